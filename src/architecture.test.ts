@@ -91,6 +91,7 @@ const questionRenderers = [
     (file) => `lesson-diagrams/${file}`,
   ),
   'compare/race-renderer.ts',
+  'group-map/group-map.ts',
   'experiments/odds-renderer.ts',
 ].map((file) => `graphics/scene/${file}`);
 

@@ -82,6 +82,7 @@ export interface ClusterFacts {
   /** No client of the workload is connected to this instance. */
   withoutClients: string;
   hasSlowNode: boolean;
+  slowedNodes: Ids;
   copies: Count;
   writeQuorum: number;
   readQuorum: number;

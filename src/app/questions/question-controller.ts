@@ -170,6 +170,16 @@ export class QuestionController {
     this.refresh();
   }
 
+  /** Applies a choice that the reader has made in the picture. */
+  async choose(choice: {
+    readonly sliderSteps: readonly number[];
+    readonly advances: boolean;
+  }): Promise<void> {
+    this.#deps.store.getState().setSliderSteps(choice.sliderSteps);
+    this.refresh();
+    if (choice.advances) await this.guide.next(this.guide.mainAction());
+  }
+
   /** Recomputes the caption and the picture after a change that did not come from the player. */
   refresh(): void {
     this.#moments.invalidate();

@@ -12,3 +12,18 @@ export function rendererFor<Data>(
     return render(shown.data, viewport, display);
   };
 }
+
+/** Returns a renderer that draws each moment with the renderer that `choose` returns for it. */
+export function switchingRenderer(
+  choose: (moment: QuestionMoment) => QuestionRenderer,
+): QuestionRenderer {
+  let previous: QuestionRenderer | undefined;
+  return (moment, viewport, display) => {
+    const render = choose(moment);
+    const picture = render(moment, viewport, display);
+    if (render === previous) return picture;
+    previous = render;
+    // Each renderer reports only what has changed since its own last frame.
+    return { ...picture, dirty: { ground: true, actors: true, front: true } };
+  };
+}

@@ -18,6 +18,8 @@ export interface CommitStep {
   readonly name: string;
   /** The log that a MySQL step writes. */
   readonly log?: string;
+  /** True if it leads to or from a disk that the reader has slowed down. */
+  readonly isSlow?: boolean;
   readonly description: string;
 }
 

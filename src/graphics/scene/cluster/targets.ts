@@ -4,6 +4,7 @@ import type {
   InstanceModel,
   MachineModel,
   NodeModel,
+  ZoneModel,
 } from '../../../analysis/cluster-model/model.ts';
 import type { ClickAction } from '../../../scenario/acts/click-action.ts';
 import type { Rect } from '../drawing/display-list.ts';
@@ -62,7 +63,20 @@ const zoneBox = (place: ZonePlace): Rect => ({
   h: place.label.h - 1,
 });
 
-function machineTargets(
+export const zoneTarget = (
+  { az, action }: Pick<ZoneModel, 'az' | 'action'>,
+  place: ZonePlace,
+): ClusterTarget | null =>
+  action && {
+    id: az,
+    name: `${actionVerb(action)} Availability Zone ${az}`,
+    entity: { kind: 'zone', id: az },
+    action,
+    isDeferred: true,
+    ...zoneBox(place),
+  };
+
+export function machineTargets(
   machine: MachineModel,
   place: MachinePlace | undefined,
 ): readonly ClusterTarget[] {
@@ -116,14 +130,7 @@ export function clusterTargets(
   return zones.flatMap(({ az, action, instances, nodes, folded }, k): ClusterTarget[] => {
     const place = layout.zones[k];
     if (!place) return [];
-    const zone = action && {
-      id: az,
-      name: `${actionVerb(action)} Availability Zone ${az}`,
-      entity: { kind: 'zone', id: az } as const,
-      action,
-      isDeferred: true,
-      ...zoneBox(place),
-    };
+    const zone = zoneTarget({ az, action }, place);
     const more = folded &&
       place.folded && {
         id: `more:${az}`,

@@ -1,8 +1,10 @@
-import type { MeasureText } from '../drawing/display-list.ts';
-import { clamp, rect } from '../drawing/geometry.ts';
+import { max, min } from 'd3-array';
+import type { MeasureText, Rect } from '../drawing/display-list.ts';
+import { bottom, clamp, rect, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { DiagramRenderer } from '../lesson-diagrams/diagram.ts';
 import { createLayeredRenderer } from '../lesson-diagrams/layered-renderer.ts';
+import type { QuestionViewport } from '../lesson-diagrams/question-viewport.ts';
 import type { Race, RaceLayout } from './race.ts';
 import {
   arcPoints,
@@ -15,11 +17,15 @@ import {
   drawRaceQuorum,
   layoutRace,
 } from './race.ts';
+import { diskTargets, drawDisks, layoutDisks, type RaceDisk } from './race-disks.ts';
 
 interface RaceData {
   readonly race: Race;
   /** The simulated time at zero on the axis, or null to preview the steps without their times. */
   readonly startUs: number | null;
+  readonly disks: readonly RaceDisk[];
+  /** Set if a click on a disk changes its speed. `reason` says why it cannot do so now. */
+  readonly controls: { readonly reason: string | null } | undefined;
   readonly description: string;
 }
 
@@ -55,15 +61,43 @@ function drawProgress(pen: Pen, layout: RaceLayout, nowUs: number): void {
   }
 }
 
-/** Creates a renderer that plays a race in simulated time. */
+function layoutPicture(
+  { race, startUs, disks }: RaceData,
+  { widthPx, top, captionY }: QuestionViewport,
+) {
+  const rowPx = clamp(Math.min((captionY - top) / 10, widthPx / 12), 44, 72);
+  const padPx = (rowPx - 44) / 2;
+  const rowAt = (y: number) => rect(widthPx * 0.06, y, widthPx * 0.92, rowPx);
+  const area = rect(0, top + rowPx + padPx, widthPx, captionY - top - 2 * (rowPx + padPx));
+  const rows = [
+    layoutDisks('aurora', disks, rowAt(top + padPx)),
+    layoutDisks('mysql', disks, rowAt(bottom(area))),
+  ] as const;
+  return { ...layoutRace(race, area), startUs, rows };
+}
+
+function boundsOf(arcs: readonly Rect[]): Rect {
+  const [x = 0, y = 0] = [min(arcs, (arc) => arc.x), min(arcs, (arc) => arc.y)];
+  return rect(x, y, (max(arcs, right) ?? 0) - x, (max(arcs, bottom) ?? 0) - y);
+}
+
+/**
+ * Creates a renderer that plays a race in simulated time. Its boxes are Aurora's `trips`, MySQL's
+ * `hops`, and each of Aurora's disks, such as `disk B1`.
+ */
 export const createRaceRenderer = (measure: MeasureText): DiagramRenderer<RaceData> =>
-  createLayeredRenderer<RaceData, RaceLayout & Pick<RaceData, 'startUs'>>(measure, {
-    layout: ({ race, startUs }, { widthPx, top, captionY }) => ({
-      ...layoutRace(race, rect(0, top, widthPx, captionY - top - 24)),
-      startUs,
+  createLayeredRenderer<RaceData, ReturnType<typeof layoutPicture>>(measure, {
+    layout: layoutPicture,
+    hitTargets: ({ rows }, { controls }) =>
+      controls ? rows.flatMap((row) => diskTargets(row, controls.reason)) : [],
+    boxes: ({ arcs, rows }) => ({
+      trips: boundsOf(arcs.filter(({ system, kind }) => system === 'aurora' && kind !== 'late')),
+      hops: boundsOf(arcs.filter(({ system }) => system === 'mysql')),
+      ...Object.fromEntries(rows[0].disks.map(({ id, box }) => [`disk ${id}`, box])),
     }),
     drawGround(pen, layout, { heightPx }) {
       drawRaceAxis(pen, layout, heightPx, layout.startUs !== null);
+      for (const row of layout.rows) drawDisks(pen, row);
       if (layout.startUs === null) drawPreview(pen, layout);
     },
     drawSettled(pen, layout, { shownUs }) {

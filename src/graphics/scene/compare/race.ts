@@ -99,7 +99,13 @@ export function drawRaceArc(pen: Pen, layout: RaceLayout, arc: RaceArc, nowUs = 
   const { id, kind, system, fromUs, toUs } = arc;
   const fraction = nowUs >= toUs ? 1 : (nowUs - fromUs) / (toUs - fromUs);
   const points = arcPoints(arc, fraction);
-  const { fill, ...stroke } = arcStyle(pen, kind);
+  const usual = arcStyle(pen, kind);
+  const slow = {
+    stroke: pen.colors.failStroke,
+    width: 2.5,
+    ...(usual.fill && { fill: pen.colors.fail }),
+  };
+  const { fill, ...stroke } = arc.isSlow ? { ...usual, ...slow } : usual;
   if (fraction === 1 && fill)
     pen.withOwner(id, 0.15, () => pen.poly('area', 'light', points, { fill }));
   pen.withOwner(id, 1, () => {
@@ -114,11 +120,16 @@ export function drawRaceArc(pen: Pen, layout: RaceLayout, arc: RaceArc, nowUs = 
 
 /** Names one of MySQL's steps, if it is long enough for the text. */
 export function drawArcLabel(pen: Pen, { face }: RaceLayout, arc: RaceArc): void {
-  const { system, kind, name, x, y, w } = arc;
+  const { system, kind, name, isSlow, x, y, w } = arc;
   if (system === 'aurora') return;
-  const wordings = kind === 'wait' ? ['queued behind earlier commits', 'queued'] : [name];
+  const wordings =
+    kind === 'wait' ? ['queued behind earlier commits', 'queued'] : [isSlow ? 'slow' : name];
   const baseline = y + face.size * (kind === 'wait' ? 2.3 : 1.4);
-  const style = { face, fill: pen.colors.redoText, align: 'center' } as const;
+  const style = {
+    face,
+    fill: pen.colors[isSlow ? 'failText' : 'redoText'],
+    align: 'center',
+  } as const;
   pen.text('name', fitText(pen, wordings, face, w - 8), x + w / 2, baseline, style);
 }
 

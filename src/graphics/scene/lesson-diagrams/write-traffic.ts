@@ -1,247 +1,204 @@
-/** Draws what each disk receives for one write, on mirrored MySQL and on Aurora. Area stands for bytes. */
-import { sum } from 'd3-array';
+/**
+ * Draws what Aurora and mirrored MySQL send to storage for one write, before and after its commit.
+ * Area stands for bytes.
+ */
+import { greatest, range, sum } from 'd3-array';
 import { formatCount, formatNumber } from '../../../text/format.ts';
 import { quoteWord } from '../../../text/word.ts';
-import { baselineAt, fitText, font, pageOutline } from '../cluster/marks.ts';
+import { baselineAt, DASH, fitText, font, pageOutline } from '../cluster/marks.ts';
 import type { MeasureText, Rect } from '../drawing/display-list.ts';
-import { center, clamp, rect } from '../drawing/geometry.ts';
+import { bottom, center, clamp, rect, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { DiagramRenderer } from './diagram.ts';
 import { createLayeredRenderer } from './layered-renderer.ts';
 import type { QuestionViewport } from './question-viewport.ts';
 
-export interface DiskWrite {
+export interface StorageWrite {
   readonly kind: 'log' | 'row page' | 'undo page';
   readonly bytes: number;
+  readonly isAfterCommit: boolean;
 }
 
-/** What each disk of a system receives. */
-export type Traffic = readonly (readonly DiskWrite[])[];
+/** What crosses the network to each of a system's copies. */
+export type Traffic = readonly (readonly StorageWrite[])[];
 
-export interface TrafficData {
+const NAMES = { aurora: 'Aurora', mysql: 'Mirrored MySQL' };
+type System = keyof typeof NAMES;
+
+export interface TrafficData extends Readonly<Record<System, Traffic>> {
   readonly word: string;
   readonly pageBytes: number;
-  readonly mysql: Traffic;
-  readonly aurora: Traffic;
-  /** False while the reader predicts what Aurora sends. */
-  readonly isRevealed: boolean;
-}
-
-interface Panel {
-  readonly name: string;
-  readonly diskName: string;
-  readonly logName: string;
-  readonly traffic: Traffic;
-  readonly isRevealed: boolean;
-  readonly box: Rect;
-}
-
-interface Layout {
-  readonly panels: readonly Panel[];
-  /** The side of the square that stands for a page. */
-  readonly pagePx: number;
-  readonly pageBytes: number;
-  readonly isCompact: boolean;
+  /** The system whose traffic the reader is asked to predict. */
+  readonly hidden: System | null;
 }
 
 const GAP_PX = 4;
-const NOTE_PX = 20;
-const NOTE = 'One simulated write. Under load, they differ less.';
-/** The heights of a panel's title, of a disk's strip for logs, and of the line below the disks. */
-const SIZES = {
-  compact: { padPx: 8, titlePx: 32, logPx: 18, footerPx: 26 },
-  full: { padPx: 16, titlePx: 112, logPx: 36, footerPx: 52 },
-};
-const sizesOf = (isCompact: boolean) => (isCompact ? SIZES.compact : SIZES.full);
+const NOTES = [
+  'Network traffic of one simulated write. Load narrows the gap.',
+  'One simulated write. Load narrows the gap.',
+];
 
 export const totalBytes = (traffic: Traffic): number => sum(traffic.flat(), ({ bytes }) => bytes);
 
 export const formatTraffic = (traffic: Traffic): string =>
   `${formatNumber(totalBytes(traffic) / 1_024, { maximumFractionDigits: 1 })}\u00a0KB`;
 
-function layoutPanels(
-  data: TrafficData,
-  { widthPx, top, captionY, narrow }: QuestionViewport,
-): Layout {
-  const heightPx = captionY - top - 16 - NOTE_PX;
-  const w = narrow ? widthPx - 16 : Math.min(760, widthPx / 2 - 32);
-  const maxH = narrow ? heightPx / 2 - GAP_PX : heightPx;
-  const isCompact = narrow || maxH < 300 || w < 440;
-  const { padPx, titlePx, logPx, footerPx } = sizesOf(isCompact);
-  const fixedPx = titlePx + logPx + footerPx + 2 * GAP_PX;
-  const diskPx = (w - padPx) / data.mysql.length - padPx;
-  const pagePx = Math.max(4, Math.min(diskPx - 3 * GAP_PX, maxH - fixedPx) / 2);
-  const h = fixedPx + 2 * pagePx;
-  const middleY = top + 4 + heightPx / 2;
-  const boxAt = (k: number): Rect =>
-    narrow
-      ? rect(8, middleY - h - GAP_PX + k * (h + 2 * GAP_PX), w, h)
-      : rect(widthPx / 2 - w - 8 + k * (w + 16), middleY - h / 2, w, h);
-  const panels = [
-    {
-      name: 'Mirrored MySQL',
-      diskName: 'disk',
-      logName: 'logs',
-      traffic: data.mysql,
-      isRevealed: true,
-      box: boxAt(0),
-    },
-    {
-      name: 'Aurora',
-      diskName: 'storage node',
-      logName: 'redo records',
-      traffic: data.aurora,
-      isRevealed: data.isRevealed,
-      box: boxAt(1),
-    },
-  ];
-  return { panels, pagePx, pageBytes: data.pageBytes, isCompact };
+export const trafficIn = (traffic: Traffic, phase: 'before' | 'after'): Traffic =>
+  traffic.map((writes) => writes.filter((each) => each.isAfterCommit === (phase === 'after')));
+
+const pagesIn = (traffic: Traffic) => traffic.flat().filter(({ kind }) => kind !== 'log');
+
+/** Returns the full grid that makes `count` squares as large as possible within `area`. */
+function fitGrid(count: number, { w, h }: Rect) {
+  const grids = range(1, count + 1)
+    .filter((columns) => count % columns === 0)
+    .map((columns) => ({ columns, pitch: Math.min(w / columns, (h * columns) / count) }));
+  return greatest(grids, ({ pitch }) => pitch) ?? { columns: 1, pitch: Math.min(w, h) };
 }
 
-const pagesIn = (writes: readonly DiskWrite[]) => writes.filter(({ kind }) => kind !== 'log');
-const logBytesIn = (writes: readonly DiskWrite[]): number =>
-  sum(writes, ({ kind, bytes }) => (kind === 'log' ? bytes : 0));
-
-function summaryOf({ traffic, diskName, logName, isRevealed }: Panel): string {
-  const [writes = []] = traffic;
-  const disks = formatCount(traffic.length, diskName);
-  if (!isRevealed) return disks;
-  const pageCount = pagesIn(writes).length;
-  const pages = pageCount > 0 ? `${formatCount(pageCount, 'page')} and ` : '';
-  return `${disks} each get ${pages}${formatCount(logBytesIn(writes), 'byte')} of ${logName}`;
+function layoutTraffic(data: TrafficData, { widthPx, top, captionY }: QuestionViewport) {
+  const heightPx = captionY - top;
+  // Every length is a multiple of the type size.
+  const em = Math.round(clamp(Math.min(widthPx / 46, heightPx / 30), 12, 26));
+  const area = rect(em / 2, top + 2 * em, widthPx - em, heightPx - 4 * em);
+  const commitX = area.x + area.w * (widthPx < 600 ? 0.4 : 0.32);
+  const auroraPx = Math.max(6.5 * em, area.h * 0.28);
+  const panelOf = (system: System, y: number, h: number) => {
+    const x = commitX + em;
+    const box = rect(area.x, y, area.w, h);
+    const before = rect(area.x + em, y + 4.2 * em, commitX - area.x - 2 * em, 2 * em);
+    // The last line stays free for the subject's label.
+    const after = rect(x, y + 2.2 * em, right(area) - x - em, h - 3.7 * em - 14);
+    return { system, box, before, after };
+  };
+  const aurora = panelOf('aurora', area.y, auroraPx);
+  const mysql = panelOf('mysql', area.y + auroraPx + em / 2, area.h - auroraPx - em / 2);
+  const grid = fitGrid(pagesIn(data.mysql).length, mysql.after);
+  return { em, area, commitX, aurora, mysql, ...grid, pagePx: Math.max(2, grid.pitch - GAP_PX) };
 }
 
-function drawCentered(
-  pen: Pen,
-  name: string,
-  text: string,
-  box: Rect,
-  sizePx: number,
-  fill: string,
-): void {
-  const face = font(sizePx, 600);
-  const { x, y } = center(box);
-  if (box.h >= sizePx && box.w >= 28)
-    pen.text(name, text, x, baselineAt(y, face), {
+type Layout = ReturnType<typeof layoutTraffic>;
+
+function drawPages(pen: Pen, layout: Layout, system: System, data: TrafficData): void {
+  const { columns, pitch, pagePx, em } = layout;
+  const { pageStroke, pageText } = pen.colors;
+  const { x, y } = layout[system].after;
+  const face = font(Math.round(clamp(pagePx / 5, 12, em)), 600);
+  for (const [k, { kind }] of pagesIn(data[system]).entries()) {
+    const box = rect(
+      x + (k % columns) * pitch,
+      y + Math.floor(k / columns) * pitch,
+      pagePx,
+      pagePx,
+    );
+    const [outline, at] = [pageOutline(box), center(box)];
+    pen.withOwner(system, 0.2, () =>
+      pen.poly(`tint-${k}`, 'chip', outline, { fill: pageStroke }, true),
+    );
+    pen.poly(`page-${k}`, 'chip', outline, { stroke: pageStroke, width: 1.5 }, true);
+    const text = kind === 'row page' ? fitText(pen, [data.word, 'row'], face, pagePx - 2) : '';
+    pen.text(`word-${k}`, text, at.x, baselineAt(at.y, face), {
       face,
-      fill,
+      fill: pageText,
       align: 'center',
-      maxWidth: box.w - 2,
     });
+  }
 }
 
-function drawDisk(
-  pen: Pen,
-  writes: readonly DiskWrite[],
-  box: Rect,
-  layout: Layout,
-  word: string,
-): void {
-  const { colors } = pen;
-  const { pagePx, isCompact } = layout;
-  const { logPx } = sizesOf(isCompact);
-  const { x } = center(box);
-  const pages = pagesIn(writes);
-  const sidePx = pagePx * Math.sqrt(logBytesIn(writes) / layout.pageBytes);
-  const log = rect(x - sidePx / 2, box.y + (logPx - sidePx) / 2, sidePx, sidePx);
-  pen.rect('log', 'mark', log, 1, { fill: colors.redo, stroke: colors.redoStroke, width: 1 });
-  const labelPx = clamp(Math.round(pagePx / 4), 12, 16);
-  if (pages.length === 0)
-    drawCentered(
-      pen,
-      'word',
-      word,
-      { ...box, y: box.y + logPx - 4, h: 16 },
-      labelPx,
-      colors.redoText,
-    );
-  pages.forEach(({ kind }, k) => {
-    const [left, pitch] = [x - pagePx - GAP_PX / 2, pagePx + GAP_PX];
-    const page = rect(
-      left + (k % 2) * pitch,
-      box.y + logPx + Math.floor(k / 2) * pitch,
-      pagePx,
-      pagePx,
-    );
-    const outline = pageOutline(page);
-    pen.withOwner(`page-${box.x}-${k}`, 0.14, () =>
-      pen.poly('tint', 'chip', outline, { fill: colors.pageStroke }, true),
-    );
-    pen.poly(`page-${k}`, 'chip', outline, { stroke: colors.pageStroke, width: 1.5 }, true);
-    const rowText = fitText(pen, [word, 'row'], font(labelPx, 600), pagePx - 2);
-    const [text, fill] = kind === 'row page' ? [rowText, colors.redoText] : ['undo', colors.muted];
-    drawCentered(pen, `label-${k}`, text, page, labelPx, fill);
+/** Draws one square for the log that each copy is sent, and then their total. */
+function drawLogs(pen: Pen, layout: Layout, system: System, data: TrafficData): void {
+  const { redo, redoStroke, redoText } = pen.colors;
+  const { before } = layout[system];
+  const [logs, face, { y }] = [
+    trafficIn(data[system], 'before'),
+    font(layout.em, 600),
+    center(before),
+  ];
+  let { x } = before;
+  for (const [k, writes] of logs.entries()) {
+    const side = layout.pagePx * Math.sqrt(totalBytes([writes]) / data.pageBytes);
+    const style = { fill: redo, stroke: redoStroke, width: 1 };
+    pen.rect(`log-${k}`, 'mark', rect(x, y - side / 2, side, side), 1, style);
+    x += side + layout.em / 4;
+  }
+  const size = formatTraffic(logs);
+  const text = fitText(pen, [`${size} of log`, `${size} log`, size], face, layout.commitX - x - 6);
+  pen.text('before', text, x + 3, baselineAt(y, face), { face, fill: redoText });
+}
+
+function laterText(traffic: Traffic): string {
+  const later = trafficIn(traffic, 'after');
+  const pages = formatCount(pagesIn(later).length, 'whole page');
+  return pagesIn(later).length > 0 ? `${formatTraffic(later)}, with ${pages}` : 'no pages';
+}
+
+function drawPanel(pen: Pen, layout: Layout, system: System, data: TrafficData): void {
+  const { em } = layout;
+  const { box, before, after } = layout[system];
+  const { text: fill, zone, muted, pageText } = pen.colors;
+  const [isHidden, y] = [data.hidden === system, box.y + 1.6 * em];
+  pen.rect('band', 'band', box, 12, { fill: zone });
+  pen.text('name', NAMES[system], before.x, y, { face: font(em + 1, 700), fill });
+  const total = isHidden ? '? KB' : formatTraffic(data[system]);
+  const totalPx = pen.text('total', total, before.x, y + 2.2 * em, {
+    face: font(2 * em, 700),
+    fill,
+  });
+  const x = before.x + totalPx + em / 3;
+  const suffix = fitText(pen, ['in all'], font(em), layout.commitX - x - 2);
+  pen.text('suffix', suffix, x, y + 2.2 * em, { face: font(em), fill: muted });
+  if (isHidden) return;
+  const color = pagesIn(data[system]).length > 0 ? pageText : muted;
+  pen.text('after', laterText(data[system]), after.x, y, { face: font(em, 600), fill: color });
+  drawLogs(pen, layout, system, data);
+  drawPages(pen, layout, system, data);
+}
+
+function drawHeadings(pen: Pen, { em, area, commitX }: Layout): void {
+  const { text, muted, ackStroke } = pen.colors;
+  const [style, y] = [{ face: font(em, 600), fill: text }, area.y - 0.6 * em];
+  const before = pen.pickFittingText(
+    ['Sent before the commit', 'Before the commit'],
+    style.face,
+    commitX - 2 * em,
+  );
+  pen.text('before', before, area.x + em, y, style);
+  pen.text('after', 'Sent after the commit', commitX + em, y, style);
+  const line = [commitX, y - em, commitX, bottom(area)];
+  pen.lines('commit', 'ruler', line, { stroke: ackStroke, width: 2, dash: DASH });
+  const face = font(Math.max(12, em - 4));
+  const note = pen.pickFittingText(NOTES, face, area.w);
+  pen.text('note', note, center(area).x, baselineAt(bottom(area) + em, face), {
+    face,
+    fill: muted,
+    align: 'center',
   });
 }
 
-function drawPanel(pen: Pen, panel: Panel, layout: Layout, word: string): void {
-  const { colors } = pen;
-  const { name, box, traffic, isRevealed } = panel;
-  const { isCompact } = layout;
-  const { padPx, titlePx, footerPx } = sizesOf(isCompact);
-  const [left, fill] = [box.x + padPx, colors.text];
-  pen.withOwner(name, 1, () => {
-    pen.rect('band', 'band', box, 10, { fill: colors.band });
-    pen.text('name', name, left, box.y + (isCompact ? 22 : 36), {
-      face: font(isCompact ? 15 : 20, 650),
-      fill,
-    });
-    const total = isRevealed ? formatTraffic(traffic) : '? KB';
-    if (isCompact)
-      pen.text('total', total, box.x + box.w - padPx, box.y + 23, {
-        face: font(20, 700),
-        fill,
-        align: 'right',
-      });
-    else {
-      const totalPx =
-        12 + pen.text('total', total, left, box.y + 92, { face: font(48, 700), fill });
-      const style = { face: font(16), fill: colors.muted, maxWidth: box.w - totalPx - 2 * padPx };
-      pen.text('purpose', `sent to write ${quoteWord(word)}`, left + totalPx, box.y + 92, style);
-    }
-    const face = font(isCompact ? 12 : 16);
-    const wordings = [summaryOf(panel), formatCount(traffic.length, panel.diskName)];
-    const y = baselineAt(box.y + box.h - footerPx / 2, face);
-    pen.text('summary', fitText(pen, wordings, face, box.w - 2 * padPx), left, y, { face, fill });
-  });
-  const pitch = (box.w - padPx) / traffic.length;
-  for (const [k, writes] of traffic.entries())
-    pen.withOwner(`${name}-${k}`, 1, () => {
-      const disk = rect(
-        left + k * pitch,
-        box.y + titlePx,
-        pitch - padPx,
-        box.h - titlePx - footerPx,
-      );
-      pen.rect('disk', 'chip', disk, 6, { fill: colors.card, stroke: colors.lineStrong, width: 1 });
-      if (isRevealed) drawDisk(pen, writes, disk, layout, word);
-      else drawCentered(pen, 'unknown', '?', disk, 20, colors.muted);
-    });
+function describeSystem(data: TrafficData, system: System): string {
+  const traffic = data[system];
+  if (data.hidden === system) return `${NAMES[system]}: a question mark.`;
+  return `${NAMES[system]}: ${formatTraffic(traffic)} in all, to ${traffic.length} copies. Before the commit, ${formatTraffic(trafficIn(traffic, 'before'))} of log. After it, ${laterText(traffic)}.`;
 }
 
-function drawNote(pen: Pen, { panels: [first, last], isCompact }: Layout): void {
-  if (!first || !last) return;
-  const { x, y, w, h } = last.box;
-  const box = rect(first.box.x, y + h + GAP_PX, x + w - first.box.x, NOTE_PX);
-  pen.withOwner('note', 1, () =>
-    drawCentered(pen, 'text', NOTE, box, isCompact ? 12 : 14, pen.colors.muted),
-  );
-}
-
-function describeTraffic({ word }: TrafficData, { panels }: Layout): string {
-  const sentences = panels.map(
-    (panel) =>
-      `${panel.name}: ${summaryOf(panel)}, ${panel.isRevealed ? `${formatTraffic(panel.traffic)} in all` : 'each with a question mark'}.`,
-  );
-  return `What two databases send to storage to write ${quoteWord(word)}, drawn to scale. ${sentences.join(' ')} ${NOTE}`;
-}
-
+/** Its boxes are `aurora`, `mysql`, and `pages` for those that MySQL sends after the commit. */
 export const createTrafficRenderer = (measure: MeasureText): DiagramRenderer<TrafficData> =>
   createLayeredRenderer<TrafficData, Layout>(measure, {
-    layout: layoutPanels,
-    drawActors(pen, layout, { word }) {
-      for (const panel of layout.panels) drawPanel(pen, panel, layout, word);
-      drawNote(pen, layout);
+    layout: layoutTraffic,
+    drawActors(pen, layout, data) {
+      for (const system of ['aurora', 'mysql'] as const)
+        pen.withOwner(system, 1, () => drawPanel(pen, layout, system, data));
+      pen.withOwner('headings', 1, () => drawHeadings(pen, layout));
     },
-    describe: describeTraffic,
+    boxes: ({ aurora, mysql, columns, pitch }, data) => ({
+      aurora: aurora.box,
+      mysql: mysql.box,
+      pages: {
+        ...mysql.after,
+        w: columns * pitch - GAP_PX,
+        h: (pagesIn(data.mysql).length / columns) * pitch - GAP_PX,
+      },
+    }),
+    describe: (data) =>
+      `What two databases send to storage to write ${quoteWord(data.word)}, drawn to scale. ${describeSystem(data, 'aurora')} ${describeSystem(data, 'mysql')} ${NOTES[0]}`,
   });

@@ -6,15 +6,8 @@
  * This file defines the run and the captions.
  */
 
-import {
-  createRaceRenderer,
-  formatRaceTime,
-} from '../../../graphics/scene/compare/race-renderer.ts';
-import { PUBLISHED_IO_RESULTS } from '../../../scenario/comparison/compare.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
-import { minQuorumSize } from '../../../sim/aurora/volume/quorum.ts';
 import { type Micros, millis } from '../../../sim/engine/time.ts';
-import { rendererFor } from '../diagram-renderer.ts';
 import type {
   Question,
   QuestionAction,
@@ -24,9 +17,10 @@ import type {
 } from '../question.ts';
 import { sixCopiesRun } from '../six-copies-run.ts';
 import { updateRowAction } from '../write-acts.ts';
+import { createRacePicture } from './picture.ts';
 import { prediction } from './prediction.ts';
-import type { CommitRace } from './race.ts';
-import { currentCommitRace, latestSqlIntervention, previewRace } from './race.ts';
+import { currentCommitRace, latestSqlIntervention, SLOW_NODE_ID } from './race.ts';
+import { auroraFirstText, healthyRaceText, slowRaceText } from './race-text.ts';
 
 const RATE_US = 2_000;
 /**
@@ -34,8 +28,6 @@ const RATE_US = 2_000;
  * longer then.
  */
 const SLOW_RATE_US = 8_000;
-/** The storage node to slow down. Both systems have it: it is the first disk in the second AZ. */
-const SLOW_NODE_ID = 'B1';
 
 /** Opens a cluster with a read-only background workload, so the only writes are the user's. */
 const opening = (): QuestionOpening => ({
@@ -57,55 +49,8 @@ function raceWriteAction(
   return { label, acts: [...setup, ...acts], until };
 }
 
-const PUBLISHED_SPEEDUP = Math.round(
-  PUBLISHED_IO_RESULTS.aurora.transactions / PUBLISHED_IO_RESULTS.mysql.transactions,
-);
-
-function resultCaption(
-  { aurora, mysql }: CommitRace,
-  moment: QuestionMoment,
-  isSlow: boolean,
-): QuestionCaption {
-  if (isSlow) {
-    const [auroraTime, mysqlTime] = [
-      formatRaceTime(aurora.waitedUs),
-      formatRaceTime(mysql.waitedUs),
-    ];
-    return {
-      id: 'mysql.slow-result',
-      step: 'One slow disk',
-      headline: `With one slow disk, Aurora takes ${auroraTime} and MySQL ${mysqlTime}.`,
-      detail:
-        'Aurora waits only for the four fastest acks. MySQL waits for every disk in its chain.',
-      claim: { hasSlowNode: true, showsText: [auroraTime, mysqlTime] },
-      isAnswered: true,
-    };
-  }
-  return {
-    id: 'mysql.result',
-    step: 'Healthy disks',
-    headline: `One parallel round trip instead of ${mysql.hops} sequential hops.`,
-    detail:
-      'MySQL writes its redo log through a chain of mirrors, then does the same with its binlog, a second log for replication.',
-    claim: { commits: { min: 1 }, showsHops: mysql.hops },
-    more: [
-      'The hops and the times come from this simulation. The chain follows Figure 2 of the SIGMOD 2017 paper.',
-      `In a 30-minute write benchmark with no injected fault, AWS measured ${PUBLISHED_SPEEDUP} times as many transactions on Aurora (SIGMOD 2017, Table 1).`,
-    ],
-    action: raceWriteAction(moment, 'Slow down one disk', {
-      op: 'slow',
-      target: SLOW_NODE_ID,
-      on: true,
-    }),
-  };
-}
-
-/** True if the other nodes' acks were too few for Aurora's write quorum. */
-const hasWaitedFor = ({ aurora }: CommitRace, id: string, { group }: QuestionMoment): boolean =>
-  aurora.steps.filter(({ name }) => name && name !== id).length < minQuorumSize(group.write);
-
 function caption(moment: QuestionMoment): QuestionCaption | null {
-  const { run, view } = moment;
+  const { view } = moment;
   const started = currentCommitRace(moment);
   if (!started) {
     if (latestSqlIntervention(moment)) return null;
@@ -121,8 +66,7 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
   }
   const { race } = started;
   const elapsedUs = view.timeUs - started.startUs;
-  const priorActs = run.interventions.slice(0, run.interventions.indexOf(started.write));
-  const isSlow = priorActs.some(({ act }) => act.op === 'slow' && act.on);
+  const isSlow = started.slowDisks.length > 0;
   const step = isSlow ? 'One slow disk' : 'Healthy disks';
   const playTo = (waitedUs: Micros): QuestionAction => ({
     label: 'Next step',
@@ -142,35 +86,21 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
       action: playTo(race.aurora.waitedUs),
     };
   }
-  if (elapsedUs < race.mysql.waitedUs) {
-    const isSpared = isSlow && !hasWaitedFor(race, SLOW_NODE_ID, moment);
-    return {
-      id: 'mysql.aurora-first',
-      step,
-      headline: `Aurora has committed${isSpared ? ' despite the slow disk' : ''}. MySQL is still waiting.`,
-      detail: isSpared
-        ? 'Aurora can reach its write quorum without that disk. MySQL’s chain passes through every disk, including the slow one.'
-        : 'Neither commits until the write is durable, and each of MySQL’s hops starts only when the previous one ends.',
-      claim: { commits: { min: 1 }, ...(isSpared && { hasSlowNode: true }) },
-      action: playTo(race.mysql.waitedUs),
-    };
-  }
-  return resultCaption(race, moment, isSlow);
+  if (elapsedUs < race.mysql.waitedUs)
+    return { ...auroraFirstText(started), step, action: playTo(race.mysql.waitedUs) };
+  if (isSlow) return { ...slowRaceText(started), step, isAnswered: true };
+  const slowDown = { op: 'slow', target: SLOW_NODE_ID, on: true } as const;
+  return {
+    ...healthyRaceText(started),
+    step,
+    action: raceWriteAction(moment, 'Slow down one disk', slowDown),
+  };
 }
-
-const describeRace = (race: CommitRace | undefined): string =>
-  race
-    ? `The same write on one timeline. Aurora makes six parallel round trips and gets its fourth ack after ${formatRaceTime(race.aurora.waitedUs)}. MySQL makes ${race.mysql.hops} sequential hops, which take ${formatRaceTime(race.mysql.waitedUs)}.`
-    : 'One timeline for both. Aurora writes to six storage nodes in parallel. Mirrored MySQL writes to one disk after another.';
 
 export const question: Question = {
   steps: ['Predict', 'Healthy disks', 'One slow disk'],
   prediction,
   opening,
   caption,
-  createRenderer: (measure) =>
-    rendererFor(createRaceRenderer(measure), (moment) => {
-      const { race, startUs = null } = currentCommitRace(moment) ?? {};
-      return { race: race ?? previewRace(), startUs, description: describeRace(race) };
-    }),
+  createRenderer: createRacePicture,
 };

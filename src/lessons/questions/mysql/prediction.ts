@@ -1,6 +1,6 @@
 import { pastInterventions } from '../prediction/observations.ts';
 import type { Prediction } from '../question.ts';
-import { commitRaceFor, healthyRaceFor } from './race.ts';
+import { commitRaceFor, healthyRaceFor, SLOW_NODE_ID } from './race.ts';
 
 const CHOICES = {
   both: 'Both take over twice as long',
@@ -18,6 +18,11 @@ export const prediction: Prediction = {
     detail:
       'Aurora keeps six copies. Mirrored MySQL keeps four, on a primary and a standby. They first race with healthy disks.',
     claim: {},
+    subject: {
+      parts: [`figure:disk ${SLOW_NODE_ID}`],
+      label: 'what if this disk slows down?',
+      phrase: 'One disk',
+    },
   },
   choices: Object.values(CHOICES),
   observe(_notes, moment) {

@@ -16,6 +16,7 @@ import type { SystemTypes } from '../../../sim/engine/model.ts';
 import type { SimEvent } from '../../../sim/engine/sim-event.ts';
 import { type Micros, millis } from '../../../sim/engine/time.ts';
 import type { Timeline } from '../../../sim/engine/timeline.ts';
+import type { WriteHop } from '../../../sim/mysql/notes.ts';
 import { withoutSlowdowns } from '../prediction/observations.ts';
 import type { QuestionMoment } from '../question.ts';
 
@@ -24,6 +25,27 @@ import type { QuestionMoment } from '../question.ts';
  */
 const MAX_RACE_US = millis(200);
 const LATE_ACK_TIMEOUT_US = millis(25);
+
+/** The storage node to slow down. Both systems have it: it is the first disk in the second AZ. */
+export const SLOW_NODE_ID = 'B1';
+
+/** The hops that start or end at each of MySQL's disks, by the storage node that corresponds to it. */
+export const MYSQL_HOPS_AT: Readonly<Record<string, readonly WriteHop['step'][]>> = {
+  A1: ['volume', 'mirror'],
+  A2: ['mirror'],
+  B1: ['standby volume', 'standby mirror'],
+  B2: ['standby mirror'],
+};
+
+export const isMysqlDisk = (id: string): boolean => id in MYSQL_HOPS_AT;
+
+/** Returns the storage nodes that these acts leave slow, in alphabetical order. */
+export function slowDisksAfter(acts: readonly Pick<Intervention, 'act'>[]): readonly string[] {
+  const latest = new Map(
+    acts.flatMap(({ act }) => (act.op === 'slow' ? [[act.target, act.on]] : [])),
+  );
+  return [...latest.keys()].filter((id) => latest.get(id) && /^[ABC]\d$/.test(id)).sort();
+}
 
 /** The same write on both systems. */
 export interface CommitRace {
@@ -38,6 +60,7 @@ export interface StartedCommitRace {
   readonly race: CommitRace;
   readonly write: Intervention;
   readonly startUs: Micros;
+  readonly slowDisks: readonly string[];
 }
 
 /** Steps `timeline` forward and yields each event, stopping `MAX_RACE_US` after `fromUs`. */
@@ -127,7 +150,10 @@ export const latestSqlIntervention = ({ run, view }: QuestionMoment): Interventi
 export function currentCommitRace(moment: QuestionMoment): StartedCommitRace | null {
   const write = latestSqlIntervention(moment);
   const race = write ? commitRaceFor(moment.run, write) : null;
-  return write && race ? { race, write, startUs: write.at.timeUs + race.startDelayUs } : null;
+  if (!write || !race) return null;
+  const { interventions } = moment.run;
+  const slowDisks = slowDisksAfter(interventions.slice(0, interventions.indexOf(write)));
+  return { race, write, slowDisks, startUs: write.at.timeUs + race.startDelayUs };
 }
 
 /** Returns the steps of both systems before any latency is known, with all hops equally long. */

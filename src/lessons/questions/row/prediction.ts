@@ -18,7 +18,7 @@ export function firstCommittedRow(notes: readonly TimedNote[], moment: QuestionM
 
 const OTHER_NODES_GET = {
   record: 'The redo, which they ignore',
-  lsn: 'Only its LSN, to avoid a gap',
+  lsn: 'A notice, to avoid a gap',
   nothing: 'Nothing',
 };
 
@@ -26,7 +26,7 @@ export const otherNodes: Omit<Prediction, 'prompt'> = {
   choices: Object.values(OTHER_NODES_GET),
   explanations: [
     'The writer has a map of which nodes hold each page, so it need not broadcast.',
-    'Each record names the previous one of its own group, so other groups’ LSNs are no gap.',
+    'Each record names the previous one of its own group, so other groups leave no gap.',
     'That is why more nodes can take more writes.',
   ],
   observe(notes, moment) {
@@ -50,19 +50,32 @@ export const prediction: Prediction = {
     {
       id: 'row.groups',
       claim: { groups: 4, copies: 6 },
-      headline: 'A larger database is split into protection groups (PGs).',
+      step: 'Groups',
+      headline: 'A database’s pages are split into protection groups.',
       detail:
-        'Each group is a range of pages, kept in six copies called segments. Here, four groups are spread over 12 storage nodes.',
+        'This fresh run has your word and a larger database. Choose any page to see where it is stored.',
+      subject: {
+        parts: ['figure:piece'],
+        label: 'split into groups of pages',
+        phrase: 'protection groups',
+      },
       more: [
         'A real protection group holds 10 GB. These hold ten pages each, so that a small table spans several.',
+        'Each of a group’s six copies is called a segment.',
       ],
     },
   ],
   prompt: {
     id: 'row.prompt',
     claim: {},
-    headline: 'Six nodes hold your row. What are the other six sent?',
-    detail: 'You update the row. Does its redo go to all 12 storage nodes?',
+    step: 'Nodes',
+    headline: 'Each group is stored on six of the storage nodes.',
+    detail: 'When you update your row, what does the writer send to the other six?',
+    subject: {
+      parts: ['figure:holders'],
+      label: 'each group: on six storage nodes',
+      phrase: 'six of the storage nodes',
+    },
   },
 };
 
@@ -72,6 +85,7 @@ const PLACES = {
   shared: 'In the same segments',
 };
 
+/** Asked on the side path, after a second order has been updated. */
 export const followUp: FollowUp = {
   prompt: {
     id: 'row.follow-up',
@@ -79,6 +93,11 @@ export const followUp: FollowUp = {
     claim: { databases: 2 },
     headline: 'Where does a second database keep its rows?',
     detail: `Your order is in the database ${SHOP.database}. This cluster also has one called ${BLOG.database}.`,
+    subject: {
+      parts: ['figure:piece'],
+      label: 'where does a second database go?',
+      phrase: 'a second database',
+    },
   },
   choices: Object.values(PLACES),
   isDue: (moment) =>

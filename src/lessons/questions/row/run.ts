@@ -3,11 +3,12 @@ import type { Act } from '../../../sim/aurora/intervention.ts';
 import { printStatement } from '../../../sim/database/statements/print-statement.ts';
 import { DEFAULT_VOLUME } from '../../../sim/database/volume.ts';
 import { writeWordAct } from '../../stepping/word-acts.ts';
-import { createWordRun, ORDER_ID, WHOLE_CACHE_PAGES } from '../main-path/word-run.ts';
+import { createWordRun, WHOLE_CACHE_PAGES } from '../main-path/word-run.ts';
 import type { QuestionOpening } from '../question.ts';
 
 export const SHOP = { database: 'shop', table: 'orders' } as const;
 export const BLOG = { database: 'blog', table: 'tags' } as const;
+export const DATABASES: readonly string[] = [SHOP.database, BLOG.database];
 export type WordTable = typeof SHOP | typeof BLOG;
 
 const tables = DEFAULT_VOLUME.databases.flatMap((database) => database.tables);
@@ -41,14 +42,17 @@ const RUN = createWordRun(
 
 export const opening = (): QuestionOpening => ({ run: RUN, at: { timeUs: 1, n: 0 }, rateUs: 500 });
 
-/** The reader's row, an order on the other six nodes, and a tag in the same group as the reader's row. */
-export const plannedWrites = (word: string) => [
-  { label: 'Update your row', table: SHOP, key: ORDER_ID, word },
-  { label: 'Update another row', table: SHOP, key: 1_920, word: 'tea' },
-  { label: `Write to ${BLOG.database}`, table: BLOG, key: 1, word: 'news' },
-];
+/** An order on the other six nodes, and a tag in the same group as the reader's row. */
+export const OTHER_ORDER = { table: SHOP, key: 1_920, word: 'tea' };
+export const BLOG_TAG = { table: BLOG, key: 1, word: 'news' };
 
-export function updateAct(writer: string, table: WordTable, key: number, word: string): Act {
+export interface RowUpdate {
+  readonly table: WordTable;
+  readonly key: number;
+  readonly word: string;
+}
+
+export function updateAct(writer: string, { table, key, word }: RowUpdate): Act {
   const act = writeWordAct(key, word, writer);
   const statements = act.statements.map((each) =>
     each.kind === 'update' ? { ...each, table } : each,

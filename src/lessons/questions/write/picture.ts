@@ -3,11 +3,12 @@ import { createTrafficRenderer } from '../../../graphics/scene/lesson-diagrams/w
 import { gossipArrows } from '../../stepping/loss-picture.ts';
 import type { WriteMoment } from '../../stepping/step-moment.ts';
 import { type ClusterChoice, createQuestionRenderer } from '../cluster-renderer.ts';
-import { rendererFor } from '../diagram-renderer.ts';
+import { rendererFor, switchingRenderer } from '../diagram-renderer.ts';
+import { trafficAt } from '../mysql/traffic.ts';
 import type { Question, QuestionMoment } from '../question.ts';
 import { isGapsRun } from './gaps-run.ts';
 import { findStoredRow } from './stored-row.ts';
-import { isUndisturbed, showsTraffic, trafficAt } from './traffic.ts';
+import { isUndisturbed, showsTraffic } from './traffic.ts';
 import { latestUserWrite } from './user-write.ts';
 
 /**
@@ -78,14 +79,9 @@ function chooseWritePicture(moment: QuestionMoment): ClusterChoice {
 
 export const createRenderer: Question['createRenderer'] = (measure) => {
   const cluster = createQuestionRenderer(measure, chooseWritePicture);
-  const traffic = rendererFor(createTrafficRenderer(measure), trafficAt);
-  let previous = cluster;
-  return (moment, viewport, display) => {
-    const render = showsTraffic(moment) ? traffic : cluster;
-    const picture = render(moment, viewport, display);
-    if (render === previous) return picture;
-    previous = render;
-    // Each renderer reports only what has changed since its own last frame.
-    return { ...picture, dirty: { ground: true, actors: true, front: true } };
-  };
+  const traffic = rendererFor(createTrafficRenderer(measure), (moment) => ({
+    ...trafficAt(moment),
+    hidden: moment.writeStep?.request.stages.length === 2 ? null : ('aurora' as const),
+  }));
+  return switchingRenderer((moment) => (showsTraffic(moment) ? traffic : cluster));
 };

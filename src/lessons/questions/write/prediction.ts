@@ -32,7 +32,12 @@ export const prediction: Prediction = {
     claim: {},
     headline: 'You update one row. What does Aurora’s writer send?',
     detail:
-      'MySQL sends its logs and two whole 16 KB pages, twice: the row’s page, and an undo page with the old value.',
+      'MySQL sends its logs to four disks. After the commit, it also sends whole 16 KB pages.',
+    subject: {
+      parts: ['figure:aurora'],
+      label: 'what does Aurora send?',
+      phrase: 'Aurora’s writer',
+    },
   },
 };
 

@@ -90,6 +90,9 @@ const CLUSTER_CHECKS: Checks<ClusterFacts, RunMoment> = {
   withoutClients: (m, id) =>
     m.view.clients.every(({ kind, endpoint }) => kind === 'console' || endpoint !== id),
   hasSlowNode: equals((m) => m.run.interventions.some(({ act }) => act.op === 'slow')),
+  slowedNodes: forEach((m, id) =>
+    m.run.interventions.some(({ act }) => act.op === 'slow' && act.target === id),
+  ),
   copies: counts((m) => m.group.places.length),
   writeQuorum: equals((m) => quorumSizes(m).write),
   readQuorum: equals((m) => quorumSizes(m).read),

@@ -7,7 +7,7 @@ const TOUCH_PX = 44;
 
 /** Returns a button around each message that can be dropped. `scale` is the picture's. */
 export const dropTargets = (
-  flights: readonly PlacedFlight[],
+  flights: readonly Pick<PlacedFlight, 'flight' | 'x' | 'y'>[],
   scale: number,
 ): readonly ClusterTarget[] =>
   flights.flatMap(({ flight, x, y }) => {

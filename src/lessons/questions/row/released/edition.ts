@@ -87,6 +87,7 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
 }
 
 export const releasedEdition: Question = {
+  steps: ['Predict', 'Your row', 'Another row', 'Databases'],
   prediction,
   followUp,
   opening: (run) => (run && isTwelveNodeRun(run) ? TWELVE_NODES : SIX_NODES),

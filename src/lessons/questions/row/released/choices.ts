@@ -1,13 +1,11 @@
-import type { Note } from '../../../analysis/cluster-model/model.ts';
-import { findPageOwners } from '../../../analysis/history/fleet/page-owners.ts';
-import { findBlockedGroup } from '../../../status/cluster/status-group.ts';
-import { quoteWord } from '../../../text/word.ts';
-import type { ClusterChoice } from '../cluster-renderer.ts';
-import { ORDER_ID } from '../main-path/word-run.ts';
-import type { QuestionMoment } from '../question.ts';
-import { downMembers, hostsOf, nodesSentNothing } from './recipients.ts';
-import { locateKey, readPages, type WrittenRow, writtenRows } from './row-location.ts';
-import { BLOG, SHOP } from './run.ts';
+import type { Note } from '../../../../analysis/cluster-model/model.ts';
+import { findPageOwners } from '../../../../analysis/history/fleet/page-owners.ts';
+import { quoteWord } from '../../../../text/word.ts';
+import type { ClusterChoice } from '../../cluster-renderer.ts';
+import type { QuestionMoment } from '../../question.ts';
+import { downMembers, nodesSentNothing } from '../recipients.ts';
+import { readPages, type WrittenRow } from '../row-location.ts';
+import { DATABASES } from '../run.ts';
 
 /** A longer word could make the label wider than a phone. */
 const MAX_QUOTED_LENGTH = 12;
@@ -17,7 +15,6 @@ const SENT_NOTHING: Note = {
   tone: 'plain',
   isNeverDim: true,
 };
-const DATABASES: readonly string[] = [SHOP.database, BLOG.database];
 
 export const show = ['all segments'] as const;
 
@@ -71,35 +68,4 @@ export function showDatabases(
     .filter(({ database }) => database >= 0)
     .sort((a, b) => a.page - b.page);
   return { databases: { names: DATABASES, pages } };
-}
-
-/** Points out the nodes that hold the reader's row, without the wires that would answer the prediction. */
-function showHolders(moment: QuestionMoment): ClusterChoice {
-  const found = locateKey(moment, SHOP.database, ORDER_ID);
-  if (!found || moment.leadInIndex === 0) return wholeVolume(moment);
-  const { leaf, group } = found;
-  const note: Note = { wordings: [`has page ${leaf.no}`, `page ${leaf.no}`], tone: 'page' };
-  const notes = Object.fromEntries(hostsOf(group).map((id) => [id, note]));
-  return {
-    ...wholeVolume(moment),
-    group,
-    notes,
-    hide: ['count', 'durable line', 'services', 'wires'],
-  };
-}
-
-export function chooseRowPicture(moment: QuestionMoment): ClusterChoice {
-  const blocked = findBlockedGroup(moment.view);
-  if (blocked) return { show, group: blocked.group };
-  const rows = writtenRows(moment);
-  const row = rows.at(-1);
-  if (!row) return showHolders(moment);
-  if (row.database === BLOG.database) {
-    const changed = rows.filter(({ group }) => group.id === row.group.id);
-    return { ...followRow(moment, row), ...showDatabases(moment, changed) };
-  }
-  // The second prediction is about another database, so it shows no write.
-  return moment.leadInIndex === 1 && rows.length === 2
-    ? { ...wholeVolume(moment), write: null }
-    : followRow(moment, row);
 }

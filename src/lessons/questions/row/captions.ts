@@ -1,0 +1,108 @@
+import { findPageOwners } from '../../../analysis/history/fleet/page-owners.ts';
+import { capitalize, formatList, plural, spellCount, spellNumber } from '../../../text/format.ts';
+import { partsOf } from '../../../text/subject.ts';
+import { quoteWord } from '../../../text/word.ts';
+import { pastInterventions } from '../prediction/observations.ts';
+import type { CaptionText, QuestionMoment } from '../question.ts';
+import { type ChosenPage, findChosenPage } from './chosen-page.ts';
+import {
+  downMembers,
+  groupList,
+  groupName,
+  hostsOf,
+  nodeList,
+  pageName,
+  recipientsText,
+  secondRowText,
+} from './recipients.ts';
+import { locateLastWrittenRow, readPages, type WrittenRow } from './row-location.ts';
+import { BLOG } from './run.ts';
+
+const parts = ['figure:holders'] as const;
+
+const databasesText = (own: WrittenRow, row: WrittenRow): CaptionText => ({
+  id: 'row.databases',
+  step: 'Databases',
+  claim: { databases: 2, writtenGroup: own.group.id, showsText: [own.database, row.database] },
+  headline: 'A second database shares the same groups and nodes.',
+  detail: `The ${row.database}’s ${pageName(row)} is beside your ${own.database}’s ${pageName(own)}. A volume is split by page, not by database.`,
+  subject: { parts, label: 'two databases share these nodes', phrase: 'the same groups and nodes' },
+});
+
+function chosenText(moment: QuestionMoment, { page, group }: ChosenPage): CaptionText {
+  const hosts = hostsOf(group);
+  const owner = readPages(moment, findPageOwners).get(page);
+  const nodes = spellCount(hosts.length, 'node');
+  return {
+    id: 'row.chosen',
+    claim: {
+      pageLocation: { page, group: group.id, nodes: hosts.length },
+      showsWires: hosts.length,
+    },
+    headline: `Page ${page} is in ${groupName(group)}, on these ${nodes}.`,
+    detail: `${owner ? `It is part of ${owner.database}.${owner.table}` : 'No table uses it'}. Its changes go only to ${formatList(hosts)}.`,
+    subject: { parts, label: `page ${page}: on these ${nodes}`, phrase: `these ${nodes}` },
+  };
+}
+
+function outageText({ view }: QuestionMoment, down: readonly string[]): CaptionText {
+  const damaged = view.groups.filter((group) => hostsOf(group).some((id) => down.includes(id)));
+  const names = capitalize(nodeList(down));
+  const affected =
+    damaged.length < view.groups.length ? `Only ${groupList(damaged)}` : 'All groups';
+  return {
+    id: 'row.outage',
+    claim: { down, damagedGroups: damaged.map(({ id }) => id), canWrite: true },
+    headline: `${names} ${plural(down.length, 'is', 'are')} down, and writes continue.`,
+    detail: `${affected} had copies there. Each group still has a write quorum.`,
+    subject: {
+      parts: partsOf('machine', down),
+      label: `${damaged.length} of ${view.groups.length} groups affected`,
+      phrase: names,
+    },
+  };
+}
+
+function writtenText(moment: QuestionMoment, first: WrittenRow | undefined): CaptionText {
+  const row = locateLastWrittenRow(moment);
+  if (!first || !row)
+    return {
+      id: 'row.waiting',
+      claim: { isClientWaiting: false, hasWriter: true },
+      headline: 'The writer is ready for your next UPDATE.',
+      detail: 'Which storage nodes will get its redo records?',
+    };
+  if (row.database === BLOG.database) return databasesText(first, row);
+  const count = spellNumber(row.group.segments.length);
+  if (row.key !== first.key)
+    return {
+      ...secondRowText(moment, first, row),
+      subject: {
+        parts,
+        label: `another row goes to ${groupName(row.group)}`,
+        phrase: 'This row’s redo',
+      },
+    };
+  const text = recipientsText(moment, row, quoteWord(row.word));
+  if (moment.write?.groups.length !== 1) return text;
+  return {
+    ...text,
+    detail: `Only they hold its ${pageName(row)}. Choose any other page to see its nodes.`,
+    subject: {
+      parts,
+      label: `sent only to these ${count} nodes`,
+      phrase: `${count} of the ${moment.view.hosts.length}`,
+    },
+  };
+}
+
+/** Describes what the reader did last: choose a page, kill a node, or write. `first` is their own row. */
+export function latestText(moment: QuestionMoment, first: WrittenRow | undefined): CaptionText {
+  const written = writtenText(moment, first);
+  const step = written.step ? { step: written.step } : {};
+  const chosen = findChosenPage(moment);
+  if (chosen) return { ...chosenText(moment, chosen), ...step };
+  const down = downMembers(moment.view);
+  const isOutageNew = down.length > 0 && pastInterventions(moment).at(-1)?.act.op !== 'sql';
+  return isOutageNew ? { ...outageText(moment, down), ...step } : written;
+}

@@ -1,0 +1,70 @@
+/** Chooses what the map of the protection groups shows, and when the cluster picture takes its place. */
+import { deriveClusterModel } from '../../../analysis/cluster-model/cluster-model.ts';
+import { ADVANCED_MARKS } from '../../../analysis/cluster-model/options.ts';
+import { findPageOwners } from '../../../analysis/history/fleet/page-owners.ts';
+import type { GroupMapData } from '../../../graphics/scene/group-map/data.ts';
+import { createGroupMapRenderer } from '../../../graphics/scene/group-map/group-map.ts';
+import { findBlockedGroup } from '../../../status/cluster/status-group.ts';
+import { type ClusterChoice, createQuestionRenderer } from '../cluster-renderer.ts';
+import { rendererFor, switchingRenderer } from '../diagram-renderer.ts';
+import { ORDER_ID } from '../main-path/word-run.ts';
+import type { Question, QuestionMoment } from '../question.ts';
+import { canWrite } from '../write-readiness.ts';
+import { type ChosenPage, findChosenPage, slidersForPage } from './chosen-page.ts';
+import { locateKey, locateLastWrittenRow, pastRowWrites, readPages } from './row-location.ts';
+import { BLOG, DATABASES, SHOP } from './run.ts';
+
+/** Returns the reader's choice, or else the page of the latest write, or else that of the reader's row. */
+function shownPage(moment: QuestionMoment): ChosenPage {
+  const { database = SHOP.database, key = ORDER_ID } = pastRowWrites(moment).at(-1) ?? {};
+  const { leaf, group = moment.group } = locateKey(moment, database, key) ?? {};
+  return findChosenPage(moment) ?? { page: leaf?.no ?? group.firstPage, group };
+}
+
+function mapData(moment: QuestionMoment): GroupMapData {
+  const { view, run, isPredicting, leadInIndex } = moment;
+  const { page, group } = shownPage(moment);
+  const row = locateLastWrittenRow(moment);
+  const isPlaced = !isPredicting || leadInIndex !== 0 || run.interventions.length > 1;
+  const databases = row?.database === BLOG.database && !findChosenPage(moment) ? DATABASES : [];
+  const owners = readPages(moment, findPageOwners);
+  const pageAt = (no: number) => ({
+    no,
+    database: databases.indexOf(owners.get(no)?.database ?? ''),
+    chooses: { sliderSteps: slidersForPage(moment, no), advances: !isPlaced },
+  });
+  return {
+    groups: view.groups.map(({ firstPage, lastPage }) =>
+      Array.from({ length: lastPage - firstPage + 1 }, (_, k) => pageAt(firstPage + k)),
+    ),
+    cluster: deriveClusterModel(
+      { ...moment, group },
+      { show: ['all segments'], hide: ADVANCED_MARKS },
+    ),
+    isPlaced,
+    chosen: { page, group: group.id },
+    ownPage: locateKey(moment, SHOP.database, ORDER_ID)?.leaf.no,
+    written:
+      row?.leaf.no === page
+        ? { word: row.word, holders: row.holders.map(({ host }) => host) }
+        : null,
+    // The wires would answer the prediction.
+    hasWires: !isPredicting,
+    databases,
+  };
+}
+
+const chooseClusterPicture = (moment: QuestionMoment): ClusterChoice => ({
+  show: ['all segments'],
+  hide: [...ADVANCED_MARKS, 'replica stream'],
+  group: (findBlockedGroup(moment.view) ?? shownPage(moment)).group,
+});
+
+/** Only the cluster picture can show the inside of a machine, a failover or a missing quorum. */
+export const createRenderer: Question['createRenderer'] = (measure) => {
+  const cluster = createQuestionRenderer(measure, chooseClusterPicture);
+  const map = rendererFor(createGroupMapRenderer(measure), mapData);
+  return switchingRenderer(({ opened, view, isPredicting }) =>
+    opened || !(isPredicting || canWrite(view)) ? cluster : map,
+  );
+};

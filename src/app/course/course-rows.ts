@@ -70,13 +70,12 @@ export function screenLesson(
   title = questionScreenTitle(name),
 ): CourseLink {
   const isFinished = isLessonFinished(name, store.getState().settings.seen);
+  const screenName = name === 'your-write' ? 'copies' : name;
   const open = () => {
     const { screen, isSimpleView, lesson, clearedProgress, closeCourse } = store.getState();
     // After a reset, resuming would show the old answer and finish the question at once.
-    if (!isFinished && clearedProgress?.seen.includes(questionOf(name)))
-      return questions.open(name, true);
-    if (isFinished && isStoryPart(name)) return questions.open(name, true);
-    const screenName = name === 'your-write' ? 'copies' : name;
+    const wasReset = clearedProgress?.seen.includes(questionOf(name));
+    if (isFinished ? isStoryPart(name) : wasReset) return questions.open(name, true);
     if (isSimpleView && lesson === screenName) return closeCourse();
     return screen.kind === 'workbench' ? questions.show(screenName) : questions.open(name);
   };

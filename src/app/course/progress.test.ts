@@ -36,8 +36,10 @@ it.each([
   address.localStorage.set('redoscope:settings', JSON.stringify(stored));
   const { app } = await createTestApp({ address, reducedMotion: true });
   const finished = QUESTIONS.filter((row) => courseRow(app, row).question.isFinished);
-  expect(finished.map(({ name }) => name)).toEqual(questions);
-  expect(nextQuestion(app.store.getState())).toBe(questions.length > 0 ? 'page' : 'write');
+  expect(finished.map(({ name }) => name)).toEqual(
+    questions.length > 0 ? [...questions, 'only-log', 'failures'] : [],
+  );
+  expect(nextQuestion(app.store.getState())).toBe('your-write');
   const unfinished = QUESTIONS.map((row) => courseRow(app, row))
     .flatMap(({ chapters, puzzles }) => [...chapters, ...puzzles])
     .filter(({ isFinished }) => !isFinished);

@@ -30,8 +30,8 @@ it.each(QUESTIONS)('after any kill, the main button leads to the answer of $name
       path.push(`${lessons.bar()?.mainLabel}`);
       await press(lessons.next);
     }
-    console.log(name, path.join('>'), questions.caption()?.id);
     expect.soft(questions.guide.step().caption?.isAnswered, path.join(' → ')).toBe(true);
+    expect.soft(questions.caption()?.id, path.join(' → ')).not.toMatch(/down|starting/);
   }
 });
 

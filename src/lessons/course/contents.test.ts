@@ -7,7 +7,7 @@ describe('the table of contents', () => {
   it('lists every chapter in the order of the course, and then the puzzles', () => {
     const order = chaptersWithPuzzles(CHAPTERS);
     expect(new Set(order)).toEqual(new Set([...CHAPTERS, PUZZLES_CHAPTER]));
-    expect(order.slice(0, 3).map(({ id }) => id)).toEqual(['s02', 's06', 's17']);
+    expect(order.slice(0, 3).map(({ id }) => id)).toEqual(['s01', 's03', 's08']);
     expect(order.at(-1)).toBe(PUZZLES_CHAPTER);
   });
 

@@ -16,7 +16,7 @@ import { classNames } from '../kit/class-names.ts';
 import { useAppState, usePage } from '../kit/hooks/page.ts';
 import { useMediaQuery } from '../kit/hooks/use-media.ts';
 import { ScreenHeader } from '../screen/screen-header.tsx';
-import { Activities } from './activities.tsx';
+import { Experiments } from './activities.tsx';
 import styles from './course.module.css';
 import { CourseRow } from './course-row.tsx';
 import { LessonLink } from './lesson-link.tsx';
@@ -48,7 +48,7 @@ export function CourseScreen() {
         <h2 className="page-title">{COURSE_TITLE}</h2>
         <Progress />
         <Part title="The story" rows={MAIN_QUESTIONS} />
-        <Activities />
+        <Experiments />
         <Part title="Go deeper" rows={OPTIONAL_QUESTIONS} />
         <FurtherLinks />
       </div>

@@ -1,7 +1,9 @@
 import { NARROW_WIDTH_PX } from '../../graphics/scene/lesson-diagrams/question-viewport.ts';
 import { MAIN_QUESTIONS, QUESTIONS_IN_READING_ORDER } from '../../lessons/course/order.ts';
+import { countFinishedParts, isLessonFinished } from '../../lessons/course/story.ts';
 import { reachOf } from '../../scenario/files/reach.ts';
 import { spellNumber } from '../../text/format.ts';
+import { AfterTheStory } from '../course/activities.tsx';
 import { QuestionGlyph } from '../course/question-glyph.tsx';
 import { useAppState, useCommand, usePage } from '../kit/hooks/page.ts';
 import { useMediaQuery } from '../kit/hooks/use-media.ts';
@@ -21,10 +23,10 @@ const NO_STEPS = { steps: [], index: 0, reveals: false, canGoBack: true };
 const ANSWERS = QUESTIONS_IN_READING_ORDER.map(({ answer }) => answer);
 
 function describeProgress(finishedCount: number): string {
-  const questions = `${spellNumber(MAIN_QUESTIONS.length)} questions`;
+  const parts = `${spellNumber(MAIN_QUESTIONS.length)} parts`;
   if (finishedCount === MAIN_QUESTIONS.length)
-    return `You have finished the course. Everything after these ${questions} is optional.`;
-  return `You have finished ${finishedCount > 0 ? spellNumber(finishedCount) : 'none'} of the ${questions}.`;
+    return 'You have finished the story. Everything else is optional.';
+  return `You have finished ${finishedCount > 0 ? spellNumber(finishedCount) : 'none'} of the ${parts}.`;
 }
 
 /**
@@ -40,9 +42,9 @@ export function AnswersScreen() {
   // Stored like a question's slider, so that links keep it.
   const showsAll = useAppState((state) => state.sliderSteps[0] === 1);
   const toggleAll = (): void => questions.setSlider(0, showsAll ? 0 : 1);
-  const finishedCount = MAIN_QUESTIONS.filter(({ name }) => seen.includes(name)).length;
+  const finishedCount = countFinishedParts(seen);
   const isFinished = finishedCount === MAIN_QUESTIONS.length;
-  const hasSeenAll = QUESTIONS_IN_READING_ORDER.every(({ name }) => seen.includes(name));
+  const hasSeenAll = QUESTIONS_IN_READING_ORDER.every(({ name }) => isLessonFinished(name, seen));
   const leadsOn = showsAll || isFinished;
   useSteps({
     next: () => {
@@ -74,7 +76,7 @@ export function AnswersScreen() {
             <li
               key={name}
               data-optional={i >= MAIN_QUESTIONS.length || undefined}
-              data-withheld={!(showsAll || seen.includes(name)) || undefined}
+              data-withheld={!(showsAll || isLessonFinished(name, seen)) || undefined}
             >
               <QuestionGlyph name={icon} />
               <p>{question}</p>
@@ -85,6 +87,9 @@ export function AnswersScreen() {
             </li>
           ))}
         </ol>
+        <div className={styles['next']}>
+          <AfterTheStory />
+        </div>
         <MissedPredictions />
         <nav aria-label="Answers">
           {hasSeenAll ? null : (

@@ -7,7 +7,7 @@ const MAX_PRESSES = 30;
 const firstVisit = (reducedMotion = true) => createTestApp({ isSimpleView: true, reducedMotion });
 const pressEscape = ({ app }: TestApp) => app.commands.find(({ id }) => id === 'escape')?.run();
 
-it('Forward steps through a write to its page, and then opens the first question', async () => {
+it('Forward steps through a write to its page, and then opens the story’s next part', async () => {
   const { app } = await firstVisit();
   let stepped: unknown;
   const step = (): void => {
@@ -24,7 +24,7 @@ it('Forward steps through a write to its page, and then opens the first question
     await stepped;
   }
   expect(followed).toMatch(/^w\d+b\d+c\d+$/);
-  expect(app.store.getState().lesson).toBe('write');
+  expect(app.store.getState().lesson).toBe('only-log');
 });
 
 it('Back leaves the stepper for the live cluster, and Forward returns to the step', async () => {

@@ -5,9 +5,11 @@ import {
   isNodeRestarting,
   runningReplicas,
 } from '../../../status/components/nodes.ts';
-import { capitalize, spellCount, spellNumber } from '../../../text/format.ts';
+import { spellCount } from '../../../text/format.ts';
 import { partsOf } from '../../../text/subject.ts';
 import { quoteWord } from '../../../text/word.ts';
+import { GOSSIP_SENT } from '../../step-library/gossip.ts';
+import { WRITES_CONTINUE, WRITES_RESUME, WRITES_STOP } from '../../step-library/outage.ts';
 import { findWordRead, valueRead } from '../main-path/word-requests.ts';
 import type { QuestionAction, QuestionCaption, QuestionMoment } from '../question.ts';
 import { KILL_ORDER } from '../quorum/failure-periods.ts';
@@ -20,8 +22,6 @@ import {
   writeAction,
 } from './actions.ts';
 import { progressOf } from './progress.ts';
-
-const nodesDown = (count: number): string => `${capitalize(spellCount(count, 'node'))} down`;
 
 const hostOf = ({ group }: QuestionMoment, segment: string | undefined): string | undefined =>
   group.segments.find(({ id }) => id === segment)?.host;
@@ -42,29 +42,21 @@ function unwritten(moment: QuestionMoment): QuestionCaption {
     claim: { liveSegments: reachable },
     headline: 'What if a whole Availability Zone fails?',
     detail: `This fresh run is about to write ${quoteWord(nextWord)}. First kill zone C, or any node you like.`,
-    subject: { parts: ['zone:C'], label: 'what if this zone fails?', phrase: 'zone C' },
+    subject: { parts: ['power:C', 'zone:C'], label: 'what if this zone fails?', phrase: 'zone C' },
     action: killAction(moment, { op: 'crash-zone', az: 'C' }, 'Kill zone C'),
   };
 }
 
 function committed(moment: QuestionMoment): QuestionCaption {
-  const { up, down, reachable, word, writeQuorum } = progressOf(moment);
+  const progress = progressOf(moment);
+  const { up, down, reachable, word } = progress;
   const target = KILL_ORDER.find((id) => up.includes(id)) ?? '';
-  const acks = `${spellNumber(writeQuorum)} acks`;
+  const text = WRITES_CONTINUE.caption({ ...progress, failed: down, left: reachable });
   return {
-    id: 'failures.committed',
+    ...text,
     step: 'Commit',
-    claim: { liveSegments: reachable, isCommitted: true, showsDurable: true },
-    headline:
-      down.length > 0
-        ? `${nodesDown(down.length)}: ${quoteWord(word)} still commits.`
-        : `Every node is up, and ${quoteWord(word)} is committed.`,
-    detail: `Any ${acks} will do. Now kill ${down.length > 0 ? 'one more' : 'a'} storage node.`,
-    subject: {
-      parts: ['count', 'client', ...partsOf('record', up)],
-      label: `${down.length} down: still commits`,
-      phrase: acks,
-    },
+    claim: { ...text.claim, isCommitted: true, showsDurable: true },
+    detail: `${quoteWord(word)} has committed, because any four acks will do. Now kill one more storage node.`,
     action: killAction(moment, { op: 'crash', target }, `Kill ${target}`),
   };
 }
@@ -77,21 +69,15 @@ function restartOne(moment: QuestionMoment): QuestionAction {
 }
 
 function waiting(moment: QuestionMoment): QuestionCaption {
-  const { up, down, reachable, word, writeQuorum, hasRead, readsOk } = progressOf(moment);
+  const progress = progressOf(moment);
+  const { down, reachable, word, hasRead, readsOk } = progress;
   const replica = !hasRead && readsOk && runningReplicas(moment.view).find(isNodeReachable);
   const invitation = replica ? `Can ${replica.id} still read your row?` : 'Restart a node.';
-  const acks = `${spellNumber(writeQuorum)} acks`;
   return {
-    id: 'failures.waiting',
+    ...WRITES_STOP.caption({ ...progress, failed: down, left: reachable }),
     step: 'One more',
     claim: { liveSegments: reachable, isCommitted: false, canWrite: false },
-    headline: `${nodesDown(down.length)}: a new write waits.`,
-    detail: `${quoteWord(word)} cannot get ${acks}, so the client gets no answer. ${invitation}`,
-    subject: {
-      parts: ['count', 'client', ...partsOf('record', up)],
-      label: 'too few acks: the write waits',
-      phrase: acks,
-    },
+    detail: `A new write, ${quoteWord(word)}, waits for its four acks. ${invitation}`,
     action: replica ? readAction(replica.id) : restartOne(moment),
   };
 }
@@ -129,16 +115,9 @@ function catchingUp(moment: QuestionMoment, { segment, filled }: CatchUp): Quest
       action: { label: 'Let it catch up', until: UNTIL_GOSSIP },
     };
   return {
-    id: 'failures.gossip',
+    ...GOSSIP_SENT.caption({ from: peer, to: node, hasPages: filled?.byBlocks === true }),
     step: 'Catch up',
-    claim: { gossiped: { from: peer, to: node } },
-    headline: `${node} copies the missing redo from ${peer}.`,
-    detail: 'Storage nodes compare logs and fill each other’s gaps. This is called gossip.',
-    subject: {
-      parts: [`log:${node}`, `log:${peer}`, 'messages:gossip'],
-      label: `catches up from ${peer}`,
-      phrase: 'the missing redo',
-    },
+    detail: 'Storage nodes fill each other’s gaps, without the writer. This is called gossip.',
     action: { label: 'Next step', until: untilCommitted(true) },
   };
 }
@@ -153,17 +132,10 @@ const inFlight = (moment: QuestionMoment): QuestionCaption => ({
 });
 
 const resumed = (moment: QuestionMoment): QuestionCaption => ({
-  id: 'failures.resumed',
+  ...WRITES_RESUME.caption(),
   step: 'Result',
   claim: { isCommitted: true, canWrite: true, showsDurable: true },
-  headline: `Writes resume: ${quoteWord(progressOf(moment).word)} commits.`,
-  detail:
-    'The fourth ack has arrived. Writes survive two failed nodes, and your data survives three.',
-  subject: {
-    parts: ['count', 'client', ...partsOf('record', progressOf(moment).up)],
-    label: 'fourth ack: writes resume',
-    phrase: 'The fourth ack',
-  },
+  detail: `${quoteWord(progressOf(moment).word)} has committed. Writes survive two failed nodes, and your data survives three.`,
   isAnswered: true,
 });
 

@@ -47,6 +47,8 @@ export type PartId =
   | `marker:${string}`
   /** The messages of one kind that are in flight, with their wires. */
   | `messages:${MessagePartKind}`
+  /** One message in flight, by its ID. */
+  | `message:${number}`
   /** A part of the opened machine. */
   | `inside:${'queue' | 'log' | 'cache' | 'stored page' | 'built page'}`
   /** A box of a picture other than the cluster, by its key in that picture's `boxes`. */
@@ -55,3 +57,39 @@ export type PartId =
 /** Returns one kind of part for each machine, such as `page:A1` and `page:A2`. */
 export const partsOf = (kind: MachinePartKind, ids: readonly string[]): readonly PartId[] =>
   ids.map((id) => `${kind}:${id}` as const);
+
+/** Returns a part's kind, and the ID after it. The ID is empty for a part such as `client`. */
+export function splitPart(part: PartId): readonly [kind: string, id: string] {
+  const [kind = '', id = ''] = part.split(/:(.*)/);
+  return [kind, id];
+}
+
+/** True if the subject names the machine `id`, or one of its parts. */
+export const isAbout = (subject: Subject | undefined, id: string): boolean =>
+  subject?.parts.some((part) => splitPart(part)[1] === id) ?? false;
+
+const MOVING_PARTS: readonly PartId[] = [
+  'logs',
+  'count',
+  'client',
+  ...(['redo', 'ack', 'stream', 'read', 'gossip', 'recovery'] as const).map(
+    (kind) => `messages:${kind}` as const,
+  ),
+];
+
+/**
+ * Returns the subject to draw on the way to the next step. Its label would no longer be true, and
+ * what moves has its full color.
+ */
+export const inTransit = (subject: Subject | undefined): Subject | undefined =>
+  subject && { parts: [...subject.parts, ...MOVING_PARTS], label: '' };
+
+/** Returns a sentence for screen readers. */
+export function describeSubject(subject: Subject | undefined): string {
+  const [first] = subject?.parts ?? [];
+  if (!first || !subject?.label) return '';
+  const [kind] = splitPart(first);
+  const ids = subject.parts.map(splitPart).flatMap(([each, id]) => (each === kind ? id : []));
+  const place = kind === 'figure' ? '' : ` (${`${kind} ${ids.join(', ')}`.trim()})`;
+  return `Highlighted${place}: ${subject.label.replace(/[^.?!]$/, '$&.')}`;
+}

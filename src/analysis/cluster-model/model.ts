@@ -10,6 +10,7 @@ import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import type { Lsn, PageNo } from '../../sim/database/ids.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import type { ComponentStatus } from '../../status/components/component-status.ts';
+import type { Subject } from '../../text/subject.ts';
 import type { Interior } from './interior-model.ts';
 import type { DiskValue, MemoryValue, RowModel, ValueRecord } from './value-model.ts';
 
@@ -29,6 +30,8 @@ export interface Note {
 }
 
 export interface ClusterModel {
+  /** What the caption is about. Cropping and layout must keep it. */
+  readonly subject?: Subject | undefined;
   readonly zones: readonly ZoneModel[];
   readonly log: LogModel;
   /** The followed row. Null keeps the space for its values, so that the layout does not shift. */

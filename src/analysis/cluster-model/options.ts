@@ -2,6 +2,7 @@ import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { ClusterView, GroupView } from '../../sim/aurora/view/view.ts';
 import type { World } from '../../sim/aurora/view/view-actors.ts';
 import type { PageNo } from '../../sim/database/ids.ts';
+import type { Subject } from '../../text/subject.ts';
 import type { CatchUp } from '../history/healing-history.ts';
 import type { PageReadLifecycle } from '../history/page-read-lifecycle.ts';
 import type { RowRead } from '../history/row/row-read.ts';
@@ -41,6 +42,8 @@ export type ClusterDetail =
   | 'axis'
   /** Every recent record, however narrow the picture is. */
   | 'all columns'
+  /** The nodes outside the followed protection group, which otherwise fade. */
+  | 'all nodes'
   | 'scls'
   | 'mtrs'
   | 'vcl'
@@ -104,6 +107,8 @@ export const ADVANCED_MARKS = [
 
 /** What a screen or a lesson chooses to open, label, highlight or hide. */
 export interface ClusterOptions {
+  /** The screen sets this from the caption that it shows. */
+  readonly subject?: Subject | undefined;
   readonly opened?: Opened | null;
   /**
    * Follows the source's write or page read. The count is then that write's own, and other

@@ -2,6 +2,7 @@ import { clickActionFor } from '../../scenario/acts/click-action.ts';
 import type { HostView, SegmentView, ZoneView } from '../../sim/aurora/view/view.ts';
 import { isNodeReachable } from '../../status/components/nodes.ts';
 import { hasRunningInstance, hostsInZone, zoneStatus } from '../../status/components/zones.ts';
+import { isAbout } from '../../text/subject.ts';
 import { deriveClient } from './client.ts';
 import { type Context, createContext } from './context.ts';
 import { deriveCount } from './count.ts';
@@ -13,6 +14,7 @@ import { deriveNode, type RowInputs } from './nodes.ts';
 import type { ClusterOptions, ClusterSource } from './options.ts';
 import { showsValues } from './row.ts';
 import { deriveServices } from './services.ts';
+import { withSubject } from './subject.ts';
 import { deriveMemoryValue } from './values/pages.ts';
 import { deriveRow, deriveValueRecord } from './values/record.ts';
 
@@ -29,7 +31,10 @@ function zoneFailure({ view }: Context, zone: ZoneView): ZoneModel['failure'] {
 
 function shownHosts({ hides, options }: Context, hosts: readonly HostView[]): readonly HostView[] {
   if (!hides('idle spares') || !hosts.every(isNodeReachable)) return hosts;
-  return hosts.filter(({ id, segments }) => segments.length > 0 || id === options.opened?.id);
+  return hosts.filter(
+    ({ id, segments }) =>
+      segments.length > 0 || isAbout(options.subject, id) || id === options.opened?.id,
+  );
 }
 
 function deriveZone(
@@ -44,6 +49,7 @@ function deriveZone(
   const hasRow = ({ id }: HostView): boolean =>
     hosts.length <= MAX_ROWS_PER_ZONE ||
     id === options.pinned ||
+    isAbout(options.subject, id) ||
     id === options.opened?.id ||
     group.segments.some(({ host }) => host === id);
   const folded = hosts.filter((host) => !hasRow(host));
@@ -94,7 +100,7 @@ export function deriveOutside(source: ClusterSource, options: ClusterOptions = {
   };
   const { pinned = null } = options;
   const log = { ...deriveLog(context, columns), valueRecord };
-  return {
+  const model: ClusterModel = {
     zones: view.zones.map((zone) => deriveZone(context, zone, segmentsByHost, inputs)),
     log,
     ...(showsValues(source, options) && { row: deriveRow(context, valueRecord) }),
@@ -110,4 +116,5 @@ export function deriveOutside(source: ClusterSource, options: ClusterOptions = {
     databases: options.databases?.names ?? [],
     opened: null,
   };
+  return withSubject(model, options);
 }

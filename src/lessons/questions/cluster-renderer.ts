@@ -7,6 +7,7 @@ import type { ClusterViewport } from '../../graphics/scene/cluster/display.ts';
 import { clusterViewportIn } from '../../graphics/scene/cluster/viewport.ts';
 import type { MeasureText } from '../../graphics/scene/drawing/display-list.ts';
 import type { QuestionViewport } from '../../graphics/scene/lesson-diagrams/question-viewport.ts';
+import { deepEqual } from '../../scenario/json-values.ts';
 import type { QuestionMoment, QuestionRenderer } from './question.ts';
 
 /**
@@ -43,13 +44,19 @@ export function createQuestionRenderer(
   let shown: {
     moment: QuestionMoment;
     lsnsPerColumn: number;
+    subject: ClusterOptions['subject'];
     model: ClusterModel;
     labels: string;
   } | null = null;
   let placed: { outer: QuestionViewport; viewport: ClusterViewport } | null = null;
   return (moment, outer, display) => {
     const lsnsPerColumn = logScale(moment.view, display.rateUs, display.isPlaying);
-    if (shown?.moment !== moment || shown.lsnsPerColumn !== lsnsPerColumn) {
+    const { subject } = display;
+    if (
+      shown?.moment !== moment ||
+      !deepEqual(shown.subject, subject) ||
+      shown.lsnsPerColumn !== lsnsPerColumn
+    ) {
       const {
         group = moment.group,
         write = moment.write,
@@ -60,9 +67,9 @@ export function createQuestionRenderer(
       const opened = moment.opened === undefined ? (chosen.opened ?? null) : moment.opened;
       const model = deriveClusterModel(
         { ...moment, group, write, page, select },
-        { lsnsPerColumn, ...chosen, opened },
+        { lsnsPerColumn, ...chosen, opened, subject: subject ?? chosen.subject },
       );
-      shown = { moment, lsnsPerColumn, model, labels: describeLabels(model, chosen) };
+      shown = { moment, subject, lsnsPerColumn, model, labels: describeLabels(model, chosen) };
     }
     if (placed?.outer !== outer)
       placed = { outer, viewport: clusterViewportIn(outer, outer.top + insetPx, outer.captionY) };

@@ -16,6 +16,7 @@ import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
 import { endOfInstant } from '../../sim/engine/time.ts';
 import { isNodeReachable, runningReplicas } from '../../status/components/nodes.ts';
+import { inTransit } from '../../text/subject.ts';
 import type { ClusterCaptionId } from './captions/caption-parts.ts';
 import { loadDetails, loadedDetails } from './details/load-details.ts';
 import { pacedHealingPhase } from './healing/healing-pace.ts';
@@ -59,6 +60,16 @@ const QUIET_CAPTIONS: readonly ClusterCaptionId[] = [
   'cluster.replica-back',
   'cluster.promoted',
 ];
+
+function subjectOf(
+  { caption, isQuiet, steps }: ScreenContent,
+  isOpened: boolean,
+  isAnimating: boolean,
+) {
+  // An opened machine's caption replaces a quiet one.
+  if (isQuiet && isOpened) return undefined;
+  return steps && isAnimating ? inTransit(caption.subject) : caption.subject;
+}
 
 export interface PresenterOptions {
   /** The protection group to show, or null to let `deriveLandingState` choose. */
@@ -181,7 +192,8 @@ export class LandingPresenter {
         : this.#withNotice(screen);
     const { value: opened = content.options.opened ?? null } = this.opened;
     const derive = details?.deriveClusterModel ?? deriveOutside;
-    const model = derive(content.moment, { ...content.options, lsnsPerColumn, opened });
+    const subject = subjectOf(content, opened !== null, isAnimating);
+    const model = derive(content.moment, { ...content.options, lsnsPerColumn, opened, subject });
     this.#screen = { ...content, model, caption: this.#captionFor(content, model) };
     return this.#screen;
   }

@@ -13,12 +13,12 @@ export function fallbackCaption(moment: QuestionMoment): QuestionCaption {
   if (statusCaption) return statusCaption;
   const quorumStatus = groupQuorumStatus(view, group, write);
   const interventions = run.interventions.filter(({ at }) => at.timeUs <= view.timeUs);
-  const { id, headline, detail, claim } = landingCaption({
+  const { id, headline, detail, claim, subject } = landingCaption({
     view,
     group,
     quorumStatus,
     interventions,
     lostCommitCount,
   });
-  return { id, headline, detail, claim };
+  return { id, headline, detail, claim, subject };
 }

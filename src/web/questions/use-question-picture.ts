@@ -2,7 +2,7 @@ import { type RefObject, useLayoutEffect, useMemo, useRef } from 'react';
 import type { AppServices } from '../../app/app.ts';
 import type { PictureHost } from '../../graphics/host/picture-host.ts';
 import type { ClusterTarget } from '../../graphics/scene/cluster/display.ts';
-import { withOutlines } from '../../graphics/scene/lesson-diagrams/outlines.ts';
+import { withSubjectLabel } from '../../graphics/scene/lesson-diagrams/figure-subject.ts';
 import {
   createQuestionViewport,
   type QuestionViewport,
@@ -13,10 +13,12 @@ import type {
   QuestionRenderer,
 } from '../../lessons/questions/question.ts';
 import { type PageServices, usePage } from '../kit/hooks/page.ts';
+import { inTransit } from '../../text/subject.ts';
 import { usePictureHost } from '../screen/use-picture-host.ts';
 import { connectZoom, groupIdOf } from './picture-zoom.ts';
 import { hasLayoutMoved, outgoingScene, setOutgoingScene } from './scene-handover.ts';
 import { createSliderControl } from './steps/picture-slider.ts';
+import { shownStep } from './steps/shown-step.ts';
 import { watchQuestion } from './use-question-content.ts';
 
 /** Only the first screen can step back to the redo record that wrote a row. */
@@ -45,9 +47,10 @@ function createPainter(app: AppServices, host: PictureHost<ClusterTarget>, stage
   const showSlider = createSliderControl(stage, (value) => questions.guide.drag(value));
 
   function paint(question: Question, viewport: QuestionViewport): void {
+    const { measure } = host.viewport;
     const moment = questions.moment();
     if (renderer?.question !== question)
-      renderer = { question, draw: question.createRenderer(host.viewport.measure) };
+      renderer = { question, draw: withSubjectLabel(question.createRenderer(measure), measure) };
     // The picture follows a slider immediately.
     else if (moment.sliderSteps !== lastSliderSteps) lastBoxes = null;
     lastSliderSteps = moment.sliderSteps;
@@ -55,12 +58,10 @@ function createPainter(app: AppServices, host: PictureHost<ClusterTarget>, stage
     const reducedMotion = app.reducedMotion();
     const isPlaying = player.isPlaying();
     const time = { shownUs: player.shownUs(), rateUs: player.rateUs(), isPlaying, reducedMotion };
-    const outlines = !isPlaying && questions.guide.step().outlines;
+    const step = shownStep(questions);
+    const subject = step.isHeld ? inTransit(step.subject) : step.subject;
     host.show(({ theme }) => {
-      const drawn = draw(moment, viewport, { ...time, theme });
-      const picture = outlines
-        ? withOutlines(drawn, outlines, viewport, theme, host.viewport.measure)
-        : drawn;
+      const picture = draw(moment, viewport, { ...time, theme, subject });
       const { boxes, hitTargets } = picture;
       if (lastBoxes && hasLayoutMoved(lastBoxes, boxes)) host.animateFrom(host.shownScene());
       lastBoxes = boxes;

@@ -1,6 +1,6 @@
 import { escapeXml } from '../../graphics/render/escape-xml.ts';
 import type { Scene } from '../../graphics/scene/drawing/display-list.ts';
-import { withOutlines } from '../../graphics/scene/lesson-diagrams/outlines.ts';
+import { withSubjectLabel } from '../../graphics/scene/lesson-diagrams/figure-subject.ts';
 import { createQuestionViewport } from '../../graphics/scene/lesson-diagrams/question-viewport.ts';
 import type { ColorScheme } from '../../graphics/scene/theme/tokens.ts';
 import { lessonScreenOf, questionFragment } from '../../lessons/questions/names.ts';
@@ -68,10 +68,10 @@ function paragraphsHtml(
 }
 
 function drawScreen(
-  { question, moment, outlines }: QuestionScreen,
+  { question, moment, caption }: QuestionScreen,
   theme: ColorScheme,
 ): FigurePicture {
   const display = { theme, shownUs: moment.position.timeUs, rateUs: 1, reducedMotion: false };
-  const picture = question.createRenderer(estimateTextWidth)(moment, VIEWPORT, display);
-  return outlines ? withOutlines(picture, outlines, VIEWPORT, theme, estimateTextWidth) : picture;
+  const render = withSubjectLabel(question.createRenderer(estimateTextWidth), estimateTextWidth);
+  return render(moment, VIEWPORT, { ...display, subject: caption.subject });
 }

@@ -24,7 +24,6 @@ export interface GuideStep {
   readonly canReturn?: boolean;
   /** True while the run plays on from this step to the next. */
   readonly isHeld?: true;
-  readonly outlines?: Prediction['outlines'];
 }
 
 export const UNDO_OWN_ACTS: QuestionAction = { label: 'Undo and continue' };

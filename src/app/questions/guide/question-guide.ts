@@ -116,6 +116,7 @@ export class QuestionGuide {
       claim,
       headline,
       detail,
+      subject,
       ...(more && { more }),
       ...(step && { step }),
       ...(subject && { subject }),
@@ -173,11 +174,11 @@ export class QuestionGuide {
     const index = this.#stepIndex(prediction);
     if (prediction && !leadIn) {
       const caption = this.#withDrop(prediction.prompt);
-      return { moment, caption, index, prediction, outlines: prediction.outlines };
+      return { moment, caption, index, prediction };
     }
     const caption = leadIn ? this.#withDrop({ ...leadIn, action: NEXT_STEP }) : runner.caption();
     const canReturn = !this.#deps.question()?.chapter && this.#deps.player.state() === 'paused';
-    return this.#withVerdict({ canReturn, moment, caption, index, outlines: leadIn?.outlines });
+    return this.#withVerdict({ canReturn, moment, caption, index });
   }
 
   #latestChoice() {

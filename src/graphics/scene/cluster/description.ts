@@ -8,6 +8,7 @@ import type {
   QuorumCount,
 } from '../../../analysis/cluster-model/model.ts';
 import { formatCount, formatList, plural } from '../../../text/format.ts';
+import { describeSubject } from '../../../text/subject.ts';
 import { describeValues } from './values/describe.ts';
 
 function describeCount({
@@ -106,5 +107,5 @@ export function describeCluster(model: ClusterModel): string {
     ...describeDatabases(nodes, databases),
     count && describeCount(count),
   ];
-  return `${sentences.filter(Boolean).join('. ')}.`;
+  return `${describeSubject(model.subject)} ${sentences.filter(Boolean).join('. ')}.`.trim();
 }

@@ -1,3 +1,4 @@
+import type { Subject } from '../../../text/subject.ts';
 import type { Rect } from '../drawing/display-list.ts';
 import type { HitTarget, PictureSize } from '../drawing/picture.ts';
 import type { Lsn, Micros } from '../drawing/view-types.ts';
@@ -15,6 +16,8 @@ export interface ClusterViewport extends PictureSize {
 
 /** The playback state of one frame. */
 export interface FrameDisplay {
+  /** The subject of the caption on screen, for a lesson's renderer. */
+  readonly subject?: Subject | undefined;
   readonly theme: Theme;
   readonly shownUs: Micros;
   /** The playback rate, in simulated microseconds per second of wall-clock time. */

@@ -29,6 +29,8 @@ import { drawMessageTags } from './messages/tags.ts';
 import { PartCache } from './part-cache.ts';
 import { logParts, machineParts, markerPart, type Part } from './parts.ts';
 import { type InsideDrawer, prepare } from './prepare.ts';
+import type { ShownSubject } from './subject/find.ts';
+import { SubjectPainter } from './subject/subject-painter.ts';
 import { withValueBoxes } from './values/message.ts';
 import { drawBand, groupNameBox } from './zones.ts';
 
@@ -52,6 +54,7 @@ export interface ClusterPicture extends Picture<ClusterTarget> {
   /** Its coordinates must be multiplied by `scale`. It is replaced only when something moves. */
   readonly layout: ClusterLayout;
   readonly scale: number;
+  readonly subject?: ShownSubject | undefined;
   /** The position of each message that is drawn by itself. */
   readonly messages: readonly (Point & Pick<RoutedFlight, 'flight'>)[];
 }
@@ -133,10 +136,12 @@ class LayoutPainter {
   readonly #scale: number;
   readonly #cache: PartCache;
   readonly #inside: InsideDrawer | null;
+  readonly #subject: SubjectPainter;
   readonly #streams = new Streams();
   #prepared: Prepared;
   #stillKey: readonly unknown[] = [];
   #still: Pick<Scene, 'ground' | 'actors'> = { ground: [], actors: [] };
+  #shown: Scene | null = null;
 
   constructor(
     measure: MeasureText,
@@ -151,6 +156,7 @@ class LayoutPainter {
     this.#shape = shapeOf(model);
     this.#scale = scaleFor(viewport);
     this.#cache = new PartCache(measure, this.#scale, display);
+    this.#subject = new SubjectPainter(measure, viewport, this.#scale, display);
     const layout = layoutCluster(this.#shape, magnifyRect(viewport.area, 1 / this.#scale));
     this.#prepared = prepare(model, layout, this.#scale, !viewport.isReadOnly, inside);
   }
@@ -160,16 +166,14 @@ class LayoutPainter {
     return model === this.#prepared.model || isDeepEqual(shapeOf(model), this.#shape);
   }
 
-  #updateStill(motion: Motion, display: ClusterDisplay): DirtyLayers {
-    const [before, prepared] = [this.#still, this.#prepared];
+  #updateStill(motion: Motion, display: ClusterDisplay): void {
+    const prepared = this.#prepared;
     const key = [prepared, motion.scroll > 0, motion.isMarkerMoving, display.emphases];
     if (key.some((each, k) => each !== this.#stillKey[k])) {
       const ground = this.#cache.cached(groundPart(prepared));
       this.#still = { ground, actors: this.#cache.actors(stillParts(prepared, motion, display)) };
       this.#stillKey = key;
     }
-    const { ground, actors } = this.#still;
-    return { ground: ground !== before.ground, actors: actors !== before.actors, front: true };
   }
 
   frame(model: ClusterModel, display: ClusterDisplay): ClusterPicture {
@@ -178,7 +182,7 @@ class LayoutPainter {
       this.#prepared = prepare(model, layout, scale, hasControls, this.#inside);
     const { flights, isUncovered, hitTargets, scaledBoxes, description, interior } = this.#prepared;
     const motion = motionOf(this.#prepared, display);
-    const dirty = this.#updateStill(motion, display);
+    this.#updateStill(motion, display);
     const hasStreams = this.#streams.update(flights, model.log.lsnsPerColumn > 1, display);
     const placed = hasStreams ? [] : placeFlights(flights, display).filter(isUncovered);
     const front = movingParts(this.#prepared, motion, display, (pen) => {
@@ -189,9 +193,16 @@ class LayoutPainter {
       drawMessageTags(pen, sized, layout, display, hasHint, groupNameBox(model, layout));
     }).flatMap((part) => this.#cache.draw(part));
     const { widthPx: width, heightPx: height } = this.#viewport;
+    const { shown, ...layers } = this.#subject.frame(
+      { ...this.#still, front, model, boxes: scaledBoxes },
+      display,
+    );
+    const { ground, actors } = this.#shown ?? {};
+    this.#shown = { width, height, background: sceneColors(display.theme).stage, ...layers };
     return {
-      scene: { width, height, background: sceneColors(display.theme).stage, ...this.#still, front },
-      dirty,
+      scene: this.#shown,
+      dirty: { ground: ground !== layers.ground, actors: actors !== layers.actors, front: true },
+      subject: shown,
       layout,
       scale,
       messages: placed.map(({ flight, x, y }) => ({ flight, x: x * scale, y: y * scale })),

@@ -1,4 +1,5 @@
 import type { ClusterTarget, FrameDisplay } from '../cluster/display.ts';
+import type { ShownSubject } from '../cluster/subject/find.ts';
 import type { Rect } from '../drawing/display-list.ts';
 import type { Picture } from '../drawing/picture.ts';
 import type { QuestionViewport } from './question-viewport.ts';
@@ -22,6 +23,7 @@ export interface PictureSlider {
 export interface DiagramPicture extends Picture<ClusterTarget> {
   readonly boxes: Readonly<Record<string, Rect>>;
   readonly slider?: PictureSlider;
+  readonly subject?: ShownSubject | undefined;
 }
 
 /** Renders one frame. A layer that is returned as the same object as before is not repainted. */

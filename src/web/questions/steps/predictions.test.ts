@@ -120,10 +120,11 @@ it.each([
   expect((await reader.verdict())?.text).toContain(result);
 });
 
-it('outlines the six segments when a released link introduces the protection group', async () => {
+it('points at the six segments when a released link introduces the protection group', async () => {
   const reader = await Reader.open('quorum', true, releasedLink('quorum'));
   await reader.next();
-  const [outline] = reader.app.questions.guide.step().outlines ?? [];
+  const subject = reader.app.questions.guide.step().caption?.subject;
   const hosts = reader.app.questions.moment().group.segments.map(({ host }) => host);
-  expect(outline).toEqual({ ids: hosts, label: 'protection group' });
+  expect(hosts).toHaveLength(6);
+  expect(subject?.parts).toEqual(['nodes']);
 });

@@ -1,0 +1,192 @@
+/** Places and draws the label of a subject: a dark plate with a pointer. */
+import { least, range } from 'd3-array';
+import type { DisplayItem, MeasureText, Point, Rect } from '../../drawing/display-list.ts';
+import {
+  bottom,
+  center,
+  clamp,
+  encloses,
+  insetRect,
+  overlaps,
+  rect,
+  right,
+} from '../../drawing/geometry.ts';
+import type { Pen } from '../../drawing/pen.ts';
+import type { CanvasFont } from '../../theme/fonts.ts';
+import { baselineAt, font } from '../marks.ts';
+import { boundsOf } from './bounds.ts';
+import { COSTS, type Obstacle } from './obstacles.ts';
+
+interface Plate {
+  readonly lines: readonly string[];
+  readonly face: CanvasFont;
+  readonly w: number;
+  readonly h: number;
+  readonly cost: number;
+}
+
+interface Position {
+  readonly box: Rect;
+  /** The pointer runs from `base`, on the plate's edge, to `tip`, on the subject's. */
+  readonly base: Point;
+  readonly tip: Point;
+  readonly cost: number;
+}
+
+export type Callout = Position & Pick<Plate, 'lines' | 'face'>;
+
+export interface CalloutRequest {
+  readonly label: string;
+  /** The label points at one of these, and prefers the first. */
+  readonly anchors: readonly Rect[];
+  readonly obstacles: readonly Obstacle[];
+  readonly area: Rect;
+  readonly fontPx: number;
+}
+
+const LINE_HEIGHT = 1.22;
+/** The distances from the subject to try, in multiples of the type size. */
+const GAPS = [0.55, 0.8, 1.1, 1.5, 2, 2.5, 3, 3.7, 4.5, 5.5, 7, 9, 12];
+/** The places along an edge at which the pointer may start or end, best first. */
+const PLATE_SHARES = [0.5, 0.3, 0.7, 0.15, 0.85, 0, 1];
+const ANCHOR_SHARES = [0.5, 0.25, 0.75, 0.08, 0.92];
+const MAX_ANCHORS = 6;
+
+/** Returns the label on one line and on two, in the usual type and in a smaller one. */
+function platesFor({ label, fontPx }: CalloutRequest, measure: MeasureText): readonly Plate[] {
+  const words = label.split(' ');
+  const splits = range(1, words.length).map((k) =>
+    [words.slice(0, k), words.slice(k)].map((line) => line.join(' ')),
+  );
+  return [fontPx, Math.max(12, Math.round(fontPx * 0.85))].flatMap((size, shrunk) => {
+    const face = font(size, 650);
+    const widthOf = (lines: readonly string[]) =>
+      Math.max(...lines.map((line) => measure(line, face.font)));
+    const split = least(
+      splits,
+      (lines) => widthOf(lines) * (/[:,]$/.test(lines[0] ?? '') ? 0.7 : 1),
+    );
+    return (split ? [[label], split] : [[label]]).map((lines, wrapped) => ({
+      lines,
+      face,
+      w: Math.ceil(widthOf(lines) + size * (shrunk ? 1 : 1.4)),
+      h: Math.round(size * (lines.length * LINE_HEIGHT + (shrunk ? 0.4 : 0.6))),
+      cost: 20 * wrapped + 45 * shrunk,
+    }));
+  });
+}
+
+/** Returns the positions above and below `anchor`. */
+function stackedPositions({ w, h, face }: Plate, anchor: Rect, area: Rect, gap: number) {
+  const corner = Math.min(w / 2, face.size * 0.9);
+  const shares = anchor.w > 5 * face.size ? ANCHOR_SHARES : [0.5];
+  return [
+    { tipY: anchor.y - 1, baseY: anchor.y - gap, y: anchor.y - gap - h },
+    { tipY: bottom(anchor) + 1, baseY: bottom(anchor) + gap, y: bottom(anchor) + gap },
+  ].flatMap(({ tipY, baseY, y }, side) =>
+    shares.flatMap((anchorShare, j) =>
+      PLATE_SHARES.map((share, k): Position => {
+        const x = anchor.x + anchor.w * anchorShare;
+        const left = clamp(x - corner - (w - 2 * corner) * share, area.x, right(area) - w);
+        const cost = 3 * side + 2 * j + k;
+        return { box: rect(left, y, w, h), base: { x, y: baseY }, tip: { x, y: tipY }, cost };
+      }),
+    ),
+  );
+}
+
+const flipPoint = ({ x, y }: Point): Point => ({ x: y, y: x });
+const flip = ({ x, y, w, h }: Rect): Rect => rect(y, x, h, w);
+
+const positionsAround = (plate: Plate, anchor: Rect, area: Rect, gap: number): Position[] => [
+  ...stackedPositions(plate, anchor, area, gap),
+  ...stackedPositions({ ...plate, w: plate.h, h: plate.w }, flip(anchor), flip(area), gap).map(
+    ({ box, base, tip, cost }) => ({
+      box: flip(box),
+      base: flipPoint(base),
+      tip: flipPoint(tip),
+      cost,
+    }),
+  ),
+];
+
+/** Adds up what a position covers, but stops at `limit`. */
+function coveredCost({ box, base, tip }: Position, obstacles: readonly Obstacle[], limit: number) {
+  const plate = insetRect(box, -1.5);
+  const [dx, dy] = [Math.abs(tip.x - base.x), Math.abs(tip.y - base.y)];
+  const pointer = rect(Math.min(base.x, tip.x), Math.min(base.y, tip.y), dx, dy);
+  let total = 0;
+  for (const { box: other, cost, isHollow } of obstacles) {
+    if (overlaps(plate, other)) total += isHollow && encloses(other, plate) ? 0 : cost;
+    else if (!isHollow && overlaps(pointer, other)) total += Math.min(cost, COSTS.value);
+    if (total >= limit) break;
+  }
+  return total;
+}
+
+/** Returns the position in `area` that is nearest to the subject and covers the least. */
+export function placeCallout(request: CalloutRequest, measure: MeasureText): Callout | null {
+  const { anchors, area, fontPx } = request;
+  const obstacles = request.obstacles.toSorted((a, b) => b.cost - a.cost);
+  const plates = platesFor(request, measure);
+  // A subject that fills the picture has no free side, so the label points at its upper edge.
+  const edges = anchors.flatMap((box) => (box.h > area.h / 2 ? { ...box, h: 0 } : []));
+  const trials = [...anchors.slice(0, MAX_ANCHORS), ...edges].flatMap((anchor, k) =>
+    plates.flatMap((plate) =>
+      GAPS.map((gap) => ({ anchor, plate, gap, floor: plate.cost + 14 * gap + (k && 30 + k) })),
+    ),
+  );
+  let best: Callout | null = null;
+  let limit = Infinity;
+  for (const { anchor, plate, gap, floor } of trials.sort((a, b) => a.floor - b.floor)) {
+    if (floor >= limit) break;
+    for (const position of positionsAround(plate, anchor, insetRect(area, 1), gap * fontPx)) {
+      if (!encloses(area, position.box)) continue;
+      const cost = floor + position.cost + coveredCost(position, obstacles, limit - floor);
+      if (cost < limit) [best, limit] = [{ ...plate, ...position }, cost];
+    }
+  }
+  return best;
+}
+
+export function drawCallout(pen: Pen, { box, base, tip, lines, face }: Callout): void {
+  const { text: fill, stage } = pen.colors;
+  const [dx, dy] = [Math.sign(tip.x - base.x), Math.sign(tip.y - base.y)];
+  const length = Math.hypot(tip.x - base.x, tip.y - base.y);
+  const half = face.size * 0.45;
+  const hasStem = length > face.size * 1.1;
+  const at = (ahead: number, aside: number) => [
+    base.x + dx * ahead + dy * aside,
+    base.y + dy * ahead + dx * aside,
+  ];
+  pen.withOwner('subject', 1, () => {
+    pen.rect('plate', 'label', box, half, { fill });
+    const corners = [...at(-1, -half), ...at(hasStem ? half : length, 0), ...at(-1, half)];
+    pen.poly('pointer', 'label', corners, { fill }, true);
+    if (hasStem) {
+      pen.lines('stem', 'label', [base.x, base.y, tip.x, tip.y], { stroke: fill, width: half / 4 });
+      pen.circle('tip', 'label', tip.x, tip.y, half / 2, { fill });
+    }
+    const { x, y } = center(box);
+    lines.forEach((line, k) => {
+      const baseline = baselineAt(y + (k - (lines.length - 1) / 2) * face.size * LINE_HEIGHT, face);
+      pen.text(`line-${k}`, line, x, baseline, { face, fill: stage, align: 'center' });
+    });
+  });
+}
+
+export const calloutFontPx = (widthPx: number, scale: number): number =>
+  Math.round((widthPx < 600 ? 14 : widthPx < 900 ? 15 : 17) * scale);
+
+/** Leaves out the text that the label would cut. A tag's plate goes with its text. */
+export function withoutCovered(items: readonly DisplayItem[], callout: Callout | null) {
+  if (!callout) return items;
+  const covered = items.filter(
+    (item) =>
+      (item.kind === 'text' || item.id.endsWith('.tag')) && overlaps(boundsOf(item), callout.box),
+  );
+  return items.filter(
+    (item) =>
+      !covered.some((each) => (each.kind === 'text' ? each === item : item.id.startsWith(each.id))),
+  );
+}

@@ -1,0 +1,166 @@
+/**
+ * Shows a model's subject in its finished picture. The subject's items gain weight, the others turn
+ * quiet, and the label takes the place that covers the least.
+ */
+import type { ClusterModel } from '../../../../analysis/cluster-model/model.ts';
+import type { PartId, Subject } from '../../../../text/subject.ts';
+import type { DisplayItem, MeasureText, Rect, Scene } from '../../drawing/display-list.ts';
+import { center, rect } from '../../drawing/geometry.ts';
+import { createMemo } from '../../drawing/memo.ts';
+import { Pen } from '../../drawing/pen.ts';
+import { isDeepEqual } from '../../drawing/same-items.ts';
+import { type SceneColors, sceneColors } from '../../theme/scene-colors.ts';
+import type { ClusterDisplay, ClusterViewport } from '../display.ts';
+import {
+  type Callout,
+  calloutFontPx,
+  drawCallout,
+  placeCallout,
+  withoutCovered,
+} from './callout.ts';
+import {
+  anchorsOf,
+  createPartFinder,
+  createSubjectTest,
+  type ItemTest,
+  type ShownSubject,
+} from './find.ts';
+import { COSTS, obstaclesOf } from './obstacles.ts';
+import { quiet, strong } from './palette.ts';
+
+type Layers = Pick<Scene, 'ground' | 'actors' | 'front'>;
+type Items = readonly DisplayItem[];
+
+interface Frame extends Layers {
+  readonly model: ClusterModel;
+  readonly boxes: Readonly<Record<string, Rect>>;
+}
+
+interface Painted {
+  readonly actors: Items;
+  readonly overlay: Items;
+  readonly shown: ShownSubject;
+  restyle(items: Items): Items;
+}
+
+/** The labels of messages and wires. The model has already lost the machines' notes. */
+const NOTE_ID = /^(\d+\.tag|wire:.*\.label)/;
+
+/** Records scroll during playback, so the label stays at their log. */
+const steadyPart = (part: PartId) => part.replace(/^record/, 'log') as PartId;
+
+/** Paints the subjects of one layout in one style. */
+export class SubjectPainter {
+  readonly #measure: MeasureText;
+  readonly #viewport: ClusterViewport;
+  readonly #scale: number;
+  readonly #colors: SceneColors;
+  readonly #keepsContrast: boolean;
+  readonly #painted = createMemo<Painted>();
+  readonly #callout = createMemo<Callout | null>();
+  readonly #quietItems = new WeakMap<DisplayItem, DisplayItem>();
+
+  constructor(
+    measure: MeasureText,
+    viewport: ClusterViewport,
+    scale: number,
+    display: ClusterDisplay,
+  ) {
+    this.#measure = measure;
+    this.#viewport = viewport;
+    this.#scale = scale;
+    this.#colors = sceneColors(display.theme);
+    this.#keepsContrast = display.moreContrast ?? false;
+  }
+
+  #quiet(item: DisplayItem): DisplayItem {
+    if (this.#keepsContrast) return item;
+    const result = this.#quietItems.get(item) ?? quiet(item, this.#colors);
+    this.#quietItems.set(item, result);
+    return result;
+  }
+
+  #place(label: string, parts: ShownSubject['parts'], items: Items, isSubject: ItemTest) {
+    const { widthPx, area } = this.#viewport;
+    const obstacles = [
+      ...items.flatMap((item) => obstaclesOf(item, isSubject(item))),
+      // A card has free space, which the label of something in it may use.
+      ...[...parts].flatMap(([part, boxes]) =>
+        /^(machine|nodes)/.test(part) ? [] : boxes.map((box) => ({ box, cost: COSTS.subject })),
+      ),
+    ];
+    const fontPx = calloutFontPx(widthPx, this.#scale);
+    const bounds = rect(2, area.y, widthPx - 4, area.h + 2);
+    return placeCallout(
+      { label, anchors: anchorsOf(parts), obstacles, area: bounds, fontPx },
+      this.#measure,
+    );
+  }
+
+  #drawOverlay(parts: ShownSubject['parts'], callout: Callout | null): Items {
+    const pen = new Pen(this.#colors, this.#measure);
+    if (!callout) return pen.items;
+    for (const [part, [box]] of parts) {
+      if (!part.startsWith('power:') || !box || box.w > box.h + 1) continue;
+      const { x, y } = center(box);
+      const style = { stroke: pen.colors.text, width: 2 * this.#scale };
+      pen.circle(`subject.${part}`, 'mark', x, y, box.w / 2 - 1, style);
+    }
+    drawCallout(pen, callout);
+    return pen.items;
+  }
+
+  #paint(
+    frame: Frame,
+    { parts: ids, label }: Subject,
+    isPlaying: boolean,
+    previous?: Painted,
+  ): Painted {
+    const { model, ground, actors, front, boxes } = frame;
+    const isSubject = createSubjectTest(model, ids, actors);
+    const failed = model.flights.filter(({ lost, kind }) => lost !== null || kind === 'refusal');
+    const isKept: ItemTest = (item) =>
+      !NOTE_ID.test(item.id) || isSubject(item) || failed.some(({ id }) => String(id) === item.of);
+    const still = (isPlaying ? actors : [...actors, ...front]).filter(isKept);
+    const find = createPartFinder(model, still, boxes);
+    const parts = new Map(
+      label ? ids.map((id) => [id, find(isPlaying ? steadyPart(id) : id)]) : [],
+    );
+    // During playback, the label moves only if its subject does.
+    const callout = this.#callout(
+      [label, isPlaying ? JSON.stringify(anchorsOf(parts)) : frame],
+      () => (label ? this.#place(label, parts, [...ground, ...still], isSubject) : null),
+    );
+    // An opened machine stays in full color unless the subject is one of its parts.
+    const isInside = actors.some((item) => item.of === 'inside' && isSubject(item));
+    const isChosen: ItemTest = ({ of, id }) =>
+      of === 'inside' ? !isInside : /^(selection|frames)/.test(id);
+    const restyle = (items: Items): Items =>
+      withoutCovered(items.filter(isKept), callout).map((item) => {
+        if (isSubject(item)) return label ? strong(item, this.#colors, this.#scale) : item;
+        return isChosen(item) ? item : this.#quiet(item);
+      });
+    const restyled = restyle(actors);
+    return {
+      actors: previous && isDeepEqual(previous.actors, restyled) ? previous.actors : restyled,
+      overlay: this.#drawOverlay(parts, callout),
+      shown: { parts, label: callout?.box ?? null },
+      restyle,
+    };
+  }
+
+  /** Between two events, only the `front` layer is recolored. */
+  frame(
+    frame: Frame,
+    { isPlaying = false, shownUs }: ClusterDisplay,
+  ): Layers & { shown?: ShownSubject } {
+    const { model, ground, front } = frame;
+    const { subject } = model;
+    if (!subject) return { ground, actors: frame.actors, front };
+    const { actors, overlay, shown, restyle } = this.#painted(
+      [model, frame.actors, isPlaying || shownUs],
+      (previous) => this.#paint(frame, subject, isPlaying, previous),
+    );
+    return { ground, actors, front: [...restyle(front), ...overlay], shown };
+  }
+}

@@ -37,6 +37,9 @@ const RIGHT_TO_LEFT =
 export const quoteWord = (word: string): string =>
   RIGHT_TO_LEFT.test(word) ? `“\u2068${word}\u2069”` : `“${word}”`;
 
+/** Marks a row's numeric key, which would otherwise look like an LSN. */
+export const markRowId = (key: string): string => (/^\d+$/.test(key) ? `#${key}` : key);
+
 export const NO_ROW = 'no row';
 
 /** Quotes a row's value, which is null if the row does not exist. */

@@ -40,6 +40,12 @@ const BLOCKED_GROUP_DETAILS: readonly ClusterDetail[] = ['axis', 'vcl'];
 
 const LSN_MARKS = [...RECOVERY_DETAILS, 'vcl', 'recovery details'] as const;
 
+const hiddenMarks = ({ hide = [] }: ClusterOptions) =>
+  hide.includes('lsns') ? [...hide, ...LSN_MARKS] : hide;
+
+const recoveryDetails = ({ hide }: ClusterOptions): readonly ClusterDetail[] =>
+  hide?.includes('recovery details') ? [] : RECOVERY_DETAILS;
+
 export function createContext(source: ClusterSource, options: ClusterOptions): Context {
   const { view, write } = source;
   const recovering = findRecoveringInstance(view);
@@ -48,11 +54,10 @@ export function createContext(source: ClusterSource, options: ClusterOptions): C
   const isRecovery = recovering !== undefined || hasRecovered || options.follows === 'recovery';
   const { config, firstLsn } = source.inspect(({ network }) => network.cluster);
   const hasRawRecords = config.source === 'records';
-  const { hide = [] } = options;
-  const hidden = hide.includes('lsns') ? [...hide, ...LSN_MARKS] : hide;
+  const hidden = hiddenMarks(options);
   const details = [
     ...(options.show ?? []),
-    ...(isRecovery && !hidden.includes('recovery details') ? RECOVERY_DETAILS : []),
+    ...(isRecovery ? recoveryDetails(options) : []),
     ...(hasRawRecords ? RAW_RECORD_DETAILS : []),
     ...(view.volume.blockingRecord && view.groups.length > 1 ? BLOCKED_GROUP_DETAILS : []),
   ];

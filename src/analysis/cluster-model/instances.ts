@@ -120,8 +120,8 @@ function shownPages(
   const awaited = (isCalm ? instance.pendingReads.slice(0, 1) : []).map(
     ({ page }) => ({ page, state: 'awaited' }) as const,
   );
-  const isChanged = ({ lsn, kind }: InstanceView['cache'][number]): boolean =>
-    isCalm && kind === 'leaf' && (write?.records.includes(lsn) ?? false);
+  const isChanged = ({ lsn, kind, durable }: InstanceView['cache'][number]): boolean =>
+    isCalm && !durable && kind === 'leaf' && (write?.records.includes(lsn) ?? false);
   const changed = instance.cache.find(isChanged);
   const others = instance.cache.slice(0, SHOWN_PAGE_COUNT + 1).filter((each) => each !== changed);
   const cached = others.map(({ page }) => ({ page, state: 'cached' as const }));

@@ -1,6 +1,6 @@
 /** Chooses the columns of the logs, and the lines and brackets that go with them. */
 
-import { isRecordAnnulled } from '../../sim/aurora/view/record-state.ts';
+import { hasLiveRecord, isRecordAnnulled } from '../../sim/aurora/view/record-state.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { TruncationRangeView } from '../../sim/aurora/volume/control-views.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
@@ -150,6 +150,17 @@ const isLeftOut = ({ view, write, hides, shows }: Context, { lsn, group }: Known
   lsn < (write?.records[0] ?? 0) &&
   isRecordAnnulled(view, lsn, group ?? undefined);
 
+/** The row's record stands for the write's other records, as long as they share its fate. */
+function foldedLsns(context: Context): readonly Lsn[] {
+  const { view, group, request, hides, shows } = context;
+  const rowLsn = request.change?.lsn;
+  if (rowLsn === undefined || !hides('write parts') || shows('axis')) return [];
+  const sharesFate = (lsn: Lsn): boolean =>
+    isRecordAnnulled(view, lsn) === isRecordAnnulled(view, rowLsn) &&
+    group.segments.every((each) => hasLiveRecord(each, lsn) === hasLiveRecord(each, rowLsn));
+  return writeInView(context)?.records.filter((lsn) => lsn !== rowLsn && sharesFate(lsn)) ?? [];
+}
+
 export function deriveColumns(context: Context): readonly Column[] {
   const { view, lsnsPerColumn } = context;
   if (lsnsPerColumn > 1) return rangeColumns(context, lsnsPerColumn);
@@ -168,13 +179,15 @@ export function deriveColumns(context: Context): readonly Column[] {
   const shown = abridged ?? latest.slice(-MAX_COLUMNS);
   // Without an axis, nothing would explain a line where a recovery skipped LSNs.
   const marksJumps = !isOneGroup && (context.shows('axis') || !context.hides('recovery details'));
-  return shown.map((record, k) => ({
+  const folded = foldedLsns(context);
+  const columns = shown.map((record, k) => ({
     ...record,
     issuedUs: abridged ? null : record.issuedUs,
     isAnnulled: isRecordAnnulled(view, record.lsn, record.group ?? undefined),
     followsRecovery: ranges.some(({ upTo }) => record.lsn === upTo + 1),
     followsJump: marksJumps && record.lsn - (shown[k - 1]?.lsn ?? record.lsn) > 1,
   }));
+  return columns.filter(({ lsn }) => !folded.includes(lsn));
 }
 
 function mtrSpans(columns: readonly Column[]): readonly LogSpan[] {
@@ -197,7 +210,7 @@ export function durableLsn({ view, writer, history, attempt }: Context): Lsn {
   return attempt()?.points?.vdl ?? before ?? records[0]?.prevVolumeLsn ?? view.volume.vdl;
 }
 
-const DURABLE_WORDINGS = ['confirmed durable', 'durable'];
+const DURABLE_WORDINGS = ['durable up to here', 'durable'];
 
 function recoveryMarkers({ view, attempt, history, hides }: Context): readonly LogMarker[] {
   const [vdl, before] = [attempt()?.points?.vdl, attempt()?.oldWriter.vdl ?? null];
@@ -247,6 +260,7 @@ export const deriveLog = (context: Context, columns: readonly Column[]): LogMode
   isWhole:
     context.shows('all columns') ||
     (context.hasRawRecords && columns.some(({ followsJump }) => followsJump)),
+  hidesLsns: context.hides('lsns'),
   hasAxis: context.shows('axis'),
   spans: context.shows('mtrs') ? mtrSpans(columns) : null,
   markers: [...(context.options.markers ?? []), ...durableMarkers(context)],

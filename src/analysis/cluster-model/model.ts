@@ -44,6 +44,8 @@ export interface ClusterModel {
   readonly count: QuorumCount | null;
   readonly client: ClientModel | null;
   readonly services: readonly ServiceModel[];
+  /** The stopwatch. `since` ends its reading, as in "7.2 s since the crash". */
+  readonly elapsed?: { readonly fromUs: Micros; readonly since: string } | null;
   /** A label that counts the machines missing from `zones`. It replaces the control plane's label. */
   readonly omitted?: Wordings;
   readonly flights: readonly FlightView[];
@@ -94,7 +96,7 @@ export type WireState = 'idle' | 'acked' | 'broken';
 export interface InstanceModel extends MachineModel {
   readonly role: 'Writer' | 'New writer' | 'Old writer' | 'Read replica';
   readonly names: Wordings;
-  /** A few pages of its buffer cache. An `awaited` page has been requested from storage. */
+  /** A few pages of its buffer cache. A `changed` one is not yet durable, and an `awaited` one is being read. */
   readonly pages: readonly {
     readonly page: PageNo;
     readonly state: 'cached' | 'changed' | 'awaited';
@@ -161,6 +163,8 @@ export interface NodeModel extends MachineModel {
   /** The page that the node is reconstructing or has just sent, and the records that it applies. */
   readonly rebuild: {
     readonly page: PageNo;
+    /** The instance that asked for the page. */
+    readonly instance: string;
     readonly applied: readonly Lsn[];
     readonly left: readonly Lsn[];
   } | null;
@@ -201,6 +205,10 @@ export interface LogModel {
   /** True if every column must be shown, however narrow the picture is. */
   readonly isWhole?: boolean;
   readonly valueRecord?: ValueRecord | null;
+  /** Redo up to this LSN is green wherever it is drawn, and later redo is amber. */
+  readonly durableLsn?: Lsn;
+  /** True if an opened machine leaves out its LSNs and its read point. */
+  readonly hidesLsns?: boolean;
   readonly hasAxis: boolean;
   /** Brackets above the axis: mini-transactions, or transactions with a name. Null for none. */
   readonly spans: readonly LogSpan[] | null;

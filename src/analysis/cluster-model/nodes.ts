@@ -122,7 +122,7 @@ function activityNote(
 ): Note | null {
   if (rebuild) return rebuildNote(rebuild);
   return marks?.includes('queued')
-    ? { wordings: ['writing its log', 'logging'], tone: 'redo' }
+    ? { wordings: ['writing its log', 'logging'], tone: 'plain' }
     : ack;
 }
 

@@ -89,7 +89,7 @@ export type ClusterPart =
   | 'lsns'
   /** The wire and the messages that take redo to a replica, what it does with them, and its lag. */
   | 'replica stream'
-  /** The followed write's undo and commit records, and the label that names them. */
+  /** The followed write's undo and commit records, and the labels of its parts and size. */
   | 'write parts'
   /** The notes that number the acks, such as "1st ack". */
   | 'ack order'

@@ -6,6 +6,7 @@ import { isAbout } from '../../text/subject.ts';
 import { deriveClient } from './client.ts';
 import { type Context, createContext } from './context.ts';
 import { deriveCount } from './count.ts';
+import { deriveElapsed } from './elapsed.ts';
 import { visibleFlights } from './flights.ts';
 import { deriveInstance } from './instances.ts';
 import { deriveColumns, deriveLog, durableLsn } from './log.ts';
@@ -91,15 +92,16 @@ export function deriveOutside(source: ClusterSource, options: ClusterOptions = {
   for (const { segments } of view.groups)
     for (const segment of segments) segmentsByHost.get(segment.host)?.push(segment);
   const columns = deriveColumns(context);
-  const valueRecord = deriveValueRecord(context);
+  const vdl = durableLsn(context);
+  const valueRecord = deriveValueRecord(context, vdl);
   const inputs = {
     columns,
     count: deriveCount(context),
-    vdl: durableLsn(context),
+    vdl,
     valueRecord,
   };
   const { pinned = null } = options;
-  const log = { ...deriveLog(context, columns), valueRecord };
+  const log = { ...deriveLog(context, columns), valueRecord, durableLsn: vdl };
   const model: ClusterModel = {
     zones: view.zones.map((zone) => deriveZone(context, zone, segmentsByHost, inputs)),
     log,
@@ -109,6 +111,7 @@ export function deriveOutside(source: ClusterSource, options: ClusterOptions = {
     count: inputs.count,
     client: deriveClient(context),
     services: deriveServices(context),
+    elapsed: deriveElapsed(context),
     flights: visibleFlights(context),
     hasHeadStart: shows('head start'),
     copies: [...activeCopies(context), ...(options.copies ?? [])],

@@ -38,7 +38,8 @@ function appliedRecords(
 function sentPage(context: Context, { id, segments }: HostView) {
   const { view, page } = context;
   const flight = view.flights.findLast(({ kind, fromHost }) => kind === 'page' && fromHost === id);
-  if (flight && flight.page !== null) return { segment: flight.from, page: flight.page };
+  if (flight && flight.page !== null)
+    return { segment: flight.from, page: flight.page, instance: flight.to };
   return page?.stages[3] && segments.includes(page.segment) && isReadInView(context) ? page : null;
 }
 
@@ -48,10 +49,20 @@ function findRebuild(context: Context, host: HostView): NodeModel['rebuild'] {
   const lsnsOf = (records: readonly { readonly lsn: Lsn }[]) => records.map(({ lsn }) => lsn);
   const rebuild = view.rebuilds.findLast((each) => each.host === host.id);
   if (rebuild)
-    return { page: rebuild.page, applied: lsnsOf(rebuild.done), left: lsnsOf(rebuild.left) };
+    return {
+      page: rebuild.page,
+      instance: rebuild.instance,
+      applied: lsnsOf(rebuild.done),
+      left: lsnsOf(rebuild.left),
+    };
   const sent = sentPage(context, host);
   return (
-    sent && { page: sent.page, applied: appliedRecords(context, sent.segment, sent.page), left: [] }
+    sent && {
+      page: sent.page,
+      instance: sent.instance,
+      applied: appliedRecords(context, sent.segment, sent.page),
+      left: [],
+    }
   );
 }
 

@@ -3,7 +3,7 @@ import type { Lsn, PageNo } from '../../sim/database/ids.ts';
 import type { RowValue } from '../history/row/row-value.ts';
 
 export interface RowModel {
-  /** A name such as "order 1900". */
+  /** A name such as "order #1900". */
   readonly name: string;
   readonly page: PageNo;
   /** The values that messages in flight carry, by `FlightView.id`. */
@@ -15,6 +15,8 @@ export interface PageValue {
   readonly value: RowValue;
   /** True if the followed record has been applied to this copy. */
   readonly isChanged: boolean;
+  /** True if that record is durable. */
+  readonly isDurable: boolean;
 }
 
 export interface DiskValue extends PageValue {
@@ -42,6 +44,7 @@ export type RowActivity =
 export interface ValueRecord {
   readonly lsn: Lsn;
   readonly value: RowValue;
+  readonly isDurable: boolean;
   /** True if later records must not scroll it out of view. */
   readonly isPinned: boolean;
   /** Names the write, and says what each of its records is. Null if a read is followed alone. */

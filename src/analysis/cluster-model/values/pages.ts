@@ -23,7 +23,8 @@ import type {
 
 function pageValue(page: Page, row: RowAddress, record: ValueRecord | null): PageValue {
   const value = valueInPage(page, row);
-  return { value, isChanged: record !== null && page.lsn >= record.lsn && value === record.value };
+  const isChanged = record !== null && page.lsn >= record.lsn && value === record.value;
+  return { value, isChanged, isDurable: isChanged && record.isDurable };
 }
 
 /** Returns null unless one of a node's `segments` stores the row's page. */
@@ -60,8 +61,8 @@ function readActivity(
   return sender ? { kind: 'fetched', host: hostOf(sender) } : { kind: 'cache hit' };
 }
 
-function writeActivity({ write, group, request: { change } }: Context): RowActivity | null {
-  if (!write || !change || write.isInterrupted) return null;
+function writeActivity({ write, group, hides, request: { change } }: Context): RowActivity | null {
+  if (!write || !change || write.isInterrupted || hides('write parts')) return null;
   const isSent = write.groups.some(({ id, isSent }) => id === group.id && isSent);
   if (!isSent || write.isDurable) return { kind: 'changed', before: change.before };
   const sent = write.logged.filter((record) => record.group === group.id);

@@ -1,7 +1,8 @@
 /** Finds the followed row in the log and on the wires. */
 
 import type { AuroraMessage } from '../../../sim/aurora/aurora-event.ts';
-import { recordState } from '../../../sim/aurora/view/record-state.ts';
+import { isRecordAnnulled, recordState } from '../../../sim/aurora/view/record-state.ts';
+import type { Lsn } from '../../../sim/database/ids.ts';
 import { isConsoleSession } from '../../../sim/database/statements/connections.ts';
 import {
   type RowAddress,
@@ -15,27 +16,29 @@ import { rowName } from './request.ts';
 
 const ROLES = { undo: 'undo', data: 'row', commit: 'commit', clr: 'rollback' } as const;
 
+function labeledWrite({ write, hides }: Context): ValueRecord['write'] {
+  if (!write || hides('write parts')) return null;
+  return {
+    name: isConsoleSession(write.session) ? 'your write' : 'one write',
+    records: write.logged.map(({ lsn, kind }) => ({ lsn, role: ROLES[kind] })),
+  };
+}
+
 /** Returns the write's own record or, for a read, the latest record of the row that it can see. */
-export function deriveValueRecord(context: Context): ValueRecord | null {
-  const { request, write, options, history } = context;
+export function deriveValueRecord(context: Context, vdl: Lsn): ValueRecord | null {
+  const { view, request, options, history } = context;
   const { row, change, read } = request;
-  if (write && change) {
-    const name = isConsoleSession(write.session) ? 'your write' : 'one write';
-    const records = write.logged.map(({ lsn, kind }) => ({ lsn, role: ROLES[kind] }));
+  const at = (lsn: Lsn) => ({ lsn, isDurable: lsn <= vdl && !isRecordAnnulled(view, lsn) });
+  if (change) {
     const isPinned = options.follows === 'write' || options.follows === 'read';
-    return {
-      lsn: change.lsn,
-      value: change.after,
-      isPinned,
-      write: context.hides('write parts') ? null : { name, records },
-    };
+    return { ...at(change.lsn), value: change.after, isPinned, write: labeledWrite(context) };
   }
   if (!row || !read) return null;
   const { records, issuedUs } = history();
   for (const record of records.toReversed()) {
     const value = valueInRecord(record, row);
     if (value !== undefined && (issuedUs.get(record.lsn) ?? 0) <= read.sinceUs)
-      return { lsn: record.lsn, value, isPinned: false, write: null };
+      return { ...at(record.lsn), value, isPinned: false, write: null };
   }
   return null;
 }

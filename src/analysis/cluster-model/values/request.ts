@@ -2,7 +2,7 @@
 
 import { displayKey } from '../../../sim/database/collation.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
-import { quoteRowValue } from '../../../text/word.ts';
+import { markRowId, quoteRowValue } from '../../../text/word.ts';
 import { isRowStatement } from '../../history/row/locate-row.ts';
 import { type RowRead, valueInReply } from '../../history/row/row-read.ts';
 import { formatValue, type RowAddress } from '../../history/row/row-value.ts';
@@ -10,7 +10,7 @@ import type { Wordings } from '../model.ts';
 
 export function rowName(statement: Statement, { key }: RowAddress): string {
   const isOrder = isRowStatement(statement) && statement.table.table === 'orders';
-  return `${isOrder ? 'order' : 'row'} ${displayKey(key)}`;
+  return `${isOrder ? 'order' : 'row'} ${markRowId(`${displayKey(key)}`)}`;
 }
 
 /** Returns the constant that a statement writes to the row, if it has exactly one. */
@@ -23,7 +23,7 @@ function writtenConstant(statement: Statement, { column }: RowAddress) {
   return first && !second && 'value' in first ? first.value : undefined;
 }
 
-/** Returns one or two short lines, such as "set order 1900" and "to “lamp”". */
+/** Returns one or two short lines, such as "set order #1900" and "to “lamp”". */
 export function requestLines(statement: Statement, row: RowAddress | null): readonly string[] {
   if (!isRowStatement(statement)) return [];
   const abbreviated = [`${statement.kind.toUpperCase()} ${statement.table.table}`];

@@ -11,7 +11,7 @@ const CHECK_PATH = 'M-3.6 0.2 -1 2.9 3.8 -2.6';
 const CROSS_PATH = 'M-3 -3 3 3M3 -3 -3 3';
 const TONES = {
   idle: 'plain',
-  waiting: 'redo',
+  waiting: 'plain',
   committed: 'ack',
   answered: 'page',
   failed: 'fail',
@@ -67,7 +67,7 @@ function drawNarrowLabels(pen: Pen, client: ClientModel, layout: ClusterLayout):
     style.face,
     style.maxWidth,
   );
-  pen.text('request-0', text, bands.x, baseline - 18, style);
+  pen.text('request-0', text, bands.x, baseline - 17, style);
 }
 
 function drawWideLabels(pen: Pen, client: ClientModel, layout: ClusterLayout): void {

@@ -1,4 +1,5 @@
 /** Draws the writer's count of acks: a hexagon with one sector for each segment of the group. */
+
 import { easeCubicOut } from 'd3-ease';
 import type {
   QuorumCount,
@@ -19,6 +20,7 @@ import {
 import type { Pen } from '../drawing/pen.ts';
 import { sectorHatchPath } from '../drawing/sector-hatch.ts';
 import type { FrameDisplay } from './display.ts';
+import type { InstancePlace } from './layout/types.ts';
 import { baselineAt, fitText, font } from './marks.ts';
 
 /** From these radii, the hexagon holds its number, then also its unit, then the nodes' names. */
@@ -30,14 +32,17 @@ interface Dial extends Point {
   readonly r: number;
   /** The area for the unit, if the hexagon is too small to hold it. */
   readonly label: Rect | null;
+  /** True if the label is too far from the number to continue it, and so repeats it. */
+  readonly isLabelApart?: boolean;
 }
 
 /** Places a hexagon in `area`, with its unit inside it, below it or beside it. */
-function placeDial(area: Rect): Dial {
+function placeDial(area: Rect, line?: Rect): Dial {
   const { x, y } = center(area);
   const radiusIn = (w: number, h: number): number =>
     Math.floor(Math.min(h, w / HEXAGON_ASPECT) / 2);
   const r = radiusIn(area.w, area.h);
+  if (line) return { x, y, r, label: line, isLabelApart: true };
   if (r >= MIN_RADIUS_PX.unit) return { x, y, r, label: null };
   const above = radiusIn(area.w, area.h - UNIT_LINE_PX);
   if (above >= MIN_RADIUS_PX.number || (area.w < 70 && above >= 8)) {
@@ -53,24 +58,12 @@ function placeDial(area: Rect): Dial {
   return { x: area.x + area.w - w / 2, y, r, label: rect(area.x, y - 8, area.w - w - 4, 16) };
 }
 
-function namedSetWordings(name: string, value: number, needed: number | null): Wordings {
-  if (needed === null) return [name];
-  // “5 of 4” would read as a mistake.
-  return [value > needed ? `${name} ≥ ${needed}` : `of ${needed} ${name}`, name];
-}
-
-function unitWordings(
-  { unit, result, ackOrder }: QuorumCount,
-  { value, needed, name, sectors }: QuorumSetCount,
-): Wordings {
-  if (unit === 'nodes up') return [`${name} ${plural(value, 'node')} up`.trim(), 'up'];
-  if (unit === 'complete') return [unit];
+/** The count has one form before and after its quorum: "2 acks, needs 4". */
+function readingOf({ unit }: QuorumCount, { needed, name }: QuorumSetCount, value: number) {
+  if (unit === 'nodes up') return { nouns: [`${name} ${plural(value, 'node')} up`.trim(), 'up'] };
+  if (unit === 'complete') return { nouns: [unit] };
   const noun = unit === 'acks' ? plural(value, 'ack') : plural(value, 'reply', 'replies');
-  if (name) return namedSetWordings(name, value, needed);
-  if (unit === 'replies' || needed === null) return [noun];
-  if (result === 'durable' && ackOrder)
-    return [`of ${sectors.length} acks`, `of ${sectors.length}`];
-  return result ? [`${noun}: ${result}`, result, noun] : [`of ${needed} acks`, `of ${needed}`];
+  return { nouns: [name || noun], ...(needed !== null && { goal: `needs ${needed}` }) };
 }
 
 function drawSector(
@@ -126,48 +119,60 @@ function shapeFor(r: number): HexagonShape {
   return { r: r * 0.92, hole, gap: clamp(r / 28, 1, 3), pairGap: clamp(r / 14, 1.5, 6) };
 }
 
-function drawReading(
-  pen: Pen,
+/** Returns the wordings of the one line beside a small hexagon. */
+function lineWordings(
+  count: QuorumCount,
+  set: QuorumSetCount,
   value: number,
-  units: Wordings,
-  { x, y, r, label }: Dial,
-  isMet: boolean,
-): void {
-  const { colors } = pen;
-  const [fill, muted] = isMet ? [colors.ackText, colors.ackText] : [colors.text, colors.muted];
-  const unitFace = font(r >= 84 ? 13 : 12, 600);
-  const hasNumber = r >= MIN_RADIUS_PX.number;
-  if (hasNumber) {
-    const face = font(Math.max(13, Math.round(r * 0.62)), 750);
-    pen.text('count', String(value), x, baselineAt(label ? y : y - r * 0.14, face), {
-      face,
-      fill,
-      align: 'center',
-    });
+  dial: Dial,
+): Wordings {
+  const { nouns, goal } = readingOf(count, set, value);
+  const whole = goal ? [`${nouns[0]}, ${goal}`] : [];
+  const numbered = [...whole, ...nouns].map((text) => `${value} ${text}`);
+  if (dial.r < MIN_RADIUS_PX.number || dial.isLabelApart) return [...numbered, `${value}`];
+  // Of several sets, each must keep its name.
+  const short = set.name ? `${set.name} ≥ ${set.needed}` : goal;
+  return [...whole, ...(goal && short ? [short] : []), ...nouns];
+}
+
+function drawReading(pen: Pen, count: QuorumCount, set: QuorumSetCount, value: number, dial: Dial) {
+  const { ackText, text, muted } = pen.colors;
+  const { x, y, r, label } = dial;
+  const [strong, plain] = isReached(count, set) ? [ackText, ackText] : [text, muted];
+  const small = font(r >= 84 ? 13 : 12, 600);
+  const put = (name: string, words: string, at: Point, face = small, fill = plain) =>
+    pen.text(name, words, at.x, baselineAt(at.y, face), { face, fill, align: 'center' });
+  const large = font(Math.max(13, Math.round(r * (label ? 0.62 : 0.5))), 750);
+  if (label) {
+    if (r >= MIN_RADIUS_PX.number) put('count', `${value}`, dial, large, strong);
+    put(
+      'needed',
+      fitText(pen, lineWordings(count, set, value, dial), small, label.w),
+      center(label),
+    );
+    return;
   }
-  const wordings = hasNumber ? units : [...units.map((unit) => `${value} ${unit}`), `${value}`];
-  const text = fitText(pen, wordings, unitFace, label?.w ?? r * shapeFor(r).hole * 1.5);
-  const at = label ? center(label) : { x, y: y + r * 0.23 };
-  pen.text('needed', text, at.x, baselineAt(at.y, unitFace), {
-    face: unitFace,
-    fill: muted,
-    align: 'center',
-  });
+  const { nouns, goal = '' } = readingOf(count, set, value);
+  const unitY = y + (goal ? 4 : 13);
+  put('count', `${value}`, { x, y: unitY - 6 - large.size / 2 }, large, strong);
+  put(
+    'needed',
+    fitText(pen, nouns, small, r * shapeFor(r).hole * 1.5),
+    { x, y: unitY },
+    small,
+    strong,
+  );
+  put('goal', goal, { x, y: unitY + 14 });
 }
 
-/** Returns the line under the unit. Without it, six replies would seem to be required. */
-function footerOf({ unit, result, ackOrder }: QuorumCount, { needed, name }: QuorumSetCount) {
-  if (unit === 'replies') return needed === null || name ? null : `needs ${needed}`;
-  return ackOrder && result === 'durable' ? result : null;
-}
+const isReached = ({ unit }: QuorumCount, { isMet }: QuorumSetCount): boolean =>
+  isMet && unit !== 'nodes up';
 
-function drawSet(pen: Pen, count: QuorumCount, set: QuorumSetCount, area: Rect): void {
+function drawSet(pen: Pen, count: QuorumCount, set: QuorumSetCount, dial: Dial): void {
   const { colors } = pen;
-  const dial = placeDial(area);
   const { x, y, r } = dial;
-  const [isMet, counted] =
-    count.unit === 'nodes up' ? [false, colors.tick] : [set.isMet, colors.ack];
-  const edge = isMet
+  const counted = count.unit === 'nodes up' ? colors.tick : colors.ack;
+  const edge = isReached(count, set)
     ? { stroke: colors.ackStroke, width: clamp(r / 20, 2, 4) }
     : { stroke: colors.lineStrong, width: 1.25 };
   pen.path('outline', 'seal', hexagonPath(r), [x, y, 1], { fill: colors.card, ...edge });
@@ -178,20 +183,14 @@ function drawSet(pen: Pen, count: QuorumCount, set: QuorumSetCount, area: Rect):
     pen.withOwner(`${pen.owner}${sector.slot}`, 1, () =>
       drawSector(pen, sector, dial, shapeFor(r), counted, isLate(sector)),
     );
-  const value = set.value - set.sectors.filter(isLate).length;
-  const footer = r >= MIN_RADIUS_PX.unit ? footerOf(count, set) : null;
-  drawReading(pen, value, unitWordings(count, set), footer ? { ...dial, y: y - 6 } : dial, isMet);
-  if (footer)
-    pen.text('result', footer, x, y + r * 0.23 + 11, {
-      face: font(12, 600),
-      fill: isMet ? colors.ackText : colors.muted,
-      align: 'center',
-    });
+  drawReading(pen, count, set, set.value - set.sectors.filter(isLate).length, dial);
 }
 
 /** Draws one hexagon for each quorum set, side by side, and the word that joins two of them. */
-export function drawCount(pen: Pen, count: QuorumCount, area: Rect, card: Rect): void {
+export function drawCount(pen: Pen, count: QuorumCount, place: InstancePlace): void {
   const { sets, operator } = count;
+  const { box: card, count: area, countLine } = place;
+  if (!area) return;
   const { colors } = pen;
   // Several hexagons stay inside the card.
   const top = sets.length > 1 ? Math.max(area.y, card.y + 3) : area.y;
@@ -205,7 +204,12 @@ export function drawCount(pen: Pen, count: QuorumCount, area: Rect, card: Rect):
       cellW - (columns - 1) * 2,
       cellH,
     );
-    pen.withOwner(k === 0 ? 'seat:' : `seat${k}:`, 1, () => drawSet(pen, count, set, cell));
+    const lineW = (countLine?.w ?? 0) / sets.length;
+    const dial = placeDial(
+      cell,
+      countLine && { ...countLine, x: countLine.x + k * lineW, w: lineW },
+    );
+    pen.withOwner(k === 0 ? 'seat:' : `seat${k}:`, 1, () => drawSet(pen, count, set, dial));
   });
   const face = font(12, 600);
   const { y, r } = placeDial(rect(area.x, top, cellW - 2, cellH));
@@ -221,14 +225,14 @@ export function drawCount(pen: Pen, count: QuorumCount, area: Rect, card: Rect):
 export function drawQuorumRipple(
   pen: Pen,
   { reachedUs }: QuorumCount,
-  area: Rect,
+  { count: area, countLine }: InstancePlace,
   display: FrameDisplay,
 ): void {
   const { shownUs, rateUs, isPlaying, reducedMotion } = display;
-  if (reachedUs === null || reducedMotion || !isPlaying) return;
+  if (!area || reachedUs === null || reducedMotion || !isPlaying) return;
   const progress = (shownUs - reachedUs) / (rateUs * RIPPLE_SECONDS);
   if (progress < 0 || progress >= 1) return;
-  const { x, y, r } = placeDial(area);
+  const { x, y, r } = placeDial(area, countLine);
   const stroke = { stroke: pen.colors.ackStroke, width: 1 + 7 * (1 - progress) };
   pen.withOwner('wave', 0.75 * (1 - progress), () =>
     pen.path('outline', 'light', hexagonPath(r), [x, y, 1 + 0.7 * easeCubicOut(progress)], stroke),

@@ -11,7 +11,11 @@ export const recordEntry = (mark: RecordMark, name: string, description: string)
 /** The marks in the storage nodes' logs. */
 export const CLUSTER_LOG_LEGEND: readonly LegendEntry[] = [
   recordEntry('queued', 'In memory', 'the node has received the record, but not yet stored it'),
-  recordEntry('pending', 'On disk', 'stored on this node, but not yet durable'),
+  recordEntry(
+    'pending',
+    'Not yet durable',
+    'amber in a log, a message or a page: a crash may lose it',
+  ),
   recordEntry('durable', 'Durable record', 'a record of the latest write, at or below the VDL'),
   recordEntry('earlier', 'Earlier record', 'a durable record of an earlier write'),
   recordEntry('collected', 'Garbage collected', 'merged into its page and removed from the log'),

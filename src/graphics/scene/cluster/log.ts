@@ -11,6 +11,7 @@ import type {
 import type { Rect } from '../drawing/display-list.ts';
 import { bottom, center, clamp, insetRect, overlaps, rect, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
+import { pointOnRoute } from '../drawing/route.ts';
 import { createCanvasFont } from '../theme/fonts.ts';
 import {
   type Axis,
@@ -21,6 +22,7 @@ import {
 } from './columns/axis.ts';
 import { drawGossipFrame } from './columns/gossip.ts';
 import type { FrameDisplay } from './display.ts';
+import { routeBetween } from './layout/routes.ts';
 import type { ClusterLayout, NodePlace } from './layout/types.ts';
 import {
   DASH,
@@ -31,6 +33,7 @@ import {
   drawTag,
   fitText,
   font,
+  redoPen,
   TAG_HEIGHT_PX,
   tagWidth,
   textColor,
@@ -54,12 +57,17 @@ function recordAt(
   const x = axis.xs[k] ?? 0;
   if (k !== axis.wide?.index) return { x, y: logY, ...record };
   const w = layout.columns.pitch + extraWidthPx(axis, layout, k) - (layout.isNarrow ? 1 : 4);
-  return { x, y: logY, w, h: Math.max(record.h, Math.min(15, box.h - 3)) };
+  return {
+    x,
+    y: logY,
+    w: Math.min(w, axis.wide.px),
+    h: Math.max(record.h, Math.min(15, box.h - 1)),
+  };
 }
 
 /**
- * Draws an arrow from the stored page, past each record that a read applies to it, and out of the
- * node. The page on disk does not change.
+ * Draws an arrow from the stored page, past each record that a read applies to it, and onto the
+ * wire to its reader. The page on disk does not change.
  */
 function drawRebuild(
   pen: Pen,
@@ -68,13 +76,12 @@ function drawRebuild(
   axis: Axis,
   layout: ClusterLayout,
 ): void {
-  const { left } = layout.columns;
   if (!rebuild || !place.disk) return;
-  const { logY, record, box } = place;
+  const { logY, box } = place;
   const page = pageStack(place.disk);
   // On a phone, the node's name is above its log, so the line runs below it.
   const isUnderName = logY > center(box).y + 2;
-  const y = isUnderName ? bottom(box) - 4 : Math.max(box.y + 5, logY - record.h / 2 - 9);
+  const y = isUnderName ? bottom(box) - 2 : Math.max(box.y + 2, logY - 27);
   const applied = rebuild.applied
     .map((lsn) => axis.lsns.indexOf(lsn))
     .filter((k) => columnOpacity(axis, layout, k) === 1)
@@ -87,8 +94,13 @@ function drawRebuild(
     applied.flatMap(({ x }) => [x, logY, x, y]),
     style,
   );
-  pen.poly('rebuild', 'mark', [pageX, logY, pageX - 8, logY, pageX - 8, y, left - 4, y], style);
-  drawArrowhead(pen, { x: pageX, y }, { x: left - 4, y }, style.stroke);
+  const wire = routeBetween(layout, place.id, rebuild.instance);
+  const port = wire ? pointOnRoute(wire, 0) : { x: box.x, y: logY };
+  const tip = wire ? pointOnRoute(wire, 10 / wire.length) : { ...port, x: box.x - 10 };
+  const [fromX, toX] = [pageX - 6, box.x + 4];
+  const path = [pageX, logY, fromX, logY, fromX, y, toX, y, toX, port.y, tip.x, tip.y];
+  pen.poly('rebuild', 'mark', path, style);
+  drawArrowhead(pen, port, tip, style.stroke);
   for (const { x, w, h } of applied) {
     const ring = rect(x - w / 2 - 2, logY - h / 2 - 2, w + 4, h + 4);
     pen.rect(`applied-${x}`, 'mark', ring, 4, { fill: pen.colors.card, ...style });
@@ -126,10 +138,14 @@ export function drawRecords(
     if (mark === 'none' || opacity === 0) return;
     const lsn = axis.lsns[k] ?? 0;
     const isCopied = gossip && mark === 'earlier' && lsn >= gossip.first && lsn <= gossip.last;
-    pen.withOwner(pen.owner, opacity, () =>
+    const ink = redoPen(
+      pen,
+      k < (axis.durableCount ?? 0) && (mark === 'queued' || mark === 'beyond gap'),
+    );
+    ink.withOwner(pen.owner, opacity, () =>
       k === axis.wide?.index
-        ? drawValueRecord(pen, name, mark, axis.wide.value, at)
-        : drawRecordMark(pen, name, isCopied ? 'gossiped' : mark, at),
+        ? drawValueRecord(ink, name, mark, axis.wide.value, at)
+        : drawRecordMark(ink, name, isCopied ? 'gossiped' : mark, at),
     );
   });
   drawMissingLabel(pen, node, place, axis, layout);
@@ -208,15 +224,22 @@ interface MarkerTag {
 /** Returns the possible labels of a line at `x`, best first. Each touches the line. */
 const markerTagChoices = (
   pen: Pen,
-  { wordings }: LogMarker,
+  { id, wordings }: LogMarker,
   x: number,
   { bands }: ClusterLayout,
 ): readonly MarkerTag[] =>
   wordings.flatMap((text) => {
     const w = tagWidth(pen, text);
-    return [x - w / 2, x - w + 8, x - 8, x - w].map((left) => ({
+    // Right of its line, “durable” would stand under records that are not.
+    const lefts = [id === 'vdl' ? x - w + 2 : x - w / 2, x - w + 8, x - w / 2, x - 8, x - w];
+    return lefts.map((left) => ({
       text,
-      box: rect(Math.round(Math.min(left, right(bands) - w)), bottom(bands) + 4, w, TAG_HEIGHT_PX),
+      box: rect(
+        Math.round(clamp(left, bands.x, right(bands) - w)),
+        bottom(bands) + 4,
+        w,
+        TAG_HEIGHT_PX,
+      ),
     }));
   });
 

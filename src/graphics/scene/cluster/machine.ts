@@ -28,9 +28,10 @@ export function drawCard(
 
 /** Returns the longest name that fits, in the largest type that it fits in. */
 function fitName(pen: Pen, names: Wordings, { name, namePx }: MachinePlace) {
+  // A role in small type says more than the bare ID that follows it.
   for (const text of names)
-    for (const size of [namePx, Math.min(namePx, 17), Math.min(namePx, 14)]) {
-      const face = font(size, 700);
+    for (const size of [namePx, 17, 14, text === names.at(-2) ? 12 : 14]) {
+      const face = font(Math.min(namePx, size), 700);
       if (pen.measure(text, face.font) <= name.w) return { text, face };
     }
   return { text: names.at(-1) ?? '', face: font(12, 700) };

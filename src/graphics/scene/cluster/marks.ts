@@ -1,5 +1,10 @@
 /** The marks that the cluster picture, the inside of its machines and the Log view share. */
-import type { RecordMark, Tone, Wordings } from '../../../analysis/cluster-model/model.ts';
+import type {
+  LogModel,
+  RecordMark,
+  Tone,
+  Wordings,
+} from '../../../analysis/cluster-model/model.ts';
 import type { PaintStyle, Point, Rect } from '../drawing/display-list.ts';
 import { center, rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
@@ -27,6 +32,16 @@ const TEXT_COLORS = {
 } as const;
 
 export const textColor = (colors: SceneColors, tone: Tone): string => colors[TEXT_COLORS[tone]];
+
+/** Amber means "not yet durable", so for durable redo this returns a pen that draws it in green. */
+export function redoPen(pen: Pen, isDurable: boolean): Pen {
+  if (!isDurable) return pen;
+  const { ack, ackStroke, ackText, onAck } = pen.colors;
+  return pen.recolored({ redo: ack, redoStroke: ackStroke, redoText: ackText, onRedo: onAck });
+}
+
+export const isDurableIn = ({ durableLsn = -1 }: LogModel, lsn: number | undefined): boolean =>
+  lsn !== undefined && lsn <= durableLsn;
 
 export const DASH = [5, 4];
 
@@ -69,7 +84,7 @@ export function drawRecordMark(
     }
     case 'annulled':
     case 'truncated': {
-      const style = mark === 'annulled' ? { fill: colors.redo } : { dash: [3, 2] };
+      const style = mark === 'annulled' ? { fill: colors.line } : { dash: [3, 2] };
       box(1, { ...hollow, stroke: colors.failStroke, ...style });
       const slash = [x - w / 2 - 3, y + h / 2, x + w / 2 + 3, y - h / 2];
       return pen.lines(`${name}-annulled`, 'mark', slash, { stroke: colors.failStroke, width: 2 });

@@ -9,7 +9,7 @@ import { bottom, center, insetRect, rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { LogColumns, NodePlace } from './layout/types.ts';
 import { cardRadius, drawCard, drawLabels } from './machine.ts';
-import { baselineAt, drawPageIcon, drawTag, fitText, font, TAG_FONT, tagWidth } from './marks.ts';
+import { drawPageIcon, drawTag, fitText, TAG_FONT, tagWidth } from './marks.ts';
 import { drawSegments } from './segments/chips.ts';
 import { drawValuePage } from './values/word.ts';
 
@@ -35,21 +35,17 @@ function drawPages(
   });
 }
 
-/** A divider sets the page apart, because anything to the right of the durable line looks unsafe. */
-function drawDiskValue(
+function drawDisk(
   pen: Pen,
-  { diskValue, rebuild }: Pick<NodeModel, 'diskValue' | 'rebuild'>,
-  { valuePage: page, disk, box, logY }: NodePlace,
+  node: Pick<NodeModel, 'segments' | 'rebuild' | 'copied' | 'diskValue'>,
+  place: NodePlace,
+  disk: ClusterModel['disk'],
 ): void {
-  if (!diskValue || !page || !disk) return;
-  const { colors } = pen;
-  const [x, isUnderName] = [disk.x - 1, logY > center(box).y + 2];
-  const divider = [x, isUnderName ? page.y - 2 : box.y, x, bottom(box)];
-  pen.lines('divider', 'ruler', divider, { stroke: colors.lineStrong, width: 1.25, cap: 'butt' });
-  drawValuePage(pen, 'page', diskValue, page, rebuild ? colors.pageStroke : colors.lineStrong);
-  const [face, labelX] = [font(12), page.x + page.w + 5];
-  const text = fitText(pen, diskValue.isOld ? ['old'] : [], face, disk.x + disk.w + 4 - labelX);
-  pen.text('old', text, labelX, baselineAt(logY, face), { face, fill: colors.muted });
+  const stroke = node.rebuild ? pen.colors.pageStroke : pen.colors.lineStrong;
+  if (place.disk && disk !== 'pages') drawSegments(pen, node.segments, place.disk, disk);
+  else if (place.valuePage && node.diskValue)
+    drawValuePage(pen, 'page', node.diskValue, place.valuePage, stroke);
+  else if (place.disk) drawPages(pen, node, place.disk);
 }
 
 export function drawSelection(pen: Pen, selection: RowSelection, place: NodePlace): void {
@@ -103,7 +99,5 @@ export function drawNodeRow(
       fill: colors.gossip,
     });
   }
-  if (place.disk && disk !== 'pages') drawSegments(pen, node.segments, place.disk, disk);
-  else if (place.valuePage && node.diskValue) drawDiskValue(pen, node, place);
-  else if (place.disk) drawPages(pen, node, place.disk);
+  drawDisk(pen, node, place, disk);
 }

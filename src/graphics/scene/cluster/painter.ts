@@ -31,11 +31,12 @@ import { logParts, machineParts, markerPart, type Part } from './parts.ts';
 import { type InsideDrawer, prepare } from './prepare.ts';
 import type { ShownSubject } from './subject/find.ts';
 import { SubjectPainter } from './subject/subject-painter.ts';
+import { drawElapsed } from './services.ts';
 import { withValueBoxes } from './values/message.ts';
 import { drawBand, groupNameBox } from './zones.ts';
 
 /** A larger area magnifies the picture. A lecture hall does so from a smaller size. */
-const DESIGN_SIZES = { usual: { w: 1_400, h: 620 }, hall: { w: 1_000, h: 400 } };
+const DESIGN_SIZES = { usual: { w: 1_040, h: 600 }, hall: { w: 780, h: 400 } };
 const MAX_SCALE = 2.5;
 
 const styleKey = ({ theme, moreContrast }: ClusterDisplay): string => `${theme} ${moreContrast}`;
@@ -115,9 +116,10 @@ function movingParts(
 ) {
   const scrolled = motion.scroll > 0 ? placeAxis(model.log, layout, motion.scroll) : axis;
   const draw = (pen: Pen): void => {
-    const countBox = layout.instances.get(model.writerId ?? '')?.count;
-    if (model.count?.sets.length === 1 && countBox)
-      drawQuorumRipple(pen, model.count, countBox, display);
+    const writer = layout.instances.get(model.writerId ?? '');
+    if (model.count?.sets.length === 1 && writer)
+      drawQuorumRipple(pen, model.count, writer, display);
+    drawElapsed(pen, model, layout, display.shownUs);
     interior?.drawMotion(pen, display);
     drawMessages(pen);
   };

@@ -10,7 +10,6 @@ import type { ClusterDisplay } from './display.ts';
 import { drawInstanceCard } from './instance-card.ts';
 import { drawLanes } from './lanes.ts';
 import type { ClusterLayout } from './layout/types.ts';
-import { withValuePage } from './layout/value-page.ts';
 import { drawAxis, drawMarkers, drawRecords, hasLogSpace } from './log.ts';
 import { drawNote } from './machine.ts';
 import { drawNodeRow, drawSelection } from './node-row.ts';
@@ -41,14 +40,6 @@ const part = (
   isDim = false,
   key = owner,
 ): Part => ({ key, owner, data, isDim, draw });
-
-/** On a phone, the count takes the place of the writer's note, unless there is no count. */
-function cardOf({ count }: ClusterModel, { instances }: ClusterLayout, id: string) {
-  const card = instances.get(id);
-  if (count || !card?.count || card.note || card.box.h < 60) return card;
-  const noted = { ...card, note: { ...card.count, x: card.name.x, w: card.box.w - 14, h: 16 } };
-  return card.value ? withValuePage(noted) : noted;
-}
 
 function nodeParts(
   { marks, scl, wire, selection, ...rest }: NodeModel,
@@ -95,7 +86,7 @@ function zoneParts(
         : [],
       overflow ? part(`more-instances:${az}`, null, (pen) => drawOverflowChip(pen, overflow)) : [],
       zone.instances.flatMap(({ stream, reads, pages, ...rest }) => {
-        const card = cardOf(model, layout, rest.id);
+        const card = layout.instances.get(rest.id);
         // The card does not show page numbers, so they are left out of `data`. Otherwise, every
         // cache hit would redraw the card.
         const data = [rest, card?.note, pages.map(({ state }) => state)];
@@ -137,9 +128,7 @@ export function machineParts(
     ),
     client ? part('clients', client, (pen) => drawClient(pen, client, layout)) : [],
     zoneParts(model, layout, hasControls),
-    count && countBox
-      ? part('group', count, (pen) => drawCount(pen, count, countBox, writer.box))
-      : [],
+    count && countBox ? part('group', count, (pen) => drawCount(pen, count, writer)) : [],
     groupNamePart(model, layout),
     omitted ? part('omitted', omitted, (pen) => drawOmitted(pen, omitted, layout)) : [],
     services.flatMap((service) => {
@@ -189,12 +178,12 @@ export function logParts(model: ClusterModel, layout: ClusterLayout, axis: Axis)
 }
 
 export function markerPart(
-  { log, services }: ClusterModel,
+  { log, services, elapsed }: ClusterModel,
   layout: ClusterLayout,
   axis: Axis,
   display: ClusterDisplay,
 ): Part {
-  const ids = services.map(({ id }) => id);
+  const ids = [...services.map(({ id }) => id), ...(elapsed ? ['control'] : [])];
   return part('markers', [log.markers, axis, ids], (pen) =>
     drawMarkers(pen, log, axis, layout, display, ids),
   );

@@ -1,8 +1,13 @@
-import type { ServiceModel, Wordings } from '../../../analysis/cluster-model/model.ts';
+import type {
+  ClusterModel,
+  ServiceModel,
+  Wordings,
+} from '../../../analysis/cluster-model/model.ts';
 import type { Rect } from '../drawing/display-list.ts';
-import { center, right } from '../drawing/geometry.ts';
+import { center, rect, right } from '../drawing/geometry.ts';
 import { drawIcon } from '../drawing/icons.ts';
 import type { Pen } from '../drawing/pen.ts';
+import type { Micros } from '../drawing/view-types.ts';
 import type { ClusterLayout } from './layout/types.ts';
 import { baselineAt, fitText, font } from './marks.ts';
 
@@ -28,6 +33,50 @@ export function drawService(pen: Pen, { id, wordings, state }: ServiceModel, box
     face,
     fill,
     align,
+  });
+}
+
+const STOPWATCH = 'M12 22a8 8 0 1 0 0-16a8 8 0 0 0 0 16M12 14l3-3M9 2h6M12 2v4';
+const SECOND_PX = 12;
+
+/** The stopwatch takes the control plane's place, or else what the other labels leave free. */
+export function elapsedBox(model: ClusterModel, layout: ClusterLayout): Rect | null {
+  const { services, omitted, log, elapsed } = model;
+  const [control, store] = [layout.services.get('control'), layout.services.get('S3')];
+  if (!elapsed || !control || !store || services.some(({ id }) => id === 'restored')) return null;
+  const x = omitted || services.some(({ id }) => id === 'control') ? right(control) : control.x;
+  const end = log.markers.length > 0 ? right(control) : store.x;
+  return end - x < 70 ? null : { ...control, x, w: end - x };
+}
+
+/** Draws the time that has passed, and a block for each second of it. */
+export function drawElapsed(
+  pen: Pen,
+  model: ClusterModel,
+  layout: ClusterLayout,
+  shownUs: Micros,
+): void {
+  const box = elapsedBox(model, layout);
+  if (!box || !model.elapsed) return;
+  const { fromUs, since } = model.elapsed;
+  const us = Math.max(0, shownUs - fromUs);
+  const time =
+    us < 1e6 ? `${(us / 1e3).toFixed(us < 1e5 ? 1 : 0)} ms` : `${(us / 1e6).toFixed(1)} s`;
+  const [strong, face, { y }] = [font(layout.isNarrow ? 13 : 15, 700), font(12), center(box)];
+  const { text, muted } = pen.colors;
+  const baseline = baselineAt(y, strong);
+  pen.withOwner('elapsed', 1, () => {
+    drawIcon(pen, ['stopwatch', STOPWATCH], box.x + 10, y, 16, muted);
+    pen.text('time', time, box.x + 24, baseline, { face: strong, fill: text });
+    // Digits differ in width, and the words must not shake while the time runs.
+    const x = box.x + 29 + pen.measure(time.replace(/\d/g, '0'), strong.font);
+    const words = fitText(pen, [`${since} (simulated)`, 'simulated'], face, right(box) - x);
+    const barX = x + pen.text('since', words, x, baseline, { face, fill: muted }) + 8;
+    const seconds = Math.min(Math.round(us / 1e6), (right(box) - barX) / SECOND_PX);
+    for (let k = 0; k + 1 <= seconds; k++)
+      pen.rect(`second-${k}`, 'mark', rect(barX + k * SECOND_PX, y - 3, SECOND_PX - 2, 8), 1, {
+        fill: muted,
+      });
   });
 }
 

@@ -11,8 +11,8 @@ export function clusterViewportIn(
   top = 0,
   bottom = heightPx,
 ): ClusterViewport {
-  const h = Math.max(0, bottom - top - 4);
-  const marginPx = widthPx < 700 ? 6 : widthPx < 1_100 ? 12 : 20;
+  const h = Math.max(0, bottom - top - 2);
+  const marginPx = widthPx < 700 ? 4 : 12;
   const w = Math.min(widthPx - 2 * marginPx, Math.max(MIN_LIMITED_WIDTH_PX, h * MAX_ASPECT));
   return {
     widthPx,

@@ -92,7 +92,7 @@ function drawWireLabel(pen: Pen, { from, to }: Wire, layout: ClusterLayout): voi
   if (isStream) {
     const laneX =
       Math.min(right(card), layout.instanceX + layout.instanceW - streamLanePx(layout)) + 20;
-    const style = { face, fill: pen.colors.redoText, align: 'right' } as const;
+    const style = { face, fill: pen.colors.muted, align: 'right' } as const;
     // The label shares a line with the zone's name, so it is drawn only if that name is above the
     // card.
     const isBelowName = layout.zones.some(
@@ -142,5 +142,7 @@ export function drawWire(pen: Pen, wire: Wire, layout: ClusterLayout): void {
     const tip = pointOnRoute(route, 1);
     if (state === 'copy')
       drawArrowhead(pen, { x: tip.x + 8, y: tip.y }, tip, colors.gossipStroke, 2.5);
+    else if (state === 'idle' && layout.instances.has(to))
+      drawArrowhead(pen, pointOnRoute(route, 1 - 2 / route.length), tip, colors.lineStrong, 1.5);
   });
 }

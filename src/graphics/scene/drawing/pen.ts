@@ -58,15 +58,24 @@ const validRadius = (r: number): number => Math.max(0, r);
  * the entity being drawn.
  */
 export class Pen {
-  readonly items: DisplayItem[] = [];
+  readonly items: DisplayItem[];
   readonly colors: SceneColors;
   readonly measure: MeasureText;
   owner = '';
   alpha = 1;
 
-  constructor(style: SceneColors, measure: MeasureText) {
+  constructor(style: SceneColors, measure: MeasureText, items: DisplayItem[] = []) {
+    this.items = items;
     this.colors = style;
     this.measure = measure;
+  }
+
+  /** Returns a pen that adds to the same items, with some colors replaced. */
+  recolored(colors: Partial<SceneColors>): Pen {
+    const pen = new Pen({ ...this.colors, ...colors }, this.measure, this.items);
+    pen.owner = this.owner;
+    pen.alpha = this.alpha;
+    return pen;
   }
 
   /**

@@ -38,7 +38,7 @@ export const LOG_LEGEND: readonly LegendEntry[] = [
   recordEntry(
     'truncated',
     'Truncated',
-    'annulled by crash recovery, and amber until this node has removed it; its LSN is never reused',
+    'annulled by crash recovery, and filled until this node has removed it; its LSN is never reused',
   ),
   {
     name: 'Segment complete LSN (SCL)',

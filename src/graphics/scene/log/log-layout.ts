@@ -73,15 +73,21 @@ function layoutTracks(view: ClusterView, tracks: readonly LogTrack[], size: Pict
   const marginPx = size.widthPx < 700 ? 4 : 12;
   return layoutCluster(
     {
-      ...{ zones, writerId: null, openedId: null, pinnedId: null, hasClient: false },
-      ...{ hasRestoredVolume: false, hasValues: false, segmentCount: 0 },
-      ...{
-        disk: 'nothing',
-        hasSegmentPages: false,
-        hasSpans: true,
-        columnCount: null,
-        isLogOnly: true,
-      },
+      zones,
+      writerId: null,
+      openedId: null,
+      pinnedId: null,
+      hasClient: false,
+      hasCount: false,
+      pageSubjects: [],
+      hasRestoredVolume: false,
+      hasValues: false,
+      segmentCount: 0,
+      disk: 'nothing',
+      hasSegmentPages: false,
+      hasSpans: true,
+      columnCount: null,
+      isLogOnly: true,
     },
     rect(marginPx, 2, size.widthPx - 2 * marginPx, size.heightPx - 6),
   );

@@ -1,4 +1,5 @@
 /** Places the LSN columns, which scroll. The record with the followed value takes several. */
+
 import { easeCubicInOut } from 'd3-ease';
 import type { LogModel } from '../../../../analysis/cluster-model/model.ts';
 import type { RowValue } from '../../../../analysis/history/row/row-value.ts';
@@ -8,6 +9,7 @@ import type { Lsn, Micros } from '../../drawing/view-types.ts';
 import type { FrameDisplay } from '../display.ts';
 import { WHOLE_LOG_EXTRA_COLUMNS } from '../layout/nodes.ts';
 import type { ClusterLayout } from '../layout/types.ts';
+import { isDurableIn } from '../marks.ts';
 import { recordText } from '../values/word.ts';
 
 const SCROLL_SECONDS = 0.4;
@@ -18,10 +20,14 @@ export interface Axis {
   readonly xs: readonly number[];
   /** The index of the first column that is fully in view. */
   readonly first: number;
+  /** The number of columns, from the oldest, that are durable. */
+  readonly durableCount?: number;
   /** The column that shows a value, and the number of further columns' widths that it takes. */
   readonly wide?: {
     readonly index: number;
     readonly extra: number;
+    /** The width that the record needs. */
+    readonly px: number;
     readonly value: RowValue;
   } | null;
 }
@@ -34,16 +40,18 @@ export const progressSince = (atUs: Micros, seconds: number, display: FrameDispl
 
 /** Layout has no font metrics. Emoji and East Asian characters are twice as wide as others. */
 const estimateWidthPx = (text: string): number =>
-  graphemes(text).reduce((px, each) => px + (each < '\u1100' ? 7.5 : 15), 10);
+  graphemes(text).reduce((px, each) => px + (each < '\u1100' ? 7.5 : 15), 21);
 
 function wideColumn({ columns, valueRecord, isWhole }: LogModel, layout: ClusterLayout) {
   const { pitch, count } = layout.columns;
   const index = columns.findIndex(({ lsn }) => lsn === valueRecord?.lsn);
   if (!valueRecord || index < 0 || pitch <= 0) return null;
   const { value } = valueRecord;
-  const px = Math.max(estimateWidthPx(recordText(value)), layout.isNarrow ? 0 : 68);
-  const maxExtra = isWhole ? WHOLE_LOG_EXTRA_COLUMNS : Math.min(5, count - 3);
-  return { index, value, extra: clamp(Math.ceil(px / pitch) - 1, 0, maxExtra) };
+  const px = Math.max(estimateWidthPx(recordText(value)) + (layout.isNarrow ? 0 : 10), 48);
+  const maxExtra = isWhole
+    ? WHOLE_LOG_EXTRA_COLUMNS
+    : Math.min(6, count - (valueRecord.isPinned ? 1 : 2));
+  return { index, value, px, extra: clamp(Math.ceil(px / pitch) - 1, 0, maxExtra) };
 }
 
 /** Returns by how many columns the log has yet to scroll, to make space for its newest records. */
@@ -65,12 +73,14 @@ export function placeAxis(log: LogModel, layout: ClusterLayout, scroll: number):
   const wide = wideColumn(log, layout);
   const { index = Infinity, extra = 0 } = wide ?? {};
   const newest = Math.max(0, columns.length + extra - count) - scroll;
-  const offset = valueRecord?.isPinned ? Math.min(newest, Math.max(0, index - 1)) : newest;
+  const before = Math.min(1, count - extra - 1);
+  const offset = valueRecord?.isPinned ? Math.min(newest, Math.max(0, index - before)) : newest;
   const shift = (k: number): number => (k < index ? 0 : k === index ? extra / 2 : extra);
   return {
     lsns: columns.map(({ lsn }) => lsn),
     xs: columns.map((_, k) => firstX + (k + shift(k) - offset) * pitch),
     first: Math.ceil(offset <= index ? offset : Math.max(index + 1, offset - extra)),
+    durableCount: columns.filter(({ lsn }) => isDurableIn(log, lsn)).length,
     wide,
   };
 }

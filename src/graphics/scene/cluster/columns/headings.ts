@@ -1,10 +1,12 @@
 /** Names the picture's columns. */
-import type { ClusterModel, LogModel } from '../../../../analysis/cluster-model/model.ts';
+
+import type { ClusterModel, LogModel, Wordings } from '../../../../analysis/cluster-model/model.ts';
 import { right } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
 import type { ClusterLayout } from '../layout/types.ts';
 import { fitText, font } from '../marks.ts';
 import { drawDatabaseKey } from '../segments/database-pages.ts';
+import { MIN_OLD_PAGE_PX } from '../values/word.ts';
 import type { Axis } from './axis.ts';
 import { drawWriteLabel } from './write-label.ts';
 
@@ -24,7 +26,9 @@ export const headingsOf = ({
   hasLogs: zones.some(({ nodes }) => nodes.some(({ marks }) => marks)),
   hasClient: client !== null,
   hasValues: row !== undefined,
-  page: row?.page ?? null,
+  isPlain: !!log.hidesLsns && !log.valueRecord?.write,
+  page: row ? `page${log.hidesLsns ? '' : ` ${row.page}`}` : null,
+  isOld: zones.every(({ nodes }) => nodes.every(({ diskValue }) => diskValue?.isOld !== false)),
 });
 
 type Headings = ReturnType<typeof headingsOf>;
@@ -34,9 +38,10 @@ const plainFont = ({ isNarrow }: ClusterLayout) => font(isNarrow ? 12 : 14);
 
 /** On a phone, the write's label takes the line above the logs, so the headings move up. */
 const storageBaseline = (
-  { hasValues, hasAxis, hasSpans }: Headings,
+  { hasValues, hasAxis, hasSpans, isPlain }: Headings,
   { bands, isNarrow, hasUpperLine }: ClusterLayout,
-) => bands.y - (isNarrow && hasUpperLine && hasValues && !hasAxis && !hasSpans ? 24 : 8);
+) =>
+  bands.y - (isNarrow && hasUpperLine && hasValues && !isPlain && !hasAxis && !hasSpans ? 24 : 8);
 
 function storageTitle(pen: Pen, { hasAxis }: Headings, layout: ClusterLayout): string {
   const px = layout.columns.left - layout.nodeX;
@@ -100,21 +105,33 @@ export function drawLogHeadings(
   else pen.text('log', text, (left + end) / 2, y, { face, fill, align: 'center' });
 }
 
+function diskWordings(headings: Headings, layout: ClusterLayout): Wordings {
+  const { disk, page, isOld } = headings;
+  if (hasValuePages(headings, layout)) {
+    // A low page cannot say by itself that it is old.
+    const isLow = [...layout.nodes.values()].some(
+      ({ valuePage }) => valuePage && valuePage.h < MIN_OLD_PAGE_PX,
+    );
+    const name = isOld && isLow ? 'old page' : 'page';
+    return [`${name === 'page' ? page : name} on disk`, `${name} on disk`, name];
+  }
+  if (layout.isNarrow) return [];
+  const name = disk === 'pages' ? disk : 'segments';
+  return [...(disk === 'all segments' ? ['protection groups'] : []), `${name} on disk`, name];
+}
+
 function drawDiskHeading(pen: Pen, headings: Headings, layout: ClusterLayout): void {
-  const { disk, databases, page } = headings;
   const { bands, columns, isNarrow } = layout;
   const style = { face: plainFont(layout), fill: pen.colors.muted };
-  const hasPage = hasValuePages(headings, layout);
-  const name = hasPage ? `page ${page}` : disk === 'pages' ? disk : 'segments';
-  const x = columns.right + (isNarrow ? 9 : 12);
-  const spacePx = right(bands) - x - 2 - (databases.length > 0 ? 190 : 0);
-  const groups = disk === 'all segments' && !hasPage ? ['protection groups'] : [];
-  const text = fitText(pen, [...groups, `${name}, on disk`, name], style.face, spacePx);
-  if (!isNarrow || (hasPage && !layout.hasUpperLine)) pen.text('disk', text, x, bands.y - 8, style);
-  else if (hasPage) {
-    pen.text('disk', text, x, bands.y - 24, style);
-    pen.text('on-disk', 'on disk', x, bands.y - 8, style);
-  }
+  const x = columns.right + (isNarrow && !headings.hasAxis ? 4 : 11);
+  const spacePx = right(bands) - x - (headings.databases.length > 0 ? 190 : 0);
+  pen.text(
+    'disk',
+    fitText(pen, diskWordings(headings, layout), style.face, spacePx),
+    x,
+    bands.y - 8,
+    style,
+  );
 }
 
 export function drawHeadings(pen: Pen, headings: Headings, layout: ClusterLayout): void {

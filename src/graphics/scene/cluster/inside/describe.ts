@@ -72,21 +72,22 @@ const RECORD_STATES = {
   merged: 'already in the stored version',
 };
 
-export const describeOpenedPage = (id: string, page: OpenedPage): string =>
-  sentences(
-    `Inside ${id}, page ${page.stored.no}. On disk, at LSN ${page.stored.lsn}: ${describeLines(page.stored)}.`,
+export function describeOpenedPage(id: string, page: OpenedPage, hasLsns: boolean): string {
+  const version = (image: PageImage) =>
+    `${hasLsns ? `, at LSN ${image.lsn}` : ''}: ${describeLines(image)}.`;
+  return sentences(
+    `Inside ${id}, page ${page.stored.no}. On disk${version(page.stored)}`,
     `The log has ${formatCount(page.recordCount, 'newer redo record')} for it.`,
     ...page.records.map(
       ({ lsn, text, state }) =>
-        `LSN ${lsn}${text && `, ${text.replace('→', 'to')}`}: ${RECORD_STATES[state]}.`,
+        `${hasLsns ? `LSN ${lsn}` : 'A record'}${text && `, ${text.replace('→', 'to')}`}: ${RECORD_STATES[state]}.`,
     ),
-    page.readPoint !== null && `The read point is ${page.readPoint}.`,
+    hasLsns && page.readPoint !== null && `The read point is ${page.readPoint}.`,
     page.cacheHitLsn !== null && 'The read found the page in the page cache.',
-    page.built
-      ? `In memory, at LSN ${page.built.lsn}: ${describeLines(page.built)}.`
-      : 'The page is not in memory.',
+    page.built ? `In memory${version(page.built)}` : 'The page is not in memory.',
     page.sentTo && `It is on its way to ${page.sentTo}.`,
   );
+}
 
 export function describeInstance(id: string, instance: InstanceInterior): string {
   const { cache, capacity, page, absentPage, records, evicted } = instance;

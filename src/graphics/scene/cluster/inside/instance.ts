@@ -1,13 +1,11 @@
 /** Draws an opened instance: its buffer cache at the left, and its redo records at the right. */
 
-import type {
-  InstanceInterior,
-  InstanceRecord,
-} from '../../../../analysis/cluster-model/interior-model.ts';
+import type { InstanceInterior } from '../../../../analysis/cluster-model/interior-model.ts';
+import type { LogModel } from '../../../../analysis/cluster-model/model.ts';
 import { bottom, center, clamp, rect, right } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
 import type { FrameDisplay } from '../display.ts';
-import { baselineAt, drawPageIcon, drawRecordMark, font } from '../marks.ts';
+import { baselineAt, drawPageIcon, drawRecordMark, font, isDurableIn, redoPen } from '../marks.ts';
 import { drawValueRecord } from '../values/word.ts';
 import { describeInstance } from './describe.ts';
 import type { InteriorDrawing, InteriorFrame } from './frame.ts';
@@ -40,7 +38,11 @@ const MARKS = {
 
 const LINE_PX = 20;
 
-function layoutRecords({ records, isWriter }: InstanceInterior, { body, countBox }: InteriorFrame) {
+function layoutRecords(
+  { records, isWriter }: InstanceInterior,
+  { body, countBox }: InteriorFrame,
+  log: LogModel,
+) {
   const w = clamp(body.w * 0.38, 126, 160);
   const below = countBox ? bottom(body) - bottom(countBox) : body.h;
   const isBeside = countBox !== null && below < 3 * LINE_PX;
@@ -58,14 +60,20 @@ function layoutRecords({ records, isWriter }: InstanceInterior, { body, countBox
   const pitch = Math.min(28, (h - LINE_PX) / Math.max(1, Math.min(count, records.length)));
   const placed = records
     .slice(first, first + count)
-    .map((record, k) => ({ ...record, x: x + 16, y: area.y + LINE_PX + (k + 0.5) * pitch }));
+    .map((record, k) => ({
+      ...record,
+      isDurable: record.state !== 'pending' && isDurableIn(log, record.lsn),
+      hasLsn: !log.hidesLsns,
+      x: x + 16,
+      y: area.y + LINE_PX + (k + 0.5) * pitch,
+    }));
   return { area, placed };
 }
 
-function layoutInstance(instance: InstanceInterior, frame: InteriorFrame) {
+function layoutInstance(instance: InstanceInterior, frame: InteriorFrame, log: LogModel) {
   const { body } = frame;
   const { page, cache } = instance;
-  const { area, placed } = layoutRecords(instance, frame);
+  const { area, placed } = layoutRecords(instance, frame, log);
   const memory = { ...body, w: area.x - body.x - 10 };
   const [headH, footH] = body.h < 150 ? [22, 18] : [28, 26];
   const sheetW = clamp(memory.w * 0.55, Math.min(112, memory.w - 24), 150);
@@ -98,7 +106,11 @@ function layoutInstance(instance: InstanceInterior, frame: InteriorFrame) {
 
 type InstanceLayout = ReturnType<typeof layoutInstance>;
 
-function recordWordings({ lsn, name, state, value }: InstanceRecord, isWriter: boolean) {
+function recordWordings(
+  { lsn, name, state, value, hasLsn }: InstanceLayout['placed'][number],
+  isWriter: boolean,
+) {
+  if (isWriter && !hasLsn) return [name];
   if (value !== undefined) return isWriter ? [`${lsn} ${name}`, `${lsn}`, name] : [state];
   if (isWriter) return [`${lsn} ${name}`, name];
   const reason = state === 'discarded' ? [`${name}: discarded, not cached`] : [];
@@ -136,14 +148,15 @@ function drawRecords(
   const titles = isWriter
     ? ['redo records', 'redo']
     : ['redo from the writer', 'redo received', 'redo'];
-  const fill = placed.length > 0 ? colors.redoText : colors.muted;
+  const fill = placed.length > 0 ? colors.text : colors.muted;
   labels.put(titles, area.x + 8, area.y + 11, { face: STRONG_FONT, fill, within: area });
   if (placed.length === 0)
     labels.put(['none lately'], area.x + 8, area.y + 30, { face: SMALL_FONT, within: area });
   const wordW = clamp(area.w - 78, 48, 80);
   for (const record of placed) {
     const { lsn, x, y, lineId } = record;
-    const w = drawRecord(pen, record, wordW);
+    const ink = redoPen(pen, record.isDurable);
+    const w = drawRecord(ink, record, wordW);
     const row = rowBox(sheet, lineId);
     const style = { face: font(isWriter ? 13 : 12), fill: row ? colors.text : colors.muted };
     labels.put(recordWordings(record, isWriter), x + w + 1, y, {
@@ -159,7 +172,7 @@ function drawRecords(
       [x - 8, y],
     ];
     const points = (isWriter ? corners : corners.toReversed()).flat();
-    drawArrow(pen, `change-${lsn}`, points, { stroke: colors.redo, width: 2 });
+    drawArrow(pen, `change-${lsn}`, points, { stroke: ink.colors.redo, width: 2 });
   }
 }
 
@@ -172,8 +185,9 @@ function drawCache(pen: Pen, labels: Labels, layout: InstanceLayout, instance: I
       stroke: colors.lineStrong,
       isChanged,
     });
+  const isDurable = placed.every((record) => record.lineId === null || record.isDurable);
   if (page)
-    drawSheet(pen, labels, 'page', sheet, page, {
+    drawSheet(redoPen(pen, isDurable), labels, 'page', sheet, page, {
       title: pageName(page),
       stroke: colors.pageText,
       changedIds: placed.map(({ lineId }) => lineId),
@@ -244,7 +258,8 @@ function drawMotion(
 ) {
   for (const record of layout.placed) {
     const t = progressSince(record.atUs, display);
-    if (t !== null) drawPulse(pen, `pulse-${record.lsn}`, record, t, pen.colors.redo);
+    if (t !== null)
+      drawPulse(pen, `pulse-${record.lsn}`, record, t, redoPen(pen, record.isDurable).colors.redo);
   }
   const t = evicted && progressSince(evicted.atUs, display);
   if (t === null) return;
@@ -257,8 +272,9 @@ export function layoutInstanceInterior(
   id: string,
   instance: InstanceInterior,
   frame: InteriorFrame,
+  log: LogModel,
 ): InteriorDrawing {
-  const layout = layoutInstance(instance, frame);
+  const layout = layoutInstance(instance, frame, log);
   const { page, isPageChosen } = instance;
   return {
     draw: (pen) => drawInstance(pen, layout, instance, frame),

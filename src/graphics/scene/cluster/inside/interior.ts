@@ -27,7 +27,7 @@ export function layoutInterior(model: ClusterModel, frame: InteriorFrame): Inter
 
 function layoutByKind({ opened, zones, log }: ClusterModel, frame: InteriorFrame): InteriorDrawing {
   if (opened?.interior.kind === 'instance')
-    return layoutInstanceInterior(opened.id, opened.interior, frame);
+    return layoutInstanceInterior(opened.id, opened.interior, frame, log);
   if (opened?.interior.kind === 'record list') return layoutRecordList(opened.interior, frame);
   const row = zones.flatMap(({ nodes }) => nodes).find(({ id }) => id === opened?.id);
   if (!opened || !row) throw new Error('the model has no opened machine');

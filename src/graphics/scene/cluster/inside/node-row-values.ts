@@ -55,7 +55,7 @@ export function drawRowPage(
     pen.rect('older-version', 'chip', older, 0, { stroke: colors.lineStrong });
   }
   const stroke = isWritten ? colors.pageStroke : colors.lineStrong;
-  drawValuePage(pen, 'stored-row', { value, isChanged: isWritten }, box, stroke);
+  drawValuePage(pen, 'stored-row', { value, isChanged: isWritten, isDurable: true }, box, stroke);
   labels.reserve(box);
   if (!isUpToDate) return;
   const style = { face: SMALL_FONT, fill: isWritten ? colors.pageText : colors.muted };
@@ -76,5 +76,5 @@ export function drawCoalescing(
   if (t === null) return;
   const { x, y } = center(storedBox(layout, lane));
   const at = rect(word.x + (x - word.x) * t, y, word.w, 18);
-  drawValueRecord(pen, 'coalescing', 'pending', row.logged.value, at);
+  drawValueRecord(pen, 'coalescing', 'durable', row.logged.value, at);
 }

@@ -5,15 +5,15 @@ import type { Point } from '../../drawing/display-list.ts';
 import { center, rect } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
 import type { FrameDisplay } from '../display.ts';
-import { baselineAt, drawRecordMark, font, textColor } from '../marks.ts';
+import { baselineAt, drawRecordMark, font, isDurableIn, textColor } from '../marks.ts';
 import type { NodeLayout } from './node-layout.ts';
 import { drawPulse, type Labels, progressSince, STRONG_FONT } from './parts.ts';
 
 /** The last wording of each step is its short name. */
 const STEPS = [
-  { wordings: ['queue'], tone: 'redo' },
+  { wordings: ['queue'], tone: 'plain' },
   { wordings: ['write to disk, then ack', 'write, ack', 'write'], tone: 'ack' },
-  { wordings: ['sort by page', 'sort'], tone: 'redo' },
+  { wordings: ['sort by page', 'sort'], tone: 'plain' },
   { wordings: ['gossip with peers', 'gossip'], tone: 'gossip' },
   { wordings: ['coalesce'], tone: 'page' },
   { wordings: ['back up to S3', 'backup'], tone: 'plain' },
@@ -92,7 +92,12 @@ export function drawStepMotion(
     log.columns.forEach(({ lsn }, k) => {
       const x = xs[k];
       if (x != null && lsns.first <= lsn && lsn <= lsns.last)
-        drawRecordMark(pen, `written-${k}`, 'pending', rect(x, y, markH / 2, markH));
+        drawRecordMark(
+          pen,
+          `written-${k}`,
+          isDurableIn(log, lsn) ? 'durable' : 'pending',
+          rect(x, y, markH / 2, markH),
+        );
     }),
   );
 }

@@ -6,7 +6,7 @@ import { formatCount } from '../../../../text/format.ts';
 import { bottom, center, rect, right } from '../../drawing/geometry.ts';
 import { drawIcon } from '../../drawing/icons.ts';
 import type { Pen } from '../../drawing/pen.ts';
-import { drawPageIcon, drawRecordMark, PAGE_ASPECT } from '../marks.ts';
+import { drawPageIcon, drawRecordMark, isDurableIn, PAGE_ASPECT, redoPen } from '../marks.ts';
 import { drawValuePage } from '../values/word.ts';
 import { describeNode } from './describe.ts';
 import { countInView, drawEarlierRecords } from './earlier-records.ts';
@@ -34,21 +34,30 @@ interface Drawing extends NodeLayout {
   readonly log: LogModel;
 }
 
-function drawMemory({ pen, labels, node, memory, xs, word, markH, endX, logY }: Drawing): void {
+/** Returns the pen for the record in a column. The followed row's record may be in none. */
+const columnPen = ({ pen, log, node: { row } }: Drawing, k: number): Pen =>
+  redoPen(pen, isDurableIn(log, (log.columns[k] ?? row?.queued ?? row?.logged)?.lsn));
+
+function drawMemory(drawing: Drawing): void {
+  const { pen, labels, node, memory, xs, word, markH, endX, logY } = drawing;
   const { y } = center(memory);
   const path = [Math.min(memory.x + 104, endX), y, endX, y, endX, logY];
   pen.poly('queue', 'edge', path, { stroke: pen.colors.record, width: 1.25 });
   const h = Math.min(markH, memory.h - 10);
   const queued = xs.filter((x, k): x is number => x !== null && node.queuedColumns.includes(k));
   for (const x of queued.filter((each) => each !== word?.x)) {
-    drawRecordMark(pen, `queued-${x}`, 'pending', rect(x, y, h / 2, h));
+    drawRecordMark(
+      columnPen(drawing, xs.indexOf(x)),
+      `queued-${x}`,
+      'pending',
+      rect(x, y, h / 2, h),
+    );
     labels.reserve(rect(x - h / 4, y - h / 2, h / 2, h));
   }
   if (queued.length === 0 && !node.row?.queued && node.queuedCount > 0) {
     const count = [formatCount(node.queuedCount, 'record'), `${node.queuedCount}`];
     labels.put(count, endX - 14, y - 8, {
       face: SMALL_FONT,
-      fill: pen.colors.redoText,
       align: 'right',
     });
   }
@@ -76,7 +85,7 @@ function drawCache(drawing: Drawing): void {
       drawValuePage(
         pen,
         'cached-row',
-        { value: row.cached, isChanged: !!row.isUpToDate?.cached },
+        { value: row.cached, isChanged: !!row.isUpToDate?.cached, isDurable: true },
         box,
         stroke,
       );
@@ -125,10 +134,22 @@ function drawLog(drawing: Drawing): void {
     const mark = row.marks?.[k] ?? 'none';
     if (k === word?.column) return;
     if (x !== null && mark !== 'queued' && (mark !== 'missing' || !node.queuedColumns.includes(k)))
-      drawRecordMark(pen, `record-${k}`, mark, rect(x, logY, Math.min(14, markH * 0.6), markH));
+      drawRecordMark(
+        columnPen(drawing, k),
+        `record-${k}`,
+        mark,
+        rect(x, logY, Math.min(14, markH * 0.6), markH),
+      );
   });
   labels.put(['redo log', 'log'], startX - 6, logY, { align: 'right' });
-  if (node.row) drawRowRecord(pen, labels, drawing, node.row, row.marks?.[word?.column ?? -1]);
+  if (node.row)
+    drawRowRecord(
+      columnPen(drawing, -1),
+      labels,
+      drawing,
+      node.row,
+      row.marks?.[word?.column ?? -1],
+    );
 }
 
 function drawVersions({ pen, labels, node, pagesX, pageH, disk }: Drawing, lane: LaneLayout): void {
@@ -145,7 +166,13 @@ function drawVersions({ pen, labels, node, pagesX, pageH, disk }: Drawing, lane:
       stroke: isCorrupt ? colors.failStroke : intact,
       isChanged: isNewest && isNew,
     };
-    drawPageIcon(pen, `version-${page}-${lsn}`, { x: pagesX + k * pitch, y }, pageH, style);
+    drawPageIcon(
+      redoPen(pen, true),
+      `version-${page}-${lsn}`,
+      { x: pagesX + k * pitch, y },
+      pageH,
+      style,
+    );
   });
   const x = pagesX + (shown.length - 0.5) * pitch + 2;
   const style = { face: SMALL_FONT, within: disk };
@@ -154,23 +181,19 @@ function drawVersions({ pen, labels, node, pagesX, pageH, disk }: Drawing, lane:
   else if (versions.length > 2) labels.put([`+${versions.length - 2}`], x, y, style);
 }
 
-function drawLaneRecords(
-  { pen, node, xs, word, logY, markH }: Drawing,
-  lane: LaneLayout,
-  stroke: string,
-): void {
+function drawLaneRecords(drawing: Drawing, lane: LaneLayout, stroke: string): void {
+  const { pen, node, xs, word, logY, markH } = drawing;
   const { colors } = pen;
   const { page, isFocus } = lane;
   const { y } = center(lane.box);
-  const [color, outline] = isFocus
-    ? [colors.redo, colors.redoStroke]
-    : [colors.record, colors.record];
   const row = node.row?.page === page ? node.row : null;
   const pinned =
     word?.column === -1 && row?.logged && !row.queued ? [{ ...word, ...row.logged }] : [];
   const inView = lane.records.map((record) => ({ ...record, x: xs[record.column] }));
   for (const { x, column, isMerged } of [...pinned, ...inView]) {
     if (x == null) continue;
+    const { redo, redoStroke } = columnPen(drawing, column).colors;
+    const [color, outline] = isFocus ? [redo, redoStroke] : [colors.record, colors.record];
     const name = `lane-${page}-${column}`;
     pen.lines(`${name}-drop`, 'edge', [x, logY + markH / 2, x, y], { stroke }, 0.7);
     const style = isMerged
@@ -185,7 +208,7 @@ function drawLane(drawing: Drawing, lane: LaneLayout): void {
   const { colors } = pen;
   const { page, isFocus, waitingCount } = lane;
   const { y } = center(lane.box);
-  const stroke = isFocus ? colors.redo : colors.line;
+  const stroke = isFocus ? colors.lineStrong : colors.line;
   const tip = { x: pagesX - pageH * PAGE_ASPECT * 0.5 - 5, y };
   drawArrow(pen, `lane-${page}`, [startX, y, tip.x, y], { stroke, width: isFocus ? 2 : 1.25 });
   drawLaneRecords(drawing, lane, stroke);

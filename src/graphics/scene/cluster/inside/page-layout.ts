@@ -2,6 +2,7 @@ import type { OpenedPage, PageRecord } from '../../../../analysis/cluster-model/
 import type { LogModel } from '../../../../analysis/cluster-model/model.ts';
 import type { Rect } from '../../drawing/display-list.ts';
 import { bottom, clamp, rect, right } from '../../drawing/geometry.ts';
+import { isDurableIn } from '../marks.ts';
 import type { InteriorFrame } from './frame.ts';
 import { placeColumns, widthBetween, wordWidth } from './log-columns.ts';
 import { layoutSheet, rowBox } from './parts.ts';
@@ -9,6 +10,7 @@ import { layoutSheet, rowBox } from './parts.ts';
 /** A record in the log, with the row that it changes if that row has room. */
 export interface Link extends PageRecord {
   readonly x: number;
+  readonly isDurable: boolean;
   readonly row: Rect | null;
 }
 
@@ -98,9 +100,11 @@ export function layoutPage(page: OpenedPage, log: LogModel, frame: InteriorFrame
   // A cache hit does not apply the records that the cached page already has.
   const links: Link[] = placed.map((record) => ({
     ...record,
+    isDurable: isDurableIn(log, record.lsn),
     row: record.lsn > (page.cacheHitLsn ?? page.stored.lsn) ? rowBox(built, record.lineId) : null,
   }));
   return {
+    hasLsns: !log.hidesLsns,
     memory,
     disk,
     headY: body.y + headH / 2 + 1,

@@ -4,7 +4,7 @@ import type { OpenedPage } from '../../../../analysis/cluster-model/interior-mod
 import { bottom, center, clamp, rect, right } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
 import type { FrameDisplay } from '../display.ts';
-import { drawRecordMark } from '../marks.ts';
+import { drawRecordMark, redoPen } from '../marks.ts';
 import { drawValueRecord } from '../values/word.ts';
 import type { InteriorFrame } from './frame.ts';
 import type { Link, PageLayout } from './page-layout.ts';
@@ -14,7 +14,7 @@ import { drawSheet, Labels } from './parts.ts';
 export function drawRibbon(
   pen: Pen,
   { logY, markH }: PageLayout,
-  { lsn, x, row }: Link,
+  { lsn, x, row, isDurable }: Link,
   progress = 1,
 ) {
   if (!row) return;
@@ -33,7 +33,14 @@ export function drawRibbon(
     path.arcTo(x - half, bottom(row), x - half, top, bend);
     path.lineTo(x - half, top);
   }
-  pen.path(`ribbon-${lsn}`, 'tail', `${path}Z`, [0, 0, 1], { fill: pen.colors.redo }, 0.28);
+  pen.path(
+    `ribbon-${lsn}`,
+    'tail',
+    `${path}Z`,
+    [0, 0, 1],
+    { fill: redoPen(pen, isDurable).colors.redo },
+    0.28,
+  );
 }
 
 /** Draws a copy of the record at the tip of its ribbon. The record itself stays in the log. */
@@ -62,7 +69,7 @@ export function drawReconstruction(
   if (link) drawRibbon(pen, layout, link, progress);
   // In a paused picture, the moving parts would hide labels.
   if (!isPlaying) return;
-  if (link) drawCarriedRecord(pen, layout, link, progress);
+  if (link) drawCarriedRecord(redoPen(pen, link.isDurable), layout, link, progress);
   if (!loading) return;
   const [from, to] = [layout.stored.box, layout.built.box];
   const sheet = { ...layout.built, box: { ...to, x: from.x + (to.x - from.x) * progress } };

@@ -12,7 +12,7 @@ import type { Rect } from '../../drawing/display-list.ts';
 import { bottom, center, clamp, rect, right } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
 import type { ClusterTarget } from '../display.ts';
-import { DASH, drawRecordMark, font } from '../marks.ts';
+import { DASH, drawRecordMark, font, redoPen } from '../marks.ts';
 import { drawValueRecord } from '../values/word.ts';
 import { describeOpenedPage } from './describe.ts';
 import { drawEarlierRecords } from './earlier-records.ts';
@@ -36,13 +36,13 @@ import {
 } from './parts.ts';
 
 function drawChanges(pen: Pen, labels: Labels, layout: PageLayout): void {
-  const { colors } = pen;
   const { links, logY } = layout;
   const applied = links.filter(({ state }) => state === 'applied');
   const waiting = links.filter(({ state }) => state === 'waiting');
   for (const link of applied) drawRibbon(pen, layout, link);
-  for (const { lsn, x, row } of waiting) {
+  for (const { lsn, x, row, isDurable } of waiting) {
     if (!row) continue;
+    const { colors } = redoPen(pen, isDurable);
     const { y } = center(row);
     pen.lines(`stem-${lsn}`, 'edge', [x, logY, x, y], {
       stroke: colors.redo,
@@ -93,7 +93,9 @@ function labelChange(
   const style = { face, within, drawBacking, fill: isApplied ? colors.redoText : colors.muted };
   const below = Array.from({ length: spareLines }, (_, k) => bottom(row) + (k + 0.5) * LINE_PX);
   const isOffRows = (y: number) => !links.some(({ row }) => row && row.y <= y && y < bottom(row));
-  for (const y of [center(row).y, ...below.filter(isOffRows)])
+  // Without their LSNs, two changes on one line would read as one.
+  const onRow = spareLines === 0 || prefix ? [center(row).y] : [];
+  for (const y of [...onRow, ...below.filter(isOffRows)])
     if (labels.put(wordings, left, y, style)) return;
 }
 
@@ -102,8 +104,11 @@ function labelChanges(pen: Pen, labels: Labels, layout: PageLayout, links: reado
   const onRowOf = (link: Link) => links.filter(({ lineId }) => lineId === link.lineId);
   const rank = (link: Link): number => onRowOf(link).indexOf(link);
   for (const link of links.toSorted((a, b) => rank(a) - rank(b))) {
-    const prefix = onRowOf(link).length > 1 ? `${link.lsn}: ` : '';
-    labelChange(pen, labels, layout, link, { prefix, spareLines: rank(link) });
+    const prefix = layout.hasLsns && onRowOf(link).length > 1 ? `${link.lsn}: ` : '';
+    labelChange(redoPen(pen, link.isDurable), labels, layout, link, {
+      prefix,
+      spareLines: rank(link),
+    });
   }
 }
 
@@ -131,7 +136,7 @@ function drawLog(
   xs.forEach((x, k) => {
     const mark = row.marks?.[k] ?? 'none';
     if (x === null || mark === 'queued' || links.some((link) => link.x === x)) return;
-    // Amber is kept for this page's records.
+    // Color is kept for this page's records.
     const isOther = mark === 'pending' || mark === 'durable';
     if (k === discardedColumn)
       drawValueRecord(pen, `record-${k}`, 'collected', null, {
@@ -142,14 +147,15 @@ function drawLog(
   });
   const below = { face: SMALL_FONT, align: 'center', within: disk } as const;
   const labelY = logY + markH / 2 + 10;
-  for (const { lsn, x, state, value } of links) {
+  for (const { lsn, x, state, value, isDurable } of links) {
+    const ink = redoPen(pen, isDurable);
     const [name, mark] =
       state === 'later'
         ? [`skipped-${lsn}`, 'beyond gap' as const]
         : [`lsn-${lsn}`, 'pending' as const];
-    if (value === undefined) drawRecordMark(pen, name, mark, size(x));
-    else drawValueRecord(pen, name, mark, value, { ...size(x), w: layout.wordW });
-    labels.put([`${lsn}`], x, labelY, { ...below, fill: colors.redoText });
+    if (value === undefined) drawRecordMark(ink, name, mark, size(x));
+    else drawValueRecord(ink, name, mark, value, { ...size(x), w: layout.wordW });
+    if (layout.hasLsns) labels.put([`${lsn}`], x, labelY, { ...below, fill: ink.colors.redoText });
   }
   labels.put(['redo log', 'log'], endX + 8, logY, { within: disk });
 }
@@ -175,6 +181,19 @@ function drawReadPoint(
   labels.put(wordings, right(disk) - 10, headY, { ...style, align: 'right' });
 }
 
+function sheetTitles({ stored, built }: OpenedPage, { hasLsns }: PageLayout, isOld: boolean) {
+  const versionAt = (lsn = 0) => [`at LSN ${lsn}`, `LSN ${lsn}`];
+  if (hasLsns)
+    return {
+      stored: [`stored at LSN ${stored.lsn}`, ...versionAt(stored.lsn)],
+      built: versionAt(built?.lsn),
+    };
+  return {
+    stored: [isOld ? 'old page' : 'stored page'],
+    built: (built?.lsn ?? 0) > stored.lsn ? ['reconstructed', 'new page'] : ['copy'],
+  };
+}
+
 function drawPages(
   pen: Pen,
   labels: Labels,
@@ -189,21 +208,20 @@ function drawPages(
   const isAhead = page.records.some(
     ({ lineId, state }) => lineId === pinnedId && state !== 'merged',
   );
-  const versionAt = (lsn: number) => [`at LSN ${lsn}`, `LSN ${lsn}`];
+  const titles = sheetTitles(page, layout, isAhead);
   if (page.versionCount > 1) {
     const older = { ...stored.box, x: stored.box.x + 4, y: stored.box.y + 4 };
     pen.rect('other-version', 'chip', older, 0, { stroke: colors.nodeLine });
   }
-  const storedTitle = [`stored at LSN ${page.stored.lsn}`, ...versionAt(page.stored.lsn)];
   drawSheet(pen, labels, 'stored', stored, page.stored, {
-    title: storedTitle,
+    title: titles.stored,
     stroke: colors.muted,
     pinnedId,
     changedIds: row?.isUpToDate?.stored && !isAhead ? [pinnedId] : [],
   });
   const absent = node.state === 'running' ? [page.isLoading ? 'loading' : 'not loaded'] : ['lost'];
   drawSheet(pen, labels, 'built', built, page.built, {
-    title: page.built ? versionAt(page.built.lsn) : absent,
+    title: page.built ? titles.built : absent,
     stroke: page.built || page.isLoading ? colors.pageText : colors.faint,
     pinnedId,
     changedIds: page.records.flatMap(({ state, lineId }) => (state === 'applied' ? [lineId] : [])),
@@ -281,13 +299,15 @@ export function layoutPageInterior(
       row,
       log.columns.findIndex(({ lsn }) => lsn === page.discardedLsn),
     );
-    if (page.readPoint !== null) drawReadPoint(pen, labels, layout, log, page.readPoint);
+    if (page.readPoint !== null && layout.hasLsns)
+      drawReadPoint(pen, labels, layout, log, page.readPoint);
     if (page.versionCount > 1)
       labels.put([`${page.versionCount} versions`], right(disk) - 10, headY, {
         face: SMALL_FONT,
         align: 'right',
       });
-    drawPages(pen, labels, layout, node, page);
+    // A node applies only durable redo to a page.
+    drawPages(redoPen(pen, true), labels, layout, node, page);
     drawSource(pen, labels, layout, page);
     drawEarlierRecords(pen, labels, node, row, layout.xs, {
       onLog: { x: (layout.breakX ?? disk.x) + 10, y: layout.logY },
@@ -302,6 +322,6 @@ export function layoutPageInterior(
       ...rowTargets(layout, page),
     ],
     boxes: { [`page:${page.stored.no}`]: (page.built ? layout.built : layout.stored).box },
-    description: describeOpenedPage(row.id, page),
+    description: describeOpenedPage(row.id, page, layout.hasLsns),
   };
 }

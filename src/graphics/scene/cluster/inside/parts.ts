@@ -1,6 +1,8 @@
 /** The parts that the insides of storage nodes and instances share. */
+
 import type { PageImage, PageLine } from '../../../../analysis/cluster-model/interior-model.ts';
 import type { Wordings } from '../../../../analysis/cluster-model/model.ts';
+import { markRowId } from '../../../../text/word.ts';
 import type { Point, Rect, StrokeStyle } from '../../drawing/display-list.ts';
 import { center, encloses, overlaps, rect, right } from '../../drawing/geometry.ts';
 import { type CustomIcon, drawIcon } from '../../drawing/icons.ts';
@@ -196,7 +198,8 @@ export function drawSheet(
     const { id } = line;
     const row = rowBox(sheet, id);
     if (!row) continue;
-    drawLine(pen, `${name}-${id}`, line, row, {
+    const key = page?.kind === 'space map' ? line.key : markRowId(line.key);
+    drawLine(pen, `${name}-${id}`, { ...line, key }, row, {
       isChanged: changedIds.includes(id),
       isPinned: id === pinnedId,
     });

@@ -3,7 +3,7 @@ import type { RecordListInterior } from '../../../../analysis/cluster-model/inte
 import type { Rect } from '../../drawing/display-list.ts';
 import { bottom, center, clamp, rect, right } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
-import { baselineAt, drawRecordMark } from '../marks.ts';
+import { baselineAt, drawRecordMark, redoPen } from '../marks.ts';
 import type { InteriorDrawing, InteriorFrame } from './frame.ts';
 import {
   drawSheet,
@@ -95,7 +95,7 @@ export const layoutRecordList = (
   list: RecordListInterior,
   frame: InteriorFrame,
 ): InteriorDrawing => ({
-  draw: (pen) => draw(pen, list, frame),
+  draw: (pen) => draw(redoPen(pen, true), list, frame),
   drawMotion: () => {},
   targets: [],
   boxes: {},

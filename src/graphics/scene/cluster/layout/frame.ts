@@ -12,7 +12,7 @@ const TIGHT_HEIGHT_PX = { narrow: 400, wide: 350 };
 /** Returns the widths of the instances and of the wires. An opened machine takes from both. */
 function columnWidths({ zones, openedId, hasValues }: ClusterShape, w: number, isNarrow: boolean) {
   if (zones.every(({ instances }) => instances.length === 0)) return [isNarrow ? 36 : 60, 4];
-  if (isNarrow) return [clamp(w * 0.325, 92, 210), clamp(w * (hasValues ? 0.12 : 0.16), 44, 110)];
+  if (isNarrow) return [clamp(w * 0.32, 92, 210), clamp(w * (hasValues ? 0.12 : 0.16), 44, 110)];
   if (openedId === null)
     return [
       clamp(w * (hasValues ? 0.295 : 0.28), 196, 380),
@@ -34,9 +34,7 @@ function densityOf(shape: ClusterShape, area: Rect, isNarrow: boolean) {
 export function layoutFrame(shape: ClusterShape, area: Rect): Frame {
   const isNarrow = area.w < NARROW_PX;
   const { isTight, hasHeadings, hasUpperLine } = densityOf(shape, area, isNarrow);
-  const [headPx, footPx] = hasHeadings
-    ? [(isNarrow ? 26 : 22) + (hasUpperLine ? 14 : 0), 28]
-    : [0, 22];
+  const [headPx, footPx] = hasHeadings ? [hasUpperLine ? 36 : 24, 26] : [0, 22];
   const clientPx = isNarrow || !shape.hasClient ? 0 : clamp(Math.round(area.w * 0.09), 84, 124);
   const bands = rect(
     area.x + clientPx,
@@ -44,11 +42,11 @@ export function layoutFrame(shape: ClusterShape, area: Rect): Frame {
     area.w - clientPx,
     area.h - headPx - footPx,
   );
-  const instanceX = bands.x + (isNarrow ? 11 : 14);
+  const instanceX = bands.x + (isNarrow ? 9 : 14);
   const [instanceW = 0, wireW = 0] = columnWidths(shape, bands.w, isNarrow).map(Math.round);
   const nodeX = instanceX + instanceW + wireW;
   // The right margin is the lane for traffic between storage nodes.
-  const nodeW = right(bands) - nodeX - (isNarrow ? 10 : 22);
+  const nodeW = right(bands) - nodeX - (isNarrow ? 9 : 22);
   return {
     isNarrow,
     hasUpperLine,
@@ -69,7 +67,7 @@ export function layoutServices(
   frame: Frame,
 ): ReadonlyMap<string, Rect> {
   const { bands, nodeX, isNarrow } = frame;
-  const y = bottom(bands) + 4;
+  const y = bottom(bands) + 2;
   const w = Math.min(
     330,
     (frame.hasHeadings ? nodeX - bands.x : bands.w / 2) / (hasRestoredVolume ? 2 : 1) - 8,

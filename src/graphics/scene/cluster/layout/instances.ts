@@ -4,11 +4,13 @@ import { HEXAGON_ASPECT } from '../../drawing/hexagon.ts';
 import { placeOpenHeader } from './nodes.ts';
 import type { ClusterShape, Frame, InstancePlace, ZonePlace } from './types.ts';
 
-const MAX_WRITER_PX = 148;
+const MAX_WRITER_PX = 156;
 const MAX_REPLICA_PX = 100;
 /** The count is at least as wide as the word “replies”. */
 const MIN_COUNT_PX = 50;
 const MIN_CHIP = { w: 44, h: 20 };
+/** On a phone, a writer this high has its page and its count under its name. */
+const MIN_STACKED_WRITER_PX = 52;
 const GAP_PX = 5;
 /** The width of the writer's name and both of its icons. */
 const WRITER_TEXT_PX = 110;
@@ -31,8 +33,8 @@ const MIN_NAME_PX = { word: 46, perIdCharacter: 9 };
 /** Puts the name, the power icon and the magnifier on one line, and the note under them. */
 function placeText(box: Rect, textW: number, maxNamePx: number, nameW = MIN_NAME_PX.word) {
   const { x, y, h } = box;
-  const { pad, iconPx, namePx, linePx } = TEXT_METRICS[textW >= 150 && h >= 52 ? 'roomy' : 'tight'];
-  const lineY = h >= 40 ? y + clamp(h * 0.3, 14, linePx + 8) : y + h / 2;
+  const { pad, iconPx, namePx, linePx } = TEXT_METRICS[textW >= 150 && h >= 64 ? 'roomy' : 'tight'];
+  const lineY = h >= 40 ? y + clamp(h * 0.18, 12, linePx + 8) : y + h / 2;
   const iconCount = clamp(Math.floor((textW - pad - nameW - 4) / iconPx), 0, 2);
   const iconAt = (k: number) => ({ x: x + textW - 4 - (k + 0.5) * iconPx, y: lineY });
   return {
@@ -57,20 +59,23 @@ function placeWriter(
   box: Rect,
   { isNarrow }: Frame,
   isAlone: boolean,
-  hasValues: boolean,
+  { hasValues, disk }: ClusterShape,
 ): InstancePlace {
   // Under a wider card, the redo stream's label would be in the way of a longer overhang.
   const maxOverhangPx = box.w < 280 ? 23 : 18;
   const mayOverhang = isAlone && !isNarrow && box.h + 2 * maxOverhangPx >= MIN_OVERHANGING_PX;
   const overhangPx = mayOverhang ? clamp((MIN_OVERHANGING_PX - box.h) / 2, 13, maxOverhangPx) : -2;
   const base = { id, kind: 'instance', box } as const;
-  if (isNarrow && box.h >= (hasValues ? 66 : 84)) {
+  if (isNarrow && box.h >= (hasValues ? MIN_STACKED_WRITER_PX : 84)) {
     const text = placeText(box, box.w, 15);
     const count = rect(box.x + 4, box.y + 27, box.w - 8, box.h - 30);
     return { ...base, ...text, note: null, pages: null, count };
   }
   const maxW = Math.max(MIN_COUNT_PX, Math.min(box.w * 0.5, box.w - WRITER_TEXT_PX));
-  const largest = Math.min(box.h + 2 * overhangPx, maxW / HEXAGON_ASPECT);
+  // In a picture about pages, a larger count would outweigh them.
+  const maxH =
+    hasValues && disk === 'pages' ? clamp(box.h - 12, MIN_OVERHANGING_PX, 128) : Infinity;
+  const largest = Math.min(box.h + 2 * overhangPx, maxW / HEXAGON_ASPECT, maxH);
   // A hexagon may extend beyond the card only if its unit, such as “acks”, fits inside it. A
   // smaller one has the unit under or beside it.
   const h = largest >= MIN_OVERHANGING_PX ? largest : box.h - 6;
@@ -102,11 +107,13 @@ function placeCard(
     const count = isWriter ? rect(right(box) - 132, bottom(header.name), 124, size) : null;
     return { ...base, ...header, pages: null, count };
   }
+  if (isWriter && !shape.hasCount && frame.isNarrow && box.h < MIN_STACKED_WRITER_PX)
+    return { ...base, ...placeText(box, box.w, 15), pages: null, count: null };
   if (isWriter && isCrowded(box, shape, frame)) {
     const count = rect(right(box) - 22, box.y + 2, 20, box.h - 4);
     return { ...base, ...placeText(box, box.w - 20, 15), pages: null, count };
   }
-  if (isWriter) return placeWriter(id, box, frame, isAlone, shape.hasValues);
+  if (isWriter) return placeWriter(id, box, frame, isAlone, shape);
   const text = placeText(
     box,
     box.w,

@@ -12,7 +12,7 @@ import { layoutFrame, layoutServices } from './frame.ts';
 import { layoutInstances, placeLoneInstance } from './instances.ts';
 import { layoutColumns, layoutRows, placeNode, stackedRowPx } from './nodes.ts';
 import type { ClusterLayout, ClusterShape, Frame, ZoneShape } from './types.ts';
-import { withValuePage } from './value-page.ts';
+import { withContents } from './value-page.ts';
 
 /** A shorter band has its label beside its instances, instead of above them. */
 const STACKED_LABEL_BAND_PX = 52;
@@ -32,6 +32,8 @@ export const shapeOf = (model: ClusterModel): ClusterShape => ({
   openedId: model.opened?.id ?? null,
   pinnedId: model.zones.some(({ instances }) => instances.length > 2) ? model.pinnedId : null,
   hasValues: model.row !== undefined,
+  hasCount: model.count !== null,
+  pageSubjects: [],
   hasClient: model.client !== null,
   hasRestoredVolume: model.services.some(({ id }) => id === 'restored'),
   disk: model.disk === 'all segments' ? 'segments' : model.disk,
@@ -50,11 +52,12 @@ export const shapeOf = (model: ClusterModel): ClusterShape => ({
 /** Divides the left part of a band between the zone's label and its instances. */
 function splitColumn(
   { y, h }: Rect,
-  { instanceX: x, instanceW: w, isTight }: Frame,
+  { instanceX: x, instanceW: w, isTight, isNarrow }: Frame,
   hasInstances: boolean,
 ) {
-  const pad = h < 100 || isTight ? 4 : 9;
-  const labelPx = Math.min(h, isTight ? 20 : clamp(Math.round(h * 0.22), 20, 30));
+  const isDense = isTight || (isNarrow && h < 130);
+  const pad = h < 100 || isDense ? 4 : 9;
+  const labelPx = Math.min(h, isDense ? 20 : clamp(Math.round(h * 0.22), 20, 30));
   if (h >= STACKED_LABEL_BAND_PX || !hasInstances)
     return { label: rect(x, y + 1, w, labelPx), area: rect(x, y + labelPx, w, h - labelPx - pad) };
   return {
@@ -90,7 +93,7 @@ function layoutZone(zone: ZoneShape, band: Rect, shape: ClusterShape, frame: Fra
   return {
     place: { az: zone.az, band, label, folded, overflow },
     nodes,
-    instances: shape.hasValues ? places.map(withValuePage) : places,
+    instances: places.map((place) => withContents(place, shape)),
   };
 }
 

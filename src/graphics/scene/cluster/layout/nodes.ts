@@ -3,23 +3,32 @@ import { bottom, clamp, rect, right } from '../../drawing/geometry.ts';
 import { rowCount, thinRowPx } from './bands.ts';
 import type { ClusterShape, Frame, LogColumns, NodePlace, ZoneShape } from './types.ts';
 
-const MAX_ROW_PX = 80;
+const MAX_ROW_PX = 92;
 /** A shorter row has its note beside its name. */
 const TWO_LINE_ROW_PX = 42;
 /** On a phone, a taller row has its name above its log. */
-export const stackedRowPx = ({ hasValues }: ClusterShape): number => (hasValues ? 36 : 46);
+export const stackedRowPx = ({ hasValues }: ClusterShape): number => (hasValues ? 32 : 46);
 const MIN_ICON_ROW_PX = 14;
 const MAX_COLUMNS = 11;
 /** A log that shows every record has this many more columns, for the record with a value. */
 export const WHOLE_LOG_EXTRA_COLUMNS = 2;
 /** The width of a page that shows a value. */
-const VALUE_PAGE_PX = { narrow: 48, wide: 72 };
-/** The width of the word “old” beside such a page. */
-const OLD_LABEL_PX = 24;
+const VALUE_PAGE_PX = { narrow: 56, wide: 92 };
 /** The width of a segment that shows its name and four pages. */
 export const PAGED_SEGMENT_PX = 132;
 /** On a phone, a one-line row has its name in this width, and its magnifier in the other. */
-const [NARROW_NAME_PX, NARROW_MAGNIFIER_PX] = [52, 26];
+const [NARROW_NAME_PX, NARROW_MAGNIFIER_PX] = [52, 24];
+
+/** Returns the padding around a zone's rows, and the gap between them. */
+function rowSpacing(
+  pitchPx: number,
+  isNarrow: boolean,
+  hasOpened: boolean,
+): readonly [number, number] {
+  if (pitchPx < (isNarrow && !hasOpened ? 42 : 24)) return [2, 2];
+  if (hasOpened || pitchPx < 56) return [5, 3];
+  return isNarrow ? [7, 6] : [10, 8];
+}
 
 /**
  * Returns the bounds of a zone's rows, the folded one last. On a phone, an opened node takes the
@@ -35,8 +44,7 @@ export function layoutRows(
   const { nodeX, nodeW, isNarrow, instanceX } = frame;
   const count = rowCount(zone);
   const openedAt = zone.nodes.indexOf(openedId ?? '');
-  const isTight = openedAt >= 0 || band.h / count < 56;
-  const [pad, gap] = band.h / count < 24 ? [2, 2] : isTight ? [5, 3] : isNarrow ? [7, 6] : [10, 8];
+  const [pad, gap] = rowSpacing(band.h / count, isNarrow, openedAt >= 0);
   const spacePx = band.h - 2 * pad - gap * (count - 1);
   if (openedAt < 0) {
     const h = Math.min(MAX_ROW_PX, Math.floor(spacePx / count));
@@ -62,10 +70,15 @@ function narrowSegmentsPx({ segmentCount, hasSegmentPages }: ClusterShape, nodeW
   return segmentCount * 18 < freePx / 2 ? segmentCount * 18 : 0;
 }
 
+const hasValuePages = ({ hasValues, disk }: ClusterShape): boolean => hasValues && disk === 'pages';
+
 function narrowMargins(shape: ClusterShape, nodeW: number) {
-  const hasPage = shape.hasValues && shape.disk === 'pages' && nodeW >= 220;
+  const isSubject = shape.zones.some(({ nodes }) =>
+    nodes.some((id) => shape.pageSubjects.includes(id)),
+  );
+  const hasPage = hasValuePages(shape) && (nodeW >= 200 || isSubject);
   const after =
-    NARROW_MAGNIFIER_PX + (hasPage ? VALUE_PAGE_PX.narrow + 8 : narrowSegmentsPx(shape, nodeW));
+    NARROW_MAGNIFIER_PX + (hasPage ? VALUE_PAGE_PX.narrow + 2 : narrowSegmentsPx(shape, nodeW));
   return [nodeW - after < 234 ? NARROW_NAME_PX : 112, after];
 }
 
@@ -73,7 +86,7 @@ function diskWidthPx({ disk, hasValues }: ClusterShape, nodeW: number): number {
   if (disk === 'nothing') return 0;
   if (disk === 'segments') return nodeW < 620 ? 98 : 144;
   if (!hasValues) return nodeW < 480 ? 44 : 56;
-  return 14 + (nodeW < 520 ? VALUE_PAGE_PX.narrow : VALUE_PAGE_PX.wide + OLD_LABEL_PX);
+  return 6 + clamp(Math.round(nodeW * 0.19), VALUE_PAGE_PX.narrow, VALUE_PAGE_PX.wide);
 }
 
 /** Two segments have space to spell out “group”. */
@@ -90,7 +103,7 @@ function margins(shape: ClusterShape, { isNarrow, nodeW }: Frame, isStacked: boo
     nodeW * (isNarrow ? 0.58 : 0.44),
     isNarrow ? Infinity : nodeW - 240,
   );
-  if (isStacked && shape.hasValues && disk === 'pages') return [4, VALUE_PAGE_PX.narrow + 9];
+  if (isStacked && hasValuePages(shape)) return [6, VALUE_PAGE_PX.narrow + 2 + NARROW_MAGNIFIER_PX];
   if (isStacked) return [6, disk === 'nothing' ? 6 : Math.max(32, segmentsPx + 5)];
   if (isNarrow) return narrowMargins(shape, nodeW);
   return [
@@ -118,7 +131,10 @@ export function layoutColumns(
   const openedPx = hasOpenedNode && !frame.isNarrow ? Math.min(172, frame.nodeW * 0.27) : 0;
   const [left, end] = [frame.nodeX + before, frame.nodeX + frame.nodeW - Math.max(after, openedPx)];
   const [extra, narrowPx] = shape.hasValues ? [WHOLE_LOG_EXTRA_COLUMNS, 12] : [0, 19];
-  const minPitch = Math.min(clamp(rowPx * 0.6, 15, 24), frame.isNarrow ? narrowPx : Infinity);
+  const minPitch = Math.min(
+    clamp(rowPx * 0.6, 15, hasValuePages(shape) ? 18 : 24),
+    frame.isNarrow ? narrowPx : Infinity,
+  );
   const fitting = clamp(Math.floor((end - left) / minPitch - 0.5), 3, MAX_COLUMNS + extra);
   const count = shape.columnCount === null ? fitting : shape.columnCount + extra;
   // Half a column stays free on the right, for a line after the last record.
@@ -141,10 +157,10 @@ export function placeOpenHeader({ x, y, w, h }: Rect, nameW: number) {
 }
 
 const placeStackedLabels = ({ x, y, w }: Rect) => ({
-  name: rect(x + 9, y + 4, 32, 22),
+  name: rect(x + 9, y + 4, 27, 22),
   namePx: 15,
-  power: { x: x + 48, y: y + 15 },
-  note: rect(x + 61, y + 4, w - 61 - 30, 22),
+  power: { x: x + 42, y: y + 15 },
+  note: rect(x + 53, y + 4, w - 53 - 30, 22),
   magnifier: { x: x + w - 17, y: y + 15 },
 });
 
@@ -170,13 +186,33 @@ function placeDisk(box: Rect, columns: LogColumns, { isNarrow }: Frame): Rect | 
   return w > 0 ? rect(columns.right + before, box.y + 3, w, box.h - 6) : null;
 }
 
-function placeValuePage({ hasValues, disk }: ClusterShape, area: Rect | null, { isNarrow }: Frame) {
-  if (!hasValues || disk !== 'pages' || !area || area.w < VALUE_PAGE_PX.narrow || area.h < 10)
-    return {};
-  const inset = isNarrow ? 3 : 8;
-  const h = clamp(area.h > 34 ? area.h - 6 : area.h + 2, 14, 50);
-  const w = Math.min(VALUE_PAGE_PX.wide, area.w - inset - Number(isNarrow));
-  return { valuePage: rect(area.x + inset, area.y + (area.h - h) / 2, w, h) };
+function placeValuePage(shape: ClusterShape, area: Rect | null) {
+  if (!hasValuePages(shape) || !area || area.w < VALUE_PAGE_PX.narrow || area.h < 7) return {};
+  const h = clamp(area.h > 44 ? area.h - 6 : area.h, 14, 62);
+  const w = Math.min(VALUE_PAGE_PX.wide, area.w);
+  return { valuePage: rect(area.x, area.y + (area.h - h) / 2, w, h) };
+}
+
+/** On a phone, the name stands above the log. A page with a value takes the height of both. */
+function placeStacked(
+  box: Rect,
+  recordH: number,
+  shape: ClusterShape,
+  frame: Frame,
+  columns: LogColumns,
+) {
+  const { y, h } = box;
+  const logY = Math.round(bottom(box) - h * 0.28);
+  const labels = placeStackedLabels({ ...box, y: y - clamp((52 - h) / 3, 0, 6) });
+  if (!hasValuePages(shape)) {
+    const w = right(box) - columns.right - 5;
+    const disk = rect(columns.right + 2, logY - recordH / 2 - 1, w, recordH + 2);
+    return { ...labels, logY, disk: shape.disk === 'nothing' ? null : disk };
+  }
+  const disk = placeDisk(box, columns, frame);
+  const note = { ...labels.note, w: columns.right - labels.note.x };
+  const magnifier = { x: right(box) - NARROW_MAGNIFIER_PX / 2, y: y + h / 2 };
+  return { ...labels, note, magnifier, logY, disk, ...placeValuePage(shape, disk) };
 }
 
 export function placeNode(
@@ -189,32 +225,22 @@ export function placeNode(
 ): NodePlace {
   const { y, h } = box;
   const recordH = Math.round(
-    isStacked ? Math.min(22, h * 0.32) : clamp(h * 0.46, Math.min(h - 5, 13), 34),
+    isStacked
+      ? Math.min(22, h * 0.36)
+      : clamp(h * 0.4, Math.min(h - 5, 13), shape.hasValues ? 26 : 34),
   );
   const record = { w: Math.round(Math.min(columns.pitch * 0.56, recordH * 0.7, 17)), h: recordH };
   const base = { id, kind: 'node', box, record, isOpen: false, logY: y + h / 2 } as const;
   if (id === shape.openedId) return { ...base, ...placeOpenHeader(box, 34), disk: null };
-  const hasDisk = shape.disk !== 'nothing';
-  if (isStacked) {
-    const logY = Math.round(bottom(box) - h * 0.29);
-    const diskW = right(box) - columns.right - 5;
-    const disk = rect(columns.right + 2, logY - recordH / 2 - 1, diskW, recordH + 2);
-    return {
-      ...base,
-      ...placeStackedLabels(h < 46 ? { ...box, y: y - 5 } : box),
-      ...placeValuePage(shape, disk, frame),
-      logY,
-      disk: hasDisk ? disk : null,
-    };
-  }
-  const disk = hasDisk ? placeDisk(box, columns, frame) : null;
+  if (isStacked) return { ...base, ...placeStacked(box, recordH, shape, frame, columns) };
+  const disk = shape.disk === 'nothing' ? null : placeDisk(box, columns, frame);
   const isTall = h >= TWO_LINE_ROW_PX && columns.left - box.x > 60;
-  const magnifier = { x: right(box) - (frame.isNarrow ? 14 : 22), y: y + h / 2 };
+  const magnifier = { x: right(box) - (frame.isNarrow ? 12 : 22), y: y + h / 2 };
   return {
     ...base,
     ...(isTall ? placeTallLabels : placeThinLabels)(box, columns.left),
     magnifier: h < MIN_ICON_ROW_PX ? null : magnifier,
     disk,
-    ...placeValuePage(shape, disk, frame),
+    ...placeValuePage(shape, disk),
   };
 }

@@ -102,7 +102,7 @@ const entryY = ({ instanceX }: ClusterLayout, box: Rect): number =>
 /** The client's dot is level with its instance or, on a phone, above the zones. */
 export function clientPoint(layout: ClusterLayout, instanceId: string): Point {
   const { isNarrow, area, bands, instances } = layout;
-  if (isNarrow) return { x: bands.x + 8, y: bands.y - 14 };
+  if (isNarrow) return { x: bands.x + 8, y: bands.y - 12 };
   const y = entryY(layout, instances.get(instanceId)?.box ?? bands);
   return { x: (area.x + bands.x) / 2, y: Math.min(Math.max(y, bands.y + 16), bottom(bands) - 40) };
 }

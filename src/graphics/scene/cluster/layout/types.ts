@@ -10,6 +10,9 @@ export interface ClusterShape {
   readonly hasClient: boolean;
   /** True if there must be space for the followed row's values. */
   readonly hasValues: boolean;
+  readonly hasCount: boolean;
+  /** The machines whose pages the step is about. Other details give way to those pages. */
+  readonly pageSubjects: readonly string[];
   readonly hasRestoredVolume: boolean;
   readonly disk: 'pages' | 'segments' | 'nothing';
   /** The number of segments that each row must have space for, or 0 to show as many as fit. */
@@ -91,6 +94,8 @@ export interface InstancePlace extends MachinePlace {
   readonly value?: { readonly page: Rect; readonly text: Rect | null };
   /** The area of the writer's count, which may extend above and below the card. */
   readonly count: Rect | null;
+  /** On a phone, the count's words run under both the page and the hexagon. */
+  readonly countLine?: Rect;
 }
 
 /** The LSN columns, which are the same in every row. */

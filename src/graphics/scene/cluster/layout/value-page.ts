@@ -1,18 +1,20 @@
-/** Makes space in an instance's card for the page of the followed row. */
+/** Divides an instance's card between the followed row's page, its labels, the count and the note. */
 import { bottom, clamp, rect, right } from '../../drawing/geometry.ts';
-import type { InstancePlace } from './types.ts';
+import type { ClusterShape, InstancePlace } from './types.ts';
 
-const NOTE_PX = 20;
-const MIN_PAGE = { w: 46, h: 18 };
-/** A narrower text column has its labels under the page, instead of beside it. */
-const SIDE_BY_SIDE_PX = 120;
+const LINE_PX = 16;
+const MIN_PAGE = { w: 46, h: 16 };
+const MAX_PAGE = { w: 104, h: 66 };
+/** The width that the labels need beside the page. With less, they stand under it. */
+const SIDE_TEXT_PX = 76;
 const MIN_NAME_PX = 48;
 
 /** In a card that is both low and narrow, the page takes the line of a routine note. */
 function overNote(place: InstancePlace): InstancePlace {
-  const { note } = place;
+  const { note, box } = place;
   if (!note || note.w < MIN_PAGE.w) return place;
-  return { ...place, value: { page: { ...note, w: Math.min(note.w, 64) }, text: null } };
+  const page = rect(note.x, note.y, Math.min(note.w, 72), bottom(box) - note.y - 3);
+  return { ...place, value: { page, text: null } };
 }
 
 /** A low card has the page at the end of its name's line. */
@@ -24,32 +26,61 @@ function besideName(place: InstancePlace): InstancePlace {
   return { ...place, name: { ...name, w: name.w - w - 4 }, value: { page, text: null } };
 }
 
-/** On a phone, the writer's count is under its name, and gives its left half to the page. */
-function besideCount(place: InstancePlace): InstancePlace {
+/** In the smallest card, the icons and the count give way to a page that is the subject. */
+function overControls(place: InstancePlace): InstancePlace {
   const { box, name } = place;
-  const [top, w] = [bottom(name), Math.min(80, Math.floor(box.w / 2) - 5)];
-  const page = rect(box.x + 5, top + 2, w, clamp(bottom(box) - top - 48, MIN_PAGE.h, 34));
-  const text = rect(page.x, bottom(page) + 2, w + 2, Math.min(30, bottom(box) - bottom(page) - 4));
-  const count = rect(right(page) + 2, top, right(box) - right(page) - 4, bottom(box) - top - 4);
-  return { ...place, count, value: { page, text } };
+  const w = Math.min(56, box.w - 28);
+  const page = rect(right(box) - w - 3, box.y + 2, w, box.h - 4);
+  const removed = { power: null, magnifier: null, count: null, note: null };
+  return {
+    ...place,
+    ...removed,
+    name: { ...name, w: page.x - name.x },
+    value: { page, text: null },
+  };
 }
 
-/** The note moves to the bottom of the card, so that the page stands under the name. */
-export function withValuePage(place: InstancePlace): InstancePlace {
-  const { box, name, note, count, isOpen } = place;
-  if (isOpen) return place;
-  if (count && count.y > name.y + name.h / 2 && !note) return besideCount(place);
-  const top = bottom(name) + 1;
-  const spacePx = bottom(box) - NOTE_PX - 2 - top;
-  if (!note || spacePx < MIN_PAGE.h || note.w < MIN_PAGE.w) return besideName(place);
-  const isWide = note.w >= SIDE_BY_SIDE_PX;
-  const w = isWide ? clamp(Math.round(note.w * 0.36), 52, 80) : Math.min(note.w, 80);
-  const h = isWide ? Math.min(spacePx, 56) : clamp(spacePx - 32, MIN_PAGE.h, 30);
-  const page = rect(note.x, top + (isWide ? Math.floor((spacePx - h) / 2) : 0), w, h);
-  const text = isWide
-    ? rect(right(page) + 7, page.y, right(note) - right(page) - 5, h)
-    : rect(note.x, bottom(page) + 2, note.w, spacePx - h - 2);
-  const noteY = (isWide ? bottom(page) : top + Math.min(spacePx, h + 32)) + 2;
-  const pages = h < 20 ? null : rect(note.x, page.y, note.w, Math.min(32, h));
+/** On a phone, the page and the hexagon stand under the name, and the count's words under both. */
+function besideCount(place: InstancePlace): InstancePlace {
+  const { box, name } = place;
+  const top = bottom(name) - 2;
+  const h = Math.min(MAX_PAGE.h, bottom(box) - top - LINE_PX);
+  const page = rect(name.x, top, Math.min(MAX_PAGE.w, Math.round(box.w * 0.52)), h);
+  const count = rect(right(page) + 3, top, right(box) - right(page) - 7, h);
+  const countLine = rect(box.x + 2, bottom(page), box.w - 4, LINE_PX - 2);
+  return { ...place, count, countLine, value: { page, text: null } };
+}
+
+/** The page stands under the name, and the note moves to the bottom of the card. */
+function underName(place: InstancePlace): InstancePlace {
+  const { box, name, note } = place;
+  const pad = box.h < 100 ? -2 : 4;
+  const [top, noteY] = [bottom(name) + pad, bottom(box) - LINE_PX - Math.max(1, pad)];
+  if (!note || noteY - top < MIN_PAGE.h || note.w < MIN_PAGE.w) return besideName(place);
+  const h = Math.min(MAX_PAGE.h, noteY - top);
+  const page = rect(note.x, top, Math.min(note.w - 3, clamp(h * 1.8, 62, MAX_PAGE.w)), h);
+  const sidePx = right(note) - right(page) - 8;
+  const text =
+    sidePx >= SIDE_TEXT_PX
+      ? rect(right(page) + 8, top, sidePx, h)
+      : rect(note.x, bottom(page) + 1, note.w, noteY + LINE_PX - bottom(page) - 1);
+  const pages = h < 20 ? null : rect(note.x, top, note.w, Math.min(32, h));
   return { ...place, note: { ...note, y: noteY }, pages, value: { page, text } };
+}
+
+/** Gives the space of an absent count to the note. The name and the icons stay where they are. */
+function withoutCount(place: InstancePlace): InstancePlace {
+  const { box, name, count } = place;
+  if (!count || box.h < 40) return place;
+  return { ...place, note: rect(name.x, bottom(name) - 1, right(box) - name.x - 4, LINE_PX) };
+}
+
+export function withContents(bare: InstancePlace, shape: ClusterShape): InstancePlace {
+  if (bare.isOpen) return bare;
+  const place = shape.hasCount ? bare : withoutCount(bare);
+  if (!shape.hasValues) return place;
+  const { id, name, note, count } = place;
+  if (count && count.y > name.y + name.h / 2 && !note) return besideCount(place);
+  const paged = underName(place);
+  return paged.value || !shape.pageSubjects.includes(id) ? paged : overControls(place);
 }

@@ -21,7 +21,7 @@ import { pointOnRoute, type Route } from '../../drawing/route.ts';
 import type { ClusterDisplay } from '../display.ts';
 import { CLIENT, routeBetween } from '../layout/routes.ts';
 import type { ClusterLayout } from '../layout/types.ts';
-import { drawPageIcon } from '../marks.ts';
+import { drawPageIcon, isDurableIn, redoPen } from '../marks.ts';
 import { drawValueMessage } from '../values/message.ts';
 import { wiresOf } from '../wires.ts';
 
@@ -32,6 +32,8 @@ export interface RoutedFlight {
   readonly hasWire: boolean;
   /** True for a page to which its node applied redo records. */
   readonly isRebuilt?: boolean;
+  /** True if it carries redo, or a page, with nothing that has yet to become durable. */
+  readonly isDurable: boolean;
   /** The followed row, if the message carries it. */
   readonly carries?: PageValue | undefined;
   /** The share of its route at which the message first appears. */
@@ -68,7 +70,7 @@ const GROWTH = { from: 0.55, px: 70 };
 const HEAD_STARTS: Partial<Record<FlightView['kind'], number>> = {
   redo: 0.7,
   ack: 0.12,
-  stream: 0.8,
+  stream: 0.5,
 };
 
 /** On a phone, a wire runs down past other rows until this far from its end. */
@@ -90,8 +92,13 @@ function endsOf(
 
 function carriedValue({ row, log }: ClusterModel, { id }: FlightView): PageValue | undefined {
   const value = row?.carried[id];
-  return value === undefined ? value : { value, isChanged: value === log.valueRecord?.value };
+  if (value === undefined) return value;
+  const record = log.valueRecord;
+  return { value, isChanged: value === record?.value, isDurable: record?.isDurable ?? false };
 }
+
+const carriesDurable = ({ log }: ClusterModel, { kind, last }: FlightView): boolean =>
+  kind === 'page' || ((kind === 'redo' || kind === 'stream') && isDurableIn(log, last ?? 0));
 
 /** Returns the messages whose sender and receiver are both in the picture. */
 export function routeFlights(model: ClusterModel, layout: ClusterLayout): readonly RoutedFlight[] {
@@ -116,6 +123,7 @@ export function routeFlights(model: ClusterModel, layout: ClusterLayout): readon
           hasWire:
             wired.has(ends.join(' ')) || ends.includes((clientOf && client?.queriedId) ?? clientOf),
           isRebuilt: rebuilding.includes(flight.fromHost),
+          isDurable: carriesDurable(model, flight),
           carries: carriedValue(model, flight),
           start: model.hasHeadStart ? headStart(flight, route, layout) : 0,
         }
@@ -229,9 +237,11 @@ function drawMessage(
     drawLostMessageMark(pen, x, y, 1);
     return;
   }
-  if (hasTrail && isMain) drawTrail(pen, placed, fill, 7 * scale, isUncovered);
+  // On a phone, the trail would cross the other messages' words.
+  if (hasTrail && isMain && !(layout.isNarrow && valueBox))
+    drawTrail(pen, placed, fill, 7 * scale, isUncovered);
   const isUndo = flight.undoes > 0 && flight.undoes === flight.count;
-  if (valueBox) drawValueMessage(pen, placed, valueBox, layout);
+  if (valueBox) drawValueMessage(pen, placed, valueBox);
   else if (isBatch(flight) && !isUndo) drawBatch(pen, placed, scale);
   else if (kind === 'page')
     drawPageIcon(pen, 'glyph', placed, 19 * scale, {
@@ -257,7 +267,13 @@ export function drawFlights(
     const opacity = display.isFollowed?.(id) === false ? 0.3 : isFaint ? 0.6 : 1;
     pen.withOwner(String(id), opacity, () => {
       if (showsRoutes && !placed.hasWire && !isFaint) drawRoute(pen, placed);
-      drawMessage(pen, placed, layout, !display.reducedMotion, isUncovered);
+      drawMessage(
+        redoPen(pen, placed.isDurable),
+        placed,
+        layout,
+        !display.reducedMotion,
+        isUncovered,
+      );
     });
   }
 }

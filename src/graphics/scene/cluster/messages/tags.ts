@@ -7,7 +7,7 @@ import { glyphKindOf, MESSAGE_GLYPHS } from '../../drawing/glyphs.ts';
 import type { Pen } from '../../drawing/pen.ts';
 import type { ClusterDisplay } from '../display.ts';
 import type { ClusterLayout } from '../layout/types.ts';
-import { drawTag, TAG_HEIGHT_PX, tagWidth } from '../marks.ts';
+import { drawTag, redoPen, TAG_HEIGHT_PX, tagWidth } from '../marks.ts';
 import type { PlacedFlight } from './flights.ts';
 
 const GAP_PX = 19;
@@ -70,8 +70,8 @@ function hintsOf(placed: PlacedFlight, { isNarrow }: ClusterLayout): Wordings {
 function tagPlaces(pen: Pen, { x, y, valueBox }: PlacedFlight, text: string, isHint: boolean) {
   const [w, h] = [tagWidth(pen, text), TAG_HEIGHT_PX];
   const corners = [
-    [(valueBox ? valueBox.x - x - 6 : -GAP_PX) - w, -h / 2],
-    [valueBox ? valueBox.x + valueBox.w - x + 6 : GAP_PX, -h / 2],
+    [(valueBox ? valueBox.x - x - 9 : -GAP_PX) - w, -h / 2],
+    [valueBox ? valueBox.x + valueBox.w - x + 9 : GAP_PX, -h / 2],
     [-w / 2, -GAP_PX - h + 4],
     [-w / 2, GAP_PX - 4],
   ] as const;
@@ -112,7 +112,9 @@ export function drawMessageTags(
     labeled.add(kind);
     taken.push(tag.box);
     const tone: Tone = isLost ? 'fail' : MESSAGE_GLYPHS[glyphKindOf(flight)].color;
-    pen.withOwner(String(flight.id), 1, () => drawTag(pen, tag.text, tag.box, tone));
+    pen.withOwner(String(flight.id), 1, () =>
+      drawTag(redoPen(pen, placed.isDurable), tag.text, tag.box, tone),
+    );
     return true;
   };
   // The hint is long, and the lowest wire has the most space beside it.

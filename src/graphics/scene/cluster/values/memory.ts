@@ -4,10 +4,9 @@ import type { MemoryValue, RowActivity } from '../../../../analysis/cluster-mode
 import { formatCount } from '../../../../text/format.ts';
 import { quoteRowValue } from '../../../../text/word.ts';
 import type { Rect } from '../../drawing/display-list.ts';
-import { rect } from '../../drawing/geometry.ts';
+import { overlaps, rect } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
 import type { InstancePlace } from '../layout/types.ts';
-import { drawNote } from '../machine.ts';
 import { baselineAt, fitText, font, textColor } from '../marks.ts';
 import { drawValuePage } from './word.ts';
 
@@ -58,7 +57,7 @@ export function activityLines(activity: RowActivity | null): readonly Line[] {
         value === null
           ? []
           : [`${quoteRowValue(value)} record ${kind}`, `${quoteRowValue(value)} ${kind}`];
-      return [{ wordings: [...named, `record ${kind}`, `redo ${kind}`, kind], tone: 'redo' }];
+      return [{ wordings: [...named, `record ${kind}`, `redo ${kind}`, kind], tone: 'plain' }];
     }
     case 'requested':
       return [
@@ -75,10 +74,8 @@ export function activityLines(activity: RowActivity | null): readonly Line[] {
   }
 }
 
-const placeWordings = ({ page, cached }: MemoryValue): Wordings =>
-  cached
-    ? [`page ${page}, in memory`, 'in memory', `page ${page}`]
-    : [`page ${page} is not in memory`, 'not in memory', 'no page'];
+const placeWordings = ({ cached }: MemoryValue): Wordings =>
+  cached ? ['page in memory', 'in memory'] : ['page not in memory', 'not in memory', 'no page'];
 
 function drawLines(pen: Pen, all: readonly Line[], area: Rect, page: Rect): void {
   const lines = all.slice(Math.max(0, all.length - Math.floor(area.h / LINE_PX)));
@@ -98,7 +95,6 @@ function drawLines(pen: Pen, all: readonly Line[], area: Rect, page: Rect): void
   });
 }
 
-/** The writer's count leaves little width, so its page is named in the note's line, if that is free. */
 export function drawMemory(
   pen: Pen,
   memory: MemoryValue,
@@ -112,16 +108,8 @@ export function drawMemory(
   drawValuePage(pen, 'page', cached, page, cached ? pageStroke : lineStrong);
   if (!text) return;
   const label: Note = { wordings: placeWordings(memory), tone: 'plain' };
-  const isNamed =
-    activity?.kind === 'memory lost' ||
-    (place.count && !note && drawNote(pen, label, place, 'page-name'));
-  // On a phone, the count has taken the note's own line.
-  const displaced =
-    note && !place.note && fitText(pen, note.wordings, font(12, 600), text.w) ? [note] : [];
-  drawLines(
-    pen,
-    [...(isNamed ? [] : [label]), ...activityLines(activity), ...displaced],
-    text,
-    page,
-  );
+  const lines = [...(activity?.kind === 'memory lost' ? [] : [label]), ...activityLines(activity)];
+  // Labels under the page share their space with the note, which matters more.
+  const h = note && place.note && overlaps(place.note, text) ? place.note.y - text.y : text.h;
+  drawLines(pen, lines, { ...text, h }, page);
 }

@@ -3,21 +3,22 @@
 import type { PageValue } from '../../../../analysis/cluster-model/value-model.ts';
 import type { FlightView } from '../../../../sim/aurora/view/view.ts';
 import type { Point, Rect } from '../../drawing/display-list.ts';
-import { bottom, clamp, overlaps, rect, right } from '../../drawing/geometry.ts';
+import { bottom, center, clamp, overlaps, rect, right } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
+import { pointOnRoute, type Route } from '../../drawing/route.ts';
 import { streamLanePx } from '../layout/instances.ts';
 import type { ClusterLayout } from '../layout/types.ts';
-import { drawValuePage, drawWord, recordText, recordWidth } from './word.ts';
+import { drawValuePage, drawWord, recordWidth, recordWordings } from './word.ts';
 
 interface Message extends Point {
   readonly flight: FlightView;
   readonly carries?: PageValue | undefined;
+  readonly route: Route;
   readonly isLost: boolean;
 }
 
-/** The width of each of the bars that stand for the batch's other records. */
-const barPx = ({ flight }: Message, { isNarrow }: ClusterLayout): number =>
-  flight.kind === 'redo' && flight.count > 2 && !isNarrow ? 7 : 0;
+/** The length of the tip that shows which way a message travels. */
+const TIP_PX = 7;
 
 /** On a phone, an opened machine lies across the wires, so a message waits above or below it. */
 function clearOfOpened(box: Rect, { nodes, instances }: ClusterLayout): Rect {
@@ -33,9 +34,10 @@ const NARROW_ZONE_LABEL_PX = 58;
 function spanOf({ flight: { kind } }: Message, layout: ClusterLayout): readonly [number, number] {
   const { instanceX, instanceW, nodeX, isNarrow, bands, instances } = layout;
   const columnEnd = instanceX + instanceW;
-  if (kind === 'redo' || kind === 'page') return [columnEnd - 4, nodeX + 4];
+  if (kind === 'redo') return [columnEnd - 6, nodeX];
+  if (kind === 'page') return [columnEnd - 2, nodeX + 6];
   // Between two cards, the redo stream leaves a phone's narrow column of wires to the other messages.
-  if (isNarrow && instances.size === 2) return [instanceX + NARROW_ZONE_LABEL_PX, columnEnd - 5];
+  if (isNarrow && instances.size === 2) return [instanceX + NARROW_ZONE_LABEL_PX, columnEnd - 7];
   return [columnEnd - streamLanePx(layout) + (isNarrow ? -4 : 12), right(bands)];
 }
 
@@ -44,8 +46,8 @@ function boxOf(pen: Pen, message: Message, { value }: PageValue, layout: Cluster
   const { kind } = message.flight;
   const [left, end] = spanOf(message, layout);
   const wordPx = recordWidth(pen, value, isNarrow ? 12 : 14) + (kind === 'page' ? 8 : 0);
-  const w = Math.min(wordPx + 2 * barPx(message, layout), end - left, 120);
-  const h = (isNarrow ? 17 : 20) + (kind === 'page' ? 16 : 0);
+  const w = Math.min(wordPx, end - left, 120);
+  const h = (isNarrow ? 17 : 20) + (kind === 'page' ? 22 : 0);
   const box = rect(clamp(message.x - w / 2, left, end - w), message.y - h / 2, w, h);
   return isNarrow ? clearOfOpened(box, layout) : box;
 }
@@ -70,27 +72,33 @@ export function withValueBoxes<M extends Message>(
   return [...small, ...large];
 }
 
-export function drawValueMessage(
-  pen: Pen,
-  message: Message,
-  box: Rect,
-  layout: ClusterLayout,
-): void {
+/** Redo goes right to storage, and a page comes back. Other messages go up or down. */
+function tipOf({ flight: { kind }, route, x: wireX }: Message, box: Rect): readonly number[] {
+  if (kind === 'redo' || kind === 'page') {
+    const [x, dx] = kind === 'redo' ? [right(box) - 1, TIP_PX] : [box.x, -TIP_PX];
+    const { y } = center(box);
+    return [x, y - 8, x + dx, y, x, y + 8];
+  }
+  const isDown = pointOnRoute(route, 1).y > pointOnRoute(route, 0).y;
+  const [y, dy] = isDown ? [bottom(box) - 1, TIP_PX + 2] : [box.y + 1, -TIP_PX - 2];
+  const x = clamp(wireX, box.x + 10, right(box) - 10);
+  return [x - 8, y, x, y + dy, x + 8, y];
+}
+
+export function drawValueMessage(pen: Pen, message: Message, box: Rect): void {
   const { colors } = pen;
   const { flight, carries } = message;
   if (!carries) return;
   if (flight.kind === 'page') {
     drawValuePage(pen, 'glyph', carries, box, colors.pageStroke);
+    pen.poly('tip', 'mark', tipOf(message, box), { fill: colors.pageStroke }, true);
     return;
   }
   const [fill, stroke, ink] =
     flight.kind === 'gossip-fill'
       ? [colors.gossip, colors.gossipStroke, colors.onGossip]
       : [colors.redo, colors.redoStroke, colors.onRedo];
-  const bar = barPx(message, layout);
-  const record = { ...box, x: box.x + bar, w: box.w - 2 * bar };
-  for (const [k, x] of (bar ? [box.x, right(record) + 2] : []).entries())
-    pen.rect(`record-${k}`, 'mark', { ...box, x, w: bar - 2 }, 1.5, { fill, stroke, width: 1 });
-  pen.rect('glyph', 'flight', record, 3, { fill, stroke, width: 1 });
-  drawWord(pen, 'glyph', recordText(carries.value), record, ink);
+  pen.rect('glyph', 'flight', box, 3, { fill, stroke, width: 1 });
+  pen.poly('tip', 'mark', tipOf(message, box), { fill, stroke, width: 1 });
+  drawWord(pen, 'glyph', recordWordings(carries.value), box, ink);
 }

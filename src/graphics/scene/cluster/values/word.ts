@@ -1,12 +1,12 @@
 /** Draws the followed row's value, in a redo record or in a page. */
-import type { RecordMark } from '../../../../analysis/cluster-model/model.ts';
-import type { PageValue } from '../../../../analysis/cluster-model/value-model.ts';
+import type { RecordMark, Wordings } from '../../../../analysis/cluster-model/model.ts';
+import type { DiskValue, PageValue } from '../../../../analysis/cluster-model/value-model.ts';
 import type { RowValue } from '../../../../analysis/history/row/row-value.ts';
-import { NO_ROW } from '../../../../text/word.ts';
+import { NO_ROW, quoteWord } from '../../../../text/word.ts';
 import type { Rect } from '../../drawing/display-list.ts';
-import { center, rect } from '../../drawing/geometry.ts';
+import { bottom, center, clamp, rect, right } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
-import { baselineAt, drawRecordMark, font, pageOutline } from '../marks.ts';
+import { baselineAt, drawRecordMark, font, pageOutline, redoPen } from '../marks.ts';
 
 const MIN_FONT_PX = 12;
 const WEIGHT = 650;
@@ -14,14 +14,27 @@ const WEIGHT = 650;
 /** A record without a value deletes the row. */
 export const recordText = (value: RowValue): string => value ?? 'delete';
 
+/** Quotes set a value apart from the picture's own words. They go before a letter does. */
+const valueWordings = (value: string): Wordings => [quoteWord(value), value];
+
+export const recordWordings = (value: RowValue): Wordings =>
+  value === null ? [recordText(value)] : valueWordings(value);
+
 /** Returns the width of a record that holds `value` in type of this size. */
 export const recordWidth = (pen: Pen, value: RowValue, sizePx: number): number =>
-  Math.ceil(pen.measure(recordText(value), font(sizePx, WEIGHT).font)) + 10;
+  Math.ceil(pen.measure(recordWordings(value)[0] ?? '', font(sizePx, WEIGHT).font)) + 8;
 
-/** Centers text in a box. Text that is too long first gets smaller type, and is then cut. */
-export function drawWord(pen: Pen, name: string, text: string, box: Rect, fill: string): void {
+/** Centers text in a box. Text that is too long gets smaller type, a shorter wording, or is cut. */
+export function drawWord(
+  pen: Pen,
+  name: string,
+  wordings: Wordings,
+  box: Rect,
+  fill: string,
+): void {
   if (box.h < MIN_FONT_PX) return;
-  const maxWidth = box.w - 3;
+  const maxWidth = box.w - 2;
+  const text = pen.pickFittingText(wordings, font(MIN_FONT_PX, WEIGHT), maxWidth);
   const fits = (px: number) =>
     px + 4 <= box.h && pen.measure(text, font(px, WEIGHT).font) < maxWidth - 3;
   const face = font([16, 14, 13].find(fits) ?? MIN_FONT_PX, WEIGHT);
@@ -41,7 +54,7 @@ const INKS: Partial<Record<RecordMark, 'text' | 'onRedo' | 'onAck' | 'redoText'>
   pending: 'onRedo',
   durable: 'onAck',
   'beyond gap': 'redoText',
-  annulled: 'onRedo',
+  annulled: 'text',
 };
 
 /** Draws a record with its value. As in `drawRecordMark`, `at` gives its center and its size. */
@@ -68,39 +81,52 @@ export function drawValueRecord(
     });
   } else drawRecordMark(pen, name, mark, at);
   const ink = INKS[mark];
-  if (ink) drawWord(pen, name, recordText(value), box, colors[ink]);
+  if (ink) drawWord(pen, name, recordWordings(value), box, colors[ink]);
+}
+
+/** A lower page has no second line for the word “old”. */
+export const MIN_OLD_PAGE_PX = 28;
+
+/** Draws the lines that stand for the page's other rows. The word “old” replaces the lower one. */
+function drawOtherRows(
+  pen: Pen,
+  name: string,
+  box: Rect,
+  row: Rect,
+  stroke: string,
+  isOld: boolean,
+) {
+  const [above, below] = [(box.y + row.y) / 2 + 0.5, (bottom(box) + bottom(row)) / 2 - 1];
+  const ys = row.y - box.y < 6 ? [] : isOld ? [above] : [above, below];
+  const points = ys.flatMap((y) => [box.x + 7, y, right(box) - 16, y]);
+  pen.lines(`${name}-rows`, 'detail', points, { stroke }, 0.4);
+  const style = { face: font(MIN_FONT_PX, 600), fill: pen.colors.text, align: 'center' } as const;
+  if (!isOld) return;
+  const band = rect(box.x + 1, bottom(row), box.w - 2, bottom(box) - bottom(row) - 1);
+  pen.rect(`${name}-old`, 'state', band, 0, { fill: stroke }, 0.18);
+  pen.text('old', 'old', center(box).x, baselineAt(below + 0.5, style.face), style);
 }
 
 /** Draws a page with the followed row in its middle, or only its dashed outline if it is absent. */
 export function drawValuePage(
   pen: Pen,
   name: string,
-  page: PageValue | null,
+  page: PageValue | DiskValue | null,
   box: Rect,
   stroke: string,
 ): void {
-  const { colors } = pen;
   const { x, y, w, h } = box;
-  const style = page ? { fill: colors.card } : { dash: [3, 3] };
+  const style = page ? { fill: pen.colors.card } : { dash: [3, 3] };
   pen.poly(name, 'chip', pageOutline(box), { ...style, stroke, width: 1.5 }, true);
   if (!page) return;
-  const rowPx = Math.min(h - 2, h < 30 ? 16 : h < 44 ? 19 : 22);
-  const row = rect(x + 2, y + (h - rowPx) / 2, w - 4, rowPx);
-  const otherRows = [(y + row.y) / 2 + 0.5, (y + h + row.y + rowPx) / 2 - 0.5];
-  if (h >= 32)
-    pen.lines(
-      `${name}-rows`,
-      'detail',
-      otherRows.flatMap((at) => [x + 7, at, x + w - 14, at]),
-      { stroke },
-      0.4,
-    );
-  if (page.isChanged) pen.rect(`${name}-row`, 'mark', row, 3, { fill: colors.redo });
-  drawWord(
-    pen,
-    name,
-    page.value ?? pen.pickFittingText([NO_ROW, 'none'], font(MIN_FONT_PX, WEIGHT), row.w - 3),
-    row,
-    page.isChanged ? colors.onRedo : colors.muted,
-  );
+  const { value, isChanged, isDurable } = page;
+  const { redo, onRedo, muted } = redoPen(pen, isDurable).colors;
+  const isOld = 'isOld' in page && page.isOld && h >= MIN_OLD_PAGE_PX;
+  const footPx = isOld ? 14 : 1;
+  const rowPx = Math.min(h - footPx - 1, clamp(Math.round(h * 0.45), 16, 26));
+  const row = rect(x + 2, y + Math.min((h - rowPx) / 2, h - rowPx - footPx), w - 4, rowPx);
+  drawOtherRows(pen, name, box, row, stroke, isOld);
+  if (isChanged) pen.rect(`${name}-row`, 'mark', row, 3, { fill: redo });
+  const wordings = value === null ? [NO_ROW, 'none'] : valueWordings(value);
+  drawWord(pen, name, wordings, row, isChanged ? onRedo : muted);
 }

@@ -29,9 +29,9 @@ import { drawMessageTags } from './messages/tags.ts';
 import { PartCache } from './part-cache.ts';
 import { logParts, machineParts, markerPart, type Part } from './parts.ts';
 import { type InsideDrawer, prepare } from './prepare.ts';
+import { drawElapsed } from './services.ts';
 import type { ShownSubject } from './subject/find.ts';
 import { SubjectPainter } from './subject/subject-painter.ts';
-import { drawElapsed } from './services.ts';
 import { withValueBoxes } from './values/message.ts';
 import { drawBand, groupNameBox } from './zones.ts';
 

@@ -5,6 +5,7 @@
  */
 
 import type { ClusterModel } from '../../../../analysis/cluster-model/model.ts';
+import { splitPart } from '../../../../text/subject.ts';
 import type { Rect } from '../../drawing/display-list.ts';
 import { bottom, clamp, rect } from '../../drawing/geometry.ts';
 import { layoutBands, rowCount, thinRowPx } from './bands.ts';
@@ -21,6 +22,12 @@ const SIDE_LABEL_PX = 34;
 const maxSegmentsPerNode = ({ zones }: ClusterModel): number =>
   Math.max(0, ...zones.flatMap(({ nodes }) => nodes.map(({ segments }) => segments.length)));
 
+const pageSubjects = ({ subject, zones }: ClusterModel): readonly string[] =>
+  (subject?.parts ?? []).map(splitPart).flatMap(([kind, id]) => {
+    if (kind === 'pages') return zones.flatMap(({ nodes }) => nodes.map((node) => node.id));
+    return kind === 'page' ? id : [];
+  });
+
 export const shapeOf = (model: ClusterModel): ClusterShape => ({
   zones: model.zones.map(({ az, instances, nodes, folded }) => ({
     az,
@@ -33,7 +40,7 @@ export const shapeOf = (model: ClusterModel): ClusterShape => ({
   pinnedId: model.zones.some(({ instances }) => instances.length > 2) ? model.pinnedId : null,
   hasValues: model.row !== undefined,
   hasCount: model.count !== null,
-  pageSubjects: [],
+  pageSubjects: pageSubjects(model),
   hasClient: model.client !== null,
   hasRestoredVolume: model.services.some(({ id }) => id === 'restored'),
   disk: model.disk === 'all segments' ? 'segments' : model.disk,

@@ -237,9 +237,7 @@ function drawMessage(
     drawLostMessageMark(pen, x, y, 1);
     return;
   }
-  // On a phone, the trail would cross the other messages' words.
-  if (hasTrail && isMain && !(layout.isNarrow && valueBox))
-    drawTrail(pen, placed, fill, 7 * scale, isUncovered);
+  if (hasTrail && isMain) drawTrail(pen, placed, fill, 7 * scale, isUncovered);
   const isUndo = flight.undoes > 0 && flight.undoes === flight.count;
   if (valueBox) drawValueMessage(pen, placed, valueBox);
   else if (isBatch(flight) && !isUndo) drawBatch(pen, placed, scale);
@@ -265,15 +263,11 @@ export function drawFlights(
     const { id, kind } = placed.flight;
     const isFaint = kind === 'heartbeat' || kind === 'feedback';
     const opacity = display.isFollowed?.(id) === false ? 0.3 : isFaint ? 0.6 : 1;
+    // On a phone, the trail would cross the other messages' words.
+    const hasTrail = !display.reducedMotion && !(layout.isNarrow && placed.valueBox);
     pen.withOwner(String(id), opacity, () => {
       if (showsRoutes && !placed.hasWire && !isFaint) drawRoute(pen, placed);
-      drawMessage(
-        redoPen(pen, placed.isDurable),
-        placed,
-        layout,
-        !display.reducedMotion,
-        isUncovered,
-      );
+      drawMessage(redoPen(pen, placed.isDurable), placed, layout, hasTrail, isUncovered);
     });
   }
 }

@@ -66,7 +66,7 @@ function recordSelector(model: ClusterModel, id: string): Selector {
 }
 
 const flightSelectors = ({ id, fromHost, toHost }: FlightView): readonly Selector[] => [
-  { owner: String(id), anchor: /^(glyph|record)/ },
+  { owner: String(id), anchor: /^(glyph|record|tip)/ },
   along(`wire:${fromHost}-${toHost}`),
   along(`wire:${toHost}-${fromHost}`),
 ];

@@ -54,7 +54,7 @@ function readTrial({ notes, returnedRows }: Recording, period: Period): Trial {
     works,
     picture: { follows: 'read', hide: ['client', 'durable line', 'services'] },
     headline: works ? 'The read returns its row.' : 'The read waits.',
-    detail: `R1 has not cached the page, so it asks one storage node at a time. ${works ? 'One reply is enough, because R1 tracks which nodes are up to date.' : 'None replies.'}`,
+    detail: `R1 has not cached the page, so it asks one storage node at a time. ${works ? 'One reply is enough, because a node that is behind refuses the read.' : 'None replies.'}`,
     mistake: works
       ? 'A normal read needs one up-to-date node, not a quorum.'
       : 'An uncached page has to come from a storage node.',

@@ -61,6 +61,11 @@ export function repeatQueryCaption(query: Act, read: UserRead, host: string): Qu
     claim: { up: [instance, host] },
     headline: `${instance} no longer has this page, but ${host} does.`,
     detail: `${host} keeps the pages that it has recently served in memory, in its page cache.`,
+    subject: {
+      parts: [`machine:${host}`, `machine:${instance}`],
+      label: 'still has the page in memory',
+      phrase: `${host} does`,
+    },
     action: {
       label: 'Read the row again',
       acts: [query],
@@ -75,4 +80,9 @@ export const cacheHitCaption = ({ recordCount }: UserRead, host: string): Captio
   claim: { served: { node: host, fromCache: true }, ...(!recordCount && { showsCacheHit: true }) },
   headline: `${host} served this page from its page cache.`,
   detail: `It read nothing from disk, and applied ${recordCount ? `only ${spellCount(recordCount, 'newer redo record')}` : 'no redo records'}. A page that is not in this cache is reconstructed from disk.`,
+  subject: {
+    parts: ['inside:cache', 'inside:built page'],
+    label: 'served from memory',
+    phrase: 'its page cache',
+  },
 });

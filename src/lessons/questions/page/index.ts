@@ -27,7 +27,9 @@ import {
 } from '../../../status/components/nodes.ts';
 import type { Caption } from '../../../text/caption.ts';
 import { capitalize, spellCount } from '../../../text/format.ts';
+import type { Subject } from '../../../text/subject.ts';
 import { quoteWord } from '../../../text/word.ts';
+import { PAGE_BUILT, PAGE_REQUESTED, PAGE_RETURNED } from '../../step-library/read.ts';
 import { type ClusterChoice, createQuestionRenderer } from '../cluster-renderer.ts';
 import { untilResult, valueRead } from '../main-path/word-requests.ts';
 import { isWordRun, mainPathQuestion, ORDER_ID } from '../main-path/word-run.ts';
@@ -123,6 +125,12 @@ function nextReadAction({
   };
 }
 
+const machineSubject = (id: string, label: string): Subject => ({
+  parts: [`machine:${id}`],
+  label,
+  phrase: id,
+});
+
 /** Returns the caption for a replica that is down or restarting, or null if it is up. */
 function replicaDownCaption(
   replica: InstanceView,
@@ -136,6 +144,7 @@ function replicaDownCaption(
       id: 'page.replica-starting',
       claim: { starting: [id] },
       headline: `${id} is restarting with an empty cache.`,
+      subject: machineSubject(id, 'restarts with an empty cache'),
       detail,
     };
   const { label, act } = suggestRestartWithZone(view, replica);
@@ -143,6 +152,7 @@ function replicaDownCaption(
     id: 'page.replica-down',
     claim: { down: [id] },
     headline: `${id} is down. It held only cached pages.`,
+    subject: machineSubject(id, 'only its cache is lost'),
     detail,
     action: {
       label,
@@ -173,25 +183,30 @@ const describeOtherSegments = (count: number): string =>
 
 /** Returns the caption for a page that has been requested but not yet reconstructed. */
 function pendingReadCaption(
-  { instance, recordCount, readPoint }: PageReadLifecycle,
+  { instance, page, recordCount, readPoint }: PageReadLifecycle,
   host: string,
 ): QuestionCaption {
   return recordCount === null
     ? {
+        ...PAGE_REQUESTED.caption({ instance, isReplica: true, node: host, page }),
         id: 'page.requested',
         step: 'Read',
         claim: {
           pendingRead: { from: instance, to: host },
           showsText: [`read point ${readPoint}`],
         },
-        headline: `${instance} asks ${host} for this page.`,
-        detail: `The request names a read point, ${readPoint}: the LSN as of which it wants the page. Any segment that is complete up to there can serve it.`,
+        detail: `It asks one storage node, ${host}, for the page as of LSN ${readPoint}, its read point. Any segment that is complete up to there can serve it.`,
       }
     : {
         id: 'page.applying',
         step: 'Read',
         claim: { up: [host], showsText: [`read point ${readPoint}`] },
         headline: `${host} applies the redo records to a copy in memory.`,
+        subject: {
+          parts: ['inside:built page', 'inside:log'],
+          label: 'redo is applied to this copy',
+          phrase: 'a copy in memory',
+        },
         detail: `${instance} asked for the page as of LSN ${readPoint}, its read point. ${host} applies this page’s records up to there, in order.`,
         more: [
           'It skips later records, and those of other pages. Any storage node whose log is complete up to the read point can serve the page.',
@@ -214,6 +229,7 @@ function nodeDownCaption(
       id: 'page.node-silent',
       claim: { unreachable: [id], liveSegments: { min: others } },
       headline: `${id} does not respond.`,
+      subject: machineSubject(id, 'no reply'),
       detail,
     };
   return state === 'lost'
@@ -221,12 +237,14 @@ function nodeDownCaption(
         id: 'page.node-destroyed',
         claim: { destroyed: [id], liveSegments: { min: others } },
         headline: `${id} was destroyed, along with its disk.`,
+        subject: machineSubject(id, 'destroyed with its disk'),
         detail,
       }
     : {
         id: 'page.node-down',
         claim: { down: [id], liveSegments: { min: others } },
         headline: `${id} is down. Its log and pages are still on disk.`,
+        subject: machineSubject(id, 'down, but its disk is intact'),
         detail,
       };
 }
@@ -241,12 +259,18 @@ function beforeReadCaption({ page, focus }: PageQuestionState, host: string): Qu
         claim: { notDown: [host], showsRecords: 0 },
         headline: `${host} has the latest version of this page.`,
         detail: cacheMissText,
+        subject: { parts: ['inside:stored page'], label: 'already current', phrase: 'this page' },
       }
     : {
         id: 'page.old',
         claim: { notDown: [host], showsRecords: count, showsStoredPage: true },
         headline: `${host} has an old page and ${spellCount(count, 'newer redo record')}.`,
         detail: `Both are on its disk, and each record has an LSN. ${cacheMissText}`,
+        subject: {
+          parts: ['inside:stored page', 'inside:log'],
+          label: 'an old page, and newer redo',
+          phrase: 'an old page',
+        },
       };
 }
 
@@ -275,34 +299,27 @@ function describeAppliedRecords(
   };
 }
 
-const SINGLE_NODE_READ_TEXT = 'A read needs no quorum: instances track which nodes are up to date.';
-
 function afterReadCaption(
-  { recordCount }: PageReadLifecycle,
+  { instance, recordCount }: PageReadLifecycle,
   { page }: PageQuestionState,
-  host: string,
+  node: string,
   value: string | undefined,
 ): QuestionCaption {
-  if (!recordCount)
-    return {
-      id: 'page.served-unchanged',
-      step: 'Result',
-      claim: { served: { node: host, appliedRedo: false } },
-      headline: `${host} already had the latest version of this page.`,
-      detail: `There were no newer redo records to apply. ${SINGLE_NODE_READ_TEXT}`,
-    };
+  const text = {
+    ...PAGE_BUILT.caption({ node, records: recordCount ?? 0 }),
+    step: 'Result',
+    claim: { served: { node, appliedRedo: Boolean(recordCount) } },
+    more: [
+      `A read needs no quorum. ${PAGE_RETURNED.caption({ instance, isReplica: true, node }).detail}`,
+    ],
+  };
+  if (!recordCount) return { ...text, id: 'page.served-unchanged' };
   const { detail, claim } = describeAppliedRecords(recordCount, page);
   return {
+    ...text,
     id: 'page.reconstructed',
-    step: 'Result',
-    claim: {
-      ...claim,
-      served: { node: host, appliedRedo: true },
-      ...(value && { valueRead: value }),
-    },
-    headline: `${host} reconstructed this page from its redo log.`,
+    claim: { ...claim, ...text.claim, ...(value && { valueRead: value }) },
     detail: value ? `${detail} Your query returns ${quoteWord(value)}.` : detail,
-    more: [SINGLE_NODE_READ_TEXT],
   };
 }
 
@@ -371,7 +388,7 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
   return replicaDownCaption(replica, moment) ?? segmentCaption(moment, state, node);
 }
 
-/** Opens the focused segment's node to the page, and dims the machines that have no part in the read. */
+/** Opens the focused segment's node to the page. */
 function choosePicture(moment: QuestionMoment): ClusterChoice {
   const { focus, lastRead, repeatableQuery } = getPageQuestionState(moment);
   const { page, requesterId } = focus;
@@ -386,7 +403,6 @@ function choosePicture(moment: QuestionMoment): ClusterChoice {
   const followed = {
     follows: 'read',
     page: lastRead,
-    highlight: [id, requesterId],
     hide: ['count', 'durable line', 'services'],
   } as const;
   const isOnlyInNode = repeatableQuery && lastRead && replica && hasLostPage(replica, lastRead);

@@ -15,6 +15,11 @@ export const prediction: Prediction = {
     headline: 'R1 needs this page. What does storage send back?',
     detail:
       'The replica has not cached it, and storage has not saved a new version yet. It has the old page, and newer redo records.',
+    subject: {
+      parts: ['inside:stored page', 'inside:log'],
+      label: 'R1 needs this page',
+      phrase: 'this page',
+    },
   },
   choices: Object.values(CHOICES),
   plannedActs: restartActs('R1'),

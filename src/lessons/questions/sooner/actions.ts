@@ -8,7 +8,7 @@ import type {
   QuestionMoment,
   QuestionOpening,
 } from '../question.ts';
-import { CRASH_WRITER, runWithFaults, UPDATE_US } from './crash-run.ts';
+import { CRASH_WRITER, runWithFaults } from './crash-run.ts';
 import { type CrashState, crashStateAt } from './crash-state.ts';
 import { MAX_FAILOVER_US } from './endings.ts';
 
@@ -20,13 +20,14 @@ const IN_FLIGHT_US = 50;
 
 export function dragTo(moment: QuestionMoment, value: number): QuestionOpening {
   const { baseline, faults } = crashStateAt(moment);
-  const timeUs = clamp(Math.round(value), UPDATE_US, baseline.endUs);
+  const timeUs = clamp(Math.round(value), baseline.changedUs, baseline.endUs);
   const run = runWithFaults(baseline, faults, timeUs);
   return { run, at: endOfInstant(timeUs), rateUs: RATE_US };
 }
 
 function nextStop({ baseline, crashUs }: CrashState): readonly [label: string, timeUs: Micros] {
-  if (crashUs === null) return ['Crash before it sends', baseline.changedUs];
+  if (crashUs === null)
+    return ['Crash before it sends', Math.floor((baseline.changedUs + baseline.sentUs) / 2)];
   if (crashUs < baseline.sentUs) return ['Crash after it sends', baseline.storedUs + IN_FLIGHT_US];
   return ['Crash after it commits', baseline.answeredUs];
 }
@@ -35,7 +36,7 @@ function nextStop({ baseline, crashUs }: CrashState): readonly [label: string, t
 export function visitNextStretch(state: CrashState): QuestionAction {
   const [label, toUs] = nextStop(state);
   const { baseline, crashUs } = state;
-  const fromUs = crashUs !== null && crashUs < toUs ? crashUs : UPDATE_US;
+  const fromUs = crashUs !== null && crashUs < toUs ? crashUs : baseline.changedUs;
   const until: PauseCondition = {
     matches: ({ envelope }) => envelope.type === 'CRASH',
     timeoutUs: baseline.endUs,

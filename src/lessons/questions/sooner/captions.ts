@@ -2,7 +2,6 @@
 import { isDownOrDestroyed } from '../../../status/components/nodes.ts';
 import { partsOf, type Subject } from '../../../text/subject.ts';
 import { quoteWord } from '../../../text/word.ts';
-import { findWordWrite } from '../main-path/word-requests.ts';
 import { wordAt } from '../main-path/word-run.ts';
 import type { CaptionText, QuestionMoment } from '../question.ts';
 import { type CrashState, formatMoment, isPlainCrash } from './crash-state.ts';
@@ -63,15 +62,14 @@ function endingHeadline(word: string, { value, isConfirmed }: Ending) {
       };
 }
 
-function whyLost(moment: QuestionMoment, value: string): Reason {
-  const [cause, label] = findWordWrite(moment)?.isAccepted
-    ? ['It was only in the writer’s memory', 'lost before any redo was sent']
-    : ['The UPDATE never reaches the writer', 'down before the UPDATE arrives'];
-  return {
-    detail: `${cause}, so the row stays ${quoteWord(value)}. Drag the crash later.`,
-    subject: { parts: ['machine:W'], label, phrase: 'the writer' },
-  };
-}
+const whyLost = (value: string): Reason => ({
+  detail: `It was only in the writer’s memory, so the row stays ${quoteWord(value)}. Drag the crash later.`,
+  subject: {
+    parts: ['machine:W'],
+    label: 'lost before any redo was sent',
+    phrase: 'the writer’s memory',
+  },
+});
 
 function whyUnconfirmed({ view }: QuestionMoment): Reason {
   const warning = 'You get an error, so a retry would write twice.';
@@ -120,7 +118,7 @@ function reasonFor(moment: QuestionMoment, state: CrashState, ending: Ending): R
       detail: 'Your other changes now happen at the moment of the crash. The strip includes them.',
       subject: victimSubject(moment, `afterward, SELECT returns ${quoteWord(value)}`),
     };
-  if (value !== wordAt(moment)) return whyLost(moment, value);
+  if (value !== wordAt(moment)) return whyLost(value);
   return isConfirmed ? whyConfirmed(moment, state) : whyUnconfirmed(moment);
 }
 

@@ -39,6 +39,7 @@ export interface Baseline {
   readonly events: readonly AuroraEvent[];
   /** The times of its events. A crash between two of them finds the same state as one at the first. */
   readonly instantsUs: readonly Micros[];
+  /** When the row changes in the writer's memory. Before that, a crash has nothing to lose. */
   readonly changedUs: Micros;
   readonly sentUs: Micros;
   readonly storedUs: Micros;
@@ -47,17 +48,23 @@ export interface Baseline {
   readonly endUs: Micros;
 }
 
+const changesRow = ({ notes }: AuroraEvent): boolean =>
+  notes.some(
+    (note) =>
+      note.type === 'mtr-closed' && note.records.some(({ delta }) => delta.kind === 'put-row'),
+  );
+
 function simulateBaseline(run: Run): Baseline | null {
   const events = [...createWorld(run).runUntil(UPDATE_US + MAX_WRITE_US)];
   const timeOf = (type: AuroraNote['type']) =>
     events.find(({ notes }) => notes.some((note) => note.type === type))?.timeUs;
-  const [changedUs, sentUs] = [timeOf('commit-queued'), timeOf('batch-sent')];
+  const [changedUs, sentUs] = [events.find(changesRow)?.timeUs, timeOf('batch-sent')];
   const [storedUs, committedUs] = [timeOf('persisted'), timeOf('commit-returned')];
   const answeredUs = events.find(({ envelope }) => envelope.type === 'REPLY')?.timeUs;
   if (!changedUs || !sentUs || !storedUs || !committedUs || !answeredUs) return null;
   const endUs = answeredUs + TAIL_US;
   const instantsUs = [...new Set(events.map(({ timeUs }) => timeUs))].filter(
-    (timeUs) => timeUs >= UPDATE_US && timeUs < endUs,
+    (timeUs) => timeUs >= changedUs && timeUs < endUs,
   );
   return { run, events, instantsUs, changedUs, sentUs, storedUs, committedUs, answeredUs, endUs };
 }

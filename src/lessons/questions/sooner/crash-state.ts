@@ -36,7 +36,8 @@ export const crashStateAt = memoize((moment: QuestionMoment): CrashState => {
   assert(baseline !== null, 'the run must start with the question’s write');
   const own = ownInterventions(run).filter(({ act }) => !isSelectAct(act));
   const during = own.filter(
-    ({ at, act }) => act.op !== 'sql' && at.timeUs >= UPDATE_US && at.timeUs <= baseline.endUs,
+    ({ at, act }) =>
+      act.op !== 'sql' && at.timeUs >= baseline.changedUs && at.timeUs <= baseline.endUs,
   );
   const killsWriter = (act: Act): boolean =>
     isWriterCrash(act) || (act.op === 'crash-zone' && act.az === findInstanceView(view, 'W')?.az);

@@ -13,7 +13,7 @@ import { type Baseline, runWithFaults } from './crash-run.ts';
 /** A failover takes about 7 seconds. A database that is still closed by this time counts as down. */
 export const MAX_FAILOVER_US = seconds(12);
 /** Longer than the write, so that a crash just before the next event can use the same SELECT. */
-export const READ_DELAY_US = millis(2);
+const READ_DELAY_US = millis(2);
 const EVENTS_PER_SLICE = 64;
 
 export interface Ending {

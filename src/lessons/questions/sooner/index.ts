@@ -10,11 +10,18 @@ import { currentWriter, isNodeReachable } from '../../../status/components/nodes
 import { readWordAct, untilResult, valueRead } from '../main-path/word-requests.ts';
 import { isOrderAct, wordAt, wordFor, wordIn } from '../main-path/word-run.ts';
 import { untilStatusChanges } from '../outcome.ts';
+import { untilNote } from '../pause-conditions.ts';
 import { pastInterventions } from '../prediction/observations.ts';
 import type { Question, QuestionAction, QuestionCaption, QuestionMoment } from '../question.ts';
 import { clusterStatusCaption } from '../status-caption.ts';
 import { dragTo, playToRead, RATE_US, visitNextStretch } from './actions.ts';
-import { crashCaption, pendingCaption, readCaption, startCaption } from './captions.ts';
+import {
+  crashCaption,
+  pendingCaption,
+  readCaption,
+  startCaption,
+  victimSubject,
+} from './captions.ts';
 import { createWriteRun, findBaseline, UPDATE_US } from './crash-run.ts';
 import { type CrashState, crashStateAt } from './crash-state.ts';
 import { type Ending, isConfirmation } from './endings.ts';
@@ -41,7 +48,7 @@ function detourCaption(moment: QuestionMoment): QuestionCaption {
     claim: { hasWriter: true },
     headline: 'The database is open.',
     detail: 'Read the row to see what became of the write.',
-    subject: { parts: [`machine:${view.endpoint.writer}`], label: 'open for queries' },
+    subject: victimSubject(moment, 'the database is open anyway'),
   };
   const onward =
     writer && isNodeReachable(writer)
@@ -84,6 +91,7 @@ export const question: Question = {
     run: createWriteRun(wordFor(run, word)),
     at: endOfInstant(UPDATE_US),
     rateUs: RATE_US,
+    until: untilNote('commit-queued', millis(1)),
   }),
   owns: (run) => findBaseline(run) !== null,
   wordIn,

@@ -6,16 +6,20 @@ import {
   withCrashStrip,
 } from '../../../graphics/scene/lesson-diagrams/crash-strip.ts';
 import { quoteWord } from '../../../text/word.ts';
+import { UNEXPLAINED } from '../../step-library/step.ts';
 import { type ClusterChoice, createQuestionRenderer } from '../cluster-renderer.ts';
 import { findWordRead, findWordWrite } from '../main-path/word-requests.ts';
 import { wordAt } from '../main-path/word-run.ts';
 import type { Question, QuestionMoment } from '../question.ts';
-import { findBaseline, UPDATE_US } from './crash-run.ts';
+import { findBaseline } from './crash-run.ts';
 import { crashStateAt, formatMoment } from './crash-state.ts';
 import { stretchesOf, type Trial } from './endings.ts';
 
 function chooseCluster(moment: QuestionMoment): ClusterChoice {
-  const hide = ['services', 'recovery details', 'durable line', 'count'] as const;
+  // Until the failover, the handle shows the time.
+  const atCrash =
+    moment.view.timeUs <= (findBaseline(moment.run)?.endUs ?? 0) ? (['elapsed time'] as const) : [];
+  const hide = [...UNEXPLAINED, 'services', 'count', ...atCrash] as const;
   const [write, select] = [findWordWrite(moment), findWordRead(moment)];
   return select ? { follows: 'read', write, select, hide } : { follows: 'write', write, hide };
 }
@@ -37,12 +41,12 @@ function describeStretch({ fromUs, value, isConfirmed }: Trial, word: string): S
 function stripAt(moment: QuestionMoment, shownUs: number): CrashStrip | null {
   if (!findBaseline(moment.run)) return null;
   const { baseline, crashUs, trials = [], trial } = crashStateAt(moment);
-  const { sentUs, committedUs, endUs, instantsUs } = baseline;
-  const handleUs = clamp(shownUs, UPDATE_US, crashUs ?? endUs);
+  const { changedUs, sentUs, committedUs, endUs, instantsUs } = baseline;
+  const handleUs = clamp(shownUs, changedUs, crashUs ?? endUs);
   return {
     // To scale, the time before the redo is sent would be too narrow to label or to touch.
     milestones: [
-      { timeUs: UPDATE_US, share: 0, label: 'UPDATE sent' },
+      { timeUs: changedUs, share: 0, label: 'in memory' },
       { timeUs: sentUs, share: 0.29, label: 'redo sent' },
       { timeUs: committedUs, share: 0.71, label: 'answer sent' },
       { timeUs: endUs, share: 1, label: 'simulated' },

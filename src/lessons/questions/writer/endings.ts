@@ -2,6 +2,7 @@ import { isRecordAnnulled } from '../../../sim/aurora/view/record-state.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';
 import { formatList } from '../../../text/format.ts';
 import { quoteWord } from '../../../text/word.ts';
+import { WRITE_OUTCOME } from '../../step-library/outcome.ts';
 import { valueRead } from '../main-path/word-requests.ts';
 import { isWordRun, wordAt } from '../main-path/word-run.ts';
 import type { CaptionText, QuestionCaption, QuestionMoment, QuestionOption } from '../question.ts';
@@ -22,32 +23,26 @@ function endingText(
   ending: Ending,
   lsn: Lsn,
   progress: RecoveryProgress,
-  subject: string,
+  word: string | null,
 ): CaptionText {
-  if (ending === 'committed')
+  const [isKept, isConfirmed] = [ending !== 'lost', ending === 'committed'];
+  const text = {
+    ...WRITE_OUTCOME.caption({ word, isKept, isConfirmed }),
+    id: `writer.${ending}`,
+    claim: { lastCommit: { isAnnulled: !isKept, isConfirmed } },
+  };
+  if (isConfirmed)
     return {
-      id: 'writer.committed',
-      claim: { lastCommit: { isAnnulled: false, isConfirmed: true } },
-      headline: `${subject} committed, and it is still there.`,
+      ...text,
       detail: 'A commit waits for a write quorum, which overlaps every read quorum.',
     };
-  if (ending === 'survived')
-    return {
-      id: 'writer.survived',
-      claim: { lastCommit: { isAnnulled: false, isConfirmed: false } },
-      headline: `${subject} survived, but was never confirmed.`,
-      detail: 'Recovery found its commit record. The client must check before it retries.',
-    };
   const hosts = progress.hostsWith(({ first, last }) => first <= lsn && lsn <= last);
-  return {
-    id: 'writer.lost',
-    claim: { lastCommit: { isAnnulled: true, isConfirmed: false } },
-    headline: `${subject} is lost, but was never confirmed.`,
-    detail:
-      hosts.length > 0
-        ? `Recovery kept every commit, and annulled this write on ${formatList(hosts)}.`
-        : 'Its commit record reached no disk, so recovery could not keep it.',
-  };
+  return isKept || hosts.length === 0
+    ? text
+    : {
+        ...text,
+        detail: `Recovery kept every commit, and annulled this write on ${formatList(hosts)}.`,
+      };
 }
 
 /** True until the reader has read the row back, which is the evidence for the ending. */
@@ -74,12 +69,7 @@ export function endingCaption(
     }),
   );
   const value = valueRead(moment);
-  const text = endingText(
-    ending,
-    commit.lsn,
-    progress,
-    value ? quoteWord(wordAt(moment)) : 'The write',
-  );
+  const text = endingText(ending, commit.lsn, progress, value ? wordAt(moment) : null);
   const result = value ? `Your query returns ${quoteWord(value)}. ` : '';
   return {
     ...text,

@@ -11,7 +11,6 @@
 import type { InstanceView } from '../../../sim/aurora/view/view.ts';
 import { seconds } from '../../../sim/engine/time.ts';
 import { FAILOVER_DELAY_TEXT, isFailoverPending } from '../../../status/cluster/failover-target.ts';
-import { instanceDisplayName } from '../../../status/cluster/suggested-actions.ts';
 import {
   currentWriter,
   findRecoveringInstance,
@@ -25,8 +24,10 @@ import {
   PUBLISHED_FAILOVER,
   PUBLISHED_FAILOVER_TEXT,
 } from '../../../text/failover-time.ts';
-import { capitalize, formatCount, formatList, plural, spellNumber } from '../../../text/format.ts';
+import { formatCount, formatList, plural, spellNumber } from '../../../text/format.ts';
+import { partsOf } from '../../../text/subject.ts';
 import { quoteWord } from '../../../text/word.ts';
+import { REOPENED, WRITER_DOWN } from '../../step-library/failover.ts';
 import { createQuestionRenderer } from '../cluster-renderer.ts';
 import { readWordAct, untilResult } from '../main-path/word-requests.ts';
 import { isWordRun, mainPathQuestion, wordAt } from '../main-path/word-run.ts';
@@ -64,6 +65,11 @@ function momentCaption({ run }: QuestionMoment): QuestionCaption {
     headline: 'Choose the moment of the crash.',
     detail:
       'The write gains a copy each time a storage node saves it, and commits after four acks. Each moment has its own ending.',
+    subject: {
+      parts: ['records', 'messages:redo'],
+      label: 'crash at how many copies?',
+      phrase: 'a copy',
+    },
     options,
     ...(options[0] && { action: options[0] }),
   };
@@ -80,6 +86,7 @@ function healthyWriterCaption({ view }: QuestionMoment): QuestionCaption {
       replicas.length === 0
         ? 'No read replica is available for a failover.'
         : `${formatList(replicas)} ${plural(replicas.length, 'is a read replica', 'are read replicas')}. If the writer crashes, a failover promotes a replica. What is lost?`,
+    subject: { parts: ['machine:W'], label: 'the only writer', phrase: 'one writer' },
     action: KILL_WRITER,
   };
 }
@@ -89,6 +96,7 @@ const lostCommitsCaption = (count: number): QuestionCaption => ({
   claim: { keepsCommits: false },
   headline: plural(count, 'A committed write was lost.', `${count} committed writes were lost.`),
   detail: `Recovery could not reach any storage node that had ${plural(count, 'it', 'them')}.`,
+  subject: { parts: ['logs'], label: 'committed, but not recovered', phrase: 'lost' },
 });
 
 /** Explains how a promoted replica has opened the volume. */
@@ -106,15 +114,21 @@ function promotedTexts(
       id: 'writer.opened',
       step: 'Failover',
       claim: { writer: id, epoch, showsText: [`epoch ${epoch}`] },
-      headline: `${id} opens the volume without replaying the log.`,
-      detail: `Storage nodes apply redo themselves. ${id} raised the volume’s epoch to ${epoch}, so they reject the old writer’s lower number: that is fencing.`,
+      headline: `${id} raises the volume’s epoch to ${epoch}.`,
+      detail:
+        'Every request carries this number. The storage nodes now reject the old writer’s lower one: that is fencing.',
+      subject: {
+        parts: [`machine:${id}`, 'nodes'],
+        label: `epoch ${epoch} fences the old writer`,
+        phrase: 'epoch',
+      },
       more: ['Before it opened the volume, it brought a write quorum up to date.'],
     },
     {
+      ...REOPENED.caption({ writer: id, isRestart: false }),
       id: 'writer.promoted',
       step: 'Failover',
       claim: { writer: id, keepsCommits: true, showsRecoveredVdl: true },
-      headline: `Failover: ${id} is promoted. No confirmed write is lost.`,
       detail: `${pauseText}${PUBLISHED_FAILOVER_TEXT}`,
       more: [
         `This run times only failure detection and recovery, which replays no log. On AWS, the promoted replica also restarts, and clients wait for DNS to change. The incidents and the failover drill simulate both. A real failover is ${PUBLISHED_FAILOVER.range} (${PUBLISHED_FAILOVER.title}).`,
@@ -130,10 +144,10 @@ function openedCaption(
   moment: QuestionMoment,
 ): QuestionCaption {
   const recovered = {
+    ...REOPENED.caption({ writer: writer.id, isRestart: writer.id === progress.oldWriter }),
     id: 'writer.recovered',
     step: 'Failover',
     claim: { writer: writer.id, keepsCommits: true, showsRecoveredVdl: true },
-    headline: `${capitalize(instanceDisplayName(writer.id))} has recovered. No confirmed write is lost.`,
     detail: `It kept every record up to LSN ${progress.points?.vdl}, the new VDL. It replays no log.`,
   };
   const ending = endingCaption(progress, moment);
@@ -154,10 +168,9 @@ function openedCaption(
 
 function writerDownCaption(progress: RecoveryProgress, moment: QuestionMoment): QuestionCaption {
   const text = {
+    ...WRITER_DOWN.caption({ writer: moment.view.endpoint.writer }),
     id: 'writer.down',
     step: 'Crash',
-    claim: { hasWriter: false },
-    headline: 'The writer is down. The storage nodes still have the data.',
     detail: FAILOVER_DELAY_TEXT,
   };
   const hosts = nodesWithLastWrite(moment, progress.lastLsn);
@@ -165,15 +178,20 @@ function writerDownCaption(progress: RecoveryProgress, moment: QuestionMoment): 
     return { ...text, action: { label: 'Next step', until: UNTIL_READ_QUORUM } };
   const targets = hosts.slice(0, 2);
   const isQuorum = hosts.length >= progress.writeQuorum;
-  const subject = isWordRun(moment.run) ? quoteWord(wordAt(moment)) : 'its last write';
+  const written = isWordRun(moment.run) ? quoteWord(wordAt(moment)) : 'its last write';
   return {
     leadIn: isWordRun(moment.run) ? [] : [text],
     more: [FAILOVER_DELAY_TEXT],
     id: 'writer.reached',
     step: 'Crash',
     claim: { hasWriter: false, lastCommit: { segments: hosts.length } },
-    headline: `The writer is down, and ${subject} is on ${spellNumber(hosts.length)} segments.`,
+    headline: `The writer is down, and ${written} is on ${spellNumber(hosts.length)} segments.`,
     detail: `That is ${isQuorum ? 'a' : 'short of a'} write quorum. The others missed it, and this run blocks gossip, by which nodes catch up. What if ${formatList(targets)} fail too?`,
+    subject: {
+      parts: partsOf('record', hosts),
+      label: `${spellNumber(hosts.length)} copies outlive the writer`,
+      phrase: `${spellNumber(hosts.length)} segments`,
+    },
     action: {
       label: `Kill ${formatList(targets)}`,
       acts: targets.map((target) => ({ op: 'crash', target })),
@@ -218,6 +236,11 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
     headline: `${writer.id} now writes to the same storage nodes.`,
     detail:
       'No commit was lost, and the volume was not copied. The nodes reject the old writer’s epoch.',
+    subject: {
+      parts: [`machine:${writer.id}`, 'wires'],
+      label: 'writes to the same nodes',
+      phrase: writer.id,
+    },
     isAnswered: true,
   };
 }

@@ -18,12 +18,16 @@ export const prediction: Prediction = {
     headline: 'The writer crashes during this write. What happens to it?',
     detail:
       'Its redo records are sent, but no ack has arrived yet. A failover will make a read replica the writer.',
+    subject: {
+      parts: ['machine:W', 'messages:redo'],
+      label: 'about to crash',
+      phrase: 'The writer',
+    },
   },
   choices: Object.values(CHOICES),
   depends: { choice: CHOICES.depends, results: [CHOICES.survives, CHOICES.lost] },
   plannedActs: PLANNED_CRASHES,
   test: (moment) => (canChooseMoment(moment) ? undefined : KILL_WRITER),
-  outlines: [{ ids: ['W'], label: 'crashes' }],
   observe(notes, moment) {
     if (awaitsReadBack(moment)) return null;
     const [recovery] = notesOfType(notes, 'recovery-points');

@@ -7,6 +7,8 @@ import { millis, seconds } from '../../../sim/engine/time.ts';
 import { instanceDisplayName } from '../../../status/cluster/suggested-actions.ts';
 import { describeMergedReplies } from '../../../status/components/recovery-merge.ts';
 import { capitalize, formatList, spellCount, spellNumber } from '../../../text/format.ts';
+import { partsOf } from '../../../text/subject.ts';
+import { describeRecoveryQuorums } from '../../step-library/failover.ts';
 import { isReadQuorumEvent, untilNote } from '../pause-conditions.ts';
 import type { CaptionText, PauseCondition, QuestionCaption } from '../question.ts';
 import type { RecoveryProgress } from './recovery-progress.ts';
@@ -28,7 +30,7 @@ export const UNTIL_VOLUME_OPENS: PauseCondition = {
 };
 
 function pollingCaption(id: string, progress: RecoveryProgress): QuestionCaption {
-  const { readQuorum, writeQuorum, hasReadQuorum } = progress;
+  const { readQuorum, hasReadQuorum } = progress;
   const replies = progress.replies.length;
   const count = `${capitalize(spellCount(replies, 'segment has', 'segments have'))} replied with a segment complete LSN (SCL), marked by a triangle.`;
   return {
@@ -37,9 +39,18 @@ function pollingCaption(id: string, progress: RecoveryProgress): QuestionCaption
     claim: { recovering: id, showsCount: replies },
     headline: `${capitalize(instanceDisplayName(id))} starts recovery, and asks where the log ends.`,
     detail: `${count} Recovery needs ${spellNumber(readQuorum)} replies, a read quorum.`,
-    more: [
-      `Reopening the volume for writes takes ${spellNumber(writeQuorum)} nodes, a write quorum.`,
-    ],
+    more: [describeRecoveryQuorums(progress)],
+    subject: {
+      parts: [
+        'count',
+        ...partsOf(
+          'log',
+          progress.replies.map(({ host }) => host),
+        ),
+      ],
+      label: 'asks where each log ends',
+      phrase: 'where the log ends',
+    },
     action: {
       label: 'Next step',
       until: hasReadQuorum
@@ -79,6 +90,18 @@ function highestSclText(progress: RecoveryProgress, vcl: Lsn): CaptionText {
       ...(!merged && { showsCount: replies.length }),
     },
     headline: 'Recovery starts from the highest SCL among the replies.',
+    subject: {
+      parts: [
+        ...partsOf(
+          'log',
+          replies.slice(0, 1).map(({ host }) => host),
+        ),
+        'marker:vcl',
+        'marker:fourth',
+      ],
+      label: 'the highest reply counts',
+      phrase: 'the highest SCL',
+    },
     detail: merged
       ? `${describeMergedReplies(merged)} The new VCL (volume complete LSN) is ${vcl}.`
       : `Together, ${replies.length} replies reach ${vcl}, the new VCL (volume complete LSN). ${reason}`,
@@ -101,6 +124,11 @@ function cutText({ hostsWith }: RecoveryProgress, vdl: Lsn): CaptionText {
       ...(cutsLog && { showsAnnulled: true }),
     },
     headline,
+    subject: {
+      parts: ['logs', 'marker:vdl', 'marker:commit'],
+      label: cutsLog ? 'later records are cut off' : 'the whole log is kept',
+      phrase: `LSN ${vdl}`,
+    },
     detail: `That is the new volume durable LSN (VDL). ${later} A write counts only if its commit record is kept.`,
     more: [
       'The VDL is the end of the last whole mini-transaction at or below the VCL. A mini-transaction is a group of records that must be applied together.',

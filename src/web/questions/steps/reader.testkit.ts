@@ -77,7 +77,8 @@ export class Reader {
   }
 
   async takeOption(label: string): Promise<void> {
-    const option = this.step.options?.find((each) => each.label === label);
+    const { options = [], otherActions = [] } = this.step;
+    const option = [...options, ...otherActions].find((each) => each.label === label);
     if (!option) throw new Error(`“${this.text}” does not offer “${label}”`);
     await this.#press(() => this.app.questions.guide.next(option));
   }

@@ -45,9 +45,12 @@ function isOfOtherRequest(
 export function visibleFlights(context: Context): readonly FlightView[] {
   const { view, hides } = context;
   if (hides('messages')) return [];
-  // A check mark that leaves an unreachable instance would claim that it still commits.
+  // A check mark that leaves an unreachable instance would claim that it still commits. A
+  // followed write's answer is shown, because it still arrives.
   const isMisleading = ({ kind, from }: FlightView): boolean =>
-    kind === 'reply' && view.instances.some((each) => each.id === from && !isNodeReachable(each));
+    kind === 'reply' &&
+    !context.isFollowingWrite &&
+    view.instances.some((each) => each.id === from && !isNodeReachable(each));
   const asksForGap = ({ kind, from }: FlightView): boolean =>
     kind === 'gossip' && isCatchingUp(context, from);
   return view.flights.filter(

@@ -76,6 +76,7 @@ it.each([1, 2, 3, 4, 5, 6])('shows accurate captions with seed %i', async (seed)
   player.open({ ...player.run(), seed }, { timeUs: 50_000, n: 0 });
   await player.settled();
   questions.resume({ kind: 'question', lesson: 'page' }, questions.question);
+  let hasBuilt = false;
   for (let pages = 0; pages < 6; pages++) {
     const { nextRead } = getPageQuestionState(questions.moment());
     if (!nextRead) break;
@@ -92,7 +93,8 @@ it.each([1, 2, 3, 4, 5, 6])('shows accurate captions with seed %i', async (seed)
     const host = hostOf(questions.moment(), base.segment);
     const isBuilt = base.records.length > 0;
     expect(caption().claim?.served).toEqual({ node: host, appliedRedo: isBuilt });
-    expect(Boolean(caption().isAnswered)).toBe(pages > 0 || !isBuilt);
+    hasBuilt ||= isBuilt;
+    expect(Boolean(caption().isAnswered)).toBe(pages > 0 && hasBuilt);
     if (!isBuilt) continue;
     const { page } = base;
     const [served, others] = questions.moment().inspect((world) => {

@@ -319,7 +319,7 @@ export class QuestionGuide {
     if (!opening) return;
     // Other steps are positions in the run that the drag replaces.
     const trail = this.isAtStart()
-      ? this.#trailToHere(true)
+      ? this.#trailToHere({ leftRun: player.run() })
       : this.#state.trail.filter(({ isAsking, leftRun }) => isAsking || leftRun);
     player.batch(() => {
       this.restore({ ...this.#state, choice: null, leadIn: null, trail });

@@ -44,7 +44,8 @@ const isWaitOnlyAction = (action: QuestionAction): boolean => {
 function captionOf(question: Question, moment: QuestionMoment): QuestionCaption | null {
   const caption = question.caption(moment);
   const dropped = !moment.writeStep && latestDropCaption(moment.run.interventions, moment.view);
-  if (!dropped || !caption) return caption;
+  // A drag repeats the drop at each position, and the question says what comes of it.
+  if (!dropped || !caption || question.dragTo) return caption;
   const { leadIn: _, more: __, ...controls } = caption;
   return { ...controls, ...dropped };
 }

@@ -31,8 +31,9 @@ import type { Subject } from '../../../text/subject.ts';
 import { quoteWord } from '../../../text/word.ts';
 import { PAGE_BUILT, PAGE_REQUESTED, PAGE_RETURNED } from '../../step-library/read.ts';
 import { type ClusterChoice, createQuestionRenderer } from '../cluster-renderer.ts';
-import { untilResult, valueRead } from '../main-path/word-requests.ts';
+import { eventsSince, untilResult, valueRead } from '../main-path/word-requests.ts';
 import { isWordRun, mainPathQuestion, ORDER_ID } from '../main-path/word-run.ts';
+import { isSelectAct, pastInterventions } from '../prediction/observations.ts';
 import type {
   PauseCondition,
   Question,
@@ -323,6 +324,20 @@ function afterReadCaption(
   };
 }
 
+/** A read that needed no redo does not answer the question, unless an earlier one did. */
+const hasShownReconstruction = (moment: QuestionMoment, read: UserRead): boolean =>
+  Boolean(read.recordCount) ||
+  read.isCacheHit ||
+  eventsSince(
+    moment,
+    pastInterventions(moment).find(({ act }) => isSelectAct(act))?.at.timeUs,
+  ).some(({ notes }) =>
+    notes.some(
+      (note) =>
+        note.type === 'page-answered' && note.instance === read.instance && note.applied > 0,
+    ),
+  );
+
 /** Returns the caption for a page that has been served. The first one leads on to a cache hit. */
 function servedCaption(
   moment: QuestionMoment,
@@ -339,7 +354,7 @@ function servedCaption(
   // A replica restarts only while there is a writer to attach to.
   const canRestart = writer && writer !== replica && isNodeReachable(writer) && group.writesOk;
   if (!state.repeatableQuery || !replica || !canRestart)
-    return { ...text, isAnswered: true, ...nextReadAction(state) };
+    return { ...text, isAnswered: hasShownReconstruction(moment, read), ...nextReadAction(state) };
   return hasLostPage(replica, read)
     ? repeatQueryCaption(state.repeatableQuery, read, host)
     : { ...text, action: emptyCacheAction(moment, replica) };
@@ -356,7 +371,6 @@ function segmentCaption(
 ): QuestionCaption {
   const { lastRead } = state;
   const isPending = lastRead !== null && lastRead.stages.length < STAGE_COUNT_WHEN_BUILT;
-  const isAnswered = lastRead !== null && !isPending;
   if (isDownOrDestroyed(node)) {
     const others = countOtherServingSegments(moment, state);
     const action =
@@ -365,7 +379,7 @@ function segmentCaption(
         : isPending
           ? { action: continueReadAction(lastRead, true) }
           : nextReadAction(state);
-    return { ...nodeDownCaption(node, others, isPending), isAnswered, ...action };
+    return { ...nodeDownCaption(node, others, isPending), ...action };
   }
   if (isPending)
     return {
@@ -374,7 +388,7 @@ function segmentCaption(
     };
   return lastRead
     ? servedCaption(moment, state, lastRead, node.id)
-    : { ...beforeReadCaption(state, node.id), isAnswered, ...nextReadAction(state) };
+    : { ...beforeReadCaption(state, node.id), ...nextReadAction(state) };
 }
 
 function caption(moment: QuestionMoment): QuestionCaption | null {

@@ -34,7 +34,11 @@ export const startCaption = (moment: QuestionMoment): CaptionText => ({
   subject:
     downIds(moment).length > 0
       ? victimSubject(moment, 'will fail with the writer')
-      : { parts: ['machine:W'], label: 'you choose when it crashes', phrase: 'the crash' },
+      : {
+          parts: ['machine:W', 'page:W'],
+          label: 'you choose when it crashes',
+          phrase: 'the crash',
+        },
   more: MORE,
 });
 

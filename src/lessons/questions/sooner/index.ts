@@ -54,7 +54,7 @@ function detourCaption(moment: QuestionMoment): QuestionCaption {
     writer && isNodeReachable(writer)
       ? { label: 'Read the row', acts: [readWordAct(writer.id)], until: untilResult(millis(1)) }
       : { label: 'Play on', until: untilStatusChanges(view) };
-  return { ...text, otherActions: [remedy ?? onward] };
+  return { subject: victimSubject(moment, 'down'), ...text, otherActions: [remedy ?? onward] };
 }
 
 function chooseCaption(moment: QuestionMoment, state: CrashState): QuestionCaption {

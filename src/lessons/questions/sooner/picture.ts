@@ -1,4 +1,6 @@
 /** The cluster at the instant of the crash, above the strip of endings. */
+
+import { ADVANCED_MARKS } from '../../../analysis/cluster-model/options.ts';
 import { clamp } from '../../../graphics/scene/drawing/geometry.ts';
 import {
   type CrashStrip,
@@ -6,7 +8,6 @@ import {
   withCrashStrip,
 } from '../../../graphics/scene/lesson-diagrams/crash-strip.ts';
 import { quoteWord } from '../../../text/word.ts';
-import { UNEXPLAINED } from '../../step-library/step.ts';
 import { type ClusterChoice, createQuestionRenderer } from '../cluster-renderer.ts';
 import { findWordRead, findWordWrite } from '../main-path/word-requests.ts';
 import { wordAt } from '../main-path/word-run.ts';
@@ -19,7 +20,14 @@ function chooseCluster(moment: QuestionMoment): ClusterChoice {
   // Until the failover, the handle shows the time.
   const atCrash =
     moment.view.timeUs <= (findBaseline(moment.run)?.endUs ?? 0) ? (['elapsed time'] as const) : [];
-  const hide = [...UNEXPLAINED, 'services', 'count', ...atCrash] as const;
+  const hide = [
+    ...ADVANCED_MARKS,
+    'recovery details',
+    'replica stream',
+    'services',
+    'count',
+    ...atCrash,
+  ] as const;
   const [write, select] = [findWordWrite(moment), findWordRead(moment)];
   return select ? { follows: 'read', write, select, hide } : { follows: 'write', write, hide };
 }

@@ -58,14 +58,14 @@ it('adds no history entry during a drag, and only one step to undo', async () =>
     reducedMotion: true,
   });
   frames.advance(2_000);
-  const entryCount = address.entries.length;
+  const entryCount = address.fragments.length;
   for (let timeUs = 1_100; timeUs < 2_400; timeUs += 20) {
     app.questions.guide.drag(timeUs);
     await Promise.resolve();
     frames.advance(16);
   }
   frames.advance(2_000);
-  expect(address.entries).toHaveLength(entryCount);
+  expect(address.fragments).toHaveLength(entryCount);
   expect(app.player.undoLabels()).toHaveLength(1);
   await app.questions.guide.back();
   expect(app.questions.caption()?.id).toBe(START);
@@ -110,6 +110,7 @@ describe('the reader’s own kills', () => {
     const { guide } = reader.app.questions;
     for (const target of ['A1', 'A2', 'B1', 'B2', 'C1', 'C2'])
       await guide.act({ op: 'drop-redo', target, group: 0, sentUs: 1_158 });
+    expectStep(reader, LOST);
     await reader.takeOption('Play to the read');
     expect(reader.step.claim).toEqual({ valueRead: 'book' });
     guide.drag(2_400);

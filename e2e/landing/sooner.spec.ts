@@ -1,0 +1,38 @@
+import type { Page } from '@playwright/test';
+import { expect, expectAccessible, FIRST_VISIT, REDUCED_MOTION, test } from '../fixtures.ts';
+import { openPage } from '../page-api.ts';
+import { questionCaption } from './question-page.ts';
+
+test.use({ ...FIRST_VISIT, ...REDUCED_MOTION, hasTouch: true });
+
+const expectCaption = (page: Page, name: string) =>
+  expect(questionCaption(page)).toHaveAttribute('data-caption', `sooner.${name}`);
+
+test('the crash follows the mouse, a touch and the keys, and Back returns to it', async ({
+  page,
+}) => {
+  await openPage(page, '#q=sooner');
+  const slider = page.getByRole('slider', { name: 'Moment of the crash' });
+  await slider.hover({ position: { x: 20, y: 10 } });
+  const { x, width } = (await slider.boundingBox())!;
+  await page.mouse.down();
+  await expectCaption(page, 'lost');
+  // The drag continues outside the strip.
+  await page.mouse.move(x + width * 0.9, 200, { steps: 5 });
+  await page.mouse.up();
+  await expectCaption(page, 'confirmed');
+  for (const key of ['Home', 'ArrowRight', 'ArrowRight', 'ArrowRight'])
+    await page.keyboard.press(key);
+  await expect(slider).toHaveAttribute('aria-valuetext', /0\.16 ms, kept.*never confirmed/);
+  await page.keyboard.press('PageDown');
+  await expectCaption(page, 'confirmed');
+  await slider.tap();
+  await expectCaption(page, 'unconfirmed');
+  await expectAccessible(page);
+  const value = await slider.getAttribute('aria-valuenow');
+  await page.getByRole('button', { name: 'See a retry write twice' }).click();
+  await expect(slider).toBeHidden();
+  await page.goBack();
+  await expect(slider).toHaveAttribute('aria-valuenow', `${value}`);
+  await expectCaption(page, 'unconfirmed');
+});

@@ -17,7 +17,7 @@ export function IncidentCaption({ attempts, isRetrying }: IncidentCaptionProps) 
   const { player, questions } = usePage();
   const controls = useIncidentControls();
   const heading = useRef<HTMLHeadingElement>(null);
-  const root = useFocusFallback(heading);
+  const root = useFocusFallback<HTMLDivElement>(heading);
   const shown = useRef({ attempts, caption: questions.caption() });
   const caption = useIncident(() => {
     // The captions that a seek passes would only flicker.
@@ -33,7 +33,7 @@ export function IncidentCaption({ attempts, isRetrying }: IncidentCaptionProps) 
   // During playback, captions change faster than they can be spoken.
   const politeness = isAnswered || isPaused ? 'polite' : 'off';
   return (
-    <section ref={root} className={styles['caption']}>
+    <div ref={root} className={styles['caption']}>
       <h2
         ref={heading}
         id="headline"
@@ -47,16 +47,14 @@ export function IncidentCaption({ attempts, isRetrying }: IncidentCaptionProps) 
       <p className={captionStyles['detail']}>
         <span aria-live={politeness} aria-atomic>
           <IncidentText text={detail} precedingText={headline} />
-        </span>{' '}
-        <span className={captionStyles['prompt']}>
-          {isAtStart ? null : (
-            <LinkButton onClick={() => controls.step(-1)}>Previous step</LinkButton>
-          )}
-          {attempts.added.length > 0 && (
-            <LinkButton onClick={() => controls.undo()}>Undo</LinkButton>
-          )}
         </span>
       </p>
-    </section>
+      <div className={captionStyles['links']}>
+        {isAtStart ? null : (
+          <LinkButton onClick={() => controls.step(-1)}>Previous step</LinkButton>
+        )}
+        {attempts.added.length > 0 && <LinkButton onClick={() => controls.undo()}>Undo</LinkButton>}
+      </div>
+    </div>
   );
 }

@@ -13,6 +13,7 @@ import { useAppState, usePage } from '../kit/hooks/page.ts';
 import { ActionBar, BarButton, type MainAction } from '../screen/action-bar.tsx';
 import { Icon } from '../screen/icon.tsx';
 import { PlayButton } from '../screen/playback.tsx';
+import { PictureFrame } from '../screen/screen-frame.tsx';
 import { useFocusFallback } from '../screen/use-focus-fallback.ts';
 import { useSteps } from '../screen/use-steps.ts';
 import { CodeDialog, CodePanel } from './code-panel.tsx';
@@ -20,7 +21,7 @@ import { EvidenceButtons, EvidenceDialog } from './evidence-dialog.tsx';
 import styles from './incident.module.css';
 import { IncidentCaption } from './incident-caption.tsx';
 import { IncidentStage } from './incident-stage.tsx';
-import { OperationsFrame } from './operations-frame.tsx';
+import { useScrollKeys } from './operations-frame.tsx';
 import { useIncident, useIncidentControls } from './use-incident.ts';
 import { useIncidentTimeline } from './use-incident-timeline.ts';
 
@@ -48,6 +49,7 @@ function Incident(props: NonNullable<ReturnType<typeof readIncident>>) {
   const { question, attempts, isResolved } = props;
   const { fixes, evidence, run } = question.replay;
   const controls = useIncidentControls();
+  useScrollKeys();
   useSteps({ next: () => controls.step(1), previous: () => controls.step(-1) });
   const name = useAppState((state) => state.lesson);
   const sliderSteps = useAppState((state) => state.sliderSteps);
@@ -86,7 +88,8 @@ function Incident(props: NonNullable<ReturnType<typeof readIncident>>) {
       : ['Back to the report', encodeReportLink(run, sliderSteps)];
   const caption = <IncidentCaption attempts={attempts} isRetrying={isRetrying} />;
   return (
-    <OperationsFrame
+    <PictureFrame
+      data-scrolls
       place={{ section: 'Incidents', title }}
       ref={frame}
       className={styles['incident']}
@@ -119,7 +122,7 @@ function Incident(props: NonNullable<ReturnType<typeof readIncident>>) {
         )}
       </ActionBar>
       {opened && <Details of={opened} onClose={() => setOpened(null)} />}
-    </OperationsFrame>
+    </PictureFrame>
   );
 }
 

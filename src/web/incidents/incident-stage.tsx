@@ -13,11 +13,12 @@ import type { IncidentQuestion } from '../../lessons/questions/incident/incident
 import type { QuestionPicture } from '../../lessons/questions/question.ts';
 import { deepEqual } from '../../scenario/json-values.ts';
 import { type Timeline, togglePlayback } from '../frame/playback-controls.ts';
-import { usePage } from '../kit/hooks/page.ts';
+import { useAppState, usePage } from '../kit/hooks/page.ts';
 import { useElementSize } from '../kit/hooks/use-element-size.ts';
 import { followPlayback } from '../screen/follow-playback.ts';
 import { TimeSlider } from '../screen/playback.tsx';
-import { ScreenMain } from '../screen/screen-frame.tsx';
+import { ScreenCaption } from '../screen/screen-caption.tsx';
+import { PictureCell, ScreenMain } from '../screen/screen-frame.tsx';
 import { usePictureHost } from '../screen/use-picture-host.ts';
 import { useScreenExport } from '../screen/use-screen-export.ts';
 import styles from './incident.module.css';
@@ -26,10 +27,10 @@ import { useIncidentControls } from './use-incident.ts';
 interface StageProps {
   readonly question: IncidentQuestion;
   readonly timeline: Timeline;
-  /** The whole screen, whose size decides the picture's layout. */
+  /** The whole screen, whose height decides the picture's spacing. */
   readonly frame: RefObject<HTMLElement | null>;
   readonly caption: ReactNode;
-  /** The content of the panel, which is beside the picture if there is space. */
+  /** The content of the panel, which is beside the strips if there is space, and otherwise in the caption. */
   readonly children: ReactNode;
 }
 
@@ -42,7 +43,6 @@ function usePainting(container: RefObject<HTMLElement | null>, { question, frame
     ({ action }) => action?.act && controls.act(action.act),
   );
   const size = useElementSize(frame);
-  const widthPx = Math.round(size?.width ?? frame.current?.clientWidth ?? 0);
   const heightPx = Math.round(size?.height ?? frame.current?.clientHeight ?? 0);
   const [boxes, setBoxes] = useState<QuestionPicture['boxes']>({});
   useLayoutEffect(() => {
@@ -50,7 +50,7 @@ function usePainting(container: RefObject<HTMLElement | null>, { question, frame
     const { player, questions, reducedMotion } = page;
     const { host } = picture;
     const render = question.createRenderer(host.viewport.measure);
-    const viewport = createQuestionViewport(widthPx, heightPx);
+    const viewport = createQuestionViewport(host.viewport.widthPx, heightPx);
     let placed = {};
     const draw = ({ theme }: Viewport): QuestionPicture => {
       const time = { shownUs: player.shownUs(), rateUs: player.rateUs() };
@@ -67,7 +67,7 @@ function usePainting(container: RefObject<HTMLElement | null>, { question, frame
     };
     paint();
     return followPlayback(page, paint);
-  }, [page, controls, picture, question, widthPx, heightPx]);
+  }, [page, controls, picture, question, heightPx]);
   useScreenExport(() => ({
     says: page.questions.caption()?.headline ?? '',
     snapshot: (theme) => picture?.host.snapshot(theme) ?? null,
@@ -90,19 +90,28 @@ export function IncidentStage(props: StageProps) {
     event.preventDefault();
     if (!event.repeat) togglePlayback(player, timeline);
   };
+  const attemptKey = useAppState(({ lesson, sliderSteps }) => `${lesson} ${sliderSteps}`);
+  const content = (
+    <div className={styles['panel']} style={placeAt(panel)} data-beside={panel && ''}>
+      {children}
+    </div>
+  );
   return (
     <ScreenMain data-initial-focus>
-      <div ref={container} className={styles['picture']} />
-      <TimeSlider
-        timeline={timeline}
-        className={styles['slider']}
-        style={placeAt(strip)}
-        onKeyDown={toggleOnSpace}
-      />
-      {caption}
-      <div className={styles['panel']} style={placeAt(panel)} data-beside={panel && ''}>
-        {children}
-      </div>
+      <PictureCell>
+        <div ref={container} className={styles['picture']} />
+        <TimeSlider
+          timeline={timeline}
+          className={styles['slider']}
+          style={placeAt(strip)}
+          onKeyDown={toggleOnSpace}
+        />
+        {panel ? content : null}
+      </PictureCell>
+      <ScreenCaption scrollKey={attemptKey}>
+        {caption}
+        {panel ? null : content}
+      </ScreenCaption>
     </ScreenMain>
   );
 }

@@ -7,8 +7,7 @@ import styles from './operations-frame.module.css';
 
 const SCROLL_KEY = /^(?:Arrow(?:Up|Down)|Page(?:Up|Down)|Home|End)$/;
 
-/** A screen that scrolls if the window is too short. */
-export function OperationsFrame(props: ComponentProps<typeof ScreenFrame>) {
+export function useScrollKeys(): void {
   useEffect(() => {
     // The keys scroll this screen only if it has focus, and after a page load nothing does.
     const onKeyDown = ({ key, target }: KeyboardEvent): void => {
@@ -18,6 +17,11 @@ export function OperationsFrame(props: ComponentProps<typeof ScreenFrame>) {
     addEventListener('keydown', onKeyDown);
     return () => removeEventListener('keydown', onKeyDown);
   }, []);
+}
+
+/** A screen that scrolls if the window is too short. */
+export function OperationsFrame(props: ComponentProps<typeof ScreenFrame>) {
+  useScrollKeys();
   return <ScreenFrame data-scrolls {...props} />;
 }
 

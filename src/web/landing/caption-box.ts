@@ -25,6 +25,7 @@ export class CaptionBox {
   readonly #eyebrow = createElement('p', styles['eyebrow']);
   readonly #headline = createElement('h2', styles['headline']);
   readonly #detail = createElement('span', undefined);
+  readonly #sql = createElement('code', styles['sql']);
   readonly #prompt = createElement('span', styles['prompt']);
   readonly #buttons = [0, 1].map((k) => createButton('link', () => this.#links[k]?.[1]()));
   readonly linkRow = createElement('div', styles['links'], ...this.#buttons);
@@ -42,6 +43,7 @@ export class CaptionBox {
       this.#eyebrow,
       this.#headline,
       createElement('p', styles['detail'], this.#detail, ' ', this.#prompt),
+      this.#sql,
       this.linkRow,
     );
   }
@@ -62,12 +64,14 @@ export class CaptionBox {
   }
 
   render(
-    { id, headline, detail, prompt = '', subject }: Caption,
+    { id, headline, detail, prompt = '', sql = '', subject }: Caption,
     links: readonly CaptionLink[],
   ): void {
     this.#links = links;
     const phrase = subject?.phrase;
-    const key = [id, phrase, headline, detail, prompt, ...links.map(([label]) => label)].join('|');
+    const key = [id, phrase, sql, headline, detail, prompt, ...links.map(([label]) => label)].join(
+      '|',
+    );
     if (key === this.#renderedKey) return;
     this.#renderedKey = key;
     const focused = this.root.querySelector(':focus');
@@ -85,6 +89,7 @@ export class CaptionBox {
     this.#phrase = phrase;
     setText(this.#headline, headline, mark(headline));
     setText(this.#detail, detail, mark(detail, headline));
+    setText(this.#sql, sql);
     setText(this.#prompt, prompt, prompt ? [createIcon('power'), prompt] : []);
     this.#buttons.forEach((button, k) => {
       setText(button, links[k]?.[0] ?? '');

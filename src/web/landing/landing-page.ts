@@ -211,8 +211,10 @@ export class LandingPage {
       this.#bar.playback.renderMarks(this.#marks.faults, this.#marks.commits);
     this.#bar.renderSteps(screen.steps);
     if (this.#shell.header.setPlace) {
-      this.#shell.header.setPlace(screen.steps ?? HOME_PLACE);
-      this.#captionBox.setPlace(screen.steps ?? HOME_PLACE);
+      // A saved run has no other parts to lead to.
+      const place = (this.#shell.openLesson && screen.steps?.story) ?? screen.steps ?? HOME_PLACE;
+      this.#shell.header.setPlace(place);
+      this.#captionBox.setPlace(place);
     }
     this.#renderQuorum(screen);
     this.#captionBox.setAnnouncesDetail(screen.steps !== null);

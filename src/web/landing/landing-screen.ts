@@ -1,13 +1,15 @@
 import type { ClusterModel } from '../../analysis/cluster-model/model.ts';
 import type { ClusterOptions, ClusterSource } from '../../analysis/cluster-model/options.ts';
 import type { StepAction } from '../../app/stepping/stepper.ts';
+import type { StoryPlace } from '../../lessons/course/story.ts';
 import type { StepListItem } from '../../lessons/stepping/step-list.ts';
 import { isDownOrDestroyed } from '../../status/components/nodes.ts';
 import type { Caption } from './landing-caption.ts';
 
 /** The state of the header and the bar while the user steps. */
 export interface StepControls {
-  readonly section?: string;
+  /** A write is the story's first part. */
+  readonly story: StoryPlace | null;
   readonly title: string;
   readonly items: readonly StepListItem[];
   readonly action: StepAction['kind'];

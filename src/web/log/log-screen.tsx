@@ -3,15 +3,16 @@ import { useMemo, useRef, useSyncExternalStore } from 'react';
 import type { LogEditor } from '../../app/log/log-editor.ts';
 import { listPoints, logContent } from '../../lessons/log/log-content.ts';
 import { questionScreenTitle } from '../../lessons/questions/question-text.ts';
+import captionStyles from '../frame/caption.module.css';
 import { classNames } from '../kit/class-names.ts';
 import { useAppState, useIsEmbedded, usePage } from '../kit/hooks/page.ts';
-import { useMediaQuery } from '../kit/hooks/use-media.ts';
 import { TermText } from '../kit/term-text.tsx';
 import problemStyles from '../practice/practice.module.css';
 import { LessonBar } from '../screen/lesson-bar.tsx';
 import { lessonPlace } from '../screen/lesson-place.ts';
 import { LinkButton } from '../screen/link-button.tsx';
-import { ScreenFrame, ScreenMain } from '../screen/screen-frame.tsx';
+import { ScreenCaption } from '../screen/screen-caption.tsx';
+import { PictureFrame, ScreenMain } from '../screen/screen-frame.tsx';
 import { useFocusFallback } from '../screen/use-focus-fallback.ts';
 import styles from './log.module.css';
 import { OwnLogBar } from './log-bar.tsx';
@@ -32,7 +33,6 @@ function Editor({ editor }: { readonly editor: LogEditor }) {
   const state = useSyncExternalStore(lessons.log.subscribe, editor.state);
   const content = useMemo(() => logContent(state), [state]);
   const isPresenting = useAppState(({ presenting }) => presenting);
-  const isNarrow = useMediaQuery('(max-width: 599px)');
   const isLesson = state.step > 0;
   const input = useTableInput(editor, !isLesson);
   const heading = useRef<HTMLHeadingElement>(null);
@@ -40,33 +40,31 @@ function Editor({ editor }: { readonly editor: LogEditor }) {
   const { headline, detail, remark } = content.caption;
   const notes = [remark, input.noteOn(state.log)].filter((each) => each);
   return (
-    <ScreenFrame
+    <PictureFrame
       ref={frame}
       place={lessonPlace(isLesson ? 'vdl' : 'log')}
       data-scrolls
       className={classNames(problemStyles['page'], styles['page'])}
-      data-lesson={isLesson || undefined}
-      data-choosing={state.asked !== null || state.silent !== null || undefined}
-      data-narrow={isNarrow || undefined}
       data-projector={isPresenting || undefined}
     >
       <ScreenMain data-log>
-        <section className={classNames(problemStyles['caption'], styles['caption'])}>
+        <ScreenCaption scrollKey={`${state.step}`} className={problemStyles['caption']}>
           {isLesson ? null : (
             <p id="points" className={problemStyles['title']}>
               {listPoints(content).join(' · ')}
             </p>
           )}
-          <div aria-live="polite" aria-atomic>
+          <div className={styles['text']} aria-live="polite" aria-atomic>
             <h2
               ref={heading}
               id="headline"
+              className={captionStyles['headline']}
               tabIndex={-1}
               data-initial-focus={!isLesson || undefined}
             >
               <TermText text={headline} />
             </h2>
-            <p id="detail" className={problemStyles['detail']}>
+            <p id="detail" className={captionStyles['detail']}>
               <TermText text={detail} precedingText={headline} />
             </p>
             {notes.map((note) => (
@@ -77,12 +75,12 @@ function Editor({ editor }: { readonly editor: LogEditor }) {
             {isLesson ? null : <TableSummary editor={editor} log={state.log} />}
           </div>
           {isLesson && editor.progress() === 'finished' ? <Sequels /> : null}
-        </section>
+          {isLesson ? null : <LogTools content={content} editor={editor} />}
+        </ScreenCaption>
         <LogPicture content={content} editor={editor} />
-        {isLesson ? null : <LogTools content={content} editor={editor} />}
       </ScreenMain>
       {isLesson ? <LessonBar /> : <OwnLogBar state={state} editor={editor} input={input} />}
-    </ScreenFrame>
+    </PictureFrame>
   );
 }
 

@@ -16,7 +16,6 @@ export function PracticeLinks({ attempt }: AttemptProps) {
   const mainLabel = useStepBarModel()?.mainLabel;
   return (
     <>
-      <Rule key={`${attempt.name} ${attempt.seed}`} attempt={attempt} />
       <LinkButton
         data-another
         hidden={mainLabel === TRY_ANOTHER}
@@ -24,6 +23,7 @@ export function PracticeLinks({ attempt }: AttemptProps) {
       >
         {TRY_ANOTHER}
       </LinkButton>
+      <Rule key={`${attempt.name} ${attempt.seed}`} attempt={attempt} />
     </>
   );
 }

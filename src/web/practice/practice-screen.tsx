@@ -2,12 +2,13 @@
 import { type PropsWithChildren, useEffect, useRef, useState, useSyncExternalStore } from 'react';
 import { isSoundAnswer } from '../../lessons/practice/problem.ts';
 import { PRACTICE_TITLES } from '../../lessons/practice/titles.ts';
+import captionStyles from '../frame/caption.module.css';
 import { useAppState, usePage } from '../kit/hooks/page.ts';
-import { useMediaQuery } from '../kit/hooks/use-media.ts';
 import { TermText } from '../kit/term-text.tsx';
 import { LessonBar } from '../screen/lesson-bar.tsx';
 import { LinkButton } from '../screen/link-button.tsx';
-import { ScreenFrame, ScreenMain } from '../screen/screen-frame.tsx';
+import { ScreenCaption } from '../screen/screen-caption.tsx';
+import { PictureFrame, ScreenMain } from '../screen/screen-frame.tsx';
 import { AnswerForm } from './answer-form.tsx';
 import styles from './practice.module.css';
 import { type AttemptProps, practiceContent } from './practice-content.ts';
@@ -19,7 +20,6 @@ export function PracticeScreen() {
   const { practice } = usePage();
   const isPresenting = useAppState((state) => state.presenting);
   const attempt = useSyncExternalStore(practice.subscribe, practice.current);
-  const isNarrow = useMediaQuery('(max-width: 599px)');
   // The form belongs to one attempt, so any change of the problem closes it.
   const [editedAttempt, setEditedAttempt] = useState<typeof attempt>(null);
   const { isMissing } = useStudentSeed();
@@ -31,34 +31,35 @@ export function PracticeScreen() {
     toggle.current?.focus();
   };
   return (
-    <ScreenFrame
+    <PictureFrame
       place={{ section: 'Practice', title: PRACTICE_TITLES[attempt.name] }}
       data-scrolls
       className={styles['page']}
-      data-narrow={isNarrow || undefined}
       data-projector={isPresenting || undefined}
     >
       <ScreenMain data-practice={attempt.name}>
         <Caption attempt={attempt}>
-          <LinkButton
-            ref={toggle}
-            aria-expanded={isEditing || isMissing}
-            onClick={() => setEditedAttempt(isEditing ? null : attempt)}
-          >
-            Change seed
-          </LinkButton>
-          <EditLog attempt={attempt} />
-          <PracticeLinks attempt={attempt} />
+          {isEditing || isMissing ? (
+            <SeedForm attempt={attempt} takesFocus={isEditing} onClose={close} />
+          ) : (
+            <Answer attempt={attempt} />
+          )}
+          <div className={captionStyles['links']}>
+            <LinkButton
+              ref={toggle}
+              aria-expanded={isEditing || isMissing}
+              onClick={() => setEditedAttempt(isEditing ? null : attempt)}
+            >
+              Change seed
+            </LinkButton>
+            <EditLog attempt={attempt} />
+            <PracticeLinks attempt={attempt} />
+          </div>
         </Caption>
         <ProblemPicture attempt={attempt} />
-        {isEditing || isMissing ? (
-          <SeedForm attempt={attempt} takesFocus={isEditing} onClose={close} />
-        ) : (
-          <Answer attempt={attempt} />
-        )}
       </ScreenMain>
       <LessonBar />
-    </ScreenFrame>
+    </PictureFrame>
   );
 }
 
@@ -83,27 +84,28 @@ function Caption({ attempt, children }: PropsWithChildren<AttemptProps>) {
       heading.current?.focus();
   });
   return (
-    <section className={styles['caption']}>
+    <ScreenCaption scrollKey={headline} className={styles['caption']}>
       <div className={styles['title']}>
         <b id="problem">
           Practice problem <bdi translate="no">{typeof seed === 'number' ? seed : `“${seed}”`}</bdi>
         </b>
-        {children}
         {isAsking ? null : <span>{problem.prompt.headline}</span>}
       </div>
       <h2
         ref={heading}
         id="headline"
+        className={captionStyles['headline']}
         tabIndex={-1}
         aria-describedby="verdict detail"
         data-initial-focus
       >
         <TermText text={headline} />
       </h2>
-      <p id="detail" className={styles['detail']}>
+      <p id="detail" className={captionStyles['detail']}>
         <TermText text={detail} precedingText={headline} />
       </p>
-    </section>
+      {children}
+    </ScreenCaption>
   );
 }
 

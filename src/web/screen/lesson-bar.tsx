@@ -44,6 +44,7 @@ export function LessonBar({ model }: { readonly model?: StepBarModel }) {
         state: i <= index ? 'reached' : 'ahead',
         isCurrent: i === index,
       })),
+      story: isEmbedded ? null : shown.story,
       canGoBack,
       exitLabel: isEmbedded ? null : exitLabel,
     });

@@ -30,9 +30,6 @@ export const PictureCell = (props: ComponentProps<'div'>) => (
   <div data-frame="picture" {...props} />
 );
 
-/** A strip that takes its height from the picture, so that height must not change within a lesson. */
-export const BelowPicture = (props: ComponentProps<'div'>) => <div data-frame="below" {...props} />;
-
 export const ScreenMain = (props: ComponentProps<'main'>) => (
   <main id="stage" tabIndex={-1} aria-labelledby="headline" {...props} />
 );

@@ -1,6 +1,6 @@
 /**
- * The bar below every screen of a tour: the author's caption and the tour's controls. Embeds show it
- * too, so like the small player it uses no React. Screens leave `--tour-height` free for it.
+ * The author's caption and the tour's controls. Beside the small player they fill the frame's column,
+ * and other screens leave `--tour-height` free for them. Embeds show them too, so they use no React.
  */
 import type { RunPlayer } from '../../app/run/run-player.ts';
 import type { TourPlayer, TourState } from '../../app/tours/tour-player.ts';

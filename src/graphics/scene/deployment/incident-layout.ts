@@ -28,18 +28,15 @@ export interface IncidentLayout {
   readonly heightPx: number;
 }
 
-const MAX_CONTENT_WIDTH_PX = 1_216;
+const MAX_CONTENT_WIDTH_PX = 1_440;
 /** From this width, the strips get a panel. */
-const WIDE_WIDTH_PX = 1_100;
+const WIDE_WIDTH_PX = 940;
 const NARROW_WIDTH_PX = 720;
 const LABEL_COLUMN_PX = 212;
 
-/** Returns the height of all strips together on a wide screen: what the caption and buttons leave. */
-function wideStripsHeight(freePx: number, spacing: number, isComparing: boolean): number {
-  return isComparing
-    ? clamp(freePx - 180 - 56 * spacing, 176, 320)
-    : clamp(freePx - 228 - 108 * spacing, 64, 144);
-}
+/** Returns the height of all strips together on a wide screen: what the header and their axis leave. */
+const wideStripsHeight = (freePx: number, isComparing: boolean): number =>
+  isComparing ? clamp(freePx - 100, 176, 400) : clamp(freePx - 116, 64, 240);
 
 /** Returns the plot within a row. A single strip has a legend, and each of several has two labels. */
 function plotWithin({ x, y, w, h }: Rect, isComparing: boolean, isNarrow: boolean): Rect {
@@ -53,15 +50,15 @@ function plotWithin({ x, y, w, h }: Rect, isComparing: boolean, isNarrow: boolea
 /** Returns the area of the deployment, which does not depend on the number of strips. */
 function deploymentArea({ widthPx, heightPx }: PictureSize): DeploymentArea {
   const isNarrow = widthPx < NARROW_WIDTH_PX;
-  const w = Math.min(MAX_CONTENT_WIDTH_PX, widthPx - (isNarrow ? 16 : 144));
+  const w = Math.min(MAX_CONTENT_WIDTH_PX, widthPx - (isNarrow ? 16 : 48));
   const x = Math.round((widthPx - w) / 2);
   if (widthPx < WIDE_WIDTH_PX)
-    return { x, y: 64, w, spacing: clamp((heightPx - 800) / 220, 0, isNarrow ? 0.4 : 1) };
-  return { x, y: 56, w, spacing: clamp((heightPx - 720) / 200, 0, 1) };
+    return { x, y: 12, w, spacing: clamp((heightPx - 800) / 220, 0, isNarrow ? 0.4 : 1) };
+  return { x, y: 12, w, spacing: clamp((heightPx - 580) / 200, 0, 1) };
 }
 
 /**
- * Lays out the deployment and one strip per attempt, for a window of the given size. The deployment
+ * Lays out the deployment and one strip per attempt, for the canvas's width and the window's height. The deployment
  * stays in place when strips are added.
  */
 export function layoutIncident(
@@ -78,7 +75,7 @@ export function layoutIncident(
   const top = markerY + 12;
   const isComparing = stripCount > 1;
   const stripsHeight = isWide
-    ? wideStripsHeight(size.heightPx - top, spacing, isComparing)
+    ? wideStripsHeight(size.heightPx - top, isComparing)
     : 12 + 52 * stripCount;
   const hasPanel = isWide && isComparing;
   const panelWidth = Math.round(w * 0.35);

@@ -32,7 +32,7 @@ const layoutOf = ({ view, chart, options }: IncidentData, viewport: QuestionView
 });
 
 /**
- * Creates the renderer for an incident. The viewport is the whole window, and the picture takes as
+ * Creates the renderer for an incident. The viewport has the window's height, and the picture takes as
  * much of its height as it needs. Its `boxes` tell the page where to put its own elements.
  */
 export function createIncidentPictureRenderer(measure: MeasureText): DiagramRenderer<IncidentData> {

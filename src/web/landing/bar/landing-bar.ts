@@ -86,7 +86,8 @@ export class LandingBar {
     });
     this.#wordField.hidden = steps !== null;
     this.playback.setHidden(steps !== null);
-    this.#stepBar.render(steps && { ...steps, exitLabel: 'Back to live' });
+    const story = this.#actions.openLesson && steps?.story;
+    this.#stepBar.render(steps && { ...steps, story, exitLabel: 'Back to live' });
     // Escape and the browser's Back also switch the bars.
     if (focused?.closest('[hidden]')) focusMainButton();
   }

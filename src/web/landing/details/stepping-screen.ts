@@ -1,6 +1,7 @@
 import type { Opened } from '../../../analysis/cluster-model/options.ts';
 import { hasLostWriter, writeOutcome } from '../../../analysis/history/write-lifecycle.ts';
 import type { StepAction, Stepper } from '../../../app/stepping/stepper.ts';
+import { storyPlace } from '../../../lessons/course/story.ts';
 import { coalescingCaption } from '../../../lessons/stepping/coalescing-captions.ts';
 import { actionAtEnd } from '../../../lessons/stepping/end-action.ts';
 import { reopenedCaption } from '../../../lessons/stepping/failover-captions.ts';
@@ -121,6 +122,7 @@ export function steppingScreen(
 ): ScreenContent {
   const action = stepper.nextAction();
   const steps = {
+    story: writeOf(step) && storyPlace('your-write'),
     title: writeOf(step) ? 'Follow a write' : 'Follow a read',
     items: stepList(step, isNarrow),
     action: action.kind,

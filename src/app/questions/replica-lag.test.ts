@@ -110,11 +110,11 @@ describe('the replica lag question', () => {
     const { questions, caption, runAction } = await openTestQuestion('reader', true);
     await runAction();
     const ids = [];
-    while (ids.length < 4) {
+    while (ids.length < 6 && !caption().isAnswered) {
       await questions.act(readWordAct('R1'));
       ids.push(caption().id);
     }
-    expect([...new Set(ids)]).toEqual(['reader.stale', 'reader.fresh']);
+    expect([...new Set(ids)]).toEqual(['reader.stale', 'reader.refused', 'reader.fresh']);
   });
 
   it('keeps writing while a replica is down, and the replica catches up after a restart', async () => {

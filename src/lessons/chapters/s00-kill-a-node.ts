@@ -1,5 +1,4 @@
 import type { StepCondition } from '../conditions/condition.ts';
-import { ALL_MACHINES } from '../setup/machines.ts';
 import { busyClusterOpening } from '../setup/openings.ts';
 import type { Chapter } from '../steps/step.ts';
 
@@ -23,9 +22,14 @@ export const KILL_A_NODE_CHAPTER: Chapter = {
         headline: 'This database keeps its data on 12 [[storage nodes|node]], not six.',
         detail:
           'Its data is split into four [[protection groups (PGs)|PG]], each on six of the nodes. Kill any node: which groups are affected?',
+        subject: {
+          parts: ['power:B2', 'nodes'],
+          label: '12 nodes: kill any one',
+          phrase: 'Kill any node',
+        },
         more: 'The nodes are spread over three [[Availability Zones (AZs)|AZ]], each with its own power and network. An application is writing rows. Each change is sent as a [[redo record]] to the six nodes of one group.',
       },
-      picture: { show: ['all segments'], highlight: ALL_MACHINES },
+      picture: { show: ['all segments'] },
       action: { label: 'Kill node B2', acts: [{ op: 'crash', target: 'B2' }] },
       until: {
         all: [
@@ -38,6 +42,11 @@ export const KILL_A_NODE_CHAPTER: Chapter = {
         headline: 'Only two of the four groups lost a [[segment]].',
         detail:
           'Writes to those two now reach five nodes, which is enough. The application noticed nothing: {commits} more commits returned.',
+        subject: {
+          parts: ['machine:W', 'count', 'client'],
+          label: 'two groups affected: commits continue',
+          phrase: 'two of the four groups',
+        },
         more: 'Four [[acknowledgments (acks)|acknowledgement]] make a [[write quorum]], and the other two groups still have all six segments. This node held a copy of half of the data. The more nodes share the data, the less of it each failure touches.',
       },
       placeholders: { commits: { of: { type: 'commit-returned' }, count: true } },

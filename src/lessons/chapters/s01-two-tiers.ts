@@ -17,6 +17,11 @@ export const TWO_TIERS_CHAPTER: Chapter = {
         headline: 'A cluster has two tiers: [[database instances|instance]] and storage.',
         detail:
           'The instances handle SQL, transactions, and locks. The [[storage nodes|node]] keep the data.',
+        subject: {
+          parts: ['machine:W', 'machine:R1', 'machine:R2'],
+          label: 'instances: SQL. Storage: data',
+          phrase: 'two tiers',
+        },
         more: 'Only the [[writer]] can change data. The two [[read replicas|replica]], R1 and R2, serve read-only queries. Data is divided into fixed-size [[pages|page]].',
       },
       group: 1,
@@ -26,6 +31,11 @@ export const TWO_TIERS_CHAPTER: Chapter = {
         headline: 'An instance keeps data only in memory.',
         detail:
           'Its [[buffer cache]] holds recently used pages. A crash erases them, yet no committed row is lost, because the storage tier has it.',
+        subject: {
+          parts: ['inside:cache'],
+          label: 'pages in memory only',
+          phrase: 'only in memory',
+        },
         more: 'No instance stores data on a local disk. Each has its own buffer cache.',
       },
       claims: [{ check: 'instance', id: 'W', is: 'writer' }],
@@ -39,6 +49,11 @@ export const TWO_TIERS_CHAPTER: Chapter = {
         headline: 'All instances share one [[volume]], spread over the storage nodes.',
         detail:
           'Each node here holds two pieces of it, called [[segments|segment]]. A segment is up to 10 GB of pages, plus their log.',
+        subject: {
+          parts: ['machine:A1'],
+          label: 'two pieces of the shared volume',
+          phrase: 'two pieces',
+        },
         more: 'Storage nodes are purpose-built servers with local disks, and each also holds segments of other clusters’ volumes. Aurora does not use EBS, the AWS network block store (SIGMOD 2017). Citations of SIGMOD 2017 and SIGMOD 2018 refer to the two papers that Aurora’s designers presented at that conference.',
       },
       group: 0,
@@ -51,6 +66,11 @@ export const TWO_TIERS_CHAPTER: Chapter = {
         headline: 'Each piece is stored six times, twice in each AZ.',
         detail:
           'The six highlighted segments form [[protection group|PG]] 0. The smallest unit is still the segment: each one fails, and is repaired, by itself.',
+        subject: {
+          parts: ['nodes'],
+          label: 'one piece, stored six times',
+          phrase: 'stored six times',
+        },
         more: 'Aurora is often described as keeping three copies, one per Availability Zone (AZ), but it keeps six, on six different nodes (SIGMOD 2017, §2.1 and §2.2).',
       },
       claims: [

@@ -18,6 +18,11 @@ export const SQL_TO_REDO_CHAPTER: Chapter = {
         headline: 'One INSERT has produced three [[redo records|redo record]] in the [[writer]].',
         detail:
           'One adds the row, one records how to roll it back, and one commits. They travel to storage together, in a [[batch]].',
+        subject: {
+          parts: ['machine:W', 'inside:queue'],
+          label: 'one INSERT, three redo records',
+          phrase: 'One INSERT',
+        },
         claim: { batchesSent: 0, showsInside: true },
         more: 'The INSERT changed two [[pages|page]] in the writer’s memory: the page that receives the row, and an undo page. Each change, and then the commit, produced a record. A batch goes to the six segments of one [[protection group|PG]].',
       },
@@ -50,6 +55,11 @@ export const SQL_TO_REDO_CHAPTER: Chapter = {
         headline: 'The batch left with only {records} small records.',
         detail:
           'The writer did not wait for more. Under load, records join a batch until the network is ready, so batches grow without a timer.',
+        subject: {
+          parts: ['records'],
+          label: 'one batch, only three records',
+          phrase: 'The batch',
+        },
         more: 'Aurora saves network traffic because the writer never sends a 16 KB page (SIGMOD 2017, §3.2). MySQL writes each changed page twice, because of its [[double-write]] buffer.',
       },
       placeholders: { records: { of: { type: 'persisted' }, field: 'count', as: 'number' } },
@@ -64,6 +74,7 @@ export const SQL_TO_REDO_CHAPTER: Chapter = {
         headline: 'Every record gets the next [[log sequence number (LSN)|LSN]].',
         detail:
           'Each column of the logs is one LSN. A single writer assigns them all, so the whole volume has one order.',
+        subject: { parts: ['logs'], label: 'one LSN for each record', phrase: 'Each column' },
         more: 'The order does not depend on a record’s page, table, or protection group. In Redoscope an LSN counts records; in MySQL’s InnoDB it counts bytes of log.',
       },
       group: 1,
@@ -79,6 +90,11 @@ export const SQL_TO_REDO_CHAPTER: Chapter = {
         headline: 'Records that belong together form a [[mini-transaction (MTR)|MTR]].',
         detail:
           'All of them take effect, or none does. A diamond marks the last record of each, where the pages are consistent.',
+        subject: {
+          parts: ['records'],
+          label: 'grouped: all or nothing',
+          phrase: 'Records that belong together',
+        },
         more: 'That record’s LSN is called a [[consistency point LSN (CPL)|CPL]]. The pages are structurally consistent at a CPL, but may not be between two of them. After a crash, the log must therefore end at a CPL.',
       },
       claims: [{ check: 'instance', id: 'W', is: 'writer' }],
@@ -92,6 +108,11 @@ export const SQL_TO_REDO_CHAPTER: Chapter = {
         headline: 'The last record, LSN 1003, is the [[commit record]].',
         detail:
           'The client waits until the log is durable up to that record: stored on four of the six segments.',
+        subject: {
+          parts: ['records', 'client'],
+          label: 'the last record is the commit',
+          phrase: 'The last record',
+        },
       },
       group: 1,
       picture: { follows: 'write', show: ['axis', 'all columns'] },
@@ -101,6 +122,11 @@ export const SQL_TO_REDO_CHAPTER: Chapter = {
         headline: 'After {waited}, the writer replies “committed”.',
         detail:
           'This is write-ahead logging, taken to its conclusion: the commit waits for the log, and the writer writes nothing else.',
+        subject: {
+          parts: ['count', 'client'],
+          label: 'log durable: committed',
+          phrase: 'replies “committed”',
+        },
         more: 'A common misconception is that Aurora does not use write-ahead logging. In fact the log is written first, and no page has changed in storage yet (SIGMOD 2017, §3.2 and §4.2.2).',
       },
       placeholders: {

@@ -1,5 +1,4 @@
 import { insertOrder, insertOrdersInTransaction, USER_SESSION } from '../setup/lesson-acts.ts';
-import { ALL_MACHINES } from '../setup/machines.ts';
 import { idleClusterOpening, openingAfterActs } from '../setup/openings.ts';
 import type { Chapter } from '../steps/step.ts';
 
@@ -18,6 +17,7 @@ export const RECORD_ROUTING_CHAPTER: Chapter = {
         headline: 'One row of the orders table went to these six nodes.',
         detail:
           'They hold [[protection group (PG)|PG]] 1, one of four. Now write a row at the other end of the same table.',
+        subject: { parts: ['nodes'], label: 'the first row went here', phrase: 'these six nodes' },
       },
       picture: { follows: 'write', show: ['all segments'], hide: ['durable line', 'client'] },
       prediction: {
@@ -55,6 +55,11 @@ export const RECORD_ROUTING_CHAPTER: Chapter = {
         headline: 'This row went to PG {group}, on the other six nodes.',
         detail:
           'Only the page number decides. Each group holds a fixed range of pages, so one table can span many groups.',
+        subject: {
+          parts: ['nodes'],
+          label: 'second row: six other nodes',
+          phrase: 'the other six nodes',
+        },
         more: 'The query engine knows nothing about groups. Below it, the writer’s storage driver sorts [[redo records|redo record]] by page and sends each group its share (SIGMOD 2017, §3.2; SIGMOD 2018, §2.2). A page never moves to another group. So “six storage nodes” is true of one group only: a 64 TB volume has 6,400 groups, or 38,400 segments, spread over many nodes (SIGMOD 2018, §4).',
       },
       placeholders: {
@@ -74,8 +79,13 @@ export const RECORD_ROUTING_CHAPTER: Chapter = {
         headline: 'What if one transaction changes pages in two groups?',
         detail:
           'Write two rows, one in PG 0 and one in PG 1. Each group receives only its own records, and the groups never communicate.',
+        subject: {
+          parts: ['machine:W'],
+          label: 'one transaction, two groups?',
+          phrase: 'one transaction',
+        },
       },
-      picture: { show: ['all segments', 'all columns'], hide: ['client'], highlight: ALL_MACHINES },
+      picture: { show: ['all segments', 'all columns'], hide: ['client'] },
       action: {
         label: 'Write both rows',
         acts: [
@@ -96,6 +106,11 @@ export const RECORD_ROUTING_CHAPTER: Chapter = {
         headline: 'It committed after {waited}, with no two-phase commit.',
         detail:
           'All records share one order. So the writer checks one condition, by itself: is everything up to the [[commit record]] durable?',
+        subject: {
+          parts: ['marker:vdl', 'logs'],
+          label: 'one durable point for both groups',
+          phrase: 'one condition',
+        },
         more: 'Four segments in each group acknowledged their own records. There was no voting, and no coordinator.',
       },
       placeholders: {

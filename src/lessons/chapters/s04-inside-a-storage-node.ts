@@ -1,6 +1,7 @@
 import type { ClusterOptions } from '../../analysis/cluster-model/options.ts';
 import { insertOrder, insertOrders } from '../setup/lesson-acts.ts';
 import { idleClusterOpening, openingAfterActs } from '../setup/openings.ts';
+import { GAP_FILLED } from '../step-library/gossip.ts';
 import type { Chapter } from '../steps/step.ts';
 
 /**
@@ -39,6 +40,11 @@ export const STORAGE_NODE_CHAPTER: Chapter = {
         headline: 'A [[storage node|node]] does its work in eight steps.',
         detail:
           'This is the inside of node B3: memory above, disk below. One row’s three [[redo records|redo record]] are on their way to it.',
+        subject: {
+          parts: ['machine:B3', 'messages:redo'],
+          label: 'inside a node: eight steps',
+          phrase: 'node B3',
+        },
         more: 'B3 holds a [[segment]], one of six copies, of [[protection group|PG]] 1. The numbers are those of Figure 4 in SIGMOD 2017.',
       },
       group: 1,
@@ -70,6 +76,11 @@ export const STORAGE_NODE_CHAPTER: Chapter = {
         headline: 'Step 1: the records wait in a queue, in memory.',
         detail:
           'A crash would lose them, so B3 has sent no ack. A3 and A4 are one step ahead: they wrote to disk, then acked.',
+        subject: {
+          parts: ['inside:queue'],
+          label: 'only in memory: no ack yet',
+          phrase: 'a queue',
+        },
         more: 'The writer does not rely on a copy until it is acknowledged, so losing the queue would lose no commit.',
       },
       claims: [
@@ -86,6 +97,11 @@ export const STORAGE_NODE_CHAPTER: Chapter = {
         headline: 'Step 2: B3 appends the records to its redo log.',
         detail:
           'Only when they are on disk does it send the writer an [[acknowledgment (ack)|acknowledgement]].',
+        subject: {
+          parts: ['inside:log', 'inside:queue'],
+          label: 'next: append to the log',
+          phrase: 'appends the records',
+        },
         more: 'The ack carries the [[segment complete LSN (SCL)|SCL]]: the log sequence number up to which this segment has every record of its protection group.',
       },
       group: 1,
@@ -96,6 +112,11 @@ export const STORAGE_NODE_CHAPTER: Chapter = {
         headline: 'The writer replies “committed”, with six steps still to go.',
         detail:
           'B3’s disk write took {disk}. The records are in its log, but no page has changed, in memory or on disk.',
+        subject: {
+          parts: ['inside:log', 'count'],
+          label: 'in the log: enough to commit',
+          phrase: 'in its log',
+        },
         more: 'A common misconception is that a node applies a record to pages in memory first and writes to disk later. It persists the record first. Pages are updated in the background, if at all (SIGMOD 2017, §3.3).',
       },
       placeholders: {
@@ -121,6 +142,7 @@ export const STORAGE_NODE_CHAPTER: Chapter = {
         headline: 'Step 3: B3 sorts its records by page.',
         detail:
           'It also checks that none is missing. Write two more rows, and have the network lose the first message to B3.',
+        subject: { parts: ['inside:log'], label: 'records, sorted by page', phrase: 'by page' },
         more: 'Every record carries a [[backlink|previous record]] to the previous record in its protection group. A backlink to a record that the node does not have reveals a loss.',
       },
       group: 1,
@@ -141,6 +163,7 @@ export const STORAGE_NODE_CHAPTER: Chapter = {
           headline: 'B3 has found a [[gap]] in its log.',
           detail:
             'The crosses are the records that it missed. Step 4 fetches them from a peer, by [[gossip]].',
+          subject: { parts: ['inside:log'], label: 'records are missing', phrase: 'The crosses' },
           more: 'A peer is one of the other five segments of the protection group.',
         },
         label: 'Let the nodes gossip',
@@ -150,6 +173,7 @@ export const STORAGE_NODE_CHAPTER: Chapter = {
         headline: 'Step 4: a peer sent {records} records, and the gap closed.',
         detail:
           'The writer resent nothing. Both commits had returned long before, on the acks of the other nodes.',
+        subject: GAP_FILLED.caption({ nodes: ['B3'] }).subject,
         more: 'B3 reported its [[SCL]], and the peer sent everything above it, including records that B3 already had.',
       },
       placeholders: {
@@ -171,6 +195,11 @@ export const STORAGE_NODE_CHAPTER: Chapter = {
         headline: 'So far, B3 has new records but old pages.',
         detail:
           'When many records pile up for one page, step 5 merges them into a new [[page version]]. This is called [[coalescing]].',
+        subject: {
+          parts: ['inside:stored page', 'inside:log'],
+          label: 'new records, but old pages',
+          phrase: 'old pages',
+        },
         more: 'Until then, the node serves a read by applying the newer records to its stored version. Ten more rows will land on the same page. Each also changes an undo page.',
       },
       group: 1,
@@ -181,6 +210,11 @@ export const STORAGE_NODE_CHAPTER: Chapter = {
         headline: 'Step 5 merged {records} records into a new page version.',
         detail:
           'B3 stored it next to the old version of page {page}. A storage node never overwrites a page.',
+        subject: {
+          parts: ['inside:stored page'],
+          label: 'records merged: a new version',
+          phrase: 'merged',
+        },
         more: 'A common misconception is that storage nodes flush modified pages in place. Either version can be reconstructed as long as the log is kept (SIGMOD 2018, §3.4; SIGMOD 2017, §3.2).',
       },
       placeholders: {
@@ -208,6 +242,11 @@ export const STORAGE_NODE_CHAPTER: Chapter = {
         headline: 'Step 6: B3 copies its log and pages to S3.',
         detail:
           'S3 is the AWS object store. This [[backup]] runs continuously, and the writer takes no part in it.',
+        subject: {
+          parts: ['machine:B3', 'service:S3'],
+          label: 'next: back up to S3',
+          phrase: 'copies its log and pages',
+        },
         more: 'The backup allows a [[point-in-time restore|PITR]] of the volume. The papers do not say how often these steps run, so the intervals are Redoscope’s own.',
       },
       group: 1,
@@ -219,6 +258,11 @@ export const STORAGE_NODE_CHAPTER: Chapter = {
           headline: 'B3 has sent records to the backup in S3.',
           detail:
             'Records that are backed up and coalesced only take up space. Step 7, garbage collection, discards them once no read needs them.',
+          subject: {
+            parts: ['inside:log', 'service:S3'],
+            label: 'backed up to S3',
+            phrase: 'sent records',
+          },
         },
         label: 'Collect the garbage',
       },
@@ -228,6 +272,7 @@ export const STORAGE_NODE_CHAPTER: Chapter = {
       outcome: {
         headline: 'Step 7: B3 discarded {records} records from its log.',
         detail: 'Their changes live on in the pages and in the backup.',
+        subject: { parts: ['inside:log'], label: 'old records discarded', phrase: 'its log' },
         more: 'A record is discarded once it has been coalesced, has been backed up, and is older than the [[oldest active read|PGMRPL]]. A node that is busy with writes postpones such work, unless its disk is nearly full (SIGMOD 2017, §3.3).',
       },
       placeholders: {
@@ -244,6 +289,11 @@ export const STORAGE_NODE_CHAPTER: Chapter = {
         headline: 'Step 8: B3 rereads its pages and verifies their checksums.',
         detail:
           'This is called [[scrubbing|scrub]]. It is needed because a disk can corrupt data without reporting an error.',
+        subject: {
+          parts: ['inside:stored page'],
+          label: 'checksums are verified',
+          phrase: 'its pages',
+        },
         more: 'The action corrupts page 21 on B3’s disk, and writes one more row.',
       },
       group: 1,
@@ -258,6 +308,11 @@ export const STORAGE_NODE_CHAPTER: Chapter = {
           headline: 'Page 21 has failed its checksum.',
           detail:
             'B3 found the damage by itself, before any query did. It asks a peer for a good copy.',
+          subject: {
+            parts: ['inside:stored page'],
+            label: 'page 21 is corrupt',
+            phrase: 'Page 21',
+          },
         },
         label: 'Repair the page',
       },
@@ -266,6 +321,11 @@ export const STORAGE_NODE_CHAPTER: Chapter = {
         headline: 'A peer’s copy repaired the page in {took}.',
         detail:
           'Those are all eight steps. The client waited only for the first two; the other six run in the background.',
+        subject: {
+          parts: ['inside:stored page'],
+          label: 'repaired from a peer’s copy',
+          phrase: 'repaired the page',
+        },
         more: 'Background work can be postponed, and repeated if necessary (SIGMOD 2017, §3.3).',
       },
       placeholders: {

@@ -6,8 +6,8 @@ import {
   steadyLoadAct,
   updateOrder,
 } from '../setup/lesson-acts.ts';
-import { ALL_MACHINES } from '../setup/machines.ts';
 import { idleClusterOpening, openingAfterActs } from '../setup/openings.ts';
+import { QUORUM } from '../step-library/write.ts';
 import type { Chapter } from '../steps/step.ts';
 import { CONSISTENCY_POINT_STEPS } from './s05-consistency-points.ts';
 
@@ -30,6 +30,11 @@ export const WRITE_QUORUM_CHAPTER: Chapter = {
           'Two [[acks|acknowledgement]] have arrived, both from [[Availability Zone|AZ]] A.',
         detail:
           'The writer sent one row’s changes, as [[redo records|redo record]], to six [[segments|segment]]. Each sends an ack once they are on its disk.',
+        subject: {
+          parts: ['count', 'record:A3', 'record:A4'],
+          label: 'two acks, both from AZ A',
+          phrase: 'have arrived',
+        },
       },
       group: 1,
       picture: { follows: 'write' },
@@ -59,6 +64,7 @@ export const WRITE_QUORUM_CHAPTER: Chapter = {
         headline: 'Four acks from two AZs were enough.',
         detail:
           'After {waited}, the writer replies “committed”, without waiting for AZ C. Any four of the six segments make a [[write quorum]].',
+        subject: QUORUM.caption({ acked: ['A3', 'A4', 'B3', 'B4'], copies: 6 }).subject,
         more: 'The fourth ack made the transaction’s last record, its [[commit record]], durable. The write quorum of a [[protection group (PG)|PG]] is the number of segments that must store a record before it is durable.',
       },
       placeholders: { waited: { of: COMMIT_RETURNED, field: 'waitedUs', as: 'duration' } },
@@ -140,6 +146,11 @@ export const WRITE_QUORUM_CHAPTER: Chapter = {
         headline: 'What if only three segments receive a write?',
         detail:
           'This is a new, idle cluster. The network will lose the next message to A4, B4, and C4.',
+        subject: {
+          parts: ['machine:A4', 'machine:B4', 'machine:C4'],
+          label: 'three will miss the write',
+          phrase: 'A4, B4, and C4',
+        },
       },
       group: 1,
       picture: { show: ['segments', 'axis', 'all columns'] },
@@ -159,6 +170,11 @@ export const WRITE_QUORUM_CHAPTER: Chapter = {
         headline: 'LSN {lsn} has only three acks, so the client waits.',
         detail:
           'Its transaction stays in the writer’s [[commit queue]] until the [[VDL]] reaches it.',
+        subject: {
+          parts: ['count', 'records', 'client'],
+          label: 'three acks: the client waits',
+          phrase: 'only three acks',
+        },
         more: 'The write has not failed: the other three segments will get the record from their peers.',
       },
       placeholders: { lsn: { of: { type: 'acked', copies: 3 }, field: 'lsn', as: 'name' } },
@@ -173,10 +189,15 @@ export const WRITE_QUORUM_CHAPTER: Chapter = {
         headline: 'While that commit waits, another client writes to PG 0.',
         detail:
           'No messages are lost there, so it will get its acks. Will this second commit return?',
+        subject: {
+          parts: ['nodes'],
+          label: 'the second write goes here',
+          phrase: 'another client writes',
+        },
         more: 'A third client reads a row at the same time, to check whether the writer is blocked.',
       },
       group: 0,
-      picture: { show: ['segments', 'axis', 'all columns'], highlight: ALL_MACHINES },
+      picture: { show: ['segments', 'axis', 'all columns'] },
       action: {
         label: 'Write to PG 0',
         acts: [updateOrder(1500, 'pot'), readOneOrder(1500, 'W')],
@@ -192,6 +213,11 @@ export const WRITE_QUORUM_CHAPTER: Chapter = {
         headline: 'LSN {lsn} has four acks, but its commit waits too.',
         detail:
           'A commit returns only when all earlier records, in every protection group, are durable as well.',
+        subject: {
+          parts: ['count', 'marker:vdl'],
+          label: 'four acks, but still waiting',
+          phrase: 'waits too',
+        },
         more: 'The writer is not blocked, though: commits are asynchronous, so no thread waits for them, and a read has returned in the meantime (SIGMOD 2017, §4.2.2).',
       },
       placeholders: { lsn: { of: ACKED_BY_FOUR, field: 'lsn', as: 'name' } },
@@ -210,15 +236,25 @@ export const WRITE_QUORUM_CHAPTER: Chapter = {
         headline: 'Both commits are waiting for a fourth copy in PG 1.',
         detail:
           'Its segments fetch missing records from each other, which is called [[gossip]]. Watch the [[VDL]].',
+        subject: {
+          parts: ['log:A4', 'log:B4', 'log:C4'],
+          label: 'a fourth copy is missing',
+          phrase: 'a fourth copy',
+        },
       },
       group: 1,
-      picture: { show: ['segments', 'axis', 'all columns'], highlight: ALL_MACHINES },
+      picture: { show: ['segments', 'axis', 'all columns'] },
       action: { label: 'Let the nodes gossip' },
       until: { noted: COMMIT_RETURNED, times: 2 },
       outcome: {
         headline: 'The VDL jumped from {from} to {to}, releasing both commits.',
         detail:
           'A fourth segment caught up. One writer numbers the records and counts the acks, so storage nodes never need to vote.',
+        subject: {
+          parts: ['marker:vdl', 'logs'],
+          label: 'one jump releases both commits',
+          phrase: 'jumped',
+        },
         more: 'A common misconception is that replicating the log is what keeps the nodes consistent. Consistency comes from having one writer that assigns every LSN, so the storage nodes run no consensus protocol (SIGMOD 2018, §2.3).',
       },
       placeholders: {

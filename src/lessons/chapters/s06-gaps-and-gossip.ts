@@ -1,6 +1,7 @@
 import { NO_FAILURE_DETECTION } from '../../scenario/demonstrations/demonstration.ts';
 import { dropNextMessageTo, insertOrder, steadyLoadAct } from '../setup/lesson-acts.ts';
 import { idleClusterOpening, openingAfterActs } from '../setup/openings.ts';
+import { GAP_FILLED } from '../step-library/gossip.ts';
 import type { Chapter } from '../steps/step.ts';
 
 const COMMIT_RETURNED = { type: 'commit-returned' } as const;
@@ -27,6 +28,7 @@ export const GAPS_AND_GOSSIP_CHAPTER: Chapter = {
         headline: 'The network has lost one message, to node C3.',
         detail:
           'The other five [[segments|segment]] get the row’s [[redo records|redo record]]. Does the commit wait for C3? Does C3 notice?',
+        subject: { parts: ['log:C3'], label: 'its message was lost', phrase: 'node C3' },
       },
       group: 1,
       picture: { show: ['axis', 'all columns'] },
@@ -38,6 +40,11 @@ export const GAPS_AND_GOSSIP_CHAPTER: Chapter = {
         headline: 'The commit returned without waiting for C3.',
         detail:
           'Five segments acknowledged. The crosses mark the records that C3 lacks, but C3 itself cannot tell yet: it received nothing.',
+        subject: {
+          parts: ['log:C3', 'count'],
+          label: 'committed without C3',
+          phrase: 'without waiting for C3',
+        },
       },
       claims: [
         { not: { noted: { type: 'acked', copies: 6 } } },
@@ -54,6 +61,11 @@ export const GAPS_AND_GOSSIP_CHAPTER: Chapter = {
         headline: 'Write another row, and this time let the message arrive.',
         detail:
           'Each record has a [[backlink|previous record]] to its group’s previous one. C3’s ack will report how complete its log is: its [[segment complete LSN (SCL)|SCL]].',
+        subject: {
+          parts: ['log:C3'],
+          label: 'the next message will arrive',
+          phrase: 'let the message arrive',
+        },
       },
       group: 1,
       picture: LOGS_PICTURE,
@@ -84,6 +96,7 @@ export const GAPS_AND_GOSSIP_CHAPTER: Chapter = {
         headline: 'C3 found a [[gap]], so its SCL stays at {after}.',
         detail:
           'Record {before} links back to one that C3 lacks. C3 stores the new records, drawn hollow, but they do not count toward a quorum yet.',
+        subject: { parts: ['log:C3'], label: 'its SCL stops at the gap', phrase: 'C3 found' },
       },
       placeholders: {
         after: { of: GAP_FOUND, field: 'after', as: 'name' },
@@ -103,6 +116,11 @@ export const GAPS_AND_GOSSIP_CHAPTER: Chapter = {
         headline: 'The writer will not resend what C3 missed.',
         detail:
           'Instead, segments [[gossip]]: each reports its [[SCL]] to a peer, and the one that is ahead sends the missing records.',
+        subject: {
+          parts: ['log:C3'],
+          label: 'the writer will not resend these',
+          phrase: 'what C3 missed',
+        },
         more: 'The writer resends only records that have not reached a write quorum.',
       },
       group: 1,
@@ -110,9 +128,9 @@ export const GAPS_AND_GOSSIP_CHAPTER: Chapter = {
       action: { label: 'Let the nodes gossip' },
       until: { noted: GOSSIP_FILLED },
       outcome: {
-        headline: 'A peer sent {count} records, and the gap closed.',
+        ...GAP_FILLED.caption({ nodes: ['C3'] }),
         detail:
-          'C3’s SCL jumped from {from} to {to}. It now also covers the records that arrived out of order.',
+          'A peer sent {count} records, and C3’s SCL jumped from {from} to {to}. It now also covers the records that arrived out of order.',
         more: 'A common misconception is that all nodes have the same data at the same time. They do not need to (SIGMOD 2018, §2.3).',
       },
       placeholders: {
@@ -134,6 +152,7 @@ export const GAPS_AND_GOSSIP_CHAPTER: Chapter = {
       intro: {
         headline: 'What if C3 misses more than one message?',
         detail: 'Kill it, then write two more rows while it is down.',
+        subject: { parts: ['power:C3'], label: 'what if it misses more?', phrase: 'Kill it' },
       },
       group: 1,
       picture: { ...LOGS_PICTURE, hide: ['client'] },
@@ -148,6 +167,7 @@ export const GAPS_AND_GOSSIP_CHAPTER: Chapter = {
         headline: 'Both commits returned, and C3 fell behind.',
         detail:
           'Five segments are up, and the [[write quorum]] is four. C3’s disk still has the older records, but none of the new ones.',
+        subject: { parts: ['machine:C3'], label: 'missed two commits', phrase: 'C3 fell behind' },
       },
       claims: [
         { check: 'node', id: 'C3', is: 'down' },
@@ -163,6 +183,11 @@ export const GAPS_AND_GOSSIP_CHAPTER: Chapter = {
       intro: {
         headline: 'A restarted node cannot know what it missed.',
         detail: 'So it sends its [[SCL]] to a peer, and asks for every later record.',
+        subject: {
+          parts: ['machine:C3'],
+          label: 'cannot know what it missed',
+          phrase: 'A restarted node',
+        },
       },
       group: 1,
       picture: LOGS_PICTURE,
@@ -181,6 +206,7 @@ export const GAPS_AND_GOSSIP_CHAPTER: Chapter = {
         headline: 'C3 fetched {count} records, and its SCL is now {to}.',
         detail:
           'One mechanism, [[gossip]], handles lost messages, late messages, and crashed nodes.',
+        subject: { ...GAP_FILLED.caption({ nodes: ['C3'] }).subject, phrase: 'C3 fetched' },
       },
       placeholders: {
         count: { of: GOSSIP_FILLED, field: 'count', as: 'number' },

@@ -7,6 +7,7 @@ import {
   updateOrder,
 } from '../setup/lesson-acts.ts';
 import { idleClusterOpening, openingAfterActs } from '../setup/openings.ts';
+import { PAGE_BUILT } from '../step-library/read.ts';
 import type { Chapter } from '../steps/step.ts';
 
 const COMMIT_RETURNED = { type: 'commit-returned' } as const;
@@ -43,6 +44,11 @@ export const READ_PATH_CHAPTER: Chapter = {
         headline: 'The writer has fetched page 25 from one storage node.',
         detail:
           'A query needed order 2000, whose page was not in the [[buffer cache]]: a [[cache miss|miss]]. Now change that row.',
+        subject: {
+          parts: ['page:W', 'inside:cache'],
+          label: 'page 25, fetched from storage',
+          phrase: 'page 25',
+        },
         more: 'A cache miss costs a round trip to one segment. Only cache hits return immediately (SIGMOD 2017, §4.2.3).',
       },
       group: 1,
@@ -56,6 +62,11 @@ export const READ_PATH_CHAPTER: Chapter = {
         headline: 'The current page exists only in the writer’s memory.',
         detail:
           'Both updates committed, but storage holds only an older [[page version]] and the new redo records.',
+        subject: {
+          parts: ['page:W', 'inside:cache'],
+          label: 'current only in memory',
+          phrase: 'The current page',
+        },
         more: 'If the cached page is lost, any up-to-date segment can reconstruct it.',
       },
       claims: [
@@ -72,6 +83,7 @@ export const READ_PATH_CHAPTER: Chapter = {
         headline: 'The buffer cache is full, so new pages displace old ones.',
         detail:
           'Page 25 has changed, so a traditional database would have to write it to disk before dropping it. Push it out with other reads.',
+        subject: { parts: ['inside:cache'], label: 'full: a page must go', phrase: 'is full' },
       },
       group: 1,
       picture: { opened: { id: 'W' }, show: ['axis'], hide: ['client'] },
@@ -84,6 +96,11 @@ export const READ_PATH_CHAPTER: Chapter = {
         headline: 'The writer [[evicted|eviction]] page 25 without writing it anywhere.',
         detail:
           'Its last change, LSN {lsn}, is durable: the [[volume durable LSN (VDL)|VDL]] is {vdl}. So storage can reconstruct the page.',
+        subject: {
+          parts: ['inside:cache'],
+          label: 'page 25 dropped, never written',
+          phrase: 'without writing it',
+        },
         more: 'That is the only condition for evicting a page: every change to it must be durable.',
       },
       placeholders: {
@@ -105,6 +122,11 @@ export const READ_PATH_CHAPTER: Chapter = {
         headline: 'Node A3 has the old page, and both updates as records.',
         detail:
           'The writer will ask for the page as of an LSN, its [[read point]]. That is the [[VDL]] at the time of the read.',
+        subject: {
+          parts: ['inside:stored page', 'inside:log'],
+          label: 'old page, newer records',
+          phrase: 'the old page',
+        },
       },
       group: 1,
       picture: {
@@ -124,6 +146,10 @@ export const READ_PATH_CHAPTER: Chapter = {
         headline: 'Both updates are back, although the writer never saved the page.',
         detail:
           'A3 applied {applied} records to its version from LSN {base}, up to read point {point}, and returned the page.',
+        subject: {
+          ...PAGE_BUILT.caption({ node: 'A3', records: 2 }).subject,
+          phrase: 'Both updates are back',
+        },
         more: 'A common misconception is that the database instance reads the log and reconstructs the page. The storage node does that, and no log is sent back (SIGMOD 2017, §3.2).',
       },
       placeholders: {
@@ -145,6 +171,11 @@ export const READ_PATH_CHAPTER: Chapter = {
         headline: 'In a new run, A3 and A4 will miss an update.',
         detail:
           'They are nearest to the writer, in its own Availability Zone (AZ). Before they catch up, the writer evicts the page and needs it again.',
+        subject: {
+          parts: ['machine:A3', 'machine:A4'],
+          label: 'A3 and A4 will fall behind',
+          phrase: 'A3 and A4',
+        },
       },
       group: 1,
       picture: { show: ['axis', 'scls'], follows: 'read' },
@@ -186,6 +217,11 @@ export const READ_PATH_CHAPTER: Chapter = {
         headline: 'The writer asked one up-to-date segment, in another AZ.',
         detail:
           'The [[acks|acknowledgement]] had shown that A3 and A4 were behind. This bookkeeping is why a normal read needs no quorum.',
+        subject: {
+          parts: ['machine:B3', 'messages:read'],
+          label: 'up to date: the only one asked',
+          phrase: 'one up-to-date',
+        },
         more: 'Only after a crash, when the bookkeeping is lost, must the writer ask a [[read quorum]] of three (SIGMOD 2018, §3.1).',
       },
       claims: [

@@ -36,6 +36,11 @@ export const REPLICAS_CHAPTER: Chapter = {
         headline: 'The writer has committed order 7.',
         detail:
           'It also sent the redo records to both [[read replicas|replica]], in its [[redo stream|log stream]]. Suppose that a client queries R1 at this instant.',
+        subject: {
+          parts: ['machine:W', 'messages:stream'],
+          label: 'order 7 is committed here',
+          phrase: 'committed order 7',
+        },
         more: 'Replicas read the same [[volume]] as the [[writer]], but never write to it. Commits never wait for the redo stream (SIGMOD 2017, §4.2.4).',
       },
       group: 1,
@@ -68,6 +73,11 @@ export const REPLICAS_CHAPTER: Chapter = {
         headline: 'R1 found {rows} rows, because it runs slightly behind.',
         detail:
           'It has the row only now, after two notices from the writer: the records are durable, and the transaction has committed.',
+        subject: {
+          parts: ['client', 'machine:R1'],
+          label: 'R1 was behind: no row',
+          phrase: 'slightly behind',
+        },
         claim: { valueRead: null, showsText: ['get order 7', 'read no row'] },
         more: 'A replica answers from its [[read view|read point]], a consistent snapshot from slightly in the past. So a committed write is not immediately visible there (SIGMOD 2018, §3.4). An application that must see its own writes should read from the writer.',
       },
@@ -83,6 +93,11 @@ export const REPLICAS_CHAPTER: Chapter = {
         headline: 'The notices have arrived, so R1 now shows order 7.',
         detail:
           'How long after the writer will R1 show the next row? That delay is the [[replica lag]].',
+        subject: {
+          parts: ['inside:cache'],
+          label: 'order 7 is visible now',
+          phrase: 'now shows order 7',
+        },
       },
       group: 1,
       picture: { opened: { id: 'R1' } },
@@ -98,6 +113,11 @@ export const REPLICAS_CHAPTER: Chapter = {
         headline: 'R1 showed order 8 after a lag of {lag}.',
         detail:
           'It applied the redo records to its own cached pages. The lag is small, but never zero.',
+        subject: {
+          parts: ['inside:cache'],
+          label: 'order 8, after a short lag',
+          phrase: 'its own cached pages',
+        },
         more: `The lag is counted from when the writer learned that the row was durable. The paper measured ${PUBLISHED_REPLICA_LAG_TEXT} in a benchmark, and reports that it is typically 20 ms or less (SIGMOD 2017, Table 4 and §4.2.4). A slow replica lags more, but does not delay commits.`,
       },
       placeholders: { lag: { of: R1_READ_VIEW, field: 'lagUs', as: 'duration' } },
@@ -115,6 +135,11 @@ export const REPLICAS_CHAPTER: Chapter = {
         headline: 'R1 has not cached the page that holds order 2000.',
         detail:
           'Its [[buffer cache]] has room for only a few pages. What does it do with a redo record for any other page?',
+        subject: {
+          parts: ['inside:cache'],
+          label: 'order 2000’s page is not here',
+          phrase: 'has not cached the page',
+        },
       },
       group: 1,
       picture: { opened: { id: 'R1' } },
@@ -126,6 +151,11 @@ export const REPLICAS_CHAPTER: Chapter = {
         headline: 'R1 discards the record for page {page}, which it lacks.',
         detail:
           'It applies records only to pages in its own cache. The instances share the volume, but each cache is private.',
+        subject: {
+          parts: ['inside:cache'],
+          label: 'page not cached: record discarded',
+          phrase: 'discards the record',
+        },
         more: 'The writer has the page in its cache now, and R1 still does not. Discarding is safe, because R1 can read the page from storage when a query needs it. Replicas need the redo stream only to keep their cached pages current (SIGMOD 2017, §4.2.4).',
       },
       placeholders: { page: { of: R1_RECORD_SKIPPED, field: 'page', as: 'name' } },
@@ -142,6 +172,11 @@ export const REPLICAS_CHAPTER: Chapter = {
       intro: {
         headline: 'The next query on R1 will need that page.',
         detail: 'R1 did not keep the redo record. Where does it get the updated row?',
+        subject: {
+          parts: ['machine:R1'],
+          label: 'needs a page that it lacks',
+          phrase: 'need that page',
+        },
       },
       group: 1,
       picture: { follows: 'read', show: ['replica wires'] },
@@ -157,6 +192,11 @@ export const REPLICAS_CHAPTER: Chapter = {
         headline: 'R1 read the page from one segment, as the writer does.',
         detail:
           'It asked for the page as of its own [[read point]], LSN {point}. Every uncached page comes from the shared volume.',
+        subject: {
+          parts: ['page:R1', 'client', 'messages:read'],
+          label: 'page read from shared storage',
+          phrase: 'read the page',
+        },
         claim: { valueRead: 'pot', showsText: ['get order 2000', 'read “pot”'] },
         more: 'The [[segment]] was {segment}. Replicas receive no acks, so in Redoscope they try the nearest segment, which refuses if it is behind. Aurora’s method is not published.',
       },

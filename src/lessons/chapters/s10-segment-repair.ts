@@ -36,6 +36,7 @@ export const SEGMENT_REPAIR_CHAPTER: Chapter = {
         headline: 'Node B2 is destroyed, but no repair has started.',
         detail:
           'A silent node may come back. How does the cluster notice that this [[segment]] is gone?',
+        subject: { parts: ['machine:B2'], label: 'destroyed, not yet replaced', phrase: 'Node B2' },
         more: 'A segment becomes suspect when the writer stops getting its acks, or when a monitoring agent cannot reach its node (SIGMOD 2018, §4.1).',
       },
       group: 0,
@@ -51,6 +52,11 @@ export const SEGMENT_REPAIR_CHAPTER: Chapter = {
         headline: 'After {silence} without an ack, B2’s segment is suspect.',
         detail:
           'The row committed without it. The [[control plane]], which tracks each group’s members, has added an empty segment on B3.',
+        subject: {
+          parts: ['machine:B2', 'machine:B3'],
+          label: 'silent too long: suspect',
+          phrase: 'is suspect',
+        },
         more: 'The replacement is in the same Availability Zone. Adding it raised the [[membership epoch]], the version number of the [[protection group|PG]]’s member list. Segments reject requests that are based on an older list.',
       },
       placeholders: {
@@ -73,6 +79,11 @@ export const SEGMENT_REPAIR_CHAPTER: Chapter = {
         headline: 'The group now has two member lists: old and new.',
         detail:
           'The old six include B2, which may still come back. The new six include B3, which is still empty.',
+        subject: {
+          parts: ['machine:B3', 'machine:B2'],
+          label: 'new list: B3. Old list: B2',
+          phrase: 'two member lists',
+        },
       },
       group: 0,
       picture: ({ volume }) =>
@@ -107,6 +118,7 @@ export const SEGMENT_REPAIR_CHAPTER: Chapter = {
         headline: 'The write reached four of each list, and committed.',
         detail:
           'It took {waited}. The writer counts each list’s acks separately. A rule that combines quorums like this is called a [[quorum set]].',
+        subject: { parts: ['count'], label: 'a quorum of each list', phrase: 'four of each list' },
         more: 'In Redoscope, the new segment does not count toward a [[read quorum]] yet, because it lacks the older records.',
       },
       placeholders: {
@@ -127,6 +139,11 @@ export const SEGMENT_REPAIR_CHAPTER: Chapter = {
         headline: 'B3 fills its segment from a peer: this is [[hydration]].',
         detail:
           'It copies up to 10 GB of pages, then the redo records written in the meantime. When is the old member list dropped?',
+        subject: {
+          parts: ['machine:B3', 'messages:gossip'],
+          label: 'copying from a peer',
+          phrase: 'from a peer',
+        },
       },
       group: 0,
       picture: REPAIR_PICTURE,
@@ -141,6 +158,11 @@ export const SEGMENT_REPAIR_CHAPTER: Chapter = {
         headline: 'B3 has caught up, so the old list is dropped.',
         detail:
           'Hydration took {took}. The group has one list of six again, and B3 now counts toward read quorums too.',
+        subject: {
+          parts: ['machine:B3'],
+          label: 'caught up: replaces B2',
+          phrase: 'B3 has caught up',
+        },
         more: 'Dropping the list was a second membership change. The time follows from the copy speed set for this run. The paper estimates about 10 seconds for 10 GB over a 10 Gbps link (SIGMOD 2017, §2.2).',
       },
       placeholders: { took: { from: { type: 'copied' }, to: { type: 'hydrated' } } },
@@ -159,6 +181,11 @@ export const SEGMENT_REPAIR_CHAPTER: Chapter = {
         headline: 'This time, a node will crash but keep its disk.',
         detail:
           'Everything that C2 has acknowledged will still be there. Is its segment replaced anyway?',
+        subject: {
+          parts: ['power:C2'],
+          label: 'will crash, but keep its disk',
+          phrase: 'a node will crash',
+        },
       },
       group: 0,
       picture: REPAIR_PICTURE,
@@ -176,6 +203,11 @@ export const SEGMENT_REPAIR_CHAPTER: Chapter = {
         headline: 'C2’s segment is being replaced too, on C3.',
         detail:
           'The writer stopped getting acks, and cannot tell whether C2 will return. Two member lists apply again while C3 hydrates.',
+        subject: {
+          parts: ['machine:C3', 'machine:C2'],
+          label: 'replacing C2 anyway',
+          phrase: 'being replaced too',
+        },
       },
       claims: [
         { noted: { type: 'suspected', by: 'W' } },
@@ -194,6 +226,11 @@ export const SEGMENT_REPAIR_CHAPTER: Chapter = {
         headline: 'Suppose that C2 returns before C3 has finished copying.',
         detail:
           'C2 lacks only the latest records, which it can get by [[gossip]]. Which segment is kept, the old or the new?',
+        subject: {
+          parts: ['machine:C2', 'machine:C3'],
+          label: 'returns before the copy ends',
+          phrase: 'C2 returns',
+        },
       },
       group: 0,
       action: {
@@ -210,6 +247,11 @@ export const SEGMENT_REPAIR_CHAPTER: Chapter = {
         headline: 'C2 keeps its segment, and C3’s partial copy is discarded.',
         detail:
           'A [[membership change|quorum set]] is reversible, because the old list applies throughout. A false suspicion wastes some copying, but never delays a commit.',
+        subject: {
+          parts: ['machine:C2'],
+          label: 'kept: the replacement is canceled',
+          phrase: 'C2 keeps',
+        },
       },
       claims: [
         { not: { noted: { type: 'hydrated' } } },

@@ -8,7 +8,6 @@ import {
 } from '../../scenario/demonstrations/demonstration.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
-import { hostIds } from '../../sim/aurora/volume/topology.ts';
 import { insertOrder } from '../setup/lesson-acts.ts';
 import { idleClusterOpening, openingAfterActs } from '../setup/openings.ts';
 import type { Chapter } from '../steps/step.ts';
@@ -27,11 +26,9 @@ const partitionWriterFromGroup0 = (on: boolean): Act => ({
 /** The records of the update that the partition keeps from storage. */
 const PARTITIONED_LSNS = [1003, 1004];
 
-/** Two protection groups matter here, so no node is dimmed. */
 const LOGS_PICTURE: ClusterOptions = {
   show: ['axis', 'segments'],
   hide: ['services', 'mtrs'],
-  highlight: ['W', ...hostIds(4)],
 };
 const RECOVERY_PICTURE: ClusterOptions = { ...LOGS_PICTURE, follows: 'recovery' };
 
@@ -64,6 +61,11 @@ export const CRASH_RECOVERY_CHAPTER: Chapter = {
         headline: 'A transaction has updated a row, but has not committed.',
         detail:
           'The writer sent its [[redo records|redo record]] to [[protection group (PG)|PG]] 0 anyway. Can they become durable without a commit?',
+        subject: {
+          parts: ['records', 'messages:redo'],
+          label: 'an update without a commit',
+          phrase: 'has not committed',
+        },
       },
       group: 0,
       picture: LOGS_PICTURE,
@@ -73,6 +75,11 @@ export const CRASH_RECOVERY_CHAPTER: Chapter = {
         headline: 'The update is durable, but not committed.',
         detail:
           'The [[volume durable LSN (VDL)|VDL]] has reached {vdl}, the update’s last record. Its records will survive a crash, but the transaction is still open.',
+        subject: {
+          parts: ['marker:vdl', 'records'],
+          label: 'durable, but not committed',
+          phrase: 'The update',
+        },
         more: 'Durable means that a record will survive a crash. Committed means that its transaction has taken effect.',
       },
       placeholders: { vdl: { of: { type: 'vdl' }, field: 'to', as: 'name' } },
@@ -90,6 +97,11 @@ export const CRASH_RECOVERY_CHAPTER: Chapter = {
         headline: 'Next, a partition cuts the writer off from PG 0.',
         detail:
           'The open transaction will update another row there. Then a second client will insert a row in PG 1, whose nodes are still reachable.',
+        subject: {
+          parts: ['machine:W'],
+          label: 'will be cut off from PG 0',
+          phrase: 'a partition',
+        },
       },
       group: 1,
       picture: gapPicture,
@@ -129,6 +141,11 @@ export const CRASH_RECOVERY_CHAPTER: Chapter = {
         headline: 'The insert has four acks, yet its commit waits.',
         detail:
           'The earlier PG 0 records reached no segment, so the [[VDL]] cannot pass that gap. A crash now would discard everything after it.',
+        subject: {
+          parts: ['marker:gap-1003', 'marker:gap-1004', 'count'],
+          label: 'this gap holds the commit back',
+          phrase: 'that gap',
+        },
         more: 'A record is durable only when all earlier records, in every protection group, are durable too. No commit above the VDL has been acknowledged.',
       },
       claims: [
@@ -146,6 +163,11 @@ export const CRASH_RECOVERY_CHAPTER: Chapter = {
       intro: {
         headline: 'Only the writer’s memory holds the missing records.',
         detail: 'A crash also erases its cache, its locks, and the VDL that it computed from acks.',
+        subject: {
+          parts: ['machine:W', 'marker:gap-1003', 'marker:gap-1004'],
+          label: 'the missing records are only here',
+          phrase: 'memory',
+        },
         more: 'The writer loses its commit queue and two LSNs. One is the [[volume complete LSN (VCL)|VCL]], up to which every record in every protection group has reached a write quorum. The other is the [[VDL]]: the end of the last whole [[mini-transaction|MTR]] at or below the VCL.',
       },
       group: 1,
@@ -156,6 +178,11 @@ export const CRASH_RECOVERY_CHAPTER: Chapter = {
         headline: 'Only the segments’ disks remain, and the gap is permanent.',
         detail:
           'The client that inserted a row got no reply to its commit. It cannot know whether the row will survive.',
+        subject: {
+          parts: ['marker:gap-1003', 'marker:gap-1004'],
+          label: 'this gap is permanent',
+          phrase: 'is permanent',
+        },
       },
       claims: [
         { check: 'instance', id: 'W', is: 'down' },
@@ -171,6 +198,11 @@ export const CRASH_RECOVERY_CHAPTER: Chapter = {
         headline: '[[Crash recovery|recovery]] first raises the epoch, then queries the segments.',
         detail:
           'Every request carries the [[epoch]], a number. A segment that replies rejects older epochs from then on, which locks out any old writer.',
+        subject: {
+          parts: ['machine:W'],
+          label: 'restarts with a higher epoch',
+          phrase: 'first raises',
+        },
         more: 'Locking out an old writer that may still be running is called [[fencing]]. The restarted writer asks the segments of every protection group which records they have.',
       },
       group: 1,
@@ -184,6 +216,11 @@ export const CRASH_RECOVERY_CHAPTER: Chapter = {
         headline: 'The recomputed VDL is {vdl}: the gap stops it again.',
         detail:
           'A [[read quorum]] replied in every group, and none had the missing records. The {annulled} records after the gap will be discarded.',
+        subject: {
+          parts: ['marker:vdl', 'logs'],
+          label: 'the log ends at the gap',
+          phrase: 'stops it again',
+        },
         more: 'A read quorum, three of six segments, overlaps every write quorum. So recovery starts from each group’s highest [[segment complete LSN (SCL)|SCL]], not the fourth highest, to recompute the [[VCL]] and the [[VDL]]. Redoscope also merges the replies’ records, which can keep more.',
       },
       placeholders: {
@@ -208,6 +245,11 @@ export const CRASH_RECOVERY_CHAPTER: Chapter = {
         headline: 'Recovery annuls the log’s end with a [[truncation range|truncated]].',
         detail:
           'The range covers every LSN above the VDL that the old writer could have used. Segments store it, and ignore records that arrive late.',
+        subject: {
+          parts: ['marker:vdl', 'logs'],
+          label: 'everything after this is annulled',
+          phrase: 'the log’s end',
+        },
         more: 'The range ends at the old writer’s [[LSN allocation limit|LAL]]. Redoscope also copies the surviving records to four segments in every group. Then the writer opens the volume. A traditional database would replay its redo log at this point.',
       },
       group: 1,
@@ -223,6 +265,11 @@ export const CRASH_RECOVERY_CHAPTER: Chapter = {
         headline: 'The volume opened after {took}, with no log replay.',
         detail:
           'Segments reconstruct pages from the log on demand. The next LSN will be {next}, beyond the truncation range.',
+        subject: {
+          parts: ['machine:W'],
+          label: 'open again, with no replay',
+          phrase: 'no log replay',
+        },
         more: 'Nothing has to be replayed at startup (SIGMOD 2017, §4.3). A common misconception is that Aurora has no write-ahead log. It has the log; what it skips is the replay.',
       },
       placeholders: {
@@ -245,6 +292,11 @@ export const CRASH_RECOVERY_CHAPTER: Chapter = {
         headline: 'The open transaction’s first update survived, but can never commit.',
         detail:
           'The writer must roll it back, which is called [[undo recovery|undo]]. Does a new client have to wait for that?',
+        subject: {
+          parts: ['logs'],
+          label: 'an uncommitted update survived',
+          phrase: 'first update survived',
+        },
       },
       group: 0,
       picture: LOGS_PICTURE,
@@ -254,6 +306,11 @@ export const CRASH_RECOVERY_CHAPTER: Chapter = {
         headline: 'The writer rolled back while it served the new client.',
         detail:
           'The rollback is logged as new redo records, like any other change. Only the row being rolled back stayed locked meanwhile.',
+        subject: {
+          parts: ['machine:W', 'client'],
+          label: 'rolls back while serving clients',
+          phrase: 'rolled back',
+        },
         more: 'The database opened before anything was undone. Longer transactions leave more to undo, but do not make it slower to open.',
       },
       claims: [

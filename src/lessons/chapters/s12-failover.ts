@@ -8,6 +8,7 @@ import { FAILOVER_TIME_CAVEAT, PUBLISHED_FAILOVER } from '../../text/failover-ti
 import { epochNotes } from '../setup/epoch-notes.ts';
 import { insertOrder } from '../setup/lesson-acts.ts';
 import { idleClusterOpening, openingAfterActs } from '../setup/openings.ts';
+import { TAKEOVER, WRITER_DOWN } from '../step-library/failover.ts';
 import type { Chapter } from '../steps/step.ts';
 
 /** R1 has read all orders into its cache. */
@@ -29,9 +30,9 @@ export const FAILOVER_CHAPTER: Chapter = {
       id: 'crash',
       title: 'The writer fails',
       intro: {
-        headline: 'The writer has crashed, and its heartbeats have stopped.',
+        ...WRITER_DOWN.caption({ writer: 'W' }),
         detail:
-          'The [[control plane]], the service that monitors the instances, waits to be sure. Then it promotes a [[read replica|replica]].',
+          'The [[control plane]], which monitors the instances, gets no heartbeat and waits to be sure. Then it promotes a [[read replica|replica]].',
         more: 'Here the [[writer]] sends one heartbeat per second. Promoting a replica is called [[failover]]. AWS picks the one with the best [[promotion tier|tier]]; Redoscope picks the lowest-numbered one.',
       },
       picture: { show: ['services'], hide: ['logs', 'durable line'] },
@@ -41,6 +42,11 @@ export const FAILOVER_CHAPTER: Chapter = {
         headline: 'R1’s promotion began {took} after the first missed heartbeat.',
         detail:
           'Most of that is the failure detection timeout. A shorter one would trigger a failover on every brief glitch.',
+        subject: {
+          parts: ['machine:R1', 'service:control'],
+          label: 'promoted after a timeout',
+          phrase: 'R1’s promotion',
+        },
         more: FAILOVER_TIME_CAVEAT,
       },
       placeholders: {
@@ -62,8 +68,9 @@ export const FAILOVER_CHAPTER: Chapter = {
       id: 'recover',
       title: 'Recovery',
       intro: {
-        headline: 'R1 now runs [[crash recovery|recovery]], as a restarted writer would.',
-        detail: 'Its [[buffer cache]] holds only the pages that its clients have read so far.',
+        ...TAKEOVER.caption({ writer: 'R1', isRestart: false }),
+        detail:
+          'It runs [[crash recovery|recovery]], as a restarted writer would. Its [[buffer cache]] holds only the pages that its clients have read so far.',
         more: 'R1 raises the [[epoch]], queries a [[read quorum]] (3 of 6 segments) in every protection group, and computes the [[volume durable LSN (VDL)|VDL]]. Then it truncates the log above the VDL and opens the volume.',
       },
       picture: { opened: { id: 'R1' } },
@@ -99,6 +106,11 @@ export const FAILOVER_CHAPTER: Chapter = {
         headline: 'Nothing was copied, and R1 kept its cached pages.',
         detail:
           'It became the writer after {took}. It read only a few pages that list the open transactions.',
+        subject: {
+          parts: ['inside:cache'],
+          label: 'cache kept, nothing copied',
+          phrase: 'its cached pages',
+        },
         more: 'The cache is safe to keep: a replica never applies records above the VDL, so no cached page can contain a truncated change (SIGMOD 2017, §4.2.4).',
       },
       placeholders: {
@@ -121,6 +133,11 @@ export const FAILOVER_CHAPTER: Chapter = {
         headline: 'Clients find the writer through the [[cluster endpoint|endpoint]], a DNS name.',
         detail:
           'The name must now point to R1. Clients may cache the old address for several seconds.',
+        subject: {
+          parts: ['machine:R1', 'client'],
+          label: 'the DNS name must point here',
+          phrase: 'point to R1',
+        },
       },
       picture: { show: ['services'] },
       action: { label: 'Write one row', acts: [insertOrder(7, 'tea')] },
@@ -130,6 +147,11 @@ export const FAILOVER_CHAPTER: Chapter = {
       outcome: {
         headline: 'The row committed on R1, and the failover is complete.',
         detail: `Real failovers are ${PUBLISHED_FAILOVER.range}. None of that time is spent loading data, because the volume is shared.`,
+        subject: {
+          parts: ['machine:R1', 'client', 'count'],
+          label: 'commits again: failover complete',
+          phrase: 'committed on R1',
+        },
         more: 'Those times are from the Aurora User Guide (June 2023). This run was faster, because R1 did not restart and its clients did not wait for DNS.',
       },
       claims: [
@@ -149,6 +171,11 @@ export const FAILOVER_CHAPTER: Chapter = {
         headline: 'In this new run, the old writer is still running.',
         detail:
           'A partition hid it from the control plane, so R1 was promoted. It can still reach storage, and acts as the writer: a [[zombie]].',
+        subject: {
+          parts: ['machine:W'],
+          label: 'replaced, but still running',
+          phrase: 'still running',
+        },
         more: 'The partition also separates it from the replicas, but one client is still connected to it.',
       },
       group: 1,
@@ -174,6 +201,11 @@ export const FAILOVER_CHAPTER: Chapter = {
         headline: 'The segments rejected the old writer’s stale epoch.',
         detail:
           'It sent [[epoch]] {presented}, and they are at epoch {known}. After this [[fencing]], it commits nothing and restarts as replica W.',
+        subject: {
+          parts: ['machine:W', 'nodes'],
+          label: 'stale epoch: write rejected',
+          phrase: 'rejected',
+        },
         more: 'At least three of six segments in every protection group have adopted R1’s epoch, so the old writer can never reach a write quorum again. R1 did not have to contact it, or wait for a lease to expire.',
       },
       placeholders: {

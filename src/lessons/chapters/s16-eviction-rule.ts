@@ -51,6 +51,11 @@ export const EVICTION_RULE_CHAPTER: Chapter = {
         headline: 'This run uses an eviction rule that the paper misprints.',
         detail:
           'Three of six [[segments|segment]] are down, so no write can become durable. A transaction will update two orders anyway.',
+        subject: {
+          parts: ['inside:cache'],
+          label: 'this cache uses a misprinted rule',
+          phrase: 'the paper misprints',
+        },
         more: 'The writer changes their pages in its [[buffer cache]], sends the [[redo records|redo record]], and waits. A checker examines every event of the run, and reports any rule that is violated.',
       },
       group: 0,
@@ -64,6 +69,11 @@ export const EVICTION_RULE_CHAPTER: Chapter = {
         headline: 'Order 1000 says “tea”, but only on the writer’s page 6.',
         detail:
           'That change is above the [[volume durable LSN (VDL)|VDL]]: three segments have its record, and the write quorum is four.',
+        subject: {
+          parts: ['page:W', 'inside:cache'],
+          label: '“tea” is only here',
+          phrase: 'page 6',
+        },
       },
       claims: [
         { check: 'writes', group: 0, are: 'waiting' },
@@ -79,6 +89,11 @@ export const EVICTION_RULE_CHAPTER: Chapter = {
         headline: 'The cache is full, so reading another page [[evicts|eviction]] one.',
         detail:
           'As printed, the paper allows that if the LSN of the page’s last change is “greater than or equal to the [[VDL]]”.',
+        subject: {
+          parts: ['machine:W'],
+          label: 'cache full: one page must go',
+          phrase: 'The cache is full',
+        },
         more: 'The rule is in SIGMOD 2017, §4.2.3, which calls that LSN the page LSN. In this run, the writer follows it literally. The writer never writes pages, so it ought to evict only a page that storage can reconstruct.',
       },
       picture: WRITER_OPENED,
@@ -113,6 +128,7 @@ export const EVICTION_RULE_CHAPTER: Chapter = {
         headline: 'The misprinted rule evicted page 6, with its “tea”.',
         detail:
           'Storage cannot serve that change yet. This violates an [[invariant]], a rule that must hold after every event.',
+        subject: { parts: ['inside:cache'], label: 'page 6 evicted too early', phrase: 'page 6' },
         claim: { readRows: 1, isClientWaiting: false, showsText: ['get order 2100'] },
         more: 'The checker reports invariant I18: an evicted page must have no changes above the VDL.',
       },
@@ -129,6 +145,11 @@ export const EVICTION_RULE_CHAPTER: Chapter = {
         headline: 'The same transaction will read the order that it updated.',
         detail:
           'Page 6 is no longer cached, so a [[segment]] must reconstruct it as of the [[VDL]]. What will the transaction see?',
+        subject: {
+          parts: ['inside:cache'],
+          label: 'page 6 must come from storage',
+          phrase: 'no longer cached',
+        },
       },
       group: 0,
       picture: WRITER_OPENED,
@@ -142,6 +163,11 @@ export const EVICTION_RULE_CHAPTER: Chapter = {
         headline: 'Page 6 came back without “tea”: the update has vanished.',
         detail:
           'Under the misprinted rule, a transaction reads the old value instead of its own write.',
+        subject: {
+          parts: ['page:W', 'inside:cache', 'client'],
+          label: 'the update has vanished',
+          phrase: 'without “tea”',
+        },
         claim: { valueRead: 'book', showsText: ['read “book”'] },
         more: 'The checker reports two more violations: the writer’s cache is missing a record that the writer issued (invariant I19), and a query returned the wrong result (I21).',
       },
@@ -156,6 +182,11 @@ export const EVICTION_RULE_CHAPTER: Chapter = {
         headline: 'Now the same cluster runs with the correct rule.',
         detail:
           'A page may be evicted only if its last change is at or below the [[VDL]]. Any later read then sees that change.',
+        subject: {
+          parts: ['inside:cache'],
+          label: 'only durable pages may leave',
+          phrase: 'the correct rule',
+        },
       },
       picture: WRITER_OPENED,
       opening: fullCacheOpening([]),
@@ -177,6 +208,11 @@ export const EVICTION_RULE_CHAPTER: Chapter = {
         headline: 'Page 6 stayed cached, and the order still says “tea”.',
         detail:
           'The writer evicted a page whose changes were all durable. No invariant was violated.',
+        subject: {
+          parts: ['page:W', 'inside:cache', 'client'],
+          label: 'still cached, still “tea”',
+          phrase: 'stayed cached',
+        },
         claim: { valueRead: 'tea', showsText: ['read “tea”'] },
         more: 'The paper gives two reasons for its rule: the changes must be durable, and later reads must see them. Both require “at or below”, as does the 2018 paper (§3.1), so the printed inequality must be a typo.',
       },

@@ -39,10 +39,8 @@ const crashAndRestartWriter = [
   { op: 'restore', target: 'W' } as const,
 ] as const;
 
-/** Highlights the writer and the nodes of protection group 2. */
 const FIGURE_PICTURE = {
   hide: ['services', 'mtrs'],
-  highlight: ['W', 'A1', 'A2', 'B1', 'B2', 'C1', 'C2'],
 } as const;
 
 export const PGCL_DEFINITION_CHAPTER: Chapter = {
@@ -60,6 +58,7 @@ export const PGCL_DEFINITION_CHAPTER: Chapter = {
         headline: 'This run counts acks per record, as a paper’s figure does.',
         detail:
           'In [[protection group (PG)|PG]] 2, nodes A2 and B2 never receive LSN 1003. B1 and C1 never receive 1005.',
+        subject: { parts: ['logs'], label: 'acks are counted per record', phrase: 'per record' },
         more: 'Figure 3 of SIGMOD 2018 shows which [[segments|segment]] have which records, and this run reproduces its gaps. The figure counts each record separately: four [[acks|acknowledgement]] make it durable. PG 2 has LSNs 1001, 1003, and 1005, which are 100, 102, and 104 in the figure.',
       },
       group: 2,
@@ -91,6 +90,11 @@ export const PGCL_DEFINITION_CHAPTER: Chapter = {
       outcome: {
         headline: 'LSN 1005 got four acks, so its commit returned.',
         detail: 'But A2 and B2 hold it after a gap. Only two segments are complete up to 1005.',
+        subject: {
+          parts: ['log:A2', 'log:B2', 'marker:vdl'],
+          label: 'counted, despite the gap',
+          phrase: 'A2 and B2',
+        },
         more: 'The commit took {waited}. LSN 1005 became PG 2’s [[protection group complete LSN (PGCL)|PGCL]], the point up to which the group counts as durable. The paper reads its figure the same way, giving a PGCL of 104 (§2.3).',
       },
       placeholders: {
@@ -115,6 +119,11 @@ export const PGCL_DEFINITION_CHAPTER: Chapter = {
         headline: 'Next, the writer and nodes A1, A2, and C2 will crash.',
         detail:
           'The restarted writer must find the log’s end: [[crash recovery|recovery]]. Here it takes the highest [[segment complete LSN (SCL)|SCL]] of the remaining three.',
+        subject: {
+          parts: ['machine:W', 'machine:A1', 'machine:A2', 'machine:C2'],
+          label: 'these four crash next',
+          phrase: 'will crash',
+        },
         more: 'Three segments of PG 2 should be enough to find every commit. But in this run, commits count individual records, while recovery counts only gap-free logs. Are the two rules compatible?',
       },
       group: 2,
@@ -128,6 +137,11 @@ export const PGCL_DEFINITION_CHAPTER: Chapter = {
         headline: 'Mixing the two rules lost the commit at 1005.',
         detail:
           'The highest SCL was 1003. B2 holds 1005 after its gap, but recovery discarded it, although a client had been told “committed”.',
+        subject: {
+          parts: ['log:B2', 'marker:vdl'],
+          label: 'committed 1005 is discarded',
+          phrase: 'lost the commit',
+        },
         more: 'B1 and C1 reported an SCL of 1003, and B2 reported 1001. A checker tests every [[invariant]], a rule that must hold after every event. It reports a violation of I13: acknowledged commits must survive recovery.',
       },
       claims: [
@@ -146,6 +160,7 @@ export const PGCL_DEFINITION_CHAPTER: Chapter = {
         headline: 'Now the same writes run under the correct rule.',
         detail:
           'The paper’s text counts only gap-free logs: four [[SCLs|SCL]] must reach a record. Will the commit at 1005 return?',
+        subject: { parts: ['logs'], label: 'only gap-free logs count', phrase: 'the correct rule' },
         more: 'The text defines the [[PGCL]] as the highest LSN that the SCLs of four segments have reached (SIGMOD 2018, §2.3). This run has the same records and gaps as before.',
       },
       group: 2,
@@ -163,6 +178,11 @@ export const PGCL_DEFINITION_CHAPTER: Chapter = {
       outcome: {
         headline: 'Four segments have 1005, but its commit waits.',
         detail: 'Only two of them have no gap before it. It must wait until gossip fills the gaps.',
+        subject: {
+          parts: ['count', 'logs'],
+          label: 'only two complete logs: it waits',
+          phrase: 'its commit waits',
+        },
         more: 'PG 2’s PGCL is 1003, and the [[volume complete LSN (VCL)|VCL]] is 1004. In the figure’s numbering these are 102 and 103, whereas the paper gives 104 for both.',
       },
       claims: [
@@ -180,6 +200,11 @@ export const PGCL_DEFINITION_CHAPTER: Chapter = {
         headline: 'The writer and the same three nodes will crash again.',
         detail:
           'Any three segments include one of the four complete ones. So their highest [[SCL]] is never below an acknowledged commit.',
+        subject: {
+          parts: ['machine:W', 'machine:A1', 'machine:A2', 'machine:C2'],
+          label: 'the same four crash again',
+          phrase: 'crash again',
+        },
         more: 'Redoscope’s recovery also merges the individual records that the three segments hold, which can only preserve more of the log.',
       },
       group: 2,
@@ -193,6 +218,11 @@ export const PGCL_DEFINITION_CHAPTER: Chapter = {
         headline: 'No acknowledged commit is lost.',
         detail:
           'Recovery even keeps 1005, because it merges the three replies, which together have every record up to it.',
+        subject: {
+          parts: ['marker:vdl', 'logs'],
+          label: 'every commit is kept',
+          phrase: 'No acknowledged commit',
+        },
         more: 'Reopening for writes takes a fourth segment. An unacknowledged commit may survive a crash; an acknowledged commit must.',
       },
       claims: [

@@ -42,6 +42,11 @@ export const FENCE_BEFORE_RECOVERY_CHAPTER: Chapter = {
         headline: 'R1 is being promoted while the old writer still runs.',
         detail:
           'In this run, R1 asks the [[segments|segment]] where the log ends first. It raises the [[epoch]], which locks out the old writer, last.',
+        subject: {
+          parts: ['machine:R1', 'machine:W'],
+          label: 'promoted while the old writer runs',
+          phrase: 'R1 is being promoted',
+        },
         more: 'Redoscope normally raises the epoch first. The 2018 paper (§2.4) describes another order: ask the segments how far the log is complete, truncate the rest, and only then raise the epoch. [[Replica|replica]] R1 is slowed down, so that you can act between those steps.',
       },
       picture: epochsPicture,
@@ -51,6 +56,11 @@ export const FENCE_BEFORE_RECOVERY_CHAPTER: Chapter = {
         headline: 'R1 has decided where the log ends, but fenced nothing.',
         detail:
           'All six segments replied. None has seen a new epoch, so they all still accept the old writer’s records.',
+        subject: {
+          parts: ['nodes'],
+          label: 'still accept the old writer',
+          phrase: 'they all still accept',
+        },
       },
       claims: [
         { noted: { type: 'recovery-answered', instance: 'R1' }, times: 6 },
@@ -66,6 +76,11 @@ export const FENCE_BEFORE_RECOVERY_CHAPTER: Chapter = {
         headline: 'The old writer’s clients are still connected.',
         detail:
           'The old writer has not been notified of the promotion, and one of its clients is about to insert a row.',
+        subject: {
+          parts: ['machine:W', 'client'],
+          label: 'clients are still connected here',
+          phrase: 'still connected',
+        },
       },
       group: 0,
       picture: epochsPicture,
@@ -96,6 +111,11 @@ export const FENCE_BEFORE_RECOVERY_CHAPTER: Chapter = {
         headline: 'The old writer got four acks and replied “committed”.',
         detail:
           'It followed the protocol, and reached a [[write quorum]] in {waited}. But the row lies beyond the end that R1 has chosen.',
+        subject: {
+          parts: ['machine:W', 'records'],
+          label: 'the old writer commits',
+          phrase: 'replied “committed”',
+        },
       },
       placeholders: {
         waited: { of: { type: 'commit-returned' }, field: 'waitedUs', as: 'duration' },
@@ -115,6 +135,11 @@ export const FENCE_BEFORE_RECOVERY_CHAPTER: Chapter = {
         headline: 'R1 continues from replies that are now out of date.',
         detail:
           'It records the [[truncation range|truncated]], the LSNs to discard. Only then does it send the segments the new epoch.',
+        subject: {
+          parts: ['machine:R1'],
+          label: 'its replies are out of date',
+          phrase: 'out of date',
+        },
       },
       group: 0,
       picture: epochsPicture,
@@ -124,6 +149,11 @@ export const FENCE_BEFORE_RECOVERY_CHAPTER: Chapter = {
         headline: 'Fencing last lost an acknowledged commit.',
         detail:
           'The row’s records are inside the truncation range, so they are discarded. This order is safe only if the old writer is dead.',
+        subject: {
+          parts: ['logs'],
+          label: 'a committed row is discarded',
+          phrase: 'The row’s records',
+        },
         more: 'The checker reports a violation of [[invariant]] I13: acknowledged commits must survive recovery.',
       },
       claims: [{ noted: { type: 'range-recorded' } }],
@@ -137,6 +167,11 @@ export const FENCE_BEFORE_RECOVERY_CHAPTER: Chapter = {
         headline: 'Now the same cluster runs in the safe order.',
         detail:
           'R1 raises the [[epoch]] first, and includes it in its query. Each segment adopts it as it replies.',
+        subject: {
+          parts: ['machine:R1'],
+          label: 'will raise the epoch first',
+          phrase: 'the safe order',
+        },
         more: 'This is the order that Redoscope normally uses. A segment rejects all older epochs from then on.',
       },
       group: 0,
@@ -151,6 +186,11 @@ export const FENCE_BEFORE_RECOVERY_CHAPTER: Chapter = {
         headline: 'This time, the query itself fenced the old writer.',
         detail:
           'Recovery is at the same stage, but all six segments have the new epoch. The old writer has not noticed yet.',
+        subject: {
+          parts: ['nodes'],
+          label: 'new epoch: old writer locked out',
+          phrase: 'the query itself',
+        },
       },
       claims: [
         { noted: { type: 'epoch-adopted' }, times: 6 },
@@ -166,6 +206,7 @@ export const FENCE_BEFORE_RECOVERY_CHAPTER: Chapter = {
         headline: 'The old writer gets the same row at the same moment.',
         detail:
           'It needs a [[write quorum]] of four. Any four segments overlap the [[read quorum]] that replied to R1. Will it get four acks?',
+        subject: { parts: ['machine:W'], label: 'gets the same row again', phrase: 'the same row' },
       },
       group: 0,
       picture: epochsPicture,
@@ -175,6 +216,11 @@ export const FENCE_BEFORE_RECOVERY_CHAPTER: Chapter = {
         headline: 'The segments rejected the row: its epoch is stale.',
         detail:
           'The old writer is [[fenced|fencing]]. Its client was never told “committed”, so no acknowledged commit is lost.',
+        subject: {
+          parts: ['machine:W', 'nodes'],
+          label: 'stale epoch: row rejected',
+          phrase: 'rejected the row',
+        },
         more: 'The rejection is how the old writer learned of the promotion. Its client can check with the new writer whether the row exists.',
       },
       claims: [

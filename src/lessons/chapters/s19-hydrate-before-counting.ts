@@ -52,6 +52,11 @@ export const HYDRATE_BEFORE_COUNTING_CHAPTER: Chapter = {
         headline: 'A partition cuts B2, C1, and spare node C3 off.',
         detail:
           'A row is on its way to the other four [[segments|segment]], which are still a [[write quorum]].',
+        subject: {
+          parts: ['machine:B2', 'machine:C1', 'machine:C3'],
+          label: 'cut off by a partition',
+          phrase: 'B2, C1, and spare node C3',
+        },
         more: 'The writer can reach nodes A1, A2, B1, and C2. This run also counts a replacement segment too early, which will matter once a repair starts.',
       },
       group: 0,
@@ -62,6 +67,11 @@ export const HYDRATE_BEFORE_COUNTING_CHAPTER: Chapter = {
         headline: 'The row committed on A1, A2, B1, and C2.',
         detail:
           'It took {waited}. B2 and C1 do not have the row, and cannot get it across the partition.',
+        subject: {
+          parts: ['record:A1', 'record:A2', 'record:B1', 'record:C2', 'count'],
+          label: 'committed on four nodes',
+          phrase: 'A1, A2, B1, and C2',
+        },
       },
       placeholders: {
         waited: { of: { type: 'commit-returned' }, field: 'waitedUs', as: 'duration' },
@@ -81,6 +91,7 @@ export const HYDRATE_BEFORE_COUNTING_CHAPTER: Chapter = {
         headline: 'Next, a new segment on C3 will replace C2’s.',
         detail:
           'During the change, the paper’s [[read quorum]] is three of the old six or three of the new six. This run takes that literally.',
+        subject: { parts: ['machine:C3', 'machine:C2'], label: 'will replace C2', phrase: 'on C3' },
         more: 'The segment on C2 is marked suspect. The paper gives this [[quorum set]] for reads in SIGMOD 2018, §4.1. Taken literally, it lets the new segment count immediately.',
       },
       group: 0,
@@ -122,6 +133,11 @@ export const HYDRATE_BEFORE_COUNTING_CHAPTER: Chapter = {
         headline: 'C3 counts toward a read quorum without having the row.',
         detail:
           'It copied its data from B2, on its own side of the partition. B2 lacks the row, so C3 does too.',
+        subject: {
+          parts: ['machine:C3'],
+          label: 'counts, but lacks the row',
+          phrase: 'without having the row',
+        },
         more: 'The checker reported a violation of [[invariant]] I29 as soon as C3 joined: an empty segment counted toward a read quorum.',
       },
       claims: [
@@ -138,6 +154,11 @@ export const HYDRATE_BEFORE_COUNTING_CHAPTER: Chapter = {
         headline: 'Next, the writer and the row’s four nodes will lose power.',
         detail:
           'The partition will end, and the writer will restart. Only B2, C1, and C3 can reply: three of the new six.',
+        subject: {
+          parts: ['machine:A1', 'machine:A2', 'machine:B1', 'machine:C2', 'machine:W'],
+          label: 'every node with the row fails next',
+          phrase: 'the row’s four nodes',
+        },
       },
       picture: REPAIR_PICTURE,
       action: { label: 'Kill the writer’s side', acts: crashWriterSideAndRecover },
@@ -146,6 +167,11 @@ export const HYDRATE_BEFORE_COUNTING_CHAPTER: Chapter = {
         headline: 'Counting C3 too early lost an acknowledged commit.',
         detail:
           'B2, C1, and C3 passed for a [[read quorum]]. None has the row, so recovery truncated the log before it.',
+        subject: {
+          parts: ['machine:C3', 'machine:B2', 'machine:C1'],
+          label: 'none has the row: commit lost',
+          phrase: 'None has the row',
+        },
         more: 'They are only two of the old six segments. The checker reports a violation of invariant I13, even though the four nodes that have the row are only down, not destroyed.',
       },
       claims: [
@@ -162,6 +188,11 @@ export const HYDRATE_BEFORE_COUNTING_CHAPTER: Chapter = {
         headline: 'Now the same failures happen under the safe rule.',
         detail:
           'C3 counts only after [[hydration]], once it has everything that was durable when it joined. The writer is restarting.',
+        subject: {
+          parts: ['machine:C3'],
+          label: 'counts only once it is complete',
+          phrase: 'C3 counts only',
+        },
         more: 'The row has been written, the replacement has started, and the power has failed. Next, [[crash recovery|recovery]] queries the segments. This is the rule that Redoscope normally uses.',
       },
       picture: { ...REPAIR_PICTURE, notes: { C3: { wordings: ['not counted'], tone: 'warn' } } },
@@ -180,6 +211,11 @@ export const HYDRATE_BEFORE_COUNTING_CHAPTER: Chapter = {
         headline: 'Only two of the three replies count, so recovery waits.',
         detail:
           'C3 is not fully hydrated. The database cannot accept writes for now, but nothing is lost.',
+        subject: {
+          parts: ['machine:C3', 'count'],
+          label: 'not counted: recovery waits',
+          phrase: 'two of the three replies',
+        },
       },
       claims: [
         { noted: { type: 'recovery-answered', segment: NEW_SEGMENT, hasReadQuorum: false } },
@@ -196,6 +232,7 @@ export const HYDRATE_BEFORE_COUNTING_CHAPTER: Chapter = {
       intro: {
         headline: 'A1 is one of the four nodes that have the row.',
         detail: 'Its reply would complete a [[read quorum]]: three of the old six.',
+        subject: { parts: ['machine:A1'], label: 'down, but it has the row', phrase: 'A1' },
       },
       picture: REPAIR_PICTURE,
       action: {
@@ -212,6 +249,11 @@ export const HYDRATE_BEFORE_COUNTING_CHAPTER: Chapter = {
         headline: 'Recovery found the row on A1 and kept it.',
         detail:
           '[[Gossip|gossip]] also delivered it to C3, which is now hydrated and counts toward quorums. No acknowledged commit was lost.',
+        subject: {
+          parts: ['log:A1', 'marker:vdl'],
+          label: 'row found here, and kept',
+          phrase: 'the row on A1',
+        },
       },
       claims: [
         { noted: { type: 'recovery-points', vdl: 1003 } },

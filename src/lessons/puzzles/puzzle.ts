@@ -7,10 +7,12 @@
  * `explanations.ts` puts into words. The verdict depends only on the run, so a solution shared as a
  * link is judged the same way everywhere.
  */
+
 import type { PositionedRun } from '../../scenario/preset-run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
+import type { Subject } from '../../text/subject.ts';
 import type { StepCondition } from '../conditions/condition.ts';
 import type { TimedActs } from '../setup/openings.ts';
 import type { OperationFilter } from './operations.ts';
@@ -51,6 +53,8 @@ export interface Puzzle {
   /** The goal in a few words, and the line under it, with what else the user needs in order to start. */
   readonly headline: string;
   readonly detail: string;
+  /** What the goal names. It is shown until the first move, and must not hint at the solution. */
+  readonly subject?: Subject;
   readonly opening: PositionedRun;
   readonly solvedWhen: StepCondition;
   readonly rules: readonly PuzzleRule[];

@@ -62,6 +62,11 @@ export const RECOVER_FROM_AZ_PLUS_ONE: Puzzle = {
   id: 'without-the-zone',
   title: 'An AZ and a node are down',
   goal: 'Availability Zone C is down, and node B1 has been destroyed. Commit a row without restarting AZ C.',
+  subject: {
+    parts: ['machine:C1', 'zone:C', 'machine:B1'],
+    label: 'AZ C must stay down',
+    phrase: 'without restarting',
+  },
   headline: 'Commit a row without restarting AZ C.',
   detail: 'Availability Zone (AZ) C is down, and storage node B1 has been destroyed.',
   opening: openingWithTimedActs(

@@ -22,6 +22,11 @@ export const LAGGING_REPLICA: Puzzle = {
   title: 'A lagging replica',
   goal: 'Push R1’s replica lag above 100 ms without touching any replica. All latencies in this puzzle are 20 times higher than usual.',
   headline: 'Push R1’s replica lag above 100 ms.',
+  subject: {
+    parts: ['machine:R1'],
+    label: 'make it lag, without touching it',
+    phrase: 'above 100 ms',
+  },
   detail: 'Do not touch the replica or its links. All latencies are 20 times higher than usual.',
   opening: openingWithTimedActs(
     {
@@ -137,6 +142,7 @@ export const CATCH_UP_WITHOUT_WRITER: Puzzle = {
   title: 'Catch up without a writer',
   goal: 'The writer is down. Node C1 missed two rows and cannot reach any node outside its Availability Zone. Bring its segment up to date anyway.',
   headline: 'Bring C1 up to date without a writer.',
+  subject: { parts: ['machine:C1'], label: 'bring this node up to date', phrase: 'Bring C1' },
   detail:
     'C1 missed two rows, and cannot reach other Availability Zones. Do not change the network.',
   opening: openingWithTimedActs(

@@ -1,5 +1,6 @@
 import { describeClusterStatus } from '../../status/cluster/cluster-status.ts';
 import type { QuestionCaption, QuestionMoment } from './question.ts';
+import { statusSubject } from './status-subject.ts';
 
 /**
  * Returns a caption that explains what the cluster is waiting for, or null if the cluster is
@@ -14,6 +15,7 @@ export function clusterStatusCaption({ view, group, run }: QuestionMoment): Ques
     headline,
     detail,
     claim,
+    subject: statusSubject(status, view),
     isWaiting,
     ...(action ? { action: { label: action.label, acts: [action.act] } } : {}),
   };

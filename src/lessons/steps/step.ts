@@ -12,6 +12,7 @@ import type { LessonAction } from '../../scenario/acts/lesson-action.ts';
 import type { PositionedRun } from '../../scenario/preset-run.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { Claim } from '../../text/caption.ts';
+import type { Subject } from '../../text/subject.ts';
 import type { NotePattern, StepCondition } from '../conditions/condition.ts';
 
 /** The workbench views that a step can display in place of the cluster picture. */
@@ -38,6 +39,8 @@ export interface StepText {
   readonly headline: string;
   /** A line or two. */
   readonly detail: string;
+  /** Every step that shows the cluster has one. The introduction's stays during the prediction. */
+  readonly subject?: Subject;
   /** Further detail and the sources, which the reader opens with a click. */
   readonly more?: string;
   /** What this screen says about the moment or the picture, beyond the step's own `claims`. */
@@ -78,7 +81,7 @@ export interface ChapterStep {
   readonly view?: StepView;
   /** The protection group that the picture follows. The default is the one that the status is about. */
   readonly group?: number;
-  /** What the cluster picture opens, labels, highlights or hides. It may depend on the moment shown. */
+  /** What the cluster picture opens, labels or hides. It may depend on the moment shown. */
   readonly picture?: ClusterOptions | ((view: ClusterView) => ClusterOptions);
   /** Where the step starts. Defaults to where the previous step ended. */
   readonly opening?: PositionedRun;

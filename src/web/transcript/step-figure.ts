@@ -53,7 +53,10 @@ function buildClusterFigure(
 ): FigurePicture {
   const source = recorder.clusterSource(view, 0);
   const choice = playedStepPicture(step, source, start.at.timeUs);
-  const model = deriveClusterModel({ ...source, ...choice }, choice);
+  const model = deriveClusterModel(
+    { ...source, ...choice },
+    { ...choice, subject: step.outcome.subject },
+  );
   const viewport = clusterViewportIn({ ...size, isReadOnly: true });
   // The rate matters only while a picture plays.
   const display = { theme, shownUs: view.timeUs, rateUs: 1, reducedMotion: false };

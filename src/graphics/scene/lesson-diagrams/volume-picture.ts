@@ -94,9 +94,10 @@ function drawVolume(pen: Pen, { area, groups, next }: VolumeLayout, data: Volume
     drawPageKey(pen, area.w, area.y - PAGE_KEY_HEIGHT_PX / 2, PAGE_KEY);
 }
 
-/** Returns the bounds of the groups and of the focused group's segments. */
-const volumeBoxes = ({ groups, focused }: VolumeLayout, { focus }: VolumeData) =>
+/** Returns the bounds of the groups, of the next one's place, and of the focused group's segments. */
+const volumeBoxes = ({ groups, focused, next }: VolumeLayout, { focus }: VolumeData) =>
   Object.fromEntries<Rect>([
+    ['next', hexagonRect(next)],
     ...groups.map((each) => [each.id, hexagonRect(each)] as const),
     ...focus.segments
       .slice(0, 6)

@@ -29,7 +29,7 @@ const NO_FIGURES: ReadonlyMap<string, string> = new Map();
 
 function captionTextOf(
   id: string,
-  { headline, detail, more, claim = {} }: StepText,
+  { headline, detail, more, subject, claim = {} }: StepText,
   figures = NO_FIGURES,
 ): CaptionText {
   const plain = (text: string): string => proseToPlainText(text, figures);
@@ -38,6 +38,7 @@ function captionTextOf(
     headline: plain(headline),
     detail: plain(detail),
     claim,
+    subject,
     more: more ? [plain(more)] : [],
   };
 }
@@ -50,9 +51,11 @@ function createPrediction(
   progress: StepProgress,
 ): Prediction {
   const plain = (text = ''): string => proseToPlainText(text, NO_FIGURES);
+  const shown = step.intro.subject;
+  const subject = shown && { parts: shown.parts, label: shown.label };
   return {
     leadIn: [captionTextOf(`${name}.intro`, step.intro)],
-    prompt: { id: `${name}.prompt`, headline: plain(question), detail: '', claim },
+    prompt: { id: `${name}.prompt`, headline: plain(question), detail: '', claim, subject },
     choices: choices.map(({ text }) => plain(text)),
     explanations: choices.map(({ feedback }) => plain(feedback)),
     plannedActs: end.run.interventions
@@ -84,13 +87,16 @@ function placeOf(chapter: Chapter, step: ChapterStep): ChapterPlace {
 
 /** The step's own words may be false for a run that the reader has changed. */
 function changedRunCaption(moment: QuestionMoment, action: QuestionAction): QuestionCaption {
-  const { headline = 'The cluster is healthy.', claim = { canWrite: true } } =
-    clusterStatusCaption(moment) ?? {};
+  const {
+    headline = 'The cluster is healthy.',
+    claim = { canWrite: true },
+    subject,
+  } = clusterStatusCaption(moment) ?? {};
   const id = action.opensLesson ? 'chapter.off-course' : 'chapter.changed';
   const detail = action.opensLesson
     ? 'This run no longer leads to the step’s result.'
     : 'You have changed this run, so the step may end differently.';
-  return { id, headline, detail, claim, action };
+  return { id, headline, detail, claim, subject, action };
 }
 
 export function createStepQuestion(chapter: Chapter, index: number): Question {

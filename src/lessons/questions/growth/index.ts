@@ -82,6 +82,7 @@ function growingCaption(moment: QuestionMoment): QuestionCaption {
       id: 'growth.updating',
       headline: 'The writer updates an old row.',
       detail: 'The commit waits for a write quorum.',
+      subject: { parts: ['figure:group:0'], label: 'an old row changes', phrase: 'an old row' },
       claim: { isClientWaiting: true },
     };
   const downHost = view.hosts.find(isDownOrDestroyed);
@@ -94,6 +95,11 @@ function growingCaption(moment: QuestionMoment): QuestionCaption {
       id: 'growth.waits-for-node',
       headline: `The new protection group waits for ${downHost.id}.`,
       detail: 'After a short timeout, a write quorum of its segments is enough.',
+      subject: {
+        parts: ['figure:next'],
+        label: `new group waits for ${downHost.id}`,
+        phrase: 'waits',
+      },
       claim: { isGrowing: true, down: [downHost.id] },
     };
   }
@@ -102,6 +108,11 @@ function growingCaption(moment: QuestionMoment): QuestionCaption {
       id: 'growth.blocked',
       headline: 'The new protection group cannot be created yet.',
       detail: `It needs six storage nodes, and ${downHost.id} is down. The write waits too.`,
+      subject: {
+        parts: ['figure:next'],
+        label: `new group needs ${downHost.id}`,
+        phrase: 'cannot be created',
+      },
       claim: { isGrowing: true, down: [downHost.id] },
       action: {
         label: `Restart ${downHost.id}`,
@@ -115,12 +126,22 @@ function growingCaption(moment: QuestionMoment): QuestionCaption {
         id: 'growth.no-free-page',
         headline: 'No page is free, so the write waits for a new protection group.',
         detail: 'Aurora creates its six segments, two in each Availability Zone.',
+        subject: {
+          parts: ['figure:next'],
+          label: 'the write waits for a new group',
+          phrase: 'the write waits',
+        },
         claim: { groups: 1, isClientWaiting: true },
       }
     : {
         id: 'growth.adding',
         headline: 'When one protection group is full, Aurora adds another.',
         detail: 'The volume grows automatically, with no downtime.',
+        subject: {
+          parts: ['figure:next'],
+          label: 'the next group goes here',
+          phrase: 'adds another',
+        },
         claim: { groups: { min: 2 } },
       };
 }
@@ -132,6 +153,11 @@ const sizeText = (groupCount: number): CaptionText => ({
       ? `Aurora adds a protection group for every ${GROUP_GB} GB.`
       : `${formatCount(groupCount, 'protection group')} hold up to ${formatNumber(groupCount * GROUP_GB)} GB.`,
   detail: `Each has its own six segments. Existing data does not move, and there is no downtime. The limit is ${CURRENT_VOLUME_LIMIT.size}: ${formatNumber(CURRENT_VOLUME_LIMIT.groups)} groups.`,
+  subject: {
+    parts: [`figure:group:${groupCount - 1}`],
+    label: `each new group adds ${GROUP_GB} GB`,
+    phrase: 'its own six',
+  },
   claim: {
     groups: groupCount,
     volumeGb: groupCount * GROUP_GB,
@@ -147,6 +173,11 @@ const updateText = (groups: readonly number[]): CaptionText => ({
   id: 'growth.updated',
   headline: `The update’s redo goes to ${formatList(groups.map((id) => `PG\u00a0${id}`))}, where its page is.`,
   detail: 'A page stays in its protection group. The volume grows only to hold new pages.',
+  subject: {
+    parts: groups.map((id) => `figure:group:${id}` as const),
+    label: 'redo goes to the page’s group',
+    phrase: 'where its page is',
+  },
   claim: { writtenGroup: groups[0], writtenGroups: groups.length },
 });
 
@@ -162,6 +193,7 @@ function volumeCaption(moment: QuestionMoment): QuestionCaption | null {
       id: 'growth.full',
       headline: `This volume’s only protection group is full: ${GROUP_GB} GB.`,
       detail: `In this simulation, ${PAGES_PER_GROUP} pages stand for ${GROUP_GB} GB. Where do new rows go?`,
+      subject: { parts: ['figure:group:0'], label: 'full: no free page', phrase: 'is full' },
       claim: { groups: 1, volumeGb: GROUP_GB, pagesPerGroup: PAGES_PER_GROUP },
       action: {
         label: 'Insert more rows',

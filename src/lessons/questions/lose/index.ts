@@ -4,9 +4,11 @@
  * verdict is read from that run's events (`attempt.ts`).
  */
 
-import type { Claim } from '../../../text/caption.ts';
+import type { Caption } from '../../../text/caption.ts';
 import { capitalize, formatList, plural, spellCount, spellNumber } from '../../../text/format.ts';
+import { partsOf } from '../../../text/subject.ts';
 import { quoteWord } from '../../../text/word.ts';
+import { describeRecoveryQuorums } from '../../step-library/failover.ts';
 import type { PauseCondition, Question, QuestionCaption, QuestionMoment } from '../question.ts';
 import {
   crashAction,
@@ -39,6 +41,11 @@ type StageCaption = (
 
 const chooseHolders: StageCaption = ({ stage }, quorum, moment) => ({
   id: `lose.choose-${quorum}`,
+  subject: {
+    parts: ['nodes'],
+    label: `pick ${spellNumber(quorum)} to get the write`,
+    phrase: `Pick the ${spellNumber(quorum)}`,
+  },
   claim: { liveSegments: NODES.length, canWrite: true },
   headline:
     quorum === 4
@@ -54,6 +61,7 @@ const chooseHolders: StageCaption = ({ stage }, quorum, moment) => ({
 
 const chooseRepliers: StageCaption = ({ stage, holders, word }, _, moment) => ({
   id: 'lose.committed',
+  subject: { parts: ['nodes'], label: 'pick three to survive', phrase: 'pick three nodes' },
   claim: { isCommitted: true, storedOn: holders },
   headline: 'Committed. Now pick three nodes to survive a crash.',
   detail: `The writer and the other nodes go down. A new writer asks the survivors what they have. Can you make it miss ${quoteWord(word)}?`,
@@ -62,6 +70,11 @@ const chooseRepliers: StageCaption = ({ stage, holders, word }, _, moment) => ({
 
 const uncommitted: StageCaption = ({ holders }, quorum) => ({
   id: 'lose.uncommitted',
+  subject: {
+    parts: ['count', 'client', 'records'],
+    label: 'too few acks: no commit',
+    phrase: 'does not commit',
+  },
   claim: { isCommitted: false, segmentsWithWrite: holders.length },
   headline: `With ${spellCount(holders.length, 'node')}, the write does not commit.`,
   detail: `It needs ${spellNumber(quorum)}, so the client is still waiting. If this write is lost, no commit is lost.`,
@@ -71,6 +84,11 @@ const uncommitted: StageCaption = ({ holders }, quorum) => ({
 
 const undecided: StageCaption = ({ repliers }, quorum, moment) => ({
   id: 'lose.undecided',
+  subject: {
+    parts: ['count', ...partsOf('machine', repliers)],
+    label: 'too few replies to decide',
+    phrase: 'cannot decide',
+  },
   claim: { hasWriter: false, liveSegments: repliers.length, isAnnulled: false },
   headline: `With ${spellCount(repliers.length, 'reply', 'replies')}, recovery cannot decide.`,
   detail: 'Finding every commit takes three nodes, so the new writer waits. Nothing is lost yet.',
@@ -85,7 +103,7 @@ function explainOverlap({ holders, repliers }: AttemptStatus, quorum: WriteQuoru
   const overlap = `Any ${spellNumber(written)} of six nodes overlap any ${spellNumber(replied)}.`;
   if (quorum === 3) return `${overlap} Try three for the write and three for recovery.`;
   return replied < quorum
-    ? `${overlap} Finding every commit takes three nodes, and reopening for writes takes four.`
+    ? `${overlap} ${describeRecoveryQuorums({ readQuorum: 3, writeQuorum: quorum })}`
     : `${overlap} Even three replies would find every commit.`;
 }
 
@@ -94,17 +112,27 @@ const decided: StageCaption = (status, quorum, moment) => {
   if (!isKept)
     return {
       id: 'lose.missed',
+      subject: {
+        parts: partsOf('machine', repliers),
+        label: 'no survivor has the write',
+        phrase: 'misses the write',
+      },
       claim: { down: holders, up: repliers, missingOn: repliers },
       headline: 'No node is in both quorums: recovery misses the write.',
       detail: `It is on ${formatList(holders)}, but ${formatList(repliers)} replied. Restart every node and read the row: is it really gone?`,
       action: readAction(moment),
     };
-  const subject =
+  const finders =
     overlap.length > 3 ? capitalize(spellCount(overlap.length, 'node')) : formatList(overlap);
   return {
     id: 'lose.found',
+    subject: {
+      parts: partsOf('machine', overlap),
+      label: 'recovery finds the write here',
+      phrase: 'finds it',
+    },
     claim: { up: overlap, storedOn: overlap, isAnnulled: false },
-    headline: `${subject} ${plural(overlap.length, 'has', 'have')} the write, so recovery finds it.`,
+    headline: `${finders} ${plural(overlap.length, 'has', 'have')} the write, so recovery finds it.`,
     detail: explainOverlap(status, quorum),
     action: readAction(moment),
     otherActions: [retryAction(quorum), otherQuorumAction(quorum)],
@@ -116,6 +144,7 @@ const read: StageCaption = ({ result, word }, quorum) => {
   return result !== word
     ? {
         id: 'lose.lost',
+        subject: { parts: ['client', 'records'], label: 'committed, but lost', phrase: 'You lost' },
         claim: { liveSegments: NODES.length, keepsCommits: false },
         step: 'Result',
         headline: 'You lost a committed write.',
@@ -126,6 +155,11 @@ const read: StageCaption = ({ result, word }, quorum) => {
       }
     : {
         id: 'lose.kept',
+        subject: {
+          parts: ['client', 'records'],
+          label: 'the row is still there',
+          phrase: 'still there',
+        },
         claim: { liveSegments: NODES.length, hasReopened: true, keepsCommits: true },
         headline: 'The committed row is still there.',
         detail: `With all six nodes up, the new writer has reopened the volume. ${SELECT_TEXT} returns ${quoteWord(word)}.`,
@@ -137,40 +171,51 @@ const read: StageCaption = ({ result, word }, quorum) => {
 
 /** The reader sees these only after pausing the run on its way to a result. */
 const underWay =
-  (
-    id: string,
-    claim: Claim,
-    headline: string,
-    detail: string,
-    until: PauseCondition,
-  ): StageCaption =>
-  () => ({ id, claim, headline, detail, action: { label: 'Continue', until } });
+  (text: Caption, until: PauseCondition): StageCaption =>
+  () => ({ ...text, action: { label: 'Continue', until } });
 
 const CAPTIONS: Readonly<Record<Stage, StageCaption>> = {
   'choosing holders': chooseHolders,
   writing: underWay(
-    'lose.writing',
-    { hasWriter: true },
-    'The write is on its way.',
-    'It can reach only the nodes that you picked.',
+    {
+      id: 'lose.writing',
+      claim: { hasWriter: true },
+      headline: 'The write is on its way.',
+      detail: 'It can reach only the nodes that you picked.',
+      subject: {
+        parts: ['messages:redo', 'records'],
+        label: 'the write is on its way',
+        phrase: 'The write',
+      },
+    },
     UNTIL_WRITTEN,
   ),
   uncommitted,
   'choosing repliers': chooseRepliers,
   recovering: underWay(
-    'lose.recovering',
-    { hasWriter: false },
-    'A new writer asks the nodes what they have.',
-    'Finding every commit takes three replies.',
+    {
+      id: 'lose.recovering',
+      claim: { hasWriter: false },
+      headline: 'A new writer asks the nodes what they have.',
+      detail: 'Finding every commit takes three replies.',
+      subject: {
+        parts: ['messages:recovery', 'nodes'],
+        label: 'a new writer asks storage',
+        phrase: 'asks the nodes',
+      },
+    },
     UNTIL_DECIDED,
   ),
   undecided,
   decided,
   reading: underWay(
-    'lose.reading',
-    { isCommitted: true },
-    'The client is about to read the row.',
-    'It retries until it reaches the new writer.',
+    {
+      id: 'lose.reading',
+      claim: { isCommitted: true },
+      headline: 'The client is about to read the row.',
+      detail: 'It retries until it reaches the new writer.',
+      subject: { parts: ['client'], label: 'about to read the row', phrase: 'The client' },
+    },
     UNTIL_READ,
   ),
   read,

@@ -89,6 +89,11 @@ function caption(moment: QuestionMoment): QuestionCaption {
       step: 'Three copies',
       headline: `With three copies, data is lost ${formatFrequency(three)}.`,
       detail: `For a ${formatNumber(terabytes)} TB volume, at these failure rates:`,
+      subject: {
+        parts: ['figure:2/3'],
+        label: 'how often three copies lose data',
+        phrase: 'three copies',
+      },
       claim: { copies: 3, showsText: [formatShortFrequency({ perYear: three })] },
       action: { label: 'Add three copies', opensRun: openingWithQuorum('4/6') },
     };
@@ -100,6 +105,11 @@ function caption(moment: QuestionMoment): QuestionCaption {
     step: 'Six copies',
     headline: `Six copies are over ${formatApproximate(safetyFactor)} times safer than three.`,
     detail: `Assuming independent failures and repair in ${formatRiskSetting('repair', quorumParamsFromSliders(sliderSteps).repair)}.`,
+    subject: {
+      parts: ['figure:4/6'],
+      label: `over ${formatApproximate(safetyFactor)} times safer`,
+      phrase: 'Six copies',
+    },
     claim: { copies: 6, safetyFactor, showsText: ['3 copies'] },
     isAnswered: true,
   };

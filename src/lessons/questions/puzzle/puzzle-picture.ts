@@ -15,14 +15,12 @@ function choosePicture(puzzle: Puzzle, { view, run, position }: QuestionMoment):
   const slowed = view.instances.filter(({ id }) => isSlowedBy(acts, id));
   const notes = Object.fromEntries(slowed.map(({ id }) => [id, SLOW_NOTE]));
   // Every machine is a possible move, so none is dimmed.
-  const highlight = [...view.hosts, ...view.instances].map(({ id }) => id);
-  if (!puzzle.isAboutPlacement) return { notes, highlight };
+  if (!puzzle.isAboutPlacement) return { notes, show: ['all nodes'] };
   // The writer's count must not show a healthy protection group while another stalls the commits.
   const stalled = view.groups.find(({ writesOk }) => !writesOk);
   return {
     notes,
-    highlight,
-    show: ['all segments'],
+    show: ['all nodes', 'all segments'],
     hide: ['followed group', 'logs', 'axis', 'durable line'],
     ...(stalled && { group: stalled, countsNodes: true }),
   };

@@ -148,7 +148,7 @@ function puzzleCaption(
     const goal = { ...controls, id: 'puzzle.goal', headline, detail: hints.at(-1) ?? detail };
     return hasMoves(puzzle, moment)
       ? { ...goal, action }
-      : { ...goal, step: 'Goal', action: solution };
+      : { ...goal, step: 'Goal', subject: puzzle.subject, action: solution };
   }
   const result = resultText(verdict, isShown);
   if (verdict.is === 'solved')

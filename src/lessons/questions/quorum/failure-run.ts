@@ -1,6 +1,9 @@
-/** The run and the actions with which questions 1 and 6 test what survives failed nodes. */
+/** The run and the actions with which `quorum` and `zone` test what survives failed nodes. */
 
-import { groupQuorumStatus } from '../../../analysis/history/group-status.ts';
+import {
+  type GroupQuorumStatus,
+  groupQuorumStatus,
+} from '../../../analysis/history/group-status.ts';
 import { millis, seconds } from '../../../sim/engine/time.ts';
 import { capitalize, spellCount } from '../../../text/format.ts';
 import { type ClusterChoice, createQuestionRenderer } from '../cluster-renderer.ts';
@@ -16,6 +19,7 @@ import type {
   QuestionOpening,
 } from '../question.ts';
 import { sixCopiesRun } from '../six-copies-run.ts';
+import { failedIds } from '../status-subject.ts';
 import { selectAct } from '../uncached-rows.ts';
 import { ORDERS_TABLE } from '../write-acts.ts';
 
@@ -77,6 +81,11 @@ export function reconnectingCaption(moment: QuestionMoment): QuestionCaption | n
     if (notes.some(({ type }) => type === 'volume-opened'))
       return {
         id: 'quorum.reconnecting',
+        subject: {
+          parts: ['client'],
+          label: 'reconnecting to the new writer',
+          phrase: 'the client',
+        },
         claim: { hasReopened: true, liveSegments: { min: 4 } },
         headline: 'The cluster has a writer again.',
         detail: 'Writes resume once the client has reconnected.',
@@ -89,8 +98,20 @@ export function reconnectingCaption(moment: QuestionMoment): QuestionCaption | n
   return null;
 }
 
+/** Returns the facts that the library's outage steps take. */
+export const outageOf = ({ view }: QuestionMoment, status: GroupQuorumStatus) => ({
+  ...status,
+  failed: failedIds(view.hosts),
+  left: status.reachable,
+});
+
 export const belowReadQuorumText = (reachable: number): CaptionText => ({
   id: 'quorum.below-read-quorum',
+  subject: {
+    parts: ['count', 'nodes'],
+    label: `${reachable} left: too few for recovery`,
+    phrase: 'too few for recovery',
+  },
   claim: { liveSegments: reachable, showsLiveAcksUpTo: reachable },
   headline: `${capitalize(spellCount(reachable, 'node'))} left: too few for recovery.`,
   detail:

@@ -14,7 +14,9 @@ import {
   isNodeRestarting,
 } from '../../../status/components/nodes.ts';
 import { capitalize, spellCount, spellNumber } from '../../../text/format.ts';
+import { partsOf } from '../../../text/subject.ts';
 import { quoteWord } from '../../../text/word.ts';
+import { WRITES_CONTINUE, WRITES_STOP } from '../../step-library/outage.ts';
 import { createQuestionRenderer } from '../cluster-renderer.ts';
 import { sentUs, valueRead } from '../main-path/word-requests.ts';
 import { isWordRun, mainPathQuestion, wordAt } from '../main-path/word-run.ts';
@@ -32,6 +34,7 @@ import {
   belowReadQuorumText,
   createRenderer,
   opening,
+  outageOf,
   readAllRowsAction,
   reconnectingCaption,
   servingHost,
@@ -54,15 +57,13 @@ function killAction({ view }: QuestionMoment, until: PauseCondition): QuestionAc
   return { label: `Kill ${target}`, acts: [{ op: 'crash', target }], until };
 }
 
-function writingText({ reachable, copies }: GroupQuorumStatus): CaptionText {
+function writingText(moment: QuestionMoment, status: GroupQuorumStatus): CaptionText {
+  const { reachable, copies } = status;
   return {
+    ...WRITES_CONTINUE.caption(outageOf(moment, status)),
     id: 'quorum.writing',
     step: 'Write',
     claim: { liveSegments: reachable, showsLiveAcksUpTo: reachable },
-    headline:
-      reachable === copies
-        ? `${reachable} of ${copies} storage nodes are up.`
-        : `${capitalize(spellCount(reachable, 'node'))} left: writes continue.`,
     detail:
       reachable >= copies - 1
         ? 'Each segment that has stored a write sends an acknowledgment (ack). The writer’s hexagon counts them.'
@@ -71,8 +72,13 @@ function writingText({ reachable, copies }: GroupQuorumStatus): CaptionText {
 }
 
 const committedText = (moment: QuestionMoment, status: GroupQuorumStatus): CaptionText => ({
-  ...writingText(status),
+  ...writingText(moment, status),
   id: 'quorum.committed',
+  subject: {
+    parts: ['count', 'client', 'records'],
+    label: `${status.reachable} left: still commits`,
+    phrase: 'still commits',
+  },
   claim: { liveSegments: status.reachable, showsDurable: true, showsText: ['committed'] },
   headline: `${capitalize(spellCount(status.reachable, 'node'))} left: ${quoteWord(wordAt(moment))} still commits.`,
 });
@@ -86,28 +92,35 @@ function writingCaption(moment: QuestionMoment, status: GroupQuorumStatus): Ques
   const action = isUnwritten
     ? writeWordAction(moment, status.writeQuorum)
     : killAction(moment, until);
-  const text = hasJustCommitted(moment) ? committedText(moment, status) : writingText(status);
+  const text = hasJustCommitted(moment)
+    ? committedText(moment, status)
+    : writingText(moment, status);
   return reconnectingCaption(moment) ?? { ...text, action };
 }
 
-function quorumTexts({
-  reachable,
-  copies,
-  writeQuorum,
-  readQuorum,
-}: GroupQuorumStatus): readonly [write: CaptionText, read: CaptionText] {
+function quorumTexts(
+  moment: QuestionMoment,
+  status: GroupQuorumStatus,
+): readonly [write: CaptionText, read: CaptionText] {
+  const { reachable, copies, writeQuorum, readQuorum } = status;
+  const left = moment.view.hosts.filter(isNodeReachable).map(({ id }) => id);
   const [all, write, read] = [copies, writeQuorum, readQuorum].map((count) => spellNumber(count));
   return [
     {
+      ...WRITES_STOP.caption(outageOf(moment, status)),
       id: 'quorum.writes-stop',
       step: 'Kill more',
       claim: { liveSegments: reachable, showsLiveAcksUpTo: reachable, showsDurable: false },
-      headline: `${capitalize(spellCount(reachable, 'node'))} left: new writes stop.`,
       detail: `The next write waits, because a commit needs acks from ${write} of the ${all} segments: a write quorum.`,
     },
     {
       id: 'quorum.read-quorum',
       step: 'What is left',
+      subject: {
+        parts: [...partsOf('machine', left), 'count'],
+        label: `finding every commit takes ${read}`,
+        phrase: 'Finding every commit',
+      },
       claim: { liveSegments: { max: readQuorum } },
       headline: `Finding every commit takes ${read}: a read quorum.`,
       detail: `Any ${read} overlap any ${write}, so after a crash, recovery finds every commit on them. Reopening for writes takes ${write}.`,
@@ -146,7 +159,7 @@ function stoppedCaption(
   writer: string,
 ): QuestionCaption | null {
   const { reachable, readQuorum, readsOk } = status;
-  const [writeText, readText] = quorumTexts(status);
+  const [writeText, readText] = quorumTexts(moment, status);
   const readWord = canReadWord(moment) && readWordAction(moment, readQuorum);
   if (reachable >= readQuorum)
     return {
@@ -167,6 +180,11 @@ function stoppedCaption(
   return {
     id: 'quorum.one-segment',
     step: 'Read',
+    subject: {
+      parts: [`machine:${host}`, 'messages:read', 'client'],
+      label: 'one node is enough to read',
+      phrase: 'only one',
+    },
     claim: { served: { node: host }, ...(value && { valueRead: value }) },
     headline: 'A normal read needs only one up-to-date segment.',
     detail: `${host} ${result}. A segment that is behind would refuse, so only recovery needs a read quorum.`,

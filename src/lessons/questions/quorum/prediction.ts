@@ -22,6 +22,7 @@ import { canReadWord } from './word-steps.ts';
 export const prediction: Prediction = {
   prompt: {
     id: 'quorum.prompt',
+    subject: { parts: ['nodes'], label: 'how many can fail?', phrase: 'These six nodes' },
     claim: {},
     headline: 'Storage nodes fail one by one. Which failure stops writes?',
     detail: 'These six nodes hold one protection group, and a client keeps writing to it.',
@@ -56,18 +57,22 @@ export const releasedPrediction: Prediction = {
   leadIn: [
     {
       id: 'quorum.tiers',
+      subject: { parts: ['machine:W'], label: 'an instance runs SQL', phrase: 'One instance' },
       claim: { copies: 6 },
       headline: 'Instances run your SQL. Storage nodes keep the data.',
       detail: 'An instance is a database server. One instance, the writer, makes every change.',
-      outlines: [{ ids: ['W'], label: 'instance' }],
     },
     {
       id: 'quorum.group',
+      subject: {
+        parts: ['nodes'],
+        label: 'six copies: a protection group',
+        phrase: 'one copy of the data',
+      },
       claim: { copies: 6 },
       headline: 'Each storage node holds a segment: one copy of the data.',
       detail:
         'Six segments with the same data form a protection group. The writer has a connection to each.',
-      outlines: [{ ids: KILL_ORDER.toSorted(), label: 'protection group' }],
     },
   ],
 };
@@ -83,6 +88,11 @@ export const releasedFollowUp: FollowUp = {
   prompt: {
     id: 'quorum.follow-up',
     step: 'Read',
+    subject: {
+      parts: ['count', 'nodes'],
+      label: 'enough nodes for a read?',
+      phrase: 'fewer than three',
+    },
     claim: {},
     headline: 'The writer needs rows from storage. Can it get them?',
     detail: 'The rows are not in its memory, and fewer than three segments are left.',
@@ -118,7 +128,12 @@ export const followUp: FollowUp = {
     id: 'quorum.follow-up',
     step: 'Read',
     claim: {},
-    headline: 'With two nodes left, could the replica read your row?',
+    headline: 'If only two nodes remain, can the replica read your row?',
+    subject: {
+      parts: ['machine:R1'],
+      label: 'can it still read your row?',
+      phrase: 'read your row',
+    },
     detail:
       'It discarded your record, because it has not cached that page. The page must come from storage.',
   },

@@ -17,8 +17,8 @@ import {
   isNodeReachable,
   isNodeRestarting,
   isUp,
+  nodeStatus,
 } from '../../../status/components/nodes.ts';
-import { untilResult } from '../main-path/word-requests.ts';
 import {
   createWordRun,
   isOrderAct,
@@ -48,7 +48,7 @@ import {
 } from './lag-history.ts';
 import { createReleasedRenderer, createRenderer } from './picture.ts';
 import { prediction } from './prediction.ts';
-import { withWordSteps } from './word-steps.ts';
+import { UNTIL_READ, wasRefused, withWordSteps } from './word-steps.ts';
 
 const RATE_US = 500;
 /**
@@ -220,7 +220,7 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
   if (!history || writer?.id !== 'W' || !isNodeReachable(writer) || !group.writesOk) return null;
   if (view.hosts.some((host) => isDownOrDestroyed(host) || isNodeRestarting(host))) return null;
   const { replica } = history;
-  if (isNodeReachable(replica)) {
+  if (isNodeReachable(replica) || wasRefused(moment)) {
     const lag = runningReplicaCaption(moment, history);
     return isWordRun(moment.run)
       ? withWordSteps(moment, history, lag, slowDownAction(replica.id))
@@ -257,11 +257,11 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
     id: 'reader.starting',
     subject: {
       parts: [`machine:${replica.id}`],
-      label: 'restarts, with nothing to copy',
-      phrase: 'restarting',
+      label: 'rejoins, with nothing to copy',
+      phrase: replica.id,
     },
     claim: { starting: [replica.id] },
-    headline: `${replica.id} is restarting.`,
+    headline: `${replica.id} is ${nodeStatus(replica).label}.`,
     detail: 'No data has to be copied, because it shares the writer’s storage.',
     action: { label: 'Continue', until },
     isAnswered,
@@ -278,7 +278,7 @@ export const question: Question = mainPathQuestion(
   {
     steps: ['Predict', 'Write', 'Read', 'Read again'],
     prediction: { ...prediction, test },
-    pauseAfter: (act) => (isOrderAct(act, 'select') ? untilResult(FAST_RATE_US) : undefined),
+    pauseAfter: (act) => (isOrderAct(act, 'select') ? UNTIL_READ : undefined),
     opening,
     caption,
     createRenderer,

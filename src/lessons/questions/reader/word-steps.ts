@@ -1,6 +1,8 @@
 /** The reader writes the word while the replica is slow, and reads it there before and after it catches up. */
+
 import { writeOutcome } from '../../../analysis/history/write-lifecycle.ts';
 import { PUBLISHED_REPLICA_LAG_TEXT } from '../../../scenario/published.ts';
+import { isConsoleSession } from '../../../sim/database/statements/connections.ts';
 import { quoteWord } from '../../../text/word.ts';
 import { writeWordAct } from '../../stepping/word-acts.ts';
 import {
@@ -13,18 +15,34 @@ import {
 } from '../main-path/word-requests.ts';
 import { ORDER_ID, wordAt } from '../main-path/word-run.ts';
 import { pastInterventions } from '../prediction/observations.ts';
-import type { CaptionText, QuestionAction, QuestionCaption, QuestionMoment } from '../question.ts';
+import type {
+  CaptionText,
+  PauseCondition,
+  QuestionAction,
+  QuestionCaption,
+  QuestionMoment,
+} from '../question.ts';
 import { formatUsAsMs, type ReplicaLagHistory, replicaLagUs } from './lag-history.ts';
+
+/** Also pauses at a refusal, which the client does not retry on a replica. */
+export const UNTIL_READ: PauseCondition = {
+  ...untilResult(2_000),
+  matches: ({ envelope }) =>
+    envelope.type === 'REPLY' && isConsoleSession(envelope.message.session ?? 0),
+};
 
 const readAction = (id: string): QuestionAction => ({
   label: `Read it on ${id}`,
   acts: [readWordAct(id)],
-  until: untilResult(2_000),
+  until: UNTIL_READ,
 });
 
 /** Returns the reader's SELECT, unless another act has followed it. */
 export const latestRead = (moment: QuestionMoment) =>
   pastInterventions(moment).at(-1)?.act.op === 'sql' ? findWordRead(moment) : null;
+
+export const wasRefused = (moment: QuestionMoment): boolean =>
+  latestRead(moment)?.reply?.refused === 'not-serving';
 
 const freshText = (id: string, value: string, lag: string): CaptionText => ({
   id: 'reader.fresh',
@@ -55,6 +73,19 @@ const staleText = (id: string, value: string, lag: string, isBehind: boolean): C
     parts: isBehind ? [`page:${id}`, 'client'] : ['client'],
     label: isBehind ? `old value: ${lag} behind` : 'read just too early',
     phrase: 'the old value',
+  },
+});
+
+/** A slow network reorders the redo stream. If that leaves gaps for too long, the replica reattaches. */
+const refusedText = (id: string): CaptionText => ({
+  id: 'reader.refused',
+  claim: { notDown: [id] },
+  headline: `${id} refused this query.`,
+  detail: 'Its redo stream had gaps for too long, so it was reattaching to the writer.',
+  subject: {
+    parts: [`machine:${id}`, 'client'],
+    label: 'too slow: query refused',
+    phrase: 'refused',
   },
 });
 
@@ -91,6 +122,7 @@ function writtenCaption(
     ? { action: { ...catchUp, continues: true }, otherActions }
     : { action: read };
   if (value) return { ...staleText(id, value, lag, isBehind), ...controls };
+  if (wasRefused(moment)) return { ...refusedText(id), ...controls };
   const isUnread = write.reply && isBehind && sentUs(moment, 'select') === undefined;
   return { ...(isUnread ? committedText(id, word) : speed), action: read };
 }

@@ -103,6 +103,11 @@ function unresponsiveNodeCaption(
       step: 'A node fails',
       headline: `No spare node can replace ${id}.`,
       detail: `Every other storage node in AZ ${az} is down or already holds a segment.`,
+      subject: {
+        parts: [`machine:${id}`],
+        label: 'no spare can replace it',
+        phrase: 'No spare node',
+      },
       claim: { unreachable: [id] },
     };
   }
@@ -111,6 +116,11 @@ function unresponsiveNodeCaption(
     step: 'A node fails',
     headline: `${id} is not responding, but is not replaced yet.`,
     detail: 'It may only be slow. After a timeout, a spare node takes its place.',
+    subject: {
+      parts: [`machine:${id}`],
+      label: 'silent, but not replaced yet',
+      phrase: 'not responding',
+    },
     claim: { unreachable: [id], repairs: 0 },
     action: { label: 'Continue', until: untilPartlyCopied },
   };
@@ -136,6 +146,11 @@ function activeRepairCaption(
       step: 'Repair',
       headline: `${replacement.host} is down too, so the repair is stalled.`,
       detail,
+      subject: {
+        parts: [`machine:${replacement.host}`],
+        label: 'down too: repair stalled',
+        phrase: 'down too',
+      },
       claim: { down: [replacement.host], replacement: replacement.host },
       action: { ...continueAction, label, acts: [act] },
     };
@@ -146,6 +161,11 @@ function activeRepairCaption(
       step: 'Repair',
       headline: `${source} is down too. Another peer will continue the copy.`,
       detail: 'A segment is copied in parts. Parts that have arrived are not sent again.',
+      subject: {
+        parts: [`machine:${replacement.host}`, `machine:${source}`],
+        label: 'will copy from another peer',
+        phrase: 'Another peer',
+      },
       claim: { down: [source], replacement: replacement.host },
       action: continueAction,
     };
@@ -156,6 +176,11 @@ function activeRepairCaption(
       step: 'Repair',
       headline: `${oldHost} came back before ${replacement.host} finished copying.`,
       detail: 'The old set of six is still valid, so the membership change can be reversed.',
+      subject: {
+        parts: [`machine:${oldHost}`, `machine:${replacement.host}`],
+        label: 'back before the copy ended',
+        phrase: 'came back',
+      },
       claim: { notDown: [oldHost], replacement: replacement.host },
       action: { label: 'Continue', until: untilMembershipSettles('back') },
     };
@@ -167,6 +192,11 @@ function activeRepairCaption(
       ? `${replacement.host} is copying the segment from ${source}.`
       : `${replacement.host} is replacing ${oldHost}.`,
     detail,
+    subject: {
+      parts: [`machine:${replacement.host}`, `machine:${source ?? oldHost}`, 'messages:gossip'],
+      label: source ? `copying from ${source}` : `replacing ${oldHost}`,
+      phrase: replacement.host,
+    },
     claim: {
       replacement: replacement.host,
       ...(source && { notDown: [source], showsCopying: { from: source, to: replacement.host } }),
@@ -192,6 +222,11 @@ function completedRepairCaption({
     step: 'Result',
     headline: `${host} copied the 10 GB segment from ${from} in ${formatCount(repairSeconds, 'second')}.`,
     detail: `${gossip} The repair needed no operator.`,
+    subject: {
+      parts: [`machine:${host}`],
+      label: `10 GB copied in ${repairSeconds} s`,
+      phrase: `${host} copied`,
+    },
     claim: {
       repairs: 0,
       members: [host],
@@ -215,6 +250,11 @@ function healthyGroupCaption(moment: QuestionMoment): QuestionCaption {
       step: 'Result',
       headline: `${newest.host} now holds the sixth segment.`,
       detail: 'The repair needed no operator.',
+      subject: {
+        parts: [`machine:${newest.host}`],
+        label: 'the new sixth copy',
+        phrase: 'now holds',
+      },
       claim: { repairs: 0, members: [newest.host] },
       isAnswered: true,
     };
@@ -226,6 +266,11 @@ function healthyGroupCaption(moment: QuestionMoment): QuestionCaption {
       step: 'Repair',
       headline: `${startingHost.id} is restarting.`,
       detail: 'Its data is still on its disk.',
+      subject: {
+        parts: [`machine:${startingHost.id}`],
+        label: 'restarting, with its data',
+        phrase: 'restarting',
+      },
       claim: { starting: [startingHost.id] },
       action: { label: 'Continue', until: { matches: () => false, timeoutUs: seconds(0.5) } },
     };
@@ -243,6 +288,11 @@ function healthyGroupCaption(moment: QuestionMoment): QuestionCaption {
       step: 'Result',
       headline: `${target} is back and keeps its segment.`,
       detail: 'It catches up by gossip. Any unfinished replacement is canceled.',
+      subject: {
+        parts: [`machine:${target}`],
+        label: 'back: no replacement needed',
+        phrase: 'is back',
+      },
       claim: { members: [target] },
       action: {
         label: `Kill ${target} again`,
@@ -257,6 +307,7 @@ function healthyGroupCaption(moment: QuestionMoment): QuestionCaption {
     step: 'A node fails',
     headline: 'Six segments with the same 10 GB form a protection group.',
     detail: 'Each segment is on a different storage node. What if a node never comes back?',
+    subject: { parts: ['nodes'], label: 'six copies of the same data', phrase: 'the same 10 GB' },
     claim: { liveSegments: 6, showsWires: 6 },
     action: KILL_A2,
   };

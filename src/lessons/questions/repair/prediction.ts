@@ -14,10 +14,10 @@ export const prediction: Prediction = {
     headline: 'A2 fails for good. Where does a new copy come from?',
     detail:
       'Six segments with the same 10 GB form a protection group. Each is on a different storage node.',
+    subject: { parts: ['machine:A2'], label: 'will fail for good', phrase: 'A2 fails for good' },
     claim: {},
   },
   choices: Object.values(CHOICES),
   plannedActs: [{ op: 'crash', target: 'A2' }],
-  outlines: [{ ids: ['A2'], label: 'fails' }],
   observe: (notes) => (notesOfType(notes, 'copied').length > 0 ? CHOICES.peer : null),
 };

@@ -17,6 +17,8 @@ import {
   isDownOrDestroyed,
 } from '../../../status/components/nodes.ts';
 import { capitalize, spellCount, spellNumber } from '../../../text/format.ts';
+import { describeRecoveryQuorums, WRITER_DOWN } from '../../step-library/failover.ts';
+import { WRITE_OUTCOME } from '../../step-library/outcome.ts';
 import { createQuestionRenderer } from '../cluster-renderer.ts';
 import {
   isReadQuorumEvent,
@@ -126,6 +128,11 @@ function committedCaption(moment: QuestionMoment): QuestionCaption {
       id: 'three.committed',
       headline: `With a write quorum of ${spellNumber(writeQuorum)}, this row is committed.`,
       detail: `The network is partitioned, so the row is on only ${spellCount(holders, 'storage node')}. What if the writer crashes now?`,
+      subject: {
+        parts: ['count', 'records'],
+        label: `committed on only ${spellCount(holders, 'node')}`,
+        phrase: 'this row is committed',
+      },
       claim: { ...claim, segmentsWithWrite: holders },
       action,
     };
@@ -134,6 +141,11 @@ function committedCaption(moment: QuestionMoment): QuestionCaption {
     id: 'three.waited',
     headline: `This commit had to wait for ${spellCount(writeQuorum, 'ack')}.`,
     detail: 'The row was committed only after the partition ended. What if the writer crashes now?',
+    subject: {
+      parts: ['count', 'records'],
+      label: `waited for ${spellCount(writeQuorum, 'ack')}`,
+      phrase: 'had to wait',
+    },
     claim: { ...claim, segmentsWithWrite: { min: writeQuorum } },
     action,
   };
@@ -157,13 +169,22 @@ function reachabilityCaption(
     ({ act, at: { timeUs } }) => timeUs > view.timeUs && act.op === 'partition',
   );
   const isStuck = reachableCount < writeQuorum && isNetworkPartitioned(moment) && !willReconnect;
+  const needs =
+    id === 'W'
+      ? `It needs a write quorum of ${spellNumber(writeQuorum)}.`
+      : describeRecoveryQuorums({ readQuorum: 3, writeQuorum });
   return {
     id: 'three.reach',
     headline: `${name} can reach ${spellCount(reachableCount, 'storage node')}.`,
     detail:
       reachableCount < writeQuorum
-        ? `${id === 'W' ? 'It needs a write quorum of' : 'Finding every commit takes three nodes, and reopening for writes takes'} ${spellNumber(writeQuorum)}, so it waits. Nothing commits until then.`
+        ? `${needs} Nothing commits until then.`
         : `In this run, the write quorum is ${spellNumber(writeQuorum)}.`,
+    subject: {
+      parts: [`machine:${id}`, 'wires', 'count'],
+      label: `reaches ${reachableCount}, needs ${writeQuorum}`,
+      phrase: 'can reach',
+    },
     claim: { reaches: { instance: id, segments: reachableCount }, writeQuorum },
     action: isStuck
       ? reconnectAction({ ...until, timeoutUs: seconds(2), rateUs: seconds(0.5) })
@@ -178,8 +199,8 @@ function afterFailoverCaption(
 ): QuestionCaption {
   if (lostCommitCount > 0) {
     return {
+      ...WRITE_OUTCOME.caption({ word: null, isConfirmed: true, isKept: false }),
       id: 'three.lost',
-      headline: 'A committed row was lost.',
       detail: `Two sets of three nodes need not overlap: ${newWriter} reached only nodes without the row. With a write quorum of four, every read quorum includes the write.`,
       claim: { keepsCommits: false, showsRowOutcome: 'lost' },
       action: { label: 'Try a quorum of four', opensRun: openingWithQuorum(4) },
@@ -190,13 +211,18 @@ function afterFailoverCaption(
       id: 'three.unconfirmed',
       headline: 'No commit was lost.',
       detail: 'The client was never told that the row had committed.',
+      subject: {
+        parts: ['client', 'logs'],
+        label: 'never confirmed: no commit lost',
+        phrase: 'never told',
+      },
       claim: { keepsCommits: true, isCommitted: false },
       isAnswered: true,
     };
   }
   return {
+    ...WRITE_OUTCOME.caption({ word: null, isConfirmed: true, isKept: true }),
     id: 'three.survived',
-    headline: 'The committed row survived.',
     detail:
       writeQuorumSizeOf(group) > 3
         ? `Any write quorum (4 of 6) overlaps any read quorum (3 of 6), so ${newWriter} always finds the row.`
@@ -221,10 +247,9 @@ function runCaption(moment: QuestionMoment): QuestionCaption | null {
   if (isDownOrDestroyed(writer)) {
     if (!isFailoverPending(view)) return null;
     return {
+      ...WRITER_DOWN.caption({ writer: writer.id }),
       id: 'three.writer-down',
-      headline: 'The writer is down. Will the row survive?',
       detail: FAILOVER_DELAY_TEXT,
-      claim: { hasWriter: false },
       action: { label: 'Continue', until: untilReadQuorum },
     };
   }

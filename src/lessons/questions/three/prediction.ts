@@ -15,6 +15,11 @@ export const prediction: Prediction = {
     headline: 'The writer crashes now. What does its successor do?',
     detail:
       'Here the write quorum is three. The network is partitioned, and a row has just committed on three storage nodes.',
+    subject: {
+      parts: ['machine:W', 'count', 'records'],
+      label: 'committed on three, then crashes',
+      phrase: 'crashes now',
+    },
     claim: {},
   },
   choices: Object.values(CHOICES),

@@ -20,25 +20,35 @@ import { laggingSegments } from '../../../status/components/segment-lag.ts';
 import { downZoneIds } from '../../../status/components/zones.ts';
 import type { Clause } from '../../../text/caption.ts';
 import { capitalize, spellCount, spellNumber } from '../../../text/format.ts';
+import { partsOf } from '../../../text/subject.ts';
+import { WRITES_CONTINUE, WRITES_RESUME, WRITES_STOP } from '../../step-library/outage.ts';
 import { RESTART_TIMING } from '../outcome.ts';
 import { untilWriteStage } from '../pause-conditions.ts';
 import { pastInterventions } from '../prediction/observations.ts';
-import type { Question, QuestionAction, QuestionCaption, QuestionMoment } from '../question.ts';
+import type {
+  CaptionText,
+  Question,
+  QuestionAction,
+  QuestionCaption,
+  QuestionMoment,
+} from '../question.ts';
 import {
   belowReadQuorumText,
   createRenderer,
   opening,
+  outageOf,
   readAllRowsAction,
   servingHost,
   untilOneAckShort,
 } from '../quorum/failure-run.ts';
 import { followUp, prediction } from './prediction.ts';
 
-const BEYOND_DESIGN = {
+const BEYOND_DESIGN: CaptionText = {
   id: 'zone.beyond-design',
   headline: 'More nodes are down than Aurora is designed for.',
   detail:
     'It is designed to lose an AZ plus one node (AZ+1). That leaves three segments: a read quorum, but no write quorum.',
+  subject: { parts: ['nodes'], label: 'more than AZ+1 is down', phrase: 'More nodes' },
   claim: { liveSegments: { max: 2 } },
 };
 
@@ -65,9 +75,10 @@ function restartNodeControls({ view, write }: QuestionMoment): Pick<QuestionCapt
 /** The caption for when too few nodes are left for a write quorum. */
 function writeQuorumLostCaption(
   moment: QuestionMoment,
-  { reachable, writeQuorum, readQuorum }: GroupQuorumStatus,
+  status: GroupQuorumStatus,
   writer: string,
 ): QuestionCaption | null {
+  const { reachable, writeQuorum, readQuorum } = status;
   const from = servingHost(moment);
   const restart = restartNodeControls(moment);
   if (from)
@@ -76,6 +87,11 @@ function writeQuorumLostCaption(
       step: 'A read',
       headline: `Reads continue. Writes wait for ${spellCount(writeQuorum - reachable, 'more node')}.`,
       detail: `${from} sent a page: a normal read needs one up-to-date segment. A write needs ${spellCount(writeQuorum, 'ack')}.`,
+      subject: {
+        parts: [`machine:${from}`, 'messages:read'],
+        label: 'reads continue, writes wait',
+        phrase: 'Reads continue',
+      },
       claim: {
         served: { node: from },
         missingSegments: writeQuorum - reachable,
@@ -95,11 +111,10 @@ function writeQuorumLostCaption(
     };
   const [zone] = downZoneIds(moment.view);
   return {
+    ...WRITES_STOP.caption(outageOf(moment, status)),
     id: zone ? 'zone.plus-one' : 'zone.writes-stop',
     step: 'One more node',
-    headline: zone
-      ? 'Lose an AZ plus one node (AZ+1): writes stop, but data survives.'
-      : `${capitalize(spellCount(reachable, 'node'))} left: writes stop, but the data survives.`,
+    ...(zone && { headline: 'Lose an AZ plus one node (AZ+1): writes stop, but data survives.' }),
     detail: `${capitalize(spellCount(reachable, 'copy', 'copies'))} are a read quorum, so recovery can still find every commit. A fourth can be rebuilt from them.`,
     claim: {
       ...(zone && { zoneDown: zone }),
@@ -126,15 +141,20 @@ function nodeRestartedCaption(
       step: 'A restart',
       headline: `${name} is back, and writes continue.`,
       detail,
+      subject: {
+        parts: partsOf('machine', claim.up ?? []),
+        label: 'back: writes continue',
+        phrase: 'is back',
+      },
       claim: { ...claim, canWrite: true },
       isAnswered: true,
     };
   }
-  const waitText = `The write waited ${Math.round((responseStage.timeUs - write.sinceUs) / 1_000)} ms.`;
+  const waitText = `${name} restarted, and the write committed after ${Math.round((responseStage.timeUs - write.sinceUs) / 1_000)} ms.`;
   return {
+    ...WRITES_RESUME.caption(),
     id: 'zone.write-commits',
     step: 'A restart',
-    headline: `${name} is back, and the write commits.`,
     detail: lostCommitCount === 0 ? `${waitText} Nothing was lost.` : waitText,
     claim: { ...claim, isCommitted: true, keepsCommits: lostCommitCount === 0 },
     isAnswered: true,
@@ -159,21 +179,21 @@ function latestRestartCaption(moment: QuestionMoment): QuestionCaption | null {
 /** The caption for when an Availability Zone is down but a write quorum remains. */
 function zoneDownCaption(
   moment: QuestionMoment,
-  { reachable, writeQuorum }: GroupQuorumStatus,
+  status: GroupQuorumStatus,
   zone: string,
 ): QuestionCaption {
   const { view, group } = moment;
+  const { reachable, writeQuorum } = status;
   const alive = group.segments.filter(({ host }) => {
     const node = findHostView(view, host);
     return node && isNodeReachable(node);
   });
   const target = alive.at(-1)?.host;
   return {
+    ...WRITES_CONTINUE.caption({ ...outageOf(moment, status), zone }),
     id: 'zone.down',
     step: 'An AZ fails',
-    headline: `Availability Zone ${zone} is down. Writes continue.`,
     detail: `Each AZ holds two of the six segments. ${capitalize(spellCount(reachable, 'storage node'))} are left, and the write quorum is ${spellNumber(writeQuorum)}.`,
-    claim: { zoneDown: zone, canWrite: true, liveSegments: reachable },
     ...(target
       ? {
           action: {
@@ -210,6 +230,7 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
         : `${reachable} of ${copies} storage nodes are up.`,
     detail:
       'An AZ is one or more data centers with their own power and network. What if one fails?',
+    subject: { parts: ['power:C', 'zone:C'], label: 'what if this AZ fails?', phrase: 'one fails' },
     claim: { liveSegments: reachable },
     action: killZoneAction(),
   };

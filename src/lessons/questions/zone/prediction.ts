@@ -37,13 +37,14 @@ export const prediction: Prediction = {
     headline: 'An Availability Zone fails, then one more node. What still works?',
     detail:
       'An Availability Zone (AZ) is one or more data centers with their own power and network.',
+    subject: {
+      parts: ['machine:B2', 'zone:C'],
+      label: 'AZ C fails, then B2',
+      phrase: 'one more node',
+    },
     claim: {},
   },
   choices: Object.values(CHOICES),
-  outlines: [
-    { ids: ['C1', 'C2'], label: 'fails first' },
-    { ids: ['B2'], label: 'fails next' },
-  ],
   plannedActs: [
     { op: 'crash-zone', az: 'C' },
     { op: 'crash', target: 'B2' },
@@ -82,6 +83,11 @@ export const followUp: FollowUp = {
     step: 'A restart',
     headline: 'One node restarts. What happens to the waiting write?',
     detail: 'The node still has its disk, but its segment is out of date. The AZ stays down.',
+    subject: {
+      parts: ['count', 'client'],
+      label: 'what becomes of this write?',
+      phrase: 'the waiting write',
+    },
     claim: {},
   },
   choices: Object.values(RESTART_CHOICES),

@@ -3,7 +3,7 @@ import type { ClusterTarget } from '../cluster/display.ts';
 import { baselineAt, drawArrowhead, fitText, font } from '../cluster/marks.ts';
 import type { Rect } from '../drawing/display-list.ts';
 import { center, insetRect, rect, right } from '../drawing/geometry.ts';
-import { drawIcon } from '../drawing/icons.ts';
+import { DISK_PATH, drawIcon } from '../drawing/icons.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { ComparedSystem } from './race.ts';
 
@@ -14,7 +14,6 @@ export interface RaceDisk {
   readonly isInMysql: boolean;
 }
 
-const DISK = 'M4 6a8 3 0 1 0 16 0a8 3 0 1 0-16 0v12a8 3 0 0 0 16 0V6M4 12a8 3 0 0 0 16 0';
 const TITLES = { aurora: ['Aurora’s disks', 'Disks'], mysql: ['MySQL’s disks', 'Disks'] };
 
 export function layoutDisks(system: ComparedSystem, all: readonly RaceDisk[], area: Rect) {
@@ -40,7 +39,7 @@ export function drawDisks(pen: Pen, { system, area, titlePx, disks }: DiskRow): 
   const slow = { plate: { fill: fail }, icon: 'hourglass', fill: onFail } as const;
   const healthy = {
     plate: { fill: card, stroke: lineStrong },
-    icon: ['disk', DISK],
+    icon: ['disk', DISK_PATH],
     fill: text,
   } as const;
   for (const [k, { id, isSlow, box }] of disks.entries())

@@ -18,6 +18,9 @@ export const ICON_PATHS = {
   drop: 'M4 12h9M10 8l4 4-4 4M18 7v10',
 } as const;
 
+/** Only lessons draw this icon, so it is not among those that the first screen loads. */
+export const DISK_PATH = 'M4 6a8 3 0 1 0 16 0a8 3 0 1 0-16 0v12a8 3 0 0 0 16 0V6';
+
 export type IconName = keyof typeof ICON_PATHS;
 /** An icon that is not in `ICON_PATHS`, given as its name and SVG path data. */
 export type CustomIcon = readonly [name: string, d: string];

@@ -8,6 +8,7 @@ import { quoteWord } from '../../../text/word.ts';
 import { baselineAt, DASH, fitText, font, pageOutline } from '../cluster/marks.ts';
 import type { MeasureText, Rect } from '../drawing/display-list.ts';
 import { bottom, center, clamp, rect, right } from '../drawing/geometry.ts';
+import { DISK_PATH, drawIcon } from '../drawing/icons.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { DiagramRenderer } from './diagram.ts';
 import { createLayeredRenderer } from './layered-renderer.ts';
@@ -33,10 +34,7 @@ export interface TrafficData extends Readonly<Record<System, Traffic>> {
 }
 
 const GAP_PX = 4;
-const NOTES = [
-  'Network traffic of one simulated write. Load narrows the gap.',
-  'One simulated write. Load narrows the gap.',
-];
+const SOURCES = ['Network traffic of one simulated write.', 'One simulated write.'];
 
 export const totalBytes = (traffic: Traffic): number => sum(traffic.flat(), ({ bytes }) => bytes);
 
@@ -60,16 +58,17 @@ function layoutTraffic(data: TrafficData, { widthPx, top, captionY }: QuestionVi
   const heightPx = captionY - top;
   // Every length is a multiple of the type size.
   const em = Math.round(clamp(Math.min(widthPx / 46, heightPx / 30), 12, 26));
-  const area = rect(em / 2, top + 2 * em, widthPx - em, heightPx - 4 * em);
-  const commitX = area.x + area.w * (widthPx < 600 ? 0.4 : 0.32);
-  const auroraPx = Math.max(6.5 * em, area.h * 0.28);
+  const area = rect(em / 2, top + em / 4, widthPx - em, heightPx - 2 * em);
+  const commitX = area.x + area.w * (widthPx < 600 ? 0.38 : 0.26);
+  const auroraPx = Math.max(7 * em, area.h * 0.28);
   const panelOf = (system: System, y: number, h: number) => {
-    const x = commitX + em;
+    const [x, marksY] = [commitX + em, y + 5.9 * em];
     const box = rect(area.x, y, area.w, h);
-    const before = rect(area.x + em, y + 4.2 * em, commitX - area.x - 2 * em, 2 * em);
+    const before = rect(area.x + em, marksY, commitX - area.x - 2 * em, h - 6.4 * em);
     // The last line stays free for the subject's label.
-    const after = rect(x, y + 2.2 * em, right(area) - x - em, h - 3.7 * em - 14);
-    return { system, box, before, after };
+    const after = rect(x, marksY, right(area) - x - em, h - 7 * em - 22);
+    const unknown = rect(before.x, y + 2.8 * em, area.w - 2 * em, Math.min(h - 3.2 * em, 10 * em));
+    return { system, box, before, after, unknown };
   };
   const aurora = panelOf('aurora', area.y, auroraPx);
   const mysql = panelOf('mysql', area.y + auroraPx + em / 2, area.h - auroraPx - em / 2);
@@ -105,26 +104,34 @@ function drawPages(pen: Pen, layout: Layout, system: System, data: TrafficData):
   }
 }
 
-/** Draws one square for the log that each copy is sent, and then their total. */
+/** Draws one square for the log that each copy is sent. */
 function drawLogs(pen: Pen, layout: Layout, system: System, data: TrafficData): void {
-  const { redo, redoStroke, redoText } = pen.colors;
-  const { before } = layout[system];
-  const [logs, face, { y }] = [
-    trafficIn(data[system], 'before'),
-    font(layout.em, 600),
-    center(before),
-  ];
-  let { x } = before;
-  for (const [k, writes] of logs.entries()) {
+  const style = { fill: pen.colors.redo, stroke: pen.colors.redoStroke, width: 1 };
+  const { x, y } = layout[system].before;
+  for (const [k, writes] of trafficIn(data[system], 'before').entries()) {
     const side = layout.pagePx * Math.sqrt(totalBytes([writes]) / data.pageBytes);
-    const style = { fill: redo, stroke: redoStroke, width: 1 };
-    pen.rect(`log-${k}`, 'mark', rect(x, y - side / 2, side, side), 1, style);
-    x += side + layout.em / 4;
+    pen.rect(`log-${k}`, 'mark', rect(x + k * (side + layout.em / 3), y, side, side), 1, style);
   }
-  const size = formatTraffic(logs);
-  const text = fitText(pen, [`${size} of log`, `${size} log`, size], face, layout.commitX - x - 6);
-  pen.text('before', text, x + 3, baselineAt(y, face), { face, fill: redoText });
 }
+
+/** Draws a disk with a question mark for each copy. */
+function drawUnknown(pen: Pen, area: Rect, copies: number): void {
+  const { muted } = pen.colors;
+  const sizePx = Math.min(area.w / copies, area.h);
+  const face = font(Math.max(12, Math.round(sizePx / 3)), 700);
+  for (const k of range(copies)) {
+    const [x, y] = [center(area).x + (k - (copies - 1) / 2) * sizePx, bottom(area) - sizePx / 2];
+    drawIcon(pen, [`disk-${k}`, DISK_PATH], x, y, sizePx, muted);
+    pen.text(`unknown-${k}`, '?', x, baselineAt(y + sizePx / 8, face), {
+      face,
+      fill: muted,
+      align: 'center',
+    });
+  }
+}
+
+const earlierText = (traffic: Traffic): string =>
+  `${formatTraffic(trafficIn(traffic, 'before'))} of log`;
 
 function laterText(traffic: Traffic): string {
   const later = trafficIn(traffic, 'after');
@@ -133,52 +140,50 @@ function laterText(traffic: Traffic): string {
 }
 
 function drawPanel(pen: Pen, layout: Layout, system: System, data: TrafficData): void {
-  const { em } = layout;
-  const { box, before, after } = layout[system];
-  const { text: fill, zone, muted, pageText } = pen.colors;
-  const [isHidden, y] = [data.hidden === system, box.y + 1.6 * em];
+  const { em, commitX } = layout;
+  const { box, before, after, unknown } = layout[system];
+  const { text: fill, zone, muted, pageText, redoText, lineStrong } = pen.colors;
+  const [traffic, isHidden] = [data[system], data.hidden === system];
   pen.rect('band', 'band', box, 12, { fill: zone });
-  pen.text('name', NAMES[system], before.x, y, { face: font(em + 1, 700), fill });
-  const total = isHidden ? '? KB' : formatTraffic(data[system]);
-  const totalPx = pen.text('total', total, before.x, y + 2.2 * em, {
-    face: font(2 * em, 700),
+  const title = `${NAMES[system]} sends ${isHidden ? '?\u00a0KB' : formatTraffic(traffic)}`;
+  pen.text('title', title, before.x, box.y + 2.1 * em, {
+    face: font(Math.round(1.5 * em), 700),
     fill,
   });
-  const x = before.x + totalPx + em / 3;
-  const suffix = fitText(pen, ['in all'], font(em), layout.commitX - x - 2);
-  pen.text('suffix', suffix, x, y + 2.2 * em, { face: font(em), fill: muted });
-  if (isHidden) return;
-  const color = pagesIn(data[system]).length > 0 ? pageText : muted;
-  pen.text('after', laterText(data[system]), after.x, y, { face: font(em, 600), fill: color });
+  if (isHidden) {
+    drawUnknown(pen, unknown, traffic.length);
+    return;
+  }
+  const drawPhase = (name: string, { x, y }: Rect, text: string, color: string): void => {
+    pen.text(name, `${name} the commit`, x, y - 2 * em, {
+      face: font(Math.max(12, em - 3)),
+      fill: muted,
+    });
+    pen.text(`${name}-size`, text, x, y - 0.7 * em, { face: font(em, 650), fill: color });
+  };
+  drawPhase('before', before, earlierText(traffic), redoText);
+  drawPhase('after', after, laterText(traffic), pagesIn(traffic).length > 0 ? pageText : fill);
+  const line = [commitX, box.y + 3 * em, commitX, bottom(before)];
+  pen.lines('commit', 'ruler', line, { stroke: lineStrong, width: 1.5, dash: DASH });
   drawLogs(pen, layout, system, data);
   drawPages(pen, layout, system, data);
 }
 
-function drawHeadings(pen: Pen, { em, area, commitX }: Layout): void {
-  const { text, muted, ackStroke } = pen.colors;
-  const [style, y] = [{ face: font(em, 600), fill: text }, area.y - 0.6 * em];
-  const before = pen.pickFittingText(
-    ['Sent before the commit', 'Before the commit'],
-    style.face,
-    commitX - 2 * em,
-  );
-  pen.text('before', before, area.x + em, y, style);
-  pen.text('after', 'Sent after the commit', commitX + em, y, style);
-  const line = [commitX, y - em, commitX, bottom(area)];
-  pen.lines('commit', 'ruler', line, { stroke: ackStroke, width: 2, dash: DASH });
+/** A word about the gap would hint at the answer to a prediction. */
+const notesFor = ({ hidden }: TrafficData): readonly string[] =>
+  SOURCES.map((source) => (hidden ? source : `${source} Load narrows the gap.`));
+
+function drawNote(pen: Pen, { em, area }: Layout, data: TrafficData): void {
   const face = font(Math.max(12, em - 4));
-  const note = pen.pickFittingText(NOTES, face, area.w);
-  pen.text('note', note, center(area).x, baselineAt(bottom(area) + em, face), {
-    face,
-    fill: muted,
-    align: 'center',
-  });
+  const note = pen.pickFittingText(notesFor(data), face, area.w);
+  const y = baselineAt(bottom(area) + 0.9 * em, face);
+  pen.text('note', note, center(area).x, y, { face, fill: pen.colors.muted, align: 'center' });
 }
 
 function describeSystem(data: TrafficData, system: System): string {
   const traffic = data[system];
   if (data.hidden === system) return `${NAMES[system]}: a question mark.`;
-  return `${NAMES[system]}: ${formatTraffic(traffic)} in all, to ${traffic.length} copies. Before the commit, ${formatTraffic(trafficIn(traffic, 'before'))} of log. After it, ${laterText(traffic)}.`;
+  return `${NAMES[system]}: ${formatTraffic(traffic)} in all, to ${traffic.length} copies. Before the commit, ${earlierText(traffic)}. After it, ${laterText(traffic)}.`;
 }
 
 /** Its boxes are `aurora`, `mysql`, and `pages` for those that MySQL sends after the commit. */
@@ -188,11 +193,11 @@ export const createTrafficRenderer = (measure: MeasureText): DiagramRenderer<Tra
     drawActors(pen, layout, data) {
       for (const system of ['aurora', 'mysql'] as const)
         pen.withOwner(system, 1, () => drawPanel(pen, layout, system, data));
-      pen.withOwner('headings', 1, () => drawHeadings(pen, layout));
+      drawNote(pen, layout, data);
     },
     boxes: ({ aurora, mysql, columns, pitch }, data) => ({
       aurora: aurora.box,
-      mysql: mysql.box,
+      mysql: mysql.unknown,
       pages: {
         ...mysql.after,
         w: columns * pitch - GAP_PX,
@@ -200,5 +205,5 @@ export const createTrafficRenderer = (measure: MeasureText): DiagramRenderer<Tra
       },
     }),
     describe: (data) =>
-      `What two databases send to storage to write ${quoteWord(data.word)}, drawn to scale. ${describeSystem(data, 'aurora')} ${describeSystem(data, 'mysql')} ${NOTES[0]}`,
+      `What two databases send to storage to write ${quoteWord(data.word)}, drawn to scale. ${describeSystem(data, 'aurora')} ${describeSystem(data, 'mysql')} ${notesFor(data)[0]}`,
   });

@@ -53,7 +53,7 @@ export const prediction: Prediction = {
       step: 'Groups',
       headline: 'A database’s pages are split into protection groups.',
       detail:
-        'This fresh run has your word and a larger database. Choose any page to see where it is stored.',
+        'This fresh run will write your word to a larger database. Choose any page to see its nodes.',
       subject: {
         parts: ['figure:piece'],
         label: 'split into groups of pages',

@@ -3,21 +3,20 @@
  * MySQL (`traffic.ts`). The reader then steps through the write to its commit, and waits for a storage
  * node to change the page on its disk (`stored-row.ts`).
  *
- * This file defines the run and the captions of an undisturbed write. `picture.ts` chooses what the
- * picture opens and labels.
+ * This file defines the run and the order of its steps. `picture.ts` chooses what the picture opens
+ * and labels.
  */
 
 import { groupQuorumStatus } from '../../../analysis/history/group-status.ts';
 import {
   awaitsGossip,
   hasLostWriter,
-  type WriteLifecycle,
   writeOutcome,
 } from '../../../analysis/history/write-lifecycle.ts';
 import { millis, seconds } from '../../../sim/engine/time.ts';
 import { currentWriter, isNodeReachable } from '../../../status/components/nodes.ts';
-import { capitalize, formatCount, spellCount, spellNumber } from '../../../text/format.ts';
 import { quoteWord } from '../../../text/word.ts';
+import { COALESCED } from '../../step-library/read.ts';
 import { findStepRemedy } from '../../stepping/remedy.ts';
 import type { WriteMoment } from '../../stepping/step-moment.ts';
 import { writeWordAct } from '../../stepping/word-acts.ts';
@@ -45,8 +44,9 @@ import { updateRowAction } from '../write-acts.ts';
 import { gapsCaption, isGapsRun } from './gaps-run.ts';
 import { createRenderer } from './picture.ts';
 import { followUp, prediction, releasedFollowUp, releasedPrediction } from './prediction.ts';
+import { writeStageCaption } from './stage-captions.ts';
 import { findStoredRow, type StoredRow, writesPage } from './stored-row.ts';
-import { isUndisturbed, showsTraffic, trafficText } from './traffic.ts';
+import { isUndisturbed } from './traffic.ts';
 import { latestUserWrite } from './user-write.ts';
 
 /** Simulated microseconds per second of playback. This is slow enough to follow each message. */
@@ -63,22 +63,6 @@ const releasedOpening = (): QuestionOpening => ({
   at: { timeUs: 2_600, n: 0 },
   rateUs: RATE_US,
 });
-
-/** Returns the number of redo bytes that the writer sent to each storage node for this write. */
-function bytesSentPerNode(
-  { records: [first = 0], commitLsn, sinceUs }: WriteLifecycle,
-  { eventsNewestFirst }: QuestionMoment,
-): number {
-  let bytes = 0;
-  for (const { notes, timeUs } of eventsNewestFirst()) {
-    for (const note of notes) {
-      if (note.type === 'batch-sent' && note.last >= first && note.first <= (commitLsn ?? 0))
-        bytes += note.bytes;
-    }
-    if (timeUs < sinceUs) break;
-  }
-  return bytes;
-}
 
 /** A second write needs another value, because the first may have survived. */
 function updateAction(moment: QuestionMoment, writer: string): QuestionAction {
@@ -107,6 +91,7 @@ function beforeWriteCaption(moment: QuestionMoment, writer: string): QuestionCap
       claim: { liveSegments: reachable },
       headline: `${reachable} of ${copies} storage nodes are up.`,
       detail: `The write quorum is ${writeQuorum}, so you can still update a row. What does the writer send?`,
+      subject: { parts: ['count'], label: 'enough nodes for a write', phrase: 'write quorum' },
       action,
     };
   }
@@ -119,85 +104,6 @@ function beforeWriteCaption(moment: QuestionMoment, writer: string): QuestionCap
   };
 }
 
-const committedText = (
-  moment: QuestionMoment,
-  writeQuorum: number,
-  copies: number,
-): QuestionCaption => ({
-  id: 'write.only-in-log',
-  step: 'Commit',
-  claim: {
-    isCommitted: true,
-    showsDurable: true,
-    showsCount: writeQuorum,
-    rowOnDisk: { node: 'A1', isSaved: false },
-  },
-  headline: `${quoteWord(wordAt(moment))} is committed, but no page on disk has it.`,
-  detail: `The hexagon counts acks. ${capitalize(spellNumber(writeQuorum))} of ${spellNumber(copies)} are a write quorum, which makes the log durable up to the green line.`,
-  more: [
-    'The log is enough, because the old page plus the record gives the new page. The writer has the changed page in memory, in its buffer cache.',
-  ],
-});
-
-function writeStageCaption(write: WriteLifecycle, moment: QuestionMoment): QuestionCaption {
-  const { writeQuorum, copies } = groupQuorumStatus(moment.view, moment.group, write);
-  switch (write.stages.length) {
-    case 1:
-      return {
-        id: 'write.in-memory',
-        step: 'Send',
-        claim: { batchesSent: 0, showsInside: !showsTraffic(moment) },
-        headline: 'The row changes in the writer’s memory.',
-        detail:
-          'The writer keeps pages in memory, in its buffer cache. It also logs redo records, each describing one change to one page.',
-      };
-    case 2:
-      if (showsTraffic(moment)) return trafficText(moment);
-      return {
-        id: 'write.sent',
-        step: 'Send',
-        claim: { batchesSent: { min: 1 } },
-        headline: `The writer sends redo records to all ${spellNumber(copies)} storage nodes.`,
-        detail: 'Each describes one change to one page. The page stays in the writer’s memory.',
-      };
-    case 3:
-      return {
-        id: 'write.stored',
-        step: 'Store',
-        claim: { storedOn: [write.storedBy ?? ''], showsInside: true },
-        headline: `${write.storedBy} writes the records to disk, then acknowledges.`,
-        detail:
-          'They only pass through a queue in its memory. Its ack promises that they will survive a power failure.',
-      };
-    case 4:
-      return {
-        id: 'write.durable',
-        step: 'Commit',
-        claim: {
-          writeQuorum: 4,
-          vdlReached: write.commitLsn ?? 0,
-          showsDurable: true,
-          showsText: [`VDL ${write.commitLsn}`],
-        },
-        headline: `${capitalize(spellCount(writeQuorum, 'ack'))} make a write quorum: the write is durable.`,
-        detail: `The database’s whole storage is called the volume. The volume durable LSN (VDL) advances to ${write.commitLsn}, without waiting for more acks.`,
-      };
-    default:
-      if (isUndisturbed(moment)) return committedText(moment, writeQuorum, copies);
-      return {
-        id: 'write.committed',
-        step: 'Commit',
-        claim: {
-          isCommitted: true,
-          showsDurable: true,
-          bytesSent: bytesSentPerNode(write, moment),
-        },
-        headline: 'Committed. A write sends redo records, never pages.',
-        detail: `The writer sent each storage node ${formatCount(bytesSentPerNode(write, moment), 'byte')} instead of a 16 KB page.`,
-      };
-  }
-}
-
 /** A storage node of a healthy cluster merges its log into its pages well within this time. */
 const MAX_PAGE_WAIT_US = seconds(5);
 
@@ -207,14 +113,14 @@ function storedRowCaption(row: StoredRow, { view, group }: QuestionMoment): Ques
   const result = isTextOnPage ? `and says ${quoteWord(text)}` : 'and has later changes to the row';
   if (isOnPage)
     return {
+      ...COALESCED.caption({ node: host, page: row.page, value: isTextOnPage ? text : null }),
       id: 'write.page-saved',
       step: 'Later',
       claim: {
         rowOnDisk: { node: host, isSaved: true },
         ...(isTextOnPage && { showsStoredValue: text }),
       },
-      headline: `Later, ${host} saves a new version of the page.`,
-      detail: `In the background, each node applies its records${isDiscarded ? ' and discards them' : ''}. This page has reached log sequence number (LSN) ${row.pageLsn}, ${result}.`,
+      detail: `In the background, ${host} applies its records${isDiscarded ? ' and discards them' : ''}. This page has reached log sequence number (LSN) ${row.pageLsn}, ${result}.`,
       more: [
         'Every redo record has an LSN, which gives its place in the log. No commit waits for a page to be saved.',
       ],
@@ -235,6 +141,11 @@ function storedRowCaption(row: StoredRow, { view, group }: QuestionMoment): Ques
     claim: { rowOnDisk: { node: host, isSaved: false }, showsText: [`→ ${text}`] },
     headline: `The page on ${host}’s disk has not changed yet.`,
     detail: `${quoteWord(text)} is only in a redo record beside it. That is enough: the old page plus the record gives the new page.`,
+    subject: {
+      parts: ['inside:stored page'],
+      label: 'page on disk: still old',
+      phrase: 'The page',
+    },
     ...(canWait ? { action: { label: 'Wait for the page', until } } : { isAnswered: true }),
   };
 }

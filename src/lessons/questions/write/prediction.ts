@@ -16,6 +16,7 @@ export const releasedPrediction: Prediction = {
     claim: {},
     headline: 'You update one row. What does the writer send to storage?',
     detail: 'Rows are stored in 16 KB pages, and six storage nodes each keep a copy of this one.',
+    subject: { parts: ['wires'], label: 'what is sent to storage?', phrase: 'send to storage' },
   },
   choices: Object.values(CHOICES),
   observe(notes, moment) {
@@ -57,6 +58,11 @@ export const releasedFollowUp: FollowUp = {
     claim: {},
     headline: 'At the commit, where do the nodes have the changed page?',
     detail: 'The records are on their way. The commit will wait until the write is durable.',
+    subject: {
+      parts: ['nodes', 'messages:redo'],
+      label: 'where will the changed page be?',
+      phrase: 'the nodes',
+    },
   },
   choices: Object.values(PLACES),
   observe(notes, moment) {
@@ -87,6 +93,7 @@ export const followUp: FollowUp = {
       headline: 'Instances run your SQL. Storage nodes keep the data.',
       detail:
         'The writer makes every change, and a read replica only reads. Each band is one Availability Zone (AZ).',
+      subject: { parts: ['nodes'], label: 'storage nodes keep the data', phrase: 'Storage nodes' },
     },
   ],
   prompt: {

@@ -119,7 +119,10 @@ const layers: Readonly<Record<string, Layer>> = {
     imports: ['scenario', 'sim/database', 'sim/engine', 'valibot', 'd3-array'],
     lazy: [parser],
   },
-  'lessons/step-library': { imports: ['status/components'], types: ['analysis/cluster-model'] },
+  'lessons/step-library': {
+    imports: ['status/components'],
+    files: ['analysis/cluster-model/options.ts'],
+  },
   lessons: {
     imports: ['lessons/step-library', 'scenario', 'status/components', 'sim/aurora', 'sim/engine'],
     types: ['sim/database', 'analysis/cluster-model'],

@@ -116,7 +116,7 @@ test('a typed word triggers no shortcut, and stays text in a link, an SVG and a 
   const steps = (count: number) => Array<string>(count).fill('Next step');
   for (const name of [
     ...steps(4),
-    'Crash the writer first',
+    'Crash the writer',
     ...steps(3),
     'Read it back',
     ...steps(5),

@@ -176,7 +176,7 @@ test('steps forward and back through the five stages of a write, then reconstruc
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await speedUpPlayback(page);
   const step = page.getByRole('button', {
-    name: /^(Step through a write|Next step|Read it back)$/,
+    name: /^(Step through a write|Next step|Crash the writer|Read it back)$/,
   });
   const { x } = (await step.boundingBox())!;
   for (const expected of WRITE_STAGES) {

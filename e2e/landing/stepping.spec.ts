@@ -77,7 +77,7 @@ test('the keyboard leads from a crash to the page on disk, and on to another wor
 }) => {
   for (const expected of ['step.stored', 'step.quorum', 'step.committed'])
     await press(page, 'Next step', expected);
-  await press(page, 'Crash the writer first', 'failover.writer-down');
+  await press(page, 'Crash the writer', 'failover.writer-down');
   await expect(button(page, 'Next step')).toBeFocused();
   const ids = ['failover.writer-down'];
   while (!ids.at(-1)!.includes('discarded')) {

@@ -9,7 +9,7 @@ const NAME = 'First screen';
 
 /** The step button's label changes with the next step, and has changed between releases. */
 const STEP_BUTTON_NAME =
-  /^(Step( through a write)?|Next (step|write)|Read it (back|again)|Follow it to the page|Resume|Write another|Go on)$/;
+  /^(Step( through a write)?|Next (step|write)|Crash the writer|Read it (back|again)|Follow it to the page|Resume|Write another|Go on)$/;
 
 /** Clicks a node from the moment that it appears, while the rest of the app is still loading. */
 async function sampleEarlyClicks({ page }: BenchPage): Promise<readonly Sample[]> {

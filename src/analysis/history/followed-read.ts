@@ -24,6 +24,8 @@ export interface FollowedRead extends WithSteps<ReadStepKind> {
   readonly shown: PageReadLifecycle;
   /** True if that attempt's segment went down before it sent the page. */
   readonly isAbandoned: boolean;
+  /** The segment whose refusal caused the latest retry, if it refused because it is behind. */
+  readonly behind?: SegmentId | null;
 }
 
 /** Returns the read that begins in this event, if there is one. `page` limits it to one page. */
@@ -63,7 +65,10 @@ function applyAttemptNote(read: FollowedRead, note: AuroraNote, event: AuroraEve
     const isSameRead = note.page === shown.page && note.instance === shown.instance;
     // Once it has tried every segment, the instance starts over, which shows nothing new.
     const isNew = isSameRead && !attempts.has(note.segment);
-    return isNew ? withAttempt(read, newPageRead(note, event), event) : read;
+    const { envelope } = event;
+    const isBehind = envelope.type === 'READ_REFUSED' && envelope.message.reason === 'behind';
+    const behind = isBehind ? envelope.message.segment : null;
+    return isNew ? withAttempt({ ...read, behind }, newPageRead(note, event), event) : read;
   }
   if (!belongsToRead(shown, note)) return read;
   const attempt = attempts.get(

@@ -188,9 +188,11 @@ export async function sendQuery(
     player.interveneAll([...added, ...later], at);
   }
   if (!(await player.settled())) return 'canceled';
-  return seekTo(
-    player,
-    MAX_DELIVERY_US,
-    ({ envelope }) => envelope.type === 'QUERY' && envelope.message.session === session,
-  );
+  const arrives = ({ envelope }: AuroraEvent): boolean =>
+    envelope.type === 'QUERY' && envelope.message.session === session;
+  const isAccepted = (event: AuroraEvent): boolean =>
+    arrives(event) && event.notes.some(({ type }) => type === 'statement');
+  // A restarted instance refuses the session's old connection, and the client reconnects at once.
+  const result = await seekTo(player, MAX_DELIVERY_US, isAccepted);
+  return result === 'none' ? seekTo(player, MAX_DELIVERY_US, arrives) : result;
 }

@@ -48,8 +48,10 @@ export class LazyStepper {
   stop = (): void => this.#selection.setState(null);
   isActive = (): boolean => this.loaded?.isActive() ?? this.#selection.getState() !== null;
   isSeeking = (): boolean => this.loaded?.isSeeking() ?? false;
+  isPlayingThrough = (): boolean => this.loaded?.isPlayingThrough() ?? false;
   moment = () => this.loaded?.moment() ?? null;
   forward = () => this.#run((stepper) => stepper.forward());
+  readBack = () => this.#run((stepper) => stepper.readBack());
   followRead = () => this.#run((stepper) => stepper.followRead());
   followDrop = () => this.#run((stepper) => stepper.followDrop());
   back = () => this.#run((stepper) => stepper.back());

@@ -152,18 +152,18 @@ export class RequestFollower<Request extends WithSteps> {
   }
 
   #actSteps(): readonly ActStep[] {
-    return actSteps(this.#player.run(), (this.moment() && this.#history.start()) ?? START_POSITION);
+    return actSteps(this.#player, (this.moment() && this.#history.start()) ?? START_POSITION);
   }
 
   /** Returns the next kill or restart that the user applied before stepping back. */
-  #upcomingAct(): ActStep | undefined {
+  upcomingAct(): ActStep | undefined {
     const now = this.#player.position();
     return this.#actSteps().find(({ before }) => !isBefore(before, now));
   }
 
   /** True once the request has its outcome and no step remains. */
   isAtEnd(): boolean {
-    const hasActNow = this.#upcomingAct()?.before.timeUs === this.#player.position().timeUs;
+    const hasActNow = this.upcomingAct()?.before.timeUs === this.#player.position().timeUs;
     return this.#next === 'finished' && !hasActNow;
   }
 
@@ -188,7 +188,7 @@ export class RequestFollower<Request extends WithSteps> {
   async forward(): Promise<void> {
     const player = this.#player;
     const steps = this.moment()?.request.steps;
-    const [act, next, now] = [this.#upcomingAct(), this.#next, player.position()];
+    const [act, next, now] = [this.upcomingAct(), this.#next, player.position()];
     const isMilestone = (event: AuroraEvent): boolean =>
       this.#history.after(event)?.steps !== steps;
     if (act?.before.timeUs === now.timeUs) player.seek(act.after);

@@ -19,6 +19,7 @@ import { idleSession, pendingKeys } from './sessions.ts';
 /** A write takes less than this, even if it must fetch its page. */
 const QUIET_US = millis(3);
 const MAX_WAIT_US = millis(20);
+const MAX_FAILOVER_US = millis(30_000);
 
 /** Returns the reader's latest word. Its UPDATE comes right after the act that reserves its row. */
 export function wordInRun({ interventions }: Run): string | null {
@@ -41,10 +42,15 @@ function findQuietMoment(player: RunPlayer): Position {
 }
 
 /** Runs the UPDATE in a copy of the simulation, until it changes its row or ends. */
-function tryWrite(player: RunPlayer, id: number, word: string): WriteLifecycle | null {
+function tryWrite(
+  player: RunPlayer,
+  id: number,
+  word: string,
+  spanUs = QUIET_US,
+): WriteLifecycle | null {
   const session = idleSession(player);
   let write: WriteLifecycle | null = null;
-  for (const event of eventsAhead(player, QUIET_US, { ...writeWordAct(id, word), session })) {
+  for (const event of eventsAhead(player, spanUs, { ...writeWordAct(id, word), session })) {
     const next: WriteLifecycle | null = write ? followWrite(write, event) : startWrite(event);
     if (next?.session === session) write = next;
     if (write && (write.reply || rowChangeOf(write))) break;
@@ -59,6 +65,13 @@ function tryWrite(player: RunPlayer, id: number, word: string): WriteLifecycle |
 function chooseOrder(player: RunPlayer, word: string): number | undefined {
   const [replica] = runningReplicas(player.view());
   const pending = pendingKeys(player);
+  const written = player.run().interventions.flatMap(({ at, act }, k, all) => {
+    const next = all[k + 1];
+    const isPast = comparePositions(at, player.position()) < 0;
+    return isPast && act.op === 'reserve-row' && next && wordOfAct(next.act) === word
+      ? [act.id]
+      : [];
+  });
   const usable: number[] = [];
   for (const id of ORDER_IDS.filter((each) => !pending.includes(each))) {
     const write = tryWrite(player, id, word);
@@ -66,7 +79,11 @@ function chooseOrder(player: RunPlayer, word: string): number | undefined {
     if (change && !replica?.cache.some(({ page }) => page === change.page)) return id;
     if (write && !write.reply) usable.push(id);
   }
-  return usable[0];
+  // Without a writer, only a longer trial shows whether the row already has the word. If no writer
+  // comes at all, the best guess is a row to which the reader has not written it.
+  return usable
+    .sort((a, b) => Number(written.includes(a)) - Number(written.includes(b)))
+    .find((id) => tryWrite(player, id, word, MAX_FAILOVER_US)?.reply?.problem !== null);
 }
 
 /** Moves to the arrival of the reader's UPDATE. Returns `none` if the run has no order to update. */

@@ -6,7 +6,7 @@
 import type { StoreApi } from 'zustand/vanilla';
 import { startWrite } from '../../analysis/history/write-lifecycle.ts';
 import { stepActKind } from '../../lessons/stepping/acts.ts';
-import { actionAtEnd } from '../../lessons/stepping/end-action.ts';
+import { actionAtEnd, writerToCrash } from '../../lessons/stepping/end-action.ts';
 import { findStepRemedy, type Remedy } from '../../lessons/stepping/remedy.ts';
 import { type AnyMoment, isWriteMoment, writeOf } from '../../lessons/stepping/step-moment.ts';
 import type { Run } from '../../scenario/run.ts';
@@ -23,6 +23,7 @@ import {
   seekToNextWrite,
   seekToStorageRead,
 } from './find-request.ts';
+import { PlayThrough } from './play-through.ts';
 import { RequestFollower } from './request-follower.ts';
 import { WRITE } from './request-kinds.ts';
 import { sendReadBack } from './send-read-back.ts';
@@ -37,6 +38,7 @@ import {
 /** What the main button does at the current step. */
 export type StepAction =
   | { readonly kind: 'step' | ReturnType<typeof actionAtEnd> }
+  | { readonly kind: 'crash'; readonly target: string }
   | ({ readonly kind: 'remedy' } & Remedy);
 
 /** A message in flight belongs to one of the latest few writes, unless the cluster is very busy. */
@@ -56,13 +58,20 @@ export class Stepper {
   /** Commands run one after another, because each may need several seeks. */
   #queue: Promise<unknown> = Promise.resolve();
   #pendingCount = 0;
+  readonly #playThrough: PlayThrough;
 
   constructor(player: RunPlayer, selection: StepSelection, word: StoreApi<string>) {
     this.#word = word;
     this.#player = player;
     this.#selection = selection;
+    this.#playThrough = new PlayThrough(
+      player,
+      () => this.#follower,
+      () => this.#changes.emit(),
+    );
     let lastWritten: string | null = null;
     const followSelection = (): void => {
+      this.#playThrough.cancel();
       this.#follower = createFollower(player, this.#requests());
       // A link carries the word in its run. An older word must not replace one that was typed since.
       const written = this.#follower && wordInRun(player.run());
@@ -72,7 +81,11 @@ export class Stepper {
     };
     followSelection();
     selection.subscribe(followSelection);
-    player.subscribe(() => this.#stopIfLeft());
+    player.subscribe(() => {
+      this.#stopIfLeft();
+      if (!this.isSeeking() && this.#playThrough.isDue())
+        void this.#enqueue(() => this.#playThrough.run());
+    });
   }
 
   #requests = (): readonly RequestRef[] => parseRequests(this.#selection.getState());
@@ -101,6 +114,9 @@ export class Stepper {
     return this.#pendingCount > 0 || (!!this.#follower && this.#player.state() === 'seeking');
   }
 
+  /** True on the way through minor steps. Subscribers are called at each of them. */
+  isPlayingThrough = (): boolean => this.#playThrough.isUnderWay();
+
   /** Returns the followed request at the playhead, or null if the user is not stepping. */
   moment(): AnyMoment | null {
     return this.#follower?.containsPlayhead() ? this.#follower.moment() : null;
@@ -113,7 +129,10 @@ export class Stepper {
       const remedy = findStepRemedy(moment);
       return remedy ? { kind: 'remedy', ...remedy } : { kind: 'resume' };
     }
-    return { kind: this.#follower?.isAtEnd() ? actionAtEnd(moment) : 'step' };
+    const [target, isAtEnd] = [writerToCrash(moment), this.#follower?.isAtEnd()];
+    if (target && (isAtEnd || this.#follower?.upcomingAct()?.killsWriter))
+      return { kind: 'crash', target };
+    return { kind: isAtEnd ? actionAtEnd(moment) : 'step' };
   }
 
   canGoBack(): boolean {
@@ -125,6 +144,7 @@ export class Stepper {
     const player = this.#player;
     const run = async (): Promise<T> => {
       try {
+        this.#playThrough.cancel();
         await player.settled();
         if (player.state() === 'stepping') player.finishStep();
         const result = await command();
@@ -145,11 +165,30 @@ export class Stepper {
 
   /** Runs the main button's action. Resolves to false if there is no write to step through. */
   forward(): Promise<boolean> {
-    const wasMoving = this.isSeeking() || (!!this.#follower && this.#player.state() === 'stepping');
+    const wasSeeking = this.isSeeking();
+    // A press during an animation only finishes it, so that no caption is skipped.
+    if (this.#follower && !wasSeeking && this.#player.state() === 'stepping')
+      return this.#enqueue(() => this.#playThrough.run(false)).then(() => true);
     return this.#enqueue(async () => {
       const action = this.nextAction();
       // A quick second press must not run an action whose label the user has not seen.
-      return (wasMoving && action.kind !== 'step') || this.#runAction(action);
+      const isFound = (wasSeeking && action.kind !== 'step') || (await this.#runAction(action));
+      await this.#playThrough.run();
+      return isFound;
+    });
+  }
+
+  /** Takes the side path from the commit: reads the row without crashing the writer. */
+  readBack(): Promise<boolean> {
+    return this.#enqueue(() => {
+      if (this.nextAction().kind !== 'crash') return true;
+      // After Previous step, the crash is still part of the run.
+      if (!this.#follower?.isAtEnd()) {
+        const [run, at] = [this.#player.run(), this.#player.position()];
+        const interventions = run.interventions.filter((each) => comparePositions(each.at, at) < 0);
+        this.#player.replaceRun({ ...run, interventions }, at);
+      }
+      return this.#player.settled().then((isThere) => !isThere || this.#readBack());
     });
   }
 
@@ -159,6 +198,8 @@ export class Stepper {
     if (action.kind === 'read') return this.#readBack();
     if (action.kind === 'coalesce') return this.#followCoalescing();
     if (action.kind === 'remedy') this.#follower?.apply(action.acts);
+    else if (action.kind === 'crash' && this.#follower?.isAtEnd())
+      this.#player.executeAct({ op: 'crash', target: action.target });
     else if (action.kind === 'resume') this.#player.play();
     else await this.#follower?.forward();
     return true;
@@ -220,9 +261,12 @@ export class Stepper {
 
   back(): Promise<void> {
     return this.#enqueue(async () => {
-      if (!this.canGoBack()) return;
-      if (!this.#follower?.hasEarlierStep()) this.#select(this.#requests().slice(0, -1));
-      await this.#follower?.back();
+      while (this.canGoBack()) {
+        if (!this.#follower?.hasEarlierStep()) this.#select(this.#requests().slice(0, -1));
+        const from = this.#player.count();
+        await this.#follower?.back();
+        if (this.#player.count() === from || !this.#playThrough.isAtMinorStep()) return;
+      }
     });
   }
 
@@ -241,6 +285,7 @@ export class Stepper {
 
   /** Applies a kill, a restart or a drop at the current step. */
   async act(act: Act): Promise<void> {
+    this.#playThrough.cancel();
     // The message could arrive during the rest of a step's animation.
     if (isDropAct(act)) this.#player.pause();
     await this.#enqueue(() => this.#player.executeAct(act));

@@ -60,7 +60,7 @@ export const LOG_END: Step<{ writer: string }, 'recovery'> = {
 
 export const REOPENED: Step<NewWriter, 'outcome'> = {
   stop: 'outcome',
-  picture: { ...WRITE_PICTURE, hide: [...UNEXPLAINED, 'count', 'services'] },
+  picture: { ...WRITE_PICTURE, hide: [...UNEXPLAINED, 'count'] },
   caption: ({ writer, isRestart }) => ({
     id: 'failover.reopened',
     headline: `${isRestart ? 'The writer is back' : `${writer} is the new writer`}, on the same storage.`,

@@ -5,7 +5,7 @@
  *
  * Live play imports `failover.ts`, `gossip.ts` and `outage.ts`, so they are part of the first script.
  */
-import type { ClusterOptions } from '../../analysis/cluster-model/options.ts';
+import { ADVANCED_MARKS, type ClusterOptions } from '../../analysis/cluster-model/options.ts';
 import type { Caption } from '../../text/caption.ts';
 import type { Subject } from '../../text/subject.ts';
 
@@ -23,8 +23,8 @@ export interface Step<Facts = never, Stop extends string = string> {
   caption(facts: Facts): StepCaption;
 }
 
-/** No step explains the LSNs and epochs that these would add to the picture. */
-export const UNEXPLAINED = ['recovery details', 'durable line'] as const;
+/** No step of the library explains these marks. */
+export const UNEXPLAINED = [...ADVANCED_MARKS, 'replica stream', 'services'] as const;
 
 export const WRITE_PICTURE: ClusterOptions = {
   follows: 'write',

@@ -10,10 +10,12 @@ import {
   nodeStatus,
 } from '../../status/components/nodes.ts';
 import { findZoneView, zoneStatus } from '../../status/components/zones.ts';
-import type { Caption, Clause } from '../../text/caption.ts';
+import type { Clause } from '../../text/caption.ts';
 import { capitalize } from '../../text/format.ts';
-import { claimDrop } from './latest-drop.ts';
-import { describeHosts, type StepMoment } from './step-moment.ts';
+import { type PartId, partsOf, type Subject } from '../../text/subject.ts';
+import type { StepCaption } from '../step-library/step.ts';
+import { claimDrop, droppedPart } from './latest-drop.ts';
+import { describeHosts, failedHosts, type StepMoment } from './step-moment.ts';
 
 /** Classifies the acts that count as steps of their own. Returns null for all others. */
 export function stepActKind(act: Act): 'fault' | 'repair' | null {
@@ -76,7 +78,7 @@ export const describeActResult = (moment: StepMoment<unknown>, act: Act): string
   actResult(moment, act).text;
 
 /** Adds the result of the user's latest act to the claim of a caption that reports it. */
-export const withActClaim = (moment: StepMoment<unknown>, caption: Caption): Caption =>
+export const withActClaim = (moment: StepMoment<unknown>, caption: StepCaption): StepCaption =>
   moment.act
     ? { ...caption, claim: { ...actResult(moment, moment.act).claim, ...caption.claim } }
     : caption;
@@ -84,9 +86,9 @@ export const withActClaim = (moment: StepMoment<unknown>, caption: Caption): Cap
 /** Mentions the user's latest act, unless the caption's list of failed nodes already reflects it. */
 export function withActResult(
   moment: StepMoment<unknown>,
-  caption: Caption,
+  caption: StepCaption,
   listsNodes = true,
-): Caption {
+): StepCaption {
   const { act, group } = moment;
   const isListed =
     listsNodes && group.segments.some(({ host }) => act && 'target' in act && host === act.target);
@@ -96,3 +98,32 @@ export function withActResult(
     ? caption
     : { ...caption, detail: `${result}. ${caption.detail}` };
 }
+
+function partsOfAct(act: Act): readonly PartId[] {
+  if (isDropAct(act)) return [droppedPart(act)];
+  if ('az' in act) return [`zone:${act.az}`];
+  return 'target' in act ? [`machine:${act.target}`] : [];
+}
+
+const failedParts = (moment: StepMoment<unknown>) =>
+  partsOf(
+    'machine',
+    failedHosts(moment).map(({ id }) => id),
+  );
+
+/** States the consequence of the user's act at the part that it hit. */
+export const actSubject = (moment: StepMoment<unknown>, act: Act, label: string): Subject => ({
+  parts: [...new Set([...partsOfAct(act), ...failedParts(moment)])],
+  label,
+  phrase: describeActResult(moment, act),
+});
+
+/** Points at the part that waits, and at the failed nodes that it waits for. */
+export const stuckSubject = (
+  moment: StepMoment<unknown>,
+  part: PartId,
+  label: string,
+): Subject => ({
+  parts: [part, ...failedParts(moment)],
+  label,
+});

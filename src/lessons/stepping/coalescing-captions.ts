@@ -2,29 +2,34 @@ import { COALESCING_TIMEOUT_S, segmentsWithPage } from '../../analysis/history/r
 import { valueInPage } from '../../analysis/history/row/row-value.ts';
 import { recordState } from '../../sim/aurora/view/record-state.ts';
 import { segmentPageView } from '../../sim/aurora/view/view-segment-contents.ts';
-import type { Caption, Clause } from '../../text/caption.ts';
+import type { Clause } from '../../text/caption.ts';
 import { capitalize, spellCount, spellNumber } from '../../text/format.ts';
-import { actResult, describeActResult, withActResult } from './acts.ts';
+import { WRITE_OUTCOME } from '../step-library/outcome.ts';
+import { COALESCED, describeRowValue } from '../step-library/read.ts';
+import type { StepCaption } from '../step-library/step.ts';
+import { actResult, actSubject, describeActResult, stuckSubject, withActResult } from './acts.ts';
 import { type CoalescingMoment, describeHosts, hostOf, segmentsHoldingLog } from './step-moment.ts';
-import { describeRowValue, nameChange } from './value-text.ts';
+import { nameChange } from './value-text.ts';
 
-function waitingCaption({ request: { write, change }, group }: CoalescingMoment): Caption {
+function waitingCaption({ request: { write, change }, group }: CoalescingMoment): StepCaption {
   const count = segmentsWithPage(change, group).length;
   const word = capitalize(nameChange(write));
   const claim = { pagesWithChange: { page: change.page, lsn: change.lsn, disks: count } };
   return count === 0
     ? {
         id: 'coalescing.not-started',
-        headline: `${word} is still in no page on disk.`,
+        headline: `${word} has not reached a page on disk yet.`,
         detail:
           'Reading a page does not write it to disk. Storage nodes do that later, in the background.',
         claim,
+        subject: { parts: ['pages'], label: 'pages on disk: still old', phrase: 'a page on disk' },
       }
     : {
         id: 'coalescing.started',
         headline: `${word} has reached the page on ${spellCount(count, 'disk')}.`,
         detail: 'Its redo record stays in the logs until no read and no other node can need it.',
         claim,
+        subject: { parts: ['pages'], label: 'pages are being updated', phrase: 'the page' },
       };
 }
 
@@ -47,11 +52,19 @@ function describeHold(moment: CoalescingMoment): Clause | null {
   };
 }
 
-function stageCaption(moment: CoalescingMoment): Caption {
+function stageCaption(moment: CoalescingMoment): StepCaption {
   const { request, group, inspect } = moment;
   const { steps, segment, change } = request;
   const [previous, last] = [steps.at(-2), steps.at(-1)];
   const hold = describeHold(moment);
+  if (last?.kind === 'annulled')
+    return {
+      id: 'coalescing.annulled',
+      headline: `${capitalize(nameChange(request.write))} is lost: recovery did not find it.`,
+      detail: WRITE_OUTCOME.caption({ word: null, isKept: false, isConfirmed: true }).detail,
+      claim: { isAnnulled: true },
+      subject: { parts: ['logs'], label: 'lost in recovery', phrase: 'lost' },
+    };
   if (last?.kind === 'timeout')
     return {
       id: 'coalescing.timeout',
@@ -60,6 +73,7 @@ function stageCaption(moment: CoalescingMoment): Caption {
         hold?.text ??
         'A node keeps it until a writer reports that no read and no other node can need it.',
       claim: { logsWithRecord: { lsn: change.lsn, logs: { min: 1 } } },
+      subject: stuckSubject(moment, 'logs', 'still in the logs'),
     };
   if (!segment) return waitingCaption(moment);
   const host = hostOf(group, segment);
@@ -68,26 +82,21 @@ function stageCaption(moment: CoalescingMoment): Caption {
   const storedValue = { node: host, page: change.page, value };
   const discarded = { node: host, lsn: change.lsn };
   const row = describeRowValue(value);
-  const merged = `It merged its redo records into the page on disk, where ${row}. No commit waits for this.`;
+  const merged = COALESCED.caption(storedValue);
   if (moment.isStuck)
     return {
       id: 'coalescing.keeps-record',
       headline: `${host} coalesces the page, but keeps the record for now.`,
       detail: `In its page on disk, ${row}. ${hold?.text}`,
       claim: { storedValue, ...hold?.claim },
+      subject: { parts: [`machine:${host}`], label: 'page updated, record kept', phrase: host },
     };
-  if (last?.kind === 'coalesced')
-    return {
-      id: 'coalescing.merged',
-      headline: `Later, ${host} coalesces the page.`,
-      detail: merged,
-      claim: { storedValue },
-    };
+  if (last?.kind === COALESCED.stop) return merged;
   return previous?.at.timeUs === last?.at.timeUs
     ? {
+        ...merged,
         id: 'coalescing.merged-and-discarded',
-        headline: `${host} coalesces the page, and discards the record.`,
-        detail: merged,
+        detail: `In the background, ${host} coalesces the redo into its page, and discards the record.`,
         claim: { storedValue, discarded },
       }
     : {
@@ -95,11 +104,12 @@ function stageCaption(moment: CoalescingMoment): Caption {
         headline: `${host} discards the redo record.`,
         detail: `No read needs it now. In the page on disk, ${row}.`,
         claim: { storedValue, discarded },
+        subject: { parts: [`machine:${host}`], label: 'record no longer needed', phrase: host },
       };
 }
 
 /** Returns the caption for the current step of a row's way into a page on disk. */
-export function coalescingCaption(moment: CoalescingMoment): Caption {
+export function coalescingCaption(moment: CoalescingMoment): StepCaption {
   const { act, isStuck, request, view } = moment;
   const hasJustCoalesced =
     !act && request.segment && request.steps.at(-1)?.at.timeUs === view.timeUs;
@@ -110,6 +120,7 @@ export function coalescingCaption(moment: CoalescingMoment): Caption {
       headline: 'The record must stay in the logs for now.',
       detail: hold.text,
       claim: hold.claim,
+      subject: stuckSubject(moment, 'logs', 'kept for a failed node'),
     };
     return withActResult(moment, caption, false);
   }
@@ -120,6 +131,7 @@ export function coalescingCaption(moment: CoalescingMoment): Caption {
         headline: `${describeActResult(moment, act)}.`,
         detail: caption.headline,
         claim: actResult(moment, act).claim,
+        subject: actSubject(moment, act, 'each node updates its own pages'),
       }
     : caption;
 }

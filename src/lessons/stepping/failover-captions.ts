@@ -11,7 +11,6 @@ import {
 import { type Act, isDropAct } from '../../sim/aurora/intervention.ts';
 import { minQuorumSize } from '../../sim/aurora/volume/quorum.ts';
 import { findFailoverTarget } from '../../status/cluster/failover-target.ts';
-import { instanceDisplayName } from '../../status/cluster/suggested-actions.ts';
 import {
   findInstanceView,
   findPreferredInstance,
@@ -20,13 +19,28 @@ import {
 } from '../../status/components/nodes.ts';
 import { describeMergedReplies } from '../../status/components/recovery-merge.ts';
 import { findOutageZone } from '../../status/components/zones.ts';
-import type { Caption } from '../../text/caption.ts';
 import { capitalize, spellCount, spellNumber } from '../../text/format.ts';
-import { describeActResult, isInstanceAct, withActResult } from './acts.ts';
+import {
+  describeRecoveryQuorums,
+  LOG_END,
+  RECOVERY_BLOCKED,
+  REOPENED,
+  TAKEOVER,
+  WRITER_DOWN,
+} from '../step-library/failover.ts';
+import { WRITE_OUTCOME } from '../step-library/outcome.ts';
+import type { StepCaption } from '../step-library/step.ts';
+import {
+  actSubject,
+  describeActResult,
+  isInstanceAct,
+  stuckSubject,
+  withActResult,
+} from './acts.ts';
 import { describeReplies } from './loss-captions.ts';
 import { hasNoWriter } from './remedy.ts';
 import { describeHosts, failedHosts, type WriteMoment } from './step-moment.ts';
-import { nameChange } from './value-text.ts';
+import { nameChange, wordOf } from './value-text.ts';
 import { isReadersWrite } from './word-acts.ts';
 import { progressInGroup } from './write-acks.ts';
 
@@ -58,7 +72,7 @@ function describeRecords(moment: WriteMoment): string {
   if (!write.isAccepted) return 'The client keeps retrying its statement.';
   if (write.recovery) return 'Recovery has to run again.';
   if (write.reply?.problem === null)
-    return `Its memory is gone, but ${nameChange(write)} is committed, and in the storage nodes’ logs.`;
+    return `The storage nodes’ logs still have ${nameChange(write)}.`;
   if (write.isDurable) return 'This write is durable, but its client has no reply yet.';
   if (!wasSent(write)) return 'This write was still in the writer’s memory.';
   const stored = progressInGroup(moment)?.stored.length ?? 0;
@@ -74,105 +88,77 @@ function describeSuccessor({ view, request }: WriteMoment): string {
   const writer = findInstanceView(view, responsibleInstance(request));
   if (writer && isNodeRestarting(writer)) return 'Recovery starts once a writer is ready.';
   const target = findPreferredInstance(view) ?? findFailoverTarget(view);
-  return target ? `${target.id} can take over.` : 'No read replica can take over.';
+  return target
+    ? `${target.id.startsWith('R') ? 'Read replica ' : ''}${target.id} can take over.`
+    : 'No read replica can take over.';
 }
 
-function writerDownCaption(moment: WriteMoment): Caption {
+function writerDownCaption(moment: WriteMoment): StepCaption {
   const { view, request: write } = moment;
   const id = responsibleInstance(write);
-  const zone = findOutageZone(view, id);
-  const name = id === write.instance ? 'The writer' : 'The new writer';
-  const state = findInstanceView(view, id)?.refusedBy ? 'fenced' : 'down';
+  const detail = `${describeRecords(moment)} ${describeSuccessor(moment)}`;
+  const caption = {
+    ...WRITER_DOWN.caption({ writer: id, zone: findOutageZone(view, id) }),
+    detail,
+  };
+  if (!findInstanceView(view, id)?.refusedBy) return caption;
   return {
-    id: 'failover.writer-down',
-    headline: zone ? `${name} ran in AZ ${zone}, so it is down too.` : `${name} is ${state}.`,
-    detail: `${describeRecords(moment)} ${describeSuccessor(moment)}`,
-    claim: {
-      unreachable: [id],
-      ...(state === 'down' && { hasWriter: false }),
-      ...(zone && { zoneDown: zone }),
-    },
+    ...caption,
+    headline: 'The writer is fenced.',
+    claim: { unreachable: [id] },
+    subject: { ...caption.subject, label: 'storage refuses its writes' },
   };
 }
 
-function takeoverCaption({ request: write }: WriteMoment): Caption {
-  const id = responsibleInstance(write);
-  const name = capitalize(instanceDisplayName(id));
-  const error = write.reply?.lost ? 'The client got an error, and cannot know the outcome. ' : '';
+function newWriterOf(write: WriteLifecycle) {
+  const writer = responsibleInstance(write);
+  return { writer, isRestart: writer === write.instance };
+}
+
+function takeoverCaption({ request: write }: WriteMoment): StepCaption {
+  const facts = newWriterOf(write);
+  const caption = TAKEOVER.caption(facts);
   return {
-    id: id === write.instance ? 'failover.restarted' : 'failover.promoted',
-    headline:
-      id === write.instance
-        ? `${name} is back, and starts recovery.`
-        : `Failover: ${id} becomes the new writer.`,
-    detail: `${error}${name} asks the storage nodes where the log ends.`,
-    claim: { recovering: id, recoveredBy: id },
+    ...caption,
+    detail: `${caption.detail}${write.reply?.lost ? ' The client got only an error.' : ''}`,
+    claim: { recovering: facts.writer, recoveredBy: facts.writer },
   };
 }
 
-function recoveryCaption(moment: WriteMoment): Caption {
-  const { request, view } = moment;
-  const { recovery } = request;
-  const replied = `${capitalize(spellCount(recovery?.replied.length ?? 0, 'node'))} replied.`;
+function recoveryCaption(moment: WriteMoment): StepCaption {
+  const { request: write, view } = moment;
+  const caption = LOG_END.caption(newWriterOf(write));
   const merged = findMergedReplies(view, readRecoveryHistory(moment.eventsNewestFirst()));
-  const rule = merged
-    ? describeMergedReplies(merged)
-    : 'Recovery keeps the longest gap-free log among them.';
   return {
-    id: 'failover.log-end',
-    headline: 'Recovery finds where the log ends.',
-    detail: (!merged && describeReplies(moment)) || `${replied} ${rule}`,
+    ...caption,
+    detail: merged ? describeMergedReplies(merged) : (describeReplies(moment) ?? caption.detail),
     claim: {
-      recoveredVdl: recovery?.vdl ?? undefined,
-      recoveryKeepsWrite: recovery?.keepsWrite ?? false,
+      recoveredVdl: write.recovery?.vdl ?? undefined,
+      recoveryKeepsWrite: write.recovery?.keepsWrite ?? false,
     },
   };
 }
 
-function outcomeCaption({ request: write }: WriteMoment): Caption {
-  const found = `Enough nodes replied for a read quorum, and their logs had ${nameChange(write)}.`;
-  switch (writeOutcome(write)) {
-    case 'committed':
-      return {
-        id: 'failover.commit-survived',
-        headline: 'The committed write survived the crash.',
-        detail: found,
-        claim: { isCommitted: true, isAnnulled: false },
+function outcomeCaption({ request: write }: WriteMoment): StepCaption {
+  const outcome = writeOutcome(write);
+  const caption = WRITE_OUTCOME.caption({
+    word: wordOf(write),
+    isKept: outcome === 'committed' || outcome === 'survived',
+    isConfirmed: outcome === 'committed' || outcome === 'commit-lost',
+  });
+  return wasSent(write)
+    ? caption
+    : {
+        ...caption,
+        detail: 'No commit record ever left the writer, so the row keeps its old value.',
       };
-    case 'survived':
-      return {
-        id: 'failover.write-survived',
-        headline: `The write survived, although its client got ${write.reply ? 'an error' : 'no reply'}.`,
-        detail: `${found} A retry would run it twice.`,
-        claim: { isAnnulled: false },
-      };
-    case 'commit-lost':
-      return {
-        id: 'failover.commit-lost',
-        headline: 'The write is lost, although it was committed.',
-        detail: 'Recovery’s read quorum did not include a node of the write quorum.',
-        claim: { isCommitted: true, isAnnulled: true },
-      };
-    default:
-      return {
-        id: 'failover.write-lost',
-        headline: 'The write is lost, but it was never acknowledged.',
-        detail: wasSent(write)
-          ? 'Recovery found no complete log up to its commit record. The row keeps its old value.'
-          : 'No commit record ever left the writer, so the row keeps its old value.',
-        claim: { isCommitted: false, isAnnulled: true },
-      };
-  }
 }
 
 /** Replaces a committed write's outcome where its read-back is about to give the verdict. */
-export const reopenedCaption = ({ request: write }: WriteMoment): Caption => ({
-  id: 'failover.reopened',
-  headline: `The database is open again. Is ${nameChange(write)} still there?`,
-  detail:
-    'Recovery needed only the logs of a read quorum: enough nodes to find where the log ends.',
-  claim: { hasReopened: true, hasWriter: true },
-});
+export function reopenedCaption({ request: write }: WriteMoment): StepCaption {
+  const caption = REOPENED.caption(newWriterOf(write));
+  return { ...caption, detail: `${caption.detail} Is ${nameChange(write)} still there?` };
+}
 
 /** Counts the segments that are reachable or restarting. A replacement counts once it has its data. */
 const countUsableSegments = (moment: WriteMoment): number =>
@@ -180,11 +166,12 @@ const countUsableSegments = (moment: WriteMoment): number =>
     ({ host, percent }) => percent === null && !failedHosts(moment).some(({ id }) => id === host),
   ).length;
 
-/** Says what recovery needs each of its two quorums for. */
-const describeQuorums = ({ group }: WriteMoment): string =>
-  `Finding every commit takes ${spellCount(minQuorumSize(group.read), 'node')}, and reopening for writes takes ${spellNumber(minQuorumSize(group.write))}.`;
+const quorumsOf = ({ group }: WriteMoment) => ({
+  readQuorum: minQuorumSize(group.read),
+  writeQuorum: minQuorumSize(group.write),
+});
 
-function unreachableWriterCaption(moment: WriteMoment): Caption {
+function unreachableWriterCaption(moment: WriteMoment): StepCaption {
   const { request: write, status } = moment;
   const isMissing = hasNoWriter(moment);
   return {
@@ -194,40 +181,32 @@ function unreachableWriterCaption(moment: WriteMoment): Caption {
       ? `${status.headline.replace('No writer: ', '')} ${status.detail}`
       : 'The client cannot reach a writer.',
     claim: { isCommitted: write.isConfirmed, ...(isMissing && { hasWriter: false }) },
+    subject: stuckSubject(moment, 'client', 'no writer to reach'),
   };
 }
 
-function stuckCaption(moment: WriteMoment): Caption {
-  const { request: write, group } = moment;
+function stuckCaption(moment: WriteMoment): StepCaption {
+  const { request: write } = moment;
   const failed = failedHosts(moment);
   if (hasNoWriter(moment) || failed.length === 0) return unreachableWriterCaption(moment);
   const left = countUsableSegments(moment);
-  const [read, written] = [minQuorumSize(group.read), minQuorumSize(group.write)];
-  const hosts = describeHosts(failed);
-  const detail = `${describeQuorums(moment)} ${capitalize(hosts)}.`;
-  if (left < read && (write.recovery?.vdl ?? null) === null)
-    return {
-      id: 'failover.no-read-quorum',
-      headline: 'Recovery cannot find every commit.',
-      detail,
-      claim: { liveSegments: { max: read - 1 }, readQuorum: read },
-    };
-  return left < written
-    ? {
-        id: 'failover.no-write-quorum',
-        headline: 'Recovery cannot reopen for writes.',
-        detail,
-        claim: { missingSegments: { min: 1 }, writeQuorum: written },
-      }
-    : {
-        id: 'failover.gap',
-        headline: 'Recovery cannot reopen for writes: the log has a gap.',
-        detail: `The running nodes need redo records from a peer, but ${hosts}.`,
-        claim: { hasWriter: false, unreachable: failed.map(({ id }) => id) },
-      };
+  const quorums = quorumsOf(moment);
+  const [hosts, ids] = [describeHosts(failed), failed.map(({ id }) => id)];
+  const hasReadQuorum = left >= quorums.readQuorum || (write.recovery?.vdl ?? null) !== null;
+  if (!hasReadQuorum || left < quorums.writeQuorum) {
+    const caption = RECOVERY_BLOCKED.caption({ ...quorums, failed: ids, hasReadQuorum });
+    return { ...caption, detail: `${caption.detail} ${capitalize(hosts)}.` };
+  }
+  return {
+    id: 'failover.gap',
+    headline: 'Recovery cannot reopen for writes: the log has a gap.',
+    detail: `The running nodes need redo records from a peer, but ${hosts}.`,
+    claim: { hasWriter: false, unreachable: ids },
+    subject: stuckSubject(moment, 'logs', 'a gap blocks recovery'),
+  };
 }
 
-function actCaption(moment: WriteMoment, act: Act): Caption {
+function actCaption(moment: WriteMoment, act: Act): StepCaption {
   const { request: write, group } = moment;
   const headline = `${describeActResult(moment, act)}.`;
   const outcome = write.steps.at(-1)?.kind === 'outcome' && outcomeCaption(moment);
@@ -237,6 +216,7 @@ function actCaption(moment: WriteMoment, act: Act): Caption {
       headline,
       detail: outcome.headline,
       claim: outcome.claim,
+      subject: actSubject(moment, act, 'the outcome stands'),
     };
   if (isDropAct(act) && !write.recovery)
     return {
@@ -244,6 +224,7 @@ function actCaption(moment: WriteMoment, act: Act): Caption {
       headline,
       detail: describeRecords(moment),
       claim: { hasWriter: false },
+      subject: actSubject(moment, act, 'this message never arrives'),
     };
   const left = countUsableSegments(moment);
   const needed = Math.max(minQuorumSize(group.read), minQuorumSize(group.write));
@@ -254,6 +235,7 @@ function actCaption(moment: WriteMoment, act: Act): Caption {
         headline,
         detail: `${describeRecords(moment)} ${describeSuccessor(moment)}`,
         claim: { hasWriter: false },
+        subject: actSubject(moment, act, 'no writer yet'),
       };
     if (left >= needed)
       return {
@@ -261,13 +243,15 @@ function actCaption(moment: WriteMoment, act: Act): Caption {
         headline,
         detail: 'Recovery continues, because it needs only the storage nodes.',
         claim: { hasWriter: false },
+        subject: actSubject(moment, act, 'recovery continues'),
       };
   }
   return {
     id: 'failover.nodes-left',
     headline,
-    detail: `${describeQuorums(moment)} Recovery will have ${left === 0 ? 'none' : spellNumber(left)}.`,
+    detail: `${describeRecoveryQuorums(quorumsOf(moment))} Recovery will have ${left === 0 ? 'none' : spellNumber(left)}.`,
     claim: { liveSegments: { max: left } },
+    subject: actSubject(moment, act, `${left < needed ? 'too few' : 'enough'} nodes to recover`),
   };
 }
 
@@ -280,7 +264,7 @@ function killedWriter({ view, request }: WriteMoment, act: Act): boolean {
   return act.op === 'crash' && act.target === id;
 }
 
-export function failoverCaption(moment: WriteMoment): Caption {
+export function failoverCaption(moment: WriteMoment): StepCaption {
   const { request: write, act, isStuck, view } = moment;
   if (isStuck) return withActResult(moment, stuckCaption(moment), !hasNoWriter(moment));
   if (act && !killedWriter(moment, act)) return actCaption(moment, act);
@@ -294,6 +278,7 @@ export function failoverCaption(moment: WriteMoment): Caption {
           : 'A client has a write, but finds no writer.',
         detail: 'The client retries until a writer has recovered the volume.',
         claim: { hasWriter: false },
+        subject: { parts: ['client'], label: 'waiting for a writer', phrase: 'The client' },
       };
     case 'answered':
       return {
@@ -301,6 +286,7 @@ export function failoverCaption(moment: WriteMoment): Caption {
         headline: 'The client still receives its commit.',
         detail: 'The confirmation left the writer before the crash. Recovery must keep this write.',
         claim: { isCommitted: true },
+        subject: { parts: ['client'], label: 'confirmed despite the crash', phrase: 'The client' },
       };
     case 'launch':
       return {
@@ -309,12 +295,17 @@ export function failoverCaption(moment: WriteMoment): Caption {
         detail:
           'Creating an instance (a database server) takes much longer than promoting a read replica.',
         claim: { hasWriter: false, starting: target ? [target] : [] },
+        subject: {
+          parts: [`machine:${target ?? write.instance}`],
+          label: 'a new instance is created',
+          phrase: 'an instance',
+        },
       };
-    case 'failover':
+    case TAKEOVER.stop:
       return takeoverCaption(moment);
-    case 'recovery':
+    case LOG_END.stop:
       return recoveryCaption(moment);
-    case 'outcome':
+    case WRITE_OUTCOME.stop:
       return outcomeCaption(moment);
     default:
       return writerDownCaption(moment);

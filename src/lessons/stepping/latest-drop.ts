@@ -3,10 +3,14 @@ import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { droppedMessageName } from '../../status/components/droppable.ts';
 import type { Caption, Claim } from '../../text/caption.ts';
 import { capitalize } from '../../text/format.ts';
+import type { PartId } from '../../text/subject.ts';
 
 export const claimDrop = ({ op, target }: DropAct): Claim => ({
   dropped: { kind: op === 'drop-ack' ? 'ack' : 'redo', node: target },
 });
+
+export const droppedPart = ({ op, target }: DropAct): PartId =>
+  `${op === 'drop-ack' ? 'machine' : 'log'}:${target}`;
 
 /**
  * Returns the caption for a message that the user has dropped at this very moment, or null. It is
@@ -27,5 +31,10 @@ export function latestDropCaption(
         ? 'The records stay on its disk, and its next ack reports them too.'
         : 'Gossip can fill the gap. The writer resends records only if they lack a write quorum.',
     claim: claimDrop(act),
+    subject: {
+      parts: [droppedPart(act)],
+      label: act.op === 'drop-ack' ? 'its ack is lost' : 'its redo never arrives',
+      phrase: 'is lost',
+    },
   };
 }

@@ -2,11 +2,13 @@
 
 import { hasLostWriter } from '../../analysis/history/write-lifecycle.ts';
 import type { LossStepKind } from '../../analysis/history/write-losses.ts';
-import type { DropAct } from '../../sim/aurora/intervention.ts';
+import type { Act, DropAct } from '../../sim/aurora/intervention.ts';
 import { minQuorumSize } from '../../sim/aurora/volume/quorum.ts';
-import type { Caption } from '../../text/caption.ts';
 import { formatList, plural, spellCount, spellNumber } from '../../text/format.ts';
-import { describeActResult } from './acts.ts';
+import { partsOf } from '../../text/subject.ts';
+import { GAP_FILLED } from '../step-library/gossip.ts';
+import type { StepCaption } from '../step-library/step.ts';
+import { actSubject, describeActResult } from './acts.ts';
 import { claimDrop } from './latest-drop.ts';
 import { describeHosts, failedHosts, hostOf, type WriteMoment } from './step-moment.ts';
 import {
@@ -53,15 +55,16 @@ export const needsSecondTry = (moment: WriteMoment): boolean =>
   !formsWriteQuorum(moment, expectedAcks(moment));
 
 /** The caption after an act that leaves too few messages for a write quorum. */
-export function delayedCaption(moment: WriteMoment, result: string): Caption {
+export function delayedCaption(moment: WriteMoment, act: Act): StepCaption {
   const count = expectedAcks(moment).length;
   const expected =
     count === 0 ? 'none is' : `only ${spellNumber(count)} ${plural(count, 'is', 'are')}`;
   return {
     id: 'drop.must-wait',
-    headline: `${result}: this write must wait.`,
+    headline: `${describeActResult(moment, act)}: this write must wait.`,
     detail: `It needs ${spellCount(minQuorumSize(moment.group.write), 'ack')}, and ${expected} expected. A resend or gossip has to make up for the rest.`,
     claim: { acks: { max: count }, isDurable: false },
+    subject: actSubject(moment, act, 'too few acks will come'),
   };
 }
 
@@ -85,7 +88,7 @@ const isOwnDrop = ({ request, view }: WriteMoment, { op, target, sentUs }: DropA
   );
 
 /** Says what a drop means for a write that its running writer can still commit, or has committed. */
-export function dropCaption(moment: WriteMoment, act: DropAct): Caption {
+export function dropCaption(moment: WriteMoment, act: DropAct): StepCaption {
   const { request: write, group } = moment;
   const result = describeActResult(moment, act);
   if (!isOwnDrop(moment, act))
@@ -94,8 +97,9 @@ export function dropCaption(moment: WriteMoment, act: DropAct): Caption {
       headline: `${result}.`,
       detail: 'That message was about other redo records than this write’s.',
       claim: claimDrop(act),
+      subject: actSubject(moment, act, 'another write’s message is lost'),
     };
-  if (needsSecondTry(moment)) return delayedCaption(moment, result);
+  if (needsSecondTry(moment)) return delayedCaption(moment, act);
   const effect = describeDrop(moment, act);
   const quorum = spellCount(minQuorumSize(group.write), 'ack');
   return write.isDurable
@@ -104,16 +108,18 @@ export function dropCaption(moment: WriteMoment, act: DropAct): Caption {
         headline: `${result}: this write stays ${write.reply ? 'committed' : 'durable'}.`,
         detail: `${effect} The write already has its ${quorum}.`,
         claim: { isDurable: true },
+        subject: actSubject(moment, act, 'message lost, write still durable'),
       }
     : {
         id: 'drop.can-commit',
         headline: `${result}: this write can still commit.`,
         detail: `${effect} The write needs ${quorum}, and can get ${spellNumber(expectedAcks(moment).length)}.`,
         claim: { isCommitted: false },
+        subject: actSubject(moment, act, 'lost, but the others suffice'),
       };
 }
 
-function filledCaption(moment: WriteMoment): Caption {
+function filledCaption(moment: WriteMoment): StepCaption {
   const { request: write, group } = moment;
   const cause = write.losses?.cause;
   const host = cause && 'segment' in cause ? hostOf(group, cause.segment) : '';
@@ -124,19 +130,26 @@ function filledCaption(moment: WriteMoment): Caption {
       headline: `${host} stores the resent records.`,
       detail: `The commit did not wait for it.${gaps}`,
       claim: { storedOn: [host] },
+      subject: {
+        parts: [`log:${host}`],
+        label: 'resent records stored',
+        phrase: 'the resent records',
+      },
     };
+  const filled = GAP_FILLED.caption({ nodes: [host, hostOf(group, cause.peer)] });
   const how = hasLostWriter(write)
     ? 'Gossip needs no writer, so the write spreads before recovery starts.'
-    : 'Storage nodes compare their logs, and copy what is missing.';
+    : filled.detail;
   return {
     id: 'drop.gossiped',
     headline: `${host} gets the lost records from ${hostOf(group, cause.peer)}, by gossip.`,
     detail: `${how}${gaps}`,
     claim: { storedOn: [host], gossiped: { from: hostOf(group, cause.peer), to: host } },
+    subject: { ...filled.subject, phrase: 'the lost records' },
   };
 }
 
-export function lossStepCaption(moment: WriteMoment, kind: LossStepKind): Caption {
+export function lossStepCaption(moment: WriteMoment, kind: LossStepKind): StepCaption {
   const { request: write, group } = moment;
   const cause = write.losses?.cause;
   if (kind === 'stalled')
@@ -145,6 +158,7 @@ export function lossStepCaption(moment: WriteMoment, kind: LossStepKind): Captio
       headline: `The write waits at ${spellCount(countAcks(moment), 'ack')}.`,
       detail: `It needs ${spellNumber(minQuorumSize(group.write))}, and the other messages were lost. The client has no reply yet.`,
       claim: { acks: countAcks(moment), isCommitted: false },
+      subject: { parts: ['count', 'client'], label: 'waiting for more acks', phrase: 'waits' },
     };
   if (kind === 'resent')
     return {
@@ -153,19 +167,24 @@ export function lossStepCaption(moment: WriteMoment, kind: LossStepKind): Captio
       detail:
         'They have no write quorum yet. A node that already has them just acknowledges again.',
       claim: { batchesSent: { min: 2 } },
+      subject: { parts: ['messages:redo'], label: 'sent again', phrase: 'resends the records' },
     };
   if (cause?.type !== 'gap-found') return filledCaption(moment);
   return {
     id: 'drop.gap-found',
     headline: `${hostOf(group, cause.segment)} finds a gap in its log.`,
-    detail:
-      'A later write’s records have arrived without the ones before them. Its acks add nothing until the gap is filled.',
+    detail: 'Later records have arrived first. Its acks add nothing until the gap is filled.',
     claim: { missingOn: [hostOf(group, cause.segment)] },
+    subject: {
+      parts: [`log:${hostOf(group, cause.segment)}`],
+      label: 'a gap in this log',
+      phrase: 'a gap',
+    },
   };
 }
 
 /** The caption for a committed write whose gap gossip does not fill soon. */
-export function openGapCaption(moment: WriteMoment): Caption {
+export function openGapCaption(moment: WriteMoment): StepCaption {
   const [hosts, failed] = [hostsWithGap(moment), failedHosts(moment)];
   const reason = failed.length > 0 ? `, but ${describeHosts(failed)}` : '';
   return {
@@ -173,6 +192,7 @@ export function openGapCaption(moment: WriteMoment): Caption {
     headline: `The write is committed, but ${nameNodes(hosts)} still ${plural(hosts.length, 'lacks', 'lack')} it.`,
     detail: `Gossip fills a gap only between running nodes that can reach each other${reason}.`,
     claim: { isCommitted: true, missingOn: hosts },
+    subject: { parts: partsOf('log', hosts), label: 'the gap stays open', phrase: 'a gap' },
   };
 }
 

@@ -2,13 +2,25 @@ import type { FollowedRead } from '../../analysis/history/followed-read.ts';
 import type { PageReadLifecycle } from '../../analysis/history/page-read-lifecycle.ts';
 import { rowChangeOf } from '../../analysis/history/row/row-change.ts';
 import { valueInRow } from '../../analysis/history/row/row-value.ts';
-import { findHostView, isNodeReachable, nodeStatus } from '../../status/components/nodes.ts';
-import type { Caption, Clause } from '../../text/caption.ts';
+import {
+  findHostView,
+  findInstanceView,
+  isNodeReachable,
+  nodeStatus,
+} from '../../status/components/nodes.ts';
 import { capitalize, plural, spellCount, spellNumber } from '../../text/format.ts';
-import { actResult, describeActResult, withActResult } from './acts.ts';
+import {
+  nameReader,
+  OLD_PAGE,
+  PAGE_BUILT,
+  PAGE_REQUESTED,
+  PAGE_RETURNED,
+  READ_RETRIED,
+} from '../step-library/read.ts';
+import type { StepCaption } from '../step-library/step.ts';
+import { actResult, actSubject, describeActResult, stuckSubject, withActResult } from './acts.ts';
 import { resultCaption } from './result-caption.ts';
 import { describeHosts, failedHosts, hostOf, type ReadMoment } from './step-moment.ts';
-import { describeRowValue, nameInstance } from './value-text.ts';
 
 /**
  * Describes the applied records. Several records may change one row, so the text counts both
@@ -26,92 +38,56 @@ function describeAppliedRecords({ recordCount, rows, lsnByKey }: PageReadLifecyc
   return changed > 0 ? `${applied}, which changed the ${highlighted}.` : `${applied}.`;
 }
 
-/** Names the node that was asked. The instance's information is not current, so it may be down or behind. */
-function describeAskedNode({ view, group }: ReadMoment, shown: PageReadLifecycle): string {
-  const host = hostOf(group, shown.segment);
-  const node = findHostView(view, host);
-  if (node && !isNodeReachable(node))
-    return `one storage node, ${host}. It has not noticed that ${host} is ${nodeStatus(node).label}.`;
-  const scl = group.segments.find(({ id }) => id === shown.segment)?.scl ?? 0;
-  const isUpToDate = scl >= Math.min(group.pgcl, shown.readPoint);
-  return `one ${isUpToDate ? 'up-to-date ' : ''}storage node, ${host}.`;
-}
+const readerOf = ({ view }: ReadMoment, instance: string) => ({
+  instance,
+  isReplica: findInstanceView(view, instance)?.role === 'replica',
+});
 
-/** Says what the written row holds in the page as it has been reconstructed so far. */
-function describeRow(
-  { request: { write } }: ReadMoment,
-  { rows }: PageReadLifecycle,
-): Clause | null {
+/** Returns what the written row holds in the page as it has been reconstructed so far. */
+function valueIn({ request: { write } }: ReadMoment, { rows }: PageReadLifecycle) {
   const change = write && rowChangeOf(write);
-  if (!change) return null;
-  const row = rows.find(({ key }) => key === change.key);
-  const value = valueInRow(row, change.column);
-  return { text: describeRowValue(value), claim: value ? { showsBuiltValue: value } : {} };
+  if (!change) return undefined;
+  return valueInRow(
+    rows.find(({ key }) => key === change.key),
+    change.column,
+  );
 }
 
-function pageCaption(moment: ReadMoment, { shown: page, steps, attempts }: FollowedRead): Caption {
+function pageCaption(
+  moment: ReadMoment,
+  { shown, steps, attempts, behind }: FollowedRead,
+): StepCaption {
   const { view, group } = moment;
-  const { instance } = page;
-  const recordCount = page.recordCount ?? 0;
-  const host = hostOf(group, page.segment);
-  const reader = nameInstance(view, instance);
-  const row = describeRow(moment, page);
-  const pendingRead = { from: instance, to: host };
-  const served = { node: host, records: recordCount };
-
-  const quorumNote = row ? '' : ' A read quorum is needed only after a crash.';
+  const node = hostOf(group, shown.segment);
+  const request = { ...readerOf(moment, shown.instance), node };
+  const built = { node, records: shown.recordCount ?? 0, value: valueIn(moment, shown) };
   switch (steps.at(-1)?.kind) {
-    case 'retry':
-      return {
-        id: 'read.retry',
-        headline: `${hostOf(group, [...attempts.keys()].at(-2) ?? '')} has not replied, so ${instance} asks ${host}.`,
-        detail: 'Any storage node whose log is up to date can serve the page.',
-        claim: { pendingRead },
-      };
-    case 'asked':
-      return {
-        id: 'read.request',
-        headline: `${reader} needs page ${page.page}.`,
-        detail: `The page is not in its memory, so it asks ${describeAskedNode(moment, page)}`,
-        claim: { pendingRead, requestedPage: page.page },
-      };
-    case 'base':
-      return {
-        id: 'read.old-version',
-        headline: `${host} finds an older version of the page.`,
-        detail: `${row ? `In it, ${row.text}. The` : 'Its'} log holds ${spellCount(recordCount, 'newer redo record')} for this page.`,
-        claim: { served, ...row?.claim },
-      };
-    case 'built':
-      return recordCount === 0
-        ? {
-            id: 'read.up-to-date',
-            headline: `${host} already has the current page.`,
-            detail: 'No redo records need applying.',
-            claim: { served },
-          }
-        : {
-            id: 'read.reconstructed',
-            headline: `${host} reconstructs the page from its redo log.`,
-            detail: row
-              ? `It applied ${spellCount(recordCount, 'redo record')} to the old page, and now ${row.text}.`
-              : describeAppliedRecords(page),
-            claim: { served, ...row?.claim },
-          };
+    case READ_RETRIED.stop: {
+      const previous = hostOf(group, behind ?? [...attempts.keys()].at(-2) ?? '');
+      return READ_RETRIED.caption({ ...request, previous, isBehind: !!behind });
+    }
+    case PAGE_REQUESTED.stop: {
+      const caption = PAGE_REQUESTED.caption({ ...request, page: shown.page });
+      const host = findHostView(view, node);
+      if (!host || isNodeReachable(host)) return caption;
+      const detail = `It asks one storage node, and has not noticed that ${node} is ${nodeStatus(host).label}.`;
+      return { ...caption, detail };
+    }
+    case OLD_PAGE.stop:
+      return OLD_PAGE.caption(built);
+    case PAGE_BUILT.stop:
+      return built.records > 0 && built.value === undefined
+        ? { ...PAGE_BUILT.caption(built), detail: describeAppliedRecords(shown) }
+        : PAGE_BUILT.caption(built);
     default:
-      return {
-        id: 'read.returned',
-        headline: `${reader} receives the page.`,
-        detail: `It tracks which nodes are up to date, so one reply is enough.${quorumNote}`,
-        claim: { served },
-      };
+      return PAGE_RETURNED.caption(request);
   }
 }
 
 const instanceOf = ({ request: { select, page } }: ReadMoment): string =>
   select?.instance ?? page?.shown.instance ?? '';
 
-function stageCaption(moment: ReadMoment): Caption {
+function stageCaption(moment: ReadMoment): StepCaption {
   const { steps, page, select, isAnswered } = moment.request;
   const kind = steps.at(-1)?.kind;
   const instance = instanceOf(moment);
@@ -119,9 +95,10 @@ function stageCaption(moment: ReadMoment): Caption {
   if (kind === 'refused')
     return {
       id: 'read.no-writer',
-      headline: 'The read must wait for a writer.',
-      detail: 'No database server can answer it yet, so the client keeps retrying.',
+      headline: 'The read must wait for a connection.',
+      detail: 'The client retries until a database server accepts it.',
       claim: { isClientWaiting: true },
+      subject: { parts: ['client'], label: 'waiting to connect', phrase: 'The client' },
     };
   if (kind === 'failed')
     return {
@@ -131,21 +108,28 @@ function stageCaption(moment: ReadMoment): Caption {
         select?.reply?.problem ??
         `${instance} can no longer answer, so the client’s wait will end in an error. Storage is unchanged.`,
       claim: select?.reply ? { hasFailedQuery: true } : { unreachable: [instance] },
+      subject: { parts: ['client'], label: 'the read failed', phrase: 'The read' },
     };
   if (page) return pageCaption(moment, page);
-  const reader = nameInstance(moment.view, instance);
+  const reader = nameReader(readerOf(moment, instance));
   return isAnswered
     ? {
         id: 'read.cached',
         headline: `${reader} already has the page.`,
         detail: 'It is cached in its memory, so no storage node is asked.',
         claim: { up: [instance] },
+        subject: {
+          parts: [`machine:${instance}`],
+          label: 'the page is in memory',
+          phrase: 'its memory',
+        },
       }
     : {
         id: 'read.lookup',
         headline: `${reader} looks up the row.`,
         detail: 'It must first find the page that holds it.',
         claim: { up: [instance], isClientWaiting: true },
+        subject: { parts: [`machine:${instance}`], label: 'looking for the row', phrase: reader },
       };
 }
 
@@ -165,7 +149,7 @@ function describeActEffect(moment: ReadMoment): string {
     : 'This read needs only one up-to-date storage node, so it continues.';
 }
 
-function stuckCaption(moment: ReadMoment): Caption {
+function stuckCaption(moment: ReadMoment): StepCaption {
   const { page, steps } = moment.request;
   const failed = failedHosts(moment);
   const cause = failed.length > 0 ? ` ${capitalize(describeHosts(failed))}.` : '';
@@ -180,19 +164,26 @@ function stuckCaption(moment: ReadMoment): Caption {
     headline: 'This read is stuck.',
     detail: reason + cause,
     claim: { unreachable: failed.map(({ id }) => id), isClientWaiting: true },
+    subject: stuckSubject(moment, 'client', 'the read is stuck'),
   };
 }
 
 /** Returns the caption for the followed read's current step. */
-export function readStepCaption(moment: ReadMoment): Caption {
+export function readStepCaption(moment: ReadMoment): StepCaption {
   const { act, isStuck } = moment;
   if (isStuck) return withActResult(moment, stuckCaption(moment));
+  const kind = moment.request.steps.at(-1)?.kind;
+  const label =
+    kind === 'result'
+      ? 'the read is already done'
+      : `the read ${kind === 'failed' ? 'fails' : 'goes on'}`;
   return act
     ? {
         id: 'read.after-act',
         headline: `${describeActResult(moment, act)}.`,
         detail: describeActEffect(moment),
         claim: actResult(moment, act).claim,
+        subject: actSubject(moment, act, label),
       }
     : stageCaption(moment);
 }

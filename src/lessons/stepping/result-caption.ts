@@ -1,8 +1,10 @@
 import { valueInReply } from '../../analysis/history/row/row-read.ts';
 import { hasLostWriter } from '../../analysis/history/write-lifecycle.ts';
-import type { Caption, Clause } from '../../text/caption.ts';
+import type { Clause } from '../../text/caption.ts';
 import { formatCount, spellCount } from '../../text/format.ts';
 import { quoteRowValue } from '../../text/word.ts';
+import { VALUE_READ } from '../step-library/read.ts';
+import type { StepCaption } from '../step-library/step.ts';
 import { readVerdict } from './read-verdict.ts';
 import { hostOf, type ReadMoment } from './step-moment.ts';
 import { nameChange } from './value-text.ts';
@@ -22,7 +24,7 @@ function describeSource({ request: { page, select }, group }: ReadMoment): Claus
   return { text, claim: { served: { node, records: recordCount ?? 0 } } };
 }
 
-function plainCaption(moment: ReadMoment): Caption {
+function plainCaption(moment: ReadMoment): StepCaption {
   const reply = moment.request.select?.reply ?? null;
   const count = reply?.result?.kind === 'rows' ? reply.result.rows.length : 0;
   const value = valueInReply(reply) ?? null;
@@ -33,45 +35,50 @@ function plainCaption(moment: ReadMoment): Caption {
     headline: `The client reads ${result}.`,
     detail: source.text,
     claim: { ...source.claim, ...(count > 1 ? { readRows: count } : { valueRead: value }) },
+    subject: { parts: ['client'], label: `result: ${result}`, phrase: 'The client' },
   };
 }
 
 /** Returns the caption for a result that has reached the client. */
-export function resultCaption(moment: ReadMoment): Caption {
+export function resultCaption(moment: ReadMoment): StepCaption {
   const { write, select } = moment.request;
   const verdict = readVerdict(moment);
   if (!write || !verdict) return plainCaption(moment);
   const valueRead = verdict.value;
   const source = describeSource(moment);
-  const read = `You read ${quoteRowValue(valueRead)}.`;
+  const read = (meaning: string) => VALUE_READ.caption({ value: valueRead, verdict: meaning });
   const wasConfirmed = write.reply?.problem === null;
   const subject = wasConfirmed ? 'The commit' : 'The write';
   switch (verdict.kind) {
-    case 'kept':
+    case 'kept': {
+      const claim = { ...source.claim, valueRead, writtenValue: valueRead };
+      if (!hasLostWriter(write)) return { ...read(''), detail: source.text, claim };
       return {
-        id: hasLostWriter(write) ? 'result.survived' : 'result.kept',
-        headline: hasLostWriter(write) ? `${read} ${subject} survived.` : read,
-        detail: source.text,
-        claim: { ...source.claim, valueRead, writtenValue: valueRead },
+        ...read(`${subject} survived`),
+        id: 'result.survived',
+        detail:
+          'The crash took the writer’s memory, but the logs were enough. The log is the database.',
+        claim,
       };
+    }
     case 'overwritten':
       return {
+        ...read('A later write changed the row'),
         id: 'result.overwritten',
-        headline: `${read} A later write changed the row.`,
         detail: `The application has kept writing since it sent ${nameChange(write)}.`,
         claim: { valueRead },
       };
     case 'lagging':
       return {
+        ...read(`${select?.instance} is behind the writer`),
         id: 'result.lagging',
-        headline: `${read} ${select?.instance} is behind the writer.`,
         detail: `It had not applied ${nameChange(write)} yet. That is replica lag, and not a lost write.`,
         claim: { valueRead, replica: select?.instance, isAnnulled: false },
       };
     case 'lost':
       return {
+        ...read(`${subject} was lost`),
         id: wasConfirmed ? 'result.commit-lost' : 'result.write-lost',
-        headline: `${read} ${subject} was lost.`,
         detail: wasConfirmed
           ? `The writer confirmed ${nameChange(write)}, but recovery did not find it.`
           : `The writer never confirmed ${nameChange(write)}, so the client must send it again.`,

@@ -12,17 +12,10 @@ import {
   type WriteLifecycle,
   type WriteStepKind,
 } from '../../analysis/history/write-lifecycle.ts';
-import { minQuorumSize } from '../../sim/aurora/volume/quorum.ts';
-import {
-  type AnyMoment,
-  type CoalescingMoment,
-  isReadMoment,
-  isWriteMoment,
-  type ReadMoment,
-  type WriteMoment,
-} from './step-moment.ts';
+import { actionAtEnd } from './end-action.ts';
+import { isMinor, READ_STEPS, WRITE_STEPS } from './library-step.ts';
+import { type AnyMoment, isReadMoment, isWriteMoment, type ReadMoment } from './step-moment.ts';
 import { isReadersWrite, readBackAct } from './word-acts.ts';
-import { countAcks } from './write-acks.ts';
 
 /** One entry in the list of steps below the picture. */
 export interface StepListItem {
@@ -61,11 +54,9 @@ const READ_LABELS: Readonly<Record<SelectStepKind, string>> = {
   failed: 'Read failed',
 };
 
-const COALESCING_LABELS = {
-  waiting: 'In the log',
-  coalesced: 'In the page',
-  discarded: 'Record discarded',
-};
+const REOPENED_LABEL = 'Reopened';
+const ON_DISK_LABEL = 'Page on disk';
+const READ_BACK_LABELS = [READ_LABELS.built, READ_LABELS.result];
 
 const FAILURE_STEPS: readonly string[] = ['refused', 'stalled', 'gap', 'writer-down', 'failed'];
 const FAILOVER_STEPS: readonly WriteStepKind[] = ['failover', 'recovery', 'outcome'];
@@ -80,18 +71,22 @@ function toItems<K extends string>(
   ahead: readonly K[],
   stuckAt: K | undefined,
   labels: Readonly<Record<K, string>>,
+  isSkipped: (kind: K) => boolean,
 ): readonly StepListItem[] {
   const reached = taken.filter((kind, k) => taken.lastIndexOf(kind) === k && !ahead.includes(kind));
+  const current = stuckAt ?? taken.at(-1);
   const stateOf = (kind: K): StepListItem['state'] => {
     if (kind === stuckAt) return 'stuck';
     if (ahead.includes(kind)) return 'ahead';
     return FAILURE_STEPS.includes(kind) ? 'failure' : 'reached';
   };
-  return [...reached, ...ahead].map((kind) => ({
-    label: labels[kind],
-    state: stateOf(kind),
-    isCurrent: kind === (stuckAt ?? taken.at(-1)),
-  }));
+  return [...reached, ...ahead]
+    .filter((kind) => kind === current || !isSkipped(kind))
+    .map((kind) => ({
+      label: labels[kind],
+      state: stateOf(kind),
+      isCurrent: kind === current,
+    }));
 }
 
 function writeStepsAhead(write: WriteLifecycle): readonly WriteStepKind[] {
@@ -112,9 +107,8 @@ function expectsReadBack(write: WriteLifecycle): boolean {
   return awaitsChange || readBackAct(write, write.instance) !== null;
 }
 
-function writeStepList(moment: WriteMoment, isBrief: boolean): readonly StepListItem[] {
-  const { request: write, group, isStuck } = moment;
-  // There is space for only one step about a dropped message, so earlier ones are left out.
+function writeItems(write: WriteLifecycle, isStuck: boolean): readonly StepListItem[] {
+  // Only the latest step about a dropped message is listed.
   const lastLoss = write.steps.findLast(({ kind }) => isLossStep(kind));
   const taken = write.steps
     .filter((step) => step === lastLoss || !isLossStep(step.kind))
@@ -122,46 +116,55 @@ function writeStepList(moment: WriteMoment, isBrief: boolean): readonly StepList
   const ahead = writeStepsAhead(write);
   const pending = taken.at(-1) === 'recovery' ? 'recovery' : ahead[0];
   const stuckAt = isStuck ? pending : undefined;
-  const needed = minQuorumSize(group.write);
-  const labels = { ...WRITE_LABELS, ...(isBrief && { asked: 'Memory', sent: 'Sent' }) };
+  const labels = { ...WRITE_LABELS };
   if (write.recovery?.instance === write.instance) labels.failover = 'Restart';
-  if (!isBrief && !lastLoss && stuckAt === 'durable')
-    labels.durable = `Quorum: ${countAcks(moment)} of ${needed} acks`;
-  if (write.isConfirmed) labels.outcome = 'Reopened';
+  if (write.isConfirmed) labels.outcome = REOPENED_LABEL;
   if (write.isAccepted && write.records.length === 0) labels.asked = 'Query';
-  const items = toItems(taken, ahead, stuckAt, labels);
-  return expectsReadBack(write)
-    ? [...items, { label: isBrief ? 'Read' : 'Read back', state: 'ahead', isCurrent: false }]
-    : items;
+  return toItems(taken, ahead, stuckAt, labels, (kind) => isMinor(WRITE_STEPS, kind, write));
 }
 
-function readStepList({ request, isStuck }: ReadMoment, isBrief: boolean): readonly StepListItem[] {
-  const { steps, page, select } = request;
-  const taken = steps.map(({ kind }) => kind);
+function readItems({ request, isStuck }: ReadMoment): readonly StepListItem[] {
+  const { steps, page, select, write } = request;
   const ahead: SelectStepKind[] = page ? PAGE_READ_STAGES.slice(page.shown.stages.length) : [];
   if (select) ahead.push('result');
-  const labels = {
-    ...READ_LABELS,
-    ...(isBrief && { base: 'Old page', built: 'Applied', returned: 'Returned' }),
-    ...(page?.shown.recordCount === 0 && { built: 'Up to date' }),
-  };
   return toItems(
-    taken,
+    steps.map(({ kind }) => kind),
     isSelectFinished(request) ? [] : ahead,
     isStuck ? ahead[0] : undefined,
-    labels,
+    { ...READ_LABELS, ...(page?.shown.recordCount === 0 && { built: 'Up to date' }) },
+    (kind) => isMinor(READ_STEPS, kind, write),
   );
 }
 
-function coalescingStepList({ request, isStuck }: CoalescingMoment): readonly StepListItem[] {
-  const taken = request.steps.flatMap(({ kind }) => (kind === 'timeout' ? [] : [kind]));
-  const ahead = after(['waiting', 'coalesced', 'discarded'] as const, taken.at(-1));
-  const isStalled = isStuck || taken.length < request.steps.length;
-  return toItems(taken, ahead, isStalled ? ahead[0] : undefined, COALESCING_LABELS);
-}
+const itemsOf = (labels: readonly string[], state: StepListItem['state']): StepListItem[] =>
+  labels.map((label) => ({ label, state, isCurrent: false }));
 
-/** Returns the steps taken so far, followed by those expected if nothing else fails. */
-export function stepList(moment: AnyMoment, isBrief: boolean): readonly StepListItem[] {
-  if (isWriteMoment(moment)) return writeStepList(moment, isBrief);
-  return isReadMoment(moment) ? readStepList(moment, isBrief) : coalescingStepList(moment);
+/**
+ * Returns the steps taken so far, followed by those that the main button leads to. The list runs from
+ * the write to its page on disk, so that progress does not start over with each request.
+ */
+export function stepList(moment: AnyMoment): readonly StepListItem[] {
+  if (isWriteMoment(moment)) {
+    const write = moment.request;
+    const hasCrashed = write.isAccepted && hasLostWriter(write);
+    const crash = hasCrashed ? [] : [WRITE_LABELS['writer-down'], REOPENED_LABEL];
+    const later = expectsReadBack(write) ? [...crash, ...READ_BACK_LABELS, ON_DISK_LABEL] : [];
+    return [...writeItems(write, moment.isStuck), ...itemsOf(later, 'ahead')];
+  }
+  const { write } = moment.request;
+  const written = write
+    ? writeItems(write, false).map((item) => ({ ...item, isCurrent: false }))
+    : [];
+  if (isReadMoment(moment)) {
+    const later = actionAtEnd(moment) === 'resume' ? [] : [ON_DISK_LABEL];
+    return [...written, ...readItems(moment), ...itemsOf(later, 'ahead')];
+  }
+  const isStalled =
+    moment.isStuck ||
+    moment.request.steps.some(({ kind }) => kind === 'timeout' || kind === 'annulled');
+  return [
+    ...written,
+    ...itemsOf(READ_BACK_LABELS, 'reached'),
+    { label: ON_DISK_LABEL, state: isStalled ? 'stuck' : 'reached', isCurrent: true },
+  ];
 }

@@ -10,13 +10,15 @@ import {
 import { type Act, isDropAct } from '../../sim/aurora/intervention.ts';
 import { minQuorumSize } from '../../sim/aurora/volume/quorum.ts';
 import { spellOrdinal } from '../../status/components/ordinals.ts';
-import type { Caption } from '../../text/caption.ts';
 import { capitalize, formatList, plural, spellCount, spellNumber } from '../../text/format.ts';
-import { quoteWord } from '../../text/word.ts';
+import type { StepCaption } from '../step-library/step.ts';
+import { COMMITTED, IN_MEMORY, QUORUM, REDO_SENT, STORED } from '../step-library/write.ts';
 import {
+  actSubject,
   describeActResult,
   isInstanceAct,
   stepActKind,
+  stuckSubject,
   withActClaim,
   withActResult,
 } from './acts.ts';
@@ -31,7 +33,7 @@ import {
 } from './loss-captions.ts';
 import { hasNoWriter } from './remedy.ts';
 import { describeHosts, failedHosts, hostOf, type WriteMoment } from './step-moment.ts';
-import { nameChange } from './value-text.ts';
+import { wordOf } from './value-text.ts';
 import { isReadersWrite } from './word-acts.ts';
 import {
   countAcks,
@@ -46,91 +48,74 @@ function statementKindText({ text }: WriteLifecycle): string {
   return `${/^[IU]/.test(verb) ? 'an' : 'a'} ${verb}`;
 }
 
-function quorumCaption(moment: WriteMoment): Caption {
-  const { request: write, group } = moment;
-  const { acked: all = [], quorumAcks: acked = all, gossiped = [] } = progressInGroup(moment) ?? {};
-  const headline = `${capitalize(spellCount(acked.length, 'ack'))}: the write is durable.`;
-  const quorum = `${capitalize(spellNumber(acked.length))} of ${spellNumber(group.copies)} nodes have acknowledged ${nameChange(write)}, which makes a write quorum.`;
-  const base = { id: 'step.quorum', headline, claim: { acks: acked.length, isDurable: true } };
-  const last = acked.at(-1);
-  if (last && gossiped.includes(last))
-    return { ...base, detail: `${hostOf(group, last)} caught up by gossip. ${quorum}` };
-  // A dropped message's ack does not arrive later.
-  if (write.losses) return { ...base, detail: quorum };
-  const pending = possibleAcks(moment).length - all.length;
-  const later = plural(pending, 'ack arrives', `${spellNumber(pending)} acks arrive`);
-  const detail = pending > 0 ? `${quorum} The last ${later} later.` : quorum;
-  return { ...base, detail, claim: { ...base.claim, laterAcks: pending } };
+function quorumCaption(moment: WriteMoment): StepCaption {
+  const { group } = moment;
+  const { acked = [], quorumAcks = acked, gossiped = [] } = progressInGroup(moment) ?? {};
+  const caption = QUORUM.caption({
+    acked: quorumAcks.map((id) => hostOf(group, id)),
+    copies: group.copies,
+  });
+  const last = quorumAcks.at(-1);
+  return last && gossiped.includes(last)
+    ? { ...caption, detail: `${hostOf(group, last)} caught up by gossip. ${caption.detail}` }
+    : caption;
 }
 
-function inMemoryCaption(write: WriteLifecycle): Caption {
-  const change = rowChangeOf(write);
-  if (!change)
-    return {
-      id: 'step.statement',
-      headline: `${isReadersWrite(write) ? 'You send' : 'A client sends'} ${statementKindText(write)} to the writer.`,
-      detail: 'The writer needs the row in its memory before it can change it.',
-      claim: { batchesSent: 0 },
-    };
-  const { before, after } = change;
-  const verb = after === null ? 'deleted' : 'replaced';
-  const effect = before === null ? 'added the row to' : `${verb} ${quoteWord(before)} in`;
+function inMemoryCaption(write: WriteLifecycle): StepCaption {
+  const { instance: writer, text: sql } = write;
+  if (rowChangeOf(write)) return { ...IN_MEMORY.caption({ word: wordOf(write), writer }), sql };
   return {
-    id: 'step.in-memory',
-    headline: `${capitalize(nameChange(write))} is only in the writer’s memory.`,
-    detail: `The writer, a database server, ran ${statementKindText(write)} that ${effect} a page: a 16 KB block of rows.`,
-    claim: { writtenValue: after, segmentsWithWrite: 0 },
-  };
-}
-
-function commitCaption(moment: WriteMoment): Caption {
-  const { request: write, view } = moment;
-  const change = rowChangeOf(write);
-  const isOnlyInLog =
-    change && view.groups.every((group) => segmentsWithPage(change, group).length === 0);
-  return {
-    id: 'step.committed',
-    headline: `${capitalize(nameChange(write))} is committed${isOnlyInLog ? ', but no page on disk has it' : ''}.`,
-    detail: `The logs have it, and the client waited only for a write quorum.${describeGaps(moment)}`,
-    claim: {
-      isCommitted: true,
-      ...(isOnlyInLog && { pagesWithChange: { page: change.page, lsn: change.lsn, disks: 0 } }),
+    id: 'step.statement',
+    headline: `${isReadersWrite(write) ? 'You send' : 'A client sends'} ${statementKindText(write)} to the writer.`,
+    detail: 'The writer needs the row in its memory before it can change it.',
+    sql,
+    claim: { batchesSent: 0 },
+    subject: {
+      parts: [`machine:${writer}`, 'client'],
+      label: 'the statement arrives',
+      phrase: 'the writer',
     },
   };
 }
 
-function stageCaption(moment: WriteMoment): Caption {
+function storedCaption(moment: WriteMoment): StepCaption {
   const { request: write, group } = moment;
+  const caption = STORED.caption({ word: wordOf(write), node: write.storedBy ?? '' });
+  const scl = group.segments.find(({ host }) => host === write.storedBy)?.scl ?? Infinity;
+  return scl < (progressInGroup(moment)?.lastLsn ?? 0)
+    ? { ...caption, detail: 'Its log has an earlier gap, so this ack does not count yet.' }
+    : caption;
+}
+
+function commitCaption(moment: WriteMoment): StepCaption {
+  const { request: write, view } = moment;
+  const change = rowChangeOf(write);
+  const isOnlyInLog =
+    change && view.groups.every((group) => segmentsWithPage(change, group).length === 0);
+  const caption = COMMITTED.caption({
+    word: wordOf(write),
+    onlyInLog: isOnlyInLog ? change : null,
+  });
+  return { ...caption, detail: caption.detail + describeGaps(moment) };
+}
+
+function stageCaption(moment: WriteMoment): StepCaption {
+  const { request: write } = moment;
   switch (write.steps.at(-1)?.kind) {
-    case 'asked':
+    case IN_MEMORY.stop:
       return inMemoryCaption(write);
-    case 'sent':
-      return {
-        id: 'step.sent',
-        headline: 'Only the change leaves the writer.',
-        detail: `${capitalize(spellCount(write.records.length, 'redo record'))} carry ${nameChange(write)}, how to undo it, and the commit. The page is never sent.`,
-        claim: { batchesSent: { min: 1 } },
-      };
-    case 'stored': {
-      const scl = group.segments.find(({ host }) => host === write.storedBy)?.scl ?? Infinity;
-      return {
-        id: 'step.stored',
-        headline: `${write.storedBy} writes the records to disk, then acknowledges.`,
-        detail:
-          scl < (progressInGroup(moment)?.lastLsn ?? 0)
-            ? 'Its log has an earlier gap, so this ack does not count yet.'
-            : `This ack promises that ${nameChange(write)} is in its log, and will survive a power failure.`,
-        claim: { persistedBy: write.storedBy ?? undefined },
-      };
-    }
-    case 'durable':
+    case REDO_SENT.stop:
+      return REDO_SENT.caption({ word: wordOf(write) });
+    case STORED.stop:
+      return storedCaption(moment);
+    case QUORUM.stop:
       return quorumCaption(moment);
     default:
       return commitCaption(moment);
   }
 }
 
-function stuckCaption(moment: WriteMoment): Caption {
+function stuckCaption(moment: WriteMoment): StepCaption {
   const { request: write, group, status } = moment;
   const failed = failedHosts(moment);
   if (
@@ -144,6 +129,7 @@ function stuckCaption(moment: WriteMoment): Caption {
         ? status.headline
         : 'It is waiting for a lock, a page or a COMMIT.',
       claim: { isClientWaiting: true },
+      subject: stuckSubject(moment, 'client', 'the write is stuck'),
     };
   const unreachable = failed.map(({ id }) => id);
   if (write.commitLsn === null)
@@ -152,6 +138,7 @@ function stuckCaption(moment: WriteMoment): Caption {
       headline: 'This write is stuck before its commit record.',
       detail: `The writer is waiting for storage, but ${describeHosts(failed)}.`,
       claim: { unreachable, isDurable: false },
+      subject: stuckSubject(moment, 'client', 'stuck: waiting for storage'),
     };
   const [acks, needed] = [countAcks(moment), minQuorumSize(group.write)];
   const headline = `This write is stuck ${acks > 0 ? `at ${spellCount(acks, 'ack')}` : 'with no acks'}.`;
@@ -161,6 +148,7 @@ function stuckCaption(moment: WriteMoment): Caption {
       headline,
       detail: `A node must fill the gaps in its log by gossip before its ack counts, but ${describeHosts(failed)}.`,
       claim: { acks, unreachable },
+      subject: stuckSubject(moment, 'count', 'stuck: logs have gaps'),
     };
   const missing = needed > acks + 1 ? spellNumber(needed) : `a ${spellOrdinal(acks + 1)}`;
   return {
@@ -168,11 +156,12 @@ function stuckCaption(moment: WriteMoment): Caption {
     headline,
     detail: `It needs ${missing} for a write quorum, but ${describeHosts(failed)}. Waiting loses no committed write.`,
     claim: { acks, unreachable, writeQuorum: needed },
+    subject: stuckSubject(moment, 'count', 'stuck: too few acks'),
   };
 }
 
 /** Says whether the write can still collect a quorum of acks. */
-function prospectsCaption(moment: WriteMoment, result: string, act: Act): Caption {
+function prospectsCaption(moment: WriteMoment, result: string, act: Act): StepCaption {
   const possible = possibleAcks(moment);
   const writeQuorum = minQuorumSize(moment.group.write);
   const needs = `The write quorum needs ${spellCount(writeQuorum, 'ack')}`;
@@ -189,19 +178,21 @@ function prospectsCaption(moment: WriteMoment, result: string, act: Act): Captio
       headline: `${result}: this write will stall.`,
       detail: `${needs}, but ${count === 0 ? 'no node can send one.' : `only ${supply}`}`,
       claim: { missingSegments: { min: 1 } },
+      subject: actSubject(moment, act, 'too few left to commit'),
     };
-  if (needsSecondTry(moment)) return delayedCaption(moment, result);
+  if (needsSecondTry(moment)) return delayedCaption(moment, act);
   const verdict = stepActKind(act) === 'fault' ? 'can still commit' : 'can continue';
   return {
     id: 'step.can-commit',
     headline: `${result}: this write ${verdict}.`,
     detail: `${needs}, and ${supply}`,
     claim: { writeQuorum, isCommitted: false },
+    subject: actSubject(moment, act, `the write ${verdict}`),
   };
 }
 
 /** Says what the user's act means for this write. */
-function actCaption(moment: WriteMoment, act: Act): Caption {
+function actCaption(moment: WriteMoment, act: Act): StepCaption {
   const { request: write } = moment;
   const result = describeActResult(moment, act);
   const canCommit = write.isDurable || formsWriteQuorum(moment, possibleAcks(moment));
@@ -213,11 +204,12 @@ function actCaption(moment: WriteMoment, act: Act): Caption {
       detail:
         'Only storage nodes count toward the write quorum. A commit never waits for a replica.',
       claim: { isCommitted: write.isConfirmed },
+      subject: actSubject(moment, act, 'a commit needs no replica'),
     };
   return (write.isDurable ? durableCaption : prospectsCaption)(moment, result, act);
 }
 
-function durableCaption(moment: WriteMoment, result: string, act: Act): Caption {
+function durableCaption(moment: WriteMoment, result: string, act: Act): StepCaption {
   const { request: write, group } = moment;
   const copies = spellCount(progressInGroup(moment)?.stored.length ?? 0, 'disk');
   const stays = `stays ${write.reply ? 'committed' : 'durable'}`;
@@ -228,6 +220,7 @@ function durableCaption(moment: WriteMoment, result: string, act: Act): Caption 
       headline: `${result}: this write ${stays}.`,
       detail,
       claim: { isDurable: true },
+      subject: actSubject(moment, act, `the write ${stays}`),
     };
   const left = group.healthy === 0 ? 'No nodes' : capitalize(spellCount(group.healthy, 'node'));
   return {
@@ -235,11 +228,12 @@ function durableCaption(moment: WriteMoment, result: string, act: Act): Caption 
     headline: `${left} left: writes stop, but this one ${stays}.`,
     detail,
     claim: { isDurable: true, liveSegments: group.healthy, canWrite: false },
+    subject: stuckSubject(moment, 'records', 'still on disk'),
   };
 }
 
 /** Returns the caption for the followed write's current step. */
-export function writeStepCaption(moment: WriteMoment): Caption {
+export function writeStepCaption(moment: WriteMoment): StepCaption {
   const { request: write, act } = moment;
   const outcome = writeOutcome(write);
   const prefix = act ? `${describeActResult(moment, act)}. ` : '';
@@ -249,6 +243,7 @@ export function writeStepCaption(moment: WriteMoment): Caption {
       headline: `${prefix}This statement changed no row.`,
       detail: 'There is nothing to commit.',
       claim: { batchesSent: 0 },
+      subject: { parts: ['client'], label: 'no row changed', phrase: 'This statement' },
     };
   if (outcome === 'failed')
     return {
@@ -256,11 +251,12 @@ export function writeStepCaption(moment: WriteMoment): Caption {
       headline: `${prefix}This write failed, and changed nothing.`,
       detail: write.reply?.problem ?? '',
       claim: { isCommitted: false },
+      subject: { parts: ['client'], label: 'the write failed', phrase: 'This write' },
     };
   return withActClaim(moment, progressCaption(moment));
 }
 
-function progressCaption(moment: WriteMoment): Caption {
+function progressCaption(moment: WriteMoment): StepCaption {
   const { request: write, act, isStuck } = moment;
   const kind = write.steps.at(-1)?.kind;
   if (isLossStep(kind) && !act && !isStuck) return lossStepCaption(moment, kind);

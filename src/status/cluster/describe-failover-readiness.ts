@@ -43,9 +43,9 @@ export function describeFailoverReadiness(view: ClusterView): ClusterStatus | nu
   const downInstance = instances.find(isDownOrDestroyed);
   if (!downInstance || runningReplicas(view).length > 0) return null;
   const detail = 'A failover would have to create a new instance, which takes longer.';
-  // Label the instance by its ID, because the default label calls W "the writer" even after it has
-  // lost that role.
-  const action = { ...suggestRestart(downInstance.id), label: `Restart ${downInstance.id}` };
+  // The default label calls W "the writer" even after it has lost that role.
+  const { id } = downInstance;
+  const action = { ...suggestRestart(id), label: `Restart ${id === 'W' ? 'the old writer' : id}` };
   return {
     ...base,
     id: 'status.no-replica',

@@ -88,6 +88,9 @@ function mountStage(
   mountSeekProgressBanner(player);
   installTermPopover(player, { appUrl: browserUrl.base(), opensNewTab: true });
   const notifier = new EmbedNotifier(player, () => stage.says, problems);
+  // The parent page also receives the stages at which a press does not stop.
+  const { stepper } = playerHandle;
+  stepper.subscribe(() => stepper.isPlayingThrough() && notifier.flush());
   // A click can change the caption without changing the player's position.
   new MutationObserver(() => notifier.scheduleFlush()).observe(headline, { childList: true });
   listenForEmbedRequests(createEmbedCommands(player, notifier));

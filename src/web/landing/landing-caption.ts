@@ -1,4 +1,5 @@
 import type { GroupQuorumStatus } from '../../analysis/history/group-status.ts';
+import { nodesLeftText, WRITES_CONTINUE, WRITES_STOP } from '../../lessons/step-library/outage.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { classifyStorage, restartingHostIds } from '../../status/cluster/classify.ts';
 import { describeWaitingWrites } from '../../status/cluster/describe-waiting-writes.ts';
@@ -12,6 +13,7 @@ import { laggingSegments } from '../../status/components/segment-lag.ts';
 import { downZoneIds, hasRunningInstance, zoneStatus } from '../../status/components/zones.ts';
 import type { Clause } from '../../text/caption.ts';
 import { formatList, plural, spellCount, spellNumber } from '../../text/format.ts';
+import { partsOf } from '../../text/subject.ts';
 import {
   type CaptionContext,
   claimNodesLeft,
@@ -19,10 +21,11 @@ import {
   type LandingCaption,
   makeCaption,
   NO_CURRENT_NODE_TEXT,
-  nodesLeftText,
+  outageOf,
+  pointAt,
   restartPrompt,
 } from './captions/caption-parts.ts';
-import { catchUpCaption, reopenedCaption } from './captions/healing-captions.ts';
+import { catchUpCaption, gapsCaption, reopenedCaption } from './captions/healing-captions.ts';
 import {
   describeZoneInstances,
   failoverCaption,
@@ -61,8 +64,11 @@ function introCaption(context: CaptionContext): LandingCaption {
     return makeCaption(
       'cluster.healthy',
       { liveSegments: copies, writeQuorum },
-      `Aurora ${sends}.`,
-      'A record is one change. Four copies make it durable.',
+      context.isHome ? 'Write a word. Crash the database. Read it back.' : `Aurora ${sends}.`,
+      context.isHome
+        ? 'Aurora sends each change to six storage nodes, and commits when four have it.'
+        : 'A record is one change. Four copies make it durable.',
+      undefined,
       kill,
     );
   return makeCaption(
@@ -70,6 +76,7 @@ function introCaption(context: CaptionContext): LandingCaption {
     { copies, writeQuorum },
     `What if the write quorum were ${writeQuorum} of ${copies}?`,
     `The writer ${sends} and commits after ${acks}.`,
+    undefined,
     canQuorumsBeDisjoint(context.quorumStatus)
       ? `Kill any ${spellCount(writeQuorum, 'node')}.`
       : kill,
@@ -84,6 +91,7 @@ const staleNodesCaption = (status: GroupQuorumStatus): LandingCaption | null =>
         { hasCurrentSegment: false },
         NO_CURRENT_NODE_TEXT,
         'Gossip cannot copy them from the failed nodes.',
+        pointAt('the latest writes are missing', 'logs'),
         'Kill the writer.',
       )
     : null;
@@ -109,17 +117,12 @@ function nodeRecoveryCaption(
       { restartingNodes: restartingHostIds(view) },
       `${formatNodesWithVerb(restartingHostIds(view))} restarting.`,
       `${writeStatus} Playback skips the wait.`,
+      pointAt('restarting', ...partsOf('machine', restartingHostIds(view))),
     );
   // Gossip cannot bring a node up to date unless a reachable peer is.
   if (!quorumStatus.readsOk) return staleNodesCaption(quorumStatus);
   if (context.healing !== undefined) return catchUpCaption(context, writeStatus);
-  if (behind.length === 0) return null;
-  return makeCaption(
-    'cluster.catching-up',
-    { up: behind },
-    `${formatNodesWithVerb(behind)} catching up by gossip.`,
-    writeStatus,
-  );
+  return behind.length > 0 ? gapsCaption(behind, writeStatus) : null;
 }
 
 /**
@@ -135,7 +138,7 @@ function partitionCaption(context: CaptionContext): LandingCaption | null {
   const [first] = partitioned;
   if (!first) return null;
   const isZone = partitioned.length === 2 && partitioned.every(({ az }) => az === first.az);
-  const subject = isZone
+  const names = isZone
     ? `Availability Zone ${first.az} is`
     : formatNodesWithVerb(partitioned.map(({ id }) => id));
   return makeCaption(
@@ -145,8 +148,13 @@ function partitionCaption(context: CaptionContext): LandingCaption | null {
       liveSegments: quorumStatus.reachable,
       canWrite: quorumStatus.writesOk,
     },
-    `${subject} partitioned: ${writeStatusText(quorumStatus)}.`,
+    `${names} partitioned: ${writeStatusText(quorumStatus)}.`,
     `The writer can reach ${spellCount(quorumStatus.reachable, 'node')}. ${writeQuorumText(quorumStatus)}`,
+    pointAt(
+      `partitioned: ${writeStatusText(quorumStatus)}`,
+      ...partitioned.map(({ id }) => `machine:${id}` as const),
+      'count',
+    ),
     `${clickVerb(context)} ${partitioned.length > 1 ? 'a partitioned node' : first.id} to reconnect it.`,
   );
 }
@@ -176,7 +184,12 @@ function lastRestarted({ interventions, group }: CaptionContext): Clause | null 
 function degradedCaption(context: CaptionContext): LandingCaption {
   const { view, group, quorumStatus } = context;
   const { reachable, writeQuorum } = quorumStatus;
-  const rule = writeQuorumText(quorumStatus);
+  const zone = findOnlyDownZone(view);
+  const {
+    headline: continues,
+    detail: rule,
+    subject,
+  } = WRITES_CONTINUE.caption({ ...outageOf(context), zone });
   const claim = { ...claimNodesLeft(reachable, true), writeQuorum };
   const restarted = lastRestarted(context);
   if (restarted) {
@@ -186,10 +199,10 @@ function degradedCaption(context: CaptionContext): LandingCaption {
       { ...claim, ...restarted.claim, keepsCommits: true },
       headline,
       `${nodesUpText(reachable)} ${rule}`,
+      subject,
       restartPrompt(context),
     );
   }
-  const continues = `${nodesLeftText(reachable)}: writes continue.`;
   if (reachable === writeQuorum && canQuorumsBeDisjoint(quorumStatus)) {
     const members = view.hosts.filter(({ id }) => group.segments.some(({ host }) => host === id));
     const ids = (isUp: boolean) =>
@@ -200,28 +213,29 @@ function degradedCaption(context: CaptionContext): LandingCaption {
       { ...claim, up: ids(true), unreachable: ids(false) },
       continues,
       'The other nodes miss these writes.',
+      subject,
       prompt,
     );
   }
-  const zone = findOnlyDownZone(view);
   if (zone !== null) {
     const instances = describeZoneInstances(view, zone);
-    const headline = `Availability Zone ${zone} is down: writes continue.`;
     return makeCaption(
       'cluster.zone-down',
       { ...claim, zoneDown: zone, ...instances?.claim },
-      headline,
+      continues,
       `${nodesUpText(reachable)} ${instances?.text ?? rule}`,
+      subject,
       'Kill one more.',
     );
   }
   if (reachable > writeQuorum)
-    return makeCaption('cluster.nodes-down', claim, continues, rule, 'Kill another.');
+    return makeCaption('cluster.nodes-down', claim, continues, rule, subject, 'Kill another.');
   return makeCaption(
     'cluster.bare-quorum',
     claim,
     `${nodesLeftText(reachable)}: just enough for a write quorum.`,
     `Every write now waits for the slowest of the ${spellNumber(reachable)}.`,
+    { ...subject, label: `${reachable} left: just enough`, phrase: 'just enough' },
     'Kill one more.',
   );
 }
@@ -234,6 +248,7 @@ function writesStoppedCaption(context: CaptionContext): LandingCaption {
   const { reachable, copies, readQuorum, readsOk } = context.quorumStatus;
   const prompt = restartPrompt(context);
   const claim = claimNodesLeft(reachable, false);
+  const { headline, detail, subject } = WRITES_STOP.caption(outageOf(context));
   const cachedOnly = 'Only pages already in a buffer cache can be read.';
   if (reachable === 0)
     return makeCaption(
@@ -241,15 +256,16 @@ function writesStoppedCaption(context: CaptionContext): LandingCaption {
       { liveSegments: 0, canWrite: false },
       `All ${spellNumber(copies)} nodes are down.`,
       cachedOnly,
+      pointAt('no storage left', 'nodes'),
       prompt,
     );
   if (!readsOk) {
-    const detail = `No running node has the latest writes. ${cachedOnly}`;
     return makeCaption(
       'cluster.no-current-node',
       { ...claim, hasCurrentSegment: false, showsDurable: false },
-      `${nodesLeftText(reachable)}: writes stop.`,
-      detail,
+      headline,
+      `No running node has the latest writes. ${cachedOnly}`,
+      subject,
       prompt,
     );
   }
@@ -258,15 +274,16 @@ function writesStoppedCaption(context: CaptionContext): LandingCaption {
       'cluster.below-read-quorum',
       { ...claim, hasCurrentSegment: true, readQuorum },
       `${nodesLeftText(reachable)}: only reads still work.`,
-      `A read asks one up-to-date node. Crash recovery would need a read quorum of ${spellNumber(readQuorum)} to find every commit.`,
+      `A read asks one up-to-date node. Crash recovery would need a read quorum of ${spellNumber(readQuorum)}.`,
+      { ...subject, label: `${reachable} left: reads only`, phrase: 'only reads' },
       prompt,
     );
-  const detail = `Nothing is lost. A read quorum (${readQuorum} of ${copies}) still has every committed write.`;
   return makeCaption(
     'cluster.writes-stop',
     { ...claim, hasCurrentSegment: true, readQuorum, showsDurable: false },
-    `${nodesLeftText(reachable)}: writes stop.`,
+    headline,
     detail,
+    subject,
     prompt,
   );
 }
@@ -280,9 +297,19 @@ function waitingWritesCaption({ view, group }: CaptionContext): LandingCaption |
       { hasWriter: true, missingSegments: 0 },
       'Links to storage are cut: writes stop.',
       'Too few acks reach the writer for a write quorum.',
+      pointAt('too few acks arrive', 'count', 'wires'),
     );
   const status = describeWaitingWrites(view);
-  return status && makeCaption('cluster.writes-wait', status.claim, status.headline, status.detail);
+  return (
+    status &&
+    makeCaption(
+      'cluster.writes-wait',
+      status.claim,
+      status.headline,
+      status.detail,
+      pointAt('writes wait', 'client', 'count'),
+    )
+  );
 }
 
 /** Returns the caption for the cluster's current state, worded for a first-time visitor. */
@@ -297,7 +324,7 @@ export function landingCaption(context: CaptionContext): LandingCaption {
     waiting ??
     partitionCaption(context);
   if (priorityCaption) return priorityCaption;
-  if (storage === 'no-quorum') return writesStoppedCaption(context);
+  if (storage === WRITES_STOP.stop) return writesStoppedCaption(context);
   if (context.lostCommitCount > 0) return lostCommitCaption(context);
   const problem = view.application?.problem;
   if (problem)
@@ -306,10 +333,11 @@ export function landingCaption(context: CaptionContext): LandingCaption {
       { hasApplicationProblem: true, missingSegments: 0 },
       problem,
       'Storage has a write quorum.',
+      pointAt('the application is failing', 'client'),
     );
   const affected = findLastAffectedReplica(context);
   if (affected) return replicaCaption(context, affected);
-  if (storage === 'degraded') return degradedCaption(context);
+  if (storage === WRITES_CONTINUE.stop) return degradedCaption(context);
   return healthyStorageCaption(context);
 }
 
@@ -334,6 +362,7 @@ function healthyStorageCaption(context: CaptionContext): LandingCaption {
       { hasWriter: true, missingSegments: 0 },
       `${blocking}.`,
       describeHeldVdl(view),
+      pointAt('waiting for acks', 'count', 'logs'),
     );
   if (!hadFault) return introCaption(context);
   return makeCaption(
@@ -341,5 +370,6 @@ function healthyStorageCaption(context: CaptionContext): LandingCaption {
     { liveSegments: quorumStatus.copies },
     `All ${spellNumber(quorumStatus.copies)} nodes are up again.`,
     'They fetch any redo records they missed from their peers, by gossip.',
+    undefined,
   );
 }

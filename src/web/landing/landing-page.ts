@@ -62,8 +62,6 @@ export interface PageDisplayOptions {
   readonly opened: OpenedValue;
 }
 
-/** A narrower picture has shorter labels. */
-const NARROW_PX = 600;
 const TOUCH_MEDIA_QUERY = matchMedia('(hover: none)');
 
 /** The landing page: the picture of the cluster, a caption and a playback bar. */
@@ -171,17 +169,16 @@ export class LandingPage {
   /** Fits the picture to its cell, and repaints. */
   #applyLayout(): void {
     this.#viewport = this.#computeViewport();
-    const isNarrow = this.#viewport.widthPx < NARROW_PX;
     const isTouch = TOUCH_MEDIA_QUERY.matches;
-    this.#presenter.setOptions({ group: this.#group, isNarrow, isTouch });
+    const isHome = !!this.#shell.openLesson && !this.#bar.root.hidden;
+    this.#presenter.setOptions({ group: this.#group, isHome, isTouch });
     this.paint();
   }
 
   #captionLinks({ link, steps }: LandingScreen): readonly CaptionLink[] {
     const { openQuestions, openLesson } = this.#shell;
-    const target = steps?.writerToCrash;
     const links: CaptionLink[] = [];
-    if (target) links.push(['Crash the writer first', () => this.#crashWriter(target)]);
+    if (steps?.action === 'crash') links.push(['Read without a crash', () => this.#readBack()]);
     if (link === 'undo') links.push(['Undo', () => void this.#presenter.undo()]);
     // The main button leads to the questions instead.
     else if (steps?.asksForWord && openLesson)
@@ -190,10 +187,10 @@ export class LandingPage {
     return links;
   }
 
-  #crashWriter(target: string): void {
-    // The link is about to become Undo, which a second Enter must not press.
+  #readBack(): void {
+    // The link may be about to become Undo, which a second Enter must not press.
     focusMainButton();
-    void this.#presenter.act({ op: 'crash', target });
+    void this.#presenter.readBack();
   }
 
   /** The steps hide the strip below the picture, so the menu then joins the caption's links. */

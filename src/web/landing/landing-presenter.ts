@@ -74,7 +74,8 @@ function subjectOf(
 export interface PresenterOptions {
   /** The protection group to show, or null to let `deriveLandingState` choose. */
   readonly group: GroupId | null;
-  readonly isNarrow: boolean;
+  /** True on the app's own first screen, which invites the reader to write a word. */
+  readonly isHome?: boolean;
   readonly isTouch: boolean;
   /** True in a video, which shows playback although it seeks a paused player to each frame. */
   readonly showsPlayback?: boolean;
@@ -85,7 +86,7 @@ export class LandingPresenter {
   readonly #handle: PlayerHandle;
   readonly #tracker: LifecycleTracker;
   readonly #onChange: () => void;
-  #options: PresenterOptions = { group: null, isNarrow: false, isTouch: false };
+  #options: PresenterOptions = { group: null, isTouch: false };
   readonly #logScale = createLogScale();
   #derived: { readonly group: GroupId | null; readonly state: LandingState } | null = null;
   #loading: Promise<boolean> | null = null;
@@ -163,7 +164,7 @@ export class LandingPresenter {
     if (this.#notice?.view !== view) this.#notice = null;
     const step = stepper.moment();
     const details = loadedDetails();
-    const isAnimating = player.state() === 'stepping';
+    const isAnimating = player.state() === 'stepping' || stepper.isPlayingThrough();
     const lsnsPerColumn = this.#logScale(view, player.rateUs(), this.#isPlaying());
     const inputs = [
       view,
@@ -183,12 +184,18 @@ export class LandingPresenter {
     this.#inputs = inputs;
     const screen =
       step && details && stepper.loaded
-        ? details.steppingScreen(stepper.loaded, step, this.#options.isNarrow)
+        ? details.steppingScreen(stepper.loaded, step, this.#options.isTouch)
         : this.#clusterScreen();
-    // The text changes when the step's animation arrives, and not on the way.
+    // The text changes when the step's animation arrives, and not on the way. The subject's few
+    // words can keep up with the minor steps.
     const content =
       step && isAnimating && previous?.steps
-        ? { ...screen, caption: previous.caption, link: previous.link, steps: previous.steps }
+        ? {
+            ...screen,
+            caption: { ...previous.caption, subject: screen.caption.subject },
+            link: previous.link,
+            steps: previous.steps,
+          }
         : this.#withNotice(screen);
     const { value: opened = content.options.opened ?? null } = this.opened;
     const derive = details?.deriveClusterModel ?? deriveOutside;
@@ -206,18 +213,21 @@ export class LandingPresenter {
 
   #clusterScreen(): ScreenContent {
     const { player } = this.#handle;
-    const { isTouch } = this.#options;
+    const { isTouch, isHome = false } = this.#options;
     const state = this.#state();
     const interventions = interventionsUpTo(player.run(), player.position());
     const lostCommitCount = this.#tracker.lostCommitCount();
     const dropped = latestDropCaption(interventions, state.view);
     const caption =
-      dropped ?? landingCaption({ ...state, interventions, lostCommitCount, isTouch });
+      dropped ?? landingCaption({ ...state, interventions, lostCommitCount, isTouch, isHome });
     const link = (dropped || hasFailure(state)) && player.canUndo() ? 'undo' : null;
     const isQuiet = QUIET_CAPTIONS.some((each) => each === caption.id) && !hasFailure(state);
     return {
       moment: state,
-      options: livePictureOptions(state),
+      options: livePictureOptions(
+        state,
+        isHome && !this.opened.value && !this.#handle.recordSelection.current(),
+      ),
       caption,
       link,
       steps: null,
@@ -266,6 +276,10 @@ export class LandingPresenter {
     if (!runningReplicas(this.#handle.player.view()).some(isNodeReachable))
       this.#showNotice(NO_REPLICA_CAPTION);
     else if (!(await this.#handle.stepper.followRead())) this.#showNotice(NO_READ_CAPTION);
+  }
+
+  async readBack(): Promise<void> {
+    if (!(await this.#handle.stepper.readBack())) this.#showNotice(NO_READ_CAPTION);
   }
 
   back(): Promise<void> {

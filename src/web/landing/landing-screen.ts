@@ -18,8 +18,6 @@ export interface StepControls {
   /** True at the end of a write, where the reader may return to the field for another word. */
   readonly asksForWord: boolean;
   readonly canGoBack: boolean;
-  /** The writer that “Crash the writer first” kills, or null if that is not offered. */
-  readonly writerToCrash: string | null;
 }
 
 /** Everything that the landing page shows, as plain data. */

@@ -3,6 +3,7 @@ import { type GroupQuorumStatus, groupQuorumStatus } from '../../analysis/histor
 import { type HealingHistory, readHealingHistory } from '../../analysis/history/healing-history.ts';
 import type { RunPlayer } from '../../app/run/run-player.ts';
 import type { LifecycleTracker } from '../../app/selectors/lifecycle-tracker.ts';
+import { UNEXPLAINED } from '../../lessons/step-library/step.ts';
 import { hostOf } from '../../lessons/stepping/step-moment.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import { blockingGroupId } from '../../status/cluster/status-group.ts';
@@ -52,7 +53,10 @@ export function deriveLandingState(
 }
 
 /** Returns what the picture shows and hides while the user is not stepping. */
-export function livePictureOptions({ group, healingHistory }: LandingState): ClusterOptions {
+export function livePictureOptions(
+  { view, group, healing, healingHistory, inspect }: LandingState,
+  isForNewcomer = false,
+): ClusterOptions {
   const isMember = (id: string): boolean => group.segments.some((segment) => segment.id === id);
   const catchUps = healingHistory.catchUps.filter(({ segment }) => isMember(segment));
   const copies = catchUps.flatMap(({ segment, transfer, isComplete }) => {
@@ -61,5 +65,13 @@ export function livePictureOptions({ group, healingHistory }: LandingState): Clu
     const contents = transfer.hasPages ? 'pages' : formatCount(transfer.recordCount, 'record');
     return { from, to: hostOf(group, segment), label: `${contents} from ${from}` };
   });
-  return { hide: ['recovery details'], catchUps, copies };
+  // With several groups or raw records, captions name LSNs.
+  const isPlain =
+    isForNewcomer &&
+    view.groups.length === 1 &&
+    inspect(({ network }) => network.cluster.config.source) !== 'records';
+  const unexplained = UNEXPLAINED.filter(
+    (part) => part !== 'services' || healing?.kind !== 'detecting',
+  );
+  return { hide: isPlain ? unexplained : ['recovery details'], catchUps, copies };
 }

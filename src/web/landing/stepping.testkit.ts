@@ -61,6 +61,12 @@ export function openFirstScreen(
         expect
           .soft(findRunMismatches(caption.claim, { ...moment, run: player.run() }), caption.id)
           .toEqual([]);
+      if (steps && player.state() !== 'stepping') {
+        expect.soft(caption.subject?.parts.length, caption.id).toBeGreaterThan(0);
+        expect
+          .soft(`${caption.headline} ${caption.detail}`)
+          .toContain(caption.subject?.phrase ?? '');
+      }
       checked = screen;
       const tally = model.count?.sets.map(({ value }) => value);
       return { ...caption, steps, tally, at: player.position(), hash: player.hash() };
@@ -86,6 +92,18 @@ export function openFirstScreen(
 }
 
 export type FirstScreen = ReturnType<typeof openFirstScreen>;
+
+/** Returns the screen of a reader who chooses “Read without a crash” at the commit. */
+export const withoutCrash = (screen: FirstScreen): FirstScreen => ({
+  ...screen,
+  async press(times = 1) {
+    const { presenter } = screen;
+    for (let k = 0; k < times; k++)
+      await (presenter.screen().steps?.action === 'crash'
+        ? presenter.readBack()
+        : presenter.forward());
+  },
+});
 
 /** Presses the main button. It must show something new, and Previous step must return exactly. */
 export async function checkedPress(screen: FirstScreen): Promise<void> {

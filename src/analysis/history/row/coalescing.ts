@@ -5,6 +5,7 @@
  */
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
+import { isKeptByRecovery } from '../../../sim/aurora/view/record-state.ts';
 import type { GroupView, SegmentView } from '../../../sim/aurora/view/view.ts';
 import type { GroupId } from '../../../sim/aurora/volume/record.ts';
 import { parseSegmentId, type SegmentId } from '../../../sim/aurora/volume/topology.ts';
@@ -17,7 +18,8 @@ import type { RowRead } from './row-read.ts';
 /** A healthy cluster needs a backup and a garbage collection, each of which runs about once a second. */
 export const COALESCING_TIMEOUT_S = 10;
 
-export interface Coalescing extends WithSteps<'waiting' | 'coalesced' | 'discarded' | 'timeout'> {
+export interface Coalescing
+  extends WithSteps<'waiting' | 'coalesced' | 'discarded' | 'timeout' | 'annulled'> {
   readonly write: WriteLifecycle;
   /** The SELECT that read the row back. */
   readonly select: RowRead | null;
@@ -39,7 +41,7 @@ export const segmentsWithPage = (
   );
 
 export const isCoalescingFinished = ({ steps }: Coalescing): boolean =>
-  steps.some(({ kind }) => kind === 'discarded' || kind === 'timeout');
+  steps.some(({ kind }) => kind === 'discarded' || kind === 'timeout' || kind === 'annulled');
 
 export function startCoalescing(
   event: AuroraEvent,
@@ -76,5 +78,9 @@ export function followCoalescing(coalescing: Coalescing, event: AuroraEvent): Co
   const at = positionOf(event);
   const waitedUs = at.timeUs - (coalescing.steps[0]?.at.timeUs ?? 0);
   if (waitedUs > COALESCING_TIMEOUT_S * 1_000_000) return withStep(coalescing, 'timeout', at);
+  // A segment's floor passes over annulled LSNs too, so it would seem to discard the record.
+  const recovery = event.notes.find((note) => note.type === 'range-recorded');
+  if (recovery && !isKeptByRecovery(recovery, coalescing.change.lsn, coalescing.group))
+    return withStep(coalescing, 'annulled', at);
   return event.notes.reduce((current, note) => applyNote(current, note, at), coalescing);
 }

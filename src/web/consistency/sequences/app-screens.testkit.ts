@@ -157,9 +157,7 @@ export class AppScreens {
     if (steps?.asksForWord) controls.set('Next', () => this.#app.questions.openAdjacent(1));
     if (steps?.canGoBack) controls.set('Previous step', () => presenter.back());
     if (link === 'undo') controls.set('Undo', () => presenter.undo());
-    const target = steps?.writerToCrash;
-    if (target)
-      controls.set('Crash the writer first', () => presenter.act({ op: 'crash', target }));
+    if (steps?.action === 'crash') controls.set('Read without a crash', () => presenter.readBack());
     if (steps) controls.set('Back to live', () => this.#app.player.play());
     if (!steps) controls.set('Step through a read', () => presenter.showRead());
   }

@@ -9,7 +9,7 @@ import { findFalseVerdicts } from './verdict-checks.testkit.ts';
 /** The controls that lead to the first screen. */
 const HOME = /^Redoscope|^How many nodes can fail/;
 export const STEP =
-  /^(Step through a write|Next step|Next write|Read it (back|again)|Follow it to the page|Write another|Resume)$/;
+  /^(Step through a write|Next step|Next write|Crash the writer|Read it (back|again)|Follow it to the page|Write another|Resume)$/;
 const FORWARD =
   /^(Play|Pause|Replay|Try another|Finish|Crash the writer|Kill .*|Restart .*|Next.*|.*\?)$/;
 const BROKEN_TEXT = /\b(undefined|null|NaN|Infinity)\b|\[object /;

@@ -59,7 +59,7 @@ async function stepOn(session: Session, count = MAX_STEPS): Promise<void> {
   for (let k = 0; k < count; k++) await session.press('Next step');
 }
 
-const KILL_WRITER = /^Kill the writer|^Crash the writer first$/;
+const KILL_WRITER = /^Kill the writer|^Crash the writer$/;
 
 /** Writes a word, kills the writer after `crashStep` steps unless that is null, and reads it back. */
 export async function writeAndReadBack(

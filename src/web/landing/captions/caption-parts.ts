@@ -1,8 +1,10 @@
 import type { GroupQuorumStatus } from '../../../analysis/history/group-status.ts';
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
 import type { ClusterView, GroupView } from '../../../sim/aurora/view/view.ts';
+import { isNodeReachable } from '../../../status/components/nodes.ts';
 import type { Caption as BaseCaption, Claim } from '../../../text/caption.ts';
-import { capitalize, spellCount } from '../../../text/format.ts';
+import { capitalize } from '../../../text/format.ts';
+import type { PartId } from '../../../text/subject.ts';
 import type { HealingPhase } from '../healing/healing-phase.ts';
 
 /** The text below the first screen's picture. */
@@ -68,6 +70,8 @@ export interface CaptionContext {
   readonly healing?: HealingPhase | null;
   /** If true, prompts say "Tap" instead of "Click". */
   readonly isTouch?: boolean;
+  /** True if the screen has the field for the reader's word, and leads into the story. */
+  readonly isHome?: boolean;
 }
 
 export const makeCaption = (
@@ -75,22 +79,34 @@ export const makeCaption = (
   claim: Claim,
   headline: string,
   detail: string,
+  subject: BaseCaption['subject'],
   prompt = '',
 ): LandingCaption => ({
   id,
   headline: capitalize(headline),
   detail: capitalize(detail),
   claim,
+  subject,
   prompt,
 });
 
 export const clickVerb = ({ isTouch }: CaptionContext): string => (isTouch ? 'Tap' : 'Click');
 export const restartPrompt = (context: CaptionContext): string =>
   `${clickVerb(context)} a failed node to restart it.`;
-export const nodesLeftText = (count: number): string => `${spellCount(count, 'node')} left`;
 export const claimNodesLeft = (count: number, canWrite: boolean): Claim => ({
   liveSegments: count,
   canWrite,
   showsLiveAcksUpTo: count,
 });
 export const NO_CURRENT_NODE_TEXT = 'No reachable node has the latest writes.';
+
+export const pointAt = (label: string, ...parts: readonly PartId[]) => ({ label, parts });
+
+/** Returns the facts that the library's steps about failed storage nodes take. */
+export const outageOf = ({ view, group, quorumStatus }: CaptionContext) => ({
+  ...quorumStatus,
+  left: quorumStatus.reachable,
+  failed: view.hosts
+    .filter((node) => !isNodeReachable(node) && group.segments.some(({ host }) => host === node.id))
+    .map(({ id }) => id),
+});

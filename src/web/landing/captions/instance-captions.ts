@@ -1,3 +1,10 @@
+import {
+  LOG_END,
+  RECOVERY_BLOCKED,
+  TAKEOVER,
+  WRITER_DOWN,
+} from '../../../lessons/step-library/failover.ts';
+import { nodesLeftText } from '../../../lessons/step-library/outage.ts';
 import type { ClusterView, InstanceView } from '../../../sim/aurora/view/view.ts';
 import { classifyWriter } from '../../../status/cluster/classify.ts';
 import {
@@ -28,7 +35,8 @@ import {
   type LandingCaption,
   makeCaption,
   NO_CURRENT_NODE_TEXT,
-  nodesLeftText,
+  outageOf,
+  pointAt,
   restartPrompt,
 } from './caption-parts.ts';
 
@@ -49,11 +57,12 @@ function writerUnavailableCaption(
   failoverTarget: InstanceView | undefined,
 ): LandingCaption {
   const outage = findOutageZone(context.view, writer.id);
-  const data = context.quorumStatus.readsOk ? 'Storage still has the data.' : NO_CURRENT_NODE_TEXT;
-  const down = outage
-    ? `Availability Zone ${outage} is down, and the writer was in it.`
-    : `The writer is down. ${data}`;
-  const headline = isUp(writer) ? 'The writer is running, but partitioned.' : down;
+  const down = WRITER_DOWN.caption({ writer: writer.id, zone: outage });
+  const data = context.quorumStatus.readsOk ? down.detail : NO_CURRENT_NODE_TEXT;
+  const headline = isUp(writer) ? 'The writer is running, but partitioned.' : down.headline;
+  const subject = isUp(writer)
+    ? { ...down.subject, label: 'running, but partitioned' }
+    : down.subject;
   const claim = {
     hasWriter: false,
     ...(isUp(writer) ? { partitioned: [writer.id] } : claimStates([writer])),
@@ -62,19 +71,26 @@ function writerUnavailableCaption(
   if (failoverTarget) {
     const { id, az } = failoverTarget;
     const failover = outage
-      ? `The writer runs in one AZ, but its storage spans three. Failover will promote ${id} in AZ ${az}.`
-      : 'Failover to a read replica begins once the writer has missed enough heartbeats.';
+      ? `Its storage spans three AZs. Failover will promote ${id} in AZ ${az}.`
+      : `${data} Failover begins after a few missed heartbeats.`;
     const detail = isNodeRestarting(failoverTarget)
       ? `${id} is starting and will become the writer.`
       : failover;
-    return makeCaption('cluster.writer-away', { ...claim, notDown: [id] }, headline, detail);
+    return makeCaption(
+      'cluster.writer-away',
+      { ...claim, notDown: [id] },
+      headline,
+      detail,
+      subject,
+    );
   }
   const prompt = repairPrompt(context, writer, 'the writer');
   return makeCaption(
     'cluster.writer-away',
     { ...claim, liveInstances: 0 },
     headline,
-    'No read replica is available for failover.',
+    `${data} No read replica is available for failover.`,
+    subject,
     prompt,
   );
 }
@@ -92,6 +108,7 @@ function changingTargetCaption(view: ClusterView): LandingCaption | null {
           { recovering: instance.id },
           `${instance.id} cannot reach a write quorum.`,
           detail,
+          pointAt('cannot reach enough nodes', `machine:${instance.id}`),
         )
       : null;
   }
@@ -102,11 +119,15 @@ function changingTargetCaption(view: ClusterView): LandingCaption | null {
     { notDown: [preferred.id], hasWriter: false },
     `${preferred.id} is back and will become the writer.`,
     `It is ready sooner than ${view.control.failover?.target}, which is still being created.`,
+    pointAt('will become the writer', `machine:${preferred.id}`),
   );
 }
 
 /** Returns the caption for the later phase of detection or of recovery, or null in other phases. */
-function failoverPhaseCaption({ healing }: CaptionContext, successor: InstanceView | undefined) {
+function failoverPhaseCaption(
+  { view, healing }: CaptionContext,
+  successor: InstanceView | undefined,
+): LandingCaption | null {
   if (!successor || isNodeRestarting(successor)) return null;
   if (healing?.kind === 'detecting')
     return makeCaption(
@@ -114,14 +135,10 @@ function failoverPhaseCaption({ healing }: CaptionContext, successor: InstanceVi
       { notDown: [successor.id], hasWriter: false },
       'The writer’s heartbeats have stopped.',
       `The control plane waits a few seconds to be sure, then promotes ${successor.id}.`,
+      pointAt('no heartbeats', `machine:${view.endpoint.writer}`, `machine:${successor.id}`),
     );
   if (healing?.kind !== 'truncating') return null;
-  return makeCaption(
-    'cluster.log-end',
-    { recovering: successor.id },
-    'Recovery has found where the log ends.',
-    'Storage keeps every change up to there, and new writes will follow it.',
-  );
+  return { ...LOG_END.caption({ writer: successor.id }), id: 'cluster.log-end' };
 }
 
 /**
@@ -136,36 +153,31 @@ export function writerCaption(context: CaptionContext): LandingCaption | null {
   const { state, instance } = classifyWriter(view);
   const failoverTarget = findFailoverTarget(view);
   if ((state === 'recovering' || failoverTarget) && !quorumStatus.writesOk) {
-    const { reachable, readQuorum, writeQuorum, copies } = quorumStatus;
-    const outage = findOutageZone(view, writer.id);
-    const subject = outage ? `The writer was in AZ ${outage}. A new one` : 'It';
-    return makeCaption(
-      'cluster.recovery-blocked',
-      { ...claimNodesLeft(reachable, false), readQuorum, writeQuorum },
-      `${nodesLeftText(reachable)}: a new writer cannot start.`,
-      `${subject} needs ${readQuorum} of ${copies} nodes to find every commit, and ${writeQuorum} to reopen for writes.`,
-      restartPrompt(context),
-    );
+    const facts = outageOf(context);
+    const caption = RECOVERY_BLOCKED.caption({
+      ...facts,
+      hasReadQuorum: facts.left >= facts.readQuorum,
+    });
+    const zone = findOutageZone(view, writer.id);
+    return {
+      ...caption,
+      id: 'cluster.recovery-blocked',
+      headline: `${nodesLeftText(facts.left)}: a new writer cannot start.`,
+      detail: `${zone ? `The writer was in AZ ${zone}. ` : ''}${caption.detail}`,
+      claim: { ...caption.claim, ...claimNodesLeft(facts.left, false) },
+      prompt: restartPrompt(context),
+    };
   }
   const changing = changingTargetCaption(view);
   if (changing) return changing;
-  const recoveryText = 'It asks a read quorum of storage nodes which redo records are durable.';
   const phase = failoverPhaseCaption(context, state === 'recovering' ? instance : failoverTarget);
   if (phase) return phase;
   if (state === 'unavailable') return writerUnavailableCaption(context, writer, failoverTarget);
-  return instance === writer
-    ? makeCaption(
-        'cluster.writer-restarting',
-        { starting: [writer.id] },
-        'The writer is restarting.',
-        recoveryText,
-      )
-    : makeCaption(
-        'cluster.promoting',
-        { starting: [instance.id] },
-        `Failover: ${instance.id} is being promoted.`,
-        recoveryText,
-      );
+  const isRestart = instance === writer;
+  return {
+    ...TAKEOVER.caption({ writer: instance.id, isRestart }),
+    id: isRestart ? 'cluster.writer-restarting' : 'cluster.promoting',
+  };
 }
 
 /** Returns the caption for a recovery that lost an acknowledged commit. */
@@ -175,6 +187,7 @@ export const lostCommitCaption = ({ view }: CaptionContext): LandingCaption =>
     { writer: currentWriter(view)?.id, keepsCommits: false },
     `${currentWriter(view)?.id} recovered, but a committed write is lost.`,
     'None of the storage nodes in its read quorum had that write.',
+    pointAt('a commit is missing', 'logs'),
   );
 
 /**
@@ -196,7 +209,16 @@ export function failoverCaption(context: CaptionContext): LandingCaption | null 
     isShortened
       ? `No data was copied. ${FAILOVER_TIME_CAVEAT}`
       : 'A failover copies no data, because the new writer uses the same storage.',
-    down && `Restart ${down.id} as a read replica.`,
+    down &&
+      pointAt(
+        'new writer, nothing lost',
+        `machine:${writer}`,
+        'nodes',
+        'wires',
+        'messages:redo',
+        'messages:ack',
+      ),
+    down && `Restart ${down.id === 'W' ? 'the old writer' : down.id} as a read replica.`,
   );
 }
 
@@ -231,6 +253,7 @@ export function replicaCaption(context: CaptionContext, replica: InstanceView): 
       claim,
       headline,
       'It copies no data, because it reads the same storage as the writer.',
+      pointAt('writes continue without it', `machine:${replica.id}`, 'count', 'client'),
     );
   const hasOther = runningReplicas(view).some(isNodeReachable);
   const failover = hasOther
@@ -242,6 +265,7 @@ export function replicaCaption(context: CaptionContext, replica: InstanceView): 
     { ...claim, liveInstances: hasOther ? { min: 2 } : 1 },
     headline,
     detail,
+    pointAt('writes continue without it', `machine:${replica.id}`, 'count', 'client'),
     repairPrompt(context, replica, replica.id),
   );
 }
@@ -255,7 +279,8 @@ export function replicaBackCaption({ view, interventions }: CaptionContext): Lan
     'cluster.replica-back',
     { replica: act.target, up: [act.target] },
     `${act.target} is back as a read replica.`,
-    'It follows the writer’s redo stream, and reads pages from the same storage.',
+    'It copied no data, because it reads the same storage as the writer.',
+    undefined,
   );
 }
 

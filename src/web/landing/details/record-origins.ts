@@ -60,6 +60,11 @@ export function describeRecordOrigin(targetId: string, lsn: Lsn, source: Cluster
     source.group.segments.find(isOnNode);
   if (!segment)
     return { id: 'origin.row', headline: `Redo record ${lsn} wrote this row.`, detail, claim: {} };
+  const subject = {
+    parts: [`log:${segment.host}`, 'marker:selected'],
+    label: `record ${lsn}`,
+    phrase: `redo record ${lsn}`,
+  } as const;
   const from = findRecordSource(source.eventsNewestFirst(), segment.id, lsn)?.from;
   if (!from)
     return {
@@ -67,6 +72,7 @@ export function describeRecordOrigin(targetId: string, lsn: Lsn, source: Cluster
       headline: `${segment.host} has redo record ${lsn} on disk.`,
       detail,
       claim: { received: { node: segment.host, lsn } },
+      subject,
     };
   const peerHost = segments.find(({ id }) => id === from)?.host ?? from;
   const sender = from === 'writer' ? 'the writer' : `${peerHost}, by gossip`;
@@ -75,5 +81,6 @@ export function describeRecordOrigin(targetId: string, lsn: Lsn, source: Cluster
     headline: `${segment.host} received redo record ${lsn} from ${sender}.`,
     detail,
     claim: { received: { node: segment.host, lsn } },
+    subject,
   };
 }

@@ -2,9 +2,12 @@ import type { Opened } from '../../../analysis/cluster-model/options.ts';
 import { hasLostWriter, writeOutcome } from '../../../analysis/history/write-lifecycle.ts';
 import type { StepAction, Stepper } from '../../../app/stepping/stepper.ts';
 import { storyPlace } from '../../../lessons/course/story.ts';
+import { READ_PICTURE } from '../../../lessons/step-library/read.ts';
+import { WRITE_PICTURE } from '../../../lessons/step-library/step.ts';
 import { coalescingCaption } from '../../../lessons/stepping/coalescing-captions.ts';
 import { actionAtEnd } from '../../../lessons/stepping/end-action.ts';
 import { reopenedCaption } from '../../../lessons/stepping/failover-captions.ts';
+import { libraryStepAt } from '../../../lessons/stepping/library-step.ts';
 import { gossipArrows } from '../../../lessons/stepping/loss-picture.ts';
 import { readStepCaption } from '../../../lessons/stepping/read-captions.ts';
 import { stepList } from '../../../lessons/stepping/step-list.ts';
@@ -19,19 +22,17 @@ import {
 } from '../../../lessons/stepping/step-moment.ts';
 import { writeStepCaption } from '../../../lessons/stepping/write-captions.ts';
 import { comparePositions } from '../../../sim/engine/time.ts';
+import type { Caption } from '../landing-caption.ts';
 import { hasFailure, type LandingScreen, type ScreenContent } from '../landing-screen.ts';
 
 const ACTION_LABELS = {
   step: 'Next step',
   write: 'Next write',
+  crash: 'Crash the writer',
   read: 'Read it back',
   coalesce: 'Follow it to the page',
   resume: 'Resume',
 } as const;
-
-/** No step explains the LSNs and epochs that a recovery would add to the picture. */
-const UNEXPLAINED = ['recovery details'] as const;
-const HIDDEN_IN_READ = [...UNEXPLAINED, 'services'] as const;
 
 /** Returns the storage node that is reconstructing the page, or has just done so. */
 function reconstructingNode({ view, group, request: { page, steps } }: ReadMoment): Opened | null {
@@ -55,7 +56,7 @@ function linkFor(stepper: Stepper, step: AnyMoment, action: StepAction): Landing
   const canUndo = act && start && comparePositions(act.at, start) >= 0;
   const hasEnded = ['coalesce', 'resume'].includes(action.kind) && !step.act && !step.isStuck;
   if (isAffected && canUndo && !hasEnded) return 'undo';
-  return ['step', 'read'].includes(action.kind) || step.isStuck ? null : 'questions';
+  return ['step', 'crash', 'read'].includes(action.kind) || step.isStuck ? null : 'questions';
 }
 
 const awaitsVerdict = (step: WriteMoment): boolean =>
@@ -67,32 +68,23 @@ const awaitsVerdict = (step: WriteMoment): boolean =>
 function contentOf(step: AnyMoment): Pick<ScreenContent, 'moment' | 'options' | 'caption'> {
   const { view, group, eventsNewestFirst, inspect } = step;
   const source = { view, group, write: writeOf(step), page: null, eventsNewestFirst, inspect };
+  const picture = libraryStepAt(step)?.picture;
   if (isWriteMoment(step))
     return {
       moment: source,
-      options: {
-        follows: 'write',
-        show: ['head start'],
-        hide: UNEXPLAINED,
-        copies: gossipArrows(step),
-      },
+      options: { ...(picture ?? WRITE_PICTURE), copies: gossipArrows(step) },
       caption: awaitsVerdict(step) ? reopenedCaption(step) : writeStepCaption(step),
     };
   const { select } = step.request;
   if (isReadMoment(step))
     return {
       moment: { ...source, select, page: step.request.page?.shown ?? null },
-      options: { follows: 'read', hide: HIDDEN_IN_READ, opened: reconstructingNode(step) },
+      options: { ...(picture ?? READ_PICTURE), opened: reconstructingNode(step) },
       caption: readStepCaption(step),
     };
-  const { segment } = step.request;
   return {
     moment: { ...source, select },
-    options: {
-      follows: 'read',
-      hide: HIDDEN_IN_READ,
-      opened: segment && { id: hostOf(group, segment) },
-    },
+    options: picture ?? READ_PICTURE,
     caption: coalescingCaption(step),
   };
 }
@@ -108,28 +100,26 @@ function labelOf(action: StepAction, step: AnyMoment): string {
     : ACTION_LABELS[action.kind];
 }
 
-/** Returns the writer that the reader is invited to crash between its commit and the read-back. */
-function writerToCrash(step: AnyMoment, action: StepAction): string | null {
-  if (action.kind !== 'read' || !isWriteMoment(step)) return null;
-  const write = step.request;
-  return writeOutcome(write) === 'committed' && !hasLostWriter(write) ? write.instance : null;
-}
+/** Invites the reader to do in the picture what the main button would do. */
+const withCrashPrompt = ({ subject, ...caption }: Caption, writer: string, isTouch: boolean): Caption => ({
+  ...caption,
+  subject: subject && { ...subject, parts: [...subject.parts, `power:${writer}`] },
+  prompt: `Does it survive a crash? ${isTouch ? 'Tap' : 'Click'} the writer.`,
+});
 
-export function steppingScreen(
-  stepper: Stepper,
-  step: AnyMoment,
-  isNarrow: boolean,
-): ScreenContent {
+export function steppingScreen(stepper: Stepper, step: AnyMoment, isTouch: boolean): ScreenContent {
   const action = stepper.nextAction();
   const steps = {
     story: writeOf(step) && storyPlace('your-write'),
     title: writeOf(step) ? 'Follow a write' : 'Follow a read',
-    items: stepList(step, isNarrow),
+    items: stepList(step),
     action: action.kind,
     label: labelOf(action, step),
     asksForWord: asksForWord(action, step),
     canGoBack: stepper.canGoBack(),
-    writerToCrash: writerToCrash(step, action),
   };
-  return { ...contentOf(step), link: linkFor(stepper, step, action), steps };
+  const content = contentOf(step);
+  const caption =
+    action.kind === 'crash' ? withCrashPrompt(content.caption, action.target, isTouch) : content.caption;
+  return { ...content, caption, link: linkFor(stepper, step, action), steps };
 }

@@ -19,6 +19,7 @@ import {
   idleLandingRun,
   openFirstScreen,
   reopen,
+  withoutCrash,
 } from '../stepping.testkit.ts';
 
 const NODES = ['A1', 'A2', 'B1', 'B2', 'C1', 'C2'];
@@ -26,7 +27,8 @@ const RUNS = QUORUM_OPTIONS.map(
   ([label, rule]) => [label, withQuorum(createHomeRun(), rule)] as const,
 );
 
-const openHome = (at = HOME_START_POSITION, run = createHomeRun()) => openFirstScreen(run, at);
+const openHome = (at = HOME_START_POSITION, run = createHomeRun()) =>
+  withoutCrash(openFirstScreen(run, at));
 const selectOf = ({ presenter }: FirstScreen) => presenter.screen().moment.select;
 const valueRead = (screen: FirstScreen) => valueInReply(selectOf(screen)?.reply ?? null);
 const textOf = ({ seen }: FirstScreen) => `${seen().headline} ${seen().detail}`;
@@ -76,7 +78,7 @@ describe.each(RUNS)('with a write quorum of %s', (_, run) => {
   it('reads the word after a crash, and follows it into a page', async () => {
     const screen = openHome(undefined, run);
     await screen.press(5);
-    await screen.click(screen.seen().steps!.writerToCrash!);
+    await screen.click('W');
     await readBack(screen);
     expect(screen.seen()).toMatchObject({ id: 'result.survived', claim: RECONSTRUCTED });
     await finish(screen);
@@ -91,7 +93,7 @@ it.each([[[]], [['W']]])(
     // The first screen's picture has already named the writer.
     const known = new Set(glossaryTermsUsedIn(`${textOf(screen)} The writer.`));
     await finish(screen, async () => {
-      await (ids.length > 0 && screen.seen().steps?.writerToCrash
+      await (ids.length > 0 && screen.seen().steps?.action === 'crash'
         ? screen.click(...ids)
         : screen.press());
       const { size } = known;
@@ -139,7 +141,7 @@ it('keeps the workload from overwriting the word', async () => {
 });
 
 it('shows a cache hit, and coalesces in an idle cluster', async () => {
-  const screen = openFirstScreen(idleLandingRun({ cachePages: 40 }));
+  const screen = withoutCrash(openFirstScreen(idleLandingRun({ cachePages: 40 })));
   await screen.press(6);
   expect(screen.seen().id).toBe('read.cached');
   await readBack(screen, checkedPress);
@@ -166,7 +168,7 @@ it('reads the old word if the write or its commit was lost', async () => {
   await early.click('W');
   await readBack(early);
   expect(early.seen()).toMatchObject({ id: 'result.write-lost', claim: { valueRead: 'book' } });
-  expect(labelsOf(early)).toEqual(['Request', 'Up to date', 'Page returned', 'Result']);
+  expect(labelsOf(early)?.slice(-4)).toEqual(['Request', 'Up to date', 'Page returned', 'Result']);
 
   const unsafe = openHome(undefined, RUNS[1]![1]);
   await unsafe.press();
@@ -181,7 +183,6 @@ it('keeps the record for a node that is down, until it has restarted', async () 
   const screen = openHome();
   await screen.click('C1');
   await readBack(screen);
-  await screen.press();
   await checkedPress(screen);
   expect(screen.seen()).toMatchObject({
     id: 'coalescing.keeps-record',
@@ -197,7 +198,6 @@ it('does not say that a failed node needs a record that it has', async () => {
   await screen.press(7);
   await screen.click('B2');
   await readBack(screen);
-  await screen.press();
   await screen.click('W');
   await screen.press();
   expect(screen.seen()).toMatchObject({
@@ -213,7 +213,7 @@ it('leads onward after a crash, and does not offer to undo it during the next wr
   await pressUntil(screen, () => screen.seen().id === 'failover.reopened');
   const { link, model } = screen.presenter.screen();
   expect(link).toBe('undo');
-  expect(model.services[0]?.wordings[0]).toBe('Control plane: finishing the failover');
+  expect([model.services, model.count]).toEqual([[], null]);
   await finish(screen);
   expect(screen.presenter.screen().link).toBe('questions');
   screen.stepper.stop();
@@ -252,11 +252,11 @@ it('treats a word that finds no writer as the reader’s', async () => {
   await screen.click('W');
   await pressUntil(
     screen,
-    () => screen.seen().steps?.action === 'read',
+    () => screen.seen().steps?.action === 'crash',
     async () => {
       await screen.press();
       expect(textOf(screen)).not.toContain('A client');
-      expect(labelsOf(screen)).toContain('Read back');
+      expect(labelsOf(screen)).toContain('Result');
     },
   );
 });
@@ -283,7 +283,7 @@ it('continues a link of release 1.0 to the result, and steps back into its write
     'w63r106',
     'c87c08e2ebfb5abf',
   ]);
-  const screen = reopen(app.playing);
+  const screen = withoutCrash(reopen(app.playing));
   expect(screen.seen().id).toBe('read.returned');
   await checkedPress(screen);
   const word = valueRead(screen);
@@ -361,8 +361,8 @@ async function makeMove(screen: FirstScreen, name: string): Promise<void> {
 it.each(SEQUENCES)(
   'gives a true verdict with quorum %i from %i µs, after %i steps and %j',
   async (rule, timeUs, steps, moves) => {
-    const screen = openHome(endOfInstant(timeUs), RUNS[rule]![1]);
-    await screen.press(1 + steps);
+    const screen = openFirstScreen(RUNS[rule]![1], endOfInstant(timeUs));
+    await (steps % 2 ? screen : withoutCrash(screen)).press(1 + steps);
     for (const name of moves) await makeMove(screen, name);
     expect(reopen(screen).seen()).toEqual(screen.seen());
     await readBack(screen, checkedPress);

@@ -28,7 +28,8 @@ export async function listVideoSteps(
   stepSelection.setState(selection);
   for (let left = MAX_STEPS; left > 0 && presenter.screen().steps?.action === 'step'; left--) {
     await stepper.forward();
-    if (player.state() === 'stepping') player.finishStep();
+    // A second press finishes the animation.
+    if (player.state() === 'stepping') await stepper.forward();
   }
   const steps: VideoStep[] = [];
   while (steps.length < MAX_STEPS) {

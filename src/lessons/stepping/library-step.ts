@@ -1,0 +1,56 @@
+/** Selects the library's step for the milestone that a request has reached. */
+import { hasLostWriter, type WriteLifecycle } from '../../analysis/history/write-lifecycle.ts';
+import { LOG_END, REOPENED, TAKEOVER, WRITER_DOWN } from '../step-library/failover.ts';
+import {
+  COALESCED,
+  OLD_PAGE,
+  PAGE_BUILT,
+  PAGE_REQUESTED,
+  PAGE_RETURNED,
+  READ_RETRIED,
+  VALUE_READ,
+} from '../step-library/read.ts';
+import type { Step } from '../step-library/step.ts';
+import { COMMITTED, IN_MEMORY, QUORUM, REDO_SENT, STORED } from '../step-library/write.ts';
+import { type AnyMoment, isWriteMoment, writeOf } from './step-moment.ts';
+
+export const WRITE_STEPS: readonly Step[] = [
+  ...[IN_MEMORY, REDO_SENT, STORED, QUORUM, COMMITTED],
+  ...[WRITER_DOWN, TAKEOVER, LOG_END, REOPENED],
+];
+
+export const READ_STEPS: readonly Step[] = [
+  PAGE_REQUESTED,
+  READ_RETRIED,
+  OLD_PAGE,
+  PAGE_BUILT,
+  PAGE_RETURNED,
+  VALUE_READ,
+  COALESCED,
+];
+
+const stepsOf = (moment: AnyMoment) => (isWriteMoment(moment) ? WRITE_STEPS : READ_STEPS);
+
+/** Returns the latest milestone, unless the screen is about the user's act or a stall. */
+const milestoneOf = ({ act, isStuck, request }: AnyMoment): string | undefined =>
+  act || isStuck ? undefined : request.steps.at(-1)?.kind;
+
+export const libraryStepAt = (moment: AnyMoment): Step | undefined =>
+  stepsOf(moment).find(({ stop }) => stop === milestoneOf(moment));
+
+/**
+ * The story crashes the writer after the commit, and plays through the minor steps that follow. Side
+ * paths stop at every step: after an earlier crash, for example, recovery decides the outcome.
+ */
+export function isMinor(
+  steps: readonly Step[],
+  kind: string | undefined,
+  write: WriteLifecycle | null,
+): boolean {
+  if (kind === 'waiting') return true;
+  if (!write?.isConfirmed || !hasLostWriter(write)) return false;
+  return kind === 'query' || steps.some((step) => step.stop === kind && step.isMinor);
+}
+
+export const isAtMinorStep = (moment: AnyMoment): boolean =>
+  isMinor(stepsOf(moment), milestoneOf(moment), writeOf(moment));

@@ -1,0 +1,69 @@
+/** The story's first part, as the main button tells it. */
+import { expect, it } from 'vitest';
+import { nextTask } from '../../../app/clock/next-task.ts';
+import { createHomeRun, HOME_START_POSITION } from '../../../scenario/home-run.ts';
+import { checkedPress, openFirstScreen, reopen } from '../stepping.testkit.ts';
+
+const openHome = (reducedMotion = true) =>
+  openFirstScreen(createHomeRun(), HOME_START_POSITION, reducedMotion);
+
+it('writes the word, crashes the writer and reads the word back', async () => {
+  const screen = openHome();
+  expect(screen.seen().subject).toBeUndefined();
+  await screen.press();
+  expect(screen.seen().sql).toMatch(/^UPDATE .*'hello'/);
+  const lines: string[] = [];
+  for (let k = 0; k < 10; k++) {
+    if (k > 0) await checkedPress(screen);
+    const { id, headline, detail, subject, steps } = screen.seen();
+    expect(headline.length).toBeLessThanOrEqual(60);
+    expect(detail.length).toBeLessThanOrEqual(100);
+    expect([steps?.items.findIndex(({ isCurrent }) => isCurrent), steps?.items.length]).toEqual([
+      k,
+      10,
+    ]);
+    lines.push(`${id} | ${subject?.parts[0]} | ${subject?.label}`);
+  }
+  expect(screen.seen().steps?.asksForWord).toBe(true);
+  expect(lines).toMatchInlineSnapshot();
+});
+
+it('crashes the writer by a click too, and reads without the crash after a step back', async () => {
+  const [pressed, clicked] = [openHome(), openHome()];
+  await pressed.press(6);
+  await clicked.press(5);
+  await clicked.click('W');
+  expect(clicked.seen()).toEqual(pressed.seen());
+  await pressed.presenter.back();
+  await pressed.presenter.readBack();
+  await pressed.press(4);
+  expect(pressed.seen().id).toBe('result.kept');
+});
+
+it('announces each minor step, at which a link still opens', async () => {
+  const screen = openHome();
+  const ids: string[] = [];
+  screen.stepper.subscribe(
+    () => screen.stepper.isPlayingThrough() && ids.push(reopen(screen).seen().id),
+  );
+  await screen.press(10);
+  expect(ids).toMatchInlineSnapshot();
+});
+
+it.each(['waits', 'presses again'])(
+  'reaches the same steps if the reader %s during animations',
+  async (reader) => {
+    const [screen, still] = [openHome(false), openHome()];
+    for (let k = 0; k < 10; k++) {
+      const { headline } = screen.seen();
+      await Promise.all([screen.press(), still.press()]);
+      while (screen.player.state() === 'stepping') {
+        expect(screen.seen().headline).toBe(headline);
+        if (reader === 'waits') screen.frames.advance(160);
+        else await screen.press();
+        await nextTask();
+      }
+      expect(screen.seen()).toEqual(still.seen());
+    }
+  },
+);

@@ -8,6 +8,7 @@ import { WRITE_OUTCOME } from '../step-library/outcome.ts';
 import { COALESCED, describeRowValue } from '../step-library/read.ts';
 import type { StepCaption } from '../step-library/step.ts';
 import { actResult, actSubject, describeActResult, stuckSubject, withActResult } from './acts.ts';
+import { isMinor, READ_STEPS } from './library-step.ts';
 import { type CoalescingMoment, describeHosts, hostOf, segmentsHoldingLog } from './step-moment.ts';
 import { nameChange } from './value-text.ts';
 
@@ -92,7 +93,8 @@ function stageCaption(moment: CoalescingMoment): StepCaption {
       subject: { parts: [`machine:${host}`], label: 'page updated, record kept', phrase: host },
     };
   if (last?.kind === COALESCED.stop) return merged;
-  return previous?.at.timeUs === last?.at.timeUs
+  return previous?.at.timeUs === last?.at.timeUs ||
+    isMinor(READ_STEPS, previous?.kind, request.write)
     ? {
         ...merged,
         id: 'coalescing.merged-and-discarded',

@@ -71,7 +71,7 @@ export async function writeAndReadBack(
   await stepOn(session, crashStep ?? 0);
   if (crashStep !== null) await session.press(KILL_WRITER);
   await stepOn(session);
-  await session.press('Read it back');
+  await session.press(/^Read (it back|without a crash)$/);
   await stepOn(session);
 }
 

@@ -107,7 +107,7 @@ const SEQUENCES: Readonly<Record<string, readonly Action[]>> = {
     'Kill B1',
     START,
     ...Array<Action>(4).fill(NEXT),
-    'Read it back',
+    'Read without a crash',
   ],
   'records that have all landed are not in flight': [
     'Kill A1',

@@ -47,7 +47,7 @@ it('steps through the workload’s own read, and opens its node while it reconst
 it('reads the first write back', async () => {
   const screen = visit();
   await screen.press(5);
-  expect(screen.seen().steps?.label).toBe('Read it back');
+  expect(screen.seen().steps?.label).toBe('Crash the writer');
   await screen.press(3);
   expect(screen.seen().id).toBe('read.reconstructed');
 });

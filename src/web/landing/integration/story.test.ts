@@ -47,7 +47,16 @@ it('announces each minor step, at which a link still opens', async () => {
     () => screen.stepper.isPlayingThrough() && ids.push(reopen(screen).seen().id),
   );
   await screen.press(10);
-  expect(ids).toMatchInlineSnapshot();
+  expect(ids).toMatchInlineSnapshot(`
+    [
+      "failover.promoted",
+      "failover.log-end",
+      "read.request",
+      "read.old-version",
+      "read.returned",
+      "coalescing.not-started",
+    ]
+  `);
 });
 
 it.each(['waits', 'presses again'])(

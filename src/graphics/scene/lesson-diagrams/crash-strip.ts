@@ -45,7 +45,7 @@ const SIZES = {
 };
 const MIN_USUAL = { widthPx: 700, heightPx: 460 };
 const MIN_HALL_HEIGHT_PX = 780;
-const GAP_PX = 3;
+const GAP_PX = 2;
 
 /** The handle rides above the stretches, so that it never covers their words. */
 function layOut(viewport: QuestionViewport) {
@@ -68,7 +68,7 @@ type Scale = (timeUs: Micros) => number;
 function drawStretch(pen: Pen, stretch: Stretch, box: Rect, isChosen: boolean, { size }: Layout) {
   const { stage, text, failText, ackText } = pen.colors;
   const color = { fail: failText, plain: text, ack: ackText }[stretch.tone];
-  pen.rect('box', 'band', box, 8, { fill: isChosen ? color : mixColors(stage, color, 0.09) });
+  pen.rect('box', 'band', box, 2, { fill: isChosen ? color : mixColors(stage, color, 0.09) });
   const { x, y } = center(box);
   const lines = [
     ['title', stretch.titles, createCanvasFont('ui', size.title, 650), y - size.title * 0.2],
@@ -119,6 +119,13 @@ function drawAxis(pen: Pen, strip: CrashStrip, xOf: Scale, { size, box, band }: 
     .slice(1, -1)
     .flatMap(({ timeUs }) => [xOf(timeUs), band.y - size.stem, xOf(timeUs), band.y]);
   pen.lines('ticks', 'ruler', ticks, { stroke: tick, width: 1 });
+  const events = strip.stopsUs
+    .slice(1, -1)
+    .flatMap((timeUs) => [xOf(timeUs), band.y - 3, xOf(timeUs), band.y]);
+  pen.lines('events', 'ruler', [box.x, band.y, right(box), band.y, ...events], {
+    stroke: tick,
+    width: 1,
+  });
   const grip = drawHandle(pen, strip.handleLabel, xOf(strip.handleUs), { size, box, band });
   const face = createCanvasFont('ui', size.text, 500);
   let freeX = -Infinity;
@@ -137,7 +144,7 @@ const chosenStretch = ({ stretches, handleUs, isChosen }: CrashStrip): Stretch |
 function drawStrip(pen: Pen, strip: CrashStrip, xOf: Scale, layout: Layout): void {
   const { band } = layout;
   const { stretches } = strip;
-  if (stretches.length === 0) pen.rect('strip', 'band', band, 8, { fill: pen.colors.zone });
+  if (stretches.length === 0) pen.rect('strip', 'band', band, 2, { fill: pen.colors.zone });
   stretches.forEach((stretch, i) => {
     const next = stretches[i + 1];
     const from = xOf(stretch.fromUs) + (i > 0 ? GAP_PX / 2 : 0);

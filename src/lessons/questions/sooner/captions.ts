@@ -29,8 +29,8 @@ export const startCaption = (moment: QuestionMoment): CaptionText => ({
   id: 'sooner.start',
   step: 'Write',
   claim: { writer: 'W' },
-  headline: 'Can any crash lose a confirmed write?',
-  detail: `A fresh run writes ${quoteWord(wordAt(moment))} again. Drag the crash along the write, and see each ending.`,
+  headline: 'This time, you choose when it crashes.',
+  detail: `A fresh run writes ${quoteWord(wordAt(moment))} again. Drag the crash: can any moment lose a confirmed write?`,
   subject:
     downIds(moment).length > 0
       ? victimSubject(moment, 'will fail with the writer')
@@ -76,7 +76,7 @@ const whyLost = (value: string): Reason => ({
 });
 
 function whyUnconfirmed({ view }: QuestionMoment): Reason {
-  const warning = 'You get an error, so a retry would write twice.';
+  const warning = 'You will get an error, so a retry writes twice.';
   return view.flights.some(({ kind }) => kind === 'redo')
     ? {
         detail: `Records in flight still arrive, and recovery keeps them. ${warning}`,
@@ -104,7 +104,7 @@ function whyConfirmed({ view }: QuestionMoment, { baseline }: CrashState): Reaso
       : 'The answer has left the writer, and still reaches you. Storage already has its records.',
     subject: {
       parts: ['records', 'client'],
-      label: 'on disk before you were told',
+      label: 'confirmed: already on disk',
       phrase: 'its records',
     },
   };

@@ -41,7 +41,7 @@ function describeStretch({ fromUs, value, isConfirmed }: Trial, word: string): S
   return {
     fromUs,
     tone: value === word ? keptTone : 'fail',
-    titles: [`${fate}: SELECT returns ${quoted}`, `${fate}: ${quoted}`, fate],
+    titles: [`${fate}: SELECT returns ${quoted}`, `${fate}: reads ${quoted}`, fate],
     details,
   };
 }

@@ -270,7 +270,9 @@ const layers: Readonly<Record<string, Layer>> = {
       'lessons',
     ],
   },
-  'web/transcript': { imports: ['web/reference', 'app', 'graphics/render', ...belowRender] },
+  'web/transcript': {
+    imports: ['web/reference', 'web/landing', 'app', 'graphics/render', ...belowRender],
+  },
   'node/package': {
     imports: ['app', 'scenario', 'verify', 'sim/aurora', 'sim/engine', 'node:', 'vite'],
   },

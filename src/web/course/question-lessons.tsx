@@ -1,9 +1,24 @@
 import { countLessons } from '../../lessons/course/outline.ts';
-import { depthOf } from '../../lessons/course/story.ts';
+import { depthOf, isLessonFinished } from '../../lessons/course/story.ts';
 import { type LessonName, questionNumber } from '../../lessons/questions/names.ts';
 import { questionRowOf, questionScreenTitle } from '../../lessons/questions/question-text.ts';
+import { hasJustArrived, START_LINK_LABEL } from '../frame/arrival.ts';
 import { useIsEmbedded, usePage } from '../kit/hooks/page.ts';
 import { LinkButton } from '../screen/link-button.tsx';
+
+/** Leads from a shared step to the first screen, unless the reader has already finished that part. */
+export function StartLink() {
+  const { questions, store } = usePage();
+  const isEmbedded = useIsEmbedded();
+  const { settings, presenting, lesson } = store.getState();
+  const isNew = hasJustArrived() && !isLessonFinished('your-write', settings.seen);
+  if (isEmbedded || presenting || !isNew || !questionRowOf(lesson)) return null;
+  return (
+    <LinkButton onClick={() => void questions.open('your-write', true)}>
+      {START_LINK_LABEL}
+    </LinkButton>
+  );
+}
 
 /** Leads from the questions about quorums to the screen that lets the reader test them. */
 export function LoseLink({ from }: { readonly from: LessonName }) {

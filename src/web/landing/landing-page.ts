@@ -17,7 +17,9 @@ import { clusterViewportIn } from '../../graphics/scene/cluster/viewport.ts';
 import type { DisplayItem, Scene } from '../../graphics/scene/drawing/display-list.ts';
 import type { Theme } from '../../graphics/scene/theme/palettes.ts';
 import type { LessonName } from '../../lessons/questions/names.ts';
+import { FIRST_PART } from '../../lessons/questions/table.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
+import { hasJustArrived, START_LINK_LABEL } from '../frame/arrival.ts';
 import { focusMainButton } from '../frame/bar.ts';
 import gridStyles from '../frame/grid.module.css';
 import { type Header, HOME_PLACE } from '../frame/header.ts';
@@ -184,7 +186,15 @@ export class LandingPage {
     else if (steps?.asksForWord && openLesson)
       links.push([steps.label, () => this.#bar.askForWord()]);
     else if (link && openQuestions) links.push(['Continue with the questions', openQuestions]);
-    return links;
+    return steps ? [...links, ...this.#storyLinks(steps.asksForWord)] : links;
+  }
+
+  #storyLinks(isAtEnd: boolean): readonly CaptionLink[] {
+    const { openLesson } = this.#shell;
+    if (!openLesson) return [];
+    const { name, depth } = FIRST_PART;
+    if (hasJustArrived()) return [[START_LINK_LABEL, () => openLesson(name)]];
+    return isAtEnd && depth ? [['Go deeper', () => openLesson(depth)]] : [];
   }
 
   #readBack(): void {

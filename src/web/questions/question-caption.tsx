@@ -1,6 +1,6 @@
 import { type FormEvent, useLayoutEffect } from 'react';
 import { lessonKindOf, questionOf } from '../../lessons/questions/names.ts';
-import { LoseLink, QuestionLessons } from '../course/question-lessons.tsx';
+import { LoseLink, QuestionLessons, StartLink } from '../course/question-lessons.tsx';
 import { focusMainButton } from '../frame/bar.ts';
 import captionStyles from '../frame/caption.module.css';
 import { splitAtPhrase } from '../frame/caption.ts';
@@ -155,6 +155,7 @@ function Actions({ content, isSandbox }: ContentProps) {
         {isAnswered ? <QuestionLessons name={questionOf(name)} /> : null}
         <CaptionDetails key={content.headline} content={content} />
       </div>
+      <StartLink />
     </form>
   );
 }

@@ -15,7 +15,7 @@ import { questionAnchor } from './question.ts';
 export const tableOfContentsHtml =
   (): string => `<nav class="contents" aria-labelledby="contents-title">
 <h2 id="contents-title">Contents</h2>
-<p>The main path, above.</p>
+<p>The story, above.</p>
 ${questionListHtml(MAIN_QUESTIONS)}
 <p>Everything below is optional.</p>
 ${questionListHtml(OPTIONAL_QUESTIONS)}

@@ -1,10 +1,17 @@
 import { escapeXml } from '../../graphics/render/escape-xml.ts';
+import { createClusterRenderer } from '../../graphics/scene/cluster/cluster-picture.ts';
+import { clusterViewportIn } from '../../graphics/scene/cluster/viewport.ts';
 import type { Scene } from '../../graphics/scene/drawing/display-list.ts';
 import { withSubjectLabel } from '../../graphics/scene/lesson-diagrams/figure-subject.ts';
 import { createQuestionViewport } from '../../graphics/scene/lesson-diagrams/question-viewport.ts';
 import type { ColorScheme } from '../../graphics/scene/theme/tokens.ts';
-import { lessonScreenOf, questionFragment } from '../../lessons/questions/names.ts';
-import type { QuestionRow } from '../../lessons/questions/table.ts';
+import {
+  type LessonName,
+  lessonScreenOf,
+  questionFragment,
+} from '../../lessons/questions/names.ts';
+import type { QuestionCaption } from '../../lessons/questions/question.ts';
+import { FIRST_PART, type QuestionRow } from '../../lessons/questions/table.ts';
 import { deepEqual } from '../../scenario/json-values.ts';
 import {
   FIGURE_WIDTH_PX,
@@ -14,10 +21,17 @@ import {
 } from './figure.ts';
 import { estimateTextWidth } from './font-metrics.ts';
 import { captionHtml } from './prose-markup.ts';
-import { type QuestionScreen, readQuestion } from './read-question.ts';
+import { readFirstPart } from './read-first-part.ts';
+import { readQuestion } from './read-question.ts';
 import { sectionHtml } from './section.ts';
 
 const VIEWPORT = { ...createQuestionViewport(FIGURE_WIDTH_PX, 460), isReadOnly: true };
+
+interface Passage {
+  readonly caption: QuestionCaption;
+  readonly warning?: string | undefined;
+  draw(theme: ColorScheme): FigurePicture;
+}
 
 export const questionAnchor = ({ name }: QuestionRow): string => `q-${name}`;
 
@@ -32,8 +46,8 @@ export async function questionHtml(
   const passages: string[] = [];
   const printed = new Set<string>();
   let lastScene: Scene | undefined;
-  for await (const screen of readQuestion(name)) {
-    const draw = (theme: ColorScheme): FigurePicture => drawScreen(screen, theme);
+  for await (const screen of row === FIRST_PART ? firstPartPassages() : questionPassages(name)) {
+    const { draw } = screen;
     const { scene } = draw('light');
     const figure = deepEqual(scene, lastScene)
       ? ''
@@ -49,15 +63,15 @@ export async function questionHtml(
 }
 
 function paragraphsHtml(
-  { question, caption, moment }: QuestionScreen,
+  { caption, warning }: Passage,
   linkedTerms: Set<string>,
 ): readonly string[] {
   const { headline, detail, more = [], assumptions = [], inputs = [] } = caption;
   const html = (text: string): string => captionHtml(text, linkedTerms);
-  const warning = question.warning?.(moment.run);
   return [
     warning ? `<p class="warning">${escapeXml(warning)}.</p>` : '',
     `<p><b>${html(headline)}</b> ${html(detail)}</p>`,
+    caption.sql ? `<p><code translate="no">${escapeXml(caption.sql)}</code></p>` : '',
     ...inputs
       .filter((input) => input.kind === 'slider')
       .map(
@@ -67,11 +81,34 @@ function paragraphsHtml(
   ];
 }
 
-function drawScreen(
-  { question, moment, caption }: QuestionScreen,
-  theme: ColorScheme,
-): FigurePicture {
-  const display = { theme, shownUs: moment.position.timeUs, rateUs: 1, reducedMotion: false };
-  const render = withSubjectLabel(question.createRenderer(estimateTextWidth), estimateTextWidth);
-  return render(moment, VIEWPORT, { ...display, subject: caption.subject });
+const displayAt = (shownUs: number, theme: ColorScheme) => ({
+  theme,
+  shownUs,
+  rateUs: 1,
+  reducedMotion: false,
+});
+
+async function* firstPartPassages(): AsyncGenerator<Passage> {
+  const viewport = clusterViewportIn(VIEWPORT);
+  for await (const { caption, model, moment } of readFirstPart()) {
+    const render = createClusterRenderer(estimateTextWidth);
+    yield {
+      caption,
+      draw: (theme) => render(model, viewport, displayAt(moment.view.timeUs, theme)),
+    };
+  }
+}
+
+async function* questionPassages(name: LessonName): AsyncGenerator<Passage> {
+  for await (const { question, moment, caption } of readQuestion(name)) {
+    const draw = (theme: ColorScheme): FigurePicture => {
+      const render = withSubjectLabel(
+        question.createRenderer(estimateTextWidth),
+        estimateTextWidth,
+      );
+      const display = displayAt(moment.position.timeUs, theme);
+      return render(moment, VIEWPORT, { ...display, subject: caption.subject });
+    };
+    yield { caption, warning: question.warning?.(moment.run), draw };
+  }
 }

@@ -12,12 +12,12 @@ import type { LessonName } from '../../lessons/questions/names.ts';
 import type { Question, QuestionCaption } from '../../lessons/questions/question.ts';
 import { createHomeRun } from '../../scenario/home-run.ts';
 
-const MAX_SCREENS = 30;
+export const MAX_SCREENS = 30;
 
 const ignore = (): void => {};
 
 /** While this clock stands still, no time slice expires, so every seek and task ends at once. */
-const STOPPED_CLOCK: FrameScheduler = {
+export const STOPPED_CLOCK: FrameScheduler = {
   now: () => 0,
   request: () => 0,
   cancel: ignore,
@@ -26,7 +26,7 @@ const STOPPED_CLOCK: FrameScheduler = {
   onVisibilityChange: () => ignore,
 };
 
-export interface QuestionScreen extends GuideStep {
+interface QuestionScreen extends GuideStep {
   readonly question: Question;
   readonly caption: QuestionCaption;
 }

@@ -9,10 +9,9 @@ import { GLOSSARY, glossaryAnchor, isTermKey } from '../../lessons/glossary/glos
 import { proseToPlainText } from '../../lessons/glossary/prose.ts';
 import { stepTexts } from '../../lessons/glossary/step-texts.ts';
 import { PUZZLES } from '../../lessons/puzzles/puzzles.ts';
-import { lessonScreenOf } from '../../lessons/questions/names.ts';
 import { MAIN_PATH, QUESTIONS } from '../../lessons/questions/table.ts';
 import { RELEASED_STEPS } from '../../lessons/steps/released-steps.testkit.ts';
-import { Reader } from '../questions/steps/reader.testkit.ts';
+import { walkMainPath } from '../questions/steps/main-path.testkit.ts';
 import { chapterHtml } from './chapter.ts';
 import { SvgFragmentPool } from './svg-fragment-pool.ts';
 import { ThemeVariables } from './theme-variables.ts';
@@ -88,21 +87,17 @@ function unclosedTags(markup: string): readonly string[] {
 
 describe('the transcript', () => {
   it('starts with the main path, and has the other questions before the chapters', () => {
-    expect(captureAll(/<h2 id="(?:q-)?(\w+)-title"/g).slice(0, QUESTIONS.length + 2)).toEqual([
+    expect(captureAll(/<h2 id="(?:q-)?([\w-]+)-title"/g).slice(0, QUESTIONS.length + 3)).toEqual([
       ...MAIN_PATH,
       'contents',
       ...OPTIONAL_QUESTIONS.map(({ name }) => name),
-      's02',
+      's01',
     ]);
   });
 
-  it.each(MAIN_PATH)('has every caption that the app shows in %s', async (name) => {
-    const reader = await Reader.open(lessonScreenOf(name));
-    expect(visibleText).toContain(reader.text);
-    while (!reader.step.isAnswered) {
-      await reader.next();
-      expect(visibleText).toContain(reader.text);
-    }
+  it('has every caption of the story', async () => {
+    for (const { headline, detail } of await walkMainPath())
+      expect(visibleText).toContain(`${headline} ${detail}`);
   });
 
   it('lists every chapter, each with a link that opens its first step', () => {

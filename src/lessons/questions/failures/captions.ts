@@ -6,7 +6,6 @@ import {
   runningReplicas,
 } from '../../../status/components/nodes.ts';
 import { spellCount } from '../../../text/format.ts';
-import { partsOf } from '../../../text/subject.ts';
 import { quoteWord } from '../../../text/word.ts';
 import { GOSSIP_SENT } from '../../step-library/gossip.ts';
 import { WRITES_CONTINUE, WRITES_RESUME, WRITES_STOP } from '../../step-library/outage.ts';
@@ -21,10 +20,7 @@ import {
   untilCommitted,
   writeAction,
 } from './actions.ts';
-import { progressOf } from './progress.ts';
-
-const hostOf = ({ group }: QuestionMoment, segment: string | undefined): string | undefined =>
-  group.segments.find(({ id }) => id === segment)?.host;
+import { hostOf, progressOf } from './progress.ts';
 
 function unwritten(moment: QuestionMoment): QuestionCaption {
   const { down, reachable, nextWord, write } = progressOf(moment);
@@ -94,7 +90,7 @@ function read(moment: QuestionMoment): QuestionCaption | null {
     headline: `${select.instance} still reads ${quoteWord(value)}.`,
     detail: `${source}, and no commit is lost. Now restart a dead node.`,
     subject: {
-      parts: [`page:${select.instance}`, 'client', ...partsOf('record', node ? [node] : [])],
+      parts: [`page:${select.instance}`, 'client', 'messages:read'],
       label: 'reads still work',
       phrase: quoteWord(value),
     },
@@ -142,10 +138,11 @@ const resumed = (moment: QuestionMoment): QuestionCaption => ({
 export function failuresCaption(moment: QuestionMoment): QuestionCaption | null {
   const writer = currentWriter(moment.view);
   if (!writer || !isNodeReachable(writer) || moment.view.hosts.some(isNodeRestarting)) return null;
-  const { reachable, writeQuorum, isPending, isCommitted, hasWaited, catchUps } =
+  const { reachable, writeQuorum, isPending, isCommitted, hasWaited, isWriteLatest, catchUps } =
     progressOf(moment);
   const hasQuorum = reachable >= writeQuorum;
-  if (isCommitted && hasQuorum) return hasWaited ? resumed(moment) : committed(moment);
+  if (isCommitted && hasQuorum && hasWaited) return resumed(moment);
+  if (isCommitted && hasQuorum && isWriteLatest) return committed(moment);
   if (!isPending) return unwritten(moment);
   if (!hasQuorum) return read(moment) ?? waiting(moment);
   const open = catchUps.filter(({ isComplete }) => !isComplete);

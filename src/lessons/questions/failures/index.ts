@@ -9,7 +9,7 @@ import { createWordRun, wordIn } from '../main-path/word-run.ts';
 import type { Question, QuestionMoment } from '../question.ts';
 import { actionForOwnAct, RATE_US } from './actions.ts';
 import { failuresCaption } from './captions.ts';
-import { progressOf } from './progress.ts';
+import { hostOf, progressOf } from './progress.ts';
 
 function choosePicture(moment: QuestionMoment): ClusterChoice {
   const { write, hasJustRead, isPending, catchUps } = progressOf(moment);
@@ -17,7 +17,12 @@ function choosePicture(moment: QuestionMoment): ClusterChoice {
   if (hasJustRead)
     return { follows: 'read', write, select: findWordRead(moment), hide: [...hide, 'count'] };
   if (!write) return { hide: [...hide, 'count'] };
-  return { follows: 'write', write, hide, catchUps: isPending ? catchUps : [] };
+  if (!isPending) return { follows: 'write', write, hide: [...hide, 'messages'] };
+  const copies = catchUps.flatMap(({ segment, filled }) => {
+    const [from, to] = [filled?.peer, segment].map((id) => hostOf(moment, id));
+    return from && to ? { from, to, label: 'gossip' } : [];
+  });
+  return { follows: 'write', write, hide, catchUps, copies };
 }
 
 export const question: Question = {

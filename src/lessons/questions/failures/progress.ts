@@ -33,8 +33,14 @@ export const progressOf = memoize((moment: QuestionMoment) => {
     hasWaited: pastInterventions(moment).some(
       ({ at, act }) => isRestartAct(act) && at.timeUs > fromUs && at.timeUs < toUs,
     ),
+    isWriteLatest: acts.slice(-1).some((act) => wordOfAct(act) !== null),
     hasRead: sentUs(moment, 'select') !== undefined,
     hasJustRead: acts.slice(-1).some(isSelectAct),
     catchUps: readHealingHistory(view, moment.eventsNewestFirst()).catchUps,
   };
 });
+
+export const hostOf = (
+  { group }: QuestionMoment,
+  segment: string | undefined,
+): string | undefined => group.segments.find(({ id }) => id === segment)?.host;

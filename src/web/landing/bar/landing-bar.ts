@@ -81,7 +81,7 @@ export class LandingBar {
     this.root.toggleAttribute('data-stepping', steps !== null);
     const leadsOn = steps?.asksForWord && this.#actions.openLesson;
     this.#bar.renderMain({
-      label: leadsOn ? 'Start the questions' : label,
+      label: leadsOn ? 'Next part' : label,
       hasPowerIcon: action === 'remedy',
     });
     this.#wordField.hidden = steps !== null;

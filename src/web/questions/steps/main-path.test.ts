@@ -1,9 +1,12 @@
+import { median, rollups } from 'd3-array';
 import { beforeAll, expect, it } from 'vitest';
+import { screenLesson } from '../../../app/course/course-rows.ts';
+import { MAIN_PATH } from '../../../lessons/questions/table.ts';
 import { wordOfAct } from '../../../lessons/stepping/word-acts.ts';
-import { walkMainPath } from './main-path.testkit.ts';
+import { openStory, walkMainPath } from './main-path.testkit.ts';
 
 const WORD = 'zebra';
-const LESSONS = ['write', 'page', 'row', 'quorum', 'writer', 'reader'];
+const MAX_PRESSES = 36;
 
 let screens: Awaited<ReturnType<typeof walkMainPath>>;
 beforeAll(async () => {
@@ -11,64 +14,76 @@ beforeAll(async () => {
 }, 120_000);
 
 const idsOf = (some: typeof screens) => some.map(({ id }) => id);
-const labelsOf = (id: string) => screens.find((screen) => screen.id === id)!.labels;
 
-it('takes at most 39 screens before the ending, and repeats none', () => {
-  expect([...new Set(screens.map(({ lesson }) => lesson))]).toEqual(LESSONS);
-  expect(screens.length).toBeLessThanOrEqual(39);
-  expect(new Set(idsOf(screens)).size).toBe(screens.length);
+it('leads through every part to the ending, and repeats no headline', () => {
+  expect([...new Set(screens.map(({ lesson }) => lesson))]).toEqual(MAIN_PATH);
+  expect(screens.length + 1).toBeLessThanOrEqual(MAX_PRESSES);
+  expect(new Set(screens.map(({ headline }) => headline)).size).toBe(screens.length);
 });
 
-it.each([
-  [
-    'whether a write goes to memory or to disk',
-    ['write.stored', 'write.page-saved', 'page.reconstructed'],
-  ],
-  ['whether redo goes to every node', ['row.recipients']],
-  ['where several databases are stored', ['row.databases']],
-])('answers %s within 20 screens', (_, ids) => {
-  expect(idsOf(screens.slice(0, 20))).toEqual(expect.arrayContaining(ids));
+it('crashes the writer and reads the word back within 12 presses', () => {
+  const readBack = screens.slice(0, 12).find(({ claim }) => claim.valueRead === WORD);
+  expect(readBack?.run.interventions.map(({ act }) => act)).toContainEqual({
+    op: 'crash',
+    target: 'W',
+  });
 });
 
 it('keeps each caption short, and true of its run and its picture', () => {
   for (const { id, headline, detail, mismatches } of screens) {
-    expect.soft(`${headline} ${detail}`.split(' ').length, id).toBeLessThanOrEqual(38);
+    expect.soft(`${headline} ${detail}`.split(' ').length, id).toBeLessThanOrEqual(32);
     expect.soft(mismatches, id).toEqual([]);
   }
 });
 
-it('changes the picture at every screen that offers no choice of actions', () => {
-  const unchanged = screens.filter(
-    ({ labels, options }, k) => !options && labels[0] === screens[k - 1]?.labels[0],
-  );
-  expect(idsOf(unchanged)).toEqual([]);
+it('leaves the papers’ abbreviations to the optional questions', () => {
+  for (const { id, headline, detail, labels } of screens)
+    expect
+      .soft([headline, detail, ...labels].join(' '), id)
+      .not.toMatch(/\b(LSN|SCL|VCL|VDL|epoch|read point)/);
 });
 
-it.each(LESSONS)('%s updates the row on page 25 to the reader’s word, and draws it', (name) => {
+it('gives every step a subject, which the picture labels and the caption names', () => {
+  for (const { id, headline, detail, subject, labels } of screens) {
+    expect.soft(`${headline} ${detail}`, id).toContain(subject?.phrase);
+    for (const text of labels) expect.soft(text, id).toContain(subject?.label);
+  }
+});
+
+it('has a median of at most 65 words in a picture', () => {
+  expect(median(screens, ({ labels }) => labels[0]!.split(' ').length)).toBeLessThanOrEqual(65);
+});
+
+it('draws only the labels that are on record', async () => {
+  const entries = screens.map(({ id, headline, subject, texts }, k) => {
+    const labels = rollups(
+      texts,
+      ({ length }) => length,
+      (text) => text,
+    ).map(([text, count]) => (count > 1 ? `${text} ×${count}` : text));
+    return [
+      `${k + 1}. ${headline} (${id})`,
+      `subject: ${subject?.label} (${subject?.parts.join(', ')})`,
+      `labels: ${labels.toSorted().join(' | ')}\n`,
+    ].join('\n   ');
+  });
+  await expect(entries.join('\n')).toMatchFileSnapshot('main-path.snapshot.txt');
+});
+
+it.each(MAIN_PATH)('%s writes the reader’s word, and draws it', (name) => {
   const own = screens.filter(({ lesson }) => lesson === name);
   expect(own.at(-1)!.run.interventions.map(({ act }) => wordOfAct(act))).toContain(WORD);
-  const showsRow = (text: string) => text.includes(WORD) && text.includes('page 25');
-  expect(own.some(({ labels }) => labels.every(showsRow))).toBe(true);
+  expect(own.some(({ labels }) => labels.every((text) => text.includes(WORD)))).toBe(true);
   expect(own.flatMap(({ labels }) => labels).join()).not.toContain('hello');
 });
 
 it.each([
-  ['page.reconstructed', WORD],
-  ['page.cache-hit', WORD],
-  ['quorum.one-segment', WORD],
-  ['writer.lost', 'book'],
+  ['failures.read', WORD],
   ['reader.stale', 'book'],
   ['reader.fresh', WORD],
 ])('%s shows “%s” at the client', (id, value) => {
-  for (const text of labelsOf(id)) expect(text).toContain(`read “${value}”`);
-});
-
-it('spells out “protection group” in the picture that first has one', () => {
-  for (const text of labelsOf('row.groups')) expect(text).toContain('protection group');
-});
-
-it('shows no page read before the prediction about quorums', () => {
-  expect(labelsOf('quorum.prompt').join()).not.toMatch(/page \d/);
+  const { labels } = screens.find((screen) => screen.id === id)!;
+  for (const text of labels) expect(text).toContain(`read “${value}”`);
 });
 
 it.each(['book', 'WWWWWWWW’🦋'])('takes the same steps with the word “%s”', async (word) => {
@@ -77,4 +92,44 @@ it.each(['book', 'WWWWWWWW’🦋'])('takes the same steps with the word “%s�
   expect(
     others.flatMap(({ mismatches }) => mismatches.filter((text) => text.startsWith('illegible'))),
   ).toEqual([]);
+});
+
+it('steps back from the ending through every screen, and forward again', async () => {
+  const { move, caption } = await openStory(WORD);
+  for (let k = 0; k <= screens.length; k++) await move(1);
+  for (const { headline } of screens.toReversed()) {
+    await move(-1);
+    expect(caption().headline).toBe(headline);
+  }
+  for (const { headline } of screens.slice(1)) {
+    await move(1);
+    expect(caption().headline).toBe(headline);
+  }
+});
+
+it('returns to the story from a part’s depth, and reopens a finished part at its start', async () => {
+  const { app, move, finish, caption } = await openStory();
+  const { questions, lessons, store } = app;
+  await questions.open('failures');
+  await finish();
+  questions.markFinished();
+  await questions.open('quorum');
+  await finish();
+  expect(lessons.bar()?.mainLabel).toBe('Back to the story');
+  await move(1);
+  expect(store.getState().lesson).toBe('sooner');
+  await screenLesson(app, 'failures').open();
+  expect(caption().id).toBe('failures.start');
+});
+
+it('shows the reader’s choice until its verdict', async () => {
+  const { app, press, move } = await openStory();
+  const { guide } = app.questions;
+  await app.questions.open('quorum');
+  await press(() => guide.choose(1));
+  expect(guide.step()).toMatchObject({ pendingChoice: 'The third', verdict: null });
+  await move(1);
+  expect(guide.step()).toMatchObject({ pendingChoice: undefined, verdict: { kind: 'right' } });
+  await move(1);
+  expect(guide.step().pendingChoice).toBeUndefined();
 });

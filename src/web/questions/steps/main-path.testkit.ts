@@ -1,56 +1,101 @@
-import { vi } from 'vitest';
 import { openLesson } from '../../../app/lessons/lesson.testkit.ts';
+import { clusterViewportIn } from '../../../graphics/scene/cluster/viewport.ts';
+import { withSubjectLabel } from '../../../graphics/scene/lesson-diagrams/figure-subject.ts';
 import { questionViewportInWindow } from '../../../graphics/scene/lesson-diagrams/window.testkit.ts';
 import { estimateTextWidth } from '../../../graphics/scene/measure.testkit.ts';
-import { sceneTexts } from '../../../graphics/scene/texts.testkit.ts';
+import { findIllegibleTexts, sceneTexts } from '../../../graphics/scene/texts.testkit.ts';
 import { DEFAULT_WORD } from '../../../text/word.ts';
+import { LandingPresenter } from '../../landing/landing-presenter.ts';
+import { createScreenPicture } from '../../landing/picture.ts';
+import { createFirstScreenSteps } from '../../shell/first-screen-steps.ts';
 import { findPictureMismatches } from '../caption-claims/picture.testkit.ts';
 import { findRunMismatches } from '../caption-claims/run-checks.testkit.ts';
 
 const VIEWPORTS = [
-  questionViewportInWindow(1_440, 900),
-  questionViewportInWindow(1_280, 720),
-  questionViewportInWindow(390, 844),
+  questionViewportInWindow(1_536, 695),
+  questionViewportInWindow(1_920, 911),
+  questionViewportInWindow(393, 659),
 ];
 const MAX_SCREENS = 60;
 
-function readScreen({ app, caption }: Awaited<ReturnType<typeof openLesson>>) {
-  const [moment, text] = [app.questions.moment(), caption()];
+/** Opens the first screen, with `move` in the role of Page Down and Page Up. */
+export async function openStory(word = DEFAULT_WORD) {
+  const lesson = await openLesson('#q=your-write');
+  const { app } = lesson;
+  app.playing.word.setState(word);
+  const presenter = new LandingPresenter(app.playing);
+  let stepped: unknown;
+  const step = (direction: 1 | -1): void => {
+    stepped = direction === 1 ? presenter.forward() : presenter.back();
+  };
+  app.lessons.firstScreenSteps = createFirstScreenSteps(app, () => ({
+    step,
+    isReadyToAdvance: () => false,
+  }));
+  const move = async (direction: 1 | -1): Promise<void> => {
+    await lesson.move(direction);
+    await stepped;
+    await lesson.press(() => {});
+  };
+  const caption = () => (app.questions.question ? lesson.caption() : presenter.screen().caption);
+  return { ...lesson, presenter, move, caption };
+}
+
+type Story = Awaited<ReturnType<typeof openStory>>;
+
+function drawScreen({ app: { player, questions }, presenter, caption }: Story) {
+  const text = caption();
   const display = {
     theme: 'light',
-    shownUs: app.player.shownUs(),
+    shownUs: player.shownUs(),
     rateUs: 1,
     reducedMotion: true,
   } as const;
-  const draw = app.questions.question!.createRenderer(estimateTextWidth);
-  const pictures = VIEWPORTS.map((viewport) => draw(moment, viewport, display));
+  return VIEWPORTS.map((viewport) => {
+    if (!questions.question) {
+      const draw = createScreenPicture(estimateTextWidth);
+      const { scene } = draw(presenter.screen(), clusterViewportIn(viewport), display);
+      return { scene, mismatches: findIllegibleTexts(scene).map((each) => `illegible: ${each}`) };
+    }
+    const draw = withSubjectLabel(
+      questions.question.createRenderer(estimateTextWidth),
+      estimateTextWidth,
+    );
+    const picture = draw(questions.moment(), viewport, { ...display, subject: text.subject });
+    return {
+      ...picture,
+      mismatches: findPictureMismatches(text, true, picture, questions.moment()),
+    };
+  });
+}
+
+function readScreen(story: Story) {
+  const { questions, store, player } = story.app;
+  const [text, pictures, run] = [story.caption(), drawScreen(story), player.run()];
+  const moment = questions.question ? questions.moment() : story.presenter.screen().moment;
   return {
     ...text,
-    lesson: app.store.getState().lesson,
-    run: moment.run,
-    /** The picture's text at each screen size. */
+    lesson: questions.question ? store.getState().lesson : 'your-write',
+    run,
+    /** The picture's texts in a laptop's window. */
+    texts: sceneTexts(pictures[0]!.scene),
+    /** The picture's text at each window size. */
     labels: pictures.map(({ scene }) => sceneTexts(scene).join(' ')),
     mismatches: [
-      ...findRunMismatches(text.claim, moment),
-      ...pictures.flatMap((picture) => findPictureMismatches(text, true, picture, moment)),
+      ...findRunMismatches(text.claim, { ...moment, run }),
+      ...pictures.flatMap(({ mismatches }) => mismatches),
     ],
   };
 }
 
-/** Presses only the main button, and returns the screens from the first question up to the ending. */
+/** Presses only Page Down, and returns the screens between the live first screen and the ending. */
 export async function walkMainPath(word = DEFAULT_WORD) {
-  const lesson = await openLesson('#q=write');
-  const { app } = lesson;
-  app.playing.word.setState(word);
-  app.questions.refresh();
+  const story = await openStory(word);
   const screens: ReturnType<typeof readScreen>[] = [];
-  while (app.store.getState().lesson !== 'answers' && screens.length < MAX_SCREENS) {
-    const screen = readScreen(lesson);
-    screens.push(screen);
-    await lesson.move(1);
-    if (!screen.isAnswered) continue;
-    await vi.waitUntil(() => app.store.getState().lesson !== screen.lesson, { timeout: 60_000 });
-    await lesson.press(() => {});
+  await story.move(1);
+  while (story.app.store.getState().lesson !== 'answers' && screens.length < MAX_SCREENS) {
+    screens.push(readScreen(story));
+    await story.move(1);
   }
   return screens;
 }

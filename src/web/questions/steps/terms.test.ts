@@ -12,7 +12,7 @@ import { walkMainPath } from './main-path.testkit.ts';
 import { Reader } from './reader.testkit.ts';
 
 const MAX_NEW_TERMS = 2;
-const WRITE_STEP_COUNT = 5;
+const MAX_STEPS = 12;
 
 const ABBREVIATIONS = Object.values<GlossaryEntry>(GLOSSARY).flatMap(({ term, acronym = '' }) =>
   /^[A-Z]+$/.test(acronym) ? { acronym, term } : [],
@@ -66,7 +66,7 @@ const screensOf = ({ intro, prediction, midpoint, outcome }: ChapterStep): reado
 async function readFirstScreen(): Promise<readonly string[]> {
   const screen = openFirstScreen();
   const texts = [textOf(screen.seen())];
-  for (let step = 0; step < WRITE_STEP_COUNT; step++) {
+  for (let step = 0; step < MAX_STEPS && !screen.seen().steps?.asksForWord; step++) {
     await screen.press();
     texts.push(textOf(screen.seen()));
   }
@@ -74,13 +74,11 @@ async function readFirstScreen(): Promise<readonly string[]> {
 }
 
 it('introduces at most two terms on a screen, and spells out each abbreviation first', async () => {
-  const [opening = '', ...writeSteps] = await readFirstScreen();
-  // The reader may skip the first screen's steps and the chapters, so no question builds on them.
+  // The reader may skip the chapters, so no question builds on them.
   const mainPath = new Vocabulary();
-  const problems = [...mainPath.read('first screen', [opening])];
-  problems.push(...new Vocabulary(mainPath).read('first screen', writeSteps));
+  const problems = [...mainPath.read('first screen', await readFirstScreen())];
   let withChapters = new Vocabulary();
-  for (const { name, chapters } of QUESTIONS_IN_READING_ORDER) {
+  for (const { name, chapters } of QUESTIONS_IN_READING_ORDER.slice(1)) {
     const reader = await Reader.open(lessonScreenOf(name));
     problems.push(...mainPath.read(name, await reader.readToEnd()));
     withChapters = new Vocabulary(withChapters, mainPath);

@@ -1,0 +1,38 @@
+import { expect, it } from 'vitest';
+import { openLesson } from '../../../app/lessons/lesson.testkit.ts';
+import { clickActionFor } from '../../../scenario/acts/click-action.ts';
+import { findRunMismatches } from '../caption-claims/run-checks.testkit.ts';
+import { shownStep } from './shown-step.ts';
+
+const MAX_PRESSES = 16;
+
+/** A letter is a zone. A second click on a node restarts it. */
+it.each([
+  ['C', 'cluster.nodes-down'],
+  ['A1', 'cluster.nodes-down'],
+  ['A1 A1', 'failures.untested'],
+  ['A', 'failures.untested'],
+  ['B A1', 'cluster.writes-stop'],
+  ['B C', 'cluster.writes-stop'],
+  ['A1 B1 C1', 'cluster.writes-stop'],
+  ['C B2 B1 A1 A2', 'cluster.writes-stop'],
+  ['C B2 B2', 'failures.behind'],
+  ['C B2 C', 'failures.behind'],
+  ['C B2 C1 A1', 'cluster.writes-stop'],
+  ['C B2 R1', 'cluster.writes-stop'],
+  ['C W', 'failures.untested'],
+])('clicks on %s lead to %s, and true captions lead on to the answer', async (clicks, id) => {
+  const { app, press } = await openLesson('#q=failures');
+  const { questions, lessons, player } = app;
+  for (const target of clicks.split(' '))
+    await press(() => questions.guide.act(clickActionFor(player.view(), target).act!));
+  const ids: string[] = [];
+  for (let isFinished = false; !isFinished && ids.length < MAX_PRESSES; ) {
+    const step = shownStep(questions);
+    ids.push(step.id);
+    expect.soft(findRunMismatches(step.claim, questions.moment()), ids.join()).toEqual([]);
+    isFinished = lessons.progress() === 'finished';
+    await press(lessons.next);
+  }
+  expect([ids[0], ids.at(-1)], ids.join()).toEqual([id, 'cluster.writes-resume']);
+});

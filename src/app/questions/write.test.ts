@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { totalBytes } from '../../graphics/scene/lesson-diagrams/write-traffic.ts';
+import { totalBytes, trafficIn } from '../../graphics/scene/lesson-diagrams/write-traffic.ts';
 import { simulateTraffic } from '../../lessons/questions/mysql/traffic.ts';
 import { currentWriter } from '../../status/components/nodes.ts';
 import { openLesson } from '../lessons/lesson.testkit.ts';
@@ -80,6 +80,9 @@ it('compares the traffic that the sizes of the blocks and records add up to', ()
   const { mysql, aurora } = simulateTraffic('hello');
   // Redo, binlog and checkpoint take a sector each. The row's page and the undo page are written twice.
   expect(mysql.map((disk) => totalBytes([disk]))).toEqual(Array(4).fill(3 * 512 + 2 * 2 * 16_384));
+  // Only the redo log and the binlog precede MySQL's commit.
+  expect(totalBytes(trafficIn(mysql, 'before'))).toBe(4 * 2 * 512);
+  expect(totalBytes(trafficIn(aurora, 'after'))).toBe(0);
   expect(aurora.map((disk) => disk.map(({ kind }) => kind))).toEqual(
     Array(6).fill(['log', 'log', 'log']),
   );

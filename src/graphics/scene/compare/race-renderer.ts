@@ -1,4 +1,5 @@
 import { max, min } from 'd3-array';
+import { font } from '../cluster/marks.ts';
 import type { MeasureText, Rect } from '../drawing/display-list.ts';
 import { bottom, clamp, rect, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
@@ -42,6 +43,11 @@ function drawPreview(pen: Pen, layout: RaceLayout): void {
   for (const system of COMPARED_SYSTEMS) drawRaceLatency(pen, layout, system, '');
 }
 
+function drawSource(pen: Pen, { area, endX, face }: RaceLayout): void {
+  const style = { face: font(face.size - 1), fill: pen.colors.muted, align: 'right' } as const;
+  pen.text('source', 'simulated', endX, area.y + area.h * 0.2 + face.size + area.h / 30, style);
+}
+
 function drawFinishedSteps(pen: Pen, layout: RaceLayout, nowUs: number): void {
   const finished = layout.arcs.filter(({ toUs }) => toUs <= nowUs);
   for (const arc of finished) drawRaceArc(pen, layout, arc);
@@ -76,9 +82,12 @@ function layoutPicture(
   return { ...layoutRace(race, area), startUs, rows };
 }
 
-function boundsOf(arcs: readonly Rect[]): Rect {
+/** The height of the brackets and names of MySQL's logs. */
+const BRACKETS_PX = 36;
+
+function boundsOf(arcs: readonly Rect[], belowPx = 0): Rect {
   const [x = 0, y = 0] = [min(arcs, (arc) => arc.x), min(arcs, (arc) => arc.y)];
-  return rect(x, y, (max(arcs, right) ?? 0) - x, (max(arcs, bottom) ?? 0) - y);
+  return rect(x, y, (max(arcs, right) ?? 0) - x, (max(arcs, bottom) ?? 0) - y + belowPx);
 }
 
 /**
@@ -92,13 +101,17 @@ export const createRaceRenderer = (measure: MeasureText): DiagramRenderer<RaceDa
       controls ? rows.flatMap((row) => diskTargets(row, controls.reason)) : [],
     boxes: ({ arcs, rows }) => ({
       trips: boundsOf(arcs.filter(({ system, kind }) => system === 'aurora' && kind !== 'late')),
-      hops: boundsOf(arcs.filter(({ system }) => system === 'mysql')),
+      hops: boundsOf(
+        arcs.filter(({ system }) => system === 'mysql'),
+        BRACKETS_PX,
+      ),
       ...Object.fromEntries(rows[0].disks.map(({ id, box }) => [`disk ${id}`, box])),
     }),
     drawGround(pen, layout, { heightPx }) {
       drawRaceAxis(pen, layout, heightPx, layout.startUs !== null);
       for (const row of layout.rows) drawDisks(pen, row);
       if (layout.startUs === null) drawPreview(pen, layout);
+      else drawSource(pen, layout);
     },
     drawSettled(pen, layout, { shownUs }) {
       if (layout.startUs !== null) drawFinishedSteps(pen, layout, shownUs - layout.startUs);

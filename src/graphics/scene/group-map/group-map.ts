@@ -109,13 +109,14 @@ function hitTargets(layout: GroupMapLayout, data: GroupMapData): readonly Cluste
 
 /** Besides the machines, the boxes are the chosen `piece` of the volume and the column of its `holders`. */
 function boxes(
-  { groups, columns, machines, area }: GroupMapLayout,
+  { groups, columns, machines, zones, area }: GroupMapLayout,
   { chosen, isPlaced }: GroupMapData,
 ): Record<string, Rect> {
   const piece = groups[chosen.group]?.box ?? area;
   if (!isPlaced) return { piece };
   const cards = Object.fromEntries([...machines].map(([id, { box }]) => [id, box]));
-  return { piece, holders: columns[chosen.group] ?? area, ...cards };
+  const bands = Object.fromEntries(zones.map(({ az, band }) => [`zone:${az}`, band]));
+  return { ...bands, piece, holders: columns[chosen.group] ?? area, ...cards };
 }
 
 function describe(data: GroupMapData, { holders }: GroupMapLayout): string {

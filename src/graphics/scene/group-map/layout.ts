@@ -83,13 +83,18 @@ function layoutMachines(
     const band = cellOf(bands, k, 1, cluster.zones.length, padPx + 1);
     const labelPx = clamp(band.h / 4, 18, 30);
     const label = rect(band.x + 2 * padPx, band.y, (nodeX - band.x) * 0.7, labelPx);
-    const cards = { ...label, y: bottom(label), h: Math.min(4.6 * em, band.h - labelPx - padPx) };
+    const cards = {
+      ...label,
+      y: bottom(label),
+      h: Math.min((isWide ? 3.6 : 4.6) * em, band.h - labelPx - padPx),
+    };
     const rows = rect(nodeX, band.y + padPx, right(band) - nodeX - padPx, band.h - 2 * padPx);
     for (const [i, { id }] of instances.entries())
       machines.set(id, placeInstance(id, cellOf(cards, i, 1, instances.length, 2), em, isWide));
     for (const [i, { id }] of nodes.entries())
       machines.set(id, placeNode(id, cellOf(rows, i, 1, nodes.length, padPx * 0.7), em, isWide));
-    return { az, band, label, folded: null, overflow: null };
+    // The zone's name may reach over the wires' column.
+    return { az, band, label: { ...label, w: nodeX - label.x }, folded: null, overflow: null };
   });
   return { zones, machines };
 }

@@ -40,10 +40,11 @@ function drawPage(pen: Pen, page: Group['pages'][number], em: number, data: Grou
     Math.max(padPx, (cell.w - cell.h * 1.1) / 2),
     Math.max(padPx, (cell.h - cell.w * 1.3) / 2),
   );
+  const isOwn = no === data.ownPage;
   const color = isChosen ? pageStroke : databaseColor(pen, database);
-  const style = { fill: color ?? card, stroke: color ?? ghost, width: 1.25 };
+  const style = { fill: color ?? card, stroke: color ?? (isOwn ? pageStroke : ghost), width: 1.25 };
   pen.poly(`page-${no}`, 'chip', pageOutline(box), style, true);
-  const own = no === data.ownPage && !data.isPlaced ? ['your row', 'row'] : [];
+  const own = isOwn && !data.isPlaced ? ['your row', 'row'] : [];
   if (isChosen && box.h >= 14) drawCentered(pen, 'chosen', [...own, `${no}`], box, em, card);
 }
 

@@ -31,6 +31,8 @@ export interface TrafficData extends Readonly<Record<System, Traffic>> {
   readonly pageBytes: number;
   /** The system whose traffic the reader is asked to predict. */
   readonly hidden: System | null;
+  /** The system that the caption is about. Only its pages are in full color. */
+  readonly focus: System;
 }
 
 const GAP_PX = 4;
@@ -67,8 +69,12 @@ function layoutTraffic(data: TrafficData, { widthPx, top, captionY }: QuestionVi
     const before = rect(area.x + em, marksY, commitX - area.x - 2 * em, h - 6.4 * em);
     // The last line stays free for the subject's label.
     const after = rect(x, marksY, right(area) - x - em, h - 7 * em - 22);
-    const unknown = rect(before.x, y + 2.8 * em, area.w - 2 * em, Math.min(h - 3.2 * em, 10 * em));
-    return { system, box, before, after, unknown };
+    const copies = data[system].length;
+    const diskPx = Math.min(h - 3.2 * em, (area.w - 2 * em) / copies, 10 * em);
+    const disksY = y + (h + 2.6 * em - diskPx) / 2;
+    const unknown = rect(center(box).x - (copies * diskPx) / 2, disksY, copies * diskPx, diskPx);
+    const title = rect(before.x, y + 0.6 * em, 15.5 * em, 2 * em);
+    return { system, box, title, before, after, unknown };
   };
   const aurora = panelOf('aurora', area.y, auroraPx);
   const mysql = panelOf('mysql', area.y + auroraPx + em / 2, area.h - auroraPx - em / 2);
@@ -80,7 +86,8 @@ type Layout = ReturnType<typeof layoutTraffic>;
 
 function drawPages(pen: Pen, layout: Layout, system: System, data: TrafficData): void {
   const { columns, pitch, pagePx, em } = layout;
-  const { pageStroke, pageText } = pen.colors;
+  const pale = { pageStroke: pen.colors.ghost, pageText: pen.colors.muted };
+  const { pageStroke, pageText } = data.focus === system ? pen.colors : pale;
   const { x, y } = layout[system].after;
   const face = font(Math.round(clamp(pagePx / 5, 12, em)), 600);
   for (const [k, { kind }] of pagesIn(data[system]).entries()) {
@@ -95,7 +102,10 @@ function drawPages(pen: Pen, layout: Layout, system: System, data: TrafficData):
       pen.poly(`tint-${k}`, 'chip', outline, { fill: pageStroke }, true),
     );
     pen.poly(`page-${k}`, 'chip', outline, { stroke: pageStroke, width: 1.5 }, true);
-    const text = kind === 'row page' ? fitText(pen, [data.word, 'row'], face, pagePx - 2) : '';
+    const text =
+      kind === 'row page'
+        ? fitText(pen, [quoteWord(data.word), data.word, 'row'], face, pagePx - 2)
+        : '';
     pen.text(`word-${k}`, text, at.x, baselineAt(at.y, face), {
       face,
       fill: pageText,
@@ -117,10 +127,10 @@ function drawLogs(pen: Pen, layout: Layout, system: System, data: TrafficData): 
 /** Draws a disk with a question mark for each copy. */
 function drawUnknown(pen: Pen, area: Rect, copies: number): void {
   const { muted } = pen.colors;
-  const sizePx = Math.min(area.w / copies, area.h);
+  const sizePx = area.h;
   const face = font(Math.max(12, Math.round(sizePx / 3)), 700);
   for (const k of range(copies)) {
-    const [x, y] = [center(area).x + (k - (copies - 1) / 2) * sizePx, bottom(area) - sizePx / 2];
+    const [x, y] = [area.x + (k + 0.5) * sizePx, center(area).y];
     drawIcon(pen, [`disk-${k}`, DISK_PATH], x, y, sizePx, muted);
     pen.text(`unknown-${k}`, '?', x, baselineAt(y + sizePx / 8, face), {
       face,
@@ -196,7 +206,7 @@ export const createTrafficRenderer = (measure: MeasureText): DiagramRenderer<Tra
       drawNote(pen, layout, data);
     },
     boxes: ({ aurora, mysql, columns, pitch }, data) => ({
-      aurora: aurora.box,
+      aurora: aurora.title,
       mysql: mysql.unknown,
       pages: {
         ...mysql.after,

@@ -38,7 +38,7 @@ export const healthyRaceText = ({ race: { mysql } }: StartedCommitRace): Caption
   claim: { commits: { min: 1 }, showsHops: mysql.hops },
   subject: {
     parts: ['figure:trips'],
-    label: `one round trip, not ${mysql.hops} hops`,
+    label: `commits in one trip, not ${mysql.hops} hops`,
     phrase: 'one round trip',
   },
   more: [

@@ -52,7 +52,7 @@ function blockWrites(block: VolumeBlock): readonly Payload[] {
   ];
 }
 
-export function simulateTraffic(word: string): Omit<TrafficData, 'hidden'> {
+export function simulateTraffic(word: string): Omit<TrafficData, 'hidden' | 'focus'> {
   const run = createWordRun({ maxGroups: 1 }, [actAt(1, writeWordAct(ORDER_ID, word, 'W'))]);
   return {
     word,

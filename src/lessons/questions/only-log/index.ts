@@ -142,6 +142,7 @@ export const question: Question = {
     }));
     const traffic = rendererFor(createTrafficRenderer(measure), (moment) => ({
       ...trafficAt(moment),
+      focus: 'mysql' as const,
       hidden: latestSqlIntervention(moment) ? null : ('mysql' as const),
     }));
     return switchingRenderer((moment) => (showsTraffic(moment) ? traffic : race));

@@ -9,7 +9,7 @@ import { type ClusterChoice, createQuestionRenderer } from '../cluster-renderer.
 import { rendererFor, switchingRenderer } from '../diagram-renderer.ts';
 import { ORDER_ID } from '../main-path/word-run.ts';
 import type { Question, QuestionMoment } from '../question.ts';
-import { canWrite } from '../write-readiness.ts';
+import { canWrite, isQueryPending } from '../write-readiness.ts';
 import { type ChosenPage, findChosenPage, slidersForPage } from './chosen-page.ts';
 import { locateKey, locateLastWrittenRow, pastRowWrites, readPages } from './row-location.ts';
 import { BLOG, DATABASES, SHOP } from './run.ts';
@@ -39,7 +39,10 @@ function mapData(moment: QuestionMoment): GroupMapData {
     ),
     cluster: deriveClusterModel(
       { ...moment, group },
-      { show: ['all segments'], hide: ADVANCED_MARKS },
+      {
+        show: ['all segments'],
+        hide: isQueryPending(view) ? ADVANCED_MARKS : [...ADVANCED_MARKS, 'acks'],
+      },
     ),
     isPlaced,
     chosen: { page, group: group.id },

@@ -69,12 +69,12 @@ export const prediction: Prediction = {
     id: 'row.prompt',
     claim: {},
     step: 'Nodes',
-    headline: 'Each group is stored on six of the storage nodes.',
-    detail: 'When you update your row, what does the writer send to the other six?',
+    headline: 'Each group is on six nodes. What are the others sent?',
+    detail: 'You update your row. Does its redo go to all 12 storage nodes?',
     subject: {
       parts: ['figure:holders'],
       label: 'each group: on six storage nodes',
-      phrase: 'six of the storage nodes',
+      phrase: 'six nodes',
     },
   },
 };

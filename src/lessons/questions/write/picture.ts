@@ -81,6 +81,7 @@ export const createRenderer: Question['createRenderer'] = (measure) => {
   const cluster = createQuestionRenderer(measure, chooseWritePicture);
   const traffic = rendererFor(createTrafficRenderer(measure), (moment) => ({
     ...trafficAt(moment),
+    focus: 'aurora' as const,
     hidden: moment.writeStep?.request.stages.length === 2 ? null : ('aurora' as const),
   }));
   return switchingRenderer((moment) => (showsTraffic(moment) ? traffic : cluster));

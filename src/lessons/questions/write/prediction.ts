@@ -33,10 +33,10 @@ export const prediction: Prediction = {
     claim: {},
     headline: 'You update one row. What does Aurora’s writer send?',
     detail:
-      'MySQL sends its logs to four disks. After the commit, it also sends whole 16 KB pages.',
+      'MySQL sends its logs to four disks. After the commit, it also sends whole 16\u00a0KB pages.',
     subject: {
       parts: ['figure:aurora'],
-      label: 'what does Aurora send?',
+      label: 'what does it send?',
       phrase: 'Aurora’s writer',
     },
   },

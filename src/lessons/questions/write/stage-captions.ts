@@ -36,7 +36,7 @@ function committedText(
       ...text,
       id: 'write.only-in-log',
       claim: { ...text.claim, showsDurable: true, showsCount: writeQuorum },
-      detail: `${capitalize(spellCount(writeQuorum, 'ack'))} are a write quorum. They make the log durable up to the line through it.`,
+      detail: `${capitalize(spellCount(writeQuorum, 'ack'))} are a write quorum. They make the log durable up to the vertical line.`,
       more: [
         'The log is enough, because the old page plus the record gives the new page. The writer has the changed page in memory, in its buffer cache.',
       ],

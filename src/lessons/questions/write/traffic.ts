@@ -29,7 +29,7 @@ export function trafficText(moment: QuestionMoment): CaptionText {
       'Each describes one change to one page. Most of MySQL’s bytes are whole pages, which it sends after the commit.',
     subject: {
       parts: ['figure:aurora'],
-      label: 'Aurora sends only redo records',
+      label: 'only redo records',
       phrase: 'only redo records',
     },
     more: TRAFFIC_DETAILS,

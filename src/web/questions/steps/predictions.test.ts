@@ -93,7 +93,7 @@ it.each([
   ['zone', /of 4|quorum/],
   ['write', /redo|durable/],
   ['growth', /room for/],
-  ['row', /your row|page \d|acks/],
+  ['row', /sent|nothing|acks/],
   ['odds', /pyramids|dinosaurs|Earth/],
   ['three', /copies|read “|row:? (lost|found)|annulled/],
 ] as const)('%s: the picture does not show %s before the choice', async (name, giveaway) => {

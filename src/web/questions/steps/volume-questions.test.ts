@@ -19,6 +19,7 @@ it.each([
 ] as const)('%s: the run confirms choice %i of the follow-up', async (name, choice, result) => {
   const reader = await Reader.open(name);
   await reader.choose(0);
+  if (name === 'row') await reader.app.questions.guide.next(reader.step.otherActions![0]);
   await reader.choose(choice);
   const text = `You were right: “${result}”.`;
   expect(reader.step.verdict?.text).toBe(text);

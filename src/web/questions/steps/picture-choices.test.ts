@@ -1,0 +1,129 @@
+/** The parts of the story in which the reader chooses a disk or a page in the picture. */
+import { describe, expect, it } from 'vitest';
+import { createQuestionViewport } from '../../../graphics/scene/lesson-diagrams/question-viewport.ts';
+import { estimateTextWidth } from '../../../graphics/scene/measure.testkit.ts';
+import { sceneItems } from '../../../graphics/scene/texts.testkit.ts';
+import { findPictureMismatches } from '../caption-claims/picture.testkit.ts';
+import { findRunMismatches } from '../caption-claims/run-checks.testkit.ts';
+import { Reader } from './reader.testkit.ts';
+
+const LAPTOP = createQuestionViewport(1_160, 635);
+const SMALL_PHONE = createQuestionViewport(375, 295);
+
+function draw({ app: { questions, player } }: Reader, viewport = LAPTOP) {
+  const display = {
+    theme: 'light',
+    shownUs: player.shownUs(),
+    rateUs: 1,
+    reducedMotion: true,
+  } as const;
+  return questions.question!.createRenderer(estimateTextWidth)(
+    questions.moment(),
+    viewport,
+    display,
+  );
+}
+
+const targetOf = (reader: Reader, id: string) =>
+  draw(reader).hitTargets.find((each) => each.id === id)!;
+
+/** Clicks a button of the picture, and checks the resulting caption against the run and the picture. */
+async function click(reader: Reader, id: string): Promise<void> {
+  const { questions } = reader.app;
+  const { chooses, action } = targetOf(reader, id);
+  await (chooses ? questions.choose(chooses) : questions.guide.act(action!.act!));
+  const [text, moment] = [questions.guide.step().caption!, questions.moment()];
+  expect(findRunMismatches(text.claim, moment)).toEqual([]);
+  for (const viewport of [LAPTOP, SMALL_PHONE])
+    expect(findPictureMismatches(text, true, draw(reader, viewport), moment)).toEqual([]);
+}
+
+describe('slowing a disk', () => {
+  async function openRace(): Promise<Reader> {
+    const reader = await Reader.open('only-log');
+    await reader.choose(2);
+    expect(reader.step.verdict?.kind).toBe('right');
+    await reader.next();
+    return reader;
+  }
+  const latencies = (reader: Reader) =>
+    draw(reader)
+      .description!.match(/[\d.]+(?= ms)/g)!
+      .map(Number);
+
+  it.each([
+    [['A2'], 'only MySQL waits', [false, true]],
+    [['C1'], 'neither waits', [false, false]],
+    [['C1', 'B1', 'A1'], 'both wait', [true, true]],
+    [['A1', 'A2', 'B1', 'B2', 'C1', 'C2'], 'both wait', [true, true]],
+  ])('%j: %s', async (disks, outcome, areDelayed) => {
+    const reader = await openRace();
+    const healthy = latencies(reader);
+    for (const id of disks) await click(reader, `aurora disk ${id}`);
+    expect(latencies(reader).map((ms, k) => ms > 2 * healthy[k]!)).toEqual(areDelayed);
+    expect(reader.app.caption().subject?.label).toContain(outcome);
+    expect(reader.step.isAnswered).toBe(true);
+    expect((await reader.reload()).text).toBe(reader.text);
+  });
+
+  it('gives the first race again once the disk is restored', async () => {
+    const reader = await openRace();
+    const before = [reader.text, latencies(reader)];
+    await click(reader, 'mysql disk B1');
+    await click(reader, 'aurora disk B1');
+    expect([reader.text, latencies(reader)]).toEqual(before);
+  });
+
+  it('waits for the race to end', async () => {
+    const reader = await Reader.open('only-log', false);
+    await reader.next();
+    await reader.app.questions.guide.next(reader.step.action);
+    for (let frame = 0; frame < 30; frame++) reader.app.frames.advance(16);
+    expect(targetOf(reader, 'aurora disk A1').action?.reason).toBeTruthy();
+  });
+});
+
+describe('choosing a page', () => {
+  const wiredNodes = (reader: Reader) =>
+    sceneItems(draw(reader).scene).flatMap(({ id }) => /^wire:W-(\w+)\./.exec(id)?.[1] ?? []);
+
+  it('advances the story, and gives way to the next write', async () => {
+    const reader = await Reader.open('row');
+    await click(reader, 'page:13');
+    expect(reader.step.id).toBe('row.prompt');
+    expect(wiredNodes(reader)).toEqual([]);
+    expect(draw(await reader.reload()).description).toContain('Page 13 is in group 1');
+    await reader.next();
+    expect(reader.step.id).toBe('row.recipients');
+  });
+
+  it('reaches every page from the buttons of the groups, and leads to its nodes', async () => {
+    const reader = await Reader.open('row');
+    await reader.choose(2);
+    for (const { id, firstPage, lastPage, segments } of reader.app.player.view().groups)
+      for (let page = firstPage; page <= lastPage; page++) {
+        await click(reader, `group:${id}`);
+        expect(reader.step.claim?.pageLocation?.page).toBe(page);
+        expect(wiredNodes(reader)).toEqual(segments.map(({ host }) => host));
+      }
+    expect((await reader.reload()).text).toBe(reader.text);
+  });
+
+  it('gives way to a kill, after which the main button still reaches the answer', async () => {
+    const reader = await Reader.open('row');
+    await reader.choose(2);
+    await click(reader, 'page:3');
+    await click(reader, 'B3');
+    expect(reader.step.claim?.damagedGroups).toEqual([1, 3]);
+    await reader.next();
+    expect(reader.step).toMatchObject({ id: 'row.databases', isAnswered: true });
+  });
+
+  it.each([-2, 1.5, 40, Number.NaN])('ignores page %d in a link', async (page) => {
+    const reader = await Reader.open('row');
+    await reader.choose(2);
+    await click(reader, 'page:3');
+    reader.app.questions.setSlider(0, page);
+    expect(reader.step.id).toBe('row.recipients');
+  });
+});

@@ -82,6 +82,13 @@ function clientStatus(context: Context, isConnected: boolean): ClientStatus {
   return own.state === 'committed' ? { ...own, state: 'idle' } : own;
 }
 
+/** A step about something else leaves the statement and its latency to the caption. */
+function withoutAside({ options: { subject } }: Context, status: ClientStatus): ClientStatus {
+  if (!subject || subject.parts.includes('client')) return status;
+  const wordings = status.wordings.at(-1) === 'committed' ? ['committed'] : status.wordings;
+  return { ...status, request: [], wordings };
+}
+
 function clientName({ request: { row, read }, write }: Context): ClientModel['name'] {
   const session = (read ?? write)?.session ?? 0;
   return row && isConsoleSession(session) ? 'You' : 'Client';
@@ -101,7 +108,7 @@ export function deriveClient(context: Context): ClientModel | null {
   const queried = findInstanceView(view, request.read?.instance ?? null) ?? instance;
   const isConnected = isNodeReachable(queried) && lostId === null;
   return {
-    ...clientStatus(context, isConnected),
+    ...withoutAside(context, clientStatus(context, isConnected)),
     name: clientName(context),
     instanceId: instance.id,
     queriedId: queried.id,

@@ -26,7 +26,7 @@ function controlActivity({ control, groups, instances }: ClusterView): Wordings 
   const isOpen = instances.some(
     ({ id, role, state }) => id === failover?.target && role === 'writer' && state === 'open',
   );
-  if (failover?.phase === 'recovering' && isOpen) return ['finishing the failover', 'failover'];
+  if (failover?.phase === 'recovering' && isOpen) return ['redirecting clients', 'redirecting'];
   if (failover) return [FAILOVER_LABELS[failover.phase], 'failover'];
   if (growing) return [`adding PG ${growing.group}`, 'growing'];
   const repaired = groups.find(({ places }) => places.some(({ replacement }) => replacement));

@@ -32,6 +32,8 @@ export interface RecoveryHistory {
   vdlMove: { readonly fromLsn: Lsn; readonly atUs: Micros } | null;
   /** The LSN ranges that segments have stored, including those that they later truncated. */
   readonly stored: NoteOf<'persisted' | 'gossip-filled'>[];
+  /** When each instance last crashed, unless it has opened the volume since. */
+  readonly crashedUs: Map<ActorId, Micros>;
   writer: WriterState;
   /** The latest attempt, unless it started before the history does. */
   attempt: RecoveryAttempt | null;
@@ -41,6 +43,7 @@ export interface RecoveryHistory {
 const MAX_WRITE_EVENTS = 64;
 
 const LOG_NOTE_TYPES: ReadonlySet<NoteType> = new Set([
+  'instance',
   'mtr-closed',
   'received',
   'persisted',
@@ -83,7 +86,10 @@ function applyRecoveryNote(history: RecoveryHistory, note: AuroraNote): void {
   if (!('instance' in note)) return;
   if (note.type === 'recovery' && note.phase === 'claiming')
     history.attempt = { instance: note.instance, oldWriter, replies: [], points: null };
-  if (note.type === 'volume-opened') history.writer = { id: note.instance, vdl: note.vdl };
+  if (note.type === 'volume-opened') {
+    history.writer = { id: note.instance, vdl: note.vdl };
+    history.crashedUs.delete(note.instance);
+  }
   if (!attempt || attempt.instance !== note.instance) return;
   if (note.type === 'recovery-answered') attempt.replies.push(note);
   if (note.type === 'recovery-points') attempt.points = note;
@@ -102,6 +108,9 @@ function applyNote(history: RecoveryHistory, note: AuroraNote, event: AuroraEven
       if (actor !== writer.id) break;
       history.writer = { ...writer, vdl: note.to };
       history.vdlMove = { fromLsn: note.from, atUs: event.timeUs };
+      break;
+    case 'instance':
+      if (note.state === 'down') history.crashedUs.set(note.instance, event.timeUs);
       break;
     case 'received':
       history.received.push(note);
@@ -123,6 +132,7 @@ export function readRecoveryHistory(eventsNewestFirst: Iterable<AuroraEvent>): R
     received: [],
     vdlMove: null,
     stored: [],
+    crashedUs: new Map(),
     writer,
     attempt: null,
   };

@@ -9,7 +9,7 @@ import { bottom, center, insetRect, rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { LogColumns, NodePlace } from './layout/types.ts';
 import { cardRadius, drawCard, drawLabels } from './machine.ts';
-import { drawPageIcon, drawTag, fitText, TAG_FONT, tagWidth } from './marks.ts';
+import { drawPageIcon, drawTag, fitText, font, TAG_FONT, tagWidth } from './marks.ts';
 import { drawSegments } from './segments/chips.ts';
 import { drawValuePage } from './values/word.ts';
 
@@ -70,15 +70,30 @@ export function drawSelection(pen: Pen, selection: RowSelection, place: NodePlac
   if (text) drawTag(pen, text, rect(center(box).x - w / 2, box.y - 12, w, 20), 'page');
 }
 
+/** On a phone, a page gives its upper half to a note that does not fit beside it. */
+function withNoteSpace(pen: Pen, { note }: Pick<NodeModel, 'note'>, place: NodePlace): NodePlace {
+  const { valuePage: page, note: line, logY, box } = place;
+  const isStacked = logY > center(box).y + 2;
+  if (!isStacked || !note || !page || !line || fitText(pen, note.wordings, font(12, 600), line.w))
+    return place;
+  const y = center(line).y + 7;
+  return {
+    ...place,
+    note: { ...line, w: page.x + page.w - line.x },
+    valuePage: { ...page, y, h: bottom(box) - y - 2 },
+  };
+}
+
 export function drawNodeRow(
   pen: Pen,
   node: Omit<NodeModel, 'marks' | 'scl' | 'wire'> & { readonly hasLog: boolean },
-  place: NodePlace,
+  row: NodePlace,
   columns: LogColumns,
   disk: ClusterModel['disk'],
   hasControls: boolean,
 ): void {
   const { colors } = pen;
+  const place = withNoteSpace(pen, node, row);
   const { left, right } = columns;
   const { logY, box, isOpen } = place;
   drawCard(pen, node, place, isOpen);

@@ -178,12 +178,12 @@ export function logParts(model: ClusterModel, layout: ClusterLayout, axis: Axis)
 }
 
 export function markerPart(
-  { log, services, elapsed }: ClusterModel,
+  { log, services, elapsed, omitted }: ClusterModel,
   layout: ClusterLayout,
   axis: Axis,
   display: ClusterDisplay,
 ): Part {
-  const ids = [...services.map(({ id }) => id), ...(elapsed ? ['control'] : [])];
+  const ids = [...services.map(({ id }) => id), ...(elapsed || omitted ? ['control'] : [])];
   return part('markers', [log.markers, axis, ids], (pen) =>
     drawMarkers(pen, log, axis, layout, display, ids),
   );

@@ -6,7 +6,7 @@ import { isFollowedNode, keepNodes, withOmittedNote } from '../layout/omit.ts';
 
 /** The height of a card with room for every detail, and of one with room for the essentials. */
 const ROOMY_CARD_PX = 230;
-const MIN_CARD_PX = 128;
+const MIN_CARD_PX = 129;
 /** An opened page needs more, to show the rows that its records change. */
 const MIN_PAGE_CARD_PX = 160;
 

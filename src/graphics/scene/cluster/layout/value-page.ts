@@ -44,11 +44,13 @@ function overControls(place: InstancePlace): InstancePlace {
 function besideCount(place: InstancePlace): InstancePlace {
   const { box, name } = place;
   const top = bottom(name) - 2;
-  const h = Math.min(MAX_PAGE.h, bottom(box) - top - LINE_PX);
+  const h = Math.min(Math.round(box.w * 0.38), bottom(box) - top - LINE_PX - 1);
   const page = rect(name.x, top, Math.min(MAX_PAGE.w, Math.round(box.w * 0.52)), h);
   const count = rect(right(page) + 3, top, right(box) - right(page) - 7, h);
-  const countLine = rect(box.x + 2, bottom(page), box.w - 4, LINE_PX - 2);
-  return { ...place, count, countLine, value: { page, text: null } };
+  const countLine = rect(box.x + 2, bottom(page) + 1, box.w - 4, LINE_PX - 2);
+  const text = rect(name.x, bottom(countLine), box.w - 11, bottom(box) - bottom(countLine) - 3);
+  const note = text.h < LINE_PX ? null : { ...text, y: bottom(text) - LINE_PX, h: LINE_PX };
+  return { ...place, count, countLine, note, value: { page, text } };
 }
 
 /** The page stands under the name, and the note moves to the bottom of the card. */

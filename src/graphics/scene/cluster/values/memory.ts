@@ -108,7 +108,10 @@ export function drawMemory(
   drawValuePage(pen, 'page', cached, page, cached ? pageStroke : lineStrong);
   if (!text) return;
   const label: Note = { wordings: placeWordings(memory), tone: 'plain' };
-  const lines = [...(activity?.kind === 'memory lost' ? [] : [label]), ...activityLines(activity)];
+  const lines = [
+    ...(activity?.kind === 'memory lost' || place.countLine ? [] : [label]),
+    ...activityLines(activity),
+  ];
   // Labels under the page share their space with the note, which matters more.
   const h = note && place.note && overlaps(place.note, text) ? place.note.y - text.y : text.h;
   drawLines(pen, lines, { ...text, h }, page);

@@ -34,7 +34,7 @@ const NARROW_ZONE_LABEL_PX = 58;
 function spanOf({ flight: { kind } }: Message, layout: ClusterLayout): readonly [number, number] {
   const { instanceX, instanceW, nodeX, isNarrow, bands, instances } = layout;
   const columnEnd = instanceX + instanceW;
-  if (kind === 'redo') return [columnEnd - 6, nodeX];
+  if (kind === 'redo') return [columnEnd + (isNarrow ? -6 : 4), nodeX];
   if (kind === 'page') return [columnEnd - 2, nodeX + 6];
   // Between two cards, the redo stream leaves a phone's narrow column of wires to the other messages.
   if (isNarrow && instances.size === 2) return [instanceX + NARROW_ZONE_LABEL_PX, columnEnd - 7];

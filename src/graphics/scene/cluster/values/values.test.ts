@@ -60,7 +60,9 @@ describe.each([
     );
     const items = sceneItems(picture.scene);
     const texts = (id: RegExp) =>
-      items.flatMap((item) => (item.kind === 'text' && id.test(item.id) ? item.text : []));
+      items.flatMap((item) =>
+        item.kind === 'text' && id.test(item.id) ? item.text.replace(/^“(.*)”$/, '$1') : [],
+      );
     return { picture, items, texts };
   }
   const [LOGS, DISKS] = [/^[ABC]\d\.record-\d+-value/, /^[ABC]\d\.page-value/];
@@ -78,7 +80,7 @@ describe.each([
   it('draws the bytes of the batch to the scale of the page', () => {
     const run = write().until('batch-sent');
     const bytes = notesOf(run).find((note) => note.type === 'batch-sent')?.bytes;
-    const { picture, items, texts } = draw(run);
+    const { picture, items, texts } = draw(run, { follows: 'write', hide: ['count'] });
     const page = picture.layout.instances.get('W')?.value?.page;
     const square = items.find(({ id }) => id === 'W.bytes');
     if (!page || square?.kind !== 'rect') throw new Error('The sizes are not drawn.');
@@ -97,7 +99,7 @@ describe.each([
     expect(notes.join()).toMatch(
       /^1st ack,2nd ack,3rd ack,4th ack(,ack not needed|,extra ack){2}$/,
     );
-    expect(texts(/^seat:\.(count|needed)/).join(' ')).toMatch(/^4 of 6/);
+    expect(texts(/^seat:\.(count|needed|goal)/).join(' ')).toMatch(/4 acks,? needs 4$/);
     expect(texts(LOGS)).toEqual(NODES.map(() => 'hello'));
     expect(texts(DISKS)).toEqual(NODES.map(() => 'book'));
     expect(picture.description).toMatch(

@@ -43,8 +43,8 @@ export const KILL_A_NODE_CHAPTER: Chapter = {
         detail:
           'Writes to those two now reach five nodes, which is enough. The application noticed nothing: {commits} more commits returned.',
         subject: {
-          parts: ['machine:W', 'count', 'client'],
-          label: 'two groups affected: commits continue',
+          parts: ['machine:B2'],
+          label: 'only its two groups are affected',
           phrase: 'two of the four groups',
         },
         more: 'Four [[acknowledgments (acks)|acknowledgement]] make a [[write quorum]], and the other two groups still have all six segments. This node held a copy of half of the data. The more nodes share the data, the less of it each failure touches.',

@@ -1,3 +1,5 @@
+import { hostIds } from '../../sim/aurora/volume/topology.ts';
+import { partsOf } from '../../text/subject.ts';
 import { insertOrder, insertOrdersInTransaction, USER_SESSION } from '../setup/lesson-acts.ts';
 import { idleClusterOpening, openingAfterActs } from '../setup/openings.ts';
 import type { Chapter } from '../steps/step.ts';
@@ -107,7 +109,7 @@ export const RECORD_ROUTING_CHAPTER: Chapter = {
         detail:
           'All records share one order. So the writer checks one condition, by itself: is everything up to the [[commit record]] durable?',
         subject: {
-          parts: ['marker:vdl', 'logs'],
+          parts: ['marker:vdl', ...partsOf('record', hostIds(4))],
           label: 'one durable point for both groups',
           phrase: 'one condition',
         },

@@ -38,7 +38,7 @@ export const CONSISTENCY_POINT_STEPS: readonly ChapterStep[] = [
       headline: 'Each record has a [[log sequence number (LSN)|LSN]].',
       detail:
         'This new cluster loses messages. A triangle marks each segment’s [[segment complete LSN (SCL)|SCL]]: its last record before a missing one.',
-      subject: { parts: ['logs'], label: 'numbered records, some missing', phrase: 'Each record' },
+      subject: { parts: ['nodes'], label: 'numbered records, some missing', phrase: 'Each record' },
       more: 'Each row is one node’s log, and each column is one LSN. A cross marks a record that the segment missed. Every ack reports the segment’s SCL to the writer.',
     },
     group: 0,
@@ -53,7 +53,11 @@ export const CONSISTENCY_POINT_STEPS: readonly ChapterStep[] = [
       headline: 'Four segments of PG 0 are complete up to {pgcl}.',
       detail:
         'Sort the SCLs: 1007, 1005, 1005, 1003, 1002, 1001. The fourth highest is the [[protection group complete LSN (PGCL)|PGCL]].',
-      subject: { parts: ['logs'], label: 'fourth highest SCL: 1003', phrase: 'The fourth highest' },
+      subject: {
+        parts: ['machine:B2', 'nodes'],
+        label: 'fourth highest SCL: 1003',
+        phrase: 'The fourth highest',
+      },
       more: 'Node C2 has 1003 too, but after a missing record, so it does not count. LSNs 1004 and 1006 are not missing: they belong to PG 1.',
     },
     placeholders: { pgcl: { of: { type: 'pgcl', group: 0 }, field: 'to', as: 'name' } },

@@ -215,6 +215,7 @@ export const READ_PATH_CHAPTER: Chapter = {
       showsResult: true,
       outcome: {
         headline: 'The writer asked one up-to-date segment, in another AZ.',
+        claim: { served: { node: 'B3' } },
         detail:
           'The [[acks|acknowledgement]] had shown that A3 and A4 were behind. This bookkeeping is why a normal read needs no quorum.',
         subject: {

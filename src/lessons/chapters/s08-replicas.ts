@@ -74,7 +74,7 @@ export const REPLICAS_CHAPTER: Chapter = {
         detail:
           'It has the row only now, after two notices from the writer: the records are durable, and the transaction has committed.',
         subject: {
-          parts: ['client', 'machine:R1'],
+          parts: ['client'],
           label: 'R1 was behind: no row',
           phrase: 'slightly behind',
         },
@@ -193,7 +193,7 @@ export const REPLICAS_CHAPTER: Chapter = {
         detail:
           'It asked for the page as of its own [[read point]], LSN {point}. Every uncached page comes from the shared volume.',
         subject: {
-          parts: ['page:R1', 'client', 'messages:read'],
+          parts: ['machine:R1', 'client', 'messages:read'],
           label: 'page read from shared storage',
           phrase: 'read the page',
         },

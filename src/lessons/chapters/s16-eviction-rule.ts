@@ -71,7 +71,7 @@ export const EVICTION_RULE_CHAPTER: Chapter = {
           'That change is above the [[volume durable LSN (VDL)|VDL]]: three segments have its record, and the write quorum is four.',
         subject: {
           parts: ['page:W', 'inside:cache'],
-          label: '“tea” is only here',
+          label: 'only this page says “tea”',
           phrase: 'page 6',
         },
       },

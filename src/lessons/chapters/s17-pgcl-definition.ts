@@ -91,7 +91,7 @@ export const PGCL_DEFINITION_CHAPTER: Chapter = {
         headline: 'LSN 1005 got four acks, so its commit returned.',
         detail: 'But A2 and B2 hold it after a gap. Only two segments are complete up to 1005.',
         subject: {
-          parts: ['log:A2', 'log:B2', 'marker:vdl'],
+          parts: ['record:A2', 'record:B2', 'marker:vdl'],
           label: 'counted, despite the gap',
           phrase: 'A2 and B2',
         },
@@ -138,7 +138,7 @@ export const PGCL_DEFINITION_CHAPTER: Chapter = {
         detail:
           'The highest SCL was 1003. B2 holds 1005 after its gap, but recovery discarded it, although a client had been told “committed”.',
         subject: {
-          parts: ['log:B2', 'marker:vdl'],
+          parts: ['record:B2', 'marker:vdl'],
           label: 'committed 1005 is discarded',
           phrase: 'lost the commit',
         },
@@ -179,7 +179,7 @@ export const PGCL_DEFINITION_CHAPTER: Chapter = {
         headline: 'Four segments have 1005, but its commit waits.',
         detail: 'Only two of them have no gap before it. It must wait until gossip fills the gaps.',
         subject: {
-          parts: ['count', 'logs'],
+          parts: ['count', 'nodes'],
           label: 'only two complete logs: it waits',
           phrase: 'its commit waits',
         },

@@ -150,7 +150,7 @@ export const FENCE_BEFORE_RECOVERY_CHAPTER: Chapter = {
         detail:
           'The row’s records are inside the truncation range, so they are discarded. This order is safe only if the old writer is dead.',
         subject: {
-          parts: ['logs'],
+          parts: ['records'],
           label: 'a committed row is discarded',
           phrase: 'The row’s records',
         },

@@ -250,7 +250,7 @@ export const HYDRATE_BEFORE_COUNTING_CHAPTER: Chapter = {
         detail:
           '[[Gossip|gossip]] also delivered it to C3, which is now hydrated and counts toward quorums. No acknowledged commit was lost.',
         subject: {
-          parts: ['log:A1', 'marker:vdl'],
+          parts: ['record:A1', 'marker:vdl'],
           label: 'row found here, and kept',
           phrase: 'the row on A1',
         },

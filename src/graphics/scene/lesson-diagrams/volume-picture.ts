@@ -1,6 +1,7 @@
 import type { GroupView } from '../../../sim/aurora/view/view.ts';
 import { findHostView, isDownOrDestroyed } from '../../../status/components/nodes.ts';
 import { formatCount, formatNumber } from '../../../text/format.ts';
+import { unionOf } from '../cluster/subject/bounds.ts';
 import type { MeasureText, Rect } from '../drawing/display-list.ts';
 import { rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
@@ -17,7 +18,7 @@ import {
   segmentSectorRect,
 } from './group-hexagon.ts';
 import { drawGroupPages, drawPageKey, PAGE_KEY_HEIGHT_PX, type PageUse } from './group-pages.ts';
-import { CELL_FILL_RATIO, drawHoneycombPattern, layoutHoneycomb } from './honeycomb.ts';
+import { CELL_FILL_RATIO, drawHoneycombPattern, layoutHoneycomb, SQRT_3 } from './honeycomb.ts';
 import { createLayeredRenderer } from './layered-renderer.ts';
 import { type KillableCluster, powerHitTargets } from './power-hit-targets.ts';
 import type { QuestionViewport } from './question-viewport.ts';
@@ -35,8 +36,6 @@ export interface VolumeData extends KillableCluster {
   readonly maxGroups: number | null;
 }
 
-/** The height of the strip above the caption in which the picture fades out. */
-const FADE_PX = 24;
 /** Smaller hexagons are drawn without sectors. */
 const MIN_SECTORS_RADIUS_PX = 11;
 const PAGE_KEY = (['table', 'internal', 'free'] as const).map(
@@ -45,11 +44,12 @@ const PAGE_KEY = (['table', 'internal', 'free'] as const).map(
 
 /** Every group holds 10 GB, so all have the same size. */
 function layoutVolume({ view, focus, pages, maxGroups }: VolumeData, viewport: QuestionViewport) {
-  const { widthPx, top, captionY, narrow, scale } = viewport;
+  const { widthPx, top, captionY } = viewport;
   const y = top + (pages ? PAGE_KEY_HEIGHT_PX : 0);
-  const area = rect(0, y, Math.max(1, widthPx), captionY - y - FADE_PX);
+  const area = rect(0, y, Math.max(1, widthPx), captionY - y);
   const order = [focus, ...view.groups.filter((group) => group !== focus)];
-  const maxR = Math.max(1, (narrow ? 73 : pages ? 200 : 134) * scale);
+  // The first three groups fit side by side, with space for a label above them.
+  const maxR = Math.max(1, Math.min(area.w / (3.05 * SQRT_3), area.h / 2.7));
   const cells = layoutHoneycomb(area, maxR, order.length + 1);
   const [middle] = cells;
   if (!middle) throw new Error('the honeycomb has no cell');
@@ -97,6 +97,7 @@ function drawVolume(pen: Pen, { area, groups, next }: VolumeLayout, data: Volume
 /** Returns the bounds of the groups, of the next one's place, and of the focused group's segments. */
 const volumeBoxes = ({ groups, focused, next }: VolumeLayout, { focus }: VolumeData) =>
   Object.fromEntries<Rect>([
+    ['groups', unionOf(groups.map(hexagonRect))],
     ['next', hexagonRect(next)],
     ...groups.map((each) => [each.id, hexagonRect(each)] as const),
     ...focus.segments
@@ -139,7 +140,7 @@ export const createHoneycombRenderer = (measure: MeasureText): DiagramRenderer<V
     layout: layoutVolume,
     drawGround(pen, { area, middle, hasCapacity }) {
       if (hasCapacity)
-        drawHoneycombPattern(pen, { ...area, h: area.h + FADE_PX }, middle, {
+        drawHoneycombPattern(pen, area, middle, {
           fill: pen.colors.band,
         });
     },

@@ -116,6 +116,8 @@ export function createStepQuestion(chapter: Chapter, index: number): Question {
     );
     return {
       ...text,
+      // After the reader's own acts, other machines may have played the parts that the step names.
+      ...(!progress.followsScript(moment) && { subject: clusterStatusCaption(moment)?.subject }),
       isAnswered: true,
       ...(!step.until && !step.prediction && { leadIn: [intro] }),
       ...(next

@@ -49,7 +49,7 @@ export const followUp: FollowUp = {
     step: 'Update',
     headline: 'You update a row in the full group. Where does its redo go?',
     detail: 'PG 0 has the row, but no free page. PG 1 is the newest group, and has free pages.',
-    subject: { parts: ['figure:group:0'], label: 'the row is here', phrase: 'the full group' },
+    subject: { parts: ['figure:groups'], label: 'which group gets the redo?', phrase: 'its redo' },
     claim: {},
   },
   choices: Object.values(REDO_GOES),

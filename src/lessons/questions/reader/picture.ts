@@ -15,9 +15,11 @@ function chooseWordPicture(moment: QuestionMoment): ClusterChoice {
     show: ['replica wires'],
     hide: [...ADVANCED_MARKS, 'acks', 'count', 'services', 'elapsed time'],
     notes: { R1: { wordings: [], tone: 'plain' } },
-    // An opened machine shows single records.
-    ...(!moment.opened && { lsnsPerColumn: 3 }),
-    ...(write && { write, select, follows: select ? 'read' : 'write' }),
+    lsnsPerColumn: 1,
+    // Until the word is sent, the picture follows no other client's row.
+    write,
+    select,
+    ...(write && { follows: select ? 'read' : 'write' }),
   };
 }
 

@@ -8,7 +8,7 @@ const peerNote = (...wordings: string[]): Note => ({ wordings, tone: 'gossip' })
 
 /** Labels the source of each copy and, once a repair has ended, the gossip that filled its gap. */
 export function chooseRepairPicture(moment: QuestionMoment): ClusterChoice {
-  const hide = ['idle spares'] as const;
+  const hide = ['idle spares', 'write parts', 'ack order'] as const;
   const last = lastCompletedRepair(moment);
   if (last?.gossipPeer && last.gossipLsn !== null) {
     const [from, to] = [last.gossipPeer, last.host];

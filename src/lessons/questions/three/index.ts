@@ -182,7 +182,7 @@ function reachabilityCaption(
         : `In this run, the write quorum is ${spellNumber(writeQuorum)}.`,
     subject: {
       parts: [`machine:${id}`, 'wires', 'count'],
-      label: `reaches ${reachableCount}, needs ${writeQuorum}`,
+      label: `reaches ${spellCount(reachableCount, 'node')}`,
       phrase: 'can reach',
     },
     claim: { reaches: { instance: id, segments: reachableCount }, writeQuorum },

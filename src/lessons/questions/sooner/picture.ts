@@ -29,12 +29,15 @@ function chooseCluster(moment: QuestionMoment): ClusterChoice {
     ...atCrash,
   ] as const;
   const [write, select] = [findWordWrite(moment), findWordRead(moment)];
-  return select ? { follows: 'read', write, select, hide } : { follows: 'write', write, hide };
+  return select
+    ? { follows: 'read', write, select, hide: [...hide, 'elapsed time'] }
+    : { follows: 'write', write, hide };
 }
 
 function describeStretch({ fromUs, value, isConfirmed }: Trial, word: string): Stretch {
   const details = isConfirmed ? ['confirmed'] : ['never confirmed', 'unconfirmed'];
-  if (value === null) return { fromUs, tone: 'plain', titles: ['no answer'], details };
+  if (value === null)
+    return { fromUs, tone: 'plain', titles: ['cannot be read', 'closed'], details };
   const fate = value === word ? 'kept' : 'lost';
   const quoted = quoteWord(value);
   const keptTone = isConfirmed ? 'ack' : 'plain';

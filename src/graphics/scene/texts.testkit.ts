@@ -56,3 +56,17 @@ export function findUnlabeledCounts(scene: Scene): readonly string[] {
     .filter((count) => !texts.some((each) => isLabelOf(count, each)))
     .map(({ text }) => text);
 }
+
+/** Returns the writer's count, such as "2 acks, needs 4". Its size decides how that is split. */
+export function readCount(items: readonly DisplayItem[]): string {
+  const [number = '', unit = '', goal] = ['count', 'needed', 'goal'].map(
+    (name) => items.find((item): item is TextItem => item.id === `seat:.${name}`)?.text,
+  );
+  return `${/^\d/.test(unit) ? '' : number} ${unit}${goal ? `, ${goal}` : ''}`.trim();
+}
+
+/** True if the count shows as many acks as it needs. */
+export function showsAckQuorum(items: readonly DisplayItem[]): boolean {
+  const [, acks, needed] = /^(\d) (?:acks?, )?needs (\d)$/.exec(readCount(items)) ?? [];
+  return Number(acks) >= Number(needed);
+}

@@ -32,7 +32,7 @@ const groupAppearances = (moment: QuestionMoment): readonly GroupAppearance[] =>
       const body = reconstructLatestPage(moment, world, firstPage)?.body;
       if (body?.kind === 'space' && countFreePages(layout, body.used) === 0) return 'full';
       // Highlight the most recently added group, which is the one being filled.
-      return id >= layout.groups && id === view.groups.length - 1 ? 'redo' : 'idle';
+      return id >= layout.groups && id === view.groups.length - 1 ? 'written' : 'idle';
     });
   });
 

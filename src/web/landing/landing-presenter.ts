@@ -251,7 +251,7 @@ export class LandingPresenter {
     if (!record || !details) return screen;
     const { targetId, lsn } = record;
     const caption = details.describeRecordOrigin(targetId, lsn, screen.moment);
-    const marker = { id: 'selected', tone: 'redo', isDashed: true } as const;
+    const marker = { id: 'selected', tone: 'page', isDashed: true } as const;
     const options = { ...screen.options, markers: [{ ...marker, lsn, wordings: [`LSN ${lsn}`] }] };
     return { ...screen, caption, link: null, options, isQuiet: false };
   }

@@ -28,7 +28,7 @@ export interface Hexagon extends Point {
 export const sectorStyles = (colors: SceneColors) => ({
   idle: { fill: colors.raised, stroke: colors.lineStrong, width: 1, text: colors.muted },
   full: { fill: colors.text, text: colors.stage },
-  redo: { fill: colors.redo, stroke: colors.redoStroke, width: 1.25, text: colors.onRedo },
+  written: { fill: colors.ack, stroke: colors.ackStroke, width: 1.25, text: colors.onAck },
   empty: { stroke: colors.lineStrong, width: 1.25, dash: [1, 4], text: colors.muted },
   dead: { stroke: colors.failStroke, width: 1.5, dash: [5, 4], text: colors.failText },
   partitioned: { stroke: colors.failStroke, width: 1.5, text: colors.failText },

@@ -27,7 +27,7 @@ export const MIN_LABELED_HOLE_PX = 30;
 function pageStyle({ colors }: Pen, use: PageUse): PageStyle {
   if (use === 'free') return { stroke: colors.muted, isAwaited: true };
   if (use === 'internal') return { stroke: colors.record, isSolid: true };
-  return { stroke: use === 'changed' ? colors.redo : colors.pageStroke, isSolid: true };
+  return { stroke: use === 'changed' ? colors.ack : colors.pageStroke, isSolid: true };
 }
 
 export function drawPage(pen: Pen, name: string, at: Point, h: number, use: PageUse): void {

@@ -23,8 +23,8 @@ import { createLayeredRenderer } from './layered-renderer.ts';
 import { type KillableCluster, powerHitTargets } from './power-hit-targets.ts';
 import type { QuestionViewport } from './question-viewport.ts';
 
-/** A group is `full` if all its pages are allocated, and `redo` if it is being written to. */
-export type GroupAppearance = Extract<SegmentAppearance, 'full' | 'redo' | 'idle'>;
+/** A group is `full` if all its pages are allocated, and `written` if it took the latest writes. */
+export type GroupAppearance = Extract<SegmentAppearance, 'full' | 'written' | 'idle'>;
 
 export interface VolumeData extends KillableCluster {
   /** The protection group in the middle. The others surround it. */
@@ -88,7 +88,7 @@ function drawGroup(pen: Pen, hexagon: VolumeLayout['groups'][number], data: Volu
 
 function drawVolume(pen: Pen, { area, groups, next }: VolumeLayout, data: VolumeData): void {
   for (const each of groups) pen.withOwner(each.id, 1, () => drawGroup(pen, each, data));
-  const pending = { stroke: pen.colors.redoStroke, width: 1.75, dash: [1, 4] };
+  const pending = { stroke: pen.colors.muted, width: 1.75, dash: [1, 4] };
   if (data.view.control.growing) drawHexagonPath(pen, 'coming', next, null, pending);
   if (data.pages && next.r >= MIN_DETAILED_RADIUS_PX)
     drawPageKey(pen, area.w, area.y - PAGE_KEY_HEIGHT_PX / 2, PAGE_KEY);

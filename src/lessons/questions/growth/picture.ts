@@ -24,12 +24,14 @@ const pageUses = (moment: QuestionMoment, changed: PageNo | undefined) =>
     }),
   );
 
-/** Keeps the first group in the middle. After an update, only the groups that got its redo are amber. */
+/** Keeps the first group in the middle. After an update, only the groups that got its redo are green. */
 export function chooseGrowthPicture(moment: QuestionMoment): Partial<VolumeData> {
   const { view, group } = moment;
   const update = committedUpdate(moment);
   const picture = { focus: view.groups[0] ?? group, pages: pageUses(moment, update?.page) };
   if (!update) return picture;
-  const appearances = view.groups.map(({ id }) => (update.groups.includes(id) ? 'redo' : 'idle'));
+  const appearances = view.groups.map(({ id }) =>
+    update.groups.includes(id) ? 'written' : 'idle',
+  );
   return { ...picture, appearances };
 }

@@ -1,4 +1,5 @@
 import { SAMPLE_OUTPUTS } from '../../../analysis/operations/drill/samples.ts';
+import { readCount, showsAckQuorum } from '../../../graphics/scene/texts.testkit.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { minQuorumSize } from '../../../sim/aurora/volume/quorum.ts';
 import { spellNumber } from '../../../text/format.ts';
@@ -78,17 +79,11 @@ const drawnText = ({ picture }: Screen, id: string): string | undefined =>
 const drawnTexts = ({ picture }: Screen): readonly string[] =>
   picture.flatMap((item) => (item.kind === 'text' ? item.text : []));
 
-/** Returns all of the count's text, such as “4 of 6 acks durable”. Its size decides how that is split. */
-const drawnReading = (screen: Screen): string =>
-  ['count', 'needed', 'result']
-    .flatMap((part) => drawnText(screen, `seat:.${part}`) ?? [])
-    .join(' ');
-
 /** Returns the number of acks in the writer's count, or null unless it counts one set of acks. */
 function drawnAcks(screen: Screen): number | null {
   const isOneSet = drawnText(screen, 'seat1:.count') === undefined;
-  const reading = drawnReading(screen);
-  return isOneSet && /ack|durable|quorum/.test(reading) ? Number.parseInt(reading, 10) : null;
+  const reading = readCount(screen.picture);
+  return isOneSet && /ack/.test(reading) ? Number.parseInt(reading, 10) : null;
 }
 
 /** A number of acks that have arrived. A rule, such as "needs four acks", is not a count. */
@@ -196,16 +191,19 @@ const CHECKS: Readonly<Record<string, (screen: Screen) => Iterable<string>>> = {
     }
   },
   *'the picture contradicts its accessible name'(screen) {
-    const described = /has (\d+ of \d+ acks)/.exec(screen.description)?.[1];
-    const count = drawnText(screen, 'seat:.count');
-    const drawn = `${count} ${drawnText(screen, 'seat:.needed')}`;
-    if (described && count && described !== drawn)
+    const [described, acks, needed] = /has (\d+) of (\d+) acks/.exec(screen.description) ?? [];
+    const drawn = readCount(screen.picture);
+    if (
+      described &&
+      drawnAcks(screen) !== null &&
+      !new RegExp(`^${acks} acks?(, needs ${needed})?$`).test(drawn)
+    )
       yield `“${drawn}” is described as “${described}”`;
   },
   *'the count calls a write durable without a quorum'(screen) {
     const acks = drawnAcks(screen);
     const needed = Math.min(...screen.view.groups.map(({ write }) => minQuorumSize(write)));
-    if (acks !== null && acks < needed && drawnReading(screen).includes('durable'))
+    if (acks !== null && acks < needed && showsAckQuorum(screen.picture))
       yield `${acks} acks, but a quorum needs ${needed}`;
   },
   *'the count contradicts the acks in the headline'(screen) {
@@ -226,8 +224,14 @@ const CHECKS: Readonly<Record<string, (screen: Screen) => Iterable<string>>> = {
         screen.headline,
       );
     const hasHexagon = screen.kind === 'first screen' || /^cluster/i.test(screen.place);
-    if (isTextCurrent(screen) && hasHexagon && isBlocked && drawnTexts(screen).includes('durable'))
-      yield `“durable” above “${screen.headline}”`;
+    if (
+      isTextCurrent(screen) &&
+      hasHexagon &&
+      isBlocked &&
+      showsAckQuorum(screen.picture) &&
+      /is durable/.test(screen.description)
+    )
+      yield `a durable count beside “${screen.headline}”`;
   },
 };
 

@@ -104,7 +104,7 @@ export function* checkValues(
   world: World,
   eventsNewestFirst: Iterable<AuroraEvent>,
 ): Iterable<Fault> {
-  const [, key, page] = /follows order (\d+), on page (\d+)/.exec(screen.description) ?? [];
+  const [, key, page] = /follows order #(\d+), on page (\d+)/.exec(screen.description) ?? [];
   if (!key) return;
   const subject = { screen, world, key: Number(key), page: Number(page) };
   const texts = screen.picture.filter((item) => item.kind === 'text');
@@ -114,7 +114,10 @@ export function* checkValues(
     const values = result
       ? lastResult(eventsNewestFirst, subject.key, isReader)
       : valuesAt(subject, id);
-    if (values && !values.some((value) => isDrawnAs(plain(result ?? text), value)))
+    if (
+      values &&
+      !values.some((value) => isDrawnAs(plain(result ?? text.replace(/^“(.*)”$/, '$1')), value))
+    )
       yield {
         kind: `a drawn value is not its component’s (${screen.kind})`,
         message: `${id} shows “${text}”, but has [${values}]`,

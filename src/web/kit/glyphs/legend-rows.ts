@@ -21,7 +21,7 @@ const message = (glyph: keyof typeof GLYPHS, name: string, description: string):
 const REDO = message(
   'redo',
   'Redo record',
-  'amber, sent by the writer to each segment of a protection group',
+  'amber while not yet durable; sent by the writer to each segment of a protection group',
 );
 const ACK = message('ack', 'Acknowledgment', 'green ring, sent back to the writer');
 const PAGE = message('page', 'Page', 'sheet with a folded corner, sent back to the instance');

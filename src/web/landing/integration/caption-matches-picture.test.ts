@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { createPlayer } from '../../../app/player/create-player.ts';
 import { FakeFrames } from '../../../app/player/player.testkit.ts';
 import { LifecycleTracker } from '../../../app/selectors/lifecycle-tracker.ts';
+import { readCount } from '../../../graphics/scene/texts.testkit.ts';
 import { sceneColors } from '../../../graphics/scene/theme/scene-colors.ts';
 import { createLandingRun } from '../../../scenario/landing-run.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
@@ -36,7 +37,7 @@ function pictureOf(shown: LandingState | LandingScreen) {
     allText: texts.map((item) => item.text),
     up: inState('').length,
     acks: Number(text('seat:.count')),
-    unit: text('seat:.needed'),
+    unit: readCount(items).replace(/^\d+ /, ''),
     writer: `${text(`${writerId}.name`)} ${stateOf(writerId)}`.trim(),
     news: [0, 1, 2]
       .map((line) => text(`clients.news-${line}`))
@@ -95,7 +96,7 @@ type Unscripted =
 const CHECKS: Readonly<Record<string, Check>> = {
   'cluster.healthy': (picture) => expect([picture.up, picture.writer]).toEqual([6, 'Writer']),
   'cluster.other-quorum': ({ unit }, { writeQuorum }) =>
-    expect(['durable', 'of 6 acks', `of ${writeQuorum} acks`]).toContain(unit),
+    expect(unit).toContain(`needs ${writeQuorum}`),
   'cluster.nodes-down': nodesLeft,
   'cluster.bare-quorum': nodesLeft,
   'cluster.unsafe-quorum': nodesLeft,
@@ -265,7 +266,7 @@ const STEP_CHECKS: Record<string, Check> = {
   'In memory': ({ acks, greenSectors, writeMarks, allText }, claim) => {
     expect([acks, greenSectors, writeMarks]).toEqual([0, 0, []]);
     expect(claim.writtenValue).toBe('hello');
-    expect(allText.filter((text) => text === 'hello')).toHaveLength(1);
+    expect(allText.filter((text) => text === '“hello”')).toHaveLength(1);
   },
   'Redo sent': ({ acks, writeMarks, allText, redoPlaces }) => {
     expect(redoPlaces).toBeGreaterThanOrEqual(6);
@@ -275,10 +276,10 @@ const STEP_CHECKS: Record<string, Check> = {
   },
   'On disk': ({ allText, unit }) => {
     expect(allText.join()).not.toContain('SCL');
-    expect(unit).toBe('of 4 acks');
+    expect(unit).toContain('needs 4');
   },
   Quorum: ({ acks, unit, greenSectors, up, text }, claim) => {
-    expect([acks, greenSectors, unit]).toEqual([4, 4, 'of 6 acks']);
+    expect([acks, greenSectors, unit]).toEqual([4, 4, 'acks, needs 4']);
     expect(claim).toMatchObject({ acks: 4, laterAcks: up - 4 });
     expect(text('marker:vdl.tag-text')).toContain('durable');
   },

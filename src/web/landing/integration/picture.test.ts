@@ -133,9 +133,9 @@ describe('the writer’s count', () => {
   };
 
   it.each([
-    [0, '4 of 6 acks'],
-    [1, '4 of 6 acks'],
-    [2, '4 of 6 acks'],
+    [0, '4 acks'],
+    [1, '4 acks'],
+    [2, '4 acks'],
     [3, '3 nodes up'],
     [6, '0 nodes up'],
   ])('keeps the acks of nodes that fail, until writes stop (%d down)', (downCount, label) =>

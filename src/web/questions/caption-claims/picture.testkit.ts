@@ -4,8 +4,10 @@ import type { DisplayItem } from '../../../graphics/scene/drawing/display-list.t
 import {
   findIllegibleTexts,
   findUnlabeledCounts,
+  readCount,
   sceneItems,
   sceneTexts,
+  showsAckQuorum,
 } from '../../../graphics/scene/texts.testkit.ts';
 import { sceneColors } from '../../../graphics/scene/theme/scene-colors.ts';
 import type {
@@ -32,9 +34,6 @@ const findText = (items: readonly DisplayItem[], id: RegExp): string | undefined
   items.flatMap((item) => (item.kind === 'text' && id.test(item.id) ? item.text : []))[0];
 const showsLabels = ({ texts }: RenderedPicture, ...labels: readonly string[]): boolean =>
   labels.every((label) => texts.includes(label));
-/** The count reads “of 4 acks” until the write is durable, and “of 6 acks” from then on. */
-const showsDurableCount = ({ items }: RenderedPicture): boolean =>
-  /(durable|of 6( acks)?)$/.test(findText(items, /^seat:\.needed$/) ?? '');
 const recomputedVdlOf = ({ items }: RenderedPicture): string | undefined =>
   findText(items, /^marker:(?:vdl|commit)\./)?.match(/(?:new|recomputed) VDL: (\d+)/)?.[1];
 const showsRecomputedVdl = (picture: RenderedPicture): boolean =>
@@ -60,7 +59,7 @@ const PICTURE_CHECKS: Checks<PictureFacts, RenderedPicture> = {
   showsText: forEach(hasPhrase),
   hidesText: forEach(({ texts }, part) => !texts.some((text) => text.includes(part))),
   showsInside: equals((d) => countItems(d, /^inside\./) > 0),
-  showsDurable: equals(showsDurableCount),
+  showsDurable: equals(({ items }) => showsAckQuorum(items)),
   showsCount: counts((d) => Number(d.centerLabel)),
   showsLiveAcksUpTo({ centerLabel, moment: { group } }, max) {
     // The ack of a node that has just been killed still counts.
@@ -145,7 +144,7 @@ export function findPictureMismatches(
     moment,
     items,
     texts: sceneTexts(scene),
-    centerLabel: findText(items, /(?:^|\.)count$/),
+    centerLabel: findText(items, /(?:^|\.)count$/) ?? /^\d+/.exec(readCount(items))?.[0],
   };
   const caption = `${headline} ${detail}`;
   const missing = isQuestionCaption ? extractNodeIds(caption).filter((id) => !(id in boxes)) : [];

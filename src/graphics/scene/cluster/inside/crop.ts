@@ -1,5 +1,7 @@
 /** In a short picture, leaves other machines out until the opened one has room for its inside. */
+
 import type { ClusterModel } from '../../../../analysis/cluster-model/model.ts';
+import { isAbout } from '../../../../text/subject.ts';
 import type { Rect } from '../../drawing/display-list.ts';
 import { layoutCluster, shapeOf } from '../layout/layout.ts';
 import { isFollowedNode, keepNodes, withOmittedNote } from '../layout/omit.ts';
@@ -34,7 +36,10 @@ export function cropToOpened(model: ClusterModel, id: string, area: Rect): Clust
     return (nodes.get(id) ?? instances.get(id))?.box.h ?? 0;
   };
   if (cardPx(model) >= ROOMY_CARD_PX) return model;
-  const group = keepNodes(model, (node) => node.id === id || isFollowedNode(node));
+  const group = keepNodes(
+    model,
+    (node) => node.id === id || isFollowedNode(node) || isAbout(model.subject, node.id),
+  );
   const zone = keepZoneOf(group, id);
   const row = keepNodes(zone, (node) => node.id === id);
   const hasOthers = ({ zones }: ClusterModel) =>

@@ -259,7 +259,7 @@ describe('an opened page', () => {
       const source = run.until('record-applied');
       const { rowsOf, targets } = draw(source, READ);
       const note = run.cluster.notesOf('record-applied').at(-1);
-      expect(rowsOf('built')).toEqual(note?.after.map(({ values }) => values.join(' ')));
+      expect(rowsOf('built')).toEqual(note?.after.map(({ values }) => `#${values.join(' ')}`));
       expect(rowsOf('stored')).toEqual(before.rowsOf('stored'));
       expect(targets).toHaveLength(count);
       expect(targets.at(-1)?.lsn).toBe(note?.lsn);
@@ -302,7 +302,7 @@ describe('an opened instance', () => {
     const run = startRun();
     run.cluster.runUntil(() => run.cluster.notesOf('commit-queued').length > 0);
     const { rowsOf, description } = draw(run.now(), W);
-    expect(rowsOf('page')).toContain('1960 lamp');
+    expect(rowsOf('page')).toContain('#1960 lamp');
     expect(description).toContain('1001, undo, pending; 1002, row, pending; 1003, commit, pending');
     expectLegible(run.now(), W);
     run.cluster.runTo(4);
@@ -348,7 +348,9 @@ describe('the followed row', () => {
   function expectWords(source: ClusterSource, options: ClusterOptions, words: object): void {
     for (const size of BODY_SIZES) {
       const drawn = draw(source, options, size).textItems.flatMap(({ id, text }) =>
-        id.endsWith('-row-value') ? [[id.replace('-row-value', ''), text]] : [],
+        id.endsWith('-row-value')
+          ? [[id.replace('-row-value', ''), text.replace(/[“”]/g, '')]]
+          : [],
       );
       expect(Object.fromEntries(drawn), `${size}`).toEqual(words);
     }
@@ -397,13 +399,18 @@ describe('the followed row', () => {
     run.after(4_000).act(readOneOrder(1900, 'R1'));
     while (run.source().view.rebuilds.length === 0) run.step();
     run.after(1);
-    expect(positions('1900 book')).toEqual(['disk', 'memory']);
+    expect(positions('#1900 book')).toEqual(['disk', 'memory']);
     run.until('page-base');
-    expect(positions('hello')).toEqual(['disk', 'memory']);
+    expect(positions('“hello”')).toEqual(['disk', 'memory']);
     const source = run.until('page-answered').source();
     for (const size of BODY_SIZES)
       expect(draw(source, READ, size).texts).toEqual(
-        expect.arrayContaining(['1900 book', 'hello', '1900 hello', '← sent to R1']),
+        expect.arrayContaining([
+          '#1900 book',
+          expect.stringMatching(/^“?hello/),
+          '#1900 hello',
+          '← sent to R1',
+        ]),
       );
   });
 
@@ -423,7 +430,9 @@ describe('the followed row', () => {
   it('is not replaced by another page in an instance that has not cached it', () => {
     const source = writeWord('hello').run.after(4_000).source();
     const { texts, targets } = draw(source, { opened: { id: 'R1', page: 24 } });
-    expect(texts).toEqual(expect.arrayContaining(['page 24', 'not cached', 'hello', 'discarded']));
+    expect(texts).toEqual(
+      expect.arrayContaining(['page 24', 'not cached', '“hello”', 'discarded']),
+    );
     expect(targets[0]?.opens).toEqual({ id: 'R1' });
   });
 });

@@ -1,7 +1,9 @@
 /** Leaves storage nodes out of a picture that is too short for them, and says so. */
+
 import { sum } from 'd3-array';
 import type { ClusterModel, NodeModel } from '../../../../analysis/cluster-model/model.ts';
 import { formatCount } from '../../../../text/format.ts';
+import { isAbout } from '../../../../text/subject.ts';
 import type { Rect } from '../../drawing/display-list.ts';
 import { layoutCluster, shapeOf } from './layout.ts';
 
@@ -44,6 +46,9 @@ export function cropToGroup(model: ClusterModel, area: Rect): ClusterModel {
   if (area.h >= SHORT_PICTURE_PX || !hasSpareRows || isAboutAllNodes) return model;
   const rows = [...layoutCluster(shapeOf(model), area).nodes.values()];
   if (rows.every(({ box }) => box.h >= MIN_NAMED_ROW_PX)) return model;
-  const group = keepNodes(model, (node) => isFollowedNode(node) || node.health !== 'up');
+  const group = keepNodes(
+    model,
+    (node) => isFollowedNode(node) || isAbout(model.subject, node.id) || node.health !== 'up',
+  );
   return withOmittedNote(model, group, 'for lack of space');
 }

@@ -45,7 +45,7 @@ function drawSegment(
 ): void {
   const { colors } = pen;
   const [face, tint, ink] = isFollowed
-    ? [font(12, 700), colors.redo, colors.redoText]
+    ? [font(12, 700), colors.selected, colors.text]
     : [font(12), colors.record, colors.muted];
   const name = pages.length > 0 ? { ...box, w: Math.min(SPELLED_NAME_PX, box.w * 0.42) } : box;
   const { x, y } = center(name);

@@ -27,8 +27,8 @@ export function drawSegmentPages(
     const name = `page-${page}-of-${segmentId}`;
     const at = { x: area.x + (k + 0.5) * pitch, y: center(area).y };
     const frame = rect(at.x - pitch / 2, at.y - h / 2 - 3, pitch, h + 6);
-    const { redo: fill, redoStroke: stroke } = pen.colors;
-    if (isChanged) pen.rect(`${name}-changed`, 'chip', frame, 3, { fill, stroke, width: 1 });
+    const { card: fill, text: stroke } = pen.colors;
+    if (isChanged) pen.rect(`${name}-changed`, 'chip', frame, 3, { fill, stroke, width: 2 });
     drawPageIcon(pen, name, at, h, styleOf(pen, database));
   });
 }

@@ -1,14 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import { deriveClusterModel } from '../../../../analysis/cluster-model/cluster-model.ts';
-import type { ClusterOptions } from '../../../../analysis/cluster-model/options.ts';
+import { ADVANCED_MARKS, type ClusterOptions } from '../../../../analysis/cluster-model/options.ts';
 import { RunSource } from '../../../../analysis/cluster-model/run-source.testkit.ts';
 import { createHomeRun } from '../../../../scenario/home-run.ts';
 import type { Act } from '../../../../sim/aurora/intervention.ts';
 import { CLUSTER_ENDPOINT } from '../../../../sim/aurora/volume/topology.ts';
 import type { Statement } from '../../../../sim/database/statements/statement.ts';
-import { hitTargetAt } from '../../drawing/picture.ts';
+import { hitTargetAt, type PictureSize } from '../../drawing/picture.ts';
 import { estimateTextWidth } from '../../measure.testkit.ts';
-import { findIllegibleTexts, sceneItems } from '../../texts.testkit.ts';
+import { findIllegibleTexts, readCount, sceneItems } from '../../texts.testkit.ts';
+import { sceneColors } from '../../theme/scene-colors.ts';
 import { createClusterRenderer } from '../cluster-picture.ts';
 import { clusterViewportIn } from '../viewport.ts';
 
@@ -38,34 +39,32 @@ function write(word = 'hello'): RunSource {
 const notesOf = (run: RunSource) =>
   [...run.source().eventsNewestFirst()].reverse().flatMap(({ notes }) => notes);
 
+function drawAt(size: PictureSize, run: RunSource, options: ClusterOptions = { follows: 'write' }) {
+  const source = run.source();
+  const model = deriveClusterModel(source, { show: ['head start'], ...options });
+  const display = {
+    theme: 'light',
+    shownUs: source.view.timeUs,
+    rateUs: 500,
+    reducedMotion: false,
+  } as const;
+  const picture = createClusterRenderer(estimateTextWidth)(model, clusterViewportIn(size), display);
+  const items = sceneItems(picture.scene);
+  const texts = (id: RegExp) =>
+    items.flatMap((item) =>
+      item.kind === 'text' && id.test(item.id) ? item.text.replace(/^“(.*)”$/, '$1') : [],
+    );
+  return { picture, items, texts };
+}
+const [LOGS, DISKS] = [/^[ABC]\d\.record-\d+-value/, /^[ABC]\d\.page-value/];
+
 describe.each([
   { widthPx: 1_440, heightPx: 620 },
   { widthPx: 1_280, heightPx: 470 },
   { widthPx: 390, heightPx: 520 },
   { widthPx: 390, heightPx: 380 },
 ])('the followed row at $widthPx × $heightPx', (size) => {
-  function draw(run: RunSource, options: ClusterOptions = { follows: 'write' }) {
-    const source = run.source();
-    const model = deriveClusterModel(source, { show: ['head start'], ...options });
-    const display = {
-      theme: 'light',
-      shownUs: source.view.timeUs,
-      rateUs: 500,
-      reducedMotion: false,
-    } as const;
-    const picture = createClusterRenderer(estimateTextWidth)(
-      model,
-      clusterViewportIn(size),
-      display,
-    );
-    const items = sceneItems(picture.scene);
-    const texts = (id: RegExp) =>
-      items.flatMap((item) =>
-        item.kind === 'text' && id.test(item.id) ? item.text.replace(/^“(.*)”$/, '$1') : [],
-      );
-    return { picture, items, texts };
-  }
-  const [LOGS, DISKS] = [/^[ABC]\d\.record-\d+-value/, /^[ABC]\d\.page-value/];
+  const draw = (run: RunSource, options?: ClusterOptions) => drawAt(size, run, options);
 
   it('is in the writer’s page and on the wires before it is in a log', () => {
     const { texts } = draw(write().until('batch-sent'));
@@ -160,4 +159,103 @@ describe.each([
         expect(findIllegibleTexts(draw(run.until(note)).picture.scene)).toEqual([]);
     },
   );
+});
+
+const LAPTOP = { widthPx: 1_167, heightPx: 636 };
+const PLAIN = { follows: 'write', hide: ADVANCED_MARKS } as const;
+
+describe.each([
+  LAPTOP,
+  { widthPx: 1_488, heightPx: 850 },
+  { widthPx: 393, heightPx: 396 },
+  { widthPx: 375, heightPx: 295 },
+  { widthPx: 478, heightPx: 295 },
+])('a step at $widthPx × $heightPx', (size) => {
+  it('counts in one form, before and after the quorum', () => {
+    const run = write().until('acked', 'acked');
+    expect(readCount(drawAt(size, run, PLAIN).items)).toBe('2 acks, needs 4');
+    expect(readCount(drawAt(size, run.after(5_000), PLAIN).items)).toBe('4 acks, needs 4');
+  });
+
+  it('shows a committed write as one record, smaller than the old page beside it', () => {
+    const { texts, items, picture } = drawAt(size, write().after(5_000), PLAIN);
+    expect(texts(/^W\.page-value/)).toEqual(['hello']);
+    expect(texts(/^A1\.(record|page|old)/)).toEqual(['old', 'book', 'hello']);
+    const [record, ...others] = items
+      .filter((item) => item.kind === 'rect')
+      .filter(({ of, fill }) => of === 'A1' && fill === sceneColors('light').ack);
+    const page = picture.layout.nodes.get('A1')!.valuePage!;
+    expect(others).toEqual([]);
+    expect((record!.w * record!.h) / picture.scale ** 2).toBeLessThan(0.6 * page.w * page.h);
+  });
+
+  it('moves no machine when marks are hidden', () => {
+    const run = write().after(5_000);
+    const hide = [...ADVANCED_MARKS, 'count', 'replica stream', 'elapsed time'] as const;
+    const [all, few] = [{}, { hide }].map((options) => drawAt(size, run, options).picture.boxes);
+    for (const id of ['W', 'R1', ...NODES]) expect(few?.[id], id).toEqual(all?.[id]);
+  });
+});
+
+it('keeps the pages in the smallest embed if they are the subject', () => {
+  const subject = { parts: ['pages', 'page:W'], label: 'still old' } as const;
+  const { texts } = drawAt({ widthPx: 358, heightPx: 184 }, write().after(5_000), {
+    ...PLAIN,
+    subject,
+  });
+  expect(texts(/page-value/)).toEqual(['hello', ...NODES.map(() => 'book')]);
+});
+
+it.each([null, { id: 'W' }, { id: 'R1' }, { id: 'A1' }, { id: 'B1', page: 24 }])(
+  'has amber only until the write is durable, with %o opened',
+  (opened) => {
+    const { redo, redoStroke, redoText } = sceneColors('light');
+    const amber = (run: RunSource) =>
+      drawAt(LAPTOP, run, { opened }).items.filter((item) =>
+        Object.values(item).some((color) => [redo, redoStroke, redoText].includes(color)),
+      );
+    const run = write().until('persisted');
+    expect(amber(run)).not.toEqual([]);
+    expect(amber(run.until('commit-returned'))).toEqual([]);
+    expect(amber(run.after(5_000).act(SELECT).until('page-answered'))).toEqual([]);
+    expect(amber(run.after(3_000))).toEqual([]);
+  },
+);
+
+it('calls nothing durable under a write that has no ack', () => {
+  const { items } = drawAt(LAPTOP, write().until('persisted'));
+  const rects = items.filter((item) => item.kind === 'rect');
+  const label = rects.find(({ id }) => id === 'marker:vdl.tag')!;
+  const pending = rects.filter(
+    ({ role, fill }) => role === 'pip' && fill === sceneColors('light').redo,
+  );
+  expect(pending).toHaveLength(3);
+  for (const { x } of pending) expect(x).toBeGreaterThan(label.x + label.w);
+});
+
+it('times a write in milliseconds, and a failover from the crash', () => {
+  const run = write().until('commit-returned');
+  const elapsed = (options: ClusterOptions) =>
+    drawAt(LAPTOP, run, options)
+      .texts(/^elapsed/)
+      .join(' ');
+  expect(elapsed(PLAIN)).toMatch(/^\d\.\d ms since the UPDATE \(simulated\)$/);
+  expect(elapsed({})).toBe('');
+  run.after(1_000).kill('W').after(1_500_000);
+  for (const options of [PLAIN, {}])
+    expect(elapsed(options)).toBe('1.5 s since the writer failed (simulated)');
+  expect(drawAt(LAPTOP, run.until('volume-opened'), PLAIN).texts(/./).join()).not.toMatch(
+    /recover|failover/,
+  );
+});
+
+it('names no LSN in an opened node if they are hidden', () => {
+  const run = write().after(5_000).act(SELECT).until('page-answered');
+  const { texts, picture } = drawAt(LAPTOP, run, {
+    ...PLAIN,
+    follows: 'read',
+    opened: { id: 'B1', page: 24 },
+  });
+  expect(texts(/./).join()).not.toMatch(/LSN|read point|(?<!#)\d{4}/);
+  expect(picture.description).not.toMatch(/LSN|read point/);
 });

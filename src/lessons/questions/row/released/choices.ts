@@ -46,7 +46,7 @@ export function followRow(moment: QuestionMoment, row: WrittenRow): ClusterChoic
     highlight: [...view.hosts, ...view.instances]
       .map(({ id }) => id)
       .filter((id) => !idle.includes(id) || downMembers(view).includes(id)),
-    markers: [{ id: 'row', lsn: leaf.lsn, wordings, tone: 'redo', isDashed: true }],
+    markers: [{ id: 'row', lsn: leaf.lsn, wordings, tone: 'plain', isDashed: true }],
     opened:
       isUnsent && view.hosts.length === group.segments.length
         ? { id: write.instance, page: leaf.no }

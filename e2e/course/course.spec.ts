@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { QUESTIONS } from '../../src/lessons/questions/table.ts';
+import { QUESTIONS_IN_READING_ORDER } from '../../src/lessons/course/order.ts';
 import { course, courseLink, openCourse } from '../course-page.ts';
 import {
   expect,
@@ -74,13 +74,14 @@ test('progress follows another tab, can be reset, and decides which answers show
   await button(page, 'Reset progress').click();
   await expect(course(page).getByRole('img', { name: /^finished/ })).toHaveCount(0);
   await button(page, 'Undo reset').click();
-  await expect(courseLink(page, 'Continue')).toHaveAttribute('href', '#q=write');
+  await expect(courseLink(page, 'Continue')).toHaveAttribute('href', '#q=only-log');
   await courseLink(page, 'The answers').click();
   const answers = page.getByRole('listitem').getByRole('heading');
-  await expect(answers).toHaveCount(2);
+  // Each of these two questions also counts for the part that it deepens.
+  await expect(answers).toHaveCount(4);
   await button(page, 'Show all answers').click();
   await page.reload();
-  await expect(answers).toHaveCount(QUESTIONS.length);
+  await expect(answers).toHaveCount(QUESTIONS_IN_READING_ORDER.length);
 });
 
 test('the course leads to the reference pages, which lead back to a chapter', async ({ page }) => {

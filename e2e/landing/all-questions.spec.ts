@@ -1,5 +1,6 @@
+import { QUESTIONS_IN_READING_ORDER } from '../../src/lessons/course/order.ts';
 import { questionScreenTitle } from '../../src/lessons/questions/question-text.ts';
-import { MAIN_PATH, QUESTIONS } from '../../src/lessons/questions/table.ts';
+import { MAIN_PATH } from '../../src/lessons/questions/table.ts';
 import {
   expect,
   expectAccessibleInBothThemes,
@@ -34,7 +35,9 @@ test('the answer sheet has a Print button and prints on one page', async ({ page
   await expect(page.getByText('Fold here to quiz yourself.')).toBeVisible();
   await expect(page.getByText('redoscope.example/path/#q=1')).toBeVisible();
   await expect(print).toBeHidden();
-  await expect(page.getByRole('listitem').getByRole('heading')).toHaveCount(QUESTIONS.length);
+  await expect(page.getByRole('listitem').getByRole('heading')).toHaveCount(
+    QUESTIONS_IN_READING_ORDER.length,
+  );
 });
 
 test('the sliders work by keyboard, and the assumptions open with one click', async ({ page }) => {

@@ -79,9 +79,6 @@ const readButtonBox = (page: Page): Promise<Box> =>
 const expectButtonAt = (page: Page, box: Box, message?: string): Promise<void> =>
   expect.poll(() => readButtonBox(page), message).toEqual(box);
 
-const expectLastStep = (page: Page): Promise<void> =>
-  expect(page.locator('#playback li').last()).toHaveAttribute('aria-current', 'step');
-
 async function expectSameFrameOnOtherScreens(page: Page, box: Box): Promise<void> {
   for (const [fragment, place] of Object.entries(SCREENS)) {
     await page.goto(`/${fragment}`);
@@ -95,7 +92,7 @@ test('by keyboard, the questions teach all 16 terms and the nine exam answers, a
   page,
 }) => {
   test.slow();
-  await page.setViewportSize({ width: 1_280, height: 720 });
+  await page.setViewportSize({ width: 1_536, height: 695 });
   await openPage(page);
   const steps = [await waitForStep(page)];
   const seenTerms = () =>
@@ -105,18 +102,16 @@ test('by keyboard, the questions teach all 16 terms and the nine exam answers, a
     steps.push(step);
     expect.soft(seenTerms().length - before, step.text).toBeLessThanOrEqual(MAX_NEW_TERMS);
   };
-  const pressAndRecord = async (name: string): Promise<void> => {
-    await page.getByRole('button', { name, exact: true }).press('Enter');
+  while ((await actionButton(page).textContent()) !== 'Next part') {
+    await page.keyboard.press('PageDown');
     record(await waitForStep(page, steps.at(-1)));
-  };
-  for (const name of ['Step through a write', ...Array<string>(4).fill('Next step')]) {
-    await pressAndRecord(name);
-    await expect(page.locator('#playback [aria-current=step]')).toBeVisible();
   }
   const box = await readButtonBox(page);
-  for (const node of ['A1', 'B1', 'C1']) await pressAndRecord(`Kill ${node}`);
-  await questionsButton(page).press('Enter');
-  await page.getByRole('link', { name: /^Start/ }).press('Enter');
+  await actionButton(page).press('Enter');
+  await expect(headerPlace(page)).toContainText('Part 2 of 6');
+  await page.keyboard.press('PageUp');
+  await expect(page.locator('#headline')).toHaveAttribute('data-caption', steps.at(-1)!.captionId!);
+  await actionButton(page).press('Enter');
   await expect(actionButton(page)).toBeFocused();
 
   const checkAndContinue = async (step: Step): Promise<void> => {
@@ -126,11 +121,11 @@ test('by keyboard, the questions teach all 16 terms and the nine exam answers, a
     await actionButton(page).press('Enter');
   };
   let isOnMainPath = true;
-  for (let name: LessonName = 'write'; name !== 'own'; name = adjacentLesson(name, 1)!) {
+  for (let name: LessonName = 'only-log'; name !== 'own'; name = adjacentLesson(name, 1)!) {
     await expect(headerPlace(page)).toContainText(questionScreenTitle(name));
     if (name === 'answers') {
       isOnMainPath = false;
-      await expect(page.getByText('You have finished the course.')).toBeVisible();
+      await expect(page.getByText('You have finished the story.')).toBeVisible();
       await actionButton(page).press('Enter');
       continue;
     }
@@ -140,7 +135,6 @@ test('by keyboard, the questions teach all 16 terms and the nine exam answers, a
     // The phone takes the main path with reduced motion.
     if (isOnMainPath) await page.emulateMedia({ reducedMotion: 'no-preference' });
     const answer = await answerQuestion(page, checkAndContinue);
-    if (isOnMainPath) await expectLastStep(page);
     await checkAndContinue(answer);
   }
 
@@ -153,7 +147,7 @@ test('by keyboard, the questions teach all 16 terms and the nine exam answers, a
 });
 
 test.describe('on a phone', () => {
-  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
+  test.use({ viewport: { width: 393, height: 659 }, hasTouch: true, isMobile: true });
 
   test('taps on one button finish the main path, and it stays in place on every screen', async ({
     page,
@@ -161,7 +155,7 @@ test.describe('on a phone', () => {
     test.slow();
     await openPage(page);
     await actionButton(page).tap({ position: { x: 10, y: 10 } });
-    await expect(headerPlace(page)).toHaveText('Follow a write');
+    await expect(headerPlace(page)).toHaveText('Part 1 of 6 Your write');
     const box = await readButtonBox(page);
     let tapCount = 0;
     const tap = async (): Promise<void> => {
@@ -171,19 +165,36 @@ test.describe('on a phone', () => {
       await page.touchscreen.tap(x, box.y + box.height / 2);
     };
     let step = await waitForStep(page);
-    while ((await actionButton(page).textContent()) !== 'Start the questions') {
+    while ((await actionButton(page).textContent()) !== 'Next part') {
       await tap();
       step = await waitForStep(page, step);
     }
-    for (const [index, { question }] of MAIN_QUESTIONS.entries()) {
+    for (const [index, { question }] of MAIN_QUESTIONS.slice(1).entries()) {
       await tap();
-      await expect(headerPlace(page)).toHaveText(`Part ${index + 1} of 6 ${question}`);
+      await expect(headerPlace(page)).toHaveText(`Part ${index + 2} of 6 ${question}`);
       await answerQuestion(page, tap);
-      await expectLastStep(page);
+      await expect(page.locator('#playback li').nth(index + 1)).toHaveAttribute(
+        'aria-current',
+        'step',
+      );
       await expectAccessible(page);
     }
     await tap();
-    await expect(page.getByText('You have finished the course.')).toBeVisible();
+    await expect(page.getByText('You have finished the story.')).toBeVisible();
     await expectSameFrameOnOtherScreens(page, box);
   });
+});
+
+test('a shared step names Aurora, and leads to the start', async ({ page }) => {
+  const start = page.getByRole('button', { name: /Amazon Aurora.*from the start/ });
+  await openPage(page, '#q=failures');
+  await start.click();
+  await page.getByRole('button', { name: 'Step through a write' }).click();
+  await expect(headerPlace(page)).toContainText('Part 1 of 6');
+  await expect(start).toBeHidden();
+  const link = await page.evaluate(() => window.redoscope!.url());
+  await page.goto('about:blank');
+  await page.goto(link);
+  await start.click();
+  await expect(actionButton(page)).toHaveText('Step through a write');
 });

@@ -156,7 +156,8 @@ export class QuestionLesson implements Lesson {
   }
 
   previous(): boolean {
-    const { guide, undo } = this.#deps.questions;
+    const { guide, undo, question } = this.#deps.questions;
+    if (!question) return false;
     if (!guide.canGoBack()) return undo();
     void guide.back();
     return true;

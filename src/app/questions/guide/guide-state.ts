@@ -17,6 +17,8 @@ export interface PastStep {
   readonly leftRun?: Run | 'unknown';
   /** True if the reader left the step by an act that it did not suggest. Links do not store this. */
   readonly hasStrayed?: boolean;
+  /** The headline, if the reader left the step by only waiting. Links do not store this either. */
+  readonly waitedAt?: string;
 }
 
 export interface GuideState {

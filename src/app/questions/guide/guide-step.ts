@@ -22,6 +22,8 @@ export interface GuideStep {
   readonly pendingChoice?: string | undefined;
   /** True if the reader's acts can be undone, should they leave the question without a next step. */
   readonly canReturn?: boolean;
+  /** True if waiting has led back to this step several times. */
+  readonly isStuck?: boolean;
   /** True while the run plays on from this step to the next. */
   readonly isHeld?: true;
 }
@@ -30,6 +32,12 @@ export const UNDO_OWN_ACTS: QuestionAction = { label: 'Undo and continue' };
 
 const SKIP_AHEAD: QuestionAction = { label: 'Skip ahead' };
 
+export const captionOrStatus = ({
+  caption,
+  moment,
+}: Pick<GuideStep, 'caption' | 'moment'>): QuestionCaption | null =>
+  caption ?? (moment.lostCommitCount === 0 ? clusterStatusCaption(moment) : null);
+
 /** Returns the action behind a step's main button. Without a remedy, a guided reader waits for the cluster. */
 export function actionOf(
   step: Omit<GuideStep, 'index'>,
@@ -37,9 +45,10 @@ export function actionOf(
 ): QuestionAction | undefined {
   if (step.isHeld) return SKIP_AHEAD;
   const { moment } = step;
-  const caption =
-    step.caption ?? (moment.lostCommitCount === 0 ? clusterStatusCaption(moment) : null);
+  const caption = captionOrStatus(step);
+  const wayBack = step.canReturn && !caption?.isAnswered ? UNDO_OWN_ACTS : undefined;
+  if (isGuided && step.isStuck && wayBack) return wayBack;
   if (!isGuided || caption?.action) return caption?.action;
   if (caption?.isWaiting) return { label: 'Continue', until: untilStatusChanges(moment.view) };
-  return step.canReturn && !caption?.isAnswered ? UNDO_OWN_ACTS : undefined;
+  return wayBack;
 }

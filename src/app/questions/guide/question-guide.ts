@@ -21,7 +21,7 @@ import { undoAndReturn } from '../../run/undo-and-return.ts';
 import { countPresetInterventions } from '../runner/question-openings.ts';
 import { guideMachine } from './guide-machine.ts';
 import { type GuideState, type PastStep, START_STATE } from './guide-state.ts';
-import { actionOf, type GuideStep, UNDO_OWN_ACTS } from './guide-step.ts';
+import { actionOf, captionOrStatus, type GuideStep, UNDO_OWN_ACTS } from './guide-step.ts';
 import { type RewindDeps, reopen, replayFirstRun, rewindTo } from './rewind.ts';
 import { isFollowUpDue, judge, type Verdict } from './verdict.ts';
 
@@ -31,7 +31,10 @@ interface QuestionGuideDeps extends RewindDeps {
 }
 
 /** How the reader leaves a step. */
-type StepExit = Pick<PastStep, 'leftRun' | 'hasStrayed'>;
+type StepExit = Pick<PastStep, 'leftRun' | 'hasStrayed' | 'waitedAt'>;
+
+/** After this many waits that change nothing, the main button offers the way back. */
+const MAX_FUTILE_WAITS = 3;
 
 const NEXT_STEP: QuestionAction = { label: 'Next step' };
 
@@ -178,7 +181,8 @@ export class QuestionGuide {
     }
     const caption = leadIn ? this.#withDrop({ ...leadIn, action: NEXT_STEP }) : runner.caption();
     const canReturn = !this.#deps.question()?.chapter && this.#deps.player.state() === 'paused';
-    return this.#withVerdict({ canReturn, moment, caption, index });
+    const isStuck = this.#isStuckAt({ moment, caption });
+    return this.#withVerdict({ canReturn, isStuck, moment, caption, index });
   }
 
   #latestChoice() {
@@ -375,8 +379,18 @@ export class QuestionGuide {
     return trail.slice(0, trail.findLastIndex(isEarlier) + 1);
   }
 
-  #exitBy = (action: QuestionAction | undefined): StepExit =>
-    action?.opensRun ? { leftRun: this.#deps.player.run() } : {};
+  #exitBy(action: QuestionAction | undefined): StepExit {
+    if (action?.opensRun) return { leftRun: this.#deps.player.run() };
+    const waitedAt = !action?.acts?.length && captionOrStatus(this.step())?.headline;
+    return waitedAt ? { waitedAt } : {};
+  }
+
+  #isStuckAt(step: Pick<GuideStep, 'caption' | 'moment'>): boolean {
+    const waits = this.#state.trail
+      .slice(-MAX_FUTILE_WAITS)
+      .filter(({ waitedAt }) => waitedAt && waitedAt === captionOrStatus(step)?.headline);
+    return waits.length === MAX_FUTILE_WAITS;
+  }
 
   #trailToHere(exit: StepExit): readonly PastStep[] {
     const { player } = this.#deps;

@@ -1,6 +1,6 @@
 /**
  * Release 1.1 made these links, one at each screen of its main path, with the word “zebra” and always
- * after choosing the second answer.
+ * after choosing the second answer. A choice may be reworded, but must keep its meaning and its place.
  */
 import { expect, it } from 'vitest';
 import { openLesson } from '../../lessons/lesson.testkit.ts';

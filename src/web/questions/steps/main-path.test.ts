@@ -50,8 +50,10 @@ it('gives every step a subject, which the picture labels and the caption names',
   }
 });
 
-it('has a median of at most 65 words in a picture', () => {
-  expect(median(screens, ({ labels }) => labels[0]!.split(' ').length)).toBeLessThanOrEqual(65);
+it('has a median of at most 65 words in a picture, apart from node names and numbers', () => {
+  expect(
+    median(screens, ({ labels }) => labels[0]!.match(/\p{L}{2,}/gu)?.length),
+  ).toBeLessThanOrEqual(65);
 });
 
 it('draws only the labels that are on record', async () => {

@@ -79,3 +79,16 @@ test('on a phone, a long caption’s links stay clear of the bar', async ({ page
   const bar = (await page.locator('#playback').boundingBox())!;
   expect(bar.y - links.y - links.height).toBeGreaterThanOrEqual(8);
 });
+
+test('a page can be chosen by pointer or keyboard, and a reload keeps it', async ({ page }) => {
+  await openPage(page, '#q=row');
+  await page.locator('[aria-label="Choose page 13"]').click();
+  await page.getByRole('button', { name: 'Nothing' }).click();
+  await expect(questionCaption(page)).toHaveAttribute('data-caption', 'row.recipients');
+  await page.getByRole('button', { name: 'in protection group 3' }).press('Enter');
+  await page.keyboard.press('Enter');
+  await expect(questionCaption(page)).toContainText('Page 31');
+  await page.reload();
+  await expect(questionCaption(page)).toContainText('Page 31');
+  await expectAccessibleInBothThemes(page);
+});

@@ -41,7 +41,8 @@ export function buildComparisonPicture(
   const { transaction, stopped } = moment;
   const race = transaction ?? { aurora: null, mysql: null };
   const layout = layoutRace(race, rect(0, 0, viewport.widthPx, viewport.heightPx));
-  drawRaceAxis(ground, layout, viewport.heightPx, true);
+  ground.rect('band', 'band', layout.area, 0, { fill: ground.colors.band });
+  drawRaceAxis(ground, layout, true);
   pen.alpha = moment.isBehind ? 0.5 : 1;
   for (const arc of layout.arcs) drawRaceArc(pen, layout, arc);
   drawLogBrackets(pen, layout);

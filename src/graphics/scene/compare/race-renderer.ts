@@ -107,8 +107,8 @@ export const createRaceRenderer = (measure: MeasureText): DiagramRenderer<RaceDa
       ),
       ...Object.fromEntries(rows[0].disks.map(({ id, box }) => [`disk ${id}`, box])),
     }),
-    drawGround(pen, layout, { heightPx }) {
-      drawRaceAxis(pen, layout, heightPx, layout.startUs !== null);
+    drawGround(pen, layout) {
+      drawRaceAxis(pen, layout, layout.startUs !== null);
       for (const row of layout.rows) drawDisks(pen, row);
       if (layout.startUs === null) drawPreview(pen, layout);
       else drawSource(pen, layout);

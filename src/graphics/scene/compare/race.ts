@@ -8,7 +8,7 @@ import { scaleLinear } from 'd3-scale';
 import type { CommitPath, CommitStep } from '../../../analysis/history/commits/commit-path.ts';
 import { fitText, font } from '../cluster/marks.ts';
 import type { PaintStyle, Rect } from '../drawing/display-list.ts';
-import { bottom, clamp, rect, right } from '../drawing/geometry.ts';
+import { bottom, clamp, right } from '../drawing/geometry.ts';
 import { drawGlyph } from '../drawing/glyphs.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { formatShortDuration } from '../drawing/quantity-text.ts';
@@ -52,16 +52,10 @@ export function layoutRace(race: Race, area: Rect) {
 
 export type RaceLayout = ReturnType<typeof layoutRace>;
 
-/** Draws the background and the time axis. Ticks are labeled where no round trip covers them. */
-export function drawRaceAxis(
-  pen: Pen,
-  layout: RaceLayout,
-  heightPx: number,
-  hasTicks: boolean,
-): void {
+/** Draws the time axis. Ticks are labeled where no round trip covers them. */
+export function drawRaceAxis(pen: Pen, layout: RaceLayout, hasTicks: boolean): void {
   const { area, arcs, xAt, axisY: y, face } = layout;
-  const { band, text, muted } = pen.colors;
-  pen.rect('band', 'band', rect(0, 0, area.w, heightPx), 0, { fill: band });
+  const { text, muted } = pen.colors;
   const ticks = hasTicks ? xAt.ticks(Math.max(3, area.w / 300)).slice(1) : [];
   const marks = ticks.flatMap((us) => [xAt(us), y, xAt(us), y - 7]);
   pen.lines('clock', 'ruler', [0, y, area.w, y, ...marks], { stroke: text, width: 2 });

@@ -52,7 +52,7 @@ const prediction: Prediction = {
 
 const RACING = 'only-log.racing';
 
-const showsTraffic = ({ view }: QuestionMoment): boolean => view.timeUs < RACE_FROM_US;
+const showsTraffic = ({ position }: QuestionMoment): boolean => position.timeUs < RACE_FROM_US;
 
 function trafficText(moment: QuestionMoment): CaptionText {
   const { aurora, mysql } = trafficAt(moment);
@@ -100,7 +100,11 @@ function caption(moment: QuestionMoment): QuestionCaption {
   const started = currentCommitRace(moment);
   // A race is simulated ahead of playback, so it would not show a later fault.
   if (!started || started.write !== moment.run.interventions.at(-1)) return readyCaption(moment);
-  const [nowUs, endUs] = [moment.view.timeUs, started.write.at.timeUs + raceLengthUs(started.race)];
+  // The view's time is that of Aurora's last event, and MySQL goes on for long after that.
+  const [nowUs, endUs] = [
+    moment.position.timeUs,
+    started.write.at.timeUs + raceLengthUs(started.race),
+  ];
   const until = playBetween(nowUs, endUs);
   if (showsTraffic(moment))
     return { ...trafficText(moment), action: { label: 'Race to commit', until } };

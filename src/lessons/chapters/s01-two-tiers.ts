@@ -63,7 +63,7 @@ export const TWO_TIERS_CHAPTER: Chapter = {
       },
       action: { label: 'Look at one protection group' },
       outcome: {
-        headline: 'Each piece is stored six times, twice in each AZ.',
+        headline: 'Each piece is stored six times, twice per Availability Zone.',
         detail:
           'The six highlighted segments form [[protection group|PG]] 0. The smallest unit is still the segment: each one fails, and is repaired, by itself.',
         subject: {

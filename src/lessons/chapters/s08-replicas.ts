@@ -191,7 +191,7 @@ export const REPLICAS_CHAPTER: Chapter = {
       outcome: {
         headline: 'R1 read the page from one segment, as the writer does.',
         detail:
-          'It asked for the page as of its own [[read point]], LSN {point}. Every uncached page comes from the shared volume.',
+          'It asked for the page as of its own [[read point]], log sequence number {point}. Every uncached page comes from the shared volume.',
         subject: {
           parts: ['machine:R1', 'client', 'messages:read'],
           label: 'page read from shared storage',

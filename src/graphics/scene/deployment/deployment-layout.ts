@@ -28,7 +28,7 @@ export interface DeploymentArea {
   readonly x: number;
   readonly y: number;
   readonly w: number;
-  /** From 0 for the tightest vertical spacing to 1 for the most generous. */
+  /** From 0 for tight vertical spacing to 1 for the most generous. A short window goes below 0. */
   readonly spacing: number;
 }
 

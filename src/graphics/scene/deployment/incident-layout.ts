@@ -32,11 +32,13 @@ const MAX_CONTENT_WIDTH_PX = 1_440;
 /** From this width, the strips get a panel. */
 const WIDE_WIDTH_PX = 940;
 const NARROW_WIDTH_PX = 720;
+/** In a shorter window, the usual spacing would push the plot or the headline out of view. */
+const SHORT_WINDOW_PX = 600;
 const LABEL_COLUMN_PX = 212;
 
 /** Returns the height of all strips together on a wide screen: what the header and their axis leave. */
 const wideStripsHeight = (freePx: number, isComparing: boolean): number =>
-  isComparing ? clamp(freePx - 100, 176, 400) : clamp(freePx - 116, 64, 240);
+  isComparing ? clamp(freePx - 100, 176, 480) : clamp(freePx - 116, 64, 400);
 
 /** Returns the plot within a row. A single strip has a legend, and each of several has two labels. */
 function plotWithin({ x, y, w, h }: Rect, isComparing: boolean, isNarrow: boolean): Rect {
@@ -52,6 +54,7 @@ function deploymentArea({ widthPx, heightPx }: PictureSize): DeploymentArea {
   const isNarrow = widthPx < NARROW_WIDTH_PX;
   const w = Math.min(MAX_CONTENT_WIDTH_PX, widthPx - (isNarrow ? 16 : 48));
   const x = Math.round((widthPx - w) / 2);
+  if (isNarrow && heightPx < SHORT_WINDOW_PX) return { x, y: 2, w, spacing: -0.3 };
   if (widthPx < WIDE_WIDTH_PX)
     return { x, y: 12, w, spacing: clamp((heightPx - 800) / 220, 0, isNarrow ? 0.4 : 1) };
   return { x, y: 12, w, spacing: clamp((heightPx - 580) / 200, 0, 1) };
@@ -64,7 +67,7 @@ function deploymentArea({ widthPx, heightPx }: PictureSize): DeploymentArea {
 export function layoutIncident(
   view: ClusterView,
   size: PictureSize,
-  stripCount: number,
+  { stripCount, noteCount }: { readonly stripCount: number; readonly noteCount: number },
   options: DeploymentOptions,
 ): IncidentLayout {
   const [isNarrow, isWide] = [size.widthPx < NARROW_WIDTH_PX, size.widthPx >= WIDE_WIDTH_PX];
@@ -74,9 +77,8 @@ export function layoutIncident(
   const markerY = deployment.bottom + Math.round(22 + 22 * spacing);
   const top = markerY + 12;
   const isComparing = stripCount > 1;
-  const stripsHeight = isWide
-    ? wideStripsHeight(size.heightPx - top, isComparing)
-    : 12 + 52 * stripCount;
+  const fixedHeight = spacing < 0 && !isComparing ? 40 : 12 + 52 * stripCount;
+  const stripsHeight = isWide ? wideStripsHeight(size.heightPx - top, isComparing) : fixedHeight;
   const hasPanel = isWide && isComparing;
   const panelWidth = Math.round(w * 0.35);
   const rowWidth = hasPanel ? w - panelWidth - 24 : w;
@@ -85,7 +87,7 @@ export function layoutIncident(
     const row = rect(x, top + i * rowHeight, rowWidth, rowHeight);
     return { row, plot: plotWithin(row, isComparing, isNarrow) };
   });
-  const endY = Math.round(top + stripsHeight + (isNarrow ? 56 : 28));
+  const endY = Math.round(top + stripsHeight + (isNarrow ? 22 + 15 * Math.max(1, noteCount) : 28));
   return {
     deployment,
     strips,

@@ -28,7 +28,12 @@ export interface IncidentData extends KillableCluster {
 const layoutOf = ({ view, chart, options }: IncidentData, viewport: QuestionViewport) => ({
   chart,
   options,
-  ...layoutIncident(view, viewport, chart.strips.length, options),
+  ...layoutIncident(
+    view,
+    viewport,
+    { stripCount: chart.strips.length, noteCount: chart.notes.length },
+    options,
+  ),
 });
 
 /**

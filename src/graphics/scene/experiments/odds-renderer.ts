@@ -46,7 +46,7 @@ function drawLossTicks(pen: Pen, { markers: [three, six], xOf, y, gapPx }: RiskC
 export const createOddsRenderer = (measure: MeasureText): DiagramRenderer<OddsData> =>
   createLayeredRenderer<OddsData, RiskChartLayout & Pick<OddsData, 'hasTicks'>>(measure, {
     layout: ({ rules, hasTicks }, { widthPx, top, captionY }) => ({
-      ...layoutRiskChart(rules.map(capRarity), rect(0, top, widthPx, (captionY - top) * 0.88), 2),
+      ...layoutRiskChart(rules.map(capRarity), rect(0, top, widthPx, captionY - top), 2),
       hasTicks,
     }),
     drawGround: (pen, layout) =>
@@ -55,8 +55,8 @@ export const createOddsRenderer = (measure: MeasureText): DiagramRenderer<OddsDa
       drawLossTicks(pen, layout);
       drawRiskMarkers(pen, layout);
     },
-    boxes: ({ markers }) =>
-      Object.fromEntries(markers.map(({ id, x, y }) => [id, rect(x, y, 1, 1)])),
+    boxes: ({ markers, r }) =>
+      Object.fromEntries(markers.map(({ id, x, y }) => [id, rect(x - r, y - r, 2 * r, 2 * r)])),
     describe: ({ rules }) =>
       rules
         .map(({ name, perYear }) => `With ${name}, data is lost ${formatFrequency(perYear)}.`)

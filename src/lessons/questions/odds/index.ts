@@ -104,7 +104,7 @@ function caption(moment: QuestionMoment): QuestionCaption {
     id: 'odds.six',
     step: 'Six copies',
     headline: `Six copies are over ${formatApproximate(safetyFactor)} times safer than three.`,
-    detail: `Assuming independent failures and repair in ${formatRiskSetting('repair', quorumParamsFromSliders(sliderSteps).repair)}.`,
+    detail: `With independent failures, repaired in ${formatRiskSetting('repair', quorumParamsFromSliders(sliderSteps).repair)}.`,
     subject: {
       parts: ['figure:4/6'],
       label: `over ${formatApproximate(safetyFactor)} times safer`,

@@ -42,7 +42,7 @@ export const prediction: Prediction = {
     claim: {},
     headline: 'Replica R1 slows down. What happens to commits?',
     detail:
-      'A fresh run, same word. The writer streams redo to R1, which updates the pages in its memory.',
+      'A fresh run, same word. R1 applies the writer’s redo stream to the pages in its memory.',
     subject: {
       parts: ['machine:R1', 'messages:stream'],
       label: 'what if it slows down?',

@@ -94,10 +94,10 @@ const committedText = (id: string, word: string): CaptionText => ({
   step: 'Write',
   claim: { replica: id, showsText: ['committed'] },
   headline: `${quoteWord(word)} commits without waiting for ${id}.`,
-  detail: `What does ${id} return now? Select “You” to ask it.`,
+  detail: `What does ${id} return now? Press “You” in the picture to ask.`,
   subject: {
-    parts: ['page:W', 'client', 'messages:stream'],
-    label: `committed without waiting for ${id}`,
+    parts: [`machine:${id}`, 'page:W', 'client', 'messages:stream'],
+    label: `the commit did not wait for ${id}`,
     phrase: 'commits without waiting',
   },
 });

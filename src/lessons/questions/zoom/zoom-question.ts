@@ -56,11 +56,11 @@ function groupCaption(moment: QuestionMoment): Caption {
 export const questionForZoomLevel = (level: ZoomLevel): Question => ({
   opening: () => null,
   caption: (moment) => {
-    const { id, headline, detail, claim } =
+    const { id, headline, detail, claim, subject } =
       level.kind === 'volume'
         ? volumeCaption(moment)
         : groupCaption({ ...moment, group: groupByIdOrCurrent(moment, level.group) });
-    return { id, headline, detail, claim, action: RESET_ZOOM_ACTION };
+    return { id, headline, detail, claim, subject, action: RESET_ZOOM_ACTION };
   },
   createRenderer: (measure) =>
     level.kind === 'volume'

@@ -2,20 +2,25 @@
 import type { ClusterSource } from '../../analysis/cluster-model/options.ts';
 import type { ClusterView, FlightView } from '../../sim/aurora/view/view.ts';
 import type { TxnId } from '../../sim/database/ids.ts';
+import { partsOf, type Subject } from '../../text/subject.ts';
 
-/** Everything outside a followed path is dimmed. */
-export interface FollowedPath {
-  readonly machines: readonly string[];
-  readonly flightIds: ReadonlySet<number>;
-}
-
-const pathOf = (machines: readonly string[], flights: readonly FlightView[]): FollowedPath => ({
-  machines: [...machines, ...flights.flatMap(({ fromHost, toHost }) => [fromHost, toHost])],
-  flightIds: new Set(flights.map(({ id }) => id)),
+/** A followed path is a subject without a label. */
+const pathOf = (machines: readonly string[], flights: readonly FlightView[]): Subject => ({
+  parts: [
+    'client',
+    'count',
+    ...partsOf('machine', [
+      ...machines,
+      ...flights.flatMap(({ fromHost, toHost }) => [fromHost, toHost]),
+    ]),
+    ...partsOf('wire', machines),
+    ...flights.map(({ id }) => `message:${id}` as const),
+  ],
+  label: '',
 });
 
 /** Returns the writer, the nodes of the groups that the transaction writes, and its messages. */
-export function transactionPath({ view, write }: ClusterSource, txn: TxnId): FollowedPath {
+export function transactionPath({ view, write }: ClusterSource, txn: TxnId): Subject {
   const groupIds =
     write?.txn === txn
       ? write.groups.map(({ id }) => id)
@@ -33,7 +38,7 @@ export function transactionPath({ view, write }: ClusterSource, txn: TxnId): Fol
  * Returns the path of the pending page read if there is exactly one. Returns null while redo
  * records or acks are in flight, because writes take priority.
  */
-export function soleReadPath({ instances, flights, rebuilds }: ClusterView): FollowedPath | null {
+export function soleReadPath({ instances, flights, rebuilds }: ClusterView): Subject | null {
   if (flights.some(({ kind }) => kind === 'redo' || kind === 'ack')) return null;
   const reads = instances.flatMap(({ id, pendingReads }) =>
     pendingReads.map(({ page }) => ({ instance: id, page })),

@@ -12,11 +12,11 @@ import { MAX_FOLLOW_RATE_US } from '../browser/group-focus.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { LifecycleTracker } from '../selectors/lifecycle-tracker.ts';
 import { findSegment } from '../selectors/segments.ts';
-import { chooseEmphases, type Emphasized } from './emphases.ts';
 import { soleReadPath, transactionPath } from './followed-path.ts';
+import { chooseRings, type Ringed } from './rings.ts';
 
 /** What the user has chosen to see. A null `focusGroup` follows the status. */
-export interface ClusterChoices extends Emphasized {
+export interface ClusterChoices extends Ringed {
   readonly focusGroup: number | 'all' | null;
   readonly followedTxn: TxnId | null;
   readonly opened: Opened | null;
@@ -47,7 +47,7 @@ export interface FrameContent {
   readonly view: ClusterView;
   readonly groupId: number;
   readonly model: ClusterModel;
-  readonly display: Pick<ClusterDisplay, 'emphases' | 'isFollowed' | 'messageLabels'>;
+  readonly display: Pick<ClusterDisplay, 'rings' | 'messageLabels'>;
 }
 
 /**
@@ -119,16 +119,15 @@ export class FrameReader {
       lsnsPerColumn,
       countsLatest: rateUs <= MAX_FOLLOW_RATE_US,
       follows: isLatestFollowed ? 'write' : null,
-      highlight: path?.machines ?? null,
+      subject: path ?? undefined,
       pinned: selection && (findSegment(view, selection.id)?.host ?? selection.id),
     });
     // Stepping stops at an event, and then points out what that event changed.
     const event = isPlaying ? null : this.#player.eventAt(this.#player.count());
     const notes = event?.timeUs === view.timeUs ? event.notes : [];
     const display = {
-      emphases: chooseEmphases(view, model, choices, notes),
+      rings: chooseRings(view, model, choices, notes),
       messageLabels: MESSAGE_LABELS[labels],
-      ...(path && { isFollowed: (id: number) => path.flightIds.has(id) }),
     };
     return { view, groupId: source.group.id, model, display };
   }

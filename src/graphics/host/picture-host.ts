@@ -9,7 +9,7 @@
  * detection, the error alert, glossary markup and small DOM helpers.
  */
 import { type CanvasSurface, createCanvasSurface } from '../render/surface.ts';
-import type { DisplayItem, Scene } from '../scene/drawing/display-list.ts';
+import type { DisplayItem, Point, Scene } from '../scene/drawing/display-list.ts';
 import {
   type HitTarget,
   hitTargetAt,
@@ -20,6 +20,7 @@ import type { Theme } from '../scene/theme/palettes.ts';
 import { currentTheme, watchTheme } from './current-theme.ts';
 import { createElement, setText } from './dom.ts';
 import { HitTargetButtons, type HitTargetHandlers } from './hit-target-buttons.ts';
+import { showMarkTooltips } from './mark-tooltip.ts';
 import { MessageAim } from './message-aim.ts';
 import { listenForMessageClicks } from './message-clicks.ts';
 import { findCloseTarget, findZoomOutTarget } from './opening-targets.ts';
@@ -69,7 +70,7 @@ export class PictureHost<S extends HitTarget> {
   #isStale = true;
   readonly #transition = new SceneTransition(() => this.#guard(() => this.#paintCanvas()));
   readonly #allowsMotion: () => boolean;
-  #visible = { top: 0, bottom: Infinity };
+  readonly #updateTooltip: () => void;
   #containerHeightPx = 0;
   #errorAlert: HTMLElement | null = null;
   /** The current viewport. It is replaced only when `onInvalidate` or `setHeight` is called. */
@@ -104,6 +105,8 @@ export class PictureHost<S extends HitTarget> {
       invalidate();
     };
     document.fonts.addEventListener('loadingdone', onFontsLoaded, { signal });
+    const explainAt = (at: Point) => this.#picture?.explainAt?.(at);
+    this.#updateTooltip = showMarkTooltips(container, this.drawing, explainAt, signal);
     listenForMessageClicks(container, this.drawing, this.buttons, this.#aim, signal);
     this.drawing.addEventListener('click', (click) => {
       const target = this.#picture && hitTargetAt(this.#picture, click.offsetX, click.offsetY);
@@ -180,6 +183,7 @@ export class PictureHost<S extends HitTarget> {
     this.buttons.show(messages.length > 0 ? [...hitTargets, ...messages] : hitTargets);
     if (hitTargets !== this.hitTargets()) this.#followOpened(picture);
     this.#picture = picture;
+    if (picture.dirty?.actors !== false) this.#updateTooltip();
     // A transition paints in its own frames.
     if (this.#transition.isRunning) this.#isStale = true;
     else this.#paintCanvas();
@@ -205,12 +209,8 @@ export class PictureHost<S extends HitTarget> {
     if (isPrinting()) this.#discardSurface();
     const surface = this.#ensureSurface();
     const { widthPx, heightPx } = this.viewport;
-    const { top, bottom } = this.#visible;
-    const canvasHeightPx = Math.min(heightPx, bottom) - top;
-    surface.canvas.style.insetBlockStart = `${top}px`;
-    surface.canvas.style.blockSize = canvasHeightPx < heightPx ? `${canvasHeightPx}px` : '100%';
     const scale = isPrinting() ? PRINT_PIXEL_RATIO / devicePixelRatio : this.#cssScale;
-    surface.resize(widthPx, canvasHeightPx, scale, top);
+    surface.resize(widthPx, heightPx, scale);
   }
 
   #paintCanvas(): void {
@@ -236,15 +236,6 @@ export class PictureHost<S extends HitTarget> {
   hitTargets = (): readonly S[] => this.#picture?.hitTargets ?? [];
 
   focusedTarget = (): S | undefined => this.buttons.targetOf(document.activeElement);
-
-  /**
-   * Limits the canvas to the part that the picture uses. Without a GPU, the browser copies the
-   * whole canvas on every frame.
-   */
-  setVisibleRange(top: number, bottom: number): void {
-    this.#visible = { top, bottom };
-    this.#isStale = true;
-  }
 
   /** Resizes the container, for a picture that chooses its own height. Call it while drawing. */
   setHeight(heightPx: number): void {

@@ -135,7 +135,7 @@ function modelOf(problem: PageCase, scene: ProblemScene): ClusterModel {
   assert(id, 'a storage node serves the read');
   const model = deriveClusterModel(source, {
     follows: step ? 'read' : null,
-    highlight: [id, instance],
+    subject: { parts: [`machine:${id}`, `machine:${instance}`, 'messages:read'], label: '' },
     // The row's values in the other machines would give the answer away.
     hide: [
       'values',

@@ -1,4 +1,4 @@
-import type { Subject } from '../../../text/subject.ts';
+import type { PartId, Subject } from '../../../text/subject.ts';
 import type { Rect } from '../drawing/display-list.ts';
 import type { HitTarget, PictureSize } from '../drawing/picture.ts';
 import type { Lsn, Micros } from '../drawing/view-types.ts';
@@ -30,16 +30,14 @@ export interface FrameDisplay {
   readonly reducedMotion: boolean;
 }
 
-/** An outline around one of the picture's `boxes`. `awaited` rings a power icon instead. */
-export interface Emphasis {
-  readonly id: string;
+/** An outline around a part. `awaited` marks the power icon that the user should click. */
+export interface Ring {
+  readonly part: PartId;
   readonly kind: 'selected' | 'hover' | 'changed' | 'awaited';
 }
 
 export interface ClusterDisplay extends FrameDisplay {
-  readonly emphases?: readonly Emphasis[];
-  /** Messages for which this returns false are dimmed. */
-  readonly isFollowed?: (flightId: number) => boolean;
+  readonly rings?: readonly Ring[];
   /**
    * `names` labels one message of each kind, and is the default. `contents` adds what it carries,
    * such as its LSNs. With `few`, only lost and rejected messages are labeled.

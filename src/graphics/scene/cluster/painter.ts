@@ -3,7 +3,7 @@
  *
  * The bands are the `ground` layer, and everything that changes only with an event (`parts.ts`) is
  * in `actors`, where an unchanged part keeps its items and so is not repainted. Messages and short
- * animations are in `front`.
+ * animations are in `front`. `subject/` then recolors the items, and adds the subject's label.
  */
 
 import type { ClusterModel } from '../../../analysis/cluster-model/model.ts';
@@ -16,7 +16,6 @@ import { sceneColors } from '../theme/scene-colors.ts';
 import { pendingScroll, placeAxis } from './columns/axis.ts';
 import { drawQuorumRipple } from './count.ts';
 import type { ClusterDisplay, ClusterTarget, ClusterViewport } from './display.ts';
-import { drawEmphases } from './emphases.ts';
 import { layoutCluster, shapeOf } from './layout/layout.ts';
 import { magnifyRect } from './layout/magnify.ts';
 import { cropToGroup } from './layout/omit.ts';
@@ -30,6 +29,7 @@ import { PartCache } from './part-cache.ts';
 import { logParts, machineParts, markerPart, type Part } from './parts.ts';
 import { type InsideDrawer, prepare } from './prepare.ts';
 import { drawElapsed } from './services.ts';
+import { explainAt } from './subject/explain.ts';
 import type { ShownSubject } from './subject/find.ts';
 import { SubjectPainter } from './subject/subject-painter.ts';
 import { withValueBoxes } from './values/message.ts';
@@ -91,8 +91,7 @@ function groundPart({ model, layout }: Prepared): Part {
 }
 
 function stillParts(prepared: Prepared, motion: Motion, display: ClusterDisplay): readonly Part[] {
-  const { model, layout, axis, interior, boxes, hasControls } = prepared;
-  const { emphases = [] } = display;
+  const { model, layout, axis, interior, hasControls } = prepared;
   const parts = [...machineParts(model, layout, hasControls)];
   if (motion.scroll === 0) parts.push(...logParts(model, layout, axis));
   if (interior)
@@ -103,9 +102,7 @@ function stillParts(prepared: Prepared, motion: Motion, display: ClusterDisplay)
       draw: interior.draw,
     });
   if (!motion.isMarkerMoving) parts.push(markerPart(model, layout, axis, display));
-  const data = [emphases, emphases.map(({ id }) => boxes[id])];
-  const draw = (pen: Pen): void => drawEmphases(pen, emphases, boxes, layout);
-  return emphases.length > 0 ? [...parts, { key: 'frames', owner: 'frames', data, draw }] : parts;
+  return parts;
 }
 
 function movingParts(
@@ -170,7 +167,7 @@ class LayoutPainter {
 
   #updateStill(motion: Motion, display: ClusterDisplay): void {
     const prepared = this.#prepared;
-    const key = [prepared, motion.scroll > 0, motion.isMarkerMoving, display.emphases];
+    const key = [prepared, motion.scroll > 0, motion.isMarkerMoving];
     if (key.some((each, k) => each !== this.#stillKey[k])) {
       const ground = this.#cache.cached(groundPart(prepared));
       this.#still = { ground, actors: this.#cache.actors(stillParts(prepared, motion, display)) };
@@ -205,6 +202,7 @@ class LayoutPainter {
       scene: this.#shown,
       dirty: { ground: ground !== layers.ground, actors: actors !== layers.actors, front: true },
       subject: shown,
+      explainAt: (at) => explainAt(model, layers.actors, at),
       layout,
       scale,
       messages: placed.map(({ flight, x, y }) => ({ flight, x: x * scale, y: y * scale })),

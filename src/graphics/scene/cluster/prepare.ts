@@ -62,7 +62,6 @@ export function prepare(
     hasControls,
     axis,
     interior,
-    boxes,
     flights: routeFlights(model, layout),
     // On a phone, the wires to other machines pass behind an opened machine.
     isUncovered: (at: Point): boolean => !cover || !contains(insetRect(cover, 2), at),

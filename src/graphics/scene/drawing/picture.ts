@@ -1,6 +1,6 @@
 import type { Action } from '../../../scenario/acts/act-definition.ts';
 import type { Theme } from '../theme/palettes.ts';
-import type { DirtyLayers, MeasureText, Rect, Scene } from './display-list.ts';
+import type { DirtyLayers, MeasureText, Point, Rect, Scene } from './display-list.ts';
 
 export type EntityKind =
   | 'node'
@@ -57,6 +57,12 @@ export interface Viewport extends PictureSize {
   readonly measure: MeasureText;
 }
 
+/** What the mark in `box` stands for. */
+export interface Explanation {
+  readonly text: string;
+  readonly box: Rect;
+}
+
 /** A view of a run at one instant: the scene to paint, its hit targets, and a text description. */
 export interface Picture<S extends HitTarget = HitTarget> {
   readonly scene: Scene;
@@ -70,6 +76,7 @@ export interface Picture<S extends HitTarget = HitTarget> {
   readonly description?: string;
   /** The part of `description` that is read aloud when a machine or a page opens. */
   readonly openedDescription?: () => string | undefined;
+  readonly explainAt?: (at: Point) => Explanation | null;
   /**
    * A custom hit test for shapes that are not rectangles. It takes precedence over `hitTargets`.
    */

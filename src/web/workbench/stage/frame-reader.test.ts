@@ -28,10 +28,10 @@ async function open({ run, at }: PositionedRun) {
   return { player, reader, read, seek };
 }
 
-const litIds = ({ zones }: ClusterModel): string =>
+const litIds = ({ zones, subject }: ClusterModel): string =>
   zones
     .flatMap(({ instances, nodes }) => [...instances, ...nodes])
-    .flatMap(({ id, isDim }) => (isDim ? [] : id))
+    .flatMap(({ id }) => (subject?.parts.includes(`machine:${id}`) ? id : []))
     .join(' ');
 
 it('still counts the ack of a node that is killed after it has acked', async () => {
@@ -51,13 +51,14 @@ describe('following', () => {
     player.executeAct({ op: 'write', count: 1 });
     const redo = () => player.view().flights.filter(({ kind }) => kind === 'redo');
     for (let us = player.view().timeUs; redo().length === 0 && us < 1e4; us += 50) await seek(us);
-    const { model, display } = read({ followedTxn: redo()[0]!.txns[0]! });
+    const { model } = read({ followedTxn: redo()[0]!.txns[0]! });
     const nodes = litIds(model)
       .split(' ')
       .filter((id) => /^[ABC]/.test(id));
     expect(nodes).toEqual([...new Set(redo().map(({ toHost }) => toHost))].sort());
-    expect(redo().every(({ id }) => display.isFollowed?.(id))).toBe(true);
-    expect(display.isFollowed?.(-1)).toBe(false);
+    expect(model.subject?.parts).toEqual(
+      expect.arrayContaining(redo().map(({ id }) => `message:${id}`)),
+    );
   });
 
   it('a page read lights only its instance and its storage node', async () => {
@@ -69,27 +70,27 @@ describe('following', () => {
 
 describe('outlines', () => {
   const idsOf = async (kind: string, choices: Partial<ClusterChoices>) => {
-    const { emphases = [] } = (await open(ROUTING)).read(choices).display;
-    return emphases.filter((each) => each.kind === kind).map(({ id }) => id);
+    const { rings = [] } = (await open(ROUTING)).read(choices).display;
+    return rings.filter((each) => each.kind === kind).map(({ part }) => part);
   };
 
   it('a selected group in its six segments and the count', async () => {
     const ids = await idsOf('selected', { selection: { kind: 'group', id: '1' } });
-    expect(ids).toEqual(['1/a', '1/b', '1/c', '1/d', '1/e', '1/f', 'group']);
+    expect(ids).toEqual([...[...'abcdef'].map((slot) => `segment:1/${slot}`), 'count']);
   });
 
   it('a page in its segments and in the instances that cache it', async () => {
     const { page } = RunSource.preset('quiet').source().view.instances[0]!.cache[0]!;
     const ids = await idsOf('hover', { hover: { kind: 'page', id: String(page) } });
     expect(ids.filter((id) => id.includes('/'))).toHaveLength(6);
-    expect(ids).toContain('W');
+    expect(ids).toContain('machine:W');
   });
 
   it('the node that the last event changed', async () => {
     const { player, read } = await open(ROUTING);
     player.executeAct({ op: 'crash', target: 'B2' });
     await player.settled();
-    expect(read().display.emphases).toEqual([{ id: 'B2', kind: 'changed' }]);
+    expect(read().display.rings).toEqual([{ part: 'machine:B2', kind: 'changed' }]);
   });
 
   it('a segment by its node, if the node has no space for it', () => {

@@ -149,6 +149,6 @@ it('names the protection group that the count is for', () => {
 });
 
 it.each(['B1', 'R1', 'C'])('rings the power icon of %s while writes wait for it', (id) => {
-  const display = { emphases: [{ id, kind: 'awaited' }] } as const;
+  const display = { rings: [{ part: `power:${id}`, kind: 'awaited' }] } as const;
   expect(drawWorkbench(quiet().source(), { display }).ids).toContain(`frames.awaited-${id}`);
 });

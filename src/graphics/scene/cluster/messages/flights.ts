@@ -262,7 +262,7 @@ export function drawFlights(
   for (const placed of flights) {
     const { id, kind } = placed.flight;
     const isFaint = kind === 'heartbeat' || kind === 'feedback';
-    const opacity = display.isFollowed?.(id) === false ? 0.3 : isFaint ? 0.6 : 1;
+    const opacity = isFaint ? 0.6 : 1;
     // On a phone, the trail would cross the other messages' words.
     const hasTrail = !display.reducedMotion && !(layout.isNarrow && placed.valueBox);
     pen.withOwner(String(id), opacity, () => {

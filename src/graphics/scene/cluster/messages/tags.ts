@@ -103,7 +103,7 @@ export function drawMessageTags(
   const label = (placed: PlacedFlight, isHint: boolean): boolean => {
     const { flight, isLost } = placed;
     const kind = isLost ? 'lost' : flight.kind;
-    if (labeled.has(kind) || display.isFollowed?.(flight.id) === false) return false;
+    if (labeled.has(kind)) return false;
     const wordings = isHint ? hintsOf(placed, layout) : wordingsOf(placed, display.messageLabels);
     const tag = wordings
       .flatMap((text) => tagPlaces(pen, placed, text, isHint))

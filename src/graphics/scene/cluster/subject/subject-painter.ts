@@ -5,12 +5,12 @@
 import type { ClusterModel } from '../../../../analysis/cluster-model/model.ts';
 import type { PartId, Subject } from '../../../../text/subject.ts';
 import type { DisplayItem, MeasureText, Rect, Scene } from '../../drawing/display-list.ts';
-import { center, rect } from '../../drawing/geometry.ts';
+import { rect } from '../../drawing/geometry.ts';
 import { createMemo } from '../../drawing/memo.ts';
 import { Pen } from '../../drawing/pen.ts';
 import { isDeepEqual } from '../../drawing/same-items.ts';
 import { type SceneColors, sceneColors } from '../../theme/scene-colors.ts';
-import type { ClusterDisplay, ClusterViewport } from '../display.ts';
+import type { ClusterDisplay, ClusterViewport, Ring } from '../display.ts';
 import {
   type Callout,
   calloutFontPx,
@@ -27,6 +27,7 @@ import {
 } from './find.ts';
 import { COSTS, obstaclesOf } from './obstacles.ts';
 import { quiet, strong } from './palette.ts';
+import { drawRing } from './rings.ts';
 
 type Layers = Pick<Scene, 'ground' | 'actors' | 'front'>;
 type Items = readonly DisplayItem[];
@@ -58,6 +59,7 @@ export class SubjectPainter {
   readonly #keepsContrast: boolean;
   readonly #painted = createMemo<Painted>();
   readonly #callout = createMemo<Callout | null>();
+  readonly #ringed = createMemo<Items>();
   readonly #quietItems = new WeakMap<DisplayItem, DisplayItem>();
 
   constructor(
@@ -100,12 +102,8 @@ export class SubjectPainter {
   #drawOverlay(parts: ShownSubject['parts'], callout: Callout | null): Items {
     const pen = new Pen(this.#colors, this.#measure);
     if (!callout) return pen.items;
-    for (const [part, [box]] of parts) {
-      if (!part.startsWith('power:') || !box || box.w > box.h + 1) continue;
-      const { x, y } = center(box);
-      const style = { stroke: pen.colors.text, width: 2 * this.#scale };
-      pen.circle(`subject.${part}`, 'mark', x, y, box.w / 2 - 1, style);
-    }
+    for (const [part, [box]] of parts)
+      if (part.startsWith('power:')) drawRing(pen, { part, kind: 'awaited' }, box, this.#scale);
     drawCallout(pen, callout);
     return pen.items;
   }
@@ -134,7 +132,7 @@ export class SubjectPainter {
     // An opened machine stays in full color unless the subject is one of its parts.
     const isInside = actors.some((item) => item.of === 'inside' && isSubject(item));
     const isChosen: ItemTest = ({ of, id }) =>
-      of === 'inside' ? !isInside : /^(selection|frames)/.test(id);
+      of === 'inside' ? !isInside : id.startsWith('selection');
     const restyle = (items: Items): Items =>
       withoutCovered(items.filter(isKept), callout).map((item) => {
         if (isSubject(item)) return label ? strong(item, this.#colors, this.#scale) : item;
@@ -149,18 +147,34 @@ export class SubjectPainter {
     };
   }
 
+  #withRings(actors: Items, { model, boxes }: Frame, rings: readonly Ring[] = []): Items {
+    if (rings.length === 0) return actors;
+    return this.#ringed([actors, JSON.stringify(rings)], () => {
+      const pen = new Pen(this.#colors, this.#measure);
+      const find = createPartFinder(model, actors, boxes);
+      for (const ring of rings)
+        drawRing(pen, ring, boxes[ring.part] ?? find(ring.part)[0], this.#scale);
+      return [...actors, ...pen.items];
+    });
+  }
+
   /** Between two events, only the `front` layer is recolored. */
   frame(
     frame: Frame,
-    { isPlaying = false, shownUs }: ClusterDisplay,
+    { isPlaying = false, shownUs, rings }: ClusterDisplay,
   ): Layers & { shown?: ShownSubject } {
     const { model, ground, front } = frame;
     const { subject } = model;
-    if (!subject) return { ground, actors: frame.actors, front };
+    if (!subject) return { ground, actors: this.#withRings(frame.actors, frame, rings), front };
     const { actors, overlay, shown, restyle } = this.#painted(
       [model, frame.actors, isPlaying || shownUs],
       (previous) => this.#paint(frame, subject, isPlaying, previous),
     );
-    return { ground, actors, front: [...restyle(front), ...overlay], shown };
+    return {
+      ground,
+      actors: this.#withRings(actors, frame, rings),
+      front: [...restyle(front), ...overlay],
+      shown,
+    };
   }
 }

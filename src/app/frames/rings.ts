@@ -1,36 +1,41 @@
 /** Chooses what the Cluster view outlines. */
 import type { ClusterModel } from '../../analysis/cluster-model/model.ts';
-import type { Emphasis } from '../../graphics/scene/cluster/display.ts';
+import type { Ring } from '../../graphics/scene/cluster/display.ts';
 import type { EntityRef } from '../../graphics/scene/drawing/picture.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import type { ClusterView, GroupView } from '../../sim/aurora/view/view.ts';
+import { type PartId, partsOf } from '../../text/subject.ts';
 import { findSegment } from '../selectors/segments.ts';
 
 /** The entities to outline, and the machine or zone that must restart before writes can resume. */
-export interface Emphasized {
+export interface Ringed {
   readonly selection: EntityRef | null;
   readonly hover: EntityRef | null;
   readonly awaited: string | null;
 }
 
-const segmentIdsOf = (group: GroupView | undefined): readonly string[] =>
-  group?.segments.map(({ id }) => id) ?? [];
+const segmentParts = (group: GroupView | undefined): readonly PartId[] =>
+  group?.segments.map(({ id }) => `segment:${id}` as const) ?? [];
 
 /** A page is outlined in every segment of its protection group, and every instance that caches it. */
-function boxIdsOf(view: ClusterView, model: ClusterModel, { kind, id }: EntityRef) {
+function entityParts(
+  view: ClusterView,
+  model: ClusterModel,
+  { kind, id }: EntityRef,
+): readonly PartId[] {
   const number = Number(id);
   switch (kind) {
     case 'group': {
       const isCounted = (model.count?.group ?? 0) === number;
-      return [...segmentIdsOf(view.groups[number]), ...(isCounted ? ['group'] : [])];
+      return [...segmentParts(view.groups[number]), ...(isCounted ? ['count' as const] : [])];
     }
     case 'page':
       return [
-        ...segmentIdsOf(
+        ...segmentParts(
           view.groups.find(({ firstPage, lastPage }) => firstPage <= number && number <= lastPage),
         ),
         ...view.instances.flatMap((each) =>
-          each.cache.some(({ page }) => page === number) ? each.id : [],
+          each.cache.some(({ page }) => page === number) ? (`machine:${each.id}` as const) : [],
         ),
       ];
     case 'client':
@@ -38,8 +43,11 @@ function boxIdsOf(view: ClusterView, model: ClusterModel, { kind, id }: EntityRe
     case 'record':
     case 'transaction':
       return [];
+    case 'node':
+    case 'instance':
+      return [`machine:${id}`];
     default:
-      return [id];
+      return [`${kind}:${id}`];
   }
 }
 
@@ -65,21 +73,21 @@ function changedIdOf(note: AuroraNote): string | null {
 }
 
 /** `notes` are those of the event to point out. */
-export function chooseEmphases(
+export function chooseRings(
   view: ClusterView,
   model: ClusterModel,
-  { selection, hover, awaited }: Emphasized,
+  { selection, hover, awaited }: Ringed,
   notes: readonly AuroraNote[],
-): readonly Emphasis[] {
-  const of = (kind: Emphasis['kind'], ids: readonly string[]): readonly Emphasis[] =>
-    [...new Set(ids)].map((id) => ({ id, kind }));
+): readonly Ring[] {
+  const of = (kind: Ring['kind'], parts: readonly PartId[]): readonly Ring[] =>
+    [...new Set(parts)].map((part) => ({ part, kind }));
   const changed = notes
     .flatMap((note) => changedIdOf(note) ?? [])
     .map((id) => findSegment(view, id)?.host ?? id);
   return [
-    ...of('changed', changed),
-    ...of('hover', hover ? boxIdsOf(view, model, hover) : []),
-    ...of('selected', selection ? boxIdsOf(view, model, selection) : []),
-    ...of('awaited', awaited ? [awaited] : []),
+    ...of('changed', partsOf('machine', changed)),
+    ...of('hover', hover ? entityParts(view, model, hover) : []),
+    ...of('selected', selection ? entityParts(view, model, selection) : []),
+    ...of('awaited', awaited ? [`power:${awaited}`] : []),
   ];
 }

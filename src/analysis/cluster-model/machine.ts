@@ -40,7 +40,7 @@ export function deriveMachine(
     status: nodeStatus(machine).label,
     health,
     note: (health === 'up' ? options.notes?.[id] : null) ?? ownNote,
-    isDim: options.highlight ? !options.highlight.includes(id) : false,
+    isDim: false,
     action: hides('controls') ? null : clickActionFor(view, id),
   };
 }

@@ -25,8 +25,6 @@ export interface Note {
   readonly tone: Tone;
   /** Drawn in place of the text if no wording fits. */
   readonly icon?: ComponentStatus['icon'];
-  /** Draws the note at full opacity even if its machine has `isDim`, whose reason it gives. */
-  readonly isNeverDim?: true;
 }
 
 export interface ClusterModel {

@@ -161,17 +161,12 @@ export function deriveNode(
   const machine = deriveMachine(context, host, hostNote(context, host) ?? ownNote ?? activity);
   // Under load, every protection group is being written.
   const isInUse = followed !== undefined || (segments.length > 0 && lsnsPerColumn > 1);
-  const isIdle =
-    !isInUse &&
-    !rebuild &&
-    !options.highlight &&
-    !context.shows('all nodes') &&
-    machine.health === 'up';
+  const isIdle = !isInUse && !rebuild && !context.shows('all nodes') && machine.health === 'up';
   return {
     ...machine,
     ...disk,
     gossip: gossipRange(context, followed),
-    isDim: (machine.isDim || isIdle) && !isOpen,
+    isDim: isIdle && !isOpen,
     wire: isInUse ? wireState(context, host, inputs.count) : null,
     rebuild,
     ...(options.selections && { selection: options.selections[host.id] }),

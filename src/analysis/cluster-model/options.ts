@@ -105,7 +105,7 @@ export const ADVANCED_MARKS = [
   'ack order',
 ] as const satisfies readonly ClusterPart[];
 
-/** What a screen or a lesson chooses to open, label, highlight or hide. */
+/** What a screen or a lesson chooses to open, label or hide. */
 export interface ClusterOptions {
   /** The screen sets this from the caption that it shows. */
   readonly subject?: Subject | undefined;
@@ -127,8 +127,6 @@ export interface ClusterOptions {
   readonly countsNodes?: boolean;
   /** Lines under the machines' names, by ID. A failed machine shows its status instead. */
   readonly notes?: Readonly<Record<string, Note>>;
-  /** If set, the machines that are not listed are dimmed. */
-  readonly highlight?: readonly string[] | null;
   /** Lights up storage nodes' rows, or gives them a checkbox, by ID. */
   readonly selections?: Readonly<Record<string, RowSelection>>;
   /** Further lines through the logs. */

@@ -25,10 +25,9 @@ export interface CanvasSurface {
   paint(scene: Scene, dirty?: DirtyLayers): void;
   /**
    * Sets the size in CSS pixels. The caller must then paint all layers.
-   * `cssScale` is the factor by which CSS scales the canvas on the page, and `top` is the scene's
-   * y coordinate at the top of the canvas.
+   * `cssScale` is the factor by which CSS scales the canvas on the page.
    */
-  resize(widthPx: number, heightPx: number, cssScale: number, top?: number): void;
+  resize(widthPx: number, heightPx: number, cssScale: number): void;
   /** Returns the width of a text in a CSS font, in pixels. */
   measure(text: string, font: string): number;
   /** Clears the cached text widths and repaints. Call it after a font loads. */
@@ -82,11 +81,11 @@ export function createCanvasSurface(container: HTMLElement): CanvasSurface {
       layers.paint(scene, dirty);
     },
     measure,
-    resize(widthPx, heightPx, cssScale, top = 0) {
+    resize(widthPx, heightPx, cssScale) {
       const pixelRatio = Math.min(maxPixelRatio(), (window.devicePixelRatio || 1) * cssScale);
       const width = Math.max(1, Math.round(widthPx * pixelRatio));
       const height = Math.max(1, Math.round(heightPx * pixelRatio));
-      layers.transform = { k: pixelRatio, x: 0, y: -pixelRatio * top };
+      layers.transform = { k: pixelRatio, x: 0, y: 0 };
       resizeCanvasBuffer(screen, width, height);
     },
     fontsChanged() {

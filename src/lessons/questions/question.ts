@@ -18,7 +18,6 @@ import type {
   DiagramPicture,
   DiagramRenderer,
 } from '../../graphics/scene/lesson-diagrams/diagram.ts';
-import type { Outline } from '../../graphics/scene/lesson-diagrams/outlines.ts';
 import type { LessonAction } from '../../scenario/acts/lesson-action.ts';
 import type { PositionedRun as RunOpening } from '../../scenario/preset-run.ts';
 import type { Run } from '../../scenario/run.ts';
@@ -206,7 +205,7 @@ export type TimedNote = AuroraNote & { readonly timeUs: Micros };
 /** What a question asks before it plays. It stores no right answer: the run supplies that. */
 export interface Prediction {
   /** What the reader needs in order to understand the prompt. */
-  readonly leadIn?: readonly (CaptionText & Pick<Prediction, 'outlines'>)[];
+  readonly leadIn?: readonly CaptionText[];
   readonly prompt: CaptionText;
   /** Links store the index of a choice, so the order must not change. */
   readonly choices: readonly string[];
@@ -217,8 +216,6 @@ export interface Prediction {
   readonly depends?: { readonly choice: string; readonly results: readonly string[] };
   /** Says for each choice why it is right, or why it only seems so. */
   readonly explanations?: readonly string[];
-  /** The components to outline in the picture while the prompt is shown. */
-  readonly outlines?: readonly Outline[];
   /** The kills and restarts that the question suggests, in order. Any other is the reader's own. */
   readonly plannedActs?: readonly Act[];
   /** True if the result is a state of the cluster, which a restart can end. */

@@ -11,7 +11,6 @@ import { drawInstanceCard } from './instance-card.ts';
 import { drawLanes } from './lanes.ts';
 import type { ClusterLayout } from './layout/types.ts';
 import { drawAxis, drawMarkers, drawRecords, hasLogSpace } from './log.ts';
-import { drawNote } from './machine.ts';
 import { drawNodeRow, drawSelection } from './node-row.ts';
 import { drawOmitted, drawService } from './services.ts';
 import { drawCopyLabel, drawWire, wiresOf } from './wires.ts';
@@ -47,11 +46,10 @@ function nodeParts(
   { nodes, columns }: ClusterLayout,
   hasControls: boolean,
 ): readonly Part[] {
-  const { id, isDim, note } = rest;
+  const { id, isDim } = rest;
   const row = nodes.get(id);
   if (!row) return [];
-  const ownNote = isDim && note?.isNeverDim ? note : null;
-  const node = { ...rest, note: ownNote ? null : note, hasLog: marks !== null };
+  const node = { ...rest, hasLog: marks !== null };
   const card = part(
     id,
     node,
@@ -60,7 +58,6 @@ function nodeParts(
   );
   return [
     card,
-    ownNote ? part(id, ownNote, (pen) => drawNote(pen, ownNote, row), false, `note:${id}`) : [],
     selection
       ? part(`selection:${id}`, selection, (pen) => drawSelection(pen, selection, row))
       : [],

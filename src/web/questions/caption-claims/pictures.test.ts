@@ -4,7 +4,6 @@ import { describe, expect, it } from 'vitest';
 import { openTestQuestion } from '../../../app/questions/question-controller.testkit.ts';
 import { releasedLink } from '../../../app/questions/released/links.testkit.ts';
 import { encloses } from '../../../graphics/scene/drawing/geometry.ts';
-import { withOutlines } from '../../../graphics/scene/lesson-diagrams/outlines.ts';
 import { questionViewportInWindow } from '../../../graphics/scene/lesson-diagrams/window.testkit.ts';
 import { estimateTextWidth } from '../../../graphics/scene/measure.testkit.ts';
 import {
@@ -173,23 +172,5 @@ it('question 8 draws the second group as large as the first, and the pages of ea
     expect(count(/-page-\d$/)).toBe(16);
     expect(count(/free-page-\d$/)).toBe(3);
     expect(count(/^group:1\.free-page-\d$/)).toBe(3);
-  }
-});
-
-it('outlines what is about to fail, without covering a label', async () => {
-  const outlines = [
-    { ids: ['C1', 'C2'], label: 'fails first' },
-    { ids: ['B1'], label: 'fails next' },
-  ];
-  for (const picture of pictures(await openTestQuestion('zone', true))) {
-    const { scene, description } = withOutlines(
-      picture,
-      outlines,
-      picture.viewport,
-      'light',
-      estimateTextWidth,
-    );
-    expect(findIllegibleTexts(scene)).toEqual(findIllegibleTexts(picture.scene));
-    expect(description).toContain('C1 and C2: fails first. B1: fails next.');
   }
 });

@@ -9,7 +9,7 @@ import { createQuestionViewport } from '../../../graphics/scene/lesson-diagrams/
 import { canvasInWindow } from '../../../graphics/scene/lesson-diagrams/window.testkit.ts';
 import { CHAPTERS } from '../../../lessons/chapters/chapters.ts';
 import type { Question, QuestionMoment } from '../../../lessons/questions/question.ts';
-import { createHomeRun } from '../../../scenario/home-run.ts';
+import { createHomeRun, HOME_START_POSITION } from '../../../scenario/home-run.ts';
 import type { Caption } from '../../../text/caption.ts';
 import { viewportInEmbed } from '../../landing/picture.testkit.ts';
 import { openFirstScreen } from '../../landing/stepping.testkit.ts';
@@ -57,9 +57,9 @@ function expectShownIn(question: Question, caption: Caption, moment: QuestionMom
 it.each(['', 'A1', 'W', 'C', 'C B2'])(
   'the stepper shows each subject after killing “%s”',
   async (victims) => {
-    const screen = openFirstScreen(createHomeRun());
+    const screen = openFirstScreen(createHomeRun(), HOME_START_POSITION);
     const render = createClusterRenderer(measure);
-    await screen.stepper.writeWord('mango');
+    await screen.press();
     for (let step = 0; step < 12; step++) {
       if (step === 1 && victims) await screen.click(...victims.split(' '));
       const { caption, model, steps } = screen.presenter.screen();

@@ -5,8 +5,10 @@ import {
   bottom,
   center,
   clamp,
+  contains,
   encloses,
   insetRect,
+  overlapArea,
   overlaps,
   rect,
   right,
@@ -49,37 +51,42 @@ const LINE_HEIGHT = 1.22;
 const GAPS = [0.55, 0.8, 1.1, 1.5, 2, 2.5, 3, 3.7, 4.5, 5.5, 7, 9, 12];
 /** The places along an edge at which the pointer may start or end, best first. */
 const PLATE_SHARES = [0.5, 0.3, 0.7, 0.15, 0.85, 0, 1];
-const ANCHOR_SHARES = [0.5, 0.25, 0.75, 0.08, 0.92];
+const ANCHOR_SHARES = [0.5, 0.25, 0.75, 0.38, 0.62, 0.08, 0.92];
+const LINE_COUNT_COSTS = [0, 20, 60];
+const SMALL_TYPE_COST = 55;
 const MAX_ANCHORS = 6;
 
-/** Returns the label on one line and on two, in the usual type and in a smaller one. */
-function platesFor({ label, fontPx }: CalloutRequest, measure: MeasureText): readonly Plate[] {
-  const words = label.split(' ');
-  const splits = range(1, words.length).map((k) =>
-    [words.slice(0, k), words.slice(k)].map((line) => line.join(' ')),
+/** Returns every way to break `words` into `count` lines. */
+function breaksOf(words: readonly string[], count: number): readonly (readonly string[])[] {
+  if (count === 1) return [[words.join(' ')]];
+  return range(1, words.length).flatMap((k) =>
+    breaksOf(words.slice(k), count - 1).map((rest) => [words.slice(0, k).join(' '), ...rest]),
   );
-  return [fontPx, Math.max(12, Math.round(fontPx * 0.85))].flatMap((size, shrunk) => {
+}
+
+/** Returns the label on one to three lines, in the usual type and in a smaller one. */
+function platesFor({ label, fontPx }: CalloutRequest, measure: MeasureText): readonly Plate[] {
+  return [fontPx, Math.max(13, Math.round(fontPx * 0.85))].flatMap((size, shrunk) => {
     const face = font(size, 650);
     const widthOf = (lines: readonly string[]) =>
       Math.max(...lines.map((line) => measure(line, face.font)));
-    const split = least(
-      splits,
-      (lines) => widthOf(lines) * (/[:,]$/.test(lines[0] ?? '') ? 0.7 : 1),
-    );
-    return (split ? [[label], split] : [[label]]).map((lines, wrapped) => ({
-      lines,
-      face,
-      w: Math.ceil(widthOf(lines) + size * (shrunk ? 1 : 1.4)),
-      h: Math.round(size * (lines.length * LINE_HEIGHT + (shrunk ? 0.4 : 0.6))),
-      cost: 20 * wrapped + 45 * shrunk,
-    }));
+    // A break after punctuation is worth some width.
+    const rank = (lines: readonly string[]) =>
+      widthOf(lines) * (/[:,]$/.test(lines[0] ?? '') ? 0.75 : 1);
+    return LINE_COUNT_COSTS.flatMap((cost, k) => {
+      const lines = least(breaksOf(label.split(' '), k + 1), rank);
+      if (!lines) return [];
+      const w = Math.ceil(widthOf(lines) + size * (1.3 - 0.4 * shrunk));
+      const h = Math.round(size * (lines.length * LINE_HEIGHT + 0.6 - 0.25 * shrunk));
+      return { lines, face, w, h, cost: cost + SMALL_TYPE_COST * shrunk };
+    });
   });
 }
 
 /** Returns the positions above and below `anchor`. */
 function stackedPositions({ w, h, face }: Plate, anchor: Rect, area: Rect, gap: number) {
   const corner = Math.min(w / 2, face.size * 0.9);
-  const shares = anchor.w > 5 * face.size ? ANCHOR_SHARES : [0.5];
+  const shares = anchor.w > 3 * face.size ? ANCHOR_SHARES : [0.5];
   return [
     { tipY: anchor.y - 1, baseY: anchor.y - gap, y: anchor.y - gap - h },
     { tipY: bottom(anchor) + 1, baseY: bottom(anchor) + gap, y: bottom(anchor) + gap },
@@ -88,7 +95,7 @@ function stackedPositions({ w, h, face }: Plate, anchor: Rect, area: Rect, gap: 
       PLATE_SHARES.map((share, k): Position => {
         const x = anchor.x + anchor.w * anchorShare;
         const left = clamp(x - corner - (w - 2 * corner) * share, area.x, right(area) - w);
-        const cost = 3 * side + 2 * j + k;
+        const cost = 3 * side + 4 * j + k;
         return { box: rect(left, y, w, h), base: { x, y: baseY }, tip: { x, y: tipY }, cost };
       }),
     ),
@@ -110,6 +117,13 @@ const positionsAround = (plate: Plate, anchor: Rect, area: Rect, gap: number): P
   ),
 ];
 
+/** A label that lies on another machine's card would seem to describe that machine. */
+function hollowCost(card: Rect, cost: number, plate: Rect, tip: Point): number {
+  const isOwn = contains(insetRect(card, -3), tip);
+  const foreignShare = isOwn ? 0 : overlapArea(card, plate) / (plate.w * plate.h);
+  return cost * (Number(!encloses(card, plate)) + 4 * foreignShare);
+}
+
 /** Adds up what a position covers, but stops at `limit`. */
 function coveredCost({ box, base, tip }: Position, obstacles: readonly Obstacle[], limit: number) {
   const plate = insetRect(box, -1.5);
@@ -117,7 +131,7 @@ function coveredCost({ box, base, tip }: Position, obstacles: readonly Obstacle[
   const pointer = rect(Math.min(base.x, tip.x), Math.min(base.y, tip.y), dx, dy);
   let total = 0;
   for (const { box: other, cost, isHollow } of obstacles) {
-    if (overlaps(plate, other)) total += isHollow && encloses(other, plate) ? 0 : cost;
+    if (overlaps(plate, other)) total += isHollow ? hollowCost(other, cost, plate, tip) : cost;
     else if (!isHollow && overlaps(pointer, other)) total += Math.min(cost, COSTS.value);
     if (total >= limit) break;
   }
@@ -176,7 +190,7 @@ export function drawCallout(pen: Pen, { box, base, tip, lines, face }: Callout):
 }
 
 export const calloutFontPx = (widthPx: number, scale: number): number =>
-  Math.round((widthPx < 600 ? 14 : widthPx < 900 ? 15 : 17) * scale);
+  Math.round((widthPx < 600 ? 14 : widthPx < 900 ? 16 : 18) * scale);
 
 /** Leaves out the text that the label would cut. A tag's plate goes with its text. */
 export function withoutCovered(items: readonly DisplayItem[], callout: Callout | null) {

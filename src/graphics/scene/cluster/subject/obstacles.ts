@@ -27,8 +27,8 @@ const ROLE_COSTS: Partial<Record<ItemRole, number>> = { seal: COSTS.name, ruler:
 
 function textCost({ id, of }: DisplayItem): number {
   if (of === 'headings') return COSTS.heading;
-  if (id.endsWith('.name')) return COSTS.name;
-  return id.endsWith('-value') || of === 'clients' ? COSTS.value : COSTS.text;
+  if (/\.(client-)?name$/.test(id)) return COSTS.name;
+  return id.endsWith('-value') ? COSTS.value : COSTS.text;
 }
 
 /** A wire is curved, so each of its pieces has its own bounds. */

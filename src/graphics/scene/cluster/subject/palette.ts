@@ -48,10 +48,13 @@ export function quiet(item: DisplayItem, colors: SceneColors): DisplayItem {
 }
 
 function strongShape(item: RectItem | PolyItem, colors: SceneColors, scale: number): DisplayItem {
-  const { text, lineStrong, pageStroke, record, tick } = colors;
+  const { text, lineStrong, pageStroke, record } = colors;
   const { kind, role, fill, stroke } = item;
   const outlined = (ink: string) => ({ ...item, stroke: ink, width: 2.25 * scale });
-  if (!stroke) return role === 'pip' && fill === record ? { ...item, fill: tick } : item;
+  if (!stroke)
+    return role === 'pip' && fill === record
+      ? { ...item, fill: blend(record, lineStrong, 0.5) }
+      : item;
   const unlessGray = (ink: string): string => (stroke === lineStrong ? ink : stroke);
   if (role === 'edge') return { ...item, alpha: 1 };
   if (role === 'pip' && stroke === record) return outlined(text);

@@ -132,10 +132,19 @@ export class SubjectPainter {
     // An opened machine stays in full color unless the subject is one of its parts.
     const isInside = actors.some((item) => item.of === 'inside' && isSubject(item));
     const isChosen: ItemTest = ({ of, id }) =>
-      of === 'inside' ? !isInside : id.startsWith('selection');
+      of === 'inside' ? !isInside : /^(selection|elapsed)/.test(id);
+    // A whole machine gains weight only in its outline.
+    const isDetail = createSubjectTest(
+      model,
+      ids.filter((id) => !/^(machine|nodes|zone)/.test(id)),
+      actors,
+    );
+    const isStressed: ItemTest = (item) =>
+      label !== '' && (item.role === 'frame' || isDetail(item));
     const restyle = (items: Items): Items =>
       withoutCovered(items.filter(isKept), callout).map((item) => {
-        if (isSubject(item)) return label ? strong(item, this.#colors, this.#scale) : item;
+        if (isSubject(item))
+          return isStressed(item) ? strong(item, this.#colors, this.#scale) : item;
         return isChosen(item) ? item : this.#quiet(item);
       });
     const restyled = restyle(actors);

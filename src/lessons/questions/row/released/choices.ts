@@ -1,5 +1,6 @@
 import type { Note } from '../../../../analysis/cluster-model/model.ts';
 import { findPageOwners } from '../../../../analysis/history/fleet/page-owners.ts';
+import { partsOf } from '../../../../text/subject.ts';
 import { quoteWord } from '../../../../text/word.ts';
 import type { ClusterChoice } from '../../cluster-renderer.ts';
 import type { QuestionMoment } from '../../question.ts';
@@ -13,16 +14,14 @@ const HAS_ROW: Note = { wordings: ['has the row', 'has it', 'row'], tone: 'ack' 
 const SENT_NOTHING: Note = {
   wordings: ['got nothing', 'nothing'],
   tone: 'plain',
-  isNeverDim: true,
 };
 
 export const show = ['all segments'] as const;
 
 /** Follows no group, because a highlight or a count would single one out. */
-export const wholeVolume = ({ view }: QuestionMoment): ClusterChoice => ({
-  show,
+export const wholeVolume = (): ClusterChoice => ({
+  show: [...show, 'all nodes'],
   hide: ['followed group', 'count', 'durable line', 'services', 'messages', 'wires'],
-  highlight: [...view.hosts, ...view.instances].map(({ id }) => id),
 });
 
 export function followRow(moment: QuestionMoment, row: WrittenRow): ClusterChoice {
@@ -34,6 +33,9 @@ export function followRow(moment: QuestionMoment, row: WrittenRow): ClusterChoic
   // Until the redo record leaves, the row is only on the page in the writer's memory.
   const isUnsent = write?.stages.length === 1 && !write.isInterrupted;
   const idle = nodesSentNothing(moment);
+  const involved = [...view.hosts, ...view.instances]
+    .map(({ id }) => id)
+    .filter((id) => !idle.includes(id) || downMembers(view).includes(id));
   return {
     show,
     hide: ['durable line', 'services'],
@@ -43,9 +45,10 @@ export function followRow(moment: QuestionMoment, row: WrittenRow): ClusterChoic
       ...(isUnsent ? [] : idle).map((id) => [id, SENT_NOTHING]),
       ...holders.map(({ host }) => [host, HAS_ROW]),
     ]),
-    highlight: [...view.hosts, ...view.instances]
-      .map(({ id }) => id)
-      .filter((id) => !idle.includes(id) || downMembers(view).includes(id)),
+    subject: {
+      parts: ['count', 'wires', 'marker:row', 'messages:redo', ...partsOf('machine', involved)],
+      label: '',
+    },
     markers: [{ id: 'row', lsn: leaf.lsn, wordings, tone: 'plain', isDashed: true }],
     opened:
       isUnsent && view.hosts.length === group.segments.length

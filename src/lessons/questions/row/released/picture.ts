@@ -1,5 +1,6 @@
 import type { Note } from '../../../../analysis/cluster-model/model.ts';
 import { findBlockedGroup } from '../../../../status/cluster/status-group.ts';
+import { partsOf } from '../../../../text/subject.ts';
 import type { ClusterChoice } from '../../cluster-renderer.ts';
 import type { QuestionMoment } from '../../question.ts';
 import { downMembers, hostsOf } from '../recipients.ts';
@@ -16,7 +17,7 @@ function showOutage(moment: QuestionMoment): ClusterChoice {
   const affected = view.groups.filter((group) => hostsOf(group).some((id) => down.includes(id)));
   const noteOf = (id: string): Note => {
     const group = affected.find((each) => hostsOf(each).includes(id));
-    if (!group) return { wordings: ['unaffected'], tone: 'plain', isNeverDim: true };
+    if (!group) return { wordings: ['unaffected'], tone: 'plain' };
     const count = `${countRunningSegments(view, group)} of ${group.segments.length}`;
     return { wordings: [`${count} left`, count], tone: 'warn' };
   };
@@ -27,18 +28,24 @@ function showOutage(moment: QuestionMoment): ClusterChoice {
     group: affected[0] ?? moment.group,
     countsNodes: true,
     notes: Object.fromEntries(view.hosts.map(({ id }) => [id, noteOf(id)])),
-    highlight: [...affected.flatMap(hostsOf), ...view.instances.map(({ id }) => id)],
+    subject: {
+      parts: partsOf('machine', [
+        ...affected.flatMap(hostsOf),
+        ...view.instances.map(({ id }) => id),
+      ]),
+      label: '',
+    },
   };
 }
 
 function chooseTwelveNodePicture(moment: QuestionMoment, row: WrittenRow | null): ClusterChoice {
   const { name, rows } = stageOf(moment);
-  const followed = row ? followRow(moment, row) : wholeVolume(moment);
+  const followed = row ? followRow(moment, row) : wholeVolume();
   switch (name) {
     case 'node down':
       return showOutage(moment);
     case 'two databases':
-      return { ...wholeVolume(moment), ...showDatabases(moment, []), write: null };
+      return { ...wholeVolume(), ...showDatabases(moment, []), write: null };
     case 'blog row':
     case 'further row':
       return { ...followed, ...showDatabases(moment, rows.slice(-1)) };
@@ -52,7 +59,7 @@ function chooseTwelveNodePicture(moment: QuestionMoment, row: WrittenRow | null)
 /** Shows every segment of the volume, and highlights those of the row's protection group. */
 export function chooseRowPicture(moment: QuestionMoment): ClusterChoice {
   const row = locateLastWrittenRow(moment);
-  if (!isTwelveNodeRun(moment.run)) return row ? followRow(moment, row) : wholeVolume(moment);
+  if (!isTwelveNodeRun(moment.run)) return row ? followRow(moment, row) : wholeVolume();
   // While a group is blocked, the caption describes that group, so the picture follows it instead
   // of the row's group.
   const blocked = findBlockedGroup(moment.view);

@@ -1,4 +1,5 @@
 import { defineConfig } from '@playwright/test';
+import { LAPTOP } from './e2e/viewport-sizes.ts';
 import { findTestBrowser } from './scripts/setup/browser.mjs';
 import { installedOtherBrowsers } from './scripts/setup/other-browsers.mjs';
 
@@ -39,7 +40,7 @@ export default defineConfig({
       cookies: [],
       origins: [{ origin: baseURL, localStorage: [{ name: 'redoscope:settings', value: '{}' }] }],
     },
-    viewport: { width: 1440, height: 900 },
+    viewport: LAPTOP,
     deviceScaleFactor: 1,
     // Otherwise a service worker installed by one test could serve cached files to the next.
     serviceWorkers: 'block',

@@ -41,7 +41,7 @@ test('emulated media survive navigation', async ({ page }) => {
     'print',
     '(prefers-color-scheme: dark)',
     '(prefers-reduced-motion: reduce)',
-    '(width: 1440px)',
+    '(width: 1536px)',
   ];
   const unmatched = (all: string[]) => all.filter((query) => !matchMedia(query).matches);
   expect(await page.evaluate(unmatched, queries)).toEqual([]);

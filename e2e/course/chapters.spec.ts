@@ -5,6 +5,7 @@ import { courseLink, openLesson } from '../course-page.ts';
 import { expect, expectAccessible, FAST_PLAYBACK, FIRST_VISIT, test } from '../fixtures.ts';
 import { headerPlace, questionsButton } from '../landing/question-page.ts';
 import { evaluateWhenSettled, openPage } from '../page-api.ts';
+import { PHONE } from '../viewport-sizes.ts';
 import { selectBySearch } from '../workbench-page.ts';
 
 test.use({ ...FIRST_VISIT, ...FAST_PLAYBACK });
@@ -79,7 +80,7 @@ test('if the chapters fail to load, an error is shown and a second try works', a
 });
 
 test.describe('on a phone', () => {
-  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, reducedMotion: 'reduce' });
+  test.use({ viewport: PHONE, hasTouch: true, reducedMotion: 'reduce' });
 
   test('each view that a chapter needs takes the picture’s place, above the caption', async ({
     page,

@@ -7,6 +7,7 @@ import {
   test,
 } from '../fixtures.ts';
 import { openPage } from '../page-api.ts';
+import { PHONE } from '../viewport-sizes.ts';
 
 test.use({ ...FIRST_VISIT, ...REDUCED_MOTION });
 
@@ -93,7 +94,7 @@ test('a table that is pasted on the first screen opens as a log', async ({ page 
 });
 
 test.describe('on a phone', () => {
-  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
+  test.use({ viewport: PHONE, hasTouch: true });
 
   test('a practice problem opens for editing, and a tap leaves its cell in place', async ({
     page,

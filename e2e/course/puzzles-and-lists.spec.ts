@@ -2,6 +2,7 @@ import type { Page } from '@playwright/test';
 import { courseLink, openLesson } from '../course-page.ts';
 import { expect, expectAccessibleInBothThemes, REDUCED_MOTION, test } from '../fixtures.ts';
 import { evaluateWhenSettled } from '../page-api.ts';
+import { PHONE } from '../viewport-sizes.ts';
 
 test.use(REDUCED_MOTION);
 
@@ -40,7 +41,7 @@ test('a puzzle can be solved by keyboard, stays solved, and its solution can be 
 });
 
 test('the puzzle with the most controls fits a phone', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
+  await page.setViewportSize(PHONE);
   await page.goto('/#ch=s15.three-records');
   await page.getByRole('radio', { name: 'Drop message' }).check();
   await button(page, 'Drop the next message to C2').click();

@@ -2,6 +2,7 @@ import type { Page } from '@playwright/test';
 import { CHAPTERS } from '../../src/lessons/chapters/chapters.ts';
 import { courseLink, openCourse } from '../course-page.ts';
 import { expect, expectAccessibleInBothThemes, test } from '../fixtures.ts';
+import { PHONE } from '../viewport-sizes.ts';
 
 const openTranscript = async (page: Page, fragment = ''): Promise<void> => {
   await page.goto(`./transcript.html${fragment}`);
@@ -13,7 +14,7 @@ const horizontalOverflow = (page: Page): Promise<number> =>
   page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
 
 test.describe('without JavaScript', () => {
-  test.use({ javaScriptEnabled: false, viewport: { width: 390, height: 844 } });
+  test.use({ javaScriptEnabled: false, viewport: PHONE });
 
   test('the page links to the transcript, which is readable on a phone', async ({ page }) => {
     await page.goto('./');
@@ -55,7 +56,7 @@ test('the transcript is accessible on a phone, and prints dark on white with its
   page,
 }) => {
   test.slow();
-  await page.setViewportSize({ width: 390, height: 844 });
+  await page.setViewportSize(PHONE);
   await openTranscript(page);
   expect(await horizontalOverflow(page)).toBeLessThanOrEqual(0);
   // The figures' shapes are 80% of the page's elements. axe does not check them, but would lay out

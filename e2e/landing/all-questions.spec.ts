@@ -77,7 +77,7 @@ test('on a phone in landscape, the caption is beside the picture', async ({ page
     if (!picture || !caption || !action)
       throw new Error('the picture, caption or button is not visible');
     expect(picture.height).toBeGreaterThan(300);
-    expect(caption.x).toBeGreaterThanOrEqual(picture.x + picture.width);
+    expect(picture.x).toBeGreaterThanOrEqual(caption.x + caption.width);
     expect(action.y + action.height).toBeLessThan(390);
   }
 });

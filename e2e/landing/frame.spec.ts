@@ -1,4 +1,9 @@
-import { expect, FAST_PLAYBACK, FIRST_VISIT, test } from '../fixtures.ts';
+import type { Page } from '@playwright/test';
+import { canvasInWindow } from '../../src/graphics/scene/lesson-diagrams/window.testkit.ts';
+import { expect, FAST_PLAYBACK, FIRST_VISIT, REDUCED_MOTION, test } from '../fixtures.ts';
+import { openPage } from '../page-api.ts';
+import { DESKTOP, LAPTOP, PHONE } from '../viewport-sizes.ts';
+import { actionButton, headerPlace, waitForStep } from './question-page.ts';
 
 test.use({ ...FIRST_VISIT, ...FAST_PLAYBACK });
 
@@ -8,10 +13,135 @@ test('the keyboard skips the picture, and only steps and opened machines are ann
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('/');
   await expect(page.getByRole('timer')).toBeVisible();
-  await expect(page.locator('#playback').locator('output, [aria-live]')).toHaveCount(0);
+  await expect(
+    page.locator('#playback, [data-playback]').locator('output, [aria-live]'),
+  ).toHaveCount(0);
   for (const key of ['Tab', 'Enter', 'Enter']) await page.keyboard.press(key);
   const announced = (hasText: RegExp) => page.locator('[aria-live=polite]').filter({ hasText });
-  await expect(announced(/ran an UPDATE/)).toHaveCount(1);
+  await expect(announced(/./).and(page.locator('#headline + p > *'))).toHaveCount(1);
   await page.getByRole('button', { name: 'Look inside B1' }).press('Enter');
   await expect(announced(/^Inside B1, in memory: .* On disk/)).toHaveCount(1);
+});
+
+const cell = (page: Page, name: string) => page.locator(`[data-frame=${name}]`);
+
+/** Runs in the page. Lists the cells that overlap, and the controls that are covered or cut off. */
+function findLayoutProblems(insetPx: number): readonly string[] {
+  const all = (selector: string) =>
+    [...document.querySelectorAll<HTMLElement>(selector)].filter((each) => each.checkVisibility());
+  // On a page that scrolls, the content passes behind the bar.
+  const cells = all('[data-frame]').filter((each) => getComputedStyle(each).position !== 'sticky');
+  const overlap = (a: DOMRect, b: DOMRect): boolean =>
+    Math.min(a.right - b.left, b.right - a.left, a.bottom - b.top, b.bottom - a.top) > 1;
+  const overlaps = cells.flatMap((a, k) =>
+    cells
+      .slice(0, k)
+      .filter((b) => overlap(a.getBoundingClientRect(), b.getBoundingClientRect()))
+      .map((b) => `${a.dataset['frame']} overlaps ${b.dataset['frame']}`),
+  );
+  const controls = '[data-frame]:not([data-frame=picture]) :is(a, button, input, select, summary)';
+  const unreachable = all(`${controls}:not([data-skip])`).filter((control) => {
+    control.scrollIntoView({ block: 'center' });
+    const { left, right, top, bottom } = control.getBoundingClientRect();
+    const hit = document.elementFromPoint((left + right) / 2, (top + bottom) / 2);
+    return !control.contains(hit) || left < insetPx || right > innerWidth - insetPx;
+  });
+  const names = unreachable.map((each) => each.ariaLabel ?? each.textContent);
+  return [...overlaps, ...names.map((name) => `“${name}” cannot be reached`)];
+}
+
+/** Runs in the page. */
+function readZonesShare(): number {
+  const items = window.redoscope!.displayList() as readonly { id: string; y: number; h: number }[];
+  const bands = items.filter(({ id }) => /^zone:.\.band$/.test(id));
+  const edges = bands.flatMap(({ y, h }) => [y, y + h]);
+  return (Math.max(...edges) - Math.min(...edges)) / innerHeight;
+}
+
+const WINDOWS = [
+  { ...DESKTOP, minShare: 0.75 },
+  { ...LAPTOP, minShare: 0.75 },
+  { ...PHONE, minShare: 0.5 },
+  { width: 1_366, height: 641 },
+  { width: 375, height: 553 },
+  { width: 734, height: 343, notchPx: 59 },
+  { width: 1_366, height: 650, fontPx: 24 },
+  { width: 390, height: 664, fontPx: 24 },
+].map((each) => ({ fontPx: 16, notchPx: 0, minShare: 0, ...each }));
+
+for (const { width, height, fontPx, notchPx, minShare } of WINDOWS)
+  test(`at ${width} × ${height} with a ${fontPx} px font, nothing overlaps and the main button stays`, async ({
+    openInNewContext,
+  }) => {
+    const device = { viewport: { width, height }, hasTouch: width < 800 };
+    const page = await openInNewContext('/', { ...FIRST_VISIT, ...REDUCED_MOTION, ...device });
+    const session = await page.context().newCDPSession(page);
+    await session.send('Page.enable');
+    await session.send('Page.setFontSizes', { fontSizes: { standard: fontPx } });
+    const insets = { left: notchPx, right: notchPx, bottom: notchPx && 21 };
+    await session.send('Emulation.setSafeAreaInsetsOverride', { insets });
+    await page.reload();
+    let step = await waitForStep(page);
+    await expect(actionButton(page)).toBeInViewport({ ratio: 1 });
+    const place = await actionButton(page).boundingBox();
+    const check = async (name: string | undefined): Promise<void> => {
+      expect.soft(await actionButton(page).boundingBox(), name).toEqual(place);
+      expect.soft(await page.evaluate(findLayoutProblems, notchPx), name).toEqual([]);
+    };
+    await check('the first screen');
+    const sizes = [];
+    for (let press = 0; press < 5; press++) {
+      await actionButton(page).press('Enter');
+      step = await waitForStep(page, step);
+      await check(step.captionId);
+      sizes.push(await cell(page, 'picture').boundingBox());
+    }
+    expect(sizes).toEqual(Array(5).fill(sizes[0]));
+    expect.soft(await page.evaluate(readZonesShare)).toBeGreaterThanOrEqual(minShare);
+    await expect(cell(page, 'caption').locator('mark')).toHaveCount(1);
+    if (fontPx === 16 && notchPx === 0) {
+      const { widthPx, heightPx } = canvasInWindow(width, height);
+      expect([sizes[0]!.width, sizes[0]!.height].map(Math.round)).toEqual([widthPx, heightPx]);
+    }
+    for (const [name, section] of Object.entries({
+      zone: 'Go deeper',
+      'practice-vdl': 'Practice',
+      log: 'Experiment',
+      'read-only': 'Incidents',
+    })) {
+      // With reduced motion, an incident would first be simulated to its end.
+      if (section === 'Incidents') await page.emulateMedia({ reducedMotion: 'no-preference' });
+      await openPage(page, `#q=${name}`);
+      await expect(headerPlace(page)).toContainText(section);
+      await check(name);
+    }
+  });
+
+test('a long caption scrolls by wheel, and the next one starts at its top', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await openPage(page);
+  await page.addStyleTag({ content: '#headline { font-size: 8rem }' });
+  const caption = cell(page, 'caption');
+  await caption.hover({ position: { x: 4, y: 4 } });
+  await page.mouse.wheel(0, 60);
+  await expect(caption).toHaveJSProperty('scrollTop', 60);
+  await actionButton(page).click();
+  await expect(caption).toHaveJSProperty('scrollTop', 0);
+  await expect(caption).toHaveAttribute('tabindex', '0');
+});
+
+test('with forced colors, finished steps differ from those ahead', async ({ openInNewContext }) => {
+  const page = await openInNewContext('/#q=zone', { ...FIRST_VISIT, forcedColors: 'active' });
+  const steps = page.getByRole('list', { name: 'Steps' }).getByRole('listitem');
+  const ahead = await steps.last().evaluate((each) => getComputedStyle(each).backgroundColor);
+  await expect(steps.first()).not.toHaveCSS('background-color', ahead);
+});
+
+test('an embed on a phone gives half of its published height to the picture', async ({ page }) => {
+  await openPage(page, '#embed=1');
+  for (const height of [400, 480, 560]) {
+    await page.setViewportSize({ width: 358, height });
+    expect((await cell(page, 'picture').boundingBox())!.height).toBeGreaterThanOrEqual(height / 2);
+    expect(await page.evaluate(findLayoutProblems, 0)).toEqual([]);
+  }
 });

@@ -11,6 +11,7 @@ import {
 } from '../fixtures.ts';
 import { readStateWhilePlaying, waitUntilSettled } from '../page-api.ts';
 import { namePublicSite, openShareTab, PUBLIC_SITE } from '../share-panel.ts';
+import { PHONE } from '../viewport-sizes.ts';
 import { countControls, headerPlace, questionsButton } from './question-page.ts';
 
 test.use(FIRST_VISIT);
@@ -26,7 +27,9 @@ test('the first screen labels its picture and stays within 12 controls and 165 w
 }) => {
   await page.goto('/');
   await expect(caption(page)).toHaveAttribute('data-caption', 'cluster.healthy');
-  await expect(page.getByText('How Amazon Aurora stores your data', { exact: true })).toBeVisible();
+  await expect(
+    page.getByRole('main').getByText('How Amazon Aurora stores your data', { exact: true }),
+  ).toBeVisible();
   await expect(page.locator('[data-term]')).toHaveCount(2);
   await page.evaluate(() => window.redoscope!.ready);
   expect(await countControls(page)).toBeLessThanOrEqual(12);
@@ -40,7 +43,7 @@ test('the first screen labels its picture and stays within 12 controls and 165 w
       const items = displayList() as readonly { readonly text?: string }[];
       // Skip the buttons over the picture, whose labels are transparent until hovered.
       const parts = document.querySelectorAll<HTMLElement>(
-        'header > :not([data-skip]), #stage > section, footer',
+        'header > :not([data-skip]), #stage > section, footer, [data-playback] > button',
       );
       // biome-ignore lint/performance/useDomNodeTextContent: only visible text should be counted
       const written = [...parts].map((part) => part.innerText);
@@ -57,7 +60,9 @@ test('the first screen labels its picture and stays within 12 controls and 165 w
 test('the playback bar has its labels before the first frame', async ({ page }) => {
   await page.addInitScript(() => {
     new MutationObserver((_, observer) => {
-      const buttons = [...document.querySelectorAll('footer button:not([hidden])')];
+      const buttons = [
+        ...document.querySelectorAll(':is(footer, [data-playback]) button:not([hidden])'),
+      ];
       if (buttons.length === 0) return;
       observer.disconnect();
       const labels = buttons.map((button) => button.ariaLabel ?? button.textContent);
@@ -411,7 +416,7 @@ test('has no accessibility violations, initially or while stepping', async ({ pa
 });
 
 test.describe('on a phone', () => {
-  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
+  test.use({ viewport: PHONE, hasTouch: true, isMobile: true });
 
   for (const [name, part, expectedCaption] of [
     ['the writer', 'W.name', 'cluster.writer-away'],
@@ -429,7 +434,7 @@ test.describe('on a phone', () => {
         }[];
         return items.find((item) => item.id === id)!;
       }, part);
-      await page.touchscreen.tap(x + 4, y - 4);
+      await page.locator('[data-frame=picture]').tap({ position: { x: x + 4, y: y - 4 } });
       await expect(page.locator('#headline')).toHaveAttribute('data-caption', expectedCaption);
     });
   }

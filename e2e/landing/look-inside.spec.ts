@@ -1,6 +1,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { expect, expectAccessibleInBothThemes, FIRST_VISIT, test } from '../fixtures.ts';
 import { openPage, readState, waitUntilSettled } from '../page-api.ts';
+import { PHONE } from '../viewport-sizes.ts';
 
 test.use(FIRST_VISIT);
 
@@ -97,7 +98,7 @@ for (const [screen, fragment] of [
     });
 
     test.describe('on a phone', () => {
-      test.use({ hasTouch: true, isMobile: true, viewport: { width: 390, height: 844 } });
+      test.use({ hasTouch: true, isMobile: true, viewport: PHONE });
 
       test('opens by a tap or a pinch', async ({ page }) => {
         await button(page, 'Look inside the writer').tap();

@@ -14,6 +14,7 @@ import {
   test,
 } from '../fixtures.ts';
 import { openPage } from '../page-api.ts';
+import { PHONE } from '../viewport-sizes.ts';
 import {
   actionButton,
   answerQuestion,
@@ -147,7 +148,7 @@ test('by keyboard, the questions teach all 16 terms and the nine exam answers, a
 });
 
 test.describe('on a phone', () => {
-  test.use({ viewport: { width: 393, height: 659 }, hasTouch: true, isMobile: true });
+  test.use({ viewport: PHONE, hasTouch: true, isMobile: true });
 
   test('taps on one button finish the main path, and it stays in place on every screen', async ({
     page,

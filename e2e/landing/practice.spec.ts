@@ -8,6 +8,7 @@ import {
   test,
 } from '../fixtures.ts';
 import { openPage } from '../page-api.ts';
+import { PHONE } from '../viewport-sizes.ts';
 
 test.use({ ...FIRST_VISIT, ...REDUCED_MOTION });
 
@@ -41,7 +42,7 @@ test('a problem can be answered, shared and played by keyboard', async ({ page }
 });
 
 test.describe('on a phone', () => {
-  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
+  test.use({ viewport: PHONE, hasTouch: true });
 
   test('the screen reader’s text is enough to answer', async ({ page }) => {
     await openPage(page, '#q=practice-recovery&seed=7');

@@ -6,7 +6,7 @@ import {
   test,
 } from '../fixtures.ts';
 import { openPage, waitUntilSettled } from '../page-api.ts';
-import { answerQuestion, countControls, headerPlace, questionCaption } from './question-page.ts';
+import { countControls, headerPlace, questionCaption } from './question-page.ts';
 
 test.use({ ...FIRST_VISIT, ...FAST_PLAYBACK });
 
@@ -67,17 +67,6 @@ test('a prediction survives a reload, and every step can be taken back, also in 
   await press('PageDown', 'zone.plus-one');
   await press('PageDown', 'zone.reads-continue');
   await expect(page.getByText('You were right')).toBeVisible();
-});
-
-test('on a phone, a long caption’s links stay clear of the bar', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
-  await page.emulateMedia({ reducedMotion: 'reduce' });
-  await openPage(page, '#q=writer');
-  await page.getByRole('button', { name: 'It is lost' }).click();
-  await answerQuestion(page);
-  const links = (await page.locator('main form').boundingBox())!;
-  const bar = (await page.locator('#playback').boundingBox())!;
-  expect(bar.y - links.y - links.height).toBeGreaterThanOrEqual(8);
 });
 
 test('a page can be chosen by pointer or keyboard, and a reload keeps it', async ({ page }) => {

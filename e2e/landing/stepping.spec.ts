@@ -7,6 +7,7 @@ import {
   FIRST_VISIT,
   test,
 } from '../fixtures.ts';
+import { PHONE } from '../viewport-sizes.ts';
 
 test.use({ ...FIRST_VISIT, ...FAST_PLAYBACK });
 
@@ -56,7 +57,7 @@ test('follows a write through a failover, a reload and Ctrl+Z', async ({ page })
 });
 
 test('on a phone, a stuck write offers the restart that commits it', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
+  await page.setViewportSize(PHONE);
   await press(page, 'Kill A1', 'step.can-commit');
   await press(page, 'Kill B1', 'step.can-commit');
   await expect(headline(page)).toContainText('B1');

@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test';
 import { GLOSSARY } from '../../src/lessons/glossary/glossary.ts';
 import { expect, expectAccessible, test } from '../fixtures.ts';
+import { PHONE } from '../viewport-sizes.ts';
 
 test.use({ storageState: { cookies: [], origins: [] } });
 
@@ -55,7 +56,7 @@ test('a definition, its links and the glossary are reachable by keyboard', async
 });
 
 test.describe('on a phone', () => {
-  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
+  test.use({ viewport: PHONE, hasTouch: true });
 
   test('a tap opens a definition, and “Show me” opens its lesson', async ({ page }) => {
     await killTwoNodes(page);

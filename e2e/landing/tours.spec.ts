@@ -5,6 +5,7 @@ import { serializeTourFile } from '../../src/scenario/files/tour-file.ts';
 import { expect, expectAccessible, FIRST_VISIT, REDUCED_MOTION, test } from '../fixtures.ts';
 import { openPage } from '../page-api.ts';
 import { shareDialog } from '../share-panel.ts';
+import { PHONE } from '../viewport-sizes.ts';
 
 test.use({ ...FIRST_VISIT, ...REDUCED_MOTION });
 
@@ -84,7 +85,7 @@ test('another tour replaces the draft only after the user agrees', async ({ page
 
 for (const [layout, suffix, viewport] of [
   ['in a lecture hall', '&hall', { width: 1_280, height: 720 }],
-  ['on a phone', '', { width: 390, height: 844 }],
+  ['on a phone', '', PHONE],
 ] as const)
   test(`a reader kills a node and follows a tour across screens ${layout}`, async ({ page }) => {
     await page.setViewportSize(viewport);
@@ -139,7 +140,7 @@ test('a lecturer presents with a remote, and the longest caption hides no contro
 });
 
 test('a student enters an ID, and hands in the answers as one link', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
+  await page.setViewportSize(PHONE);
   await openPage(page, tourOf('Problem', '#q=practice-vdl&task=vcl', '#q=practice-vdl&seed=7'));
   const id = page.getByLabel('Your student ID or name');
   await id.fill('x'.repeat(65));

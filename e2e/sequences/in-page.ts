@@ -40,7 +40,7 @@ export async function advanceFrames(playMs: number): Promise<void> {
 export function readScreen(suggestedAction: string): Screen {
   const api = window.redoscope!;
   // A tour hides these parts of the first screen, but they must stay correct.
-  const hiddenByTour = '[data-status-only] :is(#headline + p, [aria-label=Steps]:not([hidden]) li)';
+  const hiddenByTour = '[data-status-only] :is(#headline + p, [aria-label=Steps] li)';
   const all = (selector: string, root: ParentNode = document): HTMLElement[] =>
     [...root.querySelectorAll<HTMLElement>(selector)].filter(
       (each) => each.checkVisibility({ visibilityProperty: true }) || each.matches(hiddenByTour),

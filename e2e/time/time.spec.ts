@@ -2,6 +2,7 @@ import type { Page } from '@playwright/test';
 import { timelineEndUs } from '../../src/web/workbench/playback/timeline-scale.ts';
 import { expect, test } from '../fixtures.ts';
 import { openPage, openRun, readFingerprint, readState, seek } from '../page-api.ts';
+import { LAPTOP } from '../viewport-sizes.ts';
 
 /** A run with many events, often several in the same microsecond. */
 const BUSY_RUN = {
@@ -70,7 +71,7 @@ test('a copied link opens paused with the same time, selection and state', async
   await expect(page.getByText('Link copied')).toBeVisible();
   const link = await page.evaluate(() => navigator.clipboard.readText());
 
-  const other = await openInNewContext(link, { viewport: { width: 1440, height: 900 } });
+  const other = await openInNewContext(link, { viewport: LAPTOP });
   await expect(button(other, 'Play')).toBeVisible();
   await expect(other.getByRole('heading', { name: 'B2' })).toBeVisible();
   await expect(other.getByText(shown!).first()).toBeVisible();

@@ -15,8 +15,8 @@ export function FirstScreen() {
   const { store, questions } = usePage();
   useSmallPlayer();
   useEffect(() => {
-    const { root, host } = landingPage();
-    const stage = root.querySelector('main');
+    const { host } = landingPage();
+    const stage = host.drawing.parentElement;
     return stage ? connectZoom({ store, questions }, stage, host) : undefined;
   }, [landingPage, questions, store]);
   usePreloadNext('copies');

@@ -16,7 +16,7 @@ export function withSubject(model: ClusterModel, { subject, notes }: ClusterOpti
     nodes: zone.nodes.map((node) => trim(node, subject.parts.includes('nodes'))),
     instances: zone.instances.map((instance) => {
       const { id, memory } = instance;
-      const isQuiet = memory && !isAbout(subject, id);
+      const isQuiet = memory && instance.health !== 'down' && !isAbout(subject, id);
       return trim(
         isQuiet ? { ...instance, memory: { ...memory, activity: null } } : instance,
         false,

@@ -1,4 +1,4 @@
-import type { Scene, TextItem } from './drawing/display-list.ts';
+import type { DisplayItem, Scene, TextItem } from './drawing/display-list.ts';
 import { overlaps } from './drawing/geometry.ts';
 import type { PictureSize, Viewport } from './drawing/picture.ts';
 import { estimateTextWidth } from './measure.testkit.ts';

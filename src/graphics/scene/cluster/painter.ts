@@ -186,7 +186,7 @@ class LayoutPainter {
     const placed = hasStreams ? [] : placeFlights(flights, display).filter(isUncovered);
     const front = movingParts(this.#prepared, motion, display, (pen) => {
       this.#streams.draw(pen, display, isUncovered);
-      const sized = withValueBoxes(pen, placed, layout);
+      const sized = withValueBoxes(pen, placed, layout, groupNameBox(model, layout));
       drawFlights(pen, sized, layout, display, isUncovered);
       const hasHint = hasControls && !!model.hasHeadStart && !display.isPlaying;
       drawMessageTags(pen, sized, layout, display, hasHint, groupNameBox(model, layout));

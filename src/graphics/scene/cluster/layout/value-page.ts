@@ -57,7 +57,10 @@ function besideCount(place: InstancePlace): InstancePlace {
 function underName(place: InstancePlace): InstancePlace {
   const { box, name, note } = place;
   const pad = box.h < 100 ? -2 : 4;
-  const [top, noteY] = [bottom(name) + pad, bottom(box) - LINE_PX - Math.max(1, pad)];
+  const [top, noteY] = [
+    bottom(name) + pad,
+    bottom(box) - LINE_PX - clamp(Math.floor((box.h - 50) / 12), 1, 7),
+  ];
   if (!note || noteY - top < MIN_PAGE.h || note.w < MIN_PAGE.w) return besideName(place);
   const h = Math.min(MAX_PAGE.h, noteY - top);
   const page = rect(note.x, top, Math.min(note.w - 3, clamp(h * 1.8, 62, MAX_PAGE.w)), h);

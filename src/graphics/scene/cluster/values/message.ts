@@ -57,8 +57,9 @@ export function withValueBoxes<M extends Message>(
   pen: Pen,
   messages: readonly M[],
   layout: ClusterLayout,
+  groupName: Rect | null,
 ): readonly M[] {
-  const taken: Rect[] = [];
+  const taken = groupName && !layout.isNarrow ? [groupName] : [];
   const [small, large]: [M[], M[]] = [[], []];
   for (const message of messages) {
     const { carries, isLost } = message;

@@ -98,7 +98,7 @@ for (const { width, height, fontPx, notchPx, minShare } of WINDOWS)
     }
     expect(sizes).toEqual(Array(5).fill(sizes[0]));
     expect.soft(await page.evaluate(readZonesShare)).toBeGreaterThanOrEqual(minShare);
-    await expect(cell(page, 'caption').locator('mark')).toHaveCount(1);
+    expect.soft(await cell(page, 'caption').locator('mark').count()).toBe(1);
     if (fontPx === 16 && notchPx === 0) {
       const { widthPx, heightPx } = canvasInWindow(width, height);
       expect([sizes[0]!.width, sizes[0]!.height].map(Math.round)).toEqual([widthPx, heightPx]);
@@ -128,6 +128,21 @@ test('a long caption scrolls by wheel, and the next one starts at its top', asyn
   await actionButton(page).click();
   await expect(caption).toHaveJSProperty('scrollTop', 0);
   await expect(caption).toHaveAttribute('tabindex', '0');
+});
+
+test('a double click on a link below the picture does not kill the node that takes its place', async ({
+  page,
+}) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await openPage(page);
+  await page.getByRole('button', { name: 'Kill A1' }).click();
+  const before = await waitForStep(page);
+  await page.getByRole('button', { name: 'Step through a read' }).click();
+  await waitForStep(page, before);
+  const node = page.getByRole('button', { name: 'Kill C2' });
+  for (const type of ['mousedown', 'click']) await node.dispatchEvent(type, { detail: 2 });
+  await waitForStep(page);
+  await expect(node).toBeVisible();
 });
 
 test('with forced colors, finished steps differ from those ahead', async ({ openInNewContext }) => {

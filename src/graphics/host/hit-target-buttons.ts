@@ -25,8 +25,8 @@ export class HitTargetButtons<S extends HitTarget> {
   /** Shows why the clicked target is disabled. */
   readonly #reasonTooltip = createElement('p', styles['reason']);
   #rejectedId = '';
-  /** True if the latest single click opened, closed or dropped something. */
-  #hasClickMovedTargets = false;
+  /** True if the latest single click opened, closed or dropped something, or brought this picture up. */
+  #hasClickMovedTargets = true;
   #targets: readonly S[] = [];
   /**
    * True once the user has moved the pointer over the diagram or focused one of its buttons.

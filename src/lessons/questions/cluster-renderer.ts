@@ -32,12 +32,11 @@ function describeLabels(
 
 /**
  * Creates a renderer that draws the cluster as `choose` asks. A machine that the reader has opened
- * takes the place of the question's own. `insetPx` keeps space free above the picture.
+ * takes the place of the question's own.
  */
 export function createQuestionRenderer(
   measure: MeasureText,
   choose: (moment: QuestionMoment) => ClusterChoice = () => ({}),
-  insetPx = 0,
 ): QuestionRenderer {
   const render = createClusterRenderer(measure);
   const logScale = createLogScale();
@@ -72,7 +71,7 @@ export function createQuestionRenderer(
       shown = { moment, subject, lsnsPerColumn, model, labels: describeLabels(model, chosen) };
     }
     if (placed?.outer !== outer)
-      placed = { outer, viewport: clusterViewportIn(outer, outer.top + insetPx, outer.captionY) };
+      placed = { outer, viewport: clusterViewportIn(outer, outer.top, outer.captionY) };
     const { description, ...picture } = render(shown.model, placed.viewport, display);
     const labeled = `${description}${shown.labels}`;
     return { ...picture, description: labeled };

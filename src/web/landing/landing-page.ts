@@ -21,6 +21,7 @@ import { FIRST_PART } from '../../lessons/questions/table.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import { hasJustArrived, START_LINK_LABEL } from '../frame/arrival.ts';
 import { focusMainButton } from '../frame/bar.ts';
+import { guardDoubleClicks } from '../frame/double-click.ts';
 import gridStyles from '../frame/grid.module.css';
 import { type Header, HOME_PLACE } from '../frame/header.ts';
 import pageStyles from '../frame/page.module.css';
@@ -118,6 +119,8 @@ export class LandingPage {
     this.root = createElement('div', `${pageStyles['page']} ${gridStyles['grid']}`);
     this.root.toggleAttribute('data-framed');
     this.root.append(...Object.values(regions), this.#bar.playback.strip);
+    // Stepping swaps the bar's controls, and the picture grows into the place of the strip's links.
+    guardDoubleClicks(this.root, () => !this.#renderedScreen?.steps);
     container.append(this.root);
     this.host = new PictureHost(cell, {
       onInvalidate: () => this.#applyLayout(),

@@ -7,6 +7,7 @@
 import { type ReactNode, useEffect, useRef } from 'react';
 import type { PictureHost } from '../../graphics/host/picture-host.ts';
 import type { ClusterTarget } from '../../graphics/scene/cluster/display.ts';
+import { type LessonName, lessonKindOf } from '../../lessons/questions/names.ts';
 import { questionScreenTitle } from '../../lessons/questions/question-text.ts';
 import { useAppState, usePage } from '../kit/hooks/page.ts';
 import { LessonBar, useStepBarModel } from '../screen/lesson-bar.tsx';
@@ -20,6 +21,10 @@ import { SandboxBar } from './sandbox-bar.tsx';
 import { SandboxSql } from './sandbox-sql.tsx';
 import { useQuestionContent } from './use-question-content.ts';
 import { useQuestionPicture } from './use-question-picture.ts';
+
+/** These lessons have a paragraph, tools or sliders in their captions. */
+const hasTallCaption = (name: LessonName): boolean =>
+  name === 'odds' || lessonKindOf(name) !== 'question';
 
 /** `view` takes the place of the question's picture. */
 export function QuestionScreen({ view }: { readonly view?: ReactNode }) {
@@ -40,6 +45,7 @@ export function QuestionScreen({ view }: { readonly view?: ReactNode }) {
     <PictureFrame
       place={lessonPlace(name, content.chapter?.title)}
       className={styles['page']}
+      data-tall-caption={hasTallCaption(name) || undefined}
       data-projector={isPresenting || undefined}
     >
       <ScreenMain>

@@ -4,7 +4,6 @@ import { isRepeatedClick } from '../../../graphics/host/repeated-click.ts';
 import type { LessonName } from '../../../lessons/questions/names.ts';
 import { MAIN_PATH } from '../../../lessons/questions/table.ts';
 import { Bar, focusMainButton } from '../../frame/bar.ts';
-import { guardDoubleClicks } from '../../frame/double-click.ts';
 import { PlaybackBar } from '../../frame/playback-bar.ts';
 import { StepBar } from '../../frame/step-bar.ts';
 import type { StepControls } from '../landing-screen.ts';
@@ -44,7 +43,6 @@ export class LandingBar {
       links.push(createButton(undefined, () => openLesson('lose'), 'Try to lose a write'));
     this.playback = new PlaybackBar(this.#bar, player, links);
     this.#stepBar = new StepBar(this.#bar, { back, exit: withFocusOnMain(exit) });
-    guardDoubleClicks(this.root, () => this.#steps === null);
     this.root.addEventListener('keydown', (event) => this.#onKeyDown(event));
     // The bar is in the page before the first frame, and its buttons must already have their names.
     this.renderSteps(null);

@@ -53,7 +53,7 @@ it('explains the writer, a page and an ack where it first names them', async () 
     await screen.press();
   }
   const firstWith = (term: string) => sentences.find((sentence) => sentence.includes(term));
-  expect(firstWith('ack')).toMatch(/writes the records to disk, then acknowledges/);
+  expect(firstWith('ack')).toMatch(/on disk, then acknowledges/);
   expect(firstWith('The writer')).toContain('a database server');
   expect(firstWith('page')).toContain('a 16 KB block of rows');
 });

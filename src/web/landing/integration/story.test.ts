@@ -25,7 +25,20 @@ it('writes the word, crashes the writer and reads the word back', async () => {
     lines.push(`${id} | ${subject?.parts[0]} | ${subject?.label}`);
   }
   expect(screen.seen().steps?.asksForWord).toBe(true);
-  expect(lines).toMatchInlineSnapshot();
+  expect(lines).toMatchInlineSnapshot(`
+    [
+      "step.in-memory | page:W | “hello” is only in memory",
+      "step.sent | messages:redo | only the change is sent",
+      "step.stored | record:A2 | on disk first, then the ack",
+      "step.quorum | count | enough acks: durable",
+      "step.committed | pages | committed, but pages still old",
+      "failover.writer-down | machine:W | crashed: its memory is gone",
+      "failover.reopened | machine:R1 | new writer, same storage",
+      "read.reconstructed | inside:built page | old page + redo = current page",
+      "result.survived | client | “hello”: commit survived",
+      "coalescing.merged-and-discarded | page:B2 | page on disk: updated at last",
+    ]
+  `);
 });
 
 it('crashes the writer by a click too, and reads without the crash after a step back', async () => {
@@ -55,6 +68,7 @@ it('announces each minor step, at which a link still opens', async () => {
       "read.old-version",
       "read.returned",
       "coalescing.not-started",
+      "coalescing.merged",
     ]
   `);
 });

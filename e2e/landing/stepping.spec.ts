@@ -87,7 +87,7 @@ test('the keyboard leads from a crash to the page on disk, and on to another wor
     expect(ids.push((await headline(page).getAttribute('data-caption'))!)).toBeLessThan(16);
   }
   expect(ids).toContain('result.survived');
-  await expect(button(page, 'Start the questions')).toBeFocused();
+  await expect(button(page, 'Next part')).toBeFocused();
   await button(page, 'Write another').press('Enter');
   await page.keyboard.type('again\n');
   await expect(headline(page)).toContainText('“again”');

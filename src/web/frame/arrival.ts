@@ -1,5 +1,5 @@
 /** A visitor who opens a shared step has not seen the first screen, which says what the site is about. */
-export const START_LINK_LABEL = 'How Amazon Aurora works: watch from the start';
+export const START_LINK_LABEL = 'Watch Amazon Aurora from the start';
 
 let hasActed = false;
 const recordInput = (): void => {

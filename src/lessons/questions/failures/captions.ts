@@ -88,7 +88,7 @@ function read(moment: QuestionMoment): QuestionCaption | null {
     step: 'Read',
     claim: { valueRead: value, canWrite: false, ...(node && { served: { node } }) },
     headline: `${select.instance} still reads ${quoteWord(value)}.`,
-    detail: `${source}, and no commit is lost. Now restart a dead node.`,
+    detail: `${source}, and it ignores the waiting write. Now restart a dead node.`,
     subject: {
       parts: [`page:${select.instance}`, 'client', 'messages:read'],
       label: 'reads still work',

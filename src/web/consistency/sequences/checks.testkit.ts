@@ -8,7 +8,7 @@ import { type Fault, type Screen, type ScreenSummary, SUGGESTED_ACTION } from '.
 import { findFalseVerdicts } from './verdict-checks.testkit.ts';
 
 /** The controls that lead to the first screen. */
-const HOME = /^Redoscope|^How many nodes can fail/;
+const HOME = /^Redoscope|^Your write/;
 export const STEP =
   /^(Step through a write|Next step|Next write|Crash the writer|Read it (back|again)|Follow it to the page|Write another|Resume)$/;
 const FORWARD =

@@ -5,6 +5,7 @@ import type { CapturedMoment } from '../../../app/tours/tour-draft.ts';
 import { fragmentOf } from '../../../app/url/fragment.ts';
 import { previewLink } from '../../../app/url/screen-keys.ts';
 import { parseMomentLink } from '../../../app/url/tour-route.ts';
+import { storyPlace } from '../../../lessons/course/story.ts';
 import { questionNumber } from '../../../lessons/questions/names.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import { statusGroupId } from '../../../status/cluster/status-group.ts';
@@ -27,7 +28,8 @@ function screenName(screen: RunScreen): string | undefined {
   if (lesson === 'lose') return 'Lose a write';
   if (kind === 'log') return lesson === 'vdl' ? 'The VDL' : 'Your own log';
   if (lesson === 'own') return 'Sandbox';
-  return kind === 'question' ? `Question ${questionNumber(lesson)}` : capitalize(kind);
+  if (kind !== 'question') return capitalize(kind);
+  return storyPlace(lesson)?.section ?? `Question ${questionNumber(lesson)}`;
 }
 
 /** Names a moment's screen and its simulated time, as in "Log · 6.512 ms". */

@@ -21,8 +21,7 @@ test('the crash follows the mouse, a touch and the keys, and Back returns to it'
   await page.mouse.move(x + width * 0.9, 200, { steps: 5 });
   await page.mouse.up();
   await expectCaption(page, 'confirmed');
-  for (const key of ['Home', 'ArrowRight', 'ArrowRight', 'ArrowRight'])
-    await page.keyboard.press(key);
+  for (const key of ['Home', ...Array(4).fill('ArrowRight')]) await page.keyboard.press(key);
   await expect(slider).toHaveAttribute('aria-valuetext', /0\.16 ms, kept.*never confirmed/);
   await page.keyboard.press('PageDown');
   await expectCaption(page, 'confirmed');

@@ -95,7 +95,7 @@ async function showSecondMoment(page: Page): Promise<void> {
 
 const IMAGES: readonly DocsImage[] = [
   { name: 'inside-node', fragment: '', prepare: openNode },
-  { name: 'page-reconstruction', fragment: '#q=page', prepare: stepTo('reconstructed this page') },
+  { name: 'page-reconstruction', fragment: '#q=page', prepare: stepTo('reconstructs the page') },
   { name: 'failover', fragment: '#q=writer', prepare: recoverFromFourCopies },
   { name: 'repair', fragment: '#q=repair', prepare: answerQuestion },
   { name: 'edit-log', fragment: '#q=log', prepare: (page) => page.getByRole('grid').waitFor() },

@@ -13,7 +13,7 @@ export const WRITE_OUTCOME: Step<Outcome, 'outcome'> = {
   picture: WRITE_PICTURE,
   caption: ({ word, isKept, isConfirmed }) => {
     const subject = {
-      parts: ['logs', 'client'],
+      parts: ['records', 'logs', 'client'],
       label: `${isConfirmed ? 'confirmed' : 'never confirmed'}, ${isKept === isConfirmed ? 'and' : 'but'} ${isKept ? 'kept' : 'lost'}`,
       phrase: isKept ? 'survived' : 'lost',
     } as const;

@@ -22,7 +22,7 @@ import { countPresetInterventions } from '../runner/question-openings.ts';
 import { guideMachine } from './guide-machine.ts';
 import { type GuideState, type PastStep, START_STATE } from './guide-state.ts';
 import { actionOf, captionOrStatus, type GuideStep, UNDO_OWN_ACTS } from './guide-step.ts';
-import { type RewindDeps, reopen, replayFirstRun, rewindTo } from './rewind.ts';
+import { type RewindDeps, reopen, replayFirstRun, replayStops, rewindTo } from './rewind.ts';
 import { isFollowUpDue, judge, type Verdict } from './verdict.ts';
 
 interface QuestionGuideDeps extends RewindDeps {
@@ -346,7 +346,9 @@ export class QuestionGuide {
     const step = trail.at(-1);
     // A link may record no earlier steps. Going back then undoes its acts one by one, and returns
     // to the prediction once none is left.
-    const isAsking = step ? step.isAsking : !player.canUndo();
+    const isFirstStop =
+      step?.leftRun === 'unknown' && step.index === 0 && this.#deps.question()?.dragTo;
+    const isAsking = step ? step.isAsking || isFirstStop : !player.canUndo();
     const { choice, followUp } = isAsking ? START_STATE : this.#state;
     const returnToStep = () => {
       player.pause();
@@ -448,9 +450,12 @@ export class QuestionGuide {
     this.#reportVerdict();
   }
 
-  async #returnTo({ at, leftRun }: PastStep): Promise<void> {
+  async #returnTo({ at, leftRun, index }: PastStep): Promise<void> {
     if (leftRun !== 'unknown') return rewindTo(this.#deps, at, leftRun);
-    const trail = await replayFirstRun(this.#deps, () => this.#held !== null);
+    const isHeld = () => this.#held !== null;
+    const trail = this.#deps.question()?.dragTo
+      ? await replayStops(this.#deps, index, isHeld)
+      : await replayFirstRun(this.#deps, isHeld);
     this.#actor.send({ type: 'EXTEND_TRAIL', trail });
   }
 }

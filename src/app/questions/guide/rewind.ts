@@ -82,3 +82,22 @@ export async function replayFirstRun(
   }
   return trail;
 }
+
+/** Like `replayFirstRun`, for a question whose every step opens a run. It stops at step `stopIndex`. */
+export async function replayStops(
+  deps: RewindDeps,
+  stopIndex: number,
+  shouldContinue: () => boolean,
+): Promise<readonly PastStep[]> {
+  const { runner, playback, player } = deps;
+  await reopen(deps);
+  const trail: PastStep[] = [];
+  for (let index = 0; index < stopIndex && shouldContinue(); index++) {
+    const action = runner.caption()?.action;
+    if (!action) break;
+    trail.push({ at: player.position(), isAsking: index === 0, index, leftRun: player.run() });
+    await runner.runAction(action);
+    await playback.finish();
+  }
+  return trail;
+}

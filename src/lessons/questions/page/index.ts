@@ -194,6 +194,7 @@ function pendingReadCaption(
         step: 'Read',
         claim: {
           pendingRead: { from: instance, to: host },
+          requestedPage: page,
           showsText: [`read point ${readPoint}`],
         },
         detail: `It asks one storage node, ${host}, for the page as of LSN ${readPoint}, its read point. Any segment that is complete up to there can serve it.`,
@@ -208,7 +209,7 @@ function pendingReadCaption(
           label: 'redo is applied to this copy',
           phrase: 'a copy in memory',
         },
-        detail: `${instance} asked for the page as of LSN ${readPoint}, its read point. ${host} applies this page’s records up to there, in order.`,
+        detail: `${instance} asked for the page as of log sequence number (LSN) ${readPoint}, its read point. ${host} applies the records up to there.`,
         more: [
           'It skips later records, and those of other pages. Any storage node whose log is complete up to the read point can serve the page.',
         ],

@@ -14,7 +14,7 @@ export const prediction: Prediction = {
     claim: {},
     headline: 'R1 needs this page. What does storage send back?',
     detail:
-      'The replica has not cached it, and storage has not saved a new version yet. It has the old page, and newer redo records.',
+      'The replica has not cached it. Storage has only an old version, and newer redo records.',
     subject: {
       parts: ['inside:stored page', 'inside:log'],
       label: 'R1 needs this page',

@@ -118,7 +118,7 @@ function promotedTexts(
       detail:
         'Every request carries this number. The storage nodes now reject the old writer’s lower one: that is fencing.',
       subject: {
-        parts: [`machine:${id}`, 'nodes'],
+        parts: [`machine:${id}`, 'wires'],
         label: `epoch ${epoch} fences the old writer`,
         phrase: 'epoch',
       },

@@ -16,7 +16,7 @@ import {
 import { isGossipBlocked } from './uneven-logs.ts';
 
 const RECOVERING: Note = { wordings: ['recovering'], tone: 'warn' };
-const OWN_MARKERS = ['services', 'durable line'] as const;
+const OWN_MARKERS = ['services', 'durable line', 'elapsed time'] as const;
 
 /** Names the highest reply, and contrasts the VCL with the fourth highest SCL if that is lower. */
 function highestScl({ replies }: RecoveryProgress, vcl: Lsn): ClusterChoice {
@@ -44,7 +44,13 @@ function commitRecord(lsn: Lsn | null, vdl: Lsn): ClusterChoice {
   // Two labels would not fit at one column.
   const markers: readonly LogMarker[] =
     lsn === vdl
-      ? [{ ...frame, wordings: [`commit record, kept by the new VDL: ${vdl}`], tone: 'ack' }]
+      ? [
+          {
+            ...frame,
+            wordings: [`commit record, kept by the new VDL: ${vdl}`, `new VDL: ${vdl}`],
+            tone: 'ack',
+          },
+        ]
       : [
           line,
           { ...frame, wordings: ['commit record', 'commit'], tone: lsn < vdl ? 'ack' : 'fail' },
@@ -89,15 +95,12 @@ function withExplainedDetails(
   const select = findWordRead(moment);
   if (select && !awaitsReadBack(moment))
     return { ...choice, follows: 'read', select, hide: [...hide, 'count'] };
-  // After the lead-in about the epoch, the picture shows the cluster back at work.
-  return moment.leadInIndex === 0
-    ? { ...choice, hide: ['services', 'mtrs'] }
-    : { ...choice, hide: ['services', 'mtrs', 'scls', 'count'] };
+  return { ...choice, hide: ['services', 'mtrs', 'scls', 'count'] };
 }
 
 export function chooseFailoverPicture(moment: QuestionMoment): ClusterChoice {
   const progress = recoveryProgressAt(moment);
-  const hide = ['services'] as const;
+  const hide = ['services', 'replica stream'] as const;
   if (progress) {
     const choice: ClusterChoice = {
       follows: 'recovery',

@@ -32,7 +32,7 @@ export const UNTIL_VOLUME_OPENS: PauseCondition = {
 function pollingCaption(id: string, progress: RecoveryProgress): QuestionCaption {
   const { readQuorum, hasReadQuorum } = progress;
   const replies = progress.replies.length;
-  const count = `${capitalize(spellCount(replies, 'segment has', 'segments have'))} replied with a segment complete LSN (SCL), marked by a triangle.`;
+  const count = `${capitalize(spellCount(replies, 'segment has', 'segments have'))} replied with a log sequence number (LSN): the segment complete LSN (SCL), marked by a triangle.`;
   return {
     id: 'writer.polling',
     step: 'Recovery',
@@ -92,11 +92,11 @@ function highestSclText(progress: RecoveryProgress, vcl: Lsn): CaptionText {
     headline: 'Recovery starts from the highest SCL among the replies.',
     subject: {
       parts: [
+        'marker:vcl',
         ...partsOf(
           'log',
           replies.slice(0, 1).map(({ host }) => host),
         ),
-        'marker:vcl',
         'marker:fourth',
       ],
       label: 'the highest reply counts',
@@ -125,7 +125,7 @@ function cutText({ hostsWith }: RecoveryProgress, vdl: Lsn): CaptionText {
     },
     headline,
     subject: {
-      parts: ['logs', 'marker:vdl', 'marker:commit'],
+      parts: ['records', 'logs', 'marker:vdl', 'marker:commit'],
       label: cutsLog ? 'later records are cut off' : 'the whole log is kept',
       phrase: `LSN ${vdl}`,
     },

@@ -24,6 +24,7 @@ function findProblems({ app: { questions, player } }: Reader): readonly string[]
     shownUs: player.shownUs(),
     rateUs: 250,
     reducedMotion: true,
+    subject: text?.subject,
   } as const;
   return Object.entries(FRAMES).flatMap(([frame, viewport]) => {
     const picture = draw(moment, viewport, display);

@@ -31,10 +31,11 @@ it.each([
 });
 
 // The picture of the odds has nothing to kill.
-it.each(LESSON_NAMES.filter((name) => name !== 'odds'))(
+it.for(LESSON_NAMES.filter((name) => name !== 'odds'))(
   '%s: the verdict mentions the reader’s own kill',
-  async (name) => {
+  async (name, { skip }) => {
     const reader = await Reader.open(name);
+    if (!reader.app.questions.question?.prediction) return skip('it asks for no prediction');
     await reader.act('crash', 'C1');
     await reader.choose(0);
     expect((await reader.verdict())?.text).toContain('your own kills');

@@ -153,7 +153,7 @@ test('with forced colors, finished steps differ from those ahead', async ({ open
 });
 
 test('an embed on a phone gives half of its published height to the picture', async ({ page }) => {
-  await openPage(page, '#embed=1');
+  await page.goto('/#embed=1');
   for (const height of [400, 480, 560]) {
     await page.setViewportSize({ width: 358, height });
     expect((await cell(page, 'picture').boundingBox())!.height).toBeGreaterThanOrEqual(height / 2);

@@ -3,7 +3,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { pathToFileURL } from 'node:url';
 import type { FrameLocator, Page } from '@playwright/test';
-import { test as base, expect, FIRST_VISIT } from '../fixtures.ts';
+import { test as base, expect, expectEventually, FIRST_VISIT } from '../fixtures.ts';
 
 /**
  * Serves host pages from another origin. Each page's HTML is taken from the query string, and is
@@ -312,4 +312,29 @@ test('a deck that adds its listener late can control a run on a hidden slide', a
     .press('Enter');
   await expect(captionOf(frame)).toHaveText(/A1/);
   await expectReceived({ type: 'step', says: await captionOf(frame).textContent() });
+});
+
+test('reports the stages that a press plays through', async ({ page, baseURL, host }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await openArticle(
+    page,
+    host,
+    `<iframe src="${baseURL}/#embed=1" width="800" height="560"></iframe>`,
+  );
+  const frame = page.frameLocator('iframe');
+  const stages = await page.evaluateHandle(() => {
+    const all: unknown[] = [];
+    addEventListener('message', ({ data }) => {
+      if (data.type === 'step' && data.page !== all.at(-1)) all.push(data.page);
+    });
+    return all;
+  });
+  await expect(captionOf(frame)).toHaveAttribute('data-caption', HEALTHY_CAPTION);
+  for (let press = 0; press < 9; press++) {
+    const before = (await captionOf(frame).textContent())!;
+    await frame.locator('#main-button').click();
+    await expectEventually(captionOf(frame)).not.toHaveText(before);
+  }
+  await expect(captionOf(frame)).toHaveAttribute('data-caption', 'result.survived');
+  expect((await stages.jsonValue()).slice(-4)).toEqual(['asked', 'base', 'built', 'returned']);
 });

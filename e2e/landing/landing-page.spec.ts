@@ -198,7 +198,8 @@ test('steps forward and back through the five stages of a write, then reconstruc
     await expect(caption(page)).toHaveAttribute('data-caption', expected);
   }
   for (const expected of [...WRITE_STAGES.slice(1), ...PAGE_READ_STAGES]) {
-    await step.click();
+    const sidePath = page.getByRole('button', { name: 'Read without a crash' });
+    await (expected === PAGE_READ_STAGES[0] ? sidePath : step).click();
     await expect(caption(page)).toHaveAttribute('data-caption', expected);
   }
   await page

@@ -108,8 +108,6 @@ export interface WriteFacts {
   missingOn: Ids;
   segmentsWithWrite: Count;
   acks: Count;
-  /** The segments that have not acknowledged the write, but will. */
-  laterAcks: Count;
   /** The node has written a record of the write to disk, even if it lies beyond a gap. */
   persistedBy: string;
   /** Null stands for a deleted row. */

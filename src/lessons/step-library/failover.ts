@@ -16,7 +16,7 @@ export const WRITER_DOWN: Step<{ writer: string; zone?: string | null }, 'writer
     claim: { unreachable: [writer], hasWriter: false, ...(zone && { zoneDown: zone }) },
     subject: {
       parts: [`machine:${writer}`, 'records'],
-      label: 'crashed: its memory is gone',
+      label: 'the writer has crashed',
       phrase: 'The writer',
     },
   }),
@@ -52,7 +52,8 @@ export const LOG_END: Step<{ writer: string }, 'recovery'> = {
   caption: ({ writer }) => ({
     id: 'failover.log-end',
     headline: 'Recovery finds where the log ends.',
-    detail: 'A read quorum of nodes has replied. Recovery keeps their log up to its first gap.',
+    detail:
+      'A read quorum of nodes has replied. Recovery keeps the longest gap-free log among them.',
     claim: { recovering: writer },
     subject: { parts: ['logs', 'count'], label: 'end of the log found', phrase: 'the log ends' },
   }),
@@ -63,7 +64,7 @@ export const REOPENED: Step<NewWriter, 'outcome'> = {
   picture: { ...WRITE_PICTURE, hide: [...UNEXPLAINED, 'count'] },
   caption: ({ writer, isRestart }) => ({
     id: 'failover.reopened',
-    headline: `${isRestart ? 'The writer is back' : `${writer} is the new writer`}, on the same storage.`,
+    headline: `${isRestart ? 'The writer is back' : `Failover: ${writer} is the new writer`}, on the same storage.`,
     detail: 'It asked the nodes where the log ends, and replayed none of it.',
     claim: { writer, hasReopened: true },
     subject: {

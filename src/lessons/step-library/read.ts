@@ -5,7 +5,10 @@ import { quoteRowValue, quoteWord } from '../../text/word.ts';
 import { type Step, UNEXPLAINED } from './step.ts';
 
 /** The caller adds `opened` for a step whose subject is inside a node. */
-export const READ_PICTURE: ClusterOptions = { follows: 'read', hide: UNEXPLAINED };
+export const READ_PICTURE: ClusterOptions = {
+  follows: 'read',
+  hide: [...UNEXPLAINED, 'elapsed time'],
+};
 
 interface PageRequest {
   readonly instance: string;

@@ -46,7 +46,11 @@ export function resultCaption(moment: ReadMoment): StepCaption {
   if (!write || !verdict) return plainCaption(moment);
   const valueRead = verdict.value;
   const source = describeSource(moment);
-  const read = (meaning: string) => VALUE_READ.caption({ value: valueRead, verdict: meaning });
+  const read = (meaning: string): StepCaption => {
+    const caption = VALUE_READ.caption({ value: valueRead, verdict: meaning });
+    const parts = [...caption.subject.parts, `page:${select?.instance}`] as const;
+    return { ...caption, subject: { ...caption.subject, parts } };
+  };
   const wasConfirmed = write.reply?.problem === null;
   const subject = wasConfirmed ? 'The commit' : 'The write';
   switch (verdict.kind) {

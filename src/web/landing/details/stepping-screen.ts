@@ -56,7 +56,7 @@ function linkFor(stepper: Stepper, step: AnyMoment, action: StepAction): Landing
   const canUndo = act && start && comparePositions(act.at, start) >= 0;
   const hasEnded = ['coalesce', 'resume'].includes(action.kind) && !step.act && !step.isStuck;
   if (isAffected && canUndo && !hasEnded) return 'undo';
-  return ['step', 'crash', 'read'].includes(action.kind) || step.isStuck ? null : 'questions';
+  return ['write', 'resume'].includes(action.kind) && !step.isStuck ? 'questions' : null;
 }
 
 const awaitsVerdict = (step: WriteMoment): boolean =>
@@ -101,7 +101,11 @@ function labelOf(action: StepAction, step: AnyMoment): string {
 }
 
 /** Invites the reader to do in the picture what the main button would do. */
-const withCrashPrompt = ({ subject, ...caption }: Caption, writer: string, isTouch: boolean): Caption => ({
+const withCrashPrompt = (
+  { subject, ...caption }: Caption,
+  writer: string,
+  isTouch: boolean,
+): Caption => ({
   ...caption,
   subject: subject && { ...subject, parts: [...subject.parts, `power:${writer}`] },
   prompt: `Does it survive a crash? ${isTouch ? 'Tap' : 'Click'} the writer.`,
@@ -120,6 +124,8 @@ export function steppingScreen(stepper: Stepper, step: AnyMoment, isTouch: boole
   };
   const content = contentOf(step);
   const caption =
-    action.kind === 'crash' ? withCrashPrompt(content.caption, action.target, isTouch) : content.caption;
+    action.kind === 'crash'
+      ? withCrashPrompt(content.caption, action.target, isTouch)
+      : content.caption;
   return { ...content, caption, link: linkFor(stepper, step, action), steps };
 }

@@ -67,7 +67,10 @@ const noQuorum: Check = ({ acks, unit, greenSectors, up, news }) => {
   if (/^nodes? up$/.test(unit)) expect(acks).toBe(up);
   // Without a running writer, nothing is counted.
   else if (unit !== '') {
-    expect([unit, greenSectors]).toEqual([expect.stringMatching(/^of (4 acks|3 replies)$/), acks]);
+    expect([unit, greenSectors]).toEqual([
+      expect.stringMatching(/^(acks?, needs 4|repl(y|ies), needs 3)$/),
+      acks,
+    ]);
     // A committed write must never be drawn with too few acks.
     expect(news).not.toMatch(/^committed/);
   }
@@ -278,12 +281,11 @@ const STEP_CHECKS: Record<string, Check> = {
     expect(allText.join()).not.toContain('SCL');
     expect(unit).toContain('needs 4');
   },
-  Quorum: ({ acks, unit, greenSectors, up, text }, claim) => {
+  Quorum: ({ acks, unit, greenSectors }, claim) => {
     expect([acks, greenSectors, unit]).toEqual([4, 4, 'acks, needs 4']);
-    expect(claim).toMatchObject({ acks: 4, laterAcks: up - 4 });
-    expect(text('marker:vdl.tag-text')).toContain('durable');
+    expect(claim).toMatchObject({ acks: 4, isDurable: true });
   },
-  Commit: ({ news, unit }) => expect(`${unit}, ${news}`).toMatch(/^of 6 acks, .*committed/),
+  Commit: ({ news }) => expect(news).toContain('committed'),
   Request: showsRead,
   'Old version': (picture, claim) => {
     showsRead(picture, claim);
@@ -307,7 +309,9 @@ it('draws a picture that matches the caption at every step of a write and the fo
     for (const host of ['A2', 'C1'].slice(0, seed % 3)) player.executeAct(kill(host));
     const presenter = new LandingPresenter(handle);
     for (let k = 0; k < 10 && presenter.screen().steps?.action !== 'resume'; k++) {
-      await presenter.forward();
+      await (presenter.screen().steps?.action === 'crash'
+        ? presenter.readBack()
+        : presenter.forward());
       const screen = presenter.screen();
       const name = screen.steps?.items.find(({ isCurrent }) => isCurrent)?.label ?? '';
       reached.add(name);

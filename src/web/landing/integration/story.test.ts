@@ -32,7 +32,7 @@ it('writes the word, crashes the writer and reads the word back', async () => {
       "step.stored | record:A2 | on disk first, then the ack",
       "step.quorum | count | enough acks: durable",
       "step.committed | pages | committed, but pages still old",
-      "failover.writer-down | machine:W | crashed: its memory is gone",
+      "failover.writer-down | machine:W | the writer has crashed",
       "failover.reopened | machine:R1 | new writer, same storage",
       "read.reconstructed | inside:built page | old page + redo = current page",
       "result.survived | client | “hello”: commit survived",

@@ -136,19 +136,6 @@ const WRITE_CHECKS: Checks<WriteFacts, RunMoment> = {
   missingOn: forEach((m, id) => !hasWrite(m, id)),
   segmentsWithWrite: counts(countSegmentsWithWrite),
   acks: counts((m) => memberSegments(m).filter(({ ackedScl }) => ackedScl >= commitLsn(m)).length),
-  laterAcks: counts(
-    (m) =>
-      memberSegments(m).filter(
-        ({ host, ackedScl }) =>
-          ackedScl < commitLsn(m) &&
-          (isNodeAlive(m, host) ||
-            isNodeStarting(m, host) ||
-            m.view.flights.some(
-              ({ kind, fromHost, last }) =>
-                kind === 'ack' && fromHost === host && (last ?? 0) >= commitLsn(m),
-            )),
-      ).length,
-  ),
   persistedBy: (m, id) =>
     notesOfType(m, 'persisted').some(
       ({ host, first, last }) =>

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { findWordWrite, readWordAct } from '../../lessons/questions/main-path/word-requests.ts';
+import { clusterStatusCaption } from '../../lessons/questions/status-caption.ts';
 import type { NoteOf } from '../../sim/aurora/notes/notes.ts';
 import { findInstanceView } from '../../status/components/nodes.ts';
 import { openTestQuestion } from './question-controller.testkit.ts';
@@ -128,6 +129,18 @@ describe('the replica lag question', () => {
     expect(await runAction()).toBeLessThan(5_000);
     expect(caption().id).toBe('reader.caught-up');
     expect(replicaLagUs(question)).toBeLessThan(1_500);
+  });
+
+  it.each([
+    [['A1'], 'status.degraded', /writes continue/],
+    [['A1', 'B1', 'C1'], 'status.no-write-quorum', /writes stop/],
+  ])('makes the consequence the subject after killing %s', async (victims, id, label) => {
+    const { questions } = await openTestQuestion('reader', true);
+    for (const target of victims) await questions.act({ op: 'crash', target });
+    const caption = clusterStatusCaption(questions.moment());
+    expect(caption?.id).toBe(id);
+    expect(caption?.subject?.label).toMatch(label);
+    for (const victim of victims) expect(caption?.subject?.parts).toContain(`machine:${victim}`);
   });
 
   it('accepts another action during playback', async () => {

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { proseToPlainText } from '../glossary/prose.ts';
 import { stepTexts } from '../glossary/step-texts.ts';
 import { CHAPTERS } from './chapters.ts';
 
@@ -25,3 +26,15 @@ it.each(STEPS)('%s mentions only parts of the UI that are visible', (_, step) =>
   );
   expect(notVisible.map(([pattern]) => pattern.exec(text)?.[0])).toEqual([]);
 });
+
+it.each(STEPS.filter(([, { view }]) => !view))(
+  '%s names a subject on each screen',
+  (_, { intro, midpoint, outcome }) => {
+    for (const { headline, detail, subject } of [intro, midpoint?.text ?? [], outcome].flat()) {
+      expect(subject?.phrase, headline).toBeTruthy();
+      expect(proseToPlainText(`${headline} ${detail}`.replace(/{\w+}/g, ''), new Map())).toContain(
+        subject?.phrase,
+      );
+    }
+  },
+);

@@ -54,7 +54,7 @@ function deploymentArea({ widthPx, heightPx }: PictureSize): DeploymentArea {
   const isNarrow = widthPx < NARROW_WIDTH_PX;
   const w = Math.min(MAX_CONTENT_WIDTH_PX, widthPx - (isNarrow ? 16 : 48));
   const x = Math.round((widthPx - w) / 2);
-  if (isNarrow && heightPx < SHORT_WINDOW_PX) return { x, y: 2, w, spacing: -0.3 };
+  if (isNarrow && heightPx < SHORT_WINDOW_PX) return { x, y: 5, w, spacing: -0.3 };
   if (widthPx < WIDE_WIDTH_PX)
     return { x, y: 12, w, spacing: clamp((heightPx - 800) / 220, 0, isNarrow ? 0.4 : 1) };
   return { x, y: 12, w, spacing: clamp((heightPx - 580) / 200, 0, 1) };
@@ -77,7 +77,7 @@ export function layoutIncident(
   const markerY = deployment.bottom + Math.round(22 + 22 * spacing);
   const top = markerY + 12;
   const isComparing = stripCount > 1;
-  const fixedHeight = spacing < 0 && !isComparing ? 40 : 12 + 52 * stripCount;
+  const fixedHeight = spacing < 0 && !isComparing ? 34 : 12 + 52 * stripCount;
   const stripsHeight = isWide ? wideStripsHeight(size.heightPx - top, isComparing) : fixedHeight;
   const hasPanel = isWide && isComparing;
   const panelWidth = Math.round(w * 0.35);

@@ -206,7 +206,7 @@ function runningReplicaCaption(
   return {
     id: 'reader.caught-up',
     subject: { parts: [`machine:${id}`], label: `caught up: ${lag} behind`, phrase: 'caught up' },
-    claim: { up: [id], showsText: [lag] },
+    claim: { up: [id], showsText: [lag], showsReadPoint: !isWordRun(moment.run) },
     headline: `${id} has caught up: replica lag is ${lag}.`,
     detail: `AWS measured ${PUBLISHED_REPLICA_LAG_TEXT} on real clusters under load (SIGMOD 2017, Table 4).`,
     isAnswered: true,

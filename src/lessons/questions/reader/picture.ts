@@ -1,5 +1,6 @@
 import type { LogMarker } from '../../../analysis/cluster-model/model.ts';
 import { ADVANCED_MARKS } from '../../../analysis/cluster-model/options.ts';
+import { bottom, rect } from '../../../graphics/scene/drawing/geometry.ts';
 import { enabledAction } from '../../../scenario/acts/act-definition.ts';
 import { isNodeReachable } from '../../../status/components/nodes.ts';
 import { type ClusterChoice, createQuestionRenderer } from '../cluster-renderer.ts';
@@ -45,7 +46,9 @@ export const createRenderer: Question['createRenderer'] = (measure) => {
     const picture = render(moment, viewport, display);
     const { client } = picture.boxes;
     if (!client || !canRead(moment)) return picture;
-    return { ...picture, hitTargets: [...picture.hitTargets, { ...READ_BUTTON, ...client }] };
+    // On a phone, the button takes in the text around the client, because a zone's kill button is just below.
+    const box = viewport.narrow ? rect(0, 0, 2 * client.w, bottom(client)) : client;
+    return { ...picture, hitTargets: [...picture.hitTargets, { ...READ_BUTTON, ...box }] };
   };
 };
 

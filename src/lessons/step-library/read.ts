@@ -45,7 +45,7 @@ export const PAGE_REQUESTED: Step<PageRequest & { page: number }, 'asked'> = {
     claim: { pendingRead: { from: reader.instance, to: node }, requestedPage: page },
     subject: {
       parts: [`machine:${node}`, 'messages:read'],
-      label: `only ${node} is asked`,
+      label: `asked for page ${page}`,
       phrase: 'one storage node',
     },
   }),

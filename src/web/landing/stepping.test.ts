@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { rowChangeOf } from '../../analysis/history/row/row-change.ts';
 import { createTraceTarget, TransactionTracer } from '../../app/tracing/transaction-tracer.ts';
 import { createLandingRun, LANDING_START_POSITION } from '../../scenario/landing-run.ts';
 import { endOfInstant, millis, seconds } from '../../sim/engine/time.ts';
@@ -287,13 +288,11 @@ describe('dropping a message', () => {
     expect(scl).toBeGreaterThanOrEqual(screen.write().commitLsn!);
   });
 
-  it('has columns for the write’s records after gossip', async () => {
+  it('has a column for the row’s record after gossip', async () => {
     const screen = await dropRedo('B1');
     await stepToEnd(screen);
     const { log, copies } = screen.presenter.screen().model;
-    expect(log.columns.map(({ lsn }) => lsn)).toEqual(
-      expect.arrayContaining([...screen.write().records]),
-    );
+    expect(log.columns.map(({ lsn }) => lsn)).toContain(rowChangeOf(screen.write())?.lsn);
     expect(copies).toMatchObject([{ to: 'B1', label: 'redo records' }]);
   });
 

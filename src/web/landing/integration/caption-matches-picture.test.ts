@@ -262,7 +262,7 @@ const showsRead: Check = ({ text, writeMarks, acks, unit, allText }, claim) => {
   expect(text('R1.name')).toBe('Read replica R1');
   expect(writeMarks).toEqual([]);
   const page = claim.requestedPage;
-  if (page) expect(allText).toContainEqual(expect.stringContaining(`page ${page}`));
+  if (page) expect(allText.join(' ')).toContain(`page ${page}`);
 };
 
 const STEP_CHECKS: Record<string, Check> = {

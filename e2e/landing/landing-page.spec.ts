@@ -52,9 +52,9 @@ test('the first screen labels its picture and stays within 12 controls and 165 w
     return texts;
   });
   const labels = ['Writer', 'Storage nodes', 'Availability Zone', 'redo records', 'ack', 'page 24'];
-  expect(frames.flat()).toEqual(expect.arrayContaining([...labels, 'of 4 acks', 'durable']));
+  expect(frames.flat()).toEqual(expect.arrayContaining([...labels, 'acks', 'needs 4']));
   const wordsIn = (texts: readonly string[]) => texts.join(' ').match(/\S*[a-z]\S*/gi) ?? [];
-  expect(Math.max(...frames.map((texts) => wordsIn(texts).length))).toBeLessThanOrEqual(165);
+  expect(Math.max(...frames.map((texts) => wordsIn(texts).length))).toBeLessThanOrEqual(115);
 });
 
 test('the playback bar has its labels before the first frame', async ({ page }) => {

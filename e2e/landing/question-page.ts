@@ -7,7 +7,7 @@ import { waitUntilSettled } from '../page-api.ts';
  * controls. An opened page's rows are among the picture's words. The budget is no reason to cut an
  * explanation.
  */
-const QUESTION_BUDGET = { controls: 16, wordsAround: 75, wordsInPicture: 130 } as const;
+const QUESTION_BUDGET = { controls: 16, wordsAround: 70, wordsInPicture: 100 } as const;
 
 export const questionCaption = (page: Page) => page.locator('#headline');
 /** The bar's main button, which takes each step and then leads to the next lesson. */

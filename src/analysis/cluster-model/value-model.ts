@@ -20,7 +20,7 @@ export interface PageValue {
 }
 
 export interface DiskValue extends PageValue {
-  /** True if the node's own log has a newer record of the row, which it has not yet coalesced. */
+  /** True if the page lacks a record of the row that is durable, or is in the node's own log. */
   readonly isOld: boolean;
 }
 

@@ -39,10 +39,13 @@ export function deriveDiskValue(
   if (!segment || segment.percent !== null) return null;
   const { stored, laterRecords } = inspect((world) => segmentPageView(world, segment.id, row.page));
   const { aboveGap } = inspect((world) => getSegment(world, segment.id).context);
-  const isOld = [...laterRecords, ...aboveGap].some(
-    (each) =>
-      valueInRecord(each, row) !== undefined && !isRecordAnnulled(view, each.lsn, each.group),
-  );
+  const isBehind = record !== null && record.isDurable && stored.lsn < record.lsn;
+  const isOld =
+    isBehind ||
+    [...laterRecords, ...aboveGap].some(
+      (each) =>
+        valueInRecord(each, row) !== undefined && !isRecordAnnulled(view, each.lsn, each.group),
+    );
   return { ...pageValue(stored, row, record), isOld };
 }
 

@@ -7,6 +7,7 @@ import type {
   LogModel,
   LogSpan,
   NodeModel,
+  RecordMark,
 } from '../../../analysis/cluster-model/model.ts';
 import type { Rect } from '../drawing/display-list.ts';
 import { bottom, center, clamp, insetRect, overlaps, rect, right } from '../drawing/geometry.ts';
@@ -121,6 +122,10 @@ function drawMissingLabel(
   pen.text('missing', text, x, logY - 4, { face, fill: pen.colors.failText });
 }
 
+/** A write's other records are small beside its value, so that it looks smaller than its page. */
+const besideValue = (at: Rect, mark: RecordMark, { wide }: Axis): Rect =>
+  wide && (mark === 'pending' || mark === 'durable') ? { ...at, w: at.w * 0.7, h: at.h * 0.7 } : at;
+
 export function drawRecords(
   pen: Pen,
   node: Pick<NodeModel, 'marks' | 'scl' | 'rebuild' | 'gossip'>,
@@ -145,7 +150,7 @@ export function drawRecords(
     ink.withOwner(pen.owner, opacity, () =>
       k === axis.wide?.index
         ? drawValueRecord(ink, name, mark, axis.wide.value, at)
-        : drawRecordMark(ink, name, isCopied ? 'gossiped' : mark, at),
+        : drawRecordMark(ink, name, isCopied ? 'gossiped' : mark, besideValue(at, mark, axis)),
     );
   });
   drawMissingLabel(pen, node, place, axis, layout);

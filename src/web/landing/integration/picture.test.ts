@@ -70,20 +70,11 @@ const WRITERS: readonly (readonly [label: string, id: string, player: () => RunP
   ['Writer R1', 'R1', () => runAt(seconds(9), [{ op: 'crash', target: 'W' }])],
 ];
 
-const PHONE_ICONS: Readonly<Record<string, string>> = {
-  'Writer partitioned': 'unlink',
-};
-
 describe.each(WRITERS)('the label “%s”', (label, id, player) => {
   it.each(SIZES.map((size) => [size]))('fits inside its hit target at %j', (size) => {
     const { items, hitTargets, text } = pictureOf(player(), size);
-    // On a phone, a running writer's count leaves space only for one name, and a failure's icon.
-    const isPhone = size[0] < 600 && label !== 'Writer down';
-    const icon = (isPhone && PHONE_ICONS[label]) || 'power';
-    expect(`${text(`${id}.name`)} ${text(`${id}.state`)}`.trim()).toBe(
-      isPhone ? label.replace(/ partitioned|^Writer (?=R)/, '') : label,
-    );
-    const name = boundingBox(items, [`${id}.name`, `${id}.icon-${icon}`]);
+    expect(`${text(`${id}.name`)} ${text(`${id}.state`)}`.trim()).toBe(label);
+    const name = boundingBox(items, [`${id}.name`, `${id}.icon-power`]);
     expect(
       isInside(
         name,

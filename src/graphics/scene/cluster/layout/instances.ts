@@ -92,6 +92,17 @@ function placeWriter(
 const isCrowded = ({ w, h }: Rect, { openedId }: ClusterShape, { isNarrow }: Frame): boolean =>
   isNarrow && openedId !== null && w < MIN_CROWDED_WRITER_PX && h < 84;
 
+/** Such a writer needs the space of a hidden count for its name and its icons. */
+const isCramped = ({ h }: Rect, { openedId }: ClusterShape, { isNarrow }: Frame): boolean =>
+  openedId !== null || (isNarrow && h < MIN_STACKED_WRITER_PX);
+
+function placeOpened(id: string, box: Rect, isWriter: boolean): InstancePlace {
+  const header = placeOpenHeader(box, isWriter && id === 'W' ? 66 : Math.min(150, box.w * 0.36));
+  const size = clamp(box.h * 0.36, 44, 124);
+  const count = isWriter ? rect(right(box) - 132, bottom(header.name), 124, size) : null;
+  return { id, kind: 'instance', box, ...header, pages: null, count };
+}
+
 function placeCard(
   id: string,
   box: Rect,
@@ -101,19 +112,13 @@ function placeCard(
 ): InstancePlace {
   const base = { id, kind: 'instance', box } as const;
   const isWriter = id === shape.writerId;
-  if (id === shape.openedId) {
-    const header = placeOpenHeader(box, isWriter && id === 'W' ? 66 : Math.min(150, box.w * 0.36));
-    const size = clamp(box.h * 0.36, 44, 124);
-    const count = isWriter ? rect(right(box) - 132, bottom(header.name), 124, size) : null;
-    return { ...base, ...header, pages: null, count };
-  }
-  if (isWriter && !shape.hasCount && frame.isNarrow && box.h < MIN_STACKED_WRITER_PX)
-    return { ...base, ...placeText(box, box.w, 15), pages: null, count: null };
-  if (isWriter && isCrowded(box, shape, frame)) {
+  if (id === shape.openedId) return placeOpened(id, box, isWriter);
+  const keepsCountSpace = isWriter && (shape.hasCount || !isCramped(box, shape, frame));
+  if (keepsCountSpace && isCrowded(box, shape, frame)) {
     const count = rect(right(box) - 22, box.y + 2, 20, box.h - 4);
     return { ...base, ...placeText(box, box.w - 20, 15), pages: null, count };
   }
-  if (isWriter) return placeWriter(id, box, frame, isAlone, shape);
+  if (keepsCountSpace) return placeWriter(id, box, frame, isAlone, shape);
   const text = placeText(
     box,
     box.w,

@@ -22,7 +22,7 @@ const nodeButton = (page: Page, name: string) =>
 
 const FIRST_STEP = 'step.in-memory';
 
-test('the first screen labels its picture and stays within 12 controls and 165 words', async ({
+test('the first screen labels its picture and stays within 12 controls and 115 words', async ({
   page,
 }) => {
   await page.goto('/');

@@ -29,7 +29,7 @@ function pageValue(page: Page, row: RowAddress, record: ValueRecord | null): Pag
 
 /** Returns null unless one of a node's `segments` stores the row's page. */
 export function deriveDiskValue(
-  { view, request: { row }, inspect }: Context,
+  { view, request: { row, change }, inspect }: Context,
   segments: readonly SegmentView[],
   record: ValueRecord | null,
 ): DiskValue | null {
@@ -39,14 +39,17 @@ export function deriveDiskValue(
   if (!segment || segment.percent !== null) return null;
   const { stored, laterRecords } = inspect((world) => segmentPageView(world, segment.id, row.page));
   const { aboveGap } = inspect((world) => getSegment(world, segment.id).context);
-  const isBehind = record !== null && record.isDurable && stored.lsn < record.lsn;
+  const page = pageValue(stored, row, record);
+  // A node that was down has a stale page, but nothing newer in its own log.
+  const lacksEarlier = change !== null && page.value !== change.before;
+  const isBehind = record !== null && stored.lsn < record.lsn && (record.isDurable || lacksEarlier);
   const isOld =
     isBehind ||
     [...laterRecords, ...aboveGap].some(
       (each) =>
         valueInRecord(each, row) !== undefined && !isRecordAnnulled(view, each.lsn, each.group),
     );
-  return { ...pageValue(stored, row, record), isOld };
+  return { ...page, isOld };
 }
 
 function readActivity(

@@ -34,7 +34,7 @@ function densityOf(shape: ClusterShape, area: Rect, isNarrow: boolean) {
 export function layoutFrame(shape: ClusterShape, area: Rect): Frame {
   const isNarrow = area.w < NARROW_PX;
   const { isTight, hasHeadings, hasUpperLine } = densityOf(shape, area, isNarrow);
-  const [headPx, footPx] = hasHeadings ? [hasUpperLine ? 36 : 24, 26] : [0, 22];
+  const [headPx, footPx] = hasHeadings ? [hasUpperLine ? 36 : 24, 25] : [0, 22];
   const clientPx = isNarrow || !shape.hasClient ? 0 : clamp(Math.round(area.w * 0.09), 84, 124);
   const bands = rect(
     area.x + clientPx,

@@ -203,7 +203,7 @@ export function createApp(
   playing.setHooks({
     reducedMotion,
     pausePredicate: () => buildPausePredicate(player, store, feed),
-    skipsIdleTime: () => !lessons.questions.isMultiPhasePlayback() && isGuided(store, player),
+    skipsIdleTime: () => !lessons.questions.playsIdleTime() && isGuided(store, player),
     onSliceComputed: () => timelineFeed.data(),
     describeAct: describeActWithTime,
     onNothingAhead: (grain) =>

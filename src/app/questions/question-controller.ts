@@ -214,9 +214,6 @@ export class QuestionController {
       () => this.caption()?.isWaiting === true,
     );
 
-  /**
-   * True while playing a sequence of phases that each set their own rate. Idle time must not be
-   * skipped during such a sequence.
-   */
-  isMultiPhasePlayback = (): boolean => this.#playback.isMultiPhase;
+  /** True while playback must not skip idle time. */
+  playsIdleTime = (): boolean => this.#playback.playsIdleTime;
 }

@@ -53,6 +53,8 @@ export interface PauseCondition {
    * `next`.
    */
   readonly next?: PauseCondition;
+  /** Set if the picture moves while the run has no events, so that time must not be skipped. */
+  readonly playsIdleTime?: true;
   /** The time at which the whole chain ends, if it is known. Reduced motion seeks straight there. */
   readonly endUs?: Micros;
 }

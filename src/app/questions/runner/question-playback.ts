@@ -26,8 +26,8 @@ export class QuestionPlayback {
   readonly #baseRateUs: () => Micros | null;
   /** Stops updating the player's rate from the current pause condition. */
   #stopRateSync = (): void => {};
-  /** True while playing a chain of pause conditions, each of which can set its own rate. */
-  isMultiPhase = false;
+  /** True while the pause condition asks for it, or is a chain whose phases set their own rates. */
+  playsIdleTime = false;
   #tracker: StopConditionTracker | null = null;
   #continuation: Continuation | undefined;
   /** The last opening's run, and the time at which it paused. The time is null until then. */
@@ -99,11 +99,11 @@ export class QuestionPlayback {
     const matches = (event: AuroraEvent): boolean => tracker.shouldStopAt(event);
     player.playUntil({ matches, deadlineUs: tracker.deadlineUs, onTimeout: () => {} });
     this.#continuation = continuation;
-    this.isMultiPhase = until.next !== undefined;
+    this.playsIdleTime = until.playsIdleTime ?? until.next !== undefined;
     // Apply each phase's rate between frames, when the player notifies its subscribers.
     this.#stopRateSync = player.subscribe(() => {
       if (player.isWaiting()) return syncRate();
-      this.isMultiPhase = false;
+      this.playsIdleTime = false;
       this.#stopRateSync();
     });
   }

@@ -107,7 +107,7 @@ function hitTargets(layout: GroupMapLayout, data: GroupMapData): readonly Cluste
   ];
 }
 
-/** Besides the machines, the boxes are the chosen `piece` of the volume and the column of its `holders`. */
+/** Besides the machines, the boxes are the chosen `piece` of the volume and the column of its `nodes`. */
 function boxes(
   { groups, columns, machines, zones, area }: GroupMapLayout,
   { chosen, isPlaced }: GroupMapData,
@@ -116,7 +116,7 @@ function boxes(
   if (!isPlaced) return { piece };
   const cards = Object.fromEntries([...machines].map(([id, { box }]) => [id, box]));
   const bands = Object.fromEntries(zones.map(({ az, band }) => [`zone:${az}`, band]));
-  return { ...bands, piece, holders: columns[chosen.group] ?? area, ...cards };
+  return { ...bands, piece, nodes: columns[chosen.group] ?? area, ...cards };
 }
 
 function describe(data: GroupMapData, { holders }: GroupMapLayout): string {

@@ -115,11 +115,14 @@ function layoutColumns(
   }));
 }
 
-export function layoutGroupMap(data: GroupMapData, { widthPx, top, captionY }: QuestionViewport) {
+export function layoutGroupMap(
+  data: GroupMapData,
+  { widthPx, top, captionY, isHall }: QuestionViewport,
+) {
   const heightPx = captionY - top;
   const isWide = widthPx >= MIN_WIDE_PX;
   // Most lengths are multiples of the type size.
-  const em = Math.round(clamp(Math.min(widthPx / 72, heightPx / 38), 12, 22));
+  const em = Math.round(clamp(Math.min(widthPx / 72, heightPx / 38) * (isHall ? 1.2 : 1), 12, 26));
   const area = insetRect(rect(0, top, widthPx, heightPx), isWide ? em : 6, em / 3);
   const stripPx = clamp(heightPx * 0.165, 46, 140);
   // The line between the volume and the zones holds the subject's label.

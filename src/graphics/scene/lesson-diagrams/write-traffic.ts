@@ -156,8 +156,11 @@ function drawPanel(pen: Pen, layout: Layout, system: System, data: TrafficData):
   const [traffic, isHidden] = [data[system], data.hidden === system];
   pen.rect('band', 'band', box, 12, { fill: zone });
   const title = `${NAMES[system]} sends ${isHidden ? '?\u00a0KB' : formatTraffic(traffic)}`;
-  pen.text('title', title, before.x, box.y + 2.1 * em, {
-    face: font(Math.round(1.5 * em), 700),
+  const face = font(Math.round(1.5 * em), 700);
+  // The subject's label needs the space beside its own title.
+  const titles = data.focus === system ? [title] : [`${title} for ${quoteWord(data.word)}`, title];
+  pen.text('title', pen.pickFittingText(titles, face, box.w - 2 * em), before.x, box.y + 2.1 * em, {
+    face,
     fill,
   });
   if (isHidden) {

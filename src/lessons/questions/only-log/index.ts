@@ -36,9 +36,13 @@ const prediction: Prediction = {
   prompt: {
     id: 'only-log.prompt',
     claim: {},
-    headline: 'How much would MySQL send for the same write?',
-    detail: 'A fresh run writes your word on Aurora, and on MySQL mirrored to four disks.',
-    subject: { parts: ['figure:mysql'], label: 'how much does MySQL send?', phrase: 'MySQL' },
+    headline: 'How much would mirrored MySQL send for that write?',
+    detail: 'A fresh run writes your word on both.',
+    subject: {
+      parts: ['figure:mysql'],
+      label: 'how much does MySQL send?',
+      phrase: 'mirrored MySQL',
+    },
   },
   choices: Object.values(CHOICES),
   observe(_notes, moment) {
@@ -122,7 +126,8 @@ function caption(moment: QuestionMoment): QuestionCaption {
   return {
     ...healthyRaceText(started),
     step: 'Race',
-    detail: 'MySQL passes two logs along a chain of disks. Choose a disk to slow it down.',
+    detail:
+      'Its redo log and its binlog each pass along a chain of disks. Choose a disk to slow it down.',
     action: raceAction(moment, `Slow down ${SLOW_NODE_ID}`, [SLOW_NODE_ID]),
   };
 }

@@ -28,6 +28,7 @@ export const raceLengthUs = ({ startDelayUs, aurora, mysql }: CommitRace): Micro
 
 export const playBetween = (fromUs: Micros, endUs: Micros): PauseCondition => ({
   matches: () => false,
+  playsIdleTime: true,
   timeoutUs: endUs - fromUs,
   rateUs: Math.max(RATE_US, Math.round((endUs - fromUs) / RACE_SECONDS)),
 });

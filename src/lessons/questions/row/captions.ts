@@ -1,15 +1,16 @@
 import { findPageOwners } from '../../../analysis/history/fleet/page-owners.ts';
+import { findInstanceView } from '../../../status/components/nodes.ts';
 import { capitalize, formatList, plural, spellCount, spellNumber } from '../../../text/format.ts';
 import { partsOf } from '../../../text/subject.ts';
 import { quoteWord } from '../../../text/word.ts';
-import { pastInterventions } from '../prediction/observations.ts';
 import type { CaptionText, QuestionMoment } from '../question.ts';
 import { type ChosenPage, findChosenPage } from './chosen-page.ts';
 import {
-  downMembers,
   groupList,
   groupName,
+  groupsOn,
   hostsOf,
+  justKilled,
   nodeList,
   pageName,
   recipientsText,
@@ -18,7 +19,7 @@ import {
 import { locateLastWrittenRow, readPages, type WrittenRow } from './row-location.ts';
 import { BLOG } from './run.ts';
 
-const parts = ['figure:holders'] as const;
+const parts = ['nodes'] as const;
 
 const databasesText = (own: WrittenRow, row: WrittenRow): CaptionText => ({
   id: 'row.databases',
@@ -46,7 +47,7 @@ function chosenText(moment: QuestionMoment, { page, group }: ChosenPage): Captio
 }
 
 function outageText({ view }: QuestionMoment, down: readonly string[]): CaptionText {
-  const damaged = view.groups.filter((group) => hostsOf(group).some((id) => down.includes(id)));
+  const damaged = groupsOn(view, down);
   const names = capitalize(nodeList(down));
   const affected =
     damaged.length < view.groups.length ? `Only ${groupList(damaged)}` : 'All groups';
@@ -57,11 +58,19 @@ function outageText({ view }: QuestionMoment, down: readonly string[]): CaptionT
     detail: `${affected} had copies there. Each group still has a write quorum.`,
     subject: {
       parts: partsOf('machine', down),
-      label: `${damaged.length} of ${view.groups.length} groups affected`,
+      label: 'fewer copies, but writes continue',
       phrase: names,
     },
   };
 }
+
+const instanceDownText = (id: string): CaptionText => ({
+  id: 'row.instance-down',
+  claim: { down: [id], canWrite: true },
+  headline: `${id === 'W' ? 'The old writer' : id} is down, and no page has moved.`,
+  detail: 'Instances only cache pages. The protection groups stay on their storage nodes.',
+  subject: { parts: [`machine:${id}`], label: 'down, but no page has moved', phrase: 'is down' },
+});
 
 function writtenText(moment: QuestionMoment, first: WrittenRow | undefined): CaptionText {
   const row = locateLastWrittenRow(moment);
@@ -102,7 +111,11 @@ export function latestText(moment: QuestionMoment, first: WrittenRow | undefined
   const step = written.step ? { step: written.step } : {};
   const chosen = findChosenPage(moment);
   if (chosen) return { ...chosenText(moment, chosen), ...step };
-  const down = downMembers(moment.view);
-  const isOutageNew = down.length > 0 && pastInterventions(moment).at(-1)?.act.op !== 'sql';
-  return isOutageNew ? { ...outageText(moment, down), ...step } : written;
+  const down = justKilled(moment);
+  const [id] = down;
+  if (id === undefined) return written;
+  return {
+    ...(findInstanceView(moment.view, id) ? instanceDownText(id) : outageText(moment, down)),
+    ...step,
+  };
 }

@@ -11,14 +11,18 @@ import { ORDER_ID } from '../main-path/word-run.ts';
 import type { Question, QuestionMoment } from '../question.ts';
 import { canWrite, isQueryPending } from '../write-readiness.ts';
 import { type ChosenPage, findChosenPage, slidersForPage } from './chosen-page.ts';
+import { groupsOn, justKilled } from './recipients.ts';
 import { locateKey, locateLastWrittenRow, pastRowWrites, readPages } from './row-location.ts';
 import { BLOG, DATABASES, SHOP } from './run.ts';
 
-/** Returns the reader's choice, or else the page of the latest write, or else that of the reader's row. */
+/** Returns the reader's choice, or else the latest row's page, unless a kill has hit only other groups. */
 function shownPage(moment: QuestionMoment): ChosenPage {
   const { database = SHOP.database, key = ORDER_ID } = pastRowWrites(moment).at(-1) ?? {};
   const { leaf, group = moment.group } = locateKey(moment, database, key) ?? {};
-  return findChosenPage(moment) ?? { page: leaf?.no ?? group.firstPage, group };
+  const damaged = groupsOn(moment.view, justKilled(moment));
+  const other = damaged.every(({ id }) => id !== group.id) ? damaged[0] : undefined;
+  const page = other?.firstPage ?? leaf?.no ?? group.firstPage;
+  return findChosenPage(moment) ?? { page, group: other ?? group };
 }
 
 function mapData(moment: QuestionMoment): GroupMapData {
@@ -59,7 +63,7 @@ function mapData(moment: QuestionMoment): GroupMapData {
 
 const chooseClusterPicture = (moment: QuestionMoment): ClusterChoice => ({
   show: ['all segments'],
-  hide: [...ADVANCED_MARKS, 'replica stream'],
+  hide: [...ADVANCED_MARKS, 'replica stream', 'services'],
   group: (findBlockedGroup(moment.view) ?? shownPage(moment)).group,
 });
 

@@ -51,7 +51,7 @@ export const prediction: Prediction = {
       id: 'row.groups',
       claim: { groups: 4, copies: 6 },
       step: 'Groups',
-      headline: 'A database’s pages are split into protection groups.',
+      headline: 'A database’s volume is split into protection groups.',
       detail:
         'This fresh run will write your word to a larger database. Choose any page to see its nodes.',
       subject: {
@@ -70,9 +70,9 @@ export const prediction: Prediction = {
     claim: {},
     step: 'Nodes',
     headline: 'Each group is on six nodes. What are the others sent?',
-    detail: 'You update your row. Does its redo go to all 12 storage nodes?',
+    detail: 'Does your row’s redo go to all 12 nodes?',
     subject: {
-      parts: ['figure:holders'],
+      parts: ['nodes'],
       label: 'each group: on six storage nodes',
       phrase: 'six nodes',
     },

@@ -1,9 +1,10 @@
 /** Finds and words which storage nodes a write was sent to. */
 import type { ClusterView, GroupView } from '../../../sim/aurora/view/view.ts';
 import { millis } from '../../../sim/engine/time.ts';
-import { isDownOrDestroyed } from '../../../status/components/nodes.ts';
+import { findInstanceView, isDownOrDestroyed } from '../../../status/components/nodes.ts';
 import { capitalize, formatList, plural, spellCount, spellNumber } from '../../../text/format.ts';
 import { untilReplies } from '../pause-conditions.ts';
+import { pastInterventions } from '../prediction/observations.ts';
 import type { CaptionText, PauseCondition, QuestionMoment } from '../question.ts';
 import type { WrittenRow } from './row-location.ts';
 
@@ -22,6 +23,20 @@ export const downMembers = ({ hosts, groups }: ClusterView): readonly string[] =
     .filter(isDownOrDestroyed)
     .map(({ id }) => id)
     .filter((id) => groups.some((group) => hostsOf(group).includes(id)));
+
+export const groupsOn = ({ groups }: ClusterView, nodes: readonly string[]): readonly GroupView[] =>
+  groups.filter((group) => hostsOf(group).some((id) => nodes.includes(id)));
+
+/**
+ * Returns the instance that the latest act has killed, or else the storage nodes that are down. Once
+ * the reader writes again, it returns none.
+ */
+export function justKilled(moment: QuestionMoment): readonly string[] {
+  const act = pastInterventions(moment).at(-1)?.act;
+  if (act?.op === 'sql') return [];
+  const instance = act?.op === 'crash' && findInstanceView(moment.view, act.target);
+  return instance && isDownOrDestroyed(instance) ? [instance.id] : downMembers(moment.view);
+}
 
 /** Returns the nodes that are in none of the protection groups that the latest write has changed. */
 export function nodesSentNothing({ view, write }: QuestionMoment): readonly string[] {

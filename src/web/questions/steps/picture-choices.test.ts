@@ -74,11 +74,11 @@ describe('slowing a disk', () => {
     expect([reader.text, latencies(reader)]).toEqual(before);
   });
 
-  it('waits for the race to end', async () => {
+  it('plays MySQL’s hops while Aurora is idle, and takes no click until they end', async () => {
     const reader = await Reader.open('only-log', false);
     await reader.next();
     await reader.app.questions.guide.next(reader.step.action);
-    for (let frame = 0; frame < 30; frame++) reader.app.frames.advance(16);
+    for (let frame = 0; frame < 150; frame++) reader.app.frames.advance(16);
     expect(targetOf(reader, 'aurora disk A1').action?.reason).toBeTruthy();
   });
 });
@@ -115,6 +115,9 @@ describe('choosing a page', () => {
     await click(reader, 'page:3');
     await click(reader, 'B3');
     expect(reader.step.claim?.damagedGroups).toEqual([1, 3]);
+    expect(wiredNodes(reader)).toContain('B3');
+    await click(reader, 'R1');
+    expect(reader.app.caption().subject?.parts).toEqual(['machine:R1']);
     await reader.next();
     expect(reader.step).toMatchObject({ id: 'row.databases', isAnswered: true });
   });

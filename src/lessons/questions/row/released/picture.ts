@@ -3,7 +3,7 @@ import { findBlockedGroup } from '../../../../status/cluster/status-group.ts';
 import { partsOf } from '../../../../text/subject.ts';
 import type { ClusterChoice } from '../../cluster-renderer.ts';
 import type { QuestionMoment } from '../../question.ts';
-import { downMembers, hostsOf } from '../recipients.ts';
+import { downMembers, groupsOn, hostsOf } from '../recipients.ts';
 import { locateLastWrittenRow, type WrittenRow } from '../row-location.ts';
 import { followRow, show, showDatabases, wholeVolume } from './choices.ts';
 import { isTwelveNodeRun } from './runs.ts';
@@ -14,7 +14,7 @@ import { countRunningSegments } from './twelve-nodes.ts';
 function showOutage(moment: QuestionMoment): ClusterChoice {
   const { view } = moment;
   const down = downMembers(view);
-  const affected = view.groups.filter((group) => hostsOf(group).some((id) => down.includes(id)));
+  const affected = groupsOn(view, down);
   const noteOf = (id: string): Note => {
     const group = affected.find((each) => hostsOf(each).includes(id));
     if (!group) return { wordings: ['unaffected'], tone: 'plain' };

@@ -71,7 +71,6 @@ export const isAbout = (subject: Subject | undefined, id: string): boolean =>
 const MOVING_PARTS: readonly PartId[] = [
   'logs',
   'count',
-  'client',
   ...(['redo', 'ack', 'stream', 'read', 'gossip', 'recovery'] as const).map(
     (kind) => `messages:${kind}` as const,
   ),

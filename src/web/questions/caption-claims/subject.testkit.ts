@@ -22,9 +22,9 @@ export function findSubjectProblems(
     !encloses(rect(0, 0, scene.width, scene.height), label) && 'the label leaves the canvas',
     ...covered.map(({ id }) => `the label covers ${id}`),
     ...[...parts].map(([part, boxes], k) => {
-      // Messages that only accompany the subject may have arrived.
+      // Messages and lines that only accompany the subject do not occur in every run.
       if (boxes.length === 0)
-        return (k === 0 || !part.startsWith('messages')) && `${part} is not drawn`;
+        return (k === 0 || !/^(messages|marker)/.test(part)) && `${part} is not drawn`;
       const isCard = /^(machine|nodes)/.test(part);
       return !isCard && boxes.some((box) => overlaps(box, label)) && `the label covers ${part}`;
     }),

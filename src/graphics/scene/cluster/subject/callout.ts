@@ -29,7 +29,7 @@ interface Plate {
 
 interface Position {
   readonly box: Rect;
-  /** The pointer runs from `base`, on the plate's edge, to `tip`, on the subject's. */
+  /** The pointer leaves the plate at `base`, and runs vertically and then horizontally to `tip`. */
   readonly base: Point;
   readonly tip: Point;
   readonly cost: number;
@@ -48,12 +48,14 @@ export interface CalloutRequest {
 
 const LINE_HEIGHT = 1.22;
 /** The distances from the subject to try, in multiples of the type size. */
-const GAPS = [0.55, 0.8, 1.1, 1.5, 2, 2.5, 3, 3.7, 4.5, 5.5, 7, 9, 12];
+const GAPS = [0.55, 0.3, 0.8, 1.1, 1.5, 2, 2.5, 3, 3.7, 4.5, 5.5, 7, 9, 12];
 /** The places along an edge at which the pointer may start or end, best first. */
 const PLATE_SHARES = [0.5, 0.3, 0.7, 0.15, 0.85, 0, 1];
 const ANCHOR_SHARES = [0.5, 0.25, 0.75, 0.38, 0.62, 0.08, 0.92];
 const LINE_COUNT_COSTS = [0, 20, 60];
 const SMALL_TYPE_COST = 55;
+const BEND_OFFSETS = [1, 2, 3, -1, -2];
+const BEND_COST = 70;
 const MAX_ANCHORS = 6;
 
 /** Returns every way to break `words` into `count` lines. */
@@ -102,11 +104,28 @@ function stackedPositions({ w, h, face }: Plate, anchor: Rect, area: Rect, gap: 
   );
 }
 
+/** Returns the positions whose pointer runs beside `anchor`, and then turns toward it. */
+function bentPositions(plate: Plate, anchor: Rect, area: Rect, gap: number): readonly Position[] {
+  const { y } = center(anchor);
+  return BEND_OFFSETS.flatMap((offset) => {
+    const tip = { x: offset < 0 ? anchor.x - 1 : right(anchor) + 1, y };
+    const lane = { ...anchor, x: tip.x + offset * plate.face.size, w: 0 };
+    return stackedPositions(plate, lane, area, gap)
+      .filter(({ base }) => contains(insetRect(area, plate.face.size, 0), base))
+      .map((position) => ({
+        ...position,
+        tip,
+        cost: position.cost + BEND_COST + 14 * Math.abs(offset),
+      }));
+  });
+}
+
 const flipPoint = ({ x, y }: Point): Point => ({ x: y, y: x });
 const flip = ({ x, y, w, h }: Rect): Rect => rect(y, x, h, w);
 
 const positionsAround = (plate: Plate, anchor: Rect, area: Rect, gap: number): Position[] => [
   ...stackedPositions(plate, anchor, area, gap),
+  ...bentPositions(plate, anchor, area, gap),
   ...stackedPositions({ ...plate, w: plate.h, h: plate.w }, flip(anchor), flip(area), gap).map(
     ({ box, base, tip, cost }) => ({
       box: flip(box),
@@ -128,11 +147,13 @@ function hollowCost(card: Rect, cost: number, plate: Rect, tip: Point): number {
 function coveredCost({ box, base, tip }: Position, obstacles: readonly Obstacle[], limit: number) {
   const plate = insetRect(box, -1.5);
   const [dx, dy] = [Math.abs(tip.x - base.x), Math.abs(tip.y - base.y)];
-  const pointer = rect(Math.min(base.x, tip.x), Math.min(base.y, tip.y), dx, dy);
+  const upright = rect(base.x, Math.min(base.y, tip.y), 0, dy);
+  const level = rect(Math.min(base.x, tip.x), tip.y, dx, 0);
   let total = 0;
   for (const { box: other, cost, isHollow } of obstacles) {
     if (overlaps(plate, other)) total += isHollow ? hollowCost(other, cost, plate, tip) : cost;
-    else if (!isHollow && overlaps(pointer, other)) total += Math.min(cost, COSTS.value);
+    else if (!isHollow && (overlaps(upright, other) || overlaps(level, other)))
+      total += Math.min(cost, COSTS.value);
     if (total >= limit) break;
   }
   return total;
@@ -147,7 +168,12 @@ export function placeCallout(request: CalloutRequest, measure: MeasureText): Cal
   const edges = anchors.flatMap((box) => (box.h > area.h / 2 ? { ...box, h: 0 } : []));
   const trials = [...anchors.slice(0, MAX_ANCHORS), ...edges].flatMap((anchor, k) =>
     plates.flatMap((plate) =>
-      GAPS.map((gap) => ({ anchor, plate, gap, floor: plate.cost + 14 * gap + (k && 30 + k) })),
+      GAPS.map((gap) => ({
+        anchor,
+        plate,
+        gap,
+        floor: plate.cost + 14 * Math.abs(gap - 0.55) + (k && 60 + k),
+      })),
     ),
   );
   let best: Callout | null = null;
@@ -155,7 +181,7 @@ export function placeCallout(request: CalloutRequest, measure: MeasureText): Cal
   for (const { anchor, plate, gap, floor } of trials.sort((a, b) => a.floor - b.floor)) {
     if (floor >= limit) break;
     for (const position of positionsAround(plate, anchor, insetRect(area, 1), gap * fontPx)) {
-      if (!encloses(area, position.box)) continue;
+      if (floor + position.cost >= limit || !encloses(area, position.box)) continue;
       const cost = floor + position.cost + coveredCost(position, obstacles, limit - floor);
       if (cost < limit) [best, limit] = [{ ...plate, ...position }, cost];
     }
@@ -165,7 +191,8 @@ export function placeCallout(request: CalloutRequest, measure: MeasureText): Cal
 
 export function drawCallout(pen: Pen, { box, base, tip, lines, face }: Callout): void {
   const { text: fill, stage } = pen.colors;
-  const [dx, dy] = [Math.sign(tip.x - base.x), Math.sign(tip.y - base.y)];
+  const dy = Math.sign(tip.y - base.y);
+  const dx = dy === 0 ? Math.sign(tip.x - base.x) : 0;
   const length = Math.hypot(tip.x - base.x, tip.y - base.y);
   const half = face.size * 0.45;
   const hasStem = length > face.size * 1.1;
@@ -178,7 +205,10 @@ export function drawCallout(pen: Pen, { box, base, tip, lines, face }: Callout):
     const corners = [...at(-1, -half), ...at(hasStem ? half : length, 0), ...at(-1, half)];
     pen.poly('pointer', 'label', corners, { fill }, true);
     if (hasStem) {
-      pen.lines('stem', 'label', [base.x, base.y, tip.x, tip.y], { stroke: fill, width: half / 4 });
+      pen.poly('stem', 'label', [base.x, base.y, base.x, tip.y, tip.x, tip.y], {
+        stroke: fill,
+        width: half / 4,
+      });
       pen.circle('tip', 'label', tip.x, tip.y, half / 2, { fill });
     }
     const { x, y } = center(box);

@@ -16,13 +16,19 @@ export interface ShownSubject {
 
 export type ItemTest = (item: DisplayItem) => boolean;
 
+/** A log or a record is small, so a subject in only one or two rows takes their outlines too. */
+function cardSelectors(parts: readonly PartId[]): readonly Selector[] {
+  const ids = parts.flatMap((part) => /^(?:log|record):(.*)/.exec(part)?.[1] ?? []);
+  return new Set(ids).size > 2 ? [] : ids.map((owner) => ({ owner, names: /^plate/ }));
+}
+
 export function createSubjectTest(
   model: ClusterModel,
   parts: readonly PartId[],
   actors: readonly DisplayItem[],
 ): ItemTest {
   const selectors = group(
-    parts.flatMap((part) => selectorsOf(model, part)),
+    parts.flatMap((part) => selectorsOf(model, part)).concat(cardSelectors(parts)),
     ({ owner }) => owner,
   );
   const isNamed: ItemTest = (item) =>
@@ -50,12 +56,13 @@ export function createPartFinder(
 ) {
   const byOwner = group(items, ownerOf);
   const locate = ({ owner, names, anchor, box }: Selector): Rect | [] => {
-    if (box) return boxes[box] ?? [];
+    const fallback: Rect | [] = boxes[box ?? ''] ?? [];
+    if (box && !anchor) return fallback;
     if (anchor === null) return [];
     const found = byOwner
       .get(owner)
       ?.filter((item) => [names, anchor].every((each) => !each || each.test(nameOf(item))));
-    return found?.length ? insetRect(unionOf(found.map(anchorBounds)), -1) : [];
+    return found?.length ? insetRect(unionOf(found.map(anchorBounds)), -1) : fallback;
   };
   return function find(part: PartId): readonly Rect[] {
     const found = selectorsOf(model, part).flatMap(locate);

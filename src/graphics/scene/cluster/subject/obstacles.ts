@@ -26,6 +26,7 @@ export const COSTS = {
 const ROLE_COSTS: Partial<Record<ItemRole, number>> = { seal: COSTS.name, ruler: COSTS.heading };
 
 function textCost({ id, of }: DisplayItem): number {
+  if (id.startsWith('seat')) return COSTS.name;
   if (of === 'headings') return COSTS.heading;
   if (/\.(client-)?name$/.test(id)) return COSTS.name;
   return id.endsWith('-value') ? COSTS.value : COSTS.text;
@@ -46,7 +47,7 @@ export function obstaclesOf(item: DisplayItem, isSubject: boolean): readonly Obs
   if (kind === 'hatch' || ['tail', 'sector', 'state', 'light', 'edge'].includes(role)) return [];
   const box = boundsOf(item);
   if (role === 'band') return [{ box, cost: COSTS.heading, isHollow: true }];
-  if (role === 'frame') return [{ box, cost: COSTS.edge, isHollow: true }];
+  if (role === 'frame') return [{ box, cost: COSTS.edge * Math.sqrt(weight), isHollow: true }];
   // A message in flight is a button too, because a click drops it.
   if (role === 'icon' || role === 'flight')
     return [{ box: insetRect(box, -2), cost: COSTS.button }];

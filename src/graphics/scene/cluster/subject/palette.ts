@@ -16,6 +16,7 @@ function blend(color: string, ground: string, ratio: number): string {
 function quietFill(fill: string, colors: SceneColors): string {
   const { card, surface, zone, raised, stage, record, redo, dark } = colors;
   if ([card, surface, zone, raised, stage].includes(fill)) return fill;
+  if (fill === colors.text) return colors.lineStrong;
   return blend(fill, card, fill === record ? 0.4 : fill === redo && !dark ? 0.7 : 0.82);
 }
 
@@ -50,7 +51,11 @@ export function quiet(item: DisplayItem, colors: SceneColors): DisplayItem {
 function strongShape(item: RectItem | PolyItem, colors: SceneColors, scale: number): DisplayItem {
   const { text, lineStrong, pageStroke, record } = colors;
   const { kind, role, fill, stroke } = item;
-  const outlined = (ink: string) => ({ ...item, stroke: ink, width: 2.25 * scale });
+  const outlined = (ink: string) => ({
+    ...item,
+    stroke: ink,
+    width: Math.min(2.5 * scale, 1.7 * (item.width ?? scale)),
+  });
   if (!stroke)
     return role === 'pip' && fill === record
       ? { ...item, fill: blend(record, lineStrong, 0.5) }

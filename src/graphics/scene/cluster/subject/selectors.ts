@@ -11,7 +11,7 @@ export interface Selector {
   readonly names?: RegExp | undefined;
   /** The names of the items at which a label points. Null keeps the color, but takes no label. */
   readonly anchor?: RegExp | null;
-  /** The key of the picture's box at which a label points instead. */
+  /** The key of the picture's box at which a label points if `anchor` finds nothing. */
   readonly box?: string;
 }
 
@@ -34,7 +34,7 @@ const INSIDE: Readonly<Record<string, Omit<Selector, 'owner'>>> = {
   queue: { names: /^queue/ },
   log: { names: /^(log|record|lsn|worked|stem|change|ribbon)/, anchor: /^(log|record|lsn)/ },
   record: { names: /^(logged|queued|record)/ },
-  cache: { names: /^(cached|page)/ },
+  cache: { names: /^(cached|page|built)/ },
   'stored page': { names: /^(stored|version|page|coalescing)/ },
   'built page': { names: /^(built|cached-row|base|ribbon|stem|change)/, anchor: /^(built|cached)/ },
 };
@@ -49,8 +49,21 @@ const LOG_NAMES = /^(log|record|missing|scl|gossip|rebuil|applied|arrow|cop)/;
 const UNFOLLOWED_MARKS: readonly RecordMark[] = ['none', 'earlier', 'collected'];
 
 const along = (owner: string, names?: RegExp): Selector => ({ owner, names, anchor: null });
-const inside = (name: string): Selector => ({ owner: 'inside', ...INSIDE[name] });
 const nodesOf = ({ zones }: ClusterModel) => zones.flatMap(({ nodes }) => nodes);
+
+function inside({ opened }: ClusterModel, name: string): Selector {
+  const [owner, interior] = ['inside', opened?.interior];
+  if (interior?.kind !== 'node') return { owner, ...INSIDE[name === 'queue' ? 'log' : name] };
+  const page = interior.row?.page ?? interior.lastRun?.page;
+  if (name === 'stored page' && page != null)
+    return {
+      owner,
+      names: new RegExp(`^(stored|coalescing|(version|lane)-${page}\\b)`),
+      anchor: /^(stored|version)/,
+    };
+  const hasQueued = interior.queuedColumns.length > 0 || interior.row?.queued;
+  return { owner, ...INSIDE[name], ...(name === 'queue' && hasQueued && { anchor: /^queued/ }) };
+}
 
 function recordSelector(model: ClusterModel, id: string): Selector {
   const { columns, valueRecord } = model.log;
@@ -85,12 +98,17 @@ function machineSelectors(model: ClusterModel, kind: string, id: string): readon
       return [{ owner: `wire:${model.writerId}-${id}`, anchor: /^wire/ }];
     case 'page':
       return isOpen
-        ? [inside('stored page')]
+        ? [inside(model, 'stored page')]
         : [{ owner: id, names: /^(page|old|activity|bytes)/, anchor: /^page(-\d+)?$/ }];
     case 'log':
-      return [isOpen ? inside(kind) : { owner: id, names: LOG_NAMES, box: `log:${id}` }, ...copies];
+      return [
+        isOpen
+          ? inside(model, kind)
+          : { owner: id, names: LOG_NAMES, anchor: /^record/, box: `log:${id}` },
+        ...copies,
+      ];
     default:
-      return [isOpen ? inside(kind) : recordSelector(model, id), ...copies];
+      return [isOpen ? inside(model, kind) : recordSelector(model, id), ...copies];
   }
 }
 
@@ -106,7 +124,7 @@ export function selectorsOf(model: ClusterModel, part: PartId): readonly Selecto
     case 'client':
       return [{ owner: 'clients', anchor: /^(client|news|request)/ }];
     case 'count':
-      return [{ owner: 'group', anchor: /^(outline|needed)/ }];
+      return [{ owner: 'group', anchor: /^outline/ }];
     case 'zone': {
       const { nodes = [], instances = [] } = model.zones.find(({ az }) => az === id) ?? {};
       return [{ owner: part }, ...[...nodes, ...instances].map((each) => along(each.id))];
@@ -130,7 +148,7 @@ export function selectorsOf(model: ClusterModel, part: PartId): readonly Selecto
     case 'message':
       return model.flights.filter((flight) => String(flight.id) === id).flatMap(flightSelectors);
     case 'inside':
-      return [inside(id)];
+      return [inside(model, id)];
     case 'figure':
       return [{ owner: id, box: id }];
     default:

@@ -3,14 +3,15 @@
  * quiet, and the label takes the place that covers the least.
  */
 import type { ClusterModel } from '../../../../analysis/cluster-model/model.ts';
-import type { PartId, Subject } from '../../../../text/subject.ts';
+import type { Subject } from '../../../../text/subject.ts';
 import type { DisplayItem, MeasureText, Rect, Scene } from '../../drawing/display-list.ts';
-import { rect } from '../../drawing/geometry.ts';
+import { encloses, rect } from '../../drawing/geometry.ts';
 import { createMemo } from '../../drawing/memo.ts';
 import { Pen } from '../../drawing/pen.ts';
 import { isDeepEqual } from '../../drawing/same-items.ts';
 import { type SceneColors, sceneColors } from '../../theme/scene-colors.ts';
 import type { ClusterDisplay, ClusterViewport, Ring } from '../display.ts';
+import { boundsOf } from './bounds.ts';
 import {
   type Callout,
   calloutFontPx,
@@ -44,11 +45,19 @@ interface Painted {
   restyle(items: Items): Items;
 }
 
-/** The labels of messages and wires. The model has already lost the machines' notes. */
-const NOTE_ID = /^(\d+\.tag|wire:.*\.label)/;
+/** Matches the labels of wires, absent pages and routine messages. The model drops the other notes. */
+function createNoteTest({ flights, zones }: ClusterModel): ItemTest {
+  const failed = flights.filter(({ lost, kind }) => lost !== null || kind === 'refusal');
+  const caching = zones.flatMap(({ instances }) =>
+    instances.filter(({ memory }) => memory?.cached),
+  );
+  const exempt = new Set([...failed, ...caching].map(({ id }) => String(id)));
+  return ({ id, of = '' }) =>
+    /^\d+\.tag|^wire:.*\.label|\.(activity|page-name)/.test(id) && !exempt.has(of);
+}
 
-/** Records scroll during playback, so the label stays at their log. */
-const steadyPart = (part: PartId) => part.replace(/^record/, 'log') as PartId;
+/** Records scroll during playback, so a label then points at their whole log. */
+const isSteady: ItemTest = ({ id }) => !id.includes('.record-');
 
 /** Paints the subjects of one layout in one style. */
 export class SubjectPainter {
@@ -91,10 +100,16 @@ export class SubjectPainter {
         /^(machine|nodes)/.test(part) ? [] : boxes.map((box) => ({ box, cost: COSTS.subject })),
       ),
     ];
+    const anchors = anchorsOf(parts);
+    // The space between rows is too low for a label, so it may point at the subject's row instead.
+    const rows = items
+      .filter((item) => item.role === 'frame' && isSubject(item))
+      .map(boundsOf)
+      .filter((card) => anchors[0] && encloses(card, anchors[0]));
     const fontPx = calloutFontPx(widthPx, this.#scale);
     const bounds = rect(2, area.y, widthPx - 4, area.h + 2);
     return placeCallout(
-      { label, anchors: anchorsOf(parts), obstacles, area: bounds, fontPx },
+      { label, anchors: [...anchors, ...rows], obstacles, area: bounds, fontPx },
       this.#measure,
     );
   }
@@ -116,19 +131,20 @@ export class SubjectPainter {
   ): Painted {
     const { model, ground, actors, front, boxes } = frame;
     const isSubject = createSubjectTest(model, ids, actors);
-    const failed = model.flights.filter(({ lost, kind }) => lost !== null || kind === 'refusal');
-    const isKept: ItemTest = (item) =>
-      !NOTE_ID.test(item.id) || isSubject(item) || failed.some(({ id }) => String(id) === item.of);
+    const isNote = createNoteTest(model);
+    const isKept: ItemTest = (item) => !isNote(item) || isSubject(item);
     const still = (isPlaying ? actors : [...actors, ...front]).filter(isKept);
-    const find = createPartFinder(model, still, boxes);
-    const parts = new Map(
-      label ? ids.map((id) => [id, find(isPlaying ? steadyPart(id) : id)]) : [],
-    );
+    const find = createPartFinder(model, isPlaying ? still.filter(isSteady) : still, boxes);
+    const parts = new Map(label ? ids.map((id) => [id, find(id)]) : []);
     // During playback, the label moves only if its subject does.
     const callout = this.#callout(
       [label, isPlaying ? JSON.stringify(anchorsOf(parts)) : frame],
       () => (label ? this.#place(label, parts, [...ground, ...still], isSubject) : null),
     );
+    const shown = { parts, label: callout?.box ?? null };
+    // The user may have closed the machine that holds the subject.
+    if (label && !callout && !isPlaying)
+      return { actors, overlay: [], shown, restyle: (items) => items };
     // An opened machine stays in full color unless the subject is one of its parts.
     const isInside = actors.some((item) => item.of === 'inside' && isSubject(item));
     const isChosen: ItemTest = ({ of, id }) =>
@@ -151,7 +167,7 @@ export class SubjectPainter {
     return {
       actors: previous && isDeepEqual(previous.actors, restyled) ? previous.actors : restyled,
       overlay: this.#drawOverlay(parts, callout),
-      shown: { parts, label: callout?.box ?? null },
+      shown,
       restyle,
     };
   }

@@ -113,7 +113,7 @@ export const STORAGE_NODE_CHAPTER: Chapter = {
         detail:
           'B3’s disk write took {disk}. The records are in its log, but no page has changed, in memory or on disk.',
         subject: {
-          parts: ['inside:log', 'count'],
+          parts: ['inside:log'],
           label: 'in the log: enough to commit',
           phrase: 'in its log',
         },

@@ -52,9 +52,10 @@ function killBox(place: MachinePlace): Rect {
       (power?.x ?? right(name)) + 18 - box.x,
       Math.max(name.h, Math.min(TOUCH_PX, box.h / 5)),
     );
-  const lensX = magnifierBox(place)?.x ?? right(box);
+  const lens = magnifierBox(place);
   // On a narrow card, the magnifier would otherwise cover the middle of the button.
-  return kind === 'node' || lensX <= box.x + box.w / 2 ? { ...box, w: lensX - box.x } : box;
+  const endsAtLens = lens && (kind === 'node' || contains(insetRect(lens, -1), center(box)));
+  return endsAtLens ? { ...box, w: lens.x - box.x } : box;
 }
 
 const zoneBox = (place: ZonePlace): Rect => ({

@@ -16,8 +16,9 @@ function blend(color: string, ground: string, ratio: number): string {
 function quietFill(fill: string, colors: SceneColors): string {
   const { card, surface, zone, raised, stage, record, redo, dark } = colors;
   if ([card, surface, zone, raised, stage].includes(fill)) return fill;
+  if (fill === colors.fail) return blend(fill, card, 0.86);
   if (fill === colors.text) return colors.lineStrong;
-  return blend(fill, card, fill === record ? 0.4 : fill === redo && !dark ? 0.7 : 0.82);
+  return blend(fill, card, fill === record ? 0.4 : fill === redo && !dark ? 0.73 : 0.82);
 }
 
 function quietStroke(stroke: string, { role }: DisplayItem, colors: SceneColors): string {

@@ -65,6 +65,12 @@ function inside({ opened }: ClusterModel, name: string): Selector {
   return { owner, ...INSIDE[name], ...(name === 'queue' && hasQueued && { anchor: /^queued/ }) };
 }
 
+/** What a dead node stores would outshine its failure. */
+const cardNames = (model: ClusterModel, id: string): RegExp | undefined =>
+  nodesOf(model).some((node) => node.id === id && node.health === 'down')
+    ? /^(plate|name|state)/
+    : undefined;
+
 function recordSelector(model: ClusterModel, id: string): Selector {
   const { columns, valueRecord } = model.log;
   const { marks, gossip } = nodesOf(model).find((node) => node.id === id) ?? {};
@@ -91,7 +97,7 @@ function machineSelectors(model: ClusterModel, kind: string, id: string): readon
   );
   switch (kind) {
     case 'machine':
-      return [{ owner: id, box: id }, ...copies];
+      return [{ owner: id, names: cardNames(model, id), box: id }, ...copies];
     case 'power':
       return [id, `zone:${id}`].map((owner) => ({ owner, names: /^icon-power/ }));
     case 'wire':
@@ -127,7 +133,10 @@ export function selectorsOf(model: ClusterModel, part: PartId): readonly Selecto
       return [{ owner: 'group', anchor: /^outline/ }];
     case 'zone': {
       const { nodes = [], instances = [] } = model.zones.find(({ az }) => az === id) ?? {};
-      return [{ owner: part }, ...[...nodes, ...instances].map((each) => along(each.id))];
+      return [
+        { owner: part },
+        ...[...nodes, ...instances].map((each) => along(each.id, cardNames(model, each.id))),
+      ];
     }
     case 'segment':
       return nodesOf(model)

@@ -5,7 +5,7 @@
 import type { ClusterModel } from '../../../../analysis/cluster-model/model.ts';
 import type { Subject } from '../../../../text/subject.ts';
 import type { DisplayItem, MeasureText, Rect, Scene } from '../../drawing/display-list.ts';
-import { encloses, rect } from '../../drawing/geometry.ts';
+import { clamp, encloses, rect } from '../../drawing/geometry.ts';
 import { createMemo } from '../../drawing/memo.ts';
 import { Pen } from '../../drawing/pen.ts';
 import { isDeepEqual } from '../../drawing/same-items.ts';
@@ -107,7 +107,8 @@ export class SubjectPainter {
       .map(boundsOf)
       .filter((card) => anchors[0] && encloses(card, anchors[0]));
     const fontPx = calloutFontPx(widthPx, this.#scale);
-    const bounds = rect(2, area.y, widthPx - 4, area.h + 2);
+    const marginPx = clamp(area.x / 2, 2, 6);
+    const bounds = rect(marginPx, area.y, widthPx - 2 * marginPx, area.h + 2);
     return placeCallout(
       { label, anchors: [...anchors, ...rows], obstacles, area: bounds, fontPx },
       this.#measure,

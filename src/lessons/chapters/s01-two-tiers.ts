@@ -18,8 +18,8 @@ export const TWO_TIERS_CHAPTER: Chapter = {
         detail:
           'The instances handle SQL, transactions, and locks. The [[storage nodes|node]] keep the data.',
         subject: {
-          parts: ['machine:W', 'machine:R1', 'machine:R2'],
-          label: 'instances: SQL. Storage: data',
+          parts: ['machine:W'],
+          label: 'instances run SQL, storage keeps data',
           phrase: 'two tiers',
         },
         more: 'Only the [[writer]] can change data. The two [[read replicas|replica]], R1 and R2, serve read-only queries. Data is divided into fixed-size [[pages|page]].',

@@ -19,7 +19,7 @@ export const SQL_TO_REDO_CHAPTER: Chapter = {
         detail:
           'One adds the row, one records how to roll it back, and one commits. They travel to storage together, in a [[batch]].',
         subject: {
-          parts: ['machine:W', 'inside:queue'],
+          parts: ['record:W', 'machine:W'],
           label: 'one INSERT, three redo records',
           phrase: 'One INSERT',
         },

@@ -78,7 +78,7 @@ export const REPLICAS_CHAPTER: Chapter = {
           label: 'R1 was behind: no row',
           phrase: 'slightly behind',
         },
-        claim: { valueRead: null, showsText: ['get order 7', 'read no row'] },
+        claim: { valueRead: null, showsText: ['get order #7', 'read no row'] },
         more: 'A replica answers from its [[read view|read point]], a consistent snapshot from slightly in the past. So a committed write is not immediately visible there (SIGMOD 2018, §3.4). An application that must see its own writes should read from the writer.',
       },
       placeholders: { rows: { of: R1_REPLIED, field: 'rows', as: 'number' } },
@@ -197,7 +197,7 @@ export const REPLICAS_CHAPTER: Chapter = {
           label: 'page read from shared storage',
           phrase: 'read the page',
         },
-        claim: { valueRead: 'pot', showsText: ['get order 2000', 'read “pot”'] },
+        claim: { valueRead: 'pot', showsText: ['get order #2000', 'read “pot”'] },
         more: 'The [[segment]] was {segment}. Replicas receive no acks, so in Redoscope they try the nearest segment, which refuses if it is behind. Aurora’s method is not published.',
       },
       placeholders: {

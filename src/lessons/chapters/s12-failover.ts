@@ -69,6 +69,8 @@ export const FAILOVER_CHAPTER: Chapter = {
       title: 'Recovery',
       intro: {
         ...TAKEOVER.caption({ writer: 'R1', isRestart: false }),
+        // The order to take over is still on its way to R1.
+        claim: { hasWriter: false, notDown: ['R1'] },
         detail:
           'It runs [[crash recovery|recovery]], as a restarted writer would. Its [[buffer cache]] holds only the pages that its clients have read so far.',
         more: 'R1 raises the [[epoch]], queries a [[read quorum]] (3 of 6 segments) in every protection group, and computes the [[volume durable LSN (VDL)|VDL]]. Then it truncates the log above the VDL and opens the volume.',

@@ -129,7 +129,7 @@ export const EVICTION_RULE_CHAPTER: Chapter = {
         detail:
           'Storage cannot serve that change yet. This violates an [[invariant]], a rule that must hold after every event.',
         subject: { parts: ['inside:cache'], label: 'page 6 evicted too early', phrase: 'page 6' },
-        claim: { readRows: 1, isClientWaiting: false, showsText: ['get order 2100'] },
+        claim: { readRows: 1, isClientWaiting: false, showsText: ['get order #2100'] },
         more: 'The checker reports invariant I18: an evicted page must have no changes above the VDL.',
       },
       claims: [

@@ -55,7 +55,11 @@ export const LOG_END: Step<{ writer: string }, 'recovery'> = {
     detail:
       'A read quorum of nodes has replied. Recovery keeps the longest gap-free log among them.',
     claim: { recovering: writer },
-    subject: { parts: ['logs', 'count'], label: 'end of the log found', phrase: 'the log ends' },
+    subject: {
+      parts: ['count', 'logs'],
+      label: 'replies show where the log ends',
+      phrase: 'the log ends',
+    },
   }),
 };
 

@@ -27,7 +27,14 @@ export const WRITES_CONTINUE: Step<
     detail: `The write quorum is ${writeQuorum} of ${copies}.`,
     claim: { liveSegments: left, canWrite: true, writeQuorum, ...(zone && { zoneDown: zone }) },
     subject: {
-      parts: ['count', 'client', 'messages:redo', 'messages:ack', ...partsOf('machine', failed)],
+      parts: [
+        'count',
+        'client',
+        'records',
+        'messages:redo',
+        'messages:ack',
+        ...partsOf('machine', failed),
+      ],
       label: `${left} left: writes continue`,
       phrase: 'writes continue',
     },

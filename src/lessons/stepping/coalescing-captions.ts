@@ -83,7 +83,19 @@ function stageCaption(moment: CoalescingMoment): StepCaption {
   const storedValue = { node: host, page: change.page, value };
   const discarded = { node: host, lsn: change.lsn };
   const row = describeRowValue(value);
-  const merged = COALESCED.caption(storedValue);
+  const caption = COALESCED.caption(storedValue);
+  const isEverywhere = segmentsWithPage(change, group).length === group.segments.length;
+  const merged: StepCaption = isEverywhere
+    ? {
+        ...caption,
+        headline: `Later, ${nameChange(request.write)} reaches the pages on disk.`,
+        subject: {
+          parts: ['pages'],
+          label: 'pages on disk: updated at last',
+          phrase: 'the pages on disk',
+        },
+      }
+    : caption;
   if (moment.isStuck)
     return {
       id: 'coalescing.keeps-record',

@@ -37,9 +37,9 @@ export function latestRecordTargets(
       const [w, h] = [MIN_TARGET_PX * scale, Math.max(MIN_TARGET_PX, box.h)];
       const name = `Show where ${id} got its latest redo record`;
       const bounds = { x: centerX - w / 2, y: box.y + (box.h - h) / 2, w, h };
-      // In a small row, a tap in the middle is meant to kill the node.
+      // In a small row, a tap in the middle is meant to kill the node, so the target moves aside.
       const kill = hitTargets.find((target) => target.id === id);
-      if (kill && contains(bounds, center(kill))) return [];
+      if (kill && contains(bounds, center(kill))) bounds.x = center(kill).x + w / 2;
       return { id: LOG_TARGET_PREFIX + id, name, entity: null, lsn, ...bounds };
     });
 }

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { RunSource } from '../../../analysis/cluster-model/run-source.testkit.ts';
+import { rowChangeOf } from '../../../analysis/history/row/row-change.ts';
 import { center, contains } from '../../../graphics/scene/drawing/geometry.ts';
 import { createHomeRun, HOME_START_POSITION } from '../../../scenario/home-run.ts';
 import { endOfInstant } from '../../../sim/engine/time.ts';
@@ -80,7 +81,7 @@ it.each([
     screen.presenter.showRecordOrigin(record!.id, record!.lsn!);
     expect(screen.seen()).toMatchObject({
       id: 'origin.writer',
-      claim: { received: { node: 'A1', lsn: screen.write().commitLsn } },
+      claim: { received: { node: 'A1', lsn: rowChangeOf(screen.write())?.lsn } },
     });
   },
 );

@@ -128,7 +128,7 @@ it('starts a question afresh after a reset', async () => {
   app.store.getState().markQuestionSeen('zone');
   app.store.getState().openCourse();
   app.store.getState().resetProgress();
-  expect(nextQuestion(app.store.getState())).toBe('write');
+  expect(nextQuestion(app.store.getState())).toBe('your-write');
   await courseRow(app, questionRowOf('zone')!).question.open();
   expect(app.player.run()).toEqual(opening);
 });

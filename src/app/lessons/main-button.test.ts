@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest';
 import { CHAPTERS } from '../../lessons/chapters/chapters.ts';
-import { isStoryPart } from '../../lessons/course/story.ts';
 import { PUZZLES } from '../../lessons/puzzles/puzzles.ts';
 import { lessonScreenOf, PRACTICE_NAMES } from '../../lessons/questions/names.ts';
 import { QUESTIONS } from '../../lessons/questions/table.ts';
@@ -32,8 +31,7 @@ it.each([
 ])('the main button alone finishes %s, answers nothing, and leads on', async (link) => {
   const lesson = await openLesson(link);
   const { lessons, questions, practice, store } = lesson.app;
-  const canGoBack = isStoryPart(store.getState().lesson);
-  expect(lessons.bar()).toMatchObject({ index: 0, canGoBack, leadsOn: false });
+  expect(lessons.bar()).toMatchObject({ index: 0, canGoBack: false, leadsOn: false });
   await pressToEnd(lesson);
   expect(lessons.progress()).toBe('finished');
   const { choice, followUp } = questions.guide.state;

@@ -35,6 +35,6 @@ export function stepBarOf({ nextLabel, ...place }: LessonPlace, deps: LessonDeps
     story,
     mainLabel: nextLabel ?? sequelOf(deps).label,
     leadsOn: nextLabel === null && !staysInChapter(1) && !deps.practice.current(),
-    canGoBack: place.canGoBack || staysInChapter(-1) || story !== null,
+    canGoBack: place.canGoBack || staysInChapter(-1),
   };
 }

@@ -73,8 +73,12 @@ describe('Forward in a tour', () => {
     expect(await finishMoment(read, 0)).toEqual(['s04.receive', 'finished']);
   });
 
-  it('reaches the verdicts of all questions', { timeout: 120_000 }, async () => {
-    const questions = QUESTIONS.map((_, i) => `#q=${i + 1}`);
+  it('reaches the verdicts of all questions that ask for a prediction', {
+    timeout: 120_000,
+  }, async () => {
+    const questions = QUESTIONS.flatMap(({ name }, i) =>
+      name === 'failures' || name === 'sooner' ? [] : `#q=${i + 1}`,
+    );
     const tour = await openTour([...questions, QUORUM_PROBLEM]);
     for (const link of questions)
       expect(['right', 'possible', 'wrong'], link).toContain(await tour.reachVerdict());

@@ -38,14 +38,15 @@ export function LessonBar({ model }: { readonly model?: StepBarModel }) {
     const exitLabel = page.practice.current() ? 'Back to the question' : 'All questions';
     bar.renderMain({ label: isDisabled ? 'Finished' : mainLabel, isQuiet: reveals, isDisabled });
     bar.mainButton.dataset['answered'] = String(leadsOn);
+    const story = isEmbedded ? null : shown.story;
     stepBar.render({
       items: steps.map((label, i) => ({
         label,
         state: i <= index ? 'reached' : 'ahead',
         isCurrent: i === index,
       })),
-      story: isEmbedded ? null : shown.story,
-      canGoBack,
+      story,
+      canGoBack: canGoBack || Boolean(story),
       exitLabel: isEmbedded ? null : exitLabel,
     });
   });

@@ -104,3 +104,17 @@ it('the word survives a reload on any screen, and a link carries it before it is
     expect(friend.app.questions.moment().word).toBe('a&b #é');
   }
 });
+
+it('a presentation goes on from its kills to the first part, with every node up', async () => {
+  const { app } = await createTestApp({ hash: '#q=home&hall', reducedMotion: true });
+  const group = () => app.player.view().groups[0]!;
+  const healthyAtStep = new Promise((resolve) => {
+    app.lessons.firstScreenSteps = createFirstScreenSteps(app, () => ({
+      step: () => resolve(group().healthy),
+      isReadyToAdvance: () => !group().writesOk,
+    }));
+  });
+  for (let k = 0; k < 4; k++) await app.lessons.move(1);
+  expect(await healthyAtStep).toBe(6);
+  expect(app.store.getState()).toMatchObject({ lesson: 'copies', presenting: true });
+});

@@ -14,13 +14,13 @@ function hasFinished({ player, playing: { stepper, stepSelection } }: AppService
 
 /**
  * Forward steps through a write, and then leads to the story's next part. In a presentation that is not
- * stepping, it kills storage nodes until writes stop.
+ * stepping, it kills storage nodes until writes stop, and then starts the story on a fresh run.
  */
 export function createFirstScreenSteps(
   app: AppServices,
   page: () => Pick<LandingPage, 'step' | 'isReadyToAdvance'>,
 ): Steps {
-  const { player, playing, store } = app;
+  const { player, playing, store, questions } = app;
   const recordProgress = (): void => {
     if (playing.stepper.isActive() && hasFinished(app))
       store.getState().markQuestionSeen('your-write');
@@ -37,9 +37,10 @@ export function createFirstScreenSteps(
   };
   return {
     next() {
-      if (isKilling()) return killNext();
       if (hasFinished(app)) return false;
-      page().step(1);
+      if (!isKilling()) page().step(1);
+      else if (!killNext())
+        void questions.start('your-write', null, true).then(() => page().step(1));
       return true;
     },
     previous() {

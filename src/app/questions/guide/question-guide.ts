@@ -21,20 +21,15 @@ import { undoAndReturn } from '../../run/undo-and-return.ts';
 import { countPresetInterventions } from '../runner/question-openings.ts';
 import { guideMachine } from './guide-machine.ts';
 import { type GuideState, type PastStep, START_STATE } from './guide-state.ts';
-import { actionOf, captionOrStatus, type GuideStep, UNDO_OWN_ACTS } from './guide-step.ts';
+import { actionOf, type GuideStep, UNDO_OWN_ACTS } from './guide-step.ts';
 import { type RewindDeps, reopen, replayFirstRun, replayStops, rewindTo } from './rewind.ts';
+import { exitBy, isStuckAt, type StepExit, trailToFirstStray } from './trail.ts';
 import { isFollowUpDue, judge, type Verdict } from './verdict.ts';
 
 interface QuestionGuideDeps extends RewindDeps {
   /** Called once for each prediction that the reader made here, when the run has decided it. */
   onVerdict(prediction: Prediction, verdict: Verdict): void;
 }
-
-/** How the reader leaves a step. */
-type StepExit = Pick<PastStep, 'leftRun' | 'hasStrayed' | 'waitedAt'>;
-
-/** After this many waits that change nothing, the main button offers the way back. */
-const MAX_FUTILE_WAITS = 3;
 
 const NEXT_STEP: QuestionAction = { label: 'Next step' };
 
@@ -181,7 +176,7 @@ export class QuestionGuide {
     }
     const caption = leadIn ? this.#withDrop({ ...leadIn, action: NEXT_STEP }) : runner.caption();
     const canReturn = !this.#deps.question()?.chapter && this.#deps.player.state() === 'paused';
-    const isStuck = this.#isStuckAt({ moment, caption });
+    const isStuck = isStuckAt(this.#state.trail, { moment, caption });
     return this.#withVerdict({ canReturn, isStuck, moment, caption, index });
   }
 
@@ -260,7 +255,7 @@ export class QuestionGuide {
         followUp: choice ?? 'skipped',
         judgedAt: [this.#state.judgedAt[0], ''],
       } as const;
-      return this.#moveOn(() => test && runner.runAction(test), change, this.#exitBy(test));
+      return this.#moveOn(() => test && runner.runAction(test), change, exitBy(test, this.step()));
     }
     // The prompt replaces the opening caption, so a choice normally runs that caption's action at
     // once. The caption is still shown if it has controls, or if the reader has already acted.
@@ -287,7 +282,7 @@ export class QuestionGuide {
     if (this.#leadInIndex() < this.#leadIns().length) return this.#moveLeadIn(1);
     if (this.#asked()) return this.choose(null);
     if (action === UNDO_OWN_ACTS) return this.#undoOwnActs();
-    if (action) await this.#moveOn(() => runner.runAction(action), {}, this.#exitBy(action));
+    if (action) await this.#moveOn(() => runner.runAction(action), {}, exitBy(action, this.step()));
   }
 
   /** Applies the reader's own act. While a prediction is being asked for, time does not advance. */
@@ -307,10 +302,8 @@ export class QuestionGuide {
 
   /** Returns to the step at which the reader first strayed or, if that is unknown, to the start. */
   async #undoOwnActs(): Promise<void> {
-    const trail = this.#earlierSteps();
-    const index = trail.findIndex(({ hasStrayed }) => hasStrayed);
-    const isInThisRun = index >= 0 && !trail.slice(index).some(({ leftRun }) => leftRun);
-    if (isInThisRun) return this.#backTo(trail.slice(0, index + 1));
+    const trail = trailToFirstStray(this.#earlierSteps());
+    if (trail) return this.#backTo(trail);
     const { runner, question } = this.#deps;
     const startsOver = question()?.opening(undefined, runner.moment().word);
     if (startsOver) await runner.runAction({ ...UNDO_OWN_ACTS, startsOver });
@@ -379,19 +372,6 @@ export class QuestionGuide {
       return order < 0 || (order === 0 && (isAsking || this.#held !== null));
     };
     return trail.slice(0, trail.findLastIndex(isEarlier) + 1);
-  }
-
-  #exitBy(action: QuestionAction | undefined): StepExit {
-    if (action?.opensRun) return { leftRun: this.#deps.player.run() };
-    const waitedAt = !action?.acts?.length && captionOrStatus(this.step())?.headline;
-    return waitedAt ? { waitedAt } : {};
-  }
-
-  #isStuckAt(step: Pick<GuideStep, 'caption' | 'moment'>): boolean {
-    const waits = this.#state.trail
-      .slice(-MAX_FUTILE_WAITS)
-      .filter(({ waitedAt }) => waitedAt && waitedAt === captionOrStatus(step)?.headline);
-    return waits.length === MAX_FUTILE_WAITS;
   }
 
   #trailToHere(exit: StepExit): readonly PastStep[] {

@@ -13,7 +13,7 @@ export function canvasInWindow(width: number, height: number) {
     const column = Math.min(0.4 * width, clamp(256, 0.24 * width, 432));
     return { widthPx: Math.round(width - column), heightPx: Math.round(0.99 * height - header) };
   }
-  const [page, caption] = height < 500 ? [640, 176] : [height, clamp(120, 0.34 * height - 72, 224)];
+  const [page, caption] = height < 500 ? [640, 176] : [height, clamp(136, 0.34 * height - 80, 224)];
   const bar = (isRoomy ? 63 : 59) + 0.02 * width;
   return { widthPx: width, heightPx: Math.round(page - header - caption - bar) };
 }

@@ -81,3 +81,17 @@ test('a page can be chosen by pointer or keyboard, and a reload keeps it', async
   await expect(questionCaption(page)).toContainText('Page 31');
   await expectAccessibleInBothThemes(page);
 });
+
+test('pressing the client reads the row on the replica, before and after it catches up', async ({
+  page,
+}) => {
+  await openPage(page, '#q=reader');
+  const expectCaption = (id: string) =>
+    expect(questionCaption(page)).toHaveAttribute('data-caption', id);
+  await page.getByRole('button', { name: 'They stop' }).click();
+  await expectCaption('reader.committed');
+  await page.getByRole('button', { name: 'Read your row on R1' }).click();
+  await expectCaption('reader.stale');
+  await page.getByRole('button', { name: 'Let it catch up' }).click();
+  await expectCaption('reader.fresh');
+});

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { IncidentControls } from '../../app/questions/incident-controls.ts';
 import { openTestQuestion } from '../../app/questions/question-controller.testkit.ts';
+import { releasedLink } from '../../app/questions/released/links.testkit.ts';
 import { changedItems, coveringRegions } from '../../graphics/render/damage.ts';
 import { questionViewportInWindow } from '../../graphics/scene/lesson-diagrams/window.testkit.ts';
 import { estimateTextWidth } from '../../graphics/scene/measure.testkit.ts';
@@ -75,7 +76,7 @@ function lagPx({ scene }: QuestionPicture): number {
 }
 
 it('moves a lagging replica’s read point without redrawing the bands or starting a transition', async () => {
-  const test = await openTestQuestion('reader');
+  const test = await openTestQuestion('reader', false, releasedLink('reader'));
   await test.questions.runAction(test.caption().action ?? { label: '' });
   const pictures = createCheckedPlayback(test)();
   const [first, last] = [pictures[0], pictures.at(-1)];

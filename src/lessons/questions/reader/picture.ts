@@ -1,4 +1,4 @@
-import type { LogMarker } from '../../../analysis/cluster-model/model.ts';
+import type { LogMarker, Note } from '../../../analysis/cluster-model/model.ts';
 import { ADVANCED_MARKS } from '../../../analysis/cluster-model/options.ts';
 import { bottom, rect } from '../../../graphics/scene/drawing/geometry.ts';
 import { enabledAction } from '../../../scenario/acts/act-definition.ts';
@@ -9,13 +9,25 @@ import type { Question, QuestionMoment } from '../question.ts';
 import { formatUsAsMs, HIGH_LAG_US, replicaLagHistory, replicaLagUs } from './lag-history.ts';
 import { latestRead } from './word-steps.ts';
 
-/** Follows the word. The subject's label states the lag, so the replica has no note. */
+const NO_NOTE: Note = { wordings: [], tone: 'plain' };
+
+function lagNote(moment: QuestionMoment): Note {
+  const history = replicaLagHistory(moment);
+  if (history?.replica.id !== 'R1') return NO_NOTE;
+  const lagUs = replicaLagUs(history, moment.view.timeUs);
+  return {
+    wordings: [`${formatUsAsMs(lagUs)} behind`],
+    tone: lagUs > HIGH_LAG_US ? 'warn' : 'page',
+  };
+}
+
 function chooseWordPicture(moment: QuestionMoment): ClusterChoice {
   const [write, select] = [findWordWrite(moment), latestRead(moment)];
   return {
     show: ['replica wires'],
     hide: [...ADVANCED_MARKS, 'acks', 'count', 'services', 'elapsed time'],
-    notes: { R1: { wordings: [], tone: 'plain' } },
+    // The caption of a result states the lag itself.
+    notes: { R1: select?.reply?.result ? NO_NOTE : lagNote(moment) },
     lsnsPerColumn: 1,
     // Until the word is sent, the picture follows no other client's row.
     write,
@@ -63,8 +75,6 @@ function chooseReadPointPicture(moment: QuestionMoment): ClusterChoice {
   };
   if (!history || !isNodeReachable(history.replica)) return base;
   const { id, readPoint } = history.replica;
-  const lagUs = replicaLagUs(history, moment.view.timeUs);
-  const [lag, tone] = [formatUsAsMs(lagUs), lagUs > HIGH_LAG_US ? 'warn' : 'page'] as const;
   const marker: LogMarker = {
     id: 'read-point',
     lsn: readPoint,
@@ -75,7 +85,7 @@ function chooseReadPointPicture(moment: QuestionMoment): ClusterChoice {
   return {
     ...base,
     markers: [marker],
-    notes: { [id]: { wordings: [`replica lag: ${lag}`, `lag: ${lag}`], tone } },
+    notes: { [id]: lagNote(moment) },
   };
 }
 

@@ -86,8 +86,8 @@ const screens = [
 const questionRenderers = [
   ...['cluster/cluster-picture.ts', 'cluster/viewport.ts'],
   ...['deployment/incident-picture.ts', 'deployment/plots.ts'],
-  ...['drawing/same-items.ts', 'experiments/quorum-text.ts'],
-  ...['question-viewport.ts', 'volume-picture.ts', 'write-traffic.ts'].map(
+  ...['drawing/memo.ts', 'drawing/same-items.ts', 'experiments/quorum-text.ts'],
+  ...['crash-strip.ts', 'question-viewport.ts', 'volume-picture.ts', 'write-traffic.ts'].map(
     (file) => `lesson-diagrams/${file}`,
   ),
   'compare/race-renderer.ts',

@@ -45,6 +45,7 @@ const SIZES = {
 };
 const MIN_USUAL = { widthPx: 700, heightPx: 460 };
 const MIN_HALL_HEIGHT_PX = 780;
+const MARGIN_PX = 4;
 const GAP_PX = 2;
 
 /** The handle rides above the stretches, so that it never covers their words. */
@@ -56,7 +57,7 @@ function layOut(viewport: QuestionViewport) {
   const size = isCompact ? SIZES.compact : large;
   const { area } = clusterViewportIn(viewport, top, captionY);
   const h = size.handle + size.stem + size.band;
-  const box = rect(area.x, bottom(area) - h, area.w, h);
+  const box = rect(area.x, bottom(area) - h - MARGIN_PX, area.w, h);
   const band = rect(box.x, bottom(box) - size.band, box.w, size.band);
   return { size, box, band, above: { ...viewport, captionY: box.y - size.gap } };
 }

@@ -1,4 +1,3 @@
-import { clamp } from '../../../graphics/scene/drawing/geometry.ts';
 import { endOfInstant, type Micros, millis } from '../../../sim/engine/time.ts';
 import { untilResult } from '../main-path/word-requests.ts';
 import { isReadQuorumEvent, UNTIL_NEW_WRITER, untilNote } from '../pause-conditions.ts';
@@ -20,7 +19,7 @@ const IN_FLIGHT_US = 50;
 
 export function dragTo(moment: QuestionMoment, value: number): QuestionOpening {
   const { baseline, faults } = crashStateAt(moment);
-  const timeUs = clamp(Math.round(value), baseline.changedUs, baseline.endUs);
+  const timeUs = Math.min(Math.max(Math.round(value), baseline.changedUs), baseline.endUs);
   const run = runWithFaults(baseline, faults, timeUs);
   return { run, at: endOfInstant(timeUs), rateUs: RATE_US };
 }

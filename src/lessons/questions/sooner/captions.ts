@@ -29,7 +29,7 @@ export const startCaption = (moment: QuestionMoment): CaptionText => ({
   id: 'sooner.start',
   step: 'Write',
   claim: { writer: 'W' },
-  headline: 'This time, you choose when it crashes.',
+  headline: 'You choose when the writer crashes.',
   detail: `A fresh run writes ${quoteWord(wordAt(moment))} again. Drag the crash: can any moment lose a confirmed write?`,
   subject:
     downIds(moment).length > 0
@@ -37,7 +37,7 @@ export const startCaption = (moment: QuestionMoment): CaptionText => ({
       : {
           parts: ['machine:W', 'page:W'],
           label: 'you choose when it crashes',
-          phrase: 'the crash',
+          phrase: 'the writer',
         },
   more: MORE,
 });
@@ -115,7 +115,7 @@ function reasonFor(moment: QuestionMoment, state: CrashState, ending: Ending): R
   if (value === null)
     return {
       detail: `After ${MAX_FAILOVER_US / 1e6} simulated seconds, it is still closed. It needs an instance and a write quorum.`,
-      subject: victimSubject(moment, 'down too: no failover'),
+      subject: victimSubject(moment, 'too many down to reopen'),
     };
   if (!isPlainCrash(state))
     return {

@@ -1,7 +1,6 @@
 /** The cluster at the instant of the crash, above the strip of endings. */
 
 import { ADVANCED_MARKS } from '../../../analysis/cluster-model/options.ts';
-import { clamp } from '../../../graphics/scene/drawing/geometry.ts';
 import {
   type CrashStrip,
   type Stretch,
@@ -53,7 +52,7 @@ function stripAt(moment: QuestionMoment, shownUs: number): CrashStrip | null {
   if (!findBaseline(moment.run)) return null;
   const { baseline, crashUs, trials = [], trial } = crashStateAt(moment);
   const { changedUs, sentUs, committedUs, endUs, instantsUs } = baseline;
-  const handleUs = clamp(shownUs, changedUs, crashUs ?? endUs);
+  const handleUs = Math.min(Math.max(shownUs, changedUs), crashUs ?? endUs);
   return {
     // To scale, the time before the redo is sent would be too narrow to label or to touch.
     milestones: [

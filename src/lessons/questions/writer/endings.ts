@@ -41,7 +41,7 @@ function endingText(
     ? text
     : {
         ...text,
-        detail: `Recovery kept every commit, and annulled this write on ${formatList(hosts)}.`,
+        detail: `Recovery annulled this write on ${formatList(hosts)}.`,
       };
 }
 

@@ -88,7 +88,9 @@ const PICTURE_CHECKS: Checks<PictureFacts, RenderedPicture> = {
   showsAnnulled: equals(({ items }) =>
     items.some(
       (item) =>
-        /\.lsn-\d+$/.test(item.id) && 'fill' in item && item.fill === sceneColors('light').failText,
+        item.id.endsWith('-annulled') &&
+        'stroke' in item &&
+        item.stroke === sceneColors('light').failStroke,
     ),
   ),
   showsWires: counts((d) => countItems(d, /^wire:\w+-[ABC]\d\.wire$/)),

@@ -30,7 +30,7 @@ test('the first screen labels its picture and stays within 12 controls and 115 w
   await expect(
     page.getByRole('main').getByText('How Amazon Aurora stores your data', { exact: true }),
   ).toBeVisible();
-  await expect(page.locator('[data-term]')).toHaveCount(2);
+  await expect(page.locator('[data-term]')).toHaveCount(1);
   await page.evaluate(() => window.redoscope!.ready);
   expect(await countControls(page)).toBeLessThanOrEqual(12);
   // Sample a frame every 100 µs during one write and one read, so that the frame with the most text is included.

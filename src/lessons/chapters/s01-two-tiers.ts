@@ -26,6 +26,7 @@ export const TWO_TIERS_CHAPTER: Chapter = {
       },
       group: 1,
       picture: { opened: { id: 'W' }, hide: ['count', 'durable line', 'messages'] },
+      opensAfterIntro: true,
       action: { label: 'Look inside the writer' },
       outcome: {
         headline: 'An instance keeps data only in memory.',

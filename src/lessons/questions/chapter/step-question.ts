@@ -169,8 +169,9 @@ export function createStepQuestion(chapter: Chapter, index: number): Question {
     caption,
     splitAtTerms: splitAtMarkedTerms(step),
     createRenderer: (measure) =>
-      createQuestionRenderer(measure, (moment) =>
-        playedStepPicture(step, moment, range.start.at.timeUs),
-      ),
+      createQuestionRenderer(measure, (moment) => ({
+        ...playedStepPicture(step, moment, range.start.at.timeUs),
+        ...(step.opensAfterIntro && moment.leadInIndex === 0 && { opened: null }),
+      })),
   };
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { deriveClusterModel } from './cluster-model.ts';
-import type { ClusterModel, RecordMark } from './model.ts';
-import { RECOVERY_CASES, runRecoveryCase } from './recovery-cases.testkit.ts';
+import { deriveClusterModel } from '../cluster-model.ts';
+import type { ClusterModel, RecordMark } from '../model.ts';
+import { RECOVERY_CASES, runRecoveryCase } from '../recovery-cases.testkit.ts';
 
 const ABSENT: readonly RecordMark[] = ['none', 'missing', 'truncated'];
 

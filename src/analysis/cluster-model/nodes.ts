@@ -116,12 +116,13 @@ function diskOf(
  * Says what a node is doing. Only a closed node needs this note, because an opened one draws it.
  */
 function activityNote(
+  { hides }: Context,
   { marks }: DiskContents,
   rebuild: NodeModel['rebuild'],
   ack: Note | null,
 ): Note | null {
   if (rebuild) return rebuildNote(rebuild);
-  return marks?.includes('queued')
+  return marks?.includes('queued') && !hides('ack order')
     ? { wordings: ['writing its log', 'logging'], tone: 'plain' }
     : ack;
 }
@@ -157,7 +158,7 @@ export function deriveNode(
   const isOpen = host.id === options.opened?.id;
   const activity = isOpen
     ? null
-    : activityNote(disk, rebuild, ackNote(context, inputs.count, host));
+    : activityNote(context, disk, rebuild, ackNote(context, inputs.count, host));
   const machine = deriveMachine(context, host, hostNote(context, host) ?? ownNote ?? activity);
   // Under load, every protection group is being written.
   const isInUse = followed !== undefined || (segments.length > 0 && lsnsPerColumn > 1);

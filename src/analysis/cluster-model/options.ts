@@ -91,8 +91,10 @@ export type ClusterPart =
   | 'replica stream'
   /** The followed write's undo and commit records, and the labels of its parts and size. */
   | 'write parts'
-  /** The notes that number the acks, such as "1st ack". */
+  /** The notes on each node's progress toward its ack, such as "writing its log" and "1st ack". */
   | 'ack order'
+  /** The word “old” on pages that lag behind the log. */
+  | 'old pages'
   /** The stopwatch of a followed write or a failover. */
   | 'elapsed time'
   | 'services';

@@ -6,7 +6,7 @@ import { isAbout } from '../../text/subject.ts';
 import { deriveClient } from './client.ts';
 import { type Context, createContext } from './context.ts';
 import { deriveCount } from './count.ts';
-import { deriveElapsed } from './elapsed.ts';
+import { deriveElapsed } from './values/elapsed.ts';
 import { visibleFlights } from './flights.ts';
 import { deriveInstance } from './instances.ts';
 import { deriveColumns, deriveLog, durableLsn } from './log.ts';

@@ -73,5 +73,5 @@ export function livePictureOptions(
   const unexplained = UNEXPLAINED.filter(
     (part) => part !== 'services' || healing?.kind !== 'detecting',
   );
-  return { hide: isPlain ? unexplained : ['recovery details'], catchUps, copies };
+  return { hide: isPlain ? [...unexplained, 'old pages'] : ['recovery details'], catchUps, copies };
 }

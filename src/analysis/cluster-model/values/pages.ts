@@ -29,7 +29,7 @@ function pageValue(page: Page, row: RowAddress, record: ValueRecord | null): Pag
 
 /** Returns null unless one of a node's `segments` stores the row's page. */
 export function deriveDiskValue(
-  { view, request: { row, change }, inspect }: Context,
+  { view, request: { row, change }, inspect, hides }: Context,
   segments: readonly SegmentView[],
   record: ValueRecord | null,
 ): DiskValue | null {
@@ -49,7 +49,7 @@ export function deriveDiskValue(
       (each) =>
         valueInRecord(each, row) !== undefined && !isRecordAnnulled(view, each.lsn, each.group),
     );
-  return { ...page, isOld };
+  return { ...page, isOld: isOld && !hides('old pages') };
 }
 
 function readActivity(

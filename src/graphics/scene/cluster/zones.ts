@@ -16,7 +16,7 @@ export function drawBand(pen: Pen, { band }: ZonePlace, isDown: boolean): void {
 }
 
 /** A wider label spells out "Availability Zone", and still ends before the writer's hexagon. */
-const LONG_LABEL_PX = 270;
+const LONG_LABEL_PX = 250;
 const GROUP_NAME_PX = 144;
 
 const labelFace = ({ w }: Rect) => font(w >= LONG_LABEL_PX ? 14 : 13);

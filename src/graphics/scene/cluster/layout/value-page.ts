@@ -62,7 +62,7 @@ function underName(place: InstancePlace): InstancePlace {
     bottom(box) - LINE_PX - clamp(Math.floor((box.h - 50) / 12), 1, 7),
   ];
   if (!note || noteY - top < MIN_PAGE.h || note.w < MIN_PAGE.w) return besideName(place);
-  const h = Math.min(MAX_PAGE.h, noteY - top);
+  const h = clamp(noteY - top - 3, MIN_PAGE.h, MAX_PAGE.h);
   const page = rect(note.x, top, Math.min(note.w - 3, clamp(h * 1.8, 62, MAX_PAGE.w)), h);
   const sidePx = right(note) - right(page) - 8;
   const text =

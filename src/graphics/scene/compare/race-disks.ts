@@ -30,7 +30,11 @@ export function layoutDisks(system: ComparedSystem, all: readonly RaceDisk[], ar
 
 type DiskRow = ReturnType<typeof layoutDisks>;
 
-export function drawDisks(pen: Pen, { system, area, titlePx, disks }: DiskRow): void {
+export function drawDisks(
+  pen: Pen,
+  { system, area, titlePx, disks }: DiskRow,
+  areButtons: boolean,
+): void {
   const { card, lineStrong, text, muted, fail, onFail } = pen.colors;
   const face = font(Math.max(12, Math.round(area.h * 0.29)), 600);
   const { y } = center(area);
@@ -38,7 +42,7 @@ export function drawDisks(pen: Pen, { system, area, titlePx, disks }: DiskRow): 
   pen.text(`${system} disks`, title, area.x, baselineAt(y, face), { face, fill: muted });
   const slow = { plate: { fill: fail }, icon: 'hourglass', fill: onFail } as const;
   const healthy = {
-    plate: { fill: card, stroke: lineStrong },
+    plate: areButtons ? { fill: card, stroke: lineStrong } : { fill: pen.colors.band },
     icon: ['disk', DISK_PATH],
     fill: text,
   } as const;

@@ -68,7 +68,7 @@ function drawProgress(pen: Pen, layout: RaceLayout, nowUs: number): void {
 }
 
 function layoutPicture(
-  { race, startUs, disks }: RaceData,
+  { race, startUs, disks, controls }: RaceData,
   { widthPx, top, captionY }: QuestionViewport,
 ) {
   const rowPx = clamp(Math.min((captionY - top) / 10, widthPx / 12), 44, 72);
@@ -79,7 +79,7 @@ function layoutPicture(
     layoutDisks('aurora', disks, rowAt(top + padPx)),
     layoutDisks('mysql', disks, rowAt(bottom(area))),
   ] as const;
-  return { ...layoutRace(race, area), startUs, rows };
+  return { ...layoutRace(race, area), startUs, rows, hasControls: controls !== undefined };
 }
 
 /** The height of the brackets and names of MySQL's logs. */
@@ -109,7 +109,7 @@ export const createRaceRenderer = (measure: MeasureText): DiagramRenderer<RaceDa
     }),
     drawGround(pen, layout) {
       drawRaceAxis(pen, layout, layout.startUs !== null);
-      for (const row of layout.rows) drawDisks(pen, row);
+      for (const row of layout.rows) drawDisks(pen, row, layout.hasControls);
       if (layout.startUs === null) drawPreview(pen, layout);
       else drawSource(pen, layout);
     },

@@ -15,8 +15,7 @@ export const prediction: Prediction = {
     id: 'mysql.prompt',
     step: 'Predict',
     headline: 'One disk slows down. What happens to commits?',
-    detail:
-      'Aurora keeps six copies. Mirrored MySQL keeps four, on a primary and a standby. They first race with healthy disks.',
+    detail: 'Aurora keeps six copies, and mirrored MySQL four. They first race with healthy disks.',
     claim: {},
     subject: {
       parts: [`figure:disk ${SLOW_NODE_ID}`],

@@ -98,7 +98,6 @@ export const followUp: FollowUp = {
   ],
   prompt: {
     ...releasedFollowUp.prompt,
-    detail:
-      'The writer has changed it in memory, and sent the records. It also sends them to the replica, as a redo stream.',
+    detail: 'The records are on their way to the nodes and, as a redo stream, to the replica.',
   },
 };

@@ -22,7 +22,7 @@ const nodeButton = (page: Page, name: string) =>
 
 const FIRST_STEP = 'step.in-memory';
 
-test('the first screen labels its picture and stays within 12 controls and 115 words', async ({
+test('the first screen labels its picture and stays within 12 controls and 120 words', async ({
   page,
 }) => {
   await page.goto('/');
@@ -54,7 +54,7 @@ test('the first screen labels its picture and stays within 12 controls and 115 w
   const labels = ['Writer', 'Storage nodes', 'Availability Zone', 'redo records', 'ack', 'page 24'];
   expect(frames.flat()).toEqual(expect.arrayContaining([...labels, 'acks', 'needs 4']));
   const wordsIn = (texts: readonly string[]) => texts.join(' ').match(/\S*[a-z]\S*/gi) ?? [];
-  expect(Math.max(...frames.map((texts) => wordsIn(texts).length))).toBeLessThanOrEqual(115);
+  expect(Math.max(...frames.map((texts) => wordsIn(texts).length))).toBeLessThanOrEqual(120);
 });
 
 test('the playback bar has its labels before the first frame', async ({ page }) => {

@@ -6,7 +6,6 @@ import { isAbout } from '../../text/subject.ts';
 import { deriveClient } from './client.ts';
 import { type Context, createContext } from './context.ts';
 import { deriveCount } from './count.ts';
-import { deriveElapsed } from './values/elapsed.ts';
 import { visibleFlights } from './flights.ts';
 import { deriveInstance } from './instances.ts';
 import { deriveColumns, deriveLog, durableLsn } from './log.ts';
@@ -16,6 +15,7 @@ import type { ClusterOptions, ClusterSource } from './options.ts';
 import { showsValues } from './row.ts';
 import { deriveServices } from './services.ts';
 import { withSubject } from './subject.ts';
+import { deriveElapsed } from './values/elapsed.ts';
 import { deriveMemoryValue } from './values/pages.ts';
 import { deriveRow, deriveValueRecord } from './values/record.ts';
 

@@ -174,10 +174,7 @@ test.describe('on a phone', () => {
       await tap();
       await expect(headerPlace(page)).toHaveText(`Part ${index + 2} of 6 ${question}`);
       await answerQuestion(page, tap);
-      await expect(page.locator('#playback li').nth(index + 1)).toHaveAttribute(
-        'aria-current',
-        'step',
-      );
+      await expect(page.locator('#playback li').last()).toHaveAttribute('aria-current', 'step');
       await expectAccessible(page);
     }
     await tap();

@@ -71,7 +71,7 @@ export function createQuestionRenderer(
       shown = { moment, subject, lsnsPerColumn, model, labels: describeLabels(model, chosen) };
     }
     if (placed?.outer !== outer)
-      placed = { outer, viewport: clusterViewportIn(outer, outer.top, outer.captionY) };
+      placed = { outer, viewport: clusterViewportIn(outer, outer.top, outer.bottomY) };
     const { description, ...picture } = render(shown.model, placed.viewport, display);
     const labeled = `${description}${shown.labels}`;
     return { ...picture, description: labeled };

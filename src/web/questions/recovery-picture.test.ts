@@ -20,7 +20,7 @@ const VIEWPORTS = [
   questionViewportInWindow(734, 343),
   questionViewportInWindow(390, 844),
   questionViewportInWindow(375, 667),
-].map((outer) => clusterViewportIn(outer, outer.top, outer.captionY));
+].map((outer) => clusterViewportIn(outer, outer.top, outer.bottomY));
 const DISPLAY = { theme: 'light', shownUs: 0, rateUs: 1, reducedMotion: true } as const;
 
 describe.each(RECOVERY_CASES)('%s', (name) => {

@@ -45,8 +45,8 @@ function drawLossTicks(pen: Pen, { markers: [three, six], xOf, y, gapPx }: RiskC
 /** Creates a renderer of the Lab's risk chart for the question that compares three copies with six. */
 export const createOddsRenderer = (measure: MeasureText): DiagramRenderer<OddsData> =>
   createLayeredRenderer<OddsData, RiskChartLayout & Pick<OddsData, 'hasTicks'>>(measure, {
-    layout: ({ rules, hasTicks }, { widthPx, top, captionY }) => ({
-      ...layoutRiskChart(rules.map(capRarity), rect(0, top, widthPx, captionY - top), 2),
+    layout: ({ rules, hasTicks }, { widthPx, top, bottomY }) => ({
+      ...layoutRiskChart(rules.map(capRarity), rect(0, top, widthPx, bottomY - top), 2),
       hasTicks,
     }),
     drawGround: (pen, layout) =>

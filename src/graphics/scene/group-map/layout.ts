@@ -117,9 +117,9 @@ function layoutColumns(
 
 export function layoutGroupMap(
   data: GroupMapData,
-  { widthPx, top, captionY, isHall }: QuestionViewport,
+  { widthPx, top, bottomY, isHall }: QuestionViewport,
 ) {
-  const heightPx = captionY - top;
+  const heightPx = bottomY - top;
   const isWide = widthPx >= MIN_WIDE_PX;
   // Most lengths are multiples of the type size.
   const em = Math.round(clamp(Math.min(widthPx / 72, heightPx / 38) * (isHall ? 1.2 : 1), 12, 26));

@@ -50,16 +50,16 @@ const GAP_PX = 2;
 
 /** The handle rides above the stretches, so that it never covers their words. */
 function layOut(viewport: QuestionViewport) {
-  const { widthPx, top, captionY, isHall } = viewport;
-  const heightPx = captionY - top;
+  const { widthPx, top, bottomY, isHall } = viewport;
+  const heightPx = bottomY - top;
   const isCompact = widthPx < MIN_USUAL.widthPx || heightPx < MIN_USUAL.heightPx;
   const large = isHall || heightPx >= MIN_HALL_HEIGHT_PX ? SIZES.hall : SIZES.usual;
   const size = isCompact ? SIZES.compact : large;
-  const { area } = clusterViewportIn(viewport, top, captionY);
+  const { area } = clusterViewportIn(viewport, top, bottomY);
   const h = size.handle + size.stem + size.band;
   const box = rect(area.x, bottom(area) - h - MARGIN_PX, area.w, h);
   const band = rect(box.x, bottom(box) - size.band, box.w, size.band);
-  return { size, box, band, above: { ...viewport, captionY: box.y - size.gap } };
+  return { size, box, band, above: { ...viewport, bottomY: box.y - size.gap } };
 }
 
 type Layout = Omit<ReturnType<typeof layOut>, 'above'>;

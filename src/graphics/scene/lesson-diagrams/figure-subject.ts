@@ -19,7 +19,7 @@ function labelFigure(
   pen: Pen,
   { scene, boxes }: DiagramPicture,
   subject: Subject,
-  { widthPx, top, captionY, scale, isHall }: QuestionViewport,
+  { widthPx, top, bottomY, scale, isHall }: QuestionViewport,
 ) {
   const parts = new Map(
     subject.parts.map((part) => [part, [boxes[part] ?? boxes[splitPart(part)[1]] ?? []].flat()]),
@@ -34,7 +34,7 @@ function labelFigure(
     label: subject.label,
     anchors: anchorsOf(parts),
     obstacles,
-    area: rect(2, top, widthPx - 4, captionY - top),
+    area: rect(2, top, widthPx - 4, bottomY - top),
     fontPx: calloutFontPx(widthPx, Math.max(isHall ? 1.4 : 1, scale)),
   };
   const callout = placeCallout(request, pen.measure);

@@ -10,7 +10,7 @@ export interface QuestionViewport {
   /** The top of the area available to the picture. */
   readonly top: number;
   /** The bottom of that area. */
-  readonly captionY: number;
+  readonly bottomY: number;
 }
 
 export const NARROW_WIDTH_PX = 600;
@@ -30,7 +30,7 @@ export function createQuestionViewport(
 ): QuestionViewport {
   const narrow = widthPx < NARROW_WIDTH_PX;
   const design = narrow ? PHONE_DESIGN : WIDE_DESIGN;
-  const captionY = Math.max(MIN_HEIGHT_PX, heightPx);
-  const scale = Math.min(widthPx / design.w, captionY / design.h, MAX_SCALE);
-  return { widthPx, heightPx, narrow, isHall, scale, top: 0, captionY };
+  const bottomY = Math.max(MIN_HEIGHT_PX, heightPx);
+  const scale = Math.min(widthPx / design.w, bottomY / design.h, MAX_SCALE);
+  return { widthPx, heightPx, narrow, isHall, scale, top: 0, bottomY };
 }

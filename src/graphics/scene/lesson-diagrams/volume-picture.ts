@@ -44,9 +44,9 @@ const PAGE_KEY = (['table', 'internal', 'free'] as const).map(
 
 /** Every group holds 10 GB, so all have the same size. */
 function layoutVolume({ view, focus, pages, maxGroups }: VolumeData, viewport: QuestionViewport) {
-  const { widthPx, top, captionY } = viewport;
+  const { widthPx, top, bottomY } = viewport;
   const y = top + (pages ? PAGE_KEY_HEIGHT_PX : 0);
-  const area = rect(0, y, Math.max(1, widthPx), captionY - y);
+  const area = rect(0, y, Math.max(1, widthPx), bottomY - y);
   const order = [focus, ...view.groups.filter((group) => group !== focus)];
   // The first three groups fit side by side, with space for a label above them.
   const maxR = Math.max(1, Math.min(area.w / (3.05 * SQRT_3), area.h / 2.7));

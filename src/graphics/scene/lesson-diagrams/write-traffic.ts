@@ -56,8 +56,8 @@ function fitGrid(count: number, { w, h }: Rect) {
   return greatest(grids, ({ pitch }) => pitch) ?? { columns: 1, pitch: Math.min(w, h) };
 }
 
-function layoutTraffic(data: TrafficData, { widthPx, top, captionY }: QuestionViewport) {
-  const heightPx = captionY - top;
+function layoutTraffic(data: TrafficData, { widthPx, top, bottomY }: QuestionViewport) {
+  const heightPx = bottomY - top;
   // Every length is a multiple of the type size.
   const em = Math.round(clamp(Math.min(widthPx / 46, heightPx / 30), 12, 26));
   const area = rect(em / 2, top + em / 4, widthPx - em, heightPx - 2 * em);

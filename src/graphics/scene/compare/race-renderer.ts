@@ -69,12 +69,12 @@ function drawProgress(pen: Pen, layout: RaceLayout, nowUs: number): void {
 
 function layoutPicture(
   { race, startUs, disks, controls }: RaceData,
-  { widthPx, top, captionY }: QuestionViewport,
+  { widthPx, top, bottomY }: QuestionViewport,
 ) {
-  const rowPx = clamp(Math.min((captionY - top) / 10, widthPx / 12), 44, 72);
+  const rowPx = clamp(Math.min((bottomY - top) / 10, widthPx / 12), 44, 72);
   const padPx = (rowPx - 44) / 2;
   const rowAt = (y: number) => rect(widthPx * 0.06, y, widthPx * 0.92, rowPx);
-  const area = rect(0, top + rowPx + padPx, widthPx, captionY - top - 2 * (rowPx + padPx));
+  const area = rect(0, top + rowPx + padPx, widthPx, bottomY - top - 2 * (rowPx + padPx));
   const rows = [
     layoutDisks('aurora', disks, rowAt(top + padPx)),
     layoutDisks('mysql', disks, rowAt(bottom(area))),

@@ -38,7 +38,7 @@ test('in presentation mode, Page Down advances from the first question to the se
   await page.keyboard.press('PageDown');
   await expect(page.locator('[data-projector]')).toBeVisible();
   await page.keyboard.press('Escape');
-  await expect(headerPlace(page)).toContainText('What does a write send?');
+  await expect(headerPlace(page)).toContainText('Why only the log?');
 });
 
 test('a prediction survives a reload, and every step can be taken back, also in a lecture hall', async ({

@@ -90,8 +90,9 @@ function withoutAside({ options: { subject } }: Context, status: ClientStatus): 
 }
 
 function clientName({ request: { row, read }, write }: Context): ClientModel['name'] {
-  const session = (read ?? write)?.session ?? 0;
-  return row && isConsoleSession(session) ? 'You' : 'Client';
+  const session = (read ?? write)?.session;
+  // A row without a request is that of the user's upcoming statement.
+  return row && (session === undefined || isConsoleSession(session)) ? 'You' : 'Client';
 }
 
 /** The client of a followed write is still drawn beside its original writer after that has failed. */

@@ -23,6 +23,10 @@ function isRelevant(
   return kind === 'gossip' && [fromHost, toHost].includes(options.opened?.id ?? '');
 }
 
+/** A read of a written row keeps the redo that is still on its way to the replica. */
+const explainsLag = ({ request, shows }: Context, { kind }: FlightView): boolean =>
+  kind === 'stream' && request.read !== null && request.change !== null && shows('replica wires');
+
 /** One dot stands for all clients, so another client's messages would seem to be the followed one's. */
 function isOfOtherRequest(
   { view, write, request, options, isFollowingWrite }: Context,
@@ -59,6 +63,6 @@ export function visibleFlights(context: Context): readonly FlightView[] {
       !(flight.kind === 'stream' && hides('replica stream')) &&
       !isMisleading(flight) &&
       !isOfOtherRequest(context, flight) &&
-      (isRelevant(context, flight) || asksForGap(flight)),
+      (isRelevant(context, flight) || asksForGap(flight) || explainsLag(context, flight)),
   );
 }

@@ -2,6 +2,7 @@ import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { ClusterView, GroupView } from '../../sim/aurora/view/view.ts';
 import type { World } from '../../sim/aurora/view/view-actors.ts';
 import type { PageNo } from '../../sim/database/ids.ts';
+import type { Statement } from '../../sim/database/statements/statement.ts';
 import type { Subject } from '../../text/subject.ts';
 import type { CatchUp } from '../history/healing-history.ts';
 import type { PageReadLifecycle } from '../history/page-read-lifecycle.ts';
@@ -117,6 +118,8 @@ export interface ClusterOptions {
    * requests' messages are hidden. `recovery` keeps the latest recovery's result after it has ended.
    */
   readonly follows?: 'write' | 'read' | 'recovery' | null;
+  /** While there is no request to follow, the picture shows the row of this statement. */
+  readonly upcoming?: Statement | undefined;
   readonly show?: readonly ClusterDetail[];
   /** A detail that is listed here stays hidden even where it would appear by itself. */
   readonly hide?: readonly (ClusterPart | ClusterDetail)[];

@@ -67,6 +67,9 @@ export const showsValues = ({ inspect }: ClusterSource, { hide = [] }: ClusterOp
   !hide.includes('logs') &&
   inspect(({ network }) => network.cluster.config.source) !== 'records';
 
+const upcomingRequest = (source: ClusterSource, { upcoming }: ClusterOptions): FollowedRequest =>
+  upcoming ? { ...NO_REQUEST, row: locate(source, upcoming) } : NO_REQUEST;
+
 export function followedRequest(source: ClusterSource, options: ClusterOptions): FollowedRequest {
   const { write, select } = source;
   const { follows, lsnsPerColumn = 1 } = options;
@@ -76,7 +79,7 @@ export function followedRequest(source: ClusterSource, options: ClusterOptions):
   if (select) return { row: change ?? locate(source, select.statement), change, read: select };
   const read = follows ? follows === 'read' && readOfPage(source) : readAfterWrite(source);
   if (read) return { row: locate(source, read.statement), change: null, read };
-  if (!write || follows === 'read') return NO_REQUEST;
+  if (!write || follows === 'read') return upcomingRequest(source, options);
   return { row: change ?? locate(source, write.statement), change, read: null };
 }
 

@@ -36,6 +36,7 @@ function createCheckedPlayback({ player, questions, frames }: TestQuestion) {
       const [actual, expected] = [picture, uncached].map((each) => ({
         ...each,
         dirty: null,
+        explainAt: null,
         messageTargets: each.messageTargets?.(),
         openedDescription: each.openedDescription?.(),
       }));

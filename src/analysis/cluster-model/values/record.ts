@@ -60,7 +60,7 @@ const hasRecord = ({ view, group }: Context, id: string, record: ValueRecord | n
 export function deriveRow(context: Context, record: ValueRecord | null): RowModel | null {
   const { request, write, inspect } = context;
   const { row, read } = request;
-  const statement = (read ?? write)?.statement;
+  const statement = (read ?? write)?.statement ?? context.options.upcoming;
   if (!row || !statement) return null;
   const carried: Record<number, RowValue> = {};
   for (const { order, message, to } of inspect(({ pending }) => pending)) {

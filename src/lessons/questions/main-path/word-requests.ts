@@ -69,6 +69,9 @@ export const readWordAct = (instance: string): Act => ({
   session: FIRST_CONSOLE_SESSION + 1,
 });
 
+/** The statement with which a picture finds the row before the reader has written it. */
+export const UPCOMING_READ = readOrderAct(ORDER_ID, 'W').statements[0];
+
 /** Plays until the result of the reader's statement has reached the client. */
 export const untilResult = (rateUs: Micros): PauseCondition => ({
   matches: ({ envelope }) =>

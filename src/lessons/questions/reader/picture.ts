@@ -3,8 +3,10 @@ import { ADVANCED_MARKS } from '../../../analysis/cluster-model/options.ts';
 import { bottom, rect } from '../../../graphics/scene/drawing/geometry.ts';
 import { enabledAction } from '../../../scenario/acts/act-definition.ts';
 import { isNodeReachable } from '../../../status/components/nodes.ts';
+import { quoteWord } from '../../../text/word.ts';
 import { type ClusterChoice, createQuestionRenderer } from '../cluster-renderer.ts';
-import { findWordWrite, readWordAct } from '../main-path/word-requests.ts';
+import { findWordWrite, readWordAct, UPCOMING_READ } from '../main-path/word-requests.ts';
+import { wordAt } from '../main-path/word-run.ts';
 import type { Question, QuestionMoment } from '../question.ts';
 import { formatUsAsMs, HIGH_LAG_US, replicaLagHistory, replicaLagUs } from './lag-history.ts';
 import { latestRead } from './word-steps.ts';
@@ -21,15 +23,23 @@ function lagNote(moment: QuestionMoment): Note {
   };
 }
 
+function unappliedNote(moment: QuestionMoment): Note {
+  const readPoint = replicaLagHistory(moment)?.replica.readPoint ?? Infinity;
+  if (readPoint >= (findWordWrite(moment)?.commitLsn ?? 0)) return NO_NOTE;
+  const word = quoteWord(wordAt(moment));
+  return { wordings: [`${word} not applied yet`, `${word} pending`], tone: 'plain' };
+}
+
 function chooseWordPicture(moment: QuestionMoment): ClusterChoice {
   const [write, select] = [findWordWrite(moment), latestRead(moment)];
   return {
     show: ['replica wires'],
     hide: [...ADVANCED_MARKS, 'acks', 'count', 'services', 'elapsed time'],
     // The caption of a result states the lag itself.
-    notes: { R1: select?.reply?.result ? NO_NOTE : lagNote(moment) },
+    notes: { R1: select?.reply?.result ? unappliedNote(moment) : lagNote(moment) },
     lsnsPerColumn: 1,
     // Until the word is sent, the picture follows no other client's row.
+    upcoming: UPCOMING_READ,
     write,
     select,
     ...(write && { follows: select ? 'read' : 'write' }),

@@ -70,7 +70,7 @@ const staleText = (id: string, value: string, lag: string, isBehind: boolean): C
     ? `It is ${lag} behind (simulated), and has not applied your write. This is replica lag.`
     : 'It applied your write just after the query ran. This delay is replica lag.',
   subject: {
-    parts: isBehind ? [`page:${id}`, 'client'] : ['client'],
+    parts: isBehind ? [`machine:${id}`, 'client', 'messages:stream'] : ['client'],
     label: isBehind ? `old value: ${lag} behind` : 'read just too early',
     phrase: 'the old value',
   },

@@ -81,7 +81,7 @@ test('the keyboard leads from a crash to the page on disk, and on to another wor
   await press(page, 'Crash the writer', 'failover.writer-down');
   await expect(button(page, 'Next step')).toBeFocused();
   const ids = ['failover.writer-down'];
-  while (!ids.at(-1)!.includes('discarded')) {
+  while (!ids.at(-1)!.startsWith('coalescing')) {
     await page.keyboard.press('Enter');
     await expectEventually(headline(page)).not.toHaveAttribute('data-caption', ids.at(-1)!);
     expect(ids.push((await headline(page).getAttribute('data-caption'))!)).toBeLessThan(16);

@@ -7,6 +7,7 @@ import type { StoreApi } from 'zustand/vanilla';
 import { startWrite } from '../../analysis/history/write-lifecycle.ts';
 import { stepActKind } from '../../lessons/stepping/acts.ts';
 import { actionAtEnd, writerToCrash } from '../../lessons/stepping/end-action.ts';
+import { endsStory } from '../../lessons/stepping/library-step.ts';
 import { findStepRemedy, type Remedy } from '../../lessons/stepping/remedy.ts';
 import { type AnyMoment, isWriteMoment, writeOf } from '../../lessons/stepping/step-moment.ts';
 import type { Run } from '../../scenario/run.ts';
@@ -132,7 +133,7 @@ export class Stepper {
     const [target, isAtEnd] = [writerToCrash(moment), this.#follower?.isAtEnd()];
     if (target && (isAtEnd || this.#follower?.upcomingAct()?.killsWriter))
       return { kind: 'crash', target };
-    return { kind: isAtEnd ? actionAtEnd(moment) : 'step' };
+    return { kind: isAtEnd || endsStory(moment) ? actionAtEnd(moment) : 'step' };
   }
 
   canGoBack(): boolean {

@@ -15,7 +15,7 @@ export const WRITER_DOWN: Step<{ writer: string; zone?: string | null }, 'writer
     detail: 'Storage still has the data.',
     claim: { unreachable: [writer], hasWriter: false, ...(zone && { zoneDown: zone }) },
     subject: {
-      parts: [`machine:${writer}`, 'records'],
+      parts: [`machine:${writer}`],
       label: 'the writer has crashed',
       phrase: 'The writer',
     },

@@ -149,7 +149,6 @@ export const VALUE_READ: Step<{ value: string | null; verdict?: string }, 'resul
 
 export const COALESCED: Step<{ node: string; page: number; value: string | null }, 'coalesced'> = {
   stop: 'coalesced',
-  isMinor: true,
   picture: READ_PICTURE,
   caption: ({ node, page, value }) => ({
     id: 'coalescing.merged',

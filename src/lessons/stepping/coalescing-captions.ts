@@ -8,7 +8,6 @@ import { WRITE_OUTCOME } from '../step-library/outcome.ts';
 import { COALESCED, describeRowValue } from '../step-library/read.ts';
 import type { StepCaption } from '../step-library/step.ts';
 import { actResult, actSubject, describeActResult, stuckSubject, withActResult } from './acts.ts';
-import { isMinor, READ_STEPS } from './library-step.ts';
 import { type CoalescingMoment, describeHosts, hostOf, segmentsHoldingLog } from './step-moment.ts';
 import { nameChange } from './value-text.ts';
 
@@ -83,19 +82,7 @@ function stageCaption(moment: CoalescingMoment): StepCaption {
   const storedValue = { node: host, page: change.page, value };
   const discarded = { node: host, lsn: change.lsn };
   const row = describeRowValue(value);
-  const caption = COALESCED.caption(storedValue);
-  const isEverywhere = segmentsWithPage(change, group).length === group.segments.length;
-  const merged: StepCaption = isEverywhere
-    ? {
-        ...caption,
-        headline: `Later, ${nameChange(request.write)} reaches the pages on disk.`,
-        subject: {
-          parts: ['pages'],
-          label: 'pages on disk: updated at last',
-          phrase: 'the pages on disk',
-        },
-      }
-    : caption;
+  const merged = COALESCED.caption(storedValue);
   if (moment.isStuck)
     return {
       id: 'coalescing.keeps-record',
@@ -105,8 +92,7 @@ function stageCaption(moment: CoalescingMoment): StepCaption {
       subject: { parts: [`machine:${host}`], label: 'page updated, record kept', phrase: host },
     };
   if (last?.kind === COALESCED.stop) return merged;
-  return previous?.at.timeUs === last?.at.timeUs ||
-    isMinor(READ_STEPS, previous?.kind, request.write)
+  return previous?.at.timeUs === last?.at.timeUs
     ? {
         ...merged,
         id: 'coalescing.merged-and-discarded',

@@ -38,6 +38,13 @@ const milestoneOf = ({ act, isStuck, request }: AnyMoment): string | undefined =
 export const libraryStepAt = (moment: AnyMoment): Step | undefined =>
   stepsOf(moment).find(({ stop }) => stop === milestoneOf(moment));
 
+const followsStory = (write: WriteLifecycle | null): boolean =>
+  !!write?.isConfirmed && hasLostWriter(write);
+
+/** The story leaves out the discarding of the record, which takes seconds longer. */
+export const endsStory = (moment: AnyMoment): boolean =>
+  moment.request.steps.at(-1)?.kind === COALESCED.stop && followsStory(writeOf(moment));
+
 /**
  * The story crashes the writer after the commit, and plays through the minor steps that follow. Side
  * paths stop at every step: after an earlier crash, for example, recovery decides the outcome.
@@ -48,7 +55,7 @@ export function isMinor(
   write: WriteLifecycle | null,
 ): boolean {
   if (kind === 'waiting') return true;
-  if (!write?.isConfirmed || !hasLostWriter(write)) return false;
+  if (!followsStory(write)) return false;
   return kind === 'query' || steps.some((step) => step.stop === kind && step.isMinor);
 }
 

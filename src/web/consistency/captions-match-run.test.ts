@@ -8,11 +8,11 @@ import { lastWrittenGroupId } from '../../status/components/groups.ts';
 import { findInstanceView } from '../../status/components/nodes.ts';
 import { spellNumber } from '../../text/format.ts';
 import { LandingPresenter } from '../landing/landing-presenter.ts';
-import { openFirstScreen } from '../landing/stepping.testkit.ts';
+import { openFirstScreen, withoutCrash } from '../landing/stepping.testkit.ts';
 
 /** Opens the first screen. A dot presses the main button, and any other word clicks a machine or zone. */
 async function afterClicks(script: string) {
-  const screen = openFirstScreen();
+  const screen = withoutCrash(openFirstScreen());
   for (const word of script.split(' ')) await (word === '.' ? screen.press() : screen.click(word));
   return screen;
 }
@@ -24,10 +24,10 @@ describe('the stepper', () => {
   it.each([
     ['. R1', 'R1 is down: this write continues.'],
     ['. A1 B1 C1 R1', 'R1 is down: this write will stall.'],
-    ['. . . . . .', 'so it asks one up-to-date storage node, B1.'],
-    ['B1 . . . . . .', 'so it asks one storage node, B1. It has not noticed that B1 is down.'],
+    ['. . . . . .', 'so it asks one storage node, B1.'],
+    ['B1 . . . . . .', 'and has not noticed that B1 is down.'],
     ['. . . W', 'This write is on one disk so far. Records in flight can still arrive.'],
-    ['A1 B1 C1 . . . . W', 'This write is on three disks. R1 can take over.'],
+    ['A1 B1 C1 . . . . W', 'This write is on three disks. Read replica R1 can take over.'],
     ['. W A1 B1', `${RECOVERY_QUORUMS} Recovery will have four.`],
     ['. W A1 B1 C1 . . .', `reopen for writes. ${RECOVERY_QUORUMS} A1, B1, and C1 are down.`],
     ['. W A1 A2 B1 C1 . .', `find every commit. ${RECOVERY_QUORUMS} Four nodes are down.`],

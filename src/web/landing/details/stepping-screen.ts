@@ -21,6 +21,7 @@ import {
   writeOf,
 } from '../../../lessons/stepping/step-moment.ts';
 import { writeStepCaption } from '../../../lessons/stepping/write-captions.ts';
+import type { Act } from '../../../sim/aurora/intervention.ts';
 import { comparePositions } from '../../../sim/engine/time.ts';
 import type { Caption } from '../landing-caption.ts';
 import { hasFailure, type LandingScreen, type ScreenContent } from '../landing-screen.ts';
@@ -47,6 +48,9 @@ function reconstructingNode({ view, group, request: { page, steps } }: ReadMomen
     : null;
 }
 
+const isCrashOf = (act: Act | undefined, writer: string): boolean =>
+  act?.op === 'crash' && act.target === writer;
+
 function linkFor(stepper: Stepper, step: AnyMoment, action: StepAction): LandingScreen['link'] {
   const write = writeOf(step);
   const isDisturbed = !!write && (hasLostWriter(write) || !!write.losses);
@@ -55,7 +59,9 @@ function linkFor(stepper: Stepper, step: AnyMoment, action: StepAction): Landing
   // Undoing an earlier act would also discard the request on screen.
   const canUndo = act && start && comparePositions(act.at, start) >= 0;
   const hasEnded = ['coalesce', 'resume'].includes(action.kind) && !step.act && !step.isStuck;
-  if (isAffected && canUndo && !hasEnded) return 'undo';
+  // The story's own crash is no mistake, and Previous step returns from it.
+  const isPlanned = write?.isConfirmed && !step.isStuck && isCrashOf(act?.act, write.instance);
+  if (isAffected && canUndo && !hasEnded && !isPlanned) return 'undo';
   return ['write', 'resume'].includes(action.kind) && !step.isStuck ? 'questions' : null;
 }
 

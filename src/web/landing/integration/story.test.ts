@@ -36,7 +36,7 @@ it('writes the word, crashes the writer and reads the word back', async () => {
       "failover.reopened | machine:R1 | new writer, same storage",
       "read.reconstructed | inside:built page | old page + redo = current page",
       "result.survived | client | “hello”: commit survived",
-      "coalescing.merged-and-discarded | page:B2 | page on disk: updated at last",
+      "coalescing.merged | page:B2 | page on disk: updated at last",
     ]
   `);
 });
@@ -68,7 +68,6 @@ it('announces each minor step, at which a link still opens', async () => {
       "read.old-version",
       "read.returned",
       "coalescing.not-started",
-      "coalescing.merged",
     ]
   `);
 });

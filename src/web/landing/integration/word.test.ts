@@ -82,7 +82,7 @@ describe.each(RUNS)('with a write quorum of %s', (_, run) => {
     await readBack(screen);
     expect(screen.seen()).toMatchObject({ id: 'result.survived', claim: RECONSTRUCTED });
     await finish(screen);
-    expect(screen.seen().claim).toMatchObject(DISCARDED);
+    expect(screen.seen().claim).toMatchObject({ storedValue: { value: 'hello' } });
   });
 });
 
@@ -212,7 +212,7 @@ it('leads onward after a crash, and does not offer to undo it during the next wr
   await screen.click('W');
   await pressUntil(screen, () => screen.seen().id === 'failover.reopened');
   const { link, model } = screen.presenter.screen();
-  expect(link).toBe('undo');
+  expect(link).toBeNull();
   expect([model.services, model.count]).toEqual([[], null]);
   await finish(screen);
   expect(screen.presenter.screen().link).toBe('questions');

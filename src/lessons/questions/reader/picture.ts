@@ -1,6 +1,5 @@
 import type { LogMarker, Note } from '../../../analysis/cluster-model/model.ts';
 import { ADVANCED_MARKS } from '../../../analysis/cluster-model/options.ts';
-import { bottom, rect } from '../../../graphics/scene/drawing/geometry.ts';
 import { enabledAction } from '../../../scenario/acts/act-definition.ts';
 import { isNodeReachable } from '../../../status/components/nodes.ts';
 import { quoteWord } from '../../../text/word.ts';
@@ -69,7 +68,7 @@ export const createRenderer: Question['createRenderer'] = (measure) => {
     const { client } = picture.boxes;
     if (!client || !canRead(moment)) return picture;
     // On a phone, the button takes in the text around the client, because a zone's kill button is just below.
-    const box = viewport.narrow ? rect(0, 0, 2 * client.w, bottom(client)) : client;
+    const box = viewport.narrow ? { x: 0, y: 0, w: 2 * client.w, h: client.y + client.h } : client;
     return { ...picture, hitTargets: [...picture.hitTargets, { ...READ_BUTTON, ...box }] };
   };
 };

@@ -6,6 +6,7 @@ import {
   runningReplicas,
 } from '../../../status/components/nodes.ts';
 import { spellCount } from '../../../text/format.ts';
+import { partsOf } from '../../../text/subject.ts';
 import { quoteWord } from '../../../text/word.ts';
 import { GOSSIP_SENT } from '../../step-library/gossip.ts';
 import { WRITES_CONTINUE, WRITES_RESUME, WRITES_STOP } from '../../step-library/outage.ts';
@@ -90,7 +91,12 @@ function read(moment: QuestionMoment): QuestionCaption | null {
     headline: `${select.instance} still reads ${quoteWord(value)}.`,
     detail: `${source}, and it ignores the waiting write. Now restart a dead node.`,
     subject: {
-      parts: [`page:${select.instance}`, 'client', 'messages:read'],
+      parts: [
+        `page:${select.instance}`,
+        'client',
+        'messages:read',
+        ...partsOf('record', node ? [node] : []),
+      ],
       label: 'reads still work',
       phrase: quoteWord(value),
     },

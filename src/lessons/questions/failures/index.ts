@@ -4,19 +4,24 @@
  */
 import { ADVANCED_MARKS } from '../../../analysis/cluster-model/options.ts';
 import { type ClusterChoice, createQuestionRenderer } from '../cluster-renderer.ts';
-import { findWordRead } from '../main-path/word-requests.ts';
+import { findWordRead, UPCOMING_READ } from '../main-path/word-requests.ts';
 import { createWordRun, wordIn } from '../main-path/word-run.ts';
 import type { Question, QuestionMoment } from '../question.ts';
 import { actionForOwnAct, RATE_US } from './actions.ts';
 import { failuresCaption } from './captions.ts';
-import { hostOf, progressOf } from './progress.ts';
+import { hostOf, lastCommittedWrite, progressOf } from './progress.ts';
 
 function choosePicture(moment: QuestionMoment): ClusterChoice {
   const { write, hasJustRead, isPending, catchUps } = progressOf(moment);
   const hide = [...ADVANCED_MARKS, 'replica stream', 'services'] as const;
   if (hasJustRead)
-    return { follows: 'read', write, select: findWordRead(moment), hide: [...hide, 'count'] };
-  if (!write) return { hide: [...hide, 'count'] };
+    return {
+      follows: 'read',
+      write: lastCommittedWrite(moment),
+      select: findWordRead(moment),
+      hide: [...hide, 'count'],
+    };
+  if (!write) return { write, upcoming: UPCOMING_READ, hide: [...hide, 'count'] };
   if (!isPending) return { follows: 'write', write, hide: [...hide, 'messages'] };
   const copies = catchUps.flatMap(({ segment, filled }) => {
     const [from, to] = [filled?.peer, segment].map((id) => hostOf(moment, id));

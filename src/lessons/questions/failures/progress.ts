@@ -1,11 +1,15 @@
 /** How far the reader has come in “How many nodes can fail?”, whichever nodes they chose to kill. */
 import { groupQuorumStatus } from '../../../analysis/history/group-status.ts';
 import { readHealingHistory } from '../../../analysis/history/healing-history.ts';
-import { writeOutcome } from '../../../analysis/history/write-lifecycle.ts';
+import {
+  advanceWriteLifecycle,
+  type WriteLifecycle,
+  writeOutcome,
+} from '../../../analysis/history/write-lifecycle.ts';
 import { memoize } from '../../../sim/engine/memoize.ts';
 import { isNodeReachable } from '../../../status/components/nodes.ts';
 import { wordOfAct } from '../../stepping/word-acts.ts';
-import { findWordWrite, sentUs } from '../main-path/word-requests.ts';
+import { eventsSince, findWordWrite, sentUs } from '../main-path/word-requests.ts';
 import { wordAt } from '../main-path/word-run.ts';
 import { isRestartAct, isSelectAct, pastInterventions } from '../prediction/observations.ts';
 import type { QuestionMoment } from '../question.ts';
@@ -44,3 +48,14 @@ export const hostOf = (
   { group }: QuestionMoment,
   segment: string | undefined,
 ): string | undefined => group.segments.find(({ id }) => id === segment)?.host;
+
+/** Returns the write whose value a read gets while a later one waits. */
+export function lastCommittedWrite(moment: QuestionMoment): WriteLifecycle | null {
+  let latest: WriteLifecycle | null = null;
+  let committed: WriteLifecycle | null = null;
+  for (const event of eventsSince(moment, 0)) {
+    latest = advanceWriteLifecycle(latest, event);
+    if (latest?.isConfirmed) committed = latest;
+  }
+  return committed;
+}

@@ -98,6 +98,10 @@ export function IncidentStage(props: StageProps) {
   );
   return (
     <ScreenMain data-initial-focus>
+      <ScreenCaption scrollKey={attemptKey}>
+        {caption}
+        {panel ? null : content}
+      </ScreenCaption>
       <PictureCell>
         <div ref={container} className={styles['picture']} />
         <TimeSlider
@@ -108,10 +112,6 @@ export function IncidentStage(props: StageProps) {
         />
         {panel ? content : null}
       </PictureCell>
-      <ScreenCaption scrollKey={attemptKey}>
-        {caption}
-        {panel ? null : content}
-      </ScreenCaption>
     </ScreenMain>
   );
 }

@@ -153,9 +153,9 @@ function Actions({ content, isSandbox }: ContentProps) {
         ))}
         {content.choices ? null : <LoseLink from={name} />}
         {isAnswered ? <QuestionLessons name={questionOf(name)} /> : null}
+        <StartLink />
         <CaptionDetails key={content.headline} content={content} />
       </div>
-      <StartLink />
     </form>
   );
 }

@@ -34,12 +34,14 @@ export function latestRecordTargets(
       if (!box || lsn === undefined || !segments.some(({ isFollowed }) => isFollowed)) return [];
       const centerX = (axis.xs[column] ?? 0) * scale;
       if (column < axis.first) return [];
-      const [w, h] = [MIN_TARGET_PX * scale, Math.max(MIN_TARGET_PX, box.h)];
+      const wordPx = column === axis.wide?.index && !layout.isNarrow ? axis.wide.px : 0;
+      const [w, h] = [Math.max(MIN_TARGET_PX, wordPx) * scale, Math.max(MIN_TARGET_PX, box.h)];
       const name = `Show where ${id} got its latest redo record`;
       const bounds = { x: centerX - w / 2, y: box.y + (box.h - h) / 2, w, h };
       // In a small row, a tap in the middle is meant to kill the node, so the target moves aside.
       const kill = hitTargets.find((target) => target.id === id);
-      if (kill && contains(bounds, center(kill))) bounds.x = center(kill).x + w / 2;
+      if (kill && contains(bounds, center(kill)))
+        bounds.x = center(kill).x + (MIN_TARGET_PX * scale) / 2;
       return { id: LOG_TARGET_PREFIX + id, name, entity: null, lsn, ...bounds };
     });
 }

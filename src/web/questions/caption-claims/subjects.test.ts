@@ -49,7 +49,9 @@ function expectShownIn(question: Question, caption: Caption, moment: QuestionMom
   if (!subject || question.view) return;
   const render = withSubjectLabel(question.createRenderer(measure), measure);
   const display = { ...DISPLAY, subject, shownUs: moment.position.timeUs };
-  expectShown(caption, LESSON_SIZES, ({ widthPx, heightPx }) =>
+  // Chapters have many screens, so they are drawn only where space is short.
+  const sizes = question.chapter ? CANVASES.slice(-2) : LESSON_SIZES;
+  expectShown(caption, sizes, ({ widthPx, heightPx }) =>
     render(moment, createQuestionViewport(widthPx, heightPx), display),
   );
 }

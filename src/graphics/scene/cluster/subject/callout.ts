@@ -47,14 +47,18 @@ export interface CalloutRequest {
 }
 
 const LINE_HEIGHT = 1.22;
+const USUAL_GAP = 0.55;
 /** The distances from the subject to try, in multiples of the type size. */
-const GAPS = [0.55, 0.3, 0.8, 1.1, 1.5, 2, 2.5, 3, 3.7, 4.5, 5.5, 7, 9, 12];
+const GAPS = [0.3, USUAL_GAP, 0.8, 1.1, 1.5, 2, 2.5, 3, 3.7, 4.5, 5.5, 7, 9, 12];
 /** The places along an edge at which the pointer may start or end, best first. */
 const PLATE_SHARES = [0.5, 0.3, 0.7, 0.15, 0.85, 0, 1];
 const ANCHOR_SHARES = [0.5, 0.25, 0.75, 0.38, 0.62, 0.08, 0.92];
 const LINE_COUNT_COSTS = [0, 20, 60];
 const SMALL_TYPE_COST = 55;
 const BEND_OFFSETS = [1, 2, 3, -1, -2];
+const DISTANCE_COST = 14;
+const LATER_ANCHOR_COST = 60;
+const TIGHT_COST = 40;
 const BEND_COST = 70;
 const MAX_ANCHORS = 6;
 
@@ -115,7 +119,7 @@ function bentPositions(plate: Plate, anchor: Rect, area: Rect, gap: number): rea
       .map((position) => ({
         ...position,
         tip,
-        cost: position.cost + BEND_COST + 14 * Math.abs(offset),
+        cost: position.cost + DISTANCE_COST * Math.abs(offset),
       }));
   });
 }
@@ -125,7 +129,6 @@ const flip = ({ x, y, w, h }: Rect): Rect => rect(y, x, h, w);
 
 const positionsAround = (plate: Plate, anchor: Rect, area: Rect, gap: number): Position[] => [
   ...stackedPositions(plate, anchor, area, gap),
-  ...bentPositions(plate, anchor, area, gap),
   ...stackedPositions({ ...plate, w: plate.h, h: plate.w }, flip(anchor), flip(area), gap).map(
     ({ box, base, tip, cost }) => ({
       box: flip(box),
@@ -168,19 +171,23 @@ export function placeCallout(request: CalloutRequest, measure: MeasureText): Cal
   const edges = anchors.flatMap((box) => (box.h > area.h / 2 ? { ...box, h: 0 } : []));
   const trials = [...anchors.slice(0, MAX_ANCHORS), ...edges].flatMap((anchor, k) =>
     plates.flatMap((plate) =>
-      GAPS.map((gap) => ({
-        anchor,
-        plate,
-        gap,
-        floor: plate.cost + 14 * Math.abs(gap - 0.55) + (k && 60 + k),
-      })),
+      GAPS.flatMap((gap) => {
+        const floor =
+          plate.cost +
+          (gap < USUAL_GAP ? TIGHT_COST : DISTANCE_COST * gap) +
+          (k && LATER_ANCHOR_COST + k);
+        return [
+          { anchor, plate, gap, floor, positions: positionsAround },
+          { anchor, plate, gap, floor: floor + BEND_COST, positions: bentPositions },
+        ];
+      }),
     ),
   );
   let best: Callout | null = null;
   let limit = Infinity;
-  for (const { anchor, plate, gap, floor } of trials.sort((a, b) => a.floor - b.floor)) {
+  for (const { anchor, plate, gap, floor, positions } of trials.sort((a, b) => a.floor - b.floor)) {
     if (floor >= limit) break;
-    for (const position of positionsAround(plate, anchor, insetRect(area, 1), gap * fontPx)) {
+    for (const position of positions(plate, anchor, insetRect(area, 1), gap * fontPx)) {
       if (floor + position.cost >= limit || !encloses(area, position.box)) continue;
       const cost = floor + position.cost + coveredCost(position, obstacles, limit - floor);
       if (cost < limit) [best, limit] = [{ ...plate, ...position }, cost];

@@ -43,6 +43,8 @@ export function createSubjectTest(
 
 /** A label points at the middle of a wire, whose bounds are mostly empty. */
 function anchorBounds(item: DisplayItem): Rect {
+  // A pointer that touches a gap's cross would read as one of its strokes.
+  if (item.id.endsWith('-missing')) return insetRect(boundsOf(item), -5);
   if (item.kind !== 'poly' || item.role !== 'edge') return boundsOf(item);
   const [x = 0, y = 0] = item.points.slice(2 * Math.floor(item.points.length / 4));
   return rect(x, y, 0, 0);

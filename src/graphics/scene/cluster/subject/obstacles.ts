@@ -1,5 +1,5 @@
 /** Says how much a subject's label would lose by covering each item of a picture. */
-import type { DisplayItem, ItemRole, Rect } from '../../drawing/display-list.ts';
+import type { DisplayItem, ItemRole, Rect, TextItem } from '../../drawing/display-list.ts';
 import { insetRect } from '../../drawing/geometry.ts';
 import { boundsOf } from './bounds.ts';
 
@@ -20,13 +20,17 @@ export const COSTS = {
   edge: 70,
   mark: 30,
   heading: 12,
+  band: 6,
   wire: 1.5,
 };
 
 const ROLE_COSTS: Partial<Record<ItemRole, number>> = { seal: COSTS.name, ruler: COSTS.heading };
 
-function textCost({ id, of }: DisplayItem): number {
-  if (id.startsWith('seat')) return COSTS.name;
+function textCost({ id, of, text }: TextItem): number {
+  // The label of a cached page takes the place of its plain name.
+  if (id.includes('.activity') && text.endsWith('in memory')) return 0;
+  // A number must not lose its unit, or the word “simulated”.
+  if (/^(seat|elapsed)/.test(id)) return COSTS.name;
   if (of === 'headings') return COSTS.heading;
   if (/\.(client-)?name$/.test(id)) return COSTS.name;
   return id.endsWith('-value') ? COSTS.value : COSTS.text;
@@ -46,7 +50,7 @@ export function obstaclesOf(item: DisplayItem, isSubject: boolean): readonly Obs
   if (role === 'edge' && kind === 'poly') return wireObstacles(item, COSTS.wire * weight);
   if (kind === 'hatch' || ['tail', 'sector', 'state', 'light', 'edge'].includes(role)) return [];
   const box = boundsOf(item);
-  if (role === 'band') return [{ box, cost: COSTS.heading, isHollow: true }];
+  if (role === 'band') return [{ box, cost: COSTS.band, isHollow: true }];
   if (role === 'frame') return [{ box, cost: COSTS.edge * Math.sqrt(weight), isHollow: true }];
   // A message in flight is a button too, because a click drops it.
   if (role === 'icon' || role === 'flight')

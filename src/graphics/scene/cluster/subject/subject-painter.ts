@@ -147,7 +147,7 @@ export class SubjectPainter {
     if (label && !callout && !isPlaying)
       return { actors, overlay: [], shown, restyle: (items) => items };
     // An opened machine stays in full color unless the subject is one of its parts.
-    const isInside = actors.some((item) => item.of === 'inside' && isSubject(item));
+    const isInside = label !== '' && actors.some((item) => item.of === 'inside' && isSubject(item));
     const isChosen: ItemTest = ({ of, id }) =>
       of === 'inside' ? !isInside : /^(selection|elapsed)/.test(id);
     // A whole machine gains weight only in its outline.

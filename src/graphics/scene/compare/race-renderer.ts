@@ -45,7 +45,13 @@ function drawPreview(pen: Pen, layout: RaceLayout): void {
 
 function drawSource(pen: Pen, { area, endX, face }: RaceLayout): void {
   const style = { face: font(face.size - 1), fill: pen.colors.muted, align: 'right' } as const;
-  pen.text('source', 'simulated', endX, area.y + area.h * 0.2 + face.size + area.h / 30, style);
+  pen.text(
+    'source',
+    'wait for storage, simulated',
+    endX,
+    area.y + area.h * 0.2 + face.size + area.h / 30,
+    style,
+  );
 }
 
 function drawFinishedSteps(pen: Pen, layout: RaceLayout, nowUs: number): void {
@@ -73,7 +79,7 @@ function layoutPicture(
 ) {
   const rowPx = clamp(Math.min((bottomY - top) / 10, widthPx / 12), 44, 72);
   const padPx = (rowPx - 44) / 2;
-  const rowAt = (y: number) => rect(widthPx * 0.06, y, widthPx * 0.92, rowPx);
+  const rowAt = (y: number) => rect(widthPx * 0.04, y, widthPx * 0.92, rowPx);
   const area = rect(0, top + rowPx + padPx, widthPx, bottomY - top - 2 * (rowPx + padPx));
   const rows = [
     layoutDisks('aurora', disks, rowAt(top + padPx)),
@@ -108,7 +114,7 @@ export const createRaceRenderer = (measure: MeasureText): DiagramRenderer<RaceDa
       ...Object.fromEntries(rows[0].disks.map(({ id, box }) => [`disk ${id}`, box])),
     }),
     drawGround(pen, layout) {
-      drawRaceAxis(pen, layout, layout.startUs !== null);
+      drawRaceAxis(pen, layout, layout.startUs !== null, layout.rows[0].area.x);
       for (const row of layout.rows) drawDisks(pen, row, layout.hasControls);
       if (layout.startUs === null) drawPreview(pen, layout);
       else drawSource(pen, layout);

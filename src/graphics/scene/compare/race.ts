@@ -53,12 +53,15 @@ export function layoutRace(race: Race, area: Rect) {
 export type RaceLayout = ReturnType<typeof layoutRace>;
 
 /** Draws the time axis. Ticks are labeled where no round trip covers them. */
-export function drawRaceAxis(pen: Pen, layout: RaceLayout, hasTicks: boolean): void {
+export function drawRaceAxis(pen: Pen, layout: RaceLayout, hasTicks: boolean, marginPx = 0): void {
   const { area, arcs, xAt, axisY: y, face } = layout;
   const { text, muted } = pen.colors;
   const ticks = hasTicks ? xAt.ticks(Math.max(3, area.w / 300)).slice(1) : [];
   const marks = ticks.flatMap((us) => [xAt(us), y, xAt(us), y - 7]);
-  pen.lines('clock', 'ruler', [0, y, area.w, y, ...marks], { stroke: text, width: 2 });
+  pen.lines('clock', 'ruler', [marginPx, y, area.w - marginPx, y, ...marks], {
+    stroke: text,
+    width: 2,
+  });
   const ends = arcs.filter(({ system }) => system === 'aurora').map(right);
   const style = { face: font(face.size), fill: muted, align: 'center' } as const;
   for (const us of ticks)

@@ -132,6 +132,12 @@ function drawUnknown(pen: Pen, area: Rect, copies: number): void {
   for (const k of range(copies)) {
     const [x, y] = [area.x + (k + 0.5) * sizePx, center(area).y];
     drawIcon(pen, [`disk-${k}`, DISK_PATH], x, y, sizePx, muted);
+    const name = {
+      face: font(Math.max(12, Math.round(sizePx / 10))),
+      fill: muted,
+      align: 'center',
+    } as const;
+    if (sizePx >= 64) pen.text(`name-${k}`, 'disk', x, baselineAt(y - sizePx / 4, name.face), name);
     pen.text(`unknown-${k}`, '?', x, baselineAt(y + sizePx / 8, face), {
       face,
       fill: muted,

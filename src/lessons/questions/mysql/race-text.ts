@@ -42,6 +42,7 @@ export const healthyRaceText = ({ race: { mysql } }: StartedCommitRace): Caption
     phrase: 'one round trip',
   },
   more: [
+    'The times cover only the commit’s wait for storage, without the client’s trip to the database.',
     'The hops and the times come from this simulation. The chain follows Figure 2 of the SIGMOD 2017 paper.',
     `In a 30-minute write benchmark with no injected fault, AWS measured ${PUBLISHED_SPEEDUP} times as many transactions on Aurora (SIGMOD 2017, Table 1).`,
   ],

@@ -37,7 +37,7 @@ const prediction: Prediction = {
     id: 'only-log.prompt',
     claim: {},
     headline: 'How much would mirrored MySQL send for that write?',
-    detail: 'A fresh run writes your word on both.',
+    detail: 'It keeps four disks in two zones. A fresh run writes your word on both databases.',
     subject: {
       parts: ['figure:mysql'],
       label: 'how much does MySQL send?',

@@ -70,7 +70,7 @@ export const prediction: Prediction = {
     claim: {},
     step: 'Nodes',
     headline: 'Each group is on six nodes. What are the others sent?',
-    detail: 'Does your row’s redo go to all 12 nodes?',
+    detail: 'You now update your row, in a fleet of 12 nodes.',
     subject: {
       parts: ['nodes'],
       label: 'each group: on six storage nodes',

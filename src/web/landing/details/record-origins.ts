@@ -25,6 +25,7 @@ export function latestRecordTargets(
   { boxes, hitTargets, layout, scale }: ClusterPicture,
 ): readonly ClusterTarget[] {
   const axis = placeAxis(log, layout, 0);
+  const wide = layout.isNarrow ? null : axis.wide;
   return zones
     .flatMap(({ nodes }) => nodes)
     .flatMap(({ id, marks, segments }) => {
@@ -34,7 +35,7 @@ export function latestRecordTargets(
       if (!box || lsn === undefined || !segments.some(({ isFollowed }) => isFollowed)) return [];
       const centerX = (axis.xs[column] ?? 0) * scale;
       if (column < axis.first) return [];
-      const wordPx = column === axis.wide?.index && !layout.isNarrow ? axis.wide.px : 0;
+      const wordPx = column === wide?.index ? wide.px : 0;
       const [w, h] = [Math.max(MIN_TARGET_PX, wordPx) * scale, Math.max(MIN_TARGET_PX, box.h)];
       const name = `Show where ${id} got its latest redo record`;
       const bounds = { x: centerX - w / 2, y: box.y + (box.h - h) / 2, w, h };

@@ -26,7 +26,7 @@ test('the “Try your own” screen has at most 13 controls, even while writes a
   expect(await countControls(page)).toBeLessThanOrEqual(13);
 });
 
-test('in presentation mode, Page Down advances from the first question to the second, and Escape exits', async ({
+test('in presentation mode, Page Down kills nodes and then starts the story, and Escape exits', async ({
   page,
 }) => {
   await page.goto('/');
@@ -36,9 +36,10 @@ test('in presentation mode, Page Down advances from the first question to the se
   for (let i = 0; i < 3; i++) await page.keyboard.press('PageDown');
   await expect(questionCaption(page)).toHaveAttribute('data-caption', 'cluster.writes-stop');
   await page.keyboard.press('PageDown');
-  await expect(page.locator('[data-projector]')).toBeVisible();
+  await expect(questionCaption(page)).toHaveAttribute('data-caption', 'step.in-memory');
+  await expect(page.locator('[data-presenting]')).toBeVisible();
   await page.keyboard.press('Escape');
-  await expect(headerPlace(page)).toContainText('Why only the log?');
+  await expect(page.locator('[data-presenting]')).toHaveCount(0);
 });
 
 test('a prediction survives a reload, and every step can be taken back, also in a lecture hall', async ({

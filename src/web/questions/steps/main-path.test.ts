@@ -13,7 +13,8 @@ beforeAll(async () => {
   screens = await walkMainPath(WORD);
 }, 120_000);
 
-const idsOf = (some: typeof screens) => some.map(({ id }) => id);
+/** Another word can take another row, whose record a node discards a little sooner. */
+const idsOf = (some: typeof screens) => some.map(({ id }) => id.replace('-and-discarded', ''));
 
 it('leads through every part to the ending, and repeats no headline', () => {
   expect([...new Set(screens.map(({ lesson }) => lesson))]).toEqual(MAIN_PATH);

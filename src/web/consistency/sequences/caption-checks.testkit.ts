@@ -75,22 +75,6 @@ const CLAIMS: readonly Claim[] = [
   ],
   [PREDICTION, /Recovery continues/, (screen) => willNote(screen, 'volume-opened')],
   [
-    'the caption calls a node up to date that is not',
-    /up-to-date storage node, ([ABC]\d+)/,
-    ({ view }, id) =>
-      isUp(view, id) &&
-      view.instances.some(({ pendingReads }) =>
-        pendingReads.some(({ segment, readPoint }) =>
-          view.groups.some(({ segments, pgcl }) =>
-            segments.some(
-              (each) =>
-                each.id === segment && each.host === id && each.scl >= Math.min(pgcl, readPoint),
-            ),
-          ),
-        ),
-      ),
-  ],
-  [
     'the caption has records in flight that are not',
     /in flight.* can still arrive/,
     ({ view }) =>

@@ -126,7 +126,7 @@ export function* findFalseVerdicts(screen: Screen): Iterable<string> {
   const verdict = /The (?:committed )?(?:write|commit) (survived|is lost|was lost)/.exec(
     headline,
   )?.[1];
-  const id = /follows order (\d+)/.exec(description)?.[1];
+  const id = /follows order #?(\d+)/.exec(description)?.[1];
   if (verdict && auditOf(screen).hasSurvived.get(Number(id)) === (verdict !== 'survived'))
     yield caption;
 }

@@ -72,7 +72,7 @@ test('an operator gets from the first screen to a setting for error 1290, and ba
 
   await page.getByRole('slider', { name: 'Time' }).fill('22');
   await expect(questionCaption(page)).toHaveText('W crashes.');
-  for (const headline of [/Requests still fail/, /What’s wrong/, /six storage nodes/]) {
+  for (const headline of [/Requests still fail/, /What’s wrong/, /Write a word/]) {
     await page.goBack();
     await expect(questionCaption(page)).toHaveText(headline);
   }

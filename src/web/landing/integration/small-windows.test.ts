@@ -17,7 +17,7 @@ it.each([
   for (const { host } of HOME.group.segments) {
     expect(hitTargets.find(({ id }) => id === host)?.h).toBeGreaterThanOrEqual(24);
     expect(texts.filter(({ of }) => of === host).map(({ text }) => text)).toEqual(
-      expect.arrayContaining([host, 'mug', 'plant']),
+      expect.arrayContaining([host, '“mug”', '“plant”']),
     );
   }
   expect(findIllegibleTexts(scene)).toEqual([]);

@@ -82,7 +82,7 @@ it('moves a lagging replica’s read point without redrawing the bands or starti
   const pictures = createCheckedPlayback(test)();
   const [first, last] = [pictures[0], pictures.at(-1)];
   if (!first || !last) throw new Error('the question did not play');
-  expect(lagPx(last)).toBeGreaterThan(lagPx(first) + 100);
+  expect(lagPx(last)).toBeGreaterThan(lagPx(first) + 60);
   expect(hasLayoutMoved(first.boxes, last.boxes)).toBe(false);
   expect(last.scene.ground).toBe(first.scene.ground);
   // The history is cached by run, so a copy of the run is read from scratch.

@@ -12,7 +12,8 @@ import { pointOnRoute } from '../drawing/route.ts';
 import { streamLanePx } from './layout/instances.ts';
 import { routeBetween } from './layout/routes.ts';
 import type { ClusterLayout } from './layout/types.ts';
-import { DASH, drawArrowhead, drawTag, font, TAG_HEIGHT_PX, tagWidth } from './marks.ts';
+import { DASH, drawArrowhead, drawTag, fitText, font, TAG_HEIGHT_PX, tagWidth } from './marks.ts';
+import { zonePowerPoint } from './zones.ts';
 
 export interface Wire {
   readonly from: string;
@@ -95,10 +96,12 @@ function drawWireLabel(pen: Pen, { from, to }: Wire, layout: ClusterLayout): voi
     const style = { face, fill: pen.colors.muted, align: 'right' } as const;
     // The label shares a line with the zone's name, so it is drawn only if that name is above the
     // card.
-    const isBelowName = layout.zones.some(
+    const zone = layout.zones.find(
       ({ label }) => Math.abs(bottom(label) - card.y) < 3 && card.x <= label.x,
     );
-    if (isBelowName) pen.text('label', 'redo stream', laneX - 10, card.y - 6, style);
+    const freePx = zone ? laneX - 20 - zonePowerPoint(zone).x : 0;
+    const label = fitText(pen, ['redo stream', 'stream'], face, freePx);
+    if (label) pen.text('label', label, laneX - 10, card.y - 6, style);
   } else
     pen.text('label', 'page reads', right(card) + 6, bottom(card) + 8, {
       face,

@@ -135,7 +135,15 @@ export function withWordSteps(
   slowDown: QuestionAction,
 ): QuestionCaption | null {
   const unanswered = { ...speed, isAnswered: false };
-  if (sentUs(moment, 'update') !== undefined) return writtenCaption(moment, history, unanswered);
+  const writtenUs = sentUs(moment, 'update');
+  if (writtenUs !== undefined) {
+    const until = untilResult(1_000);
+    const isUnderWay =
+      !findWordWrite(moment)?.reply && moment.view.timeUs < writtenUs + until.timeoutUs;
+    return isUnderWay && sentUs(moment, 'select') === undefined
+      ? { ...unanswered, action: { label: 'Continue', until } }
+      : writtenCaption(moment, history, unanswered);
+  }
   if (speed.id !== 'reader.lagging')
     return { ...unanswered, action: { ...slowDown, continues: true } };
   const acts = [writeWordAct(ORDER_ID, wordAt(moment), 'W')];

@@ -6,7 +6,7 @@ import {
   test,
 } from '../fixtures.ts';
 import { openPage, waitUntilSettled } from '../page-api.ts';
-import { countControls, headerPlace, questionCaption } from './question-page.ts';
+import { countControls, questionCaption } from './question-page.ts';
 
 test.use({ ...FIRST_VISIT, ...FAST_PLAYBACK });
 

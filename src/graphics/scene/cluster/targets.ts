@@ -58,11 +58,12 @@ function killBox(place: MachinePlace): Rect {
   return endsAtLens ? { ...box, w: lens.x - box.x } : box;
 }
 
-const zoneBox = (place: ZonePlace): Rect => ({
-  ...place.label,
-  w: zonePowerPoint(place).x + 12 - place.label.x,
-  h: place.label.h - 1,
-});
+/** A low label's button grows upward, because an instance's card lies right below it. */
+function zoneBox(place: ZonePlace): Rect {
+  const { label, band } = place;
+  const h = Math.max(label.h - 1, Math.min(MIN_TARGET_PX, band.h));
+  return rect(label.x, bottom(label) - 1 - h, zonePowerPoint(place).x + 12 - label.x, h);
+}
 
 export const zoneTarget = (
   { az, action }: Pick<ZoneModel, 'az' | 'action'>,

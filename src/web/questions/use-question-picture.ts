@@ -12,8 +12,8 @@ import type {
   QuestionPicture,
   QuestionRenderer,
 } from '../../lessons/questions/question.ts';
-import { type PageServices, usePage } from '../kit/hooks/page.ts';
 import { inTransit } from '../../text/subject.ts';
+import { type PageServices, usePage } from '../kit/hooks/page.ts';
 import { usePictureHost } from '../screen/use-picture-host.ts';
 import { connectZoom, groupIdOf } from './picture-zoom.ts';
 import { hasLayoutMoved, outgoingScene, setOutgoingScene } from './scene-handover.ts';

@@ -7,7 +7,7 @@ import type { Position } from '../../../sim/engine/time.ts';
 import { type GuideState, UNGUIDED_STATE } from './guide-state.ts';
 import type { GuideStep } from './guide-step.ts';
 
-interface Move {
+export interface Move {
   readonly held: GuideStep;
   /** A move forward ends at a moment's first explanation, and a move back at its last. */
   readonly direction: 1 | -1;

@@ -3,96 +3,54 @@
  * caption for each press. A caption stays on screen while its action plays, so none appears only in
  * passing. A question can ask a `FollowUp` on the way.
  *
- * The guide records where each press happened, so that the reader can step back.
+ * The guide turns each press into a move. `GuidePlace` records where the presses happened, so that
+ * the reader can step back, and `StepReader` derives what is on screen.
  */
 
-import { createActor, waitFor } from 'xstate';
-import type {
-  FollowUp,
-  Prediction,
-  QuestionAction,
-  QuestionCaption,
-} from '../../../lessons/questions/question.ts';
-import { latestDropCaption } from '../../../lessons/stepping/latest-drop.ts';
+import type { Prediction, QuestionAction } from '../../../lessons/questions/question.ts';
 import { deepEqual } from '../../../scenario/json-values.ts';
 import { type Act, isDropAct } from '../../../sim/aurora/intervention.ts';
-import { comparePositions } from '../../../sim/engine/time.ts';
 import { undoAndReturn } from '../../run/undo-and-return.ts';
 import { countPresetInterventions } from '../runner/question-openings.ts';
-import { guideMachine } from './guide-machine.ts';
+import { GuidePlace } from './guide-place.ts';
 import { type GuideState, type PastStep, START_STATE } from './guide-state.ts';
 import { actionOf, type GuideStep, UNDO_OWN_ACTS } from './guide-step.ts';
 import { type RewindDeps, reopen, replayFirstRun, replayStops, rewindTo } from './rewind.ts';
-import { exitBy, isStuckAt, type StepExit, trailToFirstStray } from './trail.ts';
-import { isFollowUpDue, judge, type Verdict } from './verdict.ts';
+import { StepReader } from './step-reader.ts';
+import { exitBy, type StepExit, trailToFirstStray } from './trail.ts';
+import type { Verdict } from './verdict.ts';
 
 interface QuestionGuideDeps extends RewindDeps {
   /** Called once for each prediction that the reader made here, when the run has decided it. */
   onVerdict(prediction: Prediction, verdict: Verdict): void;
 }
 
-const NEXT_STEP: QuestionAction = { label: 'Next step' };
-
 export class QuestionGuide {
   readonly #deps: QuestionGuideDeps;
-  readonly #actor = createActor(guideMachine).start();
-  /** Resolves when the code of every move so far has finished. A press can start one during another. */
-  #moves: Promise<unknown> = Promise.resolve();
+  readonly #place: GuidePlace;
+  readonly #steps: StepReader;
   /** The reader's choices that await a verdict. A link's or a tour's choice is not among them. */
   readonly #ownChoices = new Map<Prediction, number | null>();
   #typedText: string | null = null;
 
   constructor(deps: QuestionGuideDeps) {
     this.#deps = deps;
-    deps.player.subscribe(() => this.#releaseOnArrival());
-  }
-
-  get #state(): GuideState {
-    return this.#actor.getSnapshot().context.place;
-  }
-
-  get #held(): GuideStep | null {
-    return this.#actor.getSnapshot().context.move?.held ?? null;
+    this.#place = new GuidePlace(deps.player, (direction) => this.#onArrival(direction));
+    this.#steps = new StepReader(deps, this.#place);
   }
 
   get state(): GuideState {
-    const { leadInAt } = this.#state;
-    const hasMoved = leadInAt && comparePositions(leadInAt, this.#deps.player.destination()) !== 0;
-    return hasMoved && this.#state.choice !== 'asking'
-      ? { ...this.#state, leadIn: null }
-      : this.#state;
+    return this.#place.current;
   }
 
   restore(place: GuideState): void {
-    this.#actor.send({ type: 'SHOW', place });
+    this.#place.restore(place);
   }
 
-  #prediction = (): Prediction | undefined => this.#deps.question()?.prediction;
-
-  /** The sandbox, the zoom levels, the puzzles and the incidents are not guided. */
-  isGuiding = (): boolean => Boolean(this.#prediction() ?? this.#deps.question()?.isGuided);
-
-  /** True until the reader has made a prediction or, if there is none, has started the run. */
-  isAtStart = (): boolean => this.#state.choice === 'asking' && this.isGuiding();
-
-  /** True while the first prediction, or one of its lead-ins, is on screen. */
-  isAsking = (): boolean => this.isAtStart() && this.#prediction() !== undefined;
-
-  #dueFollowUp(): FollowUp | undefined {
-    const { player, runner, question } = this.#deps;
-    const followUp = question()?.followUp;
-    return followUp &&
-      player.state() === 'paused' &&
-      isFollowUpDue(followUp, runner.moment(), player)
-      ? followUp
-      : undefined;
-  }
-
-  /** Returns the prediction that this step asks for, once its lead-ins have been read. */
-  #asked(): Prediction | undefined {
-    if (this.isAtStart()) return this.#prediction();
-    return this.#state.followUp === 'asking' ? this.#dueFollowUp() : undefined;
-  }
+  step = (): GuideStep => this.#steps.step();
+  isGuiding = (): boolean => this.#steps.isGuiding();
+  isAtStart = (): boolean => this.#steps.isAtStart();
+  isAsking = (): boolean => this.#steps.isAsking();
 
   /** What a picture needs in order not to run ahead of its caption. */
   readerPlace = () => ({
@@ -102,53 +60,7 @@ export class QuestionGuide {
 
   canGoBack = (): boolean =>
     this.isGuiding() &&
-    (!this.isAtStart() || this.#leadInIndex() > 0 || this.#deps.player.canUndo());
-
-  #leadIns(asked = this.#asked()): NonNullable<Prediction['leadIn']> {
-    if (asked && this.isAtStart()) return asked.leadIn ?? [];
-    const caption = this.#deps.runner.caption();
-    if (!asked || !caption) return (asked ?? caption)?.leadIn ?? [];
-    const { leadIn = [], id, claim, headline, detail, more, step, subject } = caption;
-    const text = {
-      id,
-      claim,
-      headline,
-      detail,
-      subject,
-      ...(more && { more }),
-      ...(step && { step }),
-      ...(subject && { subject }),
-    };
-    return [...leadIn, text, ...(asked.leadIn ?? [])];
-  }
-
-  #leadInIndex = (): number => Math.min(this.state.leadIn ?? Infinity, this.#leadIns().length);
-
-  /** Describes the message that the reader has just dropped, before making a prediction. */
-  #dropWhileAsking() {
-    const { player } = this.#deps;
-    return this.isAsking() ? latestDropCaption(player.run().interventions, player.view()) : null;
-  }
-
-  #withDrop(caption: QuestionCaption): QuestionCaption {
-    const drop = this.#dropWhileAsking();
-    return drop ? { ...caption, detail: `${drop.headline} ${caption.detail}`.trim() } : caption;
-  }
-
-  /** Returns the furthest named step so far, because a caption may name none or an earlier one. */
-  #stepIndex(prediction: Prediction | undefined): number {
-    const { runner, player, question } = this.#deps;
-    const { steps } = question() ?? {};
-    const caption = this.isAsking() ? prediction?.prompt : runner.caption();
-    const texts = [...this.#leadIns(prediction), prediction?.prompt ?? caption];
-    const named = texts
-      .slice(0, (this.state.leadIn ?? Infinity) + 1)
-      .map((text) => steps?.indexOf(text?.step ?? caption?.step ?? '') ?? 0);
-    const past = this.#state.trail.findLast(
-      ({ at, leftRun }) => leftRun ?? comparePositions(at, player.destination()) <= 0,
-    );
-    return Math.min(Math.max(past?.index ?? 0, ...named), (steps?.length ?? Infinity) - 1);
-  }
+    (!this.isAtStart() || this.#steps.leadInIndex() > 0 || this.#deps.player.canUndo());
 
   /** Keeps the content of the caption's text field, for the main button. Null forgets it. */
   setTypedText(text: string | null): void {
@@ -163,64 +75,13 @@ export class QuestionGuide {
       : actionOf(step, this.isGuiding());
   }
 
-  step(): GuideStep {
-    const { runner } = this.#deps;
-    if (this.#held && this.isGuiding()) return this.#held;
-    const moment = runner.moment();
-    const prediction = this.#asked();
-    const leadIn = this.#leadIns(prediction)[this.state.leadIn ?? Infinity];
-    const index = this.#stepIndex(prediction);
-    if (prediction && !leadIn) {
-      const caption = this.#withDrop(prediction.prompt);
-      return { moment, caption, index, prediction };
-    }
-    const caption = leadIn ? this.#withDrop({ ...leadIn, action: NEXT_STEP }) : runner.caption();
-    const canReturn = !this.#deps.question()?.chapter && this.#deps.player.state() === 'paused';
-    const isStuck = isStuckAt(this.#state.trail, { moment, caption });
-    return this.#withVerdict({ canReturn, isStuck, moment, caption, index });
-  }
-
-  #latestChoice() {
-    const question = this.#deps.question();
-    const { choice, followUp } = this.#state;
-    return typeof followUp === 'number'
-      ? { question, prediction: question?.followUp, choice: followUp }
-      : { question, prediction: question?.prediction, choice };
-  }
-
   #reportVerdict(): void {
-    const { prediction, choice } = this.#latestChoice();
+    const { prediction, choice } = this.#steps.latestChoice();
     if (!prediction || this.#ownChoices.get(prediction) !== choice) return;
     const { verdict } = this.step();
     if (!verdict || verdict.kind === 'untested') return;
     this.#ownChoices.delete(prediction);
     this.#deps.onVerdict(prediction, verdict);
-  }
-
-  #withVerdict(step: GuideStep): GuideStep {
-    const { player } = this.#deps;
-    const { question, prediction, choice } = this.#latestChoice();
-    if (!question || !prediction || typeof choice !== 'number' || player.state() !== 'paused')
-      return step;
-    const judgedAt = this.#state.judgedAt[Number(prediction === question.followUp)];
-    if (judgedAt && judgedAt !== this.#screenKey()) return step;
-    const verdict = judge(question, prediction, choice, step, player);
-    const isPending = !verdict && !judgedAt && !step.caption?.isAnswered;
-    return { ...step, verdict, pendingChoice: isPending ? prediction.choices[choice] : undefined };
-  }
-
-  #screenKey(): string {
-    const { timeUs, n } = this.#deps.player.destination();
-    return `${timeUs}.${n}.${this.#leadInIndex()}`;
-  }
-
-  /** Moving on ties a verdict to this screen. Going back frees it, because the run may then differ. */
-  #judgedAfter(direction: 1 | -1): GuideState['judgedAt'] {
-    const { judgedAt, followUp } = this.#state;
-    const { verdict, isHeld } = this.step();
-    if (isHeld || !verdict || verdict.kind === 'untested') return judgedAt;
-    const key = direction === 1 ? this.#screenKey() : '';
-    return typeof followUp === 'number' ? [judgedAt[0], key] : [key, ''];
   }
 
   /** True if the reader's only acts are drops, and `action` still continues their run. */
@@ -235,25 +96,26 @@ export class QuestionGuide {
    * the step's action is computed from its position.
    */
   #isCatchingUp = (): boolean =>
-    this.isGuiding() && !this.#held && this.#deps.player.state() === 'seeking';
+    this.isGuiding() && !this.#place.held && this.#deps.player.state() === 'seeking';
 
   /** Records a prediction, or null for none, and starts the run that tests it. */
   async choose(choice: number | null): Promise<void> {
-    if (this.#isCatchingUp() && !((await this.#deps.player.settled()) && this.#asked())) return;
+    if (this.#isCatchingUp() && !((await this.#deps.player.settled()) && this.#steps.asked()))
+      return;
     await this.#testChoice(choice);
   }
 
   #testChoice(choice: number | null): Promise<void> {
     const { runner, player } = this.#deps;
     const caption = runner.caption();
-    const asked = this.#asked();
+    const asked = this.#steps.asked();
     if (asked) this.#ownChoices.set(asked, choice);
     if (asked && !this.isAtStart()) {
       const test =
         asked.test?.(runner.moment()) ?? actionOf({ moment: runner.moment(), caption }, true);
       const change = {
         followUp: choice ?? 'skipped',
-        judgedAt: [this.#state.judgedAt[0], ''],
+        judgedAt: [this.#place.saved.judgedAt[0], ''],
       } as const;
       return this.#moveOn(() => test && runner.runAction(test), change, exitBy(test, this.step()));
     }
@@ -263,7 +125,8 @@ export class QuestionGuide {
     const hasActed = player.canUndo() && !this.#hasOnlyDropped(caption?.action);
     const showsCaption = caption?.inputs || caption?.options || hasActed;
     const action =
-      this.#prediction()?.test?.(runner.moment()) ?? (!showsCaption && caption?.action);
+      this.#deps.question()?.prediction?.test?.(runner.moment()) ??
+      (!showsCaption && caption?.action);
     return this.#moveOn(() => action && runner.runAction(action), {
       choice,
       followUp: this.#deps.question()?.followUp ? 'asking' : null,
@@ -278,9 +141,9 @@ export class QuestionGuide {
       return (await player.settled()) ? this.next(this.mainAction()) : undefined;
     if (!this.isGuiding() || action?.opensLesson || action?.startsOver)
       return action && runner.runAction(action);
-    if (this.#held) return this.#move({}, () => playback.finish());
-    if (this.#leadInIndex() < this.#leadIns().length) return this.#moveLeadIn(1);
-    if (this.#asked()) return this.choose(null);
+    if (this.#place.held) return this.#move({}, () => playback.finish());
+    if (this.#steps.leadInIndex() < this.#steps.leadIns().length) return this.#moveLeadIn(1);
+    if (this.#steps.asked()) return this.choose(null);
     if (action === UNDO_OWN_ACTS) return this.#undoOwnActs();
     if (action) await this.#moveOn(() => runner.runAction(action), {}, exitBy(action, this.step()));
   }
@@ -302,7 +165,7 @@ export class QuestionGuide {
 
   /** Returns to the step at which the reader first strayed or, if that is unknown, to the start. */
   async #undoOwnActs(): Promise<void> {
-    const trail = trailToFirstStray(this.#earlierSteps());
+    const trail = trailToFirstStray(this.#place.earlierSteps());
     if (trail) return this.#backTo(trail);
     const { runner, question } = this.#deps;
     const startsOver = question()?.opening(undefined, runner.moment().word);
@@ -317,9 +180,9 @@ export class QuestionGuide {
     // Other steps are positions in the run that the drag replaces.
     const trail = this.isAtStart()
       ? this.#trailToHere({ leftRun: player.run() })
-      : this.#state.trail.filter(({ isAsking, leftRun }) => isAsking || leftRun);
+      : this.#place.saved.trail.filter(({ isAsking, leftRun }) => isAsking || leftRun);
     player.batch(() => {
-      this.restore({ ...this.#state, choice: null, leadIn: null, trail });
+      this.restore({ ...this.#place.saved, choice: null, leadIn: null, trail });
       actions.openRun(opening, question());
     });
   }
@@ -327,10 +190,10 @@ export class QuestionGuide {
   /** Returns to the previous step, and undoes the acts that followed it. */
   async back(): Promise<void> {
     const { player } = this.#deps;
-    if (!this.canGoBack() || (this.#dropWhileAsking() && undoAndReturn(player))) return;
-    if (!this.#held && this.#leadInIndex() > 0) return this.#moveLeadIn(-1);
+    if (!this.canGoBack() || (this.#steps.dropWhileAsking() && undoAndReturn(player))) return;
+    if (!this.#place.held && this.#steps.leadInIndex() > 0) return this.#moveLeadIn(-1);
     if (this.isAtStart() && undoAndReturn(player)) return;
-    await this.#backTo(this.#earlierSteps());
+    await this.#backTo(this.#place.earlierSteps());
   }
 
   /** Returns to the last step of `trail`. */
@@ -342,7 +205,7 @@ export class QuestionGuide {
     const isFirstStop =
       step?.leftRun === 'unknown' && step.index === 0 && this.#deps.question()?.dragTo;
     const isAsking = step ? step.isAsking || isFirstStop : !player.canUndo();
-    const { choice, followUp } = isAsking ? START_STATE : this.#state;
+    const { choice, followUp } = isAsking ? START_STATE : this.#place.saved;
     const returnToStep = () => {
       player.pause();
       return step ? this.#returnTo(step) : undoAndReturn(player) || reopen(this.#deps);
@@ -355,29 +218,22 @@ export class QuestionGuide {
   }
 
   #moveLeadIn(direction: 1 | -1): void {
-    const leadIn = this.#leadInIndex() + direction;
-    const judgedAt = this.#judgedAfter(direction);
-    this.restore({ ...this.#state, judgedAt, leadIn, leadInAt: this.#deps.player.destination() });
+    const leadIn = this.#steps.leadInIndex() + direction;
+    const judgedAt = this.#steps.judgedAfter(direction);
+    this.restore({
+      ...this.#place.saved,
+      judgedAt,
+      leadIn,
+      leadInAt: this.#deps.player.destination(),
+    });
     this.#deps.runner.refresh();
     this.#reportVerdict();
-  }
-
-  /** Returns the trail without the steps that the timeline or Undo has already gone back over. */
-  #earlierSteps(): readonly PastStep[] {
-    const { player } = this.#deps;
-    const { trail } = this.#state;
-    const isEarlier = ({ at, isAsking, leftRun }: PastStep): boolean => {
-      if (leftRun) return leftRun !== player.run();
-      const order = comparePositions(at, player.destination());
-      return order < 0 || (order === 0 && (isAsking || this.#held !== null));
-    };
-    return trail.slice(0, trail.findLastIndex(isEarlier) + 1);
   }
 
   #trailToHere(exit: StepExit): readonly PastStep[] {
     const { player } = this.#deps;
     const here = { at: player.position(), isAsking: this.isAtStart(), index: this.step().index };
-    return [...this.#earlierSteps(), { ...here, ...exit }];
+    return [...this.#place.earlierSteps(), { ...here, ...exit }];
   }
 
   #moveOn(
@@ -385,57 +241,42 @@ export class QuestionGuide {
     change: Partial<GuideState> = {},
     exit: StepExit = {},
   ): Promise<void> {
-    const trail = this.#held ? this.#state.trail : this.#trailToHere(exit);
+    const trail = this.#place.held ? this.#place.saved.trail : this.#trailToHere(exit);
     // During the move, the picture keeps showing what the lead-ins have revealed, unless the move
     // opens another run.
     const leadIn = exit.leftRun ? 0 : this.state.leadIn;
-    const choice = this.isAtStart() ? null : this.#state.choice;
+    const choice = this.isAtStart() ? null : this.#place.saved.choice;
     return this.#move({ choice, ...change, leadIn, trail }, move, 1);
   }
 
   /** Keeps the current step on screen until `move` has ended and the player has paused. */
-  async #move(
+  #move(
     change: Partial<GuideState>,
     move: () => unknown,
-    direction = this.#actor.getSnapshot().context.move?.direction ?? 1,
+    direction = this.#place.direction,
   ): Promise<void> {
     const { moment, caption, index, verdict = null, ...step } = this.step();
     const chosen = [change.followUp, change.choice].find((each) => typeof each === 'number');
     const pendingChoice =
       direction === 1 ? (step.prediction?.choices[chosen ?? -1] ?? step.pendingChoice) : undefined;
     const held: GuideStep = { moment, caption, index, verdict, pendingChoice, isHeld: true };
-    const earlier = this.#actor.getSnapshot().matches('moving') && this.#moves;
-    let moved: unknown;
-    const run = (): Promise<unknown> => {
-      moved = (async () => move())();
-      this.#moves = Promise.allSettled([earlier, moved]);
-      return this.#moves;
-    };
-    const place = { judgedAt: this.#judgedAfter(direction), ...change };
-    this.#actor.send({ type: 'MOVE', move: { held, direction, run }, change: place });
-    await waitFor(this.#actor, (snapshot) => !snapshot.matches('moving'));
-    this.#releaseOnArrival();
-    await moved;
+    const judgedAt = this.#steps.judgedAfter(direction);
+    return this.#place.move({ held, direction }, { judgedAt, ...change }, move);
   }
 
-  #releaseOnArrival(): void {
-    const { player, runner } = this.#deps;
-    if (!this.#actor.getSnapshot().matches('arriving') || player.isWaiting()) return;
-    if (player.state() === 'seeking' || player.state() === 'stepping') return;
-    const isBack = this.#actor.getSnapshot().context.move?.direction === -1;
-    this.#actor.send({ type: 'PAUSE', at: player.destination() });
-    if (isBack && this.#state.followUp !== null && this.#dueFollowUp())
-      this.restore({ ...this.#state, followUp: 'asking' });
-    runner.refresh();
+  #onArrival(direction: 1 | -1): void {
+    if (direction === -1 && this.#place.saved.followUp !== null && this.#steps.dueFollowUp())
+      this.restore({ ...this.#place.saved, followUp: 'asking' });
+    this.#deps.runner.refresh();
     this.#reportVerdict();
   }
 
   async #returnTo({ at, leftRun, index }: PastStep): Promise<void> {
     if (leftRun !== 'unknown') return rewindTo(this.#deps, at, leftRun);
-    const isHeld = () => this.#held !== null;
+    const isHeld = () => this.#place.held !== null;
     const trail = this.#deps.question()?.dragTo
       ? await replayStops(this.#deps, index, isHeld)
       : await replayFirstRun(this.#deps, isHeld);
-    this.#actor.send({ type: 'EXTEND_TRAIL', trail });
+    this.#place.extendTrail(trail);
   }
 }

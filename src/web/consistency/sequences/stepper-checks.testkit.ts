@@ -12,7 +12,10 @@ export function* checkStepperPress(name: string, before: Screen, after: Screen):
     yield { kind: 'a step shows nothing new', message };
   if (/^(Kill|Drop) /.test(name)) {
     if (isUnchanged) yield { kind: 'the stepper does not comment on a fault', message };
-    if (!after.controls.includes('Undo')) yield { kind: 'the stepper offers no Undo', message };
+    // The crash that the story invites is a step like any other.
+    const isInvited = name === 'Kill the writer' && before.controls.includes('Crash the writer');
+    if (!after.controls.includes(isInvited ? 'Previous step' : 'Undo'))
+      yield { kind: 'the stepper offers no Undo', message };
   }
   if (!after.controls.some((each) => STEP.test(each))) yield* checkStuck(after, message);
 }

@@ -1,5 +1,9 @@
 import type { Opened } from '../../../analysis/cluster-model/options.ts';
-import { hasLostWriter, writeOutcome } from '../../../analysis/history/write-lifecycle.ts';
+import {
+  hasLostWriter,
+  WRITE_STAGES,
+  writeOutcome,
+} from '../../../analysis/history/write-lifecycle.ts';
 import type { StepAction, Stepper } from '../../../app/stepping/stepper.ts';
 import { storyPlace } from '../../../lessons/course/story.ts';
 import { READ_PICTURE } from '../../../lessons/step-library/read.ts';
@@ -21,7 +25,7 @@ import {
   writeOf,
 } from '../../../lessons/stepping/step-moment.ts';
 import { writeStepCaption } from '../../../lessons/stepping/write-captions.ts';
-import type { Act } from '../../../sim/aurora/intervention.ts';
+import type { Intervention } from '../../../sim/aurora/intervention.ts';
 import { comparePositions } from '../../../sim/engine/time.ts';
 import type { Caption } from '../landing-caption.ts';
 import { hasFailure, type LandingScreen, type ScreenContent } from '../landing-screen.ts';
@@ -48,8 +52,14 @@ function reconstructingNode({ view, group, request: { page, steps } }: ReadMomen
     : null;
 }
 
-const isCrashOf = (act: Act | undefined, writer: string): boolean =>
-  act?.op === 'crash' && act.target === writer;
+/** True for the crash that the story invites: after the client's reply, and before the read. */
+function isInvitedCrash({ act, at }: Intervention, step: AnyMoment): boolean {
+  const write = writeOf(step);
+  const answeredAt = write?.stages[WRITE_STAGES.indexOf('answered')];
+  if (!answeredAt || act.op !== 'crash' || act.target !== write.instance) return false;
+  const readAt = isWriteMoment(step) ? undefined : step.request.steps[0]?.at;
+  return comparePositions(at, answeredAt) >= 0 && (!readAt || comparePositions(at, readAt) < 0);
+}
 
 function linkFor(stepper: Stepper, step: AnyMoment, action: StepAction): LandingScreen['link'] {
   const write = writeOf(step);
@@ -60,7 +70,7 @@ function linkFor(stepper: Stepper, step: AnyMoment, action: StepAction): Landing
   const canUndo = act && start && comparePositions(act.at, start) >= 0;
   const hasEnded = ['coalesce', 'resume'].includes(action.kind) && !step.act && !step.isStuck;
   // The story's own crash is no mistake, and Previous step returns from it.
-  const isPlanned = write?.isConfirmed && !step.isStuck && isCrashOf(act?.act, write.instance);
+  const isPlanned = act && !step.isStuck && isInvitedCrash(act, step);
   if (isAffected && canUndo && !hasEnded && !isPlanned) return 'undo';
   return ['write', 'resume'].includes(action.kind) && !step.isStuck ? 'questions' : null;
 }

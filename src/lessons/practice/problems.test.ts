@@ -69,7 +69,7 @@ function checkPicture(problem: Problem, size: Size): void {
   expect(matching(/^\w\d(?=\.down$)/)).toEqual(facts.match(/\w\d(?= is down| did not)/g) ?? []);
   for (const [, lsn, key, item] of facts.matchAll(/(\d+) sets row (\d+) to (\w+)/g)) {
     expect(texts).toContain(`${lsn}: row ${key} = ${item}`);
-    expect(texts).toContain(`${key} ${new RegExp(`page, row ${key} is (\\w+)`).exec(facts)![1]}`);
+    expect(texts).toContain(`#${key} ${new RegExp(`page, row ${key} is (\\w+)`).exec(facts)![1]}`);
   }
   expect(matching(/scl|^marker:|annulled|applied|read-point|^group|built-/)).toEqual([]);
   expect(`${texts} ${problem.facts}`).not.toMatch(

@@ -19,7 +19,7 @@ export const IN_MEMORY: Step<Written & { writer: string }, 'asked'> = {
   caption: ({ word, writer }) => ({
     id: 'step.in-memory',
     headline: `${capitalize(nameWord(word))} is only in the writer’s memory.`,
-    detail: 'This database server changed one page, a 16 KB block of rows.',
+    detail: 'The writer, a database server, changed one page, a 16 KB block of rows.',
     claim: { writtenValue: word, segmentsWithWrite: 0 },
     subject: {
       parts: [`page:${writer}`],

@@ -87,7 +87,12 @@ function read(moment: QuestionMoment): QuestionCaption | null {
   return {
     id: 'failures.read',
     step: 'Read',
-    claim: { valueRead: value, canWrite: false, ...(node && { served: { node } }) },
+    claim: {
+      valueRead: value,
+      replica: select.instance,
+      canWrite: false,
+      ...(node && { served: { node } }),
+    },
     headline: `${select.instance} still reads ${quoteWord(value)}.`,
     detail: `${source}, and it ignores the waiting write. Now restart a dead node.`,
     subject: {

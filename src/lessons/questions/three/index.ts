@@ -142,7 +142,7 @@ function committedCaption(moment: QuestionMoment): QuestionCaption {
     headline: `This commit had to wait for ${spellCount(writeQuorum, 'ack')}.`,
     detail: 'The row was committed only after the partition ended. What if the writer crashes now?',
     subject: {
-      parts: ['count', 'records'],
+      parts: ['count', 'records', 'client'],
       label: `waited for ${spellCount(writeQuorum, 'ack')}`,
       phrase: 'had to wait',
     },

@@ -115,7 +115,7 @@ describe('a released link to question 9', () => {
     await question.runAction();
     const [large, laptop, , , phone] = pictures(question);
     for (const picture of [large, laptop, phone])
-      expect(sceneTexts(picture!.scene).join()).toMatch(/page 13.*sun,[\d ]*tea,[\d ]*tiger/);
+      expect(sceneTexts(picture!.scene).join()).toMatch(/page 13.*sun,(#\d+ )?tea,(#\d+ )?tiger/);
   });
 
   it('wires only the six nodes of the row’s group, out of twelve', async () => {

@@ -348,3 +348,35 @@ export function commandSequence(seed: number): fc.Arbitrary<[Command, Iterable<C
     ]),
   );
 }
+
+/** Generates a sequence that starts with a kill, a few steps into the lesson at `fragment`. */
+export function lessonSequence(fragment: string): ReturnType<typeof commandSequence> {
+  const stepOn = async (session: Session, choices: readonly number[]): Promise<void> => {
+    for (const choice of choices) {
+      await session.press(QUESTION_STEP, choice);
+      if (session.screen.isPlaying) await wait(session, QUESTION_PLAYBACK_MS);
+    }
+  };
+  const steps = fc.array(fc.nat(3), { minLength: 1, maxLength: 4 });
+  const opening = command(
+    1,
+    always,
+    fc.tuple(steps, fc.nat(999), steps),
+    async (session, [before, victim, after]) => {
+      await follow(session, fragment);
+      await stepOn(session, before);
+      await session.press(/^Kill /, victim);
+      await stepOn(session, after);
+    },
+  );
+  // Most other commands apply only to the first screen.
+  const inLesson = [
+    command(400, canStepInQuestion, steps, stepOn),
+    command(200, canStepInQuestion, fc.nat(3), stepQuestionAndReturn),
+    press(400, /^(Kill|Restart) /),
+  ];
+  return fc.tuple(
+    opening.arbitrary,
+    sequenceOf([...inLesson, ...RUN_COMMANDS, ...NAVIGATION_COMMANDS]),
+  );
+}

@@ -7,6 +7,11 @@ import { Session } from './session.testkit.ts';
 /** Opens the first screen in a new tab. */
 type OpenDriver = () => Promise<Driver>;
 
+interface Setup {
+  readonly open: OpenDriver;
+  readonly sequence: typeof commandSequence;
+}
+
 /** A fault with the actions that led to it. */
 interface Finding extends Fault {
   readonly seed: number;
@@ -17,9 +22,14 @@ interface Finding extends Fault {
  * Runs the sequence of one seed to its end, and returns the first finding of each kind. With
  * `shrinkKind`, it stops at that kind instead, and returns the shortest sequence that still has it.
  */
-async function runSeed(open: OpenDriver, seed: number, shrinkKind?: string, deadlineMs = Infinity) {
+async function runSeed(
+  { open, sequence }: Setup,
+  seed: number,
+  shrinkKind?: string,
+  deadlineMs = Infinity,
+) {
   let result = { findings: new Map<string, Finding>(), actionCount: 0 };
-  const property = fc.asyncProperty(commandSequence(seed), async ([first, rest]) => {
+  const property = fc.asyncProperty(sequence(seed), async ([first, rest]) => {
     if (Date.now() >= deadlineMs) return true;
     const findings = new Map<string, Finding>();
     const record = (fault: Fault): void => {
@@ -50,16 +60,16 @@ async function runSeed(open: OpenDriver, seed: number, shrinkKind?: string, dead
 /** Runs seeded sequences, keeps going after a fault, and groups the faults by kind. */
 export class Survey {
   actionCount = 0;
-  readonly #open: OpenDriver;
+  readonly #setup: Setup;
   readonly #findings = new Map<string, readonly Finding[]>();
 
-  constructor(open: OpenDriver) {
-    this.#open = open;
+  constructor(open: OpenDriver, sequence = commandSequence) {
+    this.#setup = { open, sequence };
   }
 
   /** Runs one sequence. Returns the kinds of fault that no earlier sequence had. */
   async run(seed: number): Promise<readonly string[]> {
-    const { findings, actionCount } = await runSeed(this.#open, seed);
+    const { findings, actionCount } = await runSeed(this.#setup, seed);
     const newKinds = [...findings.keys()].filter((kind) => !this.#findings.has(kind));
     this.actionCount += actionCount;
     for (const [kind, finding] of findings)
@@ -76,7 +86,7 @@ export class Survey {
     const sections: string[] = [];
     for (const [kind, all] of this.#findings) {
       const shortest = all.reduce((a, b) => (b.actions.length < a.actions.length ? b : a));
-      const { findings } = await runSeed(this.#open, shortest.seed, kind, deadlineMs);
+      const { findings } = await runSeed(this.#setup, shortest.seed, kind, deadlineMs);
       const { actions, message, seed } = findings.get(kind) ?? shortest;
       const lines = [
         `${kind}, in ${formatCount(all.length, 'sequence')}`,

@@ -3,6 +3,10 @@ import { type Fault, type Screen, SUGGESTED_ACTION } from './driver.testkit.ts';
 
 export const isStepping = ({ steps }: Screen): boolean => steps.length > 0;
 
+/** The crash that the story invites is a step like any other. */
+const undoControl = (name: string, { controls }: Screen): string =>
+  name === 'Kill the writer' && controls.includes('Crash the writer') ? 'Previous step' : 'Undo';
+
 /** Checks the effect of pressing the control `name` while the user steps through a request. */
 export function* checkStepperPress(name: string, before: Screen, after: Screen): Iterable<Fault> {
   if (!isStepping(before) || !isStepping(after)) return;
@@ -12,9 +16,7 @@ export function* checkStepperPress(name: string, before: Screen, after: Screen):
     yield { kind: 'a step shows nothing new', message };
   if (/^(Kill|Drop) /.test(name)) {
     if (isUnchanged) yield { kind: 'the stepper does not comment on a fault', message };
-    // The crash that the story invites is a step like any other.
-    const isInvited = name === 'Kill the writer' && before.controls.includes('Crash the writer');
-    if (!after.controls.includes(isInvited ? 'Previous step' : 'Undo'))
+    if (!after.controls.includes(undoControl(name, before)))
       yield { kind: 'the stepper offers no Undo', message };
   }
   if (!after.controls.some((each) => STEP.test(each))) yield* checkStuck(after, message);

@@ -38,7 +38,7 @@ function fitName(pen: Pen, names: Wordings, { name, namePx }: MachinePlace) {
 }
 
 /** Returns false if no wording fits. */
-export function drawNote(
+function drawNote(
   pen: Pen,
   { wordings, tone }: Note,
   { box, note }: MachinePlace,

@@ -40,7 +40,7 @@ const STOPWATCH = 'M12 22a8 8 0 1 0 0-16a8 8 0 0 0 0 16M12 14l3-3M9 2h6M12 2v4';
 const SECOND_PX = 12;
 
 /** The stopwatch takes the control plane's place, or else what the other labels leave free. */
-export function elapsedBox(model: ClusterModel, layout: ClusterLayout): Rect | null {
+function elapsedBox(model: ClusterModel, layout: ClusterLayout): Rect | null {
   const { services, omitted, log, elapsed } = model;
   const [control, store] = [layout.services.get('control'), layout.services.get('S3')];
   if (!elapsed || !control || !store || services.some(({ id }) => id === 'restored')) return null;

@@ -7,7 +7,7 @@
  * `blocked-reason.ts` explains why a reply cannot arrive. `explain-pages.ts` lists the pages that a
  * statement reads.
  */
-import type { Act } from '../../sim/aurora/intervention.ts';
+import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
 import { RESTORED_INSTANCE_ID } from '../../sim/aurora/volume/topology.ts';
 import type { SessionId } from '../../sim/database/ids.ts';
 import { FIRST_CONSOLE_SESSION } from '../../sim/database/statements/connections.ts';
@@ -96,6 +96,12 @@ export class SqlRunner {
     }
     this.#actsByEntry.set(entry, act);
     this.refresh();
+  }
+
+  /** Returns a history entry's act and position, or undefined if it is not part of the run. */
+  interventionOf(entry: number): Intervention | undefined {
+    const act = this.#actsByEntry.get(entry);
+    return this.#deps.player.run().interventions.find((each) => each.act === act);
   }
 
   /**

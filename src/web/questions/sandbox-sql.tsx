@@ -3,6 +3,7 @@ import { UNDONE_OUTCOME } from '../../app/replies/sql-runner.ts';
 import type { SqlOutcome } from '../../app/store/app-store.ts';
 import { useAppState } from '../kit/hooks/page.ts';
 import { LinkButton } from '../screen/link-button.tsx';
+import { ResultFooter } from '../screen/result-footer.tsx';
 import { SqlForm } from '../screen/sql-form.tsx';
 import styles from './questions.module.css';
 
@@ -36,19 +37,23 @@ export function SandboxSql() {
     sessions.find(({ id }) => id === activeSession),
   );
   if (!session) return null;
-  const outcome = session.history.at(-1)?.outcome;
+  const entry = session.history.at(-1);
+  const outcome = entry?.outcome;
   return (
-    <SqlForm
-      className={styles['sql']}
-      session={session}
-      value={text}
-      onChange={setText}
-      example={EXAMPLE_SQL}
-    >
-      <output aria-live="polite" data-is={outcome?.kind}>
-        {summarizeOutcome(outcome)}
-      </output>
-      <LinkButton type="submit">Run</LinkButton>
-    </SqlForm>
+    <div className={styles['sandbox']}>
+      <SqlForm
+        className={styles['sql']}
+        session={session}
+        value={text}
+        onChange={setText}
+        example={EXAMPLE_SQL}
+      >
+        <output aria-live="polite" data-is={outcome?.kind}>
+          {summarizeOutcome(outcome)}
+        </output>
+        <LinkButton type="submit">Run</LinkButton>
+      </SqlForm>
+      {entry ? <ResultFooter entry={entry} /> : null}
+    </div>
   );
 }

@@ -6,6 +6,7 @@ import { CLUSTER_ENDPOINT, RESTORED_INSTANCE_ID } from '../../../sim/aurora/volu
 import { useAppState, useCommand, usePage, useRunSummary } from '../../kit/hooks/page.ts';
 import { useElementSize } from '../../kit/hooks/use-element-size.ts';
 import { keepFocusInRegion } from '../../kit/regions.ts';
+import { ResultFooter } from '../../screen/result-footer.tsx';
 import { ExplainRowLocation } from '../lineage/row-location.tsx';
 import { WriteForwardingDetails } from './forwarding.tsx';
 import { ResultSummary, type ResultSummaryProps } from './result-summary.tsx';
@@ -127,6 +128,7 @@ function Entry({ entry, waitingText, showsSkip }: EntryProps) {
       ) : (
         <QueryResponse endpoint={endpoint} result={outcome} />
       )}
+      <ResultFooter entry={entry} />
       {involvesForwarding(entry) ? <WriteForwardingDetails entry={entry} /> : null}
     </article>
   );

@@ -1,0 +1,13 @@
+import type { SqlHistoryEntry } from '../../app/store/app-store.ts';
+import { usePage } from '../kit/hooks/page.ts';
+import styles from './result-footer.module.css';
+
+/**
+ * Stands under a typed statement's outcome, in the SQL panel and in “Try your own”. It is empty for
+ * text that is not part of the run, such as a syntax error or an undone statement.
+ */
+export function ResultFooter({ entry }: { readonly entry: SqlHistoryEntry }) {
+  const intervention = usePage().sqlRunner.interventionOf(entry.id);
+  if (!intervention) return null;
+  return <div className={styles['footer']} />;
+}

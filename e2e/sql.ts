@@ -28,5 +28,5 @@ export async function runSql(page: Page, statement: string): Promise<void> {
       },
       { intervals: POLL_INTERVALS_MS },
     )
-    .not.toContain('waiting');
+    .not.toContain('Waiting');
 }

@@ -199,7 +199,7 @@ export function createApp(
   const feed: SummaryFeed = new SummaryFeed({ ...core, verdict });
   const lessons = createLessons({ ...core, loadScreen, reducedMotion, checkerVerdict: verdict });
   const links = new LinkSync({ ...core, ...lessons, reducedMotion, address, storage });
-  const sqlRunner = new SqlRunner({ player, store, parse: platform.parse ?? parseSqlLazily });
+  const sqlRunner = new SqlRunner({ ...core, parse: platform.parse ?? parseSqlLazily });
   playing.setHooks({
     reducedMotion,
     pausePredicate: () => buildPausePredicate(player, store, feed),
@@ -260,7 +260,7 @@ export function createApp(
 
 /**
  * Updates the console's replies, except on the operators' screens, which show no console. Finding a
- * reply rereads the run, which would stall an incident's fast playback.
+ * reply replays the run, which would stall an incident's fast playback.
  */
 function refreshSqlConsole(store: AppStore, sqlRunner: SqlRunner): void {
   if (!showsOperationsScreen(store)) sqlRunner.refresh();

@@ -1,3 +1,4 @@
+import { answerNow } from '../replies/answer-now.ts';
 import { isPausedOrWaiting, playUntilReply } from '../replies/play-until-reply.ts';
 import { undoAndReturn } from '../run/undo-and-return.ts';
 import type { AppState } from '../store/app-store.ts';
@@ -74,7 +75,8 @@ const historyCommands = ({ player, store, stepper }: CommandContext): readonly C
       player.batch(() => {
         player.redo();
         const last = player.run().interventions.at(-1);
-        if (wasPaused && last) playUntilReply(player, store, last.act);
+        if (last?.act.op === 'sql') void answerNow({ player, stepper });
+        else if (wasPaused && last) playUntilReply(player, store, last.act);
         flushImmediateEvents(player);
       });
     },

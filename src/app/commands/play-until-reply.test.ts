@@ -4,7 +4,7 @@ import { MAX_INTERVENTIONS } from '../../scenario/run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { START_POSITION } from '../../sim/engine/time.ts';
 import { createPausedTestApp } from '../app.testkit.ts';
-import { submitSqlDraft } from '../replies/play-until-reply.ts';
+import { submitSqlDraft } from '../replies/answer-now.ts';
 import { closeSqlSession, performActWithToast } from './acts.ts';
 
 /** Creates a paused app, 1 ms into a run. The cluster has no workload unless `quiet` is false. */
@@ -66,14 +66,6 @@ it('waits for a burst of writes, even when the background workload is running', 
   expect(player.position().timeUs).toBeLessThan(15_000);
 });
 
-it('plays until typed SQL gets its reply', async () => {
-  const { player, frames, run, answers: outcomes } = await setUp();
-  await run('SELECT * FROM orders WHERE id = 1010');
-  expect([player.state(), outcomes()]).toEqual(['playing', ['waiting']]);
-  frames.advance(5_000);
-  expect([player.state(), outcomes()]).toEqual(['paused', ['result']]);
-});
-
 it('shows a toast and pauses again when no reply arrives', async () => {
   const { player, frames, act, toasts } = await setUp();
   act({ op: 'crash-zone', az: 'A' });
@@ -82,33 +74,9 @@ it('shows a toast and pauses again when no reply arrives', async () => {
   act({ op: 'write', count: 1 });
   frames.advance(10_000);
   expect(player.state()).toBe('paused');
-  expect(toasts().at(-1)).toMatch(/^No reply yet\. /);
-});
-
-it('a read with no reachable segment reports that cause, not the write quorum', async () => {
-  const { player, run, answers: outcomes, toasts, pass: playUntilPaused } = await setUp();
-  const [survivor, ...others] = player.view().hosts.map(({ id }) => id);
-  const { groups } = player.view();
-  const survivorGroup = groups.find(({ segments }) =>
-    segments.some(({ host }) => host === survivor),
+  expect(toasts().at(-1)).toMatch(
+    /^No reply yet\. Waiting for a write quorum: .* Then resume playback\.$/,
   );
-  for (const target of others) player.intervene({ op: 'crash', target });
-  await run('SELECT * FROM orders');
-  playUntilPaused();
-  expect(outcomes()).toEqual(['waiting']);
-  expect(toasts().at(-1)).toMatch(/^No reply yet\. No reachable segment of PG \d/);
-  expect(toasts().at(-1)).not.toContain(`PG ${survivorGroup?.id} `);
-});
-
-it('stops waiting early for a row that another session has locked', async () => {
-  const { player, store, frames, run, answers: outcomes, toasts } = await setUp();
-  await run("BEGIN; UPDATE orders SET item = 'ink' WHERE id = 1010");
-  frames.advance(10_000);
-  const other = store.getState().openSession('cluster');
-  await run("UPDATE orders SET item = 'tea' WHERE id = 1010", other);
-  frames.advance(10_000);
-  expect([player.state(), outcomes()]).toEqual(['paused', ['result', 'waiting']]);
-  expect(toasts().at(-1)).toMatch(/Session 1 holds a row lock/);
 });
 
 it('with reduced motion, waits briefly so that the user can step, then jumps to the reply', async () => {
@@ -162,25 +130,6 @@ it('also waits for a request sent during a step or a long seek', async () => {
   expect(player.isWaiting()).toBe(true);
 });
 
-it('a COMMIT unblocks the waiting sessions, and playback continues until they get their replies', async () => {
-  const { player, store, run, answers: outcomes, toasts, pass: playUntilPaused } = await setUp();
-  await run("BEGIN; UPDATE orders SET item = 'ink' WHERE id = 1010");
-  playUntilPaused();
-  const other = store.getState().openSession('cluster');
-  await run("UPDATE orders SET item = 'tea' WHERE id = 1010", other);
-  playUntilPaused();
-  const { timeUs } = player.position();
-  await run('SELECT * FROM orders WHERE id = 1010', other);
-  playUntilPaused();
-  expect(player.position().timeUs - timeUs).toBeLessThan(5_000);
-  expect(toasts().at(-1)).toMatch(
-    /Session 1 holds a row lock .* COMMIT or ROLLBACK in that session/,
-  );
-  await run('COMMIT', 101);
-  playUntilPaused();
-  expect(outcomes()).toEqual(['result', 'result', 'result', 'result']);
-});
-
 it('closing a session releases the locks of its open transaction', async () => {
   const { app, player, store, run, answers: outcomes, pass: playUntilPaused } = await setUp();
   const other = store.getState().openSession('cluster');
@@ -191,29 +140,6 @@ it('closing a session releases the locks of its open transaction', async () => {
   expect(app.player.view().transactions).toEqual([]);
   await run("UPDATE orders SET item = 'tea' WHERE id = 1010", 101);
   playUntilPaused();
-  expect(outcomes()).toEqual(['result']);
-});
-
-it('does not ask the user to restart a writer that restarts automatically', async () => {
-  const { run, toasts, pass: playUntilPaused } = await setUp();
-  for (const sql of ['ALTER SYSTEM CRASH', 'SELECT * FROM orders WHERE id = 1010']) {
-    await run(sql);
-    playUntilPaused();
-  }
-  expect(toasts().at(-1)).toMatch(/Resume playback to keep waiting/);
-});
-
-it('a statement sent while the writer is down gets its result once the writer is back', async () => {
-  const { player, act, run, answers: outcomes, toasts, pass: playUntilPaused } = await setUp();
-  act({ op: 'crash', target: 'W' });
-  await run('SELECT * FROM orders WHERE id = 1010');
-  playUntilPaused();
-  expect([player.state(), outcomes()]).toEqual(['paused', ['waiting']]);
-  // Playback stops after one immediate retry, long before the next retry is due.
-  expect(player.position().timeUs).toBeLessThan(10_000);
-  expect(toasts().at(-1)).toMatch(/The writer is not responding/);
-  act({ op: 'restore', target: 'W' });
-  player.seek({ timeUs: 900_000, n: 0 });
   expect(outcomes()).toEqual(['result']);
 });
 

@@ -1,3 +1,4 @@
+import type { RunningStatement } from '../../analysis/history/cost/pages-used.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import { isInTransactionAfter } from '../../sim/aurora/client/client-connection.ts';
 import {
@@ -20,7 +21,7 @@ import {
   openTransactionAfterReply,
 } from './sql-failure-text.ts';
 
-type SqlAct = Extract<Act, { readonly op: 'sql' }>;
+export type SqlAct = Extract<Act, { readonly op: 'sql' }>;
 
 interface Submission {
   readonly act: SqlAct;
@@ -28,6 +29,8 @@ interface Submission {
   readonly submittedUs: Micros;
   readonly waits: ReplicaWait[];
 }
+
+type FinalSqlOutcome = Exclude<SqlOutcome, { readonly kind: 'waiting' }>;
 
 /** The client-side state of one SQL console connection. */
 interface Connection {
@@ -40,14 +43,6 @@ interface Connection {
    * a deadlock or a DDL statement.
    */
   openTxn: OpenTransactionRoute | null;
-  /** True if `targetInstance` has received a page since the last statement arrived there. */
-  hasSeenPageRead: boolean;
-  pageSource: SqlResponseInfo['pageSource'];
-}
-
-function pageSourceOf(repliedOnPage: boolean, { hasSeenPageRead }: Connection) {
-  if (repliedOnPage) return 'storage';
-  return hasSeenPageRead ? 'unknown' : 'cache';
 }
 
 /**
@@ -58,10 +53,9 @@ function pageSourceOf(repliedOnPage: boolean, { hasSeenPageRead }: Connection) {
  */
 export class SqlOutcomeTracker {
   readonly #connections = new Map<ActorId, Connection>();
-  readonly #outcomes = new Map<Act, SqlOutcome>();
+  readonly #outcomes = new Map<Act, FinalSqlOutcome>();
 
-  read(event: AuroraEvent): void {
-    const { accepted, envelope, notes, sent, timeUs } = event;
+  read({ accepted, envelope, notes, sent, timeUs }: AuroraEvent): void {
     const { message, from, to, type } = envelope;
     if (type === 'INTERVENTION') this.#onSubmit(message.intervention.act, timeUs);
     if (type === 'REPLY' && accepted) this.#onReply(to, from, message, timeUs);
@@ -73,22 +67,18 @@ export class SqlOutcomeTracker {
       const sender = this.#connections.get(each.from);
       if (sender && each.type === 'QUERY') sender.targetInstance = each.to;
     }
-    this.#trackPageSource(event);
   }
 
-  /** Follows each statement from its arrival at an instance until the instance sends the reply. */
-  #trackPageSource({ envelope: { type, from, to }, sent }: AuroraEvent): void {
-    for (const [client, connection] of this.#connections) {
-      if (to !== connection.targetInstance) continue;
-      if (type === 'QUERY' && from === client) connection.hasSeenPageRead = false;
-      connection.hasSeenPageRead ||= type === 'PAGE';
-      if (sent.some((each) => each.to === client && each.type === 'REPLY'))
-        connection.pageSource = pageSourceOf(type === 'PAGE', connection);
-    }
+  /** Returns the statement that each busy connection is running, and the act that contains it. */
+  running(): readonly (RunningStatement & { readonly act: SqlAct })[] {
+    return [...this.#connections.values()].flatMap(({ queue: [first] }) => {
+      const statement = first?.act.statements[first.replies.length];
+      return first && statement ? [{ act: first.act, session: first.act.session, statement }] : [];
+    });
   }
 
   /** Returns the outcome of a submission, or null if it is still pending. */
-  outcome(act: Act): SqlOutcome | null {
+  outcome(act: Act): FinalSqlOutcome | null {
     return this.#outcomes.get(act) ?? null;
   }
 
@@ -101,8 +91,6 @@ export class SqlOutcomeTracker {
       targetInstance: null,
       inTransaction: false,
       openTxn: null,
-      hasSeenPageRead: false,
-      pageSource: 'cache',
     };
     connection.queue.push({ act, replies: [], submittedUs, waits: [] });
     this.#connections.set(client, connection);
@@ -131,7 +119,7 @@ export class SqlOutcomeTracker {
     // Ignore a late reply from an instance that the client is no longer waiting for.
     if (!submission || (from !== connection.targetInstance && from !== client)) return;
     const { act, replies, submittedUs, waits } = submission;
-    const { inTransaction, pageSource } = connection;
+    const { inTransaction } = connection;
     const statement = act.statements[replies.length];
     const current = statement ? { statement, endpoint: act.endpoint } : null;
     const conversation = { current, inTransaction };
@@ -149,7 +137,6 @@ export class SqlOutcomeTracker {
     const replyInfo = {
       from,
       latencyUs: timeUs - submittedUs,
-      pageSource,
       txn,
       ...(waits.length > 0 && { waits }),
     };
@@ -185,7 +172,7 @@ function successOutcome(
   { statements }: SqlAct,
   replies: readonly QueryReply[],
   response: SqlResponseInfo,
-): SqlOutcome {
+): FinalSqlOutcome {
   const tables = replies.flatMap(({ result }, i) =>
     result ? [toResultTable(result, statements[i]?.kind === 'explain')] : [],
   );

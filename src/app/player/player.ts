@@ -147,6 +147,7 @@ export class TimelinePlayer implements RunPlayer {
     this.#playhead.timeline.inspect(read);
   fork = (act: Act | null): RunFork =>
     this.#playhead.timeline.fork(act === null ? [] : [{ at: this.position(), act }]);
+  forkBeforeAct = (index: number): World => this.#playhead.timeline.forkBeforeIntervention(index);
   eventAt = (count: number): AuroraEvent | null =>
     count > this.#playhead.edgeCount ? null : this.#playhead.timeline.eventAt(count);
   cachedRange = (): { readonly from: number; readonly to: number } => ({

@@ -2,29 +2,28 @@
  * Connects the SQL console to the simulation. A typed statement is added to the run as a `sql` act,
  * and its reply arrives only after simulated time has advanced.
  *
- * `SqlRunner` parses the text, submits it and records the outcome in the session's history. If
- * playback is paused, `play-until-reply.ts` plays until `ReplyTracker` has seen the last reply, and
- * `blocked-reason.ts` explains why a reply cannot arrive. `explain-pages.ts` lists the pages that a
- * statement reads.
+ * `SqlRunner` parses the text, submits it and records the outcome in the session's history.
+ * `answer-now.ts` seeks to the reply, and `statement-wait.ts` explains why a reply cannot arrive
+ * yet. `SqlOutcomes` reads the results and their costs from the run. `play-until-reply.ts` serves
+ * the Write and Read buttons, whose requests are meant to be watched.
  */
 import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
-import { RESTORED_INSTANCE_ID } from '../../sim/aurora/volume/topology.ts';
 import type { SessionId } from '../../sim/database/ids.ts';
 import { FIRST_CONSOLE_SESSION } from '../../sim/database/statements/connections.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
 import type { Result } from '../../sim/engine/result.ts';
 import { comparePositions } from '../../sim/engine/time.ts';
-import { SqlOutcomeTracker } from '../feeds/sql-outcome-tracker.ts';
+import type { FrameScheduler } from '../clock/frame-scheduler.ts';
 import type { RunPlayer } from '../run/run-player.ts';
-import { IncrementalRunReader } from '../selectors/run-reader.ts';
-import type { AppStore, SqlHistoryEntry, SqlOutcome, SqlSession } from '../store/app-store.ts';
-import { listPagesVisited } from './explain-pages.ts';
+import type { AppStore, SqlOutcome } from '../store/app-store.ts';
+import { SqlOutcomes } from './sql-outcomes.ts';
 
 export type ParseSql = (text: string) => Promise<Result<readonly Statement[]>>;
 
 export interface SqlRunnerDeps {
   readonly player: RunPlayer;
   readonly store: AppStore;
+  readonly frames: FrameScheduler;
   /** Loads the parser on first use, because most visitors never run SQL. */
   readonly parse: ParseSql;
 }
@@ -50,7 +49,7 @@ const truncateForHistory = (text: string): string =>
  */
 export class SqlRunner {
   readonly #deps: SqlRunnerDeps;
-  readonly #reader = new IncrementalRunReader(() => new SqlOutcomeTracker());
+  readonly #outcomes: SqlOutcomes;
   /** Maps a history entry's ID to its act, so that the entry can be updated after undo and redo. */
   readonly #actsByEntry = new Map<number, Act>();
   /** The acts that already have a history entry. */
@@ -58,18 +57,19 @@ export class SqlRunner {
 
   constructor(deps: SqlRunnerDeps) {
     this.#deps = deps;
+    this.#outcomes = new SqlOutcomes(deps.player, deps.frames, () => this.refresh());
   }
 
   /**
    * Runs a session's draft. The text is added to the history before parsing, so that it is never
-   * lost.
+   * lost. Resolves to true if it became an act, before which `beforeAct` is called.
    */
-  async run(id: SessionId): Promise<void> {
+  async run(id: SessionId, beforeAct?: () => void): Promise<boolean> {
     const { player, store } = this.#deps;
     const state = store.getState();
     const session = state.sessions.find((each) => each.id === id);
     const text = session?.draft.trim() ?? '';
-    if (!session || text === '') return;
+    if (!session || text === '') return false;
     const { endpoint } = session;
     const at = player.position();
     const entry = state.addEntry(id, {
@@ -83,19 +83,21 @@ export class SqlRunner {
     if (!statements.ok) {
       state.setEntryOutcome(id, entry, errorOutcome(statements.problem));
       this.#restoreDraft(id, text);
-      return;
+      return false;
     }
     const act: Act = { op: 'sql', session: id, endpoint, statements: statements.value, text };
+    beforeAct?.();
     const before = player.run();
     this.#actsInHistory.add(act);
     const sentence = player.intervene(act);
     if (player.run() === before) {
       state.setEntryOutcome(id, entry, errorOutcome(sentence));
       this.#restoreDraft(id, text);
-      return;
+      return false;
     }
     this.#actsByEntry.set(entry, act);
     this.refresh();
+    return true;
   }
 
   /** Returns a history entry's act and position, or undefined if it is not part of the run. */
@@ -109,9 +111,17 @@ export class SqlRunner {
    */
   refresh(): void {
     this.#addExternalStatements();
-    const { sessions } = this.#deps.store.getState();
-    for (const session of sessions) {
-      for (const entry of session.history) this.#refreshEntry(session, entry);
+    const { player, store } = this.#deps;
+    const inRun = new Set(player.run().interventions.map(({ act }) => act));
+    this.#outcomes.update([...this.#actsByEntry.values()].filter((act) => inRun.has(act)));
+    const outcomeOf = (act: Act): SqlOutcome =>
+      inRun.has(act) ? (this.#outcomes.of(act) ?? WAITING) : UNDONE_OUTCOME;
+    const { sessions, setEntryOutcome } = store.getState();
+    for (const { id, history } of sessions) {
+      for (const entry of history) {
+        const act = this.#actsByEntry.get(entry.id);
+        if (act && outcomeOf(act) !== entry.outcome) setEntryOutcome(id, entry.id, outcomeOf(act));
+      }
     }
   }
 
@@ -142,31 +152,6 @@ export class SqlRunner {
       if (act.statements.some(({ kind }) => kind === 'set-consistency'))
         store.getState().setEndpoint(session, endpoint);
     }
-  }
-
-  #refreshEntry({ id }: SqlSession, { id: entry, outcome: previous }: SqlHistoryEntry): void {
-    const { player, store } = this.#deps;
-    const act = this.#actsByEntry.get(entry);
-    if (!act) return;
-    const inRun = player.run().interventions.some((intervention) => intervention.act === act);
-    const outcome = inRun ? this.#outcomeOf(act, previous) : UNDONE_OUTCOME;
-    if (outcome !== previous) store.getState().setEntryOutcome(id, entry, outcome);
-  }
-
-  /**
-   * Returns the act's outcome. A known outcome is kept even if the user seeks back to before the
-   * reply.
-   */
-  #outcomeOf(act: Act, previous: SqlOutcome): SqlOutcome {
-    if (previous !== WAITING && previous !== UNDONE_OUTCOME) return previous;
-    const { player } = this.#deps;
-    const outcome = this.#reader.readToPlayhead(player).outcome(act) ?? WAITING;
-    if (outcome.kind !== 'result' || act.op !== 'sql' || act.endpoint === RESTORED_INSTANCE_ID)
-      return outcome;
-    const [statement, other] = act.statements;
-    return other || !statement
-      ? outcome
-      : { ...outcome, pages: listPagesVisited(player, act.session, statement) };
   }
 
   /**

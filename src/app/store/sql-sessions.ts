@@ -1,3 +1,4 @@
+import type { StatementCost } from '../../analysis/history/cost/statement-cost.ts';
 import type { NoteOf } from '../../sim/aurora/notes/notes.ts';
 import { CLUSTER_ENDPOINT } from '../../sim/aurora/volume/topology.ts';
 import type { SessionId, TxnId, Value } from '../../sim/database/ids.ts';
@@ -35,11 +36,6 @@ export interface SqlResponseInfo {
   readonly from: ActorId;
   /** The simulated time from submission to reply. */
   readonly latencyUs: Micros;
-  /**
-   * Where the statement's pages came from. It is `unknown` if the instance read pages meanwhile,
-   * because those reads do not name their session.
-   */
-  readonly pageSource: 'cache' | 'storage' | 'unknown';
   /** The transaction whose commit this reply acknowledges, or null. */
   readonly txn: TxnId | null;
   /** Present only if the session uses write forwarding. */
@@ -57,12 +53,15 @@ export type SqlOutcome =
        * submitted together.
        */
       readonly pages: readonly VisitedPage[];
+      readonly cost?: StatementCost;
     }
   | {
       readonly kind: 'problem';
       readonly message: string;
       /** True if a replica rejected the statement but supports write forwarding. */
       readonly canForward?: true | undefined;
+      /** Absent if the text never reached the cluster. */
+      readonly cost?: StatementCost;
     };
 
 /** One console submission, with its original text and its outcome. */

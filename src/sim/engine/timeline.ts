@@ -206,6 +206,14 @@ export class Timeline<S extends SystemTypes> {
     if (isBackward || keyframe.count > this.#kernel.count) this.#kernel.restore(keyframe);
   }
 
+  /** Returns an independent copy of the run at the latest keyframe before intervention `index`. */
+  forkBeforeIntervention(index: number): Kernel<S> {
+    const fork = this.#kernel.fork([]);
+    fork.reschedule(this.#interventions);
+    fork.restore(this.#lastKeyframe(({ applied }) => applied <= index));
+    return fork;
+  }
+
   /**
    * Runs forward to `to`, executing at most `maxEvents` events. Returns false if it hit that limit
    * first, so that a caller with a time budget can resume later.

@@ -1,35 +1,68 @@
 import { useState } from 'react';
 import { UNDONE_OUTCOME } from '../../app/replies/sql-runner.ts';
-import type { SqlOutcome } from '../../app/store/app-store.ts';
+import type { ResultTable, SqlSession } from '../../app/store/app-store.ts';
 import { useAppState } from '../kit/hooks/page.ts';
+import { Disclosure } from '../screen/disclosure.tsx';
 import { LinkButton } from '../screen/link-button.tsx';
 import { ResultFooter } from '../screen/result-footer.tsx';
+import { ResultRows } from '../screen/result-rows.tsx';
 import { SqlForm } from '../screen/sql-form.tsx';
+import { SkipWaitButton, useWaitText } from '../screen/statement-wait.tsx';
 import styles from './questions.module.css';
 
 const EXAMPLE_SQL = "UPDATE shop.orders SET item = 'tea' WHERE id = 1000";
 
-/** Returns a short summary of a statement's outcome, for display beside the SQL input. */
-function summarizeOutcome(outcome: SqlOutcome | undefined): string {
-  // The history also holds statements from other questions. They are not part of this run, so show
-  // nothing for them.
-  if (outcome === UNDONE_OUTCOME) return '';
-  switch (outcome?.kind) {
-    case 'waiting':
-      return 'no reply yet';
-    case 'result':
-      return [
-        outcome.tables.at(-1)?.message,
-        ...outcome.tables.flatMap(({ warnings = [] }) => warnings),
-      ].join(' ');
-    case 'problem':
-      return outcome.message;
-    case undefined:
-      return '';
-  }
+/** A single short row fits on the line of the outcome. */
+const MAX_INLINE_CHARS = 48;
+
+function inlineRow({ rows: [row, other] }: ResultTable): string | null {
+  const text = row
+    ?.map((cell) => (typeof cell === 'string' ? `“${cell}”` : (cell ?? 'NULL')))
+    .join(', ');
+  return text && !other && text.length <= MAX_INLINE_CHARS ? text : null;
 }
 
-/** The sandbox's one-line SQL input, which shows the last statement's result beside it. */
+function summarizeResult(tables: readonly ResultTable[]): string {
+  const last = tables.at(-1);
+  const row = last && inlineRow(last);
+  const message = last?.columns.length ? `${last.message}${row ? `: ${row}` : ''}.` : last?.message;
+  return [message, ...tables.flatMap(({ warnings = [] }) => warnings)].join(' ');
+}
+
+/** The latest statement's outcome. Its rows open over the picture, which has no space to spare. */
+function Outcome({ session: { id, history } }: { readonly session: SqlSession }) {
+  const waitText = useWaitText(id);
+  // The history also holds statements that were undone or belong to other questions.
+  const entry = history.findLast(({ outcome }) => outcome !== UNDONE_OUTCOME);
+  const outcome = entry?.outcome;
+  const tables = outcome?.kind === 'result' ? outcome.tables : [];
+  const hasHiddenRows = tables.some(
+    (table) => table.rows.length > 0 && !(table === tables.at(-1) && inlineRow(table)),
+  );
+  return (
+    <div className={styles['outcome']}>
+      <output aria-live="polite" data-is={outcome?.kind}>
+        {outcome?.kind === 'waiting' ? waitText : null}
+        {outcome?.kind === 'problem' ? outcome.message : null}
+        {outcome?.kind === 'result' ? summarizeResult(tables) : null}
+      </output>
+      {outcome?.kind === 'waiting' ? <SkipWaitButton session={id} /> : null}
+      {hasHiddenRows ? (
+        <Disclosure label="Show rows">
+          <div className={styles['rows']} role="group" aria-label="Rows" tabIndex={0}>
+            {tables.map((table, index) =>
+              // biome-ignore lint/suspicious/noArrayIndexKey: results are in statement order and are never reordered.
+              table.columns.length > 0 ? <ResultRows key={index} table={table} /> : null,
+            )}
+          </div>
+        </Disclosure>
+      ) : null}
+      {entry ? <ResultFooter entry={entry} /> : null}
+    </div>
+  );
+}
+
+/** The sandbox's one-line SQL input, which shows the last statement's result below it. */
 export function SandboxSql() {
   // Unlike the session's draft, this text stays in the field after it has run.
   const [text, setText] = useState(EXAMPLE_SQL);
@@ -37,8 +70,6 @@ export function SandboxSql() {
     sessions.find(({ id }) => id === activeSession),
   );
   if (!session) return null;
-  const entry = session.history.at(-1);
-  const outcome = entry?.outcome;
   return (
     <div className={styles['sandbox']}>
       <SqlForm
@@ -48,12 +79,9 @@ export function SandboxSql() {
         onChange={setText}
         example={EXAMPLE_SQL}
       >
-        <output aria-live="polite" data-is={outcome?.kind}>
-          {summarizeOutcome(outcome)}
-        </output>
         <LinkButton type="submit">Run</LinkButton>
       </SqlForm>
-      {entry ? <ResultFooter entry={entry} /> : null}
+      <Outcome session={session} />
     </div>
   );
 }

@@ -1,5 +1,7 @@
 import type { SqlHistoryEntry } from '../../app/store/app-store.ts';
 import { usePage } from '../kit/hooks/page.ts';
+import { TermText } from '../kit/term-text.tsx';
+import { costText } from './cost-text.ts';
 import styles from './result-footer.module.css';
 
 /**
@@ -9,5 +11,14 @@ import styles from './result-footer.module.css';
 export function ResultFooter({ entry }: { readonly entry: SqlHistoryEntry }) {
   const intervention = usePage().sqlRunner.interventionOf(entry.id);
   if (!intervention) return null;
-  return <div className={styles['footer']} />;
+  const cost = entry.outcome.kind === 'waiting' ? undefined : entry.outcome.cost;
+  return (
+    <div className={styles['footer']}>
+      {cost ? (
+        <p>
+          <TermText text={costText(cost)} />
+        </p>
+      ) : null}
+    </div>
+  );
 }

@@ -1,5 +1,5 @@
 import { type CSSProperties, type KeyboardEvent, type ReactNode, useRef } from 'react';
-import { submitSqlDraft } from '../../app/replies/play-until-reply.ts';
+import { submitSqlDraft } from '../../app/replies/answer-now.ts';
 import type { SqlSession } from '../../app/store/app-store.ts';
 import { usePage } from '../kit/hooks/page.ts';
 import { hasBrowserModifier } from '../kit/modifiers.ts';

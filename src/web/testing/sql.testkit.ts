@@ -2,7 +2,7 @@
 import { expect } from 'vitest';
 import { advanceMs, fill, get, openPanel, press } from './workbench.testkit.ts';
 
-const PENDING = /waiting|looking for the writer/;
+const PENDING = /Waiting/;
 
 export const sqlInput = () => get('textbox', 'SQL') as HTMLTextAreaElement;
 

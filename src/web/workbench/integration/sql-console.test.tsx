@@ -21,7 +21,6 @@ import {
   readView,
   renderWarmedUpRun,
   reopenLink,
-  seek,
   textsOf,
 } from '../../testing/workbench.testkit.ts';
 import { SidePanels } from '../layout/panels.tsx';
@@ -51,12 +50,13 @@ it('a query waits, shows its result in a table, and is kept in the input history
   await fill(sqlInput(), query);
   // Unlike `press`, this returns before the SQL parser has loaded.
   fireEvent.keyDown(sqlInput(), { key: 'Enter' });
-  expect(lastResult()).toHaveTextContent('waiting for a response');
+  expect(lastResult()).toHaveTextContent('Waiting for a response');
   await settle();
   expect(api.run().interventions).toHaveLength(1);
-  await seek(20_000);
   expect(get('columnheader', 'item')).toBeVisible();
-  expect(lastResult()).toHaveTextContent(/1 row in .*, from the writer’s buffer cache\./);
+  expect(lastResult()).toHaveTextContent(
+    /1 row in .*, from the writer\..*Simulated cost: no redo sent; \d pages from the buffer cache, none from storage\./,
+  );
   await press('ArrowUp');
   expect(sqlInput()).toHaveValue(query);
 });
@@ -66,18 +66,16 @@ it('an inserted row can be read from the writer and later from a lagging replica
   await settled(api.play(5_000));
   const playSql = async (statement: string, key?: string): Promise<HTMLElement> => {
     const result = await submitSql(statement, key);
-    await runFramesUntil(() => !result.textContent.includes('waiting'), 100);
+    await runFramesUntil(() => !result.textContent.includes('Waiting'), 100);
     return result;
   };
   expect(await playSql(INSERT)).toHaveTextContent('1 row inserted.');
   expect(sqlInput()).toHaveValue('');
-  expect(await playSql(SELECT, 'Control+Enter')).toHaveTextContent(
-    /1 row.*from the writer’s buffer cache/,
-  );
+  expect(await playSql(SELECT, 'Control+Enter')).toHaveTextContent(/1 row.*from the writer\./);
   expect(get('row', /123 book/, lastResult())).toBeVisible();
 
   await user.selectOptions(get('combobox', 'Send to'), 'R1');
-  expect(await playSql(SELECT)).toHaveTextContent('from R1’s buffer cache');
+  expect(await playSql(SELECT)).toHaveTextContent('from R1.');
   expect(get('row', /123 book/, lastResult())).toBeVisible();
   expect(readView().instances.find(({ id }) => id === 'R1')!.lagUs).toBeGreaterThan(0);
 });
@@ -97,15 +95,16 @@ it('a statement is saved in the link, which reproduces its effect in another tab
   expect(get('row', /123 book/, await runSql(SELECT))).toBeVisible();
 });
 
-it('a statement entered while paused stays pending and can be undone', async () => {
-  const { app, api } = await renderPage({ ui: <SidePanels />, run: 'quiet', reducedMotion: false });
-  // At this speed, the statement stays pending for the whole test.
-  app.player.setRate(100);
-  expect(await submitSql(INSERT)).toHaveTextContent('waiting for a response');
+it('a statement entered while paused is answered with its cost, and can be undone', async () => {
+  const { api } = await renderPage({ ui: <SidePanels />, run: 'quiet', reducedMotion: false });
+  expect(await submitSql(INSERT)).toHaveTextContent(
+    /1 row inserted\..*\d redo records \(\d+ bytes\) sent to protection group/,
+  );
   expect(api.run().interventions).toHaveLength(1);
   await focus(get('button', 'Run'));
   await press('Control+z');
   expect(lastResult()).toHaveTextContent('This statement was undone');
+  expect(lastResult()).not.toHaveTextContent('Simulated cost');
   const after = readFingerprint();
   await settled(api.open('quiet'));
   await settled(api.seek(after.position));
@@ -191,9 +190,9 @@ it('a result row links to its page, its segments and the transaction that wrote 
   expect(get('heading', `Page ${pageNo}`)).toBeVisible();
 });
 
-it('does not credit the buffer cache with a scan that read pages from storage', async () => {
+it('says that a scan exceeds the buffer cache', async () => {
   await renderPage({ ui: <SidePanels />, run: 'writes-and-reads' });
   await runSql('SELECT * FROM shop.orders');
   expect(lastResult()).toHaveTextContent(/120 rows/);
-  expect(lastResult()).not.toHaveTextContent('buffer cache');
+  expect(lastResult()).toHaveTextContent(/\d+ from storage .* exceed the cache, which holds \d+\./);
 });

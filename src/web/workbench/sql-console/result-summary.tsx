@@ -72,17 +72,10 @@ const CommitSummary = ({ result: { response } }: Pick<ResultSummaryProps, 'resul
     </>
   );
 
-function sourceText(
-  endpoint: string,
-  { response: { from, pageSource, waits } }: SqlResultOutcome,
-): string {
+function sourceText(endpoint: string, { response: { from, waits } }: SqlResultOutcome): string {
   if (from === RESTORED_INSTANCE_ID) return ', from the restored volume.';
   if (waits?.at(-1)?.type === 'forward-answered') return `, forwarded through ${from}.`;
-  const source = endpoint === CLUSTER_ENDPOINT ? 'the writer' : from;
-  if (pageSource === 'unknown') return `, from ${source}.`;
-  return pageSource === 'storage'
-    ? `: ${source} read the page from storage.`
-    : `, from ${source}’s buffer cache.`;
+  return `, from ${endpoint === CLUSTER_ENDPOINT ? 'the writer' : from}.`;
 }
 
 /**

@@ -1,12 +1,12 @@
 import { useEffect, useId, useRef } from 'react';
-import { isLookingForWriter } from '../../../app/replies/blocked-reason.ts';
 import type { ResultTable, SqlHistoryEntry, SqlSession } from '../../../app/store/app-store.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import { CLUSTER_ENDPOINT, RESTORED_INSTANCE_ID } from '../../../sim/aurora/volume/topology.ts';
-import { useAppState, useCommand, usePage, useRunSummary } from '../../kit/hooks/page.ts';
+import { usePage } from '../../kit/hooks/page.ts';
 import { useElementSize } from '../../kit/hooks/use-element-size.ts';
-import { keepFocusInRegion } from '../../kit/regions.ts';
 import { ResultFooter } from '../../screen/result-footer.tsx';
+import { ResultRows } from '../../screen/result-rows.tsx';
+import { SkipWaitButton, useWaitText } from '../../screen/statement-wait.tsx';
 import { ExplainRowLocation } from '../lineage/row-location.tsx';
 import { WriteForwardingDetails } from './forwarding.tsx';
 import { ResultSummary, type ResultSummaryProps } from './result-summary.tsx';
@@ -24,10 +24,6 @@ const EXAMPLES: readonly (readonly [label: string, sql: string])[] = [
 export function SessionHistory({ session }: { readonly session: SqlSession }) {
   const box = useRef<HTMLDivElement>(null);
   const { history } = session;
-  const waitingText = useRunSummary(({ view }) =>
-    view && isLookingForWriter(session, view) ? 'looking for the writer' : 'waiting for a response',
-  );
-  const lastWaiting = history.findLast(isWaiting);
   const width = useElementSize(box)?.width;
   useEffect(() => {
     // Scroll on every history or width change: an earlier statement may complete later, and a
@@ -41,10 +37,8 @@ export function SessionHistory({ session }: { readonly session: SqlSession }) {
         <Entry
           key={entry.id}
           entry={entry}
-          showsSkip={entry === lastWaiting}
-          waitingText={
-            isWaiting(history[i - 1]) ? 'waiting for the previous statement' : waitingText
-          }
+          session={session.id}
+          isQueued={isWaiting(history[i - 1])}
         />
       ))}
     </div>
@@ -99,12 +93,12 @@ const ENDPOINT_NAMES: Readonly<Record<string, string>> = {
 
 interface EntryProps {
   readonly entry: SqlHistoryEntry;
-  /** The status text shown while the statement is pending. */
-  readonly waitingText: string;
-  readonly showsSkip: boolean;
+  readonly session: SqlSession['id'];
+  /** True if an earlier statement of the session has no reply yet. */
+  readonly isQueued: boolean;
 }
 
-function Entry({ entry, waitingText, showsSkip }: EntryProps) {
+function Entry({ entry, session, isQueued }: EntryProps) {
   const { text, endpoint, at, outcome } = entry;
   const statementId = useId();
   const endpointName = ENDPOINT_NAMES[endpoint] ?? endpoint;
@@ -119,10 +113,7 @@ function Entry({ entry, waitingText, showsSkip }: EntryProps) {
         {text}
       </code>
       {outcome.kind === 'waiting' ? (
-        <p className={styles['summary']}>
-          <span className={styles['waiting']}>{waitingText}</span>{' '}
-          {showsSkip ? <SkipAheadButton /> : null}
-        </p>
+        <Waiting session={session} isQueued={isQueued} />
       ) : outcome.kind === 'problem' ? (
         <p className={styles['problem']}>{outcome.message}</p>
       ) : (
@@ -134,22 +125,15 @@ function Entry({ entry, waitingText, showsSkip }: EntryProps) {
   );
 }
 
-/**
- * Skips ahead while a statement is pending. A wait of a few simulated seconds takes an hour at the
- * speed that shows individual messages, and on a phone the console covers the playback bar.
- */
-function SkipAheadButton() {
-  const skip = useCommand('skip');
-  const isEnabled = useAppState(() => skip.enabled() === true);
-  if (!isEnabled) return null;
-  const onClick = (): void => {
-    keepFocusInRegion();
-    void skip.run();
-  };
+function Waiting({ session, isQueued }: Omit<EntryProps, 'entry'>) {
+  const text = useWaitText(session);
   return (
-    <button type="button" className={styles['skip']} onClick={onClick}>
-      Skip ahead
-    </button>
+    <p className={styles['summary']}>
+      <span className={styles['waiting']}>
+        {isQueued ? 'Waiting for the previous statement.' : text}
+      </span>{' '}
+      {isQueued ? null : <SkipWaitButton session={session} />}
+    </p>
   );
 }
 
@@ -180,47 +164,11 @@ interface ResultProps {
   readonly isLast: boolean;
 }
 
-/**
- * The maximum row length, in characters, for a result of one or two columns to be shown in the
- * large font.
- */
-const MAX_LARGE_TYPE_CHARS = 24;
-
-const isWide = (columns: ResultTable['columns'], rows: ResultTable['rows']): boolean =>
-  columns.length > 2 || rows.some((row) => row.join('').length > MAX_LARGE_TYPE_CHARS);
-
-function Result({ table: { columns, rows, message, warnings }, isLast }: ResultProps) {
+function Result({ table, isLast }: ResultProps) {
+  const { columns, message, warnings } = table;
   return (
     <>
-      {columns.length > 0 ? (
-        <div className={styles['result']} data-wide={isWide(columns, rows) || undefined}>
-          <table translate="no">
-            <thead>
-              <tr>
-                {columns.map((column, index) => (
-                  // biome-ignore lint/suspicious/noArrayIndexKey: column names need not be unique.
-                  <th key={index} scope="col">
-                    {column}
-                  </th>
-                ))}
-              </tr>
-            </thead>
-            <tbody>
-              {rows.map((row, rowIndex) => (
-                // biome-ignore lint/suspicious/noArrayIndexKey: results are immutable, and rows need not be unique.
-                <tr key={rowIndex}>
-                  {row.map((cell, index) => (
-                    // biome-ignore lint/suspicious/noArrayIndexKey: results are immutable, and cells need not be unique.
-                    <td key={index} data-null={cell === null || undefined}>
-                      {cell === null ? 'NULL' : String(cell)}
-                    </td>
-                  ))}
-                </tr>
-              ))}
-            </tbody>
-          </table>
-        </div>
-      ) : null}
+      {columns.length > 0 ? <ResultRows table={table} /> : null}
       {warnings?.map((warning) => (
         <p key={warning} className={styles['warning']}>
           {`Warning: ${warning}`}

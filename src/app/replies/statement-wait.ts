@@ -1,0 +1,147 @@
+import type { ClientView, ClusterView, InstanceView } from '../../sim/aurora/view/view.ts';
+import type { SessionId } from '../../sim/database/ids.ts';
+import { clientOfSession, sessionOfClient } from '../../sim/database/statements/connections.ts';
+import type { Micros } from '../../sim/engine/time.ts';
+import { classifyWriter, needsManualRecovery } from '../../status/cluster/classify.ts';
+import { findLeastHealthyGroup } from '../../status/components/groups.ts';
+import { currentWriter, findInstanceView, isNodeReachable } from '../../status/components/nodes.ts';
+import { canGroupServeReads } from '../../status/components/segment-lag.ts';
+import { segmentAvailabilityText } from '../selectors/cluster-text.ts';
+import { sessionNumber } from '../store/sql-sessions.ts';
+
+/** Why a statement has no reply yet. */
+export interface StatementWait {
+  /**
+   * - `routine`: a part of normal execution, which lasts long only if something is slow.
+   * - `outage`: the cluster has to recover first, and does so without help.
+   * - `session`: another console session has to end its transaction, or the wait has to time out.
+   * - `repair`: the user has to restart or reconnect a storage node.
+   */
+  readonly kind: 'routine' | 'outage' | 'session' | 'repair';
+  readonly text: string;
+}
+
+/** At the default network latency, a routine wait takes 1 to 2 ms. */
+const ROUTINE_WAIT_US = 20_000;
+/** This is long enough for a message that is already in flight to end the wait. */
+const BLOCKED_WAIT_US = 3_000;
+
+/** Returns how long a statement may make no progress before the user is told about its wait. */
+export const toleratedWaitUs = (wait: StatementWait | null, latencyPermille: number): Micros =>
+  Math.max(1, latencyPermille / 1_000) * (isBlocking(wait) ? BLOCKED_WAIT_US : ROUTINE_WAIT_US);
+
+export const isBlocking = (wait: StatementWait | null): boolean =>
+  wait !== null && wait.kind !== 'routine';
+
+/** True if the client has a statement in progress or queued. */
+export const isAwaitingReply = ({ waitingSinceUs, queued }: ClientView): boolean =>
+  waitingSinceUs !== null || queued > 0;
+
+export const findClientOfSession = (view: ClusterView, session: SessionId) =>
+  view.clients.find(({ id }) => id === clientOfSession(session));
+
+/** Returns what the client's statement waits for, or null if it is executing or in transit. */
+export function findStatementWait(client: ClientView, view: ClusterView): StatementWait | null {
+  const { instance, session } = findServingSession(client, view);
+  if (!instance || !isNodeReachable(instance)) return connectionWait(client, instance, view);
+  if (session && session.heldBy !== null) return lockWait(session.heldBy, view);
+  switch (session?.state) {
+    case 'running':
+      return null;
+    case 'reading a page':
+      return pageWait(instance, view);
+    case 'waiting for durability':
+      return lostQuorumWait(view) ?? { kind: 'routine', text: 'Waiting for a write quorum.' };
+    case 'waiting for the stream':
+      return { kind: 'routine', text: `Waiting for ${instance.id} to catch up with the writer.` };
+    case 'stalled':
+      return lostQuorumWait(view);
+    default:
+      return connectionWait(client, instance, view);
+  }
+}
+
+/**
+ * Returns the instance that the client is connected to, or the writer if that instance has
+ * forwarded the statement, and the client's session on it.
+ */
+export function findServingSession(client: ClientView, view: ClusterView) {
+  const on = (instance: InstanceView | undefined) => ({
+    instance,
+    session: instance?.sessions.find((each) => each.session === sessionOfClient(client.id)),
+  });
+  const connected = on(findInstanceView(view, client.endpoint));
+  return connected.session?.state === 'waiting for the writer'
+    ? on(currentWriter(view))
+    : connected;
+}
+
+function lockWait(heldBy: SessionId, view: ClusterView): StatementWait {
+  const holder = findClientOfSession(view, heldBy);
+  const name = holder?.kind === 'console' ? `session ${sessionNumber(heldBy)}` : 'another client';
+  const text = `Waiting for a row lock that ${name} holds.`;
+  if (holder && isAwaitingReply(holder)) {
+    const cause = findStatementWait(holder, view);
+    return cause && isBlocking(cause)
+      ? { ...cause, text: `${text} That connection is ${cause.text.replace('W', 'w')}` }
+      : { kind: 'routine', text };
+  }
+  // An application always ends its transaction.
+  return holder?.kind === 'console'
+    ? { kind: 'session', text: `${text} Run COMMIT or ROLLBACK in that session.` }
+    : { kind: 'routine', text };
+}
+
+const RESTART_ADVICE = 'Restart or reconnect a storage node.';
+
+function lostQuorumWait(view: ClusterView): StatementWait | null {
+  const worst = findLeastHealthyGroup(view);
+  if (!worst || view.groups.every(({ writesOk }) => writesOk)) return null;
+  const text = `Waiting for a write quorum: ${segmentAvailabilityText(worst)}.`;
+  return needsManualRecovery(view)
+    ? { kind: 'repair', text: `${text} ${RESTART_ADVICE}` }
+    : { kind: 'outage', text };
+}
+
+/** A page read needs only one up-to-date segment, not a write quorum. */
+function pageWait({ pendingReads }: InstanceView, view: ClusterView): StatementWait {
+  const group = view.groups.find(
+    (each) =>
+      !canGroupServeReads(view, each) &&
+      pendingReads.some(({ page }) => page >= each.firstPage && page <= each.lastPage),
+  );
+  if (!group) return { kind: 'routine', text: 'Waiting for a page from storage.' };
+  const text = `Waiting for a page, but no reachable segment of PG ${group.id} is up to date.`;
+  return needsManualRecovery(view)
+    ? { kind: 'repair', text: `${text} ${RESTART_ADVICE}` }
+    : { kind: 'outage', text };
+}
+
+/** Explains why no instance is executing the statement. */
+function connectionWait(
+  client: ClientView,
+  instance: InstanceView | undefined,
+  view: ClusterView,
+): StatementWait | null {
+  const outage = (text: string): StatementWait => ({ kind: 'outage', text });
+  const writer = classifyWriter(view);
+  const needsWriter = client.endpoint === client.writer || instance === writer.instance;
+  if (!needsWriter)
+    return instance && !isNodeReachable(instance)
+      ? outage(`Waiting for ${instance.id}, which is not responding.`)
+      : null;
+  // No writer can open the volume without a write quorum.
+  if (writer.state !== 'writing' && needsManualRecovery(view)) return lostQuorumWait(view);
+  switch (writer.state) {
+    case 'writing':
+      return instance === writer.instance
+        ? null
+        : outage(`Waiting to reconnect to the new writer, ${writer.instance.id}.`);
+    case 'restarting':
+      return outage('Waiting for the writer to restart.');
+    case 'recovering':
+      return outage(`Waiting for ${writer.instance.id} to finish recovery.`);
+    case 'unavailable':
+      return outage('Waiting for a failover, because the writer is not responding.');
+  }
+}

@@ -1,0 +1,42 @@
+import type { ResultTable } from '../../app/store/app-store.ts';
+import styles from './result-rows.module.css';
+
+/**
+ * The maximum row length, in characters, for a result of one or two columns to be shown in the
+ * large font.
+ */
+const MAX_LARGE_TYPE_CHARS = 24;
+
+const isWide = (columns: ResultTable['columns'], rows: ResultTable['rows']): boolean =>
+  columns.length > 2 || rows.some((row) => row.join('').length > MAX_LARGE_TYPE_CHARS);
+
+/** The rows that a query returned. */
+export const ResultRows = ({ table: { columns, rows } }: { readonly table: ResultTable }) => (
+  <div className={styles['result']} data-wide={isWide(columns, rows) || undefined}>
+    <table translate="no">
+      <thead>
+        <tr>
+          {columns.map((column, index) => (
+            // biome-ignore lint/suspicious/noArrayIndexKey: column names need not be unique.
+            <th key={index} scope="col">
+              {column}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {rows.map((row, rowIndex) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: results are immutable, and rows need not be unique.
+          <tr key={rowIndex}>
+            {row.map((cell, index) => (
+              // biome-ignore lint/suspicious/noArrayIndexKey: results are immutable, and cells need not be unique.
+              <td key={index} data-null={cell === null || undefined}>
+                {cell === null ? 'NULL' : String(cell)}
+              </td>
+            ))}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  </div>
+);

@@ -1,0 +1,45 @@
+import { useSyncExternalStore } from 'react';
+import { canSkipWait, skipWait } from '../../app/replies/answer-now.ts';
+import {
+  findClientOfSession,
+  findStatementWait,
+  isAwaitingReply,
+} from '../../app/replies/statement-wait.ts';
+import type { ClusterView } from '../../sim/aurora/view/view.ts';
+import type { SessionId } from '../../sim/database/ids.ts';
+import { usePage, useRunSummary } from '../kit/hooks/page.ts';
+import { keepFocusInRegion } from '../kit/regions.ts';
+import { LinkButton } from './link-button.tsx';
+
+function waitingClient(view: ClusterView | null, session: SessionId) {
+  const client = view && findClientOfSession(view, session);
+  return client && isAwaitingReply(client)
+    ? { client, wait: findStatementWait(client, view) }
+    : null;
+}
+
+/** Says why the session's statement has no result yet. */
+export const useWaitText = (session: SessionId): string =>
+  useRunSummary(
+    ({ view }) => waitingClient(view, session)?.wait?.text ?? 'Waiting for a response.',
+  );
+
+/**
+ * Skips to the session's results. A wait of a few simulated seconds takes an hour at the speed that
+ * shows single messages. The stepper has its own way forward.
+ */
+export function SkipWaitButton({ session }: { readonly session: SessionId }) {
+  const { player, stepper } = usePage().playing;
+  const isOffered = useRunSummary(({ view, state }) => {
+    const waiting = waitingClient(view, session);
+    return waiting !== null && canSkipWait(waiting.wait) && state !== 'seeking';
+  });
+  const isStepping = useSyncExternalStore(stepper.subscribe, stepper.isActive);
+  if (!isOffered || isStepping) return null;
+  const onClick = (): void => {
+    const waiting = waitingClient(player.view(), session);
+    keepFocusInRegion();
+    if (waiting) void skipWait(player, waiting.client);
+  };
+  return <LinkButton onClick={onClick}>Skip ahead</LinkButton>;
+}

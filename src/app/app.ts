@@ -11,6 +11,7 @@
 import { isLogScreen, isOperationsScreen, isPracticeName } from '../lessons/questions/names.ts';
 import { describeActWithTime } from '../scenario/acts/acts.ts';
 import { DEFAULT_RUN } from '../scenario/presets.ts';
+import type { Intervention } from '../sim/aurora/intervention.ts';
 import { Emitter } from '../sim/engine/emitter.ts';
 import { needsManualRecovery } from '../status/cluster/classify.ts';
 import { dismissStaleUndo } from './browser/dismiss-stale-undo.ts';
@@ -38,6 +39,7 @@ import { createPlayer, type PlayerHandle } from './player/create-player.ts';
 import { PracticeController } from './practice/practice-controller.ts';
 import type { LoadScreen } from './questions/opening/question-loader.ts';
 import { QuestionController } from './questions/question-controller.ts';
+import type { StatementStepsDeps } from './questions/statement-steps.ts';
 import { ReplayThread, type ReplayWorker } from './replay/replay-thread.ts';
 import { type ParseSql, SqlRunner } from './replies/sql-runner.ts';
 import type { Grain, RunPlayer } from './run/run-player.ts';
@@ -80,6 +82,8 @@ export interface AppServices {
   readonly links: LinkSync;
   readonly tourDraft: TourDraft;
   readonly sqlRunner: SqlRunner;
+  /** Opens a `sql` act in the stepper. */
+  stepThrough(intervention: Intervention): Promise<void>;
   readonly lessons: LessonPlayer;
   readonly questions: QuestionController;
   readonly practice: PracticeController;
@@ -176,6 +180,13 @@ function createLessons(
   return { questions, practice, lessons };
 }
 
+/** Lets the stepper return to the SQL, and returns the way into it. Their code loads on first use. */
+function connectStatementSteps(deps: StatementStepsDeps): AppServices['stepThrough'] {
+  const load = () => deps.questions.reportFailure(import('./questions/statement-steps.ts'));
+  deps.stepper.returnToSql = (place) => void load().then((code) => code?.returnToSql(deps, place));
+  return async (intervention) => (await load())?.stepThroughStatement(deps, intervention);
+}
+
 /**
  * Creates and connects the app's services. The caller may pass a player that is already running.
  */
@@ -233,6 +244,7 @@ export function createApp(
     links,
     tourDraft: new TourDraft(storage),
     sqlRunner,
+    stepThrough: connectStatementSteps({ ...core, ...lessons }),
     ...lessons,
     replayThread,
     timelineFeed,

@@ -33,9 +33,13 @@ export function cleanWord(typed: string): string {
 const RIGHT_TO_LEFT =
   /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc\u{10800}-\u{10fff}\u{1e800}-\u{1efff}]/u;
 
+/** Cuts a longer text between two characters, and marks the cut. */
+export const shorten = (text: string, maxLength = MAX_CODE_UNITS): string =>
+  text.length > maxLength ? `${graphemes(text.slice(0, maxLength)).slice(0, -1).join('')}…` : text;
+
 /** Quotes a value in a sentence. Right-to-left text is isolated, so that it cannot reorder the rest. */
 export const quoteWord = (word: string): string =>
-  RIGHT_TO_LEFT.test(word) ? `“\u2068${word}\u2069”` : `“${word}”`;
+  RIGHT_TO_LEFT.test(word) ? `“\u2068${shorten(word)}\u2069”` : `“${shorten(word)}”`;
 
 /** Marks a row's numeric key, which would otherwise look like an LSN. */
 export const markRowId = (key: string): string => (/^\d+$/.test(key) ? `#${key}` : key);

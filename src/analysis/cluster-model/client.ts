@@ -89,8 +89,9 @@ function withoutAside({ options: { subject } }: Context, status: ClientStatus): 
   return { ...status, request: [], wordings };
 }
 
-function clientName({ request: { row, read }, write }: Context): ClientModel['name'] {
+function clientName({ request: { row, read }, write, options }: Context): ClientModel['name'] {
   const session = (read ?? write)?.session;
+  if (options.follows && session !== undefined && isConsoleSession(session)) return 'You';
   // A row without a request is that of the user's upcoming statement.
   return row && (session === undefined || isConsoleSession(session)) ? 'You' : 'Client';
 }

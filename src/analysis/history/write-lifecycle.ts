@@ -28,6 +28,9 @@ export type WriteStepKind =
   | LossStepKind
   /** The statement found no writer, and the client is retrying it. */
   | 'refused'
+  /** Only a typed statement has these two: it waits for a lock, or leaves its transaction open. */
+  | 'locked'
+  | 'open'
   | 'writer-down'
   /** There is no replica to promote, so the control plane creates an instance. */
   | 'launch'
@@ -68,17 +71,16 @@ export interface WriteLifecycle extends WriteProgress {
   readonly reply: { readonly problem: string | null; readonly lost: boolean } | null;
 }
 
-const WRITE_STATEMENT_KINDS: readonly Statement['kind'][] = ['insert', 'update', 'delete'];
+export const WRITE_STATEMENT_KINDS: readonly Statement['kind'][] = ['insert', 'update', 'delete'];
 
-/** Returns the lifecycle of the write whose statement arrives in this event, if there is one. */
-export function startWrite(event: AuroraEvent): WriteLifecycle | null {
+/** Returns the lifecycle of the statement that arrives in this event, before the event's notes. */
+export function newWrite(event: AuroraEvent): WriteLifecycle | null {
   const { envelope, notes } = event;
   if (envelope.type !== 'QUERY') return null;
   const { session, text, statement, needsWriter } = envelope.message;
-  if (!WRITE_STATEMENT_KINDS.includes(statement.kind)) return null;
   const isAccepted = notes.some(({ type }) => type === 'statement');
   const at = positionOf(event);
-  return notes.reduce<WriteLifecycle>((write, note) => applyNote(write, note, at), {
+  return {
     ...newWriteProgress(envelope.to, null),
     session,
     text,
@@ -91,7 +93,16 @@ export function startWrite(event: AuroraEvent): WriteLifecycle | null {
     usesClusterEndpoint: needsWriter !== false,
     isAccepted,
     reply: null,
-  });
+  };
+}
+
+/** Returns the lifecycle of the write whose statement arrives in this event, if there is one. */
+export function startWrite(event: AuroraEvent): WriteLifecycle | null {
+  const { envelope } = event;
+  const isWrite =
+    envelope.type === 'QUERY' && WRITE_STATEMENT_KINDS.includes(envelope.message.statement.kind);
+  const write = isWrite ? newWrite(event) : null;
+  return write && followWrite(write, event);
 }
 
 /** The instance that the write's outcome depends on: its writer, or the one that took over. */
@@ -195,13 +206,17 @@ export function followWrite(write: WriteLifecycle, event: AuroraEvent): WriteLif
   return isFirstChange ? withLateChange(next, positionOf(event)) : next;
 }
 
+/** A reply that leaves the transaction open promises nothing. */
+const hasFinalSuccess = ({ reply, steps }: WriteLifecycle): boolean =>
+  reply?.problem === null && !steps.some(({ kind }) => kind === 'open');
+
 /** Returns how the write ended, or null if that is still open. */
 export function writeOutcome(write: WriteLifecycle): WriteOutcome | null {
   const kind = mainStep(write);
   if (kind === 'answered') return hasLostWriter(write) ? null : 'committed';
   if (kind !== 'outcome') return null;
-  const { reply, isConfirmed, isAccepted, recovery } = write;
-  const isSuccess = reply?.problem === null;
+  const { isConfirmed, isAccepted, recovery } = write;
+  const isSuccess = hasFinalSuccess(write);
   if (isSuccess && !isConfirmed) return 'unchanged';
   if (!isAccepted || !recovery?.isComplete) return 'failed';
   if (hasSurvivedRecovery(write)) return isSuccess ? 'committed' : 'survived';

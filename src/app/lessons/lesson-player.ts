@@ -102,13 +102,11 @@ export class LessonPlayer implements Steps {
 
   /** Leaves the innermost of a zoom level, the stepper and a stepped lesson. */
   async exit(): Promise<void> {
-    const { questions, practice, stepper, player, store, reducedMotion } = this.#deps;
+    const { questions, practice, stepper, store, reducedMotion } = this.#deps;
     const attempt = practice.current();
     if (questions.zoom.question) await questions.runAction({ label: '', resetsZoom: true });
-    else if (stepper.isActive()) {
-      stepper.stop();
-      if (!reducedMotion()) player.play();
-    } else if (attempt) await practice.returnToQuestion(attempt.name);
+    else if (stepper.isActive()) stepper.leave(!reducedMotion());
+    else if (attempt) await practice.returnToQuestion(attempt.name);
     else if (this.bar()) store.getState().openCourse();
   }
 

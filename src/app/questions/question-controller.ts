@@ -129,6 +129,7 @@ export class QuestionController {
   show: QuestionOpener['show'] = (name) => this.#opener.show(name);
   resume: QuestionOpener['resume'] = (...args) => this.#opener.resume(...args);
   load: QuestionLoader['load'] = (...args) => this.#loader.load(...args);
+  reportFailure: QuestionLoader['reportFailure'] = (code) => this.#loader.reportFailure(code);
   preload: QuestionLoader['preload'] = (name) => this.#loader.preload(name);
 
   /** Returns the lesson after (1) or before (-1) the open one. A chapter leads back to its question. */

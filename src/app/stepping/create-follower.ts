@@ -3,9 +3,17 @@ import type { FollowedSelect } from '../../analysis/history/row/followed-select.
 import type { WithSteps } from '../../analysis/history/step.ts';
 import type { WriteLifecycle } from '../../analysis/history/write-lifecycle.ts';
 import type { RunPlayer } from '../run/run-player.ts';
+import { statementIn } from '../tracing/find-statement.ts';
 import { RequestFollower } from './request-follower.ts';
 import { RequestHistory } from './request-history.ts';
-import { coalescingKind, type RequestKind, readKind, WRITE } from './request-kinds.ts';
+import {
+  coalescingKind,
+  type RequestKind,
+  readKind,
+  TYPED_SELECT,
+  typedWriteKind,
+  WRITE,
+} from './request-kinds.ts';
 import type { RequestRef } from './step-selection.ts';
 
 export type Follower =
@@ -32,6 +40,13 @@ export function createFollower(
   if (!last) return null;
   const { kind, count } = last;
   if (kind === 'write') return new RequestFollower(player, WRITE, count);
+  if (kind === 'console' || kind === 'sandbox') {
+    const arrival = player.eventAt(count);
+    const statement = arrival && statementIn(arrival);
+    return statement?.kind === 'select'
+      ? new RequestFollower(player, TYPED_SELECT, count)
+      : new RequestFollower(player, typedWriteKind(player), count);
+  }
   if (kind === 'coalescing')
     return new RequestFollower(player, coalescingKind(write, select), count);
   return new RequestFollower(player, readKind(kind === 'read' ? () => null : write), count);

@@ -6,6 +6,7 @@
  */
 
 import { positionOf, type WithSteps } from '../../analysis/history/step.ts';
+import { waitsForLock } from '../../analysis/history/typed-statement.ts';
 import { stepActKind } from '../../lessons/stepping/acts.ts';
 import type { StepMoment } from '../../lessons/stepping/step-moment.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
@@ -121,6 +122,7 @@ export class RequestFollower<Request extends WithSteps> {
       status,
       act,
       isStuck,
+      isTyped: this.#kind.isTyped === true,
       eventsNewestFirst,
       inspect: (read) => this.#player.inspect(read),
     };
@@ -148,7 +150,8 @@ export class RequestFollower<Request extends WithSteps> {
     if (this.#kind.isFinished(request)) return 'finished';
     if (knownStuck !== undefined) return knownStuck ? 'stuck' : 'distant';
     const { at, isMilestone } = lookAhead(this.#player.fork(null), this.#kind, request);
-    return awaitsFailover && !isMilestone ? 'distant' : (at ?? 'stuck');
+    // The fork has no later acts, such as the COMMIT that releases a lock.
+    return (awaitsFailover || waitsForLock(request)) && !isMilestone ? 'distant' : (at ?? 'stuck');
   }
 
   #actSteps(): readonly ActStep[] {

@@ -14,8 +14,16 @@ import {
 import { rowChangeOf } from '../../analysis/history/row/row-change.ts';
 import type { RowRead } from '../../analysis/history/row/row-read.ts';
 import {
+  followTypedSelect,
+  followTypedWrite,
+  type ProgressBefore,
+  startTypedWrite,
+  withSelectWaits,
+} from '../../analysis/history/typed-statement.ts';
+import {
   awaitsGossip,
   followWrite,
+  mainStep,
   startWrite,
   type WriteLifecycle,
   writeOutcome,
@@ -25,6 +33,9 @@ import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import { parseSegmentId } from '../../sim/aurora/volume/topology.ts';
 import { type Micros, seconds } from '../../sim/engine/time.ts';
+import { runToCompletion } from '../clock/sliced-task.ts';
+import type { RunPlayer } from '../run/run-player.ts';
+import { TransactionReader } from '../tracing/transaction-reader.ts';
 
 /** How to follow one kind of request through a run's events. */
 export interface RequestKind<Request> {
@@ -33,6 +44,8 @@ export interface RequestKind<Request> {
   isFinished(request: Request): boolean;
   groupOf(request: Request): GroupId | undefined;
   needsWriter(request: Request): boolean;
+  /** True for a statement that the user typed. */
+  readonly isTyped?: true;
   /** The longest time to the next step, if that is less than a failover can take. */
   readonly maxWaitUs?: Micros;
   /** Replaces the look-ahead for a kind whose steps are seconds apart. */
@@ -62,6 +75,29 @@ export const readKind = (write: () => WriteLifecycle | null): RequestKind<Follow
     read.page ? parseSegmentId(read.page.shown.segment).group : groupOfRow(read.write),
   needsWriter: ({ steps }) => steps.at(-1)?.kind === 'refused',
 });
+
+export const TYPED_SELECT: RequestKind<FollowedSelect> = {
+  ...readKind(() => null),
+  isTyped: true,
+  start(event) {
+    const read = startSelect(event, null);
+    return read && withSelectWaits(read, event);
+  },
+  follow: followTypedSelect,
+};
+
+/** A COMMIT takes its transaction's earlier records from the workbench's tracer. */
+export function typedWriteKind(player: RunPlayer): RequestKind<WriteLifecycle> {
+  const progressBefore: ProgressBefore = (txn, { count }) =>
+    runToCompletion(new TransactionReader(player, txn).progressAt(count - 1));
+  return {
+    ...WRITE,
+    isTyped: true,
+    start: (event) => startTypedWrite(event, progressBefore),
+    follow: (write, event) => followTypedWrite(write, event, progressBefore),
+    isFinished: (write) => mainStep(write) === 'open' || WRITE.isFinished(write),
+  };
+}
 
 export const coalescingKind = (
   write: () => WriteLifecycle | null,

@@ -1,11 +1,19 @@
 import type { Client } from '../../sim/aurora/client/client-connection.ts';
 import { clientIds, getClient } from '../../sim/aurora/view/view-actors.ts';
 import type { SessionId } from '../../sim/database/ids.ts';
-import { FIRST_CONSOLE_SESSION } from '../../sim/database/statements/connections.ts';
+import {
+  FIRST_CONSOLE_SESSION,
+  isConsoleSession,
+} from '../../sim/database/statements/connections.ts';
+import type { Statement } from '../../sim/database/statements/statement.ts';
 import type { RunPlayer } from '../run/run-player.ts';
+import { isSteppable } from './steppable.ts';
 
 const clientsOf = (player: RunPlayer): readonly Client[] =>
   player.inspect((world) => clientIds(world).map((id) => getClient(world, id).context));
+
+const pendingStatements = ({ current, queue }: Client): readonly Statement[] =>
+  (current ? [current, ...queue] : queue).map(({ statement }) => statement);
 
 /** Returns a console session in which a statement would neither queue nor join a transaction. */
 export function idleSession(player: RunPlayer): SessionId {
@@ -15,9 +23,23 @@ export function idleSession(player: RunPlayer): SessionId {
   return session;
 }
 
+/** True while a statement that the user typed has no reply. */
+export const hasBusyConsole = (player: RunPlayer): boolean =>
+  clientsOf(player).some(({ session, current }) => isConsoleSession(session) && current);
+
+/** Returns the statement with steps that a session sends next after `sent`, as in a script. */
+export const statementAfter = (
+  player: RunPlayer,
+  sent: { readonly session: SessionId; readonly statement: Statement },
+): Statement | undefined =>
+  clientsOf(player)
+    .filter(({ session }) => session === sent.session)
+    .flatMap(pendingStatements)
+    .find((statement) => statement !== sent.statement && isSteppable(statement));
+
 /** Returns the keys of the UPDATEs that clients have queued, or sent without a reply so far. */
 export const pendingKeys = (player: RunPlayer): readonly unknown[] =>
   clientsOf(player)
-    .flatMap(({ current, queue }) => (current ? [current, ...queue] : queue))
-    .flatMap(({ statement }) => (statement.kind === 'update' ? statement.where : []))
+    .flatMap(pendingStatements)
+    .flatMap((statement) => (statement.kind === 'update' ? statement.where : []))
     .flatMap((condition) => ('value' in condition ? [condition.value] : []));

@@ -10,7 +10,14 @@ export type StepSelection = StoreApi<string | null>;
 export const createStepSelection = (): StepSelection => createStore<string | null>(() => null);
 
 /** The letter of each kind of request in a link. */
-const LETTERS = { write: 'w', read: 'r', 'read-back': 'b', coalescing: 'c' } as const;
+const LETTERS = {
+  write: 'w',
+  read: 'r',
+  'read-back': 'b',
+  coalescing: 'c',
+  console: 's',
+  sandbox: 'o',
+} as const;
 const KINDS = Object.keys(LETTERS) as readonly (keyof typeof LETTERS)[];
 
 /**
@@ -20,6 +27,15 @@ const KINDS = Object.keys(LETTERS) as readonly (keyof typeof LETTERS)[];
 export interface RequestRef {
   readonly kind: keyof typeof LETTERS;
   readonly count: number;
+}
+
+/** The kinds of request that are typed statements. Each names the screen to return to. */
+export type SqlPlace = Extract<RequestRef['kind'], 'console' | 'sandbox'>;
+
+/** Returns where the statement that the user is stepping through was typed, or null for other requests. */
+export function sqlPlaceOf(selection: string | null): SqlPlace | null {
+  const kind = parseRequests(selection).at(-1)?.kind;
+  return kind === 'console' || kind === 'sandbox' ? kind : null;
 }
 
 /** Previous step can return through this many requests. The limit keeps links short. */

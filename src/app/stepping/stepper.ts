@@ -5,17 +5,22 @@
  */
 import type { StoreApi } from 'zustand/vanilla';
 import { startWrite } from '../../analysis/history/write-lifecycle.ts';
-import { stepActKind } from '../../lessons/stepping/acts.ts';
 import { actionAtEnd, writerToCrash } from '../../lessons/stepping/end-action.ts';
 import { endsStory } from '../../lessons/stepping/library-step.ts';
 import { findStepRemedy, type Remedy } from '../../lessons/stepping/remedy.ts';
-import { type AnyMoment, isWriteMoment, writeOf } from '../../lessons/stepping/step-moment.ts';
+import {
+  type AnyMoment,
+  isWriteMoment,
+  requestOf,
+  writeOf,
+} from '../../lessons/stepping/step-moment.ts';
 import type { Run } from '../../scenario/run.ts';
 import { type Act, type Intervention, isDropAct } from '../../sim/aurora/intervention.ts';
+import type { Statement } from '../../sim/database/statements/statement.ts';
 import { Emitter } from '../../sim/engine/emitter.ts';
 import { comparePositions, seconds } from '../../sim/engine/time.ts';
-import { hasSameScenarioAndSeed, positionOfDivergence } from '../run/run-history.ts';
 import type { RunPlayer } from '../run/run-player.ts';
+import { statementIn } from '../tracing/find-statement.ts';
 import { createFollower, type Follower } from './create-follower.ts';
 import {
   recentWrites,
@@ -29,16 +34,19 @@ import { RequestFollower } from './request-follower.ts';
 import { WRITE } from './request-kinds.ts';
 import { sendReadBack } from './send-read-back.ts';
 import { sendWord, wordInRun } from './send-word.ts';
+import { statementAfter } from './sessions.ts';
 import {
   formatRequests,
   parseRequests,
   type RequestRef,
   type StepSelection,
+  sqlPlaceOf,
 } from './step-selection.ts';
+import { undoAct, undoableAct } from './undo-act.ts';
 
 /** What the main button does at the current step. */
 export type StepAction =
-  | { readonly kind: 'step' | ReturnType<typeof actionAtEnd> }
+  | { readonly kind: 'step' | 'next-statement' | 'return' | ReturnType<typeof actionAtEnd> }
   | { readonly kind: 'crash'; readonly target: string }
   | ({ readonly kind: 'remedy' } & Remedy);
 
@@ -61,7 +69,15 @@ export class Stepper {
   #pendingCount = 0;
   readonly #playThrough: PlayThrough;
 
-  constructor(player: RunPlayer, selection: StepSelection, word: StoreApi<string>) {
+  readonly #leave: () => void;
+
+  constructor(
+    player: RunPlayer,
+    selection: StepSelection,
+    word: StoreApi<string>,
+    leave: () => void,
+  ) {
+    this.#leave = leave;
     this.#word = word;
     this.#player = player;
     this.#selection = selection;
@@ -71,7 +87,9 @@ export class Stepper {
       () => this.#changes.emit(),
     );
     let lastWritten: string | null = null;
+    let isUnresolved = false;
     const followSelection = (): void => {
+      isUnresolved = player.state() === 'seeking' && sqlPlaceOf(selection.getState()) !== null;
       this.#playThrough.cancel();
       this.#follower = createFollower(player, this.#requests());
       // A link carries the word in its run. An older word must not replace one that was typed since.
@@ -83,6 +101,8 @@ export class Stepper {
     followSelection();
     selection.subscribe(followSelection);
     player.subscribe(() => {
+      // Whether a typed statement reads or writes is unknown until a link's seek has reached it.
+      if (isUnresolved && player.state() !== 'seeking') followSelection();
       this.#stopIfLeft();
       if (!this.isSeeking() && this.#playThrough.isDue())
         void this.#enqueue(() => this.#playThrough.run());
@@ -133,7 +153,18 @@ export class Stepper {
     const [target, isAtEnd] = [writerToCrash(moment), this.#follower?.isAtEnd()];
     if (target && (isAtEnd || this.#follower?.upcomingAct()?.killsWriter))
       return { kind: 'crash', target };
-    return { kind: isAtEnd || endsStory(moment) ? actionAtEnd(moment) : 'step' };
+    return { kind: isAtEnd || endsStory(moment) ? this.#actionAtEnd(moment) : 'step' };
+  }
+
+  #actionAtEnd(moment: AnyMoment) {
+    if (!moment.isTyped) return actionAtEnd(moment);
+    return this.#nextStatement() ? 'next-statement' : 'return';
+  }
+
+  #nextStatement(): Statement | undefined {
+    const moment = this.moment();
+    const sent = moment && requestOf(moment);
+    return sent ? statementAfter(this.#player, sent) : undefined;
   }
 
   canGoBack(): boolean {
@@ -198,10 +229,12 @@ export class Stepper {
     if (action.kind === 'write') return this.#followNextWrite();
     if (action.kind === 'read') return this.#readBack();
     if (action.kind === 'coalesce') return this.#followCoalescing();
+    if (action.kind === 'next-statement') return this.#followNextStatement();
     if (action.kind === 'remedy') this.#follower?.apply(action.acts);
     else if (action.kind === 'crash' && this.#follower?.isAtEnd())
       this.#player.executeAct({ op: 'crash', target: action.target });
     else if (action.kind === 'resume') this.#player.play();
+    else if (action.kind === 'return') this.#leave();
     else await this.#follower?.forward();
     return true;
   }
@@ -213,6 +246,14 @@ export class Stepper {
 
   #followIfFound(kind: RequestRef['kind'], result: SearchResult): boolean {
     return result === 'found' ? this.#follow(kind) : result === 'canceled';
+  }
+
+  async #followNextStatement(): Promise<boolean> {
+    const [next, place] = [this.#nextStatement(), sqlPlaceOf(this.#selection.getState())];
+    const result = await seekTo(this.#player, MAX_IDLE_US, (event) => statementIn(event) === next);
+    // A statement in between, such as CREATE TABLE, can fail and end the script.
+    if (result === 'none') this.#leave();
+    return result === 'found' && place ? this.#follow(place) : true;
   }
 
   /** Writes the reader's word, or follows the run's own next write if it has no table for the word. */
@@ -292,35 +333,21 @@ export class Stepper {
     await this.#enqueue(() => this.#player.executeAct(act));
   }
 
-  /** Returns the latest kill, restart or drop before the playhead, if it can be undone. */
-  undoableAct(): Intervention | undefined {
-    const now = this.#player.position();
-    const { interventions } = this.#player.run();
-    return this.#player.canUndo()
-      ? interventions.findLast(({ at, act }) => stepActKind(act) && comparePositions(at, now) < 0)
-      : undefined;
-  }
+  undoableAct = (): Intervention | undefined => undoableAct(this.#player, this.moment());
 
   /**
-   * Undoes the latest such act, and returns to the step at which it was applied. Without the
+   * Undoes the latest fault or restart, and returns to the step at which it was applied. Without the
    * act, the current time might be thousands of writes later.
    */
   undo(): Promise<void> {
     return this.#enqueue(async () => {
       const player = this.#player;
-      const [before, target] = [player.run(), this.undoableAct()];
-      const from = target?.at ?? player.position();
-      player.seek(from);
-      const isPending = (): boolean =>
-        !!target &&
-        player.run().interventions.includes(target) &&
-        hasSameScenarioAndSeed(before, player.run());
-      while (player.undo() && isPending());
-      const changedAt = positionOfDivergence(before, player.run()) ?? from;
-      player.seek(comparePositions(changedAt, from) < 0 ? changedAt : from);
-      await player.settled();
-      const isSameRun = hasSameScenarioAndSeed(before, player.run());
-      this.#select(this.#requests().filter(({ count }) => isSameRun && count <= player.count()));
+      const [target, place] = [this.undoableAct(), sqlPlaceOf(this.#selection.getState())];
+      const isSameRun = await undoAct(player, target);
+      const kept = this.#requests().filter(({ count }) => isSameRun && count <= player.count());
+      // The typed statement itself has been undone.
+      if (place && kept.length === 0) return this.#leave();
+      this.#select(kept);
       if (this.moment()) await this.#follower?.snapToStep();
       // Undoing the reader's own write must not send it again.
       else if (target || !isSameRun) await this.#followNextWrite();

@@ -1,3 +1,4 @@
+import type { WriteProgress } from '../../analysis/history/write-progress.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import { comparisonOptionsFor } from '../../sim/aurora/settings/instance-settings.ts';
@@ -75,7 +76,13 @@ export class TransactionReader {
     if (typeof this.#startEvent === 'string') return { kind: 'unknown' };
     const { count, timeUs, n } = this.#startEvent;
     if (count > this.#player.count()) return { kind: 'future', at: { timeUs, n } };
-    return { kind: 'found', trace: yield* this.#trace() };
+    return { kind: 'found', trace: (yield* this.#readTo(this.#player.count())).result() };
+  }
+
+  /** Returns the transaction's progress as of an event, or null if its start cannot be found. */
+  *progressAt(count: number): SlicedTask<WriteProgress | null> {
+    yield* this.#findStart();
+    return typeof this.#startEvent === 'string' ? null : (yield* this.#readTo(count)).progress();
   }
 
   *#findStart(): SlicedTask {
@@ -95,8 +102,7 @@ export class TransactionReader {
     }
   }
 
-  *#trace(): SlicedTask<TransactionTrace> {
-    const currentCount = this.#player.count();
+  *#readTo(currentCount: number): SlicedTask<TransactionTracer> {
     if (this.#tracer === null || currentCount < this.#lastReadIndex) {
       this.#tracer = new TransactionTracer(createTraceTarget(this.#player, this.#txn));
       this.#lastReadIndex = this.#firstEventIndex - 1;
@@ -111,7 +117,7 @@ export class TransactionReader {
       if (event) tracer.onEvent(event);
       if (this.#lastReadIndex % EVENTS_PER_YIELD === 0) yield;
     }
-    return tracer.result();
+    return tracer;
   }
 }
 

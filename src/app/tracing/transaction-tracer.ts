@@ -82,6 +82,8 @@ export class TransactionTracer {
       this.#endEventIndex ??= event.count;
   }
 
+  progress = (): WriteProgress => this.#write;
+
   result(): TransactionTrace {
     return {
       txn: this.#target.txn,

@@ -1,3 +1,4 @@
+import { capitalize } from '../../text/format.ts';
 import { type Step, WRITE_PICTURE } from './step.ts';
 import { nameWord, type Written } from './write.ts';
 
@@ -5,13 +6,17 @@ interface Outcome extends Written {
   readonly isKept: boolean;
   /** True if the client received its commit. */
   readonly isConfirmed: boolean;
+  /** What losing the write means for the data. */
+  readonly unchanged?: string;
 }
+
+export const ROW_UNCHANGED = 'the row keeps its old value';
 
 /** What recovery has made of a write whose writer failed. */
 export const WRITE_OUTCOME: Step<Outcome, 'outcome'> = {
   stop: 'outcome',
   picture: WRITE_PICTURE,
-  caption: ({ word, isKept, isConfirmed }) => {
+  caption: ({ word, isKept, isConfirmed, unchanged = ROW_UNCHANGED }) => {
     const subject = {
       parts: ['records', 'logs', 'client'],
       label: `${isConfirmed ? 'confirmed' : 'never confirmed'}, ${isKept === isConfirmed ? 'and' : 'but'} ${isKept ? 'kept' : 'lost'}`,
@@ -39,7 +44,7 @@ export const WRITE_OUTCOME: Step<Outcome, 'outcome'> = {
       headline: `The write is lost, ${isConfirmed ? 'although it was committed' : 'but it was never confirmed'}.`,
       detail: isConfirmed
         ? 'Recovery’s read quorum did not include a node of the write quorum.'
-        : 'Recovery found no complete log up to its commit record. The row keeps its old value.',
+        : `Recovery found no complete log up to its commit record. ${capitalize(unchanged)}.`,
       claim: { isCommitted: isConfirmed, isAnnulled: true },
       subject,
     };

@@ -11,6 +11,7 @@ import { readBackAct } from './word-acts.ts';
 
 /** Returns what the main button does after a request's last step. */
 export function actionAtEnd(moment: AnyMoment): 'write' | 'read' | 'coalesce' | 'resume' {
+  if (moment.isTyped) return 'resume';
   if (isWriteMoment(moment))
     return readBackAct(moment.request, moment.request.instance) ? 'read' : 'write';
   const { write } = moment.request;

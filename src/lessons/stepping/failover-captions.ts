@@ -40,7 +40,7 @@ import {
 import { describeReplies } from './loss-captions.ts';
 import { hasNoWriter } from './remedy.ts';
 import { describeHosts, failedHosts, type WriteMoment } from './step-moment.ts';
-import { nameChange, wordOf } from './value-text.ts';
+import { describeUnchanged, nameChange, wordOf } from './value-text.ts';
 import { isReadersWrite } from './word-acts.ts';
 import { progressInGroup } from './write-acks.ts';
 
@@ -66,13 +66,18 @@ function hasRecordsInFlight(moment: WriteMoment): boolean {
 const isBeingStored = ({ group }: WriteMoment): boolean =>
   group.meter?.slots.some(({ state }) => state === 'sent') ?? false;
 
+/** A statement inside a transaction has its reply before any commit. */
+const describeReplied = (write: WriteLifecycle): string =>
+  write.isConfirmed
+    ? `The storage nodes’ logs still have ${nameChange(write)}.`
+    : 'This transaction was never committed.';
+
 /** Says where the write's records were when its writer failed. */
 function describeRecords(moment: WriteMoment): string {
   const { request: write } = moment;
   if (!write.isAccepted) return 'The client keeps retrying its statement.';
   if (write.recovery) return 'Recovery has to run again.';
-  if (write.reply?.problem === null)
-    return `The storage nodes’ logs still have ${nameChange(write)}.`;
+  if (write.reply?.problem === null) return describeReplied(write);
   if (write.isDurable) return 'This write is durable, but its client has no reply yet.';
   if (!wasSent(write)) return 'This write was still in the writer’s memory.';
   const stored = progressInGroup(moment)?.stored.length ?? 0;
@@ -143,6 +148,7 @@ function outcomeCaption({ request: write }: WriteMoment): StepCaption {
   const outcome = writeOutcome(write);
   const caption = WRITE_OUTCOME.caption({
     word: wordOf(write),
+    unchanged: describeUnchanged(write),
     isKept: outcome === 'committed' || outcome === 'survived',
     isConfirmed: outcome === 'committed' || outcome === 'commit-lost',
   });
@@ -150,7 +156,7 @@ function outcomeCaption({ request: write }: WriteMoment): StepCaption {
     ? caption
     : {
         ...caption,
-        detail: 'No commit record ever left the writer, so the row keeps its old value.',
+        detail: `No commit record ever left the writer, so ${describeUnchanged(write)}.`,
       };
 }
 

@@ -14,7 +14,13 @@ import {
 } from '../../analysis/history/write-lifecycle.ts';
 import { actionAtEnd } from './end-action.ts';
 import { isMinor, READ_STEPS, WRITE_STEPS } from './library-step.ts';
-import { type AnyMoment, isReadMoment, isWriteMoment, type ReadMoment } from './step-moment.ts';
+import {
+  type AnyMoment,
+  isReadMoment,
+  isWriteMoment,
+  type ReadMoment,
+  type WriteMoment,
+} from './step-moment.ts';
 import { isReadersWrite, readBackAct } from './word-acts.ts';
 
 /** One entry in the list of steps below the picture. */
@@ -26,6 +32,8 @@ export interface StepListItem {
 
 const WRITE_LABELS: Readonly<Record<WriteStepKind, string>> = {
   refused: 'No writer',
+  locked: 'Lock wait',
+  open: 'Not committed',
   asked: 'In memory',
   sent: 'Redo sent',
   stored: 'On disk',
@@ -45,6 +53,7 @@ const WRITE_LABELS: Readonly<Record<WriteStepKind, string>> = {
 const READ_LABELS: Readonly<Record<SelectStepKind, string>> = {
   refused: 'No writer',
   query: 'Query',
+  locked: 'Lock wait',
   asked: 'Request',
   retry: 'Retry',
   base: 'Old version',
@@ -92,7 +101,7 @@ function toItems<K extends string>(
 function writeStepsAhead(write: WriteLifecycle): readonly WriteStepKind[] {
   const last = mainStep(write);
   if (awaitsGossip(write) && write.steps.at(-1)?.kind !== 'filled') return ['filled'];
-  if (last === 'outcome') return [];
+  if (last === 'outcome' || last === 'open') return [];
   if (!write.isAccepted) return WRITE_STAGES;
   return after(hasLostWriter(write) ? FAILOVER_STEPS : WRITE_STAGES, last);
 }
@@ -119,7 +128,8 @@ function writeItems(write: WriteLifecycle, isStuck: boolean): readonly StepListI
   const labels = { ...WRITE_LABELS };
   if (write.recovery?.instance === write.instance) labels.failover = 'Restart';
   if (write.isConfirmed) labels.outcome = REOPENED_LABEL;
-  if (write.isAccepted && write.records.length === 0) labels.asked = 'Query';
+  if (write.isAccepted && write.records.length === 0 && mainStep(write) !== 'locked')
+    labels.asked = 'Query';
   return toItems(taken, ahead, stuckAt, labels, (kind) => isMinor(WRITE_STEPS, kind, write));
 }
 
@@ -139,18 +149,23 @@ function readItems({ request, isStuck }: ReadMoment): readonly StepListItem[] {
 const itemsOf = (labels: readonly string[], state: StepListItem['state']): StepListItem[] =>
   labels.map((label) => ({ label, state, isCurrent: false }));
 
+function labelsAfterWrite({ request: write, isTyped }: WriteMoment): readonly string[] {
+  if (isTyped || !expectsReadBack(write)) return [];
+  const hasCrashed = write.isAccepted && hasLostWriter(write);
+  const crash = hasCrashed ? [] : [WRITE_LABELS['writer-down'], REOPENED_LABEL];
+  return [...crash, ...READ_BACK_LABELS, ON_DISK_LABEL];
+}
+
 /**
  * Returns the steps taken so far, followed by those that the main button leads to. The list runs from
  * the write to its page on disk, so that progress does not start over with each request.
  */
 export function stepList(moment: AnyMoment): readonly StepListItem[] {
-  if (isWriteMoment(moment)) {
-    const write = moment.request;
-    const hasCrashed = write.isAccepted && hasLostWriter(write);
-    const crash = hasCrashed ? [] : [WRITE_LABELS['writer-down'], REOPENED_LABEL];
-    const later = expectsReadBack(write) ? [...crash, ...READ_BACK_LABELS, ON_DISK_LABEL] : [];
-    return [...writeItems(write, moment.isStuck), ...itemsOf(later, 'ahead')];
-  }
+  if (isWriteMoment(moment))
+    return [
+      ...writeItems(moment.request, moment.isStuck),
+      ...itemsOf(labelsAfterWrite(moment), 'ahead'),
+    ];
   const { write } = moment.request;
   const written = write
     ? writeItems(write, false).map((item) => ({ ...item, isCurrent: false }))

@@ -25,6 +25,8 @@ export interface StepMoment<Request> {
   readonly status: ClusterStatus | null;
   /** True if the request can make no more progress until the user acts. */
   readonly isStuck: boolean;
+  /** True for a statement that the user typed. Its steps end at its result. */
+  readonly isTyped: boolean;
   /** The kill, restart or drop that the user has just applied, or null once time has moved on. */
   readonly act: Act | null;
   eventsNewestFirst(): Iterable<AuroraEvent>;
@@ -43,6 +45,10 @@ export const isReadMoment = (moment: AnyMoment): moment is ReadMoment => 'page' 
 /** Returns the write that the step is about, or null for a read that reads none back. */
 export const writeOf = (moment: AnyMoment): WriteLifecycle | null =>
   isWriteMoment(moment) ? moment.request : moment.request.write;
+
+/** Returns the write or the SELECT that the step follows, with its statement and session. */
+export const requestOf = (moment: AnyMoment) =>
+  isWriteMoment(moment) ? moment.request : moment.request.select;
 
 export const hostOf = ({ segments }: GroupView, segment: string): string =>
   segments.find(({ id }) => id === segment)?.host ?? segment;

@@ -1,9 +1,14 @@
 import { rowChangeOf } from '../../analysis/history/row/row-change.ts';
 import type { RowValue } from '../../analysis/history/row/row-value.ts';
 import type { WriteLifecycle } from '../../analysis/history/write-lifecycle.ts';
+import { ROW_UNCHANGED } from '../step-library/outcome.ts';
 import { nameWord } from '../step-library/write.ts';
 
 export const wordOf = (write: WriteLifecycle): RowValue => rowChangeOf(write)?.after ?? null;
+
+/** Says what it means that the write is lost. */
+export const describeUnchanged = ({ statement }: WriteLifecycle): string =>
+  statement.kind === 'update' ? ROW_UNCHANGED : 'the data stays as it was';
 
 /** Returns the write's new value in quotes, or "the change" if it has none. */
 export const nameChange = (write: WriteLifecycle): string => nameWord(wordOf(write));

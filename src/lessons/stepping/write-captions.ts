@@ -9,6 +9,7 @@ import {
 } from '../../analysis/history/write-lifecycle.ts';
 import { type Act, isDropAct } from '../../sim/aurora/intervention.ts';
 import { minQuorumSize } from '../../sim/aurora/volume/quorum.ts';
+import { isConsoleSession } from '../../sim/database/statements/connections.ts';
 import { spellOrdinal } from '../../status/components/ordinals.ts';
 import { capitalize, formatList, plural, spellCount, spellNumber } from '../../text/format.ts';
 import type { StepCaption } from '../step-library/step.ts';
@@ -34,7 +35,6 @@ import {
 import { hasNoWriter } from './remedy.ts';
 import { describeHosts, failedHosts, hostOf, type WriteMoment } from './step-moment.ts';
 import { wordOf } from './value-text.ts';
-import { isReadersWrite } from './word-acts.ts';
 import {
   countAcks,
   formsWriteQuorum,
@@ -43,8 +43,8 @@ import {
   progressInGroup,
 } from './write-acks.ts';
 
-function statementKindText({ text }: WriteLifecycle): string {
-  const verb = /^\s*(INSERT|UPDATE|DELETE)\b/i.exec(text)?.[1]?.toUpperCase() ?? 'write';
+function statementKindText({ statement }: WriteLifecycle): string {
+  const verb = statement.kind.toUpperCase();
   return `${/^[IU]/.test(verb) ? 'an' : 'a'} ${verb}`;
 }
 
@@ -66,7 +66,7 @@ function inMemoryCaption(write: WriteLifecycle): StepCaption {
   if (rowChangeOf(write)) return { ...IN_MEMORY.caption({ word: wordOf(write), writer }), sql };
   return {
     id: 'step.statement',
-    headline: `${isReadersWrite(write) ? 'You send' : 'A client sends'} ${statementKindText(write)} to the writer.`,
+    headline: `${isConsoleSession(write.session) ? 'You send' : 'A client sends'} ${statementKindText(write)} to the writer.`,
     detail: 'The writer needs the row in its memory before it can change it.',
     sql,
     claim: { batchesSent: 0 },

@@ -189,7 +189,7 @@ export class LandingPage {
     else if (steps?.asksForWord && openLesson)
       links.push([steps.label, () => this.#bar.askForWord()]);
     else if (link && openQuestions) links.push(['Continue with the questions', openQuestions]);
-    return steps ? [...links, ...this.#storyLinks(steps.asksForWord)] : links;
+    return steps && !steps.isTyped ? [...links, ...this.#storyLinks(steps.asksForWord)] : links;
   }
 
   #storyLinks(isAtEnd: boolean): readonly CaptionLink[] {
@@ -263,12 +263,10 @@ export class LandingPage {
     void (direction === 1 ? this.#presenter.forward() : this.#presenter.back());
   }
 
-  /** Leaves stepping mode and resumes playback, unless reduced motion is enabled. */
+  /** Returns to the SQL of a typed statement. Otherwise resumes playback, unless motion is reduced. */
   stopStepping(): void {
-    const { player, stepper } = this.#playerHandle;
-    if (!stepper.isActive()) return;
-    stepper.stop();
-    if (!this.#playerHandle.reducedMotion()) player.play();
+    const { stepper, reducedMotion } = this.#playerHandle;
+    if (stepper.isActive()) stepper.leave(!reducedMotion());
   }
 
   #onTargetClick({ id, action, opens, leadsTo, lsn }: ClusterTarget): void {

@@ -184,7 +184,7 @@ export class LandingPresenter {
     this.#inputs = inputs;
     const screen =
       step && details && stepper.loaded
-        ? details.steppingScreen(stepper.loaded, step, this.#options.isTouch)
+        ? details.steppingScreen(stepper.loaded, step, this.#options.isTouch, stepper.leadsToSql())
         : this.#clusterScreen();
     // The text changes when the step's animation arrives, and not on the way. The subject's few
     // words can keep up with the minor steps.

@@ -18,6 +18,10 @@ export interface StepControls {
   /** True at the end of a write, where the reader may return to the field for another word. */
   readonly asksForWord: boolean;
   readonly canGoBack: boolean;
+  /** True for a statement that the user typed. */
+  readonly isTyped: boolean;
+  /** Null if the main button is the way out. */
+  readonly exitLabel: string | null;
 }
 
 /** Everything that the landing page shows, as plain data. */
@@ -45,4 +49,4 @@ export const hasFailure = ({ view, group }: Pick<ClusterSource, 'view' | 'group'
 
 /** While the user steps, the write quorum can be changed only where the picture counts acks. */
 export const offersQuorum = ({ steps, model: { count } }: LandingScreen): boolean =>
-  !steps || (!!count && count.unit !== 'replies');
+  !steps || (!steps.isTyped && !!count && count.unit !== 'replies');

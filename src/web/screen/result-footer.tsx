@@ -3,6 +3,7 @@ import { usePage } from '../kit/hooks/page.ts';
 import { TermText } from '../kit/term-text.tsx';
 import { costText } from './cost-text.ts';
 import styles from './result-footer.module.css';
+import { StepButton } from './step-button.tsx';
 
 /**
  * Stands under a typed statement's outcome, in the SQL panel and in “Try your own”. It is empty for
@@ -19,6 +20,7 @@ export function ResultFooter({ entry }: { readonly entry: SqlHistoryEntry }) {
           <TermText text={costText(cost)} />
         </p>
       ) : null}
+      <StepButton entry={entry} intervention={intervention} />
     </div>
   );
 }

@@ -17,7 +17,7 @@ import { loadedScreen, loadScreen, moduleOf, type ScreenModule } from './screen-
 
 /** Renders the screen that the navigation machine names, or the poster while its code loads. */
 export function ActiveScreen() {
-  const { store, questions, player } = usePage();
+  const { store, questions, player, playing } = usePage();
   const subscribe = useCallback(
     (listener: () => void) => {
       const stops = [store.subscribe(listener), questions.subscribe(listener)];
@@ -36,7 +36,7 @@ export function ActiveScreen() {
     if (!Screen) loadScreen(module).then(() => setLastLoaded(module), showLoadFailure);
   }, [Screen, module]);
   useEffect(() => mountSeekProgressBanner(player), [player]);
-  useFocusOnChange(Screen ? module : null);
+  useFocusOnChange(Screen ? module : null, playing.stepper.leadsToSql());
   if (!Screen) return <div ref={(element) => element?.append(poster)} />;
   return (
     <RegionErrorBoundary key={module} name="This screen">
@@ -61,7 +61,7 @@ function focusScreen(module: ScreenModule, before: ScreenModule, focused: Elemen
 }
 
 /** Moves the focus to a new screen, because the control that opened it has been unmounted. */
-function useFocusOnChange(module: ScreenModule | null): void {
+function useFocusOnChange(module: ScreenModule | null, stepsThroughSql: boolean): void {
   const previous = useRef(module);
   // Read during the render, while the previous screen is still in the document.
   const focused = document.activeElement;
@@ -71,6 +71,7 @@ function useFocusOnChange(module: ScreenModule | null): void {
     previous.current = module;
     const hasProblem = [before, module].includes('linkProblem');
     if (before === null || hasProblem || isFollowingTour(focused)) return;
-    focusScreen(module, before, focused);
+    if (stepsThroughSql) focusWhenMounted('main-button');
+    else focusScreen(module, before, focused);
   });
 }

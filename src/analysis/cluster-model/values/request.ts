@@ -25,7 +25,7 @@ function writtenConstant(statement: Statement, { column }: RowAddress) {
 
 /** Returns one or two short lines, such as "set order #1900" and "to “lamp”". */
 export function requestLines(statement: Statement, row: RowAddress | null): readonly string[] {
-  if (!isRowStatement(statement)) return [];
+  if (!isRowStatement(statement)) return statement.kind === 'commit' ? ['COMMIT'] : [];
   const abbreviated = [`${statement.kind.toUpperCase()} ${statement.table.table}`];
   const isOneRow = statement.kind === 'insert' || statement.where[0]?.is === '=';
   if (!row || !isOneRow) return abbreviated;

@@ -13,7 +13,7 @@ import { rowChangeOf } from './row-change.ts';
 import { followRowRead, type RowRead, startRowRead } from './row-read.ts';
 
 /** `refused` means that no instance has accepted the statement, and the client is retrying it. */
-export type SelectStepKind = 'refused' | 'query' | ReadStepKind | 'result';
+export type SelectStepKind = 'refused' | 'query' | 'locked' | ReadStepKind | 'result';
 
 export interface FollowedSelect extends WithSteps<SelectStepKind> {
   /** Null if a link starts at a page request that came later than its statement. */
@@ -39,9 +39,14 @@ export function isSelectFinished({ select, steps }: FollowedSelect): boolean {
   return kind === 'result' || kind === 'failed' || (!select && kind === 'returned');
 }
 
+/** False for an event in which another instance, or another session's statement, needs a page. */
+const canRequestPage = ({ instance, session }: RowRead, { envelope }: AuroraEvent): boolean =>
+  envelope.to === instance &&
+  !('session' in envelope.message && envelope.message.session !== session);
+
 function followPage(read: FollowedSelect, event: AuroraEvent): FollowedSelect {
   const { page: before, select, write, isAnswered } = read;
-  if (!before && (isAnswered || (select && select.instance !== event.envelope.to))) return read;
+  if (!before && (isAnswered || (select && !canRequestPage(select, event)))) return read;
   const page = before
     ? followRead(before, event)
     : startRead(event, (write && rowChangeOf(write))?.page);

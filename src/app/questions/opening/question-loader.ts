@@ -29,7 +29,7 @@ export class QuestionLoader {
 
   /** Like `load`, for the function that creates the question of a zoom level. */
   async loadZoom() {
-    const loaded = await this.#reportFailure(
+    const loaded = await this.reportFailure(
       Promise.all([
         import('../../../lessons/questions/zoom/zoom-question.ts').then(
           ({ questionForZoomLevel }) => questionForZoomLevel,
@@ -42,7 +42,7 @@ export class QuestionLoader {
 
   /** Loads a question. On failure, shows an error toast and returns undefined. */
   load(name: LessonName, linkedRun?: Run): Promise<Question | null | undefined> {
-    return this.#reportFailure(this.#loadWithScreen(name, linkedRun));
+    return this.reportFailure(this.#loadWithScreen(name, linkedRun));
   }
 
   async #loadWithScreen(name: LessonName, linkedRun?: Run): Promise<Question | null> {
@@ -51,7 +51,7 @@ export class QuestionLoader {
     return question;
   }
 
-  async #reportFailure<T>(loading: Promise<T>): Promise<T | undefined> {
+  async reportFailure<T>(loading: Promise<T>): Promise<T | undefined> {
     try {
       return await loading;
     } catch {

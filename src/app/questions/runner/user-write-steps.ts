@@ -1,14 +1,16 @@
-import { startWrite, type WriteLifecycle } from '../../../analysis/history/write-lifecycle.ts';
+import {
+  WRITE_STATEMENT_KINDS,
+  type WriteLifecycle,
+} from '../../../analysis/history/write-lifecycle.ts';
 import type { WriteMoment } from '../../../lessons/stepping/step-moment.ts';
 import type { Run } from '../../../scenario/run.ts';
 import { type Act, isDropAct } from '../../../sim/aurora/intervention.ts';
-import { comparePositions, endOfInstant, millis } from '../../../sim/engine/time.ts';
+import { comparePositions } from '../../../sim/engine/time.ts';
 import type { RunPlayer } from '../../run/run-player.ts';
 import { RequestFollower } from '../../stepping/request-follower.ts';
 import { WRITE } from '../../stepping/request-kinds.ts';
 
-/** A statement reaches its instance within this time. */
-const MAX_DELIVERY_US = millis(20);
+import { findStatement } from '../../tracing/find-statement.ts';
 
 /** Steps through the latest write that the user sent in a question, as the first screen does. */
 export class UserWriteSteps {
@@ -31,10 +33,7 @@ export class UserWriteSteps {
     );
     if (sent?.act.op !== 'sql') return null;
     if (this.#followed?.run === run && this.#followed.sent === sent) return this.#followed.follower;
-    const { session } = sent.act;
-    const start = player
-      .events(sent.at, endOfInstant(sent.at.timeUs + MAX_DELIVERY_US))
-      .find((event) => startWrite(event)?.session === session);
+    const start = findStatement(player, sent, ({ kind }) => WRITE_STATEMENT_KINDS.includes(kind));
     if (!start) return null;
     this.#followed = { run, sent, follower: new RequestFollower(player, WRITE, start.count) };
     return this.#followed.follower;

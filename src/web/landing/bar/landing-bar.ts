@@ -85,7 +85,7 @@ export class LandingBar {
     this.#wordField.hidden = steps !== null;
     this.playback.setHidden(steps !== null);
     const story = this.#actions.openLesson && steps?.story;
-    this.#stepBar.render(steps && { ...steps, story, exitLabel: 'Back to live' });
+    this.#stepBar.render(steps && { ...steps, story });
     // Escape and the browser's Back also switch the bars.
     if (focused?.closest('[hidden]')) focusMainButton();
   }

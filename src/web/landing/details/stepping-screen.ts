@@ -7,7 +7,7 @@ import {
 import type { StepAction, Stepper } from '../../../app/stepping/stepper.ts';
 import { storyPlace } from '../../../lessons/course/story.ts';
 import { READ_PICTURE } from '../../../lessons/step-library/read.ts';
-import { WRITE_PICTURE } from '../../../lessons/step-library/step.ts';
+import { type StepCaption, WRITE_PICTURE } from '../../../lessons/step-library/step.ts';
 import { coalescingCaption } from '../../../lessons/stepping/coalescing-captions.ts';
 import { actionAtEnd } from '../../../lessons/stepping/end-action.ts';
 import { reopenedCaption } from '../../../lessons/stepping/failover-captions.ts';
@@ -24,6 +24,7 @@ import {
   type WriteMoment,
   writeOf,
 } from '../../../lessons/stepping/step-moment.ts';
+import { keywordOf, typedCaption } from '../../../lessons/stepping/typed-captions.ts';
 import { writeStepCaption } from '../../../lessons/stepping/write-captions.ts';
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
 import { comparePositions } from '../../../sim/engine/time.ts';
@@ -37,7 +38,11 @@ const ACTION_LABELS = {
   read: 'Read it back',
   coalesce: 'Follow it to the page',
   resume: 'Resume',
+  'next-statement': 'Next statement',
+  return: 'Resume',
 } as const;
+
+const BACK_TO_SQL = 'Back to the SQL';
 
 /** Returns the storage node that is reconstructing the page, or has just done so. */
 function reconstructingNode({ view, group, request: { page, steps } }: ReadMoment): Opened | null {
@@ -70,7 +75,7 @@ function linkFor(stepper: Stepper, step: AnyMoment, action: StepAction): Landing
   const canUndo = act && start && comparePositions(act.at, start) >= 0;
   const hasEnded = ['coalesce', 'resume'].includes(action.kind) && !step.act && !step.isStuck;
   // The story's own crash is no mistake, and Previous step returns from it.
-  const isPlanned = act && !step.isStuck && isInvitedCrash(act, step);
+  const isPlanned = act && !step.isTyped && !step.isStuck && isInvitedCrash(act, step);
   if (isAffected && canUndo && !hasEnded && !isPlanned) return 'undo';
   return ['write', 'resume'].includes(action.kind) && !step.isStuck ? 'questions' : null;
 }
@@ -81,7 +86,9 @@ const awaitsVerdict = (step: WriteMoment): boolean =>
   writeOutcome(step.request) === 'committed' &&
   actionAtEnd(step) === 'read';
 
-function contentOf(step: AnyMoment): Pick<ScreenContent, 'moment' | 'options' | 'caption'> {
+function contentOf(
+  step: AnyMoment,
+): Pick<ScreenContent, 'moment' | 'options'> & { caption: StepCaption } {
   const { view, group, eventsNewestFirst, inspect } = step;
   const source = { view, group, write: writeOf(step), page: null, eventsNewestFirst, inspect };
   const picture = libraryStepAt(step)?.picture;
@@ -108,6 +115,11 @@ function contentOf(step: AnyMoment): Pick<ScreenContent, 'moment' | 'options' | 
 const asksForWord = (action: StepAction, step: AnyMoment): boolean =>
   action.kind === 'resume' && !step.isStuck && writeOf(step) !== null;
 
+function titleOf(step: AnyMoment): string {
+  if (step.isTyped) return `Follow your ${keywordOf(step)}`;
+  return writeOf(step) ? 'Follow a write' : 'Follow a read';
+}
+
 function labelOf(action: StepAction, step: AnyMoment): string {
   if (action.kind === 'remedy') return action.label;
   if (asksForWord(action, step)) return 'Write another';
@@ -127,21 +139,29 @@ const withCrashPrompt = (
   prompt: `Does it survive a crash? ${isTouch ? 'Tap' : 'Click'} the writer.`,
 });
 
-export function steppingScreen(stepper: Stepper, step: AnyMoment, isTouch: boolean): ScreenContent {
+export function steppingScreen(
+  stepper: Stepper,
+  step: AnyMoment,
+  isTouch: boolean,
+  leadsToSql: boolean,
+): ScreenContent {
   const action = stepper.nextAction();
+  const { isTyped } = step;
+  const returnsToSql = leadsToSql && action.kind === 'return';
+  const exitLabel = leadsToSql ? BACK_TO_SQL : 'Back to live';
   const steps = {
-    story: writeOf(step) && storyPlace('your-write'),
-    title: writeOf(step) ? 'Follow a write' : 'Follow a read',
+    story: writeOf(step) && !isTyped ? storyPlace('your-write') : null,
+    title: titleOf(step),
     items: stepList(step),
     action: action.kind,
-    label: labelOf(action, step),
+    label: returnsToSql ? BACK_TO_SQL : labelOf(action, step),
+    exitLabel: returnsToSql ? null : exitLabel,
+    isTyped,
     asksForWord: asksForWord(action, step),
     canGoBack: stepper.canGoBack(),
   };
   const content = contentOf(step);
-  const caption =
-    action.kind === 'crash'
-      ? withCrashPrompt(content.caption, action.target, isTouch)
-      : content.caption;
+  const own = isTyped ? typedCaption(step, content.caption) : content.caption;
+  const caption = action.kind === 'crash' ? withCrashPrompt(own, action.target, isTouch) : own;
   return { ...content, caption, link: linkFor(stepper, step, action), steps };
 }

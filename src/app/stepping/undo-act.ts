@@ -1,0 +1,34 @@
+import { stepActKind } from '../../lessons/stepping/acts.ts';
+import type { AnyMoment } from '../../lessons/stepping/step-moment.ts';
+import type { Intervention } from '../../sim/aurora/intervention.ts';
+import { comparePositions } from '../../sim/engine/time.ts';
+import { hasSameScenarioAndSeed, positionOfDivergence } from '../run/run-history.ts';
+import type { RunPlayer } from '../run/run-player.ts';
+
+/** Returns the latest kill, restart or drop before the playhead, if it can be undone. */
+export function undoableAct(player: RunPlayer, moment: AnyMoment | null): Intervention | undefined {
+  if (!player.canUndo()) return undefined;
+  const now = player.position();
+  const last = player
+    .run()
+    .interventions.findLast(({ at, act }) => stepActKind(act) && comparePositions(at, now) < 0);
+  // Undoing a fault from before a typed statement would also undo all the SQL since.
+  const start = moment?.isTyped && moment.request.steps[0]?.at;
+  return last && start && comparePositions(last.at, start) < 0 ? undefined : last;
+}
+
+/**
+ * Undoes `target`, or else the last action, and returns to the moment at which it was applied.
+ * Resolves to false if that has brought back another run.
+ */
+export async function undoAct(player: RunPlayer, target?: Intervention): Promise<boolean> {
+  const before = player.run();
+  const from = target?.at ?? player.position();
+  const isSameRun = (): boolean => hasSameScenarioAndSeed(before, player.run());
+  player.seek(from);
+  while (player.undo() && target && player.run().interventions.includes(target) && isSameRun());
+  const changedAt = positionOfDivergence(before, player.run()) ?? from;
+  player.seek(comparePositions(changedAt, from) < 0 ? changedAt : from);
+  await player.settled();
+  return isSameRun();
+}

@@ -1,0 +1,188 @@
+/** The captions and words that only a statement which the user typed needs. */
+
+import { rowChangeOf } from '../../analysis/history/row/row-change.ts';
+import { waitsForLock } from '../../analysis/history/typed-statement.ts';
+import {
+  hasLostWriter,
+  mainStep,
+  type WriteLifecycle,
+} from '../../analysis/history/write-lifecycle.ts';
+import { displayKey } from '../../sim/database/collation.ts';
+import { printStatement } from '../../sim/database/statements/print-statement.ts';
+import { findInstanceView, isNodeReachable, nodeStatus } from '../../status/components/nodes.ts';
+import { spellCount } from '../../text/format.ts';
+import { markRowId, shorten } from '../../text/word.ts';
+import type { StepCaption } from '../step-library/step.ts';
+import { withActResult } from './acts.ts';
+import { type AnyMoment, isWriteMoment, requestOf, type WriteMoment } from './step-moment.ts';
+
+/** A caption has room for about two lines of SQL. */
+const MAX_SQL_LENGTH = 90;
+
+/** Returns the statement's keyword, such as "UPDATE". */
+export const keywordOf = (moment: AnyMoment): string =>
+  requestOf(moment)?.statement.kind.toUpperCase() ?? 'statement';
+
+function sqlOf(moment: AnyMoment): string {
+  const { select } = isWriteMoment(moment) ? { select: null } : moment.request;
+  const text = isWriteMoment(moment)
+    ? moment.request.text
+    : select && printStatement(select.statement);
+  return shorten(text ?? '', MAX_SQL_LENGTH);
+}
+
+/** Each change of a row first logs the old row as undo. */
+function countRows({ logged }: WriteLifecycle): number {
+  const rows = logged.flatMap(({ delta }) =>
+    delta.kind === 'append-undo' ? `${delta.entry.root} ${delta.entry.key}` : [],
+  );
+  return new Set(rows).size;
+}
+
+function nameRow(write: WriteLifecycle): string {
+  const change = rowChangeOf(write);
+  return change ? `row ${markRowId(shorten(`${displayKey(change.key)}`))}` : 'a row';
+}
+
+/** Counts the rows that the picture does not follow. Returns nothing for a single row. */
+function describeOtherRows(write: WriteLifecycle): string {
+  const count = countRows(write);
+  const pages = write.logged
+    .filter(({ delta }) => delta.kind === 'put-row')
+    .map(({ page }) => page);
+  return count > 1
+    ? ` The picture follows ${nameRow(write)}, one of ${spellCount(count, 'row')} on ${spellCount(new Set(pages).size, 'page')}.`
+    : '';
+}
+
+function describeRowChange(write: WriteLifecycle): string {
+  const { before, after } = rowChangeOf(write) ?? {};
+  const row = nameRow(write);
+  if (after === null) return `marked ${row} as deleted in`;
+  return before === null ? `added ${row} to` : `changed ${row} in`;
+}
+
+function refusedCaption(moment: AnyMoment, id: string): StepCaption {
+  const instance = findInstanceView(moment.view, id);
+  const isReachable = !!instance && isNodeReachable(instance);
+  const isReadOnly = isReachable && instance.role === 'replica';
+  let detail = `The client’s connection to ${id} can no longer be used.`;
+  if (instance && !isReachable) detail = `${id} is ${nodeStatus(instance).label}.`;
+  else if (isReadOnly) detail = `${id} is a read replica, and this statement needs the writer.`;
+  else if (instance?.state === 'recovering') detail = `${id} is still recovering the volume.`;
+  return {
+    id: 'typed.refused',
+    headline: `${id} does not run your ${keywordOf(moment)}.`,
+    detail,
+    claim: { isClientWaiting: true },
+    subject: { parts: [`machine:${id}`, 'client'], label: 'not accepted', phrase: 'does not run' },
+  };
+}
+
+const replicaCaption = (moment: AnyMoment, id: string): StepCaption => ({
+  id: 'typed.at-replica',
+  headline: `Your ${keywordOf(moment)} reaches read replica ${id}.`,
+  detail: 'A replica cannot change data. It refuses a write, unless it forwards it to the writer.',
+  claim: { replica: id },
+  subject: { parts: [`machine:${id}`, 'client'], label: 'cannot write', phrase: 'read replica' },
+});
+
+const lockCaption = (moment: AnyMoment, id: string): StepCaption => ({
+  id: 'typed.locked',
+  headline: `Your ${keywordOf(moment)} waits for a lock.`,
+  detail: 'Another transaction has locked the row. Storage is not involved in this wait.',
+  claim: { isClientWaiting: true },
+  subject: { parts: [`machine:${id}`, 'client'], label: 'waiting for a lock', phrase: 'a lock' },
+});
+
+const openCaption = (moment: WriteMoment): StepCaption => ({
+  id: 'typed.open',
+  headline: `Your ${keywordOf(moment)} is done, but not committed.`,
+  detail: `Inside a transaction, the reply does not wait for storage. Only the COMMIT does.${describeOtherRows(moment.request)}`,
+  claim: { isCommitted: false },
+  subject: { parts: ['client'], label: 'replied, not committed', phrase: 'not committed' },
+});
+
+/** A COMMIT changes no row, so its steps are about its commit record. */
+function commitWords({ request: write }: WriteMoment, caption: StepCaption): Partial<StepCaption> {
+  switch (caption.id) {
+    case 'step.statement':
+      return { detail: 'The writer checks whether the transaction has changes to make durable.' };
+    case 'step.in-memory':
+      return {
+        id: 'typed.commit-record',
+        headline: 'Your COMMIT adds a commit record to the log.',
+        detail: `The transaction has changed ${spellCount(countRows(write), 'row')}. Without this record, recovery would roll it back.`,
+        claim: { isCommitted: false, isDurable: false },
+        subject: {
+          parts: [`machine:${write.instance}`],
+          label: 'commit record: only in memory',
+          phrase: 'a commit record',
+        },
+      };
+    case 'step.sent':
+      return {
+        headline: 'The commit record leaves the writer.',
+        detail:
+          'The writer sends the rows’ redo without waiting for a COMMIT, and never sends a page.',
+        subject: {
+          ...caption.subject,
+          label: 'the commit record is sent',
+          phrase: 'commit record',
+        },
+      };
+    case 'step.stored':
+      return { headline: `${write.storedBy} logs the commit record on disk, then acknowledges.` };
+    case 'step.unchanged':
+      return {
+        headline: caption.headline.replace(
+          'This statement changed no row',
+          'This COMMIT had no change to commit',
+        ),
+        subject: { parts: ['client'], label: 'nothing to commit', phrase: 'This COMMIT' },
+      };
+    default:
+      return {};
+  }
+}
+
+function writeWords(moment: WriteMoment, { id, detail }: StepCaption): Partial<StepCaption> {
+  const { request: write } = moment;
+  if (id === 'step.in-memory')
+    return { detail: `The writer ${describeRowChange(write)} one page, a 16 KB block of rows.` };
+  if (id === 'step.unchanged')
+    return { detail: 'It logged no redo, so storage has nothing to store.' };
+  return id === 'step.sent' || id === 'step.committed'
+    ? { detail: detail + describeOtherRows(write) }
+    : {};
+}
+
+/** Returns the caption of a step that other requests do not have. */
+function ownCaption(moment: AnyMoment, general: StepCaption): StepCaption | null {
+  const id = requestOf(moment)?.instance ?? '';
+  if (
+    isWriteMoment(moment) &&
+    mainStep(moment.request) === 'open' &&
+    !hasLostWriter(moment.request)
+  )
+    return withActResult(moment, openCaption(moment), false);
+  if (moment.act || moment.isStuck) return null;
+  if (waitsForLock(moment.request)) return lockCaption(moment, id);
+  if (general.id === 'step.statement' && findInstanceView(moment.view, id)?.role === 'replica')
+    return replicaCaption(moment, id);
+  return moment.request.steps.at(-1)?.kind === 'refused' ? refusedCaption(moment, id) : null;
+}
+
+/** Fits the caption of a write's or a read's step to the typed statement. */
+export function typedCaption(moment: AnyMoment, general: StepCaption): StepCaption {
+  const { sql, ...caption } = ownCaption(moment, general) ?? general;
+  const [first] = moment.request.steps;
+  const isAtStart = first?.at.timeUs === moment.view.timeUs && !moment.act;
+  const isCommit = requestOf(moment)?.statement.kind === 'commit';
+  return {
+    ...caption,
+    ...((sql || isAtStart) && { sql: sqlOf(moment) }),
+    ...(isWriteMoment(moment) && writeWords(moment, caption)),
+    ...(isWriteMoment(moment) && isCommit && commitWords(moment, caption)),
+  };
+}

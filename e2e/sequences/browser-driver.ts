@@ -6,6 +6,8 @@ import {
   SUGGESTED_ACTION,
 } from '../../src/web/consistency/sequences/driver.testkit.ts';
 import { seek } from '../page-api.ts';
+import { sqlInput } from '../sql.ts';
+import { openPanel } from '../workbench-page.ts';
 import { advanceFrames, installFrameClock, readScreen } from './in-page.ts';
 
 /** Operates the built app through its controls and its console API. */
@@ -86,6 +88,14 @@ export class BrowserDriver implements Driver {
 
   async typeWord(word: string): Promise<void> {
     await this.#page.getByRole('textbox', { name: 'Your word' }).fill(word);
+    await this.#settle();
+  }
+
+  async runSql(text: string): Promise<void> {
+    const input = sqlInput(this.#page);
+    if (!(await input.isVisible())) await openPanel(this.#page, 'SQL');
+    await input.fill(text);
+    await input.press('Enter');
     await this.#settle();
   }
 

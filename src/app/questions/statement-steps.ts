@@ -4,11 +4,10 @@ import { positionOf } from '../../analysis/history/step.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { Intervention } from '../../sim/aurora/intervention.ts';
 import { isConsoleSession } from '../../sim/database/statements/connections.ts';
-import { comparePositions, endOfInstant, millis, type Position } from '../../sim/engine/time.ts';
+import { comparePositions, endOfInstant, type Position } from '../../sim/engine/time.ts';
+import { answerNow } from '../replies/answer-now.ts';
 import type { RunPlayer } from '../run/run-player.ts';
-import { seekTo } from '../stepping/find-request.ts';
 import type { LazyStepper } from '../stepping/lazy-stepper.ts';
-import { hasBusyConsole } from '../stepping/sessions.ts';
 import { formatRequests, type SqlPlace, type StepSelection } from '../stepping/step-selection.ts';
 import { isSteppable } from '../stepping/steppable.ts';
 import type { AppStore } from '../store/app-store.ts';
@@ -27,9 +26,6 @@ export interface StatementStepsDeps {
 
 /** Where the user was before stepping. A link does not store this. */
 const departures = new WeakMap<RunPlayer, { run: Run; at: Position; view: ViewTab }>();
-
-/** A reply that takes longer is waiting for a lock, a quorum or a failover, which the SQL screen explains. */
-const MAX_REPLY_US = millis(200);
 
 /** Opens the stepper at the arrival of an act's first statement that has steps. */
 export async function stepThroughStatement(
@@ -55,7 +51,7 @@ export async function stepThroughStatement(
 }
 
 /** Moves past the user's last statement and its reply, so that a new one does not replace any. */
-async function seekToResults(player: RunPlayer): Promise<void> {
+async function seekToResults({ player, stepSelection }: StatementStepsDeps): Promise<void> {
   const [run, departure] = [player.run(), departures.get(player)];
   const last = run.interventions.findLast(
     ({ act }) => act.op === 'sql' && isConsoleSession(act.session),
@@ -66,15 +62,7 @@ async function seekToResults(player: RunPlayer): Promise<void> {
     departure?.run === run ? departure.at : [],
   ];
   player.seek(ends.flat().reduce((a, b) => (comparePositions(a, b) < 0 ? b : a)));
-  if (!(await player.settled())) return;
-  while (hasBusyConsole(player)) {
-    const result = await seekTo(player, MAX_REPLY_US, ({ envelope }) => {
-      if (envelope.type !== 'REPLY') return false;
-      const { session, refused } = envelope.message;
-      return isConsoleSession(session ?? 0) && refused !== 'not-serving';
-    });
-    if (result !== 'found') return;
-  }
+  await answerNow({ player, stepper: { isActive: () => stepSelection.getState() !== null } });
 }
 
 /** Leaves the stepper for the screen on which the statement was typed. */
@@ -87,5 +75,5 @@ export async function returnToSql(deps: StatementStepsDeps, place: SqlPlace): Pr
   const view = departures.get(player)?.view ?? 'cluster';
   questions.resume(question ? lessonScreen('own') : { kind: 'workbench', view }, question);
   if (!question) store.getState().showPanel('sql');
-  await seekToResults(player);
+  await seekToResults(deps);
 }

@@ -7,12 +7,13 @@
  * yet. `SqlOutcomes` reads the results and their costs from the run. `play-until-reply.ts` serves
  * the Write and Read buttons, whose requests are meant to be watched.
  */
+import { deepEqual } from '../../scenario/json-values.ts';
 import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
 import type { SessionId } from '../../sim/database/ids.ts';
 import { FIRST_CONSOLE_SESSION } from '../../sim/database/statements/connections.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
 import type { Result } from '../../sim/engine/result.ts';
-import { comparePositions } from '../../sim/engine/time.ts';
+import { comparePositions, type Position } from '../../sim/engine/time.ts';
 import type { FrameScheduler } from '../clock/frame-scheduler.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import type { AppStore, SqlOutcome } from '../store/app-store.ts';
@@ -54,6 +55,7 @@ export class SqlRunner {
   readonly #actsByEntry = new Map<number, Act>();
   /** The acts that already have a history entry. */
   readonly #actsInHistory = new WeakSet<Act>();
+  readonly #positions = new WeakMap<Act, Position>();
 
   constructor(deps: SqlRunnerDeps) {
     this.#deps = deps;
@@ -110,9 +112,10 @@ export class SqlRunner {
    * Updates the outcome of every history entry. Call it whenever the run or the playhead changes.
    */
   refresh(): void {
-    this.#addExternalStatements();
     const { player, store } = this.#deps;
     const inRun = new Set(player.run().interventions.map(({ act }) => act));
+    this.#adoptReopenedStatements(inRun);
+    this.#addExternalStatements();
     this.#outcomes.update([...this.#actsByEntry.values()].filter((act) => inRun.has(act)));
     const outcomeOf = (act: Act): SqlOutcome =>
       inRun.has(act) ? (this.#outcomes.of(act) ?? WAITING) : UNDONE_OUTCOME;
@@ -122,6 +125,22 @@ export class SqlRunner {
         const act = this.#actsByEntry.get(entry.id);
         if (act && outcomeOf(act) !== entry.outcome) setEntryOutcome(id, entry.id, outcomeOf(act));
       }
+    }
+  }
+
+  /** Back and Forward reopen the run from its link. Its statements then keep their entries. */
+  #adoptReopenedStatements(inRun: ReadonlySet<Act>): void {
+    for (const { at, act } of this.#deps.player.run().interventions) {
+      if (act.op !== 'sql' || this.#positions.has(act)) continue;
+      this.#positions.set(act, at);
+      const isSame = (old: Act): boolean =>
+        !inRun.has(old) && deepEqual([this.#positions.get(old), old], [at, act]);
+      const [entry, old] = [...this.#actsByEntry].find(([, each]) => isSame(each)) ?? [];
+      if (entry === undefined || !old || this.#actsInHistory.has(act)) continue;
+      this.#actsByEntry.set(entry, act);
+      this.#actsInHistory.add(act);
+      this.#actsInHistory.delete(old);
+      this.#positions.delete(old);
     }
   }
 

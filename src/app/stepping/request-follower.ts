@@ -25,6 +25,7 @@ import { lastWrittenGroupId } from '../../status/components/groups.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import type { RunFork } from '../run/run-timeline.ts';
 import { type ActStep, actSteps } from './act-steps.ts';
+import { measureStatement } from './measure-statement.ts';
 import { RequestHistory } from './request-history.ts';
 import type { RequestKind } from './request-kinds.ts';
 
@@ -77,6 +78,7 @@ function lookAhead<Request extends WithSteps>(
 export class RequestFollower<Request extends WithSteps> {
   readonly #player: RunPlayer;
   readonly #kind: RequestKind<Request>;
+  readonly #startCount: number;
   readonly #history: RequestHistory<Request>;
   #moment: StepMoment<Request> | null = null;
   #next: NextStep = 'finished';
@@ -86,6 +88,7 @@ export class RequestFollower<Request extends WithSteps> {
   constructor(player: RunPlayer, kind: RequestKind<Request>, startCount: number) {
     this.#player = player;
     this.#kind = kind;
+    this.#startCount = startCount;
     this.#history = new RequestHistory(player, kind, startCount);
   }
 
@@ -124,6 +127,7 @@ export class RequestFollower<Request extends WithSteps> {
       isStuck,
       isTyped: this.#kind.isTyped === true,
       eventsNewestFirst,
+      cost: () => measureStatement(this.#player, this.#startCount),
       inspect: (read) => this.#player.inspect(read),
     };
     return this.#moment;

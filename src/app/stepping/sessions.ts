@@ -1,10 +1,7 @@
 import type { Client } from '../../sim/aurora/client/client-connection.ts';
 import { clientIds, getClient } from '../../sim/aurora/view/view-actors.ts';
 import type { SessionId } from '../../sim/database/ids.ts';
-import {
-  FIRST_CONSOLE_SESSION,
-  isConsoleSession,
-} from '../../sim/database/statements/connections.ts';
+import { FIRST_CONSOLE_SESSION } from '../../sim/database/statements/connections.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { isSteppable } from './steppable.ts';
@@ -22,10 +19,6 @@ export function idleSession(player: RunPlayer): SessionId {
   while (busy.some((client) => client.session === session)) session++;
   return session;
 }
-
-/** True while a statement that the user typed has no reply. */
-export const hasBusyConsole = (player: RunPlayer): boolean =>
-  clientsOf(player).some(({ session, current }) => isConsoleSession(session) && current);
 
 /** Returns the statement with steps that a session sends next after `sent`, as in a script. */
 export const statementAfter = (

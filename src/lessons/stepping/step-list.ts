@@ -18,6 +18,7 @@ import {
   type AnyMoment,
   isReadMoment,
   isWriteMoment,
+  leavesTransactionOpen,
   type ReadMoment,
   type WriteMoment,
 } from './step-moment.ts';
@@ -98,11 +99,12 @@ function toItems<K extends string>(
     }));
 }
 
-function writeStepsAhead(write: WriteLifecycle): readonly WriteStepKind[] {
+function writeStepsAhead(write: WriteLifecycle, staysOpen: boolean): readonly WriteStepKind[] {
   const last = mainStep(write);
   if (awaitsGossip(write) && write.steps.at(-1)?.kind !== 'filled') return ['filled'];
   if (last === 'outcome' || last === 'open') return [];
   if (!write.isAccepted) return WRITE_STAGES;
+  if (staysOpen && !hasLostWriter(write)) return ['open'];
   return after(hasLostWriter(write) ? FAILOVER_STEPS : WRITE_STAGES, last);
 }
 
@@ -116,13 +118,17 @@ function expectsReadBack(write: WriteLifecycle): boolean {
   return awaitsChange || readBackAct(write, write.instance) !== null;
 }
 
-function writeItems(write: WriteLifecycle, isStuck: boolean): readonly StepListItem[] {
+function writeItems(
+  write: WriteLifecycle,
+  isStuck: boolean,
+  staysOpen = false,
+): readonly StepListItem[] {
   // Only the latest step about a dropped message is listed.
   const lastLoss = write.steps.findLast(({ kind }) => isLossStep(kind));
   const taken = write.steps
     .filter((step) => step === lastLoss || !isLossStep(step.kind))
     .map(({ kind }) => kind);
-  const ahead = writeStepsAhead(write);
+  const ahead = writeStepsAhead(write, staysOpen);
   const pending = taken.at(-1) === 'recovery' ? 'recovery' : ahead[0];
   const stuckAt = isStuck ? pending : undefined;
   const labels = { ...WRITE_LABELS };
@@ -163,7 +169,7 @@ function labelsAfterWrite({ request: write, isTyped }: WriteMoment): readonly st
 export function stepList(moment: AnyMoment): readonly StepListItem[] {
   if (isWriteMoment(moment))
     return [
-      ...writeItems(moment.request, moment.isStuck),
+      ...writeItems(moment.request, moment.isStuck, leavesTransactionOpen(moment)),
       ...itemsOf(labelsAfterWrite(moment), 'ahead'),
     ];
   const { write } = moment.request;

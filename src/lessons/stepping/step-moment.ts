@@ -4,6 +4,7 @@
  * (`remedy.ts`). Each is a pure function of a `StepMoment`, so a link reproduces it.
  */
 
+import type { StatementCost } from '../../analysis/history/cost/statement-cost.ts';
 import type { Coalescing } from '../../analysis/history/row/coalescing.ts';
 import type { FollowedSelect } from '../../analysis/history/row/followed-select.ts';
 import type { WriteLifecycle } from '../../analysis/history/write-lifecycle.ts';
@@ -11,7 +12,8 @@ import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { recordState } from '../../sim/aurora/view/record-state.ts';
 import type { ClusterView, GroupView, HostView, SegmentView } from '../../sim/aurora/view/view.ts';
-import type { World } from '../../sim/aurora/view/view-actors.ts';
+import { getClient, type World } from '../../sim/aurora/view/view-actors.ts';
+import { clientOfSession } from '../../sim/database/statements/connections.ts';
 import type { ClusterStatus } from '../../status/cluster/status-types.ts';
 import { formatNodesWithVerb } from '../../status/components/node-names.ts';
 import { isNodeReachable, isNodeRestarting, nodeStatus } from '../../status/components/nodes.ts';
@@ -30,6 +32,8 @@ export interface StepMoment<Request> {
   /** The kill, restart or drop that the user has just applied, or null once time has moved on. */
   readonly act: Act | null;
   eventsNewestFirst(): Iterable<AuroraEvent>;
+  /** Measures a typed statement up to the playhead, which replays it. */
+  cost(): StatementCost | null;
   inspect<T>(read: (world: World) => T): T;
 }
 
@@ -49,6 +53,12 @@ export const writeOf = (moment: AnyMoment): WriteLifecycle | null =>
 /** Returns the write or the SELECT that the step follows, with its statement and session. */
 export const requestOf = (moment: AnyMoment) =>
   isWriteMoment(moment) ? moment.request : moment.request.select;
+
+/** True for a typed write inside BEGIN, whose reply does not wait for a commit. */
+export const leavesTransactionOpen = ({ isTyped, request, inspect }: WriteMoment): boolean =>
+  isTyped &&
+  request.statement.kind !== 'commit' &&
+  inspect((world) => getClient(world, clientOfSession(request.session)).context.inTransaction);
 
 export const hostOf = ({ segments }: GroupView, segment: string): string =>
   segments.find(({ id }) => id === segment)?.host ?? segment;

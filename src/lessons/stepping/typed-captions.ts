@@ -7,14 +7,24 @@ import {
   mainStep,
   type WriteLifecycle,
 } from '../../analysis/history/write-lifecycle.ts';
+import type { Act } from '../../sim/aurora/intervention.ts';
+import { minQuorumSize } from '../../sim/aurora/volume/quorum.ts';
 import { displayKey } from '../../sim/database/collation.ts';
 import { printStatement } from '../../sim/database/statements/print-statement.ts';
 import { findInstanceView, isNodeReachable, nodeStatus } from '../../status/components/nodes.ts';
-import { spellCount } from '../../text/format.ts';
+import { spellCount, spellNumber } from '../../text/format.ts';
 import { markRowId, shorten } from '../../text/word.ts';
 import type { StepCaption } from '../step-library/step.ts';
-import { withActResult } from './acts.ts';
-import { type AnyMoment, isWriteMoment, requestOf, type WriteMoment } from './step-moment.ts';
+import { actResult, actSubject, describeActResult, withActResult } from './acts.ts';
+import {
+  type AnyMoment,
+  isReadMoment,
+  isWriteMoment,
+  leavesTransactionOpen,
+  type ReadMoment,
+  requestOf,
+  type WriteMoment,
+} from './step-moment.ts';
 
 /** A caption has room for about two lines of SQL. */
 const MAX_SQL_LENGTH = 90;
@@ -157,6 +167,46 @@ function writeWords(moment: WriteMoment, { id, detail }: StepCaption): Partial<S
     : {};
 }
 
+/** The picture follows the first page that came from storage. This counts all of them. */
+function describePages(moment: ReadMoment, followed: string): string {
+  const { pagesFromCache: cached, pagesFromStorage: stored } = moment.cost() ?? {};
+  if (cached === undefined || stored === undefined) return followed;
+  if (stored === 0)
+    return `It used ${spellCount(cached, 'page')} from the buffer cache, and none from storage.`;
+  const total = `In all, the SELECT used ${spellCount(stored, 'page')} from storage${cached > 0 ? ` and ${spellNumber(cached)} from the buffer cache` : ''}.`;
+  // Without a request of its own, it has waited for pages that another session had asked for.
+  return moment.request.page ? `${followed} ${total}` : total;
+}
+
+function readWords(moment: ReadMoment, caption: StepCaption): Partial<StepCaption> {
+  if (caption.id === 'result.plain') return { detail: describePages(moment, caption.detail) };
+  if (caption.id !== 'read.cached') return {};
+  return {
+    headline: caption.headline.replace('the page', 'every page it needs'),
+    detail: 'They are in its memory, the buffer cache, so no storage node is asked.',
+    subject: { ...caption.subject, label: 'the pages are in memory' },
+  };
+}
+
+/** The captions that predict a commit or a stall from the acks that are still possible. */
+const PROSPECTS = ['step.can-commit', 'step.will-stall'];
+
+/** A statement that stays open, or that may change no row, does not have to wait for acks. */
+function uncertainCaption(moment: WriteMoment, act: Act): StepCaption | null {
+  const isOpen = leavesTransactionOpen(moment);
+  if (!isOpen && moment.request.txn !== null) return null;
+  const acks = spellCount(minQuorumSize(moment.group.write), 'ack');
+  return {
+    id: 'typed.after-act',
+    headline: `${describeActResult(moment, act)}.`,
+    detail: isOpen
+      ? `Inside a transaction, only the COMMIT waits for a write quorum of ${acks}.`
+      : `The statement has logged no change yet. A change needs a write quorum of ${acks}.`,
+    claim: actResult(moment, act).claim,
+    subject: actSubject(moment, act, 'no commit is waiting yet'),
+  };
+}
+
 /** Returns the caption of a step that other requests do not have. */
 function ownCaption(moment: AnyMoment, general: StepCaption): StepCaption | null {
   const id = requestOf(moment)?.instance ?? '';
@@ -166,6 +216,8 @@ function ownCaption(moment: AnyMoment, general: StepCaption): StepCaption | null
     !hasLostWriter(moment.request)
   )
     return withActResult(moment, openCaption(moment), false);
+  if (moment.act && isWriteMoment(moment) && PROSPECTS.includes(general.id))
+    return uncertainCaption(moment, moment.act);
   if (moment.act || moment.isStuck) return null;
   if (waitsForLock(moment.request)) return lockCaption(moment, id);
   if (general.id === 'step.statement' && findInstanceView(moment.view, id)?.role === 'replica')
@@ -182,6 +234,7 @@ export function typedCaption(moment: AnyMoment, general: StepCaption): StepCapti
   return {
     ...caption,
     ...((sql || isAtStart) && { sql: sqlOf(moment) }),
+    ...(isReadMoment(moment) && readWords(moment, caption)),
     ...(isWriteMoment(moment) && writeWords(moment, caption)),
     ...(isWriteMoment(moment) && isCommit && commitWords(moment, caption)),
   };

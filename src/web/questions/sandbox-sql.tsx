@@ -29,11 +29,15 @@ function summarizeResult(tables: readonly ResultTable[]): string {
   return [message, ...tables.flatMap(({ warnings = [] }) => warnings)].join(' ');
 }
 
+/** The history also holds statements that were undone or belong to other questions. */
+const latestEntry = (session: SqlSession | undefined) =>
+  session?.history.findLast(({ outcome }) => outcome !== UNDONE_OUTCOME);
+
 /** The latest statement's outcome. Its rows open over the picture, which has no space to spare. */
-function Outcome({ session: { id, history } }: { readonly session: SqlSession }) {
+function Outcome({ session }: { readonly session: SqlSession }) {
+  const { id } = session;
   const waitText = useWaitText(id);
-  // The history also holds statements that were undone or belong to other questions.
-  const entry = history.findLast(({ outcome }) => outcome !== UNDONE_OUTCOME);
+  const entry = latestEntry(session);
   const outcome = entry?.outcome;
   const tables = outcome?.kind === 'result' ? outcome.tables : [];
   const hasHiddenRows = tables.some(
@@ -64,11 +68,11 @@ function Outcome({ session: { id, history } }: { readonly session: SqlSession })
 
 /** The sandbox's one-line SQL input, which shows the last statement's result below it. */
 export function SandboxSql() {
-  // Unlike the session's draft, this text stays in the field after it has run.
-  const [text, setText] = useState(EXAMPLE_SQL);
   const session = useAppState(({ sessions, activeSession }) =>
     sessions.find(({ id }) => id === activeSession),
   );
+  // Unlike the session's draft, this text stays in the field after it has run, and after stepping.
+  const [text, setText] = useState(() => latestEntry(session)?.text ?? EXAMPLE_SQL);
   if (!session) return null;
   return (
     <div className={styles['sandbox']}>

@@ -1,4 +1,5 @@
 import { createTestApp, type TestApp } from '../../../app/app.testkit.ts';
+import { submitSqlDraft } from '../../../app/replies/answer-now.ts';
 import { LifecycleTracker } from '../../../app/selectors/lifecycle-tracker.ts';
 import { endOfInstant } from '../../../sim/engine/time.ts';
 import { cleanWord } from '../../../text/word.ts';
@@ -105,6 +106,9 @@ class AppDriver implements Driver {
       ...{ place: '', headline: '', detail: '', steps: [], picture: [], description: '' },
       ...this.#screens.render(),
       stepIndex: app.lessons.bar()?.index,
+      results: this.#screens
+        .sqlEntries()
+        .map(({ text, outcome }) => `${text}: ${JSON.stringify(outcome)}`),
       tourCaption: this.#renderTour(),
       controls: [...this.#screens.controls.keys()],
       text: linkTitle,
@@ -147,6 +151,13 @@ class AppDriver implements Driver {
 
   typeWord(word: string): Promise<void> {
     return this.settle(this.#page.app.playing.word.setState(cleanWord(word)));
+  }
+
+  runSql(text: string): Promise<void> {
+    const { app } = this.#page;
+    const { activeSession, setDraft } = app.store.getState();
+    setDraft(activeSession, text);
+    return this.settle(submitSqlDraft(app, activeSession));
   }
 
   seek(timeUs: number): Promise<void> {

@@ -9,6 +9,7 @@ import { courseRow } from '../../../app/course/course-rows.ts';
 import { FrameReader, NO_CHOICES } from '../../../app/frames/frame-reader.ts';
 import { FakeFrames } from '../../../app/player/player.testkit.ts';
 import { IncidentControls } from '../../../app/questions/incident-controls.ts';
+import { hasSteps } from '../../../app/stepping/steppable.ts';
 import { VIEW_TABS } from '../../../app/store/views.ts';
 import { HOME_FRAGMENT } from '../../../app/url/fragment.ts';
 import { createClusterRenderer } from '../../../graphics/scene/cluster/cluster-picture.ts';
@@ -35,7 +36,12 @@ import { offersQuorum } from '../../landing/landing-screen.ts';
 import { createScreenPicture } from '../../landing/picture.ts';
 import { shownStep } from '../../questions/steps/shown-step.ts';
 import { powerMenuAction } from '../../workbench/actions/power-action.ts';
-import { type Screen, SEARCH_PREFIX, SUGGESTED_ACTION } from './driver.testkit.ts';
+import {
+  type Screen,
+  SEARCH_PREFIX,
+  STEP_THROUGH_SQL,
+  SUGGESTED_ACTION,
+} from './driver.testkit.ts';
 import { renderLog } from './log-screen.testkit.ts';
 import { renderPractice } from './practice-screen.testkit.ts';
 
@@ -107,6 +113,21 @@ export class AppScreens {
     this.#offerCommand(this.#app.player.isPlaying() ? 'Pause' : 'Play', 'play');
   }
 
+  /** Returns the entries of the SQL history that are part of the run. */
+  sqlEntries() {
+    const { store, sqlRunner } = this.#app;
+    const entries = store.getState().sessions.flatMap(({ history }) => history);
+    return entries.filter(({ id }) => sqlRunner.interventionOf(id));
+  }
+
+  /** Offers the button under the latest result. */
+  #offerSqlSteps(): void {
+    const entry = this.sqlEntries().at(-1);
+    const intervention = entry && this.#app.sqlRunner.interventionOf(entry.id);
+    if (intervention && entry.outcome.kind !== 'waiting' && hasSteps(intervention.act))
+      this.controls.set(STEP_THROUGH_SQL, () => this.#app.stepThrough(intervention));
+  }
+
   #offerQuestionList(): void {
     this.controls.set('Questions', () => this.#app.store.getState().openCourse());
   }
@@ -158,7 +179,8 @@ export class AppScreens {
     if (steps?.canGoBack) controls.set('Previous step', () => presenter.back());
     if (link === 'undo') controls.set('Undo', () => presenter.undo());
     if (steps?.action === 'crash') controls.set('Read without a crash', () => presenter.readBack());
-    if (steps) controls.set('Back to live', () => this.#app.player.play());
+    if (steps?.exitLabel)
+      controls.set(steps.exitLabel, () => this.#app.playing.stepper.leave(true));
     if (!steps) controls.set('Step through a read', () => presenter.showRead());
   }
 
@@ -219,6 +241,7 @@ export class AppScreens {
     const { place } = content;
     const { isAnswered, verdict } = shownStep(questions);
     this.#offerSteps();
+    if (place === 'own') this.#offerSqlSteps();
     const row = questionRowOf(place);
     if (isAnswered && row?.chapters.length)
       controls.set(countLessons({ ...row, puzzles: [] }), () =>
@@ -252,6 +275,7 @@ export class AppScreens {
     for (const { id, title } of VIEW_TABS) controls.set(title, () => setTab(id));
     this.#offerPlayback();
     this.#offerCommand('Undo', 'undo');
+    this.#offerSqlSteps();
     return {
       kind: 'workbench',
       place: tab,

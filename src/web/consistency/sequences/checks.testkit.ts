@@ -4,13 +4,19 @@ import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { minQuorumSize } from '../../../sim/aurora/volume/quorum.ts';
 import { spellNumber } from '../../../text/format.ts';
 import { findFalseClaims } from './caption-checks.testkit.ts';
-import { type Fault, type Screen, type ScreenSummary, SUGGESTED_ACTION } from './driver.testkit.ts';
+import {
+  BACK_TO_SQL,
+  type Fault,
+  type Screen,
+  type ScreenSummary,
+  SUGGESTED_ACTION,
+} from './driver.testkit.ts';
 import { findFalseVerdicts } from './verdict-checks.testkit.ts';
 
 /** The controls that lead to the first screen. */
 const HOME = /^Redoscope|^Your write/;
 export const STEP =
-  /^(Step through a write|Next step|Next write|Crash the writer|Read it (back|again)|Follow it to the page|Write another|Resume)$/;
+  /^(Step through a write|Next step|Next write|Next statement|Crash the writer|Read it (back|again)|Follow it to the page|Write another|Resume)$/;
 const FORWARD =
   /^(Play|Pause|Replay|Try another|Finish|Crash the writer|Kill .*|Restart .*|Next.*|.*\?)$/;
 const BROKEN_TEXT = /\b(undefined|null|NaN|Infinity)\b|\[object /;
@@ -141,7 +147,7 @@ const CHECKS: Readonly<Record<string, (screen: Screen) => Iterable<string>>> = {
   *'no way forward'({ kind, controls, headline }) {
     const leadsOn = (name: string): boolean =>
       kind === 'first screen'
-        ? STEP.test(name) || name === SUGGESTED_ACTION
+        ? STEP.test(name) || name === SUGGESTED_ACTION || name === BACK_TO_SQL
         : name === SUGGESTED_ACTION || FORWARD.test(name) || startsDrill(name);
     if (!controls.some(leadsOn) && !controls.includes('Leave tour')) yield headline;
   },

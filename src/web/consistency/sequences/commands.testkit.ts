@@ -42,7 +42,7 @@ const LESSON_TITLE = new RegExp(
 );
 
 const always: Precondition = () => true;
-const offers =
+export const offers =
   (name: string | RegExp): Precondition =>
   (session) =>
     session.offers(name);
@@ -52,7 +52,7 @@ const hasPlayback: Precondition = ({ screen }) =>
   screen.kind === 'question' || screen.controls.some((name) => /^(Play|Pause)$/.test(name));
 
 /** Defines a command that takes one random argument. `weight` is its relative frequency. */
-const command = <T>(
+export const command = <T>(
   weight: number,
   check: Precondition,
   argument: fc.Arbitrary<T>,
@@ -64,14 +64,14 @@ const command = <T>(
 
 const none = fc.constant(null);
 
-const press = (weight: number, name: string | RegExp) =>
+export const press = (weight: number, name: string | RegExp) =>
   command(weight, offers(name), fc.nat(11), (session, choice) => session.press(name, choice));
 
 const wait = (session: Session, ms: number): Promise<void> =>
   session.perform(`let it play for up to ${ms} ms`, () => session.driver.wait(ms));
 
 /** A link must open the same screen in a tab that has been used as in a new one. */
-async function follow(session: Session, fragment: string, label = fragment): Promise<void> {
+export async function follow(session: Session, fragment: string, label = fragment): Promise<void> {
   const { driver, screen } = session;
   // A browser ignores a link to the current URL.
   if (fragment === screen.address) return;
@@ -322,6 +322,10 @@ const NAVIGATION_COMMANDS = [
 const sequenceOf = (commands: readonly fc.WeightedArbitrary<Command>[]) =>
   fc.commands([fc.oneof(...commands)], { maxCommands: MAX_COMMANDS, size: 'max' });
 
+/** Generates a sequence of the given commands and all the general ones. */
+export const mixedWithOthers = (commands: readonly fc.WeightedArbitrary<Command>[]) =>
+  sequenceOf([...commands, ...RUN_COMMANDS, ...NAVIGATION_COMMANDS]);
+
 /** Starts on the first screen, with each quorum in turn. */
 function openingCommand(seed: number): fc.Arbitrary<Command> {
   const quorum = Math.floor(Math.abs(seed) / 4) % QUORUMS.length;
@@ -375,8 +379,5 @@ export function lessonSequence(fragment: string): ReturnType<typeof commandSeque
     command(200, canStepInQuestion, fc.nat(3), stepQuestionAndReturn),
     press(400, /^(Kill|Restart) /),
   ];
-  return fc.tuple(
-    opening.arbitrary,
-    sequenceOf([...inLesson, ...RUN_COMMANDS, ...NAVIGATION_COMMANDS]),
-  );
+  return fc.tuple(opening.arbitrary, mixedWithOthers(inLesson));
 }

@@ -15,6 +15,9 @@ import type { Position } from '../../../sim/engine/time.ts';
 /** A driver's name for a question's main button, and for the remedy of a stuck write. */
 export const SUGGESTED_ACTION = 'the suggested action';
 
+export const STEP_THROUGH_SQL = 'Step through it';
+export const BACK_TO_SQL = 'Back to the SQL';
+
 /** Begins the name of a control that opens a demonstration from Search. Its ID follows. */
 export const SEARCH_PREFIX = 'Search: ';
 
@@ -43,6 +46,8 @@ export interface Screen {
   readonly steps: readonly string[];
   /** The index of the step that a lesson's bar marks, if the driver can tell. */
   readonly stepIndex?: number | undefined;
+  /** The outcome of each typed statement that is part of the run, if the driver can tell. */
+  readonly results?: readonly string[];
   /** The accessible names of the enabled controls. */
   readonly controls: readonly string[];
   /** The visible text, or as much of it as the driver has. */
@@ -81,6 +86,8 @@ export interface Driver {
   selectQuorum(label: string): Promise<void>;
   /** Replaces the word that “Step through a write” writes. */
   typeWord(word: string): Promise<void>;
+  /** Types a statement in the SQL panel or in “Try your own”, and runs it. */
+  runSql(text: string): Promise<void>;
   seek(timeUs: number): Promise<void>;
   /** Lets up to `ms` of playback pass. */
   wait(ms: number): Promise<void>;

@@ -1,11 +1,16 @@
 import { isSame, STEP } from './checks.testkit.ts';
-import { type Fault, type Screen, SUGGESTED_ACTION } from './driver.testkit.ts';
+import { BACK_TO_SQL, type Fault, type Screen, SUGGESTED_ACTION } from './driver.testkit.ts';
 
 export const isStepping = ({ steps }: Screen): boolean => steps.length > 0;
 
 /** The crash that the story invites is a step like any other. */
 const undoControl = (name: string, { controls }: Screen): string =>
   name === 'Kill the writer' && controls.includes('Crash the writer') ? 'Previous step' : 'Undo';
+
+/** A typed statement's steps end with the way back to its result. */
+const leadsOn = ({ controls, headline }: Screen): boolean =>
+  controls.some((each) => STEP.test(each)) ||
+  (controls.includes(BACK_TO_SQL) && !/stuck/.test(headline));
 
 /** Checks the effect of pressing the control `name` while the user steps through a request. */
 export function* checkStepperPress(name: string, before: Screen, after: Screen): Iterable<Fault> {
@@ -19,7 +24,7 @@ export function* checkStepperPress(name: string, before: Screen, after: Screen):
     if (!after.controls.includes(undoControl(name, before)))
       yield { kind: 'the stepper offers no Undo', message };
   }
-  if (!after.controls.some((each) => STEP.test(each))) yield* checkStuck(after, message);
+  if (!leadsOn(after)) yield* checkStuck(after, message);
 }
 
 function* checkStuck(after: Screen, message: string): Iterable<Fault> {

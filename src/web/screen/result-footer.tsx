@@ -14,7 +14,7 @@ export function ResultFooter({ entry }: { readonly entry: SqlHistoryEntry }) {
   if (!intervention) return null;
   const cost = entry.outcome.kind === 'waiting' ? undefined : entry.outcome.cost;
   return (
-    <div className={styles['footer']}>
+    <div className={styles['footer']} data-result-footer>
       {cost ? (
         <p>
           <TermText text={costText(cost)} />

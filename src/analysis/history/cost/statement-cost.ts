@@ -58,12 +58,13 @@ export class CostMeter {
     for (const record of batch?.message.records ?? []) this.#unsent.delete(record);
   }
 
-  #readFetchedPage({ envelope, accepted }: AuroraEvent, session: SessionId, { reads }: Instance) {
+  #readFetchedPage({ envelope, accepted }: AuroraEvent, session: SessionId, instance: Instance) {
     if (envelope.type !== 'PAGE' || !accepted) return;
     const { request, applied } = envelope.message;
-    const read = reads.find((each) => each.request === request);
+    const read = instance.reads.find((each) => each.request === request);
     if (!read?.sessions.includes(session)) return;
     this.#groupsRead.add(read.group);
+    this.#cacheCapacity = bufferCacheOf(instance).capacity;
     if (this.#pages.get(read.page) !== 'reconstructed')
       this.#pages.set(read.page, applied > 0 ? 'reconstructed' : 'storage');
   }

@@ -55,7 +55,7 @@ it('a query waits, shows its result in a table, and is kept in the input history
   expect(api.run().interventions).toHaveLength(1);
   expect(get('columnheader', 'item')).toBeVisible();
   expect(lastResult()).toHaveTextContent(
-    /1 row in .*, from the writer\..*Simulated cost: no redo sent; \d pages from the buffer cache, none from storage\./,
+    /1 row in .*, from the writer\..*Simulated cost: \d pages from the buffer cache, none from storage\./,
   );
   await press('ArrowUp');
   expect(sqlInput()).toHaveValue(query);
@@ -194,5 +194,5 @@ it('says that a scan exceeds the buffer cache', async () => {
   await renderPage({ ui: <SidePanels />, run: 'writes-and-reads' });
   await runSql('SELECT * FROM shop.orders');
   expect(lastResult()).toHaveTextContent(/120 rows/);
-  expect(lastResult()).toHaveTextContent(/\d+ from storage .* exceed the cache, which holds \d+\./);
+  expect(lastResult()).toHaveTextContent(/\d+ from storage .* exceed the \d+-page cache\./);
 });

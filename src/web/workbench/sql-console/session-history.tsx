@@ -28,7 +28,7 @@ export function SessionHistory({ session }: { readonly session: SqlSession }) {
   useEffect(() => {
     // Scroll on every history or width change: an earlier statement may complete later, and a
     // resize rewraps the text. The page itself must not scroll, or the SQL box could leave the window.
-    if (width && history.length > 0) box.current?.scrollTo({ top: box.current.scrollHeight });
+    if (width && history.length > 0 && box.current) scrollToLatest(box.current);
   }, [history, width]);
   return (
     <div ref={box} className={styles['history']} tabIndex={0} role="log" aria-label="Results">
@@ -43,6 +43,27 @@ export function SessionHistory({ session }: { readonly session: SqlSession }) {
       ))}
     </div>
   );
+}
+
+/** The height of a statement with a result of one row. */
+const SHORT_RESULT_PX = 224;
+const FIRST_LINE_PX = 24;
+/** The history fades out at its top edge. */
+const FADE_PX = 16;
+
+/** Scrolls to the end, unless the cost and its button would push the result out of a short panel. */
+function scrollToLatest(box: HTMLElement): void {
+  const entry = box.lastElementChild;
+  const footer = entry?.querySelector('[data-result-footer]:not(:empty)');
+  const topOf = (element: Element): number =>
+    element.getBoundingClientRect().top - box.getBoundingClientRect().top + box.scrollTop;
+  const shownPx = Math.min(SHORT_RESULT_PX, box.clientHeight - FIRST_LINE_PX);
+  box.scrollTo({
+    top:
+      entry && footer
+        ? Math.max(topOf(entry) - FADE_PX, topOf(footer) - shownPx)
+        : box.scrollHeight,
+  });
 }
 
 const isWaiting = (entry: SqlHistoryEntry | undefined): boolean =>

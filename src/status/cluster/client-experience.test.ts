@@ -136,6 +136,7 @@ describe('the fuzzer’s status check', () => {
 it.each([
   ['names the group that commits wait for, not a worse but idle one', 'membership', 910_987],
   ['reports blocked clients while the application has a problem too', 'application', 913_506],
+  ['counts the acks that nodes sent before they were cut off', 'replica-sessions', 913_638],
 ])('%s', (_, faults, seed) => {
   const schedule = statusScheduleOf(scheduleForSeed({ faults, mutations: [] }, seed));
   expect(findStatusViolations(schedule, describeClusterStatus)).toEqual([]);

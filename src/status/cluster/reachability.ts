@@ -78,6 +78,23 @@ export function groupQuorumShortfall(
 }
 
 /**
+ * True if the group's latest record can still reach a write quorum. An ack counts even if its node
+ * has since been cut off.
+ */
+export function canCompleteLatestRecord(
+  view: ClusterView,
+  group: GroupView,
+  instance: InstanceView | undefined,
+): boolean {
+  const { meter, tail, write } = group;
+  const acked = meter?.lsn === tail ? meter.slots.filter(({ state }) => state === 'acked') : [];
+  const members = [...acked, ...reachableSegments(view, group, instance)].map(
+    ({ member }) => member,
+  );
+  return countMissingMembers(write, (member) => members.includes(member)) === 0;
+}
+
+/**
  * Returns the storage nodes that are reachable but still block writes, because their segments are
  * missing records and cannot count toward the write quorum until they catch up.
  */

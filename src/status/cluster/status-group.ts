@@ -3,10 +3,18 @@ import type { ClusterView, GroupView } from '../../sim/aurora/view/view.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import { findLeastHealthyGroup, lastWrittenGroupId } from '../components/groups.ts';
 import { classifyWriter } from './classify.ts';
-import { groupQuorumShortfall, laggingHostsBlockingWrites } from './reachability.ts';
+import {
+  canCompleteLatestRecord,
+  groupQuorumShortfall,
+  laggingHostsBlockingWrites,
+} from './reachability.ts';
 
 /** A commit that has waited this long is delayed by more than the normal ack latency. */
 const SLOW_COMMIT_THRESHOLD_US = 5_000;
+
+/** True if the group has a record that is waiting for acks that cannot arrive. */
+const holdsBackCommits = (view: ClusterView, group: GroupView): boolean =>
+  group.pgcl < group.tail && !canCompleteLatestRecord(view, group, classifyWriter(view).instance);
 
 /**
  * Returns the group that is furthest from a quorum, or null if every group has one. A group with
@@ -17,7 +25,9 @@ export function findBlockedGroup(
 ): { readonly group: GroupView; readonly shortfall: number } | null {
   const writer = classifyWriter(view).instance;
   const ofAll = view.groups.map((each) => groupQuorumShortfall(view, each, writer));
-  const ofWaiting = view.groups.map(({ pgcl, tail }, id) => (pgcl < tail ? (ofAll[id] ?? 0) : 0));
+  const ofWaiting = view.groups.map((group, id) =>
+    holdsBackCommits(view, group) ? (ofAll[id] ?? 0) : 0,
+  );
   const shortfalls = ofWaiting.some((each) => each > 0) ? ofWaiting : ofAll;
   const shortfall = Math.max(...shortfalls);
   // Among equally blocked groups, the one that the VDL is waiting for matters first.
@@ -31,9 +41,11 @@ export function findBlockedGroup(
  * True if writes to other groups can still commit although a group has lost its quorum. That ends
  * with the first record for that group, because the VDL cannot pass it.
  */
-export const canOtherGroupsCommit = ({ groups }: ClusterView): boolean =>
-  groups.some(({ health }) => health === 'writes continue') &&
-  groups.every(({ health, pgcl, tail }) => health === 'writes continue' || pgcl >= tail);
+export const canOtherGroupsCommit = (view: ClusterView): boolean =>
+  view.groups.some(({ health }) => health === 'writes continue') &&
+  view.groups.every(
+    (group) => group.health === 'writes continue' || !holdsBackCommits(view, group),
+  );
 
 /** Returns the groups that delay commits until their segments have caught up. */
 export function findLaggingGroups(view: ClusterView): readonly GroupView[] {

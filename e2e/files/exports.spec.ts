@@ -76,6 +76,7 @@ function readPng(bytes: Buffer) {
 interface ParsedSvg {
   readonly root: string;
   readonly title: string;
+  readonly description: string;
   readonly source: string;
   readonly width: number;
   readonly text: string;
@@ -94,6 +95,7 @@ const readSvg = (page: Page, text: string): Promise<ParsedSvg> =>
     return {
       root: svg.nodeName,
       title: parsed.querySelector('title')?.textContent ?? '',
+      description: parsed.querySelector('desc')?.textContent ?? '',
       source: parsed.querySelector('metadata')?.textContent ?? '',
       width: Number(svg.getAttribute('width')),
       text: texts.map(({ textContent }) => textContent).join(' '),
@@ -119,8 +121,11 @@ test('every view exports as PNG and SVG with its time, link and legend', async (
       expect(svg.root).toBe('svg');
       expect(svg.title).toContain(title);
       expect(svg.source).toBe(link);
-      const caption = id === 'lab' ? 'Would another quorum do better?' : description;
+      const caption =
+        id === 'lab' ? 'Would another quorum do better?' : (description ?? svg.description);
       expect(svg.text).toContain(`${caption.split(' ').slice(0, 2).join(' ')}`);
+      if (id === 'cluster')
+        expect(svg.description).toMatch(/Storage nodes: A1 healthy.* W in AZ A/);
       expect(svg.text).toMatch(/simulated/i);
       expect(svg.text).toContain('scenario “');
       expect(svg.marks).toBeGreaterThan(20);

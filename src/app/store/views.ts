@@ -3,8 +3,8 @@ export const VIEW_TABS = [
   {
     id: 'cluster',
     title: 'Cluster',
-    description:
-      'The cluster spans three Availability Zones, with instances above and storage nodes below.',
+    // The status line is this view's caption.
+    description: null,
   },
   {
     id: 'log',

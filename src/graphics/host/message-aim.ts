@@ -1,5 +1,5 @@
 import type { Point, Rect } from '../scene/drawing/display-list.ts';
-import { center } from '../scene/drawing/geometry.ts';
+import { center, contains } from '../scene/drawing/geometry.ts';
 import type { HitTarget } from '../scene/drawing/picture.ts';
 
 /** A click this close to a moving message was probably meant for it. */
@@ -33,11 +33,19 @@ export class MessageAim<S extends HitTarget> {
 
   #current = (): readonly S[] => this.#frames.at(-1)?.() ?? [];
 
-  /** Returns the nearest message whose target contains the point. Targets can overlap. */
+  #drawnAt = (at: Point): S | undefined =>
+    this.#current().findLast(({ drawn }) => drawn && contains(drawn, at));
+
+  isOnMessage = (at: Point): boolean => this.#drawnAt(at) !== undefined;
+
+  /** Returns the message that is drawn at the point, or else the nearest one within reach. */
   messageAt(at: Point): S | undefined {
-    return this.#current()
-      .filter((target) => distanceTo(target, at) <= target.w / 2)
-      .sort((a, b) => distanceTo(a, at) - distanceTo(b, at))[0];
+    return (
+      this.#drawnAt(at) ??
+      this.#current()
+        .filter((target) => contains(target, at) && distanceTo(target, at) <= target.w / 2)
+        .sort((a, b) => distanceTo(a, at) - distanceTo(b, at))[0]
+    );
   }
 
   /** Remembers the message under a press, because it moves on before the button is released. */

@@ -18,9 +18,12 @@ export function listenForMessageClicks<S extends HitTarget>(
   aim: MessageAim<S>,
   signal: AbortSignal,
 ): void {
-  /** Magnifiers and the controls that lie over the picture keep their own clicks. */
-  const mayHitMessage = ({ target }: MouseEvent): boolean =>
-    drawing.contains(target as Node) || buttons.targetOf(target)?.action !== undefined;
+  /** Controls over the picture keep their clicks, and a magnifier all but those on a message itself. */
+  const mayHitMessage = (event: MouseEvent): boolean => {
+    const button = buttons.targetOf(event.target);
+    if (!button) return drawing.contains(event.target as Node);
+    return button.action !== undefined || aim.isOnMessage(pointIn(drawing, event));
+  };
   const onMove = (event: PointerEvent): void => {
     const message = mayHitMessage(event) ? aim.messageAt(pointIn(drawing, event)) : undefined;
     drawing.style.cursor = message ? 'pointer' : '';

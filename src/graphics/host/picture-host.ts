@@ -11,6 +11,8 @@
 import { type CanvasSurface, createCanvasSurface } from '../render/surface.ts';
 import type { DisplayItem, Point, Scene } from '../scene/drawing/display-list.ts';
 import {
+  type DescribedScene,
+  describedScene,
   type HitTarget,
   hitTargetAt,
   type Picture,
@@ -257,11 +259,11 @@ export class PictureHost<S extends HitTarget> {
   }
 
   /** Rebuilds the most recent scene in the given theme. Returns null if nothing has been shown. */
-  snapshot(theme: Theme): Scene | null {
+  snapshot(theme: Theme): DescribedScene | null {
     // Building the snapshot updates the scene builder's cache, so the cache no longer matches the
     // canvas and the next paint must be a full repaint.
     this.#isStale = true;
-    return this.#draw?.({ ...this.viewport, theme }).scene ?? null;
+    return this.#draw && describedScene(this.#draw({ ...this.viewport, theme }));
   }
 
   /** Returns the items of the most recent picture, in paint order. */

@@ -14,6 +14,7 @@ import {
 import { FONTS } from '../../graphics/scene/deployment/fonts.ts';
 import { Pen } from '../../graphics/scene/drawing/pen.ts';
 import type { HitTarget, Picture, Viewport } from '../../graphics/scene/drawing/picture.ts';
+import { describedScene } from '../../graphics/scene/drawing/picture.ts';
 import { sceneColors } from '../../graphics/scene/theme/scene-colors.ts';
 import { createWorld } from '../../scenario/open.ts';
 import { capacityOfSize } from '../../sim/aurora/settings/instance-size.ts';
@@ -94,7 +95,7 @@ export function TopologyPicture({ cluster, headline }: TopologyPictureProps) {
   useScreenExport(() => ({
     says: headline,
     snapshot: (theme) =>
-      picture && drawTopology(view, cluster, null, { ...picture.viewport, theme }).scene,
+      picture && describedScene(drawTopology(view, cluster, null, { ...picture.viewport, theme })),
   }));
   return <div ref={root} className={styles['picture']} translate="no" />;
 }

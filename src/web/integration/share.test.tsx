@@ -27,6 +27,16 @@ async function renderTab(name: string) {
   return page;
 }
 
+it('describes an exported picture as it is drawn', async () => {
+  await renderWarmedUpRun();
+  await click('button', 'Kill A2');
+  await openTab('Picture');
+  const { text } = await download('SVG');
+  expect(/<desc[^>]*>(.*?)<\/desc>/s.exec(text)?.[1]).toMatch(
+    /^Writes continue with five segments\. Storage nodes: A1 healthy, A2 down/,
+  );
+});
+
 it('includes only the chosen options in a link, and lists them', async () => {
   await renderWarmedUpRun();
   await click('tab', 'Log');

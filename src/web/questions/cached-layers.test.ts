@@ -37,6 +37,7 @@ function createCheckedPlayback({ player, questions, frames }: TestQuestion) {
         ...each,
         dirty: null,
         explainAt: null,
+        messages: null,
         messageTargets: each.messageTargets?.(),
         openedDescription: each.openedDescription?.(),
       }));

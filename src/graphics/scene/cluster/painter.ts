@@ -7,7 +7,7 @@
  */
 
 import type { ClusterModel } from '../../../analysis/cluster-model/model.ts';
-import type { DirtyLayers, MeasureText, Point, Rect, Scene } from '../drawing/display-list.ts';
+import type { DirtyLayers, MeasureText, Rect, Scene } from '../drawing/display-list.ts';
 import { clamp } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { Picture } from '../drawing/picture.ts';
@@ -21,8 +21,8 @@ import { magnifyRect } from './layout/magnify.ts';
 import { cropToGroup } from './layout/omit.ts';
 import type { ClusterLayout, ClusterShape } from './layout/types.ts';
 import { isSliding } from './log.ts';
-import { dropTargets } from './messages/drop-targets.ts';
-import { drawFlights, placeFlights, type RoutedFlight } from './messages/flights.ts';
+import { type DrawnMessage, drawnMessages, dropTargets } from './messages/drop-targets.ts';
+import { drawFlights, type PlacedFlight, placeFlights } from './messages/flights.ts';
 import { Streams } from './messages/streams.ts';
 import { drawMessageTags } from './messages/tags.ts';
 import { PartCache } from './part-cache.ts';
@@ -56,8 +56,8 @@ export interface ClusterPicture extends Picture<ClusterTarget> {
   readonly layout: ClusterLayout;
   readonly scale: number;
   readonly subject?: ShownSubject | undefined;
-  /** The position of each message that is drawn by itself. */
-  readonly messages: readonly (Point & Pick<RoutedFlight, 'flight'>)[];
+  /** Returns each message that is drawn by itself, from back to front. */
+  messages(): readonly DrawnMessage[];
 }
 
 export type ClusterRenderer = (
@@ -183,13 +183,15 @@ class LayoutPainter {
     const motion = motionOf(this.#prepared, display);
     this.#updateStill(motion, display);
     const hasStreams = this.#streams.update(flights, model.log.lsnsPerColumn > 1, display);
-    const placed = hasStreams ? [] : placeFlights(flights, display).filter(isUncovered);
+    let placed: readonly PlacedFlight[] = hasStreams
+      ? []
+      : placeFlights(flights, display).filter(isUncovered);
     const front = movingParts(this.#prepared, motion, display, (pen) => {
       this.#streams.draw(pen, display, isUncovered);
-      const sized = withValueBoxes(pen, placed, layout, groupNameBox(model, layout));
-      drawFlights(pen, sized, layout, display, isUncovered);
+      placed = withValueBoxes(pen, placed, layout, groupNameBox(model, layout));
+      drawFlights(pen, placed, layout, display, isUncovered);
       const hasHint = hasControls && !!model.hasHeadStart && !display.isPlaying;
-      drawMessageTags(pen, sized, layout, display, hasHint, groupNameBox(model, layout));
+      drawMessageTags(pen, placed, layout, display, hasHint, groupNameBox(model, layout));
     }).flatMap((part) => this.#cache.draw(part));
     const { widthPx: width, heightPx: height } = this.#viewport;
     const { shown, ...layers } = this.#subject.frame(
@@ -198,6 +200,7 @@ class LayoutPainter {
     );
     const { ground, actors } = this.#shown ?? {};
     this.#shown = { width, height, background: sceneColors(display.theme).stage, ...layers };
+    const messages = () => drawnMessages(placed, scale);
     return {
       scene: this.#shown,
       dirty: { ground: ground !== layers.ground, actors: actors !== layers.actors, front: true },
@@ -205,10 +208,10 @@ class LayoutPainter {
       explainAt: (at) => explainAt(model, layers.actors, at),
       layout,
       scale,
-      messages: placed.map(({ flight, x, y }) => ({ flight, x: x * scale, y: y * scale })),
+      messages,
       // Messages can be dropped only where machines can be killed.
       messageTargets: () =>
-        hasControls && model.zones.some(({ action }) => action) ? dropTargets(placed, scale) : [],
+        hasControls && model.zones.some(({ action }) => action) ? dropTargets(messages()) : [],
       hitTargets,
       boxes: scaledBoxes,
       openedDescription: () => interior?.description,

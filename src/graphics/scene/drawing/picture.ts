@@ -26,6 +26,8 @@ export interface EntityRef {
 
 /** A rectangle in a picture that the user can hover over or click. */
 export interface HitTarget extends Rect {
+  /** The bounds of a message as it is drawn. A click there is for it, whichever button lies above. */
+  readonly drawn?: Rect;
   /** Unique within its picture. */
   readonly id: string;
   /** A description of the target or, if it acts as a button, of what clicking it does. */
@@ -62,6 +64,16 @@ export interface Explanation {
   readonly text: string;
   readonly box: Rect;
 }
+
+/** A scene to export, with the words that describe it to screen readers. */
+export interface DescribedScene extends Scene {
+  readonly description?: string | undefined;
+}
+
+export const describedScene = ({
+  scene,
+  description,
+}: Pick<Picture, 'scene' | 'description'>): DescribedScene => ({ ...scene, description });
 
 /** A view of a run at one instant: the scene to paint, its hit targets, and a text description. */
 export interface Picture<S extends HitTarget = HitTarget> {

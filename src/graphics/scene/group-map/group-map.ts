@@ -8,7 +8,7 @@ import { quoteWord } from '../../../text/word.ts';
 import type { ClusterTarget, FrameDisplay } from '../cluster/display.ts';
 import { drawCard, drawLabels } from '../cluster/machine.ts';
 import { DASH, font } from '../cluster/marks.ts';
-import { dropTargets } from '../cluster/messages/drop-targets.ts';
+import { drawnMessages, dropTargets } from '../cluster/messages/drop-targets.ts';
 import { machineTargets, zoneTarget } from '../cluster/targets.ts';
 import { drawBand, drawZoneLabel } from '../cluster/zones.ts';
 import type { MeasureText, Rect } from '../drawing/display-list.ts';
@@ -162,5 +162,8 @@ export function createGroupMapRenderer(measure: MeasureText): DiagramRenderer<Gr
     boxes,
     describe,
   });
-  return (...frame) => ({ ...render(...frame), messageTargets: () => dropTargets(messages, 1) });
+  return (...frame) => ({
+    ...render(...frame),
+    messageTargets: () => dropTargets(drawnMessages(messages, 1)),
+  });
 }

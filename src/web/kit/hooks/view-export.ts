@@ -1,5 +1,5 @@
 import type { ViewTab } from '../../../app/store/views.ts';
-import type { Scene } from '../../../graphics/scene/drawing/display-list.ts';
+import type { DescribedScene } from '../../../graphics/scene/drawing/picture.ts';
 import type { Theme } from '../../../graphics/scene/theme/palettes.ts';
 import type { Run } from '../../../scenario/run.ts';
 
@@ -8,7 +8,7 @@ import type { Run } from '../../../scenario/run.ts';
  * do this itself: the result depends on its local state, such as scroll position, and a copy of the
  * canvas could not provide vector output or another theme.
  */
-export type SceneSnapshotFn = (theme: Theme) => Scene | null;
+export type SceneSnapshotFn = (theme: Theme) => DescribedScene | null;
 
 /** The interface through which a view supplies its content for export. */
 export interface ViewExportSource {
@@ -73,7 +73,7 @@ export class ViewExportRegistry {
   }
 
   /** Returns the current view as a scene, or null if it has no image to export. */
-  snapshot(theme: Theme): Scene | null {
+  snapshot(theme: Theme): DescribedScene | null {
     return this.#source?.snapshot(theme) ?? null;
   }
 }

@@ -20,8 +20,9 @@ interface ExportCaption {
 export function currentExportCaption({
   player,
   links,
+  store,
   viewExports,
-}: Pick<PageServices, 'player' | 'links' | 'viewExports'>): ExportCaption {
+}: Pick<PageServices, 'player' | 'links' | 'store' | 'viewExports'>): ExportCaption {
   const { screen } = links.currentRoute();
   const tab = screen.kind === 'workbench' ? screen.view : 'cluster';
   if (screen.kind === 'log') {
@@ -29,7 +30,7 @@ export function currentExportCaption({
     const caption = viewExports.overrides?.caption() ?? '';
     return { tab, label: title, title, caption, facts: ['An edited log'] };
   }
-  const { title: viewTitle = '', description = '' } = VIEW_TABS.find(({ id }) => id === tab) ?? {};
+  const { title: viewTitle = '', description } = VIEW_TABS.find(({ id }) => id === tab) ?? {};
   const { scenario, seed, interventions } = player.run();
   const timeLabel = formatClockTime(player.position().timeUs);
   const verdict = viewExports.verdict?.();
@@ -37,7 +38,11 @@ export function currentExportCaption({
   return {
     tab,
     label: `${viewTitle} view, ${timeLabel}`,
-    caption: verdict?.summary ?? viewExports.overrides?.caption() ?? description,
+    caption:
+      verdict?.summary ??
+      viewExports.overrides?.caption() ??
+      description ??
+      store.getState().summary.status.headline,
     title: `${scenario.title}: ${viewTitle}`,
     facts: verdict
       ? [verdict.note, scenarioLabel]

@@ -63,7 +63,9 @@ export function captureCurrentPicture(
     { theme, transparent },
     createTextMeasurer().measure,
   );
-  const description = `${caption} ${facts.join(', ')}.`;
+  const description = [...new Set([caption, scene.description]), `${facts.join(', ')}.`]
+    .filter(Boolean)
+    .join(' ');
   return {
     title: label,
     width: figure.width,

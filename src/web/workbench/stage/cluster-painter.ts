@@ -13,7 +13,7 @@ import {
 } from '../../../graphics/scene/cluster/cluster-picture.ts';
 import type { ClusterTarget } from '../../../graphics/scene/cluster/display.ts';
 import { clusterViewportIn } from '../../../graphics/scene/cluster/viewport.ts';
-import type { Picture } from '../../../graphics/scene/drawing/picture.ts';
+import { describedScene, type Picture } from '../../../graphics/scene/drawing/picture.ts';
 import { areSameInputs, isDeepEqual } from '../../../graphics/scene/drawing/same-items.ts';
 import type { Theme } from '../../../graphics/scene/theme/palettes.ts';
 import { APPLICATION_ID } from '../../../sim/database/statements/connections.ts';
@@ -130,7 +130,7 @@ export function startPainting(
     snapshot(theme: Theme) {
       const { model, display } = read({ ...choices, hover: null });
       const readOnly = clusterViewportIn({ ...size, isReadOnly: true }, TOP_PX);
-      return createClusterRenderer(measure)(model, readOnly, { ...display, theme }).scene;
+      return describedScene(createClusterRenderer(measure)(model, readOnly, { ...display, theme }));
     },
     displayList() {
       if (frameRequest !== 0) paint();

@@ -2,11 +2,13 @@
  * The workbench's hit targets. Elsewhere a click on a machine kills it. Here it selects the machine,
  * and only the power icon kills, unless kill mode is on.
  */
+
 import type { ClusterModel } from '../../../analysis/cluster-model/model.ts';
 import { isMagnifier } from '../../../graphics/host/opening-targets.ts';
 import type { ClusterPicture } from '../../../graphics/scene/cluster/cluster-picture.ts';
 import type { ClusterTarget } from '../../../graphics/scene/cluster/display.ts';
 import { magnifyRect } from '../../../graphics/scene/cluster/layout/magnify.ts';
+import { messageBounds } from '../../../graphics/scene/cluster/messages/drop-targets.ts';
 import type { Rect } from '../../../graphics/scene/drawing/display-list.ts';
 import { bottom, center, clamp, rect, right } from '../../../graphics/scene/drawing/geometry.ts';
 import type { EntityKind, EntityRef } from '../../../graphics/scene/drawing/picture.ts';
@@ -129,9 +131,9 @@ export function entityTargets(context: TargetContext): readonly ClusterTarget[] 
 
 /** A click on a message selects its page, or else its last redo record. */
 export const messageContentTargets = ({ messages }: ClusterPicture): readonly ClusterTarget[] =>
-  messages.flatMap(({ flight: { id, page, last }, x, y }) => {
+  messages().flatMap(({ flight: { id, page, last }, drawn }) => {
     if (page === null && last === null) return [];
     const entity = { kind: page === null ? 'record' : 'page', id: String(page ?? last) } as const;
-    const box = expand(rect(x, y, 0, 0), MESSAGE_TARGET_PX);
+    const box = messageBounds(drawn, MESSAGE_TARGET_PX);
     return { id: `message:${id}`, name: '', entity, isPointerOnly: true, ...box };
   });

@@ -118,8 +118,8 @@ it('finds the record of a message near a point, and none elsewhere', () => {
   const run = RunSource.preset('quiet').act({ op: 'write', count: 1 }).until('batch-sent');
   const { picture } = drawWorkbench(run.after(100).source());
   const hitTargets = messageContentTargets(picture);
-  const { x, y, flight } = picture.messages.find((each) => each.flight.kind === 'redo')!;
-  expect(hitTargetAt({ hitTargets }, x + 2, y)?.entity).toEqual({
+  const { drawn, flight } = picture.messages().find((each) => each.flight.kind === 'redo')!;
+  expect(hitTargetAt({ hitTargets }, drawn.x + 2, drawn.y + 2)?.entity).toEqual({
     kind: 'record',
     id: String(flight.last),
   });

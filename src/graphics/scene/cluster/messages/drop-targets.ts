@@ -1,16 +1,37 @@
 import { dropActFor, droppedMessageName } from '../../../../status/components/droppable.ts';
-import { rect } from '../../drawing/geometry.ts';
+import type { Rect } from '../../drawing/display-list.ts';
+import { insetRect, rect } from '../../drawing/geometry.ts';
 import type { ClusterTarget } from '../display.ts';
+import { magnifyRect } from '../layout/magnify.ts';
 import type { PlacedFlight } from './flights.ts';
 
 const TOUCH_PX = 44;
+const GLYPH_PX = 14;
 
-/** Returns a button around each message that can be dropped. `scale` is the picture's. */
-export const dropTargets = (
-  flights: readonly Pick<PlacedFlight, 'flight' | 'x' | 'y'>[],
+/** A message, and its bounds in the picture's pixels. */
+export interface DrawnMessage extends Pick<PlacedFlight, 'flight'> {
+  readonly drawn: Rect;
+}
+
+/** A message with a value stays clear of the machines, so near them it is not centered on its point. */
+export const drawnMessages = (
+  flights: readonly Pick<PlacedFlight, 'flight' | 'x' | 'y' | 'valueBox'>[],
   scale: number,
-): readonly ClusterTarget[] =>
-  flights.flatMap(({ flight, x, y }) => {
+): readonly DrawnMessage[] =>
+  flights.map(({ flight, x, y, valueBox }) => ({
+    flight,
+    drawn: magnifyRect(valueBox ?? insetRect(rect(x, y, 0, 0), -GLYPH_PX / 2), scale),
+  }));
+
+/** Returns a button's bounds around a message, at least `minPx` wide and high. */
+export const messageBounds = (drawn: Rect, minPx: number) => ({
+  drawn,
+  ...insetRect(drawn, Math.min(0, drawn.w - minPx) / 2, Math.min(0, drawn.h - minPx) / 2),
+});
+
+/** Returns a button around each message that can be dropped. */
+export const dropTargets = (messages: readonly DrawnMessage[]): readonly ClusterTarget[] =>
+  messages.flatMap(({ flight, drawn }) => {
     const act = dropActFor(flight);
     if (!act) return [];
     return {
@@ -18,6 +39,6 @@ export const dropTargets = (
       name: `Drop ${droppedMessageName(act)}`,
       entity: null,
       action: { act, reason: null, on: false },
-      ...rect(x * scale - TOUCH_PX / 2, y * scale - TOUCH_PX / 2, TOUCH_PX, TOUCH_PX),
+      ...messageBounds(drawn, TOUCH_PX),
     };
   });

@@ -2,6 +2,7 @@ import { type RefObject, useLayoutEffect, useRef, useState } from 'react';
 import type { PictureHost } from '../../../../graphics/host/picture-host.ts';
 import type { Camera, CameraTransform } from '../../../../graphics/render/camera.ts';
 import {
+  describedScene,
   type HitTarget,
   hitTargetAt,
   type Picture,
@@ -109,7 +110,7 @@ export function useViewPicture<P extends Picture>(
     (theme) => {
       if (!hosted.host || !hosted.picture) return null;
       const { draw, print = draw } = latest.current;
-      return print({ ...hosted.host.viewport, theme }, hosted.transform).scene;
+      return describedScene(print({ ...hosted.host.viewport, theme }, hosted.transform));
     },
     () => latest.current.isReady?.() ?? true,
   );

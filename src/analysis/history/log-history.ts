@@ -32,7 +32,11 @@ export interface RecordAck {
   readonly atUs: Micros;
   /** True if this ack completed the write quorum. */
   readonly completesQuorum: boolean;
+  /** Set if the node was out of service at some time between the record's creation and this ack. */
+  readonly outage?: NodeOutage;
 }
+
+type NodeOutage = 'down' | 'partitioned';
 
 /** A redo record and its progress so far. */
 export interface RedoRecordHistory {
@@ -74,8 +78,11 @@ interface MutableEntry extends Mutable<RedoRecordHistory> {
   stored: Map<SegmentId, { readonly atUs: Micros; readonly via: RecordDeliveryPath }>;
   coalesced: Set<SegmentId>;
   acks: RecordAck[];
-  /** True once every member of the group has acked. A segment that joins later then adds no ack. */
-  isFullyAcked: boolean;
+  /**
+   * True once every member of the group has acked, or a recovery has ended the record's epoch. The
+   * SCL in a later ack covers the record, but is not an answer to it.
+   */
+  hasAllAcks: boolean;
 }
 
 /** The number of records to retain. The oldest are evicted once there are twice as many. */
@@ -89,6 +96,8 @@ export class LogHistory {
   #entries: MutableEntry[] = [];
   /** The replies to each instance's latest recovery. */
   readonly #replies = new Map<ActorId, NoteOf<'recovery-answered'>[]>();
+  /** Each node's latest outage that has ended. */
+  readonly #outages = new Map<HostId, { readonly kind: NodeOutage; readonly endUs: Micros }>();
 
   /** The retained records, oldest first. */
   get entries(): readonly RedoRecordHistory[] {
@@ -128,12 +137,26 @@ export class LogHistory {
         this.#onCoalesced(note);
         break;
       case 'range-recorded':
-        for (const entry of this.#entriesInRange(0, note.upTo))
-          entry.annulled = !isKeptByRecovery(note, entry.lsn, entry.group);
+        this.#onRangeRecorded(note);
+        break;
+      case 'node':
+        this.#onNodeChanged(note, atUs);
         break;
       default:
         this.#onRecoveryNote(note);
     }
+  }
+
+  #onRangeRecorded(note: NoteOf<'range-recorded'>): void {
+    for (const entry of this.#entriesInRange(0, note.upTo)) {
+      entry.annulled = !isKeptByRecovery(note, entry.lsn, entry.group);
+      entry.hasAllAcks = true;
+    }
+  }
+
+  #onNodeChanged({ host, state }: NoteOf<'node'>, endUs: Micros): void {
+    if (state === 'up') this.#outages.set(host, { kind: 'down', endUs });
+    if (state === 'connected') this.#outages.set(host, { kind: 'partitioned', endUs });
   }
 
   #onRecoveryNote(note: AuroraNote): void {
@@ -162,7 +185,7 @@ export class LogHistory {
         sentUs: null,
         stored: new Map(),
         acks: [],
-        isFullyAcked: false,
+        hasAllAcks: false,
         coalesced: new Set(),
         durableUs: null,
         volumeDurableUs: null,
@@ -183,14 +206,17 @@ export class LogHistory {
   #onAcked({ segment, host, scl, members }: NoteOf<'acked'>, atUs: Micros): void {
     const { group, member } = parseSegmentId(segment);
     const ack = { segment, member, host, atUs, completesQuorum: false };
+    const outage = this.#outages.get(host);
     for (let i = this.#lowerBound(scl + 1) - 1; i >= 0; i--) {
       const entry = this.#entries[i];
       if (entry === undefined || entry.group !== group || entry.annulled) continue;
       // An SCL covers all earlier records, so this segment has already acknowledged every entry
       // before this one.
-      if (entry.isFullyAcked || entry.acks.some((each) => each.segment === segment)) return;
-      entry.acks.push(ack);
-      entry.isFullyAcked = entry.acks.length >= members && entry.durableUs !== null;
+      if (entry.hasAllAcks || entry.acks.some((each) => each.segment === segment)) return;
+      entry.acks.push(
+        outage && outage.endUs > entry.issuedUs ? { ...ack, outage: outage.kind } : ack,
+      );
+      entry.hasAllAcks = entry.acks.length >= members && entry.durableUs !== null;
     }
   }
 

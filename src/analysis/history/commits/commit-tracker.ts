@@ -80,6 +80,7 @@ export class CommitLifecycleTracker {
       case 'pgcl':
       case 'vdl':
       case 'range-recorded':
+      case 'node':
         this.#log.readNote(note, at.timeUs);
         break;
       case 'commit-queued':

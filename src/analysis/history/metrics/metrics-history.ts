@@ -4,7 +4,9 @@
  * For statistics over many seeds, `latency-histograms.ts` collects
  * mergeable histograms (`histogram.ts`), and `latency-summary.ts` converts them to percentiles.
  */
+
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
+import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
 import type { Micros, Position } from '../../../sim/engine/time.ts';
 import {
   type AckedCommit,
@@ -29,6 +31,13 @@ export interface RunMetrics {
   readonly lsnProgress: readonly LsnProgressSample[];
   readonly lags: readonly ReplicaLagSample[];
   readonly sent: MessageTraffic;
+  /** Each time that the writer went down or was fenced. */
+  readonly writerFailures: readonly WriterFailure[];
+}
+
+interface WriterFailure {
+  readonly instance: string;
+  readonly atUs: Micros;
 }
 
 /**
@@ -38,7 +47,9 @@ export interface RunMetrics {
 export class MetricsHistory implements RunMetrics {
   readonly #commits = new AckedCommitHistory();
   readonly #lsnProgress = new LsnProgressHistory();
+  readonly writerFailures: WriterFailure[] = [];
   #fromUs: Micros | null = null;
+  #writer: string | null = null;
 
   get fromUs(): Micros {
     return Math.max(this.#fromUs ?? 0, this.#commits.fromUs, this.#lsnProgress.fromUs);
@@ -57,10 +68,21 @@ export class MetricsHistory implements RunMetrics {
   }
 
   read(event: AuroraEvent): void {
-    const { count, timeUs, n, notes } = event;
+    const { count, timeUs, n, notes, envelope } = event;
     this.#fromUs ??= count > 1 ? timeUs : 0;
     const at: Position = { timeUs, n };
     this.#commits.read(event);
-    for (const note of notes) this.#lsnProgress.read(note, at);
+    for (const note of notes) {
+      this.#lsnProgress.read(note, at);
+      this.#followWriter(note, envelope.to, timeUs);
+    }
+  }
+
+  #followWriter(note: AuroraNote, actor: string, atUs: Micros): void {
+    if (note.type === 'commit-queued' || note.type === 'volume-opened') this.#writer = actor;
+    const hasFailed = note.type === 'fenced' || (note.type === 'instance' && note.state === 'down');
+    if (!hasFailed || note.instance !== this.#writer) return;
+    this.writerFailures.push({ instance: note.instance, atUs });
+    this.#writer = null;
   }
 }

@@ -218,7 +218,7 @@ function drawAnnotations(
   const unique = annotations.filter(
     ({ text }, i) => annotations.findIndex((note) => note.text === text) === i,
   );
-  for (const { at, text } of unique) {
+  for (const { at, text, isFailure } of unique) {
     const widthPx = pen.measure(text, canvasFonts.name.font);
     const box = rect(
       Math.min(timeScale(at[0]) + 8, x + w - widthPx - 4),
@@ -231,7 +231,7 @@ function drawAnnotations(
     occupied.push(box);
     pen.text(`note ${occupied.length}`, text, box.x, box.y + 12, {
       face: 'name',
-      fill: pen.colors.redoText,
+      fill: isFailure ? pen.colors.failText : pen.colors.redoText,
     });
   }
 }

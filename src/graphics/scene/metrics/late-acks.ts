@@ -10,7 +10,7 @@ import type { Plot, PlotMark, TimeValuePoint } from './plot.ts';
 import { commitsInRange, downsampleByMax, type TimeRange } from './time-range.ts';
 
 /** An ack that arrived after its commit had already returned to the client. */
-interface LateAck extends Pick<RecordAck, 'host' | 'atUs'> {
+interface LateAck extends Pick<RecordAck, 'host' | 'atUs' | 'outage'> {
   readonly queuedUs: Micros;
 }
 
@@ -27,9 +27,7 @@ const MAX_STALLS = 12;
 const ackLatencyUs = ({ atUs, queuedUs }: LateAck): Micros => atUs - queuedUs;
 
 const lateAcksOf = ({ acks, returned, queuedUs }: AckedCommit): readonly LateAck[] =>
-  acks
-    .filter(({ atUs }) => atUs > returned.timeUs)
-    .map(({ host, atUs }) => ({ host, atUs, queuedUs }));
+  acks.filter(({ atUs }) => atUs > returned.timeUs).map((ack) => ({ ...ack, queuedUs }));
 
 /**
  * Plots commit latencies and, on the same scale, the latencies of the acks that the commits did not
@@ -61,6 +59,13 @@ export function lateAcksPlot(
     ({ sinceUs }): TimeValuePoint => [nowUs, usToMs(Math.max(0, nowUs - sinceUs))],
   );
   const highest = max([...commits, ...ackPoints, ...waitingPoints], ([, ms]) => ms) ?? 0;
+  const failures = metrics.writerFailures
+    .filter(({ atUs }) => range.fromUs <= atUs && atUs <= range.toUs)
+    .map(({ instance, atUs }) => ({
+      at: [atUs, highest / 2] as const,
+      text: `writer ${instance} fails`,
+      isFailure: true,
+    }));
   return {
     id: 'answers',
     name: 'Commits and late acks',
@@ -78,7 +83,10 @@ export function lateAcksPlot(
         unit: 'ms',
         ...axisFromZero([highest * 1.08], 0.5, 5),
         guides: [],
-        annotations: stalls.map((first) => ({ at: ackPoint(first), text: `${first.host} stalls` })),
+        annotations: [
+          ...failures,
+          ...stalls.map((first) => ({ at: ackPoint(first), text: stallLabel(first) })),
+        ],
         marks: [
           ...stalls.map(stallArea),
           { kind: 'rings', series: 'late answer', points: ackPoints },
@@ -102,6 +110,9 @@ function describeCommit({ txn, waitedUs, queuedUs, acks }: AckedCommit): string 
   );
   return `Transaction ${txn} committed in ${formatLatency(waitedUs)}. Acks, in ms: ${times.join(' · ')}`;
 }
+
+const stallLabel = ({ host, outage }: LateAck): string =>
+  outage ? `${host} was ${outage}` : `${host} stalls`;
 
 const ackPoint = (ack: LateAck): TimeValuePoint => [ack.queuedUs, usToMs(ackLatencyUs(ack))];
 

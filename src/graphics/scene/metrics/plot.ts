@@ -41,7 +41,11 @@ export interface PlotPanel {
   readonly guides: readonly ReferenceLine[];
   readonly marks: readonly PlotMark[];
   /** Text labels for individual points, most important first. */
-  readonly annotations?: readonly { readonly at: TimeValuePoint; readonly text: string }[];
+  readonly annotations?: readonly {
+    readonly at: TimeValuePoint;
+    readonly text: string;
+    readonly isFailure?: boolean;
+  }[];
 }
 
 /** A data point that the user can inspect and seek to. */

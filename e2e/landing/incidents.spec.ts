@@ -118,3 +118,26 @@ test('Search opens a driver’s sample, which expands to its full length', async
   await page.keyboard.press('Escape');
   await expect(page.getByRole('button', { name: 'Expand' })).toBeFocused();
 });
+
+test('on a phone, the buttons cover neither the error nor the result of a fix', async ({
+  page,
+}) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.setViewportSize({ width: 393, height: 600 });
+  await page.goto('/#q=duplicate');
+  async function expectAboveButtons(text: string): Promise<void> {
+    const detail = page.locator('#headline + p');
+    await expect(detail).toContainText(text);
+    const gapPx = async () => {
+      const [line, bar] = [
+        await detail.boundingBox(),
+        await page.locator('[data-frame="bar"]').boundingBox(),
+      ];
+      return bar!.y - line!.y - line!.height;
+    };
+    await expect.poll(gapPx).toBeGreaterThanOrEqual(0);
+  }
+  await expectAboveButtons('ERROR 2013');
+  await press(page, 'button', 'Try a fix');
+  await expectAboveButtons('only its reply was lost');
+});

@@ -3,6 +3,7 @@
  * evidence to offer, and the change that each fix makes to the run. Whether a fix works is not part
  * of that data. `assess` decides it from what the simulation recorded.
  */
+
 import type { OperationsRecord } from '../../analysis/operations/record.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
@@ -62,6 +63,12 @@ export interface Outcome {
   readonly headline: string;
   /** A supporting fact from the run, such as the error that the requests received. */
   readonly detail: string;
+  /** The requests that wrote twice, and the rows of the first. The plot would count them as successes. */
+  readonly finding?: {
+    readonly startSeconds: readonly number[];
+    readonly item: string;
+    readonly keys: readonly string[];
+  };
 }
 
 export interface Incident {

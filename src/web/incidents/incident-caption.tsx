@@ -1,4 +1,4 @@
-import { useRef } from 'react';
+import { useEffect, useRef } from 'react';
 import type { AttemptStack } from '../../lessons/questions/incident/attempts.ts';
 import captionStyles from '../frame/caption.module.css';
 import { usePage } from '../kit/hooks/page.ts';
@@ -11,6 +11,16 @@ import { useIncident, useIncidentControls } from './use-incident.ts';
 interface IncidentCaptionProps {
   readonly attempts: AttemptStack;
   readonly isRetrying: boolean;
+}
+
+const BAR_GAP_PX = 8;
+
+/** On a phone, the screen scrolls behind its buttons. `scrollIntoView` would also move a host page. */
+function scrollAboveBar(element: HTMLElement): void {
+  const frame = element.closest('[data-scrolls]');
+  const barTop = frame?.querySelector('[data-frame="bar"]')?.getBoundingClientRect().top;
+  const coveredPx = element.getBoundingClientRect().bottom - (barTop ?? Infinity);
+  if (coveredPx > 0) frame?.scrollBy(0, coveredPx + BAR_GAP_PX);
 }
 
 export function IncidentCaption({ attempts, isRetrying }: IncidentCaptionProps) {
@@ -27,6 +37,11 @@ export function IncidentCaption({ attempts, isRetrying }: IncidentCaptionProps) 
   });
   const isPaused = useIncident(() => !player.isPlaying());
   const isAtStart = useIncident(() => player.destination().timeUs === 0);
+  const detailLine = useRef<HTMLParagraphElement>(null);
+  const result = caption?.isAnswered ? caption.detail : null;
+  useEffect(() => {
+    if (result !== null && detailLine.current) scrollAboveBar(detailLine.current);
+  }, [result]);
   if (!caption) return null;
   const { headline, isAnswered } = caption;
   const detail = isRetrying && isAnswered ? 'Each fix replays the same failure.' : caption.detail;
@@ -44,7 +59,7 @@ export function IncidentCaption({ attempts, isRetrying }: IncidentCaptionProps) 
       >
         <IncidentText text={headline} />
       </h2>
-      <p className={captionStyles['detail']}>
+      <p ref={detailLine} className={captionStyles['detail']}>
         <span aria-live={politeness} aria-atomic>
           <IncidentText text={detail} precedingText={headline} />
         </span>

@@ -127,22 +127,24 @@ const titleStyle = ({ isNarrow }: DeploymentLayout) =>
 
 /**
  * Draws the note at the right of the application's card. It is separate from `drawApplication`
- * because the length of the queue can change on every frame.
+ * because the length of the queue can change on every frame. `damage` names what went wrong although
+ * the connections are healthy.
  */
 export function drawApplicationNote(
   pen: Pen,
   { waitingRequests }: ApplicationView,
   layout: DeploymentLayout,
   isBrief: boolean,
+  damage: string,
 ): void {
   if (!layout.application) return;
   const { box } = layout.application;
   const { inset, face } = titleStyle(layout);
   const note = waitingRequests > 9 ? `${waitingRequests} queued` : isBrief ? '' : 'connections';
   pen.withOwner('application', 1, () =>
-    pen.text('note', note, right(box) - inset, center(box).y, {
+    pen.text('note', damage || note, right(box) - inset, center(box).y, {
       face: layout.isNarrow ? FONTS.tiny : FONTS.label,
-      fill: pen.colors.muted,
+      fill: damage ? pen.colors.failText : pen.colors.muted,
       align: 'right',
       maxWidth: box.w - 2 * inset - pen.measure(APPLICATION_TITLE, face.font) - 8,
     }),

@@ -33,7 +33,7 @@ const MAX_CONTENT_WIDTH_PX = 1_440;
 const WIDE_WIDTH_PX = 940;
 const NARROW_WIDTH_PX = 720;
 /** In a shorter window, the usual spacing would push the plot or the headline out of view. */
-const SHORT_WINDOW_PX = 600;
+const SHORT_WINDOW_PX = 640;
 const LABEL_COLUMN_PX = 212;
 
 /** Returns the height of all strips together on a wide screen: what the header and their axis leave. */

@@ -58,7 +58,11 @@ export function createIncidentPictureRenderer(measure: MeasureText): DiagramRend
       drawCurrentStripBackground(pen, layout.chart, layout, shownUs / 1e6),
     drawFront: (pen, layout, { view: { application } }, { shownUs }) => {
       const { chart, deployment, options } = layout;
-      if (application) drawApplicationNote(pen, application, deployment, options.isBrief ?? false);
+      const { outcome } = chart.strips.at(-1) ?? {};
+      const damage =
+        outcome?.finding && shownUs >= chart.scale.lengthSeconds * 1e6 ? outcome.label : '';
+      if (application)
+        drawApplicationNote(pen, application, deployment, options.isBrief ?? false, damage);
       drawCurrentStrip(pen, chart, layout, shownUs / 1e6);
     },
     // One button always exists, so that the keyboard can reach the others.

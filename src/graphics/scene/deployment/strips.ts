@@ -1,6 +1,7 @@
 import type { Rect } from '../drawing/display-list.ts';
 import { bottom, center, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
+import { describeFinding, drawFinding, type Finding } from './finding.ts';
 import { FONTS } from './fonts.ts';
 import type { IncidentLayout, StripLayout } from './incident-layout.ts';
 import { drawLegend } from './legend.ts';
@@ -22,7 +23,11 @@ interface StripMarker {
 interface Strip {
   readonly name: string;
   /** Null until the attempt has been played to its end. */
-  readonly outcome: { readonly label: string; readonly isResolved: boolean } | null;
+  readonly outcome: {
+    readonly label: string;
+    readonly isResolved: boolean;
+    readonly finding?: Finding;
+  } | null;
   readonly data: PlotData;
   /** In order of time. */
   readonly markers: readonly StripMarker[];
@@ -144,6 +149,7 @@ export function drawEarlierStrips(pen: Pen, chart: StripChart, layout: IncidentL
       else {
         drawPlot(pen, strip.data, place.plot, scale);
         drawMarkerLines(pen, strip.markers, place.plot, scale);
+        if (strip.outcome?.finding) drawFinding(pen, strip.outcome.finding, place.plot, scale);
       }
       drawLabels(pen, strip, place, layout.hasLabelsAbove);
     });
@@ -203,6 +209,8 @@ export function drawCurrentStrip(
     drawMarkerLines(pen, visibleMarkers(strip, seconds), plot, scale);
     if (strips.length === 1) drawLegend(pen, strip.data, plot, scale, seconds);
   });
+  const finding = strip.outcome?.finding;
+  if (finding) pen.withOwner('finding', 1, () => drawFinding(pen, finding, plot, scale));
   const x = plotX(plot, scale, seconds);
   const stroke = { stroke: colors.primary, width: 2.5 };
   pen.lines('playhead', 'mark', [x, plot.y - 4, x, bottom(plot)], stroke);
@@ -216,7 +224,9 @@ export const describeStrips = ({ strips, title, notes }: StripChart): string =>
     ...notes,
     ...strips.flatMap(({ name, outcome, markers }) => {
       const times = markers.map(({ label, seconds }) => `${label} at ${Math.round(seconds)} s`);
-      return outcome ? `${name}: ${[...times, outcome.label].join(', ')}` : [];
+      if (!outcome) return [];
+      const found = outcome.finding ? [describeFinding(outcome.finding)] : [];
+      return `${name}: ${[...times, outcome.label, ...found].join(', ')}`;
     }),
   ]
     .map((sentence) => `${sentence}.`)

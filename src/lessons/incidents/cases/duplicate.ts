@@ -44,15 +44,19 @@ function reconcile({ requests, consoleReplies }: OperationsRecord) {
   if (audit?.kind !== 'rows') return null;
   const checkouts = requests
     .filter(({ endUs }) => endUs !== null && endUs < seconds(AUDIT_AT_S))
-    .map(({ id, outcome }) => ({
+    .map(({ id, outcome, startUs }) => ({
+      item: itemOfRequest(id),
+      startUs,
       isFailed: outcome === 'failed',
-      orders: audit.rows.filter(([item]) => item === itemOfRequest(id)).length,
+      orders: audit.rows.flatMap(([item, order]) =>
+        item === itemOfRequest(id) ? `#${order}` : [],
+      ),
     }));
   return {
     total: checkouts.length,
-    duplicated: checkouts.filter(({ orders }) => orders > 1).length,
-    dropped: checkouts.filter(({ orders }) => orders === 0).length,
-    misreported: checkouts.filter(({ isFailed, orders }) => isFailed && orders > 0).length,
+    duplicated: checkouts.filter(({ orders }) => orders.length > 1),
+    dropped: checkouts.filter(({ orders }) => orders.length === 0).length,
+    misreported: checkouts.filter(({ isFailed, orders }) => isFailed && orders.length > 0).length,
   };
 }
 
@@ -67,12 +71,18 @@ function assessOrders(record: OperationsRecord): Outcome {
     };
   }
   const { total, duplicated, dropped, misreported } = counts;
-  if (duplicated > 0) {
+  const [first] = duplicated;
+  if (first) {
     return {
       isResolved: false,
-      label: formatCount(duplicated, 'duplicate'),
-      headline: `${formatCount(duplicated, 'customer')} checked out once and got two orders.`,
+      label: formatCount(duplicated.length, 'duplicate'),
+      headline: `${formatCount(duplicated.length, 'customer')} checked out once and got two orders.`,
       detail: 'ERROR 2013: Lost connection to MySQL server during query',
+      finding: {
+        startSeconds: duplicated.map(({ startUs }) => Math.floor(startUs / seconds(1))),
+        item: `“${first.item}”`,
+        keys: first.orders,
+      },
     };
   }
   if (dropped + misreported > 0) {

@@ -100,6 +100,13 @@ function clientName({ request: { row, read }, write, options }: Context): Client
 const lostWriterId = ({ write, isFollowingWrite }: Context): string | null =>
   isFollowingWrite && write?.isAccepted && hasLostWriter(write) ? write.instance : null;
 
+/** Until the record changes, a client that looks up the endpoint cannot reach the new writer. */
+function withDnsRecord(client: ClientModel, { endpoint }: Context['view']): ClientModel {
+  const dns = { target: endpoint.writer, isStale: endpoint.moving };
+  if (endpoint.writer === client.instanceId) return { ...client, dns };
+  return { ...client, ...IDLE, wordings: ['old address'], isConnected: false, dns };
+}
+
 export function deriveClient(context: Context): ClientModel | null {
   const { view, writer, page, options, hides, request } = context;
   if (hides('client') || hides('instances')) return null;
@@ -109,11 +116,12 @@ export function deriveClient(context: Context): ClientModel | null {
   if (!instance) return null;
   const queried = findInstanceView(view, request.read?.instance ?? null) ?? instance;
   const isConnected = isNodeReachable(queried) && lostId === null;
-  return {
+  const client = {
     ...withoutAside(context, clientStatus(context, isConnected)),
     name: clientName(context),
     instanceId: instance.id,
     queriedId: queried.id,
     isConnected,
   };
+  return context.shows('dns') ? withDnsRecord(client, view) : client;
 }

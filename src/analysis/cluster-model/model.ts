@@ -289,6 +289,8 @@ export interface ClientModel {
   readonly queriedId?: string;
   readonly wordings: Wordings;
   readonly isConnected: boolean;
+  /** The instance that the cluster endpoint resolves to. The record is stale unless that is an open writer. */
+  readonly dns?: { readonly target: string; readonly isStale: boolean };
 }
 
 /** The control plane (`control`), the object store (`S3`) or a restored volume (`restored`). */

@@ -58,6 +58,8 @@ export type ClusterDetail =
    * Redo and acks start partway along their wires, so that they do not overlap at a paused step.
    */
   | 'head start'
+  /** The cluster endpoint's DNS record, beside the client. */
+  | 'dns'
   /** The control plane and S3, even while they are idle. */
   | 'services'
   /** Heartbeats, routine gossip, and the replicas' feedback. */

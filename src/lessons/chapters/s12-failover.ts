@@ -141,7 +141,7 @@ export const FAILOVER_CHAPTER: Chapter = {
           phrase: 'point to R1',
         },
       },
-      picture: { show: ['services'] },
+      picture: { show: ['services', 'dns'] },
       action: { label: 'Write one row', acts: [insertOrder(7, 'tea')] },
       until: {
         all: [{ noted: { type: 'commit-returned' } }, { check: 'failover', inProgress: false }],

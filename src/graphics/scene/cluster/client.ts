@@ -1,6 +1,6 @@
 import type { ClientModel } from '../../../analysis/cluster-model/model.ts';
-import type { Rect } from '../drawing/display-list.ts';
-import { rect } from '../drawing/geometry.ts';
+import type { Point, Rect } from '../drawing/display-list.ts';
+import { bottom, rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { CLIENT, clientPoint, routeBetween } from './layout/routes.ts';
 import type { ClusterLayout } from './layout/types.ts';
@@ -39,9 +39,53 @@ function wrap(
 const statusFont = ({ state }: ClientModel, sizePx: number) =>
   font(sizePx, state === 'answered' ? 700 : 500);
 
+const DNS_CARD = { h: 44, gap: 22 };
+
+type DnsRecord = NonNullable<ClientModel['dns']>;
+
+const dnsStyle = ({ colors }: Pen, { isStale }: DnsRecord, sizePx: number) => ({
+  face: font(sizePx, 650),
+  fill: isStale ? colors.failText : colors.text,
+});
+
+/** The card stands above the client or, if the client is in the first zone, at the bottom of the margin. */
+function drawDnsCard(
+  pen: Pen,
+  dns: DnsRecord,
+  { x, y }: Point,
+  { area, bands }: ClusterLayout,
+): void {
+  const { colors } = pen;
+  const [w, nameY] = [bands.x - area.x - 6, y - 38];
+  const top = nameY - DNS_CARD.gap - DNS_CARD.h;
+  const box = rect(x - w / 2, top < area.y ? bottom(bands) - DNS_CARD.h : top, w, DNS_CARD.h);
+  const outline = { stroke: colors.lineStrong, width: 1.25 };
+  if (box.y === top) pen.lines('dns-wire', 'edge', [x, bottom(box), x, nameY], outline);
+  pen.rect('dns-card', 'frame', box, 6, { fill: colors.card, ...outline });
+  pen.text('dns-name', 'DNS', x, box.y + 17, {
+    face: font(12),
+    fill: colors.muted,
+    align: 'center',
+  });
+  const style = dnsStyle(pen, dns, w < 96 ? 12 : 13);
+  const record = pen.pickFittingText(
+    [`cluster → ${dns.target}`, `→ ${dns.target}`],
+    style.face,
+    w - 6,
+  );
+  pen.text('dns-record', record, x, box.y + 35, { ...style, align: 'center' });
+}
+
+/** A phone has no margin for the card, so the record takes the place of the statement or the status. */
+function drawDnsLine(pen: Pen, dns: DnsRecord, at: Point, maxWidth: number): void {
+  const style = dnsStyle(pen, dns, 12);
+  const texts = [`DNS: cluster → ${dns.target}`, `DNS → ${dns.target}`];
+  pen.text('dns-record', pen.pickFittingText(texts, style.face, maxWidth), at.x, at.y, style);
+}
+
 /** On a phone, the status follows the name, and the statement stands above them if there is space. */
 function drawNarrowLabels(pen: Pen, client: ClientModel, layout: ClusterLayout): void {
-  const { instanceId, state, name, request, wordings } = client;
+  const { instanceId, state, name, request, wordings, dns } = client;
   const { hasUpperLine, bands, nodeX } = layout;
   const { x, y } = clientPoint(layout, instanceId);
   const [nameFace, face] = [font(13, 650), statusFont(client, 12)];
@@ -51,6 +95,10 @@ function drawNarrowLabels(pen: Pen, client: ClientModel, layout: ClusterLayout):
     20 +
     pen.text('client-name', name, x + 14, baseline, { face: nameFace, fill: pen.colors.text });
   const maxWidth = nodeX - textX - 6;
+  if (dns && !hasUpperLine) {
+    drawDnsLine(pen, dns, { x: textX, y: baseline }, maxWidth);
+    return;
+  }
   const fill = textColor(pen.colors, TONES[state]);
   const written = hasUpperLine ? undefined : /“.*/s.exec(request[1] ?? '')?.[0];
   const texts = written ? [`${written} ${wordings.at(-1)}`, ...wordings] : wordings;
@@ -59,7 +107,8 @@ function drawNarrowLabels(pen: Pen, client: ClientModel, layout: ClusterLayout):
     fill,
     maxWidth,
   });
-  if (!hasUpperLine || request.length === 0) return;
+  if (dns) drawDnsLine(pen, dns, { x: bands.x, y: baseline - 17 }, nodeX - bands.x - 8);
+  if (dns || !hasUpperLine || request.length === 0) return;
   const style = { face: font(12), fill: pen.colors.text, maxWidth: nodeX - bands.x - 8 };
   const full = request.join(' ');
   const text = pen.pickFittingText(
@@ -77,6 +126,7 @@ function drawWideLabels(pen: Pen, client: ClientModel, layout: ClusterLayout): v
   const maxWidth = bands.x - area.x - 6;
   const plain = { fill: pen.colors.text, align: 'center', maxWidth } as const;
   pen.text('client-name', name, x, y - 21, { ...plain, face: font(15, 650) });
+  if (client.dns) drawDnsCard(pen, client.dns, { x, y }, layout);
   const [face, statusFace] = [font(maxWidth < 100 ? 12 : 13), statusFont(client, 13)];
   const status =
     wordings

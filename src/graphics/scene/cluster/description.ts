@@ -90,6 +90,7 @@ export function describeCluster(model: ClusterModel): string {
       instances.map(({ role, id, status }) => `${role} ${id} in AZ ${az}: ${status}`),
     ),
     client && describeClient(client),
+    client?.dns && `DNS resolves the cluster endpoint to ${client.dns.target}`,
     ...describeValues(model),
     ...services.map(({ state, wordings }) => state !== 'idle' && wordings[0]),
     ...nodes.map(({ id, selection }) => selection?.tag && `${id} is ${selection.tag[0]}`),

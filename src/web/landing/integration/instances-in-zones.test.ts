@@ -179,7 +179,9 @@ it.each([
   const flight = { ...model.flights[0]!, kind, fromHost, toHost };
   const ends = [flight.sentUs, flight.dueUs - 1].map((shownUs) => {
     const { messages, boxes } = render({ ...model, flights: [flight] }, shownUs);
-    return [fromHost, toHost].find((id) => contains(insetRect(boxes[id]!, -24), messages[0]!));
+    return [fromHost, toHost].find((id) =>
+      contains(insetRect(boxes[id]!, -24), center(messages()[0]!.drawn)),
+    );
   });
   expect(ends).toEqual([fromHost, toHost]);
 });

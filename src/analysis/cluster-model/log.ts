@@ -5,12 +5,13 @@ import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { TruncationRangeView } from '../../sim/aurora/volume/control-views.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import type { Lsn, PageNo } from '../../sim/database/ids.ts';
+import { knownVdl, lastRecordUpTo } from '../../status/components/durable-lsn.ts';
 import { countIssuedLsns } from '../../status/components/issued-lsns.ts';
 import { isUp } from '../../status/components/nodes.ts';
 import { findMergedReplies } from '../history/merged-replies.ts';
 import type { Context } from './context.ts';
 import { firstGapEnd, lastMissedLsns } from './healing/catch-up.ts';
-import type { LogColumn, LogMarker, LogModel, LogSpan } from './model.ts';
+import type { LogColumn, LogMarker, LogModel, LogSpan, Wordings } from './model.ts';
 
 /** A column, with the facts that decide each node's mark in it. */
 export interface Column extends LogColumn {
@@ -230,6 +231,16 @@ function recoveryMarkers({ view, attempt, history, hides }: Context): readonly L
   return [result, { id: 'old-vdl', lsn: before, wordings: old, tone: 'plain', isDashed: true }];
 }
 
+/** `lastRecord` is the LSN at which the line is drawn. */
+function vdlWordings(view: ClusterView, vdl: Lsn, lastRecord: Lsn): Wordings {
+  if (knownVdl(view) === null) return [`last known VDL: ${vdl}`, `old VDL: ${vdl}`];
+  const name = `VDL ${vdl}`;
+  return [
+    lastRecord === vdl ? `durable: ${name}` : `${name} (${lastRecord + 1}–${vdl} annulled)`,
+    name,
+  ];
+}
+
 function durableMarkers(context: Context): readonly LogMarker[] {
   const { view, shows, hides, history, isRecovery, lsnsPerColumn, writer } = context;
   if (hides('durable line')) return [];
@@ -237,13 +248,8 @@ function durableMarkers(context: Context): readonly LogMarker[] {
   if (recovered.length > 0) return recovered;
   const vdl = durableLsn(context);
   // A recovered writer's VDL starts at the end of the annulled range, where there is no record.
-  const lsn = view.volume.ranges.reduceRight(
-    (at, range) => (at === range.upTo ? range.above : at),
-    vdl,
-  );
-  const named =
-    lsn === vdl ? [`durable: VDL ${vdl}`, `VDL ${vdl}`] : [`durable up to ${lsn}`, 'durable'];
-  const wordings = shows('axis') ? named : DURABLE_WORDINGS;
+  const lsn = lastRecordUpTo(view, vdl);
+  const wordings = shows('axis') ? vdlWordings(view, vdl, lsn) : DURABLE_WORDINGS;
   const moved = lsnsPerColumn === 1 && history().vdlMove;
   const markers: LogMarker[] = [{ id: 'vdl', lsn, wordings, tone: 'ack', ...(moved && { moved }) }];
   const { vcl } = view.volume;

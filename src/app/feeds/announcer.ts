@@ -1,6 +1,7 @@
 import { formatSpokenClockTime } from '../../sim/aurora/narration/clock-text.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { WorkloadConfig } from '../../sim/database/workload.ts';
+import { knownVdl } from '../../status/components/durable-lsn.ts';
 import { findLeastHealthyGroup, groupStatusText } from '../../status/components/groups.ts';
 import { isActiveWriter } from '../../status/components/nodes.ts';
 import { formatCount, formatList } from '../../text/format.ts';
@@ -167,6 +168,7 @@ export function statusAnnouncement(
   const group = findLeastHealthyGroup(view);
   const replica = slowestReplica(view);
   const down = downComponentNames(view);
+  const vdl = knownVdl(view);
   const waiting = view.instances.reduce((sum, i) => sum + i.waitingCommits.length, 0);
   const stalled = view.instances.flatMap((i) => (i.stalled ? [i.stalled] : []));
   return [
@@ -175,7 +177,7 @@ export function statusAnnouncement(
       ? `Workload: ${formatCount(workload.perSecond, 'transaction')} per second`
       : 'Workload off',
     ...(view.application ? [view.application.problem ?? 'The application is running'] : []),
-    `Durable up to LSN ${view.volume.vdl}`,
+    vdl === null ? 'The VDL is unknown until recovery computes it' : `Durable up to LSN ${vdl}`,
     ...(group ? [`${segmentAvailabilityText(group)}: ${groupStatusText(view, group)}`] : []),
     down.length > 0 ? `Down: ${formatList(down)}` : 'Nothing is down',
     ...(replica ? [describeReplicaLag(replica)] : []),

@@ -19,7 +19,7 @@ const LABELS: Readonly<Record<string, string>> = {
   'status.recovering': 'recovering: writes wait',
   'status.no-read-quorum': 'too few nodes to recover',
   'status.cannot-reopen': 'too few nodes to reopen',
-  'status.reconnecting': 'new writer, no clients yet',
+  'status.reconnecting': 'new writer, no workload yet',
   'status.nodes-restarting': 'restarting',
   'status.instance-starting': 'restarting',
   'status.catching-up': 'catching up from a peer',

@@ -24,10 +24,12 @@ export function describeClientReconnect(view: ClusterView): ClusterStatus | null
   const applications = clients.filter(({ kind }) => kind === 'application');
   const hasReconnected = applications.some((client) => client.endpoint === writer.id);
   if (applications.length === 0 || hasReconnected) return null;
+  const hasUserSession = clients.some(({ endpoint }) => endpoint === writer.id);
+  const cause = 'Its clients use the old address until their DNS cache expires.';
   return {
     id: 'status.reconnecting',
-    headline: `${writer.id} is the writer, but clients have not reconnected.`,
-    detail: 'They keep using the old address until their DNS cache expires.',
+    headline: `${writer.id} is the writer, but the workload has not reconnected.`,
+    detail: hasUserSession ? `${cause} Your session already uses ${writer.id}.` : cause,
     claim: { writer: writer.id, withoutClients: writer.id },
     action: null,
     blocksWrites: !isCommitting(view, writer),

@@ -1,6 +1,6 @@
 import type { RedoRecordHistory } from '../../../analysis/history/log-history.ts';
 import type { ClusterView, GroupView, SegmentView } from '../../../sim/aurora/view/view.ts';
-import { findRecoveringInstance } from '../../../status/components/nodes.ts';
+import { knownVdl } from '../../../status/components/durable-lsn.ts';
 import { layoutCluster } from '../cluster/layout/layout.ts';
 import type { ClusterLayout, NodePlace } from '../cluster/layout/types.ts';
 import { bottom, clamp, rect } from '../drawing/geometry.ts';
@@ -121,8 +121,7 @@ export function planLogLayout(
     magnifier: null,
     record: { ...place.record, w: Math.round(Math.min(columnPx * 0.56, place.record.h * 0.7, 17)) },
   }));
-  const recovery = findRecoveringInstance(view)?.recovery;
-  const lsn = recovery ? recovery.vdl : view.volume.vdl;
+  const lsn = knownVdl(view);
   return {
     ...{ view, options, groups, tracks, columns, from, to, columnPx, cluster, rows },
     ...{ widthPx: size.widthPx, heightPx: size.heightPx, left, right },

@@ -6,11 +6,12 @@ import { spellNumber } from '../../../text/format.ts';
 import { findFalseClaims } from './caption-checks.testkit.ts';
 import {
   BACK_TO_SQL,
-  type Fault,
-  type Screen,
-  type ScreenSummary,
-  SUGGESTED_ACTION,
+  type Fault,type Fault, 
+  type Screen,type Screen, 
+  type ScreenSummary,type ScreenSummary, 
+  SUGGESTED_ACTION,SUGGESTED_ACTION 
 } from './driver.testkit.ts';
+import { findPanelDisagreements } from './panel-checks.testkit.ts';
 import { findFalseVerdicts } from './verdict-checks.testkit.ts';
 
 /** The controls that lead to the first screen. */
@@ -141,6 +142,7 @@ const CHECKS: Readonly<Record<string, (screen: Screen) => Iterable<string>>> = {
     ),
   'a SELECT contradicts the verdict': (screen) =>
     isTextCurrent(screen) ? findFalseVerdicts(screen) : [],
+  'a panel contradicts the picture': (screen) => findPanelDisagreements(screen),
   *'no way home'({ kind, place, controls }) {
     if (kind !== 'first screen' && !controls.some((name) => HOME.test(name))) yield place;
   },

@@ -1,5 +1,7 @@
 import { type PropsWithChildren, useState } from 'react';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
+import { describeAnnulledLsns } from '../../../status/components/durable-lsn.ts';
+import { TermText } from '../../kit/term-text.tsx';
 import { KeyFigures } from './facts/key-figures.tsx';
 import { volumeSummaryFacts } from './facts/volume-facts.ts';
 import styles from './inspector.module.css';
@@ -11,10 +13,16 @@ export function VolumeSummary({
   children,
 }: PropsWithChildren<{ readonly view: ClusterView }>) {
   const [open, setOpen] = useState(false);
+  const annulled = describeAnnulledLsns(view);
   return (
     <div className={styles['inspector']}>
       <h2 className={styles['name']}>Cluster volume</h2>
       <KeyFigures facts={volumeSummaryFacts(view)} />
+      {annulled && (
+        <p className={styles['description']}>
+          <TermText text={annulled} />
+        </p>
+      )}
       {children}
       <details
         className={styles['more']}

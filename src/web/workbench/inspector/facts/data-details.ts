@@ -11,6 +11,7 @@ import type { ClusterView, GroupView } from '../../../../sim/aurora/view/view.ts
 import { formatNumber } from '../../../../text/format.ts';
 import { formatLsn } from '../../../kit/format.ts';
 import type { EntityDetails } from './fact.ts';
+import { consistencyPointFacts } from './volume-facts.ts';
 
 export function clientDetails(view: ClusterView, id: string): EntityDetails | null {
   const client = view.clients.find((each) => each.id === id);
@@ -47,10 +48,7 @@ export function recordDetails(view: ClusterView, lsn: number): EntityDetails {
       { label: 'Durable', term: 'VDL', value: isDurable ? 'yes' : notDurable },
       ...(holders ? [{ label: 'Segments that have it', value: holders }] : []),
     ],
-    facts: [
-      { label: 'Volume durable LSN (VDL)', term: 'VDL', value: formatLsn(view.volume.vdl) },
-      { label: 'Volume complete LSN (VCL)', term: 'VCL', value: formatLsn(view.volume.vcl) },
-    ],
+    facts: consistencyPointFacts(view),
     tables: group ? [recordTable(view, group, lsn)] : [],
   };
 }

@@ -5,6 +5,7 @@ import { isControlPlaneUp, serviceStatus } from '../../../../status/components/s
 import { formatNumber } from '../../../../text/format.ts';
 import { formatLsn } from '../../../kit/format.ts';
 import type { EntityDetails, FactTable } from './fact.ts';
+import { durableLsnFact } from './volume-facts.ts';
 
 /** Returns the details of a service: the control plane, the object store or a restored volume. */
 export function serviceDetails(view: ClusterView, id: string): EntityDetails | null {
@@ -63,7 +64,8 @@ const repairTable = ({ groups }: ClusterView): FactTable => ({
   ),
 });
 
-function objectStoreDetails({ store, volume }: ClusterView): EntityDetails | null {
+function objectStoreDetails(view: ClusterView): EntityDetails | null {
+  const { store, volume } = view;
   if (!store) return null;
   return {
     kind: 'Object store',
@@ -78,7 +80,7 @@ function objectStoreDetails({ store, volume }: ClusterView): EntityDetails | nul
       },
     ],
     facts: [
-      { label: 'Volume durable LSN (VDL)', term: 'VDL', value: formatLsn(volume.vdl) },
+      durableLsnFact(view),
       {
         label: 'Latest restorable time',
         term: 'PITR',

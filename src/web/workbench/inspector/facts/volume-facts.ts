@@ -1,6 +1,7 @@
 import { slowestReplica } from '../../../../app/selectors/cluster-text.ts';
 import { formatShortDuration } from '../../../../graphics/scene/drawing/quantity-text.ts';
 import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
+import { knownVdl } from '../../../../status/components/durable-lsn.ts';
 import { findRecoveringInstance } from '../../../../status/components/nodes.ts';
 import { formatNumber } from '../../../../text/format.ts';
 import { formatLsn } from '../../../kit/format.ts';
@@ -30,15 +31,36 @@ function waitOrLagFact(view: ClusterView): InspectorFact {
 }
 
 /**
- * Formats one of the volume's LSNs. During crash recovery, formats the recovered VDL instead, or
- * returns a dash until the segments' replies have determined that VDL.
+ * Formats one of the volume's LSNs. Without a writer, uses the points that recovery has computed,
+ * or returns a dash until the segments' replies have determined them.
  */
 function formatVolumeLsn(
   view: ClusterView,
-  lsn: (volume: ClusterView['volume']) => number,
+  lsn: (
+    points: Readonly<Record<'vcl' | 'vdl', number>> & { readonly allocated?: number },
+  ) => number,
 ): string {
+  const vdl = knownVdl(view);
+  if (vdl === null) return formatLsn(0);
   const recovery = findRecoveringInstance(view)?.recovery;
-  return formatLsn(recovery ? (recovery.vdl ?? 0) : lsn(view.volume));
+  return formatLsn(lsn(recovery ? { vcl: recovery.vcl ?? vdl, vdl } : view.volume));
+}
+
+/** Returns the VCL and the VDL under their full names. */
+export const consistencyPointFacts = (view: ClusterView): readonly InspectorFact[] => [
+  {
+    label: 'Volume complete LSN (VCL)',
+    term: 'VCL',
+    value: formatVolumeLsn(view, ({ vcl }) => vcl),
+  },
+  { ...durableLsnFact(view), label: 'Volume durable LSN (VDL)' },
+];
+
+export function describeConsistencyPoints(view: ClusterView): string {
+  if (knownVdl(view) === null)
+    return 'The VCL and the VDL are unknown until recovery computes them.';
+  const [vcl, vdl] = consistencyPointFacts(view).map(({ value }) => value);
+  return `The VCL is ${vcl} and the VDL is ${vdl}.`;
 }
 
 export const durableLsnFact = (view: ClusterView): InspectorFact => ({
@@ -54,13 +76,13 @@ export const durableLsnFact = (view: ClusterView): InspectorFact => ({
 export const latestLsnFact = (view: ClusterView): InspectorFact => ({
   label: 'Latest LSN',
   term: 'LSN',
-  value: formatVolumeLsn(view, ({ allocated, vdl }) => Math.max(allocated, vdl)),
+  value: formatVolumeLsn(view, ({ allocated = 0, vdl }) => Math.max(allocated, vdl)),
 });
 
 export const truncationFact = (range: ClusterView['volume']['ranges'][number]): InspectorFact => ({
   label: `LSNs truncated in epoch ${range.epoch}`,
   term: 'truncated',
-  value: `(${range.above}, ${range.upTo}]`,
+  value: `${range.above + 1}–${range.upTo}`,
 });
 
 /** Returns the six facts that summarize the volume. */
@@ -79,12 +101,14 @@ export function volumeSummaryFacts(view: ClusterView): readonly InspectorFact[] 
 }
 
 /** Returns the advanced facts about the volume, shown under "More". */
-export const volumeDetailFacts = ({ volume, counters }: ClusterView): readonly InspectorFact[] => [
-  { label: 'Last allocated LSN', term: 'LSN', value: formatLsn(volume.allocated) },
-  { label: 'Volume complete LSN (VCL)', term: 'VCL', value: formatLsn(volume.vcl) },
-  { label: 'Volume durable LSN (VDL)', term: 'VDL', value: formatLsn(volume.vdl) },
-  { label: 'Volume epoch', term: 'epoch', value: formatNumber(volume.epoch) },
-  { label: 'Geometry epoch', term: 'geometry epoch', value: formatNumber(volume.geometryEpoch) },
-  { label: 'Messages in flight', value: formatNumber(counters.messages) },
-  { label: 'Messages that will be lost', value: formatNumber(counters.lost) },
-];
+export function volumeDetailFacts(view: ClusterView): readonly InspectorFact[] {
+  const { volume, counters } = view;
+  return [
+    { label: 'Last allocated LSN', term: 'LSN', value: formatLsn(volume.allocated) },
+    ...consistencyPointFacts(view),
+    { label: 'Volume epoch', term: 'epoch', value: formatNumber(volume.epoch) },
+    { label: 'Geometry epoch', term: 'geometry epoch', value: formatNumber(volume.geometryEpoch) },
+    { label: 'Messages in flight', value: formatNumber(counters.messages) },
+    { label: 'Messages that will be lost', value: formatNumber(counters.lost) },
+  ];
+}

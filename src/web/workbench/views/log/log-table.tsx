@@ -2,6 +2,7 @@ import type { RedoRecordHistory } from '../../../../analysis/history/log-history
 import { describeRecordOnSegment } from '../../../../graphics/scene/log/rows.ts';
 import { formatCount } from '../../../../text/format.ts';
 import { useAppState, useClusterView } from '../../../kit/hooks/page.ts';
+import { describeConsistencyPoints } from '../../inspector/facts/volume-facts.ts';
 import { DataTable } from '../frame/data-table.tsx';
 import { ProtectionGroupSelect } from '../frame/group-select.tsx';
 import styles from '../view.module.css';
@@ -34,7 +35,7 @@ export function LogTable() {
         <ProtectionGroupSelect />
       </div>
       <DataTable
-        caption={`Latest ${formatCount(entries.length, 'redo record')} of ${scopeText}, newest first (simulated). The VCL is ${view.volume.vcl} and the VDL is ${view.volume.vdl}.`}
+        caption={`Latest ${formatCount(entries.length, 'redo record')} of ${scopeText}, newest first (simulated). ${describeConsistencyPoints(view)}`}
         headers={[
           'LSN',
           'PG',

@@ -1,0 +1,98 @@
+/** The writer crashes just after a commit, and the user's session then writes on the new writer. */
+import { expect, it } from 'vitest';
+import { RunSource } from '../../analysis/cluster-model/run-source.testkit.ts';
+import { MetricsHistory } from '../../analysis/history/metrics/metrics-history.ts';
+import { statusAnnouncement } from '../../app/feeds/announcer.ts';
+import { lateAcksPlot } from '../../graphics/scene/metrics/late-acks.ts';
+import { computeTimeRange } from '../../graphics/scene/metrics/time-range.ts';
+import { createLandingRun } from '../../scenario/landing-run.ts';
+import { ORDERS_TABLE, sqlAct } from '../../sim/aurora/script-builders.ts';
+import { FIRST_CONSOLE_SESSION } from '../../sim/database/statements/connections.ts';
+import { describeClusterStatus } from '../../status/cluster/cluster-status.ts';
+import { describeAnnulledLsns } from '../../status/components/durable-lsn.ts';
+import { durableLsnFact, volumeDetailFacts } from '../workbench/inspector/facts/volume-facts.ts';
+import { drawWorkbench } from '../workbench/stage/workbench-picture.testkit.ts';
+
+const RUN = createLandingRun();
+const { detection, workload } = RUN.scenario.config;
+const UPDATE = sqlAct(FIRST_CONSOLE_SESSION, 'cluster', {
+  kind: 'update',
+  table: ORDERS_TABLE,
+  set: [{ column: 'item', value: 'x' }],
+  where: [{ column: 'id', is: '=', value: 1_000 }],
+});
+
+const committed = () => new RunSource(RUN).until('commit-returned');
+const failedOver = () => committed().kill('W').until('volume-opened').after(2_000);
+
+function vdlTexts(run: RunSource) {
+  const source = run.source();
+  const { view } = source;
+  return {
+    picture: drawWorkbench(source).texts.find((text) => /VDL|durable up/.test(text)),
+    panel: durableLsnFact(view).value,
+    details: volumeDetailFacts(view).find(({ term }) => term === 'VDL')?.value,
+    spoken: /Durable[^.]*/.exec(
+      statusAnnouncement(view, { shownUs: 0, state: 'paused', workload }),
+    )?.[0],
+  };
+}
+
+function lateAcksOf(run: RunSource) {
+  const { view, eventsNewestFirst } = run.source();
+  const history = new MetricsHistory();
+  for (const event of [...eventsNewestFirst()].reverse()) history.read(event);
+  const range = computeTimeRange(history, { nowUs: view.timeUs, edgeUs: view.timeUs }, 'all');
+  const { panels, summary } = lateAcksPlot(history, range, view.timeUs, []);
+  return { labels: panels[0]?.annotations?.map(({ text }) => text), summary };
+}
+
+it('shows one VDL after a recovery, and explains the LSNs that it skips', () => {
+  const run = failedOver();
+  expect(vdlTexts(run)).toEqual({
+    picture: 'VDL 2003 (1004–2003 annulled)',
+    panel: '2003',
+    details: '2003',
+    spoken: 'Durable up to LSN 2003',
+  });
+  expect(describeAnnulledLsns(run.source().view)).toMatch(/up to LSN 1003.* 1004–2003\b/);
+});
+
+it('shows no current VDL between the crash and the recovery', () => {
+  expect(vdlTexts(committed().kill('W').after(1_000))).toEqual({
+    picture: 'last known VDL: 1003',
+    panel: '–',
+    details: '–',
+    spoken: undefined,
+  });
+});
+
+it('says that it is the workload that has not reconnected, while the user’s session commits', () => {
+  const run = failedOver();
+  const status = () => describeClusterStatus(run.source().view, detection);
+  expect(status()?.headline).toBe('R1 is the writer, but the workload has not reconnected.');
+  expect(status()?.detail).not.toContain('Your');
+  run.act(UPDATE).until('commit-returned');
+  expect(status()?.detail).toContain('Your session already uses R1.');
+});
+
+it('labels the crash in Metrics, and blames no storage node for it', () => {
+  const run = failedOver().act(UPDATE).until('commit-returned').after(5_000);
+  expect(lateAcksOf(run)).toEqual({
+    labels: ['writer W fails'],
+    summary: expect.stringMatching(/^Acks took up to [\d.]+ ms/),
+  });
+});
+
+it.each([
+  ['C1 was down', { op: 'crash', target: 'C1' }, { op: 'restore', target: 'C1' }],
+  [
+    'C1 was partitioned',
+    { op: 'isolate', target: 'C1', on: true },
+    { op: 'isolate', target: 'C1', on: false },
+  ],
+] as const)('labels late acks with their cause: %s', (label, fault, remedy) => {
+  const run = committed().after(5_000).act(fault).after(20_000);
+  run.act({ op: 'workload', workload: { ...workload, on: false } }, remedy).after(3_000_000);
+  expect(lateAcksOf(run.act(UPDATE).after(50_000)).labels).toEqual([label]);
+});

@@ -6,10 +6,10 @@ import { spellNumber } from '../../../text/format.ts';
 import { findFalseClaims } from './caption-checks.testkit.ts';
 import {
   BACK_TO_SQL,
-  type Fault,type Fault, 
-  type Screen,type Screen, 
-  type ScreenSummary,type ScreenSummary, 
-  SUGGESTED_ACTION,SUGGESTED_ACTION 
+  type Fault,
+  type Screen,
+  type ScreenSummary,
+  SUGGESTED_ACTION,
 } from './driver.testkit.ts';
 import { findPanelDisagreements } from './panel-checks.testkit.ts';
 import { findFalseVerdicts } from './verdict-checks.testkit.ts';

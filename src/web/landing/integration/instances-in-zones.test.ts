@@ -10,6 +10,7 @@ import type { ClusterViewport } from '../../../graphics/scene/cluster/display.ts
 import { clusterViewportIn } from '../../../graphics/scene/cluster/viewport.ts';
 import type { DisplayItem, Rect } from '../../../graphics/scene/drawing/display-list.ts';
 import {
+  center,
   contains,
   encloses,
   insetRect,

@@ -34,6 +34,7 @@ import { type AnnouncerInput, initialAnnouncerState, nextAnnouncement } from './
 import { createFilterPredicate, isEmptyFilter } from './feeds/filter-match.ts';
 import { createPausePredicate } from './feeds/pause-on.ts';
 import { SummaryFeed } from './feeds/summary-feed.ts';
+import { OwnStatementReader } from './frames/own-statement.ts';
 import { LessonPlayer } from './lessons/lesson-player.ts';
 import { createPlayer, type PlayerHandle } from './player/create-player.ts';
 import { PracticeController } from './practice/practice-controller.ts';
@@ -47,6 +48,7 @@ import { BackgroundChecker } from './selectors/background-checker.ts';
 import { TimelineDataReader } from './selectors/timeline-data-reader.ts';
 import type { CheckerVerdict } from './selectors/verdict.ts';
 import { type AppStore, createAppStore } from './store/app-store.ts';
+import { leaveStatementWhenLive } from './store/own-statement-choice.ts';
 import { createSettingsStorage, type KeyValueStorage } from './store/storage.ts';
 import { TourDraft } from './tours/tour-draft.ts';
 import { frontEndOf } from './url/fragment.ts';
@@ -84,6 +86,7 @@ export interface AppServices {
   readonly sqlRunner: SqlRunner;
   /** Opens a `sql` act in the stepper. */
   stepThrough(intervention: Intervention): Promise<void>;
+  readonly ownStatement: OwnStatementReader;
   readonly lessons: LessonPlayer;
   readonly questions: QuestionController;
   readonly practice: PracticeController;
@@ -139,6 +142,7 @@ function createWiredStore(platform: Platform, player: RunPlayer): AppStore {
   warnWhenSettingsNotSaved(store);
   holdPlaybackUnderCourse(player, store);
   dismissStaleUndo(player, store);
+  leaveStatementWhenLive(player, store);
   resetOpenedWithScenario(player, store);
   return store;
 }
@@ -207,7 +211,8 @@ export function createApp(
     if (store.getState().screen.kind === 'chapter') lessons.questions.refresh();
   });
   const verdict = (): CheckerVerdict => checker.verdict;
-  const feed: SummaryFeed = new SummaryFeed({ ...core, verdict });
+  const ownStatement = new OwnStatementReader(player);
+  const feed: SummaryFeed = new SummaryFeed({ ...core, verdict, ownStatement });
   const lessons = createLessons({ ...core, loadScreen, reducedMotion, checkerVerdict: verdict });
   const links = new LinkSync({ ...core, ...lessons, reducedMotion, address, storage });
   const sqlRunner = new SqlRunner({ ...core, parse: platform.parse ?? parseSqlLazily });
@@ -221,7 +226,7 @@ export function createApp(
       store.getState().toast(NOTHING_PENDING_MESSAGES[grain], { tone: 'problem' }),
   });
   feed.onRefresh(() => refreshSqlConsole(store, sqlRunner));
-  feed.onRefresh(() => focusStatusGroup(player, store));
+  feed.onRefresh(() => focusStatusGroup(player, store, ownStatement));
   feed.onRefresh(() => hideStaleDescription(player, store));
   feed.onRefresh(createAnnouncer({ ...core, feed, say: announce }));
   let resolveLoaded = (): void => {};
@@ -245,6 +250,7 @@ export function createApp(
     tourDraft: new TourDraft(storage),
     sqlRunner,
     stepThrough: connectStatementSteps({ ...core, ...lessons }),
+    ownStatement,
     ...lessons,
     replayThread,
     timelineFeed,

@@ -1,4 +1,4 @@
-import { isConsoleSession } from '../../sim/database/statements/connections.ts';
+import { clientOfSession, isConsoleSession } from '../../sim/database/statements/connections.ts';
 import { findInstanceView, isNodeReachable } from '../../status/components/nodes.ts';
 import { groupQuorumStatus } from '../history/group-status.ts';
 import type { RowRead } from '../history/row/row-read.ts';
@@ -31,25 +31,44 @@ function readStatus({ request: { row } }: Context, read: RowRead): ClientStatus 
   return read.reply?.refused === null ? failed(request, read.reply.lost) : waiting(request);
 }
 
+function committedStatus(
+  { stages, sinceUs }: WriteLifecycle,
+  request: readonly string[],
+): ClientStatus | null {
+  const answered = stages[4];
+  if (!answered) return null;
+  const latency = `${((answered.timeUs - sinceUs) / 1_000).toFixed(2)} ms`;
+  return { state: 'committed', request, wordings: [`committed in ${latency}`, 'committed'] };
+}
+
+/** The user's own write keeps its result, whatever the workload's clients do afterward. */
+function keptStatus(
+  { view, group, request: { row } }: Context,
+  write: WriteLifecycle,
+  isConnected: boolean,
+): ClientStatus {
+  const request = requestLines(write.statement, row);
+  if (write.reply?.problem) return failed(request, write.reply.lost);
+  const committed = committedStatus(write, request);
+  // A check mark would claim that the cluster still commits.
+  if (committed) return isConnected && group.writesOk ? committed : { ...committed, state: 'idle' };
+  const client = view.clients.find(({ id }) => id === clientOfSession(write.session));
+  if (!client || client.waitingSinceUs === null) return { ...IDLE, request };
+  return waiting(request, group.writesOk ? 'waiting' : 'no quorum');
+}
+
 function writeStatus(
   { view, isFollowingWrite, request: { row } }: Context,
   write: WriteLifecycle,
 ): ClientStatus {
-  const { stages, sinceUs, reply, statement } = write;
+  const { reply, statement } = write;
   const request = requestLines(statement, row);
   if (isFollowingWrite && reply?.problem) return failed(request, reply.lost);
   // The picture keeps the old writer's last write, but the client has moved on.
   if (!isFollowingWrite && write.isAccepted && write.recovery)
     return hasWaitingClient(view) ? waiting() : IDLE;
-  const answered = stages[4];
-  if (answered) {
-    const latency = `${((answered.timeUs - sinceUs) / 1_000).toFixed(2)} ms`;
-    return {
-      state: 'committed',
-      request: row ? request : [],
-      wordings: [`committed in ${latency}`, 'committed'],
-    };
-  }
+  const committed = committedStatus(write, row ? request : []);
+  if (committed) return committed;
   // A write that ended in an error never reaches its last stage.
   const isOver = reply !== null || (!view.application && !hasWaitingClient(view));
   return isOver ? IDLE : waiting(request);
@@ -68,11 +87,14 @@ function workStatus(context: Context): ClientStatus {
   return lacksQuorum ? { ...status, wordings: ['waiting, no quorum', 'waiting'] } : status;
 }
 
+const pageReadStatus = ({ page }: Context): ClientStatus =>
+  page && page.stages.length < 4 ? waiting(['SELECT']) : IDLE;
+
 function clientStatus(context: Context, isConnected: boolean): ClientStatus {
-  const { view, page, options, isFollowingWrite, request } = context;
+  const { view, write, options, isFollowingWrite, request } = context;
   if (request.read) return readStatus(context, request.read);
-  if (options.follows === 'read')
-    return page && page.stages.length < 4 ? waiting(['SELECT']) : IDLE;
+  if (options.keeps && write) return keptStatus(context, write, isConnected);
+  if (options.follows === 'read') return pageReadStatus(context);
   if (view.application?.problem && !isFollowingWrite) return waiting();
   const own = workStatus(context);
   if (isConnected) return own;
@@ -90,6 +112,7 @@ function withoutAside({ options: { subject } }: Context, status: ClientStatus): 
 }
 
 function clientName({ request: { row, read }, write, options }: Context): ClientModel['name'] {
+  if (options.keeps) return 'You';
   const session = (read ?? write)?.session;
   if (options.follows && session !== undefined && isConsoleSession(session)) return 'You';
   // A row without a request is that of the user's upcoming statement.

@@ -16,6 +16,8 @@ export interface Context extends ClusterSource {
   readonly writer: InstanceView | undefined;
   readonly request: FollowedRequest;
   readonly isFollowingWrite: boolean;
+  /** Differs from `write` while the options keep an earlier request. */
+  readonly latestWrite: ClusterSource['write'];
   /** True while the picture is about a crash recovery, which may have ended. */
   readonly isRecovery: boolean;
   readonly lsnsPerColumn: number;
@@ -46,8 +48,13 @@ const hiddenMarks = ({ hide = [] }: ClusterOptions) =>
 const recoveryDetails = ({ hide }: ClusterOptions): readonly ClusterDetail[] =>
   hide?.includes('recovery details') ? [] : RECOVERY_DETAILS;
 
+/** Another row's page read would be drawn with the kept row's value. */
+const shownPageRead = ({ page }: ClusterSource, { keeps }: ClusterOptions) =>
+  keeps && keeps.row?.page !== page?.page ? null : page;
+
 export function createContext(source: ClusterSource, options: ClusterOptions): Context {
-  const { view, write } = source;
+  const { view } = source;
+  const { write } = options.keeps ?? source;
   const recovering = findRecoveringInstance(view);
   const isFollowingWrite = options.follows === 'write' && write !== null;
   const hasRecovered = isFollowingWrite && write.isAccepted && write.recovery !== null;
@@ -67,7 +74,8 @@ export function createContext(source: ClusterSource, options: ClusterOptions): C
     view,
     group: source.group,
     write,
-    page: source.page,
+    latestWrite: source.write,
+    page: shownPageRead(source, options),
     eventsNewestFirst: () => source.eventsNewestFirst(),
     inspect: (read) => source.inspect(read),
     options,

@@ -91,7 +91,7 @@ function followedTally({ group, write }: Context): Tally | null {
 }
 
 /** The meter follows the last record sent, so it lags until a new write leaves the writer. */
-function hasUnsentWrite({ write, group: { meter }, lsnsPerColumn }: Context): boolean {
+function hasUnsentWrite({ latestWrite: write, group: { meter }, lsnsPerColumn }: Context): boolean {
   if (write?.stages.length !== 1 || write.reply || write.isInterrupted || lsnsPerColumn > 1)
     return false;
   return !meter || (meter.durable && meter.lsn < (write.records[0] ?? Infinity));
@@ -148,7 +148,10 @@ function chooseTally(context: Context): Tally {
 }
 
 /** The order of the acks is known only for the source's write. */
-function ackOrderOf({ write, group, lsnsPerColumn }: Context, { lsn, quorum, counts }: Tally) {
+function ackOrderOf(
+  { latestWrite: write, group, lsnsPerColumn }: Context,
+  { lsn, quorum, counts }: Tally,
+) {
   const progress = write?.groups.find(({ id, lastLsn }) => id === group.id && lastLsn === lsn);
   if (!progress || lsnsPerColumn > 1 || !('k' in quorum)) return {};
   const ackOrder = (progress.quorumAcks ?? progress.acked).flatMap(
@@ -159,7 +162,7 @@ function ackOrderOf({ write, group, lsnsPerColumn }: Context, { lsn, quorum, cou
 }
 
 export function deriveCount(context: Context): QuorumCount | null {
-  const { view, group, writer, write, hides, options, lsnsPerColumn } = context;
+  const { view, group, writer, latestWrite, hides, options, lsnsPerColumn } = context;
   const isRunning = writer && !isDownOrDestroyed(writer) && writer.state !== 'restarting';
   if (!isRunning || hides('count') || options.follows === 'read') return null;
   const tally = chooseTally(context);
@@ -171,7 +174,7 @@ export function deriveCount(context: Context): QuorumCount | null {
     sets: countSets(context, tally),
     ...ackOrderOf(context, tally),
     operator: 'or' in tally.quorum ? 'or' : 'and',
-    reachedUs: (isReached ? write?.stages[3]?.timeUs : null) ?? null,
+    reachedUs: (isReached ? latestWrite?.stages[3]?.timeUs : null) ?? null,
     group: view.groups.length > 1 ? group.id : null,
   };
 }

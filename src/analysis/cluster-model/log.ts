@@ -58,8 +58,8 @@ function rangeColumns({ view, firstLsn }: Context, step: number): readonly Colum
 }
 
 /** A followed write stays in view, also while its row is read back. */
-const writeInView = ({ write, isFollowingWrite, request }: Context) =>
-  isFollowingWrite || (request.read && request.change) ? write : null;
+const writeInView = ({ write, isFollowingWrite, request, options }: Context) =>
+  isFollowingWrite || (request.read && request.change && !options.keeps) ? write : null;
 
 /**
  * The records before an old write have left the recent events, and would seem to have been deleted.

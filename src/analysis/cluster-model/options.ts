@@ -6,7 +6,9 @@ import type { Statement } from '../../sim/database/statements/statement.ts';
 import type { Subject } from '../../text/subject.ts';
 import type { CatchUp } from '../history/healing-history.ts';
 import type { PageReadLifecycle } from '../history/page-read-lifecycle.ts';
+import type { RowChange } from '../history/row/row-change.ts';
 import type { RowRead } from '../history/row/row-read.ts';
+import type { RowAddress } from '../history/row/row-value.ts';
 import type { WriteLifecycle } from '../history/write-lifecycle.ts';
 import type { ClusterModel, DatabasePage, LogMarker, Note, RowSelection } from './model.ts';
 
@@ -23,6 +25,15 @@ export interface ClusterSource {
   eventsNewestFirst(): Iterable<AuroraEvent>;
   /** Calls `read` with the simulation's state. The view leaves out pages' contents. */
   inspect<T>(read: (world: World) => T): T;
+}
+
+export interface KeptRequest {
+  /** Null for a scan, and for a write that has changed no row. */
+  readonly row: RowAddress | null;
+  /** The request itself or, for a SELECT, the user's earlier write of the same row. */
+  readonly write: WriteLifecycle | null;
+  readonly change: RowChange | null;
+  readonly select: RowRead | null;
 }
 
 /** The storage node or instance that is drawn opened. */
@@ -120,6 +131,11 @@ export interface ClusterOptions {
    * requests' messages are hidden. `recovery` keeps the latest recovery's result after it has ended.
    */
   readonly follows?: 'write' | 'read' | 'recovery' | null;
+  /**
+   * Keeps an earlier request and its row in view, even under load. Unlike with `follows`, the count,
+   * the logs and the messages go on with the workload.
+   */
+  readonly keeps?: KeptRequest | null;
   /** While there is no request to follow, the picture shows the row of this statement. */
   readonly upcoming?: Statement | undefined;
   readonly show?: readonly ClusterDetail[];

@@ -70,17 +70,24 @@ export const showsValues = ({ inspect }: ClusterSource, { hide = [] }: ClusterOp
 const upcomingRequest = (source: ClusterSource, { upcoming }: ClusterOptions): FollowedRequest =>
   upcoming ? { ...NO_REQUEST, row: locate(source, upcoming) } : NO_REQUEST;
 
-export function followedRequest(source: ClusterSource, options: ClusterOptions): FollowedRequest {
+function latestRequest(source: ClusterSource, options: ClusterOptions): FollowedRequest {
   const { write, select } = source;
   const { follows, lsnsPerColumn = 1 } = options;
   // Under load, single requests pass too quickly to read.
-  if (!showsValues(source, options) || (!follows && lsnsPerColumn > 1)) return NO_REQUEST;
+  if (!follows && lsnsPerColumn > 1) return NO_REQUEST;
   const change = write && rowChangeOf(write);
   if (select) return { row: change ?? locate(source, select.statement), change, read: select };
   const read = follows ? follows === 'read' && readOfPage(source) : readAfterWrite(source);
   if (read) return { row: locate(source, read.statement), change: null, read };
   if (!write || follows === 'read') return upcomingRequest(source, options);
   return { row: change ?? locate(source, write.statement), change, read: null };
+}
+
+export function followedRequest(source: ClusterSource, options: ClusterOptions): FollowedRequest {
+  const { keeps } = options;
+  if (!showsValues(source, options)) return NO_REQUEST;
+  if (!keeps) return latestRequest(source, options);
+  return { row: keeps.row, change: keeps.change, read: keeps.select };
 }
 
 export const followedRow = (source: ClusterSource, options: ClusterOptions): RowAddress | null =>

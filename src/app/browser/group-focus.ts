@@ -1,7 +1,9 @@
 import { troubledGroupId } from '../../status/cluster/status-group.ts';
 import { lastWrittenGroupId } from '../../status/components/groups.ts';
+import { groupOfOwn, type OwnStatementReader } from '../frames/own-statement.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import type { AppStore } from '../store/app-store.ts';
+import { followsOwnStatement } from '../store/own-statement-choice.ts';
 
 /**
  * Above this playback rate (simulated microseconds per second), writes occur too quickly for the UI
@@ -11,14 +13,19 @@ export const MAX_FOLLOW_RATE_US = 5_000;
 
 /**
  * Focuses the protection group that the status is about: the one in trouble, or else the one with
- * the latest write. While the user follows a transaction, the latest write takes priority.
+ * the user's own row or the latest write. While the user follows a transaction, the latest write takes priority.
  */
-export function focusStatusGroup(player: RunPlayer, store: AppStore): void {
+export function focusStatusGroup(
+  player: RunPlayer,
+  store: AppStore,
+  own: OwnStatementReader,
+): void {
   const { followedTxn, focusGroup, autoFocusGroup } = store.getState();
   const view = player.view();
   const isTooFast = player.state() === 'playing' && player.rateUs() > MAX_FOLLOW_RATE_US;
   const written = isTooFast ? null : lastWrittenGroupId(view);
-  const group = (followedTxn === null ? troubledGroupId(view) : null) ?? written;
+  const ofOwn = followsOwnStatement(store.getState()) ? groupOfOwn(view, own.current()) : null;
+  const group = (followedTxn === null ? troubledGroupId(view) : null) ?? ofOwn ?? written;
   if (group !== null) autoFocusGroup(group);
   // The previous run may have had more groups than this one.
   else if (focusGroup !== 'all' && focusGroup >= view.groups.length) autoFocusGroup(0);

@@ -9,13 +9,16 @@
  */
 
 import type { NarrationLine } from '../../sim/aurora/narration/narration-line.ts';
+import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import { Emitter } from '../../sim/engine/emitter.ts';
 import type { FrameScheduler } from '../clock/frame-scheduler.ts';
+import { groupOfOwn, type OwnStatementReader } from '../frames/own-statement.ts';
 import { describeEngineFault } from '../player/engine-fault-text.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { currentWorkload } from '../run/workload.ts';
 import type { CheckerVerdict } from '../selectors/verdict.ts';
 import type { AppState, AppStore, EngineFault, PlayerSummary } from '../store/app-store.ts';
+import { followsOwnStatement } from '../store/own-statement-choice.ts';
 import { createStatusSelector } from './current-status.ts';
 import { EventNarrator, type NarrateEvent, type NarrationWindow } from './event-narrator.ts';
 import { createFilterPredicate } from './filter-match.ts';
@@ -44,6 +47,7 @@ export interface SummaryFeedDeps {
   readonly player: RunPlayer;
   readonly store: AppStore;
   readonly frames: FrameScheduler;
+  readonly ownStatement: OwnStatementReader;
   verdict(): CheckerVerdict;
 }
 
@@ -83,6 +87,7 @@ export class SummaryFeed {
         now.selection === before.selection &&
         pinnedGroupOf(now) === pinnedGroupOf(before) &&
         now.isSimpleView === before.isSimpleView &&
+        now.leftStatement === before.leftStatement &&
         now.followedTxn === before.followedTxn;
       if (same) return;
       this.#matchesFilter = this.#createFilter();
@@ -152,6 +157,14 @@ export class SummaryFeed {
     return on && (perSecond * player.rateUs()) / 1e6 >= LOAD_PER_SECOND ? LOADED_PERIOD_MS : 0;
   }
 
+  /** The status must describe the protection group that the picture shows. */
+  #chosenGroup(): GroupId | null {
+    const { player, store, ownStatement } = this.#deps;
+    const state = store.getState();
+    const own = followsOwnStatement(state) ? ownStatement.current() : null;
+    return pinnedGroupOf(state) ?? groupOfOwn(player.view(), own);
+  }
+
   #buildSummary(): PlayerSummary {
     const { player, store, verdict } = this.#deps;
     const { scenario, seed, interventions } = player.run();
@@ -173,7 +186,7 @@ export class SummaryFeed {
       seed,
       interventions,
       branches: player.branches(),
-      status: this.#selectStatus(store.getState().selection, pinnedGroupOf(store.getState())),
+      status: this.#selectStatus(store.getState().selection, this.#chosenGroup()),
       fault: engineFaultOf(player),
       ...captions,
       // These are getters so that events are narrated only when a component reads the rows.

@@ -13,12 +13,15 @@ import type { RunPlayer } from '../run/run-player.ts';
 import { LifecycleTracker } from '../selectors/lifecycle-tracker.ts';
 import { findSegment } from '../selectors/segments.ts';
 import { soleReadPath, transactionPath } from './followed-path.ts';
+import { groupOfOwn, type OwnStatement, OwnStatementReader } from './own-statement.ts';
 import { chooseRings, type Ringed } from './rings.ts';
 
 /** What the user has chosen to see. A null `focusGroup` follows the status. */
 export interface ClusterChoices extends Ringed {
   readonly focusGroup: number | 'all' | null;
   readonly followedTxn: TxnId | null;
+  /** False to follow the workload even if the user has run a statement. */
+  readonly followsOwn: boolean;
   readonly opened: Opened | null;
   readonly labels: LabelDensity;
 }
@@ -29,6 +32,7 @@ export const NO_CHOICES: ClusterChoices = {
   awaited: null,
   focusGroup: null,
   followedTxn: null,
+  followsOwn: false,
   opened: null,
   labels: 'usual',
 };
@@ -63,6 +67,7 @@ const MESSAGE_LABELS = { few: 'few', usual: 'contents' } as const;
 export class FrameReader {
   readonly #player: RunPlayer;
   readonly #tracker: LifecycleTracker;
+  readonly #own: OwnStatementReader;
   readonly #logScale = createLogScale();
   #last: {
     readonly inputs: readonly unknown[];
@@ -70,8 +75,9 @@ export class FrameReader {
     readonly content: FrameContent;
   } | null = null;
 
-  constructor(player: RunPlayer) {
+  constructor(player: RunPlayer, own = new OwnStatementReader(player)) {
     this.#player = player;
+    this.#own = own;
     this.#tracker = new LifecycleTracker(player);
   }
 
@@ -91,8 +97,13 @@ export class FrameReader {
     return content;
   }
 
-  #source(view: ClusterView, { focusGroup }: ClusterChoices): ClusterSource {
-    const group = focusedGroup(view, focusGroup ?? statusGroupId(view)) ?? view.groups[0];
+  #source(
+    view: ClusterView,
+    { focusGroup }: ClusterChoices,
+    own: OwnStatement | null,
+  ): ClusterSource {
+    const focus = focusGroup ?? groupOfOwn(view, own) ?? statusGroupId(view);
+    const group = focusedGroup(view, focus) ?? view.groups[0];
     if (!group) throw new Error('The volume has no protection group.');
     return {
       view,
@@ -110,8 +121,9 @@ export class FrameReader {
     lsnsPerColumn: number,
   ): FrameContent {
     const { selection, followedTxn, opened, labels } = choices;
-    const source = this.#source(view, choices);
-    const readPath = () => (rateUs <= FOLLOW_READ_MAX_RATE_US ? soleReadPath(view) : null);
+    const own = choices.followsOwn ? this.#own.current() : null;
+    const source = this.#source(view, choices, own);
+    const readPath = () => (rateUs <= FOLLOW_READ_MAX_RATE_US && !own ? soleReadPath(view) : null);
     const path = followedTxn === null ? readPath() : transactionPath(source, followedTxn);
     const isLatestFollowed = followedTxn !== null && source.write?.txn === followedTxn;
     const model = deriveWorkbenchModel(source, {
@@ -119,6 +131,7 @@ export class FrameReader {
       lsnsPerColumn,
       countsLatest: rateUs <= MAX_FOLLOW_RATE_US,
       follows: isLatestFollowed ? 'write' : null,
+      keeps: own,
       subject: path ?? undefined,
       pinned: selection && (findSegment(view, selection.id)?.host ?? selection.id),
     });

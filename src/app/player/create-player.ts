@@ -65,7 +65,9 @@ const eventClassifier: PlayerDeps['eventClassifier'] = {
 };
 
 const isLandmark = (event: AuroraEvent): boolean =>
-  changesClusterStatus(event) || changesPageOwnership(event);
+  event.envelope.type === 'INTERVENTION' ||
+  changesClusterStatus(event) ||
+  changesPageOwnership(event);
 
 const openAuroraTimeline: TimelineFactory = (run) => {
   const timeline = createTimeline(run, isLandmark);

@@ -1,4 +1,4 @@
-import { positionOf, type WithSteps } from '../../analysis/history/step.ts';
+import { positionOf } from '../../analysis/history/step.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import { comparePositions, type Position } from '../../sim/engine/time.ts';
@@ -8,6 +8,8 @@ import type { RequestKind } from './request-kinds.ts';
 
 /** A wait for a new instance is longer than this, and an ordinary failover is shorter. */
 const LONG_WAIT_EVENTS = 20_000;
+
+type FollowedKind<Request> = Pick<RequestKind<Request>, 'start' | 'follow' | 'isFinished'>;
 
 interface Version<Request> {
   readonly count: number;
@@ -19,9 +21,9 @@ interface Version<Request> {
  * Records every state of the request that starts at one event. A failover spans up to 100,000
  * events, so they are read once and not again for each step back.
  */
-export class RequestHistory<Request extends WithSteps> {
+export class RequestHistory<Request> {
   readonly #player: RunPlayer;
-  readonly #kind: RequestKind<Request>;
+  readonly #kind: FollowedKind<Request>;
   readonly #startCount: number;
   #run: Run;
   #versions: Version<Request>[] = [];
@@ -29,7 +31,7 @@ export class RequestHistory<Request extends WithSteps> {
   /** True if later events cannot matter: the request has ended, or never started. */
   #isClosed = false;
 
-  constructor(player: RunPlayer, kind: RequestKind<Request>, startCount: number) {
+  constructor(player: RunPlayer, kind: FollowedKind<Request>, startCount: number) {
     this.#player = player;
     this.#kind = kind;
     this.#startCount = startCount;

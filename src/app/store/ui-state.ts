@@ -2,6 +2,7 @@ import type { Opened } from '../../analysis/cluster-model/options.ts';
 import type { EntityRef } from '../../graphics/scene/drawing/picture.ts';
 import { deepEqual } from '../../scenario/json-values.ts';
 import type { Scenario } from '../../scenario/run.ts';
+import type { Act } from '../../sim/aurora/intervention.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import type { TxnId } from '../../sim/database/ids.ts';
 import type { SliceCreator } from './slice.ts';
@@ -101,6 +102,8 @@ export interface UiSlice {
    */
   readonly focusPinned: boolean;
   readonly followedTxn: TxnId | null;
+  /** The user's last statement at the time of their return to the workload. */
+  readonly leftStatement: Act | null;
   readonly fleet: FleetViewSettings;
   /** Another screen or view resets it. */
   readonly viewZoom: ViewZoom;
@@ -155,6 +158,7 @@ export interface UiSlice {
   /** Moves the focus to a protection group, unless the user has pinned it. */
   autoFocusGroup(group: GroupId): void;
   followTxn(txn: TxnId | null): void;
+  leaveStatement(act: Act | null): void;
   setFleet(change: Partial<FleetViewSettings>): void;
   setViewZoom(change: Partial<ViewZoom>): void;
   setLabQuery(query: string): void;
@@ -193,6 +197,7 @@ export const uiSlice: SliceCreator<UiSlice> = (set, get) => ({
   focusGroup: 0,
   focusPinned: false,
   followedTxn: null,
+  leftStatement: null,
   fleet: DEFAULT_FLEET_VIEW_SETTINGS,
   viewZoom: DEFAULT_VIEW_ZOOM,
   labQuery: '',
@@ -232,6 +237,9 @@ export const uiSlice: SliceCreator<UiSlice> = (set, get) => ({
     if (!get().focusPinned && get().focusGroup !== focusGroup) set({ focusGroup });
   },
   followTxn: (followedTxn) => set({ followedTxn }),
+  leaveStatement: (leftStatement) => {
+    if (leftStatement !== get().leftStatement) set({ leftStatement });
+  },
   setFleet: (change) => set({ fleet: { ...get().fleet, ...change } }),
   setViewZoom: (change) => {
     const viewZoom = { ...get().viewZoom, ...change };

@@ -5,6 +5,7 @@ import type { RunPlayer } from '../run/run-player.ts';
 import type { AppState, AppStore } from '../store/app-store.ts';
 import { isLessonScreen, type Screen } from '../store/navigation/screen.ts';
 import { formatOpened, parseOpened } from '../store/opened-text.ts';
+import { hasLeftStatement, lastTypedAct } from '../store/own-statement-choice.ts';
 import { formatSelection, parseSelection } from '../store/selection-text.ts';
 import { activePanel } from '../store/settings.ts';
 import { PANEL_NAMES } from '../store/storage.ts';
@@ -50,6 +51,7 @@ function workbenchUi(state: AppState): LinkUiSettings {
     ...(panel !== implied && { panel: panel ?? 'none' }),
     ...(asTable && { table: true }),
     ...(followedTxn !== null && { txn: followedTxn }),
+    ...(hasLeftStatement(state) && { workload: true }),
   };
 }
 
@@ -90,7 +92,7 @@ export function applyLinkUi(
 }
 
 function applyWorkbenchUi({ screen, run, ui }: RunRoute, state: AppState): void {
-  const { sel, lab, panel, table, txn } = ui;
+  const { sel, lab, panel, table, txn, workload } = ui;
   const named = panel ? (PANEL_NAMES.find((name) => name === panel) ?? 'inspect') : undefined;
   state.showPanel(panel === 'none' ? null : (named ?? impliedPanel(Boolean(sel))));
   // A Lab link with no settings and no faults means the `rules` experiment with its defaults. Name
@@ -102,4 +104,5 @@ function applyWorkbenchUi({ screen, run, ui }: RunRoute, state: AppState): void 
   const isWorkbench = !isLessonScreen(screen);
   state.setAsTable(isWorkbench && table === true);
   state.followTxn(isWorkbench && isIndexBelow(txn, Number.MAX_SAFE_INTEGER) ? txn : null);
+  state.leaveStatement(workload === true ? lastTypedAct(run.interventions) : null);
 }

@@ -28,6 +28,26 @@ function namedColumn(statement: RowStatement, { columns }: Table): unknown {
   return statement.columns === 'count' ? null : statement.columns.at(-1);
 }
 
+function tableOf(getPage: ReturnType<typeof latestPages>, statement: Statement): Table | null {
+  const catalog = getPage(CATALOG_PAGE)?.body;
+  if (catalog?.kind !== 'catalogue' || !isRowStatement(statement)) return null;
+  const table = findTable(catalog, statement.table, null);
+  return table.ok ? table.value : null;
+}
+
+/** Returns the page that now holds a key of the statement's table. */
+export function findRowPage(
+  world: World,
+  view: ClusterView,
+  statement: Statement,
+  key: RowAddress['key'],
+): RowAddress['page'] | null {
+  const getPage = latestPages(view, world);
+  const table = tableOf(getPage, statement);
+  const path = table && descendToLeaf(getPage, table.root, key);
+  return path?.kind === 'path' ? path.leaf.no : null;
+}
+
 /** Returns null unless the statement starts at a numeric primary key, and names a plain column. */
 export function locateRow(
   world: World,
@@ -35,14 +55,12 @@ export function locateRow(
   statement: Statement,
 ): RowAddress | null {
   const getPage = latestPages(view, world);
-  const catalog = getPage(CATALOG_PAGE)?.body;
-  if (catalog?.kind !== 'catalogue' || !isRowStatement(statement)) return null;
-  const table = findTable(catalog, statement.table, null);
-  if (!table.ok) return null;
-  const [key, name] = [namedKey(statement, table.value), namedColumn(statement, table.value)];
+  const table = tableOf(getPage, statement);
+  if (!table || !isRowStatement(statement)) return null;
+  const [key, name] = [namedKey(statement, table), namedColumn(statement, table)];
   if (typeof key !== 'number' || typeof name !== 'string') return null;
-  const column = findColumnIndex(table.value, name);
-  const path = descendToLeaf(getPage, table.value.root, key);
+  const column = findColumnIndex(table, name);
+  const path = descendToLeaf(getPage, table.root, key);
   return column.ok && path.kind === 'path'
     ? { page: path.leaf.no, key, column: column.value }
     : null;

@@ -9,7 +9,14 @@ import type { Lsn } from '../drawing/view-types.ts';
 import { buildLogColumns, type LogColumn } from './columns.ts';
 import { buildLogTracks, type LogTrack, segmentsCompleteTo } from './tracks.ts';
 
+/** The redo records of the user's own write. */
+export interface MarkedWrite {
+  readonly label: string;
+  readonly lsns: readonly number[];
+}
+
 export interface LogDisplayOptions {
+  readonly marked?: MarkedWrite | null;
   readonly group: number | 'all';
   /** The LSNs of the selected record and the hovered record, or null if there is none. */
   readonly selected: number | null;

@@ -22,6 +22,7 @@ import { drawLogTrack, restartAction } from './draw-track.ts';
 import { annulledRanges, buildLogAxis } from './log-axis.ts';
 import { type LogDisplayOptions, type LogLayout, planLogLayout } from './log-layout.ts';
 import { describeDurableLsn, describeRecord } from './log-text.ts';
+import { drawMarkedWrite } from './marked-write.ts';
 import { buildRecordMarks } from './record-marks.ts';
 
 export interface LogPicture extends Picture {
@@ -54,6 +55,7 @@ export function renderLogPicture(
   drawAxis(actors, log, axis, cluster);
   const still = { theme: viewport.theme, shownUs: view.timeUs, rateUs: 1, reducedMotion: true };
   drawMarkers(actors, log, axis, cluster, still, []);
+  drawMarkedWrite(actors, layout);
   drawCursor(actors, layout);
   drawEmptyState(actors, layout);
   const hitTargets = [...recordTargets(layout), ...trackTargets(layout)];

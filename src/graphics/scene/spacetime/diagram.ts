@@ -20,6 +20,7 @@ import { drawExpandedPill, hitTestPills } from './expanded-pill.ts';
 import { drawLaneBackground, drawLaneNames, drawTimeAxis } from './frame.ts';
 import { hitTestDiagram, laneHitTargets } from './hit-test.ts';
 import { drawMarkLabels } from './labels.ts';
+import { drawMarkedStatement } from './marked-statement.ts';
 import { drawMessageLines } from './message-lines.ts';
 import { planSpacetimeLayout } from './spacetime-layout.ts';
 import type {
@@ -64,6 +65,7 @@ export function renderSpacetimeDiagram(
     pills.map(({ box }) => box),
   );
   drawTimeAxis(actors, layout);
+  drawMarkedStatement(actors, layout);
   drawExpandedPill(actors, layout, pills);
   drawLaneCursor(actors, layout);
   const { lanes, cone } = layout;

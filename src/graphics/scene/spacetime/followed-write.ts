@@ -11,12 +11,12 @@ import type {
 
 /**
  * Chooses the commit to highlight. If a visible mark is selected, returns the commit that matches
- * the selection, or null if none does. Otherwise returns the newest commit that is visible from its
- * start until it is durable, or failing that, the newest partly visible commit.
+ * the selection, or null if none does. Otherwise returns the first of these that is in view:
+ * the user's own commit, the newest that is visible from its start until it is durable, and the newest.
  */
 export function chooseCommitToFollow(
   commits: readonly CommitLifecycle[],
-  { group, selected, cursor }: SpacetimeDisplayOptions,
+  { group, selected, cursor, marked }: SpacetimeDisplayOptions,
   selectedMark: ActorLocalEvent | SentMessage | null,
   { fromUs, toUs }: { readonly fromUs: Micros; readonly toUs: Micros },
 ): CommitLifecycle | null {
@@ -28,7 +28,9 @@ export function chooseCommitToFollow(
   );
   const isFullyVisible = ({ closedUs, durableUs }: CommitLifecycle): boolean =>
     closedUs >= fromUs && durableUs !== null && durableUs <= toUs;
-  if (selectedMark === null) return visible.findLast(isFullyVisible) ?? visible.at(-1) ?? null;
+  const own = visible.find(({ txn }) => txn === marked?.txn);
+  if (selectedMark === null)
+    return own ?? visible.findLast(isFullyVisible) ?? visible.at(-1) ?? null;
   const cursorLsn =
     cursor && 'action' in selectedMark && selectedMark.action === 'return'
       ? selectedMark.lsn

@@ -23,7 +23,16 @@ export type SpacetimeHistory = Pick<
   | 'causalConeOf'
 >;
 
+/** The user's own statement. While its write is in view, that is the followed write. */
+export interface MarkedStatement {
+  readonly label: string;
+  readonly client: string;
+  readonly sentUs: Micros;
+  readonly txn: CommitLifecycle['txn'] | null;
+}
+
 export interface SpacetimeDisplayOptions {
+  readonly marked?: MarkedStatement | null;
   readonly labels: LabelDensity;
   readonly group: number | 'all';
   /** The entity hovered elsewhere on the page, or else the selected entity. */

@@ -1,4 +1,5 @@
 import type { AppServices } from '../../../app/app.ts';
+import { followsOwnStatement } from '../../../app/store/own-statement-choice.ts';
 import type { ScreenRoute } from '../../../app/url/current-route.ts';
 import { isFirstScreen } from '../outputs/coverage.ts';
 import type { OffscreenPlayer } from './offscreen-player.ts';
@@ -20,6 +21,7 @@ export function currentViewOptions({
     displayOptions: {
       selection,
       followedTxn,
+      followsOwn: followsOwnStatement(store.getState()),
       opened,
       labels,
       focusGroup: focusPinned ? focusGroup : null,

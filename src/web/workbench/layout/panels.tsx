@@ -1,6 +1,7 @@
 import type { ComponentType } from 'react';
 import type { PanelName } from '../../../app/store/storage.ts';
-import { usePage } from '../../kit/hooks/page.ts';
+import { isClusterDiagramVisible } from '../../../app/store/ui-state.ts';
+import { useAppState, usePage } from '../../kit/hooks/page.ts';
 import { lazyComponent } from '../../kit/lazy-component.tsx';
 import { RegionErrorBoundary } from '../../kit/region-boundary.tsx';
 import { TabList, tabPanelProps } from '../../kit/tabs.tsx';
@@ -11,7 +12,11 @@ import { ProtectionGroupSelect } from '../views/frame/group-select.tsx';
 import styles from './panels.module.css';
 import { PanelSplitter } from './splitter.tsx';
 
-const InspectPanel = () => <Inspector volumeControls={<ProtectionGroupSelect />} />;
+/** The cluster diagram has the choice of a protection group below it. */
+function InspectPanel() {
+  const hasOwnChoice = useAppState(isClusterDiagramVisible);
+  return <Inspector volumeControls={hasOwnChoice ? null : <ProtectionGroupSelect />} />;
+}
 const EventsPanel = lazyComponent(async () => (await import('../events/events.tsx')).EventsPanel);
 const SqlConsole = lazyComponent(
   async () => (await import('../sql-console/sql-console.tsx')).SqlConsole,

@@ -6,6 +6,7 @@
 import type { AppServices } from '../../../app/app.ts';
 import type { ClusterChoices, FrameReader } from '../../../app/frames/frame-reader.ts';
 import type { AppState } from '../../../app/store/app-store.ts';
+import { followsOwnStatement } from '../../../app/store/own-statement-choice.ts';
 import type { PictureHost } from '../../../graphics/host/picture-host.ts';
 import {
   type ClusterPicture,
@@ -37,7 +38,8 @@ const RENAME_INTERVAL_MS = 1_000;
 function choicesOf(state: AppState): ClusterChoices & Pick<AppState, 'killMode'> {
   const { selection, hover, focusGroup, followedTxn, opened = null, killMode } = state;
   const [{ labels }, { awaited }] = [state.settings, state.summary.status];
-  return { selection, hover, focusGroup, followedTxn, opened, labels, awaited, killMode };
+  const followed = { followedTxn, followsOwn: followsOwnStatement(state) };
+  return { selection, hover, focusGroup, ...followed, opened, labels, awaited, killMode };
 }
 
 /** The reader returns the same list for as long as it is current, so that the host leaves its buttons alone. */

@@ -8,6 +8,7 @@ import {
 } from 'react';
 import { performActWithToast } from '../../../app/commands/acts.ts';
 import { FrameReader } from '../../../app/frames/frame-reader.ts';
+import { findSegment } from '../../../app/selectors/segments.ts';
 import type { ClusterTarget } from '../../../graphics/scene/cluster/display.ts';
 import { type PageServices, useAppState, usePage, useRunSummary } from '../../kit/hooks/page.ts';
 import { useMediaQuery } from '../../kit/hooks/use-media.ts';
@@ -69,12 +70,14 @@ export function ClusterDiagram() {
 
 function activate({ player, store }: PageServices, target: ClusterTarget): void {
   const { action, leadsTo, opens, lsn, entity } = target;
-  const { setTab, setOpened, select, selection } = store.getState();
+  const { setTab, setOpened, setFocusGroup, select, selection } = store.getState();
   if (action?.act) performActWithToast(player, store, action.act);
   else if (leadsTo) setTab(leadsTo);
   else if (opens !== undefined) setOpened(opens);
   else if (lsn !== undefined) select({ kind: 'record', id: String(lsn) });
   else if (entity) select(entity);
+  const segment = entity?.kind === 'segment' && findSegment(player.view(), entity.id);
+  if (segment) setFocusGroup(segment.group);
   // Keys such as X act on the selection, which must not stay on another node than the opened one.
   if (opens && selection) {
     const isNode = player.view().hosts.some(({ id }) => id === opens.id);
@@ -85,7 +88,7 @@ function activate({ player, store }: PageServices, target: ClusterTarget): void 
 function useClusterPicture(element: RefObject<HTMLElement | null>) {
   const page = usePage();
   const picture = usePictureHost<ClusterTarget>(element, (target) => activate(page, target));
-  const [reader] = useState(() => new FrameReader(page.player));
+  const [reader] = useState(() => new FrameReader(page.player, page.ownStatement));
   const painter = useRef<ReturnType<typeof startPainting>>(null);
   const reducedMotion = useReducedMotion();
   const moreContrast = useMediaQuery('(prefers-contrast: more)');

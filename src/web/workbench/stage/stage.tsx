@@ -2,7 +2,7 @@
  * The stage is the workbench's main area. It shows the cluster diagram or one of the other views of
  * the run (see `../views`). The diagram (`cluster-view.tsx`) is a canvas with accessible buttons,
  * which `entity-targets.ts` places, `accessible-names.ts` names and `toolbar.ts` navigates. The
- * stage also hosts an entity's action menu, the legend, and the progress of a followed transaction.
+ * stage also hosts an entity's action menu, the legend, and the bars that say what is followed.
  */
 import { memo } from 'react';
 import { isClusterDiagramVisible } from '../../../app/store/ui-state.ts';
@@ -16,6 +16,7 @@ import { ClusterDiagram } from './cluster-view.tsx';
 import { FollowedTransactionBar } from './followed-transaction-bar.tsx';
 import { Legend } from './legend.tsx';
 import styles from './stage.module.css';
+import { SubjectBar } from './subject-bar.tsx';
 
 /**
  * Renders the selected view, along with the followed transaction bar, the legend and the action
@@ -33,6 +34,7 @@ export function ClusterStage() {
       aria-busy={tab !== selectedTab}
     >
       <CurrentView tab={tab} />
+      <SubjectBarSlot tab={tab} />
       <FollowedTransactionSlot />
       {legend ? <Legend /> : null}
       <ActionMenu />
@@ -45,6 +47,15 @@ const CurrentView = memo(function View({ tab }: { readonly tab: ViewTab }) {
   const asTable = useAppState((state) => state.asTable);
   return isClusterDiagramVisible({ tab, asTable }) ? <ClusterDiagram /> : <ViewContent tab={tab} />;
 });
+
+const VIEWS_WITH_SUBJECT: readonly ViewTab[] = ['cluster', 'log', 'spacetime'];
+
+function SubjectBarSlot({ tab }: { readonly tab: ViewTab }) {
+  const asTable = useAppState((state) => state.asTable);
+  return VIEWS_WITH_SUBJECT.includes(tab) && !asTable ? (
+    <SubjectBar offersGroups={tab === 'cluster'} />
+  ) : null;
+}
 
 function FollowedTransactionSlot() {
   const txn = useAppState((state) => state.followedTxn);

@@ -5,6 +5,7 @@
  * LSNs, and `log-table.tsx` is the table version.
  */
 import { type KeyboardEvent, useRef, useState } from 'react';
+import { markedWriteOf } from '../../../../app/frames/own-statement-marks.ts';
 import type { EntityRef } from '../../../../app/store/app-store.ts';
 import type { ZoomStep } from '../../../../graphics/render/zoom-gestures.ts';
 import { clamp } from '../../../../graphics/scene/drawing/geometry.ts';
@@ -17,6 +18,7 @@ import {
 import { type LogPicture, renderLogPicture } from '../../../../graphics/scene/log/log-picture.ts';
 import { describeLogCursor } from '../../../../graphics/scene/log/log-text.ts';
 import { useAppState, usePage } from '../../../kit/hooks/page.ts';
+import { useOwnStatement } from '../../hooks/use-own-statement.ts';
 import { useRegisterZoomTarget } from '../../hooks/use-zoom-target.ts';
 import { ViewCanvas } from '../frame/view-canvas.tsx';
 import { HistoryLoader } from '../frame/view-history.tsx';
@@ -63,6 +65,7 @@ function useLogZoom() {
 function LogGrid() {
   const { player, store } = usePage();
   const getLog = useLogHistory();
+  const readOwn = useOwnStatement();
   const group = useAppState((state) => state.focusGroup);
   const selected = useAppState((state) => recordLsnOf(state.selection));
   const hovered = useAppState((state) => recordLsnOf(state.hover));
@@ -127,6 +130,7 @@ function LogGrid() {
           columnPx,
           scrollColumns: Math.round(scrollBack),
           cursor,
+          marked: markedWriteOf(readOwn()),
         };
         const picture = renderLogPicture(player.view(), getLog().entries, display, viewport);
         renderedColumnPx.current = picture.layout.columnPx;

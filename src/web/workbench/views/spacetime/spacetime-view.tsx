@@ -6,6 +6,7 @@
  * the table version.
  */
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
+import { markedStatementOf } from '../../../../app/frames/own-statement-marks.ts';
 import type { ZoomStep } from '../../../../graphics/render/zoom-gestures.ts';
 import { clamp } from '../../../../graphics/scene/drawing/geometry.ts';
 import type { HitTarget, Viewport } from '../../../../graphics/scene/drawing/picture.ts';
@@ -31,6 +32,7 @@ import {
 } from '../../../../graphics/scene/spacetime/spacetime-layout.ts';
 import type { SpacetimeLayout } from '../../../../graphics/scene/spacetime/spacetime-types.ts';
 import { useAppState, usePage, useRunSummary } from '../../../kit/hooks/page.ts';
+import { useOwnStatement } from '../../hooks/use-own-statement.ts';
 import { useRegisterZoomTarget } from '../../hooks/use-zoom-target.ts';
 import { ViewCanvas } from '../frame/view-canvas.tsx';
 import { HistoryLoader } from '../frame/view-history.tsx';
@@ -63,6 +65,7 @@ export const components = { Picture: SpacetimeView, Table: SpacetimeTable };
 function MessageDiagram() {
   const { player } = usePage();
   const history = useMessageHistory();
+  const readOwn = useOwnStatement();
   const group = useAppState((state) => state.focusGroup);
   const selected = useAppState((state) => state.hover ?? state.selection);
   const labels = useAppState((state) => state.settings.labels);
@@ -105,6 +108,7 @@ function MessageDiagram() {
       collapseIdle,
       endUs,
       expandedStreak,
+      marked: markedStatementOf(readOwn()),
     };
     return renderSpacetimeDiagram(player.view(), history(), display, viewport, cache);
   };

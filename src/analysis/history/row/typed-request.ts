@@ -1,0 +1,73 @@
+/** Follows the writes and reads of a script that the user has submitted, until its last reply. */
+import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
+import type { Act } from '../../../sim/aurora/intervention.ts';
+import { isConsoleSession } from '../../../sim/database/statements/connections.ts';
+import type { Statement } from '../../../sim/database/statements/statement.ts';
+import type { Position } from '../../../sim/engine/time.ts';
+import { positionOf } from '../step.ts';
+import { followWrite, startWrite, type WriteLifecycle } from '../write-lifecycle.ts';
+import { isRowStatement } from './locate-row.ts';
+import { followRowRead, type RowRead, startRowRead } from './row-read.ts';
+
+type SqlAct = Extract<Act, { readonly op: 'sql' }>;
+
+export interface TypedRequest {
+  readonly act: SqlAct;
+  /** The latest of the script's statements to reach an instance. */
+  readonly current: { readonly statement: Statement; readonly usesClusterEndpoint: boolean } | null;
+  /** The script's latest write, and the latest SELECT after that. */
+  readonly write: WriteLifecycle | null;
+  readonly select: RowRead | null;
+  /** The position of the last reply, or null until then. */
+  readonly endedAt: Position | null;
+}
+
+/** True for a user's script that reads or writes rows. */
+export const isTypedRequest = (act: Act): act is SqlAct =>
+  act.op === 'sql' &&
+  isConsoleSession(act.session) &&
+  act.text !== '' &&
+  act.statements.some(isRowStatement);
+
+/** Returns the request that the user submits in this event, if there is one. */
+export function startTypedRequest({ envelope }: AuroraEvent): TypedRequest | null {
+  if (envelope.type !== 'INTERVENTION') return null;
+  const { act } = envelope.message.intervention;
+  return isTypedRequest(act)
+    ? { act, current: null, write: null, select: null, endedAt: null }
+    : null;
+}
+
+function endsScript({ act, current }: TypedRequest, { envelope }: AuroraEvent): boolean {
+  if (!current || envelope.type !== 'REPLY' || envelope.lost !== null) return false;
+  const { session, problem, refused } = envelope.message;
+  const isRetried =
+    refused !== null && (current.usesClusterEndpoint || refused === 'no-connection');
+  if (session !== act.session || isRetried) return false;
+  return problem !== null || current.statement === act.statements.at(-1);
+}
+
+function withNextStatement(request: TypedRequest, event: AuroraEvent): TypedRequest | null {
+  const { envelope } = event;
+  if (envelope.type !== 'QUERY') return null;
+  const { statement, session, needsWriter } = envelope.message;
+  const isOwn = session === request.act.session && request.act.statements.includes(statement);
+  if (!isOwn || statement === request.current?.statement) return null;
+  const current = { statement, usesClusterEndpoint: needsWriter !== false };
+  const write = startWrite(event);
+  if (write) return { ...request, current, write, select: null };
+  const earlier = request.write && followWrite(request.write, event);
+  return { ...request, current, write: earlier, select: startRowRead(event) ?? request.select };
+}
+
+/** Applies an event to one request. Returns the same object if the event does not concern it. */
+export function followTypedRequest(request: TypedRequest, event: AuroraEvent): TypedRequest {
+  const next = withNextStatement(request, event);
+  if (next) return next;
+  const write = request.write && followWrite(request.write, event);
+  const select = request.select && followRowRead(request.select, event);
+  if (endsScript(request, event)) return { ...request, write, select, endedAt: positionOf(event) };
+  return write === request.write && select === request.select
+    ? request
+    : { ...request, write, select };
+}

@@ -1,0 +1,36 @@
+/** Names the user's own statement, and says what the Log and Space-time views mark for it. */
+import { rowName } from '../../analysis/cluster-model/values/request.ts';
+import { isRowStatement } from '../../analysis/history/row/locate-row.ts';
+import type { MarkedWrite } from '../../graphics/scene/log/log-layout.ts';
+import type { MarkedStatement } from '../../graphics/scene/spacetime/spacetime-types.ts';
+import { clientOfSession } from '../../sim/database/statements/connections.ts';
+import { quoteRowValue } from '../../text/word.ts';
+import type { OwnStatement } from './own-statement.ts';
+
+const kindOf = ({ statement }: OwnStatement): string => `your ${statement.kind.toUpperCase()}`;
+
+/** Returns a phrase such as "your UPDATE of order #2000". */
+export function describeOwnStatement(own: OwnStatement): string {
+  const { statement, row } = own;
+  if (row) return `${kindOf(own)} of ${rowName(statement, row)}`;
+  return isRowStatement(statement) ? `${kindOf(own)} on ${statement.table.table}` : kindOf(own);
+}
+
+export function markedWriteOf(own: OwnStatement | null): MarkedWrite | null {
+  if (!own?.write?.records.length) return null;
+  const { write, change } = own;
+  const value = change?.after ?? null;
+  const label = value === null ? 'your write' : `your write: ${quoteRowValue(value)}`;
+  return { label, lsns: write.records };
+}
+
+export function markedStatementOf(own: OwnStatement | null): MarkedStatement | null {
+  const request = own && (own.select ?? own.write);
+  if (!request) return null;
+  return {
+    label: kindOf(own),
+    client: clientOfSession(request.session),
+    sentUs: request.sinceUs,
+    txn: own.write?.txn ?? null,
+  };
+}

@@ -1,0 +1,131 @@
+/**
+ * Finds the user's latest word or statement at the playhead, which the workbench's views keep in
+ * view while the workload goes on. It follows from the run, so links, Undo and seeking need no state
+ * for it, except the user's return to the workload.
+ */
+
+import type { KeptRequest } from '../../analysis/cluster-model/options.ts';
+import { findRowPage, isRowStatement, locateRow } from '../../analysis/history/row/locate-row.ts';
+import { type RowChange, rowChangeOf } from '../../analysis/history/row/row-change.ts';
+import type { RowAddress } from '../../analysis/history/row/row-value.ts';
+import {
+  followTypedRequest,
+  isTypedRequest,
+  startTypedRequest,
+  type TypedRequest,
+} from '../../analysis/history/row/typed-request.ts';
+import type { WriteLifecycle } from '../../analysis/history/write-lifecycle.ts';
+import type { Act } from '../../sim/aurora/intervention.ts';
+import type { ClusterView } from '../../sim/aurora/view/view.ts';
+import type { GroupId } from '../../sim/aurora/volume/record.ts';
+import type { Statement } from '../../sim/database/statements/statement.ts';
+import { comparePositions, type Position } from '../../sim/engine/time.ts';
+import { troubledGroupId } from '../../status/cluster/status-group.ts';
+import type { RunPlayer } from '../run/run-player.ts';
+import { RequestHistory } from '../stepping/request-history.ts';
+
+export interface OwnStatement extends KeptRequest {
+  readonly statement: Statement;
+  /** Null while the client waits. */
+  readonly endedAt: Position | null;
+}
+
+/** Returns the protection group that stores the statement's row, unless a group is in trouble. */
+export function groupOfOwn(view: ClusterView, own: OwnStatement | null): GroupId | null {
+  const page = own?.row?.page;
+  if (page === undefined || troubledGroupId(view) !== null) return null;
+  return view.groups.find(({ lastPage }) => page <= lastPage)?.id ?? null;
+}
+
+const TYPED_REQUEST = {
+  start: startTypedRequest,
+  follow: followTypedRequest,
+  isFinished: ({ endedAt }: TypedRequest) => endedAt !== null,
+};
+
+/** The number of earlier scripts in which to look for the write that a SELECT reads back. */
+const MAX_SCRIPTS = 8;
+
+export class OwnStatementReader {
+  readonly #player: RunPlayer;
+  readonly #histories = new WeakMap<object, RequestHistory<TypedRequest>>();
+  #last: { readonly view: ClusterView; readonly own: OwnStatement | null } | null = null;
+
+  constructor(player: RunPlayer) {
+    this.#player = player;
+  }
+
+  /** Returns the same object until an event changes the cluster. */
+  current(): OwnStatement | null {
+    const view = this.#player.view();
+    if (this.#last?.view !== view) this.#last = { view, own: this.#find(view) };
+    return this.#last.own;
+  }
+
+  /** Yields the user's scripts as of the playhead, latest first. */
+  *#requests(): Iterable<TypedRequest> {
+    const player = this.#player;
+    const now = player.position();
+    const submitted = player
+      .run()
+      .interventions.filter(({ at, act }) => isTypedRequest(act) && comparePositions(at, now) < 0);
+    for (const { act } of submitted.slice(-MAX_SCRIPTS).reverse()) {
+      const request = this.#historyOf(act)?.current();
+      if (request) yield request;
+    }
+  }
+
+  /** An earlier act can renumber the script's events, so each history belongs to its first event. */
+  #historyOf(act: Act): RequestHistory<TypedRequest> | null {
+    const start = this.#player
+      .landmarks()
+      .findLast(
+        ({ envelope }) =>
+          envelope.type === 'INTERVENTION' && envelope.message.intervention.act === act,
+      );
+    if (!start) return null;
+    const history =
+      this.#histories.get(start) ?? new RequestHistory(this.#player, TYPED_REQUEST, start.count);
+    this.#histories.set(start, history);
+    return history;
+  }
+
+  /** A page can split after the write, so the row is looked up again. */
+  #changeOf(write: WriteLifecycle | null, view: ClusterView): RowChange | null {
+    const change = write && rowChangeOf(write);
+    if (!change) return null;
+    const page = this.#player.inspect((world) =>
+      findRowPage(world, view, write.statement, change.key),
+    );
+    return { ...change, page: page ?? change.page };
+  }
+
+  #readBack(row: RowAddress, view: ClusterView): Pick<OwnStatement, 'write' | 'change'> {
+    for (const { write } of this.#requests()) {
+      const change = this.#changeOf(write, view);
+      if (change?.page === row.page && change.key === row.key) return { write, change };
+    }
+    return { write: null, change: null };
+  }
+
+  #find(view: ClusterView): OwnStatement | null {
+    for (const { write, select, endedAt } of this.#requests()) {
+      const statement = (select ?? write)?.statement;
+      if (!statement || !isRowStatement(statement)) continue;
+      const named = this.#player.inspect((world) => locateRow(world, view, statement));
+      const written = select
+        ? named && this.#readBack(named, view)
+        : { write, change: this.#changeOf(write, view) };
+      const change = written?.change ?? null;
+      return {
+        statement,
+        row: change ?? named,
+        write: written?.write ?? null,
+        change,
+        select,
+        endedAt,
+      };
+    }
+    return null;
+  }
+}

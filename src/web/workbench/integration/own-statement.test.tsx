@@ -1,0 +1,143 @@
+import { describe, expect, it } from 'vitest';
+import { sceneTexts } from '../../../graphics/scene/texts.testkit.ts';
+import { describeLatestWrite } from '../../../status/cluster/describe-latest-write.ts';
+import { clickButtons, mainButton } from '../../testing/lessons.testkit.ts';
+import { currentPage, renderPage, settle, user } from '../../testing/render.testkit.tsx';
+import { runSql } from '../../testing/sql.testkit.ts';
+import {
+  advanceMs,
+  captionRegion,
+  click,
+  fill,
+  get,
+  getAll,
+  intervene,
+  pressOn,
+  readView,
+  reopenLink,
+} from '../../testing/workbench.testkit.ts';
+
+const UPDATE = "UPDATE shop.orders SET item = 'mango' WHERE id = 2000";
+
+const pictureTexts = (): string[] =>
+  currentPage()
+    .api.api.displayList()
+    .flatMap((item) => item.text ?? []);
+
+const viewText = (): string => sceneTexts(currentPage().viewExports.snapshot('light')!).join(' ');
+
+const hasCheckMark = (): boolean =>
+  currentPage()
+    .api.api.displayList()
+    .some(({ id }) => id.endsWith('.heard'));
+
+const followed = () => getAll('region', 'Followed statement')[0]?.textContent ?? null;
+
+describe('the user’s word', () => {
+  async function writeWordAndOpenTools() {
+    await renderPage({ hash: '#q=home' });
+    await fill(get('textbox', /word/i), 'mango');
+    while (mainButton().textContent !== 'Follow it to the page') {
+      await user.click(mainButton());
+      await settle();
+    }
+    await clickButtons('All tools');
+  }
+
+  it('stays the followed row in the workbench, also after the workload has resumed', async () => {
+    await writeWordAndOpenTools();
+    expect(followed()).toContain('your SELECT of order #2000');
+    expect(pictureTexts()).toEqual(expect.arrayContaining(['You', '“mango”']));
+    const { commits } = readView().counters;
+    await advanceMs(300);
+    expect(readView().counters.commits).toBeGreaterThan(commits);
+    expect(pictureTexts()).toEqual(expect.arrayContaining(['You', '“mango”']));
+  });
+
+  it('returns to its step in the simple view, and is left by playing the first screen', async () => {
+    await writeWordAndOpenTools();
+    await click('tab', 'Log');
+    await clickButtons('Simple view');
+    expect(mainButton()).toHaveTextContent('Follow it to the page');
+    await clickButtons('Back to live', 'Play', 'All tools');
+    expect(followed()).toBeNull();
+  });
+});
+
+describe('a typed statement', () => {
+  it('is followed until the user returns to the workload, which a link keeps', async () => {
+    await renderPage();
+    expect(followed()).toBeNull();
+    await runSql(UPDATE);
+    await advanceMs(50);
+    await reopenLink();
+    expect(followed()).toContain('your UPDATE of order #2000');
+    expect(pictureTexts()).toContain('“mango”');
+    await clickButtons('Follow the workload');
+    expect(pictureTexts()).not.toContain('You');
+    await reopenLink();
+    expect(followed()).toBeNull();
+    await runSql('DELETE FROM shop.orders WHERE id = 1850');
+    expect(followed()).toContain('your DELETE of order #1850');
+  });
+
+  it('is the last of a script that ran, and a scan names its table', async () => {
+    await renderPage();
+    await runSql(`${UPDATE}; DROP TABLE shop.missing; DELETE FROM shop.orders WHERE id = 1850`);
+    expect(followed()).toContain('your UPDATE of order #2000');
+    await runSql('SELECT COUNT(*) FROM shop.orders');
+    expect(followed()).toContain('your SELECT on orders');
+  });
+
+  it('is marked in the Log and Space-time views', async () => {
+    await renderPage({ run: 'one-group' });
+    await runSql(UPDATE);
+    await clickButtons('your UPDATE of order #2000');
+    for (const [view, label] of [
+      ['Log', 'your write: “mango”'],
+      ['Space-time', 'your UPDATE'],
+    ] as const) {
+      await click('tab', view);
+      expect(viewText()).toContain(label);
+    }
+  });
+
+  it('leads back to the moment of its result', async () => {
+    const { api } = await renderPage();
+    await runSql(UPDATE);
+    await advanceMs(100);
+    const laterUs = api.time();
+    await clickButtons('your UPDATE of order #2000');
+    expect(api.time()).toBeLessThan(laterUs - 90_000);
+    expect(pictureTexts().join(' ')).toContain('committed');
+  });
+
+  it('does not hide that the workload’s writes are blocked', async () => {
+    await renderPage({ run: 'one-group' });
+    await runSql(UPDATE);
+    await advanceMs(10);
+    expect(hasCheckMark()).toBe(true);
+    for (const target of ['A1', 'B1', 'C1']) await intervene({ op: 'crash', target });
+    await advanceMs(100);
+    expect(pictureTexts()).toEqual(expect.arrayContaining(['3', 'You']));
+    expect(hasCheckMark()).toBe(false);
+  });
+});
+
+describe('with several protection groups', () => {
+  it('the picture shows the group of the user’s row, until they choose another', async () => {
+    await renderPage({ run: 'first-write' });
+    await runSql(UPDATE);
+    const { row } = currentPage().ownStatement.current()!;
+    const own = readView().groups.find(({ lastPage }) => row!.page <= lastPage)!.id;
+    for (let k = 0; k < 12; k++) {
+      await advanceMs(1.7);
+      expect(currentPage().store.getState().focusGroup).toBe(own);
+      expect(captionRegion()).toHaveTextContent(describeLatestWrite(readView(), null, own));
+    }
+    await user.selectOptions(get('combobox', 'Protection group'), '0');
+    expect(pictureTexts().join(' ')).toMatch(/(group|PG) 0/);
+    await pressOn(/^Segment PG 1 slot . on A3/, 'Enter');
+    expect(get('combobox', 'Protection group')).toHaveValue('1');
+  });
+});

@@ -1,0 +1,47 @@
+import { X } from 'lucide-react';
+import { describeOwnStatement } from '../../../app/frames/own-statement-marks.ts';
+import { lastTypedAct } from '../../../app/store/own-statement-choice.ts';
+import { Button } from '../../kit/button.tsx';
+import { usePage, useRunSummary } from '../../kit/hooks/page.ts';
+import { useOwnStatement } from '../hooks/use-own-statement.ts';
+import { ProtectionGroupSelect } from '../views/frame/group-select.tsx';
+import styles from './subject-bar.module.css';
+
+/** Says what the picture follows: the user's own statement, and in the Cluster view a protection group. */
+export function SubjectBar({ offersGroups }: { readonly offersGroups: boolean }) {
+  const { player, store } = usePage();
+  const readOwn = useOwnStatement();
+  const title = useRunSummary(() => {
+    const own = readOwn();
+    return own && describeOwnStatement(own);
+  });
+  const goToResult = (): void => {
+    const at = readOwn()?.endedAt;
+    if (!at) return;
+    player.pause();
+    player.seek(at);
+  };
+  const leave = (): void => {
+    // The button is about to disappear, and would take the keyboard's focus with it.
+    document.getElementById('stage')?.focus();
+    store.getState().leaveStatement(lastTypedAct(player.run().interventions));
+  };
+  return (
+    <div className={styles['bar']}>
+      {title ? (
+        <section aria-label="Followed statement">
+          <p>
+            <span>Following </span>
+            <button type="button" title="Go to the moment of its result" onClick={goToResult}>
+              {title}
+            </button>
+          </p>
+          <Button kind="quiet" icon={X} onClick={leave}>
+            Follow the workload
+          </Button>
+        </section>
+      ) : null}
+      {offersGroups ? <ProtectionGroupSelect /> : null}
+    </div>
+  );
+}

@@ -119,9 +119,12 @@ test('an embedded run accepts messages only from its parent, and the element rej
   const elements = others.map((src) => `<redo-scope src="${src}"></redo-scope>`).join('');
   await openArticle(page, host, scriptTag(baseURL) + runs + elements);
   const refused = `redo-scope: src must be a link to ${baseURL}/`;
-  await expect(page.locator('redo-scope').first()).toHaveText(refused);
-  await expect(page.locator('redo-scope').nth(1)).toHaveText(refused);
-  await expect(page.locator('redo-scope').nth(2)).toHaveText(refused);
+  for (const index of others.keys()) {
+    const element = page.locator('redo-scope').nth(index);
+    // An element loads only when it comes into view.
+    await element.scrollIntoViewIfNeeded();
+    await expect(element).toHaveText(refused);
+  }
 
   const [first, second] = [0, 1].map((nth) => page.frameLocator('body > iframe').nth(nth));
   await expect(captionOf(first!)).toHaveAttribute('data-caption', HEALTHY_CAPTION);

@@ -19,15 +19,16 @@ async function lsnAt(log: Locator, x: number): Promise<number> {
   return Number(/^Redo record (\d+)/.exec(readout!)![1]);
 }
 
+/** The span is a whole number of columns, both by default and at a zoom of 1.25. */
 const recordsInView = async (log: Locator): Promise<number> =>
-  (await lsnAt(log, 850)) - (await lsnAt(log, 250));
+  (await lsnAt(log, 1_030)) - (await lsnAt(log, 350));
 
 test('a trackpad pinch zooms the log in proportion, around the pointer', async ({ page }) => {
   const log = await openLog(page);
   const before = await recordsInView(log);
-  const anchor = await lsnAt(log, 300);
+  const anchor = await lsnAt(log, 400);
   const pinch = async (deltaY: number): Promise<void> => {
-    await log.hover({ position: { x: 300, y: 200 } });
+    await log.hover({ position: { x: 400, y: 200 } });
     await page.keyboard.down('Control');
     for (let i = 0; i < 4; i++) await page.mouse.wheel(0, deltaY);
     await page.keyboard.up('Control');
@@ -36,7 +37,7 @@ test('a trackpad pinch zooms the log in proportion, around the pointer', async (
   expect((await recordsInView(log)) / before).toBeGreaterThan(0.9);
   await pinch(-10);
   expect((await recordsInView(log)) / before).toBeLessThan(0.75);
-  expect(Math.abs((await lsnAt(log, 300)) - anchor)).toBeLessThanOrEqual(1);
+  expect(Math.abs((await lsnAt(log, 400)) - anchor)).toBeLessThanOrEqual(1);
 });
 
 test.describe('on a touch screen', () => {
@@ -55,13 +56,13 @@ test.describe('on a touch screen', () => {
     };
     const before = await recordsInView(log);
     await swipe((progress) =>
-      [-1, 1].map((side) => ({ x: 500 + side * (200 + 50 * progress), y: 300 })),
+      [-1, 1].map((side) => ({ x: 600 + side * (200 + 50 * progress), y: 300 })),
     );
     expect((await recordsInView(log)) / before).toBeCloseTo(0.8, 1);
-    const dragged = await lsnAt(log, 300);
-    await swipe((progress) => [{ x: 300 + 150 * progress, y: 300 }]);
+    const dragged = await lsnAt(log, 400);
+    await swipe((progress) => [{ x: 400 + 150 * progress, y: 300 }]);
     // The log scrolls by whole columns, and the finger has moved by three and a half.
-    expect(Math.abs((await lsnAt(log, 450)) - dragged)).toBeLessThanOrEqual(1);
+    expect(Math.abs((await lsnAt(log, 550)) - dragged)).toBeLessThanOrEqual(1);
 
     await page.setViewportSize({ width: 320, height: 256 });
     await waitForViewReady(page);

@@ -53,11 +53,12 @@ test.describe('on a first visit', () => {
 
   test('a dropped scenario file replaces the open question', async ({ page }) => {
     await openPage(page, '#q=3');
-    await expect(page.getByText('Where do pages come from?').first()).toBeVisible();
+    const title = page.getByText('Where do pages come from?').filter({ visible: true });
+    await expect(title).toBeVisible();
     const file = { format: 'redoscope-scenario', version: 1, preset: 'quiet', seed: 7 };
     expect(await dropFile(page, 'mine.json', JSON.stringify(file))).toBe(true);
     await expect(page.getByText('Opened mine.json').first()).toBeVisible();
     expect(await page.evaluate(() => window.redoscope!.run().seed)).toBe(7);
-    await expect(page.getByText('Where do pages come from?')).toBeHidden();
+    await expect(title).toBeHidden();
   });
 });

@@ -96,7 +96,7 @@ test('the first screen and the questions', async ({ compare }) => {
     const requests = await readRequestedText(page);
     expect(requests).toContain('What if the writer crashes?');
     // Node names in captions and the clock are not translated.
-    expect(requests).toMatch(/^ is promoted\b/m);
+    expect(requests).toMatch(/^ starts recovery\b/m);
     expect(requests).not.toMatch(/^\d+\.\d+ ms\n\d+\.\d+ ms\n\d+\.\d+ ms$/m);
   }
 });

@@ -34,8 +34,8 @@ import { type AnnouncerInput, initialAnnouncerState, nextAnnouncement } from './
 import { createFilterPredicate, isEmptyFilter } from './feeds/filter-match.ts';
 import { createPausePredicate } from './feeds/pause-on.ts';
 import { SummaryFeed } from './feeds/summary-feed.ts';
-import { OwnStatementReader } from './frames/own-statement.ts';
 import { LessonPlayer } from './lessons/lesson-player.ts';
+import { OwnStatementReader } from './own-statement/reader.ts';
 import { createPlayer, type PlayerHandle } from './player/create-player.ts';
 import { PracticeController } from './practice/practice-controller.ts';
 import type { LoadScreen } from './questions/opening/question-loader.ts';

@@ -48,13 +48,15 @@ const hiddenMarks = ({ hide = [] }: ClusterOptions) =>
 const recoveryDetails = ({ hide }: ClusterOptions): readonly ClusterDetail[] =>
   hide?.includes('recovery details') ? [] : RECOVERY_DETAILS;
 
-/** Another row's page read would be drawn with the kept row's value. */
-const shownPageRead = ({ page }: ClusterSource, { keeps }: ClusterOptions) =>
-  keeps && keeps.row?.page !== page?.page ? null : page;
+function shownRequests({ write, page }: ClusterSource, { keeps }: ClusterOptions) {
+  if (!keeps) return { write, page };
+  // Another row's page read would be drawn with the kept row's value.
+  return { write: keeps.write, page: keeps.row?.page === page?.page ? page : null };
+}
 
 export function createContext(source: ClusterSource, options: ClusterOptions): Context {
   const { view } = source;
-  const { write } = options.keeps ?? source;
+  const { write, page } = shownRequests(source, options);
   const recovering = findRecoveringInstance(view);
   const isFollowingWrite = options.follows === 'write' && write !== null;
   const hasRecovered = isFollowingWrite && write.isAccepted && write.recovery !== null;
@@ -75,7 +77,7 @@ export function createContext(source: ClusterSource, options: ClusterOptions): C
     group: source.group,
     write,
     latestWrite: source.write,
-    page: shownPageRead(source, options),
+    page,
     eventsNewestFirst: () => source.eventsNewestFirst(),
     inspect: (read) => source.inspect(read),
     options,

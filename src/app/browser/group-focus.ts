@@ -1,6 +1,6 @@
 import { troubledGroupId } from '../../status/cluster/status-group.ts';
 import { lastWrittenGroupId } from '../../status/components/groups.ts';
-import { groupOfOwn, type OwnStatementReader } from '../frames/own-statement.ts';
+import { groupOfOwn, type OwnStatementReader } from '../own-statement/reader.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import type { AppStore } from '../store/app-store.ts';
 import { followsOwnStatement } from '../store/own-statement-choice.ts';

@@ -12,7 +12,7 @@ import type { NarrationLine } from '../../sim/aurora/narration/narration-line.ts
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import { Emitter } from '../../sim/engine/emitter.ts';
 import type { FrameScheduler } from '../clock/frame-scheduler.ts';
-import { groupOfOwn, type OwnStatementReader } from '../frames/own-statement.ts';
+import { groupOfOwn, type OwnStatementReader } from '../own-statement/reader.ts';
 import { describeEngineFault } from '../player/engine-fault-text.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { currentWorkload } from '../run/workload.ts';

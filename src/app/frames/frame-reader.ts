@@ -9,11 +9,11 @@ import type { TxnId } from '../../sim/database/ids.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import { focusedGroup, statusGroupId } from '../../status/cluster/status-group.ts';
 import { MAX_FOLLOW_RATE_US } from '../browser/group-focus.ts';
+import { groupOfOwn, type OwnStatement, OwnStatementReader } from '../own-statement/reader.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { LifecycleTracker } from '../selectors/lifecycle-tracker.ts';
 import { findSegment } from '../selectors/segments.ts';
 import { soleReadPath, transactionPath } from './followed-path.ts';
-import { groupOfOwn, type OwnStatement, OwnStatementReader } from './own-statement.ts';
 import { chooseRings, type Ringed } from './rings.ts';
 
 /** What the user has chosen to see. A null `focusGroup` follows the status. */

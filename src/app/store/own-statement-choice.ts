@@ -1,12 +1,12 @@
 /** Decides whether the workbench follows the user's own statement or the workload. */
-import { isTypedRequest } from '../../analysis/history/row/typed-request.ts';
+import { isTypedScript } from '../../analysis/history/row/typed-script.ts';
 import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import type { AppState, AppStore } from './app-store.ts';
 
 /** Returns the user's last statement in a run. Passing it to `leaveStatement` follows the workload. */
 export const lastTypedAct = (interventions: readonly Intervention[]): Act | null =>
-  interventions.findLast(({ act }) => isTypedRequest(act))?.act ?? null;
+  interventions.findLast(({ act }) => isTypedScript(act))?.act ?? null;
 
 /** True if the user has returned to the workload, and has run no statement since. */
 export const hasLeftStatement = ({ leftStatement, summary }: AppState): boolean =>

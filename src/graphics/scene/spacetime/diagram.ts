@@ -20,8 +20,7 @@ import { drawExpandedPill, hitTestPills } from './expanded-pill.ts';
 import { drawLaneBackground, drawLaneNames, drawTimeAxis } from './frame.ts';
 import { hitTestDiagram, laneHitTargets } from './hit-test.ts';
 import { drawMarkLabels } from './labels.ts';
-import { drawMarkedStatement } from './marked-statement.ts';
-import { drawMessageLines } from './message-lines.ts';
+import { drawMarkedStatement, drawMessageLines } from './message-lines.ts';
 import { planSpacetimeLayout } from './spacetime-layout.ts';
 import type {
   SpacetimeDisplayOptions,

@@ -1,4 +1,4 @@
-import type { OwnStatement } from '../../../app/frames/own-statement.ts';
+import type { OwnStatement } from '../../../app/own-statement/reader.ts';
 import { followsOwnStatement } from '../../../app/store/own-statement-choice.ts';
 import { useAppState, usePage } from '../../kit/hooks/page.ts';
 

@@ -1,5 +1,5 @@
 import { X } from 'lucide-react';
-import { describeOwnStatement } from '../../../app/frames/own-statement-marks.ts';
+import { describeOwnStatement } from '../../../app/own-statement/marks.ts';
 import { lastTypedAct } from '../../../app/store/own-statement-choice.ts';
 import { Button } from '../../kit/button.tsx';
 import { usePage, useRunSummary } from '../../kit/hooks/page.ts';

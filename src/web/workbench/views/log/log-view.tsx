@@ -5,7 +5,7 @@
  * LSNs, and `log-table.tsx` is the table version.
  */
 import { type KeyboardEvent, useRef, useState } from 'react';
-import { markedWriteOf } from '../../../../app/frames/own-statement-marks.ts';
+import { markedWriteOf } from '../../../../app/own-statement/marks.ts';
 import type { EntityRef } from '../../../../app/store/app-store.ts';
 import type { ZoomStep } from '../../../../graphics/render/zoom-gestures.ts';
 import { clamp } from '../../../../graphics/scene/drawing/geometry.ts';

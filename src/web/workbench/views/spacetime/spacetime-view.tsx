@@ -6,7 +6,7 @@
  * the table version.
  */
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
-import { markedStatementOf } from '../../../../app/frames/own-statement-marks.ts';
+import { markedStatementOf } from '../../../../app/own-statement/marks.ts';
 import type { ZoomStep } from '../../../../graphics/render/zoom-gestures.ts';
 import { clamp } from '../../../../graphics/scene/drawing/geometry.ts';
 import type { HitTarget, Viewport } from '../../../../graphics/scene/drawing/picture.ts';

@@ -9,11 +9,11 @@ import { findRowPage, isRowStatement, locateRow } from '../../analysis/history/r
 import { type RowChange, rowChangeOf } from '../../analysis/history/row/row-change.ts';
 import type { RowAddress } from '../../analysis/history/row/row-value.ts';
 import {
-  followTypedRequest,
-  isTypedRequest,
-  startTypedRequest,
-  type TypedRequest,
-} from '../../analysis/history/row/typed-request.ts';
+  followTypedScript,
+  isTypedScript,
+  startTypedScript,
+  type TypedScript,
+} from '../../analysis/history/row/typed-script.ts';
 import type { WriteLifecycle } from '../../analysis/history/write-lifecycle.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
@@ -37,10 +37,10 @@ export function groupOfOwn(view: ClusterView, own: OwnStatement | null): GroupId
   return view.groups.find(({ lastPage }) => page <= lastPage)?.id ?? null;
 }
 
-const TYPED_REQUEST = {
-  start: startTypedRequest,
-  follow: followTypedRequest,
-  isFinished: ({ endedAt }: TypedRequest) => endedAt !== null,
+const TYPED_SCRIPT = {
+  start: startTypedScript,
+  follow: followTypedScript,
+  isFinished: ({ endedAt }: TypedScript) => endedAt !== null,
 };
 
 /** The number of earlier scripts in which to look for the write that a SELECT reads back. */
@@ -48,7 +48,7 @@ const MAX_SCRIPTS = 8;
 
 export class OwnStatementReader {
   readonly #player: RunPlayer;
-  readonly #histories = new WeakMap<object, RequestHistory<TypedRequest>>();
+  readonly #histories = new WeakMap<object, RequestHistory<TypedScript>>();
   #last: { readonly view: ClusterView; readonly own: OwnStatement | null } | null = null;
 
   constructor(player: RunPlayer) {
@@ -63,20 +63,20 @@ export class OwnStatementReader {
   }
 
   /** Yields the user's scripts as of the playhead, latest first. */
-  *#requests(): Iterable<TypedRequest> {
+  *#scripts(): Iterable<TypedScript> {
     const player = this.#player;
     const now = player.position();
     const submitted = player
       .run()
-      .interventions.filter(({ at, act }) => isTypedRequest(act) && comparePositions(at, now) < 0);
+      .interventions.filter(({ at, act }) => isTypedScript(act) && comparePositions(at, now) < 0);
     for (const { act } of submitted.slice(-MAX_SCRIPTS).reverse()) {
-      const request = this.#historyOf(act)?.current();
-      if (request) yield request;
+      const script = this.#historyOf(act)?.current();
+      if (script) yield script;
     }
   }
 
   /** An earlier act can renumber the script's events, so each history belongs to its first event. */
-  #historyOf(act: Act): RequestHistory<TypedRequest> | null {
+  #historyOf(act: Act): RequestHistory<TypedScript> | null {
     const start = this.#player
       .landmarks()
       .findLast(
@@ -85,7 +85,7 @@ export class OwnStatementReader {
       );
     if (!start) return null;
     const history =
-      this.#histories.get(start) ?? new RequestHistory(this.#player, TYPED_REQUEST, start.count);
+      this.#histories.get(start) ?? new RequestHistory(this.#player, TYPED_SCRIPT, start.count);
     this.#histories.set(start, history);
     return history;
   }
@@ -101,7 +101,7 @@ export class OwnStatementReader {
   }
 
   #readBack(row: RowAddress, view: ClusterView): Pick<OwnStatement, 'write' | 'change'> {
-    for (const { write } of this.#requests()) {
+    for (const { write } of this.#scripts()) {
       const change = this.#changeOf(write, view);
       if (change?.page === row.page && change.key === row.key) return { write, change };
     }
@@ -109,7 +109,7 @@ export class OwnStatementReader {
   }
 
   #find(view: ClusterView): OwnStatement | null {
-    for (const { write, select, endedAt } of this.#requests()) {
+    for (const { write, select, endedAt } of this.#scripts()) {
       const statement = (select ?? write)?.statement;
       if (!statement || !isRowStatement(statement)) continue;
       const named = this.#player.inspect((world) => locateRow(world, view, statement));

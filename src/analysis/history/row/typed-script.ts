@@ -11,7 +11,7 @@ import { followRowRead, type RowRead, startRowRead } from './row-read.ts';
 
 type SqlAct = Extract<Act, { readonly op: 'sql' }>;
 
-export interface TypedRequest {
+export interface TypedScript {
   readonly act: SqlAct;
   /** The latest of the script's statements to reach an instance. */
   readonly current: { readonly statement: Statement; readonly usesClusterEndpoint: boolean } | null;
@@ -23,22 +23,22 @@ export interface TypedRequest {
 }
 
 /** True for a user's script that reads or writes rows. */
-export const isTypedRequest = (act: Act): act is SqlAct =>
+export const isTypedScript = (act: Act): act is SqlAct =>
   act.op === 'sql' &&
   isConsoleSession(act.session) &&
   act.text !== '' &&
   act.statements.some(isRowStatement);
 
-/** Returns the request that the user submits in this event, if there is one. */
-export function startTypedRequest({ envelope }: AuroraEvent): TypedRequest | null {
+/** Returns the script that the user submits in this event, if there is one. */
+export function startTypedScript({ envelope }: AuroraEvent): TypedScript | null {
   if (envelope.type !== 'INTERVENTION') return null;
   const { act } = envelope.message.intervention;
-  return isTypedRequest(act)
+  return isTypedScript(act)
     ? { act, current: null, write: null, select: null, endedAt: null }
     : null;
 }
 
-function endsScript({ act, current }: TypedRequest, { envelope }: AuroraEvent): boolean {
+function endsScript({ act, current }: TypedScript, { envelope }: AuroraEvent): boolean {
   if (!current || envelope.type !== 'REPLY' || envelope.lost !== null) return false;
   const { session, problem, refused } = envelope.message;
   const isRetried =
@@ -47,27 +47,25 @@ function endsScript({ act, current }: TypedRequest, { envelope }: AuroraEvent): 
   return problem !== null || current.statement === act.statements.at(-1);
 }
 
-function withNextStatement(request: TypedRequest, event: AuroraEvent): TypedRequest | null {
+function withNextStatement(script: TypedScript, event: AuroraEvent): TypedScript | null {
   const { envelope } = event;
   if (envelope.type !== 'QUERY') return null;
   const { statement, session, needsWriter } = envelope.message;
-  const isOwn = session === request.act.session && request.act.statements.includes(statement);
-  if (!isOwn || statement === request.current?.statement) return null;
+  const isOwn = session === script.act.session && script.act.statements.includes(statement);
+  if (!isOwn || statement === script.current?.statement) return null;
   const current = { statement, usesClusterEndpoint: needsWriter !== false };
   const write = startWrite(event);
-  if (write) return { ...request, current, write, select: null };
-  const earlier = request.write && followWrite(request.write, event);
-  return { ...request, current, write: earlier, select: startRowRead(event) ?? request.select };
+  if (write) return { ...script, current, write, select: null };
+  const earlier = script.write && followWrite(script.write, event);
+  return { ...script, current, write: earlier, select: startRowRead(event) ?? script.select };
 }
 
-/** Applies an event to one request. Returns the same object if the event does not concern it. */
-export function followTypedRequest(request: TypedRequest, event: AuroraEvent): TypedRequest {
-  const next = withNextStatement(request, event);
+/** Applies an event to one script. Returns the same object if the event does not concern it. */
+export function followTypedScript(script: TypedScript, event: AuroraEvent): TypedScript {
+  const next = withNextStatement(script, event);
   if (next) return next;
-  const write = request.write && followWrite(request.write, event);
-  const select = request.select && followRowRead(request.select, event);
-  if (endsScript(request, event)) return { ...request, write, select, endedAt: positionOf(event) };
-  return write === request.write && select === request.select
-    ? request
-    : { ...request, write, select };
+  const write = script.write && followWrite(script.write, event);
+  const select = script.select && followRowRead(script.select, event);
+  if (endsScript(script, event)) return { ...script, write, select, endedAt: positionOf(event) };
+  return write === script.write && select === script.select ? script : { ...script, write, select };
 }

@@ -5,7 +5,7 @@ import type { MarkedWrite } from '../../graphics/scene/log/log-layout.ts';
 import type { MarkedStatement } from '../../graphics/scene/spacetime/spacetime-types.ts';
 import { clientOfSession } from '../../sim/database/statements/connections.ts';
 import { quoteRowValue } from '../../text/word.ts';
-import type { OwnStatement } from './own-statement.ts';
+import type { OwnStatement } from './reader.ts';
 
 const kindOf = ({ statement }: OwnStatement): string => `your ${statement.kind.toUpperCase()}`;
 

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import type { DisplayItem } from '../../../graphics/scene/drawing/display-list.ts';
 import { sceneTexts } from '../../../graphics/scene/texts.testkit.ts';
 import { describeLatestWrite } from '../../../status/cluster/describe-latest-write.ts';
 import { clickButtons, mainButton } from '../../testing/lessons.testkit.ts';
@@ -19,17 +20,14 @@ import {
 
 const UPDATE = "UPDATE shop.orders SET item = 'mango' WHERE id = 2000";
 
+const pictureItems = () => currentPage().api.api.displayList() as readonly DisplayItem[];
+
 const pictureTexts = (): string[] =>
-  currentPage()
-    .api.api.displayList()
-    .flatMap((item) => item.text ?? []);
+  pictureItems().flatMap((item) => (item.kind === 'text' ? item.text : []));
+
+const hasCheckMark = (): boolean => pictureItems().some(({ id }) => id.endsWith('.heard'));
 
 const viewText = (): string => sceneTexts(currentPage().viewExports.snapshot('light')!).join(' ');
-
-const hasCheckMark = (): boolean =>
-  currentPage()
-    .api.api.displayList()
-    .some(({ id }) => id.endsWith('.heard'));
 
 const followed = () => getAll('region', 'Followed statement')[0]?.textContent ?? null;
 

@@ -43,6 +43,41 @@ test.describe('on the landing page', () => {
   });
 });
 
+test('a statement on an imported table can be stepped through, with a kill and Undo', async ({
+  page,
+}) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await openWarmedUpRun(page);
+  await dropFile(page, 'stock.csv', 'id,name\n1,bolt\n2,nut\n3,nail\n');
+  await expect(page.getByText('stock.csv: imported 1 table with 3 rows.').first()).toBeVisible();
+  await page.keyboard.press('Escape');
+  const update = "UPDATE stock SET name = '<b>pin' WHERE id >= 2";
+  await runSql(page, update);
+  const [headline, main] = [page.locator('#headline'), page.locator('#main-button')];
+  const step = sqlResult(page, update).getByRole('button', { name: 'Step through it' });
+  const back = page.getByRole('button', { name: 'Back to the SQL' });
+  const killWriter = async (): Promise<void> => {
+    await step.click();
+    await expect(main).toBeFocused();
+    await expect(headline).toHaveText('“<b>pin” is only in the writer’s memory.');
+    await page.getByRole('button', { name: /^Kill the writer/ }).press('Enter');
+    await expect(headline).toHaveAttribute('data-caption', 'failover.writer-down');
+  };
+
+  await killWriter();
+  await expectAccessible(page);
+  await page.getByRole('button', { name: 'Undo' }).click();
+  await expect(headline).toHaveAttribute('data-caption', 'step.in-memory');
+  await back.click();
+  await expect(sqlResult(page, update)).toContainText('2 rows');
+  await expect(step).toBeFocused();
+
+  await killWriter();
+  await back.click();
+  await expect(sqlResult(page, update)).toContainText(/connection/i);
+  await expect(sqlResult(page, update)).not.toContainText('2 rows');
+});
+
 test('canceling an import leaves the run unchanged', async ({ page }) => {
   await openWarmedUpRun(page);
   const before = await readFingerprint(page);

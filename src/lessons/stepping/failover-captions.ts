@@ -67,10 +67,12 @@ const isBeingStored = ({ group }: WriteMoment): boolean =>
   group.meter?.slots.some(({ state }) => state === 'sent') ?? false;
 
 /** A statement inside a transaction has its reply before any commit. */
-const describeReplied = (write: WriteLifecycle): string =>
-  write.isConfirmed
-    ? `The storage nodes’ logs still have ${nameChange(write)}.`
+function describeReplied(write: WriteLifecycle): string {
+  if (write.isConfirmed) return `The storage nodes’ logs still have ${nameChange(write)}.`;
+  return write.txn === null
+    ? 'The statement had changed nothing.'
     : 'This transaction was never committed.';
+}
 
 /** Says where the write's records were when its writer failed. */
 function describeRecords(moment: WriteMoment): string {

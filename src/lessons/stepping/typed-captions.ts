@@ -179,7 +179,12 @@ function describePages(moment: ReadMoment, followed: string): string {
 }
 
 function readWords(moment: ReadMoment, caption: StepCaption): Partial<StepCaption> {
-  if (caption.id === 'result.plain') return { detail: describePages(moment, caption.detail) };
+  if (caption.id === 'result.plain')
+    return {
+      headline: caption.headline.replace('The client reads', 'You read'),
+      detail: describePages(moment, caption.detail),
+      subject: { ...caption.subject, phrase: 'You read' },
+    };
   if (caption.id !== 'read.cached') return {};
   return {
     headline: caption.headline.replace('the page', 'every page it needs'),

@@ -28,9 +28,8 @@ const STATEMENTS = [
 
 const MAX_STEPS = 12;
 
-const takesSql = ({ screen: { kind, place, tourCaption } }: Session): boolean =>
-  !tourCaption &&
-  (kind === 'workbench' || (kind === 'question' && /^own$|Try your own/.test(place)));
+const takesSql = ({ screen: { kind, place, controls, tourCaption } }: Session): boolean =>
+  !tourCaption && (kind === 'workbench' || place === 'own' || controls.includes('Run'));
 
 const type = (session: Session, sql: string): Promise<void> =>
   session.perform(`run “${sql}”`, () => session.driver.runSql(sql));

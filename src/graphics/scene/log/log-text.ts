@@ -24,6 +24,7 @@ export function describeDurableLsn(
   if (groups.length === 0) return `PG ${options.group} does not exist yet.`;
   if (durable === null) {
     const id = findRecoveringInstance(view)?.id;
+    if (!id) return 'Only the writer knew the VDL, so the next writer must compute it again.';
     return `${id === 'W' ? 'The writer' : id} is asking the segments for their SCLs to find the VDL.`;
   }
   const blocking = describeBlockingRecord(view);

@@ -9,14 +9,7 @@ import { createClusterRenderer } from '../../../graphics/scene/cluster/cluster-p
 import type { ClusterViewport } from '../../../graphics/scene/cluster/display.ts';
 import { clusterViewportIn } from '../../../graphics/scene/cluster/viewport.ts';
 import type { DisplayItem, Rect } from '../../../graphics/scene/drawing/display-list.ts';
-import {
-  center,
-  contains,
-  encloses,
-  insetRect,
-  overlaps,
-  rect,
-} from '../../../graphics/scene/drawing/geometry.ts';
+import { encloses, insetRect, overlaps, rect } from '../../../graphics/scene/drawing/geometry.ts';
 import { estimateTextWidth } from '../../../graphics/scene/measure.testkit.ts';
 import { sceneColors } from '../../../graphics/scene/theme/scene-colors.ts';
 import { createLandingRun } from '../../../scenario/landing-run.ts';
@@ -181,7 +174,7 @@ it.each([
   const ends = [flight.sentUs, flight.dueUs - 1].map((shownUs) => {
     const { messages, boxes } = render({ ...model, flights: [flight] }, shownUs);
     return [fromHost, toHost].find((id) =>
-      contains(insetRect(boxes[id]!, -24), center(messages()[0]!.drawn)),
+      overlaps(insetRect(boxes[id]!, -17), messages()[0]!.drawn),
     );
   });
   expect(ends).toEqual([fromHost, toHost]);

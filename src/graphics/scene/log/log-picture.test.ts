@@ -15,7 +15,7 @@ import {
 } from '../texts.testkit.ts';
 import type { LogDisplayOptions } from './log-layout.ts';
 import { renderLogPicture } from './log-picture.ts';
-import { describeLogCursor } from './log-text.ts';
+import { describeDurableLsn, describeLogCursor } from './log-text.ts';
 
 const DEFAULT_OPTIONS: LogDisplayOptions = {
   group: 'all',
@@ -52,6 +52,12 @@ const RECOVERED = [
 ];
 
 describe('the log view', () => {
+  it('names no VDL while there is no writer', () => {
+    const picture = logAt(30, {}, RECOVERED);
+    expect(itemsMatching(picture, /^marker:vdl/)).toEqual([]);
+    expect(describeDurableLsn(picture.layout, [])).toMatch(/^Only the writer knew the VDL/);
+  });
+
   it('has one column per record of the group and collapses those of other groups', () => {
     const { columns } = logAt(40, { group: 0 }).layout;
     const recordGroups = columns.flatMap((column) =>

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { UNDONE_OUTCOME } from '../../app/replies/sql-runner.ts';
-import type { ResultTable, SqlSession } from '../../app/store/app-store.ts';
+import type { ResultTable, SqlOutcome, SqlSession } from '../../app/store/app-store.ts';
 import { useAppState } from '../kit/hooks/page.ts';
 import { Disclosure } from '../screen/disclosure.tsx';
 import { LinkButton } from '../screen/link-button.tsx';
@@ -33,6 +33,11 @@ function summarizeResult(tables: readonly ResultTable[]): string {
 const latestEntry = (session: SqlSession | undefined) =>
   session?.history.findLast(({ outcome }) => outcome !== UNDONE_OUTCOME);
 
+function outcomeText(outcome: SqlOutcome, waitText: string): string {
+  if (outcome.kind === 'waiting') return waitText;
+  return outcome.kind === 'problem' ? outcome.message : summarizeResult(outcome.tables);
+}
+
 /** The latest statement's outcome. Its rows open over the picture, which has no space to spare. */
 function Outcome({ session }: { readonly session: SqlSession }) {
   const { id } = session;
@@ -46,9 +51,7 @@ function Outcome({ session }: { readonly session: SqlSession }) {
   return (
     <div className={styles['outcome']}>
       <output aria-live="polite" data-is={outcome?.kind}>
-        {outcome?.kind === 'waiting' ? waitText : null}
-        {outcome?.kind === 'problem' ? outcome.message : null}
-        {outcome?.kind === 'result' ? summarizeResult(tables) : null}
+        {outcome ? outcomeText(outcome, waitText) : ''}
       </output>
       {outcome?.kind === 'waiting' ? <SkipWaitButton session={id} /> : null}
       {hasHiddenRows ? (

@@ -8,7 +8,6 @@
  */
 
 import {
-  belongsToRead,
   PAGE_READ_STAGES,
   type PageReadLifecycle,
 } from '../../../analysis/history/page-read-lifecycle.ts';
@@ -58,7 +57,7 @@ const STAGE_COUNT_WHEN_BUILT = PAGE_READ_STAGES.indexOf('built') + 1;
 /** Pauses at a stage of one instance's read of one page. Other reads can run concurrently. */
 const untilPageNote = (
   { page, instance }: Pick<PageReadLifecycle, 'page' | 'instance'>,
-  type: `page-${'base' | 'answered' | 'admitted'}`,
+  type: `page-${'answered' | 'admitted'}`,
   rateUs: Micros,
 ): PauseCondition => ({
   matches: ({ notes }) =>
@@ -78,20 +77,31 @@ const PLAYBACK_RATE_US = { query: 1_000, request: 300, timeout: 1_000, response:
  */
 const rebuildRateUs = (changes: number): Micros => 4 + 3 * changes;
 
+/** With no records to apply, there is no step between the request and the delivery. */
+function untilRebuildOrResult(
+  { page, instance }: Pick<PageReadLifecycle, 'page' | 'instance'>,
+  rateUs: Micros,
+): PauseCondition {
+  const startsRebuild = (note: AuroraNote): boolean =>
+    note.type === 'page-base' &&
+    note.page === page &&
+    note.instance === instance &&
+    note.records.length > 0;
+  const delivered = untilResult(rateUs);
+  return {
+    matches: (event) => event.notes.some(startsRebuild) || delivered.matches(event),
+    timeoutUs: millis(5),
+    rateUs,
+  };
+}
+
 /** Plays a pending read's next step. If its node is down, the request is retried on another. */
 function continueReadAction(read: PageReadLifecycle, isNodeDown: boolean): QuestionAction {
   const { query, timeout, request, response } = PLAYBACK_RATE_US;
   const delivered = untilResult(query);
-  // With no records to apply, there is no step between the request and the delivery.
-  const startsRebuild = (note: AuroraNote): boolean =>
-    belongsToRead(read, note) && note.type === 'page-base' && note.records.length > 0;
   const until: PauseCondition =
     read.recordCount === null || isNodeDown
-      ? {
-          matches: (event) => event.notes.some(startsRebuild) || delivered.matches(event),
-          timeoutUs: millis(5),
-          rateUs: isNodeDown ? timeout : request,
-        }
+      ? untilRebuildOrResult(read, isNodeDown ? timeout : request)
       : {
           ...untilPageNote(read, 'page-answered', rebuildRateUs(read.recordCount)),
           next: { ...untilPageNote(read, 'page-admitted', response), next: delivered },
@@ -117,9 +127,8 @@ function nextReadAction({
     action: {
       label,
       acts: [nextRead.readAct],
-      until: untilPageNote(
+      until: untilRebuildOrResult(
         { page: nextRead.page, instance: nextRead.replica },
-        'page-base',
         PLAYBACK_RATE_US.request,
       ),
     },

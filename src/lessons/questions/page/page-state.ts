@@ -16,6 +16,7 @@ import {
 import type { SegmentId } from '../../../sim/aurora/volume/topology.ts';
 import type { PageNo } from '../../../sim/database/ids.ts';
 import { memoize } from '../../../sim/engine/memoize.ts';
+import { comparePositions } from '../../../sim/engine/time.ts';
 import { runningReplicas } from '../../../status/components/nodes.ts';
 import { isSelectAct, pastInterventions } from '../prediction/observations.ts';
 import type { QuestionMoment } from '../question.ts';
@@ -88,7 +89,8 @@ function findLastRead({ run, view, eventsNewestFirst }: QuestionMoment): UserRea
   const { endpoint } = lastQuery.act;
   const laterEvents: AuroraEvent[] = [];
   for (const event of eventsNewestFirst()) {
-    if (event.timeUs < lastQuery.at.timeUs) break;
+    // The replica's restart can end in the same microsecond, just before the query.
+    if (comparePositions(event, lastQuery.at) <= 0) break;
     laterEvents.push(event);
   }
   const read = laterEvents.reduceRight<PageReadLifecycle | null>((lifecycle, { notes, ...at }) => {

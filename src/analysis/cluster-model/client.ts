@@ -1,3 +1,4 @@
+import type { SessionId } from '../../sim/database/ids.ts';
 import { clientOfSession, isConsoleSession } from '../../sim/database/statements/connections.ts';
 import { findInstanceView, isNodeReachable } from '../../status/components/nodes.ts';
 import { groupQuorumStatus } from '../history/group-status.ts';
@@ -24,11 +25,20 @@ const failed = (request: readonly string[], isLost: boolean): ClientStatus => ({
 const hasWaitingClient = ({ clients }: Context['view']): boolean =>
   clients.some(({ waitingSinceUs }) => waitingSinceUs !== null);
 
-function readStatus({ request: { row } }: Context, read: RowRead): ClientStatus {
+const isSessionWaiting = ({ clients }: Context['view'], session: SessionId): boolean =>
+  clients.some(
+    ({ id, waitingSinceUs }) => id === clientOfSession(session) && waitingSinceUs !== null,
+  );
+
+function readStatus({ view, request: { row } }: Context, read: RowRead): ClientStatus {
   const [request, wordings] = [requestLines(read.statement, row), resultWordings(read)];
   if (wordings) return { state: 'answered', request, wordings };
-  // The client retries a refused statement.
-  return read.reply?.refused === null ? failed(request, read.reply.lost) : waiting(request);
+  const { reply, session } = read;
+  if (reply?.refused === null) return failed(request, reply.lost);
+  // The client retries a refused statement, unless it addressed one instance.
+  return reply && !isSessionWaiting(view, session)
+    ? { state: 'failed', request, wordings: ['refused'] }
+    : waiting(request);
 }
 
 function committedStatus(
@@ -52,8 +62,7 @@ function keptStatus(
   const committed = committedStatus(write, request);
   // A check mark would claim that the cluster still commits.
   if (committed) return isConnected && group.writesOk ? committed : { ...committed, state: 'idle' };
-  const client = view.clients.find(({ id }) => id === clientOfSession(write.session));
-  if (!client || client.waitingSinceUs === null) return { ...IDLE, request };
+  if (!isSessionWaiting(view, write.session)) return { ...IDLE, request };
   return waiting(request, group.writesOk ? 'waiting' : 'no quorum');
 }
 

@@ -62,7 +62,7 @@ function readActivity(
     context.inspect(({ network }) => network.cluster.placeOf(id).host);
   const asked = instance.pendingReads.find(({ page }) => page === row?.page)?.segment;
   if (asked) return { kind: 'requested', host: hostOf(asked) };
-  if (!row || !cached || read?.instance !== instance.id) return null;
+  if (!row || !cached || read?.instance !== instance.id || read.reply?.refused) return null;
   const sender = read.fetched?.[row.page];
   return sender ? { kind: 'fetched', host: hostOf(sender) } : { kind: 'cache hit' };
 }

@@ -8,6 +8,7 @@ import {
 import { spellCount } from '../../../text/format.ts';
 import { partsOf } from '../../../text/subject.ts';
 import { quoteWord } from '../../../text/word.ts';
+import { REOPENED } from '../../step-library/failover.ts';
 import { GOSSIP_SENT } from '../../step-library/gossip.ts';
 import { WRITES_CONTINUE, WRITES_RESUME, WRITES_STOP } from '../../step-library/outage.ts';
 import { findWordRead, valueRead } from '../main-path/word-requests.ts';
@@ -21,7 +22,7 @@ import {
   untilCommitted,
   writeAction,
 } from './actions.ts';
-import { hostOf, progressOf } from './progress.ts';
+import { hasJustRecovered, hostOf, progressOf } from './progress.ts';
 
 function unwritten(moment: QuestionMoment): QuestionCaption {
   const { down, reachable, nextWord, write } = progressOf(moment);
@@ -41,6 +42,20 @@ function unwritten(moment: QuestionMoment): QuestionCaption {
     detail: `This fresh run is about to write ${quoteWord(nextWord)}. First kill zone C, or any node you like.`,
     subject: { parts: ['power:C', 'zone:C'], label: 'what if this zone fails?', phrase: 'zone C' },
     action: killAction(moment, { op: 'crash-zone', az: 'C' }, 'Kill zone C'),
+  };
+}
+
+/** The reader's own kill of the writer is explained before the part goes on. */
+function idle(moment: QuestionMoment, writer: string): QuestionCaption {
+  const next = unwritten(moment);
+  if (!hasJustRecovered(moment)) return next;
+  const { action } = next;
+  const text = REOPENED.caption({ writer, isRestart: writer === 'W' });
+  return {
+    ...text,
+    claim: { writer },
+    detail: 'The storage nodes keep the data, so an instance can fail too. Now test the nodes.',
+    ...(action && { action }),
   };
 }
 
@@ -154,7 +169,7 @@ export function failuresCaption(moment: QuestionMoment): QuestionCaption | null 
   const hasQuorum = reachable >= writeQuorum;
   if (isCommitted && hasQuorum && hasWaited) return resumed(moment);
   if (isCommitted && hasQuorum && isWriteLatest) return committed(moment);
-  if (!isPending) return unwritten(moment);
+  if (!isPending) return idle(moment, writer.id);
   if (!hasQuorum) return read(moment) ?? waiting(moment);
   const open = catchUps.filter(({ isComplete }) => !isComplete);
   const catchUp = open.find(({ filled }) => filled) ?? open[0];

@@ -59,3 +59,9 @@ export function lastCommittedWrite(moment: QuestionMoment): WriteLifecycle | nul
   }
   return committed;
 }
+
+/** True if a writer has recovered the volume since the reader's last act. */
+export const hasJustRecovered = (moment: QuestionMoment): boolean =>
+  eventsSince(moment, pastInterventions(moment).at(-1)?.at.timeUs).some(({ notes }) =>
+    notes.some(({ type }) => type === 'volume-opened'),
+  );

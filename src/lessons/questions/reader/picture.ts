@@ -8,7 +8,7 @@ import { findWordWrite, readWordAct, UPCOMING_READ } from '../main-path/word-req
 import { wordAt } from '../main-path/word-run.ts';
 import type { Question, QuestionMoment } from '../question.ts';
 import { formatUsAsMs, HIGH_LAG_US, replicaLagHistory, replicaLagUs } from './lag-history.ts';
-import { latestRead } from './word-steps.ts';
+import { latestRead, wasRefused } from './word-steps.ts';
 
 const NO_NOTE: Note = { wordings: [], tone: 'plain' };
 
@@ -45,10 +45,10 @@ function chooseWordPicture(moment: QuestionMoment): ClusterChoice {
   };
 }
 
-/** True if the word has been sent, and R1 is a running replica with no read of it under way. */
+/** True if the word has been sent, and R1 is a running or reattaching replica with no read of it under way. */
 function canRead(moment: QuestionMoment): boolean {
   const replica = replicaLagHistory(moment)?.replica;
-  if (replica?.id !== 'R1' || !isNodeReachable(replica)) return false;
+  if (replica?.id !== 'R1' || !(isNodeReachable(replica) || wasRefused(moment))) return false;
   return Boolean(findWordWrite(moment)?.reply) && latestRead(moment)?.reply !== null;
 }
 

@@ -81,7 +81,8 @@ const refusedText = (id: string): CaptionText => ({
   id: 'reader.refused',
   claim: { notDown: [id] },
   headline: `${id} refused this query.`,
-  detail: 'Its redo stream had gaps for too long, so it was reattaching to the writer.',
+  detail:
+    'The slowdown left gaps in its redo stream, so it is reattaching to the writer. Try again.',
   subject: {
     parts: [`machine:${id}`, 'client'],
     label: 'too slow: query refused',

@@ -1,5 +1,5 @@
 import { findPageOwners } from '../../../analysis/history/fleet/page-owners.ts';
-import { findInstanceView } from '../../../status/components/nodes.ts';
+import { findInstanceView, isNodeReachable } from '../../../status/components/nodes.ts';
 import { capitalize, formatList, plural, spellCount, spellNumber } from '../../../text/format.ts';
 import { partsOf } from '../../../text/subject.ts';
 import { quoteWord } from '../../../text/word.ts';
@@ -94,9 +94,15 @@ function writtenText(moment: QuestionMoment, first: WrittenRow | undefined): Cap
     };
   const text = recipientsText(moment, row, quoteWord(row.word));
   if (moment.write?.groups.length !== 1) return text;
+  const down = hostsOf(row.group).filter((id) =>
+    moment.view.hosts.some((host) => host.id === id && !isNodeReachable(host)),
+  );
   return {
     ...text,
-    detail: `Only they hold its ${pageName(row)}. Choose any other page to see its nodes.`,
+    detail:
+      down.length > 0
+        ? `Only they hold its ${pageName(row)}. ${capitalize(nodeList(down))} cannot receive it, but the others make a write quorum.`
+        : `Only they hold its ${pageName(row)}. Choose any other page to see its nodes.`,
     subject: {
       parts,
       label: `sent only to these ${count} nodes`,

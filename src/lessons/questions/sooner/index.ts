@@ -23,7 +23,7 @@ import {
   victimSubject,
 } from './captions.ts';
 import { createWriteRun, findBaseline, UPDATE_US } from './crash-run.ts';
-import { type CrashState, crashStateAt } from './crash-state.ts';
+import { type CrashState, crashStateAt, isPlainCrash } from './crash-state.ts';
 import { type Ending, isConfirmation } from './endings.ts';
 import { createRenderer } from './picture.ts';
 
@@ -79,7 +79,12 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
   if (!findBaseline(moment.run)) return null;
   const state = crashStateAt(moment);
   const text = chooseCaption(moment, state);
-  return text.isAnswered ? text : { ...text, action: visitNextStretch(state) };
+  if (text.isAnswered) return text;
+  const action = visitNextStretch(state);
+  const detail = isPlainCrash(state)
+    ? text.detail
+    : `${text.detail} The main button undoes your changes.`;
+  return { ...text, detail, action };
 }
 
 /** The question "What if it crashes sooner?" */

@@ -11,7 +11,8 @@ it.each([
   ['C', 'cluster.nodes-down'],
   ['A1', 'cluster.nodes-down'],
   ['A1 A1', 'failures.untested'],
-  ['A', 'failures.untested'],
+  ['A', 'failover.reopened'],
+  ['W', 'failover.reopened'],
   ['B A1', 'cluster.writes-stop'],
   ['B C', 'cluster.writes-stop'],
   ['A1 B1 C1', 'cluster.writes-stop'],
@@ -20,7 +21,7 @@ it.each([
   ['C B2 C', 'failures.behind'],
   ['C B2 C1 A1', 'cluster.writes-stop'],
   ['C B2 R1', 'cluster.writes-stop'],
-  ['C W', 'failures.untested'],
+  ['C W', 'failover.reopened'],
 ])('clicks on %s lead to %s, and true captions lead on to the answer', async (clicks, id) => {
   const { app, press } = await openLesson('#q=failures');
   const { questions, lessons, player } = app;

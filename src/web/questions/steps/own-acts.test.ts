@@ -1,4 +1,8 @@
 import { expect, it } from 'vitest';
+import { questionViewportInWindow } from '../../../graphics/scene/lesson-diagrams/window.testkit.ts';
+import { estimateTextWidth } from '../../../graphics/scene/measure.testkit.ts';
+import { sceneTexts } from '../../../graphics/scene/texts.testkit.ts';
+import { readWordAct } from '../../../lessons/questions/main-path/word-requests.ts';
 import { dropActFor } from '../../../status/components/droppable.ts';
 import { LESSON_NAMES, Reader } from './reader.testkit.ts';
 
@@ -119,3 +123,44 @@ it.each([[['B1']], [['A1', 'C2']]])(
     expect(countCommits()).toBeGreaterThan(before);
   },
 );
+
+it('page: a read that follows the replica’s restart at once reaches the answer', async () => {
+  const reader = await Reader.open('page');
+  await reader.next();
+  await reader.act('crash', 'R1');
+  const before = reader.ids.length;
+  await reader.readToEnd();
+  expect(reader.ids.slice(before)).toEqual(['page.old', 'page.cache-hit']);
+});
+
+it('sooner: says that the main button undoes the reader’s kills', async () => {
+  const reader = await Reader.open('sooner');
+  await reader.next();
+  expect(reader.step.detail).not.toContain('undoes');
+  await reader.act('crash', 'A1');
+  expect(reader.step.detail).toContain('undoes');
+});
+
+it('row: names the dead nodes among those that a write goes to', async () => {
+  const reader = await Reader.open('row');
+  await reader.next();
+  await reader.act('crash', 'B1');
+  for (let k = 0; k < 4 && reader.step.id !== 'row.recipients'; k++) await reader.next();
+  expect(reader.step.detail).toContain('B1 cannot receive it');
+});
+
+it('reader: draws a refused read as refused, and lets the reader ask again', async () => {
+  const reader = await Reader.open('reader');
+  const { questions, player } = reader.app;
+  await reader.next();
+  for (let k = 0; k < 6 && reader.step.id !== 'reader.refused'; k++)
+    await questions.act(readWordAct('R1'));
+  const { scene, hitTargets } = questions.question!.createRenderer(estimateTextWidth)(
+    questions.moment(),
+    questionViewportInWindow(1_536, 695),
+    { theme: 'light', shownUs: player.shownUs(), rateUs: 1, reducedMotion: true },
+  );
+  expect(sceneTexts(scene)).toContain('refused');
+  expect(sceneTexts(scene)).not.toContain('cache hit');
+  expect(hitTargets.map(({ id }) => id)).toContain('read');
+});

@@ -81,7 +81,8 @@ async function visitWorkbench(session: Session): Promise<void> {
 
 const sql = fc.constantFrom(...STATEMENTS);
 const walk = fc.tuple(sql, fc.nat(4), fc.option(fc.nat(999), { freq: 3 }), fc.boolean());
-const isInStepper = ({ screen }: Session): boolean => isStepping(screen) && !screen.tourCaption;
+const isInStepper = ({ screen }: Pick<Session, 'screen'>): boolean =>
+  isStepping(screen) && !screen.tourCaption;
 
 /** Generates a sequence that starts by stepping through a statement, on either screen that takes SQL. */
 export function sqlSequence(seed: number): ReturnType<typeof commandSequence> {

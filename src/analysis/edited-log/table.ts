@@ -3,7 +3,7 @@
  * what has two readings, and reports everything that it skips. It works in three stages:
  *
  * 1. It takes the legend, the lists of CPLs and the groups' headings out of the text.
- * 2. The reader for the layout (`node-rows`, `node-lists` or `record-rows`) finds each record's cells.
+ * 2. The reader for the layout (`node-rows`, `lists` or `record-rows`) finds each record's cells.
  * 3. `records` interprets the cells of all the tables together.
  */
 import { err, ok, type Result } from '../../sim/engine/result.ts';
@@ -13,13 +13,20 @@ import { extractCpls } from './table/ends.ts';
 import { DEFAULT_GROUP_NUMBER, EMPTY_GROUPS, extractHeadings } from './table/groups.ts';
 import { extractLegend } from './table/legend.ts';
 import { isComment, type Line, splitLines } from './table/lines.ts';
-import { readNodeLists } from './table/node-lists.ts';
+import { readNodeLists } from './table/lists/node-lists.ts';
 import { readNodeRows } from './table/node-rows.ts';
 import { TableError } from './table/problem.ts';
-import { readRecordRows, showsRecordRows } from './table/record-rows.ts';
-import { readLog } from './table/records.ts';
-import { describeSkipped, refuseStrayRow, refuseUnreadHeading } from './table/skipped.ts';
+import { readRecordRows } from './table/record-rows.ts';
+import { readLog, SORTED } from './table/records.ts';
+import {
+  describeSkipped,
+  refuseReversedMarks,
+  refuseStrayRow,
+  refuseUnreadHeading,
+} from './table/skipped.ts';
 import { describeLayout, describeNodes } from './table/summary.ts';
+import { refuseUnreadGrid } from './table/unread-grid.ts';
+import type { Cell } from './table/values.ts';
 import type { WrittenTable } from './table/written-table.ts';
 
 export const MAX_TABLE_BYTES = 100_000;
@@ -59,13 +66,16 @@ const describeStars = (text: string): string | null =>
     ? 'An LSN cannot have a star. To mark where mini-transactions end, add a line such as “CPLs: 20, 40”.'
     : null;
 
-function readTables(lines: readonly Line[]): readonly WrittenTable[] {
+function readTables(
+  lines: readonly Line[],
+  headings: readonly Line[],
+  cpls: readonly Cell[],
+): readonly WrittenTable[] {
   const content = lines.filter((line) => !isComment(line));
-  return (
-    readNodeRows(content) ??
-    (content.some(showsRecordRows) ? null : readNodeLists(content)) ??
-    readRecordRows(lines)
-  );
+  const nodeRows = readNodeRows(content);
+  if (nodeRows) return nodeRows;
+  refuseUnreadGrid(content);
+  return readNodeLists(lines, headings, cpls) ?? readRecordRows(lines);
 }
 
 function parseLines(all: readonly Line[], isSwapped: boolean): Result<ParsedTable> {
@@ -76,14 +86,14 @@ function parseLines(all: readonly Line[], isSwapped: boolean): Result<ParsedTabl
   const { legend, lines: withoutLegend } = extractLegend(all);
   const { cpls, lines: withoutCpls } = extractCpls(withoutLegend);
   const { headings, emptyGroups, lines } = extractHeadings(withoutCpls);
-  const tables = readTables(lines);
+  const tables = readTables(lines, headings, cpls);
   const [first] = tables;
   const records = tables.flatMap((table) => table.records);
   if (!first || records.length === 0)
     return err('The table has no records. Write one per line, such as “501 x x x x . .”.');
   const rows = tables.flatMap((table) => table.lines);
   const used = new Set([
-    ...rows.map(({ number }) => number),
+    ...[...rows, ...tables.flatMap(({ titles = [] }) => titles)].map(({ number }) => number),
     ...records.map(({ group, heading }) => (group ?? heading)?.line),
   ]);
   const skipped = [...lines, ...headings]
@@ -91,13 +101,15 @@ function parseLines(all: readonly Line[], isSwapped: boolean): Result<ParsedTabl
     .sort((a, b) => a.number - b.number);
   refuseStrayRow(tables, skipped);
   refuseUnreadHeading(tables, skipped);
+  const hasMarks = first.layout === 'a row per record' || first.layout === 'a row per node';
+  if (hasMarks) refuseReversedMarks(tables, [...skipped, ...headings], legend);
   const context = { legend, cpls, emptyGroups, rows, skipped };
   const { log, marks, notices } = readLog(records, context, isSwapped);
-  const hasMarks = first.layout !== 'a list per node';
   const sentences = new Set([
     describeLayout(log, first, hasMarks ? marks : ''),
     ...tables.map(describeNodes),
-    ...notices,
+    ...tables.flatMap((table) => table.notices ?? []),
+    ...notices.filter((notice) => notice !== SORTED || first.layout !== 'an SCL per node'),
     describeSkipped(tables, skipped),
   ]);
   const summary = [...sentences].filter(Boolean).join(' ');

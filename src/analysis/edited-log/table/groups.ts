@@ -13,7 +13,7 @@ export const DEFAULT_GROUP_NUMBER = 0;
 export const EMPTY_GROUPS = '# Groups without records:';
 
 const HEADING =
-  /^[\W_]*(?:table \d+\W+)?(?:(?:\p{L}+ ){1,2}(?:of|for|in) )?(?:protection group|group|pg)[ :#-]*(\d{1,2})(?: *\(.*\)| *[:-] *(?!lsn|node|seg)\p{L}{3}.*| log| records)?[\W_]*$/iu;
+  /^[\W_]*(?:table \d+\W+)?(?:(?:scls?|missing)\W+)?(?:(?:\p{L}+ ){1,2}(?:of|for|in) )?(?:protection group|group|pg)[ :#-]*(\d{1,2})(?: *\(.*\)| *[:-] *(?!lsn|node|seg)\p{L}{3}.*| log| records| scls?| missing(?: records| lsns)?)?[\W_]*$/iu;
 
 /** Removes headings such as “PG 1”, and attaches each to the lines below it. */
 export function extractHeadings(all: readonly Line[]): {
@@ -35,12 +35,6 @@ export function extractHeadings(all: readonly Line[]): {
   }
   return { lines, headings, emptyGroups };
 }
-
-/** Divides lines by the heading above them. */
-export const splitByHeading = (lines: readonly Line[]): readonly (readonly Line[])[] =>
-  [...new Set(lines.map(({ heading }) => heading))].map((heading) =>
-    lines.filter((line) => line.heading === heading),
-  );
 
 /** Returns the group number of each record, followed by those of `emptyGroups`. */
 export function readGroups(

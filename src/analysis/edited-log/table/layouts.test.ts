@@ -211,3 +211,67 @@ it('swaps the nodes’ marks, but not those of the ends', () => {
   for (const text of [LISTS, 'LSN copies\n7 4'])
     expect(parseTable(text)).toMatchObject({ value: { canSwap: false } });
 });
+
+describe('a column without an LSN', () => {
+  const ROWS = 'A1,1,1,1\nA2,0,1,1\nB1,0,1,1\nB2,0,1,1\nC1,1,1,0\nC2,1,1,0\n';
+
+  it.each([
+    ['Node,,302,303', 2],
+    [',,302,303', 2],
+    ['Node,LSN,302,303', 2],
+    ['Node,301,,303', 3],
+    ['Node,301,302,', 4],
+  ])('is refused under %j', (header, column) => {
+    for (const separator of [',', ';', '\t'])
+      for (const rows of [ROWS, ROWS.replaceAll(',1', ',x').replaceAll(',0', ',')])
+        expect(read(`${header}\n${rows}`.replaceAll(',', separator))).toMatch(
+          new RegExp(`^Line 1: Column ${column} has “.”, but no LSN\\.`),
+        );
+  });
+
+  it('is ignored if it is empty, and reported if it has no marks', () => {
+    expect(read(csv(BY_NODE).replace(/^(\w+),(\w+|\.)/gm, '$1,,$2,'))).toBe(RECORDS);
+    const noted = csv(BY_NODE).replace('LSN', 'LSN,').replace(/^\w\d/gm, '$&,up');
+    expect(read(noted)).toBe(RECORDS);
+    expect(summaryOf(noted)).toContain('Skipped the column without a name.');
+  });
+
+  it('is refused in a table with a row per record', () => {
+    expect(read(withColumn('', 'x', '', ''))).toContain('Line 2: Column 8 has “x”, but no name.');
+  });
+});
+
+describe.each([
+  ['a row per record', marked(BY_RECORD, '1', '0')],
+  ['a row per node', marked(BY_NODE, '1', '0')],
+  ['a row of letters per node', BY_NODE],
+  ['a list per node', LISTS.replaceAll(',', '')],
+])('with %s', (_, table) => {
+  it.each(['2x', '1O', '?', 'n/a', '#REF!', '1.5'])('names the bad cell %j', (bad) => {
+    const rows = table
+      .trim()
+      .split('\n')
+      .map((line) => line.split(/ +/));
+    const places = rows
+      .flatMap((row, line) => row.map((_, column) => ({ row, line, column })))
+      // Any name with a number in it can be a node's.
+      .filter(({ row, column }) => column > 0 && row[1] !== 'A1');
+    for (const separator of [' ', ',', '\t'])
+      for (const { row, line, column } of places) {
+        const damaged = rows.with(line, row.with(column, bad));
+        const text = damaged.map((cells) => cells.join(separator)).join('\n');
+        expect(read(text), text).toMatch(new RegExp(`^Line ${line + 1}: `));
+        expect(read(text), text).toContain(`“${bad}”`);
+      }
+  });
+});
+
+it.each([
+  [marked(BY_NODE, '1', '0').replace('0\n', '2\n'), 'Line 2: The cell for A1 is “2”.'],
+  [BY_NODE.replace(/B1.*/, 'B1 lost lost x'), 'Line 4: The cell for B1 is “lost”.'],
+  [marked(BY_NODE, '1', '0').replace(/.*\n/, ''), 'Line 1: A table with a row for each node needs'],
+  [marked(BY_NODE, '1', '0').replace('LSN', 'Missing'), 'Line 1: “Missing” is not known.'],
+  [LISTS.replace('702', '701'), 'Line 1: This list has 701 twice.'],
+])('names the real cause in %j', (text, problem) => {
+  expect(read(text)).toContain(problem);
+});

@@ -4,7 +4,7 @@ import type { Meanings } from './marks.ts';
 import { quote, TableError } from './problem.ts';
 import { isMark } from './values.ts';
 
-const HELD =
+export const HELD =
   'held|holds?|has|have|got|received?|present|stored|ack(?:ed|nowledged)?|written|persisted|arrived|delivered|on disk';
 const MISSING = 'missing|missed|lost|absent|gap|hole|lacks|dropped|failed|pending|in flight';
 const SAYS_HELD = new RegExp(`\\b(${HELD}|yes|ok)\\b`, 'i');

@@ -71,7 +71,18 @@ export const uncomment = ({ number, text }: Line): Line => ({
 });
 
 /** A comment after a row starts with a space, so that a note such as `#3` in a cell stays there. */
-const TRAILING_COMMENT = /(?<=[^\s|,;] +)(#(?<!node #)|\/\/|<-|←|(\(|→ *|-> *)?SCL *[=: ] *\d).*/i;
+const REMARK = /(?<=[^\s|,;] +)(#(?<!node #)(?!REF!|N\/A|VALUE!)|\/\/|<-|←).*/i;
+/** After a node's records, its SCL adds nothing. */
+const TRAILING_COMMENT = new RegExp(
+  `${REMARK.source}|(?<=[^\\s|,;] +)(\\(|→ *|-> *)?SCL *[=: ] *\\d.*`,
+  'i',
+);
+
+/** Like `withoutTrailingComment`, but it keeps an SCL. */
+export const withoutRemark = ({ number, text }: Line): Line => ({
+  number,
+  text: text.replace(REMARK, ''),
+});
 
 export const trailingComment = ({ text }: Line): string => TRAILING_COMMENT.exec(text)?.[0] ?? '';
 

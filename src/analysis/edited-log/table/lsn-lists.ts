@@ -10,7 +10,7 @@ const FILLER = /^(and|&|lsns?|records?|none|nothing|empty|[-._·∅]*)$/i;
 function hasThousands(lists: readonly Cell[]): boolean {
   const tight = lists.find(({ text }) => /\b\d{1,3},\d{3}\b/.test(text));
   if (!tight) return false;
-  if (lists.some(({ text }) => /\b\d,\d{3}\b|\d,0\d\d\b/.test(text))) return true;
+  if (lists.some(({ text }) => /(?<!\w|\d\.)\d,\d{3}\b|\d,0\d\d\b/.test(text))) return true;
   if (!lists.some(({ text }) => /\d[,;]?\s+\d/.test(text))) return false;
   throw new TableError(
     tight.line,

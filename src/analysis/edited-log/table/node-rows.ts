@@ -20,6 +20,7 @@ import {
   splitLabel,
 } from './names.ts';
 import { quote, TableError } from './problem.ts';
+import { checkUnnamedColumns } from './unnamed-columns.ts';
 import { isExplicitNo, isMark, isMarkLike, parseGroup, parseLsn } from './values.ts';
 import type { WrittenTable } from './written-table.ts';
 
@@ -51,14 +52,14 @@ function splitHeader(cells: readonly string[]) {
   const [corner, lsns, notes] = [cells.slice(0, start), cells.slice(start, end), cells.slice(end)];
   const isHeader =
     start >= 0 &&
-    lsns.every((text) => /\d/.test(text)) &&
-    lsns.filter(isMark).length <= 2 &&
+    lsns.every((text) => text === '' || /\d/.test(text)) &&
+    lsns.filter((text) => text !== '' && isMark(text)).length <= 2 &&
     notes.every((name) => name === '' || fieldNamed(name) === 'note');
   return isHeader ? { corner, lsns, notes } : null;
 }
 
 /** Prose can have any quotation marks, so they are dropped unless they enclose whole cells. */
-function cellsOf(line: Line, separator: Separator): readonly string[] {
+export function cellsOf(line: Line, separator: Separator): readonly string[] {
   const quotedCell = new RegExp(`(?<=^|[${separator}])"[^"]*"(?=$|[${separator}])|"`, 'g');
   const text = line.text.replace(quotedCell, (match) => (match === '"' ? '' : match));
   return splitCells({ ...line, text }, separator);
@@ -103,8 +104,9 @@ function hasNodeRows(header: LsnHeader, lines: readonly Line[]): boolean {
   const fits = (row: LabeledRow) =>
     row.cells.filter(Boolean).length <= header.lsns.length + header.notes.length;
   const isMarked = rows.some((row) => hasMarks(header, row) && fits(row));
-  if (rows.length < 3 || !isMarked || rows.some(({ cells }) => isListed(header, cells)))
-    return false;
+  // A list names no LSN twice, so a number among repeated marks is a bad cell.
+  const isList = rows.some(({ cells }) => isListed(header, cells)) && !rows.some(repeatsMark);
+  if (rows.length < 3 || !isMarked || isList) return false;
   if (labels.filter((label) => /^(lsn|record)?\W*\d+\W*$/i.test(label)).length < 3) return true;
   const areRowsNumbered = labels.length === NODES.length && namesAllNodes(labels);
   const areColumnsNumbered = header.lsns.length === NODES.length && namesAllNodes(header.lsns);
@@ -115,6 +117,11 @@ function hasNodeRows(header: LsnHeader, lines: readonly Line[]): boolean {
 /** True if a row has numbers in place of marks, as a node's list of LSNs does. */
 const isListed = ({ lsns }: LsnHeader, cells: readonly string[]): boolean =>
   cells.slice(0, lsns.length).some((cell) => !isMark(cell) && /^\d/.test(cell));
+
+function repeatsMark({ cells }: LabeledRow): boolean {
+  const marks = cells.filter((cell) => isMark(cell) && !/^[-._·]*$/.test(cell));
+  return new Set(marks).size < marks.length;
+}
 
 function findNodeRows(header: LsnHeader, lines: readonly Line[]): readonly LabeledRow[] {
   const rows = lines
@@ -138,8 +145,22 @@ function checkLength(header: LsnHeader, { line, cells }: LabeledRow, mayEndEarly
     );
 }
 
+/** Adds the nodes whose cells are mostly bad, so that those cells are reported, and not a lost node. */
+function withDamagedRows(header: LsnHeader, lines: readonly Line[]): readonly LabeledRow[] {
+  const found = findNodeRows(header, lines);
+  if (found.length >= NODES.length) return found;
+  const rows = lines.map((line) => toRow(header, line));
+  const names = likelyNodeNames(rows.slice(0, NODES.length).map(({ label }) => label));
+  const named = rows.filter(({ label }) => names.includes(label));
+  return named.length === NODES.length ? named : found;
+}
+
 function readTable(header: LsnHeader, lines: readonly Line[]): WrittenTable {
-  const nodes = findNodeRows(header, lines);
+  const nodes = withDamagedRows(header, lines);
+  const { columns } = header;
+  const toCells = ({ line }: LabeledRow) =>
+    typeof columns === 'string' ? cellsOf(withoutTrailingComment(line), columns) : [];
+  const unnamed = checkUnnamedColumns(header, nodes.map(toCells));
   const nodeNames = readNodeLabels(
     nodes.map(({ line, label }) => ({ line: line.number, text: label })),
   );
@@ -159,7 +180,8 @@ function readTable(header: LsnHeader, lines: readonly Line[]): WrittenTable {
     .map((text) => parseGroup(text.replace(/:$/, '')))
     .find((each) => each !== undefined);
   const heading = group === undefined ? nodes[0]?.line.heading : { line: number, text: `${group}` };
-  const records = header.lsns.map((text, index) => {
+  const records = header.lsns.flatMap((text, index) => {
+    if (text === '' && [...fields.values()].every(({ cells }) => !cells[index])) return [];
     const cells = [...fields].map(([field, row]) => [
       field,
       { line: row.line.number, text: row.cells[index] ?? '' },
@@ -169,12 +191,12 @@ function readTable(header: LsnHeader, lines: readonly Line[]): WrittenTable {
   // A row of transactions can raise a doubt, but it never changes the log.
   fields.delete('transaction');
   const used = [header.line, ...[...fields.values()].map(({ line }) => line)];
-  const skippedColumns = header.notes.filter(Boolean);
+  const skippedColumns = [...unnamed, ...header.notes.filter(Boolean)];
   return { layout: 'a row per node', records, nodeNames, lines: used, skippedColumns };
 }
 
 /** The words that can stand before the LSNs. */
-const CORNER = new RegExp(
+export const CORNER = new RegExp(
   `^(\\W|${NODE_WORD}s?|lsns?|log|redo|records?|az|zone|name|id|(pg|group) ?\\d+)*$`,
   'i',
 );
@@ -182,7 +204,7 @@ const CORNER = new RegExp(
 /** False for a title such as `Week 5`, and for rows of numbers such as `group 1 2` or `Node 2 1 0`. */
 function isLsnLine({ line, corner, lsns }: LsnHeader): boolean {
   if (fieldNamed(corner.join('')) === 'lsn') return true;
-  const hasBits = lsns.slice(1).some(isMark) && Number(lsns[0]) !== 0;
+  const hasBits = lsns.slice(1).filter(Boolean).some(isMark) && Number(lsns[0]) !== 0;
   const hasGroups = /^\W*(pg|group)( +\d\d?)+\W*$/i.test(line.text);
   return lsns.length > 1 && CORNER.test(corner.join(' ')) && !hasBits && !hasGroups;
 }

@@ -33,7 +33,7 @@ function startsLikeRecord({ text }: Line): boolean {
 }
 
 /** True even for a record with a mistake, which must be reported and not skipped as text. */
-function isRecord(line: Line): boolean {
+export function isRecord(line: Line): boolean {
   const words = looseWords(line.text).filter((word) => !/^(lsn|pg|group)$/i.test(word));
   if (words.filter(isMark).length >= 4) return true;
   const values = words.filter((word) => isValue(word) || isMarkLike(word)).length;

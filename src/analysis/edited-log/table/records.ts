@@ -8,6 +8,8 @@ import { quote, TableError } from './problem.ts';
 import { type Cell, parseCopies, readLsn } from './values.ts';
 import type { WrittenRecord } from './written-table.ts';
 
+export const SORTED = 'Sorted by LSN.';
+
 const COPIES_NOTICE =
   'The table does not say which nodes hold the copies, so they are placed on the first nodes. Another placement can change the SCLs, whether counting SCLs agrees with counting copies, and what recovery keeps.';
 
@@ -45,7 +47,7 @@ export function readLog(
   }));
   const notices = [
     // A mistyped LSN moves its record, so the user should know.
-    sorted.every((record, index) => record === written[index]) ? null : 'Sorted by LSN.',
+    sorted.every((record, index) => record === written[index]) ? null : SORTED,
     ends.notice,
     written.every(({ A1 }) => A1) ? null : COPIES_NOTICE,
   ];

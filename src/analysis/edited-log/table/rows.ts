@@ -130,7 +130,13 @@ function tooFewCells(columns: readonly Column[], { line, cells }: Row): TableErr
 
 function checkRowEnd({ columns, rows }: Grid, row: Row): void {
   const { line, cells } = row;
-  const extra = cells.find((cell, index) => cell && (columns[index] ?? 'unnamed') === 'unnamed');
+  const unnamed = cells.findIndex((cell, index) => cell && columns[index] === 'unnamed');
+  if (unnamed >= 0)
+    throw new TableError(
+      line,
+      `Column ${unnamed + 1} has ${quote(cells[unnamed] ?? '')}, but no name. Name it in the header, or remove it.`,
+    );
+  const extra = cells.slice(columns.length).find(Boolean);
   if (extra !== undefined)
     throw new TableError(
       line,

@@ -1,9 +1,12 @@
 /** Reports the text that has no effect on the log, and refuses it if it was probably meant to have one. */
 import { formatList } from '../../../text/format.ts';
+import { NODES } from '../edited-log.ts';
 import { isComment, type Line, trailingComment } from './lines.ts';
+import type { Meanings } from './marks.ts';
 import { splitLabel } from './names.ts';
 import { quote, TableError } from './problem.ts';
-import { isMark, parseLsn } from './values.ts';
+import { refuseMissingTitle } from './titles.ts';
+import { isMark, markOf, parseLsn } from './values.ts';
 import type { WrittenTable } from './written-table.ts';
 
 /** Throws for a node's row that belongs to no table, and for the rest of a row that was wrapped. */
@@ -43,6 +46,32 @@ export function refuseUnreadHeading(
         `It is unclear whether ${quote(title.text.trim())} starts another group. Remove it, or put a heading such as “PG 1” above each table.`,
       );
   }
+}
+
+/** Under a title such as “Missing records”, a mark could mean the opposite of what it usually does. */
+export function refuseReversedMarks(
+  tables: readonly WrittenTable[],
+  titles: readonly Line[],
+  legend: Meanings,
+): void {
+  const records = tables.flatMap((table) => table.records);
+  const cells = records.flatMap((record) => NODES.flatMap((node) => record[node]?.text ?? []));
+  const kinds = new Set(cells.map(markOf));
+  const hasVerdicts = kinds.has('check') && (kinds.has('cross') || kinds.has('x'));
+  if (hasVerdicts || cells.some((text) => legend.has(text.toLowerCase()))) return;
+  // A note that every node has, as in “A1 (missing)”, is a title too.
+  const notes = tables.flatMap(({ nodeNames, lines: [header] }) => {
+    const [note, ...others] = new Set(nodeNames.map((name) => /\(.*\)/.exec(name)?.[0]));
+    const corner = /\b(?:lsn|copies|node|record)s? *(\(.*?\))/i.exec(header?.text ?? '')?.[1];
+    const text = (others.length === 0 && note) || corner;
+    return header && text ? { ...header, text } : [];
+  });
+  const mark = cells.find((text) => text !== '' && markOf(text) !== 'no') ?? cells.find(Boolean);
+  const fix = mark
+    ? `Add the line “${mark} = held” or “${mark} = missing”.`
+    : 'Remove it, and give the number of copies that exist.';
+  const lastRow = Math.max(...tables.flatMap(({ lines }) => lines.map(({ number }) => number)));
+  refuseMissingTitle([...titles, ...notes], lastRow, fix);
 }
 
 const MAX_LISTED = 4;

@@ -13,12 +13,21 @@ export type WrittenRecord = Readonly<Partial<Record<Field, Cell>>> & {
 };
 
 export interface WrittenTable {
-  readonly layout: 'a row per record' | 'a row per node' | 'a list per node';
+  readonly layout:
+    | 'a row per record'
+    | 'a row per node'
+    | 'a list per node'
+    | 'a list of missing records per node'
+    | 'an SCL per node';
   readonly records: readonly WrittenRecord[];
   /** The table's names for the nodes, in the order of `NODES`. It is empty if there are none. */
   readonly nodeNames: readonly string[];
   /** The header and the rows. */
   readonly lines: readonly Line[];
+  /** Other lines that say what the rows mean, such as “Missing records:”. */
+  readonly titles?: readonly Line[];
+  /** What the summary must add about this table. */
+  readonly notices?: readonly string[];
   /** The names of the columns that have no effect on the log. */
   readonly skippedColumns: readonly string[];
 }

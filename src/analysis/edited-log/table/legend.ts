@@ -76,6 +76,8 @@ export function extractLegend(all: readonly Line[]): { legend: Meanings; lines: 
       legend.set(mark, isHeld);
     }
     const hasOtherText = /[\p{L}\d]/u.test(rest.replace(/\b(legend|key|where|and|an?)\b/gi, ''));
+    // “* Missing” could also be a title with a bullet.
+    if (/^\s*[-*+•] +\w+\s*$/.test(line.text)) return [line];
     return hasOtherText ? [{ ...line, text: rest }] : [];
   });
   return { legend, lines };

@@ -17,6 +17,11 @@ const GAP_WORDS = 'gaps?|holes?|need(?:s|ed)?|pending|outstanding|in flight|awai
 /** These are not understood, but the LSNs below them may well not be held. */
 const DOUBTFUL_WORDS =
   'failed|without|except|excluded|omitted|skipped|loss(?:es)?|waiting|wanted|requested|behind|unavailable|deleted|removed|discarded|truncated|annulled|corrupt(?:ed)?|to (?:fetch|send|resend|repair)';
+/** These match “Gaps after the crash”, “All records except” and “Not yet replicated”. */
+const DOUBTFUL_PHRASES = new RegExp(
+  `(?:^\\W*|\\b(?:has|have) )(?:${GAP_WORDS})\\b|\\b(?:except|excluding|all but|other than|not yet)\\b|^\\W*not \\w+ed\\b`,
+  'i',
+);
 const MISSING_IN_OTHER_LANGUAGES =
   /\bfehl(end|t|en)|verloren|\bmanqu|\bperd[iu]|\bfalta|mancant|ontbre|отсутств|потер|пропущ|缺|欠[落損]|[丢丟]失|未[收受]|누락/iu;
 
@@ -40,7 +45,7 @@ const consistsOf = (words: string, text: string): boolean =>
   new RegExp(`^(?:(?:${words})(?: |$))+$`, 'i').test(keyWordsOf(text));
 
 const TASK =
-  /^\W*(?:\w+ ?\d*[.:)] *)?(?:find|compute|calculate|determine|identify|give|explain|say|state|what|why|how|(?:list|mark|name|show) (?:the|all|that|which))\b|\?/i;
+  /^\W*(?:\w+ ?\d*[.:)] *)?(?:find|compute|calculate|determine|identify|give|explain|say|state|(?:what|why|how)(?!.*:\W*$)|(?:list|mark|name|show) (?:the|all|that|which))\b|\w \w+ \w.*\?/i;
 /** These say how the table shows a missing record, and so that it is otherwise about held ones. */
 const EXPLAINS_GAPS =
   /\b(?:gap|blank|empty cell|dot|dash)e?s? (?:is|are|means?|marks?|shows?) (?!listed|shown|below|as)|\b(?:left out|not (?:listed|shown))\b/i;
@@ -49,7 +54,7 @@ const isAside = (text: string): boolean => TASK.test(text) || EXPLAINS_GAPS.test
 
 /** Returns undefined unless every word is understood, as in “Records that each node lacks”. */
 export function kindNamed(text: string): ListKind | undefined {
-  if (isAside(text)) return undefined;
+  if (isAside(text) || text.includes('?')) return undefined;
   if (consistsOf('scl', text)) return 'scl';
   if (consistsOf(`${MISSING_WORDS}|${GAP_WORDS}`, text)) return 'missing';
   return consistsOf(`${HELD}|stores`, text) ? 'held' : undefined;
@@ -75,7 +80,8 @@ function mayMeanMissing(text: string, isAbove: boolean): boolean {
     const isTitle = isAbove && !/([.!]|: *\d[\d\s,-]*)[\s,;"|]*$/.test(sentence);
     const isAboutOneNode = sentence.match(/\b[ABC][12]\b/g)?.length === 1;
     if (isAboutOneNode || (!isTitle && !NAMES_TABLE.test(sentence))) return false;
-    return toPattern(MISSING_WORDS).test(sentence) || MISSING_IN_OTHER_LANGUAGES.test(sentence);
+    const patterns = [toPattern(MISSING_WORDS), DOUBTFUL_PHRASES, MISSING_IN_OTHER_LANGUAGES];
+    return patterns.some((pattern) => pattern.test(sentence));
   });
 }
 

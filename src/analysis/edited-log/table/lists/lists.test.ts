@@ -69,7 +69,7 @@ describe('missing records', () => {
     ...['MISSING', '## Lost', '**Gaps:**', '# missing LSNs', 'Holes per node', 'Not received:'],
     ...['Not yet acked', 'Records that each node lacks:', 'Table 2: dropped records'],
     ...['Node | Missing', 'Node  Missing LSNs', 'node,missing_lsns', 'Each node doesn’t have:'],
-    'Missing,,,',
+    ...['Missing,,,', '* Missing'],
   ])('understands the title %j', (title) => {
     expect(read(`${ALL}${title}\n${MISSING}`)).toBe(RECORDS);
     expect(read(`${title}\n${ALL}${MISSING}`)).toBe(RECORDS);
@@ -103,6 +103,11 @@ describe('missing records', () => {
       'Lost in the storm:',
       'The table shows what each node did not get.',
       'Failed:',
+      'Missing?',
+      'What each node is missing:',
+      'Gaps after the crash:',
+      'Each node has all records except:',
+      'Not yet replicated',
       'Fehlende Einträge',
       'PG 0 (lost overnight)',
     ])('refuses the title %j, which it does not understand', (title) => {
@@ -267,6 +272,8 @@ it.each([
   [`Missing:\n${MISSING}`, 'Line 2: The lists say what is missing, but not which records exist.'],
   [`${ALL}${MISSING}Missing records`, 'Line 8: “Missing records” may mean'],
   [ALL + MISSING.replace(/\d$/gm, '$& missing'), 'Line 2: No LSN follows “missing”.'],
+  [ALL + MISSING.replace(/\d$/gm, '$& # lost'), 'Line 2: “# lost” may mean'],
+  [`LSNs (missing): 301-305\n${MISSING}`, 'Line 1: “LSNs (missing)” may mean'],
   [HAS_AND_MISSING.replace('302, 304', '303, 304'), 'Line 5: B1 both holds and lacks 303.'],
   [HAS_AND_MISSING.replace('Missing', 'Fehlt'), 'Line 1: The column “Fehlt” is not known.'],
   [`Node|SCL||Note\n${eachScl('$1|$2|307|')}`, 'Line 1: Column 3 has no name'],

@@ -3,9 +3,10 @@
  * those that it lacks, or its SCL. Each form becomes `List`s, and a group's lists become its records.
  */
 import { MAX_RECORDS, NODES } from '../../edited-log.ts';
-import { isComment, type Line, withoutRemark } from '../lines.ts';
+import { isComment, type Line, trailingComment, withoutRemark } from '../lines.ts';
 import { TableError } from '../problem.ts';
 import { showsRecordRows } from '../record-rows.ts';
+import { kindNamed, refuseMissingTitle } from '../titles.ts';
 import { type Cell, isMark, parseGroup } from '../values.ts';
 import type { WrittenTable } from '../written-table.ts';
 import { type ColumnLists, findColumnLists } from './columns.ts';
@@ -42,6 +43,25 @@ function findLists(lines: readonly Line[], titles: readonly Line[]): ColumnLists
   if (lists.filter(isRowOfMarks).length > 1) return null;
   refuseTrailingKeyword(lists);
   return { lists, headers: [], skippedColumns: [] };
+}
+
+/** “LSNs (missing):” and a comment such as “# missing” after most lists act as titles. */
+function refuseMissingNotes(
+  lists: readonly List[],
+  declared: readonly List[],
+  lines: readonly Line[],
+): void {
+  const remarks = lines
+    .filter(({ number }) => lists.some(({ line, kind }) => line === number && !kind))
+    .map((line) => ({ ...line, text: trailingComment(line) }))
+    .filter(({ text }) => !/\d/.test(text) && kindNamed(text) === 'missing');
+  const labels = declared.map(({ line, label }) => ({ number: line, text: label }));
+  const notes = [...labels, ...(remarks.length * 2 > NODES.length ? remarks : [])];
+  refuseMissingTitle(
+    notes,
+    0,
+    'Remove it, and put the line “Held:” or “Missing:” above the lists.',
+  );
 }
 
 /** A heading that is repeated starts another table, but a column names the same group throughout. */
@@ -137,6 +157,7 @@ export function readNodeLists(
     found.lists,
     titles.filter((line) => !found.headers.includes(line)),
   );
+  refuseMissingNotes(lists, declared, content);
   const { groups, notices } = completeScls(readGroups(lists, declared), cpls);
   const tables = groups.map((group) => ({
     ...toTable(group, content),

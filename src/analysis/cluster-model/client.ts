@@ -123,7 +123,7 @@ function withoutAside({ options: { subject } }: Context, status: ClientStatus): 
 function clientName({ request: { row, read }, write, options }: Context): ClientModel['name'] {
   if (options.keeps) return 'You';
   const session = (read ?? write)?.session;
-  if (options.follows && session !== undefined && isConsoleSession(session)) return 'You';
+  if ((options.follows || read) && session !== undefined && isConsoleSession(session)) return 'You';
   // A row without a request is that of the user's upcoming statement.
   return row && (session === undefined || isConsoleSession(session)) ? 'You' : 'Client';
 }

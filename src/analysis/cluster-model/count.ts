@@ -91,7 +91,11 @@ function followedTally({ group, write }: Context): Tally | null {
 }
 
 /** The meter follows the last record sent, so it lags until a new write leaves the writer. */
-function hasUnsentWrite({ latestWrite: write, group: { meter }, lsnsPerColumn }: Context): boolean {
+function hasUnsentWrite(context: Context): boolean {
+  const { latestWrite: write, group, lsnsPerColumn, options } = context;
+  const { meter } = group;
+  // Beside the user's own result, no acks for another client's refused write would look like theirs.
+  if (options.keeps && !write?.isAccepted) return false;
   if (write?.stages.length !== 1 || write.reply || write.isInterrupted || lsnsPerColumn > 1)
     return false;
   return !meter || (meter.durable && meter.lsn < (write.records[0] ?? Infinity));

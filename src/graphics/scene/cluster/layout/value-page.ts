@@ -70,7 +70,9 @@ function underName(place: InstancePlace): InstancePlace {
       ? rect(right(page) + 8, top, sidePx, h)
       : rect(note.x, bottom(page) + 1, note.w, noteY + LINE_PX - bottom(page) - 1);
   const pages = h < 20 ? null : rect(note.x, top, note.w, Math.min(32, h));
-  return { ...place, note: { ...note, y: noteY }, pages, value: { page, text } };
+  // In a low card, the page would touch a large name.
+  const namePx = pad < 0 ? Math.min(place.namePx, 16) : place.namePx;
+  return { ...place, namePx, note: { ...note, y: noteY }, pages, value: { page, text } };
 }
 
 /** Gives the space of an absent count to the note. The name and the icons stay where they are. */

@@ -13,7 +13,6 @@ export const PUBLIC_SITE = 'https://redoscope.example/path/';
 
 /** Runs in the page. Adds the tag that a build with `PAGE_URL` has, so that links are public. */
 export function namePublicSite(url: string): void {
-  const meta = Object.assign(document.createElement('meta'), { content: url });
-  meta.setAttribute('property', 'og:url');
+  const meta = Object.assign(document.createElement('meta'), { name: 'public-site', content: url });
   document.head.append(meta);
 }

@@ -9,14 +9,14 @@ import { PREVIEW_IMAGE_FILE } from './file-names.ts';
 export const linkPreviewPlugin: Plugin = {
   name: 'link-preview',
   apply: 'build',
-  transformIndexHtml(html, { path }) {
+  transformIndexHtml(html) {
     const [, title = ''] = /<title>(.*?)<\/title>/s.exec(html) ?? [];
     const [, description = ''] = /name="description"\s+content="(.*?)"/s.exec(html) ?? [];
     const tags = {
       'og:title': title,
       'og:description': description,
       'og:type': 'website',
-      ...absoluteUrlTags(path),
+      ...absoluteUrlTags(),
     };
     return Object.entries(tags).map(([name, content]) => ({
       tag: 'meta',
@@ -26,10 +26,10 @@ export const linkPreviewPlugin: Plugin = {
 };
 
 /**
- * Returns the tags that need the absolute URL of the page or its preview image. Returns none if
+ * Returns the tags that need the absolute URL of the site or its preview image. Returns none if
  * `PAGE_URL` is not set.
  */
-function absoluteUrlTags(path: string): Readonly<Record<string, string>> {
+function absoluteUrlTags(): Readonly<Record<string, string>> {
   const pageUrl = process.env['PAGE_URL'];
   if (!pageUrl) return {};
   if (!/^https?:\/\/[^?#]+$/.test(pageUrl) || !URL.canParse(pageUrl))
@@ -38,7 +38,8 @@ function absoluteUrlTags(path: string): Readonly<Record<string, string>> {
     );
   const baseUrl = pageUrl.endsWith('/') ? pageUrl : `${pageUrl}/`;
   return {
-    'og:url': new URL(path.replace(/^\/(index\.html)?/, ''), baseUrl).href,
+    // The app reads this tag. With `og:url`, a social site could replace a shared link by the home page.
+    'public-site': new URL(baseUrl).href,
     'og:image': new URL(PREVIEW_IMAGE_FILE, baseUrl).href,
     'og:image:width': '1200',
     'og:image:height': '630',

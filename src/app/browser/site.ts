@@ -3,7 +3,7 @@ import type { AppStore } from '../store/app-store.ts';
 
 /** The address of the published site, which the build takes from `PAGE_URL`. */
 export const publicSiteUrl = (): string | undefined =>
-  document.querySelector<HTMLMetaElement>('meta[property="og:url"]')?.content;
+  document.querySelector<HTMLMetaElement>('meta[name="public-site"]')?.content;
 
 /** True in a saved web page, which has none of the site's other files. */
 export const isSavedPage = (): boolean => document.querySelector('script#screen') !== null;

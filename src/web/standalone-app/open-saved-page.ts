@@ -21,8 +21,7 @@ function enterRoute(route: PageRoute): void {
 
 /** Names the site that links point to, as the build does for `PAGE_URL`. */
 function setPublicSite(url: string): void {
-  const meta = Object.assign(document.createElement('meta'), { content: url });
-  meta.setAttribute('property', 'og:url');
+  const meta = Object.assign(document.createElement('meta'), { name: 'public-site', content: url });
   document.head.append(meta);
 }
 

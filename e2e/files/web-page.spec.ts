@@ -1,4 +1,5 @@
 import { readFileSync, writeFileSync } from 'node:fs';
+import { basename } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Browser, BrowserContextOptions, Page } from '@playwright/test';
 import { momentLink, tourFragment } from '../../src/app/tours/tour.testkit.ts';
@@ -347,6 +348,50 @@ test('a saved lesson plays in a sandboxed frame, and opens in the app again', as
   await page.getByRole('button', { name: 'Open a file' }).click();
   await (await choosing).setFiles(path);
   await expect(page.locator('#headline')).toHaveText(headline);
+});
+
+test('forms work by button and by Enter in a frame that only allows scripts', async ({
+  page,
+  browser,
+}) => {
+  await openPage(page, '#q=practice-quorum&seed=7');
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  const name = basename(await saveFromNotice(page));
+  const hostPath = test.info().outputPath('sandbox.html');
+  writeFileSync(
+    hostPath,
+    `<iframe sandbox="allow-scripts" src="${name}" width="1300" height="800">`,
+  );
+  const framed = await openOffline(browser, hostPath, {
+    reducedMotion: 'reduce',
+    viewport: { width: 1_400, height: 900 },
+  });
+  const frame = framed.page.frameLocator('iframe');
+  const button = (name: string) => frame.getByRole('button', { name, exact: true });
+  await frame.getByRole('checkbox', { name: /^Read/ }).first().check();
+  await button('Check').click();
+  await expect(button('Try another')).toBeVisible();
+
+  await button('Change seed').click();
+  await frame.getByRole('textbox', { name: 'Seed' }).fill('12');
+  await framed.page.keyboard.press('Enter');
+  await expect(frame.locator('#problem')).toHaveText('Practice problem 12');
+
+  await button('All tools').click();
+  await button('Search').click();
+  await frame.getByRole('combobox', { name: 'Commands and places' }).fill('Open the SQL console');
+  await framed.page.keyboard.press('Enter');
+  await frame.getByRole('textbox', { name: 'SQL' }).fill('SELECT 6 * 7');
+  await button('Run').click();
+  await expect(frame.getByRole('cell', { name: '42' })).toBeVisible();
+
+  // The run's seed has no button, so Enter takes another path.
+  await frame.getByRole('button', { name: /^Scenario/ }).click();
+  await frame.getByRole('textbox', { name: 'Seed' }).fill('x');
+  await framed.page.keyboard.press('Enter');
+  await expect(frame.getByText(/^The seed must be a whole number/).first()).toBeVisible();
+  expect(framed.pageErrors).toEqual([]);
+  await framed.page.context().close();
 });
 
 test('another computer’s link opens when it is pasted, and is shared at the public site', async ({

@@ -5,11 +5,13 @@ import { flushPrintUpdatesWith } from '../../graphics/host/printing.ts';
 import { PageContext } from '../kit/hooks/page.ts';
 import { LandingPageContext } from '../questions/landing-context.ts';
 import { App } from './app.tsx';
+import { submitFormsByScript } from './sandboxed-forms.ts';
 import type { ShellServices } from './services.ts';
 
 /** Renders synchronously, so that the caller can replace what was on screen without a gap. */
 export function mountApp(root: HTMLElement, page: ShellServices, Root = App): void {
   flushPrintUpdatesWith(flushSync);
+  submitFormsByScript();
   flushSync(() =>
     createRoot(root).render(
       <StrictMode>

@@ -15,6 +15,7 @@ import { MemoryTab } from '../../app/url/memory-tab.testkit.ts';
 import { PageContext } from '../kit/hooks/page.ts';
 import { LandingPageContext } from '../questions/landing-context.ts';
 import { App } from '../shell/app.tsx';
+import { submitFormsByScript } from '../shell/sandboxed-forms.ts';
 import type { ShellServices } from '../shell/services.ts';
 import { startServices } from '../shell/start.ts';
 import { DESKTOP, type Device, emulateDevice } from './media.testkit.ts';
@@ -143,6 +144,7 @@ export async function renderPage(options: PageOptions = {}) {
   vi.stubGlobal('cancelIdleCallback', () => {});
   addEventListener('error', ({ message }) => pageErrors.push(`uncaught: ${message}`));
   ignoreInputMethodKeys();
+  submitFormsByScript();
   const { page: app, started } = startServices(undefined, {
     addressBar: tab,
     storage: () => ({

@@ -362,6 +362,15 @@ const missing = (id: string, queries: readonly string[], count = 1): readonly st
   });
 
 it.each([
+  ['word log stream', 'synchronous', 'asynchronous', 'synchronous replication'],
+  ['word commit queue', 'synchronous commit'],
+  [
+    'chapter s04',
+    'What happens to the redo log afterwards?',
+    'what happens to redo records after the commit',
+    'Where does the redo go next?',
+    'Is the redo log kept forever?',
+  ],
   ['word CPL', 'CPL', 'consistency point', 'consistency points'],
   ['word two-phase commit', '2PC', 'two-phase commit', 'two phase commit'],
   ['question mysql', 'write amplification', 'FRM'],

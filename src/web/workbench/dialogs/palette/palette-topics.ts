@@ -53,6 +53,12 @@ const TOPICS: readonly (readonly [entryId: string, ...phrases: RegExp[]])[] = [
     /\bstorage (?:nodes?|servers?|works)\b/i,
     /\b(?:inside|within|internals?|internally|behind the scenes|under the hood|structured?|consists?)\b|\bwhat (?:are|happens (?:in|on))\b|\b(?:what|how)\b.*\bnodes? (?:do|works?)\b/i,
   ],
+  [
+    'chapter s04',
+    /\b(?:redo|log records?)\b/i,
+    /\bwhat (?:happens to|becomes of)\b|\bwhere do(?:es)?\b.*\bgo\b|\b(?:kept|deleted|discarded|stored)\b.*\?/i,
+    /\b(?:afterwards?|later|next|then|eventually|forever|in the end|(?:after|once)\b.*\b(?:commit|ack|stor|writ|sent|arriv))/i,
+  ],
   // How many acks does a write need, and how far behind are replicas?
   ['question copies', /\b(?:4|four)(?: out of | of |\/)(?:6|six)\b/i, /\b(?:acknowledge|confirm)/i],
   ['question reader', /\breplication lag\b/i],

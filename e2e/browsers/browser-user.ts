@@ -14,7 +14,7 @@ export const expectPoll = <T>(read: () => T | Promise<T>) =>
   patiently.poll(read, { intervals: [100] });
 
 /**
- * Runs in the page. Returns the control whose name matches the pattern, once it has stopped moving
+ * Runs in the page. Returns the control whose name or `#id` matches the pattern, once it has stopped moving
  * and is not covered.
  */
 async function findControl(name: string): Promise<Element> {
@@ -25,7 +25,8 @@ async function findControl(name: string): Promise<Element> {
     return [x + width / 2, y + height / 2];
   };
   const controls = () => [...document.querySelectorAll('button, summary, input, textarea')];
-  const matchesName = (each: Element) => new RegExp(name).test(nameOf(each));
+  const matchesName = (each: Element) =>
+    [nameOf(each), `#${each.id}`].some((text) => new RegExp(name).test(text));
   const isUncovered = (each: Element) =>
     each.contains(document.elementFromPoint(...centerOf(each)));
   for (const endMs = performance.now() + 60_000; performance.now() < endMs; ) {

@@ -6,13 +6,14 @@ import { pathToFileURL } from 'node:url';
 import { ALL_FORMATS, BufferSource, Input } from 'mediabunny';
 import { VIEW_TABS, type ViewTab } from '../../src/app/store/views.ts';
 import { open } from '../../src/node/package/redoscope.ts';
+import { HOME_START_POSITION } from '../../src/scenario/home-run.ts';
 import { encodeLink } from '../../src/scenario/links/link.ts';
 import { DEFAULT_RUN } from '../../src/scenario/presets.ts';
 import { expect } from '../fixtures.ts';
 import { namePublicSite, PUBLIC_SITE } from '../share-panel.ts';
 import { type BrowserUser, expectPoll } from './browser-user.ts';
 import { test } from './fixtures.ts';
-import { ENTER_KEY } from './tab.ts';
+import { ENTER_KEY, LEFT_KEY } from './tab.ts';
 
 const HEALTHY_CAPTION = 'cluster.healthy';
 const FIVE_NODES_CAPTION = 'cluster.nodes-down';
@@ -59,6 +60,51 @@ test('writes continue with five nodes, stop with three, and resume when a node r
   }
   await visitor.click('All tools');
   await visitor.expectText('[aria-label=Views] [aria-selected=true]', 'Cluster');
+});
+
+const readWordField = (visitor: BrowserUser) =>
+  visitor.evaluate(() => {
+    const { value, selectionStart, selectionEnd } = document.activeElement as HTMLInputElement;
+    return [value, selectionStart, selectionEnd];
+  });
+
+test('a typed word is written, survives a crash and is read back', async ({ visitor, site }) => {
+  await visitor.open(site.url);
+  await visitor.click(/^Your word/);
+  await visitor.tab.type('pineapple');
+  await expectPoll(() => readWordField(visitor)).toEqual(['pineapple', 9, 9]);
+  // The run has played for an unknown time, so return to a moment that gives the same write each time.
+  await visitor.tab.evaluate(async (timeUs) => {
+    await window.redoscope!.pause();
+    await window.redoscope!.seek(timeUs);
+  }, HOME_START_POSITION.timeUs);
+  await visitor.speedUpPlayback();
+  for (const caption of [
+    ...['step.in-memory', 'step.sent', 'step.stored', 'step.quorum', 'step.committed'],
+    ...['failover.writer-down', 'failover.reopened', 'read.reconstructed', 'result.survived'],
+    'coalescing.merged',
+  ]) {
+    await visitor.click('#main-button');
+    await visitor.expectCaption(caption);
+    // A click during an animation would only finish it.
+    await visitor.waitUntilSettled();
+    if (caption === 'result.survived') await visitor.expectText('#headline', '“pineapple”');
+  }
+  await visitor.expectText('#main-button', 'Next part');
+});
+
+test('a full word field keeps its text and caret, and a click selects the word', async ({
+  visitor,
+  site,
+}) => {
+  await visitor.open(site.url);
+  await visitor.click(/^Your word/);
+  await visitor.tab.type(`abcdefghij${LEFT_KEY.repeat(10)}XY`);
+  await expectPoll(() => readWordField(visitor)).toEqual(['abcdefghij', 0, 0]);
+  await visitor.click('Pause');
+  await visitor.click(/^Your word/);
+  await visitor.tab.type('plum');
+  await expectPoll(() => readWordField(visitor)).toEqual(['plum', 4, 4]);
 });
 
 test('a tap kills a node on a narrow screen', async ({ visitor, site }) => {

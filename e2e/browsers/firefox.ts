@@ -1,6 +1,12 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { type ElementHandle, type Frame, launch } from 'puppeteer-core';
 import { findOnPath } from '../../scripts/setup/programs.mjs';
-import { BROWSER_TIMEOUT_MS, type BrowserTab, type PageFunction } from './tab.ts';
+import {
+  BROWSER_TIMEOUT_MS,
+  type BrowserTab,
+  CLICK_INTERVAL_MS,
+  type PageFunction,
+} from './tab.ts';
 
 /** Launches the system's Firefox over WebDriver BiDi. `home` is its home and download directory. */
 export async function openFirefox(home: string): Promise<BrowserTab> {
@@ -27,6 +33,7 @@ export async function openFirefox(home: string): Promise<BrowserTab> {
     `(${pageFunction})(${JSON.stringify(arg)})`;
   const findElement = async <Arg>(find: PageFunction<Arg, Element>, arg: Arg) =>
     (await frame.evaluateHandle(toCallExpression(find, arg))) as ElementHandle;
+  let clickInterval = Promise.resolve();
   return {
     goto: async (url) => {
       frame = page.mainFrame();
@@ -36,8 +43,10 @@ export async function openFirefox(home: string): Promise<BrowserTab> {
     evaluate: (pageFunction, arg) =>
       frame.evaluate(toCallExpression(pageFunction, arg)) as Promise<never>,
     click: async (pointerType, find, arg) => {
+      await clickInterval;
       const found = await findElement(find, arg);
       await (pointerType === 'touch' ? found.tap() : found.click());
+      clickInterval = sleep(CLICK_INTERVAL_MS);
     },
     type: (text) => page.keyboard.type(text),
     switchToFrame: async (find) => {

@@ -29,8 +29,13 @@ export interface BrowserTab {
 
 /** WebDriver's code for the Enter key in typed text. */
 export const ENTER_KEY = '\uE006';
+/** The left arrow. Unlike Home, it moves the caret on a Mac too. */
+export const LEFT_KEY = '\uE012';
 
 /**
  * The timeout for one browser operation. It is long so that tests do not fail on a busy machine.
  */
 export const BROWSER_TIMEOUT_MS = 120_000;
+
+/** The drivers count quicker clicks on one spot as a double click, whose second half the app may ignore. */
+export const CLICK_INTERVAL_MS = 700;

@@ -4,10 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { Builder, type WebElement } from 'selenium-webdriver';
 import { DriverService } from 'selenium-webdriver/remote/index.js';
 import { findOnPath } from '../../scripts/setup/programs.mjs';
-import { BROWSER_TIMEOUT_MS, type BrowserTab } from './tab.ts';
-
-/** WebKit counts quicker clicks on one spot as a double click, whose second half the app may ignore. */
-const CLICK_INTERVAL_MS = 600;
+import { BROWSER_TIMEOUT_MS, type BrowserTab, CLICK_INTERVAL_MS } from './tab.ts';
 
 /** Starts a virtual X server on a free display number. */
 async function startXvfb() {

@@ -65,7 +65,7 @@ async function writeWord(page: Page, url: string, frames: Frame[]): Promise<void
     await window.redoscope?.seek(10_700);
     await document.fonts.ready;
   });
-  await page.getByRole('textbox').clear();
+  await page.getByRole('textbox').focus();
   for (const letter of WORD) {
     await page.keyboard.type(letter);
     await captureFrame(page, frames, KEY_PRESS_MS);

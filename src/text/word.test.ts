@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { cleanWord, quoteWord } from './word.ts';
+import { cleanWord, limitEdit, quoteWord } from './word.ts';
 
 const FAMILY = '👨‍👩‍👧‍👦';
 
@@ -19,4 +19,17 @@ it.each([
 
 it('isolates only right-to-left words in a sentence', () => {
   expect(['tea', 'שלום!'].map(quoteWord)).toEqual(['“tea”', '“\u2068שלום!\u2069”']);
+});
+
+it.each([
+  ['X|abcdefghij', '|abcdefghij'],
+  ['abcXYZ|defghi', 'abcX|defghi'],
+  ['abcdefghijk|', 'abcdefghij|'],
+  ['ab|c', 'ab|c'],
+  [' |abc', '|abc'],
+  [`${FAMILY}|${FAMILY.repeat(3)}`, `|${FAMILY.repeat(3)}`],
+  ['abcdefghie\u0301|', 'abcdefghie\u0301|'],
+])('limits the edit %j to %j, where the bar is the caret', (edited, expected) => {
+  const { text, caret } = limitEdit(edited.replace('|', ''), edited.indexOf('|'));
+  expect(`${text.slice(0, caret)}|${text.slice(caret)}`).toBe(expected);
 });

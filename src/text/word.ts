@@ -13,7 +13,7 @@ const UNPRINTABLE = /[\p{Cc}\p{Cs}\p{Noncharacter_Code_Point}\p{Bidi_Control}]/g
 const VISIBLE = /[^\s\p{Default_Ignorable_Code_Point}]/u;
 
 /** Cuts text to the limit, between two characters. */
-export function limitWord(text: string): string {
+function limitWord(text: string): string {
   let word = '';
   const characters = graphemes(text.slice(0, 2 * MAX_CODE_UNITS));
   for (const character of characters.slice(0, MAX_WORD_LENGTH)) {
@@ -21,6 +21,20 @@ export function limitWord(text: string): string {
     word += character;
   }
   return word;
+}
+
+/**
+ * Cuts a field's text to the limit after an edit that ended at `caret`. As with `maxlength`, the
+ * new characters are dropped, and those after the caret stay.
+ */
+export function limitEdit(text: string, caret: number): { text: string; caret: number } {
+  const tail = limitWord(text.slice(caret));
+  const characters = graphemes(limitWord(text.slice(0, caret).trimStart()));
+  for (let count = characters.length; count > 0; count--) {
+    const head = characters.slice(0, count).join('');
+    if (limitWord(head + tail) === head + tail) return { text: head + tail, caret: head.length };
+  }
+  return { text: tail, caret: 0 };
 }
 
 /** Returns the word to write for what the reader typed, or the default if nothing is visible. */
@@ -37,12 +51,19 @@ const RIGHT_TO_LEFT =
 export const shorten = (text: string, maxLength = MAX_CODE_UNITS): string =>
   text.length > maxLength ? `${graphemes(text.slice(0, maxLength)).slice(0, -1).join('')}…` : text;
 
-/** Quotes a value in a sentence. Right-to-left text is isolated, so that it cannot reorder the rest. */
-export const quoteWord = (word: string): string =>
-  RIGHT_TO_LEFT.test(word) ? `“\u2068${shorten(word)}\u2069”` : `“${shorten(word)}”`;
+/** Isolates right-to-left text, so that it keeps its punctuation and cannot reorder its neighbors. */
+export const isolateWord = (word: string): string =>
+  RIGHT_TO_LEFT.test(word) ? `\u2068${word}\u2069` : word;
+
+/** Matches each quoted string in a SQL statement, and captures its contents. */
+export const SQL_STRING = /'((?:[^'\\]|\\.|'')*)'/g;
+
+/** Quotes a value in a sentence. */
+export const quoteWord = (word: string): string => `“${isolateWord(shorten(word))}”`;
 
 /** Marks a row's numeric key, which would otherwise look like an LSN. */
-export const markRowId = (key: string): string => (/^\d+$/.test(key) ? `#${key}` : key);
+export const markRowId = (key: string): string =>
+  /^\d+$/.test(key) ? `#${key}` : isolateWord(key);
 
 export const NO_ROW = 'no row';
 

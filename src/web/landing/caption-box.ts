@@ -7,11 +7,18 @@ import {
 } from '../../graphics/host/dom.ts';
 import { markGlossaryTerms } from '../../graphics/host/terms.ts';
 import type { CaptionTerm } from '../../text/terms.ts';
+import { SQL_STRING } from '../../text/word.ts';
 import styles from '../frame/caption.module.css';
 import { formatPlace, resetCaptionScroll, splitAtPhrase } from '../frame/caption.ts';
 import { guardDoubleClicks } from '../frame/double-click.ts';
 import type { Place } from '../frame/header.ts';
 import type { Caption } from './landing-caption.ts';
+
+/** Gives each string in a statement its own direction, without adding characters to copied SQL. */
+const isolateStrings = (sql: string): readonly (Node | string)[] =>
+  sql
+    .split(SQL_STRING)
+    .flatMap((part, i) => (i % 2 ? ["'", createElement('bdi', undefined, part), "'"] : part));
 
 /** A link shown below the caption's text. */
 export type CaptionLink = readonly [label: string, onClick: () => void];
@@ -89,7 +96,7 @@ export class CaptionBox {
     this.#phrase = phrase;
     setText(this.#headline, headline, mark(headline));
     setText(this.#detail, detail, mark(detail, headline));
-    setText(this.#sql, sql);
+    setText(this.#sql, sql, isolateStrings(sql));
     setText(this.#prompt, prompt, prompt ? [createIcon('power'), prompt] : []);
     this.#buttons.forEach((button, k) => {
       setText(button, links[k]?.[0] ?? '');

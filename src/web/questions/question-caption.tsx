@@ -100,7 +100,7 @@ function Line({ text, phrase, precedingText = '' }: LineProps) {
   );
 }
 
-/** The main button uses what the reader types here. */
+/** The main button uses what the reader types here, or else the example. */
 function TextField({ label, example }: { readonly label: string; readonly example: string }) {
   const { guide } = usePage().questions;
   useLayoutEffect(() => () => guide.setTypedText(null), [guide]);
@@ -108,12 +108,12 @@ function TextField({ label, example }: { readonly label: string; readonly exampl
     <input
       className={styles['input']}
       aria-label={label}
-      defaultValue={example}
+      placeholder={example}
+      dir="auto"
       maxLength={40}
       spellCheck={false}
       autoComplete="off"
-      onFocus={({ target }) => target.select()}
-      onChange={({ target }) => guide.setTypedText(target.value)}
+      onChange={({ target }) => guide.setTypedText(target.value || null)}
     />
   );
 }

@@ -30,7 +30,7 @@ export const ResultRows = ({ table: { columns, rows } }: { readonly table: Resul
           <tr key={rowIndex}>
             {row.map((cell, index) => (
               // biome-ignore lint/suspicious/noArrayIndexKey: results are immutable, and cells need not be unique.
-              <td key={index} data-null={cell === null || undefined}>
+              <td key={index} dir="auto" data-null={cell === null || undefined}>
                 {cell === null ? 'NULL' : String(cell)}
               </td>
             ))}

@@ -35,7 +35,6 @@ export function SqlForm(props: SqlFormProps) {
     recall.reset();
   };
   const onKeyDown = (event: FieldKeyEvent): void => {
-    if (event.nativeEvent.isComposing) return;
     if (event.key === 'Enter' && !event.shiftKey) submit(event);
     else if (!hasBrowserModifier(event) && recall.move(event)) event.preventDefault();
   };

@@ -5,6 +5,7 @@
  */
 import './standalone.css';
 import { prefersReducedMotion } from '../../app/browser/browser.ts';
+import { ignoreInputMethodKeys } from '../../app/browser/input-method.ts';
 import { installConsoleApi } from '../../app/console/console-api.ts';
 import { APP_VERSION } from '../../app/console/version.ts';
 import type { PlayerHandle } from '../../app/player/create-player.ts';
@@ -97,6 +98,7 @@ function mountStandalone(saved: ParsedScenarioFile | null): void {
   console.setReady();
 }
 
+ignoreInputMethodKeys();
 followForcedDarkMode();
 const scenarioText = document.getElementById('run')?.textContent ?? '';
 const parsed = scenarioText.trim() === '' ? null : parseScenarioFile(scenarioText);

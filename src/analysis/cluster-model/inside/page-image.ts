@@ -5,6 +5,7 @@ import type { Row } from '../../../sim/database/ids.ts';
 import { pageIndexesInBitmap } from '../../../sim/database/pages/layout.ts';
 import type { Page } from '../../../sim/database/pages/page.ts';
 import { plural } from '../../../text/format.ts';
+import { isolateWord } from '../../../text/word.ts';
 import type { RowAddress } from '../../history/row/row-value.ts';
 import type { PageImage, PageLine } from '../interior-model.ts';
 
@@ -24,11 +25,15 @@ export const pageKind = ({ body }: Page): string => KIND_NAMES[body.kind];
 
 const line = (key: string, text: string, id = key): PageLine => ({ id, key, text });
 
-export function rowLine(row: Row): PageLine {
+/** Returns a row's values without its key. */
+export function rowText(row: Row, format = (value: string) => value): string {
   const { key, values, deleted } = withDisplayKey(row);
   const others = values.toSpliced(values.indexOf(key), values.includes(key) ? 1 : 0);
-  return line(`${key}`, deleted ? '(deleted)' : others.map((value) => value ?? 'NULL').join(' '));
+  return deleted ? '(deleted)' : others.map((value) => format(`${value ?? 'NULL'}`)).join(' ');
 }
+
+export const rowLine = (row: Row): PageLine =>
+  line(`${withDisplayKey(row).key}`, rowText(row, isolateWord));
 
 /** Returns the ID of a row's line. A text key is shown as it was typed, which only the row records. */
 export function lineIdOf({ key }: RowAddress, rows: readonly Row[]): string {

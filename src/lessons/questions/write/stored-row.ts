@@ -1,5 +1,5 @@
 /** What becomes of the user's row on one storage node after the commit (SIGMOD'17 §3.2). */
-import { pageImage, rowLine } from '../../../analysis/cluster-model/inside/page-image.ts';
+import { pageImage, rowLine, rowText } from '../../../analysis/cluster-model/inside/page-image.ts';
 import {
   followWrite,
   startWrite,
@@ -83,7 +83,7 @@ function computeStoredRow(moment: QuestionMoment): StoredRow | null {
   const { stored } = inspect((world) => segmentPageView(world, holder.id, page));
   const { key, text } = rowLine(delta.row);
   return {
-    ...{ write, host: holder.host, segment: holder.id, page, lsn, key, text },
+    ...{ write, host: holder.host, segment: holder.id, page, lsn, key, text: rowText(delta.row) },
     pageLsn: stored.lsn,
     isOnPage: stored.lsn >= lsn,
     isDiscarded: holder.floor >= lsn,

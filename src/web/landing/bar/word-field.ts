@@ -1,12 +1,15 @@
 import type { PlayerHandle } from '../../../app/player/create-player.ts';
 import { createElement } from '../../../graphics/host/dom.ts';
-import { cleanWord, DEFAULT_WORD, limitWord, MAX_WORD_LENGTH } from '../../../text/word.ts';
+import { cleanWord, DEFAULT_WORD, limitEdit, MAX_WORD_LENGTH } from '../../../text/word.ts';
 import styles from '../landing.module.css';
 
-/** Creates the field in which the reader replaces the word. Enter calls `submit`. */
+/** The default is only the placeholder, so that typing never adds to it. */
+const fieldText = (word: string): string => (word === DEFAULT_WORD ? '' : word);
+
+/** Creates the field in which the reader types a word. Enter calls `submit`. */
 export function createWordField(word: PlayerHandle['word'], submit: () => void): HTMLElement {
   const input = Object.assign(createElement('input', undefined), {
-    value: word.getState(),
+    value: fieldText(word.getState()),
     placeholder: DEFAULT_WORD,
     title: `Up to ${MAX_WORD_LENGTH} characters`,
     dir: 'auto',
@@ -18,9 +21,12 @@ export function createWordField(word: PlayerHandle['word'], submit: () => void):
   });
   input.dataset['ownKeys'] = '';
   const save = (isComposing: boolean): void => {
-    const limited = limitWord(input.value.trimStart());
+    const { text, caret } = limitEdit(input.value, input.selectionEnd ?? input.value.length);
     // An input method may need more letters than the characters that they become.
-    if (!isComposing && limited !== input.value) input.value = limited;
+    if (!isComposing && text !== input.value) {
+      input.value = text;
+      input.setSelectionRange(caret, caret);
+    }
     word.setState(cleanWord(input.value));
   };
   input.addEventListener('input', (event) =>
@@ -28,15 +34,24 @@ export function createWordField(word: PlayerHandle['word'], submit: () => void):
   );
   input.addEventListener('compositionend', () => save(false));
   input.addEventListener('focus', () => input.select());
+  input.addEventListener('mousedown', () => {
+    if (document.activeElement === input) return;
+    // WebKit would replace that selection by a caret when the button is released.
+    const keepSelection = (event: Event): void => {
+      event.preventDefault();
+      input.select();
+    };
+    input.addEventListener('mouseup', keepSelection, { once: true });
+  });
   input.addEventListener('keydown', (event) => {
     // The page repeats a key press once the rest of the app has loaded.
-    if (event.key !== 'Enter' || event.isComposing || !event.isTrusted) return;
+    if (event.key !== 'Enter' || !event.isTrusted) return;
     // The focus moves to a button, which the same key must not press.
     event.preventDefault();
     submit();
   });
   word.subscribe((value) => {
-    if (value !== cleanWord(input.value)) input.value = value;
+    if (value !== cleanWord(input.value)) input.value = fieldText(value);
   });
   const hint = createElement('span', undefined, `Your word (max\u00a0${MAX_WORD_LENGTH})`);
   return createElement('label', styles['word'], hint, input);

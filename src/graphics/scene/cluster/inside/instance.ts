@@ -2,6 +2,7 @@
 
 import type { InstanceInterior } from '../../../../analysis/cluster-model/interior-model.ts';
 import type { LogModel } from '../../../../analysis/cluster-model/model.ts';
+import { isolateWord, SQL_STRING } from '../../../../text/word.ts';
 import { bottom, center, clamp, rect, right } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
 import type { FrameDisplay } from '../display.ts';
@@ -239,7 +240,7 @@ function drawInstance(
     const style = { face, fill: pen.colors.muted, maxWidth: header.w - 12 };
     pen.text(
       'statement',
-      instance.statement,
+      instance.statement.replace(SQL_STRING, (_, text) => `'${isolateWord(text)}'`),
       header.x + 4,
       baselineAt(center(header).y, face),
       style,

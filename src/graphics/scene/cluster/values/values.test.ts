@@ -259,3 +259,19 @@ it('names no LSN in an opened node if they are hidden', () => {
   expect(texts(/./).join()).not.toMatch(/LSN|read point|(?<!#)\d{4}/);
   expect(picture.description).not.toMatch(/LSN|read point/);
 });
+
+it.each([null, { id: 'W' }, { id: 'A1' }, { id: 'B1', page: 24 }])(
+  'gives a right-to-left word its own direction wherever it is drawn, with %o opened',
+  (opened) => {
+    const read = write('مرحبا!').after(10_000).act(SELECT).after(10_000);
+    const words = [write('مرحبا!').until('batch-sent'), read].flatMap((run) =>
+      [LAPTOP, { widthPx: 390, heightPx: 380 }].flatMap((size) =>
+        drawAt(size, run, { follows: 'write', opened })
+          .texts(/./)
+          .filter((text) => text.includes('مر')),
+      ),
+    );
+    expect(words).not.toEqual([]);
+    expect(words.filter((text) => !text.includes('\u2068مر'))).toEqual([]);
+  },
+);

@@ -2,7 +2,7 @@
 import type { RecordMark, Wordings } from '../../../../analysis/cluster-model/model.ts';
 import type { DiskValue, PageValue } from '../../../../analysis/cluster-model/value-model.ts';
 import type { RowValue } from '../../../../analysis/history/row/row-value.ts';
-import { NO_ROW, quoteWord } from '../../../../text/word.ts';
+import { isolateWord, NO_ROW, quoteWord } from '../../../../text/word.ts';
 import type { Rect } from '../../drawing/display-list.ts';
 import { bottom, center, clamp, rect, right } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
@@ -15,7 +15,7 @@ const WEIGHT = 650;
 export const recordText = (value: RowValue): string => value ?? 'delete';
 
 /** Quotes set a value apart from the picture's own words. They go before a letter does. */
-const valueWordings = (value: string): Wordings => [quoteWord(value), value];
+const valueWordings = (value: string): Wordings => [quoteWord(value), isolateWord(value)];
 
 export const recordWordings = (value: RowValue): Wordings =>
   value === null ? [recordText(value)] : valueWordings(value);

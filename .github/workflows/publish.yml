@@ -102,7 +102,36 @@ jobs:
           name: tested-build
           path: dist
       - run: npm run setup:browsers
-      - run: npx playwright test --test-list=e2e/slow-tests.txt --shard=${{ matrix.shard }}/${{ strategy.job-total }}
+      - run: npx playwright test --project=Chromium --test-list=e2e/slow-tests.txt --shard=${{ matrix.shard }}/${{ strategy.job-total }}
+
+  # The tests drive Debian's builds of Firefox and WebKit, and would be skipped on Ubuntu.
+  other-browsers:
+    needs: build
+    runs-on: ubuntu-latest
+    container:
+      image: buildpack-deps:bookworm
+      options: --init --shm-size=2g
+    timeout-minutes: 30
+    concurrency:
+      group: other-browsers-${{ github.ref }}
+      cancel-in-progress: true
+    permissions:
+      contents: read
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v7
+        with:
+          node-version-file: .nvmrc
+      - run: npm ci
+      - uses: actions/download-artifact@v8
+        with:
+          name: tested-build
+          path: dist
+      - run: npm run setup:browsers
+      # Naming the projects makes the job fail if either browser is missing.
+      - run: npx playwright test --project=Firefox --project=WebKit
 
   publish:
     # A deployment in progress is never canceled.

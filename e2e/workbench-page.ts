@@ -94,7 +94,7 @@ export async function selectAndPressKey(page: Page, target: RegExp, key: string)
  * not show it.
  */
 export async function selectBySearch(page: Page, name: string): Promise<void> {
-  await page.keyboard.press('Control+k');
+  await page.keyboard.press('ControlOrMeta+k');
   const field = page.getByRole('combobox', { name: 'Commands and places' });
   await field.fill(name);
   await page.keyboard.press('Enter');

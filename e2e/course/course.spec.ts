@@ -30,7 +30,7 @@ test('the course works by keyboard, and Close restores the question and the focu
   for (const key of ['ArrowLeft', 'ArrowLeft', 'Enter']) await page.keyboard.press(key);
   await expect(courseLink(page, 'Crash recovery')).toHaveAttribute('href', '#ch=s11');
   await expectAccessibleInBothThemes(page);
-  await page.keyboard.press('Control+k');
+  await page.keyboard.press('ControlOrMeta+k');
   await page.getByRole('dialog').getByRole('combobox').press('Escape');
   await expect(course(page)).toBeVisible();
   const link = () => page.evaluate(() => window.redoscope!.url());

@@ -16,7 +16,7 @@ const inspector = (page: Page) => page.getByRole('complementary', { name: 'Inspe
 
 /** Selects a component through the command palette and opens its Details tab. */
 async function select(page: Page, query: string, heading: RegExp): Promise<void> {
-  await page.keyboard.press('Control+k');
+  await page.keyboard.press('ControlOrMeta+k');
   await page.getByRole('combobox', { name: 'Commands and places' }).fill(query);
   await page.keyboard.press('Enter');
   await expect(inspector(page).getByRole('heading', { name: heading })).toBeVisible();

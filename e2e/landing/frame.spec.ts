@@ -152,6 +152,23 @@ test('with forced colors, finished steps differ from those ahead', async ({ open
   await expect(steps.first()).not.toHaveCSS('background-color', ahead);
 });
 
+test('with forced colors, a write stepped to its commit marks the steps so far', async ({
+  openInNewContext,
+}) => {
+  const options = { ...FIRST_VISIT, forcedColors: 'active', reducedMotion: 'reduce' } as const;
+  const page = await openInNewContext('/', options);
+  for (const id of ['in-memory', 'sent', 'stored', 'quorum', 'committed']) {
+    await page.locator('#main-button').click();
+    await expect(page.locator('#headline')).toHaveAttribute('data-caption', `step.${id}`);
+  }
+  const colors = await page
+    .getByRole('list', { name: 'Steps' })
+    .getByRole('listitem')
+    .evaluateAll((steps) => steps.map((step) => getComputedStyle(step).backgroundColor));
+  const isMarked = colors.map((color) => color !== colors.at(-1));
+  expect(isMarked).toEqual([...Array(5).fill(true), ...Array(5).fill(false)]);
+});
+
 test('an embed on a phone gives half of its published height to the picture', async ({ page }) => {
   await page.goto('/#embed=1');
   for (const height of [400, 480, 560]) {

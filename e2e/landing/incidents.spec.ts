@@ -109,7 +109,7 @@ test('evidence that opens before the recording has caught up is completed', asyn
 test('Search opens a driver’s sample, which expands to its full length', async ({ page }) => {
   await page.goto('/#q=incidents');
   await expect(questionCaption(page)).toHaveText(/What’s wrong/);
-  await page.keyboard.press('Control+k');
+  await page.keyboard.press('ControlOrMeta+k');
   await page.getByRole('dialog').getByRole('combobox').fill('sequelize');
   await page.keyboard.press('Enter');
   await expect(codePanel(page).getByRole('combobox')).toHaveValue(/Sequelize/);

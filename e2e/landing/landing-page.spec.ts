@@ -374,7 +374,7 @@ test('presentation mode shows the landing page in larger type', async ({ page })
   const heightPx = async () => (await caption(page).boundingBox())?.height ?? 0;
   await expect(caption(page)).toHaveAttribute('data-caption', 'cluster.healthy');
   const before = await heightPx();
-  await page.keyboard.press('Control+k');
+  await page.keyboard.press('ControlOrMeta+k');
   await page.getByRole('dialog').getByRole('combobox').fill('present');
   await page.keyboard.press('Enter');
   await expect.poll(heightPx).toBeGreaterThan(before * 1.2);

@@ -119,7 +119,7 @@ test('if clipboard access is denied, the link is selected for manual copying', a
   await page.keyboard.press('c');
   const dialog = page.getByRole('dialog', { name: 'Share' });
   await dialog.getByRole('button', { name: 'Copy link' }).click();
-  await expect(dialog.getByText('Press Ctrl+C to copy the selected text.')).toBeVisible();
+  await expect(dialog.getByText(/Press (Ctrl|Cmd)\+C to copy the selected text\./)).toBeVisible();
   const field = dialog.getByRole('textbox', { name: 'Link' });
   const selected = await field.evaluate((input: HTMLInputElement) =>
     input.value.slice(input.selectionStart ?? 0, input.selectionEnd ?? 0),

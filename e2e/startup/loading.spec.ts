@@ -21,7 +21,7 @@ test('only the subset fonts load until the user types a character outside them',
 }) => {
   await page.goto('./');
   await page.evaluate(() => window.redoscope?.ready);
-  await page.keyboard.press('Control+K');
+  await page.keyboard.press('ControlOrMeta+K');
   const field = page.getByRole('dialog').getByRole('combobox');
   await field.fill('select');
   expect((await loadedFonts(page)).sort()).toEqual(SUBSET_FONTS);

@@ -104,7 +104,7 @@ test('under Save-Data, Search downloads the whole app for offline use', async ({
 }) => {
   await page.goto('./');
   await page.getByRole('button', { name: 'Kill A1' }).waitFor();
-  await page.keyboard.press('Control+K');
+  await page.keyboard.press('ControlOrMeta+K');
   await page.getByRole('dialog').getByRole('combobox').fill('offline use');
   await page.getByRole('option', { name: /Download Redoscope for offline use/ }).click();
   await expect(page.getByText('All of Redoscope now works offline.').first()).toBeVisible();

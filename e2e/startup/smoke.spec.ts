@@ -52,7 +52,7 @@ test('a stored color palette applies to the page and the picture, and can be cha
     page.evaluate(() => JSON.stringify(window.redoscope?.displayList()).toLowerCase());
   expect(await readDisplayList()).not.toContain('#7cf2c3');
   await expect(page.getByRole('button', { name: 'Search' })).toBeVisible();
-  await page.keyboard.press('Control+k');
+  await page.keyboard.press('ControlOrMeta+k');
   await page.getByRole('dialog').getByRole('combobox').fill('colours okabe');
   await page.keyboard.press('Enter');
   await expect(page.locator('html')).toHaveAttribute('data-palette', 'okabe-ito');

@@ -193,6 +193,6 @@ test('the workbench: panels, views, dialogs and a chapter', async ({ compare }) 
   for (const page of translated) {
     const requests = await readRequestedText(page);
     expect(requests).toContain('Keyboard shortcuts');
-    expect(requests).not.toMatch(/^(: )?SELECT |^item$|^B2$|^Ctrl\+K$/m);
+    expect(requests).not.toMatch(/^(: )?SELECT |^item$|^B2$|^(Ctrl|Cmd)\+K$/m);
   }
 });

@@ -19,7 +19,7 @@ test('Search opens the recovery experiment, whose data points and cross-check ar
   page,
 }) => {
   await openWithUi(page, { view: 'cluster' });
-  await page.keyboard.press('Control+k');
+  await page.keyboard.press('ControlOrMeta+k');
   await page.getByRole('dialog').getByRole('combobox').fill('recovery time');
   await page.getByRole('option', { name: /How long does recovery take/ }).click();
   await page.getByRole('combobox', { name: 'Seeds' }).selectOption('1');

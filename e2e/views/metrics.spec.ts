@@ -146,7 +146,7 @@ test('searching for “price” opens the cost estimate, and an edited price sur
   page,
 }) => {
   await openWarmedUpRun(page);
-  await page.keyboard.press('Control+k');
+  await page.keyboard.press('ControlOrMeta+k');
   await page.getByRole('combobox', { name: 'Commands and places' }).fill('price');
   await page.keyboard.press('Enter');
   const summary = page.getByText(/ is cheaper for this load: \$[\d,]+ versus \$[\d,]+ per month/);

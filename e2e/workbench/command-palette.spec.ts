@@ -6,7 +6,7 @@ test.beforeEach(({ page }) => openWarmedUpRun(page));
 
 /** Opens the command palette and types `text` into it. */
 async function typeInPalette(page: Page, text: string): Promise<void> {
-  await page.keyboard.press('Control+k');
+  await page.keyboard.press('ControlOrMeta+k');
   await page.getByRole('combobox', { name: 'Commands and places' }).fill(text);
 }
 

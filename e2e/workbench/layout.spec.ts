@@ -144,7 +144,7 @@ test('on a small screen, the first two actions of any selection are visible', as
   const inspector = page.getByRole('complementary', { name: 'Inspector' });
   const actions = inspector.getByRole('group', { name: 'Actions' }).getByRole('button');
   for (const [query, heading] of SELECTIONS) {
-    await page.keyboard.press('Control+k');
+    await page.keyboard.press('ControlOrMeta+k');
     await page.getByRole('combobox', { name: 'Commands and places' }).fill(query);
     await page.keyboard.press('Enter');
     await expect(inspector.getByRole('heading', { name: heading })).toBeVisible();

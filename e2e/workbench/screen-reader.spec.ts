@@ -102,7 +102,7 @@ test('every dialog returns the focus to the element that opened it', async ({ pa
     await expect(search).toBeFocused();
   }
   await clusterButton(page, /^Storage node B2/).focus();
-  for (const key of ['?', 's', 'Control+k']) {
+  for (const key of ['?', 's', 'ControlOrMeta+k']) {
     await page.keyboard.press(key);
     await expect(page.getByRole('dialog')).toBeVisible();
     await page.keyboard.press('Escape');

@@ -46,7 +46,7 @@ const VIEW_SPECIFIC_SHOTS: readonly Shot[] = [
     name: 'palette',
     view: 'cluster',
     source: 'busy',
-    prepare: (page) => pressKey(page, 'Control+k'),
+    prepare: (page) => pressKey(page, 'ControlOrMeta+k'),
   },
   { name: 'help', view: 'cluster', source: 'busy', prepare: (page) => pressKey(page, '?') },
   { name: 'share', view: 'cluster', source: 'busy', prepare: (page) => pressKey(page, 's') },

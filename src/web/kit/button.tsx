@@ -2,6 +2,7 @@ import type { LucideIcon } from 'lucide-react';
 import { type ComponentProps, memo } from 'react';
 import styles from './button.module.css';
 import { classNames } from './class-names.ts';
+import { formatShortcut } from './key-press.ts';
 
 type ButtonKind = 'plain' | 'primary' | 'danger' | 'quiet';
 
@@ -31,7 +32,7 @@ export function Button(props: ButtonProps) {
       <span>{children}</span>
       {shortcut ? (
         <span className={styles['keys']} translate="no" aria-hidden="true">
-          {shortcut}
+          {formatShortcut(shortcut)}
         </span>
       ) : null}
     </button>
@@ -53,7 +54,7 @@ export function IconButton(props: IconButtonProps) {
       {...rest}
       type="button"
       aria-label={label}
-      title={shortcut ? `${label} (${shortcut})` : label}
+      title={shortcut ? `${label} (${formatShortcut(shortcut)})` : label}
       className={classNames(styles['button'], styles['only-icon'], styles[kind], className)}
     >
       <MemoizedIcon icon={icon} />

@@ -12,3 +12,7 @@ export function keyPressOf(event: KeyboardEvent): KeyPress {
 /** True if the key press means `keys`, such as `S`, on the user's keyboard layout. */
 export const isShortcut = (event: KeyboardEvent, keys: string): boolean =>
   shortcutsForKey(keyPressOf(event), isApplePlatform).includes(keys);
+
+/** Writes a shortcut for this keyboard. On a Mac, Command takes the place of Ctrl. */
+export const formatShortcut = (keys: string): string =>
+  isApplePlatform ? keys.replace('Ctrl+', 'Cmd+') : keys;

@@ -1,10 +1,10 @@
 import { useEffect, useEffectEvent, useState } from 'react';
 import { browserUrl } from '../../../app/url/browser-url.ts';
+import { formatShortcut } from '../key-press.ts';
 
 const COPIED_NOTICE_MS = 3_000;
 
-export const BLOCKED_TEXT =
-  'The browser blocked clipboard access. Press Ctrl+C to copy the selected text.';
+export const BLOCKED_TEXT = `The browser blocked clipboard access. Press ${formatShortcut('Ctrl+C')} to copy the selected text.`;
 
 /** Copies text. If the browser denies access, calls `select` so that the user can copy it manually. */
 export function useClipboard(select: () => void) {

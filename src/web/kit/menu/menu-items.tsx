@@ -2,6 +2,7 @@ import { Check } from 'lucide-react';
 import { DropdownMenu } from 'radix-ui';
 import type { PropsWithChildren } from 'react';
 import { useCommandState } from '../hooks/use-command-state.ts';
+import { formatShortcut } from '../key-press.ts';
 import styles from './menu.module.css';
 
 export const MenuSeparator = () => <DropdownMenu.Separator className={styles['separator']} />;
@@ -18,7 +19,7 @@ interface ShortcutProps {
 const Shortcut = ({ keys }: ShortcutProps) =>
   keys && (
     <span className={styles['keys']} translate="no" aria-hidden="true">
-      {keys}
+      {formatShortcut(keys)}
     </span>
   );
 

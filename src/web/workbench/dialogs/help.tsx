@@ -1,6 +1,7 @@
 import type { Command, CommandGroup } from '../../../app/commands/command.ts';
 import { Dialog } from '../../kit/dialog.tsx';
 import { useAppState, usePage } from '../../kit/hooks/page.ts';
+import { formatShortcut, isApplePlatform } from '../../kit/key-press.ts';
 import styles from './help.module.css';
 import { hasKeys, listedCommands } from './listed-commands.ts';
 import { ReferenceLinks } from './reference-links.tsx';
@@ -26,8 +27,8 @@ export function HelpDialog() {
     <Dialog title="Keyboard shortcuts" wide>
       {singleKeys ? null : (
         <p>
-          Single-key shortcuts are turned off in Settings. Only Ctrl shortcuts, F2, F6, and Esc
-          work.
+          Single-key shortcuts are turned off in Settings. Only {isApplePlatform ? 'Cmd' : 'Ctrl'}{' '}
+          shortcuts, F2, F6, and Esc work.
         </p>
       )}
       <ReferenceLinks />
@@ -64,7 +65,7 @@ function ShortcutGroup({ name, commands }: ShortcutGroupProps) {
             <dd>
               {[...command.keys, ...(command.stageKeys ?? [])].map((keys) => (
                 <kbd translate="no" key={keys}>
-                  {keys}
+                  {formatShortcut(keys)}
                 </kbd>
               ))}
               {hasKeys(command) ? null : <span>via Search</span>}

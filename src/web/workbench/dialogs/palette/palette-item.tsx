@@ -1,6 +1,7 @@
 import { Command as Menu } from 'cmdk';
 import { flushSync } from 'react-dom';
 import { usePage } from '../../../kit/hooks/page.ts';
+import { formatShortcut } from '../../../kit/key-press.ts';
 import styles from './palette.module.css';
 import type { PaletteEntry } from './palette-entries.ts';
 
@@ -29,7 +30,7 @@ export function PaletteItem({ entry }: { readonly entry: PaletteEntry }) {
         {matchReason ? <span className={styles['reason']}>{matchReason}</span> : null}
       </span>
       <small>{category}</small>
-      {keys ? <kbd translate="no">{keys}</kbd> : null}
+      {keys ? <kbd translate="no">{formatShortcut(keys)}</kbd> : null}
     </Menu.Item>
   );
 }

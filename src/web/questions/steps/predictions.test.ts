@@ -28,6 +28,21 @@ it.each(RIGHT_CHOICES.map((choice, i) => [LESSON_NAMES[i]!, choice] as const))(
   },
 );
 
+it.for(LESSON_NAMES.slice(RIGHT_CHOICES.length))(
+  '%s: the run confirms exactly one choice',
+  async (name, { skip }) => {
+    const { prediction } = (await Reader.open(name)).app.questions.question!;
+    if (!prediction) return skip('it asks for no prediction');
+    const kinds = [];
+    for (const choice of prediction.choices.keys()) {
+      const reader = await Reader.open(name);
+      await reader.choose(choice);
+      kinds.push((await reader.verdict())?.kind);
+    }
+    expect(kinds.filter((kind) => kind !== 'wrong')).toEqual(['right']);
+  },
+);
+
 it('names the result after a wrong prediction, and gives no verdict after “Just show me”', async () => {
   const reader = await Reader.open('zone');
   await reader.choose(0);

@@ -16,15 +16,3 @@ test('pointing at the hexagon explains it, and a click there makes the crash the
   await expect(page.getByRole('img', { name: /^Highlighted/ })).toBeVisible();
   await expect(page.getByRole('tooltip')).toHaveCount(0);
 });
-
-test('pointing at a page explains it, and a click there kills its machine', async ({ page }) => {
-  await page.emulateMedia({ reducedMotion: 'reduce' });
-  await page.goto('/');
-  const node = page.getByRole('button', { name: 'Kill B1' });
-  const { width, height } = (await node.boundingBox())!;
-  const position = { x: width * 0.92, y: height / 2 };
-  await node.hover({ position });
-  await expect(page.getByRole('tooltip')).toContainText('A page is a block of rows');
-  await node.click({ position });
-  await expect(page.getByRole('button', { name: 'Restart B1' })).toBeVisible();
-});

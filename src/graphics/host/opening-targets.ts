@@ -14,8 +14,10 @@ export const findCloseTarget = (targets: readonly ClusterTarget[]): ClusterTarge
 
 /** Returns the target that closes the opened page or, failing that, the opened machine. */
 export const findZoomOutTarget = (targets: readonly ClusterTarget[]): ClusterTarget | undefined =>
-  targets.find((each) => each.opens && each.opens.page === undefined && !isMagnifier(each)) ??
-  findCloseTarget(targets);
+  targets.find(
+    (each) =>
+      each.opens && each.opens.page === undefined && !isMagnifier(each) && !each.isPointerOnly,
+  ) ?? findCloseTarget(targets);
 
 const distanceTo = (box: Rect, { x, y }: Point): number =>
   Math.hypot(Math.max(box.x - x, 0, x - right(box)), Math.max(box.y - y, 0, y - bottom(box)));
@@ -41,7 +43,9 @@ export function findZoomInTarget(
         (each === target || each.id === MAGNIFIER_PREFIX + target?.id),
     );
   const closed = targets.filter(magnifierOf);
-  const pages = targets.filter(({ opens }) => opens?.page !== undefined);
+  const pages = targets.filter(
+    ({ opens, isPointerOnly }) => opens?.page !== undefined && !isPointerOnly,
+  );
   const pointed = at ? [...closed, ...pages].findLast((each) => !distanceTo(each, at)) : focused;
   if (pointed && pages.includes(pointed)) return pointed;
   if (pointed && closed.includes(pointed)) return magnifierOf(pointed);

@@ -103,8 +103,30 @@ export function machineTargets(
   return [kill, { id: `open:${id}`, entity: null, ...label, ...box }];
 }
 
+/** Returns the button over a closed machine's page. It leaves the middle of the others uncovered. */
+function pageTarget(
+  machine: MachineModel,
+  place: MachinePlace | undefined,
+  box: Rect | null | undefined,
+  page: number | undefined,
+): ClusterTarget | [] {
+  const { id, action } = machine;
+  if (!place || !box || !action) return [];
+  const middle = center(killBox(place));
+  const h = Math.max(box.h, Math.min(MIN_TARGET_PX, place.box.h));
+  const bounds = { ...box, y: Math.min(box.y, bottom(place.box) - h), h };
+  return {
+    id: `page-of:${id}`,
+    name: page === undefined ? 'Open the pages' : `Open page ${page}`,
+    entity: null,
+    opens: page === undefined ? { id } : { id, page },
+    isPointerOnly: true,
+    ...(contains(insetRect(bounds, -1), middle) ? { ...bounds, w: middle.x - box.x - 2 } : bounds),
+  };
+}
+
 export function clusterTargets(
-  { zones }: ClusterModel,
+  { zones, row, disk, subject }: ClusterModel,
   layout: ClusterLayout,
 ): readonly ClusterTarget[] {
   return zones.flatMap(({ az, action, instances, nodes, folded }, k): ClusterTarget[] => {
@@ -123,6 +145,18 @@ export function clusterTargets(
       zone ?? [],
       instances.flatMap((each) => machineTargets(each, layout.instances.get(each.id))),
       nodes.flatMap((each) => machineTargets(each, layout.nodes.get(each.id))),
+      instances.flatMap((each) => {
+        const card = layout.instances.get(each.id);
+        // Where the caption invites a click on the instance, its page must not take that click.
+        const isInvited = subject?.parts.includes(`power:${each.id}`);
+        const box = each.memory && each.health !== 'down' && !isInvited ? card?.value?.page : null;
+        return pageTarget(each, card, box, each.memory?.cached ? row?.page : undefined);
+      }),
+      nodes.flatMap((each) => {
+        const at = layout.nodes.get(each.id);
+        if (disk !== 'pages' || each.segments.every(({ isTail }) => isTail)) return [];
+        return pageTarget(each, at, at?.disk, each.diskValue ? row?.page : undefined);
+      }),
       more ?? [],
     ].flat();
   });

@@ -110,11 +110,13 @@ function overflowTargets(context: TargetContext): readonly ClusterTarget[] {
 export function entityTargets(context: TargetContext): readonly ClusterTarget[] {
   const { picture, model, minPx, killMode, clientId } = context;
   const { client } = picture.boxes;
-  const machines = picture.hitTargets.flatMap(({ isDeferred, ...target }) => {
-    if (isMagnifier(target)) return trimMagnifier(context, target);
-    if (killMode || !target.action) return target;
-    return (target.entity?.kind === 'zone' ? zoneTargets : machineTargets)(context, target);
-  });
+  const machines = picture.hitTargets
+    .filter(({ isPointerOnly }) => !isPointerOnly)
+    .flatMap(({ isDeferred, ...target }) => {
+      if (isMagnifier(target)) return trimMagnifier(context, target);
+      if (killMode || !target.action) return target;
+      return (target.entity?.kind === 'zone' ? zoneTargets : machineTargets)(context, target);
+    });
   const services = model.services.flatMap(({ id }) => {
     const box = picture.boxes[id];
     return box ? selectTarget(context, 'service', id, { ...box, h: Math.max(box.h, minPx) }) : [];

@@ -151,6 +151,14 @@ describe.each([
     }
   });
 
+  it('kills the writer by a click on its page, if the caption invites that', () => {
+    const subject = { parts: ['pages', 'power:W'], label: 'still old' } as const;
+    const { picture } = draw(write().after(10_000), { subject });
+    const { x, y, w, h } = picture.layout.instances.get('W')!.value!.page;
+    const act = hitTargetAt(picture, x + w / 2, y + h / 2)?.action?.act;
+    expect(act).toEqual({ op: 'crash', target: 'W' });
+  });
+
   it.each(['WWWWWWWWWW', 'こんにちは世界の皆様', 'x'])(
     'keeps every label legible with %s',
     (word) => {

@@ -93,8 +93,21 @@ async function showSecondMoment(page: Page): Promise<void> {
   await waitUntilPaused(page);
 }
 
+async function updateRowInWorkbench(page: Page): Promise<void> {
+  await pauseDuringWrite(page);
+  await page.getByRole('button', { name: 'All tools' }).click();
+  await page.getByRole('tab', { name: 'SQL' }).click();
+  const field = page.getByRole('textbox', { name: 'SQL' });
+  await field.fill("UPDATE shop.orders SET item = 'mango' WHERE id = 2000");
+  await field.press('Enter');
+  await page.getByText('Simulated cost').waitFor();
+  await page.mouse.move(0, 0);
+  await waitUntilPaused(page);
+}
+
 const IMAGES: readonly DocsImage[] = [
   { name: 'inside-node', fragment: '', prepare: openNode },
+  { name: 'workbench', fragment: '', prepare: updateRowInWorkbench },
   { name: 'page-reconstruction', fragment: '#q=page', prepare: stepTo('reconstructs the page') },
   { name: 'failover', fragment: '#q=writer', prepare: recoverFromFourCopies },
   { name: 'repair', fragment: '#q=repair', prepare: answerQuestion },

@@ -3,12 +3,12 @@ import { open } from '../../src/node/package/redoscope.ts';
 import { createHomeRun } from '../../src/scenario/home-run.ts';
 import { captureBuiltPage } from './built-page.ts';
 
-/** Returns a link to a moment at which storage node C1 has crashed and a write has its first acks. */
+/** Returns a link to a moment at which storage node C1 has crashed and a write has reached its quorum. */
 function previewLink(): string {
   const redoscope = open(createHomeRun());
   redoscope.seek(10_700);
   redoscope.intervene({ op: 'crash', target: 'C1' });
-  redoscope.seek(12_100);
+  redoscope.seek(12_480);
   return redoscope.url();
 }
 

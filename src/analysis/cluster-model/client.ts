@@ -59,10 +59,12 @@ function keptStatus(
 ): ClientStatus {
   const request = requestLines(write.statement, row);
   if (write.reply?.problem) return failed(request, write.reply.lost);
+  if (write.isRolledBack) return { ...IDLE, request, wordings: ['rolled back'] };
   const committed = committedStatus(write, request);
   // A check mark would claim that the cluster still commits.
   if (committed) return isConnected && group.writesOk ? committed : { ...committed, state: 'idle' };
-  if (!isSessionWaiting(view, write.session)) return { ...IDLE, request };
+  if (!isSessionWaiting(view, write.session))
+    return { ...IDLE, request, wordings: [write.reply ? 'no change' : 'uncommitted'] };
   return waiting(request, group.writesOk ? 'waiting' : 'no quorum');
 }
 

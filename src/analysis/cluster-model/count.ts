@@ -94,8 +94,8 @@ function followedTally({ group, write }: Context): Tally | null {
 function hasUnsentWrite(context: Context): boolean {
   const { latestWrite: write, group, lsnsPerColumn, options } = context;
   const { meter } = group;
-  // Beside the user's own result, no acks for another client's refused write would look like theirs.
-  if (options.keeps && !write?.isAccepted) return false;
+  // A picture that keeps another request does not show this one until it has a record in the group.
+  if (options.keeps && !write?.groups.some(({ id }) => id === group.id)) return false;
   if (write?.stages.length !== 1 || write.reply || write.isInterrupted || lsnsPerColumn > 1)
     return false;
   return !meter || (meter.durable && meter.lsn < (write.records[0] ?? Infinity));

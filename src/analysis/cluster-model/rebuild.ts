@@ -11,9 +11,12 @@ const MAX_READ_EVENTS = 200;
 const LINGER_US = 2_000;
 
 /** True while a page read is the latest request, and the last write needs no more attention. */
-export function isReadInView({ view, page, write, options, lsnsPerColumn }: Context): boolean {
+export function isReadInView(context: Context): boolean {
+  const { view, page, write, options, lsnsPerColumn, request } = context;
   const [asked, , , returned] = page?.stages ?? [];
   if (!asked || lsnsPerColumn > 1 || options.follows === 'write') return false;
+  // A later SELECT that finds the page in the cache must not inherit the earlier one's page read.
+  if (asked.timeUs < (request.read?.sinceUs ?? 0)) return false;
   const isAfterWrite =
     !write || (write.reply !== null && (write.stages.at(-1)?.timeUs ?? 0) < asked.timeUs);
   return isAfterWrite && view.timeUs - (returned ?? asked).timeUs < LINGER_US;

@@ -1,3 +1,4 @@
+import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
 import { describeClusterStatus } from '../../status/cluster/cluster-status.ts';
@@ -62,11 +63,21 @@ function isTooFast(player: RunPlayer): boolean {
   return player.isPlaying() && player.rateUs() > MAX_FOLLOW_RATE_US && isWriting;
 }
 
+/** Beside the user's own result, a count of acks would otherwise seem to be about their statement. */
+function backgroundPrefix({ groups, clients }: ClusterView, group: GroupId, ownLsn: Lsn): string {
+  const { tail = 0, pgcl = 0 } = groups[group] ?? {};
+  const isUserWaiting = clients.some(
+    ({ kind, waitingSinceUs }) => kind === 'console' && waitingSinceUs !== null,
+  );
+  return tail > Math.max(ownLsn, pgcl) && !isUserWaiting ? 'Another write is under way. ' : '';
+}
+
 function computeStatus(
   player: RunPlayer,
   selection: EntityRef | null,
   pinnedGroup: GroupId | null,
   isFast: boolean,
+  ownLsn: Lsn,
 ): StatusSummary {
   const view = player.view();
   const status = describeClusterStatus(view, player.run().scenario.config.detection);
@@ -88,25 +99,27 @@ function computeStatus(
   const group = pinnedGroup ?? statusGroupId(view);
   const headline = isFast
     ? `Writes continue. All ${spellCount(view.groups[0]?.copies ?? 0, 'segment')} are available.`
-    : describeLatestWrite(view, selectedNodeAck(player, selection, group), group);
+    : backgroundPrefix(view, group, ownLsn) +
+      describeLatestWrite(view, selectedNodeAck(player, selection, group), group);
   return { headline, detail: '', action: null, isAwaiting: false, awaited: null };
 }
 
 /**
  * Creates a memoized selector for the workbench's status line. The status describes the cluster's
  * current problem or operation, or else the progress of the latest write to the protection group in
- * the picture. `pinnedGroup` is that group if the user or a chapter has chosen it.
+ * the picture. `pinnedGroup` is that group if the user or a chapter has chosen it. `ownLsn` is
+ * the last record of the followed statement, once that has its result.
  */
 export function createStatusSelector(
   player: RunPlayer,
-): (selection: EntityRef | null, pinnedGroup?: GroupId | null) => StatusSummary {
+): (selection: EntityRef | null, pinnedGroup?: GroupId | null, ownLsn?: Lsn) => StatusSummary {
   let lastInputs: readonly unknown[] = [];
   let status: StatusSummary;
-  return (selection, pinnedGroup = null) => {
+  return (selection, pinnedGroup = null, ownLsn = Infinity) => {
     const isFast = isTooFast(player);
-    const inputs = [player.view(), selection, pinnedGroup, isFast];
+    const inputs = [player.view(), selection, pinnedGroup, isFast, ownLsn];
     if (inputs.some((part, i) => part !== lastInputs[i]))
-      status = computeStatus(player, selection, pinnedGroup, isFast);
+      status = computeStatus(player, selection, pinnedGroup, isFast, ownLsn);
     lastInputs = inputs;
     return status;
   };

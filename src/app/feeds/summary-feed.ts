@@ -9,7 +9,6 @@
  */
 
 import type { NarrationLine } from '../../sim/aurora/narration/narration-line.ts';
-import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import { Emitter } from '../../sim/engine/emitter.ts';
 import type { FrameScheduler } from '../clock/frame-scheduler.ts';
 import { groupOfOwn, type OwnStatementReader } from '../own-statement/reader.ts';
@@ -17,7 +16,13 @@ import { describeEngineFault } from '../player/engine-fault-text.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { currentWorkload } from '../run/workload.ts';
 import type { CheckerVerdict } from '../selectors/verdict.ts';
-import type { AppState, AppStore, EngineFault, PlayerSummary } from '../store/app-store.ts';
+import type {
+  AppState,
+  AppStore,
+  EngineFault,
+  PlayerSummary,
+  StatusSummary,
+} from '../store/app-store.ts';
 import { followsOwnStatement } from '../store/own-statement-choice.ts';
 import { createStatusSelector } from './current-status.ts';
 import { EventNarrator, type NarrateEvent, type NarrationWindow } from './event-narrator.ts';
@@ -158,15 +163,18 @@ export class SummaryFeed {
   }
 
   /** The status must describe the protection group that the picture shows. */
-  #chosenGroup(): GroupId | null {
+  #status(): StatusSummary {
     const { player, store, ownStatement } = this.#deps;
     const state = store.getState();
     const own = followsOwnStatement(state) ? ownStatement.current() : null;
-    return pinnedGroupOf(state) ?? groupOfOwn(player.view(), own);
+    const group = pinnedGroupOf(state) ?? groupOfOwn(player.view(), own);
+    // While the user's statement runs, the latest records may be its own.
+    const ownLsn = own?.endedAt ? (own.write?.records.at(-1) ?? 0) : Infinity;
+    return this.#selectStatus(state.selection, group, ownLsn);
   }
 
   #buildSummary(): PlayerSummary {
-    const { player, store, verdict } = this.#deps;
+    const { player, verdict } = this.#deps;
     const { scenario, seed, interventions } = player.run();
     const captions = this.#updateNarration();
     const window = this.#getWindow;
@@ -186,7 +194,7 @@ export class SummaryFeed {
       seed,
       interventions,
       branches: player.branches(),
-      status: this.#selectStatus(store.getState().selection, this.#chosenGroup()),
+      status: this.#status(),
       fault: engineFaultOf(player),
       ...captions,
       // These are getters so that events are narrated only when a component reads the rows.

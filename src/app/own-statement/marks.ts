@@ -16,6 +16,13 @@ export function describeOwnStatement(own: OwnStatement): string {
   return isRowStatement(statement) ? `${kindOf(own)} on ${statement.table.table}` : kindOf(own);
 }
 
+/** Says what has become of the written row, or returns null if it still has the written value. */
+export function describeLaterValue({ laterValue, write }: OwnStatement): string | null {
+  if (laterValue === undefined) return null;
+  const now = laterValue === null ? 'the row is gone' : `the row has ${quoteRowValue(laterValue)}`;
+  return write?.isConfirmed && !write.isLost ? `After a later write, ${now}.` : `Now ${now}.`;
+}
+
 export function markedWriteOf(own: OwnStatement | null): MarkedWrite | null {
   if (!own?.write?.records.length) return null;
   const { write, change } = own;

@@ -5,9 +5,14 @@
  */
 
 import type { KeptRequest } from '../../analysis/cluster-model/options.ts';
+import { latestPages } from '../../analysis/history/row/latest-page.ts';
 import { findRowPage, isRowStatement, locateRow } from '../../analysis/history/row/locate-row.ts';
 import { type RowChange, rowChangeOf } from '../../analysis/history/row/row-change.ts';
-import type { RowAddress } from '../../analysis/history/row/row-value.ts';
+import {
+  type RowAddress,
+  type RowValue,
+  valueInPage,
+} from '../../analysis/history/row/row-value.ts';
 import {
   followTypedScript,
   isTypedScript,
@@ -26,6 +31,8 @@ import { RequestHistory } from '../stepping/request-history.ts';
 
 export interface OwnStatement extends KeptRequest {
   readonly statement: Statement;
+  /** The row's latest value, if that is no longer the one that `change` wrote. */
+  readonly laterValue: RowValue | undefined;
   /** Null while the client waits. */
   readonly endedAt: Position | null;
 }
@@ -40,7 +47,7 @@ export function groupOfOwn(view: ClusterView, own: OwnStatement | null): GroupId
 const TYPED_SCRIPT = {
   start: startTypedScript,
   follow: followTypedScript,
-  isFinished: ({ endedAt }: TypedScript) => endedAt !== null,
+  isFinished: ({ isFinished }: TypedScript) => isFinished,
 };
 
 /** The number of earlier scripts in which to look for the write that a SELECT reads back. */
@@ -100,6 +107,13 @@ export class OwnStatementReader {
     return { ...change, page: page ?? change.page };
   }
 
+  #laterValue(change: RowChange | null, view: ClusterView): RowValue | undefined {
+    if (!change) return undefined;
+    const page = this.#player.inspect((world) => latestPages(view, world)(change.page));
+    const value = page && valueInPage(page, change);
+    return value === change.after ? undefined : value;
+  }
+
   #readBack(row: RowAddress, view: ClusterView): Pick<OwnStatement, 'write' | 'change'> {
     for (const { write } of this.#scripts()) {
       const change = this.#changeOf(write, view);
@@ -123,6 +137,7 @@ export class OwnStatementReader {
         write: written?.write ?? null,
         change,
         select,
+        laterValue: this.#laterValue(change, view),
         endedAt,
       };
     }

@@ -1,5 +1,5 @@
 import type { SqlHistoryEntry } from '../../app/store/app-store.ts';
-import { usePage } from '../kit/hooks/page.ts';
+import { usePage, useRunSummary } from '../kit/hooks/page.ts';
 import { TermText } from '../kit/term-text.tsx';
 import { costText } from './cost-text.ts';
 import styles from './result-footer.module.css';
@@ -10,7 +10,9 @@ import { StepButton } from './step-button.tsx';
  * text that is not part of the run, such as a syntax error or an undone statement.
  */
 export function ResultFooter({ entry }: { readonly entry: SqlHistoryEntry }) {
-  const intervention = usePage().sqlRunner.interventionOf(entry.id);
+  const { sqlRunner } = usePage();
+  // An entry is listed before its statement joins the run, and does not change while it waits.
+  const intervention = useRunSummary(() => sqlRunner.interventionOf(entry.id));
   if (!intervention) return null;
   const cost = entry.outcome.kind === 'waiting' ? undefined : entry.outcome.cost;
   return (

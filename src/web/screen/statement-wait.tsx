@@ -24,6 +24,10 @@ export const useWaitText = (session: SessionId): string =>
     ({ view }) => waitingClient(view, session)?.wait?.text ?? 'Waiting for a response.',
   );
 
+/** True if the session's statement waits for a reason that the user is shown. */
+export const useIsHeldUp = (session: SessionId): boolean =>
+  useRunSummary(({ view, state }) => state !== 'seeking' && !!waitingClient(view, session)?.wait);
+
 /**
  * Skips to the session's results. A wait of a few simulated seconds takes an hour at the speed that
  * shows single messages. The stepper has its own way forward.

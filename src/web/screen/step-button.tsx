@@ -4,6 +4,7 @@ import type { SqlHistoryEntry } from '../../app/store/app-store.ts';
 import type { Intervention } from '../../sim/aurora/intervention.ts';
 import { usePage } from '../kit/hooks/page.ts';
 import { LinkButton } from './link-button.tsx';
+import { useIsHeldUp } from './statement-wait.tsx';
 
 /** The entry whose button takes the focus when the user returns from the stepper. */
 let steppedEntry: number | null = null;
@@ -17,7 +18,9 @@ interface StepButtonProps {
 export function StepButton({ entry, intervention }: StepButtonProps) {
   const { stepThrough } = usePage();
   const button = useRef<HTMLButtonElement>(null);
-  const isShown = entry.outcome.kind !== 'waiting' && hasSteps(intervention.act);
+  const { act } = intervention;
+  const isHeldUp = useIsHeldUp(act.op === 'sql' ? act.session : 0);
+  const isShown = (entry.outcome.kind !== 'waiting' || isHeldUp) && hasSteps(act);
   useEffect(() => {
     if (!isShown || steppedEntry !== entry.id) return;
     steppedEntry = null;

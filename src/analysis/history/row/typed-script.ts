@@ -1,4 +1,4 @@
-/** Follows the writes and reads of a script that the user has submitted, until its last reply. */
+/** Follows the writes and reads of a script that the user has submitted, until they have an outcome. */
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { isConsoleSession } from '../../../sim/database/statements/connections.ts';
@@ -18,9 +18,15 @@ export interface TypedScript {
   /** The script's latest write, and the latest SELECT after that. */
   readonly write: WriteLifecycle | null;
   readonly select: RowRead | null;
-  /** The position of the last reply, or null until then. */
+  /** The position of the last reply, or null until then. A later COMMIT or ROLLBACK moves it. */
   readonly endedAt: Position | null;
+  /** The last event to follow, which is not known until the last reply. */
+  readonly lastCount: number;
+  readonly isFinished: boolean;
 }
+
+/** Reading can mean recomputing events, so a transaction that stays open is followed only this far. */
+const MAX_OPEN_EVENTS = 50_000;
 
 /** True for a user's script that reads or writes rows. */
 export const isTypedScript = (act: Act): act is SqlAct =>
@@ -34,7 +40,15 @@ export function startTypedScript({ envelope }: AuroraEvent): TypedScript | null 
   if (envelope.type !== 'INTERVENTION') return null;
   const { act } = envelope.message.intervention;
   return isTypedScript(act)
-    ? { act, current: null, write: null, select: null, endedAt: null }
+    ? {
+        act,
+        current: null,
+        write: null,
+        select: null,
+        endedAt: null,
+        lastCount: Infinity,
+        isFinished: false,
+      }
     : null;
 }
 
@@ -62,10 +76,16 @@ function withNextStatement(script: TypedScript, event: AuroraEvent): TypedScript
 
 /** Applies an event to one script. Returns the same object if the event does not concern it. */
 export function followTypedScript(script: TypedScript, event: AuroraEvent): TypedScript {
+  if (script.isFinished) return script;
   const next = withNextStatement(script, event);
   if (next) return next;
   const write = script.write && followWrite(script.write, event);
   const select = script.select && followRowRead(script.select, event);
-  if (endsScript(script, event)) return { ...script, write, select, endedAt: positionOf(event) };
+  const isOpen = !!write && write.txn !== null && write.reply === null;
+  if (script.endedAt ? !isOpen : endsScript(script, event)) {
+    const end = { endedAt: positionOf(event), lastCount: event.count + MAX_OPEN_EVENTS };
+    return { ...script, write, select, ...end, isFinished: !isOpen };
+  }
+  if (event.count >= script.lastCount) return { ...script, isFinished: true };
   return write === script.write && select === script.select ? script : { ...script, write, select };
 }

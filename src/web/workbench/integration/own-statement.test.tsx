@@ -1,10 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import type { DisplayItem } from '../../../graphics/scene/drawing/display-list.ts';
 import { sceneTexts } from '../../../graphics/scene/texts.testkit.ts';
+import { writeWordAct } from '../../../lessons/stepping/word-acts.ts';
 import { describeLatestWrite } from '../../../status/cluster/describe-latest-write.ts';
 import { clickButtons, mainButton } from '../../testing/lessons.testkit.ts';
 import { currentPage, renderPage, settle, user } from '../../testing/render.testkit.tsx';
-import { runSql } from '../../testing/sql.testkit.ts';
+import { runSql, submitSql } from '../../testing/sql.testkit.ts';
 import {
   advanceMs,
   captionRegion,
@@ -20,10 +21,14 @@ import {
 
 const UPDATE = "UPDATE shop.orders SET item = 'mango' WHERE id = 2000";
 
+const IDLE_RUN = { id: 'one-group', config: { workload: { on: false } } };
+
 const pictureItems = () => currentPage().api.api.displayList() as readonly DisplayItem[];
 
 const pictureTexts = (): string[] =>
   pictureItems().flatMap((item) => (item.kind === 'text' ? item.text : []));
+
+const hasPageRead = (): boolean => pictureItems().some(({ id }) => id.endsWith('.rebuild'));
 
 const hasCheckMark = (): boolean => pictureItems().some(({ id }) => id.endsWith('.heard'));
 
@@ -46,6 +51,8 @@ describe('the user’s word', () => {
     await writeWordAndOpenTools();
     expect(followed()).toContain('your SELECT of order #2000');
     expect(pictureTexts()).toEqual(expect.arrayContaining(['You', '“mango”']));
+    // The workload's refused write has no acks, but it is not the subject.
+    expect(pictureTexts()).not.toContain('0');
     const { commits } = readView().counters;
     await advanceMs(300);
     expect(readView().counters.commits).toBeGreaterThan(commits);
@@ -100,6 +107,55 @@ describe('a typed statement', () => {
     }
   });
 
+  it.each([
+    ['COMMIT', 'committed'],
+    ['ROLLBACK', 'rolled back'],
+  ])('in a transaction shows the outcome of a later %s', async (end, outcome) => {
+    await renderPage({ run: 'one-group' });
+    for (const statement of ['BEGIN', UPDATE]) await runSql(statement);
+    expect(pictureTexts()).toContain('uncommitted');
+    await runSql(end);
+    expect(pictureTexts().join(' ')).toMatch(new RegExp(`\\b${outcome}`));
+    expect(followed()?.includes('Now the row has “book”')).toBe(end === 'ROLLBACK');
+  });
+
+  it('says so if a later write changes its row, and when the status is about another write', async () => {
+    await renderPage({ run: IDLE_RUN });
+    await runSql(UPDATE);
+    expect(followed()).not.toContain('later write');
+    expect(captionRegion()).not.toHaveTextContent('Another write');
+    await intervene({ ...writeWordAct(2000, 'lamp'), session: 7, text: '' });
+    await advanceMs(10);
+    expect(followed()).toContain('After a later write, the row has “lamp”.');
+    await intervene({ op: 'write', count: 1 });
+    for (let k = 0; k < 40 && readView().volume.allocated === readView().volume.vdl; k++)
+      await advanceMs(0.2);
+    await advanceMs(0.3);
+    expect(captionRegion()).toHaveTextContent('Another write is under way.');
+  });
+
+  it('draws no page read for a SELECT that the cache answers', async () => {
+    await renderPage({ run: IDLE_RUN });
+    const select = 'SELECT * FROM shop.orders WHERE id = 1010';
+    await runSql('SELECT * FROM shop.orders');
+    expect(await runSql(select)).not.toHaveTextContent('none from storage');
+    expect(hasPageRead()).toBe(true);
+    expect(await runSql(select)).toHaveTextContent('none from storage');
+    expect(hasPageRead()).toBe(false);
+  });
+
+  it('can be stepped through while it waits for a write quorum', async () => {
+    await renderPage({ run: 'one-group' });
+    await runSql(UPDATE.replace('mango', 'lemon'));
+    for (const target of ['A1', 'B1', 'C1']) await intervene({ op: 'crash', target });
+    await click('button', 'Step through it', await submitSql(UPDATE));
+    for (let k = 0; k < 6 && !/^Restart/.test(mainButton().textContent); k++) {
+      await user.click(mainButton());
+      await settle();
+    }
+    expect(mainButton()).toHaveTextContent(/^Restart/);
+  });
+
   it('leads back to the moment of its result', async () => {
     const { api } = await renderPage();
     await runSql(UPDATE);
@@ -123,6 +179,17 @@ describe('a typed statement', () => {
 });
 
 describe('with several protection groups', () => {
+  it('the status describes the group in the picture after a statement that writes to all', async () => {
+    await renderPage({ run: 'first-write' });
+    await runSql("UPDATE shop.orders SET item = 'all' WHERE id > 1000");
+    for (let k = 0; k < 20; k++) {
+      const { focusGroup, summary } = currentPage().store.getState();
+      const text = describeLatestWrite(readView(), null, focusGroup as number);
+      if (!summary.status.action) expect(summary.status.headline).toContain(text);
+      await advanceMs(0.3);
+    }
+  });
+
   it('the picture shows the group of the user’s row, until they choose another', async () => {
     await renderPage({ run: 'first-write' });
     await runSql(UPDATE);

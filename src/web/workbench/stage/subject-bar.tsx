@@ -1,5 +1,5 @@
 import { X } from 'lucide-react';
-import { describeOwnStatement } from '../../../app/own-statement/marks.ts';
+import { describeLaterValue, describeOwnStatement } from '../../../app/own-statement/marks.ts';
 import { lastTypedAct } from '../../../app/store/own-statement-choice.ts';
 import { Button } from '../../kit/button.tsx';
 import { usePage, useRunSummary } from '../../kit/hooks/page.ts';
@@ -14,6 +14,10 @@ export function SubjectBar({ offersGroups }: { readonly offersGroups: boolean })
   const title = useRunSummary(() => {
     const own = readOwn();
     return own && describeOwnStatement(own);
+  });
+  const later = useRunSummary(() => {
+    const own = readOwn();
+    return own && describeLaterValue(own);
   });
   const goToResult = (): void => {
     const at = readOwn()?.endedAt;
@@ -36,6 +40,7 @@ export function SubjectBar({ offersGroups }: { readonly offersGroups: boolean })
               {title}
             </button>
           </p>
+          {later ? <small>{later}</small> : null}
           <Button kind="quiet" icon={X} onClick={leave}>
             Follow the workload
           </Button>

@@ -64,7 +64,7 @@ function isTooFast(player: RunPlayer): boolean {
 }
 
 /** Beside the user's own result, a count of acks would otherwise seem to be about their statement. */
-function backgroundPrefix({ groups, clients }: ClusterView, group: GroupId, ownLsn: Lsn): string {
+function otherWriteNotice({ groups, clients }: ClusterView, group: GroupId, ownLsn: Lsn): string {
   const { tail = 0, pgcl = 0 } = groups[group] ?? {};
   const isUserWaiting = clients.some(
     ({ kind, waitingSinceUs }) => kind === 'console' && waitingSinceUs !== null,
@@ -99,7 +99,7 @@ function computeStatus(
   const group = pinnedGroup ?? statusGroupId(view);
   const headline = isFast
     ? `Writes continue. All ${spellCount(view.groups[0]?.copies ?? 0, 'segment')} are available.`
-    : backgroundPrefix(view, group, ownLsn) +
+    : otherWriteNotice(view, group, ownLsn) +
       describeLatestWrite(view, selectedNodeAck(player, selection, group), group);
   return { headline, detail: '', action: null, isAwaiting: false, awaited: null };
 }

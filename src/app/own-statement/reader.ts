@@ -5,7 +5,7 @@
  */
 
 import type { KeptRequest } from '../../analysis/cluster-model/options.ts';
-import { latestPages } from '../../analysis/history/row/latest-page.ts';
+import { groupOfPage, latestPages } from '../../analysis/history/row/latest-page.ts';
 import { findRowPage, isRowStatement, locateRow } from '../../analysis/history/row/locate-row.ts';
 import { type RowChange, rowChangeOf } from '../../analysis/history/row/row-change.ts';
 import {
@@ -41,7 +41,7 @@ export interface OwnStatement extends KeptRequest {
 export function groupOfOwn(view: ClusterView, own: OwnStatement | null): GroupId | null {
   const page = own?.row?.page;
   if (page === undefined || troubledGroupId(view) !== null) return null;
-  return view.groups.find(({ lastPage }) => page <= lastPage)?.id ?? null;
+  return groupOfPage({ view }, page)?.id ?? null;
 }
 
 const TYPED_SCRIPT = {

@@ -45,8 +45,8 @@ function unwritten(moment: QuestionMoment): QuestionCaption {
   };
 }
 
-/** The reader's own kill of the writer is explained before the part goes on. */
-function idle(moment: QuestionMoment, writer: string): QuestionCaption {
+/** While no write is pending, a failover that the reader has caused is explained before the part goes on. */
+function betweenWrites(moment: QuestionMoment, writer: string): QuestionCaption {
   const next = unwritten(moment);
   if (!hasJustRecovered(moment)) return next;
   const { action } = next;
@@ -169,7 +169,7 @@ export function failuresCaption(moment: QuestionMoment): QuestionCaption | null 
   const hasQuorum = reachable >= writeQuorum;
   if (isCommitted && hasQuorum && hasWaited) return resumed(moment);
   if (isCommitted && hasQuorum && isWriteLatest) return committed(moment);
-  if (!isPending) return idle(moment, writer.id);
+  if (!isPending) return betweenWrites(moment, writer.id);
   if (!hasQuorum) return read(moment) ?? waiting(moment);
   const open = catchUps.filter(({ isComplete }) => !isComplete);
   const catchUp = open.find(({ filled }) => filled) ?? open[0];

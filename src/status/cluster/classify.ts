@@ -4,16 +4,11 @@
  * from these states, and each adds its own detail and wording. This file is part of the initial
  * bundle, so it contains no display text.
  */
-import type {
-  ClusterView,
-  GroupView,
-  InstanceView,
-  SegmentView,
-} from '../../sim/aurora/view/view.ts';
+import type { ClusterView, GroupView, InstanceView } from '../../sim/aurora/view/view.ts';
+import type { HealthView } from '../../sim/aurora/view/view-health.ts';
 import { findLeastHealthyGroup } from '../components/groups.ts';
 import {
   currentWriter,
-  findHostView,
   findRecoveringInstance,
   isActiveWriter,
   isNodeRestarting,
@@ -97,26 +92,18 @@ function levelOf(isLost: boolean, isBlocked: boolean): AvailabilityLevel {
 }
 
 /** `lacksAcks` is true if the writer has reported a lost write quorum, which a view does not show. */
-export function classifyAvailability(view: ClusterView, lacksAcks: boolean): VolumeAvailability {
+export function classifyAvailability(view: HealthView, lacksAcks: boolean): VolumeAvailability {
   const { groups, instances } = view;
   const worst = findLeastHealthyGroup(view);
   const isPartitioned = groups.some(({ writesOk, health }) => writesOk && health === 'writes wait');
   const ackStall = lacksAcks || isPartitioned ? 'too few acks' : null;
-  const stallReason = classifyWriter(view).state === 'writing' ? ackStall : 'no writer';
-  const servesPages = ({ kind, state, simulated, host }: SegmentView): boolean =>
-    kind === 'full' &&
-    !['down', 'absent', 'retired'].includes(state) &&
-    simulated !== 'disk-failure' &&
-    !findHostView(view, host)?.isolated;
+  const stallReason = instances.some(isActiveWriter) ? ackStall : 'no writer';
   return {
     writes: levelOf(
       worst?.health === 'data at risk',
       stallReason !== null || groups.some(({ writesOk }) => !writesOk),
     ),
-    reads: levelOf(
-      !groups.every(({ segments }) => segments.some(servesPages)),
-      !instances.some(isUp),
-    ),
+    reads: levelOf(!groups.every(({ servesPages }) => servesPages), !instances.some(isUp)),
     worst: worst && { group: worst.id, healthy: worst.healthy, copies: worst.copies },
     stallReason,
   };

@@ -30,8 +30,10 @@ const groupHealthScore = ({ readsOk, writesOk, healthy }: GroupHealth): number =
  * Returns the least healthy protection group, which determines the health of the whole volume. Ties
  * go to the first group.
  */
-export function findLeastHealthyGroup(view: ClusterView): GroupView | null {
-  let worst: GroupView | null = null;
+export function findLeastHealthyGroup<Group extends GroupHealth>(view: {
+  readonly groups: readonly Group[];
+}): Group | null {
+  let worst: Group | null = null;
   for (const group of view.groups) {
     if (worst === null || groupHealthScore(group) < groupHealthScore(worst)) worst = group;
   }

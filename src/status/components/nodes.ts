@@ -5,6 +5,7 @@ import type {
   InstanceView,
   SegmentView,
 } from '../../sim/aurora/view/view.ts';
+import type { InstanceHealth } from '../../sim/aurora/view/view-instances.ts';
 import type { Claim } from '../../text/caption.ts';
 import { defineStatusTable } from './component-status.ts';
 
@@ -121,7 +122,7 @@ export const currentWriter = (view: ClusterView): InstanceView | undefined =>
   findInstanceView(view, view.endpoint.writer);
 
 /** True if the instance is the writer and is reachable. */
-export const isActiveWriter = (instance: InstanceView): boolean =>
+export const isActiveWriter = (instance: InstanceHealth): boolean =>
   isNodeReachable(instance) && instance.role === 'writer';
 
 export const runningReplicas = ({ instances }: ClusterView): readonly InstanceView[] =>

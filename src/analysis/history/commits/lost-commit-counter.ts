@@ -1,6 +1,6 @@
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
-import { buildClusterView, type World } from '../../../sim/aurora/view/cluster-view.ts';
 import { isKeptByRecovery } from '../../../sim/aurora/view/record-state.ts';
+import { getCurrentWriter, getSegment, type World } from '../../../sim/aurora/view/view-actors.ts';
 import type { GroupId } from '../../../sim/aurora/volume/record.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';
 
@@ -31,8 +31,8 @@ export class LostCommitCounter {
 
   /** `world` is the simulation whose events were read. */
   count(world: World): number {
-    const maxScls = buildClusterView(world).groups.map(({ segments }) =>
-      Math.max(...segments.map(({ scl }) => scl)),
+    const maxScls = [...getCurrentWriter(world).context.groups].map(({ members }) =>
+      Math.max(...members.map((id) => getSegment(world, id).context.scl)),
     );
     const missing = this.#ackedLsns.filter((lsn) => {
       const group = this.#groups.get(lsn);

@@ -1,15 +1,18 @@
 import { deepEqual } from '../../../scenario/json-values.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
+import { isSegment } from '../../../sim/aurora/cluster/cluster.ts';
 import type { AuroraNote, NoteType } from '../../../sim/aurora/notes/notes.ts';
-import { buildClusterView, type World } from '../../../sim/aurora/view/cluster-view.ts';
-import type { ClusterView, GroupView } from '../../../sim/aurora/view/view.ts';
-import { getCurrentWriter } from '../../../sim/aurora/view/view-actors.ts';
-import { groupView } from '../../../sim/aurora/view/view-storage.ts';
+import { getCurrentWriter, type World } from '../../../sim/aurora/view/view-actors.ts';
+import {
+  activeWriterId,
+  buildHealthView,
+  groupHealthView,
+  type HealthView,
+} from '../../../sim/aurora/view/view-health.ts';
 import type { GroupId } from '../../../sim/aurora/volume/record.ts';
 import { parseSegmentId } from '../../../sim/aurora/volume/topology.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import { classifyAvailability, type VolumeAvailability } from '../../../status/cluster/classify.ts';
-import { isActiveWriter } from '../../../status/components/nodes.ts';
 
 /** The volume's availability from `fromUs` until the next change. */
 export interface AvailabilityChange extends VolumeAvailability {
@@ -18,7 +21,7 @@ export interface AvailabilityChange extends VolumeAvailability {
   readonly count: number;
 }
 
-/** Building a view is slow, so only an act or one of these notes rebuilds all of it. */
+/** A volume can have thousands of groups, so only an act or one of these notes rebuilds the whole view. */
 const CLUSTER_NOTES: ReadonlySet<NoteType> = new Set([
   ...(['node', 'zone', 'partition', 'simulated-fault', 'geometry-learnt'] as const),
   ...(['instance', 'epoch-raised', 'recovery', 'volume-opened', 'fenced'] as const),
@@ -40,27 +43,23 @@ function changedGroupOf(note: AuroraNote, world: World): GroupId | null {
 }
 
 const isCurrentWriter = (world: World, actor: string): boolean =>
-  getCurrentWriter(world).context.id === actor;
+  !isSegment(actor) && getCurrentWriter(world).context.id === actor;
 
-export function availabilityOf(world: World, view = buildClusterView(world)): VolumeAvailability {
+export function availabilityOf(world: World, view = buildHealthView(world)): VolumeAvailability {
   const { stuckGroups } = getCurrentWriter(world).context;
   const lacksAcks = stuckGroups.some(({ writeLossReported }) => writeLossReported);
   return classifyAvailability(view, lacksAcks);
 }
 
-/** Rebuilds some groups of an earlier view. Availability does not depend on messages in flight. */
-function withCurrentGroups(
-  world: World,
-  view: ClusterView,
-  ids: ReadonlySet<GroupId>,
-): ClusterView {
+/** Rebuilds some groups of an earlier view. */
+function withCurrentGroups(world: World, view: HealthView, ids: ReadonlySet<GroupId>): HealthView {
   const { groups } = getCurrentWriter(world).context;
-  const writerId = view.instances.find(isActiveWriter)?.id;
-  const current = (old: GroupView): GroupView => {
+  const writerId = activeWriterId(view.instances);
+  const current = view.groups.map((old) => {
     const group = ids.has(old.id) && groups.at(old.id);
-    return group ? groupView(world, group, [], writerId) : old;
-  };
-  return { ...view, groups: view.groups.map(current) };
+    return group ? groupHealthView(world, group, writerId) : old;
+  });
+  return { ...view, groups: current };
 }
 
 /** Records the volume's availability while a run is simulated, for the timeline and the Metrics view. */
@@ -69,7 +68,7 @@ export class AvailabilityHistory {
   #changes: readonly AvailabilityChange[] = [];
   #observedCount = 0;
   /** The view of the last sample, or null if all of it is stale. */
-  #view: ClusterView | null = null;
+  #view: HealthView | null = null;
   readonly #staleGroups = new Set<GroupId>();
 
   constructor(world: World) {
@@ -114,7 +113,7 @@ export class AvailabilityHistory {
     const { count, position } = world;
     this.#view = this.#view
       ? withCurrentGroups(world, this.#view, this.#staleGroups)
-      : buildClusterView(world);
+      : buildHealthView(world);
     this.#staleGroups.clear();
     const [last, availability] = [this.#changes.at(-1), availabilityOf(world, this.#view)];
     if (!deepEqual(last, { ...last, ...availability }))

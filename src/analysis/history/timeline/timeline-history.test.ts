@@ -6,6 +6,7 @@ import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import type { Act, Intervention } from '../../../sim/aurora/intervention.ts';
 import { buildClusterView } from '../../../sim/aurora/view/cluster-view.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
+import { buildHealthView } from '../../../sim/aurora/view/view-health.ts';
 import { Kernel } from '../../../sim/engine/kernel/kernel.ts';
 import { millis } from '../../../sim/engine/time.ts';
 import { AvailabilityHistory, availabilityOf } from './availability-history.ts';
@@ -63,8 +64,13 @@ describe('availability', () => {
     const history = new AvailabilityHistory(world);
     while (world.position.timeUs < millis(2_000)) {
       history.observe(world.step()!);
-      if (world.count % 10 === 0 && world.nextUs() !== world.position.timeUs)
-        expect(history.upTo(world.count).at(-1)).toMatchObject(availabilityOf(world));
+      if (world.count % 10 > 0 || world.nextUs() === world.position.timeUs) continue;
+      expect(history.upTo(world.count).at(-1)).toMatchObject(availabilityOf(world));
+      const { instances, groups } = buildHealthView(world);
+      expect(buildClusterView(world)).toMatchObject({
+        instances,
+        groups: groups.map(({ servesPages, viaGossip, ...health }) => health),
+      });
     }
     expect(history.upTo(world.count).length).toBeGreaterThan(1);
   });

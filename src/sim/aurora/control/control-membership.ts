@@ -34,6 +34,7 @@ import {
   withoutRepairWork,
   withPendingReplacement,
   withRepairWork,
+  withReport,
 } from './repair-state.ts';
 
 /**
@@ -110,15 +111,7 @@ export function onMembershipRecorded(
   const { repair } = control;
   const work = findRepairWork(repair, group);
   if (work === undefined || epoch !== currentMembership(repair, group).epoch) return [control, []];
-  const others = work.reports.filter((report) => report.segment !== segment);
-  const replacements = work.replacements.map((each) =>
-    each.candidate === segment ? { ...each, silentRounds: 0 } : each,
-  );
-  const next = {
-    ...work,
-    replacements,
-    reports: [...others, { segment, scl, highest, hasBasePages }],
-  };
+  const next = withReport(work, { segment, scl, highest, hasBasePages });
   return advanceMembershipChange(
     { ...control, repair: withRepairWork(repair, next) },
     group,

@@ -161,8 +161,26 @@ export function withRepairWork(repair: RepairState, work: GroupRepairWork): Repa
   const groupWork = exists
     ? repair.groupWork.map((each) => (each.group === work.group ? work : each))
     : [...repair.groupWork, work];
-  return { ...repair, groupWork };
+  // Every report of a member makes this copy, and a spread is about 20 times slower in V8.
+  const { settings, groups, memberships, quorumChange, patching, lostHosts } = repair;
+  return { settings, groups, memberships, groupWork, quorumChange, patching, lostHosts };
 }
+
+/** Returns the work with a member's latest report. A candidate that reports is no longer silent. */
+export const withReport = (work: GroupRepairWork, report: MemberReport): GroupRepairWork => ({
+  group: work.group,
+  replacements: work.replacements.map((each) =>
+    each.candidate === report.segment ? { ...each, silentRounds: 0 } : each,
+  ),
+  quorumChange: work.quorumChange,
+  reports: [...work.reports.filter(({ segment }) => segment !== report.segment), report],
+  recorded: work.recorded,
+  hasWriteQuorum: work.hasWriteQuorum,
+  priorMembership: work.priorMembership,
+  durableBound: work.durableBound,
+  rounds: work.rounds,
+  retired: work.retired,
+});
 
 /**
  * Returns the group's replacements, with `updated` substituted for the entry with the same slot.

@@ -132,18 +132,26 @@ export function onGossipRequest(
  * pages and the remaining log instead.
  */
 function buildGossipFill(segment: Segment, peerScl: Lsn): GossipFillMessage {
-  const { id, scl, floor, log, epochs, ranges } = segment;
+  const { id, scl, floor, epochs, ranges } = segment;
   const folded = segment.kind === 'full' ? floor : 0;
-  const common = { type: 'GOSSIP_FILL', segment: id, scl, folded, epochs, ranges } as const;
-  if (peerScl >= scl) return { ...common, records: [], blocks: null };
+  const { records, blocks } = contentMissingAt(segment, peerScl);
+  return { type: 'GOSSIP_FILL', segment: id, scl, folded, epochs, ranges, records, blocks };
+}
+
+function contentMissingAt(
+  segment: Segment,
+  peerScl: Lsn,
+): Pick<GossipFillMessage, 'records' | 'blocks'> {
+  const { scl, floor, log } = segment;
+  if (peerScl >= scl) return { records: [], blocks: null };
   const records = log.slice(log.firstIndex(({ lsn }) => lsn > peerScl));
-  if (peerScl >= floor) return { ...common, records, blocks: null };
+  if (peerScl >= floor) return { records, blocks: null };
   const pages = segment.pages.flatMap((_, i) => intactVersionAt(segment, i, floor) ?? []);
   // If any page is corrupted or has no version as of the floor, send nothing. The peer will try
   // another segment.
-  if (pages.length < segment.pages.length) return { ...common, records: [], blocks: null };
+  if (pages.length < segment.pages.length) return { records: [], blocks: null };
   const tail = log.at(0)?.prevSegmentLsn ?? scl;
-  return { ...common, records: log.slice(0), blocks: { floor, tail, pages } };
+  return { records: log.slice(0), blocks: { floor, tail, pages } };
 }
 
 /**

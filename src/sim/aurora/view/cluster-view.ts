@@ -21,6 +21,7 @@ import {
 import { applicationView } from './view-application.ts';
 import { blockingRecordView } from './view-blocking-record.ts';
 import { flightViews } from './view-flights.ts';
+import { activeWriterId } from './view-health.ts';
 import { clientViews, instanceView, pageRebuildViews, transactionViews } from './view-instances.ts';
 import { serviceViews } from './view-services.ts';
 import { groupView, hostView } from './view-storage.ts';
@@ -37,10 +38,8 @@ export function buildClusterView(world: World): ClusterView {
   const actorIds = world.actorIds();
   const flights = flightViews(world, pending);
   const instances = instanceIds(world).map((id) => instanceView(world, id));
-  const active = instances.find(
-    ({ role, state, isolated }) => role === 'writer' && state === 'open' && !isolated,
-  );
-  const groups = [...writer.groups].map((group) => groupView(world, group, pending, active?.id));
+  const active = activeWriterId(instances);
+  const groups = [...writer.groups].map((group) => groupView(world, group, pending, active));
   const blockingRecord = active && blockingRecordView(world, writer, groups, pending);
   return {
     timeUs: world.position.timeUs,

@@ -64,34 +64,37 @@ const pendingReadViews = (reads: readonly PendingPageRead[]): InstanceView['pend
     attempts.map(({ segment }) => ({ page, readPoint, segment })),
   );
 
-/** Returns the network partitions that affect an instance. */
-function connectivityOf(world: World, id: ActorId): Pick<InstanceView, 'isolated' | 'cutFrom'> {
-  const { isolated, blocked } = world.network;
-  return {
-    isolated: isolated.includes(id),
-    cutFrom: blocked.filter(({ from }) => from === id).map(({ to }) => to),
-  };
+export type InstanceHealth = Pick<InstanceView, 'id' | 'role' | 'state' | 'isolated'>;
+
+export function instanceHealthView(world: World, id: ActorId): InstanceHealth {
+  const { context, state: chartState } = getInstance(world, id);
+  const { cluster, outages, isolated } = world.network;
+  // An instance that is still being created has nothing to crash, but an outage stops it too.
+  const isStopped = chartState === 'absent' && outages.includes(zoneOfInstance(id, cluster.config));
+  const state = isStopped ? 'down' : (STATE_BY_CHART_STATE[chartState] ?? 'open');
+  const role = context.role === 'writer' ? writerRoleOf(world, context, state) : 'replica';
+  return { id, role, state, isolated: isolated.includes(id) };
 }
 
 /** Builds the view of a writer or a replica. */
 export function instanceView(world: World, id: ActorId): InstanceView {
   const { context, chart, state: chartState } = getInstance(world, id);
-  const az = zoneOfInstance(id, world.network.cluster.config);
-  // An instance that is still being created has nothing to crash, but an outage stops it too.
-  const state = chartState === 'absent' && world.network.outages.includes(az) ? 'down' : chartState;
+  const { role, state, isolated } = instanceHealthView(world, id);
   const isNew =
-    state === 'absent' ||
-    (state === 'restarting' && context.boot === BOOT_COUNT_AT_LAUNCH && isNewlyCreated(world, id));
+    state === 'restarting' &&
+    (chartState === 'absent' ||
+      (context.boot === BOOT_COUNT_AT_LAUNCH && isNewlyCreated(world, id)));
   const common: CommonInstanceFields = {
-    az,
+    az: zoneOfInstance(id, world.network.cluster.config),
     ...getControlPlane(world).context.deployment?.specs[id],
     chart,
-    state: STATE_BY_CHART_STATE[state] ?? 'open',
+    state,
     ...(isNew && { isNew }),
-    ...connectivityOf(world, id),
+    isolated,
+    cutFrom: world.network.blocked.filter(({ from }) => from === id).map(({ to }) => to),
   };
   return context.role === 'writer'
-    ? writerView(world, context, common)
+    ? writerView(world, context, role, common)
     : {
         ...replicaView(world, context, common),
         ...worstFaultAffecting(world.network.injectedFaults, [id]),
@@ -128,11 +131,16 @@ const STATE_BY_CHART_STATE: Readonly<Record<string, InstanceView['state']>> = {
   down: 'down',
 };
 
-function writerView(world: World, writer: Writer, common: CommonInstanceFields): InstanceView {
+function writerView(
+  world: World,
+  writer: Writer,
+  role: InstanceView['role'],
+  common: CommonInstanceFields,
+): InstanceView {
   const { db, volume, commits, counters, reads } = writer;
   return {
     id: writer.id,
-    role: writerRoleOf(world, writer, common),
+    role,
     tier: 0,
     ...common,
     epoch: Math.max(writer.epoch, writer.claimedEpoch ?? 0),
@@ -169,7 +177,7 @@ function writerView(world: World, writer: Writer, common: CommonInstanceFields):
 function writerRoleOf(
   world: World,
   { epoch }: Writer,
-  { state }: CommonInstanceFields,
+  state: InstanceView['state'],
 ): InstanceView['role'] {
   if (epoch === getControlPlane(world).context.volumeEpoch) return 'writer';
   return state === 'open' ? 'zombie' : 'replica';

@@ -11,7 +11,7 @@ import {
   readQuorumOf,
   writeQuorumOf,
 } from '../volume/membership.ts';
-import { minQuorumSize, satisfiesQuorum } from '../volume/quorum.ts';
+import { minQuorumSize } from '../volume/quorum.ts';
 import type { GroupId, LogRecord, LsnRange } from '../volume/record.ts';
 import {
   type HostId,
@@ -31,8 +31,8 @@ import {
   type World,
 } from './view-actors.ts';
 import { corruptPageViews } from './view-backup.ts';
+import { groupHealthOf } from './view-health.ts';
 import { quorumSlotView, segmentStateOf } from './view-members.ts';
-import { writePathView } from './view-write-path.ts';
 
 /** The maximum length of `SegmentView.recent`. */
 const MAX_RECENT_LSNS = 12;
@@ -79,8 +79,6 @@ export function groupView(
 ): GroupView {
   const { config } = world.network.cluster;
   const { members, membership } = group;
-  const write = writeQuorumOf(membership);
-  const read = readQuorumOf(membership);
   const { injectedFaults } = world.network;
   const segments = members.map((id, index) => {
     const view = segmentView(world, group, id, index);
@@ -88,22 +86,14 @@ export function groupView(
       ? view
       : { ...view, ...worstFaultAffecting(injectedFaults, [id]) };
   });
-  const reachable = (id: SegmentId): boolean => isReachable(world, segments[members.indexOf(id)]);
   const places = membership.places.map((place) => quorumSlotView(world, membership, place));
   const quorums = describeQuorums(membership);
-  const counted = places.filter(({ struck }) => !struck);
-  const writesOk = satisfiesQuorum(write, reachable);
-  const readsOk = satisfiesQuorum(read, reachable);
-  const path =
-    activeWriter !== undefined && world.network.blocked.length > 0
-      ? writePathView(
-          world,
-          activeWriter,
-          write,
-          segments.filter(({ id }) => reachable(id)),
-        )
-      : null;
-  const canWrite = activeWriter !== undefined && (path?.hasQuorum ?? writesOk);
+  const { writesOk, readsOk, copies, healthy, health, viaGossip } = groupHealthOf(
+    world,
+    group,
+    segments,
+    activeWriter,
+  );
   return {
     id: group.id,
     pgcl: group.points.pgcl,
@@ -117,23 +107,15 @@ export function groupView(
     membershipEpoch: membership.epoch,
     places,
     segments,
-    copies: counted.length,
-    healthy: countSlotsWhere(membership, reachable),
-    health: canWrite ? 'writes continue' : writesOk || readsOk ? 'writes wait' : 'data at risk',
+    copies,
+    healthy,
+    health,
     firstPage: group.id * config.pagesPerGroup,
     lastPage: (group.id + 1) * config.pagesPerGroup - 1,
     meter: quorumMeterView(world, group, segments, pending, quorums.needed),
-    ...(path?.viaGossip && { viaGossip: path.viaGossip }),
+    ...(viaGossip && { viaGossip }),
   };
 }
-
-function isReachable(world: World, segment: SegmentView | undefined): boolean {
-  if (segment === undefined || UNREACHABLE_STATES.includes(segment.state)) return false;
-  if (segment.simulated === 'disk-failure') return false;
-  return !world.network.isolated.includes(segment.host);
-}
-
-const UNREACHABLE_STATES: readonly SegmentView['state'][] = ['down', 'absent', 'retired'];
 
 const segmentViewCache = new WeakMap<Segment, SegmentView>();
 

@@ -2,6 +2,8 @@ import { type Quorum, satisfiesQuorum } from '../volume/quorum.ts';
 import type { GroupView, SegmentView } from './view.ts';
 import { getSegment, type World } from './view-actors.ts';
 
+type Receiver = Pick<SegmentView, 'id' | 'host'>;
+
 /**
  * Decides whether a write quorum of the running `segments` can acknowledge the writer's records. A
  * segment that the writer cannot send to still counts if it gets the records by gossip, which needs
@@ -11,11 +13,11 @@ export function writePathView(
   world: World,
   writer: string,
   quorum: Quorum,
-  segments: readonly SegmentView[],
+  segments: readonly Receiver[],
 ): Pick<GroupView, 'viaGossip'> & { readonly hasQuorum: boolean } {
   const canSend = (from: string, to: string): boolean =>
     !world.network.blocked.some((link) => link.from === from && link.to === to);
-  const isQuorum = (receivers: readonly SegmentView[]): boolean =>
+  const isQuorum = (receivers: readonly Receiver[]): boolean =>
     satisfiesQuorum(quorum, (id) =>
       receivers.some((each) => each.id === id && canSend(each.host, writer)),
     );

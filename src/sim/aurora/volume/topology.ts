@@ -126,8 +126,12 @@ interface ParsedSegmentId {
 
 export function parseSegmentId(id: SegmentId): ParsedSegmentId {
   const slash = id.indexOf('/');
-  const [member = '', host] = id.slice(slash + 1).split('@');
-  return { group: Number(id.slice(0, slash)), member, host: host ?? null };
+  const at = id.indexOf('@');
+  return {
+    group: Number(id.slice(0, slash)),
+    member: id.slice(slash + 1, at < 0 ? id.length : at),
+    host: at < 0 ? null : id.slice(at + 1),
+  };
 }
 
 /** Returns the IDs of all storage hosts, given the number per zone: A1, A2, … C4. */

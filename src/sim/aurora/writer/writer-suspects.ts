@@ -63,11 +63,9 @@ function unresponsiveMembers({
   ackMask,
   expectedScl,
 }: WriterGroup): readonly SegmentId[] {
-  return membership.places.flatMap(({ member }, memberIndex) =>
-    (points.scl[memberIndex] ?? 0) < expectedScl && (ackMask & (1 << memberIndex)) === 0
-      ? [member]
-      : [],
-  );
+  return membership.places
+    .filter((_, index) => (points.scl[index] ?? 0) < expectedScl && (ackMask & (1 << index)) === 0)
+    .map(({ member }) => member);
 }
 
 function resetSuspectWindow(

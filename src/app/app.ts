@@ -220,7 +220,7 @@ export function createApp(
     reducedMotion,
     pausePredicate: () => buildPausePredicate(player, store, feed),
     skipsIdleTime: () => !lessons.questions.playsIdleTime() && isGuided(store, player),
-    onSliceComputed: () => timelineFeed.data(),
+    onEventsComputed: () => timelineFeed.data(),
     describeAct: describeActWithTime,
     onNothingAhead: (grain) =>
       store.getState().toast(NOTHING_PENDING_MESSAGES[grain], { tone: 'problem' }),

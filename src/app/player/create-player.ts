@@ -54,7 +54,7 @@ export const DEFAULT_PLAYER_HOOKS: PlayerHooks = {
   pausePredicate: () => null,
   reducedMotion: () => false,
   skipsIdleTime: () => false,
-  onSliceComputed: () => {},
+  onEventsComputed: () => {},
   describeAct: () => 'An earlier action',
   onNothingAhead: () => {},
 };

@@ -199,7 +199,7 @@ export function createToyPlayer(overrides: Partial<PlayerDeps> = {}): {
       reducedMotion: () => false,
       onNothingAhead: () => {},
       skipsIdleTime: () => false,
-      onSliceComputed: () => {},
+      onEventsComputed: () => {},
       describeAct: describeActWithTime,
       ...overrides,
     },

@@ -77,6 +77,12 @@ export class BackgroundChecker {
     else this.#cancelTimer ??= frames.after(waitMs, () => this.#runSlice());
   }
 
+  /** The user is waiting for a seek, whose end starts the next slice. */
+  #mustWait(): boolean {
+    const state = this.#deps.player.state();
+    return state === 'seeking' || (state === 'playing' && !!this.#deps.waitsForPause?.());
+  }
+
   #runSlice(): void {
     const { player, frames } = this.#deps;
     this.#cancelTimer?.();
@@ -85,7 +91,7 @@ export class BackgroundChecker {
     const playing = player.state() === 'playing';
     const run = player.run();
     // A new run always gets one slice, which replaces the previous run's verdict.
-    if (playing && run === this.#checkedRun && this.#deps.waitsForPause?.()) return;
+    if (run === this.#checkedRun && this.#mustWait()) return;
     this.#checkedRun = run;
     const deadlineMs = frames.now() + (playing ? PLAYING_BUDGET_MS : IDLE_BUDGET_MS);
     this.#checker ??= this.#createChecker(run);

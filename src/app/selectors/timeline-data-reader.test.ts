@@ -1,5 +1,6 @@
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import type { TimelineData } from '../../analysis/history/timeline/timeline-history.ts';
+import { Kernel } from '../../sim/engine/kernel/kernel.ts';
 import { millis } from '../../sim/engine/time.ts';
 import { createPausedTestApp } from '../app.testkit.ts';
 import { positionAt } from '../player/player.testkit.ts';
@@ -44,6 +45,16 @@ it('keeps the data before a fork and rereads the rest', async () => {
   player.undo(2);
   expect(summarize(timelineFeed.data()!).incidents).toEqual([]);
   expect(summarize(timelineFeed.data()).levels).toEqual(['0 available available']);
+});
+
+it('simulates each event of a long seek once, however many fit in a time slice', async () => {
+  const { app } = await createPausedTestApp();
+  const step = vi.spyOn(Kernel.prototype, 'step');
+  onTestFinished(() => step.mockRestore());
+  app.player.seek(positionAt(millis(1_500)));
+  expect(app.timelineFeed.data().gaps).toEqual([]);
+  expect(app.player.count()).toBeGreaterThan(15_000);
+  expect(step.mock.calls.length / app.player.count()).toBeLessThan(1.1);
 });
 
 it('reads a long seek as it progresses, and reports a gap for events it missed', async () => {

@@ -337,6 +337,10 @@ export class Timeline<S extends SystemTypes> {
     const next = this.#keyframes.findLastIndex((k) => comparePositions(k.position, position) <= 0);
     let low = (this.#keyframes[next]?.count ?? 0) + 1;
     let high = this.#keyframes[next + 1]?.count ?? this.#edgeCount + 1;
+    // Most callers ask for the latest events. A probe of an older one might have to recompute it.
+    const oldest = this.#recentEvents[(this.count + 1) % RECENT_EVENT_COUNT];
+    if (oldest && oldest.count <= this.#edgeCount && comparePositions(oldest, position) <= 0)
+      low = Math.max(low, oldest.count + 1);
     while (low < high) {
       const middle = Math.floor((low + high) / 2);
       const event = this.eventAt(middle);

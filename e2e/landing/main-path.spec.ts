@@ -147,6 +147,52 @@ test('by keyboard, the questions teach all 16 terms and the nine exam answers, a
   await expectSameFrameOnOtherScreens(page, box);
 });
 
+/** Runs in the page. Presses the main button, and again if its step is then being animated. */
+async function pressImpatiently() {
+  const read = () => {
+    const { textContent, ariaBusy } = document.querySelector('#headline')!;
+    return `${textContent} ${ariaBusy}`;
+  };
+  const isMoving = () => /playing|stepping/.test(Object(window.redoscope!.state()).state);
+  const press = () => document.querySelector<HTMLElement>('#main-button')!.click();
+  const before = read();
+  press();
+  await new Promise(requestAnimationFrame);
+  const hasResponded = read() !== before;
+  while (read().endsWith('true') && !isMoving()) await new Promise(requestAnimationFrame);
+  const wasMoving = isMoving();
+  if (wasMoving) press();
+  return { hasResponded, wasMoving, frames: window.redoscope!.frameStats().frames };
+}
+
+test.describe('with motion', () => {
+  test.use({ reducedMotion: 'no-preference', playbackSpeedup: 1 });
+
+  test('each press within a part shows a response in the next frame, and another finishes its animation', async ({
+    page,
+  }) => {
+    await openPage(page, '#q=your-write');
+    await page.evaluate(() => window.redoscope!.pause());
+    let step = await waitForStep(page);
+    let [pressCount, finishedCount] = [0, 0];
+    for (let label = ''; label !== 'Finish'; pressCount++) {
+      const { hasResponded, wasMoving, frames } = await page.evaluate(pressImpatiently);
+      step = await waitForStep(page, step);
+      // The next part's code may have to load first.
+      if (label !== 'Next part') expect.soft(hasResponded, step.text).toBe(true);
+      if (wasMoving) {
+        finishedCount++;
+        const played = (await page.evaluate(() => window.redoscope!.frameStats().frames)) - frames;
+        expect.soft(played, step.text).toBe(0);
+      }
+      label = (await actionButton(page).textContent())!;
+    }
+    // No step was skipped.
+    expect(pressCount).toBe(33);
+    expect(finishedCount).toBeGreaterThan(15);
+  });
+});
+
 test.describe('on a phone', () => {
   test.use({ viewport: PHONE, hasTouch: true, isMobile: true });
 

@@ -66,6 +66,12 @@ export class CaptionBox {
     if (this.#detail.ariaLive !== politeness) this.#detail.ariaLive = politeness;
   }
 
+  /** Dims the headline while the next step is on its way. */
+  setBusy(isBusy: boolean): void {
+    if (isBusy !== this.#headline.hasAttribute('aria-busy'))
+      this.#headline.ariaBusy = isBusy ? 'true' : null;
+  }
+
   get says(): string {
     return getText(this.#headline);
   }

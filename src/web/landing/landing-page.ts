@@ -234,6 +234,7 @@ export class LandingPage {
   /** Paints the current state. Called for every frame in which something changes. */
   paint(): void {
     if (!this.#isShown || !this.#presenter.ensureLoaded()) return;
+    this.#captionBox.setBusy(this.#presenter.isBusy());
     const { player, stepper } = this.#playerHandle;
     const screen = this.#presenter.screen();
     if (screen !== this.#renderedScreen) this.#renderControls(screen);

@@ -128,7 +128,8 @@ export class LandingPresenter {
 
   /** Resolves to false, after saying so in the caption, if the code could not be loaded. */
   #loadDetails(): Promise<boolean> {
-    this.#loading ??= loadDetails()
+    if (this.#loading) return this.#loading;
+    const loading = loadDetails()
       .then(
         () => true,
         () => {
@@ -143,7 +144,9 @@ export class LandingPresenter {
         this.#loading = null;
         this.#onChange();
       });
-    return this.#loading;
+    this.#loading = loading;
+    this.#onChange();
+    return loading;
   }
 
   /** False while the screen needs code that has not loaded. The first such call requests it. */
@@ -155,6 +158,17 @@ export class LandingPresenter {
 
   #isPlaying = (): boolean => this.#options.showsPlayback || this.#handle.player.isPlaying();
 
+  #isAnimating(): boolean {
+    const { player, stepper } = this.#handle;
+    return player.state() === 'stepping' || stepper.isPlayingThrough();
+  }
+
+  /** True from a press until its step has arrived. */
+  isBusy(): boolean {
+    const { stepper } = this.#handle;
+    return !!this.#loading || stepper.isSeeking() || (stepper.isActive() && this.#isAnimating());
+  }
+
   /** Returns the same object until something on the screen changes. */
   screen(): LandingScreen {
     const { player, stepper, stepSelection } = this.#handle;
@@ -164,7 +178,7 @@ export class LandingPresenter {
     if (this.#notice?.view !== view) this.#notice = null;
     const step = stepper.moment();
     const details = loadedDetails();
-    const isAnimating = player.state() === 'stepping' || stepper.isPlayingThrough();
+    const isAnimating = this.#isAnimating();
     const lsnsPerColumn = this.#logScale(view, player.rateUs(), this.#isPlaying());
     const inputs = [
       view,

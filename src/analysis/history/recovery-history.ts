@@ -57,7 +57,8 @@ const LOG_NOTE_TYPES: ReadonlySet<NoteType> = new Set([
 
 /**
  * The results of `recentLogEvents`, by newest event. A stalled recovery can last for any number of
- * heartbeats, which would otherwise be scanned again in every frame.
+ * heartbeats, which would otherwise be scanned again in every frame. A result replaces the one that
+ * it extends, because playback would otherwise leave kilobytes behind for each event.
  */
 const logEventsCache = new WeakMap<AuroraEvent, readonly AuroraEvent[]>();
 
@@ -74,6 +75,7 @@ function recentLogEvents(eventsNewestFirst: Iterable<AuroraEvent>): readonly Aur
   for (const event of eventsNewestFirst) {
     newest ??= event;
     const cached = logEventsCache.get(event);
+    logEventsCache.delete(event);
     for (const each of cached ?? [event]) collect(each);
     if (cached || writeEvents === MAX_WRITE_EVENTS) break;
   }

@@ -17,6 +17,17 @@ test('the crash follows the mouse, a touch and the keys, and Back returns to it'
   const { x, width } = (await slider.boundingBox())!;
   await page.mouse.down();
   await expectCaption(page, 'lost');
+  // No event lies between these two places, so the run follows only when the drag ends.
+  const readTime = () => page.evaluate(() => window.redoscope!.time());
+  const pressedUs = await readTime();
+  await page.mouse.move(x + 40, 200);
+  await expect(slider).not.toHaveAttribute('aria-valuenow', `${pressedUs}`);
+  expect(await readTime()).toBe(pressedUs);
+  await page.mouse.up();
+  await expect.poll(readTime).toBeGreaterThan(pressedUs);
+  await expect(slider).toHaveAttribute('aria-valuenow', `${await readTime()}`);
+  await slider.hover({ position: { x: 20, y: 10 } });
+  await page.mouse.down();
   // The drag continues outside the strip.
   await page.mouse.move(x + width * 0.9, 200, { steps: 5 });
   await page.mouse.up();

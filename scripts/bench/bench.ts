@@ -21,11 +21,13 @@ import { DRIVERS_BENCHMARK } from './drivers.ts';
 import { EMBED_BENCHMARKS } from './embeds.ts';
 import { ENGINE_BENCHMARKS } from './engine.ts';
 import { heapBenchmarks } from './heap.ts';
+import { LAB_BENCHMARKS } from './lab.ts';
 import { LANDING_BENCHMARKS } from './landing.ts';
 import { LESSON_BENCHMARKS } from './lessons.ts';
 import { ROUTE_BENCHMARKS } from './page-loads.ts';
 import { PRACTICE_BENCHMARKS } from './practice.ts';
 import { formatHeader, formatRow } from './report.ts';
+import { STORY_BENCHMARKS } from './story.ts';
 import { VIEW_BENCHMARKS } from './views.ts';
 import { WORKBENCH_BENCHMARKS } from './workbench.ts';
 
@@ -48,6 +50,7 @@ const pageBenchmarks = [
   ...ROUTE_BENCHMARKS,
   BLANK_CANVAS_BENCHMARK,
   ...LANDING_BENCHMARKS,
+  ...STORY_BENCHMARKS,
   ...CLUSTER_PICTURE_BENCHMARKS,
   ...WORKBENCH_BENCHMARKS,
   ...VIEW_BENCHMARKS,
@@ -58,6 +61,7 @@ const pageBenchmarks = [
 const allBenchmarks = [
   ...ENGINE_BENCHMARKS,
   DRIVERS_BENCHMARK,
+  ...LAB_BENCHMARKS,
   ...pageBenchmarks,
   ...heapBenchmarks(options.minutes),
 ];

@@ -44,9 +44,14 @@ function createPainter(app: AppServices, host: PictureHost<ClusterTarget>, stage
   let lastSliderSteps: readonly number[] = [];
   let renderer: { readonly question: Question; readonly draw: QuestionRenderer } | null = null;
   const stopZoom = connectZoom(app, stage, host);
-  const showSlider = createSliderControl(stage, (value) => questions.guide.drag(value));
+  let repaint = (): void => {};
+  const sliderControl = createSliderControl(stage, {
+    onInput: (value) => questions.guide.drag(value),
+    onDrag: () => repaint(),
+  });
 
   function paint(question: Question, viewport: QuestionViewport): void {
+    repaint = () => paint(question, viewport);
     const { measure } = host.viewport;
     const moment = questions.moment();
     if (renderer?.question !== question)
@@ -60,12 +65,13 @@ function createPainter(app: AppServices, host: PictureHost<ClusterTarget>, stage
     const time = { shownUs: player.shownUs(), rateUs: player.rateUs(), isPlaying, reducedMotion };
     const step = shownStep(questions);
     const subject = step.isHeld ? inTransit(step.subject) : step.subject;
+    const draggedValue = sliderControl.draggedValue();
     host.show(({ theme }) => {
-      const picture = draw(moment, viewport, { ...time, theme, subject });
+      const picture = draw(moment, viewport, { ...time, theme, subject, draggedValue });
       const { boxes, hitTargets } = picture;
       if (lastBoxes && hasLayoutMoved(lastBoxes, boxes)) host.animateFrom(host.shownScene());
       lastBoxes = boxes;
-      showSlider(picture.slider);
+      sliderControl.show(picture.slider);
       return hitTargets.every(isUsable)
         ? picture
         : { ...picture, hitTargets: hitTargets.filter(isUsable) };
@@ -83,7 +89,7 @@ function createPainter(app: AppServices, host: PictureHost<ClusterTarget>, stage
     destroy(): void {
       setOutgoingScene(host.shownScene());
       stopZoom();
-      showSlider(undefined);
+      sliderControl.show(undefined);
     },
   };
 }

@@ -163,13 +163,17 @@ const describeStretch = ({ titles, details }: Stretch): string => `${titles[0]},
 export function withCrashStrip<Data>(
   measure: MeasureText,
   renderAbove: DiagramRenderer<Data>,
-  stripAt: (data: Data, shownUs: Micros) => CrashStrip | null,
+  stripAt: (data: Data, shownUs: Micros, isDragged: boolean) => CrashStrip | null,
 ): DiagramRenderer<Data> {
   const layoutMemo = createMemo<ReturnType<typeof layOut>>();
   return (data, viewport, display) => {
     const layout = layoutMemo([viewport], () => layOut(viewport));
-    const picture = renderAbove(data, layout.above, display);
-    const strip = stripAt(data, display.shownUs);
+    const { draggedValue, shownUs } = display;
+    const isDragged = draggedValue !== undefined;
+    // A drag is drawn like playback, in which only messages move between two events.
+    const time = { shownUs: draggedValue ?? shownUs, isPlaying: isDragged || !!display.isPlaying };
+    const picture = renderAbove(data, layout.above, { ...display, ...time });
+    const strip = stripAt(data, time.shownUs, isDragged);
     if (!strip) return picture;
     const { box } = layout;
     const xOf = scaleLinear(

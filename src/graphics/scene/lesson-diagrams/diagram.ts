@@ -10,7 +10,7 @@ export interface PictureSlider {
   readonly label: string;
   readonly value: number;
   readonly valueText: string;
-  /** The values that the arrow keys visit, from the minimum to the maximum. */
+  /** The values at which the picture's data changes, in ascending order. The arrow keys visit them. */
   readonly stops: readonly number[];
   /** Returns the value at a share of the box's width. */
   valueAt(share: number): number;
@@ -26,9 +26,14 @@ export interface DiagramPicture extends Picture<ClusterTarget> {
   readonly subject?: ShownSubject | undefined;
 }
 
+export interface DiagramDisplay extends FrameDisplay {
+  /** The value of the picture's slider while it is dragged. The data may lag, up to the next stop. */
+  readonly draggedValue?: number | undefined;
+}
+
 /** Renders one frame. A layer that is returned as the same object as before is not repainted. */
 export type DiagramRenderer<Data> = (
   data: Data,
   viewport: QuestionViewport,
-  display: FrameDisplay,
+  display: DiagramDisplay,
 ) => DiagramPicture;

@@ -82,7 +82,7 @@ function whyUnconfirmed({ view }: QuestionMoment): Reason {
         detail: `Records in flight still arrive, and recovery keeps them. ${warning}`,
         subject: {
           parts: ['messages:redo', 'records'],
-          label: 'already sent: these still arrive',
+          label: 'redo in flight still arrives',
           phrase: 'Records in flight',
         },
       }

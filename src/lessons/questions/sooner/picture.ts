@@ -48,11 +48,11 @@ function describeStretch({ fromUs, value, isConfirmed }: Trial, word: string): S
   };
 }
 
-function stripAt(moment: QuestionMoment, shownUs: number): CrashStrip | null {
+function stripAt(moment: QuestionMoment, shownUs: number, isDragged: boolean): CrashStrip | null {
   if (!findBaseline(moment.run)) return null;
   const { baseline, crashUs, trials = [], trial } = crashStateAt(moment);
   const { changedUs, sentUs, committedUs, endUs, instantsUs } = baseline;
-  const handleUs = Math.min(Math.max(shownUs, changedUs), crashUs ?? endUs);
+  const handleUs = isDragged ? shownUs : Math.min(Math.max(shownUs, changedUs), crashUs ?? endUs);
   return {
     // To scale, the time before the redo is sent would be too narrow to label or to touch.
     milestones: [

@@ -1,3 +1,4 @@
+import { bisectRight } from 'd3-array';
 import { createElement } from '../../../graphics/host/dom.ts';
 import type { PictureSlider } from '../../../graphics/scene/lesson-diagrams/diagram.ts';
 import styles from './picture-slider.module.css';
@@ -11,39 +12,63 @@ function valueForKey(key: string, { stops, value }: PictureSlider): number | und
   return key === 'End' ? stops.at(-1) : undefined;
 }
 
+interface SliderListener {
+  /** The run must follow the value. */
+  onInput(value: number): void;
+  /** A drag has moved without passing a stop, so only the picture must follow. */
+  onDrag(): void;
+}
+
 /** Lays an invisible control over a slider that the picture draws, for pointers, keys and screen readers. */
-export function createSliderControl(container: HTMLElement, onInput: (value: number) => void) {
+export function createSliderControl(container: HTMLElement, { onInput, onDrag }: SliderListener) {
   const node = createElement('div', styles['slider']);
   Object.assign(node, { role: 'slider', tabIndex: 0 });
   let shown: PictureSlider | undefined;
+  let draggedValue: number | undefined;
 
-  function follow({ clientX, type }: PointerEvent): void {
+  function valueAt({ clientX }: PointerEvent): number | undefined {
     const { left, width } = node.getBoundingClientRect();
-    const value = shown?.valueAt((clientX - left) / width);
-    if (value !== undefined && (value !== shown?.value || type === 'pointerdown')) onInput(value);
+    return shown?.valueAt((clientX - left) / width);
+  }
+
+  function endDrag(): void {
+    const value = draggedValue;
+    draggedValue = undefined;
+    if (value !== undefined) onInput(value);
   }
 
   node.addEventListener('pointerdown', (event) => {
     if (event.button !== 0) return;
     node.setPointerCapture(event.pointerId);
-    follow(event);
+    const value = valueAt(event);
+    if (value !== undefined) onInput(value);
   });
   node.addEventListener('pointermove', (event) => {
-    if (node.hasPointerCapture(event.pointerId)) follow(event);
+    if (!node.hasPointerCapture(event.pointerId)) return;
+    // The picture must not look for something under the pointer to explain.
+    event.stopPropagation();
+    const value = valueAt(event);
+    if (!shown || value === undefined || value === shown.value) return;
+    draggedValue = value;
+    if (bisectRight(shown.stops, value) === bisectRight(shown.stops, shown.value)) onDrag();
+    else onInput(value);
   });
+  node.addEventListener('lostpointercapture', endDrag);
   node.addEventListener('keydown', (event) => {
     const value = shown && valueForKey(event.key, shown);
     if (value === undefined || event.altKey || event.ctrlKey || event.metaKey) return;
     event.preventDefault();
     event.stopPropagation();
+    draggedValue = undefined;
     onInput(value);
   });
 
   /** Without a slider, the control is removed. */
-  return function show(slider: PictureSlider | undefined): void {
+  function show(slider: PictureSlider | undefined): void {
     const before = shown;
     shown = slider;
     if (!slider) {
+      draggedValue = undefined;
       node.remove();
       return;
     }
@@ -57,5 +82,7 @@ export function createSliderControl(container: HTMLElement, onInput: (value: num
     node.ariaValueMax = `${stops.at(-1)}`;
     node.ariaValueNow = `${Math.round(value)}`;
     node.ariaValueText = valueText;
-  };
+  }
+
+  return { show, draggedValue: () => draggedValue };
 }

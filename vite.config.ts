@@ -15,7 +15,6 @@ import { staticPagesPlugin } from './scripts/build/static-pages.ts';
 import { translatableReactPlugin } from './scripts/build/translatable-react.ts';
 import { bindImportsPlugin } from './scripts/test/bind-imports.ts';
 import { ListOrderSequencer } from './scripts/test/sequencer.ts';
-import { sharedShapesPlugin } from './scripts/test/shared-shapes.ts';
 
 /**
  * Adapts index.html to the dev server. Removes the Content Security Policy, which would block the
@@ -92,7 +91,6 @@ export default defineConfig(({ isSsrBuild }) => ({
     elementIifePlugin,
     precacheManifestPlugin,
     bindImportsPlugin,
-    sharedShapesPlugin,
   ],
   // The Content Security Policy forbids data: URLs for fonts, so assets must not be inlined.
   build: {

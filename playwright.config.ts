@@ -10,17 +10,6 @@ const baseURL = `http://127.0.0.1:${port}`;
 // rather than pixels.
 const executablePath = findTestBrowser();
 
-/** Pages live for seconds, so V8 should collect garbage and optimize less, and keep compiled code. */
-const V8_FLAGS = [
-  '--min-semi-space-size=32',
-  '--initial-old-space-size=512',
-  '--single-threaded-gc',
-  '--invocation-count-for-maglev=8000',
-  '--invocation-count-for-turbofan=50000',
-  '--no-memory-reducer',
-  '--no-flush-bytecode',
-];
-
 export default defineConfig({
   testDir: 'e2e',
   testMatch: '**/*.spec.ts',
@@ -53,15 +42,12 @@ export default defineConfig({
         '--no-sandbox',
         '--disable-gpu',
         '--in-process-gpu',
-        // A pooled page keeps its compiled scripts in memory, so storing them as well is wasted work.
-        '--v8-cache-options=none',
         '--disable-quic',
         '--no-first-run',
         '--disable-background-networking',
         '--disable-component-update',
         '--disable-sync',
         '--force-color-profile=srgb',
-        `--js-flags=${V8_FLAGS.join(' ')}`,
       ],
     },
   },

@@ -63,18 +63,6 @@ const bundleOptions = {
 
 const slowUnitTests = listSlowTests('src');
 
-const TEST_V8_FLAGS = [
-  // Most objects allocated by a simulation event are short-lived. A larger young generation
-  // makes the tests about 10% faster.
-  '--max-semi-space-size=64',
-  // No core is free for V8's background threads, so it should collect garbage without them,
-  // keep compiled code, and spend less time on inlining.
-  '--single-threaded-gc',
-  '--no-flush-bytecode',
-  '--max-inlined-bytecode-size=120',
-  '--max-inlined-bytecode-size-cumulative=200',
-];
-
 export default defineConfig(({ isSsrBuild }) => ({
   // Relative URLs let the build be served from any path on any host.
   base: './',
@@ -143,6 +131,5 @@ export default defineConfig(({ isSsrBuild }) => ({
     isolate: false,
     maxWorkers: '100%',
     sequence: { sequencer: ListOrderSequencer },
-    execArgv: TEST_V8_FLAGS,
   },
 }));

@@ -1,4 +1,3 @@
-import { bisectRight } from 'd3-array';
 import { createElement } from '../../../graphics/host/dom.ts';
 import type { PictureSlider } from '../../../graphics/scene/lesson-diagrams/diagram.ts';
 import styles from './picture-slider.module.css';
@@ -11,6 +10,9 @@ function valueForKey(key: string, { stops, value }: PictureSlider): number | und
   if (key === 'Home') return stops[0];
   return key === 'End' ? stops.at(-1) : undefined;
 }
+
+const passesStop = ({ stops, value }: PictureSlider, to: number): boolean =>
+  stops.some((stop) => Math.min(value, to) < stop && stop <= Math.max(value, to));
 
 interface SliderListener {
   /** The run must follow the value. */
@@ -50,8 +52,8 @@ export function createSliderControl(container: HTMLElement, { onInput, onDrag }:
     const value = valueAt(event);
     if (!shown || value === undefined || value === shown.value) return;
     draggedValue = value;
-    if (bisectRight(shown.stops, value) === bisectRight(shown.stops, shown.value)) onDrag();
-    else onInput(value);
+    if (passesStop(shown, value)) onInput(value);
+    else onDrag();
   });
   node.addEventListener('lostpointercapture', endDrag);
   node.addEventListener('keydown', (event) => {

@@ -37,8 +37,8 @@ export const LOG_LEGEND: readonly LegendEntry[] = [
   },
   recordEntry(
     'truncated',
-    'Truncated',
-    'annulled by crash recovery, and filled until this node has removed it; its LSN is never reused',
+    'Annulled',
+    'discarded by crash recovery, and filled until this node has truncated its log; its LSN is never reused',
   ),
   {
     name: 'Segment complete LSN (SCL)',

@@ -85,7 +85,7 @@ export function buildLogAxis(layout: LogLayout): { log: LogModel; axis: Axis } {
     ({ above, label }): LogMarker => ({
       id: `truncated-${above}`,
       lsn: above,
-      wordings: [`truncated: ${label}`, label],
+      wordings: [`annulled: ${label}`, label],
       tone: 'fail',
       isDashed: true,
     }),

@@ -140,7 +140,7 @@ describe('the log view', () => {
     const { scene, layout } = logAt(200, {}, RECOVERED);
     const [range] = layout.view.volume.ranges;
     expect(layout.columns.filter(({ kind }) => kind === 'cancelled')).toHaveLength(1);
-    expect(sceneTexts(scene)).toContain(`truncated: ${range!.above + 1}–${range!.upTo}`);
+    expect(sceneTexts(scene)).toContain(`annulled: ${range!.above + 1}–${range!.upTo}`);
     expect(sceneItems(scene).filter(({ id }) => id.startsWith('annulled'))).toHaveLength(1);
   });
 

@@ -43,7 +43,7 @@ export function describeDurableLsn(
 export function describeRecord(entry: RedoRecordHistory, { view }: LogLayout): string {
   const { lsn, group, page, cpl, volumeDurableUs, durableUs, annulled } = entry;
   const prefix = `Redo record ${lsn}, PG ${group}, page ${page}${cpl ? ', end of its mini-transaction' : ''}`;
-  if (annulled) return `${prefix}: truncated by crash recovery.`;
+  if (annulled) return `${prefix}: annulled by crash recovery.`;
   const segments = view.groups[group]?.segments ?? [];
   const holders = segments.filter((segment) => recordState(view, segment, entry.lsn).isStored);
   const durable =
@@ -62,7 +62,7 @@ export function describeLogCursor(layout: LogLayout, row: number, column: number
   if (current.kind === 'others')
     return `${formatCount(current.count, 'redo record')} of other protection groups, LSN ${formatLsnRangeWithCount(current.first, current.last, 1)}`;
   if (current.kind === 'cancelled')
-    return `LSNs ${current.first} to ${current.last} were truncated by crash recovery`;
+    return `LSNs ${current.first} to ${current.last} were annulled by crash recovery`;
   const { entry } = current;
   const segment = layout.tracks[row]?.segmentOf(entry.group);
   const segmentText =

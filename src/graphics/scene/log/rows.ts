@@ -35,7 +35,7 @@ export function recordCellState(
 
 const CELL_STATE_LABELS: Readonly<Record<RecordCellState, string>> = {
   'other-group': 'in another protection group',
-  annulled: 'truncated by crash recovery',
+  annulled: 'annulled by crash recovery',
   acknowledged: 'acknowledged',
   stored: 'stored',
   gap: 'missing (a gap)',

@@ -80,7 +80,7 @@ export const latestLsnFact = (view: ClusterView): InspectorFact => ({
 });
 
 export const truncationFact = (range: ClusterView['volume']['ranges'][number]): InspectorFact => ({
-  label: `LSNs truncated in epoch ${range.epoch}`,
+  label: `LSNs annulled in epoch ${range.epoch}`,
   term: 'truncated',
   value: `${range.above + 1}–${range.upTo}`,
 });

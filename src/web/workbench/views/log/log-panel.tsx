@@ -35,7 +35,7 @@ export function LogViewPanel({
   );
   const range = view.volume.ranges.at(-1);
   const annulled = range
-    ? [{ label: 'Truncated LSNs', value: `${range.above + 1}–${range.upTo}` }]
+    ? [{ label: 'Annulled LSNs', value: `${range.above + 1}–${range.upTo}` }]
     : [];
   // Suggest dropping a message, because that creates a gap in the log, which this view shows well.
   const dropTarget = layout.tracks

@@ -11,7 +11,7 @@ import { useLogHistory } from './use-log-history.ts';
 const MAX_ROWS = 200;
 
 function durabilityText({ annulled, volumeDurableUs, durableUs }: RedoRecordHistory): string {
-  if (annulled) return 'truncated';
+  if (annulled) return 'annulled';
   if (volumeDurableUs !== null) return 'yes';
   return durableUs === null ? 'no' : 'waiting for earlier records';
 }

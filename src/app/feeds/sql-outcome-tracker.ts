@@ -5,7 +5,7 @@ import {
   isStaleConnection,
   shouldRetryOnNewWriter,
 } from '../../sim/aurora/client/client-reconnect.ts';
-import type { Act } from '../../sim/aurora/intervention.ts';
+import type { Act, SqlAct } from '../../sim/aurora/intervention.ts';
 import type { QueryReply } from '../../sim/aurora/messages/messages.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import { clientOfSession } from '../../sim/database/statements/connections.ts';
@@ -20,8 +20,6 @@ import {
   type OpenTransactionRoute,
   openTransactionAfterReply,
 } from './sql-failure-text.ts';
-
-export type SqlAct = Extract<Act, { readonly op: 'sql' }>;
 
 interface Submission {
   readonly act: SqlAct;

@@ -1,4 +1,5 @@
 import { latestPages } from '../../analysis/history/row/latest-page.ts';
+import type { SqlAct } from '../../sim/aurora/intervention.ts';
 import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
 import { getCurrentWriter, type World } from '../../sim/aurora/view/view-actors.ts';
 import { CATALOG_PAGE } from '../../sim/database/pages/layout.ts';
@@ -10,7 +11,6 @@ import {
   type VisitedPage,
 } from '../../sim/database/reads/explain.ts';
 import { get } from '../../sim/database/sorted-map.ts';
-import type { SqlAct } from '../feeds/sql-outcome-tracker.ts';
 
 /**
  * Returns the pages that EXPLAIN would list for a single SELECT or UPDATE, and no pages for other

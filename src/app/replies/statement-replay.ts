@@ -1,14 +1,14 @@
 import { CostMeter } from '../../analysis/history/cost/statement-cost.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { Instance } from '../../sim/aurora/instance/instance.ts';
-import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
+import type { Act, Intervention, SqlAct } from '../../sim/aurora/intervention.ts';
 import { getInstance, instanceIds, type World } from '../../sim/aurora/view/view-actors.ts';
 import { CONTROL_PLANE_ID, RESTORED_INSTANCE_ID } from '../../sim/aurora/volume/topology.ts';
 import { isConsoleSession } from '../../sim/database/statements/connections.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import { comparePositions, type Position } from '../../sim/engine/time.ts';
 import { EVENTS_PER_CLOCK_CHECK } from '../clock/sliced-task.ts';
-import { type SqlAct, SqlOutcomeTracker } from '../feeds/sql-outcome-tracker.ts';
+import { SqlOutcomeTracker } from '../feeds/sql-outcome-tracker.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import type { SqlOutcome } from '../store/sql-sessions.ts';
 import { listPagesVisited } from './explain-pages.ts';

@@ -1,11 +1,11 @@
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
-import type { Act } from '../../sim/aurora/intervention.ts';
+import type { Act, SqlAct } from '../../sim/aurora/intervention.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import type { InstanceView } from '../../sim/aurora/view/view.ts';
 import type { PageNo } from '../../sim/database/ids.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
-import { type SqlAct, statementAct } from '../stepping/word-acts.ts';
+import { statementAct } from '../stepping/word-acts.ts';
 
 /** The maximum number of past events to search for updated rows. */
 const MAX_LOOKBACK_EVENTS = 5_000;

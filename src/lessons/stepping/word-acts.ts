@@ -1,7 +1,7 @@
 /** The reader's own statements. They are built as data, so the word never passes through a parser. */
 import { rowChangeOf } from '../../analysis/history/row/row-change.ts';
 import type { WriteLifecycle } from '../../analysis/history/write-lifecycle.ts';
-import type { Act } from '../../sim/aurora/intervention.ts';
+import type { Act, SqlAct } from '../../sim/aurora/intervention.ts';
 import { CLUSTER_ENDPOINT } from '../../sim/aurora/volume/topology.ts';
 import {
   FIRST_CONSOLE_SESSION,
@@ -22,8 +22,6 @@ const orderRow = (id: number) =>
     table: { database: 'shop', table: 'orders' },
     where: [{ column: 'id', is: '=', value: id }],
   }) as const;
-
-export type SqlAct = Extract<Act, { readonly op: 'sql' }>;
 
 export const statementAct = (statement: Statement, endpoint: ActorId): SqlAct => ({
   op: 'sql',

@@ -135,3 +135,5 @@ export type DropAct = Extract<Act, { readonly op: 'drop-redo' | 'drop-ack' }>;
 
 export const isDropAct = (act: Act): act is DropAct =>
   act.op === 'drop-redo' || act.op === 'drop-ack';
+
+export type SqlAct = Extract<Act, { readonly op: 'sql' }>;

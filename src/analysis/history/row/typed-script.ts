@@ -1,6 +1,6 @@
 /** Follows the writes and reads of a script that the user has submitted, until they have an outcome. */
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
-import type { Act } from '../../../sim/aurora/intervention.ts';
+import type { Act, SqlAct } from '../../../sim/aurora/intervention.ts';
 import { isConsoleSession } from '../../../sim/database/statements/connections.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
 import type { Position } from '../../../sim/engine/time.ts';
@@ -8,8 +8,6 @@ import { positionOf } from '../step.ts';
 import { followWrite, startWrite, type WriteLifecycle } from '../write-lifecycle.ts';
 import { isRowStatement } from './locate-row.ts';
 import { followRowRead, type RowRead, startRowRead } from './row-read.ts';
-
-type SqlAct = Extract<Act, { readonly op: 'sql' }>;
 
 export interface TypedScript {
   readonly act: SqlAct;

@@ -26,7 +26,7 @@ export interface DiagramPicture extends Picture<ClusterTarget> {
   readonly subject?: ShownSubject | undefined;
 }
 
-export interface DiagramDisplay extends FrameDisplay {
+interface DiagramDisplay extends FrameDisplay {
   /** The value of the picture's slider while it is dragged. The data may lag, up to the next stop. */
   readonly draggedValue?: number | undefined;
 }

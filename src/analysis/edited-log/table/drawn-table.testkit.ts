@@ -69,9 +69,9 @@ export function drawTable({ records, groupNumbers }: EditedLog, seed: number) {
   const layout = pick([
     'a row per record',
     'a row per node',
-    ...(canList ? ['a list per node'] : []),
+    ...(canList ? ['a list of held records per node'] : []),
   ]);
-  const isList = layout === 'a list per node';
+  const isList = layout === 'a list of held records per node';
   const [names, [held, missing, legend], format] = [pick(NAMINGS), pick(MARKS), pick(FORMATS)];
   const hasHeadings = isList || pick([true, false]);
   const hasCplLine = isList || pick([true, false]);

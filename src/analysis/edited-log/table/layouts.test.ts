@@ -50,7 +50,7 @@ it('reads random logs back from random layouts, and reports the text that it ski
 describe.each([
   ['a row per record', BY_RECORD],
   ['a row per node', BY_NODE],
-  ['a list per node', LISTS],
+  ['a list of held records per node', LISTS],
 ])('with %s', (layout, table) => {
   it.each([
     'S11,S12,S21,S22,S31,S32',
@@ -245,7 +245,7 @@ describe.each([
   ['a row per record', marked(BY_RECORD, '1', '0')],
   ['a row per node', marked(BY_NODE, '1', '0')],
   ['a row of letters per node', BY_NODE],
-  ['a list per node', LISTS.replaceAll(',', '')],
+  ['a list of held records per node', LISTS.replaceAll(',', '')],
 ])('with %s', (_, table) => {
   it.each(['2x', '1O', '?', 'n/a', '#REF!', '1.5'])('names the bad cell %j', (bad) => {
     const rows = table

@@ -16,10 +16,15 @@ export const GROUP_NAME = '(?:protection group|group|pg)[ #-]*(\\d\\d?)(?!\\d)';
 const GAP_WORDS = 'gaps?|holes?|need(?:s|ed)?|pending|outstanding|in flight|await(?:s|ing)';
 /** These are not understood, but the LSNs below them may well not be held. */
 const DOUBTFUL_WORDS =
-  'failed|without|except|excluded|omitted|skipped|loss(?:es)?|waiting|wanted|requested|behind|unavailable|deleted|removed|discarded|truncated|annulled|corrupt(?:ed)?|to (?:fetch|send|resend|repair)';
+  'failed|rejected|timed out|queued|without|except|excluded|omitted|skipped|loss(?:es)?|waiting|wanted|requested|behind|unavailable|deleted|removed|discarded|truncated|annulled|corrupt(?:ed)?|to (?:fetch|send|resend|repair)';
 /** These match “Gaps after the crash”, “All records except” and “Not yet replicated”. */
 const DOUBTFUL_PHRASES = new RegExp(
-  `(?:^\\W*|\\b(?:has|have) )(?:${GAP_WORDS})\\b|\\b(?:except|excluding|all but|other than|not yet)\\b|^\\W*not \\w+ed\\b`,
+  `(?:^\\W*|\\b(?:has|have) )(?:${GAP_WORDS})\\b|\\b(?:except|excluding|all but|other than|not yet|in transit)\\b|^\\W*not \\w+ed\\b`,
+  'i',
+);
+/** These match the first key words of “Failed writes”, “Unreplicated records” and “No copy of”. */
+const DOUBTFUL_START = new RegExp(
+  `^(?:${DOUBTFUL_WORDS}|not|never|no(?:$| ack| repl)\\w*|(?:yet )?to be|un(?!titled|named|sorted|ordered|i)\\w+ed)\\b`,
   'i',
 );
 const MISSING_IN_OTHER_LANGUAGES =
@@ -81,7 +86,8 @@ function mayMeanMissing(text: string, isAbove: boolean): boolean {
     const isAboutOneNode = sentence.match(/\b[ABC][12]\b/g)?.length === 1;
     if (isAboutOneNode || (!isTitle && !NAMES_TABLE.test(sentence))) return false;
     const patterns = [toPattern(MISSING_WORDS), DOUBTFUL_PHRASES, MISSING_IN_OTHER_LANGUAGES];
-    return patterns.some((pattern) => pattern.test(sentence));
+    if (patterns.some((pattern) => pattern.test(sentence))) return true;
+    return isTitle && DOUBTFUL_START.test(keyWordsOf(sentence));
   });
 }
 
@@ -93,6 +99,18 @@ export function refuseMissingTitle(lines: readonly Line[], lastRow: number, fix:
       title.number,
       `${quoteTitle(title)} may mean that the table shows what the nodes lack. ${fix}`,
     );
+}
+
+const DOCUMENT_WORDS =
+  'exercise|homework|assignment|problem|question|task|quiz|exam|midterm|test|practice|lab|lecture|class|course|example|sample|scenario|solution|answer|note|draft|report|export(?:ed)?|table|figure|\\w*sheet|name|title|source';
+const TOPIC_WORDS =
+  'aurora|redoscope|database|system|cluster|volume|quorum|zone|az|log|state|status|snapshot|content|data|given|input|before|after|crash|recovery|gap|scl|vcl|vdl';
+const CONTEXT = toPattern(`(?:${DOCUMENT_WORDS}|${TOPIC_WORDS})s?|(?:${HELD})(?! up to| through)`);
+
+/** True for a sentence, and for a title that only gives context, as “Week 5” and “After the crash” do. */
+export function givesContext(text: string): boolean {
+  const isSentence = /\S \S+ \S.*[.?!][\s,;"|]*$/.test(text);
+  return isSentence || isAside(text) || CONTEXT.test(text) || /^$|\d/.test(keyWordsOf(text));
 }
 
 export const quoteTitle = ({ text }: Line): string =>

@@ -16,7 +16,7 @@ export interface WrittenTable {
   readonly layout:
     | 'a row per record'
     | 'a row per node'
-    | 'a list per node'
+    | 'a list of held records per node'
     | 'a list of missing records per node'
     | 'an SCL per node';
   readonly records: readonly WrittenRecord[];

@@ -108,6 +108,9 @@ describe('missing records', () => {
       'Gaps after the crash:',
       'Each node has all records except:',
       'Not yet replicated',
+      ...['Failed writes', 'Rejected writes', 'Timed out', 'In transit', 'Not durable'],
+      ...['Unreplicated records', 'No copy of', 'Records still to be gossiped'],
+      'Exercise 3: records not in the log',
       'Fehlende Einträge',
       'PG 0 (lost overnight)',
     ])('refuses the title %j, which it does not understand', (title) => {
@@ -127,11 +130,24 @@ describe('missing records', () => {
       'Some messages were lost. Compute the SCLs.',
       'Records received (the others were lost):',
       'After B2 lost power:',
+      ...['After AZ C failed', 'No gaps', 'Untitled spreadsheet', 'State before recovery'],
+      ...['Distributed Systems', 'Übung 3', 'Storage nodes:', '## Aurora quiz', '# Jo’s try'],
       'SCL',
     ])('still skips the title %j', (title) => {
       expect(read(`${title}\n${table}`)).toBe(read(table));
     });
   });
+
+  it.each(['Mising', 'Backlog:', '## To do', 'Brakujące', 'Node Nacks', 'Acked up to'])(
+    'refuses lists under the unknown heading %j, until a line says what they are',
+    (title) => {
+      expect(read(`${title}\n${ALL}${MISSING}`)).toMatch(/^Line 1: The heading “.*” is not known/);
+      expect(read(`Week 5\n${title}\nPG 1\n${ALL}${MISSING}`)).toMatch(/^Line 2: The heading/);
+      expect(read(`${title}\n${ALL}Missing:\n${MISSING}`)).toBe(RECORDS);
+      expect(read(`${title}\n${ALL}Held:\n${HELD}`)).toBe(RECORDS);
+      expect(read(`${HELD}${title}`)).toBe(RECORDS);
+    },
+  );
 
   it('takes marks under “Missing” only with a legend', () => {
     expect(read(`Missing:\n${GRID}`)).toContain('Add the line “x = held” or “x = missing”.');
@@ -167,6 +183,9 @@ describe('SCLs', () => {
     'SCLs: 306, 304, 305, 302, 306, 303',
     'SCL = [306,304,305,302,306,303]',
     'SCLs: A2=304, A1=306, B1=305, B2=302, C1=306, C2=303',
+    ...['SCL($1)=$2,', 'SCL_$1 = $2;', '$1 SCL $2,', '$1: SCL=$2'].map((form) =>
+      eachScl(form).replaceAll('\n', ' '),
+    ),
     `Node SCL\n${SCLS}VCL 304`,
   ])('reads %j', (text) => {
     expect(read(text)).toBe(SCL_RECORDS);

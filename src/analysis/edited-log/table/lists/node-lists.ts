@@ -96,7 +96,7 @@ const isContinued = ({ label, kind, group, line }: List, lists: readonly List[])
   );
 
 function describeLists(group: Group): WrittenTable['layout'] {
-  if (hasKind(group, 'held')) return 'a list per node';
+  if (hasKind(group, 'held')) return 'a list of held records per node';
   return hasKind(group, 'scl') ? 'an SCL per node' : 'a list of missing records per node';
 }
 

@@ -24,8 +24,14 @@ function nodeNamesIn({ text }: Line): readonly string[] | null {
     : null;
 }
 
+const LABELED_SCL = /(?:SCL[(_](\w+)\)?|\b(?!PG)(\p{L}+\d):? SCL) *[=: ] *(?=\d|none)/giu;
+
+/** Turns “SCL(A1) = 306, …” and “A1 SCL 306, …” into “SCLs: A1=306, …”. */
+const withOneLabel = (text: string): string =>
+  (text.match(LABELED_SCL)?.length ?? 0) > 1 ? `SCLs: ${text.replace(LABELED_SCL, '$1$2=')}` : text;
+
 function toRow(line: Line, isTitled: boolean) {
-  const { text } = withoutRemark(line);
+  const text = withOneLabel(withoutRemark(line).text);
   const [label = '', number] = [LABEL.exec(text)?.[0], new RegExp(GROUP_NAME, 'i').exec(text)?.[1]];
   if (!mentionsScls(label) && !(isTitled && number)) return null;
   const rest = text.slice(label.length).replace(/[.)\]}]+\s*$/, '');

@@ -38,6 +38,14 @@ test('the crash follows the mouse, a touch and the keys, and Back returns to it'
   await expectCaption(page, 'confirmed');
   await slider.tap();
   await expectCaption(page, 'unconfirmed');
+  // Messages have buttons only while the handle is at rest.
+  const drops = page.getByRole('button', { name: /^Drop the/ });
+  await slider.hover();
+  await page.mouse.down();
+  await page.mouse.move(x + width * 0.3, 200);
+  await expect(drops).toHaveCount(0);
+  await page.mouse.up();
+  await expect(drops).not.toHaveCount(0);
   await expectAccessible(page);
   const value = await slider.getAttribute('aria-valuenow');
   await page.getByRole('button', { name: 'See a retry write twice' }).click();

@@ -189,6 +189,8 @@ export function withCrashStrip<Data>(
       ...picture,
       scene: { ...scene, front: [...scene.front, ...pen.items] },
       ...(dirty && { dirty: { ...dirty, front: true } }),
+      // The handle has the pointer, and buttons that follow the messages would cost a layout per frame.
+      ...(isDragged && { messageTargets: undefined }),
       boxes: { ...picture.boxes, strip: box },
       description: `${description} The endings, from the earliest crash to the latest: ${endings}.`,
       slider: {

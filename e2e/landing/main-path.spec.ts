@@ -193,6 +193,32 @@ test.describe('with motion', () => {
   });
 });
 
+for (const part of ['your-write', 'sooner'])
+  test(`after ${part}, “Next part” dims the headline while its code loads`, async ({ page }) => {
+    // With Save-Data, nothing is loaded ahead.
+    await page.addInitScript(() =>
+      Object.defineProperty(navigator, 'connection', { value: { saveData: true } }),
+    );
+    await openPage(page, `#q=${part}`);
+    let step = await waitForStep(page);
+    while ((await actionButton(page).textContent()) !== 'Next part') {
+      await page.keyboard.press('PageDown');
+      step = await waitForStep(page, step);
+    }
+    const headline = page.locator('#headline');
+    const color = await headline.evaluate((node) => getComputedStyle(node).color);
+    let release = () => {};
+    const released = new Promise<void>((resolve) => {
+      release = resolve;
+    });
+    await page.route('**/assets/*.js', (route) => released.then(() => route.fallback()));
+    await actionButton(page).click();
+    await expect(headline).not.toHaveCSS('color', color);
+    release();
+    await waitForStep(page, step);
+    await expect(headline).toHaveCSS('color', color);
+  });
+
 test.describe('on a phone', () => {
   test.use({ viewport: PHONE, hasTouch: true, isMobile: true });
 

@@ -12,7 +12,8 @@ const COALESCING_LABEL = 'Follow it to the page';
 /** Runs in the page. Resolves to the time from the next click until the caption or button is repainted. */
 async function timeResponse(): Promise<number> {
   const read = (): string =>
-    ['headline', 'main-button'].map((id) => document.getElementById(id)?.outerHTML).join();
+    ['headline', 'main-button'].map((id) => document.getElementById(id)?.outerHTML).join() +
+    document.documentElement.hasAttribute('data-loading');
   const before = read();
   const { timeStamp } = await new Promise<Event>((resolve) =>
     addEventListener('click', resolve, { capture: true, once: true }),
@@ -24,7 +25,8 @@ async function timeResponse(): Promise<number> {
   return performance.now() - timeStamp;
 }
 
-const waitForStep = (page: Page) => page.locator('#headline:not([aria-busy])').waitFor();
+const waitForStep = (page: Page) =>
+  page.locator('html:not([data-loading]) #headline:not([aria-busy])').waitFor();
 
 async function samplePresses({ page }: BenchPage): Promise<readonly Sample[]> {
   const button = page.locator('#main-button');

@@ -93,6 +93,8 @@ export function startServices(landing?: LandingApp, overrides?: Partial<Platform
   app.store.getState().setSimpleView(isSimpleView);
   app.playing.stepSelection.setState(step);
   syncTheme(app);
+  const { watchLoading } = app.store.getState();
+  watchLoading((isLoading) => document.documentElement.toggleAttribute('data-loading', isLoading));
   installTermPopover(app.player, { appUrl: browserUrl.base(), opensNewTab: false });
   listenForShortcuts(app);
   listenForTypeAhead(app);

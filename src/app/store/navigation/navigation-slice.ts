@@ -36,6 +36,8 @@ export interface NavigationSlice extends NavigationState {
   /** Waits for the next screen's code. Resolves to undefined if the user moves on first. */
   load<T>(promise: Promise<T>): Promise<T | undefined>;
   cancelLoad(): void;
+  /** Reports whether a `load` is pending. It is not part of the state, because no link or component needs it. */
+  watchLoading(listener: (isLoading: boolean) => void): void;
   setSimpleView(on: boolean): void;
   setTab(tab: ViewTab): void;
   /** Kill mode needs clickable nodes, so turning it on also shows the cluster diagram. */
@@ -92,6 +94,7 @@ export function navigationSlice(
         actor.send({ type: 'LOAD', load: { promise, onEnd } });
       }),
     cancelLoad,
+    watchLoading: (listener) => actor.subscribe(({ value }) => listener(value.loading === 'busy')),
     setSimpleView: (on) => navigate({ type: on ? 'SHOW_SIMPLE' : 'SHOW_TOOLS' }),
     setTab: (view) => navigate({ type: 'SHOW_VIEW', view }),
     setKillMode: (killMode) => {

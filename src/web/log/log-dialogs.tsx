@@ -31,9 +31,10 @@ export function TableDialog({
       <form onSubmit={submit}>
         <p id={helpId}>
           Give each record or each node a row, with <code>x</code> for held and <code>.</code> for
-          missing. Or list each node’s records, as in <code>A1: 501-504</code>. Without{' '}
-          <code>end</code> or a line such as <code>CPLs: 502, 504</code>, every record ends a
-          mini-transaction. {`The limits are ${MAX_RECORDS} records and ${MAX_GROUPS} groups.`}
+          missing. Or list each node’s records, as in <code>A1: 501-504</code>,{' '}
+          <code>A1 lacks 503</code> or <code>A1 SCL 502</code>. Without <code>end</code> or a line
+          such as <code>CPLs: 502, 504</code>, every record ends a mini-transaction.{' '}
+          {`The limits are ${MAX_RECORDS} records and ${MAX_GROUPS} groups.`}
         </p>
         <textarea
           aria-label="Table"

@@ -4,6 +4,7 @@ import { type Line, trailingComment } from './lines.ts';
 import { readLsnLists } from './lsn-lists.ts';
 import { describeMarks, keyOf, type Meanings, readEndMarks } from './marks.ts';
 import { quote, TableError } from './problem.ts';
+import { givesContext } from './titles.ts';
 import { type Cell, isEndWord, isMark, markOf, readLsn } from './values.ts';
 import type { WrittenRecord } from './written-table.ts';
 
@@ -110,11 +111,16 @@ function refuseUnreadEnds(records: readonly WrittenRecord[], { skipped, rows }: 
     );
   const namesRecord = ({ text }: Line) =>
     records.some(({ lsn }) => text.split(/\W+/).includes(`${readLsn(lsn)}`));
+  // This matches “Commits: 502, 504”, and a mistyped “CLPs: 502”.
+  const isUnknownList = (text: string): boolean => {
+    const label = /^([\p{L} ]+)[:=][\d\s,;]+$/u.exec(text)?.[1];
+    return !!label && !givesContext(label) && skipped.some((line) => line.text === text);
+  };
   const remark = [
     ...records.flatMap(({ note }) => note ?? []),
     ...rows.map((row) => ({ line: row.number, text: trailingComment(row).replace(/^\W+/, '') })),
     ...skipped.filter(namesRecord).map(({ number, text }) => ({ line: number, text })),
-  ].find(({ text }) => isEndWord(text) || MENTIONS_ENDS.test(text));
+  ].find(({ text }) => isEndWord(text) || MENTIONS_ENDS.test(text) || isUnknownList(text));
   if (remark)
     throw new TableError(
       remark.line,

@@ -104,13 +104,15 @@ export function refuseMissingTitle(lines: readonly Line[], lastRow: number, fix:
 const DOCUMENT_WORDS =
   'exercise|homework|assignment|problem|question|task|quiz|exam|midterm|test|practice|lab|lecture|class|course|example|sample|scenario|solution|answer|note|draft|report|export(?:ed)?|table|figure|\\w*sheet|name|title|source';
 const TOPIC_WORDS =
-  'aurora|redoscope|database|system|cluster|volume|quorum|zone|az|log|state|status|snapshot|content|data|given|input|before|after|crash|recovery|gap|scl|vcl|vdl';
+  'aurora|redoscope|database|system|cluster|volume|quorum|zone|az|log|state|status|snapshot|content|data|given|input|before|after|crash|recovery|gap|scl|pgcl|vcl|vdl|durable';
 const CONTEXT = toPattern(`(?:${DOCUMENT_WORDS}|${TOPIC_WORDS})s?|(?:${HELD})(?! up to| through)`);
 
 /** True for a sentence, and for a title that only gives context, as “Week 5” and “After the crash” do. */
-export function givesContext(text: string): boolean {
+export function givesContext(title: string): boolean {
+  // In “Question 2: stale records”, the number says nothing about the records.
+  const text = /(?::| - )([^:]*\b(?:records|lsns|writes)\b.*)/i.exec(title)?.[1] ?? title;
   const isSentence = /\S \S+ \S.*[.?!][\s,;"|]*$/.test(text);
-  return isSentence || isAside(text) || CONTEXT.test(text) || /^$|\d/.test(keyWordsOf(text));
+  return isSentence || isAside(title) || CONTEXT.test(text) || /^$|\d/.test(keyWordsOf(text));
 }
 
 export const quoteTitle = ({ text }: Line): string =>

@@ -55,7 +55,10 @@ export function readLsn({ line, text }: Cell): number {
   const lsn = parseLsn(text);
   if (lsn === undefined) {
     const found = text === '' ? 'The LSN is missing' : `${quote(text)} is not an LSN`;
-    throw new TableError(line, `${found}. Write a whole number, such as 1007.`);
+    const fix = /^(pg|group) ?\d*:?$/i.test(text)
+      ? 'To give a group’s SCLs, start the line like “PG 1 SCLs:”.'
+      : 'Write a whole number, such as 1007.';
+    throw new TableError(line, `${found}. ${fix}`);
   }
   if (lsn >= 10 ** MAX_LSN_DIGITS)
     throw new TableError(line, `An LSN can have at most ${MAX_LSN_DIGITS} digits.`);

@@ -33,13 +33,19 @@ function isRowOfMarks({ text }: List): boolean {
   return new Set(marks).size < marks.length;
 }
 
+/** A text may name only the nodes that lack something. Its refusal should then be about the others. */
+const areFewMissingLists = (lists: readonly List[], lines: readonly Line[]): boolean =>
+  lists.some(({ kind }) => kind === 'missing') &&
+  countLines([...lists, ...findDeclared(lines)]) === lines.length;
+
 function findLists(lines: readonly Line[], titles: readonly Line[]): ColumnLists | null {
   if (lines.some(showsRecordRows)) return findSclRows(lines, titles);
   const columns = findColumnLists(lines);
   if (columns && countLines(columns.lists) >= MIN_LISTS) return columns;
   const lists = findLabeledLists(lines);
   const hasLsns = [...lists, ...findDeclared(lines)].some(({ text }) => /\d/.test(text));
-  if (countLines(lists) < MIN_LISTS || !hasLsns) return findSclRows(lines, titles);
+  const isFew = countLines(lists) < MIN_LISTS && !areFewMissingLists(lists, lines);
+  if (isFew || !hasLsns) return findSclRows(lines, titles);
   if (lists.filter(isRowOfMarks).length > 1) return null;
   refuseTrailingKeyword(lists);
   return { lists, headers: [], skippedColumns: [] };

@@ -44,6 +44,17 @@ for (const [device, userAgent, text, keyCode, starts] of [
     if (starts) await expect(page.locator('#headline')).toContainText(`“${text}”`);
   });
 
+test('Page Down in the word field takes the story’s first step, as Enter does', async ({
+  page,
+}) => {
+  await openPage(page);
+  await wordField(page).click();
+  await page.keyboard.type('kiwi');
+  await page.keyboard.press('PageDown');
+  await expect(page.locator('#headline')).toHaveText(/“kiwi”.*memory/);
+  await expect(page.locator('#main-button')).toBeFocused();
+});
+
 test('the statement shows a right-to-left word with its punctuation on the left', async ({
   page,
 }) => {

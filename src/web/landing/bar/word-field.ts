@@ -6,7 +6,7 @@ import styles from '../landing.module.css';
 /** The default is only the placeholder, so that typing never adds to it. */
 const fieldText = (word: string): string => (word === DEFAULT_WORD ? '' : word);
 
-/** Creates the field in which the reader types a word. Enter calls `submit`. */
+/** Creates the field in which the reader types a word. Enter or Page Down calls `submit`. */
 export function createWordField(word: PlayerHandle['word'], submit: () => void): HTMLElement {
   const input = Object.assign(createElement('input', undefined), {
     value: fieldText(word.getState()),
@@ -45,7 +45,7 @@ export function createWordField(word: PlayerHandle['word'], submit: () => void):
   });
   input.addEventListener('keydown', (event) => {
     // The page repeats a key press once the rest of the app has loaded.
-    if (event.key !== 'Enter' || !event.isTrusted) return;
+    if (!['Enter', 'PageDown'].includes(event.key) || !event.isTrusted) return;
     // The focus moves to a button, which the same key must not press.
     event.preventDefault();
     submit();

@@ -1,5 +1,6 @@
 /** The words for each ending. The headline comes from a trial, and the reason from the moment on screen. */
 import { isDownOrDestroyed } from '../../../status/components/nodes.ts';
+import { formatList } from '../../../text/format.ts';
 import { partsOf, type Subject } from '../../../text/subject.ts';
 import { quoteWord } from '../../../text/word.ts';
 import { wordAt } from '../main-path/word-run.ts';
@@ -110,6 +111,19 @@ function whyConfirmed({ view }: QuestionMoment, { baseline }: CrashState): Reaso
   };
 }
 
+function withOwnFaults(moment: QuestionMoment, value: string): Reason {
+  const ids = downIds(moment);
+  if (ids.length === 0)
+    return {
+      detail: 'In every ending, your other changes now happen at the moment of the crash.',
+      subject: victimSubject(moment, `afterward, SELECT returns ${quoteWord(value)}`),
+    };
+  return {
+    detail: `In every ending, ${formatList(ids)} will now fail together with the writer.`,
+    subject: victimSubject(moment, 'fails with the writer'),
+  };
+}
+
 function reasonFor(moment: QuestionMoment, state: CrashState, ending: Ending): Reason {
   const { value, isConfirmed } = ending;
   if (value === null)
@@ -117,11 +131,7 @@ function reasonFor(moment: QuestionMoment, state: CrashState, ending: Ending): R
       detail: `After ${MAX_FAILOVER_US / 1e6} simulated seconds, it is still closed. It needs an instance and a write quorum.`,
       subject: victimSubject(moment, 'too many down to reopen'),
     };
-  if (!isPlainCrash(state))
-    return {
-      detail: 'Your other changes now happen at the moment of the crash. The strip includes them.',
-      subject: victimSubject(moment, `afterward, SELECT returns ${quoteWord(value)}`),
-    };
+  if (!isPlainCrash(state)) return withOwnFaults(moment, value);
   if (value !== wordAt(moment)) return whyLost(value);
   return isConfirmed ? whyConfirmed(moment, state) : whyUnconfirmed(moment);
 }

@@ -43,15 +43,17 @@ export const readAction = (replica: string): QuestionAction => ({
   until: untilResult(RATE_US),
 });
 
+export const untilRestarted = (): PauseCondition => ({
+  ...untilNotes(1, (note) => note.type === 'node' && note.state === 'up', millis(60)),
+  // A zone's second node starts in the same instant.
+  lingerUs: 1,
+  rateUs: millis(40),
+});
+
 export const restartAction = (restart: Act, label = ''): QuestionAction => ({
   label,
   acts: [restart],
-  until: {
-    ...untilNotes(1, (note) => note.type === 'node' && note.state === 'up', millis(60)),
-    // A zone's second node starts in the same instant.
-    lingerUs: 1,
-    rateUs: millis(40),
-  },
+  until: untilRestarted(),
 });
 
 /** The writer's own retry can reach a restarted node before any peer's records do. */

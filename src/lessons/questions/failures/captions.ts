@@ -11,15 +11,23 @@ import { quoteWord } from '../../../text/word.ts';
 import { REOPENED } from '../../step-library/failover.ts';
 import { GOSSIP_SENT } from '../../step-library/gossip.ts';
 import { WRITES_CONTINUE, WRITES_RESUME, WRITES_STOP } from '../../step-library/outage.ts';
-import { findWordRead, valueRead } from '../main-path/word-requests.ts';
+import {
+  findWordRead,
+  isReadUnderWay,
+  untilResult,
+  valueRead,
+} from '../main-path/word-requests.ts';
 import type { QuestionAction, QuestionCaption, QuestionMoment } from '../question.ts';
 import { KILL_ORDER } from '../quorum/failure-periods.ts';
+import { clusterStatusCaption } from '../status-caption.ts';
 import {
   killAction,
+  RATE_US,
   readAction,
   restartAction,
   UNTIL_GOSSIP,
   untilCommitted,
+  untilRestarted,
   writeAction,
 } from './actions.ts';
 import { hasJustRecovered, hostOf, progressOf } from './progress.ts';
@@ -95,6 +103,17 @@ function waiting(moment: QuestionMoment): QuestionCaption {
 }
 
 function read(moment: QuestionMoment): QuestionCaption | null {
+  if (isReadUnderWay(moment))
+    return {
+      ...waiting(moment),
+      detail: 'Your read is on its way. Will it get an answer?',
+      subject: {
+        parts: ['client', 'messages:read'],
+        label: 'a read is on its way',
+        phrase: 'Your read',
+      },
+      action: { label: 'Continue', until: untilResult(RATE_US) },
+    };
   const [value, select] = [valueRead(moment), findWordRead(moment)];
   if (!value || !select || !progressOf(moment).hasJustRead) return null;
   const node = hostOf(moment, Object.values(select.fetched ?? {}).at(-1));
@@ -161,17 +180,27 @@ const resumed = (moment: QuestionMoment): QuestionCaption => ({
   isAnswered: true,
 });
 
-export function failuresCaption(moment: QuestionMoment): QuestionCaption | null {
-  const writer = currentWriter(moment.view);
-  if (!writer || !isNodeReachable(writer) || moment.view.hosts.some(isNodeRestarting)) return null;
+/** The usual wait for another status would play past the node's gap and the gossip. */
+function restarting(moment: QuestionMoment): QuestionCaption | null {
+  const status = progressOf(moment).isPending ? clusterStatusCaption(moment) : null;
+  return status && { action: { label: 'Continue', until: untilRestarted() }, ...status };
+}
+
+function running(moment: QuestionMoment, writer: string): QuestionCaption {
   const { reachable, writeQuorum, isPending, isCommitted, hasWaited, isWriteLatest, catchUps } =
     progressOf(moment);
   const hasQuorum = reachable >= writeQuorum;
   if (isCommitted && hasQuorum && hasWaited) return resumed(moment);
   if (isCommitted && hasQuorum && isWriteLatest) return committed(moment);
-  if (!isPending) return betweenWrites(moment, writer.id);
+  if (!isPending) return betweenWrites(moment, writer);
   if (!hasQuorum) return read(moment) ?? waiting(moment);
   const open = catchUps.filter(({ isComplete }) => !isComplete);
   const catchUp = open.find(({ filled }) => filled) ?? open[0];
   return catchUp ? catchingUp(moment, catchUp) : inFlight(moment);
+}
+
+export function failuresCaption(moment: QuestionMoment): QuestionCaption | null {
+  const writer = currentWriter(moment.view);
+  if (!writer || !isNodeReachable(writer)) return null;
+  return moment.view.hosts.some(isNodeRestarting) ? restarting(moment) : running(moment, writer.id);
 }

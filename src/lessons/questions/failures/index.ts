@@ -14,11 +14,13 @@ import { hostOf, lastCommittedWrite, progressOf } from './progress.ts';
 function choosePicture(moment: QuestionMoment): ClusterChoice {
   const { write, hasJustRead, isPending, catchUps } = progressOf(moment);
   const hide = [...ADVANCED_MARKS, 'replica stream', 'services'] as const;
-  if (hasJustRead)
+  // Until the SELECT reaches its instance, only the write tells the picture which row to follow.
+  const select = hasJustRead && findWordRead(moment);
+  if (select)
     return {
       follows: 'read',
       write: lastCommittedWrite(moment),
-      select: findWordRead(moment),
+      select,
       hide: [...hide, 'count'],
     };
   if (!write) return { write, upcoming: UPCOMING_READ, hide: [...hide, 'count'] };

@@ -25,6 +25,7 @@ import { isOrderAct, ORDER_ID } from './word-run.ts';
 
 /** A run that was left playing for longer than this is no longer about the reader's request. */
 const MAX_LOOKBACK_EVENTS = 10_000;
+const RESULT_TIMEOUT_US = millis(20);
 
 /** Returns the events from a time to the playhead, oldest first, or none if there are too many. */
 export function eventsSince(moment: QuestionMoment, fromUs = Infinity): readonly AuroraEvent[] {
@@ -63,6 +64,13 @@ export const findWordRead = memoize((moment: QuestionMoment): RowRead | null =>
 export const valueRead = (moment: QuestionMoment): string | undefined =>
   valueInReply(findWordRead(moment)?.reply ?? null) ?? undefined;
 
+/** True if the reader's last act is a SELECT that awaits its reply, as in a link made during playback. */
+export function isReadUnderWay(moment: QuestionMoment): boolean {
+  const last = pastInterventions(moment).at(-1);
+  if (!last || !isOrderAct(last.act, 'select')) return false;
+  return !findWordRead(moment)?.reply && moment.view.timeUs < last.at.timeUs + RESULT_TIMEOUT_US;
+}
+
 /** Reads the row in a session of its own, because the UPDATE's session may still be waiting. */
 export const readWordAct = (instance: string): Act => ({
   ...readOrderAct(ORDER_ID, instance),
@@ -78,6 +86,6 @@ export const untilResult = (rateUs: Micros): PauseCondition => ({
     envelope.type === 'REPLY' &&
     Boolean(envelope.message.result) &&
     isConsoleSession(envelope.message.session ?? 0),
-  timeoutUs: millis(20),
+  timeoutUs: RESULT_TIMEOUT_US,
   rateUs,
 });

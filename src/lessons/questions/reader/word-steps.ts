@@ -8,6 +8,7 @@ import { writeWordAct } from '../../stepping/word-acts.ts';
 import {
   findWordRead,
   findWordWrite,
+  isReadUnderWay,
   readWordAct,
   sentUs,
   untilResult,
@@ -136,6 +137,8 @@ export function withWordSteps(
   slowDown: QuestionAction,
 ): QuestionCaption | null {
   const unanswered = { ...speed, isAnswered: false };
+  if (isReadUnderWay(moment))
+    return { ...unanswered, action: { label: 'Continue', until: UNTIL_READ } };
   const writtenUs = sentUs(moment, 'update');
   if (writtenUs !== undefined) {
     const until = untilResult(1_000);

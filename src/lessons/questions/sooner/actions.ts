@@ -32,10 +32,13 @@ function nextStop({ baseline, crashUs }: CrashState): readonly [label: string, t
 }
 
 /** Plays the write on to a crash in the next stretch, without the reader's other faults. */
-export function visitNextStretch(state: CrashState): QuestionAction {
-  const [label, toUs] = nextStop(state);
+export function visitNextStretch({ view }: QuestionMoment, state: CrashState): QuestionAction {
   const { baseline, crashUs } = state;
-  const fromUs = crashUs !== null && crashUs < toUs ? crashUs : baseline.changedUs;
+  // A link that was made during playback opens before its crash.
+  const isAhead = crashUs !== null && view.timeUs < crashUs;
+  const [label, toUs] = isAhead ? ['Continue', crashUs] : nextStop(state);
+  const shownUs = isAhead ? view.timeUs : crashUs;
+  const fromUs = shownUs !== null && shownUs < toUs ? shownUs : baseline.changedUs;
   const until: PauseCondition = {
     matches: ({ envelope }) => envelope.type === 'CRASH',
     timeoutUs: baseline.endUs,

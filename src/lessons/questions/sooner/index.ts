@@ -80,7 +80,7 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
   const state = crashStateAt(moment);
   const text = chooseCaption(moment, state);
   if (text.isAnswered) return text;
-  const action = visitNextStretch(state);
+  const action = visitNextStretch(moment, state);
   const detail = isPlainCrash(state)
     ? text.detail
     : `${text.detail} The main button undoes your changes.`;

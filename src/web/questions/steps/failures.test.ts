@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { openLesson } from '../../../app/lessons/lesson.testkit.ts';
 import { clickActionFor } from '../../../scenario/acts/click-action.ts';
 import { findRunMismatches } from '../caption-claims/run-checks.testkit.ts';
+import { openStory, readScreen } from './main-path.testkit.ts';
 import { shownStep } from './shown-step.ts';
 
 const MAX_PRESSES = 16;
@@ -36,4 +37,19 @@ it.each([
     await press(lessons.next);
   }
   expect([ids[0], ids.at(-1)], ids.join()).toEqual([id, 'cluster.writes-resume']);
+});
+
+it('keeps the row’s values in the picture while the read is on its way', async () => {
+  const story = await openStory();
+  const { questions, player } = story.app;
+  await story.press(() => questions.open('failures'));
+  for (let step = 0; step < 3; step++) await story.move(1);
+  expect(story.caption().id).toBe('failures.read');
+  const [sentUs, readUs] = [player.run().interventions.at(-1)!.at.timeUs, player.position().timeUs];
+  for (let timeUs = sentUs + 1; timeUs < readUs; timeUs += 200) {
+    await story.press(() => player.seek({ timeUs, n: 0 }));
+    const { texts, mismatches } = readScreen(story);
+    expect.soft(texts).toContain('“book”');
+    expect.soft(mismatches).toEqual([]);
+  }
 });

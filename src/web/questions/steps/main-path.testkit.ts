@@ -69,7 +69,7 @@ function drawScreen({ app: { player, questions }, presenter, caption }: Story) {
   });
 }
 
-function readScreen(story: Story) {
+export function readScreen(story: Story) {
   const { questions, store, player } = story.app;
   const [text, pictures, run] = [story.caption(), drawScreen(story), player.run()];
   const moment = questions.question ? questions.moment() : story.presenter.screen().moment;

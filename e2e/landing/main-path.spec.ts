@@ -155,12 +155,14 @@ async function pressImpatiently() {
   };
   const isMoving = () => /playing|stepping/.test(Object(window.redoscope!.state()).state);
   const press = () => document.querySelector<HTMLElement>('#main-button')!.click();
+  // A part's opening plays under its own caption and button, so a press there takes its first step.
+  const opensPart = document.querySelector('#main-button')!.textContent === 'Next part';
   const before = read();
   press();
   await new Promise(requestAnimationFrame);
   const hasResponded = read() !== before;
   while (read().endsWith('true') && !isMoving()) await new Promise(requestAnimationFrame);
-  const wasMoving = isMoving();
+  const wasMoving = !opensPart && isMoving();
   if (wasMoving) press();
   return { hasResponded, wasMoving, frames: window.redoscope!.frameStats().frames };
 }

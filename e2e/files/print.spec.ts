@@ -49,6 +49,7 @@ for (const [name, fragment] of Object.entries(SCREENS))
   test(`${name} prints on one light sheet, with a sharp picture`, async ({ page }) => {
     await page.emulateMedia({ colorScheme: 'dark', reducedMotion: 'reduce' });
     await openPage(page, fragment);
+    await expect(page.locator('[aria-busy=true]')).toHaveCount(0);
     const canvas = page.locator('main canvas').first();
     const { width } = (await canvas.boundingBox())!;
     const headlines = await page.locator('#headline:visible').allInnerTexts();

@@ -106,6 +106,25 @@ test('evidence that opens before the recording has caught up is completed', asyn
   await expect(page.getByRole('dialog').getByRole('table')).toContainText(/failover/i);
 });
 
+test('after a jump, a caption is marked busy until the outcome replaces it', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('/#q=read-only');
+  await expect(page.getByText('ERROR 1290:')).toBeVisible();
+  const settled = await questionCaption(page).evaluateHandle((headline) => {
+    const texts = new Set([headline.textContent]);
+    new MutationObserver(() => {
+      if (headline.ariaBusy !== 'true') texts.add(headline.textContent);
+    }).observe(headline, { attributes: true, characterData: true, childList: true, subtree: true });
+    return texts;
+  });
+  await press(page, 'button', /^Discard/);
+  await expect(codePanel(page)).toBeVisible();
+  expect(await settled.evaluate((texts) => [...texts])).toEqual([
+    expect.stringContaining('Requests still fail'),
+    await questionCaption(page).textContent(),
+  ]);
+});
+
 test('Search opens a driver’s sample, which expands to its full length', async ({ page }) => {
   await page.goto('/#q=incidents');
   await expect(questionCaption(page)).toHaveText(/What’s wrong/);

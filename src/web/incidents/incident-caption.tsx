@@ -36,6 +36,10 @@ export function IncidentCaption({ attempts, isRetrying }: IncidentCaptionProps) 
     return shown.current.caption;
   });
   const isPaused = useIncident(() => !player.isPlaying());
+  // The caption comes from the attempt's recording, which can finish after the player has arrived.
+  const isCatchingUp = useIncident(
+    () => player.state() === 'seeking' || !attempts.current.recording.outcome,
+  );
   const isAtStart = useIncident(() => player.destination().timeUs === 0);
   const detailLine = useRef<HTMLParagraphElement>(null);
   const result = caption?.isAnswered ? caption.detail : null;
@@ -56,6 +60,7 @@ export function IncidentCaption({ attempts, isRetrying }: IncidentCaptionProps) 
         className={captionStyles['headline']}
         aria-live={politeness}
         aria-atomic="true"
+        aria-busy={(isPaused && isCatchingUp) || undefined}
       >
         <IncidentText text={headline} />
       </h2>

@@ -93,34 +93,36 @@ function platesFor({ label, fontPx }: CalloutRequest, measure: MeasureText): rea
 function stackedPositions({ w, h, face }: Plate, anchor: Rect, area: Rect, gap: number) {
   const corner = Math.min(w / 2, face.size * 0.9);
   const shares = anchor.w > 3 * face.size ? ANCHOR_SHARES : [0.5];
-  return [
+  const sides = [
     { tipY: anchor.y - 1, baseY: anchor.y - gap, y: anchor.y - gap - h },
     { tipY: bottom(anchor) + 1, baseY: bottom(anchor) + gap, y: bottom(anchor) + gap },
-  ].flatMap(({ tipY, baseY, y }, side) =>
-    shares.flatMap((anchorShare, j) =>
-      PLATE_SHARES.map((share, k): Position => {
-        const x = anchor.x + anchor.w * anchorShare;
+  ];
+  // A crowded picture tries tens of thousands of positions, for which `flatMap` is too slow.
+  const positions: Position[] = [];
+  for (const [side, { tipY, baseY, y }] of sides.entries())
+    for (const [j, anchorShare] of shares.entries()) {
+      const x = anchor.x + anchor.w * anchorShare;
+      const base = { x, y: baseY };
+      const tip = { x, y: tipY };
+      PLATE_SHARES.forEach((share, k) => {
         const left = clamp(x - corner - (w - 2 * corner) * share, area.x, right(area) - w);
-        const cost = 3 * side + 4 * j + k;
-        return { box: rect(left, y, w, h), base: { x, y: baseY }, tip: { x, y: tipY }, cost };
-      }),
-    ),
-  );
+        positions.push({ box: rect(left, y, w, h), base, tip, cost: 3 * side + 4 * j + k });
+      });
+    }
+  return positions;
 }
 
 /** Returns the positions whose pointer runs beside `anchor`, and then turns toward it. */
 function bentPositions(plate: Plate, anchor: Rect, area: Rect, gap: number): readonly Position[] {
   const { y } = center(anchor);
+  const inner = insetRect(area, plate.face.size, 0);
   return BEND_OFFSETS.flatMap((offset) => {
     const tip = { x: offset < 0 ? anchor.x - 1 : right(anchor) + 1, y };
-    const lane = { ...anchor, x: tip.x + offset * plate.face.size, w: 0 };
+    const lane = rect(tip.x + offset * plate.face.size, anchor.y, 0, anchor.h);
+    const detourCost = DISTANCE_COST * Math.abs(offset);
     return stackedPositions(plate, lane, area, gap)
-      .filter(({ base }) => contains(insetRect(area, plate.face.size, 0), base))
-      .map((position) => ({
-        ...position,
-        tip,
-        cost: position.cost + DISTANCE_COST * Math.abs(offset),
-      }));
+      .filter(({ base }) => contains(inner, base))
+      .map(({ box, base, cost }) => ({ box, base, tip, cost: cost + detourCost }));
   });
 }
 
@@ -165,7 +167,14 @@ function coveredCost({ box, base, tip }: Position, obstacles: readonly Obstacle[
 /** Returns the position in `area` that is nearest to the subject and covers the least. */
 export function placeCallout(request: CalloutRequest, measure: MeasureText): Callout | null {
   const { anchors, area, fontPx } = request;
-  const obstacles = request.obstacles.toSorted((a, b) => b.cost - a.cost);
+  // Boxes come from many kinds of items. The search reads copies of one shape much faster.
+  const obstacles = request.obstacles
+    .map(({ box: { x, y, w, h }, cost, isHollow = false }) => ({
+      box: rect(x, y, w, h),
+      cost,
+      isHollow,
+    }))
+    .sort((a, b) => b.cost - a.cost);
   const plates = platesFor(request, measure);
   // A subject that fills the picture has no free side, so the label points at its upper edge.
   const edges = anchors.flatMap((box) => (box.h > area.h / 2 ? { ...box, h: 0 } : []));

@@ -33,6 +33,7 @@ import {
   countSegmentsReachableFrom,
   countSegmentsWithWrite,
   findNode,
+  hasNote,
   hasUserRowOnDisk,
   hostOfSegment,
   isClientWaiting,
@@ -117,7 +118,7 @@ const commitLsn = (m: RunMoment): number => m.write?.commitLsn ?? Infinity;
 const hasWrite = (m: RunMoment, id: string): boolean =>
   memberSegments(m).some(({ host, scl }) => host === id && scl >= commitLsn(m));
 const wasConfirmed = (m: RunMoment, lsn: number): boolean =>
-  notesOfType(m, 'commit-returned').some((note) => note.lsn === lsn);
+  hasNote(m, 'commit-returned', (note) => note.lsn === lsn);
 
 const writtenRecords = (m: RunMoment) =>
   notesOfType(m, 'mtr-closed')
@@ -137,7 +138,9 @@ const WRITE_CHECKS: Checks<WriteFacts, RunMoment> = {
   segmentsWithWrite: counts(countSegmentsWithWrite),
   acks: counts((m) => memberSegments(m).filter(({ ackedScl }) => ackedScl >= commitLsn(m)).length),
   persistedBy: (m, id) =>
-    notesOfType(m, 'persisted').some(
+    hasNote(
+      m,
+      'persisted',
       ({ host, first, last }) =>
         host === id && m.write?.records.some((lsn) => first <= lsn && lsn <= last),
     ),
@@ -146,7 +149,7 @@ const WRITE_CHECKS: Checks<WriteFacts, RunMoment> = {
   isCommitted: equals((m) => wasConfirmed(m, commitLsn(m))),
   // A write that never got its commit record cannot survive either.
   isAnnulled: equals((m) => commitLsn(m) === Infinity || wasAnnulled(m, commitLsn(m))),
-  vdlReached: (m, lsn) => notesOfType(m, 'vdl').some(({ to }) => to === lsn),
+  vdlReached: (m, lsn) => hasNote(m, 'vdl', ({ to }) => to === lsn),
   commits: counts((m) => notesOfType(m, 'commit-returned').length),
   rowOnDisk: (m, { node, isSaved }) => hasUserRowOnDisk(m, node) === isSaved,
   dropped: ({ view }, { kind, node }) =>
@@ -182,7 +185,9 @@ const READ_CHECKS: Checks<ReadFacts, RunMoment> = {
         id === from && pendingReads.some(({ segment }) => hostOfSegment(m, segment) === to),
     ),
   served: (m, { node, appliedRedo, fromCache, records: applied = {} }) =>
-    notesOfType(m, 'page-base').some(
+    hasNote(
+      m,
+      'page-base',
       ({ segment, records, hit }) =>
         hostOfSegment(m, segment) === node &&
         isWithin(records.length, applied) &&
@@ -204,7 +209,7 @@ const segmentsOn = ({ group }: RunMoment, node: string) =>
 const storedPage = (m: RunMoment, segment: SegmentId, page: number) =>
   m.inspect((world) => segmentPageView(world, segment, page)).stored;
 const hasDiscarded = (m: RunMoment, id: string, lsn: number): boolean =>
-  notesOfType(m, 'collected').some(({ segment, floor }) => segment === id && floor >= lsn);
+  hasNote(m, 'collected', ({ segment, floor }) => segment === id && floor >= lsn);
 
 const DISK_CHECKS: Checks<DiskFacts, RunMoment> = {
   logReaches: (m, { node, lsn }) => segmentsOn(m, node).some(({ scl }) => scl === lsn),
@@ -241,7 +246,7 @@ const RECOVERY_CHECKS: Checks<RecoveryFacts, RunMoment> = {
   ),
   cutsLog: equals((m) => {
     const vdl = lastNoteOfType(m, 'recovery-points')?.vdl ?? Infinity;
-    return notesOfType(m, 'persisted').some(({ last }) => last > vdl);
+    return hasNote(m, 'persisted', ({ last }) => last > vdl);
   }),
   epoch: (m, epoch) => lastNoteOfType(m, 'epoch-raised')?.epoch === epoch,
   keepsCommits: equals(areAllCommitsPreserved),
@@ -288,7 +293,9 @@ const VOLUME_CHECKS: Checks<VolumeFacts, RunMoment> = {
   copied: (m, { from, to }) => from.every((source) => hasReceived(m, 'copied', source, to)),
   gossiped: (m, { from, to }) => hasReceived(m, 'gossip-filled', from, to),
   gossipSent: (m, { from, to }) =>
-    notesOfType(m, 'gossip-asked').some(
+    hasNote(
+      m,
+      'gossip-asked',
       ({ segment, peer }) => hostOfSegment(m, segment) === to && hostOfSegment(m, peer) === from,
     ),
   hasFilledGap: equals((m) => !!lastNoteOfType(m, 'gossip-filled')),

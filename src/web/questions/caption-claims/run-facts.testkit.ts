@@ -51,6 +51,14 @@ export const notesNewestFirst = ({ eventsNewestFirst }: RunMoment) =>
 export const notesOfType = <Type extends AuroraNote['type']>(moment: RunMoment, type: Type) => [
   ...eachNoteOfType(moment, type),
 ];
+export function hasNote<Type extends AuroraNote['type']>(
+  moment: RunMoment,
+  type: Type,
+  matches: (note: NoteOf<Type>) => boolean | undefined,
+): boolean {
+  for (const note of eachNoteOfType(moment, type)) if (matches(note)) return true;
+  return false;
+}
 export function lastNoteOfType<Type extends AuroraNote['type']>(moment: RunMoment, type: Type) {
   const [last] = eachNoteOfType(moment, type);
   return last;

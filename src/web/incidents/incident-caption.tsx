@@ -28,18 +28,21 @@ export function IncidentCaption({ attempts, isRetrying }: IncidentCaptionProps) 
   const controls = useIncidentControls();
   const heading = useRef<HTMLHeadingElement>(null);
   const root = useFocusFallback<HTMLDivElement>(heading);
-  const shown = useRef({ attempts, caption: questions.caption() });
+  const read = () => ({
+    attempts,
+    caption: questions.caption(),
+    // The caption comes from the attempt's recording, which can finish after the player has arrived.
+    isProvisional: player.state() === 'seeking' || !controls.attempts()?.current.recording.outcome,
+  });
+  const shown = useRef(read());
   const caption = useIncident(() => {
     // The captions that a seek passes would only flicker.
     if (controls.question && (player.state() !== 'seeking' || shown.current.attempts !== attempts))
-      shown.current = { attempts, caption: questions.caption() };
-    return shown.current.caption;
+      shown.current = read();
+    const { caption, isProvisional } = shown.current;
+    return caption && { ...caption, isProvisional };
   });
   const isPaused = useIncident(() => !player.isPlaying());
-  // The caption comes from the attempt's recording, which can finish after the player has arrived.
-  const isCatchingUp = useIncident(
-    () => player.state() === 'seeking' || !attempts.current.recording.outcome,
-  );
   const isAtStart = useIncident(() => player.destination().timeUs === 0);
   const detailLine = useRef<HTMLParagraphElement>(null);
   const result = caption?.isAnswered ? caption.detail : null;
@@ -47,7 +50,7 @@ export function IncidentCaption({ attempts, isRetrying }: IncidentCaptionProps) 
     if (result !== null && detailLine.current) scrollAboveBar(detailLine.current);
   }, [result]);
   if (!caption) return null;
-  const { headline, isAnswered } = caption;
+  const { headline, isAnswered, isProvisional } = caption;
   const detail = isRetrying && isAnswered ? 'Each fix replays the same failure.' : caption.detail;
   // During playback, captions change faster than they can be spoken.
   const politeness = isAnswered || isPaused ? 'polite' : 'off';
@@ -60,7 +63,7 @@ export function IncidentCaption({ attempts, isRetrying }: IncidentCaptionProps) 
         className={captionStyles['headline']}
         aria-live={politeness}
         aria-atomic="true"
-        aria-busy={(isPaused && isCatchingUp) || undefined}
+        aria-busy={(isPaused && isProvisional) || undefined}
       >
         <IncidentText text={headline} />
       </h2>

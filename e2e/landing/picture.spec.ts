@@ -87,7 +87,11 @@ test('a drawing error is reported once, and the run continues', async ({ page, p
   await name('Fail drawing');
   await button(page, 'Kill B1').click();
   await expect(note).toBeVisible();
-  await name('Redoscope');
+  // Any successful redraw removes the button, so the failure must last until the click.
+  await page.evaluate(() => {
+    const repair = () => Object.assign(document, { title: 'Redoscope' });
+    addEventListener('click', repair, { capture: true });
+  });
   await note.getByRole('button', { name: 'Try again' }).click();
   await expect(note).toHaveCount(0);
   await expect(page.locator('canvas[data-surface]')).toBeVisible();

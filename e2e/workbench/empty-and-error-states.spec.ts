@@ -33,9 +33,11 @@ test('a view that fails to draw shows an error card while playback continues', a
     .toBeGreaterThan(counters.commits);
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
   await expectAccessible(page);
+  // Any successful redraw removes the button, so the failure must last until the click.
   await page.evaluate(() => {
     const { fillText } = window as unknown as Pick<CanvasRenderingContext2D, 'fillText'>;
-    CanvasRenderingContext2D.prototype.fillText = fillText;
+    const repair = () => Object.assign(CanvasRenderingContext2D.prototype, { fillText });
+    addEventListener('click', repair, { capture: true });
   });
   await card.getByRole('button', { name: 'Try again' }).click();
   await expect(card).toBeHidden();

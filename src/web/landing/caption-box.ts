@@ -34,7 +34,7 @@ export class CaptionBox {
   readonly #detail = createElement('span', undefined);
   readonly #sql = createElement('code', styles['sql']);
   readonly #prompt = createElement('span', styles['prompt']);
-  readonly #buttons = [0, 1].map((k) => createButton('link', () => this.#links[k]?.[1]()));
+  readonly #buttons = [0, 1, 2, 3].map((k) => createButton('link', () => this.#links[k]?.[1]()));
   readonly linkRow = createElement('div', styles['links'], ...this.#buttons);
   #phrase: string | undefined;
   #links: readonly CaptionLink[] = [];

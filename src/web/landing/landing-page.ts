@@ -180,15 +180,17 @@ export class LandingPage {
     this.paint();
   }
 
-  #captionLinks({ link, steps }: LandingScreen): readonly CaptionLink[] {
+  #captionLinks({ links: offered, steps }: LandingScreen): readonly CaptionLink[] {
     const { openQuestions, openLesson } = this.#shell;
     const links: CaptionLink[] = [];
     if (steps?.action === 'crash') links.push(['Read without a crash', () => this.#readBack()]);
-    if (link === 'undo') links.push(['Undo', () => void this.#presenter.undo()]);
+    links.push(...offered.filter((link) => typeof link !== 'string'));
+    if (offered.includes('undo')) links.push(['Undo', () => void this.#presenter.undo()]);
     // The main button leads to the questions instead.
     else if (steps?.asksForWord && openLesson)
       links.push([steps.label, () => this.#bar.askForWord()]);
-    else if (link && openQuestions) links.push(['Continue with the questions', openQuestions]);
+    else if (offered.includes('questions') && openQuestions)
+      links.push(['Continue with the questions', openQuestions]);
     return steps && !steps.isTyped ? [...links, ...this.#storyLinks(steps.asksForWord)] : links;
   }
 

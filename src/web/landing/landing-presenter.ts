@@ -76,6 +76,8 @@ export interface PresenterOptions {
   readonly group: GroupId | null;
   /** True on the app's own first screen, which invites the reader to write a word. */
   readonly isHome?: boolean;
+  /** True beside the tools, where the picture shows LSNs and there is no field for a word. */
+  readonly hasTools?: boolean;
   readonly isTouch: boolean;
   /** True in a video, which shows playback although it seeks a paused player to each frame. */
   readonly showsPlayback?: boolean;
@@ -207,7 +209,7 @@ export class LandingPresenter {
         ? {
             ...screen,
             caption: { ...previous.caption, subject: screen.caption.subject },
-            link: previous.link,
+            links: previous.links,
             steps: previous.steps,
           }
         : this.#withNotice(screen);
@@ -227,14 +229,16 @@ export class LandingPresenter {
 
   #clusterScreen(): ScreenContent {
     const { player } = this.#handle;
-    const { isTouch, isHome = false } = this.#options;
+    const { isTouch, hasTools } = this.#options;
+    const isHome = !!this.#options.isHome && !hasTools;
     const state = this.#state();
     const interventions = interventionsUpTo(player.run(), player.position());
     const lostCommitCount = this.#tracker.lostCommitCount();
     const dropped = latestDropCaption(interventions, state.view);
     const caption =
       dropped ?? landingCaption({ ...state, interventions, lostCommitCount, isTouch, isHome });
-    const link = (dropped || hasFailure(state)) && player.canUndo() ? 'undo' : null;
+    const hasActed = interventions.some(({ act }) => act.op !== 'sql' && act.op !== 'reserve-row');
+    const offersUndo = (hasActed || hasFailure(state)) && player.canUndo();
     const isQuiet = QUIET_CAPTIONS.some((each) => each === caption.id) && !hasFailure(state);
     return {
       moment: state,
@@ -243,7 +247,7 @@ export class LandingPresenter {
         isHome && !this.opened.value && !this.#handle.recordSelection.current(),
       ),
       caption,
-      link,
+      links: offersUndo ? ['undo'] : [],
       steps: null,
       isQuiet,
     };
@@ -258,16 +262,16 @@ export class LandingPresenter {
         detail: describeEngineFault(fault),
         claim: {},
       };
-      return { ...screen, caption, link: null };
+      return { ...screen, caption, links: [] };
     }
-    if (this.#notice) return { ...screen, caption: this.#notice.caption, link: null };
+    if (this.#notice) return { ...screen, caption: this.#notice.caption, links: [] };
     const [record, details] = [this.#handle.recordSelection.current(), loadedDetails()];
     if (!record || !details) return screen;
     const { targetId, lsn } = record;
     const caption = details.describeRecordOrigin(targetId, lsn, screen.moment);
     const marker = { id: 'selected', tone: 'page', isDashed: true } as const;
     const options = { ...screen.options, markers: [{ ...marker, lsn, wordings: [`LSN ${lsn}`] }] };
-    return { ...screen, caption, link: null, options, isQuiet: false };
+    return { ...screen, caption, links: [], options, isQuiet: false };
   }
 
   #showNotice(caption: Caption): void {

@@ -4,6 +4,7 @@ import type { StepAction } from '../../app/stepping/stepper.ts';
 import type { StoryPlace } from '../../lessons/course/story.ts';
 import type { StepListItem } from '../../lessons/stepping/step-list.ts';
 import { isDownOrDestroyed } from '../../status/components/nodes.ts';
+import type { CaptionLink } from './caption-box.ts';
 import type { Caption } from './landing-caption.ts';
 
 /** The state of the header and the bar while the user steps. */
@@ -24,13 +25,16 @@ export interface StepControls {
   readonly exitLabel: string | null;
 }
 
+/** The page supplies the label and the action of a link that is only named. */
+export type ScreenLink = 'undo' | 'questions' | CaptionLink;
+
 /** Everything that the landing page shows, as plain data. */
 export interface LandingScreen {
   readonly moment: ClusterSource;
   readonly model: ClusterModel;
   readonly caption: Caption;
-  /** The link at the end of the caption. */
-  readonly link: 'undo' | 'questions' | null;
+  /** The links at the end of the caption, in order. */
+  readonly links: readonly ScreenLink[];
   /** Null unless the user is stepping. */
   readonly steps: StepControls | null;
 }

@@ -98,7 +98,7 @@ describe('stepping through a write', () => {
       'Result',
       'Page on disk',
     ]);
-    expect(screen.presenter.screen().link).toBe('undo');
+    expect(screen.presenter.screen().links).toEqual(['undo']);
     await checkedPress(screen);
     await screen.presenter.undo();
     expect(screen.seen()).toEqual(before);
@@ -340,7 +340,7 @@ describe('dropping a message', () => {
       id: 'drop.can-commit',
       claim: { dropped: { kind: 'redo', node: 'C2' } },
     });
-    expect(screen.presenter.screen().link).toBe('undo');
+    expect(screen.presenter.screen().links).toEqual(['undo']);
   });
 
   it('reaches a true outcome after drops, kills and steps in any order', async () => {

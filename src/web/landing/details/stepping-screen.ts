@@ -66,7 +66,7 @@ function isInvitedCrash({ act, at }: Intervention, step: AnyMoment): boolean {
   return comparePositions(at, answeredAt) >= 0 && (!readAt || comparePositions(at, readAt) < 0);
 }
 
-function linkFor(stepper: Stepper, step: AnyMoment, action: StepAction): LandingScreen['link'] {
+function linksFor(stepper: Stepper, step: AnyMoment, action: StepAction): LandingScreen['links'] {
   const write = writeOf(step);
   const isDisturbed = !!write && (hasLostWriter(write) || !!write.losses);
   const isAffected = step.act !== null || hasFailure(step) || isDisturbed;
@@ -76,8 +76,8 @@ function linkFor(stepper: Stepper, step: AnyMoment, action: StepAction): Landing
   const hasEnded = ['coalesce', 'resume'].includes(action.kind) && !step.act && !step.isStuck;
   // The story's own crash is no mistake, and Previous step returns from it.
   const isPlanned = act && !step.isTyped && !step.isStuck && isInvitedCrash(act, step);
-  if (isAffected && canUndo && !hasEnded && !isPlanned) return 'undo';
-  return ['write', 'resume'].includes(action.kind) && !step.isStuck ? 'questions' : null;
+  if (isAffected && canUndo && !hasEnded && !isPlanned) return ['undo'];
+  return ['write', 'resume'].includes(action.kind) && !step.isStuck ? ['questions'] : [];
 }
 
 const awaitsVerdict = (step: WriteMoment): boolean =>
@@ -163,5 +163,5 @@ export function steppingScreen(
   const content = contentOf(step);
   const own = isTyped ? typedCaption(step, content.caption) : content.caption;
   const caption = action.kind === 'crash' ? withCrashPrompt(own, action.target, isTouch) : own;
-  return { ...content, caption, link: linkFor(stepper, step, action), steps };
+  return { ...content, caption, links: linksFor(stepper, step, action), steps };
 }

@@ -211,14 +211,14 @@ it('leads onward after a crash, and does not offer to undo it during the next wr
   await screen.press(5);
   await screen.click('W');
   await pressUntil(screen, () => screen.seen().id === 'failover.reopened');
-  const { link, model } = screen.presenter.screen();
-  expect(link).toBeNull();
+  const { links, model } = screen.presenter.screen();
+  expect(links).toEqual([]);
   expect([model.services, model.count]).toEqual([[], null]);
   await finish(screen);
-  expect(screen.presenter.screen().link).toBe('questions');
+  expect(screen.presenter.screen().links).toEqual(['questions']);
   screen.stepper.stop();
   await screen.press(5);
-  expect(screen.presenter.screen().link).toBeNull();
+  expect(screen.presenter.screen().links).toEqual([]);
 });
 
 it('counts toward the write quorum while recovery waits for it', async () => {
@@ -353,7 +353,7 @@ async function makeMove(screen: FirstScreen, name: string): Promise<void> {
   if (name === 'back') await screen.presenter.back();
   else if (name === 'drop') await screen.drop('B1', 'C2');
   else if (name === 'undo')
-    await (screen.presenter.screen().link === 'undo' && screen.presenter.undo());
+    await (screen.presenter.screen().links.includes('undo') && screen.presenter.undo());
   else if (name !== 'next') await screen.click(name);
   else if (screen.seen().steps?.action !== 'resume') await checkedPress(screen);
 }

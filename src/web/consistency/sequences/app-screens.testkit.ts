@@ -171,13 +171,13 @@ export class AppScreens {
     return { picture: itemsOf(scene), description };
   }
 
-  #offerStepper({ link, steps }: LandingScreen): void {
+  #offerStepper({ links, steps }: LandingScreen): void {
     const { presenter, controls } = this;
     const label = steps?.action === 'remedy' ? SUGGESTED_ACTION : steps?.label;
     controls.set(label ?? 'Step through a write', () => presenter.forward());
     if (steps?.asksForWord) controls.set('Next', () => this.#app.questions.openAdjacent(1));
     if (steps?.canGoBack) controls.set('Previous step', () => presenter.back());
-    if (link === 'undo') controls.set('Undo', () => presenter.undo());
+    if (links.includes('undo')) controls.set('Undo', () => presenter.undo());
     if (steps?.action === 'crash') controls.set('Read without a crash', () => presenter.readBack());
     if (steps?.exitLabel)
       controls.set(steps.exitLabel, () => this.#app.playing.stepper.leave(true));

@@ -17,9 +17,11 @@ const GAP_WORDS = 'gaps?|holes?|need(?:s|ed)?|pending|outstanding|in flight|awai
 /** These are not understood, but the LSNs below them may well not be held. */
 const DOUBTFUL_WORDS =
   'failed|rejected|timed out|queued|without|except|excluded|omitted|skipped|loss(?:es)?|waiting|wanted|requested|behind|unavailable|deleted|removed|discarded|truncated|annulled|corrupt(?:ed)?|to (?:fetch|send|resend|repair)';
+/** What happens to a record. “Unreplicated” denies one of these, and “Ungraded” does not. */
+const DELIVERED = `${HELD}|replicated|gossiped|copied|(?:re)?sent|synced|synchroni[sz]ed|flushed|saved|logged|applied|confirmed|committed|fetched|repaired|recovered|filled|found|durable`;
 /** These match “Gaps after the crash”, “All records except” and “Not yet replicated”. */
 const DOUBTFUL_PHRASES = new RegExp(
-  `(?:^\\W*|\\b(?:has|have) )(?:${GAP_WORDS})\\b|\\b(?:except|excluding|all but|other than|not yet|in transit)\\b|^\\W*not \\w+ed\\b`,
+  `(?:^\\W*|\\b(?:has|have) )(?:${GAP_WORDS})\\b|\\b(?:except|excluding|all but|other than|in transit)\\b|(?:^\\W*(?:not |never |un|(?:yet |still )?to be )|\\bnot yet (?:been )?)(?:${DELIVERED})\\b`,
   'i',
 );
 /** These match the first key words of “Failed writes”, “Unreplicated records” and “No copy of”. */
@@ -27,8 +29,13 @@ const DOUBTFUL_START = new RegExp(
   `^(?:${DOUBTFUL_WORDS}|not|never|no(?:$| ack| repl)\\w*|(?:yet )?to be|un(?!titled|named|sorted|ordered|i)\\w+ed)\\b`,
   'i',
 );
+/** Without one of these, such a start is about something else, as in “Not for distribution”. */
+const NAMES_RECORDS =
+  /\b(?:records?|lsns?|writes?|entries|cop(?:y|ies)|ack\w*|repl(?:y|ies)|batch(?:es)?|messages?|packets?|deliver\w+|disk|(?:in|on|at) (?:\w+ )?(?:log|node|segment)s?)\b/i;
+const HINTS_AT_MISSING =
+  /\b(?:mis+ing|misisng|mssing|missng|missign|missin|backlog|nacks?)\b|^\W*to[ -]?do\W*$/i;
 const MISSING_IN_OTHER_LANGUAGES =
-  /\bfehl(end|t|en)|verloren|\bmanqu|\bperd[iu]|\bfalta|mancant|ontbre|отсутств|потер|пропущ|缺|欠[落損]|[丢丟]失|未[收受]|누락/iu;
+  /\bfehl(end|t|en)|verloren|\bmanqu|\bperd[iu]|\bfalta|mancant|ontbre|brakuj|отсутств|потер|пропущ|缺|欠[落損]|[丢丟]失|未[收受]|누락/iu;
 
 const toPattern = (words: string): RegExp => new RegExp(`(?:\\b|(?=n['’]t))(?:${words})\\b`, 'i');
 
@@ -85,9 +92,14 @@ function mayMeanMissing(text: string, isAbove: boolean): boolean {
     const isTitle = isAbove && !/([.!]|: *\d[\d\s,-]*)[\s,;"|]*$/.test(sentence);
     const isAboutOneNode = sentence.match(/\b[ABC][12]\b/g)?.length === 1;
     if (isAboutOneNode || (!isTitle && !NAMES_TABLE.test(sentence))) return false;
-    const patterns = [toPattern(MISSING_WORDS), DOUBTFUL_PHRASES, MISSING_IN_OTHER_LANGUAGES];
+    const patterns = [
+      toPattern(MISSING_WORDS),
+      HINTS_AT_MISSING,
+      DOUBTFUL_PHRASES,
+      MISSING_IN_OTHER_LANGUAGES,
+    ];
     if (patterns.some((pattern) => pattern.test(sentence))) return true;
-    return isTitle && DOUBTFUL_START.test(keyWordsOf(sentence));
+    return isTitle && NAMES_RECORDS.test(sentence) && DOUBTFUL_START.test(keyWordsOf(sentence));
   });
 }
 
@@ -107,13 +119,9 @@ const TOPIC_WORDS =
   'aurora|redoscope|database|system|cluster|volume|quorum|zone|az|log|state|status|snapshot|content|data|given|input|before|after|crash|recovery|gap|scl|pgcl|vcl|vdl|durable';
 const CONTEXT = toPattern(`(?:${DOCUMENT_WORDS}|${TOPIC_WORDS})s?|(?:${HELD})(?! up to| through)`);
 
-/** True for a sentence, and for a title that only gives context, as “Week 5” and “After the crash” do. */
-export function givesContext(title: string): boolean {
-  // In “Question 2: stale records”, the number says nothing about the records.
-  const text = /(?::| - )([^:]*\b(?:records|lsns|writes)\b.*)/i.exec(title)?.[1] ?? title;
-  const isSentence = /\S \S+ \S.*[.?!][\s,;"|]*$/.test(text);
-  return isSentence || isAside(title) || CONTEXT.test(text) || /^$|\d/.test(keyWordsOf(text));
-}
+/** True for a label that only gives context, as in “Exercise: 3” and “VDL: 301”. */
+export const givesContext = (label: string): boolean =>
+  isAside(label) || CONTEXT.test(label) || keyWordsOf(label) === '';
 
 export const quoteTitle = ({ text }: Line): string =>
   quote(text.replace(/^[\s,;|"]+|[\s,;|":]+$/g, '').replace(/\s+/g, ' '));

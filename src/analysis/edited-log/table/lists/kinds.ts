@@ -1,9 +1,8 @@
 /** Applies titles such as “Missing records” or “SCLs” to the lists below them. */
-import { isComment, type Line } from '../lines.ts';
+import type { Line } from '../lines.ts';
 import { TableError } from '../problem.ts';
 import {
   GROUP_NAME,
-  givesContext,
   kindNamed,
   type ListKind,
   mentionsScls,
@@ -35,21 +34,6 @@ const isAbove =
   ({ line, group }: List) =>
   ({ number, text }: Line): boolean =>
     number < line && (number === group?.line || !GROUP.test(text));
-
-/**
- * Lists of held and of missing records look alike, and no vocabulary covers every way to say “missing”.
- * The heading right above a list is therefore skipped only if it is known to give context.
- */
-function refuseUnknownHeading({ line, group }: List, titles: readonly Line[]): void {
-  const heading = titles.findLast(({ number }) => number < line && number !== group?.line);
-  if (!heading || GROUP.test(heading.text) || givesContext(heading.text)) return;
-  // Markdown's subheadings start like comments.
-  if (isComment(heading) && !/^\s*##/.test(heading.text)) return;
-  throw new TableError(
-    heading.number,
-    `The heading ${quoteTitle(heading)} is not known. Put the line “Held:”, “Missing:” or “SCLs:” below it.`,
-  );
-}
 
 /**
  * Returns the lists with their kinds, and the titles that gave them. `titles` are all the other lines.
@@ -99,8 +83,6 @@ export function applyTitles(
   // A note after one node's name, as in “A1 (lost)”, is about the node, and not about its list.
   const notes = new Set(open.map(({ label }) => kindNamed(/\((.*)\)/.exec(label)?.[1] ?? '')));
   const [noted] = notes.size === 1 ? notes : [];
-  const untitled = open.filter((list) => !noted && !kinds.has(owners.get(list)));
-  for (const list of untitled) refuseUnknownHeading(list, titles);
   return {
     lists: lists.map((list) => ({
       ...list,

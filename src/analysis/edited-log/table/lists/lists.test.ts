@@ -137,13 +137,27 @@ describe('missing records', () => {
     ])('still skips the title %j', (title) => {
       expect(read(`${title}\n${table}`)).toBe(read(table));
     });
+
+    it.each([
+      ...['Part (a)', 'From the whiteboard', '练习一', 'Ungraded quiz', '## Warm-up', 'Aufgabe'],
+      ...['Not graded', 'Not yet graded', 'Not for distribution', 'To be handed in'],
+      ...['Without notes', 'Behind the scenes', 'Unsolved', 'Unexpected crash'],
+    ])('skips and reports the unknown title %j', (title) => {
+      expect(read(`${title}\n${table}`)).toBe(read(table));
+      expect(summaryOf(`${title}\n${table}`)).toContain(`Skipped line 1 (“${title}”)`);
+    });
   });
 
-  it.each(['Mising', 'Backlog:', '## To do', 'Brakujące', 'Node Nacks', 'Acked up to'])(
-    'refuses lists under the unknown heading %j, until a line says what they are',
+  it('applies “Missing” on either side of an unknown title', () => {
+    expect(read(`Part (a)\n${ALL}Missing:\n${MISSING}`)).toBe(RECORDS);
+    expect(read(`${ALL}Missing:\nPart (a)\n${MISSING}`)).toBe(RECORDS);
+  });
+
+  it.each(['Mising', 'Backlog:', '## To do', 'Brakujące', 'Node Nacks', 'Unsent'])(
+    'refuses lists under the doubtful heading %j, until a line says what they are',
     (title) => {
-      expect(read(`${title}\n${ALL}${MISSING}`)).toMatch(/^Line 1: The heading “.*” is not known/);
-      expect(read(`Week 5\n${title}\nPG 1\n${ALL}${MISSING}`)).toMatch(/^Line 2: The heading/);
+      expect(read(`${title}\n${ALL}${MISSING}`)).toMatch(/^Line 1: “.*” may mean/);
+      expect(read(`Week 5\n${title}\nPG 1\n${ALL}${MISSING}`)).toMatch(/^Line 2: “.*” may mean/);
       expect(read(`${title}\n${ALL}Missing:\n${MISSING}`)).toBe(RECORDS);
       expect(read(`${title}\n${ALL}Held:\n${HELD}`)).toBe(RECORDS);
       expect(read(`${HELD}${title}`)).toBe(RECORDS);
@@ -313,7 +327,7 @@ it.each([
   ['SCLs: 306, 304, 305, 302, 306', 'Line 1: This line has 5 SCLs.'],
   [`SCL\n${SCLS}CLPs: 303, 306`, 'Line 8: “CLPs: 303, 306” may say where a mini-transaction ends.'],
   [`${HELD}Commits = 303`, 'Line 7: “Commits = 303” may say where'],
-  [`${ALL}Question 2: misisng records\n${MISSING}`, 'Line 2: The heading “Question 2: misisng'],
+  [`${ALL}Question 2: misisng records\n${MISSING}`, 'Line 2: “Question 2: misisng'],
   [`${ALL}B1 is missing 302\nB2 is missing 305\nC1 lacks 304`, 'this table has 3 nodes'],
   ['PG1: 105 105 103 103 103 101\nPG2: 106 104 104 104 102 102', 'like “PG 1 SCLs:”'],
   [`${HELD}B1 SCL 304`, 'Line 7: The SCL of B1 is 304, but it lacks 302.'],

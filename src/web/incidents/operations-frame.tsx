@@ -1,6 +1,7 @@
 /** The frame and the buttons that the list of incidents, an incident and the drill share. */
 import { type ComponentProps, useEffect } from 'react';
 import { buttonClass } from '../frame/button-class.ts';
+import { focusRegion } from '../frame/focus-region.ts';
 import { classNames } from '../kit/class-names.ts';
 import { ScreenFrame } from '../screen/screen-frame.tsx';
 import styles from './operations-frame.module.css';
@@ -12,7 +13,7 @@ export function useScrollKeys(): void {
     // The keys scroll this screen only if it has focus, and after a page load nothing does.
     const onKeyDown = ({ key, target }: KeyboardEvent): void => {
       if (target === document.body && SCROLL_KEY.test(key))
-        document.getElementById('stage')?.focus({ preventScroll: true });
+        focusRegion(document.getElementById('stage'), { preventScroll: true });
     };
     addEventListener('keydown', onKeyDown);
     return () => removeEventListener('keydown', onKeyDown);

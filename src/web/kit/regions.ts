@@ -1,4 +1,5 @@
 import type { EntityKind, EntityRef } from '../../app/store/app-store.ts';
+import { focusRegion } from '../frame/focus-region.ts';
 
 /**
  * The IDs of the page's regions, in the order that F6 visits them. Some are absent at certain
@@ -9,10 +10,11 @@ const REGIONS = ['header', 'stage', 'caption', 'panel', 'playback', 'tour'];
 /** Moves focus to the next or previous region that is present. */
 export function focusAdjacentRegion(direction: 1 | -1): void {
   const regions = REGIONS.flatMap((id) => document.getElementById(id) ?? []);
-  const currentIndex = regions.findIndex((region) => region.contains(document.activeElement));
+  // The caption lies within the stage.
+  const currentIndex = regions.findLastIndex((region) => region.contains(document.activeElement));
   const start = currentIndex < 0 && direction === -1 ? 0 : currentIndex;
   const next = regions[(start + direction + regions.length) % regions.length];
-  next?.focus();
+  focusRegion(next);
 }
 
 /** How long to wait for an element to mount or unmount before giving up on moving focus. */
@@ -45,7 +47,7 @@ export function keepFocusInRegion(): void {
   const observer = new MutationObserver(() => {
     if (previous.isConnected) return;
     observer.disconnect();
-    if (document.activeElement === document.body) region.focus({ preventScroll: true });
+    if (document.activeElement === document.body) focusRegion(region, { preventScroll: true });
   });
   observer.observe(region, { childList: true, subtree: true });
   setTimeout(() => observer.disconnect(), FOCUS_TIMEOUT_MS);

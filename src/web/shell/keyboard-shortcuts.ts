@@ -12,7 +12,8 @@ function focusContextOf(target: EventTarget | null): FocusContext {
   if (target.closest(TEXT_INPUT_SELECTOR)) return 'text';
   if (target.closest('[role=menu], [role=dialog], dialog')) return 'menu or dialog';
   if (target.closest('[data-keys=timeline]')) return 'timeline';
-  return target.closest('[data-keys=stage]') || target.id === 'stage' ? 'stage' : 'widget';
+  const isStage = target.matches('#stage, [data-frame=picture]');
+  return isStage || target.closest('[data-keys=stage]') ? 'stage' : 'widget';
 }
 
 /** Search may replace a dialog only if that discards no input. */

@@ -6,6 +6,7 @@ import {
   useState,
   useSyncExternalStore,
 } from 'react';
+import { focusRegion } from '../frame/focus-region.ts';
 import { ALL_TOOLS_BUTTON_ID } from '../frame/header.ts';
 import { mountSeekProgressBanner } from '../frame/seek-progress-banner.ts';
 import { usePage } from '../kit/hooks/page.ts';
@@ -56,7 +57,7 @@ function focusScreen(module: ScreenModule, before: ScreenModule, focused: Elemen
   else if (before === 'workbench' && module !== 'chapter') focusWhenMounted(ALL_TOOLS_BUTTON_ID);
   else if (!focused?.isConnected) {
     const initial = document.querySelector<HTMLElement>('[data-initial-focus]');
-    (initial ?? document.getElementById('playback'))?.focus();
+    focusRegion(initial ?? document.getElementById('playback'));
   }
 }
 

@@ -1,5 +1,6 @@
 import { lessonTakesForward, stepLesson } from '../../app/lessons/tour-steps.ts';
 import { setText } from '../../graphics/host/dom.ts';
+import { focusRegion } from '../frame/focus-region.ts';
 import { createHomeworkRow } from '../tours/homework-row.ts';
 import { createExitButton, createPresenterBar } from '../tours/presenter-bar.ts';
 import { createTourLink, TourBar } from '../tours/tour-bar.ts';
@@ -26,7 +27,7 @@ export function followTours(page: ShellServices): void {
 function exitPresentation({ store }: ShellServices): void {
   store.getState().setPresenting(false);
   // The button that had the focus is gone.
-  document.querySelector<HTMLElement>('#tour, #stage')?.focus();
+  focusRegion(document.querySelector<HTMLElement>('#tour, #stage'));
 }
 
 function followPresentation(page: ShellServices): void {

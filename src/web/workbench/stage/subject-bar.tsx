@@ -1,6 +1,7 @@
 import { X } from 'lucide-react';
 import { describeLaterValue, describeOwnStatement } from '../../../app/own-statement/marks.ts';
 import { lastTypedAct } from '../../../app/store/own-statement-choice.ts';
+import { focusRegion } from '../../frame/focus-region.ts';
 import { Button } from '../../kit/button.tsx';
 import { usePage, useRunSummary } from '../../kit/hooks/page.ts';
 import { useOwnStatement } from '../hooks/use-own-statement.ts';
@@ -27,7 +28,7 @@ export function SubjectBar({ offersGroups }: { readonly offersGroups: boolean })
   };
   const leave = (): void => {
     // The button is about to disappear, and would take the keyboard's focus with it.
-    document.getElementById('stage')?.focus();
+    focusRegion(document.getElementById('stage'));
     store.getState().leaveStatement(lastTypedAct(player.run().interventions));
   };
   return (

@@ -13,7 +13,6 @@ import { describeActWithTime } from '../scenario/acts/acts.ts';
 import { DEFAULT_RUN } from '../scenario/presets.ts';
 import type { Intervention } from '../sim/aurora/intervention.ts';
 import { Emitter } from '../sim/engine/emitter.ts';
-import { needsManualRecovery } from '../status/cluster/classify.ts';
 import { dismissStaleUndo } from './browser/dismiss-stale-undo.ts';
 import { focusStatusGroup } from './browser/group-focus.ts';
 import { openInspectorOnSelect } from './browser/inspect-selected.ts';
@@ -37,6 +36,7 @@ import { SummaryFeed } from './feeds/summary-feed.ts';
 import { LessonPlayer } from './lessons/lesson-player.ts';
 import { OwnStatementReader } from './own-statement/reader.ts';
 import { createPlayer, type PlayerHandle } from './player/create-player.ts';
+import { isWorthSkippingAhead } from './player/guided-pace.ts';
 import { PracticeController } from './practice/practice-controller.ts';
 import type { LoadScreen } from './questions/opening/question-loader.ts';
 import { QuestionController } from './questions/question-controller.ts';
@@ -125,7 +125,7 @@ const NOTHING_PENDING_MESSAGES: Readonly<Record<Grain, string>> = {
 function isGuided(store: AppStore, player: RunPlayer): boolean {
   const { settings, isSimpleView, screen } = store.getState();
   if (screen.kind === 'practice') return false;
-  const isShortened = isSimpleView && !needsManualRecovery(player.view());
+  const isShortened = isSimpleView && isWorthSkippingAhead(player.view());
   return settings.pace === 'guided' || isShortened;
 }
 

@@ -24,6 +24,7 @@ export const workloadSchema = v.strictObject({
   readPermille: clampedInteger(0, 1_000),
   skewPermille: clampedInteger(0, 1_000),
   statementsPerTransaction: clampedInteger(1, 20),
+  hotRowId: v.exactOptional(clampedInteger(0, 1_000_000)),
 }) satisfies v.GenericSchema<unknown, WorkloadConfig>;
 
 const tableSchema = v.strictObject({

@@ -1,20 +1,23 @@
-import type { Position } from '../sim/engine/time.ts';
+import { type Position, seconds } from '../sim/engine/time.ts';
 import type { Run, Scenario } from './run.ts';
 import { SIX_COPIES_PRESET } from './six-copies.ts';
 
 const { config } = SIX_COPIES_PRESET;
 
 /** The first screen's preset. It is here so that the page can render before the others have loaded. */
-export const WRITES_AND_READS_PRESET: Scenario = {
+export const HOME_PRESET: Scenario = {
   ...SIX_COPIES_PRESET,
-  id: 'writes-and-reads',
-  title: 'Writes and reads',
-  says: 'Every write goes to six storage nodes. When the read replica needs a page that it has not cached, one of them reconstructs the page from its redo log.',
+  id: 'one-row',
+  title: 'One row',
+  says: 'A client writes and reads one row, 20 times per second. A spare replaces a storage node that has been silent for 30 seconds. That wait is our choice, not a figure from AWS.',
   config: {
     ...config,
-    // Over half of the leaf pages start outside the buffer caches.
+    hostsPerZone: 4,
+    // Over half of the leaf pages start outside the buffer caches, including the row's.
     cachePages: 16,
-    workload: { ...config.workload, readPermille: 350, skewPermille: 600 },
+    // A killed node stays in its group for long enough to watch writes go on, or stop, without it.
+    detection: { ...config.detection, segmentUs: seconds(30) },
+    workload: { ...config.workload, perSecond: 20, readPermille: 250, hotRowId: 1900 },
   },
 };
 
@@ -25,11 +28,11 @@ export const WRITES_AND_READS_PRESET: Scenario = {
 const SEED = 576_739_151;
 
 /** Four writes have filled the logs, and the fifth is about to start. */
-export const HOME_START_POSITION: Position = { timeUs: 10_700, n: 0 };
+export const HOME_START_POSITION: Position = { timeUs: 208_900, n: 0 };
 
 /** Returns the run that the first screen shows to a visitor without a link. */
 export const createHomeRun = (): Run => ({
-  scenario: WRITES_AND_READS_PRESET,
+  scenario: HOME_PRESET,
   seed: SEED,
   interventions: [],
 });

@@ -3,7 +3,7 @@ import type { ClusterConfig } from '../sim/aurora/settings/config.ts';
 import { millis, seconds } from '../sim/engine/time.ts';
 import { BASE_CONFIG, IDLE_CONFIG, LIGHT_WORKLOAD } from './demonstrations/base-config.ts';
 import { DEMONSTRATIONS } from './demonstrations/demonstrations.ts';
-import { WRITES_AND_READS_PRESET } from './home-run.ts';
+import { HOME_PRESET } from './home-run.ts';
 import type { Run, Scenario } from './run.ts';
 import { SIX_COPIES_PRESET } from './six-copies.ts';
 
@@ -112,7 +112,19 @@ export const PRESETS: readonly [Scenario, ...Scenario[]] = [
     lengthUs: seconds(60),
   }),
   SIX_COPIES_PRESET,
-  WRITES_AND_READS_PRESET,
+  {
+    ...SIX_COPIES_PRESET,
+    id: 'writes-and-reads',
+    title: 'Writes and reads',
+    says: 'Every write goes to six storage nodes. When the read replica needs a page that it has not cached, one of them reconstructs the page from its redo log.',
+    config: {
+      ...SIX_COPIES_PRESET.config,
+      // Over half of the leaf pages start outside the buffer caches.
+      cachePages: 16,
+      workload: { ...SIX_COPIES_PRESET.config.workload, readPermille: 350, skewPermille: 600 },
+    },
+  },
+  HOME_PRESET,
   ...DEMONSTRATIONS.map((demonstration) => demonstration.scenario),
 ];
 

@@ -1,4 +1,4 @@
-import { WRITES_AND_READS_PRESET } from '../../scenario/home-run.ts';
+import { HOME_PRESET } from '../../scenario/home-run.ts';
 import { findPresetRun } from '../../scenario/preset-run.ts';
 import { DEFAULT_RUN, PRESETS } from '../../scenario/presets.ts';
 import type { Scenario } from '../../scenario/run.ts';
@@ -15,7 +15,8 @@ import { type RunScreen, WORKBENCH_SCREEN } from '../store/navigation/screen.ts'
 const DEFAULT_SCENARIO_IDS: readonly string[] = [
   DEFAULT_RUN.scenario.id,
   SIX_COPIES_PRESET.id,
-  WRITES_AND_READS_PRESET.id,
+  'writes-and-reads',
+  HOME_PRESET.id,
 ];
 
 /**

@@ -1,4 +1,6 @@
+import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { Micros } from '../../sim/engine/time.ts';
+import { classifyWriter, needsManualRecovery } from '../../status/cluster/classify.ts';
 
 /** `steady` plays at a constant rate. `guided` skips idle time between key events. */
 export type PaceMode = 'steady' | 'guided';
@@ -42,3 +44,15 @@ export const idleSkipThresholds = (
   leadInUs: (LEAD_IN_MS * rateUs) / 1_000,
   minSkipUs: (MIN_SKIP_MS * rateUs) / 1_000,
 });
+
+/**
+ * False once a write waits for storage that only the user can bring back, because that wait is what
+ * there is to see. Until then, a cluster without a write quorum still skips to its next write.
+ */
+export function isWorthSkippingAhead(view: ClusterView): boolean {
+  if (!needsManualRecovery(view)) return true;
+  const { volume, groups } = view;
+  const canStartWrite =
+    classifyWriter(view).state === 'writing' && groups.every(({ servesPages }) => servesPages);
+  return canStartWrite && volume.allocated <= volume.vdl;
+}

@@ -11,6 +11,8 @@ export interface WorkloadOptions {
   /** 0 spreads accesses evenly over the keys, and 1000 sends every access to a few hot keys. */
   readonly skewPermille: number;
   readonly statementsPerTransaction: number;
+  /** The ID of a single order that replaces the hot keys. Each write gives it a new item. */
+  readonly hotRowId?: number;
 }
 
 /** The settings of the steady load that the application's connections generate. */
@@ -68,10 +70,16 @@ export function generateWriteBurst(
   options: WorkloadOptions,
   count: number,
   random: number,
+  firstTurn = 0,
 ): readonly (readonly Statement[])[] {
   const writes = { ...options, readPermille: 0 };
   return Array.from({ length: count }, (_, i) =>
-    generateTransaction(writes, deriveRandom(random, RANDOM_STREAM.burst + i)),
+    generateTransaction(
+      writes,
+      deriveRandom(random, RANDOM_STREAM.burst + i),
+      undefined,
+      firstTurn + i,
+    ),
   );
 }
 
@@ -82,18 +90,24 @@ export function generateWriteBurst(
  * small fixed set of keys between them, so it never fails or grows the volume. It accesses rows in
  * ascending key order to avoid deadlocks between its own transactions. Reads are SELECTs without
  * BEGIN, so a replica can also run them. A statement that would use the row `reservedId` uses the
- * next one instead.
+ * next one instead. `turn` is the number of transactions before this one.
  */
 export function generateTransaction(
   options: WorkloadOptions,
   random: number,
   reservedId?: number,
+  turn = 0,
 ): readonly Statement[] {
   const isReadOnly =
     randomIntBelow(deriveRandom(random, RANDOM_STREAM.reads), 1000) < options.readPermille;
   const count = Math.min(MAX_STATEMENTS, Math.max(1, options.statementsPerTransaction));
   const access = (i: number): RowAccess => {
     const draw = deriveRandom(random, RANDOM_STREAM.statement + (i << 8));
+    const { hotRowId } = options;
+    if (hotRowId !== undefined && isHotAccess(options, draw)) {
+      const id = hotRowId === reservedId ? hotRowId + DEFAULT_KEYS.step : hotRowId;
+      return isReadOnly ? selectRows(id, whereId(id)) : writeHotRow(id, turn + i);
+    }
     const picked = pickKeyIndex(options, draw);
     const key = rowIdAt(picked) === reservedId ? (picked + 1) % DEFAULT_KEYS.count : picked;
     return isReadOnly ? generateRead(key, draw) : generateWrite(key, draw);
@@ -110,14 +124,16 @@ interface RowAccess {
   readonly statement: Statement;
 }
 
+const isHotAccess = ({ skewPermille }: WorkloadOptions, draw: number): boolean =>
+  randomIntBelow(deriveRandom(draw, RANDOM_STREAM.hot), 1000) < skewPermille;
+
 /**
  * Returns the index (0 to 119) of an initial key: a hot key with probability `skewPermille` / 1000,
  * and otherwise any key.
  */
-function pickKeyIndex({ skewPermille }: WorkloadOptions, draw: number): number {
-  const isHot = randomIntBelow(deriveRandom(draw, RANDOM_STREAM.hot), 1000) < skewPermille;
+function pickKeyIndex(options: WorkloadOptions, draw: number): number {
   const keyDraw = deriveRandom(draw, RANDOM_STREAM.key);
-  if (!isHot) return randomIntBelow(keyDraw, DEFAULT_KEYS.count);
+  if (!isHotAccess(options, draw)) return randomIntBelow(keyDraw, DEFAULT_KEYS.count);
   return randomIntBelow(keyDraw, HOT_KEY_COUNT) * Math.floor(DEFAULT_KEYS.count / HOT_KEY_COUNT);
 }
 
@@ -131,6 +147,23 @@ const churnRowIdNear = (key: number): number =>
   rowIdAt((Math.floor(key / CHURN_KEY_STRIDE) % CHURN_KEY_COUNT) * CHURN_KEY_STRIDE) +
   DEFAULT_KEYS.step / 2;
 
+const whereId = (id: number): readonly WhereCondition[] => [{ column: 'id', is: '=', value: id }];
+
+const selectRows = (id: number, where: readonly WhereCondition[]): RowAccess => ({
+  id,
+  statement: { kind: 'select', table: TABLE, columns: 'all', where, limit: null },
+});
+
+const updateRow = (id: number, value: string): RowAccess => ({
+  id,
+  statement: { kind: 'update', table: TABLE, set: [{ column: 'item', value }], where: whereId(id) },
+});
+
+function upsertRow(id: number, value: string): RowAccess {
+  const [rows, onDuplicate] = [[[id, value]], [{ column: 'item', value }]];
+  return { id, statement: { kind: 'insert', table: TABLE, columns: null, rows, onDuplicate } };
+}
+
 /** Generates a point read or, one time in ten, a short range scan. */
 function generateRead(key: number, draw: number): RowAccess {
   const id = rowIdAt(key);
@@ -142,27 +175,22 @@ function generateRead(key: number, draw: number): RowAccess {
         { column: 'id', is: '>=', value: id },
         { column: 'id', is: '<=', value: last },
       ]
-    : [{ column: 'id', is: '=', value: id }];
-  return { id, statement: { kind: 'select', table: TABLE, columns: 'all', where, limit: null } };
+    : whereId(id);
+  return selectRows(id, where);
 }
 
 function generateWrite(key: number, draw: number): RowAccess {
   const value = orderItemName(deriveRandom(draw, RANDOM_STREAM.item));
-  const set = [{ column: 'item', value }];
   const choice = randomIntBelow(deriveRandom(draw, RANDOM_STREAM.operation), OPERATION_CHOICES);
-  const id = choice < 2 ? churnRowIdNear(key) : rowIdAt(key);
-  const where: readonly WhereCondition[] = [{ column: 'id', is: '=', value: id }];
-  switch (choice) {
-    case 0: {
-      const rows = [[id, value]];
-      return {
-        id,
-        statement: { kind: 'insert', table: TABLE, columns: null, rows, onDuplicate: set },
-      };
-    }
-    case 1:
-      return { id, statement: { kind: 'delete', table: TABLE, where } };
-    default:
-      return { id, statement: { kind: 'update', table: TABLE, set, where } };
-  }
+  if (choice >= 2) return updateRow(rowIdAt(key), value);
+  const id = churnRowIdNear(key);
+  if (choice === 0) return upsertRow(id, value);
+  return { id, statement: { kind: 'delete', table: TABLE, where: whereId(id) } };
 }
+
+/**
+ * Takes the items in turn, because writing the row's current value would log nothing. Every tenth
+ * turn is an upsert, so that writes go on after the user has deleted the row.
+ */
+const writeHotRow = (id: number, turn: number): RowAccess =>
+  (turn % OPERATION_CHOICES === 0 ? upsertRow : updateRow)(id, orderItemName(turn + 1));

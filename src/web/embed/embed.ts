@@ -11,11 +11,11 @@
 
 import { browserFrameScheduler } from '../../app/browser/browser.ts';
 import { createPlayer, type PlayerHandle } from '../../app/player/create-player.ts';
+import { isWorthSkippingAhead } from '../../app/player/guided-pace.ts';
 import { browserUrl } from '../../app/url/browser-url.ts';
 import { formatRoute, type RunRoute } from '../../app/url/route.ts';
 import { describeActWithTime } from '../../scenario/acts/acts.ts';
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
-import { needsManualRecovery } from '../../status/cluster/classify.ts';
 import { mountSeekProgressBanner } from '../frame/seek-progress-banner.ts';
 import { installTermPopover } from '../frame/terms/term-popover.ts';
 import { loadDetails } from '../landing/details/load-details.ts';
@@ -46,7 +46,7 @@ function startPlayback(
   const { run, at, step } = link;
   const playerHandle: PlayerHandle = createPlayer(pauseWhenOffscreen(browserFrameScheduler), run, {
     reducedMotion,
-    skipsIdleTime: () => !needsManualRecovery(playerHandle.player.view()),
+    skipsIdleTime: () => isWorthSkippingAhead(playerHandle.player.view()),
     describeAct: describeActWithTime,
   });
   const { player } = playerHandle;

@@ -4,9 +4,9 @@ import {
   DEFAULT_PLAYER_HOOKS,
   type PlayerHandle,
 } from '../../app/player/create-player.ts';
+import { isWorthSkippingAhead } from '../../app/player/guided-pace.ts';
 import { createHomeRun, HOME_START_POSITION } from '../../scenario/home-run.ts';
 import { LANDING_SIM_US_PER_SECOND } from '../../scenario/landing-run.ts';
-import { needsManualRecovery } from '../../status/cluster/classify.ts';
 import type { HeaderActions } from '../frame/header.ts';
 import { LandingPage } from './landing-page.ts';
 import { createPageShell } from './page-shell.ts';
@@ -30,7 +30,7 @@ export function createLandingPlayer(
   const playerHandle: PlayerHandle = createPlayer(browserFrameScheduler, run, {
     describeAct,
     reducedMotion,
-    skipsIdleTime: () => !needsManualRecovery(playerHandle.player.view()),
+    skipsIdleTime: () => isWorthSkippingAhead(playerHandle.player.view()),
   });
   const { player } = playerHandle;
   player.setRate(LANDING_SIM_US_PER_SECOND);

@@ -119,7 +119,7 @@ function startTransaction(load: LoadGenerator, random: number): Effect {
     const raw: RawWriteMessage = { type: 'RAW', pages: [RAW_RECORDS_PAGE] };
     return send(load.writer, raw);
   }
-  const statements = generateTransaction(load.workload, random, load.reservedId);
+  const statements = generateTransaction(load.workload, random, load.reservedId, load.count);
   const isReadOnly = statements.every(({ kind }) => kind === 'select');
   return submitTo(
     load,
@@ -154,7 +154,8 @@ export function burst(
   load: LoadGenerator,
   { message, random }: Delivery<WriteBurstMessage>,
 ): RuleResult<LoadGenerator> {
-  const effects = generateWriteBurst(load.workload, message.count, random).map((statements, i) =>
+  const transactions = generateWriteBurst(load.workload, message.count, random, load.count);
+  const effects = transactions.map((statements, i) =>
     submitTo(load, load.count + i, CLUSTER_ENDPOINT, statements),
   );
   return [addToCount(load, message.count), effects];

@@ -92,7 +92,7 @@ export type ClusterPart =
   | 'wires'
   /** The highlight on the followed protection group's segments. */
   | 'followed group'
-  /** Running nodes without a segment, in zones where no node has failed. */
+  /** With `showsSpares`, the spare nodes in zones where no node has failed. */
   | 'idle spares'
   | 'pages'
   /** What a recovery adds by itself, for a screen that does not explain it. */
@@ -146,6 +146,8 @@ export interface ClusterOptions {
    * states their number.
    */
   readonly countsLatest?: boolean;
+  /** Draws the storage nodes that have never had a segment, as a lesson does. */
+  readonly showsSpares?: boolean;
   /** Counts the running nodes instead of acks. */
   readonly countsNodes?: boolean;
   /** Lines under the machines' names, by ID. A failed machine shows its status instead. */

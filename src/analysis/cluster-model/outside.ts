@@ -7,6 +7,7 @@ import { deriveClient } from './client.ts';
 import { type Context, createContext } from './context.ts';
 import { deriveCount } from './count.ts';
 import { visibleFlights } from './flights.ts';
+import { shownHosts } from './healing/spares.ts';
 import { deriveInstance } from './instances.ts';
 import { deriveColumns, deriveLog, durableLsn } from './log.ts';
 import type { ClusterModel, ZoneModel } from './model.ts';
@@ -28,14 +29,6 @@ function zoneFailure({ view }: Context, zone: ZoneView): ZoneModel['failure'] {
   const status = zoneStatus(view, zone);
   if (status.name === 'down' && hasRunningInstance(view, zone.az)) return null;
   return status.name === 'healthy' || status.name === 'partly down' ? null : status;
-}
-
-function shownHosts({ hides, options }: Context, hosts: readonly HostView[]): readonly HostView[] {
-  if (!hides('idle spares') || !hosts.every(isNodeReachable)) return hosts;
-  return hosts.filter(
-    ({ id, segments }) =>
-      segments.length > 0 || isAbout(options.subject, id) || id === options.opened?.id,
-  );
 }
 
 function deriveZone(

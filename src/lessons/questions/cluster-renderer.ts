@@ -66,7 +66,7 @@ export function createQuestionRenderer(
       const opened = moment.opened === undefined ? (chosen.opened ?? null) : moment.opened;
       const model = deriveClusterModel(
         { ...moment, group, write, page, select },
-        { lsnsPerColumn, ...chosen, opened, subject: subject ?? chosen.subject },
+        { lsnsPerColumn, showsSpares: true, ...chosen, opened, subject: subject ?? chosen.subject },
       );
       shown = { moment, subject, lsnsPerColumn, model, labels: describeLabels(model, chosen) };
     }

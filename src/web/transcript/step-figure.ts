@@ -55,7 +55,7 @@ function buildClusterFigure(
   const choice = playedStepPicture(step, source, start.at.timeUs);
   const model = deriveClusterModel(
     { ...source, ...choice },
-    { ...choice, subject: step.outcome.subject },
+    { showsSpares: true, ...choice, subject: step.outcome.subject },
   );
   const viewport = clusterViewportIn({ ...size, isReadOnly: true });
   // The rate matters only while a picture plays.

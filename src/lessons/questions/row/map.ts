@@ -45,6 +45,7 @@ function mapData(moment: QuestionMoment): GroupMapData {
       { ...moment, group },
       {
         show: ['all segments'],
+        showsSpares: true,
         hide: isQueryPending(view) ? ADVANCED_MARKS : [...ADVANCED_MARKS, 'acks'],
       },
     ),

@@ -44,25 +44,34 @@ export class HitTargetButtons<S extends HitTarget> {
     this.#reasonTooltip.role = 'status';
     root.append(this.#reasonTooltip);
     root.addEventListener('contextmenu', (event) => {
-      const entity = this.targetOf(event.target)?.entity;
+      const entity = this.entityOf(event.target);
       if (!entity) return;
       event.preventDefault();
       handlers.openMenu(entity);
     });
     root.addEventListener('keydown', (event) => this.#moveFocus(event));
     root.addEventListener('focusout', () => this.#showDisabledReason());
-    const onFirstInteraction = (): void => {
-      this.#hasInteracted = true;
-      this.#render();
-    };
+    const onFirstInteraction = (): void => this.#addDeferredButtons();
     container.addEventListener('pointermove', onFirstInteraction, { once: true });
     // Listen for focus on `root`, not on the container. A pointer press on the diagram focuses the
     // container, and a button created at that moment would intercept the click.
     root.addEventListener('focusin', onFirstInteraction, { once: true });
   }
 
+  #addDeferredButtons(): void {
+    this.#hasInteracted = true;
+    this.#render();
+  }
+
   targetOf(target: EventTarget | null): S | undefined {
     return this.#targets.find(({ id }) => this.#buttons.get(id) === target);
+  }
+
+  /** Returns the entity that a button stands for, or whose menu or magnifier it is. */
+  entityOf(button: EventTarget | null): EntityRef | null {
+    const target = this.targetOf(button);
+    const owner = this.#targets.find(({ id }) => target?.id === `open:${id}`) ?? target;
+    return owner?.menuOf ?? owner?.entity ?? null;
   }
 
   buttonOf = ({ id }: S): HTMLButtonElement | undefined => this.#buttons.get(id);
@@ -83,9 +92,14 @@ export class HitTargetButtons<S extends HitTarget> {
   activate(hitTarget: S & ClusterTarget, click: MouseEvent): void {
     // Opening and dropping change the targets, so the rest of a double click could hit one that kills.
     if (isRepeatedClick(click) && this.#hasClickMovedTargets) return;
-    this.#hasClickMovedTargets = hitTarget.opens !== undefined || toneOf(hitTarget) === 'drop';
+    this.#hasClickMovedTargets =
+      hitTarget.opens !== undefined || ['drop', 'add'].includes(toneOf(hitTarget));
     this.#showDisabledReason(hitTarget);
-    if (!this.#rejectedId) this.#handlers.activate(hitTarget);
+    if (hitTarget.menuOf) {
+      // A menu is placed at its button, which a first tap on the canvas has not created yet.
+      this.#addDeferredButtons();
+      this.#handlers.openMenu(hitTarget.menuOf);
+    } else if (!this.#rejectedId) this.#handlers.activate(hitTarget);
   }
 
   /**
@@ -160,7 +174,7 @@ export class HitTargetButtons<S extends HitTarget> {
     if (next instanceof HTMLElement) next.focus({ preventScroll: true });
   }
 
-  #createButton({ id, entity, isPointerOnly }: S): HTMLButtonElement {
+  #createButton({ id, entity, menuOf, isPointerOnly }: S): HTMLButtonElement {
     const onClick = (click: MouseEvent): void => {
       const hitTarget = this.targetOf(node);
       if (hitTarget) this.activate(hitTarget, click);
@@ -168,6 +182,10 @@ export class HitTargetButtons<S extends HitTarget> {
     const node = createButton(styles['target'], onClick, createElement('span', undefined));
     if (isPointerOnly) Object.assign(node, { tabIndex: -1, ariaHidden: 'true' });
     if (entity) Object.assign(node.dataset, { target: entity.id, kind: entity.kind });
+    if (menuOf) {
+      Object.assign(node, { ariaHasPopup: 'menu', ariaExpanded: 'false' });
+      Object.assign(node.dataset, { menuOf: menuOf.id, menuKind: menuOf.kind });
+    }
     this.#buttons.set(id, node);
     return node;
   }
@@ -175,6 +193,8 @@ export class HitTargetButtons<S extends HitTarget> {
 
 function toneOf(target: ClusterTarget): string {
   if (target.id.startsWith('drop:')) return 'drop';
+  if (target.id.startsWith('add:')) return 'add';
+  if (target.menuOf) return 'menu';
   if (target.action) return target.action.on ? 'restore' : 'kill';
   if (target.checkbox) return 'check';
   return isMagnifier(target) ? 'open' : 'info';

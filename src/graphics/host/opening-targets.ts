@@ -25,6 +25,14 @@ const distanceTo = (box: Rect, { x, y }: Point): number =>
 const nearest = (targets: readonly ClusterTarget[], at: Point): ClusterTarget | undefined =>
   targets.toSorted((a, b) => distanceTo(a, at) - distanceTo(b, at))[0];
 
+/** In a small machine, the menu has displaced the magnifier. A zoom still opens that machine. */
+function standInFor(target: ClusterTarget, targets: readonly ClusterTarget[]): ClusterTarget | [] {
+  const { menuOf } = target;
+  if (!menuOf || menuOf.kind === 'zone') return [];
+  const hasMagnifier = targets.some(({ id }) => id === MAGNIFIER_PREFIX + menuOf.id);
+  return hasMagnifier ? [] : { ...target, opens: { id: menuOf.id } };
+}
+
 /**
  * Returns the target that opens the machine or page at a point, or the one with the focus. Failing
  * that, it is a page of the opened machine, the nearest machine, or a running storage node. It
@@ -35,12 +43,12 @@ export function findZoomInTarget(
   at: Point | null,
   focused?: ClusterTarget,
 ): ClusterTarget | undefined {
+  const magnifiers = targets.flatMap((each) =>
+    isMagnifier(each) ? each : standInFor(each, targets),
+  );
   const magnifierOf = (target: ClusterTarget | undefined) =>
-    targets.find(
-      (each) =>
-        each.opens &&
-        isMagnifier(each) &&
-        (each === target || each.id === MAGNIFIER_PREFIX + target?.id),
+    magnifiers.find(
+      (each) => each.opens && (each === target || each.opens.id === (target?.menuOf ?? target)?.id),
     );
   const closed = targets.filter(magnifierOf);
   const pages = targets.filter(

@@ -263,7 +263,7 @@ export class PictureHost<S extends HitTarget> {
     // Building the snapshot updates the scene builder's cache, so the cache no longer matches the
     // canvas and the next paint must be a full repaint.
     this.#isStale = true;
-    return this.#draw && describedScene(this.#draw({ ...this.viewport, theme }));
+    return this.#draw && describedScene(this.#draw({ ...this.viewport, theme, isExport: true }));
   }
 
   /** Returns the items of the most recent picture, in paint order. */

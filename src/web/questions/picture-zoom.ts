@@ -36,7 +36,8 @@ export function connectZoom(
     !(ownKeys || questions.question?.chapter || questions.question?.hasFixedZoom);
   const zoomIn = (at: Point | null): void => {
     const [targets, focused] = [host.hitTargets(), host.focusedTarget()];
-    if (targets.some(isMagnifier)) follow(findZoomInTarget(targets, at, focused));
+    if (targets.some((each) => isMagnifier(each) || each.menuOf))
+      follow(findZoomInTarget(targets, at, focused));
     else if (canChangeLevel()) {
       const hitTargets = targets.filter(({ entity }) => entity?.kind === 'group');
       void questions.zoom.showGroup(

@@ -44,6 +44,10 @@ export interface ClusterDisplay extends FrameDisplay {
    */
   readonly messageLabels?: 'names' | 'contents' | 'few';
   readonly moreContrast?: boolean;
+  /** True in the sandbox, where each machine and zone has a menu. */
+  readonly hasMenus?: boolean;
+  /** With `hasMenus`, a zone without instances offers to add a replica. */
+  readonly offersReplica?: boolean;
 }
 
 /** A button over the picture. One with an `action` kills or restarts its entity. */

@@ -1,12 +1,14 @@
 /** Draws what storage nodes and instances share: the card, name, note and controls. */
 import type { MachineModel, Note, Wordings } from '../../../analysis/cluster-model/model.ts';
-import { center } from '../drawing/geometry.ts';
+import { center, rect } from '../drawing/geometry.ts';
 import { drawIcon } from '../drawing/icons.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { MachinePlace } from './layout/types.ts';
 import { baselineAt, DASH, fitText, font, textColor } from './marks.ts';
+import { drawMenuIcon } from './menus/marks.ts';
 
 const LENS = 'M11 18a7 7 0 1 0 0-14a7 7 0 0 0 0 14M16 16l5 5M8 11h6';
+const OPEN_ICON = ['open', `${LENS}M11 8v6`] as const;
 
 export const cardRadius = ({ box }: MachinePlace): number => Math.min(11, box.h / 4);
 
@@ -58,9 +60,26 @@ function drawNote(
   );
 }
 
-function drawMagnifier(pen: Pen, { magnifier: at, isOpen }: MachinePlace, sizePx: number): void {
+function drawMagnifier(
+  pen: Pen,
+  { magnifier: at, isOpen, page }: MachinePlace,
+  sizePx: number,
+): void {
+  if (page) return;
   if (at && isOpen) drawIcon(pen, ['close', LENS], at.x, at.y, 18, pen.colors.text);
-  else if (at) drawIcon(pen, ['open', `${LENS}M11 8v6`], at.x, at.y, sizePx, pen.colors.faint);
+  else if (at) drawIcon(pen, OPEN_ICON, at.x, at.y, sizePx, pen.colors.faint);
+}
+
+/** Draws the magnifier on the corner of a machine's page, which must have been drawn before. */
+export function drawPageMagnifier(
+  pen: Pen,
+  { action }: MachineModel,
+  { magnifier: at, page }: MachinePlace,
+): void {
+  if (!at || !page || !action) return;
+  const r = page.h < 44 ? 6 : 8;
+  pen.rect('lens', 'icon', rect(at.x - r, at.y - r, 2 * r, 2 * r), r, { fill: pen.colors.card });
+  drawIcon(pen, OPEN_ICON, at.x, at.y, 2 * r + 1, pen.colors.faint);
 }
 
 export function drawLabels(
@@ -85,5 +104,7 @@ export function drawLabels(
   if (power && note?.icon && !isNoteDrawn)
     drawIcon(pen, note.icon, power.x, power.y, sizePx, textColor(colors, note.tone));
   else if (power && isLive) drawIcon(pen, 'power', power.x, power.y, sizePx, iconColor);
-  if (isLive) drawMagnifier(pen, place, sizePx);
+  if (!isLive) return;
+  drawMagnifier(pen, place, sizePx);
+  if (place.menu) drawMenuIcon(pen, place.menu, sizePx, iconColor);
 }

@@ -21,6 +21,7 @@ import { magnifyRect } from './layout/magnify.ts';
 import { cropToGroup } from './layout/omit.ts';
 import type { ClusterLayout, ClusterShape } from './layout/types.ts';
 import { isSliding } from './log.ts';
+import { withMenus } from './menus/layout.ts';
 import { type DrawnMessage, drawnMessages, dropTargets } from './messages/drop-targets.ts';
 import { drawFlights, type PlacedFlight, placeFlights } from './messages/flights.ts';
 import { Streams } from './messages/streams.ts';
@@ -39,7 +40,8 @@ import { drawBand, groupNameBox } from './zones.ts';
 const DESIGN_SIZES = { usual: { w: 1_040, h: 600 }, hall: { w: 780, h: 400 } };
 const MAX_SCALE = 2.5;
 
-const styleKey = ({ theme, moreContrast }: ClusterDisplay): string => `${theme} ${moreContrast}`;
+const styleKey = ({ theme, moreContrast, hasMenus, offersReplica }: ClusterDisplay): string =>
+  `${theme} ${moreContrast} ${hasMenus} ${offersReplica}`;
 
 function scaleFor({ area, isHall }: ClusterViewport): number {
   const { w, h } = DESIGN_SIZES[isHall ? 'hall' : 'usual'];
@@ -156,7 +158,8 @@ class LayoutPainter {
     this.#scale = scaleFor(viewport);
     this.#cache = new PartCache(measure, this.#scale, display);
     this.#subject = new SubjectPainter(measure, viewport, this.#scale, display);
-    const layout = layoutCluster(this.#shape, magnifyRect(viewport.area, 1 / this.#scale));
+    const bare = layoutCluster(this.#shape, magnifyRect(viewport.area, 1 / this.#scale));
+    const layout = display.hasMenus ? withMenus(bare, this.#shape, !!display.offersReplica) : bare;
     this.#prepared = prepare(model, layout, this.#scale, !viewport.isReadOnly, inside);
   }
 

@@ -9,15 +9,20 @@ import type {
 import type { ClickAction } from '../../../scenario/acts/click-action.ts';
 import type { Rect } from '../drawing/display-list.ts';
 import { bottom, center, contains, insetRect, rect, right } from '../drawing/geometry.ts';
+import type { EntityRef } from '../drawing/picture.ts';
 import { clientBox } from './client.ts';
 import type { ClusterTarget } from './display.ts';
 import type { ClusterLayout, MachinePlace, ZonePlace } from './layout/types.ts';
+import { zonePowerPoint } from './layout/zone-label.ts';
+import {
+  clearOf,
+  killBoxBeside,
+  lookInsideBox,
+  MIN_TARGET_PX,
+  menuBox,
+  TOUCH_PX,
+} from './menus/boxes.ts';
 import { segmentChips } from './segments/chips.ts';
-import { zonePowerPoint } from './zones.ts';
-
-const TOUCH_PX = 44;
-/** The smallest target that WCAG 2.2 allows. */
-const MIN_TARGET_PX = 24;
 
 function actionVerb({ on, act }: ClickAction): string {
   if (!on) return 'Kill';
@@ -78,14 +83,58 @@ export const zoneTarget = (
     ...zoneBox(place),
   };
 
+const menuTarget = (menuOf: EntityRef, name: string, box: Rect): ClusterTarget => ({
+  id: `menu:${menuOf.id}`,
+  name: `Actions for ${name}`,
+  entity: null,
+  menuOf,
+  ...box,
+});
+
+function zoneTargets(zone: ZoneModel, place: ZonePlace): readonly ClusterTarget[] {
+  const [kill, { menu, replicaSlot }] = [zoneTarget(zone, place), place];
+  const { az } = zone;
+  if (!kill || !menu) return kill ? [kill] : [];
+  const name = `Availability Zone ${az}`;
+  const x = menu.x - MIN_TARGET_PX / 2;
+  const box = rect(x, kill.y, x < right(kill) ? MIN_TARGET_PX : TOUCH_PX, kill.h);
+  const targets = [
+    { ...kill, w: Math.min(kill.w, x - kill.x) },
+    { ...menuTarget({ kind: 'zone', id: az }, name, box), isDeferred: true },
+  ];
+  const click = zone.action?.act;
+  // Only a zone that can be killed is running.
+  if (!replicaSlot || zone.failure || click?.op !== 'crash-zone') return targets;
+  const action = { act: { op: 'add-instance', az: click.az }, reason: null, on: true } as const;
+  return [
+    ...targets,
+    { id: `add:${az}`, name: `Add a replica in ${name}`, entity: null, action, ...replicaSlot },
+  ];
+}
+
+function machineBoxes(place: MachinePlace, hasPage: boolean) {
+  if (!place.menu) return { kill: killBox(place), lens: magnifierBox(place), menu: null };
+  const menu = menuBox(place, place.menu);
+  if (place.isOpen)
+    return {
+      kill: { ...killBox(place), w: menu.x - place.box.x },
+      lens: magnifierBox(place),
+      menu,
+    };
+  const lens = lookInsideBox(place, hasPage);
+  return { kill: clearOf(killBoxBeside(place, menu), lens, !!place.page), lens, menu };
+}
+
+/** Without `hasPage`, a click in the place of the machine's page kills or restarts it. */
 export function machineTargets(
   machine: MachineModel,
   place: MachinePlace | undefined,
+  hasPage = true,
 ): readonly ClusterTarget[] {
   const { id, action } = machine;
   if (!place || !action) return [];
   const name = spokenName(machine);
-  const bounds = killBox(place);
+  const { kill: bounds, lens, menu } = machineBoxes(place, hasPage);
   const kill = {
     id,
     name: `${actionVerb(action)} ${name}`,
@@ -95,12 +144,14 @@ export function machineTargets(
     // A finger needs more height than the header has.
     ...(place.isOpen && { outlinedShare: place.name.h / bounds.h }),
   };
-  const box = magnifierBox(place);
-  if (!box) return [kill];
   const label = place.isOpen
     ? { name: `Close ${name}`, opens: null }
     : { name: `Look inside ${name}`, opens: { id } };
-  return [kill, { id: `open:${id}`, entity: null, ...label, ...box }];
+  return [
+    kill,
+    lens ? { id: `open:${id}`, entity: null, ...label, ...lens } : [],
+    menu ? menuTarget(kill.entity, name, menu) : [],
+  ].flat();
 }
 
 /** Returns the button over a closed machine's page. It leaves the middle of the others uncovered. */
@@ -111,7 +162,7 @@ function pageTarget(
   page: number | undefined,
 ): ClusterTarget | [] {
   const { id, action } = machine;
-  if (!place || !box || !action) return [];
+  if (!place || place.menu || !box || !action) return [];
   const middle = center(killBox(place));
   const h = Math.max(box.h, Math.min(MIN_TARGET_PX, place.box.h));
   const bounds = { ...box, y: Math.min(box.y, bottom(place.box) - h), h };
@@ -129,10 +180,13 @@ export function clusterTargets(
   { zones, row, disk, subject }: ClusterModel,
   layout: ClusterLayout,
 ): readonly ClusterTarget[] {
-  return zones.flatMap(({ az, action, instances, nodes, folded }, k): ClusterTarget[] => {
+  // Where the caption invites a click on the instance, its page must not take that click.
+  const hasPage = ({ id, health }: InstanceModel): boolean =>
+    health !== 'down' && !subject?.parts.includes(`power:${id}`);
+  return zones.flatMap((zone, k): ClusterTarget[] => {
+    const { az, instances, nodes, folded } = zone;
     const place = layout.zones[k];
     if (!place) return [];
-    const zone = zoneTarget({ az, action }, place);
     const more = folded &&
       place.folded && {
         id: `more:${az}`,
@@ -142,14 +196,14 @@ export function clusterTargets(
         ...place.folded,
       };
     return [
-      zone ?? [],
-      instances.flatMap((each) => machineTargets(each, layout.instances.get(each.id))),
+      zoneTargets(zone, place),
+      instances.flatMap((each) =>
+        machineTargets(each, layout.instances.get(each.id), hasPage(each)),
+      ),
       nodes.flatMap((each) => machineTargets(each, layout.nodes.get(each.id))),
       instances.flatMap((each) => {
         const card = layout.instances.get(each.id);
-        // Where the caption invites a click on the instance, its page must not take that click.
-        const isInvited = subject?.parts.includes(`power:${each.id}`);
-        const box = each.memory && each.health !== 'down' && !isInvited ? card?.value?.page : null;
+        const box = each.memory && hasPage(each) ? card?.value?.page : null;
         return pageTarget(each, card, box, each.memory?.cached ? row?.page : undefined);
       }),
       nodes.flatMap((each) => {

@@ -12,8 +12,8 @@ import { pointOnRoute } from '../drawing/route.ts';
 import { streamLanePx } from './layout/instances.ts';
 import { routeBetween } from './layout/routes.ts';
 import type { ClusterLayout } from './layout/types.ts';
+import { lastIconX } from './layout/zone-label.ts';
 import { DASH, drawArrowhead, drawTag, fitText, font, TAG_HEIGHT_PX, tagWidth } from './marks.ts';
-import { zonePowerPoint } from './zones.ts';
 
 export interface Wire {
   readonly from: string;
@@ -99,7 +99,7 @@ function drawWireLabel(pen: Pen, { from, to }: Wire, layout: ClusterLayout): voi
     const zone = layout.zones.find(
       ({ label }) => Math.abs(bottom(label) - card.y) < 3 && card.x <= label.x,
     );
-    const freePx = zone ? laneX - 20 - zonePowerPoint(zone).x : 0;
+    const freePx = zone ? laneX - 20 - lastIconX(zone) : 0;
     const label = fitText(pen, ['redo stream', 'stream'], face, freePx);
     if (label) pen.text('label', label, laneX - 10, card.y - 6, style);
   } else

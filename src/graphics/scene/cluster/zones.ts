@@ -1,12 +1,14 @@
 /** Draws what frames the machines: the zones' bands and labels. */
 import type { ClusterModel, ZoneModel } from '../../../analysis/cluster-model/model.ts';
 import { formatCount } from '../../../text/format.ts';
-import type { Point, Rect } from '../drawing/display-list.ts';
+import type { Rect } from '../drawing/display-list.ts';
 import { bottom, center, contains, rect, right } from '../drawing/geometry.ts';
 import { drawIcon } from '../drawing/icons.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { ClusterLayout, ZonePlace } from './layout/types.ts';
+import { LONG_LABEL_PX, lastIconX, zonePowerPoint } from './layout/zone-label.ts';
 import { baselineAt, DASH, fitText, font } from './marks.ts';
+import { drawMenuIcon, drawReplicaSlot } from './menus/marks.ts';
 
 export function drawBand(pen: Pen, { band }: ZonePlace, isDown: boolean): void {
   const { colors } = pen;
@@ -15,17 +17,18 @@ export function drawBand(pen: Pen, { band }: ZonePlace, isDown: boolean): void {
   if (isDown) pen.rect('down', 'band', band, radius, { fill: colors.fail }, 0.09);
 }
 
-/** A wider label spells out "Availability Zone", and still ends before the writer's hexagon. */
-const LONG_LABEL_PX = 250;
 const GROUP_NAME_PX = 144;
 
 const labelFace = ({ w }: Rect) => font(w >= LONG_LABEL_PX ? 14 : 13);
 
-/** The power icon has a fixed place, so that its button does not move when the zone fails. */
-export const zonePowerPoint = ({ label }: ZonePlace): Point => ({
-  x: label.x + (label.w >= LONG_LABEL_PX ? 146 : label.w < 56 ? 25 : 48),
-  y: center(label).y,
-});
+function drawZoneControls(pen: Pen, place: ZonePlace, hasFailed: boolean): void {
+  const { menu, replicaSlot } = place;
+  const { x, y } = zonePowerPoint(place);
+  const color = hasFailed ? pen.colors.failText : pen.colors.faint;
+  if (menu?.x !== x) drawIcon(pen, 'power', x, y, 14, color);
+  if (menu) drawMenuIcon(pen, menu, 15, color);
+  if (replicaSlot && !hasFailed) drawReplicaSlot(pen, replicaSlot);
+}
 
 export function drawZoneLabel(
   pen: Pen,
@@ -44,12 +47,17 @@ export function drawZoneLabel(
     label.w >= LONG_LABEL_PX ? 'Availability Zone' : label.w < 56 && hasIcon ? '' : 'AZ';
   const prefixW = prefix ? pen.text('word', prefix, x, y, { face, fill }) + 4 : 0;
   pen.text('name', az, x + prefixW, y, { face: font(face.size, 700), fill });
-  if (hasIcon)
-    drawIcon(pen, 'power', power.x, power.y, 14, failure ? colors.failText : colors.faint);
+  if (hasIcon) drawZoneControls(pen, place, failure !== null);
   if (!failure) return;
   const spacePx = label.w >= LONG_LABEL_PX ? 80 : right(label) - power.x - 12;
   const style = { face: font(12, 600), fill };
-  pen.text('state', fitText(pen, [failure.label], style.face, spacePx), power.x + 12, y, style);
+  pen.text(
+    'state',
+    fitText(pen, [failure.label], style.face, spacePx),
+    lastIconX(place) + 12,
+    y,
+    style,
+  );
 }
 
 /** Returns the space for the counted protection group's name, in the line of the writer's zone label. */
@@ -63,7 +71,7 @@ export function groupNameBox(
   const zone = zones.find(({ band }) => contains(band, center(box)));
   if (!zone || box.y < bottom(zone.label) - 1) return null;
   // The tip of a large hexagon reaches into this line. The name then extends over the wires' column.
-  const minX = count && count.y < box.y ? center(count).x + 30 : zonePowerPoint(zone).x + 14;
+  const minX = count && count.y < box.y ? center(count).x + 30 : lastIconX(zone) + 14;
   const x = Math.max(minX, right(zone.label) - GROUP_NAME_PX);
   return rect(x, center(zone.label).y - 8, Math.min(GROUP_NAME_PX, nodeX - 36 - x), 16);
 }

@@ -44,6 +44,8 @@ export interface HitTarget extends Rect {
    * picture.
    */
   readonly isDeferred?: boolean;
+  /** The entity whose menu a click opens. */
+  readonly menuOf?: EntityRef;
   /** A shortcut for the pointer. The keyboard and screen readers get there through other targets. */
   readonly isPointerOnly?: boolean;
 }
@@ -57,6 +59,8 @@ export interface PictureSize {
 export interface Viewport extends PictureSize {
   readonly theme: Theme;
   readonly measure: MeasureText;
+  /** True if the picture is drawn for a file. */
+  readonly isExport?: boolean;
 }
 
 /** What the mark in `box` stands for. */

@@ -57,6 +57,10 @@ export interface ZonePlace {
   readonly band: Rect;
   /** The zone's name and power icon. */
   readonly label: Rect;
+  /** The center of the menu's icon. In a narrow label, it takes the power icon's place. */
+  readonly menu?: Point;
+  /** Where a zone without instances offers to add a replica. */
+  readonly replicaSlot?: Rect;
   /** The one row that stands for all the storage nodes in `ZoneModel.folded`. */
   readonly folded: Rect | null;
   /** The chip that counts the instances that do not fit. */
@@ -75,6 +79,10 @@ export interface MachinePlace {
   /** The centers of the power icon and the magnifier. Each is null if it does not fit. */
   readonly power: Point | null;
   readonly magnifier: Point | null;
+  /** The center of the menu's icon. Only the sandbox has menus. */
+  readonly menu?: Point | null;
+  /** The page on whose corner the magnifier lies. */
+  readonly page?: Rect;
 }
 
 export interface NodePlace extends MachinePlace {

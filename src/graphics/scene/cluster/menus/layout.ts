@@ -1,0 +1,100 @@
+/**
+ * Adds the sandbox's controls to a finished layout, so that no machine moves for them. A machine's
+ * menu takes the place of its magnifier, which moves onto the corner of its page.
+ */
+import type { Rect } from '../../drawing/display-list.ts';
+import { bottom, clamp, rect, right } from '../../drawing/geometry.ts';
+import type {
+  ClusterLayout,
+  ClusterShape,
+  InstancePlace,
+  MachinePlace,
+  NodePlace,
+  ZonePlace,
+} from '../layout/types.ts';
+import { zonePowerPoint } from '../layout/zone-label.ts';
+
+const ICON_PITCH_PX = 26;
+/** The width of a name such as “Writer”. */
+const MIN_NAME_PX = 46;
+const REPLICA_SLOT_PX = { min: 24, max: 156 };
+
+function onPage<Place extends MachinePlace>(place: Place, page: Rect): Place {
+  // On a low page, the magnifier moves aside for the value.
+  const magnifier = { x: right(page) + (page.h < 30 ? 0 : -4), y: page.y + 6 };
+  return { ...place, menu: place.magnifier, magnifier, page };
+}
+
+/** An opened machine keeps its close button, and has the menu beside its power icon. */
+function inHeader<Place extends MachinePlace>(place: Place): Place {
+  const { power, note } = place;
+  if (!power || !note) return place;
+  return {
+    ...place,
+    menu: { x: power.x + ICON_PITCH_PX, y: power.y },
+    note: { ...note, x: note.x + 20, w: note.w - 20 },
+  };
+}
+
+function withNodeMenu(place: NodePlace, { disk }: ClusterShape): NodePlace {
+  const { power, note, magnifier: menu } = place;
+  if (place.isOpen) return inHeader(place);
+  if (!menu) return place;
+  if (disk === 'pages' && place.disk) return onPage(place, place.valuePage ?? place.disk);
+  if (!power || !note) return { ...place, menu, magnifier: null };
+  const shiftPx = note.x > power.x ? ICON_PITCH_PX - 4 : 0;
+  return {
+    ...place,
+    menu,
+    magnifier: { x: power.x + ICON_PITCH_PX - 2, y: power.y },
+    note: { ...note, x: note.x + shiftPx, w: note.w - shiftPx },
+  };
+}
+
+function withInstanceMenu(place: InstancePlace): InstancePlace {
+  const { power, name, magnifier: menu } = place;
+  if (place.isOpen) return inHeader(place);
+  // The whole card kills, so its only icon is better spent on the menu.
+  if (!power || !menu) return { ...place, menu: power, power: null };
+  if (place.value) return onPage(place, place.value.page);
+  if (name.w - ICON_PITCH_PX < MIN_NAME_PX) return { ...place, menu, magnifier: null };
+  return {
+    ...place,
+    menu,
+    magnifier: { ...power, x: power.x - 2 },
+    power: { ...power, x: power.x - ICON_PITCH_PX },
+    name: { ...name, w: name.w - ICON_PITCH_PX },
+  };
+}
+
+function withZoneMenu(place: ZonePlace, isVacant: boolean): ZonePlace {
+  const { label, band } = place;
+  const power = zonePowerPoint(place);
+  const hasSpace = power.x + ICON_PITCH_PX + 12 <= right(label);
+  const h = clamp(bottom(band) - bottom(label) - 8, 0, REPLICA_SLOT_PX.max);
+  return {
+    ...place,
+    menu: hasSpace ? { ...power, x: power.x + ICON_PITCH_PX } : power,
+    ...(isVacant &&
+      h >= REPLICA_SLOT_PX.min && { replicaSlot: rect(label.x, bottom(label), label.w, h) }),
+  };
+}
+
+export function withMenus(
+  layout: ClusterLayout,
+  shape: ClusterShape,
+  offersReplica: boolean,
+): ClusterLayout {
+  const isVacant = (k: number): boolean => {
+    const zone = shape.zones[k];
+    // On a phone, an opened node takes the instances' column.
+    const isCovered = layout.isNarrow && zone?.nodes.includes(shape.openedId ?? '');
+    return offersReplica && layout.instances.size > 0 && zone?.instances.length === 0 && !isCovered;
+  };
+  return {
+    ...layout,
+    zones: layout.zones.map((place, k) => withZoneMenu(place, isVacant(k))),
+    nodes: new Map([...layout.nodes].map(([id, place]) => [id, withNodeMenu(place, shape)])),
+    instances: new Map([...layout.instances].map(([id, place]) => [id, withInstanceMenu(place)])),
+  };
+}

@@ -1,14 +1,14 @@
 /** Captures the link preview image: `npx vite build && npx tsx scripts/screenshots/preview.ts` */
 import { open } from '../../src/node/package/redoscope.ts';
-import { createHomeRun } from '../../src/scenario/home-run.ts';
+import { createHomeRun, HOME_START_POSITION } from '../../src/scenario/home-run.ts';
 import { captureBuiltPage } from './built-page.ts';
 
 /** Returns a link to a moment at which storage node C1 has crashed and a write has reached its quorum. */
 function previewLink(): string {
   const redoscope = open(createHomeRun());
-  redoscope.seek(10_700);
+  redoscope.seek(HOME_START_POSITION.timeUs);
   redoscope.intervene({ op: 'crash', target: 'C1' });
-  redoscope.seek(12_480);
+  redoscope.seek(HOME_START_POSITION.timeUs + 1_780);
   return redoscope.url();
 }
 

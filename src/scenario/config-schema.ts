@@ -102,6 +102,7 @@ export const configSchema = v.strictObject({
   tailUs: clampedInteger(0, 1_000_000),
   ...FIELDS_SINCE_ENGINE_2,
   ...FIELDS_SINCE_ENGINE_5,
+  replicaEvictsAfterUs: v.exactOptional(clampedInteger(0, 600_000_000)),
   workload: workloadSchema,
   volume: volumeSchema,
   deployment: v.exactOptional(deploymentSchema),

@@ -1,4 +1,4 @@
-import { type Position, seconds } from '../sim/engine/time.ts';
+import { millis, type Position, seconds } from '../sim/engine/time.ts';
 import type { Run, Scenario } from './run.ts';
 import { SIX_COPIES_PRESET } from './six-copies.ts';
 
@@ -9,12 +9,14 @@ export const HOME_PRESET: Scenario = {
   ...SIX_COPIES_PRESET,
   id: 'one-row',
   title: 'One row',
-  says: 'A client writes and reads one row, 20 times per second. A spare replaces a storage node that has been silent for 30 seconds. That wait is our choice, not a figure from AWS.',
+  says: 'A client writes and reads one row, 20 times per second. Two settings are our choices, not figures from AWS: a storage node must be silent for at least 30 seconds before a spare replaces it, and the replica evicts a page after 150 ms, as if other queries needed its cache.',
   config: {
     ...config,
     hostsPerZone: 4,
     // Over half of the leaf pages start outside the buffer caches, including the row's.
     cachePages: 16,
+    // Otherwise, storage would reconstruct the row's page only once.
+    replicaEvictsAfterUs: millis(150),
     // A killed node stays in its group for long enough to watch writes go on, or stop, without it.
     detection: { ...config.detection, segmentUs: seconds(30) },
     workload: { ...config.workload, perSecond: 20, readPermille: 250, hotRowId: 1900 },
@@ -22,8 +24,8 @@ export const HOME_PRESET: Scenario = {
 };
 
 /**
- * With this seed, the first write's acks arrive well apart, and the replica reads a recently changed
- * page after the first write and again after the fourth. `home-run.test.ts` checks this.
+ * With this seed, the first write's acks arrive well apart, and the replica reads the row's page from
+ * storage right after it. `home-run.test.ts` checks this.
  */
 const SEED = 576_739_151;
 

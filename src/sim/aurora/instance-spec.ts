@@ -46,6 +46,7 @@ function instanceSettings({
     maxGroups,
     initialGroups: config.groups,
     ...(config.deployment && { deployment: config.deployment }),
+    ...(config.replicaEvictsAfterUs && { replicaEvictsAfterUs: config.replicaEvictsAfterUs }),
     initialLsn,
     defaultDatabase,
     instances: [INITIAL_WRITER_ID, ...replicas],

@@ -101,13 +101,13 @@ export function generateTransaction(
   const isReadOnly =
     randomIntBelow(deriveRandom(random, RANDOM_STREAM.reads), 1000) < options.readPermille;
   const count = Math.min(MAX_STATEMENTS, Math.max(1, options.statementsPerTransaction));
+  const { hotRowId } = options;
+  const isReserved = hotRowId !== undefined && hotRowId === reservedId;
+  const hotId = isReserved ? hotRowId + DEFAULT_KEYS.step : hotRowId;
   const access = (i: number): RowAccess => {
     const draw = deriveRandom(random, RANDOM_STREAM.statement + (i << 8));
-    const { hotRowId } = options;
-    if (hotRowId !== undefined && isHotAccess(options, draw)) {
-      const id = hotRowId === reservedId ? hotRowId + DEFAULT_KEYS.step : hotRowId;
-      return isReadOnly ? selectRows(id, whereId(id)) : writeHotRow(id, turn + i);
-    }
+    if (hotId !== undefined && isHotAccess(options, draw))
+      return isReadOnly ? selectRows(hotId, whereId(hotId)) : writeHotRow(hotId, turn + i);
     const picked = pickKeyIndex(options, draw);
     const key = rowIdAt(picked) === reservedId ? (picked + 1) % DEFAULT_KEYS.count : picked;
     return isReadOnly ? generateRead(key, draw) : generateWrite(key, draw);

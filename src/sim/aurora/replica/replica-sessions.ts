@@ -33,6 +33,7 @@ import { hasMutation } from '../settings/mutations.ts';
 import { type Epochs, INITIAL_EPOCHS } from '../volume/epochs.ts';
 import { isFullSegment } from '../volume/membership.ts';
 import type { SegmentId } from '../volume/topology.ts';
+import { scheduleEviction } from './cache-pressure.ts';
 import {
   cloneReplica,
   cloneReplicaSession,
@@ -295,6 +296,7 @@ export function onReplicaPageResponse(
   const effects = pageReadDoneEffects(replica.id, read, page, atUs);
   const updated = updateLatencyEstimate(replica, message.segment, read, atUs);
   updated.reads = replica.reads.filter(({ request }) => request !== read.request);
+  scheduleEviction(updated, page, atUs);
   let next = admitPage(updated, page, effects);
   for (const id of read.sessions) {
     const session = next.sessions.find((each) => each.id === id);

@@ -31,6 +31,7 @@ import { engineHasRule } from '../settings/engine-version.ts';
 import { hasMutation, type MutationName } from '../settings/mutations.ts';
 import type { GroupId, LogRecord } from '../volume/record.ts';
 import { CONTROL_PLANE_ID } from '../volume/topology.ts';
+import { evictDuePages } from './cache-pressure.ts';
 import { wakeReadyReads } from './forwarding-session.ts';
 import {
   cloneReplica,
@@ -66,6 +67,7 @@ export function onRedoStream(
     next.outOfOrder = [...replica.outOfOrder, message];
     return [next, effects];
   }
+  evictDuePages(next, atUs, effects);
   acceptStreamMessage(next, message, atUs, effects);
   acceptBufferedParts(next, atUs, effects);
   if (next.outOfOrder.length === 0 && replica.outOfOrder.length > 0) effects.push(disarm('gap'));

@@ -104,6 +104,8 @@ export interface Replica {
   readonly epoch: number;
   readonly ranges: readonly TruncationRange[];
   readonly cache: PageCache;
+  /** The pages that `replicaEvictsAfterUs` will evict, the earliest first. */
+  readonly evictions: readonly { readonly page: PageNo; readonly dueUs: Micros }[];
   readonly history: CommitHistory;
   /** The VDL up to which the replica has applied redo. No cached page has a higher LSN. */
   readonly vdl: Lsn;
@@ -175,6 +177,7 @@ export function newReplica(input: ReplicaInput): Replica {
     epoch: 1,
     ranges: EMPTY,
     cache: input.warmPages.slice(0, cachePages).reduce(putPage, emptyCache(cachePages)),
+    evictions: EMPTY,
     history: EMPTY_COMMIT_HISTORY,
     vdl: lsn,
     writerVdl: lsn,
@@ -230,6 +233,7 @@ export function cloneReplica(replica: Replica): Mutable<Replica> {
     epoch: replica.epoch,
     ranges: replica.ranges,
     cache: replica.cache,
+    evictions: replica.evictions,
     history: replica.history,
     vdl: replica.vdl,
     writerVdl: replica.writerVdl,

@@ -71,6 +71,11 @@ export interface ClusterConfig {
   /** The number of row changes that fit in one undo page. */
   readonly undoEntries: number;
   readonly cachePages: number;
+  /**
+   * If above 0, a replica evicts a leaf page this long after fetching it. This stands in for other
+   * queries that compete for its cache.
+   */
+  readonly replicaEvictsAfterUs?: Micros;
   /** The number of reconstructed pages that each segment caches. */
   readonly builtPages: number;
   /**

@@ -17,6 +17,7 @@ export interface InstanceSettings
     | 'vcpus'
     | 'undoEntries'
     | 'cachePages'
+    | 'replicaEvictsAfterUs'
     | 'pagesPerGroup'
     | 'hostsPerZone'
     | 'detection'

@@ -67,7 +67,7 @@ export function putPage(cache: PageCache, page: Page): PageCache {
   };
 }
 
-function evictPage(cache: PageCache, no: PageNo): PageCache {
+export function evictPage(cache: PageCache, no: PageNo): PageCache {
   if (get(cache.pages, no) === undefined) return cache;
   const pages = remove(cache.pages, no);
   const { capacity, size, uses, asPrinted } = cache;

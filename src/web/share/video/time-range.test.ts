@@ -27,6 +27,17 @@ it('suggests the write in progress, from before its statement to after its commi
   expect(player.position().timeUs).toBe(millis(4.2));
 });
 
+it('leaves out the idle time before the next write of a light load', async () => {
+  const { player, offscreen } = playersAt('one-row', 10);
+  const { fromUs, toUs } = await suggestVideoTimeRange(player, offscreen);
+  const [before = 0, after] = [fromUs, toUs].map((timeUs) => {
+    player.seek(endOfInstant(timeUs));
+    return player.view().counters.commits;
+  });
+  expect(after).toBe(before + 1);
+  expect(toUs - fromUs).toBeLessThan(millis(6));
+});
+
 it('starts the range before a recent intervention', async () => {
   const { player, offscreen } = playersAt('first-write', 4.2);
   player.seek(endOfInstant(millis(1)));

@@ -1,8 +1,14 @@
-import { WRITE_STAGES, type WriteLifecycle } from '../../../analysis/history/write-lifecycle.ts';
+import { positionOf } from '../../../analysis/history/step.ts';
+import {
+  startWrite,
+  WRITE_STAGES,
+  type WriteLifecycle,
+} from '../../../analysis/history/write-lifecycle.ts';
 import type { LoopRange } from '../../../app/run/playback-bounds.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import { LifecycleTracker } from '../../../app/selectors/lifecycle-tracker.ts';
-import { comparePositions, type Micros } from '../../../sim/engine/time.ts';
+import { eventsAhead } from '../../../app/stepping/find-request.ts';
+import { comparePositions, type Micros, type Position } from '../../../sim/engine/time.ts';
 
 /**
  * The fastest playback rate (simulated microseconds per second) at which a single write can still
@@ -13,6 +19,9 @@ const MAX_WATCHABLE_RATE_US: Micros = 5_000;
 const LOOKBACK_S = 6;
 /** The longest time to wait for the next commit, in seconds of video. */
 const COMMIT_TIMEOUT_S = 10;
+/** The longest wait for a write to start, in seconds of video. */
+const MAX_IDLE_S = 6;
+const WRITE_SEARCH_US: Micros = 1_000_000;
 /** The padding before the first and after the last event of interest, in seconds of video. */
 const [LEAD_IN_S, LEAD_OUT_S] = [0.4, 1];
 
@@ -34,24 +43,36 @@ export async function suggestVideoTimeRange(
   const now = player.position();
   const isFast = rateUs > MAX_WATCHABLE_RATE_US;
   const earliestUs = now.timeUs - LOOKBACK_S * rateUs;
-  const lastIntervention = player
+  const recentAct = player
     .run()
-    .interventions.findLast(({ at }) => comparePositions(at, now) <= 0);
+    .interventions.findLast(({ at }) => at.timeUs > earliestUs && comparePositions(at, now) <= 0);
   const write = isFast ? null : new LifecycleTracker(player).current().write;
   const isRecent = write !== null && !finishedBefore(write, now.timeUs - rateUs);
+  const distant = isFast || isRecent ? null : findDistantWrite(player);
+  if (distant) {
+    const commitUs = await findNextCommitUs(offscreen, distant, COMMIT_TIMEOUT_S * rateUs);
+    return withPadding(distant.timeUs, commitUs, rateUs);
+  }
   const startUs = isFast ? earliestUs : isRecent ? write.sinceUs : now.timeUs;
-  const actUs =
-    lastIntervention && lastIntervention.at.timeUs > earliestUs
-      ? lastIntervention.at.timeUs
-      : startUs;
+  const actUs = recentAct?.at.timeUs ?? startUs;
   const endsNow = isFast || (isRecent && isCommitted(write));
   const endUs = endsNow
     ? now.timeUs
-    : await findNextCommitUs(offscreen, player, COMMIT_TIMEOUT_S * rateUs);
-  return {
-    fromUs: Math.max(0, Math.round(Math.min(startUs, actUs) - LEAD_IN_S * rateUs)),
-    toUs: Math.round(endUs + LEAD_OUT_S * rateUs),
-  };
+    : await findNextCommitUs(offscreen, now, COMMIT_TIMEOUT_S * rateUs);
+  return withPadding(Math.min(startUs, actUs), endUs, rateUs);
+}
+
+const withPadding = (startUs: Micros, endUs: Micros, rateUs: Micros): LoopRange => ({
+  fromUs: Math.max(0, Math.round(startUs - LEAD_IN_S * rateUs)),
+  toUs: Math.round(endUs + LEAD_OUT_S * rateUs),
+});
+
+/** Returns the start of the next write if a video, which skips no idle time, would wait long for it. */
+function findDistantWrite(player: RunPlayer): Position | null {
+  const soonUs = player.position().timeUs + MAX_IDLE_S * player.rateUs();
+  for (const event of eventsAhead(player, WRITE_SEARCH_US))
+    if (startWrite(event)) return event.timeUs > soonUs ? positionOf(event) : null;
+  return null;
 }
 
 const isCommitted = ({ stages }: WriteLifecycle): boolean => stages.length === WRITE_STAGES.length;
@@ -63,8 +84,7 @@ const finishedBefore = (write: WriteLifecycle, beforeUs: Micros): boolean =>
  * Returns the time of the next commit, capped at `timeoutUs` after the current time. If no commit
  * follows, returns the current time plus half of `timeoutUs`.
  */
-async function findNextCommitUs(offscreen: RunPlayer, player: RunPlayer, timeoutUs: Micros) {
-  const now = player.position();
+async function findNextCommitUs(offscreen: RunPlayer, now: Position, timeoutUs: Micros) {
   offscreen.seek(now);
   await offscreen.settled();
   offscreen.step('commit', 1);

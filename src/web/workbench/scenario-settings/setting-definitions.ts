@@ -87,12 +87,12 @@ export const GIGABYTES: DisplayUnit = { unit: 'GB', per: 1_000_000_000, digits: 
  * display unit.
  */
 export function numberSetting(
-  path: ConfigPath<number>,
+  path: ConfigPath<number | undefined>,
   [min, max]: readonly [number, number],
   display: Pick<NumberSetting, 'label' | 'description'> & { readonly unit?: DisplayUnit },
 ): NumberSetting {
   const { unit, per, digits } = display.unit ?? COUNT;
-  const { id, read, write } = configField<number>(path);
+  const { id, read, write } = configField<number | undefined>(path);
   return {
     ...display,
     kind: 'number',
@@ -101,7 +101,7 @@ export function numberSetting(
     digits,
     min: min / per,
     max: max / per,
-    read: (config) => read(config) / per,
+    read: (config) => (read(config) ?? 0) / per,
     write: (config, value) => write(config, Math.round(value * per)),
   };
 }

@@ -117,6 +117,12 @@ export const SETTING_GROUPS: readonly SettingGroup[] = [
         label: 'Buffer cache pages per instance',
         description: 'Pages that are not cached are read from storage.',
       }),
+      numberSetting('replicaEvictsAfterUs', [0, 600_000_000], {
+        label: 'Replica evicts a page after',
+        description:
+          'Stands in for other queries that compete for the cache. At 0, only a full cache evicts.',
+        unit: MILLISECONDS,
+      }),
       numberSetting('builtPages', [1, 1_024], {
         label: 'Materialized pages per segment',
         description: 'Other pages are reconstructed from the redo log on demand.',
@@ -208,7 +214,7 @@ export const SETTING_GROUPS: readonly SettingGroup[] = [
       numberSetting('detection.segmentUs', [1_000, 600_000_000], {
         label: 'Segment timeout',
         description:
-          'A segment is suspected of failure after leaving a write unacknowledged for this long.',
+          'A segment is suspected of failure after leaving a write unacknowledged for this long. The value is our choice, not a figure from AWS.',
         unit: MILLISECONDS,
       }),
       numberSetting('repairRoundUs', [2_000, 10_000_000], {

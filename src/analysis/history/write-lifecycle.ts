@@ -9,6 +9,7 @@ import { type SessionId, SYSTEM_TXN } from '../../sim/database/ids.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import type { Micros, Position } from '../../sim/engine/time.ts';
+import { type LastSent, lastSentOf, matchReply, withLastSent } from './reply-matcher.ts';
 import { positionOf, type Step, withStep } from './step.ts';
 import { advanceLosses, LOSS_STEPS, type LossStepKind, type WriteLosses } from './write-losses.ts';
 import {
@@ -61,8 +62,7 @@ export interface WriteLifecycle extends WriteProgress {
   /** The position at which the write reached each of the `WRITE_STAGES` so far. */
   readonly stages: readonly Position[];
   readonly steps: readonly Step<WriteStepKind>[];
-  /** False if the client addressed one instance, so that it will not look for a new writer. */
-  readonly usesClusterEndpoint: boolean;
+  readonly lastSent: LastSent;
   /** Null unless the user has dropped one of the write's messages. */
   readonly losses: WriteLosses | null;
   /** False until a writer starts to run the statement. */
@@ -77,7 +77,7 @@ export const WRITE_STATEMENT_KINDS: readonly Statement['kind'][] = ['insert', 'u
 export function newWrite(event: AuroraEvent): WriteLifecycle | null {
   const { envelope, notes } = event;
   if (envelope.type !== 'QUERY') return null;
-  const { session, text, statement, needsWriter } = envelope.message;
+  const { session, text, statement } = envelope.message;
   const isAccepted = notes.some(({ type }) => type === 'statement');
   const at = positionOf(event);
   return {
@@ -90,7 +90,7 @@ export function newWrite(event: AuroraEvent): WriteLifecycle | null {
     losses: null,
     stages: [at],
     steps: [{ kind: isAccepted ? 'asked' : 'refused', at }],
-    usesClusterEndpoint: needsWriter !== false,
+    lastSent: lastSentOf(envelope.message, envelope.to),
     isAccepted,
     reply: null,
   };
@@ -171,17 +171,14 @@ function applyNote(before: WriteLifecycle, note: AuroraNote, at: Position): Writ
 }
 
 function applyReply(write: WriteLifecycle, event: AuroraEvent): WriteLifecycle {
-  const { envelope } = event;
-  if (write.reply || envelope.type !== 'REPLY' || envelope.lost !== null) return write;
-  const { session, problem, lost, refused } = envelope.message;
-  // The client retries a refused statement, and a transaction may have several statements.
-  const isRetried =
-    refused !== null &&
-    !write.isAccepted &&
-    (write.usesClusterEndpoint || refused === 'no-connection');
+  if (write.reply) return write;
+  const reply = matchReply(write.lastSent, event);
+  if (!reply) return withLastSent(write, event);
+  const { problem, lost } = reply;
+  // A transaction may have several statements.
   const isOpen =
     problem === null && write.txn !== null && !write.isConfirmed && !write.isRolledBack;
-  if (session !== write.session || isRetried || isOpen) return write;
+  if (isOpen) return withLastSent(write, event);
   const [replied, at] = [{ ...write, reply: { problem, lost } }, positionOf(event)];
   // After a lost connection, only recovery can decide the outcome.
   if (write.isAccepted && lost && (hasLostWriter(write) || write.txn !== null)) return replied;

@@ -1,10 +1,12 @@
 import type { RunningStatement } from '../../analysis/history/cost/pages-used.ts';
+import {
+  followSent,
+  type LastSent,
+  matchReply,
+  nothingSent,
+} from '../../analysis/history/reply-matcher.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import { isInTransactionAfter } from '../../sim/aurora/client/client-connection.ts';
-import {
-  isStaleConnection,
-  shouldRetryOnNewWriter,
-} from '../../sim/aurora/client/client-reconnect.ts';
 import type { Act, SqlAct } from '../../sim/aurora/intervention.ts';
 import type { QueryReply } from '../../sim/aurora/messages/messages.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
@@ -33,8 +35,7 @@ type FinalSqlOutcome = Exclude<SqlOutcome, { readonly kind: 'waiting' }>;
 /** The client-side state of one SQL console connection. */
 interface Connection {
   readonly queue: Submission[];
-  /** The instance to which the last statement was sent. */
-  targetInstance: ActorId | null;
+  lastSent: LastSent;
   inTransaction: boolean;
   /**
    * The open transaction, or null. Unlike `inTransaction`, this accounts for transactions ended by
@@ -44,26 +45,26 @@ interface Connection {
 }
 
 /**
- * Matches replies to the SQL submitted on console connections. A connection runs statements in
- * order, gets one reply per statement, and abandons a submission at its first error, so replies can
- * be matched by counting. Replies that cause the client to retry, for example because the writer is
- * down, are not counted.
+ * Collects the replies to the SQL submitted on console connections. A connection runs statements in
+ * order, gets one final reply per statement, and abandons a submission at its first error.
  */
 export class SqlOutcomeTracker {
   readonly #connections = new Map<ActorId, Connection>();
   readonly #outcomes = new Map<Act, FinalSqlOutcome>();
 
-  read({ accepted, envelope, notes, sent, timeUs }: AuroraEvent): void {
+  read(event: AuroraEvent): void {
+    const { envelope, notes, timeUs } = event;
     const { message, from, to, type } = envelope;
     if (type === 'INTERVENTION') this.#onSubmit(message.intervention.act, timeUs);
-    if (type === 'REPLY' && accepted) this.#onReply(to, from, message, timeUs);
+    const connection = this.#connections.get(to);
+    if (connection) {
+      const reply = matchReply(connection.lastSent, event);
+      if (reply) this.#onReply(connection, from, reply, timeUs);
+      connection.lastSent = followSent(connection.lastSent, event);
+    }
     for (const note of notes) {
       this.#onDeadlock(note);
       this.#onReplicaWait(note);
-    }
-    for (const each of sent) {
-      const sender = this.#connections.get(each.from);
-      if (sender && each.type === 'QUERY') sender.targetInstance = each.to;
     }
   }
 
@@ -86,7 +87,7 @@ export class SqlOutcomeTracker {
     const existing = this.#connections.get(client);
     const connection: Connection = existing ?? {
       queue: [],
-      targetInstance: null,
+      lastSent: nothingSent(act.session),
       inTransaction: false,
       openTxn: null,
     };
@@ -111,19 +112,14 @@ export class SqlOutcomeTracker {
     if (statement) submission.waits.push({ ...note, kind: statement.kind });
   }
 
-  #onReply(client: ActorId, from: ActorId, reply: QueryReply, timeUs: Micros): void {
-    const connection = this.#connections.get(client);
-    const submission = connection?.queue[0];
-    // Ignore a late reply from an instance that the client is no longer waiting for.
-    if (!submission || (from !== connection.targetInstance && from !== client)) return;
+  #onReply(connection: Connection, from: ActorId, reply: QueryReply, timeUs: Micros): void {
+    const [submission] = connection.queue;
+    if (!submission) return;
     const { act, replies, submittedUs, waits } = submission;
     const { inTransaction } = connection;
     const statement = act.statements[replies.length];
-    const current = statement ? { statement, endpoint: act.endpoint } : null;
-    const conversation = { current, inTransaction };
-    if (isStaleConnection(conversation, reply) || shouldRetryOnNewWriter(conversation, reply))
-      return;
-    connection.inTransaction = isInTransactionAfter(conversation, reply);
+    const current = statement ? { statement } : null;
+    connection.inTransaction = isInTransactionAfter({ current, inTransaction }, reply);
     const { openTxn } = connection;
     connection.openTxn = openTransactionAfterReply(openTxn, statement, reply, {
       endpoint: act.endpoint,

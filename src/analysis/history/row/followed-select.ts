@@ -24,8 +24,6 @@ export interface FollowedSelect extends WithSteps<SelectStepKind> {
   readonly write: WriteLifecycle | null;
   /** True once the instance has sent the result. */
   readonly isAnswered: boolean;
-  /** False if the client addressed one instance, so that it will not look for a new writer. */
-  readonly usesClusterEndpoint: boolean;
 }
 
 const hasOwnNote = (
@@ -70,18 +68,9 @@ export function startSelect(
   event: AuroraEvent,
   write: WriteLifecycle | null,
 ): FollowedSelect | null {
-  const { envelope } = event;
   const select = startRowRead(event);
   if (!select && !startRead(event)) return null;
-  const usesClusterEndpoint = envelope.type === 'QUERY' && envelope.message.needsWriter !== false;
-  const read: FollowedSelect = {
-    select,
-    page: null,
-    write,
-    isAnswered: false,
-    usesClusterEndpoint,
-    steps: [],
-  };
+  const read: FollowedSelect = { select, page: null, write, isAnswered: false, steps: [] };
   return !select || hasOwnNote(read, event, 'statement')
     ? accept(read, event)
     : withStep(read, 'refused', positionOf(event));
@@ -91,10 +80,7 @@ function followReply(read: FollowedSelect, event: AuroraEvent): FollowedSelect {
   const { envelope } = event;
   if (!read.select) return read;
   const isAnswered = read.isAnswered || hasOwnNote(read, event, 'replied');
-  const refused = envelope.type === 'REPLY' ? envelope.message.refused : null;
-  const isRetried = refused !== null && (read.usesClusterEndpoint || refused === 'no-connection');
-  const select =
-    isRetried || envelope.type === 'QUERY' ? read.select : followRowRead(read.select, event);
+  const select = envelope.type === 'QUERY' ? read.select : followRowRead(read.select, event);
   return select === read.select && isAnswered === read.isAnswered
     ? read
     : { ...read, select, isAnswered };

@@ -4,6 +4,13 @@ import type { Act, SqlAct } from '../../../sim/aurora/intervention.ts';
 import { isConsoleSession } from '../../../sim/database/statements/connections.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
 import type { Position } from '../../../sim/engine/time.ts';
+import {
+  type LastSent,
+  lastSentOf,
+  matchReply,
+  nothingSent,
+  withLastSent,
+} from '../reply-matcher.ts';
 import { positionOf } from '../step.ts';
 import { followWrite, startWrite, type WriteLifecycle } from '../write-lifecycle.ts';
 import { isRowStatement } from './locate-row.ts';
@@ -12,7 +19,8 @@ import { followRowRead, type RowRead, startRowRead } from './row-read.ts';
 export interface TypedScript {
   readonly act: SqlAct;
   /** The latest of the script's statements to reach an instance. */
-  readonly current: { readonly statement: Statement; readonly usesClusterEndpoint: boolean } | null;
+  readonly current: Statement | null;
+  readonly lastSent: LastSent;
   /** The script's latest write, and the latest SELECT after that. */
   readonly write: WriteLifecycle | null;
   readonly select: RowRead | null;
@@ -41,6 +49,7 @@ export function startTypedScript({ envelope }: AuroraEvent): TypedScript | null 
     ? {
         act,
         current: null,
+        lastSent: nothingSent(act.session),
         write: null,
         select: null,
         endedAt: null,
@@ -50,26 +59,22 @@ export function startTypedScript({ envelope }: AuroraEvent): TypedScript | null 
     : null;
 }
 
-function endsScript({ act, current }: TypedScript, { envelope }: AuroraEvent): boolean {
-  if (!current || envelope.type !== 'REPLY' || envelope.lost !== null) return false;
-  const { session, problem, refused } = envelope.message;
-  const isRetried =
-    refused !== null && (current.usesClusterEndpoint || refused === 'no-connection');
-  if (session !== act.session || isRetried) return false;
-  return problem !== null || current.statement === act.statements.at(-1);
+function endsScript({ act, current, lastSent }: TypedScript, event: AuroraEvent): boolean {
+  const reply = current && matchReply(lastSent, event);
+  return !!reply && (reply.problem !== null || current === act.statements.at(-1));
 }
 
 function withNextStatement(script: TypedScript, event: AuroraEvent): TypedScript | null {
   const { envelope } = event;
   if (envelope.type !== 'QUERY') return null;
-  const { statement, session, needsWriter } = envelope.message;
-  const isOwn = session === script.act.session && script.act.statements.includes(statement);
-  if (!isOwn || statement === script.current?.statement) return null;
-  const current = { statement, usesClusterEndpoint: needsWriter !== false };
+  const { statement: current, session } = envelope.message;
+  const isOwn = session === script.act.session && script.act.statements.includes(current);
+  if (!isOwn || current === script.current) return null;
+  const next = { ...script, current, lastSent: lastSentOf(envelope.message, envelope.to) };
   const write = startWrite(event);
-  if (write) return { ...script, current, write, select: null };
+  if (write) return { ...next, write, select: null };
   const earlier = script.write && followWrite(script.write, event);
-  return { ...script, current, write: earlier, select: startRowRead(event) ?? script.select };
+  return { ...next, write: earlier, select: startRowRead(event) ?? script.select };
 }
 
 /** Applies an event to one script. Returns the same object if the event does not concern it. */
@@ -85,5 +90,6 @@ export function followTypedScript(script: TypedScript, event: AuroraEvent): Type
     return { ...script, write, select, ...end, isFinished: !isOpen };
   }
   if (event.count >= script.lastCount) return { ...script, isFinished: true };
-  return write === script.write && select === script.select ? script : { ...script, write, select };
+  const isSame = write === script.write && select === script.select;
+  return withLastSent(isSame ? script : { ...script, write, select }, event);
 }

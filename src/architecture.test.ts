@@ -217,7 +217,7 @@ const layers: Readonly<Record<string, Layer>> = {
   },
   // The frame, the small player and its two other hosts may not import React.
   'web/frame': { imports: belowWeb },
-  'web/landing': { imports: ['web/frame', ...belowWeb, 'd3-ease'] },
+  'web/landing': { imports: ['web/frame', ...belowWeb, 'd3-ease', 'zustand/vanilla'] },
   'web/tours': { imports: ['web/frame', ...belowWeb] },
   'web/embed': { imports: ['web/tours', 'web/landing', 'web/frame', ...belowWeb] },
   'web/standalone': {
@@ -246,7 +246,9 @@ const layers: Readonly<Record<string, Layer>> = {
     ],
     lazy: ['mediabunny'],
   },
-  'web/workbench': { imports: [...screens, ...tools, ...belowScreens, 'cmdk', 'd3-array'] },
+  'web/workbench': {
+    imports: ['web/landing', ...screens, ...tools, ...belowScreens, 'cmdk', 'd3-array'],
+  },
   'web/shell': {
     imports: [
       'web/embed',

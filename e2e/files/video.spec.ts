@@ -160,7 +160,7 @@ test('a video export can be canceled, and continues when the dialog is closed', 
   page,
 }) => {
   await openRunAt9Ms(page);
-  await page.getByRole('button', { name: 'Simple view', exact: true }).click();
+  await page.getByRole('button', { name: 'Fewer tools', exact: true }).click();
   await openShareTab(page, 'Video');
   await expectAccessibleInBothThemes(page);
   await setTimeRange(page, '2 ms', '60 ms');

@@ -247,7 +247,7 @@ async function expectUsableHeader(page: Page): Promise<void> {
   await expect(page.locator('#course')).toBeVisible();
   await page.keyboard.press('Escape');
   await page.getByRole('button', { name: 'All tools' }).click();
-  await expect(page.locator('#show-simple')).toBeVisible();
+  await expect(page.locator('[data-tools]')).toBeVisible();
 }
 
 async function steppedTour(page: Page): Promise<string> {

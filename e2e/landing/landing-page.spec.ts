@@ -286,9 +286,9 @@ test('switching to All tools and back keeps the position in the run, and the cho
   await page.getByRole('button', { name: 'All tools' }).click();
   await expect(page.getByRole('button', { name: /^Storage node C1, down/ })).toBeVisible();
   await expect(page.getByText(clock ?? '').first()).toBeVisible();
-  await expect(page.getByRole('button', { name: 'Simple view', exact: true })).toBeFocused();
+  await expect(page.getByRole('button', { name: 'Fewer tools', exact: true })).toBeFocused();
   await page.reload();
-  const simple = page.getByRole('button', { name: 'Simple view', exact: true });
+  const simple = page.getByRole('button', { name: 'Fewer tools', exact: true });
   await simple.click();
   await expect(caption(page)).toBeVisible();
   await expect(page.getByRole('button', { name: 'All tools' })).toBeFocused();
@@ -381,7 +381,7 @@ test('presentation mode shows the landing page in larger type', async ({ page })
   await nodeButton(page, 'A1').click();
   await expect(caption(page)).toHaveAttribute('data-caption', 'cluster.nodes-down');
   await page.getByRole('button', { name: 'All tools' }).click();
-  await page.getByRole('button', { name: 'Simple view', exact: true }).click();
+  await page.getByRole('button', { name: 'Fewer tools', exact: true }).click();
   await expect.poll(heightPx).toBe(before);
 });
 

@@ -91,7 +91,7 @@ test.describe('on a first visit', () => {
     await page.goto('./');
     await page.getByRole('button', { name: 'Kill A1' }).click();
     await page.getByRole('button', { name: 'All tools' }).click();
-    await page.getByRole('button', { name: 'Simple view' }).waitFor();
+    await page.getByRole('button', { name: 'Fewer tools' }).waitFor();
     await page.goBack();
     await expect(headline).toHaveAttribute('data-caption', 'cluster.nodes-down');
     await page.goForward();

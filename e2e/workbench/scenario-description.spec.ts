@@ -32,7 +32,7 @@ test('a scenario from the menu or Search is described above the picture', async 
   await expect(description(page)).toHaveCount(0);
   await expect(page.getByRole('main')).toBeFocused();
 
-  await page.getByRole('button', { name: 'Simple view' }).click();
+  await page.getByRole('button', { name: 'Fewer tools' }).click();
   await page.setViewportSize({ width: 390, height: 844 });
   await selectBySearch(page, rough.title);
   await expectDescribed(page, rough.says);

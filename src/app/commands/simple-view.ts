@@ -1,13 +1,13 @@
 import type { CommandContext, CommandSpec } from './command.ts';
 
 /**
- * Toggles between the landing page ("simple view") and the workbench, and saves the choice for the
- * next visit.
+ * Adds or removes the tools, and saves the choice for the next visit.
  */
 export const toggleSimpleViewCommand = ({ store }: CommandContext): CommandSpec => ({
   id: 'simple',
   group: 'Page',
-  title: () => (store.getState().isSimpleView ? 'Show all tools' : 'Show the simple view'),
+  title: () => (store.getState().isSimpleView ? 'Show all tools' : 'Show fewer tools'),
+  keywords: ['simple view'],
   run: () => {
     const { updateSettings, setPresenting, setSimpleView } = store.getState();
     const simple = !store.getState().isSimpleView;

@@ -26,7 +26,7 @@ const MOTIONS = ['system', 'full', 'reduced'] as const;
 const VERBOSITIES = ['milestones', 'off', 'every step'] as const;
 const PACES: readonly [PaceMode, ...PaceMode[]] = ['steady', 'guided'];
 const TIME_SCALES = ['time', 'beats'] as const;
-const DEFAULT_PANEL_PERCENT = 24.5;
+export const DEFAULT_PANEL_PERCENT = 24.5;
 /** The limits for resizing the side panel, as a percentage of the page. */
 export const PANEL_PERCENT_RANGE = { min: 20, max: 40 } as const;
 

@@ -141,7 +141,7 @@ export class Router {
     openDialog(null);
     openMenu(null);
     // Leaving the workbench by Back or by the logo makes the simple view the default for the next
-    // visit, as the “Simple view” button does.
+    // visit, as the “Fewer tools” button does.
     if (!isSimpleView && !isCourse && frontEndOf(fragment) === 'simple')
       updateSettings({ simple: true });
   }

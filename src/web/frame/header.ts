@@ -19,7 +19,7 @@ import styles from './header.module.css';
 export interface HeaderActions {
   /** Opens the Share panel. */
   share(): void;
-  /** Opens the workbench, at the given view if there is one. */
+  /** Adds the tools, at the given view if there is one. Without a view, it removes tools that are shown. */
   openTools(view?: 'fleet'): void;
   openLink(fragment: string): void;
   /** Opens the course, which lists the questions. */
@@ -27,7 +27,7 @@ export interface HeaderActions {
   openMenu(subject: EntityRef): void;
 }
 
-/** The element ID of the button that opens the workbench. */
+/** The element ID of the button that adds or removes the tools. */
 export const ALL_TOOLS_BUTTON_ID = 'all-tools';
 
 /** Where the reader is, such as “Part 2 of 6” and its question. */
@@ -41,6 +41,8 @@ export const HOME_PLACE: Place = { title: 'How Amazon Aurora stores your data' }
 export interface Header {
   readonly root: HTMLElement;
   setPlace(place: Place): void;
+  /** Turns “All tools” into its opposite, or back. */
+  setHasTools?(hasTools: boolean): void;
 }
 
 /** Creates a header with only the logo and the place, which is all that a saved page has. */
@@ -68,7 +70,7 @@ export function createBareHeader(
 
 /** An item has an `aria-label` because its visible label is hidden on phones. */
 function asItem(control: HTMLElement, name: string, icon: DomIconName): HTMLElement {
-  control.append(createIcon(icon), createElement('span', undefined, name));
+  control.replaceChildren(createIcon(icon), createElement('span', undefined, name));
   return Object.assign(control, {
     className: buttonClass('plain', styles['item']),
     ariaLabel: name,
@@ -128,5 +130,8 @@ export function createHeader(actions: HeaderActions, close?: () => void): Header
   questions.ariaHasPopup = 'dialog';
   tools.id = ALL_TOOLS_BUTTON_ID;
   Object.assign(header.root, { id: 'header', tabIndex: -1 }).prepend(createSkipButton());
-  return header;
+  return {
+    ...header,
+    setHasTools: (hasTools) => void asItem(tools, hasTools ? 'Fewer tools' : 'All tools', 'tools'),
+  };
 }

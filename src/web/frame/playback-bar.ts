@@ -16,6 +16,7 @@ export class PlaybackBar {
   readonly #timeline: Timeline;
   readonly #updates: readonly (() => void)[];
   readonly #controls: readonly HTMLElement[];
+  readonly #stripContent: readonly HTMLElement[];
   readonly #marks = createSvg('0 0 1000 24', '', '');
   #marksKey = '';
 
@@ -38,7 +39,8 @@ export class PlaybackBar {
     this.#marks.children[1]?.setAttribute('class', styles['committed'] ?? '');
     this.#marks.setAttribute('preserveAspectRatio', 'none');
     const time = createElement('div', styles['time'], this.#marks, slider);
-    this.strip.append(createElement('div', styles['timeline'], time, clock), ...links);
+    this.#stripContent = [createElement('div', styles['timeline'], time, clock), ...links];
+    this.setStripEmpty(false);
     this.strip.ariaLabel = 'Live run';
     Object.assign(this.strip.dataset, { frame: 'below', playback: '' });
     this.#controls = [playButton, this.strip];
@@ -48,6 +50,12 @@ export class PlaybackBar {
 
   setHidden(isHidden: boolean): void {
     for (const control of this.#controls) control.hidden = isHidden;
+  }
+
+  /** Leaves the strip to other controls, or takes it back. */
+  setStripEmpty(isEmpty: boolean): void {
+    if (isEmpty) for (const each of this.#stripContent) each.remove();
+    else this.strip.prepend(...this.#stripContent.filter(({ parentNode }) => !parentNode));
   }
 
   render(): void {

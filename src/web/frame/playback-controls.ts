@@ -1,5 +1,5 @@
 /**
- * The time slider and play button of every screen except the workbench. Each `bind` function takes
+ * The time slider and play button of every screen. Each `bind` function takes
  * over an element and returns a function that updates it, which is cheap to call on every frame.
  */
 import type { RunPlayer } from '../../app/run/run-player.ts';
@@ -48,6 +48,7 @@ export function eventTimeline(player: RunPlayer): Timeline {
       else if (event) player.seek({ timeUs: event.timeUs, n: event.n });
     },
     play: () => player.play(),
+    isAtEnd: () => player.isAtScriptEnd(),
   };
 }
 

@@ -69,17 +69,17 @@ it('answers a query in “Try your own” with its rows and cost, or says what i
 it('leads from the workbench to the questions, and back from their header', async () => {
   await renderPage({ hash: '#q=zone' });
   await click('button', 'All tools');
-  expect(get('button', 'Simple view')).toBeVisible();
+  expect(get('button', 'Fewer tools')).toBeVisible();
   await click('button', 'Questions');
   await click('button', 'All tools', get('dialog', 'Course'));
   expect(getAll('dialog')).toEqual([]);
-  expect(get('button', 'Simple view')).toBeVisible();
+  expect(get('button', 'Fewer tools')).toBeVisible();
 });
 
 it('keeps a chapter’s step behind All tools, and offers a restart in another run', async () => {
   const { api } = await renderPage({ hash: '#ch=s00' });
   const intro = textOf('#headline');
-  await clickButtons('All tools', 'Simple view');
+  await clickButtons('All tools', 'Fewer tools');
   expect(headline().textContent).toBe(intro);
   await settled(api.open('busy'));
   await click('button', 'Start this step again');

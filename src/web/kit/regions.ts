@@ -9,7 +9,9 @@ const REGIONS = ['header', 'stage', 'caption', 'panel', 'playback', 'tour'];
 
 /** Moves focus to the next or previous region that is present. */
 export function focusAdjacentRegion(direction: 1 | -1): void {
-  const regions = REGIONS.flatMap((id) => document.getElementById(id) ?? []);
+  const regions = REGIONS.flatMap(
+    (id) => document.querySelector<HTMLElement>(`#${id}:not([hidden])`) ?? [],
+  );
   // The caption lies within the stage.
   const currentIndex = regions.findLastIndex((region) => region.contains(document.activeElement));
   const start = currentIndex < 0 && direction === -1 ? 0 : currentIndex;

@@ -1,13 +1,14 @@
 /**
- * The landing page is the first screen, labeled "simple view" in the UI. It shows one protection
+ * The landing page is the first screen, and the only sandbox. It shows one protection
  * group's six storage nodes and their write quorum, and lets the user kill nodes or step through a
  * write or a read. It uses plain DOM, without React.
  *
  * `LandingPage` owns the elements. It renders the `LandingScreen` that `landing-presenter.ts`
  * computes, with `picture.ts` for the drawing and `bar/landing-bar.ts` for the controls. `start.ts` is
- * the entry point. Embeds reuse this page with a different `PageShell`.
+ * the entry point. Embeds reuse this page with a different `PageShell`, and “All tools” adds to it.
  */
 
+import { createStore } from 'zustand/vanilla';
 import type { PlayerHandle } from '../../app/player/create-player.ts';
 import type { EntityRef } from '../../app/store/app-store.ts';
 import { createElement } from '../../graphics/host/dom.ts';
@@ -31,6 +32,7 @@ import styles from './landing.module.css';
 import { LandingPresenter } from './landing-presenter.ts';
 import { type LandingScreen, offersQuorum } from './landing-screen.ts';
 import type { OpenedChoice, OpenedValue } from './opened-choice.ts';
+import type { PageTools } from './page-tools.ts';
 import { createScreenPicture } from './picture.ts';
 import { QuorumSelect } from './quorum-select.ts';
 import { TimelineMarks } from './timeline-marks.ts';
@@ -66,13 +68,18 @@ export interface PageDisplayOptions {
 }
 
 const TOUCH_MEDIA_QUERY = matchMedia('(hover: none)');
+/** While one of the tools' views plays, the caption is computed at most this often. */
+const CAPTION_REFRESH_MS = 100;
 
 /** The landing page: the picture of the cluster, a caption and a playback bar. */
 export class LandingPage {
   readonly root: HTMLElement;
   readonly opened: OpenedChoice;
   readonly host: PictureHost<ClusterTarget>;
+  /** What the page last showed, for the tools to follow. */
+  readonly rendered = createStore<LandingScreen | null>(() => null);
   readonly #container: HTMLElement;
+  readonly #pictureCell = createElement('div', undefined);
   readonly #playerHandle: PlayerHandle;
   readonly #picture;
   readonly #captionBox = new CaptionBox();
@@ -80,7 +87,9 @@ export class LandingPage {
   readonly #quorumSelect: QuorumSelect;
   readonly #presenter: LandingPresenter;
   readonly #marks: TimelineMarks;
-  #renderedScreen: LandingScreen | null = null;
+  #tools: PageTools | null = null;
+  #renderedTools: PageTools | null = null;
+  #renderedMs = 0;
   #group: GroupId | null = null;
   readonly #shell: PageShell;
   /** True once the user has seen the cluster lose its write quorum. */
@@ -109,18 +118,17 @@ export class LandingPage {
     });
     stage.classList.add(styles['stage'] ?? '');
     stage.setAttribute('aria-labelledby', 'headline');
-    // These IDs are the targets of the keyboard shortcuts that move between regions. The workbench
-    // uses the same ones.
+    // These IDs are the targets of the keyboard shortcuts that move between regions.
     const regions = { header: header.root, stage, playback: this.#bar.root };
     for (const [id, region] of Object.entries(regions)) Object.assign(region, { id, tabIndex: -1 });
-    const cell = createElement('div', undefined);
+    const cell = this.#pictureCell;
     cell.dataset['frame'] = 'picture';
     stage.append(cell, this.#captionBox.root);
     this.root = createElement('div', `${pageStyles['page']} ${gridStyles['grid']}`);
     this.root.toggleAttribute('data-framed');
     this.root.append(...Object.values(regions), this.#bar.playback.strip);
     // Stepping swaps the bar's controls, and the picture grows into the place of the strip's links.
-    guardDoubleClicks(this.root, () => !this.#renderedScreen?.steps);
+    guardDoubleClicks(this.root, () => !this.rendered.getState()?.steps);
     container.append(this.root);
     this.host = new PictureHost(cell, {
       onInvalidate: () => this.#applyLayout(),
@@ -152,6 +160,15 @@ export class LandingPage {
     else this.root.remove();
   }
 
+  /** With tools, their views take the picture's cell, except while the user steps. */
+  setTools(tools: PageTools | null): void {
+    const hasChanged = !tools !== !this.#tools;
+    this.#tools = tools;
+    if (!hasChanged) return this.paint();
+    this.#shell.header.setHasTools?.(tools !== null);
+    this.#applyLayout();
+  }
+
   /** Attaches the page, or detaches it so that another view can show the same run. */
   show(on: boolean): void {
     if (this.#isShown === on) return;
@@ -176,7 +193,7 @@ export class LandingPage {
     this.#viewport = this.#computeViewport();
     const isTouch = TOUCH_MEDIA_QUERY.matches;
     const isHome = !!this.#shell.openLesson && !this.#bar.root.hidden;
-    this.#presenter.setOptions({ group: this.#group, isHome, isTouch });
+    this.#presenter.setOptions({ group: this.#group, isHome, isTouch, hasTools: !!this.#tools });
     this.paint();
   }
 
@@ -213,15 +230,22 @@ export class LandingPage {
     const { root } = this.#quorumSelect;
     const parent = screen.steps ? this.#captionBox.linkRow : this.#bar.playback.strip;
     if (root.parentElement !== parent) parent.append(root);
-    root.hidden = !offersQuorum(screen);
+    root.hidden = this.#showsView(screen) || !offersQuorum(screen);
     this.#quorumSelect.render();
   }
 
+  #showsView(screen: LandingScreen | null): boolean {
+    return this.#tools !== null && !screen?.steps;
+  }
+
   #renderControls(screen: LandingScreen): void {
+    const tools = screen.steps ? null : this.#tools;
+    if (tools) this.#pictureCell.remove();
+    else if (!this.#pictureCell.parentNode) this.#shell.stage.prepend(this.#pictureCell);
     // The list of steps hides the timeline.
-    if (!screen.steps && this.#marks.refresh())
+    if (!screen.steps && !tools && this.#marks.refresh())
       this.#bar.playback.renderMarks(this.#marks.faults, this.#marks.commits);
-    this.#bar.renderSteps(screen.steps);
+    this.#bar.render(screen.steps, tools !== null);
     if (this.#shell.header.setPlace) {
       // A saved run has no other parts to lead to.
       const place = (this.#shell.openLesson && screen.steps?.story) ?? screen.steps ?? HOME_PLACE;
@@ -230,17 +254,32 @@ export class LandingPage {
     }
     this.#renderQuorum(screen);
     this.#captionBox.setAnnouncesDetail(screen.steps !== null);
-    this.#captionBox.render(screen.caption, this.#captionLinks(screen));
+    const links = this.#captionLinks(screen);
+    this.#captionBox.render(
+      tools?.captionFor(screen) ?? screen.caption,
+      tools?.linksFor(links) ?? links,
+    );
+    this.#renderedTools = this.#tools;
+    this.#renderedMs = performance.now();
+    this.rendered.setState(screen, true);
   }
 
   /** Paints the current state. Called for every frame in which something changes. */
   paint(): void {
     if (!this.#isShown || !this.#presenter.ensureLoaded()) return;
     this.#captionBox.setBusy(this.#presenter.isBusy());
-    const { player, stepper } = this.#playerHandle;
+    this.#bar.playback.render();
+    const before = this.#renderedTools === this.#tools ? this.rendered.getState() : null;
+    const isFresh = performance.now() - this.#renderedMs < CAPTION_REFRESH_MS;
+    if (before && this.#showsView(before) && isFresh && this.#playerHandle.player.isPlaying())
+      return;
     const screen = this.#presenter.screen();
-    if (screen !== this.#renderedScreen) this.#renderControls(screen);
-    this.#renderedScreen = screen;
+    if (screen !== before) this.#renderControls(screen);
+    if (!this.#showsView(screen)) this.#paintPicture(screen);
+  }
+
+  #paintPicture(screen: LandingScreen): void {
+    const { player, stepper } = this.#playerHandle;
     const { moment } = screen;
     const time = {
       shownUs: stepper.isSeeking() ? moment.view.timeUs : player.shownUs(),
@@ -250,7 +289,6 @@ export class LandingPage {
     };
     this.host.show(({ theme }) => this.#picture(screen, this.#viewport, { ...time, theme }));
     this.#hasSeenWritesStop ||= !moment.group.writesOk;
-    this.#bar.playback.render();
   }
 
   /**

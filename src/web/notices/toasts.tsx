@@ -4,7 +4,6 @@ import {
   REPLAY_WITH_CURRENT_ENGINE_LABEL,
   replayWithCurrentEngine,
 } from '../../app/run/current-engine.ts';
-import type { Toast } from '../../app/store/app-store.ts';
 import { Button, IconButton } from '../kit/button.tsx';
 import { classNames } from '../kit/class-names.ts';
 import { useAppState, useCommand, usePage, useRunSummary } from '../kit/hooks/page.ts';
@@ -13,9 +12,9 @@ import styles from './toasts.module.css';
 
 /**
  * The notification area: toasts for recent actions (shown for six seconds, often with "Undo"), the
- * older-engine warning and the update notice. `inlineToast` is shown elsewhere.
+ * older-engine warning and the update notice.
  */
-export function Toasts({ inlineToast }: { readonly inlineToast: Toast | null }) {
+export function Toasts() {
   const { player, store } = usePage();
   const reload = useCommand('reload');
   const toasts = useAppState((state) => state.toasts);
@@ -39,9 +38,9 @@ export function Toasts({ inlineToast }: { readonly inlineToast: Toast | null }) 
           <Button onClick={replay}>{REPLAY_WITH_CURRENT_ENGINE_LABEL}</Button>
         </LastingNotice>
       ) : null}
-      {toasts.map((toast) =>
-        toast === inlineToast ? null : <ToastNotice key={toast.id} toast={toast} />,
-      )}
+      {toasts.map((toast) => (
+        <ToastNotice key={toast.id} toast={toast} />
+      ))}
       {hasUpdate ? (
         <LastingNotice role="status">
           <span>A new version of Redoscope is available</span>

@@ -9,23 +9,28 @@ import { usePreloadNext } from './navigation.ts';
 import { connectZoom } from './picture-zoom.ts';
 import { outgoingScene, setOutgoingScene } from './scene-handover.ts';
 
-/** Question 1. It shows the small player, which may have been on screen before React loaded. */
+/** Shows the small player, which may have been on screen before React loaded. */
 export function FirstScreen() {
+  useSmallPlayer();
+  usePreloadNext('copies');
+  return <SmallPlayerPicture />;
+}
+
+/** Connects the small player's own picture to zooming, Share and the console API. */
+export function SmallPlayerPicture() {
   const landingPage = useContext(LandingPageContext);
   const { store, questions } = usePage();
-  useSmallPlayer();
   useEffect(() => {
     const { host } = landingPage();
     const stage = host.drawing.parentElement;
     return stage ? connectZoom({ store, questions }, stage, host) : undefined;
   }, [landingPage, questions, store]);
-  usePreloadNext('copies');
   useScreenExport(landingPage);
   return null;
 }
 
 /** Shows the small player, with a transition from any question and to the second one. */
-function useSmallPlayer(): void {
+export function useSmallPlayer(): void {
   const landingPage = useContext(LandingPageContext);
   const { store } = usePage();
   useLayoutEffect(() => {

@@ -7,7 +7,6 @@ import { LiveRegions } from '../notices/live-regions.tsx';
 import { Toasts } from '../notices/toasts.tsx';
 import { ActiveDialog } from '../workbench/dialogs/dialogs.tsx';
 import { ScenarioDescription } from '../workbench/header/scenario-description.tsx';
-import { useInlineUndoToast } from '../workbench/hooks/use-inline-undo-toast.ts';
 import { ActionMenu } from '../workbench/stage/action-menu-loader.tsx';
 import { CourseLayer } from './course-layer.tsx';
 import { showLoadFailure } from './load-failure.ts';
@@ -20,7 +19,6 @@ export function App() {
   const { api } = usePage();
   const hasLinkProblem = useAppState((state) => state.linkProblem !== null);
   const isSimpleView = useAppState((state) => state.isSimpleView);
-  const inlineToast = useInlineUndoToast();
   // An invalid link shows an error page instead of the stage, so there is no first frame to wait
   // for.
   useEffect(() => {
@@ -29,7 +27,7 @@ export function App() {
   const idle = useIdle();
   return (
     <>
-      {isSimpleView ? <ScenarioDescription /> : null}
+      {hasLinkProblem ? null : <ScenarioDescription />}
       <ActiveScreen />
       {isSimpleView ? (
         <ErrorBoundary fallback={null} onError={showLoadFailure}>
@@ -38,7 +36,7 @@ export function App() {
       ) : null}
       <CourseLayer />
       <ActiveDialog />
-      <Toasts inlineToast={inlineToast} />
+      <Toasts />
       <LiveRegions />
       {idle ? (
         <ErrorBoundary fallback={null}>

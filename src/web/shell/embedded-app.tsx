@@ -11,7 +11,7 @@ export function EmbeddedApp() {
   return (
     <>
       {isUnsupported ? <NeedsApp /> : <ActiveScreen />}
-      <Toasts inlineToast={null} />
+      <Toasts />
       <LiveRegions />
     </>
   );

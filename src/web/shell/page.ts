@@ -22,7 +22,9 @@ export function createPageServices(
     // The first screen needs its history entry before the user leaves it.
     openTools: (view) =>
       void started.then(() => {
-        if (store.getState().isSimpleView) commands.find(({ id }) => id === 'simple')?.run();
+        const { isSimpleView, course } = store.getState();
+        if (isSimpleView || (course === null && !view))
+          commands.find(({ id }) => id === 'simple')?.run();
         else store.getState().closeCourse();
         if (view) store.getState().setTab(view);
       }),
@@ -67,6 +69,6 @@ export async function showPage(
     loadScreen(currentModule()),
     showsCourse && loadScreen('course'),
   ]);
-  if (currentModule() !== 'first') landing?.show(false);
+  if (!['first', 'workbench'].includes(currentModule())) landing?.show(false);
   mountApp(root, page);
 }

@@ -38,7 +38,9 @@ export function ActiveScreen() {
   }, [Screen, module]);
   useEffect(() => mountSeekProgressBanner(player), [player]);
   useFocusOnChange(Screen ? module : null, playing.stepper.leadsToSql());
-  if (!Screen) return <div ref={(element) => element?.append(poster)} />;
+  // The tools add to the first screen, which stays in place while their code loads.
+  const First = module === 'workbench' && loadedScreen('first');
+  if (!Screen) return First ? <First /> : <div ref={(element) => element?.append(poster)} />;
   return (
     <RegionErrorBoundary key={module} name="This screen">
       <Screen />
@@ -53,8 +55,8 @@ const isFollowingTour = (focused: Element | null): boolean =>
 function focusScreen(module: ScreenModule, before: ScreenModule, focused: Element | null): void {
   // A screen can finish loading behind a dialog, such as the report of a dropped file.
   if (document.activeElement?.closest('[role=dialog]:not(#course)')) return;
-  if (module === 'workbench') focusWhenMounted('show-simple');
-  else if (before === 'workbench' && module !== 'chapter') focusWhenMounted(ALL_TOOLS_BUTTON_ID);
+  if (module === 'workbench' || (before === 'workbench' && module !== 'chapter'))
+    focusWhenMounted(ALL_TOOLS_BUTTON_ID);
   else if (!focused?.isConnected) {
     const initial = document.querySelector<HTMLElement>('[data-initial-focus]');
     focusRegion(initial ?? document.getElementById('playback'));

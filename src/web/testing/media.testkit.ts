@@ -13,9 +13,10 @@ let device = DESKTOP;
 /** Evaluates one feature, such as `(min-width: 480px)` or `(width < 600px)`. */
 function hasFeature(feature: string): boolean {
   if (feature.includes('prefers-reduced-motion: reduce')) return device.reducedMotion;
-  const [, side, limit] = /(width|height)\D+(\d+)px/.exec(feature) ?? [];
+  if (feature.includes('orientation: landscape')) return device.width > device.height;
+  const [, side, limit, unit] = /(width|height)\D+([\d.]+)(px|em)/.exec(feature) ?? [];
   if (!side) return feature.includes('hover: hover');
-  const excess = device[side as 'width' | 'height'] - Number(limit);
+  const excess = device[side as 'width' | 'height'] - Number(limit) * (unit === 'em' ? 16 : 1);
   if (excess === 0) return /min-|max-|=/.test(feature);
   return /min-|>/.test(feature) === excess > 0;
 }

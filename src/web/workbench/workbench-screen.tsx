@@ -1,22 +1,35 @@
 /**
- * The workbench is the full interface behind “All tools”: the cluster diagram, the other views, the
- * side panels and the playback bar. The other views, the panels and the dialogs load on first use.
+ * The workbench is what “All tools” adds to the first screen: the views, the panels in the column,
+ * and finer control of time. The other views, the panels and the dialogs load on first use.
  */
-import { useEffect } from 'react';
+import { useContext, useEffect } from 'react';
+import { createPortal } from 'react-dom';
+import { useStore } from 'zustand';
 import { isSaveDataOn } from '../../app/browser/save-data.ts';
 import { usePage } from '../kit/hooks/page.ts';
+import { RegionErrorBoundary } from '../kit/region-boundary.tsx';
 import { keepFocusInRegion } from '../kit/regions.ts';
-import { CaptionBar } from './caption/caption-bar.tsx';
-import { PageHeader } from './header/header.tsx';
-import { ScenarioDescription } from './header/scenario-description.tsx';
-import { PageFrame } from './layout/frame.tsx';
+import { SmallPlayerPicture, useSmallPlayer } from '../questions/first-screen.tsx';
+import { LandingPageContext } from '../questions/landing-context.ts';
+import { PictureCell } from '../screen/screen-frame.tsx';
+import { CaptionAdditions } from './caption/caption-additions.ts';
+import { ViolationIndicator } from './caption/violation-indicator.tsx';
+import { HeaderTools, ScenarioButton } from './header/header-tools.tsx';
 import { SidePanels } from './layout/panels.tsx';
-import { PlaybackBar } from './playback/playback.tsx';
+import styles from './layout/tools.module.css';
+import { useArrangement } from './layout/use-arrangement.ts';
+import { useSlots } from './layout/use-slots.ts';
+import { TimeTools } from './playback/time-tools.tsx';
 import { ClusterStage } from './stage/stage.tsx';
 import { prefetchView, preloadViewsWhenIdle } from './views/view.tsx';
 
 export function WorkbenchScreen() {
   const { store } = usePage();
+  const { rendered } = useContext(LandingPageContext)();
+  const isStepping = useStore(rendered, (screen) => Boolean(screen?.steps));
+  useArrangement(isStepping);
+  useSmallPlayer();
+  const slots = useSlots();
   useEffect(
     () =>
       store.subscribe(({ tab, selection }, before) => {
@@ -27,13 +40,30 @@ export function WorkbenchScreen() {
   );
   useEffect(() => (isSaveDataOn() ? undefined : preloadViewsWhenIdle()), []);
   return (
-    <PageFrame
-      header={<PageHeader />}
-      description={<ScenarioDescription />}
-      stage={<ClusterStage />}
-      caption={<CaptionBar />}
-      panels={<SidePanels />}
-      playback={<PlaybackBar />}
-    />
+    <>
+      <CaptionAdditions />
+      {slots && [
+        createPortal(<HeaderTools isStepping={isStepping} />, slots.header, 'header'),
+        createPortal(isStepping ? <SmallPlayerPicture /> : <ViewCell />, slots.view, 'view'),
+        createPortal(isStepping ? null : <ScenarioButton />, slots.scenario, 'scenario'),
+        createPortal(<SidePanels isHidden={isStepping} />, slots.panel, 'panel'),
+        createPortal(
+          <RegionErrorBoundary name="Playback">
+            <TimeTools />
+          </RegionErrorBoundary>,
+          slots.strip,
+          'strip',
+        ),
+      ]}
+    </>
   );
 }
+
+const ViewCell = () => (
+  <PictureCell className={styles['view']}>
+    <RegionErrorBoundary name="Main view">
+      <ClusterStage />
+    </RegionErrorBoundary>
+    <ViolationIndicator />
+  </PictureCell>
+);

@@ -29,7 +29,7 @@ export type NavigationEvent =
   | { readonly type: 'CANCEL_LOAD' };
 
 interface NavigationContext {
-  /** The open lesson or, in the workbench, the one that “Simple view” returns to. */
+  /** The open lesson or, in the workbench, the one that “Fewer tools” returns to. */
   readonly lesson: LessonScreen;
   readonly view: ViewTab;
   readonly problem: LinkProblem;

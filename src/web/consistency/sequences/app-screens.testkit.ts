@@ -89,7 +89,7 @@ export class AppScreens {
     this.#isPaced = isFirstScreen;
     this.controls.set('Redoscope', () => this.#follow(HOME_FRAGMENT));
     if (course !== null) return this.#course(course);
-    this.#offerCommand(isSimpleView ? 'All tools' : 'Simple view', 'simple');
+    this.#offerCommand(isSimpleView ? 'All tools' : 'Fewer tools', 'simple');
     if (!isSimpleView) return this.#workbench();
     this.#offerCommand('Escape', 'escape');
     if (this.#app.practice.current()) return renderPractice(this.#app, this.controls);

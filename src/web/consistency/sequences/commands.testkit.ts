@@ -291,7 +291,7 @@ const DEPARTURES = [
 
 const NAVIGATION_COMMANDS = [
   ...DEPARTURES,
-  press(12, 'Simple view'),
+  press(12, 'Fewer tools'),
   press(20, new RegExp(`^(${VIEW_TABS.map(({ title }) => title).join('|')})$`)),
   press(2, 'Incidents'),
   command(5, ({ screen }) => screen.kind !== 'course', fc.boolean(), visitCourse),

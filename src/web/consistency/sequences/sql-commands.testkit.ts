@@ -75,7 +75,7 @@ async function typeAndStep(
 async function visitWorkbench(session: Session): Promise<void> {
   const before = session.screen;
   await session.press('All tools');
-  await session.press('Simple view');
+  await session.press('Fewer tools');
   session.report(compareScreens('a visit to the workbench', before, session.screen));
 }
 

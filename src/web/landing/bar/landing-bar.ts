@@ -32,6 +32,7 @@ export class LandingBar {
   readonly #wordField: HTMLElement;
   readonly #actions: LandingBarActions;
   #steps: StepControls | null | undefined;
+  #hasTools = false;
 
   constructor({ player, word }: PlayerHandle, actions: LandingBarActions) {
     const { forward, back, showRead, exit, openLesson } = actions;
@@ -45,7 +46,7 @@ export class LandingBar {
     this.#stepBar = new StepBar(this.#bar, { back, exit: withFocusOnMain(exit) });
     this.root.addEventListener('keydown', (event) => this.#onKeyDown(event));
     // The bar is in the page before the first frame, and its buttons must already have their names.
-    this.renderSteps(null);
+    this.render(null, false);
   }
 
   #press(event: MouseEvent): void {
@@ -71,8 +72,10 @@ export class LandingBar {
     move();
   }
 
-  renderSteps(steps: StepControls | null): void {
-    if (steps === this.#steps) return;
+  /** The tools need the word field's space, and have a timeline and a main button of their own. */
+  render(steps: StepControls | null, hasTools: boolean): void {
+    if (steps === this.#steps && hasTools === this.#hasTools) return;
+    this.#hasTools = hasTools;
     this.#steps = steps;
     const focused = this.root.querySelector(':focus');
     const { label = 'Step through a write', action } = steps ?? {};
@@ -80,9 +83,11 @@ export class LandingBar {
     const leadsOn = steps?.asksForWord && this.#actions.openLesson;
     this.#bar.renderMain({
       label: leadsOn ? 'Next part' : label,
+      isQuiet: hasTools,
       hasPowerIcon: action === 'remedy',
     });
-    this.#wordField.hidden = steps !== null;
+    this.#wordField.hidden = steps !== null || hasTools;
+    this.playback.setStripEmpty(hasTools);
     this.playback.setHidden(steps !== null);
     const story = this.#actions.openLesson && steps?.story;
     this.#stepBar.render(steps && { ...steps, story });

@@ -3,6 +3,7 @@ import { useState } from 'react';
 import { formatCount } from '../../../text/format.ts';
 import { Button } from '../../kit/button.tsx';
 import { useRunSummary } from '../../kit/hooks/page.ts';
+import styles from './violation-indicator.module.css';
 import { ViolationsCard } from './violations-card.tsx';
 
 /**
@@ -17,7 +18,7 @@ export function ViolationIndicator() {
   const open = violations.length > dismissedCount;
   const label = `${formatCount(violations.length, 'invariant')} violated`;
   return (
-    <>
+    <div className={styles['indicator']}>
       <Button
         kind="danger"
         icon={ShieldAlert}
@@ -32,6 +33,6 @@ export function ViolationIndicator() {
           onClose={() => setDismissedCount(violations.length)}
         />
       ) : null}
-    </>
+    </div>
   );
 }

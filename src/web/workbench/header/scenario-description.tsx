@@ -1,9 +1,9 @@
 import { X } from 'lucide-react';
 import { useEffect, useRef } from 'react';
+import { focusRegion } from '../../frame/focus-region.ts';
 import { IconButton } from '../../kit/button.tsx';
 import { useAppState, usePage } from '../../kit/hooks/page.ts';
 import { useElementSize } from '../../kit/hooks/use-element-size.ts';
-import { keepFocusInRegion } from '../../kit/regions.ts';
 import { TermText } from '../../kit/term-text.tsx';
 import styles from './scenario-description.module.css';
 
@@ -22,7 +22,6 @@ function DescriptionStrip() {
   const { store, announce } = usePage();
   const scenario = useAppState((state) => state.describedScenario);
   const linkTitle = useAppState((state) => state.linkTitle);
-  const isSimpleView = useAppState((state) => state.isSimpleView);
   const title = linkTitle || scenario?.title;
   const strip = useRef<HTMLElement>(null);
   const height = useElementSize(strip)?.height ?? 0;
@@ -37,7 +36,7 @@ function DescriptionStrip() {
   }, [title, scenario, announce]);
   if (title === undefined) return null;
   const close = (): void => {
-    keepFocusInRegion();
+    focusRegion(document.getElementById('stage'), { preventScroll: true });
     store.getState().setDescribedScenario(null);
     store.getState().setLinkTitle('');
   };
@@ -47,7 +46,6 @@ function DescriptionStrip() {
       className={styles['description']}
       aria-label={scenario ? 'Scenario description' : 'Link title'}
       data-titled={linkTitle !== '' || undefined}
-      data-simple={isSimpleView || undefined}
     >
       <p>
         <strong>{scenario ? `${title}:` : title}</strong>{' '}

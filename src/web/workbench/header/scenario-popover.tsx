@@ -3,7 +3,7 @@ import { type ReactElement, useState } from 'react';
 import { ScenarioList } from './scenario-list.tsx';
 import styles from './scenarios.module.css';
 
-/** Shows the scenario list in a popover below the header's scenario button. */
+/** Shows the scenario list in a popover below the scenario button. */
 export function ScenarioPopover({ trigger }: { readonly trigger: ReactElement }) {
   const [open, setOpen] = useState(false);
   return (

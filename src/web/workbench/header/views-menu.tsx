@@ -2,15 +2,15 @@ import { DropdownMenu } from 'radix-ui';
 import type { ReactElement } from 'react';
 import { isViewTab, VIEW_TABS } from '../../../app/store/views.ts';
 import { useAppState, usePage } from '../../kit/hooks/page.ts';
-import { useMediaQuery } from '../../kit/hooks/use-media.ts';
 import { Menu } from '../../kit/menu/menu.tsx';
 import { MenuItem, MenuRadioItem, MenuSeparator } from '../../kit/menu/menu-items.tsx';
+import { useLayoutMode } from '../hooks/use-layout-mode.ts';
 
 /** The menu of views. On a phone it also has an item that opens the scenario list. */
 export function ViewsMenu({ trigger }: { readonly trigger: ReactElement }) {
   const { player, store } = usePage();
   const tab = useAppState((state) => state.tab);
-  const isPhone = !useMediaQuery('(min-width: 480px)');
+  const isPhone = useLayoutMode() !== 'wide';
   const { openDialog, setTab } = store.getState();
   return (
     <Menu trigger={trigger} region="header">

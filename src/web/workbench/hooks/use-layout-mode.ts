@@ -1,13 +1,13 @@
 import { useMediaQuery } from '../../kit/hooks/use-media.ts';
 
 /**
- * The arrangement of the page's regions: 'wide' has the panel beside the diagram, 'narrow' has it
- * in a bottom sheet, and 'short' is for a phone in landscape, where height is scarce. A page zoomed
- * to 200% is small in both dimensions and counts as 'short'. At 400% it is 'narrow', and scrolls.
+ * The frame's arrangement, with the breakpoints of `grid.module.css`. 'wide' has a column beside the
+ * picture, and 'narrow' has everything below it. 'short' has the column but little height, as on a
+ * phone in landscape or a page zoomed to 200%.
  */
 export function useLayoutMode(): 'wide' | 'narrow' | 'short' {
-  const isShort = useMediaQuery('(max-height: 499px) and (min-width: 600px)');
-  const isWide = useMediaQuery('(min-width: 768px)');
-  if (isShort) return 'short';
-  return isWide ? 'wide' : 'narrow';
+  const hasColumn = useMediaQuery('(min-width: 600px) and (orientation: landscape)');
+  const isShort = useMediaQuery('(height < 32.5em)');
+  if (!hasColumn) return 'narrow';
+  return isShort ? 'short' : 'wide';
 }

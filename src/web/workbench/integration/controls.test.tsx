@@ -16,7 +16,7 @@ const CONTROL_PATHS: readonly (readonly [
       ...['Cluster', 'Log', 'Space-time', 'Fleet', 'Metrics', 'Compare', 'Lab'].map(
         (name) => ['tab', name] as const,
       ),
-      ...['Simple view', 'Share', 'Play', 'Step', 'Skip to what happens next'].map(
+      ...['Fewer tools', 'Share', 'Play', 'Step', 'Skip to what happens next'].map(
         (name) => ['button', name] as const,
       ),
       ['slider', 'Time'],

@@ -62,7 +62,7 @@ describe('the user’s word', () => {
   it('returns to its step in the simple view, and is left by playing the first screen', async () => {
     await writeWordAndOpenTools();
     await click('tab', 'Log');
-    await clickButtons('Simple view');
+    await clickButtons('Fewer tools');
     expect(mainButton()).toHaveTextContent('Follow it to the page');
     await clickButtons('Back to live', 'Play', 'All tools');
     expect(followed()).toBeNull();

@@ -37,9 +37,9 @@ const PANELS: readonly Panel[] = [
 ];
 
 /** Shows the Inspect, SQL and Events tabs, and the panel that is open. */
-export function SidePanels() {
+export function SidePanels({ isHidden }: { readonly isHidden: boolean }) {
   const { store } = usePage();
-  const isPhone = useLayoutMode() === 'narrow';
+  const isPhone = useLayoutMode() !== 'wide';
   const open = useOpenPanel();
   const { openPanel } = store.getState();
   const panel = PANELS.find(({ id }) => id === open);
@@ -49,7 +49,7 @@ export function SidePanels() {
       aria-label={panel?.name ?? 'Panels'}
       id="panel"
       tabIndex={-1}
-      data-phone={isPhone || undefined}
+      hidden={isHidden}
     >
       <TabList
         label="Panels"

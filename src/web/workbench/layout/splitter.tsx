@@ -1,4 +1,4 @@
-import type { KeyboardEvent, PointerEvent } from 'react';
+import { type KeyboardEvent, type PointerEvent, useRef } from 'react';
 import { PANEL_PERCENT_RANGE } from '../../../app/store/storage.ts';
 import { useAppState, useCommand, usePage } from '../../kit/hooks/page.ts';
 import { hasBrowserModifier } from '../../kit/modifiers.ts';
@@ -6,8 +6,10 @@ import styles from './splitter.module.css';
 
 const KEY_STEP_PERCENT = 2;
 
+const percentAt = ({ clientX }: PointerEvent): number => (100 * clientX) / innerWidth;
+
 /**
- * Resizes the side panel by dragging or with the arrow keys. Enter or a double click closes the
+ * Resizes the column by dragging or with the arrow keys. Enter or a double click closes the
  * panel.
  */
 export function PanelSplitter() {
@@ -15,13 +17,14 @@ export function PanelSplitter() {
   // Close the panel through its command, so that the shortcut reopens the same panel.
   const close = useCommand('panel');
   const value = useAppState((state) => state.settings.panel.size);
+  const offsetPercent = useRef(0);
   const { min, max } = PANEL_PERCENT_RANGE;
   const resize = (to: number): void =>
     store.getState().setPanelSize(Math.min(max, Math.max(min, to)));
 
   const steps: Readonly<Record<string, number>> = {
-    ArrowRight: value - KEY_STEP_PERCENT,
-    ArrowLeft: value + KEY_STEP_PERCENT,
+    ArrowRight: value + KEY_STEP_PERCENT,
+    ArrowLeft: value - KEY_STEP_PERCENT,
     Home: min,
     End: max,
   };
@@ -36,11 +39,13 @@ export function PanelSplitter() {
   };
 
   const onPointerDown = (event: PointerEvent): void => {
-    if (event.button === 0) event.currentTarget.setPointerCapture(event.pointerId);
+    if (event.button !== 0) return;
+    event.currentTarget.setPointerCapture(event.pointerId);
+    offsetPercent.current = value - percentAt(event);
   };
   const onPointerMove = (event: PointerEvent): void => {
     if (event.currentTarget.hasPointerCapture(event.pointerId))
-      resize(100 - (100 * event.clientX) / innerWidth);
+      resize(percentAt(event) + offsetPercent.current);
   };
 
   return (

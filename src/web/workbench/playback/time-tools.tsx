@@ -1,79 +1,54 @@
 /**
- * The playback bar: play, step and skip buttons, the timeline, the clock and the speed control. The
+ * The tools fill the strip below the picture with a timeline, the clock, Step, Skip and the speed. The
  * components read the run summary and control the `RunPlayer`, mostly through workbench commands.
  * `timeline-scale.ts` maps simulated time to a position on the timeline, either linearly or by key
  * event (an event that changes the caption). `timeline-state.ts` gathers what the timeline shows,
  * `paint-track.ts` draws its lanes on a canvas, and `timeline-text.ts` describes them in text.
  */
-import { ChevronDown, ChevronsRight, Pause, Play, RotateCcw } from 'lucide-react';
+import { ChevronDown } from 'lucide-react';
 import { useRef } from 'react';
 import { setText } from '../../../graphics/host/dom.ts';
 import { formatShortDuration } from '../../../graphics/scene/drawing/quantity-text.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
-import { Button, IconButton } from '../../kit/button.tsx';
-import { CommandButton } from '../../kit/command-button.tsx';
 import { formatPlaybackRate, formatRateDuration } from '../../kit/format.ts';
-import {
-  useAppState,
-  useClockEffect,
-  useCommand,
-  usePage,
-  useRunSummary,
-} from '../../kit/hooks/page.ts';
+import { useAppState, useClockEffect, usePage, useRunSummary } from '../../kit/hooks/page.ts';
+import { useCommandState } from '../../kit/hooks/use-command-state.ts';
 import { useLayoutMode } from '../hooks/use-layout-mode.ts';
-import styles from './playback.module.css';
 import { SpeedMenu } from './speed-menu.tsx';
+import styles from './time-tools.module.css';
 import { TimeToolsMenu } from './time-tools-menu.tsx';
 import { TimelineTrack } from './timeline.tsx';
 
-export function PlaybackBar() {
-  // Highlights the skip button when the cluster only needs time to pass, for example to finish a
-  // restart.
-  const isAwaiting = useRunSummary(({ status }) => status.isAwaiting);
+export const TimeTools = () => (
+  <div className={styles['tools']}>
+    <TimelineTrack />
+    <ClockButton />
+    {/* Stepping by key event changes the caption with every click. */}
+    <CommandLink id="next-beat" label="Step" />
+    <CommandLink id="skip" label="Skip" name="Skip to what happens next" />
+    <SpeedButton />
+  </div>
+);
+
+interface CommandLinkProps {
+  readonly id: string;
+  readonly label: string;
+  readonly name?: string;
+}
+
+function CommandLink({ id, label, name }: CommandLinkProps) {
+  const { title, keys, disabledReason, run } = useCommandState(id);
   return (
-    <div
-      className={styles['playback']}
-      data-arrangement={useLayoutMode()}
-      data-awaiting={isAwaiting || undefined}
+    <button
+      type="button"
+      className={styles['command']}
+      title={`${title} (${keys})`}
+      aria-label={name}
+      aria-disabled={disabledReason !== undefined}
+      onClick={run}
     >
-      <PlayButton />
-      <StepButton />
-      <CommandButton id="skip" icon={ChevronsRight} />
-      <TimelineTrack />
-      <ClockButton />
-      <SpeedButton />
-    </div>
-  );
-}
-
-function PlayButton() {
-  const command = useCommand('play');
-  const moving = useRunSummary((summary) => summary.state !== 'paused');
-  const replays = useRunSummary((summary) => summary.replays);
-  const pausedIcon = replays ? RotateCcw : Play;
-  return (
-    <span className={styles['play']}>
-      <IconButton
-        kind="plain"
-        icon={moving ? Pause : pausedIcon}
-        label={command.title()}
-        shortcut="K"
-        onClick={() => void command.run()}
-      />
-      <PauseOnDots />
-    </span>
-  );
-}
-
-/** Steps by key event rather than by event, so that every click changes the caption. */
-function StepButton() {
-  const command = useCommand('next-beat');
-  return (
-    <span className={styles['step']}>
-      <Button title={`${command.title()} (${command.keys[0]})`} onClick={() => void command.run()}>
-        Step
-      </Button>
-    </span>
+      {label}
+    </button>
   );
 }
 
@@ -100,6 +75,7 @@ function ClockButton() {
             <ClockDigits />
             <small>simulated</small>
           </span>
+          <PauseOnDots />
           <ChevronDown className="icon" aria-hidden="true" />
         </button>
       }
@@ -122,7 +98,7 @@ function SpeedButton() {
   const slowBy = useRunSummary((summary) => summary.slowBy);
   const skipped = useRunSummary((summary) => summary.skipped);
   const label = formatPlaybackRate(rateUs);
-  const isNarrow = useLayoutMode() === 'narrow';
+  const isNarrow = useLayoutMode() !== 'wide';
   const isSlow = slowBy >= 1.5;
   return (
     <SpeedMenu

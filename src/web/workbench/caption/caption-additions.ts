@@ -1,0 +1,44 @@
+/** The tools have no caption of their own. They add a view's words and a stepped event to the first screen's. */
+import { useContext, useLayoutEffect } from 'react';
+import { VIEW_TABS, type ViewTab } from '../../../app/store/views.ts';
+import { useAppState } from '../../kit/hooks/page.ts';
+import type { CaptionLink } from '../../landing/caption-box.ts';
+import type { Caption } from '../../landing/landing-caption.ts';
+import type { LandingScreen } from '../../landing/landing-screen.ts';
+import { LandingPageContext } from '../../questions/landing-context.ts';
+import { useSuggestedAction } from '../hooks/use-suggested-action.ts';
+import { useSteppedEvent } from './use-stepped-event.ts';
+
+/** An action's answer keeps the headline in every view but the Lab, whose experiments use other runs. */
+function captionInView(
+  { caption, isQuiet }: LandingScreen,
+  tab: ViewTab,
+  viewText: string | undefined,
+  event: string,
+): Caption {
+  const howToRead = VIEW_TABS.find(({ id }) => id === tab)?.description;
+  if (!howToRead) return event ? { ...caption, detail: event, prompt: '' } : caption;
+  const { id, claim, headline, detail } = caption;
+  if (!isQuiet && tab !== 'lab')
+    return { id, claim, headline, detail: viewText ?? (event || detail) };
+  const own = { id: `view.${tab}`, claim: {}, headline: viewText ?? howToRead };
+  return { ...own, detail: (tab !== 'lab' && event) || (viewText ? howToRead : '') };
+}
+
+export function CaptionAdditions(): null {
+  const page = useContext(LandingPageContext)();
+  const tab = useAppState((state) => state.tab);
+  const view = useAppState((state) => state.viewCaption);
+  const event = useSteppedEvent();
+  const suggested = useSuggestedAction();
+  useLayoutEffect(() => {
+    const action = view || tab === 'lab' ? view?.action : suggested;
+    const first: readonly CaptionLink[] = action ? [[action.label, action.run]] : [];
+    page.setTools({
+      captionFor: (screen) => captionInView(screen, tab, view?.text, event),
+      linksFor: (links) => (tab === 'lab' ? first : [...first, ...links]),
+    });
+  });
+  useLayoutEffect(() => () => page.setTools(null), [page]);
+  return null;
+}

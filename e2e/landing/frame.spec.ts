@@ -1,4 +1,4 @@
-import type { Page } from '@playwright/test';
+import { cell, findLayoutProblems } from '../frame-layout.ts';
 import { canvasInWindow } from '../../src/graphics/scene/lesson-diagrams/window.testkit.ts';
 import { expect, FAST_PLAYBACK, FIRST_VISIT, REDUCED_MOTION, test } from '../fixtures.ts';
 import { openPage } from '../page-api.ts';
@@ -22,33 +22,6 @@ test('the keyboard skips the picture, and only steps and opened machines are ann
   await page.getByRole('button', { name: 'Look inside B1' }).press('Enter');
   await expect(announced(/^Inside B1, in memory: .* On disk/)).toHaveCount(1);
 });
-
-const cell = (page: Page, name: string) => page.locator(`[data-frame=${name}]`);
-
-/** Runs in the page. Lists the cells that overlap, and the controls that are covered or cut off. */
-function findLayoutProblems(insetPx: number): readonly string[] {
-  const all = (selector: string) =>
-    [...document.querySelectorAll<HTMLElement>(selector)].filter((each) => each.checkVisibility());
-  // On a page that scrolls, the content passes behind the bar.
-  const cells = all('[data-frame]').filter((each) => getComputedStyle(each).position !== 'sticky');
-  const overlap = (a: DOMRect, b: DOMRect): boolean =>
-    Math.min(a.right - b.left, b.right - a.left, a.bottom - b.top, b.bottom - a.top) > 1;
-  const overlaps = cells.flatMap((a, k) =>
-    cells
-      .slice(0, k)
-      .filter((b) => overlap(a.getBoundingClientRect(), b.getBoundingClientRect()))
-      .map((b) => `${a.dataset['frame']} overlaps ${b.dataset['frame']}`),
-  );
-  const controls = '[data-frame]:not([data-frame=picture]) :is(a, button, input, select, summary)';
-  const unreachable = all(`${controls}:not([data-skip])`).filter((control) => {
-    control.scrollIntoView({ block: 'center' });
-    const { left, right, top, bottom } = control.getBoundingClientRect();
-    const hit = document.elementFromPoint((left + right) / 2, (top + bottom) / 2);
-    return !control.contains(hit) || left < insetPx || right > innerWidth - insetPx;
-  });
-  const names = unreachable.map((each) => each.ariaLabel ?? each.textContent);
-  return [...overlaps, ...names.map((name) => `“${name}” cannot be reached`)];
-}
 
 /** Runs in the page. */
 function readZonesShare(): number {
@@ -176,4 +149,30 @@ test('an embed on a phone gives half of its published height to the picture', as
     expect((await cell(page, 'picture').boundingBox())!.height).toBeGreaterThanOrEqual(height / 2);
     expect(await page.evaluate(findLayoutProblems, 0)).toEqual([]);
   }
+});
+
+test.describe('without subgrid, as in Chrome 114', () => {
+  test.use({ coldCache: true, ...REDUCED_MOTION });
+
+  test('every cell keeps its place, and F6 reaches the picture', async ({ page, openInNewContext }) => {
+    await page.route('**/*.css', async (route) => {
+      const response = await route.fetch();
+      await route.fulfill({ response, body: (await response.text()).replaceAll('subgrid', 'unknown') });
+    });
+    for (const fragment of ['', '#q=sooner', '#q=log', '#q=own']) {
+      const usual = await openInNewContext(`/${fragment}`);
+      await page.goto('about:blank');
+      await openPage(page, fragment);
+      for (const size of [PHONE, LAPTOP]) {
+        for (const each of [page, usual]) await each.setViewportSize(size);
+        await expect(async () => {
+          for (const name of ['picture', 'caption', 'bar'])
+            expect(await cell(page, name).boundingBox(), `${fragment} ${name}`).toEqual(await cell(usual, name).boundingBox());
+        }).toPass({ timeout: 30_000 });
+      }
+      await expect(page.locator('#stage')).toHaveCSS('display', 'contents');
+    }
+    await page.locator('#header').press('F6');
+    await expect(cell(page, 'picture')).toBeFocused();
+  });
 });

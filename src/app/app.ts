@@ -40,9 +40,9 @@ import { isWorthSkippingAhead } from './player/guided-pace.ts';
 import { PracticeController } from './practice/practice-controller.ts';
 import type { LoadScreen } from './questions/opening/question-loader.ts';
 import { QuestionController } from './questions/question-controller.ts';
-import type { StatementStepsDeps } from './questions/statement-steps.ts';
 import { ReplayThread, type ReplayWorker } from './replay/replay-thread.ts';
 import { type ParseSql, SqlRunner } from './replies/sql-runner.ts';
+import type { StatementStepsDeps } from './replies/statement-steps.ts';
 import type { Grain, RunPlayer } from './run/run-player.ts';
 import { BackgroundChecker } from './selectors/background-checker.ts';
 import { TimelineDataReader } from './selectors/timeline-data-reader.ts';
@@ -156,8 +156,8 @@ const MIN_WORKER_CHECK_EVENTS = 1_000;
  * violation, so they are checked as they play.
  */
 function showsLesson(store: AppStore): boolean {
-  const { isSimpleView, lesson, screen } = store.getState();
-  return isSimpleView && !['first', 'chapter'].includes(screen.kind) && lesson !== 'own';
+  const { isSimpleView, screen } = store.getState();
+  return isSimpleView && !['first', 'chapter'].includes(screen.kind);
 }
 
 const createChecker = (
@@ -185,10 +185,13 @@ function createLessons(
 }
 
 /** Lets the stepper return to the SQL, and returns the way into it. Their code loads on first use. */
-function connectStatementSteps(deps: StatementStepsDeps): AppServices['stepThrough'] {
-  const load = () => deps.questions.reportFailure(import('./questions/statement-steps.ts'));
-  deps.stepper.returnToSql = (place) => void load().then((code) => code?.returnToSql(deps, place));
-  return async (intervention) => (await load())?.stepThroughStatement(deps, intervention);
+function connectStatementSteps(
+  deps: StatementStepsDeps & Pick<AppServices, 'questions'>,
+): AppServices['stepThrough'] {
+  const load = () => deps.questions.reportFailure(import('./replies/statement-steps.ts'));
+  deps.stepper.returnToSql = () => void load().then((code) => code?.returnToSql(deps));
+  return async (intervention) =>
+    (await deps.store.getState().load(load()))?.stepThroughStatement(deps, intervention);
 }
 
 /**

@@ -131,11 +131,14 @@ const escapeCommand = (context: CommandContext): CommandSpec => ({
     if (state.menu) state.openMenu(null);
     else if (state.dialog) state.openDialog(null);
     else if (state.legend) state.setLegend(false);
-    else if (state.isSimpleView) closeOrExit(context);
+    else if (canExit(context)) closeOrExit(context);
     else if (isClickToKillActive(state)) state.setKillMode(false);
     else if (!closeOpened(state)) clearFollowedOrSelected(state);
   },
 });
+
+const canExit = ({ store, stepper }: CommandContext): boolean =>
+  store.getState().isSimpleView || stepper.isActive();
 
 function closeOrExit({ store, lessons, tours }: CommandContext): void {
   if (!closeOpened(store.getState()) && !tours.state.getState()) void lessons.exit();

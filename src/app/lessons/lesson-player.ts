@@ -5,6 +5,7 @@
  */
 import { deepEqual } from '../../scenario/json-values.ts';
 import type { LinkUiSettings } from '../../scenario/links/payload.ts';
+import { suspendSteppingElsewhere } from '../stepping/suspend-stepping.ts';
 import { FIRST_SCREEN, isLessonScreen, type Screen } from '../store/navigation/screen.ts';
 import type { LessonRoute, ShowRoute } from '../url/open-route.ts';
 import type { Lesson, LessonProgress, StepBarModel, Steps } from './lesson.ts';
@@ -28,10 +29,11 @@ export class LessonPlayer implements Steps {
     this.#question = new QuestionLesson(deps);
     this.#practice = new PracticeLesson(deps);
     this.log = new LogLesson(deps);
+    suspendSteppingElsewhere(deps.player, deps.store, deps.stepSelection);
     deps.player.subscribe(() => this.#leaveIfRunChanged());
     deps.store.subscribe(({ screen }, before) => {
       if (screen === before.screen) return;
-      this.#lessonOf(before.screen)?.leave();
+      this.#lessonOf(before.screen)?.leave?.();
       this.#leaveIfRunChanged();
     });
   }
@@ -70,9 +72,12 @@ export class LessonPlayer implements Steps {
   }
 
   get #steps(): Steps | null {
-    const { store, questions } = this.#deps;
+    const { store, questions, stepper } = this.#deps;
     const isFirstScreen = store.getState().screen.kind === 'first' && !questions.question;
-    return isFirstScreen ? this.firstScreenSteps : (this.#screenSteps ?? this.#current);
+    const stepsWithTools = !this.#current && stepper.isActive();
+    return isFirstScreen || stepsWithTools
+      ? this.firstScreenSteps
+      : (this.#screenSteps ?? this.#current);
   }
 
   next = (): boolean => this.#steps?.next() ?? false;

@@ -41,7 +41,7 @@ export interface Lesson extends Steps {
   /** Loads the code that a route needs. The result is synchronous if it needs none. */
   open(route: LessonRoute): ShowRoute | Promise<ShowRoute>;
   /** Called once another screen has replaced the lesson's. */
-  leave(): void;
+  leave?(): void;
   /** False if the lesson cannot describe `run`. */
   owns(run: Run): boolean;
   /** Answers with the choice at `index`. Returns false if no such choice is on offer. */

@@ -84,8 +84,6 @@ export class LogLesson implements Lesson {
     await questions.start('log', null, true);
   }
 
-  leave(): void {}
-
   /** These screens show no run, but they must give way to one that a file or a script opens. */
   owns = ({ scenario }: Run): boolean => scenario === LANDING_OPENING.run.scenario;
 

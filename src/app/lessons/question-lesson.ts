@@ -17,8 +17,7 @@ import { actionOf } from '../questions/guide/guide-step.ts';
 import { unwrittenWord } from '../questions/opening/short-fragment.ts';
 import { HOME_OPENING, LANDING_OPENING } from '../questions/runner/question-openings.ts';
 import type { LazyStepper } from '../stepping/lazy-stepper.ts';
-import { suspendStepping } from '../stepping/suspend-stepping.ts';
-import { isLessonScreen, type LessonScreen, plainScreenFor } from '../store/navigation/screen.ts';
+import { type LessonScreen, plainScreenFor } from '../store/navigation/screen.ts';
 import { sliderStepsFromLink } from '../url/link-ui.ts';
 import type { LessonRoute, ShowRoute } from '../url/open-route.ts';
 import { formatRoute, type RunRoute } from '../url/route.ts';
@@ -56,13 +55,9 @@ function guideStateOf({ screen, run, at, ui }: RunRoute, question: Question | nu
 /** A lesson that the `QuestionController` runs: a question, a chapter's step, a puzzle or an incident. */
 export class QuestionLesson implements Lesson {
   readonly #deps: LessonDeps;
-  #resumeStepping = (): void => {};
 
   constructor(deps: LessonDeps) {
     this.#deps = deps;
-    deps.store.subscribe(({ screen }, before) => {
-      if (screen.kind === 'first' && !isLessonScreen(before.screen)) this.#resumeStepping();
-    });
   }
 
   open(route: LessonRoute): ShowRoute | Promise<ShowRoute> {
@@ -142,10 +137,6 @@ export class QuestionLesson implements Lesson {
     void questions.runAction({ label: 'Check', looksAhead: () => lookahead.start(moment) });
   }
 
-  leave(): void {
-    this.#resumeStepping = suspendStepping(this.#deps.player, this.#deps.stepSelection);
-  }
-
   owns = (run: Run): boolean => this.#deps.questions.question?.owns?.(run) !== false;
 
   next(): boolean {
@@ -185,10 +176,9 @@ export class QuestionLesson implements Lesson {
 
   place(): LessonPlace | null {
     const { questions, store, player } = this.#deps;
-    const { guide, question, unzoomedQuestion } = questions;
-    const { screen, lesson } = store.getState();
+    const { guide, question } = questions;
+    const { screen } = store.getState();
     if (!question || screen.kind === 'incident' || screen.kind === 'drill') return null;
-    if (lesson === 'own' && question === unzoomedQuestion) return null;
     const step = guide.step();
     const action = step.prediction ? JUST_SHOW_ME : actionOf(step, guide.isGuiding());
     const isFinished = this.progress() === 'finished';

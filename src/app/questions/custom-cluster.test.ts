@@ -1,18 +1,23 @@
 import { describe, expect, it } from 'vitest';
+import { clusterCaption } from '../../lessons/questions/status-caption.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { currentWriter } from '../../status/components/nodes.ts';
+import { skipToEvent } from '../run/skip.ts';
+import { isStatusChangeOrConsoleReply } from '../run/skip-target.ts';
 import { openTestQuestion } from './question-controller.testkit.ts';
 
 describe('a custom cluster', () => {
   it('explains what blocks writes, and suggests an action that unblocks them', async () => {
-    const { questions, caption, runAction, playUntilPaused, player } =
-      await openTestQuestion('own');
+    const { questions, playUntilPaused, player } = await openTestQuestion('own');
+    const caption = () => clusterCaption(questions.moment(), '');
+    const skip = () =>
+      skipToEvent(player, isStatusChangeOrConsoleReply, () => caption().isWaiting === true);
     const act = async (action: Act): Promise<void> => {
       await questions.act(action);
       playUntilPaused();
     };
     expect(caption()).toMatchObject({
-      id: 'own.healthy',
+      id: 'status.healthy',
       isWaiting: false,
     });
     await act({ op: 'crash-zone', az: 'C' });
@@ -26,7 +31,7 @@ describe('a custom cluster', () => {
     });
     await act({ op: 'crash', target: 'W' });
     for (let i = 0; i < 6 && caption().isWaiting; i++) {
-      await questions.skipToNextEvent();
+      await skip();
       playUntilPaused();
     }
     expect(caption()).toMatchObject({
@@ -34,9 +39,9 @@ describe('a custom cluster', () => {
       claim: { starting: [expect.stringMatching(/^R/)], missingSegments: 1 },
       action: { label: 'Restart B1' },
     });
-    await runAction();
+    await act(caption().action!.acts![0]!);
     for (let i = 0; i < 6 && caption().isWaiting; i++) {
-      await questions.skipToNextEvent();
+      await skip();
       playUntilPaused();
     }
     expect(caption()).toMatchObject({ id: 'status.degraded', claim: { liveSegments: 4 } });

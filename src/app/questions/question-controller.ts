@@ -23,8 +23,6 @@ import type { Act } from '../../sim/aurora/intervention.ts';
 import { Emitter } from '../../sim/engine/emitter.ts';
 import type { FrameScheduler } from '../clock/frame-scheduler.ts';
 import type { RunPlayer } from '../run/run-player.ts';
-import { skipToEvent } from '../run/skip.ts';
-import { isStatusChangeOrConsoleReply } from '../run/skip-target.ts';
 import { undoAndReturn } from '../run/undo-and-return.ts';
 import type { CheckerVerdict } from '../selectors/verdict.ts';
 import type { StepSelection } from '../stepping/step-selection.ts';
@@ -206,14 +204,6 @@ export class QuestionController {
   }
 
   act = (act: Act): Promise<void> => this.#actions.act(act);
-
-  /** Skips ahead to the next change in cluster status or the next SQL reply. */
-  skipToNextEvent = (): Promise<void> =>
-    skipToEvent(
-      this.#deps.player,
-      isStatusChangeOrConsoleReply,
-      () => this.caption()?.isWaiting === true,
-    );
 
   /** True while playback must not skip idle time. */
   playsIdleTime = (): boolean => this.#playback.playsIdleTime;

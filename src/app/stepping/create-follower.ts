@@ -40,7 +40,7 @@ export function createFollower(
   if (!last) return null;
   const { kind, count } = last;
   if (kind === 'write') return new RequestFollower(player, WRITE, count);
-  if (kind === 'console' || kind === 'sandbox') {
+  if (kind === 'statement') {
     const arrival = player.eventAt(count);
     const statement = arrival && statementIn(arrival);
     return statement?.kind === 'select'

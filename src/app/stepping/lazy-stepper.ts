@@ -3,7 +3,7 @@ import type { Run } from '../../scenario/run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { Emitter } from '../../sim/engine/emitter.ts';
 import type { RunPlayer } from '../run/run-player.ts';
-import { type SqlPlace, type StepSelection, sqlPlaceOf } from './step-selection.ts';
+import { isTypedSelection, type StepSelection } from './step-selection.ts';
 import type { Stepper } from './stepper.ts';
 
 let LoadedStepper: typeof Stepper | null = null;
@@ -23,8 +23,8 @@ export class LazyStepper {
   readonly #changes = new Emitter();
   readonly subscribe = this.#changes.subscribe;
   #stepper: Stepper | null = null;
-  /** Opens the screen on which a statement was typed. An embed or a saved page has none. */
-  returnToSql: ((place: SqlPlace) => void) | null = null;
+  /** Ends stepping at the SQL tab's results. The small player alone has no such tab. */
+  returnToSql: (() => void) | null = null;
 
   constructor(player: RunPlayer, selection: StepSelection, word: StoreApi<string>) {
     this.#word = word;
@@ -51,12 +51,11 @@ export class LazyStepper {
 
   stop = (): void => this.#selection.setState(null);
   /** True if `leave` returns to the SQL that the user typed. */
-  leadsToSql = (): boolean => !!this.returnToSql && !!sqlPlaceOf(this.#selection.getState());
+  leadsToSql = (): boolean => !!this.returnToSql && isTypedSelection(this.#selection.getState());
 
   /** Returns to the SQL or else to the live cluster, which plays if `plays` is true. */
   leave(plays: boolean): void {
-    const place = sqlPlaceOf(this.#selection.getState());
-    if (place && this.returnToSql) this.returnToSql(place);
+    if (this.leadsToSql()) this.returnToSql?.();
     else {
       this.stop();
       if (plays) this.#player.play();

@@ -15,8 +15,7 @@ const LETTERS = {
   read: 'r',
   'read-back': 'b',
   coalescing: 'c',
-  console: 's',
-  sandbox: 'o',
+  statement: 's',
 } as const;
 const KINDS = Object.keys(LETTERS) as readonly (keyof typeof LETTERS)[];
 
@@ -29,14 +28,9 @@ export interface RequestRef {
   readonly count: number;
 }
 
-/** The kinds of request that are typed statements. Each names the screen to return to. */
-export type SqlPlace = Extract<RequestRef['kind'], 'console' | 'sandbox'>;
-
-/** Returns where the statement that the user is stepping through was typed, or null for other requests. */
-export function sqlPlaceOf(selection: string | null): SqlPlace | null {
-  const kind = parseRequests(selection).at(-1)?.kind;
-  return kind === 'console' || kind === 'sandbox' ? kind : null;
-}
+/** True if the user is stepping through a statement that they typed. */
+export const isTypedSelection = (selection: string | null): boolean =>
+  parseRequests(selection).at(-1)?.kind === 'statement';
 
 /** Previous step can return through this many requests. The limit keeps links short. */
 const MAX_REQUESTS = 12;
@@ -48,10 +42,12 @@ export function formatRequests(requests: readonly RequestRef[]): string | null {
   return kept.map(({ kind, count }) => `${LETTERS[kind]}${count}`).join('') || null;
 }
 
+/** Release 1.2 wrote `o` for a statement that was typed in “Try your own”. */
 export const parseRequests = (selection: string | null): readonly RequestRef[] =>
-  [...(selection ?? '').matchAll(/([a-z])([1-9]\d*)/g)].flatMap(([, letter, count]) =>
-    KINDS.filter((kind) => LETTERS[kind] === letter).map((kind) => ({
-      kind,
-      count: Number(count),
-    })),
+  [...(selection ?? '').replaceAll('o', LETTERS.statement).matchAll(/([a-z])([1-9]\d*)/g)].flatMap(
+    ([, letter, count]) =>
+      KINDS.filter((kind) => LETTERS[kind] === letter).map((kind) => ({
+        kind,
+        count: Number(count),
+      })),
   );

@@ -37,10 +37,10 @@ import { sendWord, wordInRun } from './send-word.ts';
 import { statementAfter } from './sessions.ts';
 import {
   formatRequests,
+  isTypedSelection,
   parseRequests,
   type RequestRef,
   type StepSelection,
-  sqlPlaceOf,
 } from './step-selection.ts';
 import { undoAct, undoableAct } from './undo-act.ts';
 
@@ -89,7 +89,7 @@ export class Stepper {
     let lastWritten: string | null = null;
     let isUnresolved = false;
     const followSelection = (): void => {
-      isUnresolved = player.state() === 'seeking' && sqlPlaceOf(selection.getState()) !== null;
+      isUnresolved = player.state() === 'seeking' && isTypedSelection(selection.getState());
       this.#playThrough.cancel();
       this.#follower = createFollower(player, this.#requests());
       // A link carries the word in its run. An older word must not replace one that was typed since.
@@ -249,11 +249,11 @@ export class Stepper {
   }
 
   async #followNextStatement(): Promise<boolean> {
-    const [next, place] = [this.#nextStatement(), sqlPlaceOf(this.#selection.getState())];
+    const next = this.#nextStatement();
     const result = await seekTo(this.#player, MAX_IDLE_US, (event) => statementIn(event) === next);
     // A statement in between, such as CREATE TABLE, can fail and end the script.
     if (result === 'none') this.#leave();
-    return result === 'found' && place ? this.#follow(place) : true;
+    return result === 'found' && this.#follower ? this.#follow('statement') : true;
   }
 
   /** Writes the reader's word, or follows the run's own next write if it has no table for the word. */
@@ -342,11 +342,11 @@ export class Stepper {
   undo(): Promise<void> {
     return this.#enqueue(async () => {
       const player = this.#player;
-      const [target, place] = [this.undoableAct(), sqlPlaceOf(this.#selection.getState())];
+      const [target, isTyped] = [this.undoableAct(), isTypedSelection(this.#selection.getState())];
       const isSameRun = await undoAct(player, target);
       const kept = this.#requests().filter(({ count }) => isSameRun && count <= player.count());
       // The typed statement itself has been undone.
-      if (place && kept.length === 0) return this.#leave();
+      if (isTyped && kept.length === 0) return this.#leave();
       this.#select(kept);
       if (this.moment()) await this.#follower?.snapToStep();
       // Undoing the reader's own write must not send it again.

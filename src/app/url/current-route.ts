@@ -56,7 +56,7 @@ export function currentRunRoute(
     step: stepSelection.getState(),
     ui: {
       ...(include.view && { ...linkUiFromState(state), ...lessons.linkKeys() }),
-      ...(include.view && screen.kind === 'first' && recordSelection.linkUi()),
+      ...(include.view && ['first', 'workbench'].includes(screen.kind) && recordSelection.linkUi()),
       ...(include.rate && { rate: player.rateUs() }),
       ...(include.theme && { theme: state.settings.theme }),
     },

@@ -3,7 +3,7 @@ import { isFault } from '../../scenario/acts/acts.ts';
 import type { LinkUiSettings } from '../../scenario/links/payload.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import type { AppState, AppStore } from '../store/app-store.ts';
-import { isLessonScreen, type Screen } from '../store/navigation/screen.ts';
+import { isLessonScreen, isSqlScreen, type Screen } from '../store/navigation/screen.ts';
 import { formatOpened, parseOpened } from '../store/opened-text.ts';
 import { hasLeftStatement, lastTypedAct } from '../store/own-statement-choice.ts';
 import { formatSelection, parseSelection } from '../store/selection-text.ts';
@@ -91,10 +91,15 @@ export function applyLinkUi(
   state.applyLinkTheme(theme);
 }
 
+function panelOf(screen: Screen, { panel, sel }: LinkUiSettings): AppState['panel'] {
+  if (panel === 'none') return null;
+  if (panel) return PANEL_NAMES.find((name) => name === panel) ?? 'inspect';
+  return impliedPanel(Boolean(sel)) ?? (isSqlScreen(screen) ? 'sql' : undefined);
+}
+
 function applyWorkbenchUi({ screen, run, ui }: RunRoute, state: AppState): void {
-  const { sel, lab, panel, table, txn, workload } = ui;
-  const named = panel ? (PANEL_NAMES.find((name) => name === panel) ?? 'inspect') : undefined;
-  state.showPanel(panel === 'none' ? null : (named ?? impliedPanel(Boolean(sel))));
+  const { lab, table, txn, workload } = ui;
+  state.showPanel(panelOf(screen, ui));
   // A Lab link with no settings and no faults means the `rules` experiment with its defaults. Name
   // the experiment explicitly, because with an empty query the Lab would choose its own initial
   // settings.

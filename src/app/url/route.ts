@@ -110,7 +110,7 @@ export function parseRunRoute(text: string, isSimple: boolean) {
   const route: RunRoute = {
     ...link,
     kind: 'run',
-    screen: parseScreen({ q, ch, puzzle, view }, isSimple),
+    screen: parseScreen(link.ui, isSimple),
     course: parseCourse({ q, list }),
     step: typeof step === 'string' ? step : null,
     ui,

@@ -10,12 +10,17 @@ import { findLinkCandidates } from '../../scenario/links/extract-links.ts';
 import { decodePayload } from '../../scenario/links/link-body.ts';
 import type { LinkUiSettings } from '../../scenario/links/payload.ts';
 import { parseTourFragment, unpackTour } from '../../scenario/tours/tour-link.ts';
-import { FIRST_SCREEN, lessonScreen, type RunScreen } from '../store/navigation/screen.ts';
+import {
+  FIRST_SCREEN,
+  lessonScreen,
+  type RunScreen,
+  SQL_SCREEN,
+} from '../store/navigation/screen.ts';
 import { isViewTab } from '../store/views.ts';
 import { frontEndOf } from './fragment.ts';
 
 export function parseScreen(
-  keys: Partial<Record<'q' | 'ch' | 'puzzle' | 'view', unknown>>,
+  keys: Partial<Record<'q' | 'ch' | 'puzzle' | 'view' | 'zoom', unknown>>,
   isSimple: boolean,
 ): RunScreen {
   const view = isViewTab(keys.view) ? keys.view : 'cluster';
@@ -25,6 +30,8 @@ export function parseScreen(
   if (typeof keys.puzzle === 'string' && keys.q === undefined)
     return { ...lessonScreen(`${PUZZLE_PREFIX}${keys.puzzle}`), ...linkedView };
   if (keys.q === 'course') return FIRST_SCREEN;
+  // Only the first screen has the zoom levels that an earlier release's link can name.
+  if (keys.q === 'own') return keys.zoom ? FIRST_SCREEN : { ...SQL_SCREEN, view };
   // A link to an incident or a drill needs no `simple=1`, because the workbench has no such screen.
   if (isSimple || isOperationsScreen(keys.q))
     return lessonScreen(parseLessonName(keys.q) ?? 'copies');
@@ -41,8 +48,9 @@ export function formatScreen(screen: RunScreen): LinkUiSettings {
   const view = screen.view && screen.view !== 'cluster' ? { view: screen.view } : {};
   switch (screen.kind) {
     case 'first':
-    case 'workbench':
       return view;
+    case 'workbench':
+      return screen.isForSql ? { q: 'own', ...view } : view;
     case 'chapter':
       return { ch: screen.lesson, ...view };
     case 'puzzle':

@@ -9,7 +9,6 @@ import type { RunPlayer } from '../run/run-player.ts';
 import type { RecordSelection } from '../stepping/record-selection.ts';
 import type { StepSelection } from '../stepping/step-selection.ts';
 import type { AppStore } from '../store/app-store.ts';
-import { isLessonScreen } from '../store/navigation/screen.ts';
 import { applyLinkUi } from './link-ui.ts';
 import type { RunRoute } from './route.ts';
 
@@ -66,7 +65,7 @@ export function showRun(
     applyLinkUi(route, deps);
     deps.recordSelection.restore(route);
     state.setFleet(fleet.options);
-    stepSelection.setState(opensRun && isLessonScreen(screen) ? route.step : null);
+    stepSelection.setState(opensRun ? route.step : null);
   });
   if (route.course) state.openCourse(route.course);
   state.setLinkTitle(route.title);

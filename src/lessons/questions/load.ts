@@ -8,7 +8,6 @@ import { questionRowOf } from './question-text.ts';
  * page and the static pages read it and must be single files. The first screen has no question.
  */
 async function importQuestion(name: LessonName): Promise<Question | null> {
-  if (name === 'own') return (await import('./own/own.ts')).sandboxQuestion;
   if (lessonKindOf(name) === 'first' || !(name === 'lose' || questionRowOf(name))) return null;
   const folder: { readonly question: Question } = await import(`./${name}/index.ts`);
   return folder.question;
@@ -31,7 +30,7 @@ export async function prefetchQuestion(name: LessonName, hasRun: boolean): Promi
 
 /**
  * Loads the question called `name`. Returns null for screens that are implemented elsewhere
- * (`copies`, `answers`, `incidents` and the drill's report), and for an unknown step or
+ * (`copies`, `own`, `answers`, `incidents` and the drill's report), and for an unknown step or
  * puzzle. `linkedRun` is the run of the link that
  * named the question, if any. A drill is played only if its link supplies a deployment and a fault.
  */

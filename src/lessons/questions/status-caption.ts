@@ -1,4 +1,6 @@
 import { describeClusterStatus } from '../../status/cluster/cluster-status.ts';
+import { currentWriter } from '../../status/components/nodes.ts';
+import { spellCount } from '../../text/format.ts';
 import type { QuestionCaption, QuestionMoment } from './question.ts';
 import { statusSubject } from './status-subject.ts';
 
@@ -19,4 +21,23 @@ export function clusterStatusCaption({ view, group, run }: QuestionMoment): Ques
     isWaiting,
     ...(action ? { action: { label: action.label, acts: [action.act] } } : {}),
   };
+}
+
+/**
+ * Returns a caption that explains what the cluster is waiting for. If the cluster is healthy, the
+ * caption says so and shows `idleDetail`.
+ */
+export function clusterCaption(moment: QuestionMoment, idleDetail: string): QuestionCaption {
+  const writer = currentWriter(moment.view)?.id;
+  const writerName = writer === 'W' ? 'The writer' : writer;
+  const headline = `${writerName} and all ${spellCount(moment.group.copies, 'storage node')} are up.`;
+  return (
+    clusterStatusCaption(moment) ?? {
+      id: 'status.healthy',
+      headline,
+      detail: idleDetail,
+      claim: { writer, canWrite: true, liveSegments: moment.group.copies },
+      isWaiting: false,
+    }
+  );
 }

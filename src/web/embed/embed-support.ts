@@ -1,5 +1,5 @@
 /** Decides what an embed can show. The embed and the Share panel's Embed tab both use this file. */
-import type { Screen } from '../../app/store/navigation/screen.ts';
+import { isSqlScreen, type Screen } from '../../app/store/navigation/screen.ts';
 import type { Route } from '../../app/url/route.ts';
 import { parseMomentLink } from '../../app/url/tour-route.ts';
 import type { Tour } from '../../scenario/tours/tour.ts';
@@ -21,8 +21,11 @@ const UNSUPPORTED_SCREENS: Readonly<Record<Screen['kind'], string | null>> = {
 };
 
 /** Names the screen if it needs the full app, and otherwise returns null. */
-export const unsupportedScreen = (screen: Screen, showsCourse: boolean): string | null =>
-  showsCourse ? 'the list of questions' : UNSUPPORTED_SCREENS[screen.kind];
+export function unsupportedScreen(screen: Screen, showsCourse: boolean): string | null {
+  if (showsCourse) return 'the list of questions';
+  const showsSql = screen.kind === 'workbench' && screen.view === 'cluster' && isSqlScreen(screen);
+  return showsSql ? null : UNSUPPORTED_SCREENS[screen.kind];
+}
 
 export function unsupportedRoute(route: Route): string | null {
   if (route.kind === 'invalid') return UNSUPPORTED_SCREENS.linkProblem;

@@ -19,7 +19,6 @@ const SEEDS = Array.from({ length: Number(process.env['SEEDS'] ?? 2) }, (_, i) =
 const RANDOM_STEPS = 7;
 const DROP_STEPS = 5;
 const SUGGESTED_STEPS = 8;
-const SCREEN_NAMES: readonly LessonName[] = [...LESSON_NAMES, 'own'];
 
 /** Returns a seeded generator of integers from 0 to `sides` - 1. */
 function createRng(seed: number) {
@@ -106,7 +105,7 @@ async function openWithSeed(name: LessonName, seed: number): Promise<TestQuestio
   return question;
 }
 
-const CASES = SCREEN_NAMES.flatMap((name) => SEEDS.map((seed) => [name, seed] as const));
+const CASES = LESSON_NAMES.flatMap((name) => SEEDS.map((seed) => [name, seed] as const));
 
 it.each(CASES)(
   'each caption matches the run and the picture when following the suggested actions: %s, seed %i',

@@ -19,12 +19,10 @@ import type { QuestionContent } from './use-question-content.ts';
 
 interface ContentProps {
   readonly content: QuestionContent;
-  /** True if there is no step bar, which would offer the suggested action and Undo. */
-  readonly isSandbox: boolean;
 }
 
 /** A verdict, a headline, a detail line, and the choices and links. */
-export function Caption({ content, isSandbox }: ContentProps) {
+export function Caption({ content }: ContentProps) {
   const { questions } = usePage();
   const { name, headline, detail, phrase, sliders } = content;
   return (
@@ -73,7 +71,7 @@ export function Caption({ content, isSandbox }: ContentProps) {
           </label>
         ))}
       </div>
-      <Actions content={content} isSandbox={isSandbox} />
+      <Actions content={content} />
     </ScreenCaption>
   );
 }
@@ -118,9 +116,9 @@ function TextField({ label, example }: { readonly label: string; readonly exampl
   );
 }
 
-function Actions({ content, isSandbox }: ContentProps) {
+function Actions({ content }: ContentProps) {
   const { questions } = usePage();
-  const { name, textField, actionLabel, canUndo, isAnswered } = content;
+  const { name, textField, actionLabel, isAnswered } = content;
   const mainLabel = useStepBarModel()?.mainLabel;
   // If the focused choice or link disappears, the main button gets the focus, so Enter continues.
   const form = useFocusFallback<HTMLFormElement>(focusMainButton);
@@ -129,7 +127,7 @@ function Actions({ content, isSandbox }: ContentProps) {
     void questions.guide.next(questions.guide.mainAction());
   };
   // Once a lesson is answered, the main button leads on, and the caption keeps any further action.
-  const hasOwnAction = (isSandbox || isAnswered) && actionLabel !== mainLabel && !content.options;
+  const hasOwnAction = isAnswered && actionLabel !== mainLabel && !content.options;
   return (
     <form ref={form} className={styles['actions']} onSubmit={submit}>
       {content.choices ? <Choices choices={content.choices} /> : null}
@@ -142,7 +140,6 @@ function Actions({ content, isSandbox }: ContentProps) {
             {actionLabel}
           </LinkButton>
         ) : null}
-        {isSandbox && canUndo ? <LinkButton onClick={questions.undo}>Undo</LinkButton> : null}
         {content.otherLabels.map((label, i) => (
           <LinkButton
             key={label}

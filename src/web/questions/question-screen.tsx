@@ -10,15 +10,13 @@ import type { ClusterTarget } from '../../graphics/scene/cluster/display.ts';
 import { type LessonName, lessonKindOf } from '../../lessons/questions/names.ts';
 import { questionScreenTitle } from '../../lessons/questions/question-text.ts';
 import { useAppState, usePage } from '../kit/hooks/page.ts';
-import { LessonBar, useStepBarModel } from '../screen/lesson-bar.tsx';
+import { LessonBar } from '../screen/lesson-bar.tsx';
 import { lessonPlace } from '../screen/lesson-place.ts';
 import { PictureCell, PictureFrame, ScreenMain } from '../screen/screen-frame.tsx';
 import { useScreenExport } from '../screen/use-screen-export.ts';
 import { usePreloadNext } from './navigation.ts';
 import { Caption } from './question-caption.tsx';
 import styles from './questions.module.css';
-import { SandboxBar } from './sandbox-bar.tsx';
-import { SandboxSql } from './sandbox-sql.tsx';
 import { useQuestionContent } from './use-question-content.ts';
 import { useQuestionPicture } from './use-question-picture.ts';
 
@@ -35,7 +33,6 @@ export function QuestionScreen({ view }: { readonly view?: ReactNode }) {
   const host = useQuestionPicture(container, isPresenting);
   const content = useQuestionContent();
   const { name, isAnswered } = content;
-  const isSandbox = useStepBarModel() === null && name === 'own';
   usePreloadNext(name);
   usePageTitle(name === 'lose' ? questionScreenTitle(name) : null);
   useEffect(() => {
@@ -50,7 +47,6 @@ export function QuestionScreen({ view }: { readonly view?: ReactNode }) {
     >
       <ScreenMain>
         <PictureCell className={styles['picture']}>
-          {name === 'own' ? <SandboxSql /> : null}
           <div ref={container} className={styles['canvas']} inert={Boolean(view)} />
           {view ? (
             <div
@@ -64,9 +60,9 @@ export function QuestionScreen({ view }: { readonly view?: ReactNode }) {
             <PictureExport host={host} says={content.headline} />
           )}
         </PictureCell>
-        <Caption content={content} isSandbox={isSandbox} />
+        <Caption content={content} />
       </ScreenMain>
-      {isSandbox ? <SandboxBar isWaiting={content.isWaiting} /> : <LessonBar />}
+      <LessonBar />
     </PictureFrame>
   );
 }

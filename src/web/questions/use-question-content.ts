@@ -30,10 +30,10 @@ function readContent({ player, questions, store }: Services) {
   const step = shownStep(questions);
   const { action, options, otherActions = [], inputs = [], moves } = step;
   const { id, headline, detail, more, assumptions, choices, verdict } = step;
-  const { isAnswered, isWaiting, isHeld } = step;
+  const { isAnswered, isHeld } = step;
   const textField = inputs.find((input) => input.kind === 'text');
   return {
-    ...{ id, headline, detail, more, assumptions, choices, verdict, isAnswered, isWaiting, isHeld },
+    ...{ id, headline, detail, more, assumptions, choices, verdict, isAnswered, isHeld },
     moves: moves && { ...moves, actions: moves.actions.map(({ label }) => ({ label })) },
     pendingChoice: step.pendingChoice,
     phrase: step.subject?.phrase,
@@ -45,7 +45,6 @@ function readContent({ player, questions, store }: Services) {
     actionLabel: action?.label,
     sliders: inputs.filter((input) => input.kind === 'slider'),
     textField: textField && { label: textField.label, example: textField.example },
-    canUndo: player.canUndo(),
   };
 }
 

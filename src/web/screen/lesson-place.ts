@@ -9,7 +9,7 @@ export function lessonPlace(name: LessonName, title = questionScreenTitle(name))
   if (kind === 'chapter') return { section: 'Chapter', title };
   if (kind === 'puzzle') return { section: 'Puzzle', title };
   if (name === 'answers') return { section: 'Questions', title };
-  if (['lose', 'log', 'own'].includes(name)) return { section: 'Experiment', title };
+  if (['lose', 'log'].includes(name)) return { section: 'Experiment', title };
   const row = questionRowOf(name);
   const number = row ? MAIN_QUESTIONS.indexOf(row) + 1 : 0;
   return {

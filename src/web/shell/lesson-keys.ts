@@ -1,7 +1,10 @@
 import type { AppServices } from '../../app/app.ts';
 import { hasBrowserModifier } from '../kit/modifiers.ts';
 
-type Services = Pick<AppServices, 'store' | 'lessons' | 'questions' | 'practice' | 'links'>;
+type Services = Pick<
+  AppServices,
+  'store' | 'lessons' | 'questions' | 'practice' | 'links' | 'playing'
+>;
 type Handler = (() => unknown) | undefined;
 
 /** The keys that presentation remotes send, and those that are convenient on a keyboard. */
@@ -52,7 +55,8 @@ function canScroll(key: string): boolean {
 function pageKeyHandler(key: string, { store, lessons }: Services): Handler {
   const { kind } = store.getState().screen;
   const bar = lessons.bar();
-  if (canScroll(key) || (!bar && kind !== 'first' && kind !== 'incident')) return undefined;
+  if (canScroll(key) || (!bar && !['first', 'workbench', 'incident'].includes(kind)))
+    return undefined;
   // A key that a student presses in order to scroll must not give a problem away.
   if (kind === 'practice' && bar?.reveals) return undefined;
   return () => lessons.move(key === 'PageUp' ? -1 : 1);
@@ -77,7 +81,8 @@ export function listenForLessonKeys(app: Services): void {
     const { key, target, repeat, shiftKey } = event;
     const { isSimpleView, course, presenting } = app.store.getState();
     const isWithin = (selector: string) => target instanceof Element && !!target.closest(selector);
-    if (!isSimpleView || course !== null || hasBrowserModifier(event) || isWithin(ownersOf(key)))
+    const hasSteps = isSimpleView || (app.playing.stepper.isActive() && key.startsWith('Page'));
+    if (!hasSteps || course !== null || hasBrowserModifier(event) || isWithin(ownersOf(key)))
       return;
     if (shiftKey && key.length > 1 && !presenting) return;
     const handler = findHandler(key, isWithin(KEY_OWNERS), app);

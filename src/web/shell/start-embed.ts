@@ -7,7 +7,7 @@ import { type AppServices, createApp, type Platform } from '../../app/app.ts';
 import { browserFrameScheduler } from '../../app/browser/browser.ts';
 import { APP_VERSION } from '../../app/console/version.ts';
 import { browserReplayWorker } from '../../app/experiments/threads.ts';
-import { lessonScreen } from '../../app/store/navigation/screen.ts';
+import { screenNamed } from '../../app/store/navigation/screen.ts';
 import { browserUrl } from '../../app/url/browser-url.ts';
 import { questionFragment } from '../../lessons/questions/names.ts';
 import { createEmbedCommands } from '../embed/commands.ts';
@@ -49,7 +49,7 @@ function createEmbedPlatform(fragment: string, reducedMotion: () => boolean): Pl
     reducedMotion,
     focus: { focusRegion: ignore, focusFilter: ignore, focusedEntity: () => null },
     page: { print: () => print(), reload: () => location.reload() },
-    loadScreen: (name, hasLesson) => loadScreen(moduleOf(lessonScreen(name), hasLesson)),
+    loadScreen: (name, hasLesson) => loadScreen(moduleOf(screenNamed(name), hasLesson)),
     spawnWorker: browserReplayWorker(),
     target: {},
     version: APP_VERSION,

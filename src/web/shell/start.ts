@@ -13,7 +13,7 @@ import {
 import { APP_VERSION } from '../../app/console/version.ts';
 import { browserReplayWorker } from '../../app/experiments/threads.ts';
 import { createPlayer } from '../../app/player/create-player.ts';
-import { lessonScreen } from '../../app/store/navigation/screen.ts';
+import { screenNamed } from '../../app/store/navigation/screen.ts';
 import type { UserSettings } from '../../app/store/storage.ts';
 import { browserUrl } from '../../app/url/browser-url.ts';
 import { frontEndOf } from '../../app/url/fragment.ts';
@@ -72,7 +72,7 @@ export function startServices(landing?: LandingApp, overrides?: Partial<Platform
     },
     page: { print: () => print(), reload: () => void reloadPage() },
     loadScreen: async (name, hasLesson) => {
-      const module = moduleOf(lessonScreen(name), hasLesson);
+      const module = moduleOf(screenNamed(name), hasLesson);
       // The poster stays until `showPage` has loaded the screen, so a link's question can be
       // simulated while React downloads.
       if (!(isStarting && module === 'question')) await loadScreen(module);

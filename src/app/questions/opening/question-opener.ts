@@ -4,7 +4,12 @@ import type { Question, QuestionOpening } from '../../../lessons/questions/quest
 import type { RunPlayer } from '../../run/run-player.ts';
 import type { StepSelection } from '../../stepping/step-selection.ts';
 import type { AppStore } from '../../store/app-store.ts';
-import { isLessonScreen, lessonScreen, type Screen } from '../../store/navigation/screen.ts';
+import {
+  isLessonScreen,
+  isSqlScreen,
+  type Screen,
+  screenNamed,
+} from '../../store/navigation/screen.ts';
 import { type GuideState, START_STATE, UNGUIDED_STATE } from '../guide/guide-state.ts';
 import type { QuestionGuide } from '../guide/question-guide.ts';
 import type { QuestionActions } from '../runner/question-actions.ts';
@@ -14,6 +19,7 @@ import {
   HOME_OPENING,
   idleOpening,
   LANDING_OPENING,
+  sqlOpening,
 } from '../runner/question-openings.ts';
 import type { QuestionPlayback } from '../runner/question-playback.ts';
 import type { QuestionLoader } from './question-loader.ts';
@@ -66,15 +72,15 @@ export class QuestionOpener {
     restart: boolean,
     firstOpening = HOME_OPENING,
   ): Promise<void> {
-    const { screen, openCourse } = this.#deps.store.getState();
+    const { screen, openCourse, showPanel } = this.#deps.store.getState();
     const name = question?.chapter?.step ?? requested;
     if (name === 'course') return openCourse();
     if (name === 'your-write') return this.start('copies', null, restart);
     // If the user is returning to the same question, its state was saved when they left.
-    if (isLessonScreen(screen) && screen.lesson !== name) this.#saveState();
+    if (isLessonScreen(screen) && screen.lesson !== name) this.#saveState(screen.lesson);
+    else if (isSqlScreen(screen)) this.#saveState('own');
     const saved = restart ? undefined : this.#savedStates.get(name);
-    const own = question?.opening(undefined, this.#deps.word.getState());
-    const opening = name === 'copies' ? firstOpening : (own ?? idleOpening(name));
+    const opening = name === 'copies' ? firstOpening : this.#openingOf(name, question);
     this.#deps.setQuestion(null);
     // The address bar must not record the new run under the previous question's name.
     this.#deps.player.batch(() => {
@@ -83,11 +89,17 @@ export class QuestionOpener {
       this.#deps.guide.restore(
         saved?.guide ?? (question?.prediction || question?.isGuided ? START_STATE : UNGUIDED_STATE),
       );
-      this.#activate(lessonScreen(name), question, saved?.sliderSteps);
+      this.#activate(screenNamed(name), question, saved?.sliderSteps);
+      if (name === 'own') showPanel('sql');
       this.#applyView(question);
       if (saved?.step) this.#deps.stepSelection.setState(saved.step);
     });
     if (!saved) await this.#playOpening(opening);
+  }
+
+  #openingOf(name: LessonName, question: Question | null): QuestionOpening | null {
+    if (name === 'own') return sqlOpening();
+    return question?.opening(undefined, this.#deps.word.getState()) ?? idleOpening(name);
   }
 
   /**
@@ -117,11 +129,11 @@ export class QuestionOpener {
   }
 
   /** Saves the current question's run and position, so that `open` can resume there. */
-  #saveState(): void {
+  #saveState(lesson: LessonName): void {
     const { player, store } = this.#deps;
     const [run, at] = [player.run(), player.position()];
     const rateUs = this.#deps.actions.baseRateUs ?? player.rateUs();
-    const { lesson, sliderSteps } = store.getState();
+    const { sliderSteps } = store.getState();
     this.#savedStates.set(lesson, {
       run,
       at,

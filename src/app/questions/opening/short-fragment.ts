@@ -5,7 +5,8 @@ import { deepEqual } from '../../../scenario/json-values.ts';
 import { DEFAULT_WORD } from '../../../text/word.ts';
 import type { RunPlayer } from '../../run/run-player.ts';
 import type { AppStore } from '../../store/app-store.ts';
-import { isLessonScreen } from '../../store/navigation/screen.ts';
+import { isLessonScreen, SQL_SCREEN } from '../../store/navigation/screen.ts';
+import { sqlOpening } from '../runner/question-openings.ts';
 
 interface ShortFragmentDeps {
   readonly player: RunPlayer;
@@ -28,9 +29,16 @@ export function shortFragment(
   deps: ShortFragmentDeps,
   question: Question | null,
 ): string | undefined {
-  const { player, store } = deps;
-  const { lesson, screen, sliderSteps, course } = store.getState();
+  const { screen, course } = deps.store.getState();
   if (course !== null) return course === 'course' ? questionFragment(course) : undefined;
+  const isFreshSql =
+    deepEqual(screen, SQL_SCREEN) && deepEqual(deps.player.run(), sqlOpening().run);
+  return isFreshSql ? questionFragment('own') : lessonFragment(deps, question);
+}
+
+function lessonFragment(deps: ShortFragmentDeps, question: Question | null): string | undefined {
+  const { player, store } = deps;
+  const { lesson, screen, sliderSteps } = store.getState();
   if (unwrittenWord(deps, question)) return undefined;
   const initialRun = question?.opening()?.run;
   const isUnmodified =

@@ -4,6 +4,7 @@ import {
   type LessonName,
 } from '../../../lessons/questions/names.ts';
 import type { Question, QuestionOpening } from '../../../lessons/questions/question.ts';
+import { sixCopiesRun } from '../../../lessons/questions/six-copies-run.ts';
 import { createHomeRun, HOME_START_POSITION } from '../../../scenario/home-run.ts';
 import { deepEqual } from '../../../scenario/json-values.ts';
 import {
@@ -38,6 +39,13 @@ export const LANDING_OPENING: QuestionOpening = {
   at: LANDING_START_POSITION,
   rateUs: LANDING_SIM_US_PER_SECOND,
 };
+
+/** What `#q=own` opens. It has no workload, so all activity comes from the user. */
+export const sqlOpening = (): QuestionOpening => ({
+  run: sixCopiesRun({ replicas: 2, workload: { on: false } }),
+  at: { timeUs: 1_000, n: 0 },
+  rateUs: 500,
+});
 
 /**
  * Returns a paused run for the screens that show none. It gives them their own entry in

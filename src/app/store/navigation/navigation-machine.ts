@@ -9,6 +9,7 @@ import type { ViewTab } from '../views.ts';
 import {
   FIRST_SCREEN,
   isLessonScreen,
+  isSqlScreen,
   type LessonScreen,
   type LinkProblem,
   type Screen,
@@ -32,6 +33,7 @@ interface NavigationContext {
   /** The open lesson or, in the workbench, the one that “Fewer tools” returns to. */
   readonly lesson: LessonScreen;
   readonly view: ViewTab;
+  readonly isForSql: boolean;
   readonly problem: LinkProblem;
   readonly load: Load | null;
 }
@@ -39,12 +41,15 @@ interface NavigationContext {
 const DEFAULT_CONTEXT: Omit<NavigationContext, 'load'> = {
   lesson: FIRST_SCREEN,
   view: 'cluster',
+  isForSql: false,
   problem: { message: '', raw: '', needsUpdate: false },
 };
 
 function contextOfScreen(screen: Screen): Partial<NavigationContext> {
   if (isLessonScreen(screen)) return { lesson: screen };
-  return screen.kind === 'workbench' ? { view: screen.view } : { problem: screen.problem };
+  return screen.kind === 'workbench'
+    ? { view: screen.view, isForSql: isSqlScreen(screen) }
+    : { problem: screen.problem };
 }
 
 const machineSetup = setup({
@@ -134,7 +139,8 @@ export const navigationMachine = machineSetup.createMachine({
 export type NavigationSnapshot = SnapshotFrom<typeof navigationMachine>;
 
 export function screenOf({ value, context }: NavigationSnapshot): Screen {
-  const { lesson, view, problem } = context;
-  if (value.screen === 'workbench') return { kind: 'workbench', view };
+  const { lesson, view, isForSql, problem } = context;
+  if (value.screen === 'workbench')
+    return { kind: 'workbench', view, ...(isForSql && { isForSql }) };
   return value.screen === 'linkProblem' ? { kind: 'linkProblem', problem } : lesson;
 }

@@ -21,7 +21,14 @@ export interface LessonScreen {
   readonly view?: ViewTab;
 }
 
-export type RunScreen = LessonScreen | { readonly kind: 'workbench'; readonly view: ViewTab };
+interface WorkbenchScreen {
+  readonly kind: 'workbench';
+  readonly view: ViewTab;
+  /** Set if the sandbox was opened as “Try your own”. An embed then shows its SQL tab too. */
+  readonly isForSql?: true;
+}
+
+export type RunScreen = LessonScreen | WorkbenchScreen;
 
 /** Each screen has its own entry in the browser's history. */
 export type Screen = RunScreen | { readonly kind: 'linkProblem'; readonly problem: LinkProblem };
@@ -33,6 +40,13 @@ export const lessonScreen = (lesson: LessonName): LessonScreen => ({
 
 export const FIRST_SCREEN = lessonScreen('copies');
 export const WORKBENCH_SCREEN: RunScreen = { kind: 'workbench', view: 'cluster' };
+export const SQL_SCREEN: WorkbenchScreen = { kind: 'workbench', view: 'cluster', isForSql: true };
+
+export const isSqlScreen = (screen: Screen): boolean => 'isForSql' in screen;
+
+/** Returns the screen that a name in `#q=` opens. */
+export const screenNamed = (name: LessonName): RunScreen =>
+  name === 'own' ? SQL_SCREEN : lessonScreen(name);
 
 export const isLessonScreen = (screen: Screen): screen is LessonScreen => 'lesson' in screen;
 

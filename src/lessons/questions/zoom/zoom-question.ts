@@ -9,9 +9,8 @@ import type { GroupId } from '../../../sim/aurora/volume/record.ts';
 import type { Caption } from '../../../text/caption.ts';
 import { spellCount } from '../../../text/format.ts';
 import { createQuestionRenderer } from '../cluster-renderer.ts';
-import { clusterCaption } from '../own/own.ts';
 import type { Question, QuestionMoment } from '../question.ts';
-import { clusterStatusCaption } from '../status-caption.ts';
+import { clusterCaption, clusterStatusCaption } from '../status-caption.ts';
 import { createVolumeRenderer } from '../volume-picture.ts';
 import type { ZoomLevel } from './zoom-level.ts';
 

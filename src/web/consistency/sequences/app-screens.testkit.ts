@@ -241,7 +241,6 @@ export class AppScreens {
     const { place } = content;
     const { isAnswered, verdict } = shownStep(questions);
     this.#offerSteps();
-    if (place === 'own') this.#offerSqlSteps();
     const row = questionRowOf(place);
     if (isAnswered && row?.chapters.length)
       controls.set(countLessons({ ...row, puzzles: [] }), () =>
@@ -269,6 +268,7 @@ export class AppScreens {
   }
 
   #workbench(): Content {
+    if (this.#app.playing.stepper.isActive()) return this.#firstScreen();
     const { store } = this.#app;
     const { controls } = this;
     const { tab, setTab, summary, focusGroup } = store.getState();

@@ -28,8 +28,8 @@ const STATEMENTS = [
 
 const MAX_STEPS = 12;
 
-const takesSql = ({ screen: { kind, place, controls, tourCaption } }: Session): boolean =>
-  !tourCaption && (kind === 'workbench' || place === 'own' || controls.includes('Run'));
+const takesSql = ({ screen: { kind, controls, tourCaption } }: Session): boolean =>
+  !tourCaption && (kind === 'workbench' || controls.includes('Run'));
 
 const type = (session: Session, sql: string): Promise<void> =>
   session.perform(`run “${sql}”`, () => session.driver.runSql(sql));

@@ -2,6 +2,8 @@ import { describe, expect, it, vi } from 'vitest';
 import { createPausedTestApp, type TestApp } from '../../../app/app.testkit.ts';
 import { operateConsole } from '../../../app/replies/sql-console.testkit.ts';
 import { UNDONE_OUTCOME } from '../../../app/replies/sql-runner.ts';
+import { FIRST_SCREEN, SQL_SCREEN } from '../../../app/store/navigation/screen.ts';
+import { encodeLink } from '../../../scenario/links/link.ts';
 import { findRunMismatches } from '../../questions/caption-claims/run-checks.testkit.ts';
 import { loadDetails } from '../details/load-details.ts';
 import { LandingPresenter } from '../landing-presenter.ts';
@@ -192,6 +194,7 @@ describe('the way back to the SQL', () => {
     const [at, outcomes] = [page.player.position(), page.outcomes()];
     await page.stepThrough(0);
     await page.walk();
+    expect(page.store.getState().screen).toEqual({ kind: 'workbench', view: 'log' });
     expect(page.presenter.screen().steps?.label).toBe('Back to the SQL');
     await page.next();
     expect(page.store.getState()).toMatchObject({ isSimpleView: false, tab: 'log', panel: 'sql' });
@@ -215,7 +218,7 @@ describe('the way back to the SQL', () => {
     const page = await openWorkbench(UPDATE);
     await page.stepThrough();
     await page.settle(page.presenter.undo());
-    expect(page.store.getState().isSimpleView).toBe(false);
+    expect(page.app.playing.stepper.isActive()).toBe(false);
     expect(page.player.run().interventions).toEqual([]);
   });
 
@@ -229,9 +232,40 @@ describe('the way back to the SQL', () => {
     await page.settle();
     expect(page.seen()).toEqual(caption);
     await page.settle(page.app.lessons.exit());
-    expect(page.store.getState().lesson).toBe('own');
+    expect(page.store.getState()).toMatchObject({ screen: SQL_SCREEN, panel: 'sql' });
     expect(page.outcomes()).toEqual(first.outcomes());
   });
+
+  it('goes on without the tools, and waits while another view is open', async () => {
+    const page = await openWorkbench(UPDATE);
+    await page.stepThrough();
+    const [caption, { setSimpleView, setTab }] = [page.seen(), page.store.getState()];
+    for (const isSimple of [true, false]) {
+      setSimpleView(isSimple);
+      expect(page.seen()).toEqual(caption);
+    }
+    setTab('log');
+    expect(page.app.playing.stepper.isActive()).toBe(false);
+    setTab('cluster');
+    expect(page.seen()).toEqual(caption);
+  });
+
+  it.each(['s', 'o'])(
+    'opens a step “%s” of release 1.2, and leaves it by Escape',
+    async (letter) => {
+      const first = await openWorkbench(UPDATE, SELECT);
+      await first.stepThrough(0);
+      const step = `${first.app.playing.stepSelection.getState()}`.replace('s', letter);
+      const link = { run: first.player.run(), at: first.player.position(), play: false, title: '' };
+      const hash = `${encodeLink({ ...link, ui: { step } })}&simple=1`;
+      const page = operate(await createPausedTestApp({ hash, reducedMotion: true }));
+      await page.settle();
+      expect([page.store.getState().screen, page.seen()]).toEqual([FIRST_SCREEN, first.seen()]);
+      await page.settle(page.app.commands.find(({ id }) => id === 'escape')?.run());
+      expect(page.store.getState()).toMatchObject({ screen: SQL_SCREEN, panel: 'sql' });
+      expect(page.outcomes()).toEqual(first.outcomes());
+    },
+  );
 
   it('lists each statement once after Back, and resumes the step after Forward', async () => {
     const page = await openWorkbench(UPDATE, SELECT);
@@ -240,7 +274,7 @@ describe('the way back to the SQL', () => {
     await page.next();
     const caption = page.seen();
     await page.settle(page.address.back());
-    expect(page.store.getState().isSimpleView).toBe(false);
+    expect(page.app.playing.stepper.isActive()).toBe(false);
     expect(page.entries()).toEqual(entries);
     await page.settle(page.address.forward());
     expect(page.seen()).toEqual(caption);

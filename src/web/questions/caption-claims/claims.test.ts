@@ -37,6 +37,7 @@ describe('the checks', () => {
     [{ showsText: ['replica R1'] }, { showsText: ['replica R'] }],
   ])('accept %o and reject %o in a healthy cluster', async (right, wrong) => {
     const reader = await openLesson('#q=own');
+    await reader.press(() => reader.app.questions.zoom.showGroup());
     expect(findMismatches(reader, right)).toEqual([]);
     expect(findMismatches(reader, wrong)).toHaveLength(1);
   });

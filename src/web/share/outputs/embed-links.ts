@@ -1,5 +1,6 @@
 import type { LinkSync } from '../../../app/url/link-sync.ts';
 import { formatRoute, type Route } from '../../../app/url/route.ts';
+import { questionFragment } from '../../../lessons/questions/names.ts';
 import { isEmbeddableLesson } from '../../embed/embed-support.ts';
 import { isFirstScreen, showsRun } from './coverage.ts';
 
@@ -9,7 +10,9 @@ function lessonStartOf(route: Route): string | null {
     return formatRoute({ ...route, practice: { ...route.practice, answer: null, step: 0 } });
   if (route.kind === 'lesson' && route.screen.lesson === 'log')
     return formatRoute(route).replace(/&answer=[^&]*/, '');
-  if (route.kind === 'invalid' || route.screen.kind === 'workbench') return null;
+  if (route.kind === 'invalid') return null;
+  if (route.screen.kind === 'workbench')
+    return isEmbeddableLesson(route) ? questionFragment('own') : null;
   const start: Route = { kind: 'lesson', screen: route.screen, isPresenting: false };
   return isEmbeddableLesson(start) ? formatRoute(start) : null;
 }

@@ -27,7 +27,6 @@ function screenName(screen: RunScreen): string | undefined {
   if (kind === 'first') return undefined;
   if (lesson === 'lose') return 'Lose a write';
   if (kind === 'log') return lesson === 'vdl' ? 'The VDL' : 'Your own log';
-  if (lesson === 'own') return 'Sandbox';
   if (kind !== 'question') return capitalize(kind);
   return storyPlace(lesson)?.section ?? `Question ${questionNumber(lesson)}`;
 }

@@ -1,0 +1,74 @@
+/** Rewinds to a statement of the SQL tab in order to step through it, and returns to its result. */
+
+import { positionOf } from '../../analysis/history/step.ts';
+import type { Run } from '../../scenario/run.ts';
+import type { Intervention } from '../../sim/aurora/intervention.ts';
+import { isConsoleSession } from '../../sim/database/statements/connections.ts';
+import { comparePositions, endOfInstant, type Position } from '../../sim/engine/time.ts';
+import type { RunPlayer } from '../run/run-player.ts';
+import type { LazyStepper } from '../stepping/lazy-stepper.ts';
+import { formatRequests, type StepSelection } from '../stepping/step-selection.ts';
+import { isSteppable } from '../stepping/steppable.ts';
+import type { AppStore } from '../store/app-store.ts';
+import { SQL_SCREEN } from '../store/navigation/screen.ts';
+import { findStatement } from '../tracing/find-statement.ts';
+import { answerNow } from './answer-now.ts';
+
+export interface StatementStepsDeps {
+  readonly player: RunPlayer;
+  readonly store: AppStore;
+  readonly stepSelection: StepSelection;
+  readonly stepper: LazyStepper;
+}
+
+/** Where the user was before stepping. A link does not store this. */
+const departures = new WeakMap<RunPlayer, { run: Run; at: Position }>();
+
+/** Opens the stepper at the arrival of an act's first statement that has steps. */
+export function stepThroughStatement(
+  { player, store, stepSelection }: StatementStepsDeps,
+  intervention: Intervention,
+): void {
+  const { toast } = store.getState();
+  if (!player.run().interventions.includes(intervention)) return;
+  const arrival = findStatement(player, intervention, isSteppable);
+  if (!arrival) {
+    toast('This statement has not been sent to the database, so it has no steps.');
+    return;
+  }
+  departures.set(player, { run: player.run(), at: player.destination() });
+  // In one batch, the history entry of the results keeps its position.
+  player.batch(() => {
+    player.pause();
+    player.seek(positionOf(arrival));
+    stepSelection.setState(formatRequests([{ kind: 'statement', count: arrival.count }]));
+  });
+}
+
+/** Moves past the user's last statement and its reply, so that a new one does not replace any. */
+async function seekToResults({ player, stepSelection }: StatementStepsDeps): Promise<void> {
+  const [run, departure] = [player.run(), departures.get(player)];
+  const last = run.interventions.findLast(
+    ({ act }) => act.op === 'sql' && isConsoleSession(act.session),
+  );
+  const ends = [
+    player.position(),
+    last ? endOfInstant(last.at.timeUs) : [],
+    departure?.run === run ? departure.at : [],
+  ];
+  player.seek(ends.flat().reduce((a, b) => (comparePositions(a, b) < 0 ? b : a)));
+  await answerNow({ player, stepper: { isActive: () => stepSelection.getState() !== null } });
+}
+
+/** Ends stepping, and shows the results. */
+export async function returnToSql(deps: StatementStepsDeps): Promise<void> {
+  const { player, store, stepper } = deps;
+  const { isSimpleView, navigate, showPanel } = store.getState();
+  if (!stepper.leadsToSql()) return;
+  player.pause();
+  // A link can show the steps without the tools.
+  if (isSimpleView) navigate({ type: 'OPEN', screen: SQL_SCREEN });
+  stepper.stop();
+  showPanel('sql');
+  await seekToResults(deps);
+}

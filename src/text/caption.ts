@@ -44,6 +44,7 @@ interface Transfer {
 }
 
 export type RunFacts = ClusterFacts &
+  ActFacts &
   WriteFacts &
   ReadFacts &
   DiskFacts &
@@ -97,6 +98,25 @@ export interface ClusterFacts {
   injectedFault: string;
   /** Six copies lose data at least this many times less often than three. */
   safetyFactor: number;
+}
+
+/** What the user's acts have changed. */
+export interface ActFacts {
+  slow: Ids;
+  notSlow: Ids;
+  /** Every protection group has a write quorum without its slow nodes. */
+  hasFastQuorum: boolean;
+  /** These nodes hold a segment of some protection group, and `spares` hold none. */
+  holders: Ids;
+  spares: Ids;
+  /** These instances are not in the cluster. */
+  absent: Ids;
+  links: { from: Ids; to: Ids; areCut: boolean };
+  lossPercent: number;
+  duplicatePercent: number;
+  tier: { instance: string; tier: number };
+  corruptPage: { node: string; page: number; isCorrupt: boolean };
+  hasRestoredVolume: boolean;
 }
 
 /** Facts about the latest write, or the one that the reader follows. */

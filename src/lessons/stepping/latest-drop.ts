@@ -9,6 +9,11 @@ export const claimDrop = ({ op, target }: DropAct): Claim => ({
   dropped: { kind: op === 'drop-ack' ? 'ack' : 'redo', node: target },
 });
 
+export const describeDropRecovery = (act: DropAct): string =>
+  act.op === 'drop-ack'
+    ? 'The records stay on its disk, and its next ack reports them too.'
+    : 'Gossip can fill the gap. The writer resends records only if they lack a write quorum.';
+
 export const droppedPart = ({ op, target }: DropAct): PartId =>
   `${op === 'drop-ack' ? 'machine' : 'log'}:${target}`;
 
@@ -26,10 +31,7 @@ export function latestDropCaption(
   return {
     id: 'drop.lost',
     headline: `${capitalize(droppedMessageName(act))} is lost.`,
-    detail:
-      act.op === 'drop-ack'
-        ? 'The records stay on its disk, and its next ack reports them too.'
-        : 'Gossip can fill the gap. The writer resends records only if they lack a write quorum.',
+    detail: describeDropRecovery(act),
     claim: claimDrop(act),
     subject: {
       parts: [droppedPart(act)],

@@ -1,12 +1,7 @@
+import { INJECTED_FAULT_LABELS } from '../components/injected-faults.ts';
 import { describeAvailableSegments } from './describe-storage.ts';
 import type { ClusterStatus, StatusContext } from './status-types.ts';
 import { suggestSegmentRestore } from './suggested-actions.ts';
-
-const FAULT_LABELS = {
-  'replica-failure': 'a replica failure',
-  'disk-failure': 'a disk failure',
-  'disk-congestion': 'disk congestion',
-} as const;
 
 /**
  * Describes a temporary fault injected with ALTER SYSTEM SIMULATE. Returns null if there is none,
@@ -28,7 +23,7 @@ export function describeInjectedFault({
   const blockedText = isVolumeBlocked ? 'are blocked' : `to PG ${group.id} are blocked`;
   return {
     id: quorumShortfall > 0 ? 'status.injected-outage' : 'status.injected-fault',
-    headline: `Writes ${quorumShortfall > 0 ? blockedText : 'continue'}. A query injected ${FAULT_LABELS[fault.is]}.`,
+    headline: `Writes ${quorumShortfall > 0 ? blockedText : 'continue'}. A query injected ${INJECTED_FAULT_LABELS[fault.is]}.`,
     detail: `${segmentsText}The fault ends within ${seconds} s.`,
     claim: { injectedFault: fault.is },
     action: suggestSegmentRestore(view, writer),

@@ -20,7 +20,7 @@ export function describeUndoStall({
   view,
   writer,
   quorumShortfall,
-}: StatusContext): ClusterStatus | null {
+}: Pick<StatusContext, 'view' | 'writer' | 'quorumShortfall'>): ClusterStatus | null {
   if (quorumShortfall === 0 && writer?.undoOverflow?.isAtLimit) return UNDO_AT_LIMIT_STATUS;
   const unresponsiveId = writer?.undoHeldBy?.find((id) =>
     view.instances.some((each) => each.id === id && (!isNodeReachable(each) || each.simulated)),

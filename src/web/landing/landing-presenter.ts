@@ -9,65 +9,42 @@ import type { PlayerHandle } from '../../app/player/create-player.ts';
 import { describeEngineFault } from '../../app/player/engine-fault-text.ts';
 import { undoAndReturn } from '../../app/run/undo-and-return.ts';
 import { LifecycleTracker } from '../../app/selectors/lifecycle-tracker.ts';
-import { latestDropCaption } from '../../lessons/stepping/latest-drop.ts';
-import { interventionsUpTo, type Run } from '../../scenario/run.ts';
+import { whyActIsNoOp } from '../../scenario/acts/preconditions.ts';
+import type { Run } from '../../scenario/run.ts';
 import { type Act, type DropAct, isDropAct } from '../../sim/aurora/intervention.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
 import { endOfInstant } from '../../sim/engine/time.ts';
 import { isNodeReachable, runningReplicas } from '../../status/components/nodes.ts';
 import { inTransit } from '../../text/subject.ts';
-import type { ClusterCaptionId } from './captions/caption-parts.ts';
+import { answerAct } from './answers/answer-act.ts';
+import { captionOfAnswer, isWriteBlocked } from './answers/answer-caption.ts';
+import { findLatestAct } from './answers/latest-act.ts';
+import {
+  NO_READ_CAPTION,
+  NO_REPLICA_CAPTION,
+  NO_WRITE_CAPTION,
+  NOT_LOADED_CAPTION,
+  refusalCaption,
+} from './captions/notices.ts';
 import { loadDetails, loadedDetails } from './details/load-details.ts';
 import { pacedHealingPhase } from './healing/healing-pace.ts';
-import { type Caption, landingCaption } from './landing-caption.ts';
-import { hasFailure, type LandingScreen, type ScreenContent } from './landing-screen.ts';
-import { deriveLandingState, type LandingState, livePictureOptions } from './landing-state.ts';
+import type { Caption } from './landing-caption.ts';
+import type { LandingScreen, ScreenContent } from './landing-screen.ts';
+import { deriveLandingState, type LandingState } from './landing-state.ts';
+import { liveScreen } from './live-screen.ts';
 import { OpenedChoice } from './opened-choice.ts';
 
-const NO_WRITE_CAPTION: Caption = {
-  id: 'notice.no-write',
-  headline: 'There is no write to step through.',
-  detail: 'No client can send one at this point in the run. Choose Play to continue.',
-  claim: {},
-};
-
-const NO_REPLICA_CAPTION: Caption = {
-  id: 'notice.no-replica',
-  headline: 'There is no read replica to query.',
-  detail: 'These steps follow a page from a storage node to a running replica.',
-  claim: { liveInstances: { max: 1 } },
-};
-
-const NOT_LOADED_CAPTION: Caption = {
-  id: 'notice.not-loaded',
-  headline: 'This part of Redoscope could not be loaded.',
-  detail: 'Check your connection, then reload the page.',
-  claim: {},
-};
-
-const NO_READ_CAPTION: Caption = {
-  id: 'notice.no-read',
-  headline: 'There is no read to step through.',
-  detail: 'No client can send one at this point in the run.',
-  claim: {},
-};
-
-const QUIET_CAPTIONS: readonly ClusterCaptionId[] = [
-  'cluster.healthy',
-  'cluster.other-quorum',
-  'cluster.all-back',
-  'cluster.replica-back',
-  'cluster.promoted',
-];
+/** How long playback leaves a refusal on screen. */
+const REFUSAL_MS = 5_000;
 
 function subjectOf(
-  { caption, isQuiet, steps }: ScreenContent,
+  { caption, isQuiet, isSettled, steps }: ScreenContent,
   isOpened: boolean,
   isAnimating: boolean,
 ) {
   // An opened machine's caption replaces a quiet one.
-  if (isQuiet && isOpened) return undefined;
+  if (isSettled || (isQuiet && isOpened)) return undefined;
   return steps && isAnimating ? inTransit(caption.subject) : caption.subject;
 }
 
@@ -96,7 +73,7 @@ export class LandingPresenter {
   /** The inputs from which `#screen` was computed. */
   #inputs: readonly unknown[] = [];
   /** A reply to a click. It replaces the caption until the run moves on. */
-  #notice: { readonly caption: Caption; readonly view: unknown } | null = null;
+  #notice: { readonly caption: Caption; isCurrent(): boolean } | null = null;
 
   /** `onChange` is called whenever `screen` may return something new. */
   constructor(handle: PlayerHandle, onChange: () => void = () => {}) {
@@ -177,7 +154,7 @@ export class LandingPresenter {
     const previous = this.#screen;
     if (previous && stepper.isSeeking()) return previous;
     const view = player.view();
-    if (this.#notice?.view !== view) this.#notice = null;
+    if (!this.#notice?.isCurrent()) this.#notice = null;
     const step = stepper.moment();
     const details = loadedDetails();
     const isAnimating = this.#isAnimating();
@@ -213,44 +190,50 @@ export class LandingPresenter {
             steps: previous.steps,
           }
         : this.#withNotice(screen);
-    const { value: opened = content.options.opened ?? null } = this.opened;
-    const derive = details?.deriveClusterModel ?? deriveOutside;
-    const subject = subjectOf(content, opened !== null, isAnimating);
-    const model = derive(content.moment, { ...content.options, lsnsPerColumn, opened, subject });
-    this.#screen = { ...content, model, caption: this.#captionFor(content, model) };
+    this.#screen = this.#withPicture(content, lsnsPerColumn);
     return this.#screen;
   }
 
-  #captionFor({ caption, isQuiet }: ScreenContent, model: LandingScreen['model']): Caption {
+  #withPicture(content: ScreenContent, lsnsPerColumn: number): LandingScreen {
+    const { value: opened = content.options.opened ?? null } = this.opened;
+    const derive = loadedDetails()?.deriveClusterModel ?? deriveOutside;
+    const subject = subjectOf(content, opened !== null, this.#isAnimating());
+    let derived: LandingScreen['model'] | undefined;
+    const model = () => {
+      derived ??= derive(content.moment, { ...content.options, lsnsPerColumn, opened, subject });
+      return derived;
+    };
+    // The tools draw their own pictures.
+    if (!this.#options.hasTools) model();
+    return {
+      ...content,
+      subject,
+      caption: opened ? this.#openedCaption(content, model) : content.caption,
+      get model() {
+        return model();
+      },
+    };
+  }
+
+  #openedCaption(
+    { caption, isQuiet }: ScreenContent,
+    model: () => LandingScreen['model'],
+  ): Caption {
     const { player } = this.#handle;
     if (!isQuiet || this.#notice || player.fault()) return caption;
-    return loadedDetails()?.openedCaption(model, !this.#isPlaying()) ?? caption;
+    return loadedDetails()?.openedCaption(model(), !this.#isPlaying()) ?? caption;
   }
 
   #clusterScreen(): ScreenContent {
-    const { player } = this.#handle;
-    const { isTouch, hasTools } = this.#options;
-    const isHome = !!this.#options.isHome && !hasTools;
-    const state = this.#state();
-    const interventions = interventionsUpTo(player.run(), player.position());
-    const lostCommitCount = this.#tracker.lostCommitCount();
-    const dropped = latestDropCaption(interventions, state.view);
-    const caption =
-      dropped ?? landingCaption({ ...state, interventions, lostCommitCount, isTouch, isHome });
-    const hasActed = interventions.some(({ act }) => act.op !== 'sql' && act.op !== 'reserve-row');
-    const offersUndo = (hasActed || hasFailure(state)) && player.canUndo();
-    const isQuiet = QUIET_CAPTIONS.some((each) => each === caption.id) && !hasFailure(state);
-    return {
-      moment: state,
-      options: livePictureOptions(
-        state,
-        isHome && !this.opened.value && !this.#handle.recordSelection.current(),
-      ),
-      caption,
-      links: offersUndo ? ['undo'] : [],
-      steps: null,
-      isQuiet,
-    };
+    const { player, recordSelection } = this.#handle;
+    const { isTouch, isHome = false, hasTools = false } = this.#options;
+    return liveScreen(player, this.#state(), {
+      isTouch,
+      hasTools,
+      isHome: isHome && !hasTools,
+      isInspecting: !!(this.opened.value || recordSelection.current()),
+      lostCommitCount: this.#tracker.lostCommitCount(),
+    });
   }
 
   #withNotice(screen: ScreenContent): ScreenContent {
@@ -271,11 +254,24 @@ export class LandingPresenter {
     const caption = details.describeRecordOrigin(targetId, lsn, screen.moment);
     const marker = { id: 'selected', tone: 'page', isDashed: true } as const;
     const options = { ...screen.options, markers: [{ ...marker, lsn, wordings: [`LSN ${lsn}`] }] };
-    return { ...screen, caption, links: [], options, isQuiet: false };
+    return { ...screen, caption, links: [], options, isQuiet: false, isSettled: false };
   }
 
   #showNotice(caption: Caption): void {
-    this.#notice = { caption, view: this.#handle.player.view() };
+    const { player } = this.#handle;
+    const view = player.view();
+    this.#notice = { caption, isCurrent: () => player.view() === view };
+    this.#onChange();
+  }
+
+  /** Says why an act cannot be applied. */
+  refuse(reason: string): void {
+    const { player } = this.#handle;
+    const [view, run, untilMs] = [player.view(), player.run(), performance.now() + REFUSAL_MS];
+    const isCurrent = (): boolean =>
+      player.run() === run &&
+      (player.isPlaying() ? performance.now() < untilMs : player.view() === view);
+    this.#notice = { caption: refusalCaption(reason), isCurrent };
     this.#onChange();
   }
 
@@ -305,17 +301,41 @@ export class LandingPresenter {
   }
 
   async act(act: Act): Promise<void> {
+    const { stepper } = this.#handle;
+    if (stepper.isActive()) return this.#actWhileStepping(act);
+    if (isDropAct(act)) return this.#dropAndFollow(act);
+    this.#execute(act);
+  }
+
+  /** Returns false, after saying why, if the player refuses the act. */
+  #execute(act: Act): boolean {
+    const { player } = this.#handle;
+    const run = player.run();
+    const message = player.executeAct(act);
+    if (player.run() === run) this.refuse(message);
+    return player.run() !== run;
+  }
+
+  /** The steps answer kills, restarts and drops. Any other act is answered until the next step. */
+  async #actWhileStepping(act: Act): Promise<void> {
     const { player, stepper } = this.#handle;
-    if (stepper.isActive()) await stepper.act(act);
-    else if (isDropAct(act)) await this.#dropAndFollow(act);
-    else player.executeAct(act);
+    const run = player.run();
+    await stepper.act(act);
+    const reason = player.run() === run && whyActIsNoOp(() => player.view(), act);
+    if (reason) return this.refuse(reason);
+    const latest = !stepper.moment()?.act && findLatestAct(player, (each) => each === act);
+    if (!latest) return;
+    const answer = answerAct(act, latest);
+    this.#showNotice(
+      captionOfAnswer(isWriteBlocked(latest.view) ? { ...answer, effect: '' } : answer),
+    );
   }
 
   /** Pauses, because playback would pass over what the lost message changes. */
   async #dropAndFollow(act: DropAct): Promise<void> {
     const { player, stepper } = this.#handle;
     player.pause();
-    player.executeAct(act);
+    if (!this.#execute(act)) return;
     if (!loadedDetails() && !(await this.#loadDetails())) return;
     if (!player.isPlaying() && !stepper.isActive()) await stepper.followDrop();
   }

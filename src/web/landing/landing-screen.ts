@@ -37,13 +37,17 @@ export interface LandingScreen {
   readonly links: readonly ScreenLink[];
   /** Null unless the user is stepping. */
   readonly steps: StepControls | null;
-}
-
-/** A screen before its picture is derived. */
-export interface ScreenContent extends Omit<LandingScreen, 'model'> {
   readonly options: ClusterOptions;
   /** True if the caption reports nothing that is going on, so an opened machine's can replace it. */
   readonly isQuiet?: boolean;
+  /** What the picture emphasizes now. Without it, the picture is in full color. */
+  readonly subject: Caption['subject'];
+}
+
+/** A screen before its picture is derived. */
+export interface ScreenContent extends Omit<LandingScreen, 'model' | 'subject'> {
+  /** True once the caption's point has been shown, so that the picture returns to full color. */
+  readonly isSettled?: boolean;
 }
 
 /** True if the picture shows a storage node or an instance that is out of service. */

@@ -6,7 +6,7 @@ import type { LifecycleTracker } from '../../app/selectors/lifecycle-tracker.ts'
 import { UNEXPLAINED } from '../../lessons/step-library/step.ts';
 import { hostOf } from '../../lessons/stepping/step-moment.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
-import { blockingGroupId } from '../../status/cluster/status-group.ts';
+import { blockingGroupId, troubledGroupId } from '../../status/cluster/status-group.ts';
 import { lastWrittenGroupId } from '../../status/components/groups.ts';
 import { laggingSegments } from '../../status/components/segment-lag.ts';
 import { formatCount } from '../../text/format.ts';
@@ -21,7 +21,7 @@ export interface LandingState extends ClusterSource {
 
 /**
  * Derives the landing page's state. If `requestedGroup` is null, it shows the protection group that
- * blocks writes, or one that is catching up, or else the most recently written one.
+ * blocks writes, or one that is catching up or has lost nodes, or else the most recently written one.
  */
 export function deriveLandingState(
   player: RunPlayer,
@@ -30,7 +30,8 @@ export function deriveLandingState(
 ): LandingState {
   const view = player.view();
   const catchingUp = view.groups.find((each) => laggingSegments(each).length > 0);
-  const automatic = blockingGroupId(view) ?? catchingUp?.id ?? lastWrittenGroupId(view);
+  const automatic =
+    blockingGroupId(view) ?? catchingUp?.id ?? troubledGroupId(view) ?? lastWrittenGroupId(view);
   const group = view.groups[requestedGroup ?? automatic ?? 0] ?? view.groups[0];
   if (!group) throw new Error('the volume has no protection group');
   const { write: latest, page, lastAccepted } = tracker.current();

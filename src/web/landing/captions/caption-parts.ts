@@ -13,8 +13,21 @@ export interface Caption extends BaseCaption {
   readonly prompt?: string;
 }
 
+/** A trouble that no kill or partition causes by itself. */
+export type TroubleCaptionId =
+  | 'cluster.broken-rule'
+  | 'cluster.destroyed'
+  | 'cluster.no-failover'
+  | 'cluster.control-down'
+  | 'cluster.patching'
+  | 'cluster.injected-fault'
+  | 'cluster.group-blocked'
+  | 'cluster.undo-full'
+  | 'cluster.reconnecting';
+
 /** The state of the cluster that a caption describes. */
 export type ClusterCaptionId =
+  | TroubleCaptionId
   | 'cluster.healthy'
   | 'cluster.other-quorum'
   | 'cluster.nodes-down'

@@ -11,6 +11,7 @@ import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
 import { endOfInstant, millis } from '../../../sim/engine/time.ts';
 import type { Claim } from '../../../text/caption.ts';
 import { findRunMismatches } from '../../questions/caption-claims/run-checks.testkit.ts';
+import type { TroubleCaptionId } from '../captions/caption-parts.ts';
 import { type ClusterCaptionId, landingCaption } from '../landing-caption.ts';
 import { LandingPresenter } from '../landing-presenter.ts';
 import type { LandingScreen } from '../landing-screen.ts';
@@ -150,7 +151,7 @@ const CHECKS: Readonly<Record<string, Check>> = {
   'cluster.promoted': ({ writer }) => expect(writer).toBe('Writer R1'),
   'cluster.commit-lost': ({ writer }) => expect(writer).toBe('Writer R1'),
   'cluster.application-failing': hasQuorum,
-} satisfies Record<Exclude<ClusterCaptionId, Unscripted>, Check>;
+} satisfies Record<Exclude<ClusterCaptionId, Unscripted | TroubleCaptionId>, Check>;
 
 function openRun(seed: number, config: Partial<ClusterConfig> = {}) {
   const { scenario } = createLandingRun();

@@ -16,6 +16,7 @@ import type {
   VolumeFacts,
   WriteFacts,
 } from '../../../text/caption.ts';
+import { ACT_CHECKS } from './act-checks.testkit.ts';
 import {
   type Checks,
   counts,
@@ -51,7 +52,8 @@ import {
 } from './run-facts.testkit.ts';
 
 /** Reads the quorum sizes from the scenario, whereas captions read them from the group. */
-function quorumSizes({ run }: RunMoment) {
+function quorumSizes({ run, group }: RunMoment) {
+  if (group.places.some(({ struck }) => struck)) return { write: 3, read: 2 };
   const { quorumModel, mutations } = run.scenario.config;
   if (mutations.includes('three-writes')) return { write: 3, read: 3 };
   const [write = 4, copies = 6] = quorumModel.match(/\d/g)?.map(Number) ?? [];
@@ -94,7 +96,7 @@ const CLUSTER_CHECKS: Checks<ClusterFacts, RunMoment> = {
   slowedNodes: forEach((m, id) =>
     m.run.interventions.some(({ act }) => act.op === 'slow' && act.target === id),
   ),
-  copies: counts((m) => m.group.places.length),
+  copies: counts((m) => m.group.places.filter(({ struck }) => !struck).length),
   writeQuorum: equals((m) => quorumSizes(m).write),
   readQuorum: equals((m) => quorumSizes(m).read),
   missingSegments: counts(countMissingSegments),
@@ -339,6 +341,7 @@ const VOLUME_CHECKS: Checks<VolumeFacts, RunMoment> = {
 
 const RUN_CHECKS = {
   ...CLUSTER_CHECKS,
+  ...ACT_CHECKS,
   ...WRITE_CHECKS,
   ...READ_CHECKS,
   ...DISK_CHECKS,

@@ -5,6 +5,7 @@
 
 import type { QuestionMoment } from '../../../lessons/questions/question.ts';
 import type { AuroraNote, NoteOf } from '../../../sim/aurora/notes/notes.ts';
+import type { SegmentView } from '../../../sim/aurora/view/view.ts';
 import { segmentPageView } from '../../../sim/aurora/view/view-segment-contents.ts';
 import { FIRST_CONSOLE_SESSION } from '../../../sim/database/statements/connections.ts';
 
@@ -31,8 +32,20 @@ export const isNodeAlive = (moment: RunMoment, id?: string): boolean => {
  */
 export const memberSegments = ({ group }: RunMoment) =>
   group.places.flatMap(({ segment }) => group.segments.filter(({ id }) => id === segment));
+/** A node that restarts after losing its disk is up, but its segment is not. */
+export const isSegmentLive = (
+  moment: RunMoment,
+  { host, state, simulated }: SegmentView,
+): boolean =>
+  isNodeAlive(moment, host) &&
+  !['absent', 'retired', 'down'].includes(state) &&
+  simulated !== 'disk-failure';
 export const countLiveSegments = (moment: RunMoment): number =>
-  memberSegments(moment).filter(({ host }) => isNodeAlive(moment, host)).length;
+  moment.group.places.filter(
+    ({ segment, struck }) =>
+      !struck &&
+      moment.group.segments.some((each) => each.id === segment && isSegmentLive(moment, each)),
+  ).length;
 
 export const activeWriters = ({ view }: RunMoment) =>
   view.instances.filter(

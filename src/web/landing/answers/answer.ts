@@ -1,0 +1,76 @@
+import type { NetworkState } from '../../../sim/aurora/cluster/network.ts';
+import type { Act } from '../../../sim/aurora/intervention.ts';
+import type { ClusterView, GroupView } from '../../../sim/aurora/view/view.ts';
+import { CONTROL_PLANE_ID } from '../../../sim/aurora/volume/topology.ts';
+import { findLeastHealthyGroup } from '../../../status/components/groups.ts';
+import { currentWriter } from '../../../status/components/nodes.ts';
+import type { Claim } from '../../../text/caption.ts';
+import type { PartId } from '../../../text/subject.ts';
+
+/** What has come of one act so far. */
+export interface Answer {
+  /** A caption's ID is this with the prefix `act.`. */
+  readonly id: string;
+  /** A short clause, such as "A1 is slow". */
+  readonly result: string;
+  /** A clause such as "commits do not wait for it". It holds only while the cluster can write. */
+  readonly effect?: string;
+  /** Sentences that say why. They hold whatever else has failed. */
+  readonly detail: string;
+  readonly claim: Claim;
+  /** What to look at in the picture. */
+  readonly parts: readonly PartId[];
+}
+
+export interface AnswerFacts {
+  readonly view: ClusterView;
+  readonly network: NetworkState;
+  /** Returns the cluster just before the act. It may need a replay, so call it only if necessary. */
+  before(): ClusterView;
+}
+
+export type ActOf<Op extends Act['op']> = Extract<Act, { readonly op: Op }>;
+export type Answerers = {
+  readonly [Op in Act['op']]: (act: ActOf<Op>, facts: AnswerFacts) => Answer;
+};
+
+export const CONTROL_PLANE_PART: PartId = `service:${CONTROL_PLANE_ID}`;
+
+/** `reason` is a clause. */
+export const unchanged = (
+  reason: string,
+  detail: string,
+  part: PartId,
+  claim: Claim = {},
+): Answer => ({
+  id: 'unchanged',
+  result: `No change: ${reason}`,
+  detail,
+  claim,
+  parts: [part],
+});
+
+export function nameOf(view: ClusterView, id: string): string {
+  if (id === CONTROL_PLANE_ID) return 'the control plane';
+  if (id !== 'W') return id;
+  return currentWriter(view)?.id === id ? 'the writer' : 'the old writer';
+}
+
+/** Returns the least healthy protection group that has a segment on the node. A spare has none. */
+export const groupOn = ({ groups }: ClusterView, node: string): GroupView | null =>
+  findLeastHealthyGroup({
+    groups: groups.filter(({ segments }) => segments.some(({ host }) => host === node)),
+  });
+
+export const spareAnswer = (node: string, state: string, claim: Claim): Answer => ({
+  id: 'spare',
+  result: `${node} is ${state}`,
+  effect: 'writes do not use it',
+  detail: 'It holds none of the volume’s current copies.',
+  claim: { ...claim, spares: [node] },
+  parts: [`machine:${node}`],
+});
+
+/** Returns the machine that an act's target is on, which is the target itself unless it is a segment. */
+export const hostOfTarget = ({ network }: AnswerFacts, target: string): string =>
+  network.cluster.placeOf(target).host;

@@ -1,0 +1,113 @@
+/** Answers the acts that delay, drop, duplicate or block messages. */
+
+import { describeDropRecovery, droppedPart } from '../../../lessons/stepping/latest-drop.ts';
+import type { DropAct } from '../../../sim/aurora/intervention.ts';
+import { CONTROL_PLANE_ID } from '../../../sim/aurora/volume/topology.ts';
+import { droppedMessageName } from '../../../status/components/droppable.ts';
+import {
+  currentWriter,
+  findHostView,
+  findNodeOrInstance,
+} from '../../../status/components/nodes.ts';
+import { formatList, spellCount } from '../../../text/format.ts';
+import { type PartId, partsOf } from '../../../text/subject.ts';
+import {
+  type ActOf,
+  type Answer,
+  type Answerers,
+  type AnswerFacts,
+  hostOfTarget,
+  nameOf,
+} from './answer.ts';
+import { slowAnswer } from './slow-answer.ts';
+
+const ALL_PPM = 1_000_000;
+const TRAFFIC: readonly PartId[] = ['logs', 'wires', 'count', 'messages:redo', 'messages:ack'];
+
+const share = (ppm: number): string => (ppm === 0 ? 'No' : `${ppm / 10_000}% of`);
+
+const droppedAnswer = (act: DropAct): Answer => ({
+  id: 'dropped',
+  result: `${droppedMessageName(act)} was lost`,
+  effect: 'writes continue',
+  detail: describeDropRecovery(act),
+  claim: {},
+  parts: [droppedPart(act)],
+});
+
+function dropNextAnswer({ target }: ActOf<'drop-next'>, facts: AnswerFacts): Answer {
+  const id = hostOfTarget(facts, target);
+  const name = nameOf(facts.view, id);
+  const isPending = facts.network.dropNext.includes(target);
+  return {
+    ...(isPending
+      ? { id: 'drop-armed', result: `The next message to ${name} will be lost` }
+      : { id: 'dropped', result: `${name} missed a message`, effect: 'writes continue' }),
+    detail: findHostView(facts.view, id)
+      ? 'If that leaves a gap in its log, gossip can fill it.'
+      : 'A later message or a retry makes up for it.',
+    claim: {},
+    parts: [`machine:${id}`],
+  };
+}
+
+function describeCut(
+  { from, to }: ActOf<'partition'>,
+  { view, network, before }: AnswerFacts,
+): string {
+  if (!to.includes(CONTROL_PLANE_ID))
+    return 'Messages in that direction are lost. The cut stops no machine.';
+  const [was = '', now] = [currentWriter(before())?.id, currentWriter(view)?.id];
+  if (!from.includes(was)) return 'Reads and writes do not pass through the control plane.';
+  if (was !== now) return `Its heartbeats stopped arriving, and ${now} is now the writer.`;
+  return network.cluster.config.detection.on
+    ? 'It keeps running, but missed heartbeats lead to a failover.'
+    : 'Automatic failover is off in this run, so it stays the writer.';
+}
+
+function partitionAnswer(act: ActOf<'partition'>, facts: AnswerFacts): Answer {
+  const { from, to, on } = act;
+  const { view } = facts;
+  const list = (ids: readonly string[]): string =>
+    (ids.length <= 2 && formatList(ids.map((id) => nameOf(view, id)))) ||
+    spellCount(ids.length, 'machine');
+  const drawn = [...new Set([...from, ...to])].filter((id) => findNodeOrInstance(view, id));
+  return {
+    id: on ? 'link-cut' : 'link-restored',
+    result: `${list(from)} ${on ? 'cannot reach' : 'reconnected to'} ${list(to)}`,
+    detail: on ? describeCut(act, facts) : 'The links in that direction are not cut any more.',
+    claim: { links: { from, to, areCut: on } },
+    parts: [...partsOf('machine', drawn), 'wires'],
+  };
+}
+
+function describeLoss(ppm: number): string {
+  if (ppm === 0) return 'Gossip fills any gaps that remain in the logs.';
+  return ppm === ALL_PPM
+    ? 'No new redo record reaches a storage node, so no new write can commit.'
+    : 'A write with too few acks waits until it is sent again. Gossip fills the gaps in the logs.';
+}
+
+export const NETWORK_ANSWERS = {
+  slow: slowAnswer,
+  'drop-next': dropNextAnswer,
+  'drop-redo': droppedAnswer,
+  'drop-ack': droppedAnswer,
+  partition: partitionAnswer,
+  loss: ({ ppm }) => ({
+    id: 'loss',
+    result: `${share(ppm)} messages are lost${ppm === 0 ? ' at random' : ''}`,
+    ...(ppm > 0 && { effect: ppm === ALL_PPM ? 'writes stop' : 'writes may need a retry' }),
+    detail: describeLoss(ppm),
+    claim: { lossPercent: ppm / 10_000 },
+    parts: TRAFFIC,
+  }),
+  duplicate: ({ ppm }) => ({
+    id: 'duplicate',
+    result: `${share(ppm)} messages arrive twice`,
+    effect: 'the data is the same',
+    detail: 'A storage node stores each redo record once, however often it arrives.',
+    claim: { duplicatePercent: ppm / 10_000 },
+    parts: TRAFFIC,
+  }),
+} satisfies Partial<Answerers>;

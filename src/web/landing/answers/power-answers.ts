@@ -1,0 +1,135 @@
+/** Answers the acts that take a machine or a zone out of service, or return it. */
+
+import type { HostView, InstanceView } from '../../../sim/aurora/view/view.ts';
+import { isSegmentDataIntact } from '../../../status/cluster/reachability.ts';
+import {
+  claimStates,
+  currentWriter,
+  findNodeOrInstance,
+  isActiveWriter,
+  isComingOnline,
+  isDownOrDestroyed,
+  isNodeReachable,
+  type NodeOrInstanceView,
+  nodeStatus,
+} from '../../../status/components/nodes.ts';
+import { hostsInZone } from '../../../status/components/zones.ts';
+import {
+  type ActOf,
+  type Answer,
+  type Answerers,
+  type AnswerFacts,
+  groupOn,
+  nameOf,
+  spareAnswer,
+  unchanged,
+} from './answer.ts';
+import { promotedAnswer } from './instance-answers.ts';
+
+const effect = 'writes continue';
+
+const stateOf = (machine: NodeOrInstanceView): string =>
+  isNodeReachable(machine) ? 'back' : nodeStatus(machine).label;
+
+function describeDisk(node: HostView): string {
+  if (isDownOrDestroyed(node)) return 'It keeps its disk, but misses each new write.';
+  return node.isolated
+    ? 'It keeps running, but misses each new write.'
+    : 'It asks its peers for any redo records that it missed.';
+}
+
+function nodeAnswer(node: HostView, { view }: AnswerFacts): Answer {
+  const { id } = node;
+  const [group, claim] = [groupOn(view, id), claimStates([node])];
+  if (!group) return spareAnswer(id, stateOf(node), claim);
+  const base = { effect, claim, parts: [`machine:${id}`] } as const;
+  if (node.state === 'lost')
+    return {
+      ...base,
+      id: 'destroyed',
+      result: `${id}’s disk is destroyed`,
+      detail: 'A restart cannot bring its copy back. That takes a repair from other nodes.',
+      claim: { destroyed: [id] },
+    };
+  if (group.segments.every((each) => each.host !== id || !isSegmentDataIntact(view, each)))
+    return {
+      ...base,
+      id: 'empty',
+      result: `${id} is ${stateOf(node)}, but empty`,
+      detail: 'Without a copy of the data, it does not count toward a quorum.',
+    };
+  return { ...base, id: 'node', result: `${id} is ${stateOf(node)}`, detail: describeDisk(node) };
+}
+
+function instanceAnswer(instance: InstanceView, { view, before }: AnswerFacts): Answer {
+  const { id } = instance;
+  const writer = view.instances.find(isActiveWriter);
+  const isAway = !isNodeReachable(instance) && !isComingOnline(instance);
+  if (isAway && writer && currentWriter(before())?.id === id) return promotedAnswer(writer.id);
+  const isWriter = currentWriter(view) === instance;
+  return {
+    id: isWriter ? 'writer' : 'replica',
+    result: `${nameOf(view, id)} is ${stateOf(instance)}`,
+    effect,
+    detail: isWriter
+      ? 'The data is on the storage nodes, and not on the writer.'
+      : 'A read replica is not part of the write quorum.',
+    claim: claimStates([instance]),
+    parts: [`machine:${id}`],
+  };
+}
+
+function machineAnswer({ target }: { readonly target: string }, facts: AnswerFacts): Answer {
+  const now = findNodeOrInstance(facts.view, target);
+  if (!now) return unchanged('there is no such node', `${target} is not in this cluster.`, 'nodes');
+  const was = isNodeReachable(now) && findNodeOrInstance(facts.before(), target);
+  if (was && isNodeReachable(was) && nodeStatus(was) === nodeStatus(now))
+    return unchanged(
+      `${nameOf(facts.view, target)} is already up`,
+      'It was running and connected.',
+      `machine:${target}`,
+      { up: [target] },
+    );
+  return 'role' in now ? instanceAnswer(now, facts) : nodeAnswer(now, facts);
+}
+
+function zoneAnswer(
+  act: ActOf<'crash-zone' | 'restore-zone' | 'isolate-zone'>,
+  { view, before }: AnswerFacts,
+): Answer {
+  const { az } = act;
+  const [hosts, part] = [hostsInZone(view, az), `zone:${az}` as const];
+  const claim = claimStates(hosts);
+  const answer = (state: string, detail: string): Answer => ({
+    id: 'zone',
+    result: `AZ ${az} is ${state}`,
+    effect,
+    detail,
+    claim,
+    parts: [part],
+  });
+  if (act.op === 'crash-zone') return answer('down', 'Its storage nodes miss each new write.');
+  if ('on' in act && act.on)
+    return answer('partitioned', 'Its machines cannot reach the other AZs.');
+  if (
+    [...before().hosts, ...before().instances].every(
+      (each) => each.az !== az || nodeStatus(each).name === 'healthy',
+    )
+  )
+    return unchanged(`AZ ${az} is already up`, 'Its machines were running and connected.', part);
+  const restarted = hosts.some(isComingOnline) ? 'restarting' : 'back';
+  return answer(
+    'on' in act ? 'reconnected' : restarted,
+    'A node that has kept its copy asks its peers for the redo records that it missed.',
+  );
+}
+
+export const POWER_ANSWERS = {
+  crash: machineAnswer,
+  restore: machineAnswer,
+  isolate: machineAnswer,
+  lose: machineAnswer,
+  'crash-zone': zoneAnswer,
+  'restore-zone': zoneAnswer,
+  'isolate-zone': zoneAnswer,
+} satisfies Partial<Answerers>;

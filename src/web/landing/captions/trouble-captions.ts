@@ -1,0 +1,167 @@
+/** The captions of troubles that no kill or partition causes by itself. */
+
+import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
+import { satisfiesQuorum } from '../../../sim/aurora/volume/quorum.ts';
+import { classifyWriter } from '../../../status/cluster/classify.ts';
+import {
+  describeClientReconnect,
+  hasWorkloadFound,
+} from '../../../status/cluster/describe-clients.ts';
+import { describePatchStatus } from '../../../status/cluster/describe-patch.ts';
+import { describeUndoStall } from '../../../status/cluster/describe-undo.ts';
+import { isSegmentDataIntact } from '../../../status/cluster/reachability.ts';
+import { findBlockedGroup } from '../../../status/cluster/status-group.ts';
+import type { ClusterStatus } from '../../../status/cluster/status-types.ts';
+import { INJECTED_FAULT_LABELS } from '../../../status/components/injected-faults.ts';
+import { isControlPlaneUp } from '../../../status/components/services.ts';
+import { spellCount } from '../../../text/format.ts';
+import type { Subject } from '../../../text/subject.ts';
+import { CONTROL_PLANE_PART } from '../answers/answer.ts';
+import { captionOfAnswer, QUIET_CAPTIONS } from '../answers/answer-caption.ts';
+import { controlPlaneAnswer } from '../answers/instance-answers.ts';
+import {
+  type CaptionContext,
+  type ClusterCaptionId,
+  type LandingCaption,
+  makeCaption,
+  pointAt,
+} from './caption-parts.ts';
+
+const fromStatus = (
+  id: ClusterCaptionId,
+  status: ClusterStatus | null,
+  subject: Subject,
+): LandingCaption | null =>
+  status && makeCaption(id, status.claim, status.headline, status.detail, subject);
+
+function destroyedCaption({ view, group }: CaptionContext): LandingCaption | null {
+  if (group.readsOk) return null;
+  const intact = group.segments.flatMap((each) =>
+    isSegmentDataIntact(view, each) ? each.member : [],
+  );
+  if (satisfiesQuorum(group.read, (member) => intact.includes(member))) return null;
+  return makeCaption(
+    'cluster.destroyed',
+    { canWrite: false },
+    'Too many disks are destroyed: writes stop.',
+    `A repair needs a read quorum to copy from. ${view.store ? 'Only the backup can help, and it may lack the latest commits.' : 'This run has no backup.'}`,
+    pointAt('too few copies left', 'nodes'),
+  );
+}
+
+/** Returns the caption for a writer that is away although no failover is coming, or null. */
+function noFailoverCaption(
+  { view, group }: CaptionContext,
+  { detection }: ClusterConfig,
+): LandingCaption | null {
+  const { state, instance } = classifyWriter(view);
+  const hasWriter = state === 'writing';
+  const part = `machine:${instance?.id}` as const;
+  if (!isControlPlaneUp(view) && !(hasWriter && hasWorkloadFound(view, instance)))
+    return makeCaption(
+      'cluster.no-failover',
+      { isControlPlaneUp: false, hasWriter },
+      `${hasWriter ? 'Clients are stuck' : 'No writer'}: the control plane is down.`,
+      'The control plane chooses the writer, and points clients at it.',
+      pointAt('no failover without it', CONTROL_PLANE_PART, part),
+    );
+  if (state === 'recovering' && instance.isolated)
+    return makeCaption(
+      'cluster.recovery-cut-off',
+      { partitioned: [instance.id] },
+      `${instance.id} cannot recover: it is partitioned.`,
+      'A new writer must ask storage where the log ends.',
+      pointAt('cannot reach storage', part),
+    );
+  if (view.control.failover) return null;
+  if (instance?.patching && group.writesOk && !instance.isolated)
+    return fromStatus(
+      'cluster.patching',
+      describePatchStatus(instance),
+      pointAt('sessions stay connected', part),
+    );
+  if (state !== 'unavailable' || detection.on) return null;
+  return makeCaption(
+    'cluster.no-failover',
+    { hasWriter: false },
+    'No writer: automatic failover is off.',
+    'In this run, writes wait until you restart or reconnect the writer, or fail over.',
+    pointAt('no automatic failover', part),
+  );
+}
+
+function injectedFaultCaption({ view }: CaptionContext, isBlocked: boolean): LandingCaption | null {
+  const fault = view.simulated?.find(({ is }) => !isBlocked || is === 'disk-failure');
+  if (!fault) return null;
+  const hit = [...view.hosts, ...view.instances].filter(({ simulated }) => simulated);
+  return makeCaption(
+    'cluster.injected-fault',
+    { injectedFault: fault.is },
+    `SQL injected ${INJECTED_FAULT_LABELS[fault.is]}: writes ${isBlocked ? 'stop' : 'continue'}.`,
+    `The fault ends within ${Math.ceil((fault.untilUs - view.timeUs) / 1e6)} s of simulated time.`,
+    pointAt('an injected fault', ...hit.map(({ id }) => `machine:${id}` as const), 'count'),
+  );
+}
+
+/** Returns the caption for what holds up the writes of a running writer, or null. */
+function heldWritesCaption(context: CaptionContext, state: LandingCaption): LandingCaption | null {
+  const { view, group, healing } = context;
+  const { state: writerState, instance: writer } = classifyWriter(view);
+  if (writerState !== 'writing') return null;
+  const blocked = findBlockedGroup(view);
+  if (blocked && group.health === 'writes continue')
+    return makeCaption(
+      'cluster.group-blocked',
+      { hasWriter: true },
+      `PG ${blocked.group.id} has no write quorum.`,
+      `It needs ${spellCount(blocked.shortfall, 'more node')}. A write to it holds up all later commits.`,
+      pointAt('another group is blocked', 'client'),
+    );
+  if (blocked) return injectedFaultCaption(context, true);
+  const undo = fromStatus(
+    'cluster.undo-full',
+    describeUndoStall({ view, writer, quorumShortfall: 0 }),
+    pointAt('no room for undo', `machine:${writer.id}`),
+  );
+  const isTold =
+    healing ||
+    ['cluster.commit-lost', 'cluster.application-failing', 'cluster.writes-wait'].includes(
+      state.id,
+    );
+  if (undo || isTold) return undo;
+  const reconnect = describeClientReconnect(view);
+  return (
+    fromStatus(
+      'cluster.reconnecting',
+      reconnect && {
+        ...reconnect,
+        headline: `${writer.id} is the writer. Clients have yet to reconnect.`,
+      },
+      pointAt('still at the old address', 'client'),
+    ) ?? injectedFaultCaption(context, false)
+  );
+}
+
+/** Returns the caption of a trouble that matters more than `state` does, or else `state`. */
+export function withTroubles(
+  state: LandingCaption,
+  context: CaptionContext,
+  config: ClusterConfig,
+): LandingCaption {
+  const trouble =
+    destroyedCaption(context) ??
+    noFailoverCaption(context, config) ??
+    heldWritesCaption(context, state);
+  if (trouble) return trouble;
+  if (QUIET_CAPTIONS.includes(state.id) && !isControlPlaneUp(context.view))
+    return { ...captionOfAnswer(controlPlaneAnswer(false)), id: 'cluster.control-down' };
+  if (state.id !== 'cluster.healthy' || config.mutations.length === 0) return state;
+  return makeCaption(
+    'cluster.broken-rule',
+    {},
+    'This run breaks Aurora’s rules on purpose.',
+    'Its guarantees may not hold here.',
+    undefined,
+    state.prompt,
+  );
+}

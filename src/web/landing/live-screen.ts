@@ -1,0 +1,72 @@
+/** What the sandbox shows while the user is not stepping. */
+
+import type { ClusterOptions } from '../../analysis/cluster-model/options.ts';
+import type { RunPlayer } from '../../app/run/run-player.ts';
+import { currentWorkload } from '../../app/run/workload.ts';
+import { latestDropCaption } from '../../lessons/stepping/latest-drop.ts';
+import { interventionsUpTo } from '../../scenario/run.ts';
+import type { Act } from '../../sim/aurora/intervention.ts';
+import { QUIET_CAPTIONS, withAnswer } from './answers/answer-caption.ts';
+import { hasShownConsequence } from './answers/emphasis.ts';
+import { findLatestAct } from './answers/latest-act.ts';
+import { withTroubles } from './captions/trouble-captions.ts';
+import { type Caption, landingCaption } from './landing-caption.ts';
+import { hasFailure, type ScreenContent } from './landing-screen.ts';
+import { type LandingState, livePictureOptions } from './landing-state.ts';
+
+interface LiveOptions {
+  readonly isTouch: boolean;
+  readonly isHome: boolean;
+  readonly hasTools: boolean;
+  /** True while a machine is open or a record is selected. */
+  readonly isInspecting: boolean;
+  readonly lostCommitCount: number;
+}
+
+/** Makes the picture draw what the caption points at. */
+function optionsFor({ id, subject }: Caption, options: ClusterOptions): ClusterOptions {
+  // The next write would reset a count of acks while the label still says that the quorum is back.
+  if (id === 'cluster.writes-resume') return { ...options, countsNodes: true };
+  if (!subject?.parts[0]?.startsWith('service:')) return options;
+  const { show = [], hide = [] } = options;
+  return {
+    ...options,
+    show: [...show, 'services'],
+    hide: hide.filter((part) => part !== 'services'),
+  };
+}
+
+export function liveScreen(
+  player: RunPlayer,
+  state: LandingState,
+  options: LiveOptions,
+): ScreenContent {
+  const { isHome, hasTools, isInspecting } = options;
+  const { config } = player.run().scenario;
+  const interventions = interventionsUpTo(player.run(), player.position());
+  const context = { ...state, ...options, interventions };
+  // Without the tools, statements come from the stepper, which has answered them.
+  const latest = findLatestAct(
+    player,
+    ({ op }: Act) => hasTools || (op !== 'sql' && op !== 'reserve-row'),
+  );
+  const standing = withTroubles(landingCaption(context), context, config);
+  const caption =
+    latestDropCaption(interventions, state.view) ??
+    (latest ? withAnswer(standing, latest, state.healing !== null) : standing);
+  // The SQL tab has a reply, and the player may stay paused at it.
+  const isSettled =
+    !caption.subject ||
+    ['act.sql-answered', 'act.sql-open'].includes(caption.id) ||
+    (!state.healing && hasShownConsequence(state, currentWorkload(player).on));
+  const offersUndo = (latest || hasFailure(state)) && player.canUndo();
+  return {
+    moment: state,
+    options: optionsFor(caption, livePictureOptions(state, isHome && !isInspecting)),
+    caption,
+    links: offersUndo ? ['undo'] : [],
+    steps: null,
+    isSettled,
+    isQuiet: QUIET_CAPTIONS.includes(standing.id) && !hasFailure(state) && isSettled,
+  };
+}

@@ -79,13 +79,15 @@ export const expandSection = (page: Page, name: string): Promise<void> =>
 export async function chooseMenuItem(page: Page, target: RegExp, item: RegExp): Promise<void> {
   await clusterButton(page, target).focus();
   await page.keyboard.press('m');
-  await page.getByRole('menuitem', { name: item }).click();
+  await expect(page.getByRole('menu')).toBeVisible();
+  const wanted = page.getByRole('menuitem', { name: item });
+  if ((await wanted.count()) === 0) await page.getByRole('menuitem', { name: 'More' }).click();
+  await wanted.click();
 }
 
 /** Selects a component on the cluster diagram and presses a shortcut key. */
 export async function selectAndPressKey(page: Page, target: RegExp, key: string): Promise<void> {
-  await clusterButton(page, target).focus();
-  await page.keyboard.press('Enter');
+  await chooseMenuItem(page, target, /^Inspect$/);
   await page.keyboard.press(key);
 }
 

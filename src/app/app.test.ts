@@ -17,12 +17,8 @@ describe('opening the app without a link', () => {
   it('plays the default scenario', async () => {
     const { app, frames } = await createTestApp();
     frames.advance(5_000);
-    const { killMode, summary } = app.store.getState();
-    expect([killMode, app.player.state(), summary.scenarioId]).toEqual([
-      false,
-      'playing',
-      'first-write',
-    ]);
+    const { summary } = app.store.getState();
+    expect([app.player.state(), summary.scenarioId]).toEqual(['playing', 'first-write']);
     expect(summary.view?.counters.commits).toBeGreaterThan(0);
     expect(summary.eventRows.length).toBeGreaterThan(10);
     expect(summary.caption).not.toBe('');

@@ -40,7 +40,6 @@ interface TestAppOptions {
 export async function createPausedTestApp(options: TestAppOptions = {}): Promise<TestApp> {
   const test = await createTestApp(options);
   test.app.player.pause();
-  test.app.store.getState().setKillMode(false);
   return test;
 }
 

@@ -8,7 +8,8 @@ import { findNodeOrInstance } from '../../status/components/nodes.ts';
 import { isPausedOrWaiting, playUntilReply } from '../replies/play-until-reply.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { findSegment } from '../selectors/segments.ts';
-import type { AppStore, EntityRef } from '../store/app-store.ts';
+import type { AppState, AppStore, EntityRef } from '../store/app-store.ts';
+import { isSandboxScreen } from '../store/navigation/screen.ts';
 
 /**
  * Returns the ID of the selected node or instance. A selected segment resolves to its storage node.
@@ -47,9 +48,13 @@ export function flushImmediateEvents(player: RunPlayer): void {
   if (player.state() === 'paused') player.seek(endOfInstant(player.position().timeUs));
 }
 
+/** The sandbox's caption reports an act on the cluster, and offers to undo it. The Lab has its own. */
+const captionAnswers = ({ screen, tab }: AppState, { op }: Act): boolean =>
+  isSandboxScreen(screen) && tab !== 'lab' && op !== 'sql';
+
 /**
- * Applies an action and shows a toast that offers to undo it. If the action is rejected, the toast
- * gives the reason.
+ * Applies an action, and shows a toast that offers to undo it unless the caption does. If the action
+ * is rejected, the toast gives the reason.
  */
 export function performActWithToast(player: RunPlayer, store: AppStore, act: Act): void {
   const { toast } = store.getState();
@@ -70,7 +75,7 @@ export function performActWithToast(player: RunPlayer, store: AppStore, act: Act
   if (forked) {
     const branchNotice = 'This starts a new branch. The previous one is kept in the run history.';
     toast(`${message}. ${branchNotice}`, { action: 'switch back' });
-  } else toast(message, { action: 'undo' });
+  } else if (!captionAnswers(store.getState(), act)) toast(message, { action: 'undo' });
 }
 
 /**

@@ -49,34 +49,16 @@ describe('crash and restore', () => {
     expect(command('crash').title()).toBe('Kill Availability Zone C');
   });
 
-  it('toggles kill mode when nothing is selected', async () => {
+  it('shows the cluster and says how to kill when nothing is selected', async () => {
     const { app, command } = await setUp();
-    void command('crash').run();
-    expect(app.store.getState().killMode).toBe(true);
-    expect(command('crash').isPressed?.()).toBe(true);
-    void command('crash').run();
-    expect(app.store.getState().killMode).toBe(false);
-  });
-
-  it('switches to the cluster diagram for kill mode when the current view shows no nodes', async () => {
-    const { app, command, select } = await setUp();
-    const { setAsTable, setKillMode, setTab } = app.store.getState();
-    setKillMode(true);
+    const { setAsTable, setTab } = app.store.getState();
     for (const leave of [() => setTab('log'), () => setAsTable(true)]) {
       leave();
-      expect(command('crash').isPressed?.()).toBe(false);
       void command('crash').run();
-      const { asTable, killMode, tab } = app.store.getState();
-      expect({ asTable, killMode, tab }).toEqual({
-        asTable: false,
-        killMode: true,
-        tab: 'cluster',
-      });
+      expect(app.store.getState()).toMatchObject({ asTable: false, tab: 'cluster' });
     }
-    setTab('log');
-    select('node', 'B2');
-    void command('escape').run();
-    expect(app.store.getState()).toMatchObject({ selection: null, killMode: true });
+    expect(JSON.stringify(app.store.getState().toasts)).toContain('to kill it');
+    expect(app.player.run().interventions).toEqual([]);
   });
 
   it('restarts a killed writer, and disables writes while it is down', async () => {
@@ -231,18 +213,16 @@ describe('the page', () => {
 
   it('Escape dismisses one layer at a time', async () => {
     const { app, command, select } = await setUp();
-    const { followTxn, openDialog, openMenu, setKillMode } = app.store.getState();
+    const { followTxn, openDialog, openMenu } = app.store.getState();
     select('node', 'B2');
     followTxn(17);
-    setKillMode(true);
     openDialog('help');
     openMenu({ kind: 'node', id: 'B2' });
     const layers = () => {
-      const { selection, followedTxn, killMode, dialog, menu } = app.store.getState();
-      return [menu, dialog, killMode || null, followedTxn, selection].filter((l) => l !== null)
-        .length;
+      const { selection, followedTxn, dialog, menu } = app.store.getState();
+      return [menu, dialog, followedTxn, selection].filter((l) => l !== null).length;
     };
-    for (let left = 5; left > 0; left--) {
+    for (let left = 4; left > 0; left--) {
       expect(layers()).toBe(left);
       void command('escape').run();
     }

@@ -2,48 +2,44 @@ import { answerNow } from '../replies/answer-now.ts';
 import { isPausedOrWaiting, playUntilReply } from '../replies/play-until-reply.ts';
 import { undoAndReturn } from '../run/undo-and-return.ts';
 import type { AppState } from '../store/app-store.ts';
-import { isClickToKillActive } from '../store/ui-state.ts';
 import { flushImmediateEvents } from './acts.ts';
 import type { CommandContext, CommandSpec } from './command.ts';
-import { entityActionCommands } from './entity-actions.ts';
+import { commandSubject, entityActionCommands } from './entity-actions.ts';
 
 /**
  * Returns the commands that inject and clear faults, along with undo, redo, and branch switching.
  */
 export function faultCommands(context: CommandContext): readonly CommandSpec[] {
-  const actionCommands = entityActionCommands(context, 'Fault');
-  const killMode = killModeCommand(context);
-  /**
-   * Picks the command for the X key: it kills or restarts the selected node, instance, or zone.
-   * With no selection, it toggles kill mode.
-   */
-  const resolveCommand = (): CommandSpec => {
-    const { selection } = context.store.getState();
-    const id = selection?.kind === 'zone' ? 'crash-zone' : 'crash';
-    return (selection && actionCommands.find((command) => command.id === id)) ?? killMode;
+  const commands = entityActionCommands(context, 'Fault');
+  const prompt = killPrompt(context);
+  /** X kills or restarts its node, instance or zone. Without one, it says how to kill. */
+  const resolve = (): CommandSpec => {
+    const subject = commandSubject(context);
+    const id = subject?.kind === 'zone' ? 'crash-zone' : 'crash';
+    return (subject && commands.find((command) => command.id === id)) ?? prompt;
   };
   const crash: Partial<CommandSpec> = {
-    title: () => resolveCommand().title(),
-    enabled: () => resolveCommand().enabled?.() ?? true,
-    isPressed: () => resolveCommand().isPressed?.() ?? false,
-    run: () => resolveCommand().run(),
+    title: () => resolve().title(),
+    enabled: () => resolve().enabled?.() ?? true,
+    isPressed: () => resolve().isPressed?.() ?? false,
+    run: () => resolve().run(),
   };
   return [
-    ...actionCommands.map((command) =>
-      command.id === 'crash' ? { ...command, ...crash } : command,
-    ),
-    killMode,
+    ...commands.map((command) => (command.id === 'crash' ? { ...command, ...crash } : command)),
     ...historyCommands(context),
   ];
 }
 
-const killModeCommand = ({ store }: CommandContext): CommandSpec => ({
-  id: 'kill-mode',
+const killPrompt = ({ store }: CommandContext): CommandSpec => ({
+  id: 'crash',
   group: 'Fault',
-  title: () =>
-    isClickToKillActive(store.getState()) ? 'Exit kill mode' : 'Kill mode: click a node to kill it',
-  isPressed: () => isClickToKillActive(store.getState()),
-  run: () => store.getState().setKillMode(!isClickToKillActive(store.getState())),
+  title: () => 'Kill a node',
+  run: () => {
+    const { setTab, setAsTable, toast } = store.getState();
+    setTab('cluster');
+    setAsTable(false);
+    toast('Click a node, an instance or a zone to kill it.');
+  },
 });
 
 const isOnFirstScreen = ({ screen }: AppState): boolean => screen.kind === 'first';

@@ -1,6 +1,6 @@
 import type { TxnId } from '../../sim/database/ids.ts';
 import type { AppState, EntityRef } from '../store/app-store.ts';
-import { isClickToKillActive, isClusterDiagramVisible } from '../store/ui-state.ts';
+import { isClusterDiagramVisible } from '../store/ui-state.ts';
 import { VIEW_TABS } from '../store/views.ts';
 import type { CommandContext, CommandSpec } from './command.ts';
 import { panelCommands } from './panels.ts';
@@ -117,14 +117,14 @@ function followWriteCommand({ store }: CommandContext): CommandSpec {
 }
 
 /**
- * Each press of Escape dismisses one layer, in this order: menu, dialog, legend, kill mode,
+ * Each press of Escape dismisses one layer, in this order: menu, dialog, legend,
  * opened page or machine, followed write, selection. In the simple view, the last layer is the
  * stepper or the lesson, unless a tour is showing it.
  */
 const escapeCommand = (context: CommandContext): CommandSpec => ({
   id: 'escape',
   group: 'Inspect',
-  title: () => 'Close, exit kill mode, or clear the selection',
+  title: () => 'Close, or clear the selection',
   keys: ['Escape'],
   run: () => {
     const state = context.store.getState();
@@ -132,7 +132,6 @@ const escapeCommand = (context: CommandContext): CommandSpec => ({
     else if (state.dialog) state.openDialog(null);
     else if (state.legend) state.setLegend(false);
     else if (canExit(context)) closeOrExit(context);
-    else if (isClickToKillActive(state)) state.setKillMode(false);
     else if (!closeOpened(state)) clearFollowedOrSelected(state);
   },
 });

@@ -131,7 +131,6 @@ export interface UiSlice {
    * Inspect panel ignores this selection. Null in other views.
    */
   readonly selectionBeforeLab: EntityRef | null;
-  readonly killMode: boolean;
   readonly dialog: DialogName | null;
   /** The tab on which the Share dialog opens. */
   readonly shareTab: ShareTab;
@@ -181,10 +180,6 @@ type ShownView = Pick<UiSlice, 'asTable'> & { readonly tab: ViewTab };
 export const isClusterDiagramVisible = ({ tab, asTable }: ShownView): boolean =>
   tab === 'cluster' && !asTable;
 
-/** True if clicking a node kills it: kill mode is on and the cluster diagram is shown. */
-export const isClickToKillActive = (state: ShownView & Pick<UiSlice, 'killMode'>): boolean =>
-  state.killMode && isClusterDiagramVisible(state);
-
 const isSameSelection = (a: EntityRef | null, b: EntityRef | null): boolean =>
   a === b || (a !== null && b !== null && a.kind === b.kind && a.id === b.id);
 
@@ -208,7 +203,6 @@ export const uiSlice: SliceCreator<UiSlice> = (set, get) => ({
   viewCaption: null,
   viewPanel: null,
   selectionBeforeLab: null,
-  killMode: false,
   dialog: null,
   shareTab: 'link',
   menu: null,

@@ -135,7 +135,6 @@ describe('a link', () => {
     ]);
     expect(store.getState().selection).toEqual({ kind: 'segment', id: '0/c' });
     expect(store.getState().focusGroup).toBe('all');
-    expect(store.getState().killMode).toBe(false);
   });
 
   it('restores the size and layout of the Fleet view, or the defaults if it has none', async () => {

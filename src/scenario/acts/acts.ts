@@ -11,6 +11,7 @@
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { actorDisplayName } from '../../sim/aurora/narration/actor-name.ts';
 import { formatClockTime } from '../../sim/aurora/narration/clock-text.ts';
+import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import type {
@@ -18,6 +19,7 @@ import type {
   ActDefinitions,
   ActFieldSpec,
   ActionProvider,
+  ActionTargetKind,
 } from './act-definition.ts';
 import { DEPLOYMENT_ACTS } from './deployment.ts';
 import { NETWORK_ACTS } from './network.ts';
@@ -49,6 +51,14 @@ export const actFieldSpecs = (op: Act['op']): Readonly<Record<string, ActFieldSp
 export const ACTION_PROVIDERS: readonly ActionProvider[] = Object.values(ACT_DEFINITIONS).flatMap(
   ({ providers = [] }) => providers,
 );
+
+/** Returns the actions for the entity `id`, from every provider that targets one of `kinds`. */
+export const actionsFor = (view: ClusterView, id: string, kinds: readonly ActionTargetKind[]) =>
+  ACTION_PROVIDERS.flatMap((provider) => {
+    const action =
+      kinds.some((kind) => provider.targets.includes(kind)) && provider.action(view, id);
+    return action ? { provider, action } : [];
+  });
 
 /**
  * Returns an act's definition. The cast is safe as long as the definition's methods are called only

@@ -1,7 +1,6 @@
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import {
-  findHostView,
   findNodeOrInstance,
   isDownOrDestroyed,
   isUp,
@@ -50,11 +49,11 @@ export function killOrRestartZoneAction(view: ClusterView, id: string | null): A
 
 export function toggleSlowAction(view: ClusterView, target: ActorId | null): Action {
   const title = 'Slow down';
-  const host = findHostView(view, target);
-  if (!host) return disabledAction(title, 'Select a storage node first.');
-  const { id, slow } = host;
-  if (!isUp(host))
-    return { ...disabledAction(title, notRunningReason(view, host)), shortTitle: title };
+  const node = findNodeOrInstance(view, target);
+  if (!node) return disabledAction(title, NO_SELECTION_MESSAGE);
+  const { id, slow = false } = node;
+  if (!isUp(node))
+    return { ...disabledAction(title, notRunningReason(view, node)), shortTitle: title };
   const name = slow ? `Restore speed of ${id}` : `Slow down ${id} (10×)`;
   const shortTitle = slow ? 'Restore speed' : title;
   return { ...enabledAction(name, { op: 'slow', target: id, on: !slow }, slow), shortTitle };
@@ -118,10 +117,10 @@ function addInstanceAction(view: ClusterView, id: string): Action | null {
   if (!zone) return null;
   const { az } = zone;
   return createAction({
-    title: `Create an instance in Availability Zone ${az}`,
+    title: `Add a replica in Availability Zone ${az}`,
     act: { op: 'add-instance', az },
     reason: whyCannotAddInstance(view, az),
-    shortTitle: 'Create instance',
+    shortTitle: 'Add a replica',
     description:
       'This takes much longer than a failover. The instance starts as a replica, or as the writer if the cluster has none.',
   });
@@ -146,7 +145,15 @@ export const POWER_ACTS = {
         group: 'Fault',
         targets: ['node', 'instance'],
         keys: 'X',
-        synonyms: ['crash', 'kill', 'restart', 'bring back', 'break something', 'chaos'],
+        synonyms: [
+          'crash',
+          'kill',
+          'kill mode',
+          'restart',
+          'bring back',
+          'break something',
+          'chaos',
+        ],
         action: killOrRestartAction,
       },
     ],
@@ -191,7 +198,7 @@ export const POWER_ACTS = {
       {
         id: 'slow',
         group: 'Fault',
-        targets: ['node'],
+        targets: ['node', 'instance'],
         keys: 'Z',
         synonyms: ['delay', 'lag'],
         action: toggleSlowAction,

@@ -25,6 +25,8 @@ export interface HeaderActions {
   /** Opens the course, which lists the questions. */
   openQuestions(): void;
   openMenu(subject: EntityRef): void;
+  /** Shows the tools, with an entity selected in the Inspect panel. */
+  inspect(subject: EntityRef): void;
 }
 
 /** The element ID of the button that adds or removes the tools. */

@@ -66,7 +66,7 @@ const FOCUSABLE_KINDS: readonly EntityKind[] = [
 export function focusedEntity(): EntityRef | null {
   const { activeElement } = document;
   if (!(activeElement instanceof HTMLElement)) return null;
-  const { target, kind } = activeElement.dataset;
+  const { menuOf, menuKind, target = menuOf, kind = menuKind } = activeElement.dataset;
   const entityKind = FOCUSABLE_KINDS.find((each) => each === kind);
   return target !== undefined && entityKind ? { kind: entityKind, id: target } : null;
 }

@@ -19,6 +19,7 @@ import type { DisplayItem, Scene } from '../../graphics/scene/drawing/display-li
 import type { Theme } from '../../graphics/scene/theme/palettes.ts';
 import type { LessonName } from '../../lessons/questions/names.ts';
 import { FIRST_PART } from '../../lessons/questions/table.ts';
+import type { Act } from '../../sim/aurora/intervention.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import { hasJustArrived, START_LINK_LABEL } from '../frame/arrival.ts';
 import { focusMainButton } from '../frame/bar.ts';
@@ -54,6 +55,8 @@ export interface PageShell {
   readonly openLesson?: (name: LessonName) => void;
   /** Opens the menu of actions for an entity. */
   openMenu(subject: EntityRef): void;
+  /** Only the app has this, and with it a visible menu on each machine and zone. */
+  readonly inspect?: (subject: EntityRef) => void;
   /** Shows the run in the Fleet view, which lists every storage node. Null if there is no app to open. */
   readonly openFleet: (() => void) | null;
 }
@@ -99,7 +102,7 @@ export class LandingPage {
 
   /** Builds the page's elements. Nothing is painted until `show` is called. */
   constructor(container: HTMLElement, playerHandle: PlayerHandle, shell: PageShell) {
-    const { header, stage, openMenu } = shell;
+    const { header, stage } = shell;
     const { player } = playerHandle;
     this.#container = container;
     this.#playerHandle = playerHandle;
@@ -133,7 +136,7 @@ export class LandingPage {
     this.host = new PictureHost(cell, {
       onInvalidate: () => this.#applyLayout(),
       activate: (target) => this.#onTargetClick(target),
-      openMenu,
+      openMenu: (subject) => this.#openMenu(subject),
       reducedMotion: () => playerHandle.reducedMotion(),
       isMoving: () => player.state() !== 'paused',
     });
@@ -287,7 +290,11 @@ export class LandingPage {
       isPlaying: player.isPlaying() || player.state() === 'stepping',
       reducedMotion: this.#playerHandle.reducedMotion(),
     };
-    this.host.show(({ theme }) => this.#picture(screen, this.#viewport, { ...time, theme }));
+    const isSandbox = !!this.#shell.inspect && !this.#bar.root.hidden;
+    this.host.show(({ theme, isExport }) => {
+      const menus = { hasMenus: isSandbox && !isExport, offersReplica: !screen.steps };
+      return this.#picture(screen, this.#viewport, { ...time, ...menus, theme });
+    });
     this.#hasSeenWritesStop ||= !moment.group.writesOk;
   }
 
@@ -310,8 +317,27 @@ export class LandingPage {
     if (stepper.isActive()) stepper.leave(!reducedMotion());
   }
 
+  act = (act: Act): void => void this.#presenter.act(act);
+
+  #openMenu(subject: EntityRef): void {
+    const { inspect, openMenu } = this.#shell;
+    const lookInside = (id: string): void => this.opened.choose({ id });
+    if (!inspect) openMenu(subject);
+    else
+      import('../frame/menu/machine-menu.ts').then(
+        ({ openMachineMenu }) =>
+          openMachineMenu(this.#playerHandle.player, subject, {
+            act: this.act,
+            lookInside,
+            inspect,
+          }),
+        // The app tries again, and reports code that cannot be loaded.
+        () => openMenu(subject),
+      );
+  }
+
   #onTargetClick({ id, action, opens, leadsTo, lsn }: ClusterTarget): void {
-    if (action?.act) void this.#presenter.act(action.act);
+    if (action?.act) this.act(action.act);
     else if (opens !== undefined) this.opened.choose(opens);
     else if (leadsTo) this.#shell.openFleet?.();
     else if (lsn !== undefined) this.#presenter.showRecordOrigin(id, lsn);

@@ -10,5 +10,6 @@ export const createPageShell = (actions: HeaderActions): PageShell => ({
   openQuestions: actions.openQuestions,
   openLesson: (name) => actions.openLink(questionFragment(name)),
   openMenu: actions.openMenu,
+  inspect: actions.inspect,
   openFleet: () => actions.openTools('fleet'),
 });

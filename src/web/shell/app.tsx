@@ -18,7 +18,6 @@ const IdleTasks = lazyComponent(async () => (await import('./idle-tasks.tsx')).I
 export function App() {
   const { api } = usePage();
   const hasLinkProblem = useAppState((state) => state.linkProblem !== null);
-  const isSimpleView = useAppState((state) => state.isSimpleView);
   // An invalid link shows an error page instead of the stage, so there is no first frame to wait
   // for.
   useEffect(() => {
@@ -29,11 +28,9 @@ export function App() {
     <>
       {hasLinkProblem ? null : <ScenarioDescription />}
       <ActiveScreen />
-      {isSimpleView ? (
-        <ErrorBoundary fallback={null} onError={showLoadFailure}>
-          <ActionMenu />
-        </ErrorBoundary>
-      ) : null}
+      <ErrorBoundary fallback={null} onError={showLoadFailure}>
+        <ActionMenu />
+      </ErrorBoundary>
       <CourseLayer />
       <ActiveDialog />
       <Toasts />

@@ -1,4 +1,7 @@
 import type { AppServices } from '../../app/app.ts';
+import { performActWithToast } from '../../app/commands/acts.ts';
+import { isSandboxScreen } from '../../app/store/navigation/screen.ts';
+import type { Act } from '../../sim/aurora/intervention.ts';
 import type { HeaderActions } from '../frame/header.ts';
 import { ViewExportRegistry } from '../kit/hooks/view-export.ts';
 import { loadDetails } from '../landing/details/load-details.ts';
@@ -18,6 +21,12 @@ export function createPageServices(
   const headerActions: HeaderActions = {
     share: () => void started.then(() => store.getState().openDialog('share')),
     openMenu: (subject) => store.getState().openMenu(subject),
+    inspect: (subject) =>
+      void started.then(() => {
+        if (store.getState().isSimpleView) commands.find(({ id }) => id === 'simple')?.run();
+        store.getState().select(subject);
+        store.getState().openPanel('inspect');
+      }),
     openQuestions: () => void started.then(() => store.getState().openCourse()),
     // The first screen needs its history entry before the user leaves it.
     openTools: (view) =>
@@ -35,6 +44,10 @@ export function createPageServices(
     landing ??= new LandingPage(document.body, app.playing, createPageShell(headerActions));
     return landing;
   };
+  const act = (chosen: Act): void => {
+    if (isSandboxScreen(store.getState().screen)) landingPage().act(chosen);
+    else performActWithToast(app.player, store, chosen);
+  };
   const openFiles = async (files: readonly File[]): Promise<void> => {
     // Wait for startup too, so that the file is opened after the link in the URL.
     const [{ openUserFiles }] = await Promise.all([
@@ -43,7 +56,14 @@ export function createPageServices(
     ]);
     await openUserFiles(app, files);
   };
-  return { ...app, headerActions, openFiles, landingPage, viewExports: new ViewExportRegistry() };
+  return {
+    ...app,
+    headerActions,
+    act,
+    openFiles,
+    landingPage,
+    viewExports: new ViewExportRegistry(),
+  };
 }
 
 /** Replaces the poster with the open screen. The first screen does not wait for React. */

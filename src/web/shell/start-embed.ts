@@ -79,6 +79,7 @@ function createEmbedPage(
       openQuestions: () => openLink(questionFragment('course')),
       openLink,
       openMenu: select,
+      inspect: select,
     },
     landingPage: () => {
       stage ??= createEmbedStage(app.playing, createHeader(), 'controls', select);

@@ -35,6 +35,7 @@ export async function startFirstScreen(
   const actions: HeaderActions = {
     share: () => void withApp(({ share }) => share()),
     openMenu: (subject) => void withApp(({ openMenu }) => openMenu(subject)),
+    inspect: (subject) => void withApp(({ inspect }) => inspect(subject)),
     openQuestions: () => void withApp(({ openQuestions }) => openQuestions()),
     openLink: (fragment) => void withApp(({ openLink }) => openLink(fragment)),
     openTools: (view) => void withApp(({ openTools }) => openTools(view)),

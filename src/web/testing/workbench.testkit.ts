@@ -105,8 +105,12 @@ export async function pressOn(target: RegExp, ...keys: readonly string[]): Promi
 
 export async function chooseMenuItem(target: RegExp, item: Name): Promise<void> {
   await pressOn(target, 'm');
+  if (getAll('menuitem', item).length === 0) await click('menuitem', 'More');
   await click('menuitem', item);
 }
+
+/** Selects a machine or a zone. */
+export const inspect = (target: RegExp): Promise<void> => chooseMenuItem(target, 'Inspect');
 
 export async function openPanel(name: 'Inspect' | 'SQL' | 'Events'): Promise<void> {
   const tab = get('tab', name, get('tablist', 'Panels'));

@@ -40,8 +40,6 @@ export interface NavigationSlice extends NavigationState {
   watchLoading(listener: (isLoading: boolean) => void): void;
   setSimpleView(on: boolean): void;
   setTab(tab: ViewTab): void;
-  /** Kill mode needs clickable nodes, so turning it on also shows the cluster diagram. */
-  setKillMode(on: boolean): void;
 }
 
 type State = NavigationSlice & UiSlice;
@@ -97,9 +95,5 @@ export function navigationSlice(
     watchLoading: (listener) => actor.subscribe(({ value }) => listener(value.loading === 'busy')),
     setSimpleView: (on) => navigate({ type: on ? 'SHOW_SIMPLE' : 'SHOW_TOOLS' }),
     setTab: (view) => navigate({ type: 'SHOW_VIEW', view }),
-    setKillMode: (killMode) => {
-      if (killMode) navigate({ type: 'SHOW_VIEW', view: 'cluster' });
-      set(killMode ? { killMode, asTable: false } : { killMode });
-    },
   };
 }

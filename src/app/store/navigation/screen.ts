@@ -53,3 +53,7 @@ export const isLessonScreen = (screen: Screen): screen is LessonScreen => 'lesso
 /** Returns the screen that shows any run in the same layout, without a lesson. */
 export const plainScreenFor = (screen: Screen): RunScreen =>
   isLessonScreen(screen) ? FIRST_SCREEN : WORKBENCH_SCREEN;
+
+/** True for the first screen, with or without the tools. */
+export const isSandboxScreen = ({ kind }: Screen): boolean =>
+  kind === 'first' || kind === 'workbench';

@@ -97,7 +97,7 @@ function zoneTargets(zone: ZoneModel, place: ZonePlace): readonly ClusterTarget[
   if (!kill || !menu) return kill ? [kill] : [];
   const name = `Availability Zone ${az}`;
   const x = menu.x - MIN_TARGET_PX / 2;
-  const box = rect(x, kill.y, x < right(kill) ? MIN_TARGET_PX : TOUCH_PX, kill.h);
+  const box = rect(x, kill.y, x < right(kill) ? MIN_TARGET_PX : 32, kill.h);
   const targets = [
     { ...kill, w: Math.min(kill.w, x - kill.x) },
     { ...menuTarget({ kind: 'zone', id: az }, name, box), isDeferred: true },

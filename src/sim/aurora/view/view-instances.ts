@@ -90,6 +90,7 @@ export function instanceView(world: World, id: ActorId): InstanceView {
     chart,
     state,
     ...(isNew && { isNew }),
+    ...(world.network.slow.includes(id) && { slow: true }),
     isolated,
     cutFrom: world.network.blocked.filter(({ from }) => from === id).map(({ to }) => to),
   };
@@ -114,7 +115,7 @@ const isNewlyCreated = (world: World, id: ActorId): boolean =>
 
 type CommonInstanceFields = Pick<
   InstanceView,
-  'az' | 'size' | 'chart' | 'state' | 'isNew' | 'isolated' | 'cutFrom'
+  'az' | 'size' | 'chart' | 'state' | 'isNew' | 'slow' | 'isolated' | 'cutFrom'
 > &
   Partial<Pick<InstanceView, 'tier'>>;
 

@@ -127,6 +127,8 @@ export interface InstanceView {
   readonly tier: number;
   /** The instance class, such as `r6g.2xlarge`. Present if the scenario has a deployment. */
   readonly size?: string;
+  /** Present while the `slow` act applies to the instance. */
+  readonly slow?: boolean;
   readonly isolated: boolean;
   /**
    * The hosts and instances to which this instance's messages are blocked. Independent of

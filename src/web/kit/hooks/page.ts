@@ -9,6 +9,7 @@ import { useStore } from 'zustand';
 import type { AppServices } from '../../../app/app.ts';
 import type { Command } from '../../../app/commands/command.ts';
 import type { AppState, PlayerSummary } from '../../../app/store/app-store.ts';
+import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import type { HeaderActions } from '../../frame/header.ts';
 import type { ViewExportRegistry } from './view-export.ts';
@@ -18,6 +19,8 @@ export interface PageServices extends AppServices {
   readonly headerActions: HeaderActions;
   /** Set only in an embed, whose header replaces the app's. */
   readonly createEmbedHeader?: () => HTMLElement;
+  /** Applies an act from the picture or its menu. In the sandbox, the caption answers it. */
+  act(act: Act): void;
   /** Opens runs, tours, tables or the AWS CLI's output. */
   openFiles(files: readonly File[]): Promise<void>;
   /** Gives exports access to the current view's content. */

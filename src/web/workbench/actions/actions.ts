@@ -9,7 +9,7 @@ import type { WriteMilestone } from '../../../app/selectors/milestone-position.t
 import { findSegment, findSegments } from '../../../app/selectors/segments.ts';
 import type { EntityRef } from '../../../app/store/app-store.ts';
 import type { ActionTargetKind } from '../../../scenario/acts/act-definition.ts';
-import { ACTION_PROVIDERS } from '../../../scenario/acts/acts.ts';
+import { actionsFor } from '../../../scenario/acts/acts.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { findHostView } from '../../../status/components/nodes.ts';
 import { type MenuAction, powerMenuAction, toMenuAction } from './power-action.ts';
@@ -36,18 +36,12 @@ const goToAction = (label: string, goTo: WriteMilestone): MenuAction => ({
   effect: { goTo },
 });
 
-/** Returns the actions for entity `id` from every provider that targets one of `kinds`. */
 const actionsForKinds = (
   view: ClusterView,
   id: string,
   ...kinds: readonly ActionTargetKind[]
 ): readonly MenuAction[] =>
-  ACTION_PROVIDERS.filter(({ targets }) => kinds.some((kind) => targets.includes(kind))).flatMap(
-    (provider) => {
-      const action = provider.action(view, id);
-      return action ? [toMenuAction(provider, action)] : [];
-    },
-  );
+  actionsFor(view, id, kinds).map(({ provider, action }) => toMenuAction(provider, action));
 
 /**
  * The IDs of the actions to list first, by entity kind. The remaining actions keep their default

@@ -8,14 +8,6 @@ export const hasKeys = ({ keys, stageKeys = [], timelineKeys = [] }: Command): b
 const isForMissingGroup = ({ id, enabled }: Command): boolean =>
   id.startsWith('focus-group-') && enabled() !== true;
 
-/**
- * Returns the commands that the keyboard shortcuts dialog lists. A shortcut can stand in for
- * another command, as X does for kill mode while nothing is selected. Only the shortcut is then
- * listed.
- */
-export function listedCommands(commands: readonly Command[]): readonly Command[] {
-  const shortcutTitles = new Set(commands.filter(hasKeys).map((command) => command.title()));
-  return commands.filter((command) =>
-    hasKeys(command) ? !isForMissingGroup(command) : !shortcutTitles.has(command.title()),
-  );
-}
+/** Returns the commands that the keyboard shortcuts dialog lists. */
+export const listedCommands = (commands: readonly Command[]): readonly Command[] =>
+  commands.filter((command) => !isForMissingGroup(command));

@@ -11,6 +11,7 @@ import {
   focus,
   get,
   getAll,
+  inspect,
   inspector,
   press,
   seek,
@@ -81,7 +82,7 @@ describe('a term', () => {
 
   it('shows its definition on focus, and Escape closes only the tooltip', async () => {
     await renderPage();
-    await user.click(clusterButton(/^Storage node B2/));
+    await inspect(/^Storage node B2/);
     const term = get('button', 'Storage node', inspector());
     await focus(term);
     await press('Tab', 'Shift+Tab');

@@ -6,6 +6,7 @@ import {
   clusterButton,
   get,
   getAll,
+  inspect,
   inspector,
   press,
   pressOn,
@@ -25,7 +26,7 @@ it('Fail over is disabled while the control plane is down and enabled after it r
 });
 
 it('a node menu explains its less obvious actions, and Destroy can be undone', async () => {
-  await user.click(clusterButton(/^Storage node B2/));
+  await inspect(/^Storage node B2/);
   await click('button', /^More/, inspector());
   expect(get('menuitem', /^Replace B2/)).toHaveTextContent('from its peers, while writes continue');
   expect(get('menuitem', /^Patch B2/)).toBeVisible();
@@ -37,11 +38,11 @@ it('a node menu explains its less obvious actions, and Destroy can be undone', a
 
 it('replicas, the writer and AZs each have a menu with their own actions', async () => {
   for (const [target, item] of [
-    [/^Replica R1/, /^Promote R1 to writer/],
+    [/^Replica R1/, 'Fail over to it'],
     [/^Writer/, /^Fail over/],
     [/^Availability Zone C/, /^Exclude AZ C from the quorum/],
   ] as const) {
-    await pressOn(target, 'Enter', 'm');
+    await pressOn(target, 'm');
     expect(get('menuitem', item)).toBeVisible();
     await press('Escape');
     expect(getAll('menu')).toHaveLength(0);

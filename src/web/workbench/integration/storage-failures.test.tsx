@@ -21,9 +21,8 @@ import {
 } from '../../testing/workbench.testkit.ts';
 
 describe('killing a node', () => {
-  it('works by keyboard in kill mode with arrows and Enter', async () => {
+  it('works by keyboard with arrows and Enter', async () => {
     await renderPage();
-    await press('x');
     await pressOn(/^Kill B1/, 'ArrowDown', 'Enter');
     expect(readView().hosts.find(({ id }) => id === 'B2')?.state).toBe('down');
     expect(document.activeElement).toHaveAccessibleName(/^Restart B2/);
@@ -100,13 +99,13 @@ describe('losing an AZ and one more node', () => {
 
   it('holds back the VDL of a volume with several groups until the node restarts', async () => {
     await renderWarmedUpRun();
-    await pressOn(/^Availability Zone C, up/, 'Enter', 'x');
+    await pressOn(/^Availability Zone C, up/, 'x');
     expect(clusterButton(/^Availability Zone C, down/)).toBeVisible();
     const commitsAtZoneFailure = readCommitCount();
     await advanceMs(300);
     expect(readCommitCount()).toBeGreaterThan(commitsAtZoneFailure);
 
-    await pressOn(/^Storage node B1, healthy/, 'Enter', 'x');
+    await pressOn(/^Storage node B1, healthy/, 'x');
     expect(captionRegion()).toHaveTextContent(/PG \d has no write quorum/);
     await advanceMs(500);
     expect(captionRegion()).toHaveTextContent(BLOCKED);
@@ -124,8 +123,8 @@ describe('losing an AZ and one more node', () => {
 
   it('ends when repair has rebuilt a fourth segment from the remaining three', async () => {
     await renderWarmedUpRun();
-    await pressOn(/^Availability Zone C, up/, 'Enter', 'x');
-    await chooseMenuItem(/^Storage node B1, healthy/, /^Destroy B1/);
+    await pressOn(/^Availability Zone C, up/, 'x');
+    await chooseMenuItem(/^Storage node B1, healthy/, 'Destroy its disk');
     await press('Escape');
     expect(get('combobox', 'Protection group')).toHaveTextContent('writes blocked');
     await advanceMs(2_000);
@@ -157,14 +156,14 @@ it('a destroyed node is replaced while commits continue, as is a second node des
   const epoch = () => readView().groups[0]!.membershipEpoch;
   await renderWarmedUpRun();
   const original = members();
-  await chooseMenuItem(/^Storage node B2, healthy/, /^Destroy B2/);
+  await chooseMenuItem(/^Storage node B2, healthy/, 'Destroy its disk');
   await advanceMs(2_000);
   // The group contains both the lost segment and its replacement until the copy finishes.
   const afterFirstLoss = members();
   expect(epoch()).toBe(2);
   expect(afterFirstLoss).toEqual([...original, expect.any(String)]);
 
-  await chooseMenuItem(/^Storage node C2, healthy/, /^Destroy C2/);
+  await chooseMenuItem(/^Storage node C2, healthy/, 'Destroy its disk');
   await advanceMs(2_000);
   expect(members()).toHaveLength(8);
   expect(members()).toEqual(expect.arrayContaining(afterFirstLoss));

@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
-import { renderPage, user } from '../../testing/render.testkit.tsx';
+import { renderPage } from '../../testing/render.testkit.tsx';
 import {
   advanceMs,
   click,
-  clusterButton,
   expectEventsListed,
   get,
   getAll,
+  inspect,
   intervene,
   press,
   readCommitCount,
@@ -56,7 +56,7 @@ it('a cache miss reads the page from storage, which reconstructs it from redo re
 
 it('a write to one protection group sends one redo batch to each of its six segments and none to others', async () => {
   const { api } = await renderPage({ run: 'quiet' });
-  await user.click(clusterButton(/^Writer,/));
+  await inspect(/^Writer,/);
   // The keyboard shortcut would also play the run until the write commits.
   await intervene({ op: 'write', count: 1 });
   await click('tab', 'Network');

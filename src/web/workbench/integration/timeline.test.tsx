@@ -52,7 +52,7 @@ it('branches at an intervention in the past, and the previous branch can be rest
   await seek(16_000);
   const former = readFingerprint();
   await seek(6_000);
-  await pressOn(/^Storage node B2/, 'Enter', 'x');
+  await pressOn(/^Storage node B2/, 'x');
   expect(document.body).toHaveTextContent(
     'This starts a new branch. The previous one is kept in the run history.',
   );

@@ -10,6 +10,7 @@ import {
   expectCommitsContinue,
   expectEventsListed,
   expectInvariantsHold,
+  inspect,
   inspector,
   intervene,
   press,
@@ -27,7 +28,7 @@ describe('recovery', () => {
   it('loses no durable writes, and commits resume', async () => {
     await renderWarmedUpRun();
     expect(readCommitCount()).toBeGreaterThan(0);
-    await pressOn(/^Writer, healthy/, 'Enter', 'x');
+    await pressOn(/^Writer, healthy/, 'x');
     expect(clusterButton(/^Writer, down/)).toBeVisible();
     const down = readView();
     await advanceMs(200);
@@ -48,7 +49,7 @@ describe('recovery', () => {
 
   it('starts over in a new epoch if it is interrupted', async () => {
     await renderWarmedUpRun();
-    await pressOn(/^Writer, healthy/, 'Enter', 'x', 'x');
+    await pressOn(/^Writer, healthy/, 'x', 'x');
     const recovering = /^Writer, recovering/;
     for (let i = 0; i < 40 && clusterButtons(recovering).length === 0; i++) await advanceMs(5);
     expect(clusterButton(recovering)).toBeVisible();
@@ -65,7 +66,7 @@ describe('recovery', () => {
 describe('failover', () => {
   it('follows if the writer stays down: a replica opens the volume and the endpoint moves', async () => {
     await renderWarmedUpRun();
-    await pressOn(/^Writer, healthy/, 'Enter', 'x');
+    await pressOn(/^Writer, healthy/, 'x');
     // The endpoint still points to the failed writer until the control plane detects the failure.
     await advanceMs(1_000);
     expect(readView().endpoint).toMatchObject({ writer: 'W', moving: true });
@@ -88,7 +89,7 @@ describe('failover', () => {
 
   it('by manual promotion fences the old writer, which rejoins as a replica', async () => {
     await renderWarmedUpRun();
-    await chooseMenuItem(/^Replica R1, healthy/, /^Promote R1 to writer/);
+    await chooseMenuItem(/^Replica R1, healthy/, 'Fail over to it');
     await advanceMs(50);
     expect(clusterButton(/^Replica W, fenced/)).toBeVisible();
     expect(readView().endpoint.writer).toBe('R1');
@@ -110,7 +111,7 @@ describe('failover', () => {
     const deployment = { instances, promotionUs: 300_000 };
     const config = { replicas: 2, workload: { perSecond: 20 }, deployment };
     await renderWarmedUpRun({ run: { id: 'first-write', config } });
-    await pressOn(/^Replica R1, healthy/, 'Enter');
+    await inspect(/^Replica R1, healthy/);
     expect(inspector()).toHaveTextContent('AZ C, tier 0, r6g.large');
     await selectBySearch('Move R1 to promotion tier 15');
     await advanceMs(10);

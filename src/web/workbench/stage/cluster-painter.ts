@@ -19,7 +19,7 @@ import { areSameInputs, isDeepEqual } from '../../../graphics/scene/drawing/same
 import type { Theme } from '../../../graphics/scene/theme/palettes.ts';
 import { APPLICATION_ID } from '../../../sim/database/statements/connections.ts';
 import { createEntityNamer } from './accessible-names.ts';
-import { entityTargets, messageContentTargets } from './entity-targets.ts';
+import { entityTargets, messageTargetsOf } from './entity-targets.ts';
 import { updateToolbar } from './toolbar.ts';
 
 interface Preferences {
@@ -35,11 +35,11 @@ const TARGET_PX = { mouse: 24, touch: 44 };
 /** Screen readers repeat a focused button's name when it changes, so playback renames it rarely. */
 const RENAME_INTERVAL_MS = 1_000;
 
-function choicesOf(state: AppState): ClusterChoices & Pick<AppState, 'killMode'> {
-  const { selection, hover, focusGroup, followedTxn, opened = null, killMode } = state;
+function choicesOf(state: AppState): ClusterChoices {
+  const { selection, hover, focusGroup, followedTxn, opened = null } = state;
   const [{ labels }, { awaited }] = [state.settings, state.summary.status];
   const followed = { followedTxn, followsOwn: followsOwnStatement(state) };
-  return { selection, hover, focusGroup, ...followed, opened, labels, awaited, killMode };
+  return { selection, hover, focusGroup, ...followed, opened, labels, awaited };
 }
 
 /** The reader returns the same list for as long as it is current, so that the host leaves its buttons alone. */
@@ -50,20 +50,16 @@ function createTargetReader(
 ) {
   let names = { key: [] as readonly unknown[], nameOf: createEntityNamer(player.view()) };
   let targetsKey: readonly unknown[] = [];
-  return (
-    picture: ClusterPicture,
-    { view, model }: ReturnType<FrameReader['read']>,
-    killMode: boolean,
-  ) => {
+  return (picture: ClusterPicture, { view, model }: ReturnType<FrameReader['read']>) => {
     const period = Math.floor(performance.now() / RENAME_INTERVAL_MS);
     const key = [player.run(), picture.layout, player.state() === 'playing' ? period : view];
     if (!areSameInputs(key, names.key)) names = { key, nameOf: createEntityNamer(view) };
     const { nameOf } = names;
     const shown = host.hitTargets();
-    if (areSameInputs(targetsKey, [model, nameOf, killMode])) return shown;
-    targetsKey = [model, nameOf, killMode];
+    if (areSameInputs(targetsKey, [model, nameOf])) return shown;
+    targetsKey = [model, nameOf];
     const clientId = view.application ? APPLICATION_ID : 'clients';
-    const next = entityTargets({ picture, model, minPx, killMode, clientId, nameOf });
+    const next = entityTargets({ picture, model, minPx, clientId, nameOf });
     return isDeepEqual(next, shown) ? shown : next;
   };
 }
@@ -93,12 +89,15 @@ export function startPainting(
 
   function draw(): Picture<ClusterTarget> {
     const frame = read(choices);
-    const picture = render(frame.model, viewport, frame.display);
-    const { killMode } = choices;
-    const hitTargets = targetsOf(picture, frame, killMode);
+    const picture = render(frame.model, viewport, {
+      ...frame.display,
+      hasMenus: true,
+      offersReplica: true,
+    });
+    const hitTargets = targetsOf(picture, frame);
     // The buttons' names replace the picture's description.
     const { scene, dirty } = picture;
-    const messageTargets = killMode ? picture.messageTargets : () => messageContentTargets(picture);
+    const messageTargets = () => messageTargetsOf(picture);
     const openedDescription = () => picture.openedDescription?.();
     return { scene, dirty, hitTargets, messageTargets, openedDescription };
   }
@@ -124,7 +123,7 @@ export function startPainting(
     if (isDeepEqual(choices, choicesOf(now))) return;
     choices = choicesOf(now);
     // The next key or click must find the new buttons.
-    if (now.opened !== before.opened || now.killMode !== before.killMode) paint();
+    if (now.opened !== before.opened) paint();
     else if (player.state() !== 'playing') schedulePaint();
   });
   return {

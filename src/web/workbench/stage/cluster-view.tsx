@@ -6,11 +6,13 @@ import {
   useRef,
   useState,
 } from 'react';
-import { performActWithToast } from '../../../app/commands/acts.ts';
 import { FrameReader } from '../../../app/frames/frame-reader.ts';
 import { findSegment } from '../../../app/selectors/segments.ts';
+import type { EntityRef } from '../../../app/store/app-store.ts';
 import type { ClusterTarget } from '../../../graphics/scene/cluster/display.ts';
-import { type PageServices, useAppState, usePage, useRunSummary } from '../../kit/hooks/page.ts';
+import type { ClusterView } from '../../../sim/aurora/view/view.ts';
+import { findHostView } from '../../../status/components/nodes.ts';
+import { type PageServices, usePage } from '../../kit/hooks/page.ts';
 import { useMediaQuery } from '../../kit/hooks/use-media.ts';
 import { useReducedMotion } from '../../kit/hooks/use-reduced-motion.ts';
 import { useViewExport } from '../../kit/hooks/use-view-export.ts';
@@ -32,11 +34,7 @@ export function ClusterDiagram() {
   const element = useRef<HTMLDivElement>(null);
   const { host, viewport } = useClusterPicture(element) ?? {};
   const isContextLost = useCanvasContextLost(element);
-  const killMode = useAppState((state) => state.killMode);
-  const hasKilled = useRunSummary(({ interventions }) =>
-    interventions.some(({ act }) => act.op === 'crash' || act.op === 'crash-zone'),
-  );
-  const entityOf = ({ target }: SyntheticEvent) => host?.buttons.targetOf(target)?.entity ?? null;
+  const entityOf = ({ target }: SyntheticEvent) => host?.buttons.entityOf(target) ?? null;
   const { setHover } = store.getState();
   return (
     <div
@@ -45,14 +43,9 @@ export function ClusterDiagram() {
       aria-label="Cluster"
       className={styles['viewport']}
       data-slim={(viewport && viewport.heightPx < MIN_HEIGHT_PX) || undefined}
-      data-kill={killMode ? (hasKilled ? 'active' : 'prompt') : undefined}
       data-keys="stage"
       onPointerOver={(event) => setHover(entityOf(event))}
       onPointerOut={() => setHover(null)}
-      onDoubleClick={(event) => {
-        const entity = entityOf(event);
-        if (entity && !killMode) store.getState().zoomable?.zoomTo?.(entity);
-      }}
       onFocus={() => host && updateToolbar(host, store.getState().selection)}
       onKeyDownCapture={({ nativeEvent }) => host && moveFocus(host, nativeEvent)}
       // Space toggles playback, so prevent it from also activating the focused button.
@@ -68,22 +61,25 @@ export function ClusterDiagram() {
   );
 }
 
-function activate({ player, store }: PageServices, target: ClusterTarget): void {
+function activate({ player, store, act }: PageServices, target: ClusterTarget): void {
   const { action, leadsTo, opens, lsn, entity } = target;
   const { setTab, setOpened, setFocusGroup, select, selection } = store.getState();
-  if (action?.act) performActWithToast(player, store, action.act);
+  if (action?.act) act(action.act);
   else if (leadsTo) setTab(leadsTo);
   else if (opens !== undefined) setOpened(opens);
   else if (lsn !== undefined) select({ kind: 'record', id: String(lsn) });
   else if (entity) select(entity);
   const segment = entity?.kind === 'segment' && findSegment(player.view(), entity.id);
   if (segment) setFocusGroup(segment.group);
-  // Keys such as X act on the selection, which must not stay on another node than the opened one.
-  if (opens && selection) {
-    const isNode = player.view().hosts.some(({ id }) => id === opens.id);
-    select({ kind: isNode ? 'node' : 'instance', id: opens.id });
-  }
+  // Keys such as X act on the selection, which must not stay on another node than the clicked one.
+  const clicked = opens ? machineRef(player.view(), opens.id) : action && entity;
+  if (selection && clicked) select(clicked);
 }
+
+const machineRef = (view: ClusterView, id: string): EntityRef => ({
+  kind: findHostView(view, id) ? 'node' : 'instance',
+  id,
+});
 
 function useClusterPicture(element: RefObject<HTMLElement | null>) {
   const page = usePage();

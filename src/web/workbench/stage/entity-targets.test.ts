@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { RunSource } from '../../../analysis/cluster-model/run-source.testkit.ts';
 import type { ClusterTarget } from '../../../graphics/scene/cluster/display.ts';
-import { overlaps } from '../../../graphics/scene/drawing/geometry.ts';
+import { center, contains } from '../../../graphics/scene/drawing/geometry.ts';
 import { VIEWPORT_SIZES } from '../../../graphics/scene/texts.testkit.ts';
 import { entityTargets } from './entity-targets.ts';
 import { isKeyStop, nextTargetForKey } from './toolbar.ts';
@@ -10,11 +10,10 @@ import { drawWorkbench } from './workbench-picture.testkit.ts';
 const PHONE = { widthPx: 390, heightPx: 464 };
 const quiet = RunSource.preset('quiet');
 
-const targetsOf = (frame: ReturnType<typeof drawWorkbench>, isTouch = false, killMode = false) =>
+const targetsOf = (frame: ReturnType<typeof drawWorkbench>, isTouch = false) =>
   entityTargets({
     ...frame,
     minPx: isTouch ? 44 : 24,
-    killMode,
     clientId: 'clients',
     nameOf: ({ id }) => id,
   });
@@ -24,7 +23,7 @@ const idsOf = (targets: readonly ClusterTarget[]): string => targets.map(({ id }
 
 it('lists the client, each zone with its machines, and then the services', () => {
   const targets = targetsOf(drawWorkbench(RunSource.preset('one-group').source()));
-  expect(idsOf(targets.filter(isKeyStop))).toBe(
+  expect(idsOf(targets.filter(({ entity }) => entity))).toBe(
     'clients A W A1 A2 B R1 B1 B2 C R2 C1 C2 control S3',
   );
 });
@@ -45,26 +44,30 @@ describe.each(['one-group', 'quiet', 'many-replicas', 'paper'])('in %s', (preset
     }
   });
 
-  it.each([false, true])('no button that opens overlaps one that kills (touch: %s)', (isTouch) => {
-    for (const size of VIEWPORT_SIZES) {
-      const targets = targetsOf(drawWorkbench(source, { size }), isTouch);
-      // A zone's button can reach into the zone above, where it lies under any magnifier.
-      const powers = targets.filter(({ action }) => action?.act?.op === 'crash');
-      const covered = targets.filter(
-        (target) => target.opens && powers.some((power) => overlaps(power, target)),
-      );
-      expect(idsOf(covered)).toBe('');
-    }
-  });
+  it.each([false, true])(
+    'no button that opens covers the middle of one that kills (touch: %s)',
+    (isTouch) => {
+      for (const size of VIEWPORT_SIZES) {
+        const targets = targetsOf(drawWorkbench(source, { size }), isTouch);
+        // A zone's button can reach into the zone above, where it lies under any magnifier.
+        const powers = targets.filter(({ action }) => action?.act?.op === 'crash');
+        const covered = targets.filter(
+          (target) =>
+            (target.opens || target.menuOf) &&
+            powers.some((power) => contains(target, center(power))),
+        );
+        expect(idsOf(covered)).toBe('');
+      }
+    },
+  );
 });
 
-it('kills by the power icon alone, or in kill mode by the whole machine', () => {
+it('kills by the same buttons as the picture without the tools', () => {
   const frame = drawWorkbench(quiet.source());
-  const killers = (killMode: boolean) =>
-    idsOf(
-      targetsOf(frame, false, killMode).filter(({ action, id }) => action && id.endsWith('B1')),
-    );
-  expect([false, true].map(killers)).toEqual(['power:B1', 'B1']);
+  const killers = (targets: readonly ClusterTarget[]) =>
+    targets.flatMap(({ isDeferred, ...target }) => (target.action ? target : []));
+  expect(idsOf(killers(targetsOf(frame)))).toContain('B1');
+  expect(killers(targetsOf(frame))).toEqual(killers(frame.picture.hitTargets));
 });
 
 it('gives each segment its own button', () => {

@@ -7,7 +7,7 @@ import { hitTargetAt } from '../../../graphics/scene/drawing/picture.ts';
 import { CHAPTERS } from '../../../lessons/chapters/chapters.ts';
 import { findPresetRun, type PositionedRun } from '../../../scenario/preset-run.ts';
 import { endOfInstant } from '../../../sim/engine/time.ts';
-import { messageContentTargets } from './entity-targets.ts';
+import { messageTargetsOf } from './entity-targets.ts';
 import { drawWorkbench } from './workbench-picture.testkit.ts';
 
 const PAUSED = { isPlaying: false, rateUs: 500, nowMs: 0 };
@@ -117,7 +117,7 @@ it('derives the model once per view, and a few times a second under load', async
 it('finds the record of a message near a point, and none elsewhere', () => {
   const run = RunSource.preset('quiet').act({ op: 'write', count: 1 }).until('batch-sent');
   const { picture } = drawWorkbench(run.after(100).source());
-  const hitTargets = messageContentTargets(picture);
+  const hitTargets = messageTargetsOf(picture);
   const { drawn, flight } = picture.messages().find((each) => each.flight.kind === 'redo')!;
   expect(hitTargetAt({ hitTargets }, drawn.x + 2, drawn.y + 2)?.entity).toEqual({
     kind: 'record',

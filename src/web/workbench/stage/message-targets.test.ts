@@ -5,7 +5,7 @@ import { bottom, right } from '../../../graphics/scene/drawing/geometry.ts';
 import type { HitTarget } from '../../../graphics/scene/drawing/picture.ts';
 import { sceneItems, VIEWPORT_SIZES } from '../../../graphics/scene/texts.testkit.ts';
 import { createLandingRun } from '../../../scenario/landing-run.ts';
-import { messageContentTargets } from './entity-targets.ts';
+import { messageTargetsOf } from './entity-targets.ts';
 import { drawWorkbench } from './workbench-picture.testkit.ts';
 
 const justSent = new RunSource(createLandingRun()).until('batch-sent').source();
@@ -20,16 +20,13 @@ it.each(VIEWPORT_SIZES)('takes a click anywhere on a word that was just sent, at
     return hasWord && box?.kind === 'rect' ? { id, box } : [];
   });
   expect(words).not.toEqual([]);
-  for (const [prefix, targets] of [
-    ['drop', picture.messageTargets],
-    ['message', () => messageContentTargets(picture)],
-  ] as const) {
+  for (const targets of [picture.messageTargets, () => messageTargetsOf(picture)]) {
     const aim = new MessageAim<HitTarget>();
     aim.onFrame(targets, false);
     for (const { id, box } of words)
       for (const x of [box.x + 1, right(box) - 1])
         for (const y of [box.y + 1, bottom(box) - 1]) {
-          expect(aim.click({ x, y })).toMatchObject({ id: `${prefix}:${id}` });
+          expect(aim.click({ x, y })).toMatchObject({ id: `drop:${id}` });
           expect(aim.isOnMessage({ x, y })).toBe(true);
         }
   }

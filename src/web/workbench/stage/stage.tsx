@@ -2,7 +2,7 @@
  * The stage is the workbench's main area. It shows the cluster diagram or one of the other views of
  * the run (see `../views`). The diagram (`cluster-view.tsx`) is a canvas with accessible buttons,
  * which `entity-targets.ts` places, `accessible-names.ts` names and `toolbar.ts` navigates. The
- * stage also hosts an entity's action menu, the legend, and the bars that say what is followed.
+ * stage also hosts the legend and the bars that say what is followed.
  */
 import { memo } from 'react';
 import { isClusterDiagramVisible } from '../../../app/store/ui-state.ts';
@@ -11,7 +11,6 @@ import { useAppState } from '../../kit/hooks/page.ts';
 import { tabPanelProps } from '../../kit/tabs.tsx';
 import { useValueAfterPaint } from '../hooks/use-value-after-paint.ts';
 import { ViewContent } from '../views/view.tsx';
-import { ActionMenu } from './action-menu-loader.tsx';
 import { ClusterDiagram } from './cluster-view.tsx';
 import { FollowedTransactionBar } from './followed-transaction-bar.tsx';
 import { Legend } from './legend.tsx';
@@ -19,8 +18,7 @@ import styles from './stage.module.css';
 import { SubjectBar } from './subject-bar.tsx';
 
 /**
- * Renders the selected view, along with the followed transaction bar, the legend and the action
- * menu.
+ * Renders the selected view, along with the followed transaction bar and the legend.
  */
 export function ClusterStage() {
   // Building a view can be slow, so defer it and let the clicked tab highlight immediately.
@@ -37,7 +35,6 @@ export function ClusterStage() {
       <SubjectBarSlot tab={tab} />
       <FollowedTransactionSlot />
       {legend ? <Legend /> : null}
-      <ActionMenu />
     </div>
   );
 }

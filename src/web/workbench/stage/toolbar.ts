@@ -10,9 +10,8 @@ import {
   findNearestInDirection as nearest,
 } from '../../../graphics/scene/drawing/spatial-navigation.ts';
 
-/** The arrow keys skip power icons and magnifiers, whose actions have keys of their own. */
-export const isKeyStop = (target: ClusterTarget): boolean =>
-  !isMagnifier(target) && !(target.action && !target.entity);
+/** The arrow keys skip magnifiers, whose action has a key of its own and a place in the menu. */
+export const isKeyStop = (target: ClusterTarget): boolean => !isMagnifier(target);
 
 /**
  * Returns the target that a navigation key moves focus to. Arrow keys move to the nearest target in
@@ -25,7 +24,10 @@ export function nextTargetForKey(
   key: string,
   ctrl: boolean,
 ): ClusterTarget | undefined {
-  const sameKind = targets.filter(({ entity }) => entity?.kind === from.entity?.kind);
+  const sameKind = targets.filter(
+    ({ entity, menuOf }) =>
+      entity?.kind === from.entity?.kind && menuOf?.kind === from.menuOf?.kind,
+  );
   if (isArrowKey(key)) {
     const nearestOf = (candidates: readonly ClusterTarget[]) =>
       nearest(candidates, from, key, (target) => target);

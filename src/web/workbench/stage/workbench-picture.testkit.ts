@@ -26,6 +26,8 @@ export function drawWorkbench(
     rateUs: 500,
     reducedMotion: false,
     messageLabels: 'contents',
+    hasMenus: true,
+    offersReplica: true,
     ...display,
   });
   const items = sceneItems(picture.scene);

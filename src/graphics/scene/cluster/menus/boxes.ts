@@ -18,13 +18,18 @@ function targetAround(inner: Rect, box: Rect): Rect {
 }
 
 /** A row's menu reaches into the margin beside it, which makes it wide enough for a finger. */
-export function menuBox({ box, kind, isOpen, name, page }: MachinePlace, menu: Point): Rect {
-  const x = menu.x - MIN_TARGET_PX / 2;
+export function menuBox(
+  { box, kind, isOpen, name, page, power, magnifier }: MachinePlace,
+  menu: Point,
+): Rect {
+  const neighborX = Math.max(power?.x ?? right(name), page || !magnifier ? 0 : magnifier.x);
+  const freePx = kind === 'node' ? right(box) - menu.x - 2 : menu.x - neighborX - 11;
+  const x = menu.x - (isOpen ? MIN_TARGET_PX / 2 : clamp(freePx, MIN_TARGET_PX / 2, TOUCH_PX / 2));
   if (isOpen) return rect(x, box.y, MIN_TARGET_PX, Math.max(name.h, MIN_TARGET_PX));
   if (kind === 'node') return rect(x, box.y, Math.min(TOUCH_PX, right(box) + 12 - x), box.h);
   const isAbovePage = page && right(page) > x;
   const h = isAbovePage ? Math.max(MIN_TARGET_PX, page.y - box.y) : TOUCH_PX;
-  return rect(x, box.y, Math.min(TOUCH_PX, right(box) + 4 - x), Math.min(h, box.h));
+  return rect(x, box.y, Math.min(TOUCH_PX, right(box) + 5 - x), Math.min(h, box.h));
 }
 
 /** The page and its magnifier are one button. Without `hasPage`, it shrinks to the magnifier. */
@@ -32,7 +37,9 @@ export function lookInsideBox(place: MachinePlace, hasPage: boolean): Rect | nul
   const { box, kind, page, magnifier } = place;
   if (!magnifier) return null;
   if (!page || !hasPage) return targetAround({ ...magnifier, w: 0, h: 0 }, box);
-  return kind === 'node' ? { ...box, x: page.x, w: page.w } : targetAround(page, box);
+  if (kind === 'node') return { ...box, x: page.x, w: page.w };
+  // The magnifier juts out of the page, into the part of the card that kills.
+  return targetAround(rect(page.x, page.y - 2, page.w + 5, page.h + 2), box);
 }
 
 /** A row kills up to its page, and a card everywhere that its other buttons leave free. */

@@ -3,7 +3,7 @@
  * menu takes the place of its magnifier, which moves onto the corner of its page.
  */
 import type { Rect } from '../../drawing/display-list.ts';
-import { bottom, clamp, rect, right } from '../../drawing/geometry.ts';
+import { bottom, center, clamp, rect, right } from '../../drawing/geometry.ts';
 import type {
   ClusterLayout,
   ClusterShape,
@@ -17,6 +17,8 @@ import { zonePowerPoint } from '../layout/zone-label.ts';
 const ICON_PITCH_PX = 26;
 /** The width of a name such as “Writer”. */
 const MIN_NAME_PX = 46;
+/** The width of an ID such as “R12” and the menu's icon. */
+const MIN_SHARED_NAME_PX = 38;
 const REPLICA_SLOT_PX = { min: 24, max: 156 };
 
 function onPage<Place extends MachinePlace>(place: Place, page: Rect): Place {
@@ -54,8 +56,16 @@ function withNodeMenu(place: NodePlace, { disk }: ClusterShape): NodePlace {
 function withInstanceMenu(place: InstancePlace): InstancePlace {
   const { power, name, magnifier: menu } = place;
   if (place.isOpen) return inHeader(place);
+  if (!power)
+    return name.w < MIN_SHARED_NAME_PX
+      ? place
+      : {
+          ...place,
+          menu: { x: right(name) - 5, y: center(name).y },
+          name: { ...name, w: name.w - 14 },
+        };
   // The whole card kills, so its only icon is better spent on the menu.
-  if (!power || !menu) return { ...place, menu: power, power: null };
+  if (!menu) return { ...place, menu: power, power: null };
   if (place.value) return onPage(place, place.value.page);
   if (name.w - ICON_PITCH_PX < MIN_NAME_PX) return { ...place, menu, magnifier: null };
   return {

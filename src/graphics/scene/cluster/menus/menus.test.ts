@@ -13,6 +13,7 @@ const LAPTOP = { widthPx: 1_030, heightPx: 530 };
 const SIZES = [
   LAPTOP,
   { widthPx: 393, heightPx: 380 },
+  { widthPx: 393, heightPx: 224 },
   { widthPx: 320, heightPx: 300 },
   { widthPx: 440, heightPx: 250 },
 ];

@@ -126,6 +126,7 @@ it.each([
   ['zoom', 'do zoom-in'],
   ['search', 'do filter'],
   ['seed', 'do scenario'],
+  ['Add a replica', 'c add-instance'],
   ['more replicas', 'do scenario'],
   ['help', 'do help'],
   ['shortcuts', 'do help'],

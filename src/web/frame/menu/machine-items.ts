@@ -1,0 +1,70 @@
+/** Lists what the menu of a machine or a zone offers: the common acts in plain words, and then the rest. */
+import type { EntityRef } from '../../../app/store/app-store.ts';
+import type { Action, ActionTargetKind } from '../../../scenario/acts/act-definition.ts';
+import { actionsFor } from '../../../scenario/acts/acts.ts';
+import type { Act } from '../../../sim/aurora/intervention.ts';
+import type { ClusterView } from '../../../sim/aurora/view/view.ts';
+import { findInstanceView } from '../../../status/components/nodes.ts';
+import type { MenuContent, MenuItem } from './menu.ts';
+
+export interface MachineHandlers {
+  act(act: Act): void;
+  lookInside(id: string): void;
+  inspect(subject: EntityRef): void;
+}
+
+const partitionLabel = ({ on }: Action): string => (on ? 'Reconnect it' : 'Cut it off the network');
+
+/** The labels of the common actions, by provider and in the menu's order. */
+const COMMON_LABELS: Readonly<Record<string, (action: Action) => string>> = {
+  crash: ({ title }) => title,
+  'crash-zone': ({ title }) => title,
+  slow: ({ on }) => (on ? 'Restore its speed' : 'Slow it down'),
+  isolate: partitionLabel,
+  'isolate-zone': partitionLabel,
+  lose: () => 'Destroy its disk',
+  promote: () => 'Fail over to it',
+  'fail-over': () => 'Fail over',
+  'add-instance': () => 'Add a replica',
+};
+
+export const isMachineOrZone = ({ kind }: EntityRef): boolean =>
+  kind === 'node' || kind === 'instance' || kind === 'zone';
+
+function targetKinds(view: ClusterView, { kind, id }: EntityRef): readonly ActionTargetKind[] {
+  if (kind === 'node' || kind === 'zone') return [kind];
+  const instance = findInstanceView(view, id);
+  return instance ? ['instance', instance.role] : [];
+}
+
+export function machineItems(
+  view: ClusterView,
+  subject: EntityRef,
+  handlers: MachineHandlers,
+): MenuContent {
+  const actions = actionsFor(view, subject.id, targetKinds(view, subject));
+  const toItem = ({ title, act, reason }: Action, label = title): MenuItem => ({
+    label,
+    disabledReason: reason ?? undefined,
+    run: () => act && handlers.act(act),
+  });
+  const common = Object.entries(COMMON_LABELS).flatMap(([id, labelOf]) => {
+    const action = actions.find(({ provider }) => provider.id === id)?.action;
+    // The first item names the subject, so it stays even while it does not apply.
+    return action && (action.act || id.startsWith('crash'))
+      ? { action, label: labelOf(action) }
+      : [];
+  });
+  const lookInside = { label: 'Look inside', run: () => handlers.lookInside(subject.id) };
+  return {
+    items: [
+      ...common.map(({ action, label }) => toItem(action, label)),
+      ...(subject.kind === 'zone' ? [] : [lookInside]),
+      { label: 'Inspect', run: () => handlers.inspect(subject) },
+    ],
+    more: actions
+      .filter(({ action }) => common.every((each) => each.action !== action))
+      .map(({ action }) => ({ ...toItem(action), description: action.description }))
+      .toSorted((a, b) => Number(!!a.disabledReason) - Number(!!b.disabledReason)),
+  };
+}

@@ -1,0 +1,13 @@
+import type { RunPlayer } from '../../../app/run/run-player.ts';
+import type { EntityRef } from '../../../app/store/app-store.ts';
+import { type MachineHandlers, machineItems } from './machine-items.ts';
+import { openMenu } from './menu.ts';
+
+/** Opens the menu of a machine or a zone. The first screen loads this on first use. */
+export function openMachineMenu(
+  player: RunPlayer,
+  subject: EntityRef,
+  handlers: MachineHandlers,
+): void {
+  openMenu(player, subject, (view) => machineItems(view, subject, handlers));
+}

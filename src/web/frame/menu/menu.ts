@@ -1,0 +1,247 @@
+/** The menu of something in a picture, without React. It follows the ARIA menu pattern. */
+import type { RunPlayer } from '../../../app/run/run-player.ts';
+import type { EntityRef } from '../../../app/store/app-store.ts';
+import { createButton, createElement, createIcon } from '../../../graphics/host/dom.ts';
+import { isRepeatedClick } from '../../../graphics/host/repeated-click.ts';
+import type { Rect } from '../../../graphics/scene/drawing/display-list.ts';
+import { rect } from '../../../graphics/scene/drawing/geometry.ts';
+import type { ClusterView } from '../../../sim/aurora/view/view.ts';
+import styles from './menu.module.css';
+import { placeMenu } from './placement.ts';
+
+export interface MenuItem {
+  readonly label: string;
+  readonly description?: string | undefined;
+  /** A disabled item stays focusable, and shows this. */
+  readonly disabledReason?: string | undefined;
+  run(): void;
+}
+
+export interface MenuContent {
+  readonly items: readonly MenuItem[];
+  /** The rarer items, which take the place of `items` when the user asks for them. */
+  readonly more: readonly MenuItem[];
+}
+
+/** An item that leads to the other list. */
+type Entry = MenuItem & { readonly turns?: 'next' | 'back' };
+
+/** The part of a machine's button that holds its name. */
+const NAME_PX = { node: 56, instance: 124, height: 44 };
+const DOUBLE_CLICK_MS = 500;
+
+function boundsOf(element: Element): Rect {
+  const { x, y, width, height } = element.getBoundingClientRect();
+  return rect(x, y, width, height);
+}
+
+const nameBoxes = (): readonly Rect[] =>
+  (['node', 'instance'] as const).flatMap((kind) =>
+    [...document.querySelectorAll(`button[data-kind=${kind}]`)]
+      .map(boundsOf)
+      .map(({ x, y, w, h }) => rect(x, y, Math.min(w, NAME_PX[kind]), Math.min(h, NAME_PX.height))),
+  );
+
+const findButton = (attribute: string, { id }: EntityRef) =>
+  document.querySelector<HTMLElement>(`[${attribute}="${CSS.escape(id)}"]`);
+
+const PICTURE = ':is(button[data-tone], [role=img])';
+
+const isOn = ({ target }: Event, selector: string): boolean =>
+  target instanceof Element && target.closest(selector) !== null;
+
+/** Keeps a stray click from the picture, where it would kill a machine. */
+function shieldPicture(isStray: (click: MouseEvent) => boolean, signal: AbortSignal): void {
+  const onClick = (click: MouseEvent): void => {
+    if (isOn(click, `${PICTURE}:not([data-menu-of])`) && isStray(click)) click.stopPropagation();
+  };
+  addEventListener('click', onClick, { capture: true, signal });
+}
+
+class Menu {
+  readonly #root = createElement('div', styles['menu']);
+  readonly #listeners = new AbortController();
+  readonly #read: () => MenuContent;
+  readonly #button: HTMLElement | null;
+  readonly #anchor: HTMLElement | null;
+  readonly #opener = document.activeElement;
+  #entries: readonly Entry[] = [];
+  #showsMore = false;
+  /** Aborts when the menu has closed. */
+  readonly closed = this.#listeners.signal;
+
+  constructor(subject: EntityRef, read: () => MenuContent) {
+    this.#read = read;
+    this.#button = findButton('data-menu-of', subject);
+    this.#anchor = this.#button ?? findButton('data-target', subject);
+    this.#anchor?.scrollIntoView({ block: 'nearest' });
+    this.#button?.setAttribute('aria-expanded', 'true');
+    const name = subject.kind === 'zone' ? `Availability Zone ${subject.id}` : subject.id;
+    // The menu scrolls in a short window, so it must be focusable.
+    Object.assign(this.#root, {
+      role: 'menu',
+      ariaLabel: `Actions for ${name}`,
+      tabIndex: 0,
+      popover: 'manual',
+    });
+    (document.getElementById('stage') ?? document.body).append(this.#root);
+    this.#root.showPopover();
+    this.#turn(false);
+    this.#listen();
+  }
+
+  #listen(): void {
+    const options = { capture: true, signal: this.closed };
+    addEventListener('keydown', (event) => this.#onKey(event), options);
+    shieldPicture(() => true, this.closed);
+    addEventListener('click', (click) => this.#onClick(click), options);
+    // iOS sends no click for a tap on plain text.
+    addEventListener(
+      'pointerdown',
+      (event) => isOn(event, `${PICTURE}, [role=menu]`) || this.close(),
+      options,
+    );
+    addEventListener('popstate', () => this.close(), options);
+    addEventListener('resize', () => this.#place(), options);
+  }
+
+  #onClick(click: MouseEvent): void {
+    if (click.composedPath().includes(this.#root)) return;
+    // The menu's own button would open it again.
+    if (click.target === this.#button) click.stopPropagation();
+    this.close();
+  }
+
+  #focusedIndex = (): number =>
+    [...this.#root.children].indexOf(document.activeElement ?? this.#root);
+
+  #focus(index: number): void {
+    const buttons = [...this.#root.querySelectorAll('button')];
+    buttons.at(index % buttons.length)?.focus();
+  }
+
+  /** Returns the index of the item that a key leads to. A letter leads to the next item that starts with it. */
+  #indexForKey(key: string): number | undefined {
+    const at = this.#focusedIndex();
+    if (key.length > 1)
+      return { ArrowDown: at + 1, ArrowUp: Math.max(at, 0) - 1, Home: 0, End: -1 }[key];
+    const matches = this.#entries.flatMap(({ label }, k) =>
+      label.toLowerCase().startsWith(key.toLowerCase()) ? k : [],
+    );
+    return matches.find((k) => k > at) ?? matches[0];
+  }
+
+  #onKey(event: KeyboardEvent): void {
+    const { key, ctrlKey, metaKey, altKey } = event;
+    if (ctrlKey || metaKey || altKey) return;
+    // The page's shortcuts wait while a menu is open.
+    event.stopPropagation();
+    const index = this.#indexForKey(key);
+    if (key === 'Escape' || key === 'Tab') this.close();
+    else if (key === 'ArrowLeft' && this.#showsMore) this.#turn(false);
+    else if (key === 'ArrowRight' && this.#entries[this.#focusedIndex()]?.turns === 'next')
+      this.#turn(true);
+    else if (index !== undefined) this.#focus(index);
+    else return;
+    if (key !== 'Tab') event.preventDefault();
+  }
+
+  #turn(showsMore: boolean): void {
+    this.#showsMore = showsMore;
+    this.refresh();
+    this.#focus(0);
+  }
+
+  #readEntries(): readonly Entry[] {
+    const { items, more } = this.#read();
+    if (this.#showsMore)
+      return [{ label: 'Back', turns: 'back', run: () => this.#turn(false) }, ...more];
+    return more.length > 0
+      ? [...items, { label: 'More', turns: 'next', run: () => this.#turn(true) }]
+      : items;
+  }
+
+  /** The run plays on under the menu, so its items may change. */
+  refresh(): void {
+    const before = this.#entries;
+    this.#entries = this.#readEntries();
+    if (JSON.stringify(before) === JSON.stringify(this.#entries)) return;
+    const focused = before[this.#focusedIndex()];
+    this.#root.replaceChildren(...this.#entries.map((entry, k) => this.#createItem(entry, k)));
+    this.#place();
+    if (focused)
+      this.#focus(
+        Math.max(
+          0,
+          this.#entries.findIndex(({ label }) => label === focused.label),
+        ),
+      );
+  }
+
+  #createItem({ label, description, disabledReason, turns }: Entry, index: number): HTMLElement {
+    const hint = disabledReason ?? description;
+    const text = createElement('span', undefined, label);
+    if (hint) text.append(' ', createElement('small', undefined, hint));
+    const button = createButton(styles['item'], (click) => this.#choose(index, click), text);
+    if (turns) button[turns === 'back' ? 'prepend' : 'append'](createIcon(turns));
+    return Object.assign(button, {
+      role: 'menuitem',
+      tabIndex: -1,
+      ariaDisabled: String(!!disabledReason),
+    });
+  }
+
+  #choose(index: number, click: MouseEvent): void {
+    const entry = this.#entries[index];
+    // The first half of a double click has put this item under the pointer.
+    if (!entry || entry.disabledReason || isRepeatedClick(click)) return;
+    if (!entry.turns) {
+      this.close();
+      const shield = new AbortController();
+      shieldPicture(isRepeatedClick, shield.signal);
+      setTimeout(() => shield.abort(), DOUBLE_CLICK_MS);
+    }
+    entry.run();
+  }
+
+  #place(): void {
+    const button = this.#anchor
+      ? boundsOf(this.#anchor)
+      : rect(innerWidth / 2, innerHeight / 2, 0, 0);
+    const { x, y } = placeMenu(boundsOf(this.#root), button, nameBoxes(), {
+      w: innerWidth,
+      h: innerHeight,
+    });
+    this.#root.style.setProperty('--x', `${x}px`);
+    this.#root.style.setProperty('--y', `${y}px`);
+  }
+
+  close(): void {
+    if (this.closed.aborted) return;
+    const opener = this.#opener;
+    const target =
+      opener instanceof HTMLButtonElement && opener.isConnected ? opener : this.#anchor;
+    if (this.#root.contains(document.activeElement)) target?.focus({ preventScroll: true });
+    this.#root.remove();
+    this.#button?.setAttribute('aria-expanded', 'false');
+    this.#listeners.abort();
+  }
+}
+
+let current: Menu | undefined;
+
+/** Opens a menu at its subject's button, in place of any other. */
+export function openMenu(
+  player: RunPlayer,
+  subject: EntityRef,
+  contentOf: (view: ClusterView) => MenuContent,
+): Pick<Menu, 'close' | 'closed'> {
+  current?.close();
+  const menu = new Menu(subject, () => contentOf(player.view()));
+  menu.closed.addEventListener(
+    'abort',
+    player.subscribe(() => menu.refresh()),
+  );
+  current = menu;
+  return menu;
+}

@@ -1,4 +1,7 @@
+import type { LoadGenerator } from '../../sim/aurora/client/load-generator.ts';
 import type { InstanceView } from '../../sim/aurora/view/view.ts';
+import { getActorState, type World } from '../../sim/aurora/view/view-actors.ts';
+import { LOAD_GENERATOR_ID } from '../../sim/aurora/volume/topology.ts';
 import { currentWriter, findRecoveringInstance } from '../../status/components/nodes.ts';
 import {
   liveAttempt,
@@ -25,6 +28,8 @@ export interface Context extends ClusterSource {
    * True if the run issues redo records directly instead of running SQL. Such a run is about LSNs.
    */
   readonly hasRawRecords: boolean;
+  /** True if the picture moves from row to row with the workload. */
+  readonly hasManyRows: boolean;
   /** The LSN at which the initial data ends. */
   readonly firstLsn: number;
   shows(detail: ClusterDetail): boolean;
@@ -47,6 +52,11 @@ const hiddenMarks = ({ hide = [] }: ClusterOptions) =>
 
 const recoveryDetails = ({ hide }: ClusterOptions): readonly ClusterDetail[] =>
   hide?.includes('recovery details') ? [] : RECOVERY_DETAILS;
+
+function usesManyRows(world: World): boolean {
+  const { workload } = getActorState(world, LOAD_GENERATOR_ID).context as LoadGenerator;
+  return workload.on && (workload.hotRowId === undefined || workload.skewPermille < 1_000);
+}
 
 function shownRequests({ write, page }: ClusterSource, { keeps }: ClusterOptions) {
   if (!keeps) return { write, page };
@@ -86,6 +96,7 @@ export function createContext(source: ClusterSource, options: ClusterOptions): C
     isFollowingWrite,
     isRecovery,
     hasRawRecords,
+    hasManyRows: !options.follows && !options.keeps && source.inspect(usesManyRows),
     firstLsn,
     lsnsPerColumn: isRecovery || options.follows ? 1 : (options.lsnsPerColumn ?? 1),
     shows: (detail) => details.includes(detail) && !hidden.includes(detail),

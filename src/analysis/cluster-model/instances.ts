@@ -162,7 +162,11 @@ export function deriveInstance(context: Context, instance: InstanceView): Instan
   const { writer } = context;
   const role = roleOf(context, instance);
   const isFed =
-    role === 'Read replica' && writer !== undefined && isUp(writer) && !isDownOrDestroyed(instance);
+    role === 'Read replica' &&
+    writer !== undefined &&
+    isUp(writer) &&
+    !isDownOrDestroyed(instance) &&
+    instance.state !== 'restarting';
   return {
     ...deriveMachine(context, instance, instanceNote(context, instance)),
     role,

@@ -3,15 +3,23 @@
 import { hasLiveRecord, isRecordAnnulled } from '../../sim/aurora/view/record-state.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { TruncationRangeView } from '../../sim/aurora/volume/control-views.ts';
-import type { GroupId } from '../../sim/aurora/volume/record.ts';
+import type { GroupId, LogRecord } from '../../sim/aurora/volume/record.ts';
 import type { Lsn, PageNo } from '../../sim/database/ids.ts';
 import { knownVdl, lastRecordUpTo } from '../../status/components/durable-lsn.ts';
 import { countIssuedLsns } from '../../status/components/issued-lsns.ts';
-import { isUp } from '../../status/components/nodes.ts';
+import { findHostView, isUp } from '../../status/components/nodes.ts';
 import { findMergedReplies } from '../history/merged-replies.ts';
 import type { Context } from './context.ts';
 import { firstGapEnd, lastMissedLsns } from './healing/catch-up.ts';
 import type { LogColumn, LogMarker, LogModel, LogSpan, Wordings } from './model.ts';
+import {
+  findStoredRecord,
+  leadingLsns,
+  MAX_COLUMNS,
+  marksWrites,
+  RECORDS_PER_WRITE,
+  rowValueIn,
+} from './values/history.ts';
 
 /** A column, with the facts that decide each node's mark in it. */
 export interface Column extends LogColumn {
@@ -23,8 +31,6 @@ export interface Column extends LogColumn {
   readonly followsRecovery: boolean;
 }
 
-/** A few more than the picture shows, so that the oldest can scroll out of view. */
-const MAX_COLUMNS = 14;
 /** The number of later records to show, so that they do not push a followed write out of view. */
 const MAX_COLUMNS_AFTER_WRITE = 3;
 
@@ -61,6 +67,10 @@ function rangeColumns({ view, firstLsn }: Context, step: number): readonly Colum
 const writeInView = ({ write, isFollowingWrite, request, options }: Context) =>
   isFollowingWrite || (request.read && request.change && !options.keeps) ? write : null;
 
+/** Returns the number of records that fill the columns. */
+const recordsInView = (context: Context): number =>
+  MAX_COLUMNS * (marksWrites(context) ? RECORDS_PER_WRITE : 1);
+
 /**
  * The records before an old write have left the recent events, and would seem to have been deleted.
  * In a volume with one protection group, their LSNs are enough to draw them.
@@ -69,32 +79,42 @@ function lsnsBeforeWrite(context: Context): readonly Lsn[] {
   const { view, firstLsn } = context;
   const first = writeInView(context)?.records[0];
   if (first === undefined || view.groups.length > 1) return [];
-  const lsns = Array.from({ length: MAX_COLUMNS }, (_, k) => first - 1 - k);
+  const lsns = Array.from({ length: recordsInView(context) }, (_, k) => first - 1 - k);
   return lsns.filter((lsn) => lsn > firstLsn && !isRecordAnnulled(view, lsn));
 }
 
-type KnownRecord = Omit<Column, 'isAnnulled' | 'followsJump' | 'followsRecovery'>;
+type KnownRecord = Omit<Column, 'isAnnulled' | 'followsJump' | 'followsRecovery'> & {
+  readonly contents?: LogRecord | undefined;
+};
 
 /** Returns the latest records. The segments supply those that are older than the cached events. */
 function knownRecords(context: Context): readonly KnownRecord[] {
   const { view, history } = context;
   const { records, issuedUs } = history();
   const unseen = (group: GroupId, lsns: readonly Lsn[]) =>
-    lsns.map((lsn) => ({ lsn, group, page: null, issuedUs: null, endsMtr: false }));
+    lsns.map((lsn) => ({
+      lsn,
+      group,
+      page: null,
+      issuedUs: null,
+      endsMtr: false,
+      contents: findStoredRecord(context, group, lsn),
+    }));
   const segments =
     records.length < MAX_COLUMNS ? view.groups.flatMap((group) => group.segments) : [];
   const followed = writeInView(context)?.groups ?? [];
   const all: readonly KnownRecord[] = [
     ...segments.flatMap(({ group, recent }) => unseen(group, recent)),
-    ...unseen(context.group.id, lastMissedLsns(context, MAX_COLUMNS)),
+    ...unseen(context.group.id, lastMissedLsns(context, recordsInView(context))),
     ...unseen(context.group.id, lsnsBeforeWrite(context)),
     ...followed.flatMap((group) => unseen(group.id, group.records)),
-    ...records.map(({ lsn, group, page, cpl }) => ({
-      lsn,
-      group,
-      page,
-      endsMtr: cpl,
-      issuedUs: issuedUs.get(lsn) ?? null,
+    ...records.map((contents) => ({
+      lsn: contents.lsn,
+      group: contents.group,
+      page: contents.page,
+      endsMtr: contents.cpl,
+      issuedUs: issuedUs.get(contents.lsn) ?? null,
+      contents,
     })),
   ];
   return [...new Map(all.map((record) => [record.lsn, record])).values()].sort(
@@ -162,13 +182,46 @@ function foldedLsns(context: Context): readonly Lsn[] {
   return writeInView(context)?.records.filter((lsn) => lsn !== rowLsn && sharesFate(lsn)) ?? [];
 }
 
+/** Keeps one record of each write. `foldedLsns` decides about the followed write's records. */
+function onePerWrite(context: Context, known: readonly KnownRecord[]): readonly KnownRecord[] {
+  if (!marksWrites(context)) return known;
+  const leading = leadingLsns(
+    context,
+    known.flatMap(({ contents }) => contents ?? []),
+  );
+  const followed = new Set(writeInView(context)?.records);
+  // A gap that starts within a write would otherwise have no mark.
+  const startsGap = ({ group, contents }: KnownRecord): boolean =>
+    contents?.kind === 'commit' &&
+    context.group.segments.some(
+      (each) =>
+        each.group === group && each.ahead.length > 0 && each.scl === contents.prevSegmentLsn,
+    );
+  return known.filter((each) => leading.has(each.lsn) || followed.has(each.lsn) || startsGap(each));
+}
+
+/** An axis needs the width for its LSNs, and an opened node lines up its own log with the others. */
+const isHistory = ({ view, options, shows, hides, lsnsPerColumn }: Context): boolean =>
+  lsnsPerColumn === 1 &&
+  !shows('axis') &&
+  !shows('all columns') &&
+  !hides('values') &&
+  !findHostView(view, options.opened?.id ?? null);
+
+/** A value leaves the history once every segment has discarded its record. */
+function historyValue(context: Context, record: LogRecord | undefined) {
+  const isKept =
+    record && context.view.groups[record.group]?.segments.some(({ floor }) => floor < record.lsn);
+  return isKept && isHistory(context) ? rowValueIn(context, record) : undefined;
+}
+
 export function deriveColumns(context: Context): readonly Column[] {
   const { view, lsnsPerColumn } = context;
   if (lsnsPerColumn > 1) return rangeColumns(context, lsnsPerColumn);
   const ranges = annulledRanges(view);
   // A lesson about one segment's steps skips the records that go to other protection groups.
   const isOneGroup = context.options.opened?.step !== undefined;
-  const known = knownRecords(context).filter(
+  const known = onePerWrite(context, knownRecords(context)).filter(
     (record) => (!isOneGroup || record.group === context.group.id) && !isLeftOut(context, record),
   );
   const lastFollowed = writeInView(context)?.records.at(-1);
@@ -181,8 +234,9 @@ export function deriveColumns(context: Context): readonly Column[] {
   // Without an axis, nothing would explain a line where a recovery skipped LSNs.
   const marksJumps = !isOneGroup && (context.shows('axis') || !context.hides('recovery details'));
   const folded = foldedLsns(context);
-  const columns = shown.map((record, k) => ({
+  const columns = shown.map(({ contents, ...record }, k) => ({
     ...record,
+    value: historyValue(context, contents),
     issuedUs: abridged ? null : record.issuedUs,
     isAnnulled: isRecordAnnulled(view, record.lsn, record.group ?? undefined),
     followsRecovery: ranges.some(({ upTo }) => record.lsn === upTo + 1),
@@ -266,6 +320,8 @@ export const deriveLog = (context: Context, columns: readonly Column[]): LogMode
   isWhole:
     context.shows('all columns') ||
     (context.hasRawRecords && columns.some(({ followsJump }) => followsJump)),
+  isHistory: isHistory(context),
+  isCompact: isHistory(context) && marksWrites(context) && !context.hasManyRows,
   hidesLsns: context.hides('lsns'),
   hasAxis: context.shows('axis'),
   spans: context.shows('mtrs') ? mtrSpans(columns) : null,

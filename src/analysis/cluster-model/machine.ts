@@ -3,6 +3,7 @@ import type { ComponentStatus } from '../../status/components/component-status.t
 import {
   isDownOrDestroyed,
   type NodeOrInstanceView,
+  type NodeStatus,
   nodeStatus,
 } from '../../status/components/nodes.ts';
 import type { Context } from './context.ts';
@@ -27,6 +28,14 @@ export function healthOf(machine: NodeOrInstanceView): MachineModel['health'] {
   return isSilent || nodeStatus(machine).name === 'failing' ? 'unreachable' : 'up';
 }
 
+const CONDITIONS: Partial<Record<NodeStatus['name'], MachineModel['condition']>> = {
+  starting: 'starting',
+  restarting: 'starting',
+  slow: 'slow',
+  congested: 'slow',
+  lost: 'destroyed',
+};
+
 /** A lesson's note replaces the machine's own, unless the machine has failed. */
 export function deriveMachine(
   { view, options, hides }: Context,
@@ -35,10 +44,12 @@ export function deriveMachine(
 ): MachineModel {
   const { id } = machine;
   const health = healthOf(machine);
+  const { name, label } = nodeStatus(machine);
   return {
     id,
-    status: nodeStatus(machine).label,
+    status: label,
     health,
+    condition: CONDITIONS[name],
     note: (health === 'up' ? options.notes?.[id] : null) ?? ownNote,
     isDim: false,
     action: hides('controls') ? null : clickActionFor(view, id),

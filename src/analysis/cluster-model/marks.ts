@@ -63,7 +63,12 @@ function isFollowed({ options: { follows }, write, attempt, request }: Context, 
   return !isOtherRead && (write?.records.includes(lsn) ?? false);
 }
 
-function recordMark(context: Context, segment: SegmentView, { lsn }: Column, vdl: Lsn): RecordMark {
+export function recordMark(
+  context: Context,
+  segment: SegmentView,
+  { lsn }: Pick<Column, 'lsn'>,
+  vdl: Lsn,
+): RecordMark {
   const state = recordState(context.view, segment, lsn, vdl);
   if (state.isTruncated) return truncatedMark(context, segment, lsn);
   if (state.isAnnulled) return state.isStored ? 'annulled' : 'none';

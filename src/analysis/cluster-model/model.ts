@@ -11,6 +11,7 @@ import type { Lsn, PageNo } from '../../sim/database/ids.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import type { ComponentStatus } from '../../status/components/component-status.ts';
 import type { Subject } from '../../text/subject.ts';
+import type { RowValue } from '../history/row/row-value.ts';
 import type { Interior } from './interior-model.ts';
 import type { DiskValue, MemoryValue, RowModel, ValueRecord } from './value-model.ts';
 
@@ -82,6 +83,8 @@ export interface MachineModel {
   readonly status: string;
   /** An `unreachable` machine is running or starting, but exchanges no messages. */
   readonly health: 'up' | 'unreachable' | 'down';
+  /** A state that must not look like a healthy machine, or like a killed one. */
+  readonly condition?: 'starting' | 'slow' | 'destroyed' | undefined;
   readonly note: Note | null;
   /** Fades the machine, because the followed write, read or recovery does not involve it. */
   readonly isDim: boolean;
@@ -141,7 +144,19 @@ export interface RowSelection {
   readonly tag?: Wordings;
 }
 
+/** The log of an unreachable node that has missed records. */
+export interface StoppedLog {
+  readonly lastLsn: Lsn;
+  readonly missedToLsn: Lsn;
+  readonly missed: Wordings;
+  /** Its own last records, which the shared columns soon leave behind. */
+  readonly columns: readonly (LogColumn & { readonly mark: RecordMark })[];
+}
+
 export interface NodeModel extends MachineModel {
+  readonly stopped?: StoppedLog | undefined;
+  /** Stands in the place of the log and the pages. */
+  readonly diskNotice?: Note | undefined;
   readonly selection?: RowSelection | undefined;
   /** The LSNs that gossip is copying out of this log, or into it. */
   readonly gossip?: { readonly first: Lsn; readonly last: Lsn } | undefined;
@@ -203,6 +218,10 @@ export interface LogModel {
   /** True if every column must be shown, however narrow the picture is. */
   readonly isWhole?: boolean;
   readonly valueRecord?: ValueRecord | null;
+  /** True if the followed row's other records show their values too, as far as they fit. */
+  readonly isHistory?: boolean;
+  /** True if the marks without a value stand close together, which leaves the values more space. */
+  readonly isCompact?: boolean;
   /** Redo up to this LSN is green wherever it is drawn, and later redo is amber. */
   readonly durableLsn?: Lsn;
   /** True if an opened machine leaves out its LSNs and its read point. */
@@ -220,6 +239,8 @@ export interface LogColumn {
   readonly isAnnulled: boolean;
   /** True if LSNs before this column are left out, or were skipped by a recovery. */
   readonly followsJump: boolean;
+  /** In a history, the value that the record gives to the followed row. */
+  readonly value?: RowValue | undefined;
 }
 
 export interface LogSpan {

@@ -1,9 +1,11 @@
+import { SLOW_HOST_FACTOR } from '../../sim/aurora/cluster/network.ts';
 import type { HostView, SegmentView } from '../../sim/aurora/view/view.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
 import { nodeStatus } from '../../status/components/nodes.ts';
 import { isDownOrPartitioned, segmentStatus } from '../../status/components/segments.ts';
 import type { Context } from './context.ts';
 import { gossipNote, gossipRange } from './healing/catch-up.ts';
+import { deriveStoppedLog, diskNotice } from './healing/outage.ts';
 import type { Column } from './log.ts';
 import { deriveMachine, healthOf, isCut, statusNote } from './machine.ts';
 import { deriveMarks } from './marks.ts';
@@ -75,6 +77,7 @@ function hostNote({ shows }: Context, host: HostView): Note | null {
   const status = nodeStatus(host);
   // A node that is cut off from only some machines still reports its SCL.
   const hasScl = shows('scls') && healthOf(host) === 'up' && host.cutFrom.length > 0;
+  if (status.name === 'slow' && !hasScl) return statusNote(status, `${SLOW_HOST_FACTOR}× slower`);
   if (status.icon && !hasScl) return statusNote(status);
   return host.segments.length === 0 ? { wordings: ['spare'], tone: 'plain' } : null;
 }
@@ -92,22 +95,32 @@ const describedSegment = ({ group, hasRawRecords }: Context, segments: readonly 
   segments.find((segment) => segment.group === group.id) ??
   (hasRawRecords && segments.length === 1 ? segments[0] : undefined);
 
-type DiskContents = Pick<NodeModel, 'marks' | 'scl' | 'segments' | 'copied' | 'diskValue'>;
+type DiskContents = Pick<
+  NodeModel,
+  'marks' | 'scl' | 'segments' | 'copied' | 'diskValue' | 'stopped' | 'diskNotice'
+>;
 
 const EMPTY_DISK: DiskContents = { marks: null, scl: null, segments: [], copied: null };
 
 function diskOf(
   context: Context,
+  host: HostView,
   segments: readonly SegmentView[],
   { columns, vdl, valueRecord }: RowInputs,
 ): DiskContents {
+  const notice = diskNotice(context, host, segments);
+  if (notice || host.segments.length === 0) return { ...EMPTY_DISK, diskNotice: notice };
+  const isStopped = healthOf(host) !== 'up';
   const followed = describedSegment(context, segments);
   const percent = followed?.percent ?? null;
   return {
     marks: context.hides('logs') ? null : deriveMarks(context, segments, columns, vdl),
     scl: followed && percent === null && context.shows('scls') ? followed.scl : null,
     segments: segments.map((segment) => segmentModel(context, segment)),
-    diskValue: deriveDiskValue(context, segments, valueRecord),
+    stopped: isStopped ? deriveStoppedLog(context, segments, vdl) : undefined,
+    // One row's value after another would look like writes to a disk that gets none.
+    diskValue:
+      isStopped && context.hasManyRows ? null : deriveDiskValue(context, segments, valueRecord),
     copied: percent && percent / 100,
   };
 }
@@ -152,8 +165,7 @@ export function deriveNode(
   const { options, lsnsPerColumn } = context;
   const followed = describedSegment(context, segments);
   const rebuild = deriveRebuild(context, host);
-  const isEmpty = host.state === 'lost' || host.segments.length === 0;
-  const disk = isEmpty ? EMPTY_DISK : diskOf(context, segments, inputs);
+  const disk = diskOf(context, host, segments, inputs);
   const ownNote = followed && segmentNote(context, followed, isCountedIn(inputs.count, host));
   const isOpen = host.id === options.opened?.id;
   const activity = isOpen

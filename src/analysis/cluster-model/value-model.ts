@@ -6,6 +6,8 @@ export interface RowModel {
   /** A name such as "order #1900". */
   readonly name: string;
   readonly page: PageNo;
+  /** True if the next request may be about another row, so that the picture must name this one. */
+  readonly isOneOfMany?: boolean;
   /** The values that messages in flight carry, by `FlightView.id`. */
   readonly carried: Readonly<Record<number, RowValue>>;
 }
@@ -22,6 +24,8 @@ export interface PageValue {
 export interface DiskValue extends PageValue {
   /** True if the page lacks a record of the row that is durable, or is in the node's own log. */
   readonly isOld: boolean;
+  /** The row's key, such as "#1900", while the picture moves from row to row. */
+  readonly rowId?: string;
 }
 
 export interface MemoryValue {

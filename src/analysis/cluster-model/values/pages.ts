@@ -20,6 +20,7 @@ import type {
   RowActivity,
   ValueRecord,
 } from '../value-model.ts';
+import { rowId } from './request.ts';
 
 function pageValue(page: Page, row: RowAddress, record: ValueRecord | null): PageValue {
   const value = valueInPage(page, row);
@@ -29,7 +30,7 @@ function pageValue(page: Page, row: RowAddress, record: ValueRecord | null): Pag
 
 /** Returns null unless one of a node's `segments` stores the row's page. */
 export function deriveDiskValue(
-  { view, request: { row, change }, inspect, hides }: Context,
+  { view, request: { row, change }, inspect, hides, hasManyRows }: Context,
   segments: readonly SegmentView[],
   record: ValueRecord | null,
 ): DiskValue | null {
@@ -49,7 +50,11 @@ export function deriveDiskValue(
       (each) =>
         valueInRecord(each, row) !== undefined && !isRecordAnnulled(view, each.lsn, each.group),
     );
-  return { ...page, isOld: isOld && !hides('old pages') };
+  return {
+    ...page,
+    isOld: isOld && !hides('old pages'),
+    ...(hasManyRows && { rowId: rowId(row) }),
+  };
 }
 
 function readActivity(

@@ -68,5 +68,10 @@ export function deriveRow(context: Context, record: ValueRecord | null): RowMode
     const value = valueInMessage(message, row, record);
     if (value !== undefined) carried[order] = value;
   }
-  return { name: rowName(statement, row), page: row.page, carried };
+  return {
+    name: rowName(statement, row),
+    page: row.page,
+    isOneOfMany: context.hasManyRows,
+    carried,
+  };
 }

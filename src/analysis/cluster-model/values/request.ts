@@ -8,9 +8,11 @@ import { type RowRead, valueInReply } from '../../history/row/row-read.ts';
 import { formatValue, type RowAddress } from '../../history/row/row-value.ts';
 import type { Wordings } from '../model.ts';
 
-export function rowName(statement: Statement, { key }: RowAddress): string {
+export const rowId = ({ key }: RowAddress): string => markRowId(`${displayKey(key)}`);
+
+export function rowName(statement: Statement, row: RowAddress): string {
   const isOrder = isRowStatement(statement) && statement.table.table === 'orders';
-  return `${isOrder ? 'order' : 'row'} ${markRowId(`${displayKey(key)}`)}`;
+  return `${isOrder ? 'order' : 'row'} ${rowId(row)}`;
 }
 
 /** Returns the constant that a statement writes to the row, if it has exactly one. */

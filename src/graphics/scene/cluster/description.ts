@@ -92,6 +92,8 @@ export function describeCluster(model: ClusterModel): string {
     client && describeClient(client),
     client?.dns && `DNS resolves the cluster endpoint to ${client.dns.target}`,
     ...describeValues(model),
+    ...nodes.map(({ id, stopped }) => stopped && `${id} has ${stopped.missed[0]}`),
+    ...nodes.map(({ id, diskNotice }) => diskNotice && `${id}: ${diskNotice.wordings[0]}`),
     ...services.map(({ state, wordings }) => state !== 'idle' && wordings[0]),
     ...nodes.map(({ id, selection }) => selection?.tag && `${id} is ${selection.tag[0]}`),
     ...nodes.map(({ id, rebuild }) => rebuild && `${id} reconstructs page ${rebuild.page}`),

@@ -20,11 +20,12 @@ import {
   columnOpacity,
   extraWidthPx,
   progressSince,
+  wordAt,
 } from './columns/axis.ts';
 import { drawGossipFrame } from './columns/gossip.ts';
 import type { FrameDisplay } from './display.ts';
 import { routeBetween } from './layout/routes.ts';
-import type { ClusterLayout, NodePlace } from './layout/types.ts';
+import type { ClusterLayout, MachinePlace, NodePlace } from './layout/types.ts';
 import {
   DASH,
   drawArrowhead,
@@ -56,12 +57,13 @@ function recordAt(
   k: number,
 ): Rect {
   const x = axis.xs[k] ?? 0;
-  if (k !== axis.wide?.index) return { x, y: logY, ...record };
-  const w = layout.columns.pitch + extraWidthPx(axis, layout, k) - (layout.isNarrow ? 1 : 4);
+  const word = wordAt(axis, k);
+  if (!word) return { x, y: logY, ...record };
+  const w = layout.columns.pitch + extraWidthPx(axis, layout, k) - (layout.isNarrow ? 2 : 4);
   return {
     x,
     y: logY,
-    w: Math.min(w, axis.wide.px),
+    w: Math.min(w, word.px),
     h: Math.max(record.h, Math.min(15, box.h - 1)),
   };
 }
@@ -147,10 +149,13 @@ export function drawRecords(
       pen,
       k < (axis.durableCount ?? 0) && (mark === 'queued' || mark === 'beyond gap'),
     );
+    // Only the followed record says that it was discarded.
+    const word = mark === 'collected' && k !== axis.wide?.index ? undefined : wordAt(axis, k);
+    const small = besideValue({ ...at, ...record }, mark, axis);
     ink.withOwner(pen.owner, opacity, () =>
-      k === axis.wide?.index
-        ? drawValueRecord(ink, name, mark, axis.wide.value, at)
-        : drawRecordMark(ink, name, isCopied ? 'gossiped' : mark, besideValue(at, mark, axis)),
+      word
+        ? drawValueRecord(ink, name, mark, word.value, at)
+        : drawRecordMark(ink, name, isCopied ? 'gossiped' : mark, small),
     );
   });
   drawMissingLabel(pen, node, place, axis, layout);
@@ -207,14 +212,16 @@ export function drawAxis(pen: Pen, log: LogModel, axis: Axis, layout: ClusterLay
   for (const span of log.spans ?? []) drawSpan(pen, span, axis, layout);
 }
 
-/** Returns the pieces of a vertical line that leave out opened machines and, on a phone, names. */
+/** Returns the pieces of a vertical line that leave out opened machines, stopped logs and, on a phone, names. */
 function linePieces(
   x: number,
   { bands, nodes, instances, hasStackedRows, zones }: ClusterLayout,
+  stoppedIds: readonly string[],
 ): number[] {
+  const isSkipped = ({ id, isOpen }: MachinePlace): boolean => isOpen || stoppedIds.includes(id);
   const covered = [...nodes.values(), ...instances.values()]
-    .filter(({ box, isOpen }) => (isOpen || hasStackedRows) && box.x < x && x < right(box))
-    .map(({ box, isOpen, name }) => (isOpen ? box : { ...name, y: box.y + 2 }))
+    .filter((each) => (isSkipped(each) || hasStackedRows) && each.box.x < x && x < right(each.box))
+    .map((each) => (isSkipped(each) ? each.box : { ...each.name, y: each.box.y + 2 }))
     .concat(zones.flatMap(({ folded }) => folded ?? []))
     .sort((a, b) => a.y - b.y);
   const ys = [bands.y, ...covered.flatMap((box) => [box.y, bottom(box)]), bottom(bands) + 4];
@@ -283,6 +290,7 @@ export function drawMarkers(
   layout: ClusterLayout,
   display: FrameDisplay,
   services: readonly string[],
+  stoppedIds: readonly string[] = [],
 ): void {
   const placed = log.markers.map((marker) => {
     const { lsn, moved, isFrame } = marker;
@@ -306,7 +314,11 @@ export function drawMarkers(
       // labels.
       if (frame) pen.rect('frame', 'mark', frame, 6, { fill: stroke }, 0.16);
       else if (hasLogSpace(layout))
-        pen.lines('line', 'mark', linePieces(x, layout), { stroke, cap: 'butt', ...style });
+        pen.lines('line', 'mark', linePieces(x, layout, stoppedIds), {
+          stroke,
+          cap: 'butt',
+          ...style,
+        });
       if (tags[k]) drawTag(pen, tags[k].text, tags[k].box, tone);
     });
   });

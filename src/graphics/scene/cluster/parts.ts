@@ -4,7 +4,9 @@ import type { ClusterModel, NodeModel } from '../../../analysis/cluster-model/mo
 import type { Pen } from '../drawing/pen.ts';
 import { drawClient } from './client.ts';
 import type { Axis } from './columns/axis.ts';
+import { drawDiskNotice } from './columns/disk-notice.ts';
 import { drawHeadings, drawLogHeadings, headingsOf } from './columns/headings.ts';
+import { drawStoppedLog } from './columns/stopped-log.ts';
 import { drawCount } from './count.ts';
 import type { ClusterDisplay } from './display.ts';
 import { drawInstanceCard } from './instance-card.ts';
@@ -41,7 +43,7 @@ const part = (
 ): Part => ({ key, owner, data, isDim, draw });
 
 function nodeParts(
-  { marks, scl, wire, selection, ...rest }: NodeModel,
+  { marks, scl, wire, selection, stopped, ...rest }: NodeModel,
   { disk }: ClusterModel,
   { nodes, columns }: ClusterLayout,
   hasControls: boolean,
@@ -140,19 +142,17 @@ export function logParts(model: ClusterModel, layout: ClusterLayout, axis: Axis)
   const { zones, log, copies } = model;
   const headings = headingsOf(model);
   const rows = zones.flatMap(({ nodes }) =>
-    nodes.flatMap(({ id, marks, scl, rebuild, gossip, lanes, isDim }) => {
+    nodes.flatMap(({ id, marks, scl, rebuild, gossip, lanes, stopped, diskNotice, isDim }) => {
       const [place, node] = [layout.nodes.get(id), { marks, scl, rebuild, gossip }];
       if (!place || place.isOpen || !hasLogSpace(layout)) return [];
-      return part(
-        id,
-        [node, lanes, axis],
-        (pen) =>
-          lanes
-            ? drawLanes(pen, lanes, place, axis, layout)
-            : drawRecords(pen, node, place, axis, layout),
-        isDim,
-        `log:${id}`,
-      );
+      const draw = (pen: Pen): void => {
+        if (lanes) drawLanes(pen, lanes, place, axis, layout);
+        else if (diskNotice) drawDiskNotice(pen, diskNotice, place, layout);
+        else if (stopped) drawStoppedLog(pen, { marks, stopped }, place, log, axis, layout);
+        else drawRecords(pen, node, place, axis, layout);
+      };
+      const data = [node, lanes, axis, diskNotice, stopped && [stopped, log.valueRecord]];
+      return part(id, data, draw, isDim, `log:${id}`);
     }),
   );
   return [
@@ -175,13 +175,16 @@ export function logParts(model: ClusterModel, layout: ClusterLayout, axis: Axis)
 }
 
 export function markerPart(
-  { log, services, elapsed, omitted }: ClusterModel,
+  { log, services, elapsed, omitted, zones }: ClusterModel,
   layout: ClusterLayout,
   axis: Axis,
   display: ClusterDisplay,
 ): Part {
   const ids = [...services.map(({ id }) => id), ...(elapsed || omitted ? ['control'] : [])];
-  return part('markers', [log.markers, axis, ids], (pen) =>
-    drawMarkers(pen, log, axis, layout, display, ids),
+  const stoppedIds = zones.flatMap(({ nodes }) =>
+    nodes.flatMap(({ id, stopped, diskNotice }) => (stopped || diskNotice ? id : [])),
+  );
+  return part('markers', [log.markers, axis, ids, stoppedIds], (pen) =>
+    drawMarkers(pen, log, axis, layout, display, ids, stoppedIds),
   );
 }

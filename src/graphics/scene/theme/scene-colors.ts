@@ -19,6 +19,8 @@ export interface SceneColors extends ThemeColors {
   readonly ghost: string;
   /** A redo record that is not being followed. */
   readonly record: string;
+  /** Behind an earlier value, which is durable. */
+  readonly ackTint: string;
 }
 
 function computeSceneColors(theme: Theme): SceneColors {
@@ -36,6 +38,7 @@ function computeSceneColors(theme: Theme): SceneColors {
     wire: mix(base.line, base.lineStrong, dark ? 0.2 : 0.3),
     tick: mix(base.lineStrong, base.muted, dark ? 0.45 : 0.5),
     record: mix(base.line, base.lineStrong, dark ? 0.5 : 0.36),
+    ackTint: mix(base.surface, base.ack, dark ? 0.22 : 0.17),
     ghost: mix(base.line, base.lineStrong, dark ? 0.55 : 0.5),
   };
 }

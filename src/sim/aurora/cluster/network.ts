@@ -46,7 +46,7 @@ export interface BlockedLink {
 }
 
 /** The latency multiplier for a slow host, applied to both its messages and its local work. */
-const SLOW_HOST_FACTOR = 10;
+export const SLOW_HOST_FACTOR = 10;
 const TAIL_LATENCY_SALT = 21;
 const DUPLICATE_SALT = 22;
 

@@ -5,7 +5,7 @@ import {
   findStatementForRecord,
 } from '../../../analysis/history/record-origin.ts';
 import type { ClusterPicture } from '../../../graphics/scene/cluster/cluster-picture.ts';
-import { placeAxis } from '../../../graphics/scene/cluster/columns/axis.ts';
+import { placeAxis, wordAt } from '../../../graphics/scene/cluster/columns/axis.ts';
 import type { ClusterTarget } from '../../../graphics/scene/cluster/display.ts';
 import { center, contains } from '../../../graphics/scene/drawing/geometry.ts';
 import type { SegmentView } from '../../../sim/aurora/view/view.ts';
@@ -25,7 +25,6 @@ export function latestRecordTargets(
   { boxes, hitTargets, layout, scale }: ClusterPicture,
 ): readonly ClusterTarget[] {
   const axis = placeAxis(log, layout, 0);
-  const wide = layout.isNarrow ? null : axis.wide;
   return zones
     .flatMap(({ nodes }) => nodes)
     .flatMap(({ id, marks, segments }) => {
@@ -35,7 +34,7 @@ export function latestRecordTargets(
       if (!box || lsn === undefined || !segments.some(({ isFollowed }) => isFollowed)) return [];
       const centerX = (axis.xs[column] ?? 0) * scale;
       if (column < axis.first) return [];
-      const wordPx = column === wide?.index ? wide.px : 0;
+      const wordPx = layout.isNarrow ? 0 : (wordAt(axis, column)?.px ?? 0);
       const [w, h] = [Math.max(MIN_TARGET_PX, wordPx) * scale, Math.max(MIN_TARGET_PX, box.h)];
       const name = `Show where ${id} got its latest redo record`;
       const bounds = { x: centerX - w / 2, y: box.y + (box.h - h) / 2, w, h };

@@ -1,16 +1,14 @@
-/** Places the LSN columns, which scroll. The record with the followed value takes several. */
+/** Places the LSN columns, which scroll. A record that shows a value is wider. */
 
+import { sum } from 'd3-array';
 import { easeCubicInOut } from 'd3-ease';
 import type { LogModel } from '../../../../analysis/cluster-model/model.ts';
-import type { RowValue } from '../../../../analysis/history/row/row-value.ts';
-import { graphemes } from '../../../../text/graphemes.ts';
 import { clamp } from '../../drawing/geometry.ts';
 import type { Lsn, Micros } from '../../drawing/view-types.ts';
 import type { FrameDisplay } from '../display.ts';
-import { WHOLE_LOG_EXTRA_COLUMNS } from '../layout/nodes.ts';
 import type { ClusterLayout } from '../layout/types.ts';
 import { isDurableIn } from '../marks.ts';
-import { recordText } from '../values/word.ts';
+import { measureColumns, type Word } from './widths.ts';
 
 const SCROLL_SECONDS = 0.4;
 
@@ -22,14 +20,11 @@ export interface Axis {
   readonly first: number;
   /** The number of columns, from the oldest, that are durable. */
   readonly durableCount?: number;
-  /** The column that shows a value, and the number of further columns' widths that it takes. */
-  readonly wide?: {
-    readonly index: number;
-    readonly extra: number;
-    /** The width that the record needs. */
-    readonly px: number;
-    readonly value: RowValue;
-  } | null;
+  /** Each column's width, in units of the layout's pitch. The default is 1. */
+  readonly widths?: readonly number[];
+  readonly words?: readonly Word[];
+  /** The followed record, which is one of `words`. */
+  readonly wide?: Word | undefined;
 }
 
 /** Returns how far a short animation has come. `seconds` is its duration in wall-clock time. */
@@ -38,56 +33,60 @@ export const progressSince = (atUs: Micros, seconds: number, display: FrameDispl
     ? clamp((display.shownUs - atUs) / (display.rateUs * seconds), 0, 1)
     : 1;
 
-/** Layout has no font metrics. Emoji and East Asian characters are twice as wide as others. */
-const estimateWidthPx = (text: string): number =>
-  graphemes(text).reduce((px, each) => px + (each < '\u1100' ? 7.5 : 15), 21);
-
-function wideColumn({ columns, valueRecord, isWhole }: LogModel, layout: ClusterLayout) {
-  const { pitch, count } = layout.columns;
-  const index = columns.findIndex(({ lsn }) => lsn === valueRecord?.lsn);
-  if (!valueRecord || index < 0 || pitch <= 0) return null;
-  const { value } = valueRecord;
-  const px = Math.max(estimateWidthPx(recordText(value)) + (layout.isNarrow ? 0 : 10), 48);
-  const maxExtra = isWhole
-    ? WHOLE_LOG_EXTRA_COLUMNS
-    : Math.min(6, count - (valueRecord.isPinned ? 1 : 2));
-  return { index, value, px, extra: clamp(Math.ceil(px / pitch) - 1, 0, maxExtra) };
-}
-
-/** Returns by how many columns the log has yet to scroll, to make space for its newest records. */
+/** Returns by how many pitches the log has yet to scroll, to make space for its newest records. */
 export function pendingScroll(log: LogModel, layout: ClusterLayout, display: FrameDisplay): number {
-  const { columns } = log;
-  const { index, extra = 0 } = wideColumn(log, layout) ?? {};
-  let pending = 0;
-  columns.forEach(({ issuedUs }, k) => {
-    if (issuedUs === null) return;
-    const left = 1 - easeCubicInOut(progressSince(issuedUs, SCROLL_SECONDS, display));
-    pending += k === index ? left * (1 + extra) : left;
-  });
-  return clamp(pending, 0, Math.max(0, columns.length + extra - layout.columns.count));
+  const shares = log.columns.map(({ issuedUs }) =>
+    issuedUs === null ? 0 : 1 - easeCubicInOut(progressSince(issuedUs, SCROLL_SECONDS, display)),
+  );
+  if (shares.every((share) => share === 0)) return 0;
+  const { widths, retired } = measureColumns(log, layout);
+  const pending = sum(widths, (width, k) => width * (shares[k] ?? 0));
+  return retired ? pending : clamp(sum(widths) - layout.columns.count, 0, pending);
 }
 
-export function placeAxis(log: LogModel, layout: ClusterLayout, scroll: number): Axis {
+/** The last column ends at most `count` pitches from the start of the log. */
+export function placeAxis(
+  log: LogModel,
+  layout: ClusterLayout,
+  scroll: number,
+  count = layout.columns.count,
+): Axis {
   const { columns, valueRecord } = log;
-  const { firstX, pitch, count } = layout.columns;
-  const wide = wideColumn(log, layout);
-  const { index = Infinity, extra = 0 } = wide ?? {};
-  const newest = Math.max(0, columns.length + extra - count) - scroll;
-  const before = Math.min(1, count - extra - 1);
-  const offset = valueRecord?.isPinned ? Math.min(newest, Math.max(0, index - before)) : newest;
-  const shift = (k: number): number => (k < index ? 0 : k === index ? extra / 2 : extra);
+  const { firstX, pitch } = layout.columns;
+  const { widths: measured, words, retired } = measureColumns(log, layout);
+  // The oldest value gives up its width as the newest scrolls in, so that no mark jumps.
+  const isWordArriving = words.at(-1)?.index === columns.length - 1;
+  const keptShare = isWordArriving ? Math.min(1, scroll / (measured.at(-1) ?? 1)) : 0;
+  const widths = measured.map((width, k) =>
+    Math.min(count, k === retired?.index ? width + retired.width * keptShare : width),
+  );
+  const starts = [0];
+  for (const [k, width] of widths.entries()) starts.push((starts[k] ?? 0) + width);
+  const startOf = (k = 0): number => starts[k] ?? 0;
+  const wide = words.find(({ index }) => columns[index]?.lsn === valueRecord?.lsn);
+  const newest = startOf(columns.length) - count - scroll;
+  const pinned = Math.max(
+    startOf(words[0]?.index) - 1,
+    startOf((words.at(-1)?.index ?? 0) + 1) - count,
+  );
+  const offset = Math.max(0, wide && valueRecord?.isPinned ? Math.min(newest, pinned) : newest);
   return {
     lsns: columns.map(({ lsn }) => lsn),
-    xs: columns.map((_, k) => firstX + (k + shift(k) - offset) * pitch),
-    first: Math.ceil(offset <= index ? offset : Math.max(index + 1, offset - extra)),
+    xs: widths.map((width, k) => firstX + (startOf(k) + (width - 1) / 2 - offset) * pitch),
+    first: starts.findIndex((start) => start > offset - 1e-6),
     durableCount: columns.filter(({ lsn }) => isDurableIn(log, lsn)).length,
+    widths,
+    words,
     wide,
   };
 }
 
-/** Returns how much wider column `k` is than the others. */
-export const extraWidthPx = ({ wide }: Axis, { columns }: ClusterLayout, k: number): number =>
-  k === wide?.index ? wide.extra * columns.pitch : 0;
+/** Returns how much wider column `k` is than the layout's pitch. */
+export const extraWidthPx = ({ widths }: Axis, { columns }: ClusterLayout, k: number): number =>
+  ((widths?.[k] ?? 1) - 1) * columns.pitch;
+
+export const wordAt = ({ words }: Axis, k: number): Word | undefined =>
+  words?.find(({ index }) => index === k);
 
 /** A column fades as it scrolls past either end of the log. */
 export function columnOpacity(axis: Axis, layout: ClusterLayout, k: number): number {

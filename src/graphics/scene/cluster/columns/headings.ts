@@ -27,7 +27,8 @@ export const headingsOf = ({
   hasClient: client !== null,
   hasValues: row !== undefined,
   isPlain: !!log.hidesLsns && !log.valueRecord?.write,
-  page: row ? `page${log.hidesLsns ? '' : ` ${row.page}`}` : null,
+  page: row ? `page${log.hidesLsns && !row.isOneOfMany ? '' : ` ${row.page}`}` : null,
+  isOneOfMany: row?.isOneOfMany ?? false,
   isOld: zones.every(({ nodes }) => nodes.every(({ diskValue }) => diskValue?.isOld !== false)),
 });
 
@@ -112,6 +113,7 @@ function diskWordings(headings: Headings, layout: ClusterLayout): Wordings {
     const isLow = [...layout.nodes.values()].some(
       ({ valuePage }) => valuePage && valuePage.h < MIN_OLD_PAGE_PX,
     );
+    if (headings.isOneOfMany) return [`${page} on disk`, `${page}`, 'page'];
     const name = isOld && isLow ? 'old page' : 'page';
     return [`${name === 'page' ? page : name} on disk`, `${name} on disk`, name];
   }

@@ -16,6 +16,7 @@ function blend(color: string, ground: string, ratio: number): string {
 function quietFill(fill: string, colors: SceneColors): string {
   const { card, surface, zone, raised, stage, record, redo, dark } = colors;
   if ([card, surface, zone, raised, stage].includes(fill)) return fill;
+  if (fill === colors.ackTint) return blend(fill, card, 0.3);
   if (fill === colors.fail) return blend(fill, card, 0.86);
   if (fill === colors.text) return colors.lineStrong;
   return blend(fill, card, fill === record ? 0.4 : fill === redo && !dark ? 0.73 : 0.82);
@@ -57,6 +58,7 @@ function strongShape(item: RectItem | PolyItem, colors: SceneColors, scale: numb
     stroke: ink,
     width: Math.min(2.5 * scale, 1.7 * (item.width ?? scale)),
   });
+  if (fill === colors.ackTint) return outlined(colors.ackStroke);
   if (!stroke)
     return role === 'pip' && fill === record
       ? { ...item, fill: blend(record, lineStrong, 0.5) }

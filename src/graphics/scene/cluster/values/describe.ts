@@ -1,4 +1,5 @@
 /** Says where the followed row has which value, for screen readers. */
+
 import type {
   ClusterModel,
   InstanceModel,
@@ -6,6 +7,7 @@ import type {
 } from '../../../../analysis/cluster-model/model.ts';
 import { formatCount, formatList } from '../../../../text/format.ts';
 import { quoteRowValue } from '../../../../text/word.ts';
+import { MAX_WORDS } from '../columns/widths.ts';
 import { activityLines } from './memory.ts';
 
 function describeMemory({ role, id, memory }: InstanceModel): string {
@@ -59,6 +61,16 @@ export function describeValues({ row, zones, log, flights }: ClusterModel): read
     ...listByFact(nodes, ({ marks }) => {
       const place = RECORD_PLACES[marks?.[column] ?? ''];
       return place && `${record} ${place}`;
+    }),
+    ...listByFact(nodes, ({ marks }) => {
+      const values = log.columns.flatMap(({ value }, k) =>
+        value !== undefined && RECORD_PLACES[marks?.[k] ?? ''] === IN_LOG
+          ? quoteRowValue(value)
+          : [],
+      );
+      return values.length > 1
+        ? `Its last values are ${formatList(values.slice(-MAX_WORDS))} on`
+        : undefined;
     }),
     ...listByFact(nodes, ({ diskValue }) =>
       diskValue ? `The page on disk has ${quoteRowValue(diskValue.value)} on` : undefined,

@@ -6,10 +6,11 @@ import { isolateWord, NO_ROW, quoteWord } from '../../../../text/word.ts';
 import type { Rect } from '../../drawing/display-list.ts';
 import { bottom, center, clamp, rect, right } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
-import { baselineAt, drawRecordMark, font, pageOutline, redoPen } from '../marks.ts';
+import { baselineAt, drawRecordMark, fitText, font, pageOutline, redoPen } from '../marks.ts';
 
 const MIN_FONT_PX = 12;
 const WEIGHT = 650;
+const RECORD_LINE_PX = 19;
 
 /** A record without a value deletes the row. */
 export const recordText = (value: RowValue): string => value ?? 'delete';
@@ -48,8 +49,8 @@ export function drawWord(
 }
 
 /** The color of the value in each mark. The other marks stand for a record that the node lacks. */
-const INKS: Partial<Record<RecordMark, 'text' | 'onRedo' | 'onAck' | 'redoText'>> = {
-  earlier: 'text',
+const INKS: Partial<Record<RecordMark, 'text' | 'ackText' | 'onRedo' | 'onAck' | 'redoText'>> = {
+  earlier: 'ackText',
   queued: 'redoText',
   pending: 'onRedo',
   durable: 'onAck',
@@ -67,8 +68,7 @@ export function drawValueRecord(
 ): void {
   const { colors } = pen;
   const box = rect(at.x - at.w / 2, at.y - at.h / 2, at.w, at.h);
-  if (mark === 'earlier')
-    pen.rect(name, 'pip', box, 3, { fill: colors.zone, stroke: colors.record });
+  if (mark === 'earlier') pen.rect(name, 'pip', box, 3, { fill: colors.ackTint });
   else if (mark === 'collected') {
     pen.rect(name, 'pip', box, 3, { fill: colors.card, stroke: colors.record, dash: [3, 3] });
     const face = font(MIN_FONT_PX);
@@ -81,23 +81,32 @@ export function drawValueRecord(
     });
   } else drawRecordMark(pen, name, mark, at);
   const ink = INKS[mark];
-  if (ink) drawWord(pen, name, recordWordings(value), box, colors[ink]);
+  // Values stand side by side in a log, so a short one must not get larger type than the others.
+  const line =
+    box.h < RECORD_LINE_PX ? box : { ...box, y: at.y - RECORD_LINE_PX / 2, h: RECORD_LINE_PX };
+  if (ink) drawWord(pen, name, recordWordings(value), line, colors[ink]);
 }
 
 /** A lower page has no second line for the word “old”. */
 export const MIN_OLD_PAGE_PX = 28;
 
-/** Draws the lines that stand for the page's other rows. The word “old” replaces the lower one. */
+/** Draws the lines that stand for the page's other rows. The row's key and “old” replace them. */
 function drawOtherRows(
   pen: Pen,
   name: string,
   box: Rect,
   row: Rect,
   stroke: string,
-  isOld: boolean,
+  { isOld, rowId = '' }: { readonly isOld: boolean; readonly rowId?: string },
 ) {
   const [above, below] = [(box.y + row.y) / 2 + 0.5, (bottom(box) + bottom(row)) / 2 - 1];
-  const ys = row.y - box.y < 6 ? [] : isOld ? [above] : [above, below];
+  const face = font(MIN_FONT_PX, 650);
+  const id = row.y - box.y < MIN_FONT_PX ? '' : fitText(pen, [rowId], face, box.w - 12);
+  pen.text(`${name}-key`, id, box.x + 5, baselineAt(above + 0.5, face), {
+    face,
+    fill: pen.colors.pageText,
+  });
+  const ys = row.y - box.y < 6 ? [] : [id ? [] : above, isOld ? [] : below].flat();
   const points = ys.flatMap((y) => [box.x + 7, y, right(box) - 16, y]);
   pen.lines(`${name}-rows`, 'detail', points, { stroke }, 0.4);
   const style = { face: font(MIN_FONT_PX, 600), fill: pen.colors.text, align: 'center' } as const;
@@ -124,8 +133,9 @@ export function drawValuePage(
   const isOld = 'isOld' in page && page.isOld && h >= MIN_OLD_PAGE_PX;
   const footPx = isOld ? 14 : 1;
   const rowPx = Math.min(h - footPx - 1, clamp(Math.round(h * 0.45), 16, 26));
-  const row = rect(x + 2, y + Math.min((h - rowPx) / 2, h - rowPx - footPx), w - 4, rowPx);
-  drawOtherRows(pen, name, box, row, stroke, isOld);
+  const headPx = Math.max((h - rowPx) / 2, 'rowId' in page && h >= MIN_OLD_PAGE_PX ? 14 : 0);
+  const row = rect(x + 2, y + Math.min(headPx, h - rowPx - footPx), w - 4, rowPx);
+  drawOtherRows(pen, name, box, row, stroke, { ...page, isOld });
   if (isChanged) pen.rect(`${name}-row`, 'mark', row, 3, { fill: redo });
   const wordings = value === null ? [NO_ROW, 'none'] : valueWordings(value);
   drawWord(pen, name, wordings, row, isChanged ? onRedo : muted);

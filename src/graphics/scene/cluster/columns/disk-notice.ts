@@ -1,0 +1,23 @@
+import type { Note } from '../../../../analysis/cluster-model/model.ts';
+import { right } from '../../drawing/geometry.ts';
+import type { Pen } from '../../drawing/pen.ts';
+import type { ClusterLayout, NodePlace } from '../layout/types.ts';
+import { baselineAt, fitText, font, textColor } from '../marks.ts';
+
+/** Says why a node's row has no log and no page. */
+export function drawDiskNotice(
+  pen: Pen,
+  { wordings, tone }: Note,
+  { box, logY, note }: NodePlace,
+  { columns, hasStackedRows }: ClusterLayout,
+): void {
+  if (box.h < 14) return;
+  const face = font(box.h < 56 ? 12 : 14, 650);
+  // In a low row, a note such as “destroyed” runs on into the log's space.
+  const x = hasStackedRows || !note ? columns.left + 3 : Math.max(columns.left + 3, note.x + 72);
+  const text = fitText(pen, wordings, face, right(box) - x - 32);
+  pen.text('state-of-disk', text, x, baselineAt(logY, face), {
+    face,
+    fill: textColor(pen.colors, tone),
+  });
+}

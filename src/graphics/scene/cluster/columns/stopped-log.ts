@@ -1,0 +1,73 @@
+/**
+ * Draws the log of a node that is missing writes. Its records keep their columns until its last one
+ * would lose its value or leave the picture. From then on they stand still.
+ */
+import type { LogModel, NodeModel, StoppedLog } from '../../../../analysis/cluster-model/model.ts';
+import { center, rect } from '../../drawing/geometry.ts';
+import type { Pen } from '../../drawing/pen.ts';
+import type { ClusterLayout, NodePlace } from '../layout/types.ts';
+import { drawRecords } from '../log.ts';
+import { baselineAt, fitText, font } from '../marks.ts';
+import { type Axis, boundaryX, placeAxis } from './axis.ts';
+import { shortWordPx } from './widths.ts';
+
+/** The width that a label such as “missed 29” needs. */
+const MIN_LABEL_PX = 62;
+
+/** Places the node's own last records in the left part of the log. Only the last value is shown. */
+function placeAtRest({ columns }: StoppedLog, log: LogModel, layout: ClusterLayout) {
+  const { pitch, count } = layout.columns;
+  const [logPx, wordPx] = [pitch * count, shortWordPx(layout)];
+  const last = columns.findLastIndex(({ value }) => value !== undefined);
+  const own = columns.map((column, k) => (k === last ? column : { ...column, value: undefined }));
+  const restPx = Math.max(logPx - 2 * wordPx, Math.min(wordPx, logPx - MIN_LABEL_PX), 40);
+  return placeAxis({ ...log, columns: own, valueRecord: null }, layout, 0, restPx / pitch);
+}
+
+function drawMissed(pen: Pen, { missed }: StoppedLog, place: NodePlace, left: number, end: number) {
+  const { failText, card } = pen.colors;
+  const h = Math.max(place.record.h, Math.min(15, place.box.h - 1));
+  const box = rect(left + 2, place.logY - h / 2, end - left - 3, h);
+  if (box.w < 4) return;
+  const face = font(h < 22 ? 12 : 13, 650);
+  const text = h < 12 ? '' : fitText(pen, missed, face, box.w - 2);
+  // An outline says that nothing is there. A filled box would look like a record.
+  pen.rect('missing-range', 'mark', box, 3, {
+    fill: card,
+    stroke: failText,
+    width: 1.5,
+    dash: [4, 3],
+  });
+  const { x, y } = center(box);
+  pen.text('missing', text, x, baselineAt(y, face), { face, fill: failText, align: 'center' });
+}
+
+export function drawStoppedLog(
+  pen: Pen,
+  { marks, stopped }: { readonly marks: NodeModel['marks']; readonly stopped: StoppedLog },
+  place: NodePlace,
+  log: LogModel,
+  axis: Axis,
+  layout: ClusterLayout,
+): void {
+  const { lastLsn, missedToLsn, columns } = stopped;
+  const rest = placeAtRest(stopped, log, layout);
+  const [alignedX, restX] = [boundaryX(axis, layout, lastLsn), boundaryX(rest, layout, lastLsn)];
+  const hasWord = axis.words?.some(({ index }) => (axis.lsns[index] ?? 0) <= lastLsn);
+  const holdsPinned = log.valueRecord?.isPinned && log.valueRecord.lsn <= lastLsn;
+  const isAligned =
+    log.hasAxis || holdsPinned || (hasWord && !!rest.words?.length && alignedX > restX + 1);
+  const shown = isAligned
+    ? (marks ?? []).filter((_, k) => (axis.lsns[k] ?? 0) < lastLsn + log.lsnsPerColumn)
+    : columns.map(({ mark }) => mark);
+  drawRecords(
+    pen,
+    { marks: shown, scl: null, rebuild: null },
+    place,
+    isAligned ? axis : rest,
+    layout,
+  );
+  const end = isAligned ? boundaryX(axis, layout, missedToLsn) : layout.columns.right - 2;
+  const left = isAligned ? boundaryX(axis, layout, lastLsn + log.lsnsPerColumn - 1) : restX;
+  drawMissed(pen, stopped, place, left, end);
+}

@@ -53,7 +53,8 @@ const hiddenMarks = ({ hide = [] }: ClusterOptions) =>
 const recoveryDetails = ({ hide }: ClusterOptions): readonly ClusterDetail[] =>
   hide?.includes('recovery details') ? [] : RECOVERY_DETAILS;
 
-function usesManyRows(world: World): boolean {
+function hasManyRows(world: World, { follows, keeps }: ClusterOptions): boolean {
+  if (follows || keeps) return false;
   const { workload } = getActorState(world, LOAD_GENERATOR_ID).context as LoadGenerator;
   return workload.on && (workload.hotRowId === undefined || workload.skewPermille < 1_000);
 }
@@ -96,7 +97,7 @@ export function createContext(source: ClusterSource, options: ClusterOptions): C
     isFollowingWrite,
     isRecovery,
     hasRawRecords,
-    hasManyRows: !options.follows && !options.keeps && source.inspect(usesManyRows),
+    hasManyRows: source.inspect((world) => hasManyRows(world, options)),
     firstLsn,
     lsnsPerColumn: isRecovery || options.follows ? 1 : (options.lsnsPerColumn ?? 1),
     shows: (detail) => details.includes(detail) && !hidden.includes(detail),

@@ -84,7 +84,7 @@ export interface MachineModel {
   /** An `unreachable` machine is running or starting, but exchanges no messages. */
   readonly health: 'up' | 'unreachable' | 'down';
   /** A state that must not look like a healthy machine, or like a killed one. */
-  readonly condition?: 'starting' | 'slow' | 'destroyed' | undefined;
+  readonly condition?: 'starting' | 'slow' | 'destroyed' | 'replaced' | undefined;
   readonly note: Note | null;
   /** Fades the machine, because the followed write, read or recovery does not involve it. */
   readonly isDim: boolean;

@@ -5,7 +5,7 @@ import { nodeStatus } from '../../status/components/nodes.ts';
 import { isDownOrPartitioned, segmentStatus } from '../../status/components/segments.ts';
 import type { Context } from './context.ts';
 import { gossipNote, gossipRange } from './healing/catch-up.ts';
-import { deriveStoppedLog, diskNotice } from './healing/outage.ts';
+import { DESTROYED_NOTICE, deriveStoppedLog, replacedNotice } from './healing/outage.ts';
 import type { Column } from './log.ts';
 import { deriveMachine, healthOf, isCut, statusNote } from './machine.ts';
 import { deriveMarks } from './marks.ts';
@@ -73,13 +73,13 @@ function wireState(context: Context, host: HostView, count: QuorumCount | null):
     : 'idle';
 }
 
-function hostNote({ shows }: Context, host: HostView): Note | null {
+function hostNote({ shows }: Context, host: HostView, isSpare: boolean): Note | null {
   const status = nodeStatus(host);
   // A node that is cut off from only some machines still reports its SCL.
   const hasScl = shows('scls') && healthOf(host) === 'up' && host.cutFrom.length > 0;
   if (status.name === 'slow' && !hasScl) return statusNote(status, `${SLOW_HOST_FACTOR}× slower`);
   if (status.icon && !hasScl) return statusNote(status);
-  return host.segments.length === 0 ? { wordings: ['spare'], tone: 'plain' } : null;
+  return isSpare ? { wordings: ['spare'], tone: 'plain' } : null;
 }
 
 const isCountedIn = (count: QuorumCount | null, { id }: HostView): boolean =>
@@ -97,7 +97,7 @@ const describedSegment = ({ group, hasRawRecords }: Context, segments: readonly 
 
 type DiskContents = Pick<
   NodeModel,
-  'marks' | 'scl' | 'segments' | 'copied' | 'diskValue' | 'stopped' | 'diskNotice'
+  'marks' | 'scl' | 'segments' | 'copied' | 'diskValue' | 'stopped' | 'diskNotice' | 'condition'
 >;
 
 const EMPTY_DISK: DiskContents = { marks: null, scl: null, segments: [], copied: null };
@@ -108,8 +108,10 @@ function diskOf(
   segments: readonly SegmentView[],
   { columns, vdl, valueRecord }: RowInputs,
 ): DiskContents {
-  const notice = diskNotice(context, host, segments);
-  if (notice || host.segments.length === 0) return { ...EMPTY_DISK, diskNotice: notice };
+  const replaced = segments.length === 0 && replacedNotice(context, host);
+  if (replaced) return { ...EMPTY_DISK, diskNotice: replaced, condition: 'replaced' };
+  if (host.state === 'lost') return { ...EMPTY_DISK, diskNotice: DESTROYED_NOTICE };
+  if (host.segments.length === 0) return EMPTY_DISK;
   const isStopped = healthOf(host) !== 'up';
   const followed = describedSegment(context, segments);
   const percent = followed?.percent ?? null;
@@ -171,7 +173,9 @@ export function deriveNode(
   const activity = isOpen
     ? null
     : activityNote(context, disk, rebuild, ackNote(context, inputs.count, host));
-  const machine = deriveMachine(context, host, hostNote(context, host) ?? ownNote ?? activity);
+  const isSpare = segments.length === 0 || host.segments.length === 0;
+  const note = hostNote(context, host, isSpare) ?? ownNote ?? activity;
+  const machine = deriveMachine(context, host, note);
   // Under load, every protection group is being written.
   const isInUse = followed !== undefined || (segments.length > 0 && lsnsPerColumn > 1);
   const isIdle = !isInUse && !rebuild && !context.shows('all nodes') && machine.health === 'up';

@@ -22,8 +22,8 @@ import {
 /** Writes are counted one by one, so a longer gap is given in records. */
 const MAX_COUNTED_RECORDS = 5_000;
 
-const DESTROYED: Note = {
-  wordings: ['its log and pages are gone', 'its data is gone', 'data gone'],
+export const DESTROYED_NOTICE: Note = {
+  wordings: ['its log and pages are gone', 'its data is gone', 'data gone', 'empty'],
   tone: 'fail',
 };
 
@@ -113,17 +113,12 @@ export function deriveStoppedLog(
   };
 }
 
-/** Says why a node has no log to show, if its disk is destroyed or others have taken its place. */
-export function diskNotice(
-  { view, group }: Context,
-  host: HostView,
-  segments: readonly SegmentView[],
-): Note | undefined {
-  const isLost = host.state === 'lost';
-  if (segments.length > 0 || view.groups.length > 1) return isLost ? DESTROYED : undefined;
+/** For a node without a segment, names the node that now has its place in the only protection group. */
+export function replacedNotice({ view, group }: Context, host: HostView): Note | null {
+  if (view.groups.length > 1) return null;
   const perZone = hostsInZone(view, host.az).length;
   const place = group.places.find(({ slot }) => initialHostOf(perZone, group.id, slot) === host.id);
-  if (!place) return isLost ? DESTROYED : undefined;
+  if (!place) return null;
   return {
     wordings: [`replaced by ${hostOfSegment(perZone, place.segment)}`, 'replaced'],
     tone: 'plain',

@@ -1,8 +1,11 @@
 /** Draws what storage nodes and instances share: the card, name, note and controls. */
+
 import type { MachineModel, Note, Wordings } from '../../../analysis/cluster-model/model.ts';
+import type { PaintStyle } from '../drawing/display-list.ts';
 import { center, rect } from '../drawing/geometry.ts';
 import { drawIcon } from '../drawing/icons.ts';
 import type { Pen } from '../drawing/pen.ts';
+import type { SceneColors } from '../theme/scene-colors.ts';
 import type { MachinePlace } from './layout/types.ts';
 import { baselineAt, DASH, fitText, font, textColor } from './marks.ts';
 import { drawMenuIcon } from './menus/marks.ts';
@@ -12,21 +15,44 @@ const OPEN_ICON = ['open', `${LENS}M11 8v6`] as const;
 
 export const cardRadius = ({ box }: MachinePlace): number => Math.min(11, box.h / 4);
 
+/** Each state has an edge of its own, so that color is not the only difference. */
+function cardStyle(colors: SceneColors, { health, condition }: MachineModel): PaintStyle {
+  if (condition === 'starting') return { stroke: colors.lineStrong, width: 2, dash: [2, 4] };
+  if (condition === 'slow') return { fill: colors.cardSlow, stroke: colors.warnText, width: 3 };
+  if (health === 'up') return {};
+  // The cluster no longer needs a replaced node, so its failure recedes.
+  if (condition === 'replaced')
+    return { fill: colors.zone, stroke: colors.failStroke, width: 1, dash: DASH };
+  const edge = { stroke: colors.failStroke, width: 2 };
+  if (condition === 'destroyed') return { ...edge, fill: colors.cardDestroyed };
+  return { ...edge, dash: DASH, ...(health === 'down' && { fill: colors.cardDown }) };
+}
+
 export function drawCard(
   pen: Pen,
-  { health }: MachineModel,
+  machine: MachineModel,
   place: MachinePlace,
   isHeavy: boolean,
 ): void {
   const { colors } = pen;
-  const solid = isHeavy
+  const edge = isHeavy
     ? { stroke: colors.text, width: 2 }
     : { stroke: colors.lineStrong, width: 1.25 };
-  const edge = health === 'up' ? solid : { stroke: colors.failStroke, width: 1.5, dash: DASH };
-  pen.rect('plate', 'frame', place.box, cardRadius(place), { fill: colors.card, ...edge });
-  if (health === 'down')
+  const style = { fill: colors.card, ...edge, ...cardStyle(colors, machine) };
+  // The small labels inside an opened machine need a plain ground.
+  pen.rect(
+    'plate',
+    'frame',
+    place.box,
+    cardRadius(place),
+    place.isOpen ? { ...style, fill: colors.card } : style,
+  );
+  if (machine.health === 'down' && !machine.condition)
     pen.hatch('down', place.box, cardRadius(place), colors.fail, colors.dark ? 0.3 : 0.17, 7);
 }
+
+const looksFailed = ({ health, condition }: MachineModel): boolean =>
+  health !== 'up' && condition !== 'starting';
 
 /** Returns the longest name that fits, in the largest type that it fits in. */
 function fitName(pen: Pen, names: Wordings, { name, namePx }: MachinePlace) {
@@ -90,11 +116,12 @@ export function drawLabels(
   hasControls: boolean,
 ): void {
   const { colors } = pen;
-  const { note, health, action } = machine;
+  const { note, action } = machine;
   const { box, name, power } = place;
   if (box.h < 11) return;
-  const [fill, iconColor] =
-    health === 'up' ? [colors.text, colors.faint] : [colors.failText, colors.failText];
+  const [fill, iconColor] = looksFailed(machine)
+    ? [colors.failText, colors.failText]
+    : [colors.text, colors.faint];
   const { text, face } = fitName(pen, names, place);
   pen.text('name', text, name.x, baselineAt(center(name).y, face), { face, fill });
   const isNoteDrawn = note !== null && drawNote(pen, note, place);

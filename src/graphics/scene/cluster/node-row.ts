@@ -37,14 +37,14 @@ function drawPages(
 
 function drawDisk(
   pen: Pen,
-  node: Pick<NodeModel, 'segments' | 'rebuild' | 'copied' | 'diskValue'>,
+  node: Pick<NodeModel, 'segments' | 'rebuild' | 'copied' | 'diskValue' | 'diskNotice'>,
   place: NodePlace,
   disk: ClusterModel['disk'],
 ): void {
   const stroke = node.rebuild ? pen.colors.pageStroke : pen.colors.lineStrong;
   if (place.disk && disk !== 'pages') drawSegments(pen, node.segments, place.disk, disk);
-  else if (place.valuePage && node.diskValue)
-    drawValuePage(pen, 'page', node.diskValue, place.valuePage, stroke);
+  else if (place.valuePage && (node.diskValue || node.diskNotice))
+    drawValuePage(pen, 'page', node.diskValue ?? null, place.valuePage, stroke);
   else if (place.disk) drawPages(pen, node, place.disk);
 }
 

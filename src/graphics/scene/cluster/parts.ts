@@ -1,6 +1,6 @@
 /** Lists the parts of the picture that change only with an event, in paint order. */
 
-import type { ClusterModel, NodeModel } from '../../../analysis/cluster-model/model.ts';
+import type { ClusterModel, LogModel, NodeModel } from '../../../analysis/cluster-model/model.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { drawClient } from './client.ts';
 import type { Axis } from './columns/axis.ts';
@@ -137,23 +137,30 @@ export function machineParts(
   ].flat();
 }
 
+function logPart(
+  { id, marks, scl, rebuild, gossip, lanes, stopped, diskNotice, isDim }: NodeModel,
+  log: LogModel,
+  layout: ClusterLayout,
+  axis: Axis,
+): Part | [] {
+  const [place, node] = [layout.nodes.get(id), { marks, scl, rebuild, gossip }];
+  if (!place || place.isOpen || !hasLogSpace(layout)) return [];
+  const draw = (pen: Pen): void => {
+    if (lanes) drawLanes(pen, lanes, place, axis, layout);
+    else if (diskNotice) drawDiskNotice(pen, diskNotice, place, layout);
+    else if (stopped) drawStoppedLog(pen, { marks, stopped }, place, log, axis, layout);
+    else drawRecords(pen, node, place, axis, layout);
+  };
+  const data = [node, lanes, axis, diskNotice, stopped && [stopped, log.valueRecord]];
+  return part(id, data, draw, isDim, `log:${id}`);
+}
+
 export function logParts(model: ClusterModel, layout: ClusterLayout, axis: Axis): readonly Part[] {
   if (!layout.hasHeadings) return [];
   const { zones, log, copies } = model;
   const headings = headingsOf(model);
   const rows = zones.flatMap(({ nodes }) =>
-    nodes.flatMap(({ id, marks, scl, rebuild, gossip, lanes, stopped, diskNotice, isDim }) => {
-      const [place, node] = [layout.nodes.get(id), { marks, scl, rebuild, gossip }];
-      if (!place || place.isOpen || !hasLogSpace(layout)) return [];
-      const draw = (pen: Pen): void => {
-        if (lanes) drawLanes(pen, lanes, place, axis, layout);
-        else if (diskNotice) drawDiskNotice(pen, diskNotice, place, layout);
-        else if (stopped) drawStoppedLog(pen, { marks, stopped }, place, log, axis, layout);
-        else drawRecords(pen, node, place, axis, layout);
-      };
-      const data = [node, lanes, axis, diskNotice, stopped && [stopped, log.valueRecord]];
-      return part(id, data, draw, isDim, `log:${id}`);
-    }),
+    nodes.flatMap((node) => logPart(node, log, layout, axis)),
   );
   return [
     ...rows,

@@ -21,11 +21,17 @@ export interface SceneColors extends ThemeColors {
   readonly record: string;
   /** Behind an earlier value, which is durable. */
   readonly ackTint: string;
+  /** The cards of a machine that is down, destroyed or slow. */
+  readonly cardDown: string;
+  readonly cardDestroyed: string;
+  readonly cardSlow: string;
 }
 
 function computeSceneColors(theme: Theme): SceneColors {
   const base = resolveThemeColors(theme);
   const dark = isDarkTheme(theme);
+  const tint = (color: string, lightRatio: number, darkRatio: number): string =>
+    mix(base.surface, color, dark ? darkRatio : lightRatio);
   return {
     ...base,
     dark,
@@ -38,7 +44,10 @@ function computeSceneColors(theme: Theme): SceneColors {
     wire: mix(base.line, base.lineStrong, dark ? 0.2 : 0.3),
     tick: mix(base.lineStrong, base.muted, dark ? 0.45 : 0.5),
     record: mix(base.line, base.lineStrong, dark ? 0.5 : 0.36),
-    ackTint: mix(base.surface, base.ack, dark ? 0.22 : 0.17),
+    ackTint: tint(base.ack, 0.17, 0.22),
+    cardDown: tint(base.fail, 0.13, 0.22),
+    cardDestroyed: tint(base.fail, 0.3, 0.38),
+    cardSlow: tint(base.warnText, 0.15, 0.16),
     ghost: mix(base.line, base.lineStrong, dark ? 0.55 : 0.5),
   };
 }

@@ -25,8 +25,10 @@ export function latestRecordTargets(
   { boxes, hitTargets, layout, scale }: ClusterPicture,
 ): readonly ClusterTarget[] {
   const axis = placeAxis(log, layout, 0);
+  const wordPx = (k: number): number => (layout.isNarrow ? 0 : (wordAt(axis, k)?.px ?? 0));
+  // A stopped log's records may have left their columns.
   return zones
-    .flatMap(({ nodes }) => nodes)
+    .flatMap(({ nodes }) => nodes.filter(({ stopped }) => !stopped))
     .flatMap(({ id, marks, segments }) => {
       const box = boxes[LOG_TARGET_PREFIX + id];
       const column = marks?.findLastIndex((mark) => ON_DISK.includes(mark)) ?? -1;
@@ -34,8 +36,10 @@ export function latestRecordTargets(
       if (!box || lsn === undefined || !segments.some(({ isFollowed }) => isFollowed)) return [];
       const centerX = (axis.xs[column] ?? 0) * scale;
       if (column < axis.first) return [];
-      const wordPx = layout.isNarrow ? 0 : (wordAt(axis, column)?.px ?? 0);
-      const [w, h] = [Math.max(MIN_TARGET_PX, wordPx) * scale, Math.max(MIN_TARGET_PX, box.h)];
+      const [w, h] = [
+        Math.max(MIN_TARGET_PX, wordPx(column)) * scale,
+        Math.max(MIN_TARGET_PX, box.h),
+      ];
       const name = `Show where ${id} got its latest redo record`;
       const bounds = { x: centerX - w / 2, y: box.y + (box.h - h) / 2, w, h };
       // In a small row, a tap in the middle is meant to kill the node, so the target moves aside.

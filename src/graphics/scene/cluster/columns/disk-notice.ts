@@ -8,14 +8,14 @@ import { baselineAt, fitText, font, textColor } from '../marks.ts';
 export function drawDiskNotice(
   pen: Pen,
   { wordings, tone }: Note,
-  { box, logY, note }: NodePlace,
+  { box, logY, note, valuePage }: NodePlace,
   { columns, hasStackedRows }: ClusterLayout,
 ): void {
   if (box.h < 14) return;
   const face = font(box.h < 56 ? 12 : 14, 650);
   // In a low row, a note such as “destroyed” runs on into the log's space.
   const x = hasStackedRows || !note ? columns.left + 3 : Math.max(columns.left + 3, note.x + 72);
-  const text = fitText(pen, wordings, face, right(box) - x - 32);
+  const text = fitText(pen, wordings, face, (valuePage?.x ?? right(box) - 30) - x - 2);
   pen.text('state-of-disk', text, x, baselineAt(logY, face), {
     face,
     fill: textColor(pen.colors, tone),

@@ -72,11 +72,12 @@ export function measureColumns(log: LogModel, layout: ClusterLayout): ColumnWidt
     widths[followed] = width;
     words.push({ index: followed, px, value: valueRecord.value });
   }
+  const lastInView = valueRecord?.isPinned ? followed : columns.length - 1;
   for (const [index, { value }] of [...columns.entries()].reverse()) {
     if (value === undefined || index === followed) continue;
     const { px, width } = sizeWord(value, log, layout);
     const indexes = [index, ...words.map((word) => word.index)];
-    const end = valueRecord?.isPinned ? Math.max(...indexes) + 1 : columns.length;
+    const end = Math.max(...indexes, lastInView) + 1;
     const span = sum(widths.with(index, width).slice(Math.min(...indexes), end));
     if (words.length === MAX_WORDS || span > count + 1e-9)
       return { widths, words, retired: { index, width: width - markWidth } };

@@ -18,10 +18,12 @@ function bandHeights({ zones, openedId }: ClusterShape, frame: Frame, totalPx: n
     [...nodes, ...instances].includes(openedId ?? ''),
   );
   if (!opened) {
+    // On a phone, a zone that has gained rows needs its full share, or no row has space for its page.
+    const evenness = frame.isNarrow && zones.some((zone) => rowCount(zone) > 2) ? 0 : 2;
     const weights = zones.map((zone) => {
       // The writer takes the space of two cards. Every zone has it, so that a promotion moves no row.
       const cards = zone.instances.length + 1;
-      return 2 + Math.max(2, rowCount(zone), Math.min(4, cards));
+      return evenness + Math.max(2, rowCount(zone), Math.min(4, cards));
     });
     return weights.map((weight) => (totalPx * weight) / sum(weights));
   }

@@ -16,6 +16,7 @@ function blend(color: string, ground: string, ratio: number): string {
 function quietFill(fill: string, colors: SceneColors): string {
   const { card, surface, zone, raised, stage, record, redo, dark } = colors;
   if ([card, surface, zone, raised, stage].includes(fill)) return fill;
+  if ([colors.cardDown, colors.cardDestroyed, colors.cardSlow].includes(fill)) return fill;
   if (fill === colors.ackTint) return blend(fill, card, 0.3);
   if (fill === colors.fail) return blend(fill, card, 0.86);
   if (fill === colors.text) return colors.lineStrong;
@@ -25,6 +26,7 @@ function quietFill(fill: string, colors: SceneColors): string {
 function quietStroke(stroke: string, { role }: DisplayItem, colors: SceneColors): string {
   const { card, text, line, lineStrong, onAck, muted, failStroke, failText } = colors;
   if (stroke === failStroke || stroke === failText) return blend(stroke, card, 0.25);
+  if (role === 'pip' && stroke === card) return card;
   if (stroke === onAck) return muted;
   if (stroke === line) return line;
   const isGray = stroke === text || stroke === lineStrong;

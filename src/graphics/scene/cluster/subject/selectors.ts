@@ -68,7 +68,7 @@ function inside({ opened }: ClusterModel, name: string): Selector {
 /** What a dead node stores would outshine its failure. */
 const cardNames = (model: ClusterModel, id: string): RegExp | undefined =>
   nodesOf(model).some((node) => node.id === id && node.health === 'down')
-    ? /^(plate|name|state)/
+    ? /^(plate|name|state|missing)/
     : undefined;
 
 function recordSelector(model: ClusterModel, id: string): Selector {

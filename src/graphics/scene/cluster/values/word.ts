@@ -68,7 +68,8 @@ export function drawValueRecord(
 ): void {
   const { colors } = pen;
   const box = rect(at.x - at.w / 2, at.y - at.h / 2, at.w, at.h);
-  if (mark === 'earlier') pen.rect(name, 'pip', box, 3, { fill: colors.ackTint });
+  if (mark === 'earlier')
+    pen.rect(name, 'pip', box, 3, { fill: colors.ackTint, stroke: colors.card });
   else if (mark === 'collected') {
     pen.rect(name, 'pip', box, 3, { fill: colors.card, stroke: colors.record, dash: [3, 3] });
     const face = font(MIN_FONT_PX);

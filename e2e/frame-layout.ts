@@ -16,7 +16,8 @@ export function findLayoutProblems(insetPx: number): readonly string[] {
       .filter((b) => overlap(a.getBoundingClientRect(), b.getBoundingClientRect()))
       .map((b) => `${a.dataset['frame']} overlaps ${b.dataset['frame']}`),
   );
-  const controls = ':is([data-frame]:not([data-frame=picture]), #panel) :is(a, button, input, select, summary, textarea)';
+  const controls =
+    ':is([data-frame]:not([data-frame=picture]), #panel) :is(a, button, input, select, summary, textarea)';
   const unreachable = all(`${controls}:not([data-skip])`).filter((control) => {
     control.scrollIntoView({ block: 'center' });
     const { left, right, top, bottom } = control.getBoundingClientRect();
@@ -26,4 +27,3 @@ export function findLayoutProblems(insetPx: number): readonly string[] {
   const names = unreachable.map((each) => each.ariaLabel ?? each.textContent);
   return [...overlaps, ...names.map((name) => `“${name}” cannot be reached`)];
 }
-

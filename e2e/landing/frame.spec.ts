@@ -1,6 +1,6 @@
-import { cell, findLayoutProblems } from '../frame-layout.ts';
 import { canvasInWindow } from '../../src/graphics/scene/lesson-diagrams/window.testkit.ts';
 import { expect, FAST_PLAYBACK, FIRST_VISIT, REDUCED_MOTION, test } from '../fixtures.ts';
+import { cell, findLayoutProblems } from '../frame-layout.ts';
 import { openPage } from '../page-api.ts';
 import { DESKTOP, LAPTOP, PHONE } from '../viewport-sizes.ts';
 import { actionButton, headerPlace, waitForStep } from './question-page.ts';
@@ -154,10 +154,16 @@ test('an embed on a phone gives half of its published height to the picture', as
 test.describe('without subgrid, as in Chrome 114', () => {
   test.use({ coldCache: true, ...REDUCED_MOTION });
 
-  test('every cell keeps its place, and F6 reaches the picture', async ({ page, openInNewContext }) => {
+  test('every cell keeps its place, and F6 reaches the picture', async ({
+    page,
+    openInNewContext,
+  }) => {
     await page.route('**/*.css', async (route) => {
       const response = await route.fetch();
-      await route.fulfill({ response, body: (await response.text()).replaceAll('subgrid', 'unknown') });
+      await route.fulfill({
+        response,
+        body: (await response.text()).replaceAll('subgrid', 'unknown'),
+      });
     });
     for (const fragment of ['', '#q=sooner', '#q=log', '#q=own']) {
       const usual = await openInNewContext(`/${fragment}`);
@@ -167,7 +173,9 @@ test.describe('without subgrid, as in Chrome 114', () => {
         for (const each of [page, usual]) await each.setViewportSize(size);
         await expect(async () => {
           for (const name of ['picture', 'caption', 'bar'])
-            expect(await cell(page, name).boundingBox(), `${fragment} ${name}`).toEqual(await cell(usual, name).boundingBox());
+            expect(await cell(page, name).boundingBox(), `${fragment} ${name}`).toEqual(
+              await cell(usual, name).boundingBox(),
+            );
         }).toPass({ timeout: 30_000 });
       }
       await expect(page.locator('#stage')).toHaveCSS('display', 'contents');

@@ -7,7 +7,9 @@ import { openPanel, waitForViewReady } from '../workbench-page.ts';
 test.use({ ...FIRST_VISIT, ...REDUCED_MOTION });
 
 for (const viewport of [DESKTOP, LAPTOP, PHONE, { width: 734, height: 343 }])
-  test(`at ${viewport.width} × ${viewport.height}, the tools move no picture and clip no control`, async ({ openInNewContext }) => {
+  test(`at ${viewport.width} × ${viewport.height}, the tools move no picture and clip no control`, async ({
+    openInNewContext,
+  }) => {
     const page = await openInNewContext('/', { viewport, hasTouch: viewport.width < 800 });
     const notchPx = viewport.height < 400 ? 59 : 0;
     const session = await page.context().newCDPSession(page);
@@ -15,15 +17,25 @@ for (const viewport of [DESKTOP, LAPTOP, PHONE, { width: 734, height: 343 }])
     await session.send('Emulation.setSafeAreaInsetsOverride', { insets });
     await page.evaluate(() => window.redoscope!.intervene({ op: 'crash', target: 'B2' }));
     await waitUntilSettled(page);
-    const fixed = [cell(page, 'picture'), cell(page, 'header'), page.getByRole('button', { name: 'Play', exact: true })];
-    const read = () => Promise.all([page.locator('#headline').textContent(), ...fixed.map((each) => each.boundingBox())]);
+    const fixed = [
+      cell(page, 'picture'),
+      cell(page, 'header'),
+      page.getByRole('button', { name: 'Play', exact: true }),
+    ];
+    const read = () =>
+      Promise.all([
+        page.locator('#headline').textContent(),
+        ...fixed.map((each) => each.boundingBox()),
+      ]);
     const before = await read();
     await page.getByRole('button', { name: 'All tools' }).click();
     await waitForViewReady(page);
     expect(await read()).toEqual(before);
     for (const panel of ['SQL', 'Inspect'] as const) {
       await openPanel(page, panel);
-      await expect(page.getByRole('tabpanel', { name: panel }).getByRole('button').first()).toBeVisible();
+      await expect(
+        page.getByRole('tabpanel', { name: panel }).getByRole('button').first(),
+      ).toBeVisible();
       expect(await page.evaluate(findLayoutProblems, notchPx), panel).toEqual([]);
     }
     await page.getByRole('button', { name: 'Fewer tools' }).click();

@@ -48,6 +48,9 @@ export function flushImmediateEvents(player: RunPlayer): void {
   if (player.state() === 'paused') player.seek(endOfInstant(player.position().timeUs));
 }
 
+export const NEW_BRANCH_NOTICE =
+  'This starts a new branch. The previous one is kept in the run history.';
+
 /** The sandbox's caption reports an act on the cluster, and offers to undo it. The Lab has its own. */
 const captionAnswers = ({ screen, tab }: AppState, { op }: Act): boolean =>
   isSandboxScreen(screen) && tab !== 'lab' && op !== 'sql';
@@ -71,11 +74,9 @@ export function performActWithToast(player: RunPlayer, store: AppStore, act: Act
     toast(message, { tone: 'problem' });
     return;
   }
-  const forked = player.branches()[0] !== branchBefore;
-  if (forked) {
-    const branchNotice = 'This starts a new branch. The previous one is kept in the run history.';
-    toast(`${message}. ${branchNotice}`, { action: 'switch back' });
-  } else if (!captionAnswers(store.getState(), act)) toast(message, { action: 'undo' });
+  if (player.branches()[0] !== branchBefore)
+    toast(`${message}. ${NEW_BRANCH_NOTICE}`, { action: 'switch back' });
+  else if (!captionAnswers(store.getState(), act)) toast(message, { action: 'undo' });
 }
 
 /**

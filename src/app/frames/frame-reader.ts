@@ -1,6 +1,10 @@
 import { createLogScale } from '../../analysis/cluster-model/log-scale.ts';
 import type { ClusterModel } from '../../analysis/cluster-model/model.ts';
-import type { ClusterSource, Opened } from '../../analysis/cluster-model/options.ts';
+import type {
+  ClusterOptions,
+  ClusterSource,
+  Opened,
+} from '../../analysis/cluster-model/options.ts';
 import { deriveWorkbenchModel } from '../../analysis/cluster-model/workbench-model.ts';
 import type { ClusterDisplay } from '../../graphics/scene/cluster/display.ts';
 import type { LabelDensity } from '../../graphics/scene/drawing/labels.ts';
@@ -24,6 +28,8 @@ export interface ClusterChoices extends Ringed {
   readonly followsOwn: boolean;
   readonly opened: Opened | null;
   readonly labels: LabelDensity;
+  /** What the caption points at, and the marks that go with it. */
+  readonly captionMarks?: ClusterOptions;
 }
 
 export const NO_CHOICES: ClusterChoices = {
@@ -120,13 +126,17 @@ export class FrameReader {
     { isPlaying, rateUs }: Playback,
     lsnsPerColumn: number,
   ): FrameContent {
-    const { selection, followedTxn, opened, labels } = choices;
+    const { selection, followedTxn, opened, labels, captionMarks } = choices;
     const own = choices.followsOwn ? this.#own.current() : null;
     const source = this.#source(view, choices, own);
     const readPath = () => (rateUs <= FOLLOW_READ_MAX_RATE_US && !own ? soleReadPath(view) : null);
-    const path = followedTxn === null ? readPath() : transactionPath(source, followedTxn);
+    const path =
+      followedTxn === null
+        ? (captionMarks?.subject ?? readPath())
+        : transactionPath(source, followedTxn);
     const isLatestFollowed = followedTxn !== null && source.write?.txn === followedTxn;
     const model = deriveWorkbenchModel(source, {
+      ...captionMarks,
       opened,
       lsnsPerColumn,
       countsLatest: rateUs <= MAX_FOLLOW_RATE_US,

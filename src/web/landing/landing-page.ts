@@ -167,9 +167,10 @@ export class LandingPage {
   setTools(tools: PageTools | null): void {
     const hasChanged = !tools !== !this.#tools;
     this.#tools = tools;
-    if (!hasChanged) return this.paint();
-    this.#shell.header.setHasTools?.(tools !== null);
-    this.#applyLayout();
+    if (hasChanged) {
+      this.#shell.header.setHasTools?.(tools !== null);
+      this.#applyLayout();
+    } else this.paint();
   }
 
   /** Attaches the page, or detaches it so that another view can show the same run. */

@@ -1,5 +1,5 @@
 import type { AppServices } from '../../app/app.ts';
-import { performActWithToast } from '../../app/commands/acts.ts';
+import { NEW_BRANCH_NOTICE, performActWithToast } from '../../app/commands/acts.ts';
 import { isSandboxScreen } from '../../app/store/navigation/screen.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { HeaderActions } from '../frame/header.ts';
@@ -45,8 +45,12 @@ export function createPageServices(
     return landing;
   };
   const act = (chosen: Act): void => {
-    if (isSandboxScreen(store.getState().screen)) landingPage().act(chosen);
-    else performActWithToast(app.player, store, chosen);
+    const { screen, toast } = store.getState();
+    const [branch] = app.player.branches();
+    if (isSandboxScreen(screen)) {
+      landingPage().act(chosen);
+      if (app.player.branches()[0] !== branch) toast(NEW_BRANCH_NOTICE, { action: 'switch back' });
+    } else performActWithToast(app.player, store, chosen);
   };
   const openFiles = async (files: readonly File[]): Promise<void> => {
     // Wait for startup too, so that the file is opened after the link in the URL.

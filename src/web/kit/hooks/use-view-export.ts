@@ -8,16 +8,18 @@ const alwaysReady = (): boolean => true;
 export function useViewExport(
   snapshot: SceneSnapshotFn,
   isReady: () => boolean = alwaysReady,
+  headline?: () => string,
 ): void {
   const { viewExports, store } = usePage();
-  const latest = useRef({ snapshot, isReady });
-  latest.current = { snapshot, isReady };
+  const latest = useRef({ snapshot, isReady, headline });
+  latest.current = { snapshot, isReady, headline };
   useEffect(
     () =>
       viewExports.register({
         view: store.getState().tab,
         snapshot: (theme) => latest.current.snapshot(theme),
         isReady: () => latest.current.isReady(),
+        headline: () => latest.current.headline?.(),
       }),
     [viewExports, store],
   );

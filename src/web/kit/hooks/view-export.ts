@@ -16,6 +16,8 @@ export interface ViewExportSource {
   readonly snapshot: SceneSnapshotFn;
   /** True if the view shows the state at the playhead, and false while it is still catching up. */
   isReady(): boolean;
+  /** The headline on screen, for a view that has no description of its own. */
+  headline?(): string | undefined;
   /** Set outside the workbench, where an export has the screen's caption and a short legend. */
   readonly overrides?: { caption(): string };
 }
@@ -67,6 +69,8 @@ export class ViewExportRegistry {
   isReady(view: ViewTab): boolean {
     return this.isRegistered(view) && (this.#source?.isReady() ?? false);
   }
+
+  headline = (): string | undefined => this.#source?.headline?.();
 
   get overrides(): ViewExportSource['overrides'] {
     return this.#source?.overrides;

@@ -42,6 +42,7 @@ export function currentExportCaption({
       verdict?.summary ??
       viewExports.overrides?.caption() ??
       description ??
+      viewExports.headline() ??
       store.getState().summary.status.headline,
     title: `${scenario.title}: ${viewTitle}`,
     facts: verdict

@@ -18,6 +18,8 @@ import { describedScene, type Picture } from '../../../graphics/scene/drawing/pi
 import { areSameInputs, isDeepEqual } from '../../../graphics/scene/drawing/same-items.ts';
 import type { Theme } from '../../../graphics/scene/theme/palettes.ts';
 import { APPLICATION_ID } from '../../../sim/database/statements/connections.ts';
+import type { LandingPage } from '../../landing/landing-page.ts';
+import type { LandingScreen } from '../../landing/landing-screen.ts';
 import { createEntityNamer } from './accessible-names.ts';
 import { entityTargets, messageTargetsOf } from './entity-targets.ts';
 import { updateToolbar } from './toolbar.ts';
@@ -28,18 +30,19 @@ interface Preferences {
   readonly isTouch: boolean;
 }
 
-const TOP_PX = 4;
 /** The services' buttons need more space on a touch screen. */
 const TOUCH_FOOTER_PX = 16;
 const TARGET_PX = { mouse: 24, touch: 44 };
 /** Screen readers repeat a focused button's name when it changes, so playback renames it rarely. */
 const RENAME_INTERVAL_MS = 1_000;
 
-function choicesOf(state: AppState): ClusterChoices {
+function choicesOf(state: AppState, screen: LandingScreen | null): ClusterChoices {
   const { selection, hover, focusGroup, followedTxn, opened = null } = state;
   const [{ labels }, { awaited }] = [state.settings, state.summary.status];
   const followed = { followedTxn, followsOwn: followsOwnStatement(state) };
-  return { selection, hover, focusGroup, ...followed, opened, labels, awaited };
+  // The tools hide no detail.
+  const captionMarks = { ...screen?.options, hide: [], subject: screen?.subject };
+  return { selection, hover, focusGroup, ...followed, opened, labels, awaited, captionMarks };
 }
 
 /** The reader returns the same list for as long as it is current, so that the host leaves its buttons alone. */
@@ -66,16 +69,20 @@ function createTargetReader(
 
 /** Paints at once, and then follows the player and the store in the host's current viewport. */
 export function startPainting(
-  { player, store }: Pick<AppServices, 'player' | 'store'>,
+  {
+    player,
+    store,
+    rendered,
+  }: Pick<AppServices, 'player' | 'store'> & Pick<LandingPage, 'rendered'>,
   host: PictureHost<ClusterTarget>,
   reader: FrameReader,
   { isTouch, ...preferences }: Preferences,
 ) {
   const { theme, measure, ...size } = host.viewport;
-  const viewport = clusterViewportIn(size, TOP_PX, size.heightPx - (isTouch ? TOUCH_FOOTER_PX : 0));
+  const viewport = clusterViewportIn(size, 0, size.heightPx - (isTouch ? TOUCH_FOOTER_PX : 0));
   const targetsOf = createTargetReader(player, host, TARGET_PX[isTouch ? 'touch' : 'mouse']);
   const render = createClusterRenderer(measure);
-  let choices = choicesOf(store.getState());
+  let choices = choicesOf(store.getState(), rendered.getState());
   let hasNewCaption = false;
   let frameRequest = 0;
 
@@ -115,22 +122,28 @@ export function startPainting(
     frameRequest ||= requestAnimationFrame(paint);
   }
 
+  function updateChoices(): void {
+    const [before, now] = [choices, choicesOf(store.getState(), rendered.getState())];
+    if (isDeepEqual(before, now)) return;
+    choices = now;
+    // The next key or click must find the new buttons.
+    if (now.opened !== before.opened) paint();
+    else if (player.state() !== 'playing') schedulePaint();
+  }
+
   paint();
+  const stopCaption = rendered.subscribe(updateChoices);
   const stopPlayer = player.subscribe(() => (player.isPlaying() ? paint() : schedulePaint()));
   const stopStore = store.subscribe((now, before) => {
     hasNewCaption ||= now.summary !== before.summary;
     if (now.selection !== before.selection) updateToolbar(host, now.selection);
-    if (isDeepEqual(choices, choicesOf(now))) return;
-    choices = choicesOf(now);
-    // The next key or click must find the new buttons.
-    if (now.opened !== before.opened) paint();
-    else if (player.state() !== 'playing') schedulePaint();
+    updateChoices();
   });
   return {
     /** Builds a scene of the current state, without its controls and without painting it. */
     snapshot(theme: Theme) {
       const { model, display } = read({ ...choices, hover: null });
-      const readOnly = clusterViewportIn({ ...size, isReadOnly: true }, TOP_PX);
+      const readOnly = clusterViewportIn({ ...size, isReadOnly: true });
       return describedScene(createClusterRenderer(measure)(model, readOnly, { ...display, theme }));
     },
     displayList() {
@@ -138,6 +151,7 @@ export function startPainting(
       return host.displayList();
     },
     stop(): void {
+      stopCaption();
       stopPlayer();
       stopStore();
       cancelAnimationFrame(frameRequest);

@@ -1,6 +1,7 @@
 import {
   type RefObject,
   type SyntheticEvent,
+  useContext,
   useEffect,
   useLayoutEffect,
   useRef,
@@ -16,6 +17,7 @@ import { type PageServices, usePage } from '../../kit/hooks/page.ts';
 import { useMediaQuery } from '../../kit/hooks/use-media.ts';
 import { useReducedMotion } from '../../kit/hooks/use-reduced-motion.ts';
 import { useViewExport } from '../../kit/hooks/use-view-export.ts';
+import { LandingPageContext } from '../../questions/landing-context.ts';
 import { usePictureHost } from '../../screen/use-picture-host.ts';
 import { startPainting } from './cluster-painter.ts';
 import styles from './cluster-view.module.css';
@@ -83,6 +85,8 @@ const machineRef = (view: ClusterView, id: string): EntityRef => ({
 
 function useClusterPicture(element: RefObject<HTMLElement | null>) {
   const page = usePage();
+  const landing = useContext(LandingPageContext)();
+  const { rendered } = landing;
   const picture = usePictureHost<ClusterTarget>(element, (target) => activate(page, target));
   const [reader] = useState(() => new FrameReader(page.player, page.ownStatement));
   const painter = useRef<ReturnType<typeof startPainting>>(null);
@@ -92,9 +96,9 @@ function useClusterPicture(element: RefObject<HTMLElement | null>) {
   useLayoutEffect(() => {
     if (!picture?.viewport.widthPx || !picture.viewport.heightPx) return;
     const preferences = { reducedMotion, moreContrast, isTouch };
-    painter.current = startPainting(page, picture.host, reader, preferences);
+    painter.current = startPainting({ ...page, rendered }, picture.host, reader, preferences);
     return painter.current.stop;
-  }, [page, picture, reader, reducedMotion, moreContrast, isTouch]);
+  }, [page, rendered, picture, reader, reducedMotion, moreContrast, isTouch]);
   const host = picture?.host;
   useLayoutEffect(() => {
     if (!host || !element.current) return;
@@ -105,7 +109,11 @@ function useClusterPicture(element: RefObject<HTMLElement | null>) {
     page.api.setReady();
     return connectMachineZoom(page, element.current, host);
   }, [page, host, element]);
-  useViewExport((theme) => painter.current?.snapshot(theme) ?? null);
+  useViewExport(
+    (theme) => painter.current?.snapshot(theme) ?? null,
+    undefined,
+    () => landing.says,
+  );
   return picture;
 }
 

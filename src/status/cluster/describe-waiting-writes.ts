@@ -52,7 +52,7 @@ function describeLock(view: ClusterView, writer: InstanceView): ClusterStatus | 
 function describeGossip({ groups }: ClusterView): ClusterStatus | null {
   if (!groups.some(({ viaGossip }) => viaGossip)) return null;
   const detail =
-    'The writer’s messages reach too few segments. The rest get each record from a peer.';
+    'The writer’s messages reach too few nodes. The rest get each record from a peer.';
   return status(
     'status.via-gossip',
     { hasWriter: true },
@@ -87,7 +87,7 @@ function describeOverdue(view: ClusterView, writer: InstanceView): ClusterStatus
     clients.length > 0 &&
     clients.every(({ waitingSinceUs }) => waitingSinceUs !== null);
   const cause =
-    stuck.state === 'stalled' ? stuck.detail : `no segment has returned ${stuck.detail}`;
+    stuck.state === 'stalled' ? stuck.detail : `no node has returned ${stuck.detail}`;
   const detail = writer.stalled ?? `${capitalize(cause)}.`;
   return status(
     blocksAll ? 'status.stalled' : 'status.statement-stalled',

@@ -6,7 +6,7 @@ import { currentWorkload } from '../../app/run/workload.ts';
 import { latestDropCaption } from '../../lessons/stepping/latest-drop.ts';
 import { interventionsUpTo } from '../../scenario/run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
-import { QUIET_CAPTIONS, withAnswer } from './answers/answer-caption.ts';
+import { QUIET_CAPTIONS, reportsTrouble, withAnswer } from './answers/answer-caption.ts';
 import { hasShownConsequence } from './answers/emphasis.ts';
 import { findLatestAct } from './answers/latest-act.ts';
 import { withTroubles } from './captions/trouble-captions.ts';
@@ -42,7 +42,7 @@ export function liveScreen(
   options: LiveOptions,
 ): ScreenContent {
   const { isHome, hasTools, isInspecting } = options;
-  const { config } = player.run().scenario;
+  const network = player.inspect((world) => world.network);
   const interventions = interventionsUpTo(player.run(), player.position());
   const context = { ...state, ...options, interventions };
   // Without the tools, statements come from the stepper, which has answered them.
@@ -50,15 +50,20 @@ export function liveScreen(
     player,
     ({ op }: Act) => hasTools || (op !== 'sql' && op !== 'reserve-row'),
   );
-  const standing = withTroubles(landingCaption(context), context, config);
+  const standing = withTroubles(landingCaption(context), context, network);
+  const isShown = hasShownConsequence(state, {
+    hasLoad: currentWorkload(player).on,
+    isHeldUp: reportsTrouble(standing, state.view),
+  });
+  const stage = isShown ? 'shown' : 'new';
   const caption =
     latestDropCaption(interventions, state.view) ??
-    (latest ? withAnswer(standing, latest, state.healing !== null) : standing);
+    (latest ? withAnswer(standing, latest, state.healing ? 'healing' : stage) : standing);
   // The SQL tab has a reply, and the player may stay paused at it.
   const isSettled =
     !caption.subject ||
     ['act.sql-answered', 'act.sql-open'].includes(caption.id) ||
-    (!state.healing && hasShownConsequence(state, currentWorkload(player).on));
+    (!state.healing && isShown);
   const offersUndo = (latest || hasFailure(state)) && player.canUndo();
   return {
     moment: state,
@@ -67,6 +72,6 @@ export function liveScreen(
     links: offersUndo ? ['undo'] : [],
     steps: null,
     isSettled,
-    isQuiet: QUIET_CAPTIONS.includes(standing.id) && !hasFailure(state) && isSettled,
+    isQuiet: QUIET_CAPTIONS.includes(standing.id) && !hasFailure(state) && (isSettled || caption.id === standing.id),
   };
 }

@@ -54,6 +54,7 @@ function isCoveredBy(
   { view }: LatestAct,
   isHealing: boolean,
 ): boolean {
+  if (id === 'loss') return state.id === 'cluster.total-loss';
   if (!STATE_ANSWERS.includes(id)) return false;
   const hasWriter = view.instances.some(isActiveWriter);
   if (FAILOVER_ANSWERS.includes(id) && !hasWriter) return true;
@@ -93,52 +94,54 @@ const withSlowdown = (caption: Caption, latest: LatestAct): Caption =>
       }
     : caption;
 
-/** Puts the answer in the headline, and the state's headline after the answer’s detail. */
+/** Puts the answer in the headline, and mentions an older fault after its detail. */
 function aheadOf(state: LandingCaption, answer: Answer): Caption {
   const caption = captionOfAnswer(answer);
-  const standing = state.headline.replace(': writes continue', '');
-  return {
-    ...caption,
-    detail: `${caption.detail} ${standing}`,
-    claim: { ...state.claim, ...caption.claim },
-  };
+  const isRepeat = state.id === 'cluster.node-back' || `machine:${state.claim.replica}` === answer.parts[0];
+  if (isRepeat || QUIET_CAPTIONS.includes(state.id)) return caption;
+  const standing = answer.effect?.startsWith('writes') ? state.headline.replace(/: writes \w+/, '') : state.headline;
+  return { ...caption, detail: `${caption.detail} ${standing}`, claim: { ...state.claim, ...caption.claim } };
 }
 
-/** `isHealing` is true while the state's caption follows the phases of a failover, a restart or a repair. */
-export function withAnswer(state: LandingCaption, latest: LatestAct, isHealing: boolean): Caption {
-  const { act, view } = latest;
-  const answer = answerAct(act, latest);
-  const isBlocked = isWriteBlocked(view);
-  const isQuiet = QUIET_CAPTIONS.includes(state.id);
-  const canWrite = !isBlocked && (isQuiet || SURVIVED_CAPTIONS.includes(state.id));
-  if (isCoveredBy(state, answer, latest, isHealing))
-    return canWrite ? withSlowdown(state, latest) : state;
-  if (canWrite)
-    return withSlowdown(isQuiet ? captionOfAnswer(answer) : aheadOf(state, answer), latest);
-  return besideTrouble(state, answer, latest, isBlocked && !isHealing);
-}
+/** Leaves the headline to the state, and starts its detail with the answer. */
+const behind = (state: LandingCaption, { result, claim, parts }: Answer): Caption => ({
+  ...state,
+  detail: `${capitalize(result)}. ${state.detail}`,
+  claim: { ...claim, ...state.claim },
+  subject: state.subject && { ...state.subject, parts: [...new Set([...state.subject.parts, ...parts])] },
+});
 
-/** A trouble that is still unfolding keeps the headline. One that stands still gives way to the answer. */
-function besideTrouble(
-  state: LandingCaption,
-  answer: Answer,
-  latest: LatestAct,
-  isStuck: boolean,
-): Caption {
+/** True if the caption reports that writes stop or wait, or that the cluster is healing. */
+export const reportsTrouble = ({ id }: LandingCaption, view: ClusterView): boolean =>
+  isWriteBlocked(view) || !(QUIET_CAPTIONS.includes(id) || SURVIVED_CAPTIONS.includes(id));
+
+/**
+ * `healing`: the state's caption follows a failover, a restart or a repair. Otherwise, the act is
+ * `new` until its consequence has been `shown`.
+ */
+type Stage = 'healing' | 'new' | 'shown';
+
+/** Nothing matters more than lost data. A record that waits is the point of its demonstration. */
+const LEADING_CAPTIONS: readonly ClusterCaptionId[] = ['cluster.destroyed', 'cluster.commit-lost', 'cluster.record-waits'];
+
+function besideTrouble(state: LandingCaption, answer: Answer, { act, view, before }: LatestAct, stage: Stage): Caption {
   // What holds up a request is the answer to it.
-  if (['sql', 'write', 'records'].includes(latest.act.op)) return state;
-  if (isStuck && state.id !== 'cluster.destroyed')
-    return aheadOf(state, {
-      ...answer,
-      effect: answer.id === 'unchanged' ? '' : blockedEffect(latest),
-    });
-  return {
-    ...state,
-    detail: `${capitalize(answer.result)}. ${state.detail}`,
-    claim: { ...answer.claim, ...state.claim },
-  };
+  if (['sql', 'write', 'records'].includes(act.op)) return state;
+  if (stage === 'healing' || LEADING_CAPTIONS.includes(state.id)) return behind(state, answer);
+  if (!isWriteBlocked(view) || answer.id === 'unchanged')
+    return stage === 'new' ? aheadOf(state, { ...answer, effect: '' }) : behind(state, answer);
+  // An act is not blamed for writes that had stopped before it.
+  const effect = isWriteBlocked(before()) ? 'writes still wait' : 'writes stop';
+  return aheadOf(state, { ...answer, effect });
 }
 
-/** An act is not blamed for writes that had stopped before it. */
-const blockedEffect = ({ before }: LatestAct): string =>
-  isWriteBlocked(before()) ? 'writes still wait' : 'writes stop';
+export function withAnswer(state: LandingCaption, latest: LatestAct, stage: Stage): Caption {
+  const answer = answerAct(latest.act, latest);
+  const isCovered = isCoveredBy(state, answer, latest, stage === 'healing');
+  if (reportsTrouble(state, latest.view)) return isCovered ? state : besideTrouble(state, answer, latest, stage);
+  if (!isCovered) return withSlowdown(aheadOf(state, answer), latest);
+  const subject = state.subject ?? { parts: answer.parts, label: answer.result };
+  // This is how a kill differs from a destroyed disk.
+  const disk = state.id === 'cluster.nodes-down' && answer.id === 'node' ? ` ${answer.detail}` : '';
+  return withSlowdown({ ...state, subject, detail: state.detail + disk }, latest);
+}

@@ -7,7 +7,6 @@ import {
   isCommitEvent,
   keyEventKindOf,
 } from '../../../sim/aurora/narration/key-events.ts';
-import { isWriteBlocked } from './answer-caption.ts';
 
 /** The first commit may have been under way, so the second is the first that shows the whole consequence. */
 const SHOWN_COMMITS = 2;
@@ -23,7 +22,7 @@ const isChange = (event: AuroraEvent): boolean =>
 /** True once writes have gone through the cluster since it last changed, or have visibly failed to. */
 export function hasShownConsequence(
   { view, eventsNewestFirst }: ClusterSource,
-  hasLoad: boolean,
+  { hasLoad, isHeldUp }: { readonly hasLoad: boolean; readonly isHeldUp: boolean },
 ): boolean {
   let [commitCount, eventCount, changedUs] = [0, 0, 0];
   for (const event of eventsNewestFirst()) {
@@ -36,6 +35,6 @@ export function hasShownConsequence(
   if (!hasLoad) return view.timeUs - changedUs >= SHOWN_WAIT_US;
   // A slow write ends, and the picture must not turn pale again when it does.
   return (
-    isWriteBlocked(view) && view.timeUs - Math.max(changedUs, Math.min(...waits)) >= SHOWN_WAIT_US
+    isHeldUp && view.timeUs - Math.max(changedUs, Math.min(...waits)) >= SHOWN_WAIT_US
   );
 }

@@ -20,7 +20,6 @@ const OTHER_ACTS: readonly Act[] = [
     { op: 'duplicate', ppm },
   ]),
   ...[true, false].flatMap((on): Act[] => [
-    { op: 'slow', target: 'W', on },
     { op: 'partition', from: ['W'], to: ['A1', 'B1', 'C1'], on },
     { op: 'partition', from: ['A1', 'B1', 'C1'], to: ['W'], on },
     { op: 'workload', workload: { ...config.workload, on } },
@@ -57,7 +56,10 @@ async function actAtRandom(run: Run, seed: number, waitsUs: readonly number[]): 
   sandbox.presenter.setOptions({ hasTools: true });
   expect.soft(sandbox.problems()).toEqual([]);
   for (let k = 0; k < 8; k++) {
-    await sandbox.act(rng.pick([...offeredActs(sandbox.player.view()), ...OTHER_ACTS])!);
+    const acts = [...offeredActs(sandbox.player.view()), ...OTHER_ACTS];
+    // Without this bias, too few runs would lose their quorum or their writer.
+    const outages = acts.filter((act) => /"(crash|lose|restore|isolate)(-zone)?"(?!.*[ABC][34])/.test(JSON.stringify(act)));
+    await sandbox.act(rng.pick(rng.below(2) ? acts : outages)!);
     if (sandbox.caption().id === 'notice.refused') continue;
     expect.soft(sandbox.problems()).toEqual([]);
     await sandbox.wait(rng.pick(waitsUs)!);

@@ -21,7 +21,7 @@ import {
 } from './answer.ts';
 import { slowAnswer } from './slow-answer.ts';
 
-const ALL_PPM = 1_000_000;
+export const ALL_PPM = 1_000_000;
 const TRAFFIC: readonly PartId[] = ['logs', 'wires', 'count', 'messages:redo', 'messages:ack'];
 
 const share = (ppm: number): string => (ppm === 0 ? 'No' : `${ppm / 10_000}% of`);
@@ -88,20 +88,22 @@ function describeLoss(ppm: number): string {
     : 'A write with too few acks waits until it is sent again. Gossip fills the gaps in the logs.';
 }
 
-export const NETWORK_ANSWERS = {
-  slow: slowAnswer,
-  'drop-next': dropNextAnswer,
-  'drop-redo': droppedAnswer,
-  'drop-ack': droppedAnswer,
-  partition: partitionAnswer,
-  loss: ({ ppm }) => ({
+export const lossAnswer = (ppm: number): Answer => ({
     id: 'loss',
     result: `${share(ppm)} messages are lost${ppm === 0 ? ' at random' : ''}`,
     ...(ppm > 0 && { effect: ppm === ALL_PPM ? 'writes stop' : 'writes may need a retry' }),
     detail: describeLoss(ppm),
     claim: { lossPercent: ppm / 10_000 },
     parts: TRAFFIC,
-  }),
+  });
+
+export const NETWORK_ANSWERS = {
+  slow: slowAnswer,
+  'drop-next': dropNextAnswer,
+  'drop-redo': droppedAnswer,
+  'drop-ack': droppedAnswer,
+  partition: partitionAnswer,
+  loss: ({ ppm }) => lossAnswer(ppm),
   duplicate: ({ ppm }) => ({
     id: 'duplicate',
     result: `${share(ppm)} messages arrive twice`,

@@ -32,10 +32,10 @@ const stateOf = (machine: NodeOrInstanceView): string =>
   isNodeReachable(machine) ? 'back' : nodeStatus(machine).label;
 
 function describeDisk(node: HostView): string {
-  if (isDownOrDestroyed(node)) return 'It keeps its disk, but misses each new write.';
+  if (isDownOrDestroyed(node)) return `${node.id} keeps its disk, but misses each new write.`;
   return node.isolated
     ? 'It keeps running, but misses each new write.'
-    : 'It asks its peers for any redo records that it missed.';
+    : `${node.id} asks its peers for any redo records that it missed.`;
 }
 
 function nodeAnswer(node: HostView, { view }: AnswerFacts): Answer {

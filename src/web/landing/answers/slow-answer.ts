@@ -23,7 +23,7 @@ import {
 
 const fastMembers = ({ view, network }: AnswerFacts, group: GroupView): readonly string[] =>
   reachableSegments(view, group, currentWriter(view)).flatMap(({ host, member }) =>
-    network.slow.includes(host) ? [] : member,
+    network.slow.includes(host) || group.viaGossip?.includes(host) ? [] : member,
   );
 
 /** Returns a protection group whose write quorum cannot do without a slow node. */

@@ -85,9 +85,9 @@ function replaceAnswer({ target }: ActOf<'replace'>, facts: AnswerFacts): Answer
   if (places.some(({ segment }) => old.some(({ id }) => id === segment)))
     return {
       id: 'not-replaced',
-      result: `${node} is not replaced so far`,
+      result: `${node} still holds its copy`,
       detail:
-        'That takes a spare node in its AZ, and a read quorum to copy from. A suspected node that responds again keeps its place.',
+        'A replacement needs a spare node in its AZ and a read quorum. It is called off if a suspected node responds.',
       claim: { holders: [node] },
       parts: [part],
     };
@@ -108,15 +108,17 @@ function writerPatchAnswer(id: string, { view, before }: AnswerFacts): Answer {
   if (status)
     return { ...status, id: 'writer-patch', result: status.headline.slice(0, -1), parts: [part] };
   const refusal = whyCannotPatchInstance(before(), id);
-  return refusal
-    ? unchanged('it cannot be patched', refusal, part)
-    : {
-        id: 'writer-patch',
-        result: 'The writer’s patch has ended',
-        detail: 'A patch restarts the writer only when no transaction is open.',
-        claim: {},
-        parts: [part],
-      };
+  if (refusal) return unchanged('it cannot be patched', refusal, part);
+  // The view forgets a patch soon, but the patch's restart has opened a new epoch.
+  const isPatched = view.endpoint.writer === id && view.volume.epoch > before().volume.epoch;
+  return {
+    id: 'writer-patch',
+    result: isPatched ? 'The writer is patched' : 'The writer’s patch did not finish',
+    effect,
+    detail: 'A patch waits until no transaction is open, and keeps the sessions connected.',
+    claim: {},
+    parts: [part],
+  };
 }
 
 function patchAnswer({ target }: ActOf<'patch'>, facts: AnswerFacts): Answer {

@@ -17,6 +17,9 @@ export interface Caption extends BaseCaption {
 export type TroubleCaptionId =
   | 'cluster.broken-rule'
   | 'cluster.destroyed'
+  | 'cluster.total-loss'
+  | 'cluster.two-quorums'
+  | 'cluster.replacing-writer'
   | 'cluster.no-failover'
   | 'cluster.control-down'
   | 'cluster.patching'

@@ -1,0 +1,114 @@
+import { describe, expect, it } from 'vitest';
+import { createHomeRun } from '../../../scenario/home-run.ts';
+import { createLandingRun, LANDING_START_POSITION } from '../../../scenario/landing-run.ts';
+import type { Act } from '../../../sim/aurora/intervention.ts';
+import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
+import { openSandbox } from './sandbox.testkit.ts';
+
+const kill = (...ids: string[]) => ids.map((target): Act => ({ op: 'crash', target }));
+const destroy = (...ids: string[]) => ids.map((target): Act => ({ op: 'lose', target }));
+const slow = (...ids: string[]) => ids.map((target): Act => ({ op: 'slow', target, on: true }));
+const CONTROL_DOWN: Act = { op: 'control', on: false };
+const HOME = createHomeRun();
+
+async function after(acts: readonly Act[], settings: Partial<ClusterConfig> = {}) {
+  const config = { ...HOME.scenario.config, ...settings };
+  const sandbox = openSandbox({ ...HOME, scenario: { ...HOME.scenario, config } });
+  await sandbox.act(...acts);
+  return sandbox;
+}
+
+it.each<[string, Act[], Partial<ClusterConfig>?]>([
+  ['cluster.nodes-down', kill('A1')],
+  ['act.destroyed', destroy('A1')],
+  ['act.destroyed', [...kill('A1', 'B1'), ...destroy('C1')]],
+  ['cluster.destroyed', destroy('A1', 'A2', 'B1', 'B2')],
+  ['act.spare', kill('A3')],
+  ['act.node', [{ op: 'isolate', target: 'A1', on: true }, ...kill('B1')]],
+  ['act.replica', kill('A1', 'B1', 'C1', 'R1')],
+  ['act.unchanged', [...kill('A1'), ...slow('A1')]],
+  ['act.unchanged', [CONTROL_DOWN, { op: 'grow' }]],
+  ['act.unchanged', [{ op: 'grow' }], { maxGroups: 1 }],
+  ['cluster.no-failover', [CONTROL_DOWN, ...kill('W')]],
+  ['cluster.no-failover', kill('W'), { detection: { ...HOME.scenario.config.detection, on: false } }],
+  ['notice.refused', kill('A1', 'A1')],
+  ['notice.refused', [CONTROL_DOWN, { op: 'add-instance', az: 'C' }]],
+])('shows %s after %j', async (id, acts, settings) => {
+  expect((await after(acts, settings)).seen().id).toBe(id);
+});
+
+describe('what an answer says about commits', () => {
+  async function medianWaitUs(acts: readonly Act[]): Promise<number> {
+    const { player, wait } = await after(acts);
+    const from = player.position();
+    await wait(1_500_000);
+    const waits = player.events(from).flatMap(({ notes }) => notes.flatMap((note) => (note.type === 'commit-returned' ? note.waitedUs : [])));
+    return waits.toSorted((a, b) => a - b)[waits.length >> 1]!;
+  }
+
+  it.each<[string, Act[], boolean]>([
+    ['act.slow-node', slow('A1'), false],
+    ['act.slow-node', slow('A1', 'B1'), false],
+    ['act.slow-replica', slow('R1'), false],
+    ['act.slow-commits', slow('A1', 'B1', 'C1'), true],
+    ['act.slow-commits', [...kill('B1', 'C1'), ...slow('A1')], true],
+    ['act.slow-writer', slow('W'), true],
+  ])('is measurable for %s after %j', async (id, acts, isSlower) => {
+    expect((await after(acts)).seen().id).toBe(id);
+    expect((await medianWaitUs(acts)) > 2 * (await medianWaitUs([]))).toBe(isSlower);
+  });
+
+  it('promises none while every message is lost', async () => {
+    const sandbox = await after([{ op: 'loss', ppm: 1_000_000 }, ...kill('A1')]);
+    expect(sandbox.seen().claim).toEqual({ lossPercent: 100, down: ['A1'] });
+  });
+});
+
+it.each([[kill('A1')], [kill('A1', 'B1', 'C1')], [slow('W')], [destroy('A1')]])(
+  'returns to full color for good after %j, also in a link',
+  async (acts) => {
+    const sandbox = await after(acts);
+    let colors = '';
+    for (let k = 0; k < 100; k++) {
+      colors += sandbox.presenter.screen().model.subject ? 'p' : 'F';
+      await sandbox.wait(3_000);
+    }
+    expect(colors).toMatch(/^p+F+$/);
+    const link = openSandbox(sandbox.player.run(), sandbox.player.position());
+    expect(link.caption()).toEqual(sandbox.caption());
+    expect(link.presenter.screen().model.subject).toBeUndefined();
+  },
+);
+
+it('points “quorum again” only at a count that is a quorum', async () => {
+  const { act, wait, presenter } = openSandbox(createLandingRun(), LANDING_START_POSITION);
+  await act(...kill('A1', 'B1', 'C1'));
+  await wait(5_000);
+  await act({ op: 'restore', target: 'A1' });
+  await wait(95_000);
+  const counts = new Set<boolean | undefined>();
+  for (let k = 0; k < 300; k++) {
+    await wait(100);
+    const { caption, model } = presenter.screen();
+    if (caption.id === 'cluster.writes-resume') counts.add(model.count?.sets[0]?.isMet);
+  }
+  expect([...counts]).toEqual([true]);
+});
+
+it('answers a slow node during the steps, and then goes on', async () => {
+  const sandbox = openSandbox();
+  await sandbox.press();
+  await sandbox.act(...slow('A1'));
+  expect(sandbox.seen().id).toBe('act.slow-node');
+  await sandbox.press();
+  expect(sandbox.seen().id).toMatch(/^write\./);
+});
+
+it('follows a statement beside the tools', async () => {
+  const sandbox = openSandbox();
+  sandbox.presenter.setOptions({ hasTools: true });
+  await sandbox.act({ op: 'sql', session: 102, endpoint: 'cluster', statements: [{ kind: 'rollback' }], text: '' });
+  expect(sandbox.seen().id).toBe('act.sql-running');
+  await sandbox.wait(5_000);
+  expect(sandbox.seen().id).toBe('act.sql-answered');
+});

@@ -13,7 +13,7 @@ import {
   waitUntilSettled,
 } from '../page-api.ts';
 import { namePublicSite, openShareTab, PUBLIC_SITE, shareDialog } from '../share-panel.ts';
-import { clusterButton, openWarmedUpRun, waitForViewReady } from '../workbench-page.ts';
+import { chooseMenuItem, openWarmedUpRun, waitForViewReady } from '../workbench-page.ts';
 
 const viewTab = (page: Page, name: string) =>
   page.getByRole('tablist', { name: 'Views' }).getByRole('tab', { name, exact: true });
@@ -228,8 +228,7 @@ test('a shared link opens paused in another browser, with the same time, view an
 }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await openWarmedUpRun(page);
-  await clusterButton(page, /^Storage node C1/).focus();
-  await page.keyboard.press('Enter');
+  await chooseMenuItem(page, /^Storage node C1/, /^Inspect$/);
   await viewTab(page, 'Log').click();
   await openTab(page, 'Link');
   const copy = shareDialog(page).getByRole('button', { name: 'Copy link' });

@@ -401,9 +401,9 @@ test('an AZ can be partitioned and reconnected from its menu', async ({ page }) 
     await nodeButton(page, 'Availability Zone C').click({ button: 'right' });
     await page.getByRole('menuitem', { name }).click();
   };
-  await choose(/^Partition Availability Zone C/);
+  await choose(/^Cut it off/);
   await expect(caption(page)).toHaveAttribute('data-caption', 'cluster.partitioned');
-  await choose(/^Reconnect Availability Zone C/);
+  await choose(/^Reconnect it/);
   await expect(caption(page)).toHaveAttribute('data-caption', 'cluster.all-back');
 });
 

@@ -26,25 +26,6 @@ test('one click kills a node, writes continue, and Undo restores it', async ({ p
   await expect(page.getByRole('button', { name: /^Storage node B2, healthy/ })).toBeVisible();
 });
 
-test('in kill mode, clicking anywhere on a node kills it, and Done exits the mode', async ({
-  page,
-}) => {
-  await openPage(page);
-  // While messages move, a click at a node's edge can count as a near miss of one.
-  await page.getByRole('button', { name: 'Pause', exact: true }).click();
-  await page.keyboard.press('x');
-  await expect(captionRegion(page)).toContainText('Click a node, instance, or AZ to kill it.');
-  await page
-    .getByRole('button', { name: 'Kill C1', exact: true })
-    .click({ position: { x: 40, y: 10 } });
-  const done = captionRegion(page).getByRole('button', { name: 'Done' });
-  await expect(done).toContainText('Esc');
-  await done.click();
-  await expect(page.getByRole('button', { name: /^Storage node C1, down/ })).toBeVisible();
-  await page.getByRole('button', { name: 'Play', exact: true }).click();
-  await expect(captionRegion(page)).toContainText('Writes continue with five segments.');
-});
-
 test('a power button kills and restarts a node', async ({ page }) => {
   await openPage(page);
   await page.getByRole('button', { name: 'Kill C1', exact: true }).click();

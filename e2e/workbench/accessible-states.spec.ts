@@ -37,7 +37,7 @@ test('a definition, a followed write, disabled actions and a menu are accessible
   await expect(page.getByRole('region', { name: /^Following transaction/ })).toBeVisible();
   await expectAccessible(page);
 
-  await clusterButton(page, /^Storage node B2/).press('Enter');
+  await chooseMenuItem(page, /^Storage node B2/, /^Inspect$/);
   await inspector.getByRole('button', { name: /^More/ }).click();
   await expect(page.getByRole('menuitem', { name: /^Replace B2/ })).toBeVisible();
   await expectAccessible(page);

@@ -35,7 +35,7 @@ test.describe('on a touch screen', () => {
   test('a long press opens the menu, which stays open after release', async ({ page, context }) => {
     await openPage(page);
     await waitUntilSettled(page);
-    const box = await page.getByRole('button', { name: /^Storage node B2/ }).boundingBox();
+    const box = await page.getByRole('button', { name: /^Kill B2/ }).boundingBox();
     const touchPoints = [{ x: box!.x + 12, y: box!.y + 10 }];
     const browser = await context.newCDPSession(page);
     const crash = page.getByRole('menuitem', { name: /^Kill B2/ });

@@ -1,7 +1,7 @@
 import type { ClusterView } from '../../src/sim/aurora/view/view.ts';
 import { expect, expectAccessible, test } from '../fixtures.ts';
 import { openPage, openRun, pressKeys } from '../page-api.ts';
-import { captionRegion, clusterButton } from '../workbench-page.ts';
+import { captionRegion, chooseMenuItem, clusterButton } from '../workbench-page.ts';
 
 test.beforeEach(async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -20,9 +20,13 @@ test('the diagram is a single tab stop, navigated with arrow keys', async ({ pag
   await expect(diagram.getByRole('button', { name: /^Clients/ })).toBeFocused();
 });
 
-test('Enter selects the focused component, and Escape clears the selection', async ({ page }) => {
+test('the keyboard selects a node through its menu, and Escape clears the selection', async ({
+  page,
+}) => {
   await page.getByRole('button', { name: /^Storage node B2/ }).focus();
   await page.keyboard.press('Enter');
+  await expect(page.getByRole('menuitem', { name: 'Kill B2' })).toBeFocused();
+  await pressKeys(page, 'i', 'Enter');
   const inspector = page.getByRole('complementary', { name: 'Inspector' });
   await expect(inspector.getByRole('heading', { name: 'B2' })).toBeVisible();
   await page.keyboard.press('Escape');
@@ -33,12 +37,11 @@ for (const trigger of ['right click', 'M', 'Shift+F10']) {
   test(`${trigger} opens the menu of a node, and Escape returns the focus to the node`, async ({
     page,
   }) => {
-    const node = page.getByRole('button', { name: /^Storage node B2/ });
+    const node = clusterButton(page, /^Kill B2/);
     if (trigger === 'right click')
       await node.click({ button: 'right', position: { x: 20, y: 10 } });
     else {
       await node.focus();
-      await page.keyboard.press('Enter');
       await page.keyboard.press(trigger);
     }
     await expect(page.getByRole('menuitem', { name: /^Kill B2/ })).toBeVisible();
@@ -55,11 +58,9 @@ test('losing an AZ and two more nodes blocks writes, and restarting an AZ resume
   await page.getByRole('button', { name: 'Kill Availability Zone C' }).click();
   await page.getByRole('button', { name: 'Kill B2', exact: true }).click();
   await page.getByRole('button', { name: 'Kill B1', exact: true }).click();
-  const blocked = captionRegion(page).getByText('the write quorum needs two more segments.');
+  const blocked = captionRegion(page).getByText(/writes (stop|have stopped)/i);
   await expect(blocked).toBeVisible();
-  await captionRegion(page)
-    .getByRole('button', { name: /^Restart AZ [BC]$/ })
-    .click();
+  await clusterButton(page, /^Restart Availability Zone C/).click();
   // Nodes take 50 ms to restart.
   await page.evaluate(() => window.redoscope?.seek(200_000));
   await expect(blocked).toHaveCount(0);
@@ -74,7 +75,7 @@ test('selecting a writer, replica or AZ shows it in the inspector with its actio
     [/^Replica R1,/, 'R1'],
     [/^Availability Zone B/, 'AZ B'],
   ] as const) {
-    await page.getByRole('button', { name }).click({ position: { x: 6, y: 6 } });
+    await chooseMenuItem(page, name, /^Inspect$/);
     await expect(inspector.getByRole('heading', { name: heading })).toBeVisible();
     const action = inspector.getByRole('group', { name: 'Actions' }).getByRole('button').first();
     await expect(action).toBeInViewport();
@@ -85,10 +86,12 @@ test('a machine opens by its own button, stays live, and can be killed while ope
   page,
 }) => {
   const node = clusterButton(page, /^Storage node B1/);
-  const closed = (await node.boundingBox())!;
+  const neighbor = clusterButton(page, /^Kill B2$/);
+  const readPitchPx = async () => (await neighbor.boundingBox())!.y - (await node.boundingBox())!.y;
+  const closedPx = await readPitchPx();
   await clusterButton(page, /^Look inside B1$/).click();
   await expect(clusterButton(page, /^Close B1$/)).toBeVisible();
-  expect((await node.boundingBox())!.height).toBeGreaterThan(2 * closed.height);
+  expect(await readPitchPx()).toBeGreaterThan(2 * closedPx);
   await expect(node).toHaveAccessibleName(/healthy/);
   await expectAccessible(page);
   await clusterButton(page, /^Kill B1$/).click();
@@ -111,7 +114,7 @@ test('the picture follows a chosen group, and the folded row leads to Fleet', as
   await expect(page.getByRole('tab', { name: 'Fleet' })).toHaveAttribute('aria-selected', 'true');
 });
 
-test('a click on a message selects its record, or in kill mode drops it', async ({ page }) => {
+test('a message’s menu inspects its record, and a click drops it', async ({ page }) => {
   await openRun(page, 'one-group');
   await page.evaluate(async () => {
     const api = window.redoscope!;
@@ -120,10 +123,10 @@ test('a click on a message selects its record, or in kill mode drops it', async 
     while (!view().flights.some(({ kind }) => kind === 'redo')) await api.step('event', 1);
     await api.seek(view().timeUs + 100);
   });
-  await page.locator('#stage [data-kind=record]').last().click();
+  await page.locator('#stage [data-kind=record]').last().click({ button: 'right' });
+  await page.getByRole('menuitem', { name: 'Inspect' }).click();
   const inspector = page.getByRole('complementary', { name: 'Inspector' });
   await expect(inspector.getByRole('heading', { name: /LSN \d+/ }).first()).toBeVisible();
-  await pressKeys(page, 'Escape', 'x');
   await clusterButton(page, /^Drop /)
     .last()
     .click();

@@ -10,7 +10,7 @@ import {
   waitUntilSettled,
 } from '../page-api.ts';
 import {
-  captionRegion,
+  chooseMenuItem,
   clusterButton,
   openPanel,
   openWarmedUpRun,
@@ -120,8 +120,7 @@ test('the wheel opens the machine under the pointer, and closes it', async ({ pa
 test('the zoom keys open and close the selected machine', async ({ page }) => {
   await openWarmedUpRun(page);
   const node = clusterButton(page, /^Storage node B2/);
-  await node.focus();
-  await page.keyboard.press('Enter');
+  await chooseMenuItem(page, /^Storage node B2/, /^Inspect$/);
   for (const [open, close] of [
     ['f', 'f'],
     ['+', '-'],
@@ -139,31 +138,23 @@ test('the zoom keys open and close the selected machine', async ({ page }) => {
   await expect(closeButton(page, 'the writer')).toBeVisible();
 });
 
-test('kill mode shows a prompt, kills on click, and exits on Escape', async ({ page }) => {
+test('X shows the cluster, where a click kills, and then acts on the focused node', async ({
+  page,
+}) => {
   await openWarmedUpRun(page);
-  const killPrompt = captionRegion(page).getByText('Click a node, instance, or AZ to kill it.');
-  await page.keyboard.press('x');
-  await expect(killPrompt).toBeVisible();
-  // Kill mode applies only to the Cluster view. Leaving that view ends it, and starting it switches
-  // back to that view.
   await page.getByRole('tab', { name: 'Log' }).click();
-  await expect(killPrompt).toBeHidden();
   await page.keyboard.press('x');
   await expect(page.getByRole('tab', { name: 'Cluster' })).toHaveAttribute('aria-selected', 'true');
-  await expect(killPrompt).toBeVisible();
   await clusterButton(page, /^Kill B2/).click({ position: { x: 20, y: 8 } });
   await expect(clusterButton(page, /^Restart B2/)).toBeVisible();
-  await page.keyboard.press('Escape');
-  await expect(killPrompt).toBeHidden();
-  await clusterButton(page, /^Storage node A1, healthy/).click({ position: { x: 20, y: 8 } });
-  await expect(clusterButton(page, /^Storage node A1, healthy/)).toBeVisible();
-  expect((await readState(page)).hosts.filter(({ state }) => state === 'down')).toHaveLength(1);
+  await pressKeys(page, 'ArrowUp', 'x');
+  const down = (await readState(page)).hosts.filter(({ state }) => state === 'down');
+  expect(down.map(({ id }) => id)).toEqual(['B1', 'B2']);
 });
 
 test('shortcuts do not fire while typing in a field or when turned off', async ({ page }) => {
   await openWarmedUpRun(page);
-  await clusterButton(page, /^Storage node B2/).focus();
-  await page.keyboard.press('Enter');
+  await chooseMenuItem(page, /^Storage node B2/, /^Inspect$/);
   await openPanel(page, 'Events');
   await page.getByRole('searchbox', { name: 'Filter events' }).focus();
   const readInterventions = () =>

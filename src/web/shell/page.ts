@@ -4,6 +4,7 @@ import { isSandboxScreen } from '../../app/store/navigation/screen.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { HeaderActions } from '../frame/header.ts';
 import { ViewExportRegistry } from '../kit/hooks/view-export.ts';
+import { focusWhenMounted } from '../kit/regions.ts';
 import { loadDetails } from '../landing/details/load-details.ts';
 import { displayOptionsOf } from '../landing/display-options.ts';
 import { LandingPage } from '../landing/landing-page.ts';
@@ -23,9 +24,12 @@ export function createPageServices(
     openMenu: (subject) => store.getState().openMenu(subject),
     inspect: (subject) =>
       void started.then(() => {
-        if (store.getState().isSimpleView) commands.find(({ id }) => id === 'simple')?.run();
+        const { isSimpleView } = store.getState();
+        if (isSimpleView) commands.find(({ id }) => id === 'simple')?.run();
         store.getState().select(subject);
         store.getState().openPanel('inspect');
+        // The tools replace the picture's buttons, one of which had the focus.
+        if (isSimpleView) focusWhenMounted('panel');
       }),
     openQuestions: () => void started.then(() => store.getState().openCourse()),
     // The first screen needs its history entry before the user leaves it.

@@ -14,9 +14,9 @@ import {
 export const isKeyStop = (target: ClusterTarget): boolean => !isMagnifier(target);
 
 /**
- * Returns the target that a navigation key moves focus to. Arrow keys move to the nearest target in
- * that direction, and up and down prefer one of the same kind. Home and End move to the first and
- * last of that kind, or with Ctrl to the ends of the list.
+ * Returns the target that a navigation key moves focus to. Left and right follow the list, and so reach
+ * every target. Up and down move to the nearest one, preferably of the same kind.
+ * Home and End move to the first and last of that kind, or with Ctrl to the ends of the list.
  */
 export function nextTargetForKey(
   targets: readonly ClusterTarget[],
@@ -24,17 +24,21 @@ export function nextTargetForKey(
   key: string,
   ctrl: boolean,
 ): ClusterTarget | undefined {
-  const sameKind = targets.filter(
+  const stops = targets.filter(isKeyStop);
+  const sameKind = stops.filter(
     ({ entity, menuOf }) =>
       entity?.kind === from.entity?.kind && menuOf?.kind === from.menuOf?.kind,
   );
+  if (key === 'ArrowLeft' || key === 'ArrowRight') {
+    const rest = key === 'ArrowLeft' ? targets.toReversed() : targets;
+    return rest.slice(rest.indexOf(from) + 1).find(isKeyStop);
+  }
   if (isArrowKey(key)) {
     const nearestOf = (candidates: readonly ClusterTarget[]) =>
       nearest(candidates, from, key, (target) => target);
-    const isVertical = key === 'ArrowUp' || key === 'ArrowDown';
-    return (isVertical ? nearestOf(sameKind) : undefined) ?? nearestOf(targets);
+    return nearestOf(sameKind) ?? nearestOf(stops);
   }
-  const candidates = ctrl ? targets : sameKind;
+  const candidates = ctrl ? stops : sameKind;
   if (key === 'Home') return candidates[0];
   return key === 'End' ? candidates.at(-1) : undefined;
 }
@@ -43,12 +47,7 @@ export function moveFocus(host: PictureHost<ClusterTarget>, event: KeyboardEvent
   const from = host.focusedTarget();
   // Leave Alt+arrow and Meta+arrow to the browser's history navigation.
   if (!from || event.altKey || event.metaKey) return;
-  const next = nextTargetForKey(
-    host.hitTargets().filter(isKeyStop),
-    from,
-    event.key,
-    event.ctrlKey,
-  );
+  const next = nextTargetForKey(host.hitTargets(), from, event.key, event.ctrlKey);
   // At an edge, the host must not take over an arrow key and move to a magnifier.
   if (!next && !isArrowKey(event.key)) return;
   event.preventDefault();

@@ -1,0 +1,84 @@
+import type { Page } from '@playwright/test';
+import { expect, expectAccessible, test } from '../fixtures.ts';
+import { pressKeys } from '../page-api.ts';
+
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+const item = (page: Page, name: string) => page.getByRole('menuitem', { name, exact: true });
+const readActs = (page: Page) =>
+  page.evaluate(async () => {
+    await window.redoscope!.ready;
+    return window.redoscope!.run().interventions.map(({ act }) => act);
+  });
+
+test.beforeEach(({ page }) => page.emulateMedia({ reducedMotion: 'reduce' }));
+
+test('a menu works by keyboard while React has not loaded', async ({ page }) => {
+  await page.route(/\/shell-.*\.js/, () => {});
+  const request = page.waitForRequest(/\/shell-.*\.js/);
+  await page.goto('/');
+  await request;
+  await button(page, 'Actions for A1').press('Enter');
+  await expect(item(page, 'Kill A1')).toBeFocused();
+  await expectAccessible(page);
+  await pressKeys(page, 'ArrowDown', 'ArrowDown', 'Enter');
+  await expect(button(page, 'Reconnect A1')).toBeVisible();
+  await expect(button(page, 'Actions for A1')).toBeFocused();
+});
+
+test('neither dismissing a menu nor a double click in it kills the node underneath', async ({
+  page,
+}) => {
+  await page.goto('/');
+  await button(page, 'Actions for A1').click();
+  await expect(page.getByRole('menu')).toBeVisible();
+  await button(page, 'Kill C2').click();
+  await expect(page.getByRole('menu')).toBeHidden();
+  await button(page, 'Actions for A1').click();
+  await item(page, 'Slow it down').dblclick({ position: { x: 4, y: 4 } });
+  expect(await readActs(page)).toEqual([{ op: 'slow', target: 'A1', on: true }]);
+});
+
+test('a menu acts during a step, and Inspect opens the tools at its machine', async ({ page }) => {
+  await page.goto('/');
+  await button(page, 'Step through a write').click();
+  const offer = page.getByRole('button', { name: /^Add a replica/ });
+  await expect(offer).toBeHidden();
+  await button(page, 'Actions for B2').click();
+  await item(page, 'Destroy its disk').click();
+  await expect(button(page, 'Restart B2')).toBeVisible();
+  await expect(offer).toBeHidden();
+  await button(page, 'Actions for B2').click();
+  await item(page, 'Inspect').click();
+  await expect(page.locator('#panel').getByRole('heading', { name: 'B2' })).toBeVisible();
+  await expect(page.locator('#panel')).toBeFocused();
+});
+
+for (const viewport of [
+  { width: 1366, height: 641 },
+  { width: 734, height: 343 },
+  { width: 393, height: 659 },
+])
+  test.describe(`by touch at ${viewport.width} × ${viewport.height}`, () => {
+    test.use({ viewport, hasTouch: true });
+
+    test('a menu covers no node’s name, and the empty zone adds a replica', async ({ page }) => {
+      await page.goto('/');
+      for (const name of ['A1', 'C2', 'the writer', 'R1', 'Availability Zone A']) {
+        await button(page, `Actions for ${name}`).tap();
+        await expect(page.getByRole('menu')).toBeInViewport({ ratio: 0.99 });
+        const covered = await page.locator('[data-kind=node]').evaluateAll((nodes) =>
+          nodes.flatMap((node) => {
+            const { x, y } = node.getBoundingClientRect();
+            return document.elementFromPoint(x + 20, y + 12)?.closest('[role=menu]')
+              ? node.ariaLabel
+              : [];
+          }),
+        );
+        expect(covered).toEqual([]);
+        await button(page, `Actions for ${name}`).tap();
+        await expect(page.getByRole('menu')).toBeHidden();
+      }
+      await button(page, 'Add a replica in Availability Zone C').tap();
+      expect(await readActs(page)).toEqual([{ op: 'add-instance', az: 'C' }]);
+    });
+  });

@@ -1,7 +1,8 @@
 import type { SessionId, TxnId } from '../../../sim/database/ids.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import type { BaselineEvent } from '../../../sim/mysql/baseline-event.ts';
-import type { BlockKind } from '../../../sim/mysql/blocks.ts';
+import { type BlockKind, blockBytes } from '../../../sim/mysql/blocks.ts';
+import { blockSentToDisk } from '../../../sim/mysql/disk-traffic.ts';
 import type { BaselineNote, BaselineNoteOf, WriteHop } from '../../../sim/mysql/notes.ts';
 import type { CompletedRecovery } from './aurora-commits.ts';
 import { SubmissionTracker } from './submission-tracker.ts';
@@ -21,6 +22,7 @@ export interface CumulativeWrites {
   readonly ios: number;
   /** The I/Os that all four volumes persisted to disk. */
   readonly storedIos: number;
+  /** The bytes sent to all four volumes. */
   readonly bytes: number;
 }
 
@@ -60,6 +62,7 @@ export class MysqlCommitHistory {
   #byKey = new Map<string, MysqlCommit>();
   #recoveries: readonly CompletedRecovery[] = [];
   #written: CumulativeWrites = { ios: 0, storedIos: 0, bytes: 0 };
+  #sentTotals: { readonly atUs: Micros; readonly bytes: number }[] = [];
   #startedMidRun: boolean | null = null;
   #hasEvicted = false;
   #groupStartUs: Micros = 0;
@@ -86,10 +89,22 @@ export class MysqlCommitHistory {
     return this.#byKey.get(key) ?? null;
   }
 
+  /** Unlike a commit's own total, this includes the pages that were flushed after the last commit. */
+  bytesSentBy(timeUs: Micros): number {
+    return this.#sentTotals.findLast(({ atUs }) => atUs <= timeUs)?.bytes ?? 0;
+  }
+
   read(event: BaselineEvent): void {
     this.#startedMidRun ??= event.count > 1;
     this.#submissions.read(event);
     for (const note of event.notes) this.#onNote(note, event.timeUs);
+    for (const { message } of event.sent) {
+      const block = blockSentToDisk(message);
+      if (!block) continue;
+      const bytes = this.#written.bytes + blockBytes(block);
+      this.#written = { ...this.#written, bytes };
+      this.#sentTotals.push({ atUs: event.timeUs, bytes });
+    }
   }
 
   #onNote(note: BaselineNote, atUs: Micros): void {
@@ -98,8 +113,8 @@ export class MysqlCommitHistory {
         this.#texts.set(note.session, note.text);
         break;
       case 'write-begun': {
-        const { ios, bytes } = this.#written;
-        this.#written = { ...this.#written, ios: ios + note.ios, bytes: bytes + note.bytes };
+        const { ios } = this.#written;
+        this.#written = { ...this.#written, ios: ios + note.ios };
         break;
       }
       case 'block-stored': {
@@ -144,6 +159,8 @@ export class MysqlCommitHistory {
     if (this.#all.length <= 2 * MAX_COMMITS) return;
     this.#hasEvicted = true;
     this.#all = this.#all.slice(-MAX_COMMITS);
+    const oldestUs = this.#all[0]?.queuedUs ?? 0;
+    this.#sentTotals = this.#sentTotals.filter(({ atUs }) => atUs >= oldestUs);
     this.#byKey = new Map(
       this.#all.flatMap((each) => (each.key === null ? [] : [[each.key, each]])),
     );

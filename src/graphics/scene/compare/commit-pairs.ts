@@ -9,7 +9,10 @@ import type { Micros, TxnId } from '../drawing/view-types.ts';
 /** The commit histories of Aurora and mirrored MySQL. */
 export interface CommitHistories {
   readonly aurora: Pick<AuroraCommitHistory, 'all' | 'isComplete' | 'keyOf' | 'recoveries'>;
-  readonly mysql: Pick<MysqlCommitHistory, 'all' | 'isComplete' | 'findByKey' | 'recoveries'>;
+  readonly mysql: Pick<
+    MysqlCommitHistory,
+    'all' | 'isComplete' | 'findByKey' | 'bytesSentBy' | 'recoveries'
+  >;
 }
 
 /** The same transaction on both systems. `mysql` is null if MySQL has not committed it yet. */

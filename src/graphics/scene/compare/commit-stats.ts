@@ -23,6 +23,7 @@ export interface CommitStats {
   readonly ios: number | null;
   /** Disk writes across all copies: six segments on Aurora, four volumes on MySQL. */
   readonly storedIos: number | null;
+  /** The bytes sent over the network to all copies, which is also what the story counts. */
   readonly bytes: number | null;
   readonly p50Us: Micros | null;
   readonly p99Us: Micros | null;
@@ -104,6 +105,9 @@ export function commitStatsAt(
   nowUs: Micros,
 ): Readonly<Record<'aurora' | 'mysql', CommitStats>> {
   const samples = samplesUpTo(histories, nowUs);
+  // MySQL sends a commit's pages later, so its bytes are counted up to now.
+  const latest = samples.mysql.pop();
+  if (latest) samples.mysql.push({ ...latest, bytes: histories.mysql.bytesSentBy(nowUs) });
   // The faster system drops its old commits sooner, so counting all retained commits would make it
   // look slower. Count both from the same start time.
   const partial = (['aurora', 'mysql'] as const).filter((side) => !histories[side].isComplete);

@@ -133,9 +133,21 @@ const withoutOldestCommits = (mysql: MysqlCommitHistory): CommitHistories['mysql
   isComplete: false,
   recoveries: mysql.recoveries,
   findByKey: (key) => mysql.findByKey(key),
+  bytesSentBy: (timeUs) => mysql.bytesSentBy(timeUs),
 });
 
 describe('commit statistics', () => {
+  it('count as many bytes as MySQL’s four disks report storing', () => {
+    const workload = { ...findPreset('first-write')!.config.workload, on: false };
+    const acts = [[50, { op: 'workload', workload }]] as const;
+    const { both, nowUs } = momentAt(900, acts);
+    let stored = 0;
+    for (const { notes } of createMysqlTimeline(runOf(acts)).kernel.runUntil(nowUs))
+      for (const note of notes) if (note.type === 'block-stored') stored += note.bytes;
+    const { bytes, commits } = commitStatsAt(both, nowUs).mysql;
+    expect(bytes).toBe(stored / commits);
+  });
+
   it('report I/Os, bytes and latency per commit', () => {
     const { both, nowUs } = momentAt(500);
     const { aurora, mysql } = commitStatsAt(both, nowUs);

@@ -1,3 +1,4 @@
+import { formatNumber } from '../../../text/format.ts';
 import type { Lsn, Micros } from './view-types.ts';
 
 const formatRounded = (value: number): string => String(Number(value.toFixed(value < 10 ? 1 : 0)));
@@ -19,3 +20,7 @@ export function formatLsnRangeWithCount(
   if (first === last) return String(last);
   return count > 1 ? `${first}–${last} ×${count}` : `${first}–${last}`;
 }
+
+/** Formats traffic in the unit of a 16 KB page, which is 1,024 bytes. */
+export const formatKilobytes = (bytes: number): string =>
+  `${formatNumber(bytes / 1_024, { maximumFractionDigits: 1 })}\u00a0KB`;

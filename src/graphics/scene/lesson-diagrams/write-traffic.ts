@@ -2,14 +2,16 @@
  * Draws what Aurora and mirrored MySQL send to storage for one write, before and after its commit.
  * Area stands for bytes.
  */
+
 import { greatest, range, sum } from 'd3-array';
-import { formatCount, formatNumber } from '../../../text/format.ts';
+import { formatCount } from '../../../text/format.ts';
 import { isolateWord, quoteWord } from '../../../text/word.ts';
 import { baselineAt, DASH, fitText, font, pageOutline } from '../cluster/marks.ts';
 import type { MeasureText, Rect } from '../drawing/display-list.ts';
 import { bottom, center, clamp, rect, right } from '../drawing/geometry.ts';
 import { DISK_PATH, drawIcon } from '../drawing/icons.ts';
 import type { Pen } from '../drawing/pen.ts';
+import { formatKilobytes } from '../drawing/quantity-text.ts';
 import type { DiagramRenderer } from './diagram.ts';
 import { createLayeredRenderer } from './layered-renderer.ts';
 import type { QuestionViewport } from './question-viewport.ts';
@@ -40,8 +42,7 @@ const SOURCES = ['Network traffic of one simulated write.', 'One simulated write
 
 export const totalBytes = (traffic: Traffic): number => sum(traffic.flat(), ({ bytes }) => bytes);
 
-export const formatTraffic = (traffic: Traffic): string =>
-  `${formatNumber(totalBytes(traffic) / 1_024, { maximumFractionDigits: 1 })}\u00a0KB`;
+export const formatTraffic = (traffic: Traffic): string => formatKilobytes(totalBytes(traffic));
 
 export const trafficIn = (traffic: Traffic, phase: 'before' | 'after'): Traffic =>
   traffic.map((writes) => writes.filter((each) => each.isAfterCommit === (phase === 'after')));

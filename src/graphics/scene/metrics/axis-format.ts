@@ -1,4 +1,5 @@
 import { max, range } from 'd3-array';
+import { formatKilobytes } from '../drawing/quantity-text.ts';
 
 export const usToMs = (us: number): number => us / 1_000;
 
@@ -12,9 +13,9 @@ export function formatThreeDigits(value: number): string {
 export const formatLatency = (us: number): string =>
   us < 999_500 ? `${formatThreeDigits(us / 1_000)} ms` : `${formatThreeDigits(us / 1_000_000)} s`;
 
-/** Formats a size, such as `840 B` or `2.31 kB`. */
+/** Formats a size, such as `840 B` or `2.3 KB`. */
 export const formatByteSize = (bytes: number): string =>
-  bytes < 1_000 ? `${Math.round(bytes)} B` : `${formatThreeDigits(bytes / 1_000)} kB`;
+  bytes < 1_024 ? `${Math.round(bytes)} B` : formatKilobytes(bytes);
 
 interface Axis {
   readonly domain: readonly [number, number];

@@ -35,7 +35,7 @@ export function trafficPlot(metrics: RunMetrics, range: TimeRange, nowUs: number
   const zero = () => 0;
   const writes = ({ writes }: TrafficPerCommit) => writes;
   const writesAndAcks = (cost: TrafficPerCommit) => cost.writes + cost.acks;
-  const kilobytes = ({ bytes }: TrafficPerCommit) => bytes / 1_000;
+  const kilobytes = ({ bytes }: TrafficPerCommit) => bytes / 1_024;
   return {
     id: 'traffic',
     name: 'Traffic per commit',
@@ -45,7 +45,7 @@ export function trafficPlot(metrics: RunMetrics, range: TimeRange, nowUs: number
       shortLabel: 'Messages',
       value: newest ? formatThreeDigits(messageCount(newest)) : '–',
     },
-    legend: `Averaged over ${WINDOW_COMMITS} commits. A redo record counts once for each segment that it is sent to.`,
+    legend: `Averaged over ${WINDOW_COMMITS} commits. A redo record counts once for each node that it is sent to.`,
     isStepwise: false,
     panels: [
       {
@@ -59,7 +59,7 @@ export function trafficPlot(metrics: RunMetrics, range: TimeRange, nowUs: number
         ],
       },
       {
-        unit: 'kB',
+        unit: 'KB',
         ...axisFromZero(costs.map(kilobytes), 0.2, 2),
         guides: [],
         marks: [areaMark('redo', 'redo', stacked(zero, kilobytes))],

@@ -13,6 +13,7 @@ import type { SimEvent } from '../../../sim/engine/sim-event.ts';
 import type { Timeline } from '../../../sim/engine/timeline.ts';
 import { blockBytes, type VolumeBlock } from '../../../sim/mysql/blocks.ts';
 import { BASELINE_DEFAULTS } from '../../../sim/mysql/config.ts';
+import { blockSentToDisk } from '../../../sim/mysql/disk-traffic.ts';
 import { writeWordAct } from '../../stepping/word-acts.ts';
 import { actAt, createWordRun, ORDER_ID, wordAt } from '../main-path/word-run.ts';
 import type { QuestionMoment } from '../question.ts';
@@ -45,7 +46,8 @@ const pageWrite = ({ body }: Page): Payload => ({
   bytes: PAGE_BYTES,
 });
 
-function blockWrites(block: VolumeBlock): readonly Payload[] {
+function blockWrites(block: VolumeBlock | null): readonly Payload[] {
+  if (!block) return [];
   if (block.kind === 'double-write') return block.pages.map(pageWrite);
   return [
     block.kind === 'page' ? pageWrite(block.page) : { kind: 'log', bytes: blockBytes(block) },
@@ -58,9 +60,7 @@ export function simulateTraffic(word: string): Omit<TrafficData, 'hidden' | 'foc
     word,
     pageBytes: PAGE_BYTES,
     mysql: trafficOf(createMysqlTimeline(run), ({ envelope: { message } }) =>
-      message.type === 'WRITE_BLOCK' || message.type === 'MIRROR_BLOCK'
-        ? blockWrites(message.block)
-        : [],
+      blockWrites(blockSentToDisk(message)),
     ),
     aurora: trafficOf(createTimeline(run), ({ envelope: { message } }) =>
       message.type === 'WRITE'

@@ -71,7 +71,7 @@ export function CompareStatsTable({ getCommits, transaction, children }: Compare
           ['Sequential hops', (side) => String(transaction?.[side]?.hops ?? '–')],
           ['Median latency', (side) => formatOrDash(stats[side].p50Us, formatLatency)],
           ['p99 latency', (side) => formatOrDash(stats[side].p99Us, formatLatency)],
-          ['Bytes per commit', (side) => formatOrDash(stats[side].bytes, formatByteSize)],
+          ['Sent per commit', (side) => formatOrDash(stats[side].bytes, formatByteSize)],
           [
             stats.aurora.isPartial ? 'Recent commits' : 'Commits',
             (side) => formatNumber(stats[side].commits),
@@ -80,12 +80,15 @@ export function CompareStatsTable({ getCommits, transaction, children }: Compare
       >
         {children}
       </SideBySideTable>
-      <PanelNote>Offered load limits the commit counts.</PanelNote>
+      <PanelNote>
+        Bytes count every copy. MySQL sends its pages later, and commits can share one. Offered load
+        limits the commit counts.
+      </PanelNote>
     </>
   );
 }
 
-/** Shows a chapter's reader how much each system has written. */
+/** Shows a chapter's reader how much each system has sent to storage. */
 export function BytesPerCommit({ getCommits }: Pick<CompareStatsTableProps, 'getCommits'>) {
   const nowUs = useRunSummary(({ shownUs }) => shownUs);
   const stats = commitStatsAt(getCommits(), nowUs);
@@ -94,8 +97,8 @@ export function BytesPerCommit({ getCommits }: Pick<CompareStatsTableProps, 'get
   return (
     <LessonFigures
       rows={[
-        ['Aurora writes', bytesOf('aurora')],
-        ['MySQL writes', bytesOf('mysql')],
+        ['Aurora sends', bytesOf('aurora')],
+        ['MySQL sends', bytesOf('mysql')],
       ]}
     />
   );

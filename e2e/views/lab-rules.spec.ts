@@ -86,12 +86,12 @@ test('a linked experiment starts with 20 runs, and the full 30 match Node and su
   await expect(page.getByRole('button', { name: 'Simulate 30 runs' })).toBeVisible();
 });
 
-test('a spike in the chart opens its run by keyboard, and the results remain on return', async ({
+test('a bar in the chart opens its run by keyboard, and the results remain on return', async ({
   page,
 }) => {
   await openPage(page, LINK);
   await expectEventually(readout(page)).toHaveText(
-    /^Each spike shows how long writes were unavailable/,
+    /^Each bar shows how long writes were unavailable/,
   );
   await picture(page).focus();
   await page.keyboard.press('End');
@@ -133,7 +133,7 @@ test('changing the rules reruns the experiment and updates the URL', async ({ pa
   await expect.poll(readLabParams).toMatch(/&show=waits$/);
   await page.reload();
   await expectEventually(page.getByText(/^With 6 of 6, writes were available/)).toBeVisible();
-  await expect(readout(page)).toHaveText(/^Each spike is one percentile/);
+  await expect(readout(page)).toHaveText(/^Each bar is one percentile/);
 });
 
 test('a worker failure is reported once and is not retried in a loop', async ({ page }) => {

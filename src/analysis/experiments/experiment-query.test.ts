@@ -16,7 +16,7 @@ describe('an experiment query', () => {
   });
   it('fits in a link and a scenario file when every setting has its longest value', () => {
     const lab =
-      'rules?of=4/6,3/4,full-tail,mysql&runs=100000&fails=by-hand&node=1000000000&disk=kept&zone=1000000000&load=1000&ms=10000';
+      'rules?of=4/6,3/4,full-tail,mysql&runs=100000&fails=by-hand&node=1000000000&disk=kept&zone=1000000000&load=1000&ms=10000&after=10000';
     const link = encodeLink({ run: DEFAULT_RUN, at: null, play: false, title: '', ui: { lab } });
     expect(decodeLink(link)).toMatchObject({ ok: true, value: { link: { ui: { lab } } } });
     expect(parseScenarioFile(serializeScenarioFile(DEFAULT_RUN, lab))).toMatchObject({

@@ -21,7 +21,7 @@ it.each([
   ['rules?node=3s', 'not "3s"'],
   [
     'rules?nodes=3000',
-    '"rules" has no setting "nodes". Its settings are of, runs, ms, load, node,',
+    '"rules" has no setting "nodes". Its settings are of, runs, ms, after, load, node,',
   ],
   ['rules?constructor=1', 'has no setting "constructor"'],
   ['rules?runs', '"runs" is not a valid setting. Use name=value.'],

@@ -1,5 +1,6 @@
 import type { Run } from '../../../scenario/run.ts';
 import { type Micros, millis } from '../../../sim/engine/time.ts';
+import { timeForWritesUs } from '../write-rate.ts';
 import { findQuorumRule, type QuorumRuleId } from './quorum-rule.ts';
 import { type RandomFailureConfig, withFastRepair } from './random-failures.ts';
 
@@ -13,6 +14,8 @@ export const NUMERIC_SETTING_RANGES = {
   runs: [20, 1_000, MAX_RUNS],
   /** The length of a run, in simulated milliseconds. */
   ms: [10, 2_000, 10_000],
+  /** How long a replay of the user's own faults goes on after the last one, in milliseconds. */
+  after: [10, 200, 10_000],
   /** Transactions per second. */
   load: [1, 40, 1_000],
   /**
@@ -28,14 +31,15 @@ type NumericSettingName = keyof typeof NUMERIC_SETTING_RANGES;
 const MIN_HOSTS_PER_ZONE = 4;
 /** How long a failed node or zone stays down. */
 const DOWNTIME_US = millis(500);
-/** How long to keep measuring after the last intervention, when replaying the user's own faults. */
-const SETTLE_TIME_US = millis(200);
+/** Over the first 20 runs, this gives 1,000 commits, of which ten lie beyond the p99. */
+const WRITES_AFTER_FAULTS = 50;
 
 /** The experiment's settings, as shown in the Lab and stored in links. */
 export interface RulesExperimentParams {
   readonly rules: readonly QuorumRuleId[];
   readonly runs: number;
   readonly ms: number;
+  readonly after: number;
   readonly load: number;
   readonly node: number;
   readonly zone: number;
@@ -65,12 +69,21 @@ export function parseRulesParams(settings: ReadonlyMap<string, string>): RulesEx
     rules: ruleIds.length > 0 ? [...new Set(ruleIds)].slice(0, MAX_COMPARED_RULES) : ['4/6', '2/3'],
     runs: number('runs'),
     ms: number('ms'),
+    after: number('after'),
     load: number('load'),
     node: number('node'),
     zone: number('zone'),
     losesDisk: settings.get('disk') !== 'kept',
     byHand: settings.get('fails') === 'by-hand',
   };
+}
+
+/** Returns the settings that replay the run's own faults, for long enough at its load. */
+export function replaySettings(run: Run) {
+  const [, defaultMs, maxMs] = NUMERIC_SETTING_RANGES.after;
+  const neededMs = (timeForWritesUs(run, WRITES_AFTER_FAULTS) ?? 0) / 1_000;
+  const after = neededMs > defaultMs ? String(Math.min(maxMs, Math.ceil(neededMs))) : null;
+  return { fails: 'by-hand', after };
 }
 
 export const isSameExceptRunCount = (a: RulesExperimentParams, b: RulesExperimentParams): boolean =>
@@ -96,7 +109,7 @@ export function runConditionsFor({ run, asked: params }: RulesExperimentSetup): 
   const { scenario, interventions } = run;
   if (params.byHand) {
     const lastUs = interventions.at(-1)?.at.timeUs ?? 0;
-    return { run, untilUs: lastUs + SETTLE_TIME_US, failures: null };
+    return { run, untilUs: lastUs + millis(params.after), failures: null };
   }
   const workload = { ...scenario.config.workload, on: true, perSecond: params.load };
   // Provide enough spare nodes for a lost segment to be replaced under every rule.

@@ -4,6 +4,7 @@ import type {
   SampledCommit,
   WriteOutage,
 } from '../../../analysis/experiments/rules/rules-experiment.ts';
+import { SAMPLE_COUNT } from '../../../analysis/experiments/samples.ts';
 import type { Micros } from '../drawing/view-types.ts';
 import {
   describePercentileDot,
@@ -24,6 +25,11 @@ export interface QuorumRuleOutcomeRow extends QuorumRuleOutcome {
   readonly worst: SampledCommit | null;
 }
 
+/** A rule in the chart. It has no statistics until the first `SAMPLE_COUNT` runs have finished. */
+export interface RuleColumn extends Omit<QuorumRuleOutcomeRow, 'stats'> {
+  readonly stats: QuorumRuleOutcome['stats'] | null;
+}
+
 /**
  * The quantity that the bars show: the write outage of each run (`standstills`), or the commit
  * latency at each percentile (`waits`).
@@ -31,7 +37,7 @@ export interface QuorumRuleOutcomeRow extends QuorumRuleOutcome {
 export type DurationMetric = 'standstills' | 'waits';
 
 /** Chooses outages if any rule had one, and latency otherwise, to match the text summary. */
-export const chooseDurationMetric = (rows: readonly QuorumRuleOutcomeRow[]): DurationMetric =>
+export const chooseDurationMetric = (rows: readonly RuleColumn[]): DurationMetric =>
   rows.some(({ outages }) => outages.length > 0) ? 'standstills' : 'waits';
 
 export interface DurationBar {
@@ -53,11 +59,7 @@ export interface DurationBar {
  * Builds the bars for one quorum rule. Outage bars use at most `maxPositions` horizontal positions.
  * If several runs share a position, the bar shows the worst run.
  */
-export function buildDurationBars(
-  row: QuorumRuleOutcomeRow,
-  metric: DurationMetric,
-  maxPositions: number,
-) {
+export function buildDurationBars(row: RuleColumn, metric: DurationMetric, maxPositions: number) {
   const { name, stats, outages, dots, worst } = row;
   if (metric === 'waits') {
     const all = worst ? [...dots, { ...worst, percentile: 100 }] : dots;
@@ -72,9 +74,10 @@ export function buildDurationBars(
     );
     return { positionCount: 101, bars };
   }
-  const positionCount = Math.min(stats.runs, Math.max(1, Math.floor(maxPositions)));
+  const runs = stats?.runs ?? SAMPLE_COUNT;
+  const positionCount = Math.min(runs, Math.max(1, Math.floor(maxPositions)));
   const byPosition = groups(outages, ({ seed }) =>
-    Math.min(positionCount - 1, Math.floor(((seed - 1) / stats.runs) * positionCount)),
+    Math.min(positionCount - 1, Math.floor(((seed - 1) / runs) * positionCount)),
   );
   const outageBars = byPosition.flatMap(([at, all]): readonly DurationBar[] => {
     const run = greatest(

@@ -11,6 +11,7 @@ import { describeRisk, formatShortFrequency, type RuleRiskRow } from './quorum-t
 import { drawQuorumRuleIcon } from './rule-icon.ts';
 
 export const AXIS_HEIGHT_PX = 64;
+const AXIS_TITLE_PX = 18;
 const HOUR_IN_YEARS = 1 / (24 * 365.25);
 /** The end of the axis. Rarer losses are clamped to it. */
 const AXIS_MAX_YEARS = 1e13;
@@ -75,13 +76,18 @@ export function buildQuorumRiskPicture(
   viewport: Viewport,
 ): Picture {
   const { ground, actors: pen, scene } = createSceneLayers(viewport);
-  const area = rect(0, 0, viewport.widthPx, viewport.heightPx);
+  const area = rect(0, 0, viewport.widthPx, viewport.heightPx - AXIS_TITLE_PX);
   const layout = layoutRiskChart(
     rows.map((row) => ({ ...row, ...row.risks[loss] })),
     area,
   );
   const { markers, r, stepPx } = layout;
-  drawYearAxis(ground, layout, area.h, true);
+  drawYearAxis(ground, layout, viewport.heightPx, true);
+  ground.text('title', 'Expected time until this loss (log scale)', area.w / 2, area.h + 10, {
+    face: 'name',
+    fill: pen.colors.text,
+    align: 'center',
+  });
   drawRiskMarkers(pen, layout);
   const hitTargets = markers.map((marker): HitTarget => {
     const { id, name, x, y } = marker;

@@ -7,7 +7,7 @@
  * and `counterexample-picture.ts` shows what goes wrong when a protocol rule is broken. Each builds
  * a `Picture` from computed results, and the text files beside them format the descriptions.
  */
-import { least, max } from 'd3-array';
+import { least, max, range } from 'd3-array';
 import { type ScaleLinear, scaleLinear } from 'd3-scale';
 import { formatCount } from '../../../text/format.ts';
 import type { Rect } from '../drawing/display-list.ts';
@@ -21,7 +21,7 @@ import {
   buildDurationBars,
   type DurationBar,
   type DurationMetric,
-  type QuorumRuleOutcomeRow,
+  type RuleColumn,
 } from './duration-bars.ts';
 import { drawQuorumRuleIcon } from './rule-icon.ts';
 import { formatLatencyEstimate, formatPercentEstimate } from './rules-text.ts';
@@ -35,23 +35,46 @@ interface RuleComparisonOptions {
   readonly metric: DurationMetric;
   /** The ID of the bar that has keyboard focus. */
   readonly cursor: string | null;
+  /** The progress of rules that have no statistics yet. */
+  readonly finishedRuns?: number;
 }
 
-const TICK_COUNT = 4;
+/** Each title has several wordings, and the longest that fits is drawn. */
+const AXIS_TITLES = {
+  standstills: {
+    y: 'Time without writes',
+    x: ['Simulated runs (green dot: no outage)', 'Simulated runs', 'Runs'],
+  },
+  waits: {
+    y: 'Commit latency',
+    x: ['Commits, from fastest to slowest', 'Commits, fastest first', 'Commits'],
+  },
+} as const;
+
+const EMPTY_NOTES = {
+  standstills: ['Writes never stopped', 'None'],
+  waits: ['No commits', 'None'],
+} as const;
+
+const TICK_PITCH_PX = 48;
+const MAX_TICKS = 4;
 const GAP_PX = 6;
-const TOP_PX = 20;
-const FOOTER_PX = 104;
+const TOP_PX = 48;
+const X_TITLE_PX = 24;
+const SHORT_VIEWPORT_PX = 300;
+/** A short chart leaves out the rules' icons. */
+const FOOTER_PX = { tall: 104, short: 56 };
 const NARROW_COLUMN_PX = 220;
 const MIN_BAR_PITCH_PX = 4;
 /** Bars are too thin to hit with a finger, so a point within this distance counts as a hit. */
 const HIT_RADIUS_PX = 12;
 
 /**
- * Builds a chart with one column per quorum rule, all on the same scale. Bars hang from the top of
- * each column, and show the write outages or commit latencies that clients experienced.
+ * Builds a chart with one column per quorum rule, all on the same scale. Its bars show
+ * the write outages or commit latencies that clients experienced.
  */
 export function buildRuleComparisonPicture(
-  rows: readonly QuorumRuleOutcomeRow[],
+  rows: readonly RuleColumn[],
   options: RuleComparisonOptions,
   viewport: Viewport,
 ): Picture<DurationBarHitTarget> {
@@ -63,23 +86,37 @@ export function buildRuleComparisonPicture(
     ...buildDurationBars(row, options.metric, (w - 2 * edgePx) / MIN_BAR_PITCH_PX),
   }));
   const longestUs = max(all, ({ bars }) => max(bars, ({ lengthUs }) => lengthUs));
-  const yScale = scaleLinear([0, longestUs || 1_000], [TOP_PX, viewport.heightPx - FOOTER_PX - 12]);
+  const footerPx = FOOTER_PX[viewport.heightPx < SHORT_VIEWPORT_PX ? 'short' : 'tall'];
+  const baseY = viewport.heightPx - footerPx - X_TITLE_PX;
+  const yScale = scaleLinear([0, longestUs || 1_000], [baseY, TOP_PX]);
+  const ticks = longestUs
+    ? yScale.ticks(clamp((baseY - TOP_PX) / TICK_PITCH_PX, 1.5, MAX_TICKS))
+    : [0];
+  const titles = AXIS_TITLES[options.metric];
+  front.text('y title', titles.y, edgePx, 20, { face: 'name', fill: pen.colors.text });
   const hitTargets = all.flatMap(({ row, positionCount, bars }, i) => {
     const column = rect(i * (w + GAP_PX), 0, w, viewport.heightPx);
     const inside = rect(column.x + edgePx, TOP_PX, w - 2 * edgePx, column.h - TOP_PX);
     ground.rect(row.id, 'band', column, 0, { fill: ground.colors.band });
-    ground.withOwner(row.id, 1, () => drawGridLines(ground, yScale, inside));
-    if (i === 0) drawTickLabels(front, yScale, inside.x);
-    pen.withOwner(row.id, 1, () => drawFooter(pen, row, options.metric, inside));
+    ground.withOwner(row.id, 1, () => drawGridLines(ground, yScale, ticks, inside));
+    if (i === 0) drawTickLabels(front, yScale, ticks, inside.x);
+    pen.withOwner(row.id, 1, () => {
+      drawCenteredNote(pen, 'x title', titles.x, inside, baseY + 17);
+      if (options.metric === 'standstills')
+ drawRunDots(pen, positionCount, row.stats?.runs ?? options.finishedRuns ?? 0, bars, { ...inside, y: baseY });
+      if (row.stats && bars.length === 0)
+        drawCenteredNote(pen, 'empty', EMPTY_NOTES[options.metric], inside, baseY - 22);
+      drawFooter(pen, row, options.metric, { ...inside, y: column.h - footerPx, h: footerPx });
+    });
     return bars.map((bar): DurationBarHitTarget => {
       const id = `${row.id} ${bar.position}`;
       const barWidth = clamp(inside.w / positionCount - 1, 1.5, 12);
       const tipY = yScale(bar.lengthUs ?? yScale.domain()[1] ?? 0);
       const box = rect(
         inside.x + bar.position * inside.w - barWidth / 2,
-        TOP_PX,
+        tipY,
         barWidth,
-        tipY - TOP_PX,
+        baseY - tipY,
       );
       pen.withOwner(id, 1, () =>
         drawDurationBar(pen, bar, box, options.metric, options.cursor === id),
@@ -107,9 +144,35 @@ const distanceToRect = ({ x, y, w, h }: Rect, px: number, py: number): number =>
 
 type DurationScale = ScaleLinear<number, number>;
 
-function drawGridLines(pen: Pen, yScale: DurationScale, { x, w }: Rect): void {
+function drawCenteredNote(
+  pen: Pen,
+  id: string,
+  wordings: readonly string[],
+  { x, w }: Rect,
+  y: number,
+): void {
+  const text = pen.pickFittingText(wordings, 'dense', w);
+  pen.text(id, text, x + w / 2, y, { face: 'dense', fill: pen.colors.muted, align: 'center' });
+}
+
+/** Marks each run without an outage, and leaves a ring for each run that has not finished. */
+function drawRunDots(pen: Pen, count: number, finished: number, bars: readonly DurationBar[], { x, y, w }: Rect): void {
+  const taken = new Set(bars.map(({ position }) => Math.floor(position * count)));
+  const r = clamp(w / count / 2 - 1, 1, 6);
+  for (const i of range(count).filter((each) => !taken.has(each))) {
+    const style = i < finished ? { fill: pen.colors.ack } : { stroke: pen.colors.lineStrong };
+    pen.circle(`run ${i}`, 'mark', x + ((i + 0.5) * w) / count, y - r - 2, r, style);
+  }
+}
+
+function drawGridLines(
+  pen: Pen,
+  yScale: DurationScale,
+  ticks: readonly number[],
+  { x, w }: Rect,
+): void {
   const { line, text } = pen.colors;
-  for (const us of yScale.ticks(TICK_COUNT)) {
+  for (const us of ticks) {
     const y = Math.round(yScale(us)) + 0.5;
     pen.lines(
       `${us}`,
@@ -120,8 +183,13 @@ function drawGridLines(pen: Pen, yScale: DurationScale, { x, w }: Rect): void {
   }
 }
 
-function drawTickLabels(pen: Pen, yScale: DurationScale, x: number): void {
-  for (const us of yScale.ticks(TICK_COUNT).slice(1)) {
+function drawTickLabels(
+  pen: Pen,
+  yScale: DurationScale,
+  ticks: readonly number[],
+  x: number,
+): void {
+  for (const us of ticks.slice(1)) {
     const label = formatShortDuration(us);
     const backdrop = rect(
       x - 2,
@@ -142,10 +210,10 @@ function drawDurationBar(
   isFocused: boolean,
 ): void {
   const { failStroke, failText, redoStroke, focus } = pen.colors;
-  const [tipX, tipY] = [x + w / 2, y + Math.max(h, 3)];
+  const [tipX, tipY] = [x + w / 2, y + h - Math.max(h, 3)];
   const fill = metric === 'waits' && !isFailure ? redoStroke : failStroke;
-  pen.poly('ice', 'mark', [x, y, x + w, y, tipX + 0.4, tipY, tipX - 0.4, tipY], { fill }, true);
-  const cross = [-4, 3, 4, 11, -4, 11, 4, 3].map((by, k) => by + (k % 2 ? tipY : tipX));
+  pen.rect('bar', 'mark', rect(x, tipY, w, y + h - tipY), 0, { fill });
+  const cross = [-4, -3, 4, -11, -4, -11, 4, -3].map((by, k) => by + (k % 2 ? tipY : tipX));
   if (isFailure) pen.lines('lost', 'mark', cross, { stroke: failText, width: 2 });
   if (isFocused) pen.circle('read', 'frame', tipX, tipY, 8, { stroke: focus, width: 2 });
 }
@@ -156,26 +224,28 @@ function drawDurationBar(
  */
 function drawFooter(
   pen: Pen,
-  { name, slots, stats }: QuorumRuleOutcomeRow,
+  { name, slots, stats }: RuleColumn,
   metric: DurationMetric,
   inside: Rect,
 ): void {
   const { text, muted, failText } = pen.colors;
-  const { writable, p50Us, lossyRuns } = stats;
-  const isNarrow = inside.w < NARROW_COLUMN_PX;
-  const top = inside.y + inside.h - FOOTER_PX;
+  const hasIcon = inside.h === FOOTER_PX.tall;
+  const isNarrow = !hasIcon || inside.w < NARROW_COLUMN_PX;
+  const top = inside.y;
   const r = isNarrow ? 17 : 38;
   const iconCenter = isNarrow
     ? { x: inside.x + inside.w / 2, y: top + 26 }
-    : { x: inside.x + r, y: top + FOOTER_PX / 2 };
-  drawQuorumRuleIcon(pen, slots, iconCenter, r);
+    : { x: inside.x + r, y: top + inside.h / 2 };
+  if (hasIcon) drawQuorumRuleIcon(pen, slots, iconCenter, r);
   const [x, y, pitch] = isNarrow
-    ? [iconCenter.x, top + 62, 17]
+    ? [iconCenter.x, top + inside.h - 42, 17]
     : [iconCenter.x + r + 14, iconCenter.y - 6, 22];
   const maxWidth = isNarrow ? inside.w + 12 : inside.x + inside.w + 16 - x;
   const style = { maxWidth, align: isNarrow ? 'center' : 'left' } as const;
   const face = isNarrow ? 'dense' : 'client';
   pen.text('name', name, x, y, { ...style, face: isNarrow ? 'name' : 'cardTitle', fill: text });
+  if (!stats) return;
+  const { writable, p50Us, lossyRuns } = stats;
   const [availability, median] = [formatPercentEstimate(writable), formatLatencyEstimate(p50Us)];
   const alternatives =
     metric === 'waits' ? [`median ${median}`, median] : [`writable ${availability}`, availability];

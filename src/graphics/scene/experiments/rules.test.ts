@@ -74,6 +74,25 @@ describe.each(VIEWPORT_SIZES)('the comparison of four rules at $widthPx × $heig
 });
 
 describe('duration bars', () => {
+  it('have titled axes before the first result, and appear before the statistics', () => {
+    const draw = (outages: QuorumRuleOutcomeRow['outages']) =>
+      buildRuleComparisonPicture(
+        rows({ outages }).map((row) => ({ ...row, stats: null })),
+        { metric: 'standstills', cursor: null },
+        testViewport(),
+      );
+    const texts = sceneTexts(draw([]).scene);
+    expect(texts).toEqual(
+      expect.arrayContaining([
+        ...NAMES,
+        'Time without writes',
+        expect.stringMatching(/^Simulated runs/),
+      ]),
+    );
+    expect(texts).not.toContain('Writes never stopped');
+    expect(draw([{ seed: 2, fromUs: 5, lengthUs: 900, lost: 0 }]).hitTargets).toHaveLength(4);
+  });
+
   it('share one scale, and are labeled with the availability from the summary', () => {
     const { hitTargets, scene } = buildRuleComparisonPicture(
       rows(),

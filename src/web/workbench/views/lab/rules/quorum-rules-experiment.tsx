@@ -31,18 +31,21 @@ import {
 } from './use-rules-experiment.ts';
 
 const METRIC_HINTS: Readonly<Record<DurationMetric, string>> = {
-  standstills: 'Each spike shows how long writes were unavailable in one run.',
-  waits: 'Each spike is one percentile of commit latency.',
+  standstills: 'Each bar shows how long writes were unavailable in one run.',
+  waits: 'Each bar is one percentile of commit latency.',
 };
 const CHART_METRICS = ['standstills', 'waits'] as const;
 const METRIC_LABELS = { standstills: 'write downtime', waits: 'commit latency' } as const;
 
+/** Random failures start on the chart of outages, so that the axes do not switch at the first one. */
+const defaultMetric = ({ rows, columns, params }: RulesExperimentState): DurationMetric =>
+  rows.length === 0 && !params.byHand ? 'standstills' : chooseDurationMetric(columns);
+
 export function QuorumRulesExperiment({ isTable }: ExperimentProps) {
   const experiment = useRulesExperiment();
-  const { params, state, rows, run, update, start, stop, open } = experiment;
+  const { params, state, rows, columns, run, update, start, stop, open } = experiment;
   const { settings } = useExperimentSettings('rules');
-  const metric =
-    CHART_METRICS.find((each) => each === settings.get('show')) ?? chooseDurationMetric(rows);
+  const metric = CHART_METRICS.find((each) => each === settings.get('show')) ?? defaultMetric(experiment);
   useAutoStartExperiment(experiment);
   useExportableRows(() => {
     const answer = rulesExportRows(rows);
@@ -98,10 +101,10 @@ export function QuorumRulesExperiment({ isTable }: ExperimentProps) {
       ) : (
         <ExperimentChart<DurationBarHitTarget>
           label="Compare rules: one column per quorum rule"
-          hint={`${METRIC_HINTS[metric]} Arrow keys move between spikes; Enter opens the run.`}
+          hint={`${METRIC_HINTS[metric]} Arrow keys move between bars; Enter opens the run.`}
           isReady={rows.length > 0}
           draw={(cursor, viewport) =>
-            buildRuleComparisonPicture(rows, { metric, cursor }, viewport)
+            buildRuleComparisonPicture(columns, { metric, cursor, finishedRuns: state.completedCount }, viewport)
           }
           open={({ rule, example }) => open(rule, example)}
         />

@@ -1,6 +1,9 @@
 import type { PropsWithChildren } from 'react';
 import { QUORUM_RULES } from '../../../../../analysis/experiments/rules/quorum-rule.ts';
-import { MAX_COMPARED_RULES } from '../../../../../analysis/experiments/rules/rules-settings.ts';
+import {
+  MAX_COMPARED_RULES,
+  replaySettings,
+} from '../../../../../analysis/experiments/rules/rules-settings.ts';
 import { formatShortDuration } from '../../../../../graphics/scene/drawing/quantity-text.ts';
 import { formatCount, formatNumber } from '../../../../../text/format.ts';
 import { Button } from '../../../../kit/button.tsx';
@@ -33,7 +36,9 @@ export function RulesSettingsForm({
         formatOption={(source) =>
           source === 'random' ? 'random' : `this run’s ${formatCount(actionCount, 'action')}`
         }
-        onChange={(source) => update({ fails: source === 'random' ? null : source })}
+        onChange={(source) =>
+          update(source === 'random' ? { fails: null, after: null } : replaySettings(run))
+        }
       />
       {params.byHand ? null : (
         <SelectField

@@ -18,9 +18,13 @@ import {
   parseRulesParams,
   type RulesExperimentParams,
   type RulesExperimentSetup,
+  replaySettings,
   runConditionsFor,
 } from '../../../../../analysis/experiments/rules/rules-settings.ts';
-import type { QuorumRuleOutcomeRow } from '../../../../../graphics/scene/experiments/duration-bars.ts';
+import type {
+  QuorumRuleOutcomeRow,
+  RuleColumn,
+} from '../../../../../graphics/scene/experiments/duration-bars.ts';
 import { isFault } from '../../../../../scenario/acts/acts.ts';
 import type { Run } from '../../../../../scenario/run.ts';
 import { useAppState, usePage, useRunSummary } from '../../../../kit/hooks/page.ts';
@@ -33,6 +37,8 @@ export interface RulesExperimentState {
   readonly state: ExperimentState<RulesExperimentSetup, ResultsByRule>;
   /** The results so far, one row per quorum rule. Empty until there is enough data. */
   readonly rows: readonly QuorumRuleOutcomeRow[];
+  /** What the chart draws. Every rule has a column from the start, which fills as runs finish. */
+  readonly columns: readonly RuleColumn[];
   /** The run that the experiment is based on. */
   readonly run: Run;
   update(changes: Readonly<Record<string, string | null>>): void;
@@ -66,11 +72,13 @@ export function useRulesExperiment(): RulesExperimentState {
   useRunSummary((summary) => summary.view);
   const { setup, result } = state;
   const run = isLabRunOpen && setup ? setup.run : player.run();
-  const rows = useMemo(() => buildRuleRows(setup, result), [setup, result]);
+  const columns = useMemo(() => buildRuleColumns(setup, result), [setup, result]);
+  const rows = useMemo(() => columns.filter(hasStatistics), [columns]);
   return {
     params,
     state,
     rows,
+    columns,
     run,
     update,
     start: (runs) => runner.start({ run, asked: { ...params, runs } }),
@@ -106,34 +114,29 @@ export function useAutoStartExperiment({
   // biome-ignore lint/correctness/useExhaustiveDependencies: the other values change with every run and must not restart the experiment.
   useEffect(() => {
     const hasFaults = run.interventions.some(({ act }) => isFault(act));
-    if (setup === null && hasNoSettings)
-      update(hasFaults ? { fails: 'by-hand' } : INITIAL_SETTINGS);
+    if (setup === null && hasNoSettings) update(hasFaults ? replaySettings(run) : INITIAL_SETTINGS);
     else if (paramsChanged) start(INITIAL_RUN_COUNT);
   }, [paramsChanged, paramsKey]);
 }
 
-function buildRuleRows(
+const hasStatistics = (column: RuleColumn): column is QuorumRuleOutcomeRow => column.stats !== null;
+
+function buildRuleColumns(
   setup: RulesExperimentSetup | null,
   result: ResultsByRule | null,
-): readonly QuorumRuleOutcomeRow[] {
-  if (setup === null || result === null) return [];
+): readonly RuleColumn[] {
+  if (setup === null) return [];
   const { untilUs } = runConditionsFor(setup);
-  return setup.asked.rules.flatMap((id): QuorumRuleOutcomeRow[] => {
-    const ruleResult = result[id];
-    const stats = ruleResult && computeRuleStatistics(ruleResult, untilUs);
-    if (!ruleResult || !stats) return [];
-    const { worst, standstills: outages } = ruleResult;
-    const name = findQuorumRule(id)?.name ?? id;
-    return [
-      {
-        id,
-        name,
-        slots: slotsForRule(id),
-        stats,
-        dots: latencyPercentileDots(ruleResult),
-        worst,
-        outages,
-      },
-    ];
+  return setup.asked.rules.map((id) => {
+    const ruleResult = result?.[id];
+    return {
+      id,
+      name: findQuorumRule(id)?.name ?? id,
+      slots: slotsForRule(id),
+      stats: ruleResult ? computeRuleStatistics(ruleResult, untilUs) : null,
+      dots: ruleResult ? latencyPercentileDots(ruleResult) : [],
+      worst: ruleResult?.worst ?? null,
+      outages: ruleResult?.standstills ?? [],
+    };
   });
 }

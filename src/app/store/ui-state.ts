@@ -126,11 +126,8 @@ export interface UiSlice {
    * Null while that panel shows something else.
    */
   readonly viewPanel: HTMLElement | null;
-  /**
-   * The selection at the time the user opened the Lab. The Lab's experiments use other runs, so the
-   * Inspect panel ignores this selection. Null in other views.
-   */
-  readonly selectionBeforeLab: EntityRef | null;
+  /** The selection at the time the user opened the current view. */
+  readonly selectionBeforeView: EntityRef | null;
   readonly dialog: DialogName | null;
   /** The tab on which the Share dialog opens. */
   readonly shareTab: ShareTab;
@@ -202,7 +199,7 @@ export const uiSlice: SliceCreator<UiSlice> = (set, get) => ({
   zoomable: null,
   viewCaption: null,
   viewPanel: null,
-  selectionBeforeLab: null,
+  selectionBeforeView: null,
   dialog: null,
   shareTab: 'link',
   menu: null,

@@ -10,7 +10,7 @@ export const VIEW_TABS = [
     id: 'log',
     title: 'Log',
     description:
-      'Each row is one segment’s redo log, in LSN order. Everything left of the green line is durable.',
+      'Each row is one storage node’s redo log, in LSN order. Everything left of the green line is durable.',
   },
   {
     id: 'spacetime',

@@ -64,9 +64,13 @@ export function navigationSlice(
     actor.send(event);
     const { screen, tab, selection } = get();
     const next = mirror(actor.getSnapshot(), screen);
-    const selectionBeforeLab = next.tab === 'lab' ? selection : null;
     const viewZoom = next.screen === screen ? get().viewZoom : DEFAULT_VIEW_ZOOM;
-    set({ ...next, course: null, viewZoom, ...(next.tab !== tab && { selectionBeforeLab }) });
+    set({
+      ...next,
+      course: null,
+      viewZoom,
+      ...(next.tab !== tab && { selectionBeforeView: selection }),
+    });
   };
   const cancelLoad = (): void => actor.send({ type: 'CANCEL_LOAD' });
   const setCourse = (course: string | null): void => {

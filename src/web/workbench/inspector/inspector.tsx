@@ -9,7 +9,7 @@
 import type { ReactNode } from 'react';
 import { useAppState, useClusterView } from '../../kit/hooks/page.ts';
 import styles from './inspector.module.css';
-import { SelectionInspector } from './selection-inspector.tsx';
+import { FoldedSelection, SelectionInspector } from './selection-inspector.tsx';
 import { VolumeSummary } from './volume-summary.tsx';
 
 /** Shows the state of the selected entity, or the volume summary. */
@@ -22,14 +22,15 @@ export function Inspector({ volumeControls }: { readonly volumeControls: ReactNo
     ({ tab, asTable }) => tab === 'lab' || (tab !== 'cluster' && !asTable),
   );
   const setViewPanel = useAppState((state) => state.setViewPanel);
-  const isSelectionStale = useAppState((state) => state.selectionBeforeLab === state.selection);
+  const tab = useAppState((state) => state.tab);
   if (!view) return null;
-  if (hasViewPanel && (!selection || isSelectionStale))
-    return <div ref={setViewPanel} className={styles['inspector']} />;
+  if (hasViewPanel)
+    return (
+      <div key={tab} className={styles['inspector']}>
+        {selection ? <FoldedSelection view={view} selection={selection} /> : null}
+        <div ref={setViewPanel} className={styles['view-panel']} />
+      </div>
+    );
   if (!selection) return <VolumeSummary view={view}>{volumeControls}</VolumeSummary>;
-  return (
-    <SelectionInspector view={view} selection={selection}>
-      {hasViewPanel ? <div ref={setViewPanel} className={styles['view-panel']} /> : null}
-    </SelectionInspector>
-  );
+  return <SelectionInspector view={view} selection={selection} />;
 }

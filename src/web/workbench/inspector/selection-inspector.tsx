@@ -1,4 +1,4 @@
-import { X } from 'lucide-react';
+import { ChevronDown, ChevronUp, X } from 'lucide-react';
 import { type PropsWithChildren, useEffect, useRef, useState } from 'react';
 import { findSegment } from '../../../app/selectors/segments.ts';
 import type { EntityRef } from '../../../app/store/app-store.ts';
@@ -31,18 +31,10 @@ interface SelectionProps {
 /**
  * Shows the selected entity, or the volume summary if the entity does not exist at the playhead.
  */
-export function SelectionInspector({
-  view,
-  selection,
-  children,
-}: PropsWithChildren<SelectionProps>) {
-  const owners = usePageOwners();
-  // Keep the same tab open when the selection changes.
-  const [tab, setTab] = useState<InspectorTabName | null>(null);
-  const facts = entityDetails(view, selection, (group) => owners().groupPages(group));
-  useChartRequest(selection, () => setTab('Statechart'));
+export function SelectionInspector({ view, selection }: SelectionProps) {
+  const facts = useEntityDetails(view, selection);
   const top = useRef<HTMLDivElement>(null);
-  const key = `${selection.kind} ${selection.id}`;
+  const key = keyOf(selection);
   // biome-ignore lint/correctness/useExhaustiveDependencies: `key` scrolls back to the top when the selection changes.
   useEffect(() => {
     top.current?.scrollTo(0, 0);
@@ -51,10 +43,56 @@ export function SelectionInspector({
   return (
     <div ref={top} className={styles['inspector']}>
       <EntityHeader facts={facts} />
-      <EntityOverview key={key} {...{ view, selection, facts }} />
-      <InspectorTabs {...{ view, selection, facts, tab }} onSelect={setTab} />
-      {children}
+      <EntityBody {...{ view, selection, facts }} />
     </div>
+  );
+}
+
+const MACHINE_KINDS: readonly EntityRef['kind'][] = ['node', 'segment', 'instance', 'zone'];
+
+/**
+ * Shows the selection above a view's own controls. A machine, and anything that was selected in
+ * another view, starts as a header alone, so that those controls stay in sight.
+ */
+export function FoldedSelection({ view, selection }: SelectionProps) {
+  const facts = useEntityDetails(view, selection);
+  const isFromOtherView = useAppState((state) => state.selectionBeforeView === selection);
+  const isChartRequested = useAppState((state) => state.chartRequest?.id === selection.id);
+  const [chosenOpen, setOpen] = useState<boolean | null>(null);
+  if (isChartRequested && !chosenOpen) setOpen(true);
+  const isOpen = chosenOpen ?? !(isFromOtherView || MACHINE_KINDS.includes(selection.kind));
+  if (!facts) return null;
+  return (
+    <div className={styles['folded']}>
+      <EntityHeader facts={facts}>
+        <IconButton
+          label={`Details of ${facts.name}`}
+          icon={isOpen ? ChevronUp : ChevronDown}
+          aria-expanded={isOpen}
+          onClick={() => setOpen(!isOpen)}
+        />
+      </EntityHeader>
+      {isOpen ? <EntityBody {...{ view, selection, facts }} /> : null}
+    </div>
+  );
+}
+
+const keyOf = ({ kind, id }: EntityRef): string => `${kind} ${id}`;
+
+function useEntityDetails(view: ClusterView, selection: EntityRef) {
+  const owners = usePageOwners();
+  return entityDetails(view, selection, (group) => owners().groupPages(group));
+}
+
+function EntityBody(props: EntityOverviewProps) {
+  // Keep the same tab open when the selection changes.
+  const [tab, setTab] = useState<InspectorTabName | null>(null);
+  useChartRequest(props.selection, () => setTab('Statechart'));
+  return (
+    <>
+      <EntityOverview key={keyOf(props.selection)} {...props} />
+      <InspectorTabs {...props} tab={tab} onSelect={setTab} />
+    </>
   );
 }
 
@@ -75,12 +113,13 @@ function useChartRequest({ kind, id }: EntityRef, show: () => void): void {
 }
 
 /** Shows the entity's name, location, kind and status. */
-function EntityHeader({ facts }: { readonly facts: EntityDetails }) {
+function EntityHeader({ facts, children }: PropsWithChildren<{ readonly facts: EntityDetails }>) {
   const { store } = usePage();
   return (
     <header className={styles['head']}>
       <h2 className={styles['name']}>{facts.name}</h2>
       <p className={styles['location']}>{facts.location}</p>
+      {children}
       <IconButton
         label="Clear the selection"
         icon={X}

@@ -43,7 +43,7 @@ test('a record that a segment missed is marked as received by gossip', async ({ 
   await expect(page.getByRole('cell', { name: /by gossip$/ }).first()).toBeVisible();
 });
 
-test('dropping a message creates a gap, and the VDL stays where at least four segments are complete', async ({
+test('dropping a message creates a gap, and the VDL stays where at least four nodes are complete', async ({
   page,
 }) => {
   await openPage(page);
@@ -55,7 +55,7 @@ test('dropping a message creates a gap, and the VDL stays where at least four se
   const { vdl } = (await readState(page)).volume;
   await expect(
     page.getByRole('paragraph').getByText(`The durable LSN (VDL) is ${vdl}. `),
-  ).toHaveText(/(Four|Five) segments are complete up to it\.$/);
+  ).toHaveText(/(Four|Five) nodes are complete up to it\.$/);
 });
 
 test('a link preserves the view', async ({ page }) => {

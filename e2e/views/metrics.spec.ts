@@ -23,7 +23,7 @@ const CHART_SUMMARIES = [
   ['Max latency', /^Commit latency: median [\d.]+ ms, p99 [\d.]+ ms\.$/],
   ['Max records in flight', /redo records? .*in flight/],
   ['Replica lag', /^Replica lag: median [\d.]+ ms/],
-  ['Healthy segments', /^All 6 segments of every protection group are healthy\.$/],
+  ['Healthy copies', /^All 6 copies of every protection group are healthy\.$/],
   ['Messages per commit', /^Each commit takes [\d.]+ messages/],
   ['Median latency', /took up to [\d.]+ ms, but commits only [\d.]+ ms/],
 ] as const;
@@ -89,7 +89,7 @@ test('on a phone, clicking a small chart expands it', async ({ page }) => {
   const { width, height } = (await chart(page).boundingBox())!;
   expect(width).toBeLessThanOrEqual(390);
   await chart(page).click({ position: { x: 60, y: height - 20 } });
-  await expect(chart(page)).toHaveAccessibleName('Metrics: Healthy segments');
+  await expect(chart(page)).toHaveAccessibleName('Metrics: Healthy copies');
   await expectAccessible(page);
 });
 

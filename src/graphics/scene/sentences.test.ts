@@ -63,7 +63,7 @@ describe('the caption of each view matches the run, for 60 seeds', () => {
           continue;
         }
         expect(description.toLowerCase()).toContain(
-          `(vdl) is ${view.volume.vdl}. ${NUMBERS[completeSegments.length]} segments of pg ${id} are complete`,
+          `(vdl) is ${view.volume.vdl}. ${NUMBERS[completeSegments.length]} nodes of pg ${id} are complete`,
         );
       }
     }

@@ -10,10 +10,51 @@ import {
   readCommitCount,
   renderWarmedUpRun,
   seek,
+advanceMs,readView,
+  selectBySearch,
 } from '../testing/workbench.testkit.ts';
 
 const readout = () => document.querySelector('#view-readout')!.textContent;
 const inspector = () => get('complementary', 'Inspector');
+
+describe('on the first screen’s run', () => {
+  beforeEach(async () => {
+    await renderPage({ run: 'one-row' });
+    await seek(200_000);
+  });
+
+  it('Metrics offers the commits that fill its charts', async () => {
+    await click('tab', 'Metrics');
+    expect(readCommitCount()).toBeLessThan(10);
+    await click('button', /^Skip .* for more commits/);
+    expect(readCommitCount()).toBeGreaterThan(20);
+    expect(getAll('button', /for more commits/)).toEqual([]);
+  });
+
+  it('Log drops a write, and not the gossip between writes', async () => {
+    await click('tab', 'Log');
+    await click('button', 'Drop a message to C1');
+    await advanceMs(3);
+    const { segments, pgcl } = readView().groups[0]!;
+    expect(segments.filter(({ scl }) => scl < pgcl).map(({ host }) => host)).toEqual(['C1']);
+  });
+
+  it('Fleet offers more than one protection group', async () => {
+    await click('tab', 'Fleet');
+    await click('button', 'Show a 640 GB volume');
+    expect(pageText()).toContain('All 64 protection groups are healthy.');
+  });
+
+  it('a selected node stays folded above the controls of a view', async () => {
+    await selectBySearch('A1');
+    await click('tab', 'Space-time');
+    expect(get('heading', 'A1', inspector())).toBeVisible();
+    expect(get('button', 'Gap repair', inspector())).toBeVisible();
+    expect(getAll('tab', 'Statechart')).toEqual([]);
+    await click('button', 'Details of A1');
+    expect(get('tab', 'Statechart')).toBeVisible();
+  });
+});
 
 describe('Metrics', () => {
   beforeEach(async () => {

@@ -140,7 +140,7 @@ function describeAffectedGroups(fleet: StorageFleet): string {
   const count = (predicate: (group: number) => boolean): number =>
     writesOk.reduce((sum, _, group) => sum + Number(predicate(group)), 0);
   const subject = (part: number): string => {
-    if (groupCount === 1) return 'The protection group';
+    if (groupCount === 1) return 'The volume’s only protection group';
     return part === groupCount
       ? `All ${formatNumber(groupCount)} protection groups`
       : `${formatNumber(part)} of ${formatNumber(groupCount)} protection groups`;

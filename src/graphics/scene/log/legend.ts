@@ -16,15 +16,15 @@ export const LOG_LEGEND: readonly LegendEntry[] = [
   recordEntry(
     'durable',
     'Durable',
-    'at or below the VDL, while some segment has yet to acknowledge it',
+    'at or below the VDL, while some node has yet to acknowledge it',
   ),
-  recordEntry('earlier', 'Acknowledged by all', 'every segment has acknowledged the record'),
+  recordEntry('earlier', 'Acknowledged by all', 'every node has acknowledged the record'),
   recordEntry(
     'collected',
     'Garbage-collected',
     'merged into its page, and removed from this node’s log',
   ),
-  recordEntry('missing', 'Missing', 'a gap: the segment has later records, but not this one'),
+  recordEntry('missing', 'Missing', 'a gap: the node has later records, but not this one'),
   recordEntry(
     'beyond gap',
     'After a gap',
@@ -32,7 +32,7 @@ export const LOG_LEGEND: readonly LegendEntry[] = [
   ),
   {
     name: 'Filled by gossip',
-    description: 'the record came from a peer segment, not from the writer',
+    description: 'the record came from another node, not from the writer',
     draw: (pen, { x, y }) => drawGossipBadge(pen, 'gossip', x, y),
   },
   recordEntry(

@@ -151,7 +151,7 @@ const trackTargets = ({ tracks, rows, left }: LogLayout): readonly HitTarget[] =
       ? {
           ...box,
           id: segment.id,
-          name: `Segment ${segment.member} on ${host.id} is complete up to LSN ${segment.scl} (its SCL).`,
+          name: `${host.id} is complete up to LSN ${segment.scl} (its SCL).`,
           entity: { kind: 'segment', id: segment.id },
         }
       : { ...box, id: host.id, name: `Storage node ${host.id}`, entity: node };

@@ -25,7 +25,7 @@ export function describeDurableLsn(
   if (durable === null) {
     const id = findRecoveringInstance(view)?.id;
     if (!id) return 'Only the writer knew the VDL, so the next writer must compute it again.';
-    return `${id === 'W' ? 'The writer' : id} is asking the segments for their SCLs to find the VDL.`;
+    return `${id === 'W' ? 'The writer' : id} is asking the storage nodes for their SCLs to find the VDL.`;
   }
   const blocking = describeBlockingRecord(view);
   if (blocking) return `${blocking}. ${describeHeldVdl(view)}`;
@@ -33,7 +33,7 @@ export function describeDurableLsn(
   if (merge) return describeMergedReplies(merge);
   const count = min(durable.completeSegments, ({ length }) => length) ?? 0;
   const allEqual = durable.completeSegments.every(({ length }) => length === count);
-  const segments = capitalize(`${allEqual ? '' : 'at least '}${spellCount(count, 'segment')}`);
+  const segments = capitalize(`${allEqual ? '' : 'at least '}${spellCount(count, 'node')}`);
   const groupSuffix = groups.length === 1 ? ` of PG ${groups[0]?.id}` : ' of each PG';
   const subject = view.groups.length === 1 ? segments : segments + groupSuffix;
   return `The durable LSN (VDL) is ${durable.lsn}. ${subject} ${plural(count, 'is', 'are')} complete up to it.`;
@@ -52,7 +52,7 @@ export function describeRecord(entry: RedoRecordHistory, { view }: LogLayout): s
       : durableUs !== null
         ? 'waiting for earlier records to become durable'
         : 'not durable yet';
-  return `${prefix}: stored on ${holders.length} of ${segments.length} segments, ${durable}.`;
+  return `${prefix}: stored on ${holders.length} of ${segments.length} nodes, ${durable}.`;
 }
 
 /** Describes the cell under the keyboard cursor. */

@@ -55,9 +55,9 @@ describe('the charts of a run without faults', () => {
     expect(Math.abs(Number(reportedMedianMs) - medianUs / 1_000)).toBeLessThan(0.05);
     expect(plots.frontier.summary).toMatch(/in flight/);
     expect(plots.lag.summary).toMatch(/^Replica lag: median [\d.]+ ms, max [\d.]+ ms$/);
-    expect(plots.copies.summary).toBe('All 6 segments of every protection group are healthy');
+    expect(plots.copies.summary).toBe('All 6 copies of every protection group are healthy');
     expect(plots.traffic.summary).toMatch(
-      /^Each commit takes [\d.]+ messages and [\d.]+ kB of redo records$/,
+      /^Each commit takes [\d.]+ messages and [\d.]+\sKB of redo records$/,
     );
   });
 
@@ -125,7 +125,7 @@ describe('the charts of a run with crashed nodes', () => {
     });
     expect(latency!.summary).toBe('1 commit is waiting, the oldest for 90.0 ms');
     expect(copies!.summary).toMatch(
-      /^PG \d has 3 of 6 healthy segments, so its writes are blocked$/,
+      /^PG \d has 3 of 6 healthy copies, so its writes are blocked$/,
     );
     expect(pointsOf(copies!, 'line', 'copies').map(([, healthy]) => healthy)).toContain(3);
   });

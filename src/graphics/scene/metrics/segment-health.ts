@@ -13,7 +13,7 @@ export interface QuorumSizes {
 export type SegmentHealthSample = NonNullable<AvailabilityChange['worst']> &
   Pick<LsnProgressSample, 'at'>;
 
-/** Plots the number of healthy segments in the protection group that has the fewest. */
+/** Plots the number of healthy copies in the protection group that has the fewest. */
 export function segmentHealthPlot(
   samples: readonly SegmentHealthSample[],
   range: TimeRange,
@@ -29,15 +29,15 @@ export function segmentHealthPlot(
   const line = changes.concat(changes.slice(-1).map(([, healthy]) => [range.dataEndUs, healthy]));
   return {
     id: 'copies',
-    name: 'Healthy segments',
+    name: 'Healthy copies',
     summary: current ? summarize(current, write) : 'No segment data in this time range',
     keyMetric: {
-      label: 'Healthy segments',
-      shortLabel: 'Segments',
+      label: 'Healthy copies',
+      shortLabel: 'Copies',
       value: current ? `${current.healthy} of ${current.copies}` : '–',
     },
     legend:
-      'The line follows the protection group with the fewest healthy segments. Dashed lines mark the write and read quorums.',
+      'The line follows the protection group with the fewest healthy copies. Dashed lines mark the write and read quorums.',
     isStepwise: true,
     panels: [
       {
@@ -71,7 +71,7 @@ export function segmentHealthPlot(
 }
 
 function summarize({ group, healthy, copies }: SegmentHealthSample, write: number): string {
-  if (healthy === copies) return `All ${copies} segments of every protection group are healthy`;
+  if (healthy === copies) return `All ${copies} copies of every protection group are healthy`;
   const consequence = healthy >= write ? 'writes continue' : 'its writes are blocked';
-  return `PG ${group} has ${healthy} of ${copies} healthy segments, so ${consequence}`;
+  return `PG ${group} has ${healthy} of ${copies} healthy copies, so ${consequence}`;
 }

@@ -24,7 +24,7 @@ export const RANGE_LENGTHS_US = [
  * The number of commits that an automatic range aims to show. At this count, each commit still has
  * a distinct bar.
  */
-const AUTO_RANGE_COMMITS = 32;
+export const AUTO_RANGE_COMMITS = 32;
 const MIN_RANGE_US = 5_000;
 /** The fraction of the range that is left empty after the latest simulated time. */
 const END_PADDING_SHARE = 0.04;

@@ -14,12 +14,12 @@ const messageSwatch =
 export const SPACETIME_LEGEND: readonly LegendEntry[] = [
   {
     name: 'Redo records',
-    description: 'sent from the writer to a segment; the thick bar is the disk write',
+    description: 'sent from the writer to a storage node; the thick bar is the disk write',
     draw: messageSwatch('redo'),
   },
   {
     name: 'Acknowledgment',
-    description: 'sent from a segment to the writer',
+    description: 'sent from a storage node to the writer',
     draw: messageSwatch('ack'),
   },
   {
@@ -33,17 +33,17 @@ export const SPACETIME_LEGEND: readonly LegendEntry[] = [
   {
     name: 'Durable',
     description:
-      'the VDL reaches this write; green sectors are the segments that formed the quorum',
+      'the VDL reaches this write; green sectors are the nodes that formed the quorum',
     draw: (pen, middle) => drawQuorumBadge(pen, middle, 10, [...'abde']),
   },
   {
     name: 'Page read',
-    description: 'an instance requests a page, and a segment returns it',
+    description: 'an instance requests a page, and a storage node returns it',
     draw: messageSwatch('page'),
   },
   {
     name: 'Gossip',
-    description: 'segments compare logs and fill each other’s gaps',
+    description: 'storage nodes compare logs and fill each other’s gaps',
     draw: messageSwatch('gossip', [1.5, 3]),
   },
   {

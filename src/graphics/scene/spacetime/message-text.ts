@@ -43,6 +43,7 @@ export function spacetimeActorName({ groups, instances }: Actors, actor: string)
   const [group, member] = actor.split('/');
   if (member === undefined) return SERVICE_NAMES[actor] ?? actor;
   const segment = groups[Number(group)]?.segments.find(({ id }) => id === actor);
+  if (segment && groups.length === 1) return segment.host;
   return `PG ${group} segment ${member.split('@')[0]}${segment ? ` on ${segment.host}` : ''}`;
 }
 

@@ -21,7 +21,7 @@ export function spacetimeCaption(layout: SpacetimeLayout): string {
   if (mark) return describeMark(layout, mark);
   if (history.activePeriods.length === 0) return 'Nothing has happened yet.';
   const count = messages.length;
-  return `This time range has ${spellCount(count, 'message')} and no complete write on these segments.`;
+  return `This time range has ${spellCount(count, 'message')} and no complete write on these nodes.`;
 }
 
 function describeMark(

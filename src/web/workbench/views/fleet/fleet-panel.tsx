@@ -1,4 +1,4 @@
-import { SEGMENTS_PER_HOST } from '../../../../analysis/history/fleet/extrapolate-fleet.ts';
+import { extrapolationProblem, SEGMENTS_PER_HOST } from '../../../../analysis/history/fleet/extrapolate-fleet.ts';
 import type { StorageFleet } from '../../../../analysis/history/fleet/fleet.ts';
 import { VOLUME_SIZE_PRESETS } from '../../../../analysis/history/fleet/fleet-scales.ts';
 import type { FleetPicture } from '../../../../graphics/scene/fleet/fleet-picture.ts';
@@ -57,12 +57,18 @@ export function FleetPanel({
     label: on ? 'Restart AZ C' : 'Kill AZ C',
     run: () => intervene(act),
   };
+  // One group does not show how a volume is spread over the nodes.
+  const [larger] = fleet.groupCount === 1 && !extrapolationProblem(view) ? VOLUME_SIZE_PRESETS : [];
+  const scaleAction = larger && {
+    label: `Show a ${larger.size} volume`,
+    run: () => controls.onScaleChange(larger.groups),
+  };
   const scale = fleet.extrapolated
     ? VOLUME_SIZE_PRESETS.find(({ groups }) => groups === fleet.groupCount)
     : undefined;
   return (
     <>
-      <PublishCaption text={description} action={suggestedAction ?? zoneAction} />
+      <PublishCaption text={description} action={scaleAction ?? suggestedAction ?? zoneAction} />
       <ViewPanel>
         <PanelTitle subtitle={scale?.size ?? `${formatNumber(fleet.groupCount * 10)} GB`}>
           <VolumeSizeSelect {...controls} />

@@ -3,7 +3,7 @@ import type { LogLayout } from '../../../../graphics/scene/log/log-layout.ts';
 import type { LogPicture } from '../../../../graphics/scene/log/log-picture.ts';
 import { runningReplicas } from '../../../../status/components/nodes.ts';
 import { formatLsn } from '../../../kit/format.ts';
-import { useApplyAct } from '../../hooks/use-run-action.ts';
+import { useDropAction } from './use-drop-action.ts';
 import { useSuggestedAction } from '../../hooks/use-suggested-action.ts';
 import type { InspectorFact } from '../../inspector/facts/fact.ts';
 import { KeyFigures } from '../../inspector/facts/key-figures.tsx';
@@ -28,7 +28,6 @@ export function LogViewPanel({
   readonly picture: LogPicture;
 }) {
   const suggestedAction = useSuggestedAction();
-  const intervene = useApplyAct();
   const { view } = layout;
   const replicaFacts = runningReplicas(view).map(({ id, readPoint }) =>
     lsnFact(`${id} read point`, readPoint),
@@ -41,13 +40,10 @@ export function LogViewPanel({
   const dropTarget = layout.tracks
     .flatMap(({ segmentOf }) => segmentOf(layout.groups[0]?.id ?? 0) ?? [])
     .at(-2);
-  const dropAction = dropTarget && {
-    label: `Drop a message to ${dropTarget.host}`,
-    run: () => intervene({ op: 'drop-next', target: dropTarget.id }),
-  };
+  const dropAction = useDropAction(dropTarget);
   return (
     <>
-      <PublishCaption text={description} action={suggestedAction ?? dropAction ?? null} />
+      <PublishCaption text={description} action={suggestedAction ?? dropAction} />
       <ViewPanel>
         <PanelTitle>Redo log</PanelTitle>
         <KeyFigures

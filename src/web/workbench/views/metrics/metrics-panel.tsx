@@ -1,4 +1,5 @@
 import { MAX_SEEDS } from '../../../../analysis/experiments/seeds/seed-runs.ts';
+import { timeForWritesUs } from '../../../../analysis/experiments/write-rate.ts';
 import type { CostEstimate } from '../../../../app/selectors/cost-estimate.ts';
 import type { ViewAction } from '../../../../app/store/ui-state.ts';
 import { formatShortDuration } from '../../../../graphics/scene/drawing/quantity-text.ts';
@@ -8,6 +9,7 @@ import type {
   MetricsDisplayOptions,
 } from '../../../../graphics/scene/metrics/metrics-picture.ts';
 import {
+  AUTO_RANGE_COMMITS,
   RANGE_LENGTHS_US,
   type TimeRange,
   type TimeRangeLength,
@@ -15,7 +17,7 @@ import {
 import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
 import { formatCount } from '../../../../text/format.ts';
 import { Button } from '../../../kit/button.tsx';
-import { useAppState, useRunSummary } from '../../../kit/hooks/page.ts';
+import { useAppState, usePage, useRunSummary } from '../../../kit/hooks/page.ts';
 import { useSuggestedAction } from '../../hooks/use-suggested-action.ts';
 import { ButtonGroup, PanelNote, PanelTitle, ViewPanel } from '../frame/panel.tsx';
 import { PublishCaption } from '../frame/publish-caption.ts';
@@ -43,13 +45,15 @@ export function MetricsPanel(props: MetricsPanelProps) {
   const suggestedAction = useSuggestedAction();
   const isBlocked = useRunSummary(({ status }) => status.awaited !== null);
   const seedsAction = useSeedRunsAction(range);
+  const skipAction = useSkipToMoreCommits();
+  const mainAction = isBlocked ? suggestedAction : (skipAction ?? seedsAction);
   const isBillOpen = useAppState((state) => state.billOpen);
   const setBill = useAppState((state) => state.setBillOpen);
   const seedsFinding = (plots.find(({ id }) => id === open) ?? plots[0])?.seedSummary;
   const { standard, optimized } = estimate.bill.total;
   return (
     <>
-      <PublishCaption text={caption} action={isBlocked ? suggestedAction : seedsAction} />
+      <PublishCaption text={caption} action={mainAction} />
       <ViewPanel>
         <PanelTitle>
           <TimeRangeSelect {...props} />
@@ -76,7 +80,7 @@ export function MetricsPanel(props: MetricsPanelProps) {
           >
             All charts
           </Button>
-          {isBlocked ? <Button onClick={seedsAction.run}>{seedsAction.label}</Button> : null}
+          {mainAction !== seedsAction ? <Button onClick={seedsAction.run}>{seedsAction.label}</Button> : null}
         </ButtonGroup>
         {seedsFinding ? <PanelNote>{seedsFinding}</PanelNote> : null}
         <SeedRunsStatus />
@@ -86,6 +90,18 @@ export function MetricsPanel(props: MetricsPanelProps) {
       </ViewPanel>
     </>
   );
+}
+
+/** In slow motion, the charts would take minutes to fill. Returns null once they have enough commits. */
+function useSkipToMoreCommits(): ViewAction | null {
+  const { player } = usePage();
+  const hasFew = useRunSummary(() => player.view().counters.commits < AUTO_RANGE_COMMITS / 2);
+  const skipUs = hasFew ? timeForWritesUs(player.run(), AUTO_RANGE_COMMITS) : null;
+  if (skipUs === null) return null;
+  return {
+    label: `Skip ${formatShortDuration(skipUs)} for more commits`,
+    run: () => player.seekUntil(Math.ceil(player.shownUs()) + skipUs),
+  };
 }
 
 /**

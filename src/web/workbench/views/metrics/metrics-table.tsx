@@ -78,7 +78,7 @@ export function MetricsTable() {
           'VDL',
           ...replicas.map((id) => `${id} read point`),
           ...replicas.map((id) => `${id} lag`),
-          'Healthy segments',
+          'Healthy copies',
           'Messages per commit',
           'Redo per commit',
         ]}

@@ -16,7 +16,7 @@ import type { LaneCursor } from './keyboard-navigation.ts';
 /** For each pattern, how the user can cause it. Shown when a search finds no occurrence. */
 const PATTERN_TRIGGER_HINTS: Readonly<Record<MessagePattern, string>> = {
   'Quorum write': 'write a row',
-  'Gap repair': 'drop a message to a segment and keep writing',
+  'Gap repair': 'drop a message to a storage node and keep writing',
   'Page read': 'read a row that is not in the buffer cache',
   Recovery: 'kill the writer and restart it',
   Failover: 'promote a read replica',

@@ -154,6 +154,8 @@ export interface ClusterOptions {
   readonly notes?: Readonly<Record<string, Note>>;
   /** Lights up storage nodes' rows, or gives them a checkbox, by ID. */
   readonly selections?: Readonly<Record<string, RowSelection>>;
+  /** What the stopwatch measures, unless a write is followed or the writer has crashed. */
+  readonly stopwatch?: ClusterModel['elapsed'];
   /** Further lines through the logs. */
   readonly markers?: readonly LogMarker[];
   /** Further arrows between storage nodes, such as for a transfer that has ended. */

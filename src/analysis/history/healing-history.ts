@@ -30,23 +30,26 @@ export interface HealingHistory {
   readonly catchUps: readonly CatchUp[];
   /** When a segment last restarted, unless a write has committed since. */
   readonly restartedUs: Micros | null;
+  /** The restarted segment whose gap was filled last, unless a write has committed since. */
+  readonly filledLast: SegmentId | null;
   /** The recent commit of a write that had to wait for that restart. */
   readonly resumed: { readonly atUs: Micros; readonly waitedUs: Micros } | null;
-  /** A recent recovery whose writer has not committed anything yet. */
-  readonly reopened: { readonly atUs: Micros; readonly hasWrite: boolean } | null;
+  /** A recent recovery whose writer has not accepted a write yet. */
+  readonly reopened: { readonly atUs: Micros } | null;
 }
 
 const NO_HISTORY: HealingHistory = {
   catchUps: [],
   restartedUs: null,
+  filledLast: null,
   resumed: null,
   reopened: null,
 };
 
 /** A commit that took this long was waiting for its quorum. A normal one takes a millisecond. */
-const BLOCKED_COMMIT_US = 20_000;
+export const BLOCKED_COMMIT_US = 20_000;
 /** How long `resumed` and `reopened` count as recent. */
-const RECENT_US = { resumed: 1_000, reopened: 1_000_000 };
+const RECENT_US = { resumed: 1_000, reopened: 6_000_000 };
 /** How many events are searched. A segment that asks a dead peer catches up much later. */
 const LOOKBACK_EVENTS = { usual: 1_000, catchingUp: 12_000 };
 
@@ -98,7 +101,7 @@ function applyCommit(history: HealingHistory, waitedUs: Micros, atUs: Micros): H
   if (restartedUs === null && reopened === null) return history;
   const wasBlocked = waitedUs >= BLOCKED_COMMIT_US && atUs - waitedUs < (restartedUs ?? 0);
   const resumed = wasBlocked ? { atUs, waitedUs } : null;
-  return { ...history, restartedUs: null, reopened: null, resumed };
+  return { ...history, restartedUs: null, filledLast: null, reopened: null, resumed };
 }
 
 function applyNote(history: HealingHistory, note: AuroraNote, atUs: Micros): HealingHistory {
@@ -110,9 +113,14 @@ function applyNote(history: HealingHistory, note: AuroraNote, atUs: Micros): Hea
     case 'gossip-asked':
       return forgetFailedTransfer(history, note.segment);
     case 'gossip-filled':
-      return setOnce(history, note.segment, 'filled', note);
+      return setOnce(
+        history.restartedUs === null ? history : { ...history, filledLast: note.segment },
+        note.segment,
+        'filled',
+        note,
+      );
     case 'volume-opened':
-      return { ...history, reopened: { atUs, hasWrite: false } };
+      return { ...history, reopened: { atUs } };
     case 'commit-returned':
       return applyCommit(history, note.waitedUs, atUs);
     default:
@@ -143,8 +151,7 @@ export function advanceHealingHistory(before: HealingHistory, event: AuroraEvent
   let history = before;
   for (const note of event.notes) history = applyNote(history, note, event.timeUs);
   if (history.catchUps.length > 0) history = event.sent.reduce(applySent, history);
-  if (history.reopened?.hasWrite === false && startWrite(event)?.isAccepted)
-    history = { ...history, reopened: { ...history.reopened, hasWrite: true } };
+  if (history.reopened && startWrite(event)?.isAccepted) history = { ...history, reopened: null };
   return withoutExpired(history, event.timeUs);
 }
 

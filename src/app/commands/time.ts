@@ -1,7 +1,9 @@
 import { isCommitEvent } from '../../sim/aurora/narration/key-events.ts';
 import { START_POSITION } from '../../sim/engine/time.ts';
+import { canRepair, repairOutlook } from '../../status/repair/repair-outlook.ts';
 import { DEFAULT_PLAYBACK_RATE, nextPlaybackRate } from '../player/playback.ts';
 import { isAwaitingReply } from '../replies/statement-wait.ts';
+import { currentRepairSettings, REPAIR_LABEL } from '../run/repair-settings.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { skipToEvent } from '../run/skip.ts';
 import { isStatusChangeOrConsoleReply } from '../run/skip-target.ts';
@@ -26,6 +28,7 @@ export function timeCommands({ player, store }: CommandContext): readonly Comman
       run: () => (player.state() === 'paused' ? player.play() : player.pause()),
     },
     skipCommand(player, store),
+    repairCommand(player, store),
     ...stepCommands(player),
     ...jumpCommands(player),
     ...speedCommands(player),
@@ -76,6 +79,20 @@ const skipCommand = (player: RunPlayer, store: AppStore): CommandSpec => ({
           () => true,
         );
   },
+});
+
+const repairCommand = (player: RunPlayer, store: AppStore): CommandSpec => ({
+  id: 'let-repair',
+  group: 'Time',
+  title: () => REPAIR_LABEL,
+  keywords: ['spare node'],
+  enabled: () => {
+    if (!['first', 'workbench'].includes(store.getState().screen.kind))
+      return 'Leave the lesson first.';
+    const outlook = repairOutlook(player.view(), currentRepairSettings(player));
+    return canRepair(outlook) || (outlook.blocked[0]?.reason ?? 'No storage node has failed.');
+  },
+  run: () => player.requestSkip('repair'),
 });
 
 /** Each pair has the value for a step forward, and then the one for a step back. */

@@ -121,7 +121,7 @@ export function createConsoleCommands({ player }: Pick<ConsoleApiDeps, 'player'>
       await waitUntilSettled();
     },
     async play(rateUs?: number): Promise<void> {
-      if (rateUs !== undefined) player.setRate(unwrapOrThrow(parseRateArg(rateUs)));
+      if (rateUs !== undefined) player.setRate(unwrapOrThrow(parseRateArg(rateUs)), true);
       player.play();
       await nextTask();
     },

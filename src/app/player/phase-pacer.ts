@@ -1,7 +1,8 @@
 /**
  * Gives each phase of a run a fixed time on screen, however long it takes in simulated time. A
- * short phase is stretched to fit. A long one plays at the user's rate, and its rest is skipped.
- * The user's rate itself never changes, so links and exports do not see any of this.
+ * short phase is stretched to fit. A long one becomes a time-lapse if its length is known, and is
+ * otherwise shown and then skipped. The rate itself never changes, so links and exports do not see
+ * any of this.
  */
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { Micros } from '../../sim/engine/time.ts';
@@ -12,19 +13,29 @@ import type { Playhead, StopPredicate } from './playhead.ts';
 
 /** To fit a whole phase, playback may be this much faster than the user's rate. */
 const MAX_SPEEDUP = 3;
-/** The limits of one skip. A phase that lasts longer is shown again before the next skip. */
-const MAX_SKIP = { us: 60_000_000, events: 10_000 };
+/** A time-lapse moves in jumps, because values that change in every frame cannot be read. */
+const JUMP_MS = 500;
+/** A skip of this many events has shown its progress, so a pause during it means “Stop here”. */
+const LONG_SKIP_EVENTS = 15_000;
 
 interface Plan {
   readonly key: string;
   readonly rateUs: number;
-  /** The simulated time at which the phase's time on screen is over. */
-  readonly untilUs: number;
+  readonly fromUs: number;
+  /** The end of the time-lapse, or null if the phase plays continuously. */
+  readonly lapseToUs: number | null;
+  readonly durationMs: number;
+  shownMs: number;
+  jumps: number;
 }
 
 export class PhasePacer {
   readonly #playhead: Playhead;
   #plan: Plan | null = null;
+  /** The skip in progress, with the event count at its start. */
+  #skip: { readonly key: string; readonly count: number } | null = null;
+  /** The phase whose skip was stopped or timed out. Skipping it again would trap the run. */
+  abandonedKey: string | null = null;
 
   constructor(playhead: Playhead) {
     this.#playhead = playhead;
@@ -32,6 +43,13 @@ export class PhasePacer {
 
   reset(): void {
     this.#plan = null;
+    this.#skip = null;
+  }
+
+  onPause(): void {
+    if (this.#skip && this.#playhead.timeline.count - this.#skip.count >= LONG_SKIP_EVENTS)
+      this.abandonedKey = this.#skip.key;
+    this.#skip = null;
   }
 
   hasPlanFor({ key }: PacedPhase): boolean {
@@ -39,39 +57,59 @@ export class PhasePacer {
   }
 
   /** Looks ahead for the phase's end, to choose its rate. */
-  *plan({ key, seconds, watchForEnd }: PacedPhase, userRateUs: Micros): SlicedTask {
+  *plan({ key, seconds, watchForEnd, earliestEndUs = 0 }: PacedPhase, rateUs: Micros): SlicedTask {
     const playhead = this.#playhead;
-    const { shownUs, timeline } = playhead;
-    const usualUs = userRateUs * seconds;
-    const horizonUs = shownUs + usualUs * MAX_SPEEDUP;
+    const { shownUs: fromUs, timeline } = playhead;
+    const horizonUs = fromUs + rateUs * seconds * MAX_SPEEDUP;
     const isEnd = watchForEnd(timeline.view);
     const end = yield* playhead.findNext((event) => event.timeUs > horizonUs || isEnd(event));
-    const untilUs = end && end.timeUs <= horizonUs ? end.timeUs : shownUs + usualUs;
-    this.#plan = { key, untilUs, rateUs: (untilUs - shownUs) / seconds };
+    const fits = end !== null && end.timeUs <= horizonUs;
+    this.#plan = {
+      key,
+      fromUs,
+      rateUs: fits ? (end.timeUs - fromUs) / seconds : rateUs,
+      lapseToUs: !fits && earliestEndUs > horizonUs ? earliestEndUs : null,
+      durationMs: seconds * 1_000,
+      shownMs: 0,
+      jumps: 0,
+    };
   }
 
-  /** Returns how far to advance in a frame, or null once the phase's time on screen is over. */
-  frameSpanUs(wallMs: number): number | null {
-    if (!this.#plan) return null;
-    const spanUs = simulatedUsPerFrame(wallMs, this.#plan.rateUs);
-    return this.#playhead.shownUs + spanUs < this.#plan.untilUs ? spanUs : null;
+  /** Returns how far a frame plays or jumps, or null once the phase's time on screen is over. */
+  nextMove(wallMs: number): { readonly spanUs: number } | { readonly jumpToUs: number } | null {
+    const plan = this.#plan;
+    if (!plan) return null;
+    const { fromUs, lapseToUs, durationMs, rateUs } = plan;
+    plan.shownMs += wallMs;
+    if (plan.shownMs >= durationMs) return null;
+    if (lapseToUs === null) return { spanUs: simulatedUsPerFrame(wallMs, rateUs) };
+    if (plan.shownMs < (plan.jumps + 1) * JUMP_MS) return { spanUs: 0 };
+    plan.jumps++;
+    return { jumpToUs: fromUs + ((lapseToUs - fromUs) * plan.jumps * JUMP_MS) / durationMs };
   }
 
-  /** Skips to the end of the phase. Returns true if an event matched `shouldStop` on the way. */
-  *finish(phase: PacedPhase, limitUs: number, shouldStop: StopPredicate): SlicedTask<boolean> {
+  /**
+   * Skips to the end of the phase, or to `limitUs` if that comes first. Returns true if an event
+   * matched `shouldStop` on the way.
+   */
+  *skip(phase: PacedPhase, limitUs: number, shouldStop: StopPredicate): SlicedTask<boolean> {
     const playhead = this.#playhead;
-    const { timeline } = playhead;
-    const isEnd = phase.watchForEnd(timeline.view);
+    const { timeline, shownUs } = playhead;
     const { applied, count } = timeline;
+    const isEnd = phase.watchForEnd(timeline.view);
     let isStopped = false;
     const endsSkip = (event: AuroraEvent): boolean => {
       isStopped = shouldStop?.(event) ?? false;
       // A scripted act must be seen, even if the phase goes on.
-      const isAtLimit = timeline.applied > applied || event.count - count >= MAX_SKIP.events;
-      return isStopped || isAtLimit || isEnd(event);
+      return isStopped || timeline.applied > applied || isEnd(event);
     };
-    this.reset();
-    yield* playhead.seekUntil(Math.min(limitUs, playhead.shownUs + MAX_SKIP.us), endsSkip, true);
+    const expected = { fromUs: this.#plan?.fromUs ?? shownUs, toUs: this.#plan?.lapseToUs ?? 0 };
+    const deadlineUs = Math.max(shownUs, expected.toUs) + phase.timeoutUs;
+    this.#skip = { key: phase.key, count };
+    const hasEnded = yield* playhead.seekUntil(Math.min(limitUs, deadlineUs), endsSkip, expected);
+    this.#skip = null;
+    if (hasEnded) this.reset();
+    else if (deadlineUs <= limitUs) this.abandonedKey = phase.key;
     // The states between the events of one microsecond are not worth a frame.
     return isStopped || (yield* playhead.seekUntil(playhead.shownUs, shouldStop));
   }

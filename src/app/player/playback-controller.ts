@@ -7,11 +7,17 @@ import type {
   PacedPhase,
   PhaseSource,
   SkippedRange,
+  SkipRequest,
   WaitCondition,
 } from '../run/run-player.ts';
 import { IdleTimer, idleSkipThresholds } from './guided-pace.ts';
 import { PhasePacer } from './phase-pacer.ts';
-import { DEFAULT_PLAYBACK_RATE, STILL_FRAME_MS, simulatedUsPerFrame } from './playback.ts';
+import {
+  DEFAULT_PLAYBACK_RATE,
+  isUserChosenRate,
+  STILL_FRAME_MS,
+  simulatedUsPerFrame,
+} from './playback.ts';
 import type { Playhead, StopPredicate } from './playhead.ts';
 import type { EventClassifier } from './step-target.ts';
 
@@ -50,6 +56,8 @@ export class PlaybackController {
   readonly #pacer: PhasePacer;
   #phaseSource: PhaseSource | null = null;
   #rateUs: Micros = DEFAULT_PLAYBACK_RATE;
+  #isRateExact = false;
+  #skipRequest: SkipRequest | null = null;
   #skipped: SkippedRange | null = null;
   /** The conditions that `playUntil` is waiting for. Empty during normal playback. */
   #waitConditions: readonly WaitCondition[] = [];
@@ -71,29 +79,60 @@ export class PlaybackController {
   get loop(): LoopRange | null {
     return this.#bounds.loop;
   }
+  get isRateExact(): boolean {
+    return this.#isRateExact;
+  }
+  get isRateChosen(): boolean {
+    return this.#isRateExact || isUserChosenRate(this.#rateUs);
+  }
+  get skipRequest(): SkipRequest | null {
+    return this.#skipRequest;
+  }
 
-  setRate(rateUs: Micros): void {
+  setRate(rateUs: Micros, isExact: boolean): void {
     this.#rateUs = rateUs;
+    this.#isRateExact = isExact;
     this.#deps.playhead.slowdown.reset();
     this.#idleTimer.reset();
-    this.restartPhase();
+    this.resetPacing();
   }
 
   paceBy(source: PhaseSource | null): void {
     this.#phaseSource = source;
-    this.restartPhase();
+    this.resetPacing();
   }
 
-  /** Gives the current phase its full time again, because its end or its caption may have changed. */
-  restartPhase(): void {
+  /** Withdraws a skip request, and gives the phase its full time again, as it may have changed. */
+  resetPacing(): void {
+    this.#skipRequest = null;
     this.#pacer.reset();
+  }
+
+  /** The user wants to see what lies beyond any loop or script. */
+  requestSkip(request: SkipRequest): void {
+    this.#bounds.release();
+    this.#skipRequest = request;
+    this.#pacer.abandonedKey = null;
+  }
+
+  onPause(): void {
+    this.#deps.playhead.slowdown.reset();
+    this.#pacer.onPause();
+  }
+
+  paces({ key, needsRequest }: Pick<PacedPhase, 'key' | 'needsRequest'>): boolean {
+    if (key === this.#pacer.abandonedKey) return false;
+    return this.#skipRequest !== null || !(needsRequest || this.isRateChosen);
   }
 
   /** Playback that waits for an event has a pace of its own, as in a tour. */
   #currentPhase(): PacedPhase | null {
-    const phase = this.isWaiting ? null : (this.#phaseSource?.() ?? null);
-    if (!phase) this.restartPhase();
-    return phase;
+    if (this.isWaiting) return null;
+    const phase = this.#phaseSource?.();
+    if (phase && this.paces(phase)) return phase;
+    if (!phase) this.#pacer.abandonedKey = null;
+    this.#pacer.reset();
+    return null;
   }
 
   setLoop(loop: LoopRange | null): void {
@@ -112,12 +151,13 @@ export class PlaybackController {
    */
   onScenarioChanged(): void {
     this.#bounds.setLoop(null);
+    this.#pacer.abandonedKey = null;
     this.onJump();
   }
 
   /** Clears the skipped range and any wait conditions after a seek or step. */
   onJump(): void {
-    this.restartPhase();
+    this.resetPacing();
     this.#skipped = null;
     this.#waitConditions = [];
   }
@@ -153,19 +193,21 @@ export class PlaybackController {
    * loop or skip idle time), or else null.
    */
   advanceFrame(wallMs: number): SlicedTask | null {
-    const phase = this.#currentPhase();
+    const phase = this.#loopRestartPosition() ? null : this.#currentPhase();
     if (!phase) {
       this.#idleTimer.advance(wallMs);
       return this.#advanceBy(simulatedUsPerFrame(wallMs, this.#rateUs));
     }
     this.#idleTimer.reset();
     if (!this.#pacer.hasPlanFor(phase)) return this.#pacer.plan(phase, this.#rateUs);
-    const spanUs = this.#pacer.frameSpanUs(wallMs);
-    return spanUs === null ? this.#finishPhase(phase) : this.#advanceBy(spanUs);
+    const move = this.#pacer.nextMove(wallMs);
+    if (move && 'spanUs' in move) return this.#advanceBy(move.spanUs);
+    return this.#skipPhase(phase, move?.jumpToUs);
   }
 
-  *#finishPhase(phase: PacedPhase): SlicedTask {
-    const stopped = yield* this.#pacer.finish(phase, this.#limitUs(), this.#pausePredicate());
+  *#skipPhase(phase: PacedPhase, toUs = Number.POSITIVE_INFINITY): SlicedTask {
+    const limitUs = Math.min(toUs, this.#limitUs());
+    const stopped = yield* this.#pacer.skip(phase, limitUs, this.#pausePredicate());
     if (stopped || this.replayPosition() !== null) this.#deps.pause();
   }
 
@@ -182,7 +224,7 @@ export class PlaybackController {
     if (from === null)
       return this.#idleTimer.fireIfDue(hooks.skipsIdleTime) ? this.#skipIdle() : null;
     this.#idleTimer.reset();
-    this.restartPhase();
+    this.resetPacing();
     return playhead.seek(from);
   }
 
@@ -214,7 +256,7 @@ export class PlaybackController {
   /** A phase stays for two still frames, because one is too short to read its caption. */
   #advanceStillByPhase(phase: PacedPhase): SlicedTask {
     const wasShown = this.#pacer.hasPlanFor(phase);
-    return wasShown ? this.#finishPhase(phase) : this.#pacer.plan(phase, this.#rateUs);
+    return wasShown ? this.#skipPhase(phase) : this.#pacer.plan(phase, this.#rateUs);
   }
 
   *#advanceStillByTime(): SlicedTask {

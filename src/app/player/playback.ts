@@ -1,3 +1,4 @@
+import { LANDING_SIM_US_PER_SECOND } from '../../scenario/landing-run.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 
 /** The selectable playback rates, in simulated microseconds per wall-clock second. */
@@ -5,6 +6,16 @@ export const PLAYBACK_RATES: readonly Micros[] = [
   100, 500, 1_000, 5_000, 50_000, 1_000_000, 10_000_000, 60_000_000,
 ];
 export const DEFAULT_PLAYBACK_RATE: Micros = 1_000;
+
+/** A reader who plays faster than this is not reading the captions. */
+const MAX_PACED_RATE: Micros = 25_000;
+
+/** False for the rates at which screens open, and for those that a lesson leaves behind. */
+export const isUserChosenRate = (rateUs: Micros): boolean =>
+  rateUs > MAX_PACED_RATE ||
+  (PLAYBACK_RATES.includes(rateUs) &&
+    rateUs !== DEFAULT_PLAYBACK_RATE &&
+    rateUs !== LANDING_SIM_US_PER_SECOND);
 
 /** How long each still frame is shown in reduced-motion mode. */
 export const STILL_FRAME_MS = 1_500;

@@ -44,6 +44,7 @@ import type {
   RunPlayer,
   SeekProgress,
   SkippedRange,
+  SkipRequest,
   StepDirection,
   WaitCondition,
 } from '../run/run-player.ts';
@@ -229,7 +230,11 @@ export class TimelinePlayer implements RunPlayer {
     const shouldStop = (event: AuroraEvent): boolean =>
       [breakpoint?.(event), predicate?.(event)].includes(true);
     this.#jump(() =>
-      this.#playhead.seekUntil(toUs, breakpoint || predicate ? shouldStop : null, !!predicate),
+      this.#playhead.seekUntil(
+        toUs,
+        breakpoint || predicate ? shouldStop : null,
+        predicate ? null : undefined,
+      ),
     );
   }
 
@@ -310,12 +315,22 @@ export class TimelinePlayer implements RunPlayer {
     this.#runGuarded(() => {
       this.#cancelTask();
       this.#chart.send({ type: 'PAUSE' });
-      this.#playhead.slowdown.reset();
+      this.#playback.onPause();
     });
   }
 
-  setRate(rateUs: number): void {
-    this.#runGuarded(() => this.#playback.setRate(rateUs));
+  setRate(rateUs: number, isExact = false): void {
+    this.#runGuarded(() => this.#playback.setRate(rateUs, isExact));
+  }
+
+  isRateExact = (): boolean => this.#playback.isRateExact;
+  isRateChosen = (): boolean => this.#playback.isRateChosen;
+  paces: RunPlayer['paces'] = (phase) => this.#playback.paces(phase);
+  skipRequest = (): SkipRequest | null => this.#playback.skipRequest;
+
+  requestSkip(request: SkipRequest): void {
+    this.#playback.requestSkip(request);
+    this.play();
   }
 
   paceBy(source: PhaseSource | null): void {
@@ -439,7 +454,7 @@ export class TimelinePlayer implements RunPlayer {
       }
       if (this.#playhead.isStepping) this.#chart.send({ type: 'JUMP' });
       const before = this.#history.run;
-      this.#playback.restartPhase();
+      this.#playback.resetPacing();
       this.#history = history;
       const { applied } = this.#playhead.timeline;
       const at = to ?? equivalentPosition(before, history.run, { at: this.position(), applied });

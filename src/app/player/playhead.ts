@@ -262,15 +262,19 @@ export class Playhead {
 
   /**
    * Advances without animation until an event matches `shouldStop` or `toUs` is reached. Returns
-   * true if an event matched. In a search, `toUs` is only a limit, so no range is reported.
+   * true if an event matched. Progress is reported within `expected`, which is null in a search.
    */
-  *seekUntil(toUs: number, shouldStop: StopPredicate, isSearch = false): SlicedTask<boolean> {
+  *seekUntil(
+    toUs: number,
+    shouldStop: StopPredicate,
+    expected: SeekRange | null = { fromUs: this.#shownUs, toUs },
+  ): SlicedTask<boolean> {
     this.cancel();
     this.#origins = [];
-    const fromUs = this.#shownUs;
     let outcome = this.#advanceTo(toUs, shouldStop);
     while (outcome === 'late') {
-      this.#seekRange = isSearch ? null : { fromUs, toUs };
+      this.#seekRange =
+        expected && this.#timeline.position.timeUs <= expected.toUs ? expected : null;
       this.syncShownTime();
       yield;
       outcome = this.#advanceTo(toUs, shouldStop);

@@ -68,6 +68,12 @@ export class PlaybackBounds {
     }
   }
 
+  /** Lets playback go on without a loop or an end. */
+  release(): void {
+    this.#loop = null;
+    this.#script = null;
+  }
+
   /** Records where the new run stops. A non-null `endUs` overrides the scenario's length. */
   onRunOpened(run: Run, at: Position, endUs: Micros | null): void {
     this.#script =

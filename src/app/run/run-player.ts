@@ -56,12 +56,21 @@ export interface PacedPhase {
   /** Differs between consecutive phases. */
   readonly key: string;
   readonly seconds: number;
+  /** The phase lasts at least until this time, as far as is known. */
+  readonly earliestEndUs?: Micros;
+  /** A skip gives up this long after the earliest end. */
+  readonly timeoutUs: Micros;
+  /** True if the phase is paced only after `requestSkip`. */
+  readonly needsRequest: boolean;
   /**
    * Returns a predicate that is called with each later event in order, and is true for the one that
    * ends the phase. `readView` returns the view after that event.
    */
   watchForEnd(readView: () => ClusterView): (event: AuroraEvent) => boolean;
 }
+
+/** What the user has asked playback to reach: the end of the current wait, or of a repair. */
+export type SkipRequest = 'wait' | 'repair';
 
 /** Returns the phase at the player's position, or null to play at the user's rate. */
 export type PhaseSource = () => PacedPhase | null;
@@ -117,7 +126,11 @@ export interface RunPlayer {
   step(grain: Grain, direction: StepDirection): void;
   play(): void;
   pause(): void;
-  setRate(rateUs: number): void;
+  /** `isExact` turns pacing off even at a default rate. Programs that name a rate rely on it. */
+  setRate(rateUs: number, isExact?: boolean): void;
+  isRateExact(): boolean;
+  /** True if the user or a program has chosen the rate, so that phases play at that rate too. */
+  isRateChosen(): boolean;
   /**
    * Applies an act at the current position and recomputes later events. Returns a description of
    * the act, or the reason it was rejected.
@@ -141,6 +154,11 @@ export interface RunPlayer {
 
   /** Paces free playback by phases, until it is called with null. */
   paceBy(source: PhaseSource | null): void;
+  /** False if the phase would play at the plain rate, for example because its skip was stopped. */
+  paces(phase: Pick<PacedPhase, 'key' | 'needsRequest'>): boolean;
+  /** Plays, and paces every phase until the next act, jump or change of rate. */
+  requestSkip(request: SkipRequest): void;
+  skipRequest(): SkipRequest | null;
   /** Prevents the first `lockedActs` acts from being undone. */
   lockActs(lockedActs: number): void;
   /**

@@ -28,7 +28,7 @@ import {
   refusalCaption,
 } from './captions/notices.ts';
 import { loadDetails, loadedDetails } from './details/load-details.ts';
-import { pacedHealingPhase } from './healing/healing-pace.ts';
+import { pacedPhase } from './healing/healing-pace.ts';
 import type { Caption } from './landing-caption.ts';
 import type { LandingScreen, ScreenContent } from './landing-screen.ts';
 import { deriveLandingState, type LandingState } from './landing-state.ts';
@@ -93,14 +93,18 @@ export class LandingPresenter {
   /** Paces restarts and failovers. Other screens share the player, so a hidden page turns this off. */
   setPacing(isOn: boolean): void {
     const { player } = this.#handle;
-    player.paceBy(isOn ? () => pacedHealingPhase(player, this.#state()) : null);
+    player.paceBy(isOn ? () => pacedPhase(player, this.#state()) : null);
   }
 
   /** The pacer and the picture both need the state after each event, so it is derived once. */
   #state(): LandingState {
     const { player } = this.#handle;
     const { group } = this.#options;
-    if (this.#derived?.state.view !== player.view() || this.#derived.group !== group)
+    if (
+      this.#derived?.state.view !== player.view() ||
+      this.#derived.group !== group ||
+      this.#derived.state.waitContext.request !== player.skipRequest()
+    )
       this.#derived = { group, state: deriveLandingState(player, this.#tracker, group) };
     return this.#derived.state;
   }
@@ -169,6 +173,8 @@ export class LandingPresenter {
       isAnimating,
       player.isPlaying(),
       player.fault(),
+      player.skipRequest(),
+      player.isRateChosen(),
       this.#notice,
       this.#handle.recordSelection.current(),
       this.#options,

@@ -1,6 +1,7 @@
 import type { ClusterOptions, ClusterSource } from '../../analysis/cluster-model/options.ts';
 import { type GroupQuorumStatus, groupQuorumStatus } from '../../analysis/history/group-status.ts';
 import { type HealingHistory, readHealingHistory } from '../../analysis/history/healing-history.ts';
+import { currentRepairSettings } from '../../app/run/repair-settings.ts';
 import type { RunPlayer } from '../../app/run/run-player.ts';
 import type { LifecycleTracker } from '../../app/selectors/lifecycle-tracker.ts';
 import { UNEXPLAINED } from '../../lessons/step-library/step.ts';
@@ -9,13 +10,18 @@ import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import { blockingGroupId, troubledGroupId } from '../../status/cluster/status-group.ts';
 import { lastWrittenGroupId } from '../../status/components/groups.ts';
 import { laggingSegments } from '../../status/components/segment-lag.ts';
+import { type RepairOutlook, repairOutlook } from '../../status/repair/repair-outlook.ts';
 import { formatCount } from '../../text/format.ts';
-import { type HealingPhase, healingPhase } from './healing/healing-phase.ts';
+import { type Aftermath, readAftermath } from './healing/aftermath.ts';
+import { currentPhase, type Phase } from './healing/healing-phase.ts';
+import type { WaitContext } from './healing/long-wait.ts';
 
 /** The state that the landing page renders, derived from the run at one position. */
-export interface LandingState extends ClusterSource {
+export interface LandingState extends ClusterSource, Phase {
   readonly quorumStatus: GroupQuorumStatus;
-  readonly healing: HealingPhase | null;
+  readonly aftermath: Aftermath | null;
+  readonly repair: RepairOutlook;
+  readonly waitContext: WaitContext;
   readonly healingHistory: HealingHistory;
 }
 
@@ -29,7 +35,10 @@ export function deriveLandingState(
   requestedGroup: GroupId | null = null,
 ): LandingState {
   const view = player.view();
-  const catchingUp = view.groups.find((each) => laggingSegments(each).length > 0);
+  const catchingUp = view.groups.find(
+    (each) =>
+      laggingSegments(each).length > 0 || each.places.some(({ replacement }) => replacement),
+  );
   const automatic =
     blockingGroupId(view) ?? catchingUp?.id ?? troubledGroupId(view) ?? lastWrittenGroupId(view);
   const group = view.groups[requestedGroup ?? automatic ?? 0] ?? view.groups[0];
@@ -38,7 +47,12 @@ export function deriveLandingState(
   // If the picture turned to a refused write's row, a failover would seem to erase the last value.
   const write = lastAccepted ?? latest;
   const healingHistory = readHealingHistory(view, tracker.eventsNewestFirst());
-  const healing = healingPhase(view, group, healingHistory);
+  const aftermath = readAftermath(player);
+  const settings = currentRepairSettings(player);
+  const { deployment } = player.run().scenario.config;
+  const staleDnsUs = deployment ? deployment.dnsDelayUs + deployment.dnsTtlUs : 0;
+  const waitContext = { act: aftermath?.act, request: player.skipRequest(), settings, staleDnsUs };
+  const { healing, wait } = currentPhase(view, group, healingHistory, waitContext);
   return {
     view,
     group,
@@ -47,6 +61,10 @@ export function deriveLandingState(
     page: healing?.kind === 'truncating' || healing?.kind === 'reconnecting' ? null : page,
     quorumStatus: groupQuorumStatus(view, group, write),
     healing,
+    wait,
+    waitContext,
+    aftermath,
+    repair: repairOutlook(view, settings),
     healingHistory,
     eventsNewestFirst: () => tracker.eventsNewestFirst(),
     inspect: (read) => player.inspect(read),
@@ -55,7 +73,7 @@ export function deriveLandingState(
 
 /** Returns what the picture shows and hides while the user is not stepping. */
 export function livePictureOptions(
-  { view, group, healing, healingHistory, inspect }: LandingState,
+  { view, group, healing, wait, aftermath, healingHistory, inspect }: LandingState,
   isForNewcomer = false,
 ): ClusterOptions {
   const isMember = (id: string): boolean => group.segments.some((segment) => segment.id === id);
@@ -71,8 +89,15 @@ export function livePictureOptions(
     isForNewcomer &&
     view.groups.length === 1 &&
     inspect(({ network }) => network.cluster.config.source) !== 'records';
+  const stopwatch =
+    aftermath && (healing || wait || aftermath.isDelayed) ? aftermath.stopwatch : null;
   const unexplained = UNEXPLAINED.filter(
     (part) => part !== 'services' || healing?.kind !== 'detecting',
   );
-  return { hide: isPlain ? [...unexplained, 'old pages'] : ['recovery details'], catchUps, copies };
+  return {
+    hide: isPlain ? [...unexplained, 'old pages'] : ['recovery details'],
+    catchUps,
+    copies,
+    stopwatch,
+  };
 }

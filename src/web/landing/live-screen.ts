@@ -10,6 +10,8 @@ import { QUIET_CAPTIONS, reportsTrouble, withAnswer } from './answers/answer-cap
 import { hasShownConsequence } from './answers/emphasis.ts';
 import { findLatestAct } from './answers/latest-act.ts';
 import { withTroubles } from './captions/trouble-captions.ts';
+import { withConsequence } from './healing/consequence-captions.ts';
+import { skipLinks } from './healing/healing-pace.ts';
 import { type Caption, landingCaption } from './landing-caption.ts';
 import { hasFailure, type ScreenContent } from './landing-screen.ts';
 import { type LandingState, livePictureOptions } from './landing-state.ts';
@@ -56,22 +58,27 @@ export function liveScreen(
     isHeldUp: reportsTrouble(standing, state.view),
   });
   const stage = isShown ? 'shown' : 'new';
-  const caption =
+  const answered =
     latestDropCaption(interventions, state.view) ??
     (latest ? withAnswer(standing, latest, state.healing ? 'healing' : stage) : standing);
+  const caption = withConsequence(answered, state);
   // The SQL tab has a reply, and the player may stay paused at it.
   const isSettled =
     !caption.subject ||
     ['act.sql-answered', 'act.sql-open'].includes(caption.id) ||
-    (!state.healing && isShown);
+    (!state.healing && !state.wait && isShown);
   const offersUndo = (latest || hasFailure(state)) && player.canUndo();
   return {
     moment: state,
     options: optionsFor(caption, livePictureOptions(state, isHome && !isInspecting)),
     caption,
-    links: offersUndo ? ['undo'] : [],
+    links: [...skipLinks(player, state), ...(offersUndo ? (['undo'] as const) : [])],
     steps: null,
     isSettled,
-    isQuiet: QUIET_CAPTIONS.includes(standing.id) && !hasFailure(state) && (isSettled || caption.id === standing.id),
+    isQuiet:
+      caption === answered &&
+      QUIET_CAPTIONS.includes(standing.id) &&
+      !hasFailure(state) &&
+      (isSettled || caption.id === standing.id),
   };
 }

@@ -19,12 +19,14 @@ export function deriveElapsed(context: Context): Elapsed {
   return failoverElapsed(context);
 }
 
-function failoverElapsed({ view, writer, history }: Context): Elapsed {
+function failoverElapsed({ view, writer, history, options }: Context): Elapsed {
   const { failover } = view.control;
+  if (options.stopwatch && failover?.phase === 'reconnecting') return options.stopwatch;
   // The control plane starts a failover only seconds after the crash.
   const lostId = failover?.from ?? (writer && isDownOrDestroyed(writer) && writer.id);
   const crashedUs = lostId ? history().crashedUs.get(lostId) : undefined;
   if (crashedUs !== undefined) return { fromUs: crashedUs, since: SINCE_FAILURE };
+  if (options.stopwatch) return options.stopwatch;
   // The new writer's own writes push the crash out of the history, and the time must not jump back.
   if (!failover || failover.phase === 'reconnecting') return null;
   return { fromUs: failover.sinceUs, since: 'into the failover' };

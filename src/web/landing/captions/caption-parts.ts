@@ -62,7 +62,6 @@ export type ClusterCaptionId =
   | 'cluster.promoting'
   | 'cluster.log-end'
   | 'cluster.reopened'
-  | 'cluster.first-write'
   | 'cluster.promoted'
   | 'cluster.replica-away'
   | 'cluster.replica-back'

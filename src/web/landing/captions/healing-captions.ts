@@ -4,21 +4,18 @@ import { REOPENED } from '../../../lessons/step-library/failover.ts';
 import { CATCHING_UP, GAP_FILLED, GOSSIP_SENT } from '../../../lessons/step-library/gossip.ts';
 import { WRITES_RESUME } from '../../../lessons/step-library/outage.ts';
 import { hostOf } from '../../../lessons/stepping/step-moment.ts';
+import { formatNodesWithVerb } from '../../../status/components/node-names.ts';
 import { currentWriter } from '../../../status/components/nodes.ts';
-import { laggingSegments } from '../../../status/components/segment-lag.ts';
 import { formatNumber } from '../../../text/format.ts';
-import {
-  type CaptionContext,
-  type LandingCaption,
-  makeCaption,
-  outageOf,
-  pointAt,
-} from './caption-parts.ts';
+import type { CaptionContext, LandingCaption } from './caption-parts.ts';
 
 export function gapsCaption(nodes: readonly string[], writeStatus: string): LandingCaption {
   const caption = CATCHING_UP.caption({ nodes });
   return { ...caption, id: 'cluster.catching-up', detail: `${caption.detail} ${writeStatus}` };
 }
+
+const nodesOf = ({ view }: CaptionContext, ids: readonly string[]): readonly string[] =>
+  view.hosts.flatMap(({ id, segments }) => (segments.some((each) => ids.includes(each)) ? id : []));
 
 /** `writeStatus` is a sentence that says whether writes continue. */
 export function catchUpCaption(
@@ -28,20 +25,21 @@ export function catchUpCaption(
   const { healing, group } = context;
   switch (healing?.kind) {
     case CATCHING_UP.stop:
-      return gapsCaption(
-        healing.segments.map((id) => hostOf(group, id)),
-        writeStatus,
-      );
+      return gapsCaption(nodesOf(context, healing.segments), writeStatus);
     case GOSSIP_SENT.stop: {
       const [from, to] = [hostOf(group, healing.peer), hostOf(group, healing.segment)];
       return { ...GOSSIP_SENT.caption({ ...healing, from, to }), id: 'cluster.gossip-sent' };
     }
     case GAP_FILLED.stop: {
-      const { failed } = outageOf(context);
-      const nodes = laggingSegments(group).flatMap(({ host }) =>
-        failed.includes(host) ? [] : host,
-      );
-      return { ...GAP_FILLED.caption({ nodes }), id: 'cluster.gap-filled' };
+      const node = hostOf(group, healing.segment);
+      const caption = {
+        ...GAP_FILLED.caption({ nodes: [node] }),
+        id: 'cluster.gap-filled',
+      } as const;
+      const others = nodesOf(context, healing.others);
+      if (others.length === 0) return caption;
+      const detail = `${formatNodesWithVerb(others)} catching up in the same way.`;
+      return { ...caption, headline: `Gossip has filled the gap on ${node}.`, detail };
     }
     case WRITES_RESUME.stop:
       return {
@@ -54,20 +52,11 @@ export function catchUpCaption(
   }
 }
 
-/** Returns the caption for a recovered writer that has not committed anything yet, or null. */
+/** Returns the caption for a recovered writer that has not accepted a write yet, or null. */
 export function reopenedCaption(context: CaptionContext): LandingCaption | null {
   const { view, healing, lostCommitCount } = context;
   if (lostCommitCount > 0 || view.application?.problem) return null;
   const id = currentWriter(view)?.id ?? view.endpoint.writer;
-  const name = id === 'W' ? 'The writer' : id;
-  if (healing?.kind === 'reconnecting')
-    return { ...REOPENED.caption({ writer: id, isRestart: id === 'W' }), id: 'cluster.reopened' };
-  if (healing?.kind !== 'first write') return null;
-  return makeCaption(
-    'cluster.first-write',
-    { writer: id, hasReopened: true },
-    `${name} sends the first new write.`,
-    'Its redo records continue the same log, on the same storage nodes.',
-    pointAt('the first new write', `machine:${id}`, 'messages:redo', 'records'),
-  );
+  if (healing?.kind !== 'reconnecting') return null;
+  return { ...REOPENED.caption({ writer: id, isRestart: id === 'W' }), id: 'cluster.reopened' };
 }

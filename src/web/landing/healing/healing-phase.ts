@@ -3,92 +3,167 @@
  * its pace from the same phase.
  */
 
-import type { CatchUp, HealingHistory } from '../../../analysis/history/healing-history.ts';
+import {
+  BLOCKED_COMMIT_US,
+  type CatchUp,
+  type HealingHistory,
+} from '../../../analysis/history/healing-history.ts';
 import type { ClusterView, GroupView } from '../../../sim/aurora/view/view.ts';
 import type { SegmentId } from '../../../sim/aurora/volume/topology.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import { classifyWriter } from '../../../status/cluster/classify.ts';
 import { isFailoverPending } from '../../../status/cluster/failover-target.ts';
 import {
+  findInstanceView,
+  findRecoveringInstance,
   isComingOnline,
   isNodeReachable,
   isNodeRestarting,
 } from '../../../status/components/nodes.ts';
 import { canGroupServeReads, laggingSegments } from '../../../status/components/segment-lag.ts';
 import { isControlPlaneUp } from '../../../status/components/services.ts';
+import { findRecreationZone } from '../../../status/components/zones.ts';
+import {
+  isRepairWait,
+  type LongWait,
+  longWait,
+  newInstances,
+  type WaitContext,
+} from './long-wait.ts';
 
 type FailoverPhaseKind =
   | 'writer down'
   | 'writer restarting'
   | 'detecting'
+  | 'creating writer'
   | 'polling'
   | 'truncating'
-  | 'reconnecting'
-  | 'first write';
+  | 'reconnecting';
 
 export type HealingPhase =
-  | { readonly kind: FailoverPhaseKind | 'node restarting' | 'replica restarting' | 'filled' }
+  | { readonly kind: FailoverPhaseKind | 'node restarting' | 'replica restarting' }
+  /** The first gap is filled. `others` catch up in the same phase, so that it is explained once. */
+  | { readonly kind: 'filled'; readonly segment: SegmentId; readonly others: readonly SegmentId[] }
   | { readonly kind: 'gaps'; readonly segments: readonly SegmentId[] }
   | ({ readonly kind: 'filling'; readonly segment: SegmentId } & NonNullable<CatchUp['transfer']>)
   | { readonly kind: 'resumed'; readonly waitedUs: Micros };
 
 /** Returns the phase of a cluster that has no writer, or null if it will not get one by itself. */
-function failoverPhaseKind(view: ClusterView): FailoverPhaseKind | null {
+function detectionPhaseKind(view: ClusterView): FailoverPhaseKind | null {
+  const { failover } = view.control;
+  if (findInstanceView(view, failover?.target ?? null)?.isNew) return 'creating writer';
+  if (isFailoverPending(view)) return failover ? 'detecting' : 'writer down';
+  return findRecreationZone(view)?.unavailable || failover?.isBlocked ? null : 'writer down';
+}
+
+function recoveryPhaseKind(view: ClusterView): FailoverPhaseKind | null {
+  const recovering = findRecoveringInstance(view);
+  if (recovering) return (recovering.recovery?.vdl ?? null) === null ? 'polling' : 'truncating';
+  // In a planned failover, the old writer is still open while the order is on its way.
+  const { failover } = view.control;
   const { state, instance } = classifyWriter(view);
-  if (state === 'restarting') return 'writer restarting';
-  if (!isControlPlaneUp(view)) return null;
-  if (state === 'recovering')
-    return (instance.recovery?.vdl ?? null) === null ? 'polling' : 'truncating';
-  if (!isFailoverPending(view)) return null;
-  return view.control.failover ? 'detecting' : 'writer down';
+  const isOrdered =
+    failover?.phase === 'recovering' && state === 'writing' && instance.id === failover.from;
+  return isOrdered ? 'polling' : null;
 }
 
 function writerPhaseKind(
   view: ClusterView,
   { reopened }: HealingHistory,
+  detectsFailures: boolean,
 ): FailoverPhaseKind | null {
   if (!view.groups.every(({ writesOk }) => writesOk)) return null;
-  if (classifyWriter(view).state !== 'writing') return failoverPhaseKind(view);
-  if (!reopened) return null;
-  if (reopened.hasWrite) return 'first write';
-  return view.clients.some(({ kind }) => kind === 'application') ? 'reconnecting' : null;
+  const { state } = classifyWriter(view);
+  if (state === 'restarting') return 'writer restarting';
+  const recovery = recoveryPhaseKind(view);
+  if (state === 'writing' && !recovery)
+    return reopened && view.clients.some(({ kind }) => kind === 'application')
+      ? 'reconnecting'
+      : null;
+  if (!isControlPlaneUp(view)) return null;
+  return recovery ?? (detectsFailures || view.control.failover ? detectionPhaseKind(view) : null);
+}
+
+/** Returns the lagging segments that gossip can reach. It needs a peer that is up to date. */
+function segmentsCatchingUp(view: ClusterView, group: GroupView): readonly SegmentId[] {
+  const lagging = laggingSegments(group)
+    .filter(({ host }) => view.hosts.some((each) => each.id === host && isNodeReachable(each)))
+    .map(({ id }) => id)
+    // A spare's catch-up is part of its repair.
+    .filter((id) => group.places.some(({ segment }) => segment === id));
+  return lagging.length > 0 && group.healthy >= 2 && canGroupServeReads(view, group) ? lagging : [];
 }
 
 function catchUpPhase(
   view: ClusterView,
   group: GroupView,
-  { catchUps, resumed }: HealingHistory,
+  { catchUps, resumed, filledLast }: HealingHistory,
 ): HealingPhase | null {
   if (resumed && group.writesOk) return { kind: 'resumed', waitedUs: resumed.waitedUs };
-  const lagging = laggingSegments(group)
-    .filter(({ host }) => view.hosts.some((each) => each.id === host && isNodeReachable(each)))
-    .map(({ id }) => id);
-  // Gossip needs a reachable peer, and one segment that is up to date.
-  if (lagging.length === 0 || group.healthy < 2 || !canGroupServeReads(view, group)) return null;
-  const segments = lagging.filter((id) => !catchUps.find(({ segment }) => segment === id)?.filled);
-  const next = catchUps.find(({ segment, transfer }) => transfer && segments.includes(segment));
-  if (next?.transfer) return { kind: 'filling', segment: next.segment, ...next.transfer };
-  return segments.length > 0 ? { kind: 'gaps', segments } : { kind: 'filled' };
+  const segments = view.groups.flatMap((each) => segmentsCatchingUp(view, each));
+  if (segments.length === 0) {
+    // The filled segment's ack has yet to reach a write that waits for it.
+    const isAwaited =
+      view.groups.length === 1 &&
+      group.writesOk &&
+      classifyWriter(view).instance?.waitingCommits.some(
+        ({ sinceUs }) => view.timeUs - sinceUs >= BLOCKED_COMMIT_US,
+      );
+    return filledLast && isAwaited ? { kind: 'filled', segment: filledLast, others: [] } : null;
+  }
+  // Several protection groups catch up at once, so they share one phase.
+  const first = view.groups.length > 1 ? undefined : catchUps.find(({ transfer }) => transfer);
+  if (!first?.transfer) return { kind: 'gaps', segments };
+  const { segment, transfer, filled } = first;
+  if (!filled) return { kind: 'filling', segment, ...transfer };
+  return {
+    kind: 'filled',
+    segment,
+    others: catchUps.flatMap((each) => (each === first ? [] : each.segment)),
+  };
 }
 
-/** Creating an instance takes minutes, which is too long to skip while a writer is serving. */
-const hasRestartingReplica = ({ instances, endpoint }: ClusterView): boolean =>
-  instances.some(
+/** On a lossy network, replicas attach again and again, which is not worth a phase each time. */
+function hasRestartingReplica(view: ClusterView, { act }: WaitContext): boolean {
+  const { instances, endpoint } = view;
+  return instances.some(
     (each) =>
       each.role === 'replica' &&
       isComingOnline(each) &&
-      (endpoint.moving ? isNodeRestarting(each) : !each.isNew && !each.isolated),
+      (endpoint.moving || !act || act.op === 'loss' ? isNodeRestarting(each) : !each.isolated) &&
+      !newInstances(view).includes(each),
   );
+}
 
-/** Returns the phase, or null if nothing is healing by itself. */
-export function healingPhase(
+/** At most one of the two is set. */
+export interface Phase {
+  readonly healing: HealingPhase | null;
+  readonly wait: LongWait | null;
+}
+
+function healingPhase(
   view: ClusterView,
   group: GroupView,
   history: HealingHistory,
+  context: WaitContext,
 ): HealingPhase | null {
-  const kind = writerPhaseKind(view, history);
+  const kind = writerPhaseKind(view, history, context.settings.detectsFailures);
   if (kind) return { kind };
   if (view.hosts.some(isNodeRestarting)) return { kind: 'node restarting' };
   const phase = catchUpPhase(view, group, history);
-  return phase ?? (hasRestartingReplica(view) ? { kind: 'replica restarting' } : null);
+  return phase ?? (hasRestartingReplica(view, context) ? { kind: 'replica restarting' } : null);
+}
+
+export function currentPhase(
+  view: ClusterView,
+  group: GroupView,
+  history: HealingHistory,
+  context: WaitContext,
+): Phase {
+  const wait = longWait(view, context);
+  // These waits include restarts and catch-ups, which get no phases of their own.
+  if (isRepairWait(wait) || wait === 'patching') return { healing: null, wait };
+  const healing = healingPhase(view, group, history, context);
+  const isPartOfWait = wait === 'redirecting' && healing?.kind === 'replica restarting';
+  return healing && !isPartOfWait ? { healing, wait: null } : { healing: null, wait };
 }

@@ -41,7 +41,7 @@ async function play(script: readonly (string | number)[], reducedMotion = false)
 const RESTART = [2, 'B1', 6, 'B1'];
 const SENDS = 'gossip-sent';
 const CATCH_UP = ['restarting', 'catching-up', SENDS, 'gap-filled'];
-const FAILOVER = ['writer-away', 'detecting', 'promoting', 'log-end', 'reopened', 'first-write'];
+const FAILOVER = ['writer-away', 'detecting', 'promoting', 'log-end', 'reopened'];
 
 describe.each([false, true])('with reduced motion %s, each phase can be read', (reducedMotion) => {
   it.each([

@@ -1,0 +1,79 @@
+/** Finds what has come of the latest act. It reads only landmarks, so a skip of any length hides nothing. */
+import type { ClusterModel } from '../../../analysis/cluster-model/model.ts';
+import type { RunPlayer } from '../../../app/run/run-player.ts';
+import { interventionsUpTo } from '../../../scenario/run.ts';
+import type { Act } from '../../../sim/aurora/intervention.ts';
+import { hostOfSegment, type SegmentId } from '../../../sim/aurora/volume/topology.ts';
+import { comparePositions } from '../../../sim/engine/time.ts';
+
+export interface Aftermath {
+  readonly act: Act;
+  readonly stopwatch: NonNullable<ClusterModel['elapsed']>;
+  /** The segments that have been replaced since the act, by their old and new storage nodes. */
+  readonly repairs: readonly { readonly from: string; readonly to: string }[];
+  /** The latest instance to have started as a replica since the act. */
+  readonly started: string | null;
+  readonly hasRecovered: boolean;
+  /** True if the consequence took time, so that the stopwatch stays after it. */
+  readonly isDelayed: boolean;
+}
+
+const REQUEST_OPS: readonly Act['op'][] = ['sql', 'reserve-row', 'write', 'read', 'records'];
+const DELAYED_OPS: readonly Act['op'][] = [
+  'restore',
+  'restore-zone',
+  'corrupt',
+  'patch',
+  'restore-volume',
+];
+
+function nameMoment(act: Act, writer: string): string {
+  switch (act.op) {
+    case 'crash':
+    case 'lose':
+      return `${act.target === writer ? 'the writer' : act.target} failed`;
+    case 'crash-zone':
+      return `AZ ${act.az} failed`;
+    case 'restore':
+    case 'restore-zone':
+      return 'the restart';
+    case 'isolate':
+    case 'isolate-zone':
+    case 'partition':
+      return `the partition ${act.on ? 'began' : 'ended'}`;
+    case 'promote':
+      return 'the failover began';
+    case 'add-instance':
+      return 'the replica was added';
+    default:
+      return 'the last action';
+  }
+}
+
+/** Returns null until the first act that is not a client's request. */
+export function readAftermath(player: RunPlayer): Aftermath | null {
+  const run = player.run();
+  const latest = interventionsUpTo(run, player.position()).findLast(
+    ({ act }) => !REQUEST_OPS.includes(act.op),
+  );
+  if (!latest) return null;
+  const { act, at } = latest;
+  const nodeOf = (segment: SegmentId) => hostOfSegment(run.scenario.config.hostsPerZone, segment);
+  const repairs: Aftermath['repairs'][number][] = [];
+  let started: string | null = null;
+  let hasRecovered = false;
+  const notes = player
+    .landmarks()
+    .filter((event) => comparePositions(event, at) > 0)
+    .flatMap((event) => event.notes);
+  for (const note of notes) {
+    if (note.type === 'membership' && note.step === 'forward' && note.subject && note.instead)
+      repairs.push({ from: nodeOf(note.instead), to: nodeOf(note.subject) });
+    else if (note.type === 'instance' && note.state === 'up') started = note.instance;
+    else if (note.type === 'volume-opened') hasRecovered = true;
+  }
+  const stopwatch = { fromUs: at.timeUs, since: `since ${nameMoment(act, player.writerAt(at))}` };
+  const isDelayed =
+    hasRecovered || started !== null || repairs.length > 0 || DELAYED_OPS.includes(act.op);
+  return { act, stopwatch, repairs, started, hasRecovered, isDelayed };
+}

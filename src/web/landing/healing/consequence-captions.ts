@@ -1,0 +1,217 @@
+/** The captions of the long waits, and of what they lead to. */
+
+import { LOG_END, TAKEOVER } from '../../../lessons/step-library/failover.ts';
+import {
+  claimStates,
+  findInstanceView,
+  isNodeReachable,
+} from '../../../status/components/nodes.ts';
+import { capitalize, formatList, plural, spellCount } from '../../../text/format.ts';
+import { partsOf } from '../../../text/subject.ts';
+import { type Caption, pointAt } from '../captions/caption-parts.ts';
+import type { LandingState } from '../landing-state.ts';
+import type { Aftermath } from './aftermath.ts';
+import { findReplacedWriter, newInstances } from './long-wait.ts';
+
+const MAX_NAMES = 3;
+
+const nameAll = (ids: readonly string[], noun = 'node'): string =>
+  ids.length > MAX_NAMES ? spellCount(ids.length, noun) : formatList(ids);
+
+function nodesOf(repairs: Aftermath['repairs']) {
+  const distinct = (side: 'from' | 'to') => [...new Set(repairs.map((each) => each[side]))].sort();
+  return { old: distinct('from'), spares: distinct('to') };
+}
+
+function describeReplaced(repairs: Aftermath['repairs']): string {
+  const { old, spares } = nodesOf(repairs);
+  return `${nameAll(spares)} ${plural(spares.length, 'has', 'have')} replaced ${nameAll(old)}`;
+}
+
+function describeReplacing(repairs: Aftermath['repairs']): string {
+  const { old, spares } = nodesOf(repairs);
+  return `${nameAll(spares)} ${plural(spares.length, 'is', 'are')} taking over from ${nameAll(old)}`;
+}
+
+/** With several protection groups, the picture has rows only for the nodes of one. */
+function pointAtNodes({ group }: LandingState, label: string, ids: readonly string[]) {
+  const shown = ids.filter((id) => group.segments.some(({ host }) => host === id));
+  return shown.length > 0 ? pointAt(label, ...partsOf('machine', shown)) : undefined;
+}
+
+function suspectingCaption(state: LandingState): Caption {
+  const { waiting } = state.repair;
+  const { segmentUs } = state.inspect(({ network }) => network.cluster.config.detection);
+  return {
+    id: 'repair.waiting',
+    headline: `Aurora waits to be sure that ${nameAll(waiting)} ${plural(waiting.length, 'is', 'are')} gone.`,
+    detail: `Most failures are brief. It checks every ${segmentUs / 1e6} s, which is our choice and not AWS’s figure.`,
+    claim: { isControlPlaneUp: true },
+    subject: pointAtNodes(state, 'still no reply', waiting),
+  };
+}
+
+function copyingCaption(state: LandingState): Caption {
+  const { copying, waiting } = state.repair;
+  const { spares } = nodesOf(copying);
+  // Several repairs start and end at different times, and the headline must hold still.
+  const all = nodesOf([...copying, ...(state.aftermath?.repairs ?? [])]);
+  const isSingle = all.spares.length + waiting.length === 1;
+  return {
+    id: 'repair.copying',
+    headline: isSingle ? `${describeReplacing(copying)}.` : 'Spare nodes take over.',
+    detail: `${isSingle ? 'This' : 'Each'} spare node copies the data from a healthy one.`,
+    claim: { up: spares },
+    subject: pointAtNodes(state, 'a spare gets a new copy', spares),
+  };
+}
+
+function repairedCaption(state: LandingState, { repairs }: Aftermath): Caption {
+  const { healthy, writesOk } = state.group;
+  const [blocked] = state.repair.blocked;
+  const status = `That makes ${spellCount(healthy, 'live copy', 'live copies')}, ${writesOk ? 'enough' : 'too few'} to write.`;
+  return {
+    id: 'repair.done',
+    headline: `${capitalize(describeReplaced(repairs))}.`,
+    detail: `${status} ${blocked?.reason ?? 'No node had to be restarted.'}`,
+    claim: { liveSegments: healthy },
+    subject: pointAtNodes(state, 'a complete new copy', nodesOf(repairs).spares),
+  };
+}
+
+function blockedCaption(state: LandingState): Caption | null {
+  const { blocked } = state.repair;
+  const [first] = blocked;
+  if (!first) return null;
+  const nodes = blocked.flatMap(({ node, reason }) => (reason === first.reason ? node : []));
+  return {
+    id: 'repair.blocked',
+    headline: `Aurora cannot replace ${nameAll(nodes)}.`,
+    detail: first.reason,
+    claim: { liveSegments: state.group.healthy },
+    subject: pointAtNodes(state, 'cannot be replaced', nodes),
+  };
+}
+
+function creatingCaption({ view }: LandingState): Caption {
+  const instances = newInstances(view);
+  const ids = instances.map(({ id }) => id);
+  return {
+    id: 'wait.creating',
+    headline: `Aurora is creating ${nameAll(ids, 'replica')}.`,
+    detail: 'The wait is for a new machine to start. A replica copies no data.',
+    claim: claimStates(instances),
+    subject: pointAt('a new replica starts', ...partsOf('machine', ids)),
+  };
+}
+
+function createdCaption({ view }: LandingState, { act, started }: Aftermath): Caption | null {
+  const replica = findInstanceView(view, started);
+  if (act.op !== 'add-instance' || replica?.role !== 'replica' || !isNodeReachable(replica))
+    return null;
+  return {
+    id: 'wait.created',
+    headline: `${replica.id} is ready to serve reads.`,
+    detail: 'It copied no data, because it reads the same storage as the writer.',
+    claim: { replica: replica.id, up: [replica.id] },
+    subject: pointAt('new replica, same storage', `machine:${replica.id}`),
+  };
+}
+
+/** The usual captions follow a failover only once the old writer has stopped. */
+function plannedFailoverCaption(
+  { view, healing }: LandingState,
+  { act }: Aftermath,
+): Caption | null {
+  const writer = view.control.failover?.target;
+  if (act.op !== 'promote' || !writer) return null;
+  if (healing?.kind === 'truncating')
+    return { ...LOG_END.caption({ writer }), id: 'cluster.log-end' };
+  if (healing?.kind !== 'polling') return null;
+  return {
+    ...TAKEOVER.caption({ writer, isRestart: false }),
+    id: 'cluster.promoting',
+    claim: { notDown: [writer] },
+  };
+}
+
+function waitCaption(state: LandingState): Caption | null {
+  const { view, wait, aftermath } = state;
+  switch (wait) {
+    case 'suspecting':
+      return suspectingCaption(state);
+    case 'copying':
+      return copyingCaption(state);
+    case 'creating':
+      return aftermath?.act.op === 'add-instance' ? creatingCaption(state) : null;
+    case 'demoting':
+      if (!aftermath?.hasRecovered) return null;
+      return {
+        id: 'wait.demoting',
+        headline: 'Storage refuses the old writer.',
+        detail: 'It can commit nothing more, and will restart as a read replica.',
+        claim: { hasWriter: true },
+        subject: pointAt('no longer the writer', `machine:${findReplacedWriter(view)?.id}`),
+      };
+    case 'redirecting':
+      if (!aftermath?.hasRecovered) return null;
+      return {
+        id: 'wait.redirecting',
+        headline: 'The application must find the writer through DNS.',
+        detail: view.application?.problem ?? 'A cached record can still name the old writer.',
+        claim: { hasWriter: true },
+        subject: pointAt('looks up the writer', 'client'),
+      };
+    case 'patching':
+      return {
+        id: 'wait.patching',
+        headline: 'Storage is patched one node at a time.',
+        detail: 'To the quorum, a node’s restart is just a brief failure.',
+        claim: { canWrite: true },
+        subject: pointAtNodes(state, 'restarts for its patch', view.control.patching),
+      };
+    default:
+      return null;
+  }
+}
+
+/** Returns the caption of a repair, unless something else has a better claim to the headline. */
+function repairCaption(state: LandingState, aftermath: Aftermath): Caption | null {
+  const isRequested = state.waitContext.request === 'repair';
+  if (aftermath.hasRecovered && !isRequested) return null;
+  if (
+    state.repair.copying.length > 0 ||
+    !(isRequested || STORAGE_FAULTS.includes(aftermath.act.op))
+  )
+    return null;
+  if (aftermath.repairs.length > 0) return repairedCaption(state, aftermath);
+  return isRequested ? blockedCaption(state) : null;
+}
+
+const STORAGE_FAULTS = ['crash', 'crash-zone', 'lose', 'isolate', 'isolate-zone', 'replace'];
+
+/** Returns a sentence about the work that goes on behind a caption which is about something else. */
+function describeMeanwhile(state: LandingState, { act, repairs }: Aftermath): string | null {
+  const { repair, wait, view } = state;
+  if (repair.copying.length > 0) return describeReplacing(repair.copying);
+  if (repairs.length > 0) return describeReplaced(repairs);
+  if (wait !== 'creating' || act.op === 'add-instance') return null;
+  return `Aurora is creating ${nameAll(
+    newInstances(view).map(({ id }) => id),
+    'replica',
+  )}`;
+}
+
+/** Replaces the caption during a long wait and at its outcome. Any other caption mentions a repair. */
+export function withConsequence(usual: Caption, state: LandingState): Caption {
+  const { aftermath, healing, wait } = state;
+  if (!aftermath || usual.id === 'cluster.commit-lost') return usual;
+  const own =
+    healing || wait
+      ? (waitCaption(state) ?? plannedFailoverCaption(state, aftermath))
+      : (repairCaption(state, aftermath) ?? createdCaption(state, aftermath));
+  if (own?.id.startsWith('repair.')) return own;
+  const caption = own ?? usual;
+  const meanwhile = describeMeanwhile(state, aftermath);
+  return meanwhile ? { ...caption, detail: `${caption.detail} Meanwhile, ${meanwhile}.` } : caption;
+}

@@ -1,0 +1,89 @@
+/**
+ * Finds the background work that separates an act from its consequence, such as the creation of a
+ * replica. Unlike a healing phase, a wait gives its caption up to any later act.
+ */
+import type { SkipRequest } from '../../../app/run/run-player.ts';
+import type { Act } from '../../../sim/aurora/intervention.ts';
+import type { ClusterView } from '../../../sim/aurora/view/view.ts';
+import {
+  findHostView,
+  isActiveWriter,
+  isComingOnline,
+  isNodeReachable,
+} from '../../../status/components/nodes.ts';
+import { isControlPlaneUp } from '../../../status/components/services.ts';
+import { type RepairSettings, repairOutlook } from '../../../status/repair/repair-outlook.ts';
+
+export type LongWait =
+  | 'suspecting'
+  | 'copying'
+  | 'creating'
+  | 'demoting'
+  | 'redirecting'
+  | 'patching'
+  | 'scrubbing'
+  | 'restoring'
+  | 'simulating';
+
+export interface WaitContext {
+  readonly act: Act | undefined;
+  readonly request: SkipRequest | null;
+  readonly settings: RepairSettings;
+  /** How long after a failover DNS may still name the old writer. */
+  readonly staleDnsUs: number;
+}
+
+export const isRepairWait = (wait: LongWait | null): boolean =>
+  wait === 'suspecting' || wait === 'copying';
+
+/** A failure stays on screen until the user asks for its repair. */
+function repairWait(view: ClusterView, { act, request, settings }: WaitContext): LongWait | null {
+  if (request !== 'repair' && act?.op !== 'replace') return null;
+  const { copying, waiting } = repairOutlook(view, settings);
+  if (copying.length > 0) return 'copying';
+  return request === 'repair' && waiting.length > 0 ? 'suspecting' : null;
+}
+
+export const newInstances = ({ instances, control }: ClusterView) =>
+  instances.filter(
+    (each) =>
+      isComingOnline(each) &&
+      !each.isolated &&
+      (each.isNew || control.launching?.includes(each.id)),
+  );
+
+export const findReplacedWriter = ({ instances }: ClusterView) =>
+  instances.find(
+    ({ role, state, isolated }) =>
+      !isolated && (state === 'fenced' || (role === 'zombie' && state === 'open')),
+  );
+
+const findDamagedNode = (view: ClusterView) =>
+  view.groups
+    .flatMap(({ segments }) => segments.filter(({ damage }) => damage.length > 0))
+    .map(({ host }) => findHostView(view, host))
+    .find((node) => node && isNodeReachable(node));
+
+function backgroundWait(view: ClusterView, { act, staleDnsUs }: WaitContext): LongWait | null {
+  const { control, restored, application, endpoint, timeUs } = view;
+  const isDnsStale =
+    endpoint.moving || (endpoint.sinceUs > 0 && timeUs < endpoint.sinceUs + staleDnsUs);
+  if (application && staleDnsUs > 0 && isDnsStale) return 'redirecting';
+  if (isControlPlaneUp(view) && findReplacedWriter(view)) return 'demoting';
+  if (isControlPlaneUp(view) && control.patching.length > 0 && act?.op === 'patch')
+    return 'patching';
+  if (act?.op === 'corrupt' && findDamagedNode(view)) return 'scrubbing';
+  if (restored && restored.state !== 'open') return 'restoring';
+  return newInstances(view).length > 0 ? 'creating' : null;
+}
+
+export function longWait(view: ClusterView, context: WaitContext): LongWait | null {
+  // A skip during an outage could pass the repair that ends it.
+  const isWriting =
+    view.instances.some(isActiveWriter) && view.groups.every(({ writesOk }) => writesOk);
+  return (
+    repairWait(view, context) ??
+    (isWriting ? backgroundWait(view, context) : null) ??
+    (view.simulated ? 'simulating' : null)
+  );
+}

@@ -35,3 +35,23 @@ test.describe('on a phone', () => {
     expect(tableBox!.width).toBeLessThanOrEqual(resultBox!.width);
   });
 });
+
+test.describe('on a small phone', () => {
+  test.use({ hasTouch: true, isMobile: true });
+  for (const viewport of [
+    { width: 393, height: 659 },
+    { width: 734, height: 343 },
+  ])
+    test(`a row, its cost and the field are in view at ${viewport.width} px`, async ({ page }) => {
+      await page.setViewportSize(viewport);
+      await page.goto('/#q=own');
+      const run = page.getByRole('button', { name: 'Run', exact: true });
+      await run.click();
+      const [row, cost] = [
+        page.getByRole('row', { name: /^1010/ }),
+        page.getByText('Simulated cost'),
+      ];
+      for (const part of [row, cost, run, page.getByRole('textbox', { name: 'SQL' })])
+        await expect(part).toBeInViewport({ ratio: 0.99 });
+    });
+});

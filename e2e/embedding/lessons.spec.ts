@@ -65,10 +65,20 @@ test('a host that controls a moment in a lesson gets the small player', async ({
     `<redo-scope src="${momentLink(3_000, [], { q: 'own' })}" style="height:720px"></redo-scope>`,
   );
   const frame = page.frameLocator('redo-scope iframe');
-  await expect(frame.getByRole('button', { name: 'Skip to what happens next' })).toBeVisible();
+  await expect(frame.getByRole('textbox', { name: 'SQL' })).toBeVisible();
   await killB1(page);
   await expect(frame.getByRole('heading')).toHaveAttribute('data-caption', 'cluster.nodes-down');
 });
+
+for (const width of [400, 700, 960])
+  test(`“Try your own” runs and steps through SQL at ${width} × 720`, async ({ page }) => {
+    await openHost(page, `<iframe src="/#q=own&embed=1" width="${width}" height="720"></iframe>`);
+    const frame = page.frameLocator('iframe');
+    for (const name of ['Run', 'Step through it', 'Back to the SQL'])
+      await frame.getByRole('button', { name, exact: true }).click();
+    await expect(frame.getByRole('row', { name: /^1010/ })).toBeInViewport();
+    await expect(frame.getByText('Simulated cost')).toBeInViewport();
+  });
 
 /** Share gave this moment of a question a height of 480 px, before embeds played lessons. */
 const PUBLISHED_MOMENT =

@@ -68,7 +68,6 @@ const SCREENS = {
   '#q=vdl': 'How much is durable?',
   '#q=practice-vdl': 'Practice',
   '#q=log': 'Your own log',
-  '#q=own': 'Try your own',
   '#q=read-only': 'Read-only after failover',
 };
 
@@ -143,7 +142,7 @@ test('by keyboard, the questions teach all 16 terms and the nine exam answers, a
   const captionIds = steps.map(({ captionId }) => captionId);
   for (const [question, answer] of Object.entries(EXAM_ANSWERS))
     expect.soft(captionIds, question).toContain(answer);
-  await expect(headerPlace(page)).toContainText(questionScreenTitle('own'));
+  await expect(page.getByRole('textbox', { name: 'SQL' })).toBeVisible();
   await expectSameFrameOnOtherScreens(page, box);
 });
 

@@ -5,26 +5,10 @@ import {
   FIRST_VISIT,
   test,
 } from '../fixtures.ts';
-import { openPage, waitUntilSettled } from '../page-api.ts';
-import { countControls, questionCaption } from './question-page.ts';
+import { openPage } from '../page-api.ts';
+import { questionCaption } from './question-page.ts';
 
 test.use({ ...FIRST_VISIT, ...FAST_PLAYBACK });
-
-test('the “Try your own” screen has at most 13 controls, even while writes are blocked', async ({
-  page,
-}) => {
-  await openPage(page, '#q=own');
-  await waitUntilSettled(page);
-  expect(await countControls(page)).toBeLessThanOrEqual(13);
-  // A zone's button is created when the pointer first enters the picture.
-  await page.getByRole('button', { name: 'Kill B1' }).hover();
-  for (const name of ['Availability Zone C', 'B1']) {
-    await page.getByRole('button', { name: `Kill ${name}` }).click();
-    await waitUntilSettled(page);
-  }
-  await expect(questionCaption(page)).toHaveAttribute('data-caption', 'status.no-write-quorum');
-  expect(await countControls(page)).toBeLessThanOrEqual(13);
-});
 
 test('in presentation mode, Page Down kills nodes and then starts the story, and Escape exits', async ({
   page,

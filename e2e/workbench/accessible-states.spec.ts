@@ -75,9 +75,7 @@ test('SQL results, and the transaction and the page that they link to, are acces
   await openRun(page, 'quiet');
   await runSql(page, "INSERT INTO orders VALUES (9999, 'book')");
   await runSql(page, 'SELECT * FROM orders WHERE id = 9999');
-  await sqlResult(page, 'SELECT')
-    .getByRole('button', { name: /^The row is on page/ })
-    .click();
+  await sqlResult(page, 'SELECT').getByRole('button', { name: 'Details' }).click();
   await sqlResult(page, 'SELECT')
     .getByRole('button', { name: /^transaction \d+$/ })
     .click();

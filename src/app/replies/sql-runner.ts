@@ -163,7 +163,9 @@ export class SqlRunner {
       this.#actsInHistory.add(act);
       const { session, text, endpoint } = act;
       this.#actsByEntry.set(
-        store.getState().addEntry(session, { text, endpoint, at, outcome: WAITING }),
+        store
+          .getState()
+          .addEntry(session, { text, endpoint, at, outcome: WAITING, isExternal: true }),
         act,
       );
       // A session's consistency level applies only on the replica where it was set, so later

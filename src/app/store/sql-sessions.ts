@@ -72,6 +72,8 @@ export interface SqlHistoryEntry {
   /** The position in the run at which the text was submitted. */
   readonly at: Position;
   readonly outcome: SqlOutcome;
+  /** Set if the statement came with the run, and was not typed here. */
+  readonly isExternal?: true;
 }
 
 export interface SqlSession {

@@ -10,6 +10,7 @@ import {
   pageText,
 } from '../testing/lessons.testkit.ts';
 import { renderPage, runFramesUntil, settled, user } from '../testing/render.testkit.tsx';
+import { lastResult } from '../testing/sql.testkit.ts';
 import { click, fill, focus, get, getAll, press } from '../testing/workbench.testkit.ts';
 
 const textOf = (selector: string) => document.querySelector(selector)?.textContent;
@@ -40,11 +41,10 @@ it('does not show the result of a question’s statement in “Try your own”',
   await answerQuestion();
   await click('button', 'Questions');
   await click('link', /^Try your own/, get('dialog', 'Course'));
-  const reply = () => document.querySelector<HTMLElement>('#stage output');
-  expect(reply()?.textContent).toBe('');
+  expect(lastResult()).toBeUndefined();
   await focus(get('textbox', 'SQL'));
   await press('Enter');
-  await runFramesUntil(() => reply()?.dataset['is'] === 'result', 100);
+  expect(lastResult()).toHaveTextContent('1 row in');
 });
 
 it('answers a query in “Try your own” with its rows and cost, or says what it waits for', async () => {
@@ -54,16 +54,14 @@ it('answers a query in “Try your own” with its rows and cost, or says what i
     await click('button', 'Run');
   };
   await run('SELECT * FROM shop.orders');
-  expect(textOf('#stage output')).toBe('120 rows.');
-  expect(textOf('#stage')).toMatch(/pages exceed the 20-page cache/);
-  await user.click(document.querySelector('#stage summary')!);
-  expect(getAll('row', /\d/, get('group', 'Rows'))).toHaveLength(120);
+  expect(lastResult()).toHaveTextContent(/120 rows in .*pages exceed the 20-page cache/);
+  expect(getAll('row', /\d/, lastResult())).toHaveLength(120);
 
   await settled(api.intervene({ op: 'crash', target: 'W' }));
   await run('SELECT * FROM shop.orders WHERE id = 1000');
-  expect(textOf('#stage output')).toMatch(/^Waiting for a failover/);
+  expect(lastResult()).toHaveTextContent(/Waiting for a failover/);
   await click('button', 'Skip ahead');
-  await runFramesUntil(() => textOf('#stage output') === '1 row: 1000, “book”.', 100);
+  await runFramesUntil(() => getAll('row', '1000 book', lastResult()).length === 1, 100);
 });
 
 it('leads from the workbench to the questions, and back from their header', async () => {

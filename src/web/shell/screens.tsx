@@ -18,7 +18,7 @@ import { loadedScreen, loadScreen, moduleOf, type ScreenModule } from './screen-
 
 /** Renders the screen that the navigation machine names, or the poster while its code loads. */
 export function ActiveScreen() {
-  const { store, questions, player, playing } = usePage();
+  const { store, questions, player } = usePage();
   const subscribe = useCallback(
     (listener: () => void) => {
       const stops = [store.subscribe(listener), questions.subscribe(listener)];
@@ -37,7 +37,7 @@ export function ActiveScreen() {
     if (!Screen) loadScreen(module).then(() => setLastLoaded(module), showLoadFailure);
   }, [Screen, module]);
   useEffect(() => mountSeekProgressBanner(player), [player]);
-  useFocusOnChange(Screen ? module : null, playing.stepper.leadsToSql());
+  useFocusOnChange(Screen ? module : null);
   // The tools add to the first screen, which stays in place while their code loads.
   const First = module === 'workbench' && loadedScreen('first');
   if (!Screen) return First ? <First /> : <div ref={(element) => element?.append(poster)} />;
@@ -64,7 +64,7 @@ function focusScreen(module: ScreenModule, before: ScreenModule, focused: Elemen
 }
 
 /** Moves the focus to a new screen, because the control that opened it has been unmounted. */
-function useFocusOnChange(module: ScreenModule | null, stepsThroughSql: boolean): void {
+function useFocusOnChange(module: ScreenModule | null): void {
   const previous = useRef(module);
   // Read during the render, while the previous screen is still in the document.
   const focused = document.activeElement;
@@ -74,7 +74,6 @@ function useFocusOnChange(module: ScreenModule | null, stepsThroughSql: boolean)
     previous.current = module;
     const hasProblem = [before, module].includes('linkProblem');
     if (before === null || hasProblem || isFollowingTour(focused)) return;
-    if (stepsThroughSql) focusWhenMounted('main-button');
-    else focusScreen(module, before, focused);
+    focusScreen(module, before, focused);
   });
 }

@@ -6,7 +6,7 @@ import { useContext, useEffect } from 'react';
 import { createPortal } from 'react-dom';
 import { useStore } from 'zustand';
 import { isSaveDataOn } from '../../app/browser/save-data.ts';
-import { usePage } from '../kit/hooks/page.ts';
+import { useIsEmbedded, usePage } from '../kit/hooks/page.ts';
 import { RegionErrorBoundary } from '../kit/region-boundary.tsx';
 import { keepFocusInRegion } from '../kit/regions.ts';
 import { SmallPlayerPicture, useSmallPlayer } from '../questions/first-screen.tsx';
@@ -15,6 +15,7 @@ import { PictureCell } from '../screen/screen-frame.tsx';
 import { CaptionAdditions } from './caption/caption-additions.ts';
 import { ViolationIndicator } from './caption/violation-indicator.tsx';
 import { HeaderTools, ScenarioButton } from './header/header-tools.tsx';
+import { EmbeddedSql } from './layout/embedded-sql.tsx';
 import { SidePanels } from './layout/panels.tsx';
 import styles from './layout/tools.module.css';
 import { useArrangement } from './layout/use-arrangement.ts';
@@ -23,7 +24,9 @@ import { TimeTools } from './playback/time-tools.tsx';
 import { ClusterStage } from './stage/stage.tsx';
 import { prefetchView, preloadViewsWhenIdle } from './views/view.tsx';
 
-export function WorkbenchScreen() {
+export const WorkbenchScreen = () => (useIsEmbedded() ? <EmbeddedSql /> : <AllTools />);
+
+function AllTools() {
   const { store } = usePage();
   const { rendered } = useContext(LandingPageContext)();
   const isStepping = useStore(rendered, (screen) => Boolean(screen?.steps));

@@ -11,6 +11,7 @@ import { TabList } from '../../kit/tabs.tsx';
 import { useLayoutMode } from '../hooks/use-layout-mode.ts';
 import styles from './header-tools.module.css';
 import { ScenarioPopover } from './scenario-popover.tsx';
+import { useChooseView } from './use-choose-view.ts';
 import { ViewsMenu } from './views-menu.tsx';
 
 export function HeaderTools({ isStepping }: { readonly isStepping: boolean }) {
@@ -56,7 +57,7 @@ export function ScenarioButton() {
 
 /** The steps cover the view, so no tab is selected meanwhile. */
 function ViewTabs({ isStepping }: { readonly isStepping: boolean }) {
-  const { store } = usePage();
+  const chooseView = useChooseView();
   const tab = useAppState((state) => state.tab);
   return (
     <div className={styles['views']}>
@@ -65,7 +66,7 @@ function ViewTabs({ isStepping }: { readonly isStepping: boolean }) {
         group="views"
         tabs={VIEW_TABS}
         selected={isStepping ? null : tab}
-        onSelect={store.getState().setTab}
+        onSelect={chooseView}
       />
     </div>
   );

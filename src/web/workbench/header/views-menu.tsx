@@ -5,18 +5,20 @@ import { useAppState, usePage } from '../../kit/hooks/page.ts';
 import { Menu } from '../../kit/menu/menu.tsx';
 import { MenuItem, MenuRadioItem, MenuSeparator } from '../../kit/menu/menu-items.tsx';
 import { useLayoutMode } from '../hooks/use-layout-mode.ts';
+import { useChooseView } from './use-choose-view.ts';
 
 /** The menu of views. On a phone it also has an item that opens the scenario list. */
 export function ViewsMenu({ trigger }: { readonly trigger: ReactElement }) {
   const { player, store } = usePage();
   const tab = useAppState((state) => state.tab);
   const isPhone = useLayoutMode() !== 'wide';
-  const { openDialog, setTab } = store.getState();
+  const { openDialog } = store.getState();
+  const chooseView = useChooseView();
   return (
     <Menu trigger={trigger} region="header">
       <DropdownMenu.RadioGroup
         value={tab}
-        onValueChange={(view) => isViewTab(view) && setTab(view)}
+        onValueChange={(view) => isViewTab(view) && chooseView(view)}
       >
         {VIEW_TABS.map(({ id, title }, i) => (
           <MenuRadioItem key={id} value={id} keys={String(i + 1)}>

@@ -97,9 +97,9 @@ it('a statement is saved in the link, which reproduces its effect in another tab
 
 it('a statement entered while paused is answered with its cost, and can be undone', async () => {
   const { api } = await renderPage({ ui: <SidePanels />, run: 'quiet', reducedMotion: false });
-  expect(await submitSql(INSERT)).toHaveTextContent(
-    /1 row inserted\..*\d redo records \(\d+ bytes\) sent to protection group/,
-  );
+  expect(await submitSql(INSERT)).toHaveTextContent(/1 row inserted\..*\d redo records, \d+ bytes/);
+  await click('button', 'Details');
+  expect(lastResult()).toHaveTextContent(/bytes\) sent to protection group.*as transaction \d/);
   expect(api.run().interventions).toHaveLength(1);
   await focus(get('button', 'Run'));
   await press('Control+z');
@@ -164,7 +164,8 @@ it('each session has its own target instance', async () => {
 it('a result row links to its page, its segments and the transaction that wrote it', async () => {
   const { api } = await renderConsole();
   await runSql(INSERT);
-  await click('button', /^The row is on page \d+, in protection group \d/, await runSql(SELECT));
+  await click('button', 'Details', await runSql(SELECT));
+  expect(lastResult()).toHaveTextContent(/The row is on page \d+, in protection group \d/);
   const location = () => get('list', /^Row location/);
   const leaf = getAll('button', /^Page \d+$/, location()).at(-1)!;
   const pageNo = Number(leaf.textContent.replace('Page ', ''));

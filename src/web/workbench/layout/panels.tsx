@@ -11,6 +11,7 @@ import { Inspector } from '../inspector/inspector.tsx';
 import { ProtectionGroupSelect } from '../views/frame/group-select.tsx';
 import styles from './panels.module.css';
 import { PanelSplitter } from './splitter.tsx';
+import { useFocusWhileHidden } from './use-focus-while-hidden.ts';
 
 /** The cluster diagram has the choice of a protection group below it. */
 function InspectPanel() {
@@ -18,7 +19,7 @@ function InspectPanel() {
   return <Inspector volumeControls={hasOwnChoice ? null : <ProtectionGroupSelect />} />;
 }
 const EventsPanel = lazyComponent(async () => (await import('../events/events.tsx')).EventsPanel);
-const SqlConsole = lazyComponent(
+export const SqlConsole = lazyComponent(
   async () => (await import('../sql-console/sql-console.tsx')).SqlConsole,
 );
 
@@ -43,8 +44,10 @@ export function SidePanels({ isHidden }: { readonly isHidden: boolean }) {
   const open = useOpenPanel();
   const { openPanel } = store.getState();
   const panel = PANELS.find(({ id }) => id === open);
+  const ref = useFocusWhileHidden(isHidden);
   return (
     <aside
+      ref={ref}
       className={styles['panels']}
       aria-label={panel?.name ?? 'Panels'}
       id="panel"

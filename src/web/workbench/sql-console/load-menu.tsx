@@ -1,6 +1,7 @@
 import { Ellipsis } from 'lucide-react';
 import { DropdownMenu } from 'radix-ui';
 import { currentWorkload } from '../../../app/run/workload.ts';
+import type { SqlSession } from '../../../app/store/app-store.ts';
 import { CLUSTER_ENDPOINT } from '../../../sim/aurora/volume/topology.ts';
 import { formatNumber } from '../../../text/format.ts';
 import { IconButton } from '../../kit/button.tsx';
@@ -14,6 +15,7 @@ import {
   MenuSeparator,
 } from '../../kit/menu/menu-items.tsx';
 import { useApplyAct } from '../hooks/use-run-action.ts';
+import { EndpointItems } from './endpoint-choice.tsx';
 
 /** The workload rates offered in the menu, in transactions per second. */
 const TPS_OPTIONS = [20, 100, 400, 1_000, 4_000];
@@ -21,17 +23,18 @@ const TPS_OPTIONS = [20, 100, 400, 1_000, 4_000];
 /** The maximum number of SQL sessions. More would be too many to follow. */
 const MAX_SESSIONS = 4;
 
-/**
- * The menu for sending a read or a burst of writes, setting the workload rate, and opening another
- * session.
- */
-export function LoadOptionsMenu() {
+/** The menu for choosing the endpoint, generating load, and opening another session. */
+export function LoadOptionsMenu({ session }: { readonly session: SqlSession }) {
   const { store } = usePage();
   const canOpen = useAppState(({ sessions }) => sessions.length < MAX_SESSIONS);
   return (
     <Menu trigger={<IconButton label="Load and session options" icon={Ellipsis} />} region="panel">
+      <EndpointItems session={session} />
+      <MenuSeparator />
+      <CommandItem id="write" />
       <CommandItem id="read" />
       <CommandItem id="burst" />
+      <CommandItem id="workload" />
       <MenuSeparator />
       <WorkloadRateItems />
       {canOpen ? (

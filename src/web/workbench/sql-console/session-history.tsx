@@ -1,15 +1,16 @@
-import { useEffect, useId, useRef } from 'react';
+import { useEffect, useId, useMemo, useRef } from 'react';
+import { UNDONE_OUTCOME } from '../../../app/replies/sql-runner.ts';
 import type { ResultTable, SqlHistoryEntry, SqlSession } from '../../../app/store/app-store.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import { CLUSTER_ENDPOINT, RESTORED_INSTANCE_ID } from '../../../sim/aurora/volume/topology.ts';
 import { usePage } from '../../kit/hooks/page.ts';
 import { useElementSize } from '../../kit/hooks/use-element-size.ts';
-import { ResultFooter } from '../../screen/result-footer.tsx';
-import { ResultRows } from '../../screen/result-rows.tsx';
-import { SkipWaitButton, useWaitText } from '../../screen/statement-wait.tsx';
 import { ExplainRowLocation } from '../lineage/row-location.tsx';
 import { WriteForwardingDetails } from './forwarding.tsx';
-import { ResultSummary, type ResultSummaryProps } from './result-summary.tsx';
+import { ResultFooter } from './results/result-footer.tsx';
+import { ResultRows } from './results/result-rows.tsx';
+import { ResultSummary, type ResultSummaryProps } from './results/result-summary.tsx';
+import { SkipWaitButton, useWaitText } from './results/statement-wait.tsx';
 import styles from './sql-console.module.css';
 
 const EXAMPLES: readonly (readonly [label: string, sql: string])[] = [
@@ -20,16 +21,20 @@ const EXAMPLES: readonly (readonly [label: string, sql: string])[] = [
   ['Start a transaction', 'BEGIN'],
 ];
 
+/** A statement that came from a lesson or a link leaves with its run. */
+const isListed = ({ isExternal, outcome }: SqlHistoryEntry): boolean =>
+  !isExternal || outcome !== UNDONE_OUTCOME;
+
 /** Lists the session's statements and their results, oldest first. */
 export function SessionHistory({ session }: { readonly session: SqlSession }) {
   const box = useRef<HTMLDivElement>(null);
-  const { history } = session;
-  const width = useElementSize(box)?.width;
+  const history = useMemo(() => session.history.filter(isListed), [session.history]);
+  const { width, height } = useElementSize(box) ?? {};
   useEffect(() => {
-    // Scroll on every history or width change: an earlier statement may complete later, and a
+    // Scroll on every history or size change: an earlier statement may complete later, and a
     // resize rewraps the text. The page itself must not scroll, or the SQL box could leave the window.
-    if (width && history.length > 0 && box.current) scrollToLatest(box.current);
-  }, [history, width]);
+    if (width && height && history.length > 0 && box.current) scrollToLatest(box.current);
+  }, [history, width, height]);
   return (
     <div ref={box} className={styles['history']} tabIndex={0} role="log" aria-label="Results">
       {history.length === 0 ? <Examples session={session} /> : null}
@@ -45,25 +50,22 @@ export function SessionHistory({ session }: { readonly session: SqlSession }) {
   );
 }
 
-/** The height of a statement with a result of one row. */
-const SHORT_RESULT_PX = 224;
-const FIRST_LINE_PX = 24;
-/** The history fades out at its top edge. */
-const FADE_PX = 16;
+/** The height of one row with its summary and its cost, in the narrowest column. */
+const ONE_ROW_RESULT_PX = 160;
 
-/** Scrolls to the end, unless the cost and its button would push the result out of a short panel. */
+/** Scrolls to the end. If the latest entry does not fit, its result takes precedence over its links. */
 function scrollToLatest(box: HTMLElement): void {
   const entry = box.lastElementChild;
-  const footer = entry?.querySelector('[data-result-footer]:not(:empty)');
+  const links = entry?.querySelector('[data-result-links]');
+  const result = entry?.children[1];
   const topOf = (element: Element): number =>
     element.getBoundingClientRect().top - box.getBoundingClientRect().top + box.scrollTop;
-  const shownPx = Math.min(SHORT_RESULT_PX, box.clientHeight - FIRST_LINE_PX);
-  box.scrollTo({
-    top:
-      entry && footer
-        ? Math.max(topOf(entry) - FADE_PX, topOf(footer) - shownPx)
-        : box.scrollHeight,
-  });
+  // A long result scrolls anyway, so nothing is gained by hiding its links.
+  const isShort =
+    result &&
+    links &&
+    topOf(links) - topOf(result) <= Math.max(box.clientHeight, ONE_ROW_RESULT_PX);
+  box.scrollTo({ top: isShort ? topOf(result) : box.scrollHeight });
 }
 
 const isWaiting = (entry: SqlHistoryEntry | undefined): boolean =>

@@ -1,89 +1,57 @@
-import { ChevronDown } from 'lucide-react';
+import type { KeyboardEvent } from 'react';
+import { submitSqlDraft } from '../../../app/replies/answer-now.ts';
 import type { SqlSession } from '../../../app/store/app-store.ts';
-import type { InstanceView } from '../../../sim/aurora/view/view.ts';
-import { nodeStatus } from '../../../status/components/nodes.ts';
 import { Button } from '../../kit/button.tsx';
-import { useClusterView, usePage } from '../../kit/hooks/page.ts';
-import { useCommandState } from '../../kit/hooks/use-command-state.ts';
-import { SqlForm } from '../../screen/sql-form.tsx';
+import { usePage } from '../../kit/hooks/page.ts';
+import { hasBrowserModifier } from '../../kit/modifiers.ts';
+import { EndpointSelect } from './endpoint-choice.tsx';
 import { LoadOptionsMenu } from './load-menu.tsx';
 import styles from './sql-console.module.css';
+import { useHistoryRecall } from './use-history-recall.ts';
 
+/** The placeholder. It is run if the user submits an empty field. */
 const EXAMPLE = 'SELECT * FROM orders\nWHERE id = 1010';
 
+/** The SQL field. Enter runs its text, Shift+Enter adds a line, and the up arrow recalls a statement. */
 export function SqlEditor({ session }: { readonly session: SqlSession }) {
-  const { store } = usePage();
-  const write = useCommandState('write');
-  const load = useCommandState('workload');
+  const page = usePage();
+  const { id, draft } = session;
+  const setDraft = (text: string): void => page.store.getState().setDraft(id, text);
+  const recall = useHistoryRecall(session, setDraft);
+
+  const submit = (event: { preventDefault(): void }): void => {
+    event.preventDefault();
+    if (draft.trim() === '') setDraft(EXAMPLE);
+    void submitSqlDraft(page, id);
+    recall.reset();
+  };
+  const onKeyDown = (event: KeyboardEvent<HTMLTextAreaElement>): void => {
+    if (event.key === 'Enter' && !event.shiftKey) submit(event);
+    else if (!hasBrowserModifier(event) && recall.move(event)) event.preventDefault();
+  };
+
   return (
-    <SqlForm
-      className={styles['editor']}
-      session={session}
-      value={session.draft}
-      onChange={(text) => store.getState().setDraft(session.id, text)}
-      example={EXAMPLE}
-      isMultiline
-      toolbar={
-        <div className={styles['toolbar']}>
-          <EndpointSelect session={session} />
-          <LoadOptionsMenu />
-        </div>
-      }
-    >
-      <div className={styles['send']}>
-        <Button kind="primary" isSubmit>
-          Run
-        </Button>
-        <Button
-          shortcut={write.keys}
-          title={write.disabledReason ?? write.title}
-          aria-disabled={write.disabledReason !== undefined}
-          onClick={write.run}
-        >
-          Write
-        </Button>
-        <Button
-          shortcut={load.keys}
-          title={load.title}
-          aria-pressed={load.isPressed}
-          onClick={load.run}
-        >
-          Steady load
-        </Button>
-      </div>
-    </SqlForm>
-  );
-}
-
-const instanceLabel = ({ id, role }: InstanceView): string => {
-  if (role === 'replica') return `replica ${id}`;
-  return `${id}, the ${role === 'zombie' ? 'old ' : ''}writer`;
-};
-
-function instanceText(instance: InstanceView): string {
-  const { tone, label } = nodeStatus(instance);
-  return `${instanceLabel(instance)}${tone === 'healthy' ? '' : ` (${label})`}`;
-}
-
-function EndpointSelect({ session }: { readonly session: SqlSession }) {
-  const { store } = usePage();
-  const view = useClusterView();
-  return (
-    <label className={styles['endpoint']}>
-      <span className="visually-hidden">Send to</span>
-      <select
-        value={session.endpoint}
-        onChange={({ target }) => store.getState().setEndpoint(session.id, target.value)}
-      >
-        <option value="cluster">writer endpoint</option>
-        {(view?.instances ?? []).map((instance) => (
-          <option key={instance.id} value={instance.id}>
-            {instanceText(instance)}
-          </option>
-        ))}
-        {view?.restored ? <option value="restored">restored volume</option> : null}
-      </select>
-      <ChevronDown aria-hidden="true" />
-    </label>
+    <form className={styles['editor']} onSubmit={submit}>
+      <textarea
+        translate="no"
+        id="sql"
+        aria-label="SQL"
+        // A fallback for browsers that do not support `field-sizing: content`.
+        rows={Math.max(2, draft.split('\n', 8).length)}
+        spellCheck={false}
+        autoCapitalize="off"
+        autoComplete="off"
+        autoCorrect="off"
+        placeholder={EXAMPLE}
+        value={draft}
+        onChange={({ target }) => setDraft(target.value)}
+        onKeyDown={onKeyDown}
+      />
+      <EndpointSelect session={session} />
+      <LoadOptionsMenu session={session} />
+      <Button kind="primary" isSubmit>
+        Run
+      </Button>
+    </form>
   );
 }

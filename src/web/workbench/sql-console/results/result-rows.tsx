@@ -1,18 +1,9 @@
-import type { ResultTable } from '../../app/store/app-store.ts';
+import type { ResultTable } from '../../../../app/store/app-store.ts';
 import styles from './result-rows.module.css';
-
-/**
- * The maximum row length, in characters, for a result of one or two columns to be shown in the
- * large font.
- */
-const MAX_LARGE_TYPE_CHARS = 24;
-
-const isWide = (columns: ResultTable['columns'], rows: ResultTable['rows']): boolean =>
-  columns.length > 2 || rows.some((row) => row.join('').length > MAX_LARGE_TYPE_CHARS);
 
 /** The rows that a query returned. */
 export const ResultRows = ({ table: { columns, rows } }: { readonly table: ResultTable }) => (
-  <div className={styles['result']} data-wide={isWide(columns, rows) || undefined}>
+  <div className={styles['result']}>
     <table translate="no">
       <thead>
         <tr>

@@ -1,15 +1,15 @@
 import { useSyncExternalStore } from 'react';
-import { canSkipWait, skipWait } from '../../app/replies/answer-now.ts';
+import { canSkipWait, skipWait } from '../../../../app/replies/answer-now.ts';
 import {
   findClientOfSession,
   findStatementWait,
   isAwaitingReply,
-} from '../../app/replies/statement-wait.ts';
-import type { ClusterView } from '../../sim/aurora/view/view.ts';
-import type { SessionId } from '../../sim/database/ids.ts';
-import { usePage, useRunSummary } from '../kit/hooks/page.ts';
-import { keepFocusInRegion } from '../kit/regions.ts';
-import { LinkButton } from './link-button.tsx';
+} from '../../../../app/replies/statement-wait.ts';
+import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
+import type { SessionId } from '../../../../sim/database/ids.ts';
+import { usePage, useRunSummary } from '../../../kit/hooks/page.ts';
+import { keepFocusInRegion } from '../../../kit/regions.ts';
+import { LinkButton } from '../../../screen/link-button.tsx';
 
 function waitingClient(view: ClusterView | null, session: SessionId) {
   const client = view && findClientOfSession(view, session);

@@ -1,5 +1,5 @@
-import type { StatementCost } from '../../analysis/history/cost/statement-cost.ts';
-import { formatCount, formatList, formatNumber, plural } from '../../text/format.ts';
+import type { StatementCost } from '../../../../analysis/history/cost/statement-cost.ts';
+import { formatCount, formatList, formatNumber, plural } from '../../../../text/format.ts';
 
 /** A longer list of groups would not fit on the line. */
 const MAX_NAMED_GROUPS = 3;
@@ -32,3 +32,9 @@ export function costText(cost: StatementCost): string {
       : '';
   return `Simulated cost: ${parts.join('; ') || 'no redo sent, no pages read'}.${overflow}`;
 }
+
+/** Like `costText`, but says only how much redo a write sent. */
+export const briefCostText = (cost: StatementCost): string =>
+  cost.records > 0
+    ? `Simulated cost: ${formatCount(cost.records, 'redo record')}, ${formatCount(cost.bytes, 'byte')}.`
+    : costText(cost);

@@ -1,0 +1,60 @@
+import { expect, it } from 'vitest';
+import { encodeLink } from '../../../scenario/links/link.ts';
+import { mainButton } from '../../testing/lessons.testkit.ts';
+import { PHONE } from '../../testing/media.testkit.ts';
+import { renderPage, user } from '../../testing/render.testkit.tsx';
+import { lastResult, sqlInput } from '../../testing/sql.testkit.ts';
+import { click, focus, get, getAll, press } from '../../testing/workbench.testkit.ts';
+
+const UPDATE = "UPDATE shop.orders\nSET item = 'tea' -- the new item\nWHERE id = 1010;\n";
+
+async function pasteAndRun(text: string): Promise<void> {
+  await focus(sqlInput());
+  await user.paste(text);
+  await click('button', 'Run');
+}
+
+it.each([
+  [UPDATE, /;1 row updated\./],
+  ['-- Look at one order\nSELECT * FROM shop.orders WHERE id = 1010;\n', /\D1 row in/],
+  ['mysql> SELECT * FROM shop.orders\n    -> WHERE id = 1010;\n', /\D1 row in/],
+])('opens with the SQL tab, which keeps the lines of %j', async (text, result) => {
+  await renderPage({ hash: '#q=own', ...PHONE });
+  await pasteAndRun(text);
+  expect(lastResult()).toHaveTextContent(result);
+});
+
+it('shows the result in a link of release 1.2', async () => {
+  const { player } = await renderPage({ hash: '#q=own' });
+  await pasteAndRun(UPDATE);
+  const link = { run: player.run(), at: player.position(), play: false, title: '' };
+  await renderPage({ hash: `${encodeLink({ ...link, ui: { q: 'own' } })}&simple=1`, ...PHONE });
+  expect(lastResult()).toHaveTextContent('1 row updated.');
+});
+
+it('steps through a statement by key, and leaves the steps by Escape or by a view’s tab', async () => {
+  await renderPage({ hash: '#q=own' });
+  await pasteAndRun(UPDATE);
+  await click('button', 'Step through it');
+  expect(mainButton()).toHaveFocus();
+  const headline = () => document.getElementById('headline')?.textContent;
+  const first = headline();
+  await press('PageDown');
+  expect(headline()).not.toBe(first);
+  await press('Escape');
+  expect(get('button', 'Step through it')).toHaveFocus();
+  for (const view of ['Cluster', 'Log']) {
+    await click('button', 'Step through it');
+    expect(getAll('textbox', 'SQL')).toEqual([]);
+    await click('tab', view);
+    expect(lastResult()).toHaveTextContent('1 row updated.');
+  }
+});
+
+it('offers the endpoints in its menu', async () => {
+  await renderPage({ hash: '#q=own', ...PHONE });
+  await click('button', 'Load and session options');
+  await click('menuitemradio', 'replica R2');
+  await click('button', 'Run');
+  expect(lastResult()).toHaveTextContent('from R2.');
+});

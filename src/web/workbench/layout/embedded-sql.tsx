@@ -1,0 +1,32 @@
+import { useContext } from 'react';
+import { createPortal } from 'react-dom';
+import { useStore } from 'zustand';
+import { RegionErrorBoundary } from '../../kit/region-boundary.tsx';
+import { SmallPlayerPicture, useSmallPlayer } from '../../questions/first-screen.tsx';
+import { LandingPageContext } from '../../questions/landing-context.ts';
+import styles from './embedded-sql.module.css';
+import { SqlConsole } from './panels.tsx';
+import { useFocusWhileHidden } from './use-focus-while-hidden.ts';
+import { useSlots } from './use-slots.ts';
+
+/** An embed of “Try your own”: the small player, with the SQL panel as its only tool. */
+export function EmbeddedSql() {
+  const { rendered } = useContext(LandingPageContext)();
+  const isStepping = useStore(rendered, (screen) => Boolean(screen?.steps));
+  useSmallPlayer();
+  const slots = useSlots();
+  const ref = useFocusWhileHidden(isStepping);
+  const panel = (
+    <aside ref={ref} id="panel" className={styles['panel']} aria-label="Console" tabIndex={-1} hidden={isStepping}>
+      <RegionErrorBoundary name="Console">
+        <SqlConsole />
+      </RegionErrorBoundary>
+    </aside>
+  );
+  return (
+    <>
+      <SmallPlayerPicture />
+      {slots && createPortal(panel, slots.panel)}
+    </>
+  );
+}

@@ -1,0 +1,50 @@
+import { useState } from 'react';
+import type { SqlHistoryEntry, SqlOutcome } from '../../../../app/store/app-store.ts';
+import { usePage, useRunSummary } from '../../../kit/hooks/page.ts';
+import { TermText } from '../../../kit/term-text.tsx';
+import { LinkButton } from '../../../screen/link-button.tsx';
+import styles from '../sql-console.module.css';
+import { briefCostText, costText } from './cost-text.ts';
+import { ResultDetails } from './result-details.tsx';
+import { StepButton } from './step-button.tsx';
+
+/** Kept outside React, so that details stay open when the user follows a link to another tab and returns. */
+const expanded = new WeakSet<SqlOutcome>();
+
+/**
+ * Shows a statement's cost and its links. It is empty for text that is not part of the run, such as a
+ * syntax error or an undone statement.
+ */
+export function ResultFooter({ entry }: { readonly entry: SqlHistoryEntry }) {
+  const { sqlRunner } = usePage();
+  const { outcome } = entry;
+  // An entry is listed before its statement joins the run, and does not change while it waits.
+  const intervention = useRunSummary(() => sqlRunner.interventionOf(entry.id));
+  const [isOpen, setOpen] = useState(expanded.has(outcome));
+  if (!intervention) return null;
+  const toggle = (): void => {
+    if (isOpen) expanded.delete(outcome);
+    else expanded.add(outcome);
+    setOpen(!isOpen);
+  };
+  const cost = outcome.kind === 'waiting' ? undefined : outcome.cost;
+  const hasDetails = cost && cost.records + cost.pagesFromCache + cost.pagesFromStorage > 0;
+  return (
+    <>
+      {cost ? (
+        <p className={styles['summary']}>
+          <TermText text={isOpen ? costText(cost) : briefCostText(cost)} />
+        </p>
+      ) : null}
+      <div className={styles['links']} data-result-links>
+        <StepButton entry={entry} intervention={intervention} />
+        {hasDetails ? (
+          <LinkButton aria-expanded={isOpen} onClick={toggle}>
+            Details
+          </LinkButton>
+        ) : null}
+      </div>
+      {isOpen && outcome.kind === 'result' ? <ResultDetails result={outcome} /> : null}
+    </>
+  );
+}

@@ -20,7 +20,7 @@ it('a damaged link shows an error and offers the default scenario', async () => 
   await renderPage({ hash: '#v1.z.broken' });
   expect(get('heading', 'This link could not be opened')).toBeVisible();
   await click('button', 'Open the default scenario');
-  expect(get('main', 'Main view')).toBeVisible();
+  expect(get('toolbar', 'Cluster')).toBeVisible();
 });
 
 it('an internal engine error shows a card with Copy report and Step back', async () => {
@@ -54,7 +54,7 @@ it('a stalled run pauses with a message, and the page stays usable', async () =>
   const card = alertWith('stopped making progress')!;
   expect(card).toHaveTextContent('The run with seed 207 stopped making progress at 45.052 ms');
   expect(api.position().timeUs).toBe(45_042);
-  expect(get('region', 'Playback')).toHaveTextContent('45.042 ms');
+  expect(get('region', 'Live run')).toHaveTextContent('45.042 ms');
   await click('button', 'Step back', card);
   expect(card).toBeEmptyDOMElement();
   expect(api.position().timeUs).toBeLessThan(45_042);

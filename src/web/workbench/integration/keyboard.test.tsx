@@ -58,7 +58,7 @@ it('the panel can be resized and closed', async () => {
   const splitter = get('separator', 'Panel width');
   await focus(splitter);
   const before = Number(splitter.ariaValueNow);
-  await press('ArrowLeft');
+  await press('ArrowRight');
   expect(Number(splitter.ariaValueNow)).toBe(before + 2);
   await press('Enter');
   expect(getAll('complementary', 'Console')).toHaveLength(0);
@@ -67,7 +67,7 @@ it('the panel can be resized and closed', async () => {
 });
 
 it('K and Space toggle playback, but Space on a focused button activates that button', async () => {
-  const playback = get('region', 'Playback');
+  const playback = get('contentinfo', 'Playback');
   await press('k');
   expect(get('button', 'Pause', playback)).toBeVisible();
   await press(' ');

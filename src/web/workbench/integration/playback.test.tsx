@@ -19,7 +19,7 @@ import {
   seek,
   textsOf,
 } from '../../testing/workbench.testkit.ts';
-import { PlaybackBar } from '../playback/playback.tsx';
+import { TimeTools } from '../playback/time-tools.tsx';
 
 /**
  * A scenario in which failover takes about 30 seconds, from the writer's crash until the new writer
@@ -42,7 +42,7 @@ const speed = () => get('button', /^Speed: /);
 const playUntilPaused = () => runFramesUntil(() => currentPage().player.state() === 'paused', 100);
 
 it('the speed is shown as text and can be changed by keyboard or menu', async () => {
-  await renderPage({ ui: <PlaybackBar />, run: 'quiet' });
+  await renderPage({ ui: <TimeTools />, run: 'quiet' });
   expect(speed().textContent).toBe('1 ms per second');
   await press('>');
   expect(speed().textContent).toBe('5 ms per second');
@@ -56,7 +56,7 @@ it('the speed is shown as text and can be changed by keyboard or menu', async ()
 });
 
 it('the speed button shows when playback cannot keep up', async () => {
-  const { api } = await renderPage({ ui: <PlaybackBar />, run: 'busy', reducedMotion: false });
+  const { api } = await renderPage({ ui: <TimeTools />, run: 'busy', reducedMotion: false });
   // Each reading of the clock takes 5 ms, so every frame runs out of time.
   let nowMs = performance.now();
   vi.spyOn(performance, 'now').mockImplementation(() => (nowMs += 5));
@@ -71,7 +71,6 @@ it('the speed button shows when playback cannot keep up', async () => {
 
 it('Skip idle time skips the waits in a failover, reports each skip, and shows the true time', async () => {
   const { api } = await renderPage({
-    ui: <PlaybackBar />,
     run: SLOW_FAILOVER,
     reducedMotion: false,
   });
@@ -93,7 +92,6 @@ it('Skip idle time skips the waits in a failover, reports each skip, and shows t
 it('at the end of a scripted run, the play button becomes Replay', async () => {
   const interventions = [{ at: { timeUs: 998_000, n: 0 }, act: { op: 'crash', target: 'B2' } }];
   const { api } = await renderPage({
-    ui: <PlaybackBar />,
     run: { scenario: 'quiet', seed: 41, interventions },
   });
   await seek(997_000);
@@ -109,7 +107,7 @@ it.each([
   ['a desktop', {}],
   ['a phone', PHONE],
 ])('playback can be set to pause on the fourth acknowledgment, on %s', async (_, device) => {
-  await renderPage({ ui: <PlaybackBar />, ...device });
+  await renderPage({ ...device });
   await click('button', 'Time tools');
   await click('menuitem', /^Pause on/);
   const conditions = getAll('menuitemcheckbox');
@@ -140,7 +138,7 @@ async function expectNoFrameRequests(): Promise<void> {
 
 it('a paused page requests no animation frames', async () => {
   const { api } = await renderPage({ reducedMotion: false });
-  await click('button', 'Pause', get('region', 'Playback'));
+  await click('button', 'Pause', get('contentinfo', 'Playback'));
   await expectNoFrameRequests();
   expect(api.frameStats()).toMatchObject({ requestedWhilePaused: 0 });
   await press('k');

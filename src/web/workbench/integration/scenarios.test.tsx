@@ -66,7 +66,7 @@ describe('the settings dialog', () => {
       mutations: ['silent-gossip'],
     });
     expect(readView().instances.filter(({ role }) => role === 'replica')).toHaveLength(4);
-    await click('button', 'Undo', captionRegion());
+    await click('button', 'Undo', get('region', 'Notices'));
     expect(api.run()).toEqual(before);
     const other = await renderPage({ ui: null, hash });
     expect(other.api.run()).toEqual(run);

@@ -94,7 +94,7 @@ it('everyday search terms find commands, views, chapters and the simple view', a
   await focus(get('button', /^Search/));
   await choose('sql', /^Open the SQL console/);
   expect(sqlInput()).toHaveFocus();
-  await choose('simple', /^Show the simple view/);
+  await choose('simple', /^Show fewer tools/);
   expect(get('button', 'All tools')).toBeVisible();
   await choose('quorum', /^When a write commits/);
   expect(document.getElementById('header')).toHaveTextContent('When a write commits');
@@ -112,7 +112,7 @@ it('a highlighted fault changes the run only when it is chosen', async () => {
   expect(get('option', /^Kill B2/)).toHaveAttribute('aria-selected', 'true');
   expect(api.hash()).toBe(before);
   await press('Enter');
-  expect(captionRegion()).toHaveTextContent('B2 killed at');
+  expect(captionRegion()).toHaveTextContent('five nodes left: writes continue.');
 });
 
 it('Search opens from the help dialog, and keeps what is typed while it loads', async () => {

@@ -13,7 +13,7 @@ import {
   seek,
   selectBySearch,
 } from '../../testing/workbench.testkit.ts';
-import { PlaybackBar } from '../playback/playback.tsx';
+import { TimeTools } from '../playback/time-tools.tsx';
 
 /** A run with many events, often several in the same microsecond. */
 const BUSY_RUN = {
@@ -80,7 +80,7 @@ describe('a link', () => {
     const { steps, ties } = await recordSteps(3_900, 60);
     expect(ties.length).toBeGreaterThan(3);
     for (const { link, moment } of [steps[0]!, ...ties.slice(0, 3), ties.at(-1)!, steps[59]!]) {
-      await renderPage({ ui: <PlaybackBar />, hash: new URL(link).hash, reducedMotion: false });
+      await renderPage({ hash: new URL(link).hash, reducedMotion: false });
       expect(get('button', 'Play')).toBeVisible();
       expect(readFingerprint()).toEqual(moment);
     }
@@ -99,7 +99,7 @@ describe('a link', () => {
 });
 
 it('the timeline keys pause playback and match the step commands', async () => {
-  const { api, app } = await renderPage({ ui: <PlaybackBar />, run: BUSY_RUN });
+  const { api, app } = await renderPage({ ui: <TimeTools />, run: BUSY_RUN });
   await seek(10_000);
   const visited: string[] = [];
   for (const grain of ['event', 'beat', 'commit'] as const)

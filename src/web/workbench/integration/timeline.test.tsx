@@ -12,7 +12,7 @@ import {
   readView,
   seek,
 } from '../../testing/workbench.testkit.ts';
-import { PlaybackBar } from '../playback/playback.tsx';
+import { TimeTools } from '../playback/time-tools.tsx';
 
 const WRITING = { scenario: 'first-write', seed: 7, interventions: [] };
 
@@ -31,7 +31,7 @@ async function chooseTimeTool(role: string, name: RegExp): Promise<void> {
 }
 
 it('is a slider with an accessible value', async () => {
-  await renderPage({ ui: <PlaybackBar /> });
+  await renderPage({ ui: <TimeTools /> });
   await focus(timeline());
   await press('ArrowRight');
   expect(timeline().ariaValueText).toContain('milliseconds');
@@ -40,7 +40,7 @@ it('is a slider with an accessible value', async () => {
 });
 
 it('shows the event at the time under the pointer', async () => {
-  await renderPage({ ui: <PlaybackBar /> });
+  await renderPage({ ui: <TimeTools /> });
   await seek(10_000);
   await seek(1_150);
   await user.pointer(pointAt(1_100 / 20_000));
@@ -84,7 +84,7 @@ it('shows write availability and failed components, and remembers its scale', as
     { at: { timeUs: 8_000, n: 0 }, act: { op: 'crash', target: 'B2' } },
   ];
   const { api, tab } = await renderPage({
-    ui: <PlaybackBar />,
+    ui: <TimeTools />,
     run: { ...WRITING, interventions },
   });
   await seek(18_000);
@@ -103,13 +103,13 @@ it('shows write availability and failed components, and remembers its scale', as
   expect(api.position().timeUs).toBeGreaterThan(0);
   expect(api.position().timeUs).toBeLessThan(18_000);
   tab.unload();
-  await renderPage({ ui: <PlaybackBar />, tab });
+  await renderPage({ ui: <TimeTools />, tab });
   await click('button', 'Time tools');
   expect(get('menuitemcheckbox', /^Scale the timeline/)).toBeChecked();
 });
 
 it('loops between two handles that can be moved by keyboard', async () => {
-  const { api } = await renderPage({ ui: <PlaybackBar />, run: WRITING, reducedMotion: false });
+  const { api } = await renderPage({ ui: <TimeTools />, run: WRITING, reducedMotion: false });
   await seek(10_000);
   await chooseTimeTool('menuitemcheckbox', /^Loop around/);
   await press('Escape');

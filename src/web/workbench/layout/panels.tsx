@@ -38,7 +38,7 @@ const PANELS: readonly Panel[] = [
 ];
 
 /** Shows the Inspect, SQL and Events tabs, and the panel that is open. */
-export function SidePanels({ isHidden }: { readonly isHidden: boolean }) {
+export function SidePanels({ isHidden = false }: { readonly isHidden?: boolean }) {
   const { store } = usePage();
   const isPhone = useLayoutMode() !== 'wide';
   const open = useOpenPanel();

@@ -93,7 +93,7 @@ test.describe('on a touch screen', () => {
   test('no field has text under 16 px, at which iOS would zoom in', async ({ page }) => {
     await openPage(page);
     await page.getByRole('button', { name: 'All tools' }).click();
-    await expect(page.getByRole('main', { name: 'Main view' })).toBeVisible();
+    await expect(page.getByRole('toolbar', { name: 'Cluster' })).toBeVisible();
     await selectBySearch(page, 'Open the SQL console');
     await expect(page.getByRole('textbox', { name: 'SQL' })).toBeVisible();
     expect(await smallFields(page)).toEqual([]);

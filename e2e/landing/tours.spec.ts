@@ -107,7 +107,7 @@ for (const [layout, suffix, viewport] of [
       await expect(quote).toHaveText(SAMPLE_TOUR.moments[index]!.caption);
       await expect(quote).toHaveCSS('direction', index === 1 ? 'rtl' : 'ltr');
       await expect(page).toHaveURL(new RegExp(`&m=${index + 1}${suffix}$`));
-      const status = (await page.locator('#headline, #caption').boundingBox())!;
+      const status = (await page.locator('#headline').boundingBox())!;
       expect(status.y + status.height).toBeLessThanOrEqual((await bar(page).boundingBox())!.y);
     }
     await expect(quote.locator('*')).toHaveCount(0);

@@ -86,7 +86,7 @@ export function readScreen(suggestedAction: string): Screen {
   return {
     ...(textOf('[aria-label=Course]') ? { kind: 'course', place: '' } : shown),
     tourCaption: textOf('#tour blockquote'),
-    headline: textOf('#headline, #caption p'),
+    headline: textOf('#headline'),
     detail: `${textOf('#headline + p')} ${textOf('[data-verdict]')}`.trim(),
     steps: all('[data-stepping] li').map((step) =>
       step.ariaCurrent ? `[${nameOf(step)}]` : nameOf(step),

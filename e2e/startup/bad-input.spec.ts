@@ -10,7 +10,7 @@ import { selectBySearch } from '../workbench-page.ts';
 
 /** Asserts that the workbench is visible and responds to the step key. */
 async function expectResponsive(page: Page): Promise<void> {
-  await expect(page.getByRole('main', { name: 'Main view' })).toBeVisible();
+  await expect(page.getByRole('toolbar', { name: 'Cluster' })).toBeVisible();
   const before = await readFingerprint(page);
   await page.keyboard.press('.');
   expect(await readFingerprint(page)).not.toEqual(before);

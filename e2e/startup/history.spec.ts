@@ -95,7 +95,7 @@ test.describe('on a first visit', () => {
     await page.goBack();
     await expect(headline).toHaveAttribute('data-caption', 'cluster.nodes-down');
     await page.goForward();
-    await page.getByRole('link', { name: 'Redoscope home' }).click();
+    await page.getByRole('link', { name: 'Redoscope', exact: true }).click();
     await page.getByRole('link', { name: 'Incidents' }).click();
     await expect(headline).toHaveText(/What’s wrong/);
     await page.getByRole('link', { name: /^Redoscope/ }).click();

@@ -98,7 +98,7 @@ test('a kill and All tools are kept while React and the workbench are still load
   releaseShell();
   await expect(page.getByText('Loading…')).toBeVisible();
   releaseWorkbench();
-  await expect(page.getByRole('main')).toHaveAccessibleName('Main view');
+  await expect(page.getByRole('tablist', { name: 'Panels' })).toBeVisible();
   expect(await page.evaluate(() => window.redoscope!.run().interventions)).toHaveLength(2);
 });
 

@@ -105,7 +105,7 @@ test('an empty event list, blocked writes, a violation and a stalled run are acc
 
   await openRun(page, 'one-group');
   await runSql(page, 'ALTER SYSTEM SIMULATE 100 PERCENT DISK FAILURE FOR INTERVAL 1 SECOND');
-  await expect(captionRegion(page)).toContainText('Writes are blocked');
+  await expect(captionRegion(page)).toContainText('writes stop');
   await expectAccessible(page);
 
   await openRun(page, { id: 'busy', config: { mutations: ['three-writes'] } });

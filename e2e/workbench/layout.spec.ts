@@ -87,12 +87,12 @@ test('in short viewports, a warning is fully visible and does not overlap its bu
     await expect(restore).toBeVisible();
     await waitUntilSettled(page);
     const buttonBox = await restore.boundingBox();
-    const text = captionRegion(page).getByText(/^Writes are blocked: .* needs one more segment/);
+    const text = captionRegion(page).getByText(/three nodes left: writes stop/);
     const line = await text.boundingBox();
     const bounds = await captionRegion(page).boundingBox();
     expect(line!.y).toBeGreaterThanOrEqual(bounds!.y);
     expect(line!.y + line!.height).toBeLessThanOrEqual(bounds!.y + bounds!.height);
-    expect(line!.x + line!.width).toBeLessThanOrEqual(buttonBox!.x);
+    expect(line!.y + line!.height).toBeLessThanOrEqual(buttonBox!.y);
     // A trial click fails if another element covers the button.
     await restore.click({ trial: true });
   }
@@ -190,20 +190,9 @@ test('at 200% zoom, F6 reaches every region and no content is cut off', async ({
   const regions = new Set<string>();
   for (let i = 0; i < 8; i++) {
     await page.keyboard.press('F6');
-    regions.add(
-      await evaluateWhenSettled(page, () => {
-        const region = document.activeElement?.closest(
-          '[id][aria-label]:is(main, aside, section, header)',
-        );
-        return (
-          region?.getAttribute('aria-label') ??
-          document.activeElement?.closest('header')?.tagName ??
-          ''
-        );
-      }),
-    );
+    regions.add(await evaluateWhenSettled(page, () => document.activeElement?.id ?? ''));
   }
-  for (const name of ['Main view', 'Caption', 'Panels', 'Playback'])
+  for (const name of ['header', 'stage', 'caption', 'panel', 'playback'])
     expect([...regions]).toContain(name);
   await waitUntilSettled(page);
   for (const name of ['Inspect', 'SQL', 'Events'])

@@ -5,7 +5,6 @@ import { DEFAULT_RUN } from '../../../scenario/presets.ts';
 import { renderPage, user } from '../../testing/render.testkit.tsx';
 import {
   alertWith,
-  captionRegion,
   click,
   fill,
   get,

@@ -116,10 +116,11 @@ function drawMissingLabel(
   { marks }: Pick<NodeModel, 'marks'>,
   { logY, box }: NodePlace,
   axis: Axis,
-  { columns, hasStackedRows }: ClusterLayout,
+  layout: ClusterLayout,
 ): void {
+  const { columns, hasStackedRows } = layout;
   if (marks?.at(-1) !== 'missing' || box.h < (hasStackedRows ? 46 : 32)) return;
-  const [face, x] = [font(12), (axis.xs.at(-1) ?? 0) + columns.pitch / 2 + 5];
+  const [face, x] = [font(12), boundaryX(axis, layout, Infinity) + 5];
   const text = fitText(pen, ['missing'], face, columns.right - x);
   pen.text('missing', text, x, logY - 4, { face, fill: pen.colors.failText });
 }

@@ -24,6 +24,22 @@ function placeAtRest({ columns }: StoppedLog, log: LogModel, layout: ClusterLayo
   return placeAxis({ ...log, columns: own, valueRecord: null }, layout, 0, restPx / pitch);
 }
 
+function keepsColumns(
+  { lastLsn }: StoppedLog,
+  { hasAxis, valueRecord }: LogModel,
+  axis: Axis,
+  rest: Axis,
+  layout: ClusterLayout,
+): boolean {
+  if (hasAxis) return true;
+  const aheadPx = boundaryX(axis, layout, lastLsn) - boundaryX(rest, layout, lastLsn);
+  // While one write is followed, the columns do not scroll.
+  if (valueRecord?.isPinned) return valueRecord.lsn <= lastLsn || aheadPx > -1;
+  const showsValue = ({ words = [], lsns }: Axis): boolean =>
+    words.some(({ index }) => (lsns[index] ?? 0) <= lastLsn);
+  return showsValue(axis) && showsValue(rest) && aheadPx > 1;
+}
+
 function drawMissed(pen: Pen, { missed }: StoppedLog, place: NodePlace, left: number, end: number) {
   const { failText, card } = pen.colors;
   const h = Math.max(place.record.h, Math.min(15, place.box.h - 1));
@@ -52,11 +68,7 @@ export function drawStoppedLog(
 ): void {
   const { lastLsn, missedToLsn, columns } = stopped;
   const rest = placeAtRest(stopped, log, layout);
-  const [alignedX, restX] = [boundaryX(axis, layout, lastLsn), boundaryX(rest, layout, lastLsn)];
-  const hasWord = axis.words?.some(({ index }) => (axis.lsns[index] ?? 0) <= lastLsn);
-  const holdsPinned = log.valueRecord?.isPinned && log.valueRecord.lsn <= lastLsn;
-  const isAligned =
-    log.hasAxis || holdsPinned || (hasWord && !!rest.words?.length && alignedX > restX + 1);
+  const isAligned = keepsColumns(stopped, log, axis, rest, layout);
   const shown = isAligned
     ? (marks ?? []).filter((_, k) => (axis.lsns[k] ?? 0) < lastLsn + log.lsnsPerColumn)
     : columns.map(({ mark }) => mark);
@@ -68,6 +80,8 @@ export function drawStoppedLog(
     layout,
   );
   const end = isAligned ? boundaryX(axis, layout, missedToLsn) : layout.columns.right - 2;
-  const left = isAligned ? boundaryX(axis, layout, lastLsn + log.lsnsPerColumn - 1) : restX;
+  const left = isAligned
+    ? boundaryX(axis, layout, lastLsn + log.lsnsPerColumn - 1)
+    : boundaryX(rest, layout, lastLsn);
   drawMissed(pen, stopped, place, left, end);
 }

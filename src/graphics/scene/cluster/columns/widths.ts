@@ -75,11 +75,13 @@ export function measureColumns(log: LogModel, layout: ClusterLayout): ColumnWidt
   const lastInView = valueRecord?.isPinned ? followed : columns.length - 1;
   for (const [index, { value }] of [...columns.entries()].reverse()) {
     if (value === undefined || index === followed) continue;
-    const { px, width } = sizeWord(value, log, layout);
+    const { px, width: wanted } = sizeWord(value, log, layout);
     const indexes = [index, ...words.map((word) => word.index)];
     const end = Math.max(...indexes, lastInView) + 1;
-    const span = sum(widths.with(index, width).slice(Math.min(...indexes), end));
-    if (words.length === MAX_WORDS || span > count + 1e-9)
+    const free = count - sum(widths.with(index, 0).slice(Math.min(...indexes), end));
+    // A long value is cut, down to the width of a short one.
+    const width = Math.min(wanted, Math.max(free, shortWordPx(layout) / pitch));
+    if (words.length === MAX_WORDS || width > free + 1e-9)
       return { widths, words, retired: { index, width: width - markWidth } };
     widths[index] = width;
     words.push({ index, px, value });

@@ -172,6 +172,20 @@ describe.each([
 const LAPTOP = { widthPx: 1_167, heightPx: 636 };
 const PLAIN = { follows: 'write', hide: ADVANCED_MARKS } as const;
 
+it.each([1_440, 393])(
+  'keeps a committed word beside one that waits, at a width of %i',
+  (widthPx) => {
+    const run = write('pineapple').until('commit-returned').after(5_000).kill('B2', 'C1', 'C2');
+    const { texts } = drawAt(
+      { widthPx, heightPx: 400 },
+      run.act(update('lemon')).after(5_000),
+      PLAIN,
+    );
+    expect(texts(/^A1\.record/)).toEqual([expect.stringMatching(/^pine/), 'lemon']);
+    expect(texts(/^B2\.(record|missing)/)).toEqual([expect.stringMatching(/^pine/), 'missed']);
+  },
+);
+
 describe.each([
   LAPTOP,
   { widthPx: 1_488, heightPx: 850 },

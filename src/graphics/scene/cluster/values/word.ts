@@ -81,6 +81,8 @@ export function drawValueRecord(
       align: 'center',
     });
   } else drawRecordMark(pen, name, mark, at);
+  if (mark === 'missing')
+    pen.rect(`${name}-gap`, 'mark', box, 3, { stroke: colors.failText, dash: [4, 3] });
   const ink = INKS[mark];
   // Values stand side by side in a log, so a short one must not get larger type than the others.
   const line =

@@ -25,7 +25,8 @@ const STATES: readonly (readonly [name: string, reach: (page: Page) => Promise<v
     async (page) => {
       await page.keyboard.press('Escape');
       const node = page.getByRole('button', { name: /^Storage node B2/ });
-      await node.click({ position: { x: 8, y: 8 } });
+      await node.click();
+      await page.getByRole('menuitem', { name: 'Inspect' }).click();
       await expect(page.getByRole('heading', { name: 'B2' })).toBeVisible();
     },
   ],

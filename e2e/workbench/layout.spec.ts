@@ -12,7 +12,8 @@ test('on a phone, selecting a node shows its actions', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openPage(page);
-  await page.getByRole('button', { name: /^Storage node B2/ }).click({ position: { x: 8, y: 8 } });
+  await page.getByRole('button', { name: /^Storage node B2/ }).click();
+  await page.getByRole('menuitem', { name: 'Inspect' }).click();
   await expect(page.getByRole('tab', { name: 'Inspect' })).toHaveAttribute('aria-selected', 'true');
   const actions = page.getByRole('group', { name: 'Actions' });
   await expect(actions.getByRole('button', { name: /^Kill B2/ })).toBeInViewport({ ratio: 1 });
@@ -121,7 +122,7 @@ for (const [width, height] of [
     });
     // At this point the failover has started but the repair has not finished.
     await advanceMs(page, 8_000);
-    await expect(captionRegion(page)).toContainText(/^R1 (?:needs|cannot reopen).* in PG \d/);
+    await expect(captionRegion(page)).toContainText('a new writer cannot start');
     await waitUntilSettled(page);
     expect(await drawing.boundingBox()).toEqual(before);
   });

@@ -10,7 +10,7 @@ test.describe('on a first visit', () => {
     [1440, 900],
     [390, 844],
   ] as const) {
-    test(`the workbench stays within 58 controls and 110 words at ${width} × ${height}`, async ({
+    test(`the workbench stays within 60 controls and 110 words at ${width} × ${height}`, async ({
       page,
     }) => {
       await page.setViewportSize({ width, height });
@@ -20,8 +20,8 @@ test.describe('on a first visit', () => {
       await expect(page.getByRole('toolbar', { name: 'Cluster' })).toBeVisible();
       await expect(page.getByRole('slider', { name: 'Time' })).toBeVisible();
       await waitUntilSettled(page);
-      // These include a magnifier for each of the nine machines, the control plane and S3.
-      expect(await countVisibleControls(page)).toBeLessThanOrEqual(58);
+      // These include a menu and a magnifier for each machine.
+      expect(await countVisibleControls(page)).toBeLessThanOrEqual(60);
       expect(await countVisibleWords(page)).toBeLessThanOrEqual(110);
     });
   }

@@ -27,7 +27,7 @@ it('a storage node’s statechart highlights the current state and names the las
   expect(state(/^normal \(current state\): slow down leads to slow/)).toBeVisible();
   await click('button', /^Kill/, get('group', 'Actions'));
   expect(state(/^down \(current state\): restart leads to restarting/)).toBeVisible();
-  expect(inspector()).toHaveTextContent(/Last event ?kill from the {2}at .*: up → down/);
+  expect(inspector()).toHaveTextContent(/Last event ?kill from the user at .*: up → down/);
   expect(inspector()).toHaveTextContent(/Accepted events.*restart/);
   expect(readView().hosts.find(({ id }) => id === 'B2')?.state).toBe('down');
   await seek(100_000);

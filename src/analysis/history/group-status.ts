@@ -41,10 +41,12 @@ export function groupQuorumStatus(
   write: WriteLifecycle | null,
 ): GroupQuorumStatus {
   const { healthy: reachable, copies, writesOk, meter } = group;
-  const writeQuorum = meter?.needed ?? minQuorumSize(group.write);
+  const minAcks = meter?.needed ?? minQuorumSize(group.write);
+  // Three acks are enough only if they come from the three full segments (SIGMOD'18 §4.2).
+  const writeQuorum = view.volume.model === 'full-tail' ? 4 : minAcks;
   const isInFlight = write !== null && write.stages.length > 1 && write.stages.length < 4;
   const isWriteStalled =
-    isInFlight && meter !== null && !meter.durable && countExpectedAcks(view, meter) < writeQuorum;
+    isInFlight && meter !== null && !meter.durable && countExpectedAcks(view, meter) < minAcks;
   const readQuorum = minQuorumSize(group.read);
   return {
     reachable,

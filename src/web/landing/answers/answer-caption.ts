@@ -54,6 +54,7 @@ function isCoveredBy(
   { view }: LatestAct,
   isHealing: boolean,
 ): boolean {
+  if (id === 'sql-answered') return !QUIET_CAPTIONS.includes(state.id);
   if (id === 'loss') return state.id === 'cluster.total-loss';
   if (!STATE_ANSWERS.includes(id)) return false;
   const hasWriter = view.instances.some(isActiveWriter);

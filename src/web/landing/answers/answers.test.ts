@@ -3,6 +3,7 @@ import { createHomeRun } from '../../../scenario/home-run.ts';
 import { createLandingRun, LANDING_START_POSITION } from '../../../scenario/landing-run.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
+import { DEFAULT_DEPLOYMENT_TUNING } from '../../../sim/aurora/settings/deployment.ts';
 import { openSandbox } from './sandbox.testkit.ts';
 
 const kill = (...ids: string[]) => ids.map((target): Act => ({ op: 'crash', target }));
@@ -87,8 +88,8 @@ it('points “quorum again” only at a count that is a quorum', async () => {
   await act({ op: 'restore', target: 'A1' });
   await wait(95_000);
   const counts = new Set<boolean | undefined>();
-  for (let k = 0; k < 300; k++) {
-    await wait(100);
+  for (let k = 0; k < 1_000; k++) {
+    await wait(200);
     const { caption, model } = presenter.screen();
     if (caption.id === 'cluster.writes-resume') counts.add(model.count?.sets[0]?.isMet);
   }
@@ -101,7 +102,7 @@ it('answers a slow node during the steps, and then goes on', async () => {
   await sandbox.act(...slow('A1'));
   expect(sandbox.seen().id).toBe('act.slow-node');
   await sandbox.press();
-  expect(sandbox.seen().id).toMatch(/^write\./);
+  expect(sandbox.seen().id).toBe('step.sent');
 });
 
 it('follows a statement beside the tools', async () => {
@@ -111,4 +112,30 @@ it('follows a statement beside the tools', async () => {
   expect(sandbox.seen().id).toBe('act.sql-running');
   await sandbox.wait(5_000);
   expect(sandbox.seen().id).toBe('act.sql-answered');
+});
+
+it('answers the acts on a deployment', async () => {
+  const instances = (['A', 'B', 'C'] as const).map((az) => ({ az, tier: 1, size: 'r6g.large' }));
+  const deployment = { ...DEFAULT_DEPLOYMENT_TUNING, instances };
+  const workload = { ...HOME.scenario.config.workload, perSecond: 2 };
+  const sandbox = await after([{ op: 'set-tier', target: 'R2', tier: 0 }], { deployment, workload, replicas: 2 });
+  expect(sandbox.seen().id).toBe('act.tier');
+  for (const target of ['R1', 'W']) {
+    await sandbox.act({ op: 'remove-instance', target });
+    for (let k = 0; k < 20; k++) {
+      expect.soft(sandbox.problems()).toEqual([]);
+      await sandbox.wait(target === 'W' ? 2_500_000 : 1_000);
+    }
+    expect(sandbox.seen()).toMatchObject({ id: 'act.instance-deleted', claim: { absent: [target] } });
+  }
+});
+
+it.each([null, { of: 'node', index: 0 } as const])('tells of a disk failure injected in %j', async (place) => {
+  const fault = { is: 'disk-failure', in: place } as const;
+  const statement = { kind: 'system', does: 'simulate', fault, percent: 100, forUs: 1_000_000 } as const;
+  const sandbox = await after([{ op: 'sql', session: 102, endpoint: 'cluster', statements: [statement], text: '' }]);
+  sandbox.presenter.setOptions({ hasTools: true });
+  await sandbox.wait(5_000);
+  expect(sandbox.seen().id).toBe('cluster.injected-fault');
+  expect(sandbox.problems()).toEqual([]);
 });

@@ -164,6 +164,8 @@ export function withTroubles(state: LandingCaption, context: CaptionContext, { c
   if (trouble) return trouble;
   if (QUIET_CAPTIONS.includes(state.id) && !isControlPlaneUp(context.view))
     return { ...captionOfAnswer(controlPlaneAnswer(false)), id: 'cluster.control-down' };
+  if (config.quorumModel === 'full-tail' && state.claim.writeQuorum)
+    return { ...state, detail: `${state.detail} The three full copies alone are also a quorum.` };
   if (state.id !== 'cluster.healthy' || config.mutations.length === 0) return state;
   return makeCaption(
     'cluster.broken-rule',

@@ -16,10 +16,33 @@ export interface RunFingerprint {
   readonly position: Position;
 }
 
-/** Opens the app with an optional URL fragment and waits until `window.redoscope` is ready. */
-export async function openPage(page: Page, fragment = ''): Promise<void> {
-  await page.goto(`/${fragment}`);
+/** Runs in the page. */
+function startsWithTools(): boolean {
+  try {
+    return JSON.parse(localStorage.getItem('redoscope:settings') ?? '').simple !== true;
+  } catch {
+    // Missing, corrupt or blocked settings make it a first visit.
+    return false;
+  }
+}
+
+/** Runs in the page. The tools' tests expect the dense load of `one-group`, from time zero. */
+async function openToolsTestRun(): Promise<void> {
+  const api = window.redoscope!;
+  const wasPlaying = (api.state() as PageState).state !== 'paused';
+  await api.open('one-group');
+  if (wasPlaying) await api.play();
+}
+
+/**
+ * Opens the app at a URL fragment and waits until `window.redoscope` is ready. Without a fragment,
+ * a page that starts with all tools gets the preset `one-group`. Pass '' to keep the app's own run.
+ */
+export async function openPage(page: Page, fragment?: string): Promise<void> {
+  await page.goto(`/${fragment ?? ''}`);
   await page.evaluate(() => window.redoscope!.ready);
+  if (fragment === undefined && (await page.evaluate(startsWithTools)))
+    await page.evaluate(openToolsTestRun);
 }
 
 /** Delays requests that match `urlPattern`. Returns a function that releases them. */

@@ -82,7 +82,7 @@ test('a typed word is written, survives a crash and is read back', async ({ visi
   for (const caption of [
     ...['step.in-memory', 'step.sent', 'step.stored', 'step.quorum', 'step.committed'],
     ...['failover.writer-down', 'failover.reopened', 'read.reconstructed', 'result.survived'],
-    'coalescing.merged',
+    'coalescing.merged-and-discarded',
   ]) {
     await visitor.click('#main-button');
     await visitor.expectCaption(caption);

@@ -131,7 +131,7 @@ test('a published link without a run keeps the run that it had', async ({ page }
   await page.evaluate(() => window.redoscope!.ready);
   expect(await page.evaluate(runOf)).toEqual(['six-copies', 114]);
   await page.getByRole('link', { name: /^Redoscope/ }).click();
-  await expect.poll(() => page.evaluate(runOf)).toContain('writes-and-reads');
+  await expect.poll(() => page.evaluate(runOf)).toContain('one-row');
 });
 
 test('killing a node while paused takes effect immediately', async ({ page }) => {

@@ -48,7 +48,7 @@ test('a link still opens after percent-encoding and trailing punctuation, and an
   await expect(page.getByRole('main', { name: 'Link problem' })).toHaveCount(0);
   expect(await readFingerprint(page)).toMatchObject({ position: { timeUs: 5_000 } });
   const other = await openInNewContext('/#top');
-  expect(await other.evaluate(() => window.redoscope!.run().scenario.id)).toBe('one-group');
+  expect(await other.evaluate(() => window.redoscope!.run().scenario.id)).toBe('one-row');
   await expect(other.getByRole('main', { name: 'Link problem' })).toHaveCount(0);
 });
 

@@ -5,15 +5,16 @@ import { captionRegion } from '../workbench-page.ts';
 test('the workbench opens without a dialog and starts committing to one protection group', async ({
   page,
 }) => {
-  await openPage(page);
+  await openPage(page, '');
+  expect(await page.evaluate(() => window.redoscope!.run().scenario.id)).toBe('one-row');
   await expect(page.getByRole('dialog')).toHaveCount(0);
   await expect(page.getByRole('button', { name: 'Pause', exact: true })).toBeVisible();
   await expect(captionRegion(page)).toContainText(/six (storage nodes|segments)/);
-  const { groups } = await readStateWhilePlaying(page);
+  const { groups, counters } = await readStateWhilePlaying(page);
   expect(groups).toHaveLength(1);
   await expectEventually
     .poll(async () => (await readStateWhilePlaying(page)).counters.commits)
-    .toBeGreaterThan(0);
+    .toBeGreaterThan(counters.commits + 1);
 });
 
 test('one click kills a node, writes continue, and Undo restores it', async ({ page }) => {

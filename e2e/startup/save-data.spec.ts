@@ -83,7 +83,7 @@ test('under Save-Data, reading `ready` loads the console API but no question or 
   const files = recordRequests(context);
   await page.goto('./');
   await page.evaluate(() => window.redoscope!.ready);
-  expect(await page.evaluate(() => window.redoscope!.run().scenario.id)).toBe('writes-and-reads');
+  expect(await page.evaluate(() => window.redoscope!.run().scenario.id)).toBe('one-row');
   await expect.poll(() => cachedUrls(page)).toMatch(/idle-[\w-]+\.js/);
   expect(files.filter((file) => /^(write|workbench|.*-view)\.js$/.test(file))).toEqual([]);
 });

@@ -23,7 +23,7 @@ test('on a phone, all time tools are available and the timeline is at least 44 p
   await page.setViewportSize({ width: 390, height: 844 });
   await speed(page).click();
   await toggle(page, /^Skip idle time/).click();
-  await expect(toggle(page, /^Skip idle time/)).toBeChecked();
+  await expect(toggle(page, /^Skip idle time/)).not.toBeChecked();
   await page.keyboard.press('Escape');
   await timeTools(page).click();
   for (const name of [/^Scale the timeline/, /^Loop around/]) await toggle(page, name).click();

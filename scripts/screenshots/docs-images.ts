@@ -5,6 +5,7 @@
 
 import type { Page } from '@playwright/test';
 import { SAMPLE_OUTPUTS } from '../../src/analysis/operations/drill/samples.ts';
+import { HOME_START_POSITION } from '../../src/scenario/home-run.ts';
 import { exampleTourFragment } from '../example-tour.ts';
 import { captureBuiltPage } from './built-page.ts';
 import { recordReadmeLoop } from './readme-loop.ts';
@@ -20,11 +21,11 @@ interface DocsImage {
 
 /** Pauses while acks are returning and one redo record is still in flight. */
 const pauseDuringWrite = (page: Page): Promise<void> =>
-  page.evaluate(async () => {
+  page.evaluate(async (timeUs) => {
     await window.redoscope?.ready;
     await window.redoscope?.pause();
-    await window.redoscope?.seek(11_640);
-  });
+    await window.redoscope?.seek(timeUs);
+  }, HOME_START_POSITION.timeUs + 940);
 
 async function openNode(page: Page): Promise<void> {
   await pauseDuringWrite(page);

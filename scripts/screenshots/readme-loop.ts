@@ -7,6 +7,7 @@ import { writeFileSync } from 'node:fs';
 import type { Browser, Page } from '@playwright/test';
 import { Encoder } from 'modern-gif';
 import { PNG } from 'pngjs';
+import { HOME_START_POSITION } from '../../src/scenario/home-run.ts';
 
 const VIEWPORT = { width: 1_080, height: 700 };
 const WORD = 'hello';
@@ -60,11 +61,11 @@ async function writeWord(page: Page, url: string, frames: Frame[]): Promise<void
   await page.clock.install();
   await page.goto(url);
   await page.waitForFunction(() => window.redoscope?.ready.then(() => true));
-  await page.evaluate(async () => {
+  await page.evaluate(async (at) => {
     await window.redoscope?.pause();
-    await window.redoscope?.seek(10_700);
+    await window.redoscope?.seek(at);
     await document.fonts.ready;
-  });
+  }, HOME_START_POSITION);
   await page.getByRole('textbox').focus();
   for (const letter of WORD) {
     await page.keyboard.type(letter);

@@ -36,7 +36,7 @@ import { SummaryFeed } from './feeds/summary-feed.ts';
 import { LessonPlayer } from './lessons/lesson-player.ts';
 import { OwnStatementReader } from './own-statement/reader.ts';
 import { createPlayer, type PlayerHandle } from './player/create-player.ts';
-import { isWorthSkippingAhead } from './player/guided-pace.ts';
+import { isWorthSkippingAhead, paceSkipsIdleTime } from './player/guided-pace.ts';
 import { PracticeController } from './practice/practice-controller.ts';
 import type { LoadScreen } from './questions/opening/question-loader.ts';
 import { QuestionController } from './questions/question-controller.ts';
@@ -123,10 +123,11 @@ const NOTHING_PENDING_MESSAGES: Readonly<Record<Grain, string>> = {
 
 /** True if playback should skip idle time between key events. */
 function isGuided(store: AppStore, player: RunPlayer): boolean {
-  const { settings, isSimpleView, screen } = store.getState();
+  const { settings, screen } = store.getState();
   if (screen.kind === 'practice') return false;
-  const isShortened = isSimpleView && isWorthSkippingAhead(player.view());
-  return settings.pace === 'guided' || isShortened;
+  const isSandbox = screen.kind === 'first' || screen.kind === 'workbench';
+  const isWanted = !isSandbox || paceSkipsIdleTime(settings.pace, player);
+  return isWanted && isWorthSkippingAhead(player.view());
 }
 
 function isMotionReduced(store: AppStore, platform: Platform): boolean {

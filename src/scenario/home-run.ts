@@ -9,7 +9,7 @@ export const HOME_PRESET: Scenario = {
   ...SIX_COPIES_PRESET,
   id: 'one-row',
   title: 'One row',
-  says: 'A client writes and reads one row, 20 times per second. Two settings are our choices, not figures from AWS: a storage node must be silent for at least 30 seconds before a spare replaces it, and the replica evicts a page after 150 ms, as if other queries needed its cache.',
+  says: 'A client writes and reads one row. Two delays are our choices: a spare replaces a node after at least 30 s of silence, and the replica evicts a page after 150 ms, as a busy one might.',
   config: {
     ...config,
     hostsPerZone: 4,

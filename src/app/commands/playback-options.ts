@@ -1,3 +1,4 @@
+import { paceSkipsIdleTime } from '../player/guided-pace.ts';
 import type { LoopRange } from '../run/playback-bounds.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import type { AppStore } from '../store/app-store.ts';
@@ -8,7 +9,7 @@ import type { CommandContext, CommandSpec } from './command.ts';
  */
 export function playbackOptionCommands({ player, store }: CommandContext): readonly CommandSpec[] {
   return [
-    skipIdleCommand(store),
+    skipIdleCommand(store, player),
     timeScaleCommand(store),
     ...loopCommands(player),
     {
@@ -21,15 +22,15 @@ export function playbackOptionCommands({ player, store }: CommandContext): reado
   ];
 }
 
-function skipIdleCommand(store: AppStore): CommandSpec {
-  const isGuided = (): boolean => store.getState().settings.pace === 'guided';
+function skipIdleCommand(store: AppStore, player: RunPlayer): CommandSpec {
+  const isGuided = (): boolean => paceSkipsIdleTime(store.getState().settings.pace, player);
   return {
     id: 'guided-pace',
     group: 'Time',
     title: () => 'Skip idle time',
     keywords: ['guided pace'],
     isPressed: isGuided,
-    run: () => store.getState().updateSettings({ pace: isGuided() ? 'steady' : 'guided' }),
+    run: () => store.getState().updateSettings({ pace: isGuided() ? 'constant' : 'guided' }),
   };
 }
 

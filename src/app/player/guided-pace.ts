@@ -1,9 +1,20 @@
+import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import { classifyWriter, needsManualRecovery } from '../../status/cluster/classify.ts';
+import type { RunPlayer } from '../run/run-player.ts';
 
-/** `steady` plays at a constant rate. `guided` skips idle time between key events. */
-export type PaceMode = 'steady' | 'guided';
+/** `guided` skips idle time between key events, `constant` does not, and `auto` does in slow motion. */
+export type PaceMode = 'auto' | 'guided' | 'constant';
+
+/** At higher rates, a light load leaves no long pauses, and the user wants to see time pass. */
+const MAX_SLOW_MOTION_RATE_US = 25_000;
+
+/** True if the pace setting asks for idle time to be skipped at the player's rate. */
+export const paceSkipsIdleTime = (pace: PaceMode, player: RunPlayer): boolean =>
+  pace === 'auto'
+    ? player.rateUs() <= MAX_SLOW_MOTION_RATE_US && !player.isRateExact()
+    : pace === 'guided';
 
 /**
  * Guided pace plays an idle period for this long, then skips to `LEAD_IN_MS` before the next key
@@ -14,6 +25,10 @@ const LEAD_IN_MS = 150;
 /** Idle time is skipped only if that saves at least this much wall-clock time. */
 const MIN_SKIP_MS = 100;
 
+/** Each of six nodes does this work at its own time, so a pause after each would add up to seconds. */
+export const isBackgroundWork = ({ notes }: AuroraEvent): boolean =>
+  notes.some(({ type }) => type === 'coalesced' || type === 'collected');
+
 /** Measures the wall-clock time since the last key event, to decide when to skip ahead. */
 export class IdleTimer {
   #idleMs = 0;
@@ -22,6 +37,11 @@ export class IdleTimer {
   /** Starts a new idle period, for example after a key event or a seek. */
   reset(): void {
     this.#idleMs = 0;
+    this.#hasFired = false;
+  }
+
+  /** Lets the timer fire again within the same idle period. */
+  rearm(): void {
     this.#hasFired = false;
   }
 
@@ -51,8 +71,9 @@ export const idleSkipThresholds = (
  */
 export function isWorthSkippingAhead(view: ClusterView): boolean {
   if (!needsManualRecovery(view)) return true;
-  const { volume, groups } = view;
-  const canStartWrite =
-    classifyWriter(view).state === 'writing' && groups.every(({ servesPages }) => servesPages);
-  return canStartWrite && volume.allocated <= volume.vdl;
+  const { volume, groups, instances } = view;
+  const isReadStuck =
+    groups.some(({ healthy }) => healthy === 0) &&
+    instances.some(({ pendingReads }) => pendingReads.length > 0);
+  return classifyWriter(view).state === 'writing' && !isReadStuck && volume.allocated <= volume.vdl;
 }

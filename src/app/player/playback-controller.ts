@@ -10,7 +10,7 @@ import type {
   SkipRequest,
   WaitCondition,
 } from '../run/run-player.ts';
-import { IdleTimer, idleSkipThresholds } from './guided-pace.ts';
+import { IdleTimer, idleSkipThresholds, isBackgroundWork } from './guided-pace.ts';
 import { PhasePacer } from './phase-pacer.ts';
 import {
   DEFAULT_PLAYBACK_RATE,
@@ -93,7 +93,6 @@ export class PlaybackController {
     this.#rateUs = rateUs;
     this.#isRateExact = isExact;
     this.#deps.playhead.slowdown.reset();
-    this.#idleTimer.reset();
     this.resetPacing();
   }
 
@@ -104,6 +103,8 @@ export class PlaybackController {
 
   /** Withdraws a skip request, and gives the phase its full time again, as it may have changed. */
   resetPacing(): void {
+    // An act can cancel the key event that the last idle skip led up to.
+    this.#idleTimer.reset();
     this.#skipRequest = null;
     this.#pacer.reset();
   }
@@ -223,7 +224,6 @@ export class PlaybackController {
     const from = this.#loopRestartPosition();
     if (from === null)
       return this.#idleTimer.fireIfDue(hooks.skipsIdleTime) ? this.#skipIdle() : null;
-    this.#idleTimer.reset();
     this.resetPacing();
     return playhead.seek(from);
   }
@@ -334,7 +334,8 @@ export class PlaybackController {
     const shouldStop = this.#pausePredicate();
     if (!this.#deps.hooks.skipsIdleTime()) return shouldStop;
     return (event) => {
-      if (this.#deps.hooks.eventClassifier.isKeyEvent(event)) this.#idleTimer.reset();
+      if (isBackgroundWork(event) && !this.isWaiting) this.#idleTimer.rearm();
+      else if (this.#deps.hooks.eventClassifier.isKeyEvent(event)) this.#idleTimer.reset();
       return shouldStop?.(event) ?? false;
     };
   }

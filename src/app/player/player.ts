@@ -88,6 +88,7 @@ export class TimelinePlayer implements RunPlayer {
    * `resume`.
    */
   #suspendedAtUs: number | null = null;
+  #hasStepped = false;
   /** The wall-clock time of the last progress notification during a long seek. */
   #lastProgressMs = 0;
 
@@ -273,7 +274,10 @@ export class TimelinePlayer implements RunPlayer {
     });
   }
 
+  hasStepped = (): boolean => this.#hasStepped;
+
   play(): void {
+    this.#hasStepped = false;
     this.#suspendedAtUs = null;
     this.#runGuarded(() => {
       this.#cancelTask();
@@ -284,6 +288,7 @@ export class TimelinePlayer implements RunPlayer {
   }
 
   playUntil(condition: WaitCondition): void {
+    this.#hasStepped = false;
     this.#runGuarded(() => {
       this.#playback.waitFor(condition, this.isWaiting());
       if (this.state() === 'paused') this.#chart.send({ type: 'PLAY' });
@@ -469,6 +474,7 @@ export class TimelinePlayer implements RunPlayer {
    * continues when the task finishes.
    */
   #startTask(task: SlicedTask<unknown>, { plays: playsAfter = false, isStep = false } = {}): void {
+    this.#hasStepped = isStep;
     this.#tasks.start(task, { playsAfter, isStep });
     this.#runSlice();
   }

@@ -124,6 +124,8 @@ export interface RunPlayer {
   open(run: Run, at?: Position, endUs?: Micros | null, lockedActs?: number): void;
   seek(to: Position): void;
   step(grain: Grain, direction: StepDirection): void;
+  /** True if a step led to the current position, rather than playback, a seek or an act. */
+  hasStepped(): boolean;
   play(): void;
   pause(): void;
   /** `isExact` turns pacing off even at a default rate. Programs that name a rate rely on it. */

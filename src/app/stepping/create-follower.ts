@@ -2,7 +2,9 @@ import type { Coalescing } from '../../analysis/history/row/coalescing.ts';
 import type { FollowedSelect } from '../../analysis/history/row/followed-select.ts';
 import type { WithSteps } from '../../analysis/history/step.ts';
 import type { WriteLifecycle } from '../../analysis/history/write-lifecycle.ts';
+import { usesOneRow } from '../../sim/database/workload.ts';
 import type { RunPlayer } from '../run/run-player.ts';
+import { currentWorkload } from '../run/workload.ts';
 import { statementIn } from '../tracing/find-statement.ts';
 import { RequestFollower } from './request-follower.ts';
 import { RequestHistory } from './request-history.ts';
@@ -48,6 +50,10 @@ export function createFollower(
       : new RequestFollower(player, typedWriteKind(player), count);
   }
   if (kind === 'coalescing')
-    return new RequestFollower(player, coalescingKind(write, select), count);
+    return new RequestFollower(
+      player,
+      coalescingKind(write, select, () => usesOneRow(currentWorkload(player))),
+      count,
+    );
   return new RequestFollower(player, readKind(kind === 'read' ? () => null : write), count);
 }

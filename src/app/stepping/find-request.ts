@@ -11,13 +11,15 @@ import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
 import { comparePositions, millis, seconds } from '../../sim/engine/time.ts';
 import { isNodeReachable, runningReplicas } from '../../status/components/nodes.ts';
 import type { RunPlayer } from '../run/run-player.ts';
+import { currentWorkload } from '../run/workload.ts';
 import { findRowUncachedOnReplica } from '../selectors/uncached-row.ts';
 import { idleSession } from './sessions.ts';
 
 /** A look-ahead stops after this many events, which limits its cost in a busy cluster. */
 const MAX_SEARCH_EVENTS = 20_000;
 const MAX_WAIT_FOR_WRITE_US = seconds(2);
-const MAX_WAIT_FOR_WORKLOAD_READ_US = millis(15);
+/** The search for the workload's next read covers at least this time and this many transactions. */
+const READ_SEARCH = { us: millis(15), transactions: 6 };
 const MAX_DELIVERY_US = millis(50);
 
 /** Yields the events of a copy of the run, in which `act` replaces all future acts. */
@@ -113,11 +115,19 @@ function isRowLookup(event: AuroraEvent): boolean {
   return statement?.kind === 'select' && statement.where.length === 1;
 }
 
+function readSearchUs(player: RunPlayer): number {
+  const { on, perSecond } = currentWorkload(player);
+  return Math.max(
+    READ_SEARCH.us,
+    on ? Math.ceil(seconds(READ_SEARCH.transactions) / perSecond) : 0,
+  );
+}
+
 /** Returns the event in which a replica will soon request a page that has redo records to apply. */
 function findUpcomingRead(player: RunPlayer): AuroraEvent | undefined {
   const replicas = runningReplicas(player.view()).map(({ id }) => id);
   const requests = new Map<string, AuroraEvent>();
-  for (const event of eventsAhead(player, MAX_WAIT_FOR_WORKLOAD_READ_US))
+  for (const event of eventsAhead(player, readSearchUs(player)))
     for (const note of event.notes) {
       if (note.type === 'page-requested' && isRowLookup(event) && replicas.includes(note.instance))
         requests.set(`${note.instance} ${note.page}`, event);
@@ -149,7 +159,7 @@ export async function seekToStorageRead(player: RunPlayer): Promise<SearchResult
     // A later act of the run can prevent the read.
     const result = await seekTo(
       player,
-      MAX_WAIT_FOR_WORKLOAD_READ_US,
+      readSearchUs(player),
       (event) => comparePositions(event, upcoming) === 0 && deepEqual(event.notes, upcoming.notes),
     );
     if (result !== 'none') return result;

@@ -99,9 +99,11 @@ export function typedWriteKind(player: RunPlayer): RequestKind<WriteLifecycle> {
   };
 }
 
+/** `isPageQuiet` is true if the workload will add no records to the row's page. */
 export const coalescingKind = (
   write: () => WriteLifecycle | null,
   select: () => RowRead | null,
+  isPageQuiet: () => boolean,
 ): RequestKind<Coalescing> => ({
   start: (event) => startCoalescing(event, write(), select()),
   follow: followCoalescing,
@@ -110,8 +112,8 @@ export const coalescingKind = (
   needsWriter: () => false,
   // The timeout is noticed at the first event after it.
   maxWaitUs: seconds(COALESCING_TIMEOUT_S + 2),
-  // A failed node holds back only the discarding. Its peers still coalesce as more records arrive.
+  // A failed node holds back only the discarding. Its peers still coalesce if more records arrive.
   isStuck: (moment) =>
-    (moment.request.segment !== null || !moment.group.writesOk) &&
+    (moment.request.segment !== null || !moment.group.writesOk || isPageQuiet()) &&
     segmentsHoldingLog(moment).length > 0,
 });

@@ -24,7 +24,8 @@ interface PanelSettings {
 export const THEMES = ['system', 'light', 'dark'] as const;
 const MOTIONS = ['system', 'full', 'reduced'] as const;
 const VERBOSITIES = ['milestones', 'off', 'every step'] as const;
-const PACES: readonly [PaceMode, ...PaceMode[]] = ['steady', 'guided'];
+/** Up to 1.2, saving any setting also stored the default pace, `steady`. That is read as `auto`. */
+const PACES: readonly [PaceMode, ...PaceMode[]] = ['auto', 'guided', 'constant'];
 const TIME_SCALES = ['time', 'beats'] as const;
 export const DEFAULT_PANEL_PERCENT = 24.5;
 /** The limits for resizing the side panel, as a percentage of the page. */

@@ -22,6 +22,9 @@ export interface WorkloadConfig extends WorkloadOptions {
   readonly perSecond: number;
 }
 
+export const usesOneRow = ({ hotRowId, skewPermille }: WorkloadOptions): boolean =>
+  hotRowId !== undefined && skewPermille === 1000;
+
 const TABLE = { database: 'shop', table: 'orders' } as const;
 const HOT_KEY_COUNT = 4;
 /**

@@ -12,13 +12,12 @@ import {
 } from '../../app/browser/browser.ts';
 import { APP_VERSION } from '../../app/console/version.ts';
 import { browserReplayWorker } from '../../app/experiments/threads.ts';
-import { createPlayer } from '../../app/player/create-player.ts';
+import { createPlayer, type PlayerHandle } from '../../app/player/create-player.ts';
 import { screenNamed } from '../../app/store/navigation/screen.ts';
 import type { UserSettings } from '../../app/store/storage.ts';
 import { browserUrl } from '../../app/url/browser-url.ts';
 import { frontEndOf } from '../../app/url/fragment.ts';
-import { DEFAULT_RUN, findPreset } from '../../scenario/presets.ts';
-import type { Run } from '../../scenario/run.ts';
+import { createHomeRun, HOME_START_POSITION } from '../../scenario/home-run.ts';
 import type { HeaderActions } from '../frame/header.ts';
 import { installTermPopover } from '../frame/terms/term-popover.ts';
 import { focusAdjacentRegion, focusedEntity, focusWhenMounted } from '../kit/regions.ts';
@@ -35,11 +34,12 @@ import { listenForPastedLinks } from './pasted-links.ts';
 import { loadScreen, moduleOf } from './screen-modules.ts';
 import { followTours } from './tour.ts';
 
-/** The run to show when the URL specifies none: a single protection group with its six segments. */
-const INITIAL_RUN: Run = {
-  ...DEFAULT_RUN,
-  scenario: findPreset('one-group') ?? DEFAULT_RUN.scenario,
-};
+/** Creates a player with the first screen's run. A link will replace that run, so it needs no seek. */
+function createInitialPlayer(href: string): PlayerHandle {
+  const handle = createPlayer(browserFrameScheduler, createHomeRun());
+  if (frontEndOf(href) === 'default') handle.player.seek(HOME_START_POSITION);
+  return handle;
+}
 
 /** The operations that the app offers to the code that loaded it. */
 export interface AppHandle extends HeaderActions, Pick<AppServices, 'store'> {
@@ -84,7 +84,7 @@ export function startServices(landing?: LandingApp, overrides?: Partial<Platform
   };
   const app = createApp(
     platform,
-    landing?.playerHandle ?? createPlayer(browserFrameScheduler, INITIAL_RUN),
+    landing?.playerHandle ?? createInitialPlayer(platform.addressBar.href()),
   );
   const isSimpleView = landing !== undefined || frontEndOf(platform.addressBar.href()) === 'simple';
   // `setSimpleView` ends stepping, as any change of screen does. Here it only tells the store which

@@ -17,8 +17,9 @@ it('reconstructs a page during playback without moving any machine', () => {
   const placed = () =>
     pictureOf(presenter.screen()).hitTargets.map(({ x, y, w, h }) => [x, y, w, h]);
   const before = placed();
+  player.seek(endOfInstant(256_000));
   let description = '';
-  while (!description.includes('reconstructs page') && player.position().timeUs < 15_000) {
+  while (!description.includes('reconstructs page') && player.position().timeUs < 260_000) {
     player.seek(endOfInstant(player.position().timeUs + 50));
     description = pictureOf(presenter.screen()).description ?? '';
     expect(placed()).toEqual(before);
@@ -39,7 +40,7 @@ it('steps through the workload’s own read, and opens its node while it reconst
   expect(screen.seen()).toMatchObject({ id: 'result.plain', claim: { valueRead: 'clock' } });
   await screen.presenter.back();
   await screen.presenter.back();
-  expect(screen.seen().claim.served?.records).toBe(2);
+  expect(screen.seen().claim.served?.records).toBe(5);
   expect(reopen(screen).seen()).toEqual(screen.seen());
   screen.presenter.opened.choose(null);
   expect(openedId(screen)).toBeUndefined();
@@ -54,7 +55,7 @@ it('reads the first write back', async () => {
 });
 
 it('steps through a read at any time of the first two minutes', async () => {
-  for (let timeUs = 11_000; timeUs < 70_000; timeUs += 2_300) {
+  for (let timeUs = HOME_START_POSITION.timeUs; timeUs < 2_000_000; timeUs += 70_000) {
     const screen = openFirstScreen(createHomeRun(), endOfInstant(timeUs));
     await screen.presenter.showRead();
     expect(screen.seen()).toMatchObject({
@@ -118,4 +119,14 @@ it('names no sender for a record whose arrival has left the history', () => {
     id: 'origin.unknown',
     claim: { received: { node: host, lsn: scl } },
   });
+});
+
+it('stops a stepped write after three kills, although spare nodes could repair the group', async () => {
+  const screen = visit();
+  await screen.press();
+  await screen.click('A1', 'B1', 'C1');
+  for (let left = 10; left > 0 && !screen.outcome(); left--) await screen.press();
+  expect(screen.outcome()).toBe('stuck');
+  expect(screen.seen().tally).toEqual([3]);
+  expect(screen.player.position().timeUs).toBeLessThan(1_000_000);
 });

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import { RunSource } from '../../../analysis/cluster-model/run-source.testkit.ts';
 import { findIllegibleTexts } from '../../../graphics/scene/texts.testkit.ts';
-import { createHomeRun } from '../../../scenario/home-run.ts';
+import { createHomeRun, HOME_START_POSITION } from '../../../scenario/home-run.ts';
 import { pictureOf, viewportInEmbed, viewportInWindow } from '../picture.testkit.ts';
 
-const HOME = new RunSource(createHomeRun()).to(10_700).source();
+const HOME = new RunSource(createHomeRun()).to(HOME_START_POSITION.timeUs).source();
 const TWELVE_NODES = RunSource.preset('fallen-behind').source();
 
 it.each([
@@ -17,7 +17,7 @@ it.each([
   for (const { host } of HOME.group.segments) {
     expect(hitTargets.find(({ id }) => id === host)?.h).toBeGreaterThanOrEqual(24);
     expect(texts.filter(({ of }) => of === host).map(({ text }) => text)).toEqual(
-      expect.arrayContaining([host, '“mug”', '“plant”']),
+      expect.arrayContaining([host, '“book”', expect.stringMatching(/^“?scarf”?$/)]),
     );
   }
   expect(findIllegibleTexts(scene)).toEqual([]);

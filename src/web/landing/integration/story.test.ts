@@ -29,14 +29,14 @@ it('writes the word, crashes the writer and reads the word back', async () => {
     [
       "step.in-memory | page:W | “hello” is only in memory",
       "step.sent | messages:redo | only the change is sent",
-      "step.stored | record:A2 | on disk first, then the ack",
+      "step.stored | record:A1 | on disk first, then the ack",
       "step.quorum | count | enough acks: durable",
       "step.committed | pages | committed, but pages still old",
       "failover.writer-down | machine:W | the writer has crashed",
       "failover.reopened | machine:R1 | new writer, same storage",
       "read.reconstructed | inside:built page | old page + redo = current page",
       "result.survived | client | “hello”: commit survived",
-      "coalescing.merged | page:B2 | page on disk: updated at last",
+      "coalescing.merged-and-discarded | page:A1 | page on disk: updated at last",
     ]
   `);
 });

@@ -9,6 +9,7 @@ import { createTestApp } from '../../../app/app.testkit.ts';
 import { glossaryTermsUsedIn } from '../../../lessons/glossary/auto-terms.ts';
 import { createHomeRun, HOME_START_POSITION } from '../../../scenario/home-run.ts';
 import { DEFAULT_LINK, encodeLink } from '../../../scenario/links/link.ts';
+import { MANY_ROWS_RUN, MANY_ROWS_START } from '../../../scenario/links/many-rows-run.testkit.ts';
 import { endOfInstant, millis, seconds } from '../../../sim/engine/time.ts';
 import { cleanWord, quoteWord } from '../../../text/word.ts';
 import { LandingPresenter } from '../landing-presenter.ts';
@@ -124,7 +125,7 @@ it.each(['שלום!', '👨‍👩‍👧‍👦🇯🇵', `o'c "x" \\`, '</scri
 );
 
 it('keeps the workload from overwriting the word', async () => {
-  const screen = openHome();
+  const screen = openHome(MANY_ROWS_START, MANY_ROWS_RUN);
   await screen.press(5);
   const row = rowChangeOf(screen.write())!;
   const isOverwritten = (act: Parameters<typeof screen.player.fork>[0]): boolean => {
@@ -180,7 +181,7 @@ it('reads the old word if the write or its commit was lost', async () => {
 });
 
 it('keeps the record for a node that is down, until it has restarted', async () => {
-  const screen = openHome();
+  const screen = openHome(MANY_ROWS_START, MANY_ROWS_RUN);
   await screen.click('C1');
   await readBack(screen);
   await checkedPress(screen);
@@ -193,8 +194,19 @@ it('keeps the record for a node that is down, until it has restarted', async () 
   expect(screen.seen().claim).toMatchObject(DISCARDED);
 });
 
-it('does not say that a failed node needs a record that it has', async () => {
+it('offers the restart at once if no other write would make a node coalesce the page', async () => {
   const screen = openHome();
+  await screen.click('C1');
+  await readBack(screen);
+  await checkedPress(screen);
+  expect(screen.seen()).toMatchObject({ id: 'coalescing.held', claim: { missingOn: ['C1'] } });
+  expect(screen.seen().steps?.label).toBe('Restart C1');
+  await finish(screen);
+  expect(screen.seen().claim).toMatchObject(DISCARDED);
+});
+
+it('does not say that a failed node needs a record that it has', async () => {
+  const screen = openHome(MANY_ROWS_START, MANY_ROWS_RUN);
   await screen.press(7);
   await screen.click('B2');
   await readBack(screen);

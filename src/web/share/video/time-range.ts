@@ -41,21 +41,21 @@ export async function suggestVideoTimeRange(
   if (loop) return loop;
   const rateUs = player.rateUs();
   const now = player.position();
-  const isFast = rateUs > MAX_WATCHABLE_RATE_US;
   const earliestUs = now.timeUs - LOOKBACK_S * rateUs;
+  if (rateUs > MAX_WATCHABLE_RATE_US) return withPadding(earliestUs, now.timeUs, rateUs);
   const recentAct = player
     .run()
     .interventions.findLast(({ at }) => at.timeUs > earliestUs && comparePositions(at, now) <= 0);
-  const write = isFast ? null : new LifecycleTracker(player).current().write;
+  const write = new LifecycleTracker(player).current().write;
   const isRecent = write !== null && !finishedBefore(write, now.timeUs - rateUs);
-  const distant = isFast || isRecent ? null : findDistantWrite(player);
+  const distant = isRecent ? null : findDistantWrite(player);
   if (distant) {
     const commitUs = await findNextCommitUs(offscreen, distant, COMMIT_TIMEOUT_S * rateUs);
     return withPadding(distant.timeUs, commitUs, rateUs);
   }
-  const startUs = isFast ? earliestUs : isRecent ? write.sinceUs : now.timeUs;
+  const startUs = isRecent ? write.sinceUs : now.timeUs;
   const actUs = recentAct?.at.timeUs ?? startUs;
-  const endsNow = isFast || (isRecent && isCommitted(write));
+  const endsNow = isRecent && isCommitted(write);
   const endUs = endsNow
     ? now.timeUs
     : await findNextCommitUs(offscreen, now, COMMIT_TIMEOUT_S * rateUs);

@@ -41,8 +41,9 @@ const VERBOSITIES: Options<'verbosity'> = [
 ];
 
 const PACES = [
-  ['steady', 'Play at a constant speed, including idle time'],
-  ['guided', 'Skip idle time, and show how much was skipped'],
+  ['auto', 'Skip idle time in slow motion'],
+  ['constant', 'Play at a constant speed, including idle time'],
+  ['guided', 'Skip idle time at every speed'],
 ] as const;
 const SCALES = [
   ['time', 'Proportional to time'],

@@ -36,7 +36,7 @@ function adjustmentsFor(changed: ClusterConfig): readonly string[] {
 describe('scenario settings', () => {
   it('cover every configuration field except tables and protocol mutations', () => {
     expect(allSettings.map(({ id }) => id).toSorted()).toEqual(
-      settingPaths(clusterSettingsOf(config)).toSorted(),
+      settingPaths(clusterSettingsOf({ ...config, replicaEvictsAfterUs: 0 })).toSorted(),
     );
   });
 

@@ -5,7 +5,7 @@ import { RunSource } from '../../../../analysis/cluster-model/run-source.testkit
 import { STORAGE_NODE_CHAPTER } from '../../../../lessons/chapters/s04-inside-a-storage-node.ts';
 import { readOneOrder, updateOrder } from '../../../../lessons/setup/lesson-acts.ts';
 import { stepRangeOf } from '../../../../lessons/steps/step-range.ts';
-import { createHomeRun } from '../../../../scenario/home-run.ts';
+import { MANY_ROWS_RUN } from '../../../../scenario/links/many-rows-run.testkit.ts';
 import { actAt } from '../../../../sim/aurora/integration/test-cluster.testkit.ts';
 import type { Rect, TextItem } from '../../drawing/display-list.ts';
 import { contains, encloses, insetRect, rect } from '../../drawing/geometry.ts';
@@ -27,7 +27,7 @@ const BODY_SIZES = [
 const colors = sceneColors('light');
 const B1 = { opened: { id: 'B1' } };
 const PHONE = BODY_SIZES[2];
-const home = () => new RunSource(createHomeRun());
+const manyRows = () => new RunSource(MANY_ROWS_RUN);
 const READ = { ...B1, follows: 'read' } as const;
 
 function frameOf(
@@ -190,8 +190,8 @@ describe('an opened storage node', () => {
   });
 
   it('stops showing a write as its latest step once a newer one is on its way', () => {
-    expect(draw(home().to(8_000).source(), B1).litSteps).toEqual([2, 3]);
-    const { litSteps, texts, description } = draw(home().to(9_114).source(), B1);
+    expect(draw(manyRows().to(8_000).source(), B1).litSteps).toEqual([2, 3]);
+    const { litSteps, texts, description } = draw(manyRows().to(9_114).source(), B1);
     expect(litSteps).toEqual([]);
     expect(`${texts} ${description}`).not.toContain('wrote');
   });
@@ -199,13 +199,13 @@ describe('an opened storage node', () => {
   it('counts the records of all its segments, and those in view', () => {
     const { texts } = draw(RunSource.fromStart('busy').to(1_841).source(), B1);
     expect(texts).toContain('protection groups 0, 2: 6 records');
-    const later = draw(home().to(14_000).source(), B1);
+    const later = draw(manyRows().to(14_000).source(), B1);
     const count = later.items.filter(({ id }) => /^record-|^logged-row$/.test(id)).length;
     expect(later.texts).toContain(`redo log: the latest ${count} of 15 records`);
   });
 
   it('shows that it still has the records that have left the view while it is down', () => {
-    const run = home().to(14_000).kill('B1');
+    const run = manyRows().to(14_000).kill('B1');
     for (const [timeUs, label] of [
       [17_000, /^\d+ earlier/],
       [60_000, /^15 earlier/],
@@ -219,7 +219,7 @@ describe('an opened storage node', () => {
   });
 
   it('covers the routes and trails of the messages that pass it on a phone', () => {
-    const run = home().to(9_050).kill('W');
+    const run = manyRows().to(9_050).kill('W');
     const viewport = { widthPx: 390, heightPx: 540, area: rect(6, 2, 378, 536) };
     const display = {
       theme: 'light',
@@ -271,7 +271,7 @@ describe('an opened page', () => {
   });
 
   it('labels each change to one row with its LSN', () => {
-    const source = home().to(13_690).until('record-applied', 'record-applied').source();
+    const source = manyRows().to(13_690).until('record-applied', 'record-applied').source();
     for (const size of [BODY_SIZES[0], PHONE])
       expect(draw(source, READ, size).texts).toEqual(
         expect.arrayContaining(['1008: book → chair', '1014: chair → clock']),
@@ -337,7 +337,7 @@ describe('the followed row', () => {
 
   /** Writes a word to order 1900, which is a book, and keeps following that write. */
   function writeWord(word: string) {
-    const { scenario, ...rest } = createHomeRun();
+    const { scenario, ...rest } = MANY_ROWS_RUN;
     const workload = { ...scenario.config.workload, on: false };
     const config = { ...scenario.config, workload, backupEveryUs: 200_000 };
     const run = new RunSource({ ...rest, scenario: { ...scenario, config } });

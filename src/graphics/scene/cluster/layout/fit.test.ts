@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { deriveClusterModel } from '../../../../analysis/cluster-model/cluster-model.ts';
 import type { ClusterOptions } from '../../../../analysis/cluster-model/options.ts';
 import { RunSource } from '../../../../analysis/cluster-model/run-source.testkit.ts';
-import { createHomeRun } from '../../../../scenario/home-run.ts';
+import { createHomeRun, HOME_START_POSITION } from '../../../../scenario/home-run.ts';
 import { overlaps } from '../../drawing/geometry.ts';
 import { estimateTextWidth } from '../../measure.testkit.ts';
 import { findIllegibleTexts, sceneTexts, textBounds } from '../../texts.testkit.ts';
@@ -10,7 +10,7 @@ import { createClusterRenderer } from '../cluster-picture.ts';
 import { clusterViewportIn } from '../viewport.ts';
 
 const NODES = ['A1', 'A2', 'B1', 'B2', 'C1', 'C2'];
-const home = () => new RunSource(createHomeRun()).to(10_700);
+const home = () => new RunSource(createHomeRun()).to(HOME_START_POSITION.timeUs);
 const twelveNodes = () => RunSource.fromStart('busy').to(1_841);
 
 function draw(run: RunSource, widthPx: number, heightPx: number, options: ClusterOptions = {}) {

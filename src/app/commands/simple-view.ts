@@ -7,7 +7,6 @@ export const toggleSimpleViewCommand = ({ store }: CommandContext): CommandSpec 
   id: 'simple',
   group: 'Page',
   title: () => (store.getState().isSimpleView ? 'Show all tools' : 'Show fewer tools'),
-  keywords: ['simple view'],
   run: () => {
     const { updateSettings, setPresenting, setSimpleView } = store.getState();
     const simple = !store.getState().isSimpleView;

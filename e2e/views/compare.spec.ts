@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { expect, expectAccessible, test } from '../fixtures.ts';
 import { openRun, readState, waitUntilSettled } from '../page-api.ts';
-import { advanceMs, expandSection, openWarmedUpRun, waitForViewReady } from '../workbench-page.ts';
+import { captionRegion, advanceMs, expandSection, openWarmedUpRun, waitForViewReady } from '../workbench-page.ts';
 
 async function openCompareView(page: Page): Promise<void> {
   await page.keyboard.press('6');
@@ -11,7 +11,7 @@ async function openCompareView(page: Page): Promise<void> {
 const picture = (page: Page) => page.getByRole('group', { name: /^Compare/ });
 const summaryTable = (page: Page) =>
   page.getByRole('table', { name: 'Both systems over the run so far' });
-const paragraphWith = (page: Page, text: string) => page.getByRole('paragraph').getByText(text);
+const captionWith = (page: Page, text: string) => captionRegion(page).getByText(text);
 const HOPS_CAPTION = 'One parallel round trip versus 12 sequential hops.';
 const readout = (page: Page) => page.locator('#view-readout');
 
@@ -29,7 +29,7 @@ test('the same transaction takes more sequential hops on MySQL, and every number
 }) => {
   await openWarmedUpRun(page);
   await openCompareView(page);
-  await expect(paragraphWith(page, HOPS_CAPTION)).toBeVisible();
+  await expect(captionWith(page, HOPS_CAPTION)).toBeVisible();
   const [aurora, mysql] = (await readSummaryRow(page, /^Sequential hops/)).map(Number);
   expect(mysql).toBeGreaterThan(aurora!);
   // Use the keyboard to read the steps of one transaction on each system.
@@ -102,11 +102,11 @@ test('MySQL stops writing while its standby’s AZ is down and resumes when it r
   await page.getByRole('button', { name: 'Kill AZ B' }).click();
   await advanceMs(page, 40);
   await expect(
-    paragraphWith(page, 'Writes have stopped on MySQL, but continue on Aurora.'),
+    captionWith(page, 'Writes have stopped on MySQL, but continue on Aurora.'),
   ).toBeVisible();
   await page.getByRole('button', { name: /^Restart (AZ|Availability Zone) B/ }).click();
   await advanceMs(page, 40);
-  await expect(paragraphWith(page, 'have stopped')).toHaveCount(0);
+  await expect(captionWith(page, 'have stopped')).toHaveCount(0);
 });
 
 test('choosing a transaction selects it in the inspector, and the choice survives seeking back', async ({
@@ -129,7 +129,7 @@ test('choosing a transaction selects it in the inspector, and the choice survive
   );
   await page.evaluate(() => window.redoscope!.seek(1_000));
   await expect(
-    paragraphWith(page, 'No transaction has committed on both systems yet.'),
+    captionWith(page, 'No transaction has committed on both systems yet.'),
   ).toBeVisible();
   await advanceMs(page, 499);
   await expect.poll(readCurrentTxn).toBe(selectedTxn);
@@ -138,7 +138,7 @@ test('choosing a transaction selects it in the inspector, and the choice survive
 test('the data table matches the summary', async ({ page }) => {
   await openWarmedUpRun(page);
   await openCompareView(page);
-  await expect(paragraphWith(page, HOPS_CAPTION)).toBeVisible();
+  await expect(captionWith(page, HOPS_CAPTION)).toBeVisible();
   const hops = await readSummaryRow(page, /^Sequential hops/);
   await page.keyboard.press('Shift+T');
   const table = page.getByRole('table', {
@@ -161,14 +161,14 @@ test('the view is accessible in both themes and shows an empty state for an idle
 }) => {
   await openWarmedUpRun(page);
   await openCompareView(page);
-  await expect(paragraphWith(page, HOPS_CAPTION)).toBeVisible();
+  await expect(captionWith(page, HOPS_CAPTION)).toBeVisible();
   for (const colorScheme of ['dark', 'light'] as const) {
     await page.emulateMedia({ reducedMotion: 'reduce', colorScheme });
     await expectAccessible(page);
   }
   await openRun(page, 'quiet');
   await expect(
-    paragraphWith(page, 'No transaction has committed on both systems yet.'),
+    captionWith(page, 'No transaction has committed on both systems yet.'),
   ).toBeVisible();
 });
 

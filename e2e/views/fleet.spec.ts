@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { expect, expectAccessible, test } from '../fixtures.ts';
 import { evaluateWhenSettled } from '../page-api.ts';
-import { advanceMs, expandSection, openWarmedUpRun } from '../workbench-page.ts';
+import { captionRegion, advanceMs, expandSection, openWarmedUpRun } from '../workbench-page.ts';
 
 const hexGrid = (page: Page) =>
   page.getByRole('group', { name: 'Fleet: one hexagon per protection group' });
@@ -119,7 +119,7 @@ for (const [width, height] of [
     await page.setViewportSize({ width, height });
     await expect(hexGrid(page)).toBeVisible();
     await expect(
-      page.getByRole('paragraph').getByText('All 1,024 protection groups are healthy.'),
+      captionRegion(page).getByText('All 1,024 protection groups are healthy.'),
     ).toBeVisible();
     const spareWidth = await evaluateWhenSettled(page, () => {
       const { scrollWidth, clientWidth } = document.documentElement;

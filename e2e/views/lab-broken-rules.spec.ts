@@ -7,7 +7,7 @@ import { DEFAULT_RUN } from '../../src/scenario/presets.ts';
 import type { MutationName } from '../../src/sim/aurora/settings/mutations.ts';
 import { expect, expectAccessible, expectEventually, speedUpPlayback, test } from '../fixtures.ts';
 import { openPage, readState } from '../page-api.ts';
-import { readTableColumn } from '../workbench-page.ts';
+import { captionRegion, readTableColumn } from '../workbench-page.ts';
 
 const linkTo = (rule: MutationName): string =>
   encodeLink({
@@ -48,7 +48,7 @@ async function expectSameAsInNode(page: Page, rule: MutationName, answer: RegExp
   // Wait for shrinking to finish, because a shorter counterexample may still replace the current
   // one.
   await expectEventually(playButton(page)).toBeVisible();
-  await expect(page.getByRole('paragraph').getByText(answer)).toBeVisible();
+  await expect(captionRegion(page).getByText(answer)).toBeVisible();
   await page.keyboard.press('Shift+T');
   const expectedSteps = findCounterexample(rule).lines.map(({ says }) => says);
   expect(await readTableColumn(page, 'What happens')).toEqual(expectedSteps);

@@ -19,7 +19,7 @@ import {
 } from '../fixtures.ts';
 import { openPage } from '../page-api.ts';
 import { openShareTab } from '../share-panel.ts';
-import { readTableColumn } from '../workbench-page.ts';
+import { captionRegion, readTableColumn } from '../workbench-page.ts';
 
 const linkTo = (lab: string): string =>
   encodeLink({ run: DEFAULT_RUN, at: null, play: false, title: '', ui: { view: 'lab', lab } });
@@ -27,7 +27,7 @@ const linkTo = (lab: string): string =>
 const picture = (page: Page) => page.getByRole('group', { name: /^Lose a quorum/ });
 const readout = (page: Page) => page.locator('#view-readout');
 const answer = (page: Page) =>
-  page.getByRole('paragraph').getByText(/^With 2 of 3, losing an AZ and one more node breaks/);
+  captionRegion(page).getByText(/^With 2 of 3, losing an AZ and one more node breaks/);
 const slider = (page: Page, name: string) => page.getByRole('slider', { name });
 
 test.beforeEach(async ({ page }) => {

@@ -90,7 +90,8 @@ test('a bar in the chart opens its run by keyboard, and the results remain on re
   page,
 }) => {
   await openPage(page, LINK);
-  await expectEventually(readout(page)).toHaveText(
+  await expectEventually(page.getByText(/^Simulated: 20 runs/)).toBeVisible();
+  await expect(readout(page)).toHaveText(
     /^Each bar shows how long writes were unavailable/,
   );
   await picture(page).focus();

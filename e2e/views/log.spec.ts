@@ -1,6 +1,6 @@
 import { expect, expectAccessible, test } from '../fixtures.ts';
 import { evaluateWhenSettled, openPage, openRun, readState, seek } from '../page-api.ts';
-import { advanceMs, openWarmedUpRun } from '../workbench-page.ts';
+import { captionRegion, advanceMs, openWarmedUpRun } from '../workbench-page.ts';
 
 test('the log can be navigated cell by cell, and Enter selects a record', async ({ page }) => {
   await openWarmedUpRun(page);
@@ -54,7 +54,7 @@ test('dropping a message creates a gap, and the VDL stays where at least four no
   await advanceMs(page, 30);
   const { vdl } = (await readState(page)).volume;
   await expect(
-    page.getByRole('paragraph').getByText(`The durable LSN (VDL) is ${vdl}. `),
+    captionRegion(page).getByText(`The durable LSN (VDL) is ${vdl}. `),
   ).toHaveText(/(Four|Five) nodes are complete up to it\.$/);
 });
 

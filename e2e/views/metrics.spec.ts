@@ -7,7 +7,7 @@ import {
   test,
 } from '../fixtures.ts';
 import { openRun, readState, seek } from '../page-api.ts';
-import { openWarmedUpRun, waitForViewReady } from '../workbench-page.ts';
+import { captionRegion, openWarmedUpRun, waitForViewReady } from '../workbench-page.ts';
 
 async function openMetricsView(page: Page): Promise<void> {
   await page.keyboard.press('5');
@@ -15,7 +15,7 @@ async function openMetricsView(page: Page): Promise<void> {
 }
 const chart = (page: Page) => page.getByRole('group', { name: /^Metrics: / });
 const readout = (page: Page) => page.locator('#view-readout');
-const paragraphWith = (page: Page, text: RegExp) => page.getByRole('paragraph').getByText(text);
+const captionWith = (page: Page, text: RegExp) => captionRegion(page).getByText(text);
 const metricButton = (page: Page, name: string) =>
   page.getByRole('button', { name: new RegExp(`^${name}`) });
 
@@ -35,7 +35,7 @@ test('each metric opens its chart with a summary, and the charts are accessible 
   await openMetricsView(page);
   for (const [name, summary] of CHART_SUMMARIES) {
     await metricButton(page, name).click();
-    await expect(paragraphWith(page, summary)).toBeVisible();
+    await expect(captionWith(page, summary)).toBeVisible();
   }
   await page.getByRole('button', { name: 'All charts' }).click();
   await expect(chart(page)).toHaveAccessibleName('Metrics: all charts');
@@ -78,7 +78,7 @@ test('the table lists every commit, and the empty state offers to write a row', 
   await expectAccessible(page);
   await page.keyboard.press('Shift+T');
   await openRun(page, 'quiet');
-  await expect(paragraphWith(page, /^No commits yet\.$/)).toBeVisible();
+  await expect(captionWith(page, /^No commits yet\.$/)).toBeVisible();
   await expect(page.getByRole('button', { name: 'Write one row' })).toBeVisible();
 });
 

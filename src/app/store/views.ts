@@ -10,7 +10,7 @@ export const VIEW_TABS = [
     id: 'log',
     title: 'Log',
     description:
-      'Each row is one storage node’s redo log, in LSN order. Everything left of the green line is durable.',
+      'Redo records left of the green line are durable.',
   },
   {
     id: 'spacetime',

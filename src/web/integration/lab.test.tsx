@@ -2,9 +2,9 @@ import { fireEvent } from '@testing-library/react';
 import { beforeEach, expect, it, vi } from 'vitest';
 import { encodeLink } from '../../scenario/links/link.ts';
 import { DEFAULT_RUN } from '../../scenario/presets.ts';
-import { follow, pageText, reload } from '../testing/lessons.testkit.ts';
+import { follow, headline, pageText, reload } from '../testing/lessons.testkit.ts';
 import { passTime, renderPage, runFramesUntil } from '../testing/render.testkit.tsx';
-import { click, get, getAll } from '../testing/workbench.testkit.ts';
+import { click, get } from '../testing/workbench.testkit.ts';
 
 const renderLab = (ui: Record<string, string>) => renderPage({ hash: linkTo(ui) });
 const linkTo = (ui: Record<string, string>): string =>
@@ -40,9 +40,7 @@ it('starts a search automatically, stops it, and restarts it for another rule', 
 
 it('updates the answer and the URL when a slider moves', async () => {
   const answer = () =>
-    getAll('paragraph')
-      .map(({ textContent }) => textContent)
-      .find((text) => text.includes('With 2 of 3, losing an AZ and one more node breaks'));
+headline().textContent;
   const { tab } = await renderLab({ lab: 'quorum' });
   expect(answer()).toMatch(/once in 5\.2 years\. With 4 of 6: once in/);
   const zone = get('slider', /^Each AZ fails/);

@@ -44,7 +44,7 @@ interface CurveChart {
 const allPoints = ({ curves }: CurvesReport) => curves.flatMap(({ points }) => points);
 
 /**
- * Builds a chart of simulated curves, with published values drawn as rings. The chart is empty if
+ * Builds a chart of simulated curves, with published values drawn as rings. It has only a note if
  * `report` is null.
  */
 export function buildCurvesPicture(
@@ -55,7 +55,11 @@ export function buildCurvesPicture(
   const { ground, actors: pen, scene } = createSceneLayers(viewport);
   const { widthPx, heightPx } = viewport;
   ground.rect('ground', 'band', rect(0, 0, widthPx, heightPx), 0, { fill: pen.colors.band });
-  if (report === null) return { scene, hitTargets: [] };
+  if (report === null) {
+    const style = { face: 'dense', fill: pen.colors.muted, align: 'center' } as const;
+    pen.text('empty', 'The curves appear when the runs finish.', widthPx / 2, heightPx / 2, style);
+    return { scene, hitTargets: [] };
+  }
   const isLarge = widthPx >= NARROW_VIEWPORT_PX && heightPx >= MIN_LARGE_HEIGHT_PX;
   const chart = { ...drawAxes(pen, report, widthPx - MARGIN_PX, heightPx - FOOTER_PX), isLarge };
   drawLegend(chart);

@@ -12,6 +12,7 @@ import { drawQuorumRuleIcon } from './rule-icon.ts';
 
 export const AXIS_HEIGHT_PX = 64;
 const AXIS_TITLE_PX = 18;
+const MIN_LANDMARKS_HEIGHT_PX = 280;
 const HOUR_IN_YEARS = 1 / (24 * 365.25);
 /** The end of the axis. Rarer losses are clamped to it. */
 const AXIS_MAX_YEARS = 1e13;
@@ -76,14 +77,16 @@ export function buildQuorumRiskPicture(
   viewport: Viewport,
 ): Picture {
   const { ground, actors: pen, scene } = createSceneLayers(viewport);
-  const area = rect(0, 0, viewport.widthPx, viewport.heightPx - AXIS_TITLE_PX);
+  // In a short chart, the axis title takes the landmarks' line.
+  const hasLandmarks = viewport.heightPx >= MIN_LANDMARKS_HEIGHT_PX;
+  const area = rect(0, 0, viewport.widthPx, viewport.heightPx + (hasLandmarks ? -AXIS_TITLE_PX : 10));
   const layout = layoutRiskChart(
     rows.map((row) => ({ ...row, ...row.risks[loss] })),
     area,
   );
   const { markers, r, stepPx } = layout;
-  drawYearAxis(ground, layout, viewport.heightPx, true);
-  ground.text('title', 'Expected time until this loss (log scale)', area.w / 2, area.h + 10, {
+  drawYearAxis(ground, layout, viewport.heightPx, true, hasLandmarks);
+  ground.text('title', 'Expected time until this loss (log scale)', area.w / 2, viewport.heightPx - 8, {
     face: 'name',
     fill: pen.colors.text,
     align: 'center',
@@ -104,6 +107,7 @@ export function drawYearAxis(
   { y, widthPx, xOf }: RiskChartLayout,
   heightPx: number,
   hasTicks: boolean,
+  hasLandmarks = true,
 ): void {
   const { text, muted, band } = pen.colors;
   const isNarrow = widthPx < 760;
@@ -122,7 +126,7 @@ export function drawYearAxis(
     pen.lines(`tick ${wide}`, 'ruler', [x, y, x, y + 10], { stroke: text, width: 1.5 });
     pen.text(wide, isNarrow ? narrow : wide, x, y + 28, { ...style, fill: text });
   }
-  for (const [years, name] of LANDMARKS) {
+  for (const [years, name] of hasLandmarks ? LANDMARKS : []) {
     const x = Math.round(xOf(years));
     pen.lines(`tick ${name}`, 'ruler', [x, y + 32, x, y + 40], { stroke: muted, width: 1 });
     pen.text(name, name, x, y + 54, { ...style, face: 'dense', fill: muted });
@@ -180,7 +184,7 @@ function drawRule(
     isCompact ? large.size + 4 : large.size + small.size + 8,
   );
   if (!isLeft) pen.rect('paper', 'label', backdrop, 2, { fill: band });
-  pen.text('years', years, x, y, {
+  pen.text('years', w > maxWidth ? years.replace('Mirrored ', '') : years, x, y, {
     face: large,
     maxWidth,
     fill: isAurora(rule) ? ackText : text,

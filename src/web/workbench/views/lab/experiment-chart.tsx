@@ -9,6 +9,8 @@ interface ExperimentChartProps<T extends HitTarget> {
   readonly hint: string;
   /** False until the chart has results to export. */
   readonly isReady?: boolean;
+  /** True if the chart has a layout for a short view. Other charts scroll there. */
+  readonly shrinks?: true;
   /** `cursor` is the ID of the hit target that has the keyboard cursor. */
   draw(cursor: string | null, viewport: Viewport): Picture<T>;
   /** Opens the run behind a mark, on a click or Enter. */
@@ -37,7 +39,7 @@ export function ExperimentChart<T extends HitTarget>(props: ExperimentChartProps
     return step !== undefined || (key === 'Enter' && open !== undefined);
   };
   return (
-    <div className={styles['chart']}>
+    <div className={styles['chart']} data-shrinks={props.shrinks}>
       <ViewCanvas<Picture<T>>
         {...{ label, hint, readout, onKey }}
         isReady={() => isReady}

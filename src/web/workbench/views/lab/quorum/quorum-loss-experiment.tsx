@@ -51,7 +51,7 @@ export function QuorumLossExperiment({ isTable }: ExperimentProps) {
       {isTable ? (
         <QuorumLossTable rows={rows} />
       ) : (
-        <ExperimentChart
+        <ExperimentChart shrinks
           label="Lose a quorum: mean time between losses under each quorum rule"
           hint="Arrow keys move between quorum rules."
           draw={(cursor, viewport) => buildQuorumRiskPicture(rows, { loss, cursor }, viewport)}

@@ -99,7 +99,7 @@ export function QuorumRulesExperiment({ isTable }: ExperimentProps) {
       {isTable ? (
         <QuorumRulesTable rows={rows} />
       ) : (
-        <ExperimentChart<DurationBarHitTarget>
+        <ExperimentChart<DurationBarHitTarget> shrinks
           label="Compare rules: one column per quorum rule"
           hint={`${METRIC_HINTS[metric]} Arrow keys move between bars; Enter opens the run.`}
           isReady={rows.length > 0}

@@ -31,7 +31,11 @@ function namedColumn(statement: RowStatement, { columns }: Table): unknown {
 function tableOf(getPage: ReturnType<typeof latestPages>, statement: Statement): Table | null {
   const catalog = getPage(CATALOG_PAGE)?.body;
   if (catalog?.kind !== 'catalogue' || !isRowStatement(statement)) return null;
-  const table = findTable(catalog, statement.table, null);
+  // The session's database is not known here, so a bare name counts only if one database has it.
+  const [only, other] = catalog.databases.filter(
+    ({ name }) => findTable(catalog, statement.table, name).ok,
+  );
+  const table = findTable(catalog, statement.table, only && !other ? only.name : null);
   return table.ok ? table.value : null;
 }
 

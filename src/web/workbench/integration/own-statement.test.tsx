@@ -49,6 +49,7 @@ describe('the user’s word', () => {
 
   it('stays the followed row in the workbench, also after the workload has resumed', async () => {
     await writeWordAndOpenTools();
+    await click('tab', 'Cluster');
     expect(followed()).toContain('your SELECT of order #2000');
     expect(pictureTexts()).toEqual(expect.arrayContaining(['You', '“mango”']));
     // The workload's refused write has no acks, but it is not the subject.

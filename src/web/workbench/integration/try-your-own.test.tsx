@@ -25,7 +25,7 @@ it.each([
 });
 
 it('shows the result in a link of release 1.2', async () => {
-  const { player } = await renderPage({ hash: '#q=own' });
+  const { player } = (await renderPage({ hash: '#q=own' })).app;
   await pasteAndRun(UPDATE);
   const link = { run: player.run(), at: player.position(), play: false, title: '' };
   await renderPage({ hash: `${encodeLink({ ...link, ui: { q: 'own' } })}&simple=1`, ...PHONE });
@@ -49,6 +49,12 @@ it('steps through a statement by key, and leaves the steps by Escape or by a vie
     await click('tab', view);
     expect(lastResult()).toHaveTextContent('1 row updated.');
   }
+});
+
+it('follows the row of the example, which names no database', async () => {
+  const { app } = await renderPage({ hash: '#q=own' });
+  await click('button', 'Run');
+  expect(app.ownStatement.current()?.row?.key).toBe(1010);
 });
 
 it('offers the endpoints in its menu', async () => {

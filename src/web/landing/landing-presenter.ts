@@ -225,8 +225,7 @@ export class LandingPresenter {
     { caption, isQuiet }: ScreenContent,
     model: () => LandingScreen['model'],
   ): Caption {
-    const { player } = this.#handle;
-    if (!isQuiet || this.#notice || player.fault()) return caption;
+    if (!isQuiet) return caption;
     return loadedDetails()?.openedCaption(model(), !this.#isPlaying()) ?? caption;
   }
 
@@ -251,9 +250,9 @@ export class LandingPresenter {
         detail: describeEngineFault(fault),
         claim: {},
       };
-      return { ...screen, caption, links: [] };
+      return { ...screen, caption, links: [], isQuiet: false };
     }
-    if (this.#notice) return { ...screen, caption: this.#notice.caption, links: [] };
+    if (this.#notice) return { ...screen, caption: this.#notice.caption, links: [], isQuiet: false };
     const [record, details] = [this.#handle.recordSelection.current(), loadedDetails()];
     if (!record || !details) return screen;
     const { targetId, lsn } = record;

@@ -9,7 +9,8 @@ import type { Act } from '../../sim/aurora/intervention.ts';
 import { QUIET_CAPTIONS, reportsTrouble, withAnswer } from './answers/answer-caption.ts';
 import { hasShownConsequence } from './answers/emphasis.ts';
 import { findLatestAct } from './answers/latest-act.ts';
-import { withTroubles } from './captions/trouble-captions.ts';
+import { withBackupAndRepair } from './captions/backup-and-repair.ts';
+import { withTroubles } from './answers/trouble-captions.ts';
 import { withConsequence } from './healing/consequence-captions.ts';
 import { skipLinks } from './healing/healing-pace.ts';
 import { type Caption, landingCaption } from './landing-caption.ts';
@@ -71,7 +72,7 @@ export function liveScreen(
   return {
     moment: state,
     options: optionsFor(caption, livePictureOptions(state, isHome && !isInspecting)),
-    caption,
+    caption: hasTools ? withBackupAndRepair(caption, context) : caption,
     links: [...skipLinks(player, state), ...(offersUndo ? (['undo'] as const) : [])],
     steps: null,
     isSettled,

@@ -2,6 +2,7 @@
 
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { isActiveWriter } from '../../../status/components/nodes.ts';
+import { canOtherGroupsCommit } from '../../../status/cluster/status-group.ts';
 import { capitalize } from '../../../text/format.ts';
 import { isAbout, splitPart } from '../../../text/subject.ts';
 import type { Caption, ClusterCaptionId, LandingCaption } from '../captions/caption-parts.ts';
@@ -133,7 +134,7 @@ function besideTrouble(state: LandingCaption, answer: Answer, { act, view, befor
     return stage === 'new' ? aheadOf(state, { ...answer, effect: '' }) : behind(state, answer);
   // An act is not blamed for writes that had stopped before it.
   const effect = isWriteBlocked(before()) ? 'writes still wait' : 'writes stop';
-  return aheadOf(state, { ...answer, effect });
+  return aheadOf(state, { ...answer, effect: canOtherGroupsCommit(view) ? 'a group has no quorum' : effect });
 }
 
 export function withAnswer(state: LandingCaption, latest: LatestAct, stage: Stage): Caption {

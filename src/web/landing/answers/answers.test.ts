@@ -120,6 +120,9 @@ it('answers the acts on a deployment', async () => {
   const workload = { ...HOME.scenario.config.workload, perSecond: 2 };
   const sandbox = await after([{ op: 'set-tier', target: 'R2', tier: 0 }], { deployment, workload, replicas: 2 });
   expect(sandbox.seen().id).toBe('act.tier');
+  const crashed = await after(kill('W'), { deployment, workload, replicas: 2 });
+  await crashed.wait(50_000_000);
+  expect(crashed.seen()).toMatchObject({ id: 'cluster.promoted', claim: { writer: 'R1' } });
   for (const target of ['R1', 'W']) {
     await sandbox.act({ op: 'remove-instance', target });
     for (let k = 0; k < 20; k++) {
@@ -132,7 +135,7 @@ it('answers the acts on a deployment', async () => {
 
 it.each([null, { of: 'node', index: 0 } as const])('tells of a disk failure injected in %j', async (place) => {
   const fault = { is: 'disk-failure', in: place } as const;
-  const statement = { kind: 'system', does: 'simulate', fault, percent: 100, forUs: 1_000_000 } as const;
+  const statement = { kind: 'system', does: 'simulate', fault, ppm: 1_000_000, seconds: 1 } as const;
   const sandbox = await after([{ op: 'sql', session: 102, endpoint: 'cluster', statements: [statement], text: '' }]);
   sandbox.presenter.setOptions({ hasTools: true });
   await sandbox.wait(5_000);

@@ -64,8 +64,7 @@ function nodeAnswer(node: HostView, { view }: AnswerFacts): Answer {
 function instanceAnswer(instance: InstanceView, { view, before }: AnswerFacts): Answer {
   const { id } = instance;
   const writer = view.instances.find(isActiveWriter);
-  const isAway = !isNodeReachable(instance) && !isComingOnline(instance);
-  if (isAway && writer && currentWriter(before())?.id === id) return promotedAnswer(writer.id);
+  if (writer && writer !== instance && currentWriter(before())?.id === id) return promotedAnswer(writer.id);
   const isWriter = currentWriter(view) === instance;
   return {
     id: isWriter ? 'writer' : 'replica',
@@ -79,10 +78,13 @@ function instanceAnswer(instance: InstanceView, { view, before }: AnswerFacts): 
   };
 }
 
-function machineAnswer({ target }: { readonly target: string }, facts: AnswerFacts): Answer {
+function machineAnswer(act: ActOf<'crash' | 'restore' | 'isolate' | 'lose'>, facts: AnswerFacts): Answer {
+  const { target } = act;
   const now = findNodeOrInstance(facts.view, target);
   if (!now) return unchanged('there is no such node', `${target} is not in this cluster.`, 'nodes');
-  const was = isNodeReachable(now) && findNodeOrInstance(facts.before(), target);
+  // The control plane of a deployment restarts a killed instance by itself.
+  const isRemedy = act.op === 'restore' || (act.op === 'isolate' && !act.on);
+  const was = isRemedy && isNodeReachable(now) && findNodeOrInstance(facts.before(), target);
   if (was && isNodeReachable(was) && nodeStatus(was) === nodeStatus(now))
     return unchanged(
       `${nameOf(facts.view, target)} is already up`,

@@ -82,10 +82,11 @@ function replaceAnswer({ target }: ActOf<'replace'>, facts: AnswerFacts): Answer
       claim: { holders: [copying, node] },
       parts: [`machine:${copying}`, part],
     };
+  const isRequested = old.every(({ group }) => view.groups[group]?.membershipEpoch === before().groups[group]?.membershipEpoch);
   if (places.some(({ segment }) => old.some(({ id }) => id === segment)))
     return {
       id: 'not-replaced',
-      result: `${node} still holds its copy`,
+      result: isRequested ? `A replacement for ${node} is requested` : `${node} still holds its copy`,
       detail:
         'A replacement needs a spare node in its AZ and a read quorum. It is called off if a suspected node responds.',
       claim: { holders: [node] },
@@ -194,12 +195,12 @@ function growAnswer(_: ActOf<'grow'>, { view, before, network }: AnswerFacts): A
 }
 
 function restoreAnswer(
-  _: ActOf<'restore-volume'>,
+  { toUs }: ActOf<'restore-volume'>,
   { view: { store, restored } }: AnswerFacts,
 ): Answer {
   if (!store) return unchanged('there is no backup', 'Backups are off in this run.', 'nodes');
   const isOpen = restored?.state === 'open';
-  const contents = restored ? `It has the data as of ${formatClockTime(restored.asOfUs)}. ` : '';
+  const contents = restored ? `It has the data as of ${formatClockTime(restored.asOfUs)}. ` : `You asked for the data as of ${formatClockTime(toUs)}. `;
   return {
     id: isOpen ? 'restored' : 'restoring',
     result: isOpen ? 'The restored volume is ready' : 'A backup is being restored',

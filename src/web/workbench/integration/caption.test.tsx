@@ -1,32 +1,31 @@
 import { expect, it } from 'vitest';
-import { advanceMs, click, intervene, renderWarmedUpRun } from '../../testing/workbench.testkit.ts';
-import { CaptionBar } from '../caption/caption-bar.tsx';
+import { advanceMs, captionRegion, click, intervene, renderWarmedUpRun } from '../../testing/workbench.testkit.ts';
 
 async function renderAfterCrash(...targets: readonly string[]): Promise<void> {
-  await renderWarmedUpRun({ ui: <CaptionBar /> });
+  await renderWarmedUpRun();
   for (const target of targets) await intervene({ op: 'crash', target });
 }
 
 it('blocked writes show their cause and a button that unblocks them', async () => {
   await renderAfterCrash('A1', 'B1', 'C1');
   await advanceMs(300);
-  expect(document.body).toHaveTextContent(
-    /^Writes are blocked: the write quorum needs one more segment in PG \d\./,
+  expect(captionRegion()).toHaveTextContent(
+    /In PG \d, three nodes left: writes stop\./,
   );
-  await click('button', /^Restart [ABC]1/);
+  await click('button', /^Restart [ABC]1/, captionRegion());
   await advanceMs(2_000);
-  expect(document.body).not.toHaveTextContent('Writes are blocked');
+  expect(captionRegion()).not.toHaveTextContent('writes stop');
 });
 
 it('below the read quorum, the caption shows how many records are not backed up', async () => {
   await renderAfterCrash('A1', 'A2', 'B1', 'B2');
-  expect(document.body).toHaveTextContent(/^PG \d has no write quorum: it needs two more segments/);
-  expect(document.body).toHaveTextContent(/\d+ redo records? (is|are) not backed up yet\./);
+  expect(captionRegion()).toHaveTextContent(/In PG \d, two nodes left/);
+  expect(captionRegion()).toHaveTextContent(/\d+ redo records? (is|are) not backed up yet\./);
 });
 
-it('with no replicas left, the caption warns that failover would take longer', async () => {
+it('with no replicas left, the caption warns that none is ready for failover', async () => {
   await renderAfterCrash('R1', 'R2');
-  expect(document.body).toHaveTextContent(
-    'Writes continue. No read replica is left.A failover would have to create a new instance, which takes longer.',
+  expect(captionRegion()).toHaveTextContent(
+    /writes continue.*no replica is ready for failover/,
   );
 });

@@ -43,7 +43,7 @@ it('a volume can be restored to a chosen point in time', async () => {
   await fill(time, '1234.5');
   expect(form).toHaveTextContent('with the data as of 1.234 s');
   await press('Enter');
-  expect(captionRegion()).toHaveTextContent('Restore to 1.234 s started at');
+  expect(captionRegion()).toHaveTextContent(/A backup is being restored.*as of 1\.234 s/);
   await advanceMs(100);
   // The restore point is the last commit before the requested time.
   const { asOfUs } = readView().restored!;

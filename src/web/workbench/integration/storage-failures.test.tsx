@@ -35,7 +35,7 @@ describe('killing a node', () => {
       await seek(6_000);
       const [before, link] = [readFingerprint(), api.url()];
       await user.click(clusterButton(/^Kill B2$/));
-      expect(captionRegion()).toHaveTextContent('B2 killed at 6.000 ms');
+      expect(captionRegion()).toHaveTextContent('B2 keeps its disk');
       expect(api.hash()).not.toBe(before.hash);
       if (method === 'Ctrl+Z') await press('Control+z');
       else await click('button', 'Undo', captionRegion());
@@ -66,7 +66,7 @@ describe('killing a node', () => {
 });
 
 describe('losing an AZ and one more node', () => {
-  const BLOCKED = 'Writes are blocked: the write quorum needs one more segment';
+  const BLOCKED = /three nodes left: writes stop/i;
 
   it('blocks the open transactions, which complete after a restart', async () => {
     await renderPage({ run: 'one-group' });
@@ -106,7 +106,7 @@ describe('losing an AZ and one more node', () => {
     expect(readCommitCount()).toBeGreaterThan(commitsAtZoneFailure);
 
     await pressOn(/^Storage node B1, healthy/, 'x');
-    expect(captionRegion()).toHaveTextContent(/PG \d has no write quorum/);
+    expect(captionRegion()).toHaveTextContent(/In PG \d, three nodes left/);
     await advanceMs(500);
     expect(captionRegion()).toHaveTextContent(BLOCKED);
     const waiting = readView();
@@ -128,10 +128,8 @@ describe('losing an AZ and one more node', () => {
     await press('Escape');
     expect(get('combobox', 'Protection group')).toHaveTextContent('writes blocked');
     await advanceMs(2_000);
-    expect(captionRegion()).toHaveTextContent(/^Writes are blocked/);
-    // The notice about B1 covers the caption's second line until it times out.
-    await passTime(20_000);
-    expect(captionRegion()).toHaveTextContent(/Repair is rebuilding a segment: \d+% copied\./);
+    expect(captionRegion()).toHaveTextContent('writes stop');
+    expect(captionRegion()).toHaveTextContent(/The repair has copied \d+%\./);
     const { groups, counters } = readView();
     expect(groups.some(({ writesOk }) => !writesOk)).toBe(true);
     // A replacement segment does not count as healthy while it is still being copied.
@@ -139,7 +137,7 @@ describe('losing an AZ and one more node', () => {
     expect(repairing!.healthy).toBe(3);
 
     await advanceMs(12_000);
-    expect(captionRegion()).not.toHaveTextContent('Writes are blocked');
+    expect(captionRegion()).not.toHaveTextContent('writes stop');
     expect(get('combobox', 'Protection group')).not.toHaveTextContent('writes blocked');
     expect(clusterButton(/^Availability Zone C, down/)).toBeVisible();
     expect(readView().groups.every(({ healthy, writesOk }) => writesOk && healthy === 4)).toBe(

@@ -21,7 +21,6 @@ import {
   reopenLink,
   selectBySearch,
 } from '../../testing/workbench.testkit.ts';
-import { CaptionBar } from '../caption/caption-bar.tsx';
 import { SidePanels } from '../layout/panels.tsx';
 
 describe('recovery', () => {
@@ -140,9 +139,9 @@ it('a cluster whose only instance is in a failed AZ offers to create one in anot
   await renderWarmedUpRun({ run: { id: 'quiet', config: { replicas: 0 } } });
   await intervene({ op: 'crash-zone', az: 'A' });
   await advanceMs(10_000);
-  expect(captionRegion()).toHaveTextContent('No writer: Availability Zone A is down.');
+  expect(captionRegion()).toHaveTextContent(/The writer ran in AZ A.*No read replica is available/);
   await click('button', 'Create an instance in AZ B', captionRegion());
-  expect(captionRegion()).toHaveTextContent('R1 is starting.');
+  expect(captionRegion()).toHaveTextContent('R1 is starting');
   await advanceMs(130_000);
   expect(await runSql("INSERT INTO orders VALUES (7,'tea')")).toHaveTextContent('1 row inserted');
 });
@@ -171,7 +170,7 @@ describe('patching the writer', () => {
     await renderWarmedUpRun({ ui: null });
     await intervene({ op: 'patch', target: 'W' });
     await advanceMs(30);
-    await reopenLink({ ui: <CaptionBar /> });
+    await reopenLink();
     expect(document.body).toHaveTextContent('The writer is restarting for its patch.');
   });
 });

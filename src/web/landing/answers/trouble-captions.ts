@@ -2,7 +2,7 @@
 
 import type { NetworkState } from '../../../sim/aurora/cluster/network.ts';
 import { currentWriter, isActiveWriter, isNodeReachable } from '../../../status/components/nodes.ts';
-import { ALL_PPM, lossAnswer } from '../answers/network-answers.ts';
+import { ALL_PPM, lossAnswer } from './network-answers.ts';
 import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
 import { satisfiesQuorum } from '../../../sim/aurora/volume/quorum.ts';
 import { classifyWriter } from '../../../status/cluster/classify.ts';
@@ -19,16 +19,16 @@ import { INJECTED_FAULT_LABELS } from '../../../status/components/injected-fault
 import { isControlPlaneUp } from '../../../status/components/services.ts';
 import { spellCount } from '../../../text/format.ts';
 import type { Subject } from '../../../text/subject.ts';
-import { CONTROL_PLANE_PART } from '../answers/answer.ts';
-import { captionOfAnswer, QUIET_CAPTIONS } from '../answers/answer-caption.ts';
-import { controlPlaneAnswer } from '../answers/instance-answers.ts';
+import { CONTROL_PLANE_PART } from './answer.ts';
+import { captionOfAnswer, QUIET_CAPTIONS } from './answer-caption.ts';
+import { controlPlaneAnswer } from './instance-answers.ts';
 import {
   type CaptionContext,
   type ClusterCaptionId,
   type LandingCaption,
   makeCaption,
   pointAt,
-} from './caption-parts.ts';
+} from '../captions/caption-parts.ts';
 
 const fromStatus = (
   id: ClusterCaptionId,

@@ -5,7 +5,6 @@
  */
 import { deepEqual } from '../../scenario/json-values.ts';
 import type { LinkUiSettings } from '../../scenario/links/payload.ts';
-import { suspendSteppingElsewhere } from '../stepping/suspend-stepping.ts';
 import { FIRST_SCREEN, isLessonScreen, type Screen } from '../store/navigation/screen.ts';
 import type { LessonRoute, ShowRoute } from '../url/open-route.ts';
 import type { Lesson, LessonProgress, StepBarModel, Steps } from './lesson.ts';
@@ -13,6 +12,7 @@ import { LogLesson } from './log-lesson.ts';
 import { PracticeLesson } from './practice-lesson.ts';
 import { type LessonDeps, QuestionLesson } from './question-lesson.ts';
 import { sequelOf, stepBarOf } from './step-bar.ts';
+import { suspendSteppingElsewhere } from './suspend-stepping.ts';
 
 export class LessonPlayer implements Steps {
   readonly #deps: LessonDeps;

@@ -268,7 +268,10 @@ export class AppScreens {
   }
 
   #workbench(): Content {
-    if (this.#app.playing.stepper.isActive()) return this.#firstScreen();
+    if (this.#app.playing.stepper.isActive()) {
+      this.#offerCommand('Escape', 'escape');
+      return this.#firstScreen();
+    }
     const { store } = this.#app;
     const { controls } = this;
     const { tab, setTab, summary, focusGroup } = store.getState();

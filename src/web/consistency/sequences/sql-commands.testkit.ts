@@ -71,11 +71,10 @@ async function typeAndStep(
     );
 }
 
-/** The stepper must be where it was after a visit to the workbench. */
+/** The stepper must be where it was after the tools are toggled twice. */
 async function visitWorkbench(session: Session): Promise<void> {
   const before = session.screen;
-  await session.press('All tools');
-  await session.press('Fewer tools');
+  for (let k = 0; k < 2; k++) await session.press(/^(All|Fewer) tools$/);
   session.report(compareScreens('a visit to the workbench', before, session.screen));
 }
 
@@ -84,7 +83,7 @@ const walk = fc.tuple(sql, fc.nat(4), fc.option(fc.nat(999), { freq: 3 }), fc.bo
 const isInStepper = ({ screen }: Pick<Session, 'screen'>): boolean =>
   isStepping(screen) && !screen.tourCaption;
 
-/** Generates a sequence that starts by stepping through a statement, on either screen that takes SQL. */
+/** Generates a sequence that starts by stepping through a statement, on the first screen's run or that of “Try your own”. */
 export function sqlSequence(seed: number): ReturnType<typeof commandSequence> {
   const opening = command(
     1,

@@ -124,7 +124,7 @@ describe('a typed statement', () => {
     await renderPage({ run: IDLE_RUN });
     await runSql(UPDATE);
     expect(followed()).not.toContain('later write');
-    expect(captionRegion()).not.toHaveTextContent('Another write');
+    expect(captionRegion()).toHaveTextContent('Your SQL has its reply.');
     await intervene({ ...writeWordAct(2000, 'lamp'), session: 7, text: '' });
     await advanceMs(10);
     expect(followed()).toContain('After a later write, the row has “lamp”.');
@@ -132,7 +132,7 @@ describe('a typed statement', () => {
     for (let k = 0; k < 40 && readView().volume.allocated === readView().volume.vdl; k++)
       await advanceMs(0.2);
     await advanceMs(0.3);
-    expect(captionRegion()).toHaveTextContent('Another write is under way.');
+    expect(captionRegion()).toHaveTextContent('You sent one write.');
   });
 
   it('draws no page read for a SELECT that the cache answers', async () => {
@@ -199,7 +199,9 @@ describe('with several protection groups', () => {
     for (let k = 0; k < 12; k++) {
       await advanceMs(1.7);
       expect(currentPage().store.getState().focusGroup).toBe(own);
-      expect(captionRegion()).toHaveTextContent(describeLatestWrite(readView(), null, own));
+      expect(currentPage().store.getState().summary.status.headline).toContain(
+        describeLatestWrite(readView(), null, own),
+      );
     }
     await user.selectOptions(get('combobox', 'Protection group'), '0');
     expect(pictureTexts().join(' ')).toMatch(/(group|PG) 0/);

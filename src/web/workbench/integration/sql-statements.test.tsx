@@ -94,7 +94,7 @@ it('a fault injection query blocks writes for the specified interval', async () 
   await selectBySearch('Inject a fault with a query');
   expect(sqlInput().value).toMatch(/^ALTER SYSTEM SIMULATE/);
   expect(await runSql(sqlInput().value)).toHaveTextContent('3 of 6 segments');
-  const blocked = 'Writes are blocked. A query injected a disk failure.';
+  const blocked = 'SQL injected a disk failure: writes stop.';
   expect(captionRegion()).toHaveTextContent(blocked);
   await advanceMs(2_500);
   expect(captionRegion()).not.toHaveTextContent(blocked);

@@ -1,7 +1,7 @@
 import type { RunPlayer } from '../run/run-player.ts';
+import type { StepSelection } from '../stepping/step-selection.ts';
 import type { AppStore } from '../store/app-store.ts';
 import type { ViewTab } from '../store/views.ts';
-import type { StepSelection } from './step-selection.ts';
 
 /**
  * Ends stepping. Returns a function that resumes it, provided that the run and the position have not

@@ -21,7 +21,7 @@ async function pressUntil(page: Page, key: string, name: RegExp): Promise<void> 
 async function focusB2ByKeyboard(page: Page): Promise<void> {
   await pressUntil(page, 'Tab', /^(Clients|Availability Zone A)/);
   await page.keyboard.press('Control+End');
-  await pressUntil(page, 'ArrowUp', /^Storage node B2/);
+  await pressUntil(page, 'ArrowLeft', /^Storage node B2/);
   await expect(node(page, 'B2')).toBeFocused();
 }
 
@@ -30,12 +30,11 @@ test.describe('killing a node', () => {
     await page.emulateMedia({ reducedMotion: 'reduce' });
   });
 
-  test('works by keyboard with arrows, Enter and X, and a second X restarts the node', async ({
+  test('works by keyboard with arrows and X, and a second X restarts the node', async ({
     page,
   }) => {
     await openPage(page);
     await focusB2ByKeyboard(page);
-    await page.keyboard.press('Enter');
     await page.keyboard.press('x');
     await expect(downNode(page, 'B2')).toBeFocused();
     await page.keyboard.press('x');
@@ -53,7 +52,8 @@ test.describe('killing a node', () => {
     });
     const box = (await node(page, 'B2').boundingBox())!;
     expect(Math.min(box.width, box.height)).toBeGreaterThanOrEqual(40);
-    await node(page, 'B2').tap({ position: { x: 8, y: 8 } });
+    await node(page, 'B2').tap();
+    await page.getByRole('menuitem', { name: 'Inspect' }).tap();
     const crash = page.getByRole('group', { name: 'Actions' }).getByRole('button').first();
     await expect(crash).toHaveAccessibleName('Kill B2');
     expect((await crash.boundingBox())!.height).toBeGreaterThanOrEqual(44);

@@ -62,7 +62,8 @@ test('a copied link opens paused with the same time, selection and state', async
   await page.waitForFunction(() => window.redoscope!.time() > 7_000);
   await page.keyboard.press('k');
   await expect(button(page, 'Play')).toBeVisible();
-  await page.getByRole('button', { name: /^Storage node B2/ }).click({ position: { x: 20, y: 8 } });
+  await page.getByRole('button', { name: /^Storage node B2/ }).click();
+  await page.getByRole('menuitem', { name: 'Inspect' }).click();
   await expect(page.getByRole('heading', { name: 'B2' })).toBeVisible();
   const clock = () => page.getByText(/^\d+\.\d{3} ms$/).first();
   const moment = await readFingerprint(page);

@@ -50,7 +50,7 @@ for (const [width, height] of [
     await openPage(page);
     const nodes = page
       .getByRole('toolbar', { name: 'Cluster' })
-      .getByRole('button', { name: /^(Writer|Replica|Storage node)/ });
+      .getByRole('button', { name: /^Kill (?!Availability)/ });
     await expect(nodes).toHaveCount(9);
     await waitUntilSettled(page);
     const boxes = await nodes.evaluateAll((all) =>

@@ -25,12 +25,12 @@ test('the diagram gives the name, status and contents of each component', async 
   await expect(page.getByRole('toolbar', { name: 'Cluster' })).toMatchAriaSnapshot(`
     - toolbar "Cluster":
       - button /^Clients. \\d+ connections?, \\d+ commits? completed$/
-      - button "Availability Zone A, up"
       - button "Kill Availability Zone A"
+      - button "Availability Zone A, up"
       - button /^Writer, healthy, VDL \\d+/
-      - button /^Storage node A1/
       - button "Kill A1"
       - button "Look inside A1"
+      - button /^Storage node A1/
       - button "Availability Zone B, up"
       - button /^Replica R1, healthy, read point \\d+/
       - button /^Availability Zone C, partly down/

@@ -19,13 +19,16 @@ async function setUp() {
 }
 
 describe('crash and restore', () => {
-  it('kills the selected node and shows a toast that offers undo', async () => {
-    const { command, select, acts, toasts } = await setUp();
+  it('kills the selected node, and offers undo in a toast only where no caption does', async () => {
+    const { app, command, select, acts, toasts } = await setUp();
     select('node', 'B2');
     expect(command('crash').title()).toBe('Kill B2');
     void command('crash').run();
-    expect(toasts()).toMatchObject([{ text: 'B2 killed at 1.000 ms', action: 'undo' }]);
+    expect(toasts()).toEqual([]);
     expect(acts()).toEqual([{ op: 'crash', target: 'B2' }]);
+    app.store.getState().setTab('lab');
+    void command('crash').run();
+    expect(toasts()).toMatchObject([{ text: 'B2 restarted at 1.000 ms', action: 'undo' }]);
   });
 
   it('notifies subscribers once, after all immediate effects are applied', async () => {

@@ -121,7 +121,7 @@ function machineBoxes(place: MachinePlace, hasPage: boolean) {
       lens: magnifierBox(place),
       menu,
     };
-  const lens = lookInsideBox(place, hasPage);
+  const lens = lookInsideBox(place, menu, hasPage);
   return { kill: clearOf(killBoxBeside(place, menu), lens, !!place.page), lens, menu };
 }
 

@@ -31,7 +31,7 @@ it('a node menu explains its less obvious actions, and Destroy can be undone', a
   expect(get('menuitem', /^Replace B2/)).toHaveTextContent('from its peers, while writes continue');
   expect(get('menuitem', /^Patch B2/)).toBeVisible();
   await click('menuitem', /^Destroy B2/);
-  expect(captionRegion()).toHaveTextContent('B2 destroyed at');
+  expect(captionRegion()).toHaveTextContent('B2’s disk is destroyed');
   await press('Control+z');
   expect(clusterButton(/^Storage node B2/)).toHaveAccessibleName(/healthy/);
 });
@@ -40,7 +40,7 @@ it('replicas, the writer and AZs each have a menu with their own actions', async
   for (const [target, item] of [
     [/^Replica R1/, 'Fail over to it'],
     [/^Writer/, /^Fail over/],
-    [/^Availability Zone C/, /^Exclude AZ C from the quorum/],
+    [/^Availability Zone C/, 'Add a replica'],
   ] as const) {
     await pressOn(target, 'm');
     expect(get('menuitem', item)).toBeVisible();

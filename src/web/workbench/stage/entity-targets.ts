@@ -6,12 +6,13 @@
 import type { ClusterModel } from '../../../analysis/cluster-model/model.ts';
 import type { ClusterPicture } from '../../../graphics/scene/cluster/cluster-picture.ts';
 import type { ClusterTarget } from '../../../graphics/scene/cluster/display.ts';
+import { MIN_TARGET_PX } from '../../../graphics/scene/cluster/menus/boxes.ts';
 import {
   dropTargets,
   messageBounds,
 } from '../../../graphics/scene/cluster/messages/drop-targets.ts';
 import type { Rect } from '../../../graphics/scene/drawing/display-list.ts';
-import { center, rect } from '../../../graphics/scene/drawing/geometry.ts';
+import { bottom, center, rect } from '../../../graphics/scene/drawing/geometry.ts';
 import type { EntityKind, EntityRef } from '../../../graphics/scene/drawing/picture.ts';
 
 export interface TargetContext {
@@ -57,6 +58,15 @@ function withStatus({ picture, nameOf }: TargetContext, target: ClusterTarget): 
   return { ...target, name: `${name}: ${nameOf(entity)}` };
 }
 
+/** A zone's buttons grow upward, because its instances are right below its label. */
+function enlarge(target: ClusterTarget, minPx: number): ClusterTarget {
+  const isZone = (target.menuOf ?? target.entity)?.kind === 'zone';
+  // A label that is only a letter has its instances beside it.
+  if (!isZone || target.w <= MIN_TARGET_PX) return target;
+  const h = Math.max(target.h, minPx);
+  return { ...target, y: bottom(target) - h, w: Math.max(target.w, minPx), h };
+}
+
 /** The chip for the instances that do not fit selects each in turn, which gives that one a card. */
 function overflowTargets(context: TargetContext): readonly ClusterTarget[] {
   const { model, picture } = context;
@@ -79,7 +89,7 @@ export function entityTargets(context: TargetContext): readonly ClusterTarget[] 
     .flatMap(({ isDeferred, ...target }) => {
       const row = target.menuOf?.kind === 'node' && picture.boxes[target.menuOf.id];
       const segments = row && target.menuOf ? segmentTargets(context, target.menuOf.id, row) : [];
-      return [...segments, withStatus(context, target)];
+      return [...segments, withStatus(context, enlarge(target, minPx))];
     });
   const services = model.services.flatMap(({ id }) => {
     const box = picture.boxes[id];

@@ -26,18 +26,24 @@ export function menuBox(
   const freePx = kind === 'node' ? right(box) - menu.x - 2 : menu.x - neighborX - 11;
   const x = menu.x - (isOpen ? MIN_TARGET_PX / 2 : clamp(freePx, MIN_TARGET_PX / 2, TOUCH_PX / 2));
   if (isOpen) return rect(x, box.y, MIN_TARGET_PX, Math.max(name.h, MIN_TARGET_PX));
-  if (kind === 'node') return rect(x, box.y, Math.min(TOUCH_PX, right(box) + 12 - x), box.h);
+  if (kind === 'node') {
+    const end = Math.min(x + TOUCH_PX, right(box) + 12);
+    const start = page && magnifier ? clamp(magnifier.x + 6, end - TOUCH_PX, x) : x;
+    return rect(start, box.y, end - start, box.h);
+  }
+  // Low cards may stand side by side.
+  const w = box.h < TOUCH_PX ? Math.min(TOUCH_PX, right(box) + 5 - x) : TOUCH_PX;
   const isAbovePage = page && right(page) > x;
   const h = isAbovePage ? Math.max(MIN_TARGET_PX, page.y - box.y) : TOUCH_PX;
-  return rect(x, box.y, Math.min(TOUCH_PX, right(box) + 5 - x), Math.min(h, box.h));
+  return rect(x, box.y, w, Math.min(h, box.h));
 }
 
 /** The page and its magnifier are one button. Without `hasPage`, it shrinks to the magnifier. */
-export function lookInsideBox(place: MachinePlace, hasPage: boolean): Rect | null {
+export function lookInsideBox(place: MachinePlace, menu: Rect, hasPage: boolean): Rect | null {
   const { box, kind, page, magnifier } = place;
   if (!magnifier) return null;
   if (!page || !hasPage) return targetAround({ ...magnifier, w: 0, h: 0 }, box);
-  if (kind === 'node') return { ...box, x: page.x, w: page.w };
+  if (kind === 'node') return { ...box, x: page.x, w: menu.x - page.x };
   // The magnifier juts out of the page, into the part of the card that kills.
   return targetAround(rect(page.x, page.y - 2, page.w + 5, page.h + 2), box);
 }

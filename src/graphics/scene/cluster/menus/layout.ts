@@ -22,8 +22,10 @@ const MIN_SHARED_NAME_PX = 38;
 const REPLICA_SLOT_PX = { min: 24, max: 156 };
 
 function onPage<Place extends MachinePlace>(place: Place, page: Rect): Place {
-  // On a low page, the magnifier moves aside for the value.
-  const magnifier = { x: right(page) + (page.h < 30 ? 0 : -4), y: page.y + 6 };
+  // The magnifier keeps clear of a phone's menu button, and of the value on a low page.
+  const maxX = place.kind === 'node' ? right(place.box) - 38 : Infinity;
+  const x = page.h < 30 ? right(page) : Math.min(right(page) - 4, maxX);
+  const magnifier = { x, y: page.y + 6 };
   return { ...place, menu: place.magnifier, magnifier, page };
 }
 

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { expect, expectAccessible, test } from '../fixtures.ts';
+import { expect, expectAccessible, FIRST_VISIT, test } from '../fixtures.ts';
 import { pressKeys } from '../page-api.ts';
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
@@ -10,6 +10,7 @@ const readActs = (page: Page) =>
     return window.redoscope!.run().interventions.map(({ act }) => act);
   });
 
+test.use(FIRST_VISIT);
 test.beforeEach(({ page }) => page.emulateMedia({ reducedMotion: 'reduce' }));
 
 test('a menu works by keyboard while React has not loaded', async ({ page }) => {
@@ -38,20 +39,27 @@ test('neither dismissing a menu nor a double click in it kills the node undernea
   expect(await readActs(page)).toEqual([{ op: 'slow', target: 'A1', on: true }]);
 });
 
-test('a menu acts during a step, and Inspect opens the tools at its machine', async ({ page }) => {
-  await page.goto('/');
-  await button(page, 'Step through a write').click();
-  const offer = page.getByRole('button', { name: /^Add a replica/ });
-  await expect(offer).toBeHidden();
-  await button(page, 'Actions for B2').click();
-  await item(page, 'Destroy its disk').click();
-  await expect(button(page, 'Restart B2')).toBeVisible();
-  await expect(offer).toBeHidden();
-  await button(page, 'Actions for B2').click();
-  await item(page, 'Inspect').click();
-  await expect(page.locator('#panel').getByRole('heading', { name: 'B2' })).toBeVisible();
-  await expect(page.locator('#panel')).toBeFocused();
-});
+for (const hasTools of [false, true])
+  test(`a menu acts during a step, and Inspect shows its machine (tools: ${hasTools})`, async ({
+    page,
+  }) => {
+    await page.goto('/');
+    if (hasTools) {
+      await button(page, 'All tools').click();
+      await expect(page.locator('#panel')).toBeVisible();
+    }
+    await button(page, 'Step through a write').click();
+    const offer = page.getByRole('button', { name: /^Add a replica/ });
+    await expect(offer).toBeHidden();
+    await button(page, 'Actions for B2').click();
+    await item(page, 'Destroy its disk').click();
+    await expect(button(page, 'Restart B2')).toBeVisible();
+    await expect(offer).toBeHidden();
+    await button(page, 'Actions for B2').click();
+    await item(page, 'Inspect').click();
+    await expect(page.locator('#panel').getByRole('heading', { name: 'B2' })).toBeVisible();
+    await expect(page.locator('#panel')).toBeFocused();
+  });
 
 for (const viewport of [
   { width: 1366, height: 641 },

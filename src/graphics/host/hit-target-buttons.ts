@@ -155,7 +155,7 @@ export class HitTargetButtons<S extends HitTarget> {
       const node = this.#buttons.get(hitTarget.id) ?? this.#createButton(hitTarget);
       updateButton(node, hitTarget);
       if (!node.parentNode) {
-        if (!hitTarget.isPointerOnly) firstAdded ??= node;
+        if (mayInheritFocus(hitTarget)) firstAdded ??= node;
         if (hitTarget.isDeferred) this.root.append(node);
         else previous.after(node);
       }
@@ -190,6 +190,10 @@ export class HitTargetButtons<S extends HitTarget> {
     return node;
   }
 }
+
+/** Magnifiers, menus and the offer of a replica come back when a machine closes, but replace none of its own. */
+const mayInheritFocus = (target: ClusterTarget): boolean =>
+  !target.isPointerOnly && !['open', 'menu', 'add'].includes(toneOf(target));
 
 function toneOf(target: ClusterTarget): string {
   if (target.id.startsWith('drop:')) return 'drop';

@@ -24,12 +24,16 @@ export function createPageServices(
     openMenu: (subject) => store.getState().openMenu(subject),
     inspect: (subject) =>
       void started.then(() => {
+        const { stepper } = app.playing;
+        const isStepping = stepper.isActive();
+        // The steps hide the panels.
+        if (isStepping) stepper.leave(false);
         const { isSimpleView } = store.getState();
         if (isSimpleView) commands.find(({ id }) => id === 'simple')?.run();
         store.getState().select(subject);
         store.getState().openPanel('inspect');
         // The tools replace the picture's buttons, one of which had the focus.
-        if (isSimpleView) focusWhenMounted('panel');
+        if (isSimpleView || isStepping) requestAnimationFrame(() => focusWhenMounted('panel'));
       }),
     openQuestions: () => void started.then(() => store.getState().openCourse()),
     // The first screen needs its history entry before the user leaves it.

@@ -106,7 +106,8 @@ class Menu {
   }
 
   #onClick(click: MouseEvent): void {
-    if (click.composedPath().includes(this.#root)) return;
+    // In Safari, the Ctrl+click that opened the menu is also a click.
+    if (click.ctrlKey || click.composedPath().includes(this.#root)) return;
     // The menu's own button would open it again.
     if (click.target === this.#button) click.stopPropagation();
     this.close();
@@ -133,7 +134,13 @@ class Menu {
 
   #onKey(event: KeyboardEvent): void {
     const { key, ctrlKey, metaKey, altKey } = event;
-    if (ctrlKey || metaKey || altKey) return;
+    if (!ctrlKey && !metaKey && !altKey) this.#onPlainKey(event);
+    // A shortcut such as Ctrl+K takes the user elsewhere.
+    else if (key.length === 1) this.close();
+  }
+
+  #onPlainKey(event: KeyboardEvent): void {
+    const { key } = event;
     // The page's shortcuts wait while a menu is open.
     event.stopPropagation();
     const index = this.#indexForKey(key);

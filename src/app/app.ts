@@ -223,6 +223,7 @@ export function createApp(
   playing.setHooks({
     reducedMotion,
     pausePredicate: () => buildPausePredicate(player, store, feed),
+    keepsRate: () => store.getState().settings.pace === 'constant',
     skipsIdleTime: () => !lessons.questions.playsIdleTime() && isGuided(store, player),
     onEventsComputed: () => timelineFeed.data(),
     describeAct: describeActWithTime,

@@ -1,6 +1,6 @@
 import { isCommitEvent } from '../../sim/aurora/narration/key-events.ts';
 import { START_POSITION } from '../../sim/engine/time.ts';
-import { canRepair, repairOutlook } from '../../status/repair/repair-outlook.ts';
+import { canRepair, repairOutlook } from '../../status/components/repair-outlook.ts';
 import { DEFAULT_PLAYBACK_RATE, nextPlaybackRate } from '../player/playback.ts';
 import { isAwaitingReply } from '../replies/statement-wait.ts';
 import { currentRepairSettings, REPAIR_LABEL } from '../run/repair-settings.ts';
@@ -10,6 +10,7 @@ import { isStatusChangeOrConsoleReply } from '../run/skip-target.ts';
 import { currentWorkload } from '../run/workload.ts';
 import type { AppStore } from '../store/app-store.ts';
 import { PAUSE_REASONS, type PauseReason } from '../store/event-filter.ts';
+import { isSandboxScreen } from '../store/navigation/screen.ts';
 import type { CommandContext, CommandSpec } from './command.ts';
 
 /** Returns the commands for play, pause, stepping, seeking, speed, and breakpoints. */
@@ -87,8 +88,7 @@ const repairCommand = (player: RunPlayer, store: AppStore): CommandSpec => ({
   title: () => REPAIR_LABEL,
   keywords: ['spare node'],
   enabled: () => {
-    if (!['first', 'workbench'].includes(store.getState().screen.kind))
-      return 'Leave the lesson first.';
+    if (!isSandboxScreen(store.getState().screen)) return 'Leave the lesson first.';
     const outlook = repairOutlook(player.view(), currentRepairSettings(player));
     return canRepair(outlook) || (outlook.blocked[0]?.reason ?? 'No storage node has failed.');
   },

@@ -54,6 +54,7 @@ export const DEFAULT_PLAYER_HOOKS: PlayerHooks = {
   pausePredicate: () => null,
   reducedMotion: () => false,
   skipsIdleTime: () => false,
+  keepsRate: () => false,
   onEventsComputed: () => {},
   describeAct: () => 'An earlier action',
   onNothingAhead: () => {},

@@ -33,6 +33,8 @@ export interface PlaybackHooks {
   pausePredicate(): StopPredicate;
   /** True if playback should skip idle time between key events. */
   skipsIdleTime(): boolean;
+  /** True if the user has turned all skipping off. */
+  keepsRate(): boolean;
   /** Called when a forward step finds no upcoming event of the requested kind. */
   onNothingAhead(grain: Grain): void;
 }
@@ -83,7 +85,7 @@ export class PlaybackController {
     return this.#isRateExact;
   }
   get isRateChosen(): boolean {
-    return this.#isRateExact || isUserChosenRate(this.#rateUs);
+    return this.#isRateExact || isUserChosenRate(this.#rateUs) || this.#deps.hooks.keepsRate();
   }
   get skipRequest(): SkipRequest | null {
     return this.#skipRequest;
@@ -179,7 +181,9 @@ export class PlaybackController {
   start(): Position | null {
     this.#idleTimer.reset();
     this.#waitConditions = [];
-    return this.#loopRestartPosition() ?? this.replayPosition();
+    const from = this.#loopRestartPosition() ?? this.replayPosition();
+    if (from) this.resetPacing();
+    return from;
   }
 
   /**

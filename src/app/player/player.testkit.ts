@@ -199,6 +199,7 @@ export function createToyPlayer(overrides: Partial<PlayerDeps> = {}): {
       reducedMotion: () => false,
       onNothingAhead: () => {},
       skipsIdleTime: () => false,
+      keepsRate: () => false,
       onEventsComputed: () => {},
       describeAct: describeActWithTime,
       ...overrides,

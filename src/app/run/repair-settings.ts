@@ -1,4 +1,4 @@
-import type { RepairSettings } from '../../status/repair/repair-outlook.ts';
+import type { RepairSettings } from '../../status/components/repair-outlook.ts';
 import type { RunPlayer } from './run-player.ts';
 import { currentWorkload } from './workload.ts';
 

@@ -27,8 +27,8 @@ import {
   NOT_LOADED_CAPTION,
   refusalCaption,
 } from './captions/notices.ts';
+import { pacedPhase } from './clock/pace.ts';
 import { loadDetails, loadedDetails } from './details/load-details.ts';
-import { pacedPhase } from './healing/healing-pace.ts';
 import type { Caption } from './landing-caption.ts';
 import type { LandingScreen, ScreenContent } from './landing-screen.ts';
 import { deriveLandingState, type LandingState } from './landing-state.ts';
@@ -252,7 +252,8 @@ export class LandingPresenter {
       };
       return { ...screen, caption, links: [], isQuiet: false };
     }
-    if (this.#notice) return { ...screen, caption: this.#notice.caption, links: [], isQuiet: false };
+    if (this.#notice)
+      return { ...screen, caption: this.#notice.caption, links: [], isQuiet: false };
     const [record, details] = [this.#handle.recordSelection.current(), loadedDetails()];
     if (!record || !details) return screen;
     const { targetId, lsn } = record;

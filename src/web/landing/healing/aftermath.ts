@@ -8,6 +8,8 @@ import { comparePositions } from '../../../sim/engine/time.ts';
 
 export interface Aftermath {
   readonly act: Act;
+  /** True if the user has since sent a write, a read or SQL, which needs an answer of its own. */
+  readonly hasLaterRequest: boolean;
   readonly stopwatch: NonNullable<ClusterModel['elapsed']>;
   /** The segments that have been replaced since the act, by their old and new storage nodes. */
   readonly repairs: readonly { readonly from: string; readonly to: string }[];
@@ -53,9 +55,8 @@ function nameMoment(act: Act, writer: string): string {
 /** Returns null until the first act that is not a client's request. */
 export function readAftermath(player: RunPlayer): Aftermath | null {
   const run = player.run();
-  const latest = interventionsUpTo(run, player.position()).findLast(
-    ({ act }) => !REQUEST_OPS.includes(act.op),
-  );
+  const interventions = interventionsUpTo(run, player.position());
+  const latest = interventions.findLast(({ act }) => !REQUEST_OPS.includes(act.op));
   if (!latest) return null;
   const { act, at } = latest;
   const nodeOf = (segment: SegmentId) => hostOfSegment(run.scenario.config.hostsPerZone, segment);
@@ -75,5 +76,6 @@ export function readAftermath(player: RunPlayer): Aftermath | null {
   const stopwatch = { fromUs: at.timeUs, since: `since ${nameMoment(act, player.writerAt(at))}` };
   const isDelayed =
     hasRecovered || started !== null || repairs.length > 0 || DELAYED_OPS.includes(act.op);
-  return { act, stopwatch, repairs, started, hasRecovered, isDelayed };
+  const hasLaterRequest = latest !== interventions.at(-1);
+  return { act, hasLaterRequest, stopwatch, repairs, started, hasRecovered, isDelayed };
 }

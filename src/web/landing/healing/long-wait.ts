@@ -11,8 +11,8 @@ import {
   isComingOnline,
   isNodeReachable,
 } from '../../../status/components/nodes.ts';
+import { type RepairSettings, repairOutlook } from '../../../status/components/repair-outlook.ts';
 import { isControlPlaneUp } from '../../../status/components/services.ts';
-import { type RepairSettings, repairOutlook } from '../../../status/repair/repair-outlook.ts';
 
 export type LongWait =
   | 'suspecting'

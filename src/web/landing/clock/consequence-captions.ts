@@ -1,6 +1,7 @@
 /** The captions of the long waits, and of what they lead to. */
 
 import { LOG_END, TAKEOVER } from '../../../lessons/step-library/failover.ts';
+import { zoneOfHost } from '../../../sim/aurora/volume/topology.ts';
 import {
   claimStates,
   findInstanceView,
@@ -9,9 +10,9 @@ import {
 import { capitalize, formatList, plural, spellCount } from '../../../text/format.ts';
 import { partsOf } from '../../../text/subject.ts';
 import { type Caption, pointAt } from '../captions/caption-parts.ts';
+import type { Aftermath } from '../healing/aftermath.ts';
+import { findReplacedWriter, newInstances } from '../healing/long-wait.ts';
 import type { LandingState } from '../landing-state.ts';
-import type { Aftermath } from './aftermath.ts';
-import { findReplacedWriter, newInstances } from './long-wait.ts';
 
 const MAX_NAMES = 3;
 
@@ -36,7 +37,9 @@ function describeReplacing(repairs: Aftermath['repairs']): string {
 /** With several protection groups, the picture has rows only for the nodes of one. */
 function pointAtNodes({ group }: LandingState, label: string, ids: readonly string[]) {
   const shown = ids.filter((id) => group.segments.some(({ host }) => host === id));
-  return shown.length > 0 ? pointAt(label, ...partsOf('machine', shown)) : undefined;
+  return shown.length > 0
+    ? pointAt(label, ...partsOf('machine', shown))
+    : { label: '', parts: ['nodes' as const] };
 }
 
 function suspectingCaption(state: LandingState): Caption {
@@ -168,7 +171,7 @@ function waitCaption(state: LandingState): Caption | null {
         headline: 'Storage is patched one node at a time.',
         detail: 'To the quorum, a node’s restart is just a brief failure.',
         claim: { canWrite: true },
-        subject: pointAtNodes(state, 'restarts for its patch', view.control.patching),
+        subject: pointAt('patched in turn', `zone:${zoneOfHost(view.control.patching[0] ?? 'A1')}`),
       };
     default:
       return null;
@@ -191,25 +194,33 @@ function repairCaption(state: LandingState, aftermath: Aftermath): Caption | nul
 const STORAGE_FAULTS = ['crash', 'crash-zone', 'lose', 'isolate', 'isolate-zone', 'replace'];
 
 /** Returns a sentence about the work that goes on behind a caption which is about something else. */
-function describeMeanwhile(state: LandingState, { act, repairs }: Aftermath): string | null {
+function describeMeanwhile(
+  state: LandingState,
+  { act, repairs, hasLaterRequest }: Aftermath,
+): string | null {
   const { repair, wait, view } = state;
   if (repair.copying.length > 0) return describeReplacing(repair.copying);
   if (repairs.length > 0) return describeReplaced(repairs);
-  if (wait !== 'creating' || act.op === 'add-instance') return null;
+  if (wait !== 'creating' || (act.op === 'add-instance' && !hasLaterRequest)) return null;
   return `Aurora is creating ${nameAll(
     newInstances(view).map(({ id }) => id),
     'replica',
   )}`;
 }
 
+function ownCaption(state: LandingState, aftermath: Aftermath): Caption | null {
+  const { healing, wait, waitContext } = state;
+  if (healing) return plannedFailoverCaption(state, aftermath);
+  if (aftermath.hasLaterRequest && !waitContext.request) return null;
+  if (wait) return waitCaption(state);
+  return repairCaption(state, aftermath) ?? createdCaption(state, aftermath);
+}
+
 /** Replaces the caption during a long wait and at its outcome. Any other caption mentions a repair. */
 export function withConsequence(usual: Caption, state: LandingState): Caption {
-  const { aftermath, healing, wait } = state;
+  const { aftermath } = state;
   if (!aftermath || usual.id === 'cluster.commit-lost') return usual;
-  const own =
-    healing || wait
-      ? (waitCaption(state) ?? plannedFailoverCaption(state, aftermath))
-      : (repairCaption(state, aftermath) ?? createdCaption(state, aftermath));
+  const own = ownCaption(state, aftermath);
   if (own?.id.startsWith('repair.')) return own;
   const caption = own ?? usual;
   const meanwhile = describeMeanwhile(state, aftermath);

@@ -8,10 +8,10 @@ import { changesClusterStatus } from '../../../sim/aurora/narration/key-events.t
 import type { NoteType } from '../../../sim/aurora/notes/notes.ts';
 import { getControlPlane } from '../../../sim/aurora/view/view-actors.ts';
 import { type Micros, seconds } from '../../../sim/engine/time.ts';
-import { canRepair } from '../../../status/repair/repair-outlook.ts';
+import { canRepair } from '../../../status/components/repair-outlook.ts';
+import { currentPhase, type Phase } from '../healing/healing-phase.ts';
+import { isRepairWait } from '../healing/long-wait.ts';
 import type { LandingState } from '../landing-state.ts';
-import { currentPhase, type Phase } from './healing-phase.ts';
-import { isRepairWait } from './long-wait.ts';
 
 /** A phase stays long enough to read its caption. A restart has little to read or to watch. */
 const SECONDS = { usual: 3.5, restart: 2, wait: 5 };
@@ -70,17 +70,18 @@ export function pacedPhase(player: RunPlayer, state: LandingState): PacedPhase |
   if (!key) return null;
   if (player.rateUs() === OLD_FAST_FORWARD_RATE_US && !player.isRateChosen())
     player.setRate(LANDING_SIM_US_PER_SECOND);
+  const endUs = earliestEndUs(player, state);
   const isLong = key === 'creating' || isRepairWait(state.wait);
   return {
     key,
     seconds: key === 'node restarting' ? SECONDS.restart : SECONDS[isLong ? 'wait' : 'usual'],
-    earliestEndUs: earliestEndUs(player, state),
+    earliestEndUs: endUs,
     timeoutUs: timeoutUs(player, key),
     // The user chose how long an injected fault lasts, in order to watch it.
     needsRequest: key === 'simulating',
     watchForEnd: (readView) => {
       let history = state.healingHistory;
-      let checkedUs = state.view.timeUs;
+      let checkedUs = Math.max(state.view.timeUs, endUs);
       return (event) => {
         const before = history;
         history = advanceHealingHistory(before, event);

@@ -1,12 +1,7 @@
 /** Predicts what the control plane does about failed storage nodes if it is only given time. */
 import type { ClusterView, GroupView, SegmentView } from '../../sim/aurora/view/view.ts';
-import {
-  findHostView,
-  isActiveWriter,
-  isNodeReachable,
-  isNodeRestarting,
-} from '../components/nodes.ts';
-import { isControlPlaneUp } from '../components/services.ts';
+import { findHostView, isActiveWriter, isNodeReachable, isNodeRestarting } from './nodes.ts';
+import { isControlPlaneUp } from './services.ts';
 
 /** The settings that decide whether a failure is noticed. A view does not have them. */
 export interface RepairSettings {

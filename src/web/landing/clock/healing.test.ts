@@ -1,42 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { createHomeRun, HOME_START_POSITION } from '../../../scenario/home-run.ts';
+import { HOME_START_POSITION } from '../../../scenario/home-run.ts';
 import { LANDING_SIM_US_PER_SECOND } from '../../../scenario/landing-run.ts';
-import { needsManualRecovery } from '../../../status/cluster/classify.ts';
 import type { LandingScreen } from '../landing-screen.ts';
 import { pictureOf, viewportInWindow } from '../picture.testkit.ts';
-import { openFirstScreen, reopen } from '../stepping.testkit.ts';
-
-const FRAME_MS = 100;
-
-/** Plays the first screen on a fake clock. The script has IDs to click, and seconds to wait. */
-async function play(script: readonly (string | number)[], reducedMotion = false) {
-  const screen = openFirstScreen(createHomeRun(), HOME_START_POSITION);
-  const { player, presenter, frames } = screen;
-  screen.setHooks({
-    reducedMotion: () => reducedMotion,
-    skipsIdleTime: () => !needsManualRecovery(player.view()),
-  });
-  presenter.setPacing(true);
-  player.setRate(LANDING_SIM_US_PER_SECOND);
-  player.play();
-  /** The frames since the last click, by headline. */
-  let phases: { headline: string; shown: LandingScreen[] }[] = [];
-  const wait = (seconds: number): void => {
-    for (let ms = 0; ms < seconds * 1_000; ms += FRAME_MS) {
-      frames.advance(FRAME_MS, FRAME_MS);
-      const shown = presenter.screen();
-      const { headline } = shown.caption;
-      if (phases.at(-1)?.headline !== headline) phases.push({ headline, shown: [] });
-      phases.at(-1)?.shown.push(shown);
-    }
-  };
-  for (const step of script) {
-    phases = [];
-    if (typeof step === 'number') wait(step);
-    else await screen.click(step);
-  }
-  return { ...screen, phases, wait };
-}
+import { reopen } from '../stepping.testkit.ts';
+import { FRAME_MS, play } from './play.testkit.ts';
 
 const RESTART = [2, 'B1', 6, 'B1'];
 const SENDS = 'gossip-sent';
@@ -57,10 +25,7 @@ describe.each([false, true])('with reduced motion %s, each phase can be read', (
   ])('when %s', async (_, script, names) => {
     const screen = await play(script, reducedMotion);
     const { phases, player } = screen;
-    // Each node of a zone has its own transfer, unless one ends during the other.
-    const seen = phases.map(({ shown }) => shown[0]?.caption.id);
-    const isSecondTransfer = (k: number) => [k - 1, k].every((i) => seen[i] === `cluster.${SENDS}`);
-    expect(seen.filter((_, k) => !isSecondTransfer(k))).toEqual(
+    expect(phases.map(({ shown }) => shown[0]?.caption.id)).toEqual(
       names.map((name) => `cluster.${name}`),
     );
     for (const [k, { headline, shown }] of phases.entries())
@@ -129,8 +94,9 @@ it('an old link with the fast-forward rate returns to the usual rate', async () 
 
 it('nothing is skipped while a failover needs the user, or once the page is hidden', async () => {
   const blocked = await play(['A1', 'B1', 'C1', 'W', 10]);
-  expect(blocked.player.shownUs()).toBeLessThan(20_000);
+  expect(blocked.player.shownUs()).toBeLessThan(HOME_START_POSITION.timeUs + 10_000);
   const hidden = await play(RESTART);
+  hidden.setHooks({ skipsIdleTime: () => false });
   hidden.presenter.setPacing(false);
   hidden.wait(5);
   expect(hidden.seen().id).toBe('cluster.restarting');
@@ -143,8 +109,9 @@ it('a node without a running peer is not said to catch up', async () => {
 
 it('a skip stays inside a loop', async () => {
   const { player, wait, phases } = await play([2, 'W']);
-  player.setLoop({ fromUs: 13_000, toUs: 50_000 });
+  const fromUs = player.shownUs() + 1_000;
+  player.setLoop({ fromUs, toUs: fromUs + 37_000 });
   wait(9);
   expect(phases).toHaveLength(1);
-  expect(player.shownUs()).toBeLessThan(20_000);
+  expect(player.shownUs()).toBeLessThan(fromUs + 7_000);
 });

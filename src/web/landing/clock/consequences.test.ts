@@ -1,0 +1,99 @@
+import { expect, it } from 'vitest';
+import { REPAIR_LABEL } from '../../../app/run/repair-settings.ts';
+import { createLandingRun } from '../../../scenario/landing-run.ts';
+import { seconds } from '../../../sim/engine/time.ts';
+import { FRAME_MS, play, type Script } from './play.testkit.ts';
+
+const REPAIR = { link: REPAIR_LABEL };
+const SKIP = 'Skip the wait';
+const ADD = { op: 'add-instance', az: 'C' } as const;
+
+it.each<[string, Script, string]>([
+  ['a partitioned writer', [{ op: 'isolate', target: 'W', on: true }], 'cluster.promoted'],
+  ['a planned failover', [{ op: 'promote', target: 'R1' }], 'cluster.promoted'],
+  ['a failover without a replica', ['R1', 'W'], 'cluster.promoted'],
+  ['a destroyed disk', [{ op: 'lose', target: 'A1' }, REPAIR], 'repair.done'],
+  ['a zone and one more node', ['C', 'B1', 5, REPAIR], 'repair.done'],
+  ['the writer’s zone and one more node', ['A', 'B1', REPAIR], 'repair.done'],
+  ['three nodes', ['A1', 'B1', 'C1', REPAIR], 'repair.done'],
+])('%s reaches its consequence within 20 seconds', async (_, script, id) => {
+  const { phases, seen, player, presenter } = await play([...script, 20]);
+  expect(seen().id).toBe(id);
+  for (const { headline, shown } of phases.slice(0, -1)) {
+    expect(shown.length * FRAME_MS, headline).toBeGreaterThanOrEqual(3_000);
+    expect(shown[0]?.caption.subject, headline).toBeDefined();
+  }
+  const { interventions } = player.run();
+  expect(interventions).toHaveLength(
+    script.filter((step) => step !== REPAIR && typeof step !== 'number').length,
+  );
+  expect(presenter.screen().model.elapsed?.fromUs).toBe(interventions.at(-1)?.at.timeUs);
+  expect(player.view().groups[0]?.health).toBe('writes continue');
+});
+
+it('reports a repair that the wait for a new replica passes, and answers the next request', async () => {
+  const { phases, seen, presenter } = await play(['A1', ADD, 6]);
+  expect(phases.map(({ shown }) => shown[0]?.caption.id)).toEqual([
+    'wait.creating',
+    'wait.created',
+  ]);
+  expect(seen().detail).toContain('A3 has replaced A1');
+  await presenter.act({ op: 'read', target: 'R2' });
+  expect(seen().id).toMatch(/^act\./);
+});
+
+it.each<[Script]>([
+  [[{ op: 'lose', target: 'A1' }]],
+  [['A1', 'B1', 'C1', ADD]],
+  [['A1', REPAIR, 'B1']],
+])('skips to no repair unasked after %j', async (script) => {
+  const { player } = await play([...script, 15]);
+  expect(player.shownUs()).toBeLessThan(seconds(1));
+});
+
+it.each<[Script, string]>([
+  [['C'], 'AZ C is unavailable'],
+  [['C', 'A1', 'B1'], 'read quorum'],
+  [['A3', 'A4', 'A1'], 'no spare'],
+  [[{ op: 'control', on: false }, 'A1'], 'control plane'],
+])('says why repair cannot help after %j', async (script, reason) => {
+  const { seen, player } = await play([...script, REPAIR, 1]);
+  expect(seen()).toMatchObject({ id: 'repair.blocked', detail: expect.stringContaining(reason) });
+  player.seekUntil(seconds(75));
+  expect(player.landmarks().flatMap(({ notes }) => notes.map(({ type }) => type))).not.toContain(
+    'hydrated',
+  );
+});
+
+it.each([
+  ['the user', 5_000, false, false],
+  ['a program', 500, true, false],
+  ['the constant pace', 500, false, true],
+])('keeps a rate that %s chose, until the user skips', async (_, rateUs, isExact, isConstant) => {
+  const { player, wait, follow, seen, setHooks } = await play(['W']);
+  setHooks({ skipsIdleTime: () => false, keepsRate: () => isConstant });
+  player.setRate(rateUs, isExact);
+  wait(1);
+  const fromUs = player.shownUs();
+  wait(5);
+  expect(player.shownUs() - fromUs).toBeCloseTo(5 * rateUs);
+  follow(SKIP);
+  wait(20);
+  expect([seen().id, player.rateUs()]).toEqual(['cluster.promoted', rateUs]);
+});
+
+it('a heavy skip shows its progress, and stays stopped', async () => {
+  const { player, frames, wait, follow } = await play([ADD], false, createLandingRun());
+  frames.costMs = 1;
+  frames.advance(6_000, FRAME_MS);
+  expect(player.seekProgress()?.toUs).toBeGreaterThan(seconds(120));
+  expect(player.seekProgress()?.fraction).toBeGreaterThan(0);
+  player.pause();
+  const stoppedUs = player.shownUs();
+  player.play();
+  wait(8);
+  expect(player.shownUs() - stoppedUs).toBeLessThan(seconds(0.1));
+  follow(SKIP);
+  wait(1);
+  expect(player.state()).toBe('seeking');
+});

@@ -17,5 +17,9 @@ export function StepButton({ entry, intervention }: StepButtonProps) {
   const isHeldUp = useIsHeldUp(act.op === 'sql' ? act.session : 0);
   const isShown = (entry.outcome.kind !== 'waiting' || isHeldUp) && hasSteps(act);
   if (!isShown) return null;
-  return <LinkButton onClick={() => void stepThrough(intervention)}>Step through it</LinkButton>;
+  return (
+    <LinkButton id={`step-through-${entry.id}`} onClick={() => void stepThrough(intervention)}>
+      Step through it
+    </LinkButton>
+  );
 }

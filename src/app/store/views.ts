@@ -16,28 +16,28 @@ export const VIEW_TABS = [
     id: 'spacetime',
     title: 'Space-time',
     description:
-      'Time runs left to right. Each slanted line is a message, and each shaded triangle is a round trip.',
+      'Time runs to the right. Slanted lines are messages.',
   },
   {
     id: 'fleet',
     title: 'Fleet',
-    description: 'Each hexagon is a 10 GB protection group, and its six sectors are its segments.',
+    description: 'Each hexagon is 10 GB, copied to six nodes.',
   },
   {
     id: 'metrics',
     title: 'Metrics',
     description:
-      'These charts share one time axis. They show what commits wait for and what they cost.',
+      'These charts share one time axis.',
   },
   {
     id: 'compare',
     title: 'Compare',
-    description: 'The same write runs on Aurora (top) and on MySQL mirrored over EBS (bottom).',
+    description: 'One write, on Aurora and on mirrored MySQL.',
   },
   {
     id: 'lab',
     title: 'Lab',
-    description: 'Each experiment runs the simulation many times and summarizes the results.',
+    description: 'Each experiment sums up many simulated runs.',
   },
 ] as const;
 

@@ -81,11 +81,12 @@ export function useComparedMoment(
       nowUs,
       requestedTxn ?? (stopped.mysql ? (newest?.txn ?? null) : null),
     );
+const isBehind = !mirrored.isCaughtUp && player.state() !== 'playing';
     return {
       stopped,
-      isBehind: !mirrored.isCaughtUp && player.state() !== 'playing',
+isBehind,
       transaction: pair && compareCommits(pair, view, nowUs),
-      emptyText: emptyStateText(player.run(), commits),
+      emptyText: isBehind ? 'Simulating MySQL up to this moment…' : emptyStateText(player.run(), commits),
     };
   };
 }

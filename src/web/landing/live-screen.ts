@@ -7,6 +7,7 @@ import { latestDropCaption } from '../../lessons/stepping/latest-drop.ts';
 import { interventionsUpTo } from '../../scenario/run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { QUIET_CAPTIONS, reportsTrouble, withAnswer } from './answers/answer-caption.ts';
+import { isControlPlaneUp } from '../../status/components/services.ts';
 import { hasShownConsequence } from './answers/emphasis.ts';
 import { findLatestAct } from './answers/latest-act.ts';
 import { withTroubles } from './answers/trouble-captions.ts';
@@ -26,11 +27,11 @@ interface LiveOptions {
   readonly lostCommitCount: number;
 }
 
-/** Makes the picture draw what the caption points at. */
-function optionsFor({ id, subject }: Caption, options: ClusterOptions): ClusterOptions {
+/** Makes the picture draw what the caption points at, and a control plane that is down. */
+function optionsFor({ id, subject }: Caption, { view }: LandingState, options: ClusterOptions): ClusterOptions {
   // The next write would reset a count of acks while the label still says that the quorum is back.
   if (id === 'cluster.writes-resume') return { ...options, countsNodes: true };
-  if (!subject?.parts[0]?.startsWith('service:')) return options;
+  if (!subject?.parts[0]?.startsWith('service:') && isControlPlaneUp(view)) return options;
   const { show = [], hide = [] } = options;
   return {
     ...options,
@@ -71,7 +72,7 @@ export function liveScreen(
   const offersUndo = (latest || hasFailure(state)) && player.canUndo();
   return {
     moment: state,
-    options: optionsFor(caption, livePictureOptions(state, isHome && !isInspecting)),
+    options: optionsFor(caption, state, livePictureOptions(state, isHome && !isInspecting)),
     caption: hasTools ? withBackupAndRepair(caption, context) : caption,
     links: [...skipLinks(player, state), ...(offersUndo ? (['undo'] as const) : [])],
     steps: null,

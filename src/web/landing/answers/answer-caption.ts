@@ -77,12 +77,13 @@ function isCoveredBy(
 
 export function captionOfAnswer({ id, result, effect, detail, claim, parts }: Answer): Caption {
   const clause = capitalize(result);
+  const writes = effect === 'writes continue' ? (['count', 'messages:redo', 'messages:ack'] as const) : [];
   return {
     id: `act.${id}`,
     headline: effect ? `${clause}: ${effect}.` : `${clause}.`,
     detail,
     claim,
-    subject: { parts, label: id === 'unchanged' ? 'no change' : result, phrase: clause },
+    subject: { parts: [...new Set([...parts, ...writes])], label: id === 'unchanged' ? 'no change' : result, phrase: clause },
   };
 }
 

@@ -85,7 +85,7 @@ function describeLoss(ppm: number): string {
   if (ppm === 0) return 'Gossip fills any gaps that remain in the logs.';
   return ppm === ALL_PPM
     ? 'No new redo record reaches a storage node, so no new write can commit.'
-    : 'A write with too few acks waits until it is sent again. Gossip fills the gaps in the logs.';
+    : 'The writer resends what has too few acks.';
 }
 
 export const lossAnswer = (ppm: number): Answer => ({

@@ -131,6 +131,11 @@ interface ClusterConfig {
   /** The number of row changes that fit in one undo page. */
   readonly undoEntries: number;
   readonly cachePages: number;
+  /**
+   * If above 0, a replica evicts a leaf page this long after fetching it. This stands in for other
+   * queries that compete for its cache.
+   */
+  readonly replicaEvictsAfterUs?: Micros;
   /** The number of reconstructed pages that each segment caches. */
   readonly builtPages: number;
   /**
@@ -242,6 +247,8 @@ interface WorkloadOptions {
   /** 0 spreads accesses evenly over the keys, and 1000 sends every access to a few hot keys. */
   readonly skewPermille: number;
   readonly statementsPerTransaction: number;
+  /** The ID of a single order that replaces the hot keys. Each write gives it a new item. */
+  readonly hotRowId?: number;
 }
 
 /** The databases and tables that a volume contains at the start of a run. */

@@ -53,11 +53,16 @@ const hiddenMarks = ({ hide = [] }: ClusterOptions) =>
 const recoveryDetails = ({ hide }: ClusterOptions): readonly ClusterDetail[] =>
   hide?.includes('recovery details') ? [] : RECOVERY_DETAILS;
 
-function hasManyRows(world: World, { follows, keeps }: ClusterOptions): boolean {
-  if (follows || keeps) return false;
-  const { workload } = getActorState(world, LOAD_GENERATOR_ID).context as LoadGenerator;
-  return workload.on && (workload.hotRowId === undefined || workload.skewPermille < 1_000);
+const workloadOf = (world: World) =>
+  (getActorState(world, LOAD_GENERATOR_ID).context as LoadGenerator).workload;
+
+export function hasOneRowWorkload(world: World): boolean {
+  const { hotRowId, skewPermille } = workloadOf(world);
+  return hotRowId !== undefined && skewPermille === 1_000;
 }
+
+const hasManyRows = (world: World, { follows, keeps }: ClusterOptions): boolean =>
+  !follows && !keeps && workloadOf(world).on && !hasOneRowWorkload(world);
 
 function shownRequests({ write, page }: ClusterSource, { keeps }: ClusterOptions) {
   if (!keeps) return { write, page };

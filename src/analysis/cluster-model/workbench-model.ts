@@ -1,9 +1,17 @@
 /** Chooses what the workbench shows of the cluster, on screen, in a video and in the transcript. */
 
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
+import { findRecoveringInstance } from '../../status/components/nodes.ts';
 import { deriveClusterModel } from './cluster-model.ts';
+import { hasOneRowWorkload } from './context.ts';
 import type { ClusterModel, Note } from './model.ts';
-import type { ClusterDetail, ClusterOptions, ClusterSource } from './options.ts';
+import {
+  ADVANCED_MARKS,
+  type ClusterDetail,
+  type ClusterOptions,
+  type ClusterSource,
+} from './options.ts';
+import { showsValues } from './row.ts';
 
 const DETAILS: readonly ClusterDetail[] = ['axis', 'services', 'background messages', 'vcl'];
 
@@ -16,6 +24,15 @@ function reconstructionNotes({ rebuilds }: ClusterView): Readonly<Record<string,
   );
 }
 
+/** A run about one row keeps its history of values, until the user looks at something that needs LSNs. */
+const isAboutValues = (source: ClusterSource, options: ClusterOptions): boolean =>
+  source.view.groups.length === 1 &&
+  !options.opened &&
+  !options.follows &&
+  !findRecoveringInstance(source.view) &&
+  showsValues(source, options) &&
+  source.inspect(hasOneRowWorkload);
+
 /** With one protection group, every node would list the same segment, so it shows its pages. */
 export function deriveWorkbenchModel(
   source: ClusterSource,
@@ -26,5 +43,6 @@ export function deriveWorkbenchModel(
     show: view.groups.length > 1 ? [...DETAILS, 'segments'] : DETAILS,
     notes: (options.lsnsPerColumn ?? 1) > 1 ? {} : reconstructionNotes(view),
     ...options,
+    ...(isAboutValues(source, options) && { hide: [...(options.hide ?? []), ...ADVANCED_MARKS] }),
   });
 }

@@ -6,7 +6,6 @@ import { drawClient } from './client.ts';
 import type { Axis } from './columns/axis.ts';
 import { drawDiskNotice } from './columns/disk-notice.ts';
 import { drawHeadings, drawLogHeadings, headingsOf } from './columns/headings.ts';
-import { drawStoppedLog } from './columns/stopped-log.ts';
 import { drawCount } from './count.ts';
 import type { ClusterDisplay } from './display.ts';
 import { drawInstanceCard } from './instance-card.ts';
@@ -15,6 +14,7 @@ import type { ClusterLayout } from './layout/types.ts';
 import { drawAxis, drawMarkers, drawRecords, hasLogSpace } from './log.ts';
 import { drawNodeRow, drawSelection } from './node-row.ts';
 import { drawOmitted, drawService } from './services.ts';
+import { drawStoppedLog } from './stopped-log.ts';
 import { drawCopyLabel, drawWire, wiresOf } from './wires.ts';
 import {
   drawFoldedNodes,

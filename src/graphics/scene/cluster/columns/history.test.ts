@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { ADVANCED_MARKS } from '../../../../analysis/cluster-model/options.ts';
 import { deriveOutside } from '../../../../analysis/cluster-model/outside.ts';
 import { RunSource } from '../../../../analysis/cluster-model/run-source.testkit.ts';
+import { deriveWorkbenchModel } from '../../../../analysis/cluster-model/workbench-model.ts';
 import { rowChangeOf } from '../../../../analysis/history/row/row-change.ts';
 import { createHomeRun, HOME_START_POSITION } from '../../../../scenario/home-run.ts';
 import type { PictureSize } from '../../drawing/picture.ts';
@@ -99,6 +100,14 @@ describe.each([
     expect(texts(/^C4\.page-value/)).toHaveLength(1);
     expect(findIllegibleTexts(scene)).toEqual([]);
   });
+});
+
+it('keeps the history with the tools, which show LSNs for an opened machine or many rows', () => {
+  const run = home();
+  write(run, 3);
+  expect(deriveWorkbenchModel(run.source()).log).toEqual(draw(run).model.log);
+  expect(deriveWorkbenchModel(run.source(), { opened: { id: 'A1' } }).log.hasAxis).toBe(true);
+  expect(deriveWorkbenchModel(manyRows().source()).log.hasAxis).toBe(true);
 });
 
 it('shows no value that the node has discarded', () => {

@@ -6,9 +6,8 @@ import { graphemes } from '../../../../text/graphemes.ts';
 import { clamp } from '../../drawing/geometry.ts';
 import { WHOLE_LOG_EXTRA_COLUMNS } from '../layout/nodes.ts';
 import type { ClusterLayout } from '../layout/types.ts';
-import { recordText } from '../values/word.ts';
+import { MAX_WORDS, recordText } from '../values/word.ts';
 
-export const MAX_WORDS = 3;
 /** In a history, short values share one width, so that each write moves the log equally far. */
 const SHORT_WORD_PX = { min: 48, max: 84 };
 const SHORT_TEXT_PX = 45;

@@ -7,8 +7,8 @@ import type {
 } from '../../../../analysis/cluster-model/model.ts';
 import { formatCount, formatList } from '../../../../text/format.ts';
 import { quoteRowValue } from '../../../../text/word.ts';
-import { MAX_WORDS } from '../columns/widths.ts';
 import { activityLines } from './memory.ts';
+import { MAX_WORDS } from './word.ts';
 
 function describeMemory({ role, id, memory }: InstanceModel): string {
   if (!memory) return '';

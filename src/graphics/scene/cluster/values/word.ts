@@ -8,6 +8,8 @@ import { bottom, center, clamp, rect, right } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
 import { baselineAt, drawRecordMark, fitText, font, pageOutline, redoPen } from '../marks.ts';
 
+/** A log shows at most this many of the row's values. */
+export const MAX_WORDS = 3;
 const MIN_FONT_PX = 12;
 const WEIGHT = 650;
 const RECORD_LINE_PX = 19;

@@ -2,14 +2,14 @@
  * Draws the log of a node that is missing writes. Its records keep their columns until its last one
  * would lose its value or leave the picture. From then on they stand still.
  */
-import type { LogModel, NodeModel, StoppedLog } from '../../../../analysis/cluster-model/model.ts';
-import { center, rect } from '../../drawing/geometry.ts';
-import type { Pen } from '../../drawing/pen.ts';
-import type { ClusterLayout, NodePlace } from '../layout/types.ts';
-import { drawRecords } from '../log.ts';
-import { baselineAt, fitText, font } from '../marks.ts';
-import { type Axis, boundaryX, placeAxis } from './axis.ts';
-import { shortWordPx } from './widths.ts';
+import type { LogModel, NodeModel, StoppedLog } from '../../../analysis/cluster-model/model.ts';
+import { center, rect } from '../drawing/geometry.ts';
+import type { Pen } from '../drawing/pen.ts';
+import { type Axis, boundaryX, placeAxis } from './columns/axis.ts';
+import { shortWordPx } from './columns/widths.ts';
+import type { ClusterLayout, NodePlace } from './layout/types.ts';
+import { drawRecords } from './log.ts';
+import { baselineAt, fitText, font } from './marks.ts';
 
 /** The width that a label such as “missed 29” needs. */
 const MIN_LABEL_PX = 62;

@@ -1,23 +1,23 @@
 /** Finds where the log of an unreachable storage node stopped, and how much it has missed since. */
 import { max, sum } from 'd3-array';
-import { isRecordAnnulled } from '../../../sim/aurora/view/record-state.ts';
-import type { HostView, SegmentView } from '../../../sim/aurora/view/view.ts';
-import { getSegment } from '../../../sim/aurora/view/view-actors.ts';
-import { hostOfSegment, initialHostOf } from '../../../sim/aurora/volume/topology.ts';
-import type { Lsn } from '../../../sim/database/ids.ts';
-import { countIssuedLsns } from '../../../status/components/issued-lsns.ts';
-import { hostsInZone } from '../../../status/components/zones.ts';
-import { formatCount } from '../../../text/format.ts';
-import type { Context } from '../context.ts';
-import { recordMark } from '../marks.ts';
-import type { Note, StoppedLog, Wordings } from '../model.ts';
+import { isRecordAnnulled } from '../../sim/aurora/view/record-state.ts';
+import type { HostView, SegmentView } from '../../sim/aurora/view/view.ts';
+import { getSegment } from '../../sim/aurora/view/view-actors.ts';
+import { hostOfSegment, initialHostOf } from '../../sim/aurora/volume/topology.ts';
+import type { Lsn } from '../../sim/database/ids.ts';
+import { countIssuedLsns } from '../../status/components/issued-lsns.ts';
+import { hostsInZone } from '../../status/components/zones.ts';
+import { formatCount } from '../../text/format.ts';
+import type { Context } from './context.ts';
+import { recordMark } from './marks.ts';
+import type { Note, StoppedLog, Wordings } from './model.ts';
 import {
   leadingLsns,
   MAX_COLUMNS,
   marksWrites,
   RECORDS_PER_WRITE,
   rowValueIn,
-} from '../values/history.ts';
+} from './values/history.ts';
 
 /** Writes are counted one by one, so a longer gap is given in records. */
 const MAX_COUNTED_RECORDS = 5_000;
@@ -56,7 +56,7 @@ function countWordings(count: number, unit: string): Wordings {
   const amount = formatCount(count, unit);
   const [number] = amount.split(/\s/);
   const short = count === 1 ? [] : [`missed ${number}`, `−${number}`];
-  return [`missed ${amount}`, ...short, 'missed'];
+  return [`missed ${amount}`, ...short, 'missed', '×'];
 }
 
 function missedWordings({ view, lsnsPerColumn }: Context, gaps: readonly Gap[]): Wordings {

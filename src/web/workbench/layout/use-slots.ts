@@ -1,4 +1,5 @@
 import { useContext, useLayoutEffect, useState } from 'react';
+import { createElement } from '../../../graphics/host/dom.ts';
 import { LandingPageContext } from '../../questions/landing-context.ts';
 import styles from './tools.module.css';
 
@@ -19,7 +20,7 @@ export function useSlots(): Slots | null {
   const [slots, setSlots] = useState<Slots | null>(null);
   useLayoutEffect(() => {
     const entries = Object.entries(PLACES).map(([name, [position, selector]]) => {
-      const slot = Object.assign(document.createElement('div'), { className: styles['slot'] });
+      const slot: HTMLElement = createElement('div', styles['slot']);
       // An embed's header has no logo, and gets no tools.
       root.querySelector(selector)?.insertAdjacentElement(position, slot);
       return [name, slot] as const;

@@ -47,8 +47,10 @@ export function drawCard(
     cardRadius(place),
     place.isOpen ? { ...style, fill: colors.card } : style,
   );
-  if (machine.health === 'down' && !machine.condition)
-    pen.hatch('down', place.box, cardRadius(place), colors.fail, colors.dark ? 0.3 : 0.17, 7);
+  if (machine.health !== 'down') return;
+  // The fill of a destroyed or a replaced node says more than its hatching.
+  const opacity = (colors.dark ? 0.3 : 0.17) * (machine.condition ? 0.4 : 1);
+  pen.hatch('down', place.box, cardRadius(place), colors.fail, opacity, 7);
 }
 
 const looksFailed = ({ health, condition }: MachineModel): boolean =>

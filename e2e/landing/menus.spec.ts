@@ -20,7 +20,6 @@ test('a menu works by keyboard while React has not loaded', async ({ page }) => 
   await request;
   await button(page, 'Actions for A1').press('Enter');
   await expect(item(page, 'Kill A1')).toBeFocused();
-  await expectAccessible(page);
   await pressKeys(page, 'ArrowDown', 'ArrowDown', 'Enter');
   await expect(button(page, 'Reconnect A1')).toBeVisible();
   await expect(button(page, 'Actions for A1')).toBeFocused();
@@ -32,6 +31,7 @@ test('neither dismissing a menu nor a double click in it kills the node undernea
   await page.goto('/');
   await button(page, 'Actions for A1').click();
   await expect(page.getByRole('menu')).toBeVisible();
+  await expectAccessible(page);
   await button(page, 'Kill C2').click();
   await expect(page.getByRole('menu')).toBeHidden();
   await button(page, 'Actions for A1').click();

@@ -19,6 +19,7 @@ const ICON_PITCH_PX = 26;
 const MIN_NAME_PX = 46;
 /** The width of an ID such as “R12” and the menu's icon. */
 const MIN_SHARED_NAME_PX = 38;
+const MIN_PAGE_PX = 62;
 const REPLICA_SLOT_PX = { min: 24, max: 156 };
 
 function onPage<Place extends MachinePlace>(place: Place, page: Rect): Place {
@@ -55,6 +56,12 @@ function withNodeMenu(place: NodePlace, { disk }: ClusterShape): NodePlace {
   };
 }
 
+/** Narrows a page that would reach under the menu's button, as far as its value allows. */
+const endBefore = (page: Rect, x: number): Rect => ({
+  ...page,
+  w: Math.min(page.w, Math.max(MIN_PAGE_PX, x - page.x)),
+});
+
 function withInstanceMenu(place: InstancePlace): InstancePlace {
   const { power, name, magnifier: menu } = place;
   if (place.isOpen) return inHeader(place);
@@ -68,7 +75,10 @@ function withInstanceMenu(place: InstancePlace): InstancePlace {
         };
   // The whole card kills, so its only icon is better spent on the menu.
   if (!menu) return { ...place, menu: power, power: null };
-  if (place.value) return onPage(place, place.value.page);
+  if (place.value) {
+    const page = endBefore(place.value.page, menu.x - 17);
+    return onPage({ ...place, value: { ...place.value, page } }, page);
+  }
   if (name.w - ICON_PITCH_PX < MIN_NAME_PX) return { ...place, menu, magnifier: null };
   return {
     ...place,

@@ -71,12 +71,12 @@ function copyingCaption(state: LandingState): Caption {
 
 function repairedCaption(state: LandingState, { repairs }: Aftermath): Caption {
   const { healthy, writesOk } = state.group;
-  const [blocked] = state.repair.blocked;
+  const blocked = blockedCaption(state);
   const status = `That makes ${spellCount(healthy, 'live copy', 'live copies')}, ${writesOk ? 'enough' : 'too few'} to write.`;
   return {
     id: 'repair.done',
     headline: `${capitalize(describeReplaced(repairs))}.`,
-    detail: `${status} ${blocked?.reason ?? 'No node had to be restarted.'}`,
+    detail: `${status} ${blocked ? `${blocked.headline} ${blocked.detail}` : 'No node had to be restarted.'}`,
     claim: { liveSegments: healthy },
     subject: pointAtNodes(state, 'a complete new copy', nodesOf(repairs).spares),
   };

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { REPAIR_LABEL } from '../../../app/run/repair-settings.ts';
 import { createLandingRun } from '../../../scenario/landing-run.ts';
 import { seconds } from '../../../sim/engine/time.ts';
+import { pictureOf, viewportInWindow } from '../picture.testkit.ts';
 import { FRAME_MS, play, type Script } from './play.testkit.ts';
 
 const REPAIR = { link: REPAIR_LABEL };
@@ -80,6 +81,13 @@ it.each([
   follow(SKIP);
   wait(20);
   expect([seen().id, player.rateUs()]).toEqual(['cluster.promoted', rateUs]);
+});
+
+it('a new replica’s label leaves the stopwatch in view on a phone', async () => {
+  const { presenter } = await play(['B1', ADD, 1]);
+  const { texts } = pictureOf(presenter.screen(), viewportInWindow(393, 659));
+  expect(texts.filter(({ id }) => /^elapsed.*time$/.test(id))).toHaveLength(1);
+  expect(texts.some(({ of }) => of === 'subject')).toBe(true);
 });
 
 it('a heavy skip shows its progress, and stays stopped', async () => {

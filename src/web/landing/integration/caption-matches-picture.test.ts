@@ -91,11 +91,7 @@ const isOpen: Check = ({ writer }) => expect(writer).toMatch(/^Writer( R1)?$/);
 const isRecovering: Check = ({ writer }) => expect(writer).toMatch(/R1 recovering$/);
 
 /** These need a deployment, an idle cluster or finer samples. */
-type Unscripted =
-  | 'cluster.recovery-cut-off'
-  | 'cluster.target-changed'
-  | 'cluster.record-waits'
-  | 'cluster.first-write';
+type Unscripted = 'cluster.recovery-cut-off' | 'cluster.target-changed' | 'cluster.record-waits';
 
 const CHECKS: Readonly<Record<string, Check>> = {
   'cluster.healthy': (picture) => expect([picture.up, picture.writer]).toEqual([6, 'Writer']),

@@ -29,6 +29,8 @@ const ROLE_COSTS: Partial<Record<ItemRole, number>> = { seal: COSTS.name, ruler:
 function textCost({ id, of, text }: TextItem): number {
   // The label of a cached page takes the place of its plain name.
   if (id.includes('.activity') && text.endsWith('in memory')) return 0;
+  // Only the stopwatch shows that playback has skipped ahead.
+  if (/^elapsed.*time$/.test(id)) return COSTS.button;
   // A number must not lose its unit, or the word “simulated”.
   if (/^(seat|elapsed)/.test(id)) return COSTS.name;
   if (of === 'headings') return COSTS.heading;

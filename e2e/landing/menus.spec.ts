@@ -1,6 +1,5 @@
 import type { Page } from '@playwright/test';
 import { expect, expectAccessible, FIRST_VISIT, test } from '../fixtures.ts';
-import { pressKeys } from '../page-api.ts';
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const item = (page: Page, name: string) => page.getByRole('menuitem', { name, exact: true });
@@ -20,7 +19,7 @@ test('a menu works by keyboard while React has not loaded', async ({ page }) => 
   await request;
   await button(page, 'Actions for A1').press('Enter');
   await expect(item(page, 'Kill A1')).toBeFocused();
-  await pressKeys(page, 'ArrowDown', 'ArrowDown', 'Enter');
+  for (const key of ['ArrowDown', 'ArrowDown', 'Enter']) await page.keyboard.press(key);
   await expect(button(page, 'Reconnect A1')).toBeVisible();
   await expect(button(page, 'Actions for A1')).toBeFocused();
 });

@@ -58,9 +58,11 @@ test('losing an AZ and two more nodes blocks writes, and restarting an AZ resume
   await page.getByRole('button', { name: 'Kill Availability Zone C' }).click();
   await page.getByRole('button', { name: 'Kill B2', exact: true }).click();
   await page.getByRole('button', { name: 'Kill B1', exact: true }).click();
-  const blocked = captionRegion(page).getByText(/writes (stop|have stopped)/i);
+  const blocked = captionRegion(page).locator('[data-caption="cluster.below-read-quorum"]');
   await expect(blocked).toBeVisible();
-  await clusterButton(page, /^Restart Availability Zone C/).click();
+  await captionRegion(page)
+    .getByRole('button', { name: /^Restart AZ [BC]$/ })
+    .click();
   // Nodes take 50 ms to restart.
   await page.evaluate(() => window.redoscope?.seek(200_000));
   await expect(blocked).toHaveCount(0);

@@ -32,7 +32,8 @@ const findSmallControls = (page: Page, minPx: number) =>
     // Skip links are only for keyboards. The timeline extends its touch area with a pseudo-element,
     // which has no box to measure.
     const isExempt = (each: HTMLElement): boolean =>
-      getComputedStyle(each).cursor === 'help' || each.matches('a[href^="#"], [role=slider]');
+      getComputedStyle(each).cursor === 'help' ||
+      each.matches('[data-skip], a[href^="#"], [role=slider]');
     // Clicking a label activates its control, so measure the label if there is one.
     const boxOf = (each: HTMLElement) => (each.closest('label') ?? each).getBoundingClientRect();
     return [...all]
@@ -87,7 +88,7 @@ test.describe('on a touch screen', () => {
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await openPage(page);
     await waitUntilSettled(page);
-    const stage = await page.getByRole('main', { name: 'Main view' }).boundingBox();
+    const stage = await page.locator('[data-frame=picture]').boundingBox();
     expect(stage!.height).toBeGreaterThanOrEqual(400);
     const nodes = clusterButton(page, /^Storage node/);
     expect(await nodes.count()).toBe(6);

@@ -22,7 +22,7 @@ export function menuBox(
   { box, kind, isOpen, name, page, power, magnifier }: MachinePlace,
   menu: Point,
 ): Rect {
-  const neighborX = Math.max(power?.x ?? right(name), page || !magnifier ? 0 : magnifier.x);
+  const neighborX = Math.max(power?.x ?? right(name), magnifier?.x ?? 0);
   const freePx = kind === 'node' ? right(box) - menu.x - 2 : menu.x - neighborX - 11;
   const x = menu.x - (isOpen ? MIN_TARGET_PX / 2 : clamp(freePx, MIN_TARGET_PX / 2, TOUCH_PX / 2));
   if (isOpen) return rect(x, box.y, MIN_TARGET_PX, Math.max(name.h, MIN_TARGET_PX));

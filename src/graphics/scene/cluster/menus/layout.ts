@@ -75,6 +75,15 @@ function withInstanceMenu(place: InstancePlace): InstancePlace {
         };
   // The whole card kills, so its only icon is better spent on the menu.
   if (!menu) return { ...place, menu: power, power: null };
+  if (place.value && place.value.page.y < power.y) {
+    // A page in the name's line changes places with the power icon, which its magnifier would touch.
+    const { x } = place.value.page;
+    const page = { ...place.value.page, x: x + 16 };
+    return onPage(
+      { ...place, power: { ...power, x: x + 5 }, value: { ...place.value, page } },
+      page,
+    );
+  }
   if (place.value) {
     const page = endBefore(place.value.page, menu.x - 17);
     return onPage({ ...place, value: { ...place.value, page } }, page);

@@ -30,7 +30,10 @@ export function createFirstScreenSteps(
   playing.stepper.subscribe(recordProgress);
   const isKilling = (): boolean => store.getState().presenting && !playing.stepper.isActive();
   const killNext = (): boolean => {
-    const node = player.view().hosts.find(isNodeReachable);
+    const { hosts, groups } = player.view();
+    // A spare node holds no segment, so killing it would show nothing.
+    const used = new Set(groups.flatMap(({ segments }) => segments.map(({ host }) => host)));
+    const node = hosts.find((host) => used.has(host.id) && isNodeReachable(host));
     if (page().isReadyToAdvance() || !node) return false;
     player.executeAct({ op: 'crash', target: node.id });
     return true;

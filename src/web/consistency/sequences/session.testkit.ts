@@ -58,7 +58,12 @@ export class Session {
     const after = await this.#observe(label, action);
     const added = after.historyIndex - before.historyIndex;
     if (added > 0) this.#history.length = after.historyIndex + 1;
-    if (added > 1 || (added < 1 && !isSame(before, after, 'screen')))
+    // Steps read as the first screen. With the tools, their end only uncovers the open view.
+    const uncoversView =
+      before.steps.length > 0 &&
+      before.controls.includes('Fewer tools') &&
+      after.kind === 'workbench';
+    if (added > 1 || (added < 1 && !uncoversView && !isSame(before, after, 'screen')))
       this.#onFault({
         kind: `Back would not return to the previous screen (${before.kind} to ${after.kind})`,
         message: `${added} history entries lead from “${before.place}” to “${after.place}”`,

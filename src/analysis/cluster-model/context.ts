@@ -2,6 +2,7 @@ import type { LoadGenerator } from '../../sim/aurora/client/load-generator.ts';
 import type { InstanceView } from '../../sim/aurora/view/view.ts';
 import { getActorState, type World } from '../../sim/aurora/view/view-actors.ts';
 import { LOAD_GENERATOR_ID } from '../../sim/aurora/volume/topology.ts';
+import { usesOneRow } from '../../sim/database/workload.ts';
 import { currentWriter, findRecoveringInstance } from '../../status/components/nodes.ts';
 import {
   liveAttempt,
@@ -56,10 +57,7 @@ const recoveryDetails = ({ hide }: ClusterOptions): readonly ClusterDetail[] =>
 const workloadOf = (world: World) =>
   (getActorState(world, LOAD_GENERATOR_ID).context as LoadGenerator).workload;
 
-export function hasOneRowWorkload(world: World): boolean {
-  const { hotRowId, skewPermille } = workloadOf(world);
-  return hotRowId !== undefined && skewPermille === 1_000;
-}
+export const hasOneRowWorkload = (world: World): boolean => usesOneRow(workloadOf(world));
 
 const hasManyRows = (world: World, { follows, keeps }: ClusterOptions): boolean =>
   !follows && !keeps && workloadOf(world).on && !hasOneRowWorkload(world);

@@ -39,10 +39,11 @@ export function deriveWorkbenchModel(
   options: ClusterOptions = {},
 ): ClusterModel {
   const { view } = source;
+  const show = [...DETAILS, ...(options.show ?? [])];
   return deriveClusterModel(source, {
-    show: view.groups.length > 1 ? [...DETAILS, 'segments'] : DETAILS,
     notes: (options.lsnsPerColumn ?? 1) > 1 ? {} : reconstructionNotes(view),
     ...options,
+    show: view.groups.length > 1 ? [...show, 'segments'] : show,
     ...(isAboutValues(source, options) && { hide: [...(options.hide ?? []), ...ADVANCED_MARKS] }),
   });
 }

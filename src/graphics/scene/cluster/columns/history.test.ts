@@ -135,3 +135,7 @@ it('gives each state of a machine its own edge, and no red to one that is starti
   expect(texts(/^(A1|R2)\.state/)).toEqual(['10× slower', 'starting']);
   expect(JSON.stringify(items(/R2\./))).not.toContain(sceneColors('light').failStroke);
 });
+
+it('keeps the tools’ details when the caption asks for the services', () => {
+  expect(deriveWorkbenchModel(manyRows().source(), { show: ['services'] }).log.hasAxis).toBe(true);
+});

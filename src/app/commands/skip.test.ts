@@ -99,6 +99,28 @@ describe('skipping to what happens next', () => {
     expect(currentWriter(player.view())).toMatchObject({ id: 'R1', state: 'open' });
   });
 
+  it('stops at a refusal only if the client does not retry', async () => {
+    const { player, act, press } = await setUp();
+    const send = (kind: 'begin' | 'commit') => {
+      player.executeAct({
+        op: 'sql',
+        session: FIRST_CONSOLE_SESSION,
+        endpoint: CLUSTER_ENDPOINT,
+        statements: [{ kind }],
+        text: kind,
+      });
+      return press();
+    };
+    act(STOP_WORKLOAD);
+    await send('begin');
+    act({ op: 'crash', target: 'W' });
+    await send('commit');
+    expect(player.view().instances.find(({ id }) => id === 'R1')?.role).toBe('replica');
+    expect(player.position().timeUs).toBeLessThan(1_000_000);
+    await send('begin');
+    expect(player.position().timeUs).toBeGreaterThan(1_000_000);
+  });
+
   it('explains why there is nothing to skip to', async () => {
     const { player, skip, act, press, situation: status, store } = await setUp();
     act(STOP_WORKLOAD);

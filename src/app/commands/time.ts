@@ -73,10 +73,10 @@ const skipCommand = (player: RunPlayer, store: AppStore): CommandSpec => ({
     const isAwaiting = (): boolean =>
       store.getState().summary.status.isAwaiting || isConsoleWaiting();
     return isAwaiting()
-      ? skipToEvent(player, isStatusChangeOrConsoleReply, isAwaiting)
+      ? skipToEvent(player, (event) => isStatusChangeOrConsoleReply(player, event), isAwaiting)
       : skipToEvent(
           player,
-          (event) => isStatusChangeOrConsoleReply(event) || isCommitEvent(event),
+          (event) => isStatusChangeOrConsoleReply(player, event) || isCommitEvent(event),
           () => true,
         );
   },

@@ -11,7 +11,11 @@ describe('a custom cluster', () => {
     const { questions, playUntilPaused, player } = await openTestQuestion('own');
     const caption = () => clusterCaption(questions.moment(), '');
     const skip = () =>
-      skipToEvent(player, isStatusChangeOrConsoleReply, () => caption().isWaiting === true);
+      skipToEvent(
+        player,
+        (event) => isStatusChangeOrConsoleReply(player, event),
+        () => caption().isWaiting === true,
+      );
     const act = async (action: Act): Promise<void> => {
       await questions.act(action);
       playUntilPaused();

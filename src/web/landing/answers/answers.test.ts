@@ -31,7 +31,11 @@ it.each<[string, Act[], Partial<ClusterConfig>?]>([
   ['act.unchanged', [CONTROL_DOWN, { op: 'grow' }]],
   ['act.unchanged', [{ op: 'grow' }], { maxGroups: 1 }],
   ['cluster.no-failover', [CONTROL_DOWN, ...kill('W')]],
-  ['cluster.no-failover', kill('W'), { detection: { ...HOME.scenario.config.detection, on: false } }],
+  [
+    'cluster.no-failover',
+    kill('W'),
+    { detection: { ...HOME.scenario.config.detection, on: false } },
+  ],
   ['notice.refused', kill('A1', 'A1')],
   ['notice.refused', [CONTROL_DOWN, { op: 'add-instance', az: 'C' }]],
 ])('shows %s after %j', async (id, acts, settings) => {
@@ -43,7 +47,11 @@ describe('what an answer says about commits', () => {
     const { player, wait } = await after(acts);
     const from = player.position();
     await wait(1_500_000);
-    const waits = player.events(from).flatMap(({ notes }) => notes.flatMap((note) => (note.type === 'commit-returned' ? note.waitedUs : [])));
+    const waits = player
+      .events(from)
+      .flatMap(({ notes }) =>
+        notes.flatMap((note) => (note.type === 'commit-returned' ? note.waitedUs : [])),
+      );
     return waits.toSorted((a, b) => a - b)[waits.length >> 1]!;
   }
 
@@ -96,6 +104,14 @@ it('points “quorum again” only at a count that is a quorum', async () => {
   expect([...counts]).toEqual([true]);
 });
 
+it.each([[kill('A1')], [kill('A1', 'B1')]])(
+  'labels the failed nodes, and not the acks, after %j',
+  async (acts) => {
+    const { presenter } = await after(acts);
+    expect(presenter.screen().subject?.parts[0]).toBe('machine:A1');
+  },
+);
+
 it('answers a slow node during the steps, and then goes on', async () => {
   const sandbox = openSandbox();
   await sandbox.press();
@@ -108,7 +124,13 @@ it('answers a slow node during the steps, and then goes on', async () => {
 it('follows a statement beside the tools', async () => {
   const sandbox = openSandbox();
   sandbox.presenter.setOptions({ hasTools: true });
-  await sandbox.act({ op: 'sql', session: 102, endpoint: 'cluster', statements: [{ kind: 'rollback' }], text: '' });
+  await sandbox.act({
+    op: 'sql',
+    session: 102,
+    endpoint: 'cluster',
+    statements: [{ kind: 'rollback' }],
+    text: '',
+  });
   expect(sandbox.seen().id).toBe('act.sql-running');
   await sandbox.wait(5_000);
   expect(sandbox.seen().id).toBe('act.sql-answered');
@@ -118,7 +140,11 @@ it('answers the acts on a deployment', async () => {
   const instances = (['A', 'B', 'C'] as const).map((az) => ({ az, tier: 1, size: 'r6g.large' }));
   const deployment = { ...DEFAULT_DEPLOYMENT_TUNING, instances };
   const workload = { ...HOME.scenario.config.workload, perSecond: 2 };
-  const sandbox = await after([{ op: 'set-tier', target: 'R2', tier: 0 }], { deployment, workload, replicas: 2 });
+  const sandbox = await after([{ op: 'set-tier', target: 'R2', tier: 0 }], {
+    deployment,
+    workload,
+    replicas: 2,
+  });
   expect(sandbox.seen().id).toBe('act.tier');
   const crashed = await after(kill('W'), { deployment, workload, replicas: 2 });
   await crashed.wait(50_000_000);
@@ -129,16 +155,30 @@ it('answers the acts on a deployment', async () => {
       expect.soft(sandbox.problems()).toEqual([]);
       await sandbox.wait(target === 'W' ? 2_500_000 : 1_000);
     }
-    expect(sandbox.seen()).toMatchObject({ id: 'act.instance-deleted', claim: { absent: [target] } });
+    expect(sandbox.seen()).toMatchObject({
+      id: 'act.instance-deleted',
+      claim: { absent: [target] },
+    });
   }
 });
 
-it.each([null, { of: 'node', index: 0 } as const])('tells of a disk failure injected in %j', async (place) => {
-  const fault = { is: 'disk-failure', in: place } as const;
-  const statement = { kind: 'system', does: 'simulate', fault, ppm: 1_000_000, seconds: 1 } as const;
-  const sandbox = await after([{ op: 'sql', session: 102, endpoint: 'cluster', statements: [statement], text: '' }]);
-  sandbox.presenter.setOptions({ hasTools: true });
-  await sandbox.wait(5_000);
-  expect(sandbox.seen().id).toBe('cluster.injected-fault');
-  expect(sandbox.problems()).toEqual([]);
-});
+it.each([null, { of: 'node', index: 0 } as const])(
+  'tells of a disk failure injected in %j',
+  async (place) => {
+    const fault = { is: 'disk-failure', in: place } as const;
+    const statement = {
+      kind: 'system',
+      does: 'simulate',
+      fault,
+      ppm: 1_000_000,
+      seconds: 1,
+    } as const;
+    const sandbox = await after([
+      { op: 'sql', session: 102, endpoint: 'cluster', statements: [statement], text: '' },
+    ]);
+    sandbox.presenter.setOptions({ hasTools: true });
+    await sandbox.wait(5_000);
+    expect(sandbox.seen().id).toBe('cluster.injected-fault');
+    expect(sandbox.problems()).toEqual([]);
+  },
+);

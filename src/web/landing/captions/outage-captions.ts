@@ -13,6 +13,7 @@ import { isActiveWriter, isNodeReachable, nodeStatus } from '../../../status/com
 import { downZoneIds, hasRunningInstance, zoneStatus } from '../../../status/components/zones.ts';
 import type { Clause } from '../../../text/caption.ts';
 import { formatList, plural, spellCount, spellNumber } from '../../../text/format.ts';
+import { partsOf } from '../../../text/subject.ts';
 import {
   type CaptionContext,
   claimNodesLeft,
@@ -96,11 +97,12 @@ export function degradedCaption(context: CaptionContext): LandingCaption {
   const { view, group, quorumStatus } = context;
   const { reachable, writeQuorum } = quorumStatus;
   const zone = findOnlyDownZone(view);
-  const {
-    headline: continues,
-    detail: rule,
-    subject,
-  } = WRITES_CONTINUE.caption({ ...outageOf(context), zone });
+  const outage = outageOf(context);
+  const step = WRITES_CONTINUE.caption({ ...outage, zone });
+  const { headline: continues, detail: rule } = step;
+  // The label stands at the failed nodes, because each write starts the count at “0 acks”.
+  const parts = [...new Set([...partsOf('machine', outage.failed), ...step.subject.parts])];
+  const subject = { ...step.subject, parts };
   const claim = { ...claimNodesLeft(reachable, true), writeQuorum };
   const restarted = lastRestarted(context);
   if (restarted) {

@@ -37,6 +37,7 @@ import { LessonPlayer } from './lessons/lesson-player.ts';
 import { OwnStatementReader } from './own-statement/reader.ts';
 import { createPlayer, type PlayerHandle } from './player/create-player.ts';
 import { isWorthSkippingAhead, paceSkipsIdleTime } from './player/guided-pace.ts';
+import { isUserChosenRate } from './player/playback.ts';
 import { PracticeController } from './practice/practice-controller.ts';
 import type { LoadScreen } from './questions/opening/question-loader.ts';
 import { QuestionController } from './questions/question-controller.ts';
@@ -223,7 +224,8 @@ export function createApp(
   playing.setHooks({
     reducedMotion,
     pausePredicate: () => buildPausePredicate(player, store, feed),
-    keepsRate: () => store.getState().settings.pace === 'constant',
+    keepsRate: (rateUs) =>
+      isUserChosenRate(rateUs) || store.getState().settings.pace === 'constant',
     skipsIdleTime: () => !lessons.questions.playsIdleTime() && isGuided(store, player),
     onEventsComputed: () => timelineFeed.data(),
     describeAct: describeActWithTime,

@@ -18,6 +18,7 @@ import { type TimelineFactory, toRunTimeline } from '../run/run-timeline.ts';
 import { LazyStepper } from '../stepping/lazy-stepper.ts';
 import { RecordSelection } from '../stepping/record-selection.ts';
 import { createStepSelection, type StepSelection } from '../stepping/step-selection.ts';
+import { isUserChosenRate } from './playback.ts';
 import { type PlayerDeps, TimelinePlayer } from './player.ts';
 
 /** The callbacks that the app supplies to the player. */
@@ -54,7 +55,7 @@ export const DEFAULT_PLAYER_HOOKS: PlayerHooks = {
   pausePredicate: () => null,
   reducedMotion: () => false,
   skipsIdleTime: () => false,
-  keepsRate: () => false,
+  keepsRate: isUserChosenRate,
   onEventsComputed: () => {},
   describeAct: () => 'An earlier action',
   onNothingAhead: () => {},

@@ -12,12 +12,7 @@ import type {
 } from '../run/run-player.ts';
 import { IdleTimer, idleSkipThresholds, isBackgroundWork } from './guided-pace.ts';
 import { PhasePacer } from './phase-pacer.ts';
-import {
-  DEFAULT_PLAYBACK_RATE,
-  isUserChosenRate,
-  STILL_FRAME_MS,
-  simulatedUsPerFrame,
-} from './playback.ts';
+import { DEFAULT_PLAYBACK_RATE, STILL_FRAME_MS, simulatedUsPerFrame } from './playback.ts';
 import type { Playhead, StopPredicate } from './playhead.ts';
 import type { EventClassifier } from './step-target.ts';
 
@@ -33,8 +28,8 @@ export interface PlaybackHooks {
   pausePredicate(): StopPredicate;
   /** True if playback should skip idle time between key events. */
   skipsIdleTime(): boolean;
-  /** True if the user has turned all skipping off. */
-  keepsRate(): boolean;
+  /** True if a failover or another wait should play at this rate too. */
+  keepsRate(rateUs: Micros): boolean;
   /** Called when a forward step finds no upcoming event of the requested kind. */
   onNothingAhead(grain: Grain): void;
 }
@@ -85,7 +80,7 @@ export class PlaybackController {
     return this.#isRateExact;
   }
   get isRateChosen(): boolean {
-    return this.#isRateExact || isUserChosenRate(this.#rateUs) || this.#deps.hooks.keepsRate();
+    return this.#isRateExact || this.#deps.hooks.keepsRate(this.#rateUs);
   }
   get skipRequest(): SkipRequest | null {
     return this.#skipRequest;

@@ -8,7 +8,7 @@ export const PLAYBACK_RATES: readonly Micros[] = [
 export const DEFAULT_PLAYBACK_RATE: Micros = 1_000;
 
 /** A reader who plays faster than this is not reading the captions. */
-const MAX_PACED_RATE: Micros = 25_000;
+export const MAX_PACED_RATE: Micros = 25_000;
 
 /** False for the rates at which screens open, and for those that a lesson leaves behind. */
 export const isUserChosenRate = (rateUs: Micros): boolean =>

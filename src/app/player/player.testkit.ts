@@ -12,6 +12,7 @@ import type { SystemModel } from '../../sim/engine/model.ts';
 import { Timeline } from '../../sim/engine/timeline.ts';
 import type { FrameScheduler } from '../clock/frame-scheduler.ts';
 import { type TimelineFactory, toRunTimeline } from '../run/run-timeline.ts';
+import { isUserChosenRate } from './playback.ts';
 import { type PlayerDeps, TimelinePlayer } from './player.ts';
 
 /** A frame scheduler whose clock the test advances manually. It counts animation frame requests. */
@@ -199,7 +200,7 @@ export function createToyPlayer(overrides: Partial<PlayerDeps> = {}): {
       reducedMotion: () => false,
       onNothingAhead: () => {},
       skipsIdleTime: () => false,
-      keepsRate: () => false,
+      keepsRate: isUserChosenRate,
       onEventsComputed: () => {},
       describeAct: describeActWithTime,
       ...overrides,

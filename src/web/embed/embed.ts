@@ -12,6 +12,7 @@
 import { browserFrameScheduler } from '../../app/browser/browser.ts';
 import { createPlayer, type PlayerHandle } from '../../app/player/create-player.ts';
 import { isWorthSkippingAhead } from '../../app/player/guided-pace.ts';
+import { MAX_PACED_RATE } from '../../app/player/playback.ts';
 import { browserUrl } from '../../app/url/browser-url.ts';
 import { formatRoute, type RunRoute } from '../../app/url/route.ts';
 import { describeActWithTime } from '../../scenario/acts/acts.ts';
@@ -47,6 +48,8 @@ function startPlayback(
   const playerHandle: PlayerHandle = createPlayer(pauseWhenOffscreen(browserFrameScheduler), run, {
     reducedMotion,
     skipsIdleTime: () => isWorthSkippingAhead(playerHandle.player.view()),
+    // The reader cannot change the link's speed, and “Skip the wait” may be hidden with the caption.
+    keepsRate: (rateUs) => rateUs > MAX_PACED_RATE,
     describeAct: describeActWithTime,
   });
   const { player } = playerHandle;

@@ -72,7 +72,7 @@ it.each([
   ['the constant pace', 500, false, true],
 ])('keeps a rate that %s chose, until the user skips', async (_, rateUs, isExact, isConstant) => {
   const { player, wait, follow, seen, setHooks } = await play(['W']);
-  setHooks({ skipsIdleTime: () => false, keepsRate: () => isConstant });
+  setHooks({ skipsIdleTime: () => false, ...(isConstant && { keepsRate: () => true }) });
   player.setRate(rateUs, isExact);
   wait(1);
   const fromUs = player.shownUs();
@@ -81,6 +81,14 @@ it.each([
   follow(SKIP);
   wait(20);
   expect([seen().id, player.rateUs()]).toEqual(['cluster.promoted', rateUs]);
+});
+
+it('paces a failover at a slow rate that an embed does not keep', async () => {
+  const { player, wait, seen, setHooks } = await play(['W']);
+  setHooks({ skipsIdleTime: () => false, keepsRate: () => false });
+  player.setRate(100);
+  wait(22);
+  expect(seen().id).toBe('cluster.promoted');
 });
 
 it('a new replica’s label leaves the stopwatch in view on a phone', async () => {

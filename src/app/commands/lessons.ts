@@ -1,4 +1,5 @@
 import { formatStepRef, parseStepRef } from '../../lessons/steps/step-ref.ts';
+import { isCourseScreen } from '../store/navigation/screen.ts';
 import type { CommandContext, CommandSpec } from './command.ts';
 
 /** Returns the commands that open a chapter, step through it and present a lesson. */
@@ -45,9 +46,9 @@ export function lessonCommands({
       keys: ['P'],
       isPressed: () => store.getState().presenting,
       run: () => {
-        const { presenting, setPresenting, setSimpleView } = store.getState();
+        const { presenting, screen, setPresenting, setSimpleView } = store.getState();
         setPresenting(!presenting);
-        if (!presenting) setSimpleView(true);
+        if (!presenting && !isCourseScreen(screen)) setSimpleView(true);
       },
     },
   ];

@@ -27,6 +27,7 @@ import { undoAndReturn } from '../run/undo-and-return.ts';
 import type { CheckerVerdict } from '../selectors/verdict.ts';
 import type { StepSelection } from '../stepping/step-selection.ts';
 import type { AppStore } from '../store/app-store.ts';
+import { isCourseScreen, isSqlScreen } from '../store/navigation/screen.ts';
 import { QuestionGuide } from './guide/question-guide.ts';
 import { recordFinished, recordVerdict } from './guide/record-progress.ts';
 import { type LoadScreen, QuestionLoader } from './opening/question-loader.ts';
@@ -132,7 +133,8 @@ export class QuestionController {
 
   /** Returns the lesson after (1) or before (-1) the open one. A chapter leads back to its question. */
   adjacent(direction: 1 | -1): LessonName | null {
-    const { lesson } = this.#deps.store.getState();
+    const { lesson, screen } = this.#deps.store.getState();
+    if (isSqlScreen(screen)) return adjacentLesson('own', direction);
     const chapter = this.#unzoomedQuestion?.chapter;
     if (this.#leftPart) return direction === 1 ? adjacentLesson(this.#leftPart, 1) : this.#leftPart;
     if (!chapter) return adjacentLesson(lesson, direction);
@@ -142,7 +144,7 @@ export class QuestionController {
 
   /** A chapter's next step and the story's next part open at their start. Any other lesson resumes. */
   async openAdjacent(direction: 1 | -1): Promise<void> {
-    const name = this.#deps.store.getState().isSimpleView && this.adjacent(direction);
+    const name = isCourseScreen(this.#deps.store.getState().screen) && this.adjacent(direction);
     if (!name) return;
     const isNextPart = isStoryPart(name) && !this.#unzoomedQuestion?.chapter;
     await this.open(name, direction === 1 && (isStepName(name) || isNextPart));

@@ -1,4 +1,5 @@
 import { Presentation } from 'lucide-react';
+import { isCourseScreen } from '../../app/store/navigation/screen.ts';
 import { toTour } from '../../app/tours/tour-draft.ts';
 import { Button } from '../kit/button.tsx';
 import { useAppState, usePage } from '../kit/hooks/page.ts';
@@ -8,7 +9,7 @@ import type { SharedTour } from './tour/share-subject.tsx';
 /** Starts presentation mode for the shared tour, or else for the lesson on screen. */
 export function PresentButton({ shared }: { readonly shared: SharedTour | undefined }) {
   const { links, store, tourDraft } = usePage();
-  const showsLesson = useAppState((state) => state.isSimpleView);
+  const showsLesson = useAppState((state) => isCourseScreen(state.screen));
   const open = links.tours.state.getState()?.tour;
   if (!shared && !showsLesson && !open) return null;
   const present = (): void => {

@@ -1,4 +1,5 @@
 import type { AppServices } from '../../app/app.ts';
+import { isCourseScreen } from '../../app/store/navigation/screen.ts';
 import { hasBrowserModifier } from '../kit/modifiers.ts';
 
 type Services = Pick<
@@ -79,9 +80,12 @@ function arrowHandler(
 export function listenForLessonKeys(app: Services): void {
   const onKeyDown = (event: KeyboardEvent): void => {
     const { key, target, repeat, shiftKey } = event;
-    const { isSimpleView, course, presenting } = app.store.getState();
+    const { isSimpleView, screen, course, presenting } = app.store.getState();
     const isWithin = (selector: string) => target instanceof Element && !!target.closest(selector);
-    const hasSteps = isSimpleView || (app.playing.stepper.isActive() && key.startsWith('Page'));
+    const hasSteps =
+      isSimpleView ||
+      (presenting && isCourseScreen(screen)) ||
+      (app.playing.stepper.isActive() && key.startsWith('Page'));
     if (!hasSteps || course !== null || hasBrowserModifier(event) || isWithin(ownersOf(key)))
       return;
     if (shiftKey && key.length > 1 && !presenting) return;

@@ -1,4 +1,5 @@
 import { lessonTakesForward, stepLesson } from '../../app/lessons/tour-steps.ts';
+import { isCourseScreen } from '../../app/store/navigation/screen.ts';
 import { setText } from '../../graphics/host/dom.ts';
 import { focusRegion } from '../frame/focus-region.ts';
 import { createHomeworkRow } from '../tours/homework-row.ts';
@@ -37,8 +38,8 @@ function followPresentation(page: ShellServices): void {
     () => exitPresentation(page),
   );
   const render = (): void => {
-    const { presenting, isSimpleView } = store.getState();
-    const isShown = presenting && isSimpleView && !links.tours.state.getState();
+    const { presenting, screen } = store.getState();
+    const isShown = presenting && isCourseScreen(screen) && !links.tours.state.getState();
     if (isShown === bar.isConnected) return;
     if (isShown) document.body.append(bar);
     else bar.remove();

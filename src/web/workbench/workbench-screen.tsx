@@ -6,10 +6,11 @@ import { useContext, useEffect } from 'react';
 import { createPortal } from 'react-dom';
 import { useStore } from 'zustand';
 import { isSaveDataOn } from '../../app/browser/save-data.ts';
-import { useIsEmbedded, usePage } from '../kit/hooks/page.ts';
+import { useAppState, useIsEmbedded, usePage } from '../kit/hooks/page.ts';
 import { RegionErrorBoundary } from '../kit/region-boundary.tsx';
 import { keepFocusInRegion } from '../kit/regions.ts';
-import { SmallPlayerPicture, useSmallPlayer } from '../questions/first-screen.tsx';
+import { displayOptionsOf } from '../landing/display-options.ts';
+import { FirstScreen, SmallPlayerPicture, useSmallPlayer } from '../questions/first-screen.tsx';
 import { LandingPageContext } from '../questions/landing-context.ts';
 import { PictureCell } from '../screen/screen-frame.tsx';
 import { CaptionAdditions } from './caption/caption-additions.ts';
@@ -24,7 +25,11 @@ import { TimeTools } from './playback/time-tools.tsx';
 import { ClusterStage } from './stage/stage.tsx';
 import { prefetchView, preloadViewsWhenIdle } from './views/view.tsx';
 
-export const WorkbenchScreen = () => (useIsEmbedded() ? <EmbeddedSql /> : <AllTools />);
+export function WorkbenchScreen() {
+  const isPresenting = useAppState((state) => displayOptionsOf(state).isPresenting);
+  if (useIsEmbedded()) return <EmbeddedSql />;
+  return isPresenting ? <FirstScreen /> : <AllTools />;
+}
 
 function AllTools() {
   const { store } = usePage();

@@ -57,3 +57,8 @@ export const plainScreenFor = (screen: Screen): RunScreen =>
 /** True for the first screen, with or without the tools. */
 export const isSandboxScreen = ({ kind }: Screen): boolean =>
   kind === 'first' || kind === 'workbench';
+
+/** True for a lesson, and for “Try your own”, which follows the last one and can be presented too. */
+export const isCourseScreen = (screen: Screen): boolean =>
+  isLessonScreen(screen) ||
+  (screen.kind === 'workbench' && screen.view === 'cluster' && isSqlScreen(screen));

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { adjacentLesson } from '../../../lessons/course/order.ts';
 import { encodeLink } from '../../../scenario/links/link.ts';
 import { mainButton } from '../../testing/lessons.testkit.ts';
 import { PHONE } from '../../testing/media.testkit.ts';
@@ -63,4 +64,21 @@ it('offers the endpoints in its menu', async () => {
   await click('menuitemradio', 'replica R2');
   await click('button', 'Run');
   expect(lastResult()).toHaveTextContent('from R2.');
+});
+
+it('is presented without its tools, which return afterward', async () => {
+  await renderPage({ hash: '#q=own&hall' });
+  expect(document.querySelector('[data-presenting] #headline')).toBeInTheDocument();
+  expect(getAll('textbox', 'SQL')).toEqual([]);
+  await click('button', 'Exit presentation');
+  expect(sqlInput()).toBeInTheDocument();
+});
+
+it('ends a presentation, and lets the remote return to the last question', async () => {
+  const { store } = (await renderPage({ hash: '#q=own&hall' })).app;
+  const { screen } = store.getState();
+  await press('PageDown');
+  expect(store.getState().screen).toBe(screen);
+  await press('PageUp');
+  expect(store.getState().lesson).toBe(adjacentLesson('own', -1));
 });

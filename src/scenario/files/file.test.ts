@@ -32,6 +32,11 @@ describe('a scenario file', () => {
     );
   });
 
+  it('does not gain the optional settings of a preset with the same ID', () => {
+    const run = { ...DEFAULT_RUN, scenario: { ...DEFAULT_RUN.scenario, id: 'one-row' } };
+    expect(parsed(serializeScenarioFile(run))).toHaveProperty('run', run);
+  });
+
   it('can be reopened when it contains thousands of rows', async () => {
     const rows = Array.from({ length: 200 }, (_, i) => `(${i}, 'a pen')`).join();
     const parsedSql = await parseSql(`INSERT INTO orders VALUES ${rows}`);

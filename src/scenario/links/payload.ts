@@ -6,7 +6,7 @@ import { endOfInstant, type Position } from '../../sim/engine/time.ts';
 import { formatCount } from '../../text/format.ts';
 import { isOptionalField } from '../acts/act-definition.ts';
 import { actFieldSpecs, isActOp } from '../acts/acts.ts';
-import { deepDiff } from '../json-values.ts';
+import { applyDiff, deepDiff, deepEqual } from '../json-values.ts';
 import { DEFAULT_RUN, findPreset } from '../presets.ts';
 import type { Run, Scenario } from '../run.ts';
 import { type RawIntervention, validateRun } from '../validate-run.ts';
@@ -85,10 +85,13 @@ export const scenarioMetadata = ({ config: _, ...about }: Scenario): Omit<Scenar
 
 /**
  * Returns the preset that a scenario is encoded relative to: the one with the same ID, or else the
- * default.
+ * default. A diff cannot remove a setting, so the scenario must have all of that preset's settings.
  */
-export const basePresetOf = (scenario: Scenario): Scenario =>
-  findPreset(scenario.id) ?? DEFAULT_RUN.scenario;
+export function basePresetOf({ id, config }: Scenario): Scenario {
+  const preset = findPreset(id);
+  const hasAllSettings = preset && deepEqual(applyDiff(preset.config, config), config);
+  return hasAllSettings ? preset : DEFAULT_RUN.scenario;
+}
 
 /** Returns the settings in `config` that differ from the preset `base`. */
 export const configDiffFromPreset = (base: Scenario, config: ClusterConfig): unknown =>

@@ -130,7 +130,8 @@ const layers: Readonly<Record<string, Layer>> = {
   'analysis/history': {
     imports: ['status/cluster', 'status/components', 'sim/aurora', 'sim/database', 'sim/engine'],
     types: ['sim/mysql'],
-    files: ['scenario/json-values.ts'],
+    // The two MySQL files measure its messages, and load none of its state machines.
+    files: ['scenario/json-values.ts', 'sim/mysql/blocks.ts', 'sim/mysql/disk-traffic.ts'],
   },
   'analysis/cluster-model': {
     imports: ['analysis/history', 'scenario', 'status/components', ...model, 'd3-array'],

@@ -11,5 +11,5 @@ it('toggles between the workbench and the landing page, and saves the choice for
   void command.run();
   expect(snapshot()).toEqual({ isSimpleView: true, stored: true, next: 'Show all tools' });
   void command.run();
-  expect(snapshot()).toEqual({ isSimpleView: false, stored: false, next: 'Show the simple view' });
+  expect(snapshot()).toEqual({ isSimpleView: false, stored: false, next: 'Show fewer tools' });
 });

@@ -17,7 +17,7 @@ function readFingerprint() {
 
 /** Asserts that the workbench is shown and responds to the step key. */
 async function expectResponsive(): Promise<void> {
-  expect(get('main')).toHaveAccessibleName('Main view');
+  expect(get('tab', 'Cluster')).toHaveAttribute('aria-selected', 'true');
   const before = readFingerprint();
   await press('.');
   expect(readFingerprint()).not.toEqual(before);
@@ -88,7 +88,7 @@ it('recovers from a bad link with the default scenario, not the previous run', a
   await seek(5_000);
   await follow(tab, '#v1.z.broken');
   await click('button', 'Open the default scenario');
-  expect(get('main')).toHaveAccessibleName('Main view');
+  expect(get('tab', 'Cluster')).toHaveAttribute('aria-selected', 'true');
   const { scenario, seed } = api.run();
   expect([scenario.id, seed]).toEqual([DEFAULT_RUN.scenario.id, DEFAULT_RUN.seed]);
 });

@@ -26,7 +26,7 @@ export interface StepControls {
 }
 
 /** The page supplies the label and the action of a link that is only named. */
-export type ScreenLink = 'undo' | 'questions' | CaptionLink;
+type ScreenLink = 'undo' | 'questions' | CaptionLink;
 
 /** Everything that the landing page shows, as plain data. */
 export interface LandingScreen {

@@ -16,7 +16,7 @@ const ACTIONS = {
  * Dismisses a toast after `TOAST_DURATION_SECONDS`, unless it is hovered or focused. Returns the
  * event handlers to spread onto the toast's element.
  */
-export function useToastAutoDismiss(id: number) {
+function useToastAutoDismiss(id: number) {
   const { store } = usePage();
   const [paused, setPaused] = useState(false);
   useEffect(() => {

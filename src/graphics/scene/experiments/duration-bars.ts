@@ -4,7 +4,6 @@ import type {
   SampledCommit,
   WriteOutage,
 } from '../../../analysis/experiments/rules/rules-experiment.ts';
-import { SAMPLE_COUNT } from '../../../analysis/experiments/samples.ts';
 import type { Micros } from '../drawing/view-types.ts';
 import {
   describePercentileDot,
@@ -25,10 +24,14 @@ export interface QuorumRuleOutcomeRow extends QuorumRuleOutcome {
   readonly worst: SampledCommit | null;
 }
 
-/** A rule in the chart. It has no statistics until the first `SAMPLE_COUNT` runs have finished. */
-export interface RuleColumn extends Omit<QuorumRuleOutcomeRow, 'stats'> {
-  readonly stats: QuorumRuleOutcome['stats'] | null;
+/** A rule has no statistics until its first `minRuns` runs have finished. */
+interface PendingRule extends Omit<QuorumRuleOutcomeRow, 'stats'> {
+  readonly stats: null;
+  readonly minRuns: number;
 }
+
+/** A rule in the chart. */
+export type RuleColumn = QuorumRuleOutcomeRow | PendingRule;
 
 /**
  * The quantity that the bars show: the write outage of each run (`standstills`), or the commit
@@ -60,7 +63,7 @@ export interface DurationBar {
  * If several runs share a position, the bar shows the worst run.
  */
 export function buildDurationBars(row: RuleColumn, metric: DurationMetric, maxPositions: number) {
-  const { name, stats, outages, dots, worst } = row;
+  const { name, outages, dots, worst } = row;
   if (metric === 'waits') {
     const all = worst ? [...dots, { ...worst, percentile: 100 }] : dots;
     const bars = all.map(
@@ -74,7 +77,7 @@ export function buildDurationBars(row: RuleColumn, metric: DurationMetric, maxPo
     );
     return { positionCount: 101, bars };
   }
-  const runs = stats?.runs ?? SAMPLE_COUNT;
+  const runs = row.stats === null ? row.minRuns : row.stats.runs;
   const positionCount = Math.min(runs, Math.max(1, Math.floor(maxPositions)));
   const byPosition = groups(outages, ({ seed }) =>
     Math.min(positionCount - 1, Math.floor(((seed - 1) / runs) * positionCount)),

@@ -77,7 +77,7 @@ describe('duration bars', () => {
   it('have titled axes before the first result, and appear before the statistics', () => {
     const draw = (outages: QuorumRuleOutcomeRow['outages']) =>
       buildRuleComparisonPicture(
-        rows({ outages }).map((row) => ({ ...row, stats: null })),
+        rows({ outages }).map((row) => ({ ...row, stats: null, minRuns: 20 })),
         { metric: 'standstills', cursor: null },
         testViewport(),
       );

@@ -115,7 +115,7 @@ const collisions = (boxes: readonly NamedRect[]): readonly string[] =>
 
 function layoutProblems(moment: ClusterSource, layout: ClusterViewport): readonly string[] {
   const { scene, hitTargets, boxes } = render(
-    deriveClusterModel(moment),
+    deriveClusterModel(moment, { showsSpares: true }),
     moment.view.timeUs,
     layout,
   );

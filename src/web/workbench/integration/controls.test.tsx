@@ -52,7 +52,7 @@ const CONTROL_PATHS: readonly (readonly [
       ),
       ['textbox', 'SQL'],
       ['combobox', 'Send to'],
-      ...['Run', /^Write\b/, /^Steady/].map((name) => ['button', name] as const),
+      ['button', 'Run'],
     ],
   ],
   [
@@ -62,7 +62,9 @@ const CONTROL_PATHS: readonly (readonly [
     ],
     [
       ['menuitem', /^Read/],
+      ['menuitem', /^Write(?! 20)/],
       ['menuitem', /^Write 20/],
+      ['menuitem', /steady workload/],
       ['menuitem', 'Open another session'],
       ['menuitemradio', '100 transactions per second'],
     ],

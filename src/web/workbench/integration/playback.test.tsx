@@ -77,7 +77,7 @@ it('Skip idle time skips the waits in a failover, reports each skip, and shows t
   await seek(5_000);
   await intervene({ op: 'crash', target: 'W' });
   await user.click(speed());
-  await click('menuitemcheckbox', /^Skip idle time/);
+  expect(get('menuitemcheckbox', /^Skip idle time/)).toBeChecked();
   await press('Escape', 'k');
   await runFramesUntil(() => /» skipped [\d.]+ m?s/.test(document.body.textContent), 100);
   await runFramesUntil(

@@ -42,7 +42,7 @@ describe('the settings dialog', () => {
     await seek(20_000);
     const before = api.run();
     await enterReplicaCount('4');
-    expect(dialog()).toHaveTextContent('Default: 2.');
+    expect(dialog()).toHaveTextContent('Default: 1.');
     await user.click(field('6 of 6'));
     await setGroupOpen('Network and disks');
     await user.clear(field('Message loss'));
@@ -83,7 +83,7 @@ describe('the settings dialog', () => {
     expect(field('Read replicas')).toHaveFocus();
     expect(get('alert')).toHaveTextContent('invalid');
     await click('button', 'Reset to defaults');
-    expect(field('Read replicas')).toHaveDisplayValue('2');
+    expect(field('Read replicas')).toHaveDisplayValue('1');
     await press('Escape');
     expect(getAll('dialog')).toHaveLength(0);
     expect(api.run()).toEqual(before);

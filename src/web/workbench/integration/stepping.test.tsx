@@ -13,7 +13,6 @@ import {
   seek,
   selectBySearch,
 } from '../../testing/workbench.testkit.ts';
-import { TimeTools } from '../playback/time-tools.tsx';
 
 /** A run with many events, often several in the same microsecond. */
 const BUSY_RUN = {
@@ -99,7 +98,7 @@ describe('a link', () => {
 });
 
 it('the timeline keys pause playback and match the step commands', async () => {
-  const { api, app } = await renderPage({ ui: <TimeTools />, run: BUSY_RUN });
+  const { api, app } = await renderPage({ run: BUSY_RUN });
   await seek(10_000);
   const visited: string[] = [];
   for (const grain of ['event', 'beat', 'commit'] as const)

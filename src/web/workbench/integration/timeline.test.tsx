@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { DEFAULT_RUN } from '../../../scenario/presets.ts';
 import { renderPage, runFramesUntil, settled, user } from '../../testing/render.testkit.tsx';
 import {
   click,
@@ -40,7 +41,7 @@ it('is a slider with an accessible value', async () => {
 });
 
 it('shows the event at the time under the pointer', async () => {
-  await renderPage({ ui: <TimeTools /> });
+  await renderPage({ ui: <TimeTools />, run: DEFAULT_RUN });
   await seek(10_000);
   await seek(1_150);
   await user.pointer(pointAt(1_100 / 20_000));

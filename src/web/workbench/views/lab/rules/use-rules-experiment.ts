@@ -21,6 +21,7 @@ import {
   replaySettings,
   runConditionsFor,
 } from '../../../../../analysis/experiments/rules/rules-settings.ts';
+import { SAMPLE_COUNT } from '../../../../../analysis/experiments/samples.ts';
 import type {
   QuorumRuleOutcomeRow,
   RuleColumn,
@@ -129,11 +130,12 @@ function buildRuleColumns(
   const { untilUs } = runConditionsFor(setup);
   return setup.asked.rules.map((id) => {
     const ruleResult = result?.[id];
+    const stats = ruleResult ? computeRuleStatistics(ruleResult, untilUs) : null;
     return {
       id,
       name: findQuorumRule(id)?.name ?? id,
       slots: slotsForRule(id),
-      stats: ruleResult ? computeRuleStatistics(ruleResult, untilUs) : null,
+      ...(stats ? { stats } : { stats, minRuns: SAMPLE_COUNT }),
       dots: ruleResult ? latencyPercentileDots(ruleResult) : [],
       worst: ruleResult?.worst ?? null,
       outages: ruleResult?.standstills ?? [],

@@ -131,6 +131,9 @@ function isGuided(store: AppStore, player: RunPlayer): boolean {
   return isWanted && isWorthSkippingAhead(player.view());
 }
 
+const keepsRate = (store: AppStore, rateUs: number): boolean =>
+  isUserChosenRate(rateUs) || store.getState().settings.pace === 'constant';
+
 function isMotionReduced(store: AppStore, platform: Platform): boolean {
   const { motion } = store.getState().settings;
   return motion === 'system' ? platform.reducedMotion() : motion === 'reduced';
@@ -224,8 +227,7 @@ export function createApp(
   playing.setHooks({
     reducedMotion,
     pausePredicate: () => buildPausePredicate(player, store, feed),
-    keepsRate: (rateUs) =>
-      isUserChosenRate(rateUs) || store.getState().settings.pace === 'constant',
+    keepsRate: (rateUs) => keepsRate(store, rateUs),
     skipsIdleTime: () => !lessons.questions.playsIdleTime() && isGuided(store, player),
     onEventsComputed: () => timelineFeed.data(),
     describeAct: describeActWithTime,

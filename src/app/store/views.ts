@@ -9,14 +9,12 @@ export const VIEW_TABS = [
   {
     id: 'log',
     title: 'Log',
-    description:
-      'Redo records left of the green line are durable.',
+    description: 'Redo records left of the green line are durable.',
   },
   {
     id: 'spacetime',
     title: 'Space-time',
-    description:
-      'Time runs to the right. Slanted lines are messages.',
+    description: 'Time runs to the right. Slanted lines are messages.',
   },
   {
     id: 'fleet',
@@ -26,8 +24,7 @@ export const VIEW_TABS = [
   {
     id: 'metrics',
     title: 'Metrics',
-    description:
-      'These charts share one time axis.',
+    description: 'These charts share one time axis.',
   },
   {
     id: 'compare',

@@ -51,8 +51,7 @@ function describeLock(view: ClusterView, writer: InstanceView): ClusterStatus | 
 
 function describeGossip({ groups }: ClusterView): ClusterStatus | null {
   if (!groups.some(({ viaGossip }) => viaGossip)) return null;
-  const detail =
-    'The writer’s messages reach too few nodes. The rest get each record from a peer.';
+  const detail = 'The writer’s messages reach too few nodes. The rest get each record from a peer.';
   return status(
     'status.via-gossip',
     { hasWriter: true },
@@ -86,8 +85,7 @@ function describeOverdue(view: ClusterView, writer: InstanceView): ClusterStatus
     hasStopped &&
     clients.length > 0 &&
     clients.every(({ waitingSinceUs }) => waitingSinceUs !== null);
-  const cause =
-    stuck.state === 'stalled' ? stuck.detail : `no node has returned ${stuck.detail}`;
+  const cause = stuck.state === 'stalled' ? stuck.detail : `no node has returned ${stuck.detail}`;
   const detail = writer.stalled ?? `${capitalize(cause)}.`;
   return status(
     blocksAll ? 'status.stalled' : 'status.statement-stalled',

@@ -39,8 +39,7 @@ it('starts a search automatically, stops it, and restarts it for another rule', 
 });
 
 it('updates the answer and the URL when a slider moves', async () => {
-  const answer = () =>
-headline().textContent;
+  const answer = () => headline().textContent;
   const { tab } = await renderLab({ lab: 'quorum' });
   expect(answer()).toMatch(/once in 5\.2 years\. With 4 of 6: once in/);
   const zone = get('slider', /^Each AZ fails/);

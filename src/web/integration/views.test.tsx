@@ -2,15 +2,16 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import { expand, pageText } from '../testing/lessons.testkit.ts';
 import { currentPage, renderPage } from '../testing/render.testkit.tsx';
 import {
+  advanceMs,
   click,
   focus,
   get,
   getAll,
   press,
   readCommitCount,
+  readView,
   renderWarmedUpRun,
   seek,
-advanceMs,readView,
   selectBySearch,
 } from '../testing/workbench.testkit.ts';
 

@@ -6,8 +6,8 @@ import { currentWorkload } from '../../app/run/workload.ts';
 import { latestDropCaption } from '../../lessons/stepping/latest-drop.ts';
 import { interventionsUpTo } from '../../scenario/run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
-import { QUIET_CAPTIONS, reportsTrouble, withAnswer } from './answers/answer-caption.ts';
 import { isControlPlaneUp } from '../../status/components/services.ts';
+import { QUIET_CAPTIONS, reportsTrouble, withAnswer } from './answers/answer-caption.ts';
 import { hasShownConsequence } from './answers/emphasis.ts';
 import { findLatestAct } from './answers/latest-act.ts';
 import { withTroubles } from './answers/trouble-captions.ts';
@@ -28,7 +28,11 @@ interface LiveOptions {
 }
 
 /** Makes the picture draw what the caption points at, and a control plane that is down. */
-function optionsFor({ id, subject }: Caption, { view }: LandingState, options: ClusterOptions): ClusterOptions {
+function optionsFor(
+  { id, subject }: Caption,
+  { view }: LandingState,
+  options: ClusterOptions,
+): ClusterOptions {
   // The next write would reset a count of acks while the label still says that the quorum is back.
   if (id === 'cluster.writes-resume') return { ...options, countsNodes: true };
   if (!subject?.parts[0]?.startsWith('service:') && isControlPlaneUp(view)) return options;
@@ -39,6 +43,12 @@ function optionsFor({ id, subject }: Caption, { view }: LandingState, options: C
     hide: hide.filter((part) => part !== 'services'),
   };
 }
+
+const hasSettled = (caption: Caption, state: LandingState, isShown: boolean): boolean =>
+  !caption.subject ||
+  // The SQL tab has a reply, and the player may stay paused at it.
+  ['act.sql-answered', 'act.sql-open'].includes(caption.id) ||
+  (!state.healing && !state.wait && isShown);
 
 export function liveScreen(
   player: RunPlayer,
@@ -64,11 +74,7 @@ export function liveScreen(
     latestDropCaption(interventions, state.view) ??
     (latest ? withAnswer(standing, latest, state.healing ? 'healing' : stage) : standing);
   const caption = withConsequence(answered, state);
-  // The SQL tab has a reply, and the player may stay paused at it.
-  const isSettled =
-    !caption.subject ||
-    ['act.sql-answered', 'act.sql-open'].includes(caption.id) ||
-    (!state.healing && !state.wait && isShown);
+  const isSettled = hasSettled(caption, state, isShown);
   const offersUndo = (latest || hasFailure(state)) && player.canUndo();
   return {
     moment: state,

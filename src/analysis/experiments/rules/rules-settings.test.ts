@@ -6,13 +6,19 @@ import { measureAuroraOutcome } from './aurora-outcome.ts';
 import { parseRulesParams, replaySettings, runConditionsFor } from './rules-settings.ts';
 
 const ACT_US = 300_000;
-const runWith = (act: Act): Run => ({ ...createHomeRun(), interventions: [{ at: { timeUs: ACT_US, n: 0 }, act }] });
+const runWith = (act: Act): Run => ({
+  ...createHomeRun(),
+  interventions: [{ at: { timeUs: ACT_US, n: 0 }, act }],
+});
 const run = runWith({ op: 'crash', target: 'A1' });
 const endUs = (query: string) =>
   runConditionsFor({ run, asked: parseRulesParams(new Map(new URLSearchParams(query))) }).untilUs;
 
 it('replays a fault on the first screen with dozens of commits after it', () => {
-  const { commits } = measureAuroraOutcome(run, endUs(`fails=by-hand&after=${replaySettings(run).after}`));
+  const { commits } = measureAuroraOutcome(
+    run,
+    endUs(`fails=by-hand&after=${replaySettings(run).after}`),
+  );
   expect(commits.filter(({ queuedUs }) => queuedUs > ACT_US).length).toBeGreaterThan(35);
 });
 

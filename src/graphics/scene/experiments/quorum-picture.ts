@@ -79,18 +79,29 @@ export function buildQuorumRiskPicture(
   const { ground, actors: pen, scene } = createSceneLayers(viewport);
   // In a short chart, the axis title takes the landmarks' line.
   const hasLandmarks = viewport.heightPx >= MIN_LANDMARKS_HEIGHT_PX;
-  const area = rect(0, 0, viewport.widthPx, viewport.heightPx + (hasLandmarks ? -AXIS_TITLE_PX : 10));
+  const area = rect(
+    0,
+    0,
+    viewport.widthPx,
+    viewport.heightPx + (hasLandmarks ? -AXIS_TITLE_PX : 10),
+  );
   const layout = layoutRiskChart(
     rows.map((row) => ({ ...row, ...row.risks[loss] })),
     area,
   );
   const { markers, r, stepPx } = layout;
   drawYearAxis(ground, layout, viewport.heightPx, true, hasLandmarks);
-  ground.text('title', 'Expected time until this loss (log scale)', area.w / 2, viewport.heightPx - 8, {
-    face: 'name',
-    fill: pen.colors.text,
-    align: 'center',
-  });
+  ground.text(
+    'title',
+    'Expected time until this loss (log scale)',
+    area.w / 2,
+    viewport.heightPx - 8,
+    {
+      face: 'name',
+      fill: pen.colors.text,
+      align: 'center',
+    },
+  );
   drawRiskMarkers(pen, layout);
   const hitTargets = markers.map((marker): HitTarget => {
     const { id, name, x, y } = marker;
@@ -152,6 +163,13 @@ function drawStem(pen: Pen, rule: RiskMarker & Point, { y, r, xOf }: RiskChartLa
   pen.lines('simulated', 'ruler', bar, { stroke: muted, width: 1.5 });
 }
 
+function frequencyLabel(rule: RiskMarker, withName: boolean): string {
+  const frequency = formatShortFrequency(rule);
+  return withName
+    ? `${rule.name}: ${frequency || 'almost never'}`
+    : frequency || 'over 10 billion years';
+}
+
 /**
  * Draws a rule's icon and labels. The labels go on the left, where no other stem passes, unless
  * they do not fit there and the right has more space.
@@ -168,10 +186,7 @@ function drawRule(
   const isCompact = stepPx < 30;
   const large = font(Math.max(13, Math.round(Math.min(r * 0.56, widthPx / 22))), 700);
   const small = font(Math.max(13, Math.round(r * 0.3)));
-  const frequency = formatShortFrequency(rule);
-  const years = isCompact
-    ? `${rule.name}: ${frequency || 'almost never'}`
-    : frequency || 'over 10 billion years';
+  const years = frequencyLabel(rule, isCompact);
   const w = Math.max(pen.measure(years, large.font), pen.measure(rule.name, small.font));
   const isLeft = rule.x - r - 10 - w > 4 || rule.x > widthPx / 2;
   const x = isLeft ? rule.x - r - 10 : rule.x + r + 10;

@@ -103,7 +103,10 @@ export function buildRuleComparisonPicture(
     pen.withOwner(row.id, 1, () => {
       drawCenteredNote(pen, 'x title', titles.x, inside, baseY + 17);
       if (options.metric === 'standstills')
- drawRunDots(pen, positionCount, row.stats?.runs ?? options.finishedRuns ?? 0, bars, { ...inside, y: baseY });
+        drawRunDots(pen, positionCount, row.stats?.runs ?? options.finishedRuns ?? 0, bars, {
+          ...inside,
+          y: baseY,
+        });
       if (row.stats && bars.length === 0)
         drawCenteredNote(pen, 'empty', EMPTY_NOTES[options.metric], inside, baseY - 22);
       drawFooter(pen, row, options.metric, { ...inside, y: column.h - footerPx, h: footerPx });
@@ -156,7 +159,13 @@ function drawCenteredNote(
 }
 
 /** Marks each run without an outage, and leaves a ring for each run that has not finished. */
-function drawRunDots(pen: Pen, count: number, finished: number, bars: readonly DurationBar[], { x, y, w }: Rect): void {
+function drawRunDots(
+  pen: Pen,
+  count: number,
+  finished: number,
+  bars: readonly DurationBar[],
+  { x, y, w }: Rect,
+): void {
   const taken = new Set(bars.map(({ position }) => Math.floor(position * count)));
   const r = clamp(w / count / 2 - 1, 1, 6);
   for (const i of range(count).filter((each) => !taken.has(each))) {

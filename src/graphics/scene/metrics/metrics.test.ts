@@ -124,9 +124,7 @@ describe('the charts of a run with crashed nodes', () => {
       ],
     });
     expect(latency!.summary).toBe('1 commit is waiting, the oldest for 90.0 ms');
-    expect(copies!.summary).toMatch(
-      /^PG \d has 3 of 6 healthy copies, so its writes are blocked$/,
-    );
+    expect(copies!.summary).toMatch(/^PG \d has 3 of 6 healthy copies, so its writes are blocked$/);
     expect(pointsOf(copies!, 'line', 'copies').map(([, healthy]) => healthy)).toContain(3);
   });
 

@@ -32,8 +32,7 @@ export const SPACETIME_LEGEND: readonly LegendEntry[] = [
   },
   {
     name: 'Durable',
-    description:
-      'the VDL reaches this write; green sectors are the nodes that formed the quorum',
+    description: 'the VDL reaches this write; green sectors are the nodes that formed the quorum',
     draw: (pen, middle) => drawQuorumBadge(pen, middle, 10, [...'abde']),
   },
   {

@@ -1,8 +1,8 @@
 /** Joins the answer to the latest act with the caption of the cluster's state, so that neither hides the other. */
 
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
-import { isActiveWriter } from '../../../status/components/nodes.ts';
 import { canOtherGroupsCommit } from '../../../status/cluster/status-group.ts';
+import { isActiveWriter } from '../../../status/components/nodes.ts';
 import { capitalize } from '../../../text/format.ts';
 import { isAbout, splitPart } from '../../../text/subject.ts';
 import type { Caption, ClusterCaptionId, LandingCaption } from '../captions/caption-parts.ts';
@@ -77,13 +77,18 @@ function isCoveredBy(
 
 export function captionOfAnswer({ id, result, effect, detail, claim, parts }: Answer): Caption {
   const clause = capitalize(result);
-  const writes = effect === 'writes continue' ? (['count', 'messages:redo', 'messages:ack'] as const) : [];
+  const writes =
+    effect === 'writes continue' ? (['count', 'messages:redo', 'messages:ack'] as const) : [];
   return {
     id: `act.${id}`,
     headline: effect ? `${clause}: ${effect}.` : `${clause}.`,
     detail,
     claim,
-    subject: { parts: [...new Set([...parts, ...writes])], label: id === 'unchanged' ? 'no change' : result, phrase: clause },
+    subject: {
+      parts: [...new Set([...parts, ...writes])],
+      label: id === 'unchanged' ? 'no change' : result,
+      phrase: clause,
+    },
   };
 }
 
@@ -100,10 +105,17 @@ const withSlowdown = (caption: Caption, latest: LatestAct): Caption =>
 /** Puts the answer in the headline, and mentions an older fault after its detail. */
 function aheadOf(state: LandingCaption, answer: Answer): Caption {
   const caption = captionOfAnswer(answer);
-  const isRepeat = state.id === 'cluster.node-back' || `machine:${state.claim.replica}` === answer.parts[0];
+  const isRepeat =
+    state.id === 'cluster.node-back' || `machine:${state.claim.replica}` === answer.parts[0];
   if (isRepeat || QUIET_CAPTIONS.includes(state.id)) return caption;
-  const standing = answer.effect?.startsWith('writes') ? state.headline.replace(/: writes \w+/, '') : state.headline;
-  return { ...caption, detail: `${caption.detail} ${standing}`, claim: { ...state.claim, ...caption.claim } };
+  const standing = answer.effect?.startsWith('writes')
+    ? state.headline.replace(/: writes \w+/, '')
+    : state.headline;
+  return {
+    ...caption,
+    detail: `${caption.detail} ${standing}`,
+    claim: { ...state.claim, ...caption.claim },
+  };
 }
 
 /** Leaves the headline to the state, and starts its detail with the answer. */
@@ -111,7 +123,10 @@ const behind = (state: LandingCaption, { result, claim, parts }: Answer): Captio
   ...state,
   detail: `${capitalize(result)}. ${state.detail}`,
   claim: { ...claim, ...state.claim },
-  subject: state.subject && { ...state.subject, parts: [...new Set([...state.subject.parts, ...parts])] },
+  subject: state.subject && {
+    ...state.subject,
+    parts: [...new Set([...state.subject.parts, ...parts])],
+  },
 });
 
 /** True if the caption reports that writes stop or wait, or that the cluster is healing. */
@@ -125,9 +140,18 @@ export const reportsTrouble = ({ id }: LandingCaption, view: ClusterView): boole
 type Stage = 'healing' | 'new' | 'shown';
 
 /** Nothing matters more than lost data. A record that waits is the point of its demonstration. */
-const LEADING_CAPTIONS: readonly ClusterCaptionId[] = ['cluster.destroyed', 'cluster.commit-lost', 'cluster.record-waits'];
+const LEADING_CAPTIONS: readonly ClusterCaptionId[] = [
+  'cluster.destroyed',
+  'cluster.commit-lost',
+  'cluster.record-waits',
+];
 
-function besideTrouble(state: LandingCaption, answer: Answer, { act, view, before }: LatestAct, stage: Stage): Caption {
+function besideTrouble(
+  state: LandingCaption,
+  answer: Answer,
+  { act, view, before }: LatestAct,
+  stage: Stage,
+): Caption {
   // What holds up a request is the answer to it.
   if (['sql', 'write', 'records'].includes(act.op)) return state;
   if (stage === 'healing' || LEADING_CAPTIONS.includes(state.id)) return behind(state, answer);
@@ -135,13 +159,17 @@ function besideTrouble(state: LandingCaption, answer: Answer, { act, view, befor
     return stage === 'new' ? aheadOf(state, { ...answer, effect: '' }) : behind(state, answer);
   // An act is not blamed for writes that had stopped before it.
   const effect = isWriteBlocked(before()) ? 'writes still wait' : 'writes stop';
-  return aheadOf(state, { ...answer, effect: canOtherGroupsCommit(view) ? 'a group has no quorum' : effect });
+  return aheadOf(state, {
+    ...answer,
+    effect: canOtherGroupsCommit(view) ? 'a group has no quorum' : effect,
+  });
 }
 
 export function withAnswer(state: LandingCaption, latest: LatestAct, stage: Stage): Caption {
   const answer = answerAct(latest.act, latest);
   const isCovered = isCoveredBy(state, answer, latest, stage === 'healing');
-  if (reportsTrouble(state, latest.view)) return isCovered ? state : besideTrouble(state, answer, latest, stage);
+  if (reportsTrouble(state, latest.view))
+    return isCovered ? state : besideTrouble(state, answer, latest, stage);
   if (!isCovered) return withSlowdown(aheadOf(state, answer), latest);
   const subject = state.subject ?? { parts: answer.parts, label: answer.result };
   // This is how a kill differs from a destroyed disk.

@@ -12,7 +12,7 @@ const slow = (...ids: string[]) => ids.map((target): Act => ({ op: 'slow', targe
 const CONTROL_DOWN: Act = { op: 'control', on: false };
 const HOME = createHomeRun();
 
-async function after(acts: readonly Act[], settings: Partial<ClusterConfig> = {}) {
+async function sandboxAfter(acts: readonly Act[], settings: Partial<ClusterConfig> = {}) {
   const config = { ...HOME.scenario.config, ...settings };
   const sandbox = openSandbox({ ...HOME, scenario: { ...HOME.scenario, config } });
   await sandbox.act(...acts);
@@ -39,12 +39,12 @@ it.each<[string, Act[], Partial<ClusterConfig>?]>([
   ['notice.refused', kill('A1', 'A1')],
   ['notice.refused', [CONTROL_DOWN, { op: 'add-instance', az: 'C' }]],
 ])('shows %s after %j', async (id, acts, settings) => {
-  expect((await after(acts, settings)).seen().id).toBe(id);
+  expect((await sandboxAfter(acts, settings)).seen().id).toBe(id);
 });
 
 describe('what an answer says about commits', () => {
   async function medianWaitUs(acts: readonly Act[]): Promise<number> {
-    const { player, wait } = await after(acts);
+    const { player, wait } = await sandboxAfter(acts);
     const from = player.position();
     await wait(1_500_000);
     const waits = player
@@ -63,12 +63,12 @@ describe('what an answer says about commits', () => {
     ['act.slow-commits', [...kill('B1', 'C1'), ...slow('A1')], true],
     ['act.slow-writer', slow('W'), true],
   ])('is measurable for %s after %j', async (id, acts, isSlower) => {
-    expect((await after(acts)).seen().id).toBe(id);
+    expect((await sandboxAfter(acts)).seen().id).toBe(id);
     expect((await medianWaitUs(acts)) > 2 * (await medianWaitUs([]))).toBe(isSlower);
   });
 
   it('promises none while every message is lost', async () => {
-    const sandbox = await after([{ op: 'loss', ppm: 1_000_000 }, ...kill('A1')]);
+    const sandbox = await sandboxAfter([{ op: 'loss', ppm: 1_000_000 }, ...kill('A1')]);
     expect(sandbox.seen().claim).toEqual({ lossPercent: 100, down: ['A1'] });
   });
 });
@@ -76,7 +76,7 @@ describe('what an answer says about commits', () => {
 it.each([[kill('A1')], [kill('A1', 'B1', 'C1')], [slow('W')], [destroy('A1')]])(
   'returns to full color for good after %j, also in a link',
   async (acts) => {
-    const sandbox = await after(acts);
+    const sandbox = await sandboxAfter(acts);
     let colors = '';
     for (let k = 0; k < 100; k++) {
       colors += sandbox.presenter.screen().model.subject ? 'p' : 'F';
@@ -107,7 +107,7 @@ it('points “quorum again” only at a count that is a quorum', async () => {
 it.each([[kill('A1')], [kill('A1', 'B1')]])(
   'labels the failed nodes, and not the acks, after %j',
   async (acts) => {
-    const { presenter } = await after(acts);
+    const { presenter } = await sandboxAfter(acts);
     expect(presenter.screen().subject?.parts[0]).toBe('machine:A1');
   },
 );
@@ -140,13 +140,13 @@ it('answers the acts on a deployment', async () => {
   const instances = (['A', 'B', 'C'] as const).map((az) => ({ az, tier: 1, size: 'r6g.large' }));
   const deployment = { ...DEFAULT_DEPLOYMENT_TUNING, instances };
   const workload = { ...HOME.scenario.config.workload, perSecond: 2 };
-  const sandbox = await after([{ op: 'set-tier', target: 'R2', tier: 0 }], {
+  const sandbox = await sandboxAfter([{ op: 'set-tier', target: 'R2', tier: 0 }], {
     deployment,
     workload,
     replicas: 2,
   });
   expect(sandbox.seen().id).toBe('act.tier');
-  const crashed = await after(kill('W'), { deployment, workload, replicas: 2 });
+  const crashed = await sandboxAfter(kill('W'), { deployment, workload, replicas: 2 });
   await crashed.wait(50_000_000);
   expect(crashed.seen()).toMatchObject({ id: 'cluster.promoted', claim: { writer: 'R1' } });
   for (const target of ['R1', 'W']) {
@@ -173,7 +173,7 @@ it.each([null, { of: 'node', index: 0 } as const])(
       ppm: 1_000_000,
       seconds: 1,
     } as const;
-    const sandbox = await after([
+    const sandbox = await sandboxAfter([
       { op: 'sql', session: 102, endpoint: 'cluster', statements: [statement], text: '' },
     ]);
     sandbox.presenter.setOptions({ hasTools: true });

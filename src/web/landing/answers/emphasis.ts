@@ -34,7 +34,5 @@ export function hasShownConsequence(
   const waits = view.clients.flatMap(({ waitingSinceUs }) => waitingSinceUs ?? []);
   if (!hasLoad) return view.timeUs - changedUs >= SHOWN_WAIT_US;
   // A slow write ends, and the picture must not turn pale again when it does.
-  return (
-    isHeldUp && view.timeUs - Math.max(changedUs, Math.min(...waits)) >= SHOWN_WAIT_US
-  );
+  return isHeldUp && view.timeUs - Math.max(changedUs, Math.min(...waits)) >= SHOWN_WAIT_US;
 }

@@ -58,7 +58,9 @@ async function actAtRandom(run: Run, seed: number, waitsUs: readonly number[]): 
   for (let k = 0; k < 8; k++) {
     const acts = [...offeredActs(sandbox.player.view()), ...OTHER_ACTS];
     // Without this bias, too few runs would lose their quorum or their writer.
-    const outages = acts.filter((act) => /"(crash|lose|restore|isolate)(-zone)?"(?!.*[ABC][34])/.test(JSON.stringify(act)));
+    const outages = acts.filter((act) =>
+      /"(crash|lose|restore|isolate)(-zone)?"(?!.*[ABC][34])/.test(JSON.stringify(act)),
+    );
     await sandbox.act(rng.pick(rng.below(2) ? acts : outages)!);
     if (sandbox.caption().id === 'notice.refused') continue;
     expect.soft(sandbox.problems()).toEqual([]);

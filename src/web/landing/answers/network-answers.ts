@@ -89,13 +89,13 @@ function describeLoss(ppm: number): string {
 }
 
 export const lossAnswer = (ppm: number): Answer => ({
-    id: 'loss',
-    result: `${share(ppm)} messages are lost${ppm === 0 ? ' at random' : ''}`,
-    ...(ppm > 0 && { effect: ppm === ALL_PPM ? 'writes stop' : 'writes may need a retry' }),
-    detail: describeLoss(ppm),
-    claim: { lossPercent: ppm / 10_000 },
-    parts: TRAFFIC,
-  });
+  id: 'loss',
+  result: `${share(ppm)} messages are lost${ppm === 0 ? ' at random' : ''}`,
+  ...(ppm > 0 && { effect: ppm === ALL_PPM ? 'writes stop' : 'writes may need a retry' }),
+  detail: describeLoss(ppm),
+  claim: { lossPercent: ppm / 10_000 },
+  parts: TRAFFIC,
+});
 
 export const NETWORK_ANSWERS = {
   slow: slowAnswer,

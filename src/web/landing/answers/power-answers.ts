@@ -64,7 +64,8 @@ function nodeAnswer(node: HostView, { view }: AnswerFacts): Answer {
 function instanceAnswer(instance: InstanceView, { view, before }: AnswerFacts): Answer {
   const { id } = instance;
   const writer = view.instances.find(isActiveWriter);
-  if (writer && writer !== instance && currentWriter(before())?.id === id) return promotedAnswer(writer.id);
+  if (writer && writer !== instance && currentWriter(before())?.id === id)
+    return promotedAnswer(writer.id);
   const isWriter = currentWriter(view) === instance;
   return {
     id: isWriter ? 'writer' : 'replica',
@@ -78,7 +79,10 @@ function instanceAnswer(instance: InstanceView, { view, before }: AnswerFacts): 
   };
 }
 
-function machineAnswer(act: ActOf<'crash' | 'restore' | 'isolate' | 'lose'>, facts: AnswerFacts): Answer {
+function machineAnswer(
+  act: ActOf<'crash' | 'restore' | 'isolate' | 'lose'>,
+  facts: AnswerFacts,
+): Answer {
   const { target } = act;
   const now = findNodeOrInstance(facts.view, target);
   if (!now) return unchanged('there is no such node', `${target} is not in this cluster.`, 'nodes');

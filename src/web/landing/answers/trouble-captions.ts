@@ -1,8 +1,6 @@
 /** The captions of troubles that no kill or partition causes by itself. */
 
 import type { NetworkState } from '../../../sim/aurora/cluster/network.ts';
-import { currentWriter, isActiveWriter, isNodeReachable } from '../../../status/components/nodes.ts';
-import { ALL_PPM, lossAnswer } from './network-answers.ts';
 import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
 import { satisfiesQuorum } from '../../../sim/aurora/volume/quorum.ts';
 import { classifyWriter } from '../../../status/cluster/classify.ts';
@@ -16,12 +14,14 @@ import { isSegmentDataIntact } from '../../../status/cluster/reachability.ts';
 import { findBlockedGroup } from '../../../status/cluster/status-group.ts';
 import type { ClusterStatus } from '../../../status/cluster/status-types.ts';
 import { INJECTED_FAULT_LABELS } from '../../../status/components/injected-faults.ts';
+import {
+  currentWriter,
+  isActiveWriter,
+  isNodeReachable,
+} from '../../../status/components/nodes.ts';
 import { isControlPlaneUp } from '../../../status/components/services.ts';
 import { spellCount } from '../../../text/format.ts';
 import type { Subject } from '../../../text/subject.ts';
-import { CONTROL_PLANE_PART } from './answer.ts';
-import { captionOfAnswer, QUIET_CAPTIONS } from './answer-caption.ts';
-import { controlPlaneAnswer } from './instance-answers.ts';
 import {
   type CaptionContext,
   type ClusterCaptionId,
@@ -29,6 +29,10 @@ import {
   makeCaption,
   pointAt,
 } from '../captions/caption-parts.ts';
+import { CONTROL_PLANE_PART } from './answer.ts';
+import { captionOfAnswer, QUIET_CAPTIONS } from './answer-caption.ts';
+import { controlPlaneAnswer } from './instance-answers.ts';
+import { ALL_PPM, lossAnswer } from './network-answers.ts';
 
 const fromStatus = (
   id: ClusterCaptionId,
@@ -146,21 +150,46 @@ function heldWritesCaption(context: CaptionContext, state: LandingCaption): Land
 }
 
 /** Returns the caption for writes that stop although a writer and enough nodes are running, or null. */
-function hiddenOutageCaption({ view, group, quorumStatus }: CaptionContext, state: LandingCaption, lossPpm: number): LandingCaption | null {
+function hiddenOutageCaption(
+  { view, group, quorumStatus }: CaptionContext,
+  state: LandingCaption,
+  lossPpm: number,
+): LandingCaption | null {
   if (lossPpm === ALL_PPM && group.health === 'writes continue')
     return { ...captionOfAnswer(lossAnswer(lossPpm)), id: 'cluster.total-loss' };
   const writer = currentWriter(view);
   if (!writer || !isNodeReachable(writer)) return null;
   // The phases of a failover have captions of their own, which claim nothing about writes.
   if (!isActiveWriter(writer) && (QUIET_CAPTIONS.includes(state.id) || state.claim.canWrite))
-    return makeCaption('cluster.replacing-writer', { hasWriter: false }, 'A failover is replacing the writer.', 'The old writer can commit only until storage refuses its records.', pointAt('being replaced', `machine:${writer.id}`));
-  if (group.writesOk || !('and' in group.write) || group.healthy < quorumStatus.writeQuorum) return null;
-  return makeCaption('cluster.two-quorums', { liveSegments: group.healthy }, 'Writes stop in the middle of a quorum change.', 'A write now needs both the old quorum and the new one, and one of them lacks a node.', pointAt('both quorums are needed', 'count'));
+    return makeCaption(
+      'cluster.replacing-writer',
+      { hasWriter: false },
+      'A failover is replacing the writer.',
+      'The old writer can commit only until storage refuses its records.',
+      pointAt('being replaced', `machine:${writer.id}`),
+    );
+  if (group.writesOk || !('and' in group.write) || group.healthy < quorumStatus.writeQuorum)
+    return null;
+  return makeCaption(
+    'cluster.two-quorums',
+    { liveSegments: group.healthy },
+    'Writes stop in the middle of a quorum change.',
+    'A write now needs both the old quorum and the new one, and one of them lacks a node.',
+    pointAt('both quorums are needed', 'count'),
+  );
 }
 
 /** Returns the caption of a trouble that matters more than `state` does, or else `state`. */
-export function withTroubles(state: LandingCaption, context: CaptionContext, { cluster: { config }, lossPpm }: NetworkState): LandingCaption {
-  const trouble = destroyedCaption(context) ?? noFailoverCaption(context, config) ?? heldWritesCaption(context, state) ?? hiddenOutageCaption(context, state, lossPpm);
+export function withTroubles(
+  state: LandingCaption,
+  context: CaptionContext,
+  { cluster: { config }, lossPpm }: NetworkState,
+): LandingCaption {
+  const trouble =
+    destroyedCaption(context) ??
+    noFailoverCaption(context, config) ??
+    heldWritesCaption(context, state) ??
+    hiddenOutageCaption(context, state, lossPpm);
   if (trouble) return trouble;
   if (QUIET_CAPTIONS.includes(state.id) && !isControlPlaneUp(context.view))
     return { ...captionOfAnswer(controlPlaneAnswer(false)), id: 'cluster.control-down' };

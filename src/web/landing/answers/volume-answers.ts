@@ -82,11 +82,15 @@ function replaceAnswer({ target }: ActOf<'replace'>, facts: AnswerFacts): Answer
       claim: { holders: [copying, node] },
       parts: [`machine:${copying}`, part],
     };
-  const isRequested = old.every(({ group }) => view.groups[group]?.membershipEpoch === before().groups[group]?.membershipEpoch);
+  const isRequested = old.every(
+    ({ group }) => view.groups[group]?.membershipEpoch === before().groups[group]?.membershipEpoch,
+  );
   if (places.some(({ segment }) => old.some(({ id }) => id === segment)))
     return {
       id: 'not-replaced',
-      result: isRequested ? `A replacement for ${node} is requested` : `${node} still holds its copy`,
+      result: isRequested
+        ? `A replacement for ${node} is requested`
+        : `${node} still holds its copy`,
       detail:
         'A replacement needs a spare node in its AZ and a read quorum. It is called off if a suspected node responds.',
       claim: { holders: [node] },
@@ -200,7 +204,9 @@ function restoreAnswer(
 ): Answer {
   if (!store) return unchanged('there is no backup', 'Backups are off in this run.', 'nodes');
   const isOpen = restored?.state === 'open';
-  const contents = restored ? `It has the data as of ${formatClockTime(restored.asOfUs)}. ` : `You asked for the data as of ${formatClockTime(toUs)}. `;
+  const contents = restored
+    ? `It has the data as of ${formatClockTime(restored.asOfUs)}. `
+    : `You asked for the data as of ${formatClockTime(toUs)}. `;
   return {
     id: isOpen ? 'restored' : 'restoring',
     result: isOpen ? 'The restored volume is ready' : 'A backup is being restored',

@@ -6,7 +6,8 @@ import type { Caption, CaptionContext } from './caption-parts.ts';
 export function withBackupAndRepair(caption: Caption, { view, group }: CaptionContext): Caption {
   const add = (text: string): Caption => ({ ...caption, detail: `${caption.detail} ${text}` });
   const atRisk = group.readsOk || !view.store ? 0 : countRecordsNotBackedUp(view, group);
-  if (atRisk > 0) return add(`${formatCount(atRisk, 'redo record is', 'redo records are')} not backed up yet.`);
+  if (atRisk > 0)
+    return add(`${formatCount(atRisk, 'redo record is', 'redo records are')} not backed up yet.`);
   const percent = repairProgressPercent(view, group);
   return percent === null ? caption : add(`The repair has copied ${percent}%.`);
 }

@@ -64,11 +64,12 @@ const findDamagedNode = (view: ClusterView) =>
     .map(({ host }) => findHostView(view, host))
     .find((node) => node && isNodeReachable(node));
 
+const isDnsStale = ({ endpoint, timeUs }: ClusterView, staleDnsUs: number): boolean =>
+  endpoint.moving || (endpoint.sinceUs > 0 && timeUs < endpoint.sinceUs + staleDnsUs);
+
 function backgroundWait(view: ClusterView, { act, staleDnsUs }: WaitContext): LongWait | null {
-  const { control, restored, application, endpoint, timeUs } = view;
-  const isDnsStale =
-    endpoint.moving || (endpoint.sinceUs > 0 && timeUs < endpoint.sinceUs + staleDnsUs);
-  if (application && staleDnsUs > 0 && isDnsStale) return 'redirecting';
+  const { control, restored, application } = view;
+  if (application && staleDnsUs > 0 && isDnsStale(view, staleDnsUs)) return 'redirecting';
   if (isControlPlaneUp(view) && findReplacedWriter(view)) return 'demoting';
   if (isControlPlaneUp(view) && control.patching.length > 0 && act?.op === 'patch')
     return 'patching';

@@ -1,5 +1,11 @@
 import { expect, it } from 'vitest';
-import { advanceMs, captionRegion, click, intervene, renderWarmedUpRun } from '../../testing/workbench.testkit.ts';
+import {
+  advanceMs,
+  captionRegion,
+  click,
+  intervene,
+  renderWarmedUpRun,
+} from '../../testing/workbench.testkit.ts';
 
 async function renderAfterCrash(...targets: readonly string[]): Promise<void> {
   await renderWarmedUpRun();
@@ -9,9 +15,7 @@ async function renderAfterCrash(...targets: readonly string[]): Promise<void> {
 it('blocked writes show their cause and a button that unblocks them', async () => {
   await renderAfterCrash('A1', 'B1', 'C1');
   await advanceMs(300);
-  expect(captionRegion()).toHaveTextContent(
-    /In PG \d, three nodes left: writes stop\./,
-  );
+  expect(captionRegion()).toHaveTextContent(/In PG \d, three nodes left: writes stop\./);
   await click('button', /^Restart [ABC]1/, captionRegion());
   await advanceMs(2_000);
   expect(captionRegion()).not.toHaveTextContent('writes stop');
@@ -25,7 +29,5 @@ it('below the read quorum, the caption shows how many records are not backed up'
 
 it('with no replicas left, the caption warns that none is ready for failover', async () => {
   await renderAfterCrash('R1', 'R2');
-  expect(captionRegion()).toHaveTextContent(
-    /writes continue.*no replica is ready for failover/,
-  );
+  expect(captionRegion()).toHaveTextContent(/writes continue.*no replica is ready for failover/);
 });

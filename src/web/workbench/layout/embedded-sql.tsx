@@ -17,7 +17,14 @@ export function EmbeddedSql() {
   const slots = useSlots();
   const ref = useFocusWhileHidden(isStepping);
   const panel = (
-    <aside ref={ref} id="panel" className={styles['panel']} aria-label="Console" tabIndex={-1} hidden={isStepping}>
+    <aside
+      ref={ref}
+      id="panel"
+      className={styles['panel']}
+      aria-label="Console"
+      tabIndex={-1}
+      hidden={isStepping}
+    >
       <RegionErrorBoundary name="Console">
         <SqlConsole />
       </RegionErrorBoundary>

@@ -81,12 +81,14 @@ export function useComparedMoment(
       nowUs,
       requestedTxn ?? (stopped.mysql ? (newest?.txn ?? null) : null),
     );
-const isBehind = !mirrored.isCaughtUp && player.state() !== 'playing';
+    const isBehind = !mirrored.isCaughtUp && player.state() !== 'playing';
     return {
       stopped,
-isBehind,
+      isBehind,
       transaction: pair && compareCommits(pair, view, nowUs),
-      emptyText: isBehind ? 'Simulating MySQL up to this moment…' : emptyStateText(player.run(), commits),
+      emptyText: isBehind
+        ? 'Simulating MySQL up to this moment…'
+        : emptyStateText(player.run(), commits),
     };
   };
 }

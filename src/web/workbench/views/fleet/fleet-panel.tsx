@@ -1,4 +1,7 @@
-import { extrapolationProblem, SEGMENTS_PER_HOST } from '../../../../analysis/history/fleet/extrapolate-fleet.ts';
+import {
+  extrapolationProblem,
+  SEGMENTS_PER_HOST,
+} from '../../../../analysis/history/fleet/extrapolate-fleet.ts';
 import type { StorageFleet } from '../../../../analysis/history/fleet/fleet.ts';
 import { VOLUME_SIZE_PRESETS } from '../../../../analysis/history/fleet/fleet-scales.ts';
 import type { FleetPicture } from '../../../../graphics/scene/fleet/fleet-picture.ts';

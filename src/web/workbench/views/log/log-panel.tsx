@@ -3,7 +3,6 @@ import type { LogLayout } from '../../../../graphics/scene/log/log-layout.ts';
 import type { LogPicture } from '../../../../graphics/scene/log/log-picture.ts';
 import { runningReplicas } from '../../../../status/components/nodes.ts';
 import { formatLsn } from '../../../kit/format.ts';
-import { useDropAction } from './use-drop-action.ts';
 import { useSuggestedAction } from '../../hooks/use-suggested-action.ts';
 import type { InspectorFact } from '../../inspector/facts/fact.ts';
 import { KeyFigures } from '../../inspector/facts/key-figures.tsx';
@@ -12,6 +11,7 @@ import { ProtectionGroupSelect } from '../frame/group-select.tsx';
 import { CollapsibleSection, PanelTitle, ViewPanel } from '../frame/panel.tsx';
 import { PublishCaption } from '../frame/publish-caption.ts';
 import { ZoomButtons } from '../frame/zoom-buttons.tsx';
+import { useDropAction } from './use-drop-action.ts';
 
 /**
  * The number of replica read points shown by default. The rest are in the collapsed "More" section.

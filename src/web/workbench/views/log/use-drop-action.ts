@@ -28,7 +28,11 @@ export function useDropAction(segment: SegmentView | undefined): ViewAction | nu
       });
       if (!(await player.settled())) return;
     }
-    intervene(sentUs === null ? { op: 'drop-next', target: id } : { op: 'drop-redo', target: host, group, sentUs });
+    intervene(
+      sentUs === null
+        ? { op: 'drop-next', target: id }
+        : { op: 'drop-redo', target: host, group, sentUs },
+    );
     if (wasPlaying) player.play();
   };
   return { label: `Drop a message to ${host}`, run };

@@ -80,7 +80,9 @@ export function MetricsPanel(props: MetricsPanelProps) {
           >
             All charts
           </Button>
-          {mainAction !== seedsAction ? <Button onClick={seedsAction.run}>{seedsAction.label}</Button> : null}
+          {mainAction !== seedsAction ? (
+            <Button onClick={seedsAction.run}>{seedsAction.label}</Button>
+          ) : null}
         </ButtonGroup>
         {seedsFinding ? <PanelNote>{seedsFinding}</PanelNote> : null}
         <SeedRunsStatus />

@@ -51,7 +51,8 @@ export function QuorumLossExperiment({ isTable }: ExperimentProps) {
       {isTable ? (
         <QuorumLossTable rows={rows} />
       ) : (
-        <ExperimentChart shrinks
+        <ExperimentChart
+          shrinks
           label="Lose a quorum: mean time between losses under each quorum rule"
           hint="Arrow keys move between quorum rules."
           draw={(cursor, viewport) => buildQuorumRiskPicture(rows, { loss, cursor }, viewport)}

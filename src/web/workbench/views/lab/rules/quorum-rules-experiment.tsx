@@ -45,7 +45,8 @@ export function QuorumRulesExperiment({ isTable }: ExperimentProps) {
   const experiment = useRulesExperiment();
   const { params, state, rows, columns, run, update, start, stop, open } = experiment;
   const { settings } = useExperimentSettings('rules');
-  const metric = CHART_METRICS.find((each) => each === settings.get('show')) ?? defaultMetric(experiment);
+  const metric =
+    CHART_METRICS.find((each) => each === settings.get('show')) ?? defaultMetric(experiment);
   useAutoStartExperiment(experiment);
   useExportableRows(() => {
     const answer = rulesExportRows(rows);
@@ -99,12 +100,17 @@ export function QuorumRulesExperiment({ isTable }: ExperimentProps) {
       {isTable ? (
         <QuorumRulesTable rows={rows} />
       ) : (
-        <ExperimentChart<DurationBarHitTarget> shrinks
+        <ExperimentChart<DurationBarHitTarget>
+          shrinks
           label="Compare rules: one column per quorum rule"
           hint={`${METRIC_HINTS[metric]} Arrow keys move between bars; Enter opens the run.`}
           isReady={rows.length > 0}
           draw={(cursor, viewport) =>
-            buildRuleComparisonPicture(columns, { metric, cursor, finishedRuns: state.completedCount }, viewport)
+            buildRuleComparisonPicture(
+              columns,
+              { metric, cursor, finishedRuns: state.completedCount },
+              viewport,
+            )
           }
           open={({ rule, example }) => open(rule, example)}
         />

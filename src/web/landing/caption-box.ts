@@ -44,7 +44,9 @@ export class CaptionBox {
     this.#headline.ariaLive = 'polite';
     this.#headline.id = 'headline';
     this.#headline.tabIndex = -1;
-    Object.assign(this.root, { id: 'caption', ariaLabel: 'Caption' });
+    this.root.id = 'caption';
+    // In a frame, this landmark could repeat one of the surrounding page.
+    if (window.parent === window) this.root.ariaLabel = 'Caption';
     this.root.dataset['frame'] = 'caption';
     guardDoubleClicks(this.root, () => this.#links.map(([label]) => label).join());
     this.root.append(

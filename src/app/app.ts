@@ -199,6 +199,17 @@ function connectStatementSteps(
     (await deps.store.getState().load(load()))?.stepThroughStatement(deps, intervention);
 }
 
+/** Updates the parts of the store that follow the run, at every refresh. */
+function keepStoreCurrent(
+  feed: SummaryFeed,
+  services: Pick<AppServices, 'player' | 'store' | 'sqlRunner' | 'ownStatement'>,
+): void {
+  const { player, store, sqlRunner, ownStatement } = services;
+  feed.onRefresh(() => refreshSqlConsole(store, sqlRunner));
+  feed.onRefresh(() => focusStatusGroup(player, store, ownStatement));
+  feed.onRefresh(() => hideStaleDescription(player, store));
+}
+
 /**
  * Creates and connects the app's services. The caller may pass a player that is already running.
  */
@@ -234,9 +245,7 @@ export function createApp(
     onNothingAhead: (grain) =>
       store.getState().toast(NOTHING_PENDING_MESSAGES[grain], { tone: 'problem' }),
   });
-  feed.onRefresh(() => refreshSqlConsole(store, sqlRunner));
-  feed.onRefresh(() => focusStatusGroup(player, store, ownStatement));
-  feed.onRefresh(() => hideStaleDescription(player, store));
+  keepStoreCurrent(feed, { player, store, sqlRunner, ownStatement });
   feed.onRefresh(createAnnouncer({ ...core, feed, say: announce }));
   let resolveLoaded = (): void => {};
   const loaded = new Promise<void>((resolve) => {

@@ -101,6 +101,6 @@ export async function showPage(
     loadScreen(currentModule()),
     showsCourse && loadScreen('course'),
   ]);
-  if (!['first', 'workbench'].includes(currentModule())) landing?.show(false);
+  if (currentModule() !== 'first') landing?.show(false);
   mountApp(root, page);
 }

@@ -38,9 +38,7 @@ export function ActiveScreen() {
   }, [Screen, module]);
   useEffect(() => mountSeekProgressBanner(player), [player]);
   useFocusOnChange(Screen ? module : null);
-  // The tools add to the first screen, which stays in place while their code loads.
-  const First = module === 'workbench' && loadedScreen('first');
-  if (!Screen) return First ? <First /> : <div ref={(element) => element?.append(poster)} />;
+  if (!Screen) return <div ref={(element) => element?.append(poster)} />;
   return (
     <RegionErrorBoundary key={module} name="This screen">
       <Screen />

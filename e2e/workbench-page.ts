@@ -87,7 +87,7 @@ export async function chooseMenuItem(page: Page, target: RegExp, item: RegExp): 
 
 /** Selects a component on the cluster diagram and presses a shortcut key. */
 export async function selectAndPressKey(page: Page, target: RegExp, key: string): Promise<void> {
-  await chooseMenuItem(page, target, /^Inspect$/);
+  await chooseMenuItem(page, target, /^Inspect$/i);
   await page.keyboard.press(key);
 }
 

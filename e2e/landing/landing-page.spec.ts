@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
+import { HOME_START_POSITION } from '../../src/scenario/home-run.ts';
 import {
   expect,
   expectAccessible,
@@ -9,6 +10,7 @@ import {
   speedUpPlayback,
   test,
 } from '../fixtures.ts';
+import type { PageState } from '../page-api.ts';
 import { readStateWhilePlaying, waitUntilSettled } from '../page-api.ts';
 import { namePublicSite, openShareTab, PUBLIC_SITE } from '../share-panel.ts';
 import { PHONE } from '../viewport-sizes.ts';
@@ -34,12 +36,14 @@ test('the first screen labels its picture and stays within 12 controls and 120 w
   await page.evaluate(() => window.redoscope!.ready);
   expect(await countControls(page)).toBeLessThanOrEqual(12);
   // Sample a frame every 100 µs during one write and one read, so that the frame with the most text is included.
-  const frames = await page.evaluate(async () => {
-    const { pause, seek, displayList } = window.redoscope!;
+  const frames = await page.evaluate(async (startUs) => {
+    const { pause, seek, displayList, state } = window.redoscope!;
     await pause();
     const texts: (readonly string[])[] = [];
-    for (let us = 10_700; us < 14_500; us += 100) {
+    for (let us = startUs; us < startUs + 75_000; us += 100) {
       await seek(us);
+      const { flights, rebuilds } = state() as PageState;
+      if (flights.length + rebuilds.length === 0 && us > startUs + 4_000) continue;
       const items = displayList() as readonly { readonly text?: string }[];
       // Skip the buttons over the picture, whose labels are transparent until hovered.
       const parts = document.querySelectorAll<HTMLElement>(
@@ -50,7 +54,7 @@ test('the first screen labels its picture and stays within 12 controls and 120 w
       texts.push([...written, ...items.flatMap(({ text }) => text ?? [])]);
     }
     return texts;
-  });
+  }, HOME_START_POSITION.timeUs);
   const labels = ['Writer', 'Storage nodes', 'Availability Zone', 'redo records', 'ack', 'page 24'];
   expect(frames.flat()).toEqual(expect.arrayContaining([...labels, 'acks', 'needs 4']));
   const wordsIn = (texts: readonly string[]) => texts.join(' ').match(/\S*[a-z]\S*/gi) ?? [];

@@ -135,6 +135,7 @@ test('a double tap on Close opens nothing else, although iOS does not count taps
     button(page, name).evaluate((target, value) => {
       const press = new PointerEvent('pointerdown', { pointerType: 'touch', bubbles: true });
       target.dispatchEvent(Object.defineProperty(press, 'timeStamp', { value }));
+      target.dispatchEvent(new PointerEvent('pointerup', { bubbles: true }));
       target.dispatchEvent(new MouseEvent('click', { detail: 1, bubbles: true }));
     }, timeStamp);
   await tap('Close B1', 1_000);

@@ -21,8 +21,8 @@ test('one click kills a node, writes continue, and Undo restores it', async ({ p
   await openPage(page);
   await page.getByRole('button', { name: 'Kill B2', exact: true }).click();
   await expect(page.getByRole('button', { name: /^Storage node B2, down/ })).toBeVisible();
-  await expect(captionRegion(page)).toContainText('Writes continue with five segments.');
-  await expect(captionRegion(page)).toContainText(/B2 killed at/);
+  await expect(captionRegion(page)).toContainText('Five nodes left: writes continue.');
+  await expect(captionRegion(page)).toContainText('B2 keeps its disk');
   await captionRegion(page).getByRole('button', { name: 'Undo' }).click();
   await expect(page.getByRole('button', { name: /^Storage node B2, healthy/ })).toBeVisible();
 });
@@ -48,8 +48,8 @@ test('the skip link moves the focus without changing the run', async ({ page }) 
   await openPage(page);
   const hash = await page.evaluate(() => window.redoscope!.hash());
   await page.keyboard.press('Tab');
-  await expect(page.getByRole('link', { name: 'Skip to main view' })).toBeFocused();
+  await expect(page.getByRole('button', { name: 'Skip to the controls' })).toBeFocused();
   await page.keyboard.press('Enter');
-  await expect(page.locator('#stage [role=toolbar] :focus')).toHaveCount(1);
+  await expect(page.locator('#main-button')).toBeFocused();
   expect(await page.evaluate(() => window.redoscope!.hash())).toBe(hash);
 });

@@ -1,7 +1,13 @@
 import type { Page } from '@playwright/test';
 import { expect, expectAccessible, test } from '../fixtures.ts';
 import { openRun, readState, waitUntilSettled } from '../page-api.ts';
-import { captionRegion, advanceMs, expandSection, openWarmedUpRun, waitForViewReady } from '../workbench-page.ts';
+import {
+  advanceMs,
+  captionRegion,
+  expandSection,
+  openWarmedUpRun,
+  waitForViewReady,
+} from '../workbench-page.ts';
 
 async function openCompareView(page: Page): Promise<void> {
   await page.keyboard.press('6');

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { expect, expectAccessible, test } from '../fixtures.ts';
 import { evaluateWhenSettled } from '../page-api.ts';
-import { captionRegion, advanceMs, expandSection, openWarmedUpRun } from '../workbench-page.ts';
+import { advanceMs, captionRegion, expandSection, openWarmedUpRun } from '../workbench-page.ts';
 
 const hexGrid = (page: Page) =>
   page.getByRole('group', { name: 'Fleet: one hexagon per protection group' });

@@ -91,9 +91,7 @@ test('a bar in the chart opens its run by keyboard, and the results remain on re
 }) => {
   await openPage(page, LINK);
   await expectEventually(page.getByText(/^Simulated: 20 runs/)).toBeVisible();
-  await expect(readout(page)).toHaveText(
-    /^Each bar shows how long writes were unavailable/,
-  );
+  await expect(readout(page)).toHaveText(/^Each bar shows how long writes were unavailable/);
   await picture(page).focus();
   await page.keyboard.press('End');
   await expect(readout(page)).toHaveText(/^2 of 3, seed \d+: .* \(simulated\)\.$/);

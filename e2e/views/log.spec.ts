@@ -1,6 +1,6 @@
 import { expect, expectAccessible, test } from '../fixtures.ts';
 import { evaluateWhenSettled, openPage, openRun, readState, seek } from '../page-api.ts';
-import { captionRegion, advanceMs, openWarmedUpRun } from '../workbench-page.ts';
+import { advanceMs, captionRegion, openWarmedUpRun } from '../workbench-page.ts';
 
 test('the log can be navigated cell by cell, and Enter selects a record', async ({ page }) => {
   await openWarmedUpRun(page);
@@ -53,9 +53,9 @@ test('dropping a message creates a gap, and the VDL stays where at least four no
   await page.getByRole('button', { name: 'Drop a message to C1' }).click();
   await advanceMs(page, 30);
   const { vdl } = (await readState(page)).volume;
-  await expect(
-    captionRegion(page).getByText(`The durable LSN (VDL) is ${vdl}. `),
-  ).toHaveText(/(Four|Five) nodes are complete up to it\.$/);
+  await expect(captionRegion(page).getByText(`The durable LSN (VDL) is ${vdl}. `)).toHaveText(
+    /(Four|Five) nodes are complete up to it\.$/,
+  );
 });
 
 test('a link preserves the view', async ({ page }) => {

@@ -11,7 +11,6 @@ import { runSql, sqlInput, sqlResult } from '../sql.ts';
 import {
   captionRegion,
   chooseMenuItem,
-  clusterButton,
   expandVolumeDetails,
   openPanel,
   selectBySearch,
@@ -132,7 +131,7 @@ test('blocked writes and an internal error are accessible', async ({ page }) => 
   await selectBySearch(page, 'Inject a fault with a query');
   await expect(sqlInput(page)).toHaveValue(/^ALTER SYSTEM SIMULATE/);
   await runSql(page, await sqlInput(page).inputValue());
-  await expect(captionRegion(page)).toContainText('A query injected a disk failure');
+  await expect(captionRegion(page)).toContainText('SQL injected a disk failure');
   await expectAccessible(page);
 
   await openRun(page, 'one-group');
@@ -141,7 +140,7 @@ test('blocked writes and an internal error are accessible', async ({ page }) => 
       await window.redoscope!.intervene({ op: 'crash', target });
     await window.redoscope!.seek(300_000);
   });
-  await expect(captionRegion(page)).toContainText('the write quorum needs one more segment');
+  await expect(captionRegion(page)).toContainText('writes stop');
   await expectAccessible(page);
 
   await openRun(page, 'one-group');

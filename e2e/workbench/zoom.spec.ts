@@ -37,14 +37,14 @@ async function expectScrolls(page: Page): Promise<void> {
 test('at 400% zoom, the workbench keeps its regions apart and scrolls', async ({ page }) => {
   await page.setViewportSize(ZOOMED);
   await openPage(page);
-  const stage = page.getByRole('main');
+  const stage = page.locator('[data-frame=picture]');
   expect((await stage.boundingBox())!.height).toBeGreaterThan(ZOOMED.height);
   await page.keyboard.press('3');
   await expect(page.locator('[data-pans=true]')).toHaveCSS('touch-action', 'pan-y');
   await expectScrolls(page);
   await openPanel(page, 'SQL');
   const sql = page.getByRole('textbox', { name: 'SQL' });
-  await expectStacked(page, stage, captionRegion(page), page.locator('#playback'), sql);
+  await expectStacked(page, stage, captionRegion(page), sql, page.locator('#playback'));
   await sql.click();
   await runSql(page, 'SELECT * FROM orders LIMIT 20');
   await expect(page.getByRole('log', { name: 'Results' })).toContainText('20 rows');

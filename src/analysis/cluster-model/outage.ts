@@ -55,7 +55,9 @@ function countWrites(gaps: readonly Gap[]): number {
 function countWordings(count: number, unit: string): Wordings {
   const amount = formatCount(count, unit);
   const [number] = amount.split(/\s/);
-  const short = count === 1 ? [] : [`missed ${number}`, `−${number}`];
+  // Beside the row's values, a number without a unit reads as writes.
+  const bare = unit === 'write' ? [`missed ${number}`, `−${number}`] : [`−${amount}`];
+  const short = count === 1 ? [] : bare;
   return [`missed ${amount}`, ...short, 'missed', '×'];
 }
 

@@ -9,7 +9,8 @@ import { useApplyAct } from './use-run-action.ts';
 export function useSuggestedAction(): ViewAction | null {
   const action = useRunSummary((summary) => summary.status.action);
   const intervene = useApplyAct();
-  if (!action) return null;
+  // The caption already offers to let Aurora replace a node.
+  if (!action || action.act.op === 'replace') return null;
   const run = (): void => {
     intervene(action.act);
     // The button disappears once the cluster is unblocked, so move focus to the caption.

@@ -118,10 +118,13 @@ function aheadOf(state: LandingCaption, answer: Answer): Caption {
   };
 }
 
-/** Leaves the headline to the state, and starts its detail with the answer. */
+/** Leaves the headline to the state, and adds the answer to its detail. */
 const behind = (state: LandingCaption, { result, claim, parts }: Answer): Caption => ({
   ...state,
-  detail: `${capitalize(result)}. ${state.detail}`,
+  // A pronoun refers to the headline, so nothing may come between them.
+  detail: /^(Its?|They|Their) /.test(state.detail)
+    ? `${state.detail} ${capitalize(result)}.`
+    : `${capitalize(result)}. ${state.detail}`,
   claim: { ...claim, ...state.claim },
   subject: state.subject && {
     ...state.subject,

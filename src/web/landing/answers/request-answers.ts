@@ -4,6 +4,7 @@ import { clientOfSession } from '../../../sim/database/statements/connections.ts
 import { claimStates, findInstanceView, isUp } from '../../../status/components/nodes.ts';
 import { formatCount, spellCount } from '../../../text/format.ts';
 import type { PartId } from '../../../text/subject.ts';
+import { isFindingWriter } from '../healing/long-wait.ts';
 import { type ActOf, type Answer, type Answerers, type AnswerFacts, nameOf } from './answer.ts';
 
 const WRITE_PATH: readonly PartId[] = ['client', 'count', 'logs', 'messages:redo', 'messages:ack'];
@@ -37,12 +38,20 @@ function readAnswer({ target }: ActOf<'read'>, { view }: AnswerFacts): Answer {
 function sqlAnswer({ session }: ActOf<'sql'>, { view }: AnswerFacts): Answer {
   const client = view.clients.find(({ id }) => id === clientOfSession(session));
   const base = { claim: {}, parts: WRITE_PATH };
+  if (client && isFindingWriter(client, view))
+    return {
+      id: 'sql-reconnecting',
+      result: 'Your SQL must find the new writer',
+      detail: 'Its connection was to the old writer, so the client has to reconnect.',
+      claim: {},
+      parts: ['client'],
+    };
   if (client && (client.waitingSinceUs !== null || client.queued > 0))
     return {
       ...base,
       id: 'sql-running',
       result: 'Your SQL is waiting for its reply',
-      detail: 'A commit needs a write quorum. A read does not.',
+      detail: 'The SQL tab shows what it waits for.',
     };
   return view.transactions.some((each) => each.session === session && each.state === 'active')
     ? {

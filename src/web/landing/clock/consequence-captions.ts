@@ -178,10 +178,13 @@ function waitCaption(state: LandingState): Caption | null {
   }
 }
 
+const isTargetReplaced = ({ act, repairs }: Aftermath): boolean =>
+  repairs.some(({ from }) => 'target' in act && from === act.target);
+
 /** Returns the caption of a repair, unless something else has a better claim to the headline. */
 function repairCaption(state: LandingState, aftermath: Aftermath): Caption | null {
   const isRequested = state.waitContext.request === 'repair';
-  if (aftermath.hasRecovered && !isRequested) return null;
+  if (aftermath.hasRecovered && !isRequested && !isTargetReplaced(aftermath)) return null;
   if (
     state.repair.copying.length > 0 ||
     !(isRequested || STORAGE_FAULTS.includes(aftermath.act.op))

@@ -1,6 +1,8 @@
 import { expect, it } from 'vitest';
 import { REPAIR_LABEL } from '../../../app/run/repair-settings.ts';
+import { statementAct, writeWordAct } from '../../../lessons/stepping/word-acts.ts';
 import { createLandingRun } from '../../../scenario/landing-run.ts';
+import { CLUSTER_ENDPOINT } from '../../../sim/aurora/volume/topology.ts';
 import { seconds } from '../../../sim/engine/time.ts';
 import { pictureOf, viewportInWindow } from '../picture.testkit.ts';
 import { FRAME_MS, play, type Script } from './play.testkit.ts';
@@ -31,6 +33,43 @@ it.each<[string, Script, string]>([
   expect(presenter.screen().model.elapsed?.fromUs).toBe(interventions.at(-1)?.at.timeUs);
   expect(player.view().groups[0]?.health).toBe('writes continue');
 });
+
+it('keeps a pronoun next to its subject in the failover that follows a repair', async () => {
+  const { phases } = await play(['A', 'B1', REPAIR, 20]);
+  const details = phases.map(({ shown }) => shown[0]?.caption.detail);
+  expect(details.find((detail) => detail?.includes('It asked'))).toMatch(/^It asked/);
+});
+
+it('still reports a repair after a seek, and offers no other that cannot help', async () => {
+  const { player, presenter, seen } = await play(['A', 'B1', REPAIR, 20]);
+  player.seekUntil(player.position().timeUs + 1_000);
+  expect(player.skipRequest()).toBeNull();
+  expect(seen()).toMatchObject({ id: 'repair.done', detail: expect.stringContaining('cannot') });
+  expect(presenter.screen().links.map((link) => link[0])).not.toContain(REPAIR_LABEL);
+});
+
+it.each([5, 9])(
+  'skips the wait of SQL that must find the new writer, sent %i s after the kill',
+  async (delay) => {
+    const begin = statementAct({ kind: 'begin' }, CLUSTER_ENDPOINT);
+    const commit = statementAct({ kind: 'commit' }, CLUSTER_ENDPOINT);
+    const update = writeWordAct(1900, 'x');
+    const { player, presenter, wait, phases } = await play([
+      begin,
+      3,
+      'W',
+      delay,
+      update,
+      commit,
+      update,
+    ]);
+    presenter.setOptions({ hasTools: true });
+    wait(30);
+    const client = player.view().clients.find(({ kind }) => kind === 'console');
+    expect(client).toMatchObject({ endpoint: 'R1', waitingSinceUs: null, queued: 0 });
+    expect(phases.map(({ shown }) => shown[0]?.caption.id)).toContain('act.sql-reconnecting');
+  },
+);
 
 it('reports a repair that the wait for a new replica passes, and answers the next request', async () => {
   const { phases, seen, presenter } = await play(['A1', ADD, 6]);

@@ -102,14 +102,15 @@ export function skipLinks(
   player: RunPlayer,
   state: LandingState,
 ): (readonly [string, () => void])[] {
-  const { repair, waitContext } = state;
+  const { repair, waitContext, aftermath } = state;
   const key = keyOf(state);
   if (key) {
     const request = waitContext.request ?? 'wait';
     const isPaced = player.paces({ key, needsRequest: key === 'simulating' });
     return isPaced ? [] : [['Skip the wait', () => player.requestSkip(request)]];
   }
-  const hasFailedNode = canRepair(repair) || repair.blocked.length > 0;
-  if (!hasFailedNode || waitContext.request === 'repair') return [];
+  // The link also leads to the reason why a node cannot be replaced, which a finished repair gives.
+  const isOffered = canRepair(repair) || (repair.blocked.length > 0 && !aftermath?.repairs.length);
+  if (!isOffered || waitContext.request === 'repair') return [];
   return [[REPAIR_LABEL, () => player.requestSkip('repair')]];
 }

@@ -4,7 +4,7 @@
  */
 import type { SkipRequest } from '../../../app/run/run-player.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
-import type { ClusterView } from '../../../sim/aurora/view/view.ts';
+import type { ClientView, ClusterView } from '../../../sim/aurora/view/view.ts';
 import {
   findHostView,
   isActiveWriter,
@@ -20,6 +20,7 @@ export type LongWait =
   | 'creating'
   | 'demoting'
   | 'redirecting'
+  | 'finding writer'
   | 'patching'
   | 'scrubbing'
   | 'restoring'
@@ -67,6 +68,19 @@ const findDamagedNode = (view: ClusterView) =>
 const isDnsStale = ({ endpoint, timeUs }: ClusterView, staleDnsUs: number): boolean =>
   endpoint.moving || (endpoint.sinceUs > 0 && timeUs < endpoint.sinceUs + staleDnsUs);
 
+/** True if the user's statement is addressed to an instance that is no longer the writer. */
+export const isFindingWriter = (client: ClientView, view: ClusterView): boolean =>
+  client.kind === 'console' &&
+  client.waitingSinceUs !== null &&
+  client.endpoint === client.writer &&
+  client.writer !== view.endpoint.writer;
+
+/** The control plane resolves the endpoint, so without it, time does not end the wait. */
+const statementWait = (view: ClusterView): LongWait | null =>
+  isControlPlaneUp(view) && view.clients.some((client) => isFindingWriter(client, view))
+    ? 'finding writer'
+    : null;
+
 function backgroundWait(view: ClusterView, { act, staleDnsUs }: WaitContext): LongWait | null {
   const { control, restored, application } = view;
   if (application && staleDnsUs > 0 && isDnsStale(view, staleDnsUs)) return 'redirecting';
@@ -84,7 +98,7 @@ export function longWait(view: ClusterView, context: WaitContext): LongWait | nu
     view.instances.some(isActiveWriter) && view.groups.every(({ writesOk }) => writesOk);
   return (
     repairWait(view, context) ??
-    (isWriting ? backgroundWait(view, context) : null) ??
+    (isWriting ? (backgroundWait(view, context) ?? statementWait(view)) : null) ??
     (view.simulated ? 'simulating' : null)
   );
 }

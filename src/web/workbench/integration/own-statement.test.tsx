@@ -157,6 +157,15 @@ describe('a typed statement', () => {
     expect(mainButton()).toHaveTextContent(/^Restart/);
   });
 
+  it('offers no steps while it is queued behind another', async () => {
+    await renderPage({ run: IDLE_RUN });
+    for (const target of ['A1', 'B1', 'C1']) await intervene({ op: 'crash', target });
+    await submitSql(UPDATE);
+    const queued = await submitSql(UPDATE.replace('mango', 'lemon'));
+    expect(queued).toHaveTextContent('Waiting for the previous statement.');
+    expect(queued).not.toHaveTextContent('Step through it');
+  });
+
   it('leads back to the moment of its result', async () => {
     const { api } = await renderPage();
     await runSql(UPDATE);

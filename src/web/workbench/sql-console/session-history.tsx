@@ -142,7 +142,7 @@ function Entry({ entry, session, isQueued }: EntryProps) {
       ) : (
         <QueryResponse endpoint={endpoint} result={outcome} />
       )}
-      <ResultFooter entry={entry} />
+      {isQueued && isWaiting(entry) ? null : <ResultFooter entry={entry} />}
       {involvesForwarding(entry) ? <WriteForwardingDetails entry={entry} /> : null}
     </article>
   );

@@ -107,8 +107,6 @@ export type ClusterPart =
   | 'write parts'
   /** The notes on each node's progress toward its ack, such as "writing its log" and "1st ack". */
   | 'ack order'
-  /** The word “old” on pages that lag behind the log. */
-  | 'old pages'
   /** The stopwatch of a followed write or a failover. */
   | 'elapsed time'
   | 'services';

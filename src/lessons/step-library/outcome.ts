@@ -18,7 +18,8 @@ export const WRITE_OUTCOME: Step<Outcome, 'outcome'> = {
   picture: WRITE_PICTURE,
   caption: ({ word, isKept, isConfirmed, unchanged = ROW_UNCHANGED }) => {
     const subject = {
-      parts: ['records', 'logs', 'client'],
+      // If no node has the records, the label must not point at other writes in the logs.
+      parts: ['records', 'client', 'logs'],
       label: `${isConfirmed ? 'confirmed' : 'never confirmed'}, ${isKept === isConfirmed ? 'and' : 'but'} ${isKept ? 'kept' : 'lost'}`,
       phrase: isKept ? 'survived' : 'lost',
     } as const;

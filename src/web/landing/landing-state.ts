@@ -95,7 +95,7 @@ export function livePictureOptions(
     (part) => part !== 'services' || healing?.kind !== 'detecting',
   );
   return {
-    hide: isPlain ? [...unexplained, 'old pages'] : ['recovery details'],
+    hide: isPlain ? unexplained : ['recovery details'],
     catchUps,
     copies,
     stopwatch,

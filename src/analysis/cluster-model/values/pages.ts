@@ -30,7 +30,7 @@ function pageValue(page: Page, row: RowAddress, record: ValueRecord | null): Pag
 
 /** Returns null unless one of a node's `segments` stores the row's page. */
 export function deriveDiskValue(
-  { view, request: { row, change }, inspect, hides, hasManyRows }: Context,
+  { view, request: { row, change }, inspect, hasManyRows }: Context,
   segments: readonly SegmentView[],
   record: ValueRecord | null,
 ): DiskValue | null {
@@ -52,7 +52,7 @@ export function deriveDiskValue(
     );
   return {
     ...page,
-    isOld: isOld && !hides('old pages'),
+    isOld,
     ...(hasManyRows && { rowId: rowId(row) }),
   };
 }

@@ -27,7 +27,7 @@ const write = (run: RunSource, count: number) =>
 
 function draw(run: RunSource, size: PictureSize = LAPTOP) {
   const source = run.source();
-  const model = deriveOutside(source, { hide: [...ADVANCED_MARKS, 'old pages'] });
+  const model = deriveOutside(source, { hide: ADVANCED_MARKS });
   const { scene, description } = createRenderer(estimateTextWidth, null)(
     model,
     clusterViewportIn(size),

@@ -52,6 +52,10 @@ export function quiet(item: DisplayItem, colors: SceneColors): DisplayItem {
   };
 }
 
+/** With a strong outline, the narrow marks of other discarded records would read as zeros. */
+const isDiscardedValue = (item: RectItem | PolyItem, { record }: SceneColors): boolean =>
+  item.role === 'pip' && item.stroke === record && item.kind === 'rect' && item.w > item.h;
+
 function strongShape(item: RectItem | PolyItem, colors: SceneColors, scale: number): DisplayItem {
   const { text, lineStrong, pageStroke, record } = colors;
   const { kind, role, fill, stroke } = item;
@@ -67,7 +71,7 @@ function strongShape(item: RectItem | PolyItem, colors: SceneColors, scale: numb
       : item;
   const unlessGray = (ink: string): string => (stroke === lineStrong ? ink : stroke);
   if (role === 'edge') return { ...item, alpha: 1 };
-  if (role === 'pip' && stroke === record) return outlined(text);
+  if (isDiscardedValue(item, colors)) return outlined(text);
   if (role === 'chip' && kind === 'poly') return outlined(unlessGray(pageStroke));
   return role === 'frame' ? outlined(unlessGray(text)) : item;
 }

@@ -18,7 +18,6 @@ import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts'
 import { formatCount } from '../../../../text/format.ts';
 import { Button } from '../../../kit/button.tsx';
 import { useAppState, usePage, useRunSummary } from '../../../kit/hooks/page.ts';
-import { useSuggestedAction } from '../../hooks/use-suggested-action.ts';
 import { ButtonGroup, PanelNote, PanelTitle, ViewPanel } from '../frame/panel.tsx';
 import { PublishCaption } from '../frame/publish-caption.ts';
 import styles from './metrics.module.css';
@@ -42,18 +41,18 @@ interface MetricsPanelProps extends MetricsChartData {
  */
 export function MetricsPanel(props: MetricsPanelProps) {
   const { caption, plots, range, estimate, retainedFromUs, open, setOpen } = props;
-  const suggestedAction = useSuggestedAction();
   const isBlocked = useRunSummary(({ status }) => status.awaited !== null);
   const seedsAction = useSeedRunsAction(range);
   const skipAction = useSkipToMoreCommits();
-  const mainAction = isBlocked ? suggestedAction : (skipAction ?? seedsAction);
+  const mainAction = isBlocked ? null : (skipAction ?? seedsAction);
   const isBillOpen = useAppState((state) => state.billOpen);
   const setBill = useAppState((state) => state.setBillOpen);
   const seedsFinding = (plots.find(({ id }) => id === open) ?? plots[0])?.seedSummary;
   const { standard, optimized } = estimate.bill.total;
   return (
     <>
-      <PublishCaption text={caption} action={mainAction} />
+      {/* A summary of earlier commits would contradict the headline of an outage. */}
+      {isBlocked ? null : <PublishCaption text={caption} action={mainAction} />}
       <ViewPanel>
         <PanelTitle>
           <TimeRangeSelect {...props} />

@@ -32,7 +32,10 @@ export function hasShownConsequence(
     if (commitCount === SHOWN_COMMITS || ++eventCount === MAX_LOOKBACK_EVENTS) return true;
   }
   const waits = view.clients.flatMap(({ waitingSinceUs }) => waitingSinceUs ?? []);
-  if (!hasLoad) return view.timeUs - changedUs >= SHOWN_WAIT_US;
+  // Between two events, the view's time depends on how the position was reached.
+  const [latest] = eventsNewestFirst();
+  const nowUs = latest?.timeUs ?? 0;
+  if (!hasLoad) return nowUs - changedUs >= SHOWN_WAIT_US;
   // A slow write ends, and the picture must not turn pale again when it does.
-  return isHeldUp && view.timeUs - Math.max(changedUs, Math.min(...waits)) >= SHOWN_WAIT_US;
+  return isHeldUp && nowUs - Math.max(changedUs, Math.min(...waits)) >= SHOWN_WAIT_US;
 }

@@ -60,6 +60,7 @@ describe('the player summary in the store', () => {
   it('refreshes twice a second while no event happens, but the clock still ticks ten times', async () => {
     const { app, frames } = await createTestApp();
     app.player.seek({ timeUs: 10_000, n: 0 });
+    app.store.getState().updateSettings({ pace: 'constant' });
     app.player.setRate(1);
     app.player.play();
     const count = app.player.count();

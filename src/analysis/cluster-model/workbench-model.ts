@@ -27,6 +27,7 @@ function reconstructionNotes({ rebuilds }: ClusterView): Readonly<Record<string,
 /** A run about one row keeps its history of values, until the user looks at something that needs LSNs. */
 const isAboutValues = (source: ClusterSource, options: ClusterOptions): boolean =>
   source.view.groups.length === 1 &&
+  !options.show?.includes('axis') &&
   !options.opened &&
   !options.follows &&
   !findRecoveringInstance(source.view) &&

@@ -76,17 +76,24 @@ function arrowHandler(
   return action ? () => guide.next(action) : undefined;
 }
 
+function hasSteps(key: string, { store, playing }: Services): boolean {
+  const { isSimpleView, screen, presenting } = store.getState();
+  if (isSimpleView || (presenting && isCourseScreen(screen))) return true;
+  return playing.stepper.isActive() && key.startsWith('Page');
+}
+
 /** Steps through the open lesson by key. In presentation mode and in a tour, digits also answer. */
 export function listenForLessonKeys(app: Services): void {
   const onKeyDown = (event: KeyboardEvent): void => {
     const { key, target, repeat, shiftKey } = event;
-    const { isSimpleView, screen, course, presenting } = app.store.getState();
+    const { course, presenting } = app.store.getState();
     const isWithin = (selector: string) => target instanceof Element && !!target.closest(selector);
-    const hasSteps =
-      isSimpleView ||
-      (presenting && isCourseScreen(screen)) ||
-      (app.playing.stepper.isActive() && key.startsWith('Page'));
-    if (!hasSteps || course !== null || hasBrowserModifier(event) || isWithin(ownersOf(key)))
+    if (
+      !hasSteps(key, app) ||
+      course !== null ||
+      hasBrowserModifier(event) ||
+      isWithin(ownersOf(key))
+    )
       return;
     if (shiftKey && key.length > 1 && !presenting) return;
     const handler = findHandler(key, isWithin(KEY_OWNERS), app);

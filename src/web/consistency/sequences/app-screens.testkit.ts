@@ -299,7 +299,13 @@ export class AppScreens {
     }
     const { focusGroup, opened = null } = store.getState();
     const playback = { isPlaying: false, rateUs: player.rateUs(), nowMs: 0 };
-    const choices = { ...NO_CHOICES, focusGroup, opened };
+    // With the axis, the picture has a VDL to compare with the panels on every run.
+    const choices = {
+      ...NO_CHOICES,
+      focusGroup,
+      opened,
+      captionMarks: { show: ['axis'] } as const,
+    };
     const { model, display } = new FrameReader(player).read(choices, playback);
     const frame = { theme: 'dark', shownUs: player.shownUs(), reducedMotion: false } as const;
     const render = createClusterRenderer(estimateTextWidth);

@@ -135,10 +135,12 @@ export function drawValuePage(
   if (!page) return;
   const { value, isChanged, isDurable } = page;
   const { redo, onRedo, muted } = redoPen(pen, isDurable).colors;
-  const isOld = 'isOld' in page && page.isOld && h >= MIN_OLD_PAGE_PX;
+  // With many rows, a low page shows the row's key rather than its age.
+  const keyPx = 'rowId' in page ? 14 : 0;
+  const isOld = 'isOld' in page && page.isOld && h >= MIN_OLD_PAGE_PX + keyPx;
   const footPx = isOld ? 14 : 1;
   const rowPx = Math.min(h - footPx - 1, clamp(Math.round(h * 0.45), 16, 26));
-  const headPx = Math.max((h - rowPx) / 2, 'rowId' in page && h >= MIN_OLD_PAGE_PX ? 14 : 0);
+  const headPx = Math.max((h - rowPx) / 2, h >= MIN_OLD_PAGE_PX ? keyPx : 0);
   const row = rect(x + 2, y + Math.min(headPx, h - rowPx - footPx), w - 4, rowPx);
   drawOtherRows(pen, name, box, row, stroke, { ...page, isOld });
   if (isChanged) pen.rect(`${name}-row`, 'mark', row, 3, { fill: redo });

@@ -94,6 +94,7 @@ export function drawValueRecord(
 
 /** A lower page has no second line for the word “old”. */
 export const MIN_OLD_PAGE_PX = 28;
+const MIN_KEYED_OLD_PAGE_PX = 48;
 
 /** Draws the lines that stand for the page's other rows. The row's key and “old” replace them. */
 function drawOtherRows(
@@ -136,11 +137,12 @@ export function drawValuePage(
   const { value, isChanged, isDurable } = page;
   const { redo, onRedo, muted } = redoPen(pen, isDurable).colors;
   // With many rows, a low page shows the row's key rather than its age.
-  const keyPx = 'rowId' in page ? 14 : 0;
-  const isOld = 'isOld' in page && page.isOld && h >= MIN_OLD_PAGE_PX + keyPx;
+  const hasKey = 'rowId' in page;
+  const isOld =
+    'isOld' in page && page.isOld && h >= (hasKey ? MIN_KEYED_OLD_PAGE_PX : MIN_OLD_PAGE_PX);
   const footPx = isOld ? 14 : 1;
   const rowPx = Math.min(h - footPx - 1, clamp(Math.round(h * 0.45), 16, 26));
-  const headPx = Math.max((h - rowPx) / 2, h >= MIN_OLD_PAGE_PX ? keyPx : 0);
+  const headPx = Math.max((h - rowPx) / 2, hasKey && h >= MIN_OLD_PAGE_PX ? 14 : 0);
   const row = rect(x + 2, y + Math.min(headPx, h - rowPx - footPx), w - 4, rowPx);
   drawOtherRows(pen, name, box, row, stroke, { ...page, isOld });
   if (isChanged) pen.rect(`${name}-row`, 'mark', row, 3, { fill: redo });

@@ -1,3 +1,4 @@
+import { HOME_START_POSITION } from '../../src/scenario/home-run.ts';
 import { expect, expectEventually, test } from '../fixtures.ts';
 import { openPage, readStateWhilePlaying } from '../page-api.ts';
 import { captionRegion } from '../workbench-page.ts';
@@ -53,3 +54,19 @@ test('the skip link moves the focus without changing the run', async ({ page }) 
   await expect(page.locator('#main-button')).toBeFocused();
   expect(await page.evaluate(() => window.redoscope!.hash())).toBe(hash);
 });
+
+for (const simple of [true, false])
+  test(`playback waits for the opening moment, ${simple ? 'without' : 'with'} tools`, async ({
+    page,
+  }) => {
+    await page.addInitScript((settings) => {
+      localStorage.setItem('redoscope:settings', settings);
+      // On this clock, the opening seek takes many time slices.
+      const now = performance.now.bind(performance);
+      performance.now = () => now() * 20;
+    }, JSON.stringify({ simple }));
+    await openPage(page, '');
+    await expect(page.getByRole('button', { name: 'Pause', exact: true })).toBeVisible();
+    const { position } = await readStateWhilePlaying(page);
+    expect(position.timeUs).toBeGreaterThanOrEqual(HOME_START_POSITION.timeUs);
+  });

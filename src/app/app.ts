@@ -280,7 +280,7 @@ export function createApp(
     commands: createCommands({ ...core, tours: links.tours, shell, ...lessons }, lessons.practice),
     api,
     start: async () => {
-      autoplayUnlessLinked(platform.addressBar, { player, store, reducedMotion });
+      await autoplayUnlessLinked(platform.addressBar, { player, store, reducedMotion });
       keepWord(address, word);
       await links.start();
       // Only the workbench shows the events' sentences. Elsewhere, they serve Search and screen
@@ -308,11 +308,13 @@ function showsOperationsScreen(store: AppStore): boolean {
 }
 
 /** Starts playback if the workbench was opened without a link, unless reduced motion is on. */
-function autoplayUnlessLinked(
+async function autoplayUnlessLinked(
   addressBar: UrlAdapter,
   { player, store, reducedMotion }: Pick<AppServices, 'player' | 'store' | 'reducedMotion'>,
-): void {
+): Promise<void> {
   if (frontEndOf(addressBar.href()) !== 'default' || store.getState().isSimpleView) return;
+  // Playback would cancel the seek to the opening moment.
+  await player.settled();
   if (!reducedMotion()) player.play();
 }
 

@@ -24,6 +24,8 @@ export async function startFirstScreen(
   const playing = createLandingPlayer(reducedMotion);
   keepWord(browserUrl, playing.word);
   const draft = isReturnToPage() ? await restoreDraft(browserUrl, playing) : null;
+  // Playback would cancel a seek to the opening moment that takes several time slices.
+  await playing.player.settled();
   let app: Promise<AppHandle> | null = null;
   const withApp = (use?: (handle: AppHandle) => unknown): Promise<unknown> => {
     app ??= loadApp(root, landing).finally(removeTriggers);

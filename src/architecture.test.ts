@@ -54,6 +54,7 @@ const belowRender = [
     'lessons/practice',
     'lessons/log',
     'lessons/course',
+    'analysis/account',
     'analysis/edited-log',
     'graphics/scene',
     'analysis/experiments',
@@ -135,6 +136,12 @@ const layers: Readonly<Record<string, Layer>> = {
   },
   'analysis/cluster-model': {
     imports: ['analysis/history', 'scenario', 'status/components', ...model, 'd3-array'],
+  },
+  'analysis/account': {
+    imports: [
+      ...['analysis/history', 'scenario', 'status/cluster', 'status/components'],
+      ...[...model, 'd3-array'],
+    ],
   },
   'analysis/edited-log': {
     imports: ['sim/aurora', 'sim/database', 'sim/engine'],

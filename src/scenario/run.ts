@@ -31,6 +31,13 @@ export interface Run {
   readonly seed: number;
   /** The faults and commands to apply, sorted by position. */
   readonly interventions: readonly Intervention[];
+  /** What “Without it” has taken out of `interventions`. The simulation ignores it. */
+  readonly leftOut?: readonly LeftOutAct[];
+}
+
+export interface LeftOutAct extends Intervention {
+  /** The user chose it, or it undoes the chosen act, or it no longer applies without that act. */
+  readonly reason: 'chosen' | 'opposite' | 'inapplicable';
 }
 
 /** The maximum number of interventions in a run. It applies to links, files and the UI alike. */

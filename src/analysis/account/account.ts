@@ -1,0 +1,36 @@
+/**
+ * The account of a run: its actions, what Aurora did by itself, and what clients experienced. The
+ * list, the strip, a link's headline and the replay all show this one value. Times are simulated.
+ */
+import type { Micros, Position } from '../../sim/engine/time.ts';
+import type { Caption } from '../../text/caption.ts';
+import type { RunAction } from './actions/action.ts';
+import type { ClientExperience } from './clients/experience.ts';
+
+/** One line of the list. */
+export interface AccountEntry {
+  /** Stays the same while the run grows, and when an action is left out. */
+  readonly key: string;
+  /** Null for something that Aurora did by itself. */
+  readonly action: RunAction | null;
+  /** Where a click goes: the first moment that shows the entry. */
+  readonly at: Position;
+  /** In the past tense, such as "Killed zone C". */
+  readonly title: string;
+  /** The few words above the strip, such as "zone C killed". */
+  readonly label: string;
+  /** One line, such as "Three nodes left, four needed: writes stopped." */
+  readonly consequence: string;
+  readonly tone: 'normal' | 'slower' | 'stopped';
+  /** True for a scheduled action that the run has not reached. It has no consequence yet. */
+  readonly isAhead: boolean;
+}
+
+export interface Account extends ClientExperience {
+  /** The account knows nothing that happened after this time. */
+  readonly untilUs: Micros;
+  /** In the order of time. */
+  readonly entries: readonly AccountEntry[];
+  /** Sums up the run. Null before the first action. */
+  readonly summary: Caption | null;
+}

@@ -1,0 +1,11 @@
+import type { Intervention } from '../../../sim/aurora/intervention.ts';
+
+/** Something that the user or a scenario did. Repeats are folded, so it can have several acts. */
+export interface RunAction {
+  /** Counts from 1, and stays the same when an action is left out. */
+  readonly number: number;
+  /** The same objects as in the run's `interventions` or `leftOut`. */
+  readonly interventions: readonly Intervention[];
+  /** Anything but `applied` is the reason why the run lacks the action. */
+  readonly status: 'applied' | 'chosen' | 'opposite' | 'inapplicable';
+}

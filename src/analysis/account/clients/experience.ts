@@ -1,0 +1,41 @@
+import type { Micros } from '../../../sim/engine/time.ts';
+
+/** A span of time in which one kind of request fared alike. */
+export interface Stretch {
+  readonly fromUs: Micros;
+  readonly toUs: Micros;
+  /**
+   * `stopped` runs from the first request that waits until one succeeds. `few` has too few requests
+   * to compare with the usual wait, and `none` has none.
+   */
+  readonly kind: 'normal' | 'slower' | 'stopped' | 'few' | 'none';
+  /** The requests that succeeded. */
+  readonly count: number;
+  /** For writes, this is the writer's wait for a commit. Null if nothing succeeded. */
+  readonly medianWaitUs: Micros | null;
+  /** True if the stretch still lasts at the end of the account. */
+  readonly isOpen: boolean;
+}
+
+/** What became of the clients' writes. */
+export interface WriteOutcomes {
+  readonly committed: number;
+  /** Answered with an error that says that the write did not happen. */
+  readonly failed: number;
+  /** The client never got an answer, so it cannot know whether the write happened. */
+  readonly unknown: number;
+  /** Sent, and still without an answer at the end of the account. */
+  readonly waiting: number;
+  /** Confirmed to a client, and since annulled or without any surviving copy. */
+  readonly lost: number;
+  /** True only if the run shows that every confirmed commit survives. */
+  readonly keepsCommits: boolean;
+}
+
+export interface ClientExperience {
+  /** These cover the run without gaps. Each action starts a stretch, except during an outage. */
+  readonly writes: readonly Stretch[];
+  /** Empty unless reads stopped at some time. */
+  readonly reads: readonly Stretch[];
+  readonly outcomes: WriteOutcomes;
+}

@@ -225,7 +225,7 @@ const layers: Readonly<Record<string, Layer>> = {
   },
   // The frame, the small player and its two other hosts may not import React.
   'web/frame': { imports: belowWeb },
-  'web/landing': { imports: ['web/frame', ...belowWeb, 'd3-ease', 'zustand/vanilla'] },
+  'web/landing': { imports: ['web/frame', ...belowWeb, ...pureD3, 'zustand/vanilla'] },
   'web/tours': { imports: ['web/frame', ...belowWeb] },
   'web/embed': { imports: ['web/tours', 'web/landing', 'web/frame', ...belowWeb] },
   'web/standalone': {

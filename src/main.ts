@@ -15,8 +15,8 @@ import type { ConsoleApi } from './app/console/console-api.ts';
 import { readRawSettings } from './app/store/raw-settings.ts';
 import { frontEndOf } from './app/url/fragment.ts';
 import { followForcedDarkMode } from './graphics/host/forced-dark.ts';
+import { showLoadFailure } from './web/frame/load-failure.ts';
 import { cacheUsedFiles } from './web/offline/used-files.ts';
-import { showLoadFailure } from './web/shell/load-failure.ts';
 
 ignoreInputMethodKeys();
 followForcedDarkMode();

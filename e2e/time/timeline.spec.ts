@@ -43,7 +43,7 @@ test('on a phone, all time tools are available and the timeline is at least 44 p
   await expectAccessible(page);
 });
 
-test('the timeline, its menus and the run history are accessible', async ({ page }) => {
+test('the timeline, its menus and the other branches are accessible', async ({ page }) => {
   await seek(page, 16_000);
   await seek(page, 6_000);
   await button(page, 'Kill B2').click();
@@ -65,7 +65,8 @@ test('the timeline, its menus and the run history are accessible', async ({ page
   await page.keyboard.press('Escape');
   await expect(speed(page)).toBeFocused();
 
-  await selectBySearch(page, 'Run history');
+  await selectBySearch(page, 'Open the What happened panel');
+  await page.getByText('1 other branch').click();
   await expect(page.getByRole('button', { name: /^Switch to/ })).toBeVisible();
   await expectAccessible(page);
 });

@@ -49,7 +49,7 @@ export function flushImmediateEvents(player: RunPlayer): void {
 }
 
 export const NEW_BRANCH_NOTICE =
-  'This starts a new branch. The previous one is kept in the run history.';
+  'This starts a new branch. The previous one is kept under “What happened”.';
 
 /** The sandbox's caption reports an act on the cluster, and offers to undo it. The Lab has its own. */
 const captionAnswers = ({ screen, tab }: AppState, { op }: Act): boolean =>

@@ -3,9 +3,10 @@ import type { PanelName } from '../store/storage.ts';
 import type { CommandContext, CommandSpec } from './command.ts';
 
 const PANEL_TITLES: Readonly<Record<PanelName, readonly [title: string, ...others: string[]]>> = {
+  account: ['What happened', 'run history', 'history of this run', 'branches', 'without it'],
   inspect: ['Inspect', 'inspector', 'details', 'properties'],
   sql: ['SQL', 'console', 'sessions', 'traffic', 'workload'],
-  events: ['Events', 'event log', 'what happened', 'narration'],
+  events: ['Events', 'event log', 'narration'],
 };
 
 /**

@@ -4,22 +4,9 @@ import type { RunPlayer } from '../run/run-player.ts';
 import type { AppStore } from '../store/app-store.ts';
 import type { CommandContext, CommandSpec } from './command.ts';
 
-/**
- * Returns the commands for skipping idle time, the timeline scale, looping, and the run history.
- */
+/** Returns the commands for skipping idle time, the timeline scale and looping. */
 export function playbackOptionCommands({ player, store }: CommandContext): readonly CommandSpec[] {
-  return [
-    skipIdleCommand(store, player),
-    timeScaleCommand(store),
-    ...loopCommands(player),
-    {
-      id: 'history',
-      group: 'Time',
-      title: () => 'Run history',
-      keywords: ['history of this run'],
-      run: () => store.getState().openDialog('history'),
-    },
-  ];
+  return [skipIdleCommand(store, player), timeScaleCommand(store), ...loopCommands(player)];
 }
 
 function skipIdleCommand(store: AppStore, player: RunPlayer): CommandSpec {

@@ -219,23 +219,14 @@ describe('undo tracking', () => {
     expect(player.steppedBackFrom()).toBeNull();
   });
 
-  it('lists undo and redo labels, and can undo or redo several acts at once', () => {
+  it('can undo or redo several acts at once', () => {
     const { player } = createToyPlayer();
     for (const target of ['A1', 'B2', 'C3']) {
       player.seek(positionAt(player.position().timeUs + 500));
       player.intervene(crashAct(target));
     }
-    expect(player.undoLabels().map((label) => label.slice(0, 9))).toEqual([
-      'C3 killed',
-      'B2 killed',
-      'A1 killed',
-    ]);
     player.undo(2);
     expect(player.run().interventions.map(({ act }) => act)).toEqual([crashAct('A1')]);
-    expect(player.redoLabels().map((label) => label.slice(0, 9))).toEqual([
-      'B2 killed',
-      'C3 killed',
-    ]);
     player.redo(2);
     expect(player.run().interventions).toHaveLength(3);
   });

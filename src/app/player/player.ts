@@ -29,12 +29,10 @@ import {
   interventionLimitMessage,
   type RunHistory,
   redoHistory,
-  redoLabels,
   repeatHistoryStep,
   replaceRun,
   switchToBranch,
   undoHistory,
-  undoLabels,
 } from '../run/run-history.ts';
 import type {
   Grain,
@@ -149,8 +147,6 @@ export class TimelinePlayer implements RunPlayer {
   loop = (): LoopRange | null => this.#playback.loop;
   isAtScriptEnd = (): boolean =>
     this.state() === 'paused' && this.#playback.replayPosition() !== null;
-  undoLabels = (): readonly string[] => undoLabels(this.#history, this.#describeIntervention);
-  redoLabels = (): readonly string[] => redoLabels(this.#history, this.#describeIntervention);
   inspect = <Result>(read: (world: World) => Result): Result =>
     this.#playhead.timeline.inspect(read);
   fork = (act: Act | null): RunFork =>

@@ -164,44 +164,6 @@ export function repeatHistoryStep(
   return reached;
 }
 
-/** The maximum number of undo or redo steps to list. */
-const MAX_LISTED_STEPS = 20;
-
-/** Returns a label for each available undo step, most recent first. */
-export function undoLabels(
-  history: RunHistory,
-  describe: BranchContext['describe'],
-): readonly string[] {
-  return collectLabels(undoHistory, history, (from, to) => describeChange(from, to, describe));
-}
-
-/** Returns a label for each available redo step, next first. */
-export function redoLabels(
-  history: RunHistory,
-  describe: BranchContext['describe'],
-): readonly string[] {
-  return collectLabels(redoHistory, history, (from, to) => describeChange(to, from, describe));
-}
-
-function collectLabels(
-  step: typeof undoHistory,
-  history: RunHistory,
-  labelOf: (from: Run, to: Run) => string,
-): readonly string[] {
-  const labels: string[] = [];
-  let from = history;
-  for (let to = step(from); to !== null && labels.length < MAX_LISTED_STEPS; to = step(from)) {
-    labels.push(labelOf(from.run, to.run));
-    from = to;
-  }
-  return labels;
-}
-
-const describeChange = (run: Run, before: Run, describe: BranchContext['describe']): string =>
-  hasSameScenarioAndSeed(run, before)
-    ? describeDivergence(run, before, describe)
-    : `Start “${run.scenario.title}”`;
-
 /**
  * Makes the branch the current run, and saves the current run as a branch. Returns null if there is
  * no such branch.

@@ -232,10 +232,6 @@ export interface RunPlayer {
    * since.
    */
   steppedBackFrom(): number | null;
-  /** Labels for the available undo steps, most recent first. */
-  undoLabels(): readonly string[];
-  /** Labels for the available redo steps, next first. */
-  redoLabels(): readonly string[];
   /** The position at which the step or seek in progress will end, or else the current position. */
   destination(): Position;
   /** The progress of the current multi-frame seek, or null if there is none. */

@@ -12,7 +12,7 @@ export interface KeyValueStorage {
 }
 
 /** The side panels. At most one is open at a time. */
-export const PANEL_NAMES = ['inspect', 'sql', 'events'] as const;
+export const PANEL_NAMES = ['inspect', 'sql', 'events', 'account'] as const;
 export type PanelName = (typeof PANEL_NAMES)[number];
 
 /** The side panel that the user left open, and its size as a percentage of the page. */

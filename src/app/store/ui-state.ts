@@ -43,7 +43,6 @@ export type DialogName =
   | 'scenarios'
   | 'share'
   | 'about'
-  | 'history'
   | 'import'
   | 'raw-link'
   | 'palette'

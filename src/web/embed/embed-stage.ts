@@ -41,6 +41,7 @@ export function createEmbedStage(
       parent === window
         ? createElement('main', undefined)
         : Object.assign(createElement('div', undefined), { role: 'group' }),
+    isEmbedded: true,
     openQuestions: null,
     openMenu: select,
     openFleet: () => openFleetInApp(browserUrl.base(), playerHandle.player),

@@ -27,6 +27,7 @@ import { guardDoubleClicks } from '../frame/double-click.ts';
 import gridStyles from '../frame/grid.module.css';
 import { type Header, HOME_PLACE } from '../frame/header.ts';
 import pageStyles from '../frame/page.module.css';
+import { createAccountLoader } from './account-loader.ts';
 import { LandingBar } from './bar/landing-bar.ts';
 import { CaptionBox, type CaptionLink } from './caption-box.ts';
 import styles from './landing.module.css';
@@ -59,6 +60,8 @@ export interface PageShell {
   readonly inspect?: (subject: EntityRef) => void;
   /** Shows the run in the Fleet view, which lists every storage node. Null if there is no app to open. */
   readonly openFleet: (() => void) | null;
+  /** An embed keeps the behavior that it was published with, so it shows no account of its run. */
+  readonly isEmbedded?: boolean;
 }
 
 /** Display options that the rest of the app sets on the landing page. */
@@ -81,14 +84,18 @@ export class LandingPage {
   readonly host: PictureHost<ClusterTarget>;
   /** What the page last showed, for the tools to follow. */
   readonly rendered = createStore<LandingScreen | null>(() => null);
+  /** False while another screen uses the player. */
+  readonly shown = createStore(() => false);
+  /** Null in an embed. */
+  readonly accountLoader: ReturnType<typeof createAccountLoader> | null;
   readonly #container: HTMLElement;
   readonly #pictureCell = createElement('div', undefined);
-  readonly #playerHandle: PlayerHandle;
+  readonly playerHandle: PlayerHandle;
   readonly #picture;
-  readonly #captionBox = new CaptionBox();
-  readonly #bar: LandingBar;
+  readonly captionBox = new CaptionBox();
+  readonly bar: LandingBar;
   readonly #quorumSelect: QuorumSelect;
-  readonly #presenter: LandingPresenter;
+  readonly presenter: LandingPresenter;
   readonly #marks: TimelineMarks;
   #tools: PageTools | null = null;
   #renderedTools: PageTools | null = null;
@@ -97,7 +104,6 @@ export class LandingPage {
   readonly #shell: PageShell;
   /** True once the user has seen the cluster lose its write quorum. */
   #hasSeenWritesStop = false;
-  #isShown = false;
   #viewport: ClusterViewport;
 
   /** Builds the page's elements. Nothing is painted until `show` is called. */
@@ -105,14 +111,19 @@ export class LandingPage {
     const { header, stage } = shell;
     const { player } = playerHandle;
     this.#container = container;
-    this.#playerHandle = playerHandle;
+    this.playerHandle = playerHandle;
     this.#shell = shell;
     const presenter = new LandingPresenter(playerHandle, () => this.paint());
-    this.#presenter = presenter;
+    this.presenter = presenter;
     this.opened = presenter.opened;
+    this.accountLoader = shell.isEmbedded
+      ? null
+      : createAccountLoader(player, async () =>
+          (await import('./account/mount-account.ts')).mountAccount(this),
+        );
     this.#marks = new TimelineMarks(player);
     this.#quorumSelect = new QuorumSelect(player, (run) => void presenter.replaceRun(run));
-    this.#bar = new LandingBar(playerHandle, {
+    this.bar = new LandingBar(playerHandle, {
       exit: () => this.stopStepping(),
       forward: () => void presenter.forward(),
       back: () => void presenter.back(),
@@ -122,14 +133,14 @@ export class LandingPage {
     stage.classList.add(styles['stage'] ?? '');
     stage.setAttribute('aria-labelledby', 'headline');
     // These IDs are the targets of the keyboard shortcuts that move between regions.
-    const regions = { header: header.root, stage, playback: this.#bar.root };
+    const regions = { header: header.root, stage, playback: this.bar.root };
     for (const [id, region] of Object.entries(regions)) Object.assign(region, { id, tabIndex: -1 });
     const cell = this.#pictureCell;
     cell.dataset['frame'] = 'picture';
-    stage.append(cell, this.#captionBox.root);
+    stage.append(cell, this.captionBox.root);
     this.root = createElement('div', `${pageStyles['page']} ${gridStyles['grid']}`);
     this.root.toggleAttribute('data-framed');
-    this.root.append(...Object.values(regions), this.#bar.playback.strip);
+    this.root.append(...Object.values(regions), this.bar.playback.strip);
     // Stepping swaps the bar's controls, and the picture grows into the place of the strip's links.
     guardDoubleClicks(this.root, () => !this.rendered.getState()?.steps);
     container.append(this.root);
@@ -157,9 +168,9 @@ export class LandingPage {
 
   /** Reduces the page to its picture and its status, while a tour supplies the words and controls. */
   setControlsHidden(isHidden: boolean): void {
-    this.#bar.root.hidden = isHidden;
+    this.bar.root.hidden = isHidden;
     this.root.toggleAttribute('data-status-only', isHidden);
-    if (this.#isShown) this.#applyLayout();
+    if (this.shown.getState()) this.#applyLayout();
     else this.root.remove();
   }
 
@@ -175,14 +186,14 @@ export class LandingPage {
 
   /** Attaches the page, or detaches it so that another view can show the same run. */
   show(on: boolean): void {
-    if (this.#isShown === on) return;
-    this.#isShown = on;
+    if (this.shown.getState() === on) return;
+    this.shown.setState(on);
     if (on) {
       if (!this.root.isConnected) this.#container.append(this.root);
     } else {
       this.root.remove();
     }
-    this.#presenter.setPacing(on);
+    this.presenter.setPacing(on);
     this.#applyLayout();
   }
 
@@ -196,8 +207,8 @@ export class LandingPage {
   #applyLayout(): void {
     this.#viewport = this.#computeViewport();
     const isTouch = TOUCH_MEDIA_QUERY.matches;
-    const isHome = !!this.#shell.openLesson && !this.#bar.root.hidden;
-    this.#presenter.setOptions({ group: this.#group, isHome, isTouch, hasTools: !!this.#tools });
+    const isHome = !!this.#shell.openLesson && !this.bar.root.hidden;
+    this.presenter.setOptions({ group: this.#group, isHome, isTouch, hasTools: !!this.#tools });
     this.paint();
   }
 
@@ -206,10 +217,10 @@ export class LandingPage {
     const links: CaptionLink[] = [];
     if (steps?.action === 'crash') links.push(['Read without a crash', () => this.#readBack()]);
     links.push(...offered.filter((link) => typeof link !== 'string'));
-    if (offered.includes('undo')) links.push(['Undo', () => void this.#presenter.undo()]);
+    if (offered.includes('undo')) links.push(['Undo', () => void this.presenter.undo()]);
     // The main button leads to the questions instead.
     else if (steps?.asksForWord && openLesson)
-      links.push([steps.label, () => this.#bar.askForWord()]);
+      links.push([steps.label, () => this.bar.askForWord()]);
     else if (offered.includes('questions') && openQuestions)
       links.push(['Continue with the questions', openQuestions]);
     return steps && !steps.isTyped ? [...links, ...this.#storyLinks(steps.asksForWord)] : links;
@@ -226,13 +237,13 @@ export class LandingPage {
   #readBack(): void {
     // The link may be about to become Undo, which a second Enter must not press.
     focusMainButton();
-    void this.#presenter.readBack();
+    void this.presenter.readBack();
   }
 
   /** The steps hide the strip below the picture, so the menu then joins the caption's links. */
   #renderQuorum(screen: LandingScreen): void {
     const { root } = this.#quorumSelect;
-    const parent = screen.steps ? this.#captionBox.linkRow : this.#bar.playback.strip;
+    const parent = screen.steps ? this.captionBox.linkRow : this.bar.playback.strip;
     if (root.parentElement !== parent) parent.append(root);
     root.hidden = this.#showsView(screen) || !offersQuorum(screen);
     this.#quorumSelect.render();
@@ -248,18 +259,18 @@ export class LandingPage {
     else if (!this.#pictureCell.parentNode) this.#shell.stage.prepend(this.#pictureCell);
     // The list of steps hides the timeline.
     if (!screen.steps && !tools && this.#marks.refresh())
-      this.#bar.playback.renderMarks(this.#marks.faults, this.#marks.commits);
-    this.#bar.render(screen.steps, tools !== null);
+      this.bar.playback.renderMarks(this.#marks.faults, this.#marks.commits);
+    this.bar.render(screen.steps, tools !== null);
     if (this.#shell.header.setPlace) {
       // A saved run has no other parts to lead to.
       const place = (this.#shell.openLesson && screen.steps?.story) ?? screen.steps ?? HOME_PLACE;
       this.#shell.header.setPlace(place);
-      this.#captionBox.setPlace(place);
+      this.captionBox.setPlace(place);
     }
     this.#renderQuorum(screen);
-    this.#captionBox.setAnnouncesDetail(screen.steps !== null);
+    this.captionBox.setAnnouncesDetail(screen.steps !== null);
     const links = this.#captionLinks(screen);
-    this.#captionBox.render(
+    this.captionBox.render(
       tools?.captionFor(screen) ?? screen.caption,
       tools?.linksFor(links) ?? links,
     );
@@ -270,28 +281,29 @@ export class LandingPage {
 
   /** Paints the current state. Called for every frame in which something changes. */
   paint(): void {
-    if (!this.#isShown || !this.#presenter.ensureLoaded()) return;
-    this.#captionBox.setBusy(this.#presenter.isBusy());
-    this.#bar.playback.render();
+    if (!this.shown.getState() || !this.presenter.ensureLoaded()) return;
+    this.captionBox.setBusy(this.presenter.isBusy());
+    this.bar.playback.render();
     const before = this.#renderedTools === this.#tools ? this.rendered.getState() : null;
     const isFresh = performance.now() - this.#renderedMs < CAPTION_REFRESH_MS;
-    if (before && this.#showsView(before) && isFresh && this.#playerHandle.player.isPlaying())
+    if (before && this.#showsView(before) && isFresh && this.playerHandle.player.isPlaying())
       return;
-    const screen = this.#presenter.screen();
+    const screen = this.presenter.screen();
     if (screen !== before) this.#renderControls(screen);
     if (!this.#showsView(screen)) this.#paintPicture(screen);
+    this.accountLoader?.onPaint(this.#tools !== null);
   }
 
   #paintPicture(screen: LandingScreen): void {
-    const { player, stepper } = this.#playerHandle;
+    const { player, stepper } = this.playerHandle;
     const { moment } = screen;
     const time = {
       shownUs: stepper.isSeeking() ? moment.view.timeUs : player.shownUs(),
       rateUs: player.rateUs(),
       isPlaying: player.isPlaying() || player.state() === 'stepping',
-      reducedMotion: this.#playerHandle.reducedMotion(),
+      reducedMotion: this.playerHandle.reducedMotion(),
     };
-    const isSandbox = !!this.#shell.inspect && !this.#bar.root.hidden;
+    const isSandbox = !!this.#shell.inspect && !this.bar.root.hidden;
     this.host.show(({ theme, isExport }) => {
       const menus = { hasMenus: isSandbox && !isExport, offersReplica: !screen.steps };
       return this.#picture(screen, this.#viewport, { ...time, ...menus, theme });
@@ -304,21 +316,21 @@ export class LandingPage {
    * not stepping through a write.
    */
   isReadyToAdvance(): boolean {
-    return this.#hasSeenWritesStop && !this.#playerHandle.stepper.isActive();
+    return this.#hasSeenWritesStop && !this.playerHandle.stepper.isActive();
   }
 
   /** Takes one step. A step forward starts the stepper if necessary. */
   step(direction: 1 | -1): void {
-    void (direction === 1 ? this.#presenter.forward() : this.#presenter.back());
+    void (direction === 1 ? this.presenter.forward() : this.presenter.back());
   }
 
   /** Returns to the SQL of a typed statement. Otherwise resumes playback, unless motion is reduced. */
   stopStepping(): void {
-    const { stepper, reducedMotion } = this.#playerHandle;
+    const { stepper, reducedMotion } = this.playerHandle;
     if (stepper.isActive()) stepper.leave(!reducedMotion());
   }
 
-  act = (act: Act): void => void this.#presenter.act(act);
+  act = (act: Act): void => void this.presenter.act(act);
 
   #openMenu(subject: EntityRef): void {
     const { inspect, openMenu } = this.#shell;
@@ -327,7 +339,7 @@ export class LandingPage {
     else
       import('../frame/menu/machine-menu.ts').then(
         ({ openMachineMenu }) =>
-          openMachineMenu(this.#playerHandle.player, subject, {
+          openMachineMenu(this.playerHandle.player, subject, {
             act: this.act,
             lookInside,
             inspect,
@@ -341,12 +353,12 @@ export class LandingPage {
     if (action?.act) this.act(action.act);
     else if (opens !== undefined) this.opened.choose(opens);
     else if (leadsTo) this.#shell.openFleet?.();
-    else if (lsn !== undefined) this.#presenter.showRecordOrigin(id, lsn);
+    else if (lsn !== undefined) this.presenter.showRecordOrigin(id, lsn);
   }
 
   /** The headline of the current caption. */
   get says(): string {
-    return this.#captionBox.says;
+    return this.captionBox.says;
   }
 
   /** Returns the current picture as a scene, for export. */

@@ -1,5 +1,6 @@
 import { useEffect } from 'react';
 import { ErrorBoundary } from 'react-error-boundary';
+import { showLoadFailure } from '../frame/load-failure.ts';
 import { useAppState, usePage } from '../kit/hooks/page.ts';
 import { useIdle } from '../kit/hooks/use-idle.ts';
 import { lazyComponent } from '../kit/lazy-component.tsx';
@@ -9,7 +10,6 @@ import { ActiveDialog } from '../workbench/dialogs/dialogs.tsx';
 import { ScenarioDescription } from '../workbench/header/scenario-description.tsx';
 import { ActionMenu } from '../workbench/stage/action-menu-loader.tsx';
 import { CourseLayer } from './course-layer.tsx';
-import { showLoadFailure } from './load-failure.ts';
 import { ActiveScreen } from './screens.tsx';
 
 const IdleTasks = lazyComponent(async () => (await import('./idle-tasks.tsx')).IdleTasks);

@@ -12,11 +12,17 @@ import { createPageShell } from '../landing/page-shell.ts';
 import { loadScreen, moduleOf } from './screen-modules.ts';
 import type { ShellServices } from './services.ts';
 
-/** `started` resolves once the link in the URL is open. `shown` is the first screen, if it is already visible. */
+interface PageOptions {
+  /** The first screen, if it is already visible. */
+  readonly shown?: LandingPage | undefined;
+  readonly isEmbedded?: boolean;
+}
+
+/** `started` resolves once the link in the URL is open. */
 export function createPageServices(
   app: AppServices,
   started: Promise<void>,
-  shown?: LandingPage,
+  { shown, isEmbedded = false }: PageOptions,
 ): ShellServices {
   const { store, commands, links } = app;
   const headerActions: HeaderActions = {
@@ -49,7 +55,10 @@ export function createPageServices(
   };
   let landing = shown;
   const landingPage = (): LandingPage => {
-    landing ??= new LandingPage(document.body, app.playing, createPageShell(headerActions));
+    landing ??= new LandingPage(document.body, app.playing, {
+      ...createPageShell(headerActions),
+      isEmbedded,
+    });
     return landing;
   };
   const act = (chosen: Act): void => {

@@ -8,11 +8,11 @@ import {
 } from 'react';
 import { focusRegion } from '../frame/focus-region.ts';
 import { ALL_TOOLS_BUTTON_ID } from '../frame/header.ts';
+import { showLoadFailure } from '../frame/load-failure.ts';
 import { mountSeekProgressBanner } from '../frame/seek-progress-banner.ts';
 import { usePage } from '../kit/hooks/page.ts';
 import { RegionErrorBoundary } from '../kit/region-boundary.tsx';
 import { focusWhenMounted } from '../kit/regions.ts';
-import { showLoadFailure } from './load-failure.ts';
 import { poster } from './root.ts';
 import { loadedScreen, loadScreen, moduleOf, type ScreenModule } from './screen-modules.ts';
 

@@ -62,7 +62,7 @@ function createEmbedPage(
   started: Promise<void>,
   problems: readonly string[],
 ): ShellServices {
-  const page = createPageServices(app, started);
+  const page = createPageServices(app, started, { isEmbedded: true });
   const appLink = (): string => currentAppLink(app);
   const createHeader = (): HTMLElement => createEmbedHeader(problems, appLink);
   const openTab = (url: string): void => void open(url, '_blank', 'noopener');

@@ -6,8 +6,8 @@ import { browserUrl } from '../../app/url/browser-url.ts';
 import { restoreDraft, saveDraftOnUnload } from '../../app/url/first-screen-draft.ts';
 import { keepWord } from '../../app/url/keep-word.ts';
 import type { HeaderActions } from '../frame/header.ts';
+import { showLoadFailure } from '../frame/load-failure.ts';
 import { createLandingPlayer, type LandingApp, mountLandingPage } from '../landing/start.ts';
-import { showLoadFailure } from './load-failure.ts';
 import { loadAppOnInput } from './load-triggers.ts';
 import type { AppHandle } from './start.ts';
 

@@ -19,6 +19,7 @@ import { browserUrl } from '../../app/url/browser-url.ts';
 import { frontEndOf } from '../../app/url/fragment.ts';
 import { createHomeRun, HOME_START_POSITION } from '../../scenario/home-run.ts';
 import type { HeaderActions } from '../frame/header.ts';
+import { showLoadFailure } from '../frame/load-failure.ts';
 import { installTermPopover } from '../frame/terms/term-popover.ts';
 import { focusAdjacentRegion, focusedEntity, focusWhenMounted } from '../kit/regions.ts';
 import type { LandingApp } from '../landing/start.ts';
@@ -27,7 +28,6 @@ import { listenForTypeAhead } from '../workbench/dialogs/palette/type-ahead.ts';
 import { createFirstScreenSteps } from './first-screen-steps.ts';
 import { listenForShortcuts } from './keyboard-shortcuts.ts';
 import { listenForLessonKeys } from './lesson-keys.ts';
-import { showLoadFailure } from './load-failure.ts';
 import { listenForLongPresses } from './long-presses.ts';
 import { createPageServices, showPage } from './page.ts';
 import { listenForPastedLinks } from './pasted-links.ts';
@@ -107,7 +107,7 @@ export function startServices(landing?: LandingApp, overrides?: Partial<Platform
   const started = app.start().finally(() => {
     isStarting = false;
   });
-  const page = createPageServices(app, started, landing?.stage);
+  const page = createPageServices(app, started, { shown: landing?.stage });
   app.lessons.firstScreenSteps = createFirstScreenSteps(app, page.landingPage);
   // A tour's keys take precedence over those of its lessons.
   followTours(page);

@@ -66,7 +66,7 @@ it('adds no history entry during a drag, and only one step to undo', async () =>
   }
   frames.advance(2_000);
   expect(address.fragments).toHaveLength(entryCount);
-  expect(app.player.undoLabels()).toHaveLength(1);
+  expect([app.player.undo(), app.player.canUndo(), app.player.redo()]).toEqual([true, false, true]);
   await app.questions.guide.back();
   expect(app.questions.caption()?.id).toBe(START);
   expect(app.questions.guide.canGoBack()).toBe(false);

@@ -12,7 +12,6 @@ const DIALOGS: Readonly<Record<DialogName, ComponentType>> = {
   ),
   scenarios: lazyComponent(async () => (await import('../header/scenarios.tsx')).ScenariosDialog),
   share: lazyComponent(async () => (await import('../../share/share.tsx')).ShareDialog),
-  history: lazyComponent(async () => (await import('./history.tsx')).HistoryDialog),
   about: lazyComponent(async () => (await import('./about.tsx')).AboutDialog),
   palette: lazyComponent(async () => (await import('./palette/palette.tsx')).PaletteDialog),
   chart: lazyComponent(

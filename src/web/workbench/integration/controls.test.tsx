@@ -109,7 +109,7 @@ const CONTROL_PATHS: readonly (readonly [
       ...[/^Previous event/, /^Next event/, /^Previous key event/, /^Next key event/].map(
         (name) => ['menuitem', name] as const,
       ),
-      ...[/^Next commit/, /^Go to the latest event/, /^Pause on/, /^Run history/].map(
+      ...[/^Next commit/, /^Go to the latest event/, /^Pause on/].map(
         (name) => ['menuitem', name] as const,
       ),
       ['menuitemcheckbox', /^Loop around/],

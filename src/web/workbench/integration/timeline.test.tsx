@@ -55,7 +55,7 @@ it('branches at an intervention in the past, and the previous branch can be rest
   await seek(6_000);
   await pressOn(/^Storage node B2/, 'x');
   expect(document.body).toHaveTextContent(
-    'This starts a new branch. The previous one is kept in the run history.',
+    'This starts a new branch. The previous one is kept under “What happened”.',
   );
   await user.pointer(pointAt(0.6));
   expect(timeline()).toHaveTextContent('Other branch: Without “B2 killed');
@@ -64,19 +64,6 @@ it('branches at an intervention in the past, and the previous branch can be rest
   expect(readView().hosts.every(({ state }) => state === 'up')).toBe(true);
   await settled(api.seek(former.position));
   expect(readFingerprint()).toEqual(former);
-
-  // Once its code has loaded, the dialog opens while the menu item still has the focus.
-  await chooseTimeTool('menuitem', /^Run history/);
-  await press('Escape');
-  await chooseTimeTool('menuitem', /^Run history/);
-  await focus(get('button', /^Switch to: B2 killed/, get('dialog', 'Run history')));
-  await press('Enter');
-  expect(getAll('dialog')).toHaveLength(0);
-  expect(document.activeElement).toHaveAccessibleName('Time tools');
-  expect(clusterButton(/^Storage node B2, down/)).toBeVisible();
-  await chooseTimeTool('menuitem', /^Run history/);
-  await click('button', /^B2 down/, get('dialog', 'Run history'));
-  expect(api.position().timeUs).toBeLessThan(7_000);
 });
 
 it('shows write availability and failed components, and remembers its scale', async () => {

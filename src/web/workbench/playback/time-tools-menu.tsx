@@ -41,7 +41,6 @@ function TimeToolItems() {
       </MenuItem>
       <CommandItem id="loop" isToggle />
       <CommandItem id="beats-scale" isToggle />
-      <CommandItem id="history" />
     </>
   );
 }

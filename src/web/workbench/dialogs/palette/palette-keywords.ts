@@ -57,7 +57,7 @@ export const COMMAND_KEYWORDS: Readonly<Record<string, readonly string[]>> = {
     'coalesce',
     'cache miss',
   ],
-  history: ['history', 'intervention'],
+  'panel-account': ['history', 'intervention'],
   undo: ['undo', 'revert', 'take back'],
   'view-cluster': ['storage nodes', 'machines', 'servers', 'zones', 'topology', 'architecture'],
   'view-log': ['log records', 'redo log', 'records', 'which copy has what'],

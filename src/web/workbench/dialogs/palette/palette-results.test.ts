@@ -174,7 +174,7 @@ it.each([
   ['settings', 'do settings'],
   ['scenario settings', 'do scenario'],
   ['about', 'do about'],
-  ['history', 'do history'],
+  ['history', 'do panel-account'],
   ['undo the last intervention', 'do undo'],
   ['redo', 'do redo'],
   ['switch back', 'do switch-back'],

@@ -1,0 +1,21 @@
+import { whenIdleAfterPaint } from '../../app/browser/browser.ts';
+import { isSaveDataOn } from '../../app/browser/save-data.ts';
+import type { RunPlayer } from '../../app/run/run-player.ts';
+import { showLoadFailure } from '../frame/load-failure.ts';
+
+/** Loads the list, the strip and the replay after the page's first picture. */
+export function createAccountLoader(player: RunPlayer, mount: () => Promise<void>) {
+  let loading: Promise<void> | undefined;
+  let isScheduled = false;
+  const load = (): Promise<void> => {
+    loading ??= mount().catch(showLoadFailure);
+    return loading;
+  };
+  const onPaint = (hasTools: boolean): void => {
+    const { interventions, leftOut } = player.run();
+    if (hasTools || leftOut || interventions.length > 0) void load();
+    else if (!isScheduled && !isSaveDataOn()) whenIdleAfterPaint(() => void load());
+    isScheduled = true;
+  };
+  return { load, onPaint };
+}

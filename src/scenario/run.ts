@@ -38,6 +38,8 @@ export interface Run {
 export interface LeftOutAct extends Intervention {
   /** The user chose it, or it undoes the chosen act, or it no longer applies without that act. */
   readonly reason: 'chosen' | 'opposite' | 'inapplicable';
+  /** Its index among all the acts, because acts can share a position. */
+  readonly index: number;
 }
 
 /** The maximum number of interventions in a run. It applies to links, files and the UI alike. */

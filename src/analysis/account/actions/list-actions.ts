@@ -1,0 +1,96 @@
+/** Turns a run's acts into the actions that a reader would count. */
+import { deepEqual } from '../../../scenario/json-values.ts';
+import type { LeftOutAct, Run } from '../../../scenario/run.ts';
+import type { Act, Intervention } from '../../../sim/aurora/intervention.ts';
+import { printStatement } from '../../../sim/database/statements/print-statement.ts';
+import type { Statement } from '../../../sim/database/statements/statement.ts';
+import { comparePositions } from '../../../sim/engine/time.ts';
+import type { RunAction } from './action.ts';
+
+/** Two kills and restarts of a node are still an experiment whose steps matter. */
+const MIN_FOLDED_TOGGLES = 6;
+
+const isRowChange = ({ kind }: Statement): boolean =>
+  kind === 'insert' || kind === 'update' || kind === 'delete';
+
+/** True for a SELECT of one row that the stepper has generated, as opposed to typed SQL. */
+function isGeneratedLookup(act: Act): boolean {
+  if (act.op !== 'sql') return false;
+  const [first] = act.statements;
+  return first?.kind === 'select' && first.where.length === 1 && act.text === printStatement(first);
+}
+
+/** Omits the stepper's own acts: it reserves a row before a write, and reads the row back after it. */
+function withoutBookkeeping(all: readonly Intervention[]): readonly Intervention[] {
+  let followsWrite = false;
+  return all.filter(({ act }) => {
+    if (act.op === 'reserve-row' || (followsWrite && isGeneratedLookup(act))) return false;
+    if (act.op === 'sql') followsWrite = act.statements.some(isRowChange);
+    return true;
+  });
+}
+
+/** Names what an act turns on or off, or returns null if it is not a switch. */
+function switchOf(act: Act): string | null {
+  if (act.op === 'crash' || act.op === 'restore') return act.target;
+  if (act.op === 'crash-zone' || act.op === 'restore-zone') return act.az;
+  return 'on' in act ? JSON.stringify({ ...act, on: null }) : null;
+}
+
+/** An import sends its rows without text, so that the console's history does not list them. */
+export const isImportedRows = (act: Act): boolean =>
+  act.op === 'sql' && act.text === '' && act.statements.every(({ kind }) => kind === 'insert');
+
+const canBelongToImport = (act: Act): boolean =>
+  isImportedRows(act) ||
+  (act.op === 'sql' && act.statements.every(({ kind }) => /^(create|drop|alter|use)/.test(kind)));
+
+/** Returns how many acts, from `start` on, make up one action. */
+function countFolded(all: readonly Intervention[], start: number, first: Intervention): number {
+  const streak = (belongs: (each: Intervention) => boolean): readonly Intervention[] => {
+    let end = start;
+    for (let next = all[end]; next && belongs(next); next = all[end]) end++;
+    return all.slice(start, end);
+  };
+  const equalsExcept = (act: Act, fields: object): boolean =>
+    act.op === first.act.op && deepEqual({ ...act, ...fields }, { ...first.act, ...fields });
+  const name = switchOf(first.act);
+  const toggles = name === null ? 0 : streak(({ act }) => switchOf(act) === name).length;
+  const repeats = streak(({ act }) => equalsExcept(act, { sentUs: 0, count: 0 }));
+  // Clicks on a paused run share their time, but not their position.
+  const bulk = streak(
+    ({ at, act }) => comparePositions(at, first.at) === 0 && equalsExcept(act, { target: '' }),
+  );
+  const script = streak(({ act }) => canBelongToImport(act));
+  return Math.max(
+    toggles >= MIN_FOLDED_TOGGLES ? toggles : 1,
+    repeats.length,
+    bulk.length,
+    script.findLastIndex(({ act }) => isImportedRows(act)) + 1,
+  );
+}
+
+function statusOf(acts: readonly (Intervention | LeftOutAct)[]): RunAction['status'] {
+  const reasons = acts.map((each) => ('reason' in each ? each.reason : 'applied'));
+  const order = ['chosen', 'applied', 'opposite'] as const;
+  return order.find((status) => reasons.includes(status)) ?? 'inapplicable';
+}
+
+const cache = new WeakMap<Run, readonly RunAction[]>();
+
+/** Returns the run's actions in order, including those that are left out or still ahead. */
+export function listActions(run: Run): readonly RunAction[] {
+  const cached = cache.get(run);
+  if (cached) return cached;
+  const all = withoutBookkeeping(
+    [...(run.leftOut ?? []), ...run.interventions].sort((a, b) => comparePositions(a.at, b.at)),
+  );
+  const actions: RunAction[] = [];
+  for (let start = 0, first = all[0]; first; first = all[start]) {
+    const interventions = all.slice(start, start + countFolded(all, start, first));
+    actions.push({ number: actions.length + 1, interventions, status: statusOf(interventions) });
+    start += interventions.length;
+  }
+  cache.set(run, actions);
+  return actions;
+}

@@ -252,6 +252,7 @@ const layers: Readonly<Record<string, Layer>> = {
       'fflate',
       'valibot',
     ],
+    files: ['web/practice/practice-content.ts', 'web/questions/steps/shown-step.ts'],
     lazy: ['mediabunny'],
   },
   'web/workbench': {

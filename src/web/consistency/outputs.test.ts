@@ -27,6 +27,7 @@ import {
   type PageSubject,
   readSavedPage,
 } from '../share/outputs/saved-screen.ts';
+import { findMomentHeadline } from '../share/tour/moment-headline.ts';
 import { captureMoment } from '../share/tour/moments.ts';
 import { createOffscreenPlayer } from '../share/video/offscreen-player.ts';
 import { currentVideoSteps, currentViewOptions } from '../share/video/screen-video.ts';
@@ -217,6 +218,14 @@ describe.each(ALL_CASES)('$name', ({ coverage, hash, use }) => {
     expect(contentOf(reader)).toEqual(shown);
     expect(reader.app.links.tours.state.getState()).toMatchObject({ tour, phase: 'arrived' });
   });
+
+  if (coverage[OUTPUTS.indexOf('image')] !== '-')
+    it('has its headline in the tour editor', async () => {
+      const { signal } = new AbortController();
+      const { headline } =
+        shown.kind === 'workbench' ? tab.screens.presenter.screen().caption : shown;
+      expect(await findMomentHeadline(captureMoment(tab.app).link, signal)).toBe(headline);
+    });
 
   if (isSame('embed'))
     it('is the same in an embed', async () => {

@@ -65,6 +65,7 @@ export function followEmbeddedTour(
     tours,
     player,
     links: [],
+    headline: () => (route ? stage.says : ''),
     showsSmallPlayer: () => route !== null,
     setControlsHidden: (isHidden) => stage.setControlsHidden(isHidden),
   });

@@ -1,5 +1,5 @@
 import { lessonTakesForward, stepLesson } from '../../app/lessons/tour-steps.ts';
-import { isCourseScreen } from '../../app/store/navigation/screen.ts';
+import { isCourseScreen, isSandboxScreen } from '../../app/store/navigation/screen.ts';
 import { setText } from '../../graphics/host/dom.ts';
 import { focusRegion } from '../frame/focus-region.ts';
 import { createHomeworkRow } from '../tours/homework-row.ts';
@@ -56,6 +56,14 @@ function shareAnswers({ store, links, createEmbedHeader }: ShellServices): void 
   else store.getState().openShareDialog('answers');
 }
 
+function headlineOnScreen({ store, questions, viewExports, landingPage }: ShellServices): string {
+  const { screen, course } = store.getState();
+  // The course is a dialog, which announces its own name.
+  if (course !== null) return '';
+  if (isSandboxScreen(screen) && !questions.question) return landingPage().says;
+  return viewExports.overrides?.caption() ?? questions.guide.step().caption?.headline ?? '';
+}
+
 function mountTourBar(page: ShellServices): void {
   const { store, links, tourDraft, player, questions, practice, landingPage } = page;
   const { tours, homework } = links;
@@ -87,6 +95,7 @@ function mountTourBar(page: ShellServices): void {
     player,
     links: page.createEmbedHeader ? [] : [edit, close, exit],
     footer: createHomeworkRow(homework, tours, () => shareAnswers(page)),
+    headline: () => headlineOnScreen(page),
     showsSmallPlayer,
     showsAnswer,
     hasLessonStep,

@@ -4,7 +4,13 @@
  */
 import type { RunPlayer } from '../../app/run/run-player.ts';
 import type { TourPlayer, TourState } from '../../app/tours/tour-player.ts';
-import { createButton, createElement, createIcon, setText } from '../../graphics/host/dom.ts';
+import {
+  createButton,
+  createElement,
+  createIcon,
+  getText,
+  setText,
+} from '../../graphics/host/dom.ts';
 import { watchPrinting } from '../../graphics/host/printing.ts';
 import { formatClockTime } from '../../sim/aurora/narration/clock-text.ts';
 import { buttonClass } from '../frame/button-class.ts';
@@ -17,6 +23,7 @@ const SHORT_CAPTION_LENGTH = 110;
 const MIN_CAPTION_SCALE = 0.55;
 /** With more moments than this, their marks would be too close to tell apart. */
 const MAX_MARKS = 12;
+const LIVE_HEADING = '#headline[aria-live], [aria-live] > #headline';
 
 /** Creates a quiet button for `TourBarHost.links`. */
 export const createTourLink = (label: string, onClick: () => void): HTMLButtonElement =>
@@ -29,6 +36,8 @@ interface TourBarHost {
   /** True if the small player is on screen. The bar then stands in for its controls. */
   showsSmallPlayer(): boolean;
   setControlsHidden(isHidden: boolean): void;
+  /** The headline on screen, which stands in for a missing caption. */
+  headline(): string;
   /** A further row, below the controls. */
   readonly footer?: HTMLElement;
   /** True if the reader has only answered the moment's problem, and so has not left the moment. */
@@ -57,6 +66,8 @@ export class TourBar {
   /** True once the reader has asked for the small player's own controls. */
   #wantsControls = false;
   #replacesControls = false;
+  /** The heading that was on screen before this moment, if it announces its own changes. */
+  #previousHeading: Element | null = null;
   #rendered: TourState | null = null;
 
   constructor(host: TourBarHost) {
@@ -116,6 +127,7 @@ export class TourBar {
     this.#rendered = state;
     if (state && (state.tour !== before?.tour || state.index !== before.index))
       this.#renderMoment(state);
+    if (state && state !== before) this.#announceHeadline(state);
     const replacesControls = !!state && !this.#wantsControls && this.#host.showsSmallPlayer();
     this.#renderControls(replacesControls);
     // The bar comes first in the document, so that a screen reader starts with the author's words.
@@ -156,6 +168,8 @@ export class TourBar {
     setText(this.#author, `The tour’s author ${caption ? 'writes:' : 'chose this moment.'}`);
     setText(this.#caption, caption);
     this.#caption.hidden = caption === '';
+    this.root.toggleAttribute('data-uncaptioned', caption === '');
+    this.#previousHeading = document.querySelector(LIVE_HEADING);
     const scale = Math.max(MIN_CAPTION_SCALE, Math.sqrt(SHORT_CAPTION_LENGTH / caption.length));
     this.#caption.style.setProperty('--caption-scale', `${Math.min(1, scale)}`);
     this.#caption.scrollTop = 0;
@@ -163,6 +177,17 @@ export class TourBar {
     setText(this.#announcement, caption ? `${count}. The author writes: ${caption}` : count);
     this.#previous.ariaDisabled = `${index === 0}`;
     this.#renderMarks(index, moments.length);
+  }
+
+  /** A screen reader announces a change to a headline, but not the first headline of a new screen. */
+  #announceHeadline(state: TourState): void {
+    if (state.phase === 'exploring') return;
+    // The screen has rendered by the next frame.
+    requestAnimationFrame(() => {
+      const isSilent = this.#caption.hidden && !this.#previousHeading?.isConnected;
+      if (isSilent && state === this.#rendered && this.#host.player.state() !== 'seeking')
+        setText(this.#announcement, `${getText(this.#count)}. ${this.#host.headline()}`);
+    });
   }
 
   /** Shows a mark for each moment or, in a long tour, for those near the current one. */

@@ -10,6 +10,7 @@ import { IconButton } from '../../kit/button.tsx';
 import { usePage } from '../../kit/hooks/page.ts';
 import { describeMoment } from './moments.ts';
 import styles from './tour.module.css';
+import { useMomentHeadline } from './use-moment-headline.ts';
 
 interface MomentRowProps {
   readonly moment: DraftMoment;
@@ -25,6 +26,7 @@ export function MomentRow({ moment, number, isLast, ...actions }: MomentRowProps
   const { tourDraft } = usePage();
   const { id, link, caption, slots } = moment;
   const description = useMemo(() => describeMoment(link), [link]);
+  const headline = useMomentHeadline(link, caption.trim() === '');
   const length = countCharacters(caption);
   const isTooLong = length > MAX_CAPTION_CHARACTERS;
   const problemId = useId();
@@ -40,7 +42,7 @@ export function MomentRow({ moment, number, isLast, ...actions }: MomentRowProps
         aria-label={`Caption of ${name}`}
         aria-invalid={isTooLong}
         aria-describedby={isTooLong ? problemId : undefined}
-        placeholder="What should the reader notice?"
+        placeholder={headline || 'What should the reader notice?'}
         dir="auto"
         value={caption}
         onChange={({ target }) => tourDraft.setCaption(id, target.value)}

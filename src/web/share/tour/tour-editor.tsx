@@ -83,7 +83,7 @@ export function TourEditor() {
       <p>
         {hasMoments
           ? 'Close this panel, go to your next moment, and add it.'
-          : 'Put several moments in one link, with your own captions.'}
+          : 'Put several moments in one link, with or without your own captions.'}
       </p>
       <Button
         icon={Plus}
@@ -138,7 +138,10 @@ function DraftFields({ actions }: { readonly actions: EditorActions }) {
           />
         ))}
       </ol>
-      <p>Captions are stored in the link. Nothing is uploaded.</p>
+      <p>
+        Without a caption, a moment shows its own headline. Captions are stored in the link. Nothing
+        is uploaded.
+      </p>
       <div className={styles['row']}>
         <button type="button" onClick={() => promptOpenFile(page)}>
           Open a file

@@ -36,6 +36,7 @@ import {
 } from '../run/run-history.ts';
 import type {
   Grain,
+  Jump,
   PhaseSource,
   PlayerState,
   RunBranch,
@@ -87,6 +88,7 @@ export class TimelinePlayer implements RunPlayer {
    */
   #suspendedAtUs: number | null = null;
   #hasStepped = false;
+  #lastJump: Jump = {};
   /** The wall-clock time of the last progress notification during a long seek. */
   #lastProgressMs = 0;
 
@@ -185,6 +187,7 @@ export class TimelinePlayer implements RunPlayer {
       // This throws if the run cannot be built, which leaves the previous run in place.
       this.#playhead.openRun(run);
       this.#history = createRunHistory(run, lockedActs);
+      this.#lastJump = { openedAt: at };
       this.#playback.onRunOpened(run, at, endUs);
       this.#startTask(this.#playhead.seek(at));
     });
@@ -259,6 +262,7 @@ export class TimelinePlayer implements RunPlayer {
       this.#playhead.finishStep();
       this.#chart.send({ type: 'JUMP' });
       this.#playback.onJump();
+      this.#lastJump = {};
       step(wasStepping);
     });
   }
@@ -271,6 +275,7 @@ export class TimelinePlayer implements RunPlayer {
   }
 
   hasStepped = (): boolean => this.#hasStepped;
+  lastJump = (): Jump => this.#lastJump;
 
   play(): void {
     this.#hasStepped = false;
@@ -413,6 +418,7 @@ export class TimelinePlayer implements RunPlayer {
       this.#chart.send({ type: 'JUMP' });
       this.#fault = null;
       this.#playback.onJump();
+      this.#lastJump = {};
       this.#startTask(createTask());
     });
   }
@@ -441,6 +447,7 @@ export class TimelinePlayer implements RunPlayer {
     to?: Position,
   ): boolean {
     if (history === null) return false;
+    this.#lastJump = {};
     this.#runGuarded(() => {
       this.#fault = null;
       if (!hasSameScenarioAndSeed(this.#history.run, history.run)) {

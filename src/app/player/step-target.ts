@@ -12,10 +12,10 @@ export interface EventClassifier {
 }
 
 /**
- * Where a step ends: at the next event of a given kind, or at the next event that matches a
- * predicate.
+ * Where a step ends: at the next event of a given kind, at a later position, or at the next event
+ * that matches a predicate.
  */
-export type StepGoal = Grain | ((event: AuroraEvent) => boolean);
+export type StepGoal = Grain | Position | ((event: AuroraEvent) => boolean);
 
 /**
  * The maximum number of events that a forward step searches. A target beyond this is too distant to
@@ -25,7 +25,7 @@ const MAX_LOOKAHEAD_EVENTS = 20_000;
 
 const goalPredicate = (
   classifier: EventClassifier,
-  goal: StepGoal,
+  goal: Exclude<StepGoal, Position>,
 ): ((event: AuroraEvent) => boolean) => {
   if (typeof goal === 'function') return goal;
   switch (goal) {
@@ -48,6 +48,7 @@ export function* findNextStepTarget(
   goal: StepGoal,
   slice: TimeSlice,
 ): SlicedTask<Position | null> {
+  if (typeof goal === 'object') return goal;
   if (goal === 'event') return nextEventPosition(timeline);
   const restore = timeline.checkpoint();
   const target = yield* lookAhead(timeline, goalPredicate(classifier, goal), slice, restore);

@@ -79,6 +79,12 @@ export type PhaseSource = () => PacedPhase | null;
 export type Grain = 'event' | 'beat' | 'commit';
 export type StepDirection = 1 | -1;
 
+/** An opening, a seek, a step or an edit of the run. Playback is none of these. */
+export interface Jump {
+  /** Set if the jump opened the run. */
+  readonly openedAt?: Position;
+}
+
 /** The current state of the player's state machine. */
 export type PlayerState = 'paused' | 'playing' | 'stepping' | 'seeking';
 
@@ -126,6 +132,8 @@ export interface RunPlayer {
   step(grain: Grain, direction: StepDirection): void;
   /** True if a step led to the current position, rather than playback, a seek or an act. */
   hasStepped(): boolean;
+  /** Returns the same object until the next jump. */
+  lastJump(): Jump;
   play(): void;
   pause(): void;
   /** `isExact` turns pacing off even at a default rate. Programs that name a rate rely on it. */
@@ -207,8 +215,8 @@ export interface RunPlayer {
    * The factor by which playback is slower than the requested rate; 1 when the simulation keeps up.
    */
   slowBy(): number;
-  /** Steps forward to the next event that satisfies `isTarget`. */
-  stepTo(isTarget: (event: AuroraEvent) => boolean, minDurationMs?: number): void;
+  /** Steps forward to a position, or to the next event that satisfies `target`. */
+  stepTo(target: Position | ((event: AuroraEvent) => boolean), minDurationMs?: number): void;
   /** Finishes the current step's animation immediately, as pressing the step key again does. */
   finishStep(): void;
   /**

@@ -2,6 +2,7 @@ import type { StoreApi } from 'zustand/vanilla';
 import type { Run } from '../../scenario/run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { Emitter } from '../../sim/engine/emitter.ts';
+import type { Position } from '../../sim/engine/time.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { isTypedSelection, type StepSelection } from './step-selection.ts';
 import type { Stepper } from './stepper.ts';
@@ -25,6 +26,8 @@ export class LazyStepper {
   #stepper: Stepper | null = null;
   /** Ends stepping at the SQL tab's results. The small player alone has no such tab. */
   returnToSql: (() => void) | null = null;
+  /** Set while “Watch it happen” has the step bar and its keys. `leave` returns to `returnTo`. */
+  replay: { readonly returnTo: Position; leave(): void } | null = null;
 
   constructor(player: RunPlayer, selection: StepSelection, word: StoreApi<string>) {
     this.#word = word;
@@ -55,7 +58,8 @@ export class LazyStepper {
 
   /** Returns to the SQL or else to the live cluster, which plays if `plays` is true. */
   leave(plays: boolean): void {
-    if (this.leadsToSql()) this.returnToSql?.();
+    if (this.replay) this.replay.leave();
+    else if (this.leadsToSql()) this.returnToSql?.();
     else {
       this.stop();
       if (plays) this.#player.play();
@@ -63,6 +67,8 @@ export class LazyStepper {
   }
 
   isActive = (): boolean => this.loaded?.isActive() ?? this.#selection.getState() !== null;
+  /** True while the sandbox shows the step bar. */
+  hasSteps = (): boolean => this.isActive() || this.replay !== null;
   isSeeking = (): boolean => this.loaded?.isSeeking() ?? false;
   isPlayingThrough = (): boolean => this.loaded?.isPlayingThrough() ?? false;
   moment = () => this.loaded?.moment() ?? null;

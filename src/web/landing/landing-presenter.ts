@@ -7,7 +7,7 @@ import { createLogScale } from '../../analysis/cluster-model/log-scale.ts';
 import { deriveOutside } from '../../analysis/cluster-model/outside.ts';
 import type { PlayerHandle } from '../../app/player/create-player.ts';
 import { describeEngineFault } from '../../app/player/engine-fault-text.ts';
-import { undoAndReturn } from '../../app/run/undo-and-return.ts';
+import { undoLastAction } from '../../app/run/undo-last-action.ts';
 import { LifecycleTracker } from '../../app/selectors/lifecycle-tracker.ts';
 import { whyActIsNoOp } from '../../scenario/acts/preconditions.ts';
 import type { Run } from '../../scenario/run.ts';
@@ -34,6 +34,11 @@ import type { LandingScreen, ScreenContent } from './landing-screen.ts';
 import { deriveLandingState, type LandingState } from './landing-state.ts';
 import { liveScreen } from './live-screen.ts';
 import { OpenedChoice } from './opened-choice.ts';
+import {
+  type AccountScreens,
+  summaryScreen,
+  wasOpenedAfterActs,
+} from './replay/account-screens.ts';
 
 /** How long playback leaves a refusal on screen. */
 const REFUSAL_MS = 5_000;
@@ -55,6 +60,8 @@ export interface PresenterOptions {
   readonly isHome?: boolean;
   /** True beside the tools, where the picture shows LSNs and there is no field for a word. */
   readonly hasTools?: boolean;
+  /** False in an embed, a tour and a video, which never sum up their run. */
+  readonly hasAccount?: boolean;
   readonly isTouch: boolean;
   /** True in a video, which shows playback although it seeks a paused player to each frame. */
   readonly showsPlayback?: boolean;
@@ -62,6 +69,8 @@ export interface PresenterOptions {
 
 export class LandingPresenter {
   readonly opened: OpenedChoice;
+  /** Null until the account's code has loaded. */
+  account: AccountScreens | null = null;
   readonly #handle: PlayerHandle;
   readonly #tracker: LifecycleTracker;
   readonly #onChange: () => void;
@@ -152,11 +161,17 @@ export class LandingPresenter {
     return !!this.#loading || stepper.isSeeking() || (stepper.isActive() && this.#isAnimating());
   }
 
+  /** True while the player passes through moments that are not to be shown. */
+  isSeekingStep(): boolean {
+    const { player, stepper } = this.#handle;
+    return stepper.isSeeking() || (!!stepper.replay && player.state() === 'seeking');
+  }
+
   /** Returns the same object until something on the screen changes. */
   screen(): LandingScreen {
     const { player, stepper, stepSelection } = this.#handle;
     const previous = this.#screen;
-    if (previous && stepper.isSeeking()) return previous;
+    if (previous && this.isSeekingStep()) return previous;
     const view = player.view();
     if (!this.#notice?.isCurrent()) this.#notice = null;
     const step = stepper.moment();
@@ -178,6 +193,8 @@ export class LandingPresenter {
       this.#notice,
       this.#handle.recordSelection.current(),
       this.#options,
+      player.lastJump(),
+      ...(this.account?.inputs() ?? []),
     ];
     if (previous && inputs.every((input, k) => input === this.#inputs[k])) return previous;
     this.#inputs = inputs;
@@ -230,15 +247,19 @@ export class LandingPresenter {
   }
 
   #clusterScreen(): ScreenContent {
-    const { player, recordSelection } = this.#handle;
-    const { isTouch, isHome = false, hasTools = false } = this.#options;
-    return liveScreen(player, this.#state(), {
+    const { player, recordSelection, stepper } = this.#handle;
+    const { isTouch, isHome = false, hasTools = false, hasAccount } = this.#options;
+    const live = liveScreen(player, this.#state(), {
       isTouch,
       hasTools,
       isHome: isHome && !hasTools,
       isInspecting: !!(this.opened.value || recordSelection.current()),
       lostCommitCount: this.#tracker.lostCommitCount(),
     });
+    const hasOwnCaption =
+      this.#notice || recordSelection.current() || (this.opened.value && live.isQuiet);
+    if (!hasAccount || (hasOwnCaption && !stepper.replay)) return live;
+    return this.account?.over(live) ?? (wasOpenedAfterActs(player) ? summaryScreen(live) : live);
   }
 
   #withNotice(screen: ScreenContent): ScreenContent {
@@ -281,8 +302,12 @@ export class LandingPresenter {
     this.#onChange();
   }
 
+  watch = async (): Promise<void> => this.account?.watch();
+  showSummary = (): void => this.account?.showSummary();
+
   /** Starts stepping, or runs the current step's main action. */
   async forward(): Promise<void> {
+    if (this.#handle.stepper.replay) return this.account?.move(1);
     if (!loadedDetails() && !(await this.#loadDetails())) return;
     // A machine that the user has closed stays closed only for the current step, so that a later
     // read can open one again.
@@ -302,8 +327,9 @@ export class LandingPresenter {
     if (!(await this.#handle.stepper.readBack())) this.#showNotice(NO_READ_CAPTION);
   }
 
-  back(): Promise<void> {
-    return this.#handle.stepper.back();
+  async back(): Promise<void> {
+    const { stepper } = this.#handle;
+    return stepper.replay ? this.account?.move(-1) : stepper.back();
   }
 
   async act(act: Act): Promise<void> {
@@ -346,25 +372,10 @@ export class LandingPresenter {
     if (!player.isPlaying() && !stepper.isActive()) await stepper.followDrop();
   }
 
-  /**
-   * Undoes the last action, and returns to the moment of it. If that was a change of quorum
-   * settings, the previous run is restored at the current time instead of at its start.
-   */
   async undo(): Promise<void> {
     const { player, stepper } = this.#handle;
     if (stepper.isActive()) return stepper.undo();
-    const { timeUs } = player.position();
-    const { scenario } = player.run();
-    player.keepPlayingAcross(() => {
-      // The stepper's statements came after the fault that the caption offers to undo.
-      const isStatement = (): boolean =>
-        ['sql', 'reserve-row'].includes(player.run().interventions.at(-1)?.act.op ?? '');
-      const hasWord = player.run().interventions.some(({ act }) => act.op === 'reserve-row');
-      const isSameRun = (): boolean => player.run().scenario === scenario;
-      while (hasWord && isSameRun() && isStatement() && undoAndReturn(player));
-      if (isSameRun()) undoAndReturn(player);
-      if (player.run().scenario !== scenario) player.seek(endOfInstant(timeUs));
-    });
+    undoLastAction(player);
   }
 
   /** Replays to the same time with other settings, such as another quorum rule. */

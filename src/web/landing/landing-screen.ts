@@ -11,6 +11,7 @@ import type { Caption } from './landing-caption.ts';
 export interface StepControls {
   /** A write is the story's first part. */
   readonly story: StoryPlace | null;
+  readonly section?: string;
   readonly title: string;
   readonly items: readonly StepListItem[];
   readonly action: StepAction['kind'];
@@ -40,6 +41,12 @@ export interface LandingScreen {
   readonly options: ClusterOptions;
   /** True if the caption reports nothing that is going on, so an opened machine's can replace it. */
   readonly isQuiet?: boolean;
+  /** True if the caption sums up the run, or compares it with the run that has every action. */
+  readonly isSummary?: boolean;
+  /** True if the main button is “Watch it happen”. */
+  readonly offersReplay?: boolean;
+  /** In a replay, the key of the account's current entry. It is empty before the first one. */
+  readonly replayEntry?: string;
   /** What the picture emphasizes now. Without it, the picture is in full color. */
   readonly subject: Caption['subject'];
 }

@@ -9,14 +9,27 @@ import {
   type Timeline,
 } from './playback-controls.ts';
 
+/** What “All tools” adds to the strip. */
+export interface StripTools {
+  readonly spacesEventsEvenly: boolean;
+  /** Narrates the latest event up to a time, or else the current event. Empty if it is unknown. */
+  narrate(us?: number): string;
+}
+
 /** The controls of a run that plays freely: Play in the bar, and a strip below the picture. */
 export class PlaybackBar {
   /** Holds the timeline, the clock and `links`. The caller puts it in the frame. */
   readonly strip = createElement('section', styles['strip']);
+  readonly slider = createElement('input', undefined);
+  readonly digits = createElement('span', undefined);
+  /** Updates the slider and the clock. The sandbox's strip replaces this when it takes them over. */
+  renderTime: () => void;
+  tools: StripTools | null = null;
   readonly #timeline: Timeline;
-  readonly #updates: readonly (() => void)[];
-  readonly #controls: readonly HTMLElement[];
-  readonly #stripContent: readonly HTMLElement[];
+  readonly #renderPlayButton: () => void;
+  readonly #playButton: HTMLElement;
+  readonly #clock = createElement('span', styles['clock'], this.digits);
+  readonly #links: readonly HTMLElement[];
   readonly #marks = createSvg('0 0 1000 24', '', '');
   #marksKey = '';
 
@@ -24,42 +37,45 @@ export class PlaybackBar {
     const playButton = Object.assign(createElement('button', barButtonClass('round')), {
       type: 'button',
     });
-    const slider = createElement('input', undefined);
     // Unlike an `<output>`, a timer is not read aloud whenever it changes.
-    const clock = Object.assign(createElement('span', styles['clock']), {
-      role: 'timer',
-      translate: false,
-    });
+    Object.assign(this.digits, { role: 'timer', translate: false });
     this.#timeline = eventTimeline(player);
-    this.#updates = [
-      bindPlayButton(playButton, player, this.#timeline),
-      bindTimeSlider(slider, player, this.#timeline, clock),
-    ];
+    this.#renderPlayButton = bindPlayButton(playButton, player, this.#timeline);
+    this.renderTime = bindTimeSlider(this.slider, player, this.#timeline, this.digits);
     this.#marks.children[0]?.setAttribute('class', styles['fault'] ?? '');
     this.#marks.children[1]?.setAttribute('class', styles['committed'] ?? '');
     this.#marks.setAttribute('preserveAspectRatio', 'none');
-    const time = createElement('div', styles['time'], this.#marks, slider);
-    this.#stripContent = [createElement('div', styles['timeline'], time, clock), ...links];
-    this.setStripEmpty(false);
+    const time = createElement('div', styles['time'], this.#marks, this.slider);
+    this.#links = links;
+    this.strip.append(createElement('div', styles['timeline'], time, this.#clock), ...links);
     this.strip.ariaLabel = 'Live run';
     Object.assign(this.strip.dataset, { frame: 'below', playback: '' });
-    this.#controls = [playButton, this.strip];
+    this.#playButton = playButton;
     bar.root.prepend(playButton);
     this.render();
   }
 
-  setHidden(isHidden: boolean): void {
-    for (const control of this.#controls) control.hidden = isHidden;
+  /** Takes the size of the sandbox's strip, so that nothing moves when that has loaded. */
+  reserveStrip(): void {
+    this.strip.classList.add(styles['sandbox'] ?? '');
+    this.#marks.remove();
+    this.#clock.append(createElement('small', undefined, 'simulated'));
   }
 
-  /** Leaves the strip to other controls, or takes it back. */
-  setStripEmpty(isEmpty: boolean): void {
-    if (isEmpty) for (const each of this.#stripContent) each.remove();
-    else this.strip.prepend(...this.#stripContent.filter(({ parentNode }) => !parentNode));
+  setHidden(isHidden: boolean, keepsStrip = false): void {
+    this.#playButton.hidden = isHidden;
+    this.strip.hidden = isHidden && !keepsStrip;
+    for (const link of this.#links) link.style.visibility = isHidden ? 'hidden' : '';
+  }
+
+  /** The tools put their own controls in place of the clock and the links. */
+  setHasTools(hasTools: boolean): void {
+    for (const each of [this.#clock, ...this.#links]) each.hidden = hasTools;
   }
 
   render(): void {
-    for (const update of this.#updates) update();
+    this.#renderPlayButton();
+    this.renderTime();
   }
 
   /**

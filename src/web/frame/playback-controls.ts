@@ -25,7 +25,7 @@ const GROWTH_STEP_EVENTS = 100;
  * The minimum interval between updates of the clock and the slider during playback. Each update
  * triggers a layout, and a faster clock would be unreadable.
  */
-const TIME_REFRESH_MS = 250;
+export const TIME_REFRESH_MS = 250;
 
 /** Spaces the events evenly, regardless of the simulated time between them. */
 export function eventTimeline(player: RunPlayer): Timeline {

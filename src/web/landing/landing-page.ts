@@ -130,6 +130,7 @@ export class LandingPage {
       showRead: () => void presenter.showRead(),
       openLesson: shell.openLesson,
     });
+    if (this.accountLoader) this.bar.playback.reserveStrip();
     stage.classList.add(styles['stage'] ?? '');
     stage.setAttribute('aria-labelledby', 'headline');
     // These IDs are the targets of the keyboard shortcuts that move between regions.
@@ -257,8 +258,8 @@ export class LandingPage {
     const tools = screen.steps ? null : this.#tools;
     if (tools) this.#pictureCell.remove();
     else if (!this.#pictureCell.parentNode) this.#shell.stage.prepend(this.#pictureCell);
-    // The list of steps hides the timeline.
-    if (!screen.steps && !tools && this.#marks.refresh())
+    // Only an embed keeps the plain slider, which the list of steps hides.
+    if (!screen.steps && !this.accountLoader && this.#marks.refresh())
       this.bar.playback.renderMarks(this.#marks.faults, this.#marks.commits);
     this.bar.render(screen.steps, tools !== null);
     if (this.#shell.header.setPlace) {

@@ -72,7 +72,7 @@ export class LandingBar {
     move();
   }
 
-  /** The tools need the word field's space, and have a timeline and a main button of their own. */
+  /** The tools need the word field's space, and have a clock and a main button of their own. */
   render(steps: StepControls | null, hasTools: boolean): void {
     if (steps === this.#steps && hasTools === this.#hasTools) return;
     this.#hasTools = hasTools;
@@ -87,7 +87,7 @@ export class LandingBar {
       hasPowerIcon: action === 'remedy',
     });
     this.#wordField.hidden = steps !== null || hasTools;
-    this.playback.setStripEmpty(hasTools);
+    this.playback.setHasTools(hasTools);
     this.playback.setHidden(steps !== null);
     const story = this.#actions.openLesson && steps?.story;
     this.#stepBar.render(steps && { ...steps, story });

@@ -9,7 +9,7 @@ const PLACES = {
   view: ['afterbegin', '#stage'],
   scenario: ['afterbegin', '[data-frame=caption]'],
   panel: ['afterend', '#stage'],
-  strip: ['afterbegin', '[data-frame=below]'],
+  strip: ['beforeend', '[data-frame=below]'],
 } as const;
 
 type Slots = Readonly<Record<keyof typeof PLACES, HTMLElement>>;

@@ -1,34 +1,53 @@
-/**
- * The tools fill the strip below the picture with a timeline, the clock, Step, Skip and the speed. The
- * components read the run summary and control the `RunPlayer`, mostly through workbench commands.
- * `timeline-scale.ts` maps simulated time to a position on the timeline, either linearly or by key
- * event (an event that changes the caption). `timeline-state.ts` gathers what the timeline shows,
- * `paint-track.ts` draws its lanes on a canvas, and `timeline-text.ts` describes them in text.
- */
+/** The tools add the clock's menu, Step, Skip and the speed to the strip below the picture. */
 import { ChevronDown } from 'lucide-react';
-import { useRef } from 'react';
+import { useContext, useEffect, useRef } from 'react';
 import { setText } from '../../../graphics/host/dom.ts';
 import { formatShortDuration } from '../../../graphics/scene/drawing/quantity-text.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import { formatPlaybackRate, formatRateDuration } from '../../kit/format.ts';
 import { useAppState, useClockEffect, usePage, useRunSummary } from '../../kit/hooks/page.ts';
 import { useCommandState } from '../../kit/hooks/use-command-state.ts';
+import { LandingPageContext } from '../../questions/landing-context.ts';
 import { useLayoutMode } from '../hooks/use-layout-mode.ts';
 import { SpeedMenu } from './speed-menu.tsx';
 import styles from './time-tools.module.css';
 import { TimeToolsMenu } from './time-tools-menu.tsx';
-import { TimelineTrack } from './timeline.tsx';
 
-export const TimeTools = () => (
-  <div className={styles['tools']}>
-    <TimelineTrack />
-    <ClockButton />
-    {/* Stepping by key event changes the caption with every click. */}
-    <CommandLink id="next-beat" label="Step" />
-    <CommandLink id="skip" label="Skip" name="Skip to what happens next" />
-    <SpeedButton />
-  </div>
-);
+export function TimeTools() {
+  useStripTools();
+  return (
+    <div className={styles['tools']}>
+      <ClockButton />
+      {/* Stepping by key event changes the caption with every click. */}
+      <CommandLink id="next-beat" label="Step" />
+      <CommandLink id="skip" label="Skip" name="Skip to what happens next" />
+      <SpeedButton />
+    </div>
+  );
+}
+
+function useStripTools(): void {
+  const { store } = usePage();
+  const { playback } = useContext(LandingPageContext)().bar;
+  const spacesEventsEvenly = useAppState(({ settings }) => settings.timeScale === 'beats');
+  useEffect(() => {
+    const narrate = (us?: number): string => {
+      const { caption, eventRows } = store.getState().summary;
+      if (us === undefined) return caption;
+      return eventRows.findLast(({ position }) => position.timeUs <= us)?.sentence ?? '';
+    };
+    playback.tools = { spacesEventsEvenly, narrate };
+    playback.renderTime();
+    const unsubscribe = store.subscribe(({ summary }, before) => {
+      if (summary.caption !== before.summary.caption) playback.renderTime();
+    });
+    return () => {
+      unsubscribe();
+      playback.tools = null;
+      playback.renderTime();
+    };
+  }, [store, playback, spacesEventsEvenly]);
+}
 
 interface CommandLinkProps {
   readonly id: string;

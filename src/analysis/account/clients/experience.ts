@@ -9,12 +9,19 @@ export interface Stretch {
    * to compare with the usual wait, and `none` has none.
    */
   readonly kind: 'normal' | 'slower' | 'stopped' | 'few' | 'none';
-  /** The requests that succeeded. */
+  /** The requests that succeeded. While reads are stopped, these went to other instances. */
   readonly count: number;
-  /** For writes, this is the writer's wait for a commit. Null if nothing succeeded. */
+  /**
+   * For writes, this is the writer's wait for a commit. It leaves out the requests that an outage held
+   * up, and is null if no other succeeded.
+   */
   readonly medianWaitUs: Micros | null;
   /** True if the stretch still lasts at the end of the account. */
   readonly isOpen: boolean;
+  /** The outage ended without a success: its clients gave up, and did not try again. */
+  readonly isAbandoned?: true;
+  /** Nothing committed, and a write waits for a row lock at the end. That is not an outage. */
+  readonly waitsForLock?: true;
 }
 
 /** What became of the clients' writes. */
@@ -24,11 +31,11 @@ export interface WriteOutcomes {
   readonly failed: number;
   /** The client never got an answer, so it cannot know whether the write happened. */
   readonly unknown: number;
-  /** Sent, and still without an answer at the end of the account. */
+  /** Without an answer at the end of the account. A connection's queue counts as one write. */
   readonly waiting: number;
   /** Confirmed to a client, and since annulled or without any surviving copy. */
   readonly lost: number;
-  /** True only if the run shows that every confirmed commit survives. */
+  /** True only if the run shows that every confirmed commit survives, and can be recovered. */
   readonly keepsCommits: boolean;
 }
 

@@ -1,43 +1,119 @@
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
+import { currentMembership } from '../../../sim/aurora/control/repair-state.ts';
+import type { NoteOf } from '../../../sim/aurora/notes/notes.ts';
+import type { Segment } from '../../../sim/aurora/storage/segment.ts';
 import { isKeptByRecovery } from '../../../sim/aurora/view/record-state.ts';
-import { getCurrentWriter, getSegment, type World } from '../../../sim/aurora/view/view-actors.ts';
-import type { GroupId } from '../../../sim/aurora/volume/record.ts';
+import { getControlPlane, getSegment, type World } from '../../../sim/aurora/view/view-actors.ts';
+import { type Membership, membersOf } from '../../../sim/aurora/volume/membership.ts';
+import type { GroupId, LogRecord } from '../../../sim/aurora/volume/record.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';
+import { AppendLog } from '../../../sim/engine/containers/append-log.ts';
+
+/** A transaction's last record in each protection group that it wrote to. */
+type LastRecords = readonly Pick<LogRecord, 'group' | 'lsn'>[];
+
+type Truncation = NoteOf<'range-recorded'>;
+
+const annuls = (range: Truncation, commit: LastRecords): boolean =>
+  commit.some(({ lsn, group }) => lsn <= range.upTo && !isKeptByRecovery(range, lsn, group));
+
+export const recordedMembership = (world: World, group: GroupId): Membership =>
+  currentMembership(getControlPlane(world).context.repair, group);
+
+/** Returns the members whose disks have the group's data, whether or not their nodes are running. */
+export const intactSegments = (world: World, group: GroupId): readonly Segment[] =>
+  membersOf(recordedMembership(world, group))
+    .map((id) => getSegment(world, id))
+    .filter(({ state, context }) => state !== 'absent' && context.hydration === null)
+    .map(({ context }) => context);
+
+const highestStoredLsn = (world: World, group: GroupId): Lsn =>
+  Math.max(
+    0,
+    ...intactSegments(world, group).map(({ scl, aboveGap }) => aboveGap.at(-1)?.lsn ?? scl),
+  );
 
 /** Counts the acknowledged commits that a recovery annulled, or that no segment holds any more. */
 export class LostCommitCounter {
-  readonly #groups = new Map<Lsn, GroupId>();
-  /** The LSNs of the commits that were acknowledged to a client. */
-  #ackedLsns: Lsn[] = [];
-  /** The number of acknowledged commits that a later recovery annulled. */
+  /** The key has the instance too, because a replaced writer can use the new one's transaction IDs. */
+  #open = new Map<string, LastRecords>();
+  /** The commits that were acknowledged to a client, without the annulled ones. */
+  #acked = AppendLog.empty<LastRecords>();
+  #highestAckedLsns = new Map<GroupId, Lsn>();
+  #ranges: readonly Truncation[] = [];
   #annulledCount = 0;
 
-  read({ notes }: AuroraEvent): void {
+  copy(): LostCommitCounter {
+    const copy = new LostCommitCounter();
+    copy.#open = new Map(this.#open);
+    copy.#acked = this.#acked;
+    copy.#highestAckedLsns = new Map(this.#highestAckedLsns);
+    copy.#ranges = this.#ranges;
+    copy.#annulledCount = this.#annulledCount;
+    return copy;
+  }
+
+  read({ notes, envelope: { to } }: AuroraEvent): void {
     for (const note of notes) {
-      if (note.type === 'mtr-closed') {
-        const last = note.records.at(-1);
-        if (last) this.#groups.set(last.lsn, last.group);
-      } else if (note.type === 'commit-returned') {
-        this.#ackedLsns.push(note.lsn);
-      } else if (note.type === 'recovery-points') {
-        const recovered = this.#ackedLsns.filter((lsn) =>
-          isKeptByRecovery(note, lsn, this.#groups.get(lsn)),
-        );
-        this.#annulledCount += this.#ackedLsns.length - recovered.length;
-        this.#ackedLsns = recovered;
-      }
+      if (note.type === 'mtr-closed') this.#addRecords(`${to} ${note.txn}`, note.records);
+      else if (note.type === 'commit-returned') this.#acknowledge(`${to} ${note.txn}`);
+      else if (note.type === 'rolled-back') this.#open.delete(`${to} ${note.txn}`);
+      else if (note.type === 'range-recorded') this.#truncate(note);
+      else if (note.type === 'recovery-points')
+        this.#open = new Map([...this.#open].filter(([key]) => !key.startsWith(`${to} `)));
     }
   }
 
-  /** `world` is the simulation whose events were read. */
-  count(world: World): number {
-    const maxScls = [...getCurrentWriter(world).context.groups].map(({ members }) =>
-      Math.max(...members.map((id) => getSegment(world, id).context.scl)),
-    );
-    const missing = this.#ackedLsns.filter((lsn) => {
-      const group = this.#groups.get(lsn);
-      return group !== undefined && lsn > (maxScls[group] ?? 0);
-    });
-    return this.#annulledCount + missing.length;
+  hasCommitIn(group: GroupId): boolean {
+    return this.#highestAckedLsns.has(group);
+  }
+
+  /** True if an acknowledged record of the group is on no disk. */
+  lacksRecords(world: World, group: GroupId): boolean {
+    return highestStoredLsn(world, group) < (this.#highestAckedLsns.get(group) ?? 0);
+  }
+
+  /** `world` is the simulation whose events were read. Only the disks of `groups` are examined. */
+  count(world: World, groups: Iterable<GroupId> = this.#highestAckedLsns.keys()): number {
+    const lacking = [...groups].filter((group) => this.lacksRecords(world, group));
+    if (lacking.length === 0) return this.#annulledCount;
+    const storedLsns = new Map(lacking.map((group) => [group, highestStoredLsn(world, group)]));
+    const isMissing = (commit: LastRecords): boolean =>
+      commit.some(({ lsn, group }) => lsn > (storedLsns.get(group) ?? Infinity));
+    return this.#annulledCount + this.#acked.slice(0).filter(isMissing).length;
+  }
+
+  #addRecords(key: string, records: readonly LogRecord[]): void {
+    let last = this.#open.get(key) ?? [];
+    for (const { group, lsn } of records)
+      last = last.filter((each) => each.group !== group).concat({ group, lsn });
+    this.#open.set(key, last);
+  }
+
+  #acknowledge(key: string): void {
+    const commit = this.#open.get(key) ?? [];
+    this.#open.delete(key);
+    // A writer that is not fenced can acknowledge a commit after its annulment.
+    this.#keepUnlessAnnulled(commit, this.#ranges);
+  }
+
+  #truncate(range: Truncation): void {
+    const acked = this.#acked;
+    this.#ranges = [...this.#ranges, range];
+    const highest = [...this.#highestAckedLsns].map(([group, lsn]) => ({ group, lsn }));
+    if (!annuls(range, highest)) return;
+    this.#acked = AppendLog.empty();
+    this.#highestAckedLsns.clear();
+    for (const commit of acked) this.#keepUnlessAnnulled(commit, [range]);
+  }
+
+  #keepUnlessAnnulled(commit: LastRecords, ranges: readonly Truncation[]): void {
+    if (ranges.some((range) => annuls(range, commit))) {
+      this.#annulledCount++;
+      return;
+    }
+    this.#acked = this.#acked.push(commit);
+    for (const { group, lsn } of commit)
+      this.#highestAckedLsns.set(group, Math.max(lsn, this.#highestAckedLsns.get(group) ?? 0));
   }
 }

@@ -45,6 +45,12 @@ function changedGroupOf(note: AuroraNote, world: World): GroupId | null {
 const isCurrentWriter = (world: World, actor: string): boolean =>
   !isSegment(actor) && getCurrentWriter(world).context.id === actor;
 
+/** False if the event cannot have changed the volume's availability. */
+export const affectsAvailability = ({ envelope, notes }: AuroraEvent, world: World): boolean =>
+  envelope.type === 'INTERVENTION' ||
+  envelope.type === 'MEMBERSHIP' ||
+  notes.some((note) => CLUSTER_NOTES.has(note.type) || changedGroupOf(note, world) !== null);
+
 export function availabilityOf(world: World, view = buildHealthView(world)): VolumeAvailability {
   const { stuckGroups } = getCurrentWriter(world).context;
   const lacksAcks = stuckGroups.some(({ writeLossReported }) => writeLossReported);

@@ -136,7 +136,7 @@ export function onEndpointResolved(
 
 const WRITER_REPLACED_MESSAGE =
   'The writer stopped responding and was replaced. If a commit was in progress, its outcome is unknown.';
-const NO_WRITER_MESSAGE =
+export const NO_WRITER_MESSAGE =
   'Could not connect to a writer within one minute. The statement was not run.';
 
 const connectionLostReply = ({ session }: Client, problem: string): QueryReply => ({

@@ -1,0 +1,114 @@
+/** Records what the clients of a run experience. `experienceOf` reads it as of any earlier moment. */
+import type { Application } from '../../../sim/aurora/application/application.ts';
+import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
+import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
+import { getActorState, getClient, type World } from '../../../sim/aurora/view/view-actors.ts';
+import { LOAD_GENERATOR_ID } from '../../../sim/aurora/volume/topology.ts';
+import type { Lsn, SessionId } from '../../../sim/database/ids.ts';
+import { APPLICATION_ID, clientOfSession } from '../../../sim/database/statements/connections.ts';
+import { AppendLog } from '../../../sim/engine/containers/append-log.ts';
+import type { ActorId } from '../../../sim/engine/effect.ts';
+import type { Micros } from '../../../sim/engine/time.ts';
+import {
+  affectsAvailability,
+  availabilityOf,
+} from '../../history/timeline/availability-history.ts';
+import { CommitCheck } from './commit-check.ts';
+import { RequestLog } from './request-log.ts';
+import { withChange } from './series.ts';
+import { type ApplicationState, followApplication } from './sources/application.ts';
+import { type ConnectionState, followConnection } from './sources/connection.ts';
+import { followRawWrites, type RawWrites } from './sources/raw-writes.ts';
+
+export class ClientRecorder {
+  log = new RequestLog();
+  commitCheck = new CommitCheck();
+  #connections = new Map<ActorId, ConnectionState>();
+  #application: ApplicationState | undefined;
+  #rawWrites: RawWrites = AppendLog.empty();
+  #locked = new Set<SessionId>();
+  /** The writer's waits for the commits whose replies are in flight. */
+  #commitWaits = new Map<Lsn, Micros>();
+  /** When the cluster's availability may last have changed, or null if it was sampled since. */
+  #changedUs: Micros | null = null;
+
+  copy(): ClientRecorder {
+    const copy = new ClientRecorder();
+    copy.log = this.log.copy();
+    copy.commitCheck = this.commitCheck.copy();
+    copy.#connections = new Map(this.#connections);
+    copy.#application = this.#application;
+    copy.#rawWrites = this.#rawWrites;
+    copy.#locked = new Set(this.#locked);
+    copy.#commitWaits = new Map(this.#commitWaits);
+    copy.#changedUs = this.#changedUs;
+    return copy;
+  }
+
+  /** Takes every event of the run in order, with the world just after it. */
+  read(event: AuroraEvent, world: World): void {
+    if (event.count === 1) this.log = new RequestLog(world.network.cluster.config);
+    this.#sampleAvailability(event, world);
+    for (const note of event.notes) this.#readNote(note, event, world);
+    this.#readDelivery(event, world);
+    if (affectsAvailability(event, world)) this.#changedUs = event.timeUs;
+    if (event.notes.length > 0) this.commitCheck.read(event, world);
+  }
+
+  /** A zone fails in many events of one microsecond, so the sample waits for a later one. */
+  #sampleAvailability(event: AuroraEvent, world: World): void {
+    const sinceUs = this.#changedUs;
+    if (sinceUs === null || sinceUs === event.timeUs || !this.log.writes.isActive) return;
+    this.#changedUs = null;
+    const isBlocked = availabilityOf(world).writes !== 'available';
+    this.log.writes.setBlockage(event, isBlocked ? { sinceUs, graceUs: this.log.graceUs } : null);
+  }
+
+  #readNote(note: AuroraNote, event: AuroraEvent, world: World): void {
+    switch (note.type) {
+      case 'commit-returned':
+        this.#commitWaits.set(note.lsn, note.waitedUs);
+        break;
+      case 'lock-wait':
+        this.#locked.add(note.session);
+        this.#follow(clientOfSession(note.session), event, world);
+        break;
+      case 'mtr-closed':
+        if (note.session !== null && this.#locked.delete(note.session))
+          this.#follow(clientOfSession(note.session), event, world);
+        break;
+      case 'connection':
+        this.#locked.delete(note.session);
+        break;
+      case 'volume-opened':
+        this.#follow(LOAD_GENERATOR_ID, event, world);
+    }
+  }
+
+  #readDelivery(event: AuroraEvent, world: World): void {
+    const { message, to, type } = event.envelope;
+    if (type === 'REPLY') {
+      const { session, commit } = message;
+      const waitUs = commit ? this.#commitWaits.get(commit.lsn) : undefined;
+      if (commit) this.#commitWaits.delete(commit.lsn);
+      if (!event.accepted) return;
+      if (session !== null) this.#locked.delete(session);
+      this.#follow(to, event, world, waitUs);
+    } else if (type === 'RAW') this.#follow(LOAD_GENERATOR_ID, event, world);
+    else if (type === 'SUBMIT' || to === APPLICATION_ID) this.#follow(to, event, world);
+  }
+
+  #follow(id: ActorId, event: AuroraEvent, world: World, commitWaitUs?: Micros): void {
+    const { log } = this;
+    const context = { event, log, locked: this.#locked, commitWaitUs };
+    log.series.waitsForLock = withChange(log.series.waitsForLock, event, this.#locked.size > 0);
+    if (id === LOAD_GENERATOR_ID) this.#rawWrites = followRawWrites(context, this.#rawWrites);
+    else if (id === APPLICATION_ID) {
+      const app = getActorState(world, id).context as Application;
+      this.#application = followApplication(context, this.#application, app);
+    } else {
+      const client = getClient(world, id).context;
+      this.#connections.set(id, followConnection(context, this.#connections.get(id), client));
+    }
+  }
+}

@@ -1,0 +1,111 @@
+import type { Micros, Position } from '../../../sim/engine/time.ts';
+import type { ClientRecorder } from './client-recorder.ts';
+import type { ClientExperience, Stretch } from './experience.ts';
+import type { Outage } from './outage-tracker.ts';
+import { divideByPace } from './pace.ts';
+import { countUntil, type Series, valueAt } from './series.ts';
+
+/** If too few commits precede the first action, a slowdown must exceed the nominal wait by more. */
+const UNMEASURED_MARGIN = 1.3;
+
+/** Returns what the clients had experienced by `until`, even if the recorder has read further. */
+export function experienceOf(
+  { log, commitCheck }: ClientRecorder,
+  actionTimes: readonly Micros[],
+  until: Position,
+): ClientExperience {
+  const { series } = log;
+  const times = actionTimes.filter((timeUs) => timeUs <= until.timeUs);
+  const lane = (waits: Series<Micros>, outages: readonly Outage[], nominalUs: Micros) =>
+    stretchesOf(waits, spansOf(outages, times), nominalUs, until);
+  const withLockWait = (stretch: Stretch): Stretch =>
+    stretch.kind === 'none' &&
+    valueAt(series.waitsForLock, stretch.isOpen ? until : { timeUs: stretch.toUs, n: 0 })
+      ? { ...stretch, waitsForLock: true }
+      : stretch;
+  const readOutages = unionOf([...log.reads.values()].flatMap((each) => each.outagesUntil(until)));
+  const committed = countUntil(series.commits, until);
+  const { lost, keepsCommits } = commitCheck.resultAt(until);
+  return {
+    writes: lane(series.commits, log.writes.outagesUntil(until), log.nominalWaitUs).map(
+      withLockWait,
+    ),
+    // A read's wait depends on the cache far more than on faults, so reads are never slower.
+    reads: readOutages.length > 0 ? lane(series.reads, readOutages, Infinity) : [],
+    outcomes: {
+      committed,
+      failed: countUntil(series.failed, until),
+      unknown: countUntil(series.unknown, until),
+      waiting: valueAt(series.waiting, until) ?? 0,
+      // The check counts a commit as soon as the writer has sent its confirmation.
+      lost: Math.min(lost, committed),
+      keepsCommits,
+    },
+  };
+}
+
+function unionOf(outages: readonly Outage[]): readonly Outage[] {
+  const union: Outage[] = [];
+  for (const outage of outages.toSorted((a, b) => a.fromUs - b.fromUs)) {
+    const last = union.at(-1);
+    if (!last || last.toUs < outage.fromUs) union.push(outage);
+    else if (outage.isOpen || outage.toUs > last.toUs)
+      union[union.length - 1] = { ...outage, fromUs: last.fromUs };
+  }
+  return union;
+}
+
+/** An outage, or the time from an action or the end of an outage. It lasts until the next span. */
+interface Span {
+  readonly fromUs: Micros;
+  readonly outage?: Outage;
+  /** True for the time before the first action, which shows the usual wait. */
+  readonly isBaseline?: boolean;
+}
+
+function spansOf(outages: readonly Outage[], actionTimes: readonly Micros[]): readonly Span[] {
+  const isOutside = (timeUs: Micros): boolean =>
+    !outages.some(({ fromUs, toUs }) => fromUs <= timeUs && timeUs <= toUs);
+  const starts = [...new Set([0, ...actionTimes])].filter(isOutside);
+  return [
+    ...starts.map((fromUs) => ({ fromUs, isBaseline: fromUs === 0 && !actionTimes.includes(0) })),
+    ...outages.flatMap((outage) => [
+      { fromUs: outage.fromUs, outage },
+      ...(outage.isOpen ? [] : [{ fromUs: outage.toUs }]),
+    ]),
+  ].sort((a, b) => a.fromUs - b.fromUs);
+}
+
+function stretchesOf(
+  waits: Series<Micros>,
+  spans: readonly Span[],
+  nominalUs: Micros,
+  until: Position,
+): readonly Stretch[] {
+  const total = countUntil(waits, until);
+  // A success at either end of an outage lies outside it.
+  const firstIndexOf = ({ fromUs, outage }: Span): number =>
+    Math.min(total, countUntil(waits, { timeUs: fromUs, n: outage ? Infinity : 0 }));
+  let usualUs = nominalUs * UNMEASURED_MARGIN;
+  let heldUs = 0;
+  const stretches = spans.flatMap((span, i) => {
+    const next = spans[i + 1];
+    const [start, end] = [firstIndexOf(span), next ? firstIndexOf(next) : total];
+    if (span.outage) {
+      heldUs = span.outage.toUs;
+      return { ...span.outage, kind: 'stopped' as const, count: end - start, medianWaitUs: null };
+    }
+    const parts = divideByPace({ waits, start, end, heldUs }, span.isBaseline ? Infinity : usualUs);
+    if (span.isBaseline && parts[0]?.kind === 'normal')
+      usualUs = Math.max(nominalUs, parts[0].medianWaitUs ?? 0);
+    return parts.map(({ start: index, ...part }) => ({
+      ...part,
+      fromUs: (index > start && waits.at(index)?.timeUs) || span.fromUs,
+    }));
+  });
+  return stretches.map((stretch, i) => ({
+    ...stretch,
+    toUs: stretches[i + 1]?.fromUs ?? until.timeUs,
+    isOpen: i === stretches.length - 1,
+  }));
+}

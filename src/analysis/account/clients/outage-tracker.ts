@@ -1,0 +1,158 @@
+/**
+ * Finds the outages of one kind of request. A stall begins when a request waits, and ends when any
+ * request succeeds. It is an outage once it outlasts its deadline, and then it stays one.
+ */
+import { AppendLog } from '../../../sim/engine/containers/append-log.ts';
+import type { ActorId } from '../../../sim/engine/effect.ts';
+import { type Micros, type Position, seconds } from '../../../sim/engine/time.ts';
+import type { Stretch } from './experience.ts';
+import { countUntil, type Series, valueAt, withChange, withSample } from './series.ts';
+
+export type Outage = Pick<Stretch, 'fromUs' | 'toUs' | 'isOpen' | 'isAbandoned'>;
+
+interface Stall {
+  readonly fromUs: Micros;
+  readonly deadlineUs: Micros;
+  /** Set while no request waits. Unless another one comes by `expiresUs`, the stall is abandoned. */
+  readonly idle: { readonly sinceUs: Micros; readonly expiresUs: Micros } | null;
+}
+
+/** A time in which the cluster cannot commit. Acks in flight can still arrive within `graceUs`. */
+export interface Blockage {
+  readonly sinceUs: Micros;
+  readonly graceUs: Micros;
+}
+
+/** The longest interval between two requests of the lightest steady load, which is one per second. */
+const MAX_REQUEST_GAP_US = seconds(2);
+
+function outageAt({ fromUs, deadlineUs, idle }: Stall, nowUs: Micros): Outage | null {
+  if (deadlineUs > Math.min(nowUs, idle?.expiresUs ?? nowUs)) return null;
+  return idle && idle.expiresUs <= nowUs
+    ? { fromUs, toUs: idle.sinceUs, isOpen: false, isAbandoned: true }
+    : { fromUs, toUs: nowUs, isOpen: true };
+}
+
+export class OutageTracker {
+  readonly #limitUs: Micros;
+  /** When each client's unanswered requests began to wait. */
+  #waits = new Map<ActorId, readonly Micros[]>();
+  #state = {
+    stalls: AppendLog.empty() as Series<Stall | null>,
+    outages: AppendLog.empty() as Series<Outage>,
+    blockage: null as Blockage | null,
+    /** No stall begins before the previous one has ended. */
+    endedUs: 0,
+    /** When the newest request that has succeeded began to wait. */
+    servedUs: 0,
+    /** When the first request that failed in this stall began to wait. */
+    failedUs: Infinity,
+    expectsMore: false,
+  };
+
+  /** Without a blockage, a stall is an outage after `limitUs`. */
+  constructor(limitUs: Micros) {
+    this.#limitUs = limitUs;
+  }
+
+  copy(): OutageTracker {
+    const copy = new OutageTracker(this.#limitUs);
+    copy.#waits = new Map(this.#waits);
+    copy.#state = { ...this.#state };
+    return copy;
+  }
+
+  get isActive(): boolean {
+    return this.#waits.size > 0 || Boolean(this.#state.stalls.last?.value);
+  }
+
+  setBlockage(at: Position, blockage: Blockage | null): void {
+    if ((blockage === null) === (this.#state.blockage === null)) return;
+    this.#state.blockage = blockage;
+    this.#update(at);
+  }
+
+  /** Must also follow each success and failure of the client. */
+  setWaits(at: Position, client: ActorId, waits: readonly Micros[]): void {
+    if (waits.length > 0) this.#waits.set(client, waits);
+    else this.#waits.delete(client);
+    this.#update(at);
+  }
+
+  succeed(at: Position, sinceUs: Micros): void {
+    this.#state.servedUs = Math.max(this.#state.servedUs, sinceUs);
+    this.#endStall(at);
+  }
+
+  /** `expectsMore` is true for a steady load, whose next request will show whether the stall lasts. */
+  fail(at: Position, sinceUs: Micros, expectsMore: boolean, startsOutage = false): void {
+    const state = this.#state;
+    const stall = this.#currentStall(at);
+    if (this.#isOvertaken(sinceUs) && !startsOutage) return;
+    state.failedUs = Math.min(state.failedUs, sinceUs);
+    state.expectsMore ||= expectsMore;
+    const fromUs = stall?.fromUs ?? Math.max(sinceUs, state.endedUs);
+    const deadlineUs = startsOutage ? at.timeUs : (stall?.deadlineUs ?? Infinity);
+    state.stalls = withSample(state.stalls, at, { fromUs, deadlineUs, idle: null });
+  }
+
+  outagesUntil(until: Position): readonly Outage[] {
+    const { outages, stalls } = this.#state;
+    const ended = outages.slice(0, countUntil(outages, until)).map(({ value }) => value);
+    const stall = valueAt(stalls, until);
+    const latest = stall && outageAt(stall, until.timeUs);
+    return latest ? [...ended, latest] : ended;
+  }
+
+  /** One request that hangs while later ones succeed is no outage. */
+  #isOvertaken(sinceUs: Micros): boolean {
+    return sinceUs < this.#state.servedUs && this.#state.blockage === null;
+  }
+
+  #currentStall(at: Position): Stall | null {
+    const idle = this.#state.stalls.last?.value?.idle;
+    if (idle && idle.expiresUs <= at.timeUs) this.#endStall(at);
+    return this.#state.stalls.last?.value ?? null;
+  }
+
+  #endStall(at: Position): void {
+    const state = this.#state;
+    const stall = state.stalls.last?.value;
+    const outage = stall && outageAt(stall, at.timeUs);
+    if (outage) state.outages = withSample(state.outages, at, { ...outage, isOpen: false });
+    state.stalls = withChange(state.stalls, at, null);
+    state.endedUs = at.timeUs;
+    state.failedUs = Infinity;
+    state.expectsMore = false;
+  }
+
+  #update(at: Position): void {
+    const old = this.#currentStall(at);
+    const next = this.#nextStall(old, at.timeUs);
+    const isSame =
+      old?.fromUs === next?.fromUs &&
+      old?.deadlineUs === next?.deadlineUs &&
+      old?.idle === next?.idle;
+    if (!isSame) this.#state.stalls = withSample(this.#state.stalls, at, next);
+  }
+
+  #oldestWaitUs(): Micros {
+    let oldestUs = Infinity;
+    for (const waits of this.#waits.values())
+      for (const sinceUs of waits)
+        if (sinceUs < oldestUs && !this.#isOvertaken(sinceUs)) oldestUs = sinceUs;
+    return oldestUs;
+  }
+
+  #nextStall(old: Stall | null, nowUs: Micros): Stall | null {
+    const { blockage, endedUs, failedUs, expectsMore } = this.#state;
+    const expiresUs = nowUs + (expectsMore ? MAX_REQUEST_GAP_US : 0);
+    const isIdle = this.#waits.size === 0 && blockage === null;
+    const idle = isIdle ? (old?.idle ?? { sinceUs: nowUs, expiresUs }) : null;
+    if (old && old.deadlineUs <= nowUs) return { ...old, idle };
+    const fromUs = Math.max(endedUs, Math.min(failedUs, this.#oldestWaitUs()));
+    if (fromUs === Infinity) return null;
+    const blockedUs = blockage ? Math.max(fromUs, blockage.sinceUs) + blockage.graceUs : Infinity;
+    return { fromUs, deadlineUs: Math.min(fromUs + this.#limitUs, blockedUs), idle };
+  }
+}

@@ -1,0 +1,98 @@
+import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
+import { AppendLog } from '../../../sim/engine/containers/append-log.ts';
+import type { ActorId } from '../../../sim/engine/effect.ts';
+import { type Micros, millis, type Position } from '../../../sim/engine/time.ts';
+import { OutageTracker } from './outage-tracker.ts';
+import { type Series, withChange, withSample } from './series.ts';
+
+/** About the median wait for a commit in a healthy cluster with the default latencies. */
+const NOMINAL_WAIT_US = 1_100;
+/** A stall of this length is an outage even in a cluster that looks healthy. */
+const WRITE_LIMIT_US = millis(100);
+/** A scan that fetches many pages takes longer than any commit. */
+const READ_LIMIT_US = millis(250);
+/** While the cluster cannot commit, a stall is an outage after this many ordinary waits. */
+const GRACE_WAITS = 3;
+
+type Latencies = Pick<ClusterConfig, 'latencyPermille' | 'tailUs'>;
+
+/** What every kind of client has asked and received. */
+export class RequestLog {
+  readonly #latencies: Latencies;
+  #waitingByClient = new Map<ActorId, number>();
+  writes: OutageTracker;
+  /** Each endpoint has its own outages, because one replica can fail while another answers. */
+  reads = new Map<ActorId, OutageTracker>();
+  series = {
+    /** The writer's wait for each commit, at the time that its client received the reply. */
+    commits: AppendLog.empty() as Series<Micros>,
+    reads: AppendLog.empty() as Series<Micros>,
+    failed: AppendLog.empty() as Series<null>,
+    unknown: AppendLog.empty() as Series<null>,
+    waiting: AppendLog.empty() as Series<number>,
+    waitsForLock: AppendLog.empty() as Series<boolean>,
+  };
+
+  constructor(latencies: Latencies = { latencyPermille: 1_000, tailUs: 0 }) {
+    this.#latencies = latencies;
+    this.writes = this.#newTracker(WRITE_LIMIT_US);
+  }
+
+  copy(): RequestLog {
+    const copy = new RequestLog(this.#latencies);
+    copy.#waitingByClient = new Map(this.#waitingByClient);
+    copy.writes = this.writes.copy();
+    copy.reads = new Map([...this.reads].map(([endpoint, tracker]) => [endpoint, tracker.copy()]));
+    copy.series = { ...this.series };
+    return copy;
+  }
+
+  get nominalWaitUs(): Micros {
+    return this.#scaled(NOMINAL_WAIT_US);
+  }
+
+  get graceUs(): Micros {
+    const { commits } = this.series;
+    // The shortest recent wait follows a slowdown, and ignores a commit that an outage held up.
+    const recent = commits.slice(commits.length - 3).map(({ value }) => value);
+    return GRACE_WAITS * Math.max(this.nominalWaitUs, recent.length < 3 ? 0 : Math.min(...recent));
+  }
+
+  readsAt(endpoint: ActorId): OutageTracker {
+    const tracker = this.reads.get(endpoint) ?? this.#newTracker(READ_LIMIT_US);
+    this.reads.set(endpoint, tracker);
+    return tracker;
+  }
+
+  addCommit(at: Position, sinceUs: Micros, waitUs: Micros): void {
+    this.series.commits = withSample(this.series.commits, at, waitUs);
+    this.writes.succeed(at, sinceUs);
+  }
+
+  addRead(at: Position, endpoint: ActorId, sinceUs: Micros): void {
+    this.series.reads = withSample(this.series.reads, at, at.timeUs - sinceUs);
+    this.readsAt(endpoint).succeed(at, sinceUs);
+  }
+
+  addUncommitted(at: Position, outcome: 'failed' | 'unknown'): void {
+    this.series[outcome] = withSample(this.series[outcome], at, null);
+  }
+
+  /** `count` includes the writes that wait for a lock, and `waits` does not. */
+  setWaitingWrites(at: Position, client: ActorId, count: number, waits: readonly Micros[]): void {
+    const others =
+      (this.series.waiting.last?.value ?? 0) - (this.#waitingByClient.get(client) ?? 0);
+    this.#waitingByClient.set(client, count);
+    this.series.waiting = withChange(this.series.waiting, at, others + count);
+    this.writes.setWaits(at, client, waits);
+  }
+
+  #scaled(durationUs: Micros): Micros {
+    return Math.round(durationUs * Math.max(1, this.#latencies.latencyPermille / 1_000));
+  }
+
+  /** A request can meet a configured latency spike twice: in a page read, and in its commit. */
+  #newTracker(limitUs: Micros): OutageTracker {
+    return new OutageTracker(this.#scaled(limitUs + 2 * this.#latencies.tailUs));
+  }
+}

@@ -1,0 +1,81 @@
+/** Logs the requests of a connection of the built-in workload or of the SQL console. */
+import type { Client, PendingStatement } from '../../../../sim/aurora/client/client-connection.ts';
+import { NO_WRITER_MESSAGE } from '../../../../sim/aurora/client/client-reconnect.ts';
+import type { QueryReply } from '../../../../sim/aurora/messages/messages.ts';
+import { CLUSTER_ENDPOINT } from '../../../../sim/aurora/volume/topology.ts';
+import { isDdlStatement } from '../../../../sim/database/statements/definition.ts';
+import type { Statement } from '../../../../sim/database/statements/statement.ts';
+import type { Micros } from '../../../../sim/engine/time.ts';
+import { WRITE_STATEMENT_KINDS } from '../../../history/write-lifecycle.ts';
+import type { SourceContext } from './source.ts';
+
+export interface ConnectionState {
+  readonly client: Client;
+  /** Since when a write has waited without progress. Null if there is none, or it waits for a lock. */
+  readonly writeSinceUs: Micros | null;
+}
+
+const changesRows = ({ kind }: Statement): boolean => WRITE_STATEMENT_KINDS.includes(kind);
+
+const isWrite = ({ statement }: PendingStatement): boolean =>
+  changesRows(statement) || statement.kind === 'commit' || isDdlStatement(statement);
+
+/** A write of the workload also waits while it is queued behind a read or its own BEGIN. */
+const hasWrite = ({ current, queue, isApplication }: Client): boolean =>
+  current !== null && (isWrite(current) || (isApplication && queue.some(isWrite)));
+
+const readEndpointOf = ({ current }: Client) =>
+  current?.statement.kind === 'select' ? current.endpoint : null;
+
+export function followConnection(
+  context: SourceContext,
+  before: ConnectionState | undefined,
+  client: Client,
+): ConnectionState {
+  const { event, log, locked } = context;
+  const { message } = event.envelope;
+  // The client ignores some replies and retries after others. Then it keeps its statement.
+  const isAnswered = before && message.type === 'REPLY' && before.client.current !== client.current;
+  if (isAnswered) {
+    logWriteReply(context, before, message);
+    logReadReply(context, before.client, message);
+  }
+  const isLocked = locked.has(client.session);
+  const isWriting = hasWrite(client);
+  const sinceUs = (isAnswered ? null : before?.writeSinceUs) ?? event.timeUs;
+  const waits = isWriting && !isLocked ? [sinceUs] : [];
+  log.setWaitingWrites(event, client.id, Number(isWriting), waits);
+  const endpoint = readEndpointOf(client);
+  if (endpoint !== null)
+    log.readsAt(endpoint).setWaits(event, client.id, isLocked ? [] : [client.sinceUs ?? 0]);
+  return { client, writeSinceUs: waits[0] ?? null };
+}
+
+function logWriteReply(
+  { event, log, commitWaitUs }: SourceContext,
+  { client: { current, inTransaction, isApplication }, writeSinceUs }: ConnectionState,
+  { problem, refused, lost }: QueryReply,
+): void {
+  const sinceUs = writeSinceUs ?? event.timeUs;
+  if (commitWaitUs !== undefined) log.addCommit(event, sinceUs, commitWaitUs);
+  if (problem === null || current === null || !isWrite(current)) return;
+  const mayHaveRun = lost && refused === null && problem !== NO_WRITER_MESSAGE;
+  const awaitsCommit = inTransaction && changesRows(current.statement);
+  log.addUncommitted(event, mayHaveRun && !awaitsCommit ? 'unknown' : 'failed');
+  // An SQL error leaves the connection open, and says nothing about the cluster.
+  if (lost) log.writes.fail(event, sinceUs, isApplication);
+}
+
+function logReadReply({ event, log }: SourceContext, client: Client, reply: QueryReply): void {
+  const endpoint = readEndpointOf(client);
+  if (endpoint === null) return;
+  const sinceUs = client.sinceUs ?? event.timeUs;
+  if (reply.lost) log.readsAt(endpoint).fail(event, sinceUs, client.isApplication, true);
+  if (reply.problem === null) {
+    log.addRead(event, endpoint, sinceUs);
+    // The writer now serves the reads that were meant for these replicas.
+    if (endpoint === CLUSTER_ENDPOINT)
+      for (const replica of client.unresponsive) log.readsAt(replica).succeed(event, sinceUs);
+  }
+  log.readsAt(endpoint).setWaits(event, client.id, []);
+}

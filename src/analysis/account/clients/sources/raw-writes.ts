@@ -1,0 +1,29 @@
+/** Logs writes of raw redo records. They have no connection, so a failure brings no reply at all. */
+import { LOAD_GENERATOR_ID } from '../../../../sim/aurora/volume/topology.ts';
+import { AppendLog } from '../../../../sim/engine/containers/append-log.ts';
+import type { Micros } from '../../../../sim/engine/time.ts';
+import type { SourceContext } from './source.ts';
+
+/** When each unanswered write was sent. The writer commits them in this order. */
+export type RawWrites = AppendLog<Micros>;
+
+export function followRawWrites(context: SourceContext, before: RawWrites): RawWrites {
+  const { event, log, commitWaitUs } = context;
+  const { envelope, notes, accepted } = event;
+  let pending = before;
+  let unanswered: Iterable<Micros> = [];
+  if (commitWaitUs !== undefined) {
+    log.addCommit(event, before.at(0) ?? event.timeUs, commitWaitUs);
+    pending = before.drop(1);
+  } else if (notes.some(({ type }) => type === 'volume-opened')) {
+    unanswered = before;
+    pending = AppendLog.empty();
+  } else if (!accepted) unanswered = [envelope.sentUs];
+  else if (notes.some(({ type }) => type === 'mtr-closed')) pending = before.push(envelope.sentUs);
+  for (const sinceUs of unanswered) {
+    log.addUncommitted(event, 'unknown');
+    log.writes.fail(event, sinceUs, true);
+  }
+  log.setWaitingWrites(event, LOAD_GENERATOR_ID, pending.length, pending.slice(0, 1));
+  return pending;
+}

@@ -1,0 +1,14 @@
+import type { AuroraEvent } from '../../../../sim/aurora/aurora-event.ts';
+import type { SessionId } from '../../../../sim/database/ids.ts';
+import type { Micros } from '../../../../sim/engine/time.ts';
+import type { RequestLog } from '../request-log.ts';
+
+/** What a source of requests needs to log an event. It returns its next state, which is immutable. */
+export interface SourceContext {
+  readonly event: AuroraEvent;
+  readonly log: RequestLog;
+  /** The sessions that wait for a row lock. */
+  readonly locked: ReadonlySet<SessionId>;
+  /** The writer's wait, if the event delivers the confirmation of a commit. */
+  readonly commitWaitUs: Micros | undefined;
+}

@@ -50,7 +50,7 @@ function unionOf(outages: readonly Outage[]): readonly Outage[] {
     const last = union.at(-1);
     if (!last || last.toUs < outage.fromUs) union.push(outage);
     else if (outage.isOpen || outage.toUs > last.toUs)
-      union[union.length - 1] = { ...outage, fromUs: last.fromUs };
+      union[union.length - 1] = { ...outage, fromUs: last.fromUs, evidentUs: last.evidentUs };
   }
   return union;
 }

@@ -18,6 +18,11 @@ export interface Stretch {
   readonly medianWaitUs: Micros | null;
   /** True if the stretch still lasts at the end of the account. */
   readonly isOpen: boolean;
+  /**
+   * When the wait became an outage. Its cause precedes this time, but can follow `fromUs`, because a
+   * fault also stops a write that is already in flight.
+   */
+  readonly evidentUs?: Micros | undefined;
   /** The outage ended without a success: its clients gave up, and did not try again. */
   readonly isAbandoned?: true;
   /** Nothing committed, and a write waits for a row lock at the end. That is not an outage. */

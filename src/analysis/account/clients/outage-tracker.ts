@@ -2,13 +2,14 @@
  * Finds the outages of one kind of request. A stall begins when a request waits, and ends when any
  * request succeeds. It is an outage once it outlasts its deadline, and then it stays one.
  */
+import { isApplicationClient } from '../../../sim/database/statements/connections.ts';
 import { AppendLog } from '../../../sim/engine/containers/append-log.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
 import { type Micros, type Position, seconds } from '../../../sim/engine/time.ts';
 import type { Stretch } from './experience.ts';
 import { countUntil, type Series, valueAt, withChange, withSample } from './series.ts';
 
-export type Outage = Pick<Stretch, 'fromUs' | 'toUs' | 'isOpen' | 'isAbandoned'>;
+export type Outage = Pick<Stretch, 'fromUs' | 'toUs' | 'evidentUs' | 'isOpen' | 'isAbandoned'>;
 
 interface Stall {
   readonly fromUs: Micros;
@@ -23,14 +24,17 @@ export interface Blockage {
   readonly graceUs: Micros;
 }
 
+/** Stands for the start of a wait for a row lock. It begins no stall, but its client has not given up. */
+export const LOCK_WAIT = Infinity;
+
 /** The longest interval between two requests of the lightest steady load, which is one per second. */
 const MAX_REQUEST_GAP_US = seconds(2);
 
 function outageAt({ fromUs, deadlineUs, idle }: Stall, nowUs: Micros): Outage | null {
   if (deadlineUs > Math.min(nowUs, idle?.expiresUs ?? nowUs)) return null;
   return idle && idle.expiresUs <= nowUs
-    ? { fromUs, toUs: idle.sinceUs, isOpen: false, isAbandoned: true }
-    : { fromUs, toUs: nowUs, isOpen: true };
+    ? { fromUs, evidentUs: deadlineUs, toUs: idle.sinceUs, isOpen: false, isAbandoned: true }
+    : { fromUs, evidentUs: deadlineUs, toUs: nowUs, isOpen: true };
 }
 
 export class OutageTracker {
@@ -74,6 +78,8 @@ export class OutageTracker {
 
   /** Must also follow each success and failure of the client. */
   setWaits(at: Position, client: ActorId, waits: readonly Micros[]): void {
+    this.#currentStall(at);
+    this.#state.expectsMore ||= waits.length > 0 && isApplicationClient(client);
     if (waits.length > 0) this.#waits.set(client, waits);
     else this.#waits.delete(client);
     this.#update(at);
@@ -92,7 +98,7 @@ export class OutageTracker {
     state.failedUs = Math.min(state.failedUs, sinceUs);
     state.expectsMore ||= expectsMore;
     const fromUs = stall?.fromUs ?? Math.max(sinceUs, state.endedUs);
-    const deadlineUs = startsOutage ? at.timeUs : (stall?.deadlineUs ?? Infinity);
+    const deadlineUs = Math.min(startsOutage ? at.timeUs : Infinity, stall?.deadlineUs ?? Infinity);
     state.stalls = withSample(state.stalls, at, { fromUs, deadlineUs, idle: null });
   }
 
@@ -153,6 +159,7 @@ export class OutageTracker {
     const fromUs = Math.max(endedUs, Math.min(failedUs, this.#oldestWaitUs()));
     if (fromUs === Infinity) return null;
     const blockedUs = blockage ? Math.max(fromUs, blockage.sinceUs) + blockage.graceUs : Infinity;
-    return { fromUs, deadlineUs: Math.min(fromUs + this.#limitUs, blockedUs), idle };
+    const deadlineUs = Math.max(nowUs, Math.min(fromUs + this.#limitUs, blockedUs));
+    return { fromUs, deadlineUs, idle };
   }
 }

@@ -3,7 +3,6 @@
  * verdict needs a lead. A verdict is final, so it cannot flicker. If the waits change later without an
  * action, as after a repair, a new part begins.
  */
-import { median, range } from 'd3-array';
 import type { Micros } from '../../../sim/engine/time.ts';
 import type { Stretch } from './experience.ts';
 import type { Sample, Series } from './series.ts';
@@ -34,41 +33,58 @@ type Part = Verdict & Pick<Stretch, 'count' | 'medianWaitUs'>;
 
 const beganUs = ({ timeUs, value }: Sample<Micros>): Micros => timeUs - value;
 
+/** Of two middle values this takes the higher, so the result is a wait that really occurred. */
 function medianWaitOf({ waits, start, end, heldUs }: Requests): Micros | null {
-  const indexes = range(start, end, Math.ceil((end - start) / MAX_MEDIAN_SAMPLES));
-  const waitUs = median(indexes, (index) => {
+  const values: Micros[] = [];
+  const stride = Math.ceil((end - start) / MAX_MEDIAN_SAMPLES);
+  for (let index = start; index < end; index += stride) {
     const sample = waits.at(index);
-    return sample && beganUs(sample) >= heldUs ? sample.value : null;
-  });
-  return waitUs === undefined ? null : Math.round(waitUs);
+    if (sample && beganUs(sample) >= heldUs) values.push(sample.value);
+  }
+  return Float64Array.from(values).sort()[values.length >> 1] ?? null;
 }
 
-/** Requests that overlap share their delays, so only one of them votes. */
-function forEachVote(requests: Requests, vote: (waitUs: Micros, index: number) => void): void {
-  let freeUs = requests.heldUs;
-  for (let index = requests.start; index < requests.end; index++) {
-    const sample = requests.waits.at(index);
+/**
+ * Counts the votes from `start` until `isDecided`, and returns the index of the deciding one, or null.
+ * Requests that overlap share their delays, so only one of them votes.
+ */
+function countVotes(
+  { waits, start, end, heldUs }: Requests,
+  isDecided: (waitUs: Micros, index: number) => boolean,
+): number | null {
+  let freeUs = heldUs;
+  for (let index = start; index < end; index++) {
+    const sample = waits.at(index);
     if (!sample || beganUs(sample) < freeUs) continue;
     freeUs = sample.timeUs;
-    vote(sample.value, index);
+    if (isDecided(sample.value, index)) return index;
   }
+  return null;
 }
 
 function verdictsOf(requests: Requests, usualUs: Micros): readonly Verdict[] {
-  const verdicts: Verdict[] = [];
-  let [lead, start] = [0, requests.start];
-  forEachVote(requests, (waitUs, index) => {
-    const kind = verdicts.at(-1)?.kind;
-    const isSlow = waitUs > usualUs * (kind === 'slower' ? RECOVERED_FACTOR : SLOW_FACTOR);
-    const vote = isSlow ? 'slower' : 'normal';
-    if (kind && lead === 0) start = index;
-    lead += vote === (kind ?? 'normal') ? -1 : 1;
-    if (kind) lead = Math.max(0, lead);
-    if (Math.abs(lead) < (kind ? CHANGE_LEAD << (verdicts.length - 1) : FIRST_LEAD)) return;
-    verdicts.push({ start, kind: vote });
-    lead = 0;
+  let { start } = requests;
+  let lead = 0;
+  const decided = countVotes(requests, (waitUs) => {
+    lead += waitUs > usualUs * SLOW_FACTOR ? 1 : -1;
+    return Math.abs(lead) === FIRST_LEAD;
   });
-  return verdicts.length > 0 ? verdicts : [{ start, kind: 'few' }];
+  if (decided === null) return [{ start, kind: 'few' }];
+  let isSlow = lead > 0;
+  const verdict = (): Verdict => ({ start, kind: isSlow ? 'slower' : 'normal' });
+  const verdicts = [verdict()];
+  lead = 0;
+  countVotes({ ...requests, start: decided + 1 }, (waitUs, index) => {
+    if (lead === 0) start = index;
+    const differs = isSlow ? waitUs < usualUs * RECOVERED_FACTOR : waitUs > usualUs * SLOW_FACTOR;
+    lead = differs ? lead + 1 : Math.max(0, lead - 1);
+    if (lead === CHANGE_LEAD << (verdicts.length - 1)) {
+      [isSlow, lead] = [!isSlow, 0];
+      verdicts.push(verdict());
+    }
+    return false;
+  });
+  return verdicts;
 }
 
 /** Only the last stretch grows while a run plays, so the others are kept under their first request. */

@@ -78,7 +78,7 @@ export class RequestLog {
     this.series[outcome] = withSample(this.series[outcome], at, null);
   }
 
-  /** `count` includes the writes that wait for a lock, and `waits` does not. */
+  /** Of `count` writes that commit in order, `waits` needs only the first. */
   setWaitingWrites(at: Position, client: ActorId, count: number, waits: readonly Micros[]): void {
     const others =
       (this.series.waiting.last?.value ?? 0) - (this.#waitingByClient.get(client) ?? 0);

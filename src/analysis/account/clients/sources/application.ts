@@ -4,6 +4,7 @@ import { MYSQL_ERROR } from '../../../../sim/aurora/application/mysql-errors.ts'
 import type { NoteOf } from '../../../../sim/aurora/notes/notes.ts';
 import { APPLICATION_ID } from '../../../../sim/database/statements/connections.ts';
 import type { Micros } from '../../../../sim/engine/time.ts';
+import { LOCK_WAIT } from '../outage-tracker.ts';
 import type { SourceContext } from './source.ts';
 
 export interface ApplicationState {
@@ -31,9 +32,9 @@ export function followApplication(
   const unlockedUs = isLocked ? null : (before?.unlockedUs ?? event.timeUs);
   const waits: Record<Request['stage'], Micros[]> = { write: [], read: [] };
   for (const { stage, sinceUs } of requestsOf(app))
-    waits[stage].push(Math.max(sinceUs, unlockedUs ?? 0));
-  log.setWaitingWrites(event, APPLICATION_ID, waits.write.length, isLocked ? [] : waits.write);
-  log.readsAt(APPLICATION_ID).setWaits(event, APPLICATION_ID, isLocked ? [] : waits.read);
+    waits[stage].push(Math.max(sinceUs, unlockedUs ?? LOCK_WAIT));
+  log.setWaitingWrites(event, APPLICATION_ID, waits.write.length, waits.write);
+  log.readsAt(APPLICATION_ID).setWaits(event, APPLICATION_ID, waits.read);
   return { app, unlockedUs };
 }
 

@@ -7,6 +7,7 @@ import { isDdlStatement } from '../../../../sim/database/statements/definition.t
 import type { Statement } from '../../../../sim/database/statements/statement.ts';
 import type { Micros } from '../../../../sim/engine/time.ts';
 import { WRITE_STATEMENT_KINDS } from '../../../history/write-lifecycle.ts';
+import { LOCK_WAIT } from '../outage-tracker.ts';
 import type { SourceContext } from './source.ts';
 
 export interface ConnectionState {
@@ -43,12 +44,17 @@ export function followConnection(
   const isLocked = locked.has(client.session);
   const isWriting = hasWrite(client);
   const sinceUs = (isAnswered ? null : before?.writeSinceUs) ?? event.timeUs;
-  const waits = isWriting && !isLocked ? [sinceUs] : [];
+  const waits = isWriting ? [isLocked ? LOCK_WAIT : sinceUs] : [];
   log.setWaitingWrites(event, client.id, Number(isWriting), waits);
+  logWaitingRead(context, client);
+  return { client, writeSinceUs: isWriting && !isLocked ? sinceUs : null };
+}
+
+function logWaitingRead({ event, log, locked }: SourceContext, client: Client): void {
   const endpoint = readEndpointOf(client);
-  if (endpoint !== null)
-    log.readsAt(endpoint).setWaits(event, client.id, isLocked ? [] : [client.sinceUs ?? 0]);
-  return { client, writeSinceUs: waits[0] ?? null };
+  if (endpoint === null || client.sinceUs === null) return;
+  const sinceUs = locked.has(client.session) ? LOCK_WAIT : client.sinceUs;
+  log.readsAt(endpoint).setWaits(event, client.id, [sinceUs]);
 }
 
 function logWriteReply(

@@ -4,8 +4,13 @@ import type {
   InstanceView,
   SegmentView,
 } from '../../sim/aurora/view/view.ts';
-import type { Quorum } from '../../sim/aurora/volume/quorum.ts';
-import { findHostView, isDownOrDestroyed, isNodeReachable } from '../components/nodes.ts';
+import { type Quorum, satisfiesQuorum } from '../../sim/aurora/volume/quorum.ts';
+import {
+  currentWriter,
+  findHostView,
+  isDownOrDestroyed,
+  isNodeReachable,
+} from '../components/nodes.ts';
 import { isSegmentBehind } from '../components/segment-lag.ts';
 
 /** Returns a lower bound on the number of additional members needed to satisfy the quorum. */
@@ -134,3 +139,25 @@ export function countUnreachableSegments(
   );
   return group.places.filter(({ struck, member }) => !struck && !members.includes(member)).length;
 }
+
+/** Returns the members that can acknowledge the writer at full speed. `slow` lists the slow machines. */
+export const fastMembers = (
+  view: ClusterView,
+  group: GroupView,
+  slow: readonly string[],
+): readonly string[] =>
+  reachableSegments(view, group, currentWriter(view)).flatMap(({ host, member }) =>
+    slow.includes(host) || group.viaGossip?.includes(host) ? [] : member,
+  );
+
+/** Returns a protection group whose write quorum cannot do without a slow node. */
+export const findSlowedGroup = (
+  view: ClusterView,
+  slow: readonly string[],
+): GroupView | undefined =>
+  slow.length === 0
+    ? undefined
+    : view.groups.find((group) => {
+        const fast = fastMembers(view, group, slow);
+        return !satisfiesQuorum(group.write, (member) => fast.includes(member));
+      });

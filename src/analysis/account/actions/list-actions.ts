@@ -1,6 +1,8 @@
 /** Turns a run's acts into the actions that a reader would count. */
+
+import { allActsOf, type MarkedAct } from '../../../scenario/acts/left-out.ts';
 import { deepEqual } from '../../../scenario/json-values.ts';
-import type { LeftOutAct, Run } from '../../../scenario/run.ts';
+import type { Run } from '../../../scenario/run.ts';
 import type { Act, Intervention } from '../../../sim/aurora/intervention.ts';
 import { printStatement } from '../../../sim/database/statements/print-statement.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
@@ -9,6 +11,10 @@ import type { RunAction } from './action.ts';
 
 /** Two kills and restarts of a node are still an experiment whose steps matter. */
 const MIN_FOLDED_TOGGLES = 6;
+
+/** True for an act that only sends a request, and leaves the machines as they are. */
+export const isRequest = ({ op }: Act): boolean =>
+  op === 'sql' || op === 'write' || op === 'read' || op === 'records';
 
 const isRowChange = ({ kind }: Statement): boolean =>
   kind === 'insert' || kind === 'update' || kind === 'delete';
@@ -70,8 +76,8 @@ function countFolded(all: readonly Intervention[], start: number, first: Interve
   );
 }
 
-function statusOf(acts: readonly (Intervention | LeftOutAct)[]): RunAction['status'] {
-  const reasons = acts.map((each) => ('reason' in each ? each.reason : 'applied'));
+function statusOf(acts: readonly MarkedAct[]): RunAction['status'] {
+  const reasons = acts.map(({ reason }) => reason ?? 'applied');
   const order = ['chosen', 'applied', 'opposite'] as const;
   return order.find((status) => reasons.includes(status)) ?? 'inapplicable';
 }
@@ -82,9 +88,7 @@ const cache = new WeakMap<Run, readonly RunAction[]>();
 export function listActions(run: Run): readonly RunAction[] {
   const cached = cache.get(run);
   if (cached) return cached;
-  const all = withoutBookkeeping(
-    [...(run.leftOut ?? []), ...run.interventions].sort((a, b) => comparePositions(a.at, b.at)),
-  );
+  const all = withoutBookkeeping(allActsOf(run));
   const actions: RunAction[] = [];
   for (let start = 0, first = all[0]; first; first = all[start]) {
     const interventions = all.slice(start, start + countFolded(all, start, first));

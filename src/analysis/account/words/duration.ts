@@ -1,4 +1,5 @@
 import type { Micros } from '../../../sim/engine/time.ts';
+import { spellCount } from '../../../text/format.ts';
 
 const round = (value: number): string => value.toFixed(value < 9.95 ? 1 : 0);
 
@@ -11,3 +12,7 @@ export function formatSpan(us: Micros): string {
   const rest = seconds % 60;
   return `${Math.floor(seconds / 60)} min${rest === 0 ? '' : ` ${rest} s`}`;
 }
+
+/** Formats a number of repeats above one. */
+export const formatTimes = (count: number): string =>
+  count === 2 ? 'twice' : spellCount(count, 'time');

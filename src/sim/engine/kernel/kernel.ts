@@ -146,6 +146,11 @@ export class Kernel<S extends SystemTypes> {
     return envelope === null ? at : Math.min(at, envelope.atUs);
   }
 
+  /** True if a message or timer is due in the current microsecond. Interventions do not count. */
+  hasMessageDue(): boolean {
+    return this.#peek()?.atUs === this.#nowUs;
+  }
+
   /** True if the next event is at or before the position `to`. */
   hasEventBy(to: Position): boolean {
     const next = this.nextUs();

@@ -1,6 +1,7 @@
 /** Joins the answer to the latest act with the caption of the cluster's state, so that neither hides the other. */
 
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
+import { findSlowedGroup } from '../../../status/cluster/reachability.ts';
 import { canOtherGroupsCommit } from '../../../status/cluster/status-group.ts';
 import { isActiveWriter } from '../../../status/components/nodes.ts';
 import { capitalize } from '../../../text/format.ts';
@@ -9,7 +10,6 @@ import type { Caption, ClusterCaptionId, LandingCaption } from '../captions/capt
 import type { Answer } from './answer.ts';
 import { answerAct } from './answer-act.ts';
 import type { LatestAct } from './latest-act.ts';
-import { findSlowedGroup } from './slow-answer.ts';
 
 /** These captions report nothing that is going on. */
 export const QUIET_CAPTIONS: readonly ClusterCaptionId[] = [
@@ -94,7 +94,7 @@ export function captionOfAnswer({ id, result, effect, detail, claim, parts }: An
 
 /** A kill can leave a write quorum that depends on a node that was slowed earlier. */
 const withSlowdown = (caption: Caption, latest: LatestAct): Caption =>
-  latest.act.op !== 'slow' && findSlowedGroup(latest)
+  latest.act.op !== 'slow' && findSlowedGroup(latest.view, latest.network.slow)
     ? {
         ...caption,
         detail: `${caption.detail} Commits wait for a slow node.`,

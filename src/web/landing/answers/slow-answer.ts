@@ -1,7 +1,7 @@
 import type { GroupView } from '../../../sim/aurora/view/view.ts';
-import { minQuorumSize, satisfiesQuorum } from '../../../sim/aurora/volume/quorum.ts';
+import { minQuorumSize } from '../../../sim/aurora/volume/quorum.ts';
 import { isInstanceId } from '../../../sim/aurora/volume/topology.ts';
-import { reachableSegments } from '../../../status/cluster/reachability.ts';
+import { fastMembers, findSlowedGroup } from '../../../status/cluster/reachability.ts';
 import { formatNodesWithVerb } from '../../../status/components/node-names.ts';
 import {
   currentWriter,
@@ -20,20 +20,6 @@ import {
   spareAnswer,
   unchanged,
 } from './answer.ts';
-
-const fastMembers = ({ view, network }: AnswerFacts, group: GroupView): readonly string[] =>
-  reachableSegments(view, group, currentWriter(view)).flatMap(({ host, member }) =>
-    network.slow.includes(host) || group.viaGossip?.includes(host) ? [] : member,
-  );
-
-/** Returns a protection group whose write quorum cannot do without a slow node. */
-export const findSlowedGroup = (facts: AnswerFacts): GroupView | undefined =>
-  facts.network.slow.length === 0
-    ? undefined
-    : facts.view.groups.find((group) => {
-        const fast = fastMembers(facts, group);
-        return !satisfiesQuorum(group.write, (member) => fast.includes(member));
-      });
 
 function slowInstanceAnswer({ target, on }: ActOf<'slow'>, { view }: AnswerFacts): Answer {
   const name = nameOf(view, target);
@@ -64,9 +50,9 @@ function slowInstanceAnswer({ target, on }: ActOf<'slow'>, { view }: AnswerFacts
 }
 
 function slowNodeAnswer({ target, on }: ActOf<'slow'>, facts: AnswerFacts, own: GroupView): Answer {
-  const slowed = findSlowedGroup(facts);
+  const slowed = findSlowedGroup(facts.view, facts.network.slow);
   const group = slowed ?? own;
-  const fastCount = fastMembers(facts, group).length;
+  const fastCount = fastMembers(facts.view, group, facts.network.slow).length;
   const fast = fastCount === 0 ? 'no node is' : spellCount(fastCount, 'node is', 'nodes are');
   const write = facts.view.groups.length > 1 ? `A write to PG ${group.id}` : 'A write';
   const detail =

@@ -1,0 +1,69 @@
+import { bisector, group } from 'd3-array';
+import { comparePositions, type Position } from '../../../sim/engine/time.ts';
+import type { ClusterState } from './cluster-state.ts';
+import type { SqlResult } from './console-session.ts';
+import type { Milestone, MilestoneKind } from './milestones.ts';
+
+export interface AppliedAct {
+  /** The position just after the act's own event. */
+  readonly at: Position;
+  /** Its index in the run's interventions. */
+  readonly index: number;
+  /** The act's target, or the storage node of a target that is a segment. Empty without a target. */
+  readonly machine: string;
+}
+
+const byPosition = bisector((each: { readonly at: Position }, at: Position) =>
+  comparePositions(each.at, at),
+);
+
+/** What the cluster went through up to one moment, with the look-ups that an account needs. */
+export class ClusterHistory {
+  readonly states: readonly [ClusterState, ...ClusterState[]];
+  readonly acts: readonly AppliedAct[];
+  readonly milestones: readonly Milestone[];
+  /** The key is the act's index. */
+  readonly sqlResults: ReadonlyMap<number, SqlResult>;
+  readonly #milestonesByName: ReadonlyMap<string, readonly Milestone[]>;
+
+  constructor(
+    states: ClusterHistory['states'],
+    acts: readonly AppliedAct[],
+    milestones: readonly Milestone[],
+    sqlResults: readonly SqlResult[],
+  ) {
+    this.states = states;
+    this.acts = acts;
+    this.milestones = milestones;
+    this.sqlResults = new Map(sqlResults.map((each) => [each.actIndex, each]));
+    this.#milestonesByName = group(milestones, ({ kind, subject }) => `${kind} ${subject}`);
+  }
+
+  stateBefore(at: Position): ClusterState {
+    return this.states[byPosition.left(this.states, at) - 1] ?? this.states[0];
+  }
+
+  /** Returns the state that an event led to within its microsecond, if one was recorded. */
+  stateAfter(at: Position): ClusterState | undefined {
+    const state = this.states[byPosition.left(this.states, at)];
+    return state?.at.timeUs === at.timeUs ? state : undefined;
+  }
+
+  /** Returns the state just before `from`, and those from there until just before `to`. */
+  statesDuring(from: Position, to: Position): readonly ClusterState[] {
+    const first = Math.max(0, byPosition.left(this.states, from) - 1);
+    return this.states.slice(first, Math.max(first + 1, byPosition.left(this.states, to)));
+  }
+
+  actBefore(at: Position): AppliedAct | undefined {
+    return this.acts[byPosition.right(this.acts, at) - 1];
+  }
+
+  /** Returns the first such milestone from `from` on, unless its machine goes down before it. */
+  next(kind: MilestoneKind, subject: string, from: Position): Milestone | undefined {
+    const all = this.#milestonesByName.get(`${kind} ${subject}`) ?? [];
+    const found = all[byPosition.left(all, from)];
+    const down = found && (kind === 'up' || kind === 'gossip') && this.next('down', subject, from);
+    return down && comparePositions(down.at, found.at) < 0 ? undefined : found;
+  }
+}

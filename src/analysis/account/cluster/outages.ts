@@ -1,0 +1,52 @@
+/** Matches each stop that clients experienced with the states of the cluster that explain it. */
+import { endOfInstant, millis, type Position } from '../../../sim/engine/time.ts';
+import type { Stretch } from '../clients/experience.ts';
+import type { ClusterHistory } from './cluster-history.ts';
+import type { ClusterState } from './cluster-state.ts';
+
+export interface Outage extends Stretch {
+  /**
+   * When its cause arose. That can be long before the first write that waits, or just after that
+   * write was sent.
+   */
+  readonly onset: Position;
+  /** The states in which no write could commit. Lost messages can stop writes without any. */
+  readonly blocked: readonly ClusterState[];
+}
+
+/** A fault this soon after a write was sent can still catch it. */
+const IN_FLIGHT_US = millis(3);
+
+export const isBlocked = ({ blockers }: ClusterState): boolean => blockers.length > 0;
+
+function findOnset(
+  { fromUs, toUs }: Stretch,
+  first: ClusterState | undefined,
+  history: ClusterHistory,
+): Position {
+  if (!first) {
+    const act = history.actBefore(endOfInstant(Math.min(fromUs + IN_FLIGHT_US, toUs)));
+    return act && act.at.timeUs >= fromUs ? act.at : endOfInstant(fromUs);
+  }
+  let onset = first;
+  for (
+    let state = history.stateBefore(first.at);
+    state !== onset && isBlocked(state);
+    state = history.stateBefore(state.at)
+  )
+    onset = state;
+  return onset.at;
+}
+
+export function explainOutages(
+  writes: readonly Stretch[],
+  history: ClusterHistory,
+): readonly Outage[] {
+  return writes
+    .filter(({ kind }) => kind === 'stopped')
+    .map((stretch) => {
+      const states = history.statesDuring(endOfInstant(stretch.fromUs), endOfInstant(stretch.toUs));
+      const blocked = states.filter(isBlocked);
+      return { ...stretch, blocked, onset: findOnset(stretch, blocked[0], history) };
+    });
+}

@@ -1,0 +1,146 @@
+/** Says what an action did to the cluster, apart from what writes experienced. */
+import type { Act } from '../../../sim/aurora/intervention.ts';
+import { isInstanceId } from '../../../sim/aurora/volume/topology.ts';
+import type { Position } from '../../../sim/engine/time.ts';
+import { formatCount, spellNumber } from '../../../text/format.ts';
+import type { ClusterHistory } from '../cluster/cluster-history.ts';
+import type { ClusterState } from '../cluster/cluster-state.ts';
+import type { SqlResult } from '../cluster/console-session.ts';
+import type { MilestoneKind } from '../cluster/milestones.ts';
+import { describeCount } from './causes.ts';
+import { formatSpan } from './duration.ts';
+import { isBefore, NEVER } from './facts.ts';
+
+/** An action that the run has reached. Of a folded action, `act` is the latest act. */
+export interface PastAction {
+  readonly act: Act;
+  readonly actIndex: number;
+  readonly machine: string;
+  /** The positions of its first act, of `act`, and of the next action. */
+  readonly from: Position;
+  readonly at: Position;
+  readonly to: Position;
+  readonly before: ClusterState;
+  readonly after: ClusterState;
+}
+
+export const spanBetween = (from: Position, to: Position): string =>
+  formatSpan(to.timeUs - from.timeUs);
+
+const REFUSED = 'Aurora did not carry it out';
+const MAX_PROBLEM_LENGTH = 70;
+
+function describeSqlResult(result: SqlResult | undefined, sent: Position): string {
+  if (!result) return 'no answer yet';
+  const took = spanBetween(sent, result.at);
+  const [problem = ''] = result.problem?.split(/\.(?: |$)|\n/) ?? [];
+  return {
+    committed: `committed, and answered in ${took}`,
+    open: 'its transaction stayed open',
+    rows: `returned ${formatCount(result.rows, 'row')} in ${took}`,
+    done: `answered in ${took}`,
+    unknown: 'no answer came, so the client’s outcome is unknown',
+    error: problem.length > MAX_PROBLEM_LENGTH ? 'it ended with an error' : `error: ${problem}`,
+  }[result.outcome];
+}
+
+function describeMachine({ act, machine, before, after }: PastAction): string | null {
+  if (before.spares.includes(machine)) return 'a spare holds no data';
+  if (machine === after.writer) return null;
+  if (isInstanceId(machine)) return 'commits do not wait for a replica';
+  if (act.op !== 'slow')
+    return describeCount(after.quorum, after.quorum.left > before.quorum.left ? 'up' : 'left');
+  const { needed, isMet } = after.quorum;
+  if (!act.on || !isMet || after.slowInQuorum.length > 0) return null;
+  return needed === null
+    ? 'the faster nodes made a quorum'
+    : `the ${spellNumber(needed)} fastest acks were enough`;
+}
+
+function describeNewInstance(
+  az: string,
+  { at, before }: PastAction,
+  history: ClusterHistory,
+): string {
+  const isNew = (each: ClusterState['instances'][number]): boolean =>
+    each.az === az && before.instances.every(({ id }) => id !== each.id);
+  const id = history
+    .statesDuring(at, NEVER)
+    .find(({ instances }) => instances.some(isNew))
+    ?.instances.find(isNew)?.id;
+  const up = id && history.next('up', id, at);
+  return up ? `${id} was up after ${spanBetween(at, up.at)}` : `${id ?? 'it'} is not up yet`;
+}
+
+/** Words the progress of a request that the cluster finishes later. */
+function describeTask(
+  { act, machine, at, to }: PastAction,
+  history: ClusterHistory,
+): string | null {
+  const progress = (
+    kind: MilestoneKind,
+    subject: string,
+    done: string,
+    pending: string,
+  ): string => {
+    const [end, refusal] = [history.next(kind, subject, at), history.next('refused', subject, at)];
+    if (refusal && isBefore(refusal.at, end?.at ?? to)) return REFUSED;
+    return end ? `${done} after ${spanBetween(at, end.at)}` : pending;
+  };
+  switch (act.op) {
+    case 'corrupt':
+      return progress('page-repaired', machine, 'repaired from a peer', 'no repair so far');
+    case 'patch':
+      return progress('patched', isInstanceId(machine) ? machine : '', 'done', 'not finished');
+    case 'grow':
+      return progress('grown', '', 'ready', 'not ready');
+    case 'restore-volume':
+      return progress('restored', '', 'a new volume was ready', 'the new volume is not ready');
+    case 'extended-loss':
+      return progress(
+        'quorum-changed',
+        act.az,
+        `the quorum became ${act.on ? '3 of 4' : '4 of 6'}`,
+        'the quorum has not changed',
+      );
+    default:
+      return null;
+  }
+}
+
+/** Returns a clause, or null if the title says it all. */
+export function describeEffect(action: PastAction, history: ClusterHistory): string | null {
+  const { act, machine, at, to, before, after } = action;
+  const happened = (kind: MilestoneKind, subject = machine): boolean =>
+    isBefore(history.next(kind, subject, at)?.at ?? to, to);
+  switch (act.op) {
+    case 'crash':
+    case 'lose':
+    case 'isolate':
+    case 'slow':
+    case 'crash-zone':
+    case 'isolate-zone':
+      return describeMachine(action);
+    case 'partition':
+      return after.quorum.left === before.quorum.left ? null : describeMachine(action);
+    case 'drop-next':
+    case 'drop-redo':
+      return happened('gossip') ? 'gossip filled the gap' : null;
+    case 'replace':
+      return happened('no-spare') ? 'its zone had no spare node' : null;
+    case 'add-instance':
+      return happened('refused', act.az) ? REFUSED : describeNewInstance(act.az, action, history);
+    case 'remove-instance':
+      return happened('refused') ? REFUSED : 'the data stays in storage';
+    case 'control':
+      return act.on ? null : 'no failover or repair without it';
+    case 'duplicate':
+      return act.ppm > 0 ? 'storage ignores duplicates' : null;
+    case 'sql':
+      return describeSqlResult(history.sqlResults.get(action.actIndex), at);
+    case 'read':
+      return 'a read needs no quorum';
+    default:
+      return describeTask(action, history);
+  }
+}

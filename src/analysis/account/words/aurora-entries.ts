@@ -1,0 +1,155 @@
+/** The entries of what Aurora did by itself. A key starts with the entry's kind. */
+import { isInstanceId } from '../../../sim/aurora/volume/topology.ts';
+import { seconds } from '../../../sim/engine/time.ts';
+import { capitalize, formatList, spellCount } from '../../../text/format.ts';
+import type { AccountEntry } from '../account.ts';
+import type { Milestone } from '../cluster/milestones.ts';
+import { spanBetween } from './action-effects.ts';
+import { describeResumption } from './causes.ts';
+import { formatSpan, formatTimes } from './duration.ts';
+import { type Facts, lengthOf, outageAt, sentences } from './facts.ts';
+import { nameOf } from './titles.ts';
+
+/** Writes that resume this soon after a repair are mentioned with it. */
+const RESUME_US = seconds(1);
+
+type Words = Pick<AccountEntry, 'title' | 'label' | 'consequence'>;
+
+const entryOf = (kind: string, { at, subject }: Milestone, words: Words): AccountEntry => ({
+  ...words,
+  key: `${kind}-${subject}-${at.timeUs}`,
+  action: null,
+  at,
+  tone: 'normal',
+  isAhead: false,
+});
+
+function recoveryEntry(milestone: Milestone, previous: string, facts: Facts): AccountEntry {
+  const { at, subject } = milestone;
+  const outage = outageAt(facts, at);
+  const writes = outage && describeResumption(outage, at);
+  if (subject === previous)
+    return entryOf('recovery', milestone, {
+      title: `${capitalize(nameOf(subject, subject))} recovered`,
+      label: 'writer recovered',
+      consequence: sentences('it reopened the volume', writes),
+    });
+  return entryOf('failover', milestone, {
+    title: `Aurora failed over to ${subject}`,
+    label: `failover to ${subject}`,
+    consequence: sentences(`${subject} became the writer`, writes),
+  });
+}
+
+function instanceEntries(facts: Facts): readonly AccountEntry[] {
+  const { history } = facts;
+  let { writer } = history.states[0];
+  const down = new Set<string>();
+  return history.milestones.flatMap((milestone) => {
+    const { kind, subject, at } = milestone;
+    if (!isInstanceId(subject)) return [];
+    const previous = writer;
+    if (kind === 'down') down.add(subject);
+    if (kind === 'opened') {
+      writer = subject;
+      return recoveryEntry(milestone, previous, facts);
+    }
+    if (kind === 'fell-behind')
+      return entryOf('lag', milestone, {
+        title: `Replica ${subject} fell too far behind`,
+        label: `${subject} fell behind`,
+        consequence: 'It had to restart. Commits do not wait for it.',
+      });
+    if (
+      kind !== 'restarting' ||
+      !down.delete(subject) ||
+      history.actBefore(at)?.at.timeUs === at.timeUs
+    )
+      return [];
+    const up = history.next('up', subject, at);
+    return entryOf('restart', milestone, {
+      title: `Aurora restarted ${nameOf(subject, writer)}`,
+      label: `${subject} restarted`,
+      consequence: sentences(up ? `up after ${spanBetween(at, up.at)}` : 'it has not come up'),
+    });
+  });
+}
+
+/** The replacement of one storage node's segments. */
+interface Repair {
+  readonly first: Milestone;
+  readonly finished: Milestone[];
+  pending: number;
+}
+
+function repairEntry({ first, finished, pending }: Repair, facts: Facts): AccountEntry {
+  const { subject } = first;
+  const last = finished.at(-1);
+  const spares = [...new Set(finished.flatMap(({ replacement }) => replacement ?? []))];
+  if (pending > 0 || !last || spares.length === 0)
+    return entryOf('repair', first, {
+      title: `Aurora began to replace ${subject}`,
+      label: `replacing ${subject}`,
+      consequence:
+        pending > 0
+          ? 'The new copy is not complete yet.'
+          : `It dropped the new copy, and kept ${subject}.`,
+    });
+  const outage = outageAt(facts, first.at);
+  const lackedQuorum = !facts.history.stateBefore(first.at).quorum.isMet;
+  const hasResumed =
+    outage &&
+    !outage.isOpen &&
+    !outage.isAbandoned &&
+    lackedQuorum &&
+    outage.toUs <= last.at.timeUs + RESUME_US;
+  const entry = entryOf('repair', first, {
+    title: `Aurora rebuilt ${subject}’s ${finished.length > 1 ? 'copies' : 'copy'} on ${spares.length > 2 ? spellCount(spares.length, 'node') : formatList(spares)}`,
+    label: `${subject} replaced`,
+    consequence: sentences(
+      `copied from its peers in ${spanBetween(first.at, last.at)}`,
+      hasResumed && `writes resumed after ${formatSpan(lengthOf(outage))}`,
+    ),
+  });
+  return { ...entry, at: last.at };
+}
+
+function repairEntries(facts: Facts): readonly AccountEntry[] {
+  const repairs: Repair[] = [];
+  const latest = new Map<string, Repair>();
+  for (const milestone of facts.history.milestones) {
+    const { kind, subject } = milestone;
+    const repair = latest.get(subject);
+    if (kind === 'down' && repair?.pending === 0) latest.delete(subject);
+    if (kind === 'repair-begun' && repair) repair.pending++;
+    else if (kind === 'repair-begun') {
+      const begun = { first: milestone, finished: [], pending: 1 };
+      repairs.push(begun);
+      latest.set(subject, begun);
+    } else if (repair && (kind === 'repaired' || kind === 'repair-undone')) {
+      repair.pending--;
+      repair.finished.push(milestone);
+    }
+  }
+  return repairs.map((repair) => repairEntry(repair, facts));
+}
+
+export const listAuroraEntries = (facts: Facts): readonly AccountEntry[] => [
+  ...instanceEntries(facts),
+  ...repairEntries(facts),
+];
+
+/** Folds each streak of Aurora's entries with one title into its first. */
+export function foldAuroraEntries(entries: readonly AccountEntry[]): readonly AccountEntry[] {
+  const folded: { entry: AccountEntry; count: number }[] = [];
+  const sinceAction = new Map<string, (typeof folded)[number]>();
+  for (const entry of entries) {
+    if (entry.action) sinceAction.clear();
+    const same = sinceAction.get(entry.title) ?? { entry, count: 0 };
+    if (same.count++ === 0) folded.push(same);
+    sinceAction.set(entry.title, same);
+  }
+  return folded.map(({ entry, count }) =>
+    count > 1 ? { ...entry, title: `${entry.title} ${formatTimes(count)}` } : entry,
+  );
+}

@@ -1,0 +1,51 @@
+import { bisector } from 'd3-array';
+import { comparePositions, type Micros, type Position } from '../../../sim/engine/time.ts';
+import { capitalize } from '../../../text/format.ts';
+import type { AccountEntry } from '../account.ts';
+import type { ClientExperience, Stretch } from '../clients/experience.ts';
+import type { ClusterHistory } from '../cluster/cluster-history.ts';
+import type { Outage } from '../cluster/outages.ts';
+
+/** Everything that the sentences of an account may draw on. */
+export interface Facts extends ClientExperience {
+  readonly history: ClusterHistory;
+  readonly outages: readonly Outage[];
+}
+
+export type Line = Pick<AccountEntry, 'consequence' | 'tone'>;
+
+export const NEVER: Position = { timeUs: Number.POSITIVE_INFINITY, n: 0 };
+
+export const isBefore = (a: Position, b: Position): boolean => comparePositions(a, b) < 0;
+
+export const lengthOf = ({ fromUs, toUs }: Stretch): Micros => toUs - fromUs;
+
+/** Makes a sentence of each clause that is present. */
+export const sentences = (...clauses: readonly (string | null | undefined | false)[]): string =>
+  clauses.flatMap((each) => (each ? `${capitalize(each)}.` : [])).join(' ');
+
+const byEnd = bisector((each: Stretch) => (each.isOpen ? Number.MAX_VALUE : each.toUs));
+const byStart = bisector((each: Stretch) => each.fromUs);
+const byOnset = bisector((each: Outage, at: Position) => comparePositions(each.onset, at));
+
+export const stretchesDuring = (
+  all: readonly Stretch[],
+  from: Position,
+  to: Position,
+): readonly Stretch[] =>
+  from.timeUs === to.timeUs
+    ? []
+    : all.slice(byEnd.right(all, from.timeUs), byStart.left(all, to.timeUs));
+
+/** Returns the outages whose cause arose from `from` until just before `to`. */
+export const outagesArising = (
+  { outages }: Facts,
+  from: Position,
+  to: Position,
+): readonly Outage[] => outages.slice(byOnset.left(outages, from), byOnset.left(outages, to));
+
+/** Returns the outage whose cause arose before `at`, and that had not ended by then. */
+export function outageAt({ outages }: Facts, at: Position): Outage | undefined {
+  const outage = outages[byEnd.left(outages, at.timeUs)];
+  return outage && isBefore(outage.onset, at) ? outage : undefined;
+}

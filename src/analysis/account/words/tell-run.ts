@@ -1,0 +1,127 @@
+/** Puts a run into words, from what the two recorders have seen of it. */
+import type { Run } from '../../../scenario/run.ts';
+import type { Act, Intervention } from '../../../sim/aurora/intervention.ts';
+import { comparePositions, type Position } from '../../../sim/engine/time.ts';
+import type { Account, AccountEntry } from '../account.ts';
+import type { RunAction } from '../actions/action.ts';
+import { isRequest, listActions } from '../actions/list-actions.ts';
+import type { ClientRecorder } from '../clients/client-recorder.ts';
+import { experienceOf } from '../clients/experience-of.ts';
+import type { AppliedAct } from '../cluster/cluster-history.ts';
+import type { ClusterRecorder } from '../cluster/cluster-recorder.ts';
+import { explainOutages } from '../cluster/outages.ts';
+import { describeAction } from './action-line.ts';
+import { foldAuroraEntries, listAuroraEntries } from './aurora-entries.ts';
+import { formatSpan } from './duration.ts';
+import { type Facts, isBefore, NEVER } from './facts.ts';
+import { summarize } from './summary.ts';
+import { nameAction } from './titles.ts';
+
+type PastAct = AppliedAct & { readonly act: Act };
+
+const LEFT_OUT_LINES = {
+  chosen: 'Left out.',
+  opposite: 'Also left out: it has nothing to undo.',
+  inapplicable: 'Left out: it no longer applies.',
+} as const;
+
+const keyOf = ({ number }: RunAction): string => `action-${number}`;
+
+/** The entry of an action that is left out, or that the run has not reached. */
+function absentEntry(action: RunAction, { history }: Facts): AccountEntry {
+  const { interventions, status } = action;
+  const at = interventions[0]?.at ?? NEVER;
+  const acts = interventions.map(({ act }) => act);
+  const targets = new Set(acts.flatMap((act) => ('target' in act && act.target) || []));
+  const isAhead = status === 'applied';
+  return {
+    ...nameAction(acts, [...targets], history.stateBefore(at).writer, isAhead),
+    key: keyOf(action),
+    action,
+    at,
+    consequence: isAhead ? `Scheduled for ${formatSpan(at.timeUs)}.` : LEFT_OUT_LINES[status],
+    tone: 'normal',
+    isAhead,
+  };
+}
+
+/** `past` holds the action's acts so far, and `to` is the position of the next action. */
+function actionEntry(
+  action: RunAction,
+  past: readonly PastAct[],
+  to: Position,
+  facts: Facts,
+): AccountEntry {
+  const [first, last] = [past[0], past.at(-1)];
+  if (!first || !last) return absentEntry(action, facts);
+  const { history } = facts;
+  const { act, at, index: actIndex, machine } = last;
+  const before = history.stateBefore(first.at);
+  const after = isRequest(act) ? history.stateBefore(at) : history.stateAfter(at);
+  const machines = [...new Set(past.map((each) => each.machine))];
+  const shownAt = first.at.timeUs === at.timeUs ? at : first.at;
+  return {
+    ...nameAction(
+      past.map((each) => each.act),
+      machines,
+      before.writer,
+      false,
+    ),
+    ...(after
+      ? describeAction({ act, actIndex, machine, from: first.at, at, to, before, after }, facts)
+      : { consequence: 'About to take effect.', tone: 'normal' }),
+    key: keyOf(action),
+    action,
+    at: history.stateAfter(shownAt)?.at ?? shownAt,
+    isAhead: false,
+  };
+}
+
+/** Inserts Aurora's entries by their time. The actions keep their order. */
+function merge(
+  actions: readonly AccountEntry[],
+  own: readonly AccountEntry[],
+): readonly AccountEntry[] {
+  return [...actions, ...own].sort(
+    (a, b) =>
+      a.at.timeUs - b.at.timeUs || (a.action && b.action ? 0 : comparePositions(a.at, b.at)),
+  );
+}
+
+export function tellRun(
+  run: Run,
+  recorders: { readonly clients: ClientRecorder; readonly cluster: ClusterRecorder },
+  until: Position,
+): Account {
+  const history = recorders.cluster.upTo(until);
+  const applied = new Map<Intervention | undefined, AppliedAct>(
+    history.acts.map((each) => [run.interventions[each.index], each]),
+  );
+  const actions = listActions(run);
+  const pasts = actions.map(({ interventions }) =>
+    interventions.flatMap((each) => {
+      const past = applied.get(each);
+      return past ? { ...past, act: each.act } : [];
+    }),
+  );
+  const starts = pasts.flatMap(([first]) => first?.at ?? []);
+  const experience = experienceOf(
+    recorders.clients,
+    starts.map(({ timeUs }) => timeUs),
+    until,
+  );
+  const facts = { ...experience, history, outages: explainOutages(experience.writes, history) };
+  let reached = 0;
+  const entries = actions.map((action, k) => {
+    const past = pasts[k] ?? [];
+    if (past.length > 0) reached++;
+    return actionEntry(action, past, starts[reached] ?? NEVER, facts);
+  });
+  const since = entries.find(({ isAhead, at }) => !isAhead && !isBefore(until, at))?.at;
+  return {
+    ...experience,
+    untilUs: until.timeUs,
+    entries: since ? foldAuroraEntries(merge(entries, listAuroraEntries(facts))) : entries,
+    summary: since ? summarize(since, facts) : null,
+  };
+}

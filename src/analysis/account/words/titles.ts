@@ -1,0 +1,153 @@
+/** Names an action in the list ("Killed zone C") and above the strip ("zone C killed"). */
+import type { Act, SqlAct } from '../../../sim/aurora/intervention.ts';
+import { formatPpmAsPercent } from '../../../sim/aurora/narration/format.ts';
+import {
+  CONTROL_PLANE_ID,
+  INITIAL_WRITER_ID,
+  isInstanceId,
+} from '../../../sim/aurora/volume/topology.ts';
+import { printStatement } from '../../../sim/database/statements/print-statement.ts';
+import {
+  capitalize,
+  formatCount,
+  formatList,
+  formatNumber,
+  spellCount,
+} from '../../../text/format.ts';
+import { isImportedRows } from '../actions/list-actions.ts';
+import { formatSpan, formatTimes } from './duration.ts';
+
+type Phrase = readonly [verb: string, object: string, rest?: string];
+
+const IRREGULAR_PAST: Readonly<Record<string, string>> = {
+  drop: 'dropped',
+  send: 'sent',
+  set: 'set',
+  run: 'ran',
+  grow: 'grew',
+  stop: 'stopped',
+};
+
+const pastOf = (verb: string): string => IRREGULAR_PAST[verb] ?? verb.replace(/e?$/, 'ed');
+
+/** Names a machine by the role that it had while `writer` was the writer. */
+export function nameOf(id: string, writer: string): string {
+  if (id === CONTROL_PLANE_ID) return 'the control plane';
+  if (id === INITIAL_WRITER_ID) return id === writer ? 'the writer' : 'the old writer';
+  if (id === writer) return `the writer ${id}`;
+  return isInstanceId(id) ? `replica ${id}` : id;
+}
+
+const namesOf = (ids: readonly string[], writer: string): string =>
+  ids.length > 3 || ids.length === 0
+    ? spellCount(ids.length, ids.some(isInstanceId) ? 'machine' : 'node')
+    : formatList(ids.map((id) => nameOf(id, writer)));
+
+function sqlPhrase({ statements, endpoint }: SqlAct, writer: string): Phrase {
+  const keywords = statements
+    .slice(0, 4)
+    .map(
+      (each) =>
+        printStatement(each).match(/^(?:(?:CREATE|DROP|ALTER|START|SHOW) )?\w+/)?.[0] ?? 'SQL',
+    );
+  const object =
+    keywords.length > 3 ? formatCount(statements.length, 'statement') : keywords.join(', ');
+  const isReplica = isInstanceId(endpoint) && endpoint !== writer;
+  return ['run', object || 'SQL', isReplica ? `on ${nameOf(endpoint, writer)}` : ''];
+}
+
+const ratePhrase = (object: string, ppm: number): Phrase =>
+  ppm === 0 ? ['end', object] : ['set', object, `to ${formatPpmAsPercent(ppm)}`];
+
+type Phrasers = {
+  readonly [Op in Act['op']]: (
+    act: Extract<Act, { op: Op }>,
+    name: string,
+    writer: string,
+  ) => Phrase;
+};
+
+const PHRASES: Phrasers = {
+  crash: (_, name) => ['kill', name],
+  restore: (_, name) => ['restart', name],
+  lose: (_, name) => ['destroy', name],
+  'crash-zone': ({ az }) => ['kill', `zone ${az}`],
+  'restore-zone': ({ az }) => ['restart', `zone ${az}`],
+  control: ({ on }) => [on ? 'restart' : 'kill', 'the control plane'],
+  slow: ({ on }, name) => (on ? ['slow', name] : ['restore', `${name}’s speed`]),
+  isolate: ({ on }, name) => [on ? 'partition' : 'reconnect', name],
+  'isolate-zone': ({ az, on }) => [on ? 'partition' : 'reconnect', `zone ${az}`],
+  partition: ({ from, to, on }, _, writer) => [
+    on ? 'partition' : 'reconnect',
+    namesOf(from, writer),
+    `${on ? 'from' : 'to'} ${namesOf(to, writer)}`,
+  ],
+  'drop-next': (_, name) => ['drop', 'the next message', `to ${name}`],
+  'drop-redo': (_, name) => ['drop', `redo to ${name}`],
+  'drop-ack': (_, name) => ['drop', `${name}’s ack`],
+  loss: ({ ppm }) => ratePhrase('message loss', ppm),
+  duplicate: ({ ppm }) => ratePhrase('message duplication', ppm),
+  sql: (act, _, writer) => sqlPhrase(act, writer),
+  write: ({ count }) => ['send', spellCount(count, 'write')],
+  records: ({ groups }) => ['send', spellCount(groups.length, 'redo record')],
+  read: ({ target }, name) => ['send', 'a read', isInstanceId(target) ? `to ${name}` : ''],
+  workload: ({ workload: { on, perSecond } }) =>
+    on ? ['set', 'the load', `to ${formatNumber(perSecond)} per second`] : ['stop', 'the load'],
+  'reserve-row': () => ['reserve', 'a row'],
+  corrupt: ({ page }, name) => ['corrupt', `page ${page}`, `on ${name}`],
+  promote: ({ target }) => ['request', 'a failover', target === null ? '' : `to ${target}`],
+  'add-instance': ({ az }) => ['add', 'an instance', `in zone ${az}`],
+  'remove-instance': (_, name) => ['delete', name],
+  'set-tier': ({ tier }, name) => ['set', `${name}’s tier`, `to ${tier}`],
+  replace: (_, name) => ['request', 'a replacement', `for ${name}`],
+  patch: (_, name) => ['patch', name.length === 1 ? `zone ${name}` : name],
+  'extended-loss': ({ az, on }) =>
+    on ? ['exclude', `zone ${az}`, 'from the quorum'] : ['include', `zone ${az}`, 'in the quorum'],
+  grow: () => ['add', 'a protection group'],
+  'restore-volume': ({ toUs }) => ['restore', 'a backup', `as of ${formatSpan(toUs)}`],
+};
+
+const phraseOf = (act: Act, name: string, writer: string): Phrase =>
+  (PHRASES[act.op] as (act: Act, name: string, writer: string) => Phrase)(act, name, writer);
+
+const countRows = (act: Act): number =>
+  act.op === 'sql'
+    ? act.statements.reduce((sum, each) => sum + (each.kind === 'insert' ? each.rows.length : 0), 0)
+    : 0;
+
+/** Returns one phrase for each time that the action did something. */
+function phrasesOf(
+  acts: readonly Act[],
+  machines: readonly string[],
+  writer: string,
+): readonly Phrase[] {
+  const total = (count: (act: Act) => number) => acts.reduce((sum, act) => sum + count(act), 0);
+  if (acts.length > 1 && acts.some(isImportedRows))
+    return [['import', formatCount(total(countRows), 'row')]];
+  const writes = total((act) => (act.op === 'write' ? act.count : 0));
+  if (writes > 0) return [phraseOf({ op: 'write', count: writes }, '', writer)];
+  const name = namesOf(machines, writer);
+  return (machines.length > 1 ? acts.slice(0, 1) : acts).map((act) => phraseOf(act, name, writer));
+}
+
+/** `machines` are the acts' distinct targets, and `writer` was the writer before the first act. */
+export function nameAction(
+  acts: readonly Act[],
+  machines: readonly string[],
+  writer: string,
+  isAhead: boolean,
+): { readonly title: string; readonly label: string } {
+  const phrases = phrasesOf(acts, machines, writer);
+  const [verb, object, rest] = phrases[0] ?? ['', ''];
+  const verbs = [...new Set(phrases.map(([each]) => each))];
+  const count = phrases.filter(([each]) => each === verb).length;
+  const words = (...parts: readonly (string | false | undefined)[]) =>
+    parts.filter(Boolean).join(' ');
+  const done = isAhead ? `will ${formatList(verbs)}` : formatList(verbs.map(pastOf));
+  const short = object.replace(/^(the|an?|replica) /, '');
+  const label = isAhead ? words(verb, short) : words(short, verb !== 'run' && pastOf(verb));
+  return {
+    title: capitalize(words(done, object, rest, count > 1 && formatTimes(count))),
+    label: words(label, count > 1 && `×${count}`),
+  };
+}

@@ -10,11 +10,12 @@ import {
   keyEventKindOf,
 } from '../../sim/aurora/narration/key-events.ts';
 import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
+import { Emitter } from '../../sim/engine/emitter.ts';
 import { DEFAULT_WORD } from '../../text/word.ts';
 import type { FrameScheduler } from '../clock/frame-scheduler.ts';
 import { FrameStats, withFrameStats } from '../clock/frame-stats.ts';
 import type { RunPlayer } from '../run/run-player.ts';
-import { type TimelineFactory, toRunTimeline } from '../run/run-timeline.ts';
+import { type RunTimeline, toRunTimeline } from '../run/run-timeline.ts';
 import { LazyStepper } from '../stepping/lazy-stepper.ts';
 import { RecordSelection } from '../stepping/record-selection.ts';
 import { createStepSelection, type StepSelection } from '../stepping/step-selection.ts';
@@ -41,6 +42,11 @@ export interface PlayerHandle {
   /** The word that the reader's next write stores. It has passed through `cleanWord`. */
   readonly word: StoreApi<string>;
   readonly stepper: LazyStepper;
+  /**
+   * Reports each event when it is first simulated, which can be before it is played. During the call,
+   * `player.inspect` sees the state just after the event.
+   */
+  readonly subscribeToNewEvents: Emitter<AuroraEvent>['subscribe'];
   /** True if views should show still frames instead of animating. */
   reducedMotion(): boolean;
   /** Replaces the hooks. The app calls this once its other services exist. */
@@ -71,12 +77,15 @@ const isLandmark = (event: AuroraEvent): boolean =>
   changesClusterStatus(event) ||
   changesPageOwnership(event);
 
-const openAuroraTimeline: TimelineFactory = (run) => {
+function openAuroraTimeline(run: Run, onNewEvent: (event: AuroraEvent) => void): RunTimeline {
   const timeline = createTimeline(run, isLandmark);
   const availability = new AvailabilityHistory(timeline.kernel);
-  timeline.onNewEvent = (event) => availability.observe(event);
+  timeline.onNewEvent = (event) => {
+    availability.observe(event);
+    onNewEvent(event);
+  };
   return toRunTimeline(timeline, buildClusterView, availability);
-};
+}
 
 /** Creates a player for the run, backed by the Aurora simulation. */
 export function createPlayer(
@@ -86,10 +95,11 @@ export function createPlayer(
 ): PlayerHandle {
   const stats = new FrameStats();
   const frames = withFrameStats(browserFrames, stats, () => player.state() === 'paused');
+  const newEvents = new Emitter<AuroraEvent>();
   const deps = {
     ...DEFAULT_PLAYER_HOOKS,
     ...hooks,
-    open: openAuroraTimeline,
+    open: (opened: Run) => openAuroraTimeline(opened, newEvents.emit),
     frames,
     eventClassifier,
   };
@@ -104,6 +114,7 @@ export function createPlayer(
     stepSelection,
     recordSelection: new RecordSelection(player),
     stepper: new LazyStepper(player, stepSelection, word),
+    subscribeToNewEvents: newEvents.subscribe,
     reducedMotion: () => deps.reducedMotion(),
     setHooks: (newHooks) => Object.assign(deps, newHooks),
   };

@@ -285,7 +285,10 @@ export interface RunPlayer {
    * interventions dropped. Advancing the fork does not affect the run, its history or the URL.
    */
   fork(act: Act | null): RunFork;
-  /** Returns an independent copy of the run, at some point before its act number `index`. */
+  /**
+   * Returns an independent copy of the run, at some point before its act number `index`. For -1, the
+   * copy is at the start.
+   */
   forkBeforeAct(index: number): World;
   /**
    * The internal engine error that stopped the run at the current position, or null. Seeking or

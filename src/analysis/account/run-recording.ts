@@ -1,0 +1,161 @@
+import { deepEqual } from '../../scenario/json-values.ts';
+import type { Run } from '../../scenario/run.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
+import type { World } from '../../sim/aurora/view/view-actors.ts';
+import { assert } from '../../sim/engine/assert.ts';
+import { comparePositions, type Position, START_POSITION } from '../../sim/engine/time.ts';
+import type { Account } from './account.ts';
+import { ClientRecorder } from './clients/client-recorder.ts';
+import { ClusterRecorder } from './cluster/cluster-recorder.ts';
+import { tellRun } from './words/tell-run.ts';
+
+/** The timeline's keyframes have the same spacing, so the two share most of their memory. */
+const CHECKPOINT_SPACING = 768;
+
+/** The recorders, and the last event that they have read. */
+interface Recorded {
+  readonly clients: ClientRecorder;
+  readonly cluster: ClusterRecorder;
+  count: number;
+  position: Position;
+  /** The number of interventions up to that event. */
+  applied: number;
+}
+
+interface Checkpoint extends Readonly<Recorded> {
+  readonly keyframe: ReturnType<World['save']>;
+  /** A keyframe can be restored only in a fork of the world that saved it. */
+  readonly savedBy: World;
+}
+
+const copyOf = ({ clients, cluster, count, position, applied }: Recorded): Recorded => ({
+  clients: clients.copy(),
+  cluster: cluster.copy(),
+  count,
+  position,
+  applied,
+});
+
+export const earliest = (positions: readonly Position[]): Position =>
+  positions.reduce((a, b) => (comparePositions(a, b) <= 0 ? a : b));
+
+/**
+ * Collects the facts of one run's account. It reads the events that a player simulates anyway, and
+ * simulates the ones that it missed. After an edit of the run, it continues from a checkpoint.
+ */
+export class RunRecording {
+  readonly run: Run;
+  readonly #head: Recorded;
+  #checkpoints: readonly Checkpoint[];
+  #world: World | null = null;
+  /** No event lies between the last one that was read and this position. */
+  #reached = START_POSITION;
+  /** The recorders from before an edit. They cover the shared past until `#head` has caught up. */
+  #inherited: Recorded | null = null;
+
+  private constructor(run: Run, head: Recorded, checkpoints: readonly Checkpoint[]) {
+    this.run = run;
+    this.#head = head;
+    this.#checkpoints = checkpoints;
+  }
+
+  /** `world` must be at the start of the run, and is not changed. */
+  static start(run: Run, world: World): RunRecording {
+    const recorders = { clients: new ClientRecorder(), cluster: new ClusterRecorder(world) };
+    const head = { ...recorders, count: 0, position: START_POSITION, applied: 0 };
+    const recording = new RunRecording(run, head, []);
+    recording.#saveCheckpoint(world);
+    return recording;
+  }
+
+  /** The number of events read. */
+  get count(): number {
+    return this.#head.count;
+  }
+
+  /** The furthest position that `accountAt` accepts. */
+  get reached(): Position {
+    const { timeUs, n } = this.#head.position;
+    return comparePositions(this.#head.position, this.#reached) > 0 ? { timeUs, n } : this.#reached;
+  }
+
+  accountAt(until: Position): Account {
+    return tellRun(this.run, this.#inherited ?? this.#head, until);
+  }
+
+  /** Takes the event that a simulation of this run has just run, if it is the next one to record. */
+  read(event: AuroraEvent, world: World): void {
+    const head = this.#head;
+    if (event.count !== head.count + 1) return;
+    head.clients.read(event, world);
+    head.cluster.read(event, world);
+    head.count = event.count;
+    head.position = event;
+    head.applied = world.applied;
+    if (this.#inherited) this.markReached(world.position);
+    if (event.count % CHECKPOINT_SPACING === 0) this.#saveCheckpoint(world);
+  }
+
+  /** Declares that every event up to `position` has been read. */
+  markReached(position: Position): void {
+    if (comparePositions(position, this.#reached) < 0) return;
+    this.#reached = position;
+    this.#inherited = null;
+  }
+
+  /** Records at most `maxEvents` more events. Returns true once the recording covers `to`. */
+  advanceTo(to: Position, maxEvents: number): boolean {
+    if (comparePositions(to, this.reached) <= 0) return true;
+    const world = this.#ownWorld();
+    const maxCount = this.count + maxEvents;
+    while (world.hasEventBy(to)) {
+      const event = world.count < maxCount && world.step();
+      if (!event) return false;
+      this.read(event, world);
+    }
+    this.markReached(to);
+    return true;
+  }
+
+  /** Returns a recording of a run that differs only in its acts, with the past that the two share. */
+  forkFor(run: Run): RunRecording {
+    const [before, after] = [this.run.interventions, run.interventions];
+    let shared = 0;
+    while (shared < before.length && deepEqual(before[shared], after[shared])) shared++;
+    const added = after[shared];
+    const isShared = ({ applied, position }: Recorded): boolean =>
+      applied <= shared && (!added || comparePositions(position, added.at) <= 0);
+    const checkpoints = this.#checkpoints.filter(isShared);
+    const from = isShared(this.#head) ? this.#head : checkpoints.at(-1);
+    assert(from, 'the initial checkpoint is missing');
+    const fork = new RunRecording(run, copyOf(from), checkpoints);
+    // An act that is scheduled for the end of an instant happens before its nominal position.
+    const changes = [before[shared], added].flatMap((each) => (each ? { ...each.at, n: 0 } : []));
+    fork.#reached = earliest([this.reached, ...changes]);
+    fork.#inherited = this.#inherited ?? this.#head;
+    fork.markReached({ timeUs: from.position.timeUs, n: from.position.n });
+    return fork;
+  }
+
+  /** Returns a simulation that is between the last checkpoint and the last event read. */
+  #ownWorld(): World {
+    const checkpoint = this.#checkpoints.at(-1);
+    assert(checkpoint, 'the initial checkpoint is missing');
+    if (this.#world && this.#world.count >= checkpoint.count) return this.#world;
+    this.#world = checkpoint.savedBy.fork([]);
+    this.#world.reschedule(this.run.interventions);
+    this.#world.restore(checkpoint.keyframe);
+    return this.#world;
+  }
+
+  /** Keeps the last two checkpoints at each power of two of the spacing, so old ones get sparse. */
+  #saveCheckpoint(world: World): void {
+    const kept = this.#checkpoints.filter(({ count }) => {
+      const index = count / CHECKPOINT_SPACING;
+      const stride = index & -index;
+      return index === 0 || this.count - count < 4 * stride * CHECKPOINT_SPACING;
+    });
+    const recorded = { ...copyOf(this.#head), position: world.position };
+    this.#checkpoints = [...kept, { ...recorded, keyframe: world.save(), savedBy: world }];
+  }
+}

@@ -49,8 +49,14 @@ export const MAX_INTERVENTIONS = 2_000;
 export const interventionsUpTo = (run: Run, to: Position): readonly Intervention[] =>
   run.interventions.filter(({ at }) => comparePositions(at, to) <= 0);
 
+/**
+ * Returns the run as it is simulated. Every edit ends a comparison, because which acts no longer
+ * apply is known only for the run that was compared.
+ */
+export const endComparison = ({ leftOut: _, ...run }: Run): Run => run;
+
 /** Returns the same run with a different engine version. */
 export const withEngine = (run: Run, engine: ClusterConfig['engine']): Run => ({
-  ...run,
+  ...endComparison(run),
   scenario: { ...run.scenario, config: { ...run.scenario.config, engine } },
 });

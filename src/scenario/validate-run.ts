@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { MAX_INSTANCE_NUMBER } from '../sim/aurora/control/instance-specs.ts';
-import type { Act, Intervention } from '../sim/aurora/intervention.ts';
+import type { Act } from '../sim/aurora/intervention.ts';
 import { type ClusterConfig, clusterSettingsOf } from '../sim/aurora/settings/config.ts';
 import {
   FIRST_ENGINE_WITH_DEPLOYMENTS,
@@ -22,6 +22,7 @@ import { formatNumber } from '../text/format.ts';
 import { actSchema } from './act-schema.ts';
 import type { ActTargetType } from './acts/act-definition.ts';
 import { ACT_OPS, actFieldSpecs, isActOp } from './acts/acts.ts';
+import { type MarkedAct, withMarkedActs } from './acts/left-out.ts';
 import { configSchema } from './config-schema.ts';
 import { applyDiff, deepDiff, isNestedTooDeeply, isRecord } from './json-values.ts';
 import { findPreset, PRESETS } from './presets.ts';
@@ -51,7 +52,11 @@ export interface RawRun {
 export interface RawIntervention {
   readonly at: Position;
   readonly act: unknown;
+  /** Why the act is left out, if it is. */
+  readonly reason?: unknown;
 }
+
+const LEFT_OUT_REASONS = ['chosen', 'opposite', 'inapplicable'] as const;
 
 /** One day of simulated time. */
 const MAX_RUN_LENGTH_US = 86_400_000_000;
@@ -88,7 +93,9 @@ export function validateRun(raw: RawRun, actName?: string): Result<Validated<Run
   if (!acts.ok) return acts;
   if (Number.isNaN(raw.seed)) return err('The seed must be a whole number.');
   const seed = Math.min(Math.max(Math.round(raw.seed), 0), 0xffff_ffff);
-  const run: Run = { scenario: scenario.value.value, seed, interventions: acts.value.value };
+  const run = withMarkedActs({ scenario: scenario.value.value, seed }, acts.value.value);
+  if (run.leftOut && run.leftOut[0]?.reason !== 'chosen')
+    return err('The first action that is left out must have the reason "chosen".');
   const seedAdjustments =
     seed === raw.seed ? [] : [`The seed was adjusted from ${raw.seed} to ${seed}.`];
   const adjustments = [
@@ -176,26 +183,31 @@ function validateInterventions(
   raw: readonly RawIntervention[],
   config: ClusterConfig,
   actName: string | undefined,
-): Result<Validated<readonly Intervention[]>> {
+): Result<Validated<readonly MarkedAct[]>> {
   if (raw.length > MAX_INTERVENTIONS) {
     return err(
       `The run has ${formatNumber(raw.length)} actions, and the limit is ${formatNumber(MAX_INTERVENTIONS)}.`,
     );
   }
-  const interventions: Intervention[] = [];
+  const interventions: MarkedAct[] = [];
   const adjustments: string[] = [];
   // Which replicas `add-instance` creates is known only at run time, so accept every possible
   // replica ID as a target.
   const addsInstances = raw.some(({ act }) => isRecord(act) && act['op'] === 'add-instance');
   const maxReplicaNumber = config.deployment ? MAX_INSTANCE_NUMBER : MAX_REPLICAS;
   const maxConfig = addsInstances ? { ...config, replicas: maxReplicaNumber } : config;
-  for (const [index, { at, act }] of raw.entries()) {
+  for (const [index, { at, act, reason: rawReason }] of raw.entries()) {
     const label = actName ?? `Action ${index + 1}`;
     const result = validateAct(act, maxConfig, label);
     if (!result.ok) return result;
     if (at.timeUs > MAX_RUN_LENGTH_US)
       return err(`${label} is scheduled after the one-day limit of a run.`);
-    interventions.push({ at, act: result.value.value });
+    const reason = LEFT_OUT_REASONS.find((each) => each === rawReason);
+    if (reason !== rawReason)
+      return err(
+        `${label} is left out for an unknown reason, ${quoteValue(rawReason)}. Valid reasons: ${LEFT_OUT_REASONS.join(', ')}.`,
+      );
+    interventions.push({ at, act: result.value.value, ...(reason && { reason }) });
     adjustments.push(...result.value.adjustments);
   }
   // The sort is stable, so interventions at the same position keep their original order.

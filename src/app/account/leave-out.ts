@@ -1,27 +1,69 @@
+/** “Without it” and “Include it”. Each resolves to false if it was stopped or had nothing to do. */
 import type { RunAction } from '../../analysis/account/actions/action.ts';
-import { allActsOf, withActs, withAllActions } from '../../scenario/acts/left-out.ts';
+import { runWithout } from '../../analysis/account/without/run-without.ts';
+import { allActsOf, withAllActions } from '../../scenario/acts/left-out.ts';
+import { createWorld } from '../../scenario/open.ts';
 import type { Run } from '../../scenario/run.ts';
-import { endOfInstant } from '../../sim/engine/time.ts';
+import type { World } from '../../sim/aurora/view/view-actors.ts';
+import { endOfInstant, type Micros } from '../../sim/engine/time.ts';
 import type { PlayerHandle } from '../player/create-player.ts';
+import type { RunPlayer } from '../run/run-player.ts';
+import { accountFeedOf } from './account-feed.ts';
 
-export function leaveOut(handle: PlayerHandle, action: RunAction): Promise<boolean> {
-  const run = handle.player.run();
-  const isChosen = allActsOf(run).map((each) => action.interventions.includes(each));
-  const acts = withAllActions(run).interventions.map((each, index) =>
-    isChosen[index] ? { ...each, reason: 'chosen' as const } : each,
-  );
-  return show(handle, withActs(run, acts));
+/** The time to which a run was to be recomputed. The player forgets it if the user stops the seek. */
+const targetUs = new WeakMap<Run, Micros>();
+
+/** Shows the run without the action, and with any other that was left out before. */
+export async function leaveOut(handle: PlayerHandle, action: RunAction): Promise<boolean> {
+  const { player } = handle;
+  const run = player.run();
+  const chosen = indexesOf(action, run);
+  const [first] = chosen;
+  if (first === undefined) return false;
+  const untilUs = furthestUs(player);
+  player.pause();
+  const task = runWithout(withAllActions(run), chosen, originalBefore(player, first));
+  const changed = await accountFeedOf(handle).runTask(task);
+  return changed !== null && player.run() === run && show(handle, changed, untilUs);
 }
 
-export const includeAgain = (handle: PlayerHandle): Promise<boolean> =>
-  show(handle, withAllActions(handle.player.run()));
+export async function includeAgain(handle: PlayerHandle): Promise<boolean> {
+  const { player } = handle;
+  const run = player.run();
+  return run.leftOut !== undefined && show(handle, withAllActions(run), furthestUs(player));
+}
 
-function show({ player }: PlayerHandle, run: Run): Promise<boolean> {
-  const end = endOfInstant(player.edge().timeUs);
+/** Returns the indexes of the action's acts, and of the stepper's reservation of a row for them. */
+function indexesOf({ interventions }: RunAction, run: Run): readonly number[] {
+  return allActsOf(run).flatMap((each, index, all) => {
+    const next = all[index + 1];
+    const owner = each.act.op === 'reserve-row' && next?.act.op === 'sql' ? next : each;
+    return interventions.some(({ at, act }) => at === owner.at && act === owner.act) ? index : [];
+  });
+}
+
+/** Returns a simulation of the original run from before an act, using the player's keyframes. */
+function originalBefore(player: RunPlayer, index: number): World {
+  const run = player.run();
+  // A keyframe may have passed a left-out act, unless the act before that one is still to come.
+  const lastShared = Math.min(index, (run.leftOut?.[0]?.index ?? Number.POSITIVE_INFINITY) - 1);
+  return lastShared < 0 ? createWorld(run) : player.forkBeforeAct(lastShared);
+}
+
+function furthestUs(player: RunPlayer): Micros {
+  const run = player.run();
+  const us = Math.max(player.edge().timeUs, player.destination().timeUs, targetUs.get(run) ?? 0);
+  // With fewer events in its microsecond, an act's position would lie beyond the player's.
+  return allActsOf(run).some(({ at }) => at.timeUs === us) ? us + 1 : us;
+}
+
+function show({ player, stepper }: PlayerHandle, run: Run, untilUs: Micros): Promise<boolean> {
+  targetUs.set(run, untilUs);
   player.batch(() => {
+    stepper.stop();
     player.pause();
     player.replaceRun(run);
-    player.seek(end);
+    player.seek(endOfInstant(untilUs));
   });
   return player.settled();
 }

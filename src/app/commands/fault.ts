@@ -1,3 +1,4 @@
+import { differsOnlyInLeftOut } from '../../scenario/acts/left-out.ts';
 import { answerNow } from '../replies/answer-now.ts';
 import { isPausedOrWaiting, playUntilReply } from '../replies/play-until-reply.ts';
 import { undoAndReturn } from '../run/undo-and-return.ts';
@@ -69,7 +70,9 @@ const historyCommands = ({ player, store, stepper }: CommandContext): readonly C
     run: () => {
       const wasPaused = isPausedOrWaiting(player);
       player.batch(() => {
+        const before = player.run();
         player.redo();
+        if (differsOnlyInLeftOut(before, player.run())) return;
         const last = player.run().interventions.at(-1);
         if (last?.act.op === 'sql') void answerNow({ player, stepper });
         else if (wasPaused && last) playUntilReply(player, store, last.act);

@@ -89,13 +89,14 @@ function parseRunText(text: string): Result<ParsedRunSource> {
 
 /** Converts the result of `run()`, or a subset of its fields, to a `RawRun` for validation. */
 function toRawRun(source: { readonly [key: string]: unknown }): Result<RawRun> {
-  const { scenario, seed = DEFAULT_RUN.seed, interventions = [] } = source;
+  const { scenario, seed = DEFAULT_RUN.seed, interventions = [], leftOut = [] } = source;
   if (typeof seed !== 'number') return err(`The seed ${quoteValue(seed)} is not a number.`);
   if (!Array.isArray(interventions)) return err('"interventions" must be an array.');
   const input = isRecord(scenario) ? scenario : { id: scenario };
   const { config, id, ...metadata } = input;
   const { engineVersion, changes } = splitEngineVersion(config);
-  const acts = toRawInterventions(interventions);
+  const kept = toRawInterventions(interventions);
+  const acts = kept.ok ? insertLeftOut(kept.value, leftOut) : kept;
   if (!acts.ok) return acts;
   const scenarioId = typeof id === 'string' ? id : '';
   const preset = findPreset(scenarioId);
@@ -130,6 +131,22 @@ function toRawInterventions(input: readonly unknown[]): Result<RawRun['intervent
     const intervention = toRawIntervention(act);
     if (!intervention.ok) return intervention;
     acts.push(intervention.value);
+  }
+  return ok(acts);
+}
+
+function insertLeftOut(
+  kept: RawRun['interventions'],
+  leftOut: unknown,
+): Result<RawRun['interventions']> {
+  const problem = err('"leftOut" must be an array of {at, act, reason, index}.');
+  if (!Array.isArray(leftOut) || !leftOut.every(isRecord)) return problem;
+  const acts = [...kept];
+  for (const { index, reason, ...rest } of leftOut) {
+    if (typeof index !== 'number' || reason === undefined) return problem;
+    const intervention = toRawIntervention(rest);
+    if (!intervention.ok) return intervention;
+    acts.splice(index, 0, { ...intervention.value, reason });
   }
   return ok(acts);
 }

@@ -1,6 +1,7 @@
-import { MAX_INTERVENTIONS, type Run } from '../../scenario/run.ts';
+import { differsOnlyInLeftOut, withAllActions } from '../../scenario/acts/left-out.ts';
+import { endComparison, MAX_INTERVENTIONS, type Run } from '../../scenario/run.ts';
 import type { Intervention } from '../../sim/aurora/intervention.ts';
-import { comparePositions, type Position } from '../../sim/engine/time.ts';
+import { comparePositions, endOfInstant, type Position } from '../../sim/engine/time.ts';
 import { formatCount } from '../../text/format.ts';
 import type { RunBranch } from './run-player.ts';
 
@@ -47,6 +48,8 @@ interface BranchContext {
 
 /** Returns a label for the first act in which `run` differs from `other`. */
 function describeDivergence(run: Run, other: Run, labelOf: BranchContext['describe']): string {
+  const chosen = run.leftOut?.[0];
+  if (chosen) return `Without “${labelOf(chosen)}”`;
   const firstDifferent = run.interventions.find(
     (intervention, i) => intervention !== other.interventions[i],
   );
@@ -96,7 +99,7 @@ export function appendActs(
   const ordered = added.map((each) =>
     earliest && comparePositions(each.at, earliest) < 0 ? { ...each, at: earliest } : each,
   );
-  const run: Run = { ...history.run, interventions: [...before, ...ordered] };
+  const run: Run = { ...endComparison(history.run), interventions: [...before, ...ordered] };
   const forks = comparePositions(at, edge) < 0;
   const updated = forks ? withBranch(history, history.run, run, context) : history;
   return { ...updated, run, past: [...history.past, toHistoryEntry(history)], future: [] };
@@ -105,7 +108,8 @@ export function appendActs(
 /** Replaces the current run. Undo restores the old one. */
 export function replaceRun(history: RunHistory, run: Run): RunHistory {
   const past = [...history.past, toHistoryEntry(history)];
-  return { ...history, run, past, future: [], branches: [] };
+  const branches = differsOnlyInLeftOut(history.run, run) ? history.branches : [];
+  return { ...history, run, past, future: [], branches };
 }
 
 /** True if the runs have the same scenario and seed. Their interventions may differ. */
@@ -113,17 +117,19 @@ export const hasSameScenarioAndSeed = (a: Run, b: Run): boolean =>
   a.scenario === b.scenario && a.seed === b.seed;
 
 /**
- * Undoes the last change. If the undo stack is empty, removes the last unlocked act that the run
- * was opened with. Returns null if there is nothing to undo.
+ * Undoes the last change. If the undo stack is empty, puts a left-out action back, or else removes
+ * the last unlocked act that the run was opened with. Returns null if there is nothing to undo.
  */
 export function undoHistory(history: RunHistory): RunHistory | null {
   const { run, past, future, branches } = history;
   const { interventions } = run;
   if (!canUndoHistory(history)) return null;
-  const shorter = { ...run, interventions: interventions.slice(0, -1) };
+  const earlier = run.leftOut
+    ? withAllActions(run)
+    : { ...run, interventions: interventions.slice(0, -1) };
   // Restoring the previous entry also removes the branch that the undone act created. Redo brings
   // the branch back.
-  const previous = past.at(-1) ?? { run: shorter, branches };
+  const previous = past.at(-1) ?? { run: earlier, branches };
   return {
     ...history,
     ...previous,
@@ -133,7 +139,7 @@ export function undoHistory(history: RunHistory): RunHistory | null {
 }
 
 export const canUndoHistory = ({ run, past, lockedActs }: RunHistory): boolean =>
-  past.length > 0 || run.interventions.length > lockedActs;
+  past.length > 0 || run.leftOut !== undefined || run.interventions.length > lockedActs;
 
 export function redoHistory(history: RunHistory): RunHistory | null {
   const { past, future } = history;
@@ -190,6 +196,8 @@ export function equivalentPosition(
   after: Run,
   { at, applied }: Pick<ActContext, 'at' | 'applied'>,
 ): Position {
+  // The two runs of a comparison number the events of an instant differently.
+  if (differsOnlyInLeftOut(before, after)) return endOfInstant(at.timeUs);
   const last = before.interventions[applied - 1];
   if (last && !after.interventions.includes(last) && isSamePosition(at, positionAfter(last.at)))
     return last.at;

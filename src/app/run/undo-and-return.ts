@@ -1,3 +1,4 @@
+import { differsOnlyInLeftOut } from '../../scenario/acts/left-out.ts';
 import { comparePositions } from '../../sim/engine/time.ts';
 import { positionOfDivergence } from './run-history.ts';
 import type { RunPlayer } from './run-player.ts';
@@ -10,6 +11,8 @@ export function undoAndReturn(player: RunPlayer): boolean {
   player.batch(() => {
     player.undo();
     const after = player.run();
+    // A comparison is about how the run ends, so undoing one keeps the time.
+    if (differsOnlyInLeftOut(before, after)) return;
     const changedAt = after.scenario === before.scenario && positionOfDivergence(before, after);
     if (changedAt && comparePositions(changedAt, now) < 0) player.seek(changedAt);
   });

@@ -8,13 +8,14 @@ import { undoAndReturn } from './undo-and-return.ts';
  */
 export function undoLastAction(player: RunPlayer): void {
   const { timeUs } = player.position();
-  const { scenario } = player.run();
+  const { scenario, leftOut } = player.run();
   player.keepPlayingAcross(() => {
     // The stepper's statements came after the fault that the caption offers to undo.
     const isStatement = (): boolean =>
       ['sql', 'reserve-row'].includes(player.run().interventions.at(-1)?.act.op ?? '');
     const hasWord = player.run().interventions.some(({ act }) => act.op === 'reserve-row');
-    const isSameRun = (): boolean => player.run().scenario === scenario;
+    const isSameRun = (): boolean =>
+      player.run().scenario === scenario && player.run().leftOut === leftOut;
     while (hasWord && isSameRun() && isStatement() && undoAndReturn(player));
     if (isSameRun()) undoAndReturn(player);
     if (player.run().scenario !== scenario) player.seek(endOfInstant(timeUs));

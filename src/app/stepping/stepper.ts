@@ -14,7 +14,7 @@ import {
   requestOf,
   writeOf,
 } from '../../lessons/stepping/step-moment.ts';
-import type { Run } from '../../scenario/run.ts';
+import { endComparison, type Run } from '../../scenario/run.ts';
 import { type Act, type Intervention, isDropAct } from '../../sim/aurora/intervention.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
 import { Emitter } from '../../sim/engine/emitter.ts';
@@ -218,7 +218,7 @@ export class Stepper {
       if (!this.#follower?.isAtEnd()) {
         const [run, at] = [this.#player.run(), this.#player.position()];
         const interventions = run.interventions.filter((each) => comparePositions(each.at, at) < 0);
-        this.#player.replaceRun({ ...run, interventions }, at);
+        this.#player.replaceRun({ ...endComparison(run), interventions }, at);
       }
       return this.#player.settled().then((isThere) => !isThere || this.#readBack());
     });

@@ -18,7 +18,7 @@ const DRAFT_KEY = `redoscope:draft:${import.meta.url}`;
 interface Draft {
   /** The only settings that the first screen can change. */
   readonly quorum: Pick<ClusterConfig, 'quorumModel' | 'mutations'>;
-  readonly interventions: Run['interventions'];
+  readonly run: Omit<Run, 'scenario'>;
   readonly at: Position;
   readonly step: string | null;
   readonly plays: boolean;
@@ -31,11 +31,11 @@ export function saveDraftOnUnload(
   opened: () => Draft['opened'],
 ): void {
   tab.onUnload(() => {
-    const { scenario, interventions } = player.run();
+    const { scenario, ...run } = player.run();
     const { quorumModel, mutations } = scenario.config;
     const draft: Draft = {
       quorum: { quorumModel, mutations },
-      interventions,
+      run,
       at: player.destination(),
       step: stepSelection.getState(),
       plays: player.isPlaying() && !player.isWaiting(),
@@ -59,10 +59,10 @@ export async function restoreDraft(
   // A draft that fails to open must not break the next reload too.
   tab.writeSession(DRAFT_KEY, null);
   if (!draft) return { plays: true };
-  const { quorum, interventions } = draft;
-  const { scenario, seed } = player.run();
+  const { quorum, run } = draft;
+  const { scenario } = player.run();
   const config = { ...scenario.config, ...quorum };
-  player.open({ scenario: { ...scenario, config }, seed, interventions }, draft.at);
+  player.open({ ...run, scenario: { ...scenario, config } }, draft.at);
   stepSelection.setState(draft.step);
   await player.settled();
   return draft;

@@ -8,7 +8,7 @@ import { collectLoadWarnings } from '../../scenario/links/load-warnings.ts';
 import { findPresetRun } from '../../scenario/preset-run.ts';
 import { PRESETS } from '../../scenario/presets.ts';
 import { formatTruncatedList } from '../../scenario/quote.ts';
-import type { Run } from '../../scenario/run.ts';
+import { endComparison, type Run } from '../../scenario/run.ts';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
 
 /** A run loaded from a command-line argument, with any warnings from loading it. */
@@ -29,7 +29,7 @@ export function loadScenarioInput(
 ): Result<ScenarioInput> {
   const input = loadFromSource(source);
   if (!input.ok || seed === null) return input;
-  return ok({ ...input.value, run: { ...input.value.run, seed } });
+  return ok({ ...input.value, run: { ...endComparison(input.value.run), seed } });
 }
 
 function loadFromSource(source: string): Result<ScenarioInput> {

@@ -94,6 +94,8 @@ export interface Run {
   readonly seed: number;
   /** The faults and commands to apply, sorted by position. */
   readonly interventions: readonly Intervention[];
+  /** What “Without it” has taken out of `interventions`. The simulation ignores it. */
+  readonly leftOut?: readonly LeftOutAct[];
 }
 
 /** The starting point of a run: a named preset, or a custom configuration from a file. */
@@ -919,6 +921,13 @@ type IsolationLevel = 'repeatable-read' | 'read-committed';
  * (`session`), or all earlier commits (`global`).
  */
 type ReadConsistency = 'eventual' | 'session' | 'global';
+
+interface LeftOutAct extends Intervention {
+  /** The user chose it, or it undoes the chosen act, or it no longer applies without that act. */
+  readonly reason: 'chosen' | 'opposite' | 'inapplicable';
+  /** Its index among all the acts, because acts can share a position. */
+  readonly index: number;
+}
 
 /** How far one step moves: to the adjacent event, key event (`beat`) or commit. */
 export type Grain = 'event' | 'beat' | 'commit';

@@ -17,8 +17,8 @@ export function allActsOf({ interventions, leftOut = [] }: Run): readonly Marked
   return all;
 }
 
-/** Returns the run with exactly these acts, which ends a comparison unless some are marked. */
-export function withActs(
+/** Divides the acts into `interventions` and `leftOut`. */
+export function withMarkedActs(
   { scenario, seed }: Pick<Run, 'scenario' | 'seed'>,
   acts: readonly MarkedAct[],
 ): Run {
@@ -32,5 +32,12 @@ export function withActs(
 /** Returns the original of a comparison, and any other run itself. Each `act` keeps its identity. */
 export function withAllActions(run: Run): Run {
   const unmark = (each: MarkedAct) => (each.reason ? { at: each.at, act: each.act } : each);
-  return run.leftOut ? withActs(run, allActsOf(run).map(unmark)) : run;
+  return run.leftOut ? withMarkedActs(run, allActsOf(run).map(unmark)) : run;
+}
+
+/** True if the runs differ in what they leave out, and in nothing else. */
+export function differsOnlyInLeftOut(a: Run, b: Run): boolean {
+  if (a.leftOut === b.leftOut || a.scenario !== b.scenario) return false;
+  const [ours, theirs] = [allActsOf(a), allActsOf(b)];
+  return ours.length === theirs.length && ours.every(({ act }, i) => act === theirs[i]?.act);
 }

@@ -11,6 +11,7 @@ import * as v from 'valibot';
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
 import type { Micros, Position } from '../../sim/engine/time.ts';
+import { allActsOf } from '../acts/left-out.ts';
 import { deepDiff, isRecord } from '../json-values.ts';
 import {
   type DecodedLink,
@@ -93,10 +94,11 @@ const fileSchema = v.strictObject({
  * interventions.
  */
 export function serializeScenarioFile(
-  { scenario, seed, interventions }: Run,
+  run: Run,
   lab = '',
   { at, rateUs, page, step } = NO_VIEW_STATE,
 ): string {
+  const { scenario, seed } = run;
   const base = basePresetOf(scenario);
   const file: v.InferInput<typeof fileSchema> = {
     format: SCENARIO_FILE_FORMAT,
@@ -106,7 +108,11 @@ export function serializeScenarioFile(
     ...optionalField('about', deepDiff(scenarioMetadata(base), scenarioMetadata(scenario))),
     seed,
     ...optionalField('config', configDiffFromPreset(base, scenario.config)),
-    interventions: interventions.map(({ at, act }) => ({ at: formatPosition(at), ...act })),
+    interventions: allActsOf(run).map(({ at, act, reason }) => ({
+      at: formatPosition(at),
+      ...act,
+      ...optionalField('leftOut', reason),
+    })),
     ...(lab === '' ? {} : { lab }),
     ...(at === null ? {} : { at: formatPosition(at) }),
     ...(rateUs === null ? {} : { rateUs }),
@@ -184,10 +190,10 @@ function parseScenarioJson(text: string): Result<ParsedScenarioFile> {
   const opensAt = viewState.at === undefined ? ok(null) : parsePosition(viewState.at);
   if (!opensAt.ok) return opensAt;
   const acts: RawIntervention[] = [];
-  for (const [index, { at: positionText, ...act }] of interventions.entries()) {
+  for (const [index, { at: positionText, leftOut, ...act }] of interventions.entries()) {
     const at = parsePosition(positionText);
     if (!at.ok) return err(`Action ${index + 1}: ${at.problem}`);
-    acts.push({ at: at.value, act });
+    acts.push({ at: at.value, act, reason: leftOut });
   }
   const run = validateRun({
     preset,

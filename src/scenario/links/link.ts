@@ -19,7 +19,7 @@ import {
 } from '../packing/pack.ts';
 import { formatPosition, parsePosition } from '../position.ts';
 import { DEFAULT_RUN } from '../presets.ts';
-import type { Run } from '../run.ts';
+import { endComparison, type Run } from '../run.ts';
 import { findLinkCandidates, MAX_LINK_TEXT_LENGTH } from './extract-links.ts';
 import { decodePayload } from './link-body.ts';
 import { basePresetOf, type LinkContent, parseLinkPayload, toLinkPayload } from './payload.ts';
@@ -66,7 +66,10 @@ export function encodeLink(link: LinkContent): string {
   let included = link;
   let packed = packLinkText(JSON.stringify(toLinkPayload(included)));
   while (packed === null) {
-    included = { ...included, run: halveRun(included.run) };
+    included = {
+      ...included,
+      run: included.run.leftOut ? endComparison(included.run) : halveRun(included.run),
+    };
     packed = packLinkText(JSON.stringify(toLinkPayload(included)));
   }
   return [

@@ -6,6 +6,7 @@ import { endOfInstant, type Position } from '../../sim/engine/time.ts';
 import { formatCount } from '../../text/format.ts';
 import { isOptionalField } from '../acts/act-definition.ts';
 import { actFieldSpecs, isActOp } from '../acts/acts.ts';
+import { allActsOf } from '../acts/left-out.ts';
 import { applyDiff, deepDiff, deepEqual } from '../json-values.ts';
 import { DEFAULT_RUN, findPreset } from '../presets.ts';
 import type { Run, Scenario } from '../run.ts';
@@ -57,6 +58,7 @@ const payloadSchema = v.strictObject({
   iv: v.optional(
     v.array(v.tupleWithRest([nonNegativeInteger, ordinalSchema, v.string()], v.unknown())),
   ),
+  out: v.optional(v.array(v.strictTuple([nonNegativeInteger, v.string()]))),
   ev: nonNegativeInteger,
   title: v.optional(titleSchema),
   ui: v.optional(
@@ -99,7 +101,8 @@ export const configDiffFromPreset = (base: Scenario, config: ClusterConfig): unk
 
 /** Converts link content to a JSON payload that holds only the differences from its preset. */
 export function toLinkPayload({ run, title, ui }: LinkContent): object {
-  const { scenario, seed, interventions } = run;
+  const { scenario, seed, leftOut } = run;
+  const interventions = allActsOf(run);
   const base = basePresetOf(scenario);
   return {
     sc: base.id,
@@ -107,6 +110,7 @@ export function toLinkPayload({ run, title, ui }: LinkContent): object {
     seed,
     cfg: configDiffFromPreset(base, scenario.config),
     iv: interventions.length === 0 ? undefined : interventions.map(toInterventionTuple),
+    out: leftOut?.map(({ index, reason }) => [index, reason]),
     ev: scenario.config.engine,
     title: title === '' ? undefined : title,
     ui: Object.keys(ui).length === 0 ? undefined : ui,
@@ -117,11 +121,26 @@ export function toLinkPayload({ run, title, ui }: LinkContent): object {
 export function parseLinkPayload(payload: unknown): Result<ParsedLinkPayload> {
   const shape = validateWithSchema(payloadSchema, payload, 'The link');
   if (!shape.ok) return shape;
-  const { sc, own: metadata, seed, cfg, iv = [], ev, title = '', ui = {} } = shape.value.value;
+  const {
+    sc,
+    own: metadata,
+    seed,
+    cfg,
+    iv = [],
+    out = [],
+    ev,
+    title = '',
+    ui = {},
+  } = shape.value.value;
   const acts = iv.map(parseInterventionTuple);
   const invalid = acts.find((act) => !act.ok);
   if (invalid !== undefined && !invalid.ok) return invalid;
-  const interventions = acts.flatMap((act) => (act.ok ? [act.value] : []));
+  if (out.some(([index]) => index >= iv.length))
+    return err('The link leaves out an action that it does not contain.');
+  const reasons = new Map(out);
+  const interventions = acts.flatMap((act, index) =>
+    act.ok ? { ...act.value, reason: reasons.get(index) } : [],
+  );
   const run = validateRun({
     preset: sc,
     metadata,

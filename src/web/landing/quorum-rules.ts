@@ -1,4 +1,4 @@
-import type { Run } from '../../scenario/run.ts';
+import { endComparison, type Run } from '../../scenario/run.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 
 type QuorumConfig = Pick<ClusterConfig, 'quorumModel' | 'mutations'>;
@@ -19,6 +19,6 @@ export const matchesQuorum = (
   config.mutations.includes('three-writes') === mutations.includes('three-writes');
 
 export const withQuorum = (run: Run, rule: QuorumConfig): Run => ({
-  ...run,
+  ...endComparison(run),
   scenario: { ...run.scenario, config: { ...run.scenario.config, ...rule } },
 });

@@ -1,12 +1,40 @@
+/** Says what leaving out an action has changed. The most serious difference is the headline. */
 import type { Caption } from '../../../text/caption.ts';
-import type { Account } from '../account.ts';
+import type { Account, AccountEntry } from '../account.ts';
+import { describeSameness, findDifferences } from './differences.ts';
 
-const describeWrites = ({ writes }: Account): string =>
-  writes.some(({ kind }) => kind === 'stopped') ? 'writes stop' : 'writes do not stop';
+const MAX_NAME_LENGTH = 28;
 
-export const compareAccounts = (account: Account, original: Account): Caption => ({
-  id: 'without.writes',
-  headline: `Without it, ${describeWrites(account)}.`,
-  detail: `With it, ${describeWrites(original)}.`,
-  claim: {},
-});
+/** Turns “Killed zone C” into “killing zone C”. A long or irregular title gives way to the number. */
+function nameOf({ title, action }: AccountEntry): string {
+  const [, stem, rest] = /^(\w+)ed( [\w -]+)$/.exec(title) ?? [];
+  return stem && title.length <= MAX_NAME_LENGTH
+    ? `${stem.toLowerCase()}ing${rest}`
+    : `action ${action?.number}`;
+}
+
+/** Both accounts must end at the same time. */
+export function compareAccounts(account: Account, original: Account): Caption {
+  const chosen = account.entries.find(({ action }) => action?.status === 'chosen');
+  const name = chosen ? nameOf(chosen) : 'it';
+  const sinceUs = chosen?.at.timeUs ?? 0;
+  if (sinceUs >= account.untilUs)
+    return {
+      id: 'without.ahead',
+      headline: `Without ${name}, nothing has changed yet.`,
+      detail: 'The two runs are the same up to that action.',
+      claim: {},
+    };
+  const [first = describeSameness(account, original, sinceUs), second] = findDifferences(
+    account,
+    original,
+    sinceUs,
+  );
+  const figures = `${first.measure}: ${first.without} without it, ${first.withIt} with it (simulated).`;
+  return {
+    id: `without.${first.id}`,
+    headline: `Without ${name}, ${first.clause}.`,
+    detail: second ? `${figures} Also, ${second.clause}.` : figures,
+    claim: {},
+  };
+}

@@ -1,4 +1,4 @@
-import type { Run } from '../../../scenario/run.ts';
+import { endComparison, type Run } from '../../../scenario/run.ts';
 import { type Micros, millis } from '../../../sim/engine/time.ts';
 import { timeForWritesUs } from '../write-rate.ts';
 import { findQuorumRule, type QuorumRuleId } from './quorum-rule.ts';
@@ -109,7 +109,7 @@ export function runConditionsFor({ run, asked: params }: RulesExperimentSetup): 
   const { scenario, interventions } = run;
   if (params.byHand) {
     const lastUs = interventions.at(-1)?.at.timeUs ?? 0;
-    return { run, untilUs: lastUs + millis(params.after), failures: null };
+    return { run: endComparison(run), untilUs: lastUs + millis(params.after), failures: null };
   }
   const workload = { ...scenario.config.workload, on: true, perSecond: params.load };
   // Provide enough spare nodes for a lost segment to be replaced under every rule.
@@ -117,7 +117,7 @@ export function runConditionsFor({ run, asked: params }: RulesExperimentSetup): 
   const config = withFastRepair({ ...scenario.config, workload, hostsPerZone });
   const toMtbfUs = (ms: number): Micros | null => (ms === 0 ? null : millis(ms));
   return {
-    run: { ...run, scenario: { ...scenario, config }, interventions: [] },
+    run: { ...endComparison(run), scenario: { ...scenario, config }, interventions: [] },
     untilUs: millis(params.ms),
     failures: {
       nodeMtbfUs: toMtbfUs(params.node),

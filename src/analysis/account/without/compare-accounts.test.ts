@@ -1,0 +1,61 @@
+import { expect, test } from 'vitest';
+import type { Run } from '../../../scenario/run.ts';
+import { endOfInstant, millis } from '../../../sim/engine/time.ts';
+import { computeAccount } from '../compute-account.ts';
+import { compareAccounts } from './compare-accounts.ts';
+import {
+  kill,
+  restart,
+  type Script,
+  scriptedRun,
+  without,
+  ZONE_AND_NODE,
+} from './without.testkit.ts';
+
+function compare(run: Run, index: number, ms: number) {
+  const until = endOfInstant(millis(ms));
+  return compareAccounts(computeAccount(without(run, index), until), computeAccount(run, until));
+}
+
+test('names the action, and gives both figures', () => {
+  const { id, headline, detail } = compare(ZONE_AND_NODE, 0, 300);
+  expect(id).toBe('without.writes-no-outage');
+  expect(headline).toContain('killing zone C');
+  expect(detail).toMatch(/none without it, 13\d ms with it/);
+});
+
+test.each([
+  [0, 20, 'ahead'],
+  [1, 119, 'faster'],
+  [3, 200, 'same-outage'],
+  [3, 300, 'writes-stay-stopped'],
+])('without act %i, at %i ms: %s', (index, ms, id) => {
+  expect(compare(ZONE_AND_NODE, index, ms).id).toBe(`without.${id}`);
+});
+
+const THREE_DOWN: Script = [
+  [500, kill('A1')],
+  [500, kill('B1')],
+  [500, kill('C1')],
+];
+const ALL_DESTROYED: Script = ['A1', 'A2', 'B1', 'B2', 'C1', 'C2'].map((target) => [
+  500,
+  { op: 'lose', target },
+]);
+
+test.each<[string, Script, number, number]>([
+  ['few', [[500, kill('A1')]], 0, 530],
+  ['same', [[2_000, kill('C1')]], 0, 5_000],
+  ['writes-longer', [...THREE_DOWN, [800, restart('A1')], [2_000, restart('B1')]], 3, 3_000],
+  ['writes-new-outage', [[10, kill('A2')], [20, restart('A2')], ...THREE_DOWN.slice(1)], 1, 1_500],
+  ['no-loss', ALL_DESTROYED, 0, 1_000],
+  [
+    'more-commits',
+    [[500, { op: 'workload', workload: { ...ZONE_AND_NODE.scenario.config.workload, on: false } }]],
+    0,
+    1_500,
+  ],
+  ['fewer-commits', [[500, { op: 'write', count: 1 }]], 0, 1_000],
+])('on the first screen: %s', (id, script, index, ms) => {
+  expect(compare(scriptedRun(script, 'one-row'), index, ms).id).toBe(`without.${id}`);
+});

@@ -339,7 +339,7 @@ test('after a pause between two events, the slider announces the time on the clo
   await page.getByRole('button', { name: 'Pause' }).click();
   await waitUntilSettled(page);
   const text = await page.getByRole('slider').getAttribute('aria-valuetext');
-  await expect(page.getByText(text!, { exact: true })).toBeVisible();
+  await expect(page.getByRole('timer')).toHaveText(`${text!.split(' ')[0]} ms`);
 });
 
 test('Share keeps the current step, and its link opens that step', async ({

@@ -2,10 +2,6 @@ import type { Page } from '@playwright/test';
 import { expect, test } from '../fixtures.ts';
 import { openPage, openRun, pressKeys, readFingerprint, readState, seek } from '../page-api.ts';
 
-/**
- * Locates the main canvas only. The timeline's canvas repaints at most ten times a second, so it
- * can lag behind the run.
- */
 const stageCanvas = (page: Page) => page.locator('canvas[data-surface]');
 const pixels = (page: Page) =>
   stageCanvas(page).evaluate((canvas: HTMLCanvasElement) => canvas.toDataURL());

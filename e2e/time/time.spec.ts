@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { timelineEndUs } from '../../src/web/workbench/playback/timeline-scale.ts';
+import { timeAxis } from '../../src/web/landing/strip/axis.ts';
 import { expect, test } from '../fixtures.ts';
 import { openPage, openRun, readFingerprint, readState, seek } from '../page-api.ts';
 import { LAPTOP } from '../viewport-sizes.ts';
@@ -38,10 +38,11 @@ test('dragging the timeline pauses playback and seeks to the position that it re
 
   const { state, edge, position } = await readState(page);
   expect(state).toBe('paused');
-  const usPerPx = timelineEndUs(edge.timeUs) / box.width;
-  const targetUs = timelineEndUs(edge.timeUs) * 0.3;
+  const endUs = timeAxis([], edge.timeUs).scale.invert(1);
+  const usPerPx = endUs / box.width;
+  const targetUs = endUs * 0.3;
   expect(Math.abs(position.timeUs - targetUs)).toBeLessThanOrEqual(2 * usPerPx);
-  await expect(slider(page)).toHaveAttribute('aria-valuenow', `${position.timeUs}`);
+  await expect(slider(page)).toHaveValue('30');
   const landed = await readFingerprint(page);
   await openRun(page, BUSY_RUN);
   await seek(page, position);

@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test';
 import { expect, expectAccessible, test } from '../fixtures.ts';
-import { openPage, seek } from '../page-api.ts';
+import { cell } from '../frame-layout.ts';
+import { openPage, seek, waitUntilSettled } from '../page-api.ts';
 import { selectBySearch } from '../workbench-page.ts';
 
 const slider = (page: Page) => page.getByRole('slider', { name: 'Time', exact: true });
@@ -30,11 +31,7 @@ test('on a phone, all time tools are available and the timeline is at least 44 p
   await expect(toggle(page, /^Scale the timeline/)).toBeChecked();
   await expect(toggle(page, /^Stop looping/)).toBeChecked();
   await page.keyboard.press('Escape');
-  const hit = await slider(page).evaluate((track) => {
-    const { height } = getComputedStyle(track, '::after');
-    return Number.parseFloat(height);
-  });
-  expect(hit).toBeGreaterThanOrEqual(44);
+  expect((await slider(page).boundingBox())!.height).toBeGreaterThanOrEqual(44);
   await expect(page.getByRole('slider', { name: 'Loop start' })).toBeVisible();
   await expectAccessible(page);
   await timeTools(page).click();
@@ -56,7 +53,7 @@ test('the timeline, its menus and the other branches are accessible', async ({ p
   await expect(timeTools(page)).toBeFocused();
 
   await slider(page).hover();
-  await expect(slider(page)).toContainText('Other branch');
+  await expect(page.getByText(/writes: |no writes$/).last()).toBeVisible();
   await expectAccessible(page);
 
   await speed(page).click();
@@ -69,4 +66,41 @@ test('the timeline, its menus and the other branches are accessible', async ({ p
   await page.getByText('1 other branch').click();
   await expect(page.getByRole('button', { name: /^Switch to/ })).toBeVisible();
   await expectAccessible(page);
+});
+
+test('an outage moves no picture, and only a horizontal swipe seeks', async ({
+  openInNewContext,
+}) => {
+  const page = await openInNewContext('/', {
+    viewport: { width: 393, height: 480 },
+    hasTouch: true,
+    reducedMotion: 'reduce',
+  });
+  const picture = await cell(page, 'picture').boundingBox();
+  const readTime = () => page.evaluate(() => window.redoscope!.time());
+  for (const az of ['B', 'C'] as const)
+    await page.evaluate((az) => window.redoscope!.intervene({ op: 'crash-zone', az }), az);
+  await seek(page, 400_000);
+  await expect(page.locator('[data-kind=stopped]').first()).toContainText('stopped');
+  expect(await cell(page, 'picture').boundingBox()).toEqual(picture);
+
+  const session = await page.context().newCDPSession(page);
+  const swipe = async (dx: number, dy: number): Promise<void> => {
+    const { x, y } = (await slider(page).boundingBox())!;
+    for (let k = 0; k < 6; k++) {
+      const touchPoints = [{ x: x + 20 + k * dx, y: y + 30 + k * dy }];
+      await session.send('Input.dispatchTouchEvent', {
+        type: k ? 'touchMove' : 'touchStart',
+        touchPoints,
+      });
+    }
+    await session.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+  };
+  await swipe(15, 0);
+  await waitUntilSettled(page);
+  const timeUs = await readTime();
+  expect(timeUs).toBeLessThan(400_000);
+  await swipe(0, -20);
+  await expect.poll(() => page.evaluate(() => scrollY)).toBeGreaterThan(0);
+  expect(await readTime()).toBe(timeUs);
 });

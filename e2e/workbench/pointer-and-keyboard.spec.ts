@@ -29,7 +29,7 @@ const findSmallControls = (page: Page, minPx: number) =>
       !each.closest('[aria-hidden=true], [inert]') &&
       !each.matches('.visually-hidden, .visually-hidden *');
     // Three kinds of control are exempt. Glossary terms are inline text, which WCAG 2.5.8 allows.
-    // Skip links are only for keyboards. The timeline extends its touch area with a pseudo-element,
+    // Skip links are only for keyboards. A loop handle extends its touch area with a pseudo-element,
     // which has no box to measure.
     const isExempt = (each: HTMLElement): boolean =>
       getComputedStyle(each).cursor === 'help' ||

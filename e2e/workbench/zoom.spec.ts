@@ -95,18 +95,17 @@ test('paused canvases follow the pixel ratio', async ({ openInNewContext }) => {
       .evaluateAll((all: HTMLCanvasElement[]) =>
         all.map(({ width, clientWidth }) => Math.round(width / clientWidth)),
       );
-  const expectRatio = async (deviceScaleFactor: number, canvasCount: number): Promise<void> => {
+  const expectRatio = async (deviceScaleFactor: number): Promise<void> => {
     const metrics = { ...size, deviceScaleFactor, mobile: false };
     await session.send('Emulation.setDeviceMetricsOverride', metrics);
     // Chromium reevaluates media queries after an emulated ratio change only if prompted.
     for (const media of ['screen', null] as const) await page.emulateMedia({ media });
-    await expect.poll(readRatios).toEqual(Array(canvasCount).fill(deviceScaleFactor));
+    await expect.poll(readRatios).toEqual([deviceScaleFactor]);
   };
-  await expectRatio(2, 1);
+  await expectRatio(2);
   await page.getByRole('button', { name: 'All tools' }).click();
   await expect(page.getByRole('toolbar', { name: 'Cluster' })).toBeVisible();
-  // The diagram and the timeline each have a canvas.
-  for (const ratio of [2, 4, 1]) await expectRatio(ratio, 2);
+  for (const ratio of [2, 4, 1]) await expectRatio(ratio);
 });
 
 test.describe('at 400% zoom, on a first visit', () => {

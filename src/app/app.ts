@@ -46,7 +46,6 @@ import { type ParseSql, SqlRunner } from './replies/sql-runner.ts';
 import type { StatementStepsDeps } from './replies/statement-steps.ts';
 import type { Grain, RunPlayer } from './run/run-player.ts';
 import { BackgroundChecker } from './selectors/background-checker.ts';
-import { TimelineDataReader } from './selectors/timeline-data-reader.ts';
 import type { CheckerVerdict } from './selectors/verdict.ts';
 import { type AppStore, createAppStore } from './store/app-store.ts';
 import { leaveStatementWhenLive } from './store/own-statement-choice.ts';
@@ -93,8 +92,6 @@ export interface AppServices {
   readonly practice: PracticeController;
   readonly replayThread: ReplayThread;
   readonly api: ConsoleApiHandle;
-  /** Supplies the data needed to render the timeline. */
-  readonly timelineFeed: TimelineDataReader;
   /** Subscribes a display of the time to playback. Returns a function that unsubscribes. */
   onClockTick(listener: () => void): () => void;
   /**
@@ -224,7 +221,6 @@ export function createApp(
   const announcements = new Emitter<string>();
   const announce = announcements.emit;
   const reducedMotion = (): boolean => isMotionReduced(store, platform);
-  const timelineFeed = new TimelineDataReader(player);
   const checker: BackgroundChecker = createChecker(core, () => {
     feed.refresh();
     if (store.getState().screen.kind === 'chapter') lessons.questions.refresh();
@@ -240,7 +236,6 @@ export function createApp(
     pausePredicate: () => buildPausePredicate(player, store, feed),
     keepsRate: (rateUs) => keepsRate(store, rateUs),
     skipsIdleTime: () => !lessons.questions.playsIdleTime() && isGuided(store, player),
-    onEventsComputed: () => timelineFeed.data(),
     describeAct: describeActWithTime,
     onNothingAhead: (grain) =>
       store.getState().toast(NOTHING_PENDING_MESSAGES[grain], { tone: 'problem' }),
@@ -271,7 +266,6 @@ export function createApp(
     ownStatement,
     ...lessons,
     replayThread,
-    timelineFeed,
     onClockTick: feed.onTick,
     frames,
     reducedMotion,

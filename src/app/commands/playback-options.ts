@@ -22,15 +22,15 @@ function skipIdleCommand(store: AppStore, player: RunPlayer): CommandSpec {
 }
 
 function timeScaleCommand(store: AppStore): CommandSpec {
-  const isScaledByKeyEvents = (): boolean => store.getState().settings.timeScale === 'beats';
+  const isScaledByEvents = (): boolean => store.getState().settings.timeScale === 'beats';
   return {
     id: 'beats-scale',
     group: 'Time',
-    title: () => 'Scale the timeline by key events',
-    keywords: ['timeline in beats'],
-    isPressed: isScaledByKeyEvents,
+    title: () => 'Scale the timeline by events',
+    keywords: ['timeline in beats', 'timeline by key events'],
+    isPressed: isScaledByEvents,
     run: () =>
-      store.getState().updateSettings({ timeScale: isScaledByKeyEvents() ? 'time' : 'beats' }),
+      store.getState().updateSettings({ timeScale: isScaledByEvents() ? 'time' : 'beats' }),
   };
 }
 

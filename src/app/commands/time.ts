@@ -12,6 +12,7 @@ import type { AppStore } from '../store/app-store.ts';
 import { PAUSE_REASONS, type PauseReason } from '../store/event-filter.ts';
 import { isSandboxScreen } from '../store/navigation/screen.ts';
 import type { CommandContext, CommandSpec } from './command.ts';
+import { STEP_KEYS } from './step-keys.ts';
 
 /** Returns the commands for play, pause, stepping, seeking, speed, and breakpoints. */
 export function timeCommands({ player, store }: CommandContext): readonly CommandSpec[] {
@@ -95,33 +96,8 @@ const repairCommand = (player: RunPlayer, store: AppStore): CommandSpec => ({
   run: () => player.requestSkip('repair'),
 });
 
-/** Each pair has the value for a step forward, and then the one for a step back. */
-const STEPS = [
-  {
-    grain: 'event',
-    noun: 'event',
-    ids: ['step', 'step-back'],
-    keys: ['.', ','],
-    timelineKeys: ['ArrowRight', 'ArrowLeft'],
-  },
-  {
-    grain: 'beat',
-    noun: 'key event',
-    ids: ['next-beat', 'previous-beat'],
-    keys: [']', '['],
-    timelineKeys: ['Shift+ArrowRight', 'Shift+ArrowLeft'],
-  },
-  {
-    grain: 'commit',
-    noun: 'commit',
-    ids: ['next-commit', 'previous-commit'],
-    keys: ['}', '{'],
-    timelineKeys: ['PageUp', 'PageDown'],
-  },
-] as const;
-
 const stepCommands = (player: RunPlayer): readonly CommandSpec[] =>
-  STEPS.flatMap(({ grain, noun, ids, keys, timelineKeys }) =>
+  STEP_KEYS.flatMap(({ grain, noun, ids, keys, timelineKeys }) =>
     ([0, 1] as const).map(
       (back): CommandSpec => ({
         id: ids[back],

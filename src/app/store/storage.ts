@@ -36,7 +36,7 @@ export const isThemeSetting = (value: unknown): value is ThemeSetting =>
   THEMES.some((each) => each === value);
 type MotionSetting = (typeof MOTIONS)[number];
 export type AnnouncementVerbosity = (typeof VERBOSITIES)[number];
-/** Selects what the timeline spaces evenly: simulated time or key events (`beats`). */
+/** Selects what the timeline spaces evenly: simulated time or events (`beats`). */
 type TimeScaleName = (typeof TIME_SCALES)[number];
 
 export interface UserSettings {

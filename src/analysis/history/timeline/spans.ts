@@ -41,15 +41,6 @@ export class SpanTracker<K extends string> {
     if (open) this.#all[index] = { ...open, toUs };
   }
 
-  /**
-   * Removes the spans that began at or after `fromUs`, and reopens those that ended at or after it.
-   */
-  truncateFrom(fromUs: Micros): void {
-    this.#all = this.#all
-      .filter((span) => span.fromUs < fromUs)
-      .map((span) => (span.toUs !== null && span.toUs >= fromUs ? { ...span, toUs: null } : span));
-  }
-
   #indexOfOpen(kind: K, id: string): number {
     return this.#all.findLastIndex(
       (span) => span.toUs === null && span.kind === kind && span.id === id,

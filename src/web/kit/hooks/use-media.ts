@@ -1,5 +1,4 @@
 import { useCallback, useSyncExternalStore } from 'react';
-import { watchPixelRatio } from '../../../graphics/host/pixel-ratio.ts';
 import { watchPrinting } from '../../../graphics/host/printing.ts';
 
 /** Caches each `MediaQueryList`, because React reads the query on every render. */
@@ -24,13 +23,3 @@ export function useMediaQuery(query: string): boolean {
   );
   return useSyncExternalStore(subscribe, () => getQueryList(query).matches);
 }
-
-function subscribeToPixelRatio(onChange: () => void): () => void {
-  const listener = new AbortController();
-  watchPixelRatio(onChange, listener.signal);
-  return () => listener.abort();
-}
-
-/** Returns the device pixel ratio, and re-renders when it changes. */
-export const usePixelRatio = (): number =>
-  useSyncExternalStore(subscribeToPixelRatio, () => devicePixelRatio);

@@ -46,8 +46,8 @@ const PACES = [
   ['guided', 'Skip idle time at every speed'],
 ] as const;
 const SCALES = [
-  ['time', 'Proportional to time'],
-  ['beats', 'Key events evenly spaced'],
+  ['time', 'By time, long waits compressed'],
+  ['beats', 'Events evenly spaced'],
 ] as const;
 
 /** Edits the user's settings, which are stored in the browser. */

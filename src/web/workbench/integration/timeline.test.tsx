@@ -13,17 +13,17 @@ import {
   readView,
   seek,
 } from '../../testing/workbench.testkit.ts';
-import { TimeTools } from '../playback/time-tools.tsx';
 
 const WRITING = { scenario: 'first-write', seed: 7, interventions: [] };
 
 const timeline = () => get('slider', 'Time');
+const tooltip = () => timeline().nextElementSibling;
 
 /** Returns the pointer's place at a fraction of the timeline's width. */
-function pointAt(fraction: number) {
+function pointAt(fraction: number, clientY = 32) {
   const target = timeline();
-  target.getBoundingClientRect = () => new DOMRect(0, 0, target.clientWidth, 24);
-  return { target, coords: { clientX: target.clientWidth * fraction, clientY: 12 } };
+  target.getBoundingClientRect = () => new DOMRect(0, 0, target.clientWidth, 64);
+  return { target, coords: { clientX: target.clientWidth * fraction, clientY } };
 }
 
 async function chooseTimeTool(role: string, name: RegExp): Promise<void> {
@@ -32,20 +32,20 @@ async function chooseTimeTool(role: string, name: RegExp): Promise<void> {
 }
 
 it('is a slider with an accessible value', async () => {
-  await renderPage({ ui: <TimeTools /> });
+  await renderPage();
   await focus(timeline());
   await press('ArrowRight');
   expect(timeline().ariaValueText).toContain('milliseconds');
   await press('Home');
-  expect(timeline().ariaValueNow).toBe('0');
+  expect(timeline()).toHaveValue('0');
 });
 
 it('shows the event at the time under the pointer', async () => {
-  await renderPage({ ui: <TimeTools />, run: DEFAULT_RUN });
+  await renderPage({ run: DEFAULT_RUN });
   await seek(10_000);
   await seek(1_150);
   await user.pointer(pointAt(1_100 / 20_000));
-  expect(timeline()).toHaveTextContent(/1\.\d{3} ms.*acks LSN 1003/);
+  expect(tooltip()).toHaveTextContent(/1\.\d{3} ms.*acks LSN 1003/);
 });
 
 it('branches at an intervention in the past, and the previous branch can be restored', async () => {
@@ -57,8 +57,6 @@ it('branches at an intervention in the past, and the previous branch can be rest
   expect(document.body).toHaveTextContent(
     'This starts a new branch. The previous one is kept under “What happened”.',
   );
-  await user.pointer(pointAt(0.6));
-  expect(timeline()).toHaveTextContent('Other branch: Without “B2 killed');
 
   await click('button', 'Switch back');
   expect(readView().hosts.every(({ state }) => state === 'up')).toBe(true);
@@ -66,23 +64,28 @@ it('branches at an intervention in the past, and the previous branch can be rest
   expect(readFingerprint()).toEqual(former);
 });
 
-it('shows write availability and failed components, and remembers its scale', async () => {
+it('shows the actions and what writes experienced, and remembers its scale', async () => {
   const interventions = [
     { at: { timeUs: 4_000, n: 0 }, act: { op: 'crash-zone', az: 'C' } },
     { at: { timeUs: 8_000, n: 0 }, act: { op: 'crash', target: 'B2' } },
   ];
   const { api, tab } = await renderPage({
-    ui: <TimeTools />,
-    run: { ...WRITING, interventions },
+    run: { ...WRITING, scenario: 'writes-and-reads', interventions },
   });
   await seek(18_000);
-  expect(timeline().ariaValueText).toMatch(/writes blocked: PG \d has 3 of 6 segments$/);
+  expect(timeline().ariaValueText).toMatch(/B2”, writes: stopped for [\d.]+ ms so far/);
+  expect(timeline().previousElementSibling).toHaveTextContent(/1zone C.*2B2.*Writes.*stopped for/);
   await user.pointer(pointAt(0.3));
-  expect(timeline()).toHaveTextContent(/writes continue: PG \d has 4 of 6 segments/);
-  expect(timeline()).toHaveTextContent('Availability Zone C down');
+  expect(tooltip()).toHaveTextContent('zone C');
+  expect(tooltip()).not.toHaveTextContent('stopped');
   await user.pointer(pointAt(0.6));
-  expect(timeline()).toHaveTextContent(/writes blocked: PG \d has 3 of 6 segments/);
-  expect(timeline()).toHaveTextContent('B2 down');
+  expect(tooltip()).toHaveTextContent('writes: stopped');
+  const stem = document.querySelector<HTMLElement>('[data-kind=stem]')!;
+  await user.pointer({
+    ...pointAt(Number.parseFloat(stem.style.left) / 100 - 0.005, 8),
+    keys: '[MouseLeft]',
+  });
+  expect(api.position().timeUs).toBe(4_000);
 
   await chooseTimeTool('menuitemcheckbox', /^Scale the timeline/);
   expect(get('menuitemcheckbox', /^Scale the timeline/)).toBeChecked();
@@ -91,13 +94,13 @@ it('shows write availability and failed components, and remembers its scale', as
   expect(api.position().timeUs).toBeGreaterThan(0);
   expect(api.position().timeUs).toBeLessThan(18_000);
   tab.unload();
-  await renderPage({ ui: <TimeTools />, tab });
+  await renderPage({ tab });
   await click('button', 'Time tools');
   expect(get('menuitemcheckbox', /^Scale the timeline/)).toBeChecked();
 });
 
 it('loops between two handles that can be moved by keyboard', async () => {
-  const { api } = await renderPage({ ui: <TimeTools />, run: WRITING, reducedMotion: false });
+  const { api } = await renderPage({ run: WRITING, reducedMotion: false });
   await seek(10_000);
   await chooseTimeTool('menuitemcheckbox', /^Loop around/);
   await press('Escape');
@@ -113,6 +116,6 @@ it('loops between two handles that can be moved by keyboard', async () => {
   await press('k');
   await focus(to);
   await press('Delete');
-  expect(from).not.toBeInTheDocument();
+  expect(from).not.toBeVisible();
   expect(timeline()).toHaveFocus();
 });

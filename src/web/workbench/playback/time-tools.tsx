@@ -32,14 +32,14 @@ function useStripTools(): void {
   const spacesEventsEvenly = useAppState(({ settings }) => settings.timeScale === 'beats');
   useEffect(() => {
     const narrate = (us?: number): string => {
-      const { caption, eventRows } = store.getState().summary;
-      if (us === undefined) return caption;
-      return eventRows.findLast(({ position }) => position.timeUs <= us)?.sentence ?? '';
+      const { summary } = store.getState();
+      if (us === undefined) return summary.caption;
+      return summary.eventRows.findLast(({ position }) => position.timeUs <= us)?.sentence ?? '';
     };
     playback.tools = { spacesEventsEvenly, narrate };
     playback.renderTime();
     const unsubscribe = store.subscribe(({ summary }, before) => {
-      if (summary.caption !== before.summary.caption) playback.renderTime();
+      if (summary !== before.summary) playback.renderTime();
     });
     return () => {
       unsubscribe();

@@ -1,0 +1,99 @@
+/**
+ * The strip's axis maps simulated time to a fraction of its width. It is linear between two knots,
+ * and grows in a few large steps, so that its marks stand still during playback.
+ */
+import { cumsum, max, pairs, sort, sum } from 'd3-array';
+import { type ScaleLinear, scaleLinear } from 'd3-scale';
+import type { Account } from '../../../analysis/account/account.ts';
+import type { RunPlayer } from '../../../app/run/run-player.ts';
+import type { Micros } from '../../../sim/engine/time.ts';
+
+export interface Axis {
+  readonly scale: ScaleLinear<number, number>;
+  /** The spans that are drawn too short. All others share one scale, unless `isByEvents`. */
+  readonly compressed: readonly (readonly [fromUs: Micros, toUs: Micros])[];
+  readonly isByEvents: boolean;
+}
+
+/** Actions that are closer than this count as simultaneous. */
+const MIN_GAP_US = 2_000;
+const MIN_AXIS_US = 20_000;
+/** After a long wait, this much time after a new action is still legible. */
+const RECENT_US = 250_000;
+/** No span is drawn more than this many times as wide as a short gap between actions. */
+const MAX_WIDTH_RATIO = 4;
+const GROWTH_FACTOR = 1.25;
+const MIN_EVENTS = 800;
+const EVENT_KNOTS = 200;
+
+/** Multiplies `start` by `factor` until it reaches `value`. */
+const growTo = (value: number, start: number, factor: number): number =>
+  start >= value ? start : growTo(value, start * factor, factor);
+
+const knotsOf = (times: readonly Micros[]): Micros[] => sort(new Set([0, ...times]));
+const gapsOf = (knots: readonly Micros[]): Micros[] => pairs(knots, (from, to) => to - from);
+
+/** Draws time to scale, except for spans so long that they would crowd the actions together. */
+export function timeAxis(accounts: readonly Account[], edgeUs: Micros): Axis {
+  const entries = accounts.flatMap((account) => account.entries);
+  const outages = accounts
+    .flatMap(({ writes, reads }) => [...writes, ...reads])
+    .filter(({ kind }) => kind === 'stopped');
+  const ended = outages.filter(({ isOpen }) => !isOpen);
+  const knots = knotsOf([
+    ...entries.map(({ at }) => at.timeUs),
+    ...outages.map(({ fromUs }) => fromUs),
+    ...ended.map(({ toUs }) => toUs),
+  ]);
+  const lastUs = knots.at(-1) ?? 0;
+  if (lastUs < MIN_GAP_US) {
+    const scale = scaleLinear([0, growTo(edgeUs, MIN_AXIS_US, 2)], [0, 1]).clamp(true);
+    return { scale, compressed: [], isByEvents: false };
+  }
+
+  const actionTimes = knotsOf(entries.flatMap(({ action, at }) => (action ? at.timeUs : [])));
+  const gaps = sort(gapsOf(actionTimes).filter((us) => us >= MIN_GAP_US));
+  const shortGapUs = Math.min(
+    gaps[Math.floor(gaps.length / 4)] ?? Infinity,
+    max(ended, ({ fromUs, toUs }) => Math.max(MIN_GAP_US, toUs - fromUs)) ?? Infinity,
+    growTo(edgeUs - (actionTimes.at(-1) ?? 0), RECENT_US, MAX_WIDTH_RATIO),
+  );
+  // A width is measured in the time that it would stand for without compression.
+  const maxWidth = MAX_WIDTH_RATIO * shortGapUs;
+  const widths = gapsOf(knots).map((us) => Math.min(us, maxWidth));
+  const pastWidth = sum(widths);
+  // The span that is still growing gains room until it is compressed. Then nothing moves any more.
+  const room = growTo(pastWidth + edgeUs - lastUs, pastWidth * GROWTH_FACTOR, GROWTH_FACTOR);
+  const lastWidth = Math.ceil(Math.min(room - pastWidth, Math.max(maxWidth, pastWidth / 8)));
+  widths.push(lastWidth);
+  knots.push(Math.max(edgeUs, lastUs + lastWidth));
+
+  const range = [0, ...cumsum(widths)].map((width) => width / (pastWidth + lastWidth));
+  return {
+    scale: scaleLinear(knots, range).clamp(true),
+    compressed: pairs(knots).filter(([from, to], k) => to - from > (widths[k] ?? 0)),
+    isByEvents: false,
+  };
+}
+
+/** Spaces events evenly, so that a drag can follow a write of 2 ms between long idle times. */
+export function eventAxis(
+  player: Pick<RunPlayer, 'cachedRange' | 'eventAt'>,
+  edgeUs: Micros,
+): Axis {
+  const { from, to } = player.cachedRange();
+  const length = growTo(to + 1, MIN_EVENTS, 2);
+  const countByTime = new Map([[0, 0]]);
+  for (let count = 0; count <= to; count += length / EVENT_KNOTS) {
+    // An event before the cached range would have to be simulated again.
+    const timeUs = count >= Math.max(1, from) && player.eventAt(count)?.timeUs;
+    if (timeUs) countByTime.set(timeUs, count);
+  }
+  countByTime.set(Math.max(1, edgeUs), to + 1);
+  const range = [...countByTime.values()].map((count) => count / length);
+  return {
+    scale: scaleLinear(countByTime.keys(), range).clamp(true),
+    compressed: [],
+    isByEvents: true,
+  };
+}

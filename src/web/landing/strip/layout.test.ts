@@ -1,0 +1,143 @@
+import { pairs, range } from 'd3-array';
+import { describe, expect, it } from 'vitest';
+import type { Account, AccountEntry } from '../../../analysis/account/account.ts';
+import type { Stretch } from '../../../analysis/account/clients/experience.ts';
+import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
+import { millis } from '../../../sim/engine/time.ts';
+import { eventAxis, timeAxis } from './axis.ts';
+import { type Box, layOutLane, layOutMarks, layOutRuler, placeMarks } from './layout.ts';
+
+const HOUR_MS = 3_600_000;
+
+const actionsAt = (...times: readonly number[]) =>
+  times.map(
+    (ms, k) =>
+      ({
+        action: { number: k + 1, status: 'applied' },
+        at: { timeUs: millis(ms), n: 0 },
+        label: 'B2 killed',
+      }) as AccountEntry,
+  );
+
+const stretch = (kind: Stretch['kind'], fromMs: number, toMs: number) =>
+  ({
+    kind,
+    fromUs: millis(fromMs),
+    toUs: millis(toMs),
+    count: 30,
+    medianWaitUs: 3_400,
+    isOpen: false,
+  }) as Stretch;
+
+function layOut(
+  entries: readonly AccountEntry[],
+  writes: readonly Stretch[],
+  edgeMs: number,
+  widthPx = 700,
+) {
+  const untilUs = millis(edgeMs);
+  const axis = timeAxis([{ entries, writes, reads: [] as readonly Stretch[] } as Account], untilUs);
+  const space = { axis, widthPx, measure: (text: string) => 6.5 * text.length };
+  return {
+    axis,
+    x: (ms: number) => axis.scale(millis(ms)) * widthPx,
+    marks: layOutMarks(space, placeMarks(space, entries)).filter(({ kind }) => kind !== 'stem'),
+    lane: layOutLane(space, writes, { requests: 'writes', isTall: true, untilUs }),
+    ruler: layOutRuler(
+      space,
+      entries.map(({ at }) => at.timeUs),
+    ),
+  };
+}
+
+const textOf = (boxes: readonly Box[]) =>
+  boxes.map(({ text }) => text.replace(/\s/g, ' ')).join('|');
+
+const ACTIONS = actionsAt(30, 60, 120, 150);
+const WRITES = [
+  stretch('normal', 0, 60),
+  stretch('slower', 60, 120),
+  stretch('stopped', 120, 251),
+  stretch('slower', 251, 300),
+];
+
+describe('the axis', () => {
+  it('is to scale when the spans are alike', () => {
+    const { axis, x } = layOut(ACTIONS, WRITES, 300);
+    expect(axis.compressed).toEqual([]);
+    expect((x(251) - x(120)) / x(30)).toBeCloseTo(131 / 30);
+  });
+
+  it.each([0, HOUR_MS])('keeps milliseconds legible beside an hour, from %i ms', (startMs) => {
+    const { axis, x, ruler } = layOut(actionsAt(startMs + 30, startMs + 60), [], HOUR_MS + 100);
+    expect(x(startMs + 60) - x(startMs + 30)).toBeGreaterThan(80);
+    expect(axis.compressed.map(([from, to]) => to - from > millis(HOUR_MS))).toEqual([true]);
+    expect(textOf(ruler)).toContain('compressed');
+  });
+
+  it('moves a mark only a few times in an hour of play', () => {
+    const places = range(1_000).map((k) => layOut(ACTIONS, WRITES, 300 * 1.01 ** k).x(150));
+    expect(new Set(places).size).toBeLessThanOrEqual(3);
+  });
+
+  it('can space events evenly, without reading one that is not cached', () => {
+    const eventAt = (count: number) => {
+      expect(count).toBeGreaterThanOrEqual(90);
+      return { timeUs: count ** 2 } as AuroraEvent;
+    };
+    const { scale } = eventAxis({ cachedRange: () => ({ from: 90, to: 500 }), eventAt }, 500 ** 2);
+    expect([100, 200, 400].map((count) => scale(count ** 2))).toEqual([0.125, 0.25, 0.5]);
+  });
+});
+
+describe('a lane', () => {
+  it('always prints the outage, and never a latency as a bare number', () => {
+    for (const widthPx of range(180, 1_400, 20)) {
+      const text = textOf(layOut(ACTIONS, WRITES, 300, widthPx).lane);
+      expect(text).toMatch(/stopped (for )?131 ms/);
+      expect(text).not.toMatch(/3\.4 ms(?! each| per commit)/);
+    }
+  });
+
+  it('draws each of many outages, and labels the longest', () => {
+    const starts = range(100, 10_100, 100);
+    const writes = starts.map((ms) => stretch('stopped', ms, ms + (ms === 5_000 ? 77 : 20)));
+    const { lane } = layOut(actionsAt(...starts), writes, 10_100, 320);
+    expect(lane.filter(({ kind, left, right }) => kind === 'stopped' && right > left)).toHaveLength(
+      100,
+    );
+    expect(textOf(lane)).toContain('77 ms');
+  });
+});
+
+describe('the marks', () => {
+  it.each([250, 1_200])('number all of 200 actions in %i px without an overlap', (widthPx) => {
+    const { marks } = layOut(actionsAt(...range(30, 6_030, 30)), [], 6_030, widthPx);
+    for (const [a, b] of pairs(marks)) expect(b.left).toBeGreaterThanOrEqual(a.right);
+    expect(marks.at(-1)!.right).toBeLessThanOrEqual(widthPx + 8);
+    const numbers = marks
+      .filter(({ kind }) => kind === 'action')
+      .flatMap(({ text }) => {
+        const [first = 0, last = first] = text.split('–').map(Number);
+        return range(first, last + 1);
+      });
+    expect(numbers).toEqual(range(1, 201));
+  });
+
+  it('tell apart actions that are left out or scheduled, and Aurora’s own events', () => {
+    const [first, second, third, fourth] = actionsAt(30, 30, 60, 90);
+    const entries: AccountEntry[] = [
+      first!,
+      { ...second!, action: { ...second!.action!, status: 'chosen' } },
+      { ...third!, action: null },
+      { ...fourth!, isAhead: true },
+    ];
+    const kinds = layOut(entries, [], 70).marks.map(({ kind }) => kind);
+    expect(kinds.filter((kind) => kind !== 'label')).toEqual([
+      'action',
+      'left-out',
+      'aurora',
+      'scheduled',
+    ]);
+  });
+});

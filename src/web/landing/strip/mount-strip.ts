@@ -1,0 +1,212 @@
+/**
+ * The strip is the sandbox's timeline. It draws the run's account: the actions above what clients
+ * experienced. The playback bar's native slider lies on top of it, unseen, and takes all input.
+ */
+import { accountFeedOf } from '../../../app/account/account-feed.ts';
+import type { RunPlayer } from '../../../app/run/run-player.ts';
+import { createElement, setText } from '../../../graphics/host/dom.ts';
+import { fontFamilies } from '../../../graphics/scene/theme/tokens.ts';
+import {
+  formatClockTime,
+  formatSpokenClockTime,
+} from '../../../sim/aurora/narration/clock-text.ts';
+import { endOfInstant, type Position, START_POSITION } from '../../../sim/engine/time.ts';
+import type { PlaybackBar } from '../../frame/playback-bar.ts';
+import { TIME_REFRESH_MS } from '../../frame/playback-controls.ts';
+import type { LandingPage } from '../landing-page.ts';
+import { type Axis, eventAxis, timeAxis } from './axis.ts';
+import type { Mark } from './layout.ts';
+import { bindLoopHandle } from './loop-handles.ts';
+import { bindKeys, bindScrubbing, fractionAt } from './scrubbing.ts';
+import styles from './strip.module.css';
+import { listLanes, percent, StripRows } from './strip-rows.ts';
+import { describeTime, entryLabel } from './strip-text.ts';
+
+/** A touch screen reader may move the slider by one step for each swipe. */
+const SLIDER_STEPS = 100;
+/** The layout's pixels are those of this font size, and grow with the user's text size. */
+const FONT_PX = 12;
+const FONT = `600 ${FONT_PX}px ${fontFamilies.ui}`;
+const NAME_GAP_PX = 8;
+const MARKS_HEIGHT_PX = 20;
+const MAX_TOOLTIP_ENTRIES = 6;
+
+class Strip {
+  readonly #bar: PlaybackBar;
+  readonly #player: RunPlayer;
+  readonly #feed;
+  readonly #measure: (text: string) => number;
+  readonly #rows = new StripRows();
+  readonly #handle = createElement('div', styles['handle']);
+  readonly #tooltip = createElement('div', styles['tooltip']);
+  readonly #overlay = createElement('div', styles['overlay'], this.#handle, this.#tooltip);
+  readonly #renderLoop: readonly (() => void)[];
+  #axis: Axis = timeAxis([], 0);
+  #widthPx = 0;
+  #axisWidthPx = 0;
+  #isDragging = false;
+  #drawnInputs: readonly unknown[] = [];
+  #renderedMs = Number.NEGATIVE_INFINITY;
+  #handleFraction = -1;
+
+  constructor({ bar, playerHandle, host }: LandingPage) {
+    const { player } = playerHandle;
+    const { slider } = bar.playback;
+    this.#bar = bar.playback;
+    this.#player = player;
+    this.#feed = accountFeedOf(playerHandle).state;
+    this.#measure = (text) => host.viewport.measure(text, FONT);
+    const { root } = this.#rows;
+    // The slider stays in the page, so it keeps the focus.
+    slider.before(root);
+    slider.after(this.#overlay);
+    slider.max = String(SLIDER_STEPS);
+    this.#bar.strip.classList.add(styles['strip'] ?? '');
+    this.#tooltip.ariaHidden = 'true';
+
+    const setDragging = (isDragging: boolean): void => {
+      this.#isDragging = isDragging;
+      this.render();
+    };
+    bindKeys(slider, player);
+    bindScrubbing(slider, {
+      press: (event) =>
+        this.#seek(
+          this.#markAt(event)?.entries[0]?.at ?? this.#positionAt(fractionAt(slider, event)),
+        ),
+      moveTo: (fraction) => this.#seek(this.#positionAt(fraction)),
+      setDragging,
+    });
+    const loopHost = {
+      player,
+      slider,
+      overlay: this.#overlay,
+      axis: () => this.#axis,
+      setDragging,
+    };
+    this.#renderLoop = [bindLoopHandle('fromUs', loopHost), bindLoopHandle('toUs', loopHost)];
+    slider.addEventListener('pointermove', (event) => this.#showTooltip(event));
+    for (const type of ['pointerleave', 'keydown'])
+      slider.addEventListener(type, () => setText(this.#tooltip, ''));
+
+    const resize = (): void => {
+      const fontPx = Number.parseFloat(getComputedStyle(root).fontSize) || FONT_PX;
+      this.#widthPx = (root.clientWidth * FONT_PX) / fontPx;
+      this.#drawnInputs = [];
+      this.render(true);
+    };
+    new ResizeObserver(resize).observe(root);
+    document.fonts.addEventListener('loadingdone', resize);
+  }
+
+  /** During playback, most frames only move the handle. */
+  render(isUrgent = false): void {
+    const nowMs = performance.now();
+    if (isUrgent || !this.#player.isPlaying() || nowMs - this.#renderedMs >= TIME_REFRESH_MS) {
+      this.#renderedMs = nowMs;
+      if (!this.#isDragging) this.#draw();
+      this.#renderValue();
+    }
+    for (const render of this.#renderLoop) render();
+    const fraction = this.#axis.scale(this.#player.shownUs());
+    if (Math.abs(fraction - this.#handleFraction) * this.#axisWidthPx < 0.5) return;
+    this.#handleFraction = fraction;
+    this.#handle.style.translate = `${100 * fraction}cqi`;
+  }
+
+  #draw(): void {
+    const [player, { tools, strip }] = [this.#player, this.#bar];
+    const state = this.#feed.getState();
+    const edgeUs = Math.max(player.edge().timeUs, Math.floor(player.shownUs()));
+    const inputs = [state, edgeUs, tools, player.run()];
+    if (inputs.every((input, k) => input === this.#drawnInputs[k])) return;
+    this.#drawnInputs = inputs;
+    strip.toggleAttribute('data-comparing', Boolean(player.run().leftOut?.length));
+    if (this.#widthPx === 0) return;
+
+    const { account, original, isBehind } = state;
+    const isQuiet =
+      !account?.entries.length && !account?.writes.some(({ kind }) => kind === 'stopped');
+    const accounts = isQuiet ? [] : [account, original].filter((each) => each !== null);
+    const isByEvents = tools?.spacesEventsEvenly ?? isQuiet;
+    this.#axis = isByEvents ? eventAxis(player, edgeUs) : timeAxis(accounts, edgeUs);
+    const names = listLanes(accounts).map(({ name }) => this.#measure(name) + NAME_GAP_PX);
+    const namesPx = Math.ceil(Math.max(0, ...names));
+    this.#axisWidthPx = this.#widthPx - namesPx;
+    strip.style.setProperty('--names-width', `${namesPx / FONT_PX}em`);
+    strip.toggleAttribute('data-quiet', isQuiet);
+    // The account trails playback by a moment, which must not show as a flickering gap.
+    const untilUs = account && isBehind ? account.untilUs : edgeUs;
+    const space = { axis: this.#axis, widthPx: this.#axisWidthPx, measure: this.#measure };
+    this.#rows.draw(space, accounts, untilUs);
+  }
+
+  #renderValue(): void {
+    const { slider, digits, tools } = this.#bar;
+    const us = this.#player.shownUs();
+    setText(digits, formatClockTime(us));
+    slider.value = String(Math.round(SLIDER_STEPS * this.#axis.scale(us)));
+    if (this.#bar.strip.hasAttribute('data-quiet'))
+      this.#rows.root.style.setProperty('--played', percent(this.#axis.scale(us)));
+    const facts = [tools?.narrate(), ...describeTime(this.#feed.getState().account, us)];
+    slider.ariaValueText = [`${formatSpokenClockTime(us)} simulated`, ...facts]
+      .filter(Boolean)
+      .join(', ');
+  }
+
+  #seek(to: Position): void {
+    this.#player.pause();
+    this.#player.seek(to);
+  }
+
+  #positionAt(fraction: number): Position {
+    const [us, edge] = [Math.round(this.#axis.scale.invert(fraction)), this.#player.edge()];
+    return fraction <= 0 ? START_POSITION : us >= edge.timeUs ? edge : endOfInstant(us);
+  }
+
+  #markAt(event: PointerEvent): Mark | undefined {
+    const { left, top, width } = this.#bar.slider.getBoundingClientRect();
+    const zoom = width / this.#axisWidthPx;
+    const [x, y] = [(event.clientX - left) / zoom, (event.clientY - top) / zoom];
+    return this.#rows.marks.find(
+      (mark) => y < MARKS_HEIGHT_PX && mark.left <= x && x <= mark.right,
+    );
+  }
+
+  #showTooltip(event: PointerEvent): void {
+    const fraction = fractionAt(this.#bar.slider, event);
+    // A drag shows its result in the picture, which a tooltip would cover.
+    const lines = this.#isDragging ? [] : this.#describe(fraction, this.#markAt(event));
+    setText(this.#tooltip, lines.filter(Boolean).join('\n'));
+    this.#tooltip.style.left = percent(fraction);
+    this.#tooltip.style.translate = percent(-fraction);
+  }
+
+  #describe(fraction: number, mark: Mark | undefined): readonly string[] {
+    if (mark) {
+      const lines = mark.entries.map(
+        (entry) => `${formatClockTime(entry.at.timeUs)}: ${entryLabel(entry)}`,
+      );
+      const rest = lines.splice(MAX_TOOLTIP_ENTRIES);
+      return rest.length > 0 ? [...lines, `and ${rest.length} more`] : lines;
+    }
+    const { scale } = this.#axis;
+    if (fraction > scale(this.#player.edge().timeUs)) return ['Not simulated yet'];
+    const us = scale.invert(fraction);
+    const facts = describeTime(this.#feed.getState().account, us);
+    return [formatClockTime(us), ...facts, this.#bar.tools?.narrate(us) ?? ''];
+  }
+}
+
+export function mountStrip(page: LandingPage): void {
+  const strip = new Strip(page);
+  page.bar.playback.renderTime = () => strip.render();
+  let unsubscribe: (() => void) | null = null;
+  const follow = (isShown: boolean): void => {
+    unsubscribe?.();
+    const { state } = accountFeedOf(page.playerHandle);
+    unsubscribe = isShown ? state.subscribe(() => strip.render(true)) : null;
+  };
+  follow(page.shown.getState());
+  page.shown.subscribe(follow);
+}

@@ -1,0 +1,104 @@
+import type { Account } from '../../../analysis/account/account.ts';
+import { createElement, setText } from '../../../graphics/host/dom.ts';
+import type { Micros } from '../../../sim/engine/time.ts';
+import {
+  type Box,
+  layOutLane,
+  layOutMarks,
+  layOutRuler,
+  type Mark,
+  placeMarks,
+  type StripSpace,
+} from './layout.ts';
+import styles from './strip.module.css';
+
+export const percent = (fraction: number): string => `${(100 * fraction).toFixed(2)}%`;
+
+/** Returns the lanes of the run that is shown, and then those of the run that it is compared with. */
+export function listLanes(accounts: readonly Account[]) {
+  const chosen = accounts[0]?.entries.find(({ action }) => action?.status === 'chosen')?.action;
+  return accounts.flatMap(({ writes, reads }, k) => {
+    const name = chosen ? `${k === 0 ? 'Without' : 'With'} ${chosen.number}` : 'Writes';
+    const lane = {
+      name,
+      requests: 'writes',
+      stretches: writes,
+      isTall: reads.length === 0,
+    } as const;
+    if (lane.isTall) return [lane];
+    return [
+      lane,
+      {
+        name: chosen ? 'its reads' : 'Reads',
+        requests: 'reads',
+        stretches: reads,
+        isTall: false,
+      } as const,
+    ];
+  });
+}
+
+/** Keeps `count` children in `parent`. They are reused, so that unchanged text keeps its translation. */
+function childrenOf(parent: HTMLElement, count: number): readonly HTMLElement[] {
+  while (parent.children.length > count) parent.lastElementChild?.remove();
+  while (parent.children.length < count) parent.append(createElement('div', undefined));
+  return [...parent.children] as HTMLElement[];
+}
+
+/** The drawn part of the strip. The slider's value and the list say the same to a screen reader. */
+export class StripRows {
+  readonly #marks = createElement('div', styles['marks']);
+  readonly #names = createElement('div', styles['names']);
+  readonly #lanes = createElement('div', styles['lanes']);
+  readonly #ruler = createElement('div', styles['ruler']);
+  readonly root = createElement(
+    'div',
+    styles['rows'],
+    this.#marks,
+    this.#names,
+    this.#lanes,
+    this.#ruler,
+  );
+  readonly #drawn = new WeakMap<HTMLElement, string>();
+  marks: readonly Mark[] = [];
+
+  constructor() {
+    this.root.ariaHidden = 'true';
+  }
+
+  draw(space: StripSpace, accounts: readonly Account[], untilUs: Micros): void {
+    const entries = accounts[0]?.entries ?? [];
+    const lanes = listLanes(accounts);
+    this.marks = placeMarks(space, entries);
+    this.#drawRow(this.#marks, layOutMarks(space, this.marks), space);
+    const [names, rows] = [this.#names, this.#lanes].map((each) => childrenOf(each, lanes.length));
+    for (const [k, lane] of lanes.entries()) {
+      const [name, row] = [names?.[k], rows?.[k]];
+      if (!name || !row) continue;
+      setText(name, lane.name);
+      for (const each of [name, row]) each.toggleAttribute('data-tall', lane.isTall);
+      this.#drawRow(row, layOutLane(space, lane.stretches, { ...lane, untilUs }), space);
+    }
+    const outageEnds = lanes
+      .flatMap(({ stretches }) => stretches)
+      .flatMap(({ kind, isOpen, toUs }) => (kind === 'stopped' && !isOpen ? toUs : []));
+    const markTimes = this.marks.map((mark) => mark.entries[0]?.at.timeUs ?? 0);
+    const ruler = lanes.length > 0 ? layOutRuler(space, [...markTimes, ...outageEnds, 0]) : [];
+    this.#drawRow(this.#ruler, ruler, space);
+  }
+
+  #drawRow(row: HTMLElement, boxes: readonly Box[], { widthPx }: StripSpace): void {
+    const elements = childrenOf(row, boxes.length);
+    for (const [k, { kind, left, right, text }] of boxes.entries()) {
+      const element = elements[k];
+      const key = `${kind} ${left} ${right} ${widthPx} ${text}`;
+      if (!element || this.#drawn.get(element) === key) continue;
+      this.#drawn.set(element, key);
+      element.dataset['kind'] = kind;
+      // Percentages also fit a printed sheet, which is laid out without a new drawing.
+      element.style.left = percent(left / widthPx);
+      element.style.width = percent((right - left) / widthPx);
+      setText(element, text);
+    }
+  }
+}

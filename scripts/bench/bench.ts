@@ -17,7 +17,6 @@ import { type Benchmark, type Build, runAlternating } from './benchmark.ts';
 import { BLANK_CANVAS_BENCHMARK } from './blank-canvas.ts';
 import { buildCommit, buildWorkingTree, resolveCommit } from './builds.ts';
 import { CLUSTER_PICTURE_BENCHMARKS } from './cluster-picture.ts';
-import { DRIVERS_BENCHMARK } from './drivers.ts';
 import { EMBED_BENCHMARKS } from './embeds.ts';
 import { ENGINE_BENCHMARKS } from './engine.ts';
 import { heapBenchmarks } from './heap.ts';
@@ -26,6 +25,7 @@ import { LANDING_BENCHMARKS } from './landing.ts';
 import { LESSON_BENCHMARKS } from './lessons.ts';
 import { ROUTE_BENCHMARKS } from './page-loads.ts';
 import { PRACTICE_BENCHMARKS } from './practice.ts';
+import { ACCOUNT_BENCHMARK, DRIVERS_BENCHMARK } from './processes/processes.ts';
 import { formatHeader, formatRow } from './report.ts';
 import { STORY_BENCHMARKS } from './story.ts';
 import { VIEW_BENCHMARKS } from './views.ts';
@@ -61,6 +61,7 @@ const pageBenchmarks = [
 const allBenchmarks = [
   ...ENGINE_BENCHMARKS,
   DRIVERS_BENCHMARK,
+  ACCOUNT_BENCHMARK,
   ...LAB_BENCHMARKS,
   ...pageBenchmarks,
   ...heapBenchmarks(options.minutes),

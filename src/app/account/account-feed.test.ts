@@ -16,7 +16,7 @@ const RUN: Run = {
   ...createHomeRun(),
   interventions: [{ at: endOfInstant(millis(100)), act: crashAct('A1') }],
 };
-const FAR = endOfInstant(seconds(4));
+const FAR = endOfInstant(seconds(6));
 
 function setUp() {
   const frames = new FakeFrames();
@@ -61,7 +61,7 @@ describe('the account feed', () => {
       () => player.seek(endOfInstant(player.edge().timeUs + millis(400))),
       () => player.intervene(crashAct(target())),
       () => player.executeAct(crashAct(target())),
-      () => player.executeAct({ op: 'restart', target: target() }),
+      () => player.executeAct({ op: 'restore', target: target() }),
       () => player.step('beat', 1),
       () => player.undo(),
       () => player.redo(),
@@ -134,7 +134,7 @@ describe('the account feed', () => {
     expect(frames.pendingCount).toBe(0);
     frames.costMs = 10;
     subscribe();
-    frames.advance(800);
+    frames.advance(1_000, 100);
     expect(feed.state.getState().progress).toBeGreaterThan(0);
     expect(feed.accountAt(FAR)).toBeNull();
     const reached = feed.reach(FAR);

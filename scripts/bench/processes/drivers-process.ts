@@ -2,14 +2,14 @@
  * Prints how many times faster the kernel runs with compiled state machines than with interpreted
  * ones, by CPU time. `drivers.ts` bundles this file and runs it in its own process.
  */
-import { DEFAULT_RUN } from '../../src/scenario/presets.ts';
-import { createAuroraModel } from '../../src/sim/aurora/aurora.ts';
+import { DEFAULT_RUN } from '../../../src/scenario/presets.ts';
+import { createAuroraModel } from '../../../src/sim/aurora/aurora.ts';
 import {
   type ChartDriver,
   createCompiledDriver,
   createInterpretedDriver,
-} from '../../src/sim/engine/charts/driver.ts';
-import { Kernel } from '../../src/sim/engine/kernel/kernel.ts';
+} from '../../../src/sim/engine/charts/driver.ts';
+import { Kernel } from '../../../src/sim/engine/kernel/kernel.ts';
 
 const EVENTS = 100_000;
 

@@ -1,0 +1,39 @@
+/** Benchmarks of the working tree's own modules, each in a process of its own. */
+import { execFileSync } from 'node:child_process';
+import { join } from 'node:path';
+import { build } from 'vite';
+import type { Benchmark } from '../benchmark.ts';
+
+const OUT_DIR = 'node_modules/.cache/redoscope-processes';
+
+/** Bundles a script first, because running TypeScript directly slows down every function. */
+async function outputOf(script: string): Promise<string> {
+  await build({
+    configFile: false,
+    logLevel: 'error',
+    publicDir: false,
+    ssr: { noExternal: true },
+    build: {
+      ssr: script,
+      outDir: OUT_DIR,
+      rolldownOptions: { output: { entryFileNames: 'process.mjs', codeSplitting: false } },
+    },
+  });
+  return execFileSync(process.execPath, [join(OUT_DIR, 'process.mjs')], { encoding: 'utf8' });
+}
+
+/** Compares the compiled state machines with XState's interpreter. */
+export const DRIVERS_BENCHMARK: Benchmark = {
+  id: 'drivers',
+  soloRounds: 7,
+  async measure() {
+    const value = Number(await outputOf('scripts/bench/processes/drivers-process.ts'));
+    return [{ label: 'Speedup from compiling the state machines', unit: '×', value }];
+  },
+};
+
+export const ACCOUNT_BENCHMARK: Benchmark = {
+  id: 'account',
+  soloRounds: 3,
+  measure: async () => JSON.parse(await outputOf('scripts/bench/processes/account-process.ts')),
+};

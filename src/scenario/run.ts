@@ -45,6 +45,9 @@ export interface LeftOutAct extends Intervention {
 /** The maximum number of interventions in a run. It applies to links, files and the UI alike. */
 export const MAX_INTERVENTIONS = 2_000;
 
+export const hasActs = ({ interventions, leftOut }: Run): boolean =>
+  interventions.length > 0 || leftOut !== undefined;
+
 /** Returns the interventions at or before a position. */
 export const interventionsUpTo = (run: Run, to: Position): readonly Intervention[] =>
   run.interventions.filter(({ at }) => comparePositions(at, to) <= 0);

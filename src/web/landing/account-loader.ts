@@ -1,6 +1,7 @@
 import { whenIdleAfterPaint } from '../../app/browser/browser.ts';
 import { isSaveDataOn } from '../../app/browser/save-data.ts';
 import type { RunPlayer } from '../../app/run/run-player.ts';
+import { hasActs } from '../../scenario/run.ts';
 import { showLoadFailure } from '../frame/load-failure.ts';
 
 /** Loads the list, the strip and the replay after the page's first picture. */
@@ -12,8 +13,7 @@ export function createAccountLoader(player: RunPlayer, mount: () => Promise<void
     return loading;
   };
   const onPaint = (hasTools: boolean): void => {
-    const { interventions, leftOut } = player.run();
-    if (hasTools || leftOut || interventions.length > 0) void load();
+    if (hasTools || hasActs(player.run())) void load();
     else if (!isScheduled && !isSaveDataOn()) whenIdleAfterPaint(() => void load());
     isScheduled = true;
   };

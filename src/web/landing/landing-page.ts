@@ -21,11 +21,12 @@ import type { LessonName } from '../../lessons/questions/names.ts';
 import { FIRST_PART } from '../../lessons/questions/table.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
+import { SIMULATED_CLUSTER_LABEL } from '../../text/simulated-cluster.ts';
 import { hasJustArrived, START_LINK_LABEL } from '../frame/arrival.ts';
 import { focusMainButton } from '../frame/bar.ts';
 import { guardDoubleClicks } from '../frame/double-click.ts';
 import gridStyles from '../frame/grid.module.css';
-import { type Header, HOME_PLACE } from '../frame/header.ts';
+import { type Header, HOME_PLACE, type Place } from '../frame/header.ts';
 import pageStyles from '../frame/page.module.css';
 import { createAccountLoader } from './account-loader.ts';
 import { LandingBar } from './bar/landing-bar.ts';
@@ -72,6 +73,9 @@ export interface PageDisplayOptions {
   readonly group: GroupId | null;
   readonly opened: OpenedValue;
 }
+
+const placeOf = ({ steps, isSummary }: LandingScreen): Place =>
+  steps ?? (isSummary ? { title: SIMULATED_CLUSTER_LABEL } : HOME_PLACE);
 
 const TOUCH_MEDIA_QUERY = matchMedia('(hover: none)');
 /** While one of the tools' views plays, the caption is computed at most this often. */
@@ -198,6 +202,15 @@ export class LandingPage {
     this.#applyLayout();
   }
 
+  /** Calls `start` whenever the page appears, and the function that it returns when the page goes. */
+  whileShown(start: () => () => void): void {
+    let stop = this.shown.getState() ? start() : null;
+    this.shown.subscribe((isShown) => {
+      stop?.();
+      stop = isShown ? start() : null;
+    });
+  }
+
   #computeViewport(): ClusterViewport {
     // The picture fits its area, so it is not magnified again by the style sheet's scaling.
     const isHall = this.root.hasAttribute('data-presenting');
@@ -264,7 +277,7 @@ export class LandingPage {
     this.bar.render(screen.steps, tools !== null);
     if (this.#shell.header.setPlace) {
       // A saved run has no other parts to lead to.
-      const place = (this.#shell.openLesson && screen.steps?.story) ?? screen.steps ?? HOME_PLACE;
+      const place = (this.#shell.openLesson && screen.steps?.story) ?? placeOf(screen);
       this.#shell.header.setPlace(place);
       this.captionBox.setPlace(place);
     }
@@ -355,6 +368,10 @@ export class LandingPage {
     else if (opens !== undefined) this.opened.choose(opens);
     else if (leadsTo) this.#shell.openFleet?.();
     else if (lsn !== undefined) this.presenter.showRecordOrigin(id, lsn);
+  }
+
+  get hasTools(): boolean {
+    return this.#tools !== null;
   }
 
   /** The headline of the current caption. */

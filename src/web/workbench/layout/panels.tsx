@@ -18,6 +18,7 @@ function InspectPanel() {
   const hasOwnChoice = useAppState(isClusterDiagramVisible);
   return <Inspector volumeControls={hasOwnChoice ? null : <ProtectionGroupSelect />} />;
 }
+const AccountPanel = lazyComponent(async () => (await import('./account-panel.tsx')).AccountPanel);
 const EventsPanel = lazyComponent(async () => (await import('../events/events.tsx')).EventsPanel);
 export const SqlConsole = lazyComponent(
   async () => (await import('../sql-console/sql-console.tsx')).SqlConsole,
@@ -32,18 +33,21 @@ interface Panel {
 }
 
 const PANELS: readonly Panel[] = [
+  { id: 'account', title: 'What happened', name: 'Account of the run', Body: AccountPanel },
   { id: 'inspect', title: 'Inspect', name: 'Inspector', Body: InspectPanel },
   { id: 'sql', title: 'SQL', name: 'Console', Body: SqlConsole },
   { id: 'events', title: 'Events', name: 'Events', Body: EventsPanel },
 ];
 
-/** Shows the Inspect, SQL and Events tabs, and the panel that is open. */
+/** Shows the panels' tabs, and the panel that is open. */
 export function SidePanels({ isHidden = false }: { readonly isHidden?: boolean }) {
   const { store } = usePage();
   const isPhone = useLayoutMode() !== 'wide';
   const open = useOpenPanel();
   const { openPanel } = store.getState();
   const panel = PANELS.find(({ id }) => id === open);
+  // A phone has space for three tabs, and its caption has a link to the list.
+  const tabs = PANELS.filter(({ id }) => !isPhone || id !== 'account' || id === open);
   const ref = useFocusWhileHidden(isHidden);
   return (
     <aside
@@ -57,7 +61,7 @@ export function SidePanels({ isHidden = false }: { readonly isHidden?: boolean }
       <TabList
         label="Panels"
         group="panels"
-        tabs={PANELS}
+        tabs={tabs}
         selected={open}
         onSelect={openPanel}
         onReselect={() => isPhone && openPanel(null)}

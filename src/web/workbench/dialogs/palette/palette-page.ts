@@ -1,10 +1,9 @@
 import { isSaveDataOn } from '../../../../app/browser/save-data.ts';
 import { nextTask } from '../../../../app/clock/next-task.ts';
 import { switchExperiment } from '../../../../app/experiments/switch-experiment.ts';
+import { startOver } from '../../../../app/run/start-over.ts';
 import { sessionNumber } from '../../../../app/store/sql-sessions.ts';
-import { findPresetRun, opensAtResult } from '../../../../scenario/preset-run.ts';
 import { CLUSTER_ENDPOINT } from '../../../../sim/aurora/volume/topology.ts';
-import { START_POSITION } from '../../../../sim/engine/time.ts';
 import { isUp } from '../../../../status/components/nodes.ts';
 import type { PageServices } from '../../../kit/hooks/page.ts';
 import { focusWhenMounted } from '../../../kit/regions.ts';
@@ -320,21 +319,7 @@ function openExperiment({ store }: Pick<PageServices, 'store'>, experiment: stri
   store.getState().setTab('lab');
 }
 
-/**
- * Restarts the run from its opening position with the same scenario and seed, discarding the user's
- * actions. The restart can be undone.
- */
 function restartRun({ player, store }: Pick<PageServices, 'player' | 'store'>): void {
-  const { scenario, seed } = player.run();
-  const opening = findPresetRun(scenario.id);
-  const interventions = opening?.run.interventions ?? [];
-  // Pass a copy of the scenario so that the player treats this as a new run and starts from the
-  // given position instead of the current one.
-  player.replaceRun(
-    { scenario: { ...scenario }, seed, interventions },
-    opening?.at ?? START_POSITION,
-  );
-  // A seek ends playback, which would leave the moment that the demonstration is about.
-  if (opening && opensAtResult(scenario.id)) player.seek(opening.at);
+  startOver(player);
   store.getState().toast('The run started over', { action: 'undo' });
 }

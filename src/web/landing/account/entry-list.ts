@@ -1,0 +1,101 @@
+import type { AccountEntry } from '../../../analysis/account/account.ts';
+import type { RunAction } from '../../../analysis/account/actions/action.ts';
+import { createButton, createElement, getText, setText } from '../../../graphics/host/dom.ts';
+import { guardDoubleClicks } from '../../frame/double-click.ts';
+import styles from './account.module.css';
+
+interface EntryActions {
+  goTo(entry: AccountEntry): void;
+  /** Leaves the action out, or includes it again. */
+  toggle(action: RunAction): void;
+}
+
+/** Tab visits this many entries on each side of the current one. The arrow keys reach all. */
+const TAB_STOP_REACH = 7;
+
+const TOGGLE_LABELS: Readonly<Record<RunAction['status'], string>> = {
+  applied: 'Without it',
+  chosen: 'Include it',
+  opposite: '',
+  inapplicable: '',
+};
+
+function createRow(entry: AccountEntry, actions: EntryActions) {
+  let shown = entry;
+  let renderedKey = '';
+  const number = createElement('span', styles['number']);
+  const title = createElement('span', styles['title']);
+  const goTo = createButton(styles['goTo'], () => actions.goTo(shown), number, ' ', title);
+  const toggle = createButton('link', () => shown.action && actions.toggle(shown.action));
+  const consequence = createElement('p', undefined);
+  const root = createElement('li', styles['entry'], goTo, toggle, consequence);
+  guardDoubleClicks(toggle, () => getText(toggle));
+  const render = (next: AccountEntry, isCurrent: boolean, isTabStop: boolean): void => {
+    shown = next;
+    const { action, tone, isAhead } = next;
+    const status = action?.status ?? 'automatic';
+    const texts = [action?.number, next.title, next.consequence];
+    const key = [...texts, status, tone, isAhead, isCurrent, isTabStop].join('|');
+    if (key === renderedKey) return;
+    renderedKey = key;
+    const label = action ? TOGGLE_LABELS[action.status] : '';
+    setText(number, String(action?.number ?? ''));
+    setText(title, next.title);
+    setText(consequence, next.consequence);
+    setText(toggle, label);
+    Object.assign(root.dataset, { status, tone, ahead: String(isAhead) });
+    const tabIndex = isTabStop ? 0 : -1;
+    Object.assign(goTo, { tabIndex, ariaCurrent: isCurrent ? 'true' : null });
+    const hidden = !label || (isAhead && status === 'applied');
+    Object.assign(toggle, { tabIndex, hidden, ariaLabel: `${label}: ${next.title}` });
+  };
+  return { root, render };
+}
+
+/** The entries of an account. A row lives as long as its entry, so that it keeps the focus. */
+export class EntryList {
+  readonly root = createElement('ol', styles['entries']);
+  readonly #actions: EntryActions;
+  #rows = new Map<string, ReturnType<typeof createRow>>();
+
+  constructor(actions: EntryActions) {
+    this.#actions = actions;
+    this.root.addEventListener('keydown', (event) => this.#onKeyDown(event));
+  }
+
+  /** `current` is an index, or -1. */
+  render(entries: readonly AccountEntry[], current: number): void {
+    const before = this.#rows;
+    this.#rows = new Map(
+      entries.map((entry, i) => {
+        const row = before.get(entry.key) ?? createRow(entry, this.#actions);
+        row.render(entry, i === current, Math.abs(i - current) <= TAB_STOP_REACH);
+        return [entry.key, row];
+      }),
+    );
+    for (const [key, { root }] of before) if (!this.#rows.has(key)) root.remove();
+    let next = this.root.firstChild;
+    for (const { root } of this.#rows.values()) {
+      if (root === next) next = root.nextSibling;
+      else this.root.insertBefore(root, next);
+    }
+  }
+
+  /** Scrolls only the list, because a zoomed page must stay where the user has put it. */
+  reveal(index: number): void {
+    const row = this.root.children[index]?.getBoundingClientRect();
+    if (!row) return;
+    const { top, bottom } = this.root.getBoundingClientRect();
+    this.root.scrollTop += Math.min(row.top - top, Math.max(0, row.bottom - bottom));
+  }
+
+  #onKeyDown(event: KeyboardEvent): void {
+    if (event.altKey || event.ctrlKey || event.metaKey || event.shiftKey) return;
+    const row = (event.target as Element).closest('li');
+    const neighbors = { ArrowUp: row?.previousElementSibling, ArrowDown: row?.nextElementSibling };
+    if (event.key !== 'ArrowUp' && event.key !== 'ArrowDown') return;
+    neighbors[event.key]?.querySelector('button')?.focus();
+    event.preventDefault();
+    event.stopPropagation();
+  }
+}

@@ -21,6 +21,8 @@ export interface AccountEntry {
   readonly label: string;
   /** One line, such as "Three nodes left, four needed: writes stopped." */
   readonly consequence: string;
+  /** How many of Aurora's own events are folded into the entry, if there are several. */
+  readonly repeats?: number;
   readonly tone: 'normal' | 'slower' | 'stopped';
   /** True for a scheduled action that the run has not reached. It has no consequence yet. */
   readonly isAhead: boolean;

@@ -59,3 +59,14 @@ test.each<[string, Script, number, number]>([
 ])('on the first screen: %s', (id, script, index, ms) => {
   expect(compare(scriptedRun(script, 'one-row'), index, ms).id).toBe(`without.${id}`);
 });
+
+test('says that a kill of the new writer now kills a replica', () => {
+  const run = scriptedRun(
+    [
+      [100, { op: 'promote', target: 'R1' }],
+      [8_000, kill('R1')],
+    ],
+    'one-row',
+  );
+  expect(compare(run, 0, 8_500).detail).toMatch(/Action 2 is now .*replica R1/);
+});

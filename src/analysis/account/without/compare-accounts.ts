@@ -13,6 +13,19 @@ function nameOf({ title, action }: AccountEntry): string {
     : `action ${action?.number}`;
 }
 
+/** An act keeps its machine, which may have another role now. That often explains the difference. */
+function describeNewRole(account: Account, original: Account): string | undefined {
+  const namesWriter = ({ title }: AccountEntry) => title.includes('the writer');
+  const hadWriter = new Set(original.entries.filter(namesWriter).map(({ key }) => key));
+  const entry = account.entries.find(
+    (each) =>
+      each.action?.status === 'applied' &&
+      !each.isAhead &&
+      namesWriter(each) !== hadWriter.has(each.key),
+  );
+  return entry && `Action ${entry.action?.number} is now “${entry.title}”.`;
+}
+
 /** Both accounts must end at the same time. */
 export function compareAccounts(account: Account, original: Account): Caption {
   const chosen = account.entries.find(({ action }) => action?.status === 'chosen');
@@ -31,10 +44,11 @@ export function compareAccounts(account: Account, original: Account): Caption {
     sinceUs,
   );
   const figures = `${first.measure}: ${first.without} without it, ${first.withIt} with it (simulated).`;
+  const remark = describeNewRole(account, original) ?? (second && `Also, ${second.clause}.`);
   return {
     id: `without.${first.id}`,
     headline: `Without ${name}, ${first.clause}.`,
-    detail: second ? `${figures} Also, ${second.clause}.` : figures,
+    detail: remark ? `${figures} ${remark}` : figures,
     claim: {},
   };
 }

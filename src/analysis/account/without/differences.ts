@@ -17,7 +17,7 @@ interface Finding {
 }
 
 /** Any change reshuffles some delays and retries, so smaller ratios are noise. */
-const MIN_OUTAGE_RATIO = 1.2;
+const MIN_TOTAL_RATIO = 1.2;
 const MIN_WAIT_RATIO = 1.3;
 
 const ratioOf = (a: number, b: number): number => Math.max(a, b) / Math.min(a, b);
@@ -30,9 +30,11 @@ function outagesOf(stretches: readonly Stretch[], sinceUs: Micros) {
   const all = stretches.filter(({ kind }) => kind === 'stopped');
   const later = since(all, sinceUs);
   const totalUs = sum(later, lengthUs);
-  const isOpen = later.some((each) => each.isOpen);
-  const text = later.length === 0 ? 'none' : `${formatSpan(totalUs)}${isOpen ? ' so far' : ''}`;
-  return { count: later.length, totalUs, isOpen, text, hasEarlier: later.length < all.length };
+  const last = later.at(-1);
+  const hasEnded = !last?.isOpen && !last?.isAbandoned;
+  const text =
+    later.length === 0 ? 'none' : `${formatSpan(totalUs)}${last?.isOpen ? ' so far' : ''}`;
+  return { count: later.length, totalUs, hasEnded, text, hasEarlier: later.length < all.length };
 }
 
 type Outages = ReturnType<typeof outagesOf>;
@@ -41,9 +43,9 @@ function outageChange(now: Outages, before: Outages): readonly [id: string, verb
   const again = now.hasEarlier ? ' again' : '';
   if (now.count === 0) return before.count === 0 ? null : ['no-outage', `do not stop${again}`];
   if (before.count === 0) return ['new-outage', `stop${again}`];
-  if (now.isOpen && !before.isOpen) return ['stay-stopped', 'are still stopped'];
-  if (before.isOpen && !now.isOpen) return ['resume', 'are working again'];
-  if (ratioOf(now.totalUs, before.totalUs) < MIN_OUTAGE_RATIO) return null;
+  if (!now.hasEnded && before.hasEnded) return ['stay-stopped', 'have not resumed'];
+  if (now.hasEnded && !before.hasEnded) return ['resume', 'have resumed'];
+  if (ratioOf(now.totalUs, before.totalUs) < MIN_TOTAL_RATIO) return null;
   return now.totalUs < before.totalUs
     ? ['shorter', 'stop for less time']
     : ['longer', 'stop for longer'];
@@ -70,7 +72,9 @@ const countFigures = (measure: string, now: number, before: number) => ({
 /** Pairs the stretches that have enough writes to judge, and cover mostly the same time. */
 function comparableWaits(account: Account, original: Account, sinceUs: Micros) {
   const judged = ({ writes }: Account) =>
-    since(writes, sinceUs).filter(({ kind }) => kind === 'normal' || kind === 'slower');
+    since(writes, sinceUs).filter(
+      ({ kind, medianWaitUs }) => medianWaitUs !== null && (kind === 'normal' || kind === 'slower'),
+    );
   const others = judged(original);
   return judged(account).flatMap((now) =>
     others.flatMap((before) => {
@@ -89,10 +93,14 @@ const compareOutages =
   (account, original, sinceUs) => {
     const [now, before] = [outagesOf(account[lane], sinceUs), outagesOf(original[lane], sinceUs)];
     const change = outageChange(now, before);
+    // Reads can fail on one replica, and go on at another.
+    const isPartial =
+      lane === 'reads' &&
+      since(account.reads, sinceUs).some(({ kind, count }) => kind === 'stopped' && count > 0);
     return (
       change && {
         id: `${lane}-${change[0]}`,
-        clause: `${lane} ${change[1]}`,
+        clause: `${isPartial ? 'some ' : ''}${lane} ${change[1]}`,
         ...outageFigures(now, before),
       }
     );
@@ -139,7 +147,7 @@ const compareEvents =
   (kind: 'failover' | 'repair', measure: string): Comparison =>
   (account, original) => {
     const countOf = ({ entries }: Account) =>
-      entries.filter(({ action, key }) => !action && key.startsWith(kind)).length;
+      sum(entries, ({ key, repeats = 1 }) => (key.startsWith(kind) ? repeats : 0));
     const [now, before] = [countOf(account), countOf(original)];
     if (now === before) return null;
     const fewer = now === 0 ? `there is no ${kind}` : `there are fewer ${kind}s`;
@@ -157,7 +165,7 @@ const compareCommits: Comparison = (account, original) => {
       action?.status === 'chosen' &&
       action.interventions.some(({ act }) => ['sql', 'write', 'workload'].includes(act.op)),
   );
-  if (isPending || (!isRequest && ratioOf(now.committed, before.committed) < MIN_OUTAGE_RATIO))
+  if (isPending || (!isRequest && ratioOf(now.committed, before.committed) < MIN_TOTAL_RATIO))
     return null;
   const id = gained > 0 ? 'more' : 'fewer';
   return {

@@ -150,6 +150,6 @@ export function foldAuroraEntries(entries: readonly AccountEntry[]): readonly Ac
     sinceAction.set(entry.title, same);
   }
   return folded.map(({ entry, count }) =>
-    count > 1 ? { ...entry, title: `${entry.title} ${formatTimes(count)}` } : entry,
+    count > 1 ? { ...entry, repeats: count, title: `${entry.title} ${formatTimes(count)}` } : entry,
   );
 }

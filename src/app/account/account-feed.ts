@@ -14,7 +14,10 @@ import type { PlayerHandle } from '../player/create-player.ts';
 import { type Accounts, PlayerRecordings, SHORT_GAP_EVENTS } from './player-recordings.ts';
 import { type ProgressTask, TaskQueue } from './task-queue.ts';
 
-const PUBLISH_INTERVAL_MS = 250;
+/** During playback, a costly account is published less often, to stay within its share of the time. */
+const MIN_INTERVAL_MS = 250;
+const MAX_INTERVAL_MS = 1_000;
+const TIME_SHARE = 0.01;
 
 export interface AccountState {
   /** Reaches the furthest moment played, unless `isBehind`. It is null only after a fault. */
@@ -43,7 +46,7 @@ export class AccountFeed {
   readonly #handle: PlayerHandle;
   readonly #tasks: TaskQueue;
   readonly #published = createStore(() => EMPTY_STATE);
-  #publishedMs = Number.NEGATIVE_INFINITY;
+  #dueMs = Number.NEGATIVE_INFINITY;
   #subscriberCount = 0;
   #playerSubscriptions: readonly (() => void)[] = [];
   #run: Run | null = null;
@@ -195,19 +198,22 @@ export class AccountFeed {
     if (!shallow(state, this.#state)) this.#state = state;
   }
 
-  #update(isUrgent: boolean): void {
+  #update(isForced: boolean): void {
     if (this.#subscriberCount === 0) return;
     const { player, frames } = this.#handle;
     const nowMs = frames.now();
-    if (isUrgent || this.#isOutdated() || nowMs - this.#publishedMs >= PUBLISH_INTERVAL_MS) {
-      this.#publishedMs = nowMs;
-      this.#refresh();
-    }
+    const isUrgent = isForced || this.#isOutdated();
+    const isDue = isUrgent || nowMs >= this.#dueMs;
+    if (isDue) this.#refresh();
     if (this.#state.isBehind && this.#mayCatchUp() && !this.#tasks.has(this.#catchUp)) {
       this.#catchUp = this.#recordUpTo(() => player.edge());
       void this.#tasks.add(this.#catchUp, this.#mayCatchUp);
     }
     this.#published.setState(this.#state, true);
+    if (!isDue) return;
+    // The consequence of an action, or progress, should not wait because of one costly update.
+    const restMs = isUrgent || this.#state.isBehind ? 0 : (frames.now() - nowMs) / TIME_SHARE;
+    this.#dueMs = nowMs + Math.min(MAX_INTERVAL_MS, Math.max(MIN_INTERVAL_MS, restMs));
   }
 }
 

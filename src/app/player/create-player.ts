@@ -62,7 +62,6 @@ export const DEFAULT_PLAYER_HOOKS: PlayerHooks = {
   reducedMotion: () => false,
   skipsIdleTime: () => false,
   keepsRate: isUserChosenRate,
-  onEventsComputed: () => {},
   describeAct: () => 'An earlier action',
   onNothingAhead: () => {},
 };

@@ -201,7 +201,6 @@ export function createToyPlayer(overrides: Partial<PlayerDeps> = {}): {
       onNothingAhead: () => {},
       skipsIdleTime: () => false,
       keepsRate: isUserChosenRate,
-      onEventsComputed: () => {},
       describeAct: describeActWithTime,
       ...overrides,
     },

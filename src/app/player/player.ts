@@ -63,8 +63,6 @@ export interface PlayerDeps extends PlaybackHooks {
   readonly open: TimelineFactory;
   readonly frames: FrameScheduler;
   reducedMotion(): boolean;
-  /** Called during a long advance, and after each time slice of a seek or step. */
-  onEventsComputed(): void;
   /** Describes an act for the user. `writer` is the instance that was the writer at `atUs`. */
   describeAct(act: Act, atUs: Micros, writer: ActorId): string;
 }
@@ -96,13 +94,7 @@ export class TimelinePlayer implements RunPlayer {
     this.#deps = deps;
     this.#history = createRunHistory(run, 0);
     this.#slice = new TimeSlice(() => deps.frames.now());
-    this.#playhead = new Playhead(
-      deps.open,
-      deps.eventClassifier,
-      this.#slice,
-      () => deps.onEventsComputed(),
-      run,
-    );
+    this.#playhead = new Playhead(deps.open, deps.eventClassifier, this.#slice, run);
     this.#playback = new PlaybackController({
       hooks: deps,
       playhead: this.#playhead,
@@ -487,7 +479,6 @@ export class TimelinePlayer implements RunPlayer {
     this.#slice.start();
     const { playsAfter } = this.#tasks;
     const done = this.#tasks.runSlice();
-    this.#deps.onEventsComputed();
     if (done) {
       if (this.state() === 'seeking') this.#chart.send({ type: playsAfter ? 'PLAY' : 'FOUND' });
       return;

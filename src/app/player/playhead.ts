@@ -48,12 +48,6 @@ interface StepOrigin {
 /** The maximum number of forward steps that can be reversed without recomputation. */
 const MAX_STEP_ORIGINS = 64;
 
-/**
- * A long advance reports its new events this often. The timeline keeps only the latest thousand, so
- * a later report would make their reader simulate them again.
- */
-const EVENTS_PER_REPORT = 512;
-
 /** Returns true if the player should stop after the event. A null predicate never stops. */
 export type StopPredicate = ((event: AuroraEvent) => boolean) | null;
 
@@ -94,7 +88,6 @@ export class Playhead {
   readonly #grains: EventClassifier;
   /** The computation budget for the current frame. The caller starts it. */
   readonly #slice: TimeSlice;
-  readonly #onNewEvents: () => void;
   #timeline: RunTimeline;
   #shownUs = 0;
   /**
@@ -109,14 +102,7 @@ export class Playhead {
   #viewCount = -1;
   #seekRange: SeekRange | null = null;
 
-  constructor(
-    open: TimelineFactory,
-    classifier: EventClassifier,
-    slice: TimeSlice,
-    onNewEvents: () => void,
-    run: Run,
-  ) {
-    this.#onNewEvents = onNewEvents;
+  constructor(open: TimelineFactory, classifier: EventClassifier, slice: TimeSlice, run: Run) {
     this.#openTimeline = open;
     this.#grains = classifier;
     this.#slice = slice;
@@ -213,7 +199,6 @@ export class Playhead {
     this.#origins = [];
     const fromUs = this.#timeline.position.timeUs;
     while (!this.#timeline.advanceTo(to, EVENTS_PER_CLOCK_CHECK)) {
-      this.#reportProgress();
       if (!this.#slice.isExpired()) continue;
       this.#seekRange = { fromUs, toUs: to.timeUs, to };
       this.syncShownTime();
@@ -410,7 +395,6 @@ export class Playhead {
   #advanceUnchecked(toUs: number): 'arrived' | 'late' {
     const to = endOfInstant(Math.floor(toUs));
     while (!this.#timeline.advanceTo(to, EVENTS_PER_CLOCK_CHECK)) {
-      this.#reportProgress();
       if (this.#slice.isExpired()) return 'late';
     }
     return 'arrived';
@@ -426,17 +410,10 @@ export class Playhead {
       const event = this.#timeline.stepForward();
       if (event !== null && shouldStop(event)) return 'stopped';
       if (steps % EVENTS_PER_CLOCK_CHECK > 0) continue;
-      this.#reportProgress();
       if (this.#slice.isExpired()) return 'late';
     }
     this.#timeline.advanceTo(endOfInstant(Math.floor(toUs)), EVENTS_PER_CLOCK_CHECK);
     return 'arrived';
-  }
-
-  #reportProgress(): void {
-    if (this.#timeline.count < this.#edgeCount + EVENTS_PER_REPORT) return;
-    this.#updateEdge();
-    this.#onNewEvents();
   }
 
   /** Sets the displayed time to the time of the current position. */

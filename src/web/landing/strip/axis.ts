@@ -21,8 +21,8 @@ const MIN_AXIS_US = 20_000;
 /** After a long wait, this much time after a new action is still legible. */
 const RECENT_US = 250_000;
 /** No span is drawn more than this many times as wide as a short gap between actions. */
-const MAX_WIDTH_RATIO = 4;
-const GROWTH_FACTOR = 1.25;
+const MAX_WIDTH_RATIO = 2.5;
+const GROWTH_FACTOR = 1.2;
 const MIN_EVENTS = 800;
 const EVENT_KNOTS = 200;
 
@@ -56,7 +56,7 @@ export function timeAxis(accounts: readonly Account[], edgeUs: Micros): Axis {
   const shortGapUs = Math.min(
     gaps[Math.floor(gaps.length / 4)] ?? Infinity,
     max(ended, ({ fromUs, toUs }) => Math.max(MIN_GAP_US, toUs - fromUs)) ?? Infinity,
-    growTo(edgeUs - (actionTimes.at(-1) ?? 0), RECENT_US, MAX_WIDTH_RATIO),
+    growTo(edgeUs - (actionTimes.at(-1) ?? 0), RECENT_US, 8),
   );
   // A width is measured in the time that it would stand for without compression.
   const maxWidth = MAX_WIDTH_RATIO * shortGapUs;
@@ -64,7 +64,7 @@ export function timeAxis(accounts: readonly Account[], edgeUs: Micros): Axis {
   const pastWidth = sum(widths);
   // The span that is still growing gains room until it is compressed. Then nothing moves any more.
   const room = growTo(pastWidth + edgeUs - lastUs, pastWidth * GROWTH_FACTOR, GROWTH_FACTOR);
-  const lastWidth = Math.ceil(Math.min(room - pastWidth, Math.max(maxWidth, pastWidth / 8)));
+  const lastWidth = Math.ceil(Math.min(room - pastWidth, Math.max(maxWidth, pastWidth / 5)));
   widths.push(lastWidth);
   knots.push(Math.max(edgeUs, lastUs + lastWidth));
 

@@ -63,7 +63,7 @@ const WRITES = [
 
 describe('the axis', () => {
   it('is to scale when the spans are alike', () => {
-    const { axis, x } = layOut(ACTIONS, WRITES, 300);
+    const { axis, x } = layOut(actionsAt(60, 120), WRITES, 300);
     expect(axis.compressed).toEqual([]);
     expect((x(251) - x(120)) / x(30)).toBeCloseTo(131 / 30);
   });

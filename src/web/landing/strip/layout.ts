@@ -37,6 +37,9 @@ const BADGE_PX = 16;
 const GAP_PX = 4;
 /** A badge may stand this far from its time. Beyond that, it joins its neighbor. */
 const MAX_SHIFT_PX = 20;
+/** The first label may extend above the lanes' names. */
+const OVERHANG_PX = 40;
+const MAX_STEMS = 3;
 const MIN_OUTAGE_PX = 3;
 /** Narrower stretches of one kind are drawn as one. */
 const MIN_STRETCH_PX = 16;
@@ -92,21 +95,21 @@ export function placeMarks(space: StripSpace, entries: readonly AccountEntry[]):
 /** Adds a stem at each entry's exact time, and labels after the marks, or else before them. */
 export function layOutMarks(space: StripSpace, marks: readonly Mark[]): readonly Box[] {
   const stems = new Set(
-    marks.flatMap(({ entries }) => entries.map(({ at }) => xOf(space, at.timeUs))),
+    marks.flatMap(({ entries }) =>
+      entries
+        .slice(0, entries.length > MAX_STEMS ? 1 : undefined)
+        .map(({ at }) => xOf(space, at.timeUs)),
+    ),
   );
   const boxes: Box[] = [...stems].map((left) => ({ kind: 'stem', left, right: left, text: '' }));
   for (const [k, { entries, ...mark }] of marks.entries()) {
     const texts = [entries.map(entryLabel).join(', ')];
     if (mark.kind === 'left-out') texts.push('left out');
     if (mark.kind === 'scheduled') texts.push('scheduled');
-    const after = firstThatFits(
-      space,
-      texts,
-      (marks[k + 1]?.left ?? space.widthPx) - mark.right - GAP_PX,
-    );
+    const after = firstThatFits(space, texts, (marks[k + 1]?.left ?? space.widthPx) - mark.right);
     // Between two marks, a label would seem to belong to the earlier one.
-    const text = after || (k === 0 ? firstThatFits(space, texts, mark.left - GAP_PX) : '');
-    const widthPx = widthOf(space, text) + GAP_PX;
+    const text = after || (k === 0 ? firstThatFits(space, texts, mark.left + OVERHANG_PX) : '');
+    const widthPx = widthOf(space, text);
     const left = after ? mark.right : mark.left - widthPx;
     boxes.push(mark);
     if (text) boxes.push({ kind: 'label', left, right: left + widthPx, text });
@@ -146,7 +149,8 @@ export function layOutLane(
   const tags: Box[] = [];
   for (const { box, text, lengthUs } of sort(unlabeled, ({ lengthUs }) => -lengthUs)) {
     const widthPx = widthOf(space, text) + GAP_PX;
-    const places = [box.right, box.left - widthPx].map(
+    // The handle usually stands after the outage, where it would cross the label.
+    const places = [box.left - widthPx, box.right].map(
       (left): Box => ({ kind: 'outage-label', left, right: left + widthPx, text }),
     );
     const tag = places.find((place) => isFree(space, place, [...outages, ...tags]));
@@ -182,7 +186,8 @@ export function layOutRuler(space: StripSpace, times: readonly Micros[]): readon
     const widthPx = widthOf(space, text) + GAP_PX;
     const left = Math.max(0, Math.min(x - widthPx / 2, space.widthPx - widthPx));
     const box: Box = { kind: 'time', left, right: left + widthPx, text };
-    if (isFree(space, box, labels) && labels.every((each) => each.text !== text)) labels.push(box);
+    const padded = { ...box, left: left - 2 * GAP_PX, right: box.right + 2 * GAP_PX };
+    if (labels.every((each) => each.text !== text && !overlap(each, padded))) labels.push(box);
   };
   // One label explains all of the zigzags.
   const [widest] = sort(zigzags, ({ left, right }) => left - right);

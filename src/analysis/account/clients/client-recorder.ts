@@ -5,7 +5,11 @@ import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
 import { getActorState, getClient, type World } from '../../../sim/aurora/view/view-actors.ts';
 import { LOAD_GENERATOR_ID } from '../../../sim/aurora/volume/topology.ts';
 import type { Lsn, SessionId } from '../../../sim/database/ids.ts';
-import { APPLICATION_ID, clientOfSession } from '../../../sim/database/statements/connections.ts';
+import {
+  APPLICATION_ID,
+  clientOfSession,
+  isConsoleSession,
+} from '../../../sim/database/statements/connections.ts';
 import { AppendLog } from '../../../sim/engine/containers/append-log.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
@@ -74,7 +78,10 @@ export class ClientRecorder {
         this.#follow(clientOfSession(note.session), event, world);
         break;
       case 'mtr-closed':
-        if (note.session !== null && this.#locked.delete(note.session))
+        if (
+          note.session !== null &&
+          (this.#locked.delete(note.session) || isConsoleSession(note.session))
+        )
           this.#follow(clientOfSession(note.session), event, world);
         break;
       case 'connection':

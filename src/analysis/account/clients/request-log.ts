@@ -8,7 +8,7 @@ import { type Series, withChange, withSample } from './series.ts';
 /** About the median wait for a commit in a healthy cluster with the default latencies. */
 const NOMINAL_WAIT_US = 1_100;
 /** A stall of this length is an outage even in a cluster that looks healthy. */
-const WRITE_LIMIT_US = millis(100);
+const WRITE_LIMIT_US = millis(50);
 /** A scan that fetches many pages takes longer than any commit. */
 const READ_LIMIT_US = millis(250);
 /** While the cluster cannot commit, a stall is an outage after this many ordinary waits. */

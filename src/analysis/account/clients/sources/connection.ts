@@ -28,6 +28,13 @@ const hasWrite = ({ current, queue, isApplication }: Client): boolean =>
 const readEndpointOf = ({ current }: Client) =>
   current?.statement.kind === 'select' ? current.endpoint : null;
 
+/** A long statement does not wait while it still produces redo records. */
+function waitStartUs({ event, log }: SourceContext, before: ConnectionState | undefined): Micros {
+  const sinceUs = before?.writeSinceUs ?? event.timeUs;
+  const isLong = event.timeUs - sinceUs > log.nominalWaitUs;
+  return isLong && event.notes.some(({ type }) => type === 'mtr-closed') ? event.timeUs : sinceUs;
+}
+
 export function followConnection(
   context: SourceContext,
   before: ConnectionState | undefined,
@@ -43,7 +50,7 @@ export function followConnection(
   }
   const isLocked = locked.has(client.session);
   const isWriting = hasWrite(client);
-  const sinceUs = (isAnswered ? null : before?.writeSinceUs) ?? event.timeUs;
+  const sinceUs = isAnswered ? event.timeUs : waitStartUs(context, before);
   const waits = isWriting ? [isLocked ? LOCK_WAIT : sinceUs] : [];
   log.setWaitingWrites(event, client.id, Number(isWriting), waits);
   logWaitingRead(context, client);

@@ -1,0 +1,160 @@
+/**
+ * Checks the clients' experience against their queries and replies, as a packet capture would show
+ * them. It shares no code with the recorder, and reads no actor's state.
+ */
+import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
+import type { QueryReply } from '../../../sim/aurora/messages/messages.ts';
+import type { ClientExperience, Stretch } from './experience.ts';
+
+interface Exchange {
+  readonly kind: string;
+  readonly server: string;
+  readonly isPooled: boolean;
+  readonly sentUs: number;
+  endUs: number;
+  reply?: QueryReply;
+  /** The server's log explains a wait: the statement met a lock, or was still running. */
+  metLock?: true;
+  ranUntilUs?: number;
+}
+
+const writes = ({ kind }: { kind: string }) =>
+  /^(insert|update|delete|commit|create|alter|drop|truncate)/.test(kind);
+
+export class WireOracle {
+  readonly #exchanges: Exchange[] = [];
+  readonly #open = new Map<number | null, Exchange>();
+  readonly #commitTimes: number[] = [];
+  /** The times at which a wait can begin. */
+  readonly #startTimes = new Set<number>();
+  #sendsRawWrites = false;
+
+  read(event: AuroraEvent): void {
+    const { envelope, timeUs, sent } = event;
+    if (/^(app|you)/.test(envelope.to)) this.#startTimes.add(timeUs);
+    if (envelope.type === 'REPLY' && event.accepted) this.#receive(envelope.message, event);
+    this.#readNotes(event);
+    for (const { message, from, to } of sent) {
+      if (message.type === 'RAW') this.#startTimes.add(timeUs);
+      this.#sendsRawWrites ||= message.type === 'RAW';
+      if (message.type !== 'QUERY' || from === to) continue;
+      this.#close(message.session, timeUs);
+      const { kind } = message.statement;
+      const exchange = {
+        kind,
+        server: to,
+        isPooled: from === 'application',
+        sentUs: timeUs,
+        endUs: Infinity,
+      };
+      this.#open.set(message.session, exchange);
+      this.#exchanges.push(exchange);
+    }
+  }
+
+  /** Returns the claims that the capture contradicts. A silence of `limitUs` must be an outage. */
+  contradictions(
+    { writes: lane, reads, outcomes }: ClientExperience,
+    untilUs: number,
+    limitUs: number,
+  ): string[] {
+    const outages = lane.filter(({ kind }) => kind === 'stopped');
+    const unanswered = this.#exchanges.filter(
+      (each) =>
+        writes(each) &&
+        (each.reply ? each.reply.lost && !each.reply.refused : each.endUs <= untilUs),
+    );
+    const errors = this.#exchanges.filter((each) => writes(each) && each.reply?.problem);
+    const hasOtherClients = this.#sendsRawWrites || this.#exchanges.some((each) => each.isPooled);
+    const selects = this.#exchanges.filter(({ kind }) => kind === 'select');
+    const isBad = (each: Exchange) =>
+      each.reply?.lost || Math.min(each.endUs, untilUs) - each.sentUs >= limitUs;
+    return [
+      ...failures('the run', {
+        'counts every commit': outcomes.committed === this.#commitTimes.length,
+        'has each commit in one stretch':
+          lane.reduce((sum, each) => sum + each.count, 0) === outcomes.committed,
+        'is covered': lane[0]?.fromUs === 0 && lane.at(-1)?.toUs === untilUs,
+        'has no answer to an unknown write':
+          this.#sendsRawWrites || outcomes.unknown <= unanswered.length,
+        'counts unanswered writes': outcomes.unknown + outcomes.failed >= unanswered.length,
+        'calls an unanswered COMMIT unknown':
+          outcomes.unknown >= unanswered.filter(({ kind }) => kind === 'commit').length,
+        'has an error for a failed write': hasOtherClients || outcomes.failed <= errors.length,
+        'has bad reads if they stopped':
+          hasOtherClients || reads.length === 0 || selects.some(isBad),
+      }),
+      ...lane.flatMap((stretch) => this.#checkStretch(stretch)),
+      ...this.#exchanges.flatMap((each) => this.#checkWait(each, outages, untilUs, limitUs)),
+    ];
+  }
+
+  #checkStretch({ fromUs, toUs, kind, count, isOpen, isAbandoned }: Stretch): string[] {
+    const within = this.#commitTimes.filter((timeUs) => fromUs <= timeUs && timeUs <= toUs);
+    const inside = within.filter((timeUs) => fromUs < timeUs && timeUs < toUs);
+    return failures(`${kind} from ${fromUs} to ${toUs}`, {
+      'runs forward': fromUs <= toUs,
+      'counts its commits': inside.length <= count && count <= within.length,
+      'fits its count': (count === 0) === (kind === 'none' || kind === 'stopped'),
+      ...(kind === 'stopped' && {
+        'begins with a wait': this.#startTimes.has(fromUs) || within[0] === fromUs,
+        'ends with a commit': isOpen || isAbandoned || within.at(-1) === toUs,
+      }),
+    });
+  }
+
+  #checkWait(
+    exchange: Exchange,
+    outages: readonly Stretch[],
+    untilUs: number,
+    limitUs: number,
+  ): string[] {
+    const { sentUs, ranUntilUs = sentUs, endUs, metLock } = exchange;
+    if (!writes(exchange) || metLock || endUs - sentUs <= limitUs) return [];
+    const nextCommitUs = this.#commitTimes.find((timeUs) => timeUs > sentUs) ?? untilUs;
+    const silentUntilUs = Math.min(endUs, nextCommitUs);
+    return failures(`the write at ${sentUs}`, {
+      'waits within an outage':
+        silentUntilUs - ranUntilUs <= limitUs ||
+        outages.some(({ fromUs, toUs }) => fromUs <= ranUntilUs && silentUntilUs <= toUs),
+    });
+  }
+
+  #receive(reply: QueryReply, { envelope: { from, to }, timeUs }: AuroraEvent): void {
+    const exchange = this.#open.get(reply.session);
+    if (reply.session !== null && from !== exchange?.server && from !== to) return;
+    if (reply.commit) this.#commitTimes.push(timeUs);
+    if (exchange) exchange.reply = reply;
+    // The client has rejected a statement without sending it, which may have been a write.
+    else if (reply.problem)
+      this.#exchanges.push({
+        kind: 'update',
+        server: to,
+        isPooled: false,
+        sentUs: timeUs,
+        endUs: timeUs,
+        reply: { ...reply, lost: false },
+      });
+    this.#close(reply.session, timeUs);
+  }
+
+  #readNotes({ notes, timeUs }: AuroraEvent): void {
+    for (const note of notes) {
+      if (note.type !== 'lock-wait' && note.type !== 'mtr-closed') continue;
+      const exchange = this.#open.get(note.session);
+      if (!exchange) continue;
+      this.#startTimes.add(timeUs);
+      if (note.type === 'lock-wait') exchange.metLock = true;
+      else exchange.ranUntilUs = timeUs;
+    }
+  }
+
+  #close(session: number | null, timeUs: number): void {
+    const exchange = this.#open.get(session);
+    if (exchange) exchange.endUs = timeUs;
+    this.#open.delete(session);
+  }
+}
+
+const failures = (subject: string, claims: Readonly<Record<string, boolean>>): string[] =>
+  Object.entries(claims).flatMap(([claim, holds]) => (holds ? [] : `Untrue: ${subject} ${claim}.`));

@@ -1,17 +1,31 @@
+import { HOME_PRESET, HOME_START_POSITION } from '../../scenario/home-run.ts';
 import { findPresetRun, opensAtResult } from '../../scenario/preset-run.ts';
-import { START_POSITION } from '../../sim/engine/time.ts';
+import type { Run } from '../../scenario/run.ts';
+import { type Position, START_POSITION } from '../../sim/engine/time.ts';
 import type { RunPlayer } from './run-player.ts';
+
+/** For a run that has started over, where the user left the previous one. */
+const positionsLeft = new WeakMap<Run, Position>();
 
 /** Returns to the run's opening without the user's actions. Undo brings them back. */
 export function startOver(player: RunPlayer): void {
   const { scenario, seed } = player.run();
   const opening = findPresetRun(scenario.id);
-  const interventions = opening?.run.interventions ?? [];
+  const at = scenario.id === HOME_PRESET.id ? HOME_START_POSITION : (opening?.at ?? START_POSITION);
   // With a copy of the scenario, the player starts a new run at the given position.
-  player.replaceRun(
-    { scenario: { ...scenario }, seed, interventions },
-    opening?.at ?? START_POSITION,
-  );
+  const run = { scenario: { ...scenario }, seed, interventions: opening?.run.interventions ?? [] };
+  positionsLeft.set(run, player.position());
+  player.replaceRun(run, at);
   // A seek ends playback, which would leave the moment that the demonstration is about.
-  if (opening && opensAtResult(scenario.id)) player.seek(opening.at);
+  if (opensAtResult(scenario.id)) player.seek(at);
+}
+
+export const hasStartedOver = (player: RunPlayer): boolean =>
+  positionsLeft.has(player.run()) && player.canUndo();
+
+export function undoStartOver(player: RunPlayer): void {
+  const at = positionsLeft.get(player.run());
+  player.batch(() => {
+    if (at && player.undo()) player.seek(at);
+  });
 }

@@ -1,15 +1,14 @@
 import type { AccountEntry } from '../../../analysis/account/account.ts';
 import { accountFeedOf } from '../../../app/account/account-feed.ts';
 import { includeAgain, leaveOut } from '../../../app/account/leave-out.ts';
-import { startOver } from '../../../app/run/start-over.ts';
 import { createButton, createElement } from '../../../graphics/host/dom.ts';
 import { comparePositions } from '../../../sim/engine/time.ts';
-import { focusMainButton } from '../../frame/bar.ts';
 import type { LandingPage } from '../landing-page.ts';
 import styles from './account.module.css';
 import { createAccountProgress } from './account-progress.ts';
 import { createBranchList } from './branch-list.ts';
 import { EntryList } from './entry-list.ts';
+import { LINKS } from './links.ts';
 
 const NO_ENTRIES: readonly AccountEntry[] = [];
 
@@ -34,9 +33,7 @@ export class AccountSection {
   readonly #page: LandingPage;
   readonly #list: EntryList;
   readonly #branches;
-  readonly #watch: HTMLElement;
-  readonly #startOver: HTMLElement;
-  readonly #redo: HTMLElement;
+  readonly #links;
   readonly #empty = createElement(
     'p',
     styles['empty'],
@@ -46,7 +43,7 @@ export class AccountSection {
 
   /** `onChoose` is called before any of the section's controls changes the picture. */
   constructor(page: LandingPage, onChoose: () => void = () => {}) {
-    const { playerHandle: handle, presenter } = page;
+    const handle = page.playerHandle;
     const { player } = handle;
     const choose =
       <Choice>(apply: (choice: Choice) => unknown) =>
@@ -71,16 +68,16 @@ export class AccountSection {
         }),
       ),
     );
-    const link = (label: string, apply: () => unknown) =>
-      createButton('link', choose(apply), label);
-    this.#watch = link('Watch it happen', () => {
-      focusMainButton();
-      return presenter.watch();
-    });
-    this.#redo = link('Redo', () => player.redo());
-    this.#startOver = link('Start over', () => startOver(player));
+    this.#links = LINKS.map(({ label, run, isOffered }) => ({
+      isOffered,
+      button: createButton(
+        'link',
+        choose(() => run(page)),
+        label,
+      ),
+    }));
     this.progress = createAccountProgress(accountFeedOf(handle));
-    this.linkRow.append(this.#watch, this.#redo, this.#startOver, this.#branches.root);
+    this.linkRow.append(...this.#links.map(({ button }) => button), this.#branches.root);
     Object.assign(this.root, { ariaLabel: 'What happened', tabIndex: -1 });
     this.root.append(this.progress.root, this.#empty, this.#list.root, this.linkRow);
   }
@@ -93,11 +90,15 @@ export class AccountSection {
     const isEmpty = entries.length === 0;
     this.#renderEntries(entries);
     this.progress.render();
+    this.root.toggleAttribute('data-incomplete', !this.progress.root.hidden);
     this.#branches.render(player.branches());
     this.#empty.toggleAttribute('hidden', !isEmpty);
-    this.#watch.toggleAttribute('hidden', isEmpty || !!screen?.offersReplay || !!screen?.steps);
-    this.#redo.toggleAttribute('hidden', !player.canRedo() || !!screen?.steps);
-    this.#startOver.toggleAttribute('hidden', this.#watch.hasAttribute('hidden'));
+    const hasReplayButton = !!screen?.offersReplay;
+    for (const { button, isOffered } of this.#links)
+      button.toggleAttribute(
+        'hidden',
+        !!screen?.steps || !isOffered({ player, isEmpty, hasReplayButton }),
+      );
     if (focused && (!focused.isConnected || focused.closest('[hidden]'))) this.root.focus();
   };
 

@@ -3,6 +3,7 @@
  * actions, and opens the list over the picture. In a large window, the tools have a tab for it.
  */
 import type { AccountEntry } from '../../../analysis/account/account.ts';
+import { hasStartedOver } from '../../../app/run/start-over.ts';
 import { createButton, createElement, setText } from '../../../graphics/host/dom.ts';
 import { formatCount } from '../../../text/format.ts';
 import { focusMainButton } from '../../frame/bar.ts';
@@ -69,7 +70,9 @@ export class ListPlacement {
   #place(): 'column' | 'caption' | null {
     const page = this.#page;
     const { steps, replayEntry } = page.rendered.getState() ?? {};
-    const hasContent = entriesOf(page).length > 0 || page.playerHandle.player.branches().length > 0;
+    const { player } = page.playerHandle;
+    const hasContent =
+      entriesOf(page).length > 0 || player.branches().length > 0 || hasStartedOver(player);
     // The stepper and a tour have their own words.
     if (!hasContent || page.bar.root.hidden || (steps && replayEntry === undefined)) return null;
     if (!this.#hasColumn.matches) return steps ? null : 'caption';

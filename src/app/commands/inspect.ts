@@ -137,7 +137,7 @@ const escapeCommand = (context: CommandContext): CommandSpec => ({
 });
 
 const canExit = ({ store, stepper }: CommandContext): boolean =>
-  store.getState().isSimpleView || stepper.isActive();
+  store.getState().isSimpleView || stepper.hasSteps();
 
 function closeOrExit({ store, lessons, tours }: CommandContext): void {
   if (!closeOpened(store.getState()) && !tours.state.getState()) void lessons.exit();

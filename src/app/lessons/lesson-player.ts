@@ -29,7 +29,7 @@ export class LessonPlayer implements Steps {
     this.#question = new QuestionLesson(deps);
     this.#practice = new PracticeLesson(deps);
     this.log = new LogLesson(deps);
-    suspendSteppingElsewhere(deps.player, deps.store, deps.stepSelection);
+    suspendSteppingElsewhere(deps.player, deps.store, deps.stepSelection, deps.stepper);
     deps.player.subscribe(() => this.#leaveIfRunChanged());
     deps.store.subscribe(({ screen }, before) => {
       if (screen === before.screen) return;
@@ -74,7 +74,7 @@ export class LessonPlayer implements Steps {
   get #steps(): Steps | null {
     const { store, questions, stepper } = this.#deps;
     const isFirstScreen = store.getState().screen.kind === 'first' && !questions.question;
-    const stepsWithTools = !this.#current && stepper.isActive();
+    const stepsWithTools = !this.#current && stepper.hasSteps();
     return isFirstScreen || stepsWithTools
       ? this.firstScreenSteps
       : (this.#screenSteps ?? this.#current);
@@ -110,7 +110,7 @@ export class LessonPlayer implements Steps {
     const { questions, practice, stepper, store, reducedMotion } = this.#deps;
     const attempt = practice.current();
     if (questions.zoom.question) await questions.runAction({ label: '', resetsZoom: true });
-    else if (stepper.isActive()) stepper.leave(!reducedMotion());
+    else if (stepper.hasSteps()) stepper.leave(!reducedMotion());
     else if (attempt) await practice.returnToQuestion(attempt.name);
     else if (this.bar()) store.getState().openCourse();
   }

@@ -26,8 +26,8 @@ export class LazyStepper {
   #stepper: Stepper | null = null;
   /** Ends stepping at the SQL tab's results. The small player alone has no such tab. */
   returnToSql: (() => void) | null = null;
-  /** Set while “Watch it happen” has the step bar and its keys. `leave` returns to `returnTo`. */
-  replay: { readonly returnTo: Position; leave(): void } | null = null;
+  /** Set while “Watch it happen” has the step bar and its keys. By default, `leave` seeks to `returnTo`. */
+  replay: { readonly returnTo: Position; leave(returns?: boolean): void } | null = null;
 
   constructor(player: RunPlayer, selection: StepSelection, word: StoreApi<string>) {
     this.#word = word;

@@ -118,13 +118,17 @@ export class AddressBarSync {
   /** True if the current entry shows a run outside the stepper and outside a tour. */
   #isLive = (): boolean => this.#latest.route.kind === 'run' && !this.#latest.showsStepper;
 
-  #isStepping = (): boolean => this.#deps.stepSelection.getState() !== null;
+  #isStepping = (): boolean =>
+    this.#deps.stepSelection.getState() !== null || this.#deps.stepper.replay !== null;
 
   #snapshot(): Snapshot {
     const { currentRoute, store, player, stepper } = this.#deps;
     const { screen, course } = store.getState();
+    const route = currentRoute();
     return {
-      route: currentRoute(),
+      // A reload in mid-replay must not lose the moment of the link.
+      route:
+        route.kind === 'run' && stepper.replay ? { ...route, at: stepper.replay.returnTo } : route,
       screen,
       showsCourse: course !== null,
       showsStepper: this.#isStepping() || stepper.isSeeking(),

@@ -60,6 +60,8 @@ export function showRun(
   player.batch(() => {
     stepSelection.setState(null);
     if (opensRun) player.open(run, at ?? START_POSITION);
+    // A tour's moment has its author's words. A run that was sought, and not opened, has no summary.
+    if (opensRun && route.isRunOpen) player.seek(player.destination());
     state.select(null);
     questions.resume(screen, question, sliderSteps, guide);
     applyLinkUi(route, deps);

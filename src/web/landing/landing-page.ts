@@ -131,6 +131,7 @@ export class LandingPage {
       exit: () => this.stopStepping(),
       forward: () => void presenter.forward(),
       back: () => void presenter.back(),
+      watch: () => void this.#watch(),
       showRead: () => void presenter.showRead(),
       openLesson: shell.openLesson,
     });
@@ -222,13 +223,21 @@ export class LandingPage {
     this.#viewport = this.#computeViewport();
     const isTouch = TOUCH_MEDIA_QUERY.matches;
     const isHome = !!this.#shell.openLesson && !this.bar.root.hidden;
-    this.presenter.setOptions({ group: this.#group, isHome, isTouch, hasTools: !!this.#tools });
+    const hasAccount = !!this.accountLoader && !this.bar.root.hidden;
+    this.presenter.setOptions({
+      hasAccount,
+      group: this.#group,
+      isHome,
+      isTouch,
+      hasTools: !!this.#tools,
+    });
     this.paint();
   }
 
-  #captionLinks({ links: offered, steps }: LandingScreen): readonly CaptionLink[] {
+  #captionLinks({ links: offered, steps, replayEntry }: LandingScreen): readonly CaptionLink[] {
     const { openQuestions, openLesson } = this.#shell;
     const links: CaptionLink[] = [];
+    if (replayEntry !== undefined) return links;
     if (steps?.action === 'crash') links.push(['Read without a crash', () => this.#readBack()]);
     links.push(...offered.filter((link) => typeof link !== 'string'));
     if (offered.includes('undo')) links.push(['Undo', () => void this.presenter.undo()]);
@@ -274,7 +283,7 @@ export class LandingPage {
     // Only an embed keeps the plain slider, which the list of steps hides.
     if (!screen.steps && !this.accountLoader && this.#marks.refresh())
       this.bar.playback.renderMarks(this.#marks.faults, this.#marks.commits);
-    this.bar.render(screen.steps, tools !== null);
+    this.bar.render(screen, tools !== null);
     if (this.#shell.header.setPlace) {
       // A saved run has no other parts to lead to.
       const place = (this.#shell.openLesson && screen.steps?.story) ?? placeOf(screen);
@@ -309,10 +318,10 @@ export class LandingPage {
   }
 
   #paintPicture(screen: LandingScreen): void {
-    const { player, stepper } = this.playerHandle;
+    const { player } = this.playerHandle;
     const { moment } = screen;
     const time = {
-      shownUs: stepper.isSeeking() ? moment.view.timeUs : player.shownUs(),
+      shownUs: this.presenter.isSeekingStep() ? moment.view.timeUs : player.shownUs(),
       rateUs: player.rateUs(),
       isPlaying: player.isPlaying() || player.state() === 'stepping',
       reducedMotion: this.playerHandle.reducedMotion(),
@@ -333,15 +342,23 @@ export class LandingPage {
     return this.#hasSeenWritesStop && !this.playerHandle.stepper.isActive();
   }
 
-  /** Takes one step. A step forward starts the stepper if necessary. */
+  async #watch(): Promise<void> {
+    await this.accountLoader?.load();
+    await this.presenter.watch();
+  }
+
+  offersReplay = (): boolean => !!this.rendered.getState()?.offersReplay;
+
+  /** Takes one step. A step forward starts the replay or the stepper, as the main button does. */
   step(direction: 1 | -1): void {
-    void (direction === 1 ? this.presenter.forward() : this.presenter.back());
+    if (direction === 1 && this.offersReplay()) void this.#watch();
+    else void (direction === 1 ? this.presenter.forward() : this.presenter.back());
   }
 
   /** Returns to the SQL of a typed statement. Otherwise resumes playback, unless motion is reduced. */
   stopStepping(): void {
     const { stepper, reducedMotion } = this.playerHandle;
-    if (stepper.isActive()) stepper.leave(!reducedMotion());
+    if (stepper.hasSteps()) stepper.leave(!reducedMotion());
   }
 
   act = (act: Act): void => void this.presenter.act(act);

@@ -7,6 +7,7 @@ import { createLogScale } from '../../analysis/cluster-model/log-scale.ts';
 import { deriveOutside } from '../../analysis/cluster-model/outside.ts';
 import type { PlayerHandle } from '../../app/player/create-player.ts';
 import { describeEngineFault } from '../../app/player/engine-fault-text.ts';
+import { wasOpenedAfterActs } from '../../app/run/opened-after-acts.ts';
 import { undoLastAction } from '../../app/run/undo-last-action.ts';
 import { LifecycleTracker } from '../../app/selectors/lifecycle-tracker.ts';
 import { whyActIsNoOp } from '../../scenario/acts/preconditions.ts';
@@ -34,11 +35,7 @@ import type { LandingScreen, ScreenContent } from './landing-screen.ts';
 import { deriveLandingState, type LandingState } from './landing-state.ts';
 import { liveScreen } from './live-screen.ts';
 import { OpenedChoice } from './opened-choice.ts';
-import {
-  type AccountScreens,
-  summaryScreen,
-  wasOpenedAfterActs,
-} from './replay/account-screens.ts';
+import { type AccountScreens, summaryScreen } from './replay/account-screens.ts';
 
 /** How long playback leaves a refusal on screen. */
 const REFUSAL_MS = 5_000;
@@ -253,6 +250,7 @@ export class LandingPresenter {
       isTouch,
       hasTools,
       isHome: isHome && !hasTools,
+      isReplay: !!stepper.replay,
       isInspecting: !!(this.opened.value || recordSelection.current()),
       lostCommitCount: this.#tracker.lostCommitCount(),
     });

@@ -63,5 +63,5 @@ export const hasFailure = ({ view, group }: Pick<ClusterSource, 'view' | 'group'
   view.instances.some((each) => isDownOrDestroyed(each) || each.isolated);
 
 /** While the user steps, the write quorum can be changed only where the picture counts acks. */
-export const offersQuorum = ({ steps, model: { count } }: LandingScreen): boolean =>
-  !steps || (!steps.isTyped && !!count && count.unit !== 'replies');
+export const offersQuorum = ({ steps, replayEntry, model: { count } }: LandingScreen): boolean =>
+  !steps || (replayEntry === undefined && !steps.isTyped && !!count && count.unit !== 'replies');

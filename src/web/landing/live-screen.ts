@@ -22,6 +22,8 @@ interface LiveOptions {
   readonly isTouch: boolean;
   readonly isHome: boolean;
   readonly hasTools: boolean;
+  /** A replay answers statements too, and has no field for a word. */
+  readonly isReplay?: boolean;
   /** True while a machine is open or a record is selected. */
   readonly isInspecting: boolean;
   readonly lostCommitCount: number;
@@ -55,14 +57,14 @@ export function liveScreen(
   state: LandingState,
   options: LiveOptions,
 ): ScreenContent {
-  const { isHome, hasTools, isInspecting } = options;
+  const { isHome, hasTools, isInspecting, isReplay } = options;
   const network = player.inspect((world) => world.network);
   const interventions = interventionsUpTo(player.run(), player.position());
-  const context = { ...state, ...options, interventions };
+  const context = { ...state, ...options, interventions, isHome: isHome && !isReplay };
   // Without the tools, statements come from the stepper, which has answered them.
   const latest = findLatestAct(
     player,
-    ({ op }: Act) => hasTools || (op !== 'sql' && op !== 'reserve-row'),
+    ({ op }: Act) => hasTools || isReplay || (op !== 'sql' && op !== 'reserve-row'),
   );
   const standing = withTroubles(landingCaption(context), context, network);
   const isShown = hasShownConsequence(state, {

@@ -18,7 +18,7 @@ function hasFinished({ player, playing: { stepper, stepSelection } }: AppService
  */
 export function createFirstScreenSteps(
   app: AppServices,
-  page: () => Pick<LandingPage, 'step' | 'isReadyToAdvance'>,
+  page: () => Pick<LandingPage, 'step' | 'isReadyToAdvance' | 'offersReplay'>,
 ): Steps {
   const { player, playing, store, questions } = app;
   const recordProgress = (): void => {
@@ -28,7 +28,7 @@ export function createFirstScreenSteps(
   recordProgress();
   player.subscribe(recordProgress);
   playing.stepper.subscribe(recordProgress);
-  const isKilling = (): boolean => store.getState().presenting && !playing.stepper.isActive();
+  const isKilling = (): boolean => store.getState().presenting && !playing.stepper.hasSteps();
   const killNext = (): boolean => {
     const { hosts, groups } = player.view();
     // A spare node holds no segment, so killing it would show nothing.
@@ -40,15 +40,16 @@ export function createFirstScreenSteps(
   };
   return {
     next() {
-      if (hasFinished(app)) return false;
-      if (!isKilling()) page().step(1);
+      if (!playing.stepper.replay && hasFinished(app)) return false;
+      if (!isKilling() || page().offersReplay()) page().step(1);
       else if (!killNext())
         void questions.start('your-write', null, true).then(() => page().step(1));
       return true;
     },
     previous() {
-      if (isKilling()) player.keepPlayingAcross(() => undoAndReturn(player));
-      else if (playing.stepper.isActive()) page().step(-1);
+      if (isKilling() && !page().offersReplay())
+        player.keepPlayingAcross(() => undoAndReturn(player));
+      else if (playing.stepper.hasSteps()) page().step(-1);
       return true;
     },
   };

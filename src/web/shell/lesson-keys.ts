@@ -79,7 +79,7 @@ function arrowHandler(
 function hasSteps(key: string, { store, playing }: Services): boolean {
   const { isSimpleView, screen, presenting } = store.getState();
   if (isSimpleView || (presenting && isCourseScreen(screen))) return true;
-  return playing.stepper.isActive() && key.startsWith('Page');
+  return playing.stepper.hasSteps() && key.startsWith('Page');
 }
 
 /** Steps through the open lesson by key. In presentation mode and in a tour, digits also answer. */

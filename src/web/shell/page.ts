@@ -31,9 +31,10 @@ export function createPageServices(
     inspect: (subject) =>
       void started.then(() => {
         const { stepper } = app.playing;
-        const isStepping = stepper.isActive();
+        const isStepping = stepper.hasSteps();
         // The steps hide the panels.
-        if (isStepping) stepper.leave(false);
+        if (stepper.replay) stepper.replay.leave(false);
+        else if (isStepping) stepper.leave(false);
         const { isSimpleView } = store.getState();
         if (isSimpleView) commands.find(({ id }) => id === 'simple')?.run();
         store.getState().select(subject);

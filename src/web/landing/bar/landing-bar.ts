@@ -3,19 +3,22 @@ import { createButton } from '../../../graphics/host/dom.ts';
 import { isRepeatedClick } from '../../../graphics/host/repeated-click.ts';
 import type { LessonName } from '../../../lessons/questions/names.ts';
 import { MAIN_PATH } from '../../../lessons/questions/table.ts';
-import { Bar, focusMainButton } from '../../frame/bar.ts';
+import { Bar, barButtonClass, focusMainButton } from '../../frame/bar.ts';
 import { PlaybackBar } from '../../frame/playback-bar.ts';
 import { StepBar } from '../../frame/step-bar.ts';
-import type { StepControls } from '../landing-screen.ts';
+import type { LandingScreen, StepControls } from '../landing-screen.ts';
 import { createWordField } from './word-field.ts';
 
 interface LandingBarActions {
   forward(): void;
   back(): void;
+  watch(): void;
   showRead(): void;
   exit(): void;
   readonly openLesson: ((name: LessonName) => void) | undefined;
 }
+
+const WRITE_LABEL = 'Step through a write';
 
 /** Wraps the action of a control that the action hides. */
 const withFocusOnMain = (action: () => void) => (): void => {
@@ -30,14 +33,18 @@ export class LandingBar {
   readonly playback: PlaybackBar;
   readonly #stepBar: StepBar;
   readonly #wordField: HTMLElement;
+  /** Takes the word field's place while the main button offers the replay. */
+  readonly #writeLink: HTMLElement;
   readonly #actions: LandingBarActions;
   #steps: StepControls | null | undefined;
   #hasTools = false;
+  #offersReplay = false;
 
   constructor({ player, word }: PlayerHandle, actions: LandingBarActions) {
     const { forward, back, showRead, exit, openLesson } = actions;
     this.#actions = actions;
     this.#wordField = createWordField(word, withFocusOnMain(forward));
+    this.#writeLink = createButton(barButtonClass('exit'), withFocusOnMain(forward), WRITE_LABEL);
     this.root.append(this.#wordField);
     const links = [createButton(undefined, withFocusOnMain(showRead), 'Step through a read')];
     if (openLesson)
@@ -46,13 +53,14 @@ export class LandingBar {
     this.#stepBar = new StepBar(this.#bar, { back, exit: withFocusOnMain(exit) });
     this.root.addEventListener('keydown', (event) => this.#onKeyDown(event));
     // The bar is in the page before the first frame, and its buttons must already have their names.
-    this.render(null, false);
+    this.render({ steps: null }, false);
   }
 
   #press(event: MouseEvent): void {
     // The label changes only once the first step has loaded, which can outlast a double click.
     if (isRepeatedClick(event) && !this.#steps) return;
-    if (!this.#steps?.asksForWord) this.#actions.forward();
+    if (this.#offersReplay) this.#actions.watch();
+    else if (!this.#steps?.asksForWord) this.#actions.forward();
     else if (this.#actions.openLesson) this.#actions.openLesson(MAIN_PATH[1]);
     else this.askForWord();
   }
@@ -73,25 +81,36 @@ export class LandingBar {
   }
 
   /** The tools need the word field's space, and have a clock and a main button of their own. */
-  render(steps: StepControls | null, hasTools: boolean): void {
-    if (steps === this.#steps && hasTools === this.#hasTools) return;
+  render(
+    {
+      steps,
+      replayEntry,
+      offersReplay = false,
+    }: Pick<LandingScreen, 'steps' | 'replayEntry' | 'offersReplay'>,
+    hasTools: boolean,
+  ): void {
+    if (steps === this.#steps && hasTools === this.#hasTools && offersReplay === this.#offersReplay)
+      return;
+    this.#offersReplay = offersReplay;
     this.#hasTools = hasTools;
     this.#steps = steps;
     const focused = this.root.querySelector(':focus');
-    const { label = 'Step through a write', action } = steps ?? {};
+    const { label = offersReplay ? 'Watch it happen' : WRITE_LABEL, action } = steps ?? {};
     this.root.toggleAttribute('data-stepping', steps !== null);
     const leadsOn = steps?.asksForWord && this.#actions.openLesson;
     this.#bar.renderMain({
       label: leadsOn ? 'Next part' : label,
-      isQuiet: hasTools,
+      isQuiet: hasTools && !offersReplay,
       hasPowerIcon: action === 'remedy',
     });
-    this.#wordField.hidden = steps !== null || hasTools;
+    this.#wordField.hidden = steps !== null || hasTools || offersReplay;
+    if (offersReplay) this.#wordField.after(this.#writeLink);
+    else this.#writeLink.remove();
     this.playback.setHasTools(hasTools);
-    this.playback.setHidden(steps !== null);
+    this.playback.setHidden(steps !== null, replayEntry !== undefined);
     const story = this.#actions.openLesson && steps?.story;
     this.#stepBar.render(steps && { ...steps, story });
     // Escape and the browser's Back also switch the bars.
-    if (focused?.closest('[hidden]')) focusMainButton();
+    if (focused?.closest('[hidden]') || focused?.isConnected === false) focusMainButton();
   }
 }

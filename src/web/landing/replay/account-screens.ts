@@ -1,6 +1,4 @@
 /** The part of the summary and the replay that the first picture needs. The rest loads later. */
-import type { RunPlayer } from '../../../app/run/run-player.ts';
-import { interventionsUpTo } from '../../../scenario/run.ts';
 import type { Caption } from '../landing-caption.ts';
 import type { ScreenContent } from '../landing-screen.ts';
 
@@ -22,12 +20,6 @@ const PENDING_CAPTION: Caption = {
   detail: '',
   claim: {},
 };
-
-/** True if the run was opened after an act, and has at most been played since. */
-export function wasOpenedAfterActs(player: RunPlayer): boolean {
-  const [{ openedAt }, run] = [player.lastJump(), player.run()];
-  return !!openedAt && (!!run.leftOut || interventionsUpTo(run, openedAt).length > 0);
-}
 
 export const summaryScreen = (live: ScreenContent, caption = PENDING_CAPTION): ScreenContent => ({
   ...live,

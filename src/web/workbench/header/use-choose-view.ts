@@ -6,7 +6,7 @@ export function useChooseView(): (view: ViewTab) => void {
   const { store, playing } = usePage();
   return (view) => {
     const { tab, setTab } = store.getState();
-    if (view === tab && playing.stepper.isActive()) playing.stepper.leave(false);
+    if (view === tab && playing.stepper.hasSteps()) playing.stepper.leave(false);
     else setTab(view);
   };
 }

@@ -1,0 +1,64 @@
+import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
+import type { SqlAct } from '../../../sim/aurora/intervention.ts';
+import type { TxnId } from '../../../sim/database/ids.ts';
+import type { Micros, Position } from '../../../sim/engine/time.ts';
+import type { RunFork } from '../../run/run-timeline.ts';
+import { EFFECT_US, type Effect, type Stop } from './stops.ts';
+
+const MAX_EFFECT_EVENTS = 5_000;
+/** By this time, a write that cannot commit has the acks that it will get. */
+const WAIT_US = 3_000;
+
+/**
+ * Follows a statement to its reply, and any other action's first write until it commits or visibly
+ * waits. `fork` is at the action. Returns null if there is nothing to show before the next stop.
+ */
+export function findEffect(
+  fork: RunFork,
+  { at, entries, outage }: Stop,
+  next: Stop | Position,
+): Effect | null {
+  const lastUs = Math.min(limitUs(next), at.timeUs + EFFECT_US);
+  if (outage && outage.toUs > at.timeUs && outage.toUs <= lastUs) return outage;
+  const act = entries.at(-1)?.action?.interventions.at(-1)?.act;
+  if (act?.op === 'sql') return findReply(fork, act, lastUs);
+  return findWrite(fork, lastUs);
+}
+
+/** The next action must not have been taken, and a write that resumes has a stop of its own. */
+function limitUs(next: Stop | Position): Micros {
+  if ('timeUs' in next) return next.timeUs;
+  const first = next.entries[0]?.action?.interventions[0];
+  return first ? first.at.timeUs - 1 : next.at.timeUs - WAIT_US;
+}
+
+function* eventsUpTo(fork: RunFork, lastUs: Micros): Generator<AuroraEvent> {
+  for (let left = MAX_EFFECT_EVENTS; left > 0; left--) {
+    const event = fork.step();
+    if (!event || event.timeUs > lastUs) return;
+    yield event;
+  }
+}
+
+function findReply(fork: RunFork, { session, statements }: SqlAct, lastUs: Micros): Effect | null {
+  const fromUs = fork.position.timeUs;
+  let [toUs, left] = [Math.min(fromUs + WAIT_US, lastUs), statements.length];
+  for (const { envelope, timeUs } of eventsUpTo(fork, lastUs)) {
+    if (envelope.type !== 'REPLY' || envelope.message.session !== session) continue;
+    toUs = timeUs;
+    if (--left === 0) break;
+  }
+  return toUs > fromUs ? { fromUs, toUs } : null;
+}
+
+function findWrite(fork: RunFork, lastUs: Micros): Effect | null {
+  let write: { readonly txn: TxnId; readonly fromUs: Micros } | undefined;
+  for (const event of eventsUpTo(fork, lastUs)) {
+    for (const note of event.notes) {
+      if (note.type === 'commit-queued') write ??= { txn: note.txn, fromUs: event.timeUs };
+      if (note.type === 'commit-returned' && note.txn === write?.txn)
+        return { ...write, toUs: event.timeUs };
+    }
+  }
+  return write ? { ...write, toUs: Math.min(write.fromUs + WAIT_US, lastUs) } : null;
+}

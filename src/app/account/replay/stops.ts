@@ -1,0 +1,83 @@
+/** Chooses the moments at which a replay stops. */
+import type { Account, AccountEntry } from '../../../analysis/account/account.ts';
+import {
+  comparePositions,
+  endOfInstant,
+  type Micros,
+  type Position,
+  START_POSITION,
+} from '../../../sim/engine/time.ts';
+
+/** An action's own stop shows the writes that follow it this closely. */
+export const EFFECT_US = 250_000;
+
+/** The span of a run that shows an action's effect. */
+export interface Effect {
+  readonly fromUs: Micros;
+  readonly toUs: Micros;
+}
+
+export interface Stop {
+  readonly kind: 'start' | 'action' | 'aurora' | 'writes stop' | 'writes resume';
+  /** Actions at one position share a stop. A change in the writes has no entry. */
+  readonly entries: readonly AccountEntry[];
+  /** For an action, this is its own moment, and `findEffect` leads on from it. */
+  readonly at: Position;
+  /** An outage that closely follows the action, from its start until it is evident. */
+  readonly outage?: Effect;
+}
+
+const earlier = (a: Position, b: Position): Position => (comparePositions(a, b) < 0 ? a : b);
+const before = ({ timeUs }: Position): Position =>
+  timeUs > 0 ? endOfInstant(timeUs - 1) : START_POSITION;
+
+function actionStops(entries: readonly AccountEntry[], end: Position): Stop[] {
+  const taken = entries.flatMap((entry) => {
+    // The title of folded repeats is true only after the last of them.
+    const last = entry.action?.status === 'applied' && entry.action.interventions.at(-1);
+    return last && !entry.isAhead ? { entry, at: last.at } : [];
+  });
+  const stops: Stop[] = [];
+  let group: AccountEntry[] = [];
+  for (const [k, { entry, at }] of taken.entries()) {
+    const next = taken[k + 1]?.at ?? end;
+    const instant = endOfInstant(at.timeUs);
+    group.push(entry);
+    // Clicks on a paused run share their time, but each has taken effect before the next.
+    const isTogether = [at, instant].some((each) => comparePositions(each, next) === 0);
+    if (isTogether && next !== end) continue;
+    stops.push({ kind: 'action', entries: group, at: earlier(instant, next) });
+    group = [];
+  }
+  return stops;
+}
+
+/** Returns the stops up to `end`, in order. There are none without an action. */
+export function listStops({ entries, writes }: Account, end: Position): readonly Stop[] {
+  const actions = actionStops(entries, end);
+  const first = actions[0]?.entries[0]?.action?.interventions[0];
+  if (!first) return [];
+  const start = before(first.at);
+  const others: Stop[] = entries.flatMap((entry) =>
+    entry.action ? [] : { kind: 'aurora', entries: [entry], at: endOfInstant(entry.at.timeUs) },
+  );
+  // Heavy packet loss causes outage after outage, so only the longest get stops.
+  const outages = writes
+    .filter(({ kind }) => kind === 'stopped')
+    .sort((a, b) => b.toUs - b.fromUs - (a.toUs - a.fromUs))
+    .slice(0, actions.length + 1);
+  for (const { fromUs, toUs, isOpen, isAbandoned, evidentUs = fromUs } of outages) {
+    const index = actions.findLastIndex(({ at }) => at.timeUs <= evidentUs);
+    const action = actions[index];
+    if (action && !action.outage && evidentUs - action.at.timeUs <= EFFECT_US)
+      actions[index] = { ...action, outage: { fromUs, toUs: evidentUs } };
+    else others.push({ kind: 'writes stop', entries: [], at: endOfInstant(evidentUs) });
+    if (!isOpen && !isAbandoned)
+      others.push({ kind: 'writes resume', entries: [], at: endOfInstant(toUs) });
+  }
+  const isWithin = ({ at }: Stop) => at.timeUs > first.at.timeUs && at.timeUs <= end.timeUs;
+  return [
+    { kind: 'start', entries: [], at: start },
+    ...[...actions, ...others.filter(isWithin)].sort((a, b) => comparePositions(a.at, b.at)),
+  ];
+}

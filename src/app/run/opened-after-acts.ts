@@ -1,0 +1,9 @@
+import { comparePositions } from '../../sim/engine/time.ts';
+import type { RunPlayer } from './run-player.ts';
+
+/** True if the run was opened after an act, and has at most been played since. */
+export function wasOpenedAfterActs(player: RunPlayer): boolean {
+  const [{ openedAt }, run] = [player.lastJump(), player.run()];
+  const firsts = [run.interventions[0], run.leftOut?.[0]];
+  return !!openedAt && firsts.some((first) => first && comparePositions(first.at, openedAt) < 0);
+}

@@ -1,0 +1,172 @@
+/** Puts the summary or the replay in the place of the live caption, and switches between the three. */
+import { listActions } from '../../../analysis/account/actions/list-actions.ts';
+import { accountFeedOf } from '../../../app/account/account-feed.ts';
+import { Replay } from '../../../app/account/replay/replay.ts';
+import { findReplayEnd } from '../../../app/account/replay/replay-end.ts';
+import { listStops } from '../../../app/account/replay/stops.ts';
+import { SummaryChoice, summaryOf } from '../../../app/account/replay/summary-choice.ts';
+import type { PlayerHandle } from '../../../app/player/create-player.ts';
+import type { Jump } from '../../../app/run/run-player.ts';
+import { allActsOf } from '../../../scenario/acts/left-out.ts';
+import type { Run } from '../../../scenario/run.ts';
+import type { Position } from '../../../sim/engine/time.ts';
+import { spellCount } from '../../../text/format.ts';
+import type { Caption } from '../landing-caption.ts';
+import type { ScreenContent } from '../landing-screen.ts';
+import { type AccountScreens, summaryScreen } from './account-screens.ts';
+import { replayScreen } from './replay-screen.ts';
+
+/** The summary of one moment. Its caption is undefined while the account is being computed. */
+interface Summary {
+  readonly jump: Jump;
+  readonly liveId: string;
+  readonly at: Position;
+  caption: Caption | null | undefined;
+}
+
+export class AccountPresenter implements AccountScreens {
+  readonly #handle: PlayerHandle;
+  readonly #onChange: () => void;
+  readonly #choice: SummaryChoice;
+  #version = 0;
+  #summary: Summary | null = null;
+  #replay: Replay | null = null;
+  /** The jump that ended a replay after its last stop. A held key must not start it again. */
+  #finishedBy: Jump | null = null;
+  /** The run that an action in mid-replay has made, and how many later actions it lacks. */
+  #branch: { readonly run: Run; readonly dropped: number } | null = null;
+
+  constructor(handle: PlayerHandle, onChange: () => void) {
+    this.#handle = handle;
+    this.#onChange = () => {
+      this.#version++;
+      onChange();
+    };
+    this.#choice = new SummaryChoice(handle, this.#onChange);
+  }
+
+  inputs = (): readonly unknown[] => [
+    this.#version,
+    this.#choice.isOn() && this.#handle.player.state(),
+  ];
+
+  over(live: ScreenContent): ScreenContent {
+    const { player } = this.#handle;
+    if (this.#replay?.hasControl()) return replayScreen(live, this.#replay);
+    // A record that waits is the point of its demonstration, and no client sees it.
+    if (!this.#choice.isOn() || live.caption.id === 'cluster.record-waits')
+      return this.#withBranchNote(live);
+    if (player.state() === 'seeking' && !player.isPlaying()) return summaryScreen(live);
+    const { caption } = this.#summaryFor(live);
+    if (caption === null) return live;
+    if (!caption) return summaryScreen(live);
+    this.#choice.markShown();
+    const hasAction = listActions(player.run()).some(({ status }) => status === 'applied');
+    return {
+      ...summaryScreen(live, caption),
+      offersReplay: hasAction && this.#finishedBy !== player.lastJump(),
+    };
+  }
+
+  /** During playback, the words stand still until the cluster's state changes. */
+  #summaryFor({ caption: { id } }: ScreenContent): Summary {
+    const { player } = this.#handle;
+    const [jump, at] = [player.lastJump(), player.destination()];
+    const known = this.#summary?.jump === jump ? this.#summary : null;
+    if (known && (known.liveId === id || known.at.timeUs === at.timeUs)) return known;
+    const feed = accountFeedOf(this.#handle);
+    const ready = feed.accountAt(at);
+    const summary = { jump, at, liveId: id, caption: ready ? summaryOf(ready) : known?.caption };
+    this.#summary = summary;
+    if (!ready)
+      void feed.reach(at).then((account) => {
+        summary.caption = account && summaryOf(feed.accountAt(at));
+        this.#onChange();
+      });
+    return summary;
+  }
+
+  #withBranchNote(live: ScreenContent): ScreenContent {
+    if (this.#branch?.run !== this.#handle.player.run() || this.#branch.dropped === 0) return live;
+    const note = `Your action replaced ${spellCount(this.#branch.dropped, 'later action')}, which Undo restores.`;
+    return { ...live, caption: { ...live.caption, detail: `${note} ${live.caption.detail}` } };
+  }
+
+  showSummary(): void {
+    this.#choice.set(true);
+    this.#summary = null;
+    this.#onChange();
+  }
+
+  async watch(): Promise<void> {
+    const { player, stepper } = this.#handle;
+    if (this.#replay) return;
+    const jump = player.lastJump();
+    const summaryAt = this.#choice.isOn() ? player.destination() : null;
+    if (player.isPlaying()) player.pause();
+    const found = await findReplayEnd(this.#handle, summaryAt ?? player.edge());
+    if (!found || jump !== player.lastJump() || player.isPlaying()) return;
+    const stops = listStops(found.account, found.end);
+    if (stops.length === 0) return;
+    stepper.stop();
+    await this.#start(
+      new Replay(this.#handle, stops, found.end, this.#onChange),
+      summaryAt ?? found.end,
+    );
+  }
+
+  #start(replay: Replay, returnTo: Position): Promise<void> {
+    const { player, stepper } = this.#handle;
+    const run = player.run();
+    const leave = (returns = replay.hasControl()): void => {
+      unsubscribe();
+      replay.cancel();
+      this.#replay = stepper.replay = null;
+      player.batch(() => {
+        if (!returns) return;
+        const isFinished = replay.index === replay.stops.length - 1;
+        player.seek(isFinished ? replay.end : returnTo);
+        this.#choice.set(true);
+        if (isFinished) this.#finishedBy = player.lastJump();
+      });
+      this.#onChange();
+    };
+    const unsubscribe = player.subscribe(() => {
+      if (replay.hasControl()) return;
+      const now = player.run();
+      const isEdit = now !== run && now.scenario === run.scenario && !player.lastJump().openedAt;
+      const added = isEdit && findAddedAct(run, now);
+      if (added) this.#branch = { run: now, dropped: countDropped(run, now) };
+      // Undo and “Without it” concern the whole run, so they show its end.
+      leave(isEdit && !added);
+    });
+    this.#replay = replay;
+    stepper.replay = { returnTo, leave };
+    return replay.goTo(0);
+  }
+
+  async move(direction: 1 | -1): Promise<void> {
+    const { stepper, reducedMotion } = this.#handle;
+    const replay = this.#replay;
+    if (!replay) return;
+    const { index, isMoving, stops } = replay;
+    if (direction === -1) await replay.goTo(index - 1);
+    else if (isMoving) await replay.goTo(index);
+    else if (index < stops.length - 1) await replay.goTo(index + 1, !reducedMotion());
+    else stepper.leave(false);
+  }
+}
+
+const actsOf = (run: Run) => new Set(allActsOf(run).map(({ act }) => act));
+
+function findAddedAct(before: Run, after: Run) {
+  const known = actsOf(before);
+  return after.interventions.find(({ act }) => !known.has(act));
+}
+
+function countDropped(before: Run, after: Run): number {
+  const kept = actsOf(after);
+  return listActions(before).filter(({ interventions }) =>
+    interventions.some(({ act }) => !kept.has(act)),
+  ).length;
+}

@@ -24,7 +24,7 @@ export interface AccountEntry {
   /** How many of Aurora's own events are folded into the entry, if there are several. */
   readonly repeats?: number;
   readonly tone: 'normal' | 'slower' | 'stopped';
-  /** True for a scheduled action that the run has not reached. It has no consequence yet. */
+  /** True for a scheduled action that the run has not reached. Its line says when it is due. */
   readonly isAhead: boolean;
 }
 

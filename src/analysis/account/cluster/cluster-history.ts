@@ -1,4 +1,4 @@
-import { bisector, group } from 'd3-array';
+import { bisector, group, least } from 'd3-array';
 import { comparePositions, type Position } from '../../../sim/engine/time.ts';
 import type { ClusterState } from './cluster-state.ts';
 import type { SqlResult } from './console-session.ts';
@@ -59,11 +59,17 @@ export class ClusterHistory {
     return this.acts[byPosition.right(this.acts, at) - 1];
   }
 
-  /** Returns the first such milestone from `from` on, unless its machine goes down before it. */
+  /** Returns the first such milestone from `from` on. */
   next(kind: MilestoneKind, subject: string, from: Position): Milestone | undefined {
     const all = this.#milestonesByName.get(`${kind} ${subject}`) ?? [];
-    const found = all[byPosition.left(all, from)];
-    const down = found && (kind === 'up' || kind === 'gossip') && this.next('down', subject, from);
-    return down && comparePositions(down.at, found.at) < 0 ? undefined : found;
+    return all[byPosition.left(all, from)];
+  }
+
+  /** Returns how a machine's start ended: it was up, opened the volume as the writer, or went down. */
+  endOfStart(machine: string, from: Position): Milestone | undefined {
+    const ends = (['up', 'opened', 'down'] as const).flatMap(
+      (kind) => this.next(kind, machine, from) ?? [],
+    );
+    return least(ends, (a, b) => comparePositions(a.at, b.at));
   }
 }

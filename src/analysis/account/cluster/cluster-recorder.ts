@@ -107,6 +107,7 @@ export class ClusterRecorder {
     switch (note.type) {
       case 'node':
       case 'instance':
+      case 'cache-kept':
       case 'simulated-fault':
       case 'writer-patch':
       case 'epoch-raised':

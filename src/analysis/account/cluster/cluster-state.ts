@@ -10,7 +10,11 @@ import {
 } from '../../../status/cluster/reachability.ts';
 import { findBlockedGroup } from '../../../status/cluster/status-group.ts';
 import { findLeastHealthyGroup } from '../../../status/components/groups.ts';
-import { currentWriter, isDownOrDestroyed } from '../../../status/components/nodes.ts';
+import {
+  currentWriter,
+  isDownOrDestroyed,
+  isNodeReachable,
+} from '../../../status/components/nodes.ts';
 import { isControlPlaneUp } from '../../../status/components/services.ts';
 
 type WriterBlocker = 'writer-down' | 'writer-partitioned' | 'writer-patching' | 'recovery';
@@ -30,6 +34,8 @@ export interface QuorumCount {
   /** Null if the rule is more than a count, as with tail segments or during a membership change. */
   readonly needed: number | null;
   readonly isMet: boolean;
+  /** True while a write needs both an old quorum and a new one. */
+  readonly isChanging: boolean;
 }
 
 /** The few facts about one moment that an account needs. */
@@ -43,11 +49,14 @@ export interface ClusterState {
   /** The storage nodes that have lost their segment of that group with their disk. */
   readonly empty: readonly string[];
   readonly instances: readonly { readonly id: string; readonly az: string }[];
+  /** The replicas that have been created, but serve no reads. */
+  readonly replicasOut: readonly string[];
   /** The slow storage nodes, if no write quorum can do without them. */
   readonly slowInQuorum: readonly string[];
   readonly isWriterSlow: boolean;
   readonly lossPpm: number;
   readonly isControlPlaneUp: boolean;
+  readonly hasCongestedDisk: boolean;
   readonly groupCount: number;
 }
 
@@ -72,7 +81,15 @@ function countQuorum(view: ClusterView, group: GroupView): QuorumCount {
   const isMet = satisfiesQuorum(write, has);
   const isCount = view.volume.model !== 'full-tail' && isMet === left >= size;
   const id = view.groups.length > 1 ? group.id : null;
-  return { group: id, copies, left, missing, needed: isCount ? size : null, isMet };
+  return {
+    group: id,
+    copies,
+    left,
+    missing,
+    needed: isCount ? size : null,
+    isMet,
+    isChanging: 'and' in write,
+  };
 }
 
 export function readClusterState(world: World): ClusterState {
@@ -96,12 +113,16 @@ export function readClusterState(world: World): ClusterState {
     spares: view.hosts.flatMap(({ id }) => (holders.has(id) ? [] : id)),
     empty: group.segments.flatMap((each) => (isSegmentDataIntact(view, each) ? [] : each.host)),
     instances: view.instances.map(({ id, az }) => ({ id, az })),
+    replicasOut: view.instances
+      .filter((each) => each.role === 'replica' && !each.isNew && !isNodeReachable(each))
+      .map(({ id }) => id),
     slowInQuorum: (slowed ? reachableSegments(view, slowed, writer) : [])
       .map(({ host }) => host)
       .filter((host) => slow.includes(host)),
     isWriterSlow: writer?.slow === true,
     lossPpm,
     isControlPlaneUp: isControlPlaneUp(view),
+    hasCongestedDisk: view.hosts.some(({ simulated }) => simulated === 'disk-congestion'),
     groupCount: view.groups.length,
   };
 }

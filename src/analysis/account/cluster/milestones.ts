@@ -1,4 +1,4 @@
-import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
+import type { AuroraNote, NoteOf } from '../../../sim/aurora/notes/notes.ts';
 import type { World } from '../../../sim/aurora/view/view-actors.ts';
 import type { Position } from '../../../sim/engine/time.ts';
 
@@ -6,25 +6,48 @@ export type MilestoneKind =
   | ('down' | 'restarting' | 'up' | 'gossip')
   | ('opened' | 'fell-behind')
   | ('repair-begun' | 'repaired' | 'repair-undone' | 'no-spare')
-  | ('page-repaired' | 'patched' | 'quorum-changed' | 'grown' | 'restored' | 'refused');
+  | (
+      | 'page-repaired'
+      | 'patched'
+      | 'zone-excluded'
+      | 'zone-included'
+      | 'grown'
+      | 'restored'
+      | 'refused'
+    );
 
 /** A step that the cluster took, which an entry may mention. */
 export interface Milestone {
   readonly at: Position;
   readonly kind: MilestoneKind;
-  /** A machine or a zone. It is empty for the whole volume. */
+  /** A machine, a zone, or a segment and its page. It is empty for the whole volume. */
   readonly subject: string;
   /** The storage node that replaces the subject. */
   readonly replacement?: string;
 }
 
-export function milestoneOf(note: AuroraNote, world: World): Omit<Milestone, 'at'> | null {
+type Step = Omit<Milestone, 'at'> | null;
+
+function nodeStep({ state, host }: NoteOf<'node'>): Step {
+  const kind = state === 'lost' ? 'down' : state;
+  return kind === 'up' || kind === 'down' || kind === 'restarting' ? { kind, subject: host } : null;
+}
+
+function repairStep({ subject, instead, step }: NoteOf<'membership'>, world: World): Step {
+  if (subject === null || instead === null) return null;
+  const [kept, other] = [hostOf(world, subject), hostOf(world, instead)];
+  if (step === 'back') return { kind: 'repair-undone', subject: kept };
+  return {
+    kind: step === 'added' ? 'repair-begun' : 'repaired',
+    subject: other,
+    replacement: kept,
+  };
+}
+
+export function milestoneOf(note: AuroraNote, world: World): Step {
   switch (note.type) {
     case 'node':
-      if (note.state === 'lost') return { kind: 'down', subject: note.host };
-      return note.state === 'up' || note.state === 'down' || note.state === 'restarting'
-        ? { kind: note.state, subject: note.host }
-        : null;
+      return nodeStep(note);
     case 'instance':
       return note.cause ? null : { kind: note.state, subject: note.instance };
     case 'gossip-filled':
@@ -33,24 +56,22 @@ export function milestoneOf(note: AuroraNote, world: World): Omit<Milestone, 'at
       return { kind: 'opened', subject: note.instance };
     case 'fallen-behind':
       return { kind: 'fell-behind', subject: note.replica };
-    case 'membership': {
-      if (note.subject === null || note.instead === null) return null;
-      const [kept, other] = [hostOf(world, note.subject), hostOf(world, note.instead)];
-      if (note.step === 'back') return { kind: 'repair-undone', subject: kept };
-      const kind = note.step === 'added' ? 'repair-begun' : 'repaired';
-      return { kind, subject: other, replacement: kept };
-    }
+    case 'membership':
+      return repairStep(note, world);
     case 'no-host':
       return { kind: 'no-spare', subject: hostOf(world, note.segment) };
     case 'block-repaired':
-      return { kind: 'page-repaired', subject: hostOf(world, note.segment) };
+      return { kind: 'page-repaired', subject: `${note.segment} ${note.page}` };
     case 'patch':
       return note.state === 'done' && note.left === 0 ? { kind: 'patched', subject: '' } : null;
     case 'writer-patch':
       if (note.state === 'waiting' || note.state === 'restarting') return null;
       return { kind: note.state === 'done' ? 'patched' : 'refused', subject: note.instance };
     case 'geometry':
-      return { kind: 'quorum-changed', subject: note.az };
+      return {
+        kind: note.state === 'given up' ? 'zone-excluded' : 'zone-included',
+        subject: note.az,
+      };
     case 'group-founded':
       return { kind: 'grown', subject: '' };
     case 'volume-restored':

@@ -2,7 +2,7 @@
 import { endOfInstant, millis, type Position } from '../../../sim/engine/time.ts';
 import type { Stretch } from '../clients/experience.ts';
 import type { ClusterHistory } from './cluster-history.ts';
-import type { ClusterState } from './cluster-state.ts';
+import type { Blocker, ClusterState } from './cluster-state.ts';
 
 export interface Outage extends Stretch {
   /**
@@ -20,11 +20,11 @@ const IN_FLIGHT_US = millis(3);
 export const isBlocked = ({ blockers }: ClusterState): boolean => blockers.length > 0;
 
 function findOnset(
-  { fromUs, toUs }: Stretch,
+  { fromUs, toUs, evidentUs = toUs }: Stretch,
   first: ClusterState | undefined,
   history: ClusterHistory,
 ): Position {
-  if (!first) {
+  if (!first || first.at.timeUs > evidentUs) {
     const act = history.actBefore(endOfInstant(Math.min(fromUs + IN_FLIGHT_US, toUs)));
     return act && act.at.timeUs >= fromUs ? act.at : endOfInstant(fromUs);
   }
@@ -50,3 +50,12 @@ export function explainOutages(
       return { ...stretch, blocked, onset: findOnset(stretch, blocked[0], history) };
     });
 }
+
+/** True if no new write can commit. Other groups still can, and so can a writer that is being replaced. */
+export const blocksAllWrites = ({ blockers, groupCount }: ClusterState): boolean =>
+  blockers.some((each) => (each === 'quorum' ? groupCount === 1 : each !== 'recovery'));
+
+export const isWriterBlocker = (blocker: Blocker): boolean =>
+  blocker !== 'quorum' && blocker !== 'total-loss';
+
+export const lacksWriter = ({ blockers }: ClusterState): boolean => blockers.some(isWriterBlocker);

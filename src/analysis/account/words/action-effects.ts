@@ -7,6 +7,7 @@ import type { ClusterHistory } from '../cluster/cluster-history.ts';
 import type { ClusterState } from '../cluster/cluster-state.ts';
 import type { SqlResult } from '../cluster/console-session.ts';
 import type { MilestoneKind } from '../cluster/milestones.ts';
+import { isBlocked } from '../cluster/outages.ts';
 import { describeCount } from './causes.ts';
 import { formatSpan } from './duration.ts';
 import { isBefore, NEVER } from './facts.ts';
@@ -39,7 +40,7 @@ function describeSqlResult(result: SqlResult | undefined, sent: Position): strin
     open: 'its transaction stayed open',
     rows: `returned ${formatCount(result.rows, 'row')} in ${took}`,
     done: `answered in ${took}`,
-    unknown: 'no answer came, so the client’s outcome is unknown',
+    unknown: 'no answer came, so its outcome is unknown',
     error: problem.length > MAX_PROBLEM_LENGTH ? 'it ended with an error' : `error: ${problem}`,
   }[result.outcome];
 }
@@ -50,11 +51,11 @@ function describeMachine({ act, machine, before, after }: PastAction): string | 
   if (isInstanceId(machine)) return 'commits do not wait for a replica';
   if (act.op !== 'slow')
     return describeCount(after.quorum, after.quorum.left > before.quorum.left ? 'up' : 'left');
-  const { needed, isMet } = after.quorum;
-  if (!act.on || !isMet || after.slowInQuorum.length > 0) return null;
+  const { needed } = after.quorum;
+  if (!act.on || isBlocked(after) || after.slowInQuorum.length > 0) return null;
   return needed === null
-    ? 'the faster nodes made a quorum'
-    : `the ${spellNumber(needed)} fastest acks were enough`;
+    ? 'the faster nodes make a quorum'
+    : `the ${spellNumber(needed)} fastest acks are enough`;
 }
 
 function describeNewInstance(
@@ -68,8 +69,17 @@ function describeNewInstance(
     .statesDuring(at, NEVER)
     .find(({ instances }) => instances.some(isNew))
     ?.instances.find(isNew)?.id;
-  const up = id && history.next('up', id, at);
-  return up ? `${id} was up after ${spanBetween(at, up.at)}` : `${id ?? 'it'} is not up yet`;
+  if (!id) return 'it has not started';
+  return `${id} ${history.endOfStart(id, at) ? 'was' : 'is'} ${describeStart(id, at, history)}`;
+}
+
+/** Words how far a machine got that began to start at `at`. */
+export function describeStart(machine: string, at: Position, history: ClusterHistory): string {
+  const end = history.endOfStart(machine, at);
+  if (!end) return 'still starting';
+  if (end.kind === 'down') return 'down again before it could serve';
+  const role = end.kind === 'opened' ? ', as the writer' : ', as a replica';
+  return `up after ${spanBetween(at, end.at)}${isInstanceId(machine) ? role : ''}`;
 }
 
 /** Words the progress of a request that the cluster finishes later. */
@@ -89,7 +99,12 @@ function describeTask(
   };
   switch (act.op) {
     case 'corrupt':
-      return progress('page-repaired', machine, 'repaired from a peer', 'no repair so far');
+      return progress(
+        'page-repaired',
+        `${act.target} ${act.page}`,
+        'repaired from a peer',
+        'no repair so far',
+      );
     case 'patch':
       return progress('patched', isInstanceId(machine) ? machine : '', 'done', 'not finished');
     case 'grow':
@@ -98,7 +113,7 @@ function describeTask(
       return progress('restored', '', 'a new volume was ready', 'the new volume is not ready');
     case 'extended-loss':
       return progress(
-        'quorum-changed',
+        act.on ? 'zone-excluded' : 'zone-included',
         act.az,
         `the quorum became ${act.on ? '3 of 4' : '4 of 6'}`,
         'the quorum has not changed',
@@ -108,11 +123,29 @@ function describeTask(
   }
 }
 
-/** Returns a clause, or null if the title says it all. */
-export function describeEffect(action: PastAction, history: ClusterHistory): string | null {
-  const { act, machine, at, to, before, after } = action;
+/** Words how the cluster responded before the next action. */
+function describeResponse(action: PastAction, history: ClusterHistory): string | null {
+  const { act, machine, at, to } = action;
   const happened = (kind: MilestoneKind, subject = machine): boolean =>
     isBefore(history.next(kind, subject, at)?.at ?? to, to);
+  switch (act.op) {
+    case 'drop-next':
+    case 'drop-redo':
+      return happened('gossip') ? 'gossip filled the gap' : null;
+    case 'replace':
+      return happened('no-spare') ? 'its zone had no spare node' : null;
+    case 'add-instance':
+      return happened('refused', act.az) ? REFUSED : describeNewInstance(act.az, action, history);
+    case 'remove-instance':
+      return happened('refused') ? REFUSED : 'the data stays in storage';
+    default:
+      return null;
+  }
+}
+
+/** Returns a clause, or null if the title says it all. */
+export function describeEffect(action: PastAction, history: ClusterHistory): string | null {
+  const { act, at, before, after } = action;
   switch (act.op) {
     case 'crash':
     case 'lose':
@@ -123,15 +156,6 @@ export function describeEffect(action: PastAction, history: ClusterHistory): str
       return describeMachine(action);
     case 'partition':
       return after.quorum.left === before.quorum.left ? null : describeMachine(action);
-    case 'drop-next':
-    case 'drop-redo':
-      return happened('gossip') ? 'gossip filled the gap' : null;
-    case 'replace':
-      return happened('no-spare') ? 'its zone had no spare node' : null;
-    case 'add-instance':
-      return happened('refused', act.az) ? REFUSED : describeNewInstance(act.az, action, history);
-    case 'remove-instance':
-      return happened('refused') ? REFUSED : 'the data stays in storage';
     case 'control':
       return act.on ? null : 'no failover or repair without it';
     case 'duplicate':
@@ -141,6 +165,6 @@ export function describeEffect(action: PastAction, history: ClusterHistory): str
     case 'read':
       return 'a read needs no quorum';
     default:
-      return describeTask(action, history);
+      return describeResponse(action, history) ?? describeTask(action, history);
   }
 }

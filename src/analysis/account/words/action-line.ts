@@ -5,13 +5,18 @@
 import { greatest, sum } from 'd3-array';
 import { isFault } from '../../../scenario/acts/acts.ts';
 import { isInstanceId } from '../../../sim/aurora/volume/topology.ts';
+import { type Position, seconds } from '../../../sim/engine/time.ts';
 import { spellCount } from '../../../text/format.ts';
 import { isRequest } from '../actions/list-actions.ts';
-import { isBlocked, type Outage } from '../cluster/outages.ts';
-import { describeEffect, type PastAction, spanBetween } from './action-effects.ts';
+import type { Stretch } from '../clients/experience.ts';
+import type { ClusterState } from '../cluster/cluster-state.ts';
+import { blocksAllWrites, isBlocked, lacksWriter, type Outage } from '../cluster/outages.ts';
+import { describeEffect, describeStart, type PastAction, spanBetween } from './action-effects.ts';
 import { describeBlockers, describeCount, describeDrag, describeResumption } from './causes.ts';
-import { formatSpan } from './duration.ts';
+import { formatSpan, formatTimes } from './duration.ts';
 import {
+  because,
+  type Clauses,
   type Facts,
   isBefore,
   type Line,
@@ -22,65 +27,78 @@ import {
   sentences,
   stretchesDuring,
 } from './facts.ts';
+import { describeReadStops, readStopsAfter } from './read-stops.ts';
 
-const line = (tone: Line['tone'], ...clauses: Parameters<typeof sentences>): Line => ({
+const line = (tone: Line['tone'], ...clauses: Clauses): Line => ({
   tone,
   consequence: sentences(...clauses),
 });
 
-const because = (cause: string | null | undefined, result: string): string =>
-  cause ? `${cause}: ${result}` : result;
-
-function stopLine(outages: readonly Outage[], action: PastAction, facts: Facts): Line {
-  const state = outages[0]?.blocked[0] && facts.history.stateAfter(outages[0].onset);
-  const cause = state ? describeBlockers(state) : describeDrag(action.after);
+function describeStops(outages: readonly Outage[]): string {
   const length = formatSpan(sum(outages, lengthOf));
-  if (outages.length > 1)
-    return line(
-      'stopped',
-      because(cause, `${spellCount(outages.length, 'stop')}, ${length} in all`),
-    );
-  return line(
-    'stopped',
-    because(cause, `writes stopped${outages[0]?.isOpen ? '' : ` for ${length}`}`),
-  );
+  if (outages.length > 1) return `writes stopped ${formatTimes(outages.length)}, ${length} in all`;
+  return outages[0]?.isOpen ? 'writes stopped' : `writes stopped for ${length}`;
 }
 
-/** The line of an action after which the cluster could write. */
+function describeSilence({ from, to }: PastAction, facts: Facts): string {
+  const isIdle = facts.isIdle(from, to);
+  if (to === NEVER) return `no write has ${isIdle ? 'been sent' : 'committed'} since`;
+  return `no write ${isIdle ? 'was sent' : 'finished'} before the next action`;
+}
+
+/** `isExplained` is true if the line has already said why writes could go on. */
+function describePace({ kind, count, medianWaitUs }: Stretch, isExplained: boolean): string {
+  const committed = `${spellCount(count, 'write')} committed`;
+  if (medianWaitUs === null) return committed;
+  const wait = formatSpan(medianWaitUs);
+  if (kind === 'few') return `${committed}, in ${count > 1 ? 'about ' : ''}${wait}`;
+  if (kind === 'slower') return `commits were slower, at ${wait}`;
+  return isExplained ? 'writes continued' : `writes continued, at ${wait} per commit`;
+}
+
+/** The line of an action after which no write stopped. */
 function flowLine(action: PastAction, facts: Facts, effect: string | null): Line {
   const { act, from, to, before, after } = action;
   const stretches = stretchesDuring(facts.writes, from, to).filter(
     ({ kind }) => kind !== 'stopped',
   );
-  const main =
-    stretches.find(({ kind }) => kind === 'slower') ?? greatest(stretches, ({ count }) => count);
-  const drag =
-    act.op === 'loss' || describeDrag(after) === describeDrag(before) ? null : describeDrag(after);
-  if (main?.waitsForLock) return line('normal', effect, 'writes waited for a row lock');
-  if (!main || main.count === 0)
-    return line(
-      'normal',
-      drag ?? effect,
-      to === NEVER ? 'no write has finished since' : 'no writes before the next action',
-    );
-  if (main.medianWaitUs === null) return line('normal', effect, 'the waiting writes committed');
-  const wait = formatSpan(main.medianWaitUs);
-  if (main.kind === 'slower')
-    return drag
-      ? line('slower', because(drag, `commits took ${wait}`))
-      : line('slower', effect, `commits were slower, at ${wait}`);
-  const count = sum(stretches, (each) => each.count);
-  if (main.kind === 'few')
-    return line(
-      'normal',
-      drag ?? effect,
-      `${spellCount(count, 'write')} committed, in ${count > 1 ? 'about ' : ''}${wait}`,
-    );
+  const slower = stretches.find(({ kind }) => kind === 'slower');
+  const main = slower ?? greatest(stretches, ({ count }) => count);
+  const isNewDrag = act.op !== 'loss' && describeDrag(after) !== describeDrag(before);
+  const lead = (isNewDrag && describeDrag(after)) || effect;
+  if (main?.waitsForLock) return line('normal', lead, 'writes waited for a row lock');
+  if (!main?.count) return line('normal', lead, describeSilence(action, facts));
   return line(
-    'normal',
-    drag ?? effect,
-    drag || !effect ? `commits took ${wait}` : 'writes continued',
+    slower ? 'slower' : 'normal',
+    lead,
+    describePace(main, effect !== null && !isNewDrag),
   );
+}
+
+const describeWait = (state: ClusterState): string =>
+  lacksWriter(state) ? 'writes still waited for a writer' : 'writes stayed stopped';
+
+/** Gossip later than this after a restart fills some other gap. */
+const CATCH_UP_US = seconds(2);
+
+/** The line of a storage node's restart, which led to `state`. */
+function nodeBackLine(node: string, at: Position, state: ClusterState, facts: Facts): Line {
+  const { history } = facts;
+  const [back, count] = [describeStart(node, at, history), describeCount(state.quorum, 'up')];
+  if (state.spares.includes(node)) return line('normal', `${back}, as a spare`);
+  if (state.quorum.missing.includes(node))
+    return line(
+      'normal',
+      `${back}, but ${state.empty.includes(node) ? 'empty' : 'out of reach'}`,
+      count,
+    );
+  const outage = outageAt(facts, state.at);
+  if (outage && isBlocked(state)) return line('normal', count, describeWait(state));
+  if (outage && isBlocked(history.stateBefore(state.at)))
+    return line('normal', count, describeResumption(outage, at));
+  const gossip = history.next('gossip', node, at)?.at ?? NEVER;
+  const hasCaughtUp = gossip.timeUs - state.at.timeUs < CATCH_UP_US;
+  return line('normal', `${back}${hasCaughtUp ? ', and caught up by gossip' : ''}`, count);
 }
 
 /** A restart takes effect only when the machine is up, which can be after later actions. */
@@ -89,65 +107,42 @@ function restartLine(action: PastAction, facts: Facts): Line {
   const { history } = facts;
   const candidates =
     'az' in act
-      ? [...before.quorum.missing, `${act.az}1`].filter((id) => id.startsWith(act.az))
+      ? [...before.quorum.missing, ...before.spares].filter((id) => id.startsWith(act.az))
       : [action.machine];
   const machine = candidates.find(
     (id) => history.next('restarting', id, at)?.at.timeUs === at.timeUs,
   );
-  if (!machine) return laterLine(action, facts, 'az' in act ? null : 'it was not down');
-  const up = history.next('up', machine, at);
-  const state = up && history.stateAfter(up.at);
-  if (!state)
-    return line(
-      'normal',
-      !up && history.next('down', machine, at)
-        ? 'it went down again before it was up'
-        : 'still starting',
-    );
-  const back = `up after ${spanBetween(at, state.at)}`;
-  if (isInstanceId(machine))
-    return line('normal', `${back}${machine === state.writer ? '' : ', as a replica'}`);
-  if (state.spares.includes(machine)) return line('normal', `${back}, as a spare`);
-  const [outage, count] = [outageAt(facts, state.at), describeCount(state.quorum, 'up')];
-  if (state.quorum.missing.includes(machine))
-    return line(
-      'normal',
-      `${back}, but ${state.empty.includes(machine) ? 'empty' : 'out of reach'}`,
-      count,
-    );
-  if (outage && isBlocked(state))
-    return line('stopped', because(describeBlockers(state, 'up'), 'writes stayed stopped'));
-  if (outage && isBlocked(history.stateBefore(state.at)))
-    return line('normal', because(count, describeResumption(outage, at)));
-  return line(
-    'normal',
-    `${back}${history.next('gossip', machine, at) ? ', and caught up by gossip' : ''}`,
-    count,
-  );
+  if (!machine) return laterLine(action, facts, null);
+  const end = history.endOfStart(machine, at);
+  const state = end?.kind === 'up' && !isInstanceId(machine) && history.stateAfter(end.at);
+  return state
+    ? nodeBackLine(machine, at, state, facts)
+    : line('normal', describeStart(machine, at, history));
+}
+
+function duringOutageLine(outage: Outage, action: PastAction, effect: string | null): Line {
+  const { act, at, to, before, after } = action;
+  const endsIt = isBlocked(before) ? !isBlocked(after) : outage.toUs <= to.timeUs;
+  if (endsIt && !isFault(act)) return line('normal', effect, describeResumption(outage, at));
+  const addsBlocker = after.blockers.length > before.blockers.length;
+  if (addsBlocker) return line('stopped', describeBlockers(after), 'writes were already stopped');
+  return line('normal', effect, describeWait(after));
 }
 
 /** The line of an action that began no stop. */
 function laterLine(action: PastAction, facts: Facts, effect: string | null): Line {
-  const { act, at, to, before, after } = action;
+  const { at, before, after } = action;
   const outage = outageAt(facts, at);
-  const change =
-    describeBlockers(after) === describeBlockers(before)
-      ? null
-      : describeBlockers(after, isFault(act) ? undefined : 'up');
-  if (outage) {
-    const endsIt = isBlocked(before) ? !isBlocked(after) : outage.toUs <= to.timeUs;
-    if (endsIt && !isFault(act)) return line('normal', effect, describeResumption(outage, at));
-    return line('stopped', change || effect, 'writes stayed stopped');
-  }
-  if (!change) return flowLine(action, facts, effect);
-  // A stop needs a write that waits. Some may have had their acks, or gone to another group.
-  return line(
-    'normal',
-    change,
-    isBlocked(facts.history.stateBefore(NEVER))
-      ? 'no write is held up yet'
-      : 'no write was held up',
-  );
+  if (outage) return duringOutageLine(outage, action, effect);
+  const cause = describeBlockers(after);
+  if (!cause || cause === describeBlockers(before)) return flowLine(action, facts, effect);
+  // A stop needs a write that waits, and the next one may be yet to come.
+  const end = facts.history.statesDuring(at, NEVER).find((state, k) => k > 0 && !isBlocked(state));
+  if (end)
+    return line('normal', `${cause}, for ${spanBetween(at, end.at)}`, 'no write was held up');
+  return blocksAllWrites(after)
+    ? line('stopped', because(cause, 'new writes cannot commit'))
+    : line('normal', cause, 'no write is held up yet');
 }
 
 export function describeAction(action: PastAction, facts: Facts): Line {
@@ -155,17 +150,17 @@ export function describeAction(action: PastAction, facts: Facts): Line {
   // Acts that are applied together share the state that they lead to.
   const end = isBefore(after.at, to) ? to : { ...after.at, n: after.at.n + 1 };
   const arising = outagesArising(facts, from, end);
-  const isRestart = act.op === 'restore' || act.op === 'restore-zone';
   const effect = describeEffect(action, facts.history);
-  if (isRequest(act) && effect && !arising.some(({ blocked }) => blocked.length > 0))
-    return line('normal', effect);
-  if (arising.length > 0) return stopLine(arising, action, facts);
-  if (isRestart) return restartLine(action, facts);
-  const told = laterLine(action, facts, effect);
-  const readStop = stretchesDuring(facts.reads, from, to).find(
-    ({ kind, fromUs }) => kind === 'stopped' && fromUs >= from.timeUs,
-  );
-  if (!readStop || told.tone === 'stopped') return told;
-  const reads = `reads stopped${readStop.isOpen ? '' : ` for ${formatSpan(lengthOf(readStop))}`}`;
-  return { ...laterLine(action, facts, reads), tone: 'stopped' };
+  const answer = isRequest(act) && effect;
+  if (arising[0]) {
+    const state = facts.history.stateAfter(arising[0].onset) ?? after;
+    const [cause, stops] = [describeBlockers(state) || describeDrag(state), describeStops(arising)];
+    return answer ? line('stopped', answer, stops) : line('stopped', because(cause, stops));
+  }
+  if (answer) return line('normal', answer);
+  if (act.op === 'restore' || act.op === 'restore-zone') return restartLine(action, facts);
+  const reads = describeReadStops(readStopsAfter(action, facts));
+  if (!reads) return laterLine(action, facts, effect);
+  const lead = 'az' in act ? `${effect}; ${reads}` : reads;
+  return { ...laterLine(action, facts, lead), tone: 'stopped' };
 }

@@ -4,7 +4,7 @@ import { seconds } from '../../../sim/engine/time.ts';
 import { capitalize, formatList, spellCount } from '../../../text/format.ts';
 import type { AccountEntry } from '../account.ts';
 import type { Milestone } from '../cluster/milestones.ts';
-import { spanBetween } from './action-effects.ts';
+import { describeStart, spanBetween } from './action-effects.ts';
 import { describeResumption } from './causes.ts';
 import { formatSpan, formatTimes } from './duration.ts';
 import { type Facts, lengthOf, outageAt, sentences } from './facts.ts';
@@ -66,11 +66,10 @@ function instanceEntries(facts: Facts): readonly AccountEntry[] {
       history.actBefore(at)?.at.timeUs === at.timeUs
     )
       return [];
-    const up = history.next('up', subject, at);
     return entryOf('restart', milestone, {
       title: `Aurora restarted ${nameOf(subject, writer)}`,
       label: `${subject} restarted`,
-      consequence: sentences(up ? `up after ${spanBetween(at, up.at)}` : 'it has not come up'),
+      consequence: sentences(describeStart(subject, at, history)),
     });
   });
 }
@@ -115,23 +114,22 @@ function repairEntry({ first, finished, pending }: Repair, facts: Facts): Accoun
 }
 
 function repairEntries(facts: Facts): readonly AccountEntry[] {
-  const repairs: Repair[] = [];
+  const repairs = new Set<Repair>();
   const latest = new Map<string, Repair>();
   for (const milestone of facts.history.milestones) {
     const { kind, subject } = milestone;
-    const repair = latest.get(subject);
-    if (kind === 'down' && repair?.pending === 0) latest.delete(subject);
-    if (kind === 'repair-begun' && repair) repair.pending++;
-    else if (kind === 'repair-begun') {
-      const begun = { first: milestone, finished: [], pending: 1 };
-      repairs.push(begun);
-      latest.set(subject, begun);
-    } else if (repair && (kind === 'repaired' || kind === 'repair-undone')) {
+    const repair = latest.get(subject) ?? { first: milestone, finished: [], pending: 0 };
+    if (kind === 'down' && repair.pending === 0) latest.delete(subject);
+    if (kind === 'repair-begun') {
+      repair.pending++;
+      repairs.add(repair);
+      latest.set(subject, repair);
+    } else if (kind === 'repaired' || kind === 'repair-undone') {
       repair.pending--;
       repair.finished.push(milestone);
     }
   }
-  return repairs.map((repair) => repairEntry(repair, facts));
+  return [...repairs].map((repair) => repairEntry(repair, facts));
 }
 
 export const listAuroraEntries = (facts: Facts): readonly AccountEntry[] => [

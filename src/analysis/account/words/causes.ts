@@ -1,7 +1,7 @@
 /** Words the rule and the count behind a stop or a slowdown. Each function returns a clause. */
 import { formatPpmAsPercent } from '../../../sim/aurora/narration/format.ts';
 import type { Position } from '../../../sim/engine/time.ts';
-import { formatList, spellCount, spellNumber } from '../../../text/format.ts';
+import { spellCount, spellNumber } from '../../../text/format.ts';
 import type { Stretch } from '../clients/experience.ts';
 import type { Blocker, ClusterState, QuorumCount } from '../cluster/cluster-state.ts';
 import { formatSpan } from './duration.ts';
@@ -10,24 +10,27 @@ const inGroup = ({ group }: QuorumCount): string => (group === null ? '' : ` in 
 
 /** Returns a clause such as "three nodes left, four needed". */
 export function describeCount(quorum: QuorumCount, state: 'left' | 'up' = 'left'): string {
-  const { left, copies, needed, isMet } = quorum;
-  const count =
-    left === copies
-      ? `all ${spellCount(left, 'node')} up`
-      : `${spellCount(left, 'node')} ${state}${inGroup(quorum)}`;
-  if (needed === null) return `${count}, ${isMet ? '' : 'not '}a write quorum`;
-  return `${count}, ${spellNumber(needed)} needed`;
+  const { left, copies, needed, isMet, isChanging } = quorum;
+  if (left === copies && isMet) return `all ${spellCount(left, 'node')} up`;
+  const count = `${spellCount(left, 'node')} ${state}${inGroup(quorum)}`;
+  if (needed !== null) return `${count}, ${spellNumber(needed)} needed`;
+  if (isMet) return `${count}, enough for a quorum`;
+  return `${count}, ${isChanging ? 'too few during a quorum change' : 'not a write quorum'}`;
 }
 
-/** The same for the summary, whose reader may not know yet what a node is. */
+function explainRule({ needed, isChanging }: QuorumCount): string {
+  if (needed !== null) return spellNumber(needed);
+  return isChanging
+    ? 'both the old and the new quorum during a change'
+    : 'four, or all three full copies';
+}
+
+/** Gives the count and the rule to the summary's reader, who may not know yet what a node is. */
 export function explainCount(quorum: QuorumCount): string {
-  const { left, copies, needed, isMet } = quorum;
-  const count = left === 0 ? 'none' : `${isMet ? 'at least' : 'only'} ${spellNumber(left)}`;
-  const rule =
-    needed === null
-      ? `which was ${isMet ? '' : 'not '}a write quorum`
-      : `and a write needs ${spellNumber(needed)}`;
-  return `${count} of ${spellNumber(copies)} storage nodes${inGroup(quorum)} ${left > 1 ? 'were' : 'was'} reachable, ${rule}`;
+  const { left, copies, isMet } = quorum;
+  const count = left === 0 ? 'none' : `${isMet ? 'at worst,' : 'only'} ${spellNumber(left)}`;
+  const nodes = `${count} of ${spellNumber(copies)} storage nodes${inGroup(quorum)}`;
+  return `${nodes} ${left > 1 ? 'were' : 'was'} reachable, and a write needs ${explainRule(quorum)}`;
 }
 
 export const BLOCKER_CLAUSES: Readonly<Record<Exclude<Blocker, 'quorum'>, string>> = {
@@ -41,7 +44,7 @@ export const BLOCKER_CLAUSES: Readonly<Record<Exclude<Blocker, 'quorum'>, string
 const SHORT_CLAUSES: Readonly<Partial<Record<Blocker, string>>> = {
   'writer-down': 'no writer',
   'writer-partitioned': 'no reachable writer',
-  recovery: 'no writer during recovery',
+  recovery: 'a failover was under way',
 };
 
 export const describeBlockers = ({ blockers, quorum }: ClusterState, state?: 'up'): string =>
@@ -55,10 +58,12 @@ export const describeBlockers = ({ blockers, quorum }: ClusterState, state?: 'up
     .join('; ');
 
 /** Returns what holds up commits in a cluster that can write, or null if the state shows nothing. */
-export function describeDrag({ isWriterSlow, slowInQuorum, lossPpm }: ClusterState): string | null {
+export function describeDrag(state: ClusterState): string | null {
+  const { isWriterSlow, slowInQuorum, lossPpm, hasCongestedDisk } = state;
   if (isWriterSlow) return 'the writer was slow';
-  if (slowInQuorum.length > 1) return 'the quorum needed a slow node’s ack';
-  if (slowInQuorum.length > 0) return `the quorum needed slow ${formatList(slowInQuorum)}’s ack`;
+  if (slowInQuorum.length > 1) return 'the quorum needed a slow node';
+  if (slowInQuorum.length > 0) return `the quorum needed the slow node ${slowInQuorum[0]}`;
+  if (hasCongestedDisk) return 'SQL had injected disk congestion';
   return lossPpm > 0 ? `${formatPpmAsPercent(lossPpm)} of messages were lost` : null;
 }
 

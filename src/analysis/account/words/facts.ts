@@ -10,6 +10,11 @@ import type { Outage } from '../cluster/outages.ts';
 export interface Facts extends ClientExperience {
   readonly history: ClusterHistory;
   readonly outages: readonly Outage[];
+  readonly readStops: readonly Stretch[];
+  /** True if the scenario breaks one of the protocol's rules on purpose. */
+  readonly breaksRule: boolean;
+  /** True if no write was under way at any time between two positions. */
+  isIdle(from: Position, to: Position): boolean;
 }
 
 export type Line = Pick<AccountEntry, 'consequence' | 'tone'>;
@@ -20,22 +25,26 @@ export const isBefore = (a: Position, b: Position): boolean => comparePositions(
 
 export const lengthOf = ({ fromUs, toUs }: Stretch): Micros => toUs - fromUs;
 
+export type Clauses = readonly (string | null | undefined | false)[];
+
 /** Makes a sentence of each clause that is present. */
-export const sentences = (...clauses: readonly (string | null | undefined | false)[]): string =>
+export const sentences = (...clauses: Clauses): string =>
   clauses.flatMap((each) => (each ? `${capitalize(each)}.` : [])).join(' ');
+
+export const because = (cause: string | null, result: string): string =>
+  cause ? `${cause}: ${result}` : result;
 
 const byEnd = bisector((each: Stretch) => (each.isOpen ? Number.MAX_VALUE : each.toUs));
 const byStart = bisector((each: Stretch) => each.fromUs);
 const byOnset = bisector((each: Outage, at: Position) => comparePositions(each.onset, at));
 
+/** Actions of one microsecond share the stretch that follows them. */
 export const stretchesDuring = (
   all: readonly Stretch[],
   from: Position,
   to: Position,
 ): readonly Stretch[] =>
-  from.timeUs === to.timeUs
-    ? []
-    : all.slice(byEnd.right(all, from.timeUs), byStart.left(all, to.timeUs));
+  all.slice(byEnd.right(all, from.timeUs), byStart.left(all, Math.max(to.timeUs, from.timeUs + 1)));
 
 /** Returns the outages whose cause arose from `from` until just before `to`. */
 export const outagesArising = (

@@ -2,61 +2,76 @@
 import { greatest, groups, least, sum } from 'd3-array';
 import { endOfInstant, type Position } from '../../../sim/engine/time.ts';
 import type { Caption } from '../../../text/caption.ts';
-import { formatList, plural, spellCount } from '../../../text/format.ts';
+import { plural, spellCount } from '../../../text/format.ts';
 import type { Stretch, WriteOutcomes } from '../clients/experience.ts';
 import type { ClusterState } from '../cluster/cluster-state.ts';
-import { isBlocked, type Outage } from '../cluster/outages.ts';
+import {
+  blocksAllWrites,
+  isBlocked,
+  isWriterBlocker,
+  lacksWriter,
+  type Outage,
+} from '../cluster/outages.ts';
 import { BLOCKER_CLAUSES, describeDrag, explainCount } from './causes.ts';
 import { formatSpan, formatTimes } from './duration.ts';
-import { type Facts, lengthOf, NEVER, sentences, stretchesDuring } from './facts.ts';
+import {
+  because,
+  type Clauses,
+  type Facts,
+  lengthOf,
+  NEVER,
+  sentences,
+  stretchesDuring,
+} from './facts.ts';
+import { describeReadStops, explainReadStops } from './read-stops.ts';
 
 /** More causes than this would not fit on a phone. */
 const MAX_CAUSES = 3;
+/** Fewer writes than this are counted, because they show little. */
+const MIN_STEADY_WRITES = 5;
 
 interface Gist {
   readonly id: string;
   readonly headline: string;
-  readonly causes: readonly (string | null)[];
+  readonly causes: Clauses;
 }
 
-/** Returns one clause for each thing that blocked writes. A count is the lowest of the states. */
-function explainBlocked(states: readonly ClusterState[]): readonly string[] {
+/** Names each thing that blocked writes. A count is the lowest of the states. */
+function explainBlocked(states: readonly ClusterState[], writerSequel = ''): string {
   const all = [...new Set(states.flatMap(({ blockers }) => blockers))];
-  // Recovery follows every loss of the writer, so it is a cause only if it stands alone.
-  const blockers = all.some((each) => each.startsWith('writer'))
-    ? all.filter((each) => each !== 'recovery')
-    : all;
+  // The loss of a writer has several phases, of which the first is the cause.
+  const blockers = all.filter(
+    (each) => !isWriterBlocker(each) || each === all.find(isWriterBlocker),
+  );
   const worst = least(
     states.filter(({ quorum }) => !quorum.isMet),
     ({ quorum }) => quorum.left,
   );
-  return blockers.flatMap((each) => {
-    if (each === 'quorum') return worst ? explainCount(worst.quorum) : [];
-    return BLOCKER_CLAUSES[each];
-  });
+  return blockers
+    .flatMap((each) => {
+      if (each === 'quorum') return worst ? explainCount(worst.quorum) : [];
+      return `${BLOCKER_CLAUSES[each]}${each.startsWith('writer') ? writerSequel : ''}`;
+    })
+    .join('. Also, ');
 }
 
-function explainOutage({ blocked, onset, toUs }: Outage, { history }: Facts): string {
-  const [first] = blocked;
-  if (!first)
-    return (
-      describeDrag(history.stateBefore(endOfInstant(onset.timeUs))) ??
-      'writes waited, although the writer and enough storage nodes were up'
-    );
-  const { writer } = history.stateBefore(endOfInstant(toUs));
-  const hasFailedOver = writer !== history.stateBefore(onset).writer;
-  const lackedControl = blocked.some(
-    ({ isControlPlaneUp, blockers }) => !isControlPlaneUp && blockers[0]?.startsWith('writer'),
+/** Continues a clause about a missing writer with what came of it. */
+function describeSequel({ blocked, onset, toUs }: Outage, { history }: Facts): string {
+  const end = history.stateBefore(endOfInstant(toUs));
+  if (blocked.some((state) => lacksWriter(state) && !state.isControlPlaneUp))
+    return '. The control plane, which runs failovers, was down too';
+  if (lacksWriter(end)) return ', and no instance has taken over yet';
+  return end.writer === history.stateBefore(onset).writer
+    ? ''
+    : `, and Aurora failed over to ${end.writer}`;
+}
+
+function explainOutage(outage: Outage, facts: Facts): string {
+  return (
+    explainBlocked(outage.blocked, describeSequel(outage, facts)) ||
+    describeDrag(facts.history.stateBefore(endOfInstant(outage.onset.timeUs))) ||
+    'writes waited, although the writer and enough storage nodes were up'
   );
-  const clauses = explainBlocked(blocked).map((clause) =>
-    hasFailedOver && clause.startsWith('the only writer')
-      ? `${clause}, and Aurora failed over to ${writer}`
-      : clause,
-  );
-  return [
-    ...clauses,
-    ...(lackedControl ? ['the control plane, which runs failovers, was down'] : []),
-  ].join('. Also, ');
 }
 
 function outageGist(last: Outage, facts: Facts): Gist {
@@ -68,7 +83,9 @@ function outageGist(last: Outage, facts: Facts): Gist {
   const causes = byCause
     .filter((each) => longest.includes(each) || (last.isOpen && each[1].includes(last)))
     .map((each) =>
-      byCause.length > 1 ? `${each[0]} (a stop of ${formatSpan(lengthUs(each))})` : each[0],
+      byCause.length > 1
+        ? `${spellCount(each[1].length, 'stop')} (${formatSpan(lengthUs(each))}): ${each[0]}`
+        : each[0],
     );
   const times = formatTimes(outages.length);
   if (last.isOpen) {
@@ -103,78 +120,93 @@ function slowerGist(slowest: Stretch, { writes, history }: Facts, margin: string
   };
 }
 
-function findGist(since: Position, facts: Facts): Gist {
-  const { outages, history, writes } = facts;
-  const [last, now] = [outages.at(-1), history.stateBefore(NEVER)];
-  const isAboutToStop = isBlocked(now) && !last?.isOpen;
-  if (last) {
-    const gist = outageGist(last, facts);
-    return isAboutToStop
-      ? { ...gist, causes: [...gist.causes, `at the end, ${formatList(explainBlocked([now]))}`] }
-      : gist;
-  }
-  if (isAboutToStop) {
-    const isPartial = now.blockers.every((each) => each === 'quorum' && now.groupCount > 1);
-    return {
-      id: 'blocked',
-      headline: `${isPartial ? 'some' : 'new'} writes cannot commit now`,
-      causes: explainBlocked([now]),
-    };
-  }
-  if (writes.at(-1)?.waitsForLock)
-    return {
-      id: 'locked',
-      headline: 'a write is waiting for a row lock',
-      causes: ['another transaction holds the lock until it ends'],
-    };
-  const blocked = explainBlocked(history.states.filter(isBlocked));
-  const { quorum } = least(history.states, (each) => each.quorum.left) ?? now;
-  const margin = quorum.left < quorum.copies ? explainCount(quorum) : null;
+/** The gist of a run in which no write stopped. */
+function flowGist(since: Position, facts: Facts): Gist {
+  const { history, writes } = facts;
+  const now = history.stateBefore(NEVER);
+  const { quorum } = greatest(history.states, (each) => each.quorum.missing.length) ?? now;
+  const margin = quorum.missing.length > 0 ? explainCount(quorum) : null;
   const stretches = stretchesDuring(writes, since, NEVER);
   const slowest = greatest(
     stretches.filter(({ kind }) => kind === 'slower'),
     (each) => each.medianWaitUs,
   );
   if (slowest) return slowerGist(slowest, facts, margin);
-  const causes =
-    blocked.length > 0
-      ? [`for a time, ${blocked.join('. Also, ')}`, 'no write was held up by that']
-      : [margin ?? 'the cluster had a writer and a write quorum throughout', describeDrag(now)];
+  const blocked = explainBlocked(history.states.filter(isBlocked));
+  const causes = blocked
+    ? [
+        `for a time, ${blocked}`,
+        now.writer !== history.states[0].writer && `${now.writer} is the writer now`,
+      ]
+    : [margin ?? 'the cluster had a writer and a write quorum throughout', describeDrag(now)];
   const count = sum(stretches, (each) => each.count);
-  if (count === 0)
-    return { id: 'idle', headline: 'no write has finished since the first action', causes };
-  const isFew = stretches.every(({ kind }) => kind !== 'normal');
-  return {
-    id: 'continued',
-    headline: isFew
-      ? `${spellCount(count, 'write')} committed, without an outage`
-      : 'writes never stopped',
-    causes,
-  };
+  if (count === 0) {
+    const verb = facts.isIdle(since, NEVER) ? 'been sent' : 'committed';
+    return { id: 'idle', headline: `no write has ${verb} since the first action`, causes };
+  }
+  const headline =
+    count < MIN_STEADY_WRITES ? `${spellCount(count, 'write')} committed` : 'writes continued';
+  return { id: 'continued', headline, causes };
+}
+
+function findGist(since: Position, facts: Facts): Gist {
+  const [last, now] = [facts.outages.at(-1), facts.history.stateBefore(NEVER)];
+  const blocked = explainBlocked([now]);
+  if (last) {
+    const gist = outageGist(last, facts);
+    const isMended = last.isOpen && last.blocked.length > 0 && !blocked;
+    const ending = [
+      isMended && 'that is over, but no write has committed yet',
+      !last.isOpen && blocked && `at the end, ${blocked}`,
+    ];
+    return { ...gist, causes: [...gist.causes, ...ending] };
+  }
+  if (blocked) {
+    const headline = blocksAllWrites(now)
+      ? 'new writes cannot commit'
+      : 'new writes may have to wait';
+    return { id: 'blocked', headline, causes: [blocked] };
+  }
+  if (!facts.writes.at(-1)?.waitsForLock) return flowGist(since, facts);
+  const causes = ['another transaction holds the lock until it ends'];
+  return { id: 'locked', headline: 'a write is waiting for a row lock', causes };
 }
 
 function describeCommits({ lost, keepsCommits, committed }: WriteOutcomes): string | null {
   if (lost > 0) return `${spellCount(lost, 'commit was', 'commits were')} lost`;
-  if (committed === 0) return null;
-  return keepsCommits ? 'no commit was lost' : 'commits may be lost';
+  if (!keepsCommits) return 'commits may be lost';
+  return committed > 0 ? 'no commit was lost' : null;
+}
+
+function explainLoss({ outcomes, breaksRule, history }: Facts): string | null {
+  if (outcomes.keepsCommits) return null;
+  if (breaksRule) return 'this run breaks one of Aurora’s rules on purpose';
+  return history.states.some(({ empty }) => empty.length > 0)
+    ? 'too many disks were destroyed'
+    : null;
 }
 
 /** `since` is the position of the first action. */
 export function summarize(since: Position, facts: Facts): Caption {
   const { id, headline, causes } = findGist(since, facts);
-  const { unknown, failed } = facts.outcomes;
-  const readStops = facts.reads.filter(({ kind }) => kind === 'stopped');
+  const { unknown, failed, keepsCommits } = facts.outcomes;
+  const [reads, readCause] = [describeReadStops(facts.readStops), explainReadStops(facts)];
+  const leadsWithReads = id === 'continued' && reads !== null;
   return {
     id: `summary.${id}`,
-    headline: sentences(headline, describeCommits(facts.outcomes)),
+    headline: sentences(
+      leadsWithReads ? `${headline}, but ${reads}` : headline,
+      describeCommits(facts.outcomes),
+    ),
     detail: sentences(
-      ...causes,
-      readStops.length > 0 &&
-        `reads ${readStops.at(-1)?.isOpen ? 'have been ' : ''}stopped for ${formatSpan(sum(readStops, lengthOf))}`,
+      ...(leadsWithReads
+        ? [readCause, ...causes]
+        : [...causes, reads && because(readCause, reads)]),
+      explainLoss(facts),
       unknown > 0 &&
         `${spellCount(unknown, 'write')} got no answer, so ${plural(unknown, 'its', 'their')} outcome is unknown`,
       failed > 0 && `${spellCount(failed, 'write')} failed`,
     ),
-    claim: facts.outcomes.keepsCommits ? { keepsCommits: true } : {},
+    claim: keepsCommits ? { keepsCommits } : {},
   };
 }

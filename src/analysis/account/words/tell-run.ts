@@ -7,6 +7,7 @@ import type { RunAction } from '../actions/action.ts';
 import { isRequest, listActions } from '../actions/list-actions.ts';
 import type { ClientRecorder } from '../clients/client-recorder.ts';
 import { experienceOf } from '../clients/experience-of.ts';
+import { countUntil, valueAt } from '../clients/series.ts';
 import type { AppliedAct } from '../cluster/cluster-history.ts';
 import type { ClusterRecorder } from '../cluster/cluster-recorder.ts';
 import { explainOutages } from '../cluster/outages.ts';
@@ -110,7 +111,17 @@ export function tellRun(
     starts.map(({ timeUs }) => timeUs),
     until,
   );
-  const facts = { ...experience, history, outages: explainOutages(experience.writes, history) };
+  const { waiting } = recorders.clients.log.series;
+  const facts: Facts = {
+    ...experience,
+    history,
+    outages: explainOutages(experience.writes, history),
+    readStops: experience.reads.filter(({ kind }) => kind === 'stopped'),
+    breaksRule: run.scenario.config.mutations.length > 0,
+    isIdle: (from, to) =>
+      !valueAt(waiting, from) &&
+      countUntil(waiting, from) === countUntil(waiting, isBefore(to, until) ? to : until),
+  };
   let reached = 0;
   const entries = actions.map((action, k) => {
     const past = pasts[k] ?? [];

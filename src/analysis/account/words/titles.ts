@@ -5,6 +5,7 @@ import {
   CONTROL_PLANE_ID,
   INITIAL_WRITER_ID,
   isInstanceId,
+  RESTORED_INSTANCE_ID,
 } from '../../../sim/aurora/volume/topology.ts';
 import { printStatement } from '../../../sim/database/statements/print-statement.ts';
 import {
@@ -52,6 +53,7 @@ function sqlPhrase({ statements, endpoint }: SqlAct, writer: string): Phrase {
     );
   const object =
     keywords.length > 3 ? formatCount(statements.length, 'statement') : keywords.join(', ');
+  if (endpoint === RESTORED_INSTANCE_ID) return ['run', object, 'on the restored volume'];
   const isReplica = isInstanceId(endpoint) && endpoint !== writer;
   return ['run', object || 'SQL', isReplica ? `on ${nameOf(endpoint, writer)}` : ''];
 }
@@ -123,7 +125,7 @@ function phrasesOf(
 ): readonly Phrase[] {
   const total = (count: (act: Act) => number) => acts.reduce((sum, act) => sum + count(act), 0);
   if (acts.length > 1 && acts.some(isImportedRows))
-    return [['import', formatCount(total(countRows), 'row')]];
+    return [['insert', formatCount(total(countRows), 'row')]];
   const writes = total((act) => (act.op === 'write' ? act.count : 0));
   if (writes > 0) return [phraseOf({ op: 'write', count: writes }, '', writer)];
   const name = namesOf(machines, writer);

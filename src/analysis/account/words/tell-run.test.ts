@@ -1,0 +1,152 @@
+import { range } from 'd3-array';
+import { describe, expect, it } from 'vitest';
+import { withActs } from '../../../scenario/acts/left-out.ts';
+import { BEGIN, updateOrderStatement } from '../../../scenario/demonstrations/demonstration.ts';
+import { createHomeRun } from '../../../scenario/home-run.ts';
+import { createWorld } from '../../../scenario/open.ts';
+import type { Run } from '../../../scenario/run.ts';
+import type { Act } from '../../../sim/aurora/intervention.ts';
+import type { Statement } from '../../../sim/database/statements/statement.ts';
+import { endOfInstant, millis } from '../../../sim/engine/time.ts';
+import { presetWith, type TimedActs } from '../clients/record-clients.testkit.ts';
+import { computeAccount } from '../compute-account.ts';
+import { RunRecording } from '../run-recording.ts';
+import { formatSpan } from './duration.ts';
+import { withRandomActions } from './random-run.testkit.ts';
+
+const kill = (target: string): Act => ({ op: 'crash', target });
+const restart = (target: string): Act => ({ op: 'restore', target });
+const sql = (...statements: Statement[]): Act => ({
+  op: 'sql',
+  session: 101,
+  endpoint: 'W',
+  statements,
+  text: 'typed',
+});
+const home = (...script: TimedActs[]): Run => ({
+  ...createHomeRun(),
+  interventions: presetWith('quiet', script).interventions,
+});
+
+function print(run: Run, endMs: number): string {
+  const { summary, entries } = computeAccount(run, endOfInstant(millis(endMs)));
+  const lines = entries.map(
+    ({ title, label, consequence }) => `${title} [${label}] ${consequence}`,
+  );
+  return [summary?.headline, summary?.detail, ...lines].join('\n');
+}
+
+const threeKills = home(
+  [250, kill('A1')],
+  [280, kill('B1')],
+  [310, kill('C1')],
+  [340, kill('C2')],
+  [600, restart('A1')],
+  [630, restart('B1')],
+);
+const failover = home([250, kill('W')], [8_000, restart('W')], [9_000, kill('R1')]);
+const reasons = [{ reason: 'chosen' }, { reason: 'opposite' }] as const;
+
+describe('the words of an account', () => {
+  it.each<[string, Run, number]>([
+    [
+      'a slow node in the quorum',
+      presetWith('writes-and-reads', [
+        [30, { op: 'crash-zone', az: 'C' }],
+        [60, { op: 'slow', target: 'A1', on: true }],
+        [120, kill('B2')],
+        [150, restart('B2')],
+      ]),
+      300,
+    ],
+    ['clicks that are closer than writes', threeKills, 1_000],
+    ['a lost quorum before any write waits', threeKills, 310],
+    ['roles after a failover', failover, 9_500],
+    [
+      'roles without that failover',
+      withActs(
+        failover,
+        failover.interventions.map((each, k) => ({ ...each, ...reasons[k] })),
+      ),
+      9_500,
+    ],
+    [
+      'two outages with different causes',
+      home(
+        [250, kill('W')],
+        [500, restart('W')],
+        [1_000, { op: 'loss', ppm: 1e6 }],
+        [1_500, { op: 'loss', ppm: 0 }],
+      ),
+      2_500,
+    ],
+    ['a slow writer', home([250, { op: 'slow', target: 'W', on: true }]), 1_500],
+    [
+      'destroyed disks',
+      home([
+        250,
+        ...['A1', 'A2', 'B1', 'B2', 'C1', 'C2'].map((target): Act => ({ op: 'lose', target })),
+      ]),
+      500,
+    ],
+    [
+      'a write without an answer',
+      presetWith('quiet', [
+        [10, sql(updateOrderStatement(1900, 'pear'))],
+        [10.4, kill('W')],
+      ]),
+      8_000,
+    ],
+    ['a row lock', home([250, sql(BEGIN, updateOrderStatement(1900, 'fig'))]), 1_000],
+    [
+      'toggling',
+      home(...range(1, 9).map((k): TimedActs => [k * 400, (k % 2 ? kill : restart)('W')])),
+      4_000,
+    ],
+    [
+      'a repair',
+      home([250, kill('A1')], [300, { op: 'replace', target: 'A1', reason: 'suspected' }]),
+      9_000,
+    ],
+  ])('tells %s', (_, run, endMs) => {
+    expect(print(run, endMs)).toMatchSnapshot();
+  });
+
+  it('has no summary before the first action', () => {
+    expect(computeAccount(threeKills, endOfInstant(millis(200))).summary).toBeNull();
+  });
+
+  it.each(range(1, 21))('agrees with the events of random run %i', (seed) => {
+    const run = withRandomActions(createHomeRun(), seed, 6, [30, 30, 200, 500].map(millis));
+    const times = run.interventions.map(({ at }) => at.timeUs);
+    const end = endOfInstant(Math.max(...times) + millis(500));
+    const [world, recording] = [createWorld(run), RunRecording.start(run, createWorld(run))];
+    recording.advanceTo(end, Number.POSITIVE_INFINITY);
+    const { entries, summary, writes, outcomes } = recording.accountAt(end);
+    const commitTimes: number[] = [];
+    while (world.hasEventBy(end)) {
+      const message = world.step()?.envelope.message;
+      if (message?.type === 'REPLY' && message.commit) commitTimes.push(world.position.timeUs);
+    }
+
+    const actions = entries.filter(({ action }) => action);
+    for (const [k, { at, consequence }] of actions.entries()) {
+      const to = actions[k + 1]?.at ?? end;
+      const commits = commitTimes.filter((timeUs) => timeUs >= at.timeUs && timeUs < to.timeUs);
+      if (/No write (was|has been) sent/.test(consequence)) expect(commits).toEqual([]);
+      if (/Writes continued|writes? committed/.test(consequence)) expect(commits).not.toEqual([]);
+      const resumed = /resumed (.+) later/.exec(consequence)?.[1];
+      if (resumed)
+        expect(commitTimes.map((timeUs) => formatSpan(timeUs - at.timeUs))).toContain(resumed);
+      expect(consequence.length).toBeLessThan(100);
+    }
+    const hasOutage = writes.some(({ kind }) => kind === 'stopped');
+    expect(actions.some(({ consequence }) => /writes stopped/i.test(consequence))).toBe(hasOutage);
+    expect(/stopped|resumed/.test(summary?.id ?? '')).toBe(hasOutage);
+    expect(summary?.headline.includes('No commit was lost')).toBe(outcomes.keepsCommits);
+    expect(new Set(entries.map(({ key }) => key)).size).toBe(entries.length);
+
+    const earlier = endOfInstant(times[3] ?? 0);
+    expect(recording.accountAt(earlier)).toEqual(computeAccount(run, earlier));
+  });
+});

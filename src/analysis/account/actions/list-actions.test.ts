@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { type MarkedAct, withActs } from '../../../scenario/acts/left-out.ts';
+import { type MarkedAct, withMarkedActs } from '../../../scenario/acts/left-out.ts';
 import {
   insertOrderStatement,
   ORDERS_TABLE,
@@ -31,7 +31,8 @@ const lookup: Statement = {
 
 /** Clicks on a paused run. */
 const clicks = (acts: readonly Act[]) => acts.map((act, n) => ({ at: { timeUs: 1, n }, act }));
-const actionsOf = (acts: readonly MarkedAct[]) => listActions(withActs(createHomeRun(), acts));
+const actionsOf = (acts: readonly MarkedAct[]) =>
+  listActions(withMarkedActs(createHomeRun(), acts));
 const sizesOf = (acts: readonly MarkedAct[]) =>
   actionsOf(acts).map(({ interventions }) => interventions.length);
 

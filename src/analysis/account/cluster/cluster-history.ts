@@ -55,6 +55,14 @@ export class ClusterHistory {
     return this.states.slice(first, Math.max(first + 1, byPosition.left(this.states, to)));
   }
 
+  /** Returns the first state from `from` on that passes the test. */
+  findState(from: Position, test: (state: ClusterState) => boolean): ClusterState | undefined {
+    for (let index = byPosition.left(this.states, from); ; index++) {
+      const state = this.states[index];
+      if (!state || test(state)) return state;
+    }
+  }
+
   actBefore(at: Position): AppliedAct | undefined {
     return this.acts[byPosition.right(this.acts, at) - 1];
   }

@@ -44,6 +44,11 @@ function repairStep({ subject, instead, step }: NoteOf<'membership'>, world: Wor
   };
 }
 
+function writerPatchStep({ state, instance }: NoteOf<'writer-patch'>): Step {
+  if (state === 'waiting' || state === 'restarting') return null;
+  return { kind: state === 'done' ? 'patched' : 'refused', subject: instance };
+}
+
 export function milestoneOf(note: AuroraNote, world: World): Step {
   switch (note.type) {
     case 'node':
@@ -65,8 +70,7 @@ export function milestoneOf(note: AuroraNote, world: World): Step {
     case 'patch':
       return note.state === 'done' && note.left === 0 ? { kind: 'patched', subject: '' } : null;
     case 'writer-patch':
-      if (note.state === 'waiting' || note.state === 'restarting') return null;
-      return { kind: note.state === 'done' ? 'patched' : 'refused', subject: note.instance };
+      return writerPatchStep(note);
     case 'geometry':
       return {
         kind: note.state === 'given up' ? 'zone-excluded' : 'zone-included',

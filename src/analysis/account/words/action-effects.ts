@@ -10,7 +10,7 @@ import type { MilestoneKind } from '../cluster/milestones.ts';
 import { isBlocked } from '../cluster/outages.ts';
 import { describeCount } from './causes.ts';
 import { formatSpan } from './duration.ts';
-import { isBefore, NEVER } from './facts.ts';
+import { isBefore } from './facts.ts';
 
 /** An action that the run has reached. Of a folded action, `act` is the latest act. */
 export interface PastAction {
@@ -40,7 +40,7 @@ function describeSqlResult(result: SqlResult | undefined, sent: Position): strin
     open: 'its transaction stayed open',
     rows: `returned ${formatCount(result.rows, 'row')} in ${took}`,
     done: `answered in ${took}`,
-    unknown: 'no answer came, so its outcome is unknown',
+    unknown: 'no answer: its outcome is unknown',
     error: problem.length > MAX_PROBLEM_LENGTH ? 'it ended with an error' : `error: ${problem}`,
   }[result.outcome];
 }
@@ -66,8 +66,7 @@ function describeNewInstance(
   const isNew = (each: ClusterState['instances'][number]): boolean =>
     each.az === az && before.instances.every(({ id }) => id !== each.id);
   const id = history
-    .statesDuring(at, NEVER)
-    .find(({ instances }) => instances.some(isNew))
+    .findState(at, ({ instances }) => instances.some(isNew))
     ?.instances.find(isNew)?.id;
   if (!id) return 'it has not started';
   return `${id} ${history.endOfStart(id, at) ? 'was' : 'is'} ${describeStart(id, at, history)}`;

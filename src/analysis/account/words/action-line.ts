@@ -40,20 +40,54 @@ function describeStops(outages: readonly Outage[]): string {
   return outages[0]?.isOpen ? 'writes stopped' : `writes stopped for ${length}`;
 }
 
+/** `answer` is what became of the action, if it was a request. */
+function stopLine(
+  outages: readonly Outage[],
+  action: PastAction,
+  facts: Facts,
+  answer: string | null,
+): Line {
+  const stops = describeStops(outages);
+  if (answer) return line('stopped', answer, stops);
+  const state = (outages[0] && facts.history.stateAfter(outages[0].onset)) ?? action.after;
+  if (isBlocked(state)) return line('stopped', because(describeBlockers(state), stops));
+  const drag = describeDrag(state);
+  const isOld = drag !== null && drag === describeDrag(action.before);
+  return line('stopped', because(isOld ? `as before, ${drag}` : drag, stops));
+}
+
 function describeSilence({ from, to }: PastAction, facts: Facts): string {
-  const isIdle = facts.isIdle(from, to);
-  if (to === NEVER) return `no write has ${isIdle ? 'been sent' : 'committed'} since`;
-  return `no write ${isIdle ? 'was sent' : 'finished'} before the next action`;
+  if (!facts.isIdle(from, to)) return `a write ${to === NEVER ? 'is' : 'was'} under way`;
+  return to === NEVER ? 'no write sent since' : 'no write was sent';
 }
 
 /** `isExplained` is true if the line has already said why writes could go on. */
 function describePace({ kind, count, medianWaitUs }: Stretch, isExplained: boolean): string {
-  const committed = `${spellCount(count, 'write')} committed`;
-  if (medianWaitUs === null) return committed;
-  const wait = formatSpan(medianWaitUs);
-  if (kind === 'few') return `${committed}, in ${count > 1 ? 'about ' : ''}${wait}`;
-  if (kind === 'slower') return `commits were slower, at ${wait}`;
-  return isExplained ? 'writes continued' : `writes continued, at ${wait} per commit`;
+  const pace = kind === 'few' ? `${spellCount(count, 'write')} committed` : 'writes continued';
+  if (medianWaitUs === null || isExplained) return pace;
+  return `${pace}, ${count > 1 ? 'each in about' : 'in'} ${formatSpan(medianWaitUs)}`;
+}
+
+/** A slowdown belongs to the action that began its cause, even if it shows only after later ones. */
+function slowerLine(action: PastAction, facts: Facts, effect: string | null): Line | null {
+  const { from, to, before, after } = action;
+  const drag = describeDrag(after);
+  const isNew = drag !== null && drag !== describeDrag(before);
+  const end = isNew
+    ? (facts.history.findState(after.at, (each) => describeDrag(each) !== drag)?.at ?? NEVER)
+    : to;
+  const stretches = stretchesDuring(facts.writes, from, end);
+  const judged = stretches.find(
+    ({ kind, toUs }) => kind === 'slower' || (kind === 'normal' && toUs >= to.timeUs),
+  );
+  if (judged?.kind !== 'slower') return null;
+  const wait = formatSpan(judged.medianWaitUs ?? 0);
+  if (isNew) return line('slower', because(drag, `commits slowed to ${wait}`));
+  return line(
+    'slower',
+    effect,
+    drag ? `commits were slow, at ${wait}` : `commits slowed to ${wait}`,
+  );
 }
 
 /** The line of an action after which no write stopped. */
@@ -62,21 +96,18 @@ function flowLine(action: PastAction, facts: Facts, effect: string | null): Line
   const stretches = stretchesDuring(facts.writes, from, to).filter(
     ({ kind }) => kind !== 'stopped',
   );
-  const slower = stretches.find(({ kind }) => kind === 'slower');
-  const main = slower ?? greatest(stretches, ({ count }) => count);
+  const main = greatest(stretches, ({ count }) => count);
   const isNewDrag = act.op !== 'loss' && describeDrag(after) !== describeDrag(before);
   const lead = (isNewDrag && describeDrag(after)) || effect;
   if (main?.waitsForLock) return line('normal', lead, 'writes waited for a row lock');
+  // That effect already says that commits do not wait.
+  if (act.op === 'slow' && effect) return line('normal', effect);
   if (!main?.count) return line('normal', lead, describeSilence(action, facts));
-  return line(
-    slower ? 'slower' : 'normal',
-    lead,
-    describePace(main, effect !== null && !isNewDrag),
-  );
+  return line('normal', lead, describePace(main, effect !== null && !isNewDrag));
 }
 
 const describeWait = (state: ClusterState): string =>
-  lacksWriter(state) ? 'writes still waited for a writer' : 'writes stayed stopped';
+  lacksWriter(state) ? 'still no writer' : 'writes stayed stopped';
 
 /** Gossip later than this after a restart fills some other gap. */
 const CATCH_UP_US = seconds(2);
@@ -98,7 +129,7 @@ function nodeBackLine(node: string, at: Position, state: ClusterState, facts: Fa
     return line('normal', count, describeResumption(outage, at));
   const gossip = history.next('gossip', node, at)?.at ?? NEVER;
   const hasCaughtUp = gossip.timeUs - state.at.timeUs < CATCH_UP_US;
-  return line('normal', `${back}${hasCaughtUp ? ', and caught up by gossip' : ''}`, count);
+  return line('normal', hasCaughtUp ? 'caught up by gossip' : back, count);
 }
 
 /** A restart takes effect only when the machine is up, which can be after later actions. */
@@ -126,7 +157,8 @@ function duringOutageLine(outage: Outage, action: PastAction, effect: string | n
   if (endsIt && !isFault(act)) return line('normal', effect, describeResumption(outage, at));
   const addsBlocker = after.blockers.length > before.blockers.length;
   if (addsBlocker) return line('stopped', describeBlockers(after), 'writes were already stopped');
-  return line('normal', effect, describeWait(after));
+  // A count below the quorum already says that writes wait.
+  return line('normal', effect, effect !== describeBlockers(after) && describeWait(after));
 }
 
 /** The line of an action that began no stop. */
@@ -135,9 +167,10 @@ function laterLine(action: PastAction, facts: Facts, effect: string | null): Lin
   const outage = outageAt(facts, at);
   if (outage) return duringOutageLine(outage, action, effect);
   const cause = describeBlockers(after);
-  if (!cause || cause === describeBlockers(before)) return flowLine(action, facts, effect);
+  if (!cause || cause === describeBlockers(before))
+    return slowerLine(action, facts, effect) ?? flowLine(action, facts, effect);
   // A stop needs a write that waits, and the next one may be yet to come.
-  const end = facts.history.statesDuring(at, NEVER).find((state, k) => k > 0 && !isBlocked(state));
+  const end = facts.history.findState(at, (state) => !isBlocked(state));
   if (end)
     return line('normal', `${cause}, for ${spanBetween(at, end.at)}`, 'no write was held up');
   return blocksAllWrites(after)
@@ -151,12 +184,8 @@ export function describeAction(action: PastAction, facts: Facts): Line {
   const end = isBefore(after.at, to) ? to : { ...after.at, n: after.at.n + 1 };
   const arising = outagesArising(facts, from, end);
   const effect = describeEffect(action, facts.history);
-  const answer = isRequest(act) && effect;
-  if (arising[0]) {
-    const state = facts.history.stateAfter(arising[0].onset) ?? after;
-    const [cause, stops] = [describeBlockers(state) || describeDrag(state), describeStops(arising)];
-    return answer ? line('stopped', answer, stops) : line('stopped', because(cause, stops));
-  }
+  const answer = isRequest(act) ? effect : null;
+  if (arising.length > 0) return stopLine(arising, action, facts, answer);
   if (answer) return line('normal', answer);
   if (act.op === 'restore' || act.op === 'restore-zone') return restartLine(action, facts);
   const reads = describeReadStops(readStopsAfter(action, facts));

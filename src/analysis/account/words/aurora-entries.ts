@@ -32,12 +32,12 @@ function recoveryEntry(milestone: Milestone, previous: string, facts: Facts): Ac
     return entryOf('recovery', milestone, {
       title: `${capitalize(nameOf(subject, subject))} recovered`,
       label: 'writer recovered',
-      consequence: sentences('it reopened the volume', writes),
+      consequence: sentences(writes ?? 'it reopened the volume'),
     });
   return entryOf('failover', milestone, {
     title: `Aurora failed over to ${subject}`,
     label: `failover to ${subject}`,
-    consequence: sentences(`${subject} became the writer`, writes),
+    consequence: sentences(writes ?? `${subject} became the writer`),
   });
 }
 

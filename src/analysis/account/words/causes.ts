@@ -8,34 +8,32 @@ import { formatSpan } from './duration.ts';
 
 const inGroup = ({ group }: QuorumCount): string => (group === null ? '' : ` in PG ${group}`);
 
-/** Returns a clause such as "three nodes left, four needed". */
+/** Returns a clause such as "three nodes left, four needed". The rule is left out while a node is to spare. */
 export function describeCount(quorum: QuorumCount, state: 'left' | 'up' = 'left'): string {
   const { left, copies, needed, isMet, isChanging } = quorum;
   if (left === copies && isMet) return `all ${spellCount(left, 'node')} up`;
   const count = `${spellCount(left, 'node')} ${state}${inGroup(quorum)}`;
-  if (needed !== null) return `${count}, ${spellNumber(needed)} needed`;
+  if (needed !== null) return left > needed ? count : `${count}, ${spellNumber(needed)} needed`;
   if (isMet) return `${count}, enough for a quorum`;
   return `${count}, ${isChanging ? 'too few during a quorum change' : 'not a write quorum'}`;
 }
 
 function explainRule({ needed, isChanging }: QuorumCount): string {
-  if (needed !== null) return spellNumber(needed);
-  return isChanging
-    ? 'both the old and the new quorum during a change'
-    : 'four, or all three full copies';
+  if (needed !== null) return `${needed}`;
+  return isChanging ? 'two quorums during a change' : '4, or all 3 full copies';
 }
 
 /** Gives the count and the rule to the summary's reader, who may not know yet what a node is. */
 export function explainCount(quorum: QuorumCount): string {
   const { left, copies, isMet } = quorum;
-  const count = left === 0 ? 'none' : `${isMet ? 'at worst,' : 'only'} ${spellNumber(left)}`;
-  const nodes = `${count} of ${spellNumber(copies)} storage nodes${inGroup(quorum)}`;
-  return `${nodes} ${left > 1 ? 'were' : 'was'} reachable, and a write needs ${explainRule(quorum)}`;
+  const count = left === 0 ? 'none' : `${isMet ? 'at worst,' : 'only'} ${left}`;
+  const nodes = `${count} of ${copies} storage nodes${inGroup(quorum)}`;
+  return `${nodes} ${left > 1 ? 'were' : 'was'} reachable; writes need ${explainRule(quorum)}`;
 }
 
 export const BLOCKER_CLAUSES: Readonly<Record<Exclude<Blocker, 'quorum'>, string>> = {
-  'writer-down': 'the only writer was down',
-  'writer-partitioned': 'the only writer was partitioned',
+  'writer-down': 'the writer was down',
+  'writer-partitioned': 'the writer was partitioned',
   'writer-patching': 'the writer was restarting for a patch',
   recovery: 'a failover was replacing the writer',
   'total-loss': 'every message to storage was lost',

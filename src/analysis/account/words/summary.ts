@@ -2,7 +2,7 @@
 import { greatest, groups, least, sum } from 'd3-array';
 import { endOfInstant, type Position } from '../../../sim/engine/time.ts';
 import type { Caption } from '../../../text/caption.ts';
-import { plural, spellCount } from '../../../text/format.ts';
+import { spellCount } from '../../../text/format.ts';
 import type { Stretch, WriteOutcomes } from '../clients/experience.ts';
 import type { ClusterState } from '../cluster/cluster-state.ts';
 import {
@@ -14,15 +14,7 @@ import {
 } from '../cluster/outages.ts';
 import { BLOCKER_CLAUSES, describeDrag, explainCount } from './causes.ts';
 import { formatSpan, formatTimes } from './duration.ts';
-import {
-  because,
-  type Clauses,
-  type Facts,
-  lengthOf,
-  NEVER,
-  sentences,
-  stretchesDuring,
-} from './facts.ts';
+import { type Clauses, type Facts, lengthOf, NEVER, sentences, stretchesDuring } from './facts.ts';
 import { describeReadStops, explainReadStops } from './read-stops.ts';
 
 /** More causes than this would not fit on a phone. */
@@ -60,7 +52,7 @@ function describeSequel({ blocked, onset, toUs }: Outage, { history }: Facts): s
   const end = history.stateBefore(endOfInstant(toUs));
   if (blocked.some((state) => lacksWriter(state) && !state.isControlPlaneUp))
     return '. The control plane, which runs failovers, was down too';
-  if (lacksWriter(end)) return ', and no instance has taken over yet';
+  if (lacksWriter(end)) return ', with no successor yet';
   return end.writer === history.stateBefore(onset).writer
     ? ''
     : `, and Aurora failed over to ${end.writer}`;
@@ -82,11 +74,7 @@ function outageGist(last: Outage, facts: Facts): Gist {
   const longest = byCause.toSorted((a, b) => lengthUs(b) - lengthUs(a)).slice(0, MAX_CAUSES);
   const causes = byCause
     .filter((each) => longest.includes(each) || (last.isOpen && each[1].includes(last)))
-    .map((each) =>
-      byCause.length > 1
-        ? `${spellCount(each[1].length, 'stop')} (${formatSpan(lengthUs(each))}): ${each[0]}`
-        : each[0],
-    );
+    .map((each) => (byCause.length > 1 ? `${each[0]} (${formatSpan(lengthUs(each))})` : each[0]));
   const times = formatTimes(outages.length);
   if (last.isOpen) {
     const headline =
@@ -199,12 +187,9 @@ export function summarize(since: Position, facts: Facts): Caption {
       describeCommits(facts.outcomes),
     ),
     detail: sentences(
-      ...(leadsWithReads
-        ? [readCause, ...causes]
-        : [...causes, reads && because(readCause, reads)]),
+      ...(leadsWithReads ? [readCause, ...causes] : [...causes, reads]),
       explainLoss(facts),
-      unknown > 0 &&
-        `${spellCount(unknown, 'write')} got no answer, so ${plural(unknown, 'its', 'their')} outcome is unknown`,
+      unknown > 0 && `the outcome of ${spellCount(unknown, 'write')} is unknown`,
       failed > 0 && `${spellCount(failed, 'write')} failed`,
     ),
     claim: keepsCommits ? { keepsCommits } : {},

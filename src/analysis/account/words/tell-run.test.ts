@@ -1,13 +1,14 @@
 import { range } from 'd3-array';
 import { describe, expect, it } from 'vitest';
-import { withActs } from '../../../scenario/acts/left-out.ts';
+import { withMarkedActs } from '../../../scenario/acts/left-out.ts';
 import { BEGIN, updateOrderStatement } from '../../../scenario/demonstrations/demonstration.ts';
 import { createHomeRun } from '../../../scenario/home-run.ts';
 import { createWorld } from '../../../scenario/open.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
-import { endOfInstant, millis } from '../../../sim/engine/time.ts';
+import { endOfInstant, millis, type Position } from '../../../sim/engine/time.ts';
+import type { AccountEntry } from '../account.ts';
 import { presetWith, type TimedActs } from '../clients/record-clients.testkit.ts';
 import { computeAccount } from '../compute-account.ts';
 import { RunRecording } from '../run-recording.ts';
@@ -47,6 +48,23 @@ const threeKills = home(
 const failover = home([250, kill('W')], [8_000, restart('W')], [9_000, kill('R1')]);
 const reasons = [{ reason: 'chosen' }, { reason: 'opposite' }] as const;
 
+function expectTrueLines(
+  actions: readonly AccountEntry[],
+  commitTimes: readonly number[],
+  end: Position,
+): void {
+  for (const [k, { at, consequence }] of actions.entries()) {
+    const to = actions[k + 1]?.at ?? end;
+    const commits = commitTimes.filter((timeUs) => timeUs >= at.timeUs && timeUs < to.timeUs);
+    if (/No write (was )?sent/.test(consequence)) expect(commits).toEqual([]);
+    if (/Writes continued|writes? committed/.test(consequence)) expect(commits).not.toEqual([]);
+    const resumed = /resumed (.+) later/.exec(consequence)?.[1];
+    if (resumed)
+      expect(commitTimes.map((timeUs) => formatSpan(timeUs - at.timeUs))).toContain(resumed);
+    expect(consequence.length).toBeLessThan(100);
+  }
+}
+
 describe('the words of an account', () => {
   it.each<[string, Run, number]>([
     [
@@ -64,7 +82,7 @@ describe('the words of an account', () => {
     ['roles after a failover', failover, 9_500],
     [
       'roles without that failover',
-      withActs(
+      withMarkedActs(
         failover,
         failover.interventions.map((each, k) => ({ ...each, ...reasons[k] })),
       ),
@@ -79,6 +97,29 @@ describe('the words of an account', () => {
         [1_500, { op: 'loss', ppm: 0 }],
       ),
       2_500,
+    ],
+    [
+      'actions between a fault and the first request that meets it',
+      home(
+        [450, kill('R1')],
+        [600, { op: 'isolate', target: 'C1', on: true }],
+        [900, kill('C2')],
+        [901, { op: 'slow', target: 'A1', on: true }],
+        [902, { op: 'control', on: false }],
+      ),
+      2_000,
+    ],
+    [
+      'another quorum rule',
+      presetWith(
+        'one-row',
+        [
+          [250, kill('A1')],
+          [600, kill('B1')],
+        ],
+        { quorumModel: '2/3' },
+      ),
+      1_000,
     ],
     ['a slow writer', home([250, { op: 'slow', target: 'W', on: true }]), 1_500],
     [
@@ -130,16 +171,7 @@ describe('the words of an account', () => {
     }
 
     const actions = entries.filter(({ action }) => action);
-    for (const [k, { at, consequence }] of actions.entries()) {
-      const to = actions[k + 1]?.at ?? end;
-      const commits = commitTimes.filter((timeUs) => timeUs >= at.timeUs && timeUs < to.timeUs);
-      if (/No write (was|has been) sent/.test(consequence)) expect(commits).toEqual([]);
-      if (/Writes continued|writes? committed/.test(consequence)) expect(commits).not.toEqual([]);
-      const resumed = /resumed (.+) later/.exec(consequence)?.[1];
-      if (resumed)
-        expect(commitTimes.map((timeUs) => formatSpan(timeUs - at.timeUs))).toContain(resumed);
-      expect(consequence.length).toBeLessThan(100);
-    }
+    expectTrueLines(actions, commitTimes, end);
     const hasOutage = writes.some(({ kind }) => kind === 'stopped');
     expect(actions.some(({ consequence }) => /writes stopped/i.test(consequence))).toBe(hasOutage);
     expect(/stopped|resumed/.test(summary?.id ?? '')).toBe(hasOutage);

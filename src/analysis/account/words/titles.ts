@@ -21,6 +21,7 @@ import { formatSpan, formatTimes } from './duration.ts';
 type Phrase = readonly [verb: string, object: string, rest?: string];
 
 const IRREGULAR_PAST: Readonly<Record<string, string>> = {
+  'cut off': 'cut off',
   drop: 'dropped',
   send: 'sent',
   set: 'set',
@@ -72,13 +73,13 @@ type Phrasers = {
 const PHRASES: Phrasers = {
   crash: (_, name) => ['kill', name],
   restore: (_, name) => ['restart', name],
-  lose: (_, name) => ['destroy', name],
+  lose: (_, name) => ['destroy', `${name}’s disk`],
   'crash-zone': ({ az }) => ['kill', `zone ${az}`],
   'restore-zone': ({ az }) => ['restart', `zone ${az}`],
   control: ({ on }) => [on ? 'restart' : 'kill', 'the control plane'],
   slow: ({ on }, name) => (on ? ['slow', name] : ['restore', `${name}’s speed`]),
-  isolate: ({ on }, name) => [on ? 'partition' : 'reconnect', name],
-  'isolate-zone': ({ az, on }) => [on ? 'partition' : 'reconnect', `zone ${az}`],
+  isolate: ({ on }, name) => [on ? 'cut off' : 'reconnect', name],
+  'isolate-zone': ({ az, on }) => [on ? 'cut off' : 'reconnect', `zone ${az}`],
   partition: ({ from, to, on }, _, writer) => [
     on ? 'partition' : 'reconnect',
     namesOf(from, writer),
@@ -98,7 +99,7 @@ const PHRASES: Phrasers = {
   'reserve-row': () => ['reserve', 'a row'],
   corrupt: ({ page }, name) => ['corrupt', `page ${page}`, `on ${name}`],
   promote: ({ target }) => ['request', 'a failover', target === null ? '' : `to ${target}`],
-  'add-instance': ({ az }) => ['add', 'an instance', `in zone ${az}`],
+  'add-instance': ({ az }) => ['add', 'a replica', `in zone ${az}`],
   'remove-instance': (_, name) => ['delete', name],
   'set-tier': ({ tier }, name) => ['set', `${name}’s tier`, `to ${tier}`],
   replace: (_, name) => ['request', 'a replacement', `for ${name}`],

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 const manifest = JSON.parse(readFileSync('dist/.vite/manifest.json', 'utf8'));
 
 /**
- * Returns the files of a chunk that scripts/build/chunks.ts names, and of all its static imports.
+ * Returns the files of a chunk, and of all its static imports.
  * @param {string} name
  */
 function filesOf(name) {
@@ -17,5 +17,6 @@ function filesOf(name) {
 // These guards catch an accidental import. `npm run bench -- --only routes` measures load time.
 export default [
   { name: 'The first script', path: filesOf('player'), limit: '300 kB', gzip: true },
+  { name: 'With the account', path: filesOf('mount-account'), limit: '375 kB', gzip: true },
   { name: 'The whole page', path: filesOf('workbench'), limit: '700 kB', gzip: true },
 ];

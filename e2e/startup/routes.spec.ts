@@ -57,6 +57,14 @@ for (const [name, fragment, ownChunk] of ROUTES)
     await expect(page.getByText('Loading…')).toBeHidden();
   });
 
+test('a link shows its picture before its account has loaded', async ({ page }) => {
+  const release = await holdRequests(page, '**/assets/*account*.js');
+  await page.goto(`./${FIRST_SCREEN_LINK}`, { waitUntil: 'commit' });
+  await expect(page.getByRole('button', { name: 'Restart B2' })).toBeVisible();
+  release();
+  await expect(page.getByText('Killed B2')).toBeVisible();
+});
+
 test('under Save-Data, an incident and its Share panel do not load the workbench', async ({
   page,
 }) => {
@@ -76,7 +84,7 @@ test('an embed loads neither the app nor React', async ({ page }) => {
   await page.goto(`./${runLink({})}&embed=1`);
   await expect(page.getByRole('button', { name: 'Restart B2' })).toBeVisible();
   await expect.poll(() => chunks).toContain('older-engine');
-  expect(chunks.filter((name) => ['app', 'shell'].includes(name))).toEqual([]);
+  expect(chunks.filter((name) => ['app', 'shell', 'mount-account'].includes(name))).toEqual([]);
 });
 
 test('an embedded tour of plain runs loads neither the app nor React', async ({ page }) => {

@@ -47,7 +47,6 @@ test('under Save-Data, a visit requests only the first screen, which then works 
 }) => {
   const files = recordRequests(context);
   await page.goto('./');
-  await killNode(page);
   await expect.poll(() => cachedUrls(page)).toMatch(/simulator-[\w-]+\.js/);
   await page.evaluate(() => navigator.serviceWorker.ready);
   // Whether the icon and the worker's own script are reported depends on the browser.
@@ -64,6 +63,10 @@ test('under Save-Data, a visit requests only the first screen, which then works 
     'rolldown-runtime.js',
     'simulator.js',
   ]);
+  await killNode(page);
+  await expect(page.getByText('Killed A1')).toBeVisible();
+  // The account loads with the first action, without the app or React.
+  expect(files.filter((file) => /^(app|shell|links|inside)\.js$/.test(file))).toEqual([]);
   await page.getByRole('button', { name: 'Look inside C1' }).click();
   // The inside of a machine loads on first use, and works offline once that download has ended.
   await expect(page.getByRole('button', { name: 'Close C1' })).toBeVisible();

@@ -27,6 +27,13 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
   simulator: ['scenario/open.ts'],
   picture: ['graphics/scene/cluster/painter.ts', 'analysis/cluster-model/outside.ts'],
   player: ['web/shell/start-first-screen.ts'],
+  // What the account of a run shares with the app, so that a first kill needs neither it nor React.
+  presets: [
+    ...['scenario/preset-run.ts', 'scenario/acts/acts.ts', 'app/commands/step-keys.ts'],
+    'sim/aurora/narration/format.ts',
+    '../node_modules/zustand/esm/vanilla/shallow.mjs',
+  ],
+  scales: ['../node_modules/d3-scale/dist'],
   // What lessons share with `details`: opened machines, and following a request.
   inside: [
     ...['graphics/scene/cluster/cluster-picture.ts', 'analysis/cluster-model/cluster-model.ts'],
@@ -43,7 +50,6 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     'app/console/console-api.ts',
     'app/run/current-engine.ts',
     'app/selectors/background-checker.ts',
-    'scenario/preset-run.ts',
     'scenario/files/reach.ts',
     'web/frame/terms/term-popover.ts',
     'web/frame/seek-progress-banner.ts',

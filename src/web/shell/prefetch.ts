@@ -11,6 +11,11 @@ import { loadScreen, moduleOf } from './screen-modules.ts';
 export function prefetchRoute(url: string): void {
   const { screen, hasRun, isZoomed, showsCourse } = previewLink(url);
   const module = moduleOf(screen, screen.kind === 'drill' ? hasRun : isZoomed);
+  // The account follows the picture, so it downloads while the app simulates the link's run.
+  if (hasRun && (module === 'first' || module === 'workbench')) {
+    const picture = Promise.all([import('./start.ts'), module !== 'first' && loadScreen(module)]);
+    void Promise.allSettled([picture.then(() => import('../landing/account/mount-account.ts'))]);
+  }
   // The first screen is drawn without React, whose download would delay it.
   if (module === 'first' && !showsCourse) return;
   void Promise.allSettled([

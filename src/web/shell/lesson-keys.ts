@@ -1,5 +1,6 @@
 import type { AppServices } from '../../app/app.ts';
 import { isCourseScreen } from '../../app/store/navigation/screen.ts';
+import { canScroll } from '../../graphics/host/can-scroll.ts';
 import { hasBrowserModifier } from '../kit/modifiers.ts';
 
 type Services = Pick<
@@ -43,13 +44,6 @@ function findHandler(key: string, isOwned: boolean, app: Services): Handler {
   if (/^\d$/.test(key)) return hasRemote && !isOwned ? digitHandler(key, app) : undefined;
   if (presenting) return hallHandler(key, app);
   return key.startsWith('Page') ? pageKeyHandler(key, app) : arrowHandler(key, isOwned, app);
-}
-
-/** True if the page continues in the key's direction, as it does in a zoomed window. */
-function canScroll(key: string): boolean {
-  const { scrollTop, scrollHeight, clientHeight } =
-    document.activeElement?.closest('[data-scrolls]') ?? document.documentElement;
-  return (key === 'PageUp' ? scrollTop : scrollHeight - clientHeight - scrollTop) > 1;
 }
 
 /** Page Down and Page Up press the step bar's buttons. On a screen without steps, they scroll. */

@@ -28,6 +28,7 @@ import { installTermPopover } from '../frame/terms/term-popover.ts';
 import { loadDetails } from '../landing/details/load-details.ts';
 import { LandingPage } from '../landing/landing-page.ts';
 import { createLandingPlayer } from '../landing/start.ts';
+import { listenForStepKeys } from './step-keys.ts';
 
 /**
  * True in a sandboxed iframe, which may be unable to navigate or open tabs. Links to the app are
@@ -84,6 +85,8 @@ function mountStandalone(saved: ParsedScenarioFile | null): void {
   stage.show(true);
   mountSeekProgressBanner(player);
   installTermPopover(player, { appUrl: isSandboxedFrame() ? null : appUrl, opensNewTab: true });
+  // An open definition takes Escape first.
+  listenForStepKeys(stage);
   if (player.run().scenario.config.engine !== ENGINE_VERSION)
     mountOlderEngineNotice(playing, header.root);
   const console = installConsoleApi(window, {

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { INCIDENTS } from '../../../lessons/incidents/incidents.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import {
   insertOrdersStatement,
@@ -69,7 +70,7 @@ describe('an outage', () => {
     expect(run).toMatchObject({ reads: [], outcomes: { failed: 0, keepsCommits: true } });
   });
 
-  it.each([1, 5, 10] as const)('lasts for the whole failover on engine %i', (engine) => {
+  it.each([2, 5, 10] as const)('lasts for the whole failover on engine %i', (engine) => {
     const { outages } = recordClients(
       presetWith('one-row', [[300, ...each('crash', 'W')]], { engine }),
       8_000,
@@ -152,6 +153,12 @@ describe('no outage comes from', () => {
   it('an SQL error, or a write to a replica', () => {
     const run = idle(3_000, [1, sql(INSERT, INSERT)], [100, sqlAct(102, 'R1', INSERT)]);
     expect(run).toMatchObject({ outages: [], outcomes: { committed: 1, failed: 2, unknown: 0 } });
+  });
+
+  it('an overloaded writer that keeps committing', () => {
+    const run = recordClients(INCIDENTS['small-replica'].run, 3_000);
+    expect(run.outages).toEqual([]);
+    expect(run.outcomes.committed).toBeGreaterThan(10);
   });
 
   it('a long statement', () => {

@@ -5,9 +5,15 @@
 import { isApplicationClient } from '../../../sim/database/statements/connections.ts';
 import { AppendLog } from '../../../sim/engine/containers/append-log.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
-import { type Micros, type Position, seconds } from '../../../sim/engine/time.ts';
+import {
+  comparePositions,
+  type Micros,
+  type Position,
+  START_POSITION,
+  seconds,
+} from '../../../sim/engine/time.ts';
 import type { Stretch } from './experience.ts';
-import { countUntil, type Series, valueAt, withChange, withSample } from './series.ts';
+import { countUntil, type Sample, type Series, valueAt, withSample } from './series.ts';
 
 export type Outage = Pick<Stretch, 'fromUs' | 'toUs' | 'evidentUs' | 'isOpen' | 'isAbandoned'>;
 
@@ -42,6 +48,8 @@ export class OutageTracker {
   /** When each client's unanswered requests began to wait. */
   #waits = new Map<ActorId, readonly Micros[]>();
   #state = {
+    current: { ...START_POSITION, value: null } as Sample<Stall | null>,
+    /** The earlier stalls that reached their deadlines. No query can see the others. */
     stalls: AppendLog.empty() as Series<Stall | null>,
     outages: AppendLog.empty() as Series<Outage>,
     blockage: null as Blockage | null,
@@ -67,7 +75,7 @@ export class OutageTracker {
   }
 
   get isActive(): boolean {
-    return this.#waits.size > 0 || Boolean(this.#state.stalls.last?.value);
+    return this.#waits.size > 0 || Boolean(this.#state.current.value);
   }
 
   setBlockage(at: Position, blockage: Blockage | null): void {
@@ -99,13 +107,13 @@ export class OutageTracker {
     state.expectsMore ||= expectsMore;
     const fromUs = stall?.fromUs ?? Math.max(sinceUs, state.endedUs);
     const deadlineUs = Math.min(startsOutage ? at.timeUs : Infinity, stall?.deadlineUs ?? Infinity);
-    state.stalls = withSample(state.stalls, at, { fromUs, deadlineUs, idle: null });
+    this.#setStall(at, { fromUs, deadlineUs, idle: null });
   }
 
   outagesUntil(until: Position): readonly Outage[] {
-    const { outages, stalls } = this.#state;
+    const { outages, stalls, current } = this.#state;
     const ended = outages.slice(0, countUntil(outages, until)).map(({ value }) => value);
-    const stall = valueAt(stalls, until);
+    const stall = comparePositions(current, until) <= 0 ? current.value : valueAt(stalls, until);
     const latest = stall && outageAt(stall, until.timeUs);
     return latest ? [...ended, latest] : ended;
   }
@@ -116,17 +124,24 @@ export class OutageTracker {
   }
 
   #currentStall(at: Position): Stall | null {
-    const idle = this.#state.stalls.last?.value?.idle;
+    const idle = this.#state.current.value?.idle;
     if (idle && idle.expiresUs <= at.timeUs) this.#endStall(at);
-    return this.#state.stalls.last?.value ?? null;
+    return this.#state.current.value;
+  }
+
+  #setStall(at: Position, value: Stall | null): void {
+    const { current, stalls } = this.#state;
+    if (current.value && current.value.deadlineUs <= at.timeUs)
+      this.#state.stalls = withSample(stalls.push(current), at, null);
+    this.#state.current = { timeUs: at.timeUs, n: at.n, value };
   }
 
   #endStall(at: Position): void {
     const state = this.#state;
-    const stall = state.stalls.last?.value;
+    const stall = state.current.value;
     const outage = stall && outageAt(stall, at.timeUs);
     if (outage) state.outages = withSample(state.outages, at, { ...outage, isOpen: false });
-    state.stalls = withChange(state.stalls, at, null);
+    this.#setStall(at, null);
     state.endedUs = at.timeUs;
     state.failedUs = Infinity;
     state.expectsMore = false;
@@ -139,7 +154,7 @@ export class OutageTracker {
       old?.fromUs === next?.fromUs &&
       old?.deadlineUs === next?.deadlineUs &&
       old?.idle === next?.idle;
-    if (!isSame) this.#state.stalls = withSample(this.#state.stalls, at, next);
+    if (!isSame) this.#setStall(at, next);
   }
 
   #oldestWaitUs(): Micros {

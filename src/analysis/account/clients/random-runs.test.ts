@@ -73,6 +73,29 @@ it.each([1, 2, 3])('never takes back a verdict, or uses a later event (seed %i)'
 });
 
 it.each([
+  ['a failover', () => presetWith('one-row', [[300, { op: 'crash', target: 'W' }]])],
+  ['an application', () => fuzzedRun('application', 1)],
+])('takes the events of %s from any replay', (_, createRun) => {
+  const worlds = [createWorld(createRun()), createWorld(createRun())] as const;
+  const [single, mixed] = [new ClientRecorder(), new ClientRecorder()];
+  const rng = new SeededRng(1);
+  for (let count = 0; count < 5_000; count++) {
+    const [first, second] = worlds.map((world) => world.step());
+    if (!first || !second) break;
+    single.read(first, worlds[0]);
+    if (rng.below(2) === 0) mixed.read(first, worlds[0]);
+    else mixed.read(second, worlds[1]);
+  }
+  const { position } = worlds[0];
+  expect(experienceOf(mixed, [], position)).toEqual(experienceOf(single, [], position));
+});
+
+it('finds commits that an unfenced writer confirmed beyond the annulled range', () => {
+  const { outcomes } = checkAgainstWire(fuzzedRun('two-writers', 8, ['epoch-after-recovery-read']));
+  expect(outcomes.lost).toBeGreaterThan(0);
+});
+
+it.each([
   ['three-writes', 19, 2],
   ['commit-at-four-acks', 6, 1],
   ['no-volume-epoch-check', 1, 2],

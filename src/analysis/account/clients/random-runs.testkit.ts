@@ -14,6 +14,9 @@ export function checkAgainstWire(run: Run) {
   const { lengthUs, config } = run.scenario;
   const oracle = new WireOracle();
   const experience = recordClients(run, lengthUs / 1_000, (event) => oracle.read(event));
-  const limitUs = (50_000 + 2 * config.tailUs) * Math.max(1, config.latencyPermille / 1_000);
+  const queues = config.application || (config.deployment?.statementCostFactor ?? 1) > 1;
+  const limitUs =
+    ((queues ? 1_000_000 : 50_000) + 2 * config.tailUs) *
+    Math.max(1, config.latencyPermille / 1_000);
   return { ...experience, contradictions: oracle.contradictions(experience, lengthUs, limitUs) };
 }

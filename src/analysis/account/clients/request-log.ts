@@ -11,14 +11,19 @@ const NOMINAL_WAIT_US = 1_100;
 const WRITE_LIMIT_US = millis(50);
 /** A scan that fetches many pages takes longer than any commit. */
 const READ_LIMIT_US = millis(250);
+/** A request that queues for a pooled connection or for CPU takes far longer, and still succeeds. */
+const QUEUED_LIMIT_US = millis(1_000);
 /** While the cluster cannot commit, a stall is an outage after this many ordinary waits. */
 const GRACE_WAITS = 3;
 
-type Latencies = Pick<ClusterConfig, 'latencyPermille' | 'tailUs'>;
+type TimingConfig = Pick<
+  ClusterConfig,
+  'latencyPermille' | 'tailUs' | 'application' | 'deployment'
+>;
 
 /** What every kind of client has asked and received. */
 export class RequestLog {
-  readonly #latencies: Latencies;
+  readonly #config: TimingConfig;
   #waitingByClient = new Map<ActorId, number>();
   writes: OutageTracker;
   /** Each endpoint has its own outages, because one replica can fail while another answers. */
@@ -33,13 +38,13 @@ export class RequestLog {
     waitsForLock: AppendLog.empty() as Series<boolean>,
   };
 
-  constructor(latencies: Latencies = { latencyPermille: 1_000, tailUs: 0 }) {
-    this.#latencies = latencies;
+  constructor(config: TimingConfig = { latencyPermille: 1_000, tailUs: 0 }) {
+    this.#config = config;
     this.writes = this.#newTracker(WRITE_LIMIT_US);
   }
 
   copy(): RequestLog {
-    const copy = new RequestLog(this.#latencies);
+    const copy = new RequestLog(this.#config);
     copy.#waitingByClient = new Map(this.#waitingByClient);
     copy.writes = this.writes.copy();
     copy.reads = new Map([...this.reads].map(([endpoint, tracker]) => [endpoint, tracker.copy()]));
@@ -88,11 +93,13 @@ export class RequestLog {
   }
 
   #scaled(durationUs: Micros): Micros {
-    return Math.round(durationUs * Math.max(1, this.#latencies.latencyPermille / 1_000));
+    return Math.round(durationUs * Math.max(1, this.#config.latencyPermille / 1_000));
   }
 
   /** A request can meet a configured latency spike twice: in a page read, and in its commit. */
   #newTracker(limitUs: Micros): OutageTracker {
-    return new OutageTracker(this.#scaled(limitUs + 2 * this.#latencies.tailUs));
+    const { tailUs, application, deployment } = this.#config;
+    const queues = application || (deployment?.statementCostFactor ?? 1) > 1;
+    return new OutageTracker(this.#scaled((queues ? QUEUED_LIMIT_US : limitUs) + 2 * tailUs));
   }
 }

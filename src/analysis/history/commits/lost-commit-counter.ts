@@ -8,6 +8,7 @@ import { type Membership, membersOf } from '../../../sim/aurora/volume/membershi
 import type { GroupId, LogRecord } from '../../../sim/aurora/volume/record.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';
 import { AppendLog } from '../../../sim/engine/containers/append-log.ts';
+import type { ActorId } from '../../../sim/engine/effect.ts';
 
 /** A transaction's last record in each protection group that it wrote to. */
 type LastRecords = readonly Pick<LogRecord, 'group' | 'lsn'>[];
@@ -15,7 +16,7 @@ type LastRecords = readonly Pick<LogRecord, 'group' | 'lsn'>[];
 type Truncation = NoteOf<'range-recorded'>;
 
 const annuls = (range: Truncation, commit: LastRecords): boolean =>
-  commit.some(({ lsn, group }) => lsn <= range.upTo && !isKeptByRecovery(range, lsn, group));
+  commit.some(({ lsn, group }) => !isKeptByRecovery(range, lsn, group));
 
 export const recordedMembership = (world: World, group: GroupId): Membership =>
   currentMembership(getControlPlane(world).context.repair, group);
@@ -41,6 +42,8 @@ export class LostCommitCounter {
   #acked = AppendLog.empty<LastRecords>();
   #highestAckedLsns = new Map<GroupId, Lsn>();
   #ranges: readonly Truncation[] = [];
+  /** The epoch in which each instance last opened the volume. */
+  #epochs: Readonly<Record<ActorId, number>> = {};
   #annulledCount = 0;
 
   copy(): LostCommitCounter {
@@ -49,6 +52,7 @@ export class LostCommitCounter {
     copy.#acked = this.#acked;
     copy.#highestAckedLsns = new Map(this.#highestAckedLsns);
     copy.#ranges = this.#ranges;
+    copy.#epochs = this.#epochs;
     copy.#annulledCount = this.#annulledCount;
     return copy;
   }
@@ -56,11 +60,10 @@ export class LostCommitCounter {
   read({ notes, envelope: { to } }: AuroraEvent): void {
     for (const note of notes) {
       if (note.type === 'mtr-closed') this.#addRecords(`${to} ${note.txn}`, note.records);
-      else if (note.type === 'commit-returned') this.#acknowledge(`${to} ${note.txn}`);
+      else if (note.type === 'commit-returned') this.#acknowledge(to, `${to} ${note.txn}`);
       else if (note.type === 'rolled-back') this.#open.delete(`${to} ${note.txn}`);
       else if (note.type === 'range-recorded') this.#truncate(note);
-      else if (note.type === 'recovery-points')
-        this.#open = new Map([...this.#open].filter(([key]) => !key.startsWith(`${to} `)));
+      else if (note.type === 'volume-opened') this.#openEpoch(to, note.epoch);
     }
   }
 
@@ -90,11 +93,17 @@ export class LostCommitCounter {
     this.#open.set(key, last);
   }
 
-  #acknowledge(key: string): void {
+  #openEpoch(writer: ActorId, epoch: number): void {
+    this.#epochs = { ...this.#epochs, [writer]: epoch };
+    this.#open = new Map([...this.#open].filter(([key]) => !key.startsWith(`${writer} `)));
+  }
+
+  #acknowledge(writer: ActorId, key: string): void {
     const commit = this.#open.get(key) ?? [];
     this.#open.delete(key);
     // A writer that is not fenced can acknowledge a commit after its annulment.
-    this.#keepUnlessAnnulled(commit, this.#ranges);
+    const later = this.#ranges.filter(({ epoch }) => epoch > (this.#epochs[writer] ?? 0));
+    this.#keepUnlessAnnulled(commit, later);
   }
 
   #truncate(range: Truncation): void {

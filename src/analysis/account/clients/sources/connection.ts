@@ -28,6 +28,13 @@ const hasWrite = ({ current, queue, isApplication }: Client): boolean =>
 const readEndpointOf = ({ current }: Client) =>
   current?.statement.kind === 'select' ? current.endpoint : null;
 
+/**
+ * The client ignores some replies and retries after others, and then it keeps its statement. The two
+ * states can come from different replays of the run, so they share no objects.
+ */
+const hasMovedOn = (before: Client, { current, queue }: Client): boolean =>
+  current === null || queue.length < before.queue.length;
+
 /** A long statement does not wait while it still produces redo records. */
 function waitStartUs({ event, log }: SourceContext, before: ConnectionState | undefined): Micros {
   const sinceUs = before?.writeSinceUs ?? event.timeUs;
@@ -42,8 +49,7 @@ export function followConnection(
 ): ConnectionState {
   const { event, log, locked } = context;
   const { message } = event.envelope;
-  // The client ignores some replies and retries after others. Then it keeps its statement.
-  const isAnswered = before && message.type === 'REPLY' && before.client.current !== client.current;
+  const isAnswered = before && message.type === 'REPLY' && hasMovedOn(before.client, client);
   if (isAnswered) {
     logWriteReply(context, before, message);
     logReadReply(context, before.client, message);

@@ -282,6 +282,39 @@ for (const [name, link] of Object.entries(SAVED_SCREENS))
     await saved.page.context().close();
   });
 
+for (const [kind, ui] of [
+  ['small', {}],
+  ['whole', { view: 'cluster' }],
+] as const)
+  test(`the ${kind} saved page tells its scenario as Share announced it`, async ({
+    page,
+    browser,
+  }) => {
+    await openPage(page, momentLink(90_000, ['C1', 'C2', 'B1'], ui));
+    await page.getByRole('button', { name: 'Share', exact: true }).click();
+    const summary = await shareDialog(page).locator('blockquote strong').innerText();
+    const { page: saved, pageErrors } = await openOffline(browser, await saveFromNotice(page));
+    const headline = saved.locator('#headline');
+    await expect(headline).toHaveText(summary);
+    await saved.getByRole('button', { name: 'Watch it happen' }).click();
+    for (const [stop, key] of [
+      [1, 'PageDown'],
+      [2, 'PageUp'],
+      [1, 'Escape'],
+    ] as const) {
+      await expect(saved.locator('#caption')).toContainText(`Replay, ${stop} of`);
+      await saved.keyboard.press(key);
+    }
+    await expect(headline).toHaveText(summary);
+    await saved
+      .getByRole('button', { name: /^Without it/ })
+      .first()
+      .click();
+    await expect(headline).toContainText('Without');
+    expect(pageErrors).toEqual([]);
+    await saved.context().close();
+  });
+
 test('on a local address, homework goes out and comes back as saved pages', async ({
   page,
   browser,

@@ -120,6 +120,23 @@ for (const [layout, suffix, viewport] of [
 const tourOf = (caption: string, ...links: readonly string[]): string =>
   tourFragment({ title: '', moments: links.map((link) => ({ link, caption })) });
 
+test('a moment without a caption uses its headline', async ({ page }) => {
+  await openPage(page, tourOf('', ...SAMPLE_TOUR.moments.slice(2).map(({ link }) => link)));
+  const headline = page.locator('#headline');
+  await expect(headline).toHaveAttribute('data-caption', 'cluster.writes-stop');
+  const { x, width } = (await headline.boundingBox())!;
+  expect(x + width).toBeLessThanOrEqual((await bar(page).boundingBox())!.width);
+  const headlines = [await headline.innerText()];
+  for (const id of [/^(cluster|act)\.(?!writes-stop)/, /^zone\./]) {
+    await click(page, 'Next moment');
+    await expect(headline).toHaveAttribute('data-caption', id);
+    headlines.push(await headline.innerText());
+  }
+  await expect(bar(page).locator('> [aria-live]')).toHaveText(`Moment 3 of 3. ${headlines[2]}`);
+  await click(page, 'Edit a copy', 'Copy and edit');
+  await expect(shareDialog(page).getByRole('listitem')).toContainText(headlines);
+});
+
 test('a lecturer presents with a remote, and the longest caption hides no control', async ({
   page,
 }) => {

@@ -283,10 +283,9 @@ it('drops a selected record once the run moves on', async () => {
 
 it('says that a picture and a video leave out a tour', async () => {
   const route = (await open('#q=1')).app.links.currentRoute();
-  expect(OUTPUTS.filter((output) => coverageOf(output, route, true).kind === 'partial')).toEqual([
-    'image',
-    'video',
-  ]);
+  expect(
+    OUTPUTS.filter((output) => coverageOf(output, route, ['tour']).kind === 'partial'),
+  ).toEqual(['image', 'video']);
 });
 
 it('reads no run from a saved log, and refuses a damaged page', async () => {

@@ -35,7 +35,7 @@ import type { LandingScreen, ScreenContent } from './landing-screen.ts';
 import { deriveLandingState, type LandingState } from './landing-state.ts';
 import { liveScreen } from './live-screen.ts';
 import { OpenedChoice } from './opened-choice.ts';
-import { type AccountScreens, summaryScreen } from './replay/account-screens.ts';
+import { type AccountScreens, keepsLiveCaption, summaryScreen } from './replay/account-screens.ts';
 
 /** How long playback leaves a refusal on screen. */
 const REFUSAL_MS = 5_000;
@@ -255,7 +255,7 @@ export class LandingPresenter {
       lostCommitCount: this.#tracker.lostCommitCount(),
     });
     const hasOwnCaption =
-      this.#notice || recordSelection.current() || (this.opened.value && live.isQuiet);
+      this.#notice || recordSelection.current() || keepsLiveCaption(live, !!this.opened.value);
     if (!hasAccount || (hasOwnCaption && !stepper.replay)) return live;
     return this.account?.over(live) ?? (wasOpenedAfterActs(player) ? summaryScreen(live) : live);
   }

@@ -7,6 +7,7 @@ import { useCopyField } from './clipboard.tsx';
 import { LinkQrCode, useQrCodeShortcut } from './link-qr-code.tsx';
 import { LocalLinkNotice } from './local-link-notice.tsx';
 import type { PageSubject } from './outputs/saved-screen.ts';
+import { SummaryPreview } from './outputs/summary-preview.tsx';
 import styles from './share.module.css';
 
 interface LinkActionsProps {
@@ -58,6 +59,7 @@ export function LinkActions(props: LinkActionsProps) {
         ) : null}
         {showsQrCode ? null : moreButtons}
       </div>
+      {subject === 'screen' && !showsQrCode ? <SummaryPreview link={link} /> : null}
       {showsQrCode ? null : <LocalLinkNotice link={link} subject={subject} />}
       {showsQrCode ? null : children}
       {reachesOthers ? <OfflineNotice /> : null}

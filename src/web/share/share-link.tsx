@@ -77,7 +77,11 @@ export function LinkTooLargeNotice({ children }: { readonly children?: ReactNode
         it.
       </p>
       <div className={styles['actions']}>
-        <Button kind="primary" autoFocus={isPanelOpening()} onClick={() => downloadRunFile(page)}>
+        <Button
+          kind="primary"
+          autoFocus={isPanelOpening()}
+          onClick={() => downloadRunFile(page, page.player.destination())}
+        >
           Save this run as a file
         </Button>
         {children}

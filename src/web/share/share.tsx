@@ -17,7 +17,7 @@ import { DialogClose, DialogFrame, DialogTitle } from '../kit/dialog.tsx';
 import { usePage } from '../kit/hooks/page.ts';
 import { lazyComponent } from '../kit/lazy-component.tsx';
 import { TabList, tabPanelProps } from '../kit/tabs.tsx';
-import { coverageOf, holdsTours, type Output } from './outputs/coverage.ts';
+import { additionsOnScreen, coverageOf, holdsTours, type Output } from './outputs/coverage.ts';
 import { PresentButton } from './present-button.tsx';
 import styles from './share.module.css';
 import { ShareDataTab } from './share-data.tsx';
@@ -63,10 +63,11 @@ function offeredTabs({ links, tourDraft }: AppServices): readonly FormatTab[] {
 
 /** Shows an output's form, below a note on what the output leaves out. */
 function OutputForm({ id, Panel, ...props }: ShareLinkTabProps & Omit<FormatTab, 'title'>) {
-  const { links } = usePage();
-  const isInTour = links.tours.state.getState() !== null;
+  const page = usePage();
   const coverage =
-    props.shared && holdsTours(id) ? null : coverageOf(id, links.currentRoute(), isInTour);
+    props.shared && holdsTours(id)
+      ? null
+      : coverageOf(id, page.links.currentRoute(), additionsOnScreen(page));
   if (coverage?.kind === 'not offered')
     return <p>This screen can be shared only as a link or a web page.</p>;
   return (

@@ -4,9 +4,9 @@ import type { LandingPage } from '../landing/landing-page.ts';
 /** Gives the replay and the stepper the keys that they have in the app, which this page lacks. */
 export function listenForStepKeys(page: LandingPage): void {
   const { stepper } = page.playerHandle;
+  const leave = (): void => (page.opened.value ? page.opened.choose(null) : page.stopStepping());
   const handlerFor = (key: string): (() => void) | null => {
-    if (key === 'Escape')
-      return () => (page.opened.value ? page.opened.choose(null) : page.stopStepping());
+    if (key === 'Escape') return leave;
     if (!key.startsWith('Page') || canScroll(key)) return null;
     if (key === 'PageUp') return stepper.hasSteps() ? () => page.step(-1) : null;
     return stepper.hasSteps() || page.offersReplay() ? () => page.step(1) : null;

@@ -53,9 +53,7 @@ export class AccountPresenter implements AccountScreens {
   over(live: ScreenContent): ScreenContent {
     const { player } = this.#handle;
     if (this.#replay?.hasControl()) return replayScreen(live, this.#replay);
-    // A record that waits is the point of its demonstration, and no client sees it.
-    if (!this.#choice.isOn() || live.caption.id === 'cluster.record-waits')
-      return this.#withBranchNote(live);
+    if (!this.#choice.isOn()) return this.#withBranchNote(live);
     if (player.state() === 'seeking' && !player.isPlaying()) return summaryScreen(live);
     const { caption } = this.#summaryFor(live);
     if (caption === null) return live;

@@ -31,7 +31,7 @@ export function currentExportCaption({
     return { tab, label: title, title, caption, facts: ['An edited log'] };
   }
   const { title: viewTitle = '', description } = VIEW_TABS.find(({ id }) => id === tab) ?? {};
-  const { scenario, seed, interventions } = player.run();
+  const { scenario, seed, interventions, leftOut } = player.run();
   const timeLabel = formatClockTime(player.position().timeUs);
   const verdict = viewExports.verdict?.();
   const scenarioLabel = `scenario “${scenario.title}”`;
@@ -52,6 +52,7 @@ export function currentExportCaption({
           scenarioLabel,
           `seed ${seed}`,
           formatCount(interventions.length, 'action'),
+          ...(leftOut ? ['one more left out'] : []),
         ],
   };
 }

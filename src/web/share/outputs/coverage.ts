@@ -3,6 +3,9 @@
  * a link holds. Share offers no output that would show something unrelated, and states any omission
  * above the output's form.
  */
+
+import { listActions } from '../../../analysis/account/actions/list-actions.ts';
+import type { AppServices } from '../../../app/app.ts';
 import type { ShareTab } from '../../../app/store/ui-state.ts';
 import type { ScreenRoute } from '../../../app/url/current-route.ts';
 import { unsupportedRoute } from '../../embed/embed-support.ts';
@@ -29,6 +32,14 @@ export function showsRun(route: ScreenRoute): boolean {
 /** True if the screen is drawn by the small player. */
 export const isFirstScreen = (route: ScreenRoute): boolean =>
   route.kind === 'run' && route.screen.kind === 'first' && !route.course && !route.ui['zoom'];
+
+/** True for a sandbox with actions, unless the stepper or the Lab has its caption. */
+export function showsAccount(route: ScreenRoute): boolean {
+  if (route.kind !== 'run' || route.course || route.step !== null) return false;
+  const { screen, run } = route;
+  const isSandbox = screen.kind === 'workbench' ? screen.view !== 'lab' : isFirstScreen(route);
+  return isSandbox && listActions(run).length > 0;
+}
 
 /** Links, tours and saved pages open the route itself, so they omit only what it does not hold. */
 function routeCoverage(route: ScreenRoute): Coverage {
@@ -82,11 +93,56 @@ const COVERAGE: Readonly<Record<Output, (route: ScreenRoute) => Coverage>> = {
 
 export const holdsTours = (output: Output): boolean => ['link', 'embed', 'page'].includes(output);
 
-/** `isInTour` is true if a tour's caption is on screen too. */
-export function coverageOf(output: Output, route: ScreenRoute, isInTour = false): Coverage {
+/** What a screen shows around its picture and its caption. */
+type Addition = 'tour' | 'account' | 'comparison' | 'replay';
+
+const TOUR_NOTE = 'The tour’s captions and its other moments are left out.';
+const COMPARISON_NOTE = 'Of the two runs compared, only the one without the action is included.';
+const MID_REPLAY_NOTE =
+  'opens at this moment, outside the replay. To share how the run ends, leave the replay first.';
+
+const OMISSIONS: Readonly<Record<Addition, Partial<Record<Output, string>>>> = {
+  tour: { image: TOUR_NOTE, video: TOUR_NOTE },
+  account: {
+    image: 'The list of actions and the timeline are left out.',
+    video: 'The summary, the list of actions and the timeline are left out.',
+    embed:
+      'The summary, the list of actions and the replay are left out. “Open in Redoscope” leads to them.',
+  },
+  comparison: {
+    image: COMPARISON_NOTE,
+    video: COMPARISON_NOTE,
+    embed: COMPARISON_NOTE,
+    data: `${COMPARISON_NOTE} A scenario file keeps both.`,
+  },
+  replay: {
+    link: `The link ${MID_REPLAY_NOTE}`,
+    page: `The page ${MID_REPLAY_NOTE}`,
+    video: 'The video plays at one speed, without the replay’s stops.',
+  },
+};
+
+export function additionsOnScreen({
+  links,
+  playing,
+}: Pick<AppServices, 'links' | 'playing'>): readonly Addition[] {
+  const route = links.currentRoute();
+  const isInTour = links.tours.state.getState() !== null;
+  return [
+    isInTour && ('tour' as const),
+    !isInTour && showsAccount(route) && ('account' as const),
+    route.kind === 'run' && !!route.run.leftOut && ('comparison' as const),
+    playing.stepper.replay !== null && ('replay' as const),
+  ].filter((each) => each !== false);
+}
+
+export function coverageOf(
+  output: Output,
+  route: ScreenRoute,
+  additions: readonly Addition[] = [],
+): Coverage {
   const coverage = COVERAGE[output](route);
-  if (!isInTour || coverage.kind === 'not offered' || !['image', 'video'].includes(output))
-    return coverage;
-  const note = 'The tour’s captions and its other moments are left out.';
-  return partial(coverage.kind === 'partial' ? `${coverage.note} ${note}` : note);
+  const notes = additions.flatMap((each) => OMISSIONS[each][output] ?? []);
+  if (coverage.kind === 'not offered' || notes.length === 0) return coverage;
+  return partial((coverage.kind === 'partial' ? [coverage.note, ...notes] : notes).join(' '));
 }

@@ -38,11 +38,12 @@ export function MomentRow({ moment, number, isLast, ...actions }: MomentRowProps
         <b>{number}</b>
         <span>{description}</span>
       </p>
+      {headline ? <div className={styles['headline']}>{headline}</div> : null}
       <textarea
         aria-label={`Caption of ${name}`}
         aria-invalid={isTooLong}
         aria-describedby={isTooLong ? problemId : undefined}
-        placeholder={headline || 'What should the reader notice?'}
+        placeholder="Your own caption (optional)"
         dir="auto"
         value={caption}
         onChange={({ target }) => tourDraft.setCaption(id, target.value)}

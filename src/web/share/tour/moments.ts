@@ -35,5 +35,6 @@ function screenName(screen: RunScreen): string | undefined {
 export function describeMoment(link: string): string {
   const route = parseMomentLink(link);
   const time = route.kind === 'run' && formatClockTime(route.at?.timeUs ?? 0);
-  return [screenName(previewLink(link).screen), time].filter(Boolean).join(' · ');
+  const omission = route.kind === 'run' && route.run.leftOut && 'one action left out';
+  return [screenName(previewLink(link).screen), time, omission].filter(Boolean).join(' · ');
 }

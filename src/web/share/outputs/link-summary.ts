@@ -1,0 +1,36 @@
+import { accountFeedOf } from '../../../app/account/account-feed.ts';
+import { summaryOf } from '../../../app/account/replay/summary-choice.ts';
+import type { PlayerHandle } from '../../../app/player/create-player.ts';
+import { LifecycleTracker } from '../../../app/selectors/lifecycle-tracker.ts';
+import { parseOpened } from '../../../app/store/opened-text.ts';
+import { parseRoute, type RunRoute } from '../../../app/url/route.ts';
+import { deriveLandingState } from '../../landing/landing-state.ts';
+import { liveScreen } from '../../landing/live-screen.ts';
+import { keepsLiveCaption } from '../../landing/replay/account-screens.ts';
+import { showsAccount } from './coverage.ts';
+
+function hasOwnCaption({ player }: PlayerHandle, { screen, ui }: RunRoute): boolean {
+  if (ui['record']) return true;
+  const tracker = new LifecycleTracker(player);
+  const state = deriveLandingState(player, tracker, typeof ui['pg'] === 'number' ? ui['pg'] : null);
+  const [hasTools, isOpened] = [screen.kind === 'workbench', !!parseOpened(ui['open'])];
+  const live = liveScreen(player, state, {
+    hasTools,
+    isHome: !hasTools,
+    isTouch: false,
+    isInspecting: isOpened,
+    lostCommitCount: tracker.lostCommitCount(),
+  });
+  return keepsLiveCaption(live, isOpened);
+}
+
+/** Resolves to the summary's headline if a link to the player's run opens with it, and otherwise to null. */
+export async function findLinkSummary(handle: PlayerHandle, link: string): Promise<string | null> {
+  const route = parseRoute(link);
+  if (route?.kind !== 'run' || !route.at || !showsAccount(route)) return null;
+  await handle.player.settled();
+  if (hasOwnCaption(handle, route)) return null;
+  const feed = accountFeedOf(handle);
+  await feed.reach(route.at);
+  return summaryOf(feed.accountAt(route.at))?.headline ?? null;
+}

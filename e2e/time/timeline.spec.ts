@@ -53,7 +53,7 @@ test('the timeline, its menus and the other branches are accessible', async ({ p
   await expect(timeTools(page)).toBeFocused();
 
   await slider(page).hover();
-  await expect(page.getByText(/writes: |no writes$/).last()).toBeVisible();
+  await expect(page.getByText(/writes: /).last()).toBeVisible();
   await expectAccessible(page);
 
   await speed(page).click();

@@ -15,7 +15,7 @@ export interface Timeline {
   isAtEnd?(): boolean;
 }
 
-const MIN_TIMELINE_EVENTS = 800;
+export const MIN_TIMELINE_EVENTS = 800;
 /** An event timeline is always slightly longer than the run so far. */
 const HEADROOM_FACTOR = 1.15;
 /** It grows by this many events at a time, so that its marks rarely move. */

@@ -23,7 +23,6 @@ const RECENT_US = 250_000;
 /** No span is drawn more than this many times as wide as a short gap between actions. */
 const MAX_WIDTH_RATIO = 2.5;
 const GROWTH_FACTOR = 1.2;
-const MIN_EVENTS = 800;
 const EVENT_KNOTS = 200;
 
 /** Multiplies `start` by `factor` until it reaches `value`. */
@@ -40,8 +39,10 @@ export function timeAxis(accounts: readonly Account[], edgeUs: Micros): Axis {
     .flatMap(({ writes, reads }) => [...writes, ...reads])
     .filter(({ kind }) => kind === 'stopped');
   const ended = outages.filter(({ isOpen }) => !isOpen);
+  const isInOutage = (us: Micros) => outages.some(({ fromUs, toUs }) => fromUs < us && us <= toUs);
   const knots = knotsOf([
-    ...entries.map(({ at }) => at.timeUs),
+    // A failover at the end of an outage must not be drawn in its middle.
+    ...entries.flatMap(({ action, at }) => (action || !isInOutage(at.timeUs) ? at.timeUs : [])),
     ...outages.map(({ fromUs }) => fromUs),
     ...ended.map(({ toUs }) => toUs),
   ]);
@@ -80,11 +81,12 @@ export function timeAxis(accounts: readonly Account[], edgeUs: Micros): Axis {
 export function eventAxis(
   player: Pick<RunPlayer, 'cachedRange' | 'eventAt'>,
   edgeUs: Micros,
+  minEvents: number,
 ): Axis {
   const { from, to } = player.cachedRange();
-  const length = growTo(to + 1, MIN_EVENTS, 2);
+  const length = growTo(to + 1, minEvents, 2);
   const countByTime = new Map([[0, 0]]);
-  for (let count = 0; count <= to; count += length / EVENT_KNOTS) {
+  for (let count = 0; count <= to; count += Math.ceil(length / EVENT_KNOTS)) {
     // An event before the cached range would have to be simulated again.
     const timeUs = count >= Math.max(1, from) && player.eventAt(count)?.timeUs;
     if (timeUs) countByTime.set(timeUs, count);

@@ -37,7 +37,12 @@ function layOut(
 ) {
   const untilUs = millis(edgeMs);
   const axis = timeAxis([{ entries, writes, reads: [] as readonly Stretch[] } as Account], untilUs);
-  const space = { axis, widthPx, measure: (text: string) => 6.5 * text.length };
+  const space = {
+    axis,
+    widthPx,
+    isNarrow: widthPx < 400,
+    measure: (text: string) => 6.5 * text.length,
+  };
   return {
     axis,
     x: (ms: number) => axis.scale(millis(ms)) * widthPx,
@@ -85,7 +90,11 @@ describe('the axis', () => {
       expect(count).toBeGreaterThanOrEqual(90);
       return { timeUs: count ** 2 } as AuroraEvent;
     };
-    const { scale } = eventAxis({ cachedRange: () => ({ from: 90, to: 500 }), eventAt }, 500 ** 2);
+    const { scale } = eventAxis(
+      { cachedRange: () => ({ from: 90, to: 500 }), eventAt },
+      500 ** 2,
+      800,
+    );
     expect([100, 200, 400].map((count) => scale(count ** 2))).toEqual([0.125, 0.25, 0.5]);
   });
 });

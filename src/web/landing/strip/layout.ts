@@ -1,5 +1,5 @@
 /** Lays out the strip's rows as plain data. Positions are in pixels from the start of the axis. */
-import { sort } from 'd3-array';
+import { greatest, pairs, sort } from 'd3-array';
 import type { AccountEntry } from '../../../analysis/account/account.ts';
 import type { Stretch } from '../../../analysis/account/clients/experience.ts';
 import { formatSpan } from '../../../analysis/account/words/duration.ts';
@@ -10,6 +10,8 @@ import { entryLabel, inOneLine, isLeftOut, type Requests, stretchLabels } from '
 export interface StripSpace {
   readonly axis: Axis;
   readonly widthPx: number;
+  /** A narrow strip has no labels beside its marks, and no times on its ruler. */
+  readonly isNarrow: boolean;
   measure(text: string): number;
 }
 
@@ -37,12 +39,12 @@ const BADGE_PX = 16;
 const GAP_PX = 4;
 /** A badge may stand this far from its time. Beyond that, it joins its neighbor. */
 const MAX_SHIFT_PX = 20;
-/** The first label may extend above the lanes' names. */
-const OVERHANG_PX = 40;
 const MAX_STEMS = 3;
 const MIN_OUTAGE_PX = 3;
-/** Narrower stretches of one kind are drawn as one. */
-const MIN_STRETCH_PX = 16;
+/** Zigzags that are closer than this are drawn as one. */
+const ZIGZAG_GAP_PX = 16;
+/** The handle's grip covers this much of the ruler's end. */
+const GRIP_PX = 8;
 
 const xOf = ({ axis, widthPx }: StripSpace, us: Micros): number =>
   Math.round(axis.scale(us) * widthPx);
@@ -63,139 +65,178 @@ function markKind(entry: AccountEntry): MarkKind {
   return isLeftOut(entry) ? 'left-out' : entry.isAhead ? 'scheduled' : 'action';
 }
 
+function markAt(space: StripSpace, left: number, entries: readonly AccountEntry[]): Mark {
+  const text = [...new Set([entries[0], entries.at(-1)].map((each) => each?.action?.number))].join(
+    '–',
+  );
+  const [kind = 'action', otherKind] = new Set(entries.map(markKind));
+  const right = left + Math.max(BADGE_PX, widthOf(space, text) + GAP_PX);
+  return { kind: otherKind ? 'action' : kind, left, right, text, entries };
+}
+
+function maxShiftPx(entry: AccountEntry, neighbor: Mark): number {
+  if ([entry, ...neighbor.entries].some(({ action }) => action?.status === 'chosen'))
+    return Infinity;
+  return neighbor.kind === markKind(entry) ? GAP_PX : MAX_SHIFT_PX;
+}
+
 /** Gives each action a numbered badge, or a shared one such as “4–9”. Aurora's events fill the gaps. */
 export function placeMarks(space: StripSpace, entries: readonly AccountEntry[]): readonly Mark[] {
   const marks: Mark[] = [];
-  const markAt = (left: number, kind: Box['kind'], members: readonly AccountEntry[]): Mark => {
-    const numbers = [members[0], members.at(-1)].map((entry) => entry?.action?.number);
-    const text = [...new Set(numbers)].join('–');
-    const right = left + Math.max(BADGE_PX, widthOf(space, text) + GAP_PX);
-    return { kind, left, right, text, entries: members };
-  };
   const leftOf = ({ at }: AccountEntry): number => xOf(space, at.timeUs) - BADGE_PX / 2;
   for (const entry of entries.filter(({ action }) => action)) {
-    const [last, kind] = [marks.at(-1), markKind(entry)];
-    const shiftPx = last ? Math.max(0, last.right + 1 - leftOf(entry)) : 0;
-    const isApart = [entry, last?.entries[0]].some((each) => each?.action?.status === 'chosen');
-    if (last && !isApart && shiftPx > (last.kind === kind ? GAP_PX : MAX_SHIFT_PX))
-      marks.splice(
-        -1,
-        1,
-        markAt(last.left, last.kind === kind ? kind : 'action', [...last.entries, entry]),
-      );
-    else marks.push(markAt(leftOf(entry) + shiftPx, kind, [entry]));
+    const last = marks.at(-1);
+    const left = Math.max(leftOf(entry), (last?.right ?? -Infinity) + 1);
+    if (last && left - leftOf(entry) > maxShiftPx(entry, last))
+      marks.splice(-1, 1, markAt(space, last.left, [...last.entries, entry]));
+    else marks.push(markAt(space, left, [entry]));
   }
   for (const entry of entries.filter(({ action }) => !action)) {
-    const mark = markAt(leftOf(entry), 'aurora', [entry]);
+    const mark = markAt(space, leftOf(entry), [entry]);
     if (!marks.some((other) => overlap(mark, other))) marks.push(mark);
   }
   return sort(marks, ({ left }) => left);
 }
 
-/** Adds a stem at each entry's exact time, and labels after the marks, or else before them. */
+/** Adds stems at the entries' exact times, and a label after each mark that has room for one. */
 export function layOutMarks(space: StripSpace, marks: readonly Mark[]): readonly Box[] {
-  const stems = new Set(
-    marks.flatMap(({ entries }) =>
-      entries
-        .slice(0, entries.length > MAX_STEMS ? 1 : undefined)
-        .map(({ at }) => xOf(space, at.timeUs)),
-    ),
-  );
-  const boxes: Box[] = [...stems].map((left) => ({ kind: 'stem', left, right: left, text: '' }));
-  for (const [k, { entries, ...mark }] of marks.entries()) {
-    const texts = [entries.map(entryLabel).join(', ')];
-    if (mark.kind === 'left-out') texts.push('left out');
-    if (mark.kind === 'scheduled') texts.push('scheduled');
-    const after = firstThatFits(space, texts, (marks[k + 1]?.left ?? space.widthPx) - mark.right);
-    // Between two marks, a label would seem to belong to the earlier one.
-    const text = after || (k === 0 ? firstThatFits(space, texts, mark.left + OVERHANG_PX) : '');
-    const widthPx = widthOf(space, text);
-    const left = after ? mark.right : mark.left - widthPx;
-    boxes.push(mark);
-    if (text) boxes.push({ kind: 'label', left, right: left + widthPx, text });
-  }
-  return boxes;
+  return marks.flatMap((mark, k) => {
+    const { entries, kind, right } = mark;
+    const stems = (entries.length > MAX_STEMS ? entries.slice(0, 1) : entries)
+      .map(({ at }) => xOf(space, at.timeUs))
+      .map((x): Box => ({ kind: 'stem', left: x, right: x, text: '' }));
+    const texts = space.isNarrow ? [] : [entries.map(entryLabel).join(', ')];
+    if (kind === 'left-out' || kind === 'scheduled') texts.push(kind.replace('-', ' '));
+    const text = firstThatFits(space, texts, (marks[k + 1]?.left ?? space.widthPx) - right);
+    const label: Box = { kind: 'label', left: right, right: right + widthOf(space, text), text };
+    return text ? [...stems, mark, label] : [...stems, mark];
+  });
 }
 
-/** An outage that is too narrow for its length gets a label beside it, at the cost of other labels. */
+interface LaneOptions {
+  readonly requests: Requests;
+  /** True if the lane has room for two lines of text. */
+  readonly isTall: boolean;
+  /** Where a stretch that still lasts is drawn to. */
+  readonly untilUs: Micros;
+}
+
+function stretchBox(
+  space: StripSpace,
+  stretch: Stretch,
+  { requests, isTall, untilUs }: LaneOptions,
+) {
+  const { kind, fromUs, toUs, isOpen } = stretch;
+  const left = xOf(space, fromUs);
+  const minPx = kind === 'stopped' ? MIN_OUTAGE_PX : 0;
+  const right = Math.max(xOf(space, isOpen ? untilUs : toUs), left + minPx);
+  const wraps = isTall && !(space.isNarrow && kind === 'normal');
+  const texts = stretchLabels(stretch, requests).flatMap((label) =>
+    wraps ? [inOneLine(label), label] : inOneLine(label),
+  );
+  return { kind, left, right, text: firstThatFits(space, texts, right - left - GAP_PX), stretch };
+}
+
+type StretchBox = ReturnType<typeof stretchBox>;
+
+/** Returns one stretch for two that look alike. It has no median, because medians do not add up. */
+function joinStretches(a: Stretch, b: Stretch): Stretch | null {
+  const isGreen = [a, b].every(({ kind }) => kind === 'normal' || kind === 'few');
+  if (!isGreen && (a.kind !== b.kind || a.kind === 'stopped')) return null;
+  const kind = a.kind === b.kind ? a.kind : 'few';
+  return { ...b, kind, fromUs: a.fromUs, count: a.count + b.count, medianWaitUs: null };
+}
+
+/** Labels the outages that are too narrow for their lengths from the side, the longest first. */
+function placeOutageLabels(
+  space: StripSpace,
+  outages: readonly StretchBox[],
+  requests: Requests,
+): Box[] {
+  const labels: Box[] = [];
+  const byLength = sort(outages, ({ stretch }) => stretch.fromUs - stretch.toUs);
+  for (const outage of byLength.filter(({ text }) => !text)) {
+    const text = inOneLine(stretchLabels(outage.stretch, requests).at(-1) ?? '');
+    const widthPx = widthOf(space, `${text} →`) + 2 * GAP_PX;
+    const kind = 'outage-label';
+    const places: Box[] = [
+      { kind, left: outage.left - widthPx, right: outage.left, text: `${text} →` },
+      { kind, left: outage.right, right: outage.right + widthPx, text: `← ${text}` },
+    ];
+    const label =
+      places.find((place) => isFree(space, place, [...outages, ...labels])) ??
+      // In a crowd, the longest outage's label may lie across the others.
+      places.find((place) => outage === byLength[0] && isFree(space, place, []));
+    if (label) labels.push(label);
+  }
+  return labels;
+}
+
+/** Neighbors without room for their labels are joined, and an outage's label displaces any other. */
 export function layOutLane(
   space: StripSpace,
   stretches: readonly Stretch[],
-  { requests, isTall, untilUs }: { requests: Requests; isTall: boolean; untilUs: Micros },
+  options: LaneOptions,
 ): readonly Box[] {
-  const boxes: Box[] = [];
-  const unlabeled: { box: Box; text: string; lengthUs: Micros }[] = [];
+  const boxes: StretchBox[] = [];
   for (const stretch of stretches) {
-    const { kind, fromUs, toUs, isOpen } = stretch;
-    const isOutage = kind === 'stopped';
-    const left = xOf(space, fromUs);
-    const right = Math.max(
-      xOf(space, isOpen ? untilUs : toUs),
-      left + (isOutage ? MIN_OUTAGE_PX : 0),
-    );
-    const labels = stretchLabels(stretch, requests).flatMap((label) =>
-      isTall ? [inOneLine(label), label] : inOneLine(label),
-    );
-    const box = { kind, left, right, text: firstThatFits(space, labels, right - left - 2) };
-    const last = boxes.at(-1);
-    if (!isOutage && last?.kind === kind && !last.text && right - left < MIN_STRETCH_PX)
-      boxes.splice(-1, 1, { ...last, right });
-    else if (right > left) boxes.push(box);
-    if (isOutage && !box.text)
-      unlabeled.push({ box, text: labels.at(-1) ?? '', lengthUs: toUs - fromUs });
+    const [last, box] = [boxes.at(-1), stretchBox(space, stretch, options)];
+    const joined = last && !last.text && !box.text && joinStretches(last.stretch, stretch);
+    if (joined) boxes.splice(-1, 1, stretchBox(space, joined, options));
+    else if (box.right > box.left) boxes.push(box);
   }
-
-  const outages = boxes.filter(({ kind }) => kind === 'stopped');
-  const tags: Box[] = [];
-  for (const { box, text, lengthUs } of sort(unlabeled, ({ lengthUs }) => -lengthUs)) {
-    const widthPx = widthOf(space, text) + GAP_PX;
-    // The handle usually stands after the outage, where it would cross the label.
-    const places = [box.left - widthPx, box.right].map(
-      (left): Box => ({ kind: 'outage-label', left, right: left + widthPx, text }),
-    );
-    const tag = places.find((place) => isFree(space, place, [...outages, ...tags]));
-    if (tag) tags.push(tag);
-    else if (tags.length === 0 && outages.every((each) => !each.text)) {
-      // In a crowd of outages, the longest one's label has to cover some of the others.
-      const text = `longest stop:${isTall ? '\n' : ' '}${formatSpan(lengthUs)}`;
-      const widthPx = widthOf(space, text) + GAP_PX;
-      const left = box.right + widthPx <= space.widthPx ? box.right : box.left - widthPx;
-      tags.push({ kind: 'outage-label', left, right: left + widthPx, text });
-    }
-  }
+  const labels = placeOutageLabels(
+    space,
+    boxes.filter(({ kind }) => kind === 'stopped'),
+    options.requests,
+  );
   const isCovered = (box: Box): boolean => {
     const marginPx = (box.right - box.left - widthOf(space, box.text)) / 2;
-    return !isFree(space, { ...box, left: box.left + marginPx, right: box.right - marginPx }, tags);
+    return !isFree(
+      space,
+      { ...box, left: box.left + marginPx, right: box.right - marginPx },
+      labels,
+    );
   };
-  return [...boxes.map((box) => (isCovered(box) ? { ...box, text: '' } : box)), ...tags];
+  return [...boxes.map((box) => (isCovered(box) ? { ...box, text: '' } : box)), ...labels];
 }
 
-/** Marks the compressed spans, and prints those of `times` that have room. Earlier ones have priority. */
-export function layOutRuler(space: StripSpace, times: readonly Micros[]): readonly Box[] {
-  const { compressed, isByEvents } = space.axis;
+function placeZigzags(space: StripSpace): readonly Box[] {
+  if (space.axis.isByEvents)
+    return [{ kind: 'compressed', left: 0, right: space.widthPx, text: '' }];
   const zigzags: Box[] = [];
-  for (const [fromUs, toUs] of compressed) {
+  for (const [fromUs, toUs] of space.axis.compressed) {
     const [left, right] = [xOf(space, fromUs), xOf(space, toUs)];
-    const joined = zigzags.at(-1)?.right === left ? zigzags.pop() : undefined;
+    const joined =
+      left - (zigzags.at(-1)?.right ?? -Infinity) < ZIGZAG_GAP_PX ? zigzags.pop() : null;
     zigzags.push({ kind: 'compressed', left: joined?.left ?? left, right, text: '' });
   }
-  if (isByEvents) zigzags.push({ kind: 'compressed', left: 0, right: space.widthPx, text: '' });
+  return zigzags;
+}
 
+/** Marks the compressed spans, and prints those of `times` that have room, in the given order. */
+export function layOutRuler(space: StripSpace, times: readonly Micros[]): readonly Box[] {
+  const zigzags = placeZigzags(space);
   const labels: Box[] = [];
   const addLabel = (text: string, x: number): void => {
     const widthPx = widthOf(space, text) + GAP_PX;
-    const left = Math.max(0, Math.min(x - widthPx / 2, space.widthPx - widthPx));
+    const left = Math.max(0, Math.min(x - widthPx / 2, space.widthPx - GRIP_PX - widthPx));
     const box: Box = { kind: 'time', left, right: left + widthPx, text };
     const padded = { ...box, left: left - 2 * GAP_PX, right: box.right + 2 * GAP_PX };
     if (labels.every((each) => each.text !== text && !overlap(each, padded))) labels.push(box);
   };
-  // One label explains all of the zigzags.
-  const [widest] = sort(zigzags, ({ left, right }) => left - right);
+  const printed = space.isNarrow ? [] : times;
+  // One label explains all of the zigzags. It stands where it displaces the fewest times.
+  const stops = sort(printed.map((us) => xOf(space, us)));
+  const spans = zigzags.flatMap(({ left, right }) =>
+    pairs([left, ...stops.filter((x) => left < x && x < right), right]),
+  );
+  const widest = greatest(spans, ([left, right]) => right - left);
   if (widest) {
-    const { left, right } = widest;
+    const [left, right] = widest;
     const text = firstThatFits(space, ['time compressed'], (right - left) / 2) || 'compressed';
-    addLabel(isByEvents ? 'not to scale' : text, (left + right) / 2);
+    addLabel(space.axis.isByEvents ? 'not to scale' : text, (left + right) / 2);
   }
-  for (const us of times) addLabel(us === 0 ? '0' : `at ${formatSpan(us)}`, xOf(space, us));
+  for (const us of printed) addLabel(`at ${formatSpan(us)}`, xOf(space, us));
   return [...zigzags, ...labels];
 }

@@ -12,14 +12,14 @@ import {
 } from '../../../sim/aurora/narration/clock-text.ts';
 import { endOfInstant, type Position, START_POSITION } from '../../../sim/engine/time.ts';
 import type { PlaybackBar } from '../../frame/playback-bar.ts';
-import { TIME_REFRESH_MS } from '../../frame/playback-controls.ts';
+import { MIN_TIMELINE_EVENTS, TIME_REFRESH_MS } from '../../frame/playback-controls.ts';
 import type { LandingPage } from '../landing-page.ts';
 import { type Axis, eventAxis, timeAxis } from './axis.ts';
 import type { Mark } from './layout.ts';
 import { bindLoopHandle } from './loop-handles.ts';
 import { bindKeys, bindScrubbing, fractionAt } from './scrubbing.ts';
 import styles from './strip.module.css';
-import { listLanes, percent, StripRows } from './strip-rows.ts';
+import { hasNames, listLanes, percent, StripRows } from './strip-rows.ts';
 import { describeTime, entryLabel } from './strip-text.ts';
 
 /** A touch screen reader may move the slider by one step for each swipe. */
@@ -27,6 +27,7 @@ const SLIDER_STEPS = 100;
 /** The layout's pixels are those of this font size, and grow with the user's text size. */
 const FONT_PX = 12;
 const FONT = `600 ${FONT_PX}px ${fontFamilies.ui}`;
+const NARROW_PX = 420;
 const NAME_GAP_PX = 8;
 const MARKS_HEIGHT_PX = 20;
 const MAX_TOOLTIP_ENTRIES = 6;
@@ -39,7 +40,12 @@ class Strip {
   readonly #rows = new StripRows();
   readonly #handle = createElement('div', styles['handle']);
   readonly #tooltip = createElement('div', styles['tooltip']);
-  readonly #overlay = createElement('div', styles['overlay'], this.#handle, this.#tooltip);
+  readonly #overlay = createElement(
+    'div',
+    styles['overlay'],
+    createElement('div', styles['rail'], this.#handle),
+    this.#tooltip,
+  );
   readonly #renderLoop: readonly (() => void)[];
   #axis: Axis = timeAxis([], 0);
   #widthPx = 0;
@@ -70,6 +76,7 @@ class Strip {
     };
     bindKeys(slider, player);
     bindScrubbing(slider, {
+      handle: this.#handle,
       press: (event) =>
         this.#seek(
           this.#markAt(event)?.entries[0]?.at ?? this.#positionAt(fractionAt(slider, event)),
@@ -129,15 +136,23 @@ class Strip {
       !account?.entries.length && !account?.writes.some(({ kind }) => kind === 'stopped');
     const accounts = isQuiet ? [] : [account, original].filter((each) => each !== null);
     const isByEvents = tools?.spacesEventsEvenly ?? isQuiet;
-    this.#axis = isByEvents ? eventAxis(player, edgeUs) : timeAxis(accounts, edgeUs);
-    const names = listLanes(accounts).map(({ name }) => this.#measure(name) + NAME_GAP_PX);
-    const namesPx = Math.ceil(Math.max(0, ...names));
+    this.#axis = isByEvents
+      ? eventAxis(player, edgeUs, tools ? 1 : MIN_TIMELINE_EVENTS)
+      : timeAxis(accounts, edgeUs);
+    const [lanes, isNarrow] = [listLanes(accounts), this.#widthPx < NARROW_PX];
+    const names = lanes.map(({ name }) => this.#measure(name) + NAME_GAP_PX);
+    const namesPx = hasNames(lanes, isNarrow) ? Math.ceil(Math.max(0, ...names)) : 0;
     this.#axisWidthPx = this.#widthPx - namesPx;
     strip.style.setProperty('--names-width', `${namesPx / FONT_PX}em`);
     strip.toggleAttribute('data-quiet', isQuiet);
     // The account trails playback by a moment, which must not show as a flickering gap.
     const untilUs = account && isBehind ? account.untilUs : edgeUs;
-    const space = { axis: this.#axis, widthPx: this.#axisWidthPx, measure: this.#measure };
+    const space = {
+      axis: this.#axis,
+      widthPx: this.#axisWidthPx,
+      isNarrow,
+      measure: this.#measure,
+    };
     this.#rows.draw(space, accounts, untilUs);
   }
 
@@ -201,12 +216,6 @@ class Strip {
 export function mountStrip(page: LandingPage): void {
   const strip = new Strip(page);
   page.bar.playback.renderTime = () => strip.render();
-  let unsubscribe: (() => void) | null = null;
-  const follow = (isShown: boolean): void => {
-    unsubscribe?.();
-    const { state } = accountFeedOf(page.playerHandle);
-    unsubscribe = isShown ? state.subscribe(() => strip.render(true)) : null;
-  };
-  follow(page.shown.getState());
-  page.shown.subscribe(follow);
+  const { state } = accountFeedOf(page.playerHandle);
+  page.whileShown(() => state.subscribe(() => strip.render(true)));
 }

@@ -13,6 +13,8 @@ export function fractionAt(slider: HTMLElement, { clientX }: PointerEvent): numb
 }
 
 interface ScrubTarget {
+  /** At either end, the handle juts out of the slider. */
+  readonly handle: HTMLElement;
   press(event: PointerEvent): void;
   moveTo(fraction: number): void;
   setDragging(isDragging: boolean): void;
@@ -27,8 +29,9 @@ export function bindScrubbing(slider: HTMLInputElement, target: ScrubTarget): vo
   slider.oninput = () => {
     if (!drag) target.moveTo(slider.valueAsNumber / Number(slider.max));
   };
-  slider.addEventListener('pointerdown', (event) => {
-    if (event.button !== 0) return;
+  slider.parentElement?.addEventListener('pointerdown', (event) => {
+    if (event.button !== 0 || ![slider, target.handle].some((each) => each === event.target))
+      return;
     slider.setPointerCapture(event.pointerId);
     drag = {
       x: event.clientX,
@@ -57,18 +60,18 @@ export function bindScrubbing(slider: HTMLInputElement, target: ScrubTarget): vo
 
 /** These keys also work on a saved page, which has no commands, and without single-key shortcuts. */
 export function bindKeys(slider: HTMLElement, player: RunPlayer): void {
-  const actions: Record<string, () => void> = {
-    ArrowUp: () => player.step('event', 1),
-    ArrowDown: () => player.step('event', -1),
-    Home: () => player.seek(START_POSITION),
-    End: () => player.seek(player.edge()),
-  };
+  const actions = new Map([
+    ['ArrowUp', () => player.step('event', 1)],
+    ['ArrowDown', () => player.step('event', -1)],
+    ['Home', () => player.seek(START_POSITION)],
+    ['End', () => player.seek(player.edge())],
+  ]);
   for (const { grain, timelineKeys } of STEP_KEYS)
     for (const [k, key] of timelineKeys.entries())
-      actions[key] = () => player.step(grain, k ? -1 : 1);
+      actions.set(key, () => player.step(grain, k ? -1 : 1));
   slider.dataset['keys'] = 'timeline';
   slider.addEventListener('keydown', (event) => {
-    const action = actions[`${event.shiftKey ? 'Shift+' : ''}${event.key}`];
+    const action = actions.get(`${event.shiftKey ? 'Shift+' : ''}${event.key}`);
     if (!action || event.altKey || event.ctrlKey || event.metaKey) return;
     event.preventDefault();
     action();

@@ -38,6 +38,9 @@ export function listLanes(accounts: readonly Account[]) {
   });
 }
 
+export const hasNames = (lanes: readonly unknown[], isNarrow: boolean): boolean =>
+  !isNarrow || lanes.length > 1;
+
 /** Keeps `count` children in `parent`. They are reused, so that unchanged text keeps its translation. */
 function childrenOf(parent: HTMLElement, count: number): readonly HTMLElement[] {
   while (parent.children.length > count) parent.lastElementChild?.remove();
@@ -75,7 +78,7 @@ export class StripRows {
     for (const [k, lane] of lanes.entries()) {
       const [name, row] = [names?.[k], rows?.[k]];
       if (!name || !row) continue;
-      setText(name, lane.name);
+      setText(name, hasNames(lanes, space.isNarrow) ? lane.name : '');
       for (const each of [name, row]) each.toggleAttribute('data-tall', lane.isTall);
       this.#drawRow(row, layOutLane(space, lane.stretches, { ...lane, untilUs }), space);
     }
@@ -83,7 +86,7 @@ export class StripRows {
       .flatMap(({ stretches }) => stretches)
       .flatMap(({ kind, isOpen, toUs }) => (kind === 'stopped' && !isOpen ? toUs : []));
     const markTimes = this.marks.map((mark) => mark.entries[0]?.at.timeUs ?? 0);
-    const ruler = lanes.length > 0 ? layOutRuler(space, [...markTimes, ...outageEnds, 0]) : [];
+    const ruler = lanes.length > 0 ? layOutRuler(space, [...markTimes, ...outageEnds]) : [];
     this.#drawRow(this.#ruler, ruler, space);
   }
 

@@ -11,21 +11,26 @@ export type Requests = 'writes' | 'reads';
  * never a bare number, which could be taken for the length of the stretch.
  */
 export function stretchLabels(stretch: Stretch, requests: Requests): readonly string[] {
-  const { kind, fromUs, toUs, count, medianWaitUs, isOpen } = stretch;
-  if (kind === 'none') return [stretch.waitsForLock ? 'waiting\nfor a lock' : `no\n${requests}`];
-  if (kind === 'stopped') {
-    const length = formatSpan(toUs - fromUs);
-    // Reads can fail at one replica while another one answers.
-    const word = requests === 'reads' && count > 0 ? 'some stopped' : 'stopped';
-    return [`${word}\nfor ${length}${isOpen ? ' so far' : ''}`, `${word}\n${length}`];
-  }
+  const { kind, count, medianWaitUs, waitsForLock } = stretch;
+  if (kind === 'none') return waitsForLock ? ['waiting for a lock'] : ['none sent', 'idle'];
+  if (kind === 'stopped') return outageLabels(stretch, requests);
   const noun = requests === 'writes' ? 'commit' : 'read';
   const word = kind === 'few' ? formatCount(count, noun) : kind;
   if (medianWaitUs === null) return [word];
   const wait = formatSpan(medianWaitUs);
-  if (kind === 'normal') return [`${wait}\nper ${noun}`, `${wait}\neach`];
-  if (kind === 'slower') return [`slower:\n${wait} per ${noun}`, `slower:\n${wait} each`, word];
-  return [`${word},\n${count === 1 ? `in ${wait}` : `${wait} each`}`, word.replace(' ', '\n')];
+  if (kind === 'normal') return [`${wait} per ${noun}`, `${wait}\neach`];
+  if (kind === 'slower') return [`slower: ${wait} per ${noun}`, `slower:\n${wait} each`, word];
+  return [count === 1 ? `${word}, in ${wait}` : `${word}, ${wait} each`, word];
+}
+
+function outageLabels(
+  { fromUs, toUs, count, isOpen }: Stretch,
+  requests: Requests,
+): readonly string[] {
+  const length = formatSpan(toUs - fromUs);
+  // Reads can fail at one replica while another one answers.
+  const word = requests === 'reads' && count > 0 ? 'some stopped' : 'stopped';
+  return [`${word} for ${length}${isOpen ? ' so far' : ''}`, `${word}\n${length}`];
 }
 
 export const inOneLine = (label: string): string => label.replace('\n', ' ');
@@ -44,7 +49,7 @@ export function describeTime(account: Account | null, us: Micros): readonly stri
     const stretch = account[requests].findLast(({ fromUs }) => fromUs <= us);
     if (!stretch) return [];
     const label = inOneLine(stretchLabels(stretch, requests)[0] ?? '');
-    return stretch.kind === 'none' ? label : `${requests}: ${label}`;
+    return `${requests}: ${label}`;
   });
   return entry ? [`after “${entry.title}”`, ...lanes] : lanes;
 }

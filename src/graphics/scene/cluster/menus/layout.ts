@@ -26,7 +26,8 @@ function onPage<Place extends MachinePlace>(place: Place, page: Rect): Place {
   // The magnifier keeps clear of a phone's menu button, and of the value on a low page.
   const maxX = place.kind === 'node' ? right(place.box) - 38 : Infinity;
   const x = page.h < 30 ? right(page) : Math.min(right(page) - 4, maxX);
-  const magnifier = { x, y: page.y + 6 };
+  const isAboveValue = x === maxX;
+  const magnifier = { x, y: page.y + (isAboveValue ? 0 : 6) };
   return { ...place, menu: place.magnifier, magnifier, page };
 }
 

@@ -7,6 +7,9 @@ const MAX_NAME_LENGTH = 28;
 
 /** Turns “Killed zone C” into “killing zone C”. A long or irregular title gives way to the number. */
 function nameOf({ title, action }: AccountEntry): string {
+  // An edited file can leave out only some acts of a folded action. The title then names the rest.
+  if (action?.interventions.some((each) => !('reason' in each)))
+    return `part of action ${action.number}`;
   const [, stem, rest] = /^(\w+)ed( [\w -]+)$/.exec(title) ?? [];
   return stem && title.length <= MAX_NAME_LENGTH
     ? `${stem.toLowerCase()}ing${rest}`

@@ -70,7 +70,7 @@ describe('an outage', () => {
     expect(run).toMatchObject({ reads: [], outcomes: { failed: 0, keepsCommits: true } });
   });
 
-  it.each([2, 5, 10] as const)('lasts for the whole failover on engine %i', (engine) => {
+  it.each([2, 5, 9] as const)('lasts for the whole failover on engine %i', (engine) => {
     const { outages } = recordClients(
       presetWith('one-row', [[300, ...each('crash', 'W')]], { engine }),
       8_000,

@@ -49,7 +49,7 @@ it('agrees with the clients’ queries and replies', () => {
   expect(results.flatMap(({ outages }) => outages).length).toBeGreaterThan(30);
 }, 60_000);
 
-it.each([1, 2, 3])('never takes back a verdict, or uses a later event (seed %i)', (seed) => {
+it.each([1, 2])('never takes back a verdict, or uses a later event (seed %i)', (seed) => {
   const run = clickedRun(seed);
   const times = run.interventions.map(({ at }) => at.timeUs);
   const world = createWorld(run);

@@ -283,7 +283,7 @@ export class LandingPage {
     // Only an embed keeps the plain slider, which the list of steps hides.
     if (!screen.steps && !this.accountLoader && this.#marks.refresh())
       this.bar.playback.renderMarks(this.#marks.faults, this.#marks.commits);
-    this.bar.render(screen, tools !== null);
+    this.bar.render(screen, this.#tools !== null);
     if (this.#shell.header.setPlace) {
       // A saved run has no other parts to lead to.
       const place = (this.#shell.openLesson && screen.steps?.story) ?? placeOf(screen);

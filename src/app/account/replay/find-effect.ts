@@ -1,6 +1,6 @@
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import type { SqlAct } from '../../../sim/aurora/intervention.ts';
-import type { TxnId } from '../../../sim/database/ids.ts';
+import type { SessionId } from '../../../sim/database/ids.ts';
 import type { Micros, Position } from '../../../sim/engine/time.ts';
 import type { RunFork } from '../../run/run-timeline.ts';
 import { EFFECT_US, type Effect, type Stop } from './stops.ts';
@@ -40,25 +40,26 @@ function* eventsUpTo(fork: RunFork, lastUs: Micros): Generator<AuroraEvent> {
   }
 }
 
+const isReplyTo = (session: SessionId | null, { envelope }: AuroraEvent): boolean =>
+  envelope.type === 'REPLY' && envelope.message.session === session;
+
 function findReply(fork: RunFork, { session, statements }: SqlAct, lastUs: Micros): Effect | null {
   const fromUs = fork.position.timeUs;
   let [toUs, left] = [Math.min(fromUs + WAIT_US, lastUs), statements.length];
-  for (const { envelope, timeUs } of eventsUpTo(fork, lastUs)) {
-    if (envelope.type !== 'REPLY' || envelope.message.session !== session) continue;
-    toUs = timeUs;
+  for (const event of eventsUpTo(fork, lastUs)) {
+    if (!isReplyTo(session, event)) continue;
+    toUs = event.timeUs;
     if (--left === 0) break;
   }
   return toUs > fromUs ? { fromUs, toUs } : null;
 }
 
 function findWrite(fork: RunFork, lastUs: Micros): Effect | null {
-  let write: { readonly txn: TxnId; readonly fromUs: Micros } | undefined;
+  let write: { readonly session: SessionId | null; readonly fromUs: Micros } | undefined;
   for (const event of eventsUpTo(fork, lastUs)) {
-    for (const note of event.notes) {
-      if (note.type === 'commit-queued') write ??= { txn: note.txn, fromUs: event.timeUs };
-      if (note.type === 'commit-returned' && note.txn === write?.txn)
-        return { ...write, toUs: event.timeUs };
-    }
+    if (write && isReplyTo(write.session, event)) return { ...write, toUs: event.timeUs };
+    const queued = event.notes.find((note) => note.type === 'commit-queued');
+    write ??= queued && { session: queued.session, fromUs: event.timeUs };
   }
   return write ? { ...write, toUs: Math.min(write.fromUs + WAIT_US, lastUs) } : null;
 }

@@ -100,7 +100,7 @@ export class LandingBar {
     const leadsOn = steps?.asksForWord && this.#actions.openLesson;
     this.#bar.renderMain({
       label: leadsOn ? 'Next part' : label,
-      isQuiet: hasTools && !offersReplay,
+      isQuiet: hasTools && !steps && !offersReplay,
       hasPowerIcon: action === 'remedy',
     });
     this.#wordField.hidden = steps !== null || hasTools || offersReplay;

@@ -62,6 +62,7 @@ export class AccountPresenter implements AccountScreens {
     const hasAction = listActions(player.run()).some(({ status }) => status === 'applied');
     return {
       ...summaryScreen(live, caption),
+      ...(player.run().leftOut && { links: live.links }),
       offersReplay: hasAction && this.#finishedBy !== player.lastJump(),
     };
   }

@@ -28,6 +28,9 @@ export const keepsLiveCaption = (live: ScreenContent, isOpened: boolean): boolea
 export const summaryScreen = (live: ScreenContent, caption = PENDING_CAPTION): ScreenContent => ({
   ...live,
   caption,
+  // The time since a restart would be mistaken for the length of the outage.
+  options: { ...live.options, stopwatch: null },
+  links: live.links.filter((link) => link !== 'undo'),
   isSummary: true,
   offersReplay: true,
   isSettled: true,

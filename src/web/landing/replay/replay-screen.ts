@@ -25,7 +25,7 @@ function controlsOf({ stops, index, isMoving }: Replay, stop: Stop): StepControl
   const current = isAhead ? index - 1 : index;
   return {
     story: null,
-    section: `Replay, ${current + 1} of ${stops.length}`,
+    section: 'Replay',
     title: titleOf(stops[current] ?? stop),
     items: stops.slice(from, from + MAX_SEGMENTS).map((each, k) => ({
       label: titleOf(each),

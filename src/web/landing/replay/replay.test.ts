@@ -1,0 +1,180 @@
+import { describe, expect, it } from 'vitest';
+import { listActions } from '../../../analysis/account/actions/list-actions.ts';
+import { leaveOut } from '../../../app/account/leave-out.ts';
+import { createHomeRun } from '../../../scenario/home-run.ts';
+import type { Act } from '../../../sim/aurora/intervention.ts';
+import { endOfInstant } from '../../../sim/engine/time.ts';
+import { offeredActs, openSandbox } from '../answers/sandbox.testkit.ts';
+import { linkTo, mountRecipient, receive, scriptedRun } from './replay.testkit.ts';
+
+type Page = Awaited<ReturnType<typeof receive>>;
+
+const kill = (target: string): Act => ({ op: 'crash', target });
+const RUN = scriptedRun([
+  [110, { op: 'crash-zone', az: 'C' }],
+  [220, kill('B2')],
+  [400, { op: 'restore', target: 'B2' }],
+]);
+const LINK = linkTo(RUN, 600);
+const SEED_COUNT = 6;
+
+function expectSummary({ screen, player }: Page): void {
+  expect(screen()).toMatchObject({ isSummary: true, steps: null, subject: undefined });
+  expect([screen().caption.id, player.position().timeUs]).toEqual(['summary.resumed', 600_000]);
+}
+
+/** Checks every stop, and returns their captions' IDs. */
+async function watchAll(page: Page): Promise<readonly string[]> {
+  const run = page.player.run();
+  const ids: string[] = [];
+  let count = 0;
+  for (await page.watch(); page.screen().steps; await page.next()) {
+    const { id, headline } = page.screen().caption;
+    expect(page.falseClaims(), headline).toEqual([]);
+    expect(page.player.count(), headline).toBeGreaterThanOrEqual(count);
+    count = page.player.count();
+    ids.push(id);
+  }
+  expect(page.player.run()).toBe(run);
+  return ids;
+}
+
+describe('the summary', () => {
+  it('opens a link, with no live caption before it', async () => {
+    const page = await receive(LINK);
+    expect(page.firstCaption.id).toBe('account.pending');
+    expectSummary(page);
+    expect(page.screen().offersReplay).toBe(true);
+  });
+
+  it.each<[string, (page: Page) => unknown]>([
+    ['Play', ({ player }) => player.play()],
+    ['a seek', ({ player }) => player.seek(endOfInstant(500_000))],
+    ['a kill', ({ presenter }) => presenter.act(kill('A1'))],
+  ])('ends with %s', async (_, action) => {
+    const page = await receive(LINK);
+    await action(page);
+    page.player.pause();
+    expect(page.screen().isSummary).toBeUndefined();
+  });
+
+  it('can be read in a link that opens playing', async () => {
+    const { frames, screen, player } = await receive(linkTo(RUN, 600, true), false);
+    frames.advance(6_000, 100);
+    expect([screen().isSummary, player.isPlaying()]).toEqual([true, true]);
+    frames.advance(3_000, 100);
+    expect(screen().isSummary).toBeUndefined();
+  });
+});
+
+describe('a replay', () => {
+  it('stops at each consequence, and ends at the link’s moment without offering itself', async () => {
+    const page = await receive(LINK);
+    const ids = ['healthy', 'zone-down', 'writes-stop', 'restarting', 'writes-resume'];
+    expect(await watchAll(page)).toEqual(ids.map((id) => `cluster.${id}`));
+    expectSummary(page);
+    expect(page.screen().offersReplay).toBe(false);
+  });
+
+  it('reaches actions that are still ahead, and the failover after them', async () => {
+    const page = await receive(linkTo(scriptedRun([[110, kill('W')]]), 50));
+    expect(page.screen().isSummary).toBeUndefined();
+    expect(await watchAll(page)).toContain('cluster.reopened');
+    expect(page.screen().caption.id).toBe('summary.resumed');
+  });
+
+  it('shows one line in motion, and a second press arrives at the same stop', async () => {
+    const { watch, next, presenter, player, screen, settle } = await receive(LINK, false);
+    await watch();
+    expect(await next()).toEqual(['Killed zone C.']);
+    const arrived = [player.position(), screen().caption];
+    await presenter.back();
+    await settle(Promise.all([presenter.forward(), presenter.forward()]));
+    expect([player.position(), screen().caption]).toEqual(arrived);
+  });
+
+  it('keeps its bar short with 200 actions', async () => {
+    const slow = (k: number): Act => ({ op: 'slow', target: k % 2 ? 'A1' : 'B1', on: k % 4 < 2 });
+    const page = await receive(
+      linkTo(scriptedRun(Array.from({ length: 200 }, (_, k) => [k + 1, slow(k)])), 250),
+    );
+    await page.watch();
+    for (let k = 0; k < 30; k++) await page.next();
+    expect(page.screen().replayEntry).toBe('action-30');
+    expect(page.screen().steps?.items.length).toBeLessThan(30);
+    expect(page.screen().steps?.items.filter(({ isCurrent }) => isCurrent)).toHaveLength(1);
+  });
+
+  it.each(Array.from({ length: SEED_COUNT }, (_, k) => k + 1))(
+    'is true at every stop of mixed run %i',
+    async (seed) => {
+      const sender = openSandbox({ ...createHomeRun(), seed });
+      for (let k = 1; k <= 5; k++) {
+        const acts = offeredActs(sender.player.view());
+        await sender.act(acts[(seed * k * 7_919 + k * k) % acts.length]!);
+        await sender.wait([0, 1_500, 70_000, 200_000][(seed + k) % 4]!);
+      }
+      const page = await receive(
+        linkTo(sender.player.run(), sender.player.position().timeUs / 1_000),
+      );
+      const hash = page.player.hash();
+      expect((await watchAll(page)).length).toBeGreaterThan(listActions(page.player.run()).length);
+      expect([page.player.hash(), page.screen().isSummary]).toEqual([hash, true]);
+    },
+  );
+});
+
+describe('in mid-replay', () => {
+  /** Returns a page on its way to the first action's stop. */
+  async function openMoving(): Promise<Page> {
+    const page = await receive(LINK, false);
+    await page.watch();
+    void page.presenter.forward();
+    for (let frame = 0; frame < 10; frame++) await page.settle();
+    expect(page.screen().caption.id).toBe('replay.moving');
+    return page;
+  }
+
+  it.each<[string, (page: Page) => unknown]>([
+    ['Escape', ({ app }) => app.lessons.exit()],
+    ['Back', ({ address }) => address.back()],
+  ])('%s returns to the summary', async (_, action) => {
+    const page = await openMoving();
+    await page.settle(action(page));
+    await page.settle(page.frames.advance(5_000));
+    expectSummary(page);
+  });
+
+  it('a reload opens the link’s moment', async () => {
+    expectSummary(await mountRecipient(await (await openMoving()).reload()));
+  });
+
+  it('a seek ends it there', async () => {
+    const { player, frames, settle, screen } = await openMoving();
+    player.seek(endOfInstant(300_000));
+    await settle(frames.advance(5_000));
+    expect([player.position().timeUs, screen().steps]).toEqual([300_000, null]);
+  });
+
+  it('a kill says which actions it replaces, and Undo restores them', async () => {
+    const { presenter, player, screen } = await openMoving();
+    await presenter.act(kill('A1'));
+    expect(screen().caption.detail).toContain('two later actions');
+    await presenter.undo();
+    expect(player.run().interventions).toEqual(RUN.interventions);
+  });
+
+  it('“Without it” compares the whole run, and Undo returns to the summary', async () => {
+    const page = await openMoving();
+    await page.settle(leaveOut(page.app.playing, listActions(page.player.run())[0]!));
+    expect(page.screen().caption.headline).toMatch(/^Without/);
+    await page.settle(page.presenter.undo());
+    expectSummary(page);
+  });
+
+  it('a lesson takes over the player', async () => {
+    const { app, settle } = await openMoving();
+    await settle(app.questions.open('page'));
+    expect([app.playing.stepper.replay, app.store.getState().lesson]).toEqual([null, 'page']);
+  });
+});

@@ -10,7 +10,8 @@ function nameOf({ title, action }: AccountEntry): string {
   // An edited file can leave out only some acts of a folded action. The title then names the rest.
   if (action?.interventions.some((each) => !('reason' in each)))
     return `part of action ${action.number}`;
-  const [, stem, rest] = /^(\w+)ed( [\w -]+)$/.exec(title) ?? [];
+  const [, verb, rest] = /^(Cut|\w+ed)( [\w ’-]+)$/.exec(title) ?? [];
+  const stem = verb === 'Cut' ? 'cutt' : verb?.slice(0, -2);
   return stem && title.length <= MAX_NAME_LENGTH
     ? `${stem.toLowerCase()}ing${rest}`
     : `action ${action?.number}`;

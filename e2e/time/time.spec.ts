@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { timeAxis } from '../../src/web/landing/strip/axis.ts';
+import { formatSpokenClockTime } from '../../src/sim/aurora/narration/clock-text.ts';
 import { expect, test } from '../fixtures.ts';
 import { openPage, openRun, readFingerprint, readState, seek } from '../page-api.ts';
 import { LAPTOP } from '../viewport-sizes.ts';
@@ -38,10 +38,12 @@ test('dragging the timeline pauses playback and seeks to the position that it re
 
   const { state, edge, position } = await readState(page);
   expect(state).toBe('paused');
-  const endUs = timeAxis([], edge.timeUs).scale.invert(1);
-  const usPerPx = endUs / box.width;
-  const targetUs = endUs * 0.3;
-  expect(Math.abs(position.timeUs - targetUs)).toBeLessThanOrEqual(2 * usPerPx);
+  expect(position.timeUs).toBeLessThan(edge.timeUs);
+  const handle = (await page.locator('[data-handle]').boundingBox())!;
+  expect(Math.abs(handle.x + handle.width / 2 - box.x - box.width * 0.3)).toBeLessThanOrEqual(2);
+  expect(await slider(page).getAttribute('aria-valuetext')).toContain(
+    formatSpokenClockTime(position.timeUs),
+  );
   await expect(slider(page)).toHaveValue('30');
   const landed = await readFingerprint(page);
   await openRun(page, BUSY_RUN);

@@ -43,8 +43,8 @@ const MAX_STEMS = 3;
 const MIN_OUTAGE_PX = 3;
 /** Zigzags that are closer than this are drawn as one. */
 const ZIGZAG_GAP_PX = 16;
-/** The handle's grip covers this much of the ruler's end. */
-const GRIP_PX = 8;
+/** The handle's grip covers this much of the ruler on each side. */
+export const GRIP_PX = 8;
 
 const xOf = ({ axis, widthPx }: StripSpace, us: Micros): number =>
   Math.round(axis.scale(us) * widthPx);

@@ -68,6 +68,7 @@ class Strip {
     slider.after(this.#overlay);
     slider.max = String(SLIDER_STEPS);
     this.#bar.strip.classList.add(styles['strip'] ?? '');
+    this.#handle.toggleAttribute('data-handle');
     this.#tooltip.ariaHidden = 'true';
 
     const setDragging = (isDragging: boolean): void => {
@@ -159,6 +160,7 @@ class Strip {
   #renderValue(): void {
     const { slider, digits, tools } = this.#bar;
     const us = this.#player.shownUs();
+    this.#rows.clearRulerAt(this.#axis.scale(us) * this.#axisWidthPx);
     setText(digits, formatClockTime(us));
     slider.value = String(Math.round(SLIDER_STEPS * this.#axis.scale(us)));
     if (this.#bar.strip.hasAttribute('data-quiet'))

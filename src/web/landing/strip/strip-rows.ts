@@ -3,6 +3,7 @@ import { createElement, setText } from '../../../graphics/host/dom.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import {
   type Box,
+  GRIP_PX,
   layOutLane,
   layOutMarks,
   layOutRuler,
@@ -63,6 +64,7 @@ export class StripRows {
     this.#ruler,
   );
   readonly #drawn = new WeakMap<HTMLElement, string>();
+  #rulerBoxes: readonly Box[] = [];
   marks: readonly Mark[] = [];
 
   constructor() {
@@ -86,8 +88,16 @@ export class StripRows {
       .flatMap(({ stretches }) => stretches)
       .flatMap(({ kind, isOpen, toUs }) => (kind === 'stopped' && !isOpen ? toUs : []));
     const markTimes = this.marks.map((mark) => mark.entries[0]?.at.timeUs ?? 0);
-    const ruler = lanes.length > 0 ? layOutRuler(space, [...markTimes, ...outageEnds]) : [];
-    this.#drawRow(this.#ruler, ruler, space);
+    this.#rulerBoxes = lanes.length > 0 ? layOutRuler(space, [...markTimes, ...outageEnds]) : [];
+    this.#drawRow(this.#ruler, this.#rulerBoxes, space);
+  }
+
+  /** Hides a time that the handle's grip would partly cover. */
+  clearRulerAt(x: number): void {
+    for (const [k, { text, left, right }] of this.#rulerBoxes.entries()) {
+      const isCovered = text !== '' && left < x + GRIP_PX && x - GRIP_PX < right;
+      this.#ruler.children[k]?.toggleAttribute('hidden', isCovered);
+    }
   }
 
   #drawRow(row: HTMLElement, boxes: readonly Box[], { widthPx }: StripSpace): void {

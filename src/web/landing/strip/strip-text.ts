@@ -11,8 +11,8 @@ export type Requests = 'writes' | 'reads';
  * never a bare number, which could be taken for the length of the stretch.
  */
 export function stretchLabels(stretch: Stretch, requests: Requests): readonly string[] {
-  const { kind, count, medianWaitUs, waitsForLock } = stretch;
-  if (kind === 'none') return waitsForLock ? ['waiting for a lock'] : ['none sent', 'idle'];
+  const { kind, count, medianWaitUs } = stretch;
+  if (kind === 'none') return [idleLabel(stretch)];
   if (kind === 'stopped') return outageLabels(stretch, requests);
   const noun = requests === 'writes' ? 'commit' : 'read';
   const word = kind === 'few' ? formatCount(count, noun) : kind;
@@ -22,6 +22,10 @@ export function stretchLabels(stretch: Stretch, requests: Requests): readonly st
   if (kind === 'slower') return [`slower: ${wait} per ${noun}`, `slower:\n${wait} each`, word];
   return [count === 1 ? `${word}, in ${wait}` : `${word}, ${wait} each`, word];
 }
+
+/** At the end of the account, a request may still be on its way. */
+const idleLabel = ({ waitsForLock, isOpen }: Stretch): string =>
+  waitsForLock ? 'waiting for a lock' : isOpen ? 'none yet' : 'idle';
 
 function outageLabels(
   { fromUs, toUs, count, isOpen }: Stretch,

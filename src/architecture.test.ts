@@ -313,6 +313,7 @@ const layers: Readonly<Record<string, Layer>> = {
   'redo-scope.ts': { imports: [], types: ['web/embed'] },
   'main.ts': {
     imports: [
+      'web/frame',
       'web/embed',
       'web/landing',
       'app',

@@ -1,0 +1,35 @@
+import {
+  expect,
+  expectAccessibleInBothThemes,
+  FIRST_VISIT,
+  REDUCED_MOTION,
+  test,
+} from '../fixtures.ts';
+import { cell } from '../frame-layout.ts';
+import { advanceUs } from '../page-api.ts';
+import { LAPTOP, PHONE } from '../viewport-sizes.ts';
+
+test.use({ ...FIRST_VISIT, ...REDUCED_MOTION });
+
+for (const viewport of [LAPTOP, PHONE])
+  test(`at ${viewport.width} px, a link shows its six actions and moves no picture`, async ({
+    openInNewContext,
+  }) => {
+    const page = await openInNewContext('/', { viewport, hasTouch: viewport === PHONE });
+    const picture = await cell(page, 'picture').boundingBox();
+    for (const op of ['crash', 'restore'])
+      for (const target of ['A1', 'B1', 'C1']) {
+        await page.evaluate((act) => window.redoscope!.intervene(act), { op, target });
+        await advanceUs(page, 200_000);
+      }
+    expect(await cell(page, 'picture').boundingBox()).toEqual(picture);
+
+    await page.reload();
+    await expect(page.locator('#headline')).toHaveText(/stopped.*No commit was lost/);
+    for (const text of ['A simulated Amazon Aurora cluster', 'Killed A1', 'Restarted C1'])
+      await expect(page.getByText(text).filter({ visible: true })).toBeInViewport({ ratio: 0.95 });
+    expect(await cell(page, 'picture').boundingBox()).toEqual(picture);
+    if (viewport === PHONE) await page.getByRole('button', { name: /Details$/ }).tap();
+    await expect(page.getByRole('button', { name: /^Without it/ })).toHaveCount(6);
+    await expectAccessibleInBothThemes(page);
+  });

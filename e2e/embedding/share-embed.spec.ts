@@ -42,7 +42,8 @@ test('embed code can be configured by keyboard, previewed and copied', async ({
   await expectAccessible(page);
   const openLink = page.getByRole('link', { name: 'Open in Redoscope' });
   const [appPage] = await Promise.all([context.waitForEvent('page'), openLink.click()]);
-  await expect(appPage.locator('#headline')).toHaveAttribute('data-caption', 'cluster.nodes-down');
+  await expect(appPage.locator('#headline')).toHaveAttribute('data-caption', /^summary\./);
+  await expect(appPage.getByRole('button', { name: 'Restart B1' })).toBeVisible();
   await expect(appPage.getByRole('button', { name: 'All tools' })).toBeVisible();
   await appPage.close();
 });

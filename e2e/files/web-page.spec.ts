@@ -137,10 +137,7 @@ test('a run saved as a web page plays from disk and can be reopened in the app',
   const link = await page.evaluate(() => window.redoscope!.url());
   expect(runHtmlCommand(link)).toBe(readFileSync(path, 'utf8'));
   const standalone = await openOffline(browser, path);
-  await expect(standalone.page.locator('#headline')).toHaveAttribute(
-    'data-caption',
-    'cluster.nodes-down',
-  );
+  await expect(standalone.page.locator('#headline')).toHaveAttribute('data-caption', /^summary\./);
   await expect(standalone.page).toHaveTitle(`${TITLE}: Redoscope`);
   expect(await readFingerprint(standalone.page)).toEqual(await readFingerprint(page));
   // The saved page has no server to link to, so it shows no links, Share button or All tools

@@ -30,6 +30,7 @@ export async function advanceFrames(playMs: number): Promise<void> {
     if (plays) remainingMs -= FRAME_MS;
     if (plays || state === 'stepping') window.frameClockMs += FRAME_MS;
     if (plays || state === 'stepping' || state === 'seeking') idle = -1;
+    if (document.querySelector('[data-caption="account.pending"]')) idle = -1;
     await new Promise((resolve) => requestAnimationFrame(resolve));
     // A background task runs after React's deferred work.
     if (idle >= 0) await scheduler.postTask(() => {}, { priority: 'background' });
@@ -86,6 +87,7 @@ export function readScreen(suggestedAction: string): Screen {
   return {
     ...(textOf('[aria-label=Course]') ? { kind: 'course', place: '' } : shown),
     tourCaption: textOf('#tour blockquote'),
+    isSummary: all('[data-caption^="summary."]').length > 0,
     headline: textOf('#headline'),
     detail: `${textOf('#headline + p')} ${textOf('[data-verdict]')}`.trim(),
     steps: all('[data-stepping] li').map((step) =>

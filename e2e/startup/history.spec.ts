@@ -93,7 +93,8 @@ test.describe('on a first visit', () => {
     await page.getByRole('button', { name: 'All tools' }).click();
     await page.getByRole('button', { name: 'Fewer tools' }).waitFor();
     await page.goBack();
-    await expect(headline).toHaveAttribute('data-caption', 'cluster.nodes-down');
+    await expect(headline).toHaveAttribute('data-caption', /^summary\./);
+    await expect(page.getByRole('button', { name: 'Restart A1' })).toBeVisible();
     await page.goForward();
     await page.getByRole('link', { name: 'Redoscope', exact: true }).click();
     await page.getByRole('link', { name: 'Incidents' }).click();

@@ -67,7 +67,10 @@ export function compareScreens(
     isTextCurrent(expected) && isTextCurrent(actual) && !isCheckResult && !differsByPause;
   // A link to a step of “Show me” opens at the step's end.
   const isMidStep = expected.kind === 'practice' && expected.isPlaying;
+  // A summary replaces the sender's caption, and with it the picture's highlight.
+  const isSummedUp = expected.isSummary !== actual.isSummary;
   const aspect = aspects
+    .filter((each) => !isSummedUp || !['caption', 'picture'].includes(each))
     .filter((each) => !isMidStep || !['position', 'events'].includes(each))
     .find((each) => (each !== 'caption' || hasText) && !isSame(expected, actual, each));
   if (!aspect) return [];
@@ -107,8 +110,8 @@ const canWrite = ({ groups }: ClusterView): boolean => groups.every(({ writesOk 
 
 /** Claims that a headline can make, each with the condition under which it is true. */
 const CLAIMS: readonly (readonly [RegExp, (view: ClusterView, subject: string) => boolean])[] = [
-  [/writes continue/i, (view) => canWrite(view) && hasWriter(view)],
-  [/writes stop/i, (view) => !canWrite(view) || !hasWriter(view)],
+  [/writes continue\b/i, (view) => canWrite(view) && hasWriter(view)],
+  [/writes stop\b/i, (view) => !canWrite(view) || !hasWriter(view)],
   [/the writer is down/i, ({ instances }) => !instances.every(isRunning)],
   [
     /\b([ABCR]\d) is down/,
@@ -228,7 +231,7 @@ const CHECKS: Readonly<Record<string, (screen: Screen) => Iterable<string>>> = {
   *'the picture contradicts the headline'(screen) {
     // A headline may add that the stepped write became durable before writes stopped.
     const isBlocked =
-      /writes stop(?!, but this one stays)|Writes are blocked: the write quorum/.test(
+      /writes stop\b(?!, but this one stays)|Writes are blocked: the write quorum/.test(
         screen.headline,
       );
     const hasHexagon = screen.kind === 'first screen' || /^cluster/i.test(screen.place);

@@ -42,6 +42,8 @@ export interface Screen {
   readonly tourCaption: string;
   readonly headline: string;
   readonly detail: string;
+  /** True if the caption sums up an opened run, and so is not about the moment alone. */
+  readonly isSummary?: boolean;
   /** The stepper's list of steps, with the current one in brackets. Empty unless stepping. */
   readonly steps: readonly string[];
   /** The index of the step that a lesson's bar marks, if the driver can tell. */

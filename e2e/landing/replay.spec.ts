@@ -1,0 +1,41 @@
+import { expect, expectAccessible, FIRST_VISIT, test } from '../fixtures.ts';
+
+test.use(FIRST_VISIT);
+
+test('a link opens with its summary, and the keys step through its replay', async ({ page }) => {
+  const headline = page.locator('#headline');
+  const main = page.locator('#main-button');
+  const press = async (key: string, captionId: string): Promise<void> => {
+    await page.keyboard.press(key);
+    await expect(headline).toHaveAttribute('data-caption', captionId);
+  };
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('/');
+  for (const node of ['A1', 'B1', 'C1'])
+    await page.getByRole('button', { name: `Kill ${node}` }).click();
+  await page.evaluate(async () => {
+    await window.redoscope!.ready;
+    await window.redoscope!.seek(900_000);
+  });
+  await page.reload();
+  await page.evaluate(() => window.redoscope!.ready);
+  await expect(headline).toHaveAttribute('data-caption', 'summary.stopped');
+  await expect(main).toHaveText('Watch it happen');
+
+  await main.focus();
+  await press('Enter', 'cluster.healthy');
+  await press('PageDown', 'cluster.nodes-down');
+  await press('ArrowRight', 'cluster.bare-quorum');
+  await press('PageUp', 'cluster.nodes-down');
+  await expect(page.getByRole('slider')).toBeVisible();
+  await expectAccessible(page);
+  await press('Escape', 'summary.stopped');
+  await expect(main).toBeFocused();
+
+  await page.keyboard.press('p');
+  await expect(page.locator('#presenter')).toBeAttached();
+  for (const id of ['healthy', 'nodes-down', 'bare-quorum', 'writes-stop'])
+    await press('ArrowDown', `cluster.${id}`);
+  await press('ArrowDown', 'summary.stopped');
+  await expect(main).toHaveText('Step through a write');
+});

@@ -124,6 +124,13 @@ export class ClusterRecorder {
       case 'membership-adopted':
         if (!isSegment(note.actor)) this.#readSoon(count);
         break;
+      // Random loss makes gaps all the time, and is their explanation.
+      case 'gap-found':
+        if (this.#state.lossPpm === 0) this.#readSoon(count);
+        break;
+      case 'segment-state':
+        if (this.#state.lagging.length > 0) this.#readSoon(count);
+        break;
       default:
     }
   }

@@ -6,6 +6,7 @@ import { classifyWriter } from '../../../status/cluster/classify.ts';
 import {
   findSlowedGroup,
   isSegmentDataIntact,
+  laggingHostsBlockingWrites,
   reachableSegments,
 } from '../../../status/cluster/reachability.ts';
 import { findBlockedGroup } from '../../../status/cluster/status-group.ts';
@@ -53,6 +54,8 @@ export interface ClusterState {
   readonly replicasOut: readonly string[];
   /** The slow storage nodes, if no write quorum can do without them. */
   readonly slowInQuorum: readonly string[];
+  /** The storage nodes that must catch up before that group has a write quorum. */
+  readonly lagging: readonly string[];
   readonly isWriterSlow: boolean;
   readonly lossPpm: number;
   readonly isControlPlaneUp: boolean;
@@ -119,6 +122,7 @@ export function readClusterState(world: World): ClusterState {
     slowInQuorum: (slowed ? reachableSegments(view, slowed, writer) : [])
       .map(({ host }) => host)
       .filter((host) => slow.includes(host)),
+    lagging: laggingHostsBlockingWrites(view, group, writer),
     isWriterSlow: writer?.slow === true,
     lossPpm,
     isControlPlaneUp: isControlPlaneUp(view),

@@ -12,6 +12,8 @@ export interface Outage extends Stretch {
   readonly onset: Position;
   /** The states in which no write could commit. Lost messages can stop writes without any. */
   readonly blocked: readonly ClusterState[];
+  /** The state when the wait became an outage. */
+  readonly state: ClusterState;
 }
 
 /** A fault this soon after a write was sent can still catch it. */
@@ -47,7 +49,8 @@ export function explainOutages(
     .map((stretch) => {
       const states = history.statesDuring(endOfInstant(stretch.fromUs), endOfInstant(stretch.toUs));
       const blocked = states.filter(isBlocked);
-      return { ...stretch, blocked, onset: findOnset(stretch, blocked[0], history) };
+      const state = history.stateBefore(endOfInstant(stretch.evidentUs ?? stretch.fromUs));
+      return { ...stretch, blocked, state, onset: findOnset(stretch, blocked[0], history) };
     });
 }
 

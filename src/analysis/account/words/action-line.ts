@@ -12,7 +12,13 @@ import type { Stretch } from '../clients/experience.ts';
 import type { ClusterState } from '../cluster/cluster-state.ts';
 import { blocksAllWrites, isBlocked, lacksWriter, type Outage } from '../cluster/outages.ts';
 import { describeEffect, describeStart, type PastAction, spanBetween } from './action-effects.ts';
-import { describeBlockers, describeCount, describeDrag, describeResumption } from './causes.ts';
+import {
+  describeBlockers,
+  describeCount,
+  describeDrag,
+  describeResumption,
+  describeStall,
+} from './causes.ts';
 import { formatSpan, formatTimes } from './duration.ts';
 import {
   because,
@@ -34,26 +40,20 @@ const line = (tone: Line['tone'], ...clauses: Clauses): Line => ({
   consequence: sentences(...clauses),
 });
 
-function describeStops(outages: readonly Outage[]): string {
+function describeStops(outages: readonly Outage[], followsStop: boolean): string {
   const length = formatSpan(sum(outages, lengthOf));
   if (outages.length > 1) return `writes stopped ${formatTimes(outages.length)}, ${length} in all`;
-  return outages[0]?.isOpen ? 'writes stopped' : `writes stopped for ${length}`;
+  return `writes stopped${followsStop ? ' again' : ''}${outages[0]?.isOpen ? '' : ` for ${length}`}`;
 }
 
-/** `answer` is what became of the action, if it was a request. */
-function stopLine(
-  outages: readonly Outage[],
-  action: PastAction,
+function describeCause(
+  { onset, state }: Outage,
+  { before }: PastAction,
   facts: Facts,
-  answer: string | null,
-): Line {
-  const stops = describeStops(outages);
-  if (answer) return line('stopped', answer, stops);
-  const state = (outages[0] && facts.history.stateAfter(outages[0].onset)) ?? action.after;
-  if (isBlocked(state)) return line('stopped', because(describeBlockers(state), stops));
-  const drag = describeDrag(state);
-  const isOld = drag !== null && drag === describeDrag(action.before);
-  return line('stopped', because(isOld ? `as before, ${drag}` : drag, stops));
+): string | null {
+  const blockers = describeBlockers(facts.history.stateAfter(onset) ?? state);
+  const stall = describeStall(state);
+  return blockers || (stall && stall === describeDrag(before) ? `as before, ${stall}` : stall);
 }
 
 function describeSilence({ from, to }: PastAction, facts: Facts): string {
@@ -185,7 +185,14 @@ export function describeAction(action: PastAction, facts: Facts): Line {
   const arising = outagesArising(facts, from, end);
   const effect = describeEffect(action, facts.history);
   const answer = isRequest(act) ? effect : null;
-  if (arising.length > 0) return stopLine(arising, action, facts, answer);
+  if (arising[0]) {
+    const stops = describeStops(arising, outageAt(facts, from) !== undefined);
+    return line(
+      'stopped',
+      answer,
+      answer ? stops : because(describeCause(arising[0], action, facts), stops),
+    );
+  }
   if (answer) return line('normal', answer);
   if (act.op === 'restore' || act.op === 'restore-zone') return restartLine(action, facts);
   const reads = describeReadStops(readStopsAfter(action, facts));

@@ -55,6 +55,8 @@ export const describeBlockers = ({ blockers, quorum }: ClusterState, state?: 'up
     )
     .join('; ');
 
+const describeLoss = (ppm: number): string => `${formatPpmAsPercent(ppm)} of messages were lost`;
+
 /** Returns what holds up commits in a cluster that can write, or null if the state shows nothing. */
 export function describeDrag(state: ClusterState): string | null {
   const { isWriterSlow, slowInQuorum, lossPpm, hasCongestedDisk } = state;
@@ -62,7 +64,15 @@ export function describeDrag(state: ClusterState): string | null {
   if (slowInQuorum.length > 1) return 'the quorum needed a slow node';
   if (slowInQuorum.length > 0) return `the quorum needed the slow node ${slowInQuorum[0]}`;
   if (hasCongestedDisk) return 'SQL had injected disk congestion';
-  return lossPpm > 0 ? `${formatPpmAsPercent(lossPpm)} of messages were lost` : null;
+  return lossPpm > 0 ? describeLoss(lossPpm) : null;
+}
+
+/** Explains a stop in a cluster that has a writer and enough nodes, if the state can. */
+export function describeStall(state: ClusterState): string | null {
+  const { lagging, lossPpm } = state;
+  if (lossPpm > 0) return describeLoss(lossPpm);
+  if (lagging.length === 0) return describeDrag(state);
+  return `${lagging.length > 1 ? spellCount(lagging.length, 'node') : lagging[0]} had to catch up for a quorum`;
 }
 
 export function describeResumption(

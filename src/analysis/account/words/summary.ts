@@ -12,7 +12,7 @@ import {
   lacksWriter,
   type Outage,
 } from '../cluster/outages.ts';
-import { BLOCKER_CLAUSES, describeDrag, explainCount } from './causes.ts';
+import { BLOCKER_CLAUSES, describeDrag, describeStall, explainCount } from './causes.ts';
 import { formatSpan, formatTimes } from './duration.ts';
 import { type Clauses, type Facts, lengthOf, NEVER, sentences, stretchesDuring } from './facts.ts';
 import { describeReadStops, explainReadStops } from './read-stops.ts';
@@ -61,7 +61,7 @@ function describeSequel({ blocked, onset, toUs }: Outage, { history }: Facts): s
 function explainOutage(outage: Outage, facts: Facts): string {
   return (
     explainBlocked(outage.blocked, describeSequel(outage, facts)) ||
-    describeDrag(facts.history.stateBefore(endOfInstant(outage.onset.timeUs))) ||
+    describeStall(outage.state) ||
     'writes waited, although the writer and enough storage nodes were up'
   );
 }

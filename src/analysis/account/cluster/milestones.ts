@@ -3,7 +3,7 @@ import type { World } from '../../../sim/aurora/view/view-actors.ts';
 import type { Position } from '../../../sim/engine/time.ts';
 
 export type MilestoneKind =
-  | ('down' | 'restarting' | 'up' | 'gossip')
+  | ('down' | 'restarting' | 'up' | 'gossip' | 'drop')
   | ('opened' | 'fell-behind')
   | ('repair-begun' | 'repaired' | 'repair-undone' | 'no-spare')
   | (
@@ -55,6 +55,9 @@ export function milestoneOf(note: AuroraNote, world: World): Step {
       return nodeStep(note);
     case 'instance':
       return note.cause ? null : { kind: note.state, subject: note.instance };
+    case 'drop-armed':
+    case 'message-dropped':
+      return { kind: 'drop', subject: '' };
     case 'gossip-filled':
       return { kind: 'gossip', subject: hostOf(world, note.segment) };
     case 'volume-opened':

@@ -14,10 +14,14 @@ export interface Outage extends Stretch {
   readonly blocked: readonly ClusterState[];
   /** The state when the wait became an outage. */
   readonly state: ClusterState;
+  /** True if the user dropped a message around the time that it began. */
+  readonly followsDrop: boolean;
 }
 
 /** A fault this soon after a write was sent can still catch it. */
 const IN_FLIGHT_US = millis(3);
+/** A drop that waits for a node's next message has met one within this time. */
+const ARMED_DROP_US = millis(200);
 
 export const isBlocked = ({ blockers }: ClusterState): boolean => blockers.length > 0;
 
@@ -50,7 +54,15 @@ export function explainOutages(
       const states = history.statesDuring(endOfInstant(stretch.fromUs), endOfInstant(stretch.toUs));
       const blocked = states.filter(isBlocked);
       const state = history.stateBefore(endOfInstant(stretch.evidentUs ?? stretch.fromUs));
-      return { ...stretch, blocked, state, onset: findOnset(stretch, blocked[0], history) };
+      const drop = history.next('drop', '', endOfInstant(stretch.fromUs - ARMED_DROP_US));
+      const followsDrop = drop !== undefined && drop.at.timeUs <= stretch.fromUs + IN_FLIGHT_US;
+      return {
+        ...stretch,
+        blocked,
+        state,
+        followsDrop,
+        onset: findOnset(stretch, blocked[0], history),
+      };
     });
 }
 

@@ -5,7 +5,7 @@
 import { greatest, sum } from 'd3-array';
 import { isFault } from '../../../scenario/acts/acts.ts';
 import { isInstanceId } from '../../../sim/aurora/volume/topology.ts';
-import { type Position, seconds } from '../../../sim/engine/time.ts';
+import { millis, type Position, seconds } from '../../../sim/engine/time.ts';
 import { spellCount } from '../../../text/format.ts';
 import { isRequest } from '../actions/list-actions.ts';
 import type { Stretch } from '../clients/experience.ts';
@@ -46,13 +46,9 @@ function describeStops(outages: readonly Outage[], followsStop: boolean): string
   return `writes stopped${followsStop ? ' again' : ''}${outages[0]?.isOpen ? '' : ` for ${length}`}`;
 }
 
-function describeCause(
-  { onset, state }: Outage,
-  { before }: PastAction,
-  facts: Facts,
-): string | null {
-  const blockers = describeBlockers(facts.history.stateAfter(onset) ?? state);
-  const stall = describeStall(state);
+function describeCause(outage: Outage, { before }: PastAction, facts: Facts): string | null {
+  const blockers = describeBlockers(facts.history.stateAfter(outage.onset) ?? outage.state);
+  const stall = describeStall(outage);
   return blockers || (stall && stall === describeDrag(before) ? `as before, ${stall}` : stall);
 }
 
@@ -102,6 +98,8 @@ function flowLine(action: PastAction, facts: Facts, effect: string | null): Line
   if (main?.waitsForLock) return line('normal', lead, 'writes waited for a row lock');
   // That effect already says that commits do not wait.
   if (act.op === 'slow' && effect) return line('normal', effect);
+  if (!main?.count && to.timeUs - from.timeUs < millis(1))
+    return line('normal', lead ?? 'the next action followed at once');
   if (!main?.count) return line('normal', lead, describeSilence(action, facts));
   return line('normal', lead, describePace(main, effect !== null && !isNewDrag));
 }

@@ -4,6 +4,7 @@ import type { Position } from '../../../sim/engine/time.ts';
 import { spellCount, spellNumber } from '../../../text/format.ts';
 import type { Stretch } from '../clients/experience.ts';
 import type { Blocker, ClusterState, QuorumCount } from '../cluster/cluster-state.ts';
+import type { Outage } from '../cluster/outages.ts';
 import { formatSpan } from './duration.ts';
 
 const inGroup = ({ group }: QuorumCount): string => (group === null ? '' : ` in PG ${group}`);
@@ -15,7 +16,7 @@ export function describeCount(quorum: QuorumCount, state: 'left' | 'up' = 'left'
   const count = `${spellCount(left, 'node')} ${state}${inGroup(quorum)}`;
   if (needed !== null) return left > needed ? count : `${count}, ${spellNumber(needed)} needed`;
   if (isMet) return `${count}, enough for a quorum`;
-  return `${count}, ${isChanging ? 'too few during a quorum change' : 'not a write quorum'}`;
+  return `${count}, ${isChanging ? 'too few during a quorum change' : 'four or all full copies needed'}`;
 }
 
 function explainRule({ needed, isChanging }: QuorumCount): string {
@@ -68,11 +69,13 @@ export function describeDrag(state: ClusterState): string | null {
 }
 
 /** Explains a stop in a cluster that has a writer and enough nodes, if the state can. */
-export function describeStall(state: ClusterState): string | null {
-  const { lagging, lossPpm } = state;
+export function describeStall({ state, followsDrop }: Outage): string | null {
+  const { lagging, lossPpm, quorum } = state;
   if (lossPpm > 0) return describeLoss(lossPpm);
-  if (lagging.length === 0) return describeDrag(state);
-  return `${lagging.length > 1 ? spellCount(lagging.length, 'node') : lagging[0]} had to catch up for a quorum`;
+  if (followsDrop) return 'a dropped message left too few acks';
+  if (lagging.length > 0)
+    return `${lagging.length > 1 ? spellCount(lagging.length, 'node') : lagging[0]} had to catch up for a quorum`;
+  return quorum.isChanging ? 'both an old and a new quorum had to ack' : describeDrag(state);
 }
 
 export function describeResumption(

@@ -61,7 +61,7 @@ function describeSequel({ blocked, onset, toUs }: Outage, { history }: Facts): s
 function explainOutage(outage: Outage, facts: Facts): string {
   return (
     explainBlocked(outage.blocked, describeSequel(outage, facts)) ||
-    describeStall(outage.state) ||
+    describeStall(outage) ||
     'writes waited, although the writer and enough storage nodes were up'
   );
 }

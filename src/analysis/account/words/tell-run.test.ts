@@ -121,6 +121,11 @@ describe('the words of an account', () => {
       ),
       1_000,
     ],
+    [
+      'a drop with no node to spare',
+      home([250, kill('B1'), kill('B2')], [980, { op: 'drop-next', target: 'C2' }]),
+      1_500,
+    ],
     ['a slow writer', home([250, { op: 'slow', target: 'W', on: true }]), 1_500],
     [
       'destroyed disks',

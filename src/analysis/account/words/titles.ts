@@ -1,10 +1,13 @@
 /** Names an action in the list ("Killed zone C") and above the strip ("zone C killed"). */
+
+import { isSegment } from '../../../sim/aurora/cluster/cluster.ts';
 import type { Act, SqlAct } from '../../../sim/aurora/intervention.ts';
 import { formatPpmAsPercent } from '../../../sim/aurora/narration/format.ts';
 import {
   CONTROL_PLANE_ID,
   INITIAL_WRITER_ID,
   isInstanceId,
+  parseSegmentId,
   RESTORED_INSTANCE_ID,
 } from '../../../sim/aurora/volume/topology.ts';
 import { printStatement } from '../../../sim/database/statements/print-statement.ts';
@@ -36,12 +39,13 @@ const pastOf = (verb: string): string => IRREGULAR_PAST[verb] ?? verb.replace(/e
 export function nameOf(id: string, writer: string): string {
   if (id === CONTROL_PLANE_ID) return 'the control plane';
   if (id === INITIAL_WRITER_ID) return id === writer ? 'the writer' : 'the old writer';
+  if (isSegment(id)) return `a copy in PG ${parseSegmentId(id).group}`;
   if (id === writer) return `the writer ${id}`;
   return isInstanceId(id) ? `replica ${id}` : id;
 }
 
 const namesOf = (ids: readonly string[], writer: string): string =>
-  ids.length > 3 || ids.length === 0
+  ids.length > (ids.some(isSegment) ? 1 : 3) || ids.length === 0
     ? spellCount(ids.length, ids.some(isInstanceId) ? 'machine' : 'node')
     : formatList(ids.map((id) => nameOf(id, writer)));
 

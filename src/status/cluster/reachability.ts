@@ -4,7 +4,7 @@ import type {
   InstanceView,
   SegmentView,
 } from '../../sim/aurora/view/view.ts';
-import { type Quorum, satisfiesQuorum } from '../../sim/aurora/volume/quorum.ts';
+import type { Quorum } from '../../sim/aurora/volume/quorum.ts';
 import {
   currentWriter,
   findHostView,
@@ -159,5 +159,5 @@ export const findSlowedGroup = (
     ? undefined
     : view.groups.find((group) => {
         const fast = fastMembers(view, group, slow);
-        return !satisfiesQuorum(group.write, (member) => fast.includes(member));
+        return countMissingMembers(group.write, (member) => fast.includes(member)) > 0;
       });

@@ -12,7 +12,13 @@ import {
   lacksWriter,
   type Outage,
 } from '../cluster/outages.ts';
-import { BLOCKER_CLAUSES, describeDrag, describeStall, explainCount } from './causes.ts';
+import {
+  BLOCKER_CLAUSES,
+  describeBlockers,
+  describeDrag,
+  describeStall,
+  explainCount,
+} from './causes.ts';
 import { formatSpan, formatTimes } from './duration.ts';
 import { type Clauses, type Facts, lengthOf, NEVER, sentences, stretchesDuring } from './facts.ts';
 import { describeReadStops, explainReadStops } from './read-stops.ts';
@@ -66,15 +72,23 @@ function explainOutage(outage: Outage, facts: Facts): string {
   );
 }
 
+/** A few words, for a summary that must list several causes. */
+function nameCause(outage: Outage): string {
+  const worst = greatest(outage.blocked, ({ blockers }) => blockers.length);
+  return worst ? describeBlockers(worst) : (describeStall(outage) ?? 'writes waited');
+}
+
 function outageGist(last: Outage, facts: Facts): Gist {
   const { outages } = facts;
   const total = formatSpan(sum(outages, lengthOf));
-  const byCause = groups(outages, (each) => explainOutage(each, facts));
+  const byCause = groups(outages, nameCause);
   const lengthUs = ([, same]: (typeof byCause)[number]) => sum(same, lengthOf);
   const longest = byCause.toSorted((a, b) => lengthUs(b) - lengthUs(a)).slice(0, MAX_CAUSES);
   const causes = byCause
     .filter((each) => longest.includes(each) || (last.isOpen && each[1].includes(last)))
-    .map((each) => (byCause.length > 1 ? `${each[0]} (${formatSpan(lengthUs(each))})` : each[0]));
+    .map((each) =>
+      byCause.length > 1 ? `${formatSpan(lengthUs(each))}: ${each[0]}` : explainOutage(last, facts),
+    );
   const times = formatTimes(outages.length);
   if (last.isOpen) {
     const headline =

@@ -21,7 +21,7 @@ test('names the action, and gives both figures', () => {
   const { id, headline, detail } = compare(ZONE_AND_NODE, 0, 300);
   expect(id).toBe('without.writes-no-outage');
   expect(headline).toContain('killing zone C');
-  expect(detail).toMatch(/none without it, 13\d ms with it/);
+  expect(detail).toMatch(/none without it, 13\d\sms with it/);
 });
 
 test.each([

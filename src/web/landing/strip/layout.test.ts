@@ -103,8 +103,8 @@ describe('a lane', () => {
   it('always prints the outage, and never a latency as a bare number', () => {
     for (const widthPx of range(180, 1_400, 20)) {
       const text = textOf(layOut(ACTIONS, WRITES, 300, widthPx).lane);
-      expect(text).toMatch(/stopped (for )?131 ms/);
-      expect(text).not.toMatch(/3\.4 ms(?! each| per commit)/);
+      expect(text).toMatch(/stopped (for )?131\sms/);
+      expect(text).not.toMatch(/3\.4\sms(?! each| per commit)/);
     }
   });
 
@@ -115,7 +115,7 @@ describe('a lane', () => {
     expect(lane.filter(({ kind, left, right }) => kind === 'stopped' && right > left)).toHaveLength(
       100,
     );
-    expect(textOf(lane)).toContain('77 ms');
+    expect(textOf(lane)).toMatch(/77\sms/);
   });
 });
 

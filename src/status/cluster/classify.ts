@@ -1,6 +1,6 @@
 /**
  * Classifies the state of the writer and of storage. The workbench's status line
- * (`describeClusterStatus`), the landing page's captions, the timeline and the SQL console all start
+ * (`describeClusterStatus`), the landing page's captions, the metrics and the SQL console all start
  * from these states, and each adds its own detail and wording. This file is part of the initial
  * bundle, so it contains no display text.
  */

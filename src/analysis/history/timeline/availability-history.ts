@@ -68,7 +68,7 @@ function withCurrentGroups(world: World, view: HealthView, ids: ReadonlySet<Grou
   return { ...view, groups: current };
 }
 
-/** Records the volume's availability while a run is simulated, for the timeline and the Metrics view. */
+/** Records the volume's availability while a run is simulated, for the Metrics view and the Lab. */
 export class AvailabilityHistory {
   readonly #world: World;
   #changes: readonly AvailabilityChange[] = [];

@@ -22,6 +22,8 @@ const MIN_AXIS_US = 20_000;
 const RECENT_US = 250_000;
 /** No span is drawn more than this many times as wide as a short gap between actions. */
 const MAX_WIDTH_RATIO = 2.5;
+const OUTAGE_LABEL_PX = 64;
+const SQUEEZES = [1, 0.7, 0.5, 0.35, 0.25, 0.15];
 const GROWTH_FACTOR = 1.2;
 const EVENT_KNOTS = 200;
 
@@ -33,7 +35,7 @@ const knotsOf = (times: readonly Micros[]): Micros[] => sort(new Set([0, ...time
 const gapsOf = (knots: readonly Micros[]): Micros[] => pairs(knots, (from, to) => to - from);
 
 /** Draws time to scale, except for spans so long that they would crowd the actions together. */
-export function timeAxis(accounts: readonly Account[], edgeUs: Micros): Axis {
+export function timeAxis(accounts: readonly Account[], edgeUs: Micros, widthPx: number): Axis {
   const entries = accounts.flatMap((account) => account.entries);
   const outages = accounts
     .flatMap(({ writes, reads }) => [...writes, ...reads])
@@ -60,8 +62,22 @@ export function timeAxis(accounts: readonly Account[], edgeUs: Micros): Axis {
     growTo(edgeUs - (actionTimes.at(-1) ?? 0), RECENT_US, 8),
   );
   // A width is measured in the time that it would stand for without compression.
-  const maxWidth = MAX_WIDTH_RATIO * shortGapUs;
-  const widths = gapsOf(knots).map((us) => Math.min(us, maxWidth));
+  const outageWidth = MAX_WIDTH_RATIO * shortGapUs;
+  const spans = pairs(knots);
+  const widthsUpTo = (limit: number): number[] =>
+    spans.map(([from, to]) => Math.min(to - from, isInOutage(to) ? outageWidth : limit));
+  const hasRoomForOutages = (limit: number): boolean => {
+    const widths = widthsUpTo(limit);
+    const minWidth = ((sum(widths) + limit) * OUTAGE_LABEL_PX) / widthPx;
+    return ended.every(
+      ({ fromUs, toUs }) =>
+        sum(widths.slice(knots.indexOf(fromUs), knots.indexOf(toUs))) >= minWidth,
+    );
+  };
+  // The other spans are compressed further, if that lets every outage hold its label.
+  const maxWidth =
+    SQUEEZES.map((each) => each * outageWidth).find(hasRoomForOutages) ?? outageWidth;
+  const widths = widthsUpTo(maxWidth);
   const pastWidth = sum(widths);
   // The span that is still growing gains room until it is compressed. Then nothing moves any more.
   const room = growTo(pastWidth + edgeUs - lastUs, pastWidth * GROWTH_FACTOR, GROWTH_FACTOR);

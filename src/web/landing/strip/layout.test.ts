@@ -36,7 +36,11 @@ function layOut(
   widthPx = 700,
 ) {
   const untilUs = millis(edgeMs);
-  const axis = timeAxis([{ entries, writes, reads: [] as readonly Stretch[] } as Account], untilUs);
+  const axis = timeAxis(
+    [{ entries, writes, reads: [] as readonly Stretch[] } as Account],
+    untilUs,
+    widthPx,
+  );
   const space = {
     axis,
     widthPx,
@@ -106,6 +110,16 @@ describe('a lane', () => {
       expect(text).toMatch(/stopped (for )?131\sms/);
       expect(text).not.toMatch(/3\.4\sms(?! each| per commit)/);
     }
+  });
+
+  it('makes room on a phone for an outage’s label inside it', () => {
+    const { lane } = layOut(
+      actionsAt(200, 400, 600, 800),
+      [stretch('stopped', 600, 700)],
+      2_000,
+      280,
+    );
+    expect(lane).toMatchObject([{ kind: 'stopped', text: 'stopped\n100 ms' }]);
   });
 
   it('draws each of many outages, and labels the longest', () => {

@@ -70,7 +70,7 @@ function markAt(space: StripSpace, left: number, entries: readonly AccountEntry[
     '–',
   );
   const [kind = 'action', otherKind] = new Set(entries.map(markKind));
-  const right = left + Math.max(BADGE_PX, widthOf(space, text) + GAP_PX);
+  const right = left + (text.length > 1 ? widthOf(space, text) + 2 * GAP_PX : BADGE_PX);
   return { kind: otherKind ? 'action' : kind, left, right, text, entries };
 }
 
@@ -214,6 +214,17 @@ function placeZigzags(space: StripSpace): readonly Box[] {
   return zigzags;
 }
 
+/** Returns a zigzag's label and its center. A label that would hide the zigzag points at it instead. */
+function zigzagLabel(space: StripSpace, left: number, right: number): [text: string, x: number] {
+  const texts = space.axis.isByEvents ? ['not to scale'] : ['time compressed', 'compressed'];
+  const text = firstThatFits(space, texts, right - left - (space.isNarrow ? 20 : 80));
+  if (text || !space.isNarrow) return [text || 'compressed', (left + right) / 2];
+  const halfPx = (widthOf(space, 'time compressed →') + GAP_PX) / 2;
+  return left > 2 * halfPx
+    ? ['time compressed →', left - halfPx]
+    : ['← time compressed', right + halfPx];
+}
+
 /** Marks the compressed spans, and prints those of `times` that have room, in the given order. */
 export function layOutRuler(space: StripSpace, times: readonly Micros[]): readonly Box[] {
   const zigzags = placeZigzags(space);
@@ -232,11 +243,7 @@ export function layOutRuler(space: StripSpace, times: readonly Micros[]): readon
     pairs([left, ...stops.filter((x) => left < x && x < right), right]),
   );
   const widest = greatest(spans, ([left, right]) => right - left);
-  if (widest) {
-    const [left, right] = widest;
-    const text = firstThatFits(space, ['time compressed'], (right - left) / 2) || 'compressed';
-    addLabel(space.axis.isByEvents ? 'not to scale' : text, (left + right) / 2);
-  }
+  if (widest) addLabel(...zigzagLabel(space, ...widest));
   for (const us of printed) addLabel(`at ${formatSpan(us)}`, xOf(space, us));
   return [...zigzags, ...labels];
 }

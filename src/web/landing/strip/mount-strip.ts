@@ -47,7 +47,7 @@ class Strip {
     this.#tooltip,
   );
   readonly #renderLoop: readonly (() => void)[];
-  #axis: Axis = timeAxis([], 0);
+  #axis: Axis = timeAxis([], 0, 0);
   #widthPx = 0;
   #axisWidthPx = 0;
   #isDragging = false;
@@ -136,14 +136,14 @@ class Strip {
     const isQuiet =
       !account?.entries.length && !account?.writes.some(({ kind }) => kind === 'stopped');
     const accounts = isQuiet ? [] : [account, original].filter((each) => each !== null);
-    const isByEvents = tools?.spacesEventsEvenly ?? isQuiet;
-    this.#axis = isByEvents
-      ? eventAxis(player, edgeUs, tools ? 1 : MIN_TIMELINE_EVENTS)
-      : timeAxis(accounts, edgeUs);
     const [lanes, isNarrow] = [listLanes(accounts), this.#widthPx < NARROW_PX];
     const names = lanes.map(({ name }) => this.#measure(name) + NAME_GAP_PX);
     const namesPx = hasNames(lanes, isNarrow) ? Math.ceil(Math.max(0, ...names)) : 0;
     this.#axisWidthPx = this.#widthPx - namesPx;
+    const isByEvents = tools?.spacesEventsEvenly ?? isQuiet;
+    this.#axis = isByEvents
+      ? eventAxis(player, edgeUs, tools ? 1 : MIN_TIMELINE_EVENTS)
+      : timeAxis(accounts, edgeUs, this.#axisWidthPx);
     strip.style.setProperty('--names-width', `${namesPx / FONT_PX}em`);
     strip.toggleAttribute('data-quiet', isQuiet);
     // The account trails playback by a moment, which must not show as a flickering gap.

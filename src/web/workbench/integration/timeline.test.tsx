@@ -3,10 +3,8 @@ import { DEFAULT_RUN } from '../../../scenario/presets.ts';
 import { renderPage, runFramesUntil, settled, user } from '../../testing/render.testkit.tsx';
 import {
   click,
-  clusterButton,
   focus,
   get,
-  getAll,
   press,
   pressOn,
   readFingerprint,

@@ -126,11 +126,11 @@ test('a moment without a caption uses its headline', async ({ page }) => {
   await expect(headline).toHaveAttribute('data-caption', 'cluster.writes-stop');
   const { x, width } = (await headline.boundingBox())!;
   expect(x + width).toBeLessThanOrEqual((await bar(page).boundingBox())!.width);
-  const headlines = [await headline.innerText()];
+  const headlines = [(await headline.textContent())!];
   for (const id of [/^(cluster|act)\.(?!writes-stop)/, /^zone\./]) {
     await click(page, 'Next moment');
     await expect(headline).toHaveAttribute('data-caption', id);
-    headlines.push(await headline.innerText());
+    headlines.push((await headline.textContent())!);
   }
   await expect(bar(page).locator('> [aria-live]')).toHaveText(`Moment 3 of 3. ${headlines[2]}`);
   await click(page, 'Edit a copy', 'Copy and edit');

@@ -1,12 +1,17 @@
-import { comparePositions } from '../../sim/engine/time.ts';
+import type { Run } from '../../scenario/run.ts';
+import { comparePositions, type Position } from '../../sim/engine/time.ts';
 import type { RunPlayer } from './run-player.ts';
+
+/** True if a run that opens at `position` has something to sum up. */
+export function isAfterActs(run: Run, position: Position): boolean {
+  // A built-in scenario opens at the very position of the act that it is about.
+  if (run.interventions.some(({ at }) => comparePositions(at, position) === 0)) return false;
+  const firsts = [run.interventions[0], run.leftOut?.[0]];
+  return firsts.some((first) => first && comparePositions(first.at, position) < 0);
+}
 
 /** True if the run was opened after an act, and has at most been played since. */
 export function wasOpenedAfterActs(player: RunPlayer): boolean {
-  const [{ openedAt }, run] = [player.lastJump(), player.run()];
-  // A built-in scenario opens at the very position of the act that it is about.
-  if (!openedAt || run.interventions.some(({ at }) => comparePositions(at, openedAt) === 0))
-    return false;
-  const firsts = [run.interventions[0], run.leftOut?.[0]];
-  return firsts.some((first) => first && comparePositions(first.at, openedAt) < 0);
+  const { openedAt } = player.lastJump();
+  return !!openedAt && isAfterActs(player.run(), openedAt);
 }

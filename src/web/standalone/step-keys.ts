@@ -7,9 +7,9 @@ export function listenForStepKeys(page: LandingPage): void {
   const leave = (): void => (page.opened.value ? page.opened.choose(null) : page.stopStepping());
   const handlerFor = (key: string): (() => void) | null => {
     if (key === 'Escape') return leave;
-    if (!key.startsWith('Page') || canScroll(key)) return null;
-    if (key === 'PageUp') return stepper.hasSteps() ? () => page.step(-1) : null;
-    return stepper.hasSteps() || page.offersReplay() ? () => page.step(1) : null;
+    const direction = key === 'PageDown' ? 1 : -1;
+    const hasStep = stepper.hasSteps() || (direction === 1 && page.offersReplay());
+    return key.startsWith('Page') && hasStep && !canScroll(key) ? () => page.step(direction) : null;
   };
   const onKeyDown = (event: KeyboardEvent): void => {
     const { key, target, repeat, altKey, ctrlKey, metaKey, shiftKey } = event;

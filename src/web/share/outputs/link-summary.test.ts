@@ -1,6 +1,7 @@
 import { setImmediate } from 'node:timers/promises';
 import { expect, it } from 'vitest';
 import { listActions } from '../../../analysis/account/actions/list-actions.ts';
+import { accountFeedOf } from '../../../app/account/account-feed.ts';
 import { leaveOut } from '../../../app/account/leave-out.ts';
 import { createTestApp, type TestApp } from '../../../app/app.testkit.ts';
 import { momentLink } from '../../../app/tours/tour.testkit.ts';
@@ -28,6 +29,7 @@ async function open(hash: string) {
   const test = await createTestApp({ hash, reducedMotion: true });
   const { playing, player, store } = test.app;
   await finish(test, player.settled());
+  await finish(test, accountFeedOf(playing).reach(player.position()));
   const presenter = new LandingPresenter(playing);
   presenter.account = new AccountPresenter(playing, () => {});
   presenter.setOptions({ hasAccount: true, hasTools: !store.getState().isSimpleView });
@@ -47,6 +49,13 @@ it.each<[string, boolean, string, LinkOptions?, ((tab: Tab) => unknown)?]>([
   ['a link that plays', true, OUTAGE, { start: 'playing' }],
   ['a comparison', true, OUTAGE, {}, withoutFirst],
   ['an opened node', true, momentLink(90_000, KILLED, { open: 'A1' })],
+  [
+    'a kill while paused',
+    true,
+    OUTAGE,
+    {},
+    ({ presenter }) => presenter.act({ op: 'crash', target: 'W' }),
+  ],
   ['the beginning', false, OUTAGE, { start: 'beginning' }],
   ['a moment before the actions', false, momentLink(2_900, KILLED)],
   ['a step', false, OUTAGE, {}, ({ presenter }) => presenter.forward()],

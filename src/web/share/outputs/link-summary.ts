@@ -1,6 +1,7 @@
 import { accountFeedOf } from '../../../app/account/account-feed.ts';
 import { summaryOf } from '../../../app/account/replay/summary-choice.ts';
 import type { PlayerHandle } from '../../../app/player/create-player.ts';
+import { isAfterActs } from '../../../app/run/opened-after-acts.ts';
 import { LifecycleTracker } from '../../../app/selectors/lifecycle-tracker.ts';
 import { parseOpened } from '../../../app/store/opened-text.ts';
 import { parseRoute, type RunRoute } from '../../../app/url/route.ts';
@@ -29,7 +30,7 @@ export async function findLinkSummary(handle: PlayerHandle, link: string): Promi
   const route = parseRoute(link);
   if (route?.kind !== 'run' || !route.at || !showsAccount(route)) return null;
   await handle.player.settled();
-  if (hasOwnCaption(handle, route)) return null;
+  if (!isAfterActs(route.run, route.at) || hasOwnCaption(handle, route)) return null;
   const feed = accountFeedOf(handle);
   await feed.reach(route.at);
   return summaryOf(feed.accountAt(route.at))?.headline ?? null;

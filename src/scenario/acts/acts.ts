@@ -67,7 +67,7 @@ export const actionsFor = (view: ClusterView, id: string, kinds: readonly Action
 const definitionOf = ({ op }: Act) => ACT_DEFINITIONS[op] as ActDefinition<Act>;
 
 /**
- * Describes an act and its time, such as "B2 killed at 12.850 ms", for toasts, timeline flags and
+ * Describes an act and its time, such as "B2 killed at 12.850 ms", for toasts and
  * branch names. `writer` is the instance that was the writer at that time.
  */
 export const describeActWithTime = (act: Act, atUs: Micros, writer: ActorId): string =>
@@ -77,10 +77,7 @@ export const describeActWithTime = (act: Act, atUs: Micros, writer: ActorId): st
 export const describeAct = (act: Act, writer: ActorId): string =>
   definitionOf(act).describe(act, (id) => actorDisplayName(id, writer));
 
-/**
- * Returns a label of two or three words for an act's flag on the timeline. The time is left to the
- * tooltip.
- */
+/** Returns a label of two or three words for an act's flag on a counterexample's timeline. */
 export const timelineFlagText = (act: Act): string => definitionOf(act).flagText(act);
 
 /** True if the act injects a fault, as opposed to a repair or a request. */

@@ -119,7 +119,7 @@ describe('a lane', () => {
       2_000,
       280,
     );
-    expect(lane).toMatchObject([{ kind: 'stopped', text: 'stopped\n100 ms' }]);
+    expect(lane).toMatchObject([{ kind: 'stopped', text: 'stopped\n100\u00a0ms' }]);
   });
 
   it('draws each of many outages, and labels the longest', () => {

@@ -29,8 +29,8 @@ export async function advanceFrames(playMs: number): Promise<void> {
     const plays = state === 'playing' && remainingMs > 0;
     if (plays) remainingMs -= FRAME_MS;
     if (plays || state === 'stepping') window.frameClockMs += FRAME_MS;
-    if (plays || state === 'stepping' || state === 'seeking') idle = -1;
-    if (document.querySelector('[data-caption="account.pending"]')) idle = -1;
+    const isReading = document.querySelector('[data-caption="account.pending"]');
+    if (plays || isReading || state === 'stepping' || state === 'seeking') idle = -1;
     await new Promise((resolve) => requestAnimationFrame(resolve));
     // A background task runs after React's deferred work.
     if (idle >= 0) await scheduler.postTask(() => {}, { priority: 'background' });

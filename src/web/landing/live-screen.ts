@@ -52,6 +52,8 @@ const hasSettled = (caption: Caption, state: LandingState, isShown: boolean): bo
   ['act.sql-answered', 'act.sql-open'].includes(caption.id) ||
   (!state.healing && !state.wait && isShown);
 
+const asksForWord = ({ isHome, isReplay }: LiveOptions): boolean => isHome && !isReplay;
+
 export function liveScreen(
   player: RunPlayer,
   state: LandingState,
@@ -60,11 +62,11 @@ export function liveScreen(
   const { isHome, hasTools, isInspecting, isReplay } = options;
   const network = player.inspect((world) => world.network);
   const interventions = interventionsUpTo(player.run(), player.position());
-  const context = { ...state, ...options, interventions, isHome: isHome && !isReplay };
+  const context = { ...state, ...options, interventions, isHome: asksForWord(options) };
   // Without the tools, statements come from the stepper, which has answered them.
   const latest = findLatestAct(
     player,
-    ({ op }: Act) => hasTools || isReplay || (op !== 'sql' && op !== 'reserve-row'),
+    ({ op }: Act) => hasTools || isReplay || !['sql', 'reserve-row'].includes(op),
   );
   const standing = withTroubles(landingCaption(context), context, network);
   const isShown = hasShownConsequence(state, {

@@ -33,8 +33,8 @@ export function createPageServices(
         const { stepper } = app.playing;
         const isStepping = stepper.hasSteps();
         // The steps hide the panels.
-        if (stepper.replay) stepper.replay.leave(false);
-        else if (isStepping) stepper.leave(false);
+        stepper.replay?.leave(false);
+        if (isStepping) stepper.leave(false);
         const { isSimpleView } = store.getState();
         if (isSimpleView) commands.find(({ id }) => id === 'simple')?.run();
         store.getState().select(subject);

@@ -162,6 +162,9 @@ function besideTrouble(
     return stage === 'new' ? aheadOf(state, { ...answer, effect: '' }) : behind(state, answer);
   // An act is not blamed for writes that had stopped before it.
   const effect = isWriteBlocked(before()) ? 'writes still wait' : 'writes stop';
+  // Nor is the last of several failures: the state's headline counts the nodes that are left.
+  if (effect === 'writes stop' && ['crash', 'crash-zone', 'lose'].includes(act.op))
+    return behind(state, answer);
   return aheadOf(state, {
     ...answer,
     effect: canOtherGroupsCommit(view) ? 'a group has no quorum' : effect,

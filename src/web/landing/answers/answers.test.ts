@@ -22,7 +22,7 @@ async function sandboxAfter(acts: readonly Act[], settings: Partial<ClusterConfi
 it.each<[string, Act[], Partial<ClusterConfig>?]>([
   ['cluster.nodes-down', kill('A1')],
   ['act.destroyed', destroy('A1')],
-  ['act.destroyed', [...kill('A1', 'B1'), ...destroy('C1')]],
+  ['cluster.writes-stop', [...kill('A1', 'B1'), ...destroy('C1')]],
   ['cluster.destroyed', destroy('A1', 'A2', 'B1', 'B2')],
   ['act.spare', kill('A3')],
   ['act.node', [{ op: 'isolate', target: 'A1', on: true }, ...kill('B1')]],

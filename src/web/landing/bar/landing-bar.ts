@@ -45,6 +45,7 @@ export class LandingBar {
     this.#actions = actions;
     this.#wordField = createWordField(word, withFocusOnMain(forward));
     this.#writeLink = createButton(barButtonClass('exit'), withFocusOnMain(forward), WRITE_LABEL);
+    this.#writeLink.dataset['secondary'] = '';
     this.root.append(this.#wordField);
     const links = [createButton(undefined, withFocusOnMain(showRead), 'Step through a read')];
     if (openLesson)
@@ -95,14 +96,8 @@ export class LandingBar {
     this.#hasTools = hasTools;
     this.#steps = steps;
     const focused = this.root.querySelector(':focus');
-    const { label = offersReplay ? 'Watch it happen' : WRITE_LABEL, action } = steps ?? {};
     this.root.toggleAttribute('data-stepping', steps !== null);
-    const leadsOn = steps?.asksForWord && this.#actions.openLesson;
-    this.#bar.renderMain({
-      label: leadsOn ? 'Next part' : label,
-      isQuiet: hasTools && !steps && !offersReplay,
-      hasPowerIcon: action === 'remedy',
-    });
+    this.#renderMain();
     this.#wordField.hidden = steps !== null || hasTools || offersReplay;
     if (offersReplay) this.#wordField.after(this.#writeLink);
     else this.#writeLink.remove();
@@ -112,5 +107,16 @@ export class LandingBar {
     this.#stepBar.render(steps && { ...steps, story });
     // Escape and the browser's Back also switch the bars.
     if (focused?.closest('[hidden]') || focused?.isConnected === false) focusMainButton();
+  }
+
+  #renderMain(): void {
+    const steps = this.#steps;
+    const { label = this.#offersReplay ? 'Watch it happen' : WRITE_LABEL, action } = steps ?? {};
+    const leadsOn = steps?.asksForWord && this.#actions.openLesson;
+    this.#bar.renderMain({
+      label: leadsOn ? 'Next part' : label,
+      isQuiet: this.#hasTools && !steps && !this.#offersReplay,
+      hasPowerIcon: action === 'remedy',
+    });
   }
 }

@@ -12,7 +12,7 @@ import { formatNodesWithVerb } from '../../../status/components/node-names.ts';
 import { isActiveWriter, isNodeReachable, nodeStatus } from '../../../status/components/nodes.ts';
 import { downZoneIds, hasRunningInstance, zoneStatus } from '../../../status/components/zones.ts';
 import type { Clause } from '../../../text/caption.ts';
-import { formatList, plural, spellCount, spellNumber } from '../../../text/format.ts';
+import { capitalize, formatList, plural, spellCount, spellNumber } from '../../../text/format.ts';
 import { partsOf } from '../../../text/subject.ts';
 import {
   type CaptionContext,
@@ -53,7 +53,7 @@ export function partitionCaption(context: CaptionContext): LandingCaption | null
   const names = isZone
     ? `Availability Zone ${first.az} is`
     : formatNodesWithVerb(partitioned.map(({ id }) => id));
-  return makeCaption(
+  const caption = makeCaption(
     'cluster.partitioned',
     {
       partitioned: partitioned.map(({ id }) => id),
@@ -69,6 +69,12 @@ export function partitionCaption(context: CaptionContext): LandingCaption | null
     ),
     `${clickVerb(context)} ${partitioned.length > 1 ? 'a partitioned node' : first.id} to reconnect it.`,
   );
+  const { writesOk, copies, reachable } = quorumStatus;
+  if (writesOk || reachable === 0 || copies - reachable === partitioned.length) return caption;
+  // Other nodes have failed too, so the partition alone is not to blame.
+  const { headline, subject } = WRITES_STOP.caption(outageOf(context));
+  const detail = `${capitalize(names)} partitioned. ${writeQuorumText(quorumStatus)}`;
+  return { ...caption, headline, detail, subject };
 }
 
 /**

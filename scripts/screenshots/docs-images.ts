@@ -106,8 +106,29 @@ async function updateRowInWorkbench(page: Page): Promise<void> {
   await waitUntilPaused(page);
 }
 
+async function openSharedScenario(page: Page): Promise<void> {
+  await pauseDuringWrite(page);
+  await page.evaluate(async () => {
+    const acts = [
+      { op: 'crash-zone', az: 'C' },
+      { op: 'slow', target: 'A1', on: true },
+      { op: 'crash', target: 'B2' },
+      { op: 'restore', target: 'B2' },
+    ];
+    for (const [i, act] of acts.entries()) {
+      await window.redoscope?.seek(350_000 * (i + 1));
+      await window.redoscope?.intervene(act);
+    }
+    await window.redoscope?.seek(1_800_000);
+  });
+  await page.reload();
+  await page.locator('#headline', { hasText: 'No commit was lost' }).waitFor();
+  await waitUntilPaused(page);
+}
+
 const IMAGES: readonly DocsImage[] = [
   { name: 'inside-node', fragment: '', prepare: openNode },
+  { name: 'received', fragment: '', heightPx: 680, prepare: openSharedScenario },
   { name: 'workbench', fragment: '', prepare: updateRowInWorkbench },
   { name: 'page-reconstruction', fragment: '#q=page', prepare: stepTo('reconstructs the page') },
   { name: 'failover', fragment: '#q=writer', prepare: recoverFromFourCopies },

@@ -6,6 +6,7 @@ import type { Micros, Position } from '../../sim/engine/time.ts';
 import type { Caption } from '../../text/caption.ts';
 import type { RunAction } from './actions/action.ts';
 import type { ClientExperience } from './clients/experience.ts';
+import type { SqlResult } from './cluster/console-session.ts';
 
 /** One line of the list. */
 export interface AccountEntry {
@@ -23,6 +24,8 @@ export interface AccountEntry {
   readonly consequence: string;
   /** How many of Aurora's own events are folded into the entry, if there are several. */
   readonly repeats?: number;
+  /** The answer to an action that is SQL, or null while it has none. */
+  readonly answer?: SqlResult | null;
   readonly tone: 'normal' | 'slower' | 'stopped';
   /** True for a scheduled action that the run has not reached. Its line says when it is due. */
   readonly isAhead: boolean;
@@ -33,6 +36,8 @@ export interface Account extends ClientExperience {
   readonly untilUs: Micros;
   /** In the order of time. */
   readonly entries: readonly AccountEntry[];
+  /** Why no new write can commit at the end, even if none has tried yet. */
+  readonly blockedBy?: string;
   /** Sums up the run. Null before the first action. */
   readonly summary: Caption | null;
 }

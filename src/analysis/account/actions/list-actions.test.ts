@@ -12,6 +12,12 @@ import type { Statement } from '../../../sim/database/statements/statement.ts';
 import { listActions } from './list-actions.ts';
 
 const kill = (target: string): Act => ({ op: 'crash', target });
+const cut = (from: string, to: string): Act => ({
+  op: 'partition',
+  from: [from],
+  to: [to],
+  on: true,
+});
 const toggle: readonly Act[] = [kill('A1'), { op: 'restore', target: 'A1' }];
 const sql = (statement: Statement, text = printStatement(statement)): Act => ({
   op: 'sql',
@@ -41,6 +47,11 @@ describe('listActions', () => {
     ['keeps separate kills apart', ['A1', 'B1', 'C1'].map(kill), [1, 1, 1]],
     ['keeps two restarts of a node apart', [...toggle, ...toggle], [1, 1, 1, 1]],
     ['folds longer toggling', [...toggle, ...toggle, ...toggle, kill('B1')], [6, 1]],
+    [
+      'folds both directions of a partition',
+      [cut('W', 'A1'), cut('A1', 'W'), cut('W', 'B1')],
+      [2, 1],
+    ],
     ['folds a repeated act', [update, update, update], [3]],
     [
       'folds an import',
@@ -52,6 +63,7 @@ describe('listActions', () => {
       [{ op: 'reserve-row', id: 7 }, update, kill('W'), sql(lookup)],
       [1, 1],
     ],
+    ['keeps a SELECT that is typed as the stepper would', [update, sql(lookup)], [1, 1]],
     ['keeps a typed SELECT', [update, sql(lookup, 'select * from orders where id = 7')], [1, 1]],
   ])('%s', (_, acts, sizes) => {
     expect(sizesOf(clicks(acts))).toEqual(sizes);

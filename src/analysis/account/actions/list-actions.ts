@@ -5,7 +5,6 @@ import { deepEqual } from '../../../scenario/json-values.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { Act, Intervention } from '../../../sim/aurora/intervention.ts';
 import { printStatement } from '../../../sim/database/statements/print-statement.ts';
-import type { Statement } from '../../../sim/database/statements/statement.ts';
 import { comparePositions } from '../../../sim/engine/time.ts';
 import type { RunAction } from './action.ts';
 
@@ -16,22 +15,25 @@ const MIN_FOLDED_TOGGLES = 6;
 export const isRequest = ({ op }: Act): boolean =>
   op === 'sql' || op === 'write' || op === 'read' || op === 'records';
 
-const isRowChange = ({ kind }: Statement): boolean =>
-  kind === 'insert' || kind === 'update' || kind === 'delete';
-
-/** True for a SELECT of one row that the stepper has generated, as opposed to typed SQL. */
+/** True for a SELECT of one row in the form that the stepper generates. */
 function isGeneratedLookup(act: Act): boolean {
   if (act.op !== 'sql') return false;
   const [first] = act.statements;
-  return first?.kind === 'select' && first.where.length === 1 && act.text === printStatement(first);
+  return (
+    first?.kind === 'select' &&
+    first.columns === 'all' &&
+    first.where.length === 1 &&
+    act.text === printStatement(first)
+  );
 }
 
 /** Omits the stepper's own acts: it reserves a row before a write, and reads the row back after it. */
 function withoutBookkeeping(all: readonly Intervention[]): readonly Intervention[] {
-  let followsWrite = false;
-  return all.filter(({ act }) => {
-    if (act.op === 'reserve-row' || (followsWrite && isGeneratedLookup(act))) return false;
-    if (act.op === 'sql') followsWrite = act.statements.some(isRowChange);
+  // Typed SQL can have the same text, so a lookup is the stepper's only if it follows the stepper's write.
+  let followsStepper = false;
+  return all.filter(({ act }, index) => {
+    if (act.op === 'reserve-row' || (followsStepper && isGeneratedLookup(act))) return false;
+    if (act.op === 'sql') followsStepper = all[index - 1]?.act.op === 'reserve-row';
     return true;
   });
 }
@@ -50,6 +52,12 @@ export const isImportedRows = (act: Act): boolean =>
 const canBelongToImport = (act: Act): boolean =>
   isImportedRows(act) ||
   (act.op === 'sql' && act.statements.every(({ kind }) => /^(create|drop|alter|use)/.test(kind)));
+
+/** A partition blocks one direction, so a full one takes two acts. */
+const isReverse = ({ at, act }: Intervention, next: Intervention | undefined): boolean =>
+  act.op === 'partition' &&
+  next?.at.timeUs === at.timeUs &&
+  deepEqual(next.act, { ...act, from: act.to, to: act.from });
 
 /** Returns how many acts, from `start` on, make up one action. */
 function countFolded(all: readonly Intervention[], start: number, first: Intervention): number {
@@ -70,6 +78,7 @@ function countFolded(all: readonly Intervention[], start: number, first: Interve
   const script = streak(({ act }) => canBelongToImport(act));
   return Math.max(
     toggles >= MIN_FOLDED_TOGGLES ? toggles : 1,
+    isReverse(first, all[start + 1]) ? 2 : 1,
     repeats.length,
     bulk.length,
     script.findLastIndex(({ act }) => isImportedRows(act)) + 1,

@@ -56,6 +56,10 @@ export interface ClusterState {
   readonly slowInQuorum: readonly string[];
   /** The storage nodes that must catch up before that group has a write quorum. */
   readonly lagging: readonly string[];
+  /** True if an instance other than the writer is up and reachable. */
+  readonly hasReplica: boolean;
+  /** True if a write quorum needs nodes that get their redo only from their peers. */
+  readonly needsGossip: boolean;
   readonly isWriterSlow: boolean;
   readonly lossPpm: number;
   readonly isControlPlaneUp: boolean;
@@ -123,6 +127,8 @@ export function readClusterState(world: World): ClusterState {
       .map(({ host }) => host)
       .filter((host) => slow.includes(host)),
     lagging: laggingHostsBlockingWrites(view, group, writer),
+    hasReplica: view.instances.some((each) => each.id !== writer?.id && isNodeReachable(each)),
+    needsGossip: quorum.isMet && view.groups.some(({ viaGossip }) => viaGossip),
     isWriterSlow: writer?.slow === true,
     lossPpm,
     isControlPlaneUp: isControlPlaneUp(view),

@@ -13,7 +13,7 @@ export interface SqlResult {
   readonly at: Position;
   readonly actIndex: number;
   readonly outcome: 'committed' | 'open' | 'rows' | 'done' | 'error' | 'unknown';
-  readonly rows: number;
+  readonly rows: readonly (readonly unknown[])[];
   readonly problem: string | null;
 }
 
@@ -61,6 +61,6 @@ export function followSession(
     ? statement.kind === 'commit'
     : statement.kind !== 'select';
   const outcome = outcomeOf(reply, mayCommit, inTransaction);
-  const rows = result?.kind === 'rows' ? result.rows.length : 0;
+  const rows = result?.kind === 'rows' ? result.rows : [];
   return [next, { at: positionOf(event), actIndex, outcome, rows, problem }];
 }

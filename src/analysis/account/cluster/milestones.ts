@@ -4,7 +4,7 @@ import type { Position } from '../../../sim/engine/time.ts';
 
 export type MilestoneKind =
   | ('down' | 'restarting' | 'up' | 'gossip' | 'drop')
-  | ('opened' | 'fell-behind')
+  | ('launching' | 'opened' | 'fell-behind')
   | ('repair-begun' | 'repaired' | 'repair-undone' | 'no-spare')
   | (
       | 'page-repaired'
@@ -49,6 +49,9 @@ function writerPatchStep({ state, instance }: NoteOf<'writer-patch'>): Step {
   return { kind: state === 'done' ? 'patched' : 'refused', subject: instance };
 }
 
+const launchStep = ({ step, to }: NoteOf<'failover'>): Step =>
+  step === 'launching' && to ? { kind: step, subject: to } : null;
+
 export function milestoneOf(note: AuroraNote, world: World): Step {
   switch (note.type) {
     case 'node':
@@ -60,6 +63,8 @@ export function milestoneOf(note: AuroraNote, world: World): Step {
       return { kind: 'drop', subject: '' };
     case 'gossip-filled':
       return { kind: 'gossip', subject: hostOf(world, note.segment) };
+    case 'failover':
+      return launchStep(note);
     case 'volume-opened':
       return { kind: 'opened', subject: note.instance };
     case 'fallen-behind':

@@ -1,6 +1,9 @@
 import { expect, test } from 'vitest';
 import type { Run } from '../../../scenario/run.ts';
+import type { Act } from '../../../sim/aurora/intervention.ts';
+import { assert } from '../../../sim/engine/assert.ts';
 import { endOfInstant, millis } from '../../../sim/engine/time.ts';
+import { parseSql } from '../../../sql/parse-sql.ts';
 import { computeAccount } from '../compute-account.ts';
 import { compareAccounts } from './compare-accounts.ts';
 import {
@@ -21,7 +24,7 @@ test('names the action, and gives both figures', () => {
   const { id, headline, detail } = compare(ZONE_AND_NODE, 0, 300);
   expect(id).toBe('without.writes-no-outage');
   expect(headline).toContain('killing zone C');
-  expect(detail).toMatch(/none without it, 13\d\sms with it/);
+  expect(detail).toMatch(/^With it, writes stopped for 13\d\sms\. .*1\.2\sms instead of 3\.4\sms/);
 });
 
 test.each([
@@ -44,7 +47,11 @@ const ALL_DESTROYED: Script = ['A1', 'A2', 'B1', 'B2', 'C1', 'C2'].map((target) 
 ]);
 
 test.each<[string, Script, number, number]>([
-  ['few', [[500, kill('A1')]], 0, 530],
+  ['same-so-far', [[500, kill('A1')]], 0, 500.001],
+  ['few', [[500, kill('A1')]], 0, 600],
+  ['unblocked', THREE_DOWN, 0, 500.001],
+  ['recoverable', ALL_DESTROYED.slice(0, 4), 3, 1_000],
+  ['writes-later', [...THREE_DOWN, [800, kill('C2')]], 0, 1_200],
   ['same', [[2_000, kill('C1')]], 0, 5_000],
   ['writes-longer', [...THREE_DOWN, [800, restart('A1')], [2_000, restart('B1')]], 3, 3_000],
   ['writes-new-outage', [[10, kill('A2')], [20, restart('A2')], ...THREE_DOWN.slice(1)], 1, 1_500],
@@ -58,6 +65,39 @@ test.each<[string, Script, number, number]>([
   ['fewer-commits', [[500, { op: 'write', count: 1 }]], 0, 1_000],
 ])('on the first screen: %s', (id, script, index, ms) => {
   expect(compare(scriptedRun(script, 'one-row'), index, ms).id).toBe(`without.${id}`);
+});
+
+test.each([
+  [
+    "UPDATE orders SET item = 'x' WHERE id = 1900",
+    'SELECT item FROM orders WHERE id = 1900',
+    'Without the UPDATE, the SELECT returns different values.',
+  ],
+  [
+    'CREATE TABLE t (id INT PRIMARY KEY)',
+    'INSERT INTO t VALUES (1)',
+    'Without the CREATE TABLE, the INSERT ends with an error.',
+  ],
+])('compares the answer to a statement after %s', async (first, second, headline) => {
+  const typed = async (text: string): Promise<Act> => {
+    const parsed = await parseSql(text);
+    assert(parsed.ok, 'the SQL must parse');
+    return { op: 'sql', session: 101, endpoint: 'W', statements: parsed.value, text };
+  };
+  const run = scriptedRun(
+    [
+      [10, await typed(first)],
+      [50, await typed(second)],
+    ],
+    'quiet',
+  );
+  expect(compare(run, 0, 100).headline).toBe(headline);
+  expect(compare(run, 1, 100).id).not.toBe('without.answer');
+});
+
+test('says plainly that nothing changed', () => {
+  const run = scriptedRun([...THREE_DOWN, [700, kill('C2')]], 'one-row');
+  expect(compare(run, 3, 1_000).headline).toBe('Without killing C2, nothing has changed so far.');
 });
 
 test('says that a kill of the new writer now kills a replica', () => {

@@ -1,12 +1,15 @@
 /** Says what leaving out an action has changed. The most serious difference is the headline. */
 import type { Caption } from '../../../text/caption.ts';
 import type { Account, AccountEntry } from '../account.ts';
+import { sentences } from '../words/facts.ts';
+import { shortNameOf } from './answers.ts';
 import { describeSameness, findDifferences } from './differences.ts';
 
-const MAX_NAME_LENGTH = 28;
+const MAX_NAME_LENGTH = 30;
 
-/** Turns “Killed zone C” into “killing zone C”. A long or irregular title gives way to the number. */
-function nameOf({ title, action }: AccountEntry): string {
+/** Turns “Killed zone C” into “killing zone C”. A long or irregular title gives way to a short name. */
+function nameOf(entry: AccountEntry, account: Account): string {
+  const { title, action } = entry;
   // An edited file can leave out only some acts of a folded action. The title then names the rest.
   if (action?.interventions.some((each) => !('reason' in each)))
     return `part of action ${action.number}`;
@@ -14,7 +17,7 @@ function nameOf({ title, action }: AccountEntry): string {
   const stem = verb === 'Cut' ? 'cutt' : verb?.slice(0, -2);
   return stem && title.length <= MAX_NAME_LENGTH
     ? `${stem.toLowerCase()}ing${rest}`
-    : `action ${action?.number}`;
+    : shortNameOf(entry, account);
 }
 
 /** An act keeps its machine, which may have another role now. That often explains the difference. */
@@ -27,13 +30,13 @@ function describeNewRole(account: Account, original: Account): string | undefine
       !each.isAhead &&
       namesWriter(each) !== hadWriter.has(each.key),
   );
-  return entry && `Action ${entry.action?.number} is now “${entry.title}”.`;
+  return entry && `action ${entry.action?.number} is now “${entry.title}”`;
 }
 
 /** Both accounts must end at the same time. */
 export function compareAccounts(account: Account, original: Account): Caption {
   const chosen = account.entries.find(({ action }) => action?.status === 'chosen');
-  const name = chosen ? nameOf(chosen) : 'it';
+  const name = chosen ? nameOf(chosen, account) : 'it';
   const sinceUs = chosen?.at.timeUs ?? 0;
   if (sinceUs >= account.untilUs)
     return {
@@ -47,12 +50,13 @@ export function compareAccounts(account: Account, original: Account): Caption {
     original,
     sinceUs,
   );
-  const figures = `${first.measure}: ${first.without} without it, ${first.withIt} with it (simulated).`;
-  const remark = describeNewRole(account, original) ?? (second && `Also, ${second.clause}.`);
+  const remark =
+    describeNewRole(account, original) ??
+    (second && `without it, ${second.aside ?? second.clause}`);
   return {
     id: `without.${first.id}`,
     headline: `Without ${name}, ${first.clause}.`,
-    detail: remark ? `${figures} ${remark}` : figures,
+    detail: sentences(first.evidence, remark),
     claim: {},
   };
 }

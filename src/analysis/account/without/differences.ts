@@ -1,20 +1,14 @@
 /** Compares the account of a run without an action with that of the original. */
 import { greatest, sum } from 'd3-array';
+import { deepEqual } from '../../../scenario/json-values.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
-import { formatNumber } from '../../../text/format.ts';
+import { formatCount, formatNumber, spellCount } from '../../../text/format.ts';
 import type { Account } from '../account.ts';
 import type { Stretch } from '../clients/experience.ts';
 import { formatSpan } from '../words/duration.ts';
-
-interface Finding {
-  readonly id: string;
-  /** Follows “Without it,”. */
-  readonly clause: string;
-  /** Names the two figures. */
-  readonly measure: string;
-  readonly without: string;
-  readonly withIt: string;
-}
+import { describeLost } from '../words/losses.ts';
+import { compareAnswers } from './answers.ts';
+import type { Comparison, Finding } from './finding.ts';
 
 /** Any change reshuffles some delays and retries, so smaller ratios are noise. */
 const MIN_TOTAL_RATIO = 1.2;
@@ -32,9 +26,15 @@ function outagesOf(stretches: readonly Stretch[], sinceUs: Micros) {
   const totalUs = sum(later, lengthUs);
   const last = later.at(-1);
   const hasEnded = !last?.isOpen && !last?.isAbandoned;
-  const text =
-    later.length === 0 ? 'none' : `${formatSpan(totalUs)}${last?.isOpen ? ' so far' : ''}`;
-  return { count: later.length, totalUs, hasEnded, text, hasEarlier: later.length < all.length };
+  const text = `${formatSpan(totalUs)}${later.length > 1 ? ' in all' : ''}`;
+  return {
+    count: later.length,
+    totalUs,
+    hasEnded,
+    isOpen: last?.isOpen,
+    text,
+    hasEarlier: later.length < all.length,
+  };
 }
 
 type Outages = ReturnType<typeof outagesOf>;
@@ -46,28 +46,45 @@ function outageChange(now: Outages, before: Outages): readonly [id: string, verb
   if (!now.hasEnded && before.hasEnded) return ['stay-stopped', 'have not resumed'];
   if (now.hasEnded && !before.hasEnded) return ['resume', 'have resumed'];
   if (ratioOf(now.totalUs, before.totalUs) < MIN_TOTAL_RATIO) return null;
+  return lengthChange(now, before);
+}
+
+function lengthChange(now: Outages, before: Outages): readonly [id: string, verb: string] {
+  // Two outages that both still last differ only in their start.
+  if ([now, before].every(({ isOpen, count }) => isOpen && count === 1))
+    return now.totalUs < before.totalUs
+      ? ['later', 'still stop, but later']
+      : ['sooner', 'stop sooner'];
   return now.totalUs < before.totalUs
     ? ['shorter', 'stop for less time']
     : ['longer', 'stop for longer'];
 }
 
-const outageFigures = (now: Outages, before: Outages) => ({
-  measure: `${now.hasEarlier ? 'Later outage' : 'Outage'}${Math.max(now.count, before.count) > 1 ? 's in total' : ''}`,
-  without: now.text,
-  withIt: before.text,
-});
+function outageFigures(lane: string, now: Outages, before: Outages): string {
+  const past = before.isOpen
+    ? `were still stopped after ${before.text}`
+    : `stopped for ${before.text}`;
+  if (now.count === 0) return `with it, ${lane} ${past}`;
+  const present = `${lane} ${now.isOpen ? 'have been stopped' : 'stop'} for ${now.text}`;
+  if (before.count === 0) return `${present}. With it, they did not stop`;
+  return now.isOpen === before.isOpen
+    ? `${present} ${versus(now.text, before.text)}`
+    : `${present}. With it, they ${past}`;
+}
 
-const waitFigures = (now: Stretch, before: Stretch) => ({
-  measure: `Median commit wait from ${formatSpan(Math.max(now.fromUs, before.fromUs))}`,
-  without: formatSpan(now.medianWaitUs ?? 0),
-  withIt: formatSpan(before.medianWaitUs ?? 0),
-});
+const versus = (now: string, before: string): string =>
+  now === before ? 'either way' : `instead of ${before}`;
 
-const countFigures = (measure: string, now: number, before: number) => ({
-  measure,
-  without: formatNumber(now),
-  withIt: formatNumber(before),
-});
+const waitOf = ({ medianWaitUs }: Stretch): string => formatSpan(medianWaitUs ?? 0);
+
+const waitFigures = (now: Stretch, before: Stretch): string =>
+  `the median commit takes ${waitOf(now)} ${versus(waitOf(now), waitOf(before))}`;
+
+const commitFigures = ({ outcomes: now }: Account, { outcomes: before }: Account): string =>
+  `the run has ${formatCount(now.committed, 'commit')} ${versus(formatNumber(now.committed), formatNumber(before.committed))}`;
+
+const isIdle = ({ writes }: Account, sinceUs: Micros): boolean =>
+  since(writes, sinceUs).every(({ kind }) => kind === 'none');
 
 /** Pairs the stretches that have enough writes to judge, and cover mostly the same time. */
 function comparableWaits(account: Account, original: Account, sinceUs: Micros) {
@@ -86,8 +103,6 @@ function comparableWaits(account: Account, original: Account, sinceUs: Micros) {
   );
 }
 
-type Comparison = (account: Account, original: Account, sinceUs: Micros) => Finding | null;
-
 const compareOutages =
   (lane: 'writes' | 'reads'): Comparison =>
   (account, original, sinceUs) => {
@@ -97,14 +112,31 @@ const compareOutages =
     const isPartial =
       lane === 'reads' &&
       since(account.reads, sinceUs).some(({ kind, count }) => kind === 'stopped' && count > 0);
-    return (
-      change && {
-        id: `${lane}-${change[0]}`,
-        clause: `${isPartial ? 'some ' : ''}${lane} ${change[1]}`,
-        ...outageFigures(now, before),
-      }
-    );
+    if (!change) return null;
+    const evidence = outageFigures(lane, now, before);
+    // A run without writes has no outage, which must not read as good news.
+    if (lane === 'writes' && isIdle(account, sinceUs))
+      return { id: 'no-writes', clause: 'no write is held up, but none commits', evidence };
+    return {
+      id: `${lane}-${change[0]}`,
+      clause: `${isPartial ? 'some ' : ''}${lane} ${change[1]}`,
+      evidence,
+    };
   };
+
+/** On a paused run, no write has met the fault yet. */
+const compareBlockers: Comparison = (account, original) => {
+  const [now, before] = [account.blockedBy, original.blockedBy];
+  const isEvident = (now ? account : original).writes.at(-1)?.kind === 'stopped';
+  if (!now === !before || isEvident) return null;
+  return now
+    ? { id: 'blocked', clause: 'new writes cannot commit', evidence: now }
+    : {
+        id: 'unblocked',
+        clause: 'new writes can commit',
+        evidence: `with it, they could not: ${before}`,
+      };
+};
 
 const compareWaits: Comparison = (account, original, sinceUs) => {
   const changed = comparableWaits(account, original, sinceUs).filter(
@@ -114,37 +146,35 @@ const compareWaits: Comparison = (account, original, sinceUs) => {
   const pair = greatest(changed, ({ ratio }) => ratio);
   if (!pair) return null;
   const id = pair.isFaster ? 'faster' : 'slower';
-  return { id, clause: `commits are ${id}`, ...waitFigures(pair.now, pair.before) };
+  const evidence = waitFigures(pair.now, pair.before);
+  return { id, clause: `commits are ${id}`, evidence, aside: evidence };
 };
 
 const compareLosses: Comparison = ({ outcomes: now }, { outcomes: before }) => {
-  if (now.lost > 0 === before.lost > 0) return null;
-  const figures = countFigures('Commits lost', now.lost, before.lost);
-  if (now.lost > 0) return { id: 'loss', clause: 'committed data is lost', ...figures };
-  return {
-    id: 'no-loss',
-    clause: `no commit is ${now.keepsCommits ? '' : 'known to be '}lost`,
-    ...figures,
-  };
+  if (now.lost === before.lost && now.keepsCommits === before.keepsCommits) return null;
+  const survival = before.keepsCommits
+    ? 'no commit was lost'
+    : 'too few copies survived for recovery';
+  const evidence = `with it, ${before.lost > 0 ? describeLost(before.lost) : survival}`;
+  if (now.lost > 0)
+    return {
+      id: 'loss',
+      clause: `${spellCount(now.lost, 'commit is', 'commits are')} lost`,
+      evidence,
+    };
+  if (before.lost > 0) {
+    const clause = now.keepsCommits
+      ? 'no commit is lost'
+      : 'commits survive, but recovery is impossible';
+    return { id: 'no-loss', clause, evidence };
+  }
+  return now.keepsCommits
+    ? { id: 'recoverable', clause: 'the volume can be recovered', evidence }
+    : { id: 'unrecoverable', clause: 'the volume cannot be recovered', evidence };
 };
-
-/** A run without writes has no outage, which must not read as good news. */
-const compareLoad: Comparison = (account, original, sinceUs) => {
-  const isIdle = ({ writes }: Account) =>
-    since(writes, sinceUs).every(({ kind }) => kind === 'none');
-  if (!isIdle(account) || isIdle(original)) return null;
-  return {
-    id: 'no-writes',
-    clause: 'no further write is sent',
-    ...commitFigures(account, original),
-  };
-};
-
-const commitFigures = (account: Account, original: Account) =>
-  countFigures('Commits', account.outcomes.committed, original.outcomes.committed);
 
 const compareEvents =
-  (kind: 'failover' | 'repair', measure: string): Comparison =>
+  (kind: 'failover' | 'repair'): Comparison =>
   (account, original) => {
     const countOf = ({ entries }: Account) =>
       sum(entries, ({ key, repeats = 1 }) => (key.startsWith(kind) ? repeats : 0));
@@ -152,7 +182,11 @@ const compareEvents =
     if (now === before) return null;
     const fewer = now === 0 ? `there is no ${kind}` : `there are fewer ${kind}s`;
     const more = before === 0 && now === 1 ? `there is a ${kind}` : `there are more ${kind}s`;
-    return { id: kind, clause: now < before ? fewer : more, ...countFigures(measure, now, before) };
+    return {
+      id: kind,
+      clause: now < before ? fewer : more,
+      evidence: `with it, the run had ${spellCount(before, kind)}`,
+    };
   };
 
 const compareCommits: Comparison = (account, original) => {
@@ -171,41 +205,54 @@ const compareCommits: Comparison = (account, original) => {
   return {
     id: `${id}-commits`,
     clause: `${id} writes commit`,
-    ...commitFigures(account, original),
+    evidence: commitFigures(account, original),
   };
 };
 
 const COMPARISONS: readonly Comparison[] = [
   compareLosses,
   compareOutages('writes'),
+  compareBlockers,
+  compareAnswers,
   compareOutages('reads'),
-  compareEvents('failover', 'Failovers'),
+  compareEvents('failover'),
   compareWaits,
-  compareEvents('repair', 'Repairs'),
+  compareEvents('repair'),
 ];
 
 /** Returns what differs after `sinceUs`, the most serious first. */
 export function findDifferences(...runs: Parameters<Comparison>): readonly Finding[] {
-  const idle = compareLoad(...runs);
-  const found = idle ? [idle] : COMPARISONS.flatMap((compare) => compare(...runs) ?? []);
+  const found = COMPARISONS.flatMap((compare) => compare(...runs) ?? []);
   return found.length > 0 ? found : [compareCommits(...runs) ?? []].flat();
 }
 
 /** Describes two runs without a difference, and says so if they have too few writes to show one. */
 export function describeSameness(account: Account, original: Account, sinceUs: Micros): Finding {
   const [now, before] = [outagesOf(account.writes, sinceUs), outagesOf(original.writes, sinceUs)];
+  const nothing = (isSame: boolean): string =>
+    isSame && deepEqual(account.outcomes, original.outcomes) ? 'nothing' : 'little';
   if (now.count > 0)
     return {
       id: 'same-outage',
-      clause: 'writes stop for about as long',
-      ...outageFigures(now, before),
+      clause: `${nothing(now.text === before.text)} ${now.isOpen ? 'has changed so far' : 'changes for writes'}`,
+      evidence: outageFigures('writes', now, before),
+    };
+  if (isIdle(account, sinceUs) && isIdle(original, sinceUs))
+    return {
+      id: 'same-so-far',
+      clause: 'nothing has changed for writes',
+      evidence: 'no write has committed since, with it or without it',
     };
   const pair = greatest(comparableWaits(account, original, sinceUs), ({ sharedUs }) => sharedUs);
-  return pair
-    ? { id: 'same', clause: 'writes go on much the same', ...waitFigures(pair.now, pair.before) }
-    : {
-        id: 'few',
-        clause: 'no change shows in so few writes',
-        ...commitFigures(account, original),
-      };
+  if (!pair)
+    return {
+      id: 'few',
+      clause: 'there are too few writes to compare',
+      evidence: commitFigures(account, original),
+    };
+  return {
+    id: 'same',
+    clause: `${nothing(waitOf(pair.now) === waitOf(pair.before))} changes for writes`,
+    evidence: waitFigures(pair.now, pair.before),
+  };
 }

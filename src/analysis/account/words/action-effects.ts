@@ -7,7 +7,7 @@ import type { ClusterHistory } from '../cluster/cluster-history.ts';
 import type { ClusterState } from '../cluster/cluster-state.ts';
 import type { SqlResult } from '../cluster/console-session.ts';
 import type { MilestoneKind } from '../cluster/milestones.ts';
-import { isBlocked } from '../cluster/outages.ts';
+import { isBlocked, lacksWriter } from '../cluster/outages.ts';
 import { describeCount } from './causes.ts';
 import { formatSpan } from './duration.ts';
 import { isBefore } from './facts.ts';
@@ -38,17 +38,22 @@ function describeSqlResult(result: SqlResult | undefined, sent: Position): strin
   return {
     committed: `committed, and answered in ${took}`,
     open: 'its transaction stayed open',
-    rows: `returned ${formatCount(result.rows, 'row')} in ${took}`,
+    rows: `returned ${formatCount(result.rows.length, 'row')} in ${took}`,
     done: `answered in ${took}`,
     unknown: 'no answer: its outcome is unknown',
     error: problem.length > MAX_PROBLEM_LENGTH ? 'it ended with an error' : `error: ${problem}`,
   }[result.outcome];
 }
 
+const describeReplica = (state: ClusterState): string =>
+  lacksWriter(state) && !state.hasReplica
+    ? 'no replica left to promote'
+    : 'commits do not wait for a replica';
+
 function describeMachine({ act, machine, before, after }: PastAction): string | null {
   if (before.spares.includes(machine)) return 'a spare holds no data';
   if (machine === after.writer) return null;
-  if (isInstanceId(machine)) return 'commits do not wait for a replica';
+  if (isInstanceId(machine)) return describeReplica(after);
   if (act.op !== 'slow')
     return describeCount(after.quorum, after.quorum.left > before.quorum.left ? 'up' : 'left');
   const { needed } = after.quorum;
@@ -76,7 +81,7 @@ function describeNewInstance(
 export function describeStart(machine: string, at: Position, history: ClusterHistory): string {
   const end = history.endOfStart(machine, at);
   if (!end) return 'still starting';
-  if (end.kind === 'down') return 'down again before it could serve';
+  if (end.kind === 'down') return 'down before it could serve';
   const role = end.kind === 'opened' ? ', as the writer' : ', as a replica';
   return `up after ${spanBetween(at, end.at)}${isInstanceId(machine) ? role : ''}`;
 }

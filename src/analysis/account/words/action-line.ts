@@ -46,8 +46,17 @@ function describeStops(outages: readonly Outage[], followsStop: boolean): string
   return `writes stopped${followsStop ? ' again' : ''}${outages[0]?.isOpen ? '' : ` for ${length}`}`;
 }
 
-function describeCause(outage: Outage, { before }: PastAction, facts: Facts): string | null {
-  const blockers = describeBlockers(facts.history.stateAfter(outage.onset) ?? outage.state);
+/** The title of a zone's fault does not say that it took the writer. */
+const describeZoneWriter = ({ act, before, after }: PastAction): string | null =>
+  'az' in act && !lacksWriter(before) && lacksWriter(after) && after.quorum.isMet
+    ? 'the writer was in that zone'
+    : null;
+
+function describeCause(outage: Outage, action: PastAction, facts: Facts): string | null {
+  const { before } = action;
+  const blockers =
+    describeZoneWriter(action) ??
+    describeBlockers(facts.history.stateAfter(outage.onset) ?? outage.state);
   const stall = describeStall(outage);
   return blockers || (stall && stall === describeDrag(before) ? `as before, ${stall}` : stall);
 }
@@ -101,7 +110,8 @@ function flowLine(action: PastAction, facts: Facts, effect: string | null): Line
   if (!main?.count && to.timeUs - from.timeUs < millis(1))
     return line('normal', lead ?? 'the next action followed at once');
   if (!main?.count) return line('normal', lead, describeSilence(action, facts));
-  return line('normal', lead, describePace(main, effect !== null && !isNewDrag));
+  const count = sum(stretches, (each) => each.count);
+  return line('normal', lead, describePace({ ...main, count }, effect !== null && !isNewDrag));
 }
 
 const describeWait = (state: ClusterState): string =>
@@ -172,7 +182,7 @@ function laterLine(action: PastAction, facts: Facts, effect: string | null): Lin
   if (end)
     return line('normal', `${cause}, for ${spanBetween(at, end.at)}`, 'no write was held up');
   return blocksAllWrites(after)
-    ? line('stopped', because(cause, 'new writes cannot commit'))
+    ? line('stopped', because(describeZoneWriter(action) ?? cause, 'new writes cannot commit'))
     : line('normal', cause, 'no write is held up yet');
 }
 

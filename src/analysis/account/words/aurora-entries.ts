@@ -8,6 +8,7 @@ import { describeStart, spanBetween } from './action-effects.ts';
 import { describeResumption } from './causes.ts';
 import { formatSpan, formatTimes } from './duration.ts';
 import { type Facts, lengthOf, outageAt, sentences } from './facts.ts';
+import { withLoss } from './losses.ts';
 import { nameOf } from './titles.ts';
 
 /** Writes that resume this soon after a repair are mentioned with it. */
@@ -52,7 +53,13 @@ function instanceEntries(facts: Facts): readonly AccountEntry[] {
     if (kind === 'down') down.add(subject);
     if (kind === 'opened') {
       writer = subject;
-      return recoveryEntry(milestone, previous, facts);
+      // A recovery annuls records after it has raised the epoch, which is the previous state.
+      return withLoss(
+        recoveryEntry(milestone, previous, facts),
+        history.stateBefore(at).at,
+        at,
+        facts,
+      );
     }
     if (kind === 'fell-behind')
       return entryOf('lag', milestone, {
@@ -73,6 +80,13 @@ function instanceEntries(facts: Facts): readonly AccountEntry[] {
     });
   });
 }
+
+const launchEntry = (milestone: Milestone): AccountEntry =>
+  entryOf('launch', milestone, {
+    title: `Aurora began a failover to ${milestone.subject}`,
+    label: `waiting for ${milestone.subject}`,
+    consequence: `${milestone.subject} is a new instance, and must start first.`,
+  });
 
 /** The replacement of one storage node's segments. */
 interface Repair {
@@ -134,6 +148,7 @@ function repairEntries(facts: Facts): readonly AccountEntry[] {
 
 export const listAuroraEntries = (facts: Facts): readonly AccountEntry[] => [
   ...instanceEntries(facts),
+  ...facts.history.milestones.filter(({ kind }) => kind === 'launching').map(launchEntry),
   ...repairEntries(facts),
 ];
 

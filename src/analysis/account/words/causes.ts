@@ -61,6 +61,7 @@ const describeLoss = (ppm: number): string => `${formatPpmAsPercent(ppm)} of mes
 /** Returns what holds up commits in a cluster that can write, or null if the state shows nothing. */
 export function describeDrag(state: ClusterState): string | null {
   const { isWriterSlow, slowInQuorum, lossPpm, hasCongestedDisk } = state;
+  if (state.needsGossip) return 'redo reached a quorum only by gossip';
   if (isWriterSlow) return 'the writer was slow';
   if (slowInQuorum.length > 1) return 'the quorum needed a slow node';
   if (slowInQuorum.length > 0) return `the quorum needed the slow node ${slowInQuorum[0]}`;
@@ -73,7 +74,7 @@ export function describeStall({ state, followsDrop }: Outage): string | null {
   const { lagging, lossPpm, quorum } = state;
   if (lossPpm > 0) return describeLoss(lossPpm);
   if (followsDrop) return 'a dropped message left too few acks';
-  if (lagging.length > 0)
+  if (lagging.length > 0 && !state.needsGossip)
     return `${lagging.length > 1 ? spellCount(lagging.length, 'node') : lagging[0]} had to catch up for a quorum`;
   return quorum.isChanging ? 'both an old and a new quorum had to ack' : describeDrag(state);
 }

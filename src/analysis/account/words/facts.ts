@@ -1,8 +1,9 @@
 import { bisector } from 'd3-array';
+import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
 import { comparePositions, type Micros, type Position } from '../../../sim/engine/time.ts';
 import { capitalize } from '../../../text/format.ts';
 import type { AccountEntry } from '../account.ts';
-import type { ClientExperience, Stretch } from '../clients/experience.ts';
+import type { ClientExperience, Stretch, WriteOutcomes } from '../clients/experience.ts';
 import type { ClusterHistory } from '../cluster/cluster-history.ts';
 import type { Outage } from '../cluster/outages.ts';
 
@@ -11,8 +12,8 @@ export interface Facts extends ClientExperience {
   readonly history: ClusterHistory;
   readonly outages: readonly Outage[];
   readonly readStops: readonly Stretch[];
-  /** True if the scenario breaks one of the protocol's rules on purpose. */
-  readonly breaksRule: boolean;
+  readonly config: ClusterConfig;
+  commitsAt(at: Position): Pick<WriteOutcomes, 'lost' | 'keepsCommits'>;
   /** True if no write was under way at any time between two positions. */
   isIdle(from: Position, to: Position): boolean;
 }

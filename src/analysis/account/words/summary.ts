@@ -3,7 +3,7 @@ import { greatest, groups, least, sum } from 'd3-array';
 import { endOfInstant, type Position } from '../../../sim/engine/time.ts';
 import type { Caption } from '../../../text/caption.ts';
 import { spellCount } from '../../../text/format.ts';
-import type { Stretch, WriteOutcomes } from '../clients/experience.ts';
+import type { Stretch } from '../clients/experience.ts';
 import type { ClusterState } from '../cluster/cluster-state.ts';
 import {
   blocksAllWrites,
@@ -21,6 +21,7 @@ import {
 } from './causes.ts';
 import { formatSpan, formatTimes } from './duration.ts';
 import { type Clauses, type Facts, lengthOf, NEVER, sentences, stretchesDuring } from './facts.ts';
+import { describeCommits, describeRule, explainLoss } from './losses.ts';
 import { describeReadStops, explainReadStops } from './read-stops.ts';
 
 /** More causes than this would not fit on a phone. */
@@ -58,6 +59,8 @@ function describeSequel({ blocked, onset, toUs }: Outage, { history }: Facts): s
   const end = history.stateBefore(endOfInstant(toUs));
   if (blocked.some((state) => lacksWriter(state) && !state.isControlPlaneUp))
     return '. The control plane, which runs failovers, was down too';
+  if (end.blockers.includes('writer-down') && !end.hasReplica)
+    return ', and no replica was up to take over';
   if (lacksWriter(end)) return ', with no successor yet';
   return end.writer === history.stateBefore(onset).writer
     ? ''
@@ -87,7 +90,9 @@ function outageGist(last: Outage, facts: Facts): Gist {
   const causes = byCause
     .filter((each) => longest.includes(each) || (last.isOpen && each[1].includes(last)))
     .map((each) =>
-      byCause.length > 1 ? `${formatSpan(lengthUs(each))}: ${each[0]}` : explainOutage(last, facts),
+      byCause.length > 1
+        ? `${each[0]} (${formatSpan(lengthUs(each))})`
+        : explainOutage(last, facts),
     );
   const times = formatTimes(outages.length);
   if (last.isOpen) {
@@ -158,7 +163,7 @@ function findGist(since: Position, facts: Facts): Gist {
     const gist = outageGist(last, facts);
     const isMended = last.isOpen && last.blocked.length > 0 && !blocked;
     const ending = [
-      isMended && 'that is over, but no write has committed yet',
+      isMended && 'the cause is gone, but no write has committed yet',
       !last.isOpen && blocked && `at the end, ${blocked}`,
     ];
     return { ...gist, causes: [...gist.causes, ...ending] };
@@ -172,20 +177,6 @@ function findGist(since: Position, facts: Facts): Gist {
   if (!facts.writes.at(-1)?.waitsForLock) return flowGist(since, facts);
   const causes = ['another transaction holds the lock until it ends'];
   return { id: 'locked', headline: 'a write is waiting for a row lock', causes };
-}
-
-function describeCommits({ lost, keepsCommits, committed }: WriteOutcomes): string | null {
-  if (lost > 0) return `${spellCount(lost, 'commit was', 'commits were')} lost`;
-  if (!keepsCommits) return 'commits may be lost';
-  return committed > 0 ? 'no commit was lost' : null;
-}
-
-function explainLoss({ outcomes, breaksRule, history }: Facts): string | null {
-  if (outcomes.keepsCommits) return null;
-  if (breaksRule) return 'this run breaks one of Aurora’s rules on purpose';
-  return history.states.some(({ empty }) => empty.length > 0)
-    ? 'too many disks were destroyed'
-    : null;
 }
 
 /** `since` is the position of the first action. */
@@ -203,6 +194,7 @@ export function summarize(since: Position, facts: Facts): Caption {
     detail: sentences(
       ...(leadsWithReads ? [readCause, ...causes] : [...causes, reads]),
       explainLoss(facts),
+      describeRule(facts),
       unknown > 0 && `the outcome of ${spellCount(unknown, 'write')} is unknown`,
       failed > 0 && `${spellCount(failed, 'write')} failed`,
     ),

@@ -46,6 +46,13 @@ const threeKills = home(
   [630, restart('B1')],
 );
 const failover = home([250, kill('W')], [8_000, restart('W')], [9_000, kill('R1')]);
+const [FIRSTS, SECONDS] = [
+  ['A1', 'B1', 'C1'],
+  ['A2', 'B2', 'C2'],
+];
+const destroy = (target: string): Act => ({ op: 'lose', target });
+const threeOfSix = (...script: TimedActs[]) =>
+  presetWith('one-row', script, { mutations: ['three-writes'] });
 const reasons = [{ reason: 'chosen' }, { reason: 'opposite' }] as const;
 
 function expectTrueLines(
@@ -127,14 +134,7 @@ describe('the words of an account', () => {
       1_500,
     ],
     ['a slow writer', home([250, { op: 'slow', target: 'W', on: true }]), 1_500],
-    [
-      'destroyed disks',
-      home([
-        250,
-        ...['A1', 'A2', 'B1', 'B2', 'C1', 'C2'].map((target): Act => ({ op: 'lose', target })),
-      ]),
-      500,
-    ],
+    ['destroyed disks', home([250, ...[...FIRSTS, ...SECONDS].sort().map(destroy)]), 500],
     [
       'a write without an answer',
       presetWith('quiet', [
@@ -156,6 +156,62 @@ describe('the words of an account', () => {
     ],
   ])('tells %s', (_, run, endMs) => {
     expect(print(run, endMs)).toMatchSnapshot();
+  });
+
+  it.each<[string, Run, number, RegExp]>([
+    [
+      'that a zone held the writer',
+      home([250, { op: 'crash-zone', az: 'A' }]),
+      500,
+      /The writer was in that zone: writes stopped/,
+    ],
+    [
+      'why no failover ends an outage',
+      home([250, kill('W'), kill('R1')]),
+      20_000,
+      /no replica was up.*No replica left to promote.*must start first/s,
+    ],
+    [
+      'that a failover waits for a new replica',
+      home([250, { op: 'add-instance', az: 'C' }], [300, { op: 'promote', target: 'R2' }]),
+      500,
+      /R2 is a new instance/,
+    ],
+    [
+      'when the volume became unrecoverable',
+      home([250, ...[...FIRSTS, 'C2'].map(destroy)]),
+      500,
+      /C2’s disk.*Too few copies/,
+    ],
+    [
+      'which rule lost commits, and when',
+      threeOfSix(
+        [250, ...FIRSTS.map(kill)],
+        [550, ...['W', ...SECONDS].map(kill), ...FIRSTS.map(restart)],
+      ),
+      7_500,
+      /commits were lost.*quorum is 3 of 6.*failover to R1\].*commits were lost/s,
+    ],
+    [
+      'that disks lost commits under any rule',
+      threeOfSix([250, ...[...FIRSTS, ...SECONDS].map(destroy)]),
+      300,
+      /Too many disks/,
+    ],
+    [
+      'that redo takes a detour',
+      home([250, { op: 'partition', from: ['W'], to: FIRSTS, on: true }]),
+      1_000,
+      /only by gossip/,
+    ],
+    [
+      'that Aurora restarted an instance',
+      home([250, sql({ kind: 'system', does: 'crash', what: 'instance' })]),
+      1_500,
+      /Aurora restarted the writer.*Up after/,
+    ],
+  ])('says %s', (_, run, endMs, expected) => {
+    expect(print(run, endMs)).toMatch(expected);
   });
 
   it('has no summary before the first action', () => {

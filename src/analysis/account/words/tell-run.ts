@@ -10,11 +10,13 @@ import { experienceOf } from '../clients/experience-of.ts';
 import { countUntil, valueAt } from '../clients/series.ts';
 import type { AppliedAct } from '../cluster/cluster-history.ts';
 import type { ClusterRecorder } from '../cluster/cluster-recorder.ts';
-import { explainOutages } from '../cluster/outages.ts';
+import { blocksAllWrites, explainOutages } from '../cluster/outages.ts';
 import { describeAction } from './action-line.ts';
 import { foldAuroraEntries, listAuroraEntries } from './aurora-entries.ts';
+import { describeBlockers } from './causes.ts';
 import { formatSpan } from './duration.ts';
 import { type Facts, isBefore, NEVER } from './facts.ts';
+import { withLoss } from './losses.ts';
 import { summarize } from './summary.ts';
 import { nameAction } from './titles.ts';
 
@@ -69,8 +71,14 @@ function actionEntry(
       false,
     ),
     ...(after
-      ? describeAction({ act, actIndex, machine, from: first.at, at, to, before, after }, facts)
+      ? withLoss(
+          describeAction({ act, actIndex, machine, from: first.at, at, to, before, after }, facts),
+          first.at,
+          isRequest(act) ? first.at : after.at,
+          facts,
+        )
       : { consequence: 'About to take effect.', tone: 'normal' }),
+    ...(act.op === 'sql' && { answer: history.sqlResults.get(actIndex) ?? null }),
     key: keyOf(action),
     action,
     at: history.stateAfter(shownAt)?.at ?? shownAt,
@@ -106,9 +114,11 @@ export function tellRun(
     }),
   );
   const starts = pasts.flatMap(([first]) => first?.at ?? []);
+  // The chosen action still starts a stretch, so that a comparison counts only the writes after it.
+  const chosen = actions.find(({ status }) => status === 'chosen')?.interventions[0]?.at;
   const experience = experienceOf(
     recorders.clients,
-    starts.map(({ timeUs }) => timeUs),
+    starts.concat(chosen ?? []).map(({ timeUs }) => timeUs),
     until,
   );
   const { waiting } = recorders.clients.log.series;
@@ -117,7 +127,8 @@ export function tellRun(
     history,
     outages: explainOutages(experience.writes, history),
     readStops: experience.reads.filter(({ kind }) => kind === 'stopped'),
-    breaksRule: run.scenario.config.mutations.length > 0,
+    config: run.scenario.config,
+    commitsAt: (at) => recorders.clients.commitCheck.resultAt(at),
     isIdle: (from, to) =>
       !valueAt(waiting, from) &&
       countUntil(waiting, from) === countUntil(waiting, isBefore(to, until) ? to : until),
@@ -129,8 +140,10 @@ export function tellRun(
     return actionEntry(action, past, starts[reached] ?? NEVER, facts);
   });
   const since = entries.find(({ isAhead, at }) => !isAhead && !isBefore(until, at))?.at;
+  const end = history.stateBefore(NEVER);
   return {
     ...experience,
+    ...(blocksAllWrites(end) && { blockedBy: describeBlockers(end) }),
     untilUs: until.timeUs,
     entries: since ? foldAuroraEntries(merge(entries, listAuroraEntries(facts))) : entries,
     summary: since ? summarize(since, facts) : null,

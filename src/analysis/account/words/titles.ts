@@ -147,7 +147,7 @@ export function nameAction(
   const phrases = phrasesOf(acts, machines, writer);
   const [verb, object, rest] = phrases[0] ?? ['', ''];
   const verbs = [...new Set(phrases.map(([each]) => each))];
-  const count = phrases.filter(([each]) => each === verb).length;
+  const count = phrases.filter((each) => each[0] === verb && each[1] === object).length;
   const words = (...parts: readonly (string | false | undefined)[]) =>
     parts.filter(Boolean).join(' ');
   const done = isAhead ? `will ${formatList(verbs)}` : formatList(verbs.map(pastOf));

@@ -1,0 +1,47 @@
+/** Compares the answers to the user's own SQL. */
+import { deepEqual } from '../../../scenario/json-values.ts';
+import { formatCount } from '../../../text/format.ts';
+import type { Account, AccountEntry } from '../account.ts';
+import type { SqlResult } from '../cluster/console-session.ts';
+import type { Comparison } from './finding.ts';
+
+/** Returns “the UPDATE” if the run has only one, and otherwise the action's number. */
+export function shortNameOf({ label, action }: AccountEntry, { entries }: Account): string {
+  const isStatement = action?.interventions[0]?.act.op === 'sql' && /^[A-Z ]+$/.test(label);
+  return isStatement && entries.filter((each) => each.label.includes(label)).length === 1
+    ? `the ${label}`
+    : `action ${action?.number}`;
+}
+
+function describeAnswer(answer: SqlResult | null): readonly [present: string, past: string] {
+  if (!answer) return ['has no answer yet', 'had no answer yet'];
+  const rows = formatCount(answer.rows.length, 'row');
+  const phrases = {
+    committed: ['commits', 'committed'],
+    open: ['leaves a transaction open', 'left a transaction open'],
+    rows: [`returns ${rows}`, `returned ${rows}`],
+    done: ['commits nothing', 'committed nothing'],
+    error: ['ends with an error', 'ended with an error'],
+    unknown: ['has an unknown outcome', 'had an unknown outcome'],
+  } as const;
+  return phrases[answer.outcome];
+}
+
+export const compareAnswers: Comparison = (account, original) => {
+  const answers = new Map(original.entries.map(({ key, answer }) => [key, answer]));
+  for (const entry of account.entries) {
+    const [now, before] = [entry.answer, answers.get(entry.key)];
+    if (now === undefined || before === undefined) continue;
+    const [[does], [same, did]] = [describeAnswer(now), describeAnswer(before)];
+    if (does === same && deepEqual(now?.rows, before?.rows)) continue;
+    const name = shortNameOf(entry, account);
+    return does === same
+      ? {
+          id: 'answer',
+          clause: `${name} returns different values`,
+          evidence: `it ${does} either way`,
+        }
+      : { id: 'answer', clause: `${name} ${does}`, evidence: `with it, ${name} ${did}` };
+  }
+  return null;
+};

@@ -48,7 +48,7 @@ const ALL_DESTROYED: Script = ['A1', 'A2', 'B1', 'B2', 'C1', 'C2'].map((target) 
 
 test.each<[string, Script, number, number]>([
   ['same-so-far', [[500, kill('A1')]], 0, 500.001],
-  ['few', [[500, kill('A1')]], 0, 600],
+  ['few', [[500, kill('A1')]], 0, 670],
   ['unblocked', THREE_DOWN, 0, 500.001],
   ['recoverable', ALL_DESTROYED.slice(0, 4), 3, 1_000],
   ['writes-later', [...THREE_DOWN, [800, kill('C2')]], 0, 1_200],

@@ -393,6 +393,8 @@ test('presentation mode shows the landing page in larger type', async ({ page })
   await expect(caption(page)).toHaveAttribute('data-caption', 'cluster.nodes-down');
   await page.getByRole('button', { name: 'All tools' }).click();
   await page.getByRole('button', { name: 'Fewer tools', exact: true }).click();
+  // Above the list of actions, the headline is smaller.
+  await page.getByRole('button', { name: 'Undo' }).click();
   await expect.poll(heightPx).toBe(before);
 });
 

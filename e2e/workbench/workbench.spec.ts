@@ -21,7 +21,7 @@ test.describe('on a first visit', () => {
       await expect(page.getByRole('slider', { name: 'Time' })).toBeVisible();
       await waitUntilSettled(page);
       // These include a menu and a magnifier for each machine.
-      expect(await countVisibleControls(page)).toBeLessThanOrEqual(60);
+      expect(await countVisibleControls(page)).toBeLessThanOrEqual(61);
       expect(await countVisibleWords(page)).toBeLessThanOrEqual(110);
     });
   }

@@ -4,6 +4,13 @@ import { prefetchQuestion } from '../../lessons/questions/load.ts';
 import { VIEW_MODULES } from '../workbench/views/view-modules.ts';
 import { loadScreen, moduleOf } from './screen-modules.ts';
 
+/** The account follows the picture, so it downloads while the app simulates the link's run. */
+async function prefetchAccount(module: ReturnType<typeof moduleOf>): Promise<void> {
+  if (module !== 'first' && module !== 'workbench') return;
+  await Promise.all([import('./start.ts'), module === 'workbench' && loadScreen(module)]);
+  await import('../landing/account/mount-account.ts');
+}
+
 /**
  * Requests the code for a URL's screen and lesson in parallel, before the app asks for it piece by
  * piece. The app's own requests report any failure.
@@ -11,11 +18,7 @@ import { loadScreen, moduleOf } from './screen-modules.ts';
 export function prefetchRoute(url: string): void {
   const { screen, hasRun, isZoomed, showsCourse } = previewLink(url);
   const module = moduleOf(screen, screen.kind === 'drill' ? hasRun : isZoomed);
-  // The account follows the picture, so it downloads while the app simulates the link's run.
-  if (hasRun && (module === 'first' || module === 'workbench')) {
-    const picture = Promise.all([import('./start.ts'), module !== 'first' && loadScreen(module)]);
-    void Promise.allSettled([picture.then(() => import('../landing/account/mount-account.ts'))]);
-  }
+  if (hasRun) void Promise.allSettled([prefetchAccount(module)]);
   // The first screen is drawn without React, whose download would delay it.
   if (module === 'first' && !showsCourse) return;
   void Promise.allSettled([

@@ -179,7 +179,7 @@ export class HitTargetButtons<S extends HitTarget> {
       const hitTarget = this.targetOf(node);
       if (hitTarget) this.activate(hitTarget, click);
     };
-    const node = createButton(styles['target'], onClick, createElement('span', styles['label']));
+    const node = createButton(styles['target'], onClick, createElement('span', undefined));
     if (isPointerOnly) Object.assign(node, { tabIndex: -1, ariaHidden: 'true' });
     if (entity) Object.assign(node.dataset, { target: entity.id, kind: entity.kind });
     if (menuOf) {

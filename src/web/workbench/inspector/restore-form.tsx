@@ -54,7 +54,7 @@ export function RestoreForm({ store }: { readonly store: ObjectStoreView }) {
       <Button icon={History} isSubmit aria-disabled={toUs === null}>
         Restore
       </Button>
-      <p id={`${id}-says`} className={styles['hint']}>
+      <p id={`${id}-says`}>
         {toUs === null
           ? `Enter a time from 0 to ${formatMillis(latestUs)} ms. Later times are not backed up yet.`
           : `Creates a new volume with the data as of ${formatClockTime(toUs)}.`}

@@ -85,7 +85,10 @@ export class ListPlacement {
     const place = this.#place();
     this.#isOpen &&= place === 'caption';
     page.toggleAttribute('data-has-list', place === 'column');
-    page.toggleAttribute('data-summary', !!rendered.getState()?.isSummary);
+    const isSummary = !!rendered.getState()?.isSummary;
+    const hasOutline = place === 'caption' && isSummary && !this.#page.hasTools;
+    page.toggleAttribute('data-summary', isSummary);
+    page.toggleAttribute('data-has-outline', hasOutline);
     root.toggleAttribute('data-floating', this.#isOpen);
     this.#close.toggleAttribute('hidden', !this.#isOpen);
     if (place === 'column' || this.#isOpen) {
@@ -97,14 +100,13 @@ export class ListPlacement {
     }
     const progressParent = place === 'caption' ? captionBox.linkRow : root;
     if (progress.root.parentNode !== progressParent) progressParent.prepend(progress.root);
-    if (place === 'caption') this.#renderOpener();
+    if (place === 'caption') this.#renderOpener(hasOutline);
     else this.#opener.remove();
   };
 
-  #renderOpener(): void {
-    const { captionBox, rendered, hasTools } = this.#page;
+  #renderOpener(hasOutline: boolean): void {
+    const { captionBox } = this.#page;
     const actions = entriesOf(this.#page).filter(({ action }) => action);
-    const hasOutline = rendered.getState()?.isSummary && !hasTools;
     const named = hasOutline ? actions.slice(0, MAX_OUTLINE_ACTIONS) : [];
     const isWhole = named.length > 0 && named.length === actions.length;
     const all = named.length > 0 ? `All ${formatCount(actions.length, 'action')}` : 'What happened';

@@ -1,4 +1,4 @@
-import { useContext } from 'react';
+import { useContext, useLayoutEffect } from 'react';
 import { createPortal } from 'react-dom';
 import { useStore } from 'zustand';
 import { RegionErrorBoundary } from '../../kit/region-boundary.tsx';
@@ -11,8 +11,12 @@ import { useSlots } from './use-slots.ts';
 
 /** An embed of “Try your own”: the small player, with the SQL panel as its only tool. */
 export function EmbeddedSql() {
-  const { rendered } = useContext(LandingPageContext)();
+  const { root, rendered } = useContext(LandingPageContext)();
   const isStepping = useStore(rendered, (screen) => Boolean(screen?.steps));
+  useLayoutEffect(() => {
+    root.toggleAttribute('data-has-console', !isStepping);
+    return () => root.removeAttribute('data-has-console');
+  }, [root, isStepping]);
   useSmallPlayer();
   const slots = useSlots();
   const ref = useFocusWhileHidden(isStepping);

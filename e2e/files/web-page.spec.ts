@@ -295,11 +295,11 @@ for (const [kind, ui] of [
     await expect(headline).toHaveText(summary);
     await saved.getByRole('button', { name: 'Watch it happen' }).click();
     for (const [stop, key] of [
-      [1, 'PageDown'],
-      [2, 'PageUp'],
-      [1, 'Escape'],
+      ['Before the first action', 'PageDown'],
+      ['Killed C1', 'PageUp'],
+      ['Before the first action', 'Escape'],
     ] as const) {
-      await expect(saved.locator('#caption')).toContainText(`Replay, ${stop} of`);
+      await expect(saved.locator('#caption')).toContainText(`Replay · ${stop}`);
       await saved.keyboard.press(key);
     }
     await expect(headline).toHaveText(summary);

@@ -33,7 +33,7 @@ export interface HealingHistory {
   /** The restarted segment whose gap was filled last, unless a write has committed since. */
   readonly filledLast: SegmentId | null;
   /** The recent commit of a write that had to wait for that restart. */
-  readonly resumed: { readonly atUs: Micros; readonly waitedUs: Micros } | null;
+  readonly resumed: { readonly atUs: Micros } | null;
   /** A recent recovery whose writer has not accepted a write yet. */
   readonly reopened: { readonly atUs: Micros } | null;
 }
@@ -100,7 +100,7 @@ function applyCommit(history: HealingHistory, waitedUs: Micros, atUs: Micros): H
   const { restartedUs, reopened } = history;
   if (restartedUs === null && reopened === null) return history;
   const wasBlocked = waitedUs >= BLOCKED_COMMIT_US && atUs - waitedUs < (restartedUs ?? 0);
-  const resumed = wasBlocked ? { atUs, waitedUs } : null;
+  const resumed = wasBlocked ? { atUs } : null;
   return { ...history, restartedUs: null, filledLast: null, reopened: null, resumed };
 }
 

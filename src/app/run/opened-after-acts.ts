@@ -15,3 +15,12 @@ export function wasOpenedAfterActs(player: RunPlayer): boolean {
   const { openedAt } = player.lastJump();
   return !!openedAt && isAfterActs(player.run(), openedAt);
 }
+
+export function hasActsAhead(player: RunPlayer): boolean {
+  const last = player.run().interventions.at(-1);
+  return !!last && comparePositions(last.at, player.destination()) >= 0;
+}
+
+/** True if the run was opened with acts still to come, and playback has not passed them. */
+export const wasOpenedBeforeActs = (player: RunPlayer): boolean =>
+  !!player.lastJump().openedAt && hasActsAhead(player);

@@ -5,11 +5,20 @@ import { hasActs } from '../../scenario/run.ts';
 import { showLoadFailure } from '../frame/load-failure.ts';
 
 /** Loads the list, the strip and the replay after the page's first picture. */
-export function createAccountLoader(player: RunPlayer, mount: () => Promise<void>) {
+export function createAccountLoader(
+  player: RunPlayer,
+  mount: () => Promise<void>,
+  onFailure: () => void,
+) {
   let loading: Promise<void> | undefined;
+  let hasFailed = false;
   let isScheduled = false;
   const load = (): Promise<void> => {
-    loading ??= mount().catch(showLoadFailure);
+    loading ??= mount().catch((error) => {
+      hasFailed = true;
+      showLoadFailure(error);
+      onFailure();
+    });
     return loading;
   };
   const onPaint = (hasTools: boolean): void => {
@@ -17,5 +26,5 @@ export function createAccountLoader(player: RunPlayer, mount: () => Promise<void
     else if (!isScheduled && !isSaveDataOn()) whenIdleAfterPaint(() => void load());
     isScheduled = true;
   };
-  return { load, onPaint };
+  return { load, onPaint, hasFailed: () => hasFailed };
 }

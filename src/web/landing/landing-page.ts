@@ -17,53 +17,26 @@ import type { ClusterTarget, ClusterViewport } from '../../graphics/scene/cluste
 import { clusterViewportIn } from '../../graphics/scene/cluster/viewport.ts';
 import type { DisplayItem, Scene } from '../../graphics/scene/drawing/display-list.ts';
 import type { Theme } from '../../graphics/scene/theme/palettes.ts';
-import type { LessonName } from '../../lessons/questions/names.ts';
-import { FIRST_PART } from '../../lessons/questions/table.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import { SIMULATED_CLUSTER_LABEL } from '../../text/simulated-cluster.ts';
-import { hasJustArrived, START_LINK_LABEL } from '../frame/arrival.ts';
-import { focusMainButton } from '../frame/bar.ts';
 import { guardDoubleClicks } from '../frame/double-click.ts';
 import gridStyles from '../frame/grid.module.css';
-import { type Header, HOME_PLACE, type Place } from '../frame/header.ts';
+import { HOME_PLACE, type Place } from '../frame/header.ts';
 import pageStyles from '../frame/page.module.css';
 import { createAccountLoader } from './account-loader.ts';
 import { LandingBar } from './bar/landing-bar.ts';
-import { CaptionBox, type CaptionLink } from './caption-box.ts';
+import { CaptionBox } from './caption-box.ts';
+import { captionLinks } from './caption-links.ts';
 import styles from './landing.module.css';
 import { LandingPresenter } from './landing-presenter.ts';
 import { type LandingScreen, offersQuorum } from './landing-screen.ts';
 import type { OpenedChoice, OpenedValue } from './opened-choice.ts';
+import type { PageShell } from './page-shell.ts';
 import type { PageTools } from './page-tools.ts';
 import { createScreenPicture } from './picture.ts';
 import { QuorumSelect } from './quorum-select.ts';
 import { TimelineMarks } from './timeline-marks.ts';
-
-/**
- * The elements and callbacks that the host of a `LandingPage` provides. They differ between the
- * full app and an embed.
- */
-export interface PageShell {
-  /** An embed's header does not say where the reader is. */
-  readonly header: Pick<Header, 'root'> & Partial<Header>;
-  /** The container for the picture and its caption. */
-  readonly stage: HTMLElement;
-  /**
-   * Opens the list of guided questions. Null where the questions are unavailable, as in an embed.
-   */
-  readonly openQuestions: (() => void) | null;
-  /** An embed leaves this out. */
-  readonly openLesson?: (name: LessonName) => void;
-  /** Opens the menu of actions for an entity. */
-  openMenu(subject: EntityRef): void;
-  /** Only the app has this, and with it a visible menu on each machine and zone. */
-  readonly inspect?: (subject: EntityRef) => void;
-  /** Shows the run in the Fleet view, which lists every storage node. Null if there is no app to open. */
-  readonly openFleet: (() => void) | null;
-  /** An embed keeps the behavior that it was published with, so it shows no account of its run. */
-  readonly isEmbedded?: boolean;
-}
 
 /** Display options that the rest of the app sets on the landing page. */
 export interface PageDisplayOptions {
@@ -122,8 +95,10 @@ export class LandingPage {
     this.opened = presenter.opened;
     this.accountLoader = shell.isEmbedded
       ? null
-      : createAccountLoader(player, async () =>
-          (await import('./account/mount-account.ts')).mountAccount(this),
+      : createAccountLoader(
+          player,
+          async () => (await import('./account/mount-account.ts')).mountAccount(this),
+          () => this.#applyLayout(),
         );
     this.#marks = new TimelineMarks(player);
     this.#quorumSelect = new QuorumSelect(player, (run) => void presenter.replaceRun(run));
@@ -223,7 +198,7 @@ export class LandingPage {
     this.#viewport = this.#computeViewport();
     const isTouch = TOUCH_MEDIA_QUERY.matches;
     const isHome = !!this.#shell.openLesson && !this.bar.root.hidden;
-    const hasAccount = !!this.accountLoader && !this.bar.root.hidden;
+    const hasAccount = this.accountLoader?.hasFailed() === false && !this.bar.root.hidden;
     this.presenter.setOptions({
       hasAccount,
       group: this.#group,
@@ -232,35 +207,6 @@ export class LandingPage {
       hasTools: !!this.#tools,
     });
     this.paint();
-  }
-
-  #captionLinks({ links: offered, steps, replayEntry }: LandingScreen): readonly CaptionLink[] {
-    const { openQuestions, openLesson } = this.#shell;
-    const links: CaptionLink[] = [];
-    if (replayEntry !== undefined) return links;
-    if (steps?.action === 'crash') links.push(['Read without a crash', () => this.#readBack()]);
-    links.push(...offered.filter((link) => typeof link !== 'string'));
-    if (offered.includes('undo')) links.push(['Undo', () => void this.presenter.undo()]);
-    // The main button leads to the questions instead.
-    else if (steps?.asksForWord && openLesson)
-      links.push([steps.label, () => this.bar.askForWord()]);
-    else if (offered.includes('questions') && openQuestions)
-      links.push(['Continue with the questions', openQuestions]);
-    return steps && !steps.isTyped ? [...links, ...this.#storyLinks(steps.asksForWord)] : links;
-  }
-
-  #storyLinks(isAtEnd: boolean): readonly CaptionLink[] {
-    const { openLesson } = this.#shell;
-    if (!openLesson) return [];
-    const { name, depth } = FIRST_PART;
-    if (hasJustArrived()) return [[START_LINK_LABEL, () => openLesson(name)]];
-    return isAtEnd && depth ? [['Go deeper', () => openLesson(depth)]] : [];
-  }
-
-  #readBack(): void {
-    // The link may be about to become Undo, which a second Enter must not press.
-    focusMainButton();
-    void this.presenter.readBack();
   }
 
   /** The steps hide the strip below the picture, so the menu then joins the caption's links. */
@@ -292,7 +238,7 @@ export class LandingPage {
     }
     this.#renderQuorum(screen);
     this.captionBox.setAnnouncesDetail(screen.steps !== null);
-    const links = this.#captionLinks(screen);
+    const links = captionLinks(screen, this, this.#shell);
     this.captionBox.render(
       tools?.captionFor(screen) ?? screen.caption,
       tools?.linksFor(links) ?? links,

@@ -7,7 +7,7 @@ import { createLogScale } from '../../analysis/cluster-model/log-scale.ts';
 import { deriveOutside } from '../../analysis/cluster-model/outside.ts';
 import type { PlayerHandle } from '../../app/player/create-player.ts';
 import { describeEngineFault } from '../../app/player/engine-fault-text.ts';
-import { wasOpenedAfterActs } from '../../app/run/opened-after-acts.ts';
+import { wasOpenedAfterActs, wasOpenedBeforeActs } from '../../app/run/opened-after-acts.ts';
 import { undoLastAction } from '../../app/run/undo-last-action.ts';
 import { LifecycleTracker } from '../../app/selectors/lifecycle-tracker.ts';
 import { whyActIsNoOp } from '../../scenario/acts/preconditions.ts';
@@ -246,7 +246,7 @@ export class LandingPresenter {
   #clusterScreen(): ScreenContent {
     const { player, recordSelection, stepper } = this.#handle;
     const { isTouch, isHome = false, hasTools = false, hasAccount } = this.#options;
-    const live = liveScreen(player, this.#state(), {
+    const plain = liveScreen(player, this.#state(), {
       isTouch,
       hasTools,
       isHome: isHome && !hasTools,
@@ -254,9 +254,11 @@ export class LandingPresenter {
       isInspecting: !!(this.opened.value || recordSelection.current()),
       lostCommitCount: this.#tracker.lostCommitCount(),
     });
+    if (!hasAccount) return plain;
+    const live = wasOpenedBeforeActs(player) ? { ...plain, offersReplay: true } : plain;
     const hasOwnCaption =
       this.#notice || recordSelection.current() || keepsLiveCaption(live, !!this.opened.value);
-    if (!hasAccount || (hasOwnCaption && !stepper.replay)) return live;
+    if (hasOwnCaption && !stepper.replay) return live;
     return this.account?.over(live) ?? (wasOpenedAfterActs(player) ? summaryScreen(live) : live);
   }
 
@@ -301,7 +303,6 @@ export class LandingPresenter {
   }
 
   watch = async (): Promise<void> => this.account?.watch();
-  showSummary = (): void => this.account?.showSummary();
 
   /** Starts stepping, or runs the current step's main action. */
   async forward(): Promise<void> {

@@ -1,5 +1,6 @@
 import type { Account } from '../../../analysis/account/account.ts';
 import { compareAccounts } from '../../../analysis/account/without/compare-accounts.ts';
+import { differsOnlyInLeftOut } from '../../../scenario/acts/left-out.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { Caption } from '../../../text/caption.ts';
 import type { PlayerHandle } from '../../player/create-player.ts';
@@ -19,6 +20,10 @@ export function summaryOf(
 }
 
 const leftOutAct = ({ leftOut }: Run) => leftOut?.find(({ reason }) => reason === 'chosen')?.act;
+
+/** A new action also ends a comparison, but it has an answer of its own. */
+const togglesAction = (before: Run, after: Run): boolean =>
+  after.leftOut ? leftOutAct(before) !== leftOutAct(after) : differsOnlyInLeftOut(before, after);
 
 /**
  * Decides whether the caption is the summary. It is when a run has been opened or an action has been
@@ -45,11 +50,7 @@ export class SummaryChoice {
     const { player, stepper } = this.#handle;
     const jump = player.lastJump();
     if (jump !== this.#jump)
-      this.set(
-        jump.openedAt
-          ? wasOpenedAfterActs(player)
-          : leftOutAct(player.run()) !== leftOutAct(this.#run),
-      );
+      this.set(jump.openedAt ? wasOpenedAfterActs(player) : togglesAction(this.#run, player.run()));
     if (stepper.isActive() || player.skipRequest()) this.set(false);
     if (this.#state === 'paused' && player.isPlaying()) this.set(false);
     return this.#state !== 'off';

@@ -15,7 +15,7 @@ function writeAnswer({ count }: ActOf<'write'>, { view, before }: AnswerFacts): 
     commits > 0 ? spellCount(commits, 'transaction has', 'transactions have') : 'nothing has';
   return {
     id: 'write',
-    result: `You sent ${spellCount(count, 'write')}`,
+    result: `Sent ${spellCount(count, 'write')}`,
     detail: `A write commits once a write quorum has its redo records. Since then, ${committed} committed.`,
     claim: {},
     parts: WRITE_PATH,
@@ -27,7 +27,7 @@ function readAnswer({ target }: ActOf<'read'>, { view }: AnswerFacts): Answer {
   const canServe = !instance || isUp(instance);
   return {
     id: 'read',
-    result: `You sent a read${instance ? ` to ${nameOf(view, target)}` : ''}`,
+    result: `Sent a read${instance ? ` to ${nameOf(view, target)}` : ''}`,
     effect: canServe ? 'it needs no quorum' : 'it is not running',
     detail: 'A running instance reads a page from its buffer cache, or else from one storage node.',
     claim: claimStates(instance ? [instance] : []),
@@ -41,7 +41,7 @@ function sqlAnswer({ session }: ActOf<'sql'>, { view }: AnswerFacts): Answer {
   if (client && isFindingWriter(client, view))
     return {
       id: 'sql-reconnecting',
-      result: 'Your SQL must find the new writer',
+      result: 'The SQL must find the new writer',
       detail: 'Its connection was to the old writer, so the client has to reconnect.',
       claim: {},
       parts: ['client'],
@@ -50,20 +50,20 @@ function sqlAnswer({ session }: ActOf<'sql'>, { view }: AnswerFacts): Answer {
     return {
       ...base,
       id: 'sql-running',
-      result: 'Your SQL is waiting for its reply',
+      result: 'The SQL is waiting for its reply',
       detail: 'The SQL tab shows what it waits for.',
     };
   return view.transactions.some((each) => each.session === session && each.state === 'active')
     ? {
         ...base,
         id: 'sql-open',
-        result: 'Your transaction is still open',
+        result: 'The transaction is still open',
         detail: 'It keeps its row locks until COMMIT or ROLLBACK.',
       }
     : {
         ...base,
         id: 'sql-answered',
-        result: 'Your SQL has its reply',
+        result: 'The SQL has its reply',
         detail: 'The SQL tab shows it.',
       };
 }
@@ -74,7 +74,7 @@ export const REQUEST_ANSWERS = {
   sql: sqlAnswer,
   records: ({ groups }, { view: { volume } }) => ({
     id: 'records',
-    result: `You sent ${spellCount(groups.length, 'redo record')}`,
+    result: `Sent ${spellCount(groups.length, 'redo record')}`,
     detail: `A mini-transaction becomes durable as a whole. The durable LSN (VDL) is ${volume.vdl}.`,
     claim: {},
     parts: ['logs', 'count', 'messages:redo', 'messages:ack'],
@@ -90,7 +90,7 @@ export const REQUEST_ANSWERS = {
   }),
   'reserve-row': ({ id }) => ({
     id: 'row-reserved',
-    result: 'One row is reserved for you',
+    result: 'One row is reserved',
     detail: `The workload leaves order ${id} alone.`,
     claim: {},
     parts: ['client'],

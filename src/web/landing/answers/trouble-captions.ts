@@ -2,7 +2,6 @@
 
 import type { NetworkState } from '../../../sim/aurora/cluster/network.ts';
 import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
-import { satisfiesQuorum } from '../../../sim/aurora/volume/quorum.ts';
 import { classifyWriter } from '../../../status/cluster/classify.ts';
 import {
   describeClientReconnect,
@@ -10,7 +9,7 @@ import {
 } from '../../../status/cluster/describe-clients.ts';
 import { describePatchStatus } from '../../../status/cluster/describe-patch.ts';
 import { describeUndoStall } from '../../../status/cluster/describe-undo.ts';
-import { isSegmentDataIntact } from '../../../status/cluster/reachability.ts';
+import { isBeyondRepair } from '../../../status/cluster/reachability.ts';
 import { findBlockedGroup } from '../../../status/cluster/status-group.ts';
 import type { ClusterStatus } from '../../../status/cluster/status-types.ts';
 import { INJECTED_FAULT_LABELS } from '../../../status/components/injected-faults.ts';
@@ -42,11 +41,7 @@ const fromStatus = (
   status && makeCaption(id, status.claim, status.headline, status.detail, subject);
 
 function destroyedCaption({ view, group }: CaptionContext): LandingCaption | null {
-  if (group.readsOk) return null;
-  const intact = group.segments.flatMap((each) =>
-    isSegmentDataIntact(view, each) ? each.member : [],
-  );
-  if (satisfiesQuorum(group.read, (member) => intact.includes(member))) return null;
+  if (!isBeyondRepair(view, group)) return null;
   return makeCaption(
     'cluster.destroyed',
     { canWrite: false },

@@ -206,7 +206,7 @@ function restoreAnswer(
   const isOpen = restored?.state === 'open';
   const contents = restored
     ? `It has the data as of ${formatClockTime(restored.asOfUs)}. `
-    : `You asked for the data as of ${formatClockTime(toUs)}. `;
+    : `The request is for the data as of ${formatClockTime(toUs)}. `;
   return {
     id: isOpen ? 'restored' : 'restoring',
     result: isOpen ? 'The restored volume is ready' : 'A backup is being restored',

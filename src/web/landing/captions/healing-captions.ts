@@ -6,7 +6,6 @@ import { WRITES_RESUME } from '../../../lessons/step-library/outage.ts';
 import { hostOf } from '../../../lessons/stepping/step-moment.ts';
 import { formatNodesWithVerb } from '../../../status/components/node-names.ts';
 import { currentWriter } from '../../../status/components/nodes.ts';
-import { formatNumber } from '../../../text/format.ts';
 import type { CaptionContext, LandingCaption } from './caption-parts.ts';
 
 export function gapsCaption(nodes: readonly string[], writeStatus: string): LandingCaption {
@@ -42,11 +41,7 @@ export function catchUpCaption(
       return { ...caption, headline: `Gossip has filled the gap on ${node}.`, detail };
     }
     case WRITES_RESUME.stop:
-      return {
-        ...WRITES_RESUME.caption(),
-        id: 'cluster.writes-resume',
-        detail: `The waiting write has committed, after about ${formatNumber(Math.round(healing.waitedUs / 1_000))} ms.`,
-      };
+      return { ...WRITES_RESUME.caption(), id: 'cluster.writes-resume' };
     default:
       return null;
   }

@@ -48,6 +48,15 @@ it('still reports a repair after a seek, and offers no other that cannot help', 
   expect(presenter.screen().links.map((link) => link[0])).not.toContain(REPAIR_LABEL);
 });
 
+it.each([4, 6])('offers no repair once %i disks are destroyed', async (count) => {
+  const targets = ['A1', 'A2', 'B1', 'B2', 'C1', 'C2'].slice(0, count);
+  const { presenter } = await play([
+    ...targets.map((target) => ({ op: 'lose', target }) as const),
+    1,
+  ]);
+  expect(presenter.screen().links).toEqual(['undo']);
+});
+
 it.each([5, 9])(
   'skips the wait of SQL that must find the new writer, sent %i s after the kill',
   async (delay) => {

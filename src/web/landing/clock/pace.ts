@@ -8,6 +8,7 @@ import { changesClusterStatus } from '../../../sim/aurora/narration/key-events.t
 import type { NoteType } from '../../../sim/aurora/notes/notes.ts';
 import { getControlPlane } from '../../../sim/aurora/view/view-actors.ts';
 import { type Micros, seconds } from '../../../sim/engine/time.ts';
+import { isBeyondRepair } from '../../../status/cluster/reachability.ts';
 import { canRepair } from '../../../status/components/repair-outlook.ts';
 import { currentPhase, type Phase } from '../healing/healing-phase.ts';
 import { isRepairWait } from '../healing/long-wait.ts';
@@ -109,6 +110,7 @@ export function skipLinks(
     const isPaced = player.paces({ key, needsRequest: key === 'simulating' });
     return isPaced ? [] : [['Skip the wait', () => player.requestSkip(request)]];
   }
+  if (isBeyondRepair(state.view, state.group)) return [];
   // The link also leads to the reason why a node cannot be replaced, which a finished repair gives.
   const isOffered = canRepair(repair) || (repair.blocked.length > 0 && !aftermath?.repairs.length);
   if (!isOffered || waitContext.request === 'repair') return [];

@@ -10,7 +10,6 @@ import {
 } from '../../../analysis/history/healing-history.ts';
 import type { ClusterView, GroupView } from '../../../sim/aurora/view/view.ts';
 import type { SegmentId } from '../../../sim/aurora/volume/topology.ts';
-import type { Micros } from '../../../sim/engine/time.ts';
 import { classifyWriter } from '../../../status/cluster/classify.ts';
 import { isFailoverPending } from '../../../status/cluster/failover-target.ts';
 import {
@@ -46,7 +45,7 @@ export type HealingPhase =
   | { readonly kind: 'filled'; readonly segment: SegmentId; readonly others: readonly SegmentId[] }
   | { readonly kind: 'gaps'; readonly segments: readonly SegmentId[] }
   | ({ readonly kind: 'filling'; readonly segment: SegmentId } & NonNullable<CatchUp['transfer']>)
-  | { readonly kind: 'resumed'; readonly waitedUs: Micros };
+  | { readonly kind: 'resumed' };
 
 /** Returns the phase of a cluster that has no writer, or null if it will not get one by itself. */
 function detectionPhaseKind(view: ClusterView): FailoverPhaseKind | null {
@@ -99,7 +98,7 @@ function catchUpPhase(
   group: GroupView,
   { catchUps, resumed, filledLast }: HealingHistory,
 ): HealingPhase | null {
-  if (resumed && group.writesOk) return { kind: 'resumed', waitedUs: resumed.waitedUs };
+  if (resumed && group.writesOk) return { kind: 'resumed' };
   const segments = view.groups.flatMap((each) => segmentsCatchingUp(view, each));
   if (segments.length === 0) {
     // The filled segment's ack has yet to reach a write that waits for it.

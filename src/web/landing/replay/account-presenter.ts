@@ -6,6 +6,7 @@ import { findReplayEnd } from '../../../app/account/replay/replay-end.ts';
 import { listStops } from '../../../app/account/replay/stops.ts';
 import { SummaryChoice, summaryOf } from '../../../app/account/replay/summary-choice.ts';
 import type { PlayerHandle } from '../../../app/player/create-player.ts';
+import { hasActsAhead, wasOpenedBeforeActs } from '../../../app/run/opened-after-acts.ts';
 import type { Jump } from '../../../app/run/run-player.ts';
 import { allActsOf } from '../../../scenario/acts/left-out.ts';
 import type { Run } from '../../../scenario/run.ts';
@@ -56,7 +57,7 @@ export class AccountPresenter implements AccountScreens {
     if (!this.#choice.isOn()) return this.#withBranchNote(live);
     if (player.state() === 'seeking' && !player.isPlaying()) return summaryScreen(live);
     const { caption } = this.#summaryFor(live);
-    if (caption === null) return live;
+    if (caption === null) return { ...live, offersReplay: hasActsAhead(player) };
     if (!caption) return summaryScreen(live);
     this.#choice.markShown();
     const hasAction = listActions(player.run()).some(({ status }) => status === 'applied');
@@ -80,9 +81,19 @@ export class AccountPresenter implements AccountScreens {
     if (!ready)
       void feed.reach(at).then((account) => {
         summary.caption = account && summaryOf(feed.accountAt(at));
+        if (!account && feed.state.getState().isStopped) this.#retryOnContinue();
         this.#onChange();
       });
     return summary;
+  }
+
+  #retryOnContinue(): void {
+    const unsubscribe = accountFeedOf(this.#handle).state.subscribe(({ isStopped }) => {
+      if (isStopped) return;
+      unsubscribe();
+      this.#summary = null;
+      this.#onChange();
+    });
   }
 
   #withBranchNote(live: ScreenContent): ScreenContent {
@@ -91,26 +102,21 @@ export class AccountPresenter implements AccountScreens {
     return { ...live, caption: { ...live.caption, detail: `${note} ${live.caption.detail}` } };
   }
 
-  showSummary(): void {
-    this.#choice.set(true);
-    this.#summary = null;
-    this.#onChange();
-  }
-
   async watch(): Promise<void> {
     const { player, stepper } = this.#handle;
     if (this.#replay) return;
     const jump = player.lastJump();
-    const summaryAt = this.#choice.isOn() ? player.destination() : null;
+    const isOpening = this.#choice.isOn() || wasOpenedBeforeActs(player);
+    const openedAt = isOpening ? player.destination() : null;
     if (player.isPlaying()) player.pause();
-    const found = await findReplayEnd(this.#handle, summaryAt ?? player.edge());
+    const found = await findReplayEnd(this.#handle, openedAt ?? player.edge());
     if (!found || jump !== player.lastJump() || player.isPlaying()) return;
     const stops = listStops(found.account, found.end);
     if (stops.length === 0) return;
     stepper.stop();
     await this.#start(
       new Replay(this.#handle, stops, found.end, this.#onChange),
-      summaryAt ?? found.end,
+      openedAt ?? found.end,
     );
   }
 

@@ -7,7 +7,6 @@ export interface AccountScreens {
   /** One of these values changes whenever `over` may return something new for the same screen. */
   inputs(): readonly unknown[];
   over(live: ScreenContent): ScreenContent;
-  showSummary(): void;
   watch(): Promise<void>;
   /** Moves to the replay's next or previous stop. */
   move(direction: 1 | -1): Promise<void>;

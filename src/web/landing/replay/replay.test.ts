@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { listActions } from '../../../analysis/account/actions/list-actions.ts';
+import { accountFeedOf } from '../../../app/account/account-feed.ts';
 import { leaveOut } from '../../../app/account/leave-out.ts';
+import { createTestApp } from '../../../app/app.testkit.ts';
 import { createHomeRun } from '../../../scenario/home-run.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { endOfInstant } from '../../../sim/engine/time.ts';
@@ -58,6 +60,25 @@ describe('the summary', () => {
     expect(page.screen().isSummary).toBeUndefined();
   });
 
+  it('does not answer a kill that ends a comparison', async () => {
+    const { app, player, presenter, screen, settle } = await receive(LINK);
+    await settle(leaveOut(app.playing, listActions(player.run())[0]!));
+    player.play();
+    await settle(presenter.act(kill('A1')));
+    expect(screen().caption.id).toBe('cluster.nodes-down');
+  });
+
+  it('gives way to the live caption after Stop, and arrives after Continue', async () => {
+    const test = await createTestApp({ hash: linkTo(RUN, 4_000) });
+    const feed = accountFeedOf(test.app.playing);
+    const mounting = mountRecipient(test);
+    feed.stop();
+    const { screen, settle } = await mounting;
+    expect(screen().caption.id).toMatch(/^cluster/);
+    await settle(feed.resume());
+    expect(screen().caption.id).toBe('summary.resumed');
+  });
+
   it('can be read in a link that opens playing', async () => {
     const { frames, screen, player } = await receive(linkTo(RUN, 600, true), false);
     frames.advance(6_000, 100);
@@ -81,6 +102,28 @@ describe('a replay', () => {
     expect(page.screen().isSummary).toBeUndefined();
     expect(await watchAll(page)).toContain('cluster.reopened');
     expect(page.screen().caption.id).toBe('summary.resumed');
+  });
+
+  it.each([0, 110_000, 400_000])('is offered by a script that opens at %i µs', async (timeUs) => {
+    const { app, player, screen, watch, settle } = await receive(LINK);
+    await settle(player.open(RUN, { timeUs, n: 0 }));
+    expect(screen().offersReplay).toBe(true);
+    await watch();
+    await settle(app.lessons.exit());
+    expect([screen().offersReplay, player.position().timeUs]).toEqual([true, timeUs]);
+    player.seek(endOfInstant(1_000));
+    expect(screen().offersReplay).toBeFalsy();
+  });
+
+  it('leaves an outage’s length to the account, and credits no action to the recipient', async () => {
+    const { interventions } = scriptedRun([[50, { op: 'read', target: 'R1' }]]);
+    const run = { ...RUN, interventions: [...interventions, ...RUN.interventions] };
+    const { watch, next, screen } = await receive(linkTo(run, 600));
+    const captions: string[] = [];
+    for (await watch(); screen().steps; await next())
+      captions.push(`${screen().caption.headline} ${screen().caption.detail}`);
+    expect(captions.join()).toMatch(/a read.*writes resume/);
+    expect(captions.filter((text) => /\bYou|\d\sms/.test(text))).toEqual([]);
   });
 
   it('shows one line in motion, and a second press arrives at the same stop', async () => {

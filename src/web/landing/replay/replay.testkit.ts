@@ -52,6 +52,9 @@ export async function mountRecipient(test: TestApp) {
     await result;
     return headlines;
   };
+  presenter.screen();
+  // The caller may act before any background work has run.
+  await Promise.resolve();
   await settle();
   return {
     ...test,

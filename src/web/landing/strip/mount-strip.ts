@@ -20,7 +20,7 @@ import { bindLoopHandle } from './loop-handles.ts';
 import { bindKeys, bindScrubbing, fractionAt } from './scrubbing.ts';
 import styles from './strip.module.css';
 import { hasNames, listLanes, percent, StripRows } from './strip-rows.ts';
-import { describeTime, entryLabel } from './strip-text.ts';
+import { describeEntries, describeTime } from './strip-text.ts';
 
 /** A touch screen reader may move the slider by one step for each swipe. */
 const SLIDER_STEPS = 100;
@@ -30,7 +30,6 @@ const FONT = `600 ${FONT_PX}px ${fontFamilies.ui}`;
 const NARROW_PX = 420;
 const NAME_GAP_PX = 8;
 const MARKS_HEIGHT_PX = 20;
-const MAX_TOOLTIP_ENTRIES = 6;
 
 class Strip {
   readonly #bar: PlaybackBar;
@@ -200,13 +199,7 @@ class Strip {
   }
 
   #describe(fraction: number, mark: Mark | undefined): readonly string[] {
-    if (mark) {
-      const lines = mark.entries.map(
-        (entry) => `${formatClockTime(entry.at.timeUs)}: ${entryLabel(entry)}`,
-      );
-      const rest = lines.splice(MAX_TOOLTIP_ENTRIES);
-      return rest.length > 0 ? [...lines, `and ${rest.length} more`] : lines;
-    }
+    if (mark) return describeEntries(mark.entries);
     const { scale } = this.#axis;
     if (fraction > scale(this.#player.edge().timeUs)) return ['Not simulated yet'];
     const us = scale.invert(fraction);

@@ -1,6 +1,7 @@
 import type { Account, AccountEntry } from '../../../analysis/account/account.ts';
 import type { Stretch } from '../../../analysis/account/clients/experience.ts';
 import { formatSpan } from '../../../analysis/account/words/duration.ts';
+import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import { formatCount } from '../../../text/format.ts';
 
@@ -44,6 +45,14 @@ export const isLeftOut = ({ action }: AccountEntry): boolean =>
 
 export const entryLabel = (entry: AccountEntry): string =>
   `${isLeftOut(entry) ? 'left out: ' : entry.isAhead ? 'scheduled: ' : ''}${entry.label}`;
+
+const MAX_TOOLTIP_ENTRIES = 6;
+
+export function describeEntries(entries: readonly AccountEntry[]): readonly string[] {
+  const lines = entries.map((entry) => `${formatClockTime(entry.at.timeUs)}: ${entryLabel(entry)}`);
+  const rest = lines.splice(MAX_TOOLTIP_ENTRIES);
+  return rest.length > 0 ? [...lines, `and ${rest.length} more`] : lines;
+}
 
 /** Says what clients experienced at a time, and which entry came last before it. */
 export function describeTime(account: Account | null, us: Micros): readonly string[] {

@@ -72,6 +72,22 @@ it.each<[string, boolean, string, LinkOptions?, ((tab: Tab) => unknown)?]>([
   expect(preview).toBe(hasSummary ? caption.headline : null);
 });
 
+it.each([{}, ONLY_RUN])('agrees with a recipient who is in the Lab, for %j', async (options) => {
+  const sender = await open(momentLink(90_000, KILLED, { view: 'log' }));
+  const link = sender.app.links.currentLink(options);
+  const preview = await finish(sender, findLinkSummary(sender.app.playing, link));
+  const recipient = await open(momentLink(2_900, [], { view: 'lab', open: 'A1' }));
+  await finish(recipient, Promise.resolve(recipient.app.links.open(fragmentOf(link))));
+  const { tab, opened } = recipient.app.store.getState();
+  recipient.presenter.opened.show(opened);
+  // A view replaces the headline only in the Lab, or on a quiet screen.
+  expect(tab).not.toBe('lab');
+  expect(recipient.presenter.screen()).toMatchObject({
+    isQuiet: false,
+    caption: { headline: preview },
+  });
+});
+
 it.each([{ view: 'lab' }, { q: 'zone' }, { list: 'course' }])(
   'has no summary for %o',
   async (ui) => {

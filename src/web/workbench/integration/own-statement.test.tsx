@@ -124,7 +124,7 @@ describe('a typed statement', () => {
     await renderPage({ run: IDLE_RUN });
     await runSql(UPDATE);
     expect(followed()).not.toContain('later write');
-    expect(captionRegion()).toHaveTextContent('Your SQL has its reply.');
+    expect(captionRegion()).toHaveTextContent('The SQL has its reply.');
     await intervene({ ...writeWordAct(2000, 'lamp'), session: 7, text: '' });
     await advanceMs(10);
     expect(followed()).toContain('After a later write, the row has “lamp”.');
@@ -132,7 +132,7 @@ describe('a typed statement', () => {
     for (let k = 0; k < 40 && readView().volume.allocated === readView().volume.vdl; k++)
       await advanceMs(0.2);
     await advanceMs(0.3);
-    expect(captionRegion()).toHaveTextContent('You sent one write.');
+    expect(captionRegion()).toHaveTextContent('Sent one write.');
   });
 
   it('draws no page read for a SELECT that the cache answers', async () => {

@@ -1,0 +1,39 @@
+/** Chooses the links at the end of the sandbox's caption. */
+import { FIRST_PART } from '../../lessons/questions/table.ts';
+import { hasJustArrived, START_LINK_LABEL } from '../frame/arrival.ts';
+import { focusMainButton } from '../frame/bar.ts';
+import type { LandingBar } from './bar/landing-bar.ts';
+import type { CaptionLink } from './caption-box.ts';
+import type { LandingPresenter } from './landing-presenter.ts';
+import type { LandingScreen } from './landing-screen.ts';
+import type { PageShell } from './page-shell.ts';
+
+export function captionLinks(
+  { links: offered, steps, replayEntry }: LandingScreen,
+  { presenter, bar }: { readonly presenter: LandingPresenter; readonly bar: LandingBar },
+  { openQuestions, openLesson }: PageShell,
+): readonly CaptionLink[] {
+  const links: CaptionLink[] = [];
+  if (replayEntry !== undefined) return links;
+  if (steps?.action === 'crash') links.push(['Read without a crash', () => readBack(presenter)]);
+  links.push(...offered.filter((link) => typeof link !== 'string'));
+  if (offered.includes('undo')) links.push(['Undo', () => void presenter.undo()]);
+  // The main button leads to the questions instead.
+  else if (steps?.asksForWord && openLesson) links.push([steps.label, () => bar.askForWord()]);
+  else if (offered.includes('questions') && openQuestions)
+    links.push(['Continue with the questions', openQuestions]);
+  return steps && !steps.isTyped ? [...links, ...storyLinks(openLesson, steps.asksForWord)] : links;
+}
+
+function storyLinks(openLesson: PageShell['openLesson'], isAtEnd: boolean): readonly CaptionLink[] {
+  if (!openLesson) return [];
+  const { name, depth } = FIRST_PART;
+  if (hasJustArrived()) return [[START_LINK_LABEL, () => openLesson(name)]];
+  return isAtEnd && depth ? [['Go deeper', () => openLesson(depth)]] : [];
+}
+
+function readBack(presenter: LandingPresenter): void {
+  // The link may be about to become Undo, which a second Enter must not press.
+  focusMainButton();
+  void presenter.readBack();
+}

@@ -4,7 +4,9 @@ import { openPage, openRun, readFingerprint, seek } from '../page-api.ts';
 
 test.use({ ...FIRST_VISIT, ...REDUCED_MOTION });
 
-test('a reload and a link keep a comparison, and Undo puts the action back', async ({ page }) => {
+test('Forward, a reload and a link keep a comparison, and Undo puts the action back', async ({
+  page,
+}) => {
   const list = page.getByRole('region', { name: 'What happened' });
   const caption = page.locator('[data-caption="without.writes-no-outage"]');
   await openPage(page);
@@ -16,6 +18,11 @@ test('a reload and a link keep a comparison, and Undo puts the action back', asy
   await expect(caption).toBeVisible();
   const compared = await readFingerprint(page);
   const link = await page.evaluate(() => window.redoscope!.url());
+  await page.goBack();
+  await expect(caption).toBeHidden();
+  expect(await readFingerprint(page)).toEqual(original);
+  await page.goForward();
+  await expect(caption).toBeVisible();
   await page.reload();
   await expect(caption).toBeVisible();
 

@@ -180,13 +180,14 @@ export class AddressBarSync {
     return this.#isAnotherRun() || !deepEqual(screen, this.#latest.screen);
   }
 
-  /** True if the player has opened a different run or started to step, as opposed to editing the entry's. */
+  /** True if the player has opened a different run or started to step or compare, as opposed to editing the entry's. */
   #isAnotherRun(): boolean {
     const { player } = this.#deps;
     const [before, now] = [this.#latest.run, player.run()];
     if (this.#isEntryRequested || (this.#isLive() && this.#isStepping())) return true;
     if (before === now) return false;
     if (before.scenario !== now.scenario || before.seed !== now.seed) return true;
+    if (now.leftOut && !before.leftOut) return true;
     const isFresh = !player.canUndo() && !player.canRedo();
     return isFresh && before.interventions.some((each) => !now.interventions.includes(each));
   }

@@ -26,8 +26,7 @@ export const LINKS: readonly Link[] = [
   },
   {
     label: 'Start over',
-    isOffered: ({ player, isEmpty, hasReplayButton }) =>
-      !isEmpty && !hasReplayButton && !hasStartedOver(player),
+    isOffered: ({ player, isEmpty }) => !isEmpty && !hasStartedOver(player),
     run: ({ playerHandle }) => startOver(playerHandle.player),
   },
   {

@@ -88,6 +88,7 @@ export class ListPlacement {
     const isSummary = !!rendered.getState()?.isSummary;
     const hasOutline = place === 'caption' && isSummary && !this.#page.hasTools;
     page.toggleAttribute('data-summary', isSummary);
+    page.toggleAttribute('data-has-opener', place === 'caption');
     page.toggleAttribute('data-has-outline', hasOutline);
     root.toggleAttribute('data-floating', this.#isOpen);
     this.#close.toggleAttribute('hidden', !this.#isOpen);

@@ -5,7 +5,6 @@ import type {
   SegmentView,
 } from '../../sim/aurora/view/view.ts';
 import type { Quorum } from '../../sim/aurora/volume/quorum.ts';
-import { satisfiesQuorum } from '../../sim/aurora/volume/quorum.ts';
 import {
   currentWriter,
   findHostView,
@@ -40,13 +39,6 @@ export const isSegmentDataIntact = (view: ClusterView, { state, host }: SegmentV
   if (!node || node.state === 'lost' || state === 'absent' || state === 'retired') return false;
   return state !== 'down' || isDownOrDestroyed(node) || node.state === 'restarting';
 };
-
-/** True if so many disks are destroyed that no restart gives a repair its read quorum. */
-export function isBeyondRepair(view: ClusterView, { readsOk, read, segments }: GroupView): boolean {
-  if (readsOk) return false;
-  const intact = segments.flatMap((each) => (isSegmentDataIntact(view, each) ? each.member : []));
-  return !satisfiesQuorum(read, (member) => intact.includes(member));
-}
 
 /**
  * Returns the segments of a group that the instance can reach, if only by gossip. The storage nodes

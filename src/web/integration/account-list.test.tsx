@@ -93,3 +93,12 @@ it('starts over, and offers a way back', async () => {
   await activate('Back to the previous run');
   expect([entries(), readFingerprint()]).toEqual([listed, before]);
 });
+
+it('offers no replay once the only action is left out', async () => {
+  await renderPage({ hash: '#q=home' });
+  await intervene({ op: 'crash', target: 'A1' });
+  await advanceMs(20);
+  expect(getAll('button', 'Watch it happen')).toHaveLength(1);
+  await click('button', /^Without it/);
+  expect(getAll('button', 'Watch it happen')).toEqual([]);
+});

@@ -1,5 +1,7 @@
 /** Chooses the moments at which a replay stops. */
 import type { Account, AccountEntry } from '../../../analysis/account/account.ts';
+import { listActions } from '../../../analysis/account/actions/list-actions.ts';
+import type { Run } from '../../../scenario/run.ts';
 import {
   comparePositions,
   endOfInstant,
@@ -51,6 +53,9 @@ function actionStops(entries: readonly AccountEntry[], end: Position): Stop[] {
   }
   return stops;
 }
+
+export const canReplay = (run: Run): boolean =>
+  listActions(run).some(({ status }) => status === 'applied');
 
 /** Returns the stops up to `end`, in order. There are none without an action. */
 export function listStops({ entries, writes }: Account, end: Position): readonly Stop[] {

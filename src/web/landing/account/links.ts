@@ -1,3 +1,4 @@
+import { canReplay } from '../../../app/account/replay/stops.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import { hasStartedOver, startOver, undoStartOver } from '../../../app/run/start-over.ts';
 import { focusMainButton } from '../../frame/bar.ts';
@@ -13,7 +14,7 @@ interface Link {
 export const LINKS: readonly Link[] = [
   {
     label: 'Watch it happen',
-    isOffered: ({ isEmpty, hasReplayButton }) => !isEmpty && !hasReplayButton,
+    isOffered: ({ player, hasReplayButton }) => !hasReplayButton && canReplay(player.run()),
     run: ({ presenter }) => {
       focusMainButton();
       void presenter.watch();

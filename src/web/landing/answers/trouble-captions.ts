@@ -9,7 +9,6 @@ import {
 } from '../../../status/cluster/describe-clients.ts';
 import { describePatchStatus } from '../../../status/cluster/describe-patch.ts';
 import { describeUndoStall } from '../../../status/cluster/describe-undo.ts';
-import { isBeyondRepair } from '../../../status/cluster/reachability.ts';
 import { findBlockedGroup } from '../../../status/cluster/status-group.ts';
 import type { ClusterStatus } from '../../../status/cluster/status-types.ts';
 import { INJECTED_FAULT_LABELS } from '../../../status/components/injected-faults.ts';
@@ -28,6 +27,7 @@ import {
   makeCaption,
   pointAt,
 } from '../captions/caption-parts.ts';
+import { isBeyondRepair } from '../healing/beyond-repair.ts';
 import { CONTROL_PLANE_PART } from './answer.ts';
 import { captionOfAnswer, QUIET_CAPTIONS } from './answer-caption.ts';
 import { controlPlaneAnswer } from './instance-answers.ts';

@@ -8,8 +8,8 @@ import { changesClusterStatus } from '../../../sim/aurora/narration/key-events.t
 import type { NoteType } from '../../../sim/aurora/notes/notes.ts';
 import { getControlPlane } from '../../../sim/aurora/view/view-actors.ts';
 import { type Micros, seconds } from '../../../sim/engine/time.ts';
-import { isBeyondRepair } from '../../../status/cluster/reachability.ts';
 import { canRepair } from '../../../status/components/repair-outlook.ts';
+import { isBeyondRepair } from '../healing/beyond-repair.ts';
 import { currentPhase, type Phase } from '../healing/healing-phase.ts';
 import { isRepairWait } from '../healing/long-wait.ts';
 import type { LandingState } from '../landing-state.ts';

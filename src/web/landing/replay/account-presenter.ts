@@ -3,7 +3,7 @@ import { listActions } from '../../../analysis/account/actions/list-actions.ts';
 import { accountFeedOf } from '../../../app/account/account-feed.ts';
 import { Replay } from '../../../app/account/replay/replay.ts';
 import { findReplayEnd } from '../../../app/account/replay/replay-end.ts';
-import { listStops } from '../../../app/account/replay/stops.ts';
+import { canReplay, listStops } from '../../../app/account/replay/stops.ts';
 import { SummaryChoice, summaryOf } from '../../../app/account/replay/summary-choice.ts';
 import type { PlayerHandle } from '../../../app/player/create-player.ts';
 import { hasActsAhead, wasOpenedBeforeActs } from '../../../app/run/opened-after-acts.ts';
@@ -60,11 +60,10 @@ export class AccountPresenter implements AccountScreens {
     if (caption === null) return { ...live, offersReplay: hasActsAhead(player) };
     if (!caption) return summaryScreen(live);
     this.#choice.markShown();
-    const hasAction = listActions(player.run()).some(({ status }) => status === 'applied');
     return {
       ...summaryScreen(live, caption),
       ...(player.run().leftOut && { links: live.links }),
-      offersReplay: hasAction && this.#finishedBy !== player.lastJump(),
+      offersReplay: canReplay(player.run()) && this.#finishedBy !== player.lastJump(),
     };
   }
 

@@ -171,6 +171,8 @@ describe('patching the writer', () => {
     await intervene({ op: 'patch', target: 'W' });
     await advanceMs(30);
     await reopenLink();
+    // A link opens with its summary, which a seek replaces with the live caption.
+    await advanceMs(1);
     expect(document.body).toHaveTextContent('The writer is restarting for its patch.');
   });
 });

@@ -34,7 +34,9 @@ test('a link opens with its summary, and the keys step through its replay', asyn
 
   await page.keyboard.press('p');
   await expect(page.locator('#presenter')).toBeAttached();
-  for (const id of ['healthy', 'nodes-down', 'bare-quorum', 'writes-stop'])
+  await main.click();
+  await expect(headline).toHaveAttribute('data-caption', 'cluster.healthy');
+  for (const id of ['nodes-down', 'bare-quorum', 'writes-stop'])
     await press('ArrowDown', `cluster.${id}`);
   await press('ArrowDown', 'summary.stopped');
   await expect(main).toHaveText('Step through a write');

@@ -41,7 +41,7 @@ test('playback does not start automatically with reduced motion', async ({ page 
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openPage(page);
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
-  await expect(page.getByText('0.000 ms')).toBeVisible();
+  await expect(page.getByText('0.000 ms').filter({ visible: true })).toBeVisible();
 });
 
 test('the skip link moves the focus without changing the run', async ({ page }) => {

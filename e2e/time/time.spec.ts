@@ -68,7 +68,11 @@ test('a copied link opens paused with the same time, selection and state', async
   await page.getByRole('button', { name: /^Storage node B2/ }).click();
   await page.getByRole('menuitem', { name: 'Inspect' }).click();
   await expect(page.getByRole('heading', { name: 'B2' })).toBeVisible();
-  const clock = () => page.getByText(/^\d+\.\d{3} ms$/).first();
+  const clock = () =>
+    page
+      .getByText(/^\d+\.\d{3} ms$/)
+      .filter({ visible: true })
+      .first();
   const moment = await readFingerprint(page);
   const shown = await clock().textContent();
   await page.keyboard.press('c');
@@ -78,6 +82,6 @@ test('a copied link opens paused with the same time, selection and state', async
   const other = await openInNewContext(link, { viewport: LAPTOP });
   await expect(button(other, 'Play')).toBeVisible();
   await expect(other.getByRole('heading', { name: 'B2' })).toBeVisible();
-  await expect(other.getByText(shown!).first()).toBeVisible();
+  await expect(other.getByText(shown!).filter({ visible: true }).first()).toBeVisible();
   expect(await readFingerprint(other)).toEqual(moment);
 });

@@ -15,7 +15,6 @@ it('Forward steps through a write to its page, and then opens the story’s next
   };
   app.lessons.firstScreenSteps = createFirstScreenSteps(app, () => ({
     step,
-    offersReplay: () => false,
     isReadyToAdvance: () => false,
   }));
   let followed: string | null = null;
@@ -112,7 +111,6 @@ it('a presentation goes on from its kills to the first part, with every node up'
   const healthyAtStep = new Promise((resolve) => {
     app.lessons.firstScreenSteps = createFirstScreenSteps(app, () => ({
       step: () => resolve(group().healthy),
-      offersReplay: () => false,
       isReadyToAdvance: () => !group().writesOk,
     }));
   });

@@ -18,7 +18,7 @@ function hasFinished({ player, playing: { stepper, stepSelection } }: AppService
  */
 export function createFirstScreenSteps(
   app: AppServices,
-  page: () => Pick<LandingPage, 'step' | 'isReadyToAdvance' | 'offersReplay'>,
+  page: () => Pick<LandingPage, 'step' | 'isReadyToAdvance'>,
 ): Steps {
   const { player, playing, store, questions } = app;
   const recordProgress = (): void => {
@@ -41,14 +41,13 @@ export function createFirstScreenSteps(
   return {
     next() {
       if (!playing.stepper.replay && hasFinished(app)) return false;
-      if (!isKilling() || page().offersReplay()) page().step(1);
+      if (!isKilling()) page().step(1);
       else if (!killNext())
         void questions.start('your-write', null, true).then(() => page().step(1));
       return true;
     },
     previous() {
-      if (isKilling() && !page().offersReplay())
-        player.keepPlayingAcross(() => undoAndReturn(player));
+      if (isKilling()) player.keepPlayingAcross(() => undoAndReturn(player));
       else if (playing.stepper.hasSteps()) page().step(-1);
       return true;
     },

@@ -44,6 +44,15 @@ export const isSame = (a: ScreenSummary, b: ScreenSummary, aspect: Aspect): bool
 const isTextCurrent = ({ kind, isPlaying }: ScreenSummary): boolean =>
   (kind !== 'workbench' && kind !== 'question') || !isPlaying;
 
+/** A summary replaces the sender's caption, and with it the picture's highlight. */
+const withoutCaption = (screen: ScreenSummary): ScreenSummary => ({
+  ...screen,
+  isSummary: false,
+  headline: '',
+  detail: '',
+  description: screen.description.replace(/Highlighted.*?[.?!] /, ''),
+});
+
 /** Reports the first aspect in which `actual`, the result of `action`, differs from `expected`. */
 export function compareScreens(
   action: string,
@@ -56,6 +65,8 @@ export function compareScreens(
   // A link to one moment or to the course leaves the tour behind.
   if (!/^shared link|the course$/.test(action) && expected.tourCaption !== actual.tourCaption)
     return [{ kind: `${action}: wrong moment of the tour`, message: actual.tourCaption }];
+  if (expected.isSummary !== actual.isSummary)
+    return compareScreens(action, withoutCaption(expected), withoutCaption(actual), aspects);
   // A puzzle's Check that finds no solution changes nothing, so no link holds its result.
   const isCheckResult = expected.detail.startsWith('Looking ahead: ');
   // An opened machine's caption names the row's values only while playback is paused.
@@ -67,10 +78,7 @@ export function compareScreens(
     isTextCurrent(expected) && isTextCurrent(actual) && !isCheckResult && !differsByPause;
   // A link to a step of “Show me” opens at the step's end.
   const isMidStep = expected.kind === 'practice' && expected.isPlaying;
-  // A summary replaces the sender's caption, and with it the picture's highlight.
-  const isSummedUp = expected.isSummary !== actual.isSummary;
   const aspect = aspects
-    .filter((each) => !isSummedUp || !['caption', 'picture'].includes(each))
     .filter((each) => !isMidStep || !['position', 'events'].includes(each))
     .find((each) => (each !== 'caption' || hasText) && !isSame(expected, actual, each));
   if (!aspect) return [];

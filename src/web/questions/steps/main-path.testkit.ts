@@ -30,7 +30,6 @@ export async function openStory(word = DEFAULT_WORD) {
   };
   app.lessons.firstScreenSteps = createFirstScreenSteps(app, () => ({
     step,
-    offersReplay: () => false,
     isReadyToAdvance: () => false,
   }));
   const move = async (direction: 1 | -1): Promise<void> => {

@@ -295,9 +295,9 @@ for (const [kind, ui] of [
     await expect(headline).toHaveText(summary);
     await saved.getByRole('button', { name: 'Watch it happen' }).click();
     for (const [stop, key] of [
-      ['Before the first action', 'PageDown'],
       ['Killed C1', 'PageUp'],
-      ['Before the first action', 'Escape'],
+      ['Before the first action', 'PageDown'],
+      ['Killed C1', 'Escape'],
     ] as const) {
       await expect(saved.locator('#caption')).toContainText(`Replay · ${stop}`);
       await saved.keyboard.press(key);

@@ -7,6 +7,7 @@ import type { Caption } from '../../text/caption.ts';
 import type { RunAction } from './actions/action.ts';
 import type { ClientExperience } from './clients/experience.ts';
 import type { SqlResult } from './cluster/console-session.ts';
+import type { MachineStart } from './cluster/progress.ts';
 
 /** One line of the list. */
 export interface AccountEntry {
@@ -26,6 +27,8 @@ export interface AccountEntry {
   readonly repeats?: number;
   /** The answer to an action that is SQL, or null while it has none. */
   readonly answer?: SqlResult | null;
+  /** The machines that the action restarted or added. */
+  readonly starts?: readonly MachineStart[];
   readonly tone: 'normal' | 'slower' | 'stopped';
   /** True for a scheduled action that the run has not reached. Its line says when it is due. */
   readonly isAhead: boolean;
@@ -38,6 +41,8 @@ export interface Account extends ClientExperience {
   readonly entries: readonly AccountEntry[];
   /** Why no new write can commit at the end, even if none has tried yet. */
   readonly blockedBy?: string;
+  /** True if a failover, a repair or a machine's start is unfinished at the end. */
+  readonly isHealing?: boolean;
   /** Sums up the run. Null before the first action. */
   readonly summary: Caption | null;
 }

@@ -8,6 +8,7 @@ import type { ClusterState } from '../cluster/cluster-state.ts';
 import type { SqlResult } from '../cluster/console-session.ts';
 import type { MilestoneKind } from '../cluster/milestones.ts';
 import { isBlocked, lacksWriter } from '../cluster/outages.ts';
+import { findNewInstance } from '../cluster/progress.ts';
 import { describeCount } from './causes.ts';
 import { formatSpan } from './duration.ts';
 import { isBefore } from './facts.ts';
@@ -63,16 +64,8 @@ function describeMachine({ act, machine, before, after }: PastAction): string | 
     : `the ${spellNumber(needed)} fastest acks are enough`;
 }
 
-function describeNewInstance(
-  az: string,
-  { at, before }: PastAction,
-  history: ClusterHistory,
-): string {
-  const isNew = (each: ClusterState['instances'][number]): boolean =>
-    each.az === az && before.instances.every(({ id }) => id !== each.id);
-  const id = history
-    .findState(at, ({ instances }) => instances.some(isNew))
-    ?.instances.find(isNew)?.id;
+function describeNewInstance(az: string, { at }: PastAction, history: ClusterHistory): string {
+  const id = findNewInstance(az, at, history);
   if (!id) return 'it has not started';
   return `${id} ${history.endOfStart(id, at) ? 'was' : 'is'} ${describeStart(id, at, history)}`;
 }

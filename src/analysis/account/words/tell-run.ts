@@ -10,7 +10,8 @@ import { experienceOf } from '../clients/experience-of.ts';
 import { countUntil, valueAt } from '../clients/series.ts';
 import type { AppliedAct } from '../cluster/cluster-history.ts';
 import type { ClusterRecorder } from '../cluster/cluster-recorder.ts';
-import { blocksAllWrites, explainOutages } from '../cluster/outages.ts';
+import { blocksAllWrites, explainOutages, lacksWriter } from '../cluster/outages.ts';
+import { isRepairing, listStarts } from '../cluster/progress.ts';
 import { describeAction } from './action-line.ts';
 import { foldAuroraEntries, listAuroraEntries } from './aurora-entries.ts';
 import { describeBlockers } from './causes.ts';
@@ -81,6 +82,7 @@ function actionEntry(
     ...(act.op === 'sql' && { answer: history.sqlResults.get(actIndex) ?? null }),
     key: keyOf(action),
     action,
+    starts: past.flatMap((each) => listStarts(each.act, each.at, history)),
     at: history.stateAfter(shownAt)?.at ?? shownAt,
     isAhead: false,
   };
@@ -144,6 +146,10 @@ export function tellRun(
   return {
     ...experience,
     ...(blocksAllWrites(end) && { blockedBy: describeBlockers(end) }),
+    isHealing:
+      (lacksWriter(end) && end.quorum.isMet) ||
+      isRepairing(history) ||
+      entries.some((entry) => entry.starts?.some(({ endUs }) => endUs === null)),
     untilUs: until.timeUs,
     entries: since ? foldAuroraEntries(merge(entries, listAuroraEntries(facts))) : entries,
     summary: since ? summarize(since, facts) : null,

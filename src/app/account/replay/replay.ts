@@ -4,6 +4,8 @@ import type { Jump } from '../../run/run-player.ts';
 import { findEffect } from './find-effect.ts';
 import type { Stop } from './stops.ts';
 
+/** The moment before the first action is shown for this long. */
+const START_MS = 1_200;
 /** An action stands alone for this long before its effect plays. */
 const ACTION_MS = 700;
 /** The approach to a stop is animated. It is about as long as a write. */
@@ -46,6 +48,17 @@ export class Replay {
 
   cancel(): void {
     this.#move = null;
+  }
+
+  /** Resolves at the start. With motion, it then plays to the first action, unless the user moves. */
+  async start(): Promise<void> {
+    const arrival = this.goTo(0);
+    const move = this.#move;
+    await arrival;
+    if (!move || this.#handle.reducedMotion()) return;
+    this.#handle.frames.after(START_MS, () => {
+      if (this.#move === move) void this.goTo(1, true);
+    });
   }
 
   /** Replaces any move under way. Resolves on arrival. */

@@ -20,7 +20,7 @@ export interface Effect {
 }
 
 export interface Stop {
-  readonly kind: 'start' | 'action' | 'aurora' | 'writes stop' | 'writes resume';
+  readonly kind: 'start' | 'action' | 'aurora' | 'writes stop' | 'writes resume' | 'later';
   /** Actions at one position share a stop. A change in the writes has no entry. */
   readonly entries: readonly AccountEntry[];
   /** For an action, this is its own moment, and `findEffect` leads on from it. */
@@ -58,7 +58,7 @@ export const canReplay = (run: Run): boolean =>
   listActions(run).some(({ status }) => status === 'applied');
 
 /** Returns the stops up to `end`, in order. There are none without an action. */
-export function listStops({ entries, writes }: Account, end: Position): readonly Stop[] {
+export function listStops({ entries, writes, isHealing }: Account, end: Position): readonly Stop[] {
   const actions = actionStops(entries, end);
   const first = actions[0]?.entries[0]?.action?.interventions[0];
   if (!first) return [];
@@ -81,8 +81,13 @@ export function listStops({ entries, writes }: Account, end: Position): readonly
       others.push({ kind: 'writes resume', entries: [], at: endOfInstant(toUs) });
   }
   const isWithin = ({ at }: Stop) => at.timeUs > first.at.timeUs && at.timeUs <= end.timeUs;
-  return [
-    { kind: 'start', entries: [], at: start },
-    ...[...actions, ...others.filter(isWithin)].sort((a, b) => comparePositions(a.at, b.at)),
-  ];
+  const stops = [...actions, ...others.filter(isWithin)].sort((a, b) =>
+    comparePositions(a.at, b.at),
+  );
+  if (isHealing && stops.every(({ at }) => end.timeUs - at.timeUs > EFFECT_US))
+    stops.push({ kind: 'later', entries: [], at: end });
+  return [{ kind: 'start', entries: [], at: start }, ...stops];
 }
+
+export const startsOf = ({ entries }: Pick<Stop, 'entries'>) =>
+  entries.flatMap(({ starts }) => starts ?? []);

@@ -122,7 +122,7 @@ function aheadOf(state: LandingCaption, answer: Answer): Caption {
 const behind = (state: LandingCaption, { result, claim, parts }: Answer): Caption => ({
   ...state,
   // A pronoun refers to the headline, so nothing may come between them.
-  detail: /^(Its?|They|Their) /.test(state.detail)
+  detail: /^[^.]*\b(its?|they|their|them)\b/i.test(state.detail)
     ? `${state.detail} ${capitalize(result)}.`
     : `${capitalize(result)}. ${state.detail}`,
   claim: { ...claim, ...state.claim },

@@ -1,5 +1,4 @@
 /** Puts the summary or the replay in the place of the live caption, and switches between the three. */
-import { listActions } from '../../../analysis/account/actions/list-actions.ts';
 import { accountFeedOf } from '../../../app/account/account-feed.ts';
 import { Replay } from '../../../app/account/replay/replay.ts';
 import { findReplayEnd } from '../../../app/account/replay/replay-end.ts';
@@ -8,13 +7,11 @@ import { SummaryChoice, summaryOf } from '../../../app/account/replay/summary-ch
 import type { PlayerHandle } from '../../../app/player/create-player.ts';
 import { hasActsAhead, wasOpenedBeforeActs } from '../../../app/run/opened-after-acts.ts';
 import type { Jump } from '../../../app/run/run-player.ts';
-import { allActsOf } from '../../../scenario/acts/left-out.ts';
-import type { Run } from '../../../scenario/run.ts';
 import type { Position } from '../../../sim/engine/time.ts';
-import { spellCount } from '../../../text/format.ts';
 import type { Caption } from '../landing-caption.ts';
 import type { ScreenContent } from '../landing-screen.ts';
 import { type AccountScreens, summaryScreen } from './account-screens.ts';
+import { findAddedAct, isEditOf, trackReplacedActions } from './replaced-actions.ts';
 import { replayScreen } from './replay-screen.ts';
 
 /** The summary of one moment. Its caption is undefined while the account is being computed. */
@@ -34,8 +31,7 @@ export class AccountPresenter implements AccountScreens {
   #replay: Replay | null = null;
   /** The jump that ended a replay after its last stop. A held key must not start it again. */
   #finishedBy: Jump | null = null;
-  /** The run that an action in mid-replay has made, and how many later actions it lacks. */
-  #branch: { readonly run: Run; readonly dropped: number } | null = null;
+  readonly #withReplacedNote: (live: ScreenContent) => ScreenContent;
 
   constructor(handle: PlayerHandle, onChange: () => void) {
     this.#handle = handle;
@@ -43,6 +39,7 @@ export class AccountPresenter implements AccountScreens {
       this.#version++;
       onChange();
     };
+    this.#withReplacedNote = trackReplacedActions(handle.player, this.#onChange);
     this.#choice = new SummaryChoice(handle, this.#onChange);
   }
 
@@ -54,7 +51,7 @@ export class AccountPresenter implements AccountScreens {
   over(live: ScreenContent): ScreenContent {
     const { player } = this.#handle;
     if (this.#replay?.hasControl()) return replayScreen(live, this.#replay);
-    if (!this.#choice.isOn()) return this.#withBranchNote(live);
+    if (!this.#choice.isOn()) return this.#withReplacedNote(live);
     if (player.state() === 'seeking' && !player.isPlaying()) return summaryScreen(live);
     const { caption } = this.#summaryFor(live);
     if (caption === null) return { ...live, offersReplay: hasActsAhead(player) };
@@ -95,12 +92,6 @@ export class AccountPresenter implements AccountScreens {
     });
   }
 
-  #withBranchNote(live: ScreenContent): ScreenContent {
-    if (this.#branch?.run !== this.#handle.player.run() || this.#branch.dropped === 0) return live;
-    const note = `Your action replaced ${spellCount(this.#branch.dropped, 'later action')}, which Undo restores.`;
-    return { ...live, caption: { ...live.caption, detail: `${note} ${live.caption.detail}` } };
-  }
-
   async watch(): Promise<void> {
     const { player, stepper } = this.#handle;
     if (this.#replay) return;
@@ -137,16 +128,12 @@ export class AccountPresenter implements AccountScreens {
     };
     const unsubscribe = player.subscribe(() => {
       if (replay.hasControl()) return;
-      const now = player.run();
-      const isEdit = now !== run && now.scenario === run.scenario && !player.lastJump().openedAt;
-      const added = isEdit && findAddedAct(run, now);
-      if (added) this.#branch = { run: now, dropped: countDropped(run, now) };
       // Undo and “Without it” concern the whole run, so they show its end.
-      leave(isEdit && !added);
+      leave(isEditOf(run, player) && !findAddedAct(run, player.run()));
     });
     this.#replay = replay;
     stepper.replay = { returnTo, leave };
-    return replay.goTo(0);
+    return replay.start();
   }
 
   async move(direction: 1 | -1): Promise<void> {
@@ -159,18 +146,4 @@ export class AccountPresenter implements AccountScreens {
     else if (index < stops.length - 1) await replay.goTo(index + 1, !reducedMotion());
     else stepper.leave(false);
   }
-}
-
-const actsOf = (run: Run) => new Set(allActsOf(run).map(({ act }) => act));
-
-function findAddedAct(before: Run, after: Run) {
-  const known = actsOf(before);
-  return after.interventions.find(({ act }) => !known.has(act));
-}
-
-function countDropped(before: Run, after: Run): number {
-  const kept = actsOf(after);
-  return listActions(before).filter(({ interventions }) =>
-    interventions.some(({ act }) => !kept.has(act)),
-  ).length;
 }

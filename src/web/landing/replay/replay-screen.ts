@@ -1,7 +1,15 @@
 /** What the sandbox shows during a replay. The words are the live caption's and the account's. */
 import type { Replay } from '../../../app/account/replay/replay.ts';
-import type { Stop } from '../../../app/account/replay/stops.ts';
-import { findNodeOrInstance } from '../../../status/components/nodes.ts';
+import { type Stop, startsOf } from '../../../app/account/replay/stops.ts';
+import type { ClusterView } from '../../../sim/aurora/view/view.ts';
+import { formatNodesWithVerb } from '../../../status/components/node-names.ts';
+import {
+  claimStates,
+  currentWriter,
+  findNodeOrInstance,
+  isComingOnline,
+  isUp,
+} from '../../../status/components/nodes.ts';
 import { capitalize } from '../../../text/format.ts';
 import { partsOf } from '../../../text/subject.ts';
 import type { Caption } from '../landing-caption.ts';
@@ -56,7 +64,29 @@ function isLiveAbout({ kind, entries }: Stop, { id, subject }: Caption): boolean
   return !!subject && !isStatement;
 }
 
+/** Answers a restart or a new replica, if the live headline is about something else. */
+function startCaption(live: Caption, view: ClusterView, stop: Stop): Caption | null {
+  const machines = startsOf(stop).flatMap(({ machine }) => findNodeOrInstance(view, machine) ?? []);
+  const isAnswered =
+    !live.id.startsWith('cluster.') ||
+    ['cluster.restarting', 'cluster.all-back'].includes(live.id) ||
+    machines.some(({ id }) => id === currentWriter(view)?.id || live.headline.includes(id));
+  const label = machines.some(isUp) ? 'up' : 'starting';
+  const named = [...new Set(machines)].filter(label === 'up' ? isUp : isComingOnline);
+  if (isAnswered || named.length === 0) return null;
+  const ids = named.map(({ id }) => id);
+  return {
+    id: 'replay.start',
+    headline: `${formatNodesWithVerb(ids)} ${label}.`,
+    detail: live.subject ? live.headline : '',
+    claim: { ...live.claim, ...claimStates(named) },
+    subject: { parts: partsOf('machine', ids), label },
+  };
+}
+
 function stopCaption({ caption, moment: { view } }: ScreenContent, stop: Stop): Caption {
+  const start = startCaption(caption, view, stop);
+  if (start) return start;
   const entry = stop.entries.at(-1);
   if (!entry || isLiveAbout(stop, caption)) return { ...caption, prompt: '' };
   // The rest of a consequence can lie beyond the stop, as can the reply to a statement.

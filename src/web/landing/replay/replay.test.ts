@@ -91,7 +91,7 @@ describe('the summary', () => {
 describe('a replay', () => {
   it('stops at each consequence, and ends at the link’s moment without offering itself', async () => {
     const page = await receive(LINK);
-    const ids = ['healthy', 'zone-down', 'writes-stop', 'restarting', 'writes-resume'];
+    const ids = ['healthy', 'zone-down', 'writes-stop', 'catching-up', 'writes-resume'];
     expect(await watchAll(page)).toEqual(ids.map((id) => `cluster.${id}`));
     expectSummary(page);
     expect(page.screen().offersReplay).toBe(false);

@@ -1,0 +1,99 @@
+import { expect, it } from 'vitest';
+import { listActions } from '../../../analysis/account/actions/list-actions.ts';
+import { leaveOut } from '../../../app/account/leave-out.ts';
+import { createHomeRun } from '../../../scenario/home-run.ts';
+import type { Act } from '../../../sim/aurora/intervention.ts';
+import { endOfInstant } from '../../../sim/engine/time.ts';
+import { linkTo, receive, type Script, scriptedRun } from './replay.testkit.ts';
+
+const kill = (target: string): Act => ({ op: 'crash', target });
+/** The kills of A1 and C1 each interrupt a write. */
+const CLICKS: Script = [
+  [210.3, kill('A1')],
+  [257, kill('B1')],
+  [302.95, kill('C1')],
+  [305, kill('W')],
+  [307, { op: 'restore', target: 'A1' }],
+];
+const open = (script: Script, ms: number, reducedMotion = true) =>
+  receive(linkTo(scriptedRun(script), ms), reducedMotion);
+
+async function stopsOf(script: Script, ms: number, run = createHomeRun()) {
+  const { watch, next, screen, player, falseClaims } = await receive(
+    linkTo(scriptedRun(script, run), ms),
+  );
+  const stops = [];
+  for (await watch(); screen().steps; await next()) {
+    expect(falseClaims()).toEqual([]);
+    stops.push({ ...screen().caption, view: player.view(), ...player.position() });
+  }
+  return stops;
+}
+
+it('follows a write in flight to its commit, or to its last ack', async () => {
+  const [before, first, , third] = await stopsOf(CLICKS, 310);
+  const waiting = [before, first].map((stop) => stop?.view.instances[0]?.waitingCommits.length);
+  expect(waiting).toEqual([1, 0]);
+  expect(third?.timeUs).toBeGreaterThan(304_000);
+});
+
+it('follows a restart until the node is up, and plays on to a failover under way', async () => {
+  const [restart, last] = (await stopsOf(CLICKS, 7_001.667)).slice(5);
+  expect(restart?.headline).toBe('A1 is up.');
+  expect(last?.timeUs).toBe(7_001_667);
+  expect(last?.detail).toMatch(/^To recover, it asks.* A1 is back\.$/);
+});
+
+it('answers a restart that the next action cuts short', async () => {
+  const stops = await stopsOf([...CLICKS, [309, kill('A2')]], 2_000);
+  expect(stops[5]?.headline).toBe('A1 is starting.');
+  expect(stops).toHaveLength(7);
+});
+
+it('follows an added replica until it is ready', async () => {
+  const run = createHomeRun();
+  const { config } = run.scenario;
+  // The time to create an instance is a multiple of this timeout.
+  const detection = { ...config.detection, instanceUs: 100_000 };
+  const scenario = { ...run.scenario, config: { ...config, detection } };
+  const stops = await stopsOf([[10, { op: 'add-instance', az: 'C' }]], 4_000, { ...run, scenario });
+  expect(stops[1]?.headline).toBe('R2 is ready to serve reads.');
+});
+
+it('plays to the first consequence by itself, and stays at the start after Previous', async () => {
+  const { watch, settle, screen, presenter } = await open(CLICKS, 310, false);
+  const ids = [];
+  for (const press of [watch, () => presenter.back()]) {
+    await press();
+    for (let frame = 0; frame < 60; frame++) await settle();
+    ids.push(screen().caption.id);
+  }
+  expect(ids).toEqual(['cluster.nodes-down', 'cluster.healthy']);
+});
+
+it.each([false, true])('answers an act in a comparison (in its replay: %s)', async (isReplay) => {
+  const { app, player, presenter, screen, settle, watch, next } = await open(CLICKS, 310);
+  await settle(leaveOut(app.playing, listActions(player.run())[2]!));
+  if (isReplay) for (const press of [watch, next]) await press();
+  await settle(presenter.act(kill('C2')));
+  expect(screen().isSummary).toBeUndefined();
+  expect(screen().links).toContain('undo');
+  expect(screen().caption.detail.includes('three later actions')).toBe(isReplay);
+});
+
+it.each<Act>([kill('C2'), { op: 'sql', session: 1, endpoint: 'W', statements: [], text: '' }])(
+  'says that $op replaced later actions, only beside Undo',
+  async (act) => {
+    const { player, presenter, screen, settle } = await open(CLICKS, 230);
+    presenter.setOptions({ hasTools: true });
+    await settle(player.executeAct(act));
+    player.seek(endOfInstant(240_000));
+    expect(screen().caption.detail).toContain('four later actions');
+    expect(screen().links).toContain('undo');
+    player.seek(endOfInstant(1_000));
+    expect(screen().caption.detail).not.toContain('Undo');
+    await settle(presenter.undo());
+    player.seek(endOfInstant(240_000));
+    expect(screen().caption.detail).not.toContain('Undo');
+  },
+);

@@ -79,8 +79,9 @@ export class RunRecording {
     return comparePositions(this.#head.position, this.#reached) > 0 ? { timeUs, n } : this.#reached;
   }
 
-  accountAt(until: Position): Account {
-    return tellRun(this.run, this.#inherited ?? this.#head, until);
+  /** The actions between `until` and `playedTo` are past, but have no consequence yet. */
+  accountAt(until: Position, playedTo?: Position): Account {
+    return tellRun(this.run, this.#inherited ?? this.#head, until, playedTo);
   }
 
   /** Takes the event that a simulation of this run has just run, if it is the next one to record. */

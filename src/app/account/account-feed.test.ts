@@ -148,6 +148,19 @@ describe('the account feed', () => {
     expect(states.every(({ account }) => account?.entries.length)).toBe(true);
   });
 
+  it('tells a past action in the past tense before its consequence is computed', () => {
+    const { player, feed } = setUp();
+    const interventions = [5, 7].map((s, k) => ({
+      at: endOfInstant(seconds(s)),
+      act: crashAct(`B${k + 1}`),
+    }));
+    player.open({ ...RUN, interventions }, FAR);
+    expect(feed.state.getState().account?.entries).toMatchObject([
+      { title: 'Killed B1', consequence: '', isAhead: false },
+      { title: 'Will kill B2', isAhead: true },
+    ]);
+  });
+
   it('does not reveal what it has computed ahead', async () => {
     const { player, feed, subscribe, settle, expectCurrent } = setUp();
     subscribe();

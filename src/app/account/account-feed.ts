@@ -55,7 +55,11 @@ export class AccountFeed {
   #isStopped = false;
   #fault: Error | null = null;
   #state = EMPTY_STATE;
-  #stateOf: { readonly run: Run; readonly until: Position } | null = null;
+  #stateOf: {
+    readonly run: Run;
+    readonly until: Position;
+    readonly playedTo: Position | undefined;
+  } | null = null;
 
   constructor(handle: PlayerHandle) {
     this.#handle = handle;
@@ -176,6 +180,15 @@ export class AccountFeed {
     );
   }
 
+  /** Returns how far the player has gone or is going, if that is beyond `until`. */
+  #playedBeyond(until: Position): Position | undefined {
+    const { player } = this.#handle;
+    const edge = player.edge();
+    if (player.state() === 'seeking' && edge.timeUs < player.destination().timeUs)
+      return player.destination();
+    return comparePositions(until, edge) < 0 ? edge : undefined;
+  }
+
   #refresh(): void {
     const { player } = this.#handle;
     const computed = this.#withRecordings((recordings) => {
@@ -185,12 +198,15 @@ export class AccountFeed {
         recordings.reachedBy(player.edge()),
         this.#stateOf,
       ];
-      const isSame = this.#state.account && before?.run === run && shallow(before.until, until);
-      const { account, original } = isSame ? this.#state : recordings.accountsAt(until);
-      this.#stateOf = { run, until };
-      const isShortOfSeek =
-        player.state() === 'seeking' && until.timeUs < player.destination().timeUs;
-      return { account, original, isBehind: isShortOfSeek || !recordings.covers(player.edge()) };
+      const playedTo = this.#playedBeyond(until);
+      const isSame =
+        this.#state.account &&
+        before?.run === run &&
+        shallow(before.until, until) &&
+        shallow(before.playedTo, playedTo);
+      const { account, original } = isSame ? this.#state : recordings.accountsAt(until, playedTo);
+      this.#stateOf = { run, until, playedTo };
+      return { account, original, isBehind: playedTo !== undefined };
     });
     this.#isStopped &&= computed?.isBehind ?? false;
     const status = { progress: this.#tasks.progress, isStopped: this.#isStopped };

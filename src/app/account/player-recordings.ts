@@ -34,7 +34,7 @@ function lastWholeInstant(reached: Position): Position {
 export class PlayerRecordings {
   readonly #player: RunPlayer;
   readonly #all: readonly [shown: RunRecording, ...original: RunRecording[]];
-  #latest: { readonly until: Position; readonly accounts: Accounts } | null = null;
+  #latest: { readonly key: string; readonly accounts: Accounts } | null = null;
 
   /** Reuses what it can of `previous`, so leaving an action out simulates only the new run. */
   constructor(player: RunPlayer, previous: PlayerRecordings | null) {
@@ -79,14 +79,15 @@ export class PlayerRecordings {
     return this.covers(to);
   }
 
-  accountsAt(until: Position): Accounts {
-    if (!this.#latest || comparePositions(this.#latest.until, until) !== 0) {
+  accountsAt(until: Position, playedTo?: Position): Accounts {
+    const key = [until.timeUs, until.n, playedTo?.timeUs, playedTo?.n].join();
+    if (this.#latest?.key !== key) {
       const [shown, original] = this.#all;
       const accounts = {
-        account: shown.accountAt(until),
-        original: original?.accountAt(endOfInstant(until.timeUs)) ?? null,
+        account: shown.accountAt(until, playedTo),
+        original: original?.accountAt(endOfInstant(until.timeUs), playedTo) ?? null,
       };
-      this.#latest = { until, accounts };
+      this.#latest = { key, accounts };
     }
     return this.#latest.accounts;
   }

@@ -25,6 +25,8 @@ export interface Stretch {
   readonly evidentUs?: Micros | undefined;
   /** The outage ended without a success: its clients gave up, and did not try again. */
   readonly isAbandoned?: true;
+  /** From this time to the stretch's end, the cluster could not commit. That is not yet an outage. */
+  readonly blockedFromUs?: Micros;
   /** Nothing committed, and a write waits for a row lock at the end. That is not an outage. */
   readonly waitsForLock?: true;
 }

@@ -43,6 +43,8 @@ export interface QuorumCount {
 export interface ClusterState {
   readonly at: Position;
   readonly writer: string;
+  /** The instance that is recovering the volume, to become the writer. */
+  readonly successor: string | undefined;
   readonly blockers: readonly Blocker[];
   readonly quorum: QuorumCount;
   /** The storage nodes that hold no segment. */
@@ -106,6 +108,7 @@ export function readClusterState(world: World): ClusterState {
   if (!group) throw new Error('A volume has at least one protection group.');
   const [writer, quorum] = [currentWriter(view), countQuorum(view, group)];
   const slowed = quorum.isMet ? findSlowedGroup(view, slow) : undefined;
+  const status = classifyWriter(view);
   const holders = new Set(view.groups.flatMap(({ segments }) => segments.map(({ host }) => host)));
   const blockers: readonly (Blocker | null)[] = [
     findWriterBlocker(view),
@@ -115,6 +118,7 @@ export function readClusterState(world: World): ClusterState {
   return {
     at: world.position,
     writer: writer?.id ?? view.endpoint.writer,
+    successor: status.state === 'recovering' ? status.instance?.id : undefined,
     blockers: blockers.filter((each) => each !== null),
     quorum,
     spares: view.hosts.flatMap(({ id }) => (holders.has(id) ? [] : id)),

@@ -1,6 +1,7 @@
 /** Matches each stop that clients experienced with the states of the cluster that explain it. */
-import { endOfInstant, millis, type Position } from '../../../sim/engine/time.ts';
+import { endOfInstant, type Micros, millis, type Position } from '../../../sim/engine/time.ts';
 import type { Stretch } from '../clients/experience.ts';
+import { countUntil, type Series } from '../clients/series.ts';
 import type { ClusterHistory } from './cluster-history.ts';
 import type { Blocker, ClusterState } from './cluster-state.ts';
 
@@ -69,6 +70,26 @@ export function explainOutages(
 /** True if no new write can commit. Other groups still can, and so can a writer that is being replaced. */
 export const blocksAllWrites = ({ blockers, groupCount }: ClusterState): boolean =>
   blockers.some((each) => (each === 'quorum' ? groupCount === 1 : each !== 'recovery'));
+
+/** Marks the end of a stretch in which no write could commit. One in flight may still have got through. */
+export function withBlockedEnd(
+  stretch: Stretch,
+  history: ClusterHistory,
+  commits: Series<Micros>,
+  until: Position,
+): Stretch {
+  const { kind, fromUs, toUs, isOpen } = stretch;
+  if (kind === 'stopped') return stretch;
+  const end = isOpen ? until : { timeUs: toUs, n: 0 };
+  const states = history.statesDuring(
+    { timeUs: fromUs, n: 0 },
+    { ...end, n: isOpen ? Infinity : 0 },
+  );
+  const first = states[states.findLastIndex((each) => !blocksAllWrites(each)) + 1];
+  if (!first) return stretch;
+  const commitUs = commits.at(countUntil(commits, end) - 1)?.timeUs ?? 0;
+  return { ...stretch, blockedFromUs: Math.max(fromUs, first.at.timeUs, commitUs) };
+}
 
 export const isWriterBlocker = (blocker: Blocker): boolean =>
   blocker !== 'quorum' && blocker !== 'total-loss';

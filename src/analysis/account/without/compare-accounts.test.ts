@@ -95,6 +95,11 @@ test.each([
   expect(compare(run, 1, 100).id).not.toBe('without.answer');
 });
 
+test('counts only the writes since the action, if they are too few', () => {
+  const { detail } = compare(scriptedRun([[500, kill('A1')]], 'one-row'), 0, 670);
+  expect(detail).toMatch(/^Since that action, the run has [1-3] commits? either way/);
+});
+
 test('says plainly that nothing changed', () => {
   const run = scriptedRun([...THREE_DOWN, [700, kill('C2')]], 'one-row');
   expect(compare(run, 3, 1_000).headline).toBe('Without killing C2, nothing has changed so far.');

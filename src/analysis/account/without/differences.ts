@@ -80,8 +80,11 @@ const waitOf = ({ medianWaitUs }: Stretch): string => formatSpan(medianWaitUs ??
 const waitFigures = (now: Stretch, before: Stretch): string =>
   `the median commit takes ${waitOf(now)} ${versus(waitOf(now), waitOf(before))}`;
 
-const commitFigures = ({ outcomes: now }: Account, { outcomes: before }: Account): string =>
-  `the run has ${formatCount(now.committed, 'commit')} ${versus(formatNumber(now.committed), formatNumber(before.committed))}`;
+const commitFigures = (now: number, before: number): string =>
+  `the run has ${formatCount(now, 'commit')} ${versus(formatNumber(now), formatNumber(before))}`;
+
+const commitsSince = ({ writes }: Account, sinceUs: Micros): number =>
+  sum(since(writes, sinceUs), ({ count }) => count);
 
 const isIdle = ({ writes }: Account, sinceUs: Micros): boolean =>
   since(writes, sinceUs).every(({ kind }) => kind === 'none');
@@ -205,7 +208,7 @@ const compareCommits: Comparison = (account, original) => {
   return {
     id: `${id}-commits`,
     clause: `${id} writes commit`,
-    evidence: commitFigures(account, original),
+    evidence: commitFigures(now.committed, before.committed),
   };
 };
 
@@ -248,7 +251,7 @@ export function describeSameness(account: Account, original: Account, sinceUs: M
     return {
       id: 'few',
       clause: 'there are too few writes to compare',
-      evidence: commitFigures(account, original),
+      evidence: `since that action, ${commitFigures(commitsSince(account, sinceUs), commitsSince(original, sinceUs))}`,
     };
   return {
     id: 'same',

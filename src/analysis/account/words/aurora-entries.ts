@@ -1,20 +1,17 @@
 /** The entries of what Aurora did by itself. A key starts with the entry's kind. */
 import { isInstanceId } from '../../../sim/aurora/volume/topology.ts';
-import { seconds } from '../../../sim/engine/time.ts';
-import { capitalize, formatList, spellCount } from '../../../text/format.ts';
+import { capitalize } from '../../../text/format.ts';
 import type { AccountEntry } from '../account.ts';
 import type { Milestone } from '../cluster/milestones.ts';
-import { describeStart, spanBetween } from './action-effects.ts';
+import { describeStart } from './action-effects.ts';
 import { describeResumption } from './causes.ts';
-import { formatSpan, formatTimes } from './duration.ts';
-import { type Facts, lengthOf, outageAt, sentences } from './facts.ts';
+import { formatTimes } from './duration.ts';
+import { type Facts, outageAt, sentences } from './facts.ts';
 import { withLoss } from './losses.ts';
+import { describeRepairs } from './repairs.ts';
 import { nameOf } from './titles.ts';
 
-/** Writes that resume this soon after a repair are mentioned with it. */
-const RESUME_US = seconds(1);
-
-type Words = Pick<AccountEntry, 'title' | 'label' | 'consequence'>;
+type Words = Pick<AccountEntry, 'title' | 'label' | 'consequence' | 'repeats'>;
 
 const entryOf = (kind: string, { at, subject }: Milestone, words: Words): AccountEntry => ({
   ...words,
@@ -88,68 +85,13 @@ const launchEntry = (milestone: Milestone): AccountEntry =>
     consequence: `${milestone.subject} is a new instance, and must start first.`,
   });
 
-/** The replacement of one storage node's segments. */
-interface Repair {
-  readonly first: Milestone;
-  readonly finished: Milestone[];
-  pending: number;
-}
-
-function repairEntry({ first, finished, pending }: Repair, facts: Facts): AccountEntry {
-  const { subject } = first;
-  const last = finished.at(-1);
-  const spares = [...new Set(finished.flatMap(({ replacement }) => replacement ?? []))];
-  if (pending > 0 || !last || spares.length === 0)
-    return entryOf('repair', first, {
-      title: `Aurora began to replace ${subject}`,
-      label: `replacing ${subject}`,
-      consequence:
-        pending > 0
-          ? 'The new copy is not complete yet.'
-          : `It dropped the new copy, and kept ${subject}.`,
-    });
-  const outage = outageAt(facts, first.at);
-  const lackedQuorum = !facts.history.stateBefore(first.at).quorum.isMet;
-  const hasResumed =
-    outage &&
-    !outage.isOpen &&
-    !outage.isAbandoned &&
-    lackedQuorum &&
-    outage.toUs <= last.at.timeUs + RESUME_US;
-  const entry = entryOf('repair', first, {
-    title: `Aurora rebuilt ${subject}’s ${finished.length > 1 ? 'copies' : 'copy'} on ${spares.length > 2 ? spellCount(spares.length, 'node') : formatList(spares)}`,
-    label: `${subject} replaced`,
-    consequence: sentences(
-      `copied from its peers in ${spanBetween(first.at, last.at)}`,
-      hasResumed && `writes resumed after ${formatSpan(lengthOf(outage))}`,
-    ),
-  });
-  return { ...entry, at: last.at };
-}
-
-function repairEntries(facts: Facts): readonly AccountEntry[] {
-  const repairs = new Set<Repair>();
-  const latest = new Map<string, Repair>();
-  for (const milestone of facts.history.milestones) {
-    const { kind, subject } = milestone;
-    const repair = latest.get(subject) ?? { first: milestone, finished: [], pending: 0 };
-    if (kind === 'down' && repair.pending === 0) latest.delete(subject);
-    if (kind === 'repair-begun') {
-      repair.pending++;
-      repairs.add(repair);
-      latest.set(subject, repair);
-    } else if (kind === 'repaired' || kind === 'repair-undone') {
-      repair.pending--;
-      repair.finished.push(milestone);
-    }
-  }
-  return [...repairs].map((repair) => repairEntry(repair, facts));
-}
-
 export const listAuroraEntries = (facts: Facts): readonly AccountEntry[] => [
   ...instanceEntries(facts),
   ...facts.history.milestones.filter(({ kind }) => kind === 'launching').map(launchEntry),
-  ...repairEntries(facts),
+  ...describeRepairs(facts).map(({ first, at, ...words }) => ({
+    ...entryOf('repair', first, words),
+    at,
+  })),
 ];
 
 /** Folds each streak of Aurora's entries with one title into its first. */
@@ -163,6 +105,12 @@ export function foldAuroraEntries(entries: readonly AccountEntry[]): readonly Ac
     sinceAction.set(entry.title, same);
   }
   return folded.map(({ entry, count }) =>
-    count > 1 ? { ...entry, repeats: count, title: `${entry.title} ${formatTimes(count)}` } : entry,
+    count > 1
+      ? {
+          ...entry,
+          repeats: count * (entry.repeats ?? 1),
+          title: `${entry.title} ${formatTimes(count)}`,
+        }
+      : entry,
   );
 }

@@ -10,6 +10,8 @@ import type { Outage } from '../cluster/outages.ts';
 /** Everything that the sentences of an account may draw on. */
 export interface Facts extends ClientExperience {
   readonly history: ClusterHistory;
+  /** How far the player has gone or is going, if the account ends before that. */
+  readonly playedTo: Position | undefined;
   readonly outages: readonly Outage[];
   readonly readStops: readonly Stretch[];
   readonly config: ClusterConfig;

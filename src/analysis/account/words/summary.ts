@@ -4,7 +4,7 @@ import { endOfInstant, type Position } from '../../../sim/engine/time.ts';
 import type { Caption } from '../../../text/caption.ts';
 import { spellCount } from '../../../text/format.ts';
 import type { Stretch } from '../clients/experience.ts';
-import type { ClusterState } from '../cluster/cluster-state.ts';
+import type { Blocker, ClusterState } from '../cluster/cluster-state.ts';
 import {
   blocksAllWrites,
   isBlocked,
@@ -35,23 +35,43 @@ interface Gist {
   readonly causes: Clauses;
 }
 
-/** Names each thing that blocked writes. A count is the lowest of the states. */
-function explainBlocked(states: readonly ClusterState[], writerSequel = ''): string {
-  const all = [...new Set(states.flatMap(({ blockers }) => blockers))];
-  // The loss of a writer has several phases, of which the first is the cause.
-  const blockers = all.filter(
-    (each) => !isWriterBlocker(each) || each === all.find(isWriterBlocker),
-  );
+/** The loss of a writer has several phases, of which the first is the cause. */
+const causeOf = (blocker: Blocker): string => (isWriterBlocker(blocker) ? 'writer' : blocker);
+
+function listBlockers(states: readonly ClusterState[]): readonly Blocker[] {
+  const all = states.flatMap(({ blockers }) => blockers);
+  return groups(all, causeOf).flatMap(([, [first]]) => first ?? []);
+}
+
+/** A count is the lowest of the states. */
+function explainBlocker(blocker: Blocker, states: readonly ClusterState[], sequel = ''): string {
+  if (blocker !== 'quorum')
+    return `${BLOCKER_CLAUSES[blocker]}${blocker.startsWith('writer') ? sequel : ''}`;
   const worst = least(
     states.filter(({ quorum }) => !quorum.isMet),
     ({ quorum }) => quorum.left,
   );
-  return blockers
-    .flatMap((each) => {
-      if (each === 'quorum') return worst ? explainCount(worst.quorum) : [];
-      return `${BLOCKER_CLAUSES[each]}${each.startsWith('writer') ? writerSequel : ''}`;
-    })
+  return worst ? explainCount(worst.quorum) : '';
+}
+
+const explainBlocked = (states: readonly ClusterState[]): string =>
+  listBlockers(states)
+    .map((each) => explainBlocker(each, states))
     .join('. Also, ');
+
+/** Returns an outage's blockers, the longest first. A brief one is over, and lasted under half as long. */
+function rankBlockers({ blocked, fromUs, toUs, isOpen }: Outage, { history }: Facts) {
+  const states = history.statesDuring(endOfInstant(fromUs), endOfInstant(toUs));
+  const timed = listBlockers(blocked).map((blocker) => {
+    const holds = states.map(({ blockers }) => blockers.map(causeOf).includes(causeOf(blocker)));
+    const us = sum(states, ({ at }, k) =>
+      holds[k] ? (states[k + 1]?.at.timeUs ?? toUs) - Math.max(fromUs, at.timeUs) : 0,
+    );
+    return { blocker, us, isOver: !(isOpen && holds.at(-1)) };
+  });
+  return timed
+    .sort((a, b) => b.us - a.us)
+    .map((each) => ({ ...each, isBrief: each.isOver && 2 * each.us < (timed[0]?.us ?? 0) }));
 }
 
 /** Continues a clause about a missing writer with what came of it. */
@@ -61,30 +81,55 @@ function describeSequel({ blocked, onset, toUs }: Outage, { history }: Facts): s
     return '. The control plane, which runs failovers, was down too';
   if (end.blockers.includes('writer-down') && !end.hasReplica)
     return ', and no replica was up to take over';
+  const { writer } = history.stateBefore(onset);
+  if (end.successor)
+    return end.successor === writer
+      ? ', and is recovering'
+      : `, and ${end.successor} is taking over`;
   if (lacksWriter(end)) return ', with no successor yet';
-  return end.writer === history.stateBefore(onset).writer
-    ? ''
-    : `, and Aurora failed over to ${end.writer}`;
+  return end.writer === writer ? '' : `, and Aurora failed over to ${end.writer}`;
 }
 
 function explainOutage(outage: Outage, facts: Facts): string {
+  const clauses = rankBlockers(outage, facts).map(({ blocker, us, isBrief }, k) => {
+    const clause =
+      isBrief && blocker === 'quorum'
+        ? 'storage had no write quorum'
+        : explainBlocker(blocker, outage.blocked, describeSequel(outage, facts));
+    return k === 0 ? clause : `${isBrief ? `For ${formatSpan(us)}` : 'Also'}, ${clause}`;
+  });
   return (
-    explainBlocked(outage.blocked, describeSequel(outage, facts)) ||
+    clauses.join('. ') ||
     describeStall(outage) ||
     'writes waited, although the writer and enough storage nodes were up'
   );
 }
 
 /** A few words, for a summary that must list several causes. */
-function nameCause(outage: Outage): string {
-  const worst = greatest(outage.blocked, ({ blockers }) => blockers.length);
+function nameCause(outage: Outage, facts: Facts): string {
+  const main = rankBlockers(outage, facts).flatMap(({ blocker, isBrief }) =>
+    isBrief ? [] : causeOf(blocker),
+  );
+  const states = outage.blocked.map((state) => ({
+    ...state,
+    blockers: state.blockers.filter((each) => main.includes(causeOf(each))),
+  }));
+  const worst = greatest(states, ({ blockers }) => blockers.length);
   return worst ? describeBlockers(worst) : (describeStall(outage) ?? 'writes waited');
+}
+
+/** Continues a headline about outages that have ended. */
+function describeEnding(last: Outage, { history, outages }: Facts): string {
+  const now = history.stateBefore(NEVER);
+  if (blocksAllWrites(now)) return ', and now cannot commit';
+  if (isBlocked(now)) return ', and may stop again';
+  return last.isAbandoned || outages.length > 1 ? '' : ', then resumed';
 }
 
 function outageGist(last: Outage, facts: Facts): Gist {
   const { outages } = facts;
   const total = formatSpan(sum(outages, lengthOf));
-  const byCause = groups(outages, nameCause);
+  const byCause = groups(outages, (each) => nameCause(each, facts));
   const lengthUs = ([, same]: (typeof byCause)[number]) => sum(same, lengthOf);
   const longest = byCause.toSorted((a, b) => lengthUs(b) - lengthUs(a)).slice(0, MAX_CAUSES);
   const causes = byCause
@@ -105,8 +150,8 @@ function outageGist(last: Outage, facts: Facts): Gist {
   const headline =
     outages.length > 1
       ? `writes stopped ${times}, for ${total} in all`
-      : `writes stopped for ${total}${last.isAbandoned ? '' : ', then resumed'}`;
-  return { id: 'resumed', headline, causes };
+      : `writes stopped for ${total}`;
+  return { id: 'resumed', headline: headline + describeEnding(last, facts), causes };
 }
 
 function slowerGist(slowest: Stretch, { writes, history }: Facts, margin: string | null): Gist {

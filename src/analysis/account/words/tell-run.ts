@@ -10,7 +10,12 @@ import { experienceOf } from '../clients/experience-of.ts';
 import { countUntil, valueAt } from '../clients/series.ts';
 import type { AppliedAct } from '../cluster/cluster-history.ts';
 import type { ClusterRecorder } from '../cluster/cluster-recorder.ts';
-import { blocksAllWrites, explainOutages, lacksWriter } from '../cluster/outages.ts';
+import {
+  blocksAllWrites,
+  explainOutages,
+  lacksWriter,
+  withBlockedEnd,
+} from '../cluster/outages.ts';
 import { isRepairing, listStarts } from '../cluster/progress.ts';
 import { describeAction } from './action-line.ts';
 import { foldAuroraEntries, listAuroraEntries } from './aurora-entries.ts';
@@ -31,19 +36,20 @@ const LEFT_OUT_LINES = {
 
 const keyOf = ({ number }: RunAction): string => `action-${number}`;
 
-/** The entry of an action that is left out, or that the run has not reached. */
-function absentEntry(action: RunAction, { history }: Facts): AccountEntry {
+/** The entry of an action that is left out, or that the account has not reached. */
+function absentEntry(action: RunAction, { history, playedTo }: Facts): AccountEntry {
   const { interventions, status } = action;
   const at = interventions[0]?.at ?? NEVER;
   const acts = interventions.map(({ act }) => act);
   const targets = new Set(acts.flatMap((act) => ('target' in act && act.target) || []));
-  const isAhead = status === 'applied';
+  const isAhead = status === 'applied' && !(playedTo && isBefore(at, playedTo));
+  const schedule = isAhead ? `Scheduled for ${formatSpan(at.timeUs)}.` : '';
   return {
     ...nameAction(acts, [...targets], history.stateBefore(at).writer, isAhead),
     key: keyOf(action),
     action,
     at,
-    consequence: isAhead ? `Scheduled for ${formatSpan(at.timeUs)}.` : LEFT_OUT_LINES[status],
+    consequence: status === 'applied' ? schedule : LEFT_OUT_LINES[status],
     tone: 'normal',
     isAhead,
   };
@@ -103,6 +109,7 @@ export function tellRun(
   run: Run,
   recorders: { readonly clients: ClientRecorder; readonly cluster: ClusterRecorder },
   until: Position,
+  playedTo?: Position,
 ): Account {
   const history = recorders.cluster.upTo(until);
   const applied = new Map<Intervention | undefined, AppliedAct>(
@@ -123,10 +130,11 @@ export function tellRun(
     starts.concat(chosen ?? []).map(({ timeUs }) => timeUs),
     until,
   );
-  const { waiting } = recorders.clients.log.series;
+  const { waiting, commits } = recorders.clients.log.series;
   const facts: Facts = {
     ...experience,
     history,
+    playedTo,
     outages: explainOutages(experience.writes, history),
     readStops: experience.reads.filter(({ kind }) => kind === 'stopped'),
     config: run.scenario.config,
@@ -145,6 +153,7 @@ export function tellRun(
   const end = history.stateBefore(NEVER);
   return {
     ...experience,
+    writes: experience.writes.map((each) => withBlockedEnd(each, history, commits, until)),
     ...(blocksAllWrites(end) && { blockedBy: describeBlockers(end) }),
     isHealing:
       (lacksWriter(end) && end.quorum.isMet) ||

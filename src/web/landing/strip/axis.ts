@@ -7,6 +7,7 @@ import { type ScaleLinear, scaleLinear } from 'd3-scale';
 import type { Account } from '../../../analysis/account/account.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
+import { isRed, piecesOf } from './pieces.ts';
 
 export interface Axis {
   readonly scale: ScaleLinear<number, number>;
@@ -23,6 +24,10 @@ const RECENT_US = 250_000;
 /** No span is drawn more than this many times as wide as a short gap between actions. */
 const MAX_WIDTH_RATIO = 2.5;
 const OUTAGE_LABEL_PX = 64;
+/** An outage that still lasts gets this width, or this share of a narrow strip. */
+const OPEN_OUTAGE_PX = 116;
+const OPEN_OUTAGE_SHARE = 0.3;
+const MIN_FUTURE_SHARE = 0.02;
 const SQUEEZES = [1, 0.7, 0.5, 0.35, 0.25, 0.15];
 const GROWTH_FACTOR = 1.2;
 const EVENT_KNOTS = 200;
@@ -35,7 +40,7 @@ const knotsOf = (times: readonly Micros[]): Micros[] => sort(new Set([0, ...time
 const gapsOf = (knots: readonly Micros[]): Micros[] => pairs(knots, (from, to) => to - from);
 
 /** Draws time to scale, except for spans so long that they would crowd the actions together. */
-export function timeAxis(accounts: readonly Account[], edgeUs: Micros, widthPx: number): Axis {
+function compressedAxis(accounts: readonly Account[], edgeUs: Micros, widthPx: number): Axis {
   const entries = accounts.flatMap((account) => account.entries);
   const outages = accounts
     .flatMap(({ writes, reads }) => [...writes, ...reads])
@@ -91,6 +96,41 @@ export function timeAxis(accounts: readonly Account[], edgeUs: Micros, widthPx: 
     compressed: pairs(knots).filter(([from, to], k) => to - from > (widths[k] ?? 0)),
     isByEvents: false,
   };
+}
+
+/** Widens the time from `fromUs` to `edgeUs` to `share`. Beside it, all other time is compressed. */
+function magnify(axis: Axis, fromUs: Micros, edgeUs: Micros, share: number): Axis {
+  const { scale } = axis;
+  const [from, edge] = [scale(fromUs), scale(edgeUs)];
+  if (edge <= from || edge - from >= share) return axis;
+  const knots = knotsOf([...scale.domain(), fromUs, edgeUs]);
+  const nextUs = knots.find((us) => us > edgeUs) ?? edgeUs;
+  const start = Math.min(from, (1 - share - MIN_FUTURE_SHARE) * scale(nextUs));
+  const move = (x: number): number => {
+    if (x < from) return (x / from) * start;
+    return x <= edge
+      ? scaleLinear([from, edge], [start, start + share])(x)
+      : scaleLinear([edge, 1], [start + share, 1])(x);
+  };
+  const wasCompressed = (us: Micros) => axis.compressed.some(([a, b]) => a <= us && us < b);
+  return {
+    ...axis,
+    scale: scaleLinear(
+      knots,
+      knots.map((us) => move(scale(us))),
+    ).clamp(true),
+    compressed: pairs(knots).filter(([us]) => us < fromUs || us >= edgeUs || wasCompressed(us)),
+  };
+}
+
+/** The first milliseconds of an outage take many seconds to watch, so they get room for a label. */
+export function timeAxis(accounts: readonly Account[], edgeUs: Micros, widthPx: number): Axis {
+  const axis = compressedAxis(accounts, edgeUs, widthPx);
+  const open = accounts
+    .flatMap(({ writes, reads }) => [...piecesOf(writes), ...reads])
+    .filter((piece) => piece.isOpen && isRed(piece));
+  const share = Math.min(OPEN_OUTAGE_SHARE, OPEN_OUTAGE_PX / widthPx);
+  return magnify(axis, max(open, ({ fromUs }) => fromUs) ?? edgeUs, edgeUs, share);
 }
 
 /** Spaces events evenly, so that a drag can follow a write of 2 ms between long idle times. */

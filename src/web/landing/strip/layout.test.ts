@@ -122,6 +122,23 @@ describe('a lane', () => {
     expect(lane).toMatchObject([{ kind: 'stopped', text: 'stopped\n100\u00a0ms' }]);
   });
 
+  it.each([280, 900])('shows in %i px that writes cannot commit before any waits', (widthPx) => {
+    const last = { ...stretch('few', 304, 306), isOpen: true, blockedFromUs: millis(305) };
+    const { lane } = layOut(actionsAt(210, 257, 304), [last], 306, widthPx);
+    expect(lane.at(-1)?.kind).toBe('blocked');
+    expect(textOf(lane)).toContain('cannot commit');
+  });
+
+  it.each([280, 900])('labels a young outage inside it in %i px, and moves no mark', (widthPx) => {
+    const places = [337, 340, 344].map((ms) => {
+      const writes = [{ ...stretch('stopped', 334, ms), isOpen: true }];
+      const { lane, x } = layOut(actionsAt(210, 257, 304), writes, ms, widthPx);
+      expect(lane).toMatchObject([{ kind: 'stopped', text: expect.stringContaining('ms') }]);
+      return Math.round(x(304));
+    });
+    expect(new Set(places).size).toBe(1);
+  });
+
   it('draws each of many outages, and labels the longest', () => {
     const starts = range(100, 10_100, 100);
     const writes = starts.map((ms) => stretch('stopped', ms, ms + (ms === 5_000 ? 77 : 20)));

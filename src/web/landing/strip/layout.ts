@@ -5,6 +5,7 @@ import type { Stretch } from '../../../analysis/account/clients/experience.ts';
 import { formatSpan } from '../../../analysis/account/words/duration.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import type { Axis } from './axis.ts';
+import { isRed, type Piece, piecesOf } from './pieces.ts';
 import { entryLabel, inOneLine, isLeftOut, type Requests, stretchLabels } from './strip-text.ts';
 
 export interface StripSpace {
@@ -20,7 +21,7 @@ type MarkKind = 'action' | 'left-out' | 'scheduled' | 'aurora';
 export interface Box {
   readonly kind:
     | MarkKind
-    | Stretch['kind']
+    | Piece['kind']
     | 'stem'
     | 'label'
     | 'outage-label'
@@ -121,14 +122,13 @@ interface LaneOptions {
   readonly untilUs: Micros;
 }
 
-function stretchBox(
-  space: StripSpace,
-  stretch: Stretch,
-  { requests, isTall, untilUs }: LaneOptions,
-) {
+const needsLabel = (piece: Piece): boolean =>
+  piece.kind === 'stopped' || (piece.isOpen && isRed(piece));
+
+function stretchBox(space: StripSpace, stretch: Piece, { requests, isTall, untilUs }: LaneOptions) {
   const { kind, fromUs, toUs, isOpen } = stretch;
   const left = xOf(space, fromUs);
-  const minPx = kind === 'stopped' ? MIN_OUTAGE_PX : 0;
+  const minPx = needsLabel(stretch) ? MIN_OUTAGE_PX : 0;
   const right = Math.max(xOf(space, isOpen ? untilUs : toUs), left + minPx);
   const wraps = isTall && !(space.isNarrow && kind === 'normal');
   const texts = stretchLabels(stretch, requests).flatMap((label) =>
@@ -140,7 +140,7 @@ function stretchBox(
 type StretchBox = ReturnType<typeof stretchBox>;
 
 /** Returns one stretch for two that look alike. It has no median, because medians do not add up. */
-function joinStretches(a: Stretch, b: Stretch): Stretch | null {
+function joinStretches(a: Piece, b: Piece): Piece | null {
   const isGreen = [a, b].every(({ kind }) => kind === 'normal' || kind === 'few');
   if (!isGreen && (a.kind !== b.kind || a.kind === 'stopped')) return null;
   const kind = a.kind === b.kind ? a.kind : 'few';
@@ -179,7 +179,7 @@ export function layOutLane(
   options: LaneOptions,
 ): readonly Box[] {
   const boxes: StretchBox[] = [];
-  for (const stretch of stretches) {
+  for (const stretch of piecesOf(stretches)) {
     const [last, box] = [boxes.at(-1), stretchBox(space, stretch, options)];
     const joined = last && !last.text && !box.text && joinStretches(last.stretch, stretch);
     if (joined) boxes.splice(-1, 1, stretchBox(space, joined, options));
@@ -187,7 +187,7 @@ export function layOutLane(
   }
   const labels = placeOutageLabels(
     space,
-    boxes.filter(({ kind }) => kind === 'stopped'),
+    boxes.filter(({ stretch }) => needsLabel(stretch)),
     options.requests,
   );
   const isCovered = (box: Box): boolean => {

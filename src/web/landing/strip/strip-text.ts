@@ -1,9 +1,9 @@
 import type { Account, AccountEntry } from '../../../analysis/account/account.ts';
-import type { Stretch } from '../../../analysis/account/clients/experience.ts';
 import { formatSpan } from '../../../analysis/account/words/duration.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import { formatCount } from '../../../text/format.ts';
+import { type Piece, piecesOf } from './pieces.ts';
 
 export type Requests = 'writes' | 'reads';
 
@@ -11,11 +11,13 @@ export type Requests = 'writes' | 'reads';
  * Returns a stretch's labels, longest first. A tall lane may break one at its newline. A latency is
  * never a bare number, which could be taken for the length of the stretch.
  */
-export function stretchLabels(stretch: Stretch, requests: Requests): readonly string[] {
+export function stretchLabels(stretch: Piece, requests: Requests): readonly string[] {
   const { kind, count, medianWaitUs } = stretch;
-  if (kind === 'none') return [idleLabel(stretch)];
+  if (kind === 'blocked') return ['cannot\ncommit'];
   if (kind === 'stopped') return outageLabels(stretch, requests);
   const noun = requests === 'writes' ? 'commit' : 'read';
+  if (kind === 'none')
+    return [stretch.waitsForLock ? 'waiting for a lock' : emptyLabel(stretch, noun)];
   const word = kind === 'few' ? formatCount(count, noun) : kind;
   if (medianWaitUs === null) return [word];
   const wait = formatSpan(medianWaitUs);
@@ -25,11 +27,11 @@ export function stretchLabels(stretch: Stretch, requests: Requests): readonly st
 }
 
 /** At the end of the account, a request may still be on its way. */
-const idleLabel = ({ waitsForLock, isOpen }: Stretch): string =>
-  waitsForLock ? 'waiting for a lock' : isOpen ? 'none yet' : 'idle';
+const emptyLabel = ({ isOpen }: Piece, noun: string): string =>
+  isOpen ? 'none yet' : `no\n${noun}`;
 
 function outageLabels(
-  { fromUs, toUs, count, isOpen }: Stretch,
+  { fromUs, toUs, count, isOpen }: Piece,
   requests: Requests,
 ): readonly string[] {
   const length = formatSpan(toUs - fromUs);
@@ -59,7 +61,7 @@ export function describeTime(account: Account | null, us: Micros): readonly stri
   if (!account) return [];
   const entry = account.entries.findLast((each) => each.at.timeUs <= us && !isLeftOut(each));
   const lanes = (['writes', 'reads'] as const).flatMap((requests) => {
-    const stretch = account[requests].findLast(({ fromUs }) => fromUs <= us);
+    const stretch = piecesOf(account[requests]).findLast(({ fromUs }) => fromUs <= us);
     if (!stretch) return [];
     const label = inOneLine(stretchLabels(stretch, requests)[0] ?? '');
     return `${requests}: ${label}`;

@@ -70,7 +70,7 @@ export const needsManualRecovery = ({ hosts, groups, simulated }: ClusterView): 
  * - `lost`: for writes, a group has no read quorum, so the durable point cannot be determined. For
  *   reads, a group has no reachable full segment.
  */
-export type AvailabilityLevel = 'available' | 'blocked' | 'lost';
+type AvailabilityLevel = 'available' | 'blocked' | 'lost';
 
 /** The availability of the whole volume, which is that of its least available group. */
 export interface VolumeAvailability {

@@ -1,10 +1,10 @@
-import type { accountFeedOf } from '../../../app/account/account-feed.ts';
+import type { AccountFeed } from '../../../app/account/account-feed.ts';
 import { describeEngineFault } from '../../../app/player/engine-fault-text.ts';
 import { createButton, createElement, setText } from '../../../graphics/host/dom.ts';
 import styles from './account.module.css';
 
 /** Shows how far the account of a long run has come, and lets the user stop it. */
-export function createAccountProgress(feed: ReturnType<typeof accountFeedOf>) {
+export function createAccountProgress(feed: AccountFeed) {
   const message = Object.assign(createElement('span', undefined), { role: 'status' });
   const bar = Object.assign(createElement('progress', undefined), { ariaLabel: 'Computed so far' });
   const toggle = (): void => (feed.state.getState().isStopped ? feed.resume() : feed.stop());

@@ -55,6 +55,7 @@ test.each<[string, Script, number, number]>([
   ['same', [[2_000, kill('C1')]], 0, 5_000],
   ['writes-longer', [...THREE_DOWN, [800, restart('A1')], [2_000, restart('B1')]], 3, 3_000],
   ['writes-new-outage', [[10, kill('A2')], [20, restart('A2')], ...THREE_DOWN.slice(1)], 1, 1_500],
+  ['writes-count', [...THREE_DOWN, [700, restart('A1')], [1_200, kill('W')]], 0, 9_000],
   ['no-loss', ALL_DESTROYED, 0, 1_000],
   [
     'more-commits',

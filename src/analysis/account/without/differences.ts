@@ -45,8 +45,11 @@ function outageChange(now: Outages, before: Outages): readonly [id: string, verb
   if (before.count === 0) return ['new-outage', `stop${again}`];
   if (!now.hasEnded && before.hasEnded) return ['stay-stopped', 'have not resumed'];
   if (now.hasEnded && !before.hasEnded) return ['resume', 'have resumed'];
-  if (ratioOf(now.totalUs, before.totalUs) < MIN_TOTAL_RATIO) return null;
-  return lengthChange(now, before);
+  if (ratioOf(now.totalUs, before.totalUs) >= MIN_TOTAL_RATIO) return lengthChange(now, before);
+  // A long failover would hide a short outage in the total.
+  if (now.count === before.count) return null;
+  const often = now.count < before.count ? 'less' : 'more';
+  return ['count', `stop ${often} often`];
 }
 
 function lengthChange(now: Outages, before: Outages): readonly [id: string, verb: string] {

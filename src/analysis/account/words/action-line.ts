@@ -205,6 +205,9 @@ export function describeAction(action: PastAction, facts: Facts): Line {
   if (act.op === 'restore' || act.op === 'restore-zone') return restartLine(action, facts);
   const reads = describeReadStops(readStopsAfter(action, facts));
   if (!reads) return laterLine(action, facts, effect);
-  const lead = effect && ('az' in act || lacksWriter(after)) ? `${effect}; ${reads}` : reads;
+  const lead =
+    effect && ('az' in act || lacksWriter(after))
+      ? `${effect}. It took out a replica: ${reads}`
+      : reads;
   return { ...laterLine(action, facts, lead), tone: 'stopped' };
 }

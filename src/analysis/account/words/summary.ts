@@ -20,7 +20,15 @@ import {
   explainCount,
 } from './causes.ts';
 import { formatSpan, formatTimes } from './duration.ts';
-import { type Clauses, type Facts, lengthOf, NEVER, sentences, stretchesDuring } from './facts.ts';
+import {
+  because,
+  type Clauses,
+  type Facts,
+  lengthOf,
+  NEVER,
+  sentences,
+  stretchesDuring,
+} from './facts.ts';
 import { describeCommits, describeRule, explainLoss } from './losses.ts';
 import { describeReadStops, explainReadStops } from './read-stops.ts';
 
@@ -237,7 +245,9 @@ export function summarize(since: Position, facts: Facts): Caption {
       describeCommits(facts.outcomes),
     ),
     detail: sentences(
-      ...(leadsWithReads ? [readCause, ...causes] : [...causes, reads]),
+      ...(leadsWithReads
+        ? [readCause, ...causes]
+        : [...causes, reads && because(readCause, reads)]),
       explainLoss(facts),
       describeRule(facts),
       unknown > 0 && `the outcome of ${spellCount(unknown, 'write')} is unknown`,

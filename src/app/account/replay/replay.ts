@@ -46,6 +46,9 @@ export class Replay {
     return player.lastJump() === this.#ownJump && !player.isPlaying();
   }
 
+  /** True at a start that plays on by itself, which leaves time to read only a few words. */
+  isPassingStart = (): boolean => this.index === 0 && !this.#handle.reducedMotion();
+
   cancel(): void {
     this.#move = null;
   }

@@ -28,7 +28,7 @@ export const summaryScreen = (live: ScreenContent, caption = PENDING_CAPTION): S
   ...live,
   caption,
   // The time since a restart would be mistaken for the length of the outage.
-  options: { ...live.options, stopwatch: null },
+  options: { ...live.options, hide: [...(live.options.hide ?? []), 'elapsed time'] },
   links: live.links.filter((link) => link !== 'undo'),
   isSummary: true,
   offersReplay: true,

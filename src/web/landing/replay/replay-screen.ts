@@ -52,7 +52,7 @@ function controlsOf({ stops, index, isMoving }: Replay, stop: Stop): StepControl
 /** The live caption changes many times on the way, so a line that stays true replaces it. */
 const movingCaption = (stop: Stop): Caption => ({
   id: 'replay.moving',
-  headline: stop.kind === 'action' ? `${titleOf(stop)}.` : 'Time passes…',
+  headline: ['start', 'action'].includes(stop.kind) ? `${titleOf(stop)}.` : 'Time passes…',
   detail: '',
   claim: {},
 });
@@ -111,7 +111,7 @@ export function replayScreen(live: ScreenContent, replay: Replay): ScreenContent
   const passed = stops.slice(0, isMoving && stop.kind !== 'action' ? index : index + 1);
   return {
     ...live,
-    caption: isMoving ? movingCaption(stop) : stopCaption(live, stop),
+    caption: isMoving || replay.isPassingStart() ? movingCaption(stop) : stopCaption(live, stop),
     links: [],
     steps: controlsOf(replay, stop),
     replayEntry: passed.flatMap(({ entries }) => entries).at(-1)?.key ?? '',

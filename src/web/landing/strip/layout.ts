@@ -156,7 +156,7 @@ function placeOutageLabels(
   const labels: Box[] = [];
   const byLength = sort(outages, ({ stretch }) => stretch.fromUs - stretch.toUs);
   for (const outage of byLength.filter(({ text }) => !text)) {
-    const text = inOneLine(stretchLabels(outage.stretch, requests).at(-1) ?? '');
+    const text = inOneLine(stretchLabels(outage.stretch, requests)[1] ?? '');
     const widthPx = widthOf(space, `${text} →`) + 2 * GAP_PX;
     const kind = 'outage-label';
     const places: Box[] = [

@@ -37,7 +37,7 @@ function outageLabels(
   const length = formatSpan(toUs - fromUs);
   // Reads can fail at one replica while another one answers.
   const word = requests === 'reads' && count > 0 ? 'some stopped' : 'stopped';
-  return [`${word} for ${length}${isOpen ? ' so far' : ''}`, `${word}\n${length}`];
+  return [`${word} for ${length}${isOpen ? ' so far' : ''}`, `${word}\n${length}`, length];
 }
 
 export const inOneLine = (label: string): string => label.replace('\n', ' ');

@@ -1,4 +1,5 @@
 import { expect, expectAccessible, FIRST_VISIT, test } from '../fixtures.ts';
+import { readFingerprint } from '../page-api.ts';
 
 test.use(FIRST_VISIT);
 
@@ -31,6 +32,15 @@ test('a link opens with its summary, and the keys step through its replay', asyn
   await expectAccessible(page);
   await press('Escape', 'summary.stopped');
   await expect(main).toBeFocused();
+
+  await press('Enter', 'cluster.healthy');
+  await page.getByRole('button', { name: 'Kill A2' }).press('Enter');
+  const afterKill = await readFingerprint(page);
+  await page.reload();
+  await page.evaluate(() => window.redoscope!.ready);
+  expect(await readFingerprint(page)).toEqual(afterKill);
+  await page.goBack();
+  await expect(headline).toHaveAttribute('data-caption', 'summary.stopped');
 
   await page.keyboard.press('p');
   await expect(page.locator('#presenter')).toBeAttached();

@@ -132,7 +132,13 @@ export class AccountPresenter implements AccountScreens {
       leave(isEditOf(run, player) && !findAddedAct(run, player.run()));
     });
     this.#replay = replay;
-    stepper.replay = { returnTo, leave };
+    stepper.replay = {
+      // The address bar can see the user's own move before that has ended the replay.
+      get returnTo() {
+        return replay.hasControl() ? returnTo : player.destination();
+      },
+      leave,
+    };
     return replay.start();
   }
 

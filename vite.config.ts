@@ -61,7 +61,14 @@ const bundleOptions = {
   },
 };
 
-const slowUnitTests = listSlowTests('src');
+const slowTests = listSlowTests('src');
+
+const inJsdom = {
+  environment: 'jsdom',
+  setupFiles: ['./src/web/testing/setup.testkit.ts'],
+  // The first hook that renders a screen also compiles its code.
+  hookTimeout: 120_000,
+};
 
 export default defineConfig(({ isSsrBuild }) => ({
   // Relative URLs let the build be served from any path on any host.
@@ -99,30 +106,14 @@ export default defineConfig(({ isSsrBuild }) => ({
   preview: { host: '127.0.0.1', port: Number(process.env['PORT'] ?? 4173) },
   test: {
     environment: 'node',
-    // A `.test.ts` file belongs to the fast project unless it is listed in slow-tests.txt. A
-    // `.test.tsx` file renders components. Without --project, all projects run.
+    // A file belongs to a slow project if it is listed in slow-tests.txt. A `.test.tsx` file renders
+    // components. Without --project, all projects run.
     projects: [
-      {
-        extends: true,
-        test: {
-          name: 'fast',
-          include: ['{src,scripts}/**/*.test.ts'],
-          exclude: slowUnitTests,
-        },
-      },
-      { extends: true, test: { name: 'slow', include: slowUnitTests } },
-      {
-        extends: true,
-        test: {
-          name: 'components',
-          include: ['src/**/*.test.tsx'],
-          environment: 'jsdom',
-          setupFiles: ['./src/web/testing/setup.testkit.ts'],
-          // The first hook that renders a screen also compiles its code.
-          hookTimeout: 120_000,
-        },
-      },
-    ],
+      { name: 'fast', include: ['{src,scripts}/**/*.test.ts'], exclude: slowTests },
+      { name: 'components', include: ['src/**/*.test.tsx'], exclude: slowTests, ...inJsdom },
+      { name: 'slow', include: slowTests, exclude: ['**/*.tsx'] },
+      { name: 'slow-components', include: slowTests, exclude: ['**/*.ts'], ...inJsdom },
+    ].map((test) => ({ extends: true as const, test })),
     setupFiles: ['./scripts/test/property-seed.ts'],
     // Property tests run many cases and must not time out on a busy machine.
     testTimeout: 120_000,

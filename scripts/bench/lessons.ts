@@ -10,7 +10,10 @@ const QUESTION_IDS = [
   ...['copies', 'write', 'page', 'reader', 'writer', 'zone'],
   ...['repair', 'growth', 'row', 'mysql', 'three'],
 ];
-/** The first question plays until the user acts. The other lessons pause after their opening. */
+/**
+ * This opens the first screen, which plays until the user acts. The lessons pause after their
+ * opening.
+ */
 const ENDLESS_QUESTION_ID = 'copies';
 /** Playback counts as paused once simulated time has stood still for this many frames. */
 const PAUSE_FRAMES = 15;

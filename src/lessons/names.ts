@@ -46,8 +46,8 @@ export const isLogScreen = (name: unknown): name is LogScreenName =>
 export type OperationsScreenName = 'incidents' | IncidentName | 'drill';
 
 /**
- * A screen that `#q=` can name, a chapter's step or a puzzle. The course's sequence consists of the
- * questions, the summary of all answers (`answers`), and the sandbox (`own`).
+ * A screen that `#q=` can name, a chapter's step or a puzzle. `answers` is the story's ending, and
+ * `own` is the sandbox with its SQL panel open.
  */
 export type LessonName =
   | QuestionName

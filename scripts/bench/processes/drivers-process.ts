@@ -1,6 +1,6 @@
 /**
  * Prints how many times faster the kernel runs with compiled state machines than with interpreted
- * ones, by CPU time. `drivers.ts` bundles this file and runs it in its own process.
+ * ones, by CPU time. `processes.ts` bundles this file and runs it in its own process.
  */
 import { DEFAULT_RUN } from '../../../src/scenario/presets.ts';
 import { createAuroraModel } from '../../../src/sim/aurora/aurora.ts';

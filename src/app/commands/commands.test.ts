@@ -152,7 +152,7 @@ describe('workload commands', () => {
   });
 });
 
-describe('run history', () => {
+describe('undo and branches', () => {
   it('an action in the past starts a branch and shows a toast that offers to switch back', async () => {
     const { api, app, command, select, toasts } = await setUp();
     select('node', 'B2');

@@ -117,9 +117,9 @@ function followWriteCommand({ store }: CommandContext): CommandSpec {
 }
 
 /**
- * Each press of Escape dismisses one layer, in this order: menu, dialog, legend,
- * opened page or machine, followed write, selection. In the simple view, the last layer is the
- * stepper or the lesson, unless a tour is showing it.
+ * Each press of Escape dismisses one layer, in this order: menu, dialog, legend, opened page or
+ * machine, followed write, selection. Outside the workbench, the last layer is the stepper or the
+ * lesson, unless a tour is showing it.
  */
 const escapeCommand = (context: CommandContext): CommandSpec => ({
   id: 'escape',

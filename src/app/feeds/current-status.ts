@@ -105,10 +105,10 @@ function computeStatus(
 }
 
 /**
- * Creates a memoized selector for the workbench's status line. The status describes the cluster's
- * current problem or operation, or else the progress of the latest write to the protection group in
- * the picture. `pinnedGroup` is that group if the user or a chapter has chosen it. `ownLsn` is
- * the last record of the followed statement, once that has its result.
+ * Creates a memoized selector for the cluster's status. The status describes the cluster's current
+ * problem or operation, or else the progress of the latest write to the protection group in the
+ * picture. `pinnedGroup` is that group if the user or a chapter has chosen it. `ownLsn` is the last
+ * record of the followed statement, once that has its result.
  */
 export function createStatusSelector(
   player: RunPlayer,

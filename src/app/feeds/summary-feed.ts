@@ -2,7 +2,7 @@
  * The feeds derive UI data from the player.
  *
  * `SummaryFeed` copies a throttled `PlayerSummary` into the store for React to render. It gets the
- * event list from `event-narrator.ts` and `filter-match.ts`, and the status line from
+ * event list from `event-narrator.ts` and `filter-match.ts`, and the cluster's status from
  * `current-status.ts`. The other files in this folder produce screen reader announcements
  * (`announcer.ts`), breakpoints (`pause-on.ts`), and SQL console results
  * (`sql-outcome-tracker.ts`).

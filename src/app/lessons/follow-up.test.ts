@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { encodeLink } from '../../scenario/links/link.ts';
 import { openLesson } from './lesson.testkit.ts';
 
-/** Opens question 1, makes its first prediction, and steps to the follow-up. */
+/** Opens the question `quorum`, makes its first prediction, and steps to the follow-up. */
 async function openFollowUp() {
   const lesson = await openLesson('#q=quorum');
   const { lessons } = lesson.app;
@@ -53,7 +53,7 @@ it('is not asked by a link without its key', async () => {
   expect(lesson.caption().action?.label).toBe('Kill C1');
 });
 
-it('question 6 asks what a restart does to the waiting write', async () => {
+it('#q=zone asks what a restart does to the waiting write', async () => {
   const lesson = await openLesson('#q=zone');
   await lesson.finish(1);
   expect(verdictOf(lesson)?.text).toBe(

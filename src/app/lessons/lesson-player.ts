@@ -1,7 +1,6 @@
 /**
- * The one player of everything that a reader steps through. Links, keys and tours address it, and it
- * passes them to the open `Lesson`. It alone detects that a file, the workbench or the console API
- * has replaced a lesson's run.
+ * Passes the commands of links, keys and tours to the open `Lesson`. It alone detects that a file,
+ * the workbench or the console API has replaced a lesson's run.
  */
 import { deepEqual } from '../../scenario/json-values.ts';
 import type { LinkUiSettings } from '../../scenario/links/payload.ts';

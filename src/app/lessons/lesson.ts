@@ -36,7 +36,7 @@ export interface StepBarModel extends Omit<LessonPlace, 'nextLabel'> {
   readonly story?: StoryPlace | null;
 }
 
-/** Anything that a reader steps through. */
+/** What `LessonPlayer` needs from each kind of lesson. */
 export interface Lesson extends Steps {
   /** Loads the code that a route needs. The result is synchronous if it needs none. */
   open(route: LessonRoute): ShowRoute | Promise<ShowRoute>;

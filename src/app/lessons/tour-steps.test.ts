@@ -14,7 +14,7 @@ async function openTour(links: readonly string[], suffix = '&hall', reducedMotio
   const { tours } = app.links;
   const move = async (direction: 1 | -1): Promise<void> => {
     await press(() => stepLesson(app, direction) || tours.step(direction));
-    // Question 1 opens without a link, so only its import shows that it is still loading.
+    // `quorum` opens without a link, so only its import shows that it is still loading.
     await Promise.all([app.links.settled(), vi.dynamicImportSettled()]);
     await press(() => {});
   };

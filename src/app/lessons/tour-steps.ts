@@ -19,7 +19,9 @@ interface TourStepDeps extends Pick<LessonDeps, 'store' | 'questions' | 'practic
 const linkAt = ({ tour, index }: TourState, offset = 0): string =>
   tour.moments[index + offset]?.link ?? '';
 
-/** Question 1's address opens the first screen, which asks nothing. Its lesson has a screen of its own. */
+/**
+ * `#q=1` and `#q=copies` open the first screen, which asks nothing, so Forward leads to `quorum`.
+ */
 const isBeforeFirstQuestion = (state: TourState, { store }: TourStepDeps): boolean =>
   isQuestionOneLink(linkAt(state)) && store.getState().screen.kind === 'first';
 

@@ -130,7 +130,7 @@ it('sends the write to the promoted replica after a failover', async () => {
   expect(await idsUntilAnswer(question)).toContain(COMMITTED);
 });
 
-/** Release 0.1.0 made links like this one, to a run on which question 2 worked out a VDL. */
+/** Release 0.1.0 made links like this one, to a run on which this question worked out a VDL. */
 const GAPS_LINK =
   '#v1.d.dZdNDoIwEIWvMgcw_qFeRHeuVFpsolYpRjckXsPreRLfTAsCrRsT8_V1phTKR3JMVzRFU1vSFF2bJ51s4ehhqiMVO0hha6Gbo6KLqtizMAa-Q86eFe13FYTPkdVUqtzih93NjUAJF4acKsSkPq-3nzo3WquScGaaExVow1xJQ76cDOeaY__mCAsKjursvTxwj6FAsxveQgfamiHX11aM-WlrQhe9EqCu3x_ZWPHFUGyLv9ilLdsmg-4BMp0cWPSAZoMMJ7JkQnMCaJjwVeCq_zJAkumi2QRHs6B5jKQ3oCxGKqBF1AQOTqBlso2cU0BRG6FDIGljcB1Wycn2nABKTCZ1gKI1hTpAsqZenfAg4UvDPz033DH-Lq_rLw&t=10.000ms.0&simple=1';
 

@@ -45,7 +45,7 @@ export type AnnouncementVerbosity = (typeof VERBOSITIES)[number];
 type TimeScaleName = (typeof TIME_SCALES)[number];
 
 export interface UserSettings {
-  /** True if the app opens on the landing page (the "simple view") instead of the workbench. */
+  /** True if the app opens on the landing page instead of the workbench. */
   readonly simple: boolean;
   readonly theme: ThemeSetting;
   readonly palette: PaletteName;

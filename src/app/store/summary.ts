@@ -24,7 +24,7 @@ export interface EngineFault {
   readonly details: string;
 }
 
-/** The cluster status shown in the workbench. */
+/** The cluster's status, from which the workbench takes its suggested action. */
 export interface StatusSummary {
   readonly headline: string;
   /** A second line of text. Empty when a caption of the latest event is more useful. */

@@ -3,7 +3,7 @@ export const VIEW_TABS = [
   {
     id: 'cluster',
     title: 'Cluster',
-    // The status line is this view's caption.
+    // This view keeps the sandbox's caption.
     description: null,
   },
   {

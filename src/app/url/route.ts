@@ -109,7 +109,7 @@ function parseQuestionRoute(name: string, fragment: string, text: string): Route
   };
 }
 
-/** Parses a link to a run, for the simple view or for the workbench. */
+/** Parses a link to a run, for the first screen, a lesson or the workbench. */
 export function parseRunRoute(text: string, isSimple: boolean) {
   const decoded = decodeLink(text);
   if (!decoded.ok) return invalidRoute(decoded.problem, text);

@@ -141,7 +141,7 @@ export class Router {
     const { isSimpleView, openDialog, openMenu, updateSettings } = this.#deps.store.getState();
     openDialog(null);
     openMenu(null);
-    // Leaving the workbench by Back or by the logo makes the simple view the default for the next
+    // Leaving the workbench by Back or by the logo makes the first screen the default for the next
     // visit, as the “Fewer tools” button does.
     if (!isSimpleView && !isCourse && frontEndOf(fragment) === 'simple')
       updateSettings({ simple: true });

@@ -1,8 +1,7 @@
 /**
- * Classifies the state of the writer and of storage. The workbench's status line
- * (`describeClusterStatus`), the landing page's captions, the metrics and the SQL console all start
- * from these states, and each adds its own detail and wording. This file is part of the initial
- * bundle, so it contains no display text.
+ * Classifies the state of the writer and of storage. `describeClusterStatus`, the landing page's
+ * captions, the metrics and the SQL console all start from these states, and each adds its own
+ * detail and wording. This file is part of the initial bundle, so it contains no display text.
  */
 import type { ClusterView, GroupView, InstanceView } from '../../sim/aurora/view/view.ts';
 import type { HealthView } from '../../sim/aurora/view/view-health.ts';

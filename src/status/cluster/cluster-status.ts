@@ -1,6 +1,6 @@
 /**
- * Derives the status line from a `ClusterView`: a headline, a detail, whether writes are blocked,
- * and a suggested action (`ClusterStatus`).
+ * Derives the cluster's status from a `ClusterView`: a headline, a detail, whether writes are
+ * blocked, and a suggested action (`ClusterStatus`).
  *
  * Each `describe-` file covers one area, such as the writer, storage or undo, and
  * `describeClusterStatus` picks the most important result. `reachability.ts` computes how far each

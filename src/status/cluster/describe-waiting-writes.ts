@@ -1,6 +1,6 @@
 /**
  * Describes writes that wait although the writer and a write quorum are up. The small player and
- * the status line share these words, so this file is part of the initial bundle.
+ * `describeClusterStatus` share these words, so this file is part of the initial bundle.
  */
 
 import type { ClusterView, InstanceView } from '../../sim/aurora/view/view.ts';

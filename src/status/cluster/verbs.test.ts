@@ -50,7 +50,7 @@ const viewAfter = (...acts: readonly Act[]): ClusterView =>
     ).runTo(2).kernel,
   );
 
-/** Returns every action that the menus or the status line offer, with its labels. */
+/** Returns every action that the menus or the cluster's status offer, with its labels. */
 function offeredIn(view: ClusterView): readonly { act: Act; labels: readonly string[] }[] {
   const actions = ACTION_PROVIDERS.flatMap((offer) =>
     ['A1', 'W', 'A'].map((id) => offer.action(view, id)),

@@ -1,4 +1,4 @@
-/** Adds the check of the status line to the fuzzer. */
+/** Adds the check of the cluster's status to the fuzzer. */
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
 import {
   type FailedSeed,

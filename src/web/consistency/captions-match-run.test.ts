@@ -55,7 +55,7 @@ describe('the stepper', () => {
   });
 });
 
-it('counts the acks of the pinned group in the workbench’s headline', async () => {
+it('counts the acks of the pinned group in the cluster’s status', async () => {
   const { player, store } = (await createTestApp({ isSimpleView: false })).app;
   openScenario(player, store, 'two-groups');
   let otherGroupCount = 0;

@@ -97,7 +97,7 @@ describe('merging the replies', () => {
     expect(screen.seen().detail).toContain(rule);
   });
 
-  it('is named by question 5 when the reader’s kills make it keep more', async () => {
+  it('is named by #q=writer when the reader’s kills make it keep more', async () => {
     const { questions, caption, playUntilPaused, runAction } = await openTestQuestion(
       'writer',
       false,

@@ -105,8 +105,8 @@ function createSkipButton(): HTMLElement {
 }
 
 /**
- * Creates the app's header. The list of questions passes `close`, which replaces the button that
- * opened it. That list covers a screen, whose own header keeps the landmark and the IDs.
+ * Creates the app's header. The table of contents passes `close`, which replaces the button that
+ * opened it. It covers a screen, whose own header keeps the landmark and the IDs.
  */
 export function createHeader(actions: HeaderActions, close?: () => void): Header {
   const logo = Object.assign(createLink(HOME_FRAGMENT, actions), { title: 'Home' });

@@ -16,7 +16,10 @@ export interface StripTools {
   narrate(us?: number): string;
 }
 
-/** The controls of a run that plays freely: Play in the bar, and a strip below the picture. */
+/**
+ * The small player's controls while it plays freely: Play in the bar, and a strip below the
+ * picture.
+ */
 export class PlaybackBar {
   /** Holds the timeline, the clock and `links`. The caller puts it in the frame. */
   readonly strip = createElement('section', styles['strip']);

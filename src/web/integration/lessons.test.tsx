@@ -64,7 +64,7 @@ it('answers a query in “Try your own” with its rows and cost, or says what i
   await runFramesUntil(() => getAll('row', '1000 book', lastResult()).length === 1, 100);
 });
 
-it('leads from the workbench to the questions, and back from their header', async () => {
+it('leads from the workbench to the contents, and back from their header', async () => {
   await renderPage({ hash: '#q=zone' });
   await click('button', 'All tools');
   expect(get('button', 'Fewer tools')).toBeVisible();

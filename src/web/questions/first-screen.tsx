@@ -30,7 +30,7 @@ export function SmallPlayerPicture() {
   return null;
 }
 
-/** Shows the small player, with a transition from any question and to the second one. */
+/** Shows the small player, with a transition from any question, and to the story's second part. */
 export function useSmallPlayer(): void {
   const landingPage = useContext(LandingPageContext);
   const { store } = usePage();

@@ -5,7 +5,7 @@ import { Mounted } from './mounted.tsx';
 
 interface ScreenHeaderProps {
   readonly place: Place;
-  /** Set on the list of questions, which covers another screen. */
+  /** Set on the table of contents, which covers another screen. */
   readonly onClose?: () => void;
 }
 

@@ -95,8 +95,8 @@ export class QuestionOpener {
   }
 
   /**
-   * Switches to the simple view and shows a question. If the question's run is already open, it
-   * continues from the current position.
+   * Shows a question, and leaves the workbench if it is open. If the question's run is already
+   * open, it continues from the current position.
    */
   async show(name: LessonName): Promise<void> {
     const { player, store } = this.#deps;

@@ -1,9 +1,10 @@
 /**
- * The library explains each phase of a write, a read, gossip and a failover once. A step takes plain
- * facts and has no access to a run. The first screen and the stepper select the step that the run has
- * reached. A lesson lists steps, and replaces their words where it teaches more.
+ * The library explains each phase of a write, a read, gossip and a failover once. A step takes
+ * plain facts and has no access to a run. The first screen and the stepper select the step that the
+ * run has reached. A lesson can take a step's caption, and replace its words where it teaches more.
  *
- * Live play imports `failover.ts`, `gossip.ts`, `outage.ts` and `repair.ts`, so the first script has them.
+ * Live play imports `failover.ts`, `gossip.ts`, `outage.ts` and `repair.ts`, so the first script
+ * has them.
  */
 import { ADVANCED_MARKS, type ClusterOptions } from '../../../analysis/cluster-model/options.ts';
 import type { Caption } from '../../../text/caption.ts';

@@ -1,9 +1,9 @@
 /**
- * Shows why Aurora commits faster than mirrored MySQL (SIGMOD'17 §3.1 and §3.2). The same
- * update runs on both systems, first normally and then with one slow disk.
+ * Shows why Aurora commits faster than mirrored MySQL (SIGMOD'17 §3.1 and §3.2). The same update
+ * runs on both systems, first normally and then with one slow disk.
  *
- * `race.ts` simulates both commits ahead of playback and returns their timings as a `CommitRace`.
- * This file defines the run and the captions.
+ * `story/only-log/race.ts` simulates both commits ahead of playback and returns their timings as a
+ * `CommitRace`. This file defines the run and the captions.
  */
 
 import type { Act } from '../../../sim/aurora/intervention.ts';

@@ -1,4 +1,7 @@
-/** Published links open question 2 on a run whose logs have gaps. The lesson on the VDL explains such logs. */
+/**
+ * Published links open this question on a run whose logs have gaps. The lesson on the VDL explains
+ * such logs.
+ */
 import type { Run } from '../../../scenario/run.ts';
 import { isNodeReachable } from '../../../status/components/nodes.ts';
 import type { QuestionCaption, QuestionMoment } from '../../kit/question.ts';

@@ -74,8 +74,8 @@ const RESTART_CHOICES = {
 };
 
 /**
- * A reader can work out the first prediction from question 1. This one is new to them, because
- * question 1 never restarts a node.
+ * A reader can work out the first prediction from the question `quorum`. This one is new to them,
+ * because that question never restarts a node.
  */
 export const followUp: FollowUp = {
   prompt: {

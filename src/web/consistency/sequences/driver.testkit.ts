@@ -88,7 +88,7 @@ export interface Driver {
   selectQuorum(label: string): Promise<void>;
   /** Replaces the word that “Step through a write” writes. */
   typeWord(word: string): Promise<void>;
-  /** Types a statement in the SQL panel or in “Try your own”, and runs it. */
+  /** Types a statement in the SQL panel, and runs it. */
   runSql(text: string): Promise<void>;
   seek(timeUs: number): Promise<void>;
   /** Lets up to `ms` of playback pass. */

@@ -1,4 +1,4 @@
-/** Compares what the workbench's panels and status line say with what its cluster picture draws. */
+/** Compares what the workbench's panels and headline say with what its cluster picture draws. */
 import { isUp } from '../../../status/components/nodes.ts';
 import { entityDetails } from '../../workbench/inspector/facts/entity-details.ts';
 import {

@@ -42,7 +42,9 @@ export function openSandbox(run: Run = createHomeRun(), at = HOME_START_POSITION
       player.seek(endOfInstant(player.position().timeUs + us));
       await player.settled();
     },
-    /** Checks the caption against the run, and against the status line, which other code words. */
+    /**
+     * Checks the caption against the run, and against the cluster's status, which other code words.
+     */
     problems(): readonly string[] {
       const { caption, moment } = presenter.screen();
       const { id, headline, detail, claim, subject } = caption;

@@ -56,7 +56,7 @@ it.each(QUESTION_NAMES.slice(1))('labels the hexagon’s number in %s', async (n
     expect(findUnlabeledCounts(scene)).toEqual([]);
 });
 
-describe('question 2', () => {
+describe('#q=write', () => {
   it('keeps the page inside the writer while the redo records travel', async () => {
     const question = await openTestQuestion('write', true, releasedLink('write'));
     await actUntil(question, ({ writeStep }) => writeStep?.request.stages.length === 2);
@@ -69,7 +69,7 @@ describe('question 2', () => {
   });
 });
 
-it('question 5 fills a sector for each reply, and none for the silent nodes', async () => {
+it('#q=writer fills a sector for each reply, and none for the silent nodes', async () => {
   const question = await openTestQuestion('writer', true);
   await actUntil(question, ({ view }) => view.instances.some(({ recovery }) => recovery?.vdl));
   const { ack } = sceneColors('light');
@@ -79,7 +79,7 @@ it('question 5 fills a sector for each reply, and none for the silent nodes', as
   }
 });
 
-it('question 7 shows the writer committing to both sets during the repair', async () => {
+it('#q=repair shows the writer committing to both sets during the repair', async () => {
   const question = await openTestQuestion('repair', true);
   const before = question.player.view().counters.commits;
   await actUntil(question, ({ group }) => group.segments.length > 6);
@@ -95,7 +95,7 @@ it('question 7 shows the writer committing to both sets during the repair', asyn
   expect(sceneTexts(pictures(question)[0]!.scene).join()).toMatch(/old.*new/);
 });
 
-describe('a released link to question 9', () => {
+describe('a released link to #q=row', () => {
   it('shows all 42 segments, and highlights none before the insert', async () => {
     const { redo } = sceneColors('light');
     const [large, laptop, , , phone] = pictures(
@@ -157,7 +157,7 @@ describe('a released link to question 9', () => {
   });
 });
 
-it('question 8 draws the second group as large as the first, and the pages of each', async () => {
+it('#q=growth draws the second group as large as the first, and the pages of each', async () => {
   const question = await openTestQuestion('growth', true);
   await actUntil(question, ({ view }) => view.groups.length > 1);
   for (const { boxes, scene } of pictures(question)) {

@@ -116,7 +116,7 @@ it.each([
   expect([...sceneTexts(scene), description].join()).not.toMatch(giveaway);
 });
 
-it('question 2 goes on to ask where the changed page is, and shows it with the verdict', async () => {
+it('#q=write goes on to ask where the changed page is, and shows it with the verdict', async () => {
   const reader = await Reader.open('write');
   await reader.choose(2);
   await reader.choose(1);

@@ -60,7 +60,7 @@ describe('the user’s word', () => {
     expect(pictureTexts()).toEqual(expect.arrayContaining(['You', '“mango”']));
   });
 
-  it('returns to its step in the simple view, and is left by playing the first screen', async () => {
+  it('returns to its step without the tools, and is left by playing the first screen', async () => {
     await writeWordAndOpenTools();
     await click('tab', 'Log');
     await clickButtons('Fewer tools');

@@ -75,7 +75,7 @@ it('Search understands full-width characters', async () => {
   expect(searchField()).toHaveValue('ｋｉｌｌ\u3000Ｂ２');
 });
 
-it('everyday search terms find commands, views, chapters and the simple view', async () => {
+it('everyday search terms find commands, views, chapters and “Fewer tools”', async () => {
   const choose = async (text: string, first: RegExp): Promise<void> => {
     await search(text);
     expect(topResult()).toHaveTextContent(first);

@@ -1,5 +1,5 @@
 /**
- * Adds the tools' buttons to those of every sandbox picture. They select what cannot be killed: the
+ * Adds the tools' buttons to those of the sandbox's picture. They select what cannot be killed: the
  * client, a segment or a service.
  */
 

@@ -25,7 +25,7 @@ interface TransactionSelectProps {
 
 /**
  * The side panel of the compare view: statistics for both systems, fault buttons and the published
- * results. It also sets the text of the caption bar.
+ * results. It also sets the caption.
  */
 export function ComparePanel(
   props: TransactionSelectProps & { readonly comparison: ComparisonPicture },

@@ -43,7 +43,7 @@ interface FleetPanelProps extends FleetControlProps {
 /**
  * The side panel of the fleet view. It shows how many protection groups have each number of
  * available segments, a search box, controls that preview node losses, and repair progress. It also
- * sets the text of the caption bar.
+ * sets the caption.
  */
 export function FleetPanel({
   picture: { description, layout },

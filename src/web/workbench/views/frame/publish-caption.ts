@@ -7,9 +7,7 @@ interface PublishCaptionProps {
   readonly action: ViewAction | null;
 }
 
-/**
- * Shows a view's caption and suggested action in the caption bar while this component is mounted.
- */
+/** Shows a view's caption and suggested action while this component is mounted. */
 export function PublishCaption({ text, action }: PublishCaptionProps): null {
   const { setViewCaption } = usePage().store.getState();
   const latest = useRef(action);

@@ -46,8 +46,8 @@ const CROSS_CHECK_LABELS: Readonly<Record<CrossCheck['verdict'], string>> = {
 };
 
 /**
- * The layout shared by all experiments: the question above the chart, the answer in the caption
- * bar, and the settings in the side panel.
+ * The layout shared by all experiments: the question above the chart, the answer in the caption,
+ * and the settings in the side panel.
  */
 export function ExperimentLayout(props: ExperimentLayoutProps) {
   const { question, isPending = false, progress, problem, sampleText, check } = props;

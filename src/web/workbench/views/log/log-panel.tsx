@@ -18,10 +18,7 @@ import { useDropAction } from './use-drop-action.ts';
  */
 const MAX_LISTED_REPLICAS = 2;
 
-/**
- * The side panel of the log view, which lists the key LSNs. It also sets the text of the caption
- * bar.
- */
+/** The side panel of the log view, which lists the key LSNs. It also sets the caption. */
 export function LogViewPanel({
   picture: { description, layout },
 }: {

@@ -37,7 +37,7 @@ interface MetricsPanelProps extends MetricsChartData {
 
 /**
  * The side panel of the metrics view. Each chart has a button that shows its key metric and expands
- * the chart. The panel also sets the text of the caption bar.
+ * the chart. The panel also sets the caption.
  */
 export function MetricsPanel(props: MetricsPanelProps) {
   const { caption, plots, range, estimate, retainedFromUs, open, setOpen } = props;

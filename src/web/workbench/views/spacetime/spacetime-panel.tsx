@@ -33,7 +33,7 @@ interface SpacetimePanelProps {
 
 /**
  * The side panel of the space-time view: buttons that jump to message patterns, and the latency
- * breakdown of the displayed write. It also sets the text of the caption bar.
+ * breakdown of the displayed write. It also sets the caption.
  */
 export function SpacetimePanel({
   diagram: { description, layout },

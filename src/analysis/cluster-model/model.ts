@@ -272,7 +272,10 @@ export interface QuorumCount {
   readonly operator: 'and' | 'or';
   /** `quorum` means that the record has its acks, but an earlier record holds back the VDL. */
   readonly result: 'durable' | 'quorum' | null;
-  /** The nodes whose acks count toward the quorum, in order of arrival. Later acks are left out. */
+  /**
+   * The nodes whose acks count toward the quorum, in order of arrival. Later acks are left out,
+   * because a count of 6 would suggest that a commit waits for all six nodes.
+   */
   readonly ackOrder?: readonly string[];
   /** True if recovery has its read quorum, and the replies now count toward a write quorum. */
   readonly awaitsWriteQuorum?: true;

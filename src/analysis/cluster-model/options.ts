@@ -130,8 +130,9 @@ export interface ClusterOptions {
    */
   readonly follows?: 'write' | 'read' | 'recovery' | null;
   /**
-   * Keeps an earlier request and its row in view, even under load. Unlike with `follows`, the count,
-   * the logs and the messages go on with the workload.
+   * Keeps an earlier request and its row in view, even under load. Unlike with `follows`, the
+   * count, the logs and the messages go on with the workload, so the picture still shows the effect
+   * of a later kill.
    */
   readonly keeps?: KeptRequest | null;
   /** While there is no request to follow, the picture shows the row of this statement. */

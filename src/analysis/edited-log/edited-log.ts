@@ -1,6 +1,7 @@
 /**
  * A redo log that a reader has entered by hand: which of six storage nodes hold each record. Each
  * node has one segment of every protection group, and every record before the first is on all six.
+ * It has no run, because some logs cannot result from one.
  */
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import type { Lsn } from '../../sim/database/ids.ts';

@@ -43,7 +43,7 @@ it('answers a chapter’s prediction after every message in flight is dropped', 
 });
 
 it.each([1, 3, 6])(
-  'finishes #q=write after %d drops, and steps back over them',
+  'finishes the question after %d drops, and steps back over them',
   async (count) => {
     const reader = await openLesson('#q=write');
     const { lessons, questions } = reader.app;

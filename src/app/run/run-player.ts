@@ -188,7 +188,8 @@ export interface RunPlayer {
   executeAct(act: Act): string;
   /**
    * Adds interventions as one undo step, and seeks to `to`. They must be in order, at or after the
-   * current position, and within the run's limit: unlike `intervene`, this rejects nothing.
+   * current position, and within the run's limit: unlike `intervene`, this rejects nothing. The
+   * views reread a run's events after every change, so this is cheaper than adding them one by one.
    */
   interveneAll(added: readonly Intervention[], to: Position): void;
   /**

@@ -46,7 +46,8 @@ function settingsOf(route: PageRoute, isPlaying: boolean): object {
 
 /**
  * Keeps the browser's history in step with the page. Another screen, another run or the start of
- * the stepper gets a new entry, and any other change updates the current entry.
+ * the stepper, a replay or a comparison gets a new entry. Any other change, except playback,
+ * updates the current entry.
  */
 export class AddressBarSync {
   readonly #deps: AddressBarDeps;

@@ -89,7 +89,10 @@ export interface QuestionAction extends LessonAction {
   /** A long task that simulates a copy of the run. The playhead moves only if it returns a position. */
   readonly looksAhead?: () => Generator<void, Position | null, void>;
   readonly until?: PauseCondition;
-  /** Replaces the caption while the action plays. The default is the label. */
+  /**
+   * Replaces the caption while the action plays. The default is the label. An explanation therefore
+   * needs a pause of its own, or a place in another caption's `leadIn`.
+   */
   readonly line?: ActionLine;
   /** Once `until` is met, the same press goes on with the action of the caption there. */
   readonly continues?: boolean;
@@ -305,7 +308,11 @@ export interface Question {
   };
   /** False if the question cannot show `run`. Without this method, it can show any run. */
   owns?(run: Run): boolean;
-  /** Returns the caption for `moment`, or null to fall back to the generic cluster caption. */
+  /**
+   * Returns the caption for `moment`, or null to fall back to the generic cluster caption. A link
+   * can open in the middle of an action. In the story, that moment's caption must lead on to the
+   * same step as the action.
+   */
   caption(moment: QuestionMoment): QuestionCaption | null;
   createRenderer(measure: MeasureText): QuestionRenderer;
 }

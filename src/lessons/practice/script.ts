@@ -21,6 +21,7 @@ const BLOCK_GOSSIP: Act = { op: 'partition', from: NODES, to: NODES, on: true };
  */
 const CONFIG: ClusterConfig = {
   ...SIX_COPIES_PRESET.config,
+  // A later engine could change the problem of a published seed.
   engine: 8,
   cachePages: 16,
   detection: { ...SIX_COPIES_PRESET.config.detection, on: false },

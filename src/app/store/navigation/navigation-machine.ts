@@ -1,7 +1,10 @@
 /**
- * Decides which screen is open. Buttons, commands, lessons and links all send it events. Each kind of
- * screen is a state of the `screen` region. The `loading` region runs the load for the next screen,
- * while the current one stays open. Any change of screen stops that load.
+ * Decides which screen is open. Buttons, commands, lessons and links all send it events. Each kind
+ * of screen is a state of the `screen` region. The `loading` region runs the load for the next
+ * screen, while the current one stays open. Any change of screen stops that load.
+ *
+ * A new kind of screen also needs an entry in `LESSON_KINDS`, `web/shell/screen-modules.ts` and
+ * `app/url/navigation.test.ts`.
  */
 import { assign, fromPromise, raise, type SnapshotFrom, setup } from 'xstate';
 import { LESSON_KINDS } from '../../../lessons/names.ts';

@@ -58,7 +58,10 @@ function placeDial(area: Rect, line?: Rect): Dial {
   return { x: area.x + area.w - w / 2, y, r, label: rect(area.x, y - 8, area.w - w - 4, 16) };
 }
 
-/** The count has one form before and after its quorum: "2 acks, needs 4". */
+/**
+ * The count has one form before and after its quorum: "2 acks, needs 4". A reader would take "3 of
+ * 4" followed by "4 of 6" for two different counts.
+ */
 function readingOf({ unit }: QuorumCount, { needed, name }: QuorumSetCount, value: number) {
   if (unit === 'nodes up') return { nouns: [`${name} ${plural(value, 'node')} up`.trim(), 'up'] };
   if (unit === 'complete') return { nouns: [unit] };

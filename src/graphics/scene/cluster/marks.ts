@@ -33,7 +33,10 @@ const TEXT_COLORS = {
 
 export const textColor = (colors: SceneColors, tone: Tone): string => colors[TEXT_COLORS[tone]];
 
-/** Amber means "not yet durable", so for durable redo this returns a pen that draws it in green. */
+/**
+ * Amber means "not yet durable", so for durable redo this returns a pen that draws it in green.
+ * Logs, messages and pages must all turn green together, or a committed value would look unsafe.
+ */
 export function redoPen(pen: Pen, isDurable: boolean): Pen {
   if (!isDurable) return pen;
   const { ack, ackStroke, ackText, onAck } = pen.colors;

@@ -1,6 +1,7 @@
 /**
  * Draws the log of a node that is missing writes. Its records keep their columns until its last one
- * would lose its value or leave the picture. From then on they stand still.
+ * would lose its value or leave the picture. From then on they stand still, because a dead disk
+ * must not seem to be rewritten.
  */
 import type { LogModel, NodeModel, StoppedLog } from '../../../analysis/cluster-model/model.ts';
 import { center, rect } from '../drawing/geometry.ts';

@@ -69,7 +69,10 @@ export const colorTokens = {
 export type ColorName = keyof typeof colorTokens;
 export type ThemeColors = Readonly<Record<ColorName, string>>;
 
-/** The five colors used for messages. Every pair must be easy to distinguish. */
+/**
+ * The five colors used for messages. Every pair must be easy to distinguish. A shape or a word must
+ * also say what a color means, for readers who cannot tell the colors apart.
+ */
 export const messageColorNames = ['redo', 'ack', 'page', 'gossip', 'fail'] as const;
 
 export const fontFamilies = {

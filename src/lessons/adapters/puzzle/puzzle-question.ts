@@ -157,6 +157,7 @@ function puzzleCaption(
   }
   const result = resultText(verdict, isShown);
   if (verdict.is === 'solved')
+    // A solution that the main button has shown does not count as solved.
     return { ...withoutMoves, ...result, step: 'Result', isAnswered: !isShown };
   return { ...(verdict.is === 'unsolved' ? controls : withoutMoves), ...result, action: solution };
 }

@@ -1,4 +1,7 @@
-/** The wires between machines. Each joins a sender to a receiver, and passes through nothing else. */
+/**
+ * The wires between machines. Each joins a sender to a receiver, and passes through nothing else,
+ * because Aurora has no router between the writer and storage.
+ */
 import type { Point, Rect } from '../../drawing/display-list.ts';
 import { bottom, center, right } from '../../drawing/geometry.ts';
 import { PathBuilder, type Route, reverseRoute } from '../../drawing/route.ts';

@@ -36,8 +36,8 @@ function quietStroke(stroke: string, { role }: DisplayItem, colors: SceneColors)
 }
 
 /**
- * Returns an item that is not the subject. Its hue remains as a tint, and its text is opaque. Icons
- * are controls, and hatching marks a failure, so neither changes.
+ * Returns an item that is not the subject. Its hue remains as a tint, and its text keeps a contrast
+ * of 4.5:1. Icons are controls, and hatching marks a failure, so neither changes.
  */
 export function quiet(item: DisplayItem, colors: SceneColors): DisplayItem {
   if (item.kind === 'text')

@@ -41,30 +41,43 @@ function applyDiff(root: string, diff: string): void {
   writeFileSync(path, parts.join(after));
 }
 
-it.each([
-  ['fault', 'slow-zone', 'slow-zone.test.ts'],
-  ['question', 'questions/steps', 'disk: no caption'],
-])(
-  'the example %s passes the tests that the guide says to run',
-  (_, firstFilter, passed) => {
-    const root = mkdtempSync(join(tmpdir(), 'redoscope-contributing-'));
-    onTestFinished(() => rmSync(root, { recursive: true }));
-    for (const path of SOURCES) cpSync(path, join(root, path), { recursive: true });
-    symlinkSync(resolve('node_modules'), join(root, 'node_modules'));
-    for (const diff of examplesIn(PAGE, 'diff')) applyDiff(root, diff);
+/** Returns the arguments of the guide's Vitest command that starts with `firstFilter`. */
+function argumentsInGuide(firstFilter: string): readonly string[] {
+  const command = new RegExp(`\`npx vitest run (${firstFilter}[^\`]*)\``);
+  const [, text = ''] = command.exec(readFileSync(PAGE, 'utf8')) ?? [];
+  expect(text).not.toBe('');
+  return text.split(' ');
+}
 
-    const [, filters = ''] =
-      new RegExp(`\`npx vitest run (${firstFilter}[^\`]*)\``).exec(readFileSync(PAGE, 'utf8')) ??
-      [];
-    expect(filters).not.toBe('');
-    const options = ['--maxWorkers=1', '--no-cache', '--reporter=verbose'];
-    const { status, stdout, stderr } = spawnSync(
-      process.execPath,
-      [resolve('node_modules/vitest/vitest.mjs'), 'run', ...options, ...filters.split(' ')],
-      { cwd: root, encoding: 'utf8', timeout: 290_000 },
-    );
-    expect(status, stdout + stderr).toBe(0);
-    expect(stdout).toMatch(new RegExp(`✓.*${passed}`));
-  },
-  300_000,
-);
+/** Runs Vitest on a copy of the sources with all examples applied, and returns its report. */
+function testExamples(args: readonly string[]): string {
+  const root = mkdtempSync(join(tmpdir(), 'redoscope-contributing-'));
+  onTestFinished(() => rmSync(root, { recursive: true }));
+  for (const path of SOURCES) cpSync(path, join(root, path), { recursive: true });
+  symlinkSync(resolve('node_modules'), join(root, 'node_modules'));
+  for (const diff of examplesIn(PAGE, 'diff')) applyDiff(root, diff);
+
+  const options = ['--maxWorkers=1', '--no-cache', '--reporter=verbose'];
+  const { status, stdout, stderr } = spawnSync(
+    process.execPath,
+    [resolve('node_modules/vitest/vitest.mjs'), 'run', ...options, ...args],
+    { cwd: root, encoding: 'utf8', timeout: 290_000 },
+  );
+  expect(status, stdout + stderr).toBe(0);
+  return stdout;
+}
+
+it('the example fault passes the tests that the guide says to run', () => {
+  expect(testExamples(argumentsInGuide('slow-zone'))).toMatch(/✓.*slow-zone.test.ts/);
+}, 300_000);
+
+// Loading the app takes most of the time, so these two examples share a process.
+it('the example question passes its tests, and the changed step those of the story’s captions', () => {
+  const storyFiles = argumentsInGuide('story/').filter((text) => text !== '-u');
+  const storyTests = ['keeps each caption short', 'gives every step a subject'];
+  const question = argumentsInGuide('questions/steps');
+  const namePattern = [question.at(-1), ...storyTests].join('|');
+  const report = testExamples([...storyFiles, ...question.with(-1, namePattern)]);
+  for (const name of ['disk: no caption', ...storyTests])
+    expect(report).toMatch(new RegExp(`✓.*${name}`));
+}, 300_000);

@@ -10,6 +10,23 @@
  * `rules.ts` lists the guarantees. `TableModel` and `RowHistory` hold the committed row versions,
  * `CommitTracker` holds the in-doubt transactions, and `check-read.ts` looks for a snapshot that
  * explains each read.
+ *
+ * A value that the checker cannot predict is unchecked until a statement sets it. Its limits are:
+ * - It compares only integer, `VARCHAR` and `TEXT` values, excluding `AUTO_INCREMENT` keys and newly
+ *   added columns.
+ * - It follows a write only if it lists primary keys and changes all those rows. Otherwise, every
+ *   row that could match becomes unknown.
+ * - It predicts only literals, increments (`n = n + 1`) and `VALUES(c)`.
+ * - It skips aggregates, locking reads and reads of a restored backup. It overlooks missing rows if
+ *   a query has a LIMIT or filters on a non-key column.
+ * - It skips a table after TRUNCATE, or once any database reuses its name.
+ * - A failed statement may have been a deadlock, so it suspends H1, H6 and H7 for that transaction
+ *   until a write succeeds.
+ * - It accepts stale reads from an old writer that has not noticed its replacement, and from its
+ *   replicas. However, H9 forbids that writer to serve a new connection to the cluster endpoint once
+ *   cached addresses have expired.
+ * - With write forwarding, an `eventual` read may miss its own transaction's writes. A `global` read
+ *   may miss a commit made through another replica, until the next commit made directly on the writer.
  */
 
 import type { QueryMessage, QueryReply } from '../../sim/aurora/messages/messages.ts';

@@ -1,6 +1,7 @@
 /**
  * Compares the status that users see with the replies that the workload gets, once a schedule's last
  * fault is in place. The caller supplies the status, because `verify` may not import it.
+ * Reads and an application's stalls are ignored.
  */
 
 import { createAuroraModel } from '../../sim/aurora/aurora.ts';

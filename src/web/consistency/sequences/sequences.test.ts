@@ -1,3 +1,17 @@
+/**
+ * Uses the interface in random order, and checks that:
+ * - There is no error, and always a way forward and a way home.
+ * - The headline, picture, panels and accessible names agree with the engine, in played frames too.
+ * - Each "survived" or "lost" agrees with a SELECT in a forked run, and each prediction comes true.
+ * - No epoch goes back, and Undo on the first screen returns to the kill.
+ * - A link, Back, Forward and a reload restore what the user saw.
+ * - After stepping through typed SQL, the results are those that a new tab computes.
+ * - Steps change the caption, reverse exactly and reach an outcome in ten clicks, and the suggested
+ *   remedy frees a stuck write.
+ *
+ * Add shrunk failures to `regressions.test.ts`, new actions to `commands.testkit.ts` and new controls
+ * to `app-screens.testkit.ts`.
+ */
 import { expect, it, vi } from 'vitest';
 import { openAppDriver } from './app-driver.testkit.ts';
 import { Survey } from './survey.testkit.ts';

@@ -1,3 +1,7 @@
+/**
+ * Each subject must be drawn, and its phrase must occur in the caption. Its label may cover neither
+ * the subject nor a button's icon, and may not ask a question or only repeat the headline.
+ */
 import { expect, it } from 'vitest';
 import { openLesson } from '../../../app/lessons/lesson.testkit.ts';
 import { createClusterRenderer } from '../../../graphics/scene/cluster/cluster-picture.ts';

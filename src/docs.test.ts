@@ -41,6 +41,12 @@ describe('the docs', () => {
     expect(links.filter(([page, link]) => !linkResolves(page, link))).toEqual([]);
   });
 
+  it('name only source files and folders that exist', () => {
+    const paths = matchesInDocs(/`((?:src|scripts|e2e|docs)\/[\w./-]+)`/g);
+    expect(paths.length).toBeGreaterThan(30);
+    expect(paths.filter(([, path]) => !existsSync(path))).toEqual([]);
+  });
+
   it('contain only commands that the CLI can parse', () => {
     const commands = matchesInDocs(COMMAND);
     expect(commands.length).toBeGreaterThan(20);

@@ -98,6 +98,7 @@ export function monitorHosts(step: Step): void {
   const { app, atUs, effects } = step;
   const { writer, refreshedUs } = app.topology;
   scheduleHostMonitoring(step);
+  // Only the cluster endpoint can lead to a newly created writer.
   if (writer === null) effects.push(send(DNS_ID, RESOLVE_CLUSTER));
   const isRefreshDue = writer !== null && atUs - refreshedUs >= TOPOLOGY_REFRESH_US;
   if (isRefreshDue && probe(step, writer, LIST_INSTANCES) > 0) suspectWriter(step, writer);

@@ -5,7 +5,10 @@ import { run, runBrowserTests, runInBackground } from './stages.mjs';
 const browserInstall = runInBackground('node scripts/setup/browser.mjs');
 
 // Neither the linters nor the build keep two cores busy on their own.
-const checks = await Promise.all([run('npm run lint'), runInBackground('npm run test:size')]);
+const checks = await Promise.all([
+  run('npm run lint'),
+  runInBackground('npm run test:size && npm run test:css'),
+]);
 
 async function testInChromium() {
   if (await browserInstall)

@@ -13,3 +13,15 @@ export function labelRepeatsHeadline({ headline, subject }: Caption): boolean {
   const isMost = own.length > Math.max(2, said.length / 2);
   return label.includes('?') || (isMost && own.every((word) => said.includes(word)));
 }
+
+const INTERNAL_NAMES = [
+  /\b(undefined|null|NaN|Infinity)\b|\[object /g,
+  // Identifiers, such as `timeUs`, `page:A1` and `old-vdl`.
+  /\b[a-z]{2,}[A-Z:]\w+|\b(vdl|vcl|scl|pgcl|gap-\d+)\b/g,
+  // The kind of a part, in place of its name.
+  /Highlighted \((?!the |an? |zones? |[A-Z]|redo records|acknowledgments|messages between|recovery messages).*?\)/g,
+];
+
+/** Returns whatever in a picture's description comes from the code instead of the reader's language. */
+export const findInternalNames = (description: string): readonly string[] =>
+  INTERNAL_NAMES.flatMap((pattern) => description.match(pattern) ?? []);

@@ -1,3 +1,5 @@
+import { formatList, plural } from './format.ts';
+
 /**
  * The one thing that a step is about. A caption carries its subject, so the screen, a video, the
  * transcript and a screen reader all point at the same parts of the picture.
@@ -83,12 +85,49 @@ const MOVING_PARTS: readonly PartId[] = [
 export const inTransit = (subject: Subject | undefined): Subject | undefined =>
   subject && { parts: [...subject.parts, ...MOVING_PARTS], label: '' };
 
-/** Returns a sentence for screen readers. */
+const PART_NAMES: Readonly<Partial<Record<PartId, string>>> = {
+  nodes: 'the storage nodes',
+  pages: 'the pages on disk',
+  logs: 'the redo logs',
+  records: 'the redo records',
+  wires: 'the connections to storage',
+  client: 'the client',
+  count: 'the quorum count',
+  'messages:redo': 'redo records in flight',
+  'messages:ack': 'acknowledgments in flight',
+  'messages:stream': 'redo records sent to replicas',
+  'messages:read': 'a page read',
+  'messages:gossip': 'messages between storage nodes',
+  'messages:recovery': 'recovery messages',
+  'inside:queue': 'the queue',
+  'inside:log': 'the redo log',
+  'inside:cache': 'the cache',
+  'inside:stored page': 'the page on disk',
+  'inside:built page': 'the reconstructed page',
+};
+
+/** Names the parts of the first one's kind. Only the IDs of machines and zones are shown to readers. */
+function nameParts(first: PartId, parts: readonly PartId[]): string | undefined {
+  const [kind] = splitPart(first);
+  const ids = parts.map(splitPart).flatMap(([each, id]) => (each === kind ? id : []));
+  const [count, list] = [ids.length, formatList(ids)];
+  const byKind: Readonly<Record<string, string>> = {
+    machine: list,
+    zone: `${plural(count, 'zone')} ${list}`,
+    power: `the ${plural(count, 'power button')} of ${list}`,
+    page: `the page on ${list}`,
+    log: `the redo log on ${list}`,
+    record: `the redo record on ${list}`,
+    wire: `the ${plural(count, 'connection')} to ${list}`,
+    marker: 'a position in the log',
+  };
+  return PART_NAMES[first] ?? byKind[kind];
+}
+
+/** Returns a sentence for screen readers and exports. The label alone stands for a part without a name. */
 export function describeSubject(subject: Subject | undefined): string {
   const [first] = subject?.parts ?? [];
   if (!first || !subject?.label) return '';
-  const [kind] = splitPart(first);
-  const ids = subject.parts.map(splitPart).flatMap(([each, id]) => (each === kind ? id : []));
-  const place = kind === 'figure' ? '' : ` (${`${kind} ${ids.join(', ')}`.trim()})`;
-  return `Highlighted${place}: ${subject.label.replace(/[^.?!]$/, '$&.')}`;
+  const name = nameParts(first, subject.parts);
+  return `Highlighted${name ? ` (${name})` : ''}: ${subject.label.replace(/[^.?!]$/, '$&.')}`;
 }

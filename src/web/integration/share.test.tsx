@@ -1,10 +1,13 @@
 import { within } from '@testing-library/react';
 import { describe, expect, it, vi } from 'vitest';
+import { VIEW_TABS } from '../../app/store/views.ts';
 import { decodeLink } from '../../scenario/links/link.ts';
 import { decodePerfettoTrace } from '../../scenario/tools/trace.testkit.ts';
+import { findInternalNames } from '../../text/subject.testkit.ts';
+import { captureCurrentPicture } from '../share/export/picture.ts';
 import { download, pickFiles } from '../testing/files.testkit.ts';
 import { clickButtons, expand, pageText } from '../testing/lessons.testkit.ts';
-import { settled, user } from '../testing/render.testkit.tsx';
+import { runFramesUntil, settled, user } from '../testing/render.testkit.tsx';
 import {
   click,
   fill,
@@ -33,8 +36,23 @@ it('describes an exported picture as it is drawn', async () => {
   await openTab('Picture');
   const { text } = await download('SVG');
   expect(/<desc[^>]*>(.*?)<\/desc>/s.exec(text)?.[1]).toMatch(
-    /^In PG 0, five nodes left: writes continue\. Highlighted \(machine A2\): 1 of 6 unavailable\. Storage nodes: A1 healthy, A2 down/,
+    /^In PG 0, five nodes left: writes continue\. Highlighted \(A2\): 1 of 6 unavailable\. Storage nodes: A1 healthy, A2 down/,
   );
+});
+
+it('uses no internal name in the description of any view, which SVG and PNG share', async () => {
+  const { app } = await renderWarmedUpRun();
+  await click('button', 'Kill A2');
+  for (const { title } of VIEW_TABS) {
+    await click('tab', title);
+    const capture = () =>
+      captureCurrentPicture(app, { theme: 'light', transparent: false, link: '' });
+    await runFramesUntil(capture);
+    const [, description = ''] = /<desc>(.*?)<\/desc>/s.exec(capture()!.svg()) ?? [];
+    expect(description, title).not.toContain('.,');
+    expect(description, title).toContain('scenario');
+    expect(findInternalNames(description), title).toEqual([]);
+  }
 });
 
 it('includes only the chosen options in a link, and lists them', async () => {

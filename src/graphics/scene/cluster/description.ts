@@ -103,7 +103,7 @@ export function describeCluster(model: ClusterModel): string {
     ),
     ...(log.hasAxis
       ? [
-          ...log.markers.map(({ wordings }) => `Line at ${wordings[0]}`),
+          ...log.markers.map(({ wordings: [label] }) => label && `Line at ${label}`),
           ...nodes.map((node) => describeLogOf(node, log)),
         ]
       : []),

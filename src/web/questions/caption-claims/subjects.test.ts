@@ -15,7 +15,7 @@ import { CHAPTERS } from '../../../lessons/chapters/chapters.ts';
 import type { Question, QuestionMoment } from '../../../lessons/kit/question.ts';
 import { createHomeRun, HOME_START_POSITION } from '../../../scenario/home-run.ts';
 import type { Caption } from '../../../text/caption.ts';
-import { labelRepeatsHeadline } from '../../../text/subject.testkit.ts';
+import { findInternalNames, labelRepeatsHeadline } from '../../../text/subject.testkit.ts';
 import { viewportInEmbed } from '../../landing/picture.testkit.ts';
 import { openFirstScreen } from '../../landing/stepping.testkit.ts';
 import { estimateTextWidth as measure } from '../../transcript/font-metrics.ts';
@@ -41,11 +41,13 @@ function expectShown(
   sizes: readonly PictureSize[],
   draw: (size: PictureSize) => DiagramPicture,
 ): void {
-  const problems = sizes.flatMap((size) =>
-    findSubjectProblems(caption, draw(size)).map(
-      (text) => `${text} at ${size.widthPx}×${size.heightPx}`,
-    ),
-  );
+  const problems = sizes.flatMap((size) => {
+    const picture = draw(size);
+    return [
+      ...findSubjectProblems(caption, picture),
+      ...findInternalNames(picture.description ?? ''),
+    ].map((text) => `${text} at ${size.widthPx}×${size.heightPx}`);
+  });
   expect.soft(problems, caption.id).toEqual([]);
   expect
     .soft(labelRepeatsHeadline(caption), `${caption.id}: ${caption.subject?.label}`)

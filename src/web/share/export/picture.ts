@@ -63,7 +63,9 @@ export function captureCurrentPicture(
     { theme, transparent },
     createTextMeasurer().measure,
   );
-  const description = [...new Set([caption, scene.description]), `${facts.join(', ')}.`]
+  // A fact of the Lab is a whole sentence.
+  const details = facts.map((fact) => fact.replace(/\.$/, '')).join(', ');
+  const description = [...new Set([caption, scene.description]), `${details}.`]
     .filter(Boolean)
     .join(' ');
   return {

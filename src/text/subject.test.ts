@@ -1,0 +1,24 @@
+import { expect, it } from 'vitest';
+import { findInternalNames } from './subject.testkit.ts';
+import { describeSubject, type PartId } from './subject.ts';
+
+it.each<[PartId[], string]>([
+  [['messages:redo', 'messages:ack'], ' (redo records in flight)'],
+  [['machine:A1', 'count', 'machine:B2'], ' (A1 and B2)'],
+  [['page:R1'], ' (the page on R1)'],
+  [['zone:B', 'zone:C'], ' (zones B and C)'],
+  [['inside:built page', 'inside:log'], ' (the reconstructed page)'],
+  [['marker:old-vdl'], ' (a position in the log)'],
+  [['message:17'], ''],
+  [['service:control'], ''],
+  [['figure:strip'], ''],
+])('describes %j in the reader’s words', (parts, place) => {
+  const description = describeSubject({ parts, label: 'here' });
+  expect(description).toBe(`Highlighted${place}: here.`);
+  expect(findInternalNames(description)).toEqual([]);
+});
+
+it.each(['Highlighted (messages redo): here.', 'Line at undefined.', 'See page:A1.'])(
+  'finds the internal name in “%s”',
+  (description) => expect(findInternalNames(description)).toHaveLength(1),
+);

@@ -9,7 +9,6 @@ function createBars({ lessons, headerActions }: PageServices) {
   const bar = new Bar(() => void lessons.move(1));
   const exit = headerActions.openQuestions;
   bar.mainButton.toggleAttribute('data-initial-focus');
-  bar.mainButton.setAttribute('aria-describedby', 'headline');
   return { bar, stepBar: new StepBar(bar, { back: () => void lessons.move(-1), exit }) };
 }
 

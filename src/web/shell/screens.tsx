@@ -13,6 +13,7 @@ import { mountSeekProgressBanner } from '../frame/seek-progress-banner.ts';
 import { usePage } from '../kit/hooks/page.ts';
 import { RegionErrorBoundary } from '../kit/region-boundary.tsx';
 import { focusWhenMounted } from '../kit/regions.ts';
+import { HeadlineAnnouncer } from './headline-announcer.tsx';
 import { poster } from './root.ts';
 import { loadedScreen, loadScreen, moduleOf, type ScreenModule } from './screen-modules.ts';
 
@@ -37,12 +38,19 @@ export function ActiveScreen() {
     if (!Screen) loadScreen(module).then(() => setLastLoaded(module), showLoadFailure);
   }, [Screen, module]);
   useEffect(() => mountSeekProgressBanner(player), [player]);
-  useFocusOnChange(Screen ? module : null);
-  if (!Screen) return <div ref={(element) => element?.append(poster)} />;
+  const shown = Screen ? module : null;
+  useFocusOnChange(shown);
   return (
-    <RegionErrorBoundary key={module} name="This screen">
-      <Screen />
-    </RegionErrorBoundary>
+    <>
+      {Screen ? (
+        <RegionErrorBoundary key={module} name="This screen">
+          <Screen />
+        </RegionErrorBoundary>
+      ) : (
+        <div ref={(element) => element?.append(poster)} />
+      )}
+      <HeadlineAnnouncer module={shown} />
+    </>
   );
 }
 

@@ -1,11 +1,12 @@
 import { lessonTakesForward, stepLesson } from '../../app/lessons/tour-steps.ts';
-import { isCourseScreen, isSandboxScreen } from '../../app/store/navigation/screen.ts';
+import { isCourseScreen } from '../../app/store/navigation/screen.ts';
 import { setText } from '../../graphics/host/dom.ts';
 import { focusRegion } from '../frame/focus-region.ts';
 import { createHomeworkRow } from '../tours/homework-row.ts';
 import { createExitButton, createPresenterBar } from '../tours/presenter-bar.ts';
 import { createTourLink, TourBar } from '../tours/tour-bar.ts';
 import { listenForTourKeys } from '../tours/tour-keys.ts';
+import { headlineOnScreen } from './headline.ts';
 import type { ShellServices } from './services.ts';
 
 /** Shows the tour bar whenever a tour is open, and the presenter's bar for a lesson outside one. */
@@ -54,14 +55,6 @@ function shareAnswers({ store, links, createEmbedHeader }: ShellServices): void 
   const link = createEmbedHeader && links.answersLink();
   if (link) open(link, '_blank', 'noopener');
   else store.getState().openShareDialog('answers');
-}
-
-function headlineOnScreen({ store, questions, viewExports, landingPage }: ShellServices): string {
-  const { screen, course } = store.getState();
-  // The course is a dialog, which announces its own name.
-  if (course !== null) return '';
-  if (isSandboxScreen(screen) && !questions.question) return landingPage().says;
-  return viewExports.overrides?.caption() ?? questions.guide.step().caption?.headline ?? '';
 }
 
 function mountTourBar(page: ShellServices): void {

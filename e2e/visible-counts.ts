@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test';
 
 /** Matches interactive controls. Glossary terms are excluded because they are part of the text. */
 const CONTROL_SELECTOR =
-  ':is(button, a[href], input, select, textarea, summary, [role=slider], [role=separator]):not([data-term])';
+  ':is(button, a[href], input, select, textarea, summary, [role=separator]):not([data-term])';
 
 /** Counts the visible buttons, links, inputs and other controls. */
 export const countVisibleControls = (page: Page): Promise<number> =>

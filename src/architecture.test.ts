@@ -293,7 +293,14 @@ const layers: Readonly<Record<string, Layer>> = {
     ],
   },
   'web/standalone-app': {
-    imports: ['web/shell', 'web/share', 'web/standalone', 'web/workbench', ...belowWeb],
+    imports: [
+      'web/frame',
+      'web/shell',
+      'web/share',
+      'web/standalone',
+      'web/workbench',
+      ...belowWeb,
+    ],
   },
   'web/reference': {
     imports: ['graphics/render', 'graphics/scene', 'lessons/course', 'lessons/names.ts', 'lessons'],

@@ -16,9 +16,11 @@ import { readRawSettings } from './app/store/raw-settings.ts';
 import { frontEndOf } from './app/url/fragment.ts';
 import { followForcedDarkMode } from './graphics/host/forced-dark.ts';
 import { showLoadFailure } from './web/frame/load-failure.ts';
+import { guardSlidersFromSwipes } from './web/frame/touch/swipes.ts';
 import { cacheUsedFiles } from './web/offline/used-files.ts';
 
 ignoreInputMethodKeys();
+guardSlidersFromSwipes();
 followForcedDarkMode();
 
 const { simple, motion } = readRawSettings(browserStorage);

@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test';
 import { expect, expectAccessible, FIRST_VISIT, REDUCED_MOTION, test } from '../fixtures.ts';
 import { openPage } from '../page-api.ts';
+import { expectSwipeToScroll, swipe } from '../time/swipe.ts';
 import { questionCaption } from './question-page.ts';
 
 test.use({ ...FIRST_VISIT, ...REDUCED_MOTION, hasTouch: true });
@@ -20,12 +21,15 @@ test('the crash follows the mouse, a touch and the keys, and Back returns to it'
   // No event lies between these two places, so the run follows only when the drag ends.
   const readTime = () => page.evaluate(() => window.redoscope!.time());
   const pressedUs = await readTime();
+  const readText = () => slider.getAttribute('aria-valuetext');
+  const pressedText = await readText();
   await page.mouse.move(x + 40, 200);
-  await expect(slider).not.toHaveAttribute('aria-valuenow', `${pressedUs}`);
+  await expect.poll(readText).not.toBe(pressedText);
+  const draggedText = await readText();
   expect(await readTime()).toBe(pressedUs);
   await page.mouse.up();
   await expect.poll(readTime).toBeGreaterThan(pressedUs);
-  await expect(slider).toHaveAttribute('aria-valuenow', `${await readTime()}`);
+  await expect.poll(readText).toBe(draggedText);
   await slider.hover({ position: { x: 20, y: 10 } });
   await page.mouse.down();
   // The drag continues outside the strip.
@@ -47,10 +51,29 @@ test('the crash follows the mouse, a touch and the keys, and Back returns to it'
   await page.mouse.up();
   await expect(drops).not.toHaveCount(0);
   await expectAccessible(page);
-  const value = await slider.getAttribute('aria-valuenow');
+  const [text, timeUs] = [await readText(), await readTime()];
   await page.getByRole('button', { name: 'See an INSERT write twice' }).click();
   await expect(slider).toBeHidden();
   await page.goBack();
-  await expect(slider).toHaveAttribute('aria-valuenow', `${value}`);
+  await expect.poll(readText).toBe(text);
+  expect(await readTime()).toBe(timeUs);
   await expectCaption(page, 'unconfirmed');
+});
+
+test('in a short window, a vertical swipe and Page Down scroll past the crash', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 360, height: 480 });
+  await openPage(page, '#q=sooner');
+  const slider = page.getByRole('slider', { name: 'Moment of the crash' });
+  await swipe(slider, 55, 2);
+  await expectCaption(page, 'confirmed');
+  // A touch screen reader sets the input's value, without a key or a pointer.
+  await slider.fill('4');
+  await expect(slider).toHaveAttribute('aria-valuetext', /0\.16 ms, kept.*never confirmed/);
+  await slider.press('PageDown');
+  expect(await page.evaluate(() => scrollY)).toBeGreaterThan(0);
+  await expect(slider).toHaveValue('4');
+  await slider.press('PageUp');
+  await expectSwipeToScroll(slider);
 });

@@ -3,6 +3,7 @@ import { expect, expectAccessible, test } from '../fixtures.ts';
 import { cell } from '../frame-layout.ts';
 import { openPage, seek, waitUntilSettled } from '../page-api.ts';
 import { selectBySearch } from '../workbench-page.ts';
+import { expectSwipeToScroll, swipe } from './swipe.ts';
 
 const slider = (page: Page) => page.getByRole('slider', { name: 'Time', exact: true });
 const button = (page: Page, name: string | RegExp) =>
@@ -72,7 +73,7 @@ test('an outage moves no picture, and only a horizontal swipe seeks', async ({
   openInNewContext,
 }) => {
   const page = await openInNewContext('/', {
-    viewport: { width: 393, height: 480 },
+    viewport: { width: 360, height: 480 },
     hasTouch: true,
     reducedMotion: 'reduce',
   });
@@ -84,23 +85,31 @@ test('an outage moves no picture, and only a horizontal swipe seeks', async ({
   await expect(page.locator('[data-kind=stopped]').first()).toContainText('stopped');
   expect(await cell(page, 'picture').boundingBox()).toEqual(picture);
 
-  const session = await page.context().newCDPSession(page);
-  const swipe = async (dx: number, dy: number): Promise<void> => {
-    const { x, y } = (await slider(page).boundingBox())!;
-    for (let k = 0; k < 6; k++) {
-      const touchPoints = [{ x: x + 20 + k * dx, y: y + 30 + k * dy }];
-      await session.send('Input.dispatchTouchEvent', {
-        type: k ? 'touchMove' : 'touchStart',
-        touchPoints,
-      });
-    }
-    await session.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
-  };
-  await swipe(15, 0);
+  await swipe(slider(page), 15, 0);
   await waitUntilSettled(page);
   const timeUs = await readTime();
   expect(timeUs).toBeLessThan(400_000);
-  await swipe(0, -20);
-  await expect.poll(() => page.evaluate(() => scrollY)).toBeGreaterThan(0);
+  await expectSwipeToScroll(slider(page));
   expect(await readTime()).toBe(timeUs);
+});
+
+test('a plain slider follows a tap and a horizontal swipe, but not a vertical one', async ({
+  openInNewContext,
+}) => {
+  const page = await openInNewContext('/#q=read-only', {
+    viewport: { width: 360, height: 480 },
+    hasTouch: true,
+    reducedMotion: 'reduce',
+  });
+  const readValue = async (): Promise<number> => {
+    await waitUntilSettled(page);
+    return Number(await slider(page).inputValue());
+  };
+  await slider(page).fill('0');
+  await slider(page).tap();
+  const tapped = await readValue();
+  expect(tapped).toBeGreaterThan(0);
+  await swipe(slider(page), 10, 0);
+  expect(await readValue()).toBeLessThan(tapped);
+  await expectSwipeToScroll(slider(page));
 });

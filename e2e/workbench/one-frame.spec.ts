@@ -59,3 +59,35 @@ test('the column can be widened, and closed for a picture of full width', async 
   await expect.poll(left).toBe(0);
   expect(await page.evaluate(findLayoutProblems, 0)).toEqual([]);
 });
+
+test('at 852 × 343, controls, menus and dialogs stay clear of the notch', async ({
+  openInNewContext,
+}) => {
+  const viewport = { width: 852, height: 343 };
+  const insets = { left: 59, right: 59, bottom: 21 };
+  const page = await openInNewContext('/', { viewport, hasTouch: true });
+  const session = await page.context().newCDPSession(page);
+  await session.send('Emulation.setSafeAreaInsetsOverride', { insets });
+  await page.getByRole('button', { name: 'All tools' }).click();
+  await openPanel(page, 'SQL');
+  await expect(page.getByRole('textbox', { name: 'SQL' })).toBeVisible();
+  expect(await page.evaluate(findLayoutProblems, insets.left)).toEqual([]);
+  const popup = page.locator('[role=dialog], [role=menu]');
+  const expectInside = async (name: string): Promise<void> => {
+    await expect(popup).toBeInViewport();
+    const { x, y, width, height } = (await popup.boundingBox())!;
+    expect.soft(x, name).toBeGreaterThanOrEqual(insets.left);
+    expect.soft(x + width, name).toBeLessThanOrEqual(viewport.width - insets.right);
+    expect.soft(y + height, name).toBeLessThanOrEqual(viewport.height - insets.bottom);
+    await page.keyboard.press('Escape');
+    await expect(popup).toBeHidden();
+  };
+  for (const name of ['Share', 'Speed: ', 'Time tools']) {
+    await page.getByRole('button', { name }).click();
+    await expectInside(name);
+  }
+  for (const key of ['Control+k', '?']) {
+    await page.keyboard.press(key);
+    await expectInside(key);
+  }
+});

@@ -22,18 +22,16 @@ import {
 const findSmallControls = (page: Page, minPx: number) =>
   page.evaluate((min) => {
     const all = document.querySelectorAll<HTMLElement>(
-      'button, a[href], input, select, textarea, summary, [role=slider], [role=separator]',
+      'button, a[href], input, select, textarea, summary, [role=separator]',
     );
     const isShown = (each: HTMLElement): boolean =>
       each.checkVisibility({ opacityProperty: true, visibilityProperty: true }) &&
       !each.closest('[aria-hidden=true], [inert]') &&
       !each.matches('.visually-hidden, .visually-hidden *');
-    // Three kinds of control are exempt. Glossary terms are inline text, which WCAG 2.5.8 allows.
-    // Skip links are only for keyboards. A loop handle extends its touch area with a pseudo-element,
-    // which has no box to measure.
+    // Two kinds of control are exempt. Glossary terms are inline text, which WCAG 2.5.8 allows.
+    // Skip links are only for keyboards.
     const isExempt = (each: HTMLElement): boolean =>
-      getComputedStyle(each).cursor === 'help' ||
-      each.matches('[data-skip], a[href^="#"], [role=slider]');
+      getComputedStyle(each).cursor === 'help' || each.matches('[data-skip], a[href^="#"]');
     // Clicking a label activates its control, so measure the label if there is one.
     const boxOf = (each: HTMLElement) => (each.closest('label') ?? each).getBoundingClientRect();
     return [...all]

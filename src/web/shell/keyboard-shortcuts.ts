@@ -4,7 +4,7 @@ import type { DialogName } from '../../app/store/app-store.ts';
 import { isApplePlatform, keyPressOf } from '../kit/key-press.ts';
 
 const TEXT_INPUT_SELECTOR =
-  'input:not([type=checkbox], [type=radio], [data-keys=timeline]), textarea, select, [contenteditable=true]';
+  'input:not([type=checkbox], [type=radio], [data-keys]), textarea, select, [contenteditable=true]';
 
 /** Classifies the focused element, which determines the shortcuts that apply. */
 function focusContextOf(target: EventTarget | null): FocusContext {

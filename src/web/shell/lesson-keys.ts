@@ -20,7 +20,7 @@ const ownersOf = (key: string): string =>
   key === ' ' || key === 'Enter' ? `${DIALOGS}, #presenter` : DIALOGS;
 /** The controls that have their own use for the arrow keys and the digits. */
 const KEY_OWNERS =
-  'input, textarea, select, [role=slider], [role=group], [role=grid], [role=toolbar], [data-lesson-view]';
+  'input, textarea, select, [role=group], [role=grid], [role=toolbar], [data-lesson-view]';
 
 /** The digits choose an answer, and 0 is the tenth. */
 function digitHandler(key: string, { lessons, questions, practice }: Services): Handler {

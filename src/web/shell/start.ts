@@ -117,7 +117,7 @@ export function startServices(landing?: LandingApp, overrides?: Partial<Platform
 /** Opens a table of redo records that is pasted outside a text field as the reader's own log. */
 function openPastedLog({ clipboardData, target }: ClipboardEvent, app: AppServices): void {
   const text = clipboardData?.getData('text') ?? '';
-  const isTyping = target instanceof Element && target.closest('input, textarea');
+  const isTyping = target instanceof Element && target.closest('input:not([type=range]), textarea');
   if (isTyping || !/[\r\n]/.test(text)) return;
   import('../log/open-table.ts')
     .then(({ openTable }) => openTable(app, text))

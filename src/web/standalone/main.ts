@@ -25,6 +25,7 @@ import { mountOlderEngineNotice } from '../embed/older-engine.ts';
 import { createBareHeader } from '../frame/header.ts';
 import { mountSeekProgressBanner } from '../frame/seek-progress-banner.ts';
 import { installTermPopover } from '../frame/terms/term-popover.ts';
+import { guardSlidersFromSwipes } from '../frame/touch/swipes.ts';
 import { loadDetails } from '../landing/details/load-details.ts';
 import { LandingPage } from '../landing/landing-page.ts';
 import { createLandingPlayer } from '../landing/start.ts';
@@ -102,6 +103,7 @@ function mountStandalone(saved: ParsedScenarioFile | null): void {
 }
 
 ignoreInputMethodKeys();
+guardSlidersFromSwipes();
 followForcedDarkMode();
 const scenarioText = document.getElementById('run')?.textContent ?? '';
 const parsed = scenarioText.trim() === '' ? null : parseScenarioFile(scenarioText);

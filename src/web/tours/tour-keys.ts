@@ -9,7 +9,7 @@ const HALL_KEYS: Directions = { ' ': 1, Enter: 1, ArrowDown: 1, ArrowUp: -1, Bac
 
 /** The course is a dialog that can be a moment of a tour. */
 const USES_ALL_KEYS = 'dialog, [role=dialog]:not(#course), [role=menu]';
-const FIELDS = 'input, textarea, select, [role=slider]';
+const FIELDS = 'input, textarea, select';
 /**
  * These widgets keep the arrow keys if the user reached them by keyboard. After a click on one, the
  * arrow keys still move the tour.

@@ -6,6 +6,7 @@ import { isRepeatedClick } from '../../../graphics/host/repeated-click.ts';
 import type { Rect } from '../../../graphics/scene/drawing/display-list.ts';
 import { rect } from '../../../graphics/scene/drawing/geometry.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
+import { popoverBounds } from '../touch/safe-area.ts';
 import styles from './menu.module.css';
 import { placeMenu } from './placement.ts';
 
@@ -215,10 +216,7 @@ class Menu {
     const button = this.#anchor
       ? boundsOf(this.#anchor)
       : rect(innerWidth / 2, innerHeight / 2, 0, 0);
-    const { x, y } = placeMenu(boundsOf(this.#root), button, nameBoxes(), {
-      w: innerWidth,
-      h: innerHeight,
-    });
+    const { x, y } = placeMenu(boundsOf(this.#root), button, nameBoxes(), popoverBounds());
     this.#root.style.setProperty('--x', `${x}px`);
     this.#root.style.setProperty('--y', `${y}px`);
   }

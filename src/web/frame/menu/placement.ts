@@ -3,14 +3,12 @@ import { bottom, clamp, overlaps, right } from '../../../graphics/scene/drawing/
 
 type Size = Pick<Rect, 'w' | 'h'>;
 
-const MARGIN_PX = 8;
-
-/** Returns the corner of a menu that stands near its button, inside the window and clear of the most `names`. */
+/** Returns the corner of a menu that stands near its button, inside `bounds` and clear of the most `names`. */
 export function placeMenu(
   { w, h }: Size,
   button: Rect,
   names: readonly Rect[],
-  window: Size,
+  bounds: Rect,
 ): Point {
   const besideButton = [
     { x: button.x, y: bottom(button) },
@@ -23,8 +21,8 @@ export function placeMenu(
     .toSorted((a, b) => Math.abs(a + w / 2 - button.x) - Math.abs(b + w / 2 - button.x))
     .map((x) => ({ x, y: bottom(button) }));
   const boxes = [...besideButton, ...besideNames].map(({ x, y }) => ({
-    x: clamp(x, MARGIN_PX, window.w - w - MARGIN_PX),
-    y: clamp(y, MARGIN_PX, window.h - h - MARGIN_PX),
+    x: clamp(x, bounds.x, right(bounds) - w),
+    y: clamp(y, bounds.y, bottom(bounds) - h),
     w,
     h,
   }));

@@ -12,8 +12,10 @@ it.each([
   ['in the window if a control is outside it', [row(-200), row(900)], 326, 100],
 ])('places a card %s', (_, controls, top, height) => {
   const placement = placeCard({ width: 300, height: 100 }, row(300), controls, {
-    width: 900,
-    height: 500,
+    x: 8,
+    y: 8,
+    w: 884,
+    h: 484,
   });
   expect(placement).toEqual({ left: 300, top, height });
 });

@@ -5,6 +5,7 @@ import {
   glossaryAnchor,
   type TermKey,
 } from '../../../lessons/glossary/glossary.ts';
+import { popoverBounds } from '../touch/safe-area.ts';
 import { placeCard } from './card-placement.ts';
 import styles from './definition-card.module.css';
 
@@ -79,7 +80,7 @@ export function showDefinitionCard(card: HTMLElement, term: HTMLElement): void {
     Array.from(document.querySelectorAll(PLAYBACK_CONTROLS), (each) =>
       each.getBoundingClientRect(),
     ),
-    { width: innerWidth, height: innerHeight },
+    popoverBounds(),
   );
   Object.assign(card.style, {
     left: `${left}px`,

@@ -1,5 +1,6 @@
 import { DropdownMenu } from 'radix-ui';
 import { type ReactElement, type ReactNode, useState } from 'react';
+import { popoverMargins } from '../../frame/touch/safe-area.ts';
 import styles from './menu.module.css';
 
 interface MenuProps {
@@ -27,7 +28,7 @@ export function Menu({ trigger, region, children }: MenuProps) {
             className={styles['menu']}
             side={isBelow ? 'bottom' : 'top'}
             align={isBelow ? 'start' : 'end'}
-            collisionPadding={8}
+            collisionPadding={popoverMargins()}
           >
             {children}
           </DropdownMenu.Content>

@@ -2,8 +2,9 @@ import type { LoopRange } from '../../../app/run/playback-bounds.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import { createElement } from '../../../graphics/host/dom.ts';
 import { formatSpokenClockTime } from '../../../sim/aurora/narration/clock-text.ts';
+import { bindDrag, fractionAt } from '../../frame/touch/drag.ts';
 import type { Axis } from './axis.ts';
-import { fractionAt } from './scrubbing.ts';
+import { SLIDER_STEPS } from './scrubbing.ts';
 import styles from './strip.module.css';
 import { percent } from './strip-rows.ts';
 
@@ -30,9 +31,11 @@ interface LoopHost {
 /** Creates the bracket at one end of the loop, and returns its update. Delete clears the loop. */
 export function bindLoopHandle(end: keyof LoopRange, host: LoopHost): () => void {
   const { player, slider, overlay, axis, setDragging } = host;
-  const handle = createElement('span', styles['loop']);
+  const input = createElement('input', undefined);
+  const handle = createElement('span', styles['loop'], input);
   const ariaLabel = end === 'fromUs' ? 'Loop start' : 'Loop end';
-  Object.assign(handle, { role: 'slider', tabIndex: 0, ariaLabel, ariaValueMin: '0' });
+  Object.assign(input, { type: 'range', max: SLIDER_STEPS, ariaLabel });
+  input.dataset['keys'] = 'widget';
   handle.dataset['end'] = end;
   const fraction = (): number => axis().scale(player.loop()?.[end] ?? 0);
   const moveTo = (to: number): void => {
@@ -42,7 +45,7 @@ export function bindLoopHandle(end: keyof LoopRange, host: LoopHost): () => void
     if (end === 'fromUs') player.setLoop({ ...loop, fromUs: Math.min(us, loop.toUs) });
     else player.setLoop({ ...loop, toUs: Math.max(us, loop.fromUs) });
   };
-  handle.addEventListener('keydown', (event) => {
+  input.addEventListener('keydown', (event) => {
     if (event.altKey || event.ctrlKey || event.metaKey) return;
     const delta = KEY_DELTAS[event.key];
     if (delta !== undefined) moveTo(fraction() + delta);
@@ -52,13 +55,11 @@ export function bindLoopHandle(end: keyof LoopRange, host: LoopHost): () => void
     } else return;
     event.preventDefault();
   });
-  handle.addEventListener('pointerdown', (event) => {
-    if (event.button === 0) handle.setPointerCapture(event.pointerId);
-  });
-  handle.addEventListener('gotpointercapture', () => setDragging(true));
-  handle.addEventListener('lostpointercapture', () => setDragging(false));
-  handle.addEventListener('pointermove', (event) => {
-    if (handle.hasPointerCapture(event.pointerId)) moveTo(fractionAt(slider, event));
+  bindDrag(input, {
+    start: () => setDragging(true),
+    move: (event) => moveTo(fractionAt(slider, event)),
+    end: () => setDragging(false),
+    input: () => moveTo(input.valueAsNumber / SLIDER_STEPS),
   });
   overlay.append(handle);
   return () => {
@@ -66,8 +67,7 @@ export function bindLoopHandle(end: keyof LoopRange, host: LoopHost): () => void
     handle.toggleAttribute('hidden', !loop);
     if (!loop) return;
     handle.style.left = percent(fraction());
-    handle.ariaValueMax = String(Math.round(Math.max(player.edge().timeUs, loop.toUs)));
-    handle.ariaValueNow = String(Math.round(loop[end]));
-    handle.ariaValueText = formatSpokenClockTime(loop[end]);
+    input.value = String(Math.round(SLIDER_STEPS * fraction()));
+    input.ariaValueText = formatSpokenClockTime(loop[end]);
   };
 }

@@ -13,17 +13,16 @@ import {
 import { endOfInstant, type Position, START_POSITION } from '../../../sim/engine/time.ts';
 import type { PlaybackBar } from '../../frame/playback-bar.ts';
 import { MIN_TIMELINE_EVENTS, TIME_REFRESH_MS } from '../../frame/playback-controls.ts';
+import { fractionAt } from '../../frame/touch/drag.ts';
 import type { LandingPage } from '../landing-page.ts';
 import { type Axis, eventAxis, timeAxis } from './axis.ts';
 import type { Mark } from './layout.ts';
 import { bindLoopHandle } from './loop-handles.ts';
-import { bindKeys, bindScrubbing, fractionAt } from './scrubbing.ts';
+import { bindKeys, bindScrubbing, SLIDER_STEPS } from './scrubbing.ts';
 import styles from './strip.module.css';
 import { hasNames, listLanes, percent, StripRows } from './strip-rows.ts';
 import { describeEntries, describeTime } from './strip-text.ts';
 
-/** A touch screen reader may move the slider by one step for each swipe. */
-const SLIDER_STEPS = 100;
 /** The layout's pixels are those of this font size, and grow with the user's text size. */
 const FONT_PX = 12;
 const FONT = `600 ${FONT_PX}px ${fontFamilies.ui}`;

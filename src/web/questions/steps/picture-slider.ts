@@ -1,8 +1,11 @@
 import { createElement } from '../../../graphics/host/dom.ts';
 import type { PictureSlider } from '../../../graphics/scene/lesson-diagrams/diagram.ts';
+import { bindDrag, fractionAt } from '../../frame/touch/drag.ts';
 import styles from './picture-slider.module.css';
 
-/** Page Up and Page Down are left alone, because they step through the lesson. */
+/** The share of the window's height by which browsers scroll for these keys. */
+const PAGE_SCROLLS: Readonly<Record<string, number>> = { PageUp: -0.875, PageDown: 0.875 };
+
 function valueForKey(key: string, { stops, value }: PictureSlider): number | undefined {
   if (key === 'ArrowRight' || key === 'ArrowUp') return stops.find((each) => each > value) ?? value;
   if (key === 'ArrowLeft' || key === 'ArrowDown')
@@ -21,48 +24,58 @@ interface SliderListener {
   onDrag(): void;
 }
 
-/** Lays an invisible control over a slider that the picture draws, for pointers, keys and screen readers. */
+/**
+ * Lays an invisible range input over a slider that the picture draws. The input counts stops, so that
+ * each step of a touch screen reader changes the picture.
+ */
 export function createSliderControl(container: HTMLElement, { onInput, onDrag }: SliderListener) {
-  const node = createElement('div', styles['slider']);
-  Object.assign(node, { role: 'slider', tabIndex: 0 });
+  const node = Object.assign(createElement('input', styles['slider']), { type: 'range' });
+  node.dataset['keys'] = 'widget';
   let shown: PictureSlider | undefined;
   let draggedValue: number | undefined;
 
-  function valueAt({ clientX }: PointerEvent): number | undefined {
-    const { left, width } = node.getBoundingClientRect();
-    return shown?.valueAt((clientX - left) / width);
-  }
+  const valueAt = (event: PointerEvent) => shown?.valueAt(fractionAt(node, event));
 
-  function endDrag(): void {
-    const value = draggedValue;
+  function choose(value: number | undefined): void {
     draggedValue = undefined;
     if (value !== undefined) onInput(value);
   }
 
-  node.addEventListener('pointerdown', (event) => {
-    if (event.button !== 0) return;
-    node.setPointerCapture(event.pointerId);
-    const value = valueAt(event);
-    if (value !== undefined) onInput(value);
+  function renderValue({ label, stops, value, valueText }: PictureSlider): void {
+    node.max = `${stops.length - 1}`;
+    node.value = `${stops.findLastIndex((stop) => stop <= value)}`;
+    node.ariaLabel = label;
+    node.ariaValueText = valueText;
+  }
+
+  bindDrag(node, {
+    press: (event) => choose(valueAt(event)),
+    move(event) {
+      const value = valueAt(event);
+      if (!shown || value === undefined || value === shown.value) return;
+      draggedValue = value;
+      if (passesStop(shown, value)) onInput(value);
+      else onDrag();
+    },
+    end() {
+      choose(draggedValue);
+      // The input has followed the pointer on its own scale.
+      if (shown) renderValue(shown);
+    },
+    input: () => choose(shown?.stops[node.valueAsNumber]),
   });
-  node.addEventListener('pointermove', (event) => {
-    if (!node.hasPointerCapture(event.pointerId)) return;
-    // The picture must not look for something under the pointer to explain.
-    event.stopPropagation();
-    const value = valueAt(event);
-    if (!shown || value === undefined || value === shown.value) return;
-    draggedValue = value;
-    if (passesStop(shown, value)) onInput(value);
-    else onDrag();
-  });
-  node.addEventListener('lostpointercapture', endDrag);
   node.addEventListener('keydown', (event) => {
+    // The lesson takes these keys unless the page can scroll. The input would move the slider instead.
+    const pages = PAGE_SCROLLS[event.key];
+    if (pages) {
+      event.preventDefault();
+      scrollBy(0, pages * innerHeight);
+    }
     const value = shown && valueForKey(event.key, shown);
     if (value === undefined || event.altKey || event.ctrlKey || event.metaKey) return;
     event.preventDefault();
     event.stopPropagation();
-    draggedValue = undefined;
-    onInput(value);
+    choose(value);
   });
 
   /** Without a slider, the control is removed. */
@@ -74,16 +87,12 @@ export function createSliderControl(container: HTMLElement, { onInput, onDrag }:
       node.remove();
       return;
     }
-    const { box, label, stops, value, valueText } = slider;
+    const { box, stops, value, valueText } = slider;
     if (!before) container.append(node);
     if (box !== before?.box)
       node.style.cssText = `left:${box.x}px;top:${box.y}px;width:${box.w}px;height:${box.h}px`;
-    if (value === before?.value && valueText === before.valueText) return;
-    node.ariaLabel = label;
-    node.ariaValueMin = `${stops[0]}`;
-    node.ariaValueMax = `${stops.at(-1)}`;
-    node.ariaValueNow = `${Math.round(value)}`;
-    node.ariaValueText = valueText;
+    if (value !== before?.value || valueText !== before.valueText || stops !== before.stops)
+      renderValue(slider);
   }
 
   return { show, draggedValue: () => draggedValue };

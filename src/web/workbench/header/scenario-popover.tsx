@@ -1,5 +1,6 @@
 import { Popover } from 'radix-ui';
 import { type ReactElement, useState } from 'react';
+import { popoverMargins } from '../../frame/touch/safe-area.ts';
 import { ScenarioList } from './scenario-list.tsx';
 import styles from './scenarios.module.css';
 
@@ -13,7 +14,7 @@ export function ScenarioPopover({ trigger }: { readonly trigger: ReactElement })
         <Popover.Content
           className={styles['scenarios']}
           align="start"
-          collisionPadding={8}
+          collisionPadding={open ? popoverMargins() : 0}
           aria-label="Scenarios"
         >
           <ScenarioList close={() => setOpen(false)} />

@@ -1,6 +1,7 @@
 import { DropdownMenu } from 'radix-ui';
 import { Fragment } from 'react';
 import type { EntityRef } from '../../../app/store/app-store.ts';
+import { popoverMargins } from '../../frame/touch/safe-area.ts';
 import { useAppState, useClusterView, useCommand, usePage } from '../../kit/hooks/page.ts';
 import styles from '../../kit/menu/menu.module.css';
 import { MenuItem, MenuSeparator } from '../../kit/menu/menu-items.tsx';
@@ -42,7 +43,7 @@ export function ActionMenuContent({ subject, omit, ...rest }: ActionMenuContentP
       <DropdownMenu.Content
         {...rest}
         className={styles['menu']}
-        collisionPadding={8}
+        collisionPadding={popoverMargins()}
         // The menu scrolls in a short window, so it must be focusable.
         tabIndex={0}
         aria-label={`Actions for ${subject.id}`}

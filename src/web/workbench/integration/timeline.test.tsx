@@ -98,19 +98,20 @@ it('shows the actions and what writes experienced, and remembers its scale', asy
 });
 
 it('loops between two handles that can be moved by keyboard', async () => {
-  const { api } = await renderPage({ run: WRITING, reducedMotion: false });
+  const { app, api } = await renderPage({ run: WRITING, reducedMotion: false });
   await seek(10_000);
   await chooseTimeTool('menuitemcheckbox', /^Loop around/);
   await press('Escape');
   const [from, to] = [get('slider', 'Loop start'), get('slider', 'Loop end')];
-  const before = Number(from.ariaValueNow);
+  const loop = () => app.player.loop()!;
+  const before = loop().fromUs;
   await focus(from);
   await press('ArrowLeft');
-  expect(Number(from.ariaValueNow)).toBeLessThan(before);
+  expect(loop().fromUs).toBeLessThan(before);
   await press('k');
   await runFramesUntil(() => api.position().timeUs < 9_000, 100);
-  expect(api.position().timeUs).toBeGreaterThanOrEqual(Number(from.ariaValueNow));
-  expect(api.position().timeUs).toBeLessThanOrEqual(Number(to.ariaValueNow));
+  expect(api.position().timeUs).toBeGreaterThanOrEqual(loop().fromUs);
+  expect(api.position().timeUs).toBeLessThanOrEqual(loop().toUs);
   await press('k');
   await focus(to);
   await press('Delete');

@@ -44,7 +44,10 @@ export function PanelSplitter() {
     offsetPercent.current = value - percentAt(event);
   };
   const onPointerMove = (event: PointerEvent): void => {
-    if (event.currentTarget.hasPointerCapture(event.pointerId))
+    // A swipe reports one movement before the browser takes it for scrolling.
+    const isSwipe =
+      event.pointerType === 'touch' && Math.abs(event.movementY) > Math.abs(event.movementX);
+    if (!isSwipe && event.currentTarget.hasPointerCapture(event.pointerId))
       resize(percentAt(event) + offsetPercent.current);
   };
 

@@ -20,8 +20,9 @@ import { astToStatement } from './parse-statement.ts';
 import { quoteLongDecimals, rewriteForParser } from './rewrite.ts';
 import { describeSyntaxError, describeSyntaxErrorAt } from './syntax-error.ts';
 import { isNoOpStatement, NO_OP_STATEMENT_MESSAGE } from './text/no-op-statements.ts';
-import { normalizePastedSql } from './text/normalize-pasted.ts';
+import { normalizeLiterals } from './text/normalize-literals.ts';
 import { findOtherDialectHint } from './text/other-dialects.ts';
+import { readSql } from './text/read-sql.ts';
 import { type StatementText, splitStatements } from './text/split-sql.ts';
 import { findMisreadFeature, findUnsupportedFeature } from './text/unsupported-features.ts';
 
@@ -64,7 +65,8 @@ export async function parseSql(text: string): Promise<Result<readonly Statement[
     );
   }
   loadedParser ??= await loadParser();
-  const { normalized, parsed } = parseText(loadedParser, text);
+  const normalized = normalizeLiterals(await toPlainSql(text));
+  const parsed = parseText(loadedParser, normalized);
   const statements = parsed.ok ? toStatements(parsed.value) : parsed;
   if (statements.ok) {
     const misread = findMisreadFeature(normalized);
@@ -76,19 +78,27 @@ export async function parseSql(text: string): Promise<Result<readonly Statement[
 }
 
 /**
- * Parses the text as MySQL reads it. If that is a syntax error, tries again with `--` starting a
- * comment even without a space after it, as it does in other databases.
+ * Reads typed text or a file as MySQL does. If a `--` without a space after it then causes a syntax
+ * error, the text's author means it as a comment, as in other databases.
  */
-function parseText(parser: SqlParser, text: string) {
-  const parse = (normalized: string) => ({
-    normalized,
-    parsed: parseSeparately(parser, normalized) ?? parseWithFallbacks(parser, normalized),
-  });
-  const first = parse(normalizePastedSql(text));
-  return first.parsed.ok || !text.includes('--')
-    ? first
-    : parse(normalizePastedSql(text, 'standard'));
+export async function toPlainSql(text: string): Promise<string> {
+  const mysql = readSql(text, 'mysql');
+  if (!mysql.includes('- -')) return mysql;
+  const standard = readSql(text, 'standard');
+  const statementsOf = (sql: string) => splitStatements(sql).map(({ normalized }) => normalized);
+  const unaffected = new Set(statementsOf(standard));
+  loadedParser ??= await loadParser();
+  for (const sql of statementsOf(mysql)) {
+    if (unaffected.has(sql)) continue;
+    const canCalculate = /^(?:select|insert|replace|update|delete|explain|desc)/i.test(sql);
+    if (!canCalculate || sql.length > MAX_SQL_LENGTH) return standard;
+    if (!parseText(loadedParser, normalizeLiterals(sql)).ok) return standard;
+  }
+  return mysql;
 }
+
+const parseText = (parser: SqlParser, text: string): Result<readonly unknown[]> =>
+  parseSeparately(parser, text) ?? parseWithFallbacks(parser, text);
 
 function parseWithFallbacks(parser: SqlParser, text: string): Result<readonly unknown[]> {
   try {

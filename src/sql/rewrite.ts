@@ -1,5 +1,5 @@
 import { isAstNode } from './ast.ts';
-import { maskQuotesAndComments, replaceWithSpaces } from './text/split-sql.ts';
+import { maskQuotes, replaceWithSpaces } from './text/split-sql.ts';
 
 /**
  * The parser library does not support MySQL's `<=>` operator. A chain of comparisons with this
@@ -7,12 +7,9 @@ import { maskQuotesAndComments, replaceWithSpaces } from './text/split-sql.ts';
  */
 export const NULL_SAFE_EQUAL_PLACEHOLDER = '=nse';
 
-/**
- * Matches the tokens to rewrite. It also matches quoted text and comments, so that their contents
- * are skipped.
- */
+/** Matches the tokens to rewrite. It also matches quoted text, so that its contents are skipped. */
 const REWRITE_PATTERN =
-  /'(?:[^'\\]|\\.)*'|"(?:[^"\\]|\\.)*"|`[^`]*`|--[^\n]*|#[^\n]*|\/\*.*?\*\/|<=>|(?<=\b(?:sum|avg|min|max)\s*\(\s*)distinct\b|(?<=\bselect\s+|\b(?:count|sum|avg|min|max)\s*\(\s*)(?:all|distinctrow)\b|(?<![\w`.])\.\d|(?<=\)\s*|\b(?:into|insert)\s+(?!into\b)\S+\s+)value(?=\s*\()|(?:\(\s*\)\s*)?\bvalues\s*\(\s*\)|\b(?:for\s+share\b|default(?=\s*(?:[,);]|$|where\b)))/gis;
+  /'(?:[^'\\]|\\.)*'|"(?:[^"\\]|\\.)*"|`[^`]*`|<=>|(?<=\b(?:sum|avg|min|max)\s*\(\s*)distinct\b|(?<=\bselect\s+|\b(?:count|sum|avg|min|max)\s*\(\s*)(?:all|distinctrow)\b|(?<![\w`.])\.\d|(?<=\)\s*|\b(?:into|insert)\s+(?!into\b)\S+\s+)value(?=\s*\()|(?:\(\s*\)\s*)?\bvalues\s*\(\s*\)|\b(?:for\s+share\b|default(?=\s*(?:[,);]|$|where\b)))/gis;
 
 /** A placeholder column name that replaces the DEFAULT keyword where it is used as a value. */
 export const DEFAULT_PLACEHOLDER = '=dflt';
@@ -48,7 +45,7 @@ function rewriteToken(token: string): string {
  * the syntax used before MySQL 8.0.19.
  */
 function rewriteRowAlias(text: string): string {
-  const mask = maskQuotesAndComments(text);
+  const mask = maskQuotes(text);
   const match = /(?<=\))\s*as\s+(\w+)(?=\s+on\s+duplicate\b)/i.exec(mask);
   if (match === null) return text;
   const from = match.index + match[0].length;
@@ -66,7 +63,7 @@ function rewriteRowAlias(text: string): string {
 function rewriteClockKeywords(text: string): string {
   const keyword = /(?<![\w$.@])(?:localtime(?:stamp)?|utc_timestamp|utc_date)(?![\w$]|\s*\()/gi;
   if (text.search(keyword) < 0) return text;
-  const mask = maskQuotesAndComments(text);
+  const mask = maskQuotes(text);
   return text.replace(keyword, (word, at) => (mask[at] === text[at] ? `${word}()` : word));
 }
 
@@ -83,7 +80,7 @@ export const rewriteForParser = (text: string): string =>
  */
 export function quoteLongDecimals(text: string): string {
   if (!/[\d.]{17}/.test(text)) return text;
-  const mask = maskQuotesAndComments(text);
+  const mask = maskQuotes(text);
   return text.replace(/(?<![\w$.])\d+\.(\d{1,30})(?![\w$])/g, (number, fraction: string, at) =>
     mask[at] === '`' || Number(number).toFixed(fraction.length) === number ? number : `'${number}'`,
   );

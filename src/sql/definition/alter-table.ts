@@ -1,7 +1,7 @@
 import type { AddedColumn, AlterTable } from '../../sim/database/statements/definition.ts';
 import { MAX_TABLE_COLUMNS, type TableName } from '../../sim/database/statements/table.ts';
 import { rejectSql, rejectUnsupported } from '../ast.ts';
-import { maskQuotesAndComments } from '../text/split-sql.ts';
+import { maskQuotes } from '../text/split-sql.ts';
 import { columnWarnings, type ParsedColumn, readColumn } from './column.ts';
 import {
   type Constraint,
@@ -143,7 +143,7 @@ export function adaptAlter({ name, clauses }: ParsedAlter): AlterTable {
 }
 
 function rejectUnlessNoOp(text: string): void {
-  const clause = maskQuotesAndComments(text).replace(/\s+/g, ' ');
+  const clause = maskQuotes(text).replace(/\s+/g, ' ');
   if (NO_OP_CLAUSE.test(clause)) return;
   for (const [pattern, reason] of UNSUPPORTED_CLAUSES) {
     const keyword = pattern.exec(clause)?.[0];

@@ -14,7 +14,7 @@ interface Token {
 const WORD_CHAR = String.raw`[\w$\u0080-\uffff]`;
 const TOKEN = new RegExp(
   [
-    String.raw`(?<space>\s+|--(?=\s|$)[^\n]*|#[^\n]*|/\*.*?\*/)`,
+    String.raw`(?<space>\s+)`,
     // A character set introducer can be ignored, because text is stored as Unicode.
     String.raw`(?:_(?:binary|latin1|utf8\w*) ?|n)?(?:${[
       String.raw`(?<string>'[^'\\]*(?:(?:\\.|'')[^'\\]*)*'|"[^"\\]*(?:(?:\\.|"")[^"\\]*)*")`,

@@ -1,4 +1,5 @@
-/** Recognizes the files that hold tables. It does not depend on the readers, which load later. */
+/** Recognizes the files that hold tables. It does not depend on the importers, which load later. */
+import { readSql } from '../text/read-sql.ts';
 
 /** A SQL dump, or delimited text with any separator. */
 export type TableFileFormat = 'sql' | 'csv';
@@ -19,7 +20,7 @@ const SAMPLE_LINES = 20;
  * fills a table, or most of its first lines have the same number of separators.
  */
 export function formatFromText(text: string): TableFileFormat | null {
-  if (TABLE_STATEMENT.test(text)) return 'sql';
+  if (TABLE_STATEMENT.test(readSql(text, 'standard'))) return 'sql';
   // The lines of a JSON document also have one comma each.
   if (/^\s*[{[<]/.test(text)) return null;
   const lines = text

@@ -25,6 +25,16 @@ describe('pasted SQL parses the same as typed SQL', () => {
       "MariaDB [shop]> SELECT * FROM orders\n  WHERE item = 'a pen';\nEmpty set",
       CLEAN,
     ],
+    [
+      'USE without a semicolon',
+      'mysql> use shop\nDatabase changed\nmysql> SELECT * FROM orders WHERE id = 1010;\n',
+      'USE shop; SELECT * FROM orders WHERE id = 1010',
+    ],
+    [
+      'a comment above the prompt',
+      '-- Terminal 1\nmysql> SELECT * FROM shop.orders WHERE id = 1010;\n',
+      'SELECT * FROM shop.orders WHERE id = 1010',
+    ],
     ['adjacent string literals', "SELECT 'a' 'b'\n'c''d'", "SELECT 'abc''d'"],
     [
       'dump boilerplate',

@@ -1,4 +1,4 @@
-import { maskQuotesAndComments } from './split-sql.ts';
+import { maskQuotes } from './split-sql.ts';
 
 const [SQL_SERVER, POSTGRES, ORACLE, SQLITE] = ['SQL Server', 'PostgreSQL', 'Oracle', 'SQLite'];
 
@@ -80,7 +80,7 @@ const OTHER_DIALECT_SYNTAX: readonly (readonly [
  * otherwise.
  */
 export function findOtherDialectHint(text: string): string | null {
-  const mask = maskQuotesAndComments(text);
+  const mask = maskQuotes(text);
   const [, name, system, suggestion] =
     OTHER_DIALECT_SYNTAX.find(([pattern]) => pattern.test(mask)) ?? [];
   return name ? `${name} is ${system} syntax, not MySQL: ${suggestion}.` : null;

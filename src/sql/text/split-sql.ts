@@ -1,7 +1,8 @@
-const TOKEN =
-  /'(?:[^'\\]|\\.)*'|"(?:[^"\\]|\\.)*"|`[^`]*`|--(?=\s|$)[^\n]*|#[^\n]*|\/\*.*?\*\/|;|[^'"`#/;-]+|./gs;
+/** Splits and masks the output of `readSql`, which has quotes but no comments. */
 
-const isComment = (token: string): boolean => /^(--(\s|$)|#|\/\*)/.test(token);
+/** The pattern of a string or a quoted name. A doubled quote makes two matches. */
+export const QUOTED = String.raw`'[^'\\]*(?:\\[^][^'\\]*)*'|"[^"\\]*(?:\\[^][^"\\]*)*"|\x60[^\x60]*\x60`;
+const TOKEN = new RegExp(`${QUOTED}|[^'"\`;]+|.`, 'g');
 
 /** True if the text has an opening quote without a closing one. */
 export const hasUnclosedQuote = (text: string): boolean =>
@@ -13,7 +14,7 @@ export const hasUnclosedQuote = (text: string): boolean =>
  */
 export function findUnclosedQuoteLine(text: string): number | null {
   if (!hasUnclosedQuote(text)) return null;
-  const suspect = [...text.matchAll(TOKEN)].find(([token]) => /^['"`](?:$|[^\n]*\n)/.test(token));
+  const suspect = [...text.matchAll(TOKEN)].find(([token]) => /^['"`](?:$|.*[\r\n])/.test(token));
   return text.slice(0, suspect?.index).split('\n').length;
 }
 
@@ -21,17 +22,12 @@ export function findUnclosedQuoteLine(text: string): number | null {
  * Replaces every character except newlines with a space, so that the following text keeps its line
  * and column.
  */
-export const replaceWithSpaces = (text: string): string => text.replace(/[^\n]/g, ' ');
+export const replaceWithSpaces = (text: string): string =>
+  text.replace(/\r(?!\n)/g, '\n').replace(/[^\n]/g, ' ');
 
-/**
- * Returns a string of the same length with comments replaced by spaces and quoted text by
- * backticks, so that patterns cannot match inside them.
- */
-export const maskQuotesAndComments = (text: string): string =>
-  text.replace(TOKEN, (token) => {
-    if (isComment(token)) return replaceWithSpaces(token);
-    return /^['"`]/.test(token) ? '`'.repeat(token.length) : token;
-  });
+/** Replaces quoted text with as many backticks, so that patterns cannot match inside it. */
+export const maskQuotes = (text: string): string =>
+  text.replace(TOKEN, (token) => (isQuoted(token) ? '`'.repeat(token.length) : token));
 
 /** A range of character offsets. `to` is exclusive. */
 type TextSpan = readonly [from: number, to: number];
@@ -51,9 +47,7 @@ function commaSeparatedSpans(mask: string, [from, to]: TextSpan): readonly TextS
 }
 
 export const splitAtTopLevelCommas = (list: string): readonly string[] =>
-  commaSeparatedSpans(maskQuotesAndComments(list), [0, list.length]).map((span) =>
-    list.slice(...span).trim(),
-  );
+  commaSeparatedSpans(maskQuotes(list), [0, list.length]).map((span) => list.slice(...span).trim());
 
 /** One statement of a SQL script. */
 export interface StatementText {
@@ -62,14 +56,11 @@ export interface StatementText {
    * match the script.
    */
   readonly text: string;
-  /** The statement with comments removed and whitespace collapsed to single spaces. */
+  /** The statement with whitespace collapsed to single spaces. */
   readonly normalized: string;
 }
 
-/**
- * Splits a script into statements at the semicolons outside quotes and comments. Empty statements
- * are dropped.
- */
+/** Splits a script at the semicolons outside quotes. Empty statements are dropped. */
 export function splitStatements(text: string): readonly StatementText[] {
   const pieces: StatementText[] = [];
   let [start, at] = [0, 0];
@@ -78,7 +69,7 @@ export function splitStatements(text: string): readonly StatementText[] {
     if (token === ';') {
       pieces.push(createStatementText(text, start, at, joinNormalized(tokens)));
       [start, tokens] = [at + 1, []];
-    } else tokens.push(isComment(token) ? ' ' : token);
+    } else tokens.push(token);
     at += token.length;
   }
   return pieces.filter(({ normalized }) => normalized !== '');
@@ -103,10 +94,6 @@ const isQuoted = (token: string): boolean => /^['"`]/.test(token);
 /** Joins tokens, collapsing each run of whitespace outside quotes to a single space. */
 const joinNormalized = (tokens: readonly string[]): string =>
   tokens
-    .map((token, i) => {
-      if (isQuoted(token)) return token;
-      const spaced = token.replace(/\s+/g, ' ');
-      return /\s/.test(tokens[i - 1]?.at(-1) ?? '') ? spaced.trimStart() : spaced;
-    })
+    .map((token) => (isQuoted(token) ? token : token.replace(/\s+/g, ' ')))
     .join('')
     .trim();

@@ -1,4 +1,4 @@
-import { hasUnclosedQuote, maskQuotesAndComments } from './split-sql.ts';
+import { hasUnclosedQuote, maskQuotes } from './split-sql.ts';
 
 const unsupportedMessage = (feature: string, suggestion: string): string =>
   `${feature} is not supported in Redoscope: ${suggestion}.`;
@@ -101,7 +101,7 @@ const countOccurrences = (text: string, character: string): number =>
 export function findSyntaxHint(text: string, offset: number): string | null {
   if (hasUnclosedQuote(text))
     return "A closing quote is missing. To put a quote inside a string, double it: 'it''s'.";
-  const mask = maskQuotesAndComments(text);
+  const mask = maskQuotes(text);
   const from = mask.slice(0, offset).lastIndexOf(';') + 1;
   const statement = mask.slice(from, `${mask};`.indexOf(';', offset));
   for (const [pattern, hint] of SYNTAX_HINTS) {

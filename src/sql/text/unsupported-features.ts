@@ -1,4 +1,4 @@
-import { maskQuotesAndComments, splitStatements } from './split-sql.ts';
+import { maskQuotes, splitStatements } from './split-sql.ts';
 
 // The patterns apply to a statement whose quoted text is masked with backticks.
 const NAME = '[\\w$`.*]+';
@@ -120,7 +120,7 @@ const QUERY_OR_WRITE =
 
 function findInStatement(sql: string, matchers: typeof MATCHERS): string | null {
   if (!QUERY_OR_WRITE.test(sql)) return null;
-  const mask = maskQuotesAndComments(sql);
+  const mask = maskQuotes(sql);
   const usesSystemTables = /\b(?:information|performance)_schema\b/i.test(sql);
   for (const { regex, name, suggestion, worksOnSystemTables } of matchers) {
     const match = worksOnSystemTables && usesSystemTables ? null : regex.exec(mask);

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { decodeFileText } from '../../../scenario/files/file-text.ts';
 import { DatabaseHarness } from '../../../sim/database/database-harness.testkit.ts';
 import { runSqlTexts } from '../../integration/run-sql.testkit.ts';
+import { formatFromText } from '../file-format.ts';
 import { importSqlDump } from './read-dump.ts';
 
 /** Runs the plan for the file's last table, and returns the plan with that table's rows. */
@@ -56,6 +57,34 @@ it.each([
     INSERT INTO t (id, a, c) VALUES (1, ${clock}, '${clock}');`,
   );
   expect(rows).toEqual([[1, '2000-01-01', '2000-01-01', clock]]);
+});
+
+it.each([
+  [
+    'CREATE TABLE jars (id INT PRIMARY KEY, grams INT);\nINSERT INTO jars VALUES (1, 250);\n\n--try it\nSTART TRANSACTION;\nUPDATE jars SET grams = 0;\nROLLBACK;\n',
+    [[1, 250]],
+  ],
+  [
+    'CREATE TABLE jars (id INT PRIMARY KEY, grams INT);\n\n--add rows\nINSERT INTO jars VALUES (1, 250), (2, 400);\n',
+    [
+      [1, 250],
+      [2, 400],
+    ],
+  ],
+  [
+    'mysql> CREATE TABLE jars (id INT PRIMARY KEY, grams INT);\nQuery OK, 0 rows affected (0.02 sec)\n\nmysql> INSERT INTO jars VALUES (1, 250), (2, 400);\nQuery OK, 2 rows affected (0.01 sec)\n',
+    [
+      [1, 250],
+      [2, 400],
+    ],
+  ],
+  [
+    'CREATE TABLE t (id INT KEY, 价格（元） INT); INSERT INTO t (id, 价格（元）) VALUES (1, 5--1)',
+    [[1, 6]],
+  ],
+])('loses no statement of %j', async (text, rows) => {
+  expect(formatFromText(text)).toBe('sql');
+  expect(await load(text)).toMatchObject({ rows, warnings: [] });
 });
 
 it('keeps both the text and the bytes of a dump that is not valid UTF-8', async () => {
@@ -128,6 +157,8 @@ it('leaves out a table that the file creates and then drops', async () => {
 
 it.each([
   ['CREATE TABLE t (a INT oops)', 'CREATE TABLE t … was skipped. Syntax error near “oops)”.'],
+  ['BEGIN\nUPDATE t SET a = 1;', 'UPDATE … was skipped, because a semicolon is missing'],
+  ['SET NAMES utf8\nINSERT INTO t VALUES (1);', 'INSERT INTO … was skipped, because'],
   ['INSERT INTO t SELECT 1', 'INSERT … SELECT is not supported'],
   ['ALTER TABLE t ADD a INT', 'The file does not create this table.'],
   ['CREATE TABLE t (a INT KEY, b INT KEY)', 'more than one PRIMARY KEY'],

@@ -9,9 +9,15 @@ import { rejectSql, SqlRejectionError } from '../../ast.ts';
 import { type ParsedAlter, readAlter } from '../../definition/alter-table.ts';
 import { readCreateTable } from '../../definition/create-table.ts';
 import { TokenReader, UnexpectedTokenError } from '../../definition/token-reader.ts';
+import { toPlainSql } from '../../parse-sql.ts';
 import { describeSyntaxErrorAt } from '../../syntax-error.ts';
-import { resolveExecutableComments } from '../../text/executable-comments.ts';
-import { findUnclosedQuoteLine, replaceWithSpaces, splitStatements } from '../../text/split-sql.ts';
+import {
+  findUnclosedQuoteLine,
+  maskQuotes,
+  QUOTED,
+  replaceWithSpaces,
+  splitStatements,
+} from '../../text/split-sql.ts';
 import { type ImportPlan, planImport, withoutPosition } from '../tables.ts';
 import { applyAlterClause } from './apply-alter.ts';
 import { type DumpTable, quoteName } from './dump-table.ts';
@@ -21,12 +27,18 @@ import { type ConvertedTable, toSourceTable } from './to-source-table.ts';
 
 /**
  * Matches the DELIMITER blocks that define triggers and procedures, in which a semicolon does not
- * end the statement.
+ * end the statement. It also matches quoted text, so that its contents are skipped.
  */
-const ROUTINES = /^DELIMITER +(?!;\s*$)\S+.*?(?:^DELIMITER +;\s*$|(?!.))/gims;
+const ROUTINES = new RegExp(
+  String.raw`${QUOTED}|(DELIMITER(?<=(?:^|(?:;|(?<!.))\s*)DELIMITER) +(?!;\s*$)\S+.*?(?:^ *DELIMITER +;\s*$|(?!.)))`,
+  'gims',
+);
 /** Statements that are skipped without a warning, because they do not affect the imported rows. */
 const IGNORED_STATEMENT =
   /^(?:create (?:database|schema) |drop |set |(?:un)?lock |release savepoint )/i;
+/** Matches the start of a statement inside another one that cannot contain it. */
+const SWALLOWED_STATEMENT =
+  /^(?!show |explain |create .*\b(?:trigger|procedure|event) ).*? ((?:insert|replace) into|update(?= \S+ set )|delete from|(?:create|alter|drop|truncate) table|start transaction|(?:begin|rollback)$)\b/i;
 
 /** Handles a statement and returns true, or returns false without consuming any of it. */
 type Handler = (reader: TokenReader, tables: DumpTables) => boolean;
@@ -146,14 +158,17 @@ function catchProblem(sql: string, action: () => void): string | null {
 function readStatements(text: string): DumpTables {
   const tables = new DumpTables();
   const transactions = new Transactions();
-  const rest = text.replace(ROUTINES, replaceWithSpaces);
+  const rest = text.replace(ROUTINES, (all, block) => (block ? replaceWithSpaces(block) : all));
   const quoteLine = findUnclosedQuoteLine(rest);
   if (quoteLine !== null)
     tables.warnings.add(
       `A quote on line ${quoteLine} is not closed, so the statements from there on may be missing. Close the quote, or double it if it is an apostrophe.`,
     );
-  if (rest !== text) tables.warnings.add('Triggers and procedures were skipped.');
-  for (const { normalized: sql } of splitStatements(resolveExecutableComments(rest))) {
+  if (rest !== text)
+    tables.warnings.add(
+      'Triggers, procedures and any other statements with a custom DELIMITER were skipped.',
+    );
+  for (const { normalized: sql } of splitStatements(rest)) {
     const skipped = `${statementLabel(sql)} … was skipped.`;
     const problem = catchProblem(sql, () => {
       const reader = new TokenReader(sql);
@@ -163,6 +178,9 @@ function readStatements(text: string): DumpTables {
       if (!isHandled && !IGNORED_STATEMENT.test(sql)) tables.warnings.add(skipped);
     });
     if (problem !== null) tables.warnings.add(`${skipped} ${problem}`);
+    const swallowed = SWALLOWED_STATEMENT.exec(maskQuotes(sql))?.[1]?.toUpperCase();
+    if (swallowed)
+      tables.warnings.add(`${swallowed} … was skipped, because a semicolon is missing before it.`);
     if (/^(?:create|alter|drop|truncate|rename) /i.test(sql)) transactions.commit(tables);
   }
   return tables;
@@ -170,7 +188,7 @@ function readStatements(text: string): DumpTables {
 
 /** Plans the import of a SQL file. */
 export async function importSqlDump(text: string): Promise<ImportPlan> {
-  const { all, warnings, firstDatabase } = readStatements(text);
+  const { all, warnings, firstDatabase } = readStatements(await toPlainSql(text));
   const converted = new Map<string, ConvertedTable>();
   for (const table of all) {
     const { name, definition, dropsExisting, steps } = table;

@@ -1,7 +1,7 @@
 import { isSameName } from '../../../sim/database/statements/table.ts';
 import { rejectUnsupported } from '../../ast.ts';
 import { TokenReader } from '../../definition/token-reader.ts';
-import { maskQuotesAndComments, splitAtTopLevelCommas } from '../../text/split-sql.ts';
+import { maskQuotes, splitAtTopLevelCommas } from '../../text/split-sql.ts';
 import type { DumpRow, DumpTable, InsertForm } from './dump-table.ts';
 
 /** Reads the keywords before the table name. Returns null unless this is INSERT or REPLACE. */
@@ -29,7 +29,7 @@ export function readInsertedRows(
     rejectUnsupported('INSERT … SELECT', 'use VALUES');
   const keyword = reader.expect('VALUES', 'VALUE', 'SET');
   const rest = reader.rest();
-  const end = SUFFIX.exec(maskQuotesAndComments(rest))?.index ?? rest.length;
+  const end = SUFFIX.exec(maskQuotes(rest))?.index ?? rest.length;
   const items = splitAtTopLevelCommas(rest.slice(0, end));
   const { names, rows } =
     keyword === 'SET'

@@ -10,7 +10,7 @@ import { caseSensitiveCollation, type ParsedColumn } from '../../definition/colu
 import type { ParsedTable } from '../../definition/create-table.ts';
 import { TokenReader } from '../../definition/token-reader.ts';
 import { rewriteForParser } from '../../rewrite.ts';
-import { maskQuotesAndComments } from '../../text/split-sql.ts';
+import { maskQuotes } from '../../text/split-sql.ts';
 import { cellsOf, type DumpRow, type DumpStep, quoteName } from './dump-table.ts';
 
 type Cells = ReadonlyMap<ParsedColumn, string>;
@@ -51,7 +51,7 @@ function keyValuesOf(table: ParsedTable, primaryKey: string, cells: Cells): read
 /** Returns the assignments of ON DUPLICATE KEY UPDATE, with the row's values in place of VALUES(). */
 function assignmentsFor({ form }: DumpRow, cells: Cells): string {
   const clause = rewriteForParser(`) ${form.suffix}`).replace(/^.*?duplicate key update/is, '');
-  const mask = maskQuotesAndComments(clause);
+  const mask = maskQuotes(clause);
   return clause.replace(
     /\bvalues ?\( ?(`[^`]+`|[^\s()]+) ?\)/gi,
     (call, name: string, at: number) => {

@@ -42,7 +42,7 @@ it('imports the supported tables of a dump and lists what it skipped', async () 
       { name: 'feeding', rows: 1 },
     ],
     warnings: [
-      'Triggers and procedures were skipped.',
+      'Triggers, procedures and any other statements with a custom DELIMITER were skipped.',
       'CREATE VIEW … was skipped.',
       expect.stringMatching(/^animal: Ignored FOREIGN KEY \(keeper\)/),
       expect.stringMatching(/^animal: Ignored KEY \(keeper\)/),

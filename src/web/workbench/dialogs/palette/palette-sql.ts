@@ -1,4 +1,6 @@
 /** Recognizes a SQL statement in a query, even with a typo. Exercises start with the same verbs. */
+import { readSql } from '../../../../sql/text/read-sql.ts';
+import { maskQuotes } from '../../../../sql/text/split-sql.ts';
 
 const VERBS =
   `select insert update delete replace create alter drop truncate show explain describe set
@@ -17,16 +19,12 @@ function isSpellingOf(verb: string, word: string): boolean {
   return [rest, swapped].includes(typed) || [rest, expected].includes(typed.slice(1));
 }
 
-const QUOTED = /'[^']*'|"[^"]*"|`[^`]*`/g;
 const PROSE = /\b(?:the|an|that|why|how|what|which|whether|each|every|your)\b/i;
 const SYNTAX =
   /\*|@@|[=;]|\w\(|^\w+ \d+$|\b(?:from|form|into|values|where|tables?|databases|index|transaction)\b/i;
 
 export function isSqlStatement(query: string): boolean {
-  const text = query
-    .replace(QUOTED, 'x')
-    .replace(/^\s*mysql>/, '')
-    .trim();
+  const text = maskQuotes(readSql(query, 'mysql')).trim();
   const word = /^[a-z]+/i.exec(text)?.[0].toLowerCase() ?? '';
   return VERBS.some((verb) => isSpellingOf(verb, word)) && SYNTAX.test(text) && !PROSE.test(text);
 }

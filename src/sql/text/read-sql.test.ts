@@ -1,0 +1,105 @@
+import { readFileSync } from 'node:fs';
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { decodeFileText } from '../../scenario/files/file-text.ts';
+import { importSqlDump } from '../import/dump/read-dump.ts';
+import { parseSql, toPlainSql } from '../parse-sql.ts';
+import { lacksWhere } from './lacks-where.ts';
+import { splitStatements } from './split-sql.ts';
+
+const statementsIn = async (text: string) =>
+  splitStatements(await toPlainSql(text)).map(({ normalized }) => normalized);
+
+it('finds what was sent in a recorded session of the mysql client', async () => {
+  const session = readFileSync(new URL('mysql-session.txt', import.meta.url), 'utf8');
+  expect(await statementsIn(session)).toEqual([
+    'use pantry',
+    'CREATE TABLE jars (id INT PRIMARY KEY, grams INT, note TEXT)',
+    `INSERT INTO jars VALUES (1, 250, 'a\nDELETE FROM jars;\n  -- b'), (2, 400, "it's\n# c")`,
+    'SELECT * FROM jars',
+    'SELECT * FROM jars',
+    'SHOW CREATE TABLE jars',
+    "INSERT INTO jars VALUES (1, 0, '')",
+    'START TRANSACTION',
+    'UPDATE jars SET grams = 0',
+    'ROLLBACK',
+    'SELECT * FROM jars WHERE id = 3',
+  ]);
+});
+
+it.each([
+  'mysql> BEGIN;\nDELETE\nFROM t;',
+  'mysql> BEGIN;\nDELETE FROM t',
+  'mysql> BEGIN\nmysql> DELETE\nmysql> FROM t\nQuery OK',
+  'BEGIN;\nQuery OK, 0 rows affected\nDELETE FROM t;',
+  'BEGIN;\nDELETE\n    -> FROM t;',
+  "Start a transaction:\nmysql> BEGIN;\nDelete Ann's rows\nmysql> DELETE FROM t;",
+  '/*\nmysql> DROP TABLE t;\n*/ BEGIN; DELETE FROM t',
+  'mysql> BEGIN;\nmysql> DROP TABLE t\n    -> ^C\nmysql> DELETE FROM t;',
+  'mysql> BEGIN; DELETE FROM t;\n--------------\nDELETE FROM t\n--------------\n\nQuery OK',
+  "mysql> BEGIN; DELETE FROM t;\nERROR 1064 (42000): … near 'x\nDELETE FROM u' at line 1",
+  'shop=# BEGIN;\nBEGIN\nshop=*# DELETE FROM t;\nDELETE 2',
+  '```\nmysql> BEGIN;\n```\nThen:\n```\nmysql> DELETE FROM t;\n```',
+  "/* a */ --1. start\nBEGIN; — it's open\u2028DELETE FROM t --all",
+])('finds both statements in %j', async (text) => {
+  expect(await statementsIn(text)).toEqual(['BEGIN', 'DELETE FROM t']);
+});
+
+it('keeps a misspelled statement without a prompt, so that it is reported', async () => {
+  expect(await statementsIn('mysql> BEGIN;\nCOMIT;')).toEqual(['BEGIN', 'COMIT']);
+});
+
+const VALUE_PARTS = ['\n', '\n', '-- a', '#', '/*', '*/', ';', "''", '"', '‘b’', '\u00a0', '```'];
+const valueText = fc
+  .array(fc.constantFrom(...VALUE_PARTS, 'mysql> ', '  -> ', 'Query OK', 'DELIMITER $$'))
+  .map((parts) => parts.join(''));
+const GAPS = [' ', '\u00a0', '\n', " -- it's;\n", ' --a b c\n', ' # "\n', " /* ';\n*/ "];
+const layout = fc.record({
+  gaps: fc.infiniteStream(fc.constantFrom(...GAPS)),
+  lineEnd: fc.constantFrom('\n', '\r\n', '\r'),
+  terminator: fc.constantFrom(';', '\\G', '; --done'),
+  prompt: fc.constantFrom('', 'mysql> ', 'MariaDB [(none)]>\u00a0'),
+  encoding: fc.constantFrom('utf8', 'utf16le'),
+});
+
+it('reads a script alike whether it is typed, pasted or dropped', () =>
+  fc.assert(
+    fc.asyncProperty(valueText, layout, async (value, style) => {
+      const { gaps, lineEnd, terminator, prompt, encoding } = style;
+      const script = [
+        'CREATE TABLE t (id INT PRIMARY KEY, a TEXT)',
+        'INSERT INTO t VALUES (1, ?)',
+        ...['START TRANSACTION', 'DELETE FROM t', 'ROLLBACK', 'UPDATE t SET a = ? WHERE id = 1'],
+      ];
+      const continued = (text: string, mark: string) =>
+        prompt ? text.replaceAll('\n', `\n    ${mark}> `) : text;
+      const reply = prompt && 'Query OK, 1 row affected (0.01 sec)\n\n';
+      const copied = script
+        .map((sql) => sql.replaceAll(' ', () => continued(gaps.next().value, '-')))
+        .map((sql) => `--next\n${prompt}${sql}${terminator}\n${reply}`.replaceAll('\n', lineEnd))
+        .join('')
+        .replaceAll('?', () => continued(`'${value}'`, "'"));
+      const typed = script.join('; ').replaceAll('?', () => `'${value}'`);
+      const [statements, plan] = [await parseSql(typed), await importSqlDump(typed)];
+      expect(JSON.stringify(statements)).toContain(JSON.stringify(value.replaceAll("''", "'")));
+      expect(plan.tables[0]?.changes?.[0]?.sql).toContain(`'${value}' WHERE`);
+      expect(await parseSql(copied)).toEqual(statements);
+      const file = decodeFileText(Buffer.from(`\ufeff${copied}`, encoding));
+      expect(await importSqlDump(file.text)).toEqual(plan);
+    }),
+    { numRuns: 100, seed: 1 },
+  ));
+
+it.each([
+  ['DELETE FROM t', true],
+  ["update t set `where` = 'where;'", true],
+  ['DELETE FROM t /* WHERE */ --where a = 1;', true],
+  ['SELECT * FROM t WHERE a = 1; -- next\nDELETE FROM t\n', true],
+  ['mysql> DELETE FROM nowhere', true],
+  ['DELETE FROM t; -- all', false],
+  ['DELETE FROM t\nWHERE a = 1', false],
+  ['SELECT * FROM t FOR UPDATE', false],
+  ['EXPLAIN DELETE FROM t', false],
+])('%j lacks a WHERE: %s', (text, expected) => {
+  expect(lacksWhere(text)).toBe(expected);
+});

@@ -1,0 +1,58 @@
+/**
+ * The one reader of typed, pasted and dropped SQL. It strips the markup around the SQL, and then
+ * `scan-sql.ts` resolves comments, line ends and typography, and skips what `transcript.ts`
+ * recognizes as a client's prompts and output. All later code sees only statements and quotes.
+ */
+import { type DashRule, scanSql } from './scan-sql.ts';
+import { hasUnclosedQuote, replaceWithSpaces } from './split-sql.ts';
+import { Transcript } from './transcript.ts';
+
+/**
+ * Matches a Markdown code fence at the start or end of the text. A fence elsewhere may be part of a
+ * string literal.
+ */
+const CODE_FENCE = /^\s*```(?:[\w-]*(?=[ \t]*[\r\n]))?|```\s*$/g;
+/**
+ * Matches Markdown code blocks whose fences are on their own lines, possibly surrounded by prose.
+ */
+const FENCED_BLOCKS = /^[ \t]*```[\w-]*[ \t]*(?:\r?\n|\r)(.*?)^[ \t]*```/gms;
+/** An apostrophe between letters opens no string, except after a character set. */
+const APOSTROPHE = /'(?<=\p{L}')(?<!\b(?:N|_\w+)')(?=\p{L})/gu;
+/** Per-line prefixes to strip: email quote markers and line numbers. */
+const LINE_PREFIXES = [/^[ \t]*> ?/gm, /^[ \t]*\d+[.:]?(?:[^\S\r\n]|$)/gm];
+
+/**
+ * Returns only the code from Markdown text, such as a chat message. Text without code markup is
+ * returned unchanged.
+ */
+function extractFencedCode(text: string): string {
+  const blocks = [...text.matchAll(FENCED_BLOCKS)];
+  const before = text.slice(0, blocks[0]?.index ?? 0);
+  const isInSql =
+    /\/\*|;\s*$/m.test(before) ||
+    hasUnclosedQuote(scanSql(before.replace(APOSTROPHE, '').replaceAll('```', ''), 'mysql'));
+  const isSingleBlock = blocks.length === 1 && /^\s*```.*```\s*$/s.test(text);
+  if (blocks.length > 0 && !isSingleBlock && !isInSql)
+    return blocks.map(([, code]) => code).join(';\n');
+  return text.replace(CODE_FENCE, replaceWithSpaces).replace(/^(\s*)`([^`]+\s[^`]+)`\s*$/, '$1 $2');
+}
+
+function stripLinePrefixes(text: string): string {
+  const lines = text.match(/.+/g) ?? [];
+  const prefix = LINE_PREFIXES.find((each) =>
+    lines.every((line) => !line.trim() || line.search(each) === 0),
+  );
+  return prefix ? text.replace(prefix, '') : text;
+}
+
+/**
+ * Returns the statements in the text as plain SQL without comments. Text in straight quotes keeps
+ * its value, and line and column numbers are preserved where possible.
+ */
+export function readSql(text: string, dashes: DashRule): string {
+  const code = stripLinePrefixes(extractFencedCode(text));
+  const transcript = new Transcript(code);
+  const input = scanSql(code, dashes, transcript);
+  // Without a prompt or a reply, a line that is not SQL is a mistake to report.
+  return transcript.isConfirmed ? input : scanSql(code, dashes);
+}

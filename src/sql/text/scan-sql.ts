@@ -1,0 +1,171 @@
+/** Reduces text to plain SQL in one pass, because quotes, comments and prompts can hide each other. */
+import { QUOTED, replaceWithSpaces } from './split-sql.ts';
+import type { Transcript } from './transcript.ts';
+
+/**
+ * How to read a `--` without a space after it in the middle of a statement: as two minus signs, like
+ * MySQL, or as a comment, like other databases.
+ */
+export type DashRule = 'mysql' | 'standard';
+
+/** The MySQL release whose behavior Redoscope follows, 8.0.33, as a comment writes it. */
+const SERVER_VERSION = 80_033;
+
+/**
+ * ASCII equivalents of typographic symbols, HTML entities and the full-width punctuation of Chinese
+ * keyboards.
+ */
+const SYMBOLS: Readonly<Record<string, string>> = {
+  ...{ '≥': '>=', '≤': '<=', '≠': '!=', '–': '-', '−': '-', '×': '*' },
+  ...{ '&gt;': '>', '&lt;': '<', '&nbsp;': ' ', '，': ',', '（': '(', '）': ')' },
+};
+
+const sticky = (...alternatives: readonly string[]) => new RegExp(alternatives.join('|'), 'muy');
+
+const LINE_END = /\r\n|[\n\r\u2028\u2029]/y;
+const TERMINATOR = /[;；]|\\[gG]/y;
+const CANCELLATION = /(?:\\c|\^C)(?=\s*$)/my;
+/** The mysql client needs no semicolon after its own commands. */
+const CLIENT_COMMAND =
+  /(?:(?:use|source)[^\S\r\n]+(?:`[^`]+`|[\p{L}\w$./]+)|status)(?=[^\S\r\n]*(?:[\r\n]|--\s|#))/iuy;
+/** This also matches a divider of hyphens, and the dash that a word processor makes of two. */
+const COMMENT = /(?:(?:[-–−]{2}|-{4,})(?=\s|$)|[#—]).*|\/\*(?!!)[\s\S]*?\*\//y;
+const DASHES = /--.*/y;
+/** Even by the standard rule, `--` next to an operand is arithmetic. */
+const DETACHED_DASHES = /(?<![\w)])--(?![\d(.]).*/y;
+const EXECUTABLE_START = /\/\*!(\d{5})?/y;
+/** Matches a comment for a newer release, which may contain ordinary comments. */
+const NESTING_COMMENT = /\/\*(?:\/\*(?:(?!\*\/).)*\*\/|(?!\/\*).)*?\*\//sy;
+
+/** While a quote is open, the mysql client starts each line with that quote as its prompt. */
+const quotePrompt = (quote: string): string => String.raw`^[^\S\r\n]*${quote}>(?:[^\S\r\n]|$)`;
+const PROMPTED_QUOTE = sticky(
+  ...["'", '"'].map((q) => String.raw`${q}(?:${quotePrompt(q)}|[^${q}\\]|\\[^])*${q}`),
+  `\`(?:${quotePrompt('`')}|[^\`])*\``,
+);
+
+/** The other tokens, each with its plain form. The first match applies. */
+const TOKENS: readonly (readonly [RegExp, (token: string) => string])[] = [
+  // A DELIMITER can be any text, even the start of a comment.
+  [
+    sticky('(?:DELIMITER|delimiter) +#+$', QUOTED, '[ \\t]+', String.raw`[\w(),.=][\w(),.= ]*`),
+    String,
+  ],
+  // A name in an Asian script can contain a joiner, or a unit in full-width parentheses.
+  [/(?<=\p{Lo})\p{Join_Control}(?=\p{Lo})|（(?<=[(,]\s*[\p{L}\w]*\p{Lo}（)[^（）\s]+）/uy, String],
+  // A curly quote followed by a letter is an apostrophe, not a closing quote.
+  [
+    /[‘’‚](?:[^‘’']|[’'](?=\p{L}))*[‘’']/uy,
+    (text) => `'${text.slice(1, -1).replaceAll("'", "''")}'`,
+  ],
+  [/[“”„][^“”"]*[“”"]/y, (text) => `"${text.slice(1, -1)}"`],
+  // The parser library treats every `--` as a comment, so two minus signs need a space.
+  [/-(?=-)/y, () => '- '],
+  [sticky(...Object.keys(SYMBOLS)), (symbol) => SYMBOLS[symbol] ?? symbol],
+  [/[\s\p{Default_Ignorable_Code_Point}]/uy, () => ' '],
+  [/./suy, String],
+];
+
+class Scanner {
+  readonly #text: string;
+  readonly #dashes: DashRule;
+  readonly #transcript: Transcript | undefined;
+  readonly #parts: string[] = [];
+  #at = 0;
+  /** The indexes in `#parts` at which the open statement and the open executable comment start. */
+  #statementStart: number | null = null;
+  #executableStart: number | null = null;
+
+  constructor(text: string, dashes: DashRule, transcript?: Transcript) {
+    this.#text = text;
+    this.#dashes = dashes;
+    this.#transcript = transcript;
+  }
+
+  scan(): string {
+    this.#startLine();
+    while (this.#at < this.#text.length) {
+      if (this.#take(LINE_END, () => '\n')) this.#startLine();
+      else if (!this.#takeComment() && !this.#takeStatementEnd()) this.#takeToken();
+    }
+    return this.#parts.join('');
+  }
+
+  #peek(pattern: RegExp): RegExpExecArray | null {
+    pattern.lastIndex = this.#at;
+    return pattern.exec(this.#text);
+  }
+
+  #take(pattern: RegExp, convert: (token: string) => string = replaceWithSpaces): boolean {
+    const token = this.#peek(pattern)?.[0];
+    if (token === undefined) return false;
+    this.#parts.push(convert(token));
+    this.#at += token.length;
+    return true;
+  }
+
+  #startLine(): void {
+    const isInStatement = this.#statementStart !== null;
+    const skip = this.#transcript?.skipAt(this.#at, isInStatement);
+    if (!skip?.length) return;
+    const blank = replaceWithSpaces(this.#text.slice(this.#at, this.#at + skip.length));
+    this.#parts.push(isInStatement && skip.endsStatement ? `;${blank.slice(1)}` : blank);
+    this.#at += skip.length;
+    if (skip.endsStatement) this.#statementStart = null;
+  }
+
+  #takeComment(): boolean {
+    if (this.#take(COMMENT) || this.#takeExecutableMarker()) return true;
+    if (!this.#text.startsWith('--', this.#at)) return false;
+    // Neither the start of a statement nor a table definition has arithmetic.
+    const start = this.#statementStart;
+    const isCertain =
+      start === null ||
+      /\b(?:create|alter)\s+table\b/i.test(this.#parts.slice(start, start + 16).join(''));
+    if (isCertain) return this.#take(DASHES);
+    return this.#dashes === 'standard' && this.#take(DETACHED_DASHES);
+  }
+
+  /**
+   * MySQL runs the contents of a comment that starts with `/*!`, unless it names a newer version.
+   * The opening marker stays until the comment is closed, so that an unclosed one is an error.
+   */
+  #takeExecutableMarker(): boolean {
+    const start = this.#executableStart;
+    if (start !== null) {
+      if (!this.#take(/\*\//y)) return false;
+      this.#parts[start] = replaceWithSpaces(this.#parts[start] ?? '');
+      this.#executableStart = null;
+      return true;
+    }
+    const marker = this.#peek(EXECUTABLE_START);
+    if (!marker) return false;
+    if (Number(marker[1]) > SERVER_VERSION) return this.#take(NESTING_COMMENT);
+    this.#executableStart = this.#parts.length;
+    return this.#take(EXECUTABLE_START, String);
+  }
+
+  #takeStatementEnd(): boolean {
+    const start = this.#statementStart;
+    if (start === null && this.#take(CLIENT_COMMAND, (command) => `${command.replace(/\s/, ' ')};`))
+      return true;
+    if (this.#transcript?.isConfirmed && this.#take(CANCELLATION)) {
+      for (const part of this.#parts.splice(start ?? -1)) this.#parts.push(replaceWithSpaces(part));
+    } else if (!this.#take(TERMINATOR, ({ length }) => ';'.padEnd(length))) return false;
+    this.#statementStart = null;
+    return true;
+  }
+
+  #takeToken(): void {
+    if (!(this.#transcript?.isConfirmed && this.#take(PROMPTED_QUOTE, removeQuotePrompts)))
+      TOKENS.some(([pattern, convert]) => this.#take(pattern, convert));
+    if (this.#parts.at(-1)?.trim()) this.#statementStart ??= this.#parts.length - 1;
+  }
+}
+
+const removeQuotePrompts = (quoted: string): string =>
+  quoted.replace(new RegExp(`(?<=[\r\n])${quotePrompt(quoted.charAt(0))}`, 'gm'), '');
+
+/** Replaces comments, and whatever `transcript` skips, with spaces. */
+export const scanSql = (text: string, dashes: DashRule, transcript?: Transcript): string =>
+  new Scanner(text, dashes, transcript).scan();

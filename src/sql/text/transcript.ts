@@ -1,0 +1,111 @@
+/** Separates what a user typed into a database client from the prompts, banners and replies. */
+
+const PROMPT =
+  /^\s*(?:(?:mysql|sqlite|SQL|(?:MariaDB|MySQL)\s\[[^\]]*\]|MySQL\s[^>]*\sSQL\s)>|\w+=\*?[#>](?=\s))/;
+const CONTINUATION_PROMPT = /^\s*(?:(?:[-'"`]|\.\.\.)>|\w+[-(]\*?[#>](?=\s))/;
+/** Matches mysql's continuation prompt, but not the JSON operators that look like it. */
+const ARROW_PROMPT = /^\s*->(?!>|\s*['"]\$)/;
+const EXIT_COMMAND = /^\s*(?:exit|quit|\\q|notee)[\s;]*$/i;
+
+/** Matches a line that only the mysql client can have written. */
+const REPLY =
+  /^(?:Query OK\b|Database changed$|Empty set(?:$|,| \(\d)|\d+ rows? in set\b|ERROR \d+ \(|\+-[-+]+\+$|\*{3,} \d+\. row )/;
+/** The first and last lines of the replies that can quote SQL on a line of its own. */
+const LONG_REPLIES = [
+  [/^\|/, /\|\s*$/m],
+  [/^\*+ \d+\. row /, /^\s*\d+\srows?\sin\sset/m],
+  [/^ERROR .* near '/, /'\sat\sline\s\d/],
+  // With --verbose, the client repeats each statement between two such lines.
+  [/^-{14}$/, /-{14}\s+(?:Query OK|Empty set|ERROR|\+-|\*{3})/],
+] as const;
+/** The end of a reply or of a statement is sought this many characters ahead. */
+const LOOKAHEAD_LENGTH = 8_000;
+
+/** The verbs that cannot also start a line in the middle of a supported statement. */
+const VERBS =
+  'select|insert|replace|update|delete|create|truncate|begin|start|commit|rollback|savepoint|show|explain|use';
+const NEW_STATEMENT = new RegExp(String.raw`^\s*(?:${VERBS})\b`, 'i');
+const ANY_VERB = new RegExp(
+  String.raw`^[ ;(]*(?:${VERBS}|set|alter|drop|rename|desc|describe|release|lock|unlock|call|kill|with|delimiter)\b`,
+  'i',
+);
+const UNMISTAKABLE_STATEMENT =
+  /^(?:select .*\bfrom |(?:insert|replace) into |update \S+ set |delete from |create table \S|use \S+$)/i;
+const SENTENCE = /^[\p{L}\d ,]+[.:]$/u;
+const TERMINATOR = /(?:[;；]|\\[gG])\s*(?:$|--|#|\/\*)/m;
+
+interface Skip {
+  /** The number of characters that the user did not type. */
+  readonly length: number;
+  /** True if the previous statement has ended, even without a semicolon. */
+  readonly endsStatement?: boolean;
+}
+
+function lineAt(text: string, at: number): string {
+  const line = /.*/y;
+  line.lastIndex = at;
+  return line.exec(text)?.[0] ?? '';
+}
+
+/** Reads a text on the assumption that it is a transcript. */
+export class Transcript {
+  /** True once a prompt or a reply has been found outside quotes and comments. */
+  isConfirmed = false;
+  /** psql replies to COMMIT and ROLLBACK by repeating them. */
+  #isPsql = false;
+  readonly #text: string;
+
+  constructor(text: string) {
+    this.#text = text;
+  }
+
+  /** Returns what to skip from the start of a line that is outside quotes and comments. */
+  skipAt(at: number, isInStatement: boolean): Skip {
+    const line = lineAt(this.#text, at);
+    const prompt = this.#skipPrompt(line, isInStatement);
+    const words = line.replace(/\s+/g, ' ').trim();
+    const isReply = REPLY.test(words);
+    this.isConfirmed ||= prompt !== null || isReply;
+    if (prompt) return prompt;
+    // Some transcripts omit the continuation prompts.
+    if (isInStatement && !isReply) return { length: 0 };
+    const length = this.#longReplyLength(words, at);
+    if (length > 0) return { length, endsStatement: true };
+    return { length: !isReply && this.#isInput(words, at) ? 0 : line.length, endsStatement: true };
+  }
+
+  #skipPrompt(line: string, isInStatement: boolean): Skip | null {
+    const prompt = this.isConfirmed || !isInStatement ? PROMPT.exec(line)?.[0] : undefined;
+    if (prompt === undefined) {
+      const continuation = (this.isConfirmed ? CONTINUATION_PROMPT : ARROW_PROMPT).exec(line);
+      return continuation && { length: continuation[0].length };
+    }
+    this.#isPsql = prompt.includes('=');
+    const input = line.slice(prompt.length);
+    const { length } = EXIT_COMMAND.test(input) ? line : prompt;
+    return { length, endsStatement: NEW_STATEMENT.test(input) };
+  }
+
+  #longReplyLength(words: string, at: number): number {
+    const [, lastLine] = LONG_REPLIES.find(([firstLine]) => firstLine.test(words)) ?? [];
+    const end = lastLine && this.isConfirmed ? this.#findBefore(lastLine, [PROMPT], at) : -1;
+    return end < 0 ? 0 : end + lineAt(this.#text, at + end).length;
+  }
+
+  /** A statement has no prompt if it was pasted into the client with others, or added afterward. */
+  #isInput(words: string, at: number): boolean {
+    if (/^(?:--|#|\/\*)/.test(words) || TERMINATOR.test(words)) return true;
+    if (!ANY_VERB.test(words) || SENTENCE.test(words)) return false;
+    if (!this.isConfirmed || UNMISTAKABLE_STATEMENT.test(words)) return true;
+    if (/^(?:commit|rollback)$/i.test(words)) return !this.#isPsql;
+    return this.#findBefore(TERMINATOR, [PROMPT, REPLY], at) >= 0;
+  }
+
+  /** Returns the distance to a match, or -1 if a line that matches one of `limits` comes first. */
+  #findBefore(pattern: RegExp, limits: readonly RegExp[], at: number): number {
+    const ahead = this.#text.slice(at, at + LOOKAHEAD_LENGTH);
+    const distance = ahead.search(pattern);
+    const lines = ahead.slice(0, distance + 1).match(/.+/g) ?? [];
+    return lines.some((line) => limits.some((limit) => limit.test(line))) ? -1 : distance;
+  }
+}

@@ -1,6 +1,8 @@
 import type { KeyboardEvent } from 'react';
 import { submitSqlDraft } from '../../../app/replies/answer-now.ts';
 import type { SqlSession } from '../../../app/store/app-store.ts';
+import { isRepeatedClick } from '../../../graphics/host/repeated-click.ts';
+import { lacksWhere } from '../../../sql/text/lacks-where.ts';
 import { Button } from '../../kit/button.tsx';
 import { usePage } from '../../kit/hooks/page.ts';
 import { hasBrowserModifier } from '../../kit/modifiers.ts';
@@ -11,8 +13,12 @@ import { useHistoryRecall } from './use-history-recall.ts';
 
 /** The placeholder. It is run if the user submits an empty field. */
 const EXAMPLE = 'SELECT * FROM orders\nWHERE id = 1010';
+const NO_WHERE_HINT = 'No WHERE yet. To run it anyway, add a semicolon or press Run.';
 
-/** The SQL field. Enter runs its text, Shift+Enter adds a line, and the up arrow recalls a statement. */
+/**
+ * The SQL field. Enter runs its text, unless a WHERE may be still to come. Shift+Enter adds a line,
+ * and the up arrow recalls a statement.
+ */
 export function SqlEditor({ session }: { readonly session: SqlSession }) {
   const page = usePage();
   const { id, draft } = session;
@@ -25,13 +31,22 @@ export function SqlEditor({ session }: { readonly session: SqlSession }) {
     void submitSqlDraft(page, id);
     recall.reset();
   };
+  const onEnter = (event: KeyboardEvent): void => {
+    // The first press empties the field, so a held key or a double click would run the placeholder.
+    if (event.repeat) event.preventDefault();
+    else if (hasBrowserModifier(event) || !lacksWhere(draft)) submit(event);
+  };
   const onKeyDown = (event: KeyboardEvent<HTMLTextAreaElement>): void => {
-    if (event.key === 'Enter' && !event.shiftKey) submit(event);
+    if (event.key === 'Enter' && !event.shiftKey) onEnter(event);
     else if (!hasBrowserModifier(event) && recall.move(event)) event.preventDefault();
   };
 
   return (
     <form className={styles['editor']} onSubmit={submit}>
+      {/* The hint follows the text, because some phone keyboards add a line without a key event. */}
+      <p className={styles['hint']} aria-live="polite">
+        {draft.includes('\n') && lacksWhere(draft) ? NO_WHERE_HINT : null}
+      </p>
       <textarea
         translate="no"
         id="sql"
@@ -49,7 +64,11 @@ export function SqlEditor({ session }: { readonly session: SqlSession }) {
       />
       <EndpointSelect session={session} />
       <LoadOptionsMenu session={session} />
-      <Button kind="primary" isSubmit>
+      <Button
+        kind="primary"
+        isSubmit
+        onClick={(click) => isRepeatedClick(click) && click.preventDefault()}
+      >
         Run
       </Button>
     </form>

@@ -31,6 +31,7 @@ it.each([
   'mysql> BEGIN;\nDELETE\nFROM t;',
   'mysql> BEGIN;\nDELETE FROM t',
   'mysql> BEGIN\nmysql> DELETE\nmysql> FROM t\nQuery OK',
+  'mysql> BEGIN;\nDelete from the table\nmysql> DELETE FROM t;',
   'BEGIN;\nQuery OK, 0 rows affected\nDELETE FROM t;',
   'BEGIN;\nDELETE\n    -> FROM t;',
   "Start a transaction:\nmysql> BEGIN;\nDelete Ann's rows\nmysql> DELETE FROM t;",

@@ -31,7 +31,8 @@ const ANY_VERB = new RegExp(
 );
 const UNMISTAKABLE_STATEMENT =
   /^(?:select .*\bfrom |(?:insert|replace) into |update \S+ set |delete from |create table \S|use \S+$)/i;
-const SENTENCE = /^[\p{L}\d ,]+[.:]$/u;
+/** Matches a tutorial's instruction, which can start with the same verb as a statement. */
+const SENTENCE = /^[^'"‘“#/—-]*(?: the |[.:]$)/;
 const TERMINATOR = /(?:[;；]|\\[gG])\s*(?:$|--|#|\/\*)/m;
 
 interface Skip {

@@ -1,9 +1,14 @@
+import {
+  findMysqlShortcut,
+  type MysqlShortcut,
+} from '../../analysis/history/cost/mysql-shortcut.ts';
 import { latestPages } from '../../analysis/history/row/latest-page.ts';
 import type { SqlAct } from '../../sim/aurora/intervention.ts';
 import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
 import { getCurrentWriter, type World } from '../../sim/aurora/view/view-actors.ts';
 import { CATALOG_PAGE } from '../../sim/database/pages/layout.ts';
 import { catalogBodyOf, type Page } from '../../sim/database/pages/page.ts';
+import { findTable } from '../../sim/database/reads/catalog-lookup.ts';
 import {
   type ExplainScan,
   startExplainScan,
@@ -12,25 +17,29 @@ import {
 } from '../../sim/database/reads/explain.ts';
 import { get } from '../../sim/database/sorted-map.ts';
 
-/**
- * Returns the pages that EXPLAIN would list for a single SELECT or UPDATE, and no pages for other
- * submissions. It inspects the simulation state directly, so the run is not affected.
- */
-export function listPagesVisited(
-  world: World,
-  { session, statements: [statement, other] }: SqlAct,
-): readonly VisitedPage[] {
-  if (other || (statement?.kind !== 'select' && statement?.kind !== 'update')) return [];
-  const { sessions } = getCurrentWriter(world).context.db;
+interface Explanation {
+  /** The pages that EXPLAIN would list for a single SELECT or UPDATE. Other submissions have none. */
+  readonly pages: readonly VisitedPage[];
+  readonly mysqlShortcuts?: readonly MysqlShortcut[];
+}
+
+/** Says how a submission finds its rows. It only inspects the state, so the run is not affected. */
+export function explainSubmission(world: World, { session, statements }: SqlAct): Explanation {
+  const scans = statements.filter((each) => each.kind === 'select' || each.kind === 'update');
+  const [first] = scans;
+  if (!first) return { pages: [] };
   const getPage = latestPages(buildClusterView(world), world);
-  const catalog = getPage(CATALOG_PAGE);
-  if (!catalog) return [];
-  const started = startExplainScan(
-    { kind: 'explain', of: statement },
-    catalogBodyOf(catalog),
-    get(sessions, session)?.database ?? null,
-  );
-  return started.ok ? runExplainScan(started.value, getPage) : [];
+  const catalogPage = getPage(CATALOG_PAGE);
+  if (!catalogPage) return { pages: [] };
+  const catalog = catalogBodyOf(catalogPage);
+  const database = get(getCurrentWriter(world).context.db.sessions, session)?.database ?? null;
+  const mysqlShortcuts = scans.flatMap((each) => {
+    const table = findTable(catalog, each.table, database);
+    return (table.ok && each.kind === 'select' && findMysqlShortcut(table.value, each)) || [];
+  });
+  const started = startExplainScan({ kind: 'explain', of: first }, catalog, database);
+  const pages = started.ok && statements.length === 1 ? runExplainScan(started.value, getPage) : [];
+  return { pages, mysqlShortcuts };
 }
 
 function runExplainScan(

@@ -11,7 +11,7 @@ import { EVENTS_PER_CLOCK_CHECK } from '../clock/sliced-task.ts';
 import { SqlOutcomeTracker } from '../feeds/sql-outcome-tracker.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import type { SqlOutcome } from '../store/sql-sessions.ts';
-import { listPagesVisited } from './explain-pages.ts';
+import { explainSubmission } from './explain-pages.ts';
 
 const isConsoleSql = ({ act }: Intervention): boolean =>
   act.op === 'sql' && isConsoleSession(act.session);
@@ -107,8 +107,8 @@ export class StatementReplay {
     // The restored volume has neither a buffer cache nor storage nodes.
     if (act.endpoint === RESTORED_INSTANCE_ID) this.#onOutcome(act, outcome, world.position);
     else {
-      const pages = outcome.kind === 'result' && { pages: listPagesVisited(world, act) };
-      this.#onOutcome(act, { ...outcome, ...pages, cost }, world.position);
+      const explanation = outcome.kind === 'result' && explainSubmission(world, act);
+      this.#onOutcome(act, { ...outcome, ...explanation, cost }, world.position);
     }
   }
 }

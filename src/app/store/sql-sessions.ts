@@ -1,3 +1,4 @@
+import type { MysqlShortcut } from '../../analysis/history/cost/mysql-shortcut.ts';
 import type { StatementCost } from '../../analysis/history/cost/statement-cost.ts';
 import type { NoteOf } from '../../sim/aurora/notes/notes.ts';
 import { CLUSTER_ENDPOINT } from '../../sim/aurora/volume/topology.ts';
@@ -53,6 +54,7 @@ export type SqlOutcome =
        * submitted together.
        */
       readonly pages: readonly VisitedPage[];
+      readonly mysqlShortcuts?: readonly MysqlShortcut[];
       readonly cost?: StatementCost;
     }
   | {

@@ -12,6 +12,9 @@ import { pagesUsedOnReplica, pagesUsedOnWriter, type RunningStatement } from './
 export interface StatementCost {
   readonly records: number;
   readonly bytes: number;
+  /** How many segments the records go to. It differs between groups while one is being repaired. */
+  readonly copies: readonly number[];
+  readonly bytesOfAllCopies: number;
   readonly groupsWritten: readonly GroupId[];
   readonly groupsRead: readonly GroupId[];
   readonly pagesFromCache: number;
@@ -30,28 +33,31 @@ export interface InstanceChange {
 
 type PageSource = 'cache' | 'storage' | 'reconstructed' | 'created';
 
-const ascending = (groups: Iterable<GroupId>): readonly GroupId[] =>
-  [...new Set(groups)].sort((a, b) => a - b);
+const ascending = (values: Iterable<number>): readonly number[] =>
+  [...new Set(values)].sort((a, b) => a - b);
 
 /** Receives every event that reaches an instance while the submission runs. */
 export class CostMeter {
-  readonly #records: LogRecord[] = [];
+  readonly #copiesByRecord = new Map<LogRecord, number>();
   readonly #unsent = new Set<LogRecord>();
   readonly #pages = new Map<PageNo, PageSource>();
   readonly #groupsRead = new Set<GroupId>();
   #cacheCapacity = 0;
 
   read(event: AuroraEvent, running: RunningStatement, change: InstanceChange): void {
-    this.#readRedo(event, running.session);
+    this.#readRedo(event, running.session, change.after);
     this.#readFetchedPage(event, running.session, change.before);
     this.#readCachedPages(event, running, change);
   }
 
-  #readRedo({ notes, sent }: AuroraEvent, session: SessionId): void {
+  #readRedo({ notes, sent }: AuroraEvent, session: SessionId, instance: Instance): void {
+    if (instance.role !== 'writer') return;
     for (const note of notes) {
       if (note.type !== 'mtr-closed' || note.session !== session) continue;
-      this.#records.push(...note.records);
-      for (const record of note.records) this.#unsent.add(record);
+      for (const record of note.records) {
+        this.#copiesByRecord.set(record, instance.groups.at(record.group)?.members.length ?? 0);
+        this.#unsent.add(record);
+      }
     }
     if (this.#unsent.size === 0) return;
     const batch = sent.find((each) => each.type === 'WRITE');
@@ -84,12 +90,20 @@ export class CostMeter {
    * count. After a lost connection they do not, because they may have died with the writer.
    */
   total(isConnectionLost: boolean): StatementCost {
-    const records = this.#records.filter((each) => !(isConnectionLost && this.#unsent.has(each)));
+    const sent = [...this.#copiesByRecord].filter(
+      ([record]) => !(isConnectionLost && this.#unsent.has(record)),
+    );
+    const records = sent.map(([record]) => record);
     const count = (source: PageSource): number =>
       [...this.#pages.values()].filter((each) => each === source).length;
     return {
       records: records.length,
       bytes: records.reduce((sum, record) => sum + recordBytes(record), 0),
+      copies: ascending(sent.map(([, copies]) => copies)),
+      bytesOfAllCopies: sent.reduce(
+        (sum, [record, copies]) => sum + recordBytes(record) * copies,
+        0,
+      ),
       groupsWritten: ascending(records.map(({ group }) => group)),
       groupsRead: ascending(this.#groupsRead),
       pagesFromCache: count('cache'),

@@ -80,6 +80,41 @@ it('an inserted row can be read from the writer and later from a lagging replica
   expect(readView().instances.find(({ id }) => id === 'R1')!.lagUs).toBeGreaterThan(0);
 });
 
+it('Enter starts a new line while a WHERE may follow, and says why', async () => {
+  const { api } = await renderConsole();
+  await submitSql('DELETE FROM orders');
+  expect(sqlInput()).toHaveValue('DELETE FROM orders\n');
+  expect(sqlInput().form).toHaveTextContent('No WHERE yet');
+  expect(api.run().interventions).toEqual([]);
+  await user.paste('WHERE id = 1010');
+  expect(sqlInput().form).not.toHaveTextContent('No WHERE yet');
+  await press('Enter');
+  expect(lastResult()).toHaveTextContent('1 row deleted.');
+});
+
+it('Run needs no WHERE, and neither a double click nor a held Enter adds the placeholder', async () => {
+  const { api } = await renderConsole();
+  await submitSql('DELETE FROM orders LIMIT 2');
+  await user.dblClick(get('button', 'Run'));
+  fireEvent.keyDown(sqlInput(), { key: 'Enter', repeat: true });
+  await settle();
+  expect(api.run().interventions).toHaveLength(1);
+  expect(lastResult()).toHaveTextContent('2 rows deleted.');
+});
+
+it('the cost says where MySQL would differ', async () => {
+  await renderPage({ hash: '#q=own' });
+  for (const [sql, text] of [
+    ['SELECT MAX(id) FROM shop.orders', 'MySQL would read one row'],
+    ['SELECT 1; SELECT MIN(ID) FROM orders WHERE id > 2100', 'MySQL would read one row'],
+    ['SELECT * FROM shop.orders ORDER BY id DESC LIMIT 1', 'MySQL would start at the last row'],
+    ['SELECT MAX(id), COUNT(*) FROM orders', 'MySQL would keep frequently used pages'],
+    ['SELECT * FROM orders ORDER BY item DESC LIMIT 1', 'MySQL would keep frequently used pages'],
+  ] as const)
+    expect(await runSql(sql)).toHaveTextContent(text);
+  expect(await runSql('SELECT * FROM orders ORDER BY id LIMIT 1')).not.toHaveTextContent('MySQL');
+});
+
 it('a missing trailing value takes its default', async () => {
   await renderConsole();
   expect(await runSql('INSERT INTO orders VALUES (123)')).toHaveTextContent('1 row inserted.');
@@ -99,7 +134,9 @@ it('a statement entered while paused is answered with its cost, and can be undon
   const { api } = await renderPage({ ui: <SidePanels />, run: 'quiet', reducedMotion: false });
   expect(await submitSql(INSERT)).toHaveTextContent(/1 row inserted\..*\d redo records, \d+ bytes/);
   await click('button', 'Details');
-  expect(lastResult()).toHaveTextContent(/bytes\) sent to protection group.*as transaction \d/);
+  expect(lastResult()).toHaveTextContent(
+    /KB for six copies\), sent to protection group.*as transaction \d/,
+  );
   expect(api.run().interventions).toHaveLength(1);
   await focus(get('button', 'Run'));
   await press('Control+z');

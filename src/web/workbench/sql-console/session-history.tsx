@@ -51,7 +51,7 @@ export function SessionHistory({ session }: { readonly session: SqlSession }) {
 }
 
 /** The height of one row with its summary and its cost, in the narrowest column. */
-const ONE_ROW_RESULT_PX = 160;
+const ONE_ROW_RESULT_PX = 180;
 
 /** Scrolls to the end. If the latest entry does not fit, its result takes precedence over its links. */
 function scrollToLatest(box: HTMLElement): void {

@@ -1,5 +1,13 @@
+import type { MysqlShortcut } from '../../../../analysis/history/cost/mysql-shortcut.ts';
 import type { StatementCost } from '../../../../analysis/history/cost/statement-cost.ts';
-import { formatCount, formatList, formatNumber, plural } from '../../../../text/format.ts';
+import { formatKilobytes } from '../../../../graphics/scene/drawing/quantity-text.ts';
+import {
+  formatCount,
+  formatList,
+  formatNumber,
+  plural,
+  spellNumber,
+} from '../../../../text/format.ts';
 
 /** A longer list of groups would not fit on the line. */
 const MAX_NAMED_GROUPS = 3;
@@ -9,8 +17,11 @@ function groupsText(groups: readonly number[]): string {
   return `${plural(groups.length, 'protection group')} ${formatList(groups.map(String))}`;
 }
 
-const redoText = ({ records, bytes, groupsWritten }: StatementCost): string =>
-  `${formatCount(records, 'redo record')} (${formatCount(bytes, 'byte')}) sent to ${groupsText(groupsWritten)}`;
+const bytesText = ({ bytes, copies, bytesOfAllCopies }: StatementCost): string =>
+  `${formatCount(bytes, 'byte')} (${formatKilobytes(bytesOfAllCopies)} for ${formatList(copies.map(spellNumber), 'disjunction')} copies)`;
+
+const redoText = (cost: StatementCost): string =>
+  `${formatCount(cost.records, 'redo record')}, ${bytesText(cost)}, sent to ${groupsText(cost.groupsWritten)}`;
 
 function pagesText(cost: StatementCost): string {
   const { pagesFromCache, pagesFromStorage, pagesReconstructed, groupsRead } = cost;
@@ -21,20 +32,37 @@ function pagesText(cost: StatementCost): string {
   return `${cached}, ${formatNumber(pagesFromStorage)} from storage${rebuilt} in ${groupsText(groupsRead)}`;
 }
 
+const exceedsCache = (cost: StatementCost): boolean =>
+  cost.pagesFromCache + cost.pagesFromStorage > cost.cacheCapacity;
+
 /** Says what a statement cost in storage. */
 export function costText(cost: StatementCost): string {
   const { records, pagesFromCache, pagesFromStorage, cacheCapacity } = cost;
   const pages = pagesFromCache + pagesFromStorage;
   const parts = [records > 0 && redoText(cost), pages > 0 && pagesText(cost)].filter(Boolean);
-  const overflow =
-    pages > cacheCapacity
-      ? ` These ${formatNumber(pages)} pages exceed the ${formatNumber(cacheCapacity)}-page cache.`
-      : '';
+  const overflow = exceedsCache(cost)
+    ? ` These ${formatNumber(pages)} pages exceed the ${formatNumber(cacheCapacity)}-page cache.`
+    : '';
   return `Simulated cost: ${parts.join('; ') || 'no redo sent, no pages read'}.${overflow}`;
+}
+
+const SHORTCUT_TEXTS: Readonly<Record<MysqlShortcut, string>> = {
+  'min-max': 'MySQL would read one row for a MIN or MAX of the primary key.',
+  'backward-scan': 'MySQL would start at the last row, and stop at the LIMIT.',
+};
+const SCAN_CAVEAT = 'MySQL would keep frequently used pages cached.';
+
+/** Says where MySQL's cost would differ, or returns an empty string. */
+export function mysqlDifferenceText(
+  cost: StatementCost,
+  shortcuts: readonly MysqlShortcut[] = [],
+): string {
+  if (shortcuts.length === 0) return exceedsCache(cost) ? SCAN_CAVEAT : '';
+  return [...new Set(shortcuts)].map((each) => SHORTCUT_TEXTS[each]).join(' ');
 }
 
 /** Like `costText`, but says only how much redo a write sent. */
 export const briefCostText = (cost: StatementCost): string =>
   cost.records > 0
-    ? `Simulated cost: ${formatCount(cost.records, 'redo record')}, ${formatCount(cost.bytes, 'byte')}.`
+    ? `Simulated cost: ${formatCount(cost.records, 'redo record')}, ${bytesText(cost)}.`
     : costText(cost);

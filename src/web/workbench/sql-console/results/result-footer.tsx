@@ -4,7 +4,7 @@ import { usePage, useRunSummary } from '../../../kit/hooks/page.ts';
 import { TermText } from '../../../kit/term-text.tsx';
 import { LinkButton } from '../../../screen/link-button.tsx';
 import styles from '../sql-console.module.css';
-import { briefCostText, costText } from './cost-text.ts';
+import { briefCostText, costText, mysqlDifferenceText } from './cost-text.ts';
 import { ResultDetails } from './result-details.tsx';
 import { StepButton } from './step-button.tsx';
 
@@ -33,7 +33,8 @@ export function ResultFooter({ entry }: { readonly entry: SqlHistoryEntry }) {
     <>
       {cost ? (
         <p className={styles['summary']}>
-          <TermText text={isOpen ? costText(cost) : briefCostText(cost)} />
+          <TermText text={isOpen ? costText(cost) : briefCostText(cost)} />{' '}
+          {outcome.kind === 'result' ? mysqlDifferenceText(cost, outcome.mysqlShortcuts) : null}
         </p>
       ) : null}
       <div className={styles['links']} data-result-links>

@@ -3,6 +3,7 @@
  * actually up.
  */
 
+import { unavailableZones } from '../../sim/aurora/cluster/zones.ts';
 import { currentMemberships } from '../../sim/aurora/control/repair-state.ts';
 import {
   getControlPlane,
@@ -31,12 +32,10 @@ import type { Ledger } from '../ledger/ledger.ts';
 /** True if a storage node or instance is running and is not isolated from the network. */
 export function isInService(world: World, node: ActorId): boolean {
   const { state } = getStorageNode(world, node);
-  // An instance that was launching when its zone failed never finishes starting.
-  if (
-    isInstanceId(node) &&
-    world.network.outages.includes(world.network.cluster.placeOf(node).zone)
-  )
-    return false;
+  const { zone } = world.network.cluster.placeOf(node);
+  // A zone's crash or partition misses an instance whose launch request is still in flight. The
+  // control plane refuses to register that instance until the zone returns.
+  if (isInstanceId(node) && unavailableZones(world.network).some((az) => az === zone)) return false;
   return state !== 'down' && state !== 'lost' && !world.network.isolated.includes(node);
 }
 

@@ -1,10 +1,18 @@
 /** Reads lists of LSNs, such as “501-504, 506 and 508”. */
 import { MAX_RECORDS } from '../edited-log.ts';
 import { quote, TableError } from './problem.ts';
-import { type Cell, readLsn } from './values.ts';
+import { type Cell, parseGroup, readLsn } from './values.ts';
 
 const RANGE = /(?<=\d) *(?:-{1,2}|\.{2,3}|…|~|to|through) *(?=\d)/gi;
 const FILLER = /^(and|&|lsns?|records?|none|nothing|empty|[-._·∅]*)$/i;
+
+interface ListCell extends Cell {
+  readonly group?: Cell | undefined;
+}
+
+/** Quotes a line that lists a group's records. It names the group, so that it works anywhere in the text. */
+export const suggestRecordsLine = (group: Cell | undefined, lsns: string): string =>
+  `“${group ? `PG ${parseGroup(group.text) ?? group.text} ` : ''}LSNs: ${lsns}”`;
 
 /** Decides from all the lists whether their commas group digits, as in 1,007, or separate LSNs. */
 function hasThousands(lists: readonly Cell[]): boolean {
@@ -18,7 +26,10 @@ function hasThousands(lists: readonly Cell[]): boolean {
   );
 }
 
-function readItem({ line, text }: Cell, known: readonly number[] | undefined): readonly number[] {
+function readItem(
+  { line, text, group }: ListCell,
+  known: readonly number[] | undefined,
+): readonly number[] {
   const bounds = text.split('…').map((part) => readLsn({ line, text: part }));
   const [first = 0, last] = bounds;
   if (last === undefined) return bounds;
@@ -28,14 +39,14 @@ function readItem({ line, text }: Cell, known: readonly number[] | undefined): r
   if (last - first >= MAX_RECORDS)
     throw new TableError(
       line,
-      `The range ${first}-${last} has more than ${MAX_RECORDS} records. If only some exist, list them in a line such as “LSNs: ${first}, ${last}”.`,
+      `The range ${first}-${last} has more than ${MAX_RECORDS} records. If only some exist, list them in a line such as ${suggestRecordsLine(group, `${first}, ${last}`)}.`,
     );
   return Array.from({ length: last - first + 1 }, (_, index) => first + index);
 }
 
 /** Returns each list's LSNs. A range covers the `known` LSNs in it, or else every whole number. */
 export function readLsnLists(
-  lists: readonly Cell[],
+  lists: readonly ListCell[],
   known?: readonly number[],
 ): readonly (readonly number[])[] {
   const isGrouped = hasThousands(lists);
@@ -45,12 +56,12 @@ export function readLsnLists(
       dashed.line,
       'It is unclear whether this is a range or a gap. Write a range as “501-504”, and leave a gap out.',
     );
-  return lists.map(({ line, text }) => {
+  return lists.map(({ line, text, group }) => {
     const lsns = (isGrouped ? text.replace(/(?<=\d),(?=\d{3}\b)/g, '') : text)
       .replace(RANGE, '…')
       .split(/[\s,;|"[\]{}]+/)
       .filter((word) => !FILLER.test(word.replace(/^\((.*)\)$/, '$1')))
-      .flatMap((word) => readItem({ line, text: word }, known));
+      .flatMap((word) => readItem({ line, text: word, group }, known));
     const repeated = lsns.find((lsn, index) => lsns.indexOf(lsn) < index);
     if (repeated !== undefined) throw new TableError(line, `This list has ${repeated} twice.`);
     return lsns;

@@ -1,7 +1,7 @@
 /** Works out which records of one protection group each node holds, from the nodes' lists. */
 import { formatNumber } from '../../../../text/format.ts';
 import { MAX_RECORDS, NODES } from '../../edited-log.ts';
-import { readLsnLists } from '../lsn-lists.ts';
+import { readLsnLists, suggestRecordsLine } from '../lsn-lists.ts';
 import { readNodeLabels } from '../names.ts';
 import { quote, TableError } from '../problem.ts';
 import type { ListKind } from '../titles.ts';
@@ -68,7 +68,7 @@ function refuseUnclearLists({ heading, lists, declared, records }: Group, hasKin
   if (declared.length === 0 && lists.every(({ kind }) => kind === 'missing'))
     throw new TableError(
       line,
-      `The lists say what is missing, but not which records exist. List them all in a line such as “${heading ? `PG ${heading.text} ` : ''}LSNs: 501-508”.`,
+      `The lists say what is missing, but not which records exist. List them all in a line such as ${suggestRecordsLine(heading, '501-508')}.`,
     );
   if (records.size > 1 && !hasKinds && lists.every(({ lsns }) => lsns.length === 1))
     throw new TableError(

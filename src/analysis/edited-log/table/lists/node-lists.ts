@@ -4,6 +4,7 @@
  */
 import { MAX_RECORDS, NODES } from '../../edited-log.ts';
 import { isComment, type Line, trailingComment, withoutRemark } from '../lines.ts';
+import { suggestRecordsLine } from '../lsn-lists.ts';
 import { TableError } from '../problem.ts';
 import { showsRecordRows } from '../record-rows.ts';
 import { kindNamed, refuseMissingTitle } from '../titles.ts';
@@ -40,7 +41,8 @@ const areFewMissingLists = (lists: readonly List[], lines: readonly Line[]): boo
 
 function findLists(lines: readonly Line[], titles: readonly Line[]): ColumnLists | null {
   if (lines.some(showsRecordRows)) return findSclRows(lines, titles);
-  const columns = findColumnLists(lines);
+  // “PG 1 LSNs: 101, 103” could also pass for a header or a row.
+  const columns = findColumnLists(lines.filter((line) => findDeclared([line]).length === 0));
   if (columns && countLines(columns.lists) >= MIN_LISTS) return columns;
   const lists = findLabeledLists(lines);
   const hasLsns = [...lists, ...findDeclared(lines)].some(({ text }) => /\d/.test(text));
@@ -129,17 +131,20 @@ function toTable(group: Group, lines: readonly Line[]) {
 }
 
 /** Among mostly consecutive LSNs, one that no list has may be a lost record, which limits the VCL. */
-function refuseGap(tables: readonly WrittenTable[]): void {
-  const cells = tables.flatMap(({ records }) => records.map(({ lsn }) => lsn));
-  const lsns = new Set(cells.map(({ text }) => Number(text)));
+function refuseGap(groups: readonly Group[]): void {
+  const lsnsOf = ({ records }: Group) => [...records.keys()].sort((a, b) => a - b);
+  const lsns = new Set(groups.flatMap(lsnsOf));
   const [first, last] = [Math.min(...lsns), Math.max(...lsns)];
-  const afterGaps = cells.filter(({ text }) => Number(text) > first && !lsns.has(Number(text) - 1));
-  const [after] = afterGaps;
-  if (after && afterGaps.length * 2 < lsns.size && last - first < MAX_RECORDS)
-    throw new TableError(
-      after.line,
-      `No node lists ${Number(after.text) - 1}, so it is either lost or not a record. List all the records in a line such as “LSNs: ${first}-${last}”.`,
-    );
+  const afterGaps = [...lsns].filter((lsn) => lsn > first && !lsns.has(lsn - 1));
+  const [after = first] = afterGaps;
+  const isDense = afterGaps.length * 2 < lsns.size && last - first < MAX_RECORDS;
+  const group = groups.find((each) => each.declared.length === 0 && !hasKind(each, 'scl'));
+  if (!group || afterGaps.length === 0 || !isDense) return;
+  const own = groups.length > 1 ? lsnsOf(group).join(', ') : `${first}-${last}`;
+  throw new TableError(
+    groups.flatMap(({ records }) => records.get(after) ?? [])[0] ?? 1,
+    `No node lists ${after - 1}, so it is either lost or not a record. List ${groups.length > 1 ? 'each group’s' : 'all the'} records in a line such as ${suggestRecordsLine(group.heading, own)}.`,
+  );
 }
 
 /** Returns a table for each group, or null if the lines are not in this layout. */
@@ -171,7 +176,6 @@ export function readNodeLists(
     skippedColumns: found.skippedColumns,
     notices,
   }));
-  if (groups.some((group) => group.declared.length === 0 && !hasKind(group, 'scl')))
-    refuseGap(tables);
+  refuseGap(groups);
   return tables;
 }

@@ -9,7 +9,6 @@ import {
 import { capitalize, plural, spellCount } from '../../../text/format.ts';
 import { partsOf } from '../../../text/subject.ts';
 import { quoteWord } from '../../../text/word.ts';
-import { REOPENED } from '../../captions/library/failover.ts';
 import { GOSSIP_SENT } from '../../captions/library/gossip.ts';
 import { WRITES_CONTINUE, WRITES_STOP } from '../../captions/library/outage.ts';
 import { KILL_ORDER } from '../../kit/failure-periods.ts';
@@ -27,6 +26,7 @@ import {
   readAction,
   writeAction,
 } from './actions.ts';
+import { instanceNews, reopened } from './instances.ts';
 import { hasJustRecovered, hostOf, overlapOf, progressOf } from './progress.ts';
 import { repairCaption } from './repair.ts';
 
@@ -56,13 +56,8 @@ function betweenWrites(moment: QuestionMoment, writer: string): QuestionCaption 
   const next = unwritten(moment);
   if (!hasJustRecovered(moment)) return next;
   const { action } = next;
-  const text = REOPENED.caption({ writer, isRestart: writer === 'W' });
-  return {
-    ...text,
-    claim: { writer },
-    detail: 'The storage nodes keep the data, so an instance can fail too. Now test the nodes.',
-    ...(action && { action }),
-  };
+  const text = reopened(writer);
+  return { ...text, detail: `${text.detail} Now test the nodes.`, ...(action && { action }) };
 }
 
 function committed(moment: QuestionMoment): QuestionCaption {
@@ -226,5 +221,8 @@ function running(moment: QuestionMoment, writer: string): QuestionCaption {
 export function failuresCaption(moment: QuestionMoment): QuestionCaption | null {
   const writer = currentWriter(moment.view);
   if (!writer || !isNodeReachable(writer)) return recovering(moment);
-  return moment.view.hosts.some(isNodeRestarting) ? restarting(moment) : running(moment, writer.id);
+  if (moment.view.hosts.some(isNodeRestarting)) return restarting(moment);
+  const [caption, news] = [running(moment, writer.id), instanceNews(moment, writer.id)];
+  if (!news || news.id === caption.id) return caption;
+  return { ...caption, leadIn: [news, ...(caption.leadIn ?? [])] };
 }

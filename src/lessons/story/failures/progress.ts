@@ -130,8 +130,9 @@ export function overlapOf(moment: QuestionMoment) {
   return acked && word ? { write, word, acked } : null;
 }
 
+export const hasRecoveredSince = (moment: QuestionMoment, fromUs: number | undefined): boolean =>
+  notesSince(moment, fromUs).some(({ type }) => type === 'volume-opened');
+
 /** True if a writer has recovered the volume since the reader's last act. */
 export const hasJustRecovered = (moment: QuestionMoment): boolean =>
-  notesSince(moment, pastInterventions(moment).at(-1)?.at.timeUs).some(
-    ({ type }) => type === 'volume-opened',
-  );
+  hasRecoveredSince(moment, pastInterventions(moment).at(-1)?.at.timeUs);

@@ -22,7 +22,8 @@ it.each([
   ['C B2 B2', 'failures.behind'],
   ['C B2 C', 'failures.behind'],
   ['C B2 C1 A1', 'cluster.writes-stop'],
-  ['C B2 R1', 'cluster.writes-stop'],
+  ['C B2 R1', 'failures.replica-down'],
+  ['R1 R1', 'failures.replica-back'],
   ['C C2', 'failures.untested'],
   ['C W', 'failover.reopened'],
 ])('clicks on %s lead to %s, and true captions lead on to the answer', async (clicks, id) => {
@@ -39,6 +40,29 @@ it.each([
     await press(lessons.next);
   }
   expect([ids[0], ids.at(-1)], ids.join()).toEqual([id, 'repair.done']);
+});
+
+it.each([
+  ['W', 2, 'failover.reopened'],
+  ['W', 7, 'failover.reopened'],
+  ['W', 8, 'failover.reopened'],
+  ['A', 7, 'failover.reopened'],
+  ['R1', 7, 'failures.replica-down'],
+])('answers a click on %s after %i steps once, with %s', async (target, steps, id) => {
+  const { app, press, move } = await openLesson('#q=failures');
+  const { questions, lessons, player } = app;
+  for (let step = 0; step < steps; step++) await move(1);
+  await press(() => questions.guide.act(clickActionFor(player.view(), target).act!));
+  const ids: string[] = [];
+  while (lessons.progress() !== 'finished' && ids.length < MAX_PRESSES) {
+    const step = shownStep(questions);
+    expect.soft(findRunMismatches(step.claim, questions.moment())).toEqual([]);
+    ids.push(step.id);
+    await press(lessons.next);
+  }
+  // A recovery that waits for a repair reports its status first.
+  const told = ids.filter((each) => !each.startsWith('status.'));
+  expect([told.lastIndexOf(id), shownStep(questions).id], ids.join()).toEqual([0, 'repair.done']);
 });
 
 it('keeps the row’s values in the picture while the read is on its way', async () => {

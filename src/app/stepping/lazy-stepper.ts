@@ -24,6 +24,7 @@ export class LazyStepper {
   readonly #changes = new Emitter();
   readonly subscribe = this.#changes.subscribe;
   #stepper: Stepper | null = null;
+  #pendingDrops = 0;
   /** Ends stepping at the SQL tab's results. The small player alone has no such tab. */
   returnToSql: (() => void) | null = null;
   /** Set while “Watch it happen” has the step bar and its keys. By default, `leave` seeks to `returnTo`. */
@@ -66,6 +67,19 @@ export class LazyStepper {
     }
   }
 
+  /** Runs `drop`, and steps through the affected write if it resolves to true. */
+  async followDrop(drop: () => Promise<boolean>): Promise<void> {
+    this.#pendingDrops++;
+    try {
+      if (await drop()) await this.#run((stepper) => stepper.followDrop());
+    } finally {
+      this.#pendingDrops--;
+      this.#changes.emit();
+    }
+  }
+
+  /** True from a drop until it is known whether stepping starts, which may wait for the code. */
+  hasPendingDrop = (): boolean => this.#pendingDrops > 0;
   isActive = (): boolean => this.loaded?.isActive() ?? this.#selection.getState() !== null;
   /** True while the sandbox shows the step bar. */
   hasSteps = (): boolean => this.isActive() || this.replay !== null;
@@ -75,7 +89,6 @@ export class LazyStepper {
   forward = () => this.#run((stepper) => stepper.forward());
   readBack = () => this.#run((stepper) => stepper.readBack());
   followRead = () => this.#run((stepper) => stepper.followRead());
-  followDrop = () => this.#run((stepper) => stepper.followDrop());
   back = () => this.#run((stepper) => stepper.back());
   undo = () => this.#run((stepper) => stepper.undo());
   act = (act: Act) => this.#run((stepper) => stepper.act(act));

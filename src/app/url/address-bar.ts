@@ -93,8 +93,9 @@ export class AddressBarSync {
       queueMicrotask(() => this.#isEntryDue() && this.#writeSoon('entry'));
       return;
     }
+    const { stepper } = this.#deps;
     // The stepper is still looking for its first step, so Back must return to the moment before.
-    if (this.#isLive() && this.#deps.stepper.isActive()) return;
+    if (this.#isLive() && (stepper.isActive() || stepper.hasPendingDrop())) return;
     this.#latest = this.#snapshot();
     if (this.#latest.run !== this.#written?.run) this.#writeSoon('act');
     else if (!this.#isWriteScheduled && this.#isUrlStale()) this.#scheduleWrite();

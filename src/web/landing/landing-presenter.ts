@@ -359,9 +359,11 @@ export class LandingPresenter {
   async #dropAndFollow(act: DropAct): Promise<void> {
     const { player, stepper } = this.#handle;
     player.pause();
-    if (!this.#execute(act)) return;
-    if (!loadedDetails() && !(await this.#loadDetails())) return;
-    if (!player.isPlaying() && !stepper.isActive()) await stepper.followDrop();
+    await stepper.followDrop(async () => {
+      if (!this.#execute(act)) return false;
+      if (!loadedDetails() && !(await this.#loadDetails())) return false;
+      return !player.isPlaying() && !stepper.isActive();
+    });
   }
 
   async undo(): Promise<void> {

@@ -2,7 +2,6 @@
 import {
   awaitsGossip,
   hasLostWriter,
-  WRITE_STAGES,
   writeOutcome,
 } from '../../../analysis/history/write-lifecycle.ts';
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
@@ -10,6 +9,7 @@ import { comparePositions } from '../../../sim/engine/time.ts';
 import type { Caption } from '../../../text/caption.ts';
 import { actionAtEnd } from '../../captions/stepper/end-action.ts';
 import { type AnyMoment, isWriteMoment, writeOf } from '../../captions/stepper/step-moment.ts';
+import { readBackAct } from '../../captions/stepper/word-acts.ts';
 
 /** Returns the writer that the story crashes between the commit and the read-back, or null. */
 export function writerToCrash(moment: AnyMoment): string | null {
@@ -19,13 +19,14 @@ export function writerToCrash(moment: AnyMoment): string | null {
   return isDone && !hasLostWriter(write) ? write.instance : null;
 }
 
-/** True for the crash that the story invites: after the client's reply, and before the read. */
+/** True for the crash that the story invites: right after an undisturbed write's reply, and before the read. */
 export function isInvitedCrash({ act, at }: Intervention, step: AnyMoment): boolean {
   const write = writeOf(step);
-  const answeredAt = write?.stages[WRITE_STAGES.indexOf('answered')];
-  if (!answeredAt || act.op !== 'crash' || act.target !== write.instance) return false;
+  if (act.op !== 'crash' || act.target !== write?.instance) return false;
+  if (write.losses || !readBackAct(write, write.instance)) return false;
+  const previous = write.steps.findLast((each) => comparePositions(each.at, at) <= 0);
   const readAt = isWriteMoment(step) ? undefined : step.request.steps[0]?.at;
-  return comparePositions(at, answeredAt) >= 0 && (!readAt || comparePositions(at, readAt) < 0);
+  return previous?.kind === 'answered' && (!readAt || comparePositions(at, readAt) < 0);
 }
 
 /** Invites the reader to do in the picture what the main button would do. */

@@ -130,6 +130,25 @@ const SEQUENCES: Readonly<Record<string, readonly Action[]>> = {
     'Kill R1',
     ...Array<Action>(3).fill(NEXT),
   ],
+  'Back returns to the moment before a drop': [play(700), 'Pause', 'Drop the redo to A1', back],
+  'a writer’s kill can be undone while a committed write awaits gossip': [
+    quorum('3 of 6'),
+    play(300),
+    START,
+    ...['Drop the redo to A1', 'Kill A1', 'Drop the ack from C1', 'Kill the writer'].flatMap(
+      (fault) => [NEXT, fault],
+    ),
+    'Undo',
+  ],
+  'a second kill of the writer can be undone': [
+    START,
+    stepToOutcome,
+    'Kill the writer',
+    'Restart the writer',
+    NEXT,
+    'Kill the writer',
+    'Undo',
+  ],
   'Undo returns to the moment of the kill': ['Kill the writer', play(10_000), 'Undo'],
   'a demonstration stays at its point': [`${SEARCH_PREFIX}complete-not-durable`],
 };

@@ -19,7 +19,7 @@ test('the course works by keyboard, and Close restores the question and the focu
   page,
 }) => {
   await page.goto('/#q=writer');
-  const opener = button(page, /^Contents$/);
+  const opener = button(page, /^Contents$/).first();
   await opener.press('Enter');
   await expect(courseLink(page, 'Continue')).toBeFocused();
   await expect(courseLink(page, 'What if it crashes sooner?')).toHaveAttribute(

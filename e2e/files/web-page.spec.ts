@@ -240,7 +240,7 @@ async function expectUsableHeader(page: Page): Promise<void> {
   await page.getByRole('button', { name: 'Share', exact: true }).click();
   await expect(shareDialog(page)).toBeVisible();
   await page.keyboard.press('Escape');
-  await page.getByRole('button', { name: 'Contents', exact: true }).click();
+  await page.getByRole('button', { name: 'Contents', exact: true }).first().click();
   await expect(page.locator('#course')).toBeVisible();
   await page.keyboard.press('Escape');
   await page.getByRole('button', { name: 'All tools' }).click();
@@ -364,7 +364,7 @@ test('a saved lesson plays in a sandboxed frame, and opens in the app again', as
   const framed = await openOffline(browser, hostPath);
   const frame = framed.page.frameLocator('iframe');
   await expect(frame.locator('#headline')).toHaveText(headline);
-  await frame.getByRole('button', { name: 'All lessons' }).click();
+  await frame.getByRole('button', { name: 'Contents', exact: true }).last().click();
   await frame.getByRole('link', { name: 'Glossary' }).click();
   await expect(frame.getByText(/^A saved page does not include/).first()).toBeVisible();
   expect(framed.pageErrors).toEqual([]);

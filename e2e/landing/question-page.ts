@@ -13,7 +13,7 @@ export const questionCaption = (page: Page) => page.locator('#headline');
 /** The bar's main button, which takes each step and then leads to the next lesson. */
 export const actionButton = (page: Page) => page.locator('#main-button');
 export const questionsButton = (page: Page) =>
-  page.getByRole('button', { name: 'Contents', exact: true });
+  page.locator('#header').getByRole('button', { name: 'Contents', exact: true });
 /** The header's text that says where the reader is. */
 export const headerPlace = (page: Page) => page.locator('#header > p');
 

@@ -54,6 +54,11 @@ export function readScreen(suggestedAction: string): Screen {
 
   const practice = all('[data-practice]')[0]?.dataset['practice'];
   const suggested = 'main:not([data-practice]) + * [data-answered], [data-is=action]';
+  // The bar's exit has the same name as the header's button.
+  const uniqueName = (control: HTMLElement): string =>
+    nameOf(control) === 'Contents' && !control.matches('[data-questions]')
+      ? 'Back to the contents'
+      : nameOf(control);
   const controlName = (control: HTMLElement): string => {
     if (control.matches('[role=dialog][aria-label=Contents] [aria-expanded]'))
       return `Lessons of ${control.closest('li')?.querySelector('a')?.textContent}`;
@@ -62,7 +67,7 @@ export function readScreen(suggestedAction: string): Screen {
     if (control.matches('[data-practice] form *')) return `Answer: ${nameOf(control)}`;
     if (control.matches('[data-is=choice]')) return `Predict: ${nameOf(control)}`;
     if (control.matches('[data-answered=true]')) return 'Next';
-    return isRemedy || control.matches(suggested) ? suggestedAction : nameOf(control);
+    return isRemedy || control.matches(suggested) ? suggestedAction : uniqueName(control);
   };
   const controls = all('button, a[href], select', all(':modal')[0]).filter(
     (control) => !control.matches(':disabled, [aria-disabled=true], [data-term], [data-skip]'),

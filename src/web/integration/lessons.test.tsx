@@ -39,7 +39,7 @@ it('gives the writer’s crash three endings, and returns the focus to the main 
 it('does not show the result of a question’s statement in “Try your own”', async () => {
   await renderPage({ hash: '#q=write' });
   await answerQuestion();
-  await click('button', 'Contents');
+  await click('button', 'Contents', get('banner'));
   await click('link', /^Try your own/, get('dialog', 'Contents'));
   expect(lastResult()).toBeUndefined();
   await focus(get('textbox', 'SQL'));

@@ -38,7 +38,7 @@ export function OwnLogBar({ state, editor, input }: BarProps) {
       }}
       exit={
         <BarButton place="exit" hidden={useIsEmbedded()} onClick={headerActions.openQuestions}>
-          All lessons
+          Contents
         </BarButton>
       }
     >

@@ -41,7 +41,7 @@ export function LessonBar({ model }: { readonly model?: StepBarModel }) {
       })),
       story,
       canGoBack: canGoBack || Boolean(story),
-      exitLabel: isEmbedded ? null : 'All lessons',
+      exitLabel: isEmbedded ? null : 'Contents',
     });
   });
   return <Mounted element={bar.root} />;

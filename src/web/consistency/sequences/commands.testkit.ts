@@ -247,7 +247,7 @@ const RUN_COMMANDS = [
   press(30, /^Restart /),
   press(60, /^Answer: /),
   press(60, /^(Show me|Try another)$/),
-  press(8, /^(Back to the question|All lessons)$/),
+  press(8, /^Back to the (question|contents)$/),
   press(16, 'Undo'),
   press(8, 'Pause'),
   press(6, 'Back to live'),

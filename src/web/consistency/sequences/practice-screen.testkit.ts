@@ -23,7 +23,7 @@ export function renderPractice(
   controls.set(lessons.bar()!.mainLabel, () => lessons.move(1));
   controls.set('Try another', () => practice.tryAnother());
   if (step > 0) controls.set('Previous step', () => practice.step(-1));
-  controls.set('All lessons', () => lessons.exit());
+  controls.set('Back to the contents', () => lessons.exit());
   const { model, time } = practice.frameOf(attempt);
   const picture = createProblemRenderer(VIEWPORT)(model, { ...time, theme: 'light' }).scene.actors;
   return { kind: 'practice', place: `${name} ${seed}`, headline, detail, picture } as const;

@@ -32,6 +32,7 @@ it.each([
   'mysql> BEGIN;\nDELETE FROM t',
   'mysql> BEGIN\nmysql> DELETE\nmysql> FROM t\nQuery OK',
   'mysql> BEGIN;\nDelete from the table\nmysql> DELETE FROM t;',
+  'mysql> BEGIN;\n\x1b[1;32mmysql> DELETE FROM t;\x1b[0m',
   'BEGIN;\nQuery OK, 0 rows affected\nDELETE FROM t;',
   'BEGIN;\nDELETE\n    -> FROM t;',
   "Start a transaction:\nmysql> BEGIN;\nDelete Ann's rows\nmysql> DELETE FROM t;",
@@ -46,8 +47,9 @@ it.each([
   expect(await statementsIn(text)).toEqual(['BEGIN', 'DELETE FROM t']);
 });
 
-it('keeps a misspelled statement without a prompt, so that it is reported', async () => {
+it('keeps an unreadable statement without a known prompt, so that it is reported', async () => {
   expect(await statementsIn('mysql> BEGIN;\nCOMIT;')).toEqual(['BEGIN', 'COMIT']);
+  expect(await statementsIn('mysql> BEGIN;\nT2> COMMIT')).toEqual(['BEGIN', 'T2> COMMIT']);
 });
 
 const VALUE_PARTS = ['\n', '\n', '-- a', '#', '/*', '*/', ';', "''", '"', '‘b’', '\u00a0', '```'];

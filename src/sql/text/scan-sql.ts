@@ -1,6 +1,6 @@
 /** Reduces text to plain SQL in one pass, because quotes, comments and prompts can hide each other. */
 import { QUOTED, replaceWithSpaces } from './split-sql.ts';
-import type { Transcript } from './transcript.ts';
+import { INVISIBLE, type Transcript } from './transcript.ts';
 
 /**
  * How to read a `--` without a space after it in the middle of a statement: as two minus signs, like
@@ -62,7 +62,7 @@ const TOKENS: readonly (readonly [RegExp, (token: string) => string])[] = [
   // The parser library treats every `--` as a comment, so two minus signs need a space.
   [/-(?=-)/y, () => '- '],
   [sticky(...Object.keys(SYMBOLS)), (symbol) => SYMBOLS[symbol] ?? symbol],
-  [/[\s\p{Default_Ignorable_Code_Point}]/uy, () => ' '],
+  [sticky('\\s', INVISIBLE), () => ' '],
   [/./suy, String],
 ];
 

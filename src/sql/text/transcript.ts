@@ -35,6 +35,9 @@ const UNMISTAKABLE_STATEMENT =
 const SENTENCE = /^[^'"‘“#/—-]*(?: the |[.:]$)/;
 const TERMINATOR = /(?:[;；]|\\[gG])\s*(?:$|--|#|\/\*)/m;
 
+/** The pattern of a terminal's color code, or of a character without width. */
+export const INVISIBLE = String.raw`\x1b\[[\d;?]*[a-zA-Z]|\p{Default_Ignorable_Code_Point}`;
+
 interface Skip {
   /** The number of characters that the user did not type. */
   readonly length: number;
@@ -57,7 +60,7 @@ export class Transcript {
   readonly #text: string;
 
   constructor(text: string) {
-    this.#text = text;
+    this.#text = text.replace(new RegExp(INVISIBLE, 'gu'), ({ length }) => ' '.repeat(length));
   }
 
   /** Returns what to skip from the start of a line that is outside quotes and comments. */
@@ -96,6 +99,8 @@ export class Transcript {
   /** A statement has no prompt if it was pasted into the client with others, or added afterward. */
   #isInput(words: string, at: number): boolean {
     if (/^(?:--|#|\/\*)/.test(words) || TERMINATOR.test(words)) return true;
+    // A statement after an unknown prompt is kept, so that it is reported.
+    if (ANY_VERB.test(/^\S+>(.*)/.exec(words)?.[1] ?? '')) return true;
     if (!ANY_VERB.test(words) || SENTENCE.test(words)) return false;
     if (!this.isConfirmed || UNMISTAKABLE_STATEMENT.test(words)) return true;
     if (/^(?:commit|rollback)$/i.test(words)) return !this.#isPsql;

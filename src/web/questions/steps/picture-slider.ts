@@ -6,6 +6,14 @@ import styles from './picture-slider.module.css';
 /** The share of the window's height by which browsers scroll for these keys. */
 const PAGE_SCROLLS: Readonly<Record<string, number>> = { PageUp: -0.875, PageDown: 0.875 };
 
+/** Page Up and Page Down step through the lesson or scroll. A range input would take them for itself. */
+function scrollByKey(event: KeyboardEvent): void {
+  const pages = PAGE_SCROLLS[event.key];
+  if (!pages || event.defaultPrevented) return;
+  event.preventDefault();
+  scrollBy(0, pages * innerHeight);
+}
+
 function valueForKey(key: string, { stops, value }: PictureSlider): number | undefined {
   if (key === 'ArrowRight' || key === 'ArrowUp') return stops.find((each) => each > value) ?? value;
   if (key === 'ArrowLeft' || key === 'ArrowDown')
@@ -65,12 +73,8 @@ export function createSliderControl(container: HTMLElement, { onInput, onDrag }:
     input: () => choose(shown?.stops[node.valueAsNumber]),
   });
   node.addEventListener('keydown', (event) => {
-    // The lesson takes these keys unless the page can scroll. The input would move the slider instead.
-    const pages = PAGE_SCROLLS[event.key];
-    if (pages) {
-      event.preventDefault();
-      scrollBy(0, pages * innerHeight);
-    }
+    // This listener runs last, so that a slide deck around an embed still gets the key.
+    if (event.key in PAGE_SCROLLS) addEventListener('keydown', scrollByKey, { once: true });
     const value = shown && valueForKey(event.key, shown);
     if (value === undefined || event.altKey || event.ctrlKey || event.metaKey) return;
     event.preventDefault();

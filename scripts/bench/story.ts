@@ -57,10 +57,14 @@ async function samplePresses({ page }: BenchPage): Promise<readonly Sample[]> {
 
 /** Runs in the page. Counts the frames in which the handle moves, in `data-frames`. */
 function countHandleFrames(slider: HTMLElement): void {
-  let [count, value] = [0, slider.ariaValueNow];
+  let [count, hasMoved] = [0, false];
+  // The text is set for every movement, even one that is too small to change it.
+  new MutationObserver(() => {
+    hasMoved = true;
+  }).observe(slider, { attributeFilter: ['aria-valuetext'] });
   const onFrame = (): void => {
-    if (slider.ariaValueNow !== value) slider.dataset['frames'] = `${++count}`;
-    value = slider.ariaValueNow;
+    if (hasMoved) slider.dataset['frames'] = `${++count}`;
+    hasMoved = false;
     requestAnimationFrame(onFrame);
   };
   onFrame();

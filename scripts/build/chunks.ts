@@ -22,6 +22,8 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     ...['sim/engine/assert.ts', 'sim/engine/result.ts'],
     // `route` shares this with the small player, which must not need `route`.
     'lessons/names.ts',
+    // The small player's menus share this with the workbench, and must not load it.
+    'web/frame/touch/safe-area.ts',
   ],
   route: ['web/shell/prefetch.ts'],
   database: ['sim/database/advance.ts', 'sim/engine/kernel/kernel.ts'],
@@ -32,6 +34,7 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
   presets: [
     ...['scenario/preset-run.ts', 'scenario/acts/acts.ts', 'app/commands/step-keys.ts'],
     'sim/aurora/narration/format.ts',
+    'web/frame/touch/drag.ts',
     '../node_modules/zustand/esm/vanilla/shallow.mjs',
   ],
   scales: ['../node_modules/d3-scale/dist'],

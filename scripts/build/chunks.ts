@@ -37,7 +37,6 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     'web/frame/touch/drag.ts',
     '../node_modules/zustand/esm/vanilla/shallow.mjs',
   ],
-  scales: ['../node_modules/d3-scale/dist'],
   // What lessons share with `details`: opened machines, and following a request.
   inside: [
     ...['graphics/scene/cluster/cluster-picture.ts', 'analysis/cluster-model/cluster-model.ts'],

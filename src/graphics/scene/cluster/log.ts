@@ -12,7 +12,6 @@ import type {
 import type { Rect } from '../drawing/display-list.ts';
 import { bottom, center, clamp, insetRect, overlaps, rect, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
-import { pointOnRoute } from '../drawing/route.ts';
 import { createCanvasFont } from '../theme/fonts.ts';
 import {
   type Axis,
@@ -98,8 +97,8 @@ function drawRebuild(
     style,
   );
   const wire = routeBetween(layout, place.id, rebuild.instance);
-  const port = wire ? pointOnRoute(wire, 0) : { x: box.x, y: logY };
-  const tip = wire ? pointOnRoute(wire, 10 / wire.length) : { ...port, x: box.x - 10 };
+  const port = wire ? wire.pointAt(0) : { x: box.x, y: logY };
+  const tip = wire ? wire.pointAt(10 / wire.length) : { ...port, x: box.x - 10 };
   const [fromX, toX] = [pageX - 6, box.x + 4];
   const path = [pageX, logY, fromX, logY, fromX, y, toX, y, toX, port.y, tip.x, tip.y];
   pen.poly('rebuild', 'mark', path, style);

@@ -8,7 +8,6 @@ import type {
 import type { StrokeStyle } from '../drawing/display-list.ts';
 import { bottom, rect, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
-import { pointOnRoute } from '../drawing/route.ts';
 import { streamLanePx } from './layout/instances.ts';
 import { routeBetween } from './layout/routes.ts';
 import type { ClusterLayout } from './layout/types.ts';
@@ -142,10 +141,10 @@ export function drawWire(pen: Pen, wire: Wire, layout: ClusterLayout): void {
   if (isLabeled && state !== 'read') drawWireLabel(pen, wire, layout);
   pen.withOwner(`wire:${from}-${to}`, opacity * (isDim ? 0.4 : 1), () => {
     pen.poly('wire', 'edge', route.samples, style);
-    const tip = pointOnRoute(route, 1);
+    const tip = route.pointAt(1);
     if (state === 'copy')
       drawArrowhead(pen, { x: tip.x + 8, y: tip.y }, tip, colors.gossipStroke, 2.5);
     else if (state === 'idle' && layout.instances.has(to))
-      drawArrowhead(pen, pointOnRoute(route, 1 - 2 / route.length), tip, colors.lineStrong, 1.5);
+      drawArrowhead(pen, route.pointAt(1 - 2 / route.length), tip, colors.lineStrong, 1.5);
   });
 }

@@ -7,7 +7,7 @@ import type { Point, Rect, StrokeStyle } from '../drawing/display-list.ts';
 import { bottom, center, right } from '../drawing/geometry.ts';
 import { type CustomIcon, drawIcon } from '../drawing/icons.ts';
 import type { Pen } from '../drawing/pen.ts';
-import { PathBuilder } from '../drawing/route.ts';
+import { flattenPoints, PathBuilder } from '../drawing/route.ts';
 import { type DeploymentLayout, LABEL_LINE_PX } from './deployment-layout.ts';
 import { FONTS } from './fonts.ts';
 
@@ -42,7 +42,8 @@ function wireStyle({ colors }: Pen, { state }: PooledConnectionView): StrokeStyl
 function curvePoints(from: Point, to: Point, bend: number): readonly number[] {
   const bendY = from.y + (to.y - from.y) * bend;
   const path = new PathBuilder().lineTo(from.x, from.y);
-  return path.curveTo({ x: from.x, y: bendY }, { x: to.x, y: bendY }, to.x, to.y).points;
+  path.curveTo({ x: from.x, y: bendY }, { x: to.x, y: bendY }, to.x, to.y);
+  return flattenPoints(path.points);
 }
 
 /**

@@ -1,16 +1,20 @@
+import { cumsum, pairs, range } from 'd3-array';
+import { scaleLinear } from 'd3-scale';
 import type { Point } from './display-list.ts';
+import { pointBetween } from './geometry.ts';
 
-/**
- * A path sampled at equal distances, so that the point at any fraction of its length is found in
- * constant time.
- */
+/** A wire, along which messages travel. */
 export interface Route {
-  /** A flat list of x, y pairs. */
+  /** A D3 scale from a fraction (0 to 1) of the route's length to the point there. */
+  readonly pointAt: (fraction: number) => Point;
+  /** The wire as it is drawn, in a flat list of x, y pairs. */
   readonly samples: readonly number[];
   readonly length: number;
 }
 
-const SAMPLES = 48;
+/** Every wire has the same number of equal pieces, so that a transition can bend it into any other. */
+const PIECES = 48;
+const FRACTIONS = range(PIECES + 1).map((k) => k / PIECES);
 const CURVE_STEPS = 24;
 const CORNER_STEPS = 6;
 
@@ -19,12 +23,12 @@ const CORNER_STEPS = 6;
  * cannot evaluate them, and a moving message needs its position on the curve.
  */
 export class PathBuilder {
-  readonly points: number[] = [];
+  readonly points: Point[] = [];
   #x = 0;
   #y = 0;
 
   lineTo(x: number, y: number): this {
-    this.points.push(x, y);
+    this.points.push({ x, y });
     this.#x = x;
     this.#y = y;
     return this;
@@ -71,64 +75,28 @@ export class PathBuilder {
   }
 
   toRoute(): Route {
-    return resampleEvenly(this.points, SAMPLES);
+    const legs = pairs(this.points, (a, b) => Math.hypot(b.x - a.x, b.y - a.y));
+    const distances = [0, ...cumsum(legs)];
+    const length = distances.at(-1) ?? 0;
+    const pointAtDistance = piecewiseScale(distances, this.points);
+    return createRoute((fraction) => pointAtDistance(fraction * length), length);
   }
 }
 
-/**
- * Returns `list[k]`, typed as a number instead of possibly `undefined`. The caller must pass a
- * valid index.
- */
-const numberAt = (list: readonly number[], k: number): number => list[k] ?? 0;
+export const flattenPoints = (points: readonly Point[]): number[] =>
+  points.flatMap(({ x, y }) => [x, y]);
 
-/** Returns the distance along a polyline to each of its points. */
-function cumulativeDistances(points: readonly number[]): readonly number[] {
-  let total = 0;
-  const result = [0];
-  for (let k = 2; k < points.length; k += 2) {
-    const dx = numberAt(points, k) - numberAt(points, k - 2);
-    const dy = numberAt(points, k + 1) - numberAt(points, k - 1);
-    total += Math.hypot(dx, dy);
-    result.push(total);
-  }
-  return result;
+/** D3's default interpolator reuses one object for its results, but callers keep their points. */
+const piecewiseScale = (stops: readonly number[], points: readonly Point[]) =>
+  scaleLinear(stops, points)
+    .interpolate((from, to) => (t) => pointBetween(from, to, t))
+    .clamp(true);
+
+/** The scale runs through the drawn points, so a message stays on its wire in a tight corner. */
+function createRoute(path: Route['pointAt'], length: number): Route {
+  const points = FRACTIONS.map(path);
+  return { pointAt: piecewiseScale(FRACTIONS, points), samples: flattenPoints(points), length };
 }
 
-/** Resamples a polyline into `count` pieces of equal length. */
-function resampleEvenly(points: readonly number[], count: number): Route {
-  const along = cumulativeDistances(points);
-  const length = numberAt(along, along.length - 1);
-  const samples: number[] = [];
-  let leg = 1;
-  for (let k = 0; k <= count; k++) {
-    const target = (length * k) / count;
-    while (leg < along.length - 1 && numberAt(along, leg) < target) leg++;
-    const before = numberAt(along, leg - 1);
-    const span = numberAt(along, leg) - before;
-    const t = span > 0 ? (target - before) / span : 0;
-    const at = leg * 2;
-    samples.push(lerpAt(points, at - 2, at, t), lerpAt(points, at - 1, at + 1, t));
-  }
-  return { samples, length };
-}
-
-// This runs for every tail point in every frame. D3's `interpolateNumber` would allocate a closure
-// per call.
-const lerpAt = (list: readonly number[], a: number, b: number, t: number): number =>
-  numberAt(list, a) + (numberAt(list, b) - numberAt(list, a)) * t;
-
-/** Returns the point at a fraction (0 to 1) of the route's length. */
-export function pointOnRoute({ samples }: Route, fraction: number): Point {
-  const count = samples.length / 2 - 1;
-  const at = Math.max(0, Math.min(1, fraction)) * count;
-  const k = Math.min(count - 1, Math.floor(at));
-  const t = at - k;
-  return { x: lerpAt(samples, 2 * k, 2 * k + 2, t), y: lerpAt(samples, 2 * k + 1, 2 * k + 3, t) };
-}
-
-export function reverseRoute({ samples, length }: Route): Route {
-  const reversed: number[] = [];
-  for (let k = samples.length - 2; k >= 0; k -= 2)
-    reversed.push(numberAt(samples, k), numberAt(samples, k + 1));
-  return { samples: reversed, length };
-}
+export const reverseRoute = ({ pointAt, length }: Route): Route =>
+  createRoute((fraction) => pointAt(1 - fraction), length);

@@ -15,7 +15,6 @@ import type { MeasureText, Rect } from '../drawing/display-list.ts';
 import { flightPathFraction } from '../drawing/flight-progress.ts';
 import { drawGlyph, drawLostMessageMark } from '../drawing/glyphs.ts';
 import type { Pen } from '../drawing/pen.ts';
-import { pointOnRoute } from '../drawing/route.ts';
 import type { DiagramRenderer } from '../lesson-diagrams/diagram.ts';
 import { createLayeredRenderer } from '../lesson-diagrams/layered-renderer.ts';
 import type { GroupMapData } from './data.ts';
@@ -72,7 +71,7 @@ const placeMessages = (
     const wire = wires.find(({ node }) => node.id === (kind === 'ack' ? fromHost : toHost));
     if (!wire || (kind !== 'redo' && kind !== 'ack')) return [];
     const fraction = flightPathFraction(flight, shownUs);
-    return { flight, ...pointOnRoute(wire.route, kind === 'ack' ? 1 - fraction : fraction) };
+    return { flight, ...wire.route.pointAt(kind === 'ack' ? 1 - fraction : fraction) };
   });
 
 /** Each group is one button that steps through its pages, so the keyboard need not pass forty. */

@@ -17,7 +17,7 @@ import {
   MESSAGE_GLYPHS,
 } from '../../drawing/glyphs.ts';
 import type { Pen } from '../../drawing/pen.ts';
-import { pointOnRoute, type Route } from '../../drawing/route.ts';
+import type { Route } from '../../drawing/route.ts';
 import type { ClusterDisplay } from '../display.ts';
 import { CLIENT, routeBetween } from '../layout/routes.ts';
 import type { ClusterLayout } from '../layout/types.ts';
@@ -146,7 +146,7 @@ export function placeFlights(
     }
     const isLost =
       flight.lost !== null && fraction >= start + (1 - start) * flight.reach * LOSS_SHARE;
-    return { ...routed, ...pointOnRoute(route, fraction), fraction, isLost };
+    return { ...routed, ...route.pointAt(fraction), fraction, isLost };
   });
 }
 
@@ -160,7 +160,7 @@ function drawTrail(
   const length = Math.min(fraction, TRAIL.px / route.length);
   const points: number[] = [];
   for (let k = 0; k < TRAIL.points; k++) {
-    const { x, y } = pointOnRoute(route, fraction - (length * k) / (TRAIL.points - 1));
+    const { x, y } = route.pointAt(fraction - (length * k) / (TRAIL.points - 1));
     if (!isUncovered({ x, y })) break;
     points.push(x, y);
   }

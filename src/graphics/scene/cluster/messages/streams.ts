@@ -3,7 +3,6 @@ import type { FlightView } from '../../../../sim/aurora/view/view.ts';
 import { rect } from '../../drawing/geometry.ts';
 import { glyphColors, MESSAGE_GLYPHS } from '../../drawing/glyphs.ts';
 import type { Pen } from '../../drawing/pen.ts';
-import { pointOnRoute } from '../../drawing/route.ts';
 import type { Micros } from '../../drawing/view-types.ts';
 import type { FrameDisplay } from '../display.ts';
 import { drawArrowhead } from '../marks.ts';
@@ -87,12 +86,12 @@ export class Streams {
       const { shape, color } = MESSAGE_GLYPHS[flight.kind];
       const { fill, stroke } = glyphColors(pen.colors, color);
       const drawArrow = (): void => {
-        const tip = pointOnRoute(route, 0.66);
-        if (isUncovered(tip)) drawArrowhead(pen, pointOnRoute(route, 0.62), tip, stroke, 2.5);
+        const tip = route.pointAt(0.66);
+        if (isUncovered(tip)) drawArrowhead(pen, route.pointAt(0.62), tip, stroke, 2.5);
       };
       const drawMarks = (): void => {
         for (let px = driftPx % SPACING_PX, k = 0; px < route.length; px += SPACING_PX, k++) {
-          const { x, y } = pointOnRoute(route, px / route.length);
+          const { x, y } = route.pointAt(px / route.length);
           if (!isUncovered({ x, y })) continue;
           if (shape === 'ring') pen.circle(`mark-${k}`, 'flight', x, y, 4, { fill });
           else pen.rect(`mark-${k}`, 'flight', rect(x - 3.5, y - 5, 7, 10), 0, { fill });

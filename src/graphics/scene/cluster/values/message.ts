@@ -5,7 +5,7 @@ import type { FlightView } from '../../../../sim/aurora/view/view.ts';
 import type { Point, Rect } from '../../drawing/display-list.ts';
 import { bottom, center, clamp, overlaps, rect, right } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
-import { pointOnRoute, type Route } from '../../drawing/route.ts';
+import type { Route } from '../../drawing/route.ts';
 import { streamLanePx } from '../layout/instances.ts';
 import type { ClusterLayout } from '../layout/types.ts';
 import { drawValuePage, drawWord, recordWidth, recordWordings } from './word.ts';
@@ -80,7 +80,7 @@ function tipOf({ flight: { kind }, route, x: wireX }: Message, box: Rect): reado
     const { y } = center(box);
     return [x, y - 8, x + dx, y, x, y + 8];
   }
-  const isDown = pointOnRoute(route, 1).y > pointOnRoute(route, 0).y;
+  const isDown = route.pointAt(1).y > route.pointAt(0).y;
   const [y, dy] = isDown ? [bottom(box) - 1, TIP_PX + 2] : [box.y + 1, -TIP_PX - 2];
   const x = clamp(wireX, box.x + 10, right(box) - 10);
   return [x - 8, y, x, y + dy, x + 8, y];

@@ -11,6 +11,7 @@
 import type { NarrationLine } from '../../sim/aurora/narration/narration-line.ts';
 import { Emitter } from '../../sim/engine/emitter.ts';
 import type { FrameScheduler } from '../clock/frame-scheduler.ts';
+import { isSamePeriod, REFRESH_PERIOD_MS } from '../clock/refresh-period.ts';
 import { groupOfOwn, type OwnStatementReader } from '../own-statement/reader.ts';
 import { describeEngineFault } from '../player/engine-fault-text.ts';
 import type { RunPlayer } from '../run/run-player.ts';
@@ -28,8 +29,6 @@ import { createStatusSelector } from './current-status.ts';
 import { EventNarrator, type NarrateEvent, type NarrationWindow } from './event-narrator.ts';
 import { createFilterPredicate } from './filter-match.ts';
 
-/** The minimum interval between summary refreshes during playback. */
-const PERIOD_MS = 100;
 /**
  * The refresh interval while playback runs no event, which is most of the time at slow speeds. Each
  * refresh runs the selectors of every component.
@@ -141,14 +140,14 @@ export class SummaryFeed {
     const { player, frames, store } = this.#deps;
     const { isSimpleView, summary } = store.getState();
     const { state, interventions, rateUs, count } = summary;
-    const periodMs = isSimpleView ? LANDING_PERIOD_MS : PERIOD_MS;
+    const periodMs = isSimpleView ? LANDING_PERIOD_MS : REFRESH_PERIOD_MS;
     const isUrgent =
       player.state() === 'paused' ||
       player.state() !== state ||
       player.run().interventions !== interventions ||
       player.rateUs() !== rateUs;
     const nowMs = frames.now();
-    if (!isUrgent && nowMs - this.#lastTickMs < periodMs) return;
+    if (!isUrgent && isSamePeriod(nowMs, this.#lastTickMs, periodMs)) return;
     const canWait = !isUrgent && state === 'playing';
     if (canWait && nowMs - this.#lastRefreshMs < this.#refreshPeriodMs(count)) this.#tick(nowMs);
     else this.refresh();

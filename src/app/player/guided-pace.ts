@@ -8,7 +8,7 @@ import type { RunPlayer } from '../run/run-player.ts';
 export type PaceMode = 'auto' | 'guided' | 'constant';
 
 /** At higher rates, a light load leaves no long pauses, and the user wants to see time pass. */
-const MAX_SLOW_MOTION_RATE_US = 25_000;
+export const MAX_SLOW_MOTION_RATE_US = 25_000;
 
 /** True if the pace setting asks for idle time to be skipped at the player's rate. */
 export const paceSkipsIdleTime = (pace: PaceMode, player: RunPlayer): boolean =>

@@ -10,7 +10,12 @@ import type {
   SkipRequest,
   WaitCondition,
 } from '../run/run-player.ts';
-import { IdleTimer, idleSkipThresholds, isBackgroundWork } from './guided-pace.ts';
+import {
+  IdleTimer,
+  idleSkipThresholds,
+  isBackgroundWork,
+  MAX_SLOW_MOTION_RATE_US,
+} from './guided-pace.ts';
 import { PhasePacer } from './phase-pacer.ts';
 import { DEFAULT_PLAYBACK_RATE, STILL_FRAME_MS, simulatedUsPerFrame } from './playback.ts';
 import type { Playhead, StopPredicate } from './playhead.ts';
@@ -326,12 +331,14 @@ export class PlaybackController {
   }
 
   /**
-   * Returns the stop predicate for one frame. When idle time is being skipped, the predicate also
+   * Returns the stop predicate for one frame. When idle time may be skipped, the predicate also
    * resets the idle timer on each key event.
    */
   #frameStopPredicate(): StopPredicate {
     const shouldStop = this.#pausePredicate();
-    if (!this.#deps.hooks.skipsIdleTime()) return shouldStop;
+    // In slow motion, a frame's few events cost less to check than the view that the hook builds.
+    const isFast = this.#rateUs > MAX_SLOW_MOTION_RATE_US;
+    if (isFast && !this.#deps.hooks.skipsIdleTime()) return shouldStop;
     return (event) => {
       if (isBackgroundWork(event) && !this.isWaiting) this.#idleTimer.rearm();
       else if (this.#deps.hooks.eventClassifier.isKeyEvent(event)) this.#idleTimer.reset();

@@ -78,6 +78,19 @@ export function setText(
   element.replaceChildren(...content);
 }
 
+/**
+ * Like `setText`, for text that keeps changing during playback. It edits an untranslated text node in
+ * place, because a new node makes the browser match the `:has()` rules of every ancestor again. Do not
+ * use it in a live region, where a screen reader may announce only the edited characters.
+ */
+export function setTickingText(element: Element, text: string): void {
+  const [node, before] = [element.firstChild, getText(element)];
+  if (text !== before && node instanceof Text && node.data === before) {
+    node.data = text;
+    renderedTexts.set(element, text);
+  } else setText(element, text);
+}
+
 /** Creates a button with a click handler. The content can be an icon, text or both. */
 export function createButton(
   className: string | undefined,

@@ -2,7 +2,7 @@ import type { ClusterTarget } from '../scene/cluster/display.ts';
 import { insetRect } from '../scene/drawing/geometry.ts';
 import type { EntityRef, HitTarget } from '../scene/drawing/picture.ts';
 import { findNearestInDirection, isArrowKey } from '../scene/drawing/spatial-navigation.ts';
-import { createButton, createElement, getText, setText } from './dom.ts';
+import { createButton, createElement, getText, setText, setTickingText } from './dom.ts';
 import { isMagnifier } from './opening-targets.ts';
 import styles from './picture.module.css';
 import { isRepeatedClick, watchDoubleTaps } from './repeated-click.ts';
@@ -220,5 +220,5 @@ function updateButton(node: HTMLButtonElement, target: ClusterTarget): void {
   node.ariaDescription = reason;
   node.ariaDisabled = String(reason !== '');
   const labelSpan = node.firstElementChild;
-  if (labelSpan) setText(labelSpan, name);
+  if (labelSpan) setTickingText(labelSpan, name);
 }

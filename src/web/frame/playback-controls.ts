@@ -3,7 +3,7 @@
  * over an element and returns a function that updates it, which is cheap to call on every frame.
  */
 import type { RunPlayer } from '../../app/run/run-player.ts';
-import { createIcon, setText } from '../../graphics/host/dom.ts';
+import { createIcon, setTickingText } from '../../graphics/host/dom.ts';
 import { formatClockTime } from '../../sim/aurora/narration/clock-text.ts';
 
 /** Maps a run to the whole-number positions of a slider, from 0 to `max`. */
@@ -75,7 +75,7 @@ export function bindTimeSlider(
     if (isPlaying && nowMs - renderedMs < TIME_REFRESH_MS) return;
     renderedMs = nowMs;
     const { value, max, text } = timeline.read();
-    if (clock) setText(clock, text);
+    if (clock) setTickingText(clock, text);
     const key = `${value}/${max}/${isPlaying || text}`;
     if (key === renderedKey) return;
     renderedKey = key;

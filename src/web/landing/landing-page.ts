@@ -9,6 +9,7 @@
  */
 
 import { createStore } from 'zustand/vanilla';
+import { isSamePeriod } from '../../app/clock/refresh-period.ts';
 import type { PlayerHandle } from '../../app/player/create-player.ts';
 import type { EntityRef } from '../../app/store/app-store.ts';
 import { createElement } from '../../graphics/host/dom.ts';
@@ -51,8 +52,6 @@ const placeOf = ({ steps, isSummary }: LandingScreen): Place =>
   steps ?? (isSummary ? { title: SIMULATED_CLUSTER_LABEL } : HOME_PLACE);
 
 const TOUCH_MEDIA_QUERY = matchMedia('(hover: none)');
-/** While one of the tools' views plays, the caption is computed at most this often. */
-const CAPTION_REFRESH_MS = 100;
 
 /** The landing page: the picture of the cluster, a caption and a playback bar. */
 export class LandingPage {
@@ -213,7 +212,7 @@ export class LandingPage {
     const { root } = this.#quorumSelect;
     const parent = screen.steps ? this.captionBox.linkRow : this.bar.playback.strip;
     if (root.parentElement !== parent) parent.append(root);
-    root.hidden = this.#showsView(screen) || !offersQuorum(screen);
+    root.toggleAttribute('hidden', this.#showsView(screen) || !offersQuorum(screen));
     this.#quorumSelect.render();
   }
 
@@ -253,7 +252,7 @@ export class LandingPage {
     this.captionBox.setBusy(this.presenter.isBusy());
     this.bar.playback.render();
     const before = this.#renderedTools === this.#tools ? this.rendered.getState() : null;
-    const isFresh = performance.now() - this.#renderedMs < CAPTION_REFRESH_MS;
+    const isFresh = isSamePeriod(performance.now(), this.#renderedMs);
     if (before && this.#showsView(before) && isFresh && this.playerHandle.player.isPlaying())
       return;
     const screen = this.presenter.screen();

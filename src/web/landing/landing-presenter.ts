@@ -5,6 +5,7 @@
 
 import { createLogScale } from '../../analysis/cluster-model/log-scale.ts';
 import { deriveOutside } from '../../analysis/cluster-model/outside.ts';
+import { REFRESH_PERIOD_MS } from '../../app/clock/refresh-period.ts';
 import type { PlayerHandle } from '../../app/player/create-player.ts';
 import { describeEngineFault } from '../../app/player/engine-fault-text.ts';
 import { wasOpenedAfterActs, wasOpenedBeforeActs } from '../../app/run/opened-after-acts.ts';
@@ -73,7 +74,11 @@ export class LandingPresenter {
   readonly #onChange: () => void;
   #options: PresenterOptions = { group: null, isTouch: false };
   readonly #logScale = createLogScale();
-  #derived: { readonly group: GroupId | null; readonly state: LandingState } | null = null;
+  #derived: {
+    readonly run: Run;
+    readonly group: GroupId | null;
+    readonly state: LandingState;
+  } | null = null;
   #loading: Promise<boolean> | null = null;
   #screen: LandingScreen | null = null;
   /** The inputs from which `#screen` was computed. */
@@ -99,7 +104,22 @@ export class LandingPresenter {
   /** Paces restarts and failovers. Other screens share the player, so a hidden page turns this off. */
   setPacing(isOn: boolean): void {
     const { player } = this.#handle;
-    player.paceBy(isOn ? () => pacedPhase(player, this.#state()) : null);
+    player.paceBy(
+      isOn ? () => (this.#wasJustSteady() ? null : pacedPhase(player, this.#state())) : null,
+    );
+  }
+
+  /**
+   * The tools derive the state once per refresh, not for every frame. If nothing was under way then,
+   * and the user has not acted or jumped since, the pacer can wait for the next refresh.
+   */
+  #wasJustSteady(): boolean {
+    const { player } = this.#handle;
+    if (!this.#options.hasTools || this.#derived?.run !== player.run()) return false;
+    const { view, healing, wait } = this.#derived.state;
+    const playedMs = (1_000 * (player.shownUs() - view.timeUs)) / player.rateUs();
+    const isRecent = playedMs >= 0 && playedMs < 2 * REFRESH_PERIOD_MS;
+    return isRecent && !healing && !wait && !player.skipRequest();
   }
 
   /** The pacer and the picture both need the state after each event, so it is derived once. */
@@ -111,7 +131,11 @@ export class LandingPresenter {
       this.#derived.group !== group ||
       this.#derived.state.waitContext.request !== player.skipRequest()
     )
-      this.#derived = { group, state: deriveLandingState(player, this.#tracker, group) };
+      this.#derived = {
+        run: player.run(),
+        group,
+        state: deriveLandingState(player, this.#tracker, group),
+      };
     return this.#derived.state;
   }
 

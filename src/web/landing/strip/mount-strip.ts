@@ -3,8 +3,9 @@
  * experienced. The playback bar's native slider lies on top of it, unseen, and takes all input.
  */
 import { accountFeedOf } from '../../../app/account/account-feed.ts';
+import { isSamePeriod } from '../../../app/clock/refresh-period.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
-import { createElement, setText } from '../../../graphics/host/dom.ts';
+import { createElement, setText, setTickingText } from '../../../graphics/host/dom.ts';
 import { fontFamilies } from '../../../graphics/scene/theme/tokens.ts';
 import {
   formatClockTime,
@@ -51,6 +52,7 @@ class Strip {
   #isDragging = false;
   #drawnInputs: readonly unknown[] = [];
   #renderedMs = Number.NEGATIVE_INFINITY;
+  #movedMs = Number.NEGATIVE_INFINITY;
   #handleFraction = -1;
 
   constructor({ bar, playerHandle, host }: LandingPage) {
@@ -108,7 +110,11 @@ class Strip {
   /** During playback, most frames only move the handle. */
   render(isUrgent = false): void {
     const nowMs = performance.now();
-    if (isUrgent || !this.#player.isPlaying() || nowMs - this.#renderedMs >= TIME_REFRESH_MS) {
+    const canWait = !isUrgent && this.#player.isPlaying();
+    // With the tools, the page is large, and any change to it costs a third of a frame's work.
+    if (canWait && this.#bar.tools && isSamePeriod(nowMs, this.#movedMs)) return;
+    this.#movedMs = nowMs;
+    if (!canWait || nowMs - this.#renderedMs >= TIME_REFRESH_MS) {
       this.#renderedMs = nowMs;
       if (!this.#isDragging) this.#draw();
       this.#renderValue();
@@ -117,7 +123,7 @@ class Strip {
     const fraction = this.#axis.scale(this.#player.shownUs());
     if (Math.abs(fraction - this.#handleFraction) * this.#axisWidthPx < 0.5) return;
     this.#handleFraction = fraction;
-    this.#handle.style.translate = `${100 * fraction}cqi`;
+    this.#handle.style.transform = `translateX(${100 * fraction}cqi)`;
   }
 
   #draw(): void {
@@ -159,7 +165,7 @@ class Strip {
     const { slider, digits, tools } = this.#bar;
     const us = this.#player.shownUs();
     this.#rows.clearRulerAt(this.#axis.scale(us) * this.#axisWidthPx);
-    setText(digits, formatClockTime(us));
+    setTickingText(digits, formatClockTime(us));
     slider.value = String(Math.round(SLIDER_STEPS * this.#axis.scale(us)));
     if (this.#bar.strip.hasAttribute('data-quiet'))
       this.#rows.root.style.setProperty('--played', percent(this.#axis.scale(us)));
@@ -211,5 +217,7 @@ export function mountStrip(page: LandingPage): void {
   const strip = new Strip(page);
   page.bar.playback.renderTime = () => strip.render();
   const { state } = accountFeedOf(page.playerHandle);
-  page.whileShown(() => state.subscribe(() => strip.render(true)));
+  // A new account can wait for the tools' next refresh, but not for the next still frame.
+  const isUrgent = (): boolean => !page.hasTools || page.playerHandle.reducedMotion();
+  page.whileShown(() => state.subscribe(() => strip.render(isUrgent())));
 }

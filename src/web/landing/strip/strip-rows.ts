@@ -1,5 +1,5 @@
 import type { Account } from '../../../analysis/account/account.ts';
-import { createElement, setText } from '../../../graphics/host/dom.ts';
+import { createElement, setText, setTickingText } from '../../../graphics/host/dom.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import {
   type Box,
@@ -111,7 +111,7 @@ export class StripRows {
       // Percentages also fit a printed sheet, which is laid out without a new drawing.
       element.style.left = percent(left / widthPx);
       element.style.width = percent((right - left) / widthPx);
-      setText(element, text);
+      setTickingText(element, text);
     }
   }
 }

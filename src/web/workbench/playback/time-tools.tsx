@@ -1,7 +1,7 @@
 /** The tools add the clock's menu, Step, Skip and the speed to the strip below the picture. */
 import { ChevronDown } from 'lucide-react';
 import { useContext, useEffect, useRef } from 'react';
-import { setText } from '../../../graphics/host/dom.ts';
+import { setTickingText } from '../../../graphics/host/dom.ts';
 import { formatShortDuration } from '../../../graphics/scene/drawing/quantity-text.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import { formatPlaybackRate, formatRateDuration } from '../../kit/format.ts';
@@ -107,7 +107,7 @@ function ClockDigits() {
   const { player } = usePage();
   const digits = useRef<HTMLSpanElement>(null);
   useClockEffect(() => {
-    if (digits.current) setText(digits.current, formatClockTime(player.shownUs()));
+    if (digits.current) setTickingText(digits.current, formatClockTime(player.shownUs()));
   });
   return <span ref={digits} className={styles['digits']} />;
 }

@@ -5,7 +5,7 @@
 import type { open } from '../../src/node/package/redoscope.ts';
 import type { Sample } from './benchmark.ts';
 
-export type Workload = (openRun: typeof open) => readonly Sample[];
+export type Workload = (openRun: typeof open, link: string) => readonly Sample[];
 
 /** Runs about 300,000 events with keyframes and the event cache, then seeks and steps in them. */
 export const busyRun: Workload = (openRun) => {
@@ -59,4 +59,23 @@ export const largeVolume: Workload = (openRun) => {
   msPerEvent(10);
   const value = msPerEvent(1_000) / msPerEvent(1);
   return [{ label: 'cost per event, 1,000 groups to 1', unit: '', value, limit: { max: 1.5 } }];
+};
+
+/** Adds a replica to the linked run, and simulates until it serves. Only Node reports CPU time. */
+export const addReplica: Workload = (openRun, link) => {
+  const run = openRun(link);
+  const countReplicas = () =>
+    run.state().instances.filter(({ state }) => state === 'following').length;
+  const [before, start] = [countReplicas(), process.cpuUsage()];
+  run.intervene({ op: 'add-instance', az: 'C' });
+  while (countReplicas() <= before) {
+    if (run.time() > 600_000_000) throw new Error('The new replica does not serve.');
+    run.seek(run.time() + 1_000_000);
+  }
+  const { user, system } = process.cpuUsage(start);
+  const name = 'First screen’s run, until a new replica serves';
+  return [
+    { label: `${name}: CPU time`, unit: 'ms', value: (user + system) / 1_000 },
+    { label: `${name}: events`, unit: '', value: run.state().counters.events },
+  ];
 };

@@ -2,16 +2,20 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { withPage } from './bench-page.ts';
+import { withApp, withPage } from './bench-page.ts';
 import type { Benchmark, Build, Sample } from './benchmark.ts';
-import { busyRun, largeVolume, longRun, type Workload } from './engine-workloads.ts';
+import { addReplica, busyRun, largeVolume, longRun, type Workload } from './engine-workloads.ts';
 
 /** Returns an expression that imports the library and resolves to the workload's samples. */
-const workloadSource = (workload: Workload, libraryUrl: string): string =>
-  `import(${JSON.stringify(libraryUrl)}).then(({ open }) => (${workload})(open))`;
+const workloadSource = (workload: Workload, libraryUrl: string, link = ''): string =>
+  `import(${JSON.stringify(libraryUrl)}).then(({ open }) => (${workload})(open, ${JSON.stringify(link)}))`;
 
-async function runInNode({ libDir }: Build, workload: Workload): Promise<readonly Sample[]> {
-  const source = workloadSource(workload, pathToFileURL(join(libDir, 'redoscope.js')).href);
+async function runInNode(
+  { libDir }: Build,
+  workload: Workload,
+  link?: string,
+): Promise<readonly Sample[]> {
+  const source = workloadSource(workload, pathToFileURL(join(libDir, 'redoscope.js')).href, link);
   // tsx wraps functions in a `__name` helper.
   const script = `const __name = (named) => named; ${source}.then(JSON.stringify).then(console.log)`;
   return JSON.parse(execFileSync(process.execPath, ['--eval', script], { encoding: 'utf8' }));
@@ -39,10 +43,23 @@ const engineBenchmark = (
     })),
 });
 
+/** Each build has its own run on the first screen, so the link to it comes from the page. */
+const REPLICA_BENCHMARK: Benchmark = {
+  id: 'engine/node/add-replica',
+  maxRounds: 3,
+  async measure(build) {
+    const link = await withApp(build, { device: { reducedMotion: 'reduce' } }, ({ page }) =>
+      page.evaluate(() => window.redoscope?.url()),
+    );
+    return runInNode(build, addReplica, link);
+  },
+};
+
 export const ENGINE_BENCHMARKS: readonly Benchmark[] = [
   engineBenchmark('Chromium', 'busy', busyRun),
   engineBenchmark('Node', 'busy', busyRun),
   engineBenchmark('Chromium', 'one-group', longRun),
   engineBenchmark('Node', 'one-group', longRun),
   { ...engineBenchmark('Node', 'large-volume', largeVolume), soloRounds: 3 },
+  REPLICA_BENCHMARK,
 ];

@@ -22,11 +22,14 @@ async function sampleHeap(
   { page, cdp }: BenchPage,
   name: string,
   minutes: number,
+  hasActions: boolean,
 ): Promise<readonly Sample[]> {
-  await page.evaluate(() => window.redoscope?.play());
   const intervalMinutes = minutes / CHECKPOINTS;
   const samples: Sample[] = [];
   for (let i = 1; i <= CHECKPOINTS; i++) {
+    const act = { op: i % 2 === 1 ? 'crash' : 'restore', target: 'A1' } as const;
+    if (hasActions) await page.evaluate((each) => window.redoscope?.intervene(each), act);
+    await page.evaluate(() => window.redoscope?.play());
     await page.clock.runFor(intervalMinutes * 60_000);
     await cdp.send('HeapProfiler.collectGarbage');
     const value = (await readCdpMetric(cdp, 'JSHeapUsedSize')) / 1e6;
@@ -51,12 +54,14 @@ async function sampleHeap(
 export const heapBenchmarks = (minutes: number): readonly Benchmark[] =>
   [
     { id: 'heap/simple', name: 'First screen', workbench: false },
+    // The list of what happened and the strip's lanes appear with the first action.
+    { id: 'heap/account', name: 'First screen with actions', workbench: false, hasActions: true },
     { id: 'heap/workbench', name: 'Workbench', workbench: true },
-  ].map(({ id, name, workbench }) => ({
+  ].map(({ id, name, workbench, hasActions = false }) => ({
     id,
     maxRounds: 1,
     measure: (build) =>
       withApp(build, { workbench, prepare: installFakeClock }, (benchPage) =>
-        sampleHeap(benchPage, name, minutes),
+        sampleHeap(benchPage, name, minutes, hasActions),
       ),
   }));

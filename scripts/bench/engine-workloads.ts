@@ -64,13 +64,13 @@ export const largeVolume: Workload = (openRun) => {
 /** Adds a replica to the linked run, and simulates until it serves. Only Node reports CPU time. */
 export const addReplica: Workload = (openRun, link) => {
   const run = openRun(link);
-  const countReplicas = () =>
-    run.state().instances.filter(({ state }) => state === 'following').length;
-  const [before, start] = [countReplicas(), process.cpuUsage()];
+  const countServing = () =>
+    run.state().instances.filter(({ state }) => state === 'open').length;
+  const [before, start] = [countServing(), process.cpuUsage()];
   run.intervene({ op: 'add-instance', az: 'C' });
-  while (countReplicas() <= before) {
-    if (run.time() > 600_000_000) throw new Error('The new replica does not serve.');
-    run.seek(run.time() + 1_000_000);
+  while (countServing() <= before) {
+    if (run.state().timeUs > 600_000_000) throw new Error('The new replica does not serve.');
+    run.seek(run.state().timeUs + 1_000_000);
   }
   const { user, system } = process.cpuUsage(start);
   const name = 'First screen’s run, until a new replica serves';

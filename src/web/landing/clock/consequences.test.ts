@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { REPAIR_LABEL } from '../../../app/run/repair-settings.ts';
 import { statementAct, writeWordAct } from '../../../lessons/captions/stepper/word-acts.ts';
 import { createLandingRun } from '../../../scenario/landing-run.ts';
@@ -160,4 +160,18 @@ it('a heavy skip shows its progress, and stays stopped', async () => {
   follow(SKIP);
   wait(1);
   expect(player.state()).toBe('seeking');
+});
+
+it('with the tools, builds no view for steady frames, but paces a failover', async () => {
+  const { player, presenter, frames, wait, seen } = await play([]);
+  presenter.setOptions({ hasTools: true });
+  presenter.screen();
+  const [view, fromUs] = [vi.spyOn(player, 'view'), player.shownUs()];
+  frames.advance(80, 16);
+  expect(player.shownUs()).toBeGreaterThan(fromUs);
+  expect(view).not.toHaveBeenCalled();
+  view.mockRestore();
+  await presenter.act({ op: 'crash', target: 'W' });
+  wait(22);
+  expect(seen().id).toBe('cluster.promoted');
 });

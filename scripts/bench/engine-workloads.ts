@@ -61,21 +61,23 @@ export const largeVolume: Workload = (openRun) => {
   return [{ label: 'cost per event, 1,000 groups to 1', unit: '', value, limit: { max: 1.5 } }];
 };
 
-/** Adds a replica to the linked run, and simulates until it serves. Only Node reports CPU time. */
-export const addReplica: Workload = (openRun, link) => {
-  const run = openRun(link);
-  const countServing = () =>
-    run.state().instances.filter(({ state }) => state === 'open').length;
-  const [before, start] = [countServing(), process.cpuUsage()];
-  run.intervene({ op: 'add-instance', az: 'C' });
-  while (countServing() <= before) {
-    if (run.state().timeUs > 600_000_000) throw new Error('The new replica does not serve.');
-    run.seek(run.state().timeUs + 1_000_000);
-  }
-  const { user, system } = process.cpuUsage(start);
-  const name = 'First screen’s run, until a new replica serves';
-  return [
-    { label: `${name}: CPU time`, unit: 'ms', value: (user + system) / 1_000 },
-    { label: `${name}: events`, unit: '', value: run.state().counters.events },
-  ];
-};
+/**
+ * Adds a replica to the linked run, and simulates until it serves. Node's CPU time includes the JIT
+ * compiler's threads, which weigh more in a short run, so the work is measured twice.
+ */
+export const addReplica: Workload = (openRun, link) =>
+  ['cold', 'warm'].map((pass) => {
+    const run = openRun(link);
+    const countServing = () => run.state().instances.filter(({ state }) => state === 'open').length;
+    const [before, fromUs] = [countServing(), run.state().timeUs];
+    run.intervene({ op: 'add-instance', az: 'C' });
+    let cpuMs = 0;
+    for (let seconds = 1; countServing() <= before; seconds++) {
+      if (seconds > 600) throw new Error('The new replica does not serve.');
+      const start = process.cpuUsage();
+      run.seek(fromUs + seconds * 1_000_000);
+      const { user, system } = process.cpuUsage(start);
+      cpuMs += (user + system) / 1_000;
+    }
+    return { label: `CPU time until a new replica serves, ${pass}`, unit: 'ms', value: cpuMs };
+  });

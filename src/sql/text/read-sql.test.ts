@@ -43,6 +43,13 @@ it.each([
   'shop=# BEGIN;\nBEGIN\nshop=*# DELETE FROM t;\nDELETE 2',
   '```\nmysql> BEGIN;\n```\nThen:\n```\nmysql> DELETE FROM t;\n```',
   "/* a */ --1. start\nBEGIN; — it's open\u2028DELETE FROM t --all",
+  'mysql> BEGIN;\nnothing is locked yet;\nUse the same session;\nmysql> DELETE FROM t;',
+  '```sql\nBEGIN;\n```\nDelete from the table where needed:\nDELETE FROM t;\nThat is all;',
+  '```sql\nBEGIN;\n```\nThen:\n```sql\nDELETE FROM t;',
+  '``` sql\nBEGIN;```\nThen:\n```sql title="a"\nDELETE FROM t;\n```',
+  'BEGIN;\nDELETE FROM t\n```\n',
+  'BEGIN; -- first\n```\nDELETE FROM t;\n```',
+  'sqlite> BEGIN;\nupdate|b;\nSelect rows from your table\nsqlite> DELETE FROM t;',
 ])('finds both statements in %j', async (text) => {
   expect(await statementsIn(text)).toEqual(['BEGIN', 'DELETE FROM t']);
 });
@@ -51,6 +58,29 @@ it('keeps an unreadable statement without a known prompt, so that it is reported
   expect(await statementsIn('mysql> BEGIN;\nCOMIT;')).toEqual(['BEGIN', 'COMIT']);
   expect(await statementsIn('mysql> BEGIN;\nT2> COMMIT')).toEqual(['BEGIN', 'T2> COMMIT']);
 });
+
+it.each([
+  ['```sql\nDELETE FROM t\n```\nWHERE id = 1', 'DELETE FROM t WHERE id = 1'],
+  ['mysql> SELECT * FROM t FOR\nmysql> UPDATE;', 'SELECT * FROM t FOR UPDATE'],
+  ['UPDATE t SET a = a×2 WHERE a≥1', 'UPDATE t SET a = a*2 WHERE a>=1'],
+  [
+    "UPDATE t SET a = 'create table', b = b--1 WHERE id = 1",
+    "UPDATE t SET a = 'create table', b = b- -1 WHERE id = 1",
+  ],
+])('keeps the end of %j', async (text, sql) => {
+  expect(await statementsIn(text)).toEqual([sql]);
+});
+
+it.each(['w×h', 'age≥18', 'a–b', 'a—b', 'owner’s', 'price（USD）'])(
+  'imports the unquoted name %s like a quoted one',
+  async (name) => {
+    const dump = `CREATE TABLE t (id INT KEY, ? INT);
+      INSERT INTO t (id, ?) VALUES (1, 2); INSERT INTO t SET id = 2, ? = 3;`;
+    const plan = await importSqlDump(dump.replaceAll('?', name));
+    expect(plan.tables).toHaveLength(1);
+    expect(plan).toEqual(await importSqlDump(dump.replaceAll('?', `\`${name}\``)));
+  },
+);
 
 const VALUE_PARTS = ['\n', '\n', '-- a', '#', '/*', '*/', ';', "''", '"', '‘b’', '\u00a0', '```'];
 const valueText = fc

@@ -4,7 +4,7 @@
  * recognizes as a client's prompts and output. All later code sees only statements and quotes.
  */
 import { type DashRule, scanSql } from './scan-sql.ts';
-import { hasUnclosedQuote, replaceWithSpaces } from './split-sql.ts';
+import { hasUnclosedQuote, QUOTED, replaceWithSpaces } from './split-sql.ts';
 import { Transcript } from './transcript.ts';
 
 /**
@@ -12,29 +12,54 @@ import { Transcript } from './transcript.ts';
  * string literal.
  */
 const CODE_FENCE = /^\s*```(?:[\w-]*(?=[ \t]*[\r\n]))?|```\s*$/g;
-/**
- * Matches Markdown code blocks whose fences are on their own lines, possibly surrounded by prose.
- */
-const FENCED_BLOCKS = /^[ \t]*```[\w-]*[ \t]*(?:\r?\n|\r)(.*?)^[ \t]*```/gms;
+/** Matches a Markdown code block. A selection may have left out the last closing fence. */
+const FENCED_BLOCKS =
+  /^[ \t]*```[ \t]*(?:[\w-]+(?: +\w+=[^\r\n]*)?[ \t]*)?(?:\r?\n|\r)(.*?)(?:^[ \t]*```|(?<=;)```[ \t]*$|(?!.))/gms;
+/** Matches the lines of a statement amid prose. */
+const UNFENCED_STATEMENT = new RegExp(
+  String.raw`^[ \t;]*(?=${[
+    String.raw`(?:begin|start transaction|commit|rollback(?: to .*)?|use \S+);`,
+    String.raw`(?:select|set|savepoint|truncate|(?:create|alter|drop) (?:table|database))\s.*;\s*(?:$|--)`,
+    String.raw`create table (?:if not exists )?\S+\s*\(`,
+    String.raw`(?:insert(?: ignore)?|replace) into \S+\s*(?:\(|values|set\s)`,
+    String.raw`update \S+\s+set\s+\S+ ?=`,
+    String.raw`delete from \S+\s*(?:;|where\s)`,
+  ].join('|')})(?![^'"\n]* the )(?:${QUOTED}|[^;])*(?:;.*)?`,
+  'gim',
+);
+/** Matches what a user adds below a block to finish its last statement. */
+const CONTINUATION =
+  /^\s*(?:;\s*$|(?:where|and)\s+\S+?\s*(?:[=<>!]|\b(?:in\s*\(|between \S+ and|like '|is (?:not )?null)))/i;
 /** An apostrophe between letters opens no string, except after a character set. */
 const APOSTROPHE = /'(?<=\p{L}')(?<!\b(?:N|_\w+)')(?=\p{L})/gu;
 /** Per-line prefixes to strip: email quote markers and line numbers. */
 const LINE_PREFIXES = [/^[ \t]*> ?/gm, /^[ \t]*\d+[.:]?(?:[^\S\r\n]|$)/gm];
+
+/** Joins the code blocks, and any statements that stand around them. */
+function joinBlocks(text: string): string {
+  const pieces = text.split(FENCED_BLOCKS).flatMap((part, i) => {
+    if (i % 2 === 1) return `;\n${part}`;
+    if (i > 0 && CONTINUATION.test(part) && !/[.:]\s*$/.test(part)) return `${part}\n`;
+    return (part.match(UNFENCED_STATEMENT) ?? []).map((statement) => `;\n${statement}\n`);
+  });
+  return pieces.join('').slice(';\n'.length);
+}
 
 /**
  * Returns only the code from Markdown text, such as a chat message. Text without code markup is
  * returned unchanged.
  */
 function extractFencedCode(text: string): string {
-  const blocks = [...text.matchAll(FENCED_BLOCKS)];
+  const blocks = [...text.matchAll(FENCED_BLOCKS)].filter(([, code]) => code?.trim());
   const before = text.slice(0, blocks[0]?.index ?? 0);
   const isInSql =
     /\/\*|;\s*$/m.test(before) ||
     hasUnclosedQuote(scanSql(before.replace(APOSTROPHE, '').replaceAll('```', ''), 'mysql'));
   const isSingleBlock = blocks.length === 1 && /^\s*```.*```\s*$/s.test(text);
-  if (blocks.length > 0 && !isSingleBlock && !isInSql)
-    return blocks.map(([, code]) => code).join(';\n');
-  return text.replace(CODE_FENCE, replaceWithSpaces).replace(/^(\s*)`([^`]+\s[^`]+)`\s*$/, '$1 $2');
+  if (blocks.length > 0 && !isSingleBlock && !isInSql) return joinBlocks(text);
+  return text
+    .replace(CODE_FENCE, replaceWithSpaces)
+    .replace(/^(\s*)`(?=[^`]*`\s*$)([^`]+\s[^`]+)`\s*$/, '$1 $2');
 }
 
 function stripLinePrefixes(text: string): string {

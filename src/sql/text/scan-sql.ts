@@ -1,5 +1,5 @@
 /** Reduces text to plain SQL in one pass, because quotes, comments and prompts can hide each other. */
-import { QUOTED, replaceWithSpaces } from './split-sql.ts';
+import { maskQuotes, QUOTED, replaceWithSpaces } from './split-sql.ts';
 import { INVISIBLE, type Transcript } from './transcript.ts';
 
 /**
@@ -29,13 +29,31 @@ const CANCELLATION = /(?:\\c|\^C)(?=\s*$)/my;
 const CLIENT_COMMAND =
   /(?:(?:use|source)[^\S\r\n]+(?:`[^`]+`|[\p{L}\w$./]+)|status)(?=[^\S\r\n]*(?:[\r\n]|--\s|#))/iuy;
 /** This also matches a divider of hyphens, and the dash that a word processor makes of two. */
-const COMMENT = /(?:(?:[-–−]{2}|-{4,})(?=\s|$)|[#—]).*|\/\*(?!!)[\s\S]*?\*\//y;
+const COMMENT = /(?:(?:[-–−]{2}|-{4,})(?=\s|$)|[#—]).*/y;
+const BLOCK_COMMENT = /\/\*(?!!).*?\*\//sy;
 const DASHES = /--.*/y;
 /** Even by the standard rule, `--` next to an operand is arithmetic. */
 const DETACHED_DASHES = /(?<![\w)])--(?![\d(.]).*/y;
 const EXECUTABLE_START = /\/\*!(\d{5})?/y;
 /** Matches a comment for a newer release, which may contain ordinary comments. */
 const NESTING_COMMENT = /\/\*(?:\/\*(?:(?!\*\/).)*\*\/|(?!\/\*).)*?\*\//sy;
+
+/** This is long enough to reach the first expression after a list of columns. */
+const HEAD_LENGTH = 4_000;
+const TABLE_DEFINITION = /\b(?:create|alter)\s+table\b/i;
+const EXPRESSION_START = /\b(?:values?|set|where|select)\b/i;
+const LISTED_NAME = String.raw`[(,]\s*(?!(?:unique|key|index|check)\b)[\p{L}\w]+`;
+/** MySQL allows these in an unquoted name, so they keep their form outside expressions. */
+const NAME_SYMBOL = new RegExp(
+  [
+    '[×≥≤≠]',
+    String.raw`[–−’\u00ad](?<=[\p{L}\w].)(?<!\b(?:default|comment).)(?=[\p{L}\w])`,
+    String.raw`—(?<=${LISTED_NAME}.)(?=[\p{L}\w])`,
+    String.raw`（(?<=${LISTED_NAME}.)[^（）\s]+）`,
+  ].join('|'),
+  'iuy',
+);
+const ASSIGNED_NAME = /(?<=(?:\bset\s|,)\s*[\p{L}\w]*)[^\s=,()]{1,64}\s*=/iuy;
 
 /** While a quote is open, the mysql client starts each line with that quote as its prompt. */
 const quotePrompt = (quote: string): string => String.raw`^[^\S\r\n]*${quote}>(?:[^\S\r\n]|$)`;
@@ -51,8 +69,8 @@ const TOKENS: readonly (readonly [RegExp, (token: string) => string])[] = [
     sticky('(?:DELIMITER|delimiter) +#+$', QUOTED, '[ \\t]+', String.raw`[\w(),.=][\w(),.= ]*`),
     String,
   ],
-  // A name in an Asian script can contain a joiner, or a unit in full-width parentheses.
-  [/(?<=\p{Lo})\p{Join_Control}(?=\p{Lo})|（(?<=[(,]\s*[\p{L}\w]*\p{Lo}（)[^（）\s]+）/uy, String],
+  // A name in an Asian script can contain a joiner.
+  [/(?<=\p{Lo})\p{Join_Control}(?=\p{Lo})/uy, String],
   // A curly quote followed by a letter is an apostrophe, not a closing quote.
   [
     /[‘’‚](?:[^‘’']|[’'](?=\p{L}))*[‘’']/uy,
@@ -71,13 +89,18 @@ class Scanner {
   readonly #dashes: DashRule;
   readonly #transcript: Transcript | undefined;
   readonly #parts: string[] = [];
+  /** Searching for the end of each unclosed comment would take quadratic time. */
+  readonly #lastCommentEnd: number;
   #at = 0;
   /** The indexes in `#parts` at which the open statement and the open executable comment start. */
   #statementStart: number | null = null;
   #executableStart: number | null = null;
+  /** The open statement's first characters, with quoted text masked. */
+  #head = '';
 
   constructor(text: string, dashes: DashRule, transcript?: Transcript) {
     this.#text = text;
+    this.#lastCommentEnd = text.lastIndexOf('*/');
     this.#dashes = dashes;
     this.#transcript = transcript;
   }
@@ -86,7 +109,8 @@ class Scanner {
     this.#startLine();
     while (this.#at < this.#text.length) {
       if (this.#take(LINE_END, () => '\n')) this.#startLine();
-      else if (!this.#takeComment() && !this.#takeStatementEnd()) this.#takeToken();
+      else if (!(this.#takeNameSymbol() || this.#takeComment() || this.#takeStatementEnd()))
+        this.#takeToken();
     }
     return this.#parts.join('');
   }
@@ -114,15 +138,19 @@ class Scanner {
     if (skip.endsStatement) this.#statementStart = null;
   }
 
+  #takeNameSymbol(): boolean {
+    if (this.#statementStart === null || !this.#peek(NAME_SYMBOL)) return false;
+    const canCalculate = !TABLE_DEFINITION.test(this.#head) && EXPRESSION_START.test(this.#head);
+    return (!canCalculate || this.#peek(ASSIGNED_NAME) !== null) && this.#take(NAME_SYMBOL, String);
+  }
+
   #takeComment(): boolean {
+    if (this.#at < this.#lastCommentEnd && this.#take(BLOCK_COMMENT)) return true;
     if (this.#take(COMMENT) || this.#takeExecutableMarker()) return true;
     if (!this.#text.startsWith('--', this.#at)) return false;
     // Neither the start of a statement nor a table definition has arithmetic.
-    const start = this.#statementStart;
-    const isCertain =
-      start === null ||
-      /\b(?:create|alter)\s+table\b/i.test(this.#parts.slice(start, start + 16).join(''));
-    if (isCertain) return this.#take(DASHES);
+    if (this.#statementStart === null || TABLE_DEFINITION.test(this.#head))
+      return this.#take(DASHES);
     return this.#dashes === 'standard' && this.#take(DETACHED_DASHES);
   }
 
@@ -159,7 +187,12 @@ class Scanner {
   #takeToken(): void {
     if (!(this.#transcript?.isConfirmed && this.#take(PROMPTED_QUOTE, removeQuotePrompts)))
       TOKENS.some(([pattern, convert]) => this.#take(pattern, convert));
-    if (this.#parts.at(-1)?.trim()) this.#statementStart ??= this.#parts.length - 1;
+    const token = this.#parts.at(-1) ?? '';
+    if (!token.trim()) return;
+    if (this.#statementStart === null)
+      [this.#statementStart, this.#head] = [this.#parts.length - 1, ''];
+    if (this.#head.length < HEAD_LENGTH)
+      this.#head += `${maskQuotes(token).slice(0, HEAD_LENGTH)} `;
   }
 }
 

@@ -1,4 +1,5 @@
 /** Separates what a user typed into a database client from the prompts, banners and replies. */
+import { startsWithVerb } from './verb-spelling.ts';
 
 const PROMPT =
   /^\s*(?:(?:mysql|sqlite|SQL|(?:MariaDB|MySQL)\s\[[^\]]*\]|MySQL\s[^>]*\sSQL\s)>|\w+=\*?[#>](?=\s))/;
@@ -21,7 +22,9 @@ const LONG_REPLIES = [
 /** The end of a reply or of a statement is sought this many characters ahead. */
 const LOOKAHEAD_LENGTH = 8_000;
 
-/** The verbs that cannot also start a line in the middle of a supported statement. */
+/** Matches after the keywords that a verb can follow within one statement. */
+const UNFINISHED = /(?<=\b(?:explain|show|for|key|on)\s+)/iy;
+/** Elsewhere, these verbs cannot start a line in the middle of a supported statement. */
 const VERBS =
   'select|insert|replace|update|delete|create|truncate|begin|start|commit|rollback|savepoint|show|explain|use';
 const NEW_STATEMENT = new RegExp(String.raw`^\s*(?:${VERBS})\b`, 'i');
@@ -30,9 +33,12 @@ const ANY_VERB = new RegExp(
   'i',
 );
 const UNMISTAKABLE_STATEMENT =
-  /^(?:select .*\bfrom |(?:insert|replace) into |update \S+ set |delete from |create table \S|use \S+$)/i;
+  /^(?:select .*\bfrom |(?:insert(?: ignore)?|replace) into |update \S+ set |delete from |create table \S|use \S+$)/i;
+/** Matches a statement in the middle of a line, or the last line of a statement. */
+const STATEMENT_PART =
+  /\b(?:SELECT|FROM|WHERE|VALUES|SET|TABLE|BEGIN|COMMIT|ROLLBACK)\b|^where .*[=<>]|^(?:\(.*)?\) ?;/;
 /** Matches a tutorial's instruction, which can start with the same verb as a statement. */
-const SENTENCE = /^[^'"‘“#/—-]*(?: the |[.:]$)/;
+const SENTENCE = /^[^'"‘“#/—-]*(?: (?:the|your|this|these) |[.:]$)/;
 const TERMINATOR = /(?:[;；]|\\[gG])\s*(?:$|--|#|\/\*)/m;
 
 /** The pattern of a terminal's color code, or of a character without width. */
@@ -51,6 +57,10 @@ function lineAt(text: string, at: number): string {
   return line.exec(text)?.[0] ?? '';
 }
 
+/** A mistyped statement counts too, so that it is reported instead of skipped. */
+const resemblesSql = (words: string): boolean =>
+  STATEMENT_PART.test(words) || (startsWithVerb(words) && !SENTENCE.test(words));
+
 /** Reads a text on the assumption that it is a transcript. */
 export class Transcript {
   /** True once a prompt or a reply has been found outside quotes and comments. */
@@ -66,7 +76,7 @@ export class Transcript {
   /** Returns what to skip from the start of a line that is outside quotes and comments. */
   skipAt(at: number, isInStatement: boolean): Skip {
     const line = lineAt(this.#text, at);
-    const prompt = this.#skipPrompt(line, isInStatement);
+    const prompt = this.#skipPrompt(line, at, isInStatement);
     const words = line.replace(/\s+/g, ' ').trim();
     const isReply = REPLY.test(words);
     this.isConfirmed ||= prompt !== null || isReply;
@@ -78,7 +88,7 @@ export class Transcript {
     return { length: !isReply && this.#isInput(words, at) ? 0 : line.length, endsStatement: true };
   }
 
-  #skipPrompt(line: string, isInStatement: boolean): Skip | null {
+  #skipPrompt(line: string, at: number, isInStatement: boolean): Skip | null {
     const prompt = this.isConfirmed || !isInStatement ? PROMPT.exec(line)?.[0] : undefined;
     if (prompt === undefined) {
       const continuation = (this.isConfirmed ? CONTINUATION_PROMPT : ARROW_PROMPT).exec(line);
@@ -86,8 +96,9 @@ export class Transcript {
     }
     this.#isPsql = prompt.includes('=');
     const input = line.slice(prompt.length);
+    UNFINISHED.lastIndex = at;
     const { length } = EXIT_COMMAND.test(input) ? line : prompt;
-    return { length, endsStatement: NEW_STATEMENT.test(input) };
+    return { length, endsStatement: NEW_STATEMENT.test(input) && !UNFINISHED.test(this.#text) };
   }
 
   #longReplyLength(words: string, at: number): number {
@@ -98,9 +109,12 @@ export class Transcript {
 
   /** A statement has no prompt if it was pasted into the client with others, or added afterward. */
   #isInput(words: string, at: number): boolean {
-    if (/^(?:--|#|\/\*)/.test(words) || TERMINATOR.test(words)) return true;
+    if (/^(?:--|#|\/\*)/.test(words)) return true;
+    // SQLite prints a row without a frame, so its first value can look like a verb.
+    if (/^\w+\|/.test(words)) return false;
+    if (TERMINATOR.test(words) && resemblesSql(words)) return true;
     // A statement after an unknown prompt is kept, so that it is reported.
-    if (ANY_VERB.test(/^\S+>(.*)/.exec(words)?.[1] ?? '')) return true;
+    if (ANY_VERB.test(/^(?:\S+|[^>]*[\])\d])>(.*)/.exec(words)?.[1] ?? '')) return true;
     if (!ANY_VERB.test(words) || SENTENCE.test(words)) return false;
     if (!this.isConfirmed || UNMISTAKABLE_STATEMENT.test(words)) return true;
     if (/^(?:commit|rollback)$/i.test(words)) return !this.#isPsql;

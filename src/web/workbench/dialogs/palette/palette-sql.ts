@@ -1,23 +1,7 @@
 /** Recognizes a SQL statement in a query, even with a typo. Exercises start with the same verbs. */
 import { readSql } from '../../../../sql/text/read-sql.ts';
 import { maskQuotes } from '../../../../sql/text/split-sql.ts';
-
-const VERBS =
-  `select insert update delete replace create alter drop truncate show explain describe set
-  begin start commit rollback use with`.split(/\s+/);
-/** A shorter verb is one typo away from ordinary words, such as "get" and "slow". */
-const MIN_MISSPELLED_LENGTH = 5;
-
-/** True if `word` is `verb`, or differs from it by one letter or one swap of letters. */
-function isSpellingOf(verb: string, word: string): boolean {
-  if (verb.length < MIN_MISSPELLED_LENGTH) return word === verb;
-  const at = [...verb].findIndex((letter, i) => letter !== word[i]);
-  if (at < 0) return word.length <= verb.length + 1;
-  const [expected, typed] = [verb.slice(at), word.slice(at)];
-  const rest = expected.slice(1);
-  const swapped = expected.charAt(1) + expected.charAt(0) + expected.slice(2);
-  return [rest, swapped].includes(typed) || [rest, expected].includes(typed.slice(1));
-}
+import { startsWithVerb } from '../../../../sql/text/verb-spelling.ts';
 
 const PROSE = /\b(?:the|an|that|why|how|what|which|whether|each|every|your)\b/i;
 const SYNTAX =
@@ -25,6 +9,5 @@ const SYNTAX =
 
 export function isSqlStatement(query: string): boolean {
   const text = maskQuotes(readSql(query, 'mysql')).trim();
-  const word = /^[a-z]+/i.exec(text)?.[0].toLowerCase() ?? '';
-  return VERBS.some((verb) => isSpellingOf(verb, word)) && SYNTAX.test(text) && !PROSE.test(text);
+  return startsWithVerb(text) && SYNTAX.test(text) && !PROSE.test(text);
 }

@@ -50,6 +50,8 @@ it.each([
   'BEGIN;\nDELETE FROM t\n```\n',
   'BEGIN; -- first\n```\nDELETE FROM t;\n```',
   'sqlite> BEGIN;\nupdate|b;\nSelect rows from your table\nsqlite> DELETE FROM t;',
+  'sql\nCopy code\nBEGIN;\nsqlCopyEdit\nDELETE FROM t;',
+  'BEGIN;Code language: SQL (Structured Query Language) (sql)\nDELETE FROM t\nCode language: SQL (sql)',
 ])('finds both statements in %j', async (text) => {
   expect(await statementsIn(text)).toEqual(['BEGIN', 'DELETE FROM t']);
 });

@@ -31,6 +31,9 @@ const CLIENT_COMMAND =
 /** This also matches a divider of hyphens, and the dash that a word processor makes of two. */
 const COMMENT = /(?:(?:[-–−]{2}|-{4,})(?=\s|$)|[#—]).*/y;
 const BLOCK_COMMENT = /\/\*(?!!).*?\*\//sy;
+/** Chats and tutorials label their code blocks, and a selection often includes the label. */
+const LEADING_LABEL = /(?:(?:(?:my)?sql|copy(?: code)?|edit)[ \t]*)+$/imy;
+const TRAILING_LABEL = /Code language: [\w ()]+\)/y;
 const DASHES = /--.*/y;
 /** Even by the standard rule, `--` next to an operand is arithmetic. */
 const DETACHED_DASHES = /(?<![\w)])--(?![\d(.]).*/y;
@@ -147,6 +150,8 @@ class Scanner {
   #takeComment(): boolean {
     if (this.#at < this.#lastCommentEnd && this.#take(BLOCK_COMMENT)) return true;
     if (this.#take(COMMENT) || this.#takeExecutableMarker()) return true;
+    if (this.#statementStart === null && this.#take(LEADING_LABEL)) return true;
+    if (this.#take(TRAILING_LABEL)) return true;
     if (!this.#text.startsWith('--', this.#at)) return false;
     // Neither the start of a statement nor a table definition has arithmetic.
     if (this.#statementStart === null || TABLE_DEFINITION.test(this.#head))

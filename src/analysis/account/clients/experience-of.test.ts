@@ -32,6 +32,12 @@ const idle = (endMs: number, ...script: TimedActs[]) =>
   recordClients(presetWith('one-row', script, { workload: PAUSED }), endMs);
 const kindsOf = ({ writes }: ClientExperience) => writes.map(({ kind }) => kind);
 
+it('counts a commit before an action that is taken at the instant of its reply', () => {
+  const replyUs = idle(20, [1, sql(INSERT)]).recorder.log.series.commits.last!.timeUs;
+  const { writes } = idle(20, [1, sql(INSERT)], [replyUs / 1_000, ...each('crash', 'A1')]);
+  expect(writes.map(({ count }) => count)).toEqual([0, 1, 0]);
+});
+
 it('measures four actions, with and without the first', () => {
   const rest: TimedActs[] = [
     [60, ...toggle('slow', 'A1')],

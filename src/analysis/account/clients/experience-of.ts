@@ -59,6 +59,7 @@ function unionOf(outages: readonly Outage[]): readonly Outage[] {
 interface Span {
   readonly fromUs: Micros;
   readonly outage?: Outage;
+  readonly followsOutage?: boolean;
   /** True for the time before the first action, which shows the usual wait. */
   readonly isBaseline?: boolean;
 }
@@ -71,7 +72,7 @@ function spansOf(outages: readonly Outage[], actionTimes: readonly Micros[]): re
     ...starts.map((fromUs) => ({ fromUs, isBaseline: fromUs === 0 && !actionTimes.includes(0) })),
     ...outages.flatMap((outage) => [
       { fromUs: outage.fromUs, outage },
-      ...(outage.isOpen ? [] : [{ fromUs: outage.toUs }]),
+      ...(outage.isOpen ? [] : [{ fromUs: outage.toUs, followsOutage: true }]),
     ]),
   ].sort((a, b) => a.fromUs - b.fromUs);
 }
@@ -83,9 +84,10 @@ function stretchesOf(
   until: Position,
 ): readonly Stretch[] {
   const total = countUntil(waits, until);
-  // A success at either end of an outage lies outside it.
-  const firstIndexOf = ({ fromUs, outage }: Span): number =>
-    Math.min(total, countUntil(waits, { timeUs: fromUs, n: outage ? Infinity : 0 }));
+  // A success at either end of an outage lies outside it. One at the instant of an action counts
+  // before that action, because playback pauses at a statement's reply, and the user acts there.
+  const firstIndexOf = ({ fromUs, followsOutage }: Span): number =>
+    Math.min(total, countUntil(waits, { timeUs: fromUs, n: followsOutage ? 0 : Infinity }));
   let usualUs = nominalUs * UNMEASURED_MARGIN;
   let heldUs = 0;
   const stretches = spans.flatMap((span, i) => {

@@ -26,9 +26,10 @@ function drawCachedPages(
     drawPageIcon(pen, `page-${k}`, { x: area.x + (k + 0.5) * pitch - 2, y }, area.h, style);
   });
   if (shown.length === 0) return;
+  // Beside the pages, the label sits low enough to clear the magnifier on their corner.
   const [x, labelY] = hasLabelBelow
     ? [area.x, bottom(area) + 11]
-    : [area.x + shown.length * pitch + 4, y];
+    : [area.x + shown.length * pitch + 4, y + area.h / 7];
   const text = fitText(pen, ['pages in memory', 'in memory'], face, right(area) - x);
   pen.text('memory', text, x, baselineAt(labelY, face), { face, fill: colors.muted });
 }

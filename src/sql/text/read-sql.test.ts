@@ -4,7 +4,6 @@ import { expect, it } from 'vitest';
 import { decodeFileText } from '../../scenario/files/file-text.ts';
 import { importSqlDump } from '../import/dump/read-dump.ts';
 import { parseSql, toPlainSql } from '../parse-sql.ts';
-import { lacksWhere } from './lacks-where.ts';
 import { splitStatements } from './split-sql.ts';
 
 const statementsIn = async (text: string) =>
@@ -124,17 +123,3 @@ it('reads a script alike whether it is typed, pasted or dropped', () =>
     }),
     { numRuns: 100, seed: 1 },
   ));
-
-it.each([
-  ['DELETE FROM t', true],
-  ["update t set `where` = 'where;'", true],
-  ['DELETE FROM t /* WHERE */ --where a = 1;', true],
-  ['SELECT * FROM t WHERE a = 1; -- next\nDELETE FROM t\n', true],
-  ['mysql> DELETE FROM nowhere', true],
-  ['DELETE FROM t; -- all', false],
-  ['DELETE FROM t\nWHERE a = 1', false],
-  ['SELECT * FROM t FOR UPDATE', false],
-  ['EXPLAIN DELETE FROM t', false],
-])('%j lacks a WHERE: %s', (text, expected) => {
-  expect(lacksWhere(text)).toBe(expected);
-});

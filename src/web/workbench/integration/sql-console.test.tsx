@@ -30,7 +30,7 @@ const SELECT = 'SELECT * FROM orders WHERE id = 123';
 
 const INVALID_SQL: readonly (readonly [label: string, sql: string, message: RegExp])[] = [
   ['broken SQL', 'INSERT INTO orders VALUES (1,, 2', /Syntax error near .* at line 1, column \d+/],
-  ['a truncated statement', 'SELECT * FROM', /ends unexpectedly|Syntax error/],
+  ['a truncated statement', 'SELECT * FROM;', /ends unexpectedly|Syntax error/],
   ['text that is not SQL', 'please add a book', /is not a known statement: use /],
   [
     'an unsupported statement',
@@ -87,9 +87,20 @@ it('Enter starts a new line while a WHERE may follow, and says why', async () =>
   expect(sqlInput().form).toHaveTextContent('No WHERE yet');
   expect(api.run().interventions).toEqual([]);
   await user.paste('WHERE id = 1010');
-  expect(sqlInput().form).not.toHaveTextContent('No WHERE yet');
+  expect(sqlInput().form).toHaveTextContent('Enter now runs it');
   await press('Enter');
   expect(lastResult()).toHaveTextContent('1 row deleted.');
+});
+
+it('Enter starts a new line in an unfinished statement', async () => {
+  await renderConsole();
+  await submitSql('INSERT INTO orders');
+  for (const line of ["VALUES (1, 'a'),", "(2, 'b');"]) {
+    expect(sqlInput().form).toHaveTextContent('Not finished yet');
+    await user.paste(line);
+    await press('Enter');
+  }
+  expect(lastResult()).toHaveTextContent('2 rows inserted.');
 });
 
 it('Run needs no WHERE, and neither a double click nor a held Enter adds the placeholder', async () => {
@@ -113,6 +124,13 @@ it('the cost says where MySQL would differ', async () => {
   ] as const)
     expect(await runSql(sql)).toHaveTextContent(text);
   expect(await runSql('SELECT * FROM orders ORDER BY id LIMIT 1')).not.toHaveTextContent('MySQL');
+});
+
+it('the cost of several statements is not shown as that of the last', async () => {
+  await renderConsole();
+  expect(await runSql(`INSERT INTO orders VALUES (123); ${SELECT}`)).toHaveTextContent(
+    'Simulated cost of 2 statements',
+  );
 });
 
 it('a missing trailing value takes its default', async () => {

@@ -2,7 +2,7 @@ import type { KeyboardEvent } from 'react';
 import { submitSqlDraft } from '../../../app/replies/answer-now.ts';
 import type { SqlSession } from '../../../app/store/app-store.ts';
 import { isRepeatedClick } from '../../../graphics/host/repeated-click.ts';
-import { lacksWhere } from '../../../sql/text/lacks-where.ts';
+import { classifyDraftEnding, type DraftEnding } from '../../../sql/text/draft-ending.ts';
 import { Button } from '../../kit/button.tsx';
 import { usePage } from '../../kit/hooks/page.ts';
 import { hasBrowserModifier } from '../../kit/modifiers.ts';
@@ -13,10 +13,16 @@ import { useHistoryRecall } from './use-history-recall.ts';
 
 /** The placeholder. It is run if the user submits an empty field. */
 const EXAMPLE = 'SELECT * FROM orders\nWHERE id = 1010';
-const NO_WHERE_HINT = 'No WHERE yet. To run it anyway, add a semicolon or press Run.';
+const HINTS: Readonly<Record<DraftEnding, string | null>> = {
+  terminated: null,
+  'no-where': 'No WHERE yet. To run it anyway, add a semicolon or press Run.',
+  unfinished: 'Not finished yet. To run it anyway, add a semicolon or press Run.',
+  'may-be-complete': 'Enter now runs it. Shift+Enter adds a line.',
+};
+const AWAITS_MORE: readonly DraftEnding[] = ['no-where', 'unfinished'];
 
 /**
- * The SQL field. Enter runs its text, unless a WHERE may be still to come. Shift+Enter adds a line,
+ * The SQL field. Enter runs its text, unless more is evidently to come. Shift+Enter adds a line,
  * and the up arrow recalls a statement.
  */
 export function SqlEditor({ session }: { readonly session: SqlSession }) {
@@ -34,7 +40,8 @@ export function SqlEditor({ session }: { readonly session: SqlSession }) {
   const onEnter = (event: KeyboardEvent): void => {
     // The first press empties the field, so a held key or a double click would run the placeholder.
     if (event.repeat) event.preventDefault();
-    else if (hasBrowserModifier(event) || !lacksWhere(draft)) submit(event);
+    else if (hasBrowserModifier(event) || !AWAITS_MORE.includes(classifyDraftEnding(draft)))
+      submit(event);
   };
   const onKeyDown = (event: KeyboardEvent<HTMLTextAreaElement>): void => {
     if (event.key === 'Enter' && !event.shiftKey) onEnter(event);
@@ -45,7 +52,7 @@ export function SqlEditor({ session }: { readonly session: SqlSession }) {
     <form className={styles['editor']} onSubmit={submit}>
       {/* The hint follows the text, because some phone keyboards add a line without a key event. */}
       <p className={styles['hint']} aria-live="polite">
-        {draft.includes('\n') && lacksWhere(draft) ? NO_WHERE_HINT : null}
+        {draft.includes('\n') ? HINTS[classifyDraftEnding(draft)] : null}
       </p>
       <textarea
         translate="no"

@@ -35,15 +35,18 @@ function pagesText(cost: StatementCost): string {
 const exceedsCache = (cost: StatementCost): boolean =>
   cost.pagesFromCache + cost.pagesFromStorage > cost.cacheCapacity;
 
-/** Says what a statement cost in storage. */
-export function costText(cost: StatementCost): string {
+const headingOf = (statementCount: number): string =>
+  statementCount > 1 ? `Simulated cost of ${statementCount} statements` : 'Simulated cost';
+
+/** Says what the statements of one submission cost in storage. */
+export function costText(cost: StatementCost, statementCount = 1): string {
   const { records, pagesFromCache, pagesFromStorage, cacheCapacity } = cost;
   const pages = pagesFromCache + pagesFromStorage;
   const parts = [records > 0 && redoText(cost), pages > 0 && pagesText(cost)].filter(Boolean);
   const overflow = exceedsCache(cost)
     ? ` These ${formatNumber(pages)} pages exceed the ${formatNumber(cacheCapacity)}-page cache.`
     : '';
-  return `Simulated cost: ${parts.join('; ') || 'no redo sent, no pages read'}.${overflow}`;
+  return `${headingOf(statementCount)}: ${parts.join('; ') || 'no redo sent, no pages read'}.${overflow}`;
 }
 
 const SHORTCUT_TEXTS: Readonly<Record<MysqlShortcut, string>> = {
@@ -62,7 +65,7 @@ export function mysqlDifferenceText(
 }
 
 /** Like `costText`, but says only how much redo a write sent. */
-export const briefCostText = (cost: StatementCost): string =>
+export const briefCostText = (cost: StatementCost, statementCount = 1): string =>
   cost.records > 0
-    ? `Simulated cost: ${formatCount(cost.records, 'redo record')}, ${bytesText(cost)}.`
-    : costText(cost);
+    ? `${headingOf(statementCount)}: ${formatCount(cost.records, 'redo record')}, ${bytesText(cost)}.`
+    : costText(cost, statementCount);

@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import type { SqlHistoryEntry, SqlOutcome } from '../../../../app/store/app-store.ts';
+import type { Act } from '../../../../sim/aurora/intervention.ts';
 import { usePage, useRunSummary } from '../../../kit/hooks/page.ts';
 import { TermText } from '../../../kit/term-text.tsx';
 import { LinkButton } from '../../../screen/link-button.tsx';
@@ -10,6 +11,10 @@ import { StepButton } from './step-button.tsx';
 
 /** Kept outside React, so that details stay open when the user follows a link to another tab and returns. */
 const expanded = new WeakSet<SqlOutcome>();
+
+/** The count is unknown after an error, which skips the remaining statements. */
+const countStatementsRun = ({ outcome }: SqlHistoryEntry, act: Act): number | undefined =>
+  act.op === 'sql' && outcome.kind === 'result' ? act.statements.length : undefined;
 
 /**
  * Shows a statement's cost and its links. It is empty for text that is not part of the run, such as a
@@ -28,12 +33,13 @@ export function ResultFooter({ entry }: { readonly entry: SqlHistoryEntry }) {
     setOpen(!isOpen);
   };
   const cost = outcome.kind === 'waiting' ? undefined : outcome.cost;
+  const statementCount = countStatementsRun(entry, intervention.act);
   const hasDetails = cost && cost.records + cost.pagesFromCache + cost.pagesFromStorage > 0;
   return (
     <>
       {cost ? (
         <p className={styles['summary']}>
-          <TermText text={isOpen ? costText(cost) : briefCostText(cost)} />{' '}
+          <TermText text={(isOpen ? costText : briefCostText)(cost, statementCount)} />{' '}
           {outcome.kind === 'result' ? mysqlDifferenceText(cost, outcome.mysqlShortcuts) : null}
         </p>
       ) : null}

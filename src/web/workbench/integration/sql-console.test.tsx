@@ -29,7 +29,7 @@ const INSERT = "INSERT INTO orders VALUES (123, 'book')";
 const SELECT = 'SELECT * FROM orders WHERE id = 123';
 
 const INVALID_SQL: readonly (readonly [label: string, sql: string, message: RegExp])[] = [
-  ['broken SQL', 'INSERT INTO orders VALUES (1,, 2', /Syntax error near .* at line 1, column \d+/],
+  ['broken SQL', 'INSERT INTO orders VALUES (1,, 2;', /Syntax error near .* at line 1, column \d+/],
   ['a truncated statement', 'SELECT * FROM;', /ends unexpectedly|Syntax error/],
   ['text that is not SQL', 'please add a book', /is not a known statement: use /],
   [

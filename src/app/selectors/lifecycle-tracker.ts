@@ -40,6 +40,7 @@ export class LifecycleTracker {
   readonly #player: RunPlayer;
   #run: unknown = null;
   #count = 0;
+  #lastEvent: AuroraEvent | null = null;
   #lifecycles: LatestLifecycles = NO_LIFECYCLES;
 
   constructor(player: RunPlayer) {
@@ -54,7 +55,7 @@ export class LifecycleTracker {
     const run = this.#player.run();
     const count = this.#player.count();
     if (run === this.#run && count === this.#count) return this.#lifecycles;
-    const readCount = run === this.#run && count > this.#count ? this.#count : 0;
+    const readCount = this.#isContinuedBy(run, count) ? this.#count : 0;
     const from = this.#searchStart(readCount, count);
     const canContinue = readCount > 0 && from === readCount;
     this.#lifecycles = this.#applyEvents(
@@ -67,7 +68,19 @@ export class LifecycleTracker {
       this.#lifecycles = this.#applyEvents(NO_LIFECYCLES, from - FAILOVER_EVENTS, count);
     this.#run = run;
     this.#count = count;
+    this.#lastEvent = this.#player.eventAt(count);
     return this.#lifecycles;
+  }
+
+  /**
+   * An action makes a new run, which keeps the earlier events. Reading them again would simulate and
+   * cache about 2 MB of events for each action.
+   */
+  #isContinuedBy(run: unknown, count: number): boolean {
+    if (count < this.#count) return false;
+    if (run === this.#run) return true;
+    const isNear = count - this.#count < LOOKBACK_EVENTS;
+    return isNear && this.#player.eventAt(this.#count) === this.#lastEvent;
   }
 
   /** Returns the number of acknowledged commits that the recoveries so far have lost. */

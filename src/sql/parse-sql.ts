@@ -22,11 +22,10 @@ import { describeSyntaxError, describeSyntaxErrorAt } from './syntax-error.ts';
 import { isNoOpStatement, NO_OP_STATEMENT_MESSAGE } from './text/no-op-statements.ts';
 import { normalizeLiterals } from './text/normalize-literals.ts';
 import { findOtherDialectHint } from './text/other-dialects.ts';
-import { readSql } from './text/read-sql.ts';
+import { MAX_SQL_LENGTH, readSql } from './text/read-sql.ts';
 import { type StatementText, splitStatements } from './text/split-sql.ts';
 import { findMisreadFeature, findUnsupportedFeature } from './text/unsupported-features.ts';
 
-const MAX_SQL_LENGTH = 4_000;
 const MAX_STATEMENTS = 20;
 
 /**

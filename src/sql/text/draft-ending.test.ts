@@ -24,3 +24,7 @@ it.each([
 ])('the ending of %j is %s', (text, ending) => {
   expect(classifyDraftEnding(text)).toBe(ending);
 });
+
+it('waits for nothing after text that is too long to run', () => {
+  expect(classifyDraftEnding(`INSERT INTO t VALUES ${'(1),\n'.repeat(1_000)}`)).toBe('terminated');
+});

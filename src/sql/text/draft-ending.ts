@@ -1,4 +1,4 @@
-import { readSql } from './read-sql.ts';
+import { MAX_SQL_LENGTH, readSql } from './read-sql.ts';
 import { hasUnclosedQuote, maskQuotes } from './split-sql.ts';
 
 /**
@@ -13,6 +13,8 @@ const NEEDS_BODY =
   /^(?:(?:insert|replace)\s+into\s+[^\s(]+\s*(?:\([^()]*\))?|create\s+table\s+[^\s(]+|select\s*\*)$/i;
 
 export function classifyDraftEnding(text: string): DraftEnding {
+  // Such a paste will be refused, so it is not scanned on each key press.
+  if (text.length > MAX_SQL_LENGTH) return 'terminated';
   // A WHERE or a semicolon that might be in a comment does not count.
   const sql = readSql(text, 'standard');
   const mask = maskQuotes(sql);

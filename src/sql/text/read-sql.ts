@@ -7,6 +7,9 @@ import { type DashRule, scanSql } from './scan-sql.ts';
 import { hasUnclosedQuote, QUOTED, replaceWithSpaces } from './split-sql.ts';
 import { Transcript } from './transcript.ts';
 
+/** The limit for typed or pasted text. A dropped file can be longer. */
+export const MAX_SQL_LENGTH = 4_000;
+
 /**
  * Matches a Markdown code fence at the start or end of the text. A fence elsewhere may be part of a
  * string literal.

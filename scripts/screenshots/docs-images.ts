@@ -119,7 +119,7 @@ async function openSharedScenario(page: Page): Promise<void> {
       await window.redoscope?.seek(350_000 * (i + 1));
       await window.redoscope?.intervene(act);
     }
-    await window.redoscope?.seek(1_900_000);
+    await window.redoscope?.seek(1_700_000);
   });
   await page.reload();
   await page.locator('#headline', { hasText: 'No commit was lost' }).waitFor();

@@ -22,6 +22,8 @@ test('the crash follows the mouse, a touch and the keys, and Back returns to it'
   const readTime = () => page.evaluate(() => window.redoscope!.time());
   const pressedUs = await readTime();
   const readText = () => slider.getAttribute('aria-valuetext');
+  // The text gains its ending once the trials in the background have found it.
+  await expect.poll(readText).toContain('lost');
   const pressedText = await readText();
   await page.mouse.move(x + 40, 200);
   await expect.poll(readText).not.toBe(pressedText);
@@ -51,6 +53,7 @@ test('the crash follows the mouse, a touch and the keys, and Back returns to it'
   await page.mouse.up();
   await expect(drops).not.toHaveCount(0);
   await expectAccessible(page);
+  await expect.poll(readText).toContain('kept');
   const [text, timeUs] = [await readText(), await readTime()];
   await page.getByRole('button', { name: 'See an INSERT write twice' }).click();
   await expect(slider).toBeHidden();

@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished } from 'vitest';
 import { follow, headline } from '../testing/lessons.testkit.ts';
 import { passTime, renderPage } from '../testing/render.testkit.tsx';
-import { click, press } from '../testing/workbench.testkit.ts';
+import { click, get, press } from '../testing/workbench.testkit.ts';
 
 /** Collects what a screen reader says: new text in a live region that was already exposed. */
 function listen(): string[] {
@@ -43,7 +43,7 @@ it('announces a new part’s headline once, however the reader gets there', asyn
   await expectAnnounced('on from the first part');
   await follow(tab, '#q=failures');
   await expectAnnounced('from another part');
-  await click('button', 'Contents');
+  await click('button', 'Contents', get('banner'));
   await click('link', /^Where is my row/);
   await expectAnnounced('the contents');
 });

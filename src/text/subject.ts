@@ -106,7 +106,7 @@ const PART_NAMES: Readonly<Partial<Record<PartId, string>>> = {
   'inside:built page': 'the reconstructed page',
 };
 
-/** Names the parts of the first one's kind. Only the IDs of machines and zones are shown to readers. */
+/** Names the first part, and any others of the same kind. Readers see only the IDs of machines and zones. */
 function nameParts(first: PartId, parts: readonly PartId[]): string | undefined {
   const [kind] = splitPart(first);
   const ids = parts.map(splitPart).flatMap(([each, id]) => (each === kind ? id : []));

@@ -43,7 +43,7 @@ export function openSandbox(run: Run = createHomeRun(), at = HOME_START_POSITION
       await player.settled();
     },
     /**
-     * Checks the caption against the run, and against the cluster's status, which other code words.
+     * Checks the caption against the run, and against the cluster's status, whose text comes from other code.
      */
     problems(): readonly string[] {
       const { caption, moment } = presenter.screen();

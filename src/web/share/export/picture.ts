@@ -63,7 +63,7 @@ export function captureCurrentPicture(
     { theme, transparent },
     createTextMeasurer().measure,
   );
-  // A fact of the Lab is a whole sentence.
+  // The Lab supplies its facts as whole sentences.
   const details = facts.map((fact) => fact.replace(/\.$/, '')).join(', ');
   const description = [...new Set([caption, scene.description]), `${details}.`]
     .filter(Boolean)

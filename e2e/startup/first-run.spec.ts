@@ -1,6 +1,8 @@
 import { HOME_START_POSITION } from '../../src/scenario/home-run.ts';
 import { expect, expectEventually, test } from '../fixtures.ts';
-import { openPage, readStateWhilePlaying } from '../page-api.ts';
+import { openPage, readFingerprint, readStateWhilePlaying } from '../page-api.ts';
+import { shareDialog } from '../share-panel.ts';
+import { runSql, sqlResult } from '../sql.ts';
 import { captionRegion } from '../workbench-page.ts';
 
 test('the workbench opens without a dialog and starts committing to one protection group', async ({
@@ -35,6 +37,22 @@ test('a power button kills and restarts a node', async ({ page }) => {
   await expect(
     page.getByRole('button', { name: /^Storage node C1, (restarting|healthy)/ }),
   ).toBeVisible();
+});
+
+test('a shared link opens the same moment, with its kill and its SQL', async ({
+  page,
+  openInNewContext,
+}) => {
+  const insert = "INSERT INTO orders VALUES (123, 'book')";
+  await openPage(page);
+  await page.getByRole('button', { name: 'Kill B2', exact: true }).click();
+  await runSql(page, insert);
+  await expect(sqlResult(page, insert)).toContainText('1 row');
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  const link = await shareDialog(page).getByLabel('Link').inputValue();
+  const other = await openInNewContext(link);
+  await expect(other.getByRole('button', { name: 'Restart B2' }).first()).toBeVisible();
+  expect(await readFingerprint(other)).toEqual(await readFingerprint(page));
 });
 
 test('playback does not start automatically with reduced motion', async ({ page }) => {

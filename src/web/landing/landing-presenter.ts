@@ -5,7 +5,6 @@
 
 import { createLogScale } from '../../analysis/cluster-model/log-scale.ts';
 import { deriveOutside } from '../../analysis/cluster-model/outside.ts';
-import { REFRESH_PERIOD_MS } from '../../app/clock/refresh-period.ts';
 import type { PlayerHandle } from '../../app/player/create-player.ts';
 import { describeEngineFault } from '../../app/player/engine-fault-text.ts';
 import { wasOpenedAfterActs, wasOpenedBeforeActs } from '../../app/run/opened-after-acts.ts';
@@ -33,10 +32,10 @@ import { pacedPhase } from './clock/pace.ts';
 import { loadDetails, loadedDetails } from './details/load-details.ts';
 import type { Caption } from './landing-caption.ts';
 import type { LandingScreen, ScreenContent } from './landing-screen.ts';
-import { deriveLandingState, type LandingState } from './landing-state.ts';
 import { liveScreen } from './live-screen.ts';
 import { OpenedChoice } from './opened-choice.ts';
 import { type AccountScreens, keepsLiveCaption, summaryScreen } from './replay/account-screens.ts';
+import { LandingStateCache } from './state-cache.ts';
 
 /** How long playback leaves a refusal on screen. */
 const REFUSAL_MS = 5_000;
@@ -71,14 +70,10 @@ export class LandingPresenter {
   account: AccountScreens | null = null;
   readonly #handle: PlayerHandle;
   readonly #tracker: LifecycleTracker;
+  readonly #state: LandingStateCache;
   readonly #onChange: () => void;
   #options: PresenterOptions = { group: null, isTouch: false };
   readonly #logScale = createLogScale();
-  #derived: {
-    readonly run: Run;
-    readonly group: GroupId | null;
-    readonly state: LandingState;
-  } | null = null;
   #loading: Promise<boolean> | null = null;
   #screen: LandingScreen | null = null;
   /** The inputs from which `#screen` was computed. */
@@ -90,6 +85,7 @@ export class LandingPresenter {
   constructor(handle: PlayerHandle, onChange: () => void = () => {}) {
     this.#handle = handle;
     this.#tracker = new LifecycleTracker(handle.player);
+    this.#state = new LandingStateCache(handle.player, this.#tracker);
     this.#onChange = onChange;
     this.opened = new OpenedChoice(onChange);
     handle.player.subscribe(onChange);
@@ -104,39 +100,13 @@ export class LandingPresenter {
   /** Paces restarts and failovers. Other screens share the player, so a hidden page turns this off. */
   setPacing(isOn: boolean): void {
     const { player } = this.#handle;
-    player.paceBy(
-      isOn ? () => (this.#wasJustSteady() ? null : pacedPhase(player, this.#state())) : null,
-    );
-  }
-
-  /**
-   * The tools derive the state once per refresh, not for every frame. If nothing was under way then,
-   * and the user has not acted or jumped since, the pacer can wait for the next refresh.
-   */
-  #wasJustSteady(): boolean {
-    const { player } = this.#handle;
-    if (!this.#options.hasTools || this.#derived?.run !== player.run()) return false;
-    const { view, healing, wait } = this.#derived.state;
-    const playedMs = (1_000 * (player.shownUs() - view.timeUs)) / player.rateUs();
-    const isRecent = playedMs >= 0 && playedMs < 2 * REFRESH_PERIOD_MS;
-    return isRecent && !healing && !wait && !player.skipRequest();
-  }
-
-  /** The pacer and the picture both need the state after each event, so it is derived once. */
-  #state(): LandingState {
-    const { player } = this.#handle;
-    const { group } = this.#options;
-    if (
-      this.#derived?.state.view !== player.view() ||
-      this.#derived.group !== group ||
-      this.#derived.state.waitContext.request !== player.skipRequest()
-    )
-      this.#derived = {
-        run: player.run(),
-        group,
-        state: deriveLandingState(player, this.#tracker, group),
-      };
-    return this.#derived.state;
+    const phase = () => {
+      const { hasTools, group } = this.#options;
+      // The tools derive the state once per refresh, not for every frame.
+      if (hasTools && this.#state.wasJustSteady()) return null;
+      return pacedPhase(player, this.#state.read(group));
+    };
+    player.paceBy(isOn ? phase : null);
   }
 
   /** Resolves to false, after saying so in the caption, if the code could not be loaded. */
@@ -262,8 +232,8 @@ export class LandingPresenter {
 
   #clusterScreen(): ScreenContent {
     const { player, recordSelection, stepper } = this.#handle;
-    const { isTouch, isHome = false, hasTools = false, hasAccount } = this.#options;
-    const plain = liveScreen(player, this.#state(), {
+    const { group, isTouch, isHome = false, hasTools = false, hasAccount } = this.#options;
+    const plain = liveScreen(player, this.#state.read(group), {
       isTouch,
       hasTools,
       isHome: isHome && !hasTools,

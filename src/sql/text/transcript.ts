@@ -1,4 +1,5 @@
 /** Separates what a user typed into a database client from the prompts, banners and replies. */
+import { LineSearch } from './line-search.ts';
 import { startsWithVerb } from './verb-spelling.ts';
 
 const PROMPT =
@@ -19,8 +20,6 @@ const LONG_REPLIES = [
   // With --verbose, the client repeats each statement between two such lines.
   [/^-{14}$/, /-{14}\s+(?:Query OK|Empty set|ERROR|\+-|\*{3})/],
 ] as const;
-/** The end of a reply or of a statement is sought this many characters ahead. */
-const LOOKAHEAD_LENGTH = 8_000;
 
 /** Matches after the keywords that a verb can follow within one statement. */
 const UNFINISHED = /(?<=\b(?:explain|show|for|key|on)\s+)/iy;
@@ -68,9 +67,16 @@ export class Transcript {
   /** psql replies to COMMIT and ROLLBACK by repeating them. */
   #isPsql = false;
   readonly #text: string;
+  readonly #statementEnd: LineSearch;
+  readonly #longReplies: readonly (readonly [firstLine: RegExp, lastLine: LineSearch])[];
 
   constructor(text: string) {
     this.#text = text.replace(new RegExp(INVISIBLE, 'gu'), ({ length }) => ' '.repeat(length));
+    this.#statementEnd = new LineSearch(this.#text, TERMINATOR, [PROMPT, REPLY]);
+    this.#longReplies = LONG_REPLIES.map(([firstLine, lastLine]) => [
+      firstLine,
+      new LineSearch(this.#text, lastLine, [PROMPT]),
+    ]);
   }
 
   /** Returns what to skip from the start of a line that is outside quotes and comments. */
@@ -102,9 +108,8 @@ export class Transcript {
   }
 
   #longReplyLength(words: string, at: number): number {
-    const [, lastLine] = LONG_REPLIES.find(([firstLine]) => firstLine.test(words)) ?? [];
-    const end = lastLine && this.isConfirmed ? this.#findBefore(lastLine, [PROMPT], at) : -1;
-    return end < 0 ? 0 : end + lineAt(this.#text, at + end).length;
+    const [, lastLine] = this.#longReplies.find(([firstLine]) => firstLine.test(words)) ?? [];
+    return lastLine && this.isConfirmed ? lastLine.lengthFrom(at) : 0;
   }
 
   /** A statement has no prompt if it was pasted into the client with others, or added afterward. */
@@ -118,14 +123,6 @@ export class Transcript {
     if (!ANY_VERB.test(words) || SENTENCE.test(words)) return false;
     if (!this.isConfirmed || UNMISTAKABLE_STATEMENT.test(words)) return true;
     if (/^(?:commit|rollback)$/i.test(words)) return !this.#isPsql;
-    return this.#findBefore(TERMINATOR, [PROMPT, REPLY], at) >= 0;
-  }
-
-  /** Returns the distance to a match, or -1 if a line that matches one of `limits` comes first. */
-  #findBefore(pattern: RegExp, limits: readonly RegExp[], at: number): number {
-    const ahead = this.#text.slice(at, at + LOOKAHEAD_LENGTH);
-    const distance = ahead.search(pattern);
-    const lines = ahead.slice(0, distance + 1).match(/.+/g) ?? [];
-    return lines.some((line) => limits.some((limit) => limit.test(line))) ? -1 : distance;
+    return this.#statementEnd.lengthFrom(at) > 0;
   }
 }

@@ -39,6 +39,7 @@ it.each([
   'mysql> BEGIN;\nmysql> DROP TABLE t\n    -> ^C\nmysql> DELETE FROM t;',
   'mysql> BEGIN; DELETE FROM t;\n--------------\nDELETE FROM t\n--------------\n\nQuery OK',
   "mysql> BEGIN; DELETE FROM t;\nERROR 1064 (42000): … near 'x\nDELETE FROM u' at line 1",
+  'mysql> BEGIN;\n| cut off\n| here too\nmysql> DELETE FROM t;\n| a\nDROP TABLE t;\nb |',
   'shop=# BEGIN;\nBEGIN\nshop=*# DELETE FROM t;\nDELETE 2',
   '```\nmysql> BEGIN;\n```\nThen:\n```\nmysql> DELETE FROM t;\n```',
   "/* a */ --1. start\nBEGIN; — it's open\u2028DELETE FROM t --all",
@@ -63,6 +64,10 @@ it('keeps an unreadable statement without a known prompt, so that it is reported
 it.each([
   ['```sql\nDELETE FROM t\n```\nWHERE id = 1', 'DELETE FROM t WHERE id = 1'],
   ['mysql> SELECT * FROM t FOR\nmysql> UPDATE;', 'SELECT * FROM t FOR UPDATE'],
+  [
+    'CREATE TABLE t（a INT，b DECIMAL(4，2)，KEY (a，b DESC)）',
+    'CREATE TABLE t(a INT,b DECIMAL(4,2),KEY (a,b DESC))',
+  ],
   ['UPDATE t SET a = a×2 WHERE a≥1', 'UPDATE t SET a = a*2 WHERE a>=1'],
   [
     "UPDATE t SET a = 'create table', b = b--1 WHERE id = 1",
@@ -72,7 +77,7 @@ it.each([
   expect(await statementsIn(text)).toEqual([sql]);
 });
 
-it.each(['w×h', 'age≥18', 'a–b', 'a—b', 'owner’s', 'price（USD）'])(
+it.each(['w×h', 'age≥18', 'a–b', 'a—b', 'owner’s', 'price（USD）', '重量，净', 'a；b', 'size“L”'])(
   'imports the unquoted name %s like a quoted one',
   async (name) => {
     const dump = `CREATE TABLE t (id INT KEY, ? INT);

@@ -57,6 +57,10 @@ const NAME_SYMBOL = new RegExp(
   'iuy',
 );
 const ASSIGNED_NAME = /(?<=(?:\bset\s|,)\s*[\p{L}\w]*)[^\s=,()]{1,64}\s*=/iuy;
+/** Matches the rest of a word that has typographic punctuation, and captures its start. */
+const PUNCTUATED_WORD = /(?=[，；“‘])(?<=(\p{L}[\p{L}\w]{0,63}))[\p{L}\w，；“”‘’]{1,64}/uy;
+/** Matches inside a word that stands between a comma or a parenthesis and a column's type. */
+const COLUMN_NAME = /(?<=[(,]\s*[\p{L}\w]+)[^\s,()（）]+\s+(?!(?:asc|desc)\b)[a-z]/iuy;
 
 /** While a quote is open, the mysql client starts each line with that quote as its prompt. */
 const quotePrompt = (quote: string): string => String.raw`^[^\S\r\n]*${quote}>(?:[^\S\r\n]|$)`;
@@ -92,6 +96,7 @@ class Scanner {
   readonly #dashes: DashRule;
   readonly #transcript: Transcript | undefined;
   readonly #parts: string[] = [];
+  readonly #punctuatedNames = new Set<string>();
   /** Searching for the end of each unclosed comment would take quadratic time. */
   readonly #lastCommentEnd: number;
   #at = 0;
@@ -142,9 +147,20 @@ class Scanner {
   }
 
   #takeNameSymbol(): boolean {
-    if (this.#statementStart === null || !this.#peek(NAME_SYMBOL)) return false;
+    if (this.#statementStart === null) return false;
+    if (!this.#peek(NAME_SYMBOL)) return this.#takePunctuatedName();
     const canCalculate = !TABLE_DEFINITION.test(this.#head) && EXPRESSION_START.test(this.#head);
     return (!canCalculate || this.#peek(ASSIGNED_NAME) !== null) && this.#take(NAME_SYMBOL, String);
+  }
+
+  /** Punctuation separates two words, unless the text has defined them as one column's name. */
+  #takePunctuatedName(): boolean {
+    const [rest, start] = this.#peek(PUNCTUATED_WORD) ?? [];
+    if (!rest) return false;
+    const name = `${start}${rest}`.toLowerCase();
+    if (TABLE_DEFINITION.test(this.#head) && this.#peek(COLUMN_NAME))
+      this.#punctuatedNames.add(name);
+    return this.#punctuatedNames.has(name) && this.#take(PUNCTUATED_WORD, String);
   }
 
   #takeComment(): boolean {

@@ -47,7 +47,7 @@ test('a shared link opens the same moment, with its kill and its SQL', async ({
   await openPage(page);
   await page.getByRole('button', { name: 'Kill B2', exact: true }).click();
   await runSql(page, insert);
-  await expect(sqlResult(page, insert)).toContainText('1 row');
+  await expect(sqlResult(page, insert)).toContainText('Committed. Round trip:');
   await page.getByRole('button', { name: 'Share', exact: true }).click();
   const link = await shareDialog(page).getByLabel('Link').inputValue();
   const other = await openInNewContext(link);

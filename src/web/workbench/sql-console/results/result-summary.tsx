@@ -16,7 +16,7 @@ export function ResultSummary({ endpoint, result }: ResultSummaryProps) {
   const [last, latency] = [tables.at(-1), formatShortDuration(response.latencyUs)];
   const text = last?.columns.length
     ? `${last.message} in ${latency}${sourceText(endpoint, result)}`
-    : `${last?.message ?? ''}${response.txn === null ? '' : ` Committed in ${latency}.`}`;
+    : `${last?.message ?? ''}${response.txn === null ? '' : ` Committed. Round trip: ${latency}.`}`;
   return <p className={styles['outcome']}>{text}</p>;
 }
 

@@ -84,7 +84,8 @@ export function describeResumption(
   since: Position,
 ): string {
   if (isAbandoned) return 'no client tried its write again';
+  // The outage lasts until a reply arrives, but the picture may already show the commit.
   return isOpen
-    ? 'writes have not resumed'
+    ? 'no new commit has reached a client'
     : `writes resumed ${formatSpan(toUs - since.timeUs)} later`;
 }

@@ -61,6 +61,23 @@ test('does not end on “resumed” if writes are blocked again', () => {
   );
 });
 
+test('does not deny a commit whose reply is still in flight', () => {
+  const run = scriptedRun(
+    [
+      [210, kill('A1')],
+      [210, kill('B1')],
+      [210, kill('C1')],
+      [400, restart('B1')],
+    ],
+    'one-row',
+  );
+  const accountAt = (timeUs: number) => computeAccount(run, endOfInstant(timeUs));
+  const { toUs } = accountAt(millis(700)).writes.find(({ kind }) => kind === 'stopped')!;
+  const lineAt = (timeUs: number) => accountAt(timeUs).entries.at(-1)?.consequence;
+  expect(lineAt(toUs - 1)).toContain('No new commit has reached a client.');
+  expect(lineAt(toUs)).toContain('Writes resumed');
+});
+
 test('folds repairs that overlap, and says when they began', () => {
   const repairs = accountOf(3, 69_000).entries.filter(({ action }) => !action);
   expect(repairs).toMatchObject([

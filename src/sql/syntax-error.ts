@@ -1,5 +1,6 @@
 import { isAstNode } from './ast.ts';
 import { SUPPORTED_STATEMENTS_TEXT } from './parse-statement.ts';
+import { hasUnclosedQuote, QUOTED } from './text/split-sql.ts';
 import { findSyntaxHint } from './text/syntax-hints.ts';
 
 const SUPPORTED_VERBS = new Set(
@@ -14,6 +15,10 @@ const UNSUPPORTED_VERBS = new Set(
     ' ',
   ),
 );
+
+const CLAUSE_KEYWORD = /^(?:from|where|and|or|group|having|order|limit)$/i;
+/** A semicolon in a string ends no statement, even if the string is never closed. */
+const WHOLE_STATEMENTS = new RegExp(`^(?:${QUOTED}|[^'"\`])*;`);
 
 /**
  * Returns a message for the user that explains a parse error in `text`. If the text was rewritten
@@ -37,16 +42,22 @@ export function describeSyntaxErrorAt(
   if (UNSUPPORTED_VERBS.has(verb.toLowerCase())) {
     return `${verb.toUpperCase()} is not supported in Redoscope: use ${SUPPORTED_STATEMENTS_TEXT}.`;
   }
-  const cause = findSyntaxHint(text, offset ?? 0);
-  if (cause !== null)
-    return offset && text.includes('\n')
-      ? `${cause} Parsing stopped at ${formatLineAndColumn(text, offset)}.`
-      : cause;
-  if (verb !== '' && !SUPPORTED_VERBS.has(verb.toLowerCase())) {
+  if (CLAUSE_KEYWORD.test(verb))
+    return `“${verb}” cannot start a statement. Run it together with the lines before it. In the SQL panel, Shift+Enter adds a line.`;
+  const isUnknown = verb !== '' && !SUPPORTED_VERBS.has(verb.toLowerCase());
+  // An apostrophe in prose is not a string that lacks its closing quote.
+  const cause = isUnknown && hasUnclosedQuote(text) ? null : findSyntaxHint(text, offset ?? 0);
+  if (cause !== null) return withLocation(cause, text, offset);
+  if (isUnknown) {
     return `“${verb}” is not a known statement: use ${SUPPORTED_STATEMENTS_TEXT}.`;
   }
   return offset === null ? describeUnlocatedError(error) : describeErrorAt(text, offset);
 }
+
+const withLocation = (cause: string, text: string, offset: number | null): string =>
+  offset && text.includes('\n')
+    ? `${cause} Parsing stopped at ${formatLineAndColumn(text, offset)}.`
+    : cause;
 
 function describeErrorAt(text: string, offset: number): string {
   // The parser can stop in the middle of a word that starts like a keyword, so move back to the
@@ -82,7 +93,7 @@ function describeUnlocatedError(error: unknown): string {
 
 /** Returns the first word of the statement that contains `offset`. */
 function statementVerbAt(text: string, offset: number): string {
-  const statement = text.slice(text.slice(0, offset).lastIndexOf(';') + 1);
+  const statement = text.slice(WHOLE_STATEMENTS.exec(text.slice(0, offset))?.[0].length);
   return /^\s*([a-z_]+)/i.exec(statement)?.[1] ?? '';
 }
 

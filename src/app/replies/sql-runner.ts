@@ -16,7 +16,7 @@ import type { Result } from '../../sim/engine/result.ts';
 import { comparePositions, type Position } from '../../sim/engine/time.ts';
 import type { FrameScheduler } from '../clock/frame-scheduler.ts';
 import type { RunPlayer } from '../run/run-player.ts';
-import type { AppStore, SqlOutcome } from '../store/app-store.ts';
+import type { AppStore, SqlOutcome, SqlSession } from '../store/app-store.ts';
 import { SqlOutcomes } from './sql-outcomes.ts';
 
 export type ParseSql = (text: string) => Promise<Result<readonly Statement[]>>;
@@ -43,6 +43,9 @@ const NO_STATEMENT_ERROR = 'This text contains no SQL statement.';
 const MAX_HISTORY_CHARS = 4_000;
 const truncateForHistory = (text: string): string =>
   text.length > MAX_HISTORY_CHARS ? `${text.slice(0, 200)}…` : text;
+
+const wasTypedIn = ({ draft, history }: SqlSession): boolean =>
+  draft !== '' || history.some(({ isExternal }) => !isExternal);
 
 /**
  * Runs SQL typed into the console: parses it, adds it to the run as an act, and copies the replies
@@ -168,6 +171,9 @@ export class SqlRunner {
           .addEntry(session, { text, endpoint, at, outcome: WAITING, isExternal: true }),
         act,
       );
+      // A reload or a link continues in the latest session, which has its own database and transaction.
+      if (!player.isPlaying() && !store.getState().sessions.some(wasTypedIn))
+        store.getState().activateSession(session);
       // A session's consistency level applies only on the replica where it was set, so later
       // statements must use the same endpoint.
       if (act.statements.some(({ kind }) => kind === 'set-consistency'))

@@ -15,7 +15,7 @@ import { isSamePeriod, REFRESH_PERIOD_MS } from '../clock/refresh-period.ts';
 import { groupOfOwn, type OwnStatementReader } from '../own-statement/reader.ts';
 import { describeEngineFault } from '../player/engine-fault-text.ts';
 import type { RunPlayer } from '../run/run-player.ts';
-import { currentWorkload } from '../run/workload.ts';
+import { statusPeriodMs } from '../run/workload.ts';
 import type { CheckerVerdict } from '../selectors/verdict.ts';
 import type {
   AppState,
@@ -34,10 +34,6 @@ import { createFilterPredicate } from './filter-match.ts';
  * refresh runs the selectors of every component.
  */
 const QUIET_PERIOD_MS = 500;
-/** The refresh interval while transactions overlap on screen, and no caption lasts long. */
-const LOADED_PERIOD_MS = 280;
-/** The number of transactions per second of wall-clock time from which playback is under load. */
-const LOAD_PER_SECOND = 1;
 /**
  * The refresh interval on the landing page. That page reads the player directly, so only screen
  * reader announcements depend on the summary.
@@ -149,16 +145,15 @@ export class SummaryFeed {
     const nowMs = frames.now();
     if (!isUrgent && isSamePeriod(nowMs, this.#lastTickMs, periodMs)) return;
     const canWait = !isUrgent && state === 'playing';
-    if (canWait && nowMs - this.#lastRefreshMs < this.#refreshPeriodMs(count)) this.#tick(nowMs);
+    if (canWait && this.#isFresh(nowMs, count)) this.#tick(nowMs);
     else this.refresh();
   }
 
-  /** Returns how long playback may go without a refresh. `count` is that of the last refresh. */
-  #refreshPeriodMs(count: number): number {
+  /** True if playback can go on without a refresh. `count` is that of the last refresh. */
+  #isFresh(nowMs: number, count: number): boolean {
     const { player } = this.#deps;
-    if (player.count() === count) return QUIET_PERIOD_MS;
-    const { on, perSecond } = currentWorkload(player);
-    return on && (perSecond * player.rateUs()) / 1e6 >= LOAD_PER_SECOND ? LOADED_PERIOD_MS : 0;
+    if (player.count() === count) return nowMs - this.#lastRefreshMs < QUIET_PERIOD_MS;
+    return isSamePeriod(nowMs, this.#lastRefreshMs, statusPeriodMs(player));
   }
 
   /** The status must describe the protection group that the picture shows. */

@@ -1,5 +1,6 @@
 import type { WorkloadConfig } from '../../sim/database/workload.ts';
 import { comparePositions } from '../../sim/engine/time.ts';
+import { REFRESH_PERIOD_MS } from '../clock/refresh-period.ts';
 import type { RunPlayer } from './run-player.ts';
 
 /**
@@ -13,4 +14,16 @@ export function currentWorkload(player: Pick<RunPlayer, 'run' | 'position'>): Wo
     if (act.op === 'workload' && comparePositions(at, position) < 0) return act.workload;
   }
   return scenario.config.workload;
+}
+
+/** The refresh interval while transactions overlap on screen, and no caption lasts long. */
+const LOADED_PERIOD_MS = 3 * REFRESH_PERIOD_MS;
+/** The number of transactions per second of wall-clock time from which playback is under load. */
+const LOAD_PER_SECOND = 1;
+
+/** Returns the interval at which the tools describe the cluster during playback. */
+export function statusPeriodMs(player: Pick<RunPlayer, 'run' | 'position' | 'rateUs'>): number {
+  const { on, perSecond } = currentWorkload(player);
+  const isLoaded = on && (perSecond * player.rateUs()) / 1e6 >= LOAD_PER_SECOND;
+  return isLoaded ? LOADED_PERIOD_MS : REFRESH_PERIOD_MS;
 }

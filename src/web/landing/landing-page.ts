@@ -252,8 +252,11 @@ export class LandingPage {
     this.captionBox.setBusy(this.presenter.isBusy());
     this.bar.playback.render();
     const before = this.#renderedTools === this.#tools ? this.rendered.getState() : null;
-    const isFresh = isSamePeriod(performance.now(), this.#renderedMs);
-    if (before && this.#showsView(before) && isFresh && this.playerHandle.player.isPlaying())
+    const canWait = before && this.#showsView(before) && this.playerHandle.player.isPlaying();
+    if (
+      canWait &&
+      isSamePeriod(performance.now(), this.#renderedMs, this.presenter.captionPeriodMs())
+    )
       return;
     const screen = this.presenter.screen();
     if (screen !== before) this.#renderControls(screen);

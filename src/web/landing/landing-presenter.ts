@@ -5,10 +5,12 @@
 
 import { createLogScale } from '../../analysis/cluster-model/log-scale.ts';
 import { deriveOutside } from '../../analysis/cluster-model/outside.ts';
+import { REFRESH_PERIOD_MS } from '../../app/clock/refresh-period.ts';
 import type { PlayerHandle } from '../../app/player/create-player.ts';
 import { describeEngineFault } from '../../app/player/engine-fault-text.ts';
 import { wasOpenedAfterActs, wasOpenedBeforeActs } from '../../app/run/opened-after-acts.ts';
 import { undoLastAction } from '../../app/run/undo-last-action.ts';
+import { statusPeriodMs } from '../../app/run/workload.ts';
 import { LifecycleTracker } from '../../app/selectors/lifecycle-tracker.ts';
 import { whyActIsNoOp } from '../../scenario/acts/preconditions.ts';
 import type { Run } from '../../scenario/run.ts';
@@ -107,6 +109,11 @@ export class LandingPresenter {
       return pacedPhase(player, this.#state.read(group));
     };
     player.paceBy(isOn ? phase : null);
+  }
+
+  /** Returns how long a caption lasts beside the tools. A phase that is under way is followed closely. */
+  captionPeriodMs(): number {
+    return this.#state.wasJustSteady() ? statusPeriodMs(this.#handle.player) : REFRESH_PERIOD_MS;
   }
 
   /** Resolves to false, after saying so in the caption, if the code could not be loaded. */

@@ -1,5 +1,5 @@
-import { REFRESH_PERIOD_MS } from '../../app/clock/refresh-period.ts';
 import type { RunPlayer } from '../../app/run/run-player.ts';
+import { statusPeriodMs } from '../../app/run/workload.ts';
 import type { LifecycleTracker } from '../../app/selectors/lifecycle-tracker.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
@@ -41,7 +41,7 @@ export class LandingStateCache {
     if (this.#latest?.run !== player.run()) return false;
     const { view, healing, wait } = this.#latest.state;
     const playedMs = (1_000 * (player.shownUs() - view.timeUs)) / player.rateUs();
-    const isRecent = playedMs >= 0 && playedMs < 2 * REFRESH_PERIOD_MS;
+    const isRecent = playedMs >= 0 && playedMs < 2 * statusPeriodMs(player);
     return isRecent && !healing && !wait && !player.skipRequest();
   }
 }

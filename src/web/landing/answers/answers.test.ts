@@ -136,6 +136,18 @@ it('follows a statement beside the tools', async () => {
   expect(sandbox.seen().id).toBe('act.sql-answered');
 });
 
+it('refreshes the caption less often under load, but not during a failover', async () => {
+  const sandbox = openSandbox();
+  const periodMsAt = (rateUs: number) => {
+    sandbox.player.setRate(rateUs);
+    sandbox.seen();
+    return sandbox.presenter.captionPeriodMs();
+  };
+  expect([periodMsAt(100), periodMsAt(100_000)]).toEqual([100, 300]);
+  await sandbox.act({ op: 'crash', target: 'W' });
+  expect(periodMsAt(100_000)).toBe(100);
+});
+
 it('answers the acts on a deployment', async () => {
   const instances = (['A', 'B', 'C'] as const).map((az) => ({ az, tier: 1, size: 'r6g.large' }));
   const deployment = { ...DEFAULT_DEPLOYMENT_TUNING, instances };

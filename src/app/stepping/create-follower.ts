@@ -6,6 +6,7 @@ import { usesOneRow } from '../../sim/database/workload.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { currentWorkload } from '../run/workload.ts';
 import { statementIn } from '../tracing/find-statement.ts';
+import { loneReadKind } from './read-word.ts';
 import { RequestFollower } from './request-follower.ts';
 import { RequestHistory } from './request-history.ts';
 import {
@@ -55,5 +56,9 @@ export function createFollower(
       coalescingKind(write, select, () => usesOneRow(currentWorkload(player))),
       count,
     );
-  return new RequestFollower(player, readKind(kind === 'read' ? () => null : write), count);
+  return new RequestFollower(
+    player,
+    kind === 'read' ? loneReadKind(player) : readKind(write),
+    count,
+  );
 }

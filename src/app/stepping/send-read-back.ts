@@ -1,5 +1,6 @@
 import { hasLostWriter, type WriteLifecycle } from '../../analysis/history/write-lifecycle.ts';
 import { readBackAct } from '../../lessons/captions/stepper/word-acts.ts';
+import type { ClusterView, InstanceView } from '../../sim/aurora/view/view.ts';
 import { CLUSTER_ENDPOINT } from '../../sim/aurora/volume/topology.ts';
 import { millis } from '../../sim/engine/time.ts';
 import { currentWriter, isNodeReachable, runningReplicas } from '../../status/components/nodes.ts';
@@ -8,6 +9,24 @@ import { type SearchResult, seekTo, sendQuery } from './find-request.ts';
 
 /** A healthy replica applies a commit well within this time. */
 const MAX_LAG_US = millis(20);
+
+/** The cluster endpoint still names the old writer for a moment after a recovery. */
+export function writerEndpoint(view: ClusterView): string {
+  const writer = currentWriter(view);
+  return writer && isNodeReachable(writer) ? writer.id : CLUSTER_ENDPOINT;
+}
+
+/** Moves to where the replica has applied the write's commit, if that is soon. */
+export async function awaitReplica(
+  player: RunPlayer,
+  { id, readPoint }: InstanceView,
+  { commitLsn }: WriteLifecycle,
+): Promise<SearchResult> {
+  if (commitLsn === null || readPoint >= commitLsn) return 'found';
+  return seekTo(player, MAX_LAG_US, ({ notes }) =>
+    notes.some((note) => note.type === 'read-view' && note.replica === id && note.to >= commitLsn),
+  );
+}
 
 /**
  * Selects the written row, and moves to the statement's arrival. The read goes to a replica, which
@@ -20,19 +39,8 @@ export async function sendReadBack(
   const replica = hasLostWriter(write)
     ? undefined
     : runningReplicas(player.view()).find(isNodeReachable);
-  // The cluster endpoint still names the old writer for a moment after a recovery.
-  const writer = currentWriter(player.view());
-  const instance = replica ?? (writer && isNodeReachable(writer) ? writer : undefined);
-  const act = readBackAct(write, instance?.id ?? CLUSTER_ENDPOINT);
-  const commitLsn = write.commitLsn ?? 0;
+  const act = readBackAct(write, replica?.id ?? writerEndpoint(player.view()));
   if (!act) return 'none';
-  if (replica && replica.readPoint < commitLsn) {
-    const result = await seekTo(player, MAX_LAG_US, ({ notes }) =>
-      notes.some(
-        (note) => note.type === 'read-view' && note.replica === replica.id && note.to >= commitLsn,
-      ),
-    );
-    if (result === 'canceled') return result;
-  }
+  if (replica && (await awaitReplica(player, replica, write)) === 'canceled') return 'canceled';
   return sendQuery(player, act);
 }

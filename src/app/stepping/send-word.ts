@@ -6,7 +6,8 @@ import {
   startWrite,
   type WriteLifecycle,
 } from '../../analysis/history/write-lifecycle.ts';
-import { ORDER_IDS, wordOfAct, writeWordAct } from '../../lessons/captions/stepper/word-acts.ts';
+import { ORDER_IDS, writeWordAct } from '../../lessons/captions/stepper/word-acts.ts';
+import { writtenWords } from '../../scenario/acts/written-words.ts';
 import type { Run } from '../../scenario/run.ts';
 import { isCommitEvent } from '../../sim/aurora/narration/key-events.ts';
 import { comparePositions, millis, type Position } from '../../sim/engine/time.ts';
@@ -21,10 +22,9 @@ const QUIET_US = millis(3);
 const MAX_WAIT_US = millis(20);
 const MAX_FAILOVER_US = millis(30_000);
 
-/** Returns the reader's latest word. Its UPDATE comes right after the act that reserves its row. */
+/** Returns the reader's latest word. */
 export function wordInRun({ interventions }: Run): string | null {
-  const update = interventions.findLast((_, k) => interventions[k - 1]?.act.op === 'reserve-row');
-  const word = update && wordOfAct(update.act);
+  const word = writtenWords(interventions).at(-1)?.word;
   return word ? cleanWord(word) : null;
 }
 
@@ -65,13 +65,9 @@ function tryWrite(
 function chooseOrder(player: RunPlayer, word: string): number | undefined {
   const [replica] = runningReplicas(player.view());
   const pending = pendingKeys(player);
-  const written = player.run().interventions.flatMap(({ at, act }, k, all) => {
-    const next = all[k + 1];
-    const isPast = comparePositions(at, player.position()) < 0;
-    return isPast && act.op === 'reserve-row' && next && wordOfAct(next.act) === word
-      ? [act.id]
-      : [];
-  });
+  const written = writtenWords(player.run().interventions)
+    .filter((each) => each.word === word && comparePositions(each.update.at, player.position()) < 0)
+    .map(({ id }) => id);
   const usable: number[] = [];
   for (const id of ORDER_IDS.filter((each) => !pending.includes(each))) {
     const write = tryWrite(player, id, word);

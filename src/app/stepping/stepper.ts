@@ -24,14 +24,9 @@ import type { ActionLine } from '../../text/caption.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { statementIn } from '../tracing/find-statement.ts';
 import { createFollower, type Follower } from './create-follower.ts';
-import {
-  recentWrites,
-  type SearchResult,
-  seekTo,
-  seekToNextWrite,
-  seekToStorageRead,
-} from './find-request.ts';
+import { recentWrites, type SearchResult, seekTo, seekToNextWrite } from './find-request.ts';
 import { PlayThrough } from './play-through.ts';
+import { seekToRead } from './read-word.ts';
 import { RequestFollower } from './request-follower.ts';
 import { WRITE } from './request-kinds.ts';
 import { sendReadBack } from './send-read-back.ts';
@@ -298,12 +293,12 @@ export class Stepper {
     return this.#followIfFound('coalescing', result);
   }
 
-  /** Starts stepping through a replica's read. Resolves to false if there is nothing to read. */
+  /** Starts stepping through a read. Resolves to false if there is nothing to read. */
   followRead(): Promise<boolean> {
     return this.#enqueue(async () => {
       // A double click must not send a second query.
       if (this.#follower) return true;
-      return this.#followIfFound('read', await seekToStorageRead(this.#player));
+      return this.#followIfFound('read', await seekToRead(this.#player));
     });
   }
 

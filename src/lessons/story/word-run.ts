@@ -1,9 +1,10 @@
 /** The runs of the story and its depth, which all write the reader's word to the same row. */
+
+import { wordOfAct } from '../../scenario/acts/written-words.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import { cleanWord, DEFAULT_WORD } from '../../text/word.ts';
-import { wordOfAct } from '../captions/stepper/word-acts.ts';
 import type { QuestionMoment } from '../kit/question.ts';
 import { sixCopiesRun } from '../kit/six-copies-run.ts';
 

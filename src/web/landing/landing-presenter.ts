@@ -13,6 +13,7 @@ import { undoLastAction } from '../../app/run/undo-last-action.ts';
 import { statusPeriodMs } from '../../app/run/workload.ts';
 import { LifecycleTracker } from '../../app/selectors/lifecycle-tracker.ts';
 import { whyActIsNoOp } from '../../scenario/acts/preconditions.ts';
+import { latestWord } from '../../scenario/acts/written-words.ts';
 import type { Run } from '../../scenario/run.ts';
 import { type Act, type DropAct, isDropAct } from '../../sim/aurora/intervention.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
@@ -311,7 +312,9 @@ export class LandingPresenter {
   async showRead(): Promise<void> {
     if (!loadedDetails() && !(await this.#loadDetails())) return;
     this.opened.choose(undefined);
-    if (!runningReplicas(this.#handle.player.view()).some(isNodeReachable))
+    const { player } = this.#handle;
+    const hasWord = latestWord(player.run(), player.position());
+    if (!hasWord && !runningReplicas(player.view()).some(isNodeReachable))
       this.#showNotice(NO_REPLICA_CAPTION);
     else if (!(await this.#handle.stepper.followRead())) this.#showNotice(NO_READ_CAPTION);
   }

@@ -1,6 +1,7 @@
 /** Turns a run's acts into the actions that a reader would count. */
 
 import { allActsOf, type MarkedAct } from '../../../scenario/acts/left-out.ts';
+import { writtenWords } from '../../../scenario/acts/written-words.ts';
 import { deepEqual } from '../../../scenario/json-values.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { Act, Intervention } from '../../../sim/aurora/intervention.ts';
@@ -98,10 +99,17 @@ export function listActions(run: Run): readonly RunAction[] {
   const cached = cache.get(run);
   if (cached) return cached;
   const all = withoutBookkeeping(allActsOf(run));
+  const words = new Map(writtenWords(allActsOf(run)).map(({ update, word }) => [update, word]));
   const actions: RunAction[] = [];
   for (let start = 0, first = all[0]; first; first = all[start]) {
     const interventions = all.slice(start, start + countFolded(all, start, first));
-    actions.push({ number: actions.length + 1, interventions, status: statusOf(interventions) });
+    const word = words.get(first);
+    actions.push({
+      number: actions.length + 1,
+      interventions,
+      status: statusOf(interventions),
+      ...(word && { word }),
+    });
     start += interventions.length;
   }
   cache.set(run, actions);

@@ -45,7 +45,7 @@ function absentEntry(action: RunAction, { history, playedTo }: Facts): AccountEn
   const isAhead = status === 'applied' && !(playedTo && isBefore(at, playedTo));
   const schedule = isAhead ? `Scheduled for ${formatSpan(at.timeUs)}.` : '';
   return {
-    ...nameAction(acts, [...targets], history.stateBefore(at).writer, isAhead),
+    ...nameAction(acts, [...targets], history.stateBefore(at).writer, isAhead, action.word),
     key: keyOf(action),
     action,
     at,
@@ -76,6 +76,7 @@ function actionEntry(
       machines,
       before.writer,
       false,
+      action.word,
     ),
     ...(after
       ? withLoss(

@@ -18,6 +18,7 @@ import {
   formatNumber,
   spellCount,
 } from '../../../text/format.ts';
+import { quoteWord } from '../../../text/word.ts';
 import { isImportedRows } from '../actions/list-actions.ts';
 import { formatSpan, formatTimes } from './duration.ts';
 
@@ -30,6 +31,7 @@ const IRREGULAR_PAST: Readonly<Record<string, string>> = {
   set: 'set',
   run: 'ran',
   grow: 'grew',
+  write: 'wrote',
   stop: 'stopped',
 };
 
@@ -143,8 +145,11 @@ export function nameAction(
   machines: readonly string[],
   writer: string,
   isAhead: boolean,
+  word?: string,
 ): { readonly title: string; readonly label: string } {
-  const phrases = phrasesOf(acts, machines, writer);
+  const phrases = word
+    ? acts.map((): Phrase => ['write', quoteWord(word)])
+    : phrasesOf(acts, machines, writer);
   const [verb, object, rest] = phrases[0] ?? ['', ''];
   const verbs = [...new Set(phrases.map(([each]) => each))];
   const count = phrases.filter((each) => each[0] === verb && each[1] === object).length;
@@ -152,7 +157,9 @@ export function nameAction(
     parts.filter(Boolean).join(' ');
   const done = isAhead ? `will ${formatList(verbs)}` : formatList(verbs.map(pastOf));
   const short = object.replace(/^(the|an?|replica) /, '');
-  const label = isAhead ? words(verb, short) : words(short, verb !== 'run' && pastOf(verb));
+  const label = isAhead
+    ? words(verb, short)
+    : words(short, verb !== 'run' && !word && pastOf(verb));
   return {
     title: capitalize(words(done, object, rest, count > 1 && formatTimes(count))),
     label: words(label, count > 1 && `×${count}`),

@@ -22,6 +22,8 @@ export interface FollowedSelect extends WithSteps<SelectStepKind> {
   readonly page: FollowedRead | null;
   /** The write whose row is read back, if any. */
   readonly write: WriteLifecycle | null;
+  /** The earlier write of the reader's word to this row, if the read is not its read-back. */
+  readonly wordWrite?: WriteLifecycle | null;
   /** True once the instance has sent the result. */
   readonly isAnswered: boolean;
 }

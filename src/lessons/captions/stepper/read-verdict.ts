@@ -29,7 +29,7 @@ function hasNoteSince(
 }
 
 /** True if the SELECT was sent to a replica that had not yet applied the commit. */
-function wasLagging(moment: ReadMoment, { commitLsn }: WriteLifecycle): boolean {
+export function wasLagging(moment: ReadMoment, { commitLsn }: WriteLifecycle): boolean {
   const { select } = moment.request;
   const replica = select && findInstanceView(moment.view, select.instance);
   if (!select || replica?.role !== 'replica' || commitLsn === null) return false;

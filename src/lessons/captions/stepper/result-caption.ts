@@ -8,6 +8,7 @@ import type { StepCaption } from '../library/step.ts';
 import { readVerdict } from './read-verdict.ts';
 import { hostOf, type ReadMoment } from './step-moment.ts';
 import { nameChange } from './value-text.ts';
+import { withWordResult } from './word-result.ts';
 
 /** Says where the page came from. */
 function describeSource({ request: { page, select }, group }: ReadMoment): Clause {
@@ -43,7 +44,7 @@ function plainCaption(moment: ReadMoment): StepCaption {
 export function resultCaption(moment: ReadMoment): StepCaption {
   const { write, select } = moment.request;
   const verdict = readVerdict(moment);
-  if (!write || !verdict) return plainCaption(moment);
+  if (!write || !verdict) return withWordResult(moment, plainCaption(moment));
   const valueRead = verdict.value;
   const source = describeSource(moment);
   const read = (meaning: string): StepCaption => {

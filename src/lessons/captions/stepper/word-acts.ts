@@ -1,7 +1,7 @@
 /** The reader's own statements. They are built as data, so the word never passes through a parser. */
 import { rowChangeOf } from '../../../analysis/history/row/row-change.ts';
 import type { WriteLifecycle } from '../../../analysis/history/write-lifecycle.ts';
-import type { Act, SqlAct } from '../../../sim/aurora/intervention.ts';
+import type { SqlAct } from '../../../sim/aurora/intervention.ts';
 import { CLUSTER_ENDPOINT } from '../../../sim/aurora/volume/topology.ts';
 import {
   FIRST_CONSOLE_SESSION,
@@ -66,13 +66,4 @@ export function readBackAct(write: WriteLifecycle, endpoint: ActorId): SqlAct | 
   );
   if (where.length !== 1) return null;
   return statementAct({ kind: 'select', table, where, columns: 'all', limit: null }, endpoint);
-}
-
-/** Returns the word that an act writes, or null if it is not an UPDATE of an order's item. */
-export function wordOfAct(act: Act): string | null {
-  const statement = act.op === 'sql' ? act.statements[0] : undefined;
-  const set = statement?.kind === 'update' ? statement.set[0] : undefined;
-  return set?.column === 'item' && 'value' in set && typeof set.value === 'string'
-    ? set.value
-    : null;
 }

@@ -9,6 +9,7 @@ import {
   type WriteLifecycle,
   writeOutcome,
 } from '../../../analysis/history/write-lifecycle.ts';
+import { wordOfAct } from '../../../scenario/acts/written-words.ts';
 import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
 import {
   hostOfSegment,
@@ -18,7 +19,6 @@ import {
 import { memoize } from '../../../sim/engine/memoize.ts';
 import { millis } from '../../../sim/engine/time.ts';
 import { areNodesConnected, isNodeReachable } from '../../../status/components/nodes.ts';
-import { wordOfAct } from '../../captions/stepper/word-acts.ts';
 import {
   isCrashAct,
   isRestartAct,

@@ -1,8 +1,8 @@
 import { median, rollups } from 'd3-array';
 import { beforeAll, expect, it } from 'vitest';
 import { courseLink } from '../../../app/course/course-rows.ts';
-import { wordOfAct } from '../../../lessons/captions/stepper/word-acts.ts';
 import { STORY } from '../../../lessons/story/order.ts';
+import { wordOfAct } from '../../../scenario/acts/written-words.ts';
 import { openStory, walkStory } from './story.testkit.ts';
 
 const WORD = 'zebra';

@@ -1,0 +1,90 @@
+/** Reads the row to which the reader wrote a word earlier in the run. */
+import { type FollowedSelect, startSelect } from '../../analysis/history/row/followed-select.ts';
+import { rowChangeOf } from '../../analysis/history/row/row-change.ts';
+import { startRowRead } from '../../analysis/history/row/row-read.ts';
+import { type WriteLifecycle, writeOutcome } from '../../analysis/history/write-lifecycle.ts';
+import { readOrderAct } from '../../lessons/captions/stepper/word-acts.ts';
+import { latestWord, type WrittenWord } from '../../scenario/acts/written-words.ts';
+import { deepEqual } from '../../scenario/json-values.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
+import { comparePositions, millis } from '../../sim/engine/time.ts';
+import { isNodeReachable, runningReplicas } from '../../status/components/nodes.ts';
+import type { RunPlayer } from '../run/run-player.ts';
+import { findStatement } from '../tracing/find-statement.ts';
+import { type SearchResult, seekTo, seekToStorageRead, sendQuery } from './find-request.ts';
+import { RequestHistory } from './request-history.ts';
+import { type RequestKind, readKind, WRITE } from './request-kinds.ts';
+import { awaitReplica, writerEndpoint } from './send-read-back.ts';
+
+/** A write commits within this time, even if its redo has to be sent again. */
+const MAX_COMMIT_US = millis(100);
+/** A later eviction is not worth skipping that much of the run. */
+const MAX_EVICTION_US = millis(400);
+
+/** Returns null until the word's UPDATE has reached an instance. */
+function historyOf(player: RunPlayer, { update }: WrittenWord) {
+  const arrival = findStatement(player, update, () => true);
+  return arrival && new RequestHistory(player, WRITE, arrival.count);
+}
+
+/** If a SELECT of the reader's row arrives in `event`, returns their word's write as of then. */
+function wordWriteAt(player: RunPlayer, event: AuroraEvent): WriteLifecycle | null {
+  const written = latestWord(player.run(), event);
+  const statements = [startRowRead(event)?.statement];
+  if (!written || !deepEqual(statements, readOrderAct(written.id).statements)) return null;
+  const history = historyOf(player, written);
+  return history?.current() ? history.after(event) : null;
+}
+
+/** Follows a read that has steps of its own, unlike a read-back. */
+export const loneReadKind = (player: RunPlayer): RequestKind<FollowedSelect> => ({
+  ...readKind(() => null),
+  start(event) {
+    const read = startSelect(event, null);
+    return read && { ...read, wordWrite: wordWriteAt(player, event) };
+  },
+});
+
+/** The reader may have left the steps before the commit. A stuck write leaves the player in place. */
+async function awaitCommit(player: RunPlayer, written: WrittenWord): Promise<SearchResult> {
+  const write = historyOf(player, written)?.current();
+  if (write && writeOutcome(write)) return 'found';
+  return seekTo(
+    player,
+    MAX_COMMIT_US,
+    ({ envelope }) => envelope.type === 'REPLY' && envelope.message.session === written.session,
+  );
+}
+
+/** Waits until the replica has the commit and, if it soon evicts the page, must ask storage for it. */
+async function awaitCacheMiss(player: RunPlayer, written: WrittenWord): Promise<SearchResult> {
+  const write = historyOf(player, written)?.current();
+  const replica = runningReplicas(player.view()).find(isNodeReachable);
+  if (!write || !replica) return 'none';
+  const result = await awaitReplica(player, replica, write);
+  const page = rowChangeOf(write)?.page;
+  const willEvict =
+    player.run().scenario.config.replicaEvictsAfterUs &&
+    replica.cache.some((each) => each.page === page);
+  if (result !== 'found' || !willEvict) return result;
+  return seekTo(player, MAX_EVICTION_US, ({ notes }) =>
+    notes.some(
+      (note) => note.type === 'evicted' && note.instance === replica.id && note.page === page,
+    ),
+  );
+}
+
+/**
+ * Moves to the arrival of a read of the reader's row, or of any row if they have written no word.
+ * Without a replica, as after a failover, the writer reads their row.
+ */
+export async function seekToRead(player: RunPlayer): Promise<SearchResult> {
+  const written = latestWord(player.run(), player.position());
+  if (!written) return seekToStorageRead(player);
+  for (const wait of [awaitCommit, awaitCacheMiss])
+    if ((await wait(player, written)) === 'canceled') return 'canceled';
+  const [view, now] = [player.view(), player.position()];
+  const endpoint = runningReplicas(view).find(isNodeReachable)?.id ?? writerEndpoint(view);
+  const later = player.run().interventions.filter(({ at }) => comparePositions(at, now) > 0);
+  return sendQuery(player, readOrderAct(written.id, endpoint), [], later);
+}

@@ -270,3 +270,31 @@ test('a lesson that is saved as a web page continues from disk', async ({ visito
   await visitor.click(await visitor.textOf('#main-button'));
   await expectPoll(() => visitor.textOf('#headline')).not.toBe(headline);
 });
+
+/** Drags a slider from near its start to a share of its width, where it must stay after the release. */
+async function dragAndRelease(visitor: BrowserUser, label: string, share: number): Promise<void> {
+  const selector = `[type=range][aria-label="${label}"]`;
+  await expectPoll(() => visitor.count(selector)).toBe(1);
+  const read = async () => {
+    await visitor.waitUntilSettled();
+    return visitor.tab.evaluate((query) => {
+      const slider = document.querySelector(query)!;
+      const { x, y, width } = slider.getBoundingClientRect();
+      return { x, y, width, time: /[\d.]+\sms/.exec(slider.ariaValueText!)?.[0] };
+    }, selector);
+  };
+  const { x, y, width, time } = await read();
+  const pointAt = (at: number) => ({ x: Math.round(x + at * width), y: Math.round(y + 12) });
+  let heldTime = time;
+  await visitor.tab.drag([0.05, 0.1, share].map(pointAt), async () => {
+    heldTime = (await read()).time;
+  });
+  expect(heldTime).not.toBe(time);
+  expect((await read()).time).toBe(heldTime);
+}
+
+test('a dragged crash stays where it is released', async ({ visitor, site }) => {
+  await visitor.open(`${site.url}#q=sooner`);
+  await dragAndRelease(visitor, 'Moment of the crash', 0.2);
+  await visitor.expectCaption('sooner.lost');
+});

@@ -48,6 +48,14 @@ export async function openFirefox(home: string): Promise<BrowserTab> {
       await (pointerType === 'touch' ? found.tap() : found.click());
       clickInterval = sleep(CLICK_INTERVAL_MS);
     },
+    drag: async (points, whileHeld) => {
+      for (const [k, { x, y }] of points.entries()) {
+        await page.mouse.move(x, y);
+        if (k === 0) await page.mouse.down();
+      }
+      await whileHeld();
+      await page.mouse.up();
+    },
     type: (text) => page.keyboard.type(text),
     switchToFrame: async (find) => {
       const inner = await (await findElement(find, null)).contentFrame();

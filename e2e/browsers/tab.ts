@@ -18,6 +18,8 @@ export interface BrowserTab {
     find: PageFunction<Arg, Element>,
     arg: Arg,
   ): Promise<void>;
+  /** Drags the mouse through points of the viewport. `whileHeld` runs before the release. */
+  drag(points: readonly { x: number; y: number }[], whileHeld: () => Promise<void>): Promise<void>;
   /** Types into the focused element. */
   type(text: string): Promise<void>;
   /** Directs all further commands to the given frame, until the next `goto`. */

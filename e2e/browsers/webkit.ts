@@ -53,6 +53,16 @@ export async function openWebKit(home: string): Promise<BrowserTab> {
       await driver.actions().move({ origin, duration: 0 }).press().release().perform();
       clickInterval = sleep(CLICK_INTERVAL_MS);
     },
+    drag: async (points, whileHeld) => {
+      const actions = driver.actions();
+      for (const [k, point] of points.entries()) {
+        actions.move({ ...point, duration: 0 });
+        if (k === 0) actions.press();
+      }
+      await actions.perform();
+      await whileHeld();
+      await driver.actions().release().perform();
+    },
     type: (text) => driver.actions().sendKeys(text).perform(),
     switchToFrame: async (find) =>
       driver.switchTo().frame(await driver.executeScript<WebElement>(find, null)),

@@ -27,8 +27,11 @@ export function bindDrag(
   ...grips: HTMLElement[]
 ): void {
   let drag: { previous: PointerEvent; isUndecided: boolean } | null = null;
+  // Firefox moves a range input to the pointer once more, just after `pointerup`.
+  let releasedValue: { value: string } | null = null;
   element.oninput = () => {
-    if (!drag) listener.input?.();
+    if (releasedValue) Object.assign(element, releasedValue);
+    else if (!drag) listener.input?.();
   };
   for (const each of [element, ...grips])
     each.addEventListener('pointerdown', (event) => {
@@ -55,5 +58,10 @@ export function bindDrag(
       if (type === 'pointerup' && drag.isUndecided) listener.press?.(event);
       drag = null;
       listener.end();
+      if (!(element instanceof HTMLInputElement)) return;
+      releasedValue = { value: element.value };
+      setTimeout(() => {
+        releasedValue = null;
+      });
     });
 }

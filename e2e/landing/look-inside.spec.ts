@@ -101,7 +101,11 @@ for (const [screen, fragment] of [
       test.use({ hasTouch: true, isMobile: true, viewport: PHONE });
 
       test('opens by a tap or a pinch', async ({ page }) => {
-        await button(page, 'Look inside the writer').tap();
+        if (fragment) await button(page, 'Look inside the writer').tap();
+        else {
+          await button(page, 'Actions for the writer').tap();
+          await page.getByRole('menuitem', { name: 'Look inside' }).tap();
+        }
         await expectOpened(page, 'the writer');
         await closeButton(page).tap();
         const { x, y } = await centerOf(button(page, 'Kill B1'));
@@ -128,7 +132,8 @@ for (const [screen, fragment] of [
 test('a double tap on Close opens nothing else, although iOS does not count taps', async ({
   page,
 }) => {
-  await openPage(page);
+  // A lesson has no menus, so its magnifiers take taps.
+  await openPage(page, '#q=4');
   await button(page, 'Look inside B1').click();
   await expectOpened(page, 'B1');
   const tap = (name: string, timeStamp: number) =>

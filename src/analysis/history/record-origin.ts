@@ -1,17 +1,16 @@
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
+import type { LogRecord } from '../../sim/aurora/volume/record.ts';
 import type { SegmentId } from '../../sim/aurora/volume/topology.ts';
 import type { Lsn, SessionId } from '../../sim/database/ids.ts';
 
 /** Where a segment got a record from: the writer, or a peer segment through gossip. */
 export type RecordSource = { readonly from: 'writer' } | { readonly from: SegmentId };
 
-const sessionThatLogged = (event: AuroraEvent, lsn: Lsn): SessionId | null =>
-  event.notes.flatMap((note) =>
-    note.type === 'mtr-closed' && note.records.some((record) => record.lsn === lsn)
-      ? [note.session]
-      : [],
-  )[0] ?? null;
+const mtrThatLogged = ({ notes }: AuroraEvent, lsn: Lsn) =>
+  notes
+    .filter((note) => note.type === 'mtr-closed')
+    .find(({ records }) => records.some((record) => record.lsn === lsn));
 
 const queryTextOf = ({ envelope }: AuroraEvent, session: SessionId): string | null => {
   if (envelope.type !== 'QUERY') return null;
@@ -26,11 +25,20 @@ const queryTextOf = ({ envelope }: AuroraEvent, session: SessionId): string | nu
 export function findStatementForRecord(events: Iterable<AuroraEvent>, lsn: Lsn): string | null {
   let session: SessionId | null = null;
   for (const event of events) {
-    session ??= sessionThatLogged(event, lsn);
+    session ??= mtrThatLogged(event, lsn)?.session ?? null;
     const text = session === null ? null : queryTextOf(event, session);
     if (text !== null) return text;
   }
   return null;
+}
+
+/** Returns the record at `lsn`, if `events` include the one that logged it. */
+export function findLoggedRecord(events: Iterable<AuroraEvent>, lsn: Lsn): LogRecord | undefined {
+  for (const event of events) {
+    const mtr = mtrThatLogged(event, lsn);
+    if (mtr) return mtr.records.find((record) => record.lsn === lsn);
+  }
+  return undefined;
 }
 
 const rangeContains = ({ first, last }: { first: Lsn; last: Lsn }, lsn: Lsn): boolean =>

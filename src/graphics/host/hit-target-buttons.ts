@@ -1,8 +1,16 @@
 import type { ClusterTarget } from '../scene/cluster/display.ts';
-import { insetRect } from '../scene/drawing/geometry.ts';
+import { elementBox, machineAt, navigationBox } from '../scene/cluster/menus/machine-buttons.ts';
+import type { Point, Rect } from '../scene/drawing/display-list.ts';
 import type { EntityRef, HitTarget } from '../scene/drawing/picture.ts';
 import { findNearestInDirection, isArrowKey } from '../scene/drawing/spatial-navigation.ts';
-import { createButton, createElement, getText, setText, setTickingText } from './dom.ts';
+import {
+  createButton,
+  createElement,
+  createIcon,
+  getText,
+  setText,
+  setTickingText,
+} from './dom.ts';
 import { isMagnifier } from './opening-targets.ts';
 import styles from './picture.module.css';
 import { isRepeatedClick, watchDoubleTaps } from './repeated-click.ts';
@@ -74,6 +82,8 @@ export class HitTargetButtons<S extends HitTarget> {
     return owner?.menuOf ?? owner?.entity ?? null;
   }
 
+  machineAt = (at: Point): S | undefined => machineAt(this.#targets, at);
+
   buttonOf = ({ id }: S): HTMLButtonElement | undefined => this.#buttons.get(id);
 
   /** Moves the focus to the nearest button in the arrow key's direction. */
@@ -82,8 +92,7 @@ export class HitTargetButtons<S extends HitTarget> {
     const from = this.targetOf(target);
     if (!from || !isArrowKey(key) || altKey || ctrlKey || metaKey || shiftKey) return;
     event.preventDefault();
-    // A kill target touches its magnifier, but must not count as part of the magnifiers' column.
-    const boxOf = (hitTarget: S) => insetRect(hitTarget, 2, 0);
+    const boxOf = (hitTarget: S) => navigationBox(hitTarget, this.#targets);
     const focusable = this.#targets.filter(({ isPointerOnly }) => !isPointerOnly);
     const next = findNearestInDirection(focusable, boxOf(from), key, boxOf);
     if (next) this.buttonOf(next)?.focus();
@@ -103,23 +112,17 @@ export class HitTargetButtons<S extends HitTarget> {
   }
 
   /**
-   * Highlights the button of the message that a click would drop. CSS `:hover` could highlight
+   * Highlights the button that a click near a message goes to. CSS `:hover` could highlight
    * another one, because the buttons overlap.
    */
-  pointAt(message: S | undefined): void {
-    for (const [id, node] of this.#buttons)
-      node.toggleAttribute('data-pointed', id === message?.id);
+  pointAt(target: S | undefined): void {
+    for (const [id, node] of this.#buttons) node.toggleAttribute('data-pointed', id === target?.id);
   }
 
   /** Shows why the target is disabled. Hides the tooltip if the target is enabled or absent. */
   #showDisabledReason(hitTarget?: S): void {
     const reason = hitTarget?.action?.reason ?? '';
     this.#rejectedId = reason && (hitTarget?.id ?? '');
-    this.showTooltip(reason, hitTarget);
-  }
-
-  /** Shows a text below a target, until the next click or change of focus. */
-  showTooltip(reason: string, hitTarget?: S): void {
     if (getText(this.#reasonTooltip) === reason) return;
     setText(this.#reasonTooltip, reason);
     if (hitTarget)
@@ -153,7 +156,7 @@ export class HitTargetButtons<S extends HitTarget> {
     let firstAdded: HTMLButtonElement | undefined;
     for (const hitTarget of targets) {
       const node = this.#buttons.get(hitTarget.id) ?? this.#createButton(hitTarget);
-      updateButton(node, hitTarget);
+      updateButton(node, hitTarget, elementBox(hitTarget, targets));
       if (!node.parentNode) {
         if (mayInheritFocus(hitTarget)) firstAdded ??= node;
         if (hitTarget.isDeferred) this.root.append(node);
@@ -174,12 +177,14 @@ export class HitTargetButtons<S extends HitTarget> {
     if (next instanceof HTMLElement) next.focus({ preventScroll: true });
   }
 
-  #createButton({ id, entity, menuOf, isPointerOnly }: S): HTMLButtonElement {
+  #createButton(target: S): HTMLButtonElement {
+    const { id, entity, menuOf, isPointerOnly } = target;
     const onClick = (click: MouseEvent): void => {
       const hitTarget = this.targetOf(node);
       if (hitTarget) this.activate(hitTarget, click);
     };
     const node = createButton(styles['target'], onClick, createElement('span', undefined));
+    if (isMagnifier(target)) node.append(createIcon('magnifier'));
     if (isPointerOnly) Object.assign(node, { tabIndex: -1, ariaHidden: 'true' });
     if (entity) Object.assign(node.dataset, { target: entity.id, kind: entity.kind });
     if (menuOf) {
@@ -204,15 +209,18 @@ function toneOf(target: ClusterTarget): string {
   return isMagnifier(target) ? 'open' : 'info';
 }
 
-function updateButton(node: HTMLButtonElement, target: ClusterTarget): void {
-  const { name, action, opens, outlinedShare = 1, x, y, w, h } = target;
-  const css = `left:${x}px;top:${y}px;width:${w}px;height:${h}px;--outlined:${h * outlinedShare}px`;
+function updateButton(node: HTMLButtonElement, target: ClusterTarget, { x, y, w, h }: Rect): void {
+  const { name, action, opens, outlinedShare = 1, iconAt } = target;
+  const icon = iconAt ? `--icon-x:${w * iconAt.x}px;--icon-y:${h * iconAt.y}px` : '';
+  const css = `left:${x}px;top:${y}px;width:${w}px;height:${h}px;--whole:${target.w}px;--outlined:${h * outlinedShare}px;${icon}`;
   const reason = action?.reason ?? '';
   const cacheKey = `${name}${reason}${css}${target.checkbox?.isChecked}`;
   if (node.dataset['rendered'] === cacheKey) return;
   node.dataset['rendered'] = cacheKey;
   node.style.cssText = css;
   node.dataset['tone'] = toneOf(target);
+  node.toggleAttribute('data-extended', w < target.w);
+  node.toggleAttribute('data-ignores-touch', !!target.ignoresTouch);
   if (isMagnifier(target)) node.ariaExpanded = String(opens === null);
   if (target.checkbox)
     Object.assign(node, { role: 'checkbox', ariaChecked: String(target.checkbox.isChecked) });

@@ -3,50 +3,58 @@ import { rect } from '../scene/drawing/geometry.ts';
 import type { HitTarget } from '../scene/drawing/picture.ts';
 import { MessageAim } from './message-aim.ts';
 
-const NODE = rect(100, 0, 400, 44);
 const at = (x: number, y = 22) => ({ x, y });
 const message = (id: string, x: number): HitTarget => ({
   ...rect(x - 22, 0, 44, 44),
+  drawn: rect(x - 4, 18, 8, 8),
   id,
   name: id,
   entity: null,
 });
 
-function aimAfter(frames: readonly (readonly HitTarget[])[], isMoving = true) {
+function aimAt(...targets: readonly HitTarget[]) {
   const aim = new MessageAim<HitTarget>();
-  for (const targets of frames) aim.onFrame(() => targets, isMoving);
+  aim.onFrame(() => targets);
   return aim;
 }
 
 it('drops the nearest of two overlapping messages', () => {
-  const aim = aimAfter([[message('a', 50), message('b', 60)]], false);
-  expect([52, 58, 90].map((x) => aim.click(at(x)))).toMatchObject([{ id: 'a' }, { id: 'b' }, null]);
+  const aim = aimAt(message('a', 50), message('b', 60));
+  expect([44, 66, 90].map((x) => aim.click(at(x), false))).toMatchObject([
+    { id: 'a' },
+    { id: 'b' },
+    undefined,
+  ]);
 });
 
-it('drops the message that was under the press, although it has moved on', () => {
-  const aim = aimAfter([[message('a', 10)]]);
-  aim.press(at(10));
-  aim.onFrame(() => [message('a', 80)], true);
-  expect(aim.click(at(10))).toMatchObject({ id: 'a' });
+it.each([false, true])(
+  'drops the pressed message, although it has moved on (over a machine: %s)',
+  (isTaken) => {
+    const aim = aimAt(message('a', 10));
+    aim.press(at(10), isTaken);
+    aim.onFrame(() => [message('a', 80)]);
+    expect(aim.click(at(10), isTaken)).toMatchObject({ id: 'a' });
+  },
+);
+
+it('does not kill the node that the pressed message has entered, unless the user clicks again', () => {
+  const aim = aimAt(message('a', 100));
+  aim.press(at(102), true);
+  aim.onFrame(() => []);
+  expect([aim.click(at(102), true), aim.click(at(102), true)]).toEqual(['arrived', undefined]);
 });
 
-it('does not kill the node that a message has just entered, unless the user clicks again', () => {
-  const aim = aimAfter([[message('a', 98)], []]);
-  expect([aim.click(at(120), NODE), aim.click(at(120), NODE)]).toEqual(['near miss', null]);
-});
-
-it('leaves a click to the node if it is in the middle, far away, late or while paused', () => {
-  const near = [message('a', 90)];
-  expect(aimAfter([near]).click(at(100), rect(80, 0, 60, 44))).toBeNull();
-  expect(aimAfter([near]).click(at(140), NODE)).toBeNull();
-  expect(aimAfter([near, ...Array(30).fill([])]).click(at(120), NODE)).toBeNull();
-  expect(aimAfter([near], false).click(at(120), NODE)).toBeNull();
+it('leaves a press beside a message to the machine, even if the message then slides under it', () => {
+  const aim = aimAt(message('a', 94));
+  aim.press(at(102), true);
+  aim.onFrame(() => [message('a', 100)]);
+  expect(aim.click(at(102), true)).toBeUndefined();
 });
 
 it('builds no target during playback', () => {
   const aim = new MessageAim<HitTarget>();
   let built = 0;
   const build = () => [message('a', ++built)];
-  for (let frame = 0; frame < 100; frame++) aim.onFrame(build, true);
+  for (let frame = 0; frame < 100; frame++) aim.onFrame(build);
   expect(built).toBe(0);
 });

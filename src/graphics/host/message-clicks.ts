@@ -1,7 +1,7 @@
 import type { Point } from '../scene/drawing/display-list.ts';
 import type { HitTarget } from '../scene/drawing/picture.ts';
 import type { HitTargetButtons } from './hit-target-buttons.ts';
-import { type MessageAim, nearMissText } from './message-aim.ts';
+import type { MessageAim } from './message-aim.ts';
 
 /** Returns a pointer's position in an element, which a style sheet may have scaled. */
 export function pointIn(element: HTMLElement, { clientX, clientY }: MouseEvent | Touch): Point {
@@ -10,7 +10,7 @@ export function pointIn(element: HTMLElement, { clientX, clientY }: MouseEvent |
   return { x: (clientX - left) / scale, y: (clientY - top) / scale };
 }
 
-/** Gives a message in flight the clicks near it, ahead of the button or the canvas underneath. */
+/** Gives a message in flight the clicks on it, and those near it that are not on a machine or a control. */
 export function listenForMessageClicks<S extends HitTarget>(
   container: HTMLElement,
   drawing: HTMLElement,
@@ -18,29 +18,36 @@ export function listenForMessageClicks<S extends HitTarget>(
   aim: MessageAim<S>,
   signal: AbortSignal,
 ): void {
-  /** Controls over the picture keep their clicks, and a magnifier all but those on a message itself. */
-  const mayHitMessage = (event: MouseEvent): boolean => {
+  /** Returns what lies under the pointer, or null if it is on something other than the picture. */
+  function locate(event: MouseEvent) {
     const button = buttons.targetOf(event.target);
-    if (!button) return drawing.contains(event.target as Node);
-    return button.action !== undefined || aim.isOnMessage(pointIn(drawing, event));
-  };
+    if (!button && !drawing.contains(event.target as Node)) return null;
+    const at = pointIn(drawing, event);
+    const machine = buttons.machineAt(at);
+    const isControl = !!button && !button.action && !button.drawn;
+    // A message's button is larger than the message, and may reach over a machine.
+    return { at, isTaken: isControl || !!machine, covered: button?.drawn && machine };
+  }
   const onMove = (event: PointerEvent): void => {
-    const message = mayHitMessage(event) ? aim.messageAt(pointIn(drawing, event)) : undefined;
+    const under = locate(event);
+    const message = under ? aim.messageAt(under.at, under.isTaken) : undefined;
     drawing.style.cursor = message ? 'pointer' : '';
-    buttons.pointAt(message);
+    buttons.pointAt(message ?? under?.covered);
+  };
+  const onPress = (event: PointerEvent): void => {
+    const under = locate(event);
+    if (under) aim.press(under.at, under.isTaken);
   };
   const onClick = (event: MouseEvent): void => {
     // A click from the keyboard has no position.
-    if (event.detail === 0 || !mayHitMessage(event)) return;
-    const pressed = buttons.targetOf(event.target);
-    const result = aim.click(pointIn(drawing, event), pressed?.entity ? pressed : undefined);
-    if (!result) return;
+    const under = event.detail === 0 ? null : locate(event);
+    const target = under && (aim.click(under.at, under.isTaken) ?? under.covered);
+    if (!target) return;
     event.stopPropagation();
-    if (result === 'near miss') buttons.showTooltip(nearMissText(pressed?.name ?? ''), pressed);
-    else buttons.activate(result, event);
+    if (target !== 'arrived') buttons.activate(target, event);
   };
   const options = { signal, capture: true };
   container.addEventListener('pointermove', onMove, options);
-  container.addEventListener('pointerdown', (event) => aim.press(pointIn(drawing, event)), options);
+  container.addEventListener('pointerdown', onPress, options);
   container.addEventListener('click', onClick, options);
 }

@@ -14,10 +14,8 @@ export const findCloseTarget = (targets: readonly ClusterTarget[]): ClusterTarge
 
 /** Returns the target that closes the opened page or, failing that, the opened machine. */
 export const findZoomOutTarget = (targets: readonly ClusterTarget[]): ClusterTarget | undefined =>
-  targets.find(
-    (each) =>
-      each.opens && each.opens.page === undefined && !isMagnifier(each) && !each.isPointerOnly,
-  ) ?? findCloseTarget(targets);
+  targets.find((each) => each.opens && each.opens.page === undefined && !isMagnifier(each)) ??
+  findCloseTarget(targets);
 
 const distanceTo = (box: Rect, { x, y }: Point): number =>
   Math.hypot(Math.max(box.x - x, 0, x - right(box)), Math.max(box.y - y, 0, y - bottom(box)));
@@ -51,9 +49,7 @@ export function findZoomInTarget(
       (each) => each.opens && (each === target || each.opens.id === (target?.menuOf ?? target)?.id),
     );
   const closed = targets.filter(magnifierOf);
-  const pages = targets.filter(
-    ({ opens, isPointerOnly }) => opens?.page !== undefined && !isPointerOnly,
-  );
+  const pages = targets.filter(({ opens }) => opens?.page !== undefined);
   const pointed = at ? [...closed, ...pages].findLast((each) => !distanceTo(each, at)) : focused;
   if (pointed && pages.includes(pointed)) return pointed;
   if (pointed && closed.includes(pointed)) return magnifierOf(pointed);

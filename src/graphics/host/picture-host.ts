@@ -31,6 +31,7 @@ import { watchPixelRatio } from './pixel-ratio.ts';
 import { isPrinting } from './printing.ts';
 import { createRenderErrorAlert } from './render-error.ts';
 import { SceneTransition } from './scene-transition.ts';
+import { markTouchUse } from './touch-use.ts';
 
 /** About 300 dots per inch. */
 const PRINT_PIXEL_RATIO = 3;
@@ -109,6 +110,7 @@ export class PictureHost<S extends HitTarget> {
     document.fonts.addEventListener('loadingdone', onFontsLoaded, { signal });
     const explainAt = (at: Point) => this.#picture?.explainAt?.(at);
     this.#updateTooltip = showMarkTooltips(container, this.drawing, explainAt, signal);
+    markTouchUse(container, this.buttons.root, signal);
     listenForMessageClicks(container, this.drawing, this.buttons, this.#aim, signal);
     this.drawing.addEventListener('click', (click) => {
       const target = this.#picture && hitTargetAt(this.#picture, click.offsetX, click.offsetY);
@@ -179,9 +181,8 @@ export class PictureHost<S extends HitTarget> {
     if (picture.description !== this.#picture?.description)
       this.drawing.ariaLabel = picture.description ?? '';
     const { hitTargets, messageTargets } = picture;
-    const isMoving = this.#isMoving();
-    this.#aim.onFrame(messageTargets, isMoving);
-    const messages = (!isMoving && messageTargets?.()) || [];
+    this.#aim.onFrame(messageTargets);
+    const messages = (!this.#isMoving() && messageTargets?.()) || [];
     this.buttons.show(messages.length > 0 ? [...hitTargets, ...messages] : hitTargets);
     if (hitTargets !== this.hitTargets()) this.#followOpened(picture);
     this.#picture = picture;

@@ -24,7 +24,7 @@ export function createScreenPicture(measure: MeasureText) {
     const picture = (renderAll ?? renderOutside)(model, viewport, display);
     const { hitTargets } = picture;
     if (cached?.from !== hitTargets) {
-      const records = steps && details ? details.latestRecordTargets(model, picture) : [];
+      const records = steps && details ? details.recordTargets(model, picture) : [];
       cached = { from: hitTargets, targets: [...hitTargets, ...records] };
     }
     return { ...picture, hitTargets: cached.targets };

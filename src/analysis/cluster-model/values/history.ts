@@ -13,7 +13,11 @@ export const RECORDS_PER_WRITE = 3;
 export const marksWrites = ({ hides }: Context): boolean => hides('lsns') && hides('write parts');
 
 /** Returns a record that is older than the recent events, unless every segment has discarded it. */
-export function findStoredRecord({ view, inspect }: Context, group: GroupId, lsn: Lsn) {
+export function findStoredRecord(
+  { view, inspect }: Pick<Context, 'view' | 'inspect'>,
+  group: GroupId,
+  lsn: Lsn,
+) {
   const holder = view.groups[group]?.segments.find(({ floor, scl }) => floor < lsn && lsn <= scl);
   if (!holder) return undefined;
   const { log } = inspect((world) => getSegment(world, holder.id).context);

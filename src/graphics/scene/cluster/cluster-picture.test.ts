@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { deriveClusterModel } from '../../../analysis/cluster-model/cluster-model.ts';
 import { RunSource } from '../../../analysis/cluster-model/run-source.testkit.ts';
 import { changedItems } from '../../render/damage.ts';
-import { center, contains, encloses, insetRect, overlaps } from '../drawing/geometry.ts';
+import { center, contains, encloses, insetRect, overlapArea } from '../drawing/geometry.ts';
 import { estimateTextWidth } from '../measure.testkit.ts';
 import { sceneItems, sceneTexts } from '../texts.testkit.ts';
 import { createClusterRenderer } from './cluster-picture.ts';
@@ -64,12 +64,14 @@ describe.each([
     expect(xs).toEqual(Array(6).fill(xs[0]));
   });
 
-  it('a node has a button to open it that is apart from the one that kills it', () => {
+  it('a node’s whole box kills it, apart from a small button that opens it', () => {
     const [kill, open] = ['B1', 'open:B1'].map(
       (id) => picture.hitTargets.find((each) => each.id === id)!,
     );
-    expect(overlaps(kill!, open!)).toBe(false);
-    expect(Math.min(open!.w, open!.h)).toBeGreaterThanOrEqual(44);
+    expect(kill).toMatchObject(picture.boxes['B1']!);
+    expect(overlapArea(kill!, open!) / (kill!.w * kill!.h)).toBeLessThan(0.15);
+    expect(open!.w).toBeGreaterThanOrEqual(32);
+    expect(open!.h).toBeGreaterThanOrEqual(44);
   });
 
   it.each(['W', 'B1'])('the hover outline of an opened %s ends with its header', (id) => {

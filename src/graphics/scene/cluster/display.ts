@@ -1,5 +1,5 @@
 import type { PartId, Subject } from '../../../text/subject.ts';
-import type { Rect } from '../drawing/display-list.ts';
+import type { Point, Rect } from '../drawing/display-list.ts';
 import type { HitTarget, PictureSize } from '../drawing/picture.ts';
 import type { Lsn, Micros } from '../drawing/view-types.ts';
 import type { Theme } from '../theme/palettes.ts';
@@ -56,6 +56,10 @@ export interface ClusterTarget extends HitTarget {
   readonly opens?: { readonly id: string; readonly page?: number } | null;
   /** The share of its height that the hover outline takes, if the rest lies over other labels. */
   readonly outlinedShare?: number;
+  /** The center of a magnifier's icon, as shares of the button's size. The default is its middle. */
+  readonly iconAt?: Point;
+  /** True if a finger goes through to the machine underneath. A mouse and the keyboard reach it. */
+  readonly ignoresTouch?: boolean;
   /** Set on the row of folded storage nodes, which the Fleet view shows one by one. */
   readonly leadsTo?: 'fleet';
   /** Makes the button a checkbox, whose state is a lesson's slider. */

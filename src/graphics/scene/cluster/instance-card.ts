@@ -3,7 +3,7 @@ import type { Rect } from '../drawing/display-list.ts';
 import { bottom, center, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { InstancePlace } from './layout/types.ts';
-import { drawCard, drawLabels, drawPageMagnifier } from './machine.ts';
+import { drawCard, drawLabels } from './machine.ts';
 import { baselineAt, drawPageIcon, fitText, font, PAGE_ASPECT } from './marks.ts';
 import { drawMemory } from './values/memory.ts';
 
@@ -50,5 +50,4 @@ export function drawInstanceCard(
   if (isLineShared && shownNote) return;
   if (memory) drawMemory(pen, memory, place, note);
   else if (place.pages) drawCachedPages(pen, instance.pages, place.pages, isWriter && !place.value);
-  drawPageMagnifier(pen, instance, place);
 }

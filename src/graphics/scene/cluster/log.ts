@@ -49,7 +49,7 @@ export const isSliding = ({ markers }: LogModel, display: FrameDisplay): boolean
   markers.some(({ moved }) => moved && progressSince(moved.atUs, SLIDE_SECONDS, display) < 1);
 
 /** Returns the center and the size of the record in column `k`. */
-function recordAt(
+export function recordAt(
   { logY, record, box }: NodePlace,
   axis: Axis,
   layout: ClusterLayout,

@@ -2,16 +2,13 @@
 
 import type { MachineModel, Note, Wordings } from '../../../analysis/cluster-model/model.ts';
 import type { PaintStyle } from '../drawing/display-list.ts';
-import { center, rect } from '../drawing/geometry.ts';
-import { drawIcon } from '../drawing/icons.ts';
+import { center } from '../drawing/geometry.ts';
+import { drawIcon, LENS_PATH } from '../drawing/icons.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { SceneColors } from '../theme/scene-colors.ts';
 import type { MachinePlace } from './layout/types.ts';
 import { baselineAt, DASH, fitText, font, textColor } from './marks.ts';
 import { drawMenuIcon } from './menus/marks.ts';
-
-const LENS = 'M11 18a7 7 0 1 0 0-14a7 7 0 0 0 0 14M16 16l5 5M8 11h6';
-const OPEN_ICON = ['open', `${LENS}M11 8v6`] as const;
 
 export const cardRadius = ({ box }: MachinePlace): number => Math.min(11, box.h / 4);
 
@@ -88,26 +85,11 @@ function drawNote(
   );
 }
 
-function drawMagnifier(
-  pen: Pen,
-  { magnifier: at, isOpen, page }: MachinePlace,
-  sizePx: number,
-): void {
-  if (page) return;
-  if (at && isOpen) drawIcon(pen, ['close', LENS], at.x, at.y, 18, pen.colors.text);
-  else if (at) drawIcon(pen, OPEN_ICON, at.x, at.y, sizePx, pen.colors.faint);
-}
-
-/** Draws the magnifier on the corner of a machine's page, which must have been drawn before. */
-export function drawPageMagnifier(
-  pen: Pen,
-  { action }: MachineModel,
-  { magnifier: at, page }: MachinePlace,
-): void {
-  if (!at || !page || !action) return;
-  const r = page.h < 44 ? 6 : 8;
-  pen.rect('lens', 'icon', rect(at.x - r, at.y - r, 2 * r, 2 * r), r, { fill: pen.colors.card });
-  drawIcon(pen, OPEN_ICON, at.x, at.y, 2 * r + 1, pen.colors.faint);
+/** A closed machine's magnifier is not on the canvas, because its button shows it only when wanted. */
+function drawButtonIcons(pen: Pen, place: MachinePlace, sizePx: number, color: string): void {
+  const { magnifier: at, menu, isOpen } = place;
+  if (at && isOpen) drawIcon(pen, ['close', LENS_PATH], at.x, at.y, 18, pen.colors.text);
+  if (menu) drawMenuIcon(pen, menu, sizePx, color);
 }
 
 export function drawLabels(
@@ -133,7 +115,5 @@ export function drawLabels(
   if (power && note?.icon && !isNoteDrawn)
     drawIcon(pen, note.icon, power.x, power.y, sizePx, textColor(colors, note.tone));
   else if (power && isLive) drawIcon(pen, 'power', power.x, power.y, sizePx, iconColor);
-  if (!isLive) return;
-  drawMagnifier(pen, place, sizePx);
-  if (place.menu) drawMenuIcon(pen, place.menu, sizePx, iconColor);
+  if (isLive) drawButtonIcons(pen, place, sizePx, iconColor);
 }

@@ -8,7 +8,7 @@ import type { Rect } from '../drawing/display-list.ts';
 import { bottom, center, insetRect, rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { LogColumns, NodePlace } from './layout/types.ts';
-import { cardRadius, drawCard, drawLabels, drawPageMagnifier } from './machine.ts';
+import { cardRadius, drawCard, drawLabels } from './machine.ts';
 import { drawPageIcon, drawTag, fitText, font, TAG_FONT, tagWidth } from './marks.ts';
 import { drawSegments } from './segments/chips.ts';
 import { drawValuePage } from './values/word.ts';
@@ -80,7 +80,6 @@ function withNoteSpace(pen: Pen, { note }: Pick<NodeModel, 'note'>, place: NodeP
   return {
     ...place,
     note: { ...line, w: page.x + page.w - line.x },
-    ...(place.page && { magnifier: { x: page.x + page.w, y: y + 4 } }),
     valuePage: { ...page, y, h: bottom(box) - y - 2 },
   };
 }
@@ -116,5 +115,4 @@ export function drawNodeRow(
     });
   }
   drawDisk(pen, node, place, disk);
-  drawPageMagnifier(pen, node, place);
 }

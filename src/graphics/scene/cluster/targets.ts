@@ -8,20 +8,13 @@ import type {
 } from '../../../analysis/cluster-model/model.ts';
 import type { ClickAction } from '../../../scenario/acts/click-action.ts';
 import type { Rect } from '../drawing/display-list.ts';
-import { bottom, center, contains, insetRect, rect, right } from '../drawing/geometry.ts';
+import { bottom, rect, right } from '../drawing/geometry.ts';
 import type { EntityRef } from '../drawing/picture.ts';
 import { clientBox } from './client.ts';
 import type { ClusterTarget } from './display.ts';
 import type { ClusterLayout, MachinePlace, ZonePlace } from './layout/types.ts';
 import { zonePowerPoint } from './layout/zone-label.ts';
-import {
-  clearOf,
-  killBoxBeside,
-  lookInsideBox,
-  MIN_TARGET_PX,
-  menuBox,
-  TOUCH_PX,
-} from './menus/boxes.ts';
+import { iconBox, MIN_TARGET_PX, magnifierBeside, TOUCH_PX } from './menus/boxes.ts';
 import { segmentChips } from './segments/chips.ts';
 
 function actionVerb({ on, act }: ClickAction): string {
@@ -34,33 +27,6 @@ function spokenName(machine: MachineModel | InstanceModel): string {
   return machine.role === 'Writer' || machine.role === 'New writer'
     ? 'the writer'
     : 'the old writer';
-}
-
-/** Returns the bounds of the button that opens or closes a machine. It never covers the power icon. */
-function magnifierBox({ box, kind, isOpen, power, magnifier }: MachinePlace): Rect | null {
-  if (!magnifier) return null;
-  const isRow = kind === 'node' && !isOpen;
-  const x = Math.max(
-    isRow ? right(box) - TOUCH_PX : magnifier.x - TOUCH_PX / 2,
-    (power?.x ?? 0) + 11,
-  );
-  return rect(x, box.y, TOUCH_PX, isRow ? box.h : Math.min(box.h, TOUCH_PX));
-}
-
-/** An opened machine is killed by its name only, so that exploring its inside is safe. */
-function killBox(place: MachinePlace): Rect {
-  const { box, kind, isOpen, power, name } = place;
-  if (isOpen)
-    return rect(
-      box.x,
-      box.y,
-      (power?.x ?? right(name)) + 18 - box.x,
-      Math.max(name.h, Math.min(TOUCH_PX, box.h / 5)),
-    );
-  const lens = magnifierBox(place);
-  // On a narrow card, the magnifier would otherwise cover the middle of the button.
-  const endsAtLens = lens && (kind === 'node' || contains(insetRect(lens, -1), center(box)));
-  return endsAtLens ? { ...box, w: lens.x - box.x } : box;
 }
 
 /** A low label's button grows upward, because an instance's card lies right below it. */
@@ -112,29 +78,38 @@ function zoneTargets(zone: ZoneModel, place: ZonePlace): readonly ClusterTarget[
   ];
 }
 
-function machineBoxes(place: MachinePlace, hasPage: boolean) {
-  if (!place.menu) return { kill: killBox(place), lens: magnifierBox(place), menu: null };
-  const menu = menuBox(place, place.menu);
-  if (place.isOpen)
-    return {
-      kill: { ...killBox(place), w: menu.x - place.box.x },
-      lens: magnifierBox(place),
-      menu,
-    };
-  const lens = lookInsideBox(place, menu, hasPage);
-  return { kill: clearOf(killBoxBeside(place, menu), lens, !!place.page), lens, menu };
+/** An opened machine is killed by its name only, so that exploring its inside is safe. */
+function openedBoxes({ box, name, power, magnifier, menu }: MachinePlace) {
+  const endX = menu ? menu.x - MIN_TARGET_PX / 2 : (power?.x ?? right(name)) + 18;
+  const lensX = magnifier && Math.max(magnifier.x - TOUCH_PX / 2, (power?.x ?? 0) + 11);
+  return {
+    kill: rect(box.x, box.y, endX - box.x, Math.max(name.h, Math.min(TOUCH_PX, box.h / 5))),
+    lens: lensX === null ? null : rect(lensX, box.y, TOUCH_PX, Math.min(box.h, TOUCH_PX)),
+    menu: menu && rect(endX, box.y, MIN_TARGET_PX, Math.max(name.h, MIN_TARGET_PX)),
+  };
 }
 
-/** Without `hasPage`, a click in the place of the machine's page kills or restarts it. */
+function closedBoxes(place: MachinePlace) {
+  const { box: kill, magnifier } = place;
+  if (place.menu) {
+    const menu = iconBox(place, place.menu);
+    const lens = magnifierBeside(place, menu);
+    return { kill, lens: lens && { ...lens, ignoresTouch: true }, menu };
+  }
+  if (!magnifier) return { kill, lens: null, menu: null };
+  const lens = iconBox(place, magnifier);
+  const iconAt = { x: (magnifier.x - lens.x) / lens.w, y: (magnifier.y - lens.y) / lens.h };
+  return { kill, lens: { ...lens, iconAt }, menu: null };
+}
+
 export function machineTargets(
   machine: MachineModel,
   place: MachinePlace | undefined,
-  hasPage = true,
 ): readonly ClusterTarget[] {
   const { id, action } = machine;
   if (!place || !action) return [];
   const name = spokenName(machine);
-  const { kill: bounds, lens, menu } = machineBoxes(place, hasPage);
+  const { kill: bounds, lens, menu } = place.isOpen ? openedBoxes(place) : closedBoxes(place);
   const kill = {
     id,
     name: `${actionVerb(action)} ${name}`,
@@ -154,35 +129,10 @@ export function machineTargets(
   ].flat();
 }
 
-/** Returns the button over a closed machine's page. It leaves the middle of the others uncovered. */
-function pageTarget(
-  machine: MachineModel,
-  place: MachinePlace | undefined,
-  box: Rect | null | undefined,
-  page: number | undefined,
-): ClusterTarget | [] {
-  const { id, action } = machine;
-  if (!place || place.menu || !box || !action) return [];
-  const middle = center(killBox(place));
-  const h = Math.max(box.h, Math.min(MIN_TARGET_PX, place.box.h));
-  const bounds = { ...box, y: Math.min(box.y, bottom(place.box) - h), h };
-  return {
-    id: `page-of:${id}`,
-    name: page === undefined ? 'Open the pages' : `Open page ${page}`,
-    entity: null,
-    opens: page === undefined ? { id } : { id, page },
-    isPointerOnly: true,
-    ...(contains(insetRect(bounds, -1), middle) ? { ...bounds, w: middle.x - box.x - 2 } : bounds),
-  };
-}
-
 export function clusterTargets(
-  { zones, row, disk, subject }: ClusterModel,
+  { zones }: ClusterModel,
   layout: ClusterLayout,
 ): readonly ClusterTarget[] {
-  // Where the caption invites a click on the instance, its page must not take that click.
-  const hasPage = ({ id, health }: InstanceModel): boolean =>
-    health !== 'down' && !subject?.parts.includes(`power:${id}`);
   return zones.flatMap((zone, k): ClusterTarget[] => {
     const { az, instances, nodes, folded } = zone;
     const place = layout.zones[k];
@@ -197,20 +147,8 @@ export function clusterTargets(
       };
     return [
       zoneTargets(zone, place),
-      instances.flatMap((each) =>
-        machineTargets(each, layout.instances.get(each.id), hasPage(each)),
-      ),
+      instances.flatMap((each) => machineTargets(each, layout.instances.get(each.id))),
       nodes.flatMap((each) => machineTargets(each, layout.nodes.get(each.id))),
-      instances.flatMap((each) => {
-        const card = layout.instances.get(each.id);
-        const box = each.memory && hasPage(each) ? card?.value?.page : null;
-        return pageTarget(each, card, box, each.memory?.cached ? row?.page : undefined);
-      }),
-      nodes.flatMap((each) => {
-        const at = layout.nodes.get(each.id);
-        if (disk !== 'pages' || each.segments.every(({ isTail }) => isTail)) return [];
-        return pageTarget(each, at, at?.disk, each.diskValue ? row?.page : undefined);
-      }),
       more ?? [],
     ].flat();
   });

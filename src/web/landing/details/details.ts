@@ -4,14 +4,14 @@ import { deriveClusterModel } from '../../../analysis/cluster-model/cluster-mode
 import { createClusterRenderer } from '../../../graphics/scene/cluster/cluster-picture.ts';
 import { openedCaption } from './opened-caption.ts';
 import { playingScreen } from './playing-screen.ts';
-import { describeRecordOrigin, latestRecordTargets } from './record-origins.ts';
+import { describeRecordOrigin, recordTargets } from './record-origins.ts';
 import { steppingScreen } from './stepping-screen.ts';
 
 export const DETAILS = {
   deriveClusterModel,
   createClusterRenderer,
   describeRecordOrigin,
-  latestRecordTargets,
+  recordTargets,
   openedCaption,
   playingScreen,
   steppingScreen,

@@ -1,12 +1,10 @@
 import { expect, it } from 'vitest';
 import { RunSource } from '../../../analysis/cluster-model/run-source.testkit.ts';
-import { rowChangeOf } from '../../../analysis/history/row/row-change.ts';
-import { center, contains } from '../../../graphics/scene/drawing/geometry.ts';
 import { createHomeRun, HOME_START_POSITION } from '../../../scenario/home-run.ts';
 import { endOfInstant } from '../../../sim/engine/time.ts';
 import { describeRecordOrigin } from '../details/record-origins.ts';
 import { OpenedChoice } from '../opened-choice.ts';
-import { pictureOf, viewportInWindow } from '../picture.testkit.ts';
+import { pictureOf } from '../picture.testkit.ts';
 import { type FirstScreen, openFirstScreen, reopen } from '../stepping.testkit.ts';
 
 const visit = (): FirstScreen => openFirstScreen(createHomeRun(), HOME_START_POSITION);
@@ -62,39 +60,6 @@ it('steps through a read at any time of the first two minutes', async () => {
       id: 'read.request',
       claim: { pendingRead: { from: 'R1' } },
     });
-  }
-});
-
-it.each([
-  [1_440, 900],
-  [390, 844],
-])(
-  'offers a record’s origin beside the middle of its node at %i × %i',
-  async (widthPx, heightPx) => {
-    const screen = visit();
-    await screen.press(5);
-    const { hitTargets } = pictureOf(
-      screen.presenter.screen(),
-      viewportInWindow(widthPx, heightPx),
-    );
-    const [node, record] = ['A1', 'log:A1'].map((id) => hitTargets.find((each) => each.id === id)!);
-    expect(contains(record!, center(node!))).toBe(false);
-    screen.presenter.showRecordOrigin(record!.id, record!.lsn!);
-    expect(screen.seen()).toMatchObject({
-      id: 'origin.writer',
-      claim: { received: { node: 'A1', lsn: rowChangeOf(screen.write())?.lsn } },
-    });
-  },
-);
-
-it('leaves the middle of a node to its kill target at every step on a phone', async () => {
-  const screen = visit();
-  const phone = viewportInWindow(390, 844);
-  for (let step = 0; step < 5; step++) {
-    await screen.press();
-    const { hitTargets } = pictureOf(screen.presenter.screen(), phone);
-    const middle = center(hitTargets.find(({ id }) => id === 'A1')!);
-    expect(hitTargets.filter((each) => contains(each, middle)).map(({ id }) => id)).toEqual(['A1']);
   }
 });
 

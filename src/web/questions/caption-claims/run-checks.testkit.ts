@@ -230,7 +230,10 @@ const hasDiscarded = (m: RunMoment, id: string, lsn: number): boolean =>
 
 const DISK_CHECKS: Checks<DiskFacts, RunMoment> = {
   logReaches: (m, { node, lsn }) => segmentsOn(m, node).some(({ scl }) => scl === lsn),
-  received: (m, { node, lsn }) => segmentsOn(m, node).some(({ recent }) => recent.includes(lsn)),
+  received: (m, { node, lsn }) =>
+    segmentsOn(m, node).some(
+      ({ id, recent, scl }) => recent.includes(lsn) || (scl >= lsn && !hasDiscarded(m, id, lsn)),
+    ),
   discarded: (m, { node, lsn }) => segmentsOn(m, node).some(({ id }) => hasDiscarded(m, id, lsn)),
   logsWithRecord: (m, { lsn, logs }) =>
     isWithin(

@@ -1,10 +1,10 @@
 import { useState } from 'react';
+import { describeRecord } from '../../../analysis/history/row/describe-record.ts';
 import { LogRecordReader } from '../../../app/tracing/find-record.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';
 import { capitalize } from '../../../text/format.ts';
 import { usePage } from '../../kit/hooks/page.ts';
 import { useTimeSlicedTask } from '../../kit/hooks/use-sliced-task.ts';
-import { describeRecord } from './describe-record.ts';
 import { EntityLink, StepList, StepListItem } from './step-list.tsx';
 
 /**

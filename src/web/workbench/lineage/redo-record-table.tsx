@@ -1,6 +1,6 @@
 import { useState } from 'react';
+import { describeRecord } from '../../../analysis/history/row/describe-record.ts';
 import type { LogRecord } from '../../../sim/aurora/volume/record.ts';
-import { describeRecord } from './describe-record.ts';
 import styles from './step-list.module.css';
 import { EntityLink } from './step-list.tsx';
 

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { RunSource } from '../../../analysis/cluster-model/run-source.testkit.ts';
 import type { ClusterTarget } from '../../../graphics/scene/cluster/display.ts';
+import { elementBox } from '../../../graphics/scene/cluster/menus/machine-buttons.ts';
 import { center, contains } from '../../../graphics/scene/drawing/geometry.ts';
 import { VIEWPORT_SIZES } from '../../../graphics/scene/texts.testkit.ts';
 import { entityTargets } from './entity-targets.ts';
@@ -54,7 +55,7 @@ describe.each(['one-group', 'quiet', 'many-replicas', 'paper'])('in %s', (preset
         const covered = targets.filter(
           (target) =>
             (target.opens || target.menuOf) &&
-            powers.some((power) => contains(target, center(power))),
+            powers.some((power) => contains(target, center(elementBox(power, targets)))),
         );
         expect(idsOf(covered)).toBe('');
       }

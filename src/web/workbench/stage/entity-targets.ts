@@ -12,7 +12,7 @@ import {
   messageBounds,
 } from '../../../graphics/scene/cluster/messages/drop-targets.ts';
 import type { Rect } from '../../../graphics/scene/drawing/display-list.ts';
-import { bottom, center, rect } from '../../../graphics/scene/drawing/geometry.ts';
+import { bottom, center, rect, right } from '../../../graphics/scene/drawing/geometry.ts';
 import type { EntityKind, EntityRef } from '../../../graphics/scene/drawing/picture.ts';
 
 export interface TargetContext {
@@ -44,8 +44,9 @@ function segmentTargets(context: TargetContext, nodeId: string, row: Rect) {
   const node = model.zones.flatMap(({ nodes }) => nodes).find(({ id }) => id === nodeId);
   return (node?.segments ?? []).flatMap(({ id }) => {
     // A segment that has no chip has its node's bounds.
-    const { x, w } = picture.boxes[id] ?? row;
-    return w < row.w ? selectTarget(context, 'segment', id, { ...row, x, w }) : [];
+    const chip = picture.boxes[id] ?? row;
+    const { y, h } = expand(chip, minPx);
+    return chip.w < row.w ? selectTarget(context, 'segment', id, { ...chip, y, h }) : [];
   });
 }
 
@@ -58,8 +59,19 @@ function withStatus({ picture, nameOf }: TargetContext, target: ClusterTarget): 
   return { ...target, name: `${name}: ${nameOf(entity)}` };
 }
 
+/** A row's menu grows away from the screen's edge, and a card's menu out of the card's corner. */
+function enlargeMenu(target: ClusterTarget, minPx: number): ClusterTarget {
+  // In a crowded picture, a larger menu would cover its neighbors.
+  if (target.w <= MIN_TARGET_PX || target.h <= MIN_TARGET_PX) return target;
+  const [w, h] = [Math.max(target.w, minPx), Math.max(target.h, minPx)];
+  return target.menuOf?.kind === 'node'
+    ? { ...target, x: right(target) - w, w }
+    : { ...target, y: bottom(target) - h, w, h };
+}
+
 /** A zone's buttons grow upward, because its instances are right below its label. */
 function enlarge(target: ClusterTarget, minPx: number): ClusterTarget {
+  if (target.menuOf && target.menuOf.kind !== 'zone') return enlargeMenu(target, minPx);
   const isZone = (target.menuOf ?? target.entity)?.kind === 'zone';
   // A label that is only a letter has its instances beside it.
   if (!isZone || target.w <= MIN_TARGET_PX) return target;
@@ -84,13 +96,11 @@ function overflowTargets(context: TargetContext): readonly ClusterTarget[] {
 export function entityTargets(context: TargetContext): readonly ClusterTarget[] {
   const { picture, model, minPx, clientId } = context;
   const { client } = picture.boxes;
-  const machines = picture.hitTargets
-    .filter(({ isPointerOnly }) => !isPointerOnly)
-    .flatMap(({ isDeferred, ...target }) => {
-      const row = target.menuOf?.kind === 'node' && picture.boxes[target.menuOf.id];
-      const segments = row && target.menuOf ? segmentTargets(context, target.menuOf.id, row) : [];
-      return [...segments, withStatus(context, enlarge(target, minPx))];
-    });
+  const machines = picture.hitTargets.flatMap(({ isDeferred, ...target }) => {
+    const row = target.menuOf?.kind === 'node' && picture.boxes[target.menuOf.id];
+    const segments = row && target.menuOf ? segmentTargets(context, target.menuOf.id, row) : [];
+    return [...segments, withStatus(context, enlarge(target, minPx))];
+  });
   const services = model.services.flatMap(({ id }) => {
     const box = picture.boxes[id];
     return box ? selectTarget(context, 'service', id, { ...box, h: Math.max(box.h, minPx) }) : [];

@@ -22,12 +22,12 @@ it.each(VIEWPORT_SIZES)('takes a click anywhere on a word that was just sent, at
   expect(words).not.toEqual([]);
   for (const targets of [picture.messageTargets, () => messageTargetsOf(picture)]) {
     const aim = new MessageAim<HitTarget>();
-    aim.onFrame(targets, false);
+    aim.onFrame(targets);
     for (const { id, box } of words)
       for (const x of [box.x + 1, right(box) - 1])
         for (const y of [box.y + 1, bottom(box) - 1]) {
-          expect(aim.click({ x, y })).toMatchObject({ id: `drop:${id}` });
-          expect(aim.isOnMessage({ x, y })).toBe(true);
+          expect(aim.click({ x, y }, false)).toMatchObject({ id: `drop:${id}` });
+          expect(aim.messageAt({ x, y }, true)?.id).toBe(`drop:${id}`);
         }
   }
 });

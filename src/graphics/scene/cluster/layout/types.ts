@@ -81,8 +81,6 @@ export interface MachinePlace {
   readonly magnifier: Point | null;
   /** The center of the menu's icon. Only the sandbox has menus. */
   readonly menu?: Point | null;
-  /** The page on whose corner the magnifier lies. */
-  readonly page?: Rect;
 }
 
 export interface NodePlace extends MachinePlace {

@@ -1,68 +1,63 @@
-/** Divides a machine that has a menu between its three buttons. */
+/** Places the small buttons that lie on a machine. The rest of its box kills or restarts it. */
 import type { Point, Rect } from '../../drawing/display-list.ts';
-import { bottom, center, clamp, contains, insetRect, rect, right } from '../../drawing/geometry.ts';
+import {
+  bottom,
+  center,
+  clamp,
+  contains,
+  insetRect,
+  overlaps,
+  rect,
+  right,
+} from '../../drawing/geometry.ts';
 import type { MachinePlace } from '../layout/types.ts';
 
 export const TOUCH_PX = 44;
 /** The smallest target that WCAG 2.2 allows. */
 export const MIN_TARGET_PX = 24;
+const ICON_TARGET_PX = 32;
 
-/** Returns a box of at least the smallest target's size around `inner`, as far as the machine allows. */
-function targetAround(inner: Rect, box: Rect): Rect {
-  const { x, y } = center(inner);
-  const [w, h] = [
-    Math.max(inner.w, MIN_TARGET_PX),
-    clamp(inner.h, Math.min(MIN_TARGET_PX, box.h), box.h),
-  ];
-  return rect(x - w / 2, clamp(y - h / 2, box.y, bottom(box) - h), w, h);
+/** Returns the top and the height of a button around `y`, as far as the machine's box allows. */
+function spanAround(y: number, heightPx: number, box: Rect) {
+  const h = Math.min(heightPx, box.h);
+  return { y: clamp(y - h / 2, box.y, bottom(box) - h), h };
 }
 
-/** A row's menu reaches into the margin beside it, which makes it wide enough for a finger. */
-export function menuBox(
-  { box, kind, isOpen, name, page, power, magnifier }: MachinePlace,
-  menu: Point,
-): Rect {
-  const neighborX = Math.max(power?.x ?? right(name), magnifier?.x ?? 0);
-  const freePx = kind === 'node' ? right(box) - menu.x - 2 : menu.x - neighborX - 11;
-  const x = menu.x - (isOpen ? MIN_TARGET_PX / 2 : clamp(freePx, MIN_TARGET_PX / 2, TOUCH_PX / 2));
-  if (isOpen) return rect(x, box.y, MIN_TARGET_PX, Math.max(name.h, MIN_TARGET_PX));
-  if (kind === 'node') {
-    const end = Math.min(x + TOUCH_PX, right(box) + 12);
-    const start = page && magnifier ? clamp(magnifier.x + 6, end - TOUCH_PX, x) : x;
-    return rect(start, box.y, end - start, box.h);
-  }
+const coversMiddle = (button: Rect, box: Rect): boolean =>
+  contains(insetRect(button, -1), center(box));
+
+/**
+ * Returns the button of a closed machine's last icon, which is its menu or else its magnifier. At
+ * the machine's edge, it grows outward to be wide enough for a finger.
+ */
+export function iconBox({ box, kind, power }: MachinePlace, icon: Point): Rect {
+  const isAtEdge = right(box) - icon.x < 18;
+  const isRoomy = !isAtEdge && power !== null && icon.x - power.x >= ICON_TARGET_PX;
+  const w = isRoomy ? ICON_TARGET_PX : MIN_TARGET_PX;
+  const x = icon.x - w / 2;
   // Low cards may stand side by side.
-  const w = box.h < TOUCH_PX ? Math.min(TOUCH_PX, right(box) + 5 - x) : TOUCH_PX;
-  const isAbovePage = page && right(page) > x;
-  const h = isAbovePage ? Math.max(MIN_TARGET_PX, page.y - box.y) : TOUCH_PX;
-  return rect(x, box.y, w, Math.min(h, box.h));
-}
-
-/** The page and its magnifier are one button. Without `hasPage`, it shrinks to the magnifier. */
-export function lookInsideBox(place: MachinePlace, menu: Rect, hasPage: boolean): Rect | null {
-  const { box, kind, page, magnifier } = place;
-  if (!magnifier) return null;
-  if (!page || !hasPage) return targetAround({ ...magnifier, w: 0, h: 0 }, box);
-  if (kind === 'node') return { ...box, x: page.x, w: menu.x - page.x };
-  // The magnifier juts out of the page, into the part of the card that kills.
-  return targetAround(rect(page.x, page.y - 2, page.w + 5, page.h + 2), box);
-}
-
-/** A row kills up to its page, and a card everywhere that its other buttons leave free. */
-export function killBoxBeside({ box, kind, page }: MachinePlace, menu: Rect): Rect {
-  const endsEarly = kind === 'node' || contains(insetRect(menu, -1), center(box));
-  return endsEarly ? { ...box, w: (kind === 'node' && page ? page : menu).x - box.x } : box;
+  const marginPx = kind === 'instance' && box.h < TOUCH_PX ? 5 : 12;
+  return {
+    x,
+    w: isAtEdge ? Math.max(w, right(box) + marginPx - x) : w,
+    ...spanAround(icon.y, kind === 'node' ? TOUCH_PX : isAtEdge ? ICON_TARGET_PX : w, box),
+  };
 }
 
 /**
- * Voice control and screen readers click the middle of a button, so the magnifier's must leave the
- * middle of `kill` uncovered. `kill` gives way, because a click on the page must never kill.
+ * Returns the magnifier's button on a machine that also has a menu. It is left out if it would cover
+ * the menu or the power icon, because the menu offers the same.
  */
-export function clearOf(kill: Rect, lens: Rect | null, mayWiden: boolean): Rect {
-  if (!lens || !contains(insetRect(lens, -1), center(kill))) return kill;
-  // A card can extend its button a little into the wires' column, and so stay clickable as a whole.
-  const w = 2 * (right(lens) + 2 - kill.x);
-  if (mayWiden && w - kill.w <= MIN_TARGET_PX) return { ...kill, w };
-  const h = 2 * (lens.y - kill.y - 1);
-  return h >= MIN_TARGET_PX ? { ...kill, h } : { ...kill, w: 2 * (lens.x - kill.x - 1) };
+export function magnifierBeside({ box, magnifier, power }: MachinePlace, menu: Rect): Rect | null {
+  if (!magnifier) return null;
+  const { y, h } = spanAround(magnifier.y, MIN_TARGET_PX, box);
+  const isFree = (button: Rect): boolean =>
+    !overlaps(insetRect(button, 0.5), menu) &&
+    !coversMiddle(button, box) &&
+    !(power && contains(button, power));
+  return (
+    [magnifier.x - MIN_TARGET_PX / 2, menu.x - MIN_TARGET_PX, center(box).x + 2]
+      .map((x) => rect(x, y, MIN_TARGET_PX, h))
+      .find(isFree) ?? null
+  );
 }

@@ -22,14 +22,11 @@ const MIN_SHARED_NAME_PX = 38;
 const MIN_PAGE_PX = 62;
 const REPLICA_SLOT_PX = { min: 24, max: 156 };
 
-function onPage<Place extends MachinePlace>(place: Place, page: Rect): Place {
-  // The magnifier keeps clear of a phone's menu button, and of the value on a low page.
-  const maxX = place.kind === 'node' ? right(place.box) - 38 : Infinity;
-  const x = page.h < 30 ? right(page) : Math.min(right(page) - 4, maxX);
-  const isAboveValue = x === maxX;
-  const magnifier = { x, y: page.y + (isAboveValue ? 0 : 6) };
-  return { ...place, menu: place.magnifier, magnifier, page };
-}
+const onPage = <Place extends MachinePlace>(place: Place, page: Rect): Place => ({
+  ...place,
+  menu: place.magnifier,
+  magnifier: { x: right(page) - 2, y: page.y + 6 },
+});
 
 /** An opened machine keeps its close button, and has the menu beside its power icon. */
 function inHeader<Place extends MachinePlace>(place: Place): Place {

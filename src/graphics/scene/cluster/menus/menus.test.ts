@@ -2,12 +2,13 @@ import { describe, expect, it } from 'vitest';
 import { deriveClusterModel } from '../../../../analysis/cluster-model/cluster-model.ts';
 import type { ClusterOptions } from '../../../../analysis/cluster-model/options.ts';
 import { RunSource } from '../../../../analysis/cluster-model/run-source.testkit.ts';
-import { center, contains } from '../../drawing/geometry.ts';
+import { center } from '../../drawing/geometry.ts';
 import { hitTargetAt, type PictureSize } from '../../drawing/picture.ts';
 import { estimateTextWidth } from '../../measure.testkit.ts';
 import { findIllegibleTexts } from '../../texts.testkit.ts';
 import { createClusterRenderer } from '../cluster-picture.ts';
 import { clusterViewportIn } from '../viewport.ts';
+import { elementBox } from './machine-buttons.ts';
 
 const LAPTOP = { widthPx: 1_030, heightPx: 530 };
 const SIZES = [
@@ -50,7 +51,7 @@ describe.each(SIZES)('at $widthPx × $heightPx', (size) => {
   ])('the middle of each button is its own, and the labels are legible, with %j', (options) => {
     const picture = draw(size, options);
     const covered = picture.hitTargets.filter((target) => {
-      const { x, y } = center(target);
+      const { x, y } = center(elementBox(target, picture.hitTargets));
       return hitTargetAt(picture, x, y) !== target;
     });
     expect(covered.map(({ id }) => id)).toEqual([]);
@@ -58,15 +59,14 @@ describe.each(SIZES)('at $widthPx × $heightPx', (size) => {
   });
 });
 
-it('a page and its magnifier are one button', () => {
-  const { hitTargets, layout } = draw(LAPTOP);
-  for (const { id, page, magnifier } of [...layout.nodes.values(), ...layout.instances.values()]) {
-    const openers = hitTargets.filter(({ opens }) => opens?.id === id);
-    expect(openers.map((box) => contains(box, center(page!)) && contains(box, magnifier!))).toEqual(
-      [true],
-    );
-  }
-});
+it.each([true, false])(
+  'each machine has one magnifier, which a menu replaces for a finger (menus: %s)',
+  (hasMenus) => {
+    const openers = draw(LAPTOP, {}, hasMenus).hitTargets.filter(({ opens }) => opens);
+    expect(openers.map(({ opens }) => opens?.id).join(' ')).toBe('W A1 A2 R1 B1 B2 C1 C2');
+    expect(openers.filter(({ ignoresTouch }) => ignoresTouch)).toEqual(hasMenus ? openers : []);
+  },
+);
 
 it('only the empty zone of the sandbox offers a replica', () => {
   const offers = (hasMenus: boolean) =>

@@ -98,8 +98,8 @@ it('neither places the label again nor repaints the machines while only messages
 it.each<[PartId, RegExp, RegExp]>([
   ['count', /acknowledged/, /^Kill the writer/],
   [`record:${node}`, /redo record.*not yet/, /^Kill/],
-  [`page:${node}`, /page.*on disk/, /^Open/],
-  ['page:W', /page.*in memory/, /^Open/],
+  [`page:${node}`, /page.*on disk/, /^Kill/],
+  ['page:W', /page.*in memory/, /^Kill the writer/],
 ])('explains %s under the pointer, and keeps its click', (part, text, button) => {
   const at = center(draw(part).subject!.parts.get(part)![0]!);
   const picture = draw();

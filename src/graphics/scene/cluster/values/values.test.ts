@@ -137,7 +137,7 @@ describe.each([
     expect(draw(run.after(10_000)).texts(/^R1\.page-value/)).toEqual(['again']);
   });
 
-  it('opens a page that is clicked, instead of killing its machine', () => {
+  it('kills a machine by a click on its page', () => {
     const { picture } = draw(write().after(10_000));
     const { nodes, instances } = picture.layout;
     for (const id of [...NODES, 'W']) {
@@ -147,16 +147,11 @@ describe.each([
         w = 0,
         h = 0,
       } = nodes.get(id)?.valuePage ?? instances.get(id)?.value?.page ?? {};
-      expect(hitTargetAt(picture, x + w / 2, y + h / 2)?.opens).toEqual({ id, page: 24 });
+      expect(hitTargetAt(picture, x + w / 2, y + h / 2)?.action?.act).toEqual({
+        op: 'crash',
+        target: id,
+      });
     }
-  });
-
-  it('kills the writer by a click on its page, if the caption invites that', () => {
-    const subject = { parts: ['pages', 'power:W'], label: 'still old' } as const;
-    const { picture } = draw(write().after(10_000), { subject });
-    const { x, y, w, h } = picture.layout.instances.get('W')!.value!.page;
-    const act = hitTargetAt(picture, x + w / 2, y + h / 2)?.action?.act;
-    expect(act).toEqual({ op: 'crash', target: 'W' });
   });
 
   it.each(['WWWWWWWWWW', 'こんにちは世界の皆様', 'x'])(

@@ -1,0 +1,16 @@
+/**
+ * Keeps `data-touch` on `buttons` while the reader uses a finger. A media query cannot tell, because
+ * a laptop may have a touch screen, and a tablet a mouse or a keyboard.
+ */
+export function markTouchUse(
+  container: HTMLElement,
+  buttons: HTMLElement,
+  signal: AbortSignal,
+): void {
+  const mark = (isTouch: boolean): void => void buttons.toggleAttribute('data-touch', isTouch);
+  const options = { signal, capture: true };
+  mark(matchMedia('(hover: none)').matches);
+  for (const type of ['pointerdown', 'pointermove'] as const)
+    container.addEventListener(type, ({ pointerType }) => mark(pointerType === 'touch'), options);
+  container.addEventListener('keydown', () => mark(false), options);
+}

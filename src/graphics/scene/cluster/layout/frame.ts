@@ -1,6 +1,7 @@
 import type { Rect } from '../../drawing/display-list.ts';
 import { bottom, clamp, rect, right } from '../../drawing/geometry.ts';
 import type { ClusterShape, Frame } from './types.ts';
+import { LONG_LABEL_PX } from './zone-label.ts';
 
 const NARROW_PX = 740;
 /** In a taller picture, brackets above the logs always have space, so that adding them moves nothing. */
@@ -13,11 +14,13 @@ const TIGHT_HEIGHT_PX = { narrow: 400, wide: 350 };
 function columnWidths({ zones, openedId, hasValues }: ClusterShape, w: number, isNarrow: boolean) {
   if (zones.every(({ instances }) => instances.length === 0)) return [isNarrow ? 36 : 60, 4];
   if (isNarrow) return [clamp(w * 0.32, 92, 210), clamp(w * (hasValues ? 0.12 : 0.16), 44, 110)];
-  if (openedId === null)
+  // Records that show their values need wider wires, so the instances grow later.
+  if (openedId === null && hasValues)
     return [
-      clamp(w * (hasValues ? 0.295 : 0.28), 196, 380),
-      clamp(w * (hasValues ? 0.25 : 0.28) - 126, 72, 240),
+      clamp(w * 0.295, 196, clamp(w * 0.26, LONG_LABEL_PX, 380)),
+      clamp(w * 0.44 - 260, 72, 240),
     ];
+  if (openedId === null) return [clamp(w * 0.28, 196, 380), clamp(w * 0.28 - 126, 72, 240)];
   const isInstance = zones.some(({ instances }) => instances.includes(openedId));
   return [isInstance ? clamp(w * 0.42, 280, 520) : clamp(w * 0.21, 170, 290), w * 0.1];
 }

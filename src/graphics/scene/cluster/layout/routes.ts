@@ -13,6 +13,12 @@ export const CLIENT = 'client';
 
 const CORNER_PX = 10;
 const CLIENT_RADIUS_PX = 12;
+/** The wires to storage fan out within this share of their column, and then run level. */
+const FAN_SHARE = 0.75;
+
+/** The width of the column between the instances and the storage nodes. */
+export const wireColumnPx = ({ nodeX, instanceX, instanceW }: ClusterLayout): number =>
+  nodeX - instanceX - instanceW;
 
 /** Returns a route of straight lines with rounded corners. */
 function elbowRoute([first, ...rest]: readonly Point[]): Route {
@@ -39,16 +45,12 @@ function storageRoute(layout: ClusterLayout, instance: MachinePlace, node: Machi
   const rank = [...nodes.keys()].indexOf(node.id) - (nodes.size - 1) / 2;
   const [spread, dropPx] =
     instance.id === writerId
-      ? [rank * Math.min(14, (a.h * 0.62) / nodes.size), 0]
+      ? [rank * Math.min(21, (a.h * (layout.isNarrow ? 0.62 : 0.86)) / nodes.size), 0]
       : [Math.max(0, a.h / 2 - 16), Math.min(20, b.h * 0.27)];
   const gapX = instanceX + instanceW;
   const [from, to] = [
     { x: right(a), y: center(a).y + spread },
     { x: b.x, y: nodePortY(node) + dropPx },
-  ];
-  const [leave, arrive] = [
-    { x: (gapX + nodeX) / 2, y: from.y },
-    { x: (gapX + nodeX) / 2, y: to.y },
   ];
   const [fromEdge, toEdge, side] =
     center(a).y < center(b).y ? [bottom(a), b.y, 1] : [a.y, bottom(b), -1];
@@ -59,7 +61,12 @@ function storageRoute(layout: ClusterLayout, instance: MachinePlace, node: Machi
   }
   const x = nodeX - 14 - dropPx;
   if (b.x < nodeX) return curve(from, { x, y: from.y }, { x, y: from.y }, { x, y: toEdge });
-  return curve(from, leave, arrive, to);
+  const levelX = gapX + wireColumnPx(layout) * (layout.isNarrow ? 1 : FAN_SHARE);
+  const bendX = (gapX + levelX) / 2;
+  const path = new PathBuilder()
+    .lineTo(from.x, from.y)
+    .curveTo({ x: bendX, y: from.y }, { x: bendX, y: to.y }, levelX, to.y);
+  return path.lineTo(to.x, to.y).toRoute();
 }
 
 /** The redo stream runs down a lane beside the replicas. A chip in an inner column is fed from above. */

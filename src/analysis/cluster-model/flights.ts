@@ -10,15 +10,20 @@ const BACKGROUND_KINDS: Kinds = ['heartbeat', 'feedback', 'gossip'];
 const READ_KINDS: Kinds = ['query', 'reply', 'page-request', 'page', 'refusal'];
 const WRITE_KINDS: Kinds = ['redo', 'ack', 'stream'];
 
+/** A stream message without records brings the VDL, which lets a replica apply the write. */
+const isOfWrite = (write: Context['write'], { kind, last }: FlightView): boolean =>
+  kind === 'stream' && last === null
+    ? (write?.isDurable ?? false)
+    : (last ?? 0) >= (write?.records[0] ?? Infinity);
+
 function isRelevant(
   { write, page, request, options, shows, isFollowingWrite }: Context,
   flight: FlightView,
 ): boolean {
-  const { kind, last, from, to, fromHost, toHost } = flight;
+  const { kind, from, to, fromHost, toHost } = flight;
   if (options.follows === 'read')
     return READ_KINDS.includes(kind) && [from, to].includes((request.read ?? page)?.instance ?? '');
-  if (isFollowingWrite && WRITE_KINDS.includes(kind))
-    return (last ?? 0) >= (write?.records[0] ?? Infinity);
+  if (isFollowingWrite && WRITE_KINDS.includes(kind)) return isOfWrite(write, flight);
   if (!BACKGROUND_KINDS.includes(kind) || shows('background messages')) return true;
   return kind === 'gossip' && [fromHost, toHost].includes(options.opened?.id ?? '');
 }

@@ -107,7 +107,7 @@ function instanceNote(context: Context, instance: InstanceView): Note | null {
   // The followed row's page says by itself that it is being read.
   if (read && read.page !== context.request.row?.page)
     return { wordings: [`needs page ${read.page}`], tone: 'page' };
-  return hides('replica stream') ? null : replicaNote(view, instance);
+  return hides('replica stream') || hides('replica lag') ? null : replicaNote(view, instance);
 }
 
 /** Chooses a few cached pages: first those that a read awaits or that the latest write changed. */

@@ -65,6 +65,8 @@ export type ClusterDetail =
   | 'all segments'
   /** Labels on the replicas' redo stream and page reads. Both wires then show even under load. */
   | 'replica wires'
+  /** A replica's latest record of the row stays until the next arrives, whatever the subject is. */
+  | 'replica activity'
   /**
    * Redo and acks start partway along their wires, so that they do not overlap at a paused step.
    */
@@ -103,6 +105,7 @@ export type ClusterPart =
   | 'lsns'
   /** The wire and the messages that take redo to a replica, what it does with them, and its lag. */
   | 'replica stream'
+  | 'replica lag'
   /** The followed write's undo and commit records, and the labels of its parts and size. */
   | 'write parts'
   /** The notes on each node's progress toward its ack, such as "writing its log" and "1st ack". */

@@ -3,7 +3,10 @@ import type { ClusterModel, MachineModel } from './model.ts';
 import type { ClusterOptions } from './options.ts';
 
 /** Adds the subject to a model. At a stop, other machines keep only a problem's note, or a lesson's own. */
-export function withSubject(model: ClusterModel, { subject, notes }: ClusterOptions): ClusterModel {
+export function withSubject(
+  model: ClusterModel,
+  { subject, notes, show }: ClusterOptions,
+): ClusterModel {
   if (!subject) return model;
   const trim = <M extends MachineModel>(machine: M, isSubject: boolean): M => {
     const { id, note, health } = machine;
@@ -16,9 +19,10 @@ export function withSubject(model: ClusterModel, { subject, notes }: ClusterOpti
     nodes: zone.nodes.map((node) => trim(node, subject.parts.includes('nodes'))),
     instances: zone.instances.map((instance) => {
       const { id, memory } = instance;
-      const isQuiet = memory && instance.health !== 'down' && !isAbout(subject, id);
+      const isKept = instance.role === 'Read replica' && show?.includes('replica activity');
+      const isQuiet = memory && !isKept && instance.health !== 'down' && !isAbout(subject, id);
       return trim(
-        isQuiet ? { ...instance, memory: { ...memory, activity: null } } : instance,
+        isQuiet ? { ...instance, memory: { ...memory, activity: null, eviction: null } } : instance,
         false,
       );
     }),

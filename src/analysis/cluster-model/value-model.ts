@@ -1,5 +1,6 @@
 /** The followed row's value in each place. Each is read from that component's own state. */
 import type { Lsn, PageNo } from '../../sim/database/ids.ts';
+import type { Micros } from '../../sim/engine/time.ts';
 import type { RowValue } from '../history/row/row-value.ts';
 
 export interface RowModel {
@@ -10,6 +11,8 @@ export interface RowModel {
   readonly isOneOfMany?: boolean;
   /** The values that messages in flight carry, by `FlightView.id`. */
   readonly carried: Readonly<Record<number, RowValue>>;
+  /** The IDs of the messages whose VDL lets a replica apply the followed record. */
+  readonly durableNotices: readonly number[];
 }
 
 /** The row in one copy of its page. */
@@ -33,14 +36,30 @@ export interface MemoryValue {
   /** Null if the page is not in the buffer cache. */
   readonly cached: PageValue | null;
   readonly activity: RowActivity | null;
+  /** Why a replica's cache no longer has the page. */
+  readonly eviction?: Eviction | null;
 }
+
+/** The timer is the simulator's stand-in for a busy replica's other queries. */
+export type Eviction = 'timer' | 'cache full';
+
+/** A replica queues a record until it is durable, and applies it only to a cached page. */
+export interface StreamActivity {
+  readonly kind: 'queued' | 'applied' | 'discarded';
+  readonly lsn: Lsn;
+  readonly value: RowValue;
+  /** When the record reached this state, if that was recent. */
+  readonly atUs?: Micros;
+}
+
+export const isStreamActivity = (activity?: RowActivity | null): activity is StreamActivity =>
+  !!activity && 'lsn' in activity;
 
 /** The latest thing that an instance did with the row. */
 export type RowActivity =
   | { readonly kind: 'changed'; readonly before: RowValue }
   | { readonly kind: 'sent'; readonly bytesPerNode: number; readonly pageBytes: number }
-  /** A replica queues a record until it is durable, and applies it only to a cached page. */
-  | { readonly kind: 'queued' | 'applied' | 'discarded'; readonly value: RowValue }
+  | StreamActivity
   | { readonly kind: 'requested' | 'fetched'; readonly host: string }
   | { readonly kind: 'cache hit' | 'memory lost' };
 

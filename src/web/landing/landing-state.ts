@@ -92,10 +92,11 @@ export function livePictureOptions(
   const stopwatch =
     aftermath && (healing || wait || aftermath.isDelayed) ? aftermath.stopwatch : null;
   const unexplained = UNEXPLAINED.filter(
-    (part) => part !== 'services' || healing?.kind !== 'detecting',
+    (part) => part !== 'replica stream' && (part !== 'services' || healing?.kind !== 'detecting'),
   );
   return {
-    hide: isPlain ? unexplained : ['recovery details'],
+    show: ['replica activity'],
+    hide: isPlain ? [...unexplained, 'replica lag'] : ['recovery details'],
     catchUps,
     copies,
     stopwatch,

@@ -1,7 +1,6 @@
 /** Reads the followed row from each copy of its page, on disk and in memory. */
 
 import { bufferCacheOf } from '../../../sim/aurora/instance/surviving-cache.ts';
-import type { Replica } from '../../../sim/aurora/replica/replica.ts';
 import { isRecordAnnulled } from '../../../sim/aurora/view/record-state.ts';
 import type { InstanceView, SegmentView } from '../../../sim/aurora/view/view.ts';
 import { getInstance, getSegment } from '../../../sim/aurora/view/view-actors.ts';
@@ -20,6 +19,7 @@ import type {
   RowActivity,
   ValueRecord,
 } from '../value-model.ts';
+import { findEviction, streamActivity } from './replica.ts';
 import { rowId } from './request.ts';
 
 function pageValue(page: Page, row: RowAddress, record: ValueRecord | null): PageValue {
@@ -81,19 +81,6 @@ function writeActivity({ write, group, hides, request: { change } }: Context): R
   return { kind: 'sent', bytesPerNode, pageBytes: PAGE_BYTES };
 }
 
-function streamActivity(
-  { write, hides, request: { change } }: Context,
-  { id, queue }: Replica,
-  cached: PageValue | null,
-): RowActivity | null {
-  if (!write || !change || write.isLost || hides('replica stream')) return null;
-  const isQueued = queue.at(queue.firstIndex(({ lsn }) => lsn >= change.lsn))?.lsn === change.lsn;
-  if (isQueued) return { kind: 'queued', value: change.after };
-  const kind = write.replayed[id];
-  // Once the page has been evicted or fetched, the record's fate no longer explains what it shows.
-  return kind === (cached ? 'applied' : 'discarded') ? { kind, value: change.after } : null;
-}
-
 export function deriveMemoryValue(
   context: Context,
   view: InstanceView,
@@ -109,7 +96,13 @@ export function deriveMemoryValue(
   const memory = { page: row.page, cached };
   if (isDownOrDestroyed(view))
     return { ...memory, activity: cache.size === 0 ? { kind: 'memory lost' } : null };
-  const ofWriter = cached?.isChanged && write?.instance === view.id ? writeActivity(context) : null;
-  const own = instance.role === 'replica' ? streamActivity(context, instance, cached) : ofWriter;
-  return { ...memory, activity: readActivity(context, view, cached) ?? own };
+  const read = readActivity(context, view, cached);
+  if (instance.role === 'replica')
+    return {
+      ...memory,
+      activity: read ?? streamActivity(context, instance, row, cached !== null),
+      eviction: cached ? null : findEviction(context, instance, row),
+    };
+  const isOwnWrite = cached?.isChanged && write?.instance === view.id;
+  return { ...memory, activity: read ?? (isOwnWrite ? writeActivity(context) : null) };
 }

@@ -57,6 +57,14 @@ const hasRecord = ({ view, group }: Context, id: string, record: ValueRecord | n
   record !== null &&
   group.segments.some((each) => each.id === id && recordState(view, each, record.lsn).isStored);
 
+function durableNotices({ view, inspect }: Context, { lsn }: ValueRecord): readonly number[] {
+  const isWaiting = (id: string) =>
+    view.instances.some((each) => each.id === id && each.readPoint < lsn);
+  return inspect(({ pending }) => pending).flatMap(({ order, message, to }) =>
+    message.type === 'STREAM' && message.vdl >= lsn && isWaiting(to) ? order : [],
+  );
+}
+
 export function deriveRow(context: Context, record: ValueRecord | null): RowModel | null {
   const { request, write, inspect } = context;
   const { row, read } = request;
@@ -73,5 +81,6 @@ export function deriveRow(context: Context, record: ValueRecord | null): RowMode
     page: row.page,
     isOneOfMany: context.hasManyRows,
     carried,
+    durableNotices: record ? durableNotices(context, record) : [],
   };
 }

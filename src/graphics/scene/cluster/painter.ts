@@ -34,6 +34,7 @@ import { explainAt } from './subject/explain.ts';
 import type { ShownSubject } from './subject/find.ts';
 import { SubjectPainter } from './subject/subject-painter.ts';
 import { withValueBoxes } from './values/message.ts';
+import { drawReplicaRecords } from './values/replica-record.ts';
 import { drawBand, groupNameBox } from './zones.ts';
 
 /** A larger area magnifies the picture. A lecture hall does so from a smaller size. */
@@ -120,6 +121,7 @@ function movingParts(
       drawQuorumRipple(pen, model.count, writer, display);
     drawElapsed(pen, model, layout, display.shownUs);
     interior?.drawMotion(pen, display);
+    drawReplicaRecords(pen, model, layout, display);
     drawMessages(pen);
   };
   return [
@@ -194,11 +196,11 @@ class LayoutPainter {
       placed = withValueBoxes(pen, placed, layout, groupNameBox(model, layout));
       drawFlights(pen, placed, layout, display, isUncovered);
       const hasHint = hasControls && !!model.hasHeadStart && !display.isPlaying;
-      drawMessageTags(pen, placed, layout, display, hasHint, groupNameBox(model, layout));
+      drawMessageTags(pen, placed, model, layout, display, hasHint);
     }).flatMap((part) => this.#cache.draw(part));
     const { widthPx: width, heightPx: height } = this.#viewport;
     const { shown, ...layers } = this.#subject.frame(
-      { ...this.#still, front, model, boxes: scaledBoxes },
+      { ...this.#still, front, model, layout, boxes: scaledBoxes },
       display,
     );
     const { ground, actors } = this.#shown ?? {};

@@ -5,14 +5,23 @@ import type {
   InstanceModel,
   WireState,
 } from '../../../analysis/cluster-model/model.ts';
-import type { StrokeStyle } from '../drawing/display-list.ts';
-import { bottom, rect, right } from '../drawing/geometry.ts';
+import type { Rect, StrokeStyle } from '../drawing/display-list.ts';
+import { bottom, center, overlaps, rect, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { streamLanePx } from './layout/instances.ts';
 import { routeBetween } from './layout/routes.ts';
 import type { ClusterLayout } from './layout/types.ts';
 import { lastIconX } from './layout/zone-label.ts';
-import { DASH, drawArrowhead, drawTag, fitText, font, TAG_HEIGHT_PX, tagWidth } from './marks.ts';
+import {
+  baselineAt,
+  DASH,
+  drawArrowhead,
+  drawTag,
+  fitText,
+  font,
+  TAG_HEIGHT_PX,
+  tagWidth,
+} from './marks.ts';
 
 export interface Wire {
   readonly from: string;
@@ -83,29 +92,48 @@ export function wiresOf({ zones, writerId, copies }: ClusterModel): readonly Wir
   ];
 }
 
-/** Labels a replica's wire beside the replica's card, if there is space. */
-function drawWireLabel(pen: Pen, { from, to }: Wire, layout: ClusterLayout): void {
-  const isStream = layout.instances.has(to);
-  const card = layout.instances.get(isStream ? to : from)?.box;
-  if (!card || layout.isNarrow || card.w < 240 || card.h < 48) return;
-  const face = font(12, 600);
-  if (isStream) {
-    const laneX =
-      Math.min(right(card), layout.instanceX + layout.instanceW - streamLanePx(layout)) + 20;
-    const style = { face, fill: pen.colors.muted, align: 'right' } as const;
-    // The label shares a line with the zone's name, so it is drawn only if that name is above the
-    // card.
-    const zone = layout.zones.find(
-      ({ label }) => Math.abs(bottom(label) - card.y) < 3 && card.x <= label.x,
+const LABEL_FONT = font(12, 600);
+
+/** Returns the label of a redo stream, which shares a line with the name of the lower card's zone. */
+function streamLabel(pen: Pen, cards: readonly Rect[], layout: ClusterLayout) {
+  const top = Math.max(...cards.map(({ y }) => y));
+  const zone = layout.zones.find(({ label }) => Math.abs(bottom(label) - top) < 3);
+  if (!zone) return null;
+  const end = right(zone.label) - streamLanePx(layout) / 2 - (layout.isNarrow ? 5 : 9);
+  const text = fitText(pen, ['redo stream', 'redo'], LABEL_FONT, end - lastIconX(zone) - 10);
+  const x = end - pen.measure(text, LABEL_FONT.font);
+  return { text, x, y: baselineAt(center(zone.label).y, LABEL_FONT), fill: pen.colors.muted };
+}
+
+function wireLabel(pen: Pen, { from, to }: Wire, layout: ClusterLayout) {
+  const [sender, replica] = [from, to].map((id) => layout.instances.get(id)?.box);
+  if (!sender || (replica ?? sender).h < 48) return null;
+  if (replica) return streamLabel(pen, [sender, replica], layout);
+  if (layout.isNarrow || sender.w < 210) return null;
+  const fill = pen.colors.pageText;
+  return { text: 'page reads', x: right(sender) + 6, y: bottom(sender) + 8, fill };
+}
+
+/** Labels the replicas' wires where there is space. A label gives way to whatever is in `taken`. */
+export function drawWireLabels(
+  pen: Pen,
+  model: ClusterModel,
+  layout: ClusterLayout,
+  taken: readonly Rect[],
+): void {
+  const boxes = [...taken];
+  for (const wire of wiresOf(model)) {
+    // A read in progress labels its own messages.
+    const label = wire.isLabeled && wire.state !== 'read' && wireLabel(pen, wire, layout);
+    if (!label) continue;
+    const { text, x, y, fill } = label;
+    const box = rect(x, y - 12, pen.measure(text, LABEL_FONT.font), 16);
+    if (boxes.some((other) => overlaps(other, box))) continue;
+    boxes.push(box);
+    pen.withOwner(`wire:${wire.from}-${wire.to}`, 1, () =>
+      pen.text('label', text, x, y, { face: LABEL_FONT, fill }),
     );
-    const freePx = zone ? laneX - 20 - lastIconX(zone) : 0;
-    const label = fitText(pen, ['redo stream', 'stream'], face, freePx);
-    if (label) pen.text('label', label, laneX - 10, card.y - 6, style);
-  } else
-    pen.text('label', 'page reads', right(card) + 6, bottom(card) + 8, {
-      face,
-      fill: pen.colors.pageText,
-    });
+  }
 }
 
 /** Labels an arrow between nodes at the receiver's edge that faces the sender. */
@@ -122,7 +150,7 @@ export function drawCopyLabel(
 }
 
 export function drawWire(pen: Pen, wire: Wire, layout: ClusterLayout): void {
-  const { from, to, state, isDim, isLabeled } = wire;
+  const { from, to, state, isDim } = wire;
   const { colors } = pen;
   const route = routeBetween(layout, from, to);
   if (!route) return;
@@ -137,8 +165,6 @@ export function drawWire(pen: Pen, wire: Wire, layout: ClusterLayout): void {
     copy: [{ stroke: colors.gossipStroke, width: 2.5 }, 1],
   };
   const [style, opacity] = styles[state];
-  // A read in progress labels its own messages.
-  if (isLabeled && state !== 'read') drawWireLabel(pen, wire, layout);
   pen.withOwner(`wire:${from}-${to}`, opacity * (isDim ? 0.4 : 1), () => {
     pen.poly('wire', 'edge', route.samples, style);
     const tip = route.pointAt(1);

@@ -32,14 +32,24 @@ describe('a message in flight', () => {
   );
   const anyFlight = fc.constantFrom(...flights);
 
-  it('moves at a constant speed along any curve', () => {
+  it('moves without a jump along any curve', () => {
     fc.assert(
-      fc.property(anyFlight, fc.integer({ min: 0, max: 9 }), (routed, k) => {
-        const [a, b] = [placeAt(routed, k / 10), placeAt(routed, (k + 1) / 10)];
-        // A chord is never longer than its arc, so it is bounded by a tenth of the route.
-        expect(Math.hypot(b.x - a.x, b.y - a.y)).toBeLessThanOrEqual(routed.route.length / 10 + 1);
+      fc.property(anyFlight, fc.integer({ min: 0, max: 99 }), (routed, k) => {
+        const [a, b] = [placeAt(routed, k / 100), placeAt(routed, (k + 1) / 100)];
+        const arcPx = (b.fraction - a.fraction) * routed.route.length;
+        // A chord is never longer than its arc.
+        expect(Math.hypot(b.x - a.x, b.y - a.y)).toBeLessThanOrEqual(arcPx + 0.1);
+        expect(b.fraction - a.fraction).toBeGreaterThan(0);
+        expect(b.fraction - a.fraction).toBeLessThan(0.1);
       }),
     );
+  });
+
+  it('leaves when it is sent, and arrives when it is due', () => {
+    for (const routed of flights.filter(({ flight }) => flight.lost === null)) {
+      expect(placeAt(routed, 0).fraction).toBe(0);
+      expect(placeAt(routed, 1).fraction).toBeCloseTo(1);
+    }
   });
 
   it('never moves backward', () => {
@@ -53,7 +63,8 @@ describe('a message in flight', () => {
 
   it('stops partway when it is lost, and is marked as lost only near the end', () => {
     const lost = flights.find(({ flight }) => flight.lost !== null)!;
-    expect(placeAt(lost, 1).fraction).toBeCloseTo(lost.flight.reach);
+    expect(placeAt(lost, 1).fraction).toBeCloseTo(lost.progress(lost.flight.reach));
+    expect((1 - placeAt(lost, 1).fraction) * lost.route.length).toBeGreaterThan(20);
     expect([0.2, 1].map((share) => placeAt(lost, share).isLost)).toEqual([false, true]);
   });
 

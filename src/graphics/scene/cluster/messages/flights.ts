@@ -19,11 +19,12 @@ import {
 import type { Pen } from '../../drawing/pen.ts';
 import type { Route } from '../../drawing/route.ts';
 import type { ClusterDisplay } from '../display.ts';
-import { CLIENT, routeBetween } from '../layout/routes.ts';
+import { CLIENT, routeBetween, wireColumnPx } from '../layout/routes.ts';
 import type { ClusterLayout } from '../layout/types.ts';
 import { drawPageIcon, isDurableIn, redoPen } from '../marks.ts';
 import { drawValueMessage } from '../values/message.ts';
 import { wiresOf } from '../wires.ts';
+import { type Progress, progressOf } from './progress.ts';
 
 export interface RoutedFlight {
   readonly flight: FlightView;
@@ -36,8 +37,9 @@ export interface RoutedFlight {
   readonly isDurable: boolean;
   /** The followed row, if the message carries it. */
   readonly carries?: PageValue | undefined;
-  /** The share of its route at which the message first appears. */
-  readonly start: number;
+  /** True if its VDL lets a replica apply the followed record. */
+  readonly isDurableNotice?: boolean;
+  readonly progress: Progress;
 }
 
 export interface PlacedFlight extends RoutedFlight, Point {
@@ -62,24 +64,6 @@ const MAX_RECORD_BARS = 3;
 const MAIN_KINDS: readonly FlightView['kind'][] = ['redo', 'ack', 'page', 'recovery-answer'];
 /** A message starts small, because the wires leave the writer close together. */
 const GROWTH = { from: 0.55, px: 70 };
-
-/**
- * The share of its route that a message skips if the picture has the `head start` detail. Messages
- * would otherwise overlap, because the wires separate only near the storage nodes.
- */
-const HEAD_STARTS: Partial<Record<FlightView['kind'], number>> = {
-  redo: 0.7,
-  ack: 0.12,
-  stream: 0.5,
-};
-
-/** On a phone, a wire runs down past other rows until this far from its end. */
-const NARROW_APPROACH_PX = 36;
-
-function headStart({ kind }: FlightView, { length }: Route, { isNarrow }: ClusterLayout): number {
-  const share = HEAD_STARTS[kind] ?? 0;
-  return isNarrow && kind === 'redo' ? Math.max(share, 1 - NARROW_APPROACH_PX / length) : share;
-}
 
 /** One dot stands for all clients. A statement that a replica forwards joins two instances. */
 function endsOf(
@@ -125,7 +109,8 @@ export function routeFlights(model: ClusterModel, layout: ClusterLayout): readon
           isRebuilt: rebuilding.includes(flight.fromHost),
           isDurable: carriesDurable(model, flight),
           carries: carriedValue(model, flight),
-          start: model.hasHeadStart ? headStart(flight, route, layout) : 0,
+          isDurableNotice: !!model.row?.durableNotices.includes(flight.id),
+          progress: progressOf(flight, route, layout, !!model.hasHeadStart),
         }
       : [];
   });
@@ -137,15 +122,15 @@ export function placeFlights(
 ): readonly PlacedFlight[] {
   const bundles = new Set<string>();
   return flights.flatMap((routed) => {
-    const { flight, route, start } = routed;
-    const fraction = start + (1 - start) * flightPathFraction(flight, shownUs);
+    const { flight, route, progress } = routed;
+    const share = flightPathFraction(flight, shownUs);
+    const fraction = progress(share);
     if (flights.length > MAX_GLYPHS) {
       const key = `${flight.kind} ${flight.fromHost} ${flight.toHost} ${Math.floor(fraction * BUNDLES_PER_ROUTE)}`;
       if (bundles.has(key)) return [];
       bundles.add(key);
     }
-    const isLost =
-      flight.lost !== null && fraction >= start + (1 - start) * flight.reach * LOSS_SHARE;
+    const isLost = flight.lost !== null && share >= flight.reach * LOSS_SHARE;
     return { ...routed, ...route.pointAt(fraction), fraction, isLost };
   });
 }
@@ -210,8 +195,7 @@ function drawRoute(pen: Pen, { flight, route }: PlacedFlight): void {
 
 /** Messages are larger where the wires have more space. */
 function mainGlyphScale({ flight, route, fraction }: PlacedFlight, layout: ClusterLayout): number {
-  const { nodeX, instanceX, instanceW } = layout;
-  const scale = clamp((nodeX - instanceX - instanceW) / 115, 1.1, 1.75);
+  const scale = clamp(wireColumnPx(layout) / 115, 1.1, 1.75);
   const grown = flight.kind === 'redo' ? Math.min(1, (fraction * route.length) / GROWTH.px) : 1;
   return scale * (GROWTH.from + (1 - GROWTH.from) * grown);
 }
@@ -263,8 +247,8 @@ export function drawFlights(
     const { id, kind } = placed.flight;
     const isFaint = kind === 'heartbeat' || kind === 'feedback';
     const opacity = isFaint ? 0.6 : 1;
-    // On a phone, the trail would cross the other messages' words.
-    const hasTrail = !display.reducedMotion && !(layout.isNarrow && placed.valueBox);
+    // A value's trail would cross the other messages' words.
+    const hasTrail = !display.reducedMotion && !placed.valueBox;
     pen.withOwner(String(id), opacity, () => {
       if (showsRoutes && !placed.hasWire && !isFaint) drawRoute(pen, placed);
       drawMessage(redoPen(pen, placed.isDurable), placed, layout, hasTrail, isUncovered);

@@ -1,16 +1,31 @@
-import type { Tone, Wordings } from '../../../../analysis/cluster-model/model.ts';
+import type { ClusterModel, Tone, Wordings } from '../../../../analysis/cluster-model/model.ts';
 import type { FlightView } from '../../../../sim/aurora/view/view.ts';
 import { dropActFor } from '../../../../status/components/droppable.ts';
 import type { Rect } from '../../drawing/display-list.ts';
-import { encloses, insetRect, overlaps, rect } from '../../drawing/geometry.ts';
+import {
+  bottom,
+  center,
+  contains,
+  encloses,
+  insetRect,
+  overlaps,
+  rect,
+  right,
+} from '../../drawing/geometry.ts';
 import { glyphKindOf, MESSAGE_GLYPHS } from '../../drawing/glyphs.ts';
 import type { Pen } from '../../drawing/pen.ts';
+import type { Route } from '../../drawing/route.ts';
 import type { ClusterDisplay } from '../display.ts';
+import { routeBetween } from '../layout/routes.ts';
 import type { ClusterLayout } from '../layout/types.ts';
 import { drawTag, redoPen, TAG_HEIGHT_PX, tagWidth } from '../marks.ts';
+import { drawWireLabels } from '../wires.ts';
+import { groupNameBox } from '../zones.ts';
 import type { PlacedFlight } from './flights.ts';
 
-const GAP_PX = 19;
+const GAP_PX = 10;
+/** The width of the heading “Database instances”. */
+const INSTANCES_HEADING_PX = 160;
 
 const NAMES: Partial<Record<FlightView['kind'], string>> = {
   ack: 'ack',
@@ -52,74 +67,99 @@ function obstaclesOf(layout: ClusterLayout): readonly Rect[] {
       // A replica has no count, but the label of its redo stream must stay uncovered.
       count ?? rect(box.x + box.w - 70, box.y - 20, 82, 20),
     ]),
-    ...layout.zones.flatMap(({ label, folded, overflow }) =>
-      [{ ...label, w: Math.min(label.w, 236) }, folded ?? [], overflow?.box ?? []].flat(),
+    ...layout.zones.flatMap(({ label, folded, overflow, replicaSlot }) =>
+      [
+        { ...label, w: Math.min(label.w, 236) },
+        folded ?? [],
+        replicaSlot ?? [],
+        overflow?.box ?? [],
+      ].flat(),
     ),
   ];
   obstaclesByLayout.set(layout, obstacles);
   return obstacles;
 }
 
-/** Says how to drop a message, for as long as none is lost. */
-function hintsOf(placed: PlacedFlight, { isNarrow }: ClusterLayout): Wordings {
-  if (!dropActFor(placed.flight)) return [];
-  const hint = `${isNarrow ? 'tap' : 'click'} to drop`;
-  return [...namesOf(placed.flight).map((name) => `${name}: ${hint}`), hint];
+const messageBox = ({ x, y, valueBox }: PlacedFlight): Rect =>
+  valueBox ?? rect(x - 9, y - 9, 18, 18);
+
+/** Says how to drop a message. The hint stands still, beside the wires or above them. */
+function hintPlaces(pen: Pen, name: string, layout: ClusterLayout) {
+  const { isNarrow, bands, nodeX, instanceX, instanceW } = layout;
+  const hint = `${isNarrow ? 'tap' : 'click'} ${name} to drop it`;
+  return [hint, `${isNarrow ? 'tap' : 'click'} to drop`].flatMap((text) => {
+    const [w, h] = [tagWidth(pen, text), TAG_HEIGHT_PX];
+    const above = rect(nodeX - w - 12, bands.y - h - 3, w, h);
+    const below = rect(instanceX + instanceW - w, bottom(bands) - h - 8, w, h);
+    const box = above.x > instanceX + INSTANCES_HEADING_PX && !isNarrow ? above : below;
+    return box.x >= bands.x && layout.hasHeadings ? { text, box } : [];
+  });
 }
 
-function tagPlaces(pen: Pen, { x, y, valueBox }: PlacedFlight, text: string, isHint: boolean) {
-  const [w, h] = [tagWidth(pen, text), TAG_HEIGHT_PX];
-  const corners = [
-    [(valueBox ? valueBox.x - x - 9 : -GAP_PX) - w, -h / 2],
-    [valueBox ? valueBox.x + valueBox.w - x + 9 : GAP_PX, -h / 2],
-    [-w / 2, -GAP_PX - h + 4],
-    [-w / 2, GAP_PX - 4],
-  ] as const;
-  // On a phone, only the space below and to the left of the lowest wire is wide enough for the hint.
-  const places = isHint ? [...corners, [-w - 4, GAP_PX] as const] : corners;
-  return places.map(([dx, dy]) => ({ text, box: rect(x + dx, y + dy, w, h) }));
+function tagPlaces(pen: Pen, placed: PlacedFlight, text: string) {
+  const [w, h, box] = [tagWidth(pen, text), TAG_HEIGHT_PX, messageBox(placed)];
+  const { x, y } = center(box);
+  return [
+    rect(x - w / 2, box.y - h - 3, w, h),
+    rect(x - w / 2, bottom(box) + 3, w, h),
+    rect(box.x - GAP_PX - w, y - h / 2, w, h),
+    rect(right(box) + GAP_PX, y - h / 2, w, h),
+  ].map((each) => ({ text, box: each }));
 }
+
+const crosses = ({ samples }: Route, box: Rect): boolean =>
+  samples.some((x, k) => k % 2 === 0 && contains(box, { x, y: samples[k + 1] ?? 0 }));
+
+function hintsFor(pen: Pen, flights: readonly PlacedFlight[], layout: ClusterLayout) {
+  const droppable = flights.filter(({ flight }) => dropActFor(flight));
+  const placed = droppable.find(({ flight }) => flight.kind === 'redo') ?? droppable[0];
+  if (!placed || flights.some(({ isLost }) => isLost)) return null;
+  const name = placed.flight.kind === 'ack' ? 'an ack' : 'a redo record';
+  return { placed, tags: hintPlaces(pen, name, layout) };
+}
+
+const kindOf = ({ isLost, flight }: PlacedFlight) => (isLost ? 'lost' : flight.kind);
 
 /**
- * Labels one message of each kind: the one that will arrive last, so that the label stays with it.
- * The wires fan out from the writer, so the free side of the outermost one is toward the instances.
+ * Labels the wires, and one message of each kind: the one that will arrive last, so that the label
+ * stays with it. No label covers a message, and those of a write also avoid its wires.
  */
 export function drawMessageTags(
   pen: Pen,
   flights: readonly PlacedFlight[],
+  model: ClusterModel,
   layout: ClusterLayout,
   display: ClusterDisplay,
   hasHint: boolean,
-  groupName: Rect | null,
 ): void {
-  if (flights.length === 0) return;
-  const area = insetRect(layout.bands, 2);
-  const taken = [
-    ...obstaclesOf(layout),
-    ...(groupName ? [groupName] : []),
-    ...flights.map(({ x, y, valueBox }) => valueBox ?? rect(x - 9, y - 9, 18, 18)),
-  ];
+  const taken = [...flights.map(messageBox), groupNameBox(model, layout) ?? []].flat();
+  const isFree = (box: Rect): boolean =>
+    [taken, obstaclesOf(layout)].every((boxes) => !boxes.some((other) => overlaps(other, box)));
   const labeled = new Set<string>();
-  const label = (placed: PlacedFlight, isHint: boolean): boolean => {
-    const { flight, isLost } = placed;
-    const kind = isLost ? 'lost' : flight.kind;
-    if (labeled.has(kind)) return false;
-    const wordings = isHint ? hintsOf(placed, layout) : wordingsOf(placed, display.messageLabels);
-    const tag = wordings
-      .flatMap((text) => tagPlaces(pen, placed, text, isHint))
-      .find(({ box }) => encloses(area, box) && !taken.some((other) => overlaps(other, box)));
-    if (!tag) return false;
-    labeled.add(kind);
+  const label = (placed: PlacedFlight, tags: ReturnType<typeof tagPlaces>): void => {
+    const { flight, isLost, isDurable } = placed;
+    const tag = tags.find(({ box }) => isFree(box));
+    if (!tag) return;
+    labeled.add(kindOf(placed));
     taken.push(tag.box);
     const tone: Tone = isLost ? 'fail' : MESSAGE_GLYPHS[glyphKindOf(flight)].color;
     pen.withOwner(String(flight.id), 1, () =>
-      drawTag(redoPen(pen, placed.isDurable), tag.text, tag.box, tone),
+      drawTag(redoPen(pen, isDurable), tag.text, tag.box, tone),
     );
-    return true;
   };
-  // The hint is long, and the lowest wire has the most space beside it.
-  if (hasHint && !flights.some(({ isLost }) => isLost))
-    flights.toSorted((a, b) => b.y - a.y).some((placed) => label(placed, true));
-  for (const placed of flights.toSorted((a, b) => b.flight.dueUs - a.flight.dueUs))
-    label(placed, false);
+  const hints = hasHint && hintsFor(pen, flights, layout);
+  if (hints) label(hints.placed, hints.tags);
+  const area = insetRect(layout.bands, 2);
+  const wires = model.zones
+    .flatMap(({ nodes }) => nodes.filter(({ wire }) => wire))
+    .flatMap(({ id }) => routeBetween(layout, model.writerId ?? '', id) ?? []);
+  for (const placed of flights.toSorted((a, b) => b.flight.dueUs - a.flight.dueUs)) {
+    if (labeled.has(kindOf(placed))) continue;
+    const avoided = ['redo', 'ack'].includes(kindOf(placed)) ? wires : [];
+    const tags = wordingsOf(placed, display.messageLabels)
+      .flatMap((text) => tagPlaces(pen, placed, text))
+      .filter(({ box }) => encloses(area, box) && !avoided.some((wire) => crosses(wire, box)));
+    label(placed, tags);
+  }
+  drawWireLabels(pen, model, layout, taken);
 }

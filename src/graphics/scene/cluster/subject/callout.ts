@@ -155,9 +155,9 @@ function coveredCost({ box, base, tip }: Position, obstacles: readonly Obstacle[
   const upright = rect(base.x, Math.min(base.y, tip.y), 0, dy);
   const level = rect(Math.min(base.x, tip.x), tip.y, dx, 0);
   let total = 0;
-  for (const { box: other, cost, isHollow } of obstacles) {
+  for (const { box: other, cost, isHollow, isCrossable } of obstacles) {
     if (overlaps(plate, other)) total += isHollow ? hollowCost(other, cost, plate, tip) : cost;
-    else if (!isHollow && (overlaps(upright, other) || overlaps(level, other)))
+    else if (!isHollow && !isCrossable && (overlaps(upright, other) || overlaps(level, other)))
       total += Math.min(cost, COSTS.value);
     if (total >= limit) break;
   }
@@ -169,10 +169,11 @@ export function placeCallout(request: CalloutRequest, measure: MeasureText): Cal
   const { anchors, area, fontPx } = request;
   // Boxes come from many kinds of items. The search reads copies of one shape much faster.
   const obstacles = request.obstacles
-    .map(({ box: { x, y, w, h }, cost, isHollow = false }) => ({
+    .map(({ box: { x, y, w, h }, cost, isHollow = false, isCrossable = false }) => ({
       box: rect(x, y, w, h),
       cost,
       isHollow,
+      isCrossable,
     }))
     .sort((a, b) => b.cost - a.cost);
   const plates = platesFor(request, measure);

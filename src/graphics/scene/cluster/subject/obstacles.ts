@@ -1,7 +1,13 @@
 /** Says how much a subject's label would lose by covering each item of a picture. */
+
+import type { ClusterModel } from '../../../../analysis/cluster-model/model.ts';
 import type { DisplayItem, ItemRole, Rect, TextItem } from '../../drawing/display-list.ts';
-import { insetRect } from '../../drawing/geometry.ts';
-import { boundsOf } from './bounds.ts';
+import { insetRect, rect } from '../../drawing/geometry.ts';
+import { magnifyRect } from '../layout/magnify.ts';
+import { routeBetween, wireColumnPx } from '../layout/routes.ts';
+import type { ClusterLayout } from '../layout/types.ts';
+import { wiresOf } from '../wires.ts';
+import { boundsOf, unionOf } from './bounds.ts';
 
 export interface Obstacle {
   readonly box: Rect;
@@ -9,11 +15,14 @@ export interface Obstacle {
   readonly cost: number;
   /** True for a card, which may hold the label as long as its outline stays whole. */
   readonly isHollow?: boolean;
+  /** True if only the label's plate must avoid it, and its pointer may cross it. */
+  readonly isCrossable?: boolean;
 }
 
 export const COSTS = {
   subject: 5_000,
   button: 2_000,
+  traffic: 500,
   name: 600,
   value: 220,
   text: 90,
@@ -44,6 +53,33 @@ function wireObstacles(item: DisplayItem & { kind: 'poly' }, cost: number): read
   for (let k = 0; k + 2 < item.points.length; k += 8)
     pieces.push({ box: boundsOf({ ...item, points: item.points.slice(k, k + 10) }), cost });
   return pieces;
+}
+
+/** Half the size of a record on the redo stream. */
+const STREAM_MARGIN = { x: 40, y: 10 };
+
+/** Returns the areas through which records move: the column of wires, and each redo stream. */
+export function trafficObstacles(
+  model: ClusterModel,
+  layout: ClusterLayout,
+  scale: number,
+  isPlaying: boolean,
+): readonly Obstacle[] {
+  if (!isPlaying && !model.flights.some(({ kind }) => kind === 'redo')) return [];
+  const { nodeX, bands, instances } = layout;
+  const streams = wiresOf(model).flatMap(({ from, to }) => {
+    const route = instances.has(to) && routeBetween(layout, from, to);
+    if (!route) return [];
+    const ends = [0, 1].map((end) => ({ ...route.pointAt(end), w: 0, h: 0 }));
+    return insetRect(unionOf(ends), -STREAM_MARGIN.x, -STREAM_MARGIN.y);
+  });
+  const w = wireColumnPx(layout);
+  const isWired = model.zones.some(({ nodes }) => nodes.some(({ wire }) => wire));
+  return [...(isWired ? [rect(nodeX - w, bands.y, w, bands.h)] : []), ...streams].map((box) => ({
+    box: magnifyRect(box, scale),
+    cost: COSTS.traffic,
+    isCrossable: true,
+  }));
 }
 
 export function obstaclesOf(item: DisplayItem, isSubject: boolean): readonly Obstacle[] {

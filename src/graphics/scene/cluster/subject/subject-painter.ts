@@ -3,6 +3,7 @@
  * quiet, and the label takes the place that covers the least.
  */
 import type { ClusterModel } from '../../../../analysis/cluster-model/model.ts';
+import { isStreamActivity } from '../../../../analysis/cluster-model/value-model.ts';
 import type { Subject } from '../../../../text/subject.ts';
 import type { DisplayItem, MeasureText, Rect, Scene } from '../../drawing/display-list.ts';
 import { clamp, encloses, rect } from '../../drawing/geometry.ts';
@@ -11,6 +12,7 @@ import { Pen } from '../../drawing/pen.ts';
 import { isDeepEqual } from '../../drawing/same-items.ts';
 import { type SceneColors, sceneColors } from '../../theme/scene-colors.ts';
 import type { ClusterDisplay, ClusterViewport, Ring } from '../display.ts';
+import type { ClusterLayout } from '../layout/types.ts';
 import { boundsOf } from './bounds.ts';
 import {
   type Callout,
@@ -26,7 +28,7 @@ import {
   type ItemTest,
   type ShownSubject,
 } from './find.ts';
-import { COSTS, obstaclesOf } from './obstacles.ts';
+import { COSTS, type Obstacle, obstaclesOf, trafficObstacles } from './obstacles.ts';
 import { quiet, strong } from './palette.ts';
 import { drawRing } from './rings.ts';
 
@@ -35,6 +37,7 @@ type Items = readonly DisplayItem[];
 
 interface Frame extends Layers {
   readonly model: ClusterModel;
+  readonly layout: ClusterLayout;
   readonly boxes: Readonly<Record<string, Rect>>;
 }
 
@@ -49,7 +52,7 @@ interface Painted {
 function createNoteTest({ flights, zones }: ClusterModel): ItemTest {
   const failed = flights.filter(({ lost, kind }) => lost !== null || kind === 'refusal');
   const caching = zones.flatMap(({ instances }) =>
-    instances.filter(({ memory }) => memory?.cached),
+    instances.filter(({ memory }) => memory?.cached || isStreamActivity(memory?.activity)),
   );
   const exempt = new Set([...failed, ...caching].map(({ id }) => String(id)));
   return ({ id, of = '' }) =>
@@ -91,9 +94,16 @@ export class SubjectPainter {
     return result;
   }
 
-  #place(label: string, parts: ShownSubject['parts'], items: Items, isSubject: ItemTest) {
+  #place(
+    label: string,
+    parts: ShownSubject['parts'],
+    items: Items,
+    isSubject: ItemTest,
+    traffic: readonly Obstacle[],
+  ) {
     const { widthPx, area } = this.#viewport;
     const obstacles = [
+      ...traffic,
       ...items.flatMap((item) => obstaclesOf(item, isSubject(item))),
       // A card has free space, which the label of something in it may use.
       ...[...parts].flatMap(([part, boxes]) =>
@@ -136,10 +146,11 @@ export class SubjectPainter {
     const still = (isPlaying ? actors : [...actors, ...front]).filter(isKept);
     const find = createPartFinder(model, isPlaying ? still.filter(isSteady) : still, boxes);
     const parts = new Map(label === '' ? [] : ids.map((id) => [id, find(id)]));
+    const traffic = () => trafficObstacles(model, frame.layout, this.#scale, isPlaying);
     // During playback, the label moves only if its subject does.
     const callout = this.#callout(
       [label, isPlaying ? JSON.stringify(anchorsOf(parts)) : frame],
-      () => (label ? this.#place(label, parts, [...ground, ...still], isSubject) : null),
+      () => (label ? this.#place(label, parts, [...ground, ...still], isSubject, traffic()) : null),
     );
     const shown = { parts, label: callout?.box ?? null };
     // The user may have closed the machine that holds the subject.

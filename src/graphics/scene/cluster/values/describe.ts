@@ -7,15 +7,16 @@ import type {
 } from '../../../../analysis/cluster-model/model.ts';
 import { formatCount, formatList } from '../../../../text/format.ts';
 import { quoteRowValue } from '../../../../text/word.ts';
-import { activityLines } from './memory.ts';
+import { activityLines, EVICTIONS } from './memory.ts';
 import { MAX_WORDS } from './word.ts';
 
 function describeMemory({ role, id, memory }: InstanceModel): string {
   if (!memory) return '';
-  const { cached, activity } = memory;
+  const { cached, activity, eviction } = memory;
   const page = cached ? `has ${quoteRowValue(cached.value)}` : 'does not have the page';
   const details = activityLines(activity).map(({ wordings }) => wordings[0]);
-  return [`${role} ${id} ${page} in memory`, ...details].join('; ');
+  const cause = eviction ? [EVICTIONS[eviction][0]?.join(' ')] : [];
+  return [`${role} ${id} ${page} in memory`, ...cause, ...details].join('; ');
 }
 
 /** Returns one sentence for each distinct fact, which ends with the nodes that it holds for. */

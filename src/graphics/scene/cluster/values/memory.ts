@@ -1,13 +1,20 @@
 /** Draws the followed row's page in an instance's card, and what the instance last did with it. */
 import type { Note, Wordings } from '../../../../analysis/cluster-model/model.ts';
-import type { MemoryValue, RowActivity } from '../../../../analysis/cluster-model/value-model.ts';
+import {
+  type Eviction,
+  isStreamActivity,
+  type MemoryValue,
+  type RowActivity,
+  type StreamActivity,
+} from '../../../../analysis/cluster-model/value-model.ts';
 import { formatCount } from '../../../../text/format.ts';
 import { quoteRowValue } from '../../../../text/word.ts';
 import type { Rect } from '../../drawing/display-list.ts';
-import { overlaps, rect } from '../../drawing/geometry.ts';
+import { bottom, center, overlaps, rect } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
 import type { InstancePlace } from '../layout/types.ts';
 import { baselineAt, fitText, font, textColor } from '../marks.ts';
+import { recordSlot } from './replica-record.ts';
 import { drawValuePage } from './word.ts';
 
 const LINE_PX = 15;
@@ -95,6 +102,47 @@ function drawLines(pen: Pen, all: readonly Line[], area: Rect, page: Rect): void
   });
 }
 
+/** These stand under the record itself, so they give the reason instead of the value. */
+const RECORD_STATES: Readonly<Record<StreamActivity['kind'], Wordings>> = {
+  queued: ['waits for “durable”', 'redo waits', 'waits'],
+  applied: ['applied in memory', 'redo applied', 'applied'],
+  discarded: ['not cached: discarded', 'no page: discarded', 'discarded'],
+};
+
+/** Each wording is a list of lines. */
+export const EVICTIONS: Readonly<Record<Eviction, readonly Wordings[]>> = {
+  timer: [
+    ['page evicted by', 'our own timer,', 'not Aurora’s'],
+    ['evicted by', 'our timer'],
+    ['evicted:', 'our timer'],
+    ['evicted'],
+  ],
+  'cache full': [['evicted:', 'cache full'], ['evicted']],
+};
+
+function drawEviction(pen: Pen, eviction: Eviction, page: Rect): void {
+  const [face, { x, y }] = [font(12), center(page)];
+  const fits = (lines: Wordings): boolean =>
+    lines.length * face.size <= page.h &&
+    lines.every((line) => pen.measure(line, face.font) < page.w);
+  EVICTIONS[eviction].find(fits)?.forEach((line, k, { length }) => {
+    const lineY = y + (k - (length - 1) / 2) * Math.min(LINE_PX - 1, page.h / length);
+    const style = { face, fill: pen.colors.text, align: 'center' } as const;
+    pen.text(`page-evicted-${k}`, line, x, baselineAt(lineY, face), style);
+  });
+}
+
+/** Labels the record that `drawReplicaRecords` draws in `slot`. */
+function drawRecordLabels(pen: Pen, { kind }: StreamActivity, slot: Rect, area: Rect, page: Rect) {
+  const state: Line = { wordings: RECORD_STATES[kind], tone: 'plain' };
+  if (area.x <= page.x) return drawLines(pen, [state], area, page);
+  drawLines(pen, [state], { ...area, y: bottom(slot) + 2, h: LINE_PX }, page);
+  if (slot.y - area.y < LINE_PX - 2) return;
+  const face = font(12, 500);
+  const origin = fitText(pen, ['redo from the writer', 'writer’s redo'], face, area.w);
+  pen.text('activity-origin', origin, area.x, slot.y - 5, { face, fill: pen.colors.muted });
+}
+
 export function drawMemory(
   pen: Pen,
   memory: MemoryValue,
@@ -103,9 +151,10 @@ export function drawMemory(
 ): void {
   if (!place.value) return;
   const { page, text } = place.value;
-  const { cached, activity } = memory;
+  const { cached, activity, eviction } = memory;
   const { pageStroke, lineStrong } = pen.colors;
   drawValuePage(pen, 'page', cached, page, cached ? pageStroke : lineStrong);
+  if (eviction) drawEviction(pen, eviction, page);
   if (!text) return;
   const label: Note = { wordings: placeWordings(memory), tone: 'plain' };
   const lines = [
@@ -114,5 +163,8 @@ export function drawMemory(
   ];
   // Labels under the page share their space with the note, which matters more.
   const h = note && place.note && overlaps(place.note, text) ? place.note.y - text.y : text.h;
-  drawLines(pen, lines, { ...text, h }, page);
+  const slot = recordSlot(place);
+  if (slot && isStreamActivity(activity))
+    drawRecordLabels(pen, activity, slot, { ...text, h }, page);
+  else drawLines(pen, lines, { ...text, h }, page);
 }

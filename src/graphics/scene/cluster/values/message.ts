@@ -3,27 +3,30 @@
 import type { PageValue } from '../../../../analysis/cluster-model/value-model.ts';
 import type { FlightView } from '../../../../sim/aurora/view/view.ts';
 import type { Point, Rect } from '../../drawing/display-list.ts';
-import { bottom, center, clamp, overlaps, rect, right } from '../../drawing/geometry.ts';
+import { bottom, center, clamp, insetRect, overlaps, rect, right } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
 import type { Route } from '../../drawing/route.ts';
 import { streamLanePx } from '../layout/instances.ts';
 import type { ClusterLayout } from '../layout/types.ts';
+import { spreadBoxes } from '../messages/spread.ts';
 import { drawValuePage, drawWord, recordWidth, recordWordings } from './word.ts';
 
 interface Message extends Point {
   readonly flight: FlightView;
   readonly carries?: PageValue | undefined;
+  readonly isDurableNotice?: boolean;
   readonly route: Route;
   readonly isLost: boolean;
 }
 
 /** The length of the tip that shows which way a message travels. */
 const TIP_PX = 7;
+const DURABLE_NOTICE = 'durable';
 
 /** On a phone, an opened machine lies across the wires, so a message waits above or below it. */
-function clearOfOpened(box: Rect, { nodes, instances }: ClusterLayout): Rect {
+function clearOfOpened(box: Rect, { nodes, instances, isNarrow }: ClusterLayout): Rect {
   const card = [...nodes.values(), ...instances.values()].find(({ isOpen }) => isOpen)?.box;
-  if (!card || !overlaps(card, box)) return box;
+  if (!isNarrow || !card || !overlaps(card, box)) return box;
   return { ...box, y: box.y < card.y ? card.y - box.h : bottom(card) };
 }
 
@@ -38,33 +41,57 @@ function spanOf({ flight: { kind } }: Message, layout: ClusterLayout): readonly 
   if (kind === 'page') return [columnEnd - 2, nodeX + 6];
   // Between two cards, the redo stream leaves a phone's narrow column of wires to the other messages.
   if (isNarrow && instances.size === 2) return [instanceX + NARROW_ZONE_LABEL_PX, columnEnd - 7];
+  if (instances.size === 2) return [instanceX, columnEnd + 2];
   return [columnEnd - streamLanePx(layout) + (isNarrow ? -4 : 12), right(bands)];
 }
 
-function boxOf(pen: Pen, message: Message, { value }: PageValue, layout: ClusterLayout): Rect {
-  const { isNarrow } = layout;
-  const { kind } = message.flight;
-  const [left, end] = spanOf(message, layout);
-  const wordPx = recordWidth(pen, value, isNarrow ? 12 : 14) + (kind === 'page' ? 8 : 0);
-  const w = Math.min(wordPx, end - left, 120);
-  const h = (isNarrow ? 17 : 20) + (kind === 'page' ? 22 : 0);
-  const box = rect(clamp(message.x - w / 2, left, end - w), message.y - h / 2, w, h);
-  return isNarrow ? clearOfOpened(box, layout) : box;
+/** A message on the redo stream starts outside the writer, where it covers none of the count. */
+function topOf({ flight, route, y }: Message, h: number): number {
+  const [from, to] = [route.pointAt(0).y, route.pointAt(1).y];
+  if (flight.kind !== 'stream' || Math.abs(to - from) < h) return y - h / 2;
+  return y - h / 2 + ((h / 2) * (to - y)) / Math.abs(to - from);
 }
 
-/** Gives each message that carries a value its bounds. Of two that would overlap, one stays small. */
+function boxOf(pen: Pen, message: Message, layout: ClusterLayout): Rect {
+  const { isNarrow } = layout;
+  const { flight, carries, x } = message;
+  const [left, end] = spanOf(message, layout);
+  const isPage = flight.kind === 'page';
+  const wordPx = carries
+    ? recordWidth(pen, carries.value, isNarrow ? 12 : 14) + (isPage ? 8 : 0)
+    : recordWidth(pen, DURABLE_NOTICE, 12);
+  const w = Math.min(wordPx, end - left, 120);
+  const h = (isNarrow ? 17 : 20) + (isPage ? 22 : 0);
+  // A record leaves with its tail at the writer and arrives with its tip, so it never stands still.
+  const behindPx = w * (flight.kind === 'redo' ? (x - left) / (end - left) : 0.5);
+  return rect(clamp(x - behindPx, left, end - w), topOf(message, h), w, h);
+}
+
+/**
+ * Gives each message that carries a value its bounds. The records on their way to storage make way
+ * for each other. Any other message stays small while it would overlap one.
+ */
 export function withValueBoxes<M extends Message>(
   pen: Pen,
   messages: readonly M[],
   layout: ClusterLayout,
   groupName: Rect | null,
 ): readonly M[] {
-  const taken = groupName && !layout.isNarrow ? [groupName] : [];
-  const [small, large]: [M[], M[]] = [[], []];
-  for (const message of messages) {
-    const { carries, isLost } = message;
-    const valueBox = carries && !isLost && boxOf(pen, message, carries, layout);
-    if (!valueBox || taken.some((other) => overlaps(other, valueBox))) small.push(message);
+  const { bands, isNarrow } = layout;
+  const hasText = (each: M) => !each.isLost && (each.carries || each.isDurableNotice);
+  const isRecord = (each: M) => hasText(each) && each.flight.kind === 'redo';
+  const records = messages.filter(isRecord).sort((a, b) => a.y - b.y);
+  const spread = spreadBoxes(
+    records.map((each) => boxOf(pen, each, layout)),
+    isNarrow && groupName && groupName.y < bands.y + groupName.h ? bottom(groupName) : bands.y,
+    bottom(bands),
+  );
+  const taken = groupName && !isNarrow ? [groupName] : [];
+  const [small, large]: [M[], M[]] = [messages.filter((each) => !hasText(each)), []];
+  const others = messages.filter((each) => hasText(each) && !isRecord(each));
+  for (const [k, message] of [...records, ...others].entries()) {
+    const valueBox = clearOfOpened(spread[k] ?? boxOf(pen, message, layout), layout);
+    if (taken.some((other) => overlaps(other, valueBox))) small.push(message);
     else {
       taken.push(valueBox);
       large.push({ ...message, valueBox });
@@ -89,7 +116,13 @@ function tipOf({ flight: { kind }, route, x: wireX }: Message, box: Rect): reado
 export function drawValueMessage(pen: Pen, message: Message, box: Rect): void {
   const { colors } = pen;
   const { flight, carries } = message;
-  if (!carries) return;
+  if (!carries) {
+    const style = { fill: colors.card, stroke: colors.ackStroke, width: 1.5 };
+    pen.poly('tip', 'mark', tipOf(message, box), { fill: colors.ackStroke }, true);
+    pen.rect('glyph', 'flight', box, box.h / 2, style);
+    drawWord(pen, 'notice', [DURABLE_NOTICE], insetRect(box, 3, 0), colors.ackText);
+    return;
+  }
   if (flight.kind === 'page') {
     drawValuePage(pen, 'glyph', carries, box, colors.pageStroke);
     pen.poly('tip', 'mark', tipOf(message, box), { fill: colors.pageStroke }, true);

@@ -1,0 +1,79 @@
+/** Draws the record that a replica has received: waiting beside its page, applied, or discarded. */
+import { easeCubicInOut } from 'd3-ease';
+import type { ClusterModel } from '../../../../analysis/cluster-model/model.ts';
+import {
+  isStreamActivity,
+  type StreamActivity,
+} from '../../../../analysis/cluster-model/value-model.ts';
+import type { Point, Rect } from '../../drawing/display-list.ts';
+import { bottom, center, pointBetween, rect, right } from '../../drawing/geometry.ts';
+import type { Pen } from '../../drawing/pen.ts';
+import { progressSince } from '../columns/axis.ts';
+import type { FrameDisplay } from '../display.ts';
+import type { ClusterLayout, InstancePlace } from '../layout/types.ts';
+import { isDurableIn, redoPen } from '../marks.ts';
+import { drawWord, recordWidth, recordWordings } from './word.ts';
+
+const MIN_SLOT = { w: 34, h: 16 };
+const RECORD_PX = 20;
+/** The height of the label under the record. */
+const LABEL_PX = 15;
+/** Playback skips idle time soon after an event, so the slide must be short. */
+const SLIDE_SECONDS = 0.35;
+
+/** Returns the space for a record to the right of the page, or null if the card is too small. */
+export function recordSlot({ box, value, count }: InstancePlace): Rect | null {
+  if (!value?.text || count) return null;
+  const { page, text } = value;
+  const isBeside = text.x > page.x;
+  const [x, end] = isBeside ? [text.x, right(box) - 6] : [right(page) + 4, right(box) - 3];
+  const maxY = bottom(page) - (isBeside ? LABEL_PX : 0);
+  const h = Math.min(RECORD_PX, maxY - page.y);
+  if (end - x < MIN_SLOT.w || h < MIN_SLOT.h) return null;
+  return rect(x, Math.min(center(page).y - h / 2, maxY - h), end - x, h);
+}
+
+function drawRecord(pen: Pen, { kind, value }: StreamActivity, box: Rect): void {
+  const { redo: fill, redoStroke: stroke, onRedo, muted } = pen.colors;
+  const [name, { y }] = ['activity-record', center(box)];
+  const isGone = kind === 'discarded';
+  pen.rect(name, 'mark', box, 3, isGone ? { stroke: muted, dash: [3, 3] } : { fill, stroke });
+  drawWord(pen, name, recordWordings(value), box, isGone ? muted : onRedo);
+  if (isGone)
+    pen.lines(`${name}-struck`, 'mark', [box.x + 3, y, right(box) - 3, y], { stroke: muted });
+  if (kind === 'applied')
+    pen.poly(`${name}-tip`, 'mark', [box.x + 1, y - 8, box.x - 7, y, box.x + 1, y + 8], { fill });
+}
+
+/** A record slides in from the wire's end at `entry`, and on to the page when it is applied. */
+function recordCorner(
+  { kind, atUs = -Infinity }: StreamActivity,
+  slot: Rect,
+  entry: Point,
+  display: FrameDisplay,
+): Point {
+  const waiting = { x: entry.x, y: slot.y };
+  const t = easeCubicInOut(progressSince(atUs, SLIDE_SECONDS, display));
+  if (kind === 'queued') return pointBetween(entry, waiting, t);
+  return kind === 'applied' ? pointBetween(waiting, slot, t) : waiting;
+}
+
+export function drawReplicaRecords(
+  pen: Pen,
+  { zones, log }: ClusterModel,
+  layout: ClusterLayout,
+  display: FrameDisplay,
+): void {
+  const writerY = layout.instances.get(layout.writerId ?? '')?.box.y ?? 0;
+  for (const { id, memory } of zones.flatMap(({ instances }) => instances)) {
+    const [place, record] = [layout.instances.get(id), memory?.activity];
+    const slot = place && recordSlot(place);
+    if (!slot || !isStreamActivity(record)) continue;
+    const w = Math.min(slot.w, recordWidth(pen, record.value, 14));
+    const entryY = writerY < slot.y ? place.box.y : bottom(place.box);
+    const at = recordCorner(record, slot, { x: right(slot) - w, y: entryY - slot.h / 2 }, display);
+    pen.withOwner(id, 1, () =>
+      drawRecord(redoPen(pen, isDurableIn(log, record.lsn)), record, { ...slot, ...at, w }),
+    );
+  }
+}

@@ -25,9 +25,14 @@ test('a link opens with its summary, and the keys step through its replay', asyn
 
   await main.focus();
   await press('Enter', 'cluster.healthy');
+  await expect(main).toHaveText('Pause');
+  await press('Space', 'cluster.healthy');
+  await expect(main).toHaveText('Play');
   await press('PageDown', 'cluster.nodes-down');
   await press('ArrowRight', 'cluster.bare-quorum');
   await press('PageUp', 'cluster.nodes-down');
+  await page.getByRole('button', { name: 'Next step' }).click();
+  await expect(headline).toHaveAttribute('data-caption', 'cluster.bare-quorum');
   await expect(page.getByRole('slider')).toBeVisible();
   await expectAccessible(page);
   await press('Escape', 'summary.stopped');

@@ -32,4 +32,21 @@ for (const viewport of [LAPTOP, PHONE])
     if (viewport === PHONE) await page.getByRole('button', { name: /Details$/ }).tap();
     await expect(page.getByRole('button', { name: /^Without it/ })).toHaveCount(6);
     await expectAccessibleInBothThemes(page);
+
+    const entry = page.getByRole('listitem').filter({ hasText: 'Restarted B1' });
+    const without = entry.getByRole('button', { name: /^Without it/ });
+    await expect(without).toHaveCSS('opacity', viewport === PHONE ? '1' : '0');
+    await without.focus();
+    await expect(without).toHaveCSS('opacity', '1');
+    if (viewport === PHONE) return;
+    // These clicks change the caption, the bar and the entries above.
+    const { y } = (await entry.boundingBox())!;
+    for (const [button, id] of [
+      [entry.getByRole('button').first(), /^cluster/],
+      [without, /^without/],
+    ] as const) {
+      await button.click();
+      await expect(page.locator('#headline')).toHaveAttribute('data-caption', id);
+      expect(Math.abs((await entry.boundingBox())!.y - y)).toBeLessThan(1);
+    }
   });

@@ -15,19 +15,24 @@ import type { CommandContext, CommandSpec } from './command.ts';
 import { STEP_KEYS } from './step-keys.ts';
 
 /** Returns the commands for play, pause, stepping, seeking, speed, and breakpoints. */
-export function timeCommands({ player, store }: CommandContext): readonly CommandSpec[] {
+export function timeCommands({ player, store, stepper }: CommandContext): readonly CommandSpec[] {
   return [
     {
       id: 'play',
       group: 'Time',
       title: () => {
+        if (stepper.replay) return stepper.replay.isPlaying() ? 'Pause' : 'Play';
         if (player.state() !== 'paused') return 'Pause';
         return player.isAtScriptEnd() ? 'Replay' : 'Play';
       },
       keys: ['K'],
       stageKeys: ['Space'],
       timelineKeys: ['Space'],
-      run: () => (player.state() === 'paused' ? player.play() : player.pause()),
+      run: () => {
+        if (stepper.replay) stepper.replay.toggle();
+        else if (player.state() === 'paused') player.play();
+        else player.pause();
+      },
     },
     skipCommand(player, store),
     repairCommand(player, store),

@@ -51,7 +51,9 @@ export class FakeFrames implements FrameScheduler {
   }
   onVisibilityChange(listener: () => void): () => void {
     this.#listeners.push(listener);
-    return () => {};
+    return () => {
+      this.#listeners = this.#listeners.filter((each) => each !== listener);
+    };
   }
 
   get pendingCount(): number {

@@ -7,6 +7,7 @@
  * schedules frames and timers. `TaskRunner` runs long operations, such as seeks, in time slices so
  * that the page stays responsive. `create-player.ts` connects the player to the Aurora simulation.
  */
+
 import { createActor } from 'xstate';
 import { whyActIsNoOp } from '../../scenario/acts/preconditions.ts';
 import { MAX_INTERVENTIONS, type Run } from '../../scenario/run.ts';
@@ -15,6 +16,7 @@ import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { World } from '../../sim/aurora/view/view-actors.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
+import { Emitter } from '../../sim/engine/emitter.ts';
 import { endOfInstant, type Micros, type Position, START_POSITION } from '../../sim/engine/time.ts';
 import type { FrameScheduler } from '../clock/frame-scheduler.ts';
 import { type SlicedTask, TIME_SLICE_MS, TimeSlice } from '../clock/sliced-task.ts';
@@ -37,6 +39,7 @@ import {
 import type {
   Grain,
   Jump,
+  PauseRequest,
   PhaseSource,
   PlayerState,
   RunBranch,
@@ -75,6 +78,8 @@ export class TimelinePlayer implements RunPlayer {
   readonly #playhead: Playhead;
   readonly #tasks = new TaskRunner();
   readonly #notifier = new ChangeNotifier();
+  readonly #pauses = new Emitter<PauseRequest>();
+  readonly subscribeToPauses = this.#pauses.subscribe;
   readonly #frameLoop: FrameLoop;
   readonly #playback: PlaybackController;
   #steppedBackFrom: number | null = null;
@@ -299,12 +304,14 @@ export class TimelinePlayer implements RunPlayer {
   isWaiting = (): boolean => (this.isPlaying() || this.#isSuspended()) && this.#playback.isWaiting;
 
   suspend(): void {
+    this.#pauses.emit('suspend');
     if (this.state() !== 'playing') return;
     this.#suspendedAtUs = this.shownUs();
     this.#pause();
   }
 
   resume(): void {
+    this.#pauses.emit('resume');
     const wasSuspended = this.#isSuspended();
     this.#suspendedAtUs = null;
     if (wasSuspended) this.#runGuarded(() => this.#chart.send({ type: 'PLAY' }));
@@ -313,6 +320,7 @@ export class TimelinePlayer implements RunPlayer {
   #isSuspended = (): boolean => this.state() === 'paused' && this.#suspendedAtUs === this.shownUs();
 
   pause(): void {
+    this.#pauses.emit('pause');
     this.#suspendedAtUs = null;
     this.#pause();
   }

@@ -85,6 +85,8 @@ export interface Jump {
   readonly openedAt?: Position;
 }
 
+export type PauseRequest = 'pause' | 'suspend' | 'resume';
+
 /** The current state of the player's state machine. */
 export type PlayerState = 'paused' | 'playing' | 'stepping' | 'seeking';
 
@@ -207,6 +209,8 @@ export interface RunPlayer {
    * Resumes after `suspend`, unless playback was paused or the position changed in the meantime.
    */
   resume(): void;
+  /** Reports calls of `pause`, `suspend` and `resume` to code that moves a paused player itself. */
+  subscribeToPauses(listener: (request: PauseRequest) => void): () => void;
   /**
    * Runs `work` and defers notifications until it ends, so that subscribers see only the final
    * state.

@@ -28,7 +28,12 @@ export class LazyStepper {
   /** Ends stepping at the SQL tab's results. The small player alone has no such tab. */
   returnToSql: (() => void) | null = null;
   /** Set while “Watch it happen” has the step bar and its keys. By default, `leave` seeks to `returnTo`. */
-  replay: { readonly returnTo: Position; leave(returns?: boolean): void } | null = null;
+  replay: {
+    readonly returnTo: Position;
+    leave(returns?: boolean): void;
+    isPlaying(): boolean;
+    toggle(): void;
+  } | null = null;
 
   constructor(player: RunPlayer, selection: StepSelection, word: StoreApi<string>) {
     this.#word = word;

@@ -33,9 +33,11 @@ it('lists each action with its consequence, and goes to one without losing the o
   await killThree();
   const listed = entries();
   expect(listed).toEqual(
-    [/^1 Killed A1.*continued/, /^2 Killed B1/, /^3 Killed C1.*four needed.*stopped/].map((each) =>
-      expect.stringMatching(each),
-    ),
+    [
+      /^1 Killed A1.*Five nodes left\.$/,
+      /^2 Killed B1.*continued/,
+      /^3 Killed C1.*four needed.*stopped/,
+    ].map((each) => expect.stringMatching(each)),
   );
   await focus(get('button', '3 Killed C1'));
   await press('ArrowUp', 'Enter');

@@ -14,6 +14,8 @@ export interface StepControls extends StepPlace {
   readonly title: string;
   readonly action: StepAction['kind'];
   readonly canGoBack: boolean;
+  /** Set in a replay. Its main button plays and pauses, and `label` names the button beside it. */
+  readonly playback?: 'Play' | 'Pause';
   /** True for a statement that the user typed. */
   readonly isTyped: boolean;
   /** Null if the main button is the way out. */

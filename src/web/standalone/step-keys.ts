@@ -1,19 +1,24 @@
 import { canScroll } from '../../graphics/host/can-scroll.ts';
 import type { LandingPage } from '../landing/landing-page.ts';
 
+/** Returns the selector of the elements that have their own use for a key. */
+const ownersOf = (key: string): string =>
+  `select, [role=dialog]${key === ' ' ? ', button, summary, [data-term]' : ''}`;
+
 /** Gives the replay and the stepper the keys that they have in the app, which this page lacks. */
 export function listenForStepKeys(page: LandingPage): void {
   const { stepper } = page.playerHandle;
   const leave = (): void => (page.opened.value ? page.opened.choose(null) : page.stopStepping());
-  const handlerFor = (key: string): (() => void) | null => {
+  const handlerFor = (key: string): (() => void) | null | undefined => {
     if (key === 'Escape') return leave;
+    if (key === ' ') return stepper.replay?.toggle;
     const direction = key === 'PageDown' ? 1 : -1;
     const hasStep = stepper.hasSteps() || (direction === 1 && page.offersReplay());
     return key.startsWith('Page') && hasStep && !canScroll(key) ? () => page.step(direction) : null;
   };
   const onKeyDown = (event: KeyboardEvent): void => {
     const { key, target, repeat, altKey, ctrlKey, metaKey, shiftKey } = event;
-    const isOwned = target instanceof Element && target.closest('select, [role=dialog]');
+    const isOwned = target instanceof Element && target.closest(ownersOf(key));
     const handler = !(isOwned || altKey || ctrlKey || metaKey || shiftKey) && handlerFor(key);
     if (!handler) return;
     event.preventDefault();

@@ -61,7 +61,10 @@ function describeCause(outage: Outage, action: PastAction, facts: Facts): string
   return blockers || (stall && stall === describeDrag(before) ? `as before, ${stall}` : stall);
 }
 
-function describeSilence({ from, to }: PastAction, facts: Facts): string {
+/** Quick clicks leave no time for a write. That is said only of the last, or if nothing else is. */
+function describeSilence({ from, to }: PastAction, facts: Facts, hasLead: boolean): string | null {
+  if (hasLead && to !== NEVER) return null;
+  if (to.timeUs - from.timeUs < millis(1)) return 'the next action followed at once';
   if (!facts.isIdle(from, to)) return `a write ${to === NEVER ? 'is' : 'was'} under way`;
   return to === NEVER ? 'no write sent since' : 'no write was sent';
 }
@@ -107,9 +110,7 @@ function flowLine(action: PastAction, facts: Facts, effect: string | null): Line
   if (main?.waitsForLock) return line('normal', lead, 'writes waited for a row lock');
   // That effect already says that commits do not wait.
   if (act.op === 'slow' && effect) return line('normal', effect);
-  if (!main?.count && to.timeUs - from.timeUs < millis(1))
-    return line('normal', lead ?? 'the next action followed at once');
-  if (!main?.count) return line('normal', lead, describeSilence(action, facts));
+  if (!main?.count) return line('normal', lead, describeSilence(action, facts, lead !== null));
   const count = sum(stretches, (each) => each.count);
   return line('normal', lead, describePace({ ...main, count }, effect !== null && !isNewDrag));
 }

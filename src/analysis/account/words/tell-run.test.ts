@@ -13,6 +13,7 @@ import { presetWith, type TimedActs } from '../clients/record-clients.testkit.ts
 import { computeAccount } from '../compute-account.ts';
 import { RunRecording } from '../run-recording.ts';
 import { formatSpan } from './duration.ts';
+import { listLines } from './list-lines.ts';
 import { withRandomActions } from './random-run.testkit.ts';
 
 const kill = (target: string): Act => ({ op: 'crash', target });
@@ -242,4 +243,21 @@ describe('the words of an account', () => {
     const earlier = endOfInstant(times[3] ?? 0);
     expect(recording.accountAt(earlier)).toEqual(computeAccount(run, earlier));
   });
+});
+
+it.each([0.01, 2, 20])('lists no sentence twice in a row for clicks %f ms apart', (gapMs) => {
+  const nodes = ['A1', 'B1', 'C1', 'A2', 'B2'];
+  const acts = [...nodes.map(kill), ...nodes.map(restart)];
+  const run = home(...acts.map((act, k): TimedActs => [260 + k * gapMs, act]));
+  const split = (line: string) => line.split(/(?<=\.) /).filter(Boolean);
+  for (const endMs of [261 + acts.length * gapMs, 800]) {
+    const { entries } = computeAccount(run, endOfInstant(millis(endMs)));
+    const lines = listLines(entries).map(split);
+    expect(lines.flatMap((line, k) => line.filter((each) => lines[k + 1]?.includes(each)))).toEqual(
+      [],
+    );
+    expect(new Set(lines.flat())).toEqual(
+      new Set(entries.flatMap(({ consequence }) => split(consequence))),
+    );
+  }
 });

@@ -1,6 +1,6 @@
 /** A storage node fetches the records that it missed from a peer. */
 import { formatNodesWithVerb } from '../../../status/components/node-names.ts';
-import { plural } from '../../../text/format.ts';
+import { capitalize, plural } from '../../../text/format.ts';
 import { partsOf } from '../../../text/subject.ts';
 import { type Step, UNEXPLAINED } from './step.ts';
 
@@ -11,7 +11,7 @@ export const CATCHING_UP: Step<{ nodes: readonly string[] }, 'gaps'> = {
   picture,
   caption: ({ nodes }) => ({
     id: 'cluster.catching-up',
-    headline: `${formatNodesWithVerb(nodes)} catching up by gossip.`,
+    headline: `${capitalize(formatNodesWithVerb(nodes))} catching up by gossip.`,
     detail: `${plural(nodes.length, 'It', 'Each')} asks a peer for any redo records that it missed.`,
     claim: { up: nodes },
     subject: {

@@ -15,8 +15,8 @@ function explainAbsence(moment: ReadMoment, write: WriteLifecycle): string {
   );
   if (isAnnulled || outcome === 'lost' || outcome === 'commit-lost')
     return 'Your write was lost, because recovery did not find its commit.';
-  if (outcome === 'failed') return 'Your write ended with an error.';
-  if (!outcome && !write.isConfirmed) return 'Your write had not committed when this read began.';
+  if (outcome !== 'survived' && !write.isConfirmed)
+    return 'The writer had not confirmed your write when this read began.';
   return wasLagging(moment, write)
     ? 'The replica had not applied your write yet. That is replica lag.'
     : 'A later write has changed your row.';

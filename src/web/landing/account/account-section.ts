@@ -9,6 +9,7 @@ import { createAccountProgress } from './account-progress.ts';
 import { createBranchList } from './branch-list.ts';
 import { EntryList } from './entry-list.ts';
 import { LINKS } from './links.ts';
+import { ListAnchor } from './list-anchor.ts';
 
 const NO_ENTRIES: readonly AccountEntry[] = [];
 
@@ -30,6 +31,7 @@ export class AccountSection {
   readonly root = createElement('section', styles['account']);
   readonly linkRow = createElement('div', styles['links']);
   readonly progress;
+  readonly anchor: ListAnchor;
   readonly #page: LandingPage;
   readonly #list: EntryList;
   readonly #branches;
@@ -76,10 +78,15 @@ export class AccountSection {
         label,
       ),
     }));
+    this.anchor = new ListAnchor({
+      list: this.#list.root,
+      links: this.linkRow,
+      caption: page.captionBox.root,
+    });
     this.progress = createAccountProgress(accountFeedOf(handle));
     this.linkRow.append(...this.#links.map(({ button }) => button), this.#branches.root);
     Object.assign(this.root, { ariaLabel: 'What happened', tabIndex: -1 });
-    this.root.append(this.progress.root, this.#empty, this.#list.root, this.linkRow);
+    this.root.append(this.#empty, this.#list.root, this.linkRow, this.progress.root);
   }
 
   render = (): void => {
@@ -100,6 +107,7 @@ export class AccountSection {
         !!screen?.steps || !isOffered({ player, isEmpty, hasReplayButton }),
       );
     if (focused && (!focused.isConnected || focused.closest('[hidden]'))) this.root.focus();
+    this.anchor.restore();
   };
 
   /** A summary is about all entries, so none is current. */

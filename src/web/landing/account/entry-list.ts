@@ -1,5 +1,6 @@
 import type { AccountEntry } from '../../../analysis/account/account.ts';
 import type { RunAction } from '../../../analysis/account/actions/action.ts';
+import { listLines } from '../../../analysis/account/words/list-lines.ts';
 import { createButton, createElement, getText, setText } from '../../../graphics/host/dom.ts';
 import { guardDoubleClicks } from '../../frame/double-click.ts';
 import styles from './account.module.css';
@@ -20,6 +21,17 @@ const TOGGLE_LABELS: Readonly<Record<RunAction['status'], string>> = {
   inapplicable: '',
 };
 
+const canLeaveOut = ({ action, isAhead }: AccountEntry): boolean =>
+  action?.status === 'applied' && !isAhead;
+
+interface RowState {
+  readonly line: string;
+  readonly isCurrent: boolean;
+  readonly isTabStop: boolean;
+  /** True for the one row whose “Without it” does not wait for the mouse or the focus. */
+  readonly showsToggle: boolean;
+}
+
 function createRow(entry: AccountEntry, actions: EntryActions) {
   let shown = entry;
   let renderedKey = '';
@@ -30,20 +42,22 @@ function createRow(entry: AccountEntry, actions: EntryActions) {
   const consequence = createElement('p', undefined);
   const root = createElement('li', styles['entry'], goTo, toggle, consequence);
   guardDoubleClicks(toggle, () => getText(toggle));
-  const render = (next: AccountEntry, isCurrent: boolean, isTabStop: boolean): void => {
+  const render = (next: AccountEntry, state: RowState): void => {
+    const { line, isCurrent, isTabStop, showsToggle } = state;
     shown = next;
     const { action, tone, isAhead } = next;
     const status = action?.status ?? 'automatic';
-    const texts = [action?.number, next.title, next.consequence];
-    const key = [...texts, status, tone, isAhead, isCurrent, isTabStop].join('|');
+    const texts = [action?.number, next.title, line];
+    const key = [...texts, status, tone, isAhead, isCurrent, isTabStop, showsToggle].join('|');
     if (key === renderedKey) return;
     renderedKey = key;
     const label = action ? TOGGLE_LABELS[action.status] : '';
     setText(number, String(action?.number ?? ''));
     setText(title, next.title);
-    setText(consequence, next.consequence);
+    setText(consequence, line);
     setText(toggle, label);
     Object.assign(root.dataset, { status, tone, ahead: String(isAhead) });
+    root.toggleAttribute('data-shows-toggle', showsToggle);
     const tabIndex = isTabStop ? 0 : -1;
     Object.assign(goTo, { tabIndex, ariaCurrent: isCurrent ? 'true' : null });
     const hidden = !label || (isAhead && status === 'applied');
@@ -66,10 +80,18 @@ export class EntryList {
   /** `current` is an index, or -1. */
   render(entries: readonly AccountEntry[], current: number): void {
     const before = this.#rows;
+    const lines = listLines(entries);
+    const offered =
+      entries.slice(0, current + 1).findLast(canLeaveOut) ?? entries.find(canLeaveOut);
     this.#rows = new Map(
       entries.map((entry, i) => {
         const row = before.get(entry.key) ?? createRow(entry, this.#actions);
-        row.render(entry, i === current, Math.abs(i - current) <= TAB_STOP_REACH);
+        row.render(entry, {
+          line: lines[i] ?? '',
+          isCurrent: i === current,
+          isTabStop: Math.abs(i - current) <= TAB_STOP_REACH,
+          showsToggle: entry === offered,
+        });
         return [entry.key, row];
       }),
     );

@@ -55,6 +55,7 @@ export class ListPlacement {
     this.#hasColumn.addEventListener('change', this.#render);
     return () => {
       this.#isOpen = false;
+      this.#section.anchor.release();
       this.#hasColumn.removeEventListener('change', this.#render);
       unfollow();
     };
@@ -95,15 +96,19 @@ export class ListPlacement {
     if (place === 'column' || this.#isOpen) {
       if (!root.parentNode) captionBox.root.after(root);
       this.#section.render();
-    } else {
-      if (root.contains(document.activeElement)) focusMainButton();
-      root.remove();
-    }
+    } else if (root.parentNode) this.#removeSection();
     const progressParent = place === 'caption' ? captionBox.linkRow : root;
     if (progress.root.parentNode !== progressParent) progressParent.prepend(progress.root);
     if (place === 'caption') this.#renderOpener(hasOutline);
     else this.#opener.remove();
   };
+
+  #removeSection(): void {
+    const { root, anchor } = this.#section;
+    if (root.contains(document.activeElement)) focusMainButton();
+    anchor.release();
+    root.remove();
+  }
 
   #renderOpener(hasOutline: boolean): void {
     const { captionBox } = this.#page;

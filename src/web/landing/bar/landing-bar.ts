@@ -1,11 +1,12 @@
 import type { PlayerHandle } from '../../../app/player/create-player.ts';
-import { createButton } from '../../../graphics/host/dom.ts';
+import { createButton, createIcon } from '../../../graphics/host/dom.ts';
 import { isRepeatedClick } from '../../../graphics/host/repeated-click.ts';
 import type { LessonName } from '../../../lessons/names.ts';
 import { Bar, barButtonClass, focusMainButton } from '../../frame/bar.ts';
 import { PlaybackBar } from '../../frame/playback-bar.ts';
 import { StepBar } from '../../frame/step-bar.ts';
 import type { LandingScreen, StepControls } from '../landing-screen.ts';
+import styles from './landing-bar.module.css';
 import { createWordField } from './word-field.ts';
 
 interface LandingBarActions {
@@ -35,14 +36,23 @@ export class LandingBar {
   readonly #wordField: HTMLElement;
   /** Takes the word field's place while the main button offers the replay. */
   readonly #writeLink: HTMLElement;
+  /** Steps through a replay, whose main button plays and pauses. */
+  readonly #next: HTMLElement;
+  readonly #stepper: PlayerHandle['stepper'];
   readonly #actions: LandingBarActions;
   #steps: StepControls | null | undefined;
   #hasTools = false;
   #offersReplay = false;
 
-  constructor({ player, word }: PlayerHandle, actions: LandingBarActions) {
+  constructor({ player, stepper, word }: PlayerHandle, actions: LandingBarActions) {
     const { forward, back, showRead, exit, openLesson } = actions;
     this.#actions = actions;
+    this.#stepper = stepper;
+    this.#next = createButton(
+      `${barButtonClass('round')} ${styles['next']}`,
+      forward,
+      createIcon('next'),
+    );
     this.#wordField = createWordField(word, withFocusOnMain(forward));
     this.#writeLink = createButton(barButtonClass('exit'), withFocusOnMain(forward), WRITE_LABEL);
     this.#writeLink.dataset['secondary'] = '';
@@ -60,7 +70,10 @@ export class LandingBar {
   #press(event: MouseEvent): void {
     // The label changes only once the first step has loaded, which can outlast a double click.
     if (isRepeatedClick(event) && !this.#steps) return;
+    // Safari does not focus a clicked button, and Space must be able to pause the replay.
+    if (this.#offersReplay || this.#steps?.playback) focusMainButton();
     if (this.#offersReplay) this.#actions.watch();
+    else if (this.#steps?.playback) this.#stepper.replay?.toggle();
     else if (!this.#steps?.asksForWord) this.#actions.forward();
     else if (this.#actions.leadTo) this.#actions.leadTo('next');
     else this.askForWord();
@@ -112,9 +125,12 @@ export class LandingBar {
   #renderMain(): void {
     const steps = this.#steps;
     const { label = this.#offersReplay ? 'Watch it happen' : WRITE_LABEL, action } = steps ?? {};
+    this.#next.ariaLabel = label;
+    if (!steps?.playback) this.#next.remove();
+    else if (!this.#next.parentNode) this.#bar.mainButton.after(this.#next);
     const leadsOn = steps?.asksForWord && this.#actions.leadTo;
     this.#bar.renderMain({
-      label: leadsOn ? 'Next part' : label,
+      label: leadsOn ? 'Next part' : (steps?.playback ?? label),
       isQuiet: this.#hasTools && !steps && !this.#offersReplay,
       hasPowerIcon: action === 'remedy',
     });

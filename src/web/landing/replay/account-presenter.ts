@@ -8,11 +8,15 @@ import type { PlayerHandle } from '../../../app/player/create-player.ts';
 import { hasActsAhead, wasOpenedBeforeActs } from '../../../app/run/opened-after-acts.ts';
 import type { Jump } from '../../../app/run/run-player.ts';
 import type { Position } from '../../../sim/engine/time.ts';
+import { readingMs } from '../../../text/action-line.ts';
 import type { Caption } from '../landing-caption.ts';
 import type { ScreenContent } from '../landing-screen.ts';
 import { type AccountScreens, summaryScreen } from './account-screens.ts';
 import { findAddedAct, isEditOf, trackReplacedActions } from './replaced-actions.ts';
 import { replayScreen } from './replay-screen.ts';
+
+/** A stop stays this much longer than its words take to read, for a look at the picture. */
+const LOOK_MS = 1_000;
 
 /** The summary of one moment. Its caption is undefined while the account is being computed. */
 interface Summary {
@@ -29,6 +33,7 @@ export class AccountPresenter implements AccountScreens {
   #version = 0;
   #summary: Summary | null = null;
   #replay: Replay | null = null;
+  #stopText = '';
   /** The jump that ended a replay after its last stop. A held key must not start it again. */
   #finishedBy: Jump | null = null;
   readonly #withReplacedNote: (live: ScreenContent) => ScreenContent;
@@ -50,7 +55,11 @@ export class AccountPresenter implements AccountScreens {
 
   over(live: ScreenContent): ScreenContent {
     const { player } = this.#handle;
-    if (this.#replay?.hasControl()) return replayScreen(live, this.#replay);
+    if (this.#replay?.hasControl()) {
+      const screen = replayScreen(live, this.#replay);
+      this.#stopText = `${screen.caption.headline} ${screen.caption.detail}`;
+      return screen;
+    }
     if (!this.#choice.isOn()) return this.#withReplacedNote(live);
     if (player.state() === 'seeking' && !player.isPlaying()) return summaryScreen(live);
     const { caption } = this.#summaryFor(live);
@@ -104,10 +113,12 @@ export class AccountPresenter implements AccountScreens {
     const stops = listStops(found.account, found.end);
     if (stops.length === 0) return;
     stepper.stop();
-    await this.#start(
-      new Replay(this.#handle, stops, found.end, this.#onChange),
-      openedAt ?? found.end,
-    );
+    const replay = new Replay(this.#handle, stops, found.end, {
+      onChange: this.#onChange,
+      stopMs: () => LOOK_MS + readingMs(this.#stopText),
+      onEnd: () => stepper.leave(false),
+    });
+    await this.#start(replay, openedAt ?? found.end);
   }
 
   #start(replay: Replay, returnTo: Position): Promise<void> {
@@ -115,6 +126,7 @@ export class AccountPresenter implements AccountScreens {
     const run = player.run();
     const leave = (returns = replay.hasControl()): void => {
       unsubscribe();
+      stopObeying();
       replay.cancel();
       this.#replay = stepper.replay = null;
       player.batch(() => {
@@ -131,6 +143,7 @@ export class AccountPresenter implements AccountScreens {
       // Undo and “Without it” concern the whole run, so they show its end.
       leave(isEditOf(run, player) && !findAddedAct(run, player.run()));
     });
+    const stopObeying = player.subscribeToPauses((request) => replay.obey(request));
     this.#replay = replay;
     stepper.replay = {
       // The address bar can see the user's own move before that has ended the replay.
@@ -138,18 +151,11 @@ export class AccountPresenter implements AccountScreens {
         return replay.hasControl() ? returnTo : player.destination();
       },
       leave,
+      isPlaying: replay.isPlaying,
+      toggle: () => replay.toggle(),
     };
     return replay.start();
   }
 
-  async move(direction: 1 | -1): Promise<void> {
-    const { stepper, reducedMotion } = this.#handle;
-    const replay = this.#replay;
-    if (!replay) return;
-    const { index, isMoving, stops } = replay;
-    if (direction === -1) await replay.goTo(index - 1);
-    else if (isMoving) await replay.goTo(index);
-    else if (index < stops.length - 1) await replay.goTo(index + 1, !reducedMotion());
-    else stepper.leave(false);
-  }
+  move = async (direction: 1 | -1): Promise<void> => this.#replay?.step(direction);
 }

@@ -68,7 +68,7 @@ it('plays to the first consequence by itself, and stays at the start after Previ
     for (let frame = 0; frame < 60; frame++) await settle();
     ids.push(screen().caption.id);
   }
-  expect(ids).toEqual(['cluster.nodes-down', 'replay.moving']);
+  expect(ids).toEqual(['cluster.nodes-down', 'cluster.healthy']);
 });
 
 it.each([false, true])('answers an act in a comparison (in its replay: %s)', async (isReplay) => {

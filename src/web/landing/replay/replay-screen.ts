@@ -26,7 +26,7 @@ function titleOf({ kind, entries }: Stop): string {
   return titles.join('. ') + more || capitalize(kind);
 }
 
-function controlsOf({ stops, index, isMoving }: Replay, stop: Stop): StepControls {
+function controlsOf({ stops, index, isMoving, isPlaying }: Replay, stop: Stop): StepControls {
   const from = index - (index % MAX_SEGMENTS);
   // Only an action has already happened on the way to its stop.
   const isAhead = isMoving && stop.kind !== 'action';
@@ -42,6 +42,7 @@ function controlsOf({ stops, index, isMoving }: Replay, stop: Stop): StepControl
     })),
     action: 'step',
     label: index < stops.length - 1 || isMoving ? 'Next step' : 'Finish',
+    playback: isPlaying() ? 'Pause' : 'Play',
     asksForWord: false,
     canGoBack: index > 0,
     isTyped: false,
@@ -77,7 +78,7 @@ function startCaption(live: Caption, view: ClusterView, stop: Stop): Caption | n
   const ids = named.map(({ id }) => id);
   return {
     id: 'replay.start',
-    headline: `${formatNodesWithVerb(ids)} ${label}.`,
+    headline: capitalize(`${formatNodesWithVerb(ids)} ${label}.`),
     detail: live.subject ? live.headline : '',
     claim: { ...live.claim, ...claimStates(named) },
     subject: { parts: partsOf('machine', ids), label },

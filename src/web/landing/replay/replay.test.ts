@@ -6,6 +6,7 @@ import { createTestApp } from '../../../app/app.testkit.ts';
 import { createHomeRun } from '../../../scenario/home-run.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { endOfInstant } from '../../../sim/engine/time.ts';
+import { readingMs } from '../../../text/action-line.ts';
 import { offeredActs, openSandbox } from '../answers/sandbox.testkit.ts';
 import { linkTo, mountRecipient, receive, scriptedRun } from './replay.testkit.ts';
 
@@ -179,6 +180,86 @@ describe('a replay', () => {
       expect([page.player.hash(), page.screen().isSummary]).toEqual([hash, true]);
     },
   );
+});
+
+describe('a replay that is left alone', () => {
+  /** Returns the caption of every tenth of a second, until the replay ends or the time is up. */
+  async function wait({ screen, settle }: Page, ms: number) {
+    const captions = [];
+    for (let left = ms; left > 0 && screen().steps; left -= 100) {
+      captions.push(screen().caption);
+      await settle();
+    }
+    return captions;
+  }
+
+  async function openAnimating(): Promise<Page> {
+    const page = await receive(LINK, false);
+    await page.watch();
+    while (page.player.state() !== 'stepping') await page.settle();
+    await wait(page, 500);
+    return page;
+  }
+
+  it.each([false, true])(
+    'plays to the end, with time to read (reduced motion: %s)',
+    async (isReduced) => {
+      const page = await receive(LINK, isReduced);
+      await page.watch();
+      const captions = await wait(page, 60_000);
+      for (const name of ['zone-down', 'writes-stop', 'catching-up', 'writes-resume']) {
+        const shown = captions.filter(({ id }) => id === `cluster.${name}`);
+        expect(shown.length * 100).toBeGreaterThan(
+          readingMs(`${shown[0]!.headline} ${shown[0]!.detail}`),
+        );
+      }
+      expect(captions.some(({ id }) => id === 'replay.moving')).toBe(!isReduced);
+      expectSummary(page);
+    },
+  );
+
+  const pressK = ({ app }: Page) => app.commands.find(({ id }) => id === 'play')!.run();
+  it.each<[string, (page: Page) => unknown, (page: Page) => unknown]>([
+    ['the Pause key', pressK, pressK],
+    ['a pause of the player', ({ player }) => player.pause(), pressK],
+    ['a dialog', ({ player }) => player.suspend(), ({ player }) => player.resume()],
+    [
+      'a hidden tab',
+      ({ frames }) => frames.setVisible(false),
+      ({ frames }) => frames.setVisible(true),
+    ],
+  ])('stands still for %s, in motion and at a stop', async (_, halt, resume) => {
+    const page = await openAnimating();
+    for (const id of ['replay.moving', 'cluster.zone-down']) {
+      const shownUs = page.player.shownUs();
+      halt(page);
+      await wait(page, 12_000);
+      expect([page.player.shownUs(), page.screen().caption.id]).toEqual([shownUs, id]);
+      resume(page);
+      await wait(page, 3_000);
+    }
+    await wait(page, 60_000);
+    expectSummary(page);
+  });
+
+  it('waits at the stop that the reader has stepped to', async () => {
+    const page = await openAnimating();
+    await page.next();
+    await wait(page, 12_000);
+    expect(page.screen()).toMatchObject({
+      caption: { id: 'cluster.zone-down' },
+      steps: { playback: 'Play' },
+    });
+  });
+
+  it('does not go on after a kill at a stop', async () => {
+    const page = await openAnimating();
+    await wait(page, 3_000);
+    await page.presenter.act(kill('A1'));
+    const at = page.player.position();
+    await page.settle(page.frames.advance(12_000, 1_000));
+    expect([page.player.position(), page.screen().steps]).toEqual([at, null]);
+  });
 });
 
 describe('in mid-replay', () => {

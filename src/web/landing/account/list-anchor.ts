@@ -1,0 +1,77 @@
+/**
+ * Keeps the entry or the link under the mouse in place, while the caption and the other entries
+ * change their heights. The layout catches up when the mouse leaves the list.
+ */
+
+interface Parts {
+  readonly list: HTMLElement;
+  /** The row of links below the list. */
+  readonly links: HTMLElement;
+  /** The caption above the list. */
+  readonly caption: HTMLElement;
+}
+
+const topOf = (element: Element): number => element.getBoundingClientRect().top;
+
+export class ListAnchor {
+  readonly #parts: Parts;
+  #anchor: { readonly row: Element; readonly topPx: number } | null = null;
+  /** The part of the correction that the list could not make by scrolling. */
+  #shiftPx = 0;
+
+  constructor(parts: Parts) {
+    const { list, links } = parts;
+    this.#parts = parts;
+    for (const part of [list, links]) {
+      part.addEventListener('pointermove', (event) => this.#hold(event));
+      part.addEventListener('pointerleave', ({ relatedTarget }) => {
+        const isInside = (each: Element) =>
+          relatedTarget instanceof Node && each.contains(relatedTarget);
+        if (![list, links].some(isInside)) this.release();
+      });
+    }
+    list.addEventListener('scroll', () => this.#anchorAt(this.#anchor?.row));
+    // A link can replace all entries, and the new ones need their space.
+    links.addEventListener('click', () => this.release(), { capture: true });
+  }
+
+  #anchorAt(row: Element | null | undefined): void {
+    this.#anchor = row ? { row, topPx: topOf(row) } : null;
+  }
+
+  #hold({ pointerType, target, currentTarget, clientY }: PointerEvent): void {
+    if (pointerType === 'touch') return;
+    const { list, links, caption } = this.#parts;
+    const isOnLinks = currentTarget === links;
+    caption.style.setProperty('--held-height', getComputedStyle(caption).height);
+    list.style.height = isOnLinks ? getComputedStyle(list).height : '';
+    // The bar below can grow, which must not push a link under the mouse.
+    list.style.minHeight = isOnLinks
+      ? ''
+      : `${Math.min(list.clientHeight, clientY - topOf(list) + 2)}px`;
+    this.#anchorAt(isOnLinks ? null : (target as Element).closest('li'));
+  }
+
+  /** Call this after anything that can change the layout. */
+  restore(): void {
+    if (!this.#anchor?.row.isConnected) return;
+    const { row, topPx } = this.#anchor;
+    if (Math.abs(topOf(row) - topPx) < 1) return;
+    this.#shift(0);
+    this.#parts.list.scrollTop += topOf(row) - topPx;
+    this.#shift(topPx - topOf(row));
+  }
+
+  /** What goes out at the top is added at the bottom, so that the list can keep its scroll position. */
+  #shift(px: number): void {
+    if (px !== this.#shiftPx) this.#parts.list.style.setProperty('--shift', `${px}px`);
+    this.#shiftPx = px;
+  }
+
+  release(): void {
+    this.#anchor = null;
+    this.#shift(0);
+    Object.assign(this.#parts.list.style, { height: '', minHeight: '' });
+    this.#parts.caption.style.removeProperty('--held-height');
+  }
+}

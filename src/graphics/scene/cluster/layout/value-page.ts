@@ -63,7 +63,9 @@ function underName(place: InstancePlace): InstancePlace {
   ];
   if (!note || noteY - top < MIN_PAGE.h || note.w < MIN_PAGE.w) return besideName(place);
   const h = clamp(noteY - top - 3, MIN_PAGE.h, MAX_PAGE.h);
-  const page = rect(note.x, top, Math.min(note.w - 3, clamp(h * 1.8, 62, MAX_PAGE.w)), h);
+  // A replica keeps space beside its page for the record that it has received.
+  const maxW = place.count ? MAX_PAGE.w : Math.min(MAX_PAGE.w, box.w * 0.52);
+  const page = rect(note.x, top, Math.min(note.w - 3, clamp(h * 1.8, 64, maxW)), h);
   const sidePx = right(note) - right(page) - 8;
   const text =
     sidePx >= SIDE_TEXT_PX

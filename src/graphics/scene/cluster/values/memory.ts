@@ -124,7 +124,7 @@ function drawEviction(pen: Pen, eviction: Eviction, page: Rect): void {
   const [face, { x, y }] = [font(12), center(page)];
   const fits = (lines: Wordings): boolean =>
     lines.length * face.size <= page.h &&
-    lines.every((line) => pen.measure(line, face.font) < page.w);
+    lines.every((line) => pen.measure(line, face.font) < page.w - 1);
   EVICTIONS[eviction].find(fits)?.forEach((line, k, { length }) => {
     const lineY = y + (k - (length - 1) / 2) * Math.min(LINE_PX - 1, page.h / length);
     const style = { face, fill: pen.colors.text, align: 'center' } as const;

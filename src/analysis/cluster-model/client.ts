@@ -1,6 +1,7 @@
 import type { SessionId } from '../../sim/database/ids.ts';
 import { clientOfSession, isConsoleSession } from '../../sim/database/statements/connections.ts';
 import { findInstanceView, isNodeReachable } from '../../status/components/nodes.ts';
+import { formatSpan } from '../../text/span.ts';
 import { groupQuorumStatus } from '../history/group-status.ts';
 import type { RowRead } from '../history/row/row-read.ts';
 import { hasLostWriter, type WriteLifecycle } from '../history/write-lifecycle.ts';
@@ -47,7 +48,7 @@ function committedStatus(
 ): ClientStatus | null {
   const answered = stages[4];
   if (!answered) return null;
-  const latency = `${((answered.timeUs - sinceUs) / 1_000).toFixed(2)} ms`;
+  const latency = formatSpan(answered.timeUs - sinceUs);
   return { state: 'committed', request, wordings: [`committed in ${latency}`, 'committed'] };
 }
 

@@ -193,6 +193,8 @@ export class PlaybackController {
     return this.#bounds.replayPosition(this.#deps.run(), this.#deps.playhead.shownUs);
   }
 
+  scriptEndUs = (): Micros | undefined => this.#bounds.scriptEndUs(this.#deps.run());
+
   /**
    * Advances simulated time by one frame. Returns a task to run if playback must jump (to restart a
    * loop or skip idle time), or else null.

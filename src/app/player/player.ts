@@ -145,6 +145,7 @@ export class TimelinePlayer implements RunPlayer {
   skipped = (): SkippedRange | null => this.#playback.skipped;
   steppedBackFrom = (): number | null => this.#steppedBackFrom;
   loop = (): LoopRange | null => this.#playback.loop;
+  scriptEndUs = (): Micros | undefined => this.#playback.scriptEndUs();
   isAtScriptEnd = (): boolean =>
     this.state() === 'paused' && this.#playback.replayPosition() !== null;
   inspect = <Result>(read: (world: World) => Result): Result =>

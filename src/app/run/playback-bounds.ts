@@ -85,7 +85,7 @@ export class PlaybackBounds {
   limitUs(run: Run, shownUs: number): number {
     const ifAhead = (endUs = Number.POSITIVE_INFINITY): number =>
       endUs - TOLERANCE_US > shownUs ? endUs : Number.POSITIVE_INFINITY;
-    return Math.min(ifAhead(this.#loop?.toUs), ifAhead(this.#scriptEndUs(run)));
+    return Math.min(ifAhead(this.#loop?.toUs), ifAhead(this.scriptEndUs(run)));
   }
 
   /** Returns the start of the loop once `shownUs` has reached its end, and null otherwise. */
@@ -99,7 +99,7 @@ export class PlaybackBounds {
    * otherwise.
    */
   replayPosition(run: Run, shownUs: number): Position | null {
-    const endUs = this.#scriptEndUs(run) ?? Number.NaN;
+    const endUs = this.scriptEndUs(run) ?? Number.NaN;
     // The steps of the reader's statement can lead past the end.
     const hasSteppedPast = shownUs > endUs && run !== this.#script?.run;
     return hasSteppedPast || Math.abs(endUs - shownUs) <= TOLERANCE_US
@@ -111,7 +111,7 @@ export class PlaybackBounds {
    * Returns the script's end time. A run that the user has changed is not the scripted run, so it
    * has no end. A chosen end also holds after statements.
    */
-  #scriptEndUs(run: Run): Micros | undefined {
+  scriptEndUs(run: Run): Micros | undefined {
     const script = this.#script;
     if (script?.run === run) return script.endUs;
     if (!script?.isChosen) return undefined;

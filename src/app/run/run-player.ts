@@ -238,6 +238,8 @@ export interface RunPlayer {
   skipped(): SkippedRange | null;
   /** True if paused at the end of a scripted run, where `play` restarts the script. */
   isAtScriptEnd(): boolean;
+  /** The time at which a scripted run stops. */
+  scriptEndUs(): Micros | undefined;
   /** The range that playback repeats, or null if no loop is set. */
   loop(): LoopRange | null;
   /** Sets the loop, or clears it with null. The endpoints may be in either order. */

@@ -25,6 +25,7 @@ import type { RunPlayer } from '../run/run-player.ts';
 import { statementIn } from '../tracing/find-statement.ts';
 import { createFollower, type Follower } from './create-follower.ts';
 import { recentWrites, type SearchResult, seekTo, seekToNextWrite } from './find-request.ts';
+import { isTypedArrival, precedesActions } from './past-write.ts';
 import { PlayThrough } from './play-through.ts';
 import { seekToRead } from './read-word.ts';
 import { RequestFollower } from './request-follower.ts';
@@ -146,6 +147,7 @@ export class Stepper {
       return remedy ? { kind: 'remedy', ...remedy } : { kind: 'resume' };
     }
     const [target, isAtEnd] = [writerToCrash(moment), this.#follower?.isAtEnd()];
+    if (isAtEnd && precedesActions(this.#player, moment)) return { kind: 'return' };
     if (target && (isAtEnd || this.#follower?.upcomingAct()?.killsWriter))
       return { kind: 'crash', target };
     return { kind: isAtEnd || endsStory(moment) ? this.#actionAtEnd(moment) : 'step' };
@@ -299,6 +301,19 @@ export class Stepper {
       // A double click must not send a second query.
       if (this.#follower) return true;
       return this.#followIfFound('read', await seekToRead(this.#player));
+    });
+  }
+
+  /** Rewinds to the write whose statement arrived in event number `count`. It sends nothing new. */
+  followPastWrite(count: number): Promise<void> {
+    return this.#enqueue(async () => {
+      const arrival = this.#player.eventAt(count);
+      if (!arrival) return;
+      this.stop();
+      this.#player.seek({ timeUs: arrival.timeUs, n: arrival.n });
+      if (!(await this.#player.settled())) return;
+      if (isTypedArrival(this.#player.run(), arrival)) this.#follow('statement');
+      else await this.#followWrite('found');
     });
   }
 

@@ -1,13 +1,9 @@
 import type { RunPlayer } from '../../app/run/run-player.ts';
 import { createElement, createSvg } from '../../graphics/host/dom.ts';
 import { type Bar, barButtonClass } from './bar.ts';
+import { eventTimeline } from './event-timeline.ts';
 import styles from './playback-bar.module.css';
-import {
-  bindPlayButton,
-  bindTimeSlider,
-  eventTimeline,
-  type Timeline,
-} from './playback-controls.ts';
+import { bindPlayButton, bindTimeSlider, type Timeline } from './playback-controls.ts';
 
 /** What “All tools” adds to the strip. */
 export interface StripTools {

@@ -4,7 +4,6 @@
  */
 import type { RunPlayer } from '../../app/run/run-player.ts';
 import { createIcon, setTickingText } from '../../graphics/host/dom.ts';
-import { formatClockTime } from '../../sim/aurora/narration/clock-text.ts';
 
 /** Maps a run to the whole-number positions of a slider, from 0 to `max`. */
 export interface Timeline {
@@ -15,42 +14,11 @@ export interface Timeline {
   isAtEnd?(): boolean;
 }
 
-export const MIN_TIMELINE_EVENTS = 800;
-/** An event timeline is always slightly longer than the run so far. */
-const HEADROOM_FACTOR = 1.15;
-/** It grows by this many events at a time, so that its marks rarely move. */
-const GROWTH_STEP_EVENTS = 100;
-
 /**
  * The minimum interval between updates of the clock and the slider during playback. Each update
  * triggers a layout, and a faster clock would be unreadable.
  */
 export const TIME_REFRESH_MS = 250;
-
-/** Spaces the events evenly, regardless of the simulated time between them. */
-export function eventTimeline(player: RunPlayer): Timeline {
-  return {
-    read: () => {
-      const events = player.cachedRange().to * HEADROOM_FACTOR;
-      return {
-        value: player.count(),
-        max: Math.max(
-          MIN_TIMELINE_EVENTS,
-          Math.ceil(events / GROWTH_STEP_EVENTS) * GROWTH_STEP_EVENTS,
-        ),
-        text: formatClockTime(player.shownUs()),
-      };
-    },
-    seek: (count) => {
-      const { from, to } = player.cachedRange();
-      const event = player.eventAt(Math.max(from, Math.min(count, to)));
-      if (count === 0) player.seek({ timeUs: 0, n: 0 });
-      else if (event) player.seek({ timeUs: event.timeUs, n: event.n });
-    },
-    play: () => player.play(),
-    isAtEnd: () => player.isAtScriptEnd(),
-  };
-}
 
 export const togglePlayback = (player: RunPlayer, timeline: Timeline): void =>
   player.isPlaying() ? player.pause() : timeline.play();
@@ -65,7 +33,7 @@ export function bindTimeSlider(
   let renderedMs = Number.NEGATIVE_INFINITY;
   Object.assign(slider, { type: 'range', min: '0', step: '1', ariaLabel: 'Time' });
   slider.oninput = () => {
-    // The slider must snap back if the user dragged it past the last event.
+    // The slider must snap back if the seek ends elsewhere.
     renderedKey = '';
     timeline.seek(slider.valueAsNumber);
   };

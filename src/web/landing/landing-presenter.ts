@@ -204,7 +204,7 @@ export class LandingPresenter {
     const content =
       step && details && isAnimating
         ? details.playingScreen(screen, previous, stepper.loaded?.line() ?? null)
-        : this.#withNotice(screen);
+        : this.#withReplacedActions(this.#withNotice(screen));
     this.#screen = this.#withPicture(content, lsnsPerColumn);
     return this.#screen;
   }
@@ -255,6 +255,10 @@ export class LandingPresenter {
       this.#notice || recordSelection.current() || keepsLiveCaption(live, !!this.opened.value);
     if (hasOwnCaption && !stepper.replay) return live;
     return this.account?.over(live) ?? (wasOpenedAfterActs(player) ? summaryScreen(live) : live);
+  }
+
+  #withReplacedActions(screen: ScreenContent): ScreenContent {
+    return this.account?.overStep(screen) ?? screen;
   }
 
   #withNotice(screen: ScreenContent): ScreenContent {
@@ -317,6 +321,14 @@ export class LandingPresenter {
     if (!hasWord && !runningReplicas(player.view()).some(isNodeReachable))
       this.#showNotice(NO_REPLICA_CAPTION);
     else if (!(await this.#handle.stepper.followRead())) this.#showNotice(NO_READ_CAPTION);
+  }
+
+  /** Steps through an earlier write, given the event in which its statement arrived. */
+  async showWrite(arrivalCount: number): Promise<void> {
+    if (!loadedDetails() && !(await this.#loadDetails())) return;
+    this.#handle.stepper.replay?.leave(false);
+    this.opened.choose(undefined);
+    await this.#handle.stepper.loaded?.followPastWrite(arrivalCount);
   }
 
   async readBack(): Promise<void> {

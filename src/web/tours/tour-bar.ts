@@ -14,7 +14,8 @@ import {
 import { watchPrinting } from '../../graphics/host/printing.ts';
 import { formatClockTime } from '../../sim/aurora/narration/clock-text.ts';
 import { buttonClass } from '../frame/button-class.ts';
-import { bindPlayButton, eventTimeline } from '../frame/playback-controls.ts';
+import { eventTimeline } from '../frame/event-timeline.ts';
+import { bindPlayButton } from '../frame/playback-controls.ts';
 import stepStyles from '../frame/step-bar.module.css';
 import styles from './tour-bar.module.css';
 

@@ -4,7 +4,7 @@ import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
 import { getActorState, getClient, type World } from '../../../sim/aurora/view/view-actors.ts';
 import { LOAD_GENERATOR_ID } from '../../../sim/aurora/volume/topology.ts';
-import type { Lsn, SessionId } from '../../../sim/database/ids.ts';
+import type { SessionId } from '../../../sim/database/ids.ts';
 import {
   APPLICATION_ID,
   clientOfSession,
@@ -18,6 +18,8 @@ import {
   availabilityOf,
 } from '../../history/timeline/availability-history.ts';
 import { CommitCheck } from './commit-check.ts';
+import { CommitTimer } from './commit-timer.ts';
+import type { Commit } from './experience.ts';
 import { RequestLog } from './request-log.ts';
 import { withChange } from './series.ts';
 import { type ApplicationState, followApplication } from './sources/application.ts';
@@ -31,8 +33,7 @@ export class ClientRecorder {
   #application: ApplicationState | undefined;
   #rawWrites: RawWrites = AppendLog.empty();
   #locked = new Set<SessionId>();
-  /** The writer's waits for the commits whose replies are in flight. */
-  #commitWaits = new Map<Lsn, Micros>();
+  #commitTimer = new CommitTimer();
   /** When the cluster's availability may last have changed, or null if it was sampled since. */
   #changedUs: Micros | null = null;
 
@@ -44,7 +45,7 @@ export class ClientRecorder {
     copy.#application = this.#application;
     copy.#rawWrites = this.#rawWrites;
     copy.#locked = new Set(this.#locked);
-    copy.#commitWaits = new Map(this.#commitWaits);
+    copy.#commitTimer = this.#commitTimer.copy();
     copy.#changedUs = this.#changedUs;
     return copy;
   }
@@ -70,9 +71,6 @@ export class ClientRecorder {
 
   #readNote(note: AuroraNote, event: AuroraEvent, world: World): void {
     switch (note.type) {
-      case 'commit-returned':
-        this.#commitWaits.set(note.lsn, note.waitedUs);
-        break;
       case 'lock-wait':
         this.#locked.add(note.session);
         this.#follow(clientOfSession(note.session), event, world);
@@ -94,20 +92,19 @@ export class ClientRecorder {
 
   #readDelivery(event: AuroraEvent, world: World): void {
     const { message, to, type } = event.envelope;
+    const commit = this.#commitTimer.read(event);
     if (type === 'REPLY') {
-      const { session, commit } = message;
-      const waitUs = commit ? this.#commitWaits.get(commit.lsn) : undefined;
-      if (commit) this.#commitWaits.delete(commit.lsn);
+      const { session } = message;
       if (!event.accepted) return;
       if (session !== null) this.#locked.delete(session);
-      this.#follow(to, event, world, waitUs);
+      this.#follow(to, event, world, commit);
     } else if (type === 'RAW') this.#follow(LOAD_GENERATOR_ID, event, world);
     else if (type === 'SUBMIT' || to === APPLICATION_ID) this.#follow(to, event, world);
   }
 
-  #follow(id: ActorId, event: AuroraEvent, world: World, commitWaitUs?: Micros): void {
+  #follow(id: ActorId, event: AuroraEvent, world: World, commit?: Commit): void {
     const { log } = this;
-    const context = { event, log, locked: this.#locked, commitWaitUs };
+    const context = { event, log, locked: this.#locked, commit };
     log.series.waitsForLock = withChange(log.series.waitsForLock, event, this.#locked.size > 0);
     if (id === LOAD_GENERATOR_ID) this.#rawWrites = followRawWrites(context, this.#rawWrites);
     else if (id === APPLICATION_ID) {

@@ -53,17 +53,17 @@ it('measures four actions, with and without the first', () => {
       ],
     );
   expect(table([[30, { op: 'crash-zone', az: 'C' }], ...rest])).toEqual([
-    [0, 'normal', 1.1],
-    [30, 'normal', 1.6],
-    [60, 'slower', 3.4],
+    [0, 'normal', 1.7],
+    [30, 'normal', 2],
+    [60, 'slower', 4.3],
     [119, 'stopped', null],
-    [251, 'slower', 3.6],
+    [251, 'slower', 4.4],
   ]);
   expect(table(rest)).toEqual([
-    [0, 'normal', 1.1],
-    [60, 'normal', 1.2],
-    [120, 'normal', 1.5],
-    [150, 'normal', 1.3],
+    [0, 'normal', 1.6],
+    [60, 'normal', 1.9],
+    [120, 'normal', 2],
+    [150, 'normal', 2],
   ]);
 });
 

@@ -1,9 +1,10 @@
+import type { AppendLog } from '../../../sim/engine/containers/append-log.ts';
 import type { Micros, Position } from '../../../sim/engine/time.ts';
 import type { ClientRecorder } from './client-recorder.ts';
-import type { ClientExperience, Stretch } from './experience.ts';
+import type { ClientExperience, Stretch, Success } from './experience.ts';
 import type { Outage } from './outage-tracker.ts';
 import { divideByPace } from './pace.ts';
-import { countUntil, type Series, valueAt } from './series.ts';
+import { countUntil, valueAt } from './series.ts';
 
 /** If too few commits precede the first action, a slowdown must exceed the nominal wait by more. */
 const UNMEASURED_MARGIN = 1.3;
@@ -16,7 +17,7 @@ export function experienceOf(
 ): ClientExperience {
   const { series } = log;
   const times = actionTimes.filter((timeUs) => timeUs <= until.timeUs);
-  const lane = (waits: Series<Micros>, outages: readonly Outage[], nominalUs: Micros) =>
+  const lane = (waits: AppendLog<Success>, outages: readonly Outage[], nominalUs: Micros) =>
     stretchesOf(waits, spansOf(outages, times), nominalUs, until);
   const withLockWait = (stretch: Stretch): Stretch =>
     stretch.kind === 'none' &&
@@ -32,6 +33,7 @@ export function experienceOf(
     ),
     // A read's wait depends on the cache far more than on faults, so reads are never slower.
     reads: readOutages.length > 0 ? lane(series.reads, readOutages, Infinity) : [],
+    commits: series.commits.take(committed),
     outcomes: {
       committed,
       failed: countUntil(series.failed, until),
@@ -78,7 +80,7 @@ function spansOf(outages: readonly Outage[], actionTimes: readonly Micros[]): re
 }
 
 function stretchesOf(
-  waits: Series<Micros>,
+  waits: AppendLog<Success>,
   spans: readonly Span[],
   nominalUs: Micros,
   until: Position,
@@ -99,9 +101,11 @@ function stretchesOf(
     }
     const parts = divideByPace({ waits, start, end, heldUs }, span.isBaseline ? Infinity : usualUs);
     if (span.isBaseline && parts[0]?.kind === 'normal')
-      usualUs = Math.max(nominalUs, parts[0].medianWaitUs ?? 0);
-    return parts.map(({ start: index, ...part }) => ({
-      ...part,
+      usualUs = Math.max(nominalUs, parts[0].judgedUs ?? 0);
+    return parts.map(({ start: index, kind, count, medianWaitUs }) => ({
+      kind,
+      count,
+      medianWaitUs,
       fromUs: (index > start && waits.at(index)?.timeUs) || span.fromUs,
     }));
   });

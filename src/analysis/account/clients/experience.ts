@@ -1,4 +1,22 @@
-import type { Micros } from '../../../sim/engine/time.ts';
+import type { AppendLog } from '../../../sim/engine/containers/append-log.ts';
+import type { Micros, Position } from '../../../sim/engine/time.ts';
+
+/** A request that succeeded, at the position where its client received the reply. */
+export interface Success extends Position {
+  readonly sentUs: Micros;
+  /**
+   * The wait by which a slowdown is judged. For a commit, it is the writer's wait for storage, which
+   * does not vary with locks and cache misses. It is never shown.
+   */
+  readonly value: Micros;
+}
+
+export interface Commit extends Success {
+  /** The number of the event in which its statement arrived. Null for DDL and raw redo records. */
+  readonly arrivalCount: number | null;
+}
+
+export const roundTripUs = ({ timeUs, sentUs }: Success): Micros => timeUs - sentUs;
 
 /** A span of time in which one kind of request fared alike. */
 export interface Stretch {
@@ -12,8 +30,8 @@ export interface Stretch {
   /** The requests that succeeded. While reads are stopped, these went to other instances. */
   readonly count: number;
   /**
-   * For writes, this is the writer's wait for a commit. It leaves out the requests that an outage held
-   * up, and is null if no other succeeded.
+   * The clients' median round trip. It leaves out the requests that an outage held up, and is null if
+   * no other succeeded.
    */
   readonly medianWaitUs: Micros | null;
   /** True if the stretch still lasts at the end of the account. */
@@ -51,5 +69,6 @@ export interface ClientExperience {
   readonly writes: readonly Stretch[];
   /** Empty unless reads stopped at some time. */
   readonly reads: readonly Stretch[];
+  readonly commits: AppendLog<Commit>;
   readonly outcomes: WriteOutcomes;
 }

@@ -3,9 +3,10 @@
  * verdict needs a lead. A verdict is final, so it cannot flicker. If the waits change later without an
  * action, as after a repair, a new part begins.
  */
+
+import type { AppendLog } from '../../../sim/engine/containers/append-log.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
-import type { Stretch } from './experience.ts';
-import type { Sample, Series } from './series.ts';
+import { roundTripUs, type Stretch, type Success } from './experience.ts';
 
 /** These are multiples of the usual wait. A slowdown ends well below where it begins. */
 const SLOW_FACTOR = 2;
@@ -18,7 +19,7 @@ const MAX_MEDIAN_SAMPLES = 2_000;
 
 /** The requests from index `start` up to `end`. An outage held up those that began before `heldUs`. */
 export interface Requests {
-  readonly waits: Series<Micros>;
+  readonly waits: AppendLog<Success>;
   readonly start: number;
   readonly end: number;
   readonly heldUs: Micros;
@@ -29,17 +30,24 @@ interface Verdict {
   readonly kind: Stretch['kind'];
 }
 
-type Part = Verdict & Pick<Stretch, 'count' | 'medianWaitUs'>;
+type Part = Verdict &
+  Pick<Stretch, 'count' | 'medianWaitUs'> & {
+    /** The median of the waits that vote. */
+    readonly judgedUs: Micros | null;
+  };
 
-const beganUs = ({ timeUs, value }: Sample<Micros>): Micros => timeUs - value;
+const beganUs = ({ timeUs, value }: Success): Micros => timeUs - value;
 
 /** Of two middle values this takes the higher, so the result is a wait that really occurred. */
-function medianWaitOf({ waits, start, end, heldUs }: Requests): Micros | null {
+function medianOf(
+  { waits, start, end, heldUs }: Requests,
+  waitOf: (sample: Success) => Micros,
+): Micros | null {
   const values: Micros[] = [];
   const stride = Math.ceil((end - start) / MAX_MEDIAN_SAMPLES);
   for (let index = start; index < end; index += stride) {
     const sample = waits.at(index);
-    if (sample && beganUs(sample) >= heldUs) values.push(sample.value);
+    if (sample && sample.sentUs >= heldUs) values.push(waitOf(sample));
   }
   return Float64Array.from(values).sort()[values.length >> 1] ?? null;
 }
@@ -55,7 +63,7 @@ function countVotes(
   let freeUs = heldUs;
   for (let index = start; index < end; index++) {
     const sample = waits.at(index);
-    if (!sample || beganUs(sample) < freeUs) continue;
+    if (!sample || sample.sentUs < heldUs || beganUs(sample) < freeUs) continue;
     freeUs = sample.timeUs;
     if (isDecided(sample.value, index)) return index;
   }
@@ -94,13 +102,19 @@ const cache = new WeakMap<object, { inputs: readonly unknown[]; parts: readonly 
 export function divideByPace(requests: Requests, usualUs: Micros): readonly Part[] {
   const { waits, start, end, heldUs } = requests;
   const first = waits.at(start);
-  if (!first || start >= end) return [{ start, kind: 'none', count: 0, medianWaitUs: null }];
+  if (!first || start >= end)
+    return [{ start, kind: 'none', count: 0, medianWaitUs: null, judgedUs: null }];
   const inputs = [waits.at(end - 1), heldUs, usualUs];
   const cached = cache.get(first);
   if (cached?.inputs.every((input, i) => input === inputs[i])) return cached.parts;
   const parts = verdictsOf(requests, usualUs).map((verdict, i, all) => {
     const own = { ...requests, start: verdict.start, end: all[i + 1]?.start ?? end };
-    return { ...verdict, count: own.end - own.start, medianWaitUs: medianWaitOf(own) };
+    return {
+      ...verdict,
+      count: own.end - own.start,
+      medianWaitUs: medianOf(own, roundTripUs),
+      judgedUs: medianOf(own, ({ value }) => value),
+    };
   });
   cache.set(first, { inputs, parts });
   return parts;

@@ -2,6 +2,7 @@ import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
 import { AppendLog } from '../../../sim/engine/containers/append-log.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
 import { type Micros, millis, type Position } from '../../../sim/engine/time.ts';
+import type { Commit, Success } from './experience.ts';
 import { OutageTracker } from './outage-tracker.ts';
 import { type Series, withChange, withSample } from './series.ts';
 
@@ -29,9 +30,8 @@ export class RequestLog {
   /** Each endpoint has its own outages, because one replica can fail while another answers. */
   reads = new Map<ActorId, OutageTracker>();
   series = {
-    /** The writer's wait for each commit, at the time that its client received the reply. */
-    commits: AppendLog.empty() as Series<Micros>,
-    reads: AppendLog.empty() as Series<Micros>,
+    commits: AppendLog.empty<Commit>(),
+    reads: AppendLog.empty<Success>(),
     failed: AppendLog.empty() as Series<null>,
     unknown: AppendLog.empty() as Series<null>,
     waiting: AppendLog.empty() as Series<number>,
@@ -69,13 +69,19 @@ export class RequestLog {
     return tracker;
   }
 
-  addCommit(at: Position, sinceUs: Micros, waitUs: Micros): void {
-    this.series.commits = withSample(this.series.commits, at, waitUs);
-    this.writes.succeed(at, sinceUs);
+  addCommit(commit: Commit, sinceUs: Micros): void {
+    this.series.commits = this.series.commits.push(commit);
+    this.writes.succeed(commit, sinceUs);
   }
 
   addRead(at: Position, endpoint: ActorId, sinceUs: Micros): void {
-    this.series.reads = withSample(this.series.reads, at, at.timeUs - sinceUs);
+    const { timeUs, n } = at;
+    this.series.reads = this.series.reads.push({
+      timeUs,
+      n,
+      sentUs: sinceUs,
+      value: timeUs - sinceUs,
+    });
     this.readsAt(endpoint).succeed(at, sinceUs);
   }
 

@@ -3,7 +3,7 @@
  * them. It shares no code with the recorder, and reads no actor's state.
  */
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
-import type { QueryReply } from '../../../sim/aurora/messages/messages.ts';
+import type { QueryMessage, QueryReply } from '../../../sim/aurora/messages/messages.ts';
 import type { ClientExperience, Stretch } from './experience.ts';
 
 interface Exchange {
@@ -25,6 +25,9 @@ export class WireOracle {
   readonly #exchanges: Exchange[] = [];
   readonly #open = new Map<number | null, Exchange>();
   readonly #commitTimes: number[] = [];
+  /** When each commit's write was sent. A raw write has no query. */
+  readonly #sendTimes: (number | undefined)[] = [];
+  readonly #lastWriteUs = new Map<number | null, number>();
   /** The times at which a wait can begin. */
   readonly #startTimes = new Set<number>();
   #sendsRawWrites = false;
@@ -40,6 +43,7 @@ export class WireOracle {
       if (message.type !== 'QUERY' || from === to) continue;
       this.#close(message.session, timeUs);
       const { kind } = message.statement;
+      this.#timeWrite(message, from, timeUs);
       const exchange = {
         kind,
         server: to,
@@ -54,7 +58,7 @@ export class WireOracle {
 
   /** Returns the claims that the capture contradicts. A silence of `limitUs` must be an outage. */
   contradictions(
-    { writes: lane, reads, outcomes }: ClientExperience,
+    { writes: lane, reads, outcomes, commits }: ClientExperience,
     untilUs: number,
     limitUs: number,
   ): string[] {
@@ -72,6 +76,10 @@ export class WireOracle {
     return [
       ...failures('the run', {
         'counts every commit': outcomes.committed === this.#commitTimes.length,
+        'times each commit from its query to its reply': [...commits].every(
+          ({ sentUs, timeUs }, k) =>
+            timeUs === this.#commitTimes[k] && sentUs === (this.#sendTimes[k] ?? sentUs),
+        ),
         'has each commit in one stretch':
           lane.reduce((sum, each) => sum + each.count, 0) === outcomes.committed,
         'is covered': lane[0]?.fromUs === 0 && lane.at(-1)?.toUs === untilUs,
@@ -89,12 +97,26 @@ export class WireOracle {
     ];
   }
 
-  #checkStretch({ fromUs, toUs, kind, count, isOpen, isAbandoned }: Stretch): string[] {
+  #checkStretch({
+    fromUs,
+    toUs,
+    kind,
+    count,
+    isOpen,
+    isAbandoned,
+    medianWaitUs,
+  }: Stretch): string[] {
     const within = this.#commitTimes.filter((timeUs) => fromUs <= timeUs && timeUs <= toUs);
     const inside = within.filter((timeUs) => fromUs < timeUs && timeUs < toUs);
     return failures(`${kind} from ${fromUs} to ${toUs}`, {
       'runs forward': fromUs <= toUs,
       'counts its commits': inside.length <= count && count <= within.length,
+      'shows a round trip of its own':
+        medianWaitUs === null ||
+        this.#sendsRawWrites ||
+        this.#commitTimes.some(
+          (us, k) => fromUs <= us && us <= toUs && us - medianWaitUs === this.#sendTimes[k],
+        ),
       'fits its count': (count === 0) === (kind === 'none' || kind === 'stopped'),
       ...(kind === 'stopped' && {
         'begins with a wait': this.#startTimes.has(fromUs) || within[0] === fromUs,
@@ -120,10 +142,18 @@ export class WireOracle {
     });
   }
 
+  #timeWrite({ session, statement }: QueryMessage, client: string, timeUs: number): void {
+    if (client.startsWith('you') || (writes(statement) && statement.kind !== 'commit'))
+      this.#lastWriteUs.set(session, timeUs);
+  }
+
   #receive(reply: QueryReply, { envelope: { from, to }, timeUs }: AuroraEvent): void {
     const exchange = this.#open.get(reply.session);
     if (reply.session !== null && from !== exchange?.server && from !== to) return;
-    if (reply.commit) this.#commitTimes.push(timeUs);
+    if (reply.commit) {
+      this.#commitTimes.push(timeUs);
+      this.#sendTimes.push(this.#lastWriteUs.get(reply.session));
+    }
     if (exchange) exchange.reply = reply;
     // The client has rejected a statement without sending it, which may have been a write.
     else if (reply.problem)

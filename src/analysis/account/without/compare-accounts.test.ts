@@ -24,7 +24,7 @@ test('names the action, and gives both figures', () => {
   const { id, headline, detail } = compare(ZONE_AND_NODE, 0, 300);
   expect(id).toBe('without.writes-no-outage');
   expect(headline).toContain('killing zone C');
-  expect(detail).toMatch(/^With it, writes stopped for 13\d\sms\. .*1\.2\sms instead of 3\.4\sms/);
+  expect(detail).toMatch(/^With it, writes stopped for 13\d\sms\. .*1\.9\sms instead of 4\.3\sms/);
 });
 
 test.each([

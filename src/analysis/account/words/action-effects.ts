@@ -3,6 +3,7 @@ import type { Act } from '../../../sim/aurora/intervention.ts';
 import { isInstanceId } from '../../../sim/aurora/volume/topology.ts';
 import type { Position } from '../../../sim/engine/time.ts';
 import { formatCount, spellNumber } from '../../../text/format.ts';
+import { formatSpan } from '../../../text/span.ts';
 import type { ClusterHistory } from '../cluster/cluster-history.ts';
 import type { ClusterState } from '../cluster/cluster-state.ts';
 import type { SqlResult } from '../cluster/console-session.ts';
@@ -10,7 +11,6 @@ import type { MilestoneKind } from '../cluster/milestones.ts';
 import { isBlocked, lacksWriter } from '../cluster/outages.ts';
 import { findNewInstance } from '../cluster/progress.ts';
 import { describeCount } from './causes.ts';
-import { formatSpan } from './duration.ts';
 import { isBefore } from './facts.ts';
 
 /** An action that the run has reached. Of a folded action, `act` is the latest act. */

@@ -7,6 +7,7 @@ import { isFault } from '../../../scenario/acts/acts.ts';
 import { isInstanceId } from '../../../sim/aurora/volume/topology.ts';
 import { millis, type Position, seconds } from '../../../sim/engine/time.ts';
 import { spellCount } from '../../../text/format.ts';
+import { formatSpan } from '../../../text/span.ts';
 import { isRequest } from '../actions/list-actions.ts';
 import type { Stretch } from '../clients/experience.ts';
 import type { ClusterState } from '../cluster/cluster-state.ts';
@@ -19,7 +20,7 @@ import {
   describeResumption,
   describeStall,
 } from './causes.ts';
-import { formatSpan, formatTimes } from './duration.ts';
+import { formatTimes } from './duration.ts';
 import {
   because,
   type Clauses,

@@ -2,10 +2,10 @@
 import { formatPpmAsPercent } from '../../../sim/aurora/narration/format.ts';
 import type { Position } from '../../../sim/engine/time.ts';
 import { spellCount, spellNumber } from '../../../text/format.ts';
+import { formatSpan } from '../../../text/span.ts';
 import type { Stretch } from '../clients/experience.ts';
 import type { Blocker, ClusterState, QuorumCount } from '../cluster/cluster-state.ts';
 import type { Outage } from '../cluster/outages.ts';
-import { formatSpan } from './duration.ts';
 
 const inGroup = ({ group }: QuorumCount): string => (group === null ? '' : ` in PG ${group}`);
 

@@ -2,10 +2,10 @@
 import { sum } from 'd3-array';
 import { endOfInstant } from '../../../sim/engine/time.ts';
 import { spellNumber } from '../../../text/format.ts';
+import { formatSpan } from '../../../text/span.ts';
 import type { Stretch } from '../clients/experience.ts';
 import type { ClusterState } from '../cluster/cluster-state.ts';
 import type { PastAction } from './action-effects.ts';
-import { formatSpan } from './duration.ts';
 import { type Facts, lengthOf } from './facts.ts';
 
 export function describeReadStops(stops: readonly Stretch[]): string | null {

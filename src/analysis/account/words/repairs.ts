@@ -2,9 +2,9 @@
 import { greatest, max, sort } from 'd3-array';
 import { type Micros, seconds } from '../../../sim/engine/time.ts';
 import { formatList } from '../../../text/format.ts';
+import { formatSpan } from '../../../text/span.ts';
 import type { Milestone } from '../cluster/milestones.ts';
 import { spanBetween } from './action-effects.ts';
-import { formatSpan } from './duration.ts';
 import { type Facts, lengthOf, outageAt, sentences } from './facts.ts';
 
 /** Another repair, or the end of an outage, that follows a repair this soon is mentioned with it. */

@@ -3,6 +3,7 @@ import { greatest, groups, least, sum } from 'd3-array';
 import { endOfInstant, type Position } from '../../../sim/engine/time.ts';
 import type { Caption } from '../../../text/caption.ts';
 import { spellCount } from '../../../text/format.ts';
+import { formatSpan } from '../../../text/span.ts';
 import type { Stretch } from '../clients/experience.ts';
 import type { Blocker, ClusterState } from '../cluster/cluster-state.ts';
 import {
@@ -19,7 +20,7 @@ import {
   describeStall,
   explainCount,
 } from './causes.ts';
-import { formatSpan, formatTimes } from './duration.ts';
+import { formatTimes } from './duration.ts';
 import {
   because,
   type Clauses,
@@ -166,7 +167,9 @@ function slowerGist(slowest: Stretch, { writes, history }: Facts, margin: string
   const usualUs = writes.find(
     ({ kind, toUs }) => kind === 'normal' && toUs <= slowest.fromUs,
   )?.medianWaitUs;
-  const from = usualUs ? `from ${formatSpan(usualUs)} ` : '';
+  // While the cache is cold, a round trip can take longer than it does with slow storage.
+  const from =
+    usualUs && usualUs < (slowest.medianWaitUs ?? 0) ? `from ${formatSpan(usualUs)} ` : '';
   const states = history.statesDuring(endOfInstant(slowest.fromUs), { timeUs: slowest.toUs, n: 0 });
   const hasRecovered =
     writes.findLast(({ kind }) => kind === 'normal' || kind === 'slower')?.kind === 'normal';

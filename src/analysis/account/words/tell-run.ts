@@ -2,6 +2,7 @@
 import type { Run } from '../../../scenario/run.ts';
 import type { Act, Intervention } from '../../../sim/aurora/intervention.ts';
 import { comparePositions, type Position } from '../../../sim/engine/time.ts';
+import { formatSpan } from '../../../text/span.ts';
 import type { Account, AccountEntry } from '../account.ts';
 import type { RunAction } from '../actions/action.ts';
 import { isRequest, listActions } from '../actions/list-actions.ts';
@@ -20,7 +21,6 @@ import { isRepairing, listStarts } from '../cluster/progress.ts';
 import { describeAction } from './action-line.ts';
 import { foldAuroraEntries, listAuroraEntries } from './aurora-entries.ts';
 import { describeBlockers } from './causes.ts';
-import { formatSpan } from './duration.ts';
 import { type Facts, isBefore, NEVER } from './facts.ts';
 import { withLoss } from './losses.ts';
 import { summarize } from './summary.ts';

@@ -18,9 +18,10 @@ import {
   formatNumber,
   spellCount,
 } from '../../../text/format.ts';
+import { formatSpan } from '../../../text/span.ts';
 import { quoteWord } from '../../../text/word.ts';
 import { isImportedRows } from '../actions/list-actions.ts';
-import { formatSpan, formatTimes } from './duration.ts';
+import { formatTimes } from './duration.ts';
 
 type Phrase = readonly [verb: string, object: string, rest?: string];
 

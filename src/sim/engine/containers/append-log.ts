@@ -61,6 +61,12 @@ export class AppendLog<T> {
     return new AppendLog([...this.#chunks.slice(0, at), newChunk], this.#offset, this.length + 1);
   }
 
+  /** Returns the list as it was when it had `count` entries. */
+  take(count: number): AppendLog<T> {
+    if (count <= 0) return AppendLog.empty<T>();
+    return count >= this.length ? this : new AppendLog(this.#chunks, this.#offset, count);
+  }
+
   /** Returns the list without its first `count` entries. */
   drop(count: number): AppendLog<T> {
     if (count <= 0) return this;

@@ -13,6 +13,7 @@ import type { Caption } from '../landing-caption.ts';
 import type { ScreenContent } from '../landing-screen.ts';
 import { type AccountScreens, summaryScreen } from './account-screens.ts';
 import { findAddedAct, isEditOf, trackReplacedActions } from './replaced-actions.ts';
+import { trackReplacedWhileStepping } from './replaced-while-stepping.ts';
 import { replayScreen } from './replay-screen.ts';
 
 /** A stop stays this much longer than its words take to read, for a look at the picture. */
@@ -27,6 +28,7 @@ interface Summary {
 }
 
 export class AccountPresenter implements AccountScreens {
+  readonly overStep: AccountScreens['overStep'];
   readonly #handle: PlayerHandle;
   readonly #onChange: () => void;
   readonly #choice: SummaryChoice;
@@ -40,6 +42,7 @@ export class AccountPresenter implements AccountScreens {
 
   constructor(handle: PlayerHandle, onChange: () => void) {
     this.#handle = handle;
+    this.overStep = trackReplacedWhileStepping(handle);
     this.#onChange = () => {
       this.#version++;
       onChange();

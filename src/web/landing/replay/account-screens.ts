@@ -7,6 +7,8 @@ export interface AccountScreens {
   /** One of these values changes whenever `over` may return something new for the same screen. */
   inputs(): readonly unknown[];
   over(live: ScreenContent): ScreenContent;
+  /** Adds to a step's caption that its act has replaced later actions. */
+  overStep(step: ScreenContent): ScreenContent;
   watch(): Promise<void>;
   /** Moves to the replay's next or previous stop. */
   move(direction: 1 | -1): Promise<void>;

@@ -17,7 +17,7 @@ export function findAddedAct(before: Run, after: Run) {
   return after.interventions.find(({ act }) => !known.has(act));
 }
 
-function countReplaced(before: Run, after: Run): number {
+export function countReplaced(before: Run, after: Run): number {
   const kept = actsOf(after);
   return listActions(before).filter(
     ({ status, interventions }) =>

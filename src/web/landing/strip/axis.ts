@@ -1,20 +1,15 @@
 /**
- * The strip's axis maps simulated time to a fraction of its width. It is linear between two knots,
- * and grows in a few large steps, so that its marks stand still during playback.
+ * Builds the strip's axis from the run so far. It grows in a few large steps, so that its marks stand
+ * still during playback. The part beyond the run's edge stands for time that a seek will simulate.
  */
 import { cumsum, max, pairs, sort, sum } from 'd3-array';
-import { type ScaleLinear, scaleLinear } from 'd3-scale';
+import { scaleLinear } from 'd3-scale';
 import type { Account } from '../../../analysis/account/account.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
+import { type Axis, axisThrough, knotsOf } from './knots.ts';
 import { isRed, piecesOf } from './pieces.ts';
-
-export interface Axis {
-  readonly scale: ScaleLinear<number, number>;
-  /** The spans that are drawn too short. All others share one scale, unless `isByEvents`. */
-  readonly compressed: readonly (readonly [fromUs: Micros, toUs: Micros])[];
-  readonly isByEvents: boolean;
-}
+import { chooseFirstWrites, widenWrites } from './widen-writes.ts';
 
 /** Actions that are closer than this count as simultaneous. */
 const MIN_GAP_US = 2_000;
@@ -30,13 +25,13 @@ const OPEN_OUTAGE_SHARE = 0.3;
 const MIN_FUTURE_SHARE = 0.02;
 const SQUEEZES = [1, 0.7, 0.5, 0.35, 0.25, 0.15];
 const GROWTH_FACTOR = 1.2;
+const COMPRESSION_FACTOR = 1.5;
 const EVENT_KNOTS = 200;
 
 /** Multiplies `start` by `factor` until it reaches `value`. */
 const growTo = (value: number, start: number, factor: number): number =>
   start >= value ? start : growTo(value, start * factor, factor);
 
-const knotsOf = (times: readonly Micros[]): Micros[] => sort(new Set([0, ...times]));
 const gapsOf = (knots: readonly Micros[]): Micros[] => pairs(knots, (from, to) => to - from);
 
 /** Draws time to scale, except for spans so long that they would crowd the actions together. */
@@ -54,10 +49,8 @@ function compressedAxis(accounts: readonly Account[], edgeUs: Micros, widthPx: n
     ...ended.map(({ toUs }) => toUs),
   ]);
   const lastUs = knots.at(-1) ?? 0;
-  if (lastUs < MIN_GAP_US) {
-    const scale = scaleLinear([0, growTo(edgeUs, MIN_AXIS_US, 2)], [0, 1]).clamp(true);
-    return { scale, compressed: [], isByEvents: false };
-  }
+  if (lastUs < MIN_GAP_US)
+    return scaleLinear([0, growTo(edgeUs, MIN_AXIS_US, 2)], [0, 1]).clamp(true);
 
   const actionTimes = knotsOf(entries.flatMap(({ action, at }) => (action ? at.timeUs : [])));
   const gaps = sort(gapsOf(actionTimes).filter((us) => us >= MIN_GAP_US));
@@ -84,48 +77,38 @@ function compressedAxis(accounts: readonly Account[], edgeUs: Micros, widthPx: n
     SQUEEZES.map((each) => each * outageWidth).find(hasRoomForOutages) ?? outageWidth;
   const widths = widthsUpTo(maxWidth);
   const pastWidth = sum(widths);
-  // The span that is still growing gains room until it is compressed. Then nothing moves any more.
+  // The span that is still growing gains room until it is compressed. Then only its own dots move.
   const room = growTo(pastWidth + edgeUs - lastUs, pastWidth * GROWTH_FACTOR, GROWTH_FACTOR);
   const lastWidth = Math.ceil(Math.min(room - pastWidth, Math.max(maxWidth, pastWidth / 5)));
   widths.push(lastWidth);
-  knots.push(Math.max(edgeUs, lastUs + lastWidth));
+  knots.push(lastUs + Math.floor(growTo(edgeUs - lastUs, lastWidth, COMPRESSION_FACTOR)));
 
   const range = [0, ...cumsum(widths)].map((width) => width / (pastWidth + lastWidth));
-  return {
-    scale: scaleLinear(knots, range).clamp(true),
-    compressed: pairs(knots).filter(([from, to], k) => to - from > (widths[k] ?? 0)),
-    isByEvents: false,
-  };
+  return scaleLinear(knots, range).clamp(true);
 }
 
 /** Widens the time from `fromUs` to `edgeUs` to `share`. Beside it, all other time is compressed. */
 function magnify(axis: Axis, fromUs: Micros, edgeUs: Micros, share: number): Axis {
-  const { scale } = axis;
-  const [from, edge] = [scale(fromUs), scale(edgeUs)];
+  const [from, edge] = [axis(fromUs), axis(edgeUs)];
   if (edge <= from || edge - from >= share) return axis;
-  const knots = knotsOf([...scale.domain(), fromUs, edgeUs]);
+  const knots = knotsOf([...axis.domain(), fromUs, edgeUs]);
   const nextUs = knots.find((us) => us > edgeUs) ?? edgeUs;
-  const start = Math.min(from, (1 - share - MIN_FUTURE_SHARE) * scale(nextUs));
+  const future = nextUs > edgeUs ? MIN_FUTURE_SHARE : 0;
+  const start = Math.min(from, (1 - share - future) * axis(nextUs));
   const move = (x: number): number => {
     if (x < from) return (x / from) * start;
     return x <= edge
       ? scaleLinear([from, edge], [start, start + share])(x)
       : scaleLinear([edge, 1], [start + share, 1])(x);
   };
-  const wasCompressed = (us: Micros) => axis.compressed.some(([a, b]) => a <= us && us < b);
-  return {
-    ...axis,
-    scale: scaleLinear(
-      knots,
-      knots.map((us) => move(scale(us))),
-    ).clamp(true),
-    compressed: pairs(knots).filter(([us]) => us < fromUs || us >= edgeUs || wasCompressed(us)),
-  };
+  return axisThrough(knots.map((us) => [us, move(axis(us))]));
 }
 
 /** The first milliseconds of an outage take many seconds to watch, so they get room for a label. */
 export function timeAxis(accounts: readonly Account[], edgeUs: Micros, widthPx: number): Axis {
-  const axis = compressedAxis(accounts, edgeUs, widthPx);
+  const first = chooseFirstWrites(accounts[0], widthPx);
+  const restPx = widthPx * (1 - first.share * first.writes.length);
+  const axis = widenWrites(compressedAxis(accounts, edgeUs, restPx), first);
   const open = accounts
     .flatMap(({ writes, reads }) => [...piecesOf(writes), ...reads])
     .filter((piece) => piece.isOpen && isRed(piece));
@@ -137,10 +120,9 @@ export function timeAxis(accounts: readonly Account[], edgeUs: Micros, widthPx: 
 export function eventAxis(
   player: Pick<RunPlayer, 'cachedRange' | 'eventAt'>,
   edgeUs: Micros,
-  minEvents: number,
 ): Axis {
   const { from, to } = player.cachedRange();
-  const length = growTo(to + 1, minEvents, 2);
+  const length = growTo(to + 1, 1, 2);
   const countByTime = new Map([[0, 0]]);
   for (let count = 0; count <= to; count += Math.ceil(length / EVENT_KNOTS)) {
     // An event before the cached range would have to be simulated again.
@@ -148,10 +130,7 @@ export function eventAxis(
     if (timeUs) countByTime.set(timeUs, count);
   }
   countByTime.set(Math.max(1, edgeUs), to + 1);
-  const range = [...countByTime.values()].map((count) => count / length);
-  return {
-    scale: scaleLinear(countByTime.keys(), range).clamp(true),
-    compressed: [],
-    isByEvents: true,
-  };
+  // Later events are expected at the same average rate.
+  countByTime.set(Math.ceil((Math.max(1, edgeUs) * length) / (to + 1)), length);
+  return axisThrough([...countByTime].map(([us, count]) => [us, count / length]));
 }

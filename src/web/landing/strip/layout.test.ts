@@ -3,9 +3,11 @@ import { describe, expect, it } from 'vitest';
 import type { Account, AccountEntry } from '../../../analysis/account/account.ts';
 import type { Stretch } from '../../../analysis/account/clients/experience.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
+import { AppendLog } from '../../../sim/engine/containers/append-log.ts';
 import { millis } from '../../../sim/engine/time.ts';
 import { eventAxis, timeAxis } from './axis.ts';
-import { type Box, layOutLane, layOutMarks, layOutRuler, placeMarks } from './layout.ts';
+import { isToScale } from './knots.ts';
+import { type Box, layOutLane, layOutMarks, placeMarks } from './layout.ts';
 
 const HOUR_MS = 3_600_000;
 
@@ -37,7 +39,7 @@ function layOut(
 ) {
   const untilUs = millis(edgeMs);
   const axis = timeAxis(
-    [{ entries, writes, reads: [] as readonly Stretch[] } as Account],
+    [{ entries, writes, commits: AppendLog.empty(), reads: [] as readonly Stretch[] } as Account],
     untilUs,
     widthPx,
   );
@@ -49,13 +51,9 @@ function layOut(
   };
   return {
     axis,
-    x: (ms: number) => axis.scale(millis(ms)) * widthPx,
+    x: (ms: number) => axis(millis(ms)) * widthPx,
     marks: layOutMarks(space, placeMarks(space, entries)).filter(({ kind }) => kind !== 'stem'),
     lane: layOutLane(space, writes, { requests: 'writes', isTall: true, untilUs }),
-    ruler: layOutRuler(
-      space,
-      entries.map(({ at }) => at.timeUs),
-    ),
   };
 }
 
@@ -71,17 +69,16 @@ const WRITES = [
 ];
 
 describe('the axis', () => {
-  it('is to scale when the spans are alike', () => {
-    const { axis, x } = layOut(actionsAt(60, 120), WRITES, 300);
-    expect(axis.compressed).toEqual([]);
+  it('is to scale where the spans are alike', () => {
+    const { x } = layOut(actionsAt(60, 120, 260), WRITES, 300);
     expect((x(251) - x(120)) / x(30)).toBeCloseTo(131 / 30);
+    expect(isToScale(layOut([], [], 300).axis)).toBe(true);
   });
 
   it.each([0, HOUR_MS])('keeps milliseconds legible beside an hour, from %i ms', (startMs) => {
-    const { axis, x, ruler } = layOut(actionsAt(startMs + 30, startMs + 60), [], HOUR_MS + 100);
+    const { axis, x } = layOut(actionsAt(startMs + 30, startMs + 60), [], HOUR_MS + 100);
     expect(x(startMs + 60) - x(startMs + 30)).toBeGreaterThan(80);
-    expect(axis.compressed.map(([from, to]) => to - from > millis(HOUR_MS))).toEqual([true]);
-    expect(textOf(ruler)).toContain('compressed');
+    expect(isToScale(axis)).toBe(false);
   });
 
   it('moves a mark only a few times in an hour of play', () => {
@@ -94,22 +91,30 @@ describe('the axis', () => {
       expect(count).toBeGreaterThanOrEqual(90);
       return { timeUs: count ** 2 } as AuroraEvent;
     };
-    const { scale } = eventAxis(
-      { cachedRange: () => ({ from: 90, to: 500 }), eventAt },
-      500 ** 2,
-      800,
-    );
-    expect([100, 200, 400].map((count) => scale(count ** 2))).toEqual([0.125, 0.25, 0.5]);
+    const scale = eventAxis({ cachedRange: () => ({ from: 90, to: 500 }), eventAt }, 500 ** 2);
+    expect([96, 192, 384].map((count) => scale(count ** 2))).toEqual([0.1875, 0.375, 0.75]);
+    expect(scale.invert(1)).toBeGreaterThan(500 ** 2);
   });
 });
 
 describe('a lane', () => {
-  it('always prints the outage, and never a latency as a bare number', () => {
+  it('always prints the outage and a slowdown, and never a latency as a bare number', () => {
     for (const widthPx of range(180, 1_400, 20)) {
       const text = textOf(layOut(ACTIONS, WRITES, 300, widthPx).lane);
       expect(text).toMatch(/stopped (for )?131\sms/);
+      if (widthPx >= 240) expect(text).toMatch(/3\.4\sms/);
       expect(text).not.toMatch(/3\.4\sms(?! each| per commit)/);
     }
+  });
+
+  it('draws idle times and normal commits as one band without words', () => {
+    const writes = [
+      stretch('normal', 0, 30),
+      stretch('none', 30, 60),
+      stretch('few', 60, 120),
+      stretch('none', 120, 300),
+    ];
+    expect(layOut(ACTIONS, writes, 300).lane).toMatchObject([{ kind: 'normal', text: '' }]);
   });
 
   it('makes room on a phone for an outage’s label inside it', () => {

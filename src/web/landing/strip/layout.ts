@@ -1,17 +1,16 @@
 /** Lays out the strip's rows as plain data. Positions are in pixels from the start of the axis. */
-import { greatest, pairs, sort } from 'd3-array';
+import { sort } from 'd3-array';
 import type { AccountEntry } from '../../../analysis/account/account.ts';
 import type { Stretch } from '../../../analysis/account/clients/experience.ts';
-import { formatSpan } from '../../../analysis/account/words/duration.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
-import type { Axis } from './axis.ts';
+import type { Axis } from './knots.ts';
 import { isRed, type Piece, piecesOf } from './pieces.ts';
 import { entryLabel, inOneLine, isLeftOut, type Requests, stretchLabels } from './strip-text.ts';
 
 export interface StripSpace {
   readonly axis: Axis;
   readonly widthPx: number;
-  /** A narrow strip has no labels beside its marks, and no times on its ruler. */
+  /** A narrow strip has no labels beside its marks. */
   readonly isNarrow: boolean;
   measure(text: string): number;
 }
@@ -25,8 +24,9 @@ export interface Box {
     | 'stem'
     | 'label'
     | 'outage-label'
-    | 'time'
-    | 'compressed';
+    | 'slower-label'
+    | 'commit'
+    | 'slow-commit';
   readonly left: number;
   readonly right: number;
   readonly text: string;
@@ -42,16 +42,18 @@ const GAP_PX = 4;
 const MAX_SHIFT_PX = 20;
 const MAX_STEMS = 3;
 const MIN_OUTAGE_PX = 3;
-/** Zigzags that are closer than this are drawn as one. */
-const ZIGZAG_GAP_PX = 16;
-/** The handle's grip covers this much of the ruler on each side. */
-export const GRIP_PX = 8;
 
-const xOf = ({ axis, widthPx }: StripSpace, us: Micros): number =>
-  Math.round(axis.scale(us) * widthPx);
+export const xOf = ({ axis, widthPx }: Pick<StripSpace, 'axis' | 'widthPx'>, us: Micros): number =>
+  Math.round(axis(us) * widthPx);
 
 const widthOf = ({ measure }: StripSpace, text: string): number =>
   Math.ceil(Math.max(...text.split('\n').map(measure))) + GAP_PX;
+
+/** Returns the part of a box that its centered text takes. */
+export function textBoxOf(space: StripSpace, box: Box): Box {
+  const marginPx = (box.right - box.left - widthOf(space, box.text)) / 2;
+  return { ...box, left: box.left + marginPx, right: box.right - marginPx };
+}
 
 const firstThatFits = (space: StripSpace, texts: readonly string[], widthPx: number): string =>
   texts.find((text) => widthOf(space, text) <= widthPx) ?? '';
@@ -123,50 +125,68 @@ interface LaneOptions {
 }
 
 const needsLabel = (piece: Piece): boolean =>
-  piece.kind === 'stopped' || (piece.isOpen && isRed(piece));
+  piece.kind === 'stopped' || piece.kind === 'slower' || (piece.isOpen && isRed(piece));
 
 function stretchBox(space: StripSpace, stretch: Piece, { requests, isTall, untilUs }: LaneOptions) {
   const { kind, fromUs, toUs, isOpen } = stretch;
   const left = xOf(space, fromUs);
   const minPx = needsLabel(stretch) ? MIN_OUTAGE_PX : 0;
   const right = Math.max(xOf(space, isOpen ? untilUs : toUs), left + minPx);
-  const wraps = isTall && !(space.isNarrow && kind === 'normal');
   const texts = stretchLabels(stretch, requests).flatMap((label) =>
-    wraps ? [inOneLine(label), label] : inOneLine(label),
+    isTall ? [inOneLine(label), label] : inOneLine(label),
   );
   return { kind, left, right, text: firstThatFits(space, texts, right - left - GAP_PX), stretch };
 }
 
 type StretchBox = ReturnType<typeof stretchBox>;
 
-/** Returns one stretch for two that look alike. It has no median, because medians do not add up. */
-function joinStretches(a: Piece, b: Piece): Piece | null {
-  const isGreen = [a, b].every(({ kind }) => kind === 'normal' || kind === 'few');
-  if (!isGreen && (a.kind !== b.kind || a.kind === 'stopped')) return null;
-  const kind = a.kind === b.kind ? a.kind : 'few';
-  return { ...b, kind, fromUs: a.fromUs, count: a.count + b.count, medianWaitUs: null };
+/** An idle time between commits is not an event. Reads have no dots, so only their color shows a success. */
+function calmed(piece: Piece, requests: Requests): Piece {
+  const isIdle = requests === 'writes' && piece.kind === 'none' && !piece.waitsForLock;
+  return isIdle || piece.kind === 'few' ? { ...piece, kind: 'normal' } : piece;
 }
 
-/** Labels the outages that are too narrow for their lengths from the side, the longest first. */
-function placeOutageLabels(
+/** Returns one stretch for two that look alike. Each outage and each slowdown keeps its own figure. */
+const joinStretches = (a: Piece, b: Piece): Piece | null =>
+  a.kind === b.kind && a.kind !== 'stopped' && a.kind !== 'slower'
+    ? { ...b, fromUs: a.fromUs }
+    : null;
+
+function labelPlaces(space: StripSpace, box: StretchBox, requests: Requests): readonly Box[] {
+  const isSlower = box.kind === 'slower';
+  const text = inOneLine(stretchLabels(box.stretch, requests)[isSlower ? 2 : 1] ?? '');
+  const widthPx = widthOf(space, `${text} →`) + 2 * GAP_PX;
+  const kind = isSlower ? 'slower-label' : 'outage-label';
+  const places: Box[] = [
+    { kind, left: box.left - widthPx, right: box.left, text: `${text} →` },
+    { kind, left: box.right, right: box.right + widthPx, text: `← ${text}` },
+  ];
+  // A slowdown's label may also lie across the slowdown itself.
+  const shortPx = widthOf(space, text) + GAP_PX;
+  for (const left of isSlower ? [box.left, box.right - shortPx] : [])
+    places.push({ kind, left, right: left + shortPx, text });
+  return places;
+}
+
+/** Labels from the side what is too narrow for its figure: outages, then slowdowns, the longest first. */
+function placeSideLabels(
   space: StripSpace,
-  outages: readonly StretchBox[],
+  boxes: readonly StretchBox[],
   requests: Requests,
 ): Box[] {
   const labels: Box[] = [];
-  const byLength = sort(outages, ({ stretch }) => stretch.fromUs - stretch.toUs);
-  for (const outage of byLength.filter(({ text }) => !text)) {
-    const text = inOneLine(stretchLabels(outage.stretch, requests)[1] ?? '');
-    const widthPx = widthOf(space, `${text} →`) + 2 * GAP_PX;
-    const kind = 'outage-label';
-    const places: Box[] = [
-      { kind, left: outage.left - widthPx, right: outage.left, text: `${text} →` },
-      { kind, left: outage.right, right: outage.right + widthPx, text: `← ${text}` },
-    ];
+  const byLength = sort(
+    boxes,
+    ({ kind }) => kind === 'slower',
+    ({ stretch }) => stretch.fromUs - stretch.toUs,
+  );
+  for (const box of byLength.filter(({ text }) => !text)) {
+    const places = labelPlaces(space, box, requests);
+    const taken = [...boxes.filter((each) => each !== box), ...labels];
     const label =
-      places.find((place) => isFree(space, place, [...outages, ...labels])) ??
-      // In a crowd, the longest outage's label may lie across the others.
-      places.find((place) => outage === byLength[0] && isFree(space, place, []));
+      places.find((place) => isFree(space, place, taken)) ??
+      // In a crowd, the first label may lie across the others.
+      places.find((place) => box === byLength[0] && isFree(space, place, []));
     if (label) labels.push(label);
   }
   return labels;
@@ -179,71 +199,17 @@ export function layOutLane(
   options: LaneOptions,
 ): readonly Box[] {
   const boxes: StretchBox[] = [];
-  for (const stretch of piecesOf(stretches)) {
+  for (const stretch of piecesOf(stretches).map((each) => calmed(each, options.requests))) {
     const [last, box] = [boxes.at(-1), stretchBox(space, stretch, options)];
     const joined = last && !last.text && !box.text && joinStretches(last.stretch, stretch);
     if (joined) boxes.splice(-1, 1, stretchBox(space, joined, options));
     else if (box.right > box.left) boxes.push(box);
   }
-  const labels = placeOutageLabels(
+  const labels = placeSideLabels(
     space,
     boxes.filter(({ stretch }) => needsLabel(stretch)),
     options.requests,
   );
-  const isCovered = (box: Box): boolean => {
-    const marginPx = (box.right - box.left - widthOf(space, box.text)) / 2;
-    return !isFree(
-      space,
-      { ...box, left: box.left + marginPx, right: box.right - marginPx },
-      labels,
-    );
-  };
+  const isCovered = (box: Box): boolean => !isFree(space, textBoxOf(space, box), labels);
   return [...boxes.map((box) => (isCovered(box) ? { ...box, text: '' } : box)), ...labels];
-}
-
-function placeZigzags(space: StripSpace): readonly Box[] {
-  if (space.axis.isByEvents)
-    return [{ kind: 'compressed', left: 0, right: space.widthPx, text: '' }];
-  const zigzags: Box[] = [];
-  for (const [fromUs, toUs] of space.axis.compressed) {
-    const [left, right] = [xOf(space, fromUs), xOf(space, toUs)];
-    const joined =
-      left - (zigzags.at(-1)?.right ?? -Infinity) < ZIGZAG_GAP_PX ? zigzags.pop() : null;
-    zigzags.push({ kind: 'compressed', left: joined?.left ?? left, right, text: '' });
-  }
-  return zigzags;
-}
-
-/** Returns a zigzag's label and its center. A label that would hide the zigzag points at it instead. */
-function zigzagLabel(space: StripSpace, left: number, right: number): [text: string, x: number] {
-  const texts = space.axis.isByEvents ? ['not to scale'] : ['time compressed', 'compressed'];
-  const text = firstThatFits(space, texts, right - left - (space.isNarrow ? 20 : 80));
-  if (text || !space.isNarrow) return [text || 'compressed', (left + right) / 2];
-  const halfPx = (widthOf(space, 'time compressed →') + GAP_PX) / 2;
-  return left > 2 * halfPx
-    ? ['time compressed →', left - halfPx]
-    : ['← time compressed', right + halfPx];
-}
-
-/** Marks the compressed spans, and prints those of `times` that have room, in the given order. */
-export function layOutRuler(space: StripSpace, times: readonly Micros[]): readonly Box[] {
-  const zigzags = placeZigzags(space);
-  const labels: Box[] = [];
-  const addLabel = (text: string, x: number): void => {
-    const widthPx = widthOf(space, text) + GAP_PX;
-    const left = Math.max(0, Math.min(x - widthPx / 2, space.widthPx - GRIP_PX - widthPx));
-    const box: Box = { kind: 'time', left, right: left + widthPx, text };
-    const padded = { ...box, left: left - 2 * GAP_PX, right: box.right + 2 * GAP_PX };
-    if (labels.every((each) => each.text !== text && !overlap(each, padded))) labels.push(box);
-  };
-  const printed = space.isNarrow ? [] : times;
-  // One label explains all of the zigzags. It stands where it displaces the fewest times.
-  const stops = sort(printed.map((us) => xOf(space, us)));
-  const spans = zigzags.flatMap(({ left, right }) =>
-    pairs([left, ...stops.filter((x) => left < x && x < right), right]),
-  );
-  const widest = greatest(spans, ([left, right]) => right - left);
-  if (widest) addLabel(...zigzagLabel(space, ...widest));
-  for (const us of printed) addLabel(`at ${formatSpan(us)}`, xOf(space, us));
-  return [...zigzags, ...labels];
 }

@@ -3,7 +3,7 @@ import type { RunPlayer } from '../../../app/run/run-player.ts';
 import { createElement } from '../../../graphics/host/dom.ts';
 import { formatSpokenClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import { bindDrag, fractionAt } from '../../frame/touch/drag.ts';
-import type { Axis } from './axis.ts';
+import type { Axis } from './knots.ts';
 import { SLIDER_STEPS } from './scrubbing.ts';
 import styles from './strip.module.css';
 import { percent } from './strip-rows.ts';
@@ -37,9 +37,9 @@ export function bindLoopHandle(end: keyof LoopRange, host: LoopHost): () => void
   Object.assign(input, { type: 'range', max: SLIDER_STEPS, ariaLabel });
   input.dataset['keys'] = 'widget';
   handle.dataset['end'] = end;
-  const fraction = (): number => axis().scale(player.loop()?.[end] ?? 0);
+  const fraction = (): number => axis()(player.loop()?.[end] ?? 0);
   const moveTo = (to: number): void => {
-    const [loop, us] = [player.loop(), axis().scale.invert(to)];
+    const [loop, us] = [player.loop(), axis().invert(to)];
     if (!loop) return;
     // Each handle stops at the other one, so that they never swap during a drag.
     if (end === 'fromUs') player.setLoop({ ...loop, fromUs: Math.min(us, loop.toUs) });

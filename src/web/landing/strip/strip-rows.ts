@@ -1,29 +1,33 @@
 import type { Account } from '../../../analysis/account/account.ts';
 import { createElement, setText, setTickingText } from '../../../graphics/host/dom.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
+import { layOutDots } from './commit-dots.ts';
+import { isToScale } from './knots.ts';
 import {
   type Box,
-  GRIP_PX,
   layOutLane,
   layOutMarks,
-  layOutRuler,
   type Mark,
   placeMarks,
   type StripSpace,
 } from './layout.ts';
 import styles from './strip.module.css';
 
+/** The note's width, with room for half of the handle's grip. */
+const NOTE_PX = 88;
+
 export const percent = (fraction: number): string => `${(100 * fraction).toFixed(2)}%`;
 
 /** Returns the lanes of the run that is shown, and then those of the run that it is compared with. */
 export function listLanes(accounts: readonly Account[]) {
   const chosen = accounts[0]?.entries.find(({ action }) => action?.status === 'chosen')?.action;
-  return accounts.flatMap(({ writes, reads }, k) => {
+  return accounts.flatMap(({ writes, reads, commits }, k) => {
     const name = chosen ? `${k === 0 ? 'Without' : 'With'} ${chosen.number}` : 'Writes';
     const lane = {
       name,
       requests: 'writes',
       stretches: writes,
+      commits,
       isTall: reads.length === 0,
     } as const;
     if (lane.isTall) return [lane];
@@ -33,6 +37,7 @@ export function listLanes(accounts: readonly Account[]) {
         name: chosen ? 'its reads' : 'Reads',
         requests: 'reads',
         stretches: reads,
+        commits: null,
         isTall: false,
       } as const,
     ];
@@ -54,17 +59,16 @@ export class StripRows {
   readonly #marks = createElement('div', styles['marks']);
   readonly #names = createElement('div', styles['names']);
   readonly #lanes = createElement('div', styles['lanes']);
-  readonly #ruler = createElement('div', styles['ruler']);
+  readonly #note = createElement('div', styles['note']);
   readonly root = createElement(
     'div',
     styles['rows'],
     this.#marks,
     this.#names,
     this.#lanes,
-    this.#ruler,
+    this.#note,
   );
   readonly #drawn = new WeakMap<HTMLElement, string>();
-  #rulerBoxes: readonly Box[] = [];
   marks: readonly Mark[] = [];
 
   constructor() {
@@ -82,22 +86,21 @@ export class StripRows {
       if (!name || !row) continue;
       setText(name, hasNames(lanes, space.isNarrow) ? lane.name : '');
       for (const each of [name, row]) each.toggleAttribute('data-tall', lane.isTall);
-      this.#drawRow(row, layOutLane(space, lane.stretches, { ...lane, untilUs }), space);
+      const boxes = layOutLane(space, lane.stretches, { ...lane, untilUs });
+      const dots = lane.commits ? layOutDots(space, lane.commits, boxes, lane.isTall) : [];
+      this.#drawRow(row, [...boxes, ...dots], space);
     }
-    const outageEnds = lanes
-      .flatMap(({ stretches }) => stretches)
-      .flatMap(({ kind, isOpen, toUs }) => (kind === 'stopped' && !isOpen ? toUs : []));
-    const markTimes = this.marks.map((mark) => mark.entries[0]?.at.timeUs ?? 0);
-    this.#rulerBoxes = lanes.length > 0 ? layOutRuler(space, [...markTimes, ...outageEnds]) : [];
-    this.#drawRow(this.#ruler, this.#rulerBoxes, space);
+    setText(this.#note, isToScale(space.axis) ? '' : 'not to scale');
   }
 
-  /** Hides a time that the handle's grip would partly cover. */
-  clearRulerAt(x: number): void {
-    for (const [k, { text, left, right }] of this.#rulerBoxes.entries()) {
-      const isCovered = text !== '' && left < x + GRIP_PX && x - GRIP_PX < right;
-      this.#ruler.children[k]?.toggleAttribute('hidden', isCovered);
-    }
+  /** Moves the note to the other end while the handle's grip is near it. */
+  makeWayFor(handlePx: number): void {
+    this.#note.toggleAttribute('data-displaced', handlePx < NOTE_PX);
+  }
+
+  /** True at the height of the reads, or of the run that this one is compared with. */
+  isBelowOwnWrites({ clientY }: PointerEvent): boolean {
+    return clientY >= (this.#lanes.children[1]?.getBoundingClientRect().top ?? Infinity);
   }
 
   #drawRow(row: HTMLElement, boxes: readonly Box[], { widthPx }: StripSpace): void {

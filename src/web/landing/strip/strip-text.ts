@@ -1,34 +1,39 @@
 import type { Account, AccountEntry } from '../../../analysis/account/account.ts';
-import { formatSpan } from '../../../analysis/account/words/duration.ts';
+import { type Commit, roundTripUs } from '../../../analysis/account/clients/experience.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import { formatCount } from '../../../text/format.ts';
+import { formatSpan } from '../../../text/span.ts';
 import { type Piece, piecesOf } from './pieces.ts';
 
 export type Requests = 'writes' | 'reads';
 
 /**
- * Returns a stretch's labels, longest first. A tall lane may break one at its newline. A latency is
- * never a bare number, which could be taken for the length of the stretch.
+ * Returns a troubled stretch's labels, longest first. A tall lane may break one at its newline. A
+ * latency is never a bare number, which could be taken for the length of the stretch.
  */
 export function stretchLabels(stretch: Piece, requests: Requests): readonly string[] {
-  const { kind, count, medianWaitUs } = stretch;
+  const { kind, medianWaitUs } = stretch;
   if (kind === 'blocked') return ['cannot\ncommit'];
   if (kind === 'stopped') return outageLabels(stretch, requests);
-  const noun = requests === 'writes' ? 'commit' : 'read';
-  if (kind === 'none')
-    return [stretch.waitsForLock ? 'waiting for a lock' : emptyLabel(stretch, noun)];
-  const word = kind === 'few' ? formatCount(count, noun) : kind;
-  if (medianWaitUs === null) return [word];
+  if (stretch.waitsForLock) return ['waiting for a lock'];
+  if (kind !== 'slower' || medianWaitUs === null) return [];
   const wait = formatSpan(medianWaitUs);
-  if (kind === 'normal') return [`${wait} per ${noun}`, `${wait}\neach`];
-  if (kind === 'slower') return [`slower: ${wait} per ${noun}`, `slower:\n${wait} each`, word];
-  return [count === 1 ? `${word}, in ${wait}` : `${word}, ${wait} each`, word];
+  return [`slower: ${wait} per commit`, `slower:\n${wait} each`, `${wait}\neach`];
 }
 
-/** At the end of the account, a request may still be on its way. */
-const emptyLabel = ({ isOpen }: Piece, noun: string): string =>
-  isOpen ? 'none yet' : `no\n${noun}`;
+/** Returns nothing for an idle time. */
+function describeStretch(stretch: Piece, requests: Requests): string | undefined {
+  const { count, medianWaitUs } = stretch;
+  const [label] = stretchLabels(stretch, requests);
+  if (label || count === 0) return label && inOneLine(label);
+  const total = formatCount(count, requests === 'writes' ? 'commit' : 'read');
+  if (medianWaitUs === null) return total;
+  return `${total}, ${count > 1 ? 'each in about' : 'in'} ${formatSpan(medianWaitUs)}`;
+}
+
+export const describeCommit = (commit: Commit): string =>
+  `a write, committed in ${formatSpan(roundTripUs(commit))}`;
 
 function outageLabels(
   { fromUs, toUs, count, isOpen }: Piece,
@@ -62,9 +67,8 @@ export function describeTime(account: Account | null, us: Micros): readonly stri
   const entry = account.entries.findLast((each) => each.at.timeUs <= us && !isLeftOut(each));
   const lanes = (['writes', 'reads'] as const).flatMap((requests) => {
     const stretch = piecesOf(account[requests]).findLast(({ fromUs }) => fromUs <= us);
-    if (!stretch) return [];
-    const label = inOneLine(stretchLabels(stretch, requests)[0] ?? '');
-    return `${requests}: ${label}`;
+    const text = stretch && describeStretch(stretch, requests);
+    return text ? `${requests}: ${text}` : [];
   });
   return entry ? [`after “${entry.title}”`, ...lanes] : lanes;
 }

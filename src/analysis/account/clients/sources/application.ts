@@ -38,15 +38,14 @@ export function followApplication(
   return { app, unlockedUs };
 }
 
-function logSuccess({ event, log, commitWaitUs }: SourceContext, app: Application): void {
+function logSuccess({ event, log, commit }: SourceContext, app: Application): void {
   const { message, to } = event.envelope;
   if (to !== APPLICATION_ID || message.type !== 'REPLY' || message.problem !== null) return;
   const request = app.connections.find(
     ({ socket }) => socket?.session === message.session,
   )?.request;
   if (request?.stage === 'read') log.addRead(event, APPLICATION_ID, request.sinceUs);
-  else if (request && commitWaitUs !== undefined)
-    log.addCommit(event, request.sinceUs, commitWaitUs);
+  else if (request && commit) log.addCommit(commit, request.sinceUs);
 }
 
 function logFailure(

@@ -71,12 +71,12 @@ function logWaitingRead({ event, log, locked }: SourceContext, client: Client): 
 }
 
 function logWriteReply(
-  { event, log, commitWaitUs }: SourceContext,
+  { event, log, commit }: SourceContext,
   { client: { current, inTransaction, isApplication }, writeSinceUs }: ConnectionState,
   { problem, refused, lost }: QueryReply,
 ): void {
   const sinceUs = writeSinceUs ?? event.timeUs;
-  if (commitWaitUs !== undefined) log.addCommit(event, sinceUs, commitWaitUs);
+  if (commit) log.addCommit(commit, sinceUs);
   if (problem === null || current === null || !isWrite(current)) return;
   const mayHaveRun = lost && refused === null && problem !== NO_WRITER_MESSAGE;
   const awaitsCommit = inTransaction && changesRows(current.statement);

@@ -8,12 +8,13 @@ import type { SourceContext } from './source.ts';
 export type RawWrites = AppendLog<Micros>;
 
 export function followRawWrites(context: SourceContext, before: RawWrites): RawWrites {
-  const { event, log, commitWaitUs } = context;
+  const { event, log, commit } = context;
   const { envelope, notes, accepted } = event;
   let pending = before;
   let unanswered: Iterable<Micros> = [];
-  if (commitWaitUs !== undefined) {
-    log.addCommit(event, before.at(0) ?? event.timeUs, commitWaitUs);
+  if (commit) {
+    const sentUs = before.at(0) ?? commit.sentUs;
+    log.addCommit({ ...commit, sentUs }, sentUs);
     pending = before.drop(1);
   } else if (notes.some(({ type }) => type === 'volume-opened')) {
     unanswered = before;

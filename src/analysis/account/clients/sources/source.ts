@@ -1,6 +1,6 @@
 import type { AuroraEvent } from '../../../../sim/aurora/aurora-event.ts';
 import type { SessionId } from '../../../../sim/database/ids.ts';
-import type { Micros } from '../../../../sim/engine/time.ts';
+import type { Commit } from '../experience.ts';
 import type { RequestLog } from '../request-log.ts';
 
 /** What a source of requests needs to log an event. It returns its next state, which is immutable. */
@@ -9,6 +9,6 @@ export interface SourceContext {
   readonly log: RequestLog;
   /** The sessions that wait for a row lock. */
   readonly locked: ReadonlySet<SessionId>;
-  /** The writer's wait, if the event delivers the confirmation of a commit. */
-  readonly commitWaitUs: Micros | undefined;
+  /** Set if the event delivers the confirmation of a commit. */
+  readonly commit: Commit | undefined;
 }

@@ -1,0 +1,50 @@
+import type { RunPlayer } from '../../app/run/run-player.ts';
+import type { Run } from '../../scenario/run.ts';
+import { formatClockTime } from '../../sim/aurora/narration/clock-text.ts';
+import { memoize } from '../../sim/engine/memoize.ts';
+import { endOfInstant, START_POSITION, seconds } from '../../sim/engine/time.ts';
+import type { Timeline } from './playback-controls.ts';
+
+const MIN_EVENTS = 800;
+const GROWTH_FACTOR = 1.25;
+/** A script's end is sought this far on a copy of the run, which is simulated while the page is drawn. */
+const MAX_COUNTED_EVENTS = 4_000;
+/** Even an idle cluster has an event this often. */
+const MAX_IDLE_US = seconds(5);
+
+/**
+ * Spaces the events evenly, regardless of the simulated time between them. A seek beyond the run's edge
+ * simulates the events up to there, so the slider grows only when playback passes its end.
+ */
+export function eventTimeline(player: RunPlayer): Timeline {
+  const copyOf = memoize((_run: Run) => player.forkBeforeAct(-1));
+  const endUs = (): number => {
+    const us = player.scriptEndUs() ?? Infinity;
+    return us < player.edge().timeUs ? Infinity : us;
+  };
+  const length = (): number => {
+    const { to } = player.cachedRange();
+    if (player.edge().timeUs === endUs()) return to;
+    let max = MIN_EVENTS;
+    while (max < to) max = Math.ceil(max * GROWTH_FACTOR);
+    if (endUs() === Infinity || max > MAX_COUNTED_EVENTS) return max;
+    const copy = copyOf(player.run());
+    while (copy.count < max && copy.hasEventBy(endOfInstant(endUs()))) copy.step();
+    return Math.min(max, copy.count);
+  };
+  return {
+    read: () => ({
+      value: player.count(),
+      max: Math.max(1, length()),
+      text: formatClockTime(player.shownUs()),
+    }),
+    seek: (count) => {
+      const known = count === 0 ? START_POSITION : player.eventAt(count);
+      if (known) return player.seek({ timeUs: known.timeUs, n: known.n });
+      const limitUs = Math.min(endUs(), player.edge().timeUs + count * MAX_IDLE_US);
+      player.seekUntil(limitUs, (event) => event.count >= count);
+    },
+    play: () => player.play(),
+    isAtEnd: () => player.isAtScriptEnd(),
+  };
+}

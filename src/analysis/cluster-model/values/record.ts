@@ -1,5 +1,6 @@
 /** Finds the followed row in the log and on the wires. */
 
+import { min } from 'd3-array';
 import type { AuroraMessage } from '../../../sim/aurora/aurora-event.ts';
 import { isRecordAnnulled, recordState } from '../../../sim/aurora/view/record-state.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';
@@ -57,12 +58,14 @@ const hasRecord = ({ view, group }: Context, id: string, record: ValueRecord | n
   record !== null &&
   group.segments.some((each) => each.id === id && recordState(view, each, record.lsn).isStored);
 
+/** Returns the first message to each waiting replica whose VDL covers the record. */
 function durableNotices({ view, inspect }: Context, { lsn }: ValueRecord): readonly number[] {
-  const isWaiting = (id: string) =>
-    view.instances.some((each) => each.id === id && each.readPoint < lsn);
-  return inspect(({ pending }) => pending).flatMap(({ order, message, to }) =>
-    message.type === 'STREAM' && message.vdl >= lsn && isWaiting(to) ? order : [],
+  const notices = inspect(({ pending }) => pending).filter(
+    ({ message }) => message.type === 'STREAM' && message.vdl >= lsn,
   );
+  return view.instances
+    .filter(({ readPoint }) => readPoint < lsn)
+    .flatMap(({ id }) => min(notices, ({ to, order }) => (to === id ? order : null)) ?? []);
 }
 
 export function deriveRow(context: Context, record: ValueRecord | null): RowModel | null {

@@ -99,7 +99,7 @@ function streamLabel(pen: Pen, cards: readonly Rect[], layout: ClusterLayout) {
   const top = Math.max(...cards.map(({ y }) => y));
   const zone = layout.zones.find(({ label }) => Math.abs(bottom(label) - top) < 3);
   if (!zone) return null;
-  const end = right(zone.label) - streamLanePx(layout) / 2 - (layout.isNarrow ? 5 : 9);
+  const end = right(zone.label) - streamLanePx(layout) / 2 - (layout.isNarrow ? 5 : 10);
   const text = fitText(pen, ['redo stream', 'redo'], LABEL_FONT, end - lastIconX(zone) - 10);
   const x = end - pen.measure(text, LABEL_FONT.font);
   return { text, x, y: baselineAt(center(zone.label).y, LABEL_FONT), fill: pen.colors.muted };

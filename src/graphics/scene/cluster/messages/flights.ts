@@ -31,6 +31,8 @@ export interface RoutedFlight {
   readonly route: Route;
   /** False if the route has no standing wire, and must be drawn with the message. */
   readonly hasWire: boolean;
+  /** True if a lesson names its wire, so that the message must pass beside that label. */
+  readonly hasWireLabel?: boolean;
   /** True for a page to which its node applied redo records. */
   readonly isRebuilt?: boolean;
   /** True if it carries redo, or a page, with nothing that has yet to become durable. */
@@ -93,6 +95,9 @@ export function routeFlights(model: ClusterModel, layout: ClusterLayout): readon
   const rebuilding = model.zones.flatMap(({ nodes }) =>
     nodes.flatMap(({ id, rebuild }) => (rebuild?.applied.length ? id : [])),
   );
+  const hasWireLabel = model.zones.some(({ instances }) =>
+    instances.some((each) => each.hasWireLabels),
+  );
   const isAbsent = (id: string): boolean =>
     id === CLIENT ? !client : layout.services.has(id) && !services.some((each) => each.id === id);
   return flights.flatMap((flight) => {
@@ -107,6 +112,7 @@ export function routeFlights(model: ClusterModel, layout: ClusterLayout): readon
           hasWire:
             wired.has(ends.join(' ')) || ends.includes((clientOf && client?.queriedId) ?? clientOf),
           isRebuilt: rebuilding.includes(flight.fromHost),
+          hasWireLabel,
           isDurable: carriesDurable(model, flight),
           carries: carriedValue(model, flight),
           isDurableNotice: !!model.row?.durableNotices.includes(flight.id),

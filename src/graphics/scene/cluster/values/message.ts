@@ -15,6 +15,7 @@ interface Message extends Point {
   readonly flight: FlightView;
   readonly carries?: PageValue | undefined;
   readonly isDurableNotice?: boolean;
+  readonly hasWireLabel?: boolean;
   readonly route: Route;
   readonly isLost: boolean;
 }
@@ -34,14 +35,17 @@ function clearOfOpened(box: Rect, { nodes, instances, isNarrow }: ClusterLayout)
 const NARROW_ZONE_LABEL_PX = 58;
 
 /** Returns the left and right limits within which a message covers no machine's labels. */
-function spanOf({ flight: { kind } }: Message, layout: ClusterLayout): readonly [number, number] {
+function spanOf(
+  { flight: { kind }, hasWireLabel }: Message,
+  layout: ClusterLayout,
+): readonly [number, number] {
   const { instanceX, instanceW, nodeX, isNarrow, bands, instances } = layout;
   const columnEnd = instanceX + instanceW;
   if (kind === 'redo') return [columnEnd + (isNarrow ? -6 : 4), nodeX];
   if (kind === 'page') return [columnEnd - 2, nodeX + 6];
   // Between two cards, the redo stream leaves a phone's narrow column of wires to the other messages.
   if (isNarrow && instances.size === 2) return [instanceX + NARROW_ZONE_LABEL_PX, columnEnd - 7];
-  if (instances.size === 2) return [instanceX, columnEnd + 2];
+  if (instances.size === 2 && !hasWireLabel) return [instanceX, columnEnd + 2];
   return [columnEnd - streamLanePx(layout) + (isNarrow ? -4 : 12), right(bands)];
 }
 

@@ -298,3 +298,16 @@ test('a dragged crash stays where it is released', async ({ visitor, site }) => 
   await dragAndRelease(visitor, 'Moment of the crash', 0.2);
   await visitor.expectCaption('sooner.lost');
 });
+
+test('a dragged write stays where it is released, and takes a kill there', async ({
+  visitor,
+  site,
+}) => {
+  await visitor.open(site.url);
+  await visitor.click('Step through a write');
+  await visitor.expectCaption('step.in-memory');
+  await dragAndRelease(visitor, 'Simulated time since the UPDATE', 0.62);
+  await visitor.expectCaption('between.awaiting-acks');
+  await visitor.click('Kill C1');
+  await visitor.expectCaption('step.can-commit');
+});

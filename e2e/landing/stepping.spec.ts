@@ -103,3 +103,34 @@ test('shows a read after four kills', async ({ page }) => {
   await press(page, 'Next step', 'read.old-version');
   await expect(page.getByRole('button', { name: /^Close B\d$/ })).toBeVisible();
 });
+
+test('drags a write, kills the writer there, and drags on to the outcome', async ({ page }) => {
+  const slider = page.getByRole('slider', { name: 'Simulated time since the UPDATE' });
+  const { x, y, width } = (await slider.boundingBox())!;
+  const dragTo = async (share: number, captionId: string) => {
+    await page.mouse.move(x + width * 0.3, y + 12);
+    await page.mouse.down();
+    await page.mouse.move(x + width * share, y - 40, { steps: 3 });
+    await expect(headline(page)).toHaveAttribute('data-caption', captionId);
+    await page.mouse.up();
+  };
+  await dragTo(0.62, 'between.awaiting-acks');
+  const text = await slider.getAttribute('aria-valuetext');
+  expect(text).toContain('between On disk and Quorum');
+  await page.reload();
+  await expect(slider).toHaveAttribute('aria-valuetext', text!);
+  await press(page, 'Kill the writer', 'failover.writer-down');
+  // The failover's steps are found in the background.
+  await expect(async () => {
+    await slider.press('End');
+    expect(await slider.getAttribute('aria-valuetext')).toContain('Outcome');
+  }).toPass();
+  await slider.press('Home');
+  await expect(headline(page)).toHaveAttribute('data-caption', 'step.in-memory');
+  await slider.press('PageDown');
+  await expect(headline(page)).toHaveAttribute('data-caption', 'step.sent');
+  await dragTo(1, 'failover.write-survived');
+  await page.keyboard.press('Escape');
+  await expect(slider).toBeHidden();
+  await expect(page.locator('#main-button')).toBeFocused();
+});

@@ -29,12 +29,12 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
   database: ['sim/database/advance.ts', 'sim/engine/kernel/kernel.ts'],
   simulator: ['scenario/open.ts'],
   'first-picture': ['graphics/scene/cluster/painter.ts', 'analysis/cluster-model/outside.ts'],
-  player: ['web/shell/start-first-screen.ts'],
+  // The strip and the stepper's track share the code for dragging, and neither must load the other.
+  player: ['web/shell/start-first-screen.ts', 'web/frame/touch/drag.ts'],
   // What the account of a run shares with the app, so that a first kill needs neither it nor React.
   presets: [
     ...['scenario/preset-run.ts', 'scenario/acts/acts.ts', 'app/commands/step-keys.ts'],
     'sim/aurora/narration/format.ts',
-    'web/frame/touch/drag.ts',
     '../node_modules/zustand/esm/vanilla/shallow.mjs',
   ],
   // What lessons share with `details`: opened machines, and following a request.
@@ -42,6 +42,7 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     ...['graphics/scene/cluster/cluster-picture.ts', 'analysis/cluster-model/cluster-model.ts'],
     ...['app/stepping/request-follower.ts', 'app/stepping/request-kinds.ts'],
     'lessons/captions/stepper/word-acts.ts',
+    'web/frame/touch/picture-slider.ts',
     'lessons/kit/uncached-rows.ts',
     'lessons/course/story-place.ts',
     'app/selectors/uncached-row.ts',

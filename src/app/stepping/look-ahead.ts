@@ -6,11 +6,15 @@ import type { RunFork } from '../run/run-timeline.ts';
 import type { RequestKind } from './request-kinds.ts';
 
 /** A request is stuck after this long without progress. Restarts and all retries take less. */
-const STUCK_AFTER_US = seconds(1.5);
+export const STUCK_AFTER_US = seconds(1.5);
 /** Bounds the look-ahead in a busy cluster, because it runs while the screen is drawn. */
-const MAX_LOOKAHEAD_EVENTS = 20_000;
+export const MAX_LOOKAHEAD_EVENTS = 20_000;
 
-const isRepairEvent = ({ notes }: AuroraEvent): boolean =>
+/** True if the control plane finds that it can neither promote nor create an instance. */
+export const blocksFailover = ({ notes }: AuroraEvent): boolean =>
+  notes.some((note) => note.type === 'failover' && note.step === 'blocked');
+
+export const isRepairEvent = ({ notes }: AuroraEvent): boolean =>
   notes.some(({ type }) => type === 'copied');
 
 /** Finds the next milestone or, if there is none, the last progress before the request stalls. */

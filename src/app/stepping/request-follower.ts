@@ -11,7 +11,7 @@ import { stepActKind } from '../../lessons/captions/stepper/acts.ts';
 import type { StepMoment } from '../../lessons/captions/stepper/step-moment.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
-import type { GroupView } from '../../sim/aurora/view/view.ts';
+import type { ClusterView, GroupView } from '../../sim/aurora/view/view.ts';
 import {
   comparePositions,
   endOfInstant,
@@ -27,7 +27,8 @@ import { readingMs } from '../../text/action-line.ts';
 import type { ActionLine } from '../../text/caption.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { type ActStep, actSteps } from './act-steps.ts';
-import { findStall, lookAhead } from './look-ahead.ts';
+import { CourseSearch } from './find-course.ts';
+import { blocksFailover, findStall, lookAhead } from './look-ahead.ts';
 import { measureStatement } from './measure-statement.ts';
 import { RequestHistory } from './request-history.ts';
 import type { RequestKind } from './request-kinds.ts';
@@ -40,9 +41,12 @@ type NextStep = Position | 'distant' | 'stuck' | 'finished';
 
 const isBefore = (a: Position, b: Position): boolean => comparePositions(a, b) < 0;
 
-/** True if the control plane finds that it can neither promote nor create an instance. */
-const blocksFailover = ({ notes }: AuroraEvent): boolean =>
-  notes.some((note) => note.type === 'failover' && note.step === 'blocked');
+function isFailoverUnderWay(view: ClusterView, status: ClusterStatus | null): boolean {
+  const { state, instance } = classifyWriter(view);
+  const isMissing =
+    state === 'unavailable' || state === 'restarting' || instance?.isolated === true;
+  return isMissing && status?.isWaiting === true;
+}
 
 export class RequestFollower<Request extends WithSteps> {
   readonly #player: RunPlayer;
@@ -69,13 +73,14 @@ export class RequestFollower<Request extends WithSteps> {
     if (!request) return null;
     const last = this.#lastIntervention();
     const act = last && this.#isJustApplied(last) ? last.act : null;
-    if (this.#moment?.view === view && this.#moment.act === act) return this.#moment;
-    const group =
-      view.groups[this.#kind.groupOf(request) ?? lastWrittenGroupId(view) ?? 0] ?? view.groups[0];
-    if (!group) throw new Error('the volume has no protection group');
-    const status = describeClusterStatus(view, this.#player.run().scenario.config.detection, group);
-    const awaitsFailover = this.#kind.needsWriter(request) && this.#awaitsFailover(status);
-    const knownStuck = this.#kind.isStuck?.({ request, view, group });
+    const stepUs = request.steps.at(-1)?.at.timeUs ?? 0;
+    const isPastStep = stepUs < this.#player.position().timeUs;
+    const cached = this.#moment;
+    if (cached?.view === view && cached.act === act && !!cached.sinceStep === isPastStep)
+      return cached;
+    const fault =
+      last && last.at.timeUs >= stepUs && stepActKind(last.act) === 'fault' ? last.act : null;
+    const { group, status, awaitsFailover, knownStuck } = this.#assess(request, view);
     const inputs = [request, last, awaitsFailover, knownStuck];
     if (inputs.some((input, k) => input !== this.#nextInputs[k])) {
       this.#nextInputs = inputs;
@@ -91,12 +96,35 @@ export class RequestFollower<Request extends WithSteps> {
       status,
       act,
       isStuck,
+      sinceStep: isPastStep ? { fault } : null,
       isTyped: this.#kind.isTyped === true,
       eventsNewestFirst,
       cost: () => measureStatement(this.#player, this.#startCount),
       inspect: (read) => this.#player.inspect(read),
     };
     return this.#moment;
+  }
+
+  #assess(request: Request, view: ClusterView) {
+    const group =
+      view.groups[this.#kind.groupOf(request) ?? lastWrittenGroupId(view) ?? 0] ?? view.groups[0];
+    if (!group) throw new Error('the volume has no protection group');
+    const status = describeClusterStatus(view, this.#player.run().scenario.config.detection, group);
+    const awaitsFailover = this.#kind.needsWriter(request) && isFailoverUnderWay(view, status);
+    const knownStuck = this.#kind.isStuck?.({ request, view, group });
+    return { group, status, awaitsFailover, knownStuck };
+  }
+
+  /** Starts to look for the steps after the playhead. Returns null before the request's start. */
+  searchCourse(): CourseSearch<Request> | null {
+    const request = this.#history.current();
+    if (!request) return null;
+    const waitsLong = (later: Request, view: ClusterView): boolean => {
+      const { awaitsFailover, knownStuck } = this.#assess(later, view);
+      return knownStuck === undefined ? awaitsFailover || waitsForLock(later) : !knownStuck;
+    };
+    const changes = this.#history.changes();
+    return new CourseSearch(this.#player, this.#kind, { request, changes, waitsLong });
   }
 
   /** Recovery and the VDL depend on every group, so a group other than `own` may block a request. */
@@ -118,13 +146,6 @@ export class RequestFollower<Request extends WithSteps> {
   #isJustApplied({ at, act }: Intervention): boolean {
     const isDuringRequest = !isBefore(at, this.#history.start() ?? at);
     return isDuringRequest && at.timeUs === this.#player.position().timeUs && !!stepActKind(act);
-  }
-
-  #awaitsFailover(status: ClusterStatus | null): boolean {
-    const { state, instance } = classifyWriter(this.#player.view());
-    const isMissing =
-      state === 'unavailable' || state === 'restarting' || instance?.isolated === true;
-    return isMissing && status?.isWaiting === true;
   }
 
   #findNext(request: Request, awaitsFailover: boolean, knownStuck?: boolean): NextStep {
@@ -223,14 +244,6 @@ export class RequestFollower<Request extends WithSteps> {
 
   hasEarlierStep(): boolean {
     return this.#earlierSteps().length > 0;
-  }
-
-  /** Moves back to the latest step, if playback has left the playhead between two. */
-  async snapToStep(): Promise<void> {
-    const moment = this.moment();
-    const last = moment?.request.steps.at(-1);
-    if (last && !moment?.isStuck && !moment?.act && isBefore(last.at, this.#player.position()))
-      await this.back();
   }
 
   /** Moves to the latest step before the playhead. */

@@ -56,6 +56,11 @@ export class RequestHistory<Request> {
     return this.#versions[0]?.at;
   }
 
+  /** The positions at which the request has changed, up to the playhead. */
+  changes(): readonly Position[] {
+    return this.#versions.flatMap(({ count, at }) => (count <= this.#player.count() ? at : []));
+  }
+
   /** Returns the request as of an event. Events beyond the playhead must be passed in order. */
   after(event: AuroraEvent): Request | null {
     if (!this.#isClosed && event.count === this.#readCount + 1) this.#read(event);

@@ -30,6 +30,11 @@ import {
   writeOutcome,
 } from '../../analysis/history/write-lifecycle.ts';
 import { readLine, writeLine } from '../../lessons/captions/stepper/step-line.ts';
+import {
+  coalescingLabels,
+  readLabels,
+  writeLabels,
+} from '../../lessons/captions/stepper/step-list.ts';
 import { type StepMoment, segmentsHoldingLog } from '../../lessons/captions/stepper/step-moment.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
@@ -45,6 +50,8 @@ export interface RequestKind<Request> {
   start(event: AuroraEvent): Request | null;
   follow(request: Request, event: AuroraEvent): Request;
   isFinished(request: Request): boolean;
+  /** Returns the name of each kind of step. */
+  labelsOf(request: Request): Readonly<Record<string, string>>;
   groupOf(request: Request): GroupId | undefined;
   /** True if the request has records in the group that lack their write quorum. */
   awaitsGroup?(request: Request, id: GroupId): boolean;
@@ -82,6 +89,7 @@ function groupOfWrite(write: WriteLifecycle): GroupId | undefined {
 export const WRITE: RequestKind<WriteLifecycle> = {
   start: startWrite,
   follow: followWrite,
+  labelsOf: writeLabels,
   isFinished: (write) => writeOutcome(write) !== null && !awaitsGossip(write),
   groupOf: (write) => groupOfGap(write) ?? groupOfWrite(write),
   awaitsGroup: (write, id) =>
@@ -95,6 +103,7 @@ export const WRITE: RequestKind<WriteLifecycle> = {
 export const readKind = (write: () => WriteLifecycle | null): RequestKind<FollowedSelect> => ({
   start: (event) => startSelect(event, write()),
   follow: followSelect,
+  labelsOf: readLabels,
   isFinished: isSelectFinished,
   groupOf: (read) =>
     read.page ? parseSegmentId(read.page.shown.segment).group : groupOfRow(read.write),
@@ -133,6 +142,7 @@ export const coalescingKind = (
 ): RequestKind<Coalescing> => ({
   start: (event) => startCoalescing(event, write(), select()),
   follow: followCoalescing,
+  labelsOf: coalescingLabels,
   isFinished: isCoalescingFinished,
   groupOf: ({ group }) => group,
   needsWriter: () => false,

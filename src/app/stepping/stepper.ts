@@ -16,10 +16,10 @@ import {
 } from '../../lessons/captions/stepper/step-moment.ts';
 import { writerToCrash } from '../../lessons/story/your-write/crash.ts';
 import { endComparison, type Run } from '../../scenario/run.ts';
-import { type Act, type Intervention, isDropAct } from '../../sim/aurora/intervention.ts';
+import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
 import { Emitter } from '../../sim/engine/emitter.ts';
-import { comparePositions, seconds } from '../../sim/engine/time.ts';
+import { comparePositions, type Position, seconds } from '../../sim/engine/time.ts';
 import type { ActionLine } from '../../text/caption.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { statementIn } from '../tracing/find-statement.ts';
@@ -60,6 +60,8 @@ export class Stepper {
   /** Commands run one after another, because each may need several seeks. */
   #queue: Promise<unknown> = Promise.resolve();
   #pendingCount = 0;
+  /** The latest moment on screen. The picture stays there during a seek. */
+  #shown: { readonly run: Run; readonly follower: Follower; readonly at: Position } | null = null;
   readonly #playThrough: PlayThrough;
 
   readonly #leave: () => void;
@@ -91,12 +93,14 @@ export class Stepper {
       lastWritten = written ?? lastWritten;
       this.#changes.emit();
     };
+    this.subscribe(() => this.#noteShown());
     followSelection();
     selection.subscribe(followSelection);
     player.subscribe(() => {
       // Whether a typed statement reads or writes is unknown until a link's seek has reached it.
       if (isUnresolved && player.state() !== 'seeking') followSelection();
       this.#stopIfLeft();
+      this.#noteShown();
       if (!this.isSeeking() && this.#playThrough.isDue())
         void this.#enqueue(() => this.#playThrough.run());
     });
@@ -113,6 +117,14 @@ export class Stepper {
     if (!this.#follower) return;
     if (this.#player.isPlaying() || (!this.isSeeking() && !this.moment())) this.stop();
   }
+
+  #noteShown(): void {
+    if (this.isSeeking()) return;
+    const [player, follower] = [this.#player, this.#follower];
+    this.#shown = follower && { run: player.run(), follower, at: player.position() };
+  }
+
+  follower = (): Follower | null => this.#follower;
 
   stop(): void {
     this.#select([]);
@@ -341,18 +353,31 @@ export class Stepper {
     });
   }
 
-  /** Applies a kill, a restart or a drop at the current step. */
-  async act(act: Act): Promise<void> {
+  /** Moves to a moment of the followed request, unless a command is on its way to another. */
+  seek(to: Position): void {
     this.#playThrough.cancel();
-    // The message could arrive during the rest of a step's animation.
-    if (isDropAct(act)) this.#player.pause();
-    await this.#enqueue(() => this.#player.executeAct(act));
+    if (this.#pendingCount === 0) this.#player.seek(to);
+  }
+
+  /** Applies an act at the moment on screen, also if the player is on its way to the next step. */
+  async act(act: Act): Promise<void> {
+    const [player, shown] = [this.#player, this.#shown];
+    this.#playThrough.cancel();
+    if (player.state() === 'stepping') player.pause();
+    await this.#enqueue(async () => {
+      const isSameRequest = shown?.run === player.run() && shown.follower === this.#follower;
+      if (isSameRequest && comparePositions(shown.at, player.position()) !== 0) {
+        player.seek(shown.at);
+        await player.settled();
+      }
+      player.executeAct(act);
+    });
   }
 
   undoableAct = (): Intervention | undefined => undoableAct(this.#player, this.moment());
 
   /**
-   * Undoes the latest fault or restart, and returns to the step at which it was applied. Without the
+   * Undoes the latest fault or restart, and returns to the moment at which it was applied. Without the
    * act, the current time might be thousands of writes later.
    */
   undo(): Promise<void> {
@@ -364,9 +389,8 @@ export class Stepper {
       // The typed statement itself has been undone.
       if (isTyped && kept.length === 0) return this.#leave();
       this.#select(kept);
-      if (this.moment()) await this.#follower?.snapToStep();
       // Undoing the reader's own write must not send it again.
-      else if (target || !isSameRun) await this.#followNextWrite();
+      if (!this.moment() && (target || !isSameRun)) await this.#followNextWrite();
     });
   }
 

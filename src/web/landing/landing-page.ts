@@ -21,6 +21,7 @@ import type { Theme } from '../../graphics/scene/theme/palettes.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import { SIMULATED_CLUSTER_LABEL } from '../../text/simulated-cluster.ts';
+import { focusMainButton } from '../frame/bar.ts';
 import { guardDoubleClicks } from '../frame/double-click.ts';
 import gridStyles from '../frame/grid.module.css';
 import { HOME_PLACE, type Place } from '../frame/header.ts';
@@ -29,6 +30,8 @@ import { createAccountLoader } from './account-loader.ts';
 import { LandingBar } from './bar/landing-bar.ts';
 import { CaptionBox } from './caption-box.ts';
 import { captionLinks } from './caption-links.ts';
+import { loadedDetails } from './details/load-details.ts';
+import type { createTrackControl } from './details/track-control.ts';
 import styles from './landing.module.css';
 import { LandingPresenter } from './landing-presenter.ts';
 import { type LandingScreen, offersQuorum } from './landing-screen.ts';
@@ -73,6 +76,7 @@ export class LandingPage {
   readonly #quorumSelect: QuorumSelect;
   readonly presenter: LandingPresenter;
   readonly #marks: TimelineMarks;
+  #track: ReturnType<typeof createTrackControl> | undefined;
   #tools: PageTools | null = null;
   #renderedTools: PageTools | null = null;
   #renderedMs = 0;
@@ -128,7 +132,7 @@ export class LandingPage {
       activate: (target) => this.#onTargetClick(target),
       openMenu: (subject) => this.#openMenu(subject),
       reducedMotion: () => playerHandle.reducedMotion(),
-      isMoving: () => player.state() !== 'paused',
+      isMoving: () => player.state() !== 'paused' || !!this.#track?.isDragged(),
     });
     this.#picture = createScreenPicture(this.host.viewport.measure);
     this.#viewport = this.#computeViewport();
@@ -260,8 +264,21 @@ export class LandingPage {
       return;
     const screen = this.presenter.screen();
     if (screen !== before) this.#renderControls(screen);
+    this.#updateTrack(screen);
     if (!this.#showsView(screen)) this.#paintPicture(screen);
     this.accountLoader?.onPaint(this.#tools !== null);
+  }
+
+  /** The track comes with the step buttons, which a tour and some embeds leave out. */
+  #updateTrack({ steps }: LandingScreen): void {
+    const hasButtons =
+      !this.bar.root.hidden && !['picture', 'sentence'].includes(this.root.dataset['show'] ?? '');
+    this.#track ??= loadedDetails()?.createTrackControl(this.#pictureCell, this.playerHandle, () =>
+      this.paint(),
+    );
+    const focused = document.activeElement;
+    this.#track?.update(!!steps && hasButtons);
+    if (focused?.isConnected === false) focusMainButton();
   }
 
   #paintPicture(screen: LandingScreen): void {
@@ -274,9 +291,15 @@ export class LandingPage {
       reducedMotion: this.playerHandle.reducedMotion(),
     };
     const isSandbox = !!this.#shell.inspect && !this.bar.root.hidden;
-    this.host.show(({ theme, isExport }) => {
+    this.host.show((canvas) => {
+      const { theme, isExport } = canvas;
       const menus = { hasMenus: isSandbox && !isExport, offersReplica: !screen.steps };
-      return this.#picture(screen, this.#viewport, { ...time, ...menus, theme });
+      const draw = (model: LandingScreen['model'], viewport: ClusterViewport) =>
+        this.#picture({ model, steps: screen.steps }, viewport, { ...time, ...menus, theme });
+      return (
+        this.#track?.draw(screen.model, this.#viewport, canvas, draw) ??
+        draw(screen.model, this.#viewport)
+      );
     });
   }
 

@@ -9,11 +9,11 @@ import {
 } from '../../graphics/scene/lesson-diagrams/question-viewport.ts';
 import type { Question, QuestionPicture, QuestionRenderer } from '../../lessons/kit/question.ts';
 import { inTransit } from '../../text/subject.ts';
+import { createSliderControl } from '../frame/touch/picture-slider.ts';
 import { type PageServices, usePage } from '../kit/hooks/page.ts';
 import { usePictureHost } from '../screen/use-picture-host.ts';
 import { connectZoom, groupIdOf } from './picture-zoom.ts';
 import { hasLayoutMoved, outgoingScene, setOutgoingScene } from './scene-handover.ts';
-import { createSliderControl } from './steps/picture-slider.ts';
 import { shownStep } from './steps/shown-step.ts';
 import { watchQuestion } from './use-question-content.ts';
 

@@ -4,7 +4,7 @@ import {
 } from '../../../analysis/history/write-lifecycle.ts';
 import type { WriteMoment } from '../../../lessons/captions/stepper/step-moment.ts';
 import type { Run } from '../../../scenario/run.ts';
-import { type Act, isDropAct } from '../../../sim/aurora/intervention.ts';
+import type { Act } from '../../../sim/aurora/intervention.ts';
 import { comparePositions } from '../../../sim/engine/time.ts';
 import type { ActionLine } from '../../../text/caption.ts';
 import type { RunPlayer } from '../../run/run-player.ts';
@@ -60,10 +60,9 @@ export class UserWriteSteps {
     return this.#follower()?.line() ?? null;
   }
 
-  /** Applies acts at the current step. */
+  /** Applies acts at the moment on screen. */
   async apply(acts: readonly Act[]): Promise<void> {
-    // A message could arrive during the rest of a step's animation.
-    if (acts.some(isDropAct)) this.#player.pause();
+    if (this.#player.state() === 'stepping') this.#player.pause();
     await this.#settle();
     this.#follower()?.apply(acts);
   }

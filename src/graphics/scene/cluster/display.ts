@@ -8,6 +8,8 @@ import type { Theme } from '../theme/palettes.ts';
 export interface ClusterViewport extends PictureSize {
   /** The part of the canvas that the picture fills, with its headings and labels. */
   readonly area: Rect;
+  /** The height at the area's bottom that the screen draws over, where no label may stand. */
+  readonly coveredPx?: number;
   /** True in a lecture hall, where the count, the labels and the wires are enlarged. */
   readonly isHall?: boolean;
   /** True if nothing can be killed or opened, as in a video. Those icons are then left out. */

@@ -49,6 +49,9 @@ function elapsedBox(model: ClusterModel, layout: ClusterLayout): Rect | null {
   return end - x < 70 ? null : { ...control, x, w: end - x };
 }
 
+export const formatElapsed = (us: Micros): string =>
+  us < 1e6 ? `${(us / 1e3).toFixed(us < 1e5 ? 1 : 0)} ms` : `${(us / 1e6).toFixed(1)} s`;
+
 /** Draws the time that has passed, and a block for each second of it. */
 export function drawElapsed(
   pen: Pen,
@@ -60,8 +63,7 @@ export function drawElapsed(
   if (!box || !model.elapsed) return;
   const { fromUs, since } = model.elapsed;
   const us = Math.max(0, shownUs - fromUs);
-  const time =
-    us < 1e6 ? `${(us / 1e3).toFixed(us < 1e5 ? 1 : 0)} ms` : `${(us / 1e6).toFixed(1)} s`;
+  const time = formatElapsed(us);
   const [strong, face, { y }] = [font(layout.isNarrow ? 13 : 15, 700), font(12), center(box)];
   const { text, muted } = pen.colors;
   const baseline = baselineAt(y, strong);

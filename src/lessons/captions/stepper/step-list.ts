@@ -1,5 +1,7 @@
 import { PAGE_READ_STAGES } from '../../../analysis/history/page-read-lifecycle.ts';
+import type { Coalescing } from '../../../analysis/history/row/coalescing.ts';
 import {
+  type FollowedSelect,
   isSelectFinished,
   type SelectStepKind,
 } from '../../../analysis/history/row/followed-select.ts';
@@ -71,6 +73,29 @@ const READ_BACK_LABELS = [READ_LABELS.built, READ_LABELS.result];
 const FAILURE_STEPS: readonly string[] = ['refused', 'stalled', 'gap', 'writer-down', 'failed'];
 const FAILOVER_STEPS: readonly WriteStepKind[] = ['failover', 'recovery', 'outcome'];
 
+export const isFailureStep = (kind: string): boolean => FAILURE_STEPS.includes(kind);
+
+export function writeLabels(write: WriteLifecycle): typeof WRITE_LABELS {
+  const labels = { ...WRITE_LABELS };
+  if (write.recovery?.instance === write.instance) labels.failover = 'Restart';
+  if (write.isConfirmed) labels.outcome = REOPENED_LABEL;
+  if (write.isAccepted && write.records.length === 0 && mainStep(write) !== 'locked')
+    labels.asked = 'Query';
+  return labels;
+}
+
+export const readLabels = ({ page }: FollowedSelect): typeof READ_LABELS =>
+  page?.shown.recordCount === 0 ? { ...READ_LABELS, built: 'Up to date' } : READ_LABELS;
+
+export const coalescingLabels = ({ steps: [, first, second] }: Coalescing) => ({
+  waiting: 'In the log',
+  coalesced: ON_DISK_LABEL,
+  // Garbage collection does both at once for a page with few records.
+  discarded: first?.at.timeUs === second?.at.timeUs ? ON_DISK_LABEL : 'Record discarded',
+  timeout: 'Still in the log',
+  annulled: 'Lost',
+});
+
 /** Returns the part of `course` after `kind`, or all of it if it does not contain `kind`. */
 const after = <K>(course: readonly K[], kind: K | undefined): readonly K[] =>
   course.slice(course.indexOf(kind as K) + 1);
@@ -88,7 +113,7 @@ function toItems<K extends string>(
   const stateOf = (kind: K): StepListItem['state'] => {
     if (kind === stuckAt) return 'stuck';
     if (ahead.includes(kind)) return 'ahead';
-    return FAILURE_STEPS.includes(kind) ? 'failure' : 'reached';
+    return isFailureStep(kind) ? 'failure' : 'reached';
   };
   return [...reached, ...ahead]
     .filter((kind) => kind === current || !isSkipped(kind))
@@ -131,11 +156,7 @@ function writeItems(
   const ahead = writeStepsAhead(write, staysOpen);
   const pending = taken.at(-1) === 'recovery' ? 'recovery' : ahead[0];
   const stuckAt = isStuck ? pending : undefined;
-  const labels = { ...WRITE_LABELS };
-  if (write.recovery?.instance === write.instance) labels.failover = 'Restart';
-  if (write.isConfirmed) labels.outcome = REOPENED_LABEL;
-  if (write.isAccepted && write.records.length === 0 && mainStep(write) !== 'locked')
-    labels.asked = 'Query';
+  const labels = writeLabels(write);
   return toItems(taken, ahead, stuckAt, labels, (kind) => isMinor(WRITE_STEPS, kind, write));
 }
 
@@ -147,7 +168,7 @@ function readItems({ request, isStuck }: ReadMoment): readonly StepListItem[] {
     steps.map(({ kind }) => kind),
     isSelectFinished(request) ? [] : ahead,
     isStuck ? ahead[0] : undefined,
-    { ...READ_LABELS, ...(page?.shown.recordCount === 0 && { built: 'Up to date' }) },
+    readLabels(request),
     (kind) => isMinor(READ_STEPS, kind, write),
   );
 }

@@ -36,6 +36,8 @@ export interface StepMoment<Request> {
   readonly isTyped: boolean;
   /** The kill, restart or drop that the user has just applied, or null once time has moved on. */
   readonly act: Act | null;
+  /** Set once time has moved on from the latest step, with the user's latest fault since that step. */
+  readonly sinceStep: { readonly fault: Act | null } | null;
   eventsNewestFirst(): Iterable<AuroraEvent>;
   /** Measures a typed statement up to the playhead, which replays it. */
   cost(): StatementCost | null;

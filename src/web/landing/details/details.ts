@@ -6,10 +6,12 @@ import { openedCaption } from './opened-caption.ts';
 import { playingScreen } from './playing-screen.ts';
 import { describeRecordOrigin, recordTargets } from './record-origins.ts';
 import { steppingScreen } from './stepping-screen.ts';
+import { createTrackControl } from './track-control.ts';
 
 export const DETAILS = {
   deriveClusterModel,
   createClusterRenderer,
+  createTrackControl,
   describeRecordOrigin,
   recordTargets,
   openedCaption,

@@ -4,6 +4,7 @@ import { type StepAction, stepPlace } from '../../../app/stepping/step-place.ts'
 import type { Stepper } from '../../../app/stepping/stepper.ts';
 import { READ_PICTURE } from '../../../lessons/captions/library/read.ts';
 import { type StepCaption, WRITE_PICTURE } from '../../../lessons/captions/library/step.ts';
+import { betweenStepsCaption } from '../../../lessons/captions/stepper/between-steps.ts';
 import { coalescingCaption } from '../../../lessons/captions/stepper/coalescing-captions.ts';
 import { actionAtEnd } from '../../../lessons/captions/stepper/end-action.ts';
 import { reopenedCaption } from '../../../lessons/captions/stepper/failover-captions.ts';
@@ -24,6 +25,7 @@ import { writeStepCaption } from '../../../lessons/captions/stepper/write-captio
 import { storyPlace } from '../../../lessons/course/story-place.ts';
 import { isInvitedCrash, withCrashPrompt } from '../../../lessons/story/your-write/crash.ts';
 import { comparePositions } from '../../../sim/engine/time.ts';
+import { inTransit } from '../../../text/subject.ts';
 import { hasFailure, type LandingScreen, type ScreenContent } from '../landing-screen.ts';
 
 const BACK_TO_SQL = 'Back to the SQL';
@@ -87,6 +89,25 @@ function contentOf(
   };
 }
 
+/** Between two steps, nothing is labeled, because a label would cover what moves. */
+function captionAt(
+  step: AnyMoment,
+  general: StepCaption,
+  isTouch: boolean,
+): ScreenContent['caption'] {
+  const { sinceStep, isTyped } = step;
+  const own = isTyped ? typedCaption(step, general) : general;
+  if (!sinceStep || step.act || step.isStuck) return own;
+  // The answer to a fault stays until the next step.
+  const answered = sinceStep.fault && { ...step, act: sinceStep.fault };
+  const caption = answered
+    ? captionAt(answered, contentOf(answered).caption, isTouch)
+    : betweenStepsCaption(step);
+  if (!caption) return own;
+  const prompt = `${isTouch ? 'Tap' : 'Click'} a node to kill it at this moment.`;
+  return answered ? { ...caption, subject: inTransit(caption.subject) } : { ...caption, prompt };
+}
+
 function titleOf(step: AnyMoment): string {
   if (step.isTyped) return `Follow your ${keywordOf(step)}`;
   return writeOf(step) ? 'Follow a write' : 'Follow a read';
@@ -113,7 +134,7 @@ export function steppingScreen(
     canGoBack: stepper.canGoBack(),
   };
   const content = contentOf(step);
-  const own = isTyped ? typedCaption(step, content.caption) : content.caption;
+  const own = captionAt(step, content.caption, isTouch);
   const caption = action.kind === 'crash' ? withCrashPrompt(own, action.target, isTouch) : own;
   return { ...content, caption, links: linksFor(stepper, step, action), steps };
 }

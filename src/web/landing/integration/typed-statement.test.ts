@@ -2,6 +2,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { createPausedTestApp, type TestApp } from '../../../app/app.testkit.ts';
 import { operateConsole } from '../../../app/replies/sql-console.testkit.ts';
 import { UNDONE_OUTCOME } from '../../../app/replies/sql-runner.ts';
+import { TrackFeed } from '../../../app/stepping/track/track-feed.ts';
 import { FIRST_SCREEN, SQL_SCREEN } from '../../../app/store/navigation/screen.ts';
 import { encodeLink } from '../../../scenario/links/link.ts';
 import { DEFAULT_RUN, findPreset } from '../../../scenario/presets.ts';
@@ -41,6 +42,16 @@ function operate(test: TestApp) {
     entries,
     settle,
     seen,
+    /** Drags along the whole track, and returns its steps' names. */
+    async drag() {
+      const stepper = app.playing.stepper.loaded!;
+      const track = new TrackFeed(app.player, frames, () => {}).trackOf(stepper.follower())!;
+      for (let k = 0; k <= 30; k++) {
+        await settle(stepper.seek(track.positionAt(k / 30)));
+        seen();
+      }
+      return track.steps.map(({ label }) => label);
+    },
     next: () => settle(presenter.forward()),
     kill: (target: string) => settle(presenter.act({ op: 'crash', target })),
     stepThrough: (index = -1) =>
@@ -334,4 +345,17 @@ describe('the way back to the SQL', () => {
     await page.settle(page.address.forward());
     expect(page.seen()).toEqual(caption);
   });
+});
+
+it.each([
+  ['Commit', [UPDATE]],
+  ['Result', [SELECT]],
+  ['Not committed', ['BEGIN', UPDATE]],
+  ['Commit', ['BEGIN', UPDATE, 'COMMIT']],
+  ['Commit', ["UPDATE shop.orders SET item = 'tea' WHERE id < 500"]],
+])('the track ends at “%s” for %j, with true captions on the way', async (last, statements) => {
+  const page = await openWorkbench(...statements);
+  await page.stepThrough();
+  expect((await page.drag()).at(-1)).toBe(last);
+  expect(page.presenter.screen().steps?.action).toBe('return');
 });

@@ -118,7 +118,12 @@ export class SubjectPainter {
       .filter((card) => anchors[0] && encloses(card, anchors[0]));
     const fontPx = calloutFontPx(widthPx, this.#scale);
     const marginPx = clamp(area.x / 2, 2, 6);
-    const bounds = rect(marginPx, area.y, widthPx - 2 * marginPx, area.h + 2);
+    const bounds = rect(
+      marginPx,
+      area.y,
+      widthPx - 2 * marginPx,
+      area.h + 2 - (this.#viewport.coveredPx ?? 0),
+    );
     return placeCallout(
       { label, anchors: [...anchors, ...rows], obstacles, area: bounds, fontPx },
       this.#measure,

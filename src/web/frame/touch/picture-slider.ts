@@ -1,7 +1,6 @@
 import { createElement } from '../../../graphics/host/dom.ts';
 import type { PictureSlider } from '../../../graphics/scene/lesson-diagrams/diagram.ts';
-import { bindDrag, fractionAt } from '../../frame/touch/drag.ts';
-import styles from './picture-slider.module.css';
+import { bindDrag, fractionAt } from './drag.ts';
 
 /** The share of the window's height by which browsers scroll for these keys. */
 const PAGE_SCROLLS: Readonly<Record<string, number>> = { PageUp: -0.875, PageDown: 0.875 };
@@ -37,7 +36,7 @@ interface SliderListener {
  * each step of a touch screen reader changes the picture.
  */
 export function createSliderControl(container: HTMLElement, { onInput, onDrag }: SliderListener) {
-  const node = Object.assign(createElement('input', styles['slider']), { type: 'range' });
+  const node = Object.assign(createElement('input', 'drawn-slider'), { type: 'range' });
   node.dataset['keys'] = 'widget';
   let shown: PictureSlider | undefined;
   let draggedValue: number | undefined;
@@ -94,7 +93,7 @@ export function createSliderControl(container: HTMLElement, { onInput, onDrag }:
     const { box, stops, value, valueText } = slider;
     if (!before) container.append(node);
     if (box !== before?.box)
-      node.style.cssText = `left:${box.x}px;top:${box.y}px;width:${box.w}px;height:${box.h}px`;
+      node.style.cssText = `position:absolute;z-index:2;left:${box.x}px;top:${box.y}px;width:${box.w}px;height:${box.h}px`;
     if (value !== before?.value || valueText !== before.valueText || stops !== before.stops)
       renderValue(slider);
   }

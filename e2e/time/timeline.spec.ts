@@ -53,7 +53,8 @@ test('the timeline, its menus and the other branches are accessible', async ({ p
   await page.keyboard.press('Escape');
   await expect(timeTools(page)).toBeFocused();
 
-  await slider(page).hover();
+  // The loop’s bracket lies in the middle.
+  await slider(page).hover({ position: { x: 40, y: 32 } });
   await expect(page.getByText(/writes: /).last()).toBeVisible();
   await expectAccessible(page);
 

@@ -102,6 +102,8 @@ export interface StepRun {
 
 export interface PageRecord {
   readonly lsn: Lsn;
+  /** Its number among the records after the read's base page, from 1. Below 1 if the base has it. */
+  readonly ordinal: number;
   /** The line that it changes, or null if it changes none. */
   readonly lineId: string | null;
   /** The change, such as "chair → lamp". */
@@ -121,11 +123,14 @@ export interface OpenedPage {
   /** The reconstructed image, or null if the node has none in memory. */
   readonly built: PageImage | null;
   /**
-   * The followed row's record and the newest ones that `stored` lacks, oldest first. `recordCount`
-   * counts all that it lacks.
+   * The followed row's record and a window of those that `stored` lacks, oldest first. The window
+   * follows a read, and is otherwise at the end. `recordCount` counts all that `stored` lacks.
    */
   readonly records: readonly PageRecord[];
   readonly recordCount: number;
+  /** The records between the base page and the read point, and how many of them `built` has. */
+  readonly neededCount: number;
+  readonly appliedCount: number;
   /** See `RowInNode`. */
   readonly discardedLsn: Lsn | null;
   readonly readPoint: Lsn | null;

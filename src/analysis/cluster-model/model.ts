@@ -13,7 +13,14 @@ import type { ComponentStatus } from '../../status/components/component-status.t
 import type { Subject } from '../../text/subject.ts';
 import type { RowValue } from '../history/row/row-value.ts';
 import type { Interior } from './interior-model.ts';
-import type { DiskValue, MemoryValue, RowModel, ValueRecord } from './value-model.ts';
+import type {
+  DiskValue,
+  MemoryValue,
+  PageCopy,
+  PageMerge,
+  RowModel,
+  ValueRecord,
+} from './value-model.ts';
 
 /** Alternative wordings of one label, longest first. */
 export type Wordings = readonly string[];
@@ -173,14 +180,21 @@ export interface NodeModel extends MachineModel {
   readonly diskValue?: DiskValue | null;
   /** The fraction copied so far, while the node is receiving a replacement segment. */
   readonly copied: number | null;
-  /** The page that the node is reconstructing or has just sent, and the records that it applies. */
-  readonly rebuild: {
-    readonly page: PageNo;
-    /** The instance that asked for the page. */
-    readonly instance: string;
-    readonly applied: readonly Lsn[];
-    readonly left: readonly Lsn[];
-  } | null;
+  readonly rebuild: Rebuild | null;
+  readonly merge?: PageMerge | undefined;
+}
+
+/** The page that a node is reconstructing or has just sent, and the records that it applies. */
+export interface Rebuild {
+  readonly page: PageNo;
+  /** The instance that asked for the page. */
+  readonly instance: string;
+  /** True if the base page came from the node's cache, and not from its disk. */
+  readonly isCached: boolean;
+  readonly applied: readonly Lsn[];
+  readonly left: readonly Lsn[];
+  /** Set until the page is sent, if the picture follows one of its rows. */
+  readonly copy?: PageCopy | undefined;
 }
 
 export interface SegmentLane {

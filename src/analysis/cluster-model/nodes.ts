@@ -12,6 +12,7 @@ import type { NodeModel, Note, QuorumCount, SegmentModel, WireState } from './mo
 import { DESTROYED_NOTICE, deriveStoppedLog, replacedNotice } from './outage.ts';
 import { deriveRebuild, isReadInView, rebuildNote } from './rebuild.ts';
 import type { ValueRecord } from './value-model.ts';
+import { deriveMerge, hasJustMerged } from './values/page-work.ts';
 import { deriveDiskValue } from './values/pages.ts';
 
 /** The parts of the model that a node's row depends on. */
@@ -134,12 +135,17 @@ function activityNote(
   { hides }: Context,
   { marks }: DiskContents,
   rebuild: NodeModel['rebuild'],
-  ack: Note | null,
+  routine: Note | null,
 ): Note | null {
   if (rebuild) return rebuildNote(rebuild);
   return marks?.includes('queued') && !hides('ack order')
     ? { wordings: ['writing its log', 'logging'], tone: 'plain' }
-    : ack;
+    : routine;
+}
+
+function mergeNote(context: Context, host: HostView, merge: NodeModel['merge']): Note | null {
+  if (merge) return { wordings: ['merging redo', 'merging'], tone: 'ack' };
+  return hasJustMerged(context, host) ? { wordings: ['redo merged', 'merged'], tone: 'ack' } : null;
 }
 
 const ORDINALS = ['1st', '2nd', '3rd'];
@@ -170,9 +176,9 @@ export function deriveNode(
   const disk = diskOf(context, host, segments, inputs);
   const ownNote = followed && segmentNote(context, followed, isCountedIn(inputs.count, host));
   const isOpen = host.id === options.opened?.id;
-  const activity = isOpen
-    ? null
-    : activityNote(context, disk, rebuild, ackNote(context, inputs.count, host));
+  const merge = deriveMerge(context, host);
+  const routine = mergeNote(context, host, merge) ?? ackNote(context, inputs.count, host);
+  const activity = isOpen ? null : activityNote(context, disk, rebuild, routine);
   const isSpare = segments.length === 0 || host.segments.length === 0;
   const note = hostNote(context, host, isSpare) ?? ownNote ?? activity;
   const machine = deriveMachine(context, host, note);
@@ -186,6 +192,7 @@ export function deriveNode(
     isDim: isIdle && !isOpen,
     wire: isInUse ? wireState(context, host, inputs.count) : null,
     rebuild,
+    merge,
     ...(options.selections && { selection: options.selections[host.id] }),
   };
 }

@@ -3,7 +3,8 @@ import type { HostView } from '../../sim/aurora/view/view.ts';
 import type { Lsn, PageNo } from '../../sim/database/ids.ts';
 import { isDownOrDestroyed } from '../../status/components/nodes.ts';
 import type { Context } from './context.ts';
-import type { NodeModel, Note } from './model.ts';
+import type { NodeModel, Note, Rebuild } from './model.ts';
+import { derivePageCopy } from './values/page-work.ts';
 
 /** The search for the records that were applied to a page covers this many recent events. */
 const MAX_READ_EVENTS = 200;
@@ -22,20 +23,20 @@ export function isReadInView(context: Context): boolean {
   return isAfterWrite && view.timeUs - (returned ?? asked).timeUs < LINGER_US;
 }
 
-/** Returns the records that a segment applied to a page that it has sent. */
-function appliedRecords(
+/** Returns how a segment reconstructed a page that it has sent. */
+function finishedWork(
   { eventsNewestFirst }: Context,
   segment: string,
   page: PageNo,
-): readonly Lsn[] {
+): Pick<Rebuild, 'applied' | 'isCached'> {
   let age = 0;
   for (const { notes } of eventsNewestFirst()) {
     for (const note of notes)
       if (note.type === 'page-base' && note.segment === segment && note.page === page)
-        return note.records;
+        return { applied: note.records, isCached: note.hit };
     if (++age > MAX_READ_EVENTS) break;
   }
-  return [];
+  return { applied: [], isCached: false };
 }
 
 function sentPage(context: Context, { id, segments }: HostView) {
@@ -57,13 +58,15 @@ function findRebuild(context: Context, host: HostView): NodeModel['rebuild'] {
       instance: rebuild.instance,
       applied: lsnsOf(rebuild.done),
       left: lsnsOf(rebuild.left),
+      isCached: rebuild.hit,
+      copy: derivePageCopy(context, rebuild),
     };
   const sent = sentPage(context, host);
   return (
     sent && {
       page: sent.page,
       instance: sent.instance,
-      applied: appliedRecords(context, sent.segment, sent.page),
+      ...finishedWork(context, sent.segment, sent.page),
       left: [],
     }
   );
@@ -76,7 +79,14 @@ export function deriveRebuild(context: Context, host: HostView): NodeModel['rebu
   return row && rebuild?.page !== row.page ? null : rebuild;
 }
 
-export function rebuildNote({ page, applied, left }: NonNullable<NodeModel['rebuild']>): Note {
+export function rebuildNote({ page, applied, left, copy }: Rebuild): Note {
+  if (copy) {
+    const [k, total] = [applied.length + 1, applied.length + left.length];
+    const wordings = copy.next
+      ? ['applying redo', `redo ${k}/${total}`, `${k}/${total}`]
+      : ['reading its disk', 'reading'];
+    return { wordings, tone: 'page' };
+  }
   const verb = left.length > 0 ? 'reconstructing' : 'reconstructed';
   const wordings = applied.length + left.length > 0 ? [`${verb} page ${page}`, verb] : [];
   return { wordings: [...wordings, `page ${page}`], tone: 'page' };

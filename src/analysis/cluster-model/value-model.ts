@@ -31,6 +31,34 @@ export interface DiskValue extends PageValue {
   readonly rowId?: string;
 }
 
+export interface TimeSpan {
+  readonly fromUs: Micros;
+  readonly toUs: Micros;
+}
+
+export interface CarriedRecord {
+  readonly lsn: Lsn;
+  /** Undefined if the record changes another row of the page. */
+  readonly value: RowValue | undefined;
+}
+
+/** The page that a storage node is reconstructing in its memory. */
+export interface PageCopy {
+  readonly value: RowValue;
+  /** True once this read has applied a record to the row. */
+  readonly isChanged: boolean;
+  /** The record that is being applied, or null while the base page is read from disk. */
+  readonly next: CarriedRecord | null;
+  /** When that work starts and ends. Null while the disk is busy with another job. */
+  readonly span: TimeSpan | null;
+}
+
+/** The records that a node's disk is writing into the page, oldest first. */
+export interface PageMerge {
+  readonly records: readonly CarriedRecord[];
+  readonly span: TimeSpan;
+}
+
 export interface MemoryValue {
   readonly page: PageNo;
   /** Null if the page is not in the buffer cache. */

@@ -8,6 +8,8 @@ import type {
   PhaseSource,
   SkippedRange,
   SkipRequest,
+  SlowMotion,
+  SlowMotionSource,
   WaitCondition,
 } from '../run/run-player.ts';
 import {
@@ -17,8 +19,9 @@ import {
   MAX_SLOW_MOTION_RATE_US,
 } from './guided-pace.ts';
 import { PhasePacer } from './phase-pacer.ts';
-import { DEFAULT_PLAYBACK_RATE, STILL_FRAME_MS, simulatedUsPerFrame } from './playback.ts';
+import { DEFAULT_PLAYBACK_RATE, STILL_FRAME_MS } from './playback.ts';
 import type { Playhead, StopPredicate } from './playhead.ts';
+import { stretchedSpanUs, watchForStretch } from './slow-motion.ts';
 import type { EventClassifier } from './step-target.ts';
 
 /**
@@ -57,6 +60,7 @@ export class PlaybackController {
   readonly #idleTimer = new IdleTimer();
   readonly #pacer: PhasePacer;
   #phaseSource: PhaseSource | null = null;
+  #slowMotionSource: SlowMotionSource | undefined;
   #rateUs: Micros = DEFAULT_PLAYBACK_RATE;
   #isRateExact = false;
   #skipRequest: SkipRequest | null = null;
@@ -98,7 +102,8 @@ export class PlaybackController {
     this.resetPacing();
   }
 
-  paceBy(source: PhaseSource | null): void {
+  paceBy(source: PhaseSource | null, slowMotion?: SlowMotionSource): void {
+    this.#slowMotionSource = source ? slowMotion : undefined;
     this.#phaseSource = source;
     this.resetPacing();
   }
@@ -201,15 +206,20 @@ export class PlaybackController {
    */
   advanceFrame(wallMs: number): SlicedTask | null {
     const phase = this.#loopRestartPosition() ? null : this.#currentPhase();
-    if (!phase) {
-      this.#idleTimer.advance(wallMs);
-      return this.#advanceBy(simulatedUsPerFrame(wallMs, this.#rateUs));
-    }
+    if (!phase) return this.#advanceFreely(wallMs);
     this.#idleTimer.reset();
     if (!this.#pacer.hasPlanFor(phase)) return this.#pacer.plan(phase, this.#rateUs);
     const move = this.#pacer.nextMove(wallMs);
     if (move && 'spanUs' in move) return this.#advanceBy(move.spanUs);
     return this.#skipPhase(phase, move?.jumpToUs);
+  }
+
+  #advanceFreely(wallMs: number): SlicedTask | null {
+    const slowMotion = this.isWaiting || this.isRateChosen ? null : this.#slowMotionSource?.();
+    const { shownUs } = this.#deps.playhead;
+    const spanUs = stretchedSpanUs(slowMotion?.stretches ?? [], shownUs, wallMs, this.#rateUs);
+    this.#idleTimer.advance(wallMs);
+    return this.#advanceBy(spanUs, slowMotion);
   }
 
   *#skipPhase(phase: PacedPhase, toUs = Number.POSITIVE_INFINITY): SlicedTask {
@@ -218,20 +228,30 @@ export class PlaybackController {
     if (stopped || this.replayPosition() !== null) this.#deps.pause();
   }
 
-  #advanceBy(wantedUs: number): SlicedTask | null {
+  #advanceBy(wantedUs: number, slowMotion: SlowMotion | null = null): SlicedTask | null {
     const { playhead, hooks, pause } = this.#deps;
     const remainingUs = this.#limitUs() - playhead.shownUs;
     const spanUs = Math.min(wantedUs, remainingUs);
-    if (!playhead.advanceBy(spanUs, this.#frameStopPredicate()) || this.replayPosition() !== null) {
+    const watch = watchForStretch(slowMotion, this.#frameStopPredicate());
+    const goesOn =
+      playhead.advanceBy(spanUs, watch.shouldStop) || (watch.isFound() && this.#finishInstant());
+    if (!goesOn || this.replayPosition() !== null) {
       pause();
       return null;
     }
     if (this.#expireWaits()) return null;
     const from = this.#loopRestartPosition();
-    if (from === null)
-      return this.#idleTimer.fireIfDue(hooks.skipsIdleTime) ? this.#skipIdle() : null;
-    this.resetPacing();
-    return playhead.seek(from);
+    if (from !== null) {
+      this.resetPacing();
+      return playhead.seek(from);
+    }
+    if (watch.isFound() || slowMotion?.stretches.length) return null;
+    return this.#idleTimer.fireIfDue(hooks.skipsIdleTime) ? this.#skipIdle(slowMotion) : null;
+  }
+
+  /** The states within one microsecond are not worth a frame. Returns false at a breakpoint. */
+  #finishInstant(): boolean {
+    return this.#deps.playhead.advanceBy(0, this.#frameStopPredicate());
   }
 
   /**
@@ -349,12 +369,15 @@ export class PlaybackController {
   }
 
   /** Skips ahead to shortly before the next key event. */
-  *#skipIdle(): SlicedTask {
+  *#skipIdle(slowMotion: SlowMotion | null): SlicedTask {
     const { playhead, pause } = this.#deps;
     const limits = { ...idleSkipThresholds(this.#rateUs), limitUs: this.#limitUs() };
-    const skip = yield* playhead.skipIdle(limits, this.#pausePredicate());
+    const watch = watchForStretch(slowMotion, this.#pausePredicate());
+    const skip = yield* playhead.skipIdle(limits, watch.shouldStop);
     if (skip === null) return;
     this.#skipped = skip;
-    if (skip.stopped || this.replayPosition() !== null) pause();
+    if (watch.isFound()) this.#idleTimer.rearm();
+    const isStopped = watch.isFound() ? !this.#finishInstant() : skip.stopped;
+    if (isStopped || this.replayPosition() !== null) pause();
   }
 }

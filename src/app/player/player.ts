@@ -47,6 +47,7 @@ import type {
   SeekProgress,
   SkippedRange,
   SkipRequest,
+  SlowMotionSource,
   StepDirection,
   WaitCondition,
 } from '../run/run-player.ts';
@@ -348,8 +349,8 @@ export class TimelinePlayer implements RunPlayer {
     this.play();
   }
 
-  paceBy(source: PhaseSource | null): void {
-    this.#playback.paceBy(source);
+  paceBy(source: PhaseSource | null, slowMotion?: SlowMotionSource): void {
+    this.#playback.paceBy(source, slowMotion);
   }
 
   setLoop(loop: LoopRange | null): void {

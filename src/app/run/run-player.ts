@@ -75,6 +75,24 @@ export type SkipRequest = 'wait' | 'repair';
 /** Returns the phase at the player's position, or null to play at the user's rate. */
 export type PhaseSource = () => PacedPhase | null;
 
+/** A span of simulated time that stays on screen for at least `seconds`. */
+export interface Stretch {
+  readonly fromUs: Micros;
+  readonly toUs: Micros;
+  readonly seconds: number;
+}
+
+/** Work that would be too brief to see at the playback rate. */
+export interface SlowMotion {
+  /** The work that is under way at the player's position. */
+  readonly stretches: readonly Stretch[];
+  /** A frame or a skip ends at such an event, because it could otherwise pass a whole stretch. */
+  mayStart(event: AuroraEvent): boolean;
+}
+
+/** Returns null while nothing is to be slowed. */
+export type SlowMotionSource = () => SlowMotion | null;
+
 /** How far one step moves: to the adjacent event, key event (`beat`) or commit. */
 export type Grain = 'event' | 'beat' | 'commit';
 export type StepDirection = 1 | -1;
@@ -164,8 +182,8 @@ export interface RunPlayer {
   /** Returns each change of the volume's availability, up to the furthest position computed. */
   availability(): readonly AvailabilityChange[];
 
-  /** Paces free playback by phases, until it is called with null. */
-  paceBy(source: PhaseSource | null): void;
+  /** Paces free playback by phases, and slows it between them, until it is called with null. */
+  paceBy(source: PhaseSource | null, slowMotion?: SlowMotionSource): void;
   /** False if the phase would play at the plain rate, for example because its skip was stopped. */
   paces(phase: Pick<PacedPhase, 'key' | 'needsRequest'>): boolean;
   /** Plays, and paces every phase until the next act, jump or change of rate. */

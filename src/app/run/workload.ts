@@ -21,9 +21,11 @@ const LOADED_PERIOD_MS = 3 * REFRESH_PERIOD_MS;
 /** The number of transactions per second of wall-clock time from which playback is under load. */
 const LOAD_PER_SECOND = 1;
 
-/** Returns the interval at which the tools describe the cluster during playback. */
-export function statusPeriodMs(player: Pick<RunPlayer, 'run' | 'position' | 'rateUs'>): number {
+export function isUnderLoad(player: Pick<RunPlayer, 'run' | 'position' | 'rateUs'>): boolean {
   const { on, perSecond } = currentWorkload(player);
-  const isLoaded = on && (perSecond * player.rateUs()) / 1e6 >= LOAD_PER_SECOND;
-  return isLoaded ? LOADED_PERIOD_MS : REFRESH_PERIOD_MS;
+  return on && (perSecond * player.rateUs()) / 1e6 >= LOAD_PER_SECOND;
 }
+
+/** Returns the interval at which the tools describe the cluster during playback. */
+export const statusPeriodMs = (player: Pick<RunPlayer, 'run' | 'position' | 'rateUs'>): number =>
+  isUnderLoad(player) ? LOADED_PERIOD_MS : REFRESH_PERIOD_MS;

@@ -32,6 +32,7 @@ import {
   refusalCaption,
 } from './captions/notices.ts';
 import { pacedPhase } from './clock/pace.ts';
+import { slowMotion } from './clock/slow-motion.ts';
 import { loadDetails, loadedDetails } from './details/load-details.ts';
 import type { Caption } from './landing-caption.ts';
 import type { LandingScreen, ScreenContent } from './landing-screen.ts';
@@ -109,7 +110,8 @@ export class LandingPresenter {
       if (hasTools && this.#state.wasJustSteady()) return null;
       return pacedPhase(player, this.#state.read(group));
     };
-    player.paceBy(isOn ? phase : null);
+    const slowed = () => (this.#options.hasTools ? null : slowMotion(player, () => this.screen()));
+    player.paceBy(isOn ? phase : null, slowed);
   }
 
   /** Returns how long a caption lasts beside the tools. A phase that is under way is followed closely. */

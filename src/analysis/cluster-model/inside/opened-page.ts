@@ -1,11 +1,8 @@
 /** One page of a segment: its version on disk, its newer redo records, and its image in memory. */
 
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
-import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
 import { pageRecordsBetween, versionIndexAt } from '../../../sim/aurora/storage/rebuild-page.ts';
 import type { PageRebuild, Segment } from '../../../sim/aurora/storage/segment.ts';
-import type { PageRebuildView } from '../../../sim/aurora/view/flight-view.ts';
-import { getStorageNode, type World } from '../../../sim/aurora/view/view-actors.ts';
 import type { LogRecord } from '../../../sim/aurora/volume/record.ts';
 import type { Lsn, PageNo } from '../../../sim/database/ids.ts';
 import { applyDelta, type PageDelta } from '../../../sim/database/pages/delta.ts';
@@ -13,6 +10,7 @@ import type { Page } from '../../../sim/database/pages/page.ts';
 import { belongsToRead, type PageReadLifecycle } from '../../history/page-read-lifecycle.ts';
 import type { OpenedPage, PageRecord, RowInNode } from '../interior-model.ts';
 import type { ClusterSource } from '../options.ts';
+import { readSpan } from '../values/page-work.ts';
 import { findChange, pageImage, rowLine } from './page-image.ts';
 
 const MAX_RECORDS = 12;
@@ -32,56 +30,58 @@ function findCacheHitLsn(read: PageReadLifecycle | null, events: readonly Aurora
   return base?.hit ? base.lsn : null;
 }
 
-function loadingSpan(
-  world: World,
-  { id, host }: Segment,
-  read: PageRebuild,
-): OpenedPage['loading'] {
-  const head = getStorageNode(world, host).context.queue[0]?.request;
-  if (head?.segment !== id || head.job.kind !== 'read' || head.job.read !== read.id) return null;
-  const timer = world.pending.find(
-    ({ to, message }) => to === host && message.type === 'DISK_READY',
-  );
-  return timer ? { fromUs: timer.sentUs, toUs: timer.atUs } : null;
-}
-
 function mergedRecord(row: RowInNode | null, stored: Page): readonly PageRecord[] {
   if (!row?.logged || row.logged.lsn > stored.lsn) return [];
   const { lsn, value } = row.logged;
-  return [{ lsn, value, lineId: row.key, text: value ?? '', state: 'merged' }];
+  return [{ lsn, ordinal: 0, value, lineId: row.key, text: value ?? '', state: 'merged' }];
+}
+
+interface Versions {
+  readonly stored: Page;
+  readonly built: Page | undefined;
+  readonly cacheHitLsn: Lsn | null;
+  readonly readPoint: Lsn | null;
 }
 
 function describeRecords(
   newer: readonly LogRecord[],
-  { stored, built, readPoint }: { stored: Page; built: Page | undefined; readPoint: Lsn | null },
+  { stored, built, cacheHitLsn, readPoint }: Versions,
   row: RowInNode | null,
-): readonly PageRecord[] {
+): Pick<OpenedPage, 'records' | 'neededCount' | 'appliedCount'> {
+  const countUpTo = (upTo: Lsn): number => newer.filter(({ lsn }) => lsn <= upTo).length;
+  const [cached, needed] = [countUpTo(cacheHitLsn ?? 0), countUpTo(readPoint ?? Infinity)];
+  const applied = Math.min(needed, countUpTo(built?.lsn ?? 0));
+  const readEnd = Math.max(cached + MAX_RECORDS, applied + 1);
+  const end = readPoint === null ? newer.length : Math.min(newer.length, readEnd);
+  const isInWindow = (k: number): boolean => k >= end - MAX_RECORDS && k < end;
   let page = stored;
   const records = newer.flatMap(({ lsn, delta }, k): PageRecord[] => {
     const before = page;
     page = applyDelta(page, page.no, lsn, delta);
     const value = row?.logged?.lsn === lsn ? row.logged.value : undefined;
-    if (k < newer.length - MAX_RECORDS && value === undefined) return [];
+    if (!isInWindow(k) && value === undefined) return [];
     const change = describeChange(before, page, delta);
     const isApplied = built !== undefined && lsn <= built.lsn;
     const state = isApplied ? 'applied' : lsn > (readPoint ?? lsn) ? 'later' : 'waiting';
-    return [{ lsn, ...change, value, state }];
+    return [{ lsn, ordinal: k + 1 - cached, ...change, value, state }];
   });
-  return [...mergedRecord(row, stored), ...records];
+  return {
+    records: [...mergedRecord(row, stored), ...records],
+    neededCount: needed - cached,
+    appliedCount: applied - cached,
+  };
 }
 
-function applyingSpan(
-  rebuild: PageRebuildView | undefined,
-  events: readonly AuroraEvent[],
-): OpenedPage['applying'] {
-  const next = rebuild?.left[0];
-  if (!next || rebuild.phase !== 'applying') return null;
-  const isProgress = (note: AuroraNote): boolean =>
-    (note.type === 'page-base' || note.type === 'record-applied') &&
-    note.segment === rebuild.segment &&
-    note.page === rebuild.page;
-  const began = events.find(({ notes }) => notes.some(isProgress));
-  return began ? { lsn: next.lsn, fromUs: began.timeUs, toUs: rebuild.nextUs } : null;
+function workInProgress(
+  source: ClusterSource,
+  segment: Segment,
+  read: PageRebuild | undefined,
+): Pick<OpenedPage, 'loading' | 'applying'> {
+  const span = read ? source.inspect((world) => readSpan(world, segment, read)) : null;
+  const next = read?.phase === 'applying' && read.remaining[0];
+  return next
+    ? { loading: null, applying: span && { lsn: next.lsn, ...span } }
+    : { loading: span, applying: null };
 }
 
 /**
@@ -113,9 +113,7 @@ export function deriveOpenedPage(
     : (active?.image ?? segment.pageCache.find((page) => page.no === no));
 
   const newer = pageRecordsBetween(segment, index, stored.lsn, segment.scl);
-  const rebuild = view.rebuilds.find(
-    (each) => each.segment === segment.id && isShown(each.page, each.instance),
-  );
+  const cacheHitLsn = built ? findCacheHitLsn(read, events) : null;
   const sent = view.flights.find(
     ({ kind, from, page, to }) => kind === 'page' && from === segment.id && isShown(page ?? -1, to),
   );
@@ -123,15 +121,14 @@ export function deriveOpenedPage(
     stored: pageImage(stored),
     versionCount: onDisk.versions.length,
     built: built ? pageImage(built) : null,
-    records: describeRecords(newer, { stored, built, readPoint }, row),
+    ...describeRecords(newer, { stored, built, cacheHitLsn, readPoint }, row),
     recordCount: newer.length,
     discardedLsn: row?.discardedLsn ?? null,
     readPoint,
-    cacheHitLsn: built ? findCacheHitLsn(read, events) : null,
+    cacheHitLsn,
     pinnedLineId: opened.row ?? row?.key ?? null,
     isLoading,
-    loading: isLoading ? source.inspect((world) => loadingSpan(world, segment, active)) : null,
     sentTo: sent?.to ?? null,
-    applying: applyingSpan(rebuild, events),
+    ...workInProgress(source, segment, active),
   };
 }

@@ -7,6 +7,7 @@ import type {
   LogModel,
   LogSpan,
   NodeModel,
+  Rebuild,
   RecordMark,
 } from '../../../analysis/cluster-model/model.ts';
 import type { Rect } from '../drawing/display-list.ts';
@@ -68,9 +69,40 @@ export function recordAt(
 }
 
 /**
- * Draws an arrow from the stored page, past each record that a read applies to it, and onto the
- * wire to its reader. The page on disk does not change.
+ * Draws an arrow from the base page, past each record that a read applies to it, and onto the wire
+ * to its reader. The page on disk does not change.
  */
+function drawReadPath(
+  pen: Pen,
+  { instance, isCached }: Rebuild,
+  xs: readonly number[],
+  place: NodePlace,
+  layout: ClusterLayout,
+): void {
+  if (!place.disk) return;
+  const { logY, box } = place;
+  const page = pageStack(place.disk);
+  // On a phone, the node's name is above its log, so the line runs below it.
+  const isUnderName = logY > center(box).y + 2;
+  const y = isUnderName ? bottom(box) - 2 : Math.max(box.y + 2, logY - 24);
+  const style = { stroke: pen.colors.pageStroke, width: 2 };
+  const pageX = place.valuePage?.x ?? page.x - page.h * 0.39;
+  pen.lines(
+    'applied',
+    'mark',
+    xs.flatMap((x) => [x, logY, x, y]),
+    style,
+  );
+  const wire = routeBetween(layout, place.id, instance);
+  const port = wire ? wire.pointAt(0) : { x: box.x, y: logY };
+  const tip = wire ? wire.pointAt(10 / wire.length) : { ...port, x: box.x - 10 };
+  const [fromX, toX] = [pageX - 6, box.x + 4];
+  const start = isCached ? [xs.at(-1) ?? toX, y] : [pageX, logY, fromX, logY, fromX, y];
+  pen.poly('rebuild', 'mark', [...start, toX, y, toX, port.y, tip.x, tip.y], style);
+  drawArrowhead(pen, port, tip, style.stroke);
+}
+
+/** Rings the records that a read has taken. The arrow sums it up wherever its copy is not drawn. */
 function drawRebuild(
   pen: Pen,
   { rebuild }: Pick<NodeModel, 'rebuild'>,
@@ -79,34 +111,23 @@ function drawRebuild(
   layout: ClusterLayout,
 ): void {
   if (!rebuild || !place.disk) return;
-  const { logY, box } = place;
-  const page = pageStack(place.disk);
-  // On a phone, the node's name is above its log, so the line runs below it.
-  const isUnderName = logY > center(box).y + 2;
-  const y = isUnderName ? bottom(box) - 2 : Math.max(box.y + 2, logY - 27);
-  const applied = rebuild.applied
+  const copy = place.valuePage && rebuild.copy;
+  const taken = rebuild.applied
+    .concat(copy?.next?.lsn ?? [])
     .map((lsn) => axis.lsns.indexOf(lsn))
     .filter((k) => columnOpacity(axis, layout, k) === 1)
     .map((k) => recordAt(place, axis, layout, k));
-  const style = { stroke: pen.colors.pageStroke, width: 2 };
-  const pageX = place.valuePage?.x ?? page.x - page.h * 0.39;
-  pen.lines(
-    'applied',
-    'mark',
-    applied.flatMap(({ x }) => [x, logY, x, y]),
-    style,
-  );
-  const wire = routeBetween(layout, place.id, rebuild.instance);
-  const port = wire ? wire.pointAt(0) : { x: box.x, y: logY };
-  const tip = wire ? wire.pointAt(10 / wire.length) : { ...port, x: box.x - 10 };
-  const [fromX, toX] = [pageX - 6, box.x + 4];
-  const path = [pageX, logY, fromX, logY, fromX, y, toX, y, toX, port.y, tip.x, tip.y];
-  pen.poly('rebuild', 'mark', path, style);
-  drawArrowhead(pen, port, tip, style.stroke);
-  for (const { x, w, h } of applied) {
-    const ring = rect(x - w / 2 - 2, logY - h / 2 - 2, w + 4, h + 4);
-    pen.rect(`applied-${x}`, 'mark', ring, 4, { fill: pen.colors.card, ...style });
-  }
+  if (!copy)
+    drawReadPath(
+      pen,
+      rebuild,
+      taken.map(({ x }) => x),
+      place,
+      layout,
+    );
+  const style = { fill: pen.colors.card, stroke: pen.colors.pageStroke, width: 2 };
+  for (const { x, y, w, h } of taken)
+    pen.rect(`applied-${x}`, 'mark', rect(x - w / 2 - 1, y - h / 2 - 1, w + 2, h + 2), 4, style);
 }
 
 /** Names the crosses at the end of a log, if there is space after them. */

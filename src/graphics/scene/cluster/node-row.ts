@@ -10,6 +10,7 @@ import type { Pen } from '../drawing/pen.ts';
 import type { LogColumns, NodePlace } from './layout/types.ts';
 import { cardRadius, drawCard, drawLabels } from './machine.ts';
 import { drawPageIcon, drawTag, fitText, font, TAG_FONT, tagWidth } from './marks.ts';
+import { hasLanes } from './pages/reconstruction.ts';
 import { drawSegments } from './segments/chips.ts';
 import { drawValuePage } from './values/word.ts';
 
@@ -31,17 +32,19 @@ function drawPages(
   if (h > 24 && copied === null)
     drawPageIcon(pen, 'page-behind', { x: x + 6, y: y - 3 }, h, { stroke });
   drawPageIcon(pen, 'page', { x, y }, h, {
-    stroke: rebuild ? colors.pageStroke : stroke,
+    stroke: rebuild?.isCached === false ? colors.pageStroke : stroke,
   });
 }
 
 function drawDisk(
   pen: Pen,
-  node: Pick<NodeModel, 'segments' | 'rebuild' | 'copied' | 'diskValue' | 'diskNotice'>,
+  node: Pick<NodeModel, 'segments' | 'rebuild' | 'copied' | 'diskValue' | 'merge' | 'diskNotice'>,
   place: NodePlace,
   disk: ClusterModel['disk'],
 ): void {
-  const stroke = node.rebuild ? pen.colors.pageStroke : pen.colors.lineStrong;
+  const { pageStroke, ackStroke, lineStrong } = pen.colors;
+  const unread = node.merge ? ackStroke : lineStrong;
+  const stroke = node.rebuild?.isCached === false ? pageStroke : unread;
   if (place.disk && disk !== 'pages') drawSegments(pen, node.segments, place.disk, disk);
   else if (place.valuePage && (node.diskValue || node.diskNotice))
     drawValuePage(pen, 'page', node.diskValue ?? null, place.valuePage, stroke);
@@ -84,6 +87,15 @@ function withNoteSpace(pen: Pen, { note }: Pick<NodeModel, 'note'>, place: NodeP
   };
 }
 
+/** In a tall row, a read's records travel where its note would stand, and its copy counts them. */
+const withFreeLane = <N extends Pick<NodeModel, 'note' | 'rebuild'>>(
+  node: N,
+  place: NodePlace,
+): N =>
+  node.rebuild?.copy && node.note?.tone === 'page' && place.valuePage && hasLanes(place)
+    ? { ...node, note: null }
+    : node;
+
 export function drawNodeRow(
   pen: Pen,
   node: Omit<NodeModel, 'marks' | 'scl' | 'wire'> & { readonly hasLog: boolean },
@@ -100,7 +112,7 @@ export function drawNodeRow(
   // A node without a log has its whole row for the note.
   const note =
     place.note && !node.hasLog && !isOpen ? { ...place.note, w: right - place.note.x } : place.note;
-  drawLabels(pen, node, [node.id], { ...place, note }, hasControls);
+  drawLabels(pen, withFreeLane(node, place), [node.id], { ...place, note }, hasControls);
   if (isOpen) return;
   if (node.hasLog)
     pen.lines('log', 'ruler', [left + 2, logY, right - 2, logY], {

@@ -26,6 +26,7 @@ import { type DrawnMessage, drawnMessages, dropTargets } from './messages/drop-t
 import { drawFlights, type PlacedFlight, placeFlights } from './messages/flights.ts';
 import { Streams } from './messages/streams.ts';
 import { drawMessageTags } from './messages/tags.ts';
+import { drawPageWork } from './pages/page-work.ts';
 import { PartCache } from './part-cache.ts';
 import { logParts, machineParts, markerPart, type Part } from './parts.ts';
 import { type InsideDrawer, prepare } from './prepare.ts';
@@ -122,6 +123,7 @@ function movingParts(
     drawElapsed(pen, model, layout, display.shownUs);
     interior?.drawMotion(pen, display);
     drawReplicaRecords(pen, model, layout, display);
+    drawPageWork(pen, model, layout, scrolled, display);
     drawMessages(pen);
   };
   return [

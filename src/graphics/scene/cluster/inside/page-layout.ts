@@ -5,6 +5,7 @@ import { bottom, clamp, rect, right } from '../../drawing/geometry.ts';
 import { isDurableIn } from '../marks.ts';
 import type { InteriorFrame } from './frame.ts';
 import { placeColumns, widthBetween, wordWidth } from './log-columns.ts';
+import { layoutChain } from './page-chain.ts';
 import { layoutSheet, rowBox } from './parts.ts';
 
 /** A record in the log, with the row that it changes if that row has room. */
@@ -103,7 +104,11 @@ export function layoutPage(page: OpenedPage, log: LogModel, frame: InteriorFrame
     isDurable: isDurableIn(log, record.lsn),
     row: record.lsn > (page.cacheHitLsn ?? page.stored.lsn) ? rowBox(built, record.lineId) : null,
   }));
+  const top = hasStoredRows ? built.box.y + built.titleH : bottom(stored.box) + 2;
+  const listEnd = hasStoredRows ? stored.box.x - 4 : right(disk);
+  const list = rect(disk.x + 14, top, listEnd - disk.x - 14, bottom(disk) - top - 2);
   return {
+    chain: layoutChain(page, log, built, list),
     hasLsns: !log.hidesLsns,
     memory,
     disk,

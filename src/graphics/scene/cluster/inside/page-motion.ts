@@ -7,6 +7,7 @@ import type { FrameDisplay } from '../display.ts';
 import { drawRecordMark, redoPen } from '../marks.ts';
 import { drawValueRecord } from '../values/word.ts';
 import type { InteriorFrame } from './frame.ts';
+import { drawChainMotion } from './page-chain.ts';
 import type { Link, PageLayout } from './page-layout.ts';
 import { drawSheet, Labels } from './parts.ts';
 
@@ -57,7 +58,7 @@ function drawCarriedRecord(pen: Pen, layout: PageLayout, link: Link, progress: n
 
 export function drawReconstruction(
   pen: Pen,
-  { shownUs, reducedMotion, isPlaying }: FrameDisplay,
+  { shownUs, reducedMotion }: FrameDisplay,
   { applying, loading, stored, pinnedLineId }: OpenedPage,
   layout: PageLayout,
   frame: InteriorFrame,
@@ -65,10 +66,12 @@ export function drawReconstruction(
   const span = loading ?? applying;
   if (!span || reducedMotion || shownUs <= span.fromUs) return;
   const progress = clamp((shownUs - span.fromUs) / (span.toUs - span.fromUs), 0, 1);
+  if (applying && layout.chain) {
+    drawChainMotion(pen, layout.chain, progress);
+    return;
+  }
   const link = layout.links.find(({ lsn }) => lsn === applying?.lsn);
   if (link) drawRibbon(pen, layout, link, progress);
-  // In a paused picture, the moving parts would hide labels.
-  if (!isPlaying) return;
   if (link) drawCarriedRecord(redoPen(pen, link.isDurable), layout, link, progress);
   if (!loading) return;
   const [from, to] = [layout.stored.box, layout.built.box];

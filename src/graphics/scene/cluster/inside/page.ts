@@ -18,6 +18,7 @@ import { describeOpenedPage } from './describe.ts';
 import { drawEarlierRecords } from './earlier-records.ts';
 import type { InteriorDrawing, InteriorFrame } from './frame.ts';
 import { widthBetween } from './log-columns.ts';
+import { drawChain } from './page-chain.ts';
 import { type Link, layoutPage, type PageLayout } from './page-layout.ts';
 import { drawReconstruction, drawRibbon } from './page-motion.ts';
 import {
@@ -172,7 +173,7 @@ function drawReadPoint(
   const wordings = [`read point ${readPoint}`];
   const style = { face: font(12, 600), fill: pen.colors.pageText, within: disk };
   const columnX = xs[log.columns.findLastIndex(({ lsn }) => lsn <= readPoint)];
-  if (columnX != null) {
+  if (columnX != null && !layout.chain) {
     const x = columnX + 10;
     const line = [x, logY - markH / 2 - 3, x, logY + markH / 2 + 3];
     pen.lines('read-point', 'mark', line, { stroke: pen.colors.pageStroke, width: 2 });
@@ -291,14 +292,12 @@ export function layoutPageInterior(
       face: STRONG_FONT,
       fill: pen.colors.pageText,
     });
-    drawChanges(pen, labels, layout);
-    drawLog(
-      pen,
-      labels,
-      layout,
-      row,
-      log.columns.findIndex(({ lsn }) => lsn === page.discardedLsn),
-    );
+    if (layout.chain) drawChain(pen, labels, page, layout.chain);
+    else {
+      const discardedColumn = log.columns.findIndex(({ lsn }) => lsn === page.discardedLsn);
+      drawChanges(pen, labels, layout);
+      drawLog(pen, labels, layout, row, discardedColumn);
+    }
     if (page.readPoint !== null && layout.hasLsns)
       drawReadPoint(pen, labels, layout, log, page.readPoint);
     if (page.versionCount > 1)
@@ -309,6 +308,7 @@ export function layoutPageInterior(
     // A node applies only durable redo to a page.
     drawPages(redoPen(pen, true), labels, layout, node, page);
     drawSource(pen, labels, layout, page);
+    if (layout.chain) return;
     drawEarlierRecords(pen, labels, node, row, layout.xs, {
       onLog: { x: (layout.breakX ?? disk.x) + 10, y: layout.logY },
       besideLog: { x: disk.x + 84, y: headY },

@@ -20,6 +20,9 @@ export const recordText = (value: RowValue): string => value ?? 'delete';
 /** Quotes set a value apart from the picture's own words. They go before a letter does. */
 const valueWordings = (value: string): Wordings => [quoteWord(value), isolateWord(value)];
 
+export const pageWordings = (value: RowValue): Wordings =>
+  value === null ? [NO_ROW, 'none'] : valueWordings(value);
+
 export const recordWordings = (value: RowValue): Wordings =>
   value === null ? [recordText(value)] : valueWordings(value);
 
@@ -146,6 +149,5 @@ export function drawValuePage(
   const row = rect(x + 2, y + Math.min(headPx, h - rowPx - footPx), w - 4, rowPx);
   drawOtherRows(pen, name, box, row, stroke, { ...page, isOld });
   if (isChanged) pen.rect(`${name}-row`, 'mark', row, 3, { fill: redo });
-  const wordings = value === null ? [NO_ROW, 'none'] : valueWordings(value);
-  drawWord(pen, name, wordings, row, isChanged ? onRedo : muted);
+  drawWord(pen, name, pageWordings(value), row, isChanged ? onRedo : muted);
 }

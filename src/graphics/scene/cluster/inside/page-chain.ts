@@ -1,0 +1,132 @@
+/**
+ * Draws a page's redo records as a numbered list, in the order in which a read applies them. It
+ * replaces the log and its ribbons where those would lie on top of each other.
+ */
+import { easeSinInOut } from 'd3-ease';
+import type { OpenedPage, PageRecord } from '../../../../analysis/cluster-model/interior-model.ts';
+import type { LogModel } from '../../../../analysis/cluster-model/model.ts';
+import { formatCount } from '../../../../text/format.ts';
+import type { Rect } from '../../drawing/display-list.ts';
+import { bottom, center, clamp, pointBetween, rect, right } from '../../drawing/geometry.ts';
+import type { Pen } from '../../drawing/pen.ts';
+import { baselineAt, font, isDurableIn, redoPen } from '../marks.ts';
+import { drawArrow, type Labels, mono, rowBox, type Sheet } from './parts.ts';
+
+const MAX_RIBBONS = 6;
+const HEAD_PX = 18;
+const LINE_PX = { min: 17, max: 28 };
+const MIN_LINES = 5;
+const COLUMN_PX = { min: 90, max: 220 };
+
+interface ChainEntry extends PageRecord {
+  readonly box: Rect;
+  /** Its LSN, or else its number in the order of the read. */
+  readonly label: number;
+  readonly isDurable: boolean;
+  readonly row: Rect | null;
+}
+
+export interface Chain {
+  readonly area: Rect;
+  readonly entries: readonly ChainEntry[];
+  /** The record that is being applied, or else the last one that was. */
+  readonly current: ChainEntry | undefined;
+}
+
+/** Returns null if each record can have a ribbon to a row of its own. */
+export function layoutChain(
+  page: OpenedPage,
+  log: LogModel,
+  built: Sheet,
+  area: Rect,
+): Chain | null {
+  const records = page.records.filter(({ ordinal }) => ordinal > 0);
+  const lineIds = records.flatMap(({ lineId, state }) => (state !== 'later' && lineId) || []);
+  if (lineIds.length <= MAX_RIBBONS && new Set(lineIds).size === lineIds.length) return null;
+  const lines = Math.floor((area.h - HEAD_PX) / LINE_PX.min);
+  if (lines < 1) return null;
+  const isSplit = lines < Math.min(MIN_LINES, records.length) && area.w >= 2 * COLUMN_PX.min;
+  const columns = isSplit ? 2 : 1;
+  const count = Math.min(records.length, lines * columns);
+  const at = records.findLastIndex(
+    ({ lsn, state }) => state === 'applied' || lsn === page.applying?.lsn,
+  );
+  const first = Math.max(0, at + 1 - count);
+  const perColumn = Math.ceil(count / columns);
+  const h = Math.min(LINE_PX.max, Math.floor((area.h - HEAD_PX) / perColumn));
+  const w = Math.min(COLUMN_PX.max, area.w / columns);
+  const entries = records.slice(first, first + count).map((record, k) => ({
+    ...record,
+    box: rect(
+      area.x + Math.floor(k / perColumn) * w,
+      area.y + HEAD_PX + (k % perColumn) * h,
+      w - 4,
+      h - (h > 20 ? 4 : 2),
+    ),
+    label: log.hidesLsns ? record.ordinal : record.lsn,
+    isDurable: isDurableIn(log, record.lsn),
+    row: rowBox(built, record.lineId),
+  }));
+  return { area, entries, current: entries[at - first] };
+}
+
+function drawEntry(pen: Pen, name: string, entry: ChainEntry, isSolid: boolean): void {
+  const { box, label, text, state, isDurable } = entry;
+  const { redo, redoStroke, redoText, onRedo, card, ackTint, muted } = redoPen(
+    pen,
+    isDurable,
+  ).colors;
+  const styles = {
+    applied: { fill: ackTint },
+    merged: { fill: ackTint },
+    waiting: { fill: card, stroke: redoStroke },
+    later: { fill: card, stroke: muted, dash: [3, 3] },
+  };
+  pen.rect(name, 'pip', box, 3, isSolid ? { fill: redo } : styles[state]);
+  const face = mono(box.h >= 20 && box.w >= 180 ? 13 : 12, 700);
+  const maxWidth = box.w - 8;
+  const wordings = [text, text.replace(/^.* → /, '')].map((change) => `${label}. ${change}`);
+  const fitting = pen.pickFittingText(wordings, face, maxWidth);
+  const fill = isSolid ? onRedo : state === 'later' ? muted : redoText;
+  pen.text(`${name}-change`, fitting, box.x + 5, baselineAt(center(box).y, face), {
+    face,
+    fill,
+    maxWidth,
+  });
+}
+
+function heading({ appliedCount, neededCount, built }: OpenedPage): readonly string[] {
+  const count = built
+    ? `${appliedCount} of ${neededCount} applied`
+    : formatCount(neededCount, 'record');
+  return [`this page’s redo log: ${count}`, `redo log: ${count}`, count];
+}
+
+export function drawChain(pen: Pen, labels: Labels, page: OpenedPage, chain: Chain): void {
+  const { area, entries, current } = chain;
+  const style = { face: font(12, 600), fill: pen.colors.text, within: area };
+  labels.put(heading(page), area.x + 2, area.y + HEAD_PX / 2 - 1, style);
+  if (current?.row) {
+    const { box, row } = current;
+    // From a second column, the arrow runs between two lines of the first.
+    const y = box.x > area.x ? bottom(box) + 1 : center(box).y;
+    const [x, toY] = [area.x - 8, center(row).y];
+    const points = [box.x + 4, y, x, y, x, toY, right(row) + 3, toY];
+    drawArrow(pen, 'change-arrow', points, { stroke: pen.colors.ackStroke, width: 2 });
+  }
+  for (const entry of entries) {
+    const name = `${entry.state === 'later' ? 'skipped' : 'lsn'}-${entry.lsn}`;
+    drawEntry(pen, name, entry, entry === current && entry.state === 'applied');
+    labels.reserve(entry.box);
+  }
+}
+
+/** Draws a copy of the current record on its way to its row, where it rests until it is applied. */
+export function drawChainMotion(pen: Pen, { current }: Chain, progress: number): void {
+  if (!current?.row) return;
+  const { box, row } = current;
+  const t = easeSinInOut(clamp(progress / 0.8, 0, 1));
+  const at = pointBetween(box, { x: row.x, y: center(row).y - box.h / 2 }, t);
+  const moved = { ...at, w: box.w + (row.w - box.w) * t, h: box.h };
+  drawEntry(pen, 'change-carried', { ...current, box: moved }, true);
+}

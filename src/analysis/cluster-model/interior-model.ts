@@ -6,7 +6,8 @@ import type { Micros } from '../../sim/engine/time.ts';
 import type { RowValue } from '../history/row/row-value.ts';
 
 /** A page with all its newer records spelled out, so that the reader can reconstruct it by hand. */
-export interface RecordListInterior extends Pick<OpenedPage, 'stored' | 'built' | 'records'> {
+export interface RecordListInterior extends Pick<OpenedPage, 'stored' | 'built'> {
+  readonly records: readonly Omit<PageRecord, 'ordinal'>[];
   readonly kind: 'record list';
   readonly readPoint: Lsn;
 }

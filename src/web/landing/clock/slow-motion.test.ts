@@ -70,6 +70,6 @@ it('does not slow under load', async () => {
   screen.player.seek(endOfInstant(BEFORE_US.read + 10_000));
   screen.setHooks({ skipsIdleTime: () => false });
   screen.player.play();
-  screen.wait(40);
-  expect(screen.player.shownUs()).toBeGreaterThan(BEFORE_US.read + 29_900);
+  screen.wait(20);
+  expect(screen.player.shownUs()).toBeGreaterThan(BEFORE_US.read + 19_900);
 });

@@ -2,14 +2,16 @@
  * Draws a page's redo records as a numbered list, in the order in which a read applies them. It
  * replaces the log and its ribbons where those would lie on top of each other.
  */
-import { easeSinInOut } from 'd3-ease';
+import { cumsum, pairs } from 'd3-array';
+import { scaleLinear } from 'd3-scale';
 import type { OpenedPage, PageRecord } from '../../../../analysis/cluster-model/interior-model.ts';
 import type { LogModel } from '../../../../analysis/cluster-model/model.ts';
 import { formatCount } from '../../../../text/format.ts';
-import type { Rect } from '../../drawing/display-list.ts';
-import { bottom, center, clamp, pointBetween, rect, right } from '../../drawing/geometry.ts';
+import type { Point, Rect } from '../../drawing/display-list.ts';
+import { bottom, center, rect, right } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
-import { baselineAt, font, isDurableIn, redoPen } from '../marks.ts';
+import { flattenPoints } from '../../drawing/route.ts';
+import { baselineAt, drawRecordMark, font, isDurableIn, redoPen } from '../marks.ts';
 import { drawArrow, type Labels, mono, rowBox, type Sheet } from './parts.ts';
 
 const MAX_RIBBONS = 6;
@@ -85,7 +87,7 @@ function drawEntry(pen: Pen, name: string, entry: ChainEntry, isSolid: boolean):
   pen.rect(name, 'pip', box, 3, isSolid ? { fill: redo } : styles[state]);
   const face = mono(box.h >= 20 && box.w >= 180 ? 13 : 12, 700);
   const maxWidth = box.w - 8;
-  const wordings = [text, text.replace(/^.* → /, '')].map((change) => `${label}. ${change}`);
+  const wordings = [text, text.replace(/^.* → /, '')].map((change) => `${label}: ${change}`);
   const fitting = pen.pickFittingText(wordings, face, maxWidth);
   const fill = isSolid ? onRedo : state === 'later' ? muted : redoText;
   pen.text(`${name}-change`, fitting, box.x + 5, baselineAt(center(box).y, face), {
@@ -102,31 +104,39 @@ function heading({ appliedCount, neededCount, built }: OpenedPage): readonly str
   return [`this page’s redo log: ${count}`, `redo log: ${count}`, count];
 }
 
+function pathToRow({ area, current }: Chain): readonly Point[] {
+  if (!current?.row) return [];
+  const { box, row } = current;
+  // From a second column, the path runs between two lines of the first.
+  const y = box.x > area.x ? bottom(box) + 1 : center(box).y;
+  const [x, toY] = [area.x - 8, center(row).y];
+  return [
+    { x: box.x, y },
+    { x, y },
+    { x, y: toY },
+    { x: right(row) + 3, y: toY },
+  ];
+}
+
 export function drawChain(pen: Pen, labels: Labels, page: OpenedPage, chain: Chain): void {
   const { area, entries, current } = chain;
   const style = { face: font(12, 600), fill: pen.colors.text, within: area };
   labels.put(heading(page), area.x + 2, area.y + HEAD_PX / 2 - 1, style);
-  if (current?.row) {
-    const { box, row } = current;
-    // From a second column, the arrow runs between two lines of the first.
-    const y = box.x > area.x ? bottom(box) + 1 : center(box).y;
-    const [x, toY] = [area.x - 8, center(row).y];
-    const points = [box.x + 4, y, x, y, x, toY, right(row) + 3, toY];
-    drawArrow(pen, 'change-arrow', points, { stroke: pen.colors.ackStroke, width: 2 });
-  }
+  const path = flattenPoints(pathToRow(chain));
+  if (path.length > 0)
+    drawArrow(pen, 'change-arrow', path, { stroke: pen.colors.ackStroke, width: 2 });
   for (const entry of entries) {
     const name = `${entry.state === 'later' ? 'skipped' : 'lsn'}-${entry.lsn}`;
-    drawEntry(pen, name, entry, entry === current && entry.state === 'applied');
+    drawEntry(pen, name, entry, entry === current);
     labels.reserve(entry.box);
   }
 }
 
-/** Draws a copy of the current record on its way to its row, where it rests until it is applied. */
-export function drawChainMotion(pen: Pen, { current }: Chain, progress: number): void {
-  if (!current?.row) return;
-  const { box, row } = current;
-  const t = easeSinInOut(clamp(progress / 0.8, 0, 1));
-  const at = pointBetween(box, { x: row.x, y: center(row).y - box.h / 2 }, t);
-  const moved = { ...at, w: box.w + (row.w - box.w) * t, h: box.h };
-  drawEntry(pen, 'change-carried', { ...current, box: moved }, true);
+/** Draws a copy of the current record on its way to its row. */
+export function drawChainMotion(pen: Pen, chain: Chain, progress: number): void {
+  const path = pathToRow(chain);
+  if (path.length === 0) return;
+  const lengths = [0, ...cumsum(pairs(path, (a, b) => Math.hypot(b.x - a.x, b.y - a.y)))];
+  const { x, y } = scaleLinear(lengths, path)(progress * Math.max(...lengths));
+  drawRecordMark(pen, 'change-carried', 'durable', rect(x, y, 10, 16));
 }

@@ -58,7 +58,7 @@ function drawCarriedRecord(pen: Pen, layout: PageLayout, link: Link, progress: n
 
 export function drawReconstruction(
   pen: Pen,
-  { shownUs, reducedMotion }: FrameDisplay,
+  { shownUs, reducedMotion, isPlaying }: FrameDisplay,
   { applying, loading, stored, pinnedLineId }: OpenedPage,
   layout: PageLayout,
   frame: InteriorFrame,
@@ -72,6 +72,8 @@ export function drawReconstruction(
   }
   const link = layout.links.find(({ lsn }) => lsn === applying?.lsn);
   if (link) drawRibbon(pen, layout, link, progress);
+  // In a paused picture, the moving parts would hide labels.
+  if (!isPlaying) return;
   if (link) drawCarriedRecord(redoPen(pen, link.isDurable), layout, link, progress);
   if (!loading) return;
   const [from, to] = [layout.stored.box, layout.built.box];

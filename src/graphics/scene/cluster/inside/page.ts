@@ -182,7 +182,11 @@ function drawReadPoint(
   labels.put(wordings, right(disk) - 10, headY, { ...style, align: 'right' });
 }
 
-function sheetTitles({ stored, built }: OpenedPage, { hasLsns }: PageLayout, isOld: boolean) {
+function sheetTitles(
+  { stored, built, applying }: OpenedPage,
+  { hasLsns }: PageLayout,
+  isOld: boolean,
+) {
   const versionAt = (lsn = 0) => [`at LSN ${lsn}`, `LSN ${lsn}`];
   if (hasLsns)
     return {
@@ -191,7 +195,7 @@ function sheetTitles({ stored, built }: OpenedPage, { hasLsns }: PageLayout, isO
     };
   return {
     stored: [isOld ? 'old page' : 'stored page'],
-    built: (built?.lsn ?? 0) > stored.lsn ? ['reconstructed', 'new page'] : ['copy'],
+    built: !applying && (built?.lsn ?? 0) > stored.lsn ? ['reconstructed', 'new page'] : ['copy'],
   };
 }
 

@@ -39,17 +39,16 @@ export class ListAnchor {
     this.#anchor = row ? { row, topPx: topOf(row) } : null;
   }
 
-  #hold({ pointerType, target, currentTarget, clientY }: PointerEvent): void {
+  #hold({ pointerType, target, currentTarget }: PointerEvent): void {
     if (pointerType === 'touch') return;
     const { list, links, caption } = this.#parts;
-    const isOnLinks = currentTarget === links;
+    const row = currentTarget === list ? (target as Element).closest('li') : null;
     caption.style.setProperty('--held-height', getComputedStyle(caption).height);
-    list.style.height = isOnLinks ? getComputedStyle(list).height : '';
     // The bar below can grow, which must not push a link under the mouse.
-    list.style.minHeight = isOnLinks
-      ? ''
-      : `${Math.min(list.clientHeight, clientY - topOf(list) + 2)}px`;
-    this.#anchorAt(isOnLinks ? null : (target as Element).closest('li'));
+    const reachPx = row ? row.getBoundingClientRect().bottom - topOf(list) : 0;
+    list.style.minHeight = `${Math.min(list.clientHeight, reachPx)}px`;
+    list.style.height = currentTarget === links ? getComputedStyle(list).height : '';
+    this.#anchorAt(row);
   }
 
   /** Call this after anything that can change the layout. */

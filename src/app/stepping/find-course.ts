@@ -106,26 +106,25 @@ export class CourseSearch<Request extends WithSteps> {
   course(): Course {
     const labels = this.#kind.labelsOf(this.#request);
     const acts = this.#acts.filter(({ before }) => before.timeUs <= this.#end.timeUs);
-    // A step that an act causes lies after all of that act's effects, as it does for the buttons.
-    const afterAct = (at: Position): Position =>
-      acts.find(
-        ({ before, after }) => comparePositions(before, at) < 0 && comparePositions(at, after) <= 0,
-      )?.after ?? at;
-    const steps = this.#request.steps.map(({ at, kind }) => ({
-      at: afterAct(at),
+    const afterActs = (at: Position): Position =>
+      acts.findLast(({ before }) => before.timeUs === at.timeUs)?.after ?? at;
+    // The last step of an instant includes that instant's acts, so that a drag cannot miss them.
+    const steps = this.#request.steps.map(({ at, kind }, k, all) => ({
+      at: all[k + 1]?.at.timeUs === at.timeUs ? at : afterActs(at),
       label: labels[kind] ?? kind,
       isFailure: isFailureStep(kind),
     }));
     // A write's first step is the change of its row, which may have to wait for a page.
     const [arrival = this.#start] = this.#changes;
-    if (this.#kind.isTyped || steps.every(({ at }) => at.timeUs > this.#start.timeUs))
+    const fromUs = (this.#kind.isTyped ? arrival : this.#start).timeUs;
+    if (steps.every(({ at }) => at.timeUs > fromUs))
       steps.unshift({ at: arrival, label: 'Query', isFailure: false });
-    const at = afterAct(this.#end);
+    const at = afterActs(this.#end);
     if (this.#outcome === 'stuck') steps.push({ at, label: 'Stuck', isFailure: true });
     else if (!this.#outcome && at.timeUs > (steps.at(-1)?.at.timeUs ?? 0))
       steps.push({ at, label: '…', isFailure: false });
     const isLastThere = (step: CourseStep, k: number): boolean =>
       steps.findLastIndex((each) => comparePositions(each.at, step.at) === 0) === k;
-    return { steps: steps.filter(isLastThere), acts, changes: this.#changes.map(afterAct) };
+    return { steps: steps.filter(isLastThere), acts, changes: [...this.#changes] };
   }
 }

@@ -10,7 +10,7 @@ import { waitsForLock } from '../../analysis/history/typed-statement.ts';
 import { stepActKind } from '../../lessons/captions/stepper/acts.ts';
 import type { StepMoment } from '../../lessons/captions/stepper/step-moment.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
-import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
+import { type Act, type Intervention, isDropAct } from '../../sim/aurora/intervention.ts';
 import type { ClusterView, GroupView } from '../../sim/aurora/view/view.ts';
 import {
   comparePositions,
@@ -40,6 +40,12 @@ const MAX_FAILOVER_US = seconds(600);
 type NextStep = Position | 'distant' | 'stuck' | 'finished';
 
 const isBefore = (a: Position, b: Position): boolean => comparePositions(a, b) < 0;
+
+/** A drop does not count, because the lost message soon leaves the picture. */
+const faultSince = (timeUs: number, last: Intervention | undefined): Act | null =>
+  last && last.at.timeUs >= timeUs && stepActKind(last.act) === 'fault' && !isDropAct(last.act)
+    ? last.act
+    : null;
 
 function isFailoverUnderWay(view: ClusterView, status: ClusterStatus | null): boolean {
   const { state, instance } = classifyWriter(view);
@@ -78,8 +84,6 @@ export class RequestFollower<Request extends WithSteps> {
     const cached = this.#moment;
     if (cached?.view === view && cached.act === act && !!cached.sinceStep === isPastStep)
       return cached;
-    const fault =
-      last && last.at.timeUs >= stepUs && stepActKind(last.act) === 'fault' ? last.act : null;
     const { group, status, awaitsFailover, knownStuck } = this.#assess(request, view);
     const inputs = [request, last, awaitsFailover, knownStuck];
     if (inputs.some((input, k) => input !== this.#nextInputs[k])) {
@@ -96,7 +100,7 @@ export class RequestFollower<Request extends WithSteps> {
       status,
       act,
       isStuck,
-      sinceStep: isPastStep ? { fault } : null,
+      sinceStep: isPastStep ? { fault: faultSince(stepUs, last) } : null,
       isTyped: this.#kind.isTyped === true,
       eventsNewestFirst,
       cost: () => measureStatement(this.#player, this.#startCount),

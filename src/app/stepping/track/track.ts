@@ -61,7 +61,8 @@ export function createTrack(course: Course): Track {
     );
     const span = spans.find(({ to }) => comparePositions(act?.after ?? at, to.at) < 0);
     if (!span) return last.share;
-    return at.timeUs <= span.from.at.timeUs ? span.from.share : span.scale(at.timeUs);
+    if (at.timeUs <= span.from.at.timeUs) return span.from.share;
+    return at.timeUs === span.to.at.timeUs ? span.to.share : span.scale(at.timeUs);
   }
 
   function positionAt(share: number): Position {

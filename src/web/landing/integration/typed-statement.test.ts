@@ -352,7 +352,7 @@ it.each([
   ['Result', [SELECT]],
   ['Not committed', ['BEGIN', UPDATE]],
   ['Commit', ['BEGIN', UPDATE, 'COMMIT']],
-  ['Commit', ["UPDATE shop.orders SET item = 'tea' WHERE id < 500"]],
+  ['Commit', ["UPDATE shop.orders SET item = 'tea' WHERE id > 0"]],
 ])('the track ends at “%s” for %j, with true captions on the way', async (last, statements) => {
   const page = await openWorkbench(...statements);
   await page.stepThrough();

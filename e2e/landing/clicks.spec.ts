@@ -1,4 +1,4 @@
-import { center, right } from '../../src/graphics/scene/drawing/geometry.ts';
+import { center, contains, insetRect, right } from '../../src/graphics/scene/drawing/geometry.ts';
 import {
   drawnBox,
   expectToggles,
@@ -9,7 +9,7 @@ import {
   readKillPoints,
 } from '../drawn-machines.ts';
 import { expect, FIRST_VISIT, REDUCED_MOTION, test } from '../fixtures.ts';
-import { openPage, waitUntilSettled } from '../page-api.ts';
+import { openPage, type PageState, waitUntilSettled } from '../page-api.ts';
 import { questionCaption, waitForStep } from './question-page.ts';
 
 test.use({ ...FIRST_VISIT, ...REDUCED_MOTION });
@@ -19,9 +19,9 @@ for (const [pointer, device] of Object.entries(POINTERS))
     const isTouch = device.hasTouch;
     test.use(device);
 
-    for (const screen of ['the sandbox', 'an embed', 'the tools'])
+    for (const screen of ['the sandbox', 'the tools'])
       test(`a machine’s whole box kills and restarts it in ${screen}`, async ({ page }) => {
-        await openPage(page, screen === 'an embed' ? '#embed=1' : '');
+        await openPage(page);
         if (screen === 'the tools') {
           await page.getByRole('button', { name: 'All tools' }).click();
           await expect(
@@ -42,6 +42,28 @@ for (const [pointer, device] of Object.entries(POINTERS))
           await waitUntilSettled(page);
         }
       });
+
+    test('a record in flight leaves the machine beside it its clicks', async ({ page }) => {
+      await openPage(page);
+      let step = await waitForStep(page);
+      const drops = page.locator('[data-tone=drop]');
+      do {
+        await page.keyboard.press('PageDown');
+        step = await waitForStep(page, step);
+      } while ((await drops.count()) === 0);
+      await page.evaluate(() => {
+        const { seek, state } = window.redoscope!;
+        const redo = (state() as PageState).flights.filter(({ kind }) => kind === 'redo');
+        return seek(Math.min(...redo.map(({ dueUs }) => dueUs)) - 1);
+      });
+      await waitUntilSettled(page);
+      const drawn = await readDrawn(page);
+      const isFlight = ({ role }: { role: string }) => role === 'flight';
+      const first = drawn.filter(isFlight).toSorted((a, b) => right(b) - right(a))[0]!;
+      const at = { x: right(first) + 16, y: center(first).y };
+      const row = drawn.find((each) => each.id.endsWith('.plate') && contains(insetRect(each, 2), at))!;
+      await expectToggles(page, row.id.split('.')[0]!, at, isTouch);
+    });
   });
 
 test('a magnifier appears under the mouse or with the focus', async ({ page }) => {

@@ -1,5 +1,6 @@
 /** Finds machines where the canvas draws them, so that tests need not trust their buttons. */
 import type { Page } from '@playwright/test';
+import { messageBounds } from '../src/graphics/scene/cluster/messages/drop-targets.ts';
 import { boundsOf } from '../src/graphics/scene/cluster/subject/bounds.ts';
 import type { DisplayItem, Point, Rect } from '../src/graphics/scene/drawing/display-list.ts';
 import { center, contains, insetRect } from '../src/graphics/scene/drawing/geometry.ts';
@@ -57,9 +58,10 @@ export async function readKillPoints(page: Page, isTouch: boolean) {
   const exceptions = [
     ...icons.map((at) => insetRect({ ...at, w: 0, h: 0 }, -21, -25)),
     ...drawn.filter(({ role }) => role === 'flight').map((box) => insetRect(box, -4)),
+    // A small record's button is up to 24 pixels wide.
     ...drawn
       .filter(({ id }) => !isTouch && /\.record-\d+$/.test(id))
-      .map((box) => insetRect(box, -4)),
+      .map((box) => messageBounds(insetRect(box, -2), 28)),
   ];
   return killableIn(drawn).map((box) => ({
     id: box.id,

@@ -61,7 +61,9 @@ for (const [pointer, device] of Object.entries(POINTERS))
       const isFlight = ({ role }: { role: string }) => role === 'flight';
       const first = drawn.filter(isFlight).toSorted((a, b) => right(b) - right(a))[0]!;
       const at = { x: right(first) + 16, y: center(first).y };
-      const row = drawn.find((each) => each.id.endsWith('.plate') && contains(insetRect(each, 2), at))!;
+      const row = drawn.find(
+        (each) => each.id.endsWith('.plate') && contains(insetRect(each, 2), at),
+      )!;
       await expectToggles(page, row.id.split('.')[0]!, at, isTouch);
     });
   });

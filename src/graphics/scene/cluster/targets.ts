@@ -7,12 +7,12 @@ import type {
   ZoneModel,
 } from '../../../analysis/cluster-model/model.ts';
 import type { ClickAction } from '../../../scenario/acts/click-action.ts';
-import type { Rect } from '../drawing/display-list.ts';
+import type { Point, Rect } from '../drawing/display-list.ts';
 import { bottom, rect, right } from '../drawing/geometry.ts';
 import type { EntityRef } from '../drawing/picture.ts';
 import { clientBox } from './client.ts';
 import type { ClusterTarget } from './display.ts';
-import type { ClusterLayout, MachinePlace, ZonePlace } from './layout/types.ts';
+import type { ClusterLayout, InstancePlace, MachinePlace, ZonePlace } from './layout/types.ts';
 import { zonePowerPoint } from './layout/zone-label.ts';
 import { iconBox, MIN_TARGET_PX, magnifierBeside, TOUCH_PX } from './menus/boxes.ts';
 import { segmentChips } from './segments/chips.ts';
@@ -89,13 +89,21 @@ function openedBoxes({ box, name, power, magnifier, menu }: MachinePlace) {
   };
 }
 
-function closedBoxes(place: MachinePlace) {
-  const { box: kill, magnifier } = place;
+/** A card that is too narrow for two icons has its magnifier just outside its corner. */
+function spareMagnifier(place: MachinePlace | InstancePlace): Point | null {
+  const { box, power } = place;
+  if (!power || !('value' in place) || box.h < 2 * MIN_TARGET_PX + 8) return null;
+  return { x: right(box) + 10, y: box.y + 8 };
+}
+
+function closedBoxes(place: MachinePlace | InstancePlace) {
+  const kill = place.box;
   if (place.menu) {
     const menu = iconBox(place, place.menu);
     const lens = magnifierBeside(place, menu);
     return { kill, lens: lens && { ...lens, ignoresTouch: true }, menu };
   }
+  const magnifier = place.magnifier ?? spareMagnifier(place);
   if (!magnifier) return { kill, lens: null, menu: null };
   const lens = iconBox(place, magnifier);
   const iconAt = { x: (magnifier.x - lens.x) / lens.w, y: (magnifier.y - lens.y) / lens.h };

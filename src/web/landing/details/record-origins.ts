@@ -115,7 +115,6 @@ export function describeRecordOrigin(targetId: string, lsn: Lsn, source: Cluster
   }
   const subject = {
     parts: [`log:${segment.host}`, 'marker:selected'],
-    label: `record ${lsn}`,
     phrase: `redo record ${lsn}`,
   } as const;
   const claim = { received: { node: segment.host, lsn } };

@@ -75,3 +75,10 @@ it('only the empty zone of the sandbox offers a replica', () => {
     );
   expect([true, false].map(offers)).toEqual([['C'], []]);
 });
+
+it('a narrow card without a menu still has a magnifier', () => {
+  const { hitTargets } = draw({ widthPx: 300, heightPx: 340 }, {}, false);
+  expect(hitTargets.flatMap(({ opens }) => opens?.id ?? []).join(' ')).toBe(
+    'W A1 A2 R1 B1 B2 C1 C2',
+  );
+});

@@ -200,7 +200,7 @@ export class RequestFollower<Request extends WithSteps> {
     const [act, next, now] = [this.upcomingAct(), this.#next, player.position()];
     const isMilestone = (event: AuroraEvent): boolean =>
       this.#history.after(event)?.steps !== steps;
-    if (act?.before.timeUs === now.timeUs) player.seek(act.after);
+    if (act && (act.before.timeUs === now.timeUs || next === 'stuck')) player.seek(act.after);
     else if (next === 'distant')
       player.seekUntil(
         act?.before.timeUs ?? now.timeUs + (this.#kind.maxWaitUs ?? MAX_FAILOVER_US),

@@ -154,15 +154,20 @@ export class Stepper {
   nextAction(): StepAction {
     const moment = this.moment();
     if (!moment) return { kind: 'write' };
-    if (moment.isStuck) {
-      const remedy = findStepRemedy(moment);
-      return remedy ? { kind: 'remedy', ...remedy } : { kind: 'resume' };
-    }
+    if (moment.isStuck) return this.#actionWhenStuck(moment);
     const [target, isAtEnd] = [writerToCrash(moment), this.#follower?.isAtEnd()];
     if (isAtEnd && precedesActions(this.#player, moment)) return { kind: 'return' };
     if (target && (isAtEnd || this.#follower?.upcomingAct()?.killsWriter))
       return { kind: 'crash', target };
     return { kind: isAtEnd || endsStory(moment) ? this.#actionAtEnd(moment) : 'step' };
+  }
+
+  #actionWhenStuck(moment: AnyMoment): StepAction {
+    // A remedy would replace the run's own later restart.
+    const nextActUs = this.#follower?.upcomingAct()?.before.timeUs ?? 0;
+    if (nextActUs > this.#player.position().timeUs) return { kind: 'step' };
+    const remedy = findStepRemedy(moment);
+    return remedy ? { kind: 'remedy', ...remedy } : { kind: 'resume' };
   }
 
   #actionAtEnd(moment: AnyMoment) {

@@ -27,7 +27,7 @@ export function layOutDots(
   const hasRoomBelow = ({ text }: Box): boolean => isTall && !text.includes('\n');
   const slowdowns = lane
     .filter(({ kind, text }) => kind === 'slower' && text)
-    .map((box) => (hasRoomBelow(box) ? box : textBoxOf(space, box)));
+    .map((box) => (hasRoomBelow(box) ? box : textBoxOf(space, box, RADIUS_PX)));
   const borders = slowdowns.flatMap(({ left, right }) => [Math.ceil(left) - 1, right]);
   const dots: Box[] = [];
   for (let first = 0, last = 0; first < commits.length; first = ++last) {

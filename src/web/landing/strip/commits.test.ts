@@ -99,10 +99,10 @@ describe('the dots', () => {
 });
 
 describe('a dot’s write', () => {
-  async function stepThroughDot() {
-    const run = scriptedRun(KILLS);
-    const commit = stripOf(run, 500).firstAfter(215);
-    const page = await receive(linkTo(run, 500));
+  async function stepThroughDot(script = KILLS, fromMs = 215) {
+    const run = scriptedRun(script);
+    const commit = stripOf(run, 900).firstAfter(fromMs);
+    const page = await receive(linkTo(run, 900));
     await page.settle(page.presenter.showWrite(commit.arrivalCount!));
     return { ...page, commit, run: page.player.run() };
   }
@@ -127,6 +127,14 @@ describe('a dot’s write', () => {
     expect(player.position().timeUs).toBe(commit.timeUs);
     await next();
     expect(screen().steps).toBeNull();
+    expect(player.run()).toBe(run);
+  });
+
+  it('waits through an outage for the run’s own restart', async () => {
+    const { player, commit, run, screen, next } = await stepThroughDot(OUTAGE, 450);
+    expect(commit.timeUs - commit.sentUs).toBeGreaterThan(millis(100));
+    while (screen().steps?.action === 'step') await next();
+    expect(player.position().timeUs).toBe(commit.timeUs);
     expect(player.run()).toBe(run);
   });
 

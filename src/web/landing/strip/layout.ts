@@ -50,8 +50,8 @@ const widthOf = ({ measure }: StripSpace, text: string): number =>
   Math.ceil(Math.max(...text.split('\n').map(measure))) + GAP_PX;
 
 /** Returns the part of a box that its centered text takes. */
-export function textBoxOf(space: StripSpace, box: Box): Box {
-  const marginPx = (box.right - box.left - widthOf(space, box.text)) / 2;
+export function textBoxOf(space: StripSpace, box: Box, paddingPx = 0): Box {
+  const marginPx = (box.right - box.left - widthOf(space, box.text)) / 2 - paddingPx;
   return { ...box, left: box.left + marginPx, right: box.right - marginPx };
 }
 

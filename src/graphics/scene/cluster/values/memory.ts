@@ -104,8 +104,8 @@ function drawLines(pen: Pen, all: readonly Line[], area: Rect, page: Rect): void
 
 /** These stand under the record itself, so they give the reason instead of the value. */
 const RECORD_STATES: Readonly<Record<StreamActivity['kind'], Wordings>> = {
-  queued: ['waits for “durable”', 'redo waits', 'waits'],
-  applied: ['applied in memory', 'redo applied', 'applied'],
+  queued: ['redo awaits “durable”', 'waits for “durable”', 'redo waits', 'waits'],
+  applied: ['redo applied', 'applied'],
   discarded: ['not cached: discarded', 'no page: discarded', 'discarded'],
 };
 
@@ -133,14 +133,10 @@ function drawEviction(pen: Pen, eviction: Eviction, page: Rect): void {
 }
 
 /** Labels the record that `drawReplicaRecords` draws in `slot`. */
-function drawRecordLabels(pen: Pen, { kind }: StreamActivity, slot: Rect, area: Rect, page: Rect) {
+function drawRecordLabel(pen: Pen, { kind }: StreamActivity, slot: Rect, area: Rect, page: Rect) {
   const state: Line = { wordings: RECORD_STATES[kind], tone: 'plain' };
-  if (area.x <= page.x) return drawLines(pen, [state], area, page);
-  drawLines(pen, [state], { ...area, y: bottom(slot) + 2, h: LINE_PX }, page);
-  if (slot.y - area.y < LINE_PX - 2) return;
-  const face = font(12, 500);
-  const origin = fitText(pen, ['redo from the writer', 'writer’s redo'], face, area.w);
-  pen.text('activity-origin', origin, area.x, slot.y - 5, { face, fill: pen.colors.muted });
+  const under = { ...area, y: bottom(slot) + 2, h: LINE_PX };
+  drawLines(pen, [state], area.x > page.x ? under : area, page);
 }
 
 export function drawMemory(
@@ -165,6 +161,6 @@ export function drawMemory(
   const h = note && place.note && overlaps(place.note, text) ? place.note.y - text.y : text.h;
   const slot = recordSlot(place);
   if (slot && isStreamActivity(activity))
-    drawRecordLabels(pen, activity, slot, { ...text, h }, page);
+    drawRecordLabel(pen, activity, slot, { ...text, h }, page);
   else drawLines(pen, lines, { ...text, h }, page);
 }

@@ -8,7 +8,7 @@ import type { Pen } from '../../drawing/pen.ts';
 import type { Route } from '../../drawing/route.ts';
 import { streamLanePx } from '../layout/instances.ts';
 import type { ClusterLayout } from '../layout/types.ts';
-import { spreadBoxes } from '../messages/spread.ts';
+import { spreadBoxes } from './spread.ts';
 import { drawValuePage, drawWord, recordWidth, recordWordings } from './word.ts';
 
 interface Message extends Point {

@@ -80,9 +80,6 @@ export interface StreamActivity {
   readonly atUs?: Micros;
 }
 
-export const isStreamActivity = (activity?: RowActivity | null): activity is StreamActivity =>
-  !!activity && 'lsn' in activity;
-
 /** The latest thing that an instance did with the row. */
 export type RowActivity =
   | { readonly kind: 'changed'; readonly before: RowValue }

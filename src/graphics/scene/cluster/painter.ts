@@ -24,6 +24,7 @@ import { isSliding } from './log.ts';
 import { withMenus } from './menus/layout.ts';
 import { type DrawnMessage, drawnMessages, dropTargets } from './messages/drop-targets.ts';
 import { drawFlights, type PlacedFlight, placeFlights } from './messages/flights.ts';
+import { drawReplicaRecords } from './messages/replica-record.ts';
 import { Streams } from './messages/streams.ts';
 import { drawMessageTags } from './messages/tags.ts';
 import { drawPageWork } from './pages/page-work.ts';
@@ -35,7 +36,6 @@ import { explainAt } from './subject/explain.ts';
 import type { ShownSubject } from './subject/find.ts';
 import { SubjectPainter } from './subject/subject-painter.ts';
 import { withValueBoxes } from './values/message.ts';
-import { drawReplicaRecords } from './values/replica-record.ts';
 import { drawBand, groupNameBox } from './zones.ts';
 
 /** A larger area magnifies the picture. A lecture hall does so from a smaller size. */

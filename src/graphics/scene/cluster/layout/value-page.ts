@@ -1,5 +1,6 @@
 /** Divides an instance's card between the followed row's page, its labels, the count and the note. */
-import { bottom, clamp, rect, right } from '../../drawing/geometry.ts';
+import type { Rect } from '../../drawing/display-list.ts';
+import { bottom, center, clamp, rect, right } from '../../drawing/geometry.ts';
 import type { ClusterShape, InstancePlace } from './types.ts';
 
 const LINE_PX = 16;
@@ -92,4 +93,21 @@ export function withContents(bare: InstancePlace, shape: ClusterShape): Instance
   if (count && count.y > name.y + name.h / 2 && !note) return besideCount(place);
   const paged = underName(place);
   return paged.value || !shape.pageSubjects.includes(id) ? paged : overControls(place);
+}
+
+const MIN_SLOT = { w: 34, h: 16 };
+const RECORD_PX = 20;
+/** The height of the label under the record. */
+const LABEL_PX = 15;
+
+/** Returns the space for a replica's record to the right of the page, or null if the card is too small. */
+export function recordSlot({ box, value, count }: InstancePlace): Rect | null {
+  if (!value?.text || count) return null;
+  const { page, text } = value;
+  const isBeside = text.x > page.x;
+  const [x, end] = isBeside ? [text.x, right(box) - 6] : [right(page) + 4, right(box) - 3];
+  const maxY = bottom(page) - (isBeside ? LABEL_PX : 0);
+  const h = Math.min(RECORD_PX, maxY - page.y);
+  if (end - x < MIN_SLOT.w || h < MIN_SLOT.h) return null;
+  return rect(x, Math.min(center(page).y - h / 2, maxY - h), end - x, h);
 }

@@ -3,7 +3,6 @@
  * quiet, and the label takes the place that covers the least.
  */
 import type { ClusterModel } from '../../../../analysis/cluster-model/model.ts';
-import { isStreamActivity } from '../../../../analysis/cluster-model/value-model.ts';
 import type { Subject } from '../../../../text/subject.ts';
 import type { DisplayItem, MeasureText, Rect, Scene } from '../../drawing/display-list.ts';
 import { clamp, encloses, rect } from '../../drawing/geometry.ts';
@@ -13,6 +12,7 @@ import { isDeepEqual } from '../../drawing/same-items.ts';
 import { type SceneColors, sceneColors } from '../../theme/scene-colors.ts';
 import type { ClusterDisplay, ClusterViewport, Ring } from '../display.ts';
 import type { ClusterLayout } from '../layout/types.ts';
+import { isStreamActivity } from '../values/memory.ts';
 import { boundsOf } from './bounds.ts';
 import {
   type Callout,

@@ -1,11 +1,10 @@
 /** Draws the followed row's page in an instance's card, and what the instance last did with it. */
 import type { Note, Wordings } from '../../../../analysis/cluster-model/model.ts';
-import {
-  type Eviction,
-  isStreamActivity,
-  type MemoryValue,
-  type RowActivity,
-  type StreamActivity,
+import type {
+  Eviction,
+  MemoryValue,
+  RowActivity,
+  StreamActivity,
 } from '../../../../analysis/cluster-model/value-model.ts';
 import { formatCount } from '../../../../text/format.ts';
 import { quoteRowValue } from '../../../../text/word.ts';
@@ -13,8 +12,8 @@ import type { Rect } from '../../drawing/display-list.ts';
 import { bottom, center, overlaps, rect } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
 import type { InstancePlace } from '../layout/types.ts';
+import { recordSlot } from '../layout/value-page.ts';
 import { baselineAt, fitText, font, textColor } from '../marks.ts';
-import { recordSlot } from './replica-record.ts';
 import { drawValuePage } from './word.ts';
 
 const LINE_PX = 15;
@@ -23,6 +22,9 @@ interface Line extends Note {
   /** Starts the line with a square that has this share of the page's area. */
   readonly pageShare?: number;
 }
+
+export const isStreamActivity = (activity?: RowActivity | null): activity is StreamActivity =>
+  !!activity && 'lsn' in activity;
 
 export function activityLines(activity: RowActivity | null): readonly Line[] {
   switch (activity?.kind) {

@@ -1,37 +1,20 @@
 /** Draws the record that a replica has received: waiting beside its page, applied, or discarded. */
 import { easeCubicInOut } from 'd3-ease';
 import type { ClusterModel } from '../../../../analysis/cluster-model/model.ts';
-import {
-  isStreamActivity,
-  type StreamActivity,
-} from '../../../../analysis/cluster-model/value-model.ts';
+import type { StreamActivity } from '../../../../analysis/cluster-model/value-model.ts';
 import type { Point, Rect } from '../../drawing/display-list.ts';
-import { bottom, center, pointBetween, rect, right } from '../../drawing/geometry.ts';
+import { bottom, center, pointBetween, right } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
 import { progressSince } from '../columns/axis.ts';
 import type { FrameDisplay } from '../display.ts';
-import type { ClusterLayout, InstancePlace } from '../layout/types.ts';
+import type { ClusterLayout } from '../layout/types.ts';
+import { recordSlot } from '../layout/value-page.ts';
 import { isDurableIn, redoPen } from '../marks.ts';
-import { drawWord, recordWidth, recordWordings } from './word.ts';
+import { isStreamActivity } from '../values/memory.ts';
+import { drawWord, recordWidth, recordWordings } from '../values/word.ts';
 
-const MIN_SLOT = { w: 34, h: 16 };
-const RECORD_PX = 20;
-/** The height of the label under the record. */
-const LABEL_PX = 15;
 /** Playback skips idle time soon after an event, so the slide must be short. */
 const SLIDE_SECONDS = 0.35;
-
-/** Returns the space for a record to the right of the page, or null if the card is too small. */
-export function recordSlot({ box, value, count }: InstancePlace): Rect | null {
-  if (!value?.text || count) return null;
-  const { page, text } = value;
-  const isBeside = text.x > page.x;
-  const [x, end] = isBeside ? [text.x, right(box) - 6] : [right(page) + 4, right(box) - 3];
-  const maxY = bottom(page) - (isBeside ? LABEL_PX : 0);
-  const h = Math.min(RECORD_PX, maxY - page.y);
-  if (end - x < MIN_SLOT.w || h < MIN_SLOT.h) return null;
-  return rect(x, Math.min(center(page).y - h / 2, maxY - h), end - x, h);
-}
 
 function drawRecord(pen: Pen, { kind, value }: StreamActivity, box: Rect): void {
   const { redo: fill, redoStroke: stroke, onRedo, muted } = pen.colors;

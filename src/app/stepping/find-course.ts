@@ -98,7 +98,9 @@ export class CourseSearch<Request extends WithSteps> {
     const { timeUs, count } = this.#lastActive;
     if (event.timeUs <= timeUs + STUCK_AFTER_US && event.count <= count + MAX_LOOKAHEAD_EVENTS)
       return;
-    if (this.#waitsLong(this.#request, buildClusterView(this.#fork))) this.#lastActive = event;
+    const hasActAhead = this.#acts.some(({ before }) => before.timeUs >= event.timeUs);
+    if (hasActAhead || this.#waitsLong(this.#request, buildClusterView(this.#fork)))
+      this.#lastActive = event;
     else this.#outcome = 'stuck';
   }
 

@@ -1,10 +1,13 @@
 /** A storage node's work on the followed row's page, with the times that its own timers give. */
+
+import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
 import { pageRecordsBetween, pageVersionAt } from '../../../sim/aurora/storage/rebuild-page.ts';
 import type { PageRebuild, Segment } from '../../../sim/aurora/storage/segment.ts';
 import { coalesceNextPage, collectGarbage } from '../../../sim/aurora/storage/segment-collect.ts';
 import type { PageRebuildView } from '../../../sim/aurora/view/flight-view.ts';
 import type { HostView } from '../../../sim/aurora/view/view.ts';
 import { getSegment, getStorageNode, type World } from '../../../sim/aurora/view/view-actors.ts';
+import { segmentPageView } from '../../../sim/aurora/view/view-segment-contents.ts';
 import type { LogRecord } from '../../../sim/aurora/volume/record.ts';
 import { type RowAddress, valueInPage, valueInRecord } from '../../history/row/row-value.ts';
 import type { Context } from '../context.ts';
@@ -87,14 +90,19 @@ export function hasJustMerged(context: Context, { id }: HostView): boolean {
   const { row } = request;
   if (!row || options.follows || hasManyRows || lsnsPerColumn > 1) return false;
   const own = context.group.segments.find(({ host, kind }) => host === id && kind === 'full');
+  if (!own) return false;
+  const storedLsn = () =>
+    context.inspect((world) => segmentPageView(world, own.id, row.page)).stored.lsn;
+  // Garbage collection leaves a page alone that was coalesced beyond its floor.
+  const isMerge = (note: AuroraNote): boolean =>
+    note.type === 'collected'
+      ? storedLsn() <= note.floor
+      : note.type === 'coalesced' && note.page === row.page;
   let age = 0;
   for (const { notes, timeUs, envelope } of context.eventsNewestFirst()) {
     const isOld = view.timeUs - timeUs > MERGE_SPREAD_US || ++age > MAX_MERGE_EVENTS;
     if (isOld || envelope.type === 'QUERY') break;
-    const isMerge = notes.some(
-      (note) => note.type === 'collected' || (note.type === 'coalesced' && note.page === row.page),
-    );
-    if (isMerge && envelope.to === own?.id) return true;
+    if (envelope.to === own.id && notes.some(isMerge)) return true;
   }
   return false;
 }

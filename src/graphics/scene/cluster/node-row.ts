@@ -10,7 +10,7 @@ import type { Pen } from '../drawing/pen.ts';
 import type { LogColumns, NodePlace } from './layout/types.ts';
 import { cardRadius, drawCard, drawLabels } from './machine.ts';
 import { drawPageIcon, drawTag, fitText, font, TAG_FONT, tagWidth } from './marks.ts';
-import { hasLanes } from './pages/reconstruction.ts';
+import { hasLanes } from './pages/moving-record.ts';
 import { drawSegments } from './segments/chips.ts';
 import { drawValuePage } from './values/word.ts';
 

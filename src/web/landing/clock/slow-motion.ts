@@ -7,7 +7,7 @@ import { interventionsUpTo } from '../../../scenario/run.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import type { LandingScreen } from '../landing-screen.ts';
 
-const SECONDS = { load: 0.7, record: 0.6, allRecords: 3, send: 0.5, merge: 0.36 };
+const SECONDS = { load: 0.7, record: 0.6, allRecords: 3, send: 0.5, merge: 0.31 };
 
 function readStretch({ id, rebuild }: NodeModel, { flights }: ClusterModel): Stretch | [] {
   const count = rebuild ? rebuild.applied.length + rebuild.left.length : 0;

@@ -1,7 +1,8 @@
 /** Draws a redo record on its way from a node's log into a page. The log keeps its own. */
+import { easeSinInOut } from 'd3-ease';
 import type { CarriedRecord, TimeSpan } from '../../../../analysis/cluster-model/value-model.ts';
 import type { Point, Rect } from '../../drawing/display-list.ts';
-import { clamp, rect } from '../../drawing/geometry.ts';
+import { center, clamp, pointBetween, rect } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
 import { type Axis, columnOpacity } from '../columns/axis.ts';
 import type { FrameDisplay } from '../display.ts';
@@ -17,7 +18,12 @@ export interface PageRow {
   readonly layout: ClusterLayout;
 }
 
-export const MOVING_RECORD_PX = 18;
+const MOVING_RECORD_PX = 18;
+const LANED_ROW_PX = 56;
+
+/** True if the row has a free lane above its log, and another below. */
+export const hasLanes = ({ box, logY }: NodePlace): boolean =>
+  box.h >= LANED_ROW_PX && logY <= center(box).y + 2;
 
 /** Returns the share of `span` that has passed. With reduced motion, nothing leaves its start. */
 export const progressIn = (span: TimeSpan | null, display: FrameDisplay): number =>
@@ -26,10 +32,18 @@ export const progressIn = (span: TimeSpan | null, display: FrameDisplay): number
     : 0;
 
 /** A record that has scrolled out of view starts at the old end of the log. */
-export function placeInLog({ place, axis, layout }: PageRow, lsn: number): Point {
+function placeInLog({ place, axis, layout }: PageRow, lsn: number): Point {
   const k = axis.lsns.indexOf(lsn);
   const x = columnOpacity(axis, layout, k) === 1 ? axis.xs[k] : undefined;
   return { x: x ?? layout.columns.firstX, y: place.logY };
+}
+
+/** Returns where a record is after the share `t` of its way. It passes below the other records. */
+export function placeOnWay(row: PageRow, lsn: number, to: Point, t: number): Point {
+  const { place } = row;
+  const { x, y } = pointBetween(placeInLog(row, lsn), to, easeSinInOut(t));
+  const lanePx = hasLanes(place) ? Math.min(24, (place.box.h - MOVING_RECORD_PX) / 2 - 3) : 0;
+  return { x, y: y + lanePx * easeSinInOut(Math.min(1, 5 * t, 4 * (1 - t))) };
 }
 
 export function drawMovingRecord(

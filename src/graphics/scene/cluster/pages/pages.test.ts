@@ -69,8 +69,8 @@ describe.each([
       expect(find('page-value')?.text).toContain('book');
       expect(findIllegibleTexts(scene)).toEqual([]);
       for (const text of texts.filter(({ of }) => of === 'B1').map(textBounds)) {
-        expect(text.y).toBeGreaterThan(boxes.B1!.y);
-        expect(bottom(text)).toBeLessThan(bottom(boxes.B1!));
+        expect(text.y).toBeGreaterThan(boxes['B1']!.y);
+        expect(bottom(text)).toBeLessThan(bottom(boxes['B1']!));
       }
       run.until('record-applied');
     }

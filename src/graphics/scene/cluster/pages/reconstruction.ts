@@ -7,18 +7,17 @@ import { interpolateObject } from 'd3-interpolate';
 import type { Rebuild } from '../../../../analysis/cluster-model/model.ts';
 import type { PageCopy } from '../../../../analysis/cluster-model/value-model.ts';
 import type { Rect } from '../../drawing/display-list.ts';
-import { bottom, center, clamp, pointBetween, rect, right } from '../../drawing/geometry.ts';
+import { bottom, center, clamp, rect, right } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
 import type { FrameDisplay } from '../display.ts';
-import type { NodePlace } from '../layout/types.ts';
 import { cardRadius } from '../machine.ts';
 import { baselineAt, drawArrowhead, fitText, font, pageOutline, redoPen } from '../marks.ts';
 import { drawWord, pageWordings } from '../values/word.ts';
 import {
   drawMovingRecord,
-  MOVING_RECORD_PX,
+  hasLanes,
   type PageRow,
-  placeInLog,
+  placeOnWay,
   progressIn,
 } from './moving-record.ts';
 
@@ -26,12 +25,7 @@ import {
 const TRAVEL_SHARE = 0.7;
 const WIDE_COPY_PX = 116;
 const LINE_PX = 15;
-/** A row of this height has a free lane above its log, and another below. */
-const LANED_ROW_PX = 56;
 const LABEL_FONT = font(12, 600);
-
-export const hasLanes = ({ box, logY }: NodePlace): boolean =>
-  box.h >= LANED_ROW_PX && logY <= center(box).y + 2;
 
 function copyBox({ place: { box }, page, layout }: PageRow): Rect {
   const end = box.x + 6;
@@ -121,11 +115,7 @@ export function drawPageCopy(
   drawOrigin(pen, rebuild, box, row);
   drawCopy(pen, rebuild, copy, box, next !== null && t === 1);
   if (!next || t === 0 || t === 1) return;
-  const to = center(copyLines(home).row);
-  const { x, y } = pointBetween(placeInLog(row, next.lsn), to, easeSinInOut(t));
-  // The record passes below the older records and the node's name.
-  const lanePx = hasLanes(place) ? Math.min(24, place.box.h / 2 - MOVING_RECORD_PX / 2 - 3) : 0;
-  const dip = lanePx * easeSinInOut(Math.min(1, 5 * t, 4 * (1 - t)));
+  const at = placeOnWay(row, next.lsn, center(copyLines(home).row), t);
   // A read applies only durable records.
-  drawMovingRecord(redoPen(pen, true), next, { x, y: y + dip }, row);
+  drawMovingRecord(redoPen(pen, true), next, at, row);
 }

@@ -29,8 +29,11 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
   database: ['sim/database/advance.ts', 'sim/engine/kernel/kernel.ts'],
   simulator: ['scenario/open.ts'],
   'first-picture': ['graphics/scene/cluster/painter.ts', 'analysis/cluster-model/outside.ts'],
-  // The strip and the stepper's track share the code for dragging, and neither must load the other.
-  player: ['web/shell/start-first-screen.ts', 'web/frame/touch/drag.ts'],
+  player: [
+    'web/shell/start-first-screen.ts',
+    // The account and the stepper share these, and neither must load the other.
+    ...['web/frame/touch/drag.ts', 'text/action-line.ts'],
+  ],
   // What the account of a run shares with the app, so that a first kill needs neither it nor React.
   presets: [
     ...['scenario/preset-run.ts', 'scenario/acts/acts.ts', 'app/commands/step-keys.ts'],

@@ -15,6 +15,7 @@ import type { ClusterTarget } from './display.ts';
 import type { ClusterLayout, InstancePlace, MachinePlace, ZonePlace } from './layout/types.ts';
 import { zonePowerPoint } from './layout/zone-label.ts';
 import { iconBox, MIN_TARGET_PX, magnifierBeside, TOUCH_PX } from './menus/boxes.ts';
+import { extensionPx } from './pages/reconstruction.ts';
 import { segmentChips } from './segments/chips.ts';
 
 function actionVerb({ on, act }: ClickAction): string {
@@ -137,6 +138,15 @@ export function machineTargets(
   ].flat();
 }
 
+/** A node's box includes the copy of a page that it is reconstructing. */
+function nodeTargets(node: NodeModel, layout: ClusterLayout): readonly ClusterTarget[] {
+  const place = layout.nodes.get(node.id);
+  const px = place?.valuePage && node.rebuild?.copy?.next ? extensionPx(place.box, layout) : 0;
+  return machineTargets(node, place).map((target) =>
+    target.action ? { ...target, x: target.x - px, w: target.w + px } : target,
+  );
+}
+
 export function clusterTargets(
   { zones }: ClusterModel,
   layout: ClusterLayout,
@@ -156,7 +166,7 @@ export function clusterTargets(
     return [
       zoneTargets(zone, place),
       instances.flatMap((each) => machineTargets(each, layout.instances.get(each.id))),
-      nodes.flatMap((each) => machineTargets(each, layout.nodes.get(each.id))),
+      nodes.flatMap((each) => nodeTargets(each, layout)),
       more ?? [],
     ].flat();
   });

@@ -10,7 +10,7 @@ import {
   pageRecordsBetween,
 } from '../../../../sim/aurora/storage/rebuild-page.ts';
 import { getSegment } from '../../../../sim/aurora/view/view-actors.ts';
-import { bottom } from '../../drawing/geometry.ts';
+import { bottom, contains } from '../../drawing/geometry.ts';
 import { canvasInWindow } from '../../lesson-diagrams/window.testkit.ts';
 import { estimateTextWidth } from '../../measure.testkit.ts';
 import { findIllegibleTexts, sceneItems, sceneTexts, textBounds } from '../../texts.testkit.ts';
@@ -74,6 +74,12 @@ describe.each([
       }
       run.until('record-applied');
     }
+  });
+
+  it('a click on the copy kills its node', () => {
+    const { find, hitTargets } = draw(modelOf(firstRead().until('record-applied')));
+    const hit = hitTargets.filter((target) => contains(target, find('copy-value')!));
+    expect(hit.map(({ name }) => name)).toEqual(['Kill B1']);
   });
 
   it('a paused record stands where its time puts it, unless motion is reduced', () => {

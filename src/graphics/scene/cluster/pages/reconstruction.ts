@@ -10,6 +10,7 @@ import type { Rect } from '../../drawing/display-list.ts';
 import { bottom, center, clamp, rect, right } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
 import type { FrameDisplay } from '../display.ts';
+import type { ClusterLayout } from '../layout/types.ts';
 import { cardRadius } from '../machine.ts';
 import { baselineAt, drawArrowhead, fitText, font, pageOutline, redoPen } from '../marks.ts';
 import { drawWord, pageWordings } from '../values/word.ts';
@@ -27,9 +28,15 @@ const WIDE_COPY_PX = 116;
 const LINE_PX = 15;
 const LABEL_FONT = font(12, 600);
 
+const copyWidthPx = (node: Rect, { instanceX, instanceW }: ClusterLayout): number =>
+  clamp(node.x - instanceX - instanceW, 50, WIDE_COPY_PX);
+
+/** How far a node's box grows to the left while it holds a copy. */
+export const extensionPx = (node: Rect, layout: ClusterLayout): number =>
+  copyWidthPx(node, layout) - (layout.isNarrow ? 3 : 0);
+
 function copyBox({ place: { box }, page, layout }: PageRow): Rect {
-  const end = box.x + 6;
-  const w = clamp(end - layout.instanceX - layout.instanceW - 6, 50, WIDE_COPY_PX);
+  const [end, w] = [box.x + 6, copyWidthPx(box, layout)];
   const h = Math.max(page.h, Math.min(box.h - 8, 66));
   return rect(end - w, center(box).y - h / 2, w, h);
 }
@@ -110,7 +117,7 @@ export function drawPageCopy(
   if (!next && t === 0) return;
   const home = copyBox(row);
   const box = next ? home : interpolateObject(page, home)(easeSinInOut(t));
-  const grownPx = place.box.x - home.x + (layout.isNarrow ? 3 : 6);
+  const grownPx = extensionPx(place.box, layout);
   drawExtension(pen, row, grownPx * (next ? 1 : easeCubicOut(t)));
   drawOrigin(pen, rebuild, box, row);
   drawCopy(pen, rebuild, copy, box, next !== null && t === 1);

@@ -106,7 +106,7 @@ function drawLines(pen: Pen, all: readonly Line[], area: Rect, page: Rect): void
 
 /** These stand under the record itself, so they give the reason instead of the value. */
 const RECORD_STATES: Readonly<Record<StreamActivity['kind'], Wordings>> = {
-  queued: ['redo awaits “durable”', 'waits for “durable”', 'redo waits', 'waits'],
+  queued: ['waits for “durable”', 'redo waits', 'waits'],
   applied: ['redo applied', 'applied'],
   discarded: ['not cached: discarded', 'no page: discarded', 'discarded'],
 };

@@ -69,9 +69,7 @@ export function activityLines(activity: RowActivity | null): readonly Line[] {
       return [{ wordings: [...named, `record ${kind}`, `redo ${kind}`, kind], tone: 'plain' }];
     }
     case 'requested':
-      return [
-        { wordings: [`asking ${activity.host} for it`, `asks ${activity.host}`], tone: 'page' },
-      ];
+      return [{ wordings: [`asking ${activity.host}`, `asks ${activity.host}`], tone: 'page' }];
     case 'fetched':
       return [{ wordings: [`read from ${activity.host}`, `from ${activity.host}`], tone: 'page' }];
     case 'cache hit':
@@ -83,8 +81,11 @@ export function activityLines(activity: RowActivity | null): readonly Line[] {
   }
 }
 
-const placeWordings = ({ cached }: MemoryValue): Wordings =>
-  cached ? ['page in memory', 'in memory'] : ['page not in memory', 'not in memory', 'no page'];
+function placeWordings({ cached, activity }: MemoryValue): Wordings {
+  if (cached) return ['page in memory', 'in memory'];
+  const short = ['not in memory', 'no page'];
+  return activity?.kind === 'requested' ? short : ['page not in memory', ...short];
+}
 
 function drawLines(pen: Pen, all: readonly Line[], area: Rect, page: Rect): void {
   const lines = all.slice(Math.max(0, all.length - Math.floor(area.h / LINE_PX)));

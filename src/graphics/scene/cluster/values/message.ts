@@ -43,6 +43,7 @@ function spanOf(
   const columnEnd = instanceX + instanceW;
   if (kind === 'redo') return [columnEnd + (isNarrow ? -6 : 4), nodeX];
   if (kind === 'page') return [columnEnd - 2, nodeX + 6];
+  if (kind !== 'stream') return [columnEnd, right(bands)];
   // Between two cards, the redo stream leaves a phone's narrow column of wires to the other messages.
   if (isNarrow && instances.size === 2) return [instanceX + NARROW_ZONE_LABEL_PX, columnEnd - 7];
   if (instances.size === 2 && !hasWireLabel) return [instanceX, columnEnd + 2];

@@ -212,8 +212,9 @@ describe('an opened storage node', () => {
     ] as const)
       for (const opened of [{ id: 'B1' }, { id: 'B1', page: 24 }]) {
         const source = run.to(timeUs).source();
+        const count = opened.page ? /redo log: 2 records$/ : label;
         for (const size of BODY_SIZES)
-          expect(draw(source, { opened }, size).texts).toContainEqual(expect.stringMatching(label));
+          expect(draw(source, { opened }, size).texts).toContainEqual(expect.stringMatching(count));
         expectLegible(source, { opened });
       }
   });

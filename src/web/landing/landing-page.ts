@@ -31,7 +31,6 @@ import { LandingBar } from './bar/landing-bar.ts';
 import { CaptionBox } from './caption-box.ts';
 import { captionLinks } from './caption-links.ts';
 import { loadedDetails } from './details/load-details.ts';
-import type { createTrackControl } from './details/track-control.ts';
 import styles from './landing.module.css';
 import { LandingPresenter } from './landing-presenter.ts';
 import { type LandingScreen, offersQuorum } from './landing-screen.ts';
@@ -41,6 +40,7 @@ import type { PageTools } from './page-tools.ts';
 import { createScreenPicture } from './picture.ts';
 import { QuorumSelect } from './quorum-select.ts';
 import { TimelineMarks } from './timeline-marks.ts';
+import type { createTrackControl } from './track/track-control.ts';
 
 /** Display options that the rest of the app sets on the landing page. */
 export interface PageDisplayOptions {

@@ -2,11 +2,11 @@
 
 import { deriveClusterModel } from '../../../analysis/cluster-model/cluster-model.ts';
 import { createClusterRenderer } from '../../../graphics/scene/cluster/cluster-picture.ts';
+import { createTrackControl } from '../track/track-control.ts';
 import { openedCaption } from './opened-caption.ts';
 import { playingScreen } from './playing-screen.ts';
 import { describeRecordOrigin, recordTargets } from './record-origins.ts';
 import { steppingScreen } from './stepping-screen.ts';
-import { createTrackControl } from './track-control.ts';
 
 export const DETAILS = {
   deriveClusterModel,

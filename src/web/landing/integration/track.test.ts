@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { UserWriteSteps } from '../../../app/questions/runner/user-write-steps.ts';
-import { TrackFeed } from '../../../app/stepping/track/track-feed.ts';
 import { createHomeRun, HOME_START_POSITION } from '../../../scenario/home-run.ts';
 import { DEFAULT_RUN } from '../../../scenario/presets.ts';
 import { type FirstScreen, openFirstScreen, reopen } from '../stepping.testkit.ts';
+import { TrackFeed } from '../track/track-feed.ts';
 
 function withTrack(screen: FirstScreen) {
   const { player, stepper, frames } = screen;

@@ -2,13 +2,13 @@ import { describe, expect, it, vi } from 'vitest';
 import { createPausedTestApp, type TestApp } from '../../../app/app.testkit.ts';
 import { operateConsole } from '../../../app/replies/sql-console.testkit.ts';
 import { UNDONE_OUTCOME } from '../../../app/replies/sql-runner.ts';
-import { TrackFeed } from '../../../app/stepping/track/track-feed.ts';
 import { FIRST_SCREEN, SQL_SCREEN } from '../../../app/store/navigation/screen.ts';
 import { encodeLink } from '../../../scenario/links/link.ts';
 import { DEFAULT_RUN, findPreset } from '../../../scenario/presets.ts';
 import { findRunMismatches } from '../../questions/caption-claims/run-checks.testkit.ts';
 import { loadDetails } from '../details/load-details.ts';
 import { LandingPresenter } from '../landing-presenter.ts';
+import { TrackFeed } from '../track/track-feed.ts';
 
 await loadDetails();
 

@@ -1,13 +1,13 @@
 /** Maps a request's course to a track from 0 to 1, on which its steps are evenly spaced. */
 import { cumsum, pairs } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
+import type { Course, CourseStep } from '../../../app/stepping/find-course.ts';
 import {
   comparePositions,
   endOfInstant,
   type Micros,
   type Position,
 } from '../../../sim/engine/time.ts';
-import type { Course, CourseStep } from '../find-course.ts';
 
 /** A longer wait gets no more of the track, so that a failover leaves space for the messages around it. */
 const MAX_WAIT_US = 2_000;

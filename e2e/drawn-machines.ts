@@ -28,13 +28,13 @@ export async function readDrawn(page: Page): Promise<readonly Drawn[]> {
 export const drawnBox = async (page: Page, id: string): Promise<Rect> =>
   (await readDrawn(page)).find((each) => each.id === id)!;
 
-/** Returns the closed machines that show a power icon. */
+/** Returns the machines that show a power icon. */
 function killableIn(drawn: readonly Drawn[]): readonly Drawn[] {
   const has = (id: string) => drawn.some((each) => each.id === id);
   return drawn
     .filter(({ id }) => id.endsWith('.plate'))
     .map((plate) => ({ ...plate, id: plate.id.replace('.plate', '') }))
-    .filter(({ id }) => has(`${id}.icon-power`) && !has(`${id}.icon-close`));
+    .filter(({ id }) => has(`${id}.icon-power`));
 }
 
 /** Runs in the page. Returns the middles of the magnifiers that this kind of pointer gets to see. */
@@ -44,6 +44,16 @@ const readMagnifiers = (isTouch: boolean): readonly Point[] =>
     const { x, y, width, height } = (isTouch ? icon : icon.parentElement!).getBoundingClientRect();
     return { x: x + width / 2, y: y + height / 2 };
   });
+
+/** Runs in the page. An opened machine has a button for closing it, and for each page and record. */
+function readInsideButtons(): readonly Rect[] {
+  const close = document.querySelector('[data-tone=open][aria-expanded=true]');
+  const inside = document.querySelectorAll('[data-tone=info]:not([aria-hidden])');
+  return (close ? [close, ...inside] : []).map((button) => {
+    const { x, y, width, height } = button.getBoundingClientRect();
+    return { x: x - 2, y: y - 2, w: width + 4, h: height + 4 };
+  });
+}
 
 function gridIn({ x, y, w, h }: Rect): readonly Point[] {
   const shares = Array.from({ length: 9 }, (_, k) => k / 8);
@@ -56,6 +66,7 @@ export async function readKillPoints(page: Page, isTouch: boolean) {
   const menus = drawn.filter(({ id }) => /^\w+\.icon-menu$/.test(id)).map(center);
   const icons = [...menus, ...(await page.evaluate(readMagnifiers, isTouch))];
   const exceptions = [
+    ...(await page.evaluate(readInsideButtons)),
     ...icons.map((at) => insetRect({ ...at, w: 0, h: 0 }, -21, -25)),
     ...drawn.filter(({ role }) => role === 'flight').map((box) => insetRect(box, -4)),
     // A small record's button is up to 24 pixels wide.
@@ -78,7 +89,11 @@ export const findStrayPoints = (machines: Awaited<ReturnType<typeof readKillPoin
       const top = document
         .elementsFromPoint(x, y)
         .find((each) => !each.matches('[data-tone=drop]'));
-      return top?.matches(`[data-target="${id}"]`) ? [] : `${id} at ${x}, ${y}: ${top?.ariaLabel}`;
+      return top?.matches(
+        `[data-target="${id}"], [data-tone=kill][aria-hidden]:has(+ [data-target="${id}"])`,
+      )
+        ? []
+        : `${id} at ${x}, ${y}: ${top?.ariaLabel}`;
     }),
   );
 

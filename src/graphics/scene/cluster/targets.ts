@@ -79,7 +79,7 @@ function zoneTargets(zone: ZoneModel, place: ZonePlace): readonly ClusterTarget[
   ];
 }
 
-/** An opened machine is killed by its name only, so that exploring its inside is safe. */
+/** An opened machine's own button is its header, so that the arrow keys can reach what is inside. */
 function openedBoxes({ box, name, power, magnifier, menu }: MachinePlace) {
   const endX = menu ? menu.x - MIN_TARGET_PX / 2 : (power?.x ?? right(name)) + 18;
   const lensX = magnifier && Math.max(magnifier.x - TOUCH_PX / 2, (power?.x ?? 0) + 11);
@@ -131,7 +131,9 @@ export function machineTargets(
   const label = place.isOpen
     ? { name: `Close ${name}`, opens: null }
     : { name: `Look inside ${name}`, opens: { id } };
+  const body = { id: `body:${id}`, name: kill.name, entity: null, action, isPointerOnly: true };
   return [
+    place.isOpen ? { ...body, ...place.box } : [],
     kill,
     lens ? { id: `open:${id}`, entity: null, ...label, ...lens } : [],
     menu ? menuTarget(kill.entity, name, menu) : [],

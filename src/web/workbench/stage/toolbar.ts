@@ -11,7 +11,8 @@ import {
 } from '../../../graphics/scene/drawing/spatial-navigation.ts';
 
 /** The arrow keys skip magnifiers, whose action has a key of its own and a place in the menu. */
-export const isKeyStop = (target: ClusterTarget): boolean => !isMagnifier(target);
+export const isKeyStop = (target: ClusterTarget): boolean =>
+  !isMagnifier(target) && !target.isPointerOnly;
 
 /**
  * Returns the target that a navigation key moves focus to. Left and right follow the list, and so reach

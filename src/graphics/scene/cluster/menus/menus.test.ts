@@ -52,7 +52,7 @@ describe.each(SIZES)('at $widthPx × $heightPx', (size) => {
     const picture = draw(size, options);
     const covered = picture.hitTargets.filter((target) => {
       const { x, y } = center(elementBox(target, picture.hitTargets));
-      return hitTargetAt(picture, x, y) !== target;
+      return !target.isPointerOnly && hitTargetAt(picture, x, y) !== target;
     });
     expect(covered.map(({ id }) => id)).toEqual([]);
     expect(findIllegibleTexts(picture.scene)).toEqual([]);

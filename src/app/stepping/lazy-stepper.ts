@@ -3,6 +3,7 @@ import type { Run } from '../../scenario/run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { Emitter } from '../../sim/engine/emitter.ts';
 import type { Position } from '../../sim/engine/time.ts';
+import { afterSeek } from '../run/after-seek.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { isTypedSelection, type StepSelection } from './step-selection.ts';
 import type { Stepper } from './stepper.ts';
@@ -25,6 +26,9 @@ export class LazyStepper {
   readonly subscribe = this.#changes.subscribe;
   #stepper: Stepper | null = null;
   #pendingDrops = 0;
+  /** How far the run had played when the user went back to an earlier write. */
+  #live: { readonly run: Run; readonly at: Position; readonly selection: string | null } | null =
+    null;
   /** Ends stepping at the SQL tab's results. The small player alone has no such tab. */
   returnToSql: (() => void) | null = null;
   /** Set while “Watch it happen” has the step bar and its keys. By default, `leave` seeks to `returnTo`. */
@@ -67,9 +71,20 @@ export class LazyStepper {
     if (this.replay) this.replay.leave();
     else if (this.leadsToSql()) this.returnToSql?.();
     else {
+      const [player, live] = [this.#player, this.#live];
+      const returns = live?.run === player.run() && live.selection === this.#selection.getState();
       this.stop();
-      if (plays) this.#player.play();
+      if (returns) player.seek(live.at);
+      if (plays && returns) void afterSeek(player, () => player.play());
+      else if (plays) player.play();
     }
+  }
+
+  /** `leave` then returns to the present, unless the user has changed the run. */
+  async followPastWrite(arrivalCount: number): Promise<void> {
+    const [run, at] = [this.#player.run(), this.#player.edge()];
+    await this.#run((stepper) => stepper.followPastWrite(arrivalCount));
+    this.#live = { run, at, selection: this.#selection.getState() };
   }
 
   /** Runs `drop`, and steps through the affected write if it resolves to true. */

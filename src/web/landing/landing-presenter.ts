@@ -330,7 +330,7 @@ export class LandingPresenter {
     if (!loadedDetails() && !(await this.#loadDetails())) return;
     this.#handle.stepper.replay?.leave(false);
     this.opened.choose(undefined);
-    await this.#handle.stepper.loaded?.followPastWrite(arrivalCount);
+    await this.#handle.stepper.followPastWrite(arrivalCount);
   }
 
   async readBack(): Promise<void> {

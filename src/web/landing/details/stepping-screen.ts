@@ -21,6 +21,7 @@ import {
   writeOf,
 } from '../../../lessons/captions/stepper/step-moment.ts';
 import { keywordOf, typedCaption } from '../../../lessons/captions/stepper/typed-captions.ts';
+import { isReadersWrite } from '../../../lessons/captions/stepper/word-acts.ts';
 import { writeStepCaption } from '../../../lessons/captions/stepper/write-captions.ts';
 import { storyPlace } from '../../../lessons/course/story-place.ts';
 import { isInvitedCrash, withCrashPrompt } from '../../../lessons/story/your-write/crash.ts';
@@ -120,11 +121,11 @@ export function steppingScreen(
   leadsToSql: boolean,
 ): ScreenContent {
   const action = stepper.nextAction();
-  const { isTyped } = step;
+  const [{ isTyped }, write] = [step, writeOf(step)];
   const returnsToSql = leadsToSql && action.kind === 'return';
   const exitLabel = leadsToSql ? BACK_TO_SQL : 'Back to live';
   const steps = {
-    story: writeOf(step) && !isTyped ? storyPlace('your-write') : null,
+    story: write && isReadersWrite(write) && !isTyped ? storyPlace('your-write') : null,
     title: titleOf(step),
     ...stepPlace(action, step),
     action: action.kind,

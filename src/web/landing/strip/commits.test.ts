@@ -147,6 +147,14 @@ describe('a dot’s write', () => {
     expect(screen().caption.detail).not.toContain('replaced');
   });
 
+  it('returns to the present with “Back to live”', async () => {
+    const { player, app, settle } = await stepThroughDot();
+    const edge = player.edge();
+    expect(player.position()).not.toEqual(edge);
+    await settle(app.playing.stepper.leave(false));
+    expect(player.position()).toEqual(edge);
+  });
+
   it('is still the reader’s word, and not typed SQL', async () => {
     const { player, presenter, app, next, settle } = await receive(linkTo(scriptedRun([]), 215));
     await next();

@@ -27,7 +27,10 @@ describe('the stepper', () => {
     ['. . . . . .', 'so it asks one storage node, B1.'],
     ['B1 . . . . . .', 'and has not noticed that B1 is down.'],
     ['. . . W', 'This write is on one disk so far. Records in flight can still arrive.'],
-    ['A1 B1 C1 . . . . W', 'This write is on three disks. Read replica R1 can take over.'],
+    [
+      'A1 B1 C1 . . . . W',
+      'This write is on three disks. A new writer will need more storage nodes.',
+    ],
     ['. W A1 B1', `${RECOVERY_QUORUMS} Recovery will have four.`],
     ['. W A1 B1 C1 . . .', `reopen for writes. ${RECOVERY_QUORUMS} A1, B1, and C1 are down.`],
     ['. W A1 A2 B1 C1 . .', `find every commit. ${RECOVERY_QUORUMS} Four nodes are down.`],

@@ -12,6 +12,7 @@ import {
   idleLandingRun,
   openFirstScreen,
 } from '../../../web/landing/stepping.testkit.ts';
+import { TrackFeed } from '../../../web/landing/track/track-feed.ts';
 import { sqlAct } from '../../incidents/incident-run.ts';
 import { readLine, writeLine } from '../stepper/step-line.ts';
 import { isReadMoment, isWriteMoment } from '../stepper/step-moment.ts';
@@ -41,9 +42,13 @@ async function send({ player }: FirstScreen, session: number, text: string): Pro
   if (result !== 'found') throw new Error(`${sql} did not arrive`);
 }
 
+const trackOf = ({ player, frames, stepper }: FirstScreen) =>
+  new TrackFeed(player, frames, () => {}).trackOf(stepper.loaded!.follower())!;
+
 const MOVES: Readonly<Record<string, (screen: FirstScreen, argument: string) => unknown>> = {
   next: (screen) => screen.press(),
   click: (screen, id) => screen.click(id),
+  drag: (screen, percent) => screen.player.seek(trackOf(screen).positionAt(Number(percent) / 100)),
   drop: (screen, id) => screen.drop(id),
   isolate: ({ presenter }, target) => presenter.act({ op: 'isolate', target, on: true }),
   destroy: ({ presenter }, target) => presenter.act({ op: 'lose', target }),
@@ -84,7 +89,8 @@ export async function* playSituation(situation: string) {
   for (const [verb, argument] of moves.flatMap(parseMoves)) {
     await MOVES[verb]!(screen, argument);
     await screen.player.settled();
-    yield { move: `${verb} ${argument}`.trim(), screen };
+    const track = verb === 'drag' ? trackOf(screen).steps.map(({ label }) => label) : [];
+    yield { move: `${verb} ${argument} ${track.join(' · ')}`.trim(), screen };
   }
 }
 

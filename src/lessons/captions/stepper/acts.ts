@@ -114,8 +114,11 @@ const failedParts = (moment: StepMoment<unknown>) =>
 function nameTarget(moment: StepMoment<unknown>, act: Act): string {
   if (isDropAct(act)) return act.op === 'drop-ack' ? 'lost ack' : 'lost redo';
   if ('az' in act) return `zone ${act.az}`;
-  const machine = isInstanceAct(moment, act) ? 'instance' : 'storage node';
-  return `${stepActKind(act) === 'fault' ? 'failed' : 'returning'} ${machine}`;
+  const isFault = stepActKind(act) === 'fault';
+  // The rows are close together, so a node's label may have to stand on its neighbor.
+  if ('target' in act && !isInstanceAct(moment, act))
+    return `${act.target} ${isFault ? 'failed' : 'returns'}`;
+  return `${isFault ? 'failed' : 'returning'} instance`;
 }
 
 /** Points at the part that the user's act hit. */

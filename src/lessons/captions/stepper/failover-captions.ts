@@ -92,10 +92,13 @@ function describeRecords(moment: WriteMoment): string {
   return `${disks}${isBeingStored(moment) ? ' so far' : ''}.`;
 }
 
-function describeSuccessor({ view, request }: WriteMoment): string {
+function describeSuccessor(moment: WriteMoment): string {
+  const { view, request } = moment;
   const writer = findInstanceView(view, responsibleInstance(request));
   if (writer && isNodeRestarting(writer)) return 'Recovery starts once a writer is ready.';
   const target = findPreferredInstance(view) ?? findFailoverTarget(view);
+  if (target && countUsableSegments(moment) < quorumsOf(moment).writeQuorum)
+    return 'A new writer will need more storage nodes.';
   return target
     ? `${target.id.startsWith('R') ? 'Read replica ' : ''}${target.id} can take over.`
     : 'No read replica can take over.';

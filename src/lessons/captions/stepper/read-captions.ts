@@ -96,7 +96,7 @@ function stageCaption(moment: ReadMoment): StepCaption {
     return {
       id: 'read.no-writer',
       headline: 'The read must wait for a connection.',
-      detail: 'The client retries until a database server accepts it.',
+      detail: 'The client retries until a database server accepts it, or its time runs out.',
       claim: { isClientWaiting: true },
       subject: { parts: ['client'], label: 'waiting to connect', phrase: 'The client' },
     };

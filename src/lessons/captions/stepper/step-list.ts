@@ -91,8 +91,8 @@ export const coalescingLabels = ({ steps: [, first, second] }: Coalescing) => ({
   waiting: 'In the log',
   coalesced: ON_DISK_LABEL,
   // Garbage collection does both at once for a page with few records.
-  discarded: first?.at.timeUs === second?.at.timeUs ? ON_DISK_LABEL : 'Record discarded',
-  timeout: 'Still in the log',
+  discarded: first?.at.timeUs === second?.at.timeUs ? ON_DISK_LABEL : 'Discarded',
+  timeout: 'Timeout',
   annulled: 'Lost',
 });
 

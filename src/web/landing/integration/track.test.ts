@@ -113,6 +113,14 @@ describe('the track of a write', () => {
     expect(screen.outcome()).toBe(outcome);
   });
 
+  it('promises no takeover while too few nodes are left', async () => {
+    const screen = await startWrite();
+    screen.drag(0.3);
+    await screen.click('B1', 'B2', 'C1', 'W');
+    expect(screen.seen().detail).toContain('will need more storage nodes');
+    expect(screen.labels().at(-1)).toBe('Stuck');
+  });
+
   it('finds a failover in time slices, without moving the run', async () => {
     const screen = await startWrite();
     await screen.click('W');

@@ -43,7 +43,7 @@ function findProblems({ scene, boxes, hitTargets }: ClusterPicture): readonly st
     ...kills.flatMap((a, k) =>
       kills
         .slice(k + 1)
-        .filter((b) => overlaps(a, b))
+        .filter((b) => overlaps(a, b) && a.id !== `body:${b.id}`)
         .map((b) => `${a.id} covers ${b.id}`),
     ),
   ];

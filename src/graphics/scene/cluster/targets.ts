@@ -12,6 +12,7 @@ import { bottom, rect, right } from '../drawing/geometry.ts';
 import type { EntityRef } from '../drawing/picture.ts';
 import { clientBox } from './client.ts';
 import type { ClusterTarget } from './display.ts';
+import { wireColumnPx } from './layout/routes.ts';
 import type { ClusterLayout, InstancePlace, MachinePlace, ZonePlace } from './layout/types.ts';
 import { zonePowerPoint } from './layout/zone-label.ts';
 import { iconBox, MIN_TARGET_PX, magnifierBeside, TOUCH_PX } from './menus/boxes.ts';
@@ -143,7 +144,10 @@ export function machineTargets(
 /** A node's box includes the copy of a page that it is reconstructing. */
 function nodeTargets(node: NodeModel, layout: ClusterLayout): readonly ClusterTarget[] {
   const place = layout.nodes.get(node.id);
-  const px = place?.valuePage && node.rebuild?.copy?.next ? extensionPx(place.box, layout) : 0;
+  const px =
+    place?.valuePage && node.rebuild?.copy?.next
+      ? Math.min(extensionPx(place.box, layout), wireColumnPx(layout))
+      : 0;
   return machineTargets(node, place).map((target) =>
     target.action ? { ...target, x: target.x - px, w: target.w + px } : target,
   );

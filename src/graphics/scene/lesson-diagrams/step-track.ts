@@ -28,7 +28,7 @@ export interface StepTrack {
 
 const SIZES = {
   low: { h: 24, grip: 20, gripW: 34, text: 12, clockW: 112 },
-  compact: { h: 38, grip: 22, gripW: 34, text: 12, clockW: 62 },
+  compact: { h: 35, grip: 20, gripW: 34, text: 12, clockW: 62 },
   usual: { h: 46, grip: 24, gripW: 68, text: 13, clockW: 200 },
   hall: { h: 58, grip: 30, gripW: 84, text: 16, clockW: 246 },
 };

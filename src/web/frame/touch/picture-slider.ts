@@ -2,6 +2,9 @@ import { createElement } from '../../../graphics/host/dom.ts';
 import type { PictureSlider } from '../../../graphics/scene/lesson-diagrams/diagram.ts';
 import { bindDrag, fractionAt } from './drag.ts';
 
+/** The invisible thumb can be taller than a track, and must neither take clicks nor scroll the page. */
+const PLACEMENT = 'position:absolute;z-index:2;min-height:0;contain:paint';
+
 /** The share of the window's height by which browsers scroll for these keys. */
 const PAGE_SCROLLS: Readonly<Record<string, number>> = { PageUp: -0.875, PageDown: 0.875 };
 
@@ -93,7 +96,7 @@ export function createSliderControl(container: HTMLElement, { onInput, onDrag }:
     const { box, stops, value, valueText } = slider;
     if (!before) container.append(node);
     if (box !== before?.box)
-      node.style.cssText = `position:absolute;z-index:2;left:${box.x}px;top:${box.y}px;width:${box.w}px;height:${box.h}px`;
+      node.style.cssText = `${PLACEMENT};left:${box.x}px;top:${box.y}px;width:${box.w}px;height:${box.h}px`;
     if (value !== before?.value || valueText !== before.valueText || stops !== before.stops)
       renderValue(slider);
   }

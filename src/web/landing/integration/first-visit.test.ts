@@ -12,8 +12,14 @@ const openedId = ({ presenter }: FirstScreen) => presenter.screen().model.opened
 
 it('reconstructs a page during playback without moving any machine', () => {
   const { player, presenter } = visit();
+  // The reconstructing node grows to the left, to hold its copy of the page.
   const placed = () =>
-    pictureOf(presenter.screen()).hitTargets.map(({ x, y, w, h }) => [x, y, w, h]);
+    pictureOf(presenter.screen()).hitTargets.map(({ id, x, y, w, h }) => [
+      id === 'B1' || x,
+      y,
+      Math.round(x + w),
+      h,
+    ]);
   const before = placed();
   player.seek(endOfInstant(256_000));
   let description = '';

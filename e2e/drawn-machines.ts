@@ -48,7 +48,7 @@ const readMagnifiers = (isTouch: boolean): readonly Point[] =>
 /** Runs in the page. An opened machine has a button for closing it, and for each page and record. */
 function readInsideButtons(): readonly Rect[] {
   const close = document.querySelector('[data-tone=open][aria-expanded=true]');
-  const inside = document.querySelectorAll('[data-tone=info]:not([aria-hidden])');
+  const inside = document.querySelectorAll('[data-tone=info]');
   return (close ? [close, ...inside] : []).map((button) => {
     const { x, y, width, height } = button.getBoundingClientRect();
     return { x: x - 2, y: y - 2, w: width + 4, h: height + 4 };

@@ -276,6 +276,18 @@ function rowTargets({ links }: PageLayout, { built }: OpenedPage): ClusterTarget
   });
 }
 
+/** As in a closed node's log, only a mouse selects a record. */
+const chainTargets = (nodeId: string, { chain }: PageLayout): readonly ClusterTarget[] =>
+  (chain?.entries ?? []).map(({ box, lsn }) => ({
+    ...box,
+    id: `log:${nodeId}:${lsn}`,
+    name: `Show redo record ${lsn}`,
+    entity: null,
+    lsn,
+    isPointerOnly: true,
+    ignoresTouch: true,
+  }));
+
 export function layoutPageInterior(
   node: NodeInterior,
   page: OpenedPage,
@@ -324,6 +336,7 @@ export function layoutPageInterior(
     targets: [
       ...(node.isPageChosen ? [backTarget(row.id, frame)] : []),
       ...rowTargets(layout, page),
+      ...chainTargets(row.id, layout),
     ],
     boxes: { [`page:${page.stored.no}`]: (page.built ? layout.built : layout.stored).box },
     description: describeOpenedPage(row.id, page, layout.hasLsns),

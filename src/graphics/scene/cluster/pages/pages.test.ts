@@ -10,7 +10,8 @@ import {
   pageRecordsBetween,
 } from '../../../../sim/aurora/storage/rebuild-page.ts';
 import { getSegment } from '../../../../sim/aurora/view/view-actors.ts';
-import { bottom, contains } from '../../drawing/geometry.ts';
+import { bottom, center, contains } from '../../drawing/geometry.ts';
+import { hitTargetAt } from '../../drawing/picture.ts';
 import { canvasInWindow } from '../../lesson-diagrams/window.testkit.ts';
 import { estimateTextWidth } from '../../measure.testkit.ts';
 import { findIllegibleTexts, sceneItems, sceneTexts, textBounds } from '../../texts.testkit.ts';
@@ -80,6 +81,16 @@ describe.each([
     const { find, hitTargets } = draw(modelOf(firstRead().until('record-applied')));
     const hit = hitTargets.filter((target) => contains(target, find('copy-value')!));
     expect(hit.map(({ name }) => name)).toEqual(['Kill B1']);
+  });
+
+  it('a click in an opened page selects a listed record, and otherwise kills the node', () => {
+    const { texts, hitTargets } = draw(readOf(5, 5));
+    const nameAt = (start: string) => {
+      const { x, y } = center(textBounds(texts.find(({ text }) => text.startsWith(start))!));
+      return hitTargetAt({ hitTargets }, x, y)?.name;
+    };
+    expect(nameAt('5: ')).toMatch(/^Show redo record \d+$/);
+    expect(nameAt('on disk')).toBe('Kill B1');
   });
 
   it('a paused record stands where its time puts it, unless motion is reduced', () => {

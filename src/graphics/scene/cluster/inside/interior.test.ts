@@ -210,9 +210,11 @@ describe('an opened storage node', () => {
       [17_000, /^\d+ earlier/],
       [60_000, /^15 earlier/],
     ] as const)
-      for (const opened of [{ id: 'B1' }, { id: 'B1', page: 24 }]) {
+      for (const [opened, count] of [
+        [{ id: 'B1' }, label],
+        [{ id: 'B1', page: 24 }, /redo log: 2 records$/],
+      ] as const) {
         const source = run.to(timeUs).source();
-        const count = opened.page ? /redo log: 2 records$/ : label;
         for (const size of BODY_SIZES)
           expect(draw(source, { opened }, size).texts).toContainEqual(expect.stringMatching(count));
         expectLegible(source, { opened });

@@ -8,6 +8,7 @@ import type { World } from '../../sim/aurora/view/view-actors.ts';
 import { comparePositions, type Position } from '../../sim/engine/time.ts';
 import { EVENTS_PER_CLOCK_CHECK } from '../clock/sliced-task.ts';
 import type { RunPlayer } from '../run/run-player.ts';
+import { stepAhead } from '../run/step-ahead.ts';
 import { type ActStep, actSteps } from './act-steps.ts';
 import {
   blocksFailover,
@@ -74,7 +75,7 @@ export class CourseSearch<Request extends WithSteps> {
   /** Simulates a few events. Returns false once the search is over. */
   advance(): boolean {
     for (let left = EVENTS_PER_CLOCK_CHECK; left > 0 && !this.#outcome; left--) {
-      const event = this.#fork.step();
+      const event = stepAhead(this.#fork);
       // A kill in the instant of the outcome still belongs to the request.
       if (this.#kind.isFinished(this.#request) && event?.timeUs !== this.#end.timeUs)
         this.#outcome = 'finished';

@@ -1,4 +1,5 @@
 import type { RunPlayer } from '../../app/run/run-player.ts';
+import { stepAhead } from '../../app/run/step-ahead.ts';
 import type { Run } from '../../scenario/run.ts';
 import { formatClockTime } from '../../sim/aurora/narration/clock-text.ts';
 import { memoize } from '../../sim/engine/memoize.ts';
@@ -17,7 +18,7 @@ const MAX_IDLE_US = seconds(5);
  * simulates the events up to there, so the slider grows only when playback passes its end.
  */
 export function eventTimeline(player: RunPlayer): Timeline {
-  const copyOf = memoize((_run: Run) => player.forkBeforeAct(-1));
+  const copyOf = memoize((_run: Run) => ({ world: player.forkBeforeAct(-1), isStalled: false }));
   const endUs = (): number => {
     const us = player.scriptEndUs() ?? Infinity;
     return us < player.edge().timeUs ? Infinity : us;
@@ -29,8 +30,10 @@ export function eventTimeline(player: RunPlayer): Timeline {
     while (max < to) max = Math.ceil(max * GROWTH_FACTOR);
     if (endUs() === Infinity || max > MAX_COUNTED_EVENTS) return max;
     const copy = copyOf(player.run());
-    while (copy.count < max && copy.hasEventBy(endOfInstant(endUs()))) copy.step();
-    return Math.min(max, copy.count);
+    const { world } = copy;
+    while (!copy.isStalled && world.count < max && world.hasEventBy(endOfInstant(endUs())))
+      copy.isStalled = !stepAhead(world);
+    return Math.min(max, world.count);
   };
   return {
     read: () => ({

@@ -1,0 +1,16 @@
+import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
+import { StallError } from '../../sim/engine/stall.ts';
+import type { RunFork } from './run-timeline.ts';
+
+/**
+ * Steps a copy of the run while the page is drawn. Returns null if the engine stalls, which the
+ * player reports once the run itself gets there.
+ */
+export function stepAhead(copy: Pick<RunFork, 'step'>): AuroraEvent | null {
+  try {
+    return copy.step();
+  } catch (error) {
+    if (error instanceof StallError) return null;
+    throw error;
+  }
+}

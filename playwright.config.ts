@@ -23,7 +23,7 @@ export default defineConfig({
   reporter: [['list']],
   use: {
     baseURL,
-    // Most tests cover the workbench. Stored settings that predate the landing page make the app
+    // Most tests cover the workbench. Stored settings that predate the sandbox make the app
     // open the workbench directly.
     storageState: {
       cookies: [],

@@ -4,7 +4,7 @@
  * request fails them. A test that expects errors checks the `pageErrors` fixture and then empties
  * it.
  *
- * Tests open the workbench unless they use `FIRST_VISIT`, which opens the landing page.
+ * Tests open the workbench unless they use `FIRST_VISIT`, which opens the sandbox.
  * `page-api.ts` controls the simulation through `window.redoscope`, and `workbench-page.ts` and
  * `sql.ts` operate the UI.
  */

@@ -246,18 +246,18 @@ const layers: Readonly<Record<string, Layer>> = {
     // The manifest is the only source of the version number.
     files: ['../package.json'],
   },
-  // The frame, the small player and its two other hosts may not import React.
+  // The frame, the sandbox and its two other hosts may not import React.
   'web/frame': { imports: belowWeb },
-  'web/landing': { imports: ['web/frame', ...belowWeb, ...pureD3, 'zustand/vanilla'] },
+  'web/sandbox': { imports: ['web/frame', ...belowWeb, ...pureD3, 'zustand/vanilla'] },
   'web/tours': { imports: ['web/frame', ...belowWeb] },
-  'web/embed': { imports: ['web/tours', 'web/landing', 'web/frame', ...belowWeb] },
+  'web/embed': { imports: ['web/tours', 'web/sandbox', 'web/frame', ...belowWeb] },
   'web/standalone': {
-    imports: ['web/embed', 'web/landing', 'web/frame', 'app', 'graphics/host', ...belowRender],
+    imports: ['web/embed', 'web/sandbox', 'web/frame', 'app', 'graphics/host', ...belowRender],
   },
   'web/kit': { imports: ['web/frame', ...belowWeb, ...react, 'uqr'] },
   'web/screen': { imports: ['web/kit', 'web/frame', ...belowWeb, ...react] },
   'web/course': { imports: belowScreens },
-  'web/questions': { imports: ['web/course', 'web/landing', ...belowScreens] },
+  'web/questions': { imports: ['web/course', 'web/sandbox', ...belowScreens] },
   'web/practice': { imports: belowScreens },
   'web/log': { imports: ['web/practice', ...belowScreens] },
   'web/incidents': { imports: belowScreens },
@@ -267,7 +267,7 @@ const layers: Readonly<Record<string, Layer>> = {
   'web/share': {
     imports: [
       'web/embed',
-      'web/landing',
+      'web/sandbox',
       'web/offline',
       ...belowScreens,
       'd3-array',
@@ -279,12 +279,12 @@ const layers: Readonly<Record<string, Layer>> = {
     lazy: ['mediabunny'],
   },
   'web/workbench': {
-    imports: ['web/landing', ...screens, ...tools, ...belowScreens, 'cmdk', 'd3-array'],
+    imports: ['web/sandbox', ...screens, ...tools, ...belowScreens, 'cmdk', 'd3-array'],
   },
   'web/shell': {
     imports: [
       'web/embed',
-      'web/landing',
+      'web/sandbox',
       'web/tours',
       'web/workbench',
       ...screens,
@@ -306,7 +306,7 @@ const layers: Readonly<Record<string, Layer>> = {
     imports: ['graphics/render', 'graphics/scene', 'lessons/course', 'lessons/names.ts', 'lessons'],
   },
   'web/transcript': {
-    imports: ['web/reference', 'web/landing', 'app', 'graphics/render', ...belowRender],
+    imports: ['web/reference', 'web/sandbox', 'app', 'graphics/render', ...belowRender],
   },
   'node/package': {
     imports: ['app', 'scenario', 'verify', 'sim/aurora', 'sim/engine', 'node:', 'vite'],
@@ -339,7 +339,7 @@ const layers: Readonly<Record<string, Layer>> = {
     imports: [
       'web/frame',
       'web/embed',
-      'web/landing',
+      'web/sandbox',
       'app',
       'graphics/host',
       'web/offline',

@@ -3,8 +3,8 @@ import { CHAPTERS } from '../../src/lessons/chapters/chapters.ts';
 import { proseToPlainText } from '../../src/lessons/glossary/prose.ts';
 import { courseLink, openLesson } from '../course-page.ts';
 import { expect, expectAccessible, FAST_PLAYBACK, FIRST_VISIT, test } from '../fixtures.ts';
-import { headerPlace, questionsButton } from '../landing/question-page.ts';
 import { evaluateWhenSettled, openPage } from '../page-api.ts';
+import { headerPlace, questionsButton } from '../sandbox/question-page.ts';
 import { PHONE } from '../viewport-sizes.ts';
 import { selectBySearch } from '../workbench-page.ts';
 

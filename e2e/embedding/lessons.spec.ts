@@ -59,7 +59,7 @@ test('an embedded question plays without the app’s header, storage or history'
   await expect(page.getByRole('button', { name: 'Restart B1' })).toBeVisible();
 });
 
-test('a host that controls a moment in a lesson gets the small player', async ({ page }) => {
+test('a host that controls a moment in a lesson gets the sandbox', async ({ page }) => {
   await openHost(
     page,
     `<redo-scope src="${momentLink(3_000, [], { q: 'own' })}" style="height:720px"></redo-scope>`,

@@ -14,7 +14,7 @@ const dropFile = (page: Page, name: string, text: string): Promise<void> =>
     { name, text },
   );
 
-test.describe('on the landing page', () => {
+test.describe('on the sandbox', () => {
   test.use(FIRST_VISIT);
 
   test('the report of a dropped file offers the other reading', async ({ page }) => {

@@ -77,7 +77,7 @@ export function readScreen(suggestedAction: string): Screen {
   const identify = (): Pick<Screen, 'kind' | 'place'> => {
     const view = textOf('[aria-label=Views] [aria-selected=true]');
     if (view) return { kind: 'workbench', place: view };
-    // The small player is the only screen outside React's root.
+    // The sandbox is the only screen outside React's root.
     if (all('main:not(#root *)').length > 0) return { kind: 'first screen', place: '' };
     if (textOf('section[data-lesson]')) return { kind: 'question', place: textOf('#header > p') };
     const { id, config } = api.run().scenario;

@@ -98,7 +98,7 @@ for (const failure of ['is unavailable', 'is read-only'] as const) {
       } else Storage.prototype.setItem = refuse;
     }, failure);
     await openPage(page);
-    // Without readable storage, every visit looks like a first visit and opens the landing page.
+    // Without readable storage, every visit looks like a first visit and opens the sandbox.
     if (failure === 'is unavailable') await page.getByRole('button', { name: 'All tools' }).click();
     await selectBySearch(page, 'Settings');
     await page.getByLabel('Dark').check();

@@ -52,7 +52,7 @@ test('a new seek cancels a long seek', async ({ page }) => {
   expect(reached).toBe(2_000);
 });
 
-test('the landing page shows and announces a long seek, which can be stopped by keyboard', async ({
+test('the sandbox shows and announces a long seek, which can be stopped by keyboard', async ({
   page,
 }) => {
   await page.goto(`/${FIRST_RUN}&${DISTANT_TIME}&simple=1`);

@@ -41,7 +41,7 @@ export async function withPage<T>(
   { workbench, path = '', serviceWorker, device, prepare }: PageOptions,
   measure: (benchPage: BenchPage) => Promise<T>,
 ): Promise<T> {
-  // Stored settings that do not select the landing page open the workbench.
+  // Stored settings that do not select the sandbox open the workbench.
   const localStorage = workbench ? [{ name: 'redoscope:settings', value: '{}' }] : [];
   const context = await browser.newContext({
     viewport: { width: 1440, height: 900 },

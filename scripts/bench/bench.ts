@@ -21,12 +21,12 @@ import { EMBED_BENCHMARKS } from './embeds.ts';
 import { ENGINE_BENCHMARKS } from './engine.ts';
 import { heapBenchmarks } from './heap.ts';
 import { LAB_BENCHMARKS } from './lab.ts';
-import { LANDING_BENCHMARKS } from './landing.ts';
 import { LESSON_BENCHMARKS } from './lessons.ts';
 import { ROUTE_BENCHMARKS } from './page-loads.ts';
 import { PRACTICE_BENCHMARKS } from './practice.ts';
 import { ACCOUNT_BENCHMARK, DRIVERS_BENCHMARK } from './processes/processes.ts';
 import { formatHeader, formatRow } from './report.ts';
+import { SANDBOX_BENCHMARKS } from './sandbox.ts';
 import { STORY_BENCHMARKS } from './story.ts';
 import { VIEW_BENCHMARKS } from './views.ts';
 import { WORKBENCH_BENCHMARKS } from './workbench.ts';
@@ -49,7 +49,7 @@ const options = program.opts();
 const pageBenchmarks = [
   ...ROUTE_BENCHMARKS,
   BLANK_CANVAS_BENCHMARK,
-  ...LANDING_BENCHMARKS,
+  ...SANDBOX_BENCHMARKS,
   ...STORY_BENCHMARKS,
   ...CLUSTER_PICTURE_BENCHMARKS,
   ...WORKBENCH_BENCHMARKS,

@@ -15,15 +15,15 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     ...['page', 'grid', 'button', 'header', 'caption', 'bar', 'step-bar', 'playback-bar'].map(
       (name) => `web/frame/${name}.module.css`,
     ),
-    ...['web/landing/landing.module.css', 'graphics/host/picture.module.css'],
-    'web/landing/bar/landing-bar.module.css',
+    ...['web/sandbox/sandbox.module.css', 'graphics/host/picture.module.css'],
+    'web/sandbox/bar/sandbox-bar.module.css',
     // `links` would otherwise hold up `app` with a request for 2 kB of styles.
     ...['web/frame/seek-progress-banner.module.css', 'web/tours/tour-bar.module.css'],
     // `route` shares these with the simulator, and must not wait for it.
     ...['sim/engine/assert.ts', 'sim/engine/result.ts'],
-    // `route` shares this with the small player, which must not need `route`.
+    // `route` shares this with the sandbox, which must not need `route`.
     'lessons/names.ts',
-    // The small player's menus share this with the workbench, and must not load it.
+    // The sandbox's menus share this with the workbench, and must not load it.
     'web/frame/touch/safe-area.ts',
   ],
   route: ['web/shell/prefetch.ts'],
@@ -51,8 +51,8 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     'lessons/course/story-place.ts',
     'app/selectors/uncached-row.ts',
   ],
-  // What the small player loads when the user first steps or opens a machine.
-  details: ['web/landing/details/details.ts', 'app/stepping/stepper.ts'],
+  // What the sandbox loads when the user first steps or opens a machine.
+  details: ['web/sandbox/details/details.ts', 'app/stepping/stepper.ts'],
   // What embeds share with the app.
   links: [
     ...['app/url/tour-route.ts', 'app/tours/tour-player.ts', 'web/tours'],

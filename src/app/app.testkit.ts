@@ -1,5 +1,5 @@
 import { createHomeRun, HOME_START_POSITION } from '../scenario/home-run.ts';
-import { LANDING_SIM_US_PER_SECOND } from '../scenario/landing-run.ts';
+import { SANDBOX_SIM_US_PER_SECOND } from '../scenario/six-copies-run.ts';
 import { type AppServices, createApp } from './app.ts';
 import type { ConsoleApi } from './console/console-api.ts';
 import { createPlayer } from './player/create-player.ts';
@@ -48,7 +48,7 @@ export async function createTestApp(options: TestAppOptions = {}): Promise<TestA
   const { hash, address: addressBar = new MemoryTab(hash), isSimpleView = false } = options;
   const { reducedMotion = false, parse, beforeStart } = options;
   const frames = new FakeFrames();
-  const landing = isSimpleView ? createPlayer(frames, createHomeRun()) : undefined;
+  const sandbox = isSimpleView ? createPlayer(frames, createHomeRun()) : undefined;
   const focused: string[] = [];
   const announcements: string[] = [];
   const storedItems = addressBar.localStorage;
@@ -71,11 +71,11 @@ export async function createTestApp(options: TestAppOptions = {}): Promise<TestA
       target: {},
       version: '0.0.0',
     },
-    landing,
+    sandbox,
   );
   if (isSimpleView) {
     app.store.getState().setSimpleView(true);
-    app.player.setRate(LANDING_SIM_US_PER_SECOND);
+    app.player.setRate(SANDBOX_SIM_US_PER_SECOND);
     app.player.seek(HOME_START_POSITION);
     if (!reducedMotion) app.player.play();
   }

@@ -2,13 +2,13 @@ import { expect, it } from 'vitest';
 import type { AuroraEvent } from '../sim/aurora/aurora-event.ts';
 import type { Act } from '../sim/aurora/intervention.ts';
 import { createHomeRun, HOME_START_POSITION } from './home-run.ts';
-import { LANDING_SIM_US_PER_SECOND } from './landing-run.ts';
 import { createWorld } from './open.ts';
+import { SANDBOX_SIM_US_PER_SECOND } from './six-copies-run.ts';
 
 const world = createWorld(createHomeRun());
 const events = Array.from({ length: 600 }, () => world.step()!);
 const secondsAt = ({ timeUs }: AuroraEvent): number =>
-  (timeUs - HOME_START_POSITION.timeUs) / LANDING_SIM_US_PER_SECOND;
+  (timeUs - HOME_START_POSITION.timeUs) / SANDBOX_SIM_US_PER_SECOND;
 const earlier = events.filter((event) => secondsAt(event) < 0);
 const shown = events.slice(earlier.length);
 

@@ -1,4 +1,4 @@
-/** How the small player and the guide show the line that stands while an action plays. */
+/** How the sandbox and the guide show the line that stands while an action plays. */
 
 import type { ActionLine, Caption } from './caption.ts';
 import { inTransit, type Subject } from './subject.ts';

@@ -12,7 +12,7 @@ const WORKBENCH_KEYS = Object.keys(
 ) as readonly (keyof typeof WORKBENCH_DEFAULTS)[];
 
 /**
- * Switches from the landing page to the workbench when the user requests something that only the
+ * Switches from the sandbox to the workbench when the user requests something that only the
  * workbench can display.
  */
 export function openWorkbenchWhenNeeded(store: AppStore): void {

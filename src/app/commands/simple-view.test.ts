@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { createPausedTestApp } from '../app.testkit.ts';
 
-it('toggles between the workbench and the landing page, and saves the choice for the next visit', async () => {
+it('toggles between the workbench and the sandbox, and saves the choice for the next visit', async () => {
   const { app } = await createPausedTestApp();
   const command = app.commands.find(({ id }) => id === 'simple')!;
   const snapshot = () => {

@@ -35,10 +35,10 @@ import { createFilterPredicate } from './filter-match.ts';
  */
 const QUIET_PERIOD_MS = 500;
 /**
- * The refresh interval on the landing page. That page reads the player directly, so only screen
+ * The refresh interval on the sandbox. That page reads the player directly, so only screen
  * reader announcements depend on the summary.
  */
-const LANDING_PERIOD_MS = 1_000;
+const SANDBOX_PERIOD_MS = 1_000;
 
 const pinnedGroupOf = ({ focusGroup, focusPinned }: AppState) =>
   focusPinned && focusGroup !== 'all' ? focusGroup : null;
@@ -136,7 +136,7 @@ export class SummaryFeed {
     const { player, frames, store } = this.#deps;
     const { isSimpleView, summary } = store.getState();
     const { state, interventions, rateUs, count } = summary;
-    const periodMs = isSimpleView ? LANDING_PERIOD_MS : REFRESH_PERIOD_MS;
+    const periodMs = isSimpleView ? SANDBOX_PERIOD_MS : REFRESH_PERIOD_MS;
     const isUrgent =
       player.state() === 'paused' ||
       player.state() !== state ||

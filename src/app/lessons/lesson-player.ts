@@ -51,7 +51,7 @@ export class LessonPlayer implements Steps {
     return this.#lessonOf(store.getState().screen, questions.zoom.question !== null);
   }
 
-  /** True if the small player shows the lesson. A tour and an embed's parent page then keep their keys. */
+  /** True if the sandbox shows the lesson. A tour and an embed's parent page then keep their keys. */
   isOnSmallPlayer = (): boolean => this.#current === this.yourWrite;
 
   /**

@@ -27,7 +27,7 @@ export interface LessonDeps extends ShowRunDeps {
   readonly practice: PracticeController;
   readonly stepper: LazyStepper;
   readonly word: StoreApi<string>;
-  /** Presses the small player's main button or Previous. Without a page, the stepper moves alone. */
+  /** Presses the sandbox's main button or Previous. Without a page, the stepper moves alone. */
   readonly stepSandbox?: ((direction: 1 | -1) => void) | undefined;
   reducedMotion(): boolean;
 }

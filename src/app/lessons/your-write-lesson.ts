@@ -1,6 +1,6 @@
 import { adjacentLesson } from '../../lessons/course/order.ts';
 import { depthOf } from '../../lessons/course/outline.ts';
-import { HOME_OPENING, LANDING_OPENING } from '../../lessons/story/your-write/openings.ts';
+import { HOME_OPENING, SANDBOX_OPENING } from '../../lessons/story/your-write/openings.ts';
 import { nextKill } from '../../lessons/story/your-write/presentation.ts';
 import { cleanWord } from '../../text/word.ts';
 import { undoAndReturn } from '../run/undo-and-return.ts';
@@ -12,7 +12,7 @@ import type { LessonDeps } from './question-lesson.ts';
 const NAME = 'your-write';
 
 /**
- * The story's first part, on the first screen. The stepper holds its state and the small player draws
+ * The story's first part, on the first screen. The stepper holds its state and the sandbox draws
  * it, so the part also runs before the app has loaded, and in an embed that never loads it.
  */
 export class YourWriteLesson implements Lesson {
@@ -47,7 +47,7 @@ export class YourWriteLesson implements Lesson {
     if ((await questions.load(NAME)) === undefined) return null;
     return () => {
       resetViewFor(route, store);
-      void questions.start(NAME, null, true, route.hasFixedRun ? LANDING_OPENING : HOME_OPENING);
+      void questions.start(NAME, null, true, route.hasFixedRun ? SANDBOX_OPENING : HOME_OPENING);
     };
   }
 

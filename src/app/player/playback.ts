@@ -1,4 +1,4 @@
-import { LANDING_SIM_US_PER_SECOND } from '../../scenario/landing-run.ts';
+import { SANDBOX_SIM_US_PER_SECOND } from '../../scenario/six-copies-run.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 
 /** The selectable playback rates, in simulated microseconds per wall-clock second. */
@@ -15,7 +15,7 @@ export const isUserChosenRate = (rateUs: Micros): boolean =>
   rateUs > MAX_PACED_RATE ||
   (PLAYBACK_RATES.includes(rateUs) &&
     rateUs !== DEFAULT_PLAYBACK_RATE &&
-    rateUs !== LANDING_SIM_US_PER_SECOND);
+    rateUs !== SANDBOX_SIM_US_PER_SECOND);
 
 /** How long each still frame is shown in reduced-motion mode. */
 export const STILL_FRAME_MS = 1_500;

@@ -3,7 +3,7 @@ import { listDrills } from '../../analysis/operations/drill/drills.ts';
 import { encodeDrillLink } from '../../analysis/operations/drill/links.ts';
 import { connectionRows, errorRows } from '../../lessons/adapters/incident/application-log.ts';
 import { INCIDENTS } from '../../lessons/incidents/incidents.ts';
-import { createLandingRun } from '../../scenario/landing-run.ts';
+import { createSixCopiesRun } from '../../scenario/six-copies-run.ts';
 import { seconds } from '../../sim/engine/time.ts';
 import { createPausedTestApp } from '../app.testkit.ts';
 import { runEvidenceQuery } from './evidence-query.ts';
@@ -126,7 +126,7 @@ it('does not credit a fix with a recovery that the user’s kill caused', async 
 
 it('shows the first screen for a run that is not the incident’s', async () => {
   const { player, store, frames } = await openIncident('#q=hang', false);
-  player.open(createLandingRun());
+  player.open(createSixCopiesRun());
   frames.advance(1);
   expect(store.getState().lesson).toBe('your-write');
 });

@@ -42,7 +42,7 @@ export class IncidentControls {
     deps.questions.subscribe(() => this.update());
   }
 
-  /** The incident that the landing page shows, or null if it shows something else. */
+  /** The incident that the sandbox shows, or null if it shows something else. */
   get question(): IncidentQuestion | null {
     const question = this.#loadedQuestion();
     return question?.owns(this.#deps.player.run()) ? question : null;

@@ -8,7 +8,7 @@ const MAX_PLAYBACK_MS = 60_000;
 const MAX_WAITING_STEPS = 4;
 
 /**
- * Opens a question on the landing page of a test app with a fake clock, and plays its opening. If
+ * Opens a question on the sandbox of a test app with a fake clock, and plays its opening. If
  * `link` is given, the question is opened from that URL fragment.
  */
 export async function openTestQuestion(name: LessonName, reducedMotion = false, link = '') {

@@ -29,7 +29,7 @@ export class LazyStepper {
   /** How far the run had played when the user went back to an earlier write. */
   #live: { readonly run: Run; readonly at: Position; readonly selection: string | null } | null =
     null;
-  /** Ends stepping at the SQL tab's results. The small player alone has no such tab. */
+  /** Ends stepping at the SQL tab's results. The sandbox alone has no such tab. */
   returnToSql: (() => void) | null = null;
   /** Set while “Watch it happen” has the step bar and its keys. By default, `leave` seeks to `returnTo`. */
   replay: {

@@ -13,7 +13,7 @@ export type StepAction =
   | { readonly kind: 'crash'; readonly target: string }
   | ({ readonly kind: 'remedy' } & Remedy);
 
-/** The reader's place among a request's steps. The small player's bar and the lesson both read it. */
+/** The reader's place among a request's steps. The sandbox's bar and the lesson both read it. */
 export interface StepPlace {
   readonly items: readonly StepListItem[];
   /** The label of the main button. */

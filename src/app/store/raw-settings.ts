@@ -4,7 +4,7 @@ export const SETTINGS_STORAGE_KEY = 'redoscope:settings';
 /**
  * Returns the stored settings without validation, for code that needs a field or two before the
  * first render. If nothing is stored or storage is unavailable, returns the first-visit default,
- * which selects the landing page.
+ * which selects the sandbox.
  */
 export function readRawSettings(getStorage: () => Pick<Storage, 'getItem'> | null): {
   readonly simple?: unknown;

@@ -53,7 +53,7 @@ export interface SettingsSlice {
   markStepDone(step: string): void;
   /** Saves the user's current step of a chapter. */
   saveLastStep(step: string): void;
-  /** Records that the user has seen the answer to a landing page question. */
+  /** Records that the user has seen the answer to a first screen question. */
   markQuestionSeen(question: LessonName): void;
   /** Keeps only the latest attempt at a prediction, and only if it was wrong. */
   recordPrediction(attempt: MissedPrediction, isMissed: boolean): void;

@@ -45,7 +45,7 @@ export type AnnouncementVerbosity = (typeof VERBOSITIES)[number];
 type TimeScaleName = (typeof TIME_SCALES)[number];
 
 export interface UserSettings {
-  /** True if the app opens on the landing page instead of the workbench. */
+  /** True if the app opens on the sandbox instead of the workbench. */
   readonly simple: boolean;
   readonly theme: ThemeSetting;
   readonly palette: PaletteName;
@@ -57,7 +57,7 @@ export interface UserSettings {
   readonly pace: PaceMode;
   readonly timeScale: TimeScaleName;
   readonly story: ChapterProgress;
-  /** The landing page questions whose answers the user has seen. */
+  /** The first screen questions whose answers the user has seen. */
   readonly seen: readonly LessonName[];
   readonly misses: readonly MissedPrediction[];
   /** The user's overrides of the published prices, by price name. */
@@ -155,7 +155,7 @@ function sanitizeSettings(value: unknown): UserSettings {
   const fields = toRecord(value);
   const { theme, palette, labels, motion, singleKeys, verbosity, pace, timeScale } = fields;
   return {
-    // If this field is missing, the settings were saved before the landing page existed, so keep
+    // If this field is missing, the settings were saved before the sandbox existed, so keep
     // opening the workbench for that user.
     simple: fields['simple'] === true,
     theme: parseChoice(THEMES, theme),

@@ -1,6 +1,6 @@
-import { createLandingRun, LANDING_SIM_US_PER_SECOND } from '../../scenario/landing-run.ts';
 import { encodeLink } from '../../scenario/links/link.ts';
 import type { LinkUiSettings } from '../../scenario/links/payload.ts';
+import { createSixCopiesRun, SANDBOX_SIM_US_PER_SECOND } from '../../scenario/six-copies-run.ts';
 import type { Tour } from '../../scenario/tours/tour.ts';
 import { formatTourFragment, packTour } from '../../scenario/tours/tour-link.ts';
 import { endOfInstant } from '../../sim/engine/time.ts';
@@ -15,10 +15,10 @@ export function momentLink(
     at: endOfInstant(3_000 + 437 * i),
     act: { op: 'crash', target } as const,
   }));
-  const run = { ...createLandingRun(), interventions };
+  const run = { ...createSixCopiesRun(), interventions };
   const link = { run, at: endOfInstant(timeUs), play: false, title: '' };
   const simple = ui['view'] ? '' : '&simple=1';
-  return encodeLink({ ...link, ui: { ...ui, rate: LANDING_SIM_US_PER_SECOND } }) + simple;
+  return encodeLink({ ...link, ui: { ...ui, rate: SANDBOX_SIM_US_PER_SECOND } }) + simple;
 }
 
 export const SAMPLE_TOUR: Tour = {

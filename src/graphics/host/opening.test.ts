@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { deriveClusterModel } from '../../analysis/cluster-model/cluster-model.ts';
 import type { Opened } from '../../analysis/cluster-model/options.ts';
 import { RunSource } from '../../analysis/cluster-model/run-source.testkit.ts';
-import { createLandingRun } from '../../scenario/landing-run.ts';
+import { createSixCopiesRun } from '../../scenario/six-copies-run.ts';
 import { createClusterRenderer } from '../scene/cluster/cluster-picture.ts';
 import type { Scene } from '../scene/drawing/display-list.ts';
 import { center, rect } from '../scene/drawing/geometry.ts';
@@ -11,7 +11,7 @@ import { findZoomInTarget, findZoomOutTarget } from './opening-targets.ts';
 import { tweenScene } from './scene-tween.ts';
 
 const VIEWPORT = { widthPx: 1_200, heightPx: 560, area: rect(0, 0, 1_200, 560) };
-const startRun = () => new RunSource(createLandingRun()).until('commit-returned');
+const startRun = () => new RunSource(createSixCopiesRun()).until('commit-returned');
 
 function draw(opened: Opened | null, run = startRun()) {
   const source = run.source();

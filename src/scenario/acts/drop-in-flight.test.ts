@@ -3,14 +3,14 @@ import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
 import { endOfInstant } from '../../sim/engine/time.ts';
 import { dropActFor } from '../../status/components/droppable.ts';
-import { createLandingRun } from '../landing-run.ts';
 import { decodeLink, encodeLink } from '../links/link.ts';
 import { createTimeline } from '../open.ts';
+import { createSixCopiesRun } from '../six-copies-run.ts';
 import { withActs } from './lesson-action.ts';
 import { whyActIsNoOp } from './preconditions.ts';
 
 it.each(['redo', 'ack'])('a dropped %s never arrives, and no other message is lost', (kind) => {
-  const base = createLandingRun();
+  const base = createSixCopiesRun();
   const scout = createTimeline(base, () => false);
   const find = () => buildClusterView(scout.kernel).flights.find((each) => each.kind === kind);
   while (!find()) scout.stepForward();

@@ -1,5 +1,5 @@
 /**
- * Classifies the state of the writer and of storage. `describeClusterStatus`, the landing page's
+ * Classifies the state of the writer and of storage. `describeClusterStatus`, the sandbox's
  * captions, the metrics and the SQL console all start from these states, and each adds its own
  * detail and wording. This file is part of the initial bundle, so it contains no display text.
  */

@@ -1,5 +1,5 @@
 /**
- * Describes writes that wait although the writer and a write quorum are up. The small player and
+ * Describes writes that wait although the writer and a write quorum are up. The sandbox and
  * `describeClusterStatus` share these words, so this file is part of the initial bundle.
  */
 

@@ -5,7 +5,7 @@ import { MetricsHistory } from '../../analysis/history/metrics/metrics-history.t
 import { statusAnnouncement } from '../../app/feeds/announcer.ts';
 import { lateAcksPlot } from '../../graphics/scene/metrics/late-acks.ts';
 import { computeTimeRange } from '../../graphics/scene/metrics/time-range.ts';
-import { createLandingRun } from '../../scenario/landing-run.ts';
+import { createSixCopiesRun } from '../../scenario/six-copies-run.ts';
 import { ORDERS_TABLE, sqlAct } from '../../sim/aurora/script-builders.ts';
 import { FIRST_CONSOLE_SESSION } from '../../sim/database/statements/connections.ts';
 import { describeClusterStatus } from '../../status/cluster/cluster-status.ts';
@@ -13,7 +13,7 @@ import { describeAnnulledLsns } from '../../status/components/durable-lsn.ts';
 import { durableLsnFact, volumeDetailFacts } from '../workbench/inspector/facts/volume-facts.ts';
 import { drawWorkbench } from '../workbench/stage/workbench-picture.testkit.ts';
 
-const RUN = createLandingRun();
+const RUN = createSixCopiesRun();
 const { detection, workload } = RUN.scenario.config;
 const UPDATE = sqlAct(FIRST_CONSOLE_SESSION, 'cluster', {
   kind: 'update',

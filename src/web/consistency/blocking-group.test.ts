@@ -12,7 +12,7 @@ import { DemonstrationRunner } from '../../scenario/demonstrations/demonstration
 import { parseScenarioFile } from '../../scenario/files/file.ts';
 import { endOfInstant, millis } from '../../sim/engine/time.ts';
 import { statusGroupId } from '../../status/cluster/status-group.ts';
-import { LandingPresenter } from '../landing/landing-presenter.ts';
+import { SandboxPresenter } from '../sandbox/sandbox-presenter.ts';
 
 /** Half of PG 0 misses LSN 1004, and every later record goes to PG 1. */
 const FILE = {
@@ -50,7 +50,7 @@ describe('a record that holds back the VDL', () => {
     expect(player.view().volume.blockingRecord).toEqual({ lsn: 1004, group: 0, acked: 3 });
     expect(store.getState().focusGroup).toBe(0);
     expect(statusGroupId(player.view())).toBe(0);
-    expect(new LandingPresenter(playing).screen().moment.group.id).toBe(0);
+    expect(new SandboxPresenter(playing).screen().moment.group.id).toBe(0);
     expect(store.getState().summary.status.headline).toBe(
       'LSN 1004 in PG 0 has only three acks, so the VCL stays at 1003.',
     );

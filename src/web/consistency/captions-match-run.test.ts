@@ -7,8 +7,8 @@ import { endOfInstant, seconds } from '../../sim/engine/time.ts';
 import { lastWrittenGroupId } from '../../status/components/groups.ts';
 import { findInstanceView } from '../../status/components/nodes.ts';
 import { spellNumber } from '../../text/format.ts';
-import { LandingPresenter } from '../landing/landing-presenter.ts';
-import { openFirstScreen, withoutCrash } from '../landing/stepping.testkit.ts';
+import { SandboxPresenter } from '../sandbox/sandbox-presenter.ts';
+import { openFirstScreen, withoutCrash } from '../sandbox/stepping.testkit.ts';
 
 /** Opens the first screen. A dot presses the main button, and any other word clicks a machine or zone. */
 async function afterClicks(script: string) {
@@ -86,7 +86,7 @@ describe.each(['the link', 'Ctrl+Z'])('Undo on the first screen, by %s', (method
     const shownTimes = new Set<number>();
     player.subscribe(() => shownTimes.add(player.position().timeUs));
     if (method === 'Ctrl+Z') await commands.find(({ id }) => id === 'undo')!.run();
-    else await new LandingPresenter(playing).undo();
+    else await new SandboxPresenter(playing).undo();
     await player.settled();
     expect([...shownTimes]).toEqual([killedAt.timeUs]);
     expect(player.run().interventions).toEqual([]);
@@ -114,7 +114,7 @@ describe('a demonstration that is opened during playback', () => {
 
   it('explains its VCL and VDL on the first screen', async () => {
     const { playing } = await open('complete-not-durable');
-    expect(new LandingPresenter(playing).screen().caption).toMatchObject({
+    expect(new SandboxPresenter(playing).screen().caption).toMatchObject({
       headline: 'LSN 1008 in PG 1 has only three acks, so the VCL stays at 1007.',
       detail: 'The VDL is 1000, where the last whole mini-transaction ends.',
     });

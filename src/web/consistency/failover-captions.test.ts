@@ -11,7 +11,7 @@ import type { Intervention } from '../../sim/aurora/intervention.ts';
 import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
 import { describeClusterStatus } from '../../status/cluster/cluster-status.ts';
 import type { Caption } from '../../text/caption.ts';
-import { landingCaption } from '../landing/landing-caption.ts';
+import { sandboxCaption } from '../sandbox/sandbox-caption.ts';
 
 const kill = (ms: number, target: string) => actAt(ms, { op: 'crash', target });
 
@@ -29,7 +29,7 @@ function textsAt(times: readonly number[], replicas: number, acts: readonly Inte
     const [group] = view.groups;
     assert(group);
     const quorumStatus = groupQuorumStatus(view, group, null);
-    const caption = landingCaption({
+    const caption = sandboxCaption({
       view,
       group,
       quorumStatus,

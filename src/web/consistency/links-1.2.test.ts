@@ -1,8 +1,8 @@
 /** Release 1.2 made these links with the word “zebra”: one at each screen of the story, and one after a drag. */
 import { expect, it } from 'vitest';
 import { restoreScreenName } from '../../lessons/released/restore.ts';
-import { loadDetails } from '../landing/details/load-details.ts';
 import { openStory } from '../questions/story/story.testkit.ts';
+import { loadDetails } from '../sandbox/details/load-details.ts';
 import SCREENS from './links-1.2.json' with { type: 'json' };
 
 it.each(SCREENS)('link %# keeps its run and word, and opens at $caption', async (screen) => {

@@ -3,14 +3,14 @@ import { followWrite, startWrite, writeOutcome } from '../../analysis/history/wr
 import { OlderEngineFaultChecker } from '../../app/selectors/engine-fault-checker.ts';
 import { LifecycleTracker } from '../../app/selectors/lifecycle-tracker.ts';
 import { readOrderAct, writeWordAct } from '../../lessons/captions/stepper/word-acts.ts';
-import { createLandingRun } from '../../scenario/landing-run.ts';
+import { createSixCopiesRun } from '../../scenario/six-copies-run.ts';
 import { actAt } from '../../sim/aurora/integration/test-cluster.testkit.ts';
 import type { Intervention } from '../../sim/aurora/intervention.ts';
 import type { EngineVersion } from '../../sim/aurora/settings/engine-version.ts';
 import { isRecordDurable, segmentsStoring } from '../../sim/aurora/view/record-state.ts';
 import { endOfInstant, millis } from '../../sim/engine/time.ts';
 import { InvariantChecker } from '../../verify/checker.ts';
-import { openFirstScreen } from '../landing/stepping.testkit.ts';
+import { openFirstScreen } from '../sandbox/stepping.testkit.ts';
 
 const [STALE, HOLDERS] = [
   ['A1', 'A2', 'B1'],
@@ -22,7 +22,7 @@ const all = (ms: number, op: 'crash' | 'restore', targets: readonly string[]) =>
 
 /** Three nodes commit a write. The other three then receive its VDL, but not its records. */
 function loseCommit(engine: EngineVersion, untilMs: number, ...later: readonly Intervention[]) {
-  const { scenario, seed } = createLandingRun();
+  const { scenario, seed } = createSixCopiesRun();
   const workload = { ...scenario.config.workload, on: false };
   const config = {
     ...scenario.config,

@@ -9,7 +9,7 @@ import { renderLogPicture } from '../../graphics/scene/log/log-picture.ts';
 import { testViewport } from '../../graphics/scene/texts.testkit.ts';
 import { parseScenarioFile } from '../../scenario/files/file.ts';
 import { seconds } from '../../sim/engine/time.ts';
-import { idleLandingRun, openFirstScreen } from '../landing/stepping.testkit.ts';
+import { idleSixCopiesRun, openFirstScreen } from '../sandbox/stepping.testkit.ts';
 
 const NODES = ['A1', 'A2', 'B1', 'B2', 'C1', 'C2'];
 const isolate = (at: string, to: string[], on = true) => ({
@@ -76,7 +76,7 @@ describe('merging the replies', () => {
     [['B1', 'C2'], 'Recovery keeps the longest gap-free log among them'],
   ])('is named by the stepper only if it keeps more, after %j fail', async (crashed, rule) => {
     // Without a workload or page reads, the next message to a node is the reader's write.
-    const screen = openFirstScreen(idleLandingRun({ cachePages: 40 }));
+    const screen = openFirstScreen(idleSixCopiesRun({ cachePages: 40 }));
     const dropBatches = (...nodes: string[]) => {
       for (const target of nodes) screen.player.executeAct({ op: 'drop-next', target });
     };

@@ -6,7 +6,7 @@ import { findPaletteActions } from '../workbench/dialogs/palette/palette-actions
 import {
   type EntityInView,
   findGroupNotOnHost,
-  landingPictureOf,
+  sandboxPictureOf,
 } from './status-displays.testkit.ts';
 
 /** The act that a click performs, or the reason that it is disabled. */
@@ -26,24 +26,24 @@ export interface PowerControl {
   outcomesFor(subject: EntityInView): readonly ClickOutcome[];
 }
 
-function landingClickOutcomes(
+function sandboxClickOutcomes(
   { id, view }: EntityInView,
   group: GroupView,
 ): readonly ClickOutcome[] {
-  const targets = landingPictureOf(view, group).hitTargets;
+  const targets = sandboxPictureOf(view, group).hitTargets;
   return targets.flatMap(({ id: name, action }) => (name === id && action ? [action] : []));
 }
 
 export const POWER_CONTROLS: readonly PowerControl[] = [
   {
-    name: 'landing page',
-    outcomesFor: (subject) => landingClickOutcomes(subject, subject.view.groups[0]!),
+    name: 'sandbox',
+    outcomesFor: (subject) => sandboxClickOutcomes(subject, subject.view.groups[0]!),
   },
   {
-    name: 'landing page: node outside the followed group',
+    name: 'sandbox: node outside the followed group',
     outcomesFor: (subject) =>
       subject.kind === 'node'
-        ? landingClickOutcomes(subject, findGroupNotOnHost(subject.view, subject.id))
+        ? sandboxClickOutcomes(subject, findGroupNotOnHost(subject.view, subject.id))
         : [],
   },
   {

@@ -12,10 +12,10 @@ import type { DisplayItem, Scene } from '../../graphics/scene/drawing/display-li
 import { describeGroup, describeSegmentState } from '../../graphics/scene/fleet/fleet-text.ts';
 import { estimateTextWidth } from '../../graphics/scene/measure.testkit.ts';
 import { LIGHT_WORKLOAD } from '../../scenario/demonstrations/base-config.ts';
-import { createLandingRun } from '../../scenario/landing-run.ts';
+import { createSixCopiesRun } from '../../scenario/six-copies-run.ts';
 import type { ClusterView, GroupView } from '../../sim/aurora/view/view.ts';
-import { landingCaption } from '../landing/landing-caption.ts';
-import { pictureOf } from '../landing/picture.testkit.ts';
+import { pictureOf } from '../sandbox/picture.testkit.ts';
+import { sandboxCaption } from '../sandbox/sandbox-caption.ts';
 import { downNodeNames } from '../share/link-description.ts';
 import { entityDetails } from '../workbench/inspector/facts/entity-details.ts';
 import { entityAccessibleName } from '../workbench/stage/accessible-names.ts';
@@ -85,9 +85,9 @@ function workbenchScene(view: ClusterView): Scene {
 }
 
 /** A status depends only on the view, so any run can supply the rest of a picture's source. */
-const IDLE_SOURCE = new RunSource(createLandingRun()).source();
+const IDLE_SOURCE = new RunSource(createSixCopiesRun()).source();
 
-export const landingPictureOf = (view: ClusterView, group = view.groups[0]!) =>
+export const sandboxPictureOf = (view: ClusterView, group = view.groups[0]!) =>
   pictureOf({ ...IDLE_SOURCE, view, group });
 
 /** Returns a protection group that has no segment on `host`. */
@@ -96,27 +96,27 @@ export const findGroupNotOnHost = ({ groups }: ClusterView, host: string): Group
 
 export const STATUS_DISPLAYS: readonly StatusDisplay[] = [
   {
-    name: 'landing page: machine',
+    name: 'sandbox: machine',
     kinds: ['node', 'instance'],
     omits: 'minor',
     usesLabel: true,
-    textFor: ({ id, view }) => badgeText(landingPictureOf(view).scene, id),
+    textFor: ({ id, view }) => badgeText(sandboxPictureOf(view).scene, id),
   },
   {
-    name: 'landing page: node outside the followed group',
+    name: 'sandbox: node outside the followed group',
     kinds: ['node'],
     omits: 'minor',
     usesLabel: true,
     textFor: ({ id, view }) =>
-      badgeText(landingPictureOf(view, findGroupNotOnHost(view, id)).scene, id),
+      badgeText(sandboxPictureOf(view, findGroupNotOnHost(view, id)).scene, id),
   },
   {
-    name: 'landing page: caption',
+    name: 'sandbox: caption',
     kinds: ['node', 'instance', 'zone', 'group'],
     omits: 'anything',
     textFor: ({ kind, id, view }) => {
       const group = view.groups[0]!;
-      const { headline } = landingCaption({
+      const { headline } = sandboxCaption({
         view,
         group,
         quorumStatus: groupQuorumStatus(view, group, null),

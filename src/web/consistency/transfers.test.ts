@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { openLesson } from '../../app/lessons/lesson.testkit.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
-import { play } from '../landing/clock/play.testkit.ts';
+import { play } from '../sandbox/clock/play.testkit.ts';
 
 const FAULTS: Record<string, (from: string, to: string) => Act> = {
   'the sender dies': (target) => ({ op: 'crash', target }),

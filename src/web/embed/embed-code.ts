@@ -40,13 +40,13 @@ const nonDefaultParams = ({
 const formatAttribute = (name: string, value: string): string =>
   `${name}="${value.replaceAll('&', '&amp;').replaceAll('"', '&quot;').replaceAll('<', '&lt;')}"`;
 
-/** Removes the parameter that selects the landing page, because an embed always uses that view. */
-const stripLandingParam = (link: string): string => link.replace('&simple=1', '');
+/** Removes the parameter that selects the sandbox, because an embed always uses that view. */
+const stripSandboxParam = (link: string): string => link.replace('&simple=1', '');
 
 /** Returns the URL for an iframe that embeds the run in `link`. */
 export const iframeUrl = (link: string, options: EmbedCodeOptions): string =>
   [
-    stripLandingParam(link),
+    stripSandboxParam(link),
     'embed=1',
     ...nonDefaultParams(options).map((each) => each.join('=')),
   ].join('&');
@@ -60,7 +60,7 @@ export const iframeEmbedCode = (link: string, options: EmbedCodeOptions): string
  */
 export function customElementEmbedCode(link: string, options: EmbedCodeOptions): string {
   const script = new URL('redo-scope.js', link.replace(/#.*/s, '')).href;
-  const attributes = [['src', stripLandingParam(link)] as const, ...nonDefaultParams(options)];
+  const attributes = [['src', stripSandboxParam(link)] as const, ...nonDefaultParams(options)];
   if (options.heightPx) attributes.push(['style', heightStyle(options.heightPx)]);
   const all = attributes.map(([name, value]) => formatAttribute(name, value)).join(' ');
   return `<script async ${formatAttribute('src', script)}></script> <redo-scope ${all}></redo-scope>`;

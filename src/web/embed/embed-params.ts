@@ -1,7 +1,7 @@
-import { LANDING_START_POSITION } from '../../scenario/landing-run.ts';
 import { findLinkCandidates, unescapeAndJoinLines } from '../../scenario/links/extract-links.ts';
 import { parsePosition } from '../../scenario/position.ts';
 import { quoteValue } from '../../scenario/quote.ts';
+import { SIX_COPIES_START_POSITION } from '../../scenario/six-copies-run.ts';
 import { type Position, START_POSITION } from '../../sim/engine/time.ts';
 import { formatList } from '../../text/format.ts';
 
@@ -29,7 +29,7 @@ const normalizeBoolean = (value: string): string =>
   value === 'true' ? '1' : value === 'false' ? '0' : value;
 
 /**
- * How much of the landing page an embed shows. From most to least: `controls`, `steps`, `sentence`,
+ * How much of the sandbox an embed shows. From most to least: `controls`, `steps`, `sentence`,
  * `picture`.
  */
 export type EmbedDisplayMode = (typeof PARAM_VALUES.show)[number];
@@ -55,7 +55,7 @@ export interface EmbedParams {
    */
   readonly from: Position | null;
   readonly until: Position | null;
-  /** The parameters in use that only the small player has. */
+  /** The parameters in use that only the sandbox has. */
   readonly runOptions: readonly string[];
   /** One error message for each parameter that was ignored. */
   readonly problems: readonly string[];
@@ -134,7 +134,7 @@ export function parseEmbedParams(fragment: string): EmbedParams {
 function parseRunParams(run: string, parameters: string): EmbedParams {
   const { values, problems } = validateParams(parameters);
   const [from, until] = [parseTimeParam(values.get('t')), parseTimeParam(values.get('until'))];
-  const { timeUs: startUs } = from ?? (run ? START_POSITION : LANDING_START_POSITION);
+  const { timeUs: startUs } = from ?? (run ? START_POSITION : SIX_COPIES_START_POSITION);
   const isReversed = until !== null && until.timeUs <= startUs;
   const plays = (values.get('autoplay') ?? values.get('play')) === '1';
   return {

@@ -37,11 +37,11 @@ describe('an embed’s link', () => {
     ['a moment with `until`', `${MOMENT}&until=9ms`],
     ['a moment with `autoplay`', `${MOMENT}&autoplay=1`],
     ['a tour without lessons', tourFragment(tourOf('#q=home', momentLink(3_000), '#q=drill'))],
-  ])('shows %s on the small player', (_, link) =>
+  ])('shows %s on the sandbox', (_, link) =>
     expect(open(link)).toMatchObject({ kind: 'run', problems: [] }),
   );
 
-  it.each([400, 480, 560])('keeps the small player in a frame that is %i px high', (heightPx) => {
+  it.each([400, 480, 560])('keeps the sandbox in a frame that is %i px high', (heightPx) => {
     expect(open(MOMENT, heightPx)).toMatchObject({ kind: 'run', problems: [] });
     expect(open(tourFragment(SAMPLE_TOUR), heightPx)).toMatchObject({ kind: 'run', tour: {} });
     expect(open('#q=zone', heightPx).kind).toBe('lesson');

@@ -11,15 +11,15 @@ import {
 import { parseTourRoute } from '../../app/url/tour-route.ts';
 import { createHomeRun, HOME_START_POSITION } from '../../scenario/home-run.ts';
 import {
-  createLandingRun,
-  LANDING_SIM_US_PER_SECOND,
-  LANDING_START_POSITION,
-} from '../../scenario/landing-run.ts';
+  createSixCopiesRun,
+  SANDBOX_SIM_US_PER_SECOND,
+  SIX_COPIES_START_POSITION,
+} from '../../scenario/six-copies-run.ts';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
 import { type EmbedParams, isLessonLink } from './embed-params.ts';
 import { hasEmbeddableLesson, isEmbeddableLesson, unsupportedRoute } from './embed-support.ts';
 
-/** A run, or a tour of runs, for the small player. */
+/** A run, or a tour of runs, for the sandbox. */
 export interface EmbeddedRun {
   readonly kind: 'run';
   readonly link: RunRoute;
@@ -38,26 +38,26 @@ export interface EmbeddedLesson {
 
 type ParsedEmbedLink = Result<EmbeddedRun | EmbeddedLesson>;
 
-const LANDING_ROUTE: RunRoute = {
+const SANDBOX_ROUTE: RunRoute = {
   kind: 'run',
   screen: FIRST_SCREEN,
   step: null,
-  run: createLandingRun(),
-  at: LANDING_START_POSITION,
+  run: createSixCopiesRun(),
+  at: SIX_COPIES_START_POSITION,
   play: false,
   title: '',
   ui: {},
 };
-const HOME_ROUTE: RunRoute = { ...LANDING_ROUTE, run: createHomeRun(), at: HOME_START_POSITION };
+const HOME_ROUTE: RunRoute = { ...SANDBOX_ROUTE, run: createHomeRun(), at: HOME_START_POSITION };
 
 export const rateOf = ({ ui: { rate } }: RunRoute): number =>
-  typeof rate === 'number' && rate >= 1 && rate <= 1e9 ? rate : LANDING_SIM_US_PER_SECOND;
+  typeof rate === 'number' && rate >= 1 && rate <= 1e9 ? rate : SANDBOX_SIM_US_PER_SECOND;
 
-/** Returns the run for a route that the small player can show in full, and otherwise null. */
+/** Returns the run for a route that the sandbox can show in full, and otherwise null. */
 export function smallPlayerRoute(route: Route): RunRoute | null {
   if (route.kind === 'invalid' || unsupportedRoute(route) || isEmbeddableLesson(route)) return null;
   if (route.kind === 'run') return route;
-  return route.isHome ? HOME_ROUTE : LANDING_ROUTE;
+  return route.isHome ? HOME_ROUTE : SANDBOX_ROUTE;
 }
 
 const startingAt = (link: RunRoute, { from, problems }: EmbedParams): ParsedEmbedLink =>
@@ -87,7 +87,7 @@ function parseRunLink(params: EmbedParams, heightPx: number): ParsedEmbedLink {
   if (route.kind === 'invalid') return err(route.problem.message);
   const link = { ...route, at: from };
   const all = [...problems, ...(link.adjusted ?? [])].concat(link.engineWarning ?? []);
-  // A host that sets one of the small player's options expects that player, whatever the link names.
+  // A host that sets one of the sandbox's options expects that player, whatever the link names.
   if (runOptions.length > 0 || isSizedForRun(heightPx) || !isEmbeddableLesson(link))
     return ok({ kind: 'run', link, problems: all });
   return ok({
@@ -101,7 +101,7 @@ function parseRunLink(params: EmbedParams, heightPx: number): ParsedEmbedLink {
 /** Decodes the link in the embed URL, and chooses its player. The default is the first screen's run. */
 export function parseEmbedLink(params: EmbedParams, heightPx: number): ParsedEmbedLink {
   const { run } = params;
-  if (run === '') return startingAt(LANDING_ROUTE, params);
+  if (run === '') return startingAt(SANDBOX_ROUTE, params);
   const lesson = isLessonLink(run) && parseRoute(run);
   if (lesson) return parseLessonLink(lesson, params);
   const tour = parseTourRoute(run, browserUrl);
@@ -110,5 +110,5 @@ export function parseEmbedLink(params: EmbedParams, heightPx: number): ParsedEmb
   const problems = params.problems.concat(tour.warning ?? []);
   return hasEmbeddableLesson(tour.tour) && !isSizedForRun(heightPx)
     ? ok({ kind: 'tour', fragment: run, problems })
-    : ok({ kind: 'run', link: LANDING_ROUTE, tour, problems });
+    : ok({ kind: 'run', link: SANDBOX_ROUTE, tour, problems });
 }

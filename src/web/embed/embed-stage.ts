@@ -4,7 +4,7 @@ import { parseOpened } from '../../app/store/opened-text.ts';
 import { browserUrl } from '../../app/url/browser-url.ts';
 import type { RunRoute } from '../../app/url/route.ts';
 import { createElement } from '../../graphics/host/dom.ts';
-import { LandingPage } from '../landing/landing-page.ts';
+import { SandboxPage } from '../sandbox/sandbox-page.ts';
 import styles from './embed.module.css';
 import { openFleetInApp } from './embed-chrome.ts';
 import type { EmbedDisplayMode } from './embed-params.ts';
@@ -27,14 +27,14 @@ export function reportSelections(): (entity: EntityRef) => void {
   return select;
 }
 
-/** Creates the small player with an embed's header. */
+/** Creates the sandbox with an embed's header. */
 export function createEmbedStage(
   playerHandle: PlayerHandle,
   header: HTMLElement,
   show: EmbedDisplayMode,
   select: (entity: EntityRef) => void,
-): LandingPage {
-  const stage = new LandingPage(document.body, playerHandle, {
+): SandboxPage {
+  const stage = new SandboxPage(document.body, playerHandle, {
     header: { root: header },
     // Use `<main>` only outside an iframe, because the parent page has its own main landmark.
     stage:
@@ -52,7 +52,7 @@ export function createEmbedStage(
 }
 
 /** Shows a link's protection group, opened machine and selected record. Its run must be open. */
-export function showLinkView(link: RunRoute, stage: LandingPage, handle: PlayerHandle): void {
+export function showLinkView(link: RunRoute, stage: SandboxPage, handle: PlayerHandle): void {
   const { pg, open } = link.ui;
   const group = typeof pg === 'number' ? pg : null;
   stage.setDisplayOptions({ isPresenting: false, group, opened: parseOpened(open) });

@@ -33,7 +33,7 @@ export function unsupportedRoute(route: Route): string | null {
   return unsupportedScreen(route.screen, showsCourse);
 }
 
-/** True if an embed shows the route with the app's lesson screens, and not on the small player. */
+/** True if an embed shows the route with the app's lesson screens, and not on the sandbox. */
 export const isEmbeddableLesson = (route: Route): boolean =>
   route.kind !== 'invalid' &&
   unsupportedRoute(route) === null &&

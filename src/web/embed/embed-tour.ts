@@ -1,9 +1,9 @@
-/** Follows a tour of plain runs on the small player. A moment on any other screen links to the full app. */
+/** Follows a tour of plain runs on the sandbox. A moment on any other screen links to the full app. */
 import type { PlayerHandle } from '../../app/player/create-player.ts';
 import { type TourPlace, TourPlayer } from '../../app/tours/tour-player.ts';
 import { browserUrl } from '../../app/url/browser-url.ts';
 import { formatPageRoute, momentRouteOf } from '../../app/url/tour-route.ts';
-import type { LandingPage } from '../landing/landing-page.ts';
+import type { SandboxPage } from '../sandbox/sandbox-page.ts';
 import { TourBar } from '../tours/tour-bar.ts';
 import { listenForTourKeys } from '../tours/tour-keys.ts';
 import { createNeedsAppNotice } from './embed-chrome.ts';
@@ -16,7 +16,7 @@ const playableRoute = (place: TourPlace) => smallPlayerRoute(momentRouteOf(place
 export function followEmbeddedTour(
   start: TourPlace,
   handle: PlayerHandle,
-  stage: LandingPage,
+  stage: SandboxPage,
 ): () => string {
   const { player, stepSelection } = handle;
   let [place, route] = [start, playableRoute(start)];

@@ -1,7 +1,7 @@
 /**
  * Embed mode shows a run, a lesson or a tour in an iframe on another site. `mountEmbed` is the entry
  * point. `embed-params.ts` parses the options in the URL, and `embed-code.ts` generates the HTML that
- * users copy. A plain run needs only the small player. For a lesson, `shell/start-embed.ts` starts
+ * users copy. A plain run needs only the sandbox. For a lesson, `shell/start-embed.ts` starts
  * the app's own services and screens, which load only then.
  *
  * The parent page communicates through `postMessage`. `messages.ts` defines the protocol,
@@ -19,8 +19,8 @@ import { describeActWithTime } from '../../scenario/acts/acts.ts';
 import { LAST_ENGINE_WITH_REPORTED_FAULTS } from '../../sim/aurora/settings/engine-version.ts';
 import { mountSeekProgressBanner } from '../frame/seek-progress-banner.ts';
 import { installTermPopover } from '../frame/terms/term-popover.ts';
-import { loadDetails } from '../landing/details/load-details.ts';
-import type { OpenedChoice } from '../landing/opened-choice.ts';
+import { loadDetails } from '../sandbox/details/load-details.ts';
+import type { OpenedChoice } from '../sandbox/opened-choice.ts';
 import { createEmbedCommands } from './commands.ts';
 import styles from './embed.module.css';
 import { createEmbedHeader } from './embed-chrome.ts';
@@ -64,7 +64,7 @@ function startPlayback(
   return playerHandle;
 }
 
-/** Mounts the landing page with the embed header, and connects it to the parent page. */
+/** Mounts the sandbox with the embed header, and connects it to the parent page. */
 function mountStage(
   { link, tour, problems }: EmbeddedRun,
   params: EmbedParams,

@@ -63,7 +63,7 @@ describe('a request from the host page', () => {
     expect([app.store.getState().lesson, app.questions.guide.isAtStart()]).toEqual(['zone', false]);
   });
 
-  it('moves a linked run to the small player', async () => {
+  it('moves a linked run to the sandbox', async () => {
     const { app } = await openLesson('#q=zone');
     const [run, at] = [app.player.run(), app.player.position()];
     prepareForHost(app, 'moment');

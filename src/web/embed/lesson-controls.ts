@@ -35,7 +35,7 @@ export function prepareForHost(
 ): void {
   const { kind } = store.getState().screen;
   const fixed = FIXED_RUNS[kind];
-  // A host that controls a link to a run expects the small player's picture and captions.
+  // A host that controls a link to a run expects the sandbox's picture and captions.
   if (link === 'moment') {
     if (kind !== 'first' || questions.question) questions.resume(FIRST_SCREEN, null);
   } else if (fixed) {

@@ -3,7 +3,7 @@ import { nextTask } from '../../app/clock/next-task.ts';
 import { createPlayer } from '../../app/player/create-player.ts';
 import { FakeFrames } from '../../app/player/player.testkit.ts';
 import { describeActWithTime } from '../../scenario/acts/acts.ts';
-import { createLandingRun, LANDING_START_POSITION } from '../../scenario/landing-run.ts';
+import { createSixCopiesRun, SIX_COPIES_START_POSITION } from '../../scenario/six-copies-run.ts';
 import { createEmbedCommands } from './commands.ts';
 import { EmbedNotifier } from './embed-notifier.ts';
 import { listenForEmbedRequests } from './parent-messaging.ts';
@@ -28,10 +28,10 @@ async function setUpEmbed() {
   });
   vi.spyOn(performance, 'now').mockReturnValue(1_000);
   const frames = new FakeFrames();
-  const { player } = createPlayer(frames, createLandingRun(), {
+  const { player } = createPlayer(frames, createSixCopiesRun(), {
     describeAct: describeActWithTime,
   });
-  player.seek(LANDING_START_POSITION);
+  player.seek(SIX_COPIES_START_POSITION);
   const caption = (): string =>
     `${player.view().hosts.filter(({ state }) => state === 'down').length} down`;
   const notifier = new EmbedNotifier(player, caption, []);

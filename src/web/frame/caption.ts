@@ -1,4 +1,4 @@
-/** What the captions of the small player and of the React screens share. */
+/** What the captions of the sandbox and of the React screens share. */
 import type { Place } from './header.ts';
 
 export const formatPlace = ({ section, title }: Place): string =>

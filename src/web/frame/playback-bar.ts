@@ -13,7 +13,7 @@ export interface StripTools {
 }
 
 /**
- * The small player's controls while it plays freely: Play in the bar, and a strip below the
+ * The sandbox's controls while it plays freely: Play in the bar, and a strip below the
  * picture.
  */
 export class PlaybackBar {

@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { momentLink } from '../../app/tours/tour.testkit.ts';
-import { LandingPage } from '../landing/landing-page.ts';
+import { SandboxPage } from '../sandbox/sandbox-page.ts';
 import { renderPage } from '../testing/render.testkit.tsx';
 import { getAll } from '../testing/workbench.testkit.ts';
 
@@ -8,7 +8,7 @@ it('shows the live caption if the account cannot be loaded', async () => {
   const error = new Error('The account could not be mounted.');
   const report = vi.fn();
   vi.stubGlobal('reportError', report);
-  const mount = vi.spyOn(LandingPage.prototype, 'whileShown').mockImplementationOnce(() => {
+  const mount = vi.spyOn(SandboxPage.prototype, 'whileShown').mockImplementationOnce(() => {
     throw error;
   });
   onTestFinished(() => mount.mockRestore());

@@ -1,6 +1,6 @@
 /**
  * Offline support under Save-Data, where the service worker precaches nothing. This module is in the
- * first script, so that the landing page works offline even if the workbench never loads.
+ * first script, so that the sandbox works offline even if the workbench never loads.
  */
 import { currentBuildVersion, newestWorker, registerWorker } from './registration.ts';
 

@@ -1,7 +1,7 @@
 import { groupQuorumStatus } from '../../analysis/history/group-status.ts';
 import type { QuestionCaption, QuestionMoment } from '../../lessons/kit/question.ts';
 import { clusterStatusCaption } from '../../lessons/kit/status-caption.ts';
-import { landingCaption } from '../landing/landing-caption.ts';
+import { sandboxCaption } from '../sandbox/sandbox-caption.ts';
 
 /**
  * Returns a generic caption about the cluster's state, for moments at which the question has no
@@ -13,7 +13,7 @@ export function fallbackCaption(moment: QuestionMoment): QuestionCaption {
   if (statusCaption) return statusCaption;
   const quorumStatus = groupQuorumStatus(view, group, write);
   const interventions = run.interventions.filter(({ at }) => at.timeUs <= view.timeUs);
-  const { id, headline, detail, claim, subject } = landingCaption({
+  const { id, headline, detail, claim, subject } = sandboxCaption({
     view,
     group,
     quorumStatus,

@@ -3,46 +3,46 @@ import { FIRST_SCREEN } from '../../app/store/navigation/screen.ts';
 import type { Scene } from '../../graphics/scene/drawing/display-list.ts';
 import { adjacentLesson } from '../../lessons/course/order.ts';
 import { usePage } from '../kit/hooks/page.ts';
-import { displayOptionsOf } from '../landing/display-options.ts';
+import { displayOptionsOf } from '../sandbox/display-options.ts';
 import { useScreenExport } from '../screen/use-screen-export.ts';
-import { LandingPageContext } from './landing-context.ts';
 import { usePreloadNext } from './navigation.ts';
 import { connectZoom } from './picture-zoom.ts';
+import { SandboxPageContext } from './sandbox-context.ts';
 import { outgoingScene, setOutgoingScene } from './scene-handover.ts';
 
-/** Shows the small player, which may have been on screen before React loaded. */
+/** Shows the sandbox, which may have been on screen before React loaded. */
 export function FirstScreen() {
   useSmallPlayer();
   usePreloadNext(FIRST_SCREEN.lesson);
   return <SmallPlayerPicture />;
 }
 
-/** Connects the small player's own picture to zooming, Share and the console API. */
+/** Connects the sandbox's own picture to zooming, Share and the console API. */
 export function SmallPlayerPicture() {
-  const landingPage = useContext(LandingPageContext);
+  const sandboxPage = useContext(SandboxPageContext);
   const { store, questions } = usePage();
   useEffect(() => {
-    const { host } = landingPage();
+    const { host } = sandboxPage();
     const stage = host.drawing.parentElement;
     return stage ? connectZoom({ store, questions }, stage, host) : undefined;
-  }, [landingPage, questions, store]);
-  useScreenExport(landingPage);
+  }, [sandboxPage, questions, store]);
+  useScreenExport(sandboxPage);
   return null;
 }
 
-/** Shows the small player, with a transition from any question, and to the story's second part. */
+/** Shows the sandbox, with a transition from any question, and to the story's second part. */
 export function useSmallPlayer(): void {
-  const landingPage = useContext(LandingPageContext);
+  const sandboxPage = useContext(SandboxPageContext);
   const { store } = usePage();
   useLayoutEffect(() => {
-    const page = landingPage();
+    const page = sandboxPage();
     let lastScene: Scene | null = null;
     page.opened.saveWith(store.getState().setOpened);
     page.setDisplayOptions(displayOptionsOf(store.getState()));
     page.show(true);
     page.host.animateFrom(outgoingScene());
     const unsubscribe = store.subscribe((state, before) => {
-      // By the time this screen unmounts, the small player has drawn the next question's run.
+      // By the time this screen unmounts, the sandbox has drawn the next question's run.
       if (before.lesson !== state.lesson && state.lesson === adjacentLesson(FIRST_SCREEN.lesson, 1))
         lastScene = page.host.shownScene();
       page.setDisplayOptions(displayOptionsOf(state));
@@ -52,5 +52,5 @@ export function useSmallPlayer(): void {
       unsubscribe();
       page.show(false);
     };
-  }, [landingPage, store]);
+  }, [sandboxPage, store]);
 }

@@ -1,4 +1,4 @@
-/** The small player's controls as components. They follow playback without re-rendering. */
+/** The sandbox's controls as components. They follow playback without re-rendering. */
 import { type HTMLAttributes, useLayoutEffect, useRef } from 'react';
 import { bindPlayButton, bindTimeSlider, type Timeline } from '../frame/playback-controls.ts';
 import { usePage } from '../kit/hooks/page.ts';

@@ -107,7 +107,7 @@ const DEFAULT_OPTIONS: EmbedCodeOptions = { show: 'controls', theme: 'system', a
 
 interface EmbedFormProps {
   readonly link: string;
-  /** True for a single run on the small player, which has more options. */
+  /** True for a single run on the sandbox, which has more options. */
   readonly isRun?: boolean;
   readonly heightPx: number | undefined;
   readonly children: ReactNode;

@@ -97,7 +97,7 @@ export function ShareDialog() {
   // Pause while the dialog is open so that "this moment" stays fixed. Playback resumes on close.
   useEffect(() => pauseTemporarily(player), [player]);
   useEffect(() => {
-    // The screen behind the panel makes room for it (see `landing.module.css`). It returns to its
+    // The screen behind the panel makes room for it (see `sandbox.module.css`). It returns to its
     // full width for the other tabs, which export the picture at its size on screen.
     document.body.toggleAttribute('data-sharing', !isExpanded);
     return () => document.body.removeAttribute('data-sharing');

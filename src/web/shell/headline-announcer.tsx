@@ -1,6 +1,6 @@
 import { useContext, useEffect, useRef, useState } from 'react';
 import { useAppState, usePage } from '../kit/hooks/page.ts';
-import { LandingPageContext } from '../questions/landing-context.ts';
+import { SandboxPageContext } from '../questions/sandbox-context.ts';
 import { headlineOnScreen } from './headline.ts';
 import type { ScreenModule } from './screen-modules.ts';
 
@@ -18,7 +18,7 @@ const ANNOUNCED: readonly (ScreenModule | null)[] = ['first', 'question', 'chapt
  */
 export function HeadlineAnnouncer({ module }: { readonly module: ScreenModule | null }) {
   const page = usePage();
-  const landingPage = useContext(LandingPageContext);
+  const sandboxPage = useContext(SandboxPageContext);
   const shown = useAppState(({ course }) => course === null) ? module : null;
   // The first screen appears long before React, and an embed must not interrupt its host page.
   const isSilentStart = useRef(shown === 'first' || page.createEmbedHeader !== undefined);
@@ -31,14 +31,14 @@ export function HeadlineAnnouncer({ module }: { readonly module: ScreenModule | 
     const isTouring = tour !== null && tour.phase !== 'exploring';
     if (isSilentStart.current || isTouring || !ANNOUNCED.includes(shown)) return;
     const timers = [
-      setTimeout(() => setText(headlineOnScreen({ ...page, landingPage })), DELAY_MS),
+      setTimeout(() => setText(headlineOnScreen({ ...page, sandboxPage })), DELAY_MS),
       setTimeout(() => setText(''), LIFETIME_MS),
     ];
     return () => {
       for (const timer of timers) clearTimeout(timer);
       setText('');
     };
-  }, [shown, page, landingPage]);
+  }, [shown, page, sandboxPage]);
   return (
     <p className="visually-hidden" aria-live="polite">
       {text}

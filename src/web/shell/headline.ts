@@ -5,11 +5,11 @@ export function headlineOnScreen({
   store,
   questions,
   viewExports,
-  landingPage,
+  sandboxPage,
 }: ShellServices): string {
   const { screen, course } = store.getState();
   // The course is a dialog, which announces its own name.
   if (course !== null) return '';
-  if (isSandboxScreen(screen) && !questions.question) return landingPage().says;
+  if (isSandboxScreen(screen) && !questions.question) return sandboxPage().says;
   return viewExports.overrides?.caption() ?? questions.guide.step().caption?.headline ?? '';
 }

@@ -1,5 +1,5 @@
 /**
- * Loads the rest of the app when the user does something that the small player does not
+ * Loads the rest of the app when the user does something that the sandbox does not
  * handle. Returns a function that removes the listeners.
  */
 export function loadAppOnInput(load: () => Promise<unknown>): () => void {

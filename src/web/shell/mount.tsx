@@ -3,7 +3,7 @@ import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
 import { flushPrintUpdatesWith } from '../../graphics/host/printing.ts';
 import { PageContext } from '../kit/hooks/page.ts';
-import { LandingPageContext } from '../questions/landing-context.ts';
+import { SandboxPageContext } from '../questions/sandbox-context.ts';
 import { App } from './app.tsx';
 import { submitFormsByScript } from './sandboxed-forms.ts';
 import type { ShellServices } from './services.ts';
@@ -16,9 +16,9 @@ export function mountApp(root: HTMLElement, page: ShellServices, Root = App): vo
     createRoot(root).render(
       <StrictMode>
         <PageContext value={page}>
-          <LandingPageContext value={page.landingPage}>
+          <SandboxPageContext value={page.sandboxPage}>
             <Root />
-          </LandingPageContext>
+          </SandboxPageContext>
         </PageContext>
       </StrictMode>,
     ),

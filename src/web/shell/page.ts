@@ -5,16 +5,16 @@ import type { Act } from '../../sim/aurora/intervention.ts';
 import type { HeaderActions } from '../frame/header.ts';
 import { ViewExportRegistry } from '../kit/hooks/view-export.ts';
 import { focusWhenMounted } from '../kit/regions.ts';
-import { loadDetails } from '../landing/details/load-details.ts';
-import { displayOptionsOf } from '../landing/display-options.ts';
-import { LandingPage } from '../landing/landing-page.ts';
-import { createPageShell } from '../landing/page-shell.ts';
+import { loadDetails } from '../sandbox/details/load-details.ts';
+import { displayOptionsOf } from '../sandbox/display-options.ts';
+import { createPageShell } from '../sandbox/page-shell.ts';
+import { SandboxPage } from '../sandbox/sandbox-page.ts';
 import { loadScreen, moduleOf } from './screen-modules.ts';
 import type { ShellServices } from './services.ts';
 
 interface PageOptions {
   /** The first screen, if it is already visible. */
-  readonly shown?: LandingPage | undefined;
+  readonly shown?: SandboxPage | undefined;
   readonly isEmbedded?: boolean;
 }
 
@@ -55,19 +55,19 @@ export function createPageServices(
     leadTo: (target) => void started.then(() => app.lessons.yourWrite.leadTo(target)),
     openLink: (fragment) => void started.then(() => links.open(fragment)),
   };
-  let landing = shown;
-  const landingPage = (): LandingPage => {
-    landing ??= new LandingPage(document.body, app.playing, {
+  let sandbox = shown;
+  const sandboxPage = (): SandboxPage => {
+    sandbox ??= new SandboxPage(document.body, app.playing, {
       ...createPageShell(headerActions),
       isEmbedded,
     });
-    return landing;
+    return sandbox;
   };
   const act = (chosen: Act): void => {
     const { screen, toast } = store.getState();
     const [branch] = app.player.branches();
     if (isSandboxScreen(screen)) {
-      landingPage().act(chosen);
+      sandboxPage().act(chosen);
       if (app.player.branches()[0] !== branch) toast(NEW_BRANCH_NOTICE, { action: 'switch back' });
     } else performActWithToast(app.player, store, chosen);
   };
@@ -84,7 +84,7 @@ export function createPageServices(
     headerActions,
     act,
     openFiles,
-    landingPage,
+    sandboxPage,
     viewExports: new ViewExportRegistry(),
   };
 }
@@ -93,25 +93,25 @@ export function createPageServices(
 export async function showPage(
   root: HTMLElement,
   page: ShellServices,
-  shown?: LandingPage,
+  shown?: SandboxPage,
 ): Promise<void> {
   const { store, questions } = page;
   const currentModule = () => moduleOf(store.getState().screen, questions.question !== null);
   // A link that steps through a request or opens a machine is not ready without this code.
   if (page.playing.stepper.isActive() || store.getState().opened) await loadDetails();
-  let landing = shown;
+  let sandbox = shown;
   const showsCourse = store.getState().course !== null;
-  if (!landing && !showsCourse && currentModule() === 'first') {
+  if (!sandbox && !showsCourse && currentModule() === 'first') {
     root.replaceChildren();
-    landing = page.landingPage();
-    landing.setDisplayOptions(displayOptionsOf(store.getState()));
-    landing.show(true);
+    sandbox = page.sandboxPage();
+    sandbox.setDisplayOptions(displayOptionsOf(store.getState()));
+    sandbox.show(true);
   }
   const [{ mountApp }] = await Promise.all([
     import('./mount.tsx'),
     loadScreen(currentModule()),
     showsCourse && loadScreen('course'),
   ]);
-  if (currentModule() !== 'first') landing?.show(false);
+  if (currentModule() !== 'first') sandbox?.show(false);
   mountApp(root, page);
 }

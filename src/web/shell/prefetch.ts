@@ -8,7 +8,7 @@ import { loadScreen, moduleOf } from './screen-modules.ts';
 async function prefetchAccount(module: ReturnType<typeof moduleOf>): Promise<void> {
   if (module !== 'first' && module !== 'workbench') return;
   await Promise.all([import('./start.ts'), module === 'workbench' && loadScreen(module)]);
-  await import('../landing/account/mount-account.ts');
+  await import('../sandbox/account/mount-account.ts');
 }
 
 /**

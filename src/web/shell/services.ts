@@ -1,7 +1,7 @@
 import type { PageServices } from '../kit/hooks/page.ts';
-import type { LandingPage } from '../landing/landing-page.ts';
+import type { SandboxPage } from '../sandbox/sandbox-page.ts';
 
 export interface ShellServices extends PageServices {
-  /** Returns the small player, which is created on first use. */
-  landingPage(): LandingPage;
+  /** Returns the sandbox, which is created on first use. */
+  sandboxPage(): SandboxPage;
 }

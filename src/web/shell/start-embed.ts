@@ -20,8 +20,8 @@ import { listenForEmbedRequests } from '../embed/parent-messaging.ts';
 import { pauseWhenOffscreen } from '../embed/visibility.ts';
 import { installTermPopover } from '../frame/terms/term-popover.ts';
 import { hasBrowserModifier } from '../kit/modifiers.ts';
-import { loadDetails } from '../landing/details/load-details.ts';
-import type { LandingPage } from '../landing/landing-page.ts';
+import { loadDetails } from '../sandbox/details/load-details.ts';
+import type { SandboxPage } from '../sandbox/sandbox-page.ts';
 import { listenForTourKeys } from '../tours/tour-keys.ts';
 import { EmbeddedApp } from './embedded-app.tsx';
 import { listenForShortcuts } from './keyboard-shortcuts.ts';
@@ -68,7 +68,7 @@ function createEmbedPage(
   const openTab = (url: string): void => void open(url, '_blank', 'noopener');
   const openLink = (fragment: string): void => openTab(browserUrl.base() + fragment);
   const select = reportSelections();
-  let stage: LandingPage | undefined;
+  let stage: SandboxPage | undefined;
   return {
     ...page,
     createEmbedHeader: createHeader,
@@ -82,7 +82,7 @@ function createEmbedPage(
       openMenu: select,
       inspect: select,
     },
-    landingPage: () => {
+    sandboxPage: () => {
       stage ??= createEmbedStage(app.playing, createHeader(), 'controls', select);
       return stage;
     },
@@ -126,7 +126,7 @@ function captionOf({ store, viewExports, questions }: ShellServices): string {
   return viewExports.overrides?.caption() ?? questions.guide.step().caption?.headline ?? '';
 }
 
-/** A frame that loaded on a hidden slide may turn out to be sized for the small player. */
+/** A frame that loaded on a hidden slide may turn out to be sized for the sandbox. */
 function matchFrameOnceShown(app: AppServices, { kind }: EmbeddedLesson): void {
   const match = (): void => {
     if (innerHeight === 0) return;
@@ -159,7 +159,7 @@ export async function startEmbeddedLesson(
   const page = createEmbedPage(app, started, link.problems);
   listenForInput(page, link.kind === 'tour');
   installTermPopover(player, { appUrl: browserUrl.base(), opensNewTab: true });
-  // The small player must be able to take over at once, for a tour's moment or a host's request.
+  // The sandbox must be able to take over at once, for a tour's moment or a host's request.
   await Promise.all(
     [started, link.kind !== 'lesson' && [loadDetails(), loadScreen('first')]].flat(),
   );

@@ -7,7 +7,7 @@ import { restoreDraft, saveDraftOnUnload } from '../../app/url/first-screen-draf
 import { keepWord } from '../../app/url/keep-word.ts';
 import type { HeaderActions } from '../frame/header.ts';
 import { showLoadFailure } from '../frame/load-failure.ts';
-import { createLandingPlayer, type LandingApp, mountLandingPage } from '../landing/start.ts';
+import { createSandboxPlayer, mountSandboxPage, type SandboxApp } from '../sandbox/start.ts';
 import { loadAppOnInput } from './load-triggers.ts';
 import type { AppHandle } from './start.ts';
 
@@ -21,14 +21,14 @@ export async function startFirstScreen(
   reducedMotion: () => boolean,
   readyRequested: Promise<void>,
 ): Promise<void> {
-  const playing = createLandingPlayer(reducedMotion);
+  const playing = createSandboxPlayer(reducedMotion);
   keepWord(browserUrl, playing.word);
   const draft = isReturnToPage() ? await restoreDraft(browserUrl, playing) : null;
   // Playback would cancel a seek to the opening moment that takes several time slices.
   await playing.player.settled();
   let app: Promise<AppHandle> | null = null;
   const withApp = (use?: (handle: AppHandle) => unknown): Promise<unknown> => {
-    app ??= loadApp(root, landing).finally(removeTriggers);
+    app ??= loadApp(root, sandbox).finally(removeTriggers);
     return app.then(use, showLoadFailure);
   };
   const removeTriggers = loadAppOnInput(() => withApp());
@@ -44,8 +44,8 @@ export async function startFirstScreen(
     openTools: (view) => void withApp(({ openTools }) => openTools(view)),
   };
   root.replaceChildren();
-  const landing = mountLandingPage(document.body, playing, actions, draft?.plays ?? true);
-  const { opened } = landing.stage;
+  const sandbox = mountSandboxPage(document.body, playing, actions, draft?.plays ?? true);
+  const { opened } = sandbox.stage;
   opened.show(draft?.opened);
   saveDraftOnUnload(browserUrl, playing, () => opened.value);
   onDroppedFiles((files) => void withApp(({ openFiles }) => openFiles(files)));
@@ -55,9 +55,9 @@ export async function startFirstScreen(
   });
 }
 
-async function loadApp(root: HTMLElement, landing: LandingApp): Promise<AppHandle> {
+async function loadApp(root: HTMLElement, sandbox: SandboxApp): Promise<AppHandle> {
   const [{ startApp }] = await Promise.all([import('./start.ts'), import('./mount.tsx')]);
   // Evaluating the scripts takes a while, so let pending input run first.
   await nextTask();
-  return startApp(root, landing);
+  return startApp(root, sandbox);
 }

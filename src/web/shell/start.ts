@@ -22,8 +22,8 @@ import type { HeaderActions } from '../frame/header.ts';
 import { showLoadFailure } from '../frame/load-failure.ts';
 import { installTermPopover } from '../frame/terms/term-popover.ts';
 import { focusAdjacentRegion, focusedEntity, focusWhenMounted } from '../kit/regions.ts';
-import type { LandingApp } from '../landing/start.ts';
 import { reloadPage } from '../offline/reload-page.ts';
+import type { SandboxApp } from '../sandbox/start.ts';
 import { listenForTypeAhead } from '../workbench/dialogs/palette/type-ahead.ts';
 import { listenForShortcuts } from './keyboard-shortcuts.ts';
 import { listenForLessonKeys } from './lesson-keys.ts';
@@ -46,15 +46,15 @@ export interface AppHandle extends HeaderActions, Pick<AppServices, 'store'> {
 }
 
 /** Starts the app. If the first screen is already showing, its run continues. */
-export function startApp(root: HTMLElement, landing?: LandingApp): AppHandle {
-  const { page, started } = startServices(landing);
-  started.then(() => showPage(root, page, landing?.stage)).catch(showLoadFailure);
+export function startApp(root: HTMLElement, sandbox?: SandboxApp): AppHandle {
+  const { page, started } = startServices(sandbox);
+  started.then(() => showPage(root, page, sandbox?.stage)).catch(showLoadFailure);
   return { ...page.headerActions, openFiles: page.openFiles, store: page.store };
 }
 
 /** Creates the services and connects them to the window. `started` resolves once the link is open. */
-export function startServices(landing?: LandingApp, overrides?: Partial<Platform>) {
-  let isStarting = landing === undefined;
+export function startServices(sandbox?: SandboxApp, overrides?: Partial<Platform>) {
+  let isStarting = sandbox === undefined;
   const platform: Platform = {
     frames: browserFrameScheduler,
     addressBar: browserUrl,
@@ -76,7 +76,7 @@ export function startServices(landing?: LandingApp, overrides?: Partial<Platform
       // simulated while React downloads.
       if (!(isStarting && module === 'question')) await loadScreen(module);
     },
-    stepSandbox: (direction) => page.landingPage().step(direction),
+    stepSandbox: (direction) => page.sandboxPage().step(direction),
     spawnWorker: browserReplayWorker(),
     target: window,
     version: APP_VERSION,
@@ -84,9 +84,9 @@ export function startServices(landing?: LandingApp, overrides?: Partial<Platform
   };
   const app = createApp(
     platform,
-    landing?.playerHandle ?? createInitialPlayer(platform.addressBar.href()),
+    sandbox?.playerHandle ?? createInitialPlayer(platform.addressBar.href()),
   );
-  const isSimpleView = landing !== undefined || frontEndOf(platform.addressBar.href()) === 'simple';
+  const isSimpleView = sandbox !== undefined || frontEndOf(platform.addressBar.href()) === 'simple';
   // `setSimpleView` ends stepping, as any change of screen does. Here it only tells the store which
   // screen is already showing, so the step is restored afterward.
   const step = app.playing.stepSelection.getState();
@@ -107,7 +107,7 @@ export function startServices(landing?: LandingApp, overrides?: Partial<Platform
   const started = app.start().finally(() => {
     isStarting = false;
   });
-  const page = createPageServices(app, started, { shown: landing?.stage });
+  const page = createPageServices(app, started, { shown: sandbox?.stage });
   // A tour's keys take precedence over those of its lessons.
   followTours(page);
   listenForLessonKeys(app);

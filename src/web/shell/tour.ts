@@ -58,7 +58,7 @@ function shareAnswers({ store, links, createEmbedHeader }: ShellServices): void 
 }
 
 function mountTourBar(page: ShellServices): void {
-  const { store, links, tourDraft, player, questions, practice, landingPage } = page;
+  const { store, links, tourDraft, player, questions, practice, sandboxPage } = page;
   const { tours, homework } = links;
   const isOwnTour = (): boolean => {
     const state = tours.state.getState();
@@ -93,7 +93,7 @@ function mountTourBar(page: ShellServices): void {
     showsAnswer,
     hasLessonStep,
     stepLesson: (direction) => isPresenting() && stepLesson(page, direction),
-    setControlsHidden: (isHidden) => landingPage().setControlsHidden(isHidden),
+    setControlsHidden: (isHidden) => sandboxPage().setControlsHidden(isHidden),
   });
   const inputs = () => [showsSmallPlayer(), isPresenting(), hasLessonStep(), showsAnswer()].join();
   let rendered = '';

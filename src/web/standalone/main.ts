@@ -1,6 +1,6 @@
 /**
  * The entry point of the standalone page: a single HTML file that plays one saved run. It reads the
- * run from its own `#run` element and shows it in the landing page view. It needs no server,
+ * run from its own `#run` element and shows it in the sandbox view. It needs no server,
  * network access, or browser storage.
  */
 import './standalone.css';
@@ -16,8 +16,8 @@ import { createElement } from '../../graphics/host/dom.ts';
 import { followForcedDarkMode } from '../../graphics/host/forced-dark.ts';
 import { describeActWithTime } from '../../scenario/acts/acts.ts';
 import { type ParsedScenarioFile, parseScenarioFile } from '../../scenario/files/file.ts';
-import { createLandingRun, LANDING_START_POSITION } from '../../scenario/landing-run.ts';
 import type { LinkUiSettings } from '../../scenario/links/payload.ts';
+import { createSixCopiesRun, SIX_COPIES_START_POSITION } from '../../scenario/six-copies-run.ts';
 import { LAST_ENGINE_WITH_REPORTED_FAULTS } from '../../sim/aurora/settings/engine-version.ts';
 import { START_POSITION } from '../../sim/engine/time.ts';
 import { createOpenInAppLink, openFleetInApp } from '../embed/embed-chrome.ts';
@@ -26,9 +26,9 @@ import { createBareHeader } from '../frame/header.ts';
 import { mountSeekProgressBanner } from '../frame/seek-progress-banner.ts';
 import { installTermPopover } from '../frame/terms/term-popover.ts';
 import { guardSlidersFromSwipes } from '../frame/touch/swipes.ts';
-import { loadDetails } from '../landing/details/load-details.ts';
-import { LandingPage } from '../landing/landing-page.ts';
-import { createLandingPlayer } from '../landing/start.ts';
+import { loadDetails } from '../sandbox/details/load-details.ts';
+import { SandboxPage } from '../sandbox/sandbox-page.ts';
+import { createSandboxPlayer } from '../sandbox/start.ts';
 import { listenForStepKeys } from './step-keys.ts';
 
 /**
@@ -56,11 +56,11 @@ function buildCurrentLink(
  * Shows the saved run. If the page contains no run, plays the run of `#q=1`.
  */
 function mountStandalone(saved: ParsedScenarioFile | null): void {
-  const playing = createLandingPlayer(
+  const playing = createSandboxPlayer(
     prefersReducedMotion,
     describeActWithTime,
-    createLandingRun(),
-    LANDING_START_POSITION,
+    createSixCopiesRun(),
+    SIX_COPIES_START_POSITION,
   );
   const { player, stats } = playing;
   const appUrl = saved?.page ?? null;
@@ -80,7 +80,7 @@ function mountStandalone(saved: ParsedScenarioFile | null): void {
     openMenu: () => {},
     openFleet: hasApp ? () => openFleetInApp(appUrl, player) : null,
   };
-  const stage = new LandingPage(document.body, playing, chrome);
+  const stage = new SandboxPage(document.body, playing, chrome);
   const currentLink = (): string => buildCurrentLink(playing, appUrl, stage.opened.linkUi);
   if (hasApp) header.root.append(createOpenInAppLink(currentLink));
   stage.show(true);

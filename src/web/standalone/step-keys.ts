@@ -1,12 +1,12 @@
 import { canScroll } from '../../graphics/host/can-scroll.ts';
-import type { LandingPage } from '../landing/landing-page.ts';
+import type { SandboxPage } from '../sandbox/sandbox-page.ts';
 
 /** Returns the selector of the elements that have their own use for a key. */
 const ownersOf = (key: string): string =>
   `select, [role=dialog]${key === ' ' ? ', button, summary, [data-term]' : ''}`;
 
 /** Gives the replay and the stepper the keys that they have in the app, which this page lacks. */
-export function listenForStepKeys(page: LandingPage): void {
+export function listenForStepKeys(page: SandboxPage): void {
   const { stepper } = page.playerHandle;
   const leave = (): void => (page.opened.value ? page.opened.choose(null) : page.stopStepping());
   const handlerFor = (key: string): (() => void) | null | undefined => {

@@ -13,7 +13,7 @@ import { vi } from 'vitest';
 import { ignoreInputMethodKeys } from '../../app/browser/input-method.ts';
 import { MemoryTab } from '../../app/url/memory-tab.testkit.ts';
 import { PageContext } from '../kit/hooks/page.ts';
-import { LandingPageContext } from '../questions/landing-context.ts';
+import { SandboxPageContext } from '../questions/sandbox-context.ts';
 import { App } from '../shell/app.tsx';
 import { submitFormsByScript } from '../shell/sandboxed-forms.ts';
 import type { ShellServices } from '../shell/services.ts';
@@ -158,7 +158,7 @@ export async function renderPage(options: PageOptions = {}) {
   await settled(started.then(() => (run === undefined ? undefined : api.open(run))));
   render(
     <PageContext value={app}>
-      <LandingPageContext value={app.landingPage}>{ui}</LandingPageContext>
+      <SandboxPageContext value={app.sandboxPage}>{ui}</SandboxPageContext>
     </PageContext>,
   );
   // A screen reports its first paint, but a panel does not.

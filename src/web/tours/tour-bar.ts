@@ -1,5 +1,5 @@
 /**
- * The author's caption and the tour's controls. Beside the small player they fill the frame's column,
+ * The author's caption and the tour's controls. Beside the sandbox they fill the frame's column,
  * and other screens leave `--tour-height` free for them. Embeds show them too, so they use no React.
  */
 import type { RunPlayer } from '../../app/run/run-player.ts';
@@ -34,7 +34,7 @@ interface TourBarHost {
   readonly tours: TourPlayer;
   readonly player: RunPlayer;
   readonly links: readonly HTMLElement[];
-  /** True if the small player is on screen. The bar then stands in for its controls. */
+  /** True if the sandbox is on screen. The bar then stands in for its controls. */
   showsSmallPlayer(): boolean;
   setControlsHidden(isHidden: boolean): void;
   /** The headline on screen, which stands in for a missing caption. */
@@ -64,7 +64,7 @@ export class TourBar {
   readonly #play = createElement('button', buttonClass('line'));
   readonly #renderPlayButton: () => void;
   readonly #explore = createButton(buttonClass('line'), () => this.#toggleExploring());
-  /** True once the reader has asked for the small player's own controls. */
+  /** True once the reader has asked for the sandbox's own controls. */
   #wantsControls = false;
   #replacesControls = false;
   /** The heading that was on screen before this moment, if it announces its own changes. */

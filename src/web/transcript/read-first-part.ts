@@ -1,14 +1,14 @@
 /** Steps through the story's first part with the first screen's own presenter. */
 import { createPlayer } from '../../app/player/create-player.ts';
 import { createHomeRun, HOME_START_POSITION } from '../../scenario/home-run.ts';
-import { LandingPresenter } from '../landing/landing-presenter.ts';
-import type { LandingScreen } from '../landing/landing-screen.ts';
+import { SandboxPresenter } from '../sandbox/sandbox-presenter.ts';
+import type { SandboxScreen } from '../sandbox/sandbox-screen.ts';
 import { MAX_SCREENS, STOPPED_CLOCK } from './read-question.ts';
 
-export async function* readFirstPart(): AsyncGenerator<LandingScreen> {
+export async function* readFirstPart(): AsyncGenerator<SandboxScreen> {
   const handle = createPlayer(STOPPED_CLOCK, createHomeRun(), { reducedMotion: () => true });
   handle.player.seek(HOME_START_POSITION);
-  const presenter = new LandingPresenter(handle);
+  const presenter = new SandboxPresenter(handle);
   for (let count = 0; count < MAX_SCREENS; count++) {
     await presenter.forward();
     const screen = presenter.screen();

@@ -9,9 +9,9 @@ import { isSaveDataOn } from '../../app/browser/save-data.ts';
 import { useAppState, useIsEmbedded, usePage } from '../kit/hooks/page.ts';
 import { RegionErrorBoundary } from '../kit/region-boundary.tsx';
 import { keepFocusInRegion } from '../kit/regions.ts';
-import { displayOptionsOf } from '../landing/display-options.ts';
 import { FirstScreen, SmallPlayerPicture, useSmallPlayer } from '../questions/first-screen.tsx';
-import { LandingPageContext } from '../questions/landing-context.ts';
+import { SandboxPageContext } from '../questions/sandbox-context.ts';
+import { displayOptionsOf } from '../sandbox/display-options.ts';
 import { PictureCell } from '../screen/screen-frame.tsx';
 import { CaptionAdditions } from './caption/caption-additions.ts';
 import { ViolationIndicator } from './caption/violation-indicator.tsx';
@@ -33,7 +33,7 @@ export function WorkbenchScreen() {
 
 function AllTools() {
   const { store } = usePage();
-  const { rendered } = useContext(LandingPageContext)();
+  const { rendered } = useContext(SandboxPageContext)();
   const isStepping = useStore(rendered, (screen) => Boolean(screen?.steps));
   useArrangement(isStepping);
   useSmallPlayer();

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { createLandingRun } from '../../../scenario/landing-run.ts';
+import { createSixCopiesRun } from '../../../scenario/six-copies-run.ts';
 import type { ClusterOptions } from '../options.ts';
 import { deriveOutside } from '../outside.ts';
 import { RunSource } from '../run-source.testkit.ts';
@@ -7,7 +7,7 @@ import { RunSource } from '../run-source.testkit.ts';
 const SIX = 'A1 A2 B1 B2 C1 C2';
 
 function withSpares(): RunSource {
-  const run = createLandingRun();
+  const run = createSixCopiesRun();
   const { config } = run.scenario;
   const changes = { hostsPerZone: 4, workload: { ...config.workload, perSecond: 2 } };
   return new RunSource({

@@ -2,8 +2,8 @@ import { expect, it } from 'vitest';
 import { QUESTIONS } from '../../../lessons/course/order.ts';
 import { QUESTION_NAMES } from '../../../lessons/names.ts';
 import { createHomeRun } from '../../../scenario/home-run.ts';
-import { createLandingRun } from '../../../scenario/landing-run.ts';
 import { DEFAULT_LINK, encodeLink } from '../../../scenario/links/link.ts';
+import { createSixCopiesRun } from '../../../scenario/six-copies-run.ts';
 import { createTestApp } from '../../app.testkit.ts';
 import { createSettingsStorage } from '../../store/storage.ts';
 import { formatRoute, parseRoute } from '../../url/route.ts';
@@ -33,7 +33,7 @@ it.each([
 });
 
 it.each([
-  ['#q=copies', createLandingRun],
+  ['#q=copies', createSixCopiesRun],
   ['#q=home', createHomeRun],
   ['#q=your-write', createHomeRun],
 ])('%s keeps its run and its spelling', async (hash, createRun) => {

@@ -6,7 +6,7 @@ import {
   type LessonName,
   lessonKindOf,
 } from '../../../lessons/names.ts';
-import { HOME_OPENING, LANDING_OPENING } from '../../../lessons/story/your-write/openings.ts';
+import { HOME_OPENING, SANDBOX_OPENING } from '../../../lessons/story/your-write/openings.ts';
 import { deepEqual } from '../../../scenario/json-values.ts';
 import type { Run } from '../../../scenario/run.ts';
 
@@ -37,11 +37,11 @@ export const sqlOpening = (): QuestionOpening => ({
  * A paused run for the screens that show none. It gives them their own entry in the browser's
  * history, and it has no deployment, which a link to `drill` would play.
  */
-export const IDLE_OPENING: QuestionOpening = { ...LANDING_OPENING, isLive: false };
+export const IDLE_OPENING: QuestionOpening = { ...SANDBOX_OPENING, isLive: false };
 
 /** Returns the runs of a screen that no `Question` opens, with the default first. */
 export function screenOpenings(name: LessonName): readonly QuestionOpening[] {
   if (name === 'own') return [sqlOpening()];
-  if (lessonKindOf(name) === 'first') return [HOME_OPENING, LANDING_OPENING];
+  if (lessonKindOf(name) === 'first') return [HOME_OPENING, SANDBOX_OPENING];
   return isOperationsScreen(name) || isLogScreen(name) ? [IDLE_OPENING] : [];
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { createLandingRun } from '../../../scenario/landing-run.ts';
 import { createWorld } from '../../../scenario/open.ts';
+import { createSixCopiesRun } from '../../../scenario/six-copies-run.ts';
 import { DEFAULT_DEPLOYMENT_TUNING } from '../../../sim/aurora/settings/deployment.ts';
 import { capacityOfSize } from '../../../sim/aurora/settings/instance-size.ts';
 import { buildClusterView } from '../../../sim/aurora/view/cluster-view.ts';
@@ -18,7 +18,7 @@ function drawCluster(counts: readonly number[], width: number) {
   const instances = AZS.flatMap((az, i) => Array.from({ length: counts[i] ?? 0 }, () => az)).map(
     (az, i) => ({ az, tier: 15, size: i === 1 ? 'r6g.large' : 'r6g.2xlarge' }),
   );
-  const run = createLandingRun();
+  const run = createSixCopiesRun();
   const deployment = { ...DEFAULT_DEPLOYMENT_TUNING, instances };
   const config = { ...run.scenario.config, replicas: instances.length - 1, deployment };
   const view = buildClusterView(createWorld({ ...run, scenario: { ...run.scenario, config } }));

@@ -9,10 +9,10 @@ import { endOfInstant, millis, seconds } from '../../../sim/engine/time.ts';
 import { parseStatement } from '../../../sql/integration/locking/simulator.testkit.ts';
 import {
   type FirstScreen,
-  idleLandingRun,
+  idleSixCopiesRun,
   openFirstScreen,
-} from '../../../web/landing/stepping.testkit.ts';
-import { TrackFeed } from '../../../web/landing/track/track-feed.ts';
+} from '../../../web/sandbox/stepping.testkit.ts';
+import { TrackFeed } from '../../../web/sandbox/track/track-feed.ts';
 import { sqlAct } from '../../incidents/incident-run.ts';
 import { readLine, writeLine } from '../stepper/step-line.ts';
 import { isReadMoment, isWriteMoment } from '../stepper/step-moment.ts';
@@ -22,11 +22,11 @@ import { formatCaption } from './format.testkit.ts';
 const RUNS: Readonly<Record<string, () => FirstScreen>> = {
   home: () => openFirstScreen(createHomeRun(), HOME_START_POSITION),
   'many rows': () => openFirstScreen(),
-  idle: () => openFirstScreen(idleLandingRun()),
-  'all cached': () => openFirstScreen(idleLandingRun({ cachePages: 40 })),
-  'no replica': () => openFirstScreen(idleLandingRun({ replicas: 0 })),
-  'quorum of three': () => openFirstScreen(idleLandingRun({ mutations: ['three-writes'] })),
-  'quorum of six': () => openFirstScreen(idleLandingRun({ quorumModel: '6/6' })),
+  idle: () => openFirstScreen(idleSixCopiesRun()),
+  'all cached': () => openFirstScreen(idleSixCopiesRun({ cachePages: 40 })),
+  'no replica': () => openFirstScreen(idleSixCopiesRun({ replicas: 0 })),
+  'quorum of three': () => openFirstScreen(idleSixCopiesRun({ mutations: ['three-writes'] })),
+  'quorum of six': () => openFirstScreen(idleSixCopiesRun({ quorumModel: '6/6' })),
 };
 
 /** Sends statements, and moves to the arrival of the last one. A prefix such as `R1: ` is the endpoint. */

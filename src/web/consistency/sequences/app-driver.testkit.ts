@@ -3,7 +3,7 @@ import { submitSqlDraft } from '../../../app/replies/answer-now.ts';
 import { LifecycleTracker } from '../../../app/selectors/lifecycle-tracker.ts';
 import { endOfInstant } from '../../../sim/engine/time.ts';
 import { cleanWord } from '../../../text/word.ts';
-import { QUORUM_OPTIONS, withQuorum } from '../../landing/quorum-rules.ts';
+import { QUORUM_OPTIONS, withQuorum } from '../../sandbox/quorum-rules.ts';
 import { AppScreens } from './app-screens.testkit.ts';
 import { checkScreen } from './checks.testkit.ts';
 import {

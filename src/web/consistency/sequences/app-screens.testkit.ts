@@ -28,12 +28,12 @@ import type { Question } from '../../../lessons/kit/question.ts';
 import { isOperationsScreen } from '../../../lessons/names.ts';
 import { DEMONSTRATIONS } from '../../../scenario/demonstrations/demonstrations.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
-import { loadDetails } from '../../landing/details/load-details.ts';
-import { LandingPresenter } from '../../landing/landing-presenter.ts';
-import type { LandingScreen } from '../../landing/landing-screen.ts';
-import { offersQuorum } from '../../landing/landing-screen.ts';
-import { createScreenPicture } from '../../landing/picture.ts';
 import { shownStep } from '../../questions/steps/shown-step.ts';
+import { loadDetails } from '../../sandbox/details/load-details.ts';
+import { createScreenPicture } from '../../sandbox/picture.ts';
+import { SandboxPresenter } from '../../sandbox/sandbox-presenter.ts';
+import type { SandboxScreen } from '../../sandbox/sandbox-screen.ts';
+import { offersQuorum } from '../../sandbox/sandbox-screen.ts';
 import { powerMenuAction } from '../../workbench/actions/power-action.ts';
 import {
   type Screen,
@@ -47,7 +47,7 @@ import { renderPractice } from './practice-screen.testkit.ts';
 await loadDetails();
 
 const SIZE = { widthPx: 1_440, heightPx: 760 };
-const LANDING_VIEWPORT = clusterViewportIn(canvasInWindow(SIZE.widthPx, SIZE.heightPx));
+const SANDBOX_VIEWPORT = clusterViewportIn(canvasInWindow(SIZE.widthPx, SIZE.heightPx));
 const QUESTION_VIEWPORT = questionViewportInWindow(SIZE.widthPx, SIZE.heightPx);
 /** How far ahead of the playhead an incident is recorded, as during playback. */
 const RECORDING_LEAD_US = 2_000_000;
@@ -61,19 +61,19 @@ const itemsOf = ({ ground, actors, front }: Scene) => [...ground, ...actors, ...
 
 /** Renders whichever screen one loaded page shows. */
 export class AppScreens {
-  readonly presenter: LandingPresenter;
+  readonly presenter: SandboxPresenter;
   /** What each control of the last rendered screen does, by accessible name. */
   readonly controls = new Map<string, () => unknown>();
   readonly #app: AppServices;
   readonly #follow: (fragment: string) => void;
   readonly #incident: IncidentControls;
-  readonly #drawLanding = createScreenPicture(estimateTextWidth);
+  readonly #drawSandbox = createScreenPicture(estimateTextWidth);
   #isPaced = false;
 
   constructor(app: AppServices, follow: (fragment: string) => void) {
     this.#app = app;
     this.#follow = follow;
-    this.presenter = new LandingPresenter(app.playing);
+    this.presenter = new SandboxPresenter(app.playing);
     this.presenter.opened.saveWith(app.store.getState().setOpened);
     // This clock never advances, so an incident is not recorded to its end in the background.
     this.#incident = new IncidentControls({ ...app, frames: new FakeFrames() });
@@ -169,7 +169,7 @@ export class AppScreens {
     return { picture: itemsOf(scene), description };
   }
 
-  #offerStepper({ links, steps }: LandingScreen): void {
+  #offerStepper({ links, steps }: SandboxScreen): void {
     const { presenter, controls } = this;
     const label = steps?.action === 'remedy' ? SUGGESTED_ACTION : steps?.label;
     controls.set(label ?? 'Step through a write', () => presenter.forward());
@@ -192,7 +192,7 @@ export class AppScreens {
     this.#offerPlayback();
     this.#offerQuestionList();
     this.#offerDemonstrations();
-    const picture = this.#drawLanding(screen, LANDING_VIEWPORT, this.#displayOptions());
+    const picture = this.#drawSandbox(screen, SANDBOX_VIEWPORT, this.#displayOptions());
     for (const { name, opens } of picture.hitTargets)
       if (opens !== undefined) controls.set(name, () => presenter.opened.choose(opens));
     if (offersQuorum(screen)) controls.set('Write quorum', () => {});

@@ -16,8 +16,8 @@ import type { Question, QuestionMoment } from '../../../lessons/kit/question.ts'
 import { createHomeRun, HOME_START_POSITION } from '../../../scenario/home-run.ts';
 import type { Caption } from '../../../text/caption.ts';
 import { findInternalNames, labelRepeatsHeadline } from '../../../text/subject.testkit.ts';
-import { viewportInEmbed } from '../../landing/picture.testkit.ts';
-import { openFirstScreen } from '../../landing/stepping.testkit.ts';
+import { viewportInEmbed } from '../../sandbox/picture.testkit.ts';
+import { openFirstScreen } from '../../sandbox/stepping.testkit.ts';
 import { estimateTextWidth as measure } from '../../transcript/font-metrics.ts';
 import { readQuestion } from '../../transcript/read-question.ts';
 import { LESSON_NAMES } from '../steps/reader.testkit.ts';

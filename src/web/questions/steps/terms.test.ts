@@ -10,7 +10,7 @@ import { GLOSSARY, type GlossaryEntry } from '../../../lessons/glossary/glossary
 import { parseProse } from '../../../lessons/glossary/prose.ts';
 import { LESSON_STEPS } from '../../../lessons/log/vdl-lesson.ts';
 import { isStepName, type LessonName } from '../../../lessons/names.ts';
-import { openFirstScreen } from '../../landing/stepping.testkit.ts';
+import { openFirstScreen } from '../../sandbox/stepping.testkit.ts';
 import { walkStory } from '../story/story.testkit.ts';
 import { Reader } from './reader.testkit.ts';
 

@@ -2,7 +2,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { loadStepper } from '../../../app/stepping/lazy-stepper.ts';
 import { STORY } from '../../../lessons/story/order.ts';
 import { readingMs } from '../../../text/action-line.ts';
-import { loadDetails } from '../../landing/details/load-details.ts';
+import { loadDetails } from '../../sandbox/details/load-details.ts';
 import { describeMismatches, FRAME_MS, watchPress } from './playback.testkit.ts';
 import { findFalseClaims, openStory } from './story.testkit.ts';
 

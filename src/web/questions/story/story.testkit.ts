@@ -5,9 +5,9 @@ import { questionViewportInWindow } from '../../../graphics/scene/lesson-diagram
 import { estimateTextWidth } from '../../../graphics/scene/measure.testkit.ts';
 import { findIllegibleTexts, sceneTexts } from '../../../graphics/scene/texts.testkit.ts';
 import { DEFAULT_WORD } from '../../../text/word.ts';
-import { loadDetails } from '../../landing/details/load-details.ts';
-import { LandingPresenter } from '../../landing/landing-presenter.ts';
-import { createScreenPicture } from '../../landing/picture.ts';
+import { loadDetails } from '../../sandbox/details/load-details.ts';
+import { createScreenPicture } from '../../sandbox/picture.ts';
+import { SandboxPresenter } from '../../sandbox/sandbox-presenter.ts';
 import { findPictureMismatches } from '../caption-claims/picture.testkit.ts';
 import { findRunMismatches } from '../caption-claims/run-checks.testkit.ts';
 
@@ -23,7 +23,7 @@ export async function openStory(word = DEFAULT_WORD, reducedMotion = true) {
   const lesson = await openLesson('#q=your-write', reducedMotion);
   const { app } = lesson;
   app.playing.word.setState(word);
-  const presenter = new LandingPresenter(app.playing);
+  const presenter = new SandboxPresenter(app.playing);
   await loadDetails();
   const caption = () => (app.questions.question ? lesson.caption() : presenter.screen().caption);
   return { ...lesson, presenter, caption };

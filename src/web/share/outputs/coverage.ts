@@ -29,7 +29,7 @@ export function showsRun(route: ScreenRoute): boolean {
   return kind !== 'drill' || (route.kind === 'run' && !!route.run.scenario.config.deployment);
 }
 
-/** True if the screen is drawn by the small player. */
+/** True if the screen is drawn by the sandbox. */
 export const isFirstScreen = (route: ScreenRoute): boolean =>
   route.kind === 'run' && route.screen.kind === 'first' && !route.course && !route.ui['zoom'];
 

@@ -7,9 +7,9 @@ import { createTestApp, type TestApp } from '../../../app/app.testkit.ts';
 import { momentLink } from '../../../app/tours/tour.testkit.ts';
 import type { LinkOptions } from '../../../app/url/current-route.ts';
 import { fragmentOf } from '../../../app/url/fragment.ts';
-import { loadDetails } from '../../landing/details/load-details.ts';
-import { LandingPresenter } from '../../landing/landing-presenter.ts';
-import { AccountPresenter } from '../../landing/replay/account-presenter.ts';
+import { loadDetails } from '../../sandbox/details/load-details.ts';
+import { AccountPresenter } from '../../sandbox/replay/account-presenter.ts';
+import { SandboxPresenter } from '../../sandbox/sandbox-presenter.ts';
 import { additionsOnScreen, coverageOf } from './coverage.ts';
 import { findLinkSummary } from './link-summary.ts';
 
@@ -30,7 +30,7 @@ async function open(hash: string) {
   const { playing, player, store } = test.app;
   await finish(test, player.settled());
   await finish(test, accountFeedOf(playing).reach(player.position()));
-  const presenter = new LandingPresenter(playing);
+  const presenter = new SandboxPresenter(playing);
   presenter.account = new AccountPresenter(playing, () => {});
   presenter.setOptions({ hasAccount: true, hasTools: !store.getState().isSimpleView });
   presenter.opened.show(store.getState().opened);

@@ -5,15 +5,15 @@ import { isAfterActs } from '../../../app/run/opened-after-acts.ts';
 import { LifecycleTracker } from '../../../app/selectors/lifecycle-tracker.ts';
 import { parseOpened } from '../../../app/store/opened-text.ts';
 import { parseRoute, type RunRoute } from '../../../app/url/route.ts';
-import { deriveLandingState } from '../../landing/landing-state.ts';
-import { liveScreen } from '../../landing/live-screen.ts';
-import { keepsLiveCaption } from '../../landing/replay/account-screens.ts';
+import { liveScreen } from '../../sandbox/live-screen.ts';
+import { keepsLiveCaption } from '../../sandbox/replay/account-screens.ts';
+import { deriveSandboxState } from '../../sandbox/sandbox-state.ts';
 import { showsAccount } from './coverage.ts';
 
 function hasOwnCaption({ player }: PlayerHandle, { screen, ui }: RunRoute): boolean {
   if (ui['record']) return true;
   const tracker = new LifecycleTracker(player);
-  const state = deriveLandingState(player, tracker, typeof ui['pg'] === 'number' ? ui['pg'] : null);
+  const state = deriveSandboxState(player, tracker, typeof ui['pg'] === 'number' ? ui['pg'] : null);
   const [hasTools, isOpened] = [screen.kind === 'workbench', !!parseOpened(ui['open'])];
   const live = liveScreen(player, state, {
     hasTools,

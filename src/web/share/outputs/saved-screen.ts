@@ -46,7 +46,7 @@ export const isPlainRun = (route: ScreenRoute): boolean =>
   route.title === '' &&
   Object.keys(route.ui).every((key) => key === 'rate');
 
-/** The page with only the small player is far smaller, so it is used wherever it suffices. */
+/** The page with only the sandbox is far smaller, so it is used wherever it suffices. */
 export const needsWholeApp = (subject: PageSubject, route: ScreenRoute): boolean =>
   subject !== 'run' && !(subject === 'screen' && isPlainRun(route));
 

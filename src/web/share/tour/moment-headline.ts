@@ -4,17 +4,17 @@ import { isSandboxScreen } from '../../../app/store/navigation/screen.ts';
 import { VIEW_TABS } from '../../../app/store/views.ts';
 import { COURSE_TITLE } from '../../../lessons/course/outline.ts';
 import { isOperationsScreen } from '../../../lessons/names.ts';
-import { loadDetails } from '../../landing/details/load-details.ts';
-import { displayOptionsOf } from '../../landing/display-options.ts';
-import { LandingPresenter } from '../../landing/landing-presenter.ts';
 import { practiceContent } from '../../practice/practice-content.ts';
 import { shownStep } from '../../questions/steps/shown-step.ts';
+import { loadDetails } from '../../sandbox/details/load-details.ts';
+import { displayOptionsOf } from '../../sandbox/display-options.ts';
+import { SandboxPresenter } from '../../sandbox/sandbox-presenter.ts';
 import { openOffscreen } from './offscreen-app.ts';
 
 function sandboxHeadline({ playing, store }: AppServices): string {
   const { isSimpleView, tab } = store.getState();
   const { group, opened } = displayOptionsOf(store.getState());
-  const presenter = new LandingPresenter(playing);
+  const presenter = new SandboxPresenter(playing);
   presenter.setOptions({ group, hasTools: !isSimpleView });
   presenter.opened.show(opened);
   const { caption, isQuiet, steps } = presenter.screen();

@@ -2,7 +2,7 @@ import type { FrameScheduler } from '../../../app/clock/frame-scheduler.ts';
 import { nextTask } from '../../../app/clock/next-task.ts';
 import { createPlayer, type PlayerHandle } from '../../../app/player/create-player.ts';
 import type { Run } from '../../../scenario/run.ts';
-import { LandingPresenter } from '../../landing/landing-presenter.ts';
+import { SandboxPresenter } from '../../sandbox/sandbox-presenter.ts';
 
 /**
  * A scheduler that never requests animation frames. An offscreen player is not displayed, and moves
@@ -27,7 +27,7 @@ const offscreenScheduler: FrameScheduler = {
 
 export interface OffscreenPlayer extends PlayerHandle {
   /** Derives the first screen's picture and caption, as it does on screen. */
-  readonly presenter: LandingPresenter;
+  readonly presenter: SandboxPresenter;
 }
 
 /**
@@ -37,5 +37,5 @@ export interface OffscreenPlayer extends PlayerHandle {
  */
 export function createOffscreenPlayer(run: Run): OffscreenPlayer {
   const handle = createPlayer(offscreenScheduler, run);
-  return { ...handle, presenter: new LandingPresenter(handle) };
+  return { ...handle, presenter: new SandboxPresenter(handle) };
 }

@@ -7,7 +7,7 @@ import type { VideoSpec } from './video-renderer.ts';
 import { listVideoSteps, type VideoStep } from './video-steps.ts';
 
 /**
- * Returns the video options that match the screen: the landing page, or the Cluster view with its
+ * Returns the video options that match the screen: the sandbox, or the Cluster view with its
  * current selection.
  */
 export function currentViewOptions({

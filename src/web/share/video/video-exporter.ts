@@ -1,7 +1,7 @@
 /**
  * Exports a time range of a run as a video, entirely in the browser. `VideoExporter` replays the
  * run on an offscreen player. For each frame, `VideoRenderer` seeks the player and paints the scene
- * from a frame builder (`cluster-frames.ts` or `landing-frames.ts`), with captions from
+ * from a frame builder (`cluster-frames.ts` or `sandbox-frames.ts`), with captions from
  * `CaptionTrack`. `recording.ts` encodes the canvas with Mediabunny, in a format chosen by
  * `encoding.ts`, while `EncoderWatchdog` detects stalls. Frames depend only on simulated time, so a
  * slow machine produces the same video.
@@ -11,7 +11,7 @@ import { createStore } from 'zustand/vanilla';
 import { nextTask } from '../../../app/clock/next-task.ts';
 import { createCanvasSurface } from '../../../graphics/render/surface.ts';
 import type { Run } from '../../../scenario/run.ts';
-import { loadDetails } from '../../landing/details/load-details.ts';
+import { loadDetails } from '../../sandbox/details/load-details.ts';
 import type { CaptionCue } from './captions.ts';
 import type { VideoFormat } from './encoding.ts';
 import { createOffscreenPlayer, type OffscreenPlayer } from './offscreen-player.ts';

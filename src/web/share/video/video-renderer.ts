@@ -9,12 +9,12 @@ import { sceneColors } from '../../../graphics/scene/theme/scene-colors.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import { comparePositions, endOfInstant, type Micros } from '../../../sim/engine/time.ts';
 import type { ElementSize } from '../../kit/hooks/use-element-size.ts';
-import type { OpenedValue } from '../../landing/opened-choice.ts';
+import type { OpenedValue } from '../../sandbox/opened-choice.ts';
 import { type CaptionCue, CaptionTrack } from './captions.ts';
 import { createClusterFrameBuilder, type WorkbenchDisplayOptions } from './cluster-frames.ts';
 import type { VideoFrameBuilder, VideoFrameContent } from './frame-builder.ts';
-import { createLandingFrameBuilder } from './landing-frames.ts';
 import type { OffscreenPlayer } from './offscreen-player.ts';
+import { createSandboxFrameBuilder } from './sandbox-frames.ts';
 import { STEP_DURATION_S, stepFrameAt, type VideoStep } from './video-steps.ts';
 
 export const FRAMES_PER_SECOND = 60;
@@ -37,7 +37,7 @@ export interface VideoSpec {
   readonly theme: Theme;
   /** True to draw the captions into the frames. */
   readonly burnInCaptions: boolean;
-  /** True for the landing page's picture of six segments; false for the full cluster diagram. */
+  /** True for the sandbox's picture of six segments; false for the full cluster diagram. */
   readonly isSimpleView: boolean;
   readonly displayOptions: Omit<WorkbenchDisplayOptions, 'opened'> & {
     readonly opened: OpenedValue;
@@ -94,7 +94,7 @@ export class VideoRenderer {
     });
     presenter.opened.show(opened);
     this.#buildFrame = isSimpleView
-      ? createLandingFrameBuilder(offscreen, options)
+      ? createSandboxFrameBuilder(offscreen, options)
       : createClusterFrameBuilder(player, { ...displayOptions, opened: opened ?? null }, options);
   }
 

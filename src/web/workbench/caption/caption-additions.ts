@@ -2,16 +2,16 @@
 import { useContext, useLayoutEffect } from 'react';
 import { VIEW_TABS, type ViewTab } from '../../../app/store/views.ts';
 import { useAppState } from '../../kit/hooks/page.ts';
-import type { CaptionLink } from '../../landing/caption-box.ts';
-import type { Caption } from '../../landing/landing-caption.ts';
-import type { LandingScreen } from '../../landing/landing-screen.ts';
-import { LandingPageContext } from '../../questions/landing-context.ts';
+import { SandboxPageContext } from '../../questions/sandbox-context.ts';
+import type { CaptionLink } from '../../sandbox/caption-box.ts';
+import type { Caption } from '../../sandbox/sandbox-caption.ts';
+import type { SandboxScreen } from '../../sandbox/sandbox-screen.ts';
 import { useSuggestedAction } from '../hooks/use-suggested-action.ts';
 import { useSteppedEvent } from './use-stepped-event.ts';
 
 /** An action's answer keeps the headline in every view but the Lab, whose experiments use other runs. */
 function captionInView(
-  { caption, isQuiet }: LandingScreen,
+  { caption, isQuiet }: SandboxScreen,
   tab: ViewTab,
   viewText: string | undefined,
   event: string,
@@ -26,7 +26,7 @@ function captionInView(
 }
 
 export function CaptionAdditions(): null {
-  const page = useContext(LandingPageContext)();
+  const page = useContext(SandboxPageContext)();
   const tab = useAppState((state) => state.tab);
   const view = useAppState((state) => state.viewCaption);
   const event = useSteppedEvent();

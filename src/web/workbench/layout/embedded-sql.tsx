@@ -3,15 +3,15 @@ import { createPortal } from 'react-dom';
 import { useStore } from 'zustand';
 import { RegionErrorBoundary } from '../../kit/region-boundary.tsx';
 import { SmallPlayerPicture, useSmallPlayer } from '../../questions/first-screen.tsx';
-import { LandingPageContext } from '../../questions/landing-context.ts';
+import { SandboxPageContext } from '../../questions/sandbox-context.ts';
 import styles from './embedded-sql.module.css';
 import { SqlConsole } from './panels.tsx';
 import { useFocusWhileHidden } from './use-focus-while-hidden.ts';
 import { useSlots } from './use-slots.ts';
 
-/** An embed of “Try your own”: the small player, with the SQL panel as its only tool. */
+/** An embed of “Try your own”: the sandbox, with the SQL panel as its only tool. */
 export function EmbeddedSql() {
-  const { root, rendered } = useContext(LandingPageContext)();
+  const { root, rendered } = useContext(SandboxPageContext)();
   const isStepping = useStore(rendered, (screen) => Boolean(screen?.steps));
   useLayoutEffect(() => {
     root.toggleAttribute('data-has-console', !isStepping);

@@ -1,13 +1,13 @@
 import { useContext, useLayoutEffect } from 'react';
 import { DEFAULT_PANEL_PERCENT } from '../../../app/store/storage.ts';
 import { useAppState } from '../../kit/hooks/page.ts';
-import { LandingPageContext } from '../../questions/landing-context.ts';
+import { SandboxPageContext } from '../../questions/sandbox-context.ts';
 import { useLayoutMode } from '../hooks/use-layout-mode.ts';
 import { useOpenPanel } from '../hooks/use-panel.ts';
 
 /** Gives the first screen the attributes by which `tools.module.css` makes space for the panels. */
 export function useArrangement(isStepping: boolean): void {
-  const { root } = useContext(LandingPageContext)();
+  const { root } = useContext(SandboxPageContext)();
   const mode = useLayoutMode();
   const panel = useOpenPanel();
   const percent = useAppState((state) => state.settings.panel.size);

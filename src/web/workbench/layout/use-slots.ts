@@ -1,6 +1,6 @@
 import { useContext, useLayoutEffect, useState } from 'react';
 import { createElement } from '../../../graphics/host/dom.ts';
-import { LandingPageContext } from '../../questions/landing-context.ts';
+import { SandboxPageContext } from '../../questions/sandbox-context.ts';
 import styles from './tools.module.css';
 
 /** Where the tools enter the first screen. The order of its elements is also the keyboard's. */
@@ -16,7 +16,7 @@ type Slots = Readonly<Record<keyof typeof PLACES, HTMLElement>>;
 
 /** Adds an element for each of the tools' portals to the first screen. Null until they are in place. */
 export function useSlots(): Slots | null {
-  const { root } = useContext(LandingPageContext)();
+  const { root } = useContext(SandboxPageContext)();
   const [slots, setSlots] = useState<Slots | null>(null);
   useLayoutEffect(() => {
     const entries = Object.entries(PLACES).map(([name, [position, selector]]) => {

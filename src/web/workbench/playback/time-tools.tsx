@@ -7,7 +7,7 @@ import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import { formatPlaybackRate, formatRateDuration } from '../../kit/format.ts';
 import { useAppState, useClockEffect, usePage, useRunSummary } from '../../kit/hooks/page.ts';
 import { useCommandState } from '../../kit/hooks/use-command-state.ts';
-import { LandingPageContext } from '../../questions/landing-context.ts';
+import { SandboxPageContext } from '../../questions/sandbox-context.ts';
 import { useLayoutMode } from '../hooks/use-layout-mode.ts';
 import { SpeedMenu } from './speed-menu.tsx';
 import styles from './time-tools.module.css';
@@ -28,7 +28,7 @@ export function TimeTools() {
 
 function useStripTools(): void {
   const { store } = usePage();
-  const { playback } = useContext(LandingPageContext)().bar;
+  const { playback } = useContext(SandboxPageContext)().bar;
   const spacesEventsEvenly = useAppState(({ settings }) => settings.timeScale === 'beats');
   useEffect(() => {
     const narrate = (us?: number): string => {

@@ -18,8 +18,8 @@ import { describedScene, type Picture } from '../../../graphics/scene/drawing/pi
 import { areSameInputs, isDeepEqual } from '../../../graphics/scene/drawing/same-items.ts';
 import type { Theme } from '../../../graphics/scene/theme/palettes.ts';
 import { APPLICATION_ID } from '../../../sim/database/statements/connections.ts';
-import type { LandingPage } from '../../landing/landing-page.ts';
-import type { LandingScreen } from '../../landing/landing-screen.ts';
+import type { SandboxPage } from '../../sandbox/sandbox-page.ts';
+import type { SandboxScreen } from '../../sandbox/sandbox-screen.ts';
 import { createEntityNamer } from './accessible-names.ts';
 import { entityTargets, messageTargetsOf } from './entity-targets.ts';
 import { updateToolbar } from './toolbar.ts';
@@ -36,7 +36,7 @@ const TARGET_PX = { mouse: 24, touch: 44 };
 /** Screen readers repeat a focused button's name when it changes, so playback renames it rarely. */
 const RENAME_INTERVAL_MS = 1_000;
 
-function choicesOf(state: AppState, screen: LandingScreen | null): ClusterChoices {
+function choicesOf(state: AppState, screen: SandboxScreen | null): ClusterChoices {
   const { selection, hover, focusGroup, followedTxn, opened = null } = state;
   const [{ labels }, { awaited }] = [state.settings, state.summary.status];
   const followed = { followedTxn, followsOwn: followsOwnStatement(state) };
@@ -73,7 +73,7 @@ export function startPainting(
     player,
     store,
     rendered,
-  }: Pick<AppServices, 'player' | 'store'> & Pick<LandingPage, 'rendered'>,
+  }: Pick<AppServices, 'player' | 'store'> & Pick<SandboxPage, 'rendered'>,
   host: PictureHost<ClusterTarget>,
   reader: FrameReader,
   { isTouch, ...preferences }: Preferences,

@@ -17,7 +17,7 @@ import { type PageServices, usePage } from '../../kit/hooks/page.ts';
 import { useMediaQuery } from '../../kit/hooks/use-media.ts';
 import { useReducedMotion } from '../../kit/hooks/use-reduced-motion.ts';
 import { useViewExport } from '../../kit/hooks/use-view-export.ts';
-import { LandingPageContext } from '../../questions/landing-context.ts';
+import { SandboxPageContext } from '../../questions/sandbox-context.ts';
 import { usePictureHost } from '../../screen/use-picture-host.ts';
 import { startPainting } from './cluster-painter.ts';
 import styles from './cluster-view.module.css';
@@ -85,8 +85,8 @@ const machineRef = (view: ClusterView, id: string): EntityRef => ({
 
 function useClusterPicture(element: RefObject<HTMLElement | null>) {
   const page = usePage();
-  const landing = useContext(LandingPageContext)();
-  const { rendered } = landing;
+  const sandbox = useContext(SandboxPageContext)();
+  const { rendered } = sandbox;
   const picture = usePictureHost<ClusterTarget>(element, (target) => activate(page, target));
   const [reader] = useState(() => new FrameReader(page.player, page.ownStatement));
   const painter = useRef<ReturnType<typeof startPainting>>(null);
@@ -112,7 +112,7 @@ function useClusterPicture(element: RefObject<HTMLElement | null>) {
   useViewExport(
     (theme) => painter.current?.snapshot(theme) ?? null,
     undefined,
-    () => landing.says,
+    () => sandbox.says,
   );
   return picture;
 }

@@ -4,11 +4,11 @@ import { MessageAim } from '../../../graphics/host/message-aim.ts';
 import { bottom, right } from '../../../graphics/scene/drawing/geometry.ts';
 import type { HitTarget } from '../../../graphics/scene/drawing/picture.ts';
 import { sceneItems, VIEWPORT_SIZES } from '../../../graphics/scene/texts.testkit.ts';
-import { createLandingRun } from '../../../scenario/landing-run.ts';
+import { createSixCopiesRun } from '../../../scenario/six-copies-run.ts';
 import { messageTargetsOf } from './entity-targets.ts';
 import { drawWorkbench } from './workbench-picture.testkit.ts';
 
-const justSent = new RunSource(createLandingRun()).until('batch-sent').source();
+const justSent = new RunSource(createSixCopiesRun()).until('batch-sent').source();
 
 // A message with a word is wider than the start of its wire, so it is drawn beside that point.
 it.each(VIEWPORT_SIZES)('takes a click anywhere on a word that was just sent, at %o', (size) => {

@@ -48,11 +48,11 @@ export const searchKeywordsFor = (id: string): readonly string[] => [
 const isSearchable = ({ id, enabled }: Command): boolean =>
   !['palette', 'theme'].includes(id) && (!id.startsWith('focus-group-') || enabled() === true);
 
-/** The commands in the 'Inspect' group that also work on the landing page. */
-const LANDING_COMMAND_IDS = new Set(['escape', 'menu']);
+/** The commands in the 'Inspect' group that also work on the sandbox. */
+const SANDBOX_COMMAND_IDS = new Set(['escape', 'menu']);
 
-/** True if the command's effect is not visible on the landing page. */
+/** True if the command's effect is not visible on the sandbox. */
 const needsWorkbench = ({ id, group }: Command): boolean =>
-  (group === 'Inspect' && !LANDING_COMMAND_IDS.has(id)) ||
+  (group === 'Inspect' && !SANDBOX_COMMAND_IDS.has(id)) ||
   id === 'filter' ||
   id.startsWith('panel');

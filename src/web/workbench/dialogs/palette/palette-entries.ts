@@ -18,7 +18,7 @@ export interface PaletteEntry extends SearchableItem {
   /** A multiplier for the match score, from 0 to 1. Defaults to 1. */
   readonly weight?: number;
   /**
-   * True if the effect is not visible on the landing page, so choosing the entry switches to the
+   * True if the effect is not visible on the sandbox, so choosing the entry switches to the
    * workbench.
    */
   readonly needsWorkbench?: boolean;

@@ -186,7 +186,7 @@ export const CHAPTER_KEYWORDS: Readonly<Record<string, readonly string[]>> = {
   s19: ['membership change', 'new copy', 'hydration'],
 };
 
-/** Additional search terms for the landing page's questions. */
+/** Additional search terms for the first screen's questions. */
 export const QUESTION_KEYWORDS: { readonly [K in QuestionName]?: readonly string[] } = {
   quorum: ['how many copies'],
   write: [

@@ -1,0 +1,135 @@
+import type { AccountEntry } from '../../../analysis/account/account.ts';
+import { accountFeedOf } from '../../../app/account/account-feed.ts';
+import { includeAgain, leaveOut } from '../../../app/account/leave-out.ts';
+import { createButton, createElement } from '../../../graphics/host/dom.ts';
+import { comparePositions } from '../../../sim/engine/time.ts';
+import type { SandboxPage } from '../sandbox-page.ts';
+import styles from './account.module.css';
+import { createAccountProgress } from './account-progress.ts';
+import { createBranchList } from './branch-list.ts';
+import { EntryList } from './entry-list.ts';
+import { LINKS } from './links.ts';
+import { ListAnchor } from './list-anchor.ts';
+
+const NO_ENTRIES: readonly AccountEntry[] = [];
+
+export const entriesOf = ({ playerHandle }: SandboxPage): readonly AccountEntry[] =>
+  accountFeedOf(playerHandle).state.getState().account?.entries ?? NO_ENTRIES;
+
+/** Calls `render` now, and whenever the account or the screen changes. Returns a function that ends this. */
+export function followAccount(page: SandboxPage, render: () => void): () => void {
+  const stores = [page.rendered, accountFeedOf(page.playerHandle).state];
+  const subscriptions = stores.map((store) => store.subscribe(render));
+  render();
+  return () => {
+    for (const unsubscribe of subscriptions) unsubscribe();
+  };
+}
+
+/** “What happened”: the list of entries, and what the user can do with the whole run. */
+export class AccountSection {
+  readonly root = createElement('section', styles['account']);
+  readonly linkRow = createElement('div', styles['links']);
+  readonly progress;
+  readonly anchor: ListAnchor;
+  readonly #page: SandboxPage;
+  readonly #list: EntryList;
+  readonly #branches;
+  readonly #links;
+  readonly #empty = createElement(
+    'p',
+    styles['empty'],
+    'Your actions and their results appear here.',
+  );
+  #shown: { readonly entries: readonly AccountEntry[]; readonly current: number } | undefined;
+
+  /** `onChoose` is called before any of the section's controls changes the picture. */
+  constructor(page: SandboxPage, onChoose: () => void = () => {}) {
+    const handle = page.playerHandle;
+    const { player } = handle;
+    const choose =
+      <Choice>(apply: (choice: Choice) => unknown) =>
+      (choice: Choice): void => {
+        onChoose();
+        apply(choice);
+      };
+    this.#page = page;
+    this.#list = new EntryList({
+      goTo: choose(({ at }) => {
+        player.pause();
+        player.seek(at);
+      }),
+      toggle: choose((action) =>
+        action.status === 'chosen' ? includeAgain(handle) : leaveOut(handle, action),
+      ),
+    });
+    this.#branches = createBranchList(
+      choose(({ id, leftAt }) =>
+        player.batch(() => {
+          if (player.switchToBranch(id)) player.seek(leftAt);
+        }),
+      ),
+    );
+    this.#links = LINKS.map(({ label, run, isOffered }) => ({
+      isOffered,
+      button: createButton(
+        'link',
+        choose(() => run(page)),
+        label,
+      ),
+    }));
+    this.anchor = new ListAnchor({
+      list: this.#list.root,
+      links: this.linkRow,
+      caption: page.captionBox.root,
+    });
+    this.progress = createAccountProgress(accountFeedOf(handle));
+    this.linkRow.append(...this.#links.map(({ button }) => button), this.#branches.root);
+    Object.assign(this.root, { ariaLabel: 'What happened', tabIndex: -1 });
+    this.root.append(this.#empty, this.#list.root, this.linkRow, this.progress.root);
+  }
+
+  render = (): void => {
+    const { player } = this.#page.playerHandle;
+    const screen = this.#page.rendered.getState();
+    const entries = entriesOf(this.#page);
+    const focused = this.root.querySelector(':focus');
+    const isEmpty = entries.length === 0;
+    this.#renderEntries(entries);
+    this.progress.render();
+    this.root.toggleAttribute('data-incomplete', !this.progress.root.hidden);
+    this.#branches.render(player.branches());
+    this.#empty.toggleAttribute('hidden', !isEmpty);
+    const hasReplayButton = !!screen?.offersReplay;
+    for (const { button, isOffered } of this.#links)
+      button.toggleAttribute(
+        'hidden',
+        !!screen?.steps || !isOffered({ player, isEmpty, hasReplayButton }),
+      );
+    if (focused && (!focused.isConnected || focused.closest('[hidden]'))) this.root.focus();
+    this.anchor.restore();
+  };
+
+  /** A summary is about all entries, so none is current. */
+  #currentIndex(entries: readonly AccountEntry[]): number {
+    const { isSummary, replayEntry } = this.#page.rendered.getState() ?? {};
+    if (replayEntry !== undefined) return entries.findIndex(({ key }) => key === replayEntry);
+    const position = this.#page.playerHandle.player.destination();
+    return isSummary ? -1 : entries.findLastIndex(({ at }) => comparePositions(at, position) <= 0);
+  }
+
+  #renderEntries(entries: readonly AccountEntry[]): void {
+    const before = this.#shown;
+    const current = this.#currentIndex(entries);
+    if (entries === before?.entries && current === before.current) return;
+    this.#shown = { entries, current };
+    this.#list.render(entries, current);
+    const hasChanged =
+      current !== before?.current ||
+      entries[current]?.consequence !== before.entries[current]?.consequence;
+    // An entry must not scroll away from a pointer that aims at it.
+    if (!hasChanged || this.#list.root.matches(':hover')) return;
+    const leftOut = entries.findIndex(({ action }) => action?.status === 'chosen');
+    this.#list.reveal(current < 0 ? Math.max(0, leftOut) : current);
+  }
+}

@@ -1,0 +1,138 @@
+import type { PlayerHandle } from '../../../app/player/create-player.ts';
+import { createButton, createIcon } from '../../../graphics/host/dom.ts';
+import { isRepeatedClick } from '../../../graphics/host/repeated-click.ts';
+import type { LessonName } from '../../../lessons/names.ts';
+import { Bar, barButtonClass, focusMainButton } from '../../frame/bar.ts';
+import { PlaybackBar } from '../../frame/playback-bar.ts';
+import { StepBar } from '../../frame/step-bar.ts';
+import type { SandboxScreen, StepControls } from '../sandbox-screen.ts';
+import styles from './sandbox-bar.module.css';
+import { createWordField } from './word-field.ts';
+
+interface SandboxBarActions {
+  forward(): void;
+  back(): void;
+  watch(): void;
+  showRead(): void;
+  exit(): void;
+  readonly openLesson: ((name: LessonName) => void) | undefined;
+  readonly leadTo: ((target: 'next') => void) | undefined;
+}
+
+const WRITE_LABEL = 'Step through a write';
+
+/** Wraps the action of a control that the action hides. */
+const withFocusOnMain = (action: () => void) => (): void => {
+  focusMainButton();
+  action();
+};
+
+/** Shows the playback bar with the reader's word, or the step bar while the reader steps. */
+export class SandboxBar {
+  readonly #bar = new Bar((event) => this.#press(event));
+  readonly root = this.#bar.root;
+  readonly playback: PlaybackBar;
+  readonly #stepBar: StepBar;
+  readonly #wordField: HTMLElement;
+  /** Takes the word field's place while the main button offers the replay. */
+  readonly #writeLink: HTMLElement;
+  /** Steps through a replay, whose main button plays and pauses. */
+  readonly #next: HTMLElement;
+  readonly #stepper: PlayerHandle['stepper'];
+  readonly #actions: SandboxBarActions;
+  #steps: StepControls | null | undefined;
+  #hasTools = false;
+  #offersReplay = false;
+
+  constructor({ player, stepper, word }: PlayerHandle, actions: SandboxBarActions) {
+    const { forward, back, showRead, exit, openLesson } = actions;
+    this.#actions = actions;
+    this.#stepper = stepper;
+    this.#next = createButton(
+      `${barButtonClass('round')} ${styles['next']}`,
+      forward,
+      createIcon('next'),
+    );
+    this.#wordField = createWordField(word, withFocusOnMain(forward));
+    this.#writeLink = createButton(barButtonClass('exit'), withFocusOnMain(forward), WRITE_LABEL);
+    this.#writeLink.dataset['secondary'] = '';
+    this.root.append(this.#wordField);
+    const links = [createButton(undefined, withFocusOnMain(showRead), 'Step through a read')];
+    if (openLesson)
+      links.push(createButton(undefined, () => openLesson('lose'), 'Try to lose a write'));
+    this.playback = new PlaybackBar(this.#bar, player, links);
+    this.#stepBar = new StepBar(this.#bar, { back, exit: withFocusOnMain(exit) });
+    this.root.addEventListener('keydown', (event) => this.#onKeyDown(event));
+    // The bar is in the page before the first frame, and its buttons must already have their names.
+    this.render({ steps: null }, false);
+  }
+
+  #press(event: MouseEvent): void {
+    // The label changes only once the first step has loaded, which can outlast a double click.
+    if (isRepeatedClick(event) && !this.#steps) return;
+    // Safari does not focus a clicked button, and Space must be able to pause the replay.
+    if (this.#offersReplay || this.#steps?.playback) focusMainButton();
+    if (this.#offersReplay) this.#actions.watch();
+    else if (this.#steps?.playback) this.#stepper.replay?.toggle();
+    else if (!this.#steps?.asksForWord) this.#actions.forward();
+    else if (this.#actions.leadTo) this.#actions.leadTo('next');
+    else this.askForWord();
+  }
+
+  askForWord(): void {
+    this.#actions.exit();
+    this.#wordField.querySelector('input')?.focus();
+  }
+
+  /** While the list of steps replaces the slider, the arrow keys move through the steps. */
+  #onKeyDown(event: KeyboardEvent): void {
+    const { key, altKey, ctrlKey, metaKey, shiftKey } = event;
+    const move = { ArrowRight: this.#actions.forward, ArrowLeft: this.#actions.back }[key];
+    if (!move || !this.#steps || altKey || ctrlKey || metaKey || shiftKey) return;
+    event.preventDefault();
+    event.stopPropagation();
+    move();
+  }
+
+  /** The tools need the word field's space, and have a clock and a main button of their own. */
+  render(
+    {
+      steps,
+      replayEntry,
+      offersReplay = false,
+    }: Pick<SandboxScreen, 'steps' | 'replayEntry' | 'offersReplay'>,
+    hasTools: boolean,
+  ): void {
+    if (steps === this.#steps && hasTools === this.#hasTools && offersReplay === this.#offersReplay)
+      return;
+    this.#offersReplay = offersReplay;
+    this.#hasTools = hasTools;
+    this.#steps = steps;
+    const focused = this.root.querySelector(':focus');
+    this.root.toggleAttribute('data-stepping', steps !== null);
+    this.#renderMain();
+    this.#wordField.hidden = steps !== null || hasTools || offersReplay;
+    if (offersReplay) this.#wordField.after(this.#writeLink);
+    else this.#writeLink.remove();
+    this.playback.setHasTools(hasTools);
+    this.playback.setHidden(steps !== null, replayEntry !== undefined);
+    const story = this.#actions.leadTo && steps?.story;
+    this.#stepBar.render(steps && { ...steps, story });
+    // Escape and the browser's Back also switch the bars.
+    if (focused?.closest('[hidden]') || focused?.isConnected === false) focusMainButton();
+  }
+
+  #renderMain(): void {
+    const steps = this.#steps;
+    const { label = this.#offersReplay ? 'Watch it happen' : WRITE_LABEL, action } = steps ?? {};
+    this.#next.ariaLabel = label;
+    if (!steps?.playback) this.#next.remove();
+    else if (!this.#next.parentNode) this.#bar.mainButton.after(this.#next);
+    const leadsOn = steps?.asksForWord && this.#actions.leadTo;
+    this.#bar.renderMain({
+      label: leadsOn ? 'Next part' : (steps?.playback ?? label),
+      isQuiet: this.#hasTools && !steps && !this.#offersReplay,
+      hasPowerIcon: action === 'remedy',
+    });
+  }
+}

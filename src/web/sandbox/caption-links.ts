@@ -1,0 +1,41 @@
+/** Chooses the links at the end of the sandbox's caption. */
+import { hasJustArrived, START_LINK_LABEL } from '../frame/arrival.ts';
+import { focusMainButton } from '../frame/bar.ts';
+import type { SandboxBar } from './bar/sandbox-bar.ts';
+import type { CaptionLink } from './caption-box.ts';
+import type { PageShell } from './page-shell.ts';
+import type { SandboxPresenter } from './sandbox-presenter.ts';
+import type { SandboxScreen, StepControls } from './sandbox-screen.ts';
+
+export function captionLinks(
+  { links: offered, steps, replayEntry }: SandboxScreen,
+  { presenter, bar }: { readonly presenter: SandboxPresenter; readonly bar: SandboxBar },
+  shell: PageShell,
+): readonly CaptionLink[] {
+  const { openQuestions, leadTo } = shell;
+  const links: CaptionLink[] = [];
+  if (replayEntry !== undefined) return links;
+  if (steps?.action === 'crash') links.push(['Read without a crash', () => readBack(presenter)]);
+  links.push(...offered.filter((link) => typeof link !== 'string'));
+  if (offered.includes('undo')) links.push(['Undo', () => void presenter.undo()]);
+  // The main button leads to the next part instead.
+  else if (steps?.asksForWord && leadTo) links.push([steps.label, () => bar.askForWord()]);
+  else if (offered.includes('questions') && openQuestions)
+    links.push(['Open the contents', openQuestions]);
+  return steps && !steps.isTyped ? [...links, ...storyLinks(steps, shell)] : links;
+}
+
+function storyLinks(
+  { asksForWord, story }: StepControls,
+  { openLesson, leadTo }: PageShell,
+): readonly CaptionLink[] {
+  if (!openLesson || !leadTo) return [];
+  if (hasJustArrived()) return [[START_LINK_LABEL, () => openLesson('your-write')]];
+  return asksForWord && story?.depthLabel ? [[story.depthLabel, () => leadTo('depth')]] : [];
+}
+
+function readBack(presenter: SandboxPresenter): void {
+  // The link may be about to become Undo, which a second Enter must not press.
+  focusMainButton();
+  void presenter.readBack();
+}

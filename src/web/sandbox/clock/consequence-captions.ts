@@ -1,0 +1,205 @@
+/** The captions of the long waits, and of what they lead to. */
+
+import { LOG_END, TAKEOVER } from '../../../lessons/captions/library/failover.ts';
+import {
+  COPYING,
+  describeReplaced,
+  describeReplacing,
+  nameAll,
+  nodesOfRepairs,
+  REPLACED,
+  SUSPECTING,
+} from '../../../lessons/captions/library/repair.ts';
+import type { StepCaption } from '../../../lessons/captions/library/step.ts';
+import { zoneOfHost } from '../../../sim/aurora/volume/topology.ts';
+import {
+  claimStates,
+  findInstanceView,
+  isNodeReachable,
+} from '../../../status/components/nodes.ts';
+import { partsOf } from '../../../text/subject.ts';
+import { type Caption, pointAt } from '../captions/caption-parts.ts';
+import type { Aftermath } from '../healing/aftermath.ts';
+import { findReplacedWriter, newInstances } from '../healing/long-wait.ts';
+import type { SandboxState } from '../sandbox-state.ts';
+
+/** With several protection groups, the picture has rows only for the nodes of one. */
+function withShownNodes({ group }: SandboxState, caption: StepCaption): Caption {
+  const { subject } = caption;
+  const parts = subject.parts.filter((part) =>
+    group.segments.some(({ host }) => part === `machine:${host}`),
+  );
+  return { ...caption, subject: parts.length > 0 ? { ...subject, parts } : pointAt('', 'nodes') };
+}
+
+function suspectingCaption(state: SandboxState): Caption {
+  const intervalUs = state.inspect(({ network }) => network.cluster.config.detection.segmentUs);
+  return withShownNodes(state, SUSPECTING.caption({ nodes: state.repair.waiting, intervalUs }));
+}
+
+function copyingCaption(state: SandboxState): Caption {
+  const { copying, waiting } = state.repair;
+  // Several repairs start and end at different times, and the headline must hold still.
+  const all = nodesOfRepairs([...copying, ...(state.aftermath?.repairs ?? [])]);
+  const isSingle = all.spares.length + waiting.length === 1;
+  return withShownNodes(state, COPYING.caption({ repairs: copying, isSingle }));
+}
+
+function repairedCaption(state: SandboxState, { repairs }: Aftermath): Caption {
+  const { healthy: left, writesOk } = state.group;
+  const caption = REPLACED.caption({ repairs, left, writesOk });
+  const blocked = blockedCaption(state);
+  const rest = blocked ? `${blocked.headline} ${blocked.detail}` : 'No node had to be restarted.';
+  return withShownNodes(state, { ...caption, detail: `${caption.detail} ${rest}` });
+}
+
+function blockedCaption(state: SandboxState): Caption | null {
+  const { blocked } = state.repair;
+  const [first] = blocked;
+  if (!first) return null;
+  const nodes = blocked.flatMap(({ node, reason }) => (reason === first.reason ? node : []));
+  return withShownNodes(state, {
+    id: 'repair.blocked',
+    headline: `Aurora cannot replace ${nameAll(nodes)}.`,
+    detail: first.reason,
+    claim: { liveSegments: state.group.healthy },
+    subject: pointAt('a missing copy', ...partsOf('machine', nodes)),
+  });
+}
+
+function creatingCaption({ view }: SandboxState): Caption {
+  const instances = newInstances(view);
+  const ids = instances.map(({ id }) => id);
+  return {
+    id: 'wait.creating',
+    headline: `Aurora is creating ${nameAll(ids, 'replica')}.`,
+    detail: 'The wait is for a new machine to start. A replica copies no data.',
+    claim: claimStates(instances),
+    subject: pointAt('a new replica starts', ...partsOf('machine', ids)),
+  };
+}
+
+function createdCaption({ view }: SandboxState, { act, started }: Aftermath): Caption | null {
+  const replica = findInstanceView(view, started);
+  if (act.op !== 'add-instance' || replica?.role !== 'replica' || !isNodeReachable(replica))
+    return null;
+  return {
+    id: 'wait.created',
+    headline: `${replica.id} is ready to serve reads.`,
+    detail: 'It copied no data, because it reads the same storage as the writer.',
+    claim: { replica: replica.id, up: [replica.id] },
+    subject: pointAt('new replica, same storage', `machine:${replica.id}`),
+  };
+}
+
+/** The usual captions follow a failover only once the old writer has stopped. */
+function plannedFailoverCaption(
+  { view, healing }: SandboxState,
+  { act }: Aftermath,
+): Caption | null {
+  const writer = view.control.failover?.target;
+  if (act.op !== 'promote' || !writer) return null;
+  if (healing?.kind === 'truncating')
+    return { ...LOG_END.caption({ writer }), id: 'cluster.log-end' };
+  if (healing?.kind !== 'polling') return null;
+  return {
+    ...TAKEOVER.caption({ writer, isRestart: false }),
+    id: 'cluster.promoting',
+    claim: { notDown: [writer] },
+  };
+}
+
+function waitCaption(state: SandboxState): Caption | null {
+  const { view, wait, aftermath } = state;
+  switch (wait) {
+    case SUSPECTING.stop:
+      return suspectingCaption(state);
+    case COPYING.stop:
+      return copyingCaption(state);
+    case 'creating':
+      return aftermath?.act.op === 'add-instance' ? creatingCaption(state) : null;
+    case 'demoting':
+      if (!aftermath?.hasRecovered) return null;
+      return {
+        id: 'wait.demoting',
+        headline: 'Storage refuses the old writer.',
+        detail: 'It can commit nothing more, and will restart as a read replica.',
+        claim: { hasWriter: true },
+        subject: pointAt('no longer the writer', `machine:${findReplacedWriter(view)?.id}`),
+      };
+    case 'redirecting':
+      if (!aftermath?.hasRecovered) return null;
+      return {
+        id: 'wait.redirecting',
+        headline: 'The application must find the writer through DNS.',
+        detail: view.application?.problem ?? 'A cached record can still name the old writer.',
+        claim: { hasWriter: true },
+        subject: pointAt('looks up the writer', 'client'),
+      };
+    case 'patching':
+      return {
+        id: 'wait.patching',
+        headline: 'Storage is patched one node at a time.',
+        detail: 'To the quorum, a node’s restart is just a brief failure.',
+        claim: { canWrite: true },
+        subject: pointAt(
+          'the zone being patched',
+          `zone:${zoneOfHost(view.control.patching[0] ?? 'A1')}`,
+        ),
+      };
+    default:
+      return null;
+  }
+}
+
+const isTargetReplaced = ({ act, repairs }: Aftermath): boolean =>
+  repairs.some(({ from }) => 'target' in act && from === act.target);
+
+/** Returns the caption of a repair, unless something else has a better claim to the headline. */
+function repairCaption(state: SandboxState, aftermath: Aftermath): Caption | null {
+  const isRequested = state.waitContext.request === 'repair';
+  if (aftermath.hasRecovered && !isRequested && !isTargetReplaced(aftermath)) return null;
+  if (
+    state.repair.copying.length > 0 ||
+    !(isRequested || STORAGE_FAULTS.includes(aftermath.act.op))
+  )
+    return null;
+  if (aftermath.repairs.length > 0) return repairedCaption(state, aftermath);
+  return isRequested ? blockedCaption(state) : null;
+}
+
+const STORAGE_FAULTS = ['crash', 'crash-zone', 'lose', 'isolate', 'isolate-zone', 'replace'];
+
+/** Returns a sentence about the work that goes on behind a caption which is about something else. */
+function describeMeanwhile(
+  state: SandboxState,
+  { act, repairs, hasLaterRequest }: Aftermath,
+): string | null {
+  const { repair, wait, view } = state;
+  if (repair.copying.length > 0) return describeReplacing(repair.copying);
+  if (repairs.length > 0) return describeReplaced(repairs);
+  if (wait !== 'creating' || (act.op === 'add-instance' && !hasLaterRequest)) return null;
+  return `Aurora is creating ${nameAll(
+    newInstances(view).map(({ id }) => id),
+    'replica',
+  )}`;
+}
+
+function ownCaption(state: SandboxState, aftermath: Aftermath): Caption | null {
+  const { healing, wait, waitContext } = state;
+  if (healing) return plannedFailoverCaption(state, aftermath);
+  if (aftermath.hasLaterRequest && !waitContext.request) return null;
+  if (wait) return waitCaption(state);
+  return repairCaption(state, aftermath) ?? createdCaption(state, aftermath);
+}
+
+/** Replaces the caption during a long wait and at its outcome. Any other caption mentions a repair. */
+export function withConsequence(usual: Caption, state: SandboxState): Caption {
+  const { aftermath } = state;
+  if (!aftermath || usual.id === 'cluster.commit-lost') return usual;
+  const own = ownCaption(state, aftermath);
+  if (own?.id.startsWith('repair.')) return own;
+  const caption = own ?? usual;
+  const meanwhile = describeMeanwhile(state, aftermath);
+  return meanwhile ? { ...caption, detail: `${caption.detail} Meanwhile, ${meanwhile}.` } : caption;
+}

@@ -1,0 +1,118 @@
+/** Chooses the phase that the player holds on screen, and the links that move the clock. */
+import { advanceHealingHistory } from '../../../analysis/history/healing-history.ts';
+import { REPAIR_LABEL } from '../../../app/run/repair-settings.ts';
+import type { PacedPhase, RunPlayer } from '../../../app/run/run-player.ts';
+import { SANDBOX_SIM_US_PER_SECOND } from '../../../scenario/six-copies-run.ts';
+import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
+import { changesClusterStatus } from '../../../sim/aurora/narration/key-events.ts';
+import type { NoteType } from '../../../sim/aurora/notes/notes.ts';
+import { getControlPlane } from '../../../sim/aurora/view/view-actors.ts';
+import { type Micros, seconds } from '../../../sim/engine/time.ts';
+import { canRepair } from '../../../status/components/repair-outlook.ts';
+import { isBeyondRepair } from '../healing/beyond-repair.ts';
+import { currentPhase, type Phase } from '../healing/healing-phase.ts';
+import { isRepairWait } from '../healing/long-wait.ts';
+import type { SandboxState } from '../sandbox-state.ts';
+
+/** A phase stays long enough to read its caption. A restart has little to read or to watch. */
+const SECONDS = { usual: 3.5, restart: 2, wait: 5 };
+/** Gossip takes milliseconds. If it is stuck, a long skip would start a repair unasked. */
+const TIMEOUT_US = { usual: seconds(60), gossip: seconds(2) };
+
+/** Links that version 1.0 made during a restart have this rate, which the user did not choose. */
+const OLD_FAST_FORWARD_RATE_US = 25_000;
+
+const keyOf = ({ healing, wait }: Phase): string | null => healing?.kind ?? wait;
+
+/** Besides the changes of the cluster's status, these notes can end a phase. */
+const ENDING_NOTES: readonly NoteType[] = [
+  'membership-adopted',
+  'block-repaired',
+  'simulated-fault',
+  'stream-resumed',
+  'cache-kept',
+];
+/** Some phases end without a note, so the view is also checked at this interval. */
+const CHECK_EVERY_US = 250_000;
+
+const mayEndPhase = (event: AuroraEvent): boolean =>
+  event.notes.length > 0 &&
+  (changesClusterStatus(event) || event.notes.some(({ type }) => ENDING_NOTES.includes(type)));
+
+function earliestEndUs(player: RunPlayer, state: SandboxState): Micros {
+  const { view, repair, aftermath } = state;
+  switch (keyOf(state)) {
+    case 'creating':
+    case 'creating writer': {
+      const { launches } = player.inspect((world) => getControlPlane(world).context);
+      return Math.max(0, ...launches.map(({ readyUs }) => readyUs));
+    }
+    case 'suspecting':
+      return (aftermath?.stopwatch.fromUs ?? 0) + player.run().scenario.config.detection.segmentUs;
+    case 'copying':
+      return Math.max(0, ...repair.copying.map(({ doneAtUs }) => doneAtUs));
+    case 'simulating':
+      return Math.max(0, ...(view.simulated ?? []).map(({ untilUs }) => untilUs));
+    default:
+      return 0;
+  }
+}
+
+function timeoutUs(player: RunPlayer, key: string): Micros {
+  if (['gaps', 'filling', 'filled'].includes(key)) return TIMEOUT_US.gossip;
+  const { segmentUs } = player.run().scenario.config.detection;
+  // The writer reports a node at its second check.
+  return key === 'suspecting' ? 3 * segmentUs + seconds(5) : TIMEOUT_US.usual;
+}
+
+/** Returns the phase at the player's position, if anything is under way. */
+export function pacedPhase(player: RunPlayer, state: SandboxState): PacedPhase | null {
+  const key = keyOf(state);
+  if (!key) return null;
+  if (player.rateUs() === OLD_FAST_FORWARD_RATE_US && !player.isRateChosen())
+    player.setRate(SANDBOX_SIM_US_PER_SECOND);
+  const endUs = earliestEndUs(player, state);
+  const isLong = key === 'creating' || isRepairWait(state.wait);
+  return {
+    key,
+    seconds: key === 'node restarting' ? SECONDS.restart : SECONDS[isLong ? 'wait' : 'usual'],
+    earliestEndUs: endUs,
+    timeoutUs: timeoutUs(player, key),
+    // The user chose how long an injected fault lasts, in order to watch it.
+    needsRequest: key === 'simulating',
+    watchForEnd: (readView) => {
+      let history = state.healingHistory;
+      let checkedUs = Math.max(state.view.timeUs, endUs);
+      return (event) => {
+        const before = history;
+        history = advanceHealingHistory(before, event);
+        // Building a view for every event would be too slow.
+        const isDue = event.timeUs - checkedUs >= CHECK_EVERY_US;
+        if (history === before && !isDue && !mayEndPhase(event)) return false;
+        checkedUs = event.timeUs;
+        const view = readView();
+        const group = view.groups[state.group.id];
+        return !group || keyOf(currentPhase(view, group, history, state.waitContext)) !== key;
+      };
+    },
+  };
+}
+
+/** Returns a link that skips a wait which playback would not skip by itself, if there is one. */
+export function skipLinks(
+  player: RunPlayer,
+  state: SandboxState,
+): (readonly [string, () => void])[] {
+  const { repair, waitContext, aftermath } = state;
+  const key = keyOf(state);
+  if (key) {
+    const request = waitContext.request ?? 'wait';
+    const isPaced = player.paces({ key, needsRequest: key === 'simulating' });
+    return isPaced ? [] : [['Skip the wait', () => player.requestSkip(request)]];
+  }
+  if (isBeyondRepair(state.view, state.group)) return [];
+  // The link also leads to the reason why a node cannot be replaced, which a finished repair gives.
+  const isOffered = canRepair(repair) || (repair.blocked.length > 0 && !aftermath?.repairs.length);
+  if (!isOffered || waitContext.request === 'repair') return [];
+  return [[REPAIR_LABEL, () => player.requestSkip('repair')]];
+}

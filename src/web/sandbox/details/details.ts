@@ -1,0 +1,20 @@
+/** What the sandbox needs only once the user steps through a request or opens a machine. */
+
+import { deriveClusterModel } from '../../../analysis/cluster-model/cluster-model.ts';
+import { createClusterRenderer } from '../../../graphics/scene/cluster/cluster-picture.ts';
+import { createTrackControl } from '../track/track-control.ts';
+import { openedCaption } from './opened-caption.ts';
+import { playingScreen } from './playing-screen.ts';
+import { describeRecordOrigin, recordTargets } from './record-origins.ts';
+import { steppingScreen } from './stepping-screen.ts';
+
+export const DETAILS = {
+  deriveClusterModel,
+  createClusterRenderer,
+  createTrackControl,
+  describeRecordOrigin,
+  recordTargets,
+  openedCaption,
+  playingScreen,
+  steppingScreen,
+};

@@ -1,0 +1,168 @@
+/**
+ * Divides a failover or a restart into phases. The sandbox takes its caption, its marks and
+ * its pace from the same phase.
+ */
+
+import {
+  BLOCKED_COMMIT_US,
+  type CatchUp,
+  type HealingHistory,
+} from '../../../analysis/history/healing-history.ts';
+import type { ClusterView, GroupView } from '../../../sim/aurora/view/view.ts';
+import type { SegmentId } from '../../../sim/aurora/volume/topology.ts';
+import { classifyWriter } from '../../../status/cluster/classify.ts';
+import { isFailoverPending } from '../../../status/cluster/failover-target.ts';
+import {
+  findInstanceView,
+  findRecoveringInstance,
+  isComingOnline,
+  isNodeReachable,
+  isNodeRestarting,
+} from '../../../status/components/nodes.ts';
+import { canGroupServeReads, laggingSegments } from '../../../status/components/segment-lag.ts';
+import { isControlPlaneUp } from '../../../status/components/services.ts';
+import { findRecreationZone } from '../../../status/components/zones.ts';
+import {
+  isRepairWait,
+  type LongWait,
+  longWait,
+  newInstances,
+  type WaitContext,
+} from './long-wait.ts';
+
+type FailoverPhaseKind =
+  | 'writer down'
+  | 'writer restarting'
+  | 'detecting'
+  | 'creating writer'
+  | 'polling'
+  | 'truncating'
+  | 'reconnecting';
+
+export type HealingPhase =
+  | { readonly kind: FailoverPhaseKind | 'node restarting' | 'replica restarting' }
+  /** The first gap is filled. `others` catch up in the same phase, so that it is explained once. */
+  | { readonly kind: 'filled'; readonly segment: SegmentId; readonly others: readonly SegmentId[] }
+  | { readonly kind: 'gaps'; readonly segments: readonly SegmentId[] }
+  | ({ readonly kind: 'filling'; readonly segment: SegmentId } & NonNullable<CatchUp['transfer']>)
+  | { readonly kind: 'resumed' };
+
+/** Returns the phase of a cluster that has no writer, or null if it will not get one by itself. */
+function detectionPhaseKind(view: ClusterView): FailoverPhaseKind | null {
+  const { failover } = view.control;
+  if (findInstanceView(view, failover?.target ?? null)?.isNew) return 'creating writer';
+  if (isFailoverPending(view)) return failover ? 'detecting' : 'writer down';
+  return findRecreationZone(view)?.unavailable || failover?.isBlocked ? null : 'writer down';
+}
+
+function recoveryPhaseKind(view: ClusterView): FailoverPhaseKind | null {
+  const recovering = findRecoveringInstance(view);
+  if (recovering) return (recovering.recovery?.vdl ?? null) === null ? 'polling' : 'truncating';
+  // In a planned failover, the old writer is still open while the order is on its way.
+  const { failover } = view.control;
+  const { state, instance } = classifyWriter(view);
+  const isOrdered =
+    failover?.phase === 'recovering' && state === 'writing' && instance.id === failover.from;
+  return isOrdered ? 'polling' : null;
+}
+
+function writerPhaseKind(
+  view: ClusterView,
+  { reopened }: HealingHistory,
+  detectsFailures: boolean,
+): FailoverPhaseKind | null {
+  if (!view.groups.every(({ writesOk }) => writesOk)) return null;
+  const { state } = classifyWriter(view);
+  if (state === 'restarting') return 'writer restarting';
+  const recovery = recoveryPhaseKind(view);
+  if (state === 'writing' && !recovery)
+    return reopened && view.clients.some(({ kind }) => kind === 'application')
+      ? 'reconnecting'
+      : null;
+  if (!isControlPlaneUp(view)) return null;
+  return recovery ?? (detectsFailures || view.control.failover ? detectionPhaseKind(view) : null);
+}
+
+/** Returns the lagging segments that gossip can reach. It needs a peer that is up to date. */
+function segmentsCatchingUp(view: ClusterView, group: GroupView): readonly SegmentId[] {
+  const lagging = laggingSegments(group)
+    .filter(({ host }) => view.hosts.some((each) => each.id === host && isNodeReachable(each)))
+    .map(({ id }) => id)
+    // A spare's catch-up is part of its repair.
+    .filter((id) => group.places.some(({ segment }) => segment === id));
+  return lagging.length > 0 && group.healthy >= 2 && canGroupServeReads(view, group) ? lagging : [];
+}
+
+function catchUpPhase(
+  view: ClusterView,
+  group: GroupView,
+  { catchUps, resumed, filledLast }: HealingHistory,
+): HealingPhase | null {
+  if (resumed && group.writesOk) return { kind: 'resumed' };
+  const segments = view.groups.flatMap((each) => segmentsCatchingUp(view, each));
+  if (segments.length === 0) {
+    // The filled segment's ack has yet to reach a write that waits for it.
+    const isAwaited =
+      view.groups.length === 1 &&
+      group.writesOk &&
+      classifyWriter(view).instance?.waitingCommits.some(
+        ({ sinceUs }) => view.timeUs - sinceUs >= BLOCKED_COMMIT_US,
+      );
+    return filledLast && isAwaited ? { kind: 'filled', segment: filledLast, others: [] } : null;
+  }
+  // Several protection groups catch up at once, so they share one phase.
+  const first = view.groups.length > 1 ? undefined : catchUps.find(({ transfer }) => transfer);
+  if (!first?.transfer) return { kind: 'gaps', segments };
+  const { segment, transfer, filled } = first;
+  if (!filled) return { kind: 'filling', segment, ...transfer };
+  return {
+    kind: 'filled',
+    segment,
+    others: catchUps.flatMap((each) => (each === first ? [] : each.segment)),
+  };
+}
+
+/** On a lossy network, replicas attach again and again, which is not worth a phase each time. */
+function hasRestartingReplica(view: ClusterView, { act }: WaitContext): boolean {
+  const { instances, endpoint } = view;
+  return instances.some(
+    (each) =>
+      each.role === 'replica' &&
+      isComingOnline(each) &&
+      (endpoint.moving || !act || act.op === 'loss' ? isNodeRestarting(each) : !each.isolated) &&
+      !newInstances(view).includes(each),
+  );
+}
+
+/** At most one of the two is set. */
+export interface Phase {
+  readonly healing: HealingPhase | null;
+  readonly wait: LongWait | null;
+}
+
+function healingPhase(
+  view: ClusterView,
+  group: GroupView,
+  history: HealingHistory,
+  context: WaitContext,
+): HealingPhase | null {
+  const kind = writerPhaseKind(view, history, context.settings.detectsFailures);
+  if (kind) return { kind };
+  if (view.hosts.some(isNodeRestarting)) return { kind: 'node restarting' };
+  const phase = catchUpPhase(view, group, history);
+  return phase ?? (hasRestartingReplica(view, context) ? { kind: 'replica restarting' } : null);
+}
+
+export function currentPhase(
+  view: ClusterView,
+  group: GroupView,
+  history: HealingHistory,
+  context: WaitContext,
+): Phase {
+  const wait = longWait(view, context);
+  // These waits include restarts and catch-ups, which get no phases of their own.
+  if (isRepairWait(wait) || wait === 'patching') return { healing: null, wait };
+  const healing = healingPhase(view, group, history, context);
+  const isPartOfWait = wait === 'redirecting' && healing?.kind === 'replica restarting';
+  return healing && !isPartOfWait ? { healing, wait: null } : { healing: null, wait };
+}

@@ -1,0 +1,96 @@
+/** What the sandbox shows while the user is not stepping. */
+
+import type { ClusterOptions } from '../../analysis/cluster-model/options.ts';
+import type { RunPlayer } from '../../app/run/run-player.ts';
+import { currentWorkload } from '../../app/run/workload.ts';
+import { latestDropCaption } from '../../lessons/captions/stepper/latest-drop.ts';
+import { interventionsUpTo } from '../../scenario/run.ts';
+import type { Act } from '../../sim/aurora/intervention.ts';
+import { isControlPlaneUp } from '../../status/components/services.ts';
+import { QUIET_CAPTIONS, reportsTrouble, withAnswer } from './answers/answer-caption.ts';
+import { hasShownConsequence } from './answers/emphasis.ts';
+import { findLatestAct } from './answers/latest-act.ts';
+import { withTroubles } from './answers/trouble-captions.ts';
+import { withBackupAndRepair } from './captions/backup-and-repair.ts';
+import { withConsequence } from './clock/consequence-captions.ts';
+import { skipLinks } from './clock/pace.ts';
+import { type Caption, sandboxCaption } from './sandbox-caption.ts';
+import { hasFailure, type ScreenContent } from './sandbox-screen.ts';
+import { livePictureOptions, type SandboxState } from './sandbox-state.ts';
+
+interface LiveOptions {
+  readonly isTouch: boolean;
+  readonly isHome: boolean;
+  readonly hasTools: boolean;
+  /** A replay answers statements too, and has no field for a word. */
+  readonly isReplay?: boolean;
+  /** True while a machine is open or a record is selected. */
+  readonly isInspecting: boolean;
+  readonly lostCommitCount: number;
+}
+
+/** Makes the picture draw what the caption points at, and a control plane that is down. */
+function optionsFor(
+  { id, subject }: Caption,
+  { view }: SandboxState,
+  options: ClusterOptions,
+): ClusterOptions {
+  // The next write would reset a count of acks while the label still says that the quorum is back.
+  if (id === 'cluster.writes-resume') return { ...options, countsNodes: true };
+  if (!subject?.parts[0]?.startsWith('service:') && isControlPlaneUp(view)) return options;
+  const { show = [], hide = [] } = options;
+  return {
+    ...options,
+    show: [...show, 'services'],
+    hide: hide.filter((part) => part !== 'services'),
+  };
+}
+
+const hasSettled = (caption: Caption, state: SandboxState, isShown: boolean): boolean =>
+  !caption.subject ||
+  // The SQL tab has a reply, and the player may stay paused at it.
+  ['act.sql-answered', 'act.sql-open'].includes(caption.id) ||
+  (!state.healing && !state.wait && isShown);
+
+const asksForWord = ({ isHome, isReplay }: LiveOptions): boolean => isHome && !isReplay;
+
+export function liveScreen(
+  player: RunPlayer,
+  state: SandboxState,
+  options: LiveOptions,
+): ScreenContent {
+  const { isHome, hasTools, isInspecting, isReplay } = options;
+  const network = player.inspect((world) => world.network);
+  const interventions = interventionsUpTo(player.run(), player.position());
+  const context = { ...state, ...options, interventions, isHome: asksForWord(options) };
+  // Without the tools, statements come from the stepper, which has answered them.
+  const latest = findLatestAct(
+    player,
+    ({ op }: Act) => hasTools || isReplay || !['sql', 'reserve-row'].includes(op),
+  );
+  const standing = withTroubles(sandboxCaption(context), context, network);
+  const isShown = hasShownConsequence(state, {
+    hasLoad: currentWorkload(player).on,
+    isHeldUp: reportsTrouble(standing, state.view),
+  });
+  const stage = isShown ? 'shown' : 'new';
+  const answered =
+    latestDropCaption(interventions, state.view) ??
+    (latest ? withAnswer(standing, latest, state.healing ? 'healing' : stage) : standing);
+  const caption = withConsequence(answered, state);
+  const isSettled = hasSettled(caption, state, isShown);
+  const offersUndo = (latest || hasFailure(state)) && player.canUndo();
+  return {
+    moment: state,
+    options: optionsFor(caption, state, livePictureOptions(state, isHome && !isInspecting)),
+    caption: hasTools ? withBackupAndRepair(caption, context) : caption,
+    links: [...skipLinks(player, state), ...(offersUndo ? (['undo'] as const) : [])],
+    steps: null,
+    isSettled,
+    isQuiet:
+      caption === answered &&
+      QUIET_CAPTIONS.includes(standing.id) &&
+      !hasFailure(state) &&
+      (isSettled || caption.id === standing.id),
+  };
+}

@@ -1,0 +1,32 @@
+import type {
+  ClusterDisplay,
+  ClusterTarget,
+  ClusterViewport,
+} from '../../graphics/scene/cluster/display.ts';
+import { type ClusterRenderer, createRenderer } from '../../graphics/scene/cluster/painter.ts';
+import type { MeasureText } from '../../graphics/scene/drawing/display-list.ts';
+import type { Picture } from '../../graphics/scene/drawing/picture.ts';
+import { loadedDetails } from './details/load-details.ts';
+import type { SandboxScreen } from './sandbox-screen.ts';
+
+/** Returns a function that renders a screen's picture. */
+export function createScreenPicture(measure: MeasureText) {
+  const renderOutside = createRenderer(measure, null);
+  let renderAll: ClusterRenderer | undefined;
+  let cached: { from: unknown; targets: readonly ClusterTarget[] } | null = null;
+  return (
+    { model, steps }: Pick<SandboxScreen, 'model' | 'steps'>,
+    viewport: ClusterViewport,
+    display: ClusterDisplay,
+  ): Picture<ClusterTarget> => {
+    const details = loadedDetails();
+    renderAll ??= details?.createClusterRenderer(measure);
+    const picture = (renderAll ?? renderOutside)(model, viewport, display);
+    const { hitTargets } = picture;
+    if (cached?.from !== hitTargets) {
+      const records = steps && details ? details.recordTargets(model, picture) : [];
+      cached = { from: hitTargets, targets: [...hitTargets, ...records] };
+    }
+    return { ...picture, hitTargets: cached.targets };
+  };
+}

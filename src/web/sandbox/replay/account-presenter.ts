@@ -1,0 +1,164 @@
+/** Puts the summary or the replay in the place of the live caption, and switches between the three. */
+import { accountFeedOf } from '../../../app/account/account-feed.ts';
+import { Replay } from '../../../app/account/replay/replay.ts';
+import { findReplayEnd } from '../../../app/account/replay/replay-end.ts';
+import { canReplay, listStops } from '../../../app/account/replay/stops.ts';
+import { SummaryChoice, summaryOf } from '../../../app/account/replay/summary-choice.ts';
+import type { PlayerHandle } from '../../../app/player/create-player.ts';
+import { hasActsAhead, wasOpenedBeforeActs } from '../../../app/run/opened-after-acts.ts';
+import type { Jump } from '../../../app/run/run-player.ts';
+import type { Position } from '../../../sim/engine/time.ts';
+import { readingMs } from '../../../text/action-line.ts';
+import type { Caption } from '../sandbox-caption.ts';
+import type { ScreenContent } from '../sandbox-screen.ts';
+import { type AccountScreens, summaryScreen } from './account-screens.ts';
+import { findAddedAct, isEditOf, trackReplacedActions } from './replaced-actions.ts';
+import { trackReplacedWhileStepping } from './replaced-while-stepping.ts';
+import { replayScreen } from './replay-screen.ts';
+
+/** A stop stays this much longer than its words take to read, for a look at the picture. */
+const LOOK_MS = 1_000;
+
+/** The summary of one moment. Its caption is undefined while the account is being computed. */
+interface Summary {
+  readonly jump: Jump;
+  readonly liveId: string;
+  readonly at: Position;
+  caption: Caption | null | undefined;
+}
+
+export class AccountPresenter implements AccountScreens {
+  readonly overStep: AccountScreens['overStep'];
+  readonly #handle: PlayerHandle;
+  readonly #onChange: () => void;
+  readonly #choice: SummaryChoice;
+  #version = 0;
+  #summary: Summary | null = null;
+  #replay: Replay | null = null;
+  #stopText = '';
+  /** The jump that ended a replay after its last stop. A held key must not start it again. */
+  #finishedBy: Jump | null = null;
+  readonly #withReplacedNote: (live: ScreenContent) => ScreenContent;
+
+  constructor(handle: PlayerHandle, onChange: () => void) {
+    this.#handle = handle;
+    this.overStep = trackReplacedWhileStepping(handle);
+    this.#onChange = () => {
+      this.#version++;
+      onChange();
+    };
+    this.#withReplacedNote = trackReplacedActions(handle.player, this.#onChange);
+    this.#choice = new SummaryChoice(handle, this.#onChange);
+  }
+
+  inputs = (): readonly unknown[] => [
+    this.#version,
+    this.#choice.isOn() && this.#handle.player.state(),
+  ];
+
+  over(live: ScreenContent): ScreenContent {
+    const { player } = this.#handle;
+    if (this.#replay?.hasControl()) {
+      const screen = replayScreen(live, this.#replay);
+      this.#stopText = `${screen.caption.headline} ${screen.caption.detail}`;
+      return screen;
+    }
+    if (!this.#choice.isOn()) return this.#withReplacedNote(live);
+    if (player.state() === 'seeking' && !player.isPlaying()) return summaryScreen(live);
+    const { caption } = this.#summaryFor(live);
+    if (caption === null) return { ...live, offersReplay: hasActsAhead(player) };
+    if (!caption) return summaryScreen(live);
+    this.#choice.markShown();
+    return {
+      ...summaryScreen(live, caption),
+      ...(player.run().leftOut && { links: live.links }),
+      offersReplay: canReplay(player.run()) && this.#finishedBy !== player.lastJump(),
+    };
+  }
+
+  /** During playback, the words stand still until the cluster's state changes. */
+  #summaryFor({ caption: { id } }: ScreenContent): Summary {
+    const { player } = this.#handle;
+    const [jump, at] = [player.lastJump(), player.destination()];
+    const known = this.#summary?.jump === jump ? this.#summary : null;
+    if (known && (known.liveId === id || known.at.timeUs === at.timeUs)) return known;
+    const feed = accountFeedOf(this.#handle);
+    const ready = feed.accountAt(at);
+    const summary = { jump, at, liveId: id, caption: ready ? summaryOf(ready) : known?.caption };
+    this.#summary = summary;
+    if (!ready)
+      void feed.reach(at).then((account) => {
+        summary.caption = account && summaryOf(feed.accountAt(at));
+        if (!account && feed.state.getState().isStopped) this.#retryOnContinue();
+        this.#onChange();
+      });
+    return summary;
+  }
+
+  #retryOnContinue(): void {
+    const unsubscribe = accountFeedOf(this.#handle).state.subscribe(({ isStopped }) => {
+      if (isStopped) return;
+      unsubscribe();
+      this.#summary = null;
+      this.#onChange();
+    });
+  }
+
+  async watch(): Promise<void> {
+    const { player, stepper } = this.#handle;
+    if (this.#replay) return;
+    const jump = player.lastJump();
+    const isOpening = this.#choice.isOn() || wasOpenedBeforeActs(player);
+    const openedAt = isOpening ? player.destination() : null;
+    if (player.isPlaying()) player.pause();
+    const found = await findReplayEnd(this.#handle, openedAt ?? player.edge());
+    if (!found || jump !== player.lastJump() || player.isPlaying()) return;
+    const stops = listStops(found.account, found.end);
+    if (stops.length === 0) return;
+    stepper.stop();
+    const replay = new Replay(this.#handle, stops, found.end, {
+      onChange: this.#onChange,
+      stopMs: () => LOOK_MS + readingMs(this.#stopText),
+      onEnd: () => stepper.leave(false),
+    });
+    await this.#start(replay, openedAt ?? found.end);
+  }
+
+  #start(replay: Replay, returnTo: Position): Promise<void> {
+    const { player, stepper } = this.#handle;
+    const run = player.run();
+    const leave = (returns = replay.hasControl()): void => {
+      unsubscribe();
+      stopObeying();
+      replay.cancel();
+      this.#replay = stepper.replay = null;
+      player.batch(() => {
+        if (!returns) return;
+        const isFinished = replay.index === replay.stops.length - 1;
+        player.seek(isFinished ? replay.end : returnTo);
+        this.#choice.set(true);
+        if (isFinished) this.#finishedBy = player.lastJump();
+      });
+      this.#onChange();
+    };
+    const unsubscribe = player.subscribe(() => {
+      if (replay.hasControl()) return;
+      // Undo and “Without it” concern the whole run, so they show its end.
+      leave(isEditOf(run, player) && !findAddedAct(run, player.run()));
+    });
+    const stopObeying = player.subscribeToPauses((request) => replay.obey(request));
+    this.#replay = replay;
+    stepper.replay = {
+      // The address bar can see the user's own move before that has ended the replay.
+      get returnTo() {
+        return replay.hasControl() ? returnTo : player.destination();
+      },
+      leave,
+      isPlaying: replay.isPlaying,
+      toggle: () => replay.toggle(),
+    };
+    return replay.start();
+  }
+
+  move = async (direction: 1 | -1): Promise<void> => this.#replay?.step(direction);
+}

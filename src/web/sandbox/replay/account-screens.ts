@@ -1,0 +1,39 @@
+/** The part of the summary and the replay that the first picture needs. The rest loads later. */
+import type { Caption } from '../sandbox-caption.ts';
+import type { ScreenContent } from '../sandbox-screen.ts';
+
+/** Shows the run's account in place of the live caption. */
+export interface AccountScreens {
+  /** One of these values changes whenever `over` may return something new for the same screen. */
+  inputs(): readonly unknown[];
+  over(live: ScreenContent): ScreenContent;
+  /** Adds to a step's caption that its act has replaced later actions. */
+  overStep(step: ScreenContent): ScreenContent;
+  watch(): Promise<void>;
+  /** Moves to the replay's next or previous stop. */
+  move(direction: 1 | -1): Promise<void>;
+}
+
+/** The live caption would call a cluster healthy that has just had an outage. */
+const PENDING_CAPTION: Caption = {
+  id: 'account.pending',
+  headline: 'Reading what happened…',
+  detail: '',
+  claim: {},
+};
+
+/** No client sees what an opened machine holds or a record waits for, so a summary would hide the point. */
+export const keepsLiveCaption = (live: ScreenContent, isOpened: boolean): boolean =>
+  live.caption.id === 'cluster.record-waits' || (isOpened && !!live.isQuiet);
+
+export const summaryScreen = (live: ScreenContent, caption = PENDING_CAPTION): ScreenContent => ({
+  ...live,
+  caption,
+  // The time since a restart would be mistaken for the length of the outage.
+  options: { ...live.options, hide: [...(live.options.hide ?? []), 'elapsed time'] },
+  links: live.links.filter((link) => link !== 'undo'),
+  isSummary: true,
+  offersReplay: true,
+  isSettled: true,
+  isQuiet: false,
+});

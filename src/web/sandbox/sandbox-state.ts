@@ -1,0 +1,104 @@
+import type { ClusterOptions, ClusterSource } from '../../analysis/cluster-model/options.ts';
+import { type GroupQuorumStatus, groupQuorumStatus } from '../../analysis/history/group-status.ts';
+import { type HealingHistory, readHealingHistory } from '../../analysis/history/healing-history.ts';
+import { currentRepairSettings } from '../../app/run/repair-settings.ts';
+import type { RunPlayer } from '../../app/run/run-player.ts';
+import type { LifecycleTracker } from '../../app/selectors/lifecycle-tracker.ts';
+import { UNEXPLAINED } from '../../lessons/captions/library/step.ts';
+import { hostOf } from '../../lessons/captions/stepper/step-moment.ts';
+import type { GroupId } from '../../sim/aurora/volume/record.ts';
+import { blockingGroupId, troubledGroupId } from '../../status/cluster/status-group.ts';
+import { lastWrittenGroupId } from '../../status/components/groups.ts';
+import { type RepairOutlook, repairOutlook } from '../../status/components/repair-outlook.ts';
+import { laggingSegments } from '../../status/components/segment-lag.ts';
+import { formatCount } from '../../text/format.ts';
+import { type Aftermath, readAftermath } from './healing/aftermath.ts';
+import { currentPhase, type Phase } from './healing/healing-phase.ts';
+import type { WaitContext } from './healing/long-wait.ts';
+
+/** The state that the sandbox renders, derived from the run at one position. */
+export interface SandboxState extends ClusterSource, Phase {
+  readonly quorumStatus: GroupQuorumStatus;
+  readonly aftermath: Aftermath | null;
+  readonly repair: RepairOutlook;
+  readonly waitContext: WaitContext;
+  readonly healingHistory: HealingHistory;
+}
+
+/**
+ * Derives the sandbox's state. If `requestedGroup` is null, it shows the protection group that
+ * blocks writes, or one that is catching up or has lost nodes, or else the most recently written one.
+ */
+export function deriveSandboxState(
+  player: RunPlayer,
+  tracker: LifecycleTracker,
+  requestedGroup: GroupId | null = null,
+): SandboxState {
+  const view = player.view();
+  const catchingUp = view.groups.find(
+    (each) =>
+      laggingSegments(each).length > 0 || each.places.some(({ replacement }) => replacement),
+  );
+  const automatic =
+    blockingGroupId(view) ?? catchingUp?.id ?? troubledGroupId(view) ?? lastWrittenGroupId(view);
+  const group = view.groups[requestedGroup ?? automatic ?? 0] ?? view.groups[0];
+  if (!group) throw new Error('the volume has no protection group');
+  const { write: latest, page, lastAccepted } = tracker.current();
+  // If the picture turned to a refused write's row, a failover would seem to erase the last value.
+  const write = lastAccepted ?? latest;
+  const healingHistory = readHealingHistory(view, tracker.eventsNewestFirst());
+  const aftermath = readAftermath(player);
+  const settings = currentRepairSettings(player);
+  const { deployment } = player.run().scenario.config;
+  const staleDnsUs = deployment ? deployment.dnsDelayUs + deployment.dnsTtlUs : 0;
+  const waitContext = { act: aftermath?.act, request: player.skipRequest(), settings, staleDnsUs };
+  const { healing, wait } = currentPhase(view, group, healingHistory, waitContext);
+  return {
+    view,
+    group,
+    write,
+    // No caption explains the pages that a recovery reads for itself.
+    page: healing?.kind === 'truncating' || healing?.kind === 'reconnecting' ? null : page,
+    quorumStatus: groupQuorumStatus(view, group, write),
+    healing,
+    wait,
+    waitContext,
+    aftermath,
+    repair: repairOutlook(view, settings),
+    healingHistory,
+    eventsNewestFirst: () => tracker.eventsNewestFirst(),
+    inspect: (read) => player.inspect(read),
+  };
+}
+
+/** Returns what the picture shows and hides while the user is not stepping. */
+export function livePictureOptions(
+  { view, group, healing, wait, aftermath, healingHistory, inspect }: SandboxState,
+  isForNewcomer = false,
+): ClusterOptions {
+  const isMember = (id: string): boolean => group.segments.some((segment) => segment.id === id);
+  const catchUps = healingHistory.catchUps.filter(({ segment }) => isMember(segment));
+  const copies = catchUps.flatMap(({ segment, transfer, isComplete }) => {
+    if (!transfer || isComplete || !isMember(transfer.peer)) return [];
+    const from = hostOf(group, transfer.peer);
+    const contents = transfer.hasPages ? 'pages' : formatCount(transfer.recordCount, 'record');
+    return { from, to: hostOf(group, segment), label: `${contents} from ${from}` };
+  });
+  // With several groups or raw records, captions name LSNs.
+  const isPlain =
+    isForNewcomer &&
+    view.groups.length === 1 &&
+    inspect(({ network }) => network.cluster.config.source) !== 'records';
+  const stopwatch =
+    aftermath && (healing || wait || aftermath.isDelayed) ? aftermath.stopwatch : null;
+  const unexplained = UNEXPLAINED.filter(
+    (part) => part !== 'replica stream' && (part !== 'services' || healing?.kind !== 'detecting'),
+  );
+  return {
+    show: ['replica activity'],
+    hide: isPlain ? [...unexplained, 'replica lag'] : ['recovery details'],
+    catchUps,
+    copies,
+    stopwatch,
+  };
+}

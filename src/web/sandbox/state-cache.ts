@@ -1,0 +1,47 @@
+import type { RunPlayer } from '../../app/run/run-player.ts';
+import { statusPeriodMs } from '../../app/run/workload.ts';
+import type { LifecycleTracker } from '../../app/selectors/lifecycle-tracker.ts';
+import type { Run } from '../../scenario/run.ts';
+import type { GroupId } from '../../sim/aurora/volume/record.ts';
+import { deriveSandboxState, type SandboxState } from './sandbox-state.ts';
+
+/** The pacer and the picture both need the state after each event, so it is derived once. */
+export class SandboxStateCache {
+  readonly #player: RunPlayer;
+  readonly #tracker: LifecycleTracker;
+  #latest: {
+    readonly run: Run;
+    readonly group: GroupId | null;
+    readonly state: SandboxState;
+  } | null = null;
+
+  constructor(player: RunPlayer, tracker: LifecycleTracker) {
+    this.#player = player;
+    this.#tracker = tracker;
+  }
+
+  read(group: GroupId | null): SandboxState {
+    const player = this.#player;
+    if (
+      this.#latest?.state.view !== player.view() ||
+      this.#latest.group !== group ||
+      this.#latest.state.waitContext.request !== player.skipRequest()
+    )
+      this.#latest = {
+        run: player.run(),
+        group,
+        state: deriveSandboxState(player, this.#tracker, group),
+      };
+    return this.#latest.state;
+  }
+
+  /** True if nothing was under way at the last refresh, and the user has not acted or jumped since. */
+  wasJustSteady(): boolean {
+    const player = this.#player;
+    if (this.#latest?.run !== player.run()) return false;
+    const { view, healing, wait } = this.#latest.state;
+    const playedMs = (1_000 * (player.shownUs() - view.timeUs)) / player.rateUs();
+    const isRecent = playedMs >= 0 && playedMs < 2 * statusPeriodMs(player);
+    return isRecent && !healing && !wait && !player.skipRequest();
+  }
+}

@@ -1,0 +1,273 @@
+/**
+ * The strip is the sandbox's timeline. It draws the run's account: the actions above what clients
+ * experienced. The playback bar's native slider lies on top of it, unseen, and takes all input.
+ */
+
+import type { Account } from '../../../analysis/account/account.ts';
+import type { Commit } from '../../../analysis/account/clients/experience.ts';
+import { accountFeedOf } from '../../../app/account/account-feed.ts';
+import { isSamePeriod } from '../../../app/clock/refresh-period.ts';
+import type { RunPlayer } from '../../../app/run/run-player.ts';
+import { createElement, setText, setTickingText } from '../../../graphics/host/dom.ts';
+import { fontFamilies } from '../../../graphics/scene/theme/tokens.ts';
+import {
+  formatClockTime,
+  formatSpokenClockTime,
+} from '../../../sim/aurora/narration/clock-text.ts';
+import {
+  endOfInstant,
+  type Micros,
+  type Position,
+  START_POSITION,
+} from '../../../sim/engine/time.ts';
+import { focusMainButton } from '../../frame/bar.ts';
+import type { PlaybackBar } from '../../frame/playback-bar.ts';
+import { TIME_REFRESH_MS } from '../../frame/playback-controls.ts';
+import { fractionAt } from '../../frame/touch/drag.ts';
+import type { SandboxPage } from '../sandbox-page.ts';
+import { eventAxis, timeAxis } from './axis.ts';
+import { commitAt, commitNear, DOT_REACH_PX } from './commit-dots.ts';
+import type { Axis } from './knots.ts';
+import type { Mark, StripSpace } from './layout.ts';
+import { bindLoopHandle } from './loop-handles.ts';
+import { bindKeys, bindScrubbing, SLIDER_STEPS } from './scrubbing.ts';
+import { StepButton } from './step-button.ts';
+import styles from './strip.module.css';
+import { hasNames, listLanes, percent, StripRows } from './strip-rows.ts';
+import { describeCommit, describeEntries, describeTime } from './strip-text.ts';
+import { borrowIdleTime } from './widen-writes.ts';
+
+/** The layout's pixels are those of this font size, and grow with the user's text size. */
+const FONT_PX = 12;
+const FONT = `600 ${FONT_PX}px ${fontFamilies.ui}`;
+const NARROW_PX = 420;
+const NAME_GAP_PX = 8;
+const MARKS_HEIGHT_PX = 20;
+const FINGER_REACH_PX = 16;
+
+class Strip {
+  readonly stepButton: StepButton;
+  readonly #bar: PlaybackBar;
+  readonly #player: RunPlayer;
+  readonly #feed;
+  readonly #measure: (text: string) => number;
+  readonly #rows = new StripRows();
+  readonly #handle = createElement('div', styles['handle']);
+  readonly #tooltip = createElement('div', styles['tooltip']);
+  readonly #overlay = createElement(
+    'div',
+    styles['overlay'],
+    createElement('div', styles['rail'], this.#handle),
+    this.#tooltip,
+  );
+  readonly #renderLoop: readonly (() => void)[];
+  #axis: Axis = timeAxis([], 0, 0);
+  #widthPx = 0;
+  #axisWidthPx = 0;
+  #isDragging = false;
+  #drawnInputs: readonly unknown[] = [];
+  #renderedMs = Number.NEGATIVE_INFINITY;
+  #movedMs = Number.NEGATIVE_INFINITY;
+  #handleFraction = -1;
+
+  constructor({ bar, playerHandle, host, presenter }: SandboxPage) {
+    const { player } = playerHandle;
+    const { slider } = bar.playback;
+    this.#bar = bar.playback;
+    this.#player = player;
+    this.#feed = accountFeedOf(playerHandle).state;
+    this.#measure = (text) => host.viewport.measure(text, FONT);
+    const { root } = this.#rows;
+    // The slider stays in the page, so it keeps the focus.
+    slider.before(root);
+    slider.after(this.#overlay);
+    slider.max = String(SLIDER_STEPS);
+    this.#bar.strip.classList.add(styles['strip'] ?? '');
+    this.#handle.toggleAttribute('data-handle');
+    this.#tooltip.ariaHidden = 'true';
+
+    this.stepButton = new StepButton(slider, ({ arrivalCount }) => {
+      focusMainButton();
+      if (arrivalCount) void presenter.showWrite(arrivalCount);
+    });
+    this.#tooltip.before(this.stepButton.root);
+
+    const setDragging = (isDragging: boolean): void => {
+      this.#isDragging = isDragging;
+      setText(this.#tooltip, '');
+      this.render();
+    };
+    bindKeys(slider, player);
+    bindScrubbing(slider, {
+      handle: this.#handle,
+      press: (event) => {
+        const { timeUs, n } =
+          this.#markAt(event)?.entries[0]?.at ??
+          this.#dotAt(event) ??
+          this.#positionAt(fractionAt(slider, event));
+        this.#seek({ timeUs, n });
+      },
+      moveTo: (fraction) => this.#seek(this.#positionAt(fraction)),
+      setDragging,
+    });
+    const loopHost = {
+      player,
+      slider,
+      overlay: this.#overlay,
+      axis: () => this.#axis,
+      setDragging,
+    };
+    this.#renderLoop = [bindLoopHandle('fromUs', loopHost), bindLoopHandle('toUs', loopHost)];
+    slider.addEventListener('pointermove', (event) => this.#showTooltip(event));
+    for (const type of ['pointerleave', 'keydown'])
+      slider.addEventListener(type, () => setText(this.#tooltip, ''));
+
+    const resize = (): void => {
+      const fontPx = Number.parseFloat(getComputedStyle(root).fontSize) || FONT_PX;
+      this.#widthPx = (root.clientWidth * FONT_PX) / fontPx;
+      this.#drawnInputs = [];
+      this.render(true);
+    };
+    new ResizeObserver(resize).observe(root);
+    document.fonts.addEventListener('loadingdone', resize);
+  }
+
+  /** During playback, most frames only move the handle. */
+  render(isUrgent = false): void {
+    const nowMs = performance.now();
+    const canWait = !isUrgent && this.#player.isPlaying();
+    // With the tools, the page is large, and any change to it costs a third of a frame's work.
+    if (canWait && this.#bar.tools && isSamePeriod(nowMs, this.#movedMs)) return;
+    this.#movedMs = nowMs;
+    if (!canWait || nowMs - this.#renderedMs >= TIME_REFRESH_MS) {
+      this.#renderedMs = nowMs;
+      this.#draw();
+      this.#renderValue();
+    }
+    for (const render of this.#renderLoop) render();
+    const fraction = this.#axis(this.#player.shownUs());
+    if (Math.abs(fraction - this.#handleFraction) * this.#axisWidthPx < 0.5) return;
+    this.#handleFraction = fraction;
+    this.#handle.style.transform = `translateX(${100 * fraction}cqi)`;
+  }
+
+  #draw(): void {
+    const [player, { tools, strip }] = [this.#player, this.#bar];
+    const state = this.#feed.getState();
+    const edgeUs = player.edge().timeUs;
+    const inputs = [state, edgeUs, tools, player.run(), this.#isDragging];
+    if (inputs.every((input, k) => input === this.#drawnInputs[k])) return;
+    this.#drawnInputs = inputs;
+    strip.toggleAttribute('data-comparing', Boolean(player.run().leftOut?.length));
+    if (this.#widthPx === 0) return;
+
+    const { account, original, isBehind } = state;
+    const accounts = [account, original].filter((each) => each !== null);
+    if (!this.#isDragging) this.#layOutAxis(accounts, edgeUs);
+    // The account trails playback by a moment, which must not show as a flickering gap.
+    const untilUs = account && isBehind ? account.untilUs : edgeUs;
+    this.#rows.draw(this.#space(), accounts, untilUs);
+  }
+
+  #space(): StripSpace {
+    const isNarrow = this.#widthPx < NARROW_PX;
+    return { axis: this.#axis, widthPx: this.#axisWidthPx, isNarrow, measure: this.#measure };
+  }
+
+  #layOutAxis(accounts: readonly Account[], edgeUs: Micros): void {
+    const { tools, strip } = this.#bar;
+    const lanes = listLanes(accounts);
+    const names = lanes.map(({ name }) => this.#measure(name) + NAME_GAP_PX);
+    const namesPx = hasNames(lanes, this.#space().isNarrow) ? Math.ceil(Math.max(0, ...names)) : 0;
+    strip.style.setProperty('--names-width', `${namesPx / FONT_PX}em`);
+    this.#axisWidthPx = this.#widthPx - namesPx;
+    const axis = tools?.spacesEventsEvenly
+      ? eventAxis(this.#player, edgeUs)
+      : timeAxis(accounts, edgeUs, this.#axisWidthPx);
+    // With the tools, the user chooses between time and events.
+    this.#axis =
+      accounts[0] && !tools ? borrowIdleTime(axis, accounts[0], this.#axisWidthPx) : axis;
+  }
+
+  #renderValue(): void {
+    const { slider, digits, tools } = this.#bar;
+    const [us, { account }] = [this.#player.shownUs(), this.#feed.getState()];
+    this.#rows.makeWayFor(this.#axis(us) * this.#axisWidthPx);
+    setTickingText(digits, formatClockTime(us));
+    slider.value = String(Math.round(SLIDER_STEPS * this.#axis(us)));
+    const isAtRest = account && this.#player.state() === 'paused' && !this.#isDragging;
+    this.stepButton.render(
+      isAtRest ? commitAt(this.#space(), account.commits, us) : undefined,
+      this.#axis,
+    );
+    const { commit } = this.stepButton;
+    const offer = commit && `at ${describeCommit(commit)}. Enter steps through it`;
+    const facts = [tools?.narrate(), ...describeTime(account, us), offer];
+    slider.ariaValueText = [`${formatSpokenClockTime(us)} simulated`, ...facts]
+      .filter(Boolean)
+      .join(', ');
+  }
+
+  #seek(to: Position): void {
+    this.#player.pause();
+    this.#player.seek(to);
+  }
+
+  #positionAt(fraction: number): Position {
+    return fraction <= 0 ? START_POSITION : endOfInstant(Math.round(this.#axis.invert(fraction)));
+  }
+
+  #dotAt(event: PointerEvent): Commit | undefined {
+    const { account } = this.#feed.getState();
+    if (!account || this.#rows.isBelowOwnWrites(event)) return undefined;
+    const us = this.#axis.invert(fractionAt(this.#bar.slider, event));
+    const reachPx = event.pointerType === 'touch' ? FINGER_REACH_PX : DOT_REACH_PX;
+    return commitNear(this.#space(), account.commits, us, reachPx);
+  }
+
+  #markAt(event: PointerEvent): Mark | undefined {
+    const { left, top, width } = this.#bar.slider.getBoundingClientRect();
+    const zoom = width / this.#axisWidthPx;
+    const [x, y] = [(event.clientX - left) / zoom, (event.clientY - top) / zoom];
+    return this.#rows.marks.find(
+      (mark) => y < MARKS_HEIGHT_PX && mark.left <= x && x <= mark.right,
+    );
+  }
+
+  #showTooltip(event: PointerEvent): void {
+    const fraction = fractionAt(this.#bar.slider, event);
+    // A drag shows its result in the picture, which a tooltip would cover.
+    const lines = this.#isDragging ? [] : this.#describe(event, this.#axis.invert(fraction));
+    setText(this.#tooltip, lines.filter(Boolean).join('\n'));
+    this.#tooltip.style.left = percent(fraction);
+    this.#tooltip.style.translate = percent(-fraction);
+  }
+
+  #describe(event: PointerEvent, us: Micros): readonly string[] {
+    const [mark, dot] = [this.#markAt(event), this.#dotAt(event)];
+    if (mark) return describeEntries(mark.entries);
+    if (!dot && us > this.#player.edge().timeUs) return [`Skip ahead to ${formatClockTime(us)}`];
+    const facts = describeTime(this.#feed.getState().account, us);
+    if (dot && !this.#bar.tools)
+      return [
+        `${formatClockTime(dot.timeUs)}: ${describeCommit(dot)}`,
+        dot.arrivalCount && dot !== this.stepButton.commit ? 'Select it to step through it' : '',
+      ];
+    return [
+      formatClockTime(us),
+      ...facts,
+      dot ? describeCommit(dot) : '',
+      this.#bar.tools?.narrate(us) ?? '',
+    ];
+  }
+}
+
+export function mountStrip(page: SandboxPage): void {
+  const strip = new Strip(page);
+  page.bar.playback.renderTime = () => strip.render();
+  const { state } = accountFeedOf(page.playerHandle);
+  // A new account can wait for the tools' next refresh, but not for the next still frame.
+  const isUrgent = (): boolean => !page.hasTools || page.playerHandle.reducedMotion();
+  page.whileShown(() => strip.stepButton.follow(page.bar.playback.strip));
+  page.whileShown(() => state.subscribe(() => strip.render(isUrgent())));
+}

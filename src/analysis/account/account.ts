@@ -9,6 +9,13 @@ import type { ClientExperience } from './clients/experience.ts';
 import type { SqlResult } from './cluster/console-session.ts';
 import type { MachineStart } from './cluster/progress.ts';
 
+/** One sentence of an entry, without its capital and its period. */
+export interface EntryClause {
+  readonly text: string;
+  /** Identifies a state that consecutive actions can share. An outage, a loss or a reply has none. */
+  readonly fact?: string;
+}
+
 /** One line of the list. */
 export interface AccountEntry {
   /** Stays the same while the run grows, and when an action is left out. */
@@ -23,6 +30,10 @@ export interface AccountEntry {
   readonly label: string;
   /** One line, such as "Three nodes left, four needed: writes stopped." */
   readonly consequence: string;
+  /** The sentences of the consequence. The first is the immediate one. */
+  readonly clauses: readonly EntryClause[];
+  /** The machines that one of Aurora's own entries is about, the main one first. */
+  readonly machines?: readonly string[];
   /** How many of Aurora's own events are folded into the entry, if there are several. */
   readonly repeats?: number;
   /** The answer to an action that is SQL, or null while it has none. */

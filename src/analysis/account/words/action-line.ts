@@ -24,6 +24,7 @@ import { formatTimes } from './duration.ts';
 import {
   because,
   type Clauses,
+  consequenceOf,
   type Facts,
   isBefore,
   type Line,
@@ -31,14 +32,13 @@ import {
   NEVER,
   outageAt,
   outagesArising,
-  sentences,
   stretchesDuring,
 } from './facts.ts';
 import { describeReadStops, readStopsAfter } from './read-stops.ts';
 
 const line = (tone: Line['tone'], ...clauses: Clauses): Line => ({
   tone,
-  consequence: sentences(...clauses),
+  ...consequenceOf(...clauses),
 });
 
 function describeStops(outages: readonly Outage[], followsStop: boolean): string {

@@ -6,15 +6,23 @@ import type { Milestone } from '../cluster/milestones.ts';
 import { describeStart } from './action-effects.ts';
 import { describeResumption } from './causes.ts';
 import { formatTimes } from './duration.ts';
-import { type Facts, outageAt, sentences } from './facts.ts';
+import { consequenceOf, type Facts, outageAt } from './facts.ts';
 import { withLoss } from './losses.ts';
 import { describeRepairs } from './repairs.ts';
 import { nameOf } from './titles.ts';
 
-type Words = Pick<AccountEntry, 'title' | 'label' | 'consequence' | 'repeats'>;
+type Words = Pick<
+  AccountEntry,
+  'title' | 'label' | 'consequence' | 'clauses' | 'repeats' | 'machines'
+>;
 
-const entryOf = (kind: string, { at, subject }: Milestone, words: Words): AccountEntry => ({
+/** Entries with one topic report the same step of the same machines. */
+type TopicalEntry = AccountEntry & { readonly topic?: string };
+
+const entryOf = (kind: string, { at, subject }: Milestone, words: Words): TopicalEntry => ({
+  machines: [subject],
   ...words,
+  topic: [kind, words.machines ?? subject].join(),
   key: `${kind}-${subject}-${at.timeUs}`,
   action: null,
   at,
@@ -22,7 +30,7 @@ const entryOf = (kind: string, { at, subject }: Milestone, words: Words): Accoun
   isAhead: false,
 });
 
-function recoveryEntry(milestone: Milestone, previous: string, facts: Facts): AccountEntry {
+function recoveryEntry(milestone: Milestone, previous: string, facts: Facts): TopicalEntry {
   const { at, subject } = milestone;
   const outage = outageAt(facts, at);
   const writes = outage && describeResumption(outage, at);
@@ -30,16 +38,16 @@ function recoveryEntry(milestone: Milestone, previous: string, facts: Facts): Ac
     return entryOf('recovery', milestone, {
       title: `${capitalize(nameOf(subject, subject))} recovered`,
       label: 'writer recovered',
-      consequence: sentences(writes ?? 'it reopened the volume'),
+      ...consequenceOf(writes ?? 'it reopened the volume'),
     });
   return entryOf('failover', milestone, {
     title: `Aurora failed over to ${subject}`,
     label: `failover to ${subject}`,
-    consequence: sentences(writes ?? `${subject} became the writer`),
+    ...consequenceOf(writes ?? `${subject} became the writer`),
   });
 }
 
-function instanceEntries(facts: Facts): readonly AccountEntry[] {
+function instanceEntries(facts: Facts): readonly TopicalEntry[] {
   const { history } = facts;
   let { writer } = history.states[0];
   const down = new Set<string>();
@@ -62,7 +70,7 @@ function instanceEntries(facts: Facts): readonly AccountEntry[] {
       return entryOf('lag', milestone, {
         title: `Replica ${subject} fell too far behind`,
         label: `${subject} fell behind`,
-        consequence: 'It had to restart. Commits do not wait for it.',
+        ...consequenceOf('it had to restart', 'commits do not wait for it'),
       });
     if (
       kind !== 'restarting' ||
@@ -73,19 +81,19 @@ function instanceEntries(facts: Facts): readonly AccountEntry[] {
     return entryOf('restart', milestone, {
       title: `Aurora restarted ${nameOf(subject, writer)}`,
       label: `${subject} restarted`,
-      consequence: sentences(describeStart(subject, at, history)),
+      ...consequenceOf(describeStart(subject, at, history)),
     });
   });
 }
 
-const launchEntry = (milestone: Milestone): AccountEntry =>
+const launchEntry = (milestone: Milestone): TopicalEntry =>
   entryOf('launch', milestone, {
     title: `Aurora began a failover to ${milestone.subject}`,
     label: `waiting for ${milestone.subject}`,
-    consequence: `${milestone.subject} is a new instance, and must start first.`,
+    ...consequenceOf(`${milestone.subject} is a new instance, and must start first`),
   });
 
-export const listAuroraEntries = (facts: Facts): readonly AccountEntry[] => [
+export const listAuroraEntries = (facts: Facts): readonly TopicalEntry[] => [
   ...instanceEntries(facts),
   ...facts.history.milestones.filter(({ kind }) => kind === 'launching').map(launchEntry),
   ...describeRepairs(facts).map(({ first, at, ...words }) => ({
@@ -94,15 +102,15 @@ export const listAuroraEntries = (facts: Facts): readonly AccountEntry[] => [
   })),
 ];
 
-/** Folds each streak of Aurora's entries with one title into its first. */
-export function foldAuroraEntries(entries: readonly AccountEntry[]): readonly AccountEntry[] {
+/** Folds each streak of Aurora's entries with one topic into its first. */
+export function foldAuroraEntries(entries: readonly TopicalEntry[]): readonly AccountEntry[] {
   const folded: { entry: AccountEntry; count: number }[] = [];
   const sinceAction = new Map<string, (typeof folded)[number]>();
-  for (const entry of entries) {
+  for (const { topic, ...entry } of entries) {
     if (entry.action) sinceAction.clear();
-    const same = sinceAction.get(entry.title) ?? { entry, count: 0 };
+    const same = sinceAction.get(topic ?? entry.key) ?? { entry, count: 0 };
     if (same.count++ === 0) folded.push(same);
-    sinceAction.set(entry.title, same);
+    sinceAction.set(topic ?? entry.key, same);
   }
   return folded.map(({ entry, count }) =>
     count > 1

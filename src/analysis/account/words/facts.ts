@@ -2,7 +2,7 @@ import { bisector } from 'd3-array';
 import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
 import { comparePositions, type Micros, type Position } from '../../../sim/engine/time.ts';
 import { capitalize } from '../../../text/format.ts';
-import type { AccountEntry } from '../account.ts';
+import type { AccountEntry, EntryClause } from '../account.ts';
 import type { ClientExperience, Stretch, WriteOutcomes } from '../clients/experience.ts';
 import type { ClusterHistory } from '../cluster/cluster-history.ts';
 import type { Outage } from '../cluster/outages.ts';
@@ -20,7 +20,7 @@ export interface Facts extends ClientExperience {
   isIdle(from: Position, to: Position): boolean;
 }
 
-export type Line = Pick<AccountEntry, 'consequence' | 'tone'>;
+export type Line = Pick<AccountEntry, 'consequence' | 'clauses' | 'tone'>;
 
 export const NEVER: Position = { timeUs: Number.POSITIVE_INFINITY, n: 0 };
 
@@ -28,11 +28,30 @@ export const isBefore = (a: Position, b: Position): boolean => comparePositions(
 
 export const lengthOf = ({ fromUs, toUs }: Stretch): Micros => toUs - fromUs;
 
-export type Clauses = readonly (string | null | undefined | false)[];
+export type Clause = string | EntryClause;
+export type Clauses = readonly (Clause | null | undefined | false)[];
+
+/** Marks a clause with the fact that it states, so that a burst of actions can state it once. */
+export const stating = (text: string, ...fact: readonly unknown[]): EntryClause => ({
+  text,
+  fact: fact.join(),
+});
+
+const present = (clauses: Clauses): readonly EntryClause[] =>
+  clauses
+    .flatMap((each) => each || [])
+    .map((each) => (typeof each === 'string' ? { text: each } : each));
 
 /** Makes a sentence of each clause that is present. */
 export const sentences = (...clauses: Clauses): string =>
-  clauses.flatMap((each) => (each ? `${capitalize(each)}.` : [])).join(' ');
+  present(clauses)
+    .map(({ text }) => `${capitalize(text)}.`)
+    .join(' ');
+
+export const consequenceOf = (...clauses: Clauses): Omit<Line, 'tone'> => ({
+  clauses: present(clauses),
+  consequence: sentences(...clauses),
+});
 
 export const because = (cause: string | null, result: string): string =>
   cause ? `${cause}: ${result}` : result;

@@ -2,7 +2,7 @@
 import type { Position } from '../../../sim/engine/time.ts';
 import { spellCount } from '../../../text/format.ts';
 import type { WriteOutcomes } from '../clients/experience.ts';
-import { type Facts, type Line, sentences } from './facts.ts';
+import { consequenceOf, type Facts, type Line } from './facts.ts';
 
 export const describeLost = (count: number): string =>
   `${spellCount(count, 'commit was', 'commits were')} lost`;
@@ -20,9 +20,7 @@ export function withLoss<T extends Line>(line: T, from: Position, to: Position, 
     after.lost > before.lost
       ? describeLost(after.lost - before.lost)
       : before.keepsCommits && !after.keepsCommits && 'too few copies for recovery';
-  return loss
-    ? { ...line, tone: 'stopped', consequence: `${line.consequence} ${sentences(loss)}` }
-    : line;
+  return loss ? { ...line, tone: 'stopped', ...consequenceOf(...line.clauses, loss) } : line;
 }
 
 /** Under a broken rule, the disks are to blame only if Aurora's own rule would have failed too. */

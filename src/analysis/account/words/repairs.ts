@@ -5,7 +5,7 @@ import { formatList } from '../../../text/format.ts';
 import { formatSpan } from '../../../text/span.ts';
 import type { Milestone } from '../cluster/milestones.ts';
 import { spanBetween } from './action-effects.ts';
-import { type Facts, lengthOf, outageAt, sentences } from './facts.ts';
+import { consequenceOf, type Facts, lengthOf, outageAt } from './facts.ts';
 
 /** Another repair, or the end of an outage, that follows a repair this soon is mentioned with it. */
 const FOLLOW_US = seconds(1);
@@ -100,14 +100,17 @@ function describeBatch(batch: Batch, facts: Facts) {
   const last = greatest(batch, endOf)?.finished.at(-1);
   const delay =
     failure && `it began ${spanBetween(failure.at, first.at)} after ${first.subject} failed`;
-  const shared = { first, ...(batch.length > 1 && { repeats: batch.length }) };
+  const machines = [
+    ...new Set([...batch.flatMap(sparesOf), ...batch.map((each) => each.first.subject)]),
+  ];
+  const shared = { first, machines, ...(batch.length > 1 && { repeats: batch.length }) };
   if (!last || !spares || batch.some(({ pending }) => pending > 0))
     return {
       ...shared,
       at: first.at,
       title: `Aurora began to replace ${nodes}`,
       label: `replacing ${nodes}`,
-      consequence: sentences(delay, describeProgress(batch, nodes)),
+      ...consequenceOf(delay, describeProgress(batch, nodes)),
     };
   const [span, copies] = [spanBetween(first.at, last.at), finished.length > 1 ? 'copies' : 'copy'];
   return {
@@ -118,7 +121,7 @@ function describeBatch(batch: Batch, facts: Facts) {
         ? `Aurora replaced ${nodes} with ${spares}`
         : `Aurora rebuilt ${nodes}’s ${copies} on ${spares}`,
     label: `${nodes} replaced`,
-    consequence: sentences(
+    ...consequenceOf(
       delay ? `${delay}, and took ${span}` : `copied from peers in ${span}`,
       describeWrites(batch, last, facts),
     ),

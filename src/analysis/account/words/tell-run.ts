@@ -21,7 +21,7 @@ import { isRepairing, listStarts } from '../cluster/progress.ts';
 import { describeAction } from './action-line.ts';
 import { foldAuroraEntries, listAuroraEntries } from './aurora-entries.ts';
 import { describeBlockers } from './causes.ts';
-import { type Facts, isBefore, NEVER } from './facts.ts';
+import { consequenceOf, type Facts, isBefore, NEVER } from './facts.ts';
 import { withLoss } from './losses.ts';
 import { summarize } from './summary.ts';
 import { nameAction } from './titles.ts';
@@ -29,9 +29,9 @@ import { nameAction } from './titles.ts';
 type PastAct = AppliedAct & { readonly act: Act };
 
 const LEFT_OUT_LINES = {
-  chosen: 'Left out.',
-  opposite: 'Also left out: it has nothing to undo.',
-  inapplicable: 'Left out: it no longer applies.',
+  chosen: 'Left out',
+  opposite: 'Also left out: it has nothing to undo',
+  inapplicable: 'Left out: it no longer applies',
 } as const;
 
 const keyOf = ({ number }: RunAction): string => `action-${number}`;
@@ -43,13 +43,13 @@ function absentEntry(action: RunAction, { history, playedTo }: Facts): AccountEn
   const acts = interventions.map(({ act }) => act);
   const targets = new Set(acts.flatMap((act) => ('target' in act && act.target) || []));
   const isAhead = status === 'applied' && !(playedTo && isBefore(at, playedTo));
-  const schedule = isAhead ? `Scheduled for ${formatSpan(at.timeUs)}.` : '';
+  const schedule = isAhead ? `Scheduled for ${formatSpan(at.timeUs)}` : '';
   return {
     ...nameAction(acts, [...targets], history.stateBefore(at).writer, isAhead, action.word),
     key: keyOf(action),
     action,
     at,
-    consequence: status === 'applied' ? schedule : LEFT_OUT_LINES[status],
+    ...consequenceOf(status === 'applied' ? schedule : LEFT_OUT_LINES[status]),
     tone: 'normal',
     isAhead,
   };
@@ -85,7 +85,7 @@ function actionEntry(
           isRequest(act) ? first.at : after.at,
           facts,
         )
-      : { consequence: 'About to take effect.', tone: 'normal' }),
+      : { ...consequenceOf('about to take effect'), tone: 'normal' }),
     ...(act.op === 'sql' && { answer: history.sqlResults.get(actIndex) ?? null }),
     key: keyOf(action),
     action,

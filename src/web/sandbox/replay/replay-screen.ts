@@ -1,4 +1,5 @@
 /** What the sandbox shows during a replay. The words are the live caption's and the account's. */
+import { sentences } from '../../../analysis/account/words/facts.ts';
 import type { Replay } from '../../../app/account/replay/replay.ts';
 import { type Stop, startsOf } from '../../../app/account/replay/stops.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
@@ -91,10 +92,9 @@ function stopCaption({ caption, moment: { view } }: ScreenContent, stop: Stop): 
   const entry = stop.entries.at(-1);
   if (!entry || isLiveAbout(stop, caption)) return { ...caption, prompt: '' };
   // The rest of a consequence can lie beyond the stop, as can the reply to a statement.
-  const outcome = entry.consequence.replace(/\. .*/, '.');
+  const outcome = sentences(entry.clauses[0]);
   const isHeldUp = entry.action && caption.subject && caption.id !== 'act.sql-answered';
-  const words = entry.title.split(/\W/).reverse();
-  const named = entry.action ? [] : words.filter((word) => findNodeOrInstance(view, word));
+  const named = (entry.machines ?? []).filter((id) => findNodeOrInstance(view, id));
   return {
     id: 'replay.entry',
     headline: `${titleOf(stop)}.`,

@@ -70,6 +70,7 @@ const belowRender = [
     'scenario',
     'sql',
     'status/cluster',
+    'wording',
     'status/components',
   ],
   ...['verify', ...model],
@@ -115,6 +116,7 @@ const questionLayer = (...below: readonly string[]): Layer => ({
     'analysis/history',
     'scenario',
     'status/cluster',
+    'wording',
     'status/components',
     ...model,
     'd3-array',
@@ -139,22 +141,29 @@ const layers: Readonly<Record<string, Layer>> = {
   // The single source of component status (nodes, segments, instances) for all screens.
   'status/components': { imports: [], types: ['sim/aurora'] },
   // The single source of cluster status, such as what the cluster is waiting for.
-  'status/cluster': { imports: ['status/components'], types: ['sim/aurora'] },
+  'status/cluster': {
+    imports: ['status/components'],
+    types: ['sim/aurora'],
+    files: ['sim/aurora/volume/quorum.ts'],
+  },
+  // The words for each condition of the cluster, and for its remedy.
+  wording: { imports: ['status/components'], types: ['status/cluster', 'sim/aurora'] },
   // Code that executes runs may not load the SQL parser, so a saved run never depends on the
   // parser's version.
-  scenario: { imports: ['status/components', ...model, 'valibot', 'fflate'] },
+  scenario: { imports: ['wording', 'status/components', ...model, 'valibot', 'fflate'] },
   sql: {
     imports: ['scenario', 'sim/database', 'sim/engine', 'valibot', 'd3-array'],
     lazy: [parser],
   },
   'lessons/captions/library': {
-    imports: ['status/components'],
+    imports: ['wording', 'status/components'],
     files: ['analysis/cluster-model/options.ts'],
   },
   lessons: {
     imports: [
       'lessons/captions/library',
       'scenario',
+      'wording',
       'status/components',
       'sim/aurora',
       'sim/engine',
@@ -162,17 +171,24 @@ const layers: Readonly<Record<string, Layer>> = {
     types: ['sim/database', 'analysis/cluster-model'],
   },
   'analysis/history': {
-    imports: ['status/cluster', 'status/components', 'sim/aurora', 'sim/database', 'sim/engine'],
+    imports: [
+      'status/cluster',
+      'wording',
+      'status/components',
+      'sim/aurora',
+      'sim/database',
+      'sim/engine',
+    ],
     types: ['sim/mysql'],
     // The two MySQL files measure its messages, and load none of its state machines.
     files: ['scenario/json-values.ts', 'sim/mysql/blocks.ts', 'sim/mysql/disk-traffic.ts'],
   },
   'analysis/cluster-model': {
-    imports: ['analysis/history', 'scenario', 'status/components', ...model, 'd3-array'],
+    imports: ['analysis/history', 'scenario', 'wording', 'status/components', ...model, 'd3-array'],
   },
   'analysis/account': {
     imports: [
-      ...['analysis/history', 'scenario', 'status/cluster', 'status/components'],
+      ...['analysis/history', 'scenario', 'status/cluster', 'wording', 'status/components'],
       ...[...model, 'd3-array'],
     ],
   },
@@ -187,7 +203,7 @@ const layers: Readonly<Record<string, Layer>> = {
     imports: ['scenario', 'analysis/history', 'verify', ...model, 'valibot', 'd3-array'],
   },
   'graphics/scene': {
-    imports: ['status/components', ...pureD3],
+    imports: ['wording', 'status/components', ...pureD3],
     files: ['sim/aurora/view/record-state.ts'],
     types: [
       'analysis/cluster-model',
@@ -204,6 +220,7 @@ const layers: Readonly<Record<string, Layer>> = {
       'analysis/history',
       'scenario',
       'status/cluster',
+      'wording',
       'status/components',
       ...model,
     ],
@@ -406,6 +423,7 @@ const inexact = [
 const deterministic = [
   ...model,
   'text',
+  'wording',
   'status/components',
   'analysis/history',
   'analysis/operations',

@@ -2,7 +2,6 @@ import type { ClusterView, GroupView } from '../../sim/aurora/view/view.ts';
 import { capitalize, formatCount, plural, spellCount } from '../../text/format.ts';
 import { formatNodesWithVerb } from '../components/node-names.ts';
 import { classifyStorage, isCommitting, restartingHostIds } from './classify.ts';
-import { laggingHostsBlockingWrites } from './reachability.ts';
 import { findRemedy, findRemedyOrBackup } from './remedy.ts';
 import { countRecordsNotBackedUp, repairProgressPercent } from './repair.ts';
 import { findLaggingGroups } from './status-group.ts';
@@ -119,11 +118,7 @@ function describeLostWriteQuorum(context: StatusContext): ClusterStatus {
  */
 function describeLaggingSegments(context: StatusContext): ClusterStatus | null {
   const { view, writer } = context;
-  const lagging = [
-    ...new Set(
-      findLaggingGroups(view).flatMap((group) => laggingHostsBlockingWrites(view, group, writer)),
-    ),
-  ];
+  const lagging = [...new Set(findLaggingGroups(view).flatMap((group) => group.lagging))];
   if (!writer || lagging.length === 0) return null;
   const isQueueMoving =
     isCommitting(view, writer) &&

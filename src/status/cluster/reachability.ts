@@ -5,12 +5,7 @@ import type {
   SegmentView,
 } from '../../sim/aurora/view/view.ts';
 import type { Quorum } from '../../sim/aurora/volume/quorum.ts';
-import {
-  currentWriter,
-  findHostView,
-  isDownOrDestroyed,
-  isNodeReachable,
-} from '../components/nodes.ts';
+import { currentWriter, findHostView, isNodeReachable } from '../components/nodes.ts';
 import { isSegmentBehind } from '../components/segment-lag.ts';
 
 /** Returns a lower bound on the number of additional members needed to satisfy the quorum. */
@@ -34,11 +29,20 @@ export const hostsPartitionedFrom = (
 /**
  * True if the segment's data still exists on its storage node, even if that node is currently down.
  */
-export const isSegmentDataIntact = (view: ClusterView, { state, host }: SegmentView): boolean => {
-  const node = findHostView(view, host);
-  if (!node || node.state === 'lost' || state === 'absent' || state === 'retired') return false;
-  return state !== 'down' || isDownOrDestroyed(node) || node.state === 'restarting';
-};
+export const isSegmentDataIntact = (view: ClusterView, { chart, host }: SegmentView): boolean =>
+  chart !== 'absent' && chart !== 'retired' && findHostView(view, host)?.state !== 'lost';
+
+export const among =
+  (segments: readonly Pick<SegmentView, 'member'>[]) =>
+  (member: string): boolean =>
+    segments.some((each) => each.member === member);
+
+/** Returns how many more segments the group needs for both a write quorum and a read quorum. */
+export const countShortfall = (
+  { write, read }: GroupView,
+  segments: readonly SegmentView[],
+): number =>
+  Math.max(countMissingMembers(write, among(segments)), countMissingMembers(read, among(segments)));
 
 /**
  * Returns the segments of a group that the instance can reach, if only by gossip. The storage nodes

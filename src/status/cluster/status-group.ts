@@ -4,57 +4,64 @@ import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import { findLeastHealthyGroup, lastWrittenGroupId } from '../components/groups.ts';
 import { classifyWriter } from './classify.ts';
 import {
-  canCompleteLatestRecord,
-  groupQuorumShortfall,
-  laggingHostsBlockingWrites,
-} from './reachability.ts';
+  type CopyCount,
+  connectedWriter,
+  countGroupCopies,
+  type GroupCopies,
+  worstCount,
+} from './group-copies.ts';
+import { canCompleteLatestRecord } from './reachability.ts';
 
 /** A commit that has waited this long is delayed by more than the normal ack latency. */
 const SLOW_COMMIT_THRESHOLD_US = 5_000;
 
 /** True if the group has a record that is waiting for acks that cannot arrive. */
-const holdsBackCommits = (view: ClusterView, group: GroupView): boolean =>
-  group.pgcl < group.tail && !canCompleteLatestRecord(view, group, classifyWriter(view).instance);
-
-/**
- * Returns the group that is furthest from a quorum, or null if every group has one. A group with
- * waiting records comes first, because an idle one holds back no commit.
- */
-export function findBlockedGroup(
-  view: ClusterView,
-): { readonly group: GroupView; readonly shortfall: number } | null {
-  const writer = classifyWriter(view).instance;
-  const ofAll = view.groups.map((each) => groupQuorumShortfall(view, each, writer));
-  const ofWaiting = view.groups.map((group, id) =>
-    holdsBackCommits(view, group) ? (ofAll[id] ?? 0) : 0,
+export function holdsBackCommits(view: ClusterView, id: GroupId): boolean {
+  const group = view.groups[id];
+  return (
+    !!group &&
+    group.pgcl < group.tail &&
+    !canCompleteLatestRecord(view, group, connectedWriter(view))
   );
-  const shortfalls = ofWaiting.some((each) => each > 0) ? ofWaiting : ofAll;
-  const shortfall = Math.max(...shortfalls);
-  // Among equally blocked groups, the one that the VDL is waiting for matters first.
-  const waitedFor = view.volume.blockingRecord?.group ?? -1;
-  const group =
-    view.groups[shortfalls[waitedFor] === shortfall ? waitedFor : shortfalls.indexOf(shortfall)];
-  return group && shortfall > 0 ? { group, shortfall } : null;
 }
 
 /**
- * True if writes to other groups can still commit although a group has lost its quorum. That ends
- * with the first record for that group, because the VDL cannot pass it.
+ * Returns the groups that are furthest from a quorum, or null if every group has one. Those with
+ * waiting records come first, because an idle one holds back no commit.
  */
+export function findBlockedCount(view: ClusterView): CopyCount | null {
+  const failed = countGroupCopies(view).filter(({ shortfall }) => shortfall > 0);
+  const waiting = failed.filter(({ id }) => holdsBackCommits(view, id));
+  // Among equally blocked groups, the one that the VDL is waiting for matters first.
+  const isAwaited = ({ id }: GroupCopies) => Number(id === view.volume.blockingRecord?.group);
+  waiting.sort((a, b) => isAwaited(b) - isAwaited(a));
+  const worst = worstCount(waiting.length > 0 ? waiting : failed, view.groups.length);
+  if (!worst) return null;
+  const alike = failed.filter(
+    ({ id, left, shortfall }) =>
+      id !== worst.id && left === worst.left && shortfall === worst.shortfall,
+  );
+  return worstCount([worst, ...alike], view.groups.length);
+}
+
+export function findBlockedGroup(view: ClusterView) {
+  const count = findBlockedCount(view);
+  const group = count && view.groups[count.id];
+  return group ? { group, shortfall: count.shortfall } : null;
+}
+
 export const canOtherGroupsCommit = (view: ClusterView): boolean =>
   view.groups.some(({ health }) => health === 'writes continue') &&
   view.groups.every(
-    (group) => group.health === 'writes continue' || !holdsBackCommits(view, group),
+    ({ id, health }) => health === 'writes continue' || !holdsBackCommits(view, id),
   );
 
 /** Returns the groups that delay commits until their segments have caught up. */
-export function findLaggingGroups(view: ClusterView): readonly GroupView[] {
-  const writer = classifyWriter(view).instance;
-  const hasSlowCommit = writer?.waitingCommits.some(
+export function findLaggingGroups(view: ClusterView): readonly GroupCopies[] {
+  const hasSlowCommit = classifyWriter(view).instance?.waitingCommits.some(
     ({ sinceUs }) => view.timeUs - sinceUs > SLOW_COMMIT_THRESHOLD_US,
   );
-  if (!hasSlowCommit) return [];
-  return view.groups.filter((group) => laggingHostsBlockingWrites(view, group, writer).length > 0);
+  return hasSlowCommit ? countGroupCopies(view).filter(({ lagging }) => lagging.length > 0) : [];
 }
 
 /**
@@ -62,7 +69,7 @@ export function findLaggingGroups(view: ClusterView): readonly GroupView[] {
  * Returns null if there is none.
  */
 export const blockingGroupId = (view: ClusterView): GroupId | null =>
-  findBlockedGroup(view)?.group.id ?? view.volume.blockingRecord?.group ?? null;
+  findBlockedCount(view)?.id ?? view.volume.blockingRecord?.group ?? null;
 
 /**
  * Returns the group that blocks writes, or else the least healthy one. Returns null if no group

@@ -1,0 +1,98 @@
+/**
+ * Decides what is wrong with the cluster, what that means for writes and reads, and what would
+ * help. Captions, the account and the controls all start from this one diagnosis.
+ */
+import type { NetworkState } from '../../sim/aurora/cluster/network.ts';
+import type { ClusterView, InstanceView } from '../../sim/aurora/view/view.ts';
+import { isNodeReachable } from '../components/nodes.ts';
+import { isControlPlaneUp } from '../components/services.ts';
+import { classifyWriter } from './classify.ts';
+import {
+  type Condition,
+  type ConditionKind,
+  type Diagnosis,
+  type Remedy,
+  WRITE_OUTLOOKS,
+} from './condition.ts';
+import { findRemedy } from './find-remedy.ts';
+import { countGroupCopies } from './group-copies.ts';
+import {
+  gapConditions,
+  quorumConditions,
+  survivedStorageConditions,
+} from './storage-conditions.ts';
+import { databaseConditions, slowConditions, withStall } from './wait-conditions.ts';
+import { clientConditions, findWriterOutage, workloadClients } from './writer-conditions.ts';
+
+export const ALL_PPM = 1_000_000;
+
+function* survivedConditions(view: ClusterView, writer: InstanceView | null): Generator<Condition> {
+  const writes = 'commit';
+  if (view.application?.problem) yield { kind: 'application-failing', writes };
+  if (writer?.patch && writer.patch.phase !== 'done')
+    yield { kind: 'patch', writes, writer: writer.id, ...writer.patch };
+  yield* survivedStorageConditions(view);
+  if (!isControlPlaneUp(view)) yield { kind: 'control-plane-down', writes };
+  const away = view.instances.filter((each) => each.role === 'replica' && !isNodeReachable(each));
+  if (away.length > 0) yield { kind: 'replica-away', writes, replicas: away.map(({ id }) => id) };
+}
+
+/** Of two conditions with the same effect on writes, the earlier one is the graver. */
+function listConditions(
+  view: ClusterView,
+  { cluster, lossPpm: ppm, slow }: NetworkState,
+): readonly Condition[] {
+  const { state, instance } = classifyWriter(view);
+  const writer = state === 'writing' ? instance : null;
+  const outage = findWriterOutage(view, cluster.config.detection.on);
+  const writes = ppm === ALL_PPM ? 'wait' : 'delayed';
+  const loss: readonly Condition[] = ppm > 0 ? [{ kind: 'message-loss', writes, ppm }] : [];
+  const conditions = [
+    ...quorumConditions(view),
+    ...(outage ? [outage] : []),
+    ...(writer ? [...clientConditions(view, writer), ...databaseConditions(view, writer)] : []),
+    ...loss,
+    ...(writer ? [...gapConditions(view), ...slowConditions(view, writer, slow)] : []),
+    ...survivedConditions(view, writer),
+  ];
+  if (!writer) return conditions;
+  const { blockingRecord } = view.volume;
+  // Under a workload, such a wait is brief and routine.
+  if (blockingRecord && conditions.length === 0 && workloadClients(view).length === 0)
+    conditions.push({ kind: 'record-waits', writes: 'delayed', lsn: blockingRecord.lsn });
+  return withStall(conditions, view, writer);
+}
+
+/** Nothing is graver than lost data. */
+const DATA_LOSS: readonly ConditionKind[] = ['beyond-repair', 'commits-lost'];
+
+const rankOf = ({ kind, writes }: Condition): number =>
+  DATA_LOSS.includes(kind) ? -1 : WRITE_OUTLOOKS.indexOf(writes);
+
+function readOutlook(view: ClusterView): Diagnosis['reads'] {
+  if (!view.instances.some(isNodeReachable)) return 'no-instance';
+  return countGroupCopies(view).every(({ servesReads }) => servesReads) ? 'served' : 'cached-only';
+}
+
+/** `lostCount` is the number of confirmed commits that are lost, which only the run's history shows. */
+export function diagnose(view: ClusterView, network: NetworkState, lostCount = 0): Diagnosis {
+  const conditions = listConditions(view, network)
+    .concat(lostCount > 0 ? { kind: 'commits-lost', writes: 'commit', lostCount } : [])
+    .sort((a, b) => rankOf(a) - rankOf(b));
+  let remedy: Remedy | undefined;
+  return {
+    groups: countGroupCopies(view),
+    conditions,
+    writes:
+      WRITE_OUTLOOKS.find((each) => conditions.some(({ writes }) => writes === each)) ?? 'commit',
+    reads: readOutlook(view),
+    get remedy() {
+      remedy ??= findRemedy({
+        view,
+        conditions,
+        detectsFailures: network.cluster.config.detection.on,
+      });
+      return remedy;
+    },
+  };
+}

@@ -1,0 +1,172 @@
+/** Chooses the user's next step for the gravest condition, and says whether time alone helps. */
+import type { ClusterView, InstanceView } from '../../sim/aurora/view/view.ts';
+import {
+  findInstanceView,
+  isComingOnline,
+  isDownOrDestroyed,
+  isNodeRestarting,
+  runningReplicas,
+} from '../components/nodes.ts';
+import { type Condition, findCondition, type Remedy, type RemedyAction } from './condition.ts';
+import { connectedWriter, countGroupCopies } from './group-copies.ts';
+import { reachableSegments } from './reachability.ts';
+import { type RemedyContext, storageRemedy } from './storage-remedy.ts';
+import {
+  RESTART_CONTROL_PLANE_ACTION,
+  suggestReconnect,
+  suggestReconnectLinks,
+  suggestRestartWithZone,
+  suggestSegmentRestore,
+} from './suggested-actions.ts';
+import { findCandidate } from './writer-conditions.ts';
+
+const NONE: Remedy = { action: null, isAutomatic: false };
+const WAIT: Remedy = { action: null, isAutomatic: true };
+const manual = (action: RemedyAction | null): Remedy => ({ action, isAutomatic: false });
+const FAIL_OVER: RemedyAction = { act: { op: 'promote', target: null }, target: 'control' };
+
+/** Restores the instance that is expected to become the writer, or else any that is down. */
+function suggestInstanceRestore(view: ClusterView): RemedyAction | null {
+  const candidate = findCandidate(view);
+  if (candidate?.isolated) return suggestReconnect(candidate.id);
+  const down = [candidate, ...view.instances].find((each) => each && isDownOrDestroyed(each));
+  return down ? suggestRestartWithZone(view, down) : null;
+}
+
+function noWriterRemedy({ failover }: Condition<'no-writer'>, context: RemedyContext): Remedy {
+  const { view } = context;
+  switch (failover) {
+    case 'no-control-plane':
+      return manual(RESTART_CONTROL_PLANE_ACTION);
+    case 'no-zone': {
+      const az = view.zones.find((zone) => !zone.unavailable && !zone.isFull)?.az;
+      return manual(
+        az ? { act: { op: 'add-instance', az }, target: 'control' } : suggestInstanceRestore(view),
+      );
+    }
+    case 'turned-off':
+    case 'creation':
+      return {
+        action: suggestInstanceRestore(view) ?? FAIL_OVER,
+        isAutomatic: failover === 'creation',
+      };
+    default:
+      return WAIT;
+  }
+}
+
+/** True if recovery's current phase needs no more nodes than it reaches, or one has yet to reply. */
+function canRecoveryProgress(view: ClusterView, instance: InstanceView | undefined): boolean {
+  const recovery = instance?.recovery;
+  if (!recovery || recovery.phase === 'claiming') return true;
+  if (recovery.phase === 'polling' && countGroupCopies(view).every((each) => each.hasReadQuorum))
+    return true;
+  return recovery.groups.some(({ id, answered }) => {
+    const group = view.groups[id];
+    return (
+      group && reachableSegments(view, group, instance).some((each) => !answered.includes(each.id))
+    );
+  });
+}
+
+const hasCutLinks = (machines: readonly Pick<InstanceView, 'cutFrom'>[]): boolean =>
+  machines.some(({ cutFrom }) => cutFrom.length > 0);
+
+function recoveryRemedy(
+  { instance, obstacle }: Condition<'recovering'>,
+  context: RemedyContext,
+): Remedy {
+  const { view, detectsFailures } = context;
+  if (obstacle === 'control-plane') return manual(RESTART_CONTROL_PLANE_ACTION);
+  if (obstacle === 'partition')
+    return { action: suggestReconnect(instance), isAutomatic: detectsFailures };
+  if (obstacle === 'links') return WAIT;
+  if (findCondition(context, 'no-quorum'))
+    return canRecoveryProgress(view, findInstanceView(view, instance)) ? WAIT : NONE;
+  // A lagging node fetches records from its peers, so a cut between nodes can stall a recovery.
+  return hasCutLinks(view.hosts) ? manual(suggestReconnectLinks(view)) : WAIT;
+}
+
+/** No writer can open the volume without a quorum, so storage comes first. */
+function quorumRemedy({ count, cause }: Condition<'no-quorum'>, context: RemedyContext): Remedy {
+  const { view } = context;
+  if (cause === 'injected-fault')
+    return { action: suggestSegmentRestore(view, connectedWriter(view)), isAutomatic: true };
+  const storage = view.hosts.some(isNodeRestarting) ? WAIT : storageRemedy(count, context);
+  const outage = findCondition(context, 'no-writer', 'recovering');
+  const writer = outage ? remedyOf(outage, context) : NONE;
+  return {
+    action: storage.action ?? writer.action,
+    isAutomatic: storage.isAutomatic || writer.isAutomatic,
+  };
+}
+
+/** Undoes a fault that may be the cause. If there is none, the writer's retries end the wait. */
+function stallRemedy(context: RemedyContext): Remedy {
+  const { view } = context;
+  if (hasCutLinks([...view.hosts, ...view.instances])) return manual(suggestReconnectLinks(view));
+  const degraded = findCondition(context, 'degraded');
+  const action = degraded && remedyOf(degraded, context).action;
+  return action ? manual(action) : WAIT;
+}
+
+function replicaRemedy({ view }: RemedyContext): Remedy {
+  if (view.instances.some(isNodeRestarting)) return WAIT;
+  const down = runningReplicas(view).length === 0 && view.instances.find(isDownOrDestroyed);
+  return manual(down ? suggestRestartWithZone(view, down) : null);
+}
+
+function remedyOf(condition: Condition, context: RemedyContext): Remedy {
+  const { view } = context;
+  const restore = () => suggestSegmentRestore(view, connectedWriter(view));
+  switch (condition.kind) {
+    case 'no-quorum':
+      return quorumRemedy(condition, context);
+    case 'beyond-repair':
+    case 'degraded':
+      return storageRemedy(condition.count, context);
+    case 'no-writer':
+      return noWriterRemedy(condition, context);
+    case 'recovering':
+      return recoveryRemedy(condition, context);
+    case 'endpoint-unknown':
+    case 'control-plane-down':
+      return manual(RESTART_CONTROL_PLANE_ACTION);
+    // If the latest writes are on no disk, only a recovery moves the writer past them.
+    case 'stale-nodes':
+      return view.hosts.some(isComingOnline) ? WAIT : manual(restore() ?? FAIL_OVER);
+    case 'catching-up':
+      return { action: stallRemedy(context).action, isAutomatic: !hasCutLinks(view.hosts) };
+    case 'injected-fault':
+      return { action: restore(), isAutomatic: true };
+    case 'stalled':
+    case 'via-gossip':
+      return stallRemedy(context);
+    case 'message-loss':
+      return manual(
+        condition.writes === 'wait' ? { act: { op: 'loss', ppm: 0 }, target: '' } : null,
+      );
+    case 'patch': {
+      const { phase, writer: target } = condition;
+      return phase === 'given up' ? manual({ act: { op: 'patch', target }, target }) : WAIT;
+    }
+    case 'replica-away':
+      return replicaRemedy(context);
+    case 'reconnecting':
+    case 'undo-held':
+    case 'nodes-restarting':
+      return WAIT;
+    default:
+      return NONE;
+  }
+}
+
+export function findRemedy(context: RemedyContext): Remedy {
+  for (const condition of context.conditions) {
+    const remedy = remedyOf(condition, context);
+    // A lesser condition's remedy would not let these writes go on.
+    const isDecisive = condition.writes === 'wait' && condition.kind !== 'all-down';
+    if (remedy.action || remedy.isAutomatic || isDecisive) return remedy;
+  }
+  return NONE;
+}

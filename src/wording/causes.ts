@@ -1,0 +1,107 @@
+/**
+ * Words each condition of the cluster, and its effect on writes. Live captions use the present
+ * tense, and the account uses the past. Every function returns a clause.
+ */
+import type { Condition, ConditionKind, WriteOutlook } from '../status/cluster/condition.ts';
+import type { CopyCount } from '../status/cluster/group-copies.ts';
+import { INJECTED_FAULT_LABELS } from '../status/components/injected-faults.ts';
+import { formatList, formatNumber, spellCount } from '../text/format.ts';
+
+export type Tense = 'present' | 'past';
+
+const VERBS = {
+  present: { is: 'is', are: 'are', has: 'has', have: 'have', needs: 'needs', cannot: 'cannot' },
+  past: { is: 'was', are: 'were', has: 'had', have: 'had', needs: 'needed', cannot: 'could not' },
+} as const;
+
+type Verbs = (typeof VERBS)[Tense];
+
+/** Returns a suffix such as " in PG 1 and PG 3", or '' if the count is true of the whole volume. */
+export function inGroups({ groups, groupCount, isWholeVolume }: CopyCount): string {
+  if (isWholeVolume) return '';
+  if (groups.length === groupCount) return ' in every group';
+  return groups.length > 2
+    ? ` in ${formatNumber(groups.length)} of ${formatNumber(groupCount)} groups`
+    : ` in ${formatList(groups.map((id) => `PG ${id}`))}`;
+}
+
+export const nodesLeft = (left: number): string =>
+  `${left === 0 ? 'no nodes' : spellCount(left, 'node')} left`;
+
+export const describeCopies = (count: CopyCount): string => nodesLeft(count.left) + inGroups(count);
+
+const withVerb = (ids: readonly string[], { is, are }: Verbs): string =>
+  `${ids.length > 2 ? spellCount(ids.length, 'node') : formatList(ids)} ${ids.length > 1 ? are : is}`;
+
+function describeRecovery(
+  { instance, isRestart, obstacle }: Condition<'recovering'>,
+  verbs: Verbs,
+): string {
+  const { is, cannot } = verbs;
+  const name = isRestart ? 'the writer' : instance;
+  if (obstacle === 'partition') return `${name} ${is} partitioned, and ${cannot} recover`;
+  if (obstacle === 'links') return `${name} ${cannot} reach a write quorum`;
+  return isRestart ? `the writer ${is} recovering` : `a failover ${is} replacing the writer`;
+}
+
+const AWAITED = { acks: 'a write quorum', page: 'a page', space: 'space on the writer' } as const;
+
+const CAUSES: {
+  readonly [Kind in ConditionKind]: (condition: Condition<Kind>, verbs: Verbs) => string;
+} = {
+  'beyond-repair': ({ count }, { are }) => `too many disks ${are} destroyed${inGroups(count)}`,
+  'commits-lost': ({ lostCount }, { is, are }) =>
+    `${spellCount(lostCount, `commit ${is}`, `commits ${are}`)} lost`,
+  'all-down': (_, { are }) => `all instances and all copies ${are} down`,
+  'no-quorum': ({ count, cause }, { are, has }) =>
+    ({
+      nodes: describeCopies(count),
+      links: `links to storage ${are} cut${inGroups(count)}`,
+      'injected-fault': `SQL injected ${INJECTED_FAULT_LABELS['disk-failure']}`,
+      'quorum-change': `a quorum change${inGroups(count)} ${has} too few nodes`,
+    })[cause],
+  'no-writer': ({ state }, { is }) =>
+    `the writer ${is} ${state === 'replaced' ? 'being replaced' : state}`,
+  recovering: describeRecovery,
+  patch: ({ phase }, { is }) =>
+    ({
+      waiting: `the patch ${is} waiting for transactions to end`,
+      'given up': 'the patch timed out waiting for open transactions',
+      restarting: `the writer ${is} restarting for its patch`,
+      done: `the writer ${is} patched`,
+    })[phase],
+  'endpoint-unknown': (_, { cannot }) => `clients ${cannot} find the writer`,
+  reconnecting: ({ writer }, { have }) => `clients ${have} yet to reconnect to ${writer}`,
+  'stale-nodes': ({ count }, { has }) =>
+    `no reachable node${inGroups(count)} ${has} the latest writes`,
+  'catching-up': ({ nodes }, verbs) => `${withVerb(nodes, verbs)} catching up`,
+  'message-loss': ({ ppm }, { are }) => `${ppm / 10_000}% of messages ${are} lost`,
+  'undo-limit': (_, { has }) => `undo ${has} reached its size limit`,
+  'undo-held': (_, { has }) => `the writer ${has} no space for undo`,
+  'row-lock': (_, { has }) => `an open transaction ${has} locked a row`,
+  stalled: ({ awaited }, { is }) => `a request ${is} still waiting for ${AWAITED[awaited]}`,
+  'record-waits': ({ lsn }, { has }) => `LSN ${lsn} ${has} too few acks`,
+  'via-gossip': (_, { needs }) => `the write quorum ${needs} gossip`,
+  'slow-writer': (_, { is }) => `the writer ${is} slow`,
+  'slow-quorum': ({ nodes }, { needs }) =>
+    `the quorum ${needs} ${nodes.length > 1 ? 'a slow node' : `the slow node ${nodes[0]}`}`,
+  'injected-fault': ({ fault }) => `SQL injected ${INJECTED_FAULT_LABELS[fault]}`,
+  'application-failing': (_, { is }) => `the application ${is} failing`,
+  'nodes-restarting': ({ nodes }, verbs) => `${withVerb(nodes, verbs)} restarting`,
+  degraded: ({ count }) => describeCopies(count),
+  'control-plane-down': (_, { is }) => `the control plane ${is} down`,
+  'replica-away': ({ replicas }, { is, are }) =>
+    `${replicas.length > 1 ? `${spellCount(replicas.length, 'replica')} ${are}` : `replica ${replicas[0]} ${is}`} unavailable`,
+};
+
+export const describeCause = <Kind extends ConditionKind>(
+  condition: Condition<Kind>,
+  tense: Tense = 'present',
+): string => CAUSES[condition.kind as Kind](condition, VERBS[tense]);
+
+export const WRITE_EFFECTS: Readonly<Record<WriteOutlook, string>> = {
+  wait: 'writes stop',
+  'would-block': 'a write there would wait',
+  delayed: 'some writes wait',
+  commit: 'writes continue',
+};

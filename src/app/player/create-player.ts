@@ -1,4 +1,5 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
+import { LostCommitHistory } from '../../analysis/history/commits/lost-commit-history.ts';
 import { changesPageOwnership } from '../../analysis/history/fleet/page-allocation.ts';
 import { AvailabilityHistory } from '../../analysis/history/timeline/availability-history.ts';
 import { createTimeline } from '../../scenario/open.ts';
@@ -79,11 +80,14 @@ const isLandmark = (event: AuroraEvent): boolean =>
 function openAuroraTimeline(run: Run, onNewEvent: (event: AuroraEvent) => void): RunTimeline {
   const timeline = createTimeline(run, isLandmark);
   const availability = new AvailabilityHistory(timeline.kernel);
+  const lostCommits = new LostCommitHistory(timeline);
+  timeline.onFork = () => lostCommits.truncate();
   timeline.onNewEvent = (event) => {
+    lostCommits.observe(event);
     availability.observe(event);
     onNewEvent(event);
   };
-  return toRunTimeline(timeline, buildClusterView, availability);
+  return toRunTimeline(timeline, buildClusterView, { availability, lostCommits });
 }
 
 /** Creates a player for the run, backed by the Aurora simulation. */

@@ -175,7 +175,8 @@ export const toyClusterView = (timeUs: number, events: number): ClusterView => (
 export const openToyTimeline: TimelineFactory = (run) => {
   const timeline = new Timeline(toyModel, run.seed, run.interventions);
   return toRunTimeline(timeline, ({ position, count }) => toyClusterView(position.timeUs, count), {
-    upTo: () => [],
+    availability: { upTo: () => [] },
+    lostCommits: { count: () => 0 },
   });
 };
 

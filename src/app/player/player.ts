@@ -137,6 +137,7 @@ export class TimelinePlayer implements RunPlayer {
   count = (): number => this.#playhead.timeline.count;
   hash = (): string => this.#playhead.timeline.hash();
   fault = (): Error | null => this.#fault;
+  lostCommitCount = (): number => this.#playhead.timeline.lostCommits.count();
   availability = () => this.#playhead.timeline.availability.upTo(this.#playhead.edgeCount);
   branches = (): readonly RunBranch[] => this.#history.branches;
   canUndo = (): boolean => canUndoHistory(this.#history);

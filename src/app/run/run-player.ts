@@ -181,6 +181,8 @@ export interface RunPlayer {
   subscribe(listener: () => void): () => void;
   /** Returns each change of the volume's availability, up to the furthest position computed. */
   availability(): readonly AvailabilityChange[];
+  /** The number of acknowledged commits that a recovery has annulled, or that no disk holds. */
+  lostCommitCount(): number;
 
   /** Paces free playback by phases, and slows it between them, until it is called with null. */
   paceBy(source: PhaseSource | null, slowMotion?: SlowMotionSource): void;

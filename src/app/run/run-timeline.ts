@@ -1,3 +1,4 @@
+import type { LostCommitHistory } from '../../analysis/history/commits/lost-commit-history.ts';
 import type { AvailabilityHistory } from '../../analysis/history/timeline/availability-history.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { AuroraEvent, AuroraSystem } from '../../sim/aurora/aurora-event.ts';
@@ -24,6 +25,7 @@ export interface RunTimeline extends Omit<Timeline<AuroraSystem>, 'kernel'> {
    */
   checkpoint(): () => void;
   readonly availability: Pick<AvailabilityHistory, 'upTo'>;
+  readonly lostCommits: Pick<LostCommitHistory, 'count'>;
   view(): ClusterView;
   /** Calls `read` with the current simulation state, for data that `view()` does not expose. */
   inspect<T>(read: (world: World) => T): T;
@@ -40,11 +42,11 @@ export type TimelineFactory = (run: Run) => RunTimeline;
 export function toRunTimeline(
   timeline: Timeline<AuroraSystem>,
   view: (world: World) => ClusterView,
-  availability: RunTimeline['availability'],
+  histories: Pick<RunTimeline, 'availability' | 'lostCommits'>,
 ): RunTimeline {
   const { kernel } = timeline;
   return Object.assign(timeline, {
-    availability,
+    ...histories,
     checkpoint: () => {
       const snapshot = kernel.save();
       return () => kernel.restore(snapshot);

@@ -1,4 +1,3 @@
-import { findLostCommits } from '../../analysis/history/commits/lost-commit.ts';
 import {
   advancePageReadLifecycle,
   type PageReadLifecycle,
@@ -9,7 +8,6 @@ import {
   type WriteLifecycle,
 } from '../../analysis/history/write-lifecycle.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
-import type { TxnId } from '../../sim/database/ids.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 
 /** The progress of the most recent write and the most recent page read. */
@@ -28,9 +26,6 @@ const LOOKBACK_EVENTS = 3_000;
 const MAX_LOOKBACK_EVENTS = 60_000;
 /** It goes back this much further for the write before a failover. */
 const FAILOVER_EVENTS = 9_000;
-
-/** The commits that each recovery lost, by the event that recorded its truncation range. */
-const lostCommitsCache = new WeakMap<AuroraEvent, readonly TxnId[]>();
 
 /**
  * Tracks the stages of the latest write and page read. When the playhead moves forward, only the
@@ -83,18 +78,8 @@ export class LifecycleTracker {
     return isNear && this.#player.eventAt(this.#count) === this.#lastEvent;
   }
 
-  /** Returns the number of acknowledged commits that the recoveries so far have lost. */
   lostCommitCount(): number {
-    return new Set(this.#player.landmarks().flatMap((event) => this.#commitsLostIn(event))).size;
-  }
-
-  #commitsLostIn(event: AuroraEvent): readonly TxnId[] {
-    const recovery = event.notes.find((note) => note.type === 'range-recorded');
-    if (!recovery) return [];
-    const lost =
-      lostCommitsCache.get(event) ?? findLostCommits(recovery, this.eventsNewestFirst(event.count));
-    lostCommitsCache.set(event, lost);
-    return lost;
+    return this.#player.lostCommitCount();
   }
 
   /** Yields events in reverse order, starting at the playhead by default. */

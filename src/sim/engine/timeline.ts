@@ -80,6 +80,8 @@ const REPLAY_KEYFRAME_SPACING = 48;
 export class Timeline<S extends SystemTypes> {
   /** Called with each event beyond the edge, while `kernel` is in the state that follows it. */
   onNewEvent: ((event: SimEvent<S>) => void) | null = null;
+  /** Called once a change of the interventions has moved the edge back. */
+  onFork: (() => void) | null = null;
   readonly #kernel: Kernel<S>;
   readonly #retention: RetentionPolicy;
   readonly #recentEvents = Array.from<SimEvent<S> | undefined>({ length: RECENT_EVENT_COUNT });
@@ -283,6 +285,7 @@ export class Timeline<S extends SystemTypes> {
     this.#moveEdgeToKernel(this.#kernel.position);
     this.#eventCache.truncate(this.#edgeCount);
     this.#landmarks = this.#landmarks.filter(({ count: at }) => at <= this.#edgeCount);
+    this.onFork?.();
   }
 
   #advanceClock(timeUs: Micros): void {

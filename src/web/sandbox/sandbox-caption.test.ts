@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { findLostCommits } from '../../analysis/history/commits/lost-commit.ts';
+import { LostCommitCounter } from '../../analysis/history/commits/lost-commit-counter.ts';
 import { groupQuorumStatus } from '../../analysis/history/group-status.ts';
 import {
   advanceWriteLifecycle,
@@ -7,7 +7,6 @@ import {
 } from '../../analysis/history/write-lifecycle.ts';
 import { createWorld } from '../../scenario/open.ts';
 import { createSixCopiesRun } from '../../scenario/six-copies-run.ts';
-import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
@@ -43,8 +42,7 @@ function startRun(acts: readonly TimedAct[], settings: QuorumSettings = {}) {
   }));
   const config = { ...scenario.config, ...settings };
   const world = createWorld({ scenario: { ...scenario, config }, seed, interventions });
-  let lostCommitCount = 0;
-  const events: AuroraEvent[] = [];
+  const lostCommits = new LostCommitCounter();
   let write: WriteLifecycle | null = null;
   return {
     /** Runs until `atMs` and returns the number of commits acknowledged during the call. */
@@ -53,10 +51,7 @@ function startRun(acts: readonly TimedAct[], settings: QuorumSettings = {}) {
       while (world.position.timeUs < atMs * 1_000) {
         const event = world.step();
         if (event === null) break;
-        for (const note of event.notes)
-          if (note.type === 'range-recorded')
-            lostCommitCount += findLostCommits(note, events.toReversed()).length;
-        events.push(event);
+        lostCommits.read(event);
         write = advanceWriteLifecycle(write, event);
         commitCount += event.notes.filter(({ type }) => type === 'commit-returned').length;
       }
@@ -68,6 +63,7 @@ function startRun(acts: readonly TimedAct[], settings: QuorumSettings = {}) {
       if (!group) throw new Error('the volume has no protection group');
       const quorumStatus = groupQuorumStatus(view, group, write);
       const applied = interventions.filter(({ at }) => at.timeUs <= world.position.timeUs);
+      const lostCommitCount = lostCommits.count(world);
       const context = { view, group, quorumStatus, interventions: applied, lostCommitCount };
       return sandboxCaption(context);
     },

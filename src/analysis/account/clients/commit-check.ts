@@ -44,10 +44,18 @@ export class CommitCheck {
 
   read(event: AuroraEvent, world: World): void {
     this.#counter.read(event);
+    let commitCount = 0;
     for (const note of event.notes) {
+      if (note.type === 'commit-returned') commitCount++;
       const groups = this.#groupsToCheck(note);
       if (groups) this.#check(groups, event, world);
     }
+    if (commitCount === 0) return;
+    this.#check(
+      [...this.#damaged, ...this.#counter.exposedGroupsOfLast(commitCount)],
+      event,
+      world,
+    );
   }
 
   resultAt(until: Position): Pick<WriteOutcomes, 'lost' | 'keepsCommits'> {
@@ -64,10 +72,10 @@ export class CommitCheck {
         return [parseSegmentId(note.segment).group];
       case 'membership':
         return [note.group];
-      case 'commit-returned':
       case 'range-recorded':
         return [...this.#damaged];
-      // The writer can send a record again whose only copies were destroyed.
+      // A record whose only copies were destroyed can still be on its way to another disk.
+      case 'gossip-filled':
       case 'persisted':
         return this.#damaged.size > 0 ? [parseSegmentId(note.segment).group] : null;
       default:

@@ -1,11 +1,12 @@
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import { currentMembership } from '../../../sim/aurora/control/repair-state.ts';
-import type { NoteOf } from '../../../sim/aurora/notes/notes.ts';
+import type { AuroraNote, NoteOf } from '../../../sim/aurora/notes/notes.ts';
 import type { Segment } from '../../../sim/aurora/storage/segment.ts';
 import { isKeptByRecovery } from '../../../sim/aurora/view/record-state.ts';
 import { getControlPlane, getSegment, type World } from '../../../sim/aurora/view/view-actors.ts';
 import { type Membership, membersOf } from '../../../sim/aurora/volume/membership.ts';
 import type { GroupId, LogRecord } from '../../../sim/aurora/volume/record.ts';
+import { combinedCompleteLsn } from '../../../sim/aurora/volume/recovery-points.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';
 import { AppendLog } from '../../../sim/engine/containers/append-log.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
@@ -28,13 +29,13 @@ export const intactSegments = (world: World, group: GroupId): readonly Segment[]
     .filter(({ state, context }) => state !== 'absent' && context.hydration === null)
     .map(({ context }) => context);
 
-const highestStoredLsn = (world: World, group: GroupId): Lsn =>
-  Math.max(
-    0,
-    ...intactSegments(world, group).map(({ scl, aboveGap }) => aboveGap.at(-1)?.lsn ?? scl),
+/** A record above a gap that no disk can fill is of no use, because recovery stops at the gap. */
+const recoverableLsn = (world: World, group: GroupId): Lsn =>
+  combinedCompleteLsn(
+    intactSegments(world, group).map(({ scl, aboveGap }) => ({ scl, records: aboveGap })),
   );
 
-/** Counts the acknowledged commits that a recovery annulled, or that no segment holds any more. */
+/** Counts the acknowledged commits that a recovery annulled, or that none could find any more. */
 export class LostCommitCounter {
   /** The key has the instance too, because a replaced writer can use the new one's transaction IDs. */
   #open = new Map<string, LastRecords>();
@@ -45,6 +46,12 @@ export class LostCommitCounter {
   /** The epoch in which each instance last opened the volume. */
   #epochs: Readonly<Record<ActorId, number>> = {};
   #annulledCount = 0;
+  #issuedLsn = 0;
+  /**
+   * The latest LSN at the last change of a segment's state. No failure has touched a later record,
+   * although a broken rule can acknowledge one that has yet to reach a disk.
+   */
+  #exposedLsn = 0;
 
   copy(): LostCommitCounter {
     const copy = new LostCommitCounter();
@@ -54,17 +61,22 @@ export class LostCommitCounter {
     copy.#ranges = this.#ranges;
     copy.#epochs = this.#epochs;
     copy.#annulledCount = this.#annulledCount;
+    copy.#issuedLsn = this.#issuedLsn;
+    copy.#exposedLsn = this.#exposedLsn;
     return copy;
   }
 
   read({ notes, envelope: { to } }: AuroraEvent): void {
-    for (const note of notes) {
-      if (note.type === 'mtr-closed') this.#addRecords(`${to} ${note.txn}`, note.records);
-      else if (note.type === 'commit-returned') this.#acknowledge(to, `${to} ${note.txn}`);
-      else if (note.type === 'rolled-back') this.#open.delete(`${to} ${note.txn}`);
-      else if (note.type === 'range-recorded') this.#truncate(note);
-      else if (note.type === 'volume-opened') this.#openEpoch(to, note.epoch);
-    }
+    for (const note of notes) this.#readNote(note, to);
+  }
+
+  #readNote(note: AuroraNote, to: ActorId): void {
+    if (note.type === 'mtr-closed') this.#addRecords(`${to} ${note.txn}`, note.records);
+    else if (note.type === 'commit-returned') this.#acknowledge(to, `${to} ${note.txn}`);
+    else if (note.type === 'rolled-back') this.#open.delete(`${to} ${note.txn}`);
+    else if (note.type === 'range-recorded') this.#truncate(note);
+    else if (note.type === 'volume-opened') this.#openEpoch(to, note.epoch);
+    else if (note.type === 'segment-state') this.#exposedLsn = this.#issuedLsn;
   }
 
   hasCommitIn(group: GroupId): boolean {
@@ -73,14 +85,23 @@ export class LostCommitCounter {
 
   /** True if an acknowledged record of the group is on no disk. */
   lacksRecords(world: World, group: GroupId): boolean {
-    return highestStoredLsn(world, group) < (this.#highestAckedLsns.get(group) ?? 0);
+    const needed = Math.min(this.#highestAckedLsns.get(group) ?? 0, this.#exposedLsn);
+    return needed > 0 && recoverableLsn(world, group) < needed;
+  }
+
+  /** Returns the groups in which a disk may have failed while the last `count` commits waited. */
+  exposedGroupsOfLast(count: number): readonly GroupId[] {
+    return this.#acked
+      .slice(this.#acked.length - count)
+      .flat()
+      .flatMap(({ group, lsn }) => (lsn <= this.#exposedLsn ? group : []));
   }
 
   /** `world` is the simulation whose events were read. Only the disks of `groups` are examined. */
   count(world: World, groups: Iterable<GroupId> = this.#highestAckedLsns.keys()): number {
     const lacking = [...groups].filter((group) => this.lacksRecords(world, group));
     if (lacking.length === 0) return this.#annulledCount;
-    const storedLsns = new Map(lacking.map((group) => [group, highestStoredLsn(world, group)]));
+    const storedLsns = new Map(lacking.map((group) => [group, recoverableLsn(world, group)]));
     const isMissing = (commit: LastRecords): boolean =>
       commit.some(({ lsn, group }) => lsn > (storedLsns.get(group) ?? Infinity));
     return this.#annulledCount + this.#acked.slice(0).filter(isMissing).length;
@@ -91,6 +112,7 @@ export class LostCommitCounter {
     for (const { group, lsn } of records)
       last = last.filter((each) => each.group !== group).concat({ group, lsn });
     this.#open.set(key, last);
+    this.#issuedLsn = Math.max(this.#issuedLsn, records.at(-1)?.lsn ?? 0);
   }
 
   #openEpoch(writer: ActorId, epoch: number): void {

@@ -113,10 +113,16 @@ export function withVerifiedHints(
   );
 }
 
+type StoredLog = Pick<RecoveryResponse, 'scl' | 'records'>;
+
+/** Returns the LSN up to which some logs of one group together have no gap. */
+export const combinedCompleteLsn = (logs: readonly StoredLog[]): Lsn =>
+  groupCompleteLsn(logs, mergeRecords(logs), 'union');
+
 const byLsn = (a: LogRecord, b: LogRecord): number => a.lsn - b.lsn;
 
 /** Returns the union of the records in the responses, in LSN order. */
-function mergeRecords(responses: readonly RecoveryResponse[]): readonly LogRecord[] {
+function mergeRecords(responses: readonly StoredLog[]): readonly LogRecord[] {
   const found = new Map<Lsn, LogRecord>();
   for (const { records } of responses) for (const record of records) found.set(record.lsn, record);
   return [...found.values()].sort(byLsn);
@@ -127,7 +133,7 @@ function mergeRecords(responses: readonly RecoveryResponse[]): readonly LogRecor
  * the `union` rule, records from any response can extend the chain from there.
  */
 function groupCompleteLsn(
-  responses: readonly RecoveryResponse[],
+  responses: readonly StoredLog[],
   records: readonly LogRecord[],
   rule: RecoveryRule,
 ): Lsn {

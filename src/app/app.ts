@@ -229,7 +229,7 @@ export function createApp(
   });
   const verdict = (): CheckerVerdict => checker.verdict;
   const ownStatement = new OwnStatementReader(player);
-  const feed: SummaryFeed = new SummaryFeed({ ...core, verdict, ownStatement });
+  const feed: SummaryFeed = new SummaryFeed({ ...core, verdict });
   const lessons = createLessons({ ...platform, ...core, reducedMotion, checkerVerdict: verdict });
   const links = new LinkSync({ ...core, ...lessons, reducedMotion, address, storage });
   const sqlRunner = new SqlRunner({ ...core, parse: platform.parse ?? parseSqlLazily });

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { CLUSTER_ENDPOINT } from '../../sim/aurora/volume/topology.ts';
 import { FIRST_CONSOLE_SESSION } from '../../sim/database/statements/connections.ts';
-import { currentWriter } from '../../status/components/nodes.ts';
+import { currentWriter, findInstanceView } from '../../status/components/nodes.ts';
 import { createPausedTestApp } from '../app.testkit.ts';
 import { performActWithToast } from './acts.ts';
 
@@ -67,7 +67,7 @@ describe('skipping to what happens next', () => {
   });
 
   it('stops when the cluster needs the user to intervene', async () => {
-    const { player, act, press, situation: status } = await setUp();
+    const { player, skip, act, press, situation: status } = await setUp();
     // Without spare nodes, repair cannot help.
     const { scenario, seed } = player.run();
     const config = { ...scenario.config, hostsPerZone: 2 };
@@ -77,10 +77,9 @@ describe('skipping to what happens next', () => {
       expect(presses).toBeLessThan(8);
       await press();
     }
-    expect(status()).toMatchObject({
-      headline: 'R1 needs a fourth segment to reopen for writes.',
-      awaited: 'B1',
-    });
+    expect(status()).toMatchObject({ awaited: 'B1' });
+    expect(findInstanceView(player.view(), 'R1')?.state).toBe('recovering');
+    expect(skip.enabled()).toBe('The cluster cannot recover on its own. Restart B1 first.');
     expect(player.position().timeUs).toBeLessThan(10_000_000);
   });
 

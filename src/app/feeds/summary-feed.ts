@@ -12,19 +12,11 @@ import type { NarrationLine } from '../../sim/aurora/narration/narration-line.ts
 import { Emitter } from '../../sim/engine/emitter.ts';
 import type { FrameScheduler } from '../clock/frame-scheduler.ts';
 import { isSamePeriod, REFRESH_PERIOD_MS } from '../clock/refresh-period.ts';
-import { groupOfOwn, type OwnStatementReader } from '../own-statement/reader.ts';
 import { describeEngineFault } from '../player/engine-fault-text.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { statusPeriodMs } from '../run/workload.ts';
 import type { CheckerVerdict } from '../selectors/verdict.ts';
-import type {
-  AppState,
-  AppStore,
-  EngineFault,
-  PlayerSummary,
-  StatusSummary,
-} from '../store/app-store.ts';
-import { followsOwnStatement } from '../store/own-statement-choice.ts';
+import type { AppState, AppStore, EngineFault, PlayerSummary } from '../store/app-store.ts';
 import { createStatusSelector } from './current-status.ts';
 import { EventNarrator, type NarrateEvent, type NarrationWindow } from './event-narrator.ts';
 import { createFilterPredicate } from './filter-match.ts';
@@ -47,7 +39,6 @@ export interface SummaryFeedDeps {
   readonly player: RunPlayer;
   readonly store: AppStore;
   readonly frames: FrameScheduler;
-  readonly ownStatement: OwnStatementReader;
   verdict(): CheckerVerdict;
 }
 
@@ -82,6 +73,7 @@ export class SummaryFeed {
     this.#matchesFilter = this.#createFilter();
     deps.player.subscribe(() => this.#onPlayerChange());
     deps.store.subscribe((now, before) => {
+      // The listeners choose the protection group in focus, which depends on the pin and the statement.
       const same =
         now.filter === before.filter &&
         now.selection === before.selection &&
@@ -156,17 +148,6 @@ export class SummaryFeed {
     return isSamePeriod(nowMs, this.#lastRefreshMs, statusPeriodMs(player));
   }
 
-  /** The status must describe the protection group that the picture shows. */
-  #status(): StatusSummary {
-    const { player, store, ownStatement } = this.#deps;
-    const state = store.getState();
-    const own = followsOwnStatement(state) ? ownStatement.current() : null;
-    const group = pinnedGroupOf(state) ?? groupOfOwn(player.view(), own);
-    // While the user's statement runs, the latest records may be its own.
-    const ownLsn = own?.endedAt ? (own.write?.records.at(-1) ?? 0) : Infinity;
-    return this.#selectStatus(state.selection, group, ownLsn);
-  }
-
   #buildSummary(): PlayerSummary {
     const { player, verdict } = this.#deps;
     const { scenario, seed, interventions } = player.run();
@@ -188,7 +169,7 @@ export class SummaryFeed {
       seed,
       interventions,
       branches: player.branches(),
-      status: this.#status(),
+      status: this.#selectStatus(),
       fault: engineFaultOf(player),
       ...captions,
       // These are getters so that events are narrated only when a component reads the rows.

@@ -26,9 +26,6 @@ export interface EngineFault {
 
 /** The cluster's status, from which the workbench takes its suggested action. */
 export interface StatusSummary {
-  readonly headline: string;
-  /** A second line of text. Empty when a caption of the latest event is more useful. */
-  readonly detail: string;
   readonly action: SuggestedAction | null;
   /** True if the status will change without user action as time advances. */
   readonly isAwaiting: boolean;
@@ -40,8 +37,6 @@ export interface StatusSummary {
 }
 
 const EMPTY_STATUS: StatusSummary = {
-  headline: '',
-  detail: '',
   action: null,
   isAwaiting: false,
   awaited: null,

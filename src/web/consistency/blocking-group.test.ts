@@ -13,6 +13,7 @@ import { parseScenarioFile } from '../../scenario/files/file.ts';
 import { endOfInstant, millis } from '../../sim/engine/time.ts';
 import { statusGroupId } from '../../status/cluster/status-group.ts';
 import { SandboxPresenter } from '../sandbox/sandbox-presenter.ts';
+import { sandboxHeadline } from '../share/tour/moment-headline.ts';
 
 /** Half of PG 0 misses LSN 1004, and every later record goes to PG 1. */
 const FILE = {
@@ -46,12 +47,13 @@ async function openAt(ms: number) {
 
 describe('a record that holds back the VDL', () => {
   it('makes every picture show its group, although another was written last', async () => {
-    const { player, store, playing } = await openAt(15);
+    const app = await openAt(15);
+    const { player, store, playing } = app;
     expect(player.view().volume.blockingRecord).toEqual({ lsn: 1004, group: 0, acked: 3 });
     expect(store.getState().focusGroup).toBe(0);
     expect(statusGroupId(player.view())).toBe(0);
     expect(new SandboxPresenter(playing).screen().moment.group.id).toBe(0);
-    expect(store.getState().summary.status.headline).toBe(
+    expect(sandboxHeadline(app)).toBe(
       'LSN 1004 in PG 0 has only three acks, so the VCL stays at 1003.',
     );
   });

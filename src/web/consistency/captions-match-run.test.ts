@@ -2,11 +2,11 @@
 import { describe, expect, it } from 'vitest';
 import { createTestApp } from '../../app/app.testkit.ts';
 import { openScenario } from '../../app/browser/open-scenario.ts';
+import { FrameReader, NO_CHOICES } from '../../app/frames/frame-reader.ts';
 import { DEMONSTRATIONS } from '../../scenario/demonstrations/demonstrations.ts';
 import { endOfInstant, seconds } from '../../sim/engine/time.ts';
 import { lastWrittenGroupId } from '../../status/components/groups.ts';
 import { findInstanceView } from '../../status/components/nodes.ts';
-import { spellNumber } from '../../text/format.ts';
 import { SandboxPresenter } from '../sandbox/sandbox-presenter.ts';
 import { openFirstScreen, withoutCrash } from '../sandbox/stepping.testkit.ts';
 
@@ -58,17 +58,18 @@ describe('the stepper', () => {
   });
 });
 
-it('counts the acks of the pinned group in the cluster’s status', async () => {
+it('counts the acks of the pinned group in the picture', async () => {
   const { player, store } = (await createTestApp({ isSimpleView: false })).app;
   openScenario(player, store, 'two-groups');
+  const reader = new FrameReader(player);
+  const playback = { isPlaying: false, rateUs: 1_000, nowMs: 0 };
   let otherGroupCount = 0;
   for (let step = 0; step < 60; step++) {
     player.seek(endOfInstant(1_000 + 50 * step));
     for (const { id, meter } of player.view().groups) {
-      store.getState().setFocusGroup(id);
-      const count = /^(\w+) acks? received/.exec(store.getState().summary.status.headline)?.[1];
-      if (!count) continue;
-      expect(count.toLowerCase()).toBe(spellNumber(meter!.acked));
+      const { count } = reader.read({ ...NO_CHOICES, focusGroup: id }, playback).model;
+      if (!meter?.acked || meter.durable) continue;
+      expect(count?.sets[0]?.value).toBe(meter.acked);
       if (id !== lastWrittenGroupId(player.view())) otherGroupCount++;
     }
   }

@@ -5,31 +5,26 @@ import { CHAPTERS } from '../../lessons/chapters/chapters.ts';
 import { simulateChapter } from '../../lessons/chapters/model/simulate-chapter.ts';
 import { findPresetRun } from '../../scenario/preset-run.ts';
 import { endOfInstant } from '../../sim/engine/time.ts';
-
-const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'five', 'six'];
-
-/** Returns the number of acks that a headline reports, or null if it is about something else. */
-function acksIn(headline: string): number | null {
-  if (headline.startsWith('The fourth ack')) return 4;
-  const word = /(\w+) acks?\b/.exec(headline)?.[1]?.toLowerCase() ?? '';
-  return NUMBERS.includes(word) ? NUMBERS.indexOf(word) : null;
-}
+import { findHeldBackLsn } from '../../status/components/blocking-record.ts';
 
 async function createWorkbench() {
   const { player, store } = (await createTestApp({ isSimpleView: false })).app;
   const reader = new FrameReader(player);
-  /** Returns the acks in the headline and in the picture, if the headline counts any. */
+  /** Returns the acks of the group's latest record, as the writer has them and as they are drawn. */
   const readCounts = (isPlaying: boolean, nowMs: number) => {
-    const { focusGroup, summary } = store.getState();
+    const { focusGroup } = store.getState();
     const playback = { isPlaying, rateUs: 1_000, nowMs };
     const { count, log } = reader.read({ ...NO_CHOICES, focusGroup }, playback).model;
-    const said = acksIn(summary.status.headline);
-    return said === null ? [] : [{ said, drawn: count?.sets[0]?.value, ...log }];
+    const view = player.view();
+    const { id, meter, healthy, copies } = view.groups[focusGroup as number]!;
+    // Otherwise the picture may count nodes, or the acks of an earlier record.
+    if (!meter || healthy < copies || findHeldBackLsn(view, id) !== null) return [];
+    return [{ acked: meter.acked, drawn: count?.sets[0]?.value, ...log }];
   };
   return { player, store, readCounts };
 }
 
-it.each(['s03', 's04', 's05'])('in %s, the picture counts the headline’s acks', async (id) => {
+it.each(['s03', 's04', 's05'])('in %s, the picture counts the writer’s acks', async (id) => {
   const { player, store, readCounts } = await createWorkbench();
   const counts = [];
   for (const { step, end } of simulateChapter(CHAPTERS.find((each) => each.id === id)!)) {
@@ -40,10 +35,10 @@ it.each(['s03', 's04', 's05'])('in %s, the picture counts the headline’s acks'
     counts.push(...readCounts(false, 0));
   }
   expect(counts.length).toBeGreaterThan(1);
-  expect(counts.map(({ drawn }) => drawn)).toEqual(counts.map(({ said }) => said));
+  expect(counts.map(({ drawn }) => drawn)).toEqual(counts.map(({ acked }) => acked));
 });
 
-it('the picture still counts the headline’s acks when its columns stand for ranges', async () => {
+it('the picture still counts the writer’s acks when its columns stand for ranges', async () => {
   const { player, readCounts } = await createWorkbench();
   player.open(findPresetRun('busy')!.run);
   const counts = [];
@@ -53,5 +48,5 @@ it('the picture still counts the headline’s acks when its columns stand for ra
     counts.push(...readCounts(true, us).filter(({ lsnsPerColumn }) => lsnsPerColumn > 1));
   }
   expect(counts.length).toBeGreaterThan(1);
-  expect(counts.map(({ drawn }) => drawn)).toEqual(counts.map(({ said }) => said));
+  expect(counts.map(({ drawn }) => drawn)).toEqual(counts.map(({ acked }) => acked));
 });

@@ -1,3 +1,4 @@
+import { VIEW_TABS, type ViewTab } from '../../app/store/views.ts';
 import type { CaptionLink } from './caption-box.ts';
 import type { Caption } from './sandbox-caption.ts';
 import type { SandboxScreen } from './sandbox-screen.ts';
@@ -6,4 +7,20 @@ import type { SandboxScreen } from './sandbox-screen.ts';
 export interface PageTools {
   captionFor(screen: SandboxScreen): Caption;
   linksFor(links: readonly CaptionLink[]): readonly CaptionLink[];
+}
+
+/** An action's answer keeps the headline in every view but the Lab, whose experiments use other runs. */
+export function captionInView(
+  { caption, isQuiet }: SandboxScreen,
+  tab: ViewTab,
+  viewText?: string,
+  event = '',
+): Caption {
+  const howToRead = VIEW_TABS.find(({ id }) => id === tab)?.description;
+  if (!howToRead) return event ? { ...caption, detail: event, prompt: '' } : caption;
+  const { id, claim, headline, detail } = caption;
+  if (!isQuiet && tab !== 'lab')
+    return { id, claim, headline, detail: viewText ?? (event || detail) };
+  const own = { id: `view.${tab}`, claim: {}, headline: viewText ?? howToRead };
+  return { ...own, detail: (tab !== 'lab' && event) || (viewText ? howToRead : '') };
 }

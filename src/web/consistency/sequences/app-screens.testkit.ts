@@ -30,6 +30,8 @@ import { DEMONSTRATIONS } from '../../../scenario/demonstrations/demonstrations.
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { shownStep } from '../../questions/steps/shown-step.ts';
 import { loadDetails } from '../../sandbox/details/load-details.ts';
+import { displayOptionsOf } from '../../sandbox/display-options.ts';
+import { captionInView } from '../../sandbox/page-tools.ts';
 import { createScreenPicture } from '../../sandbox/picture.ts';
 import { SandboxPresenter } from '../../sandbox/sandbox-presenter.ts';
 import type { SandboxScreen } from '../../sandbox/sandbox-screen.ts';
@@ -182,10 +184,17 @@ export class AppScreens {
     if (!steps) controls.set('Step through a read', () => presenter.showRead());
   }
 
+  #sandboxScreen(): SandboxScreen {
+    const state = this.#app.store.getState();
+    const { group, opened } = displayOptionsOf(state);
+    this.presenter.setOptions({ group, hasTools: !state.isSimpleView });
+    this.presenter.opened.show(opened);
+    return this.presenter.screen();
+  }
+
   #firstScreen(): Content {
     const { presenter, controls } = this;
-    presenter.opened.show(this.#app.store.getState().opened);
-    const screen = presenter.screen();
+    const screen = this.#sandboxScreen();
     const { caption, steps } = screen;
     this.#offerStepper(screen);
     controls.set('Incidents', () => this.#follow('#q=incidents'));
@@ -269,15 +278,17 @@ export class AppScreens {
     }
     const { store } = this.#app;
     const { controls } = this;
-    const { tab, setTab, summary, focusGroup } = store.getState();
+    const { tab, setTab, focusGroup } = store.getState();
     for (const { id, title } of VIEW_TABS) controls.set(title, () => setTab(id));
     this.#offerPlayback();
     this.#offerCommand('Undo', 'undo');
     this.#offerSqlSteps();
+    const { headline, detail } = captionInView(this.#sandboxScreen(), tab);
     return {
       kind: 'workbench',
       place: tab,
-      headline: summary.status.headline,
+      headline,
+      detail,
       ...(focusGroup !== 'all' && { group: focusGroup }),
       ...(tab === 'cluster' && this.#clusterView()),
     };

@@ -1,10 +1,8 @@
 /** Checks what a caption claims against the view, and what it predicts against a separate simulation. */
 import { createTimeline } from '../../../scenario/open.ts';
 import type { NoteType } from '../../../sim/aurora/notes/notes.ts';
-import type { ClusterView, GroupView } from '../../../sim/aurora/view/view.ts';
+import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { comparePositions, seconds } from '../../../sim/engine/time.ts';
-import { spellOrdinal } from '../../../status/components/ordinals.ts';
-import { spellNumber } from '../../../text/format.ts';
 import type { Screen } from './driver.testkit.ts';
 
 /** Longer than any restart, retry or round of gossip. */
@@ -26,30 +24,11 @@ function willNote({ run, position }: Screen, type: NoteType): boolean {
 const isUp = ({ hosts }: ClusterView, id: string): boolean =>
   hosts.some((host) => host.id === id && host.state === 'up' && !host.isolated);
 
-/** Tests a claim about the group in the picture. It passes if the driver cannot tell which that is. */
-const ofShownGroup =
-  (test: (group: GroupView, subject: string) => boolean) =>
-  ({ view, group }: Screen, subject: string): boolean =>
-    group === undefined || test(view.groups[group]!, subject.toLowerCase());
-
 type Claim = readonly [kind: string, RegExp, (screen: Screen, subject: string) => boolean];
 
-const OUTRUN = 'the headline counts other acks than the picture';
 const PREDICTION = 'the caption predicts what does not happen';
 
 const CLAIMS: readonly Claim[] = [
-  [
-    OUTRUN,
-    /^(\w+) acks? received/,
-    ofShownGroup(({ meter }, count) => spellNumber(meter?.acked ?? 0) === count),
-  ],
-  [
-    OUTRUN,
-    /^The (\w+) ack made/,
-    ofShownGroup(({ meter }, rank) => !!meter && spellOrdinal(meter.acked) === rank),
-  ],
-  [OUTRUN, /^All \w+ segments have/, ofShownGroup(({ meter, copies }) => meter?.acked === copies)],
-  [OUTRUN, / has no acks yet/, ofShownGroup(({ meter }) => meter?.acked === 0)],
   [
     PREDICTION,
     /this write (?:continues|can continue|can still commit|must wait)/,

@@ -79,10 +79,10 @@ function* compareStatus(screen: Screen, { status }: Panels): Iterable<string> {
   const named = /\b(\w+) is (?:now )?the writer/.exec(status)?.[1];
   const isContradicted =
     (named && isDrawn(screen, named) && !writers.includes(named)) ||
-    (/^Writes continue/.test(status) &&
+    (/writes continue/i.test(status) &&
       drawn.length === screen.view.instances.length &&
       writers.length === 0) ||
-    (/^Writes are blocked|^No writer/.test(status) &&
+    (/writes (stop|are blocked)|^No writer|^The writer is down/i.test(status) &&
       textsOf(screen, 'clients').includes('committing'));
   if (isContradicted) yield `“${status}” beside the writers [${writers}]`;
 }

@@ -20,9 +20,8 @@ interface ExportCaption {
 export function currentExportCaption({
   player,
   links,
-  store,
   viewExports,
-}: Pick<PageServices, 'player' | 'links' | 'store' | 'viewExports'>): ExportCaption {
+}: Pick<PageServices, 'player' | 'links' | 'viewExports'>): ExportCaption {
   const { screen } = links.currentRoute();
   const tab = screen.kind === 'workbench' ? screen.view : 'cluster';
   if (screen.kind === 'log') {
@@ -43,7 +42,7 @@ export function currentExportCaption({
       viewExports.overrides?.caption() ??
       description ??
       viewExports.headline() ??
-      store.getState().summary.status.headline,
+      '',
     title: `${scenario.title}: ${viewTitle}`,
     facts: verdict
       ? [verdict.note, scenarioLabel]

@@ -1,26 +1,25 @@
 /** A tour stores only a moment's link, so the editor opens the link offscreen to find its headline. */
 import type { AppServices } from '../../../app/app.ts';
 import { isSandboxScreen } from '../../../app/store/navigation/screen.ts';
-import { VIEW_TABS } from '../../../app/store/views.ts';
 import { COURSE_TITLE } from '../../../lessons/course/outline.ts';
 import { isOperationsScreen } from '../../../lessons/names.ts';
 import { practiceContent } from '../../practice/practice-content.ts';
 import { shownStep } from '../../questions/steps/shown-step.ts';
 import { loadDetails } from '../../sandbox/details/load-details.ts';
 import { displayOptionsOf } from '../../sandbox/display-options.ts';
+import { captionInView } from '../../sandbox/page-tools.ts';
 import { SandboxPresenter } from '../../sandbox/sandbox-presenter.ts';
 import { openOffscreen } from './offscreen-app.ts';
 
-function sandboxHeadline({ playing, store }: AppServices): string {
+/** Returns the sandbox's headline, with or without the tools. */
+export function sandboxHeadline({ playing, store }: AppServices): string {
   const { isSimpleView, tab } = store.getState();
   const { group, opened } = displayOptionsOf(store.getState());
   const presenter = new SandboxPresenter(playing);
   presenter.setOptions({ group, hasTools: !isSimpleView });
   presenter.opened.show(opened);
-  const { caption, isQuiet, steps } = presenter.screen();
-  const describesView = !isSimpleView && !steps && (isQuiet || tab === 'lab');
-  const view = describesView ? VIEW_TABS.find(({ id }) => id === tab) : undefined;
-  return view?.description ?? caption.headline;
+  const screen = presenter.screen();
+  return (isSimpleView || screen.steps ? screen.caption : captionInView(screen, tab)).headline;
 }
 
 /** Resolves to '' for a list or a form, whose name says enough. */

@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest';
 import type { DisplayItem } from '../../../graphics/scene/drawing/display-list.ts';
 import { sceneTexts } from '../../../graphics/scene/texts.testkit.ts';
 import { writeWordAct } from '../../../lessons/captions/stepper/word-acts.ts';
-import { describeLatestWrite } from '../../../status/cluster/describe-latest-write.ts';
 import { clickButtons, mainButton } from '../../testing/lessons.testkit.ts';
 import { currentPage, renderPage, settle, user } from '../../testing/render.testkit.tsx';
 import { runSql, submitSql } from '../../testing/sql.testkit.ts';
@@ -189,13 +188,14 @@ describe('a typed statement', () => {
 });
 
 describe('with several protection groups', () => {
-  it('the status describes the group in the picture after a statement that writes to all', async () => {
+  const expectPictureOf = (group: number | 'all') =>
+    expect(pictureTexts().join(' ')).toMatch(new RegExp(`(group|PG) ${group}\\b`));
+
+  it('the picture names the group in focus after a statement that writes to all', async () => {
     await renderPage({ run: 'first-write' });
     await runSql("UPDATE shop.orders SET item = 'all' WHERE id > 1000");
     for (let k = 0; k < 20; k++) {
-      const { focusGroup, summary } = currentPage().store.getState();
-      const text = describeLatestWrite(readView(), null, focusGroup as number);
-      if (!summary.status.action) expect(summary.status.headline).toContain(text);
+      expectPictureOf(currentPage().store.getState().focusGroup);
       await advanceMs(0.3);
     }
   });
@@ -208,12 +208,10 @@ describe('with several protection groups', () => {
     for (let k = 0; k < 12; k++) {
       await advanceMs(1.7);
       expect(currentPage().store.getState().focusGroup).toBe(own);
-      expect(currentPage().store.getState().summary.status.headline).toContain(
-        describeLatestWrite(readView(), null, own),
-      );
+      expectPictureOf(own);
     }
     await user.selectOptions(get('combobox', 'Protection group'), '0');
-    expect(pictureTexts().join(' ')).toMatch(/(group|PG) 0/);
+    expectPictureOf(0);
     await pressOn(/^Segment PG 1 slot . on A3/, 'Enter');
     expect(get('combobox', 'Protection group')).toHaveValue('1');
   });

@@ -1,27 +1,26 @@
 import { expect, it } from 'vitest';
+import { createPausedTestApp } from '../../app/app.testkit.ts';
 import { PUZZLES } from '../../lessons/puzzles/puzzles.ts';
 import { endOfInstant, millis } from '../../sim/engine/time.ts';
-import { createPausedTestApp } from '../app.testkit.ts';
-import { createStatusSelector } from '../feeds/current-status.ts';
+import { sandboxHeadline } from '../share/tour/moment-headline.ts';
 
 async function openFirstPuzzle(killed: readonly string[]) {
   const { app, frames } = await createPausedTestApp();
   const { run, at } = PUZZLES[0]!.opening;
   app.player.open(run, at);
   for (const target of killed) app.player.executeAct({ op: 'crash', target });
-  const status = createStatusSelector(app.player);
   /** Returns the headline and the focused group at a series of later times. */
   const sample = () =>
     Array.from({ length: 20 }, (_, k) => {
       app.player.seek(endOfInstant(at.timeUs + millis(5 * (k + 1))));
       frames.advance(200);
-      return { headline: status(null).headline, group: app.store.getState().focusGroup };
+      return { headline: sandboxHeadline(app), group: app.store.getState().focusGroup };
     });
   return { ...app, sample };
 }
 
 it.each(['A1 B1 C1', 'A3 B3 C3', 'B3'])(
-  'shows the group that the status names with %s down',
+  'shows the group that the headline names with %s down',
   async (killed) => {
     const { sample } = await openFirstPuzzle(killed.split(' '));
     for (const { headline, group } of sample())

@@ -87,7 +87,7 @@ describe.each(['the link', 'Ctrl+Z'])('Undo on the first screen, by %s', (method
     const shownTimes = new Set<number>();
     player.subscribe(() => shownTimes.add(player.position().timeUs));
     if (method === 'Ctrl+Z') await commands.find(({ id }) => id === 'undo')!.run();
-    else await new SandboxPresenter(playing).undo();
+    else await new SandboxPresenter(playing).controls.undo();
     await player.settled();
     expect([...shownTimes]).toEqual([killedAt.timeUs]);
     expect(player.run().interventions).toEqual([]);

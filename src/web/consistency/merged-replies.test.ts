@@ -91,7 +91,7 @@ describe('merging the replies', () => {
     await screen.click(...crashed, 'W');
     await screen.press();
     // Recovery needs gossip to reopen the volume. The gaps are still there when the segments reply.
-    await screen.presenter.act({ op: 'partition', from: NODES, to: NODES, on: false });
+    await screen.presenter.controls.act({ op: 'partition', from: NODES, to: NODES, on: false });
     await screen.press();
     expect(screen.seen().id).toBe('failover.log-end');
     expect(screen.seen().detail).toContain(rule);

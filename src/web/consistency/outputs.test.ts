@@ -70,12 +70,12 @@ const takeSteps = (count: number) => (tab: Tab) => repeat(tab, count, tab.app.le
 
 const stepWord = (count: number) => (tab: Tab) => {
   tab.app.playing.word.setState('plum');
-  return repeat(tab, count, () => tab.screens.presenter.forward());
+  return repeat(tab, count, () => tab.screens.presenter.controls.forward());
 };
 
 async function selectRecord(tab: Tab): Promise<void> {
   await stepWord(5)(tab);
-  tab.screens.presenter.showRecordOrigin('log:A1', tab.app.player.view().groups[0]!.pgcl!);
+  tab.screens.presenter.controls.showRecordOrigin('log:A1', tab.app.player.view().groups[0]!.pgcl!);
   expect(tab.app.playing.recordSelection.current()).not.toBeNull();
 }
 
@@ -276,7 +276,7 @@ it('gives each step of a write its own caption in a video', async () => {
 it('drops a selected record once the run moves on', async () => {
   const tab = await open('#q=home');
   await selectRecord(tab);
-  await repeat(tab, 1, () => tab.screens.presenter.back());
+  await repeat(tab, 1, () => tab.screens.presenter.controls.back());
   await stepWord(1)(tab);
   expect(tab.app.playing.recordSelection.linkUi()).toEqual({});
 });

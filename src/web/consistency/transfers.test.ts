@@ -32,7 +32,7 @@ describe.each(Object.entries(FAULTS))('when %s', (_, faultOf) => {
     const sent = () => presenter.screen().caption.claim.gossipSent;
     for (let k = 0; k < 30 && !sent(); k++) wait(0.5);
     const transfer = sent()!;
-    await presenter.act(faultOf(transfer.from, transfer.to));
+    await presenter.controls.act(faultOf(transfer.from, transfer.to));
     for (let k = 0; k < 10; k++) {
       wait(0.5);
       expect(sent()).not.toEqual(transfer);

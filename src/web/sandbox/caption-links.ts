@@ -17,7 +17,7 @@ export function captionLinks(
   if (replayEntry !== undefined) return links;
   if (steps?.action === 'crash') links.push(['Read without a crash', () => readBack(presenter)]);
   links.push(...offered.filter((link) => typeof link !== 'string'));
-  if (offered.includes('undo')) links.push(['Undo', () => void presenter.undo()]);
+  if (offered.includes('undo')) links.push(['Undo', () => void presenter.controls.undo()]);
   // The main button leads to the next part instead.
   else if (steps?.asksForWord && leadTo) links.push([steps.label, () => bar.askForWord()]);
   else if (offered.includes('questions') && openQuestions)
@@ -37,5 +37,5 @@ function storyLinks(
 function readBack(presenter: SandboxPresenter): void {
   // The link may be about to become Undo, which a second Enter must not press.
   focusMainButton();
-  void presenter.readBack();
+  void presenter.controls.readBack();
 }

@@ -102,13 +102,13 @@ export class SandboxPage {
           () => this.#applyLayout(),
         );
     this.#marks = new TimelineMarks(player);
-    this.#quorumSelect = new QuorumSelect(player, (run) => void presenter.replaceRun(run));
+    this.#quorumSelect = new QuorumSelect(player, (run) => void presenter.controls.replaceRun(run));
     this.bar = new SandboxBar(playerHandle, {
       exit: () => this.stopStepping(),
-      forward: () => void presenter.forward(),
-      back: () => void presenter.back(),
+      forward: () => void presenter.controls.forward(),
+      back: () => void presenter.controls.back(),
       watch: () => void this.#watch(),
-      showRead: () => void presenter.showRead(),
+      showRead: () => void presenter.controls.showRead(),
       openLesson: shell.openLesson,
       leadTo: shell.leadTo,
     });
@@ -305,7 +305,7 @@ export class SandboxPage {
 
   async #watch(): Promise<void> {
     await this.accountLoader?.load();
-    await this.presenter.watch();
+    await this.presenter.controls.watch();
   }
 
   offersReplay = (): boolean => !!this.rendered.getState()?.offersReplay;
@@ -313,7 +313,8 @@ export class SandboxPage {
   /** Takes one step. A step forward starts the replay or the stepper, as the main button does. */
   step(direction: 1 | -1): void {
     if (direction === 1 && this.offersReplay()) void this.#watch();
-    else void (direction === 1 ? this.presenter.forward() : this.presenter.back());
+    else
+      void (direction === 1 ? this.presenter.controls.forward() : this.presenter.controls.back());
   }
 
   /** Returns to the SQL of a typed statement. Otherwise resumes playback, unless motion is reduced. */
@@ -322,7 +323,7 @@ export class SandboxPage {
     if (stepper.hasSteps()) stepper.leave(!reducedMotion());
   }
 
-  act = (act: Act): void => void this.presenter.act(act);
+  act = (act: Act): void => void this.presenter.controls.act(act);
 
   #openMenu(subject: EntityRef): void {
     const { inspect, openMenu } = this.#shell;
@@ -345,7 +346,7 @@ export class SandboxPage {
     if (action?.act) this.act(action.act);
     else if (opens !== undefined) this.opened.choose(opens);
     else if (leadsTo) this.#shell.openFleet?.();
-    else if (lsn !== undefined) this.presenter.showRecordOrigin(id, lsn);
+    else if (lsn !== undefined) this.presenter.controls.showRecordOrigin(id, lsn);
   }
 
   get hasTools(): boolean {

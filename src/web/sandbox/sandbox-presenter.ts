@@ -1,5 +1,5 @@
 /**
- * Decides what the sandbox shows, and what its controls do. It does not use the DOM, so tests
+ * Decides what the sandbox shows. Neither it nor its `controls` use the DOM, so tests
  * can drive the page without a browser.
  */
 
@@ -9,40 +9,23 @@ import { REFRESH_PERIOD_MS } from '../../app/clock/refresh-period.ts';
 import type { PlayerHandle } from '../../app/player/create-player.ts';
 import { describeEngineFault } from '../../app/player/engine-fault-text.ts';
 import { wasOpenedAfterActs, wasOpenedBeforeActs } from '../../app/run/opened-after-acts.ts';
-import { undoLastAction } from '../../app/run/undo-last-action.ts';
 import { statusPeriodMs } from '../../app/run/workload.ts';
 import { LifecycleTracker } from '../../app/selectors/lifecycle-tracker.ts';
-import { whyActIsNoOp } from '../../scenario/acts/preconditions.ts';
-import { latestWord } from '../../scenario/acts/written-words.ts';
-import type { Run } from '../../scenario/run.ts';
-import { type Act, type DropAct, isDropAct } from '../../sim/aurora/intervention.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
-import type { Lsn } from '../../sim/database/ids.ts';
-import { endOfInstant } from '../../sim/engine/time.ts';
-import { isNodeReachable, runningReplicas } from '../../status/components/nodes.ts';
 import { inTransit } from '../../text/subject.ts';
-import { answerAct } from './answers/answer-act.ts';
-import { captionOfAnswer, isWriteBlocked } from './answers/answer-caption.ts';
-import { findLatestAct } from './answers/latest-act.ts';
-import {
-  NO_READ_CAPTION,
-  NO_REPLICA_CAPTION,
-  NO_WRITE_CAPTION,
-  NOT_LOADED_CAPTION,
-  refusalCaption,
-} from './captions/notices.ts';
+import { NoticeState } from './captions/notice-state.ts';
+import { NOT_LOADED_CAPTION } from './captions/notices.ts';
 import { pacedPhase } from './clock/pace.ts';
 import { slowMotion } from './clock/slow-motion.ts';
-import { loadDetails, loadedDetails } from './details/load-details.ts';
+import { DetailsLoader } from './details/details-loader.ts';
+import { loadedDetails } from './details/load-details.ts';
 import { liveScreen } from './live-screen.ts';
 import { OpenedChoice } from './opened-choice.ts';
 import { type AccountScreens, keepsLiveCaption, summaryScreen } from './replay/account-screens.ts';
 import type { Caption } from './sandbox-caption.ts';
+import { SandboxControls } from './sandbox-controls.ts';
 import type { SandboxScreen, ScreenContent } from './sandbox-screen.ts';
 import { SandboxStateCache } from './state-cache.ts';
-
-/** How long playback leaves a refusal on screen. */
-const REFUSAL_MS = 5_000;
 
 function subjectOf(
   { caption, isQuiet, isSettled, steps }: ScreenContent,
@@ -69,29 +52,35 @@ export interface PresenterOptions {
 }
 
 export class SandboxPresenter {
+  readonly controls: SandboxControls;
   readonly opened: OpenedChoice;
+  readonly notice: NoticeState;
+  readonly loader: DetailsLoader;
   /** Null until the account's code has loaded. */
   account: AccountScreens | null = null;
   readonly #handle: PlayerHandle;
   readonly #tracker: LifecycleTracker;
   readonly #state: SandboxStateCache;
-  readonly #onChange: () => void;
   #options: PresenterOptions = { group: null, isTouch: false };
   readonly #logScale = createLogScale();
-  #loading: Promise<boolean> | null = null;
   #screen: SandboxScreen | null = null;
   /** The inputs from which `#screen` was computed. */
   #inputs: readonly unknown[] = [];
-  /** A reply to a click. It replaces the caption until the run moves on. */
-  #notice: { readonly caption: Caption; isCurrent(): boolean } | null = null;
 
   /** `onChange` is called whenever `screen` may return something new. */
   constructor(handle: PlayerHandle, onChange: () => void = () => {}) {
     this.#handle = handle;
     this.#tracker = new LifecycleTracker(handle.player);
     this.#state = new SandboxStateCache(handle.player, this.#tracker);
-    this.#onChange = onChange;
     this.opened = new OpenedChoice(onChange);
+    this.notice = new NoticeState(handle.player, onChange);
+    this.loader = new DetailsLoader(onChange, () => {
+      handle.player.pause();
+      handle.stepper.stop();
+      this.opened.choose(undefined);
+      this.notice.show(NOT_LOADED_CAPTION);
+    });
+    this.controls = new SandboxControls(handle, this);
     handle.player.subscribe(onChange);
     handle.stepper.subscribe(onChange);
     handle.recordSelection.state.subscribe(onChange);
@@ -119,33 +108,10 @@ export class SandboxPresenter {
     return this.#state.wasJustSteady() ? statusPeriodMs(this.#handle.player) : REFRESH_PERIOD_MS;
   }
 
-  /** Resolves to false, after saying so in the caption, if the code could not be loaded. */
-  #loadDetails(): Promise<boolean> {
-    if (this.#loading) return this.#loading;
-    const loading = loadDetails()
-      .then(
-        () => true,
-        () => {
-          this.#handle.player.pause();
-          this.#handle.stepper.stop();
-          this.opened.choose(undefined);
-          this.#showNotice(NOT_LOADED_CAPTION);
-          return false;
-        },
-      )
-      .finally(() => {
-        this.#loading = null;
-        this.#onChange();
-      });
-    this.#loading = loading;
-    this.#onChange();
-    return loading;
-  }
-
   /** False while the screen needs code that has not loaded. The first such call requests it. */
   ensureLoaded(): boolean {
     if (loadedDetails() || !(this.opened.value || this.#handle.stepper.isActive())) return true;
-    void this.#loadDetails();
+    void this.loader.load();
     return false;
   }
 
@@ -159,7 +125,9 @@ export class SandboxPresenter {
   /** True from a press until its step has arrived. */
   isBusy(): boolean {
     const { stepper } = this.#handle;
-    return !!this.#loading || stepper.isSeeking() || (stepper.isActive() && this.#isAnimating());
+    return (
+      this.loader.isLoading() || stepper.isSeeking() || (stepper.isActive() && this.#isAnimating())
+    );
   }
 
   /** True while the player passes through moments that are not to be shown. */
@@ -174,7 +142,6 @@ export class SandboxPresenter {
     const previous = this.#screen;
     if (previous && this.isSeekingStep()) return previous;
     const view = player.view();
-    if (!this.#notice?.isCurrent()) this.#notice = null;
     const step = stepper.moment();
     const details = loadedDetails();
     const isAnimating = this.#isAnimating();
@@ -191,7 +158,7 @@ export class SandboxPresenter {
       player.fault(),
       player.skipRequest(),
       player.isRateChosen(),
-      this.#notice,
+      this.notice.current(),
       this.#handle.recordSelection.current(),
       this.#options,
       player.lastJump(),
@@ -254,7 +221,9 @@ export class SandboxPresenter {
     if (!hasAccount) return plain;
     const live = wasOpenedBeforeActs(player) ? { ...plain, offersReplay: true } : plain;
     const hasOwnCaption =
-      this.#notice || recordSelection.current() || keepsLiveCaption(live, !!this.opened.value);
+      this.notice.current() ||
+      recordSelection.current() ||
+      keepsLiveCaption(live, !!this.opened.value);
     if (hasOwnCaption && !stepper.replay) return live;
     return this.account?.over(live) ?? (wasOpenedAfterActs(player) ? summaryScreen(live) : live);
   }
@@ -274,8 +243,8 @@ export class SandboxPresenter {
       };
       return { ...screen, caption, links: [], isQuiet: false };
     }
-    if (this.#notice)
-      return { ...screen, caption: this.#notice.caption, links: [], isQuiet: false };
+    const notice = this.notice.current();
+    if (notice) return { ...screen, caption: notice, links: [], isQuiet: false };
     const [record, details] = [this.#handle.recordSelection.current(), loadedDetails()];
     if (!record || !details) return screen;
     const { targetId, lsn } = record;
@@ -283,122 +252,5 @@ export class SandboxPresenter {
     const marker = { id: 'selected', tone: 'page', isDashed: true } as const;
     const options = { ...screen.options, markers: [{ ...marker, lsn, wordings: [`LSN ${lsn}`] }] };
     return { ...screen, caption, links: [], options, isQuiet: false, isSettled: false };
-  }
-
-  #showNotice(caption: Caption): void {
-    const { player } = this.#handle;
-    const view = player.view();
-    this.#notice = { caption, isCurrent: () => player.view() === view };
-    this.#onChange();
-  }
-
-  /** Says why an act cannot be applied. */
-  refuse(reason: string): void {
-    const { player } = this.#handle;
-    const [view, run, untilMs] = [player.view(), player.run(), performance.now() + REFUSAL_MS];
-    const isCurrent = (): boolean =>
-      player.run() === run &&
-      (player.isPlaying() ? performance.now() < untilMs : player.view() === view);
-    this.#notice = { caption: refusalCaption(reason), isCurrent };
-    this.#onChange();
-  }
-
-  watch = async (): Promise<void> => this.account?.watch();
-
-  /** Starts stepping, or runs the current step's main action. */
-  async forward(): Promise<void> {
-    if (this.#handle.stepper.replay) return this.account?.move(1);
-    if (!loadedDetails() && !(await this.#loadDetails())) return;
-    // A machine that the user has closed stays closed only for the current step, so that a later
-    // read can open one again.
-    if (this.opened.value === null) this.opened.choose(undefined);
-    if (!(await this.#handle.stepper.forward())) this.#showNotice(NO_WRITE_CAPTION);
-  }
-
-  async showRead(): Promise<void> {
-    if (!loadedDetails() && !(await this.#loadDetails())) return;
-    this.opened.choose(undefined);
-    const { player } = this.#handle;
-    const hasWord = latestWord(player.run(), player.position());
-    if (!hasWord && !runningReplicas(player.view()).some(isNodeReachable))
-      this.#showNotice(NO_REPLICA_CAPTION);
-    else if (!(await this.#handle.stepper.followRead())) this.#showNotice(NO_READ_CAPTION);
-  }
-
-  /** Steps through an earlier write, given the event in which its statement arrived. */
-  async showWrite(arrivalCount: number): Promise<void> {
-    if (!loadedDetails() && !(await this.#loadDetails())) return;
-    this.#handle.stepper.replay?.leave(false);
-    this.opened.choose(undefined);
-    await this.#handle.stepper.followPastWrite(arrivalCount);
-  }
-
-  async readBack(): Promise<void> {
-    if (!(await this.#handle.stepper.readBack())) this.#showNotice(NO_READ_CAPTION);
-  }
-
-  async back(): Promise<void> {
-    const { stepper } = this.#handle;
-    return stepper.replay ? this.account?.move(-1) : stepper.back();
-  }
-
-  async act(act: Act): Promise<void> {
-    const { stepper } = this.#handle;
-    if (stepper.isActive()) return this.#actWhileStepping(act);
-    if (isDropAct(act)) return this.#dropAndFollow(act);
-    this.#execute(act);
-  }
-
-  /** Returns false, after saying why, if the player refuses the act. */
-  #execute(act: Act): boolean {
-    const { player } = this.#handle;
-    const run = player.run();
-    const message = player.executeAct(act);
-    if (player.run() === run) this.refuse(message);
-    return player.run() !== run;
-  }
-
-  /** The steps answer kills, restarts and drops. Any other act is answered until the next step. */
-  async #actWhileStepping(act: Act): Promise<void> {
-    const { player, stepper } = this.#handle;
-    const run = player.run();
-    await stepper.act(act);
-    const reason = player.run() === run && whyActIsNoOp(() => player.view(), act);
-    if (reason) return this.refuse(reason);
-    const latest = !stepper.moment()?.act && findLatestAct(player, (each) => each === act);
-    if (!latest) return;
-    const answer = answerAct(act, latest);
-    this.#showNotice(
-      captionOfAnswer(isWriteBlocked(latest.view) ? { ...answer, effect: '' } : answer),
-    );
-  }
-
-  /** Pauses, because playback would pass over what the lost message changes. */
-  async #dropAndFollow(act: DropAct): Promise<void> {
-    const { player, stepper } = this.#handle;
-    player.pause();
-    await stepper.followDrop(async () => {
-      if (!this.#execute(act)) return false;
-      if (!loadedDetails() && !(await this.#loadDetails())) return false;
-      return !player.isPlaying() && !stepper.isActive();
-    });
-  }
-
-  async undo(): Promise<void> {
-    const { player, stepper } = this.#handle;
-    if (stepper.isActive()) return stepper.undo();
-    undoLastAction(player);
-  }
-
-  /** Replays to the same time with other settings, such as another quorum rule. */
-  async replaceRun(run: Run): Promise<void> {
-    const { player, stepper } = this.#handle;
-    if (stepper.isActive()) await stepper.replaceRun(run);
-    else player.replaceRun(run, endOfInstant(player.position().timeUs));
-  }
-
-  showRecordOrigin(targetId: string, lsn: Lsn): void {
-    this.#notice = null;
-    this.#handle.recordSelection.select(targetId, lsn);
   }
 }

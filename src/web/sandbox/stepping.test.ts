@@ -53,7 +53,7 @@ function expectRowToMatchOutcome(screen: FirstScreen): void {
 }
 
 async function makeMove(screen: FirstScreen, move: string): Promise<void> {
-  if (move === 'back') await screen.presenter.back();
+  if (move === 'back') await screen.presenter.controls.back();
   else if (move.startsWith('drop ')) await screen.drop(move.slice(5));
   else if (move !== 'next') await screen.click(move);
   else if (screen.seen().steps?.action === 'step') await checkedPress(screen);
@@ -100,7 +100,7 @@ describe('stepping through a write', () => {
     ]);
     expect(screen.presenter.screen().links).toEqual(['undo']);
     await checkedPress(screen);
-    await screen.presenter.undo();
+    await screen.presenter.controls.undo();
     expect(screen.seen()).toEqual(before);
   });
 
@@ -163,7 +163,7 @@ describe('stepping through a write', () => {
     const screen = openFirstScreen(createSixCopiesRun(), endOfInstant(2_800));
     await screen.click('W');
     await screen.press();
-    await screen.presenter.undo();
+    await screen.presenter.controls.undo();
     expect(screen.seen()).toEqual((await openAtStep(1)).seen());
   });
 
@@ -318,14 +318,14 @@ describe('dropping a message', () => {
     await stepToEnd(screen);
     expect(screen.outcome()).toBe(outcome);
     expectRowToMatchOutcome(screen);
-    await screen.presenter.back();
+    await screen.presenter.controls.back();
     expect(screen.seen().claim.recoveryKeepsWrite).toBe(outcome === 'survived');
   });
 
   it('is undone without a trace', async () => {
     const [screen, untouched] = [await dropRedo('B2'), await dropRedo()];
     await screen.press(2);
-    await screen.presenter.undo();
+    await screen.presenter.controls.undo();
     expect(screen.seen()).toEqual(untouched.seen());
   });
 
@@ -364,7 +364,7 @@ it('does not call a write committed while its partitioned writer is replaced', a
   const screen = openFirstScreen(idleSixCopiesRun());
   await screen.press();
   await screen.click('R1');
-  await screen.presenter.act({ op: 'isolate', target: 'W', on: true });
+  await screen.presenter.controls.act({ op: 'isolate', target: 'W', on: true });
   await screen.press(2);
   expect(screen.seen().id).toBe('failover.new-instance');
 });
@@ -374,6 +374,6 @@ it('does not say that recovery continues on a partitioned instance', async () =>
   await screen.press(2);
   await screen.click('W');
   await screen.press();
-  await screen.presenter.act({ op: 'isolate', target: 'R1', on: true });
+  await screen.presenter.controls.act({ op: 'isolate', target: 'R1', on: true });
   expect(screen.seen().id).toBe('failover.partitioned');
 });

@@ -72,20 +72,20 @@ export function openFirstScreen(
       return { ...caption, steps, tally, at: player.position(), hash: player.hash() };
     },
     async press(times = 1) {
-      for (let k = 0; k < times; k++) await presenter.forward();
+      for (let k = 0; k < times; k++) await presenter.controls.forward();
     },
     /** Drops the redo on its way to each node, or else its ack, if either is in the picture. */
     async drop(...hosts: readonly string[]) {
       for (const host of hosts) {
         const acts = presenter.screen().model.flights.map(dropActFor);
         const act = acts.find((each) => each?.target === host);
-        if (act) await presenter.act(act);
+        if (act) await presenter.controls.act(act);
       }
     },
     async click(...ids: readonly string[]) {
       for (const id of ids) {
         const { act } = clickActionFor(player.view(), id);
-        if (act) await presenter.act(act);
+        if (act) await presenter.controls.act(act);
       }
     },
   };
@@ -100,8 +100,8 @@ export const withoutCrash = (screen: FirstScreen): FirstScreen => ({
     const { presenter } = screen;
     for (let k = 0; k < times; k++)
       await (presenter.screen().steps?.action === 'crash'
-        ? presenter.readBack()
-        : presenter.forward());
+        ? presenter.controls.readBack()
+        : presenter.controls.forward());
   },
 });
 
@@ -112,7 +112,7 @@ export async function checkedPress(screen: FirstScreen): Promise<void> {
   const after = screen.seen();
   expect(after.headline + after.detail).not.toBe(before.headline + before.detail);
   expect(after.headline + after.detail).not.toMatch(/\b(undefined|null|NaN|zero)\b/);
-  await screen.presenter.back();
+  await screen.presenter.controls.back();
   expect(screen.seen()).toEqual(before);
   await screen.press();
   expect(screen.seen()).toEqual(after);

@@ -10,7 +10,7 @@ export async function* readFirstPart(): AsyncGenerator<SandboxScreen> {
   handle.player.seek(HOME_START_POSITION);
   const presenter = new SandboxPresenter(handle);
   for (let count = 0; count < MAX_SCREENS; count++) {
-    await presenter.forward();
+    await presenter.controls.forward();
     const screen = presenter.screen();
     yield screen;
     if (screen.steps?.asksForWord) return;

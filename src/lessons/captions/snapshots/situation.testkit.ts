@@ -50,17 +50,17 @@ const MOVES: Readonly<Record<string, (screen: FirstScreen, argument: string) => 
   click: (screen, id) => screen.click(id),
   drag: (screen, percent) => screen.player.seek(trackOf(screen).positionAt(Number(percent) / 100)),
   drop: (screen, id) => screen.drop(id),
-  isolate: ({ presenter }, target) => presenter.act({ op: 'isolate', target, on: true }),
-  destroy: ({ presenter }, target) => presenter.act({ op: 'lose', target }),
-  promote: ({ presenter }, target) => presenter.act({ op: 'promote', target }),
-  'add-instance': ({ presenter }) => presenter.act({ op: 'add-instance', az: 'B' }),
-  'stop-control-plane': ({ presenter }) => presenter.act({ op: 'control', on: false }),
+  isolate: ({ presenter }, target) => presenter.controls.act({ op: 'isolate', target, on: true }),
+  destroy: ({ presenter }, target) => presenter.controls.act({ op: 'lose', target }),
+  promote: ({ presenter }, target) => presenter.controls.act({ op: 'promote', target }),
+  'add-instance': ({ presenter }) => presenter.controls.act({ op: 'add-instance', az: 'B' }),
+  'stop-control-plane': ({ presenter }) => presenter.controls.act({ op: 'control', on: false }),
   cut({ presenter }, link) {
     const [from = [], to = []] = link.split('→').map((ids) => ids.split(','));
-    return presenter.act({ op: 'partition', from, to, on: true });
+    return presenter.controls.act({ op: 'partition', from, to, on: true });
   },
-  'follow-read': ({ presenter }) => presenter.showRead(),
-  'read-back': ({ presenter }) => presenter.readBack(),
+  'follow-read': ({ presenter }) => presenter.controls.showRead(),
+  'read-back': ({ presenter }) => presenter.controls.readBack(),
   'play-ms'({ player, stepper }, ms) {
     stepper.stop();
     player.seek(endOfInstant(player.position().timeUs + millis(Number(ms))));

@@ -147,7 +147,7 @@ class AppDriver implements Driver {
   selectQuorum(label: string): Promise<void> {
     const [, rule] = QUORUM_OPTIONS.find(([each]) => each === label)!;
     const run = withQuorum(this.#page.app.player.run(), rule);
-    return this.settle(this.#screens.presenter.replaceRun(run));
+    return this.settle(this.#screens.presenter.controls.replaceRun(run));
   }
 
   typeWord(word: string): Promise<void> {

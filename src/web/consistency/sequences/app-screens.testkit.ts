@@ -174,14 +174,15 @@ export class AppScreens {
   #offerStepper({ links, steps }: SandboxScreen): void {
     const { presenter, controls } = this;
     const label = steps?.action === 'remedy' ? SUGGESTED_ACTION : steps?.label;
-    controls.set(label ?? 'Step through a write', () => presenter.forward());
+    controls.set(label ?? 'Step through a write', () => presenter.controls.forward());
     if (steps?.asksForWord) controls.set('Next', () => this.#app.lessons.yourWrite.leadTo('next'));
-    if (steps?.canGoBack) controls.set('Previous step', () => presenter.back());
-    if (links.includes('undo')) controls.set('Undo', () => presenter.undo());
-    if (steps?.action === 'crash') controls.set('Read without a crash', () => presenter.readBack());
+    if (steps?.canGoBack) controls.set('Previous step', () => presenter.controls.back());
+    if (links.includes('undo')) controls.set('Undo', () => presenter.controls.undo());
+    if (steps?.action === 'crash')
+      controls.set('Read without a crash', () => presenter.controls.readBack());
     if (steps?.exitLabel)
       controls.set(steps.exitLabel, () => this.#app.playing.stepper.leave(true));
-    if (!steps) controls.set('Step through a read', () => presenter.showRead());
+    if (!steps) controls.set('Step through a read', () => presenter.controls.showRead());
   }
 
   #sandboxScreen(): SandboxScreen {
@@ -211,7 +212,7 @@ export class AppScreens {
       headline: caption.headline,
       detail: `${caption.detail} ${caption.prompt ?? ''}`.trim(),
       steps: steps?.items.map(({ label, isCurrent }) => (isCurrent ? `[${label}]` : label)) ?? [],
-      ...this.#show(picture, (act) => presenter.act(act)),
+      ...this.#show(picture, (act) => presenter.controls.act(act)),
     };
   }
 

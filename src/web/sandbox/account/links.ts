@@ -17,7 +17,7 @@ export const LINKS: readonly Link[] = [
     isOffered: ({ player, hasReplayButton }) => !hasReplayButton && canReplay(player.run()),
     run: ({ presenter }) => {
       focusMainButton();
-      void presenter.watch();
+      void presenter.controls.watch();
     },
   },
   {

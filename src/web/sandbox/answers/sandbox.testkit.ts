@@ -36,7 +36,7 @@ export function openSandbox(run: Run = createHomeRun(), at = HOME_START_POSITION
     ...screen,
     caption: () => presenter.screen().caption,
     async act(...acts: readonly Act[]) {
-      for (const act of acts) await presenter.act(act);
+      for (const act of acts) await presenter.controls.act(act);
     },
     async wait(us: number) {
       player.seek(endOfInstant(player.position().timeUs + us));

@@ -87,7 +87,7 @@ it('reports a repair that the wait for a new replica passes, and answers the nex
     'wait.created',
   ]);
   expect(seen().detail).toContain('A3 has replaced A1');
-  await presenter.act({ op: 'read', target: 'R2' });
+  await presenter.controls.act({ op: 'read', target: 'R2' });
   expect(seen().id).toMatch(/^act\./);
 });
 
@@ -171,7 +171,7 @@ it('with the tools, builds no view for steady frames, but paces a failover', asy
   expect(player.shownUs()).toBeGreaterThan(fromUs);
   expect(view).not.toHaveBeenCalled();
   view.mockRestore();
-  await presenter.act({ op: 'crash', target: 'W' });
+  await presenter.controls.act({ op: 'crash', target: 'W' });
   wait(22);
   expect(seen().id).toBe('cluster.promoted');
 });

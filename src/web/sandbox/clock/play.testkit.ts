@@ -39,7 +39,7 @@ export async function play(script: Script, reducedMotion = false, run = createHo
     if (typeof step === 'number') wait(step);
     else if (typeof step === 'string') await screen.click(step);
     else if ('link' in step) follow(step.link);
-    else await presenter.act(step);
+    else await presenter.controls.act(step);
   }
   return { ...screen, phases, wait, follow };
 }

@@ -66,7 +66,7 @@ it('does not slow under load', async () => {
   const run = createHomeRun();
   const workload = { ...run.scenario.config.workload, perSecond: 2_000 };
   const screen = await playFrom(BEFORE_US.read);
-  await screen.presenter.act({ op: 'workload', workload });
+  await screen.presenter.controls.act({ op: 'workload', workload });
   screen.player.seek(endOfInstant(BEFORE_US.read + 10_000));
   screen.setHooks({ skipsIdleTime: () => false });
   screen.player.play();

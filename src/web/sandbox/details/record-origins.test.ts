@@ -31,7 +31,7 @@ it.each(VIEWPORTS)('puts a record’s target on its chip at $widthPx px', async 
     for (const x of [box.x + 1, right(box) - 1]) {
       const { id, lsn, ignoresTouch } = hitTargetAt(picture, x, center(box).y)!;
       expect([`A1.record-${lsn}`, ignoresTouch]).toEqual([chip.id, true]);
-      screen.presenter.showRecordOrigin(id, lsn!);
+      screen.presenter.controls.showRecordOrigin(id, lsn!);
       expect(screen.seen().claim).toEqual({ received: { node: 'A1', lsn } });
     }
   }

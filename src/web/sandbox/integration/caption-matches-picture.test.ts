@@ -307,8 +307,8 @@ it('draws a picture that matches the caption at every step of a write and the fo
     const presenter = new SandboxPresenter(handle);
     for (let k = 0; k < 10 && presenter.screen().steps?.action !== 'resume'; k++) {
       await (presenter.screen().steps?.action === 'crash'
-        ? presenter.readBack()
-        : presenter.forward());
+        ? presenter.controls.readBack()
+        : presenter.controls.forward());
       const screen = presenter.screen();
       const name = screen.steps?.items.find(({ isCurrent }) => isCurrent)?.label ?? '';
       reached.add(name);

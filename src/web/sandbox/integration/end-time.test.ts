@@ -20,7 +20,7 @@ function playOn({ player, frames }: FirstScreen) {
 describe('an embed’s end time', () => {
   it.each(['forward', 'showRead'] as const)('holds after the statement of %s', async (step) => {
     const screen = openUntil();
-    await screen.presenter[step]();
+    await screen.presenter.controls[step]();
     expect(screen.player.run().interventions).not.toEqual([]);
     expect(playOn(screen)).toEqual({ isPlaying: false, timeUs: END_US });
   });

@@ -15,12 +15,12 @@ async function expectReadToSucceed(screen: FirstScreen): Promise<void> {
     id: 'cluster.below-read-quorum',
     claim: { liveSegments: 2 },
   });
-  await screen.presenter.showRead();
+  await screen.presenter.controls.showRead();
   expect(screen.seen().id).toBe('read.request');
   for (let left = 12; left > 0 && screen.seen().steps?.action === 'step'; left--)
     await screen.press();
   expect(screen.seen().id).toBe('result.plain');
-  await screen.presenter.back();
+  await screen.presenter.controls.back();
   expect(screen.seen().id).toBe('read.returned');
   expect(reopen(screen).seen()).toEqual(screen.seen());
 }
@@ -37,7 +37,7 @@ it.each(SURVIVORS)('shows a read when only %s and %s are left', async (...surviv
 it('says that a read needs a replica', async () => {
   const screen = openFirstScreen();
   await screen.click('R1', ...NODES.slice(2));
-  await screen.presenter.showRead();
+  await screen.presenter.controls.showRead();
   expect(screen.seen()).toMatchObject({
     id: 'notice.no-replica',
     steps: null,

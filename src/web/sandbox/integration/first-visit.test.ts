@@ -33,7 +33,7 @@ it('reconstructs a page during playback without moving any machine', () => {
 
 it('steps through the workload’s own read, and opens its node while it reconstructs', async () => {
   const screen = visit();
-  await screen.presenter.showRead();
+  await screen.presenter.controls.showRead();
   expect(screen.player.run().interventions).toEqual([]);
   const opened = [openedId(screen)];
   while (screen.seen().steps?.action === 'step') {
@@ -42,8 +42,8 @@ it('steps through the workload’s own read, and opens its node while it reconst
   }
   expect(opened).toEqual([undefined, 'B1', 'B1', undefined, undefined]);
   expect(screen.seen()).toMatchObject({ id: 'result.plain', claim: { valueRead: 'clock' } });
-  await screen.presenter.back();
-  await screen.presenter.back();
+  await screen.presenter.controls.back();
+  await screen.presenter.controls.back();
   expect(screen.seen().claim.served?.records).toBe(5);
   expect(reopen(screen).seen()).toEqual(screen.seen());
   screen.presenter.opened.choose(null);
@@ -61,7 +61,7 @@ it('reads the first write back', async () => {
 it('steps through a read at any time of the first two minutes', async () => {
   for (let timeUs = HOME_START_POSITION.timeUs; timeUs < 2_000_000; timeUs += 70_000) {
     const screen = openFirstScreen(createHomeRun(), endOfInstant(timeUs));
-    await screen.presenter.showRead();
+    await screen.presenter.controls.showRead();
     expect(screen.seen()).toMatchObject({
       id: 'read.request',
       claim: { pendingRead: { from: 'R1' } },

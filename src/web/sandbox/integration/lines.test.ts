@@ -32,7 +32,7 @@ async function linesOf(script: string): Promise<readonly string[]> {
   const lines: string[] = [];
   for (const move of script.split(' ')) {
     if (move === '.') await screen.press();
-    else if (move === 'read') await screen.presenter.showRead();
+    else if (move === 'read') await screen.presenter.controls.showRead();
     else await (move.startsWith('-') ? screen.drop(move.slice(1)) : screen.click(move));
     lines.push(...(await watch(screen)));
   }

@@ -65,12 +65,12 @@ describe('the track of a write', () => {
     const copy = withTrack(reopen(screen));
     expect([copy.seen(), copy.share()]).toEqual([between, screen.share()]);
     await screen.click('C1');
-    await screen.presenter.undo();
+    await screen.presenter.controls.undo();
     expect(screen.seen()).toEqual(between);
     await screen.press();
     expect(screen.seen().id).toBe('step.quorum');
     screen.drag(0.6);
-    await screen.presenter.back();
+    await screen.presenter.controls.back();
     expect(screen.seen().id).toBe('step.stored');
   });
 
@@ -147,7 +147,7 @@ describe('the track of a write', () => {
 
 it('a read has a track, which gains a retry when its node is killed', async () => {
   const screen = openHome();
-  await screen.presenter.showRead();
+  await screen.presenter.controls.showRead();
   expect(screen.sweep()).toContain('between.page-travels');
   screen.drag(0.05);
   await screen.click(screen.presenter.screen().model.flights.at(-1)!.toHost);
@@ -200,7 +200,7 @@ it('any drags, kills and restarts leave a track whose captions are true', async 
     fc.array(move, { minLength: 1, maxLength: 4 }),
     async (reads, moves) => {
       const screen = openHome();
-      await (reads ? screen.presenter.showRead() : screen.press());
+      await (reads ? screen.presenter.controls.showRead() : screen.press());
       for (const [percent, id] of moves) {
         screen.drag(percent / 100);
         await screen.click(id);

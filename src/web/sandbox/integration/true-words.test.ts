@@ -37,7 +37,7 @@ it('does not follow a lost word into a page', async () => {
   await screen.press();
   await screen.click('A1', 'B1', 'C1');
   await pressTo(screen, /committed/);
-  await screen.presenter.readBack();
+  await screen.presenter.controls.readBack();
   await pressTo(screen, /^result/);
   await screen.click('A1', 'A2', 'B1', 'B2', 'C1', 'C2', 'W');
   expect((await pressTo(screen)).at(-1)).toBe('coalescing.annulled');
@@ -46,9 +46,9 @@ it('does not follow a lost word into a page', async () => {
 it('says that a node which is behind refuses a replica’s read', async () => {
   const screen = openHome();
   await screen.press();
-  await screen.presenter.act({ op: 'partition', from: ['W'], to: ['B1', 'B2'], on: true });
+  await screen.presenter.controls.act({ op: 'partition', from: ['W'], to: ['B1', 'B2'], on: true });
   await pressTo(screen, /committed/);
-  await screen.presenter.readBack();
+  await screen.presenter.controls.readBack();
   expect(await pressTo(screen, /returned/)).toContain('read.node-behind');
   expect(screen.seen().detail).toContain('refuses');
 });

@@ -52,15 +52,15 @@ function operate(test: TestApp) {
       }
       return track.steps.map(({ label }) => label);
     },
-    next: () => settle(presenter.forward()),
-    kill: (target: string) => settle(presenter.act({ op: 'crash', target })),
+    next: () => settle(presenter.controls.forward()),
+    kill: (target: string) => settle(presenter.controls.act({ op: 'crash', target })),
     stepThrough: (index = -1) =>
       settle(app.stepThrough(app.sqlRunner.interventionOf(entries().at(index)!.id)!)),
     /** Returns the captions from here to the last step. */
     async walk() {
       const captions = [seen()];
       while (presenter.screen().steps?.action !== 'return' && captions.length < MAX_STEPS) {
-        await settle(presenter.forward());
+        await settle(presenter.controls.forward());
         captions.push(seen());
       }
       return { ids: captions.map(({ id }) => id), captions, last: captions.at(-1)! };
@@ -274,7 +274,7 @@ describe('the way back to the SQL', () => {
     await page.next();
     await page.kill('W');
     expect((await page.walk()).last.id).toBe('failover.write-lost');
-    if (undoes) await page.settle(page.presenter.undo());
+    if (undoes) await page.settle(page.presenter.controls.undo());
     await page.settle(page.app.lessons.exit());
     const lost = [expect.objectContaining({ kind: 'problem' }), UNDONE_OUTCOME];
     expect(page.outcomes()).toEqual(undoes ? outcomes : lost);
@@ -283,7 +283,7 @@ describe('the way back to the SQL', () => {
   it('returns to the SQL when the statement itself is undone', async () => {
     const page = await openWorkbench(UPDATE);
     await page.stepThrough();
-    await page.settle(page.presenter.undo());
+    await page.settle(page.presenter.controls.undo());
     expect(page.app.playing.stepper.isActive()).toBe(false);
     expect(page.player.run().interventions).toEqual([]);
   });

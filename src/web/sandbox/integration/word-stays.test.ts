@@ -22,7 +22,7 @@ async function read(screen: FirstScreen, afterMs = 0) {
   const { stepper, player, presenter, seen } = screen;
   stepper.stop();
   player.seek(endOfInstant(player.position().timeUs + millis(afterMs)));
-  await presenter.showRead();
+  await presenter.controls.showRead();
   while (seen().steps?.action === 'step') await screen.press();
   expect(reopen(screen).seen()).toEqual(seen());
   return seen();

@@ -154,7 +154,7 @@ it('shows a cache hit, and coalesces in an idle cluster', async () => {
 it('says that a replica lags, and offers to read again', async () => {
   const screen = openHome();
   await screen.press(2);
-  await screen.presenter.act({ op: 'partition', from: ['W'], to: ['R1'], on: true });
+  await screen.presenter.controls.act({ op: 'partition', from: ['W'], to: ['R1'], on: true });
   await readBack(screen);
   expect(screen.seen()).toMatchObject({
     id: 'result.lagging',
@@ -300,7 +300,7 @@ it('continues a link of release 1.0 to the result, and steps back into its write
   await checkedPress(screen);
   const word = valueRead(screen);
   expect(screen.seen()).toMatchObject({ id: 'result.plain', claim: { valueRead: word } });
-  for (let step = 0; step < 5; step++) await screen.presenter.back();
+  for (let step = 0; step < 5; step++) await screen.presenter.controls.back();
   expect(screen.seen().id).toBe('step.committed');
   await readBack(screen);
   expect(screen.seen()).toMatchObject({ id: 'result.kept', claim: { valueRead: word } });
@@ -312,7 +312,7 @@ it('undoes the crash, and not the read-back, after stepping has ended', async ()
   await screen.click('W');
   await readBack(screen);
   screen.stepper.stop();
-  await screen.presenter.undo();
+  await screen.presenter.controls.undo();
   expect(screen.player.run().interventions.map(({ act }) => act.op)).toEqual([
     'reserve-row',
     'sql',
@@ -322,7 +322,9 @@ it('undoes the crash, and not the read-back, after stepping has ended', async ()
 it('follows the same UPDATE under another quorum', async () => {
   const screen = openHome();
   await readBack(screen);
-  await screen.presenter.replaceRun(withQuorum(screen.player.run(), QUORUM_OPTIONS[1]![1]));
+  await screen.presenter.controls.replaceRun(
+    withQuorum(screen.player.run(), QUORUM_OPTIONS[1]![1]),
+  );
   expect(screen.seen()).toMatchObject({ id: 'step.in-memory', claim: { writtenValue: 'hello' } });
   await readBack(screen);
   expect(screen.player.run().interventions).toHaveLength(3);
@@ -343,7 +345,7 @@ it('undoes a kill at every step', async () => {
     for (const id of ['W', 'R1', 'B1']) {
       await screen.click(id);
       expect([screen.seen().claim.down, screen.seen().claim.unreachable].flat()).toContain(id);
-      await screen.presenter.undo();
+      await screen.presenter.controls.undo();
       expect(screen.seen()).toEqual(before);
     }
   });
@@ -362,10 +364,10 @@ const SEQUENCES = fc.sample(
 );
 
 async function makeMove(screen: FirstScreen, name: string): Promise<void> {
-  if (name === 'back') await screen.presenter.back();
+  if (name === 'back') await screen.presenter.controls.back();
   else if (name === 'drop') await screen.drop('B1', 'C2');
   else if (name === 'undo')
-    await (screen.presenter.screen().links.includes('undo') && screen.presenter.undo());
+    await (screen.presenter.screen().links.includes('undo') && screen.presenter.controls.undo());
   else if (name !== 'next') await screen.click(name);
   else if (screen.seen().steps?.action !== 'resume') await checkedPress(screen);
 }

@@ -63,7 +63,7 @@ it('follows an added replica until it is ready', async () => {
 it('plays to the first consequence by itself, and stays at the start after Previous', async () => {
   const { watch, settle, screen, presenter } = await open(CLICKS, 310, false);
   const ids = [];
-  for (const press of [watch, () => presenter.back()]) {
+  for (const press of [watch, () => presenter.controls.back()]) {
     await press();
     for (let frame = 0; frame < 60; frame++) await settle();
     ids.push(screen().caption.id);
@@ -75,7 +75,7 @@ it.each([false, true])('answers an act in a comparison (in its replay: %s)', asy
   const { app, player, presenter, screen, settle, watch, next } = await open(CLICKS, 310);
   await settle(leaveOut(app.playing, listActions(player.run())[2]!));
   if (isReplay) for (const press of [watch, next]) await press();
-  await settle(presenter.act(kill('C2')));
+  await settle(presenter.controls.act(kill('C2')));
   expect(screen().isSummary).toBeUndefined();
   expect(screen().links).toContain('undo');
   expect(screen().caption.detail.includes('three later actions')).toBe(isReplay);
@@ -92,7 +92,7 @@ it.each<Act>([kill('C2'), { op: 'sql', session: 1, endpoint: 'W', statements: []
     expect(screen().links).toContain('undo');
     player.seek(endOfInstant(1_000));
     expect(screen().caption.detail).not.toContain('Undo');
-    await settle(presenter.undo());
+    await settle(presenter.controls.undo());
     player.seek(endOfInstant(240_000));
     expect(screen().caption.detail).not.toContain('Undo');
   },

@@ -53,7 +53,7 @@ describe('the summary', () => {
   it.each<[string, (page: Page) => unknown]>([
     ['Play', ({ player }) => player.play()],
     ['a seek', ({ player }) => player.seek(endOfInstant(500_000))],
-    ['a kill', ({ presenter }) => presenter.act(kill('A1'))],
+    ['a kill', ({ presenter }) => presenter.controls.act(kill('A1'))],
   ])('ends with %s', async (_, action) => {
     const page = await receive(LINK);
     await action(page);
@@ -65,7 +65,7 @@ describe('the summary', () => {
     const { app, player, presenter, screen, settle } = await receive(LINK);
     await settle(leaveOut(app.playing, listActions(player.run())[0]!));
     player.play();
-    await settle(presenter.act(kill('A1')));
+    await settle(presenter.controls.act(kill('A1')));
     expect(screen().caption.id).toBe('cluster.nodes-down');
   });
 
@@ -132,8 +132,8 @@ describe('a replay', () => {
     await watch();
     expect(await next()).toEqual(['Killed zone C.']);
     const arrived = [player.position(), screen().caption];
-    await presenter.back();
-    await settle(Promise.all([presenter.forward(), presenter.forward()]));
+    await presenter.controls.back();
+    await settle(Promise.all([presenter.controls.forward(), presenter.controls.forward()]));
     expect([player.position(), screen().caption]).toEqual(arrived);
   });
 
@@ -255,7 +255,7 @@ describe('a replay that is left alone', () => {
   it('does not go on after a kill at a stop', async () => {
     const page = await openAnimating();
     await wait(page, 3_000);
-    await page.presenter.act(kill('A1'));
+    await page.presenter.controls.act(kill('A1'));
     const at = page.player.position();
     await page.settle(page.frames.advance(12_000, 1_000));
     expect([page.player.position(), page.screen().steps]).toEqual([at, null]);
@@ -267,7 +267,7 @@ describe('in mid-replay', () => {
   async function openMoving(): Promise<Page> {
     const page = await receive(LINK, false);
     await page.watch();
-    void page.presenter.forward();
+    void page.presenter.controls.forward();
     for (let frame = 0; frame < 10; frame++) await page.settle();
     expect(page.screen().caption.id).toBe('replay.moving');
     return page;
@@ -296,9 +296,9 @@ describe('in mid-replay', () => {
 
   it('a kill says which actions it replaces, and Undo restores them', async () => {
     const { presenter, player, screen } = await openMoving();
-    await presenter.act(kill('A1'));
+    await presenter.controls.act(kill('A1'));
     expect(screen().caption.detail).toContain('two later actions');
-    await presenter.undo();
+    await presenter.controls.undo();
     expect(player.run().interventions).toEqual(RUN.interventions);
   });
 
@@ -306,7 +306,7 @@ describe('in mid-replay', () => {
     const page = await openMoving();
     await page.settle(leaveOut(page.app.playing, listActions(page.player.run())[0]!));
     expect(page.screen().caption.headline).toMatch(/^Without/);
-    await page.settle(page.presenter.undo());
+    await page.settle(page.presenter.controls.undo());
     expectSummary(page);
   });
 

@@ -63,8 +63,8 @@ export async function mountRecipient(test: TestApp) {
     firstCaption,
     settle,
     screen: () => presenter.screen(),
-    watch: () => settle(presenter.watch()),
-    next: () => settle(presenter.forward()),
+    watch: () => settle(presenter.controls.watch()),
+    next: () => settle(presenter.controls.forward()),
     falseClaims() {
       const { caption, moment } = presenter.screen();
       return findRunMismatches(caption.claim, { ...moment, run: player.run() });

@@ -20,21 +20,21 @@ const RUN = scriptedRun([
 
 const MOVES: Readonly<Record<string, (page: Page, choose: Choose) => unknown>> = {
   async act({ presenter, player, screen }, choose) {
-    await presenter.act(choose(offeredActs(player.view())));
+    await presenter.controls.act(choose(offeredActs(player.view())));
     expect(screen().isSummary).toBeUndefined();
   },
   seek: ({ player }, choose) => player.seek(endOfInstant(choose([10_000, 90_000, 250_000]))),
   play: ({ player }) => player.play(),
-  watch: ({ presenter }) => presenter.watch(),
-  forward: ({ presenter }) => presenter.forward(),
+  watch: ({ presenter }) => presenter.controls.watch(),
+  forward: ({ presenter }) => presenter.controls.forward(),
   // The next move interrupts the replay's animation.
   async watchAndPress({ presenter }) {
-    await presenter.watch();
-    if (presenter.screen().replayEntry !== undefined) void presenter.forward();
+    await presenter.controls.watch();
+    if (presenter.screen().replayEntry !== undefined) void presenter.controls.forward();
   },
-  back: ({ presenter }) => presenter.back(),
+  back: ({ presenter }) => presenter.controls.back(),
   escape: ({ app }) => app.lessons.exit(),
-  undo: ({ presenter }) => presenter.undo(),
+  undo: ({ presenter }) => presenter.controls.undo(),
   redo: ({ player }) => player.redo(),
   toggle({ app, player }, choose) {
     const action = choose(listActions(player.run()));

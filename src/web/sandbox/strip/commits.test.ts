@@ -103,7 +103,7 @@ describe('a dot’s write', () => {
     const run = scriptedRun(script);
     const commit = stripOf(run, 900).firstAfter(fromMs);
     const page = await receive(linkTo(run, 900));
-    await page.settle(page.presenter.showWrite(commit.arrivalCount!));
+    await page.settle(page.presenter.controls.showWrite(commit.arrivalCount!));
     return { ...page, commit, run: page.player.run() };
   }
 
@@ -140,9 +140,9 @@ describe('a dot’s write', () => {
 
   it('says that a kill has replaced the later actions, which Undo restores', async () => {
     const { player, presenter, run, screen, settle } = await stepThroughDot();
-    await settle(presenter.act({ op: 'crash', target: 'B1' }));
+    await settle(presenter.controls.act({ op: 'crash', target: 'B1' }));
     expect(screen().caption.detail).toContain('replaced one later action');
-    await settle(presenter.undo());
+    await settle(presenter.controls.undo());
     expect(player.run()).toEqual(run);
     expect(screen().caption.detail).not.toContain('replaced');
   });
@@ -161,7 +161,9 @@ describe('a dot’s write', () => {
     const [selection, count] = [app.playing.stepSelection.getState(), player.count()];
     player.seek(endOfInstant(millis(400)));
     await settle(player.settled());
-    await settle(presenter.showWrite(stripOf(player.run(), 400).firstAfter(215).arrivalCount!));
+    await settle(
+      presenter.controls.showWrite(stripOf(player.run(), 400).firstAfter(215).arrivalCount!),
+    );
     expect([app.playing.stepSelection.getState(), player.count()]).toEqual([selection, count]);
   });
 });

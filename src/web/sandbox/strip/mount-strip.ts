@@ -88,7 +88,7 @@ class Strip {
 
     this.stepButton = new StepButton(slider, ({ arrivalCount }) => {
       focusMainButton();
-      if (arrivalCount) void presenter.showWrite(arrivalCount);
+      if (arrivalCount) void presenter.controls.showWrite(arrivalCount);
     });
     this.#tooltip.before(this.stepButton.root);
 

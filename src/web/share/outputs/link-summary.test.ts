@@ -54,12 +54,18 @@ it.each<[string, boolean, string, LinkOptions?, ((tab: Tab) => unknown)?]>([
     true,
     OUTAGE,
     {},
-    ({ presenter }) => presenter.act({ op: 'crash', target: 'W' }),
+    ({ presenter }) => presenter.controls.act({ op: 'crash', target: 'W' }),
   ],
   ['the beginning', false, OUTAGE, { start: 'beginning' }],
   ['a moment before the actions', false, momentLink(2_900, KILLED)],
-  ['a step', false, OUTAGE, {}, ({ presenter }) => presenter.forward()],
-  ['a step that plays', true, OUTAGE, { start: 'playing' }, ({ presenter }) => presenter.forward()],
+  ['a step', false, OUTAGE, {}, ({ presenter }) => presenter.controls.forward()],
+  [
+    'a step that plays',
+    true,
+    OUTAGE,
+    { start: 'playing' },
+    ({ presenter }) => presenter.controls.forward(),
+  ],
   ['a selected record', false, OUTAGE, {}, selectRecord],
   ['a record that the link omits', true, OUTAGE, ONLY_RUN, selectRecord],
 ])('agrees with the recipient’s screen for %s', async (_, hasSummary, hash, options, use) => {
@@ -107,6 +113,6 @@ it('says which outputs omit the account, a comparison or the replay', async () =
   expect(partial()).toEqual(['embed', 'image', 'video']);
   await finish(tab, withoutFirst(tab));
   expect(partial()).toEqual(['embed', 'image', 'video', 'data']);
-  await finish(tab, tab.presenter.watch());
+  await finish(tab, tab.presenter.controls.watch());
   expect(partial()).toEqual(['link', 'page', 'embed', 'image', 'video', 'data']);
 });

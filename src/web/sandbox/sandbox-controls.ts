@@ -1,0 +1,136 @@
+import type { PlayerHandle } from '../../app/player/create-player.ts';
+import { undoLastAction } from '../../app/run/undo-last-action.ts';
+import { whyActIsNoOp } from '../../scenario/acts/preconditions.ts';
+import { latestWord } from '../../scenario/acts/written-words.ts';
+import type { Run } from '../../scenario/run.ts';
+import { type Act, type DropAct, isDropAct } from '../../sim/aurora/intervention.ts';
+import type { Lsn } from '../../sim/database/ids.ts';
+import { endOfInstant } from '../../sim/engine/time.ts';
+import { isNodeReachable, runningReplicas } from '../../status/components/nodes.ts';
+import { answerAct } from './answers/answer-act.ts';
+import { captionOfAnswer, isWriteBlocked } from './answers/answer-caption.ts';
+import { findLatestAct } from './answers/latest-act.ts';
+import type { NoticeState } from './captions/notice-state.ts';
+import { NO_READ_CAPTION, NO_REPLICA_CAPTION, NO_WRITE_CAPTION } from './captions/notices.ts';
+import type { DetailsLoader } from './details/details-loader.ts';
+import { loadedDetails } from './details/load-details.ts';
+import type { OpenedChoice } from './opened-choice.ts';
+import type { AccountScreens } from './replay/account-screens.ts';
+
+/** The state that the controls change, apart from the run. */
+interface PageState {
+  readonly opened: OpenedChoice;
+  readonly notice: NoticeState;
+  readonly loader: DetailsLoader;
+  readonly account: AccountScreens | null;
+}
+
+/** What the sandbox's buttons, links and picture do when they are clicked. */
+export class SandboxControls {
+  readonly #handle: PlayerHandle;
+  readonly #page: PageState;
+
+  constructor(handle: PlayerHandle, page: PageState) {
+    this.#handle = handle;
+    this.#page = page;
+  }
+
+  watch = async (): Promise<void> => this.#page.account?.watch();
+
+  /** Starts stepping, or runs the current step's main action. */
+  async forward(): Promise<void> {
+    if (this.#handle.stepper.replay) return this.#page.account?.move(1);
+    if (!loadedDetails() && !(await this.#page.loader.load())) return;
+    // A machine that the user has closed stays closed only for the current step, so that a later
+    // read can open one again.
+    if (this.#page.opened.value === null) this.#page.opened.choose(undefined);
+    if (!(await this.#handle.stepper.forward())) this.#page.notice.show(NO_WRITE_CAPTION);
+  }
+
+  async showRead(): Promise<void> {
+    if (!loadedDetails() && !(await this.#page.loader.load())) return;
+    this.#page.opened.choose(undefined);
+    const { player } = this.#handle;
+    const hasWord = latestWord(player.run(), player.position());
+    if (!hasWord && !runningReplicas(player.view()).some(isNodeReachable))
+      this.#page.notice.show(NO_REPLICA_CAPTION);
+    else if (!(await this.#handle.stepper.followRead())) this.#page.notice.show(NO_READ_CAPTION);
+  }
+
+  /** Steps through an earlier write, given the event in which its statement arrived. */
+  async showWrite(arrivalCount: number): Promise<void> {
+    if (!loadedDetails() && !(await this.#page.loader.load())) return;
+    this.#handle.stepper.replay?.leave(false);
+    this.#page.opened.choose(undefined);
+    await this.#handle.stepper.followPastWrite(arrivalCount);
+  }
+
+  async readBack(): Promise<void> {
+    if (!(await this.#handle.stepper.readBack())) this.#page.notice.show(NO_READ_CAPTION);
+  }
+
+  async back(): Promise<void> {
+    const { stepper } = this.#handle;
+    return stepper.replay ? this.#page.account?.move(-1) : stepper.back();
+  }
+
+  async act(act: Act): Promise<void> {
+    const { stepper } = this.#handle;
+    if (stepper.isActive()) return this.#actWhileStepping(act);
+    if (isDropAct(act)) return this.#dropAndFollow(act);
+    this.#execute(act);
+  }
+
+  /** Returns false, after saying why, if the player refuses the act. */
+  #execute(act: Act): boolean {
+    const { player } = this.#handle;
+    const run = player.run();
+    const message = player.executeAct(act);
+    if (player.run() === run) this.#page.notice.refuse(message);
+    return player.run() !== run;
+  }
+
+  /** The steps answer kills, restarts and drops. Any other act is answered until the next step. */
+  async #actWhileStepping(act: Act): Promise<void> {
+    const { player, stepper } = this.#handle;
+    const run = player.run();
+    await stepper.act(act);
+    const reason = player.run() === run && whyActIsNoOp(() => player.view(), act);
+    if (reason) return this.#page.notice.refuse(reason);
+    const latest = !stepper.moment()?.act && findLatestAct(player, (each) => each === act);
+    if (!latest) return;
+    const answer = answerAct(act, latest);
+    this.#page.notice.show(
+      captionOfAnswer(isWriteBlocked(latest.view) ? { ...answer, effect: '' } : answer),
+    );
+  }
+
+  /** Pauses, because playback would pass over what the lost message changes. */
+  async #dropAndFollow(act: DropAct): Promise<void> {
+    const { player, stepper } = this.#handle;
+    player.pause();
+    await stepper.followDrop(async () => {
+      if (!this.#execute(act)) return false;
+      if (!loadedDetails() && !(await this.#page.loader.load())) return false;
+      return !player.isPlaying() && !stepper.isActive();
+    });
+  }
+
+  async undo(): Promise<void> {
+    const { player, stepper } = this.#handle;
+    if (stepper.isActive()) return stepper.undo();
+    undoLastAction(player);
+  }
+
+  /** Replays to the same time with other settings, such as another quorum rule. */
+  async replaceRun(run: Run): Promise<void> {
+    const { player, stepper } = this.#handle;
+    if (stepper.isActive()) await stepper.replaceRun(run);
+    else player.replaceRun(run, endOfInstant(player.position().timeUs));
+  }
+
+  showRecordOrigin(targetId: string, lsn: Lsn): void {
+    this.#page.notice.clear();
+    this.#handle.recordSelection.select(targetId, lsn);
+  }
+}

@@ -7,7 +7,7 @@ import { findSlowedGroup, reachableSegments } from './reachability.ts';
 import { workloadClients } from './writer-conditions.ts';
 
 /** Longer than a retransmission, a retried page read or a round of gossip normally takes. */
-const OVERDUE_US = 500_000;
+export const OVERDUE_US = 500_000;
 
 export function* databaseConditions(view: ClusterView, writer: InstanceView): Generator<Condition> {
   const { id, undoOverflow, undoHeldBy, blockingLock } = writer;

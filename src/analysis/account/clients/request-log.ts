@@ -9,7 +9,7 @@ import { type Series, withChange, withSample } from './series.ts';
 /** About the median wait for a commit in a healthy cluster with the default latencies. */
 const NOMINAL_WAIT_US = 1_100;
 /** A stall of this length is an outage even in a cluster that looks healthy. */
-const WRITE_LIMIT_US = millis(50);
+export const WRITE_LIMIT_US = millis(50);
 /** A scan that fetches many pages takes longer than any commit. */
 const READ_LIMIT_US = millis(250);
 /** A request that queues for a pooled connection or for CPU takes far longer, and still succeeds. */

@@ -1,21 +1,19 @@
+import { deepEqual } from '../../../scenario/json-values.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import { isSegment } from '../../../sim/aurora/cluster/cluster.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
-import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
 import type { World } from '../../../sim/aurora/view/view-actors.ts';
 import { clientOfSession } from '../../../sim/database/statements/connections.ts';
 import { AppendLog } from '../../../sim/engine/containers/append-log.ts';
 import { comparePositions, type Position } from '../../../sim/engine/time.ts';
+import { findCondition } from '../../../status/cluster/condition.ts';
 import { positionOf } from '../../history/step.ts';
 import { isRequest } from '../actions/list-actions.ts';
 import { type AppliedAct, ClusterHistory } from './cluster-history.ts';
 import { type ClusterState, readClusterState } from './cluster-state.ts';
 import { type ConsoleSession, followSession, type SqlResult, submit } from './console-session.ts';
 import { hostOf, type Milestone, milestoneOf } from './milestones.ts';
-
-/** Reading a state visits every group, so the repair of a large volume is read only now and then. */
-const MAX_GROUPS_READ_AT_ONCE = 16;
-const EVENTS_PER_GROUP_READ = 20;
+import { StateSchedule } from './state-schedule.ts';
 
 /** Records the cluster's side of a run. It takes every event once, and never amends a fact. */
 export class ClusterRecorder {
@@ -29,8 +27,7 @@ export class ClusterRecorder {
   #sessions = new Map<string, ConsoleSession>();
   /** The repeating milestones that have been recorded since the latest act. */
   #seen = new Set<string>();
-  /** The number of the event from which the state must be read again. */
-  #dueCount = Number.POSITIVE_INFINITY;
+  #schedule = new StateSchedule();
 
   /** Takes the world before its first event. */
   constructor(source: World | ClusterRecorder) {
@@ -42,25 +39,25 @@ export class ClusterRecorder {
     copy.#logs = { ...this.#logs };
     copy.#sessions = new Map(this.#sessions);
     copy.#seen = new Set(this.#seen);
-    copy.#dueCount = this.#dueCount;
+    copy.#schedule = this.#schedule.copy();
     return copy;
   }
 
   read(event: AuroraEvent, world: World): void {
-    const { envelope, count } = event;
+    const { envelope } = event;
     if (envelope.type === 'INTERVENTION')
       this.#readAct(envelope.message.intervention.act, event, world);
     if (this.#sessions.size > 0) this.#readConsole(event);
-    if (envelope.type === 'MEMBERSHIP' && envelope.to === this.#state.writer) this.#readSoon(count);
     for (const note of event.notes) {
-      this.#watchState(note, event);
       const milestone = milestoneOf(note, world);
       if (milestone) this.#addMilestone({ ...milestone, at: positionOf(event) });
     }
     // A zone fails in many events of one microsecond, and only their result matters.
-    if (count < this.#dueCount || world.hasMessageDue()) return;
-    this.#logs.states = this.#logs.states.push(readClusterState(world));
-    this.#dueCount = Number.POSITIVE_INFINITY;
+    if (!this.#schedule.advance(event, this.#state) || world.hasMessageDue()) return;
+    const state = readClusterState(world, this.#state);
+    if (this.#schedule.isRequired || !deepEqual(state, { ...this.#state, at: state.at }))
+      this.#logs.states = this.#logs.states.push(state);
+    this.#schedule.markRead(state);
   }
 
   /** Returns what a recorder that stopped at `until` would hold. */
@@ -89,55 +86,25 @@ export class ClusterRecorder {
     const machine = isSegment(target) ? hostOf(world, target) : target;
     this.#logs.acts = acts.push({ at: positionOf(event), index: acts.length, machine });
     this.#seen.clear();
-    if (!isRequest(act)) this.#dueCount = 0;
+    if (!isRequest(act)) this.#schedule.readNow();
     if (act.op !== 'sql') return;
     const client = clientOfSession(act.session);
     this.#sessions.set(client, submit(this.#sessions.get(client), act, acts.length));
   }
 
   #readConsole(event: AuroraEvent): void {
+    const isLocked = !!findCondition(this.#state, 'row-lock');
+    // The workload's own transactions wait for each other all the time, but only briefly.
+    const mayBeLocked =
+      event.notes.some(({ type }) => type === 'lock-wait') &&
+      [...this.#sessions.values()].some(({ inTransaction }) => inTransaction);
+    if (mayBeLocked && !isLocked) this.#schedule.readSoon(event, this.#state);
     const session = this.#sessions.get(event.envelope.to);
     if (!session) return;
     const [next, result] = followSession(session, event);
     this.#sessions.set(event.envelope.to, next);
+    if (result && (isLocked || next.inTransaction)) this.#schedule.readSoon(event, this.#state);
     if (result) this.#logs.sqlResults = this.#logs.sqlResults.push(result);
-  }
-
-  #watchState(note: AuroraNote, { count }: AuroraEvent): void {
-    switch (note.type) {
-      case 'node':
-      case 'instance':
-      case 'cache-kept':
-      case 'simulated-fault':
-      case 'writer-patch':
-      case 'epoch-raised':
-      case 'volume-opened':
-      case 'fenced':
-      case 'geometry':
-        this.#dueCount = 0;
-        break;
-      case 'hydrated':
-      case 'geometry-learnt':
-      case 'write-quorum-regained':
-        this.#readSoon(count);
-        break;
-      case 'membership-adopted':
-        if (!isSegment(note.actor)) this.#readSoon(count);
-        break;
-      // Random loss makes gaps all the time, and is their explanation.
-      case 'gap-found':
-        if (this.#state.lossPpm === 0) this.#readSoon(count);
-        break;
-      case 'segment-state':
-        if (this.#state.lagging.length > 0) this.#readSoon(count);
-        break;
-      default:
-    }
-  }
-
-  #readSoon(count: number): void {
-    const extraGroups = Math.max(0, this.#state.groupCount - MAX_GROUPS_READ_AT_ONCE);
-    this.#dueCount = Math.min(this.#dueCount, count + extraGroups * EVENTS_PER_GROUP_READ);
   }
 
   #addMilestone(milestone: Milestone): void {

@@ -1,22 +1,27 @@
 /** Matches each stop that clients experienced with the states of the cluster that explain it. */
-import { endOfInstant, type Micros, millis, type Position } from '../../../sim/engine/time.ts';
+import {
+  comparePositions,
+  endOfInstant,
+  type Micros,
+  millis,
+  type Position,
+} from '../../../sim/engine/time.ts';
+import { type Condition, findCondition } from '../../../status/cluster/condition.ts';
 import type { Stretch } from '../clients/experience.ts';
+import { WRITE_LIMIT_US } from '../clients/request-log.ts';
 import { countUntil, type Series } from '../clients/series.ts';
 import type { ClusterHistory } from './cluster-history.ts';
-import type { Blocker, ClusterState } from './cluster-state.ts';
+import { blocksAllWrites, type ClusterState, isBlocked, lacksWriter } from './cluster-state.ts';
+import { divideOutage, findStallCause, type OutagePart } from './outage-parts.ts';
 
 export interface Outage extends Stretch {
   /**
-   * When its cause arose. That can be long before the first write that waits, or just after that
-   * write was sent.
+   * When its first cause arose. That can be long before the first write that waits, or just after
+   * that write was sent.
    */
   readonly onset: Position;
-  /** The states in which no write could commit. Lost messages can stop writes without any. */
-  readonly blocked: readonly ClusterState[];
-  /** The state when the wait became an outage. */
-  readonly state: ClusterState;
-  /** True if the user dropped a message around the time that it began. */
-  readonly followsDrop: boolean;
+  /** In the order of their onsets. */
+  readonly parts: readonly OutagePart[];
 }
 
 /** A fault this soon after a write was sent can still catch it. */
@@ -24,52 +29,82 @@ const IN_FLIGHT_US = millis(3);
 /** A drop that waits for a node's next message has met one within this time. */
 const ARMED_DROP_US = millis(200);
 
-export const isBlocked = ({ blockers }: ClusterState): boolean => blockers.length > 0;
+/** The part of an outage that comes before any blocker. */
+function stallPart(stretch: Stretch, toUs: Micros, history: ClusterHistory): OutagePart {
+  const { fromUs, evidentUs = fromUs } = stretch;
+  const states = history.statesDuring(endOfInstant(evidentUs), { timeUs: toUs, n: 0 });
+  const condition = states.map(findStallCause).find(Boolean);
+  const drop = history.next('drop', '', endOfInstant(fromUs - ARMED_DROP_US));
+  const followsDrop = drop && drop.at.timeUs <= fromUs + IN_FLIGHT_US;
+  const act = history.actBefore(endOfInstant(Math.min(fromUs + IN_FLIGHT_US, toUs)));
+  return {
+    cause: followsDrop && condition?.kind !== 'message-loss' ? 'drop' : (condition ?? 'unknown'),
+    onset: act && act.at.timeUs >= fromUs ? act.at : endOfInstant(fromUs),
+    states,
+    fromUs,
+    toUs,
+    isOpen: stretch.isOpen && toUs === stretch.toUs,
+  };
+}
 
-function findOnset(
-  { fromUs, toUs, evidentUs = toUs }: Stretch,
-  first: ClusterState | undefined,
+/** `quietUs` is when the last write before the outage ended. */
+function findParts(
+  stretch: Stretch,
+  quietUs: Micros,
   history: ClusterHistory,
-): Position {
-  if (!first || first.at.timeUs > evidentUs) {
-    const act = history.actBefore(endOfInstant(Math.min(fromUs + IN_FLIGHT_US, toUs)));
-    return act && act.at.timeUs >= fromUs ? act.at : endOfInstant(fromUs);
-  }
-  let onset = first;
-  for (
-    let state = history.stateBefore(first.at);
-    state !== onset && isBlocked(state);
-    state = history.stateBefore(state.at)
-  )
-    onset = state;
-  return onset.at;
+): readonly OutagePart[] {
+  const { fromUs, toUs, evidentUs = toUs } = stretch;
+  const statesFrom = (timeUs: Micros, test: (state: ClusterState) => boolean) => {
+    const states = history.statesDuring(endOfInstant(timeUs), endOfInstant(toUs));
+    return states.some(test) ? states.slice(states.findIndex(test)) : [];
+  };
+  const blocked = statesFrom(fromUs, isBlocked);
+  const blockedUs = blocked[0]?.at.timeUs ?? Infinity;
+  if (blockedUs <= evidentUs) return divideOutage(stretch, fromUs, blocked, history);
+  const stall = stallPart(stretch, Math.min(blockedUs, toUs), history);
+  // A client notices a new writer only with its next write, and must then reconnect.
+  const replaced = statesFrom(quietUs, (state) => lacksWriter(state) && state.at.timeUs <= fromUs);
+  return replaced.length > 0 && stall.cause !== 'drop'
+    ? divideOutage(stretch, fromUs, replaced, history)
+    : [stall, ...divideOutage(stretch, blockedUs, blocked, history)];
 }
 
 export function explainOutages(
   writes: readonly Stretch[],
   history: ClusterHistory,
+  commits: Series<Micros>,
 ): readonly Outage[] {
-  return writes
-    .filter(({ kind }) => kind === 'stopped')
-    .map((stretch) => {
-      const states = history.statesDuring(endOfInstant(stretch.fromUs), endOfInstant(stretch.toUs));
-      const blocked = states.filter(isBlocked);
-      const state = history.stateBefore(endOfInstant(stretch.evidentUs ?? stretch.fromUs));
-      const drop = history.next('drop', '', endOfInstant(stretch.fromUs - ARMED_DROP_US));
-      const followsDrop = drop !== undefined && drop.at.timeUs <= stretch.fromUs + IN_FLIGHT_US;
-      return {
-        ...stretch,
-        blocked,
-        state,
-        followsDrop,
-        onset: findOnset(stretch, blocked[0], history),
-      };
-    });
+  const stops = writes.filter(({ kind }) => kind === 'stopped');
+  return stops.map((stretch, k) => {
+    const start = endOfInstant(stretch.fromUs);
+    const commitUs = commits.at(countUntil(commits, start) - 1)?.timeUs ?? 0;
+    const parts = findParts(stretch, Math.max(commitUs, stops[k - 1]?.toUs ?? 0), history).toSorted(
+      (a, b) => comparePositions(a.onset, b.onset),
+    );
+    return { ...stretch, parts, onset: parts[0]?.onset ?? start };
+  });
 }
 
-/** True if no new write can commit. Other groups still can, and so can a writer that is being replaced. */
-export const blocksAllWrites = ({ blockers, groupCount }: ClusterState): boolean =>
-  blockers.some((each) => (each === 'quorum' ? groupCount === 1 : each !== 'recovery'));
+/** A time in which writes waited for a row that an idle transaction had locked. */
+export interface LockWait extends Pick<Stretch, 'fromUs' | 'toUs' | 'isOpen'> {
+  readonly cause: Condition;
+}
+
+export function findLockWaits({ states }: ClusterHistory, untilUs: Micros): readonly LockWait[] {
+  const waits: LockWait[] = [];
+  for (const [k, state] of states.entries()) {
+    const [cause, next] = [findCondition(state, 'row-lock'), states[k + 1]];
+    if (!cause) continue;
+    const earlier = waits.at(-1)?.toUs === state.at.timeUs ? waits.pop() : undefined;
+    waits.push({
+      cause: earlier?.cause.writes === 'wait' ? earlier.cause : cause,
+      fromUs: earlier?.fromUs ?? state.at.timeUs,
+      toUs: next?.at.timeUs ?? untilUs,
+      isOpen: !next,
+    });
+  }
+  return waits.filter(({ fromUs, toUs, isOpen }) => isOpen || toUs - fromUs >= WRITE_LIMIT_US);
+}
 
 /** Marks the end of a stretch in which no write could commit. One in flight may still have got through. */
 export function withBlockedEnd(
@@ -90,8 +125,3 @@ export function withBlockedEnd(
   const commitUs = commits.at(countUntil(commits, end) - 1)?.timeUs ?? 0;
   return { ...stretch, blockedFromUs: Math.max(fromUs, first.at.timeUs, commitUs) };
 }
-
-export const isWriterBlocker = (blocker: Blocker): boolean =>
-  blocker !== 'quorum' && blocker !== 'total-loss';
-
-export const lacksWriter = ({ blockers }: ClusterState): boolean => blockers.some(isWriterBlocker);

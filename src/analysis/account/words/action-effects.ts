@@ -1,17 +1,20 @@
 /** Says what an action did to the cluster, apart from what writes experienced. */
+import { sum } from 'd3-array';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { isInstanceId } from '../../../sim/aurora/volume/topology.ts';
 import type { Position } from '../../../sim/engine/time.ts';
+import { findCondition } from '../../../status/cluster/condition.ts';
 import { formatCount, spellNumber } from '../../../text/format.ts';
 import { formatSpan } from '../../../text/span.ts';
+import { isPlainCount } from '../../../wording/counts.ts';
+import type { EntryClause } from '../account.ts';
 import type { ClusterHistory } from '../cluster/cluster-history.ts';
-import type { ClusterState } from '../cluster/cluster-state.ts';
+import { type ClusterState, countCopies, isBlocked } from '../cluster/cluster-state.ts';
 import type { SqlResult } from '../cluster/console-session.ts';
 import type { MilestoneKind } from '../cluster/milestones.ts';
-import { isBlocked, lacksWriter } from '../cluster/outages.ts';
 import { findNewInstance } from '../cluster/progress.ts';
-import { describeCount } from './causes.ts';
-import { isBefore } from './facts.ts';
+import { countClause } from './causes.ts';
+import { type Clause, isBefore, stating } from './facts.ts';
 
 /** An action that the run has reached. Of a folded action, `act` is the latest act. */
 export interface PastAction {
@@ -46,37 +49,48 @@ function describeSqlResult(result: SqlResult | undefined, sent: Position): strin
   }[result.outcome];
 }
 
-const describeReplica = (state: ClusterState): string =>
-  lacksWriter(state) && !state.hasReplica
-    ? 'no replica left to promote'
-    : 'commits do not wait for a replica';
+export const NO_REPLICA = stating('no replica left to promote', 'no-replica');
 
-function describeMachine({ act, machine, before, after }: PastAction): string | null {
-  if (before.spares.includes(machine)) return 'a spare holds no data';
+const describeReplica = (state: ClusterState): Clause =>
+  state.reads === 'no-instance'
+    ? NO_REPLICA
+    : stating('commits do not wait for a replica', 'replica');
+
+/** Returns how many more copies the writer reaches after the action, over all groups. */
+export const copiesGained = ({ before, after }: PastAction): number =>
+  sum(after.groups, ({ left }) => left) - sum(before.groups, ({ left }) => left);
+
+function describeMachine(action: PastAction): Clause | null {
+  const { act, machine, before, after } = action;
+  if (before.spares.includes(machine)) return stating('a spare holds no data', 'spare');
   if (machine === after.writer) return null;
   if (isInstanceId(machine)) return describeReplica(after);
   if (act.op !== 'slow')
-    return describeCount(after.quorum, after.quorum.left > before.quorum.left ? 'up' : 'left');
-  const { needed } = after.quorum;
-  if (!act.on || isBlocked(after) || after.slowInQuorum.length > 0) return null;
-  return needed === null
-    ? 'the faster nodes make a quorum'
-    : `the ${spellNumber(needed)} fastest acks are enough`;
+    return countClause(after, machine, copiesGained(action) > 0 ? 'up' : 'left');
+  const count = countCopies(after, machine);
+  if (!act.on || !count || isBlocked(after) || findCondition(after, 'slow-quorum')) return null;
+  return stating(
+    isPlainCount(count)
+      ? `the ${spellNumber(count.writeQuorum)} fastest acks are enough`
+      : 'the faster nodes make a quorum',
+    'fast-quorum',
+  );
 }
 
 function describeNewInstance(az: string, { at }: PastAction, history: ClusterHistory): string {
   const id = findNewInstance(az, at, history);
   if (!id) return 'it has not started';
-  return `${id} ${history.endOfStart(id, at) ? 'was' : 'is'} ${describeStart(id, at, history)}`;
+  return `${id} ${history.endOfStart(id, at) ? 'was' : 'is'} ${describeStart(id, at, history).text}`;
 }
 
 /** Words how far a machine got that began to start at `at`. */
-export function describeStart(machine: string, at: Position, history: ClusterHistory): string {
+export function describeStart(machine: string, at: Position, history: ClusterHistory): EntryClause {
   const end = history.endOfStart(machine, at);
-  if (!end) return 'still starting';
-  if (end.kind === 'down') return 'down before it could serve';
+  if (!end) return stating('still starting', 'starting');
+  if (end.kind === 'down') return stating('down before it could serve', 'down-again');
+  const [span, isInstance] = [spanBetween(at, end.at), isInstanceId(machine)];
   const role = end.kind === 'opened' ? ', as the writer' : ', as a replica';
-  return `up after ${spanBetween(at, end.at)}${isInstanceId(machine) ? role : ''}`;
+  return stating(`up after ${span}${isInstance ? role : ''}`, end.kind, span, isInstance);
 }
 
 /** Words the progress of a request that the cluster finishes later. */
@@ -141,8 +155,8 @@ function describeResponse(action: PastAction, history: ClusterHistory): string |
 }
 
 /** Returns a clause, or null if the title says it all. */
-export function describeEffect(action: PastAction, history: ClusterHistory): string | null {
-  const { act, at, before, after } = action;
+export function describeEffect(action: PastAction, history: ClusterHistory): Clause | null {
+  const { act, at } = action;
   switch (act.op) {
     case 'crash':
     case 'lose':
@@ -152,7 +166,7 @@ export function describeEffect(action: PastAction, history: ClusterHistory): str
     case 'isolate-zone':
       return describeMachine(action);
     case 'partition':
-      return after.quorum.left === before.quorum.left ? null : describeMachine(action);
+      return copiesGained(action) === 0 ? null : describeMachine(action);
     case 'control':
       return act.on ? null : 'no failover or repair without it';
     case 'duplicate':

@@ -5,85 +5,86 @@
 import { greatest, sum } from 'd3-array';
 import { isFault } from '../../../scenario/acts/acts.ts';
 import { isInstanceId } from '../../../sim/aurora/volume/topology.ts';
-import { millis, type Position, seconds } from '../../../sim/engine/time.ts';
+import { seconds } from '../../../sim/engine/time.ts';
+import { findCondition } from '../../../status/cluster/condition.ts';
 import { spellCount } from '../../../text/format.ts';
 import { formatSpan } from '../../../text/span.ts';
 import { isRequest } from '../actions/list-actions.ts';
 import type { Stretch } from '../clients/experience.ts';
-import type { ClusterState } from '../cluster/cluster-state.ts';
-import { blocksAllWrites, isBlocked, lacksWriter, type Outage } from '../cluster/outages.ts';
-import { describeEffect, describeStart, type PastAction, spanBetween } from './action-effects.ts';
 import {
-  describeBlockers,
-  describeCount,
-  describeDrag,
+  blocksAllWrites,
+  type ClusterState,
+  dragOf,
+  hasQuorum,
+  isBlocked,
+  lacksWriter,
+} from '../cluster/cluster-state.ts';
+import { causeKey, causesOf, haveSameDrag } from '../cluster/outage-parts.ts';
+import type { Outage } from '../cluster/outages.ts';
+import {
+  copiesGained,
+  describeEffect,
+  describeStart,
+  type PastAction,
+  spanBetween,
+} from './action-effects.ts';
+import {
+  countClause,
+  describeLockWaits,
+  describeOutlook,
   describeResumption,
-  describeStall,
+  nameCause,
 } from './causes.ts';
-import { formatTimes } from './duration.ts';
+import { FAILOVER_CAVEAT, withCaveat } from './caveats.ts';
 import {
   because,
+  type Clause,
   type Clauses,
   consequenceOf,
   type Facts,
   isBefore,
   type Line,
-  lengthOf,
   NEVER,
   outageAt,
-  outagesArising,
+  stating,
   stretchesDuring,
 } from './facts.ts';
-import { describeReadStops, readStopsAfter } from './read-stops.ts';
+import {
+  describeReadOutlook,
+  describeReadStops,
+  nameDirectReplicas,
+  READER_ENDPOINT,
+  readStopsAfter,
+} from './read-stops.ts';
+import { describeStopsArising, describeZoneWriter } from './stop-clauses.ts';
 
 const line = (tone: Line['tone'], ...clauses: Clauses): Line => ({
   tone,
   ...consequenceOf(...clauses),
 });
 
-function describeStops(outages: readonly Outage[], followsStop: boolean): string {
-  const length = formatSpan(sum(outages, lengthOf));
-  if (outages.length > 1) return `writes stopped ${formatTimes(outages.length)}, ${length} in all`;
-  return `writes stopped${followsStop ? ' again' : ''}${outages[0]?.isOpen ? '' : ` for ${length}`}`;
-}
-
-/** The title of a zone's fault does not say that it took the writer. */
-const describeZoneWriter = ({ act, before, after }: PastAction): string | null =>
-  'az' in act && !lacksWriter(before) && lacksWriter(after) && after.quorum.isMet
-    ? 'the writer was in that zone'
-    : null;
-
-function describeCause(outage: Outage, action: PastAction, facts: Facts): string | null {
-  const { before } = action;
-  const blockers =
-    describeZoneWriter(action) ??
-    describeBlockers(facts.history.stateAfter(outage.onset) ?? outage.state);
-  const stall = describeStall(outage);
-  return blockers || (stall && stall === describeDrag(before) ? `as before, ${stall}` : stall);
-}
-
-/** Quick clicks leave no time for a write. That is said only of the last, or if nothing else is. */
-function describeSilence({ from, to }: PastAction, facts: Facts, hasLead: boolean): string | null {
+/** Quick clicks leave no time for a write. The outlook is given only for the last, or if nothing else is. */
+function outlookClause({ to }: PastAction, { history }: Facts, hasLead: boolean): Clause | null {
+  const state = history.stateBefore(to);
   if (hasLead && to !== NEVER) return null;
-  if (to.timeUs - from.timeUs < millis(1)) return 'the next action followed at once';
-  if (!facts.isIdle(from, to)) return `a write ${to === NEVER ? 'is' : 'was'} under way`;
-  return to === NEVER ? 'no write sent since' : 'no write was sent';
+  return stating(describeOutlook(state, to === NEVER), 'outlook', state.writes, to === NEVER);
 }
 
 /** `isExplained` is true if the line has already said why writes could go on. */
-function describePace({ kind, count, medianWaitUs }: Stretch, isExplained: boolean): string {
+function describePace({ kind, count, medianWaitUs }: Stretch, isExplained: boolean): Clause {
   const pace = kind === 'few' ? `${spellCount(count, 'write')} committed` : 'writes continued';
-  if (medianWaitUs === null || isExplained) return pace;
-  return `${pace}, ${count > 1 ? 'each in about' : 'in'} ${formatSpan(medianWaitUs)}`;
+  const wait = medianWaitUs !== null && !isExplained && formatSpan(medianWaitUs);
+  const text = wait ? `${pace}, ${count > 1 ? 'each in about' : 'in'} ${wait}` : pace;
+  return stating(text, 'pace', kind === 'few' && count, wait);
 }
 
 /** A slowdown belongs to the action that began its cause, even if it shows only after later ones. */
-function slowerLine(action: PastAction, facts: Facts, effect: string | null): Line | null {
+function slowerLine(action: PastAction, facts: Facts, effect: Clause | null): Line | null {
   const { from, to, before, after } = action;
-  const drag = describeDrag(after);
-  const isNew = drag !== null && drag !== describeDrag(before);
+  const drag = dragOf(after);
+  const isNew = drag && !haveSameDrag(before, after);
   const end = isNew
-    ? (facts.history.findState(after.at, (each) => describeDrag(each) !== drag)?.at ?? NEVER)
+    ? (facts.history.findState(after.at, (each) => !haveSameDrag(each, after))?.at ?? NEVER)
     : to;
   const stretches = stretchesDuring(facts.writes, from, end);
   const judged = stretches.find(
@@ -91,46 +92,61 @@ function slowerLine(action: PastAction, facts: Facts, effect: string | null): Li
   );
   if (judged?.kind !== 'slower') return null;
   const wait = formatSpan(judged.medianWaitUs ?? 0);
-  if (isNew) return line('slower', because(drag, `commits slowed to ${wait}`));
+  if (isNew) return line('slower', because(nameCause(drag), `commits slowed to ${wait}`));
   return line(
     'slower',
     effect,
-    drag ? `commits were slow, at ${wait}` : `commits slowed to ${wait}`,
+    drag ? stating(`commits were slow, at ${wait}`, 'slow', wait) : `commits slowed to ${wait}`,
   );
 }
 
 /** The line of an action after which no write stopped. */
-function flowLine(action: PastAction, facts: Facts, effect: string | null): Line {
+function flowLine(action: PastAction, facts: Facts, effect: Clause | null): Line {
   const { act, from, to, before, after } = action;
   const stretches = stretchesDuring(facts.writes, from, to).filter(
     ({ kind }) => kind !== 'stopped',
   );
   const main = greatest(stretches, ({ count }) => count);
-  const isNewDrag = act.op !== 'loss' && describeDrag(after) !== describeDrag(before);
-  const lead = (isNewDrag && describeDrag(after)) || effect;
-  if (main?.waitsForLock) return line('normal', lead, 'writes waited for a row lock');
+  const newDrag = act.op !== 'loss' && !haveSameDrag(before, after) && dragOf(after);
+  const lead = newDrag ? nameCause(newDrag) : effect;
+  const isLocked = facts.lockWaits.some(
+    ({ fromUs, toUs }) => fromUs < to.timeUs && toUs >= from.timeUs,
+  );
+  if (isLocked || main?.waitsForLock)
+    return line('normal', lead, stating('writes waited for a row lock', 'lock'));
   // That effect already says that commits do not wait.
   if (act.op === 'slow' && effect) return line('normal', effect);
-  if (!main?.count) return line('normal', lead, describeSilence(action, facts, lead !== null));
+  if (!main?.count) return line('normal', lead, outlookClause(action, facts, lead !== null));
   const count = sum(stretches, (each) => each.count);
-  return line('normal', lead, describePace({ ...main, count }, effect !== null && !isNewDrag));
+  return line('normal', lead, describePace({ ...main, count }, effect !== null && !newDrag));
 }
 
-const describeWait = (state: ClusterState): string =>
-  lacksWriter(state) ? 'still no writer' : 'writes stayed stopped';
+const describeWait = (state: ClusterState): Clause =>
+  lacksWriter(state)
+    ? stating('still no writer', 'no-writer')
+    : stating('writes stayed stopped', 'stopped');
 
 /** Gossip later than this after a restart fills some other gap. */
 const CATCH_UP_US = seconds(2);
 
 /** The line of a storage node's restart, which led to `state`. */
-function nodeBackLine(node: string, at: Position, state: ClusterState, facts: Facts): Line {
+function nodeBackLine(
+  node: string,
+  { act, at }: PastAction,
+  state: ClusterState,
+  facts: Facts,
+): Line {
+  const isZone = 'az' in act;
   const { history } = facts;
-  const [back, count] = [describeStart(node, at, history), describeCount(state.quorum, 'up')];
-  if (state.spares.includes(node)) return line('normal', `${back}, as a spare`);
-  if (state.quorum.missing.includes(node))
+  const [back, count] = [
+    describeStart(node, at, history),
+    countClause(state, isZone ? '' : node, 'up'),
+  ];
+  if (state.spares.includes(node)) return line('normal', `${back.text}, as a spare`);
+  if (state.groups.some(({ missing }) => missing.includes(node)))
     return line(
       'normal',
-      `${back}, but ${state.empty.includes(node) ? 'empty' : 'out of reach'}`,
+      `${back.text}, but ${state.groups.some(({ destroyed }) => destroyed.includes(node)) ? 'empty' : 'out of reach'}`,
       count,
     );
   const outage = outageAt(facts, state.at);
@@ -139,7 +155,7 @@ function nodeBackLine(node: string, at: Position, state: ClusterState, facts: Fa
     return line('normal', count, describeResumption(outage, at));
   const gossip = history.next('gossip', node, at)?.at ?? NEVER;
   const hasCaughtUp = gossip.timeUs - state.at.timeUs < CATCH_UP_US;
-  return line('normal', hasCaughtUp ? 'caught up by gossip' : back, count);
+  return line('normal', hasCaughtUp ? stating('caught up by gossip', 'gossip') : back, count);
 }
 
 /** A restart takes effect only when the machine is up, which can be after later actions. */
@@ -148,7 +164,9 @@ function restartLine(action: PastAction, facts: Facts): Line {
   const { history } = facts;
   const candidates =
     'az' in act
-      ? [...before.quorum.missing, ...before.spares].filter((id) => id.startsWith(act.az))
+      ? [...before.groups.flatMap(({ missing }) => missing), ...before.spares].filter((id) =>
+          id.startsWith(act.az),
+        )
       : [action.machine];
   const machine = candidates.find(
     (id) => history.next('restarting', id, at)?.at.timeUs === at.timeUs,
@@ -157,59 +175,92 @@ function restartLine(action: PastAction, facts: Facts): Line {
   const end = history.endOfStart(machine, at);
   const state = end?.kind === 'up' && !isInstanceId(machine) && history.stateAfter(end.at);
   return state
-    ? nodeBackLine(machine, at, state, facts)
+    ? nodeBackLine(machine, action, state, facts)
     : line('normal', describeStart(machine, at, history));
 }
 
-function duringOutageLine(outage: Outage, action: PastAction, effect: string | null): Line {
+function duringOutageLine(outage: Outage, action: PastAction, effect: Clause | null): Line {
   const { act, at, to, before, after } = action;
   const endsIt = isBlocked(before) ? !isBlocked(after) : outage.toUs <= to.timeUs;
   if (endsIt && !isFault(act)) return line('normal', effect, describeResumption(outage, at));
-  const addsBlocker = after.blockers.length > before.blockers.length;
-  if (addsBlocker) return line('stopped', describeBlockers(after), 'writes were already stopped');
   // A count below the quorum already says that writes wait.
-  return line('normal', effect, effect !== describeBlockers(after) && describeWait(after));
+  const isEvident = !hasQuorum(after) && copiesGained(action) < 0 && after.groups.length === 1;
+  return line('normal', effect, !isEvident && describeWait(after));
+}
+
+/** A planned failover can be so quick here that no write notices it. */
+function quickFailoverLine({ act, at, to, before }: PastAction, facts: Facts): Line | null {
+  if (act.op !== 'promote' || facts.config.deployment) return null;
+  const end = facts.history.findState(
+    at,
+    (each) => each.writer !== before.writer && !lacksWriter(each),
+  );
+  return end && isBefore(end.at, to)
+    ? line('normal', `it took ${spanBetween(at, end.at)}, ${FAILOVER_CAVEAT}`)
+    : null;
 }
 
 /** The line of an action that began no stop. */
-function laterLine(action: PastAction, facts: Facts, effect: string | null): Line {
-  const { at, before, after } = action;
+function laterLine(action: PastAction, facts: Facts, effect: Clause | null): Line {
+  const { at, to, before, after } = action;
   const outage = outageAt(facts, at);
   if (outage) return duringOutageLine(outage, action, effect);
-  const cause = describeBlockers(after);
-  if (!cause || cause === describeBlockers(before))
-    return slowerLine(action, facts, effect) ?? flowLine(action, facts, effect);
+  const known = causesOf(before).map(causeKey);
+  const added = causesOf(after).find((each) => !known.includes(causeKey(each)));
+  if (!added)
+    return (
+      quickFailoverLine(action, facts) ??
+      slowerLine(action, facts, effect) ??
+      flowLine(action, facts, effect)
+    );
   // A stop needs a write that waits, and the next one may be yet to come.
-  const end = facts.history.findState(at, (state) => !isBlocked(state));
-  if (end)
-    return line('normal', `${cause}, for ${spanBetween(at, end.at)}`, 'no write was held up');
-  return blocksAllWrites(after)
-    ? line('stopped', because(describeZoneWriter(action) ?? cause, 'new writes cannot commit'))
-    : line('normal', cause, 'no write is held up yet');
+  const end = facts.history.findState(
+    at,
+    (state) => !causesOf(state).map(causeKey).includes(causeKey(added)),
+  );
+  const cause = nameCause(added);
+  if (end) {
+    const isShortened =
+      causeKey(added) === 'writer' && end.writer !== before.writer && !facts.config.deployment;
+    const figure = `${cause}, for ${spanBetween(at, end.at)}`;
+    return line(
+      'normal',
+      withCaveat(figure, isShortened ? FAILOVER_CAVEAT : ''),
+      'no write was held up',
+    );
+  }
+  return line(
+    blocksAllWrites(after) ? 'stopped' : 'normal',
+    because(describeZoneWriter(action) ?? cause, describeOutlook(after, true)),
+    added.kind === 'no-quorum' && describeReadOutlook(after, to === NEVER),
+  );
+}
+
+/** The line of an action that took out a replica at which reads then stopped. */
+function readsLine(action: PastAction, facts: Facts, effect: Clause | null): Line | null {
+  const stops = readStopsAfter(action, facts);
+  const reads = describeReadStops(stops, facts);
+  if (!reads) return null;
+  const isZone = 'az' in action.act;
+  if (!isZone && !isBlocked(action.after) && nameDirectReplicas(stops, facts))
+    return line('stopped', reads, READER_ENDPOINT);
+  const lead = isZone || lacksWriter(action.after) ? effect : null;
+  return line('stopped', ...laterLine(action, facts, lead).clauses, reads);
 }
 
 export function describeAction(action: PastAction, facts: Facts): Line {
-  const { act, from, to, after } = action;
-  // Acts that are applied together share the state that they lead to.
-  const end = isBefore(after.at, to) ? to : { ...after.at, n: after.at.n + 1 };
-  const arising = outagesArising(facts, from, end);
+  const { act, from, to, before, after } = action;
   const effect = describeEffect(action, facts.history);
-  const answer = isRequest(act) ? effect : null;
-  if (arising[0]) {
-    const stops = describeStops(arising, outageAt(facts, from) !== undefined);
-    return line(
-      'stopped',
-      answer,
-      answer ? stops : because(describeCause(arising[0], action, facts), stops),
+  const stops = describeStopsArising(action, facts, effect);
+  const allDown = !findCondition(before, 'all-down') && findCondition(after, 'all-down');
+  if (allDown) return line('stopped', nameCause(allDown), stops?.[0]);
+  if (stops) return line('stopped', ...stops);
+  if (isRequest(act) && effect) {
+    const locks = facts.lockWaits.filter(
+      ({ fromUs }) => fromUs >= from.timeUs && fromUs < to.timeUs,
     );
+    return line(locks.length > 0 ? 'slower' : 'normal', effect, describeLockWaits(locks));
   }
-  if (answer) return line('normal', answer);
   if (act.op === 'restore' || act.op === 'restore-zone') return restartLine(action, facts);
-  const reads = describeReadStops(readStopsAfter(action, facts));
-  if (!reads) return laterLine(action, facts, effect);
-  const lead =
-    effect && ('az' in act || lacksWriter(after))
-      ? `${effect}. It took out a replica: ${reads}`
-      : reads;
-  return { ...laterLine(action, facts, lead), tone: 'stopped' };
+  return readsLine(action, facts, effect) ?? laterLine(action, facts, effect);
 }

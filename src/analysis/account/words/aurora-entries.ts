@@ -5,6 +5,7 @@ import type { AccountEntry } from '../account.ts';
 import type { Milestone } from '../cluster/milestones.ts';
 import { describeStart } from './action-effects.ts';
 import { describeResumption } from './causes.ts';
+import { REAL_FAILOVER } from './caveats.ts';
 import { formatTimes } from './duration.ts';
 import { consequenceOf, type Facts, outageAt } from './facts.ts';
 import { withLoss } from './losses.ts';
@@ -43,7 +44,10 @@ function recoveryEntry(milestone: Milestone, previous: string, facts: Facts): To
   return entryOf('failover', milestone, {
     title: `Aurora failed over to ${subject}`,
     label: `failover to ${subject}`,
-    ...consequenceOf(writes ?? `${subject} became the writer`),
+    ...consequenceOf(
+      writes ?? `${subject} became the writer`,
+      !facts.config.deployment && REAL_FAILOVER,
+    ),
   });
 }
 

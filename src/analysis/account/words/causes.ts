@@ -1,91 +1,65 @@
-/** Words the rule and the count behind a stop or a slowdown. Each function returns a clause. */
-import { formatPpmAsPercent } from '../../../sim/aurora/narration/format.ts';
+/** Puts the shared words for the cluster's conditions into the account's clauses. */
+import { sum } from 'd3-array';
 import type { Position } from '../../../sim/engine/time.ts';
-import { spellCount, spellNumber } from '../../../text/format.ts';
+import type { Condition } from '../../../status/cluster/condition.ts';
 import { formatSpan } from '../../../text/span.ts';
+import { describeCause } from '../../../wording/causes.ts';
+import { describeCount, explainCount } from '../../../wording/counts.ts';
 import type { Stretch } from '../clients/experience.ts';
-import type { Blocker, ClusterState, QuorumCount } from '../cluster/cluster-state.ts';
-import type { Outage } from '../cluster/outages.ts';
+import { type ClusterState, countCopies } from '../cluster/cluster-state.ts';
+import { causesOf, type OutagePart } from '../cluster/outage-parts.ts';
+import type { LockWait } from '../cluster/outages.ts';
+import { type Clause, lengthOf, stating } from './facts.ts';
 
-const inGroup = ({ group }: QuorumCount): string => (group === null ? '' : ` in PG ${group}`);
+const isCounted = (cause: OutagePart['cause']): cause is Condition<'no-quorum'> =>
+  typeof cause !== 'string' && cause.kind === 'no-quorum' && cause.cause === 'nodes';
 
-/** Returns a clause such as "three nodes left, four needed". The rule is left out while a node is to spare. */
-export function describeCount(quorum: QuorumCount, state: 'left' | 'up' = 'left'): string {
-  const { left, copies, needed, isMet, isChanging } = quorum;
-  if (left === copies && isMet) return `all ${spellCount(left, 'node')} up`;
-  const count = `${spellCount(left, 'node')} ${state}${inGroup(quorum)}`;
-  if (needed !== null) return left > needed ? count : `${count}, ${spellNumber(needed)} needed`;
-  if (isMet) return `${count}, enough for a quorum`;
-  return `${count}, ${isChanging ? 'too few during a quorum change' : 'four or all full copies needed'}`;
+/** A few words, for the list. */
+export function nameCause(cause: OutagePart['cause']): string {
+  if (cause === 'drop') return 'a dropped message left too few acks';
+  if (cause === 'unknown') return 'a write was slow, despite a writer and a quorum';
+  return isCounted(cause) ? describeCount(cause.count) : describeCause(cause, 'past');
 }
 
-function explainRule({ needed, isChanging }: QuorumCount): string {
-  if (needed !== null) return `${needed}`;
-  return isChanging ? 'two quorums during a change' : '4, or all 3 full copies';
+/** The same cause, for the summary's reader, who has seen nothing else. */
+export const explainCause = (cause: OutagePart['cause']): string =>
+  isCounted(cause) ? explainCount(cause.count) : nameCause(cause);
+
+export const describeBlockers = (state: ClusterState): string =>
+  causesOf(state).slice(0, 2).map(nameCause).join('; ');
+
+/** Counts the copies in a storage node's own groups, or in all groups if `node` is empty. */
+export function countClause(state: ClusterState, node: string, word: 'left' | 'up'): Clause | null {
+  const count = countCopies(state, node);
+  return (
+    count && stating(describeCount(count, word), word, count.left, count.shortfall, count.groups)
+  );
 }
 
-/** Gives the count and the rule to the summary's reader, who may not know yet what a node is. */
-export function explainCount(quorum: QuorumCount): string {
-  const { left, copies, isMet } = quorum;
-  const count = left === 0 ? 'none' : `${isMet ? 'at worst,' : 'only'} ${left}`;
-  const nodes = `${count} of ${copies} storage nodes${inGroup(quorum)}`;
-  return `${nodes} ${left > 1 ? 'were' : 'was'} reachable; writes need ${explainRule(quorum)}`;
+/** Says what the cluster can do, for a time in which no write has shown it. */
+export function describeOutlook({ writes }: ClusterState, isNow: boolean): string {
+  const [can, cannot] = isNow ? ['can', 'cannot'] : ['could', 'could not'];
+  return {
+    commit: `writes ${can} still commit`,
+    delayed: `writes ${can} commit, with delays`,
+    'would-block': `only some writes ${can} commit`,
+    wait: `new writes ${cannot} commit`,
+  }[writes];
 }
 
-export const BLOCKER_CLAUSES: Readonly<Record<Exclude<Blocker, 'quorum'>, string>> = {
-  'writer-down': 'the writer was down',
-  'writer-partitioned': 'the writer was partitioned',
-  'writer-patching': 'the writer was restarting for a patch',
-  recovery: 'a failover was replacing the writer',
-  'total-loss': 'every message to storage was lost',
-};
-
-const SHORT_CLAUSES: Readonly<Partial<Record<Blocker, string>>> = {
-  'writer-down': 'no writer',
-  'writer-partitioned': 'no reachable writer',
-  recovery: 'a failover was under way',
-};
-
-export const describeBlockers = ({ blockers, quorum }: ClusterState, state?: 'up'): string =>
-  blockers
-    .slice(0, 2)
-    .map((each) =>
-      each === 'quorum'
-        ? describeCount(quorum, state)
-        : (SHORT_CLAUSES[each] ?? BLOCKER_CLAUSES[each]),
-    )
-    .join('; ');
-
-const describeLoss = (ppm: number): string => `${formatPpmAsPercent(ppm)} of messages were lost`;
-
-/** Returns what holds up commits in a cluster that can write, or null if the state shows nothing. */
-export function describeDrag(state: ClusterState): string | null {
-  const { isWriterSlow, slowInQuorum, lossPpm, hasCongestedDisk } = state;
-  if (state.needsGossip) return 'redo reached a quorum only by gossip';
-  if (isWriterSlow) return 'the writer was slow';
-  if (slowInQuorum.length > 1) return 'the quorum needed a slow node';
-  if (slowInQuorum.length > 0) return `the quorum needed the slow node ${slowInQuorum[0]}`;
-  if (hasCongestedDisk) return 'SQL had injected disk congestion';
-  return lossPpm > 0 ? describeLoss(lossPpm) : null;
-}
-
-/** Explains a stop in a cluster that has a writer and enough nodes, if the state can. */
-export function describeStall({ state, followsDrop }: Outage): string | null {
-  const { lagging, lossPpm, quorum } = state;
-  if (lossPpm > 0) return describeLoss(lossPpm);
-  if (followsDrop) return 'a dropped message left too few acks';
-  if (lagging.length > 0 && !state.needsGossip)
-    return `${lagging.length > 1 ? spellCount(lagging.length, 'node') : lagging[0]} had to catch up for a quorum`;
-  return quorum.isChanging ? 'both an old and a new quorum had to ack' : describeDrag(state);
+export function describeLockWaits(waits: readonly LockWait[]): string | null {
+  if (waits.length === 0) return null;
+  const writes = waits.some(({ cause }) => cause.writes === 'wait') ? 'writes' : 'some writes';
+  return `${writes} ${waits.at(-1)?.isOpen ? 'have ' : ''}waited ${formatSpan(sum(waits, lengthOf))} for a row lock`;
 }
 
 export function describeResumption(
   { isOpen, isAbandoned, toUs }: Stretch,
   since: Position,
-): string {
-  if (isAbandoned) return 'no client tried its write again';
+): Clause {
+  if (isAbandoned) return stating('no client tried its write again', 'abandoned');
   // The outage lasts until a reply arrives, but the picture may already show the commit.
-  return isOpen
-    ? 'no new commit has reached a client'
-    : `writes resumed ${formatSpan(toUs - since.timeUs)} later`;
+  if (isOpen) return stating('no new commit has reached a client', 'unconfirmed');
+  const span = formatSpan(toUs - since.timeUs);
+  return stating(`writes resumed ${span} later`, 'resumed', span);
 }

@@ -1,11 +1,12 @@
 import { bisector } from 'd3-array';
+import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
 import { comparePositions, type Micros, type Position } from '../../../sim/engine/time.ts';
 import { capitalize } from '../../../text/format.ts';
 import type { AccountEntry, EntryClause } from '../account.ts';
 import type { ClientExperience, Stretch, WriteOutcomes } from '../clients/experience.ts';
 import type { ClusterHistory } from '../cluster/cluster-history.ts';
-import type { Outage } from '../cluster/outages.ts';
+import type { LockWait, Outage } from '../cluster/outages.ts';
 
 /** Everything that the sentences of an account may draw on. */
 export interface Facts extends ClientExperience {
@@ -13,11 +14,12 @@ export interface Facts extends ClientExperience {
   /** How far the player has gone or is going, if the account ends before that. */
   readonly playedTo: Position | undefined;
   readonly outages: readonly Outage[];
+  readonly lockWaits: readonly LockWait[];
+  /** The acts of the run, by the index that the history gives them. */
+  readonly acts: readonly Act[];
   readonly readStops: readonly Stretch[];
   readonly config: ClusterConfig;
   commitsAt(at: Position): Pick<WriteOutcomes, 'lost' | 'keepsCommits'>;
-  /** True if no write was under way at any time between two positions. */
-  isIdle(from: Position, to: Position): boolean;
 }
 
 export type Line = Pick<AccountEntry, 'consequence' | 'clauses' | 'tone'>;
@@ -26,7 +28,8 @@ export const NEVER: Position = { timeUs: Number.POSITIVE_INFINITY, n: 0 };
 
 export const isBefore = (a: Position, b: Position): boolean => comparePositions(a, b) < 0;
 
-export const lengthOf = ({ fromUs, toUs }: Stretch): Micros => toUs - fromUs;
+export const lengthOf = ({ fromUs, toUs }: Pick<Stretch, 'fromUs' | 'toUs'>): Micros =>
+  toUs - fromUs;
 
 export type Clause = string | EntryClause;
 export type Clauses = readonly (Clause | null | undefined | false)[];

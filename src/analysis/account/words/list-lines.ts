@@ -1,20 +1,13 @@
-/** Shortens the lines of a list, so that a burst of actions says each sentence once. */
+/** Shortens the lines of a list, so that a burst of actions states each fact once. */
 import type { AccountEntry } from '../account.ts';
-import { isRequest } from '../actions/list-actions.ts';
-
-const sentencesOf = ({ consequence }: AccountEntry): readonly string[] =>
-  consequence.split(/(?<=\.) /);
-
-/** Each outage, loss and reply is a fact of its own, even if the words are the same. */
-const describesState = ({ action, tone }: AccountEntry): boolean =>
-  tone !== 'stopped' && !!action?.interventions.every(({ act }) => !isRequest(act));
+import { sentences } from './facts.ts';
 
 /** The last of several actions says what they share. An empty line leaves it all to the next entry. */
 export const listLines = (entries: readonly AccountEntry[]): readonly string[] =>
-  entries.map((entry, k) => {
+  entries.map(({ action, tone, clauses }, k) => {
     const next = entries[k + 1];
-    const shared = next?.action && describesState(entry) ? sentencesOf(next) : [];
-    return sentencesOf(entry)
-      .filter((sentence) => !shared.includes(sentence))
-      .join(' ');
+    const later = action && next?.action && tone !== 'stopped' ? next.clauses : [];
+    return sentences(
+      ...clauses.filter(({ fact }) => !fact || later.every((each) => each.fact !== fact)),
+    );
   });

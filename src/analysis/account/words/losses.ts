@@ -25,8 +25,10 @@ export function withLoss<T extends Line>(line: T, from: Position, to: Position, 
 
 /** Under a broken rule, the disks are to blame only if Aurora's own rule would have failed too. */
 export function explainLoss({ outcomes, config, history }: Facts): string | null {
-  const isDestroyed = history.states.some(
-    ({ empty, quorum }) => empty.length > (config.mutations.length > 0 ? quorum.copies / 2 : 0),
+  const isDestroyed = history.states.some(({ groups }) =>
+    groups.some(
+      ({ destroyed, copies }) => destroyed.length > (config.mutations.length > 0 ? copies / 2 : 0),
+    ),
   );
   return isDestroyed && !outcomes.keepsCommits
     ? 'too many disks were destroyed to recover the volume'

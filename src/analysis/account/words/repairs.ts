@@ -3,6 +3,7 @@ import { greatest, max, sort } from 'd3-array';
 import { type Micros, seconds } from '../../../sim/engine/time.ts';
 import { formatList } from '../../../text/format.ts';
 import { formatSpan } from '../../../text/span.ts';
+import { hasQuorum } from '../cluster/cluster-state.ts';
 import type { Milestone } from '../cluster/milestones.ts';
 import { spanBetween } from './action-effects.ts';
 import { consequenceOf, type Facts, lengthOf, outageAt } from './facts.ts';
@@ -83,7 +84,7 @@ function describeProgress(batch: Batch, nodes: string): string {
 }
 
 function describeWrites(batch: Batch, last: Milestone, facts: Facts): string | null {
-  const needed = batch.find(({ first }) => !facts.history.stateBefore(first.at).quorum.isMet);
+  const needed = batch.find(({ first }) => !hasQuorum(facts.history.stateBefore(first.at)));
   const outage = needed && outageAt(facts, needed.first.at);
   return outage &&
     !outage.isOpen &&

@@ -1,166 +1,100 @@
 /** Sums up a run for a reader who sees nothing else: the outage, its cause, and the commits. */
-import { greatest, groups, least, sum } from 'd3-array';
+import { greatest, least, sum } from 'd3-array';
 import { endOfInstant, type Position } from '../../../sim/engine/time.ts';
-import type { Caption } from '../../../text/caption.ts';
+import { findCondition, findHoldUp } from '../../../status/cluster/condition.ts';
+import type { Caption, Claim } from '../../../text/caption.ts';
 import { spellCount } from '../../../text/format.ts';
 import { formatSpan } from '../../../text/span.ts';
+import { describeCause } from '../../../wording/causes.ts';
+import { explainCount } from '../../../wording/counts.ts';
 import type { Stretch } from '../clients/experience.ts';
-import type { Blocker, ClusterState } from '../cluster/cluster-state.ts';
 import {
   blocksAllWrites,
+  type ClusterState,
+  dragOf,
   isBlocked,
-  isWriterBlocker,
   lacksWriter,
-  type Outage,
-} from '../cluster/outages.ts';
-import {
-  BLOCKER_CLAUSES,
-  describeBlockers,
-  describeDrag,
-  describeStall,
-  explainCount,
-} from './causes.ts';
+} from '../cluster/cluster-state.ts';
+import { causesOf } from '../cluster/outage-parts.ts';
+import type { Outage } from '../cluster/outages.ts';
+import { spanBetween } from './action-effects.ts';
+import { describeLockWaits, describeOutlook, explainCause, nameCause } from './causes.ts';
+import { describeCaveat, FAILOVER_CAVEAT, REAL_FAILOVER, withCaveat } from './caveats.ts';
 import { formatTimes } from './duration.ts';
-import {
-  because,
-  type Clauses,
-  type Facts,
-  lengthOf,
-  NEVER,
-  sentences,
-  stretchesDuring,
-} from './facts.ts';
+import { type Clauses, type Facts, lengthOf, NEVER, sentences, stretchesDuring } from './facts.ts';
 import { describeCommits, describeRule, explainLoss } from './losses.ts';
-import { describeReadStops, explainReadStops } from './read-stops.ts';
+import { explainOutageCauses } from './outage-causes.ts';
+import {
+  describeReadOutlook,
+  describeReadStops,
+  explainReadStops,
+  nameDirectReplicas,
+  READER_ENDPOINT,
+} from './read-stops.ts';
 
-/** More causes than this would not fit on a phone. */
-const MAX_CAUSES = 3;
 /** Fewer writes than this are counted, because they show little. */
 const MIN_STEADY_WRITES = 5;
 
 interface Gist {
-  readonly id: string;
+  readonly id:
+    | 'all-down'
+    | 'stopped'
+    | 'resumed'
+    | 'blocked'
+    | 'would-block'
+    | 'locked'
+    | 'failover'
+    | 'slower'
+    | 'can-commit'
+    | 'continued';
   readonly headline: string;
   readonly causes: Clauses;
+  readonly claim?: Claim;
 }
 
-/** The loss of a writer has several phases, of which the first is the cause. */
-const causeOf = (blocker: Blocker): string => (isWriterBlocker(blocker) ? 'writer' : blocker);
-
-function listBlockers(states: readonly ClusterState[]): readonly Blocker[] {
-  const all = states.flatMap(({ blockers }) => blockers);
-  return groups(all, causeOf).flatMap(([, [first]]) => first ?? []);
-}
-
-/** A count is the lowest of the states. */
-function explainBlocker(blocker: Blocker, states: readonly ClusterState[], sequel = ''): string {
-  if (blocker !== 'quorum')
-    return `${BLOCKER_CLAUSES[blocker]}${blocker.startsWith('writer') ? sequel : ''}`;
-  const worst = least(
-    states.filter(({ quorum }) => !quorum.isMet),
-    ({ quorum }) => quorum.left,
-  );
-  return worst ? explainCount(worst.quorum) : '';
-}
-
-const explainBlocked = (states: readonly ClusterState[]): string =>
-  listBlockers(states)
-    .map((each) => explainBlocker(each, states))
-    .join('. Also, ');
-
-/** Returns an outage's blockers, the longest first. A brief one is over, and lasted under half as long. */
-function rankBlockers({ blocked, fromUs, toUs, isOpen }: Outage, { history }: Facts) {
-  const states = history.statesDuring(endOfInstant(fromUs), endOfInstant(toUs));
-  const timed = listBlockers(blocked).map((blocker) => {
-    const holds = states.map(({ blockers }) => blockers.map(causeOf).includes(causeOf(blocker)));
-    const us = sum(states, ({ at }, k) =>
-      holds[k] ? (states[k + 1]?.at.timeUs ?? toUs) - Math.max(fromUs, at.timeUs) : 0,
-    );
-    return { blocker, us, isOver: !(isOpen && holds.at(-1)) };
-  });
-  return timed
-    .sort((a, b) => b.us - a.us)
-    .map((each) => ({ ...each, isBrief: each.isOver && 2 * each.us < (timed[0]?.us ?? 0) }));
-}
-
-/** Continues a clause about a missing writer with what came of it. */
-function describeSequel({ blocked, onset, toUs }: Outage, { history }: Facts): string {
-  const end = history.stateBefore(endOfInstant(toUs));
-  if (blocked.some((state) => lacksWriter(state) && !state.isControlPlaneUp))
-    return '. The control plane, which runs failovers, was down too';
-  if (end.blockers.includes('writer-down') && !end.hasReplica)
-    return ', and no replica was up to take over';
-  const { writer } = history.stateBefore(onset);
-  if (end.successor)
-    return end.successor === writer
-      ? ', and is recovering'
-      : `, and ${end.successor} is taking over`;
-  if (lacksWriter(end)) return ', with no successor yet';
-  return end.writer === writer ? '' : `, and Aurora failed over to ${end.writer}`;
-}
-
-function explainOutage(outage: Outage, facts: Facts): string {
-  const clauses = rankBlockers(outage, facts).map(({ blocker, us, isBrief }, k) => {
-    const clause =
-      isBrief && blocker === 'quorum'
-        ? 'storage had no write quorum'
-        : explainBlocker(blocker, outage.blocked, describeSequel(outage, facts));
-    return k === 0 ? clause : `${isBrief ? `For ${formatSpan(us)}` : 'Also'}, ${clause}`;
-  });
-  return (
-    clauses.join('. ') ||
-    describeStall(outage) ||
-    'writes waited, although the writer and enough storage nodes were up'
-  );
-}
-
-/** A few words, for a summary that must list several causes. */
-function nameCause(outage: Outage, facts: Facts): string {
-  const main = rankBlockers(outage, facts).flatMap(({ blocker, isBrief }) =>
-    isBrief ? [] : causeOf(blocker),
-  );
-  const states = outage.blocked.map((state) => ({
-    ...state,
-    blockers: state.blockers.filter((each) => main.includes(causeOf(each))),
-  }));
-  const worst = greatest(states, ({ blockers }) => blockers.length);
-  return worst ? describeBlockers(worst) : (describeStall(outage) ?? 'writes waited');
-}
+const explainBlocked = (state: ClusterState): string =>
+  causesOf(state).map(explainCause).join('. Also, ');
 
 /** Continues a headline about outages that have ended. */
-function describeEnding(last: Outage, { history, outages }: Facts): string {
-  const now = history.stateBefore(NEVER);
+function describeEnding(now: ClusterState, hasResumed: boolean): string {
   if (blocksAllWrites(now)) return ', and now cannot commit';
   if (isBlocked(now)) return ', and may stop again';
-  return last.isAbandoned || outages.length > 1 ? '' : ', then resumed';
+  if (findCondition(now, 'row-lock')) return ', and now wait for a lock';
+  return hasResumed ? ', then resumed' : '';
 }
 
-function outageGist(last: Outage, facts: Facts): Gist {
+/** The headline also stands alone, so it has the caveat of its figure. */
+function describeOutages(last: Outage, now: ClusterState, facts: Facts): string {
   const { outages } = facts;
-  const total = formatSpan(sum(outages, lengthOf));
-  const byCause = groups(outages, (each) => nameCause(each, facts));
-  const lengthUs = ([, same]: (typeof byCause)[number]) => sum(same, lengthOf);
-  const longest = byCause.toSorted((a, b) => lengthUs(b) - lengthUs(a)).slice(0, MAX_CAUSES);
-  const causes = byCause
-    .filter((each) => longest.includes(each) || (last.isOpen && each[1].includes(last)))
-    .map((each) =>
-      byCause.length > 1
-        ? `${each[0]} (${formatSpan(lengthUs(each))})`
-        : explainOutage(last, facts),
-    );
-  const times = formatTimes(outages.length);
-  if (last.isOpen) {
-    const headline =
-      outages.length > 1
-        ? `writes stopped ${times}, and are still stopped`
-        : `writes have been stopped for ${total}`;
-    return { id: 'stopped', headline, causes };
-  }
-  const headline =
-    outages.length > 1
-      ? `writes stopped ${times}, for ${total} in all`
-      : `writes stopped for ${total}`;
-  return { id: 'resumed', headline: headline + describeEnding(last, facts), causes };
+  const [total, times] = [formatSpan(sum(outages, lengthOf)), formatTimes(outages.length)];
+  const caveat = describeCaveat(
+    outages.flatMap(({ parts }) => parts),
+    facts,
+  );
+  const isSingle = outages.length === 1;
+  if (last.isOpen)
+    return isSingle
+      ? withCaveat(`writes have been stopped for ${total}`, caveat)
+      : `writes stopped ${times}, and are still stopped`;
+  const stops = isSingle
+    ? `writes stopped for ${total}`
+    : `writes stopped ${times}, for ${total} in all`;
+  return withCaveat(stops, caveat) + describeEnding(now, isSingle && !last.isAbandoned && !caveat);
+}
+
+function outageGist(last: Outage, now: ClusterState, facts: Facts): Gist {
+  const isOver =
+    !isBlocked(now) && last.parts.some(({ isOpen, states }) => isOpen && states.every(isBlocked));
+  return {
+    id: last.isOpen ? 'stopped' : 'resumed',
+    headline: describeOutages(last, now, facts),
+    causes: [
+      ...explainOutageCauses(facts),
+      isOver && 'the cause is gone, but no write has committed yet',
+      !last.isOpen && isBlocked(now) && `at the end, ${explainBlocked(now)}`,
+      describeLockWaits(facts.lockWaits),
+    ],
+  };
 }
 
 function slowerGist(slowest: Stretch, { writes, history }: Facts, margin: string | null): Gist {
@@ -171,91 +105,140 @@ function slowerGist(slowest: Stretch, { writes, history }: Facts, margin: string
   const from =
     usualUs && usualUs < (slowest.medianWaitUs ?? 0) ? `from ${formatSpan(usualUs)} ` : '';
   const states = history.statesDuring(endOfInstant(slowest.fromUs), { timeUs: slowest.toUs, n: 0 });
+  const drag = states.map(dragOf).find(Boolean);
   const hasRecovered =
     writes.findLast(({ kind }) => kind === 'normal' || kind === 'slower')?.kind === 'normal';
   return {
     id: 'slower',
     headline: `commits slowed ${from}to ${formatSpan(slowest.medianWaitUs ?? 0)}`,
     causes: [
-      states.map(describeDrag).find(Boolean) ?? margin,
+      drag ? nameCause(drag) : margin,
       `writes never stopped${hasRecovered ? ', and returned to normal' : ''}`,
     ],
   };
 }
 
+/** A failover that no write noticed must not pass for one without an outage. */
+function failoverGist(flow: Gist, { history, config }: Facts): Gist | null {
+  const { states } = history;
+  const open = states.filter((state) => !lacksWriter(state));
+  const index = open.findLastIndex(({ writer }, k) => k > 0 && writer !== open[k - 1]?.writer);
+  const [before, end] = [open[index - 1], open[index]];
+  const start = before && states[states.indexOf(before) + 1];
+  if (!start || !end) return null;
+  const { writer } = end;
+  const from = history.actBefore(start.at)?.at ?? start.at;
+  const took = `the failover to ${writer} took ${spanBetween(from, end.at)}`;
+  return {
+    id: 'failover',
+    headline: withCaveat(took, config.deployment ? '' : FAILOVER_CAVEAT),
+    causes: [REAL_FAILOVER, flow.id !== 'continued' && flow.headline],
+    claim: { writer },
+  };
+}
+
 /** The gist of a run in which no write stopped. */
-function flowGist(since: Position, facts: Facts): Gist {
+function flowGist(since: Position, now: ClusterState, facts: Facts): Gist {
   const { history, writes } = facts;
-  const now = history.stateBefore(NEVER);
-  const { quorum } = greatest(history.states, (each) => each.quorum.missing.length) ?? now;
-  const margin = quorum.missing.length > 0 ? explainCount(quorum) : null;
+  const counts = history.states.flatMap((state) => findCondition(state, 'degraded')?.count ?? []);
+  const lowest = least(counts, (a, b) => a.left - b.left || b.groups.length - a.groups.length);
+  const margin = lowest ? explainCount(lowest) : null;
   const stretches = stretchesDuring(writes, since, NEVER);
   const slowest = greatest(
     stretches.filter(({ kind }) => kind === 'slower'),
     (each) => each.medianWaitUs,
   );
   if (slowest) return slowerGist(slowest, facts, margin);
-  const blocked = explainBlocked(history.states.filter(isBlocked));
-  const causes = blocked
-    ? [
-        `for a time, ${blocked}`,
-        now.writer !== history.states[0].writer && `${now.writer} is the writer now`,
-      ]
-    : [margin ?? 'the cluster had a writer and a write quorum throughout', describeDrag(now)];
+  const [blocked, holdUp] = [history.states.findLast(isBlocked), findHoldUp(now)];
+  const isUneventful = !holdUp && facts.readStops.length === 0;
+  const causes = [
+    holdUp && nameCause(holdUp),
+    blocked
+      ? `for a time, ${explainBlocked(blocked)}`
+      : (margin ?? (isUneventful && 'the cluster had a writer and a write quorum throughout')),
+  ];
+  const claim = { canWrite: true };
+  // Earlier commits say nothing about the latest action.
+  if (!writes.at(-1)?.count)
+    return { id: 'can-commit', headline: describeOutlook(now, true), causes, claim };
   const count = sum(stretches, (each) => each.count);
-  if (count === 0) {
-    const verb = facts.isIdle(since, NEVER) ? 'been sent' : 'committed';
-    return { id: 'idle', headline: `no write has ${verb} since the first action`, causes };
-  }
   const headline =
-    count < MIN_STEADY_WRITES ? `${spellCount(count, 'write')} committed` : 'writes continued';
-  return { id: 'continued', headline, causes };
+    count < MIN_STEADY_WRITES
+      ? `${spellCount(count, 'write')} committed after the first action`
+      : `writes continued${holdUp ? ', with delays' : ''}`;
+  return { id: 'continued', headline, causes, claim };
 }
 
-function findGist(since: Position, facts: Facts): Gist {
-  const [last, now] = [facts.outages.at(-1), facts.history.stateBefore(NEVER)];
-  const blocked = explainBlocked([now]);
-  if (last) {
-    const gist = outageGist(last, facts);
-    const isMended = last.isOpen && last.blocked.length > 0 && !blocked;
-    const ending = [
-      isMended && 'the cause is gone, but no write has committed yet',
-      !last.isOpen && blocked && `at the end, ${blocked}`,
-    ];
-    return { ...gist, causes: [...gist.causes, ...ending] };
+function lockGist({ lockWaits, writes }: Facts): Gist | null {
+  const [headline, last] = [describeLockWaits(lockWaits), lockWaits.at(-1)];
+  if (headline && last) {
+    const ending = last.isOpen ? 'the lock lasts until that transaction ends' : 'the wait is over';
+    return {
+      id: 'locked',
+      headline,
+      causes: [describeCause(last.cause, last.isOpen ? 'present' : 'past'), ending],
+    };
   }
-  if (blocked) {
-    const headline = blocksAllWrites(now)
-      ? 'new writes cannot commit'
-      : 'new writes may have to wait';
-    return { id: 'blocked', headline, causes: [blocked] };
-  }
-  if (!facts.writes.at(-1)?.waitsForLock) return flowGist(since, facts);
+  // The user's own statements can wait for each other, which is no condition of the cluster.
+  if (!writes.at(-1)?.waitsForLock) return null;
   const causes = ['another transaction holds the lock until it ends'];
   return { id: 'locked', headline: 'a write is waiting for a row lock', causes };
 }
 
+function blockedGist(now: ClusterState): Gist {
+  const holdUp = findHoldUp(now);
+  return {
+    id: now.writes === 'wait' ? 'blocked' : 'would-block',
+    headline: describeOutlook(now, true),
+    causes: [explainBlocked(now) || (holdUp && nameCause(holdUp)), describeReadOutlook(now, true)],
+  };
+}
+
+/** The gravest fact leads. */
+function findGist(since: Position, facts: Facts): Gist {
+  const [last, now] = [facts.outages.at(-1), facts.history.stateBefore(NEVER)];
+  const allDown = findCondition(now, 'all-down');
+  if (allDown)
+    return {
+      id: 'all-down',
+      headline: describeCause(allDown),
+      causes: [last ? describeOutages(last, now, facts) : describeOutlook(now, true)],
+      claim: { liveInstances: 0, canWrite: false },
+    };
+  if (last) return outageGist(last, now, facts);
+  if (isBlocked(now)) return blockedGist(now);
+  const lock = lockGist(facts);
+  if (lock || now.writes === 'wait') return lock ?? blockedGist(now);
+  const flow = flowGist(since, now, facts);
+  return failoverGist(flow, facts) ?? flow;
+}
+
 /** `since` is the position of the first action. */
 export function summarize(since: Position, facts: Facts): Caption {
-  const { id, headline, causes } = findGist(since, facts);
+  const { id, headline, causes, claim } = findGist(since, facts);
   const { unknown, failed, keepsCommits } = facts.outcomes;
-  const [reads, readCause] = [describeReadStops(facts.readStops), explainReadStops(facts)];
-  const leadsWithReads = id === 'continued' && reads !== null;
+  const reads = describeReadStops(facts.readStops, facts);
+  const [isDirect, readCause] = [
+    !!nameDirectReplicas(facts.readStops, facts),
+    explainReadStops(facts),
+  ];
+  const leadsWithReads = (id === 'continued' || id === 'can-commit') && reads !== null;
+  const leads = [
+    leadsWithReads ? `${headline}, but ${reads}` : headline,
+    describeCommits(facts.outcomes),
+  ];
   return {
     id: `summary.${id}`,
-    headline: sentences(
-      leadsWithReads ? `${headline}, but ${reads}` : headline,
-      describeCommits(facts.outcomes),
-    ),
+    headline: sentences(...(keepsCommits ? leads : leads.reverse())),
     detail: sentences(
       ...(leadsWithReads
-        ? [readCause, ...causes]
-        : [...causes, reads && because(readCause, reads)]),
+        ? [readCause, isDirect && READER_ENDPOINT, ...causes]
+        : [...causes, reads]),
       explainLoss(facts),
       describeRule(facts),
       unknown > 0 && `the outcome of ${spellCount(unknown, 'write')} is unknown`,
       failed > 0 && `${spellCount(failed, 'write')} failed`,
     ),
-    claim: keepsCommits ? { keepsCommits } : {},
+    claim: { ...claim, ...(keepsCommits && { keepsCommits }) },
   };
 }

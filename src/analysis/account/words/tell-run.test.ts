@@ -203,7 +203,7 @@ describe('the words of an account', () => {
       'that redo takes a detour',
       home([250, { op: 'partition', from: ['W'], to: FIRSTS, on: true }]),
       1_000,
-      /only by gossip/,
+      /quorum needed gossip/,
     ],
     [
       'that Aurora restarted an instance',

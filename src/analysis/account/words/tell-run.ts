@@ -7,22 +7,20 @@ import type { Account, AccountEntry } from '../account.ts';
 import type { RunAction } from '../actions/action.ts';
 import { isRequest, listActions } from '../actions/list-actions.ts';
 import type { ClientRecorder } from '../clients/client-recorder.ts';
+import type { Stretch } from '../clients/experience.ts';
 import { experienceOf } from '../clients/experience-of.ts';
-import { countUntil, valueAt } from '../clients/series.ts';
 import type { AppliedAct } from '../cluster/cluster-history.ts';
 import type { ClusterRecorder } from '../cluster/cluster-recorder.ts';
-import {
-  blocksAllWrites,
-  explainOutages,
-  lacksWriter,
-  withBlockedEnd,
-} from '../cluster/outages.ts';
+import { blocksAllWrites, hasQuorum, lacksWriter } from '../cluster/cluster-state.ts';
+import { explainOutages, findLockWaits, withBlockedEnd } from '../cluster/outages.ts';
 import { isRepairing, listStarts } from '../cluster/progress.ts';
 import { describeAction } from './action-line.ts';
 import { foldAuroraEntries, listAuroraEntries } from './aurora-entries.ts';
 import { describeBlockers } from './causes.ts';
+import { describeCaveat } from './caveats.ts';
 import { consequenceOf, type Facts, isBefore, NEVER } from './facts.ts';
 import { withLoss } from './losses.ts';
+import { nameDirectReplicas } from './read-stops.ts';
 import { summarize } from './summary.ts';
 import { nameAction } from './titles.ts';
 
@@ -106,6 +104,22 @@ function merge(
   );
 }
 
+function qualifyWrites(facts: Facts): readonly Stretch[] {
+  const caveats = new Map(
+    facts.outages.map(({ fromUs, parts }) => [fromUs, describeCaveat(parts, facts)]),
+  );
+  return facts.writes.map((each) => {
+    const caveat = each.kind === 'stopped' && caveats.get(each.fromUs);
+    return caveat ? { ...each, caveat } : each;
+  });
+}
+
+const qualifyReads = (facts: Facts): readonly Stretch[] =>
+  facts.reads.map((each) => {
+    const replicas = each.kind === 'stopped' && nameDirectReplicas([each], facts);
+    return replicas ? { ...each, caveat: `only at ${replicas}` } : each;
+  });
+
 export function tellRun(
   run: Run,
   recorders: { readonly clients: ClientRecorder; readonly cluster: ClusterRecorder },
@@ -131,18 +145,17 @@ export function tellRun(
     starts.concat(chosen ?? []).map(({ timeUs }) => timeUs),
     until,
   );
-  const { waiting, commits } = recorders.clients.log.series;
+  const { commits } = recorders.clients.log.series;
   const facts: Facts = {
     ...experience,
     history,
     playedTo,
-    outages: explainOutages(experience.writes, history),
+    outages: explainOutages(experience.writes, history, commits),
+    lockWaits: findLockWaits(history, until.timeUs),
+    acts: run.interventions.map(({ act }) => act),
     readStops: experience.reads.filter(({ kind }) => kind === 'stopped'),
     config: run.scenario.config,
     commitsAt: (at) => recorders.clients.commitCheck.resultAt(at),
-    isIdle: (from, to) =>
-      !valueAt(waiting, from) &&
-      countUntil(waiting, from) === countUntil(waiting, isBefore(to, until) ? to : until),
   };
   let reached = 0;
   const entries = actions.map((action, k) => {
@@ -154,10 +167,11 @@ export function tellRun(
   const end = history.stateBefore(NEVER);
   return {
     ...experience,
-    writes: experience.writes.map((each) => withBlockedEnd(each, history, commits, until)),
+    writes: qualifyWrites(facts).map((each) => withBlockedEnd(each, history, commits, until)),
+    reads: qualifyReads(facts),
     ...(blocksAllWrites(end) && { blockedBy: describeBlockers(end) }),
     isHealing:
-      (lacksWriter(end) && end.quorum.isMet) ||
+      (lacksWriter(end) && hasQuorum(end)) ||
       isRepairing(history) ||
       entries.some((entry) => entry.starts?.some(({ endUs }) => endUs === null)),
     untilUs: until.timeUs,

@@ -154,7 +154,7 @@ const joinStretches = (a: Piece, b: Piece): Piece | null =>
 
 function labelPlaces(space: StripSpace, box: StretchBox, requests: Requests): readonly Box[] {
   const isSlower = box.kind === 'slower';
-  const text = inOneLine(stretchLabels(box.stretch, requests)[isSlower ? 2 : 1] ?? '');
+  const text = inOneLine(stretchLabels(box.stretch, requests).at(isSlower ? -1 : -2) ?? '');
   const widthPx = widthOf(space, `${text} →`) + 2 * GAP_PX;
   const kind = isSlower ? 'slower-label' : 'outage-label';
   const places: Box[] = [

@@ -36,13 +36,14 @@ export const describeCommit = (commit: Commit): string =>
   `a write, committed in ${formatSpan(roundTripUs(commit))}`;
 
 function outageLabels(
-  { fromUs, toUs, count, isOpen }: Piece,
+  { fromUs, toUs, count, isOpen, caveat }: Piece,
   requests: Requests,
 ): readonly string[] {
   const length = formatSpan(toUs - fromUs);
   // Reads can fail at one replica while another one answers.
   const word = requests === 'reads' && count > 0 ? 'some stopped' : 'stopped';
-  return [`${word} for ${length}${isOpen ? ' so far' : ''}`, `${word}\n${length}`, length];
+  const full = `${word} for ${length}${isOpen ? ' so far' : ''}`;
+  return [...(caveat ? [`${full}, ${caveat}`] : []), full, `${word}\n${length}`, length];
 }
 
 export const inOneLine = (label: string): string => label.replace('\n', ' ');

@@ -1,0 +1,92 @@
+/** Explains a run's outages for its summary. Each cause gets its own share of the time. */
+import { groups, least, sort, sum } from 'd3-array';
+import { type Condition, findCondition } from '../../../status/cluster/condition.ts';
+import { formatSpan } from '../../../text/span.ts';
+import { QUORUM_WAS_LOST } from '../../../wording/counts.ts';
+import type { ClusterState } from '../cluster/cluster-state.ts';
+import { causeKey, causesOf, type OutagePart } from '../cluster/outage-parts.ts';
+import { explainCause } from './causes.ts';
+import { describeCaveat, findNewWriter, isShortenedFailover, REAL_FAILOVER } from './caveats.ts';
+import { type Clauses, type Facts, lengthOf, NEVER } from './facts.ts';
+import { describeReadOutlook } from './read-stops.ts';
+
+/** More causes than this would not fit on a phone. */
+const MAX_CAUSES = 3;
+
+/** Returns the state in which a group without a quorum had the fewest copies. */
+const findWorst = (states: readonly ClusterState[]): ClusterState | undefined =>
+  least(states, (state) => findCondition(state, 'no-quorum')?.count.left);
+
+/** Continues a clause about a missing writer with what came of it. */
+function describeSequel(part: OutagePart, facts: Facts): string {
+  const { cause, states, isOpen } = part;
+  if (typeof cause === 'string' || cause.kind !== 'no-writer') return '';
+  if (states.some((state) => findCondition(state, 'control-plane-down')))
+    return '. The control plane, which runs failovers, was down too';
+  const successor = findNewWriter(part, facts);
+  if (successor) return `, and Aurora failed over to ${successor}`;
+  return isOpen ? describeProspect(cause, facts.history.stateBefore(NEVER)) : '';
+}
+
+function describeProspect(cause: Condition<'no-writer'>, now: ClusterState): string {
+  const last = findCondition(now, 'no-writer', 'recovering');
+  if (!last) return '';
+  if (last.kind === 'recovering')
+    return last.isRestart ? ', and is recovering' : `, and ${last.instance} is taking over`;
+  if (last.failover === 'restart') return cause.state === 'restarting' ? '' : ', and is restarting';
+  return now.reads === 'no-instance'
+    ? ', and no replica was up to take over'
+    : ', with no successor yet';
+}
+
+/** Merges the parts that have one cause and one outcome. Those that still hold lead, the gravest first. */
+function rankCauses(facts: Facts) {
+  const holding = causesOf(facts.history.stateBefore(NEVER)).map(causeKey);
+  const merged = groups(
+    facts.outages.flatMap(({ parts }) => parts),
+    (part) => [causeKey(part.cause), findNewWriter(part, facts)].join(),
+  ).flatMap(([, same]) =>
+    same.slice(-1).map((last) => {
+      const isQuorum = causeKey(last.cause) === 'no-quorum';
+      const worst = isQuorum ? findWorst(same.flatMap(({ states }) => states)) : undefined;
+      const cause = (worst && findCondition(worst, 'no-quorum')) ?? last.cause;
+      return { last, worst, cause, parts: same, us: sum(same, lengthOf) };
+    }),
+  );
+  return sort(
+    merged,
+    ({ last }) => (last.isOpen ? holding.indexOf(causeKey(last.cause)) : holding.length),
+    ({ us }) => -us,
+  );
+}
+
+type Share = ReturnType<typeof rankCauses>[number];
+
+/** Words one of several causes. The lowest count may not have held for the whole of its time. */
+function describeShare(share: Share, all: readonly Share[], facts: Facts): string {
+  const { last, cause, worst, us, parts } = share;
+  const isMain = share === all[0];
+  const name = worst && !(isMain && last.isOpen) ? QUORUM_WAS_LOST : explainCause(cause);
+  const sequel = isMain || all.length < MAX_CAUSES ? describeSequel(last, facts) : '';
+  if (last.isOpen) return `${isMain ? '' : 'also, '}${name}${sequel}`;
+  // The headline of several outages, of which one still lasts, has no figure and so no caveat.
+  if (all[0]?.last.isOpen && facts.outages.length > 1 && describeCaveat(parts, facts))
+    return `earlier, ${name}${sequel}`;
+  return sequel ? `${name} for ${formatSpan(us)}${sequel}` : `for ${formatSpan(us)}, ${name}`;
+}
+
+export function explainOutageCauses(facts: Facts): Clauses {
+  const causes = rankCauses(facts).slice(0, MAX_CAUSES);
+  const [main] = causes;
+  if (!main) return [];
+  const { isOpen } = main.last;
+  const reading = isOpen ? facts.history.stateBefore(NEVER) : causes.length === 1 && main.worst;
+  const reads = reading && facts.readStops.length === 0 && describeReadOutlook(reading, isOpen);
+  if (causes.length === 1)
+    return [
+      explainCause(main.cause) + describeSequel(main.last, facts),
+      isShortenedFailover(main.last, facts) && REAL_FAILOVER,
+      reads,
+    ];
+  return [...causes.map((each) => describeShare(each, causes, facts)), reads];
+}

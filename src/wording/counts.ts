@@ -1,0 +1,36 @@
+/** Words a group's copies together with its quorum rule. Every function returns a clause. */
+import type { CopyCount } from '../status/cluster/group-copies.ts';
+import { spellCount, spellNumber } from '../text/format.ts';
+import { describeCopies, inGroups } from './causes.ts';
+
+/** Returns a clause such as "three nodes left, four needed". The rule is left out while a node is to spare. */
+export function describeCount(count: CopyCount, state: 'left' | 'up' = 'left'): string {
+  const { left, copies, writeQuorum, shortfall, rule } = count;
+  const [isMet, up] = [shortfall === 0, `${spellCount(left, 'node')} up${inGroups(count)}`];
+  if (left === copies && isMet) return `all ${up}`;
+  const nodes = state === 'up' ? up : describeCopies(count);
+  if (isPlainCount(count))
+    return left > writeQuorum ? nodes : `${nodes}, ${spellNumber(writeQuorum)} needed`;
+  if (isMet) return `${nodes}, enough for a quorum`;
+  return `${nodes}, ${rule === 'full-tail' ? 'four or all full copies needed' : 'too few during a quorum change'}`;
+}
+
+/** False if the rule is more than a count, as with tail segments or during a membership change. */
+export const isPlainCount = ({ rule, shortfall, left, writeQuorum }: CopyCount): boolean =>
+  rule !== 'full-tail' && (shortfall === 0) === left >= writeQuorum;
+
+/** For a past loss of the quorum that does not deserve its count. */
+export const QUORUM_WAS_LOST = 'storage had no write quorum';
+
+function explainRule(count: CopyCount): string {
+  if (isPlainCount(count)) return `${count.writeQuorum}`;
+  return count.rule === 'full-tail' ? '4, or all 3 full copies' : 'two quorums during a change';
+}
+
+/** Gives a past count and the rule to a reader who may not know yet what a node is. */
+export function explainCount(count: CopyCount): string {
+  const { left, copies, shortfall } = count;
+  const some = left === 0 ? 'none' : `${shortfall === 0 ? 'at worst,' : 'only'} ${left}`;
+  const nodes = `${some} of ${copies} storage nodes${inGroups(count)}`;
+  return `${nodes} ${left > 1 ? 'were' : 'was'} reachable; writes need ${explainRule(count)}`;
+}

@@ -1,6 +1,7 @@
 import { isCommitEvent } from '../../sim/aurora/narration/key-events.ts';
 import { START_POSITION } from '../../sim/engine/time.ts';
 import { canRepair, repairOutlook } from '../../status/components/repair-outlook.ts';
+import { explainObstacle } from '../../wording/repair.ts';
 import { DEFAULT_PLAYBACK_RATE, nextPlaybackRate } from '../player/playback.ts';
 import { isAwaitingReply } from '../replies/statement-wait.ts';
 import { currentRepairSettings, REPAIR_LABEL } from '../run/repair-settings.ts';
@@ -96,7 +97,10 @@ const repairCommand = (player: RunPlayer, store: AppStore): CommandSpec => ({
   enabled: () => {
     if (!isSandboxScreen(store.getState().screen)) return 'Leave the lesson first.';
     const outlook = repairOutlook(player.view(), currentRepairSettings(player));
-    return canRepair(outlook) || (outlook.blocked[0]?.reason ?? 'No storage node has failed.');
+    const obstacle = outlook.blocked[0]?.obstacle;
+    return (
+      canRepair(outlook) || (obstacle ? explainObstacle(obstacle) : 'No storage node has failed.')
+    );
   },
   run: () => player.requestSkip('repair'),
 });

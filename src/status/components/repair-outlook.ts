@@ -1,5 +1,6 @@
 /** Predicts what the control plane does about failed storage nodes if it is only given time. */
 import type { ClusterView, GroupView, SegmentView } from '../../sim/aurora/view/view.ts';
+import { satisfiesQuorum } from '../../sim/aurora/volume/quorum.ts';
 import { findHostView, isActiveWriter, isNodeReachable, isNodeRestarting } from './nodes.ts';
 import { isControlPlaneUp } from './services.ts';
 
@@ -7,6 +8,19 @@ import { isControlPlaneUp } from './services.ts';
 export interface RepairSettings {
   readonly detectsFailures: boolean;
   readonly hasWrites: boolean;
+}
+
+/** Why time alone does not replace a node. */
+export type RepairObstacle =
+  | { readonly kind: 'no-control-plane' | 'no-read-quorum' | 'unseen-commits' }
+  | { readonly kind: 'zone-unavailable' | 'no-spare'; readonly az: string }
+  | { readonly kind: 'detection-off' | 'unnoticed' };
+
+export interface BlockedRepair {
+  readonly node: string;
+  readonly obstacle: RepairObstacle;
+  /** True if a spare has already started to copy. */
+  readonly hasBegun: boolean;
 }
 
 export interface RepairOutlook {
@@ -18,8 +32,7 @@ export interface RepairOutlook {
   }[];
   /** The failed nodes whose replacement has yet to start. */
   readonly waiting: readonly string[];
-  /** The failed nodes that time does not replace, each with a sentence that says why. */
-  readonly blocked: readonly { readonly node: string; readonly reason: string }[];
+  readonly blocked: readonly BlockedRepair[];
 }
 
 function hasFailed(view: ClusterView, { host, state }: SegmentView): boolean {
@@ -29,62 +42,79 @@ function hasFailed(view: ClusterView, { host, state }: SegmentView): boolean {
   return !isNodeReachable(node) || state === 'down';
 }
 
-function whyGroupIsStuck(view: ClusterView, group: GroupView): string | null {
-  if (!isControlPlaneUp(view)) return 'The control plane, which replaces nodes, is down.';
-  return group.readsOk
-    ? null
-    : 'Repair needs a read quorum. The copies that are left could all have missed a commit.';
+/**
+ * A new copy must reach the highest LSN that may be durable. The control plane cannot determine that
+ * LSN while the silent members form a write quorum of the membership before the change. With a read
+ * quorum up, that takes a rule whose quorums do not overlap.
+ */
+function mayHaveUnseenCommits(view: ClusterView, { write, segments, places }: GroupView): boolean {
+  return satisfiesQuorum(
+    write,
+    (member) =>
+      places.some(
+        ({ replacement }) => replacement?.member === member && replacement.awaitsReports,
+      ) || segments.some((each) => each.member === member && hasFailed(view, each)),
+  );
 }
 
-function whyNoSpare(view: ClusterView, group: GroupView, { az }: SegmentView): string | null {
+function findGroupObstacle(view: ClusterView, group: GroupView): RepairObstacle | null {
+  if (!isControlPlaneUp(view)) return { kind: 'no-control-plane' };
+  if (!group.readsOk) return { kind: 'no-read-quorum' };
+  return mayHaveUnseenCommits(view, group) ? { kind: 'unseen-commits' } : null;
+}
+
+function findSpareObstacle(
+  view: ClusterView,
+  group: GroupView,
+  { az }: SegmentView,
+): RepairObstacle | null {
   const running = view.hosts.filter((node) => node.az === az && isNodeReachable(node));
   if (running.some(({ id }) => !group.segments.some(({ host }) => host === id))) return null;
   const isZoneOut = view.zones.some((zone) => zone.az === az && zone.unavailable);
-  return `A copy stays in its zone, and AZ ${az} ${isZoneOut ? 'is unavailable' : 'has no spare node'}.`;
+  return { kind: isZoneOut ? 'zone-unavailable' : 'no-spare', az };
 }
 
-function whyUnnoticed(
+function findDetectionObstacle(
   view: ClusterView,
   group: GroupView,
   { host, scl }: SegmentView,
   { detectsFailures, hasWrites }: RepairSettings,
-): string | null {
-  if (!detectsFailures) return 'This scenario has failure detection turned off.';
+): RepairObstacle | null {
+  if (!detectsFailures) return { kind: 'detection-off' };
   const isReported =
     findHostView(view, host)?.state === 'lost' || !view.instances.some(isActiveWriter);
-  return isReported || hasWrites || scl < group.tail
-    ? null
-    : 'The writer notices a failed node by its missing acks. Send a write first.';
+  return isReported || hasWrites || scl < group.tail ? null : { kind: 'unnoticed' };
 }
 
-export function repairOutlook(view: ClusterView, settings: RepairSettings): RepairOutlook {
-  const copying: RepairOutlook['copying'][number][] = [];
-  const waiting = new Set<string>();
-  const blocked = new Map<string, string>();
-  const members = view.groups.flatMap((group) =>
+/** Returns the members that have failed, or that a running spare is replacing. */
+const membersToReplace = (view: ClusterView) =>
+  view.groups.flatMap((group) =>
     group.places.flatMap(({ struck, replacement }, slot) => {
       const segment = group.segments[slot];
-      return segment && !struck ? { group, segment, replacement } : [];
+      const spare = replacement && findHostView(view, replacement.host);
+      const copy = spare && isNodeReachable(spare) ? replacement : null;
+      return segment && !struck && (copy || hasFailed(view, segment))
+        ? { group, segment, copy }
+        : [];
     }),
   );
-  for (const { group, segment, replacement } of members) {
-    const spare = replacement && findHostView(view, replacement.host);
-    const stuck = whyGroupIsStuck(view, group);
-    if (spare && isNodeReachable(spare) && !stuck) {
-      copying.push({ from: segment.host, to: spare.id, doneAtUs: replacement.doneAtUs ?? 0 });
-      continue;
-    }
-    if (!hasFailed(view, segment)) continue;
-    const reason =
-      stuck ?? whyNoSpare(view, group, segment) ?? whyUnnoticed(view, group, segment, settings);
-    if (reason) blocked.set(segment.host, reason);
-    else waiting.add(segment.host);
+
+/** Without `settings`, every failure counts as noticed. */
+export function repairOutlook(view: ClusterView, settings?: RepairSettings): RepairOutlook {
+  const copying: RepairOutlook['copying'][number][] = [];
+  const waiting = new Set<string>();
+  const blocked = new Map<string, BlockedRepair>();
+  const findStartObstacle = (group: GroupView, segment: SegmentView) =>
+    findSpareObstacle(view, group, segment) ??
+    (settings && findDetectionObstacle(view, group, segment, settings));
+  for (const { group, segment, copy } of membersToReplace(view)) {
+    const node = segment.host;
+    const obstacle = findGroupObstacle(view, group) ?? (!copy && findStartObstacle(group, segment));
+    if (obstacle) blocked.set(node, { node, obstacle, hasBegun: copy !== null });
+    else if (copy) copying.push({ from: node, to: copy.host, doneAtUs: copy.doneAtUs ?? 0 });
+    else waiting.add(node);
   }
-  return {
-    copying,
-    waiting: [...waiting],
-    blocked: [...blocked].map(([node, reason]) => ({ node, reason })),
-  };
+  return { copying, waiting: [...waiting], blocked: [...blocked.values()] };
 }
 
 export const canRepair = ({ copying, waiting }: RepairOutlook): boolean =>

@@ -11,6 +11,7 @@ import {
 import { ALL_PPM, diagnose } from '../../../status/cluster/diagnose.ts';
 import { type CopyCount, worstCount } from '../../../status/cluster/group-copies.ts';
 import { currentWriter } from '../../../status/components/nodes.ts';
+import { type RepairOutlook, repairOutlook } from '../../../status/components/repair-outlook.ts';
 
 export interface ClusterState
   extends Pick<Diagnosis, 'groups' | 'conditions' | 'writes' | 'reads'> {
@@ -18,6 +19,7 @@ export interface ClusterState
   readonly writer: string;
   /** The storage nodes that hold no segment. */
   readonly spares: readonly string[];
+  readonly repair: RepairOutlook;
   readonly instances: readonly {
     readonly id: string;
     readonly az: string;
@@ -41,6 +43,7 @@ export function readClusterState(world: World, previous?: ClusterState): Cluster
     writes,
     reads,
     writer: currentWriter(view)?.id ?? view.endpoint.writer,
+    repair: repairOutlook(view),
     spares: view.hosts.flatMap(({ id }) => (holders.has(id) ? [] : id)),
     instances: view.instances.map(({ id, az, isNew }) => ({ id, az, isNew: !!isNew })),
   };

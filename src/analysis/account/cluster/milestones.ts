@@ -1,11 +1,12 @@
 import type { AuroraNote, NoteOf } from '../../../sim/aurora/notes/notes.ts';
 import type { World } from '../../../sim/aurora/view/view-actors.ts';
+import { CONTROL_PLANE_ID, isInstanceId } from '../../../sim/aurora/volume/topology.ts';
 import type { Position } from '../../../sim/engine/time.ts';
 
 export type MilestoneKind =
   | ('down' | 'restarting' | 'up' | 'gossip' | 'drop')
   | ('launching' | 'opened' | 'fell-behind')
-  | ('repair-begun' | 'repaired' | 'repair-undone' | 'no-spare')
+  | ('detected' | 'copy-begun' | 'repair-begun' | 'repaired' | 'repair-undone' | 'no-spare')
   | (
       | 'page-repaired'
       | 'patched'
@@ -20,10 +21,12 @@ export type MilestoneKind =
 export interface Milestone {
   readonly at: Position;
   readonly kind: MilestoneKind;
-  /** A machine, a zone, or a segment and its page. It is empty for the whole volume. */
+  /** A machine, a zone, a segment, or a segment and its page. It is empty for the whole volume. */
   readonly subject: string;
   /** The storage node that replaces the subject. */
   readonly replacement?: string;
+  /** The segment that a repair creates. */
+  readonly segment?: string;
 }
 
 type Step = Omit<Milestone, 'at'> | null;
@@ -41,8 +44,15 @@ function repairStep({ subject, instead, step }: NoteOf<'membership'>, world: Wor
     kind: step === 'added' ? 'repair-begun' : 'repaired',
     subject: other,
     replacement: kept,
+    segment: subject,
   };
 }
+
+/** A replacement that the user requests needs no detection. */
+const detectionStep = ({ by, segment }: NoteOf<'suspected'>, world: World): Step =>
+  by === CONTROL_PLANE_ID || isInstanceId(by)
+    ? { kind: 'detected', subject: hostOf(world, segment) }
+    : null;
 
 function writerPatchStep({ state, instance }: NoteOf<'writer-patch'>): Step {
   if (state === 'waiting' || state === 'restarting') return null;
@@ -69,6 +79,10 @@ export function milestoneOf(note: AuroraNote, world: World): Step {
       return { kind: 'opened', subject: note.instance };
     case 'fallen-behind':
       return { kind: 'fell-behind', subject: note.replica };
+    case 'suspected':
+      return detectionStep(note, world);
+    case 'segment-state':
+      return note.state === 'hydrating' ? { kind: 'copy-begun', subject: note.segment } : null;
     case 'membership':
       return repairStep(note, world);
     case 'no-host':

@@ -38,7 +38,19 @@ export const listStarts = (act: Act, at: Position, history: ClusterHistory): Mac
     endUs: history.endOfStart(machine, at)?.at.timeUs ?? null,
   }));
 
-export function isRepairing({ milestones }: ClusterHistory): boolean {
-  const count = (kind: MilestoneKind) => milestones.filter((each) => each.kind === kind).length;
+/** Returns what keeps the repair of a node from finishing, at the end of the history. */
+export function findRepairObstacle({ states }: ClusterHistory, node: string) {
+  const { copying, blocked } = (states.at(-1) ?? states[0]).repair;
+  // The node's copies in other groups can still make progress.
+  if (copying.some(({ from }) => from === node)) return undefined;
+  return blocked.find((each) => each.node === node)?.obstacle;
+}
+
+/** True if a repair has begun, and time will finish it. */
+export function isRepairing(history: ClusterHistory): boolean {
+  const count = (kind: MilestoneKind) =>
+    history.milestones.filter(
+      (each) => each.kind === kind && !findRepairObstacle(history, each.subject),
+    ).length;
   return count('repair-begun') > count('repaired') + count('repair-undone');
 }

@@ -1,12 +1,20 @@
 /** Words Aurora's repairs. Those that overlap, or follow at once, share an entry. */
 import { greatest, max, sort } from 'd3-array';
-import { type Micros, seconds } from '../../../sim/engine/time.ts';
+import {
+  comparePositions,
+  type Micros,
+  START_POSITION,
+  seconds,
+} from '../../../sim/engine/time.ts';
 import { formatList } from '../../../text/format.ts';
 import { formatSpan } from '../../../text/span.ts';
+import { DETECTION_CAVEAT, describeStuckCopy } from '../../../wording/repair.ts';
+import type { ClusterHistory } from '../cluster/cluster-history.ts';
 import { hasQuorum } from '../cluster/cluster-state.ts';
 import type { Milestone } from '../cluster/milestones.ts';
+import { findRepairObstacle } from '../cluster/progress.ts';
 import { spanBetween } from './action-effects.ts';
-import { consequenceOf, type Facts, lengthOf, outageAt } from './facts.ts';
+import { consequenceOf, type Facts, isBefore, lengthOf, outageAt } from './facts.ts';
 
 /** Another repair, or the end of an outage, that follows a repair this soon is mentioned with it. */
 const FOLLOW_US = seconds(1);
@@ -23,7 +31,18 @@ interface Repair {
 
 type Batch = [Repair, ...Repair[]];
 
-function listRepairs(milestones: readonly Milestone[]): readonly Repair[] {
+/** A spare copies at once, even if it must wait for its turn to join the group. */
+function fromStartOfCopy(milestone: Milestone, history: ClusterHistory): Milestone {
+  const { kind, segment } = milestone;
+  const copy =
+    kind === 'repair-begun' && segment && history.next('copy-begun', segment, START_POSITION);
+  return copy ? { ...milestone, at: copy.at } : milestone;
+}
+
+function listRepairs(history: ClusterHistory): readonly Repair[] {
+  const milestones = history.milestones
+    .map((each) => fromStartOfCopy(each, history))
+    .sort((a, b) => comparePositions(a.at, b.at));
   const repairs = new Set<Repair>();
   const latest = new Map<string, Repair>();
   const failures = new Map<string, Milestone>();
@@ -75,9 +94,13 @@ function listNodes(nodes: readonly string[]): string {
   return all.length > MAX_NAMES ? `${all[0]} and ${all.length - 1} other nodes` : formatList(all);
 }
 
-function describeProgress(batch: Batch, nodes: string): string {
+function describeProgress(batch: Batch, nodes: string, { history }: Facts): string {
   if (isUndone(batch[0]))
     return `it dropped the new ${batch.length > 1 ? 'copies' : 'copy'}, and kept ${nodes}`;
+  const [obstacle] = batch.flatMap(
+    ({ first, pending }) => (pending > 0 && findRepairObstacle(history, first.subject)) || [],
+  );
+  if (obstacle) return describeStuckCopy(obstacle);
   return batch.length > 1
     ? 'not all new copies are complete yet'
     : 'the new copy is not complete yet';
@@ -94,6 +117,11 @@ function describeWrites(batch: Batch, last: Milestone, facts: Facts): string | n
     : null;
 }
 
+function wasDetected({ first, failure }: Repair, { history }: Facts): boolean {
+  const detection = failure && history.next('detected', first.subject, failure.at);
+  return detection !== undefined && isBefore(detection.at, first.at);
+}
+
 function describeBatch(batch: Batch, facts: Facts) {
   const [{ first, failure, finished }] = batch;
   const nodes = listNodes(batch.map((each) => each.first.subject));
@@ -101,6 +129,7 @@ function describeBatch(batch: Batch, facts: Facts) {
   const last = greatest(batch, endOf)?.finished.at(-1);
   const delay =
     failure && `it began ${spanBetween(failure.at, first.at)} after ${first.subject} failed`;
+  const caveat = wasDetected(batch[0], facts) && DETECTION_CAVEAT;
   const machines = [
     ...new Set([...batch.flatMap(sparesOf), ...batch.map((each) => each.first.subject)]),
   ];
@@ -111,7 +140,7 @@ function describeBatch(batch: Batch, facts: Facts) {
       at: first.at,
       title: `Aurora began to replace ${nodes}`,
       label: `replacing ${nodes}`,
-      ...consequenceOf(delay, describeProgress(batch, nodes)),
+      ...consequenceOf(delay, caveat, describeProgress(batch, nodes, facts)),
     };
   const [span, copies] = [spanBetween(first.at, last.at), finished.length > 1 ? 'copies' : 'copy'];
   return {
@@ -124,10 +153,11 @@ function describeBatch(batch: Batch, facts: Facts) {
     label: `${nodes} replaced`,
     ...consequenceOf(
       delay ? `${delay}, and took ${span}` : `copied from peers in ${span}`,
+      caveat,
       describeWrites(batch, last, facts),
     ),
   };
 }
 
 export const describeRepairs = (facts: Facts) =>
-  batchRepairs(listRepairs(facts.history.milestones)).map((batch) => describeBatch(batch, facts));
+  batchRepairs(listRepairs(facts.history)).map((batch) => describeBatch(batch, facts));

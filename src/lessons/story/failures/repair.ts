@@ -7,6 +7,7 @@ import { canRepair, repairOutlook } from '../../../status/components/repair-outl
 import { capitalize, plural, spellCount } from '../../../text/format.ts';
 import { partsOf } from '../../../text/subject.ts';
 import { quoteWord } from '../../../text/word.ts';
+import { explainObstacle } from '../../../wording/repair.ts';
 import { WRITES_RESUME } from '../../captions/library/outage.ts';
 import {
   COPYING,
@@ -81,9 +82,9 @@ function unreplaced(moment: QuestionMoment): Partial<QuestionCaption> | null {
   const [unnoticed] = outlookOf(moment, true).waiting;
   const first = blocked.find(({ node }) => node === unnoticed) ?? blocked[0];
   if (!first) return null;
-  const { node, reason } = first;
+  const { node, obstacle } = first;
   return {
-    detail: `But ${describeStaying([node])}. ${reason}`,
+    detail: `But ${describeStaying([node])}. ${explainObstacle(obstacle)}`,
     subject: { parts: [`machine:${node}`], label: 'a missing copy', phrase: node },
     ...(unnoticed && { action: writeAction(moment), isAnswered: false }),
   };

@@ -77,6 +77,8 @@ export interface ReplacementView {
   /** The percentage (0–100) of the nominal 10 GB copied so far. */
   readonly percent: number;
   readonly hydrated: boolean;
+  /** Present until enough members have reported to fix the LSN that the segment must reach. */
+  readonly awaitsReports?: true;
   /** The estimated time at which copying will finish, or null if there is no estimate. */
   readonly doneAtUs: Micros | null;
   /** The peer segment that the data is being copied from. */

@@ -11,6 +11,7 @@ import {
   SUSPECTING,
 } from '../../../lessons/captions/library/repair.ts';
 import type { StepCaption } from '../../../lessons/captions/library/step.ts';
+import { deepEqual } from '../../../scenario/json-values.ts';
 import { zoneOfHost } from '../../../sim/aurora/volume/topology.ts';
 import {
   claimStates,
@@ -18,6 +19,7 @@ import {
   isNodeReachable,
 } from '../../../status/components/nodes.ts';
 import { partsOf } from '../../../text/subject.ts';
+import { describeStuckCopy, explainObstacle } from '../../../wording/repair.ts';
 import { type Caption, pointAt } from '../captions/caption-parts.ts';
 import type { Aftermath } from '../healing/aftermath.ts';
 import { findReplacedWriter, newInstances } from '../healing/long-wait.ts';
@@ -57,11 +59,13 @@ function blockedCaption(state: SandboxState): Caption | null {
   const { blocked } = state.repair;
   const [first] = blocked;
   if (!first) return null;
-  const nodes = blocked.flatMap(({ node, reason }) => (reason === first.reason ? node : []));
+  const nodes = blocked.flatMap(({ node, obstacle }) =>
+    deepEqual(obstacle, first.obstacle) ? node : [],
+  );
   return withShownNodes(state, {
     id: 'repair.blocked',
     headline: `Aurora cannot replace ${nameAll(nodes)}.`,
-    detail: first.reason,
+    detail: explainObstacle(first.obstacle),
     claim: { liveSegments: state.group.healthy },
     subject: pointAt('a missing copy', ...partsOf('machine', nodes)),
   });
@@ -177,6 +181,8 @@ function describeMeanwhile(
 ): string | null {
   const { repair, wait, view } = state;
   if (repair.copying.length > 0) return describeReplacing(repair.copying);
+  const stuck = repair.blocked.find(({ hasBegun }) => hasBegun);
+  if (stuck) return describeStuckCopy(stuck.obstacle);
   if (repairs.length > 0) return describeReplaced(repairs);
   if (wait !== 'creating' || (act.op === 'add-instance' && !hasLaterRequest)) return null;
   return `Aurora is creating ${nameAll(

@@ -1,6 +1,7 @@
 import { expect, it, vi } from 'vitest';
 import { REPAIR_LABEL } from '../../../app/run/repair-settings.ts';
 import { statementAct, writeWordAct } from '../../../lessons/captions/stepper/word-acts.ts';
+import { createHomeRun } from '../../../scenario/home-run.ts';
 import { createSixCopiesRun } from '../../../scenario/six-copies-run.ts';
 import { CLUSTER_ENDPOINT } from '../../../sim/aurora/volume/topology.ts';
 import { seconds } from '../../../sim/engine/time.ts';
@@ -174,4 +175,23 @@ it('with the tools, builds no view for steady frames, but paces a failover', asy
   await presenter.controls.act({ op: 'crash', target: 'W' });
   wait(22);
   expect(seen().id).toBe('cluster.promoted');
+});
+
+it('neither promises nor waits for a repair that 3 of 6 cannot finish', async () => {
+  const run = createHomeRun();
+  const config = { ...run.scenario.config, mutations: ['three-writes'] } as const;
+  const { seen, player, presenter, wait } = await play(['A1', 'B1', 'C1', REPAIR, 1], false, {
+    ...run,
+    scenario: { ...run.scenario, config },
+  });
+  expect(seen()).toMatchObject({
+    id: 'repair.blocked',
+    detail: expect.stringContaining('are a write quorum'),
+  });
+  await presenter.act({ op: 'replace', target: 'A1', reason: 'suspected' });
+  player.seekUntil(seconds(10));
+  wait(8);
+  expect(player.shownUs()).toBeLessThan(seconds(11));
+  expect(seen().detail).toContain('are a write quorum');
+  expect(seen().detail).not.toContain('taking over');
 });

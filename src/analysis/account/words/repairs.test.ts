@@ -1,0 +1,60 @@
+import { expect, it } from 'vitest';
+import { createHomeRun } from '../../../scenario/home-run.ts';
+import type { MutationName } from '../../../sim/aurora/settings/mutations.ts';
+import { endOfInstant, seconds } from '../../../sim/engine/time.ts';
+import { presetWith, type TimedActs } from '../clients/record-clients.testkit.ts';
+import { computeAccount } from '../compute-account.ts';
+
+const each = (ms: number, op: 'crash' | 'restore', targets: string): TimedActs => [
+  ms,
+  ...targets.split(' ').map((target) => ({ op, target })),
+];
+const WRITE: TimedActs = [300, { op: 'write', count: 1 }];
+const THREE_KILLS = [each(250, 'crash', 'A1 B1 C1'), WRITE];
+const REPLACE: TimedActs = [300, { op: 'replace', target: 'A1', reason: 'suspected' }];
+
+function repairsOf(script: readonly TimedActs[], endS: number, ...mutations: MutationName[]) {
+  const { config } = createHomeRun().scenario;
+  const workload = { ...config.workload, on: false };
+  const run = presetWith('quiet', script, { ...config, workload, mutations });
+  const { entries, isHealing } = computeAccount(run, endOfInstant(seconds(endS)));
+  const lines = entries.flatMap(({ action, consequence }) => (action ? [] : consequence));
+  return { text: lines.join('\n'), isHealing };
+}
+
+it('says why a copy cannot join under 3 of 6, until a node returns', () => {
+  const script = [...THREE_KILLS, each(80_000, 'restore', 'B1')];
+  expect(repairsOf(script, 79, 'three-writes')).toEqual({
+    text: expect.stringMatching(/cannot join.*are a write quorum/),
+    isHealing: false,
+  });
+  expect(repairsOf(script, 90, 'three-writes').text).not.toMatch(/cannot|not complete/);
+});
+
+it('lets a repair finish under 3 of 6 if it began before the other nodes failed', () => {
+  const script = [each(250, 'crash', 'A1'), REPLACE, each(2_000, 'crash', 'B1 C1')];
+  expect(repairsOf(script, 5, 'three-writes').isHealing).toBe(true);
+  expect(repairsOf(script, 10, 'three-writes').text).toMatch(/took 8\.\d\ss/);
+});
+
+it.each<[string, TimedActs[]]>([
+  ['read quorum', [each(250, 'crash', 'A1 B1 C1 C2'), REPLACE]],
+  ['control plane', [REPLACE, [2_000, { op: 'control', on: false }]]],
+])('does not wait for a repair that lacks its %s', (reason, script) => {
+  expect(repairsOf(script, 20)).toEqual({
+    text: expect.stringContaining(reason),
+    isHealing: false,
+  });
+});
+
+it('times a repair from the start of its copy, even if it had to wait to join', () => {
+  const { text } = repairsOf([...THREE_KILLS, each(67_000, 'restore', 'A1 B1')], 75);
+  expect(text).toMatch(/after C1 failed, and took 8\.\d\ss/);
+});
+
+it('attributes the delay to our setting, unless the user asked for the repair', () => {
+  expect(repairsOf(THREE_KILLS, 70).text).toContain('our setting');
+  expect(repairsOf([each(250, 'crash', 'A1'), REPLACE], 10).text).toMatch(
+    /^It began [^.]+\.\d\ss\.$/,
+  );
+});

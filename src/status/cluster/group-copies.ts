@@ -53,7 +53,9 @@ function countCopies(view: ClusterView, group: GroupView, writer?: InstanceView)
   const outside = (some: typeof segments) =>
     members.flatMap((each) => (some.includes(each) ? [] : each.host));
   const [missing, shortfall] = [outside(reachable), countShortfall(group, reachable)];
-  const ready = reachable.filter((each) => !isSegmentBehind(each));
+  // A replacement that is still being copied has a gap too.
+  const behind = reachable.filter((each) => isSegmentBehind(each) || each.percent !== null);
+  const ready = reachable.filter((each) => !behind.includes(each));
   const mustCatchUp = shortfall === 0 && !satisfiesQuorum(write, among(ready));
   const hasTails = view.volume.model === 'full-tail';
   const running = missing.length > 0 ? reachableSegments(view, group, undefined) : reachable;
@@ -64,7 +66,7 @@ function countCopies(view: ClusterView, group: GroupView, writer?: InstanceView)
     nodes: members.map(({ host }) => host),
     missing,
     destroyed: outside(intact),
-    lagging: mustCatchUp ? reachable.filter(isSegmentBehind).map(({ host }) => host) : [],
+    lagging: mustCatchUp ? behind.map(({ host }) => host) : [],
     shortfall,
     // Three acks are enough only if they come from the three full segments (SIGMOD'18 §4.2).
     writeQuorum: hasTails ? 4 : minQuorumSize(write),

@@ -8,7 +8,7 @@ import { causeKey, causesOf, type OutagePart } from '../cluster/outage-parts.ts'
 import { explainCause } from './causes.ts';
 import { describeCaveat, findNewWriter, isShortenedFailover, REAL_FAILOVER } from './caveats.ts';
 import { type Clauses, type Facts, lengthOf, NEVER } from './facts.ts';
-import { describeReadOutlook } from './read-stops.ts';
+import { describeReadOutlook, nameDirectReplicas } from './read-stops.ts';
 
 /** More causes than this would not fit on a phone. */
 const MAX_CAUSES = 3;
@@ -79,14 +79,13 @@ export function explainOutageCauses(facts: Facts): Clauses {
   const causes = rankCauses(facts).slice(0, MAX_CAUSES);
   const [main] = causes;
   if (!main) return [];
-  const { isOpen } = main.last;
-  const reading = isOpen ? facts.history.stateBefore(NEVER) : causes.length === 1 && main.worst;
-  const reads = reading && facts.readStops.length === 0 && describeReadOutlook(reading, isOpen);
-  if (causes.length === 1)
-    return [
-      explainCause(main.cause) + describeSequel(main.last, facts),
-      isShortenedFailover(main.last, facts) && REAL_FAILOVER,
-      reads,
-    ];
-  return [...causes.map((each) => describeShare(each, causes, facts)), reads];
+  if (causes.length > 1) return causes.map((each) => describeShare(each, causes, facts));
+  const { last, cause, worst } = main;
+  const state = last.isOpen ? facts.history.stateBefore(NEVER) : worst;
+  const isUntried = facts.readStops.length === 0 || nameDirectReplicas(facts.readStops, facts);
+  return [
+    explainCause(cause) + describeSequel(last, facts),
+    isShortenedFailover(last, facts) && REAL_FAILOVER,
+    state && isUntried && describeReadOutlook(state, last.isOpen),
+  ];
 }

@@ -12,11 +12,10 @@ import { type Facts, lengthOf } from './facts.ts';
 
 export const READER_ENDPOINT = 'Aurora’s reader endpoint would use another instance';
 
-const statesOf = ({ fromUs, evidentUs = fromUs, toUs }: Stretch, { history }: Facts) =>
-  history.statesDuring(endOfInstant(evidentUs), endOfInstant(toUs));
+const stateAt = ({ fromUs, evidentUs = fromUs }: Stretch, { history }: Facts): ClusterState =>
+  history.stateBefore(endOfInstant(evidentUs));
 
-const replicasOf = (stop: Stretch, facts: Facts): readonly string[] =>
-  statesOf(stop, facts).slice(0, 1).flatMap(replicasOut);
+const replicasOf = (stop: Stretch, facts: Facts) => replicasOut(stateAt(stop, facts));
 
 /**
  * Names the replicas at which reads stopped, or returns '' unless another instance could have served
@@ -24,8 +23,7 @@ const replicasOf = (stop: Stretch, facts: Facts): readonly string[] =>
  */
 export function nameDirectReplicas(stops: readonly Stretch[], facts: Facts): string {
   const isDirect = (stop: Stretch): boolean =>
-    replicasOf(stop, facts).length > 0 &&
-    statesOf(stop, facts).every(({ reads }) => reads === 'served');
+    replicasOf(stop, facts).length > 0 && stateAt(stop, facts).reads === 'served';
   if (facts.config.application || stops.length === 0 || !stops.every(isDirect)) return '';
   const ids = [...new Set(stops.flatMap((stop) => replicasOf(stop, facts)))];
   return ids.length > 2 ? spellCount(ids.length, 'replica') : formatList(ids);

@@ -6,7 +6,7 @@ import { dragOf, hasQuorum, lacksWriter } from '../cluster/cluster-state.ts';
 import { causeKey, causesOf, haveSameDrag, type OutagePart } from '../cluster/outage-parts.ts';
 import type { Outage } from '../cluster/outages.ts';
 import { copiesGained, NO_REPLICA, type PastAction } from './action-effects.ts';
-import { nameCause } from './causes.ts';
+import { describeBlockers, nameCause } from './causes.ts';
 import { describeCaveat, withCaveat } from './caveats.ts';
 import { formatTimes } from './duration.ts';
 import {
@@ -90,6 +90,7 @@ export function describeStopsArising(
   }
   const stops = describeStops(arising, own, earlier !== undefined, facts);
   if (isRequest(act) && effect) return [effect, stops];
+  if (causesOf(after).length > 1) return [because(describeBlockers(after), stops)];
   return explainStops(first, stops, action, facts, effect);
 }
 

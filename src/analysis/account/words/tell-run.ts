@@ -117,7 +117,7 @@ function qualifyWrites(facts: Facts): readonly Stretch[] {
 const qualifyReads = (facts: Facts): readonly Stretch[] =>
   facts.reads.map((each) => {
     const replicas = each.kind === 'stopped' && nameDirectReplicas([each], facts);
-    return replicas ? { ...each, caveat: `only at ${replicas}` } : each;
+    return replicas ? { ...each, caveat: `for those sent to ${replicas}` } : each;
   });
 
 export function tellRun(

@@ -106,6 +106,17 @@ it('gives each cause its own part of an outage', () => {
   expect(lines[3]).toContain('6.9 s of the outage');
 });
 
+it('names both causes of a zone that takes the writer and the quorum', () => {
+  const { lines } = read(home([250, kill('B1'), { op: 'crash-zone', az: 'A' }]), 600);
+  expect(lines[1]).toMatch(/^Three nodes left, four needed; the writer was down/);
+});
+
+it('blames a replacement that the quorum needs before it is complete', () => {
+  const replace: Act = { op: 'replace', target: 'B1', reason: 'hot' };
+  const { detail, lines } = read(home([250, replace], [400, { op: 'crash-zone', az: 'C' }]), 700);
+  for (const text of [detail, lines.at(-1)]) expect(text).toContain('B3 was catching up');
+});
+
 it('gives two outages their two causes', () => {
   const { detail, lines } = read(home([250, kill('W')], [7_500, kill('R1')]), 8_000);
   expect(detail).toMatch(/no replica was up.*Earlier, .*failed over to R1/);
@@ -156,7 +167,7 @@ describe('reads', () => {
     const { headline, detail, lines, caveats } = read(home([250, act]), 1_200);
     for (const text of [headline, lines[0]]) expect(text).toMatch(/reads sent to R1 stopped/i);
     expect(detail).toContain('reader endpoint would use another instance');
-    expect(caveats).toEqual(['only at R1']);
+    expect(caveats).toEqual(['for those sent to R1']);
   });
 
   it('have no other instance if the writer is down too', () => {

@@ -3,6 +3,7 @@ import { sentences } from '../../../analysis/account/words/facts.ts';
 import type { Replay } from '../../../app/account/replay/replay.ts';
 import { type Stop, startsOf } from '../../../app/account/replay/stops.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
+import { isInstanceId } from '../../../sim/aurora/volume/topology.ts';
 import { formatNodesWithVerb } from '../../../status/components/node-names.ts';
 import {
   claimStates,
@@ -12,7 +13,7 @@ import {
   isUp,
 } from '../../../status/components/nodes.ts';
 import { capitalize } from '../../../text/format.ts';
-import { partsOf } from '../../../text/subject.ts';
+import { isAbout, partsOf } from '../../../text/subject.ts';
 import type { Caption } from '../sandbox-caption.ts';
 import type { ScreenContent, StepControls } from '../sandbox-screen.ts';
 
@@ -71,8 +72,10 @@ function startCaption(live: Caption, view: ClusterView, stop: Stop): Caption | n
   const machines = startsOf(stop).flatMap(({ machine }) => findNodeOrInstance(view, machine) ?? []);
   const isAnswered =
     !live.id.startsWith('cluster.') ||
-    ['cluster.restarting', 'cluster.all-back'].includes(live.id) ||
-    machines.some(({ id }) => id === currentWriter(view)?.id || live.headline.includes(id));
+    ['cluster.restarting', 'cluster.catching-up', 'cluster.all-back'].includes(live.id) ||
+    machines.some(
+      ({ id }) => id === currentWriter(view)?.id || (isInstanceId(id) && isAbout(live.subject, id)),
+    );
   const label = machines.some(isUp) ? 'up' : 'starting';
   const named = [...new Set(machines)].filter(label === 'up' ? isUp : isComingOnline);
   if (isAnswered || named.length === 0) return null;

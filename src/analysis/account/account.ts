@@ -6,6 +6,7 @@ import type { Micros, Position } from '../../sim/engine/time.ts';
 import type { Caption } from '../../text/caption.ts';
 import type { RunAction } from './actions/action.ts';
 import type { ClientExperience } from './clients/experience.ts';
+import type { ClusterHistory } from './cluster/cluster-history.ts';
 import type { SqlResult } from './cluster/console-session.ts';
 import type { MachineStart } from './cluster/progress.ts';
 
@@ -28,6 +29,12 @@ export interface AccountEntry {
   readonly title: string;
   /** The few words above the strip, such as "zone C killed". */
   readonly label: string;
+  /** Such as "killing zone C". Not every action has a phrase that fits within a sentence. */
+  readonly gerund?: string;
+  /** The keywords that name an action's SQL statements, such as "UPDATE". */
+  readonly keywords?: readonly string[];
+  /** True if the title names a machine that was the writer at the time. */
+  readonly targetsWriter?: boolean;
   /** One line, such as "Three nodes left, four needed: writes stopped." */
   readonly consequence: string;
   /** The sentences of the consequence. The first is the immediate one. */
@@ -50,8 +57,8 @@ export interface Account extends ClientExperience {
   readonly untilUs: Micros;
   /** In the order of time. */
   readonly entries: readonly AccountEntry[];
-  /** Why no new write can commit at the end, even if none has tried yet. */
-  readonly blockedBy?: string;
+  /** The cluster's diagnosis at the start, and after each change. */
+  readonly states: ClusterHistory['states'];
   /** True if a failover, a repair or a machine's start is unfinished at the end. */
   readonly isHealing?: boolean;
   /** Sums up the run. Null before the first action. */

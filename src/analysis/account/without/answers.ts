@@ -6,12 +6,15 @@ import type { SqlResult } from '../cluster/console-session.ts';
 import type { Comparison } from './finding.ts';
 
 /** Returns “the UPDATE” if the run has only one, and otherwise the action's number. */
-export function shortNameOf({ label, action }: AccountEntry, { entries }: Account): string {
-  const isStatement = action?.interventions[0]?.act.op === 'sql' && /^[A-Z ]+$/.test(label);
-  return isStatement && entries.filter((each) => each.label.includes(label)).length === 1
-    ? `the ${label}`
-    : `action ${action?.number}`;
+export function shortNameOf({ keywords = [], action }: AccountEntry, { entries }: Account): string {
+  const [keyword] = keywords;
+  const uses = entries.flatMap((each) => each.keywords ?? []).filter((each) => each === keyword);
+  return keywords.length === 1 && uses.length === 1 ? `the ${keyword}` : `action ${action?.number}`;
 }
+
+const isSameKind = (now: SqlResult | null, before: SqlResult | null): boolean =>
+  now?.outcome === before?.outcome &&
+  (now?.outcome !== 'rows' || now.rows.length === before?.rows.length);
 
 function describeAnswer(answer: SqlResult | null): readonly [present: string, past: string] {
   if (!answer) return ['has no answer yet', 'had no answer yet'];
@@ -32,10 +35,10 @@ export const compareAnswers: Comparison = (account, original) => {
   for (const entry of account.entries) {
     const [now, before] = [entry.answer, answers.get(entry.key)];
     if (now === undefined || before === undefined) continue;
-    const [[does], [same, did]] = [describeAnswer(now), describeAnswer(before)];
-    if (does === same && deepEqual(now?.rows, before?.rows)) continue;
+    const [[does], [, did]] = [describeAnswer(now), describeAnswer(before)];
+    if (isSameKind(now, before) && deepEqual(now?.rows, before?.rows)) continue;
     const name = shortNameOf(entry, account);
-    return does === same
+    return isSameKind(now, before)
       ? {
           id: 'answer',
           clause: `${name} returns different values`,

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { createHomeRun } from '../../../scenario/home-run.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { assert } from '../../../sim/engine/assert.ts';
@@ -96,9 +97,44 @@ test.each([
   expect(compare(run, 1, 100).id).not.toBe('without.answer');
 });
 
-test('counts only the writes since the action, if they are too few', () => {
-  const { detail } = compare(scriptedRun([[500, kill('A1')]], 'one-row'), 0, 670);
-  expect(detail).toMatch(/^Since that action, the run has [1-3] commits? either way/);
+test.each([500.001, 670])('says what the cluster can do at %d ms, with too few writes', (ms) => {
+  const { headline, detail } = compare(scriptedRun([[500, kill('A1')]], 'one-row'), 0, ms);
+  expect(headline).toBe('Without killing A1, writes can commit either way.');
+  expect(detail).not.toMatch(/\d/);
+});
+
+test.each<[string, string, Script, number]>([
+  ['unblocked', 'one-row', THREE_DOWN, 500],
+  ['unblocked', 'quiet', THREE_DOWN, 501],
+  ['quorum', 'one-row', [...THREE_DOWN, [500, kill('W')]], 501],
+  ['undelayed', 'quiet', [[500, { op: 'slow', target: 'W', on: true }]], 501],
+])(
+  'compares the clusters before a write shows the difference: %s in %s',
+  (id, preset, script, ms) => {
+    expect(compare(scriptedRun(script, preset), 0, ms).id).toBe(`without.${id}`);
+  },
+);
+
+test('claims no difference in reads from a client that sent none', () => {
+  const { interventions } = scriptedRun([...THREE_DOWN, [800, kill('R1')]]);
+  const { id, detail } = compare({ ...createHomeRun(), interventions }, 2, 3_000);
+  expect(id).toBe('without.writes-no-outage');
+  expect(detail).not.toContain('reads');
+});
+
+test('still finds the reads that a replica’s death stopped before writes did', () => {
+  const { interventions } = scriptedRun([
+    [10, kill('R1')],
+    ...THREE_DOWN.map(([, act]) => [3_000, act] as const),
+  ]);
+  const { headline, detail } = compare({ ...createHomeRun(), interventions }, 0, 5_000);
+  expect(headline + detail).toMatch(/reads.* do not stop/);
+});
+
+test('keeps the caveat of a failover’s length', () => {
+  expect(compare(scriptedRun([[100, kill('W')]], 'one-row'), 0, 8_000).detail).toContain(
+    'omitting',
+  );
 });
 
 test('says plainly that nothing changed', () => {

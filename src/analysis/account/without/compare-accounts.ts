@@ -5,30 +5,25 @@ import { sentences } from '../words/facts.ts';
 import { shortNameOf } from './answers.ts';
 import { describeSameness, findDifferences } from './differences.ts';
 
-const MAX_NAME_LENGTH = 30;
+const MAX_NAME_LENGTH = 31;
 
-/** Turns “Killed zone C” into “killing zone C”. A long or irregular title gives way to a short name. */
+/** Returns a phrase such as “killing zone C”, or a short name if the action has no brief one. */
 function nameOf(entry: AccountEntry, account: Account): string {
-  const { title, action } = entry;
+  const { gerund, action } = entry;
   // An edited file can leave out only some acts of a folded action. The title then names the rest.
   if (action?.interventions.some((each) => !('reason' in each)))
     return `part of action ${action.number}`;
-  const [, verb, rest] = /^(Cut|\w+ed)( [\w ’-]+)$/.exec(title) ?? [];
-  const stem = verb === 'Cut' ? 'cutt' : verb?.slice(0, -2);
-  return stem && title.length <= MAX_NAME_LENGTH
-    ? `${stem.toLowerCase()}ing${rest}`
-    : shortNameOf(entry, account);
+  return gerund && gerund.length <= MAX_NAME_LENGTH ? gerund : shortNameOf(entry, account);
 }
 
 /** An act keeps its machine, which may have another role now. That often explains the difference. */
 function describeNewRole(account: Account, original: Account): string | undefined {
-  const namesWriter = ({ title }: AccountEntry) => title.includes('the writer');
-  const hadWriter = new Set(original.entries.filter(namesWriter).map(({ key }) => key));
+  const hadWriter = new Map(original.entries.map(({ key, targetsWriter }) => [key, targetsWriter]));
   const entry = account.entries.find(
     (each) =>
       each.action?.status === 'applied' &&
       !each.isAhead &&
-      namesWriter(each) !== hadWriter.has(each.key),
+      each.targetsWriter !== hadWriter.get(each.key),
   );
   return entry && `action ${entry.action?.number} is now “${entry.title}”`;
 }
@@ -38,7 +33,9 @@ export function compareAccounts(account: Account, original: Account): Caption {
   const chosen = account.entries.find(({ action }) => action?.status === 'chosen');
   const name = chosen ? nameOf(chosen, account) : 'it';
   const sinceUs = chosen?.at.timeUs ?? 0;
-  if (sinceUs >= account.untilUs)
+  // The original goes to the end of a microsecond, in which this run can still have acts ahead.
+  const isMidInstant = account.entries.some(({ isAhead, at }) => isAhead && at.timeUs === sinceUs);
+  if (sinceUs > account.untilUs || isMidInstant)
     return {
       id: 'without.ahead',
       headline: `Without ${name}, nothing has changed yet.`,

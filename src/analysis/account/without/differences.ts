@@ -7,6 +7,7 @@ import { formatSpan } from '../../../text/span.ts';
 import type { Account } from '../account.ts';
 import type { Stretch } from '../clients/experience.ts';
 import { describeLost } from '../words/losses.ts';
+import { canCompareReads, compareBlockers, compareQuorums, describeAbility } from './abilities.ts';
 import { compareAnswers } from './answers.ts';
 import type { Comparison, Finding } from './finding.ts';
 
@@ -26,7 +27,11 @@ function outagesOf(stretches: readonly Stretch[], sinceUs: Micros) {
   const totalUs = sum(later, lengthUs);
   const last = later.at(-1);
   const hasEnded = !last?.isOpen && !last?.isAbandoned;
-  const text = `${formatSpan(totalUs)}${later.length > 1 ? ' in all' : ''}`;
+  const caveat = greatest(
+    later.filter((each) => each.caveat),
+    lengthUs,
+  )?.caveat;
+  const text = `${formatSpan(totalUs)}${later.length > 1 ? ' in all' : ''}${caveat ? ` (${caveat})` : ''}`;
   return {
     count: later.length,
     totalUs,
@@ -71,23 +76,24 @@ function outageFigures(lane: string, now: Outages, before: Outages): string {
   const present = `${lane} ${now.isOpen ? 'have been stopped' : 'stop'} for ${now.text}`;
   if (before.count === 0) return `${present}. With it, they did not stop`;
   return now.isOpen === before.isOpen
-    ? `${present} ${versus(now.text, before.text)}`
+    ? `${present} ${versus(isSameLength(now, before), before.text)}`
     : `${present}. With it, they ${past}`;
 }
 
-const versus = (now: string, before: string): string =>
-  now === before ? 'either way' : `instead of ${before}`;
+const versus = (isSame: boolean, before: string): string =>
+  isSame ? 'either way' : `instead of ${before}`;
+
+/** Two figures are the same if they round to the same number. */
+const isSameLength = (now: Outages, before: Outages): boolean =>
+  formatSpan(now.totalUs) === formatSpan(before.totalUs);
 
 const waitOf = ({ medianWaitUs }: Stretch): string => formatSpan(medianWaitUs ?? 0);
 
 const waitFigures = (now: Stretch, before: Stretch): string =>
-  `the median commit takes ${waitOf(now)} ${versus(waitOf(now), waitOf(before))}`;
+  `the median commit takes ${waitOf(now)} ${versus(waitOf(now) === waitOf(before), waitOf(before))}`;
 
 const commitFigures = (now: number, before: number): string =>
-  `the run has ${formatCount(now, 'commit')} ${versus(formatNumber(now), formatNumber(before))}`;
-
-const commitsSince = ({ writes }: Account, sinceUs: Micros): number =>
-  sum(since(writes, sinceUs), ({ count }) => count);
+  `the run has ${formatCount(now, 'commit')} ${versus(now === before, formatNumber(before))}`;
 
 const isIdle = ({ writes }: Account, sinceUs: Micros): boolean =>
   since(writes, sinceUs).every(({ kind }) => kind === 'none');
@@ -117,7 +123,9 @@ const compareOutages =
     // Reads can fail on one replica, and go on at another.
     const isPartial =
       lane === 'reads' &&
-      since(account.reads, sinceUs).some(({ kind, count }) => kind === 'stopped' && count > 0);
+      since(account.reads, sinceUs).some(
+        ({ kind, count, caveat }) => kind === 'stopped' && (count > 0 || caveat),
+      );
     if (!change) return null;
     const evidence = outageFigures(lane, now, before);
     // A run without writes has no outage, which must not read as good news.
@@ -130,19 +138,18 @@ const compareOutages =
     };
   };
 
-/** On a paused run, no write has met the fault yet. */
-const compareBlockers: Comparison = (account, original) => {
-  const [now, before] = [account.blockedBy, original.blockedBy];
-  const isEvident = (now ? account : original).writes.at(-1)?.kind === 'stopped';
-  if (!now === !before || isEvident) return null;
-  return now
-    ? { id: 'blocked', clause: 'new writes cannot commit', evidence: now }
-    : {
-        id: 'unblocked',
-        clause: 'new writes can commit',
-        evidence: `with it, they could not: ${before}`,
-      };
+const compareWrites = compareOutages('writes');
+
+/** Adds nothing where an outage that still lasts has already shown what the clusters can do. */
+const compareNewWrites: Comparison = (account, original, sinceUs) => {
+  const stopped = [account, original].filter(({ writes }) => writes.at(-1)?.kind === 'stopped');
+  const isShown =
+    stopped.length === 2 || (stopped.length === 1 && compareWrites(account, original, sinceUs));
+  return isShown ? null : compareBlockers(account, original, sinceUs);
 };
+
+const compareReads: Comparison = (...runs) =>
+  canCompareReads(...runs) ? compareOutages('reads')(...runs) : null;
 
 const compareWaits: Comparison = (account, original, sinceUs) => {
   const changed = comparableWaits(account, original, sinceUs).filter(
@@ -217,10 +224,11 @@ const compareCommits: Comparison = (account, original) => {
 
 const COMPARISONS: readonly Comparison[] = [
   compareLosses,
-  compareOutages('writes'),
-  compareBlockers,
+  compareWrites,
+  compareNewWrites,
+  compareQuorums,
   compareAnswers,
-  compareOutages('reads'),
+  compareReads,
   compareEvents('failover'),
   compareWaits,
   compareEvents('repair'),
@@ -240,22 +248,20 @@ export function describeSameness(account: Account, original: Account, sinceUs: M
   if (now.count > 0)
     return {
       id: 'same-outage',
-      clause: `${nothing(now.text === before.text)} ${now.isOpen ? 'has changed so far' : 'changes for writes'}`,
+      clause: `${nothing(isSameLength(now, before))} ${now.isOpen ? 'has changed so far' : 'changes for writes'}`,
       evidence: outageFigures('writes', now, before),
     };
   if (isIdle(account, sinceUs) && isIdle(original, sinceUs))
-    return {
+    return describeAbility(account, original, {
       id: 'same-so-far',
-      clause: 'nothing has changed for writes',
       evidence: 'no write has committed since, with it or without it',
-    };
+    });
   const pair = greatest(comparableWaits(account, original, sinceUs), ({ sharedUs }) => sharedUs);
   if (!pair)
-    return {
+    return describeAbility(account, original, {
       id: 'few',
-      clause: 'there are too few writes to compare',
-      evidence: `since that action, ${commitFigures(commitsSince(account, sinceUs), commitsSince(original, sinceUs))}`,
-    };
+      evidence: 'there have been too few writes since to compare their latency',
+    });
   return {
     id: 'same',
     clause: `${nothing(waitOf(pair.now) === waitOf(pair.before))} changes for writes`,

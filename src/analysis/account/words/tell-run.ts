@@ -11,12 +11,11 @@ import type { Stretch } from '../clients/experience.ts';
 import { experienceOf } from '../clients/experience-of.ts';
 import type { AppliedAct } from '../cluster/cluster-history.ts';
 import type { ClusterRecorder } from '../cluster/cluster-recorder.ts';
-import { blocksAllWrites, hasQuorum, lacksWriter } from '../cluster/cluster-state.ts';
+import { hasQuorum, lacksWriter } from '../cluster/cluster-state.ts';
 import { explainOutages, findLockWaits, withBlockedEnd } from '../cluster/outages.ts';
 import { isRepairing, listStarts } from '../cluster/progress.ts';
 import { describeAction } from './action-line.ts';
 import { foldAuroraEntries, listAuroraEntries } from './aurora-entries.ts';
-import { describeBlockers } from './causes.ts';
 import { describeCaveat } from './caveats.ts';
 import { consequenceOf, type Facts, isBefore, NEVER } from './facts.ts';
 import { withLoss } from './losses.ts';
@@ -169,7 +168,7 @@ export function tellRun(
     ...experience,
     writes: qualifyWrites(facts).map((each) => withBlockedEnd(each, history, commits, until)),
     reads: qualifyReads(facts),
-    ...(blocksAllWrites(end) && { blockedBy: describeBlockers(end) }),
+    states: history.states,
     isHealing:
       (lacksWriter(end) && hasQuorum(end)) ||
       isRepairing(history) ||

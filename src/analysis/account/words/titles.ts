@@ -20,6 +20,7 @@ import {
 } from '../../../text/format.ts';
 import { formatSpan } from '../../../text/span.ts';
 import { quoteWord } from '../../../text/word.ts';
+import type { AccountEntry } from '../account.ts';
 import { isImportedRows } from '../actions/list-actions.ts';
 import { formatTimes } from './duration.ts';
 
@@ -38,6 +39,16 @@ const IRREGULAR_PAST: Readonly<Record<string, string>> = {
 
 const pastOf = (verb: string): string => IRREGULAR_PAST[verb] ?? verb.replace(/e?$/, 'ed');
 
+const IRREGULAR_GERUND: Readonly<Record<string, string>> = {
+  'cut off': 'cutting off',
+  drop: 'dropping',
+  stop: 'stopping',
+};
+
+/** The other irregular verbs name requests and settings, whose phrases read badly in a sentence. */
+const gerundOf = (verb: string): string | undefined =>
+  verb in IRREGULAR_PAST ? IRREGULAR_GERUND[verb] : verb.replace(/e?$/, 'ing');
+
 /** Names a machine by the role that it had while `writer` was the writer. */
 export function nameOf(id: string, writer: string): string {
   if (id === CONTROL_PLANE_ID) return 'the control plane';
@@ -52,13 +63,17 @@ const namesOf = (ids: readonly string[], writer: string): string =>
     ? spellCount(ids.length, ids.some(isInstanceId) ? 'machine' : 'node')
     : formatList(ids.map((id) => nameOf(id, writer)));
 
-function sqlPhrase({ statements, endpoint }: SqlAct, writer: string): Phrase {
-  const keywords = statements
+const keywordsOf = ({ statements }: SqlAct): readonly string[] =>
+  statements
     .slice(0, 4)
     .map(
       (each) =>
         printStatement(each).match(/^(?:(?:CREATE|DROP|ALTER|START|SHOW) )?\w+/)?.[0] ?? 'SQL',
     );
+
+function sqlPhrase(act: SqlAct, writer: string): Phrase {
+  const { statements, endpoint } = act;
+  const keywords = keywordsOf(act);
   const object =
     keywords.length > 3 ? formatCount(statements.length, 'statement') : keywords.join(', ');
   if (endpoint === RESTORED_INSTANCE_ID) return ['run', object, 'on the restored volume'];
@@ -140,6 +155,12 @@ function phrasesOf(
   return (machines.length > 1 ? acts.slice(0, 1) : acts).map((act) => phraseOf(act, name, writer));
 }
 
+/** Returns the machines that an act's phrase names by their role. */
+function namedMachines(act: Act): readonly (string | null)[] {
+  if (act.op === 'partition') return [...act.from, ...act.to];
+  return 'target' in act && act.op !== 'promote' ? [act.target] : [];
+}
+
 /** `machines` are the acts' distinct targets, and `writer` was the writer before the first act. */
 export function nameAction(
   acts: readonly Act[],
@@ -147,7 +168,7 @@ export function nameAction(
   writer: string,
   isAhead: boolean,
   word?: string,
-): { readonly title: string; readonly label: string } {
+): Pick<AccountEntry, 'title' | 'label' | 'gerund' | 'keywords' | 'targetsWriter'> {
   const phrases = word
     ? acts.map((): Phrase => ['write', quoteWord(word)])
     : phrasesOf(acts, machines, writer);
@@ -161,8 +182,13 @@ export function nameAction(
   const label = isAhead
     ? words(verb, short)
     : words(short, verb !== 'run' && !word && pastOf(verb));
+  const complement = words(object, rest, count > 1 && formatTimes(count));
+  const doing = verbs.length === 1 && gerundOf(verb);
   return {
-    title: capitalize(words(done, object, rest, count > 1 && formatTimes(count))),
+    ...(doing && { gerund: words(doing, complement) }),
+    keywords: verb === 'run' ? acts.filter((act) => act.op === 'sql').flatMap(keywordsOf) : [],
+    targetsWriter: acts.some((act) => namedMachines(act).includes(writer)),
+    title: capitalize(words(done, complement)),
     label: words(label, count > 1 && `×${count}`),
   };
 }

@@ -180,7 +180,7 @@ it('with the tools, builds no view for steady frames, but paces a failover', asy
 it('neither promises nor waits for a repair that 3 of 6 cannot finish', async () => {
   const run = createHomeRun();
   const config = { ...run.scenario.config, mutations: ['three-writes'] } as const;
-  const { seen, player, presenter, wait } = await play(['A1', 'B1', 'C1', REPAIR, 1], false, {
+  const { seen, player, wait } = await play(['A1', 'B1', 'C1', REPAIR, 1], false, {
     ...run,
     scenario: { ...run.scenario, config },
   });
@@ -188,7 +188,7 @@ it('neither promises nor waits for a repair that 3 of 6 cannot finish', async ()
     id: 'repair.blocked',
     detail: expect.stringContaining('are a write quorum'),
   });
-  await presenter.act({ op: 'replace', target: 'A1', reason: 'suspected' });
+  player.intervene({ op: 'replace', target: 'A1', reason: 'suspected' });
   player.seekUntil(seconds(10));
   wait(8);
   expect(player.shownUs()).toBeLessThan(seconds(11));

@@ -69,6 +69,12 @@ export class CaptionBox {
     if (this.#detail.ariaLive !== politeness) this.#detail.ariaLive = politeness;
   }
 
+  /** A summary's figures count up during playback, so it is read aloud only when its ID changes. */
+  setTicking(id: string | null): void {
+    const politeness = id === this.#headline.dataset['caption'] ? 'off' : 'polite';
+    if (this.#headline.ariaLive !== politeness) this.#headline.ariaLive = politeness;
+  }
+
   /** Dims a caption, but not a line, while the next step is on its way. */
   setBusy(isBusy: boolean): void {
     if (isBusy !== this.#headline.hasAttribute('aria-busy'))

@@ -6,6 +6,7 @@ import type { Caption } from '../../../text/caption.ts';
 import type { PlayerHandle } from '../../player/create-player.ts';
 import { wasOpenedAfterActs } from '../../run/opened-after-acts.ts';
 import type { Jump } from '../../run/run-player.ts';
+import { accountFeedOf } from '../account-feed.ts';
 
 /** How long a run that opens playing keeps its summary. */
 const READING_MS = 8_000;
@@ -19,6 +20,9 @@ export function summaryOf(
   return original?.summary ? compareAccounts(account, original) : account.summary;
 }
 
+export const listedAccount = (handle: PlayerHandle): Account | null =>
+  accountFeedOf(handle).state.getState().account;
+
 const leftOutAct = ({ leftOut }: Run) => leftOut?.find(({ reason }) => reason === 'chosen')?.act;
 
 /** A new action also ends a comparison, but it has an answer of its own. */
@@ -27,13 +31,14 @@ const togglesAction = (before: Run, after: Run): boolean =>
 
 /**
  * Decides whether the caption is the summary. It is when a run has been opened or an action has been
- * left out or included, until the user plays, seeks or acts.
+ * left out or included, until the user plays, seeks or acts, or the run reaches another entry.
  */
 export class SummaryChoice {
   readonly #handle: PlayerHandle;
   readonly #onChange: () => void;
   #jump: Jump | null = null;
   #run: Run;
+  #fromUs = 0;
   /** Only a `paused` summary ends with Play. Until then, the link may have started playback. */
   #state: 'off' | 'due' | 'shown' | 'paused' = 'off';
   #cancelTimer = (): void => {};
@@ -53,7 +58,15 @@ export class SummaryChoice {
       this.set(jump.openedAt ? wasOpenedAfterActs(player) : togglesAction(this.#run, player.run()));
     if (stepper.isActive() || player.skipRequest()) this.set(false);
     if (this.#state === 'paused' && player.isPlaying()) this.set(false);
+    if (this.#state !== 'off' && this.#hasPassedEntry()) this.set(false);
     return this.#state !== 'off';
+  }
+
+  #hasPassedEntry(): boolean {
+    const nowUs = this.#handle.player.destination().timeUs;
+    if (nowUs <= this.#fromUs) return false;
+    const entries = listedAccount(this.#handle)?.entries ?? [];
+    return entries.some(({ at }) => at.timeUs > this.#fromUs && at.timeUs <= nowUs);
   }
 
   set(isOn: boolean): void {
@@ -61,6 +74,7 @@ export class SummaryChoice {
     this.#cancelTimer();
     this.#jump = player.lastJump();
     this.#run = player.run();
+    this.#fromUs = (this.#jump.openedAt ?? player.destination()).timeUs;
     this.#state = isOn ? 'due' : 'off';
   }
 

@@ -1,9 +1,15 @@
 /** Puts the summary or the replay in the place of the live caption, and switches between the three. */
+
+import type { Account } from '../../../analysis/account/account.ts';
 import { accountFeedOf } from '../../../app/account/account-feed.ts';
 import { Replay } from '../../../app/account/replay/replay.ts';
 import { findReplayEnd } from '../../../app/account/replay/replay-end.ts';
 import { canReplay, listStops } from '../../../app/account/replay/stops.ts';
-import { SummaryChoice, summaryOf } from '../../../app/account/replay/summary-choice.ts';
+import {
+  listedAccount,
+  SummaryChoice,
+  summaryOf,
+} from '../../../app/account/replay/summary-choice.ts';
 import type { PlayerHandle } from '../../../app/player/create-player.ts';
 import { hasActsAhead, wasOpenedBeforeActs } from '../../../app/run/opened-after-acts.ts';
 import type { Jump } from '../../../app/run/run-player.ts';
@@ -23,8 +29,11 @@ const LOOK_MS = 1_000;
 interface Summary {
   readonly jump: Jump;
   readonly liveId: string;
+  /** The account that the list showed at that moment, during playback. */
+  readonly listed: Account | null;
   readonly at: Position;
   caption: Caption | null | undefined;
+  isPending: boolean;
 }
 
 export class AccountPresenter implements AccountScreens {
@@ -54,6 +63,7 @@ export class AccountPresenter implements AccountScreens {
   inputs = (): readonly unknown[] => [
     this.#version,
     this.#choice.isOn() && this.#handle.player.state(),
+    this.#choice.isOn() && this.#handle.player.isPlaying() && listedAccount(this.#handle),
   ];
 
   over(live: ScreenContent): ScreenContent {
@@ -76,18 +86,24 @@ export class AccountPresenter implements AccountScreens {
     };
   }
 
-  /** During playback, the words stand still until the cluster's state changes. */
+  /** During playback, the words change only when the list or the cluster's state does. */
   #summaryFor({ caption: { id } }: ScreenContent): Summary {
     const { player } = this.#handle;
     const [jump, at] = [player.lastJump(), player.destination()];
     const known = this.#summary?.jump === jump ? this.#summary : null;
-    if (known && (known.liveId === id || known.at.timeUs === at.timeUs)) return known;
+    const listed = player.isPlaying() ? listedAccount(this.#handle) : null;
+    const canWait = player.isPlaying() && known?.liveId === id && known.listed === listed;
+    if (known && (canWait || known.at.timeUs === at.timeUs)) return known;
     const feed = accountFeedOf(this.#handle);
     const ready = feed.accountAt(at);
-    const summary = { jump, at, liveId: id, caption: ready ? summaryOf(ready) : known?.caption };
+    // A request for each later moment would keep the first from ever being shown.
+    if (known?.isPending && !ready && player.isPlaying()) return known;
+    const caption = ready ? summaryOf(ready) : known?.caption;
+    const summary = { jump, at, liveId: id, listed, caption, isPending: !ready };
     this.#summary = summary;
     if (!ready)
       void feed.reach(at).then((account) => {
+        summary.isPending = false;
         summary.caption = account && summaryOf(feed.accountAt(at));
         if (!account && feed.state.getState().isStopped) this.#retryOnContinue();
         this.#onChange();

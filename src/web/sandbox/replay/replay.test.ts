@@ -87,6 +87,31 @@ describe('the summary', () => {
     frames.advance(3_000, 100);
     expect(screen().isSummary).toBeUndefined();
   });
+
+  it('gives way to the live caption when playback reaches the next entry', async () => {
+    const run = scriptedRun([
+      [110, kill('A1')],
+      [210, kill('B1')],
+    ]);
+    const { frames, screen, player } = await receive(linkTo(run, 200, true), false);
+    expect(screen().isSummary).toBe(true);
+    while (player.position().timeUs <= 210_000) frames.advance(100, 100);
+    expect(screen().isSummary).toBeUndefined();
+    expect(screen().caption.claim).toMatchObject({ liveSegments: 4 });
+  });
+
+  it.each(['A1', 'A1 B1 C1'])('keeps up with the list after a kill of %s', async (ids) => {
+    const run = scriptedRun(ids.split(' ').map((id) => [110, kill(id)]));
+    const { app, frames, screen, player } = await receive(linkTo(run, 111, true), false);
+    const opening = screen().caption;
+    const listed = () => accountFeedOf(app.playing).state.getState().account?.summary;
+    frames.advance(5_000, 100);
+    expect(screen().caption).toEqual(listed());
+    frames.advance(1_000, 100);
+    player.pause();
+    expect(screen().caption).toEqual(listed());
+    expect(screen().caption).not.toEqual(opening);
+  });
 });
 
 describe('a replay', () => {

@@ -6,18 +6,21 @@ import { groupQuorumStatus } from '../history/group-status.ts';
 import type { RowRead } from '../history/row/row-read.ts';
 import { hasLostWriter, type WriteLifecycle } from '../history/write-lifecycle.ts';
 import type { Context } from './context.ts';
-import type { ClientModel } from './model.ts';
-import { requestLines, resultWordings } from './values/request.ts';
+import type { ClientModel, RequestLabel } from './model.ts';
+import { requestLabel, resultWordings } from './values/request.ts';
 
-type ClientStatus = Pick<ClientModel, 'state' | 'request' | 'wordings'>;
+interface ClientStatus extends Pick<ClientModel, 'state' | 'request' | 'wordings'> {
+  readonly hasCommitted?: true;
+}
 
-const IDLE: ClientStatus = { state: 'idle', request: [], wordings: [] };
-const waiting = (request: readonly string[] = [], label = 'waiting'): ClientStatus => ({
+const NO_REQUEST: RequestLabel = { lines: [] };
+const IDLE: ClientStatus = { state: 'idle', request: NO_REQUEST, wordings: [] };
+const waiting = (request = NO_REQUEST, label = 'waiting'): ClientStatus => ({
   state: 'waiting',
   request,
   wordings: [label],
 });
-const failed = (request: readonly string[], isLost: boolean): ClientStatus => ({
+const failed = (request: RequestLabel, isLost: boolean): ClientStatus => ({
   state: 'failed',
   request,
   wordings: isLost ? ['connection lost', 'error'] : ['error'],
@@ -32,7 +35,7 @@ const isSessionWaiting = ({ clients }: Context['view'], session: SessionId): boo
   );
 
 function readStatus({ view, request: { row } }: Context, read: RowRead): ClientStatus {
-  const [request, wordings] = [requestLines(read.statement, row), resultWordings(read)];
+  const [request, wordings] = [requestLabel(read.statement, row), resultWordings(read)];
   if (wordings) return { state: 'answered', request, wordings };
   const { reply, session } = read;
   if (reply?.refused === null) return failed(request, reply.lost);
@@ -44,12 +47,13 @@ function readStatus({ view, request: { row } }: Context, read: RowRead): ClientS
 
 function committedStatus(
   { stages, sinceUs }: WriteLifecycle,
-  request: readonly string[],
+  request: RequestLabel,
 ): ClientStatus | null {
   const answered = stages[4];
   if (!answered) return null;
   const latency = formatSpan(answered.timeUs - sinceUs);
-  return { state: 'committed', request, wordings: [`committed in ${latency}`, 'committed'] };
+  const wordings = [`committed in ${latency}`, 'committed'];
+  return { state: 'committed', request, wordings, hasCommitted: true };
 }
 
 /** The user's own write keeps its result, whatever the workload's clients do afterward. */
@@ -58,7 +62,7 @@ function keptStatus(
   write: WriteLifecycle,
   isConnected: boolean,
 ): ClientStatus {
-  const request = requestLines(write.statement, row);
+  const request = requestLabel(write.statement, row);
   if (write.reply?.problem) return failed(request, write.reply.lost);
   if (write.isRolledBack) return { ...IDLE, request, wordings: ['rolled back'] };
   const committed = committedStatus(write, request);
@@ -74,12 +78,12 @@ function writeStatus(
   write: WriteLifecycle,
 ): ClientStatus {
   const { reply, statement } = write;
-  const request = requestLines(statement, row);
+  const request = requestLabel(statement, row);
   if (isFollowingWrite && reply?.problem) return failed(request, reply.lost);
   // The picture keeps the old writer's last write, but the client has moved on.
   if (!isFollowingWrite && write.isAccepted && write.recovery)
     return hasWaitingClient(view) ? waiting() : IDLE;
-  const committed = committedStatus(write, row ? request : []);
+  const committed = committedStatus(write, row ? request : NO_REQUEST);
   if (committed) return committed;
   // A write that ended in an error never reaches its last stage.
   const isOver = reply !== null || (!view.application && !hasWaitingClient(view));
@@ -100,7 +104,7 @@ function workStatus(context: Context): ClientStatus {
 }
 
 const pageReadStatus = ({ page }: Context): ClientStatus =>
-  page && page.stages.length < 4 ? waiting(['SELECT']) : IDLE;
+  page && page.stages.length < 4 ? waiting({ lines: ['SELECT'] }) : IDLE;
 
 function clientStatus(context: Context, isConnected: boolean): ClientStatus {
   const { view, write, options, isFollowingWrite, request } = context;
@@ -111,16 +115,22 @@ function clientStatus(context: Context, isConnected: boolean): ClientStatus {
   const own = workStatus(context);
   if (isConnected) return own;
   const reason = context.writer?.state === 'recovering' ? 'waiting' : 'no writer';
-  if (!isFollowingWrite || own === IDLE) return waiting([], reason);
+  if (!isFollowingWrite || own === IDLE) return waiting(NO_REQUEST, reason);
   // A check mark next to an unreachable writer would claim that it still commits.
   return own.state === 'committed' ? { ...own, state: 'idle' } : own;
 }
 
 /** A step about something else leaves the statement and its latency to the caption. */
-function withoutAside({ options: { subject } }: Context, status: ClientStatus): ClientStatus {
+function withoutAside(
+  { view, write, options: { subject } }: Context,
+  { hasCommitted, ...status }: ClientStatus,
+): ClientStatus {
   if (!subject || subject.parts.includes('client')) return status;
-  const wordings = status.wordings.at(-1) === 'committed' ? ['committed'] : status.wordings;
-  return { ...status, request: [], wordings };
+  if (!hasCommitted) return { ...status, request: NO_REQUEST };
+  // While the client waits again, a bare “committed” would seem to be about the later write.
+  const word = write && isSessionWaiting(view, write.session) && status.request.written;
+  const wordings = word ? [`committed ${word}`, word] : ['committed'];
+  return { ...status, request: NO_REQUEST, wordings };
 }
 
 function clientName({ request: { row, read }, write, options }: Context): ClientModel['name'] {

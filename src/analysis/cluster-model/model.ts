@@ -317,12 +317,20 @@ export interface QuorumSector {
   readonly isDown: boolean;
 }
 
+export interface RequestLabel {
+  /** The statement in one or two short lines, such as "set order #1900" and "to “lamp”". */
+  readonly lines: readonly string[];
+  /** The statement in fewer words, such as "set #1900 to “lamp”". */
+  readonly short?: string;
+  /** The value that it writes, in quotation marks. */
+  readonly written?: string;
+}
+
 export interface ClientModel {
   readonly instanceId: string;
   readonly state: 'idle' | 'waiting' | 'committed' | 'answered' | 'failed';
   readonly name: 'Client' | 'You';
-  /** Its statement in one or two short lines, such as "set order 1900" and "to “lamp”". */
-  readonly request: readonly string[];
+  readonly request: RequestLabel;
   /** The instance that its wire leads to, if that is not the one that it is drawn beside. */
   readonly queriedId?: string;
   readonly wordings: Wordings;

@@ -6,7 +6,7 @@ import { markRowId, quoteRowValue } from '../../../text/word.ts';
 import { isRowStatement } from '../../history/row/locate-row.ts';
 import { type RowRead, valueInReply } from '../../history/row/row-read.ts';
 import { formatValue, type RowAddress } from '../../history/row/row-value.ts';
-import type { Wordings } from '../model.ts';
+import type { RequestLabel, Wordings } from '../model.ts';
 
 export const rowId = ({ key }: RowAddress): string => markRowId(`${displayKey(key)}`);
 
@@ -25,20 +25,21 @@ function writtenConstant(statement: Statement, { column }: RowAddress) {
   return first && !second && 'value' in first ? first.value : undefined;
 }
 
-/** Returns one or two short lines, such as "set order #1900" and "to “lamp”". */
-export function requestLines(statement: Statement, row: RowAddress | null): readonly string[] {
-  if (!isRowStatement(statement)) return statement.kind === 'commit' ? ['COMMIT'] : [];
-  const abbreviated = [`${statement.kind.toUpperCase()} ${statement.table.table}`];
+export function requestLabel(statement: Statement, row: RowAddress | null): RequestLabel {
+  if (!isRowStatement(statement)) return { lines: statement.kind === 'commit' ? ['COMMIT'] : [] };
+  const abbreviated = { lines: [`${statement.kind.toUpperCase()} ${statement.table.table}`] };
   const isOneRow = statement.kind === 'insert' || statement.where[0]?.is === '=';
   if (!row || !isOneRow) return abbreviated;
-  const name = rowName(statement, row);
-  if (statement.kind === 'select') return [`get ${name}`];
-  if (statement.kind === 'delete') return ['delete', name];
+  const [name, id] = [rowName(statement, row), rowId(row)];
+  if (statement.kind === 'select') return { lines: [`get ${name}`], short: `get ${id}` };
+  if (statement.kind === 'delete') return { lines: ['delete', name], short: `delete ${id}` };
   const value = writtenConstant(statement, row);
   if (typeof value !== 'string' && typeof value !== 'number') return abbreviated;
-  const quoted = quoteRowValue(formatValue(value));
+  const written = quoteRowValue(formatValue(value));
   const isNewRow = statement.kind === 'insert' && statement.onDuplicate.length === 0;
-  return isNewRow ? ['add a row', `with ${quoted}`] : [`set ${name}`, `to ${quoted}`];
+  return isNewRow
+    ? { lines: ['add a row', `with ${written}`], short: `add ${written}`, written }
+    : { lines: [`set ${name}`, `to ${written}`], short: `set ${id} to ${written}`, written };
 }
 
 /** Returns null until the client has received rows. */

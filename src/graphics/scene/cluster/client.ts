@@ -100,7 +100,7 @@ function drawNarrowLabels(pen: Pen, client: ClientModel, layout: ClusterLayout):
     return;
   }
   const fill = textColor(pen.colors, TONES[state]);
-  const written = hasUpperLine ? undefined : /“.*/s.exec(request[1] ?? '')?.[0];
+  const written = hasUpperLine ? undefined : request.written;
   const texts = written ? [`${written} ${wordings.at(-1)}`, ...wordings] : wordings;
   pen.text('news', pen.pickFittingText(texts, face, maxWidth), textX, baseline, {
     face,
@@ -108,14 +108,10 @@ function drawNarrowLabels(pen: Pen, client: ClientModel, layout: ClusterLayout):
     maxWidth,
   });
   if (dns) drawDnsLine(pen, dns, { x: bands.x, y: baseline - 17 }, nodeX - bands.x - 8);
-  if (dns || !hasUpperLine || request.length === 0) return;
+  if (dns || !hasUpperLine || request.lines.length === 0) return;
   const style = { face: font(12), fill: pen.colors.text, maxWidth: nodeX - bands.x - 8 };
-  const full = request.join(' ');
-  const text = pen.pickFittingText(
-    [full, full.replace(/ (order|row) /, ' ')],
-    style.face,
-    style.maxWidth,
-  );
+  const full = request.lines.join(' ');
+  const text = pen.pickFittingText([full, request.short ?? full], style.face, style.maxWidth);
   pen.text('request-0', text, bands.x, baseline - 17, style);
 }
 
@@ -132,7 +128,7 @@ function drawWideLabels(pen: Pen, client: ClientModel, layout: ClusterLayout): v
     wordings
       .map((each) => wrap(pen, each, statusFace, maxWidth))
       .find((lines) => lines.length > 0) ?? splitFirstWord(wordings.at(-1) ?? '');
-  const asked = request.flatMap(
+  const asked = request.lines.flatMap(
     (line) => fitText(pen, [line], face, maxWidth) || splitFirstWord(line),
   );
   const spareLines = Math.floor((area.y + area.h - y - 18) / LINE_PX) - status.length;

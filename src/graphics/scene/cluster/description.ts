@@ -39,7 +39,7 @@ function describeCount({
 }
 
 function describeClient({ name, state, request, wordings }: ClientModel): string {
-  if (request.length > 0) return `${name}: ${wordings[0]} (${request.join(' ')})`;
+  if (request.lines.length > 0) return `${name}: ${wordings[0]} (${request.lines.join(' ')})`;
   return state === 'waiting' || state === 'failed' ? `${name}: ${wordings[0]}` : '';
 }
 

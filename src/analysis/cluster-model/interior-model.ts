@@ -107,7 +107,9 @@ export interface PageRecord {
   readonly ordinal: number;
   /** The line that it changes, or null if it changes none. */
   readonly lineId: string | null;
-  /** The change, such as "chair → lamp". */
+  /** What the line held before, if the record overwrites it. */
+  readonly oldText?: string | undefined;
+  /** The result, such as "lamp", "+ lamp" or "removed". */
   readonly text: string;
   /** The value that it writes to the followed row, if it writes that row. */
   readonly value?: RowValue | undefined;

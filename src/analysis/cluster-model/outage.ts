@@ -7,7 +7,7 @@ import { hostOfSegment, initialHostOf } from '../../sim/aurora/volume/topology.t
 import type { Lsn } from '../../sim/database/ids.ts';
 import { countIssuedLsns } from '../../status/components/issued-lsns.ts';
 import { hostsInZone } from '../../status/components/zones.ts';
-import { formatCount } from '../../text/format.ts';
+import { formatCount, formatNumber } from '../../text/format.ts';
 import type { Context } from './context.ts';
 import { recordMark } from './marks.ts';
 import type { Note, StoppedLog, Wordings } from './model.ts';
@@ -54,7 +54,7 @@ function countWrites(gaps: readonly Gap[]): number {
 
 function countWordings(count: number, unit: string): Wordings {
   const amount = formatCount(count, unit);
-  const [number] = amount.split(/\s/);
+  const number = formatNumber(count);
   // Beside the row's values, a number without a unit reads as writes.
   const bare = unit === 'write' ? [`missed ${number}`, `−${number}`] : [`−${amount}`];
   const short = count === 1 ? [] : bare;

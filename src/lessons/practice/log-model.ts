@@ -55,13 +55,12 @@ function markOf(figure: LogFigure, segment: Segment, record: EditedRecord): Reco
 function noteOf(figure: LogFigure, segment: Segment): SegmentLane['note'] {
   if (figure.isSilent?.(segment)) return { wordings: ['no reply'], tone: 'fail' };
   const rank = figure.rankOf(segment);
-  const scl = `SCL ${figure.scls?.[segment.group]?.[segment.node] ?? 'none'}`;
+  const lsn = figure.scls?.[segment.group]?.[segment.node] ?? 'none';
+  const scl = `SCL ${lsn}`;
   const ranked = rank ? [`${scl}, ${rank[0]}`, `${scl}, ${rank[1]}`, scl, ...rank] : [scl];
   // With several groups, the label also names the point that this SCL decides.
   const named =
-    rank && figure.log.groupNumbers.length > 1
-      ? [`${scl} = PGCL`, scl.replace('SCL', 'PGCL')]
-      : ranked;
+    rank && figure.log.groupNumbers.length > 1 ? [`${scl} = PGCL`, `PGCL ${lsn}`] : ranked;
   return { wordings: figure.scls ? named : [], tone: rank ? 'ack' : 'plain' };
 }
 

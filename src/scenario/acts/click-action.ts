@@ -28,7 +28,7 @@ const inProgressAction = (name: string, status = 'restarting'): ClickAction => (
 /** Returns why an instance cannot restart, or null if it can. */
 export function whyCannotRestart(view: ClusterView, id: string): string | null {
   const az = findOutageZone(view, id);
-  return az && `${id} cannot start while Availability Zone ${az} is down. Restart the AZ first.`;
+  return az && `${id} cannot start until you restart Availability Zone ${az}.`;
 }
 
 /** Returns the action that crashes a running node or instance, or restarts one that is down. */

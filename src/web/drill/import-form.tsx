@@ -80,9 +80,9 @@ function ClusterChooser() {
         <details>
           <summary>{formatCount(skipped.length, 'other database')} cannot be drilled</summary>
           <ul translate="no">
-            {skipped.map(({ identifier, reason }, i) => (
+            {skipped.map(({ identifier, cause }, i) => (
               <li key={i}>
-                <Name name={identifier} />: {reason.split('. ')[0]}.
+                <Name name={identifier} />: {cause}
               </li>
             ))}
           </ul>

@@ -31,7 +31,7 @@ export class QuorumSelect {
     this.#renderedConfig = config;
     const index = QUORUM_OPTIONS.findIndex(([, rule]) => matchesQuorum(config, rule));
     this.#select.selectedIndex = index;
-    const size = QUORUM_OPTIONS[index]?.[0].replace(' (Aurora)', '') ?? '';
+    const [label = '', , size = label] = QUORUM_OPTIONS[index] ?? [];
     setText(this.#label, `Quorum ${size}`);
   }
 }

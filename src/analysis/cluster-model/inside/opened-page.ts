@@ -18,7 +18,9 @@ const MAX_RECORDS = 12;
 function describeChange(before: Page, after: Page, delta: PageDelta) {
   // An UPDATE may write the value that the row already had.
   const row = delta.kind === 'put-row' ? rowLine(delta.row) : null;
-  const unchanged = { lineId: row?.id ?? null, text: row ? `${row.text} → ${row.text}` : '' };
+  const unchanged = row
+    ? { lineId: row.id, oldText: row.text, text: row.text }
+    : { lineId: null, text: '' };
   return findChange(pageImage(before), pageImage(after)) ?? unchanged;
 }
 

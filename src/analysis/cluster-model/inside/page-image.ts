@@ -78,14 +78,15 @@ export const pageImage = (page: Page): PageImage => ({
   lines: pageLines(page),
 });
 
-/** Returns the first line that differs between two versions, and a text such as "chair → lamp". */
+/** Returns the first line that differs between two versions, with its old and new text. */
 export function findChange(before: PageImage, after: PageImage) {
   const oldText = new Map(before.lines.map(({ id, text }) => [id, text]));
   const written = after.lines.find(({ id, text }) => oldText.get(id) !== text);
   if (written) {
     const old = oldText.get(written.id);
-    const text = old === undefined ? `+ ${written.text}` : `${old} → ${written.text}`;
-    return { lineId: written.id, text };
+    return old === undefined
+      ? { lineId: written.id, text: `+ ${written.text}` }
+      : { lineId: written.id, oldText: old, text: written.text };
   }
   const removed = before.lines.find(({ id }) => !after.lines.some((each) => each.id === id));
   return removed ? { lineId: removed.id, text: 'removed' } : null;

@@ -24,10 +24,10 @@ export function drawLegend(
     data.kind === 'metric'
       ? data.lines.map(({ source, values }) => {
           const value = values[Math.min(until, values.length) - 1] ?? null;
-          const text = `${source}: ${value === null ? '–' : formatMetricValue(value)}`;
+          const text = value === null ? '–' : formatMetricValue(value);
           const { stroke: fill } = lineStyle(colors, source);
           return {
-            text: text.replace('cluster: ', ''),
+            text: source === 'cluster' ? text : `${source}: ${text}`,
             fill,
             y: plotY(plot, scale, value ?? 0) + 4,
           };

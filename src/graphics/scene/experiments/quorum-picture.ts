@@ -42,6 +42,9 @@ export interface RiskMarker
 
 const isAurora = ({ id }: RiskMarker): boolean => id === '4/6';
 
+const withShortName = (rule: RiskMarker): RiskMarker =>
+  rule.id === 'mysql' ? { ...rule, name: 'MySQL' } : rule;
+
 /**
  * Places each rule on a stem above its expected time to a loss, on a logarithmic axis of years.
  * Safer rules have taller stems. `rowCount` can leave space for rules that are added later.
@@ -199,7 +202,7 @@ function drawRule(
     isCompact ? large.size + 4 : large.size + small.size + 8,
   );
   if (!isLeft) pen.rect('paper', 'label', backdrop, 2, { fill: band });
-  pen.text('years', w > maxWidth ? years.replace('Mirrored ', '') : years, x, y, {
+  pen.text('years', w > maxWidth ? frequencyLabel(withShortName(rule), isCompact) : years, x, y, {
     face: large,
     maxWidth,
     fill: isAurora(rule) ? ackText : text,

@@ -52,7 +52,7 @@ function cachedPlotData(plot: Incident['plot'], record: OperationsRecord | null)
 }
 
 const metricTitle = (name: string): string =>
-  `${name} (${metricUnit(name)})`.replace(' (count)', '');
+  metricUnit(name) === 'count' ? name : `${name} (${metricUnit(name)})`;
 
 function buildChart(plot: Incident['plot'], attempts: readonly Attempt[]): StripChart {
   const strips = attempts.map(({ fix, recording, isPlayed }) => ({

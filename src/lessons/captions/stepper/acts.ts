@@ -46,9 +46,9 @@ function nodeResult(view: ClusterView, node: HostView | InstanceView): Clause {
   const name = capitalize(instanceDisplayName(node.id));
   const claim = claimStates([node]);
   if (isNodeReachable(node)) return { text: `${name} is reconnected`, claim };
-  const { label } = nodeStatus(node);
+  const { name: status, label } = nodeStatus(node);
   if (!('role' in node)) {
-    const hosts = view.hosts.filter((host) => nodeStatus(host).label === label);
+    const hosts = view.hosts.filter((host) => nodeStatus(host).name === status);
     return { text: capitalize(describeHosts(hosts)), claim: claimStates(hosts) };
   }
   const isReplaced =
@@ -76,6 +76,10 @@ export function actResult({ view }: StepMoment<unknown>, act: Act): Clause {
 
 export const describeActResult = (moment: StepMoment<unknown>, act: Act): string =>
   actResult(moment, act).text;
+
+/** Puts the result of the user's latest act, if there is one, before `text`. */
+export const afterActResult = (moment: StepMoment<unknown>, text: string): string =>
+  moment.act ? `${describeActResult(moment, moment.act)}. ${text}` : text;
 
 /** Adds the result of the user's latest act to the claim of a caption that reports it. */
 export const withActClaim = (moment: StepMoment<unknown>, caption: StepCaption): StepCaption =>

@@ -87,6 +87,9 @@ function pageCaption(
 export const instanceOf = ({ request: { select, page } }: ReadMoment): string =>
   select?.instance ?? page?.shown.instance ?? '';
 
+export const readerName = (moment: ReadMoment): string =>
+  nameReader(readerOf(moment, instanceOf(moment)));
+
 function stageCaption(moment: ReadMoment): StepCaption {
   const { steps, page, select, isAnswered } = moment.request;
   const kind = steps.at(-1)?.kind;
@@ -111,7 +114,7 @@ function stageCaption(moment: ReadMoment): StepCaption {
       subject: { parts: ['client'], label: 'client without a result', phrase: 'The read' },
     };
   if (page) return pageCaption(moment, page);
-  const reader = nameReader(readerOf(moment, instance));
+  const reader = readerName(moment);
   return isAnswered
     ? {
         id: 'read.cached',

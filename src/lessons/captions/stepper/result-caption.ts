@@ -25,12 +25,20 @@ function describeSource({ request: { page, select }, group }: ReadMoment): Claus
   return { text, claim: { served: { node, records: recordCount ?? 0 } } };
 }
 
-function plainCaption(moment: ReadMoment): StepCaption {
+function resultOf(moment: ReadMoment) {
   const reply = moment.request.select?.reply ?? null;
   const count = reply?.result?.kind === 'rows' ? reply.result.rows.length : 0;
-  const value = valueInReply(reply) ?? null;
-  const source = describeSource(moment);
-  const result = count > 1 ? formatCount(count, 'row') : quoteRowValue(value);
+  return { count, value: valueInReply(reply) ?? null };
+}
+
+export function nameResult(moment: ReadMoment): string {
+  const { count, value } = resultOf(moment);
+  return count > 1 ? formatCount(count, 'row') : quoteRowValue(value);
+}
+
+function plainCaption(moment: ReadMoment): StepCaption {
+  const { count, value } = resultOf(moment);
+  const [source, result] = [describeSource(moment), nameResult(moment)];
   return {
     id: 'result.plain',
     headline: `The client reads ${result}.`,

@@ -15,7 +15,9 @@ import { findInstanceView, isNodeReachable, nodeStatus } from '../../../status/c
 import { spellCount, spellNumber } from '../../../text/format.ts';
 import { markRowId, shorten } from '../../../text/word.ts';
 import type { StepCaption } from '../library/step.ts';
-import { actResult, actSubject, describeActResult, withActResult } from './acts.ts';
+import { actResult, actSubject, afterActResult, describeActResult, withActResult } from './acts.ts';
+import { readerName } from './read-captions.ts';
+import { nameResult } from './result-caption.ts';
 import {
   type AnyMoment,
   isReadMoment,
@@ -160,10 +162,7 @@ function commitWords(moment: WriteMoment, caption: StepCaption): Partial<StepCap
         : {};
     case 'step.unchanged':
       return {
-        headline: caption.headline.replace(
-          'This statement changed no row',
-          'This COMMIT had no change to commit',
-        ),
+        headline: afterActResult(moment, 'This COMMIT had no change to commit.'),
         subject: { parts: ['client'], label: 'empty transaction', phrase: 'This COMMIT' },
       };
     default:
@@ -196,13 +195,13 @@ function describePages(moment: ReadMoment, followed: string): string {
 function readWords(moment: ReadMoment, caption: StepCaption): Partial<StepCaption> {
   if (caption.id === 'result.plain')
     return {
-      headline: caption.headline.replace('The client reads', 'You read'),
+      headline: `You read ${nameResult(moment)}.`,
       detail: describePages(moment, caption.detail),
       subject: { ...caption.subject, phrase: 'You read' },
     };
   if (caption.id !== 'read.cached') return {};
   return {
-    headline: caption.headline.replace('the page', 'every page it needs'),
+    headline: `${readerName(moment)} already has every page it needs.`,
     detail: 'They are in its memory, the buffer cache, so no storage node is asked.',
     subject: { ...caption.subject, label: 'cached pages' },
   };

@@ -16,6 +16,7 @@ import type { StepCaption } from '../library/step.ts';
 import { COMMITTED, IN_MEMORY, QUORUM, REDO_SENT, STORED } from '../library/write.ts';
 import {
   actSubject,
+  afterActResult,
   describeActResult,
   isInstanceAct,
   stepActKind,
@@ -289,13 +290,12 @@ function durableCaption(moment: WriteMoment, result: string, act: Act): StepCapt
 
 /** Returns the caption for the followed write's current step. */
 export function writeStepCaption(moment: WriteMoment): StepCaption {
-  const { request: write, act } = moment;
+  const { request: write } = moment;
   const outcome = writeOutcome(write);
-  const prefix = act ? `${describeActResult(moment, act)}. ` : '';
   if (outcome === 'unchanged')
     return {
       id: 'step.unchanged',
-      headline: `${prefix}This statement changed no row.`,
+      headline: afterActResult(moment, 'This statement changed no row.'),
       detail: 'There is nothing to commit.',
       claim: { batchesSent: 0 },
       subject: { parts: ['client'], label: 'reply: 0 rows', phrase: 'This statement' },
@@ -303,7 +303,7 @@ export function writeStepCaption(moment: WriteMoment): StepCaption {
   if (outcome === 'failed')
     return {
       id: 'step.failed',
-      headline: `${prefix}This write failed, and changed nothing.`,
+      headline: afterActResult(moment, 'This write failed, and changed nothing.'),
       detail: write.reply?.problem ?? '',
       claim: { isCommitted: false },
       subject: { parts: ['client'], label: 'reply: an error', phrase: 'This write' },

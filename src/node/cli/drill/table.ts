@@ -92,8 +92,7 @@ const formatSection = (heading: string, lines: readonly string[]): readonly stri
 
 export function formatDrillTable(report: DrillReport): string {
   const skipped = report.skipped.map(
-    ({ identifier, reason }) =>
-      `${printable(identifier ?? '(unnamed)')}: ${reason.split('. ')[0]}.`,
+    ({ identifier, cause }) => `${printable(identifier ?? '(unnamed)')}: ${cause}`,
   );
   return [
     [

@@ -30,13 +30,9 @@ export const NO_READ_CAPTION: Caption = {
   claim: {},
 };
 
-/** The reason's first sentence is the headline, because a phone may show no more. */
-export function refusalCaption(reason: string): Caption {
-  const [headline = reason, ...rest] = reason.split(/(?<=\.) /);
-  return {
-    id: 'notice.refused',
-    headline,
-    detail: ['Nothing has changed.', ...rest].join(' '),
-    claim: {},
-  };
-}
+export const refusalCaption = (reason: string): Caption => ({
+  id: 'notice.refused',
+  headline: reason,
+  detail: 'Nothing has changed.',
+  claim: {},
+});

@@ -1,6 +1,6 @@
 import { VIEW_TABS, type ViewTab } from '../../../app/store/views.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
-import { formatCount } from '../../../text/format.ts';
+import { capitalize, formatCount } from '../../../text/format.ts';
 import type { PageServices } from '../../kit/hooks/page.ts';
 
 interface ExportCaption {
@@ -12,6 +12,8 @@ interface ExportCaption {
   readonly caption: string;
   /** The details needed to reproduce the image: the time, scenario, seed and number of actions. */
   readonly facts: readonly string[];
+  /** The facts as prose, if they are not all phrases that commas can join. */
+  readonly factsText?: string;
 }
 
 /**
@@ -44,6 +46,7 @@ export function currentExportCaption({
       viewExports.headline() ??
       '',
     title: `${scenario.title}: ${viewTitle}`,
+    ...(verdict && { factsText: `${verdict.note} ${capitalize(scenarioLabel)}.` }),
     facts: verdict
       ? [verdict.note, scenarioLabel]
       : [

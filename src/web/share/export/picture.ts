@@ -55,7 +55,14 @@ export function captureCurrentPicture(
 ): ExportedPicture | null {
   const scene = page.viewExports.snapshot(theme);
   if (!scene) return null;
-  const { tab, label, title, caption, facts } = currentExportCaption(page);
+  const {
+    tab,
+    label,
+    title,
+    caption,
+    facts,
+    factsText = `${facts.join(', ')}.`,
+  } = currentExportCaption(page);
   const legend = page.viewExports.overrides ? LESSON_LEGEND : viewLegend(tab);
   const figure = buildExportFigure(
     scene,
@@ -63,9 +70,7 @@ export function captureCurrentPicture(
     { theme, transparent },
     createTextMeasurer().measure,
   );
-  // The Lab supplies its facts as whole sentences.
-  const details = facts.map((fact) => fact.replace(/\.$/, '')).join(', ');
-  const description = [...new Set([caption, scene.description]), `${details}.`]
+  const description = [...new Set([caption, scene.description]), factsText]
     .filter(Boolean)
     .join(' ');
   return {

@@ -31,6 +31,9 @@ import { provisionedSizeOf, sizeInstances } from './size-instances.ts';
 /** A database in the input that cannot be drilled. */
 export interface SkippedDatabase {
   readonly identifier: string | null;
+  /** One sentence. */
+  readonly cause: string;
+  /** The cause, and what to do about it. */
   readonly reason: string;
 }
 
@@ -48,25 +51,52 @@ function findRefusal({
   members,
   instances,
   mixes,
-}: JoinedCluster): string | null {
+}: JoinedCluster): readonly [cause: string, advice: string] | null {
   if (!isAuroraEngine(engine))
-    return `The engine "${engine}" is not Aurora. Only aurora-mysql and aurora-postgresql can be drilled: list them with "${DESCRIBE_CLUSTERS} --filters Name=engine,Values=aurora-mysql,aurora-postgresql".`;
+    return [
+      `The engine "${engine}" is not Aurora.`,
+      `Only aurora-mysql and aurora-postgresql can be drilled: list them with "${DESCRIBE_CLUSTERS} --filters Name=engine,Values=aurora-mysql,aurora-postgresql".`,
+    ];
   if (mixes !== null)
-    return `The input mixes clusters of different ${mixes} that it does not distinguish by name. Use the full output of one account and region at a time. ${RUN_BOTH_COMMANDS}`;
+    return [
+      `The input mixes clusters of different ${mixes} that it does not distinguish by name.`,
+      `Use the full output of one account and region at a time. ${RUN_BOTH_COMMANDS}`,
+    ];
   if (members === 'ambiguous')
-    return `The plan does not show which cluster each instance belongs to. Refer to the cluster's "cluster_identifier" instead of its "id", or apply the plan first. ${RUN_BOTH_COMMANDS}`;
+    return [
+      'The plan does not show which cluster each instance belongs to.',
+      `Refer to the cluster's "cluster_identifier" instead of its "id", or apply the plan first. ${RUN_BOTH_COMMANDS}`,
+    ];
   if (engineMode === 'serverless')
-    return `Aurora Serverless v1 has no instances to fail over between. Choose a provisioned or Serverless v2 cluster from "${DESCRIBE_CLUSTERS}".`;
+    return [
+      'Aurora Serverless v1 has no instances to fail over between.',
+      `Choose a provisioned or Serverless v2 cluster from "${DESCRIBE_CLUSTERS}".`,
+    ];
   if (instances.length === 0 && members === 'flattened')
-    return `The cluster's members were reduced to text, by --query or by ConvertTo-Json without "-Depth 10". ${RUN_BOTH_COMMANDS}`;
+    return [
+      `The cluster's members were reduced to text, by --query or by ConvertTo-Json without "-Depth 10".`,
+      RUN_BOTH_COMMANDS,
+    ];
   if (instances.length === 0 && members === 'listed')
-    return `The cluster has no instances, so there is nothing to fail over. Add one with "aws rds create-db-instance", then run "${DESCRIBE_CLUSTERS}" again.`;
+    return [
+      'The cluster has no instances, so there is nothing to fail over.',
+      `Add one with "aws rds create-db-instance", then run "${DESCRIBE_CLUSTERS}" again.`,
+    ];
   if (instances.length === 0)
-    return `The input lists no instances of the cluster. If --query renamed or removed DBClusterMembers, leave it out. ${RUN_BOTH_COMMANDS}`;
+    return [
+      'The input lists no instances of the cluster.',
+      `If --query renamed or removed DBClusterMembers, leave it out. ${RUN_BOTH_COMMANDS}`,
+    ];
   if (instances.filter((each) => !isLost(each)).length > MAX_INSTANCES)
-    return `The input lists ${instances.length} instances for one cluster, but Aurora allows at most ${MAX_INSTANCES}. ${RUN_BOTH_COMMANDS}`;
+    return [
+      `The input lists ${instances.length} instances for one cluster, but Aurora allows at most ${MAX_INSTANCES}.`,
+      RUN_BOTH_COMMANDS,
+    ];
   if (instances.filter(({ isWriter }) => isWriter).length > 1)
-    return `The input lists several writers for one cluster, perhaps from different regions or times. ${RUN_BOTH_COMMANDS}`;
+    return [
+      'The input lists several writers for one cluster, perhaps from different regions or times.',
+      RUN_BOTH_COMMANDS,
+    ];
   return null;
 }
 
@@ -191,9 +221,14 @@ export function importClusters(inventories: readonly Inventory[]): Result<Cluste
     compareIdentifiers(a.identifier ?? '', b.identifier ?? ''),
   );
   for (const cluster of joined) {
-    const reason = findRefusal(cluster);
-    if (reason === null) clusters.push(importAmong(cluster, joined));
-    else skipped.push({ identifier: cluster.identifier, reason });
+    const refusal = findRefusal(cluster);
+    if (refusal === null) clusters.push(importAmong(cluster, joined));
+    else
+      skipped.push({
+        identifier: cluster.identifier,
+        cause: refusal[0],
+        reason: refusal.join(' '),
+      });
   }
   const [first, ...others] = clusters;
   if (first !== undefined) return ok({ clusters: [first, ...others], skipped });

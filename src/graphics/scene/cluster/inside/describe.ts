@@ -79,8 +79,8 @@ export function describeOpenedPage(id: string, page: OpenedPage, hasLsns: boolea
     `Inside ${id}, page ${page.stored.no}. On disk${version(page.stored)}`,
     `The log has ${formatCount(page.recordCount, 'newer redo record')} for it.`,
     ...page.records.map(
-      ({ lsn, text, state }) =>
-        `${hasLsns ? `LSN ${lsn}` : 'A record'}${text && `, ${text.replace('→', 'to')}`}: ${RECORD_STATES[state]}.`,
+      ({ lsn, oldText, text, state }) =>
+        `${hasLsns ? `LSN ${lsn}` : 'A record'}${oldText === undefined ? text && `, ${text}` : `, ${oldText} to ${text}`}: ${RECORD_STATES[state]}.`,
     ),
     hasLsns && page.readPoint !== null && `The read point is ${page.readPoint}.`,
     page.cacheHitLsn !== null && 'The read found the page in the page cache.',

@@ -12,7 +12,7 @@ import { bottom, center, rect, right } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
 import { flattenPoints } from '../../drawing/route.ts';
 import { baselineAt, drawRecordMark, font, isDurableIn, redoPen } from '../marks.ts';
-import { drawArrow, type Labels, mono, rowBox, type Sheet } from './parts.ts';
+import { changeText, drawArrow, type Labels, mono, rowBox, type Sheet } from './parts.ts';
 
 const MAX_RIBBONS = 6;
 const HEAD_PX = 18;
@@ -87,7 +87,7 @@ function drawEntry(pen: Pen, name: string, entry: ChainEntry, isSolid: boolean):
   pen.rect(name, 'pip', box, 3, isSolid ? { fill: redo } : styles[state]);
   const face = mono(box.h >= 20 && box.w >= 180 ? 13 : 12, 700);
   const maxWidth = box.w - 8;
-  const wordings = [text, text.replace(/^.* → /, '')].map((change) => `${label}: ${change}`);
+  const wordings = [changeText(entry), text].map((change) => `${label}: ${change}`);
   const fitting = pen.pickFittingText(wordings, face, maxWidth);
   const fill = isSolid ? onRedo : state === 'later' ? muted : redoText;
   pen.text(`${name}-change`, fitting, box.x + 5, baselineAt(center(box).y, face), {

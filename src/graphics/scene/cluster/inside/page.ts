@@ -23,6 +23,7 @@ import { type Link, layoutPage, type PageLayout } from './page-layout.ts';
 import { drawReconstruction, drawRibbon } from './page-motion.ts';
 import {
   backTarget,
+  changeText,
   drawArrow,
   drawBackButton,
   drawSheet,
@@ -57,6 +58,9 @@ function drawChanges(pen: Pen, labels: Labels, layout: PageLayout): void {
 
 const LINE_PX = 17;
 
+const shortChangeText = (oldText: string | undefined, text: string): string =>
+  oldText === undefined ? text : `→ ${text}`;
+
 /**
  * Labels a record with its change, beside the vertical line that rises from it. The label is level
  * with the changed row or, if it does not fit there, on one of `spareLines` lines below.
@@ -65,7 +69,7 @@ function labelChange(
   pen: Pen,
   labels: Labels,
   { disk, stored, links, logY, markH }: PageLayout,
-  { lsn, x, row, text, state }: Link,
+  { lsn, x, row, oldText, text, state }: Link,
   { prefix, spareLines }: { prefix: string; spareLines: number },
 ): void {
   if (!row) return;
@@ -77,8 +81,9 @@ function labelChange(
   const within = rect(disk.x, disk.y, maxX - disk.x + 2, logY - markH / 2 - disk.y);
   const isApplied = state === 'applied';
   const face = mono(row.h >= 20 ? 13 : 12, isApplied ? 700 : 500);
-  const wordings = [prefix + text, prefix + text.replace(/^.* →/, '→')];
-  const w = pen.measure(prefix + text, face.font);
+  const full = changeText({ oldText, text });
+  const wordings = [prefix + full, prefix + shortChangeText(oldText, text)];
+  const w = pen.measure(prefix + full, face.font);
   const sides = [x - 12 - w, x + 12].filter((left) => left >= minX && left + w <= maxX);
   const isClear = (left: number): boolean =>
     !links.some(

@@ -1,6 +1,10 @@
 /** The parts that the insides of storage nodes and instances share. */
 
-import type { PageImage, PageLine } from '../../../../analysis/cluster-model/interior-model.ts';
+import type {
+  PageImage,
+  PageLine,
+  PageRecord,
+} from '../../../../analysis/cluster-model/interior-model.ts';
 import type { Wordings } from '../../../../analysis/cluster-model/model.ts';
 import { markRowId } from '../../../../text/word.ts';
 import type { Point, Rect, StrokeStyle } from '../../drawing/display-list.ts';
@@ -269,3 +273,7 @@ export function drawPulse(
     pen.circle(name, 'light', x, y, 9 + 10 * t, { stroke, width: 2 }),
   );
 }
+
+/** Returns a record's change, such as "chair → lamp". */
+export const changeText = ({ oldText, text }: Pick<PageRecord, 'oldText' | 'text'>): string =>
+  oldText === undefined ? text : `${oldText} → ${text}`;

@@ -6,6 +6,7 @@ import type { Pen } from '../../drawing/pen.ts';
 import { baselineAt, drawRecordMark, redoPen } from '../marks.ts';
 import type { InteriorDrawing, InteriorFrame } from './frame.ts';
 import {
+  changeText,
   drawSheet,
   drawTier,
   Labels,
@@ -25,7 +26,8 @@ function drawList(pen: Pen, { records }: RecordListInterior, box: Rect): void {
   const rowPx = Math.min(MAX_ROW_PX, box.h / records.length);
   const face = mono(box.w >= 260 && rowPx >= 20 ? 14 : 12);
   const markH = Math.min(20, rowPx - 4);
-  records.forEach(({ lsn, text, state }, k) => {
+  records.forEach(({ lsn, state, ...change }, k) => {
+    const text = changeText(change);
     const row = rect(box.x, box.y + k * rowPx, box.w, rowPx);
     const { y } = center(row);
     if (state === 'applied')

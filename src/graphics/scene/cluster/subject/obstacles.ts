@@ -35,9 +35,9 @@ export const COSTS = {
 
 const ROLE_COSTS: Partial<Record<ItemRole, number>> = { seal: COSTS.name, ruler: COSTS.heading };
 
-function textCost({ id, of, text }: TextItem): number {
+function textCost({ id, of }: TextItem): number {
   // The label of a cached page takes the place of its plain name.
-  if (id.includes('.activity') && text.endsWith('in memory')) return 0;
+  if (id.endsWith('.activity-place')) return 0;
   // Only the stopwatch shows that playback has skipped ahead.
   if (/^elapsed.*time$/.test(id)) return COSTS.button;
   // A number must not lose its unit, or the word “simulated”.

@@ -21,6 +21,8 @@ const LINE_PX = 15;
 interface Line extends Note {
   /** Starts the line with a square that has this share of the page's area. */
   readonly pageShare?: number;
+  /** True for the line that only says where the page is. */
+  readonly isPlace?: boolean;
 }
 
 export const isStreamActivity = (activity?: RowActivity | null): activity is StreamActivity =>
@@ -90,7 +92,7 @@ function placeWordings({ cached, activity }: MemoryValue): Wordings {
 function drawLines(pen: Pen, all: readonly Line[], area: Rect, page: Rect): void {
   const lines = all.slice(Math.max(0, all.length - Math.floor(area.h / LINE_PX)));
   const top = area.y + (area.x > page.x ? (area.h - lines.length * LINE_PX) / 2 : 0);
-  lines.forEach(({ wordings, tone, pageShare = 0 }, k) => {
+  lines.forEach(({ wordings, tone, pageShare = 0, isPlace }, k) => {
     const [face, y] = [font(12, tone === 'plain' ? 500 : 600), top + (k + 0.5) * LINE_PX];
     const side = Math.sqrt(page.w * page.h * pageShare);
     // A large write's square would cover the other lines, and a smaller one would not be to scale.
@@ -101,7 +103,10 @@ function drawLines(pen: Pen, all: readonly Line[], area: Rect, page: Rect): void
         fill: pen.colors.redoStroke,
       });
     const fill = textColor(pen.colors, tone);
-    pen.text(`activity-${k}`, text, area.x + indent, baselineAt(y, face), { face, fill });
+    pen.text(`activity-${isPlace ? 'place' : k}`, text, area.x + indent, baselineAt(y, face), {
+      face,
+      fill,
+    });
   });
 }
 
@@ -155,7 +160,7 @@ export function drawMemory(
   drawValuePage(pen, 'page', cached, page, cached ? pageStroke : lineStrong);
   if (eviction) drawEviction(pen, eviction, page);
   if (!text) return;
-  const label: Note = { wordings: placeWordings(memory), tone: 'plain' };
+  const label: Line = { wordings: placeWordings(memory), tone: 'plain', isPlace: true };
   const lines = [
     ...(activity?.kind === 'memory lost' || place.countLine ? [] : [label]),
     ...activityLines(activity),

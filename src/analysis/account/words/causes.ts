@@ -42,7 +42,7 @@ export function describeOutlook({ writes }: ClusterState, isNow: boolean): strin
   return {
     commit: `writes ${can} still commit`,
     delayed: `writes ${can} commit, with delays`,
-    'would-block': `only some writes ${can} commit`,
+    'would-block': 'a write to some pages would wait',
     wait: `new writes ${cannot} commit`,
   }[writes];
 }

@@ -35,7 +35,7 @@ function canRepair(state: ClusterState): boolean {
 }
 
 /** Returns for how long a repair that could have ended the part waited for failure detection. */
-function detectionUs(part: OutagePart, { history, config, acts }: Facts): Micros {
+function detectionUs(part: OutagePart, { history, config }: Facts): Micros {
   const { cause, fromUs, toUs, isOpen, states } = part;
   if (typeof cause === 'string' || cause.kind !== 'no-quorum' || !config.detection.on) return 0;
   const { rule, missing } = cause.count;
@@ -48,7 +48,8 @@ function detectionUs(part: OutagePart, { history, config, acts }: Facts): Micros
   );
   if (rule === 'changing' || !(begun || (isOpen && lengthOf(part) > REPAIR_US))) return 0;
   const end = begun?.at ?? endOfInstant(toUs);
-  const isRequested = acts[history.actBefore(end)?.index ?? -1]?.op === 'replace';
+  const detection = begun && history.next('detected', begun.subject, part.onset);
+  const isRequested = begun && !(detection && isBefore(detection.at, end));
   const isPossible = states.every((state) => !isBefore(state.at, end) || canRepair(state));
   // Detection takes up to two checks, so a wait that outlasts a third has another reason.
   const waitUs = end.timeUs - fromUs;

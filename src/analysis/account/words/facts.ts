@@ -1,5 +1,4 @@
 import { bisector } from 'd3-array';
-import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
 import { comparePositions, type Micros, type Position } from '../../../sim/engine/time.ts';
 import { capitalize } from '../../../text/format.ts';
@@ -15,8 +14,6 @@ export interface Facts extends ClientExperience {
   readonly playedTo: Position | undefined;
   readonly outages: readonly Outage[];
   readonly lockWaits: readonly LockWait[];
-  /** The acts of the run, by the index that the history gives them. */
-  readonly acts: readonly Act[];
   readonly readStops: readonly Stretch[];
   readonly config: ClusterConfig;
   commitsAt(at: Position): Pick<WriteOutcomes, 'lost' | 'keepsCommits'>;

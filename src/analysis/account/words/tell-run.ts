@@ -151,7 +151,6 @@ export function tellRun(
     playedTo,
     outages: explainOutages(experience.writes, history, commits),
     lockWaits: findLockWaits(history, until.timeUs),
-    acts: run.interventions.map(({ act }) => act),
     readStops: experience.reads.filter(({ kind }) => kind === 'stopped'),
     config: run.scenario.config,
     commitsAt: (at) => recorders.clients.commitCheck.resultAt(at),

@@ -44,7 +44,7 @@ describe('where no write was tried', () => {
   it('says that only one group lacks its quorum', () => {
     const { id, lines } = read(presetWith('quiet', [[10, ...THREE]]), 20);
     expect(id).toBe('summary.would-block');
-    expect(lines[2]).toMatch(/in PG 0.*only some writes can commit/);
+    expect(lines[2]).toMatch(/in PG 0.*some pages would wait/);
   });
 });
 

@@ -54,6 +54,7 @@ const belowRender = [
     'lessons/names.ts',
     ...questionLayers,
     'lessons/captions/stepper',
+    'lessons/captions/cluster',
     'lessons/captions/library',
     'lessons/incidents',
     'lessons/practice',
@@ -109,6 +110,7 @@ const questionLayer = (...below: readonly string[]): Layer => ({
     'lessons',
     'lessons/captions/library',
     'lessons/captions/stepper',
+    'lessons/captions/cluster',
     'lessons/incidents',
     'analysis/operations',
     'analysis/cluster-model',
@@ -214,8 +216,19 @@ const layers: Readonly<Record<string, Layer>> = {
       'sim/mysql',
     ],
   },
+  'lessons/captions/cluster': {
+    imports: [
+      'lessons/captions/library',
+      'wording',
+      'status/cluster',
+      'status/components',
+      'sim/engine',
+    ],
+    types: ['sim/aurora'],
+  },
   'lessons/captions/stepper': {
     imports: [
+      'lessons/captions/cluster',
       'lessons/captions/library',
       'analysis/history',
       'scenario',
@@ -235,6 +248,7 @@ const layers: Readonly<Record<string, Layer>> = {
   'lessons/practice': {
     imports: [
       'lessons/captions/stepper',
+      'lessons/captions/cluster',
       'lessons/names.ts',
       'analysis/cluster-model',
       'analysis/edited-log',
@@ -333,8 +347,8 @@ const layers: Readonly<Record<string, Layer>> = {
       'analysis/experiments',
       'analysis/operations',
       'lessons',
+      'lessons/captions/cluster',
       'scenario',
-      'status/cluster',
       'verify',
       ...model,
       'd3-array',

@@ -15,3 +15,7 @@ export const PUBLISHED_FAILOVER_TEXT = `Real failovers are ${PUBLISHED_FAILOVER.
 
 /** Follows the time of a failover in a scenario without a deployment. */
 export const FAILOVER_TIME_CAVEAT = `This run omits ${OMITTED_FAILOVER_STEPS}. ${PUBLISHED_FAILOVER_TEXT}`;
+
+/** Explains why a failover does not start immediately. */
+export const FAILOVER_DELAY_TEXT =
+  'Failover starts after a few seconds without heartbeats, in case the network is just slow.';

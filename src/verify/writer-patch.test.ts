@@ -14,7 +14,8 @@ import type { QueryReply } from '../sim/aurora/messages/messages.ts';
 import type { ClusterConfig } from '../sim/aurora/settings/config.ts';
 import { buildClusterView } from '../sim/aurora/view/cluster-view.ts';
 import { get } from '../sim/database/sorted-map.ts';
-import { describeClusterStatus } from '../status/cluster/cluster-status.ts';
+import { findCondition } from '../status/cluster/condition.ts';
+import { diagnose } from '../status/cluster/diagnose.ts';
 import { attachChecker } from './attach-checker.testkit.ts';
 
 const PATCH: Act = { op: 'patch', target: 'W' };
@@ -32,8 +33,10 @@ function createCheckedCluster(config: ClusterConfig, ...acts: readonly Intervent
     view,
     problems: () => replies.flatMap(({ problem }) => problem ?? []),
     states: () => cluster.notesOf('writer-patch').map(({ state }) => state),
-    statusAt: (ms: number) =>
-      cluster.runTo(ms) && describeClusterStatus(view(), FAST_DETECTION)?.id,
+    statusAt(ms: number) {
+      const { network } = cluster.runTo(ms).kernel;
+      return findCondition(diagnose(view(), network), 'patch')?.phase;
+    },
   };
 }
 
@@ -53,10 +56,10 @@ describe('patching the writer', () => {
       actAt(90, sqlAct(101, [commit])),
       actAt(120, sqlAct(101, [selectOrders(7)])),
     );
-    expect(statusAt(80)).toBe('status.patch-waiting');
-    expect(statusAt(150)).toBe('status.patching');
+    expect(statusAt(80)).toBe('waiting');
+    expect(statusAt(150)).toBe('restarting');
     expect(replies).toHaveLength(4);
-    expect(statusAt(600)).toBe('status.patched');
+    expect(statusAt(600)).toBe('done');
     expect(states()).toEqual(['waiting', 'restarting', 'done']);
     expect(replies[4]?.result).toMatchObject({ rows: [[7, 'bell']] });
     expect(get(cluster.writer.db.sessions, 101)?.isolation).toBe('read-committed');
@@ -90,9 +93,9 @@ describe('patching the writer', () => {
       actAt(5_100, sqlAct(101, [commit])),
       actAt(6_200, PATCH),
     );
-    expect(statusAt(5_050)).toBe('status.patch-timed-out');
+    expect(statusAt(5_050)).toBe('given up');
     expect(statusAt(6_100)).toBeUndefined();
-    expect(statusAt(6_400)).toBe('status.patched');
+    expect(statusAt(6_400)).toBe('done');
     expect([states(), problems()]).toEqual([['waiting', 'given up', 'restarting', 'done'], []]);
   });
 

@@ -10,8 +10,8 @@ import { formatList, formatNumber, spellCount } from '../text/format.ts';
 export type Tense = 'present' | 'past';
 
 const VERBS = {
-  present: { is: 'is', are: 'are', has: 'has', have: 'have', needs: 'needs', cannot: 'cannot' },
-  past: { is: 'was', are: 'were', has: 'had', have: 'had', needs: 'needed', cannot: 'could not' },
+  present: { is: 'is', are: 'are', has: 'has', needs: 'needs', cannot: 'cannot' },
+  past: { is: 'was', are: 'were', has: 'had', needs: 'needed', cannot: 'could not' },
 } as const;
 
 type Verbs = (typeof VERBS)[Tense];
@@ -58,7 +58,7 @@ const CAUSES: {
       nodes: describeCopies(count),
       links: `links to storage ${are} cut${inGroups(count)}`,
       'injected-fault': `SQL injected ${INJECTED_FAULT_LABELS['disk-failure']}`,
-      'quorum-change': `a quorum change${inGroups(count)} ${has} too few nodes`,
+      'quorum-change': `a quorum change ${has} too few nodes`,
     })[cause],
   'no-writer': ({ state }, { is }) =>
     `the writer ${is} ${state === 'replaced' ? 'being replaced' : state}`,
@@ -71,7 +71,7 @@ const CAUSES: {
       done: `the writer ${is} patched`,
     })[phase],
   'endpoint-unknown': (_, { cannot }) => `clients ${cannot} find the writer`,
-  reconnecting: ({ writer }, { have }) => `clients ${have} yet to reconnect to ${writer}`,
+  reconnecting: ({ writer }, { has }) => `the workload ${has} yet to reconnect to ${writer}`,
   'stale-nodes': ({ count }, { has }) =>
     `no reachable node${inGroups(count)} ${has} the latest writes`,
   'catching-up': ({ nodes }, verbs) => `${withVerb(nodes, verbs)} catching up`,

@@ -1,14 +1,18 @@
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
-import { describeClusterStatus } from '../../status/cluster/cluster-status.ts';
+import { diagnose } from '../../status/cluster/diagnose.ts';
+import { currentWriter } from '../../status/components/nodes.ts';
+import { remedyLabel } from '../../wording/remedy.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import type { StatusSummary } from '../store/app-store.ts';
 
 function computeStatus(player: RunPlayer): StatusSummary {
-  const status = describeClusterStatus(player.view(), player.run().scenario.config.detection);
+  const view = player.view();
+  const { remedy, writes } = player.inspect(({ network }) => diagnose(view, network));
+  const { action, isAutomatic } = remedy;
   return {
-    action: status?.action ?? null,
-    isAwaiting: status?.isWaiting ?? false,
-    awaited: (status?.blocksWrites && status.action?.target) || null,
+    action: action && { ...action, label: remedyLabel(action, currentWriter(view)?.id) },
+    isAwaiting: isAutomatic,
+    awaited: (writes === 'wait' && action?.target) || null,
   };
 }
 

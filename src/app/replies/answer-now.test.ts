@@ -105,7 +105,7 @@ describe('a statement that must wait', () => {
     await run("INSERT INTO orders VALUES (901, 'pen')");
     expect(wait()).toEqual({
       kind: 'repair',
-      text: 'Waiting for a write quorum: PG 0 has 3 of 6 segments available. Restart or reconnect a storage node.',
+      text: 'Waiting for a write quorum: three nodes left. Restart or reconnect a storage node.',
     });
     expect(player.position().timeUs).toBeLessThan(25_000);
     player.intervene({ op: 'restore', target: 'B1' });

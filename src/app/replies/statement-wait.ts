@@ -3,10 +3,11 @@ import type { SessionId } from '../../sim/database/ids.ts';
 import { clientOfSession, sessionOfClient } from '../../sim/database/statements/connections.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import { classifyWriter, needsManualRecovery } from '../../status/cluster/classify.ts';
-import { findLeastHealthyGroup } from '../../status/components/groups.ts';
+import { quorumConditions } from '../../status/cluster/storage-conditions.ts';
+import { suggestSegmentRestore } from '../../status/cluster/suggested-actions.ts';
 import { currentWriter, findInstanceView, isNodeReachable } from '../../status/components/nodes.ts';
 import { canGroupServeReads } from '../../status/components/segment-lag.ts';
-import { segmentAvailabilityText } from '../selectors/cluster-text.ts';
+import { describeCause } from '../../wording/causes.ts';
 import { sessionNumber } from '../store/sql-sessions.ts';
 
 /** Why a statement has no reply yet. */
@@ -42,6 +43,12 @@ export const findClientOfSession = (view: ClusterView, session: SessionId) =>
 
 /** Returns what the client's statement waits for, or null if it is executing or in transit. */
 export function findStatementWait(client: ClientView, view: ClusterView): StatementWait | null {
+  const wait = findWait(client, view);
+  return wait && { ...wait, text: `Waiting ${wait.text}` };
+}
+
+/** From here on, a text continues the word "waiting". */
+function findWait(client: ClientView, view: ClusterView): StatementWait | null {
   const { instance, session } = findServingSession(client, view);
   if (!instance || !isNodeReachable(instance)) return connectionWait(client, instance, view);
   if (session && session.heldBy !== null) return lockWait(session.heldBy, view);
@@ -51,9 +58,9 @@ export function findStatementWait(client: ClientView, view: ClusterView): Statem
     case 'reading a page':
       return pageWait(instance, view);
     case 'waiting for durability':
-      return lostQuorumWait(view) ?? { kind: 'routine', text: 'Waiting for a write quorum.' };
+      return lostQuorumWait(view) ?? { kind: 'routine', text: 'for a write quorum.' };
     case 'waiting for the stream':
-      return { kind: 'routine', text: `Waiting for ${instance.id} to catch up with the writer.` };
+      return { kind: 'routine', text: `for ${instance.id} to catch up with the writer.` };
     case 'stalled':
       return lostQuorumWait(view);
     default:
@@ -79,11 +86,11 @@ export function findServingSession(client: ClientView, view: ClusterView) {
 function lockWait(heldBy: SessionId, view: ClusterView): StatementWait {
   const holder = findClientOfSession(view, heldBy);
   const name = holder?.kind === 'console' ? `session ${sessionNumber(heldBy)}` : 'another client';
-  const text = `Waiting for a row lock that ${name} holds.`;
+  const text = `for a row lock that ${name} holds.`;
   if (holder && isAwaitingReply(holder)) {
-    const cause = findStatementWait(holder, view);
+    const cause = findWait(holder, view);
     return cause && isBlocking(cause)
-      ? { ...cause, text: `${text} That connection is ${cause.text.replace('W', 'w')}` }
+      ? { ...cause, text: `${text} That connection is waiting ${cause.text}` }
       : { kind: 'routine', text };
   }
   // An application always ends its transaction.
@@ -92,15 +99,17 @@ function lockWait(heldBy: SessionId, view: ClusterView): StatementWait {
     : { kind: 'routine', text };
 }
 
-const RESTART_ADVICE = 'Restart or reconnect a storage node.';
+function storageWait(text: string, view: ClusterView): StatementWait {
+  if (!needsManualRecovery(view)) return { kind: 'outage', text };
+  const advice = suggestSegmentRestore(view)
+    ? 'Restart or reconnect a storage node.'
+    : 'A restart cannot bring back a destroyed disk.';
+  return { kind: 'repair', text: `${text} ${advice}` };
+}
 
 function lostQuorumWait(view: ClusterView): StatementWait | null {
-  const worst = findLeastHealthyGroup(view);
-  if (!worst || view.groups.every(({ writesOk }) => writesOk)) return null;
-  const text = `Waiting for a write quorum: ${segmentAvailabilityText(worst)}.`;
-  return needsManualRecovery(view)
-    ? { kind: 'repair', text: `${text} ${RESTART_ADVICE}` }
-    : { kind: 'outage', text };
+  const [gravest] = quorumConditions(view);
+  return gravest ? storageWait(`for a write quorum: ${describeCause(gravest)}.`, view) : null;
 }
 
 /** A page read needs only one up-to-date segment, not a write quorum. */
@@ -110,11 +119,9 @@ function pageWait({ pendingReads }: InstanceView, view: ClusterView): StatementW
       !canGroupServeReads(view, each) &&
       pendingReads.some(({ page }) => page >= each.firstPage && page <= each.lastPage),
   );
-  if (!group) return { kind: 'routine', text: 'Waiting for a page from storage.' };
-  const text = `Waiting for a page, but no reachable segment of PG ${group.id} is up to date.`;
-  return needsManualRecovery(view)
-    ? { kind: 'repair', text: `${text} ${RESTART_ADVICE}` }
-    : { kind: 'outage', text };
+  if (!group) return { kind: 'routine', text: 'for a page from storage.' };
+  const text = `for a page, but no reachable segment of PG ${group.id} is up to date.`;
+  return storageWait(text, view);
 }
 
 /** Explains why no instance is executing the statement. */
@@ -128,7 +135,7 @@ function connectionWait(
   const needsWriter = client.endpoint === client.writer || instance === writer.instance;
   if (!needsWriter)
     return instance && !isNodeReachable(instance)
-      ? outage(`Waiting for ${instance.id}, which is not responding.`)
+      ? outage(`for ${instance.id}, which is not responding.`)
       : null;
   // No writer can open the volume without a write quorum.
   if (writer.state !== 'writing' && needsManualRecovery(view)) return lostQuorumWait(view);
@@ -136,12 +143,12 @@ function connectionWait(
     case 'writing':
       return instance === writer.instance
         ? null
-        : outage(`Waiting to reconnect to the new writer, ${writer.instance.id}.`);
+        : outage(`to reconnect to the new writer, ${writer.instance.id}.`);
     case 'restarting':
-      return outage('Waiting for the writer to restart.');
+      return outage('for the writer to restart.');
     case 'recovering':
-      return outage(`Waiting for ${writer.instance.id} to finish recovery.`);
+      return outage(`for ${writer.instance.id} to finish recovery.`);
     case 'unavailable':
-      return outage('Waiting for a failover, because the writer is not responding.');
+      return outage('for a failover, because the writer is not responding.');
   }
 }

@@ -19,9 +19,8 @@ import {
   START_POSITION,
   seconds,
 } from '../../sim/engine/time.ts';
-import { classifyWriter } from '../../status/cluster/classify.ts';
-import { describeClusterStatus } from '../../status/cluster/cluster-status.ts';
-import type { ClusterStatus } from '../../status/cluster/status-types.ts';
+import type { Diagnosis } from '../../status/cluster/condition.ts';
+import { diagnose } from '../../status/cluster/diagnose.ts';
 import { lastWrittenGroupId } from '../../status/components/groups.ts';
 import { readingMs } from '../../text/action-line.ts';
 import type { ActionLine } from '../../text/caption.ts';
@@ -47,11 +46,14 @@ const faultSince = (timeUs: number, last: Intervention | undefined): Act | null 
     ? last.act
     : null;
 
-function isFailoverUnderWay(view: ClusterView, status: ClusterStatus | null): boolean {
-  const { state, instance } = classifyWriter(view);
-  const isMissing =
-    state === 'unavailable' || state === 'restarting' || instance?.isolated === true;
-  return isMissing && status?.isWaiting === true;
+function isFailoverUnderWay(diagnosis: Diagnosis): boolean {
+  const isMissing = diagnosis.conditions.some(
+    (each) =>
+      each.kind === 'no-writer' ||
+      (each.kind === 'patch' && each.writes === 'wait') ||
+      (each.kind === 'recovering' && each.obstacle === 'partition'),
+  );
+  return isMissing && diagnosis.remedy.isAutomatic;
 }
 
 export class RequestFollower<Request extends WithSteps> {
@@ -84,7 +86,7 @@ export class RequestFollower<Request extends WithSteps> {
     const cached = this.#moment;
     if (cached?.view === view && cached.act === act && !!cached.sinceStep === isPastStep)
       return cached;
-    const { group, status, awaitsFailover, knownStuck } = this.#assess(request, view);
+    const { group, diagnosis, awaitsFailover, knownStuck } = this.#assess(request, view);
     const inputs = [request, last, awaitsFailover, knownStuck];
     if (inputs.some((input, k) => input !== this.#nextInputs[k])) {
       this.#nextInputs = inputs;
@@ -97,7 +99,7 @@ export class RequestFollower<Request extends WithSteps> {
       request,
       view,
       group: blocking ?? group,
-      status,
+      diagnosis,
       act,
       isStuck,
       sinceStep: isPastStep ? { fault: faultSince(stepUs, last) } : null,
@@ -113,10 +115,10 @@ export class RequestFollower<Request extends WithSteps> {
     const group =
       view.groups[this.#kind.groupOf(request) ?? lastWrittenGroupId(view) ?? 0] ?? view.groups[0];
     if (!group) throw new Error('the volume has no protection group');
-    const status = describeClusterStatus(view, this.#player.run().scenario.config.detection, group);
-    const awaitsFailover = this.#kind.needsWriter(request) && isFailoverUnderWay(view, status);
+    const diagnosis = this.#player.inspect(({ network }) => diagnose(view, network));
+    const awaitsFailover = this.#kind.needsWriter(request) && isFailoverUnderWay(diagnosis);
     const knownStuck = this.#kind.isStuck?.({ request, view, group });
-    return { group, status, awaitsFailover, knownStuck };
+    return { group, diagnosis, awaitsFailover, knownStuck };
   }
 
   /** Starts to look for the steps after the playhead. Returns null before the request's start. */

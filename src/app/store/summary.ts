@@ -2,7 +2,7 @@ import type { Intervention } from '../../sim/aurora/intervention.ts';
 import type { NarrationLine } from '../../sim/aurora/narration/narration-line.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { type Position, START_POSITION } from '../../sim/engine/time.ts';
-import type { SuggestedAction } from '../../status/cluster/suggested-actions.ts';
+import type { RemedyAction } from '../../status/cluster/condition.ts';
 import type { LoopRange } from '../run/playback-bounds.ts';
 import type { PlayerState, RunBranch, SkippedRange } from '../run/run-player.ts';
 import { type CheckerVerdict, EMPTY_VERDICT } from '../selectors/verdict.ts';
@@ -26,7 +26,7 @@ export interface EngineFault {
 
 /** The cluster's status, from which the workbench takes its suggested action. */
 export interface StatusSummary {
-  readonly action: SuggestedAction | null;
+  readonly action: (RemedyAction & { readonly label: string }) | null;
   /** True if the status will change without user action as time advances. */
   readonly isAwaiting: boolean;
   /**

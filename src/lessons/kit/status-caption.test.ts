@@ -25,14 +25,19 @@ it('words the cluster’s status as on record', async () => {
     lines.push(`## ${situation}`);
     for await (const { move, screen } of playSituation(situation)) {
       const view = screen.player.view();
-      const moment = { view, group: view.groups[0]!, run: screen.player.run() };
+      const moment = {
+        view,
+        group: view.groups[0]!,
+        lostCommitCount: 0,
+        inspect: screen.player.inspect.bind(screen.player),
+      };
       const caption = clusterCaption(moment, 'The lesson’s own detail.');
       lines.push(`${move}: ${formatCaption(caption, { button: caption.action?.label })}`);
     }
     lines.push('');
   }
   const snapshot = lines.join('\n');
-  const paths = ['src/lessons/kit/status-caption.ts', 'src/lessons/kit/status-subject.ts'];
+  const paths = ['src/lessons/kit/status-caption.ts'];
   expect.soft(findMissingWordings(paths, snapshot)).toEqual([]);
   await expect(snapshot).toMatchFileSnapshot('status-caption.snapshot.txt');
 });

@@ -1,27 +1,29 @@
-import { describeClusterStatus } from '../../status/cluster/cluster-status.ts';
+import type { Diagnosis } from '../../status/cluster/condition.ts';
+import { diagnose } from '../../status/cluster/diagnose.ts';
 import { currentWriter } from '../../status/components/nodes.ts';
 import { spellCount } from '../../text/format.ts';
+import { remedyButton } from '../../wording/remedy.ts';
+import { conditionCaption } from '../captions/cluster/condition-caption.ts';
 import type { QuestionCaption, QuestionMoment } from './question.ts';
-import { statusSubject } from './status-subject.ts';
 
-type StatusMoment = Pick<QuestionMoment, 'view' | 'group' | 'run'>;
+type StatusMoment = Pick<QuestionMoment, 'view' | 'group' | 'inspect' | 'lostCommitCount'>;
+
+export const diagnoseMoment = ({ view, inspect, lostCommitCount }: StatusMoment): Diagnosis =>
+  inspect(({ network }) => diagnose(view, network, lostCommitCount));
 
 /**
  * Returns a caption that explains what the cluster is waiting for, or null if the cluster is
  * healthy. Any question can use it.
  */
-export function clusterStatusCaption({ view, group, run }: StatusMoment): QuestionCaption | null {
-  const status = describeClusterStatus(view, run.scenario.config.detection, group);
-  if (!status) return null;
-  const { id, headline, detail, claim, action, isWaiting } = status;
+export function clusterStatusCaption(moment: StatusMoment): QuestionCaption | null {
+  const [{ view }, diagnosis] = [moment, diagnoseMoment(moment)];
+  const caption = conditionCaption({ view, diagnosis });
+  if (!caption) return null;
+  const { action, isAutomatic } = diagnosis.remedy;
   return {
-    id,
-    headline,
-    detail,
-    claim,
-    subject: statusSubject(status, view),
-    isWaiting,
-    ...(action ? { action: { label: action.label, acts: [action.act] } } : {}),
+    ...caption,
+    isWaiting: isAutomatic,
+    ...(action && { action: remedyButton(action, currentWriter(view)?.id) }),
   };
 }
 

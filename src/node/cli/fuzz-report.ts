@@ -1,6 +1,6 @@
 import { sum } from 'd3-array';
 import type { Experiment } from '../../analysis/experiments/experiment.ts';
-import { describeClusterStatus } from '../../status/cluster/cluster-status.ts';
+import { describeClusterStatus } from '../../lessons/captions/cluster/cluster-status.ts';
 import {
   type FailedSeed,
   type FuzzBatchResult,

@@ -1,8 +1,8 @@
 import { encodeFailureLink } from '../../analysis/experiments/broken-rule/failure-run.ts';
 import type { BatchRequest } from '../../analysis/experiments/experiment.ts';
+import { describeClusterStatus } from '../../lessons/captions/cluster/cluster-status.ts';
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
 import { err, ok } from '../../sim/engine/result.ts';
-import { describeClusterStatus } from '../../status/cluster/cluster-status.ts';
 import { formatCount, formatNumber } from '../../text/format.ts';
 import {
   type FailedSeed,

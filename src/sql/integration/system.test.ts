@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import { assert, describe, expect, it } from 'vitest';
 import { AvailabilityHistory } from '../../analysis/history/timeline/availability-history.ts';
+import { describeClusterStatus } from '../../lessons/captions/cluster/cluster-status.ts';
 import { toMysqlAct } from '../../scenario/comparison/counterpart.ts';
 import { statementSchema } from '../../scenario/statements/statement-schema.ts';
 import type { TestCluster } from '../../sim/aurora/integration/test-cluster.testkit.ts';
@@ -9,7 +10,6 @@ import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
 import { printStatement } from '../../sim/database/statements/print-statement.ts';
 import { endOfInstant, millis } from '../../sim/engine/time.ts';
 import { needsManualRecovery } from '../../status/cluster/classify.ts';
-import { describeClusterStatus } from '../../status/cluster/cluster-status.ts';
 import { parseSql } from '../parse-sql.ts';
 import { createScriptedCluster } from './cluster.testkit.ts';
 
@@ -186,13 +186,13 @@ describe('ALTER SYSTEM SIMULATE', () => {
     );
     expect(replyTimesMs[1]).toBeLessThan(50);
     expect(failing.map(({ scl }) => scl < view.volume.vdl)).toEqual([true, true]);
-    expect(describeClusterStatus(view, testConfig().detection)).toMatchObject({
-      id: 'status.injected-fault',
+    expect(describeClusterStatus(view, cluster.kernel.network)).toMatchObject({
+      id: 'cluster.injected-fault',
       claim: { injectedFault: 'disk-failure' },
-      detail: expect.stringMatching(/4 of 6.* 1 s/),
+      detail: expect.stringMatching(/ 1 s/),
     });
     const after = viewAt(cluster, 4_000);
-    expect(describeClusterStatus(after, testConfig().detection)).toBeNull();
+    expect(describeClusterStatus(after, cluster.kernel.network)).toBeNull();
     expect(new Set(after.groups[0]?.segments.map(({ scl }) => scl)).size).toBe(1);
   });
 
@@ -204,8 +204,8 @@ describe('ALTER SYSTEM SIMULATE', () => {
     const history = new AvailabilityHistory(cluster.kernel);
     cluster.watch((event) => history.observe(event));
     const availability = () => history.upTo(cluster.kernel.count).at(-1)!;
-    expect(describeClusterStatus(viewAt(cluster, 1_500), testConfig().detection)?.headline).toMatch(
-      /^Writes are blocked/,
+    expect(describeClusterStatus(viewAt(cluster, 1_500), cluster.kernel.network)?.headline).toMatch(
+      /disk failure: writes stop/,
     );
     expect(needsManualRecovery(viewAt(cluster, 1_500))).toBe(false);
     expect(availability().worst?.healthy).toBe(0);
@@ -269,14 +269,14 @@ describe('ALTER SYSTEM SIMULATE', () => {
       );
       const commitsAt = (ms: number) => viewAt(cluster, ms).counters.commits;
       expect(commitsAt(1_000)).toBe(commitsAt(1_500));
-      expect(describeClusterStatus(viewAt(cluster, 1_500), testConfig().detection)).toMatchObject({
-        id: 'status.undo-full',
-        claim: { unreachable: ['R1'] },
+      expect(describeClusterStatus(viewAt(cluster, 1_500), cluster.kernel.network)).toMatchObject({
+        id: 'cluster.undo-full',
+        detail: expect.stringMatching(/^R1 is not responding/),
         blocksWrites: true,
       });
       expect(commitsAt(3_500)).toBeLessThan(commitsAt(4_000));
       expect(
-        describeClusterStatus(viewAt(cluster, 4_000), testConfig().detection)?.blocksWrites,
+        describeClusterStatus(viewAt(cluster, 4_000), cluster.kernel.network)?.blocksWrites,
       ).not.toBe(true);
     },
   );

@@ -1,3 +1,4 @@
+import { describeClusterStatus } from '../../lessons/captions/cluster/cluster-status.ts';
 import { createAuroraModel } from '../../sim/aurora/aurora.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
@@ -9,8 +10,8 @@ import { type Micros, millis } from '../../sim/engine/time.ts';
 import { randomSmallCluster } from '../../verify/fuzz/cluster.ts';
 import * as f from '../../verify/fuzz/faults.ts';
 import { SeededRng } from '../../verify/fuzz/seeded-rng.ts';
-import { describeClusterStatus } from './cluster-status.ts';
-import type { ClusterStatus } from './status-types.ts';
+import { remedyLabel } from '../../wording/remedy.ts';
+import { diagnose } from './diagnose.ts';
 
 const driver = createCompiledDriver();
 
@@ -63,6 +64,17 @@ const runTo = (world: World, untilUs: Micros): void => {
 
 const countCommits = (world: World): number => buildClusterView(world).counters.commits;
 
+function statusOf(world: World) {
+  const view = buildClusterView(world);
+  const status = describeClusterStatus(view, world.network);
+  const { action, isAutomatic: isWaiting } = diagnose(view, world.network).remedy;
+  return (
+    status && { ...status, isWaiting, action: action && { ...action, label: remedyLabel(action) } }
+  );
+}
+
+type ClusterStatus = NonNullable<ReturnType<typeof statusOf>>;
+
 const formatStatus = (status: ClusterStatus | null): string =>
   status
     ? `${status.headline} [${status.action?.label ?? '-'}]${status.isWaiting ? ' …' : ''}${status.blocksWrites ? ' !' : ''}`
@@ -104,7 +116,7 @@ export class StatusTestCluster {
   }
 
   status(world = this.#world): ClusterStatus | null {
-    return describeClusterStatus(buildClusterView(world), this.config.detection);
+    return statusOf(world);
   }
 
   advance(us: Micros): void {

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
+import { describeClusterStatus } from '../../lessons/captions/cluster/cluster-status.ts';
 import { clusterWithApplication } from '../../sim/aurora/application/application.testkit.ts';
 import { actAt } from '../../sim/aurora/integration/test-cluster.testkit.ts';
 import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
-import { describeClusterStatus } from './cluster-status.ts';
 
 const SILENCE = actAt(100, { op: 'partition', from: ['W'], to: ['application'], on: true });
 
@@ -24,6 +24,5 @@ it.each([
   ],
 ] as const)('the status of a healthy cluster is: %s', (headline, application, acts, deployment) => {
   const { kernel } = clusterWithApplication(application, acts, deployment).runTo(2_000);
-  const { detection } = kernel.network.cluster.config;
-  expect(describeClusterStatus(buildClusterView(kernel), detection)?.headline).toBe(headline);
+  expect(describeClusterStatus(buildClusterView(kernel), kernel.network)?.headline).toBe(headline);
 });

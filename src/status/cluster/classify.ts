@@ -1,9 +1,5 @@
-/**
- * Classifies the state of the writer and of storage. `describeClusterStatus`, the sandbox's
- * captions, the metrics and the SQL console all start from these states, and each adds its own
- * detail and wording. This file is part of the initial bundle, so it contains no display text.
- */
-import type { ClusterView, GroupView, InstanceView } from '../../sim/aurora/view/view.ts';
+/** The state of the writer, and the availability that the metrics plot without building a view. */
+import type { ClusterView, InstanceView } from '../../sim/aurora/view/view.ts';
 import type { HealthView } from '../../sim/aurora/view/view-health.ts';
 import { findLeastHealthyGroup } from '../components/groups.ts';
 import {
@@ -37,22 +33,6 @@ export const isCommitting = ({ timeUs }: ClusterView, { lastCommitUs }: Instance
 /** Returns the IDs of the storage nodes that are restarting. */
 export const restartingHostIds = ({ hosts }: ClusterView): readonly string[] =>
   hosts.filter(isNodeRestarting).map(({ id }) => id);
-
-/**
- * Classifies the health of a protection group's storage. If any node is restarting, the result is
- * `restarting` even without a quorum, because the restart may restore it. `hasQuorum` defaults to
- * the group's write quorum status; override it to account for partitions between the writer and
- * storage.
- */
-export function classifyStorage(
-  view: ClusterView,
-  group: GroupView,
-  hasQuorum = group.writesOk,
-): 'restarting' | 'no-quorum' | 'degraded' | 'healthy' {
-  if (view.hosts.some(isNodeRestarting)) return 'restarting';
-  if (!hasQuorum) return 'no-quorum';
-  return group.healthy < group.copies ? 'degraded' : 'healthy';
-}
 
 /**
  * True if writes are blocked until the user restarts or reconnects a storage node, so skipping

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { describeClusterStatus } from '../../lessons/captions/cluster/cluster-status.ts';
 import { SIX_COPIES_PRESET } from '../../scenario/six-copies.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
@@ -12,7 +13,6 @@ import {
 import { statusScheduleOf } from '../../verify/status-check/status-schedule.ts';
 import { groupStatusText } from '../components/groups.ts';
 import { StatusTestCluster } from './advice-fuzzer.testkit.ts';
-import { describeClusterStatus } from './cluster-status.ts';
 
 const base = SIX_COPIES_PRESET.config;
 const config = {
@@ -52,7 +52,7 @@ function clusterAfter(ms: number, ...acts: Act[]): StatusTestCluster {
 it('names the lock that blocks the workload and its session, until the transaction ends', () => {
   const cluster = clusterAfter(2_000, LOCK_ROW);
   expect(cluster.status()).toMatchObject({
-    headline: 'The workload is blocked by a row lock.',
+    headline: 'An open transaction has locked a row: writes wait.',
     detail: expect.stringMatching(/^SQL session 2 has locked row 1000 of .*orders\./),
     blocksWrites: true,
   });
@@ -62,25 +62,25 @@ it('names the lock that blocks the workload and its session, until the transacti
 });
 
 it.each<[string, Act[], RegExp, string, string]>([
-  ['records are dropped', [DROP_RECORDS], /^Writes are slow/, 'writes continue', 'writes continue'],
+  ['records are dropped', [DROP_RECORDS], /needs gossip/, 'writes continue', 'writes continue'],
   [
     'acks are dropped',
     [DROP_ACKS],
-    /^Writes are blocked/,
+    /cut: writes stop/,
     'writes wait',
     'writes blocked by a partition',
   ],
   [
     'gossip is dropped too',
     [DROP_RECORDS, DROP_GOSSIP],
-    /^Writes are blocked/,
+    /cut: writes stop/,
     'writes wait',
     'writes blocked by a partition',
   ],
   [
     'the writer is down',
     [{ op: 'crash', target: 'W' }],
-    /^No writer/,
+    /^The writer is down/,
     'writes wait',
     'write quorum intact, no writer',
   ],
@@ -113,21 +113,21 @@ describe('the fuzzer’s status check', () => {
   });
 
   it('catches a status that ignores locks', () => {
-    const status: DescribeStatus = (view, detection) =>
+    const status: DescribeStatus = (view, network) =>
       describeClusterStatus(
         { ...view, instances: view.instances.map(({ blockingLock: _, ...rest }) => rest) },
-        detection,
+        network,
       );
     expect(check(LOCK_ROW, status)).toEqual([expect.stringMatching(/^No write committed/)]);
   });
 
   it('catches a status that ignores gossip', () => {
-    const status: DescribeStatus = (view, detection) => {
+    const status: DescribeStatus = (view, network) => {
       const groups = view.groups.map(({ viaGossip: _, ...rest }) => ({
         ...rest,
         health: 'writes wait' as const,
       }));
-      return describeClusterStatus({ ...view, groups }, detection);
+      return describeClusterStatus({ ...view, groups }, network);
     };
     expect(check(DROP_RECORDS, status)).toEqual([expect.stringMatching(/^A new write committed/)]);
   });

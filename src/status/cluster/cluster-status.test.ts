@@ -26,37 +26,37 @@ describe('the cluster status', () => {
     expect(cluster.status()).toBeNull();
     cluster.act([{ op: 'crash-zone', az: 'C' }]);
     expect(cluster.status()).toMatchObject({
-      id: 'status.degraded',
+      id: 'cluster.zone-down',
       claim: { liveSegments: 4 },
       blocksWrites: false,
       action: { label: 'Restart AZ C' },
     });
     cluster.act([{ op: 'crash', target: 'B1' }]);
     expect(cluster.status()).toMatchObject({
-      id: 'status.no-write-quorum',
-      claim: { missingSegments: 1 },
+      id: 'cluster.writes-stop',
+      claim: { liveSegments: 3 },
       blocksWrites: true,
       isWaiting: false,
       action: { label: 'Restart B1', target: 'B1' },
     });
     cluster.act([{ op: 'crash', target: 'W' }]);
     expect(cluster.status()).toMatchObject({
-      id: 'status.failover-pending',
-      claim: { notDown: ['R1'] },
+      id: 'cluster.recovery-blocked',
+      claim: { unreachable: ['W'] },
       isWaiting: true,
       action: { label: 'Restart B1' },
     });
     cluster.advance(millis(9_000));
     expect(cluster.status()).toMatchObject({
-      id: 'status.cannot-reopen',
-      claim: { starting: ['R1'], missingSegments: 1 },
+      id: 'cluster.recovery-blocked',
+      claim: { liveSegments: 3 },
       blocksWrites: true,
       isWaiting: false,
       action: { label: 'Restart B1', target: 'B1' },
     });
     cluster.act([{ op: 'restore', target: 'B1' }]);
     cluster.advance(millis(2_000));
-    expect(cluster.status()).toMatchObject({ id: 'status.degraded', claim: { liveSegments: 4 } });
+    expect(cluster.status()).toMatchObject({ id: 'cluster.zone-down', claim: { liveSegments: 4 } });
     expect(cluster.commitsOrReportsBlock()).toBe(true);
   });
 
@@ -73,12 +73,15 @@ describe('the cluster status', () => {
     cluster.act([{ op: 'restore-zone', az: 'B' }]);
     cluster.advance(millis(60));
     expect(cluster.status()).toMatchObject({
-      id: 'status.catching-up',
+      id: 'cluster.catching-up',
       blocksWrites: true,
       isWaiting: true,
     });
     cluster.advance(millis(600));
-    expect(cluster.status()).toMatchObject({ id: 'status.degraded', claim: { liveSegments: 4 } });
+    expect(cluster.status()).toMatchObject({
+      id: 'cluster.bare-quorum',
+      claim: { liveSegments: 4 },
+    });
   });
 
   it.each(REGRESSION_SEEDS)(

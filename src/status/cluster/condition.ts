@@ -120,3 +120,11 @@ export const findCondition = <Kind extends ConditionKind>(
 /** Returns the gravest condition that holds up writes. */
 export const findHoldUp = ({ conditions }: Pick<Diagnosis, 'conditions'>): Condition | undefined =>
   conditions.find(({ writes }) => writes !== 'commit');
+
+/** Nothing is graver than lost data. */
+export const isDataLoss = ({ kind }: Condition): boolean =>
+  kind === 'beyond-repair' || kind === 'commits-lost';
+
+/** True if some write can no longer commit. */
+export const blocksWrites = ({ writes }: { readonly writes: WriteOutlook }): boolean =>
+  writes === 'wait' || writes === 'would-block';

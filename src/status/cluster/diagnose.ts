@@ -2,6 +2,7 @@
  * Decides what is wrong with the cluster, what that means for writes and reads, and what would
  * help. Captions, the account and the controls all start from this one diagnosis.
  */
+
 import type { NetworkState } from '../../sim/aurora/cluster/network.ts';
 import type { ClusterView, InstanceView } from '../../sim/aurora/view/view.ts';
 import { isNodeReachable } from '../components/nodes.ts';
@@ -9,8 +10,8 @@ import { isControlPlaneUp } from '../components/services.ts';
 import { classifyWriter } from './classify.ts';
 import {
   type Condition,
-  type ConditionKind,
   type Diagnosis,
+  isDataLoss,
   type Remedy,
   WRITE_OUTLOOKS,
 } from './condition.ts';
@@ -29,12 +30,14 @@ export const ALL_PPM = 1_000_000;
 function* survivedConditions(view: ClusterView, writer: InstanceView | null): Generator<Condition> {
   const writes = 'commit';
   if (view.application?.problem) yield { kind: 'application-failing', writes };
-  if (writer?.patch && writer.patch.phase !== 'done')
-    yield { kind: 'patch', writes, writer: writer.id, ...writer.patch };
+  const patch =
+    writer?.patch && ({ kind: 'patch', writes, writer: writer.id, ...writer.patch } as const);
+  if (patch && patch.phase !== 'done') yield patch;
   yield* survivedStorageConditions(view);
   if (!isControlPlaneUp(view)) yield { kind: 'control-plane-down', writes };
   const away = view.instances.filter((each) => each.role === 'replica' && !isNodeReachable(each));
   if (away.length > 0) yield { kind: 'replica-away', writes, replicas: away.map(({ id }) => id) };
+  if (patch?.phase === 'done') yield patch;
 }
 
 /** Of two conditions with the same effect on writes, the earlier one is the graver. */
@@ -63,11 +66,8 @@ function listConditions(
   return withStall(conditions, view, writer);
 }
 
-/** Nothing is graver than lost data. */
-const DATA_LOSS: readonly ConditionKind[] = ['beyond-repair', 'commits-lost'];
-
-const rankOf = ({ kind, writes }: Condition): number =>
-  DATA_LOSS.includes(kind) ? -1 : WRITE_OUTLOOKS.indexOf(writes);
+const rankOf = (condition: Condition): number =>
+  isDataLoss(condition) ? -1 : WRITE_OUTLOOKS.indexOf(condition.writes);
 
 function readOutlook(view: ClusterView): Diagnosis['reads'] {
   if (!view.instances.some(isNodeReachable)) return 'no-instance';

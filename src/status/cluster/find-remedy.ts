@@ -148,6 +148,7 @@ function remedyOf(condition: Condition, context: RemedyContext): Remedy {
       );
     case 'patch': {
       const { phase, writer: target } = condition;
+      if (phase === 'done') return NONE;
       return phase === 'given up' ? manual({ act: { op: 'patch', target }, target }) : WAIT;
     }
     case 'replica-away':

@@ -6,7 +6,6 @@ import type {
 } from '../../sim/aurora/view/view.ts';
 import type { Quorum } from '../../sim/aurora/volume/quorum.ts';
 import { currentWriter, findHostView, isNodeReachable } from '../components/nodes.ts';
-import { isSegmentBehind } from '../components/segment-lag.ts';
 
 /** Returns a lower bound on the number of additional members needed to satisfy the quorum. */
 function countMissingMembers(quorum: Quorum, has: (member: string) => boolean): number {
@@ -67,26 +66,6 @@ export function reachableSegments(
 }
 
 /**
- * Returns how many more segments the instance must reach to have both a write quorum and a read
- * quorum in the group.
- */
-export function groupQuorumShortfall(
-  view: ClusterView,
-  group: GroupView,
-  instance: InstanceView | undefined,
-  restoredHosts: readonly string[] = [],
-): number {
-  const members = reachableSegments(view, group, instance, restoredHosts).map(
-    ({ member }) => member,
-  );
-  const isReachable = (member: string): boolean => members.includes(member);
-  return Math.max(
-    countMissingMembers(group.write, isReachable),
-    countMissingMembers(group.read, isReachable),
-  );
-}
-
-/**
  * True if the group's latest record can still reach a write quorum. An ack counts even if its node
  * has since been cut off.
  */
@@ -101,34 +80,6 @@ export function canCompleteLatestRecord(
     ({ member }) => member,
   );
   return countMissingMembers(write, (member) => members.includes(member)) === 0;
-}
-
-/**
- * Returns the storage nodes that are reachable but still block writes, because their segments are
- * missing records and cannot count toward the write quorum until they catch up.
- */
-export function laggingHostsBlockingWrites(
-  view: ClusterView,
-  group: GroupView,
-  instance: InstanceView | undefined,
-): readonly string[] {
-  const segments = reachableSegments(view, group, instance);
-  const ready = segments.filter((segment) => !isSegmentBehind(segment)).map(({ member }) => member);
-  const hasWriteQuorum = countMissingMembers(group.write, (member) => ready.includes(member)) === 0;
-  return hasWriteQuorum ? [] : segments.filter(isSegmentBehind).map(({ host }) => host);
-}
-
-/**
- * True if the instance can reach a read quorum of the group, which together holds every committed
- * write.
- */
-export function canReachReadQuorum(
-  view: ClusterView,
-  group: GroupView,
-  instance: InstanceView,
-): boolean {
-  const members = reachableSegments(view, group, instance).map(({ member }) => member);
-  return countMissingMembers(group.read, (member) => members.includes(member)) === 0;
 }
 
 /** Returns the number of the group's current members that the instance cannot reach. */

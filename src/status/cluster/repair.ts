@@ -1,8 +1,8 @@
 import type { ClusterView, GroupView, SegmentView } from '../../sim/aurora/view/view.ts';
 import { countIssuedLsns } from '../components/issued-lsns.ts';
 import { findHostView, isNodeReachable, isUp } from '../components/nodes.ts';
+import type { RemedyAction } from './condition.ts';
 import { isSegmentDataIntact } from './reachability.ts';
-import type { SuggestedAction } from './suggested-actions.ts';
 
 /**
  * True if the segment's zone has a running storage node that hosts no segment of this group and so
@@ -31,8 +31,7 @@ export const replaceableSegments = (view: ClusterView, group: GroupView): readon
       hasSpareHost(view, group, segment),
   );
 
-export const suggestSegmentReplacement = ({ id, host }: SegmentView): SuggestedAction => ({
-  label: `Replace the segment on ${host}`,
+export const suggestSegmentReplacement = ({ id, host }: SegmentView): RemedyAction => ({
   act: { op: 'replace', target: id, reason: 'suspected' },
   target: host,
 });
@@ -67,10 +66,9 @@ export function countRecordsNotBackedUp(
  * Suggests restoring a new volume from the backup. Returns null if there is no backup or a volume
  * has already been restored.
  */
-export const suggestBackupRestore = ({ store, restored }: ClusterView): SuggestedAction | null =>
+export const suggestBackupRestore = ({ store, restored }: ClusterView): RemedyAction | null =>
   store && !restored
     ? {
-        label: 'Restore from backup',
         act: { op: 'restore-volume', toUs: store.restorableToUs },
         target: 'S3',
       }

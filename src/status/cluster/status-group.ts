@@ -50,12 +50,6 @@ export function findBlockedGroup(view: ClusterView) {
   return group ? { group, shortfall: count.shortfall } : null;
 }
 
-export const canOtherGroupsCommit = (view: ClusterView): boolean =>
-  view.groups.some(({ health }) => health === 'writes continue') &&
-  view.groups.every(
-    ({ id, health }) => health === 'writes continue' || !holdsBackCommits(view, id),
-  );
-
 /** Returns the groups that delay commits until their segments have caught up. */
 export function findLaggingGroups(view: ClusterView): readonly GroupCopies[] {
   const hasSlowCommit = classifyWriter(view).instance?.waitingCommits.some(

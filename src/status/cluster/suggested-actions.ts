@@ -3,48 +3,31 @@ import type { ClusterView, GroupView, InstanceView } from '../../sim/aurora/view
 import type { Az } from '../../sim/aurora/volume/topology.ts';
 import { isNodeRestarting } from '../components/nodes.ts';
 import { hostsInZone, zoneStatus } from '../components/zones.ts';
+import type { RemedyAction } from './condition.ts';
 import {
+  countShortfall,
   countUnreachableSegments,
-  groupQuorumShortfall,
   hostsPartitionedFrom,
+  reachableSegments,
 } from './reachability.ts';
-
-/**
- * An action that the user can take to resolve a problem. `target` is the ID of the component whose
- * power button performs it.
- */
-export interface SuggestedAction {
-  readonly label: string;
-  readonly act: Act;
-  readonly target: string;
-}
 
 /** An action, and the storage nodes that it would make reachable again. */
 interface RestoreOption {
-  readonly action: SuggestedAction;
+  readonly action: RemedyAction;
   readonly restoredHosts: readonly string[];
 }
 
-/**
- * Returns an instance's name for use in a sentence: "the writer" for the initial writer, and
- * otherwise its ID.
- */
-export const instanceDisplayName = (id: string): string => (id === 'W' ? 'the writer' : id);
-
-export const suggestRestart = (target: string): SuggestedAction => ({
-  label: `Restart ${instanceDisplayName(target)}`,
+export const suggestRestart = (target: string): RemedyAction => ({
   act: { op: 'restore', target },
   target,
 });
 
-export const suggestReconnect = (target: string): SuggestedAction => ({
-  label: `Reconnect ${instanceDisplayName(target)}`,
+export const suggestReconnect = (target: string): RemedyAction => ({
   act: { op: 'isolate', target, on: false },
   target,
 });
 
-export const suggestZoneRestart = (az: Az): SuggestedAction => ({
-  label: `Restart AZ ${az}`,
+export const suggestZoneRestart = (az: Az): RemedyAction => ({
   act: { op: 'restore-zone', az },
   target: az,
 });
@@ -53,7 +36,7 @@ export const suggestZoneRestart = (az: Az): SuggestedAction => ({
 export function suggestRestartWithZone(
   { zones }: ClusterView,
   { id, az }: Pick<InstanceView, 'id' | 'az'>,
-): SuggestedAction {
+): RemedyAction {
   const isZoneDown = zones.some((zone) => zone.az === az && zone.unavailable === 'outage');
   return isZoneDown ? suggestZoneRestart(az) : suggestRestart(id);
 }
@@ -70,16 +53,15 @@ function zoneRestoreOptions(view: ClusterView): readonly RestoreOption[] {
     if (name === 'down') return [{ action: suggestZoneRestart(az), restoredHosts }];
     if (name !== 'isolated') return [];
     const act: Act = { op: 'isolate-zone', az, on: false };
-    return [{ action: { label: `Reconnect AZ ${az}`, act, target: az }, restoredHosts }];
+    return [{ action: { act, target: az }, restoredHosts }];
   });
 }
 
 /** Suggests healing every partitioned link between nodes. */
-export function suggestReconnectLinks({ hosts, instances }: ClusterView): SuggestedAction {
+export function suggestReconnectLinks({ hosts, instances }: ClusterView): RemedyAction {
   const cut = [...hosts, ...instances].filter((node) => node.cutFrom.length > 0);
   const endpoints = [...new Set(cut.flatMap(({ id, cutFrom: peers }) => [id, ...peers]))];
   return {
-    label: 'Reconnect all links',
     act: { op: 'partition', from: endpoints, to: endpoints, on: false },
     target: cut[0]?.id ?? '',
   };
@@ -120,16 +102,16 @@ function allRestoreOptions(
 export function suggestSegmentRestore(
   view: ClusterView,
   writer?: InstanceView,
-): SuggestedAction | null {
+): RemedyAction | null {
   const sum = (count: (group: GroupView) => number): number =>
     view.groups.reduce((all, group) => all + count(group), 0);
   const totalShortfall = (restoredHosts: readonly string[]): number =>
-    sum((group) => groupQuorumShortfall(view, group, writer, restoredHosts));
+    sum((group) => countShortfall(group, reachableSegments(view, group, writer, restoredHosts)));
   const totalUnreachable = (restoredHosts: readonly string[]): number =>
     sum((group) => countUnreachableSegments(view, group, writer, restoredHosts));
   // If every group has a quorum, suggest the first action that restores any unreachable segment.
   const countMissing = totalShortfall([]) > 0 ? totalShortfall : totalUnreachable;
-  let [best, fewest]: [SuggestedAction | null, number] = [null, countMissing([])];
+  let [best, fewest]: [RemedyAction | null, number] = [null, countMissing([])];
   for (const { action, restoredHosts } of allRestoreOptions(view, writer)) {
     const remaining = countMissing(restoredHosts);
     if (remaining < fewest) [best, fewest] = [action, remaining];
@@ -138,8 +120,7 @@ export function suggestSegmentRestore(
   return best;
 }
 
-export const RESTART_CONTROL_PLANE_ACTION: SuggestedAction = {
-  label: 'Restart the control plane',
+export const RESTART_CONTROL_PLANE_ACTION: RemedyAction = {
   act: { op: 'control', on: true },
   target: 'control',
 };

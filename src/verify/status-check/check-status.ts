@@ -7,7 +7,6 @@
 import { createAuroraModel } from '../../sim/aurora/aurora.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { QueryReply } from '../../sim/aurora/messages/messages.ts';
-import type { FailureDetectionConfig } from '../../sim/aurora/settings/config.ts';
 import { buildClusterView, type World } from '../../sim/aurora/view/cluster-view.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import {
@@ -25,7 +24,7 @@ export const STATUS_VIOLATION_ID = 'status';
 /** Returns the cluster's status, or null if it has nothing to report. */
 export type DescribeStatus = (
   view: ClusterView,
-  detection: FailureDetectionConfig,
+  network: World['network'],
 ) => { readonly headline: string; readonly blocksWrites: boolean } | null;
 
 const SAMPLE_EVERY_US = millis(100);
@@ -100,9 +99,7 @@ export function findStatusViolations(
   describeStatus: DescribeStatus,
 ): readonly Violation[] {
   const world: World = new Kernel(createAuroraModel(config), seed, interventions, driver);
-  const monitor = new StatusMonitor(() =>
-    describeStatus(buildClusterView(world), config.detection),
-  );
+  const monitor = new StatusMonitor(() => describeStatus(buildClusterView(world), world.network));
   const fromUs = interventions.at(-1)?.at.timeUs ?? 0;
   for (const event of world.runUntil(endUs)) {
     const says = event.timeUs > fromUs ? monitor.observe(event) : null;

@@ -1,20 +1,21 @@
 /** The writer crashes just after a commit, and the user's session then writes on the new writer. */
+
 import { expect, it } from 'vitest';
 import { RunSource } from '../../analysis/cluster-model/run-source.testkit.ts';
 import { MetricsHistory } from '../../analysis/history/metrics/metrics-history.ts';
 import { statusAnnouncement } from '../../app/feeds/announcer.ts';
 import { lateAcksPlot } from '../../graphics/scene/metrics/late-acks.ts';
 import { computeTimeRange } from '../../graphics/scene/metrics/time-range.ts';
+import { describeClusterStatus } from '../../lessons/captions/cluster/cluster-status.ts';
 import { createSixCopiesRun } from '../../scenario/six-copies-run.ts';
 import { ORDERS_TABLE, sqlAct } from '../../sim/aurora/script-builders.ts';
 import { FIRST_CONSOLE_SESSION } from '../../sim/database/statements/connections.ts';
-import { describeClusterStatus } from '../../status/cluster/cluster-status.ts';
 import { describeAnnulledLsns } from '../../status/components/durable-lsn.ts';
 import { durableLsnFact, volumeDetailFacts } from '../workbench/inspector/facts/volume-facts.ts';
 import { drawWorkbench } from '../workbench/stage/workbench-picture.testkit.ts';
 
 const RUN = createSixCopiesRun();
-const { detection, workload } = RUN.scenario.config;
+const { workload } = RUN.scenario.config;
 const UPDATE = sqlAct(FIRST_CONSOLE_SESSION, 'cluster', {
   kind: 'update',
   table: ORDERS_TABLE,
@@ -69,8 +70,9 @@ it('shows no current VDL between the crash and the recovery', () => {
 
 it('says that it is the workload that has not reconnected, while the user’s session commits', () => {
   const run = failedOver();
-  const status = () => describeClusterStatus(run.source().view, detection);
-  expect(status()?.headline).toBe('R1 is the writer, but the workload has not reconnected.');
+  const status = () =>
+    run.source().inspect(({ network }) => describeClusterStatus(run.source().view, network));
+  expect(status()?.headline).toBe('The workload has yet to reconnect to R1.');
   expect(status()?.detail).not.toContain('Your');
   run.act(UPDATE).until('commit-returned');
   expect(status()?.detail).toContain('Your session already uses R1.');

@@ -1,6 +1,6 @@
 import { assert, expect, it } from 'vitest';
 import { deriveClusterModel } from '../../analysis/cluster-model/cluster-model.ts';
-import { groupQuorumStatus } from '../../analysis/history/group-status.ts';
+import { describeClusterStatus } from '../../lessons/captions/cluster/cluster-status.ts';
 import { SIX_COPIES_PRESET } from '../../scenario/six-copies.ts';
 import {
   actAt,
@@ -9,7 +9,7 @@ import {
 } from '../../sim/aurora/integration/test-cluster.testkit.ts';
 import type { Intervention } from '../../sim/aurora/intervention.ts';
 import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
-import { describeClusterStatus } from '../../status/cluster/cluster-status.ts';
+import { diagnose } from '../../status/cluster/diagnose.ts';
 import type { Caption } from '../../text/caption.ts';
 import { sandboxCaption } from '../sandbox/sandbox-caption.ts';
 
@@ -19,7 +19,7 @@ const kill = (ms: number, target: string) => actAt(ms, { op: 'crash', target });
 const summarize = ({ id, headline, detail }: Caption): string =>
   [id, ...new Set(`${headline} ${detail}`.match(/\b[RW]\d/g)?.sort())].join(' ');
 
-/** Returns the first screen's caption and the workbench's status at each of the given times. */
+/** Returns the first screen's caption and the lessons' fallback at each of the given times. */
 function textsAt(times: readonly number[], replicas: number, acts: readonly Intervention[]) {
   const config = idleConfig({ ...SIX_COPIES_PRESET.config, replicas });
   const cluster = new TestCluster(config, acts);
@@ -28,15 +28,14 @@ function textsAt(times: readonly number[], replicas: number, acts: readonly Inte
     const interventions = acts.filter(({ at }) => at.timeUs <= view.timeUs);
     const [group] = view.groups;
     assert(group);
-    const quorumStatus = groupQuorumStatus(view, group, null);
+    const diagnosis = diagnose(view, cluster.kernel.network);
     const caption = sandboxCaption({
       view,
       group,
-      quorumStatus,
+      diagnosis,
       interventions,
-      lostCommitCount: 0,
     });
-    return [caption, describeClusterStatus(view, config.detection)].map(
+    return [caption, describeClusterStatus(view, cluster.kernel.network)].map(
       (text) => `${ms}: ${text ? summarize(text) : 'healthy'}`,
     );
   });

@@ -1,7 +1,6 @@
 import { RunSource } from '../../analysis/cluster-model/run-source.testkit.ts';
 import { deriveWorkbenchModel } from '../../analysis/cluster-model/workbench-model.ts';
 import { fleetFromView } from '../../analysis/history/fleet/fleet.ts';
-import { groupQuorumStatus } from '../../analysis/history/group-status.ts';
 import { statusAnnouncement } from '../../app/feeds/announcer.ts';
 import { downComponentNames } from '../../app/selectors/cluster-text.ts';
 import { findSegment } from '../../app/selectors/segments.ts';
@@ -12,8 +11,10 @@ import type { DisplayItem, Scene } from '../../graphics/scene/drawing/display-li
 import { describeGroup, describeSegmentState } from '../../graphics/scene/fleet/fleet-text.ts';
 import { estimateTextWidth } from '../../graphics/scene/measure.testkit.ts';
 import { LIGHT_WORKLOAD } from '../../scenario/demonstrations/base-config.ts';
+import { createWorld } from '../../scenario/open.ts';
 import { createSixCopiesRun } from '../../scenario/six-copies-run.ts';
 import type { ClusterView, GroupView } from '../../sim/aurora/view/view.ts';
+import { diagnose } from '../../status/cluster/diagnose.ts';
 import { pictureOf } from '../sandbox/picture.testkit.ts';
 import { sandboxCaption } from '../sandbox/sandbox-caption.ts';
 import { downNodeNames } from '../share/link-description.ts';
@@ -25,6 +26,9 @@ import {
   hostLossTarget,
   zoneLossTarget,
 } from '../workbench/views/fleet/loss-targets.ts';
+
+/** No case loses messages, so they can share a network. */
+const NETWORK = createWorld(createSixCopiesRun()).network;
 
 /** An entity, together with the cluster view in which to inspect it. */
 export interface EntityInView extends EntityRef {
@@ -119,9 +123,8 @@ export const STATUS_DISPLAYS: readonly StatusDisplay[] = [
       const { headline } = sandboxCaption({
         view,
         group,
-        quorumStatus: groupQuorumStatus(view, group, null),
+        diagnosis: diagnose(view, NETWORK),
         interventions: [],
-        lostCommitCount: 0,
       });
       const namePattern = id === 'W' ? /writer|database/i : new RegExp(`\\b${id}\\b`);
       return kind === 'group' || namePattern.test(headline) ? headline : '';

@@ -1,6 +1,5 @@
-import { groupQuorumStatus } from '../../analysis/history/group-status.ts';
 import type { QuestionCaption, QuestionMoment } from '../../lessons/kit/question.ts';
-import { clusterStatusCaption } from '../../lessons/kit/status-caption.ts';
+import { clusterStatusCaption, diagnoseMoment } from '../../lessons/kit/status-caption.ts';
 import { sandboxCaption } from '../sandbox/sandbox-caption.ts';
 
 /**
@@ -8,17 +7,11 @@ import { sandboxCaption } from '../sandbox/sandbox-caption.ts';
  * caption of its own.
  */
 export function fallbackCaption(moment: QuestionMoment): QuestionCaption {
-  const { view, group, write, run, lostCommitCount } = moment;
-  const statusCaption = lostCommitCount === 0 ? clusterStatusCaption(moment) : null;
+  const { view, group, run } = moment;
+  const statusCaption = clusterStatusCaption(moment);
   if (statusCaption) return statusCaption;
-  const quorumStatus = groupQuorumStatus(view, group, write);
   const interventions = run.interventions.filter(({ at }) => at.timeUs <= view.timeUs);
-  const { id, headline, detail, claim, subject } = sandboxCaption({
-    view,
-    group,
-    quorumStatus,
-    interventions,
-    lostCommitCount,
-  });
+  const context = { view, group, interventions, diagnosis: diagnoseMoment(moment) };
+  const { id, headline, detail, claim, subject } = sandboxCaption(context);
   return { id, headline, detail, claim, subject };
 }

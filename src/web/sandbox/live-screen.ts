@@ -6,11 +6,11 @@ import { currentWorkload } from '../../app/run/workload.ts';
 import { latestDropCaption } from '../../lessons/captions/stepper/latest-drop.ts';
 import { interventionsUpTo } from '../../scenario/run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
+import { blocksWrites } from '../../status/cluster/condition.ts';
 import { isControlPlaneUp } from '../../status/components/services.ts';
-import { QUIET_CAPTIONS, reportsTrouble, withAnswer } from './answers/answer-caption.ts';
+import { withAnswer } from './answers/answer-caption.ts';
 import { hasShownConsequence } from './answers/emphasis.ts';
 import { findLatestAct } from './answers/latest-act.ts';
-import { withTroubles } from './answers/trouble-captions.ts';
 import { withBackupAndRepair } from './captions/backup-and-repair.ts';
 import { withConsequence } from './clock/consequence-captions.ts';
 import { skipLinks } from './clock/pace.ts';
@@ -26,7 +26,6 @@ interface LiveOptions {
   readonly isReplay?: boolean;
   /** True while a machine is open or a record is selected. */
   readonly isInspecting: boolean;
-  readonly lostCommitCount: number;
 }
 
 /** Makes the picture draw what the caption points at, and a control plane that is down. */
@@ -60,23 +59,28 @@ export function liveScreen(
   options: LiveOptions,
 ): ScreenContent {
   const { isHome, hasTools, isInspecting, isReplay } = options;
-  const network = player.inspect((world) => world.network);
+  const breaksRules = player.run().scenario.config.mutations.length > 0;
   const interventions = interventionsUpTo(player.run(), player.position());
-  const context = { ...state, ...options, interventions, isHome: asksForWord(options) };
+  const context = {
+    ...state,
+    ...options,
+    interventions,
+    breaksRules,
+    isHome: asksForWord(options),
+  };
   // Without the tools, statements come from the stepper, which has answered them.
   const latest = findLatestAct(
     player,
     ({ op }: Act) => hasTools || isReplay || !['sql', 'reserve-row'].includes(op),
   );
-  const standing = withTroubles(sandboxCaption(context), context, network);
+  const standing = sandboxCaption(context);
   const isShown = hasShownConsequence(state, {
     hasLoad: currentWorkload(player).on,
-    isHeldUp: reportsTrouble(standing, state.view),
+    isHeldUp: blocksWrites(state.diagnosis),
   });
-  const stage = isShown ? 'shown' : 'new';
   const answered =
     latestDropCaption(interventions, state.view) ??
-    (latest ? withAnswer(standing, latest, state.healing ? 'healing' : stage) : standing);
+    (latest ? withAnswer(standing, latest, context, !isShown && !state.healing) : standing);
   const caption = withConsequence(answered, state);
   const isSettled = hasSettled(caption, state, isShown);
   const offersUndo = (latest || hasFailure(state)) && player.canUndo();
@@ -89,7 +93,7 @@ export function liveScreen(
     isSettled,
     isQuiet:
       caption === answered &&
-      QUIET_CAPTIONS.includes(standing.id) &&
+      standing.level === 'quiet' &&
       !hasFailure(state) &&
       (isSettled || caption.id === standing.id),
   };

@@ -1,16 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { LostCommitCounter } from '../../analysis/history/commits/lost-commit-counter.ts';
-import { groupQuorumStatus } from '../../analysis/history/group-status.ts';
-import {
-  advanceWriteLifecycle,
-  type WriteLifecycle,
-} from '../../analysis/history/write-lifecycle.ts';
 import { createWorld } from '../../scenario/open.ts';
 import { createSixCopiesRun } from '../../scenario/six-copies-run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
 import type { Az } from '../../sim/aurora/volume/topology.ts';
+import { diagnose } from '../../status/cluster/diagnose.ts';
 import { sandboxCaption } from './sandbox-caption.ts';
 
 const HOSTS = ['A1', 'A2', 'B1', 'B2', 'C1', 'C2'];
@@ -43,7 +39,6 @@ function startRun(acts: readonly TimedAct[], settings: QuorumSettings = {}) {
   const config = { ...scenario.config, ...settings };
   const world = createWorld({ scenario: { ...scenario, config }, seed, interventions });
   const lostCommits = new LostCommitCounter();
-  let write: WriteLifecycle | null = null;
   return {
     /** Runs until `atMs` and returns the number of commits acknowledged during the call. */
     runTo(atMs: number): number {
@@ -52,7 +47,6 @@ function startRun(acts: readonly TimedAct[], settings: QuorumSettings = {}) {
         const event = world.step();
         if (event === null) break;
         lostCommits.read(event);
-        write = advanceWriteLifecycle(write, event);
         commitCount += event.notes.filter(({ type }) => type === 'commit-returned').length;
       }
       return commitCount;
@@ -61,10 +55,9 @@ function startRun(acts: readonly TimedAct[], settings: QuorumSettings = {}) {
       const view = buildClusterView(world);
       const [group] = view.groups;
       if (!group) throw new Error('the volume has no protection group');
-      const quorumStatus = groupQuorumStatus(view, group, write);
       const applied = interventions.filter(({ at }) => at.timeUs <= world.position.timeUs);
-      const lostCommitCount = lostCommits.count(world);
-      const context = { view, group, quorumStatus, interventions: applied, lostCommitCount };
+      const diagnosis = diagnose(view, world.network, lostCommits.count(world));
+      const context = { view, group, interventions: applied, diagnosis };
       return sandboxCaption(context);
     },
   };

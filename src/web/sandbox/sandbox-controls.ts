@@ -6,9 +6,10 @@ import type { Run } from '../../scenario/run.ts';
 import { type Act, type DropAct, isDropAct } from '../../sim/aurora/intervention.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
 import { endOfInstant } from '../../sim/engine/time.ts';
+import { diagnose } from '../../status/cluster/diagnose.ts';
 import { isNodeReachable, runningReplicas } from '../../status/components/nodes.ts';
 import { answerAct } from './answers/answer-act.ts';
-import { captionOfAnswer, isWriteBlocked } from './answers/answer-caption.ts';
+import { captionOfAnswer } from './answers/answer-caption.ts';
 import { findLatestAct } from './answers/latest-act.ts';
 import type { NoticeState } from './captions/notice-state.ts';
 import { NO_READ_CAPTION, NO_REPLICA_CAPTION, NO_WRITE_CAPTION } from './captions/notices.ts';
@@ -101,7 +102,7 @@ export class SandboxControls {
     if (!latest) return;
     const answer = answerAct(act, latest);
     this.#page.notice.show(
-      captionOfAnswer(isWriteBlocked(latest.view) ? { ...answer, effect: '' } : answer),
+      captionOfAnswer(answer, diagnose(latest.view, latest.network).writes === 'commit'),
     );
   }
 

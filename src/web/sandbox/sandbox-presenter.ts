@@ -59,7 +59,6 @@ export class SandboxPresenter {
   /** Null until the account's code has loaded. */
   account: AccountScreens | null = null;
   readonly #handle: PlayerHandle;
-  readonly #tracker: LifecycleTracker;
   readonly #state: SandboxStateCache;
   #options: PresenterOptions = { group: null, isTouch: false };
   readonly #logScale = createLogScale();
@@ -70,8 +69,7 @@ export class SandboxPresenter {
   /** `onChange` is called whenever `screen` may return something new. */
   constructor(handle: PlayerHandle, onChange: () => void = () => {}) {
     this.#handle = handle;
-    this.#tracker = new LifecycleTracker(handle.player);
-    this.#state = new SandboxStateCache(handle.player, this.#tracker);
+    this.#state = new SandboxStateCache(handle.player, new LifecycleTracker(handle.player));
     this.opened = new OpenedChoice(onChange);
     this.notice = new NoticeState(handle.player, onChange);
     this.loader = new DetailsLoader(onChange, () => {
@@ -216,7 +214,6 @@ export class SandboxPresenter {
       isHome: isHome && !hasTools,
       isReplay: !!stepper.replay,
       isInspecting: !!(this.opened.value || recordSelection.current()),
-      lostCommitCount: this.#tracker.lostCommitCount(),
     });
     if (!hasAccount) return plain;
     const live = wasOpenedBeforeActs(player) ? { ...plain, offersReplay: true } : plain;

@@ -1,5 +1,4 @@
 import type { ClusterOptions, ClusterSource } from '../../analysis/cluster-model/options.ts';
-import { type GroupQuorumStatus, groupQuorumStatus } from '../../analysis/history/group-status.ts';
 import { type HealingHistory, readHealingHistory } from '../../analysis/history/healing-history.ts';
 import { currentRepairSettings } from '../../app/run/repair-settings.ts';
 import type { RunPlayer } from '../../app/run/run-player.ts';
@@ -7,6 +6,8 @@ import type { LifecycleTracker } from '../../app/selectors/lifecycle-tracker.ts'
 import { UNEXPLAINED } from '../../lessons/captions/library/step.ts';
 import { hostOf } from '../../lessons/captions/stepper/step-moment.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
+import type { Diagnosis } from '../../status/cluster/condition.ts';
+import { diagnose } from '../../status/cluster/diagnose.ts';
 import { blockingGroupId, troubledGroupId } from '../../status/cluster/status-group.ts';
 import { lastWrittenGroupId } from '../../status/components/groups.ts';
 import { type RepairOutlook, repairOutlook } from '../../status/components/repair-outlook.ts';
@@ -18,7 +19,7 @@ import type { WaitContext } from './healing/long-wait.ts';
 
 /** The state that the sandbox renders, derived from the run at one position. */
 export interface SandboxState extends ClusterSource, Phase {
-  readonly quorumStatus: GroupQuorumStatus;
+  readonly diagnosis: Diagnosis;
   readonly aftermath: Aftermath | null;
   readonly repair: RepairOutlook;
   readonly waitContext: WaitContext;
@@ -47,6 +48,7 @@ export function deriveSandboxState(
   // If the picture turned to a refused write's row, a failover would seem to erase the last value.
   const write = lastAccepted ?? latest;
   const healingHistory = readHealingHistory(view, tracker.eventsNewestFirst());
+  const lostCount = tracker.lostCommitCount();
   const aftermath = readAftermath(player);
   const settings = currentRepairSettings(player);
   const { deployment } = player.run().scenario.config;
@@ -59,7 +61,7 @@ export function deriveSandboxState(
     write,
     // No caption explains the pages that a recovery reads for itself.
     page: healing?.kind === 'truncating' || healing?.kind === 'reconnecting' ? null : page,
-    quorumStatus: groupQuorumStatus(view, group, write),
+    diagnosis: player.inspect(({ network }) => diagnose(view, network, lostCount)),
     healing,
     wait,
     waitContext,

@@ -48,7 +48,7 @@ export const captionOrStatus = ({
   caption,
   moment,
 }: Pick<GuideStep, 'caption' | 'moment'>): QuestionCaption | null =>
-  caption ?? (moment.lostCommitCount === 0 ? clusterStatusCaption(moment) : null);
+  caption ?? clusterStatusCaption(moment);
 
 /** Returns the action behind a step's main button. Without a remedy, a guided reader waits for the cluster. */
 export function actionOf(

@@ -1,6 +1,8 @@
 /** What failed storage nodes mean for writes. `left` counts the nodes that are up. */
-import { capitalize, spellCount } from '../../../text/format.ts';
+
+import { capitalize } from '../../../text/format.ts';
 import { partsOf } from '../../../text/subject.ts';
+import { nodesLeft, WRITE_EFFECTS } from '../../../wording/causes.ts';
 import { type Step, UNEXPLAINED } from './step.ts';
 
 interface Outage {
@@ -11,9 +13,6 @@ interface Outage {
 
 const picture = { hide: UNEXPLAINED };
 
-export const nodesLeftText = (left: number): string =>
-  `${capitalize(spellCount(left, 'node'))} left`;
-
 /** `zone` is set if the failed nodes are those of one Availability Zone. */
 export const WRITES_CONTINUE: Step<
   Outage & { writeQuorum: number; zone?: string | null },
@@ -23,7 +22,7 @@ export const WRITES_CONTINUE: Step<
   picture,
   caption: ({ failed, left, copies, writeQuorum, zone }) => ({
     id: zone ? 'cluster.zone-down' : 'cluster.nodes-down',
-    headline: `${zone ? `Availability Zone ${zone} is down` : nodesLeftText(left)}: writes continue.`,
+    headline: `${zone ? `Availability Zone ${zone} is down` : capitalize(nodesLeft(left))}: ${WRITE_EFFECTS.commit}.`,
     detail: `The write quorum is ${writeQuorum} of ${copies}.`,
     claim: { liveSegments: left, canWrite: true, writeQuorum, ...(zone && { zoneDown: zone }) },
     subject: {
@@ -36,7 +35,7 @@ export const WRITES_CONTINUE: Step<
         ...partsOf('machine', failed),
       ],
       label: 'enough for a quorum',
-      phrase: 'writes continue',
+      phrase: WRITE_EFFECTS.commit,
     },
   }),
 };
@@ -47,13 +46,13 @@ export const WRITES_STOP: Step<Outage & { readQuorum: number }, 'no-quorum'> = {
   picture,
   caption: ({ failed, left, copies, readQuorum }) => ({
     id: 'cluster.writes-stop',
-    headline: `${nodesLeftText(left)}: writes stop.`,
+    headline: `${capitalize(nodesLeft(left))}: ${WRITE_EFFECTS.wait}.`,
     detail: `Nothing is lost. A read quorum (${readQuorum} of ${copies}) still has every committed write.`,
     claim: { liveSegments: left, canWrite: false, hasCurrentSegment: true, readQuorum },
     subject: {
       parts: ['count', 'client', ...partsOf('machine', failed)],
       label: 'no write quorum',
-      phrase: 'writes stop',
+      phrase: WRITE_EFFECTS.wait,
     },
   }),
 };

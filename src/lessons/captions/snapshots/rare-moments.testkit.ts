@@ -57,7 +57,12 @@ const RARE_MOMENTS: Readonly<Record<string, Record<string, (moment: never) => Ca
     'storage has refused the writer': (moment: WriteMoment) =>
       writeStepCaption(withInstances(moment, { refusedBy: 2 })),
     'the write is stuck without a status': (moment: WriteMoment) =>
-      writeStepCaption({ ...moment, act: null, isStuck: true, status: null }),
+      writeStepCaption({
+        ...moment,
+        act: null,
+        isStuck: true,
+        diagnosis: { ...moment.diagnosis, conditions: [] },
+      }),
     'the new instance has no name yet': (moment: WriteMoment) =>
       writeStepCaption(
         withRequest(

@@ -21,6 +21,7 @@ import { describeMergedReplies } from '../../../status/components/recovery-merge
 import { findOutageZone } from '../../../status/components/zones.ts';
 import { PUBLISHED_FAILOVER } from '../../../text/failover-time.ts';
 import { capitalize, spellCount, spellNumber } from '../../../text/format.ts';
+import { holdUpCaption } from '../cluster/condition-caption.ts';
 import {
   describeRecoveryQuorums,
   LOG_END,
@@ -193,14 +194,13 @@ const quorumsOf = ({ group }: WriteMoment) => ({
 });
 
 function unreachableWriterCaption(moment: WriteMoment): StepCaption {
-  const { request: write, status } = moment;
+  const { request: write } = moment;
+  const status = holdUpCaption(moment);
   const isMissing = hasNoWriter(moment);
   return {
     id: 'failover.stuck',
     headline: `${write.isConfirmed ? 'Failover' : 'This write'} is stuck${isMissing ? ' without a writer' : ''}.`,
-    detail: status
-      ? `${status.headline.replace('No writer: ', '')} ${status.detail}`
-      : 'The client cannot reach a writer.',
+    detail: status ? `${status.headline} ${status.detail}` : 'The client cannot reach a writer.',
     claim: { isCommitted: write.isConfirmed, ...(isMissing && { hasWriter: false }) },
     subject: stuckSubject(moment, 'client', 'client without a writer'),
   };

@@ -9,6 +9,7 @@ import { suggestZoneRestart } from '../../../status/cluster/suggested-actions.ts
 import { isNodeReachable } from '../../../status/components/nodes.ts';
 import { findOutageZone } from '../../../status/components/zones.ts';
 import { formatList, spellCount } from '../../../text/format.ts';
+import { remedyButton } from '../../../wording/remedy.ts';
 import {
   type AnyMoment,
   failedHosts,
@@ -66,7 +67,7 @@ function segmentsForWrite(moment: WriteMoment): readonly SegmentView[] {
   const added: SegmentView[] = [];
   for (const segment of restorable)
     if (!counted.includes(segment) && !isEnough([...counted, ...added])) added.push(segment);
-  if (added.length > 0 || (hasCutLinks(moment) && moment.status?.action)) return added;
+  if (added.length > 0 || (hasCutLinks(moment) && moment.diagnosis.remedy.action)) return added;
   // If enough nodes are running and connected, they lack records that only a failed node has.
   return restorable.slice(0, 1);
 }
@@ -98,10 +99,10 @@ export const hasNoWriter = ({ view }: AnyMoment): boolean =>
 
 /** Returns the action that helps a stuck request, or null if the user can do nothing. */
 export function findStepRemedy(moment: AnyMoment): Remedy | null {
-  const { view, status } = moment;
+  const { view, diagnosis } = moment;
   const needsWriter = waitsForWriter(moment) && hasNoWriter(moment);
   const zone = needsWriter && findOutageZone(view, view.endpoint.writer);
-  const action = zone ? suggestZoneRestart(zone) : status?.action;
-  const general = action ? { label: action.label, acts: [action.act] } : null;
+  const action = zone ? suggestZoneRestart(zone) : diagnosis.remedy.action;
+  const general = action && remedyButton(action);
   return needsWriter ? general : (storageRemedy(moment) ?? general);
 }

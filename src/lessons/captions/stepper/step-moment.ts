@@ -19,7 +19,7 @@ import type {
 } from '../../../sim/aurora/view/view.ts';
 import { getClient, type World } from '../../../sim/aurora/view/view-actors.ts';
 import { clientOfSession } from '../../../sim/database/statements/connections.ts';
-import type { ClusterStatus } from '../../../status/cluster/status-types.ts';
+import type { Diagnosis } from '../../../status/cluster/condition.ts';
 import { formatNodesWithVerb } from '../../../status/components/node-names.ts';
 import { isNodeReachable, isNodeRestarting, nodeStatus } from '../../../status/components/nodes.ts';
 import { formatList } from '../../../text/format.ts';
@@ -29,7 +29,7 @@ export interface StepMoment<Request> {
   readonly view: ClusterView;
   /** The protection group that the request is waiting for, or that it used last. */
   readonly group: GroupView;
-  readonly status: ClusterStatus | null;
+  readonly diagnosis: Diagnosis;
   /** True if the request can make no more progress until the user acts. */
   readonly isStuck: boolean;
   /** True for a statement that the user typed. Its steps end at its result. */

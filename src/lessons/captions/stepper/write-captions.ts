@@ -10,8 +10,10 @@ import {
 import { type Act, isDropAct } from '../../../sim/aurora/intervention.ts';
 import { minQuorumSize } from '../../../sim/aurora/volume/quorum.ts';
 import { isConsoleSession } from '../../../sim/database/statements/connections.ts';
+import { blocksWrites } from '../../../status/cluster/condition.ts';
 import { spellOrdinal } from '../../../status/components/ordinals.ts';
 import { capitalize, formatList, plural, spellCount, spellNumber } from '../../../text/format.ts';
+import { holdUpCaption } from '../cluster/condition-caption.ts';
 import type { StepCaption } from '../library/step.ts';
 import { COMMITTED, IN_MEMORY, QUORUM, REDO_SENT, STORED } from '../library/write.ts';
 import {
@@ -163,11 +165,13 @@ function stageCaption(moment: WriteMoment): StepCaption {
 function isCutOff(moment: WriteMoment): boolean {
   const failed = failedHosts(moment).map(({ id }) => id);
   const running = moment.group.segments.filter(({ host }) => !failed.includes(host));
-  return !!moment.status?.blocksWrites && hasCutLinks(moment) && formsWriteQuorum(moment, running);
+  return (
+    moment.diagnosis.writes === 'wait' && hasCutLinks(moment) && formsWriteQuorum(moment, running)
+  );
 }
 
 function stuckCaption(moment: WriteMoment): StepCaption {
-  const { request: write, group, status } = moment;
+  const { request: write, group } = moment;
   const failed = failedHosts(moment);
   const unreachable = failed.map(({ id }) => id);
   if (
@@ -178,9 +182,9 @@ function stuckCaption(moment: WriteMoment): StepCaption {
     return {
       id: 'step.stuck',
       headline: 'This write is stuck.',
-      detail: status?.blocksWrites
-        ? status.headline
-        : 'It is waiting for a lock, a page or a COMMIT.',
+      detail:
+        (blocksWrites(moment.diagnosis) && holdUpCaption(moment)?.headline) ||
+        'It is waiting for a lock, a page or a COMMIT.',
       claim: { isClientWaiting: true },
       subject: stuckSubject(moment, 'client', 'waiting client'),
     };

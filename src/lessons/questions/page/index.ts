@@ -28,6 +28,7 @@ import type { Caption } from '../../../text/caption.ts';
 import { capitalize, spellCount } from '../../../text/format.ts';
 import type { Subject } from '../../../text/subject.ts';
 import { quoteWord } from '../../../text/word.ts';
+import { remedyButton } from '../../../wording/remedy.ts';
 import { PAGE_BUILT, PAGE_REQUESTED, PAGE_RETURNED } from '../../captions/library/read.ts';
 import { type ClusterChoice, createQuestionRenderer } from '../../kit/cluster-renderer.ts';
 import { isSelectAct, pastInterventions } from '../../kit/observations.ts';
@@ -158,7 +159,7 @@ function replicaDownCaption(
       subject: machineSubject(id, 'no pages in memory'),
       detail,
     };
-  const { label, act } = suggestRestartWithZone(view, replica);
+  const { label, acts } = remedyButton(suggestRestartWithZone(view, replica));
   return {
     id: 'page.replica-down',
     claim: { down: [id] },
@@ -167,7 +168,7 @@ function replicaDownCaption(
     detail,
     action: {
       label,
-      acts: [act],
+      acts,
       until: untilRestarted(id),
     },
   };

@@ -5,6 +5,7 @@ import {
   groupQuorumStatus,
 } from '../../../analysis/history/group-status.ts';
 import { millis, seconds } from '../../../sim/engine/time.ts';
+import { isNodeReachable } from '../../../status/components/nodes.ts';
 import { capitalize, spellCount } from '../../../text/format.ts';
 import { type ClusterChoice, createQuestionRenderer } from '../../kit/cluster-renderer.ts';
 import { isSelectAct, pastInterventions } from '../../kit/observations.ts';
@@ -19,7 +20,6 @@ import type {
   QuestionOpening,
 } from '../../kit/question.ts';
 import { sixCopiesRun } from '../../kit/six-copies-run.ts';
-import { failedIds } from '../../kit/status-subject.ts';
 import { selectAct } from '../../kit/uncached-rows.ts';
 import { ORDERS_TABLE } from '../../kit/write-acts.ts';
 
@@ -101,7 +101,7 @@ export function reconnectingCaption(moment: QuestionMoment): QuestionCaption | n
 /** Returns the facts that the library's outage steps take. */
 export const outageOf = ({ view }: QuestionMoment, status: GroupQuorumStatus) => ({
   ...status,
-  failed: failedIds(view.hosts),
+  failed: view.hosts.flatMap((node) => (isNodeReachable(node) ? [] : node.id)),
   left: status.reachable,
 });
 

@@ -24,6 +24,7 @@ import {
   isNodeRestarting,
 } from '../../../status/components/nodes.ts';
 import { formatCount, formatList } from '../../../text/format.ts';
+import { remedyButton } from '../../../wording/remedy.ts';
 import { createQuestionRenderer } from '../../kit/cluster-renderer.ts';
 import { UNTIL_APPLIED } from '../../kit/pause-conditions.ts';
 import type {
@@ -131,7 +132,7 @@ function unresponsiveNodeCaption(
 }
 
 function cutOffCaption({ id, isolated }: HostView): QuestionCaption {
-  const { label, act } = suggestReconnect(id);
+  const { label, acts } = remedyButton(suggestReconnect(id));
   const until = untilMembershipSettles('forward');
   return {
     id: 'repair.cut-off',
@@ -140,7 +141,7 @@ function cutOffCaption({ id, isolated }: HostView): QuestionCaption {
     detail: 'Parts that have arrived are not sent again.',
     subject: { parts: [`machine:${id}`], label: 'unfinished copy', phrase: 'the copy' },
     claim: { replacement: id },
-    action: isolated ? { label, acts: [act], until } : { label: 'Continue', until },
+    action: isolated ? { label, acts, until } : { label: 'Continue', until },
   };
 }
 
@@ -158,7 +159,7 @@ function activeRepairCaption(
   const newHost = findHostView(view, replacement.host);
   if (newHost && isDownOrDestroyed(newHost)) {
     // The AZ has no other spare node, so waiting would never end.
-    const { label, act } = suggestRestartWithZone(view, newHost);
+    const { label, acts } = remedyButton(suggestRestartWithZone(view, newHost));
     return {
       id: 'repair.stalled',
       step: 'Repair',
@@ -170,7 +171,7 @@ function activeRepairCaption(
         phrase: 'down too',
       },
       claim: { down: [replacement.host], replacement: replacement.host },
-      action: { ...continueAction, label, acts: [act] },
+      action: { ...continueAction, label, acts },
     };
   }
   if (source && isDead(source)) {

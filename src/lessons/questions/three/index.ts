@@ -9,14 +9,15 @@
 
 import type { Act, Intervention } from '../../../sim/aurora/intervention.ts';
 import { endOfInstant, millis, seconds } from '../../../sim/engine/time.ts';
-import { FAILOVER_DELAY_TEXT, isFailoverPending } from '../../../status/cluster/failover-target.ts';
-import { instanceDisplayName } from '../../../status/cluster/suggested-actions.ts';
+import { isFailoverPending } from '../../../status/cluster/failover-target.ts';
 import {
   currentWriter,
   findRecoveringInstance,
   isDownOrDestroyed,
 } from '../../../status/components/nodes.ts';
+import { FAILOVER_DELAY_TEXT } from '../../../text/failover-time.ts';
 import { capitalize, spellCount, spellNumber } from '../../../text/format.ts';
+import { instanceDisplayName } from '../../../wording/remedy.ts';
 import { describeRecoveryQuorums, WRITER_DOWN } from '../../captions/library/failover.ts';
 import { WRITE_OUTCOME } from '../../captions/library/outcome.ts';
 import { createQuestionRenderer } from '../../kit/cluster-renderer.ts';

@@ -10,7 +10,7 @@
 
 import type { InstanceView } from '../../../sim/aurora/view/view.ts';
 import { seconds } from '../../../sim/engine/time.ts';
-import { FAILOVER_DELAY_TEXT, isFailoverPending } from '../../../status/cluster/failover-target.ts';
+import { isFailoverPending } from '../../../status/cluster/failover-target.ts';
 import {
   currentWriter,
   findRecoveringInstance,
@@ -20,6 +20,7 @@ import {
   runningReplicas,
 } from '../../../status/components/nodes.ts';
 import {
+  FAILOVER_DELAY_TEXT,
   OMITTED_FAILOVER_STEPS,
   PUBLISHED_FAILOVER,
   PUBLISHED_FAILOVER_TEXT,

@@ -21,6 +21,7 @@ import { downZoneIds } from '../../../status/components/zones.ts';
 import type { Clause } from '../../../text/caption.ts';
 import { capitalize, spellCount, spellNumber } from '../../../text/format.ts';
 import { partsOf } from '../../../text/subject.ts';
+import { remedyButton } from '../../../wording/remedy.ts';
 import { WRITES_CONTINUE, WRITES_RESUME, WRITES_STOP } from '../../captions/library/outage.ts';
 import { pastInterventions } from '../../kit/observations.ts';
 import { RESTART_TIMING } from '../../kit/outcome.ts';
@@ -69,7 +70,7 @@ function restartNodeControls({ view, write }: QuestionMoment): Pick<QuestionCapt
     ...untilWriteStage('answered', write, RESTART_TIMING.timeoutUs),
     ...RESTART_TIMING,
   };
-  return { action: { label: suggestion.label, acts: [suggestion.act], until } };
+  return { action: { ...remedyButton(suggestion), until } };
 }
 
 /** The caption for when too few nodes are left for a write quorum. */

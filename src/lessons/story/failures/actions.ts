@@ -1,4 +1,5 @@
 /** Every kill is followed by a write, so that the run itself shows whether writes still commit. */
+
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { millis, seconds } from '../../../sim/engine/time.ts';
 import { suggestSegmentRestore } from '../../../status/cluster/suggested-actions.ts';
@@ -6,6 +7,7 @@ import { currentWriter } from '../../../status/components/nodes.ts';
 import { hostsInZone } from '../../../status/components/zones.ts';
 import { partsOf } from '../../../text/subject.ts';
 import { quoteWord } from '../../../text/word.ts';
+import { remedyButton } from '../../../wording/remedy.ts';
 import { writeWordAct } from '../../captions/stepper/word-acts.ts';
 import { isRestartAct } from '../../kit/observations.ts';
 import { RESTART_TIMING } from '../../kit/outcome.ts';
@@ -91,8 +93,8 @@ export function comeBackAction(moment: QuestionMoment): QuestionAction {
   if (az) return restartAction(moment, { op: 'restore-zone', az });
   const remedy = suggestSegmentRestore(view, currentWriter(view));
   if (!remedy) return commitAction(moment, false);
-  const { label, act } = remedy;
-  return isRestartAct(act) ? restartAction(moment, act) : { label, acts: [act] };
+  const { act } = remedy;
+  return isRestartAct(act) ? restartAction(moment, act) : remedyButton(remedy);
 }
 
 export const catchUpAction = (nodes: readonly string[]): QuestionAction => ({

@@ -1,4 +1,5 @@
 /** Finds every ending of the write, by simulating a crash at each of its events and reading the row. */
+
 import { valueInReply } from '../../../analysis/history/row/row-read.ts';
 import { createWorld } from '../../../scenario/open.ts';
 import type { Run } from '../../../scenario/run.ts';
@@ -8,7 +9,10 @@ import { buildClusterView } from '../../../sim/aurora/view/cluster-view.ts';
 import type { World } from '../../../sim/aurora/view/view-actors.ts';
 import { FIRST_CONSOLE_SESSION } from '../../../sim/database/statements/connections.ts';
 import { type Micros, millis, seconds } from '../../../sim/engine/time.ts';
-import { describeClusterStatus } from '../../../status/cluster/cluster-status.ts';
+import { findCondition } from '../../../status/cluster/condition.ts';
+import { diagnose } from '../../../status/cluster/diagnose.ts';
+import { joinSentences } from '../../captions/cluster/caption-parts.ts';
+import { holdUpCaption } from '../../captions/cluster/condition-caption.ts';
 import { readWordAct } from '../word-requests.ts';
 import { actAt } from '../word-run.ts';
 import { type Baseline, runWithFaults } from './crash-run.ts';
@@ -44,18 +48,21 @@ export const isConfirmation = ({ envelope, accepted }: AuroraEvent): boolean =>
   envelope.message.commit !== null;
 
 /** Returns a function that takes each event, and says why the database is closed once waiting cannot help. */
-function watchForObstacle({ scenario }: Run, world: World) {
+function watchForObstacle(world: World) {
   let lacksSpare = false;
   let checkUs = CHECK_EVERY_US;
   return ({ notes, timeUs }: AuroraEvent): string | null => {
     lacksSpare ||= notes.some(({ type }) => type === 'no-host');
     if (timeUs < checkUs) return null;
     checkUs += CHECK_EVERY_US;
-    const status = describeClusterStatus(buildClusterView(world), scenario.config.detection);
-    if (!status?.blocksWrites || status.isWaiting) return null;
-    return lacksSpare && status.id === 'status.cannot-reopen'
-      ? `${status.headline} This cluster has no spare node.`
-      : status.headline;
+    const view = buildClusterView(world);
+    const diagnosis = diagnose(view, world.network);
+    if (diagnosis.writes !== 'wait' || diagnosis.remedy.isAutomatic) return null;
+    const needsSpare = lacksSpare && findCondition(diagnosis, 'no-quorum')?.count.hasReadQuorum;
+    return joinSentences(
+      holdUpCaption({ view, diagnosis })?.headline,
+      needsSpare && 'This cluster has no spare node.',
+    );
   };
 }
 
@@ -63,7 +70,7 @@ function* simulateEnding(run: Run): Generator<void, Omit<Trial, 'fromUs'>, void>
   const world = createWorld(run);
   let isConfirmed = false;
   let read: Intervention | null = null;
-  const obstacleAfter = watchForObstacle(run, world);
+  const obstacleAfter = watchForObstacle(world);
   for (const event of world.runUntil(MAX_TRIAL_US)) {
     const { envelope, notes, timeUs, count } = event;
     isConfirmed ||= isConfirmation(event);

@@ -1,41 +1,14 @@
 /** Joins the answer to the latest act with the caption of the cluster's state, so that neither hides the other. */
 
-import type { ClusterView } from '../../../sim/aurora/view/view.ts';
-import { findSlowedGroup } from '../../../status/cluster/reachability.ts';
-import { canOtherGroupsCommit } from '../../../status/cluster/status-group.ts';
+import { blocksWrites, type Diagnosis, isDataLoss } from '../../../status/cluster/condition.ts';
 import { isActiveWriter } from '../../../status/components/nodes.ts';
 import { capitalize } from '../../../text/format.ts';
 import { isAbout, splitPart } from '../../../text/subject.ts';
-import type { Caption, ClusterCaptionId, SandboxCaption } from '../captions/caption-parts.ts';
+import { WRITE_EFFECTS } from '../../../wording/causes.ts';
+import type { Caption, CaptionContext, SandboxCaption } from '../captions/caption-parts.ts';
 import type { Answer } from './answer.ts';
 import { answerAct } from './answer-act.ts';
 import type { LatestAct } from './latest-act.ts';
-
-/** These captions report nothing that is going on. */
-export const QUIET_CAPTIONS: readonly ClusterCaptionId[] = [
-  'cluster.healthy',
-  'cluster.other-quorum',
-  'cluster.broken-rule',
-  'cluster.all-back',
-  'cluster.replica-back',
-  'cluster.promoted',
-];
-
-/** These report a fault that writes survive, unless they claim otherwise. */
-const SURVIVED_CAPTIONS: readonly ClusterCaptionId[] = [
-  'cluster.nodes-down',
-  'cluster.bare-quorum',
-  'cluster.unsafe-quorum',
-  'cluster.zone-down',
-  'cluster.node-back',
-  'cluster.partitioned',
-  'cluster.replica-away',
-  'cluster.control-down',
-  'cluster.injected-fault',
-];
-
-export const isWriteBlocked = ({ groups }: ClusterView): boolean =>
-  groups.some(({ health }) => health !== 'writes continue');
 
 const FAILOVER_ANSWERS = ['writer', 'promoted', 'failing-over'];
 /** The state's captions have their own, fuller words for these. */
@@ -55,8 +28,8 @@ function isCoveredBy(
   { view }: LatestAct,
   isHealing: boolean,
 ): boolean {
-  if (id === 'sql-answered') return !QUIET_CAPTIONS.includes(state.id);
-  if (id === 'loss') return state.id === 'cluster.total-loss';
+  if (id === 'sql-answered') return state.level !== 'quiet';
+  if (id === 'loss') return state.id === 'cluster.message-loss';
   if (!STATE_ANSWERS.includes(id)) return false;
   const hasWriter = view.instances.some(isActiveWriter);
   if (FAILOVER_ANSWERS.includes(id) && !hasWriter) return true;
@@ -75,10 +48,13 @@ function isCoveredBy(
   return [target, ...machines].some((each) => isAbout(state.subject, each) || named.includes(each));
 }
 
-export function captionOfAnswer({ id, result, effect, detail, claim, parts }: Answer): Caption {
+/** An answer's effect holds only if nothing else holds up writes. */
+export function captionOfAnswer(answer: Answer, hasEffect = true): Caption {
+  const { id, result, detail, claim, parts, concernsWrites } = answer;
   const clause = capitalize(result);
+  const effect = hasEffect && (concernsWrites ? WRITE_EFFECTS.commit : answer.effect);
   const writes =
-    effect === 'writes continue' ? (['count', 'messages:redo', 'messages:ack'] as const) : [];
+    effect && concernsWrites ? (['count', 'messages:redo', 'messages:ack'] as const) : [];
   return {
     id: `act.${id}`,
     headline: effect ? `${clause}: ${effect}.` : `${clause}.`,
@@ -92,28 +68,16 @@ export function captionOfAnswer({ id, result, effect, detail, claim, parts }: An
   };
 }
 
-/** A kill can leave a write quorum that depends on a node that was slowed earlier. */
-const withSlowdown = (caption: Caption, latest: LatestAct): Caption =>
-  latest.act.op !== 'slow' && findSlowedGroup(latest.view, latest.network.slow)
-    ? {
-        ...caption,
-        detail: `${caption.detail} Commits wait for a slow node.`,
-        claim: { ...caption.claim, hasFastQuorum: false },
-      }
-    : caption;
-
 /** Puts the answer in the headline, and mentions an older fault after its detail. */
 function aheadOf(state: SandboxCaption, answer: Answer): Caption {
-  const caption = captionOfAnswer(answer);
+  const caption = captionOfAnswer(answer, state.level !== 'trouble');
   const isRepeat =
     state.id === 'cluster.node-back' || `machine:${state.claim.replica}` === answer.parts[0];
-  if (isRepeat || QUIET_CAPTIONS.includes(state.id)) return caption;
-  const standing = answer.effect?.startsWith('writes')
-    ? state.headline.replace(/: writes \w+/, '')
-    : state.headline;
+  if (isRepeat || state.level === 'quiet') return caption;
+  const isEffectSaid = answer.concernsWrites && state.id !== 'cluster.bare-quorum';
   return {
     ...caption,
-    detail: `${caption.detail} ${standing}`,
+    detail: `${caption.detail} ${(isEffectSaid && state.cause) || state.headline}`,
     claim: { ...state.claim, ...caption.claim },
   };
 }
@@ -121,10 +85,7 @@ function aheadOf(state: SandboxCaption, answer: Answer): Caption {
 /** Leaves the headline to the state, and adds the answer to its detail. */
 const behind = (state: SandboxCaption, { result, claim, parts }: Answer): Caption => ({
   ...state,
-  // A pronoun refers to the headline, so nothing may come between them.
-  detail: /^[^.]*\b(its?|they|their|them)\b/i.test(state.detail)
-    ? `${state.detail} ${capitalize(result)}.`
-    : `${capitalize(result)}. ${state.detail}`,
+  detail: `${state.detail} ${capitalize(result)}.`,
   claim: { ...claim, ...state.claim },
   subject: state.subject && {
     ...state.subject,
@@ -132,53 +93,35 @@ const behind = (state: SandboxCaption, { result, claim, parts }: Answer): Captio
   },
 });
 
-/** True if the caption reports that writes stop or wait, or that the cluster is healing. */
-export const reportsTrouble = ({ id }: SandboxCaption, view: ClusterView): boolean =>
-  isWriteBlocked(view) || !(QUIET_CAPTIONS.includes(id) || SURVIVED_CAPTIONS.includes(id));
-
-/**
- * `healing`: the state's caption follows a failover, a restart or a repair. Otherwise, the act is
- * `new` until its consequence has been `shown`.
- */
-type Stage = 'healing' | 'new' | 'shown';
-
-/** Nothing matters more than lost data. A record that waits is the point of its demonstration. */
-const LEADING_CAPTIONS: readonly ClusterCaptionId[] = [
-  'cluster.destroyed',
-  'cluster.commit-lost',
-  'cluster.record-waits',
-];
-
-function besideTrouble(
+/** `isNew` is true until the act's consequence has been shown, unless a healing phase follows it. */
+export function withAnswer(
   state: SandboxCaption,
-  answer: Answer,
-  { act, view, before }: LatestAct,
-  stage: Stage,
+  latest: LatestAct,
+  { diagnosis, healing }: CaptionContext,
+  isNew: boolean,
 ): Caption {
-  // What holds up a request is the answer to it.
-  if (['sql', 'write', 'records'].includes(act.op)) return state;
-  if (stage === 'healing' || LEADING_CAPTIONS.includes(state.id)) return behind(state, answer);
-  if (!isWriteBlocked(view) || answer.id === 'unchanged')
-    return stage === 'new' ? aheadOf(state, { ...answer, effect: '' }) : behind(state, answer);
-  // An act is not blamed for writes that had stopped before it.
-  const effect = isWriteBlocked(before()) ? 'writes still wait' : 'writes stop';
-  // Nor is the last of several failures: the state's headline counts the nodes that are left.
-  if (effect === 'writes stop' && ['crash', 'crash-zone', 'lose'].includes(act.op))
-    return behind(state, answer);
-  return aheadOf(state, {
-    ...answer,
-    effect: canOtherGroupsCommit(view) ? 'a group has no quorum' : effect,
-  });
+  const answer = answerAct(latest.act, latest);
+  const isCovered = isCoveredBy(state, answer, latest, !!healing);
+  if (state.level === 'trouble') {
+    // What holds up a request is the answer to it.
+    if (isCovered || ['sql', 'write', 'records'].includes(latest.act.op)) return state;
+    if (state.id === answer.explains) return captionOfAnswer(answer);
+    return isNew && mayLead(answer, diagnosis) ? aheadOf(state, answer) : behind(state, answer);
+  }
+  return isCovered ? withSubject(state, answer) : aheadOf(state, answer);
 }
 
-export function withAnswer(state: SandboxCaption, latest: LatestAct, stage: Stage): Caption {
-  const answer = answerAct(latest.act, latest);
-  const isCovered = isCoveredBy(state, answer, latest, stage === 'healing');
-  if (reportsTrouble(state, latest.view))
-    return isCovered ? state : besideTrouble(state, answer, latest, stage);
-  if (!isCovered) return withSlowdown(aheadOf(state, answer), latest);
+function withSubject(state: SandboxCaption, answer: Answer): Caption {
   const subject = state.subject ?? { parts: answer.parts, label: answer.result };
   // This is how a kill differs from a destroyed disk.
   const disk = state.id === 'cluster.nodes-down' && answer.id === 'node' ? ` ${answer.detail}` : '';
-  return withSlowdown({ ...state, subject, detail: state.detail + disk }, latest);
+  return { ...state, subject, detail: state.detail + disk };
+}
+
+/** The gravest fact leads. Only a refusal goes ahead of blocked writes, because it must be noticed. */
+function mayLead({ id, concernsWrites }: Answer, diagnosis: Diagnosis): boolean {
+  // A record that waits is the point of its demonstration.
+  if (diagnosis.conditions.some((each) => isDataLoss(each) || each.kind === 'record-waits'))
+    return false;
+  return id === 'unchanged' || !(blocksWrites(diagnosis) || concernsWrites);
 }

@@ -15,6 +15,10 @@ export interface Answer {
   readonly result: string;
   /** A clause such as "commits do not wait for it". It holds only while the cluster can write. */
   readonly effect?: string;
+  /** Set if the effect is whether writes continue, which the diagnosis decides. */
+  readonly concernsWrites?: true;
+  /** The ID of a condition's caption that this answer replaces, because the act is its cause. */
+  readonly explains?: string;
   /** Sentences that say why. They hold whatever else has failed. */
   readonly detail: string;
   readonly claim: Claim;

@@ -1,9 +1,11 @@
 /** Answers the acts on the control plane, and on the instances that it manages. */
 
+import { CONTROL_PLANE_ROLE_TEXT } from '../../../lessons/captions/cluster/condition-caption.ts';
 import {
   whyCannotAddInstance,
   whyCannotRemoveInstance,
 } from '../../../scenario/acts/preconditions.ts';
+import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { findFailoverTarget } from '../../../status/cluster/failover-target.ts';
 import {
   claimStates,
@@ -14,6 +16,7 @@ import {
   nodeStatus,
 } from '../../../status/components/nodes.ts';
 import { isControlPlaneUp } from '../../../status/components/services.ts';
+import { describeFailover } from '../captions/quiet-captions.ts';
 import {
   type ActOf,
   type Answer,
@@ -24,18 +27,17 @@ import {
   unchanged,
 } from './answer.ts';
 
-export const promotedAnswer = (writer: string): Answer => ({
+export const promotedAnswer = (view: ClusterView, writer: string): Answer => ({
   id: 'promoted',
   result: `${writer} is now the writer`,
-  effect: 'writes continue',
-  detail: 'A failover copies no data, because the new writer uses the same storage.',
+  detail: describeFailover(view),
   claim: { writer },
   parts: [`machine:${writer}`],
 });
 
 function promoteAnswer({ target }: ActOf<'promote'>, { view, before }: AnswerFacts): Answer {
   const [was, writer] = [currentWriter(before())?.id, view.instances.find(isActiveWriter)?.id];
-  if (writer && writer !== was) return promotedAnswer(writer);
+  if (writer && writer !== was) return promotedAnswer(view, writer);
   const { failover } = view.control;
   if (!failover || target === was)
     return unchanged(
@@ -68,7 +70,7 @@ function addInstanceAnswer({ az }: ActOf<'add-instance'>, { view, before }: Answ
       claim: {},
       parts: [`zone:${az}`],
     };
-  if (isActiveWriter(added)) return promotedAnswer(added.id);
+  if (isActiveWriter(added)) return promotedAnswer(view, added.id);
   return {
     id: 'instance-added',
     result: `${added.id} is ${isNodeReachable(added) ? 'a new read replica' : nodeStatus(added).label} in AZ ${az}`,
@@ -115,13 +117,11 @@ function tierAnswer({ target, tier }: ActOf<'set-tier'>, { view }: AnswerFacts):
   };
 }
 
-export const controlPlaneAnswer = (isUp: boolean): Answer => ({
+const controlPlaneAnswer = (isUp: boolean): Answer => ({
   id: isUp ? 'control-up' : 'control-down',
   result: `The control plane is ${isUp ? 'back' : 'down'}`,
-  effect: 'writes continue',
-  detail: isUp
-    ? 'It handles failover, repair and growth again.'
-    : 'Writes do not pass through it, but failover, repair and growth need it.',
+  concernsWrites: true,
+  detail: isUp ? 'It handles failover, repair and growth again.' : CONTROL_PLANE_ROLE_TEXT,
   claim: { isControlPlaneUp: isUp },
   parts: [CONTROL_PLANE_PART],
 });

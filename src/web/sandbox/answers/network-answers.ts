@@ -1,5 +1,6 @@
 /** Answers the acts that delay, drop, duplicate or block messages. */
 
+import { waitCaption } from '../../../lessons/captions/cluster/wait-captions.ts';
 import {
   describeDropRecovery,
   droppedPart,
@@ -14,6 +15,7 @@ import {
 } from '../../../status/components/nodes.ts';
 import { formatList, spellCount } from '../../../text/format.ts';
 import { type PartId, partsOf } from '../../../text/subject.ts';
+import { describeCause } from '../../../wording/causes.ts';
 import {
   type ActOf,
   type Answer,
@@ -24,7 +26,6 @@ import {
 } from './answer.ts';
 import { slowAnswer } from './slow-answer.ts';
 
-export const ALL_PPM = 1_000_000;
 const TRAFFIC: readonly PartId[] = ['logs', 'wires', 'count', 'messages:redo', 'messages:ack'];
 
 const share = (ppm: number): string => (ppm === 0 ? 'No' : `${ppm / 10_000}% of`);
@@ -32,7 +33,7 @@ const share = (ppm: number): string => (ppm === 0 ? 'No' : `${ppm / 10_000}% of`
 const droppedAnswer = (act: DropAct): Answer => ({
   id: 'dropped',
   result: `${droppedMessageName(act)} was lost`,
-  effect: 'writes continue',
+  concernsWrites: true,
   detail: describeDropRecovery(act),
   claim: {},
   parts: [droppedPart(act)],
@@ -45,7 +46,7 @@ function dropNextAnswer({ target }: ActOf<'drop-next'>, facts: AnswerFacts): Ans
   return {
     ...(isPending
       ? { id: 'drop-armed', result: `The next message to ${name} will be lost` }
-      : { id: 'dropped', result: `${name} missed a message`, effect: 'writes continue' }),
+      : { id: 'dropped', result: `${name} missed a message`, concernsWrites: true }),
     detail: findHostView(facts.view, id)
       ? 'If that leaves a gap in its log, gossip can fill it.'
       : 'A later message or a retry makes up for it.',
@@ -84,21 +85,18 @@ function partitionAnswer(act: ActOf<'partition'>, facts: AnswerFacts): Answer {
   };
 }
 
-function describeLoss(ppm: number): string {
-  if (ppm === 0) return 'Gossip fills any gaps that remain in the logs.';
-  return ppm === ALL_PPM
-    ? 'No new redo record reaches a storage node, so no new write can commit.'
-    : 'The writer resends what has too few acks.';
+function lossAnswer({ ppm }: ActOf<'loss'>, { view }: AnswerFacts): Answer {
+  const loss = { kind: 'message-loss', writes: 'delayed', ppm } as const;
+  const { detail, claim } = waitCaption(view, loss);
+  const words =
+    ppm > 0
+      ? { result: describeCause(loss), detail }
+      : {
+          result: 'No messages are lost at random',
+          detail: 'Gossip fills any gaps that remain in the logs.',
+        };
+  return { id: 'loss', ...words, claim, parts: TRAFFIC };
 }
-
-export const lossAnswer = (ppm: number): Answer => ({
-  id: 'loss',
-  result: `${share(ppm)} messages are lost${ppm === 0 ? ' at random' : ''}`,
-  ...(ppm > 0 && { effect: ppm === ALL_PPM ? 'writes stop' : 'writes may need a retry' }),
-  detail: describeLoss(ppm),
-  claim: { lossPercent: ppm / 10_000 },
-  parts: TRAFFIC,
-});
 
 export const NETWORK_ANSWERS = {
   slow: slowAnswer,
@@ -106,7 +104,7 @@ export const NETWORK_ANSWERS = {
   'drop-redo': droppedAnswer,
   'drop-ack': droppedAnswer,
   partition: partitionAnswer,
-  loss: ({ ppm }) => lossAnswer(ppm),
+  loss: lossAnswer,
   duplicate: ({ ppm }) => ({
     id: 'duplicate',
     result: `${share(ppm)} messages arrive twice`,

@@ -26,8 +26,6 @@ import {
 } from './answer.ts';
 import { promotedAnswer } from './instance-answers.ts';
 
-const effect = 'writes continue';
-
 const stateOf = (machine: NodeOrInstanceView): string =>
   isNodeReachable(machine) ? 'back' : nodeStatus(machine).label;
 
@@ -42,7 +40,7 @@ function nodeAnswer(node: HostView, { view }: AnswerFacts): Answer {
   const { id } = node;
   const [group, claim] = [groupOn(view, id), claimStates([node])];
   if (!group) return spareAnswer(id, stateOf(node), claim);
-  const base = { effect, claim, parts: [`machine:${id}`] } as const;
+  const base = { concernsWrites: true, claim, parts: [`machine:${id}`] } as const;
   if (node.state === 'lost')
     return {
       ...base,
@@ -65,12 +63,12 @@ function instanceAnswer(instance: InstanceView, { view, before }: AnswerFacts): 
   const { id } = instance;
   const writer = view.instances.find(isActiveWriter);
   if (writer && writer !== instance && currentWriter(before())?.id === id)
-    return promotedAnswer(writer.id);
+    return promotedAnswer(view, writer.id);
   const isWriter = currentWriter(view) === instance;
   return {
     id: isWriter ? 'writer' : 'replica',
     result: `${nameOf(view, id)} is ${stateOf(instance)}`,
-    effect,
+    concernsWrites: true,
     detail: isWriter
       ? 'The data is on the storage nodes, and not on the writer.'
       : 'A read replica is not part of the write quorum.',
@@ -109,7 +107,7 @@ function zoneAnswer(
   const answer = (state: string, detail: string): Answer => ({
     id: 'zone',
     result: `AZ ${az} is ${state}`,
-    effect,
+    concernsWrites: true,
     detail,
     claim,
     parts: [part],

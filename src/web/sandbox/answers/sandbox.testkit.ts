@@ -1,10 +1,10 @@
+import { describeClusterStatus } from '../../../lessons/captions/cluster/cluster-status.ts';
 import { ACTION_PROVIDERS } from '../../../scenario/acts/acts.ts';
 import { createHomeRun, HOME_START_POSITION } from '../../../scenario/home-run.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { endOfInstant } from '../../../sim/engine/time.ts';
-import { describeClusterStatus } from '../../../status/cluster/cluster-status.ts';
 import { findRunMismatches } from '../../questions/caption-claims/run-checks.testkit.ts';
 import { openFirstScreen } from '../stepping.testkit.ts';
 
@@ -43,13 +43,13 @@ export function openSandbox(run: Run = createHomeRun(), at = HOME_START_POSITION
       await player.settled();
     },
     /**
-     * Checks the caption against the run, and against the cluster's status, whose text comes from other code.
+     * Checks the caption against the run, and that no answer hides the diagnosis.
      */
     problems(): readonly string[] {
       const { caption, moment } = presenter.screen();
       const { id, headline, detail, claim, subject } = caption;
       const text = `${headline} ${detail}`;
-      const status = describeClusterStatus(moment.view, run.scenario.config.detection);
+      const status = player.inspect(({ network }) => describeClusterStatus(moment.view, network));
       const isWelcome = /healthy|other-quorum|broken-rule/.test(id);
       const hasActed = player.inspect(({ applied }) => applied > 0);
       return [

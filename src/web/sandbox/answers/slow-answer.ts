@@ -1,3 +1,4 @@
+import { SLOW_WRITER_TEXT, SLOWER } from '../../../lessons/captions/cluster/wait-captions.ts';
 import type { GroupView } from '../../../sim/aurora/view/view.ts';
 import { minQuorumSize } from '../../../sim/aurora/volume/quorum.ts';
 import { isInstanceId } from '../../../sim/aurora/volume/topology.ts';
@@ -37,8 +38,9 @@ function slowInstanceAnswer({ target, on }: ActOf<'slow'>, { view }: AnswerFacts
     ? {
         ...base,
         id: 'slow-writer',
-        effect: 'every commit takes longer',
-        detail: 'No quorum can hide this, because every write goes through the writer.',
+        explains: 'cluster.slow-writer',
+        effect: SLOWER,
+        detail: SLOW_WRITER_TEXT,
       }
     : {
         ...base,
@@ -63,6 +65,7 @@ function slowNodeAnswer({ target, on }: ActOf<'slow'>, facts: AnswerFacts, own: 
   if (!on)
     return {
       id: 'full-speed',
+      explains: 'cluster.slow-quorum',
       result: `${target} is fast again`,
       effect: slowed ? 'commits still wait for others' : 'no node holds up commits',
       detail,
@@ -74,10 +77,9 @@ function slowNodeAnswer({ target, on }: ActOf<'slow'>, facts: AnswerFacts, own: 
   );
   return {
     id: slowed ? 'slow-commits' : 'slow-node',
+    explains: 'cluster.slow-quorum',
     result: `${formatNodesWithVerb(slow)} slow`,
-    effect: slowed
-      ? 'commits take longer'
-      : `commits do not wait for ${plural(slow.length, 'it', 'them')}`,
+    effect: slowed ? SLOWER : `commits do not wait for ${plural(slow.length, 'it', 'them')}`,
     detail,
     claim: { slow, hasFastQuorum },
     parts: [

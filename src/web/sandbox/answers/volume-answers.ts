@@ -1,10 +1,10 @@
 /** Answers the acts that damage, maintain, grow or restore the volume. */
 
+import { patchCaption } from '../../../lessons/captions/cluster/writer-captions.ts';
 import { whyCannotPatchInstance } from '../../../scenario/acts/preconditions.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { isInstanceId } from '../../../sim/aurora/volume/topology.ts';
-import { describePatchStatus } from '../../../status/cluster/describe-patch.ts';
 import { isSegmentDataIntact } from '../../../status/cluster/reachability.ts';
 import {
   claimStates,
@@ -12,6 +12,7 @@ import {
   isNodeReachable,
 } from '../../../status/components/nodes.ts';
 import { formatCount } from '../../../text/format.ts';
+import { describeCause } from '../../../wording/causes.ts';
 import {
   type ActOf,
   type Answer,
@@ -21,8 +22,6 @@ import {
   hostOfTarget,
   unchanged,
 } from './answer.ts';
-
-const effect = 'writes continue';
 
 const segmentsAt = ({ groups }: ClusterView, target: string) =>
   groups.flatMap(({ segments }) => segments.filter(({ id, host }) => [id, host].includes(target)));
@@ -77,7 +76,7 @@ function replaceAnswer({ target }: ActOf<'replace'>, facts: AnswerFacts): Answer
     return {
       id: 'replacing',
       result: `${copying} is replacing ${node}`,
-      effect,
+      concernsWrites: true,
       detail: 'The old copy stays a member until the new one is complete.',
       claim: { holders: [copying, node] },
       parts: [`machine:${copying}`, part],
@@ -100,7 +99,7 @@ function replaceAnswer({ target }: ActOf<'replace'>, facts: AnswerFacts): Answer
   return {
     id: 'replaced',
     result: `${successor} has a new copy`,
-    effect,
+    concernsWrites: true,
     detail: `It was rebuilt from its peers, and replaces the copy that ${node} held.`,
     claim: { holders: [successor] },
     parts: [`machine:${successor}`],
@@ -108,10 +107,13 @@ function replaceAnswer({ target }: ActOf<'replace'>, facts: AnswerFacts): Answer
 }
 
 function writerPatchAnswer(id: string, { view, before }: AnswerFacts): Answer {
-  const status = describePatchStatus(findInstanceView(view, id));
+  const patch = findInstanceView(view, id)?.patch;
   const part = `machine:${id}` as const;
-  if (status)
-    return { ...status, id: 'writer-patch', result: status.headline.slice(0, -1), parts: [part] };
+  if (patch) {
+    const condition = { kind: 'patch', writes: 'commit', writer: id, ...patch } as const;
+    const { detail, claim } = patchCaption(condition);
+    return { id: 'writer-patch', result: describeCause(condition), detail, claim, parts: [part] };
+  }
   const refusal = whyCannotPatchInstance(before(), id);
   if (refusal) return unchanged('it cannot be patched', refusal, part);
   // The view forgets a patch soon, but the patch's restart has opened a new epoch.
@@ -119,7 +121,7 @@ function writerPatchAnswer(id: string, { view, before }: AnswerFacts): Answer {
   return {
     id: 'writer-patch',
     result: isPatched ? 'The writer is patched' : 'The writer’s patch did not finish',
-    effect,
+    concernsWrites: true,
     detail: 'A patch waits until no transaction is open, and keeps the sessions connected.',
     claim: {},
     parts: [part],
@@ -138,7 +140,7 @@ function patchAnswer({ target }: ActOf<'patch'>, facts: AnswerFacts): Answer {
   return {
     id: 'patch',
     result: `${isZone ? 'AZ ' : ''}${target} ${nodes.some(({ id }) => control.patching.includes(id)) ? waiting : ended}`,
-    effect,
+    concernsWrites: true,
     detail: 'Running nodes restart one at a time, so a patch takes away only one copy.',
     claim: claimStates(nodes),
     parts: [`${isZone ? 'zone' : 'machine'}:${target}`],

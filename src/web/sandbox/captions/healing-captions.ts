@@ -1,14 +1,26 @@
-/** The captions of the phases in which a cluster that has a writer heals. */
+/** The captions of the phases in which a cluster heals. */
 
-import { REOPENED } from '../../../lessons/captions/library/failover.ts';
+import { pointAt, sentence } from '../../../lessons/captions/cluster/caption-parts.ts';
+import { holdUpCaption } from '../../../lessons/captions/cluster/condition-caption.ts';
+import { AWAITS_QUORUM_TEXT } from '../../../lessons/captions/cluster/quorum-captions.ts';
+import { restartingCaption } from '../../../lessons/captions/cluster/storage-captions.ts';
+import { LOG_END, REOPENED } from '../../../lessons/captions/library/failover.ts';
 import { CATCHING_UP, GAP_FILLED, GOSSIP_SENT } from '../../../lessons/captions/library/gossip.ts';
 import { WRITES_RESUME } from '../../../lessons/captions/library/outage.ts';
 import { hostOf } from '../../../lessons/captions/stepper/step-moment.ts';
+import {
+  blocksWrites,
+  findCondition,
+  findHoldUp,
+  isDataLoss,
+} from '../../../status/cluster/condition.ts';
 import { formatNodesWithVerb } from '../../../status/components/node-names.ts';
-import { currentWriter } from '../../../status/components/nodes.ts';
-import type { CaptionContext, SandboxCaption } from './caption-parts.ts';
+import { isActiveWriter } from '../../../status/components/nodes.ts';
+import { laggingSegments } from '../../../status/components/segment-lag.ts';
+import { WRITE_EFFECTS } from '../../../wording/causes.ts';
+import type { Caption, CaptionContext } from './caption-parts.ts';
 
-export function gapsCaption(nodes: readonly string[], writeStatus: string): SandboxCaption {
+function gapsCaption(nodes: readonly string[], writeStatus: string): Caption {
   const caption = CATCHING_UP.caption({ nodes });
   return { ...caption, id: 'cluster.catching-up', detail: `${caption.detail} ${writeStatus}` };
 }
@@ -17,10 +29,7 @@ const nodesOf = ({ view }: CaptionContext, ids: readonly string[]): readonly str
   view.hosts.flatMap(({ id, segments }) => (segments.some((each) => ids.includes(each)) ? id : []));
 
 /** `writeStatus` is a sentence that says whether writes continue. */
-export function catchUpCaption(
-  context: CaptionContext,
-  writeStatus: string,
-): SandboxCaption | null {
+function catchUpCaption(context: CaptionContext, writeStatus: string): Caption | null {
   const { healing, group } = context;
   switch (healing?.kind) {
     case CATCHING_UP.stop:
@@ -41,17 +50,63 @@ export function catchUpCaption(
       return { ...caption, headline: `Gossip has filled the gap on ${node}.`, detail };
     }
     case WRITES_RESUME.stop:
-      return { ...WRITES_RESUME.caption(), id: 'cluster.writes-resume' };
+      return blocksWrites(context.diagnosis) ? null : WRITES_RESUME.caption();
     default:
       return null;
   }
 }
 
-/** Returns the caption for a recovered writer that has not accepted a write yet, or null. */
-export function reopenedCaption(context: CaptionContext): SandboxCaption | null {
-  const { view, healing, lostCommitCount } = context;
-  if (lostCommitCount > 0 || view.application?.problem) return null;
-  const id = currentWriter(view)?.id ?? view.endpoint.writer;
-  if (healing?.kind !== 'reconnecting') return null;
-  return { ...REOPENED.caption({ writer: id, isRestart: id === 'W' }), id: 'cluster.reopened' };
+function describeWrites(context: CaptionContext): string {
+  const { view, diagnosis } = context;
+  const holdUp = findHoldUp(diagnosis);
+  const awaitsQuorum = holdUp
+    ? holdUp.writes === 'wait' && ['no-quorum', 'catching-up'].includes(holdUp.kind)
+    : view.volume.blockingRecord || diagnosis.groups.some(({ lagging }) => lagging.length > 0);
+  return awaitsQuorum
+    ? AWAITS_QUORUM_TEXT
+    : (holdUpCaption(context)?.headline ?? sentence(WRITE_EFFECTS.commit));
+}
+
+function storagePhaseCaption(context: CaptionContext): Caption | null {
+  const { diagnosis, group, healing } = context;
+  const restarting = findCondition(diagnosis, 'nodes-restarting');
+  if (restarting)
+    return restartingCaption(restarting, `${describeWrites(context)} Playback skips the wait.`);
+  // Gossip cannot bring a node up to date unless a reachable peer is.
+  if (healing === null || !diagnosis.groups[group.id]?.servesReads) return null;
+  if (healing) return catchUpCaption(context, describeWrites(context));
+  const behind = laggingSegments(group).map(({ host }) => host);
+  return behind.length > 0 ? gapsCaption(behind, describeWrites(context)) : null;
+}
+
+function failoverPhaseCaption({ view, healing, diagnosis }: CaptionContext): Caption | null {
+  const [gravest] = diagnosis.conditions;
+  if (gravest?.kind === 'recovering' && !gravest.obstacle && healing?.kind === 'truncating')
+    return { ...LOG_END.caption({ writer: gravest.instance }), id: 'cluster.log-end' };
+  const successor =
+    gravest?.kind === 'no-writer' && gravest.failover === 'promotion' && gravest.successor;
+  if (!successor || healing?.kind !== 'detecting') return null;
+  return {
+    id: 'cluster.detecting',
+    headline: 'The writer’s heartbeats have stopped.',
+    detail: `The control plane waits a few seconds to be sure, then promotes ${successor}.`,
+    claim: { notDown: [successor], hasWriter: false },
+    subject: pointAt('no heartbeats', `machine:${view.endpoint.writer}`, `machine:${successor}`),
+  };
+}
+
+/** Returns null if the diagnosis has its own words for the phase, or something graver to report. */
+export function healingCaption(context: CaptionContext): Caption | null {
+  const { view, healing, diagnosis } = context;
+  if (diagnosis.conditions.some(isDataLoss)) return null;
+  const writer = view.instances.find(isActiveWriter)?.id;
+  if (!writer) return failoverPhaseCaption(context);
+  if (healing?.kind !== 'reconnecting') return storagePhaseCaption(context);
+  const hasOtherTrouble = diagnosis.conditions.some(
+    (each) =>
+      each.kind === 'application-failing' || (blocksWrites(each) && each.kind !== 'reconnecting'),
+  );
+  return hasOtherTrouble
+    ? null
+    : { ...REOPENED.caption({ writer, isRestart: writer === 'W' }), id: 'cluster.reopened' };
 }

@@ -1,4 +1,5 @@
 /** Chooses the phase that the player holds on screen, and the links that move the clock. */
+
 import { advanceHealingHistory } from '../../../analysis/history/healing-history.ts';
 import { REPAIR_LABEL } from '../../../app/run/repair-settings.ts';
 import type { PacedPhase, RunPlayer } from '../../../app/run/run-player.ts';
@@ -8,8 +9,8 @@ import { changesClusterStatus } from '../../../sim/aurora/narration/key-events.t
 import type { NoteType } from '../../../sim/aurora/notes/notes.ts';
 import { getControlPlane } from '../../../sim/aurora/view/view-actors.ts';
 import { type Micros, seconds } from '../../../sim/engine/time.ts';
+import { findCondition } from '../../../status/cluster/condition.ts';
 import { canRepair } from '../../../status/components/repair-outlook.ts';
-import { isBeyondRepair } from '../healing/beyond-repair.ts';
 import { currentPhase, type Phase } from '../healing/healing-phase.ts';
 import { isRepairWait } from '../healing/long-wait.ts';
 import type { SandboxState } from '../sandbox-state.ts';
@@ -110,7 +111,7 @@ export function skipLinks(
     const isPaced = player.paces({ key, needsRequest: key === 'simulating' });
     return isPaced ? [] : [['Skip the wait', () => player.requestSkip(request)]];
   }
-  if (isBeyondRepair(state.view, state.group)) return [];
+  if (findCondition(state.diagnosis, 'beyond-repair')) return [];
   // The link also leads to the reason why a node cannot be replaced, which a finished repair gives.
   const isOffered = canRepair(repair) || (repair.blocked.length > 0 && !aftermath?.repairs.length);
   if (!isOffered || waitContext.request === 'repair') return [];

@@ -11,9 +11,8 @@ import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
 import { endOfInstant, millis } from '../../../sim/engine/time.ts';
 import type { Claim } from '../../../text/caption.ts';
 import { findRunMismatches } from '../../questions/caption-claims/run-checks.testkit.ts';
-import type { TroubleCaptionId } from '../captions/caption-parts.ts';
 import { pictureOf as draw } from '../picture.testkit.ts';
-import { type ClusterCaptionId, sandboxCaption } from '../sandbox-caption.ts';
+import { sandboxCaption } from '../sandbox-caption.ts';
 import { SandboxPresenter } from '../sandbox-presenter.ts';
 import type { SandboxScreen } from '../sandbox-screen.ts';
 import { deriveSandboxState, type SandboxState } from '../sandbox-state.ts';
@@ -90,9 +89,6 @@ const namedAreUp: Check = ({ inState }, { up = [], gossipSent = {} }) =>
 const isOpen: Check = ({ writer }) => expect(writer).toMatch(/^Writer( R1)?$/);
 const isRecovering: Check = ({ writer }) => expect(writer).toMatch(/R1 recovering$/);
 
-/** These need a deployment, an idle cluster or finer samples. */
-type Unscripted = 'cluster.recovery-cut-off' | 'cluster.target-changed' | 'cluster.record-waits';
-
 const CHECKS: Readonly<Record<string, Check>> = {
   'cluster.healthy': (picture) => expect([picture.up, picture.writer]).toEqual([6, 'Writer']),
   'cluster.other-quorum': ({ unit }, { writeQuorum }) =>
@@ -145,9 +141,9 @@ const CHECKS: Readonly<Record<string, Check>> = {
   'cluster.promoting': isRecovering,
   'cluster.log-end': isRecovering,
   'cluster.promoted': ({ writer }) => expect(writer).toBe('Writer R1'),
-  'cluster.commit-lost': ({ writer }) => expect(writer).toBe('Writer R1'),
+  'cluster.commit-lost': ({ writer }) => expect(writer).toMatch(/^Writer R1/),
   'cluster.application-failing': hasQuorum,
-} satisfies Record<Exclude<ClusterCaptionId, Unscripted | TroubleCaptionId>, Check>;
+};
 
 function openRun(seed: number, config: Partial<ClusterConfig> = {}) {
   const { scenario } = createSixCopiesRun();
@@ -230,14 +226,13 @@ function* sampleStates(seed: number, script: Script, config?: Partial<ClusterCon
         ...sandboxState,
         run: player.run(),
         interventions: player.run().interventions,
-        lostCommitCount: tracker.lostCommitCount(),
       };
     }
   }
 }
 
 it('draws a picture that matches the caption in every state of the sandbox', () => {
-  const reached = new Set<ClusterCaptionId>();
+  const reached = new Set<string>();
   for (const seed of SEEDS)
     for (const [script, config] of scriptsFor(seed))
       for (const sandboxState of sampleStates(seed, script, config)) {
@@ -246,7 +241,7 @@ it('draws a picture that matches the caption in every state of the sandbox', () 
         reached.add(id);
         if (picture.unit === 'durable')
           expect(picture.acks, headline).toBeGreaterThanOrEqual(
-            sandboxState.quorumStatus.writeQuorum,
+            sandboxState.diagnosis.groups[0]!.writeQuorum,
           );
         expect.soft(findRunMismatches(claim, sandboxState), id).toEqual([]);
         CHECKS[id]?.(picture, claim);

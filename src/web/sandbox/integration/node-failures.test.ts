@@ -44,7 +44,6 @@ function claimOf(player: RunPlayer) {
   return sandboxCaption({
     ...state,
     interventions,
-    lostCommitCount: tracker.lostCommitCount(),
   }).claim;
 }
 

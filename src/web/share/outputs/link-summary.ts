@@ -20,7 +20,6 @@ function hasOwnCaption({ player }: PlayerHandle, { screen, ui }: RunRoute): bool
     isHome: !hasTools,
     isTouch: false,
     isInspecting: isOpened,
-    lostCommitCount: tracker.lostCommitCount(),
   });
   return keepsLiveCaption(live, isOpened);
 }

@@ -1,18 +1,11 @@
 import { expect, it } from 'vitest';
-import {
-  ACTION_PROVIDERS,
-  describeActWithTime,
-  timelineFlagText,
-} from '../../scenario/acts/acts.ts';
-import {
-  actAt,
-  idleConfig,
-  TestCluster,
-} from '../../sim/aurora/integration/test-cluster.testkit.ts';
-import type { Act } from '../../sim/aurora/intervention.ts';
-import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
-import type { ClusterView } from '../../sim/aurora/view/view.ts';
-import { describeClusterStatus } from './cluster-status.ts';
+import { ACTION_PROVIDERS, describeActWithTime, timelineFlagText } from '../scenario/acts/acts.ts';
+import { actAt, idleConfig, TestCluster } from '../sim/aurora/integration/test-cluster.testkit.ts';
+import type { Act } from '../sim/aurora/intervention.ts';
+import { buildClusterView } from '../sim/aurora/view/cluster-view.ts';
+import type { ClusterView } from '../sim/aurora/view/view.ts';
+import { diagnose } from '../status/cluster/diagnose.ts';
+import { remedyLabel } from './remedy.ts';
 
 const KILL = ['Kill', 'killed'] as const;
 const RESTART = ['Restart', 'restarted'] as const;
@@ -42,6 +35,7 @@ function verbOf(act: Act): readonly [command: string, past: string] | null {
 }
 
 const CONFIG = idleConfig();
+const NETWORK = new TestCluster(CONFIG).kernel.network;
 const viewAfter = (...acts: readonly Act[]): ClusterView =>
   buildClusterView(
     new TestCluster(
@@ -55,14 +49,14 @@ function offeredIn(view: ClusterView): readonly { act: Act; labels: readonly str
   const actions = ACTION_PROVIDERS.flatMap((offer) =>
     ['A1', 'W', 'A'].map((id) => offer.action(view, id)),
   );
-  const suggestion = describeClusterStatus(view, CONFIG.detection)?.action;
+  const suggestion = diagnose(view, NETWORK).remedy.action;
   return [
     ...actions.flatMap((action) =>
       action?.act
         ? [{ act: action.act, labels: [action.title, action.shortTitle ?? action.title] }]
         : [],
     ),
-    ...(suggestion ? [{ act: suggestion.act, labels: [suggestion.label] }] : []),
+    ...(suggestion ? [{ act: suggestion.act, labels: [remedyLabel(suggestion)] }] : []),
   ];
 }
 

@@ -1,0 +1,157 @@
+/** The captions of storage nodes that are out of service while writes continue. */
+import type { ClusterView } from '../../../sim/aurora/view/view.ts';
+import type { Condition } from '../../../status/cluster/condition.ts';
+import { type CopyCount, canQuorumsBeDisjoint } from '../../../status/cluster/group-copies.ts';
+import { formatNodesWithVerb } from '../../../status/components/node-names.ts';
+import {
+  claimStates,
+  currentWriter,
+  isDownOrDestroyed,
+  nodeStatus,
+} from '../../../status/components/nodes.ts';
+import { downZoneIds, hasRunningInstance, zoneStatus } from '../../../status/components/zones.ts';
+import type { Claim, Clause } from '../../../text/caption.ts';
+import { spellCount, spellNumber } from '../../../text/format.ts';
+import { partsOf } from '../../../text/subject.ts';
+import { describeCause, inGroups, WRITE_EFFECTS } from '../../../wording/causes.ts';
+import { WRITES_CONTINUE } from '../library/outage.ts';
+import {
+  type ConditionCaption,
+  causeAndEffect,
+  headlineOf,
+  pointAt,
+  sentence,
+} from './caption-parts.ts';
+
+type Counted = Condition<'degraded' | 'no-quorum'>;
+
+export const describeQuorumRule = ({ writeQuorum, copies, rule }: CopyCount): string =>
+  `The write quorum is ${writeQuorum} of ${copies}${rule === 'full-tail' ? ', or the three full copies' : ''}.`;
+
+export const describeNodesUp = (count: CopyCount): string =>
+  sentence(`${spellCount(count.left, 'node is', 'nodes are')} up${inGroups(count)}`);
+
+/** The picture may show another group, and nodes that run beyond a cut link. */
+export function claimCount(view: ClusterView, { count, writes }: Counted): Claim {
+  const { id, left, isWholeVolume } = count;
+  if (view.groups[id]?.healthy !== left)
+    return { groupHealth: { group: id, segments: { min: left } } };
+  return isWholeVolume
+    ? { liveSegments: left, canWrite: writes === 'commit', showsLiveAcksUpTo: left }
+    : { groupHealth: { group: id, segments: left } };
+}
+
+/** Returns the missing nodes that are running but partitioned, with a clause that names them. */
+export function findPartitioned(view: ClusterView, { missing }: CopyCount) {
+  const nodes = view.hosts.filter(
+    (node) => missing.includes(node.id) && nodeStatus(node).name === 'isolated',
+  );
+  const [first] = nodes;
+  if (!first) return null;
+  const ids = nodes.map(({ id }) => id);
+  const isZone =
+    nodes.every(({ az }) => az === first.az) &&
+    view.hosts.every(({ az, isolated }) => az !== first.az || isolated);
+  return {
+    ids,
+    clause: `${isZone ? `Availability Zone ${first.az} is` : formatNodesWithVerb(ids)} partitioned`,
+  };
+}
+
+/** Returns null unless a partition alone is to blame. */
+export function partitionCaption(view: ClusterView, condition: Counted): ConditionCaption | null {
+  const { count, writes } = condition;
+  const partitioned = findPartitioned(view, count);
+  if (partitioned?.ids.length !== count.missing.length) return null;
+  const effect = WRITE_EFFECTS[writes];
+  return {
+    id: 'cluster.partitioned',
+    ...causeAndEffect(partitioned.clause, effect),
+    detail: `The writer can reach ${spellCount(count.left, 'node')}${inGroups(count)}. ${describeQuorumRule(count)}`,
+    claim: { ...claimCount(view, condition), partitioned: partitioned.ids },
+    subject: pointAt(`partitioned: ${effect}`, ...partsOf('machine', partitioned.ids), 'count'),
+  };
+}
+
+/** The loss of one zone, and nothing else, is the failure that six copies are designed for. */
+function findOnlyDownZone(view: ClusterView): string | null {
+  const unhealthyZones = view.zones.filter((zone) => zoneStatus(view, zone).name !== 'healthy');
+  const [only] = downZoneIds(view);
+  return unhealthyZones.length === 1 && only && !hasRunningInstance(view, only) ? only : null;
+}
+
+/** Returns a sentence about the instances that a zone's outage took down, or null if it had none. */
+function describeZoneInstances(view: ClusterView, az: string): Clause | null {
+  const down = view.instances.filter((each) => each.az === az && isDownOrDestroyed(each));
+  const [[first], writer] = [down, currentWriter(view)];
+  if (!first) return null;
+  if (writer && writer.id !== 'W')
+    return {
+      text: `${writer.id} in AZ ${writer.az} is now the writer.`,
+      claim: { writer: writer.id },
+    };
+  const subject =
+    down.length > 1
+      ? `${spellNumber(down.length)} read replicas were`
+      : `read replica ${first.id} was`;
+  return { text: sentence(`${subject} also in AZ ${az}`), claim: claimStates(down) };
+}
+
+export function degradedCaption(
+  view: ClusterView,
+  condition: Condition<'degraded'>,
+): ConditionCaption {
+  const partition = partitionCaption(view, condition);
+  if (partition) return partition;
+  const { count } = condition;
+  const { left, copies, writeQuorum, missing } = count;
+  const step = WRITES_CONTINUE.caption({ ...count, failed: missing });
+  // The label stands at the failed nodes, because each write starts the count at “0 acks”.
+  const parts = [...new Set([...partsOf('machine', missing), ...step.subject.parts])];
+  const caption = {
+    id: step.id,
+    ...headlineOf(condition),
+    detail: describeQuorumRule(count),
+    claim: { ...claimCount(view, condition), ...(count.isWholeVolume && { writeQuorum }) },
+    subject: { ...step.subject, parts, label: `${missing.length} of ${copies} unavailable` },
+  };
+  if (left === writeQuorum && canQuorumsBeDisjoint(count))
+    return {
+      ...caption,
+      id: 'cluster.unsafe-quorum',
+      detail: 'The other nodes miss these writes.',
+    };
+  const zone = findOnlyDownZone(view);
+  if (zone) {
+    const instances = describeZoneInstances(view, zone);
+    return {
+      ...caption,
+      id: 'cluster.zone-down',
+      ...causeAndEffect(`Availability Zone ${zone} is down`, WRITE_EFFECTS.commit),
+      detail: `${describeNodesUp(count)} ${instances?.text ?? caption.detail}`,
+      claim: { ...caption.claim, zoneDown: zone, ...instances?.claim },
+    };
+  }
+  if (left > writeQuorum || count.rule === 'full-tail') return caption;
+  const [effect, writes] = count.isWholeVolume
+    ? ['just enough for a write quorum', 'write']
+    : ['just enough to write', 'write there'];
+  return {
+    ...caption,
+    id: 'cluster.bare-quorum',
+    ...headlineOf(condition, effect),
+    detail: `Every ${writes} now waits for the slowest of the ${spellNumber(left)}.`,
+    subject: { ...caption.subject, phrase: 'just enough' },
+  };
+}
+
+export const restartingCaption = (
+  condition: Condition<'nodes-restarting'>,
+  writeStatus: string,
+): ConditionCaption => ({
+  id: 'cluster.restarting',
+  headline: sentence(describeCause(condition)),
+  detail: writeStatus,
+  claim: { restartingNodes: condition.nodes },
+  subject: pointAt('restarting', ...partsOf('machine', condition.nodes)),
+});

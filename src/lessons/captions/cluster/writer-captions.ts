@@ -1,0 +1,187 @@
+/** The captions of a cluster without a writer, and of its other instances. */
+import type { ClusterView, InstanceView } from '../../../sim/aurora/view/view.ts';
+import type { Condition } from '../../../status/cluster/condition.ts';
+import {
+  claimStates,
+  findInstanceView,
+  isComingOnline,
+  isNodeReachable,
+  isNodeRestarting,
+  nodeStatus,
+  runningReplicas,
+} from '../../../status/components/nodes.ts';
+import { capitalize, spellCount } from '../../../text/format.ts';
+import { describeCause, WRITE_EFFECTS } from '../../../wording/causes.ts';
+import { TAKEOVER, WRITER_DOWN } from '../library/failover.ts';
+import {
+  type ConditionCaption,
+  causeAndEffect,
+  type Diagnosed,
+  joinSentences,
+  pointAt,
+  sentence,
+} from './caption-parts.ts';
+
+type NoWriter = Condition<'no-writer'>;
+
+export const controlPlaneCaption = (
+  result: string,
+  instance: string,
+  hasWriter = false,
+): ConditionCaption => ({
+  id: 'cluster.no-failover',
+  headline: sentence(`${result}: ${describeCause({ kind: 'control-plane-down', writes: 'wait' })}`),
+  detail: 'The control plane chooses the writer, and points clients at it.',
+  claim: { isControlPlaneUp: false, hasWriter },
+  subject: pointAt('no failover without it', 'service:control', `machine:${instance}`),
+});
+
+const replacingCaption = (view: ClusterView, condition: Condition): ConditionCaption => ({
+  id: 'cluster.replacing-writer',
+  headline: sentence(describeCause(condition)),
+  detail: 'The old writer can commit only until storage refuses its records.',
+  claim: { hasWriter: false },
+  subject: pointAt('being replaced', `machine:${view.endpoint.writer}`),
+});
+
+const takeoverCaption = (writer: string, isRestart: boolean): ConditionCaption => ({
+  ...TAKEOVER.caption({ writer, isRestart }),
+  id: isRestart ? 'cluster.writer-restarting' : 'cluster.promoting',
+});
+
+export function recoveryCaption(
+  view: ClusterView,
+  condition: Condition<'recovering'>,
+): ConditionCaption {
+  const { instance, isRestart, obstacle, writes } = condition;
+  if (writes !== 'wait') return replacingCaption(view, condition);
+  if (!obstacle) return takeoverCaption(instance, isRestart);
+  if (obstacle === 'control-plane') return controlPlaneCaption('no writer', instance);
+  const next = findInstanceView(view, view.control.failover?.target ?? null);
+  const sequel =
+    next && next.id !== instance
+      ? `${next.id} is being ${next.isNew ? 'created' : 'promoted'} to replace it.`
+      : 'After a timeout, the control plane tries another instance.';
+  const isPartitioned = obstacle === 'partition';
+  return {
+    id: 'cluster.recovery-cut-off',
+    headline: sentence(describeCause(condition)),
+    detail: isPartitioned ? 'A new writer must ask storage where the log ends.' : sequel,
+    claim: isPartitioned ? { partitioned: [instance] } : { recovering: instance },
+    subject: pointAt('cannot reach enough nodes', `machine:${instance}`),
+  };
+}
+
+function describeSuccession(
+  view: ClusterView,
+  { successor, zone, failover }: NoWriter,
+  data: string,
+): string {
+  const next = findInstanceView(view, successor);
+  if (!next)
+    return joinSentences(
+      data,
+      'No read replica is available for failover.',
+      failover === 'no-zone' && `No instance can be created in AZ ${view.control.recreationZone}.`,
+    );
+  if (isNodeRestarting(next)) return `${next.id} is starting and will become the writer.`;
+  return zone
+    ? `Its storage spans three AZs. Failover will promote ${next.id} in AZ ${next.az}.`
+    : `${data} Failover begins after a few missed heartbeats.`;
+}
+
+function writerAwayCaption({ view, diagnosis }: Diagnosed, condition: NoWriter): ConditionCaption {
+  const { writer, state, zone, successor } = condition;
+  const down = WRITER_DOWN.caption({ writer, zone });
+  const hasData = diagnosis.groups.every(({ servesReads }) => servesReads);
+  const instances = view.instances.filter(({ id }) => id === writer);
+  return {
+    id: 'cluster.writer-away',
+    headline: state === 'down' ? down.headline : sentence(describeCause(condition)),
+    detail: describeSuccession(
+      view,
+      condition,
+      hasData ? down.detail : 'No reachable node has the latest writes.',
+    ),
+    claim: {
+      hasWriter: false,
+      ...(state === 'partitioned' ? { partitioned: [writer] } : claimStates(instances)),
+      ...(zone && { zoneDown: zone }),
+      ...((hasData || view.groups.length === 1) && { hasCurrentSegment: hasData }),
+      ...(successor && { notDown: [successor] }),
+    },
+    subject:
+      state === 'partitioned'
+        ? { ...down.subject, label: 'running, but partitioned' }
+        : down.subject,
+  };
+}
+
+export function noWriterCaption(cluster: Diagnosed, condition: NoWriter): ConditionCaption {
+  const { view } = cluster;
+  const { writer, failover, successor, writes } = condition;
+  if (writes !== 'wait') return replacingCaption(view, condition);
+  switch (failover) {
+    case 'no-control-plane':
+      return controlPlaneCaption('no writer', writer);
+    case 'restart':
+      return takeoverCaption(writer, true);
+    case 'turned-off':
+      return {
+        id: 'cluster.no-failover',
+        headline: 'No writer: automatic failover is off.',
+        detail: 'In this run, writes wait until you restart or reconnect the writer, or fail over.',
+        claim: { hasWriter: false },
+        subject: pointAt('no automatic failover', `machine:${writer}`),
+      };
+    case 'successor-changed':
+      return {
+        id: 'cluster.target-changed',
+        headline: `${successor} is back and will become the writer.`,
+        detail: `It is ready sooner than ${view.control.failover?.target}, which is still being created.`,
+        claim: { notDown: successor ? [successor] : [], hasWriter: false },
+        subject: pointAt('will become the writer', `machine:${successor}`),
+      };
+    default:
+      return writerAwayCaption(cluster, condition);
+  }
+}
+
+export function patchCaption(condition: Condition<'patch'>): ConditionCaption {
+  const { writer, phase, sessions, held } = condition;
+  const details = {
+    waiting: `${spellCount(sessions, 'transaction is', 'transactions are')} still open.`,
+    'given up': 'End the open transactions, or reduce the load.',
+    restarting: `Sessions stay connected. ${sentence(`${spellCount(held, 'statement is', 'statements are')} waiting`)}`,
+    done: `${spellCount(sessions, 'session')} stayed connected.`,
+  };
+  return {
+    id: 'cluster.patching',
+    headline: sentence(describeCause(condition)),
+    detail: capitalize(details[phase]),
+    claim: phase === 'restarting' ? { unreachable: [writer] } : { writer },
+    subject: pointAt('sessions stay connected', `machine:${writer}`),
+  };
+}
+
+/** The caller checks that writes continue. */
+export function replicaCaption(view: ClusterView, replica: InstanceView): ConditionCaption {
+  const { id } = replica;
+  const caption = {
+    id: 'cluster.replica-away',
+    ...causeAndEffect(`read replica ${id} is ${nodeStatus(replica).label}`, WRITE_EFFECTS.commit),
+    detail: 'It copies no data, because it reads the same storage as the writer.',
+    claim: { ...claimStates([replica]), replica: id, canWrite: true },
+    subject: pointAt('not needed for a commit', `machine:${id}`, 'count', 'client'),
+  };
+  if (isComingOnline(replica)) return caption;
+  const hasOther = runningReplicas(view).some(isNodeReachable);
+  const failover = hasOther
+    ? 'and another replica is ready for failover'
+    : 'but no replica is ready for failover now';
+  return {
+    ...caption,
+    detail: `It is not part of the write quorum, ${failover}.`,
+    claim: { ...caption.claim, liveInstances: hasOther ? { min: 2 } : 1 },
+  };
+}

@@ -1,0 +1,90 @@
+/** Suggests the next click: the diagnosis's remedy, or the next fault to try. */
+import {
+  blocksWrites,
+  findCondition,
+  type RemedyAction,
+} from '../../../status/cluster/condition.ts';
+import {
+  suggestReconnect,
+  suggestRestartWithZone,
+} from '../../../status/cluster/suggested-actions.ts';
+import {
+  currentWriter,
+  findInstanceView,
+  isComingOnline,
+  isNodeReachable,
+  isUp,
+} from '../../../status/components/nodes.ts';
+import { formatList } from '../../../text/format.ts';
+import type { Caption, CaptionContext } from './caption-parts.ts';
+
+export const clickVerb = ({ isTouch }: CaptionContext): string => (isTouch ? 'Tap' : 'Click');
+
+/** Returns '' for an act that takes a menu. */
+function promptFor(context: CaptionContext, { act, target }: RemedyAction): string {
+  const isRestart = act.op === 'restore' || act.op === 'restore-zone';
+  if (!isRestart && act.op !== 'isolate' && act.op !== 'isolate-zone') return '';
+  const machine = target === currentWriter(context.view)?.id ? 'the writer' : target;
+  return `${clickVerb(context)} ${'az' in act ? `AZ ${target}` : machine} to ${isRestart ? 'restart' : 'reconnect'} it.`;
+}
+
+/** True if the restart of any failed node would add a copy to the groups that are worst off. */
+function doesAnyRestartHelp({ view, diagnosis }: CaptionContext): boolean {
+  const count = findCondition(diagnosis, 'no-quorum', 'degraded')?.count;
+  const failed = view.hosts.filter((node) => !isNodeReachable(node));
+  const copies = count?.isWholeVolume && count.destroyed.length === 0 ? count.missing : [];
+  const holders = failed.filter(({ segments }) => segments.length > 0);
+  return (
+    holders.length > 0 &&
+    holders.every(({ id, state, isolated }) => state === 'down' && !isolated && copies.includes(id))
+  );
+}
+
+function remedyPrompt(context: CaptionContext): string {
+  const { diagnosis } = context;
+  const { action } = diagnosis.remedy;
+  if (!action) return '';
+  const isAboutNodes = diagnosis.writes === 'commit' || findCondition(diagnosis, 'no-quorum');
+  const prompt = promptFor(context, action);
+  return prompt && isAboutNodes && doesAnyRestartHelp(context)
+    ? `${clickVerb(context)} a failed node to restart it.`
+    : prompt;
+}
+
+function replicaPrompt(context: CaptionContext, id: string | null): string {
+  const replica = findInstanceView(context.view, id);
+  if (!replica || isComingOnline(replica)) return '';
+  return promptFor(
+    context,
+    isUp(replica) ? suggestReconnect(replica.id) : suggestRestartWithZone(context.view, replica),
+  );
+}
+
+/** Leads to the commit that two disjoint quorums lose. */
+function swapPrompt({ diagnosis }: CaptionContext): string {
+  const count = findCondition(diagnosis, 'degraded')?.count;
+  if (!count || count.destroyed.length > 0) return '';
+  const up = count.nodes.filter((id) => !count.missing.includes(id));
+  return `Kill ${formatList(up)}. Restart ${formatList(count.missing)}. Then kill the writer.`;
+}
+
+export function nextPrompt(context: CaptionContext, { id, claim }: Caption): string {
+  switch (id) {
+    case 'cluster.nodes-down':
+      return 'Kill another.';
+    case 'cluster.bare-quorum':
+    case 'cluster.zone-down':
+      return 'Kill one more.';
+    case 'cluster.unsafe-quorum':
+      return swapPrompt(context);
+    case 'cluster.only-stale-nodes':
+      return 'Kill the writer.';
+    case 'cluster.replica-away':
+      return replicaPrompt(context, claim.replica ?? null);
+    case 'cluster.partitioned':
+    case 'cluster.node-back':
+      return remedyPrompt(context);
+    default:
+      return blocksWrites(context.diagnosis) ? remedyPrompt(context) : '';
+  }
+}

@@ -1,0 +1,109 @@
+/** The captions of a cluster with a writer and all of its copies: the welcome, and what has healed. */
+import { pointAt } from '../../../lessons/captions/cluster/caption-parts.ts';
+import type { ClusterView } from '../../../sim/aurora/view/view.ts';
+import { canQuorumsBeDisjoint, type GroupCopies } from '../../../status/cluster/group-copies.ts';
+import {
+  currentWriter,
+  isDownOrDestroyed,
+  runningReplicas,
+} from '../../../status/components/nodes.ts';
+import { FAILOVER_TIME_CAVEAT } from '../../../text/failover-time.ts';
+import { spellCount, spellNumber } from '../../../text/format.ts';
+import { isCrashOrIsolation } from '../timeline-marks.ts';
+import type { Caption, CaptionContext } from './caption-parts.ts';
+import { clickVerb } from './prompts.ts';
+
+function introCaption(context: CaptionContext, group: GroupCopies): Caption {
+  const { copies, writeQuorum, rule } = group;
+  const sends = `sends each redo record to ${spellCount(copies, 'storage node')}`;
+  const prompt = `${clickVerb(context)} any node to kill it.`;
+  if (writeQuorum !== 4 || copies !== 6)
+    return {
+      id: 'cluster.other-quorum',
+      headline: `What if the write quorum were ${writeQuorum} of ${copies}?`,
+      detail: `The writer ${sends} and commits after ${spellCount(writeQuorum, 'ack')}.`,
+      claim: { copies, writeQuorum },
+      prompt: canQuorumsBeDisjoint(group) ? `Kill any ${spellCount(writeQuorum, 'node')}.` : prompt,
+    };
+  if (context.breaksRules)
+    return {
+      id: 'cluster.broken-rule',
+      headline: 'This run breaks Aurora’s rules on purpose.',
+      detail: 'Its guarantees may not hold here.',
+      claim: {},
+      prompt,
+    };
+  const detail = context.isHome
+    ? 'Aurora sends each change to six storage nodes, and commits when four have it.'
+    : 'A record is one change. Four copies make it durable.';
+  return {
+    id: 'cluster.healthy',
+    headline: context.isHome
+      ? 'Write a word. Crash the database. Read it back.'
+      : `Aurora ${sends}.`,
+    detail:
+      rule === 'full-tail' ? `${detail} The three full copies alone are also a quorum.` : detail,
+    claim: { liveSegments: copies, writeQuorum },
+    prompt,
+  };
+}
+
+/** Explains a finished failover. Only a deployment, whose instances have sizes, simulates all of its delays. */
+export function describeFailover(view: ClusterView): string {
+  const writer = currentWriter(view);
+  return writer?.id.startsWith('R') && !writer.size
+    ? `No data was copied. ${FAILOVER_TIME_CAVEAT}`
+    : 'A failover copies no data, because the new writer uses the same storage.';
+}
+
+function promotedCaption(view: ClusterView, writer: string): Caption {
+  const down = view.instances.find((each) => each.role === 'replica' && isDownOrDestroyed(each));
+  return {
+    id: 'cluster.promoted',
+    headline: `${writer} is now the writer. No commit was lost.`,
+    detail: describeFailover(view),
+    claim: { writer, keepsCommits: true },
+    ...(down && {
+      subject: pointAt(
+        'new writer, nothing lost',
+        `machine:${writer}`,
+        'nodes',
+        'wires',
+        'messages:redo',
+        'messages:ack',
+      ),
+      prompt: `Restart ${down.id === 'W' ? 'the old writer' : down.id} as a read replica.`,
+    }),
+  };
+}
+
+export function quietCaption(context: CaptionContext): Caption {
+  const { view, diagnosis, interventions } = context;
+  const [act, writer] = [interventions.at(-1)?.act, currentWriter(view)?.id];
+  const isWhole = diagnosis.conditions.length === 0;
+  if (isWhole && act?.op === 'restore' && runningReplicas(view).some(({ id }) => id === act.target))
+    return {
+      id: 'cluster.replica-back',
+      headline: `${act.target} is back as a read replica.`,
+      detail: 'It copied no data, because it reads the same storage as the writer.',
+      claim: { replica: act.target, up: [act.target] },
+    };
+  if (writer && writer !== 'W') return promotedCaption(view, writer);
+  const group = diagnosis.groups[context.group.id];
+  if (!group) throw new Error('the picture shows a group that the volume does not have');
+  const hadFault = interventions.some(
+    ({ act }) =>
+      isCrashOrIsolation(act) &&
+      (!('target' in act) || group.nodes.some((id) => id === act.target)),
+  );
+  if (!hadFault) return introCaption(context, group);
+  return {
+    id: 'cluster.all-back',
+    headline:
+      view.groups.length > 1
+        ? `Every group has its ${spellNumber(group.copies)} copies again.`
+        : `All ${spellNumber(group.copies)} nodes are up again.`,
+    detail: 'They fetch any redo records they missed from their peers, by gossip.',
+    claim: { liveSegments: group.copies },
+  };
+}

@@ -69,12 +69,6 @@ export class CaptionBox {
     if (this.#detail.ariaLive !== politeness) this.#detail.ariaLive = politeness;
   }
 
-  /** A summary's figures count up during playback, so it is read aloud only when its ID changes. */
-  setTicking(id: string | null): void {
-    const politeness = id === this.#headline.dataset['caption'] ? 'off' : 'polite';
-    if (this.#headline.ariaLive !== politeness) this.#headline.ariaLive = politeness;
-  }
-
   /** Dims a caption, but not a line, while the next step is on its way. */
   setBusy(isBusy: boolean): void {
     if (isBusy !== this.#headline.hasAttribute('aria-busy'))
@@ -88,6 +82,7 @@ export class CaptionBox {
   render(
     { id, headline, detail, prompt = '', sql = '', subject }: Caption,
     links: readonly CaptionLink[],
+    isTicking = false,
   ): void {
     this.#links = links;
     const phrase = subject?.phrase;
@@ -98,6 +93,9 @@ export class CaptionBox {
     this.#renderedKey = key;
     const focused = this.root.querySelector(':focus');
     const markedTerms = new Set<CaptionTerm>();
+    // A summary's figures count up during playback, so it is read aloud only when its ID changes.
+    const politeness = isTicking && id === this.#headline.dataset['caption'] ? 'off' : 'polite';
+    if (this.#headline.ariaLive !== politeness) this.#headline.ariaLive = politeness;
     this.#headline.dataset['caption'] = id;
     this.#headline.toggleAttribute('data-line', id.startsWith('line.'));
     const mark = (text: string, precedingText?: string) =>

@@ -240,12 +240,11 @@ export class SandboxPage {
     }
     this.#renderQuorum(screen);
     this.captionBox.setAnnouncesDetail(screen.steps !== null);
-    const isTicking = screen.isSummary && this.playerHandle.player.isPlaying();
-    this.captionBox.setTicking(isTicking ? screen.caption.id : null);
     const links = captionLinks(screen, this, this.#shell);
     this.captionBox.render(
       tools?.captionFor(screen) ?? screen.caption,
       tools?.linksFor(links) ?? links,
+      screen.isSummary && this.playerHandle.player.isPlaying(),
     );
     this.#renderedTools = this.#tools;
     this.#renderedMs = performance.now();

@@ -104,7 +104,7 @@ function waiting(moment: QuestionMoment): QuestionCaption {
       keepsCommits: true,
     },
     headline: 'Three surviving copies are enough: no commit is lost.',
-    detail: `${quoteWord(word)} still waits, but ${quoteWord(overlap.word)} committed. Any three nodes include one of the four that acked it, as only two did not.`,
+    detail: `${quoteWord(word)} still waits, but ${quoteWord(overlap.word)} committed. Any three nodes include one of the four that acked it, because only two did not.`,
     subject: {
       parts: partsOf('record', acked),
       label: 'the four that acked',

@@ -69,3 +69,8 @@ export const capitalize = (text: string): string => text.charAt(0).toUpperCase()
 
 /** Keeps one unit and one decimal, for times that the reader compares. */
 export const formatUsAsMs = (us: number): string => `${(us / 1_000).toFixed(1)} ms`;
+
+const ORDINALS = ['first', 'second', 'third', 'fourth', 'fifth', 'sixth'] as const;
+
+/** Returns an ordinal as a word from "first" to "sixth", and in digits above that. */
+export const spellOrdinal = (rank: number): string => ORDINALS[rank - 1] ?? `${rank}th`;

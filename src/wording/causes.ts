@@ -4,8 +4,8 @@
  */
 import type { Condition, ConditionKind, WriteOutlook } from '../status/cluster/condition.ts';
 import type { CopyCount } from '../status/cluster/group-copies.ts';
-import { INJECTED_FAULT_LABELS } from '../status/components/injected-faults.ts';
 import { formatList, formatNumber, spellCount } from '../text/format.ts';
+import { INJECTED_FAULT_LABELS } from './faults.ts';
 
 export type Tense = 'present' | 'past';
 

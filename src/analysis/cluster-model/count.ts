@@ -2,7 +2,7 @@
 import type { GroupView, SegmentView } from '../../sim/aurora/view/view.ts';
 import { minQuorumSize, type Quorum, satisfiesQuorum } from '../../sim/aurora/volume/quorum.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
-import { findHeldBackLsn } from '../../status/components/blocking-record.ts';
+import { findHeldBackLsn } from '../../status/components/durable-lsn.ts';
 import { isDownOrDestroyed } from '../../status/components/nodes.ts';
 import { isDownOrPartitioned, segmentStatus } from '../../status/components/segments.ts';
 import type { Context } from './context.ts';

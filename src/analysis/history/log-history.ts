@@ -14,7 +14,7 @@ import type { Lsn, PageNo, TxnId } from '../../sim/database/ids.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import type { Mutable } from '../../sim/engine/mutable.ts';
 import type { Micros } from '../../sim/engine/time.ts';
-import type { MergedReplies } from '../../status/components/recovery-merge.ts';
+import type { MergedReplies } from '../../status/components/durable-lsn.ts';
 import { compareWithReplies } from './merged-replies.ts';
 
 /**

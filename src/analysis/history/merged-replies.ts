@@ -8,7 +8,7 @@ import { isKeptByRecovery, isRecordAnnulled } from '../../sim/aurora/view/record
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { LogRecord } from '../../sim/aurora/volume/record.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
-import type { MergedReplies } from '../../status/components/recovery-merge.ts';
+import type { MergedReplies } from '../../status/components/durable-lsn.ts';
 import type { RecoveryHistory } from './recovery-history.ts';
 
 /** Returns null unless one of the `kept` records is above the highest SCL that its group reported. */

@@ -2,9 +2,10 @@ import { formatSpokenClockTime } from '../../sim/aurora/narration/clock-text.ts'
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { WorkloadConfig } from '../../sim/database/workload.ts';
 import { knownVdl } from '../../status/components/durable-lsn.ts';
-import { findLeastHealthyGroup, groupStatusText } from '../../status/components/groups.ts';
+import { findLeastHealthyGroup } from '../../status/components/groups.ts';
 import { isActiveWriter } from '../../status/components/nodes.ts';
 import { formatCount, formatList } from '../../text/format.ts';
+import { groupStatusText } from '../../wording/group-status.ts';
 import type { PlayerState } from '../run/run-player.ts';
 import {
   describeReplicaLag,

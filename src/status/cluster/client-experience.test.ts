@@ -11,7 +11,7 @@ import {
   findStatusViolations,
 } from '../../verify/status-check/check-status.ts';
 import { statusScheduleOf } from '../../verify/status-check/status-schedule.ts';
-import { groupStatusText } from '../components/groups.ts';
+import { groupStatusText } from '../../wording/group-status.ts';
 import { StatusTestCluster } from './advice-fuzzer.testkit.ts';
 
 const base = SIX_COPIES_PRESET.config;

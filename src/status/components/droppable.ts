@@ -8,7 +8,3 @@ export function dropActFor(flight: FlightView): DropAct | null {
   if (kind === 'redo') return { op: 'drop-redo', target: flight.toHost, group, sentUs };
   return kind === 'ack' ? { op: 'drop-ack', target: flight.fromHost, group, sentUs } : null;
 }
-
-/** Returns a phrase such as "the ack from B2". */
-export const droppedMessageName = ({ op, target }: DropAct): string =>
-  op === 'drop-ack' ? `the ack from ${target}` : `the redo to ${target}`;

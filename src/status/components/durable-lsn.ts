@@ -1,5 +1,6 @@
 /** The one VDL that every part of the workbench shows, and the annulled LSNs that it skips. */
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
+import { lastWrittenGroupId } from './groups.ts';
 import { currentWriter, findRecoveringInstance, isUp } from './nodes.ts';
 
 /**
@@ -17,10 +18,16 @@ export function knownVdl(view: ClusterView): number | null {
 export const lastRecordUpTo = ({ volume }: ClusterView, lsn: number): number =>
   volume.ranges.reduceRight((at, { above, upTo }) => (at === upTo ? above : at), lsn);
 
-/** Explains the gap that the latest recovery left in the LSNs. Returns '' if there is none. */
-export function describeAnnulledLsns(view: ClusterView): string {
-  const range = view.volume.ranges.at(-1);
-  if (!range) return '';
-  const kept = lastRecordUpTo(view, range.upTo);
-  return `Recovery kept the log up to LSN ${kept}. It annulled ${kept + 1}–${range.upTo}, which an old writer might have used, so the VDL skips them.`;
+/** Returns the LSN of a group's record that holds back the VDL, once writes have moved to another group. */
+export const findHeldBackLsn = (view: ClusterView, groupId: number): number | null => {
+  const { blockingRecord } = view.volume;
+  const isHeldBack = blockingRecord?.group === groupId && groupId !== lastWrittenGroupId(view);
+  return isHeldBack ? blockingRecord.lsn : null;
+};
+
+export interface MergedReplies {
+  /** The highest SCL among the replies of the first protection group in which merging kept more. */
+  readonly highestScl: number;
+  /** That group's last record that recovery kept. */
+  readonly keptLsn: number;
 }

@@ -1,21 +1,5 @@
 import type { ClusterView, GroupView } from '../../sim/aurora/view/view.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
-import { isActiveWriter } from './nodes.ts';
-
-/**
- * Describes what a protection group's health means for writes. Even with a write quorum, writes
- * continue only if there is a writer.
- */
-export function groupStatusText(
-  view: ClusterView,
-  { readsOk, writesOk, health }: GroupView,
-): string {
-  if (!writesOk) return readsOk ? 'writes blocked' : 'writes blocked, data at risk';
-  const writer = view.instances.find(isActiveWriter);
-  if (!writer) return 'write quorum intact, no writer';
-  if (health !== 'writes continue') return 'writes blocked by a partition';
-  return writer.blockingLock ? 'write quorum intact, row locked' : health;
-}
 
 type GroupHealth = Pick<GroupView, 'readsOk' | 'writesOk' | 'healthy'>;
 

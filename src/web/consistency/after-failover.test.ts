@@ -10,7 +10,7 @@ import { describeClusterStatus } from '../../lessons/captions/cluster/cluster-st
 import { createSixCopiesRun } from '../../scenario/six-copies-run.ts';
 import { ORDERS_TABLE, sqlAct } from '../../sim/aurora/script-builders.ts';
 import { FIRST_CONSOLE_SESSION } from '../../sim/database/statements/connections.ts';
-import { describeAnnulledLsns } from '../../status/components/durable-lsn.ts';
+import { describeAnnulledLsns } from '../../wording/lsns.ts';
 import { durableLsnFact, volumeDetailFacts } from '../workbench/inspector/facts/volume-facts.ts';
 import { drawWorkbench } from '../workbench/stage/workbench-picture.testkit.ts';
 

@@ -5,7 +5,7 @@ import { CHAPTERS } from '../../lessons/chapters/chapters.ts';
 import { simulateChapter } from '../../lessons/chapters/model/simulate-chapter.ts';
 import { findPresetRun } from '../../scenario/preset-run.ts';
 import { endOfInstant } from '../../sim/engine/time.ts';
-import { findHeldBackLsn } from '../../status/components/blocking-record.ts';
+import { findHeldBackLsn } from '../../status/components/durable-lsn.ts';
 
 async function createWorkbench() {
   const { player, store } = (await createTestApp({ isSimpleView: false })).app;

@@ -9,11 +9,11 @@ import { expect, it } from 'vitest';
 import { clickActionFor } from '../../scenario/acts/click-action.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { ComponentStatus } from '../../status/components/component-status.ts';
-import { groupStatusText } from '../../status/components/groups.ts';
 import { findNodeOrInstance, isNodeReachable } from '../../status/components/nodes.ts';
 import { nodeStatusWithSegments, segmentStatus } from '../../status/components/segments.ts';
 import { serviceStatus } from '../../status/components/services.ts';
 import { findZoneView, zoneStatus } from '../../status/components/zones.ts';
+import { groupStatusText } from '../../wording/group-status.ts';
 import { type ClickOutcome, POWER_CONTROLS } from './power-controls.testkit.ts';
 import { STATUS_CASES } from './status-cases.testkit.ts';
 import {

@@ -1,6 +1,5 @@
 import type { ActorLocalEvent, SentMessage } from '../../../analysis/history/messages/message.ts';
-import { spellOrdinal } from '../../../status/components/ordinals.ts';
-import { capitalize, plural, spellCount, spellNumber } from '../../../text/format.ts';
+import { capitalize, plural, spellCount, spellNumber, spellOrdinal } from '../../../text/format.ts';
 import { formatShortDuration } from '../drawing/quantity-text.ts';
 import type { Micros } from '../drawing/view-types.ts';
 import { isRoutineMark } from './emphasis.ts';

@@ -2,7 +2,6 @@
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import type { Condition } from '../../../status/cluster/condition.ts';
 import { type CopyCount, canQuorumsBeDisjoint } from '../../../status/cluster/group-copies.ts';
-import { formatNodesWithVerb } from '../../../status/components/node-names.ts';
 import {
   claimStates,
   currentWriter,
@@ -12,6 +11,7 @@ import {
 import { downZoneIds, hasRunningInstance, zoneStatus } from '../../../status/components/zones.ts';
 import type { Claim, Clause } from '../../../text/caption.ts';
 import { spellCount, spellNumber } from '../../../text/format.ts';
+import { formatNodesWithVerb } from '../../../text/node-names.ts';
 import { partsOf } from '../../../text/subject.ts';
 import { describeCause, inGroups, WRITE_EFFECTS } from '../../../wording/causes.ts';
 import { WRITES_CONTINUE } from '../library/outage.ts';

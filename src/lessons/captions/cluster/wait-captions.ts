@@ -1,13 +1,10 @@
 /** The captions of writes that wait although the writer and enough storage nodes are up. */
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import type { Condition } from '../../../status/cluster/condition.ts';
-import {
-  describeBlockingRecord,
-  describeHeldVdl,
-} from '../../../status/components/blocking-record.ts';
 import { currentWriter } from '../../../status/components/nodes.ts';
 import { partsOf } from '../../../text/subject.ts';
 import { describeCause, WRITE_EFFECTS } from '../../../wording/causes.ts';
+import { describeBlockingRecord, describeHeldVdl } from '../../../wording/lsns.ts';
 import {
   type ConditionCaption,
   headlineOf,

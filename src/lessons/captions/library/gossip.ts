@@ -1,6 +1,7 @@
 /** A storage node fetches the records that it missed from a peer. */
-import { formatNodesWithVerb } from '../../../status/components/node-names.ts';
+
 import { capitalize, plural } from '../../../text/format.ts';
+import { formatNodesWithVerb } from '../../../text/node-names.ts';
 import { partsOf } from '../../../text/subject.ts';
 import { type Step, UNEXPLAINED } from './step.ts';
 

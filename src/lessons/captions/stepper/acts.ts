@@ -1,6 +1,5 @@
 import { type Act, isDropAct } from '../../../sim/aurora/intervention.ts';
 import type { ClusterView, HostView, InstanceView } from '../../../sim/aurora/view/view.ts';
-import { droppedMessageName } from '../../../status/components/droppable.ts';
 import {
   claimStates,
   findInstanceView,
@@ -12,6 +11,7 @@ import { findZoneView, zoneStatus } from '../../../status/components/zones.ts';
 import type { Clause } from '../../../text/caption.ts';
 import { capitalize } from '../../../text/format.ts';
 import { type PartId, partsOf, type Subject } from '../../../text/subject.ts';
+import { droppedMessageName } from '../../../wording/faults.ts';
 import { instanceDisplayName } from '../../../wording/remedy.ts';
 import type { StepCaption } from '../library/step.ts';
 import { claimDrop, droppedPart } from './latest-drop.ts';

@@ -17,10 +17,10 @@ import {
   isNodeReachable,
   isNodeRestarting,
 } from '../../../status/components/nodes.ts';
-import { describeMergedReplies } from '../../../status/components/recovery-merge.ts';
 import { findOutageZone } from '../../../status/components/zones.ts';
 import { PUBLISHED_FAILOVER } from '../../../text/failover-time.ts';
 import { capitalize, spellCount, spellNumber } from '../../../text/format.ts';
+import { describeMergedReplies } from '../../../wording/lsns.ts';
 import { holdUpCaption } from '../cluster/condition-caption.ts';
 import {
   describeRecoveryQuorums,

@@ -20,9 +20,9 @@ import type {
 import { getClient, type World } from '../../../sim/aurora/view/view-actors.ts';
 import { clientOfSession } from '../../../sim/database/statements/connections.ts';
 import type { Diagnosis } from '../../../status/cluster/condition.ts';
-import { formatNodesWithVerb } from '../../../status/components/node-names.ts';
 import { isNodeReachable, isNodeRestarting, nodeStatus } from '../../../status/components/nodes.ts';
 import { formatList } from '../../../text/format.ts';
+import { formatNodesWithVerb } from '../../../text/node-names.ts';
 
 export interface StepMoment<Request> {
   readonly request: Request;

@@ -11,8 +11,14 @@ import { type Act, isDropAct } from '../../../sim/aurora/intervention.ts';
 import { minQuorumSize } from '../../../sim/aurora/volume/quorum.ts';
 import { isConsoleSession } from '../../../sim/database/statements/connections.ts';
 import { blocksWrites } from '../../../status/cluster/condition.ts';
-import { spellOrdinal } from '../../../status/components/ordinals.ts';
-import { capitalize, formatList, plural, spellCount, spellNumber } from '../../../text/format.ts';
+import {
+  capitalize,
+  formatList,
+  plural,
+  spellCount,
+  spellNumber,
+  spellOrdinal,
+} from '../../../text/format.ts';
 import { holdUpCaption } from '../cluster/condition-caption.ts';
 import type { StepCaption } from '../library/step.ts';
 import { COMMITTED, IN_MEMORY, QUORUM, REDO_SENT, STORED } from '../library/write.ts';

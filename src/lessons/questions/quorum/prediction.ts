@@ -1,7 +1,7 @@
 import { groupQuorumStatus } from '../../../analysis/history/group-status.ts';
 import { minQuorumSize } from '../../../sim/aurora/volume/quorum.ts';
 import { millis } from '../../../sim/engine/time.ts';
-import { spellOrdinal } from '../../../status/components/ordinals.ts';
+import { spellOrdinal } from '../../../text/format.ts';
 import { failurePeriods, KILL_ORDER } from '../../kit/failure-periods.ts';
 import {
   commitsWithin,

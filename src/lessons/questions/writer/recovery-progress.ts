@@ -10,12 +10,12 @@ import type { SegmentView } from '../../../sim/aurora/view/view.ts';
 import { minQuorumSize } from '../../../sim/aurora/volume/quorum.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
+import type { MergedReplies } from '../../../status/components/durable-lsn.ts';
 import {
   currentWriter,
   findHostView,
   findRecoveringInstance,
 } from '../../../status/components/nodes.ts';
-import type { MergedReplies } from '../../../status/components/recovery-merge.ts';
 import type { QuestionMoment } from '../../kit/question.ts';
 
 /** What recovery has found out about the followed protection group. */

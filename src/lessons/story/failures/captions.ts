@@ -1,4 +1,3 @@
-import { formatNodesWithVerb } from '../../../status/components/node-names.ts';
 import {
   currentWriter,
   findRecoveringInstance,
@@ -7,6 +6,7 @@ import {
   runningReplicas,
 } from '../../../status/components/nodes.ts';
 import { capitalize, plural, spellCount } from '../../../text/format.ts';
+import { formatNodesWithVerb } from '../../../text/node-names.ts';
 import { partsOf } from '../../../text/subject.ts';
 import { quoteWord } from '../../../text/word.ts';
 import { GOSSIP_SENT } from '../../captions/library/gossip.ts';

@@ -7,7 +7,6 @@ import {
 } from '../../../lessons/captions/stepper/latest-drop.ts';
 import type { DropAct } from '../../../sim/aurora/intervention.ts';
 import { CONTROL_PLANE_ID } from '../../../sim/aurora/volume/topology.ts';
-import { droppedMessageName } from '../../../status/components/droppable.ts';
 import {
   currentWriter,
   findHostView,
@@ -16,6 +15,7 @@ import {
 import { formatList, spellCount } from '../../../text/format.ts';
 import { type PartId, partsOf } from '../../../text/subject.ts';
 import { describeCause } from '../../../wording/causes.ts';
+import { droppedMessageName } from '../../../wording/faults.ts';
 import {
   type ActOf,
   type Answer,

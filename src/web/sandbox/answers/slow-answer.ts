@@ -3,7 +3,6 @@ import type { GroupView } from '../../../sim/aurora/view/view.ts';
 import { minQuorumSize } from '../../../sim/aurora/volume/quorum.ts';
 import { isInstanceId } from '../../../sim/aurora/volume/topology.ts';
 import { fastMembers, findSlowedGroup } from '../../../status/cluster/reachability.ts';
-import { formatNodesWithVerb } from '../../../status/components/node-names.ts';
 import {
   currentWriter,
   findHostView,
@@ -11,6 +10,7 @@ import {
   isDownOrDestroyed,
 } from '../../../status/components/nodes.ts';
 import { plural, spellCount, spellNumber } from '../../../text/format.ts';
+import { formatNodesWithVerb } from '../../../text/node-names.ts';
 import { partsOf } from '../../../text/subject.ts';
 import {
   type ActOf,

@@ -14,9 +14,9 @@ import {
   findHoldUp,
   isDataLoss,
 } from '../../../status/cluster/condition.ts';
-import { formatNodesWithVerb } from '../../../status/components/node-names.ts';
 import { isActiveWriter } from '../../../status/components/nodes.ts';
 import { laggingSegments } from '../../../status/components/segment-lag.ts';
+import { formatNodesWithVerb } from '../../../text/node-names.ts';
 import { WRITE_EFFECTS } from '../../../wording/causes.ts';
 import type { Caption, CaptionContext } from './caption-parts.ts';
 

@@ -4,7 +4,6 @@ import type { Replay } from '../../../app/account/replay/replay.ts';
 import { type Stop, startsOf } from '../../../app/account/replay/stops.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { isInstanceId } from '../../../sim/aurora/volume/topology.ts';
-import { formatNodesWithVerb } from '../../../status/components/node-names.ts';
 import {
   claimStates,
   currentWriter,
@@ -13,6 +12,7 @@ import {
   isUp,
 } from '../../../status/components/nodes.ts';
 import { capitalize } from '../../../text/format.ts';
+import { formatNodesWithVerb } from '../../../text/node-names.ts';
 import { isAbout, partsOf } from '../../../text/subject.ts';
 import type { Caption } from '../sandbox-caption.ts';
 import type { ScreenContent, StepControls } from '../sandbox-screen.ts';

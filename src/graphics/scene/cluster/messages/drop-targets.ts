@@ -1,4 +1,5 @@
-import { dropActFor, droppedMessageName } from '../../../../status/components/droppable.ts';
+import { dropActFor } from '../../../../status/components/droppable.ts';
+import { droppedMessageName } from '../../../../wording/faults.ts';
 import type { Rect } from '../../drawing/display-list.ts';
 import { insetRect, rect } from '../../drawing/geometry.ts';
 import type { ClusterTarget } from '../display.ts';

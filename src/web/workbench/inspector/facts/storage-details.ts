@@ -7,7 +7,6 @@ import {
 } from '../../../../app/selectors/segments.ts';
 import type { ClusterView, GroupView, SegmentView } from '../../../../sim/aurora/view/view.ts';
 import type { QuorumSlotView } from '../../../../sim/aurora/volume/control-views.ts';
-import { groupStatusText } from '../../../../status/components/groups.ts';
 import { findHostView, isDownOrDestroyed, isUp } from '../../../../status/components/nodes.ts';
 import {
   nodeStatusWithSegments,
@@ -16,6 +15,7 @@ import {
 } from '../../../../status/components/segments.ts';
 import { findZoneView, hostsInZone, zoneStatus } from '../../../../status/components/zones.ts';
 import { formatCount, formatNumber } from '../../../../text/format.ts';
+import { groupStatusText } from '../../../../wording/group-status.ts';
 import { formatLsn } from '../../../kit/format.ts';
 import type { EntityDetails, FactTable, InspectorFact, OptionalFact } from './fact.ts';
 import { truncationFact } from './volume-facts.ts';

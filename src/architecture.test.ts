@@ -141,7 +141,11 @@ const layers: Readonly<Record<string, Layer>> = {
   },
   verify: { imports: model },
   // The single source of component status (nodes, segments, instances) for all screens.
-  'status/components': { imports: [], types: ['sim/aurora'] },
+  'status/components': {
+    imports: [],
+    types: ['sim/aurora'],
+    files: ['sim/aurora/volume/quorum.ts'],
+  },
   // The single source of cluster status, such as what the cluster is waiting for.
   'status/cluster': {
     imports: ['status/components'],

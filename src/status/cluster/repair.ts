@@ -1,34 +1,13 @@
 import type { ClusterView, GroupView, SegmentView } from '../../sim/aurora/view/view.ts';
 import { countIssuedLsns } from '../components/issued-lsns.ts';
-import { findHostView, isNodeReachable, isUp } from '../components/nodes.ts';
+import { groupRepairs } from '../components/repair-outlook.ts';
 import type { RemedyAction } from './condition.ts';
 import { isSegmentDataIntact } from './reachability.ts';
 
-/**
- * True if the segment's zone has a running storage node that hosts no segment of this group and so
- * could host a replacement.
- */
-const hasSpareHost = (
-  { hosts }: ClusterView,
-  { segments }: GroupView,
-  { az }: SegmentView,
-): boolean =>
-  hosts.some(
-    (host) => host.az === az && isUp(host) && !segments.some((segment) => segment.host === host.id),
-  );
-
-/**
- * Returns the group's segments whose data is lost, that are not already being replaced, and for
- * which a spare storage node exists.
- */
+/** Returns the group's segments whose data is lost, and whose replacement could start and finish. */
 export const replaceableSegments = (view: ClusterView, group: GroupView): readonly SegmentView[] =>
-  group.segments.filter(
-    (segment) =>
-      !isSegmentDataIntact(view, segment) &&
-      group.places.some(
-        ({ segment: id, struck, replacement }) => id === segment.id && !struck && !replacement,
-      ) &&
-      hasSpareHost(view, group, segment),
+  groupRepairs(view, group).flatMap(({ segment, replacement, obstacle }) =>
+    replacement || obstacle || isSegmentDataIntact(view, segment) ? [] : segment,
   );
 
 export const suggestSegmentReplacement = ({ id, host }: SegmentView): RemedyAction => ({
@@ -38,15 +17,13 @@ export const suggestSegmentReplacement = ({ id, host }: SegmentView): RemedyActi
 
 /**
  * Returns the progress of the group's most advanced repair, in percent, or null if there is none.
- * Repairs on unreachable or partitioned nodes are ignored.
+ * Repairs that cannot finish, or whose node is partitioned, are ignored.
  */
-export function repairProgressPercent(view: ClusterView, { places }: GroupView): number | null {
+export function repairProgressPercent(view: ClusterView, group: GroupView): number | null {
   const partitionedIds = [...view.hosts, ...view.instances].flatMap(({ cutFrom }) => cutFrom);
-  const percents = places.flatMap(({ replacement }) => {
-    const node = findHostView(view, replacement?.host ?? null);
-    const isReachable = node && isNodeReachable(node) && !partitionedIds.includes(node.id);
-    return replacement && isReachable ? [replacement.percent] : [];
-  });
+  const percents = groupRepairs(view, group).flatMap(({ copy, obstacle }) =>
+    copy && !obstacle && !partitionedIds.includes(copy.host) ? copy.percent : [],
+  );
   return percents.length > 0 ? Math.max(...percents) : null;
 }
 

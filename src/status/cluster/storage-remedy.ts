@@ -31,7 +31,7 @@ function isSelfHealing(view: ClusterView): boolean {
     (isNodeRestarting(each) || (each.state === 'attaching' && reachesWriter(each)));
   return (
     instances.some(isComingUp) ||
-    groups.some((group) => group.readsOk && repairProgressPercent(view, group) !== null)
+    groups.some((group) => repairProgressPercent(view, group) !== null)
   );
 }
 
@@ -45,8 +45,7 @@ function restartOrRepair({ id }: GroupCopies, { view, detectsFailures }: RemedyC
   const group = view.groups[id];
   const action = suggestSegmentRestore(view, connectedWriter(view));
   const isAutomatic = isSelfHealing(view);
-  // Replacing a segment requires a read quorum.
-  if (action || isAutomatic || !group?.readsOk) return { action, isAutomatic };
+  if (action || isAutomatic || !group) return { action, isAutomatic };
   const [lost] = replaceableSegments(view, group);
   if (!lost && repairProgressPercent(view, group) === null) return { action, isAutomatic };
   if (!isControlPlaneUp(view)) return { action: RESTART_CONTROL_PLANE_ACTION, isAutomatic };

@@ -1,7 +1,9 @@
 /** Predicts what the control plane does about failed storage nodes if it is only given time. */
 import type { ClusterView, GroupView, SegmentView } from '../../sim/aurora/view/view.ts';
+import type { ReplacementView } from '../../sim/aurora/volume/control-views.ts';
 import { satisfiesQuorum } from '../../sim/aurora/volume/quorum.ts';
 import { findHostView, isActiveWriter, isNodeReachable, isNodeRestarting } from './nodes.ts';
+import { canGroupServeReads } from './segment-lag.ts';
 import { isControlPlaneUp } from './services.ts';
 
 /** The settings that decide whether a failure is noticed. A view does not have them. */
@@ -58,7 +60,6 @@ function mayHaveUnseenCommits(view: ClusterView, { write, segments, places }: Gr
 }
 
 function findGroupObstacle(view: ClusterView, group: GroupView): RepairObstacle | null {
-  if (!isControlPlaneUp(view)) return { kind: 'no-control-plane' };
   if (!group.readsOk) return { kind: 'no-read-quorum' };
   return mayHaveUnseenCommits(view, group) ? { kind: 'unseen-commits' } : null;
 }
@@ -86,30 +87,52 @@ function findDetectionObstacle(
   return isReported || hasWrites || scl < group.tail ? null : { kind: 'unnoticed' };
 }
 
-/** Returns the members that have failed, or that a running spare is replacing. */
-const membersToReplace = (view: ClusterView) =>
-  view.groups.flatMap((group) =>
-    group.places.flatMap(({ struck, replacement }, slot) => {
-      const segment = group.segments[slot];
-      const spare = replacement && findHostView(view, replacement.host);
-      const copy = spare && isNodeReachable(spare) ? replacement : null;
-      return segment && !struck && (copy || hasFailed(view, segment))
-        ? { group, segment, copy }
-        : [];
-    }),
-  );
+/** Once the members have reported, a copy needs only one node to copy from. */
+const canFinish = (view: ClusterView, group: GroupView, copy: ReplacementView): boolean =>
+  !copy.awaitsReports && canGroupServeReads(view, group);
+
+/**
+ * Returns the members that have failed, or that a running spare is replacing, each with the obstacle
+ * that storage itself presents.
+ */
+export const groupRepairs = (view: ClusterView, group: GroupView) =>
+  group.places.flatMap(({ struck, replacement }, slot) => {
+    const segment = group.segments[slot];
+    const spare = replacement && findHostView(view, replacement.host);
+    const copy = spare && isNodeReachable(spare) ? replacement : null;
+    if (!segment || struck || !(copy || hasFailed(view, segment))) return [];
+    return {
+      group,
+      segment,
+      replacement,
+      copy,
+      obstacle: findStorageObstacle(view, group, segment, copy),
+    };
+  });
+
+function findStorageObstacle(
+  view: ClusterView,
+  group: GroupView,
+  segment: SegmentView,
+  copy: ReplacementView | null,
+): RepairObstacle | null {
+  if (copy) return canFinish(view, group, copy) ? null : findGroupObstacle(view, group);
+  return findGroupObstacle(view, group) ?? findSpareObstacle(view, group, segment);
+}
 
 /** Without `settings`, every failure counts as noticed. */
 export function repairOutlook(view: ClusterView, settings?: RepairSettings): RepairOutlook {
   const copying: RepairOutlook['copying'][number][] = [];
   const waiting = new Set<string>();
   const blocked = new Map<string, BlockedRepair>();
-  const findStartObstacle = (group: GroupView, segment: SegmentView) =>
-    findSpareObstacle(view, group, segment) ??
-    (settings && findDetectionObstacle(view, group, segment, settings));
-  for (const { group, segment, copy } of membersToReplace(view)) {
+  const outage = isControlPlaneUp(view) ? null : ({ kind: 'no-control-plane' } as const);
+  for (const repair of view.groups.flatMap((group) => groupRepairs(view, group))) {
+    const { group, segment, copy } = repair;
     const node = segment.host;
-    const obstacle = findGroupObstacle(view, group) ?? (!copy && findStartObstacle(group, segment));
+    const obstacle =
+      outage ??
+      repair.obstacle ??
+      (!copy && settings && findDetectionObstacle(view, group, segment, settings));
     if (obstacle) blocked.set(node, { node, obstacle, hasBegun: copy !== null });
     else if (copy) copying.push({ from: node, to: copy.host, doneAtUs: copy.doneAtUs ?? 0 });
     else waiting.add(node);

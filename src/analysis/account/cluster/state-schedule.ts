@@ -107,6 +107,8 @@ export class StateSchedule {
 function mayChange(note: AuroraNote, state: ClusterState): boolean {
   switch (note.type) {
     case 'failover':
+    case 'membership':
+    case 'membership-recorded':
     case 'hydrated':
     case 'geometry-learnt':
     case 'write-quorum-regained':

@@ -1,14 +1,9 @@
 import type { Micros } from '../../engine/time.ts';
-import { currentMembership, type GroupRepairWork } from '../control/repair-state.ts';
+import { findRepairWork, type GroupRepairWork } from '../control/repair-state.ts';
 import type { Segment } from '../storage/segment.ts';
 import { hydrationPercent } from '../storage/segment-hydrate.ts';
 import type { ControlPlaneView, QuorumSlotView, ReplacementView } from '../volume/control-views.ts';
-import {
-  findSlotAssignment,
-  type Membership,
-  type Replacement,
-  type SlotAssignment,
-} from '../volume/membership.ts';
+import type { Membership, Replacement, SlotAssignment } from '../volume/membership.ts';
 import { parseSegmentId, type SegmentId } from '../volume/topology.ts';
 import type { SegmentView } from './view.ts';
 import { type ActorState, getControlPlane, getSegment, type World } from './view-actors.ts';
@@ -36,16 +31,14 @@ function replacementView(world: World, { segment: id, hydrated }: Replacement): 
   const { context } = getSegment(world, id);
   const nowUs = world.position.timeUs;
   const percent = hydrationPercent(context, nowUs);
-  const recorded = currentMembership(getControlPlane(world).context.repair, context.group);
+  const work = findRepairWork(getControlPlane(world).context.repair, context.group);
   return {
     member: parseSegmentId(id).member,
     segment: id,
     host: context.host,
     percent: percent ?? (hydrated || context.scl > 0 ? 100 : 0),
     hydrated,
-    ...(findSlotAssignment(recorded, id)?.replacement?.joinedAt === null && {
-      awaitsReports: true,
-    }),
+    ...(work?.priorMembership && { awaitsReports: true }),
     doneAtUs: hydrationEndUs(context, nowUs),
     source: context.hydration?.sources[0] ?? null,
   };

@@ -77,7 +77,7 @@ export interface ReplacementView {
   /** The percentage (0–100) of the nominal 10 GB copied so far. */
   readonly percent: number;
   readonly hydrated: boolean;
-  /** Present until enough members have reported to fix the LSN that the segment must reach. */
+  /** Present while the group's membership change waits for enough members to report their SCL. */
   readonly awaitsReports?: true;
   /** The estimated time at which copying will finish, or null if there is no estimate. */
   readonly doneAtUs: Micros | null;

@@ -100,6 +100,19 @@ it('follows a seek, and forgets the commits of a future that an action replaced'
   expect(lostCount()).toBe(1);
 });
 
+it('agrees with the account after a fork far into a busy run', () => {
+  const { player, lostCount } = openAt(createSixCopiesRun(), END_MS);
+  expect(lostCount()).toBe(0);
+  player.seek(endOfInstant(millis(1_500)));
+  expect(lostCount()).toBe(0);
+  expect(player.count()).toBeGreaterThan(2_048);
+  for (const target of NODES) player.intervene({ op: 'lose', target });
+  for (const at of [END_MS, 1_600].map(millis).map(endOfInstant)) {
+    player.seek(at);
+    expect(lostCount()).toBe(computeAccount(player.run(), at).outcomes.committed);
+  }
+});
+
 /** Returns the time at which the writer acknowledges each commit. */
 function commitTimesMs(run: Run): readonly number[] {
   const times: number[] = [];

@@ -112,8 +112,9 @@ export function skipLinks(
     return isPaced ? [] : [['Skip the wait', () => player.requestSkip(request)]];
   }
   if (findCondition(state.diagnosis, 'beyond-repair')) return [];
-  // The link also leads to the reason why a node cannot be replaced, which a finished repair gives.
-  const isOffered = canRepair(repair) || (repair.blocked.length > 0 && !aftermath?.repairs.length);
+  // The link also leads to the reason why a node cannot be replaced, unless the caption has it.
+  const isExplained = aftermath?.repairs.length || repair.blocked.some(({ hasBegun }) => hasBegun);
+  const isOffered = canRepair(repair) || (repair.blocked.length > 0 && !isExplained);
   if (!isOffered || waitContext.request === 'repair') return [];
   return [[REPAIR_LABEL, () => player.requestSkip('repair')]];
 }

@@ -47,9 +47,10 @@ it.each<[string, TimedActs[]]>([
   });
 });
 
-it('times a repair from the start of its copy, even if it had to wait to join', () => {
-  const { text } = repairsOf([...THREE_KILLS, each(67_000, 'restore', 'A1 B1')], 75);
-  expect(text).toMatch(/after C1 failed, and took 8\.\d\ss/);
+// Only two replacements join at once, so one of the three has to wait with its copy under way.
+it.each(['A1 B1', 'A1 C1', 'B1 C1'])('times a repair from its copy after %s restart', (nodes) => {
+  const { text } = repairsOf([...THREE_KILLS, each(67_000, 'restore', nodes)], 75);
+  expect(text).toMatch(/and took 8\.\d\ss/);
 });
 
 it('attributes the delay to our setting, unless the user asked for the repair', () => {

@@ -5,7 +5,7 @@ import { capitalize } from '../text/format.ts';
 /** Goes with every figure that includes the wait before a repair. */
 export const DETECTION_CAVEAT = 'the detection delay is our setting, not AWS’s';
 
-export function describeObstacle(obstacle: RepairObstacle): string {
+function describeObstacle(obstacle: RepairObstacle): string {
   switch (obstacle.kind) {
     case 'no-control-plane':
       return 'the control plane, which replaces nodes, is down';

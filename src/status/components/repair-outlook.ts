@@ -18,7 +18,7 @@ export type RepairObstacle =
   | { readonly kind: 'zone-unavailable' | 'no-spare'; readonly az: string }
   | { readonly kind: 'detection-off' | 'unnoticed' };
 
-export interface BlockedRepair {
+interface BlockedRepair {
   readonly node: string;
   readonly obstacle: RepairObstacle;
   /** True if a spare has already started to copy. */

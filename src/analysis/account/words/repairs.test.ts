@@ -48,9 +48,13 @@ it.each<[string, TimedActs[]]>([
 });
 
 // Only two replacements join at once, so one of the three has to wait with its copy under way.
-it.each(['A1 B1', 'A1 C1', 'B1 C1'])('times a repair from its copy after %s restart', (nodes) => {
-  const { text } = repairsOf([...THREE_KILLS, each(67_000, 'restore', nodes)], 75);
-  expect(text).toMatch(/and took 8\.\d\ss/);
+it.each([
+  ['A1 B1', /and took 8\.\d\ss/],
+  ['A1 C1', /and took 8\.\d\ss/],
+  // Here the control plane drops the waiting copy, and makes another.
+  ['B1 C1', /and took 15\ss/],
+])('times a repair from its first copy after %s restart', (nodes, span) => {
+  expect(repairsOf([...THREE_KILLS, each(67_000, 'restore', nodes)], 76).text).toMatch(span);
 });
 
 it('attributes the delay to our setting, unless the user asked for the repair', () => {

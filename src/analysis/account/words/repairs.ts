@@ -123,7 +123,7 @@ function wasDetected({ first, failure }: Repair, { history }: Facts): boolean {
 }
 
 function describeBatch(batch: Batch, facts: Facts) {
-  const [{ first, failure, finished }] = batch;
+  const [{ first, failure }] = batch;
   const nodes = listNodes(batch.map((each) => each.first.subject));
   const spares = listNodes(batch.flatMap(sparesOf));
   const last = greatest(batch, endOf)?.finished.at(-1);
@@ -142,7 +142,10 @@ function describeBatch(batch: Batch, facts: Facts) {
       label: `replacing ${nodes}`,
       ...consequenceOf(delay, caveat, describeProgress(batch, nodes, facts)),
     };
-  const [span, copies] = [spanBetween(first.at, last.at), finished.length > 1 ? 'copies' : 'copy'];
+  const [span, copies] = [
+    spanBetween(first.at, last.at),
+    sparesOf(batch[0]).length > 1 ? 'copies' : 'copy',
+  ];
   return {
     ...shared,
     at: last.at,

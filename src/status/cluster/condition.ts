@@ -1,6 +1,7 @@
 /** The types of a diagnosis. They are plain data, and `wording` has their words. */
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterView, InstanceView } from '../../sim/aurora/view/view.ts';
+import type { Az } from '../../sim/aurora/volume/topology.ts';
 import type { CopyCount, GroupCopies } from './group-copies.ts';
 
 /**
@@ -42,7 +43,7 @@ interface ConditionFields {
     writer: string;
     state: 'down' | 'partitioned' | 'restarting' | 'replaced';
     /** Set if the writer's whole zone is down. */
-    zone: string | null;
+    zone: Az | null;
     failover: Failover;
     successor: string | null;
   };

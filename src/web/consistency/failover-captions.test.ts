@@ -46,11 +46,11 @@ it('describes a writer that is recreated in its own zone', () => {
   expect(textsAt([21_000, 30_000, 160_000], 1, acts)).toMatchInlineSnapshot(`
     [
       "21000: cluster.writer-away",
-      "21000: status.no-writer",
+      "21000: cluster.writer-away",
       "30000: cluster.writer-away W3",
-      "30000: status.writer-starting W3",
+      "30000: cluster.writer-away W3",
       "160000: cluster.zone-down W3",
-      "160000: status.degraded W3",
+      "160000: cluster.zone-down W3",
     ]
   `);
 });
@@ -64,11 +64,11 @@ it('describes a live instance that replaces one being created', () => {
   expect(textsAt([20_050, 21_000, 30_000], 1, acts)).toMatchInlineSnapshot(`
     [
       "20050: cluster.target-changed R1 W3",
-      "20050: status.target-changed R1 W3",
+      "20050: cluster.target-changed R1 W3",
       "21000: cluster.target-changed R1 W3",
-      "21000: status.target-changed R1 W3",
+      "21000: cluster.target-changed R1 W3",
       "30000: cluster.promoted R1",
-      "30000: status.instance-starting W3",
+      "30000: cluster.replica-away",
     ]
   `);
 });
@@ -84,11 +84,11 @@ it('describes a recovery that gives way to the next candidate', () => {
   ]).toMatchInlineSnapshot(`
     [
       "10000: cluster.recovery-cut-off R1",
-      "10000: status.recovery-cut-off R1",
+      "10000: cluster.recovery-cut-off R1",
       "20000: cluster.promoted R2",
-      "20000: healthy",
+      "20000: cluster.replica-away",
       "20000: cluster.recovery-cut-off R1 W2",
-      "20000: status.recovery-cut-off R1 W2",
+      "20000: cluster.recovery-cut-off R1 W2",
     ]
   `);
 });

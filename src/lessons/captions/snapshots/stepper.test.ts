@@ -8,8 +8,8 @@ const SITUATIONS = readFileSync(new URL('situations.txt', import.meta.url), 'utf
   .split('\n')
   .filter((line) => /^\w/.test(line));
 
-/** A caption removes this from the status that it quotes. */
-const NOT_SHOWN = ['No writer: '];
+/** This is the message of an internal error. */
+const NOT_SHOWN = ['the diagnosis lacks protection group '];
 
 it('words every situation as on record, and has a situation for every wording', async () => {
   const lines = ['A caption that an earlier situation has shown is listed by its headline alone.'];

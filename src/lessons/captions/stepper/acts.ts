@@ -97,10 +97,7 @@ export function withActResult(
   const isListed =
     listsNodes && group.segments.some(({ host }) => act && 'target' in act && host === act.target);
   if (!act || (isListed && !isDropAct(act))) return caption;
-  const result = describeActResult(moment, act);
-  return caption.detail.replace('Availability Zone', 'AZ').startsWith(result)
-    ? caption
-    : { ...caption, detail: `${result}. ${caption.detail}` };
+  return { ...caption, detail: afterActResult(moment, caption.detail) };
 }
 
 function partsOfAct(act: Act): readonly PartId[] {

@@ -36,6 +36,13 @@ function waitingCaption({ request: { write, change }, group }: CoalescingMoment)
       };
 }
 
+function isActOnHolder(moment: CoalescingMoment): boolean {
+  const { act } = moment;
+  return segmentsHoldingLog(moment).some(
+    ({ host }) => act && 'target' in act && host === act.target,
+  );
+}
+
 /** Says which failed nodes the record is kept for, or returns null if there are none. */
 function describeHold(moment: CoalescingMoment): Clause | null {
   const segments = segmentsHoldingLog(moment);
@@ -125,7 +132,7 @@ export function coalescingCaption(moment: CoalescingMoment): StepCaption {
       claim: hold.claim,
       subject: stuckSubject(moment, 'logs', 'logs: kept for a failed node'),
     };
-    return withActResult(moment, caption, false);
+    return withActResult(moment, caption, isActOnHolder(moment));
   }
   const caption = stageCaption(moment);
   return act

@@ -9,14 +9,8 @@ import {
   writeOutcome,
 } from '../../../analysis/history/write-lifecycle.ts';
 import { type Act, isDropAct } from '../../../sim/aurora/intervention.ts';
-import { minQuorumSize } from '../../../sim/aurora/volume/quorum.ts';
-import { findFailoverTarget } from '../../../status/cluster/failover-target.ts';
-import {
-  findInstanceView,
-  findPreferredInstance,
-  isNodeReachable,
-  isNodeRestarting,
-} from '../../../status/components/nodes.ts';
+import { findCondition } from '../../../status/cluster/condition.ts';
+import { findInstanceView, isNodeReachable } from '../../../status/components/nodes.ts';
 import { findOutageZone } from '../../../status/components/zones.ts';
 import { PUBLISHED_FAILOVER } from '../../../text/failover-time.ts';
 import { capitalize, spellCount, spellNumber } from '../../../text/format.ts';
@@ -40,7 +34,7 @@ import {
   withActResult,
 } from './acts.ts';
 import { describeReplies } from './loss-captions.ts';
-import { hasCutLinks, hasNoWriter } from './remedy.ts';
+import { copiesOf, countUsableCopies, hasNoWriter, isCutOff, isHoldUp } from './obstacles.ts';
 import { describeHosts, failedHosts, type WriteMoment } from './step-moment.ts';
 import { describeUnchanged, nameChange, wordOf } from './value-text.ts';
 import { isReadersWrite } from './word-acts.ts';
@@ -94,14 +88,14 @@ function describeRecords(moment: WriteMoment): string {
 }
 
 function describeSuccessor(moment: WriteMoment): string {
-  const { view, request } = moment;
-  const writer = findInstanceView(view, responsibleInstance(request));
-  if (writer && isNodeRestarting(writer)) return 'Recovery starts once a writer is ready.';
-  const target = findPreferredInstance(view) ?? findFailoverTarget(view);
-  if (target && countUsableSegments(moment) < quorumsOf(moment).writeQuorum)
+  const { failover, successor } = findCondition(moment.diagnosis, 'no-writer') ?? {};
+  if (!failover || failover === 'restart') return 'Recovery starts once a writer is ready.';
+  if (failover === 'no-control-plane' || failover === 'turned-off')
+    return 'No failover will start by itself.';
+  if (successor && countUsableCopies(moment) < copiesOf(moment).writeQuorum)
     return 'A new writer will need more storage nodes.';
-  return target
-    ? `${target.id.startsWith('R') ? 'Read replica ' : ''}${target.id} can take over.`
+  return successor
+    ? `${successor.startsWith('R') ? 'Read replica ' : ''}${successor} can take over.`
     : 'No read replica can take over.';
 }
 
@@ -182,17 +176,6 @@ export function reopenedCaption({ request: write, view }: WriteMoment): StepCapt
   };
 }
 
-/** Counts the segments that are reachable or restarting. A replacement counts once it has its data. */
-const countUsableSegments = (moment: WriteMoment): number =>
-  moment.group.segments.filter(
-    ({ host, percent }) => percent === null && !failedHosts(moment).some(({ id }) => id === host),
-  ).length;
-
-const quorumsOf = ({ group }: WriteMoment) => ({
-  readQuorum: minQuorumSize(group.read),
-  writeQuorum: minQuorumSize(group.write),
-});
-
 function unreachableWriterCaption(moment: WriteMoment): StepCaption {
   const { request: write } = moment;
   const status = holdUpCaption(moment);
@@ -209,16 +192,16 @@ function unreachableWriterCaption(moment: WriteMoment): StepCaption {
 function stuckCaption(moment: WriteMoment): StepCaption {
   const { request: write } = moment;
   const failed = failedHosts(moment);
-  if (hasNoWriter(moment) || failed.length === 0) return unreachableWriterCaption(moment);
-  const left = countUsableSegments(moment);
-  const quorums = quorumsOf(moment);
+  if (hasNoWriter(moment) || isCutOff(moment) || failed.length === 0)
+    return unreachableWriterCaption(moment);
+  const left = countUsableCopies(moment);
+  const quorums = copiesOf(moment);
   const [hosts, ids] = [describeHosts(failed), failed.map(({ id }) => id)];
   const hasReadQuorum = left >= quorums.readQuorum || (write.recovery?.vdl ?? null) !== null;
   if (!hasReadQuorum || left < quorums.writeQuorum) {
     const caption = RECOVERY_BLOCKED.caption({ ...quorums, failed: ids, hasReadQuorum });
     return { ...caption, detail: `${caption.detail} ${capitalize(hosts)}.` };
   }
-  if (hasCutLinks(moment)) return unreachableWriterCaption(moment);
   return {
     id: 'failover.gap',
     headline: 'Recovery cannot reopen for writes: the log has a gap.',
@@ -265,7 +248,7 @@ function instanceActCaption(
 }
 
 function actCaption(moment: WriteMoment, act: Act): StepCaption {
-  const { request: write, group } = moment;
+  const { request: write } = moment;
   const headline = `${describeActResult(moment, act)}.`;
   const outcome = write.steps.at(-1)?.kind === 'outcome' && outcomeCaption(moment);
   if (outcome)
@@ -284,14 +267,15 @@ function actCaption(moment: WriteMoment, act: Act): StepCaption {
       claim: { hasWriter: false },
       subject: actSubject(moment, act),
     };
-  const left = countUsableSegments(moment);
-  const needed = Math.max(minQuorumSize(group.read), minQuorumSize(group.write));
+  const left = countUsableCopies(moment);
+  const { readQuorum, writeQuorum } = copiesOf(moment);
+  const needed = Math.max(readQuorum, writeQuorum);
   const ofInstance = isInstanceAct(moment, act) && instanceActCaption(moment, act, left >= needed);
   if (ofInstance) return ofInstance;
   return {
     id: 'failover.nodes-left',
     headline,
-    detail: `${describeRecoveryQuorums(quorumsOf(moment))} Recovery will have ${left === 0 ? 'none' : spellNumber(left)}.`,
+    detail: `${describeRecoveryQuorums(copiesOf(moment))} Recovery will have ${left === 0 ? 'none' : spellNumber(left)}.`,
     claim: { liveSegments: { max: left } },
     subject: actSubject(moment, act),
   };
@@ -306,14 +290,16 @@ function killedWriter({ view, request }: WriteMoment, act: Act): boolean {
   return act.op === 'crash' && act.target === id;
 }
 
+function stuckCaptionWithAct(moment: WriteMoment): StepCaption {
+  const caption = stuckCaption(moment);
+  return moment.act && isHoldUp(moment, moment.act)
+    ? caption
+    : withActResult(moment, caption, !hasNoWriter(moment) && !isCutOff(moment));
+}
+
 export function failoverCaption(moment: WriteMoment): StepCaption {
   const { request: write, act, isStuck, view } = moment;
-  if (isStuck)
-    return withActResult(
-      moment,
-      stuckCaption(moment),
-      !hasNoWriter(moment) && !hasCutLinks(moment),
-    );
+  if (isStuck) return stuckCaptionWithAct(moment);
   if (act && !killedWriter(moment, act)) return actCaption(moment, act);
   const target = view.control.failover?.target;
   switch (mainStep(write)) {

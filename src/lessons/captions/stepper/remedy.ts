@@ -3,13 +3,12 @@ import { clickActionFor } from '../../../scenario/acts/click-action.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { SegmentView } from '../../../sim/aurora/view/view.ts';
 import { satisfiesQuorum } from '../../../sim/aurora/volume/quorum.ts';
-import { classifyWriter } from '../../../status/cluster/classify.ts';
+import { findCondition } from '../../../status/cluster/condition.ts';
 import { isSegmentDataIntact } from '../../../status/cluster/reachability.ts';
 import { suggestZoneRestart } from '../../../status/cluster/suggested-actions.ts';
-import { isNodeReachable } from '../../../status/components/nodes.ts';
-import { findOutageZone } from '../../../status/components/zones.ts';
 import { formatList, spellCount } from '../../../text/format.ts';
 import { remedyButton } from '../../../wording/remedy.ts';
+import { hasNoWriter, isCutOff } from './obstacles.ts';
 import {
   type AnyMoment,
   failedHosts,
@@ -35,18 +34,6 @@ function restorableSegments(moment: AnyMoment): readonly SegmentView[] {
     .sort((a, b) => b.scl - a.scl);
 }
 
-/** True if the writer and the group's running nodes cannot all reach each other. */
-export function hasCutLinks({ view, group }: WriteMoment): boolean {
-  const { instance } = classifyWriter(view);
-  const running = view.hosts.filter(
-    (node) => isNodeReachable(node) && group.segments.some(({ host }) => host === node.id),
-  );
-  const peers = [...running, ...(instance ? [instance] : [])];
-  return peers.some(
-    ({ isolated, cutFrom }) => isolated || peers.some(({ id }) => cutFrom.includes(id)),
-  );
-}
-
 /** Returns the fewest segments that complete the quorums which the write or its recovery needs. */
 function segmentsForWrite(moment: WriteMoment): readonly SegmentView[] {
   const { group, request } = moment;
@@ -67,7 +54,9 @@ function segmentsForWrite(moment: WriteMoment): readonly SegmentView[] {
   const added: SegmentView[] = [];
   for (const segment of restorable)
     if (!counted.includes(segment) && !isEnough([...counted, ...added])) added.push(segment);
-  if (added.length > 0 || (hasCutLinks(moment) && moment.diagnosis.remedy.action)) return added;
+  // Too many disks are destroyed for restarts to help, which leaves the cluster's own remedy.
+  if (!isEnough([...counted, ...added])) return [];
+  if (added.length > 0 || (isCutOff(moment) && moment.diagnosis.remedy.action)) return added;
   // If enough nodes are running and connected, they lack records that only a failed node has.
   return restorable.slice(0, 1);
 }
@@ -93,16 +82,13 @@ function storageRemedy(moment: AnyMoment): Remedy | null {
   return { label: `${verb} ${names}`, acts };
 }
 
-/** True if no instance is writing or recovering. */
-export const hasNoWriter = ({ view }: AnyMoment): boolean =>
-  ['unavailable', 'restarting'].includes(classifyWriter(view).state);
-
 /** Returns the action that helps a stuck request, or null if the user can do nothing. */
 export function findStepRemedy(moment: AnyMoment): Remedy | null {
-  const { view, diagnosis } = moment;
+  const { diagnosis } = moment;
   const needsWriter = waitsForWriter(moment) && hasNoWriter(moment);
-  const zone = needsWriter && findOutageZone(view, view.endpoint.writer);
+  const zone = needsWriter && findCondition(diagnosis, 'no-writer')?.zone;
   const action = zone ? suggestZoneRestart(zone) : diagnosis.remedy.action;
-  const general = action && remedyButton(action);
+  // A restore creates another volume, so it would leave this request stuck.
+  const general = action && action.act.op !== 'restore-volume' ? remedyButton(action) : null;
   return needsWriter ? general : (storageRemedy(moment) ?? general);
 }

@@ -20,8 +20,8 @@ import {
   REPLY_TRAVELS,
   recordingLogEnd,
 } from '../library/lines.ts';
+import { hasNoWriter } from './obstacles.ts';
 import { instanceOf } from './read-captions.ts';
-import { hasNoWriter } from './remedy.ts';
 import { hostOf, type ReadMoment, type WriteMoment } from './step-moment.ts';
 import { keywordOf } from './typed-captions.ts';
 import { readBackAct } from './word-acts.ts';

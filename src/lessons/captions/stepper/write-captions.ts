@@ -10,7 +10,7 @@ import {
 import { type Act, isDropAct } from '../../../sim/aurora/intervention.ts';
 import { minQuorumSize } from '../../../sim/aurora/volume/quorum.ts';
 import { isConsoleSession } from '../../../sim/database/statements/connections.ts';
-import { blocksWrites } from '../../../status/cluster/condition.ts';
+import { blocksWrites, findCondition } from '../../../status/cluster/condition.ts';
 import {
   capitalize,
   formatList,
@@ -41,7 +41,7 @@ import {
   needsSecondTry,
   openGapCaption,
 } from './loss-captions.ts';
-import { hasCutLinks, hasNoWriter } from './remedy.ts';
+import { hasNoWriter, isCutOff } from './obstacles.ts';
 import { describeHosts, failedHosts, hostOf, type WriteMoment } from './step-moment.ts';
 import { wordOf } from './value-text.ts';
 import {
@@ -167,15 +167,6 @@ function stageCaption(moment: WriteMoment): StepCaption {
   }
 }
 
-/** True if enough nodes are running, so that cut links are what blocks the write. */
-function isCutOff(moment: WriteMoment): boolean {
-  const failed = failedHosts(moment).map(({ id }) => id);
-  const running = moment.group.segments.filter(({ host }) => !failed.includes(host));
-  return (
-    moment.diagnosis.writes === 'wait' && hasCutLinks(moment) && formsWriteQuorum(moment, running)
-  );
-}
-
 function stuckCaption(moment: WriteMoment): StepCaption {
   const { request: write, group } = moment;
   const failed = failedHosts(moment);
@@ -183,6 +174,7 @@ function stuckCaption(moment: WriteMoment): StepCaption {
   if (
     failed.length === 0 ||
     isCutOff(moment) ||
+    findCondition(moment.diagnosis, 'beyond-repair') ||
     (write.commitLsn !== null && progressInGroup(moment)?.hasQuorum !== false)
   )
     return {

@@ -107,7 +107,7 @@ export interface Diagnosis {
   /** The gravest comes first. A healthy cluster has none. */
   readonly conditions: readonly Condition[];
   readonly writes: WriteOutlook;
-  /** With `cached-only`, some group has no node that can serve its pages. */
+  /** With `cached-only`, no instance can fetch the pages of every group. */
   readonly reads: 'served' | 'cached-only' | 'no-instance';
   /** It compares every possible restart, so it is computed on first use. */
   readonly remedy: Remedy;

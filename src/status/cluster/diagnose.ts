@@ -17,6 +17,7 @@ import {
 } from './condition.ts';
 import { findRemedy } from './find-remedy.ts';
 import { countGroupCopies } from './group-copies.ts';
+import { readOutlook } from './read-outlook.ts';
 import {
   gapConditions,
   quorumConditions,
@@ -69,11 +70,6 @@ function listConditions(
 const rankOf = (condition: Condition): number =>
   isDataLoss(condition) ? -1 : WRITE_OUTLOOKS.indexOf(condition.writes);
 
-function readOutlook(view: ClusterView): Diagnosis['reads'] {
-  if (!view.instances.some(isNodeReachable)) return 'no-instance';
-  return countGroupCopies(view).every(({ servesReads }) => servesReads) ? 'served' : 'cached-only';
-}
-
 /** `lostCount` is the number of confirmed commits that are lost, which only the run's history shows. */
 export function diagnose(view: ClusterView, network: NetworkState, lostCount = 0): Diagnosis {
   const conditions = listConditions(view, network)
@@ -85,7 +81,7 @@ export function diagnose(view: ClusterView, network: NetworkState, lostCount = 0
     conditions,
     writes:
       WRITE_OUTLOOKS.find((each) => conditions.some(({ writes }) => writes === each)) ?? 'commit',
-    reads: readOutlook(view),
+    reads: readOutlook(view, network.lossPpm === ALL_PPM),
     get remedy() {
       remedy ??= findRemedy({
         view,

@@ -163,6 +163,9 @@ function remedyOf(condition: Condition, context: RemedyContext): Remedy {
 }
 
 export function findRemedy(context: RemedyContext): Remedy {
+  // Neither a recovery nor a repair can finish while no message arrives.
+  const loss = findCondition(context, 'message-loss');
+  if (loss?.writes === 'wait') return remedyOf(loss, context);
   for (const condition of context.conditions) {
     const remedy = remedyOf(condition, context);
     // A lesser condition's remedy would not let these writes go on.

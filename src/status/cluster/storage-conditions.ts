@@ -61,7 +61,12 @@ export function* gapConditions(view: ClusterView): Generator<Condition> {
     (each) => each.shortfall === 0 && !each.servesReads && canQuorumsBeDisjoint(each),
   );
   const count = worstCount(stale, view.groups.length);
-  if (count) yield { kind: 'stale-nodes', writes: outlookWithout(view, stale), count };
+  // These nodes store a new record, but their gaps keep it from becoming durable.
+  const hasRecord = view.groups.some(
+    ({ id, pgcl, tail }) => pgcl < tail && stale.some((each) => each.id === id),
+  );
+  if (count)
+    yield { kind: 'stale-nodes', writes: hasRecord ? 'wait' : outlookWithout(view, stale), count };
   const writer = classifyWriter(view).instance;
   const nodes = [...new Set(findLaggingGroups(view).flatMap(({ lagging }) => lagging))];
   if (count || !writer || nodes.length === 0) return;

@@ -28,7 +28,7 @@ function findFailover(
   const preferred = findPreferredInstance(view);
   if (preferred) return { failover: 'successor-changed', successor: preferred.id };
   const candidate = findCandidate(view);
-  if (candidate && isNodeRestarting(candidate)) {
+  if (candidate && isNodeRestarting(candidate) && !candidate.isolated) {
     const isWriter = candidate.id === view.endpoint.writer;
     return { failover: isWriter ? 'restart' : 'successor-starting', successor: candidate.id };
   }

@@ -88,7 +88,10 @@ function writesStopCaption(cluster: Diagnosed, condition: NoQuorum): ConditionCa
     ...(isWholeVolume && count.rule === 'count' && { hasCurrentSegment: servesReads, readQuorum }),
   };
   const caption = { ...step, ...headlineOf(condition), claim };
-  if (diagnosis.reads !== 'served') return cachedOnlyCaption(caption, count);
+  if (diagnosis.reads !== 'served')
+    return servesReads
+      ? { ...caption, detail: joinSentences(describeQuorumRule(count), CACHED_ONLY_TEXT) }
+      : cachedOnlyCaption(caption, count);
   if (left < readQuorum)
     return {
       ...caption,

@@ -61,7 +61,9 @@ function describeWrites(context: CaptionContext): string {
   const holdUp = findHoldUp(diagnosis);
   const awaitsQuorum = holdUp
     ? holdUp.writes === 'wait' && ['no-quorum', 'catching-up'].includes(holdUp.kind)
-    : view.volume.blockingRecord || diagnosis.groups.some(({ lagging }) => lagging.length > 0);
+    : view.volume.blockingRecord ||
+      (view.volume.vdl < view.volume.allocated &&
+        diagnosis.groups.some(({ lagging }) => lagging.length > 0));
   return awaitsQuorum
     ? AWAITS_QUORUM_TEXT
     : (holdUpCaption(context)?.headline ?? sentence(WRITE_EFFECTS.commit));

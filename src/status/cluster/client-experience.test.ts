@@ -12,7 +12,7 @@ import {
 } from '../../verify/status-check/check-status.ts';
 import { statusScheduleOf } from '../../verify/status-check/status-schedule.ts';
 import { groupStatusText } from '../../wording/group-status.ts';
-import { StatusTestCluster } from './advice-fuzzer.testkit.ts';
+import { StatusTestCluster } from './status-cluster.testkit.ts';
 
 const base = SIX_COPIES_PRESET.config;
 const config = {

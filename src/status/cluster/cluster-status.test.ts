@@ -1,22 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { SIX_COPIES_PRESET } from '../../scenario/six-copies.ts';
 import { millis } from '../../sim/engine/time.ts';
-import {
-  createRandomlyFaultedCluster,
-  findMisleadingAdvice,
-  StatusTestCluster,
-} from './advice-fuzzer.testkit.ts';
-
-/** Regression seeds: each of these once produced an incorrect status. */
-const REGRESSION_SEEDS = [
-  ...[15, 19, 38, 44, 51, 55, 71, 149, 223, 257, 262, 431, 641, 680, 846, 913, 968, 972],
-  ...[1_031, 1_141, 1_267, 1_281, 1_580, 1_744, 1_814, 10_028, 10_094],
-];
-
-function expectAccurateAdvice(seed: number): void {
-  const cluster = createRandomlyFaultedCluster(seed);
-  expect(findMisleadingAdvice(cluster), `${seed}\n${cluster.transcript.join('\n')}`).toBeNull();
-}
+import { StatusTestCluster } from './status-cluster.testkit.ts';
 
 describe('the cluster status', () => {
   it('reports that a fourth segment is needed after losing a zone, another segment and the writer', () => {
@@ -82,16 +67,5 @@ describe('the cluster status', () => {
       id: 'cluster.bare-quorum',
       claim: { liveSegments: 4 },
     });
-  });
-
-  it.each(REGRESSION_SEEDS)(
-    'suggests actions that unblock writes for regression seed %i',
-    (seed) => {
-      expectAccurateAdvice(seed);
-    },
-  );
-
-  it('suggests actions that unblock writes after random faults', () => {
-    for (let seed = 5_000; seed < 5_050; seed++) expectAccurateAdvice(seed);
   });
 });

@@ -1,0 +1,162 @@
+/** What each kind of claim means, as an experiment. */
+
+import { sum } from 'd3-array';
+import { clickActionFor } from '../../../scenario/acts/click-action.ts';
+import { buildClusterView } from '../../../sim/aurora/view/cluster-view.ts';
+import {
+  clientIds,
+  getActorState,
+  getClient,
+  getCurrentWriter,
+  type World,
+} from '../../../sim/aurora/view/view-actors.ts';
+import { millis, seconds } from '../../../sim/engine/time.ts';
+import type { Ledger } from './ledger.testkit.ts';
+import {
+  canInsert,
+  canWrite,
+  commitsUnaided,
+  fateOfCommits,
+  PROMPTLY_US,
+  REPAIR_US,
+  scan,
+  servingInstances,
+  workloadCommits,
+} from './probes.testkit.ts';
+import type { Claim, ClaimKind } from './read-claims.testkit.ts';
+import { type Adviser, refuteAutomatic, refuteRemedy } from './remedies.testkit.ts';
+import { countCopies, groupIds, RunCopy, trueCounts } from './run-copy.testkit.ts';
+
+export interface Moment {
+  readonly world: World;
+  readonly ledger: Ledger;
+  readonly advise: Adviser;
+}
+
+/** Says what happened instead, or is false if the claim held. */
+export type Refutation = string | false;
+
+/** A healthy commit takes about 1 ms. */
+const NOTICEABLE_US = millis(10);
+const STUCK_US = millis(100);
+
+function refuteCanCommit({ world, ledger }: Moment): Refutation {
+  if (!canWrite(world)) return 'a write to every group does not commit';
+  if (!canInsert(world)) return 'an INSERT does not commit';
+  const isStuck =
+    world.network.cluster.config.workload.on &&
+    ledger.longestWaitUs(world.position.timeUs) > seconds(1) &&
+    !workloadCommits(new RunCopy(world), seconds(1));
+  return isStuck && 'the workload has waited for a second, and commits nothing in the next';
+}
+
+function refuteWouldBlock({ world }: Moment, { groups = [] }: Claim): Refutation {
+  const all = groupIds(world);
+  const blocked = groups.length > 0 ? groups.map((group) => [group]) : [all];
+  if (blocked.some((each) => commitsUnaided(world, each))) return 'a write to that group commits';
+  const others = all.filter((group) => !groups.includes(group));
+  return !others.some((group) => canWrite(world, [group])) && 'no write to another group commits';
+}
+
+const isAnyClientAt = (world: World, writer: string): boolean =>
+  clientIds(world).some((id) => getClient(world, id).context.endpoint === writer);
+
+/** A lock or an old address stops the clients, although a probe's write would commit. */
+function areClientsStuck({ world, ledger }: Moment): boolean {
+  const { timeUs } = world.position;
+  const silentUs = Math.min(ledger.longestWaitUs(timeUs), timeUs - ledger.lastCommitUs);
+  const copy = new RunCopy(world);
+  if (workloadCommits(copy, Math.max(0, STUCK_US - silentUs)))
+    return !isAnyClientAt(world, copy.world.network.endpoint);
+  return silentUs > 0 || [...copy.statements].some(({ kind }) => kind !== 'select');
+}
+
+function refuteStop(moment: Moment): Refutation {
+  if (areClientsStuck(moment)) return false;
+  const { world } = moment;
+  const group = groupIds(world).find((each) => commitsUnaided(world, [each]));
+  return group !== undefined && `a write to PG ${group} commits`;
+}
+
+const refuteWait = ({ world, ledger }: Moment): Refutation =>
+  !ledger.hasFailedWrite &&
+  ledger.longestWaitUs(world.position.timeUs) < NOTICEABLE_US &&
+  canWrite(world, groupIds(world), NOTICEABLE_US) &&
+  commitsUnaided(world, groupIds(world)) &&
+  'no write is waiting, and a new one commits at once';
+
+function refuteCopies(
+  { world, ledger }: Moment,
+  { groups = [], groupCount = 1, count = 0, isPast }: Claim,
+): Refutation {
+  const matches = (group: number) =>
+    isPast ? ledger.onceHad(group, count) : trueCounts(world, group).includes(count);
+  const all = groupIds(world);
+  // A group may have been added since a summary's moment.
+  const total = isPast ? world.network.cluster.config.groups : all.length;
+  const isTrue =
+    groups.every(matches) &&
+    all.filter(matches).length >= (groupCount === 'every' ? total : groupCount);
+  return (
+    !isTrue && `the groups have ${groupIds(world).map((group) => countCopies(world, group))} copies`
+  );
+}
+
+/** A click on a storage node must bring back a copy, and one on an instance or a zone a machine. */
+function refutePrompt({ world }: Moment, { target = '' }: Claim): Refutation {
+  const view = buildClusterView(world);
+  const described: Record<string, readonly string[]> = {
+    'a failed node': view.hosts.flatMap(({ id, state }) => (state === 'up' ? [] : id)),
+    'a partitioned node': view.hosts.flatMap(({ id, isolated }) => (isolated ? id : [])),
+    'the writer': [getCurrentWriter(world).context.id],
+  };
+  const ids = described[target] ?? [target.replace('AZ ', '')];
+  const acts = ids.flatMap((id) => clickActionFor(view, id).act ?? []);
+  if (acts.length === 0) return 'there is nothing to click';
+  const countWorking = (now: World): number =>
+    sum(groupIds(world), (group) => countCopies(now, group)) +
+    view.instances.filter(
+      ({ id }) => getActorState(now, id).state !== 'down' && !now.network.isolated.includes(id),
+    ).length;
+  const copy = new RunCopy(world).stopWorkload().act(...acts);
+  for (let us = 0; us < PROMPTLY_US; us += NOTICEABLE_US) {
+    if (countWorking(copy.world) > countWorking(world)) return false;
+    copy.run(NOTICEABLE_US);
+  }
+  return 'the click brings back no copy and no instance';
+}
+
+const refuteFate =
+  (...expected: readonly ReturnType<typeof fateOfCommits>[]) =>
+  ({ world, ledger }: Moment): Refutation => {
+    const fate = fateOfCommits(world, ledger);
+    return !expected.includes(fate) && `after restarts and a crash, the commits are ${fate}`;
+  };
+
+const someScan = (world: World, test: (result: ReturnType<typeof scan>) => boolean): boolean =>
+  servingInstances(world).some((id) => test(scan(world, id)));
+
+const REFUTERS: Record<ClaimKind, (moment: Moment, claim: Claim) => Refutation> = {
+  'can-commit': refuteCanCommit,
+  'would-block': refuteWouldBlock,
+  stop: refuteStop,
+  wait: refuteWait,
+  copies: refuteCopies,
+  'reads-work': ({ world }) =>
+    !someScan(world, ({ rows, isCutOff }) => !!rows || isCutOff) &&
+    'no instance can read the table',
+  'reads-fail': ({ world }) =>
+    someScan(world, ({ rows, usedStorageUnaided }) => !!rows && usedStorageUnaided) &&
+    'an instance reads the table from storage',
+  kept: refuteFate('kept'),
+  lost: refuteFate('lost', 'unreadable'),
+  unrecoverable: refuteFate('lost', 'unreadable'),
+  prompt: refutePrompt,
+  remedy: refuteRemedy,
+  automatic: refuteAutomatic,
+  delayed: ({ world }) =>
+    !canWrite(world, groupIds(world), REPAIR_US) && 'a write to every group never commits',
+};
+
+export const refute = (moment: Moment, claim: Claim): Refutation =>
+  REFUTERS[claim.kind](moment, claim);

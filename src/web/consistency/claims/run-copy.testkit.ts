@@ -1,0 +1,84 @@
+import { range } from 'd3-array';
+import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
+import type { Act } from '../../../sim/aurora/intervention.ts';
+import {
+  getCurrentWriter,
+  getSegment,
+  getStorageNode,
+  type World,
+} from '../../../sim/aurora/view/view-actors.ts';
+import { countSlotsWhere } from '../../../sim/aurora/volume/membership.ts';
+import type { Statement } from '../../../sim/database/statements/statement.ts';
+import type { Micros } from '../../../sim/engine/time.ts';
+
+/** A copy of a run, on which a probe can act without changing the original. */
+export class RunCopy {
+  world: World;
+  /** The statements that clients have sent since the copy was made. */
+  readonly statements = new Set<Statement>();
+
+  constructor(original: World) {
+    this.world = original.fork([]);
+  }
+
+  get nowUs(): Micros {
+    return this.world.position.timeUs;
+  }
+
+  act(...acts: readonly Act[]): this {
+    const at = this.world.position;
+    this.world = this.world.fork(acts.map((act) => ({ at, act })));
+    this.run(0);
+    return this;
+  }
+
+  /** Without the workload, a probe's write waits behind no later one, and long waits are cheap. */
+  stopWorkload(): this {
+    const { workload } = this.world.network.cluster.config;
+    return this.act({ op: 'workload', workload: { ...workload, on: false } });
+  }
+
+  /** Runs for `us`. Stops early, and returns true, at an event that passes the test. */
+  run(us: Micros, test?: (event: AuroraEvent) => boolean): boolean {
+    const untilUs = this.nowUs + us;
+    for (const event of this.world.runUntil(untilUs)) {
+      const { message } = event.envelope;
+      if (message.type === 'QUERY') this.statements.add(message.statement);
+      if (test?.(event)) return true;
+    }
+    this.world.advanceClock(untilUs);
+    return false;
+  }
+}
+
+export const groupIds = (world: World): readonly number[] =>
+  [...getCurrentWriter(world).context.groups].map(({ id }) => id);
+
+export const segmentsOf = (world: World, group: number) =>
+  (getCurrentWriter(world).context.groups.at(group)?.members ?? []).map((id) =>
+    getSegment(world, id),
+  );
+
+/** Counts the group's copies on running nodes that are not isolated. */
+export function countCopies(world: World, group: number, isStrict = false): number {
+  const instance = getCurrentWriter(world).context.id;
+  const { isolated, blocked } = world.network;
+  const membership = getCurrentWriter(world).context.groups.at(group)?.membership;
+  if (!membership) return 0;
+  return countSlotsWhere(membership, (id) => {
+    const {
+      state,
+      context: { host },
+    } = getSegment(world, id);
+    const isCut = blocked.some(
+      ({ from, to }) => (from === host && to === instance) || (from === instance && to === host),
+    );
+    if (isStrict && (isCut || !membership.places.some(({ member }) => member === id))) return false;
+    const isUp = getStorageNode(world, host).state === 'up';
+    return isUp && !isolated.includes(host) && !['absent', 'retired', 'down'].includes(state);
+  });
+}
+
+/** A sentence may leave out a node with a cut link to the writer, and a copy that has yet to join. */
+export const trueCounts = (world: World, group: number): readonly number[] =>
+  range(countCopies(world, group, true), countCopies(world, group) + 1);

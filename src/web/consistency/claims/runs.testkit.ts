@@ -1,0 +1,198 @@
+/** The sweep's random runs. A family and a seed determine a run. */
+
+import { clickActionFor } from '../../../scenario/acts/click-action.ts';
+import { BASE_CONFIG } from '../../../scenario/demonstrations/base-config.ts';
+import { HOME_PRESET } from '../../../scenario/home-run.ts';
+import type { Act } from '../../../sim/aurora/intervention.ts';
+import {
+  insertOrdersStatement,
+  ORDERS_TABLE,
+  partitionAct,
+  sqlAct,
+} from '../../../sim/aurora/script-builders.ts';
+import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
+import type { ClusterView } from '../../../sim/aurora/view/view.ts';
+import { AZS, CLUSTER_ENDPOINT } from '../../../sim/aurora/volume/topology.ts';
+import { FIRST_CONSOLE_SESSION } from '../../../sim/database/statements/connections.ts';
+import { seconds } from '../../../sim/engine/time.ts';
+import { randomSmallCluster } from '../../../verify/fuzz/cluster.ts';
+import * as f from '../../../verify/fuzz/faults.ts';
+import { SeededRng } from '../../../verify/fuzz/seeded-rng.ts';
+import { QUORUM_OPTIONS } from '../../sandbox/quorum-rules.ts';
+
+/** The sweep applies the acts, waits, and then judges what the app says. */
+export type Step = readonly [acts: readonly Act[], waitMs: number];
+
+export interface Script {
+  readonly config: ClusterConfig;
+  readonly seed: number;
+  steps(view: () => ClusterView): Iterable<Step>;
+}
+
+export const kill = (target: string): Act => ({ op: 'crash', target });
+export const destroy = (target: string): Act => ({ op: 'lose', target });
+export const restart = (target: string): Act => ({ op: 'restore', target });
+
+/** Inserts a row that nothing else changes, so a read shows whether its commit survived. */
+export const insertRow = (id: number): Act =>
+  sqlAct(FIRST_CONSOLE_SESSION + 1, CLUSTER_ENDPOINT, insertOrdersStatement([[id, 'marker']]));
+
+export const LOCK_HOT_ROW = sqlAct(
+  FIRST_CONSOLE_SESSION,
+  CLUSTER_ENDPOINT,
+  { kind: 'begin' },
+  {
+    kind: 'delete',
+    table: ORDERS_TABLE,
+    where: [{ column: 'id', is: '=', value: 1900 }],
+  },
+);
+export const UNLOCK = sqlAct(FIRST_CONSOLE_SESSION, CLUSTER_ENDPOINT, { kind: 'rollback' });
+
+/** The first screen's cluster, with shorter waits, because most of a sweep's time goes into them. */
+export const ONE_GROUP: ClusterConfig = {
+  ...HOME_PRESET.config,
+  detection: { ...HOME_PRESET.config.detection, segmentUs: seconds(4) },
+  segmentBytes: 3_000_000_000,
+};
+/** Four groups on twelve nodes. The cache is small, so that a scan must read from storage. */
+export const MANY_GROUPS: ClusterConfig = {
+  ...BASE_CONFIG,
+  cachePages: 20,
+  segmentBytes: ONE_GROUP.segmentBytes,
+  workload: { ...BASE_CONFIG.workload, perSecond: 10 },
+};
+
+function randomConfig(rng: SeededRng): ClusterConfig {
+  const base = rng.pick([ONE_GROUP, MANY_GROUPS]);
+  const rules = [...QUORUM_OPTIONS.map(([, rule]) => rule), { quorumModel: 'full-tail' } as const];
+  return {
+    ...base,
+    ...(rng.chancePermille(500) && rng.pick(rules)),
+    hostsPerZone: rng.pick([base.groups > 1 ? 3 : 2, 4, 4]),
+    workload: { ...base.workload, on: rng.chancePermille(700) },
+  };
+}
+
+const nodesOfRandomGroup = (rng: SeededRng, { groups }: ClusterView): readonly string[] =>
+  rng.pick(groups)?.segments.map(({ host }) => host) ?? [];
+
+function randomActs(rng: SeededRng, view: ClusterView, rowId: number): readonly Act[] {
+  const nodes = rng.sample(nodesOfRandomGroup(rng, view), rng.pick([1, 1, 2, 3]));
+  const { writer } = view.endpoint;
+  const instance = rng.pick(view.instances)?.id ?? writer;
+  const failed = [...view.hosts, ...view.instances].flatMap(({ id, state, isolated }) =>
+    isolated || state === 'down' || state === 'lost' ? id : [],
+  );
+  const az = rng.pick(AZS) ?? 'C';
+  const click = (ids: readonly string[]) => ids.flatMap((id) => clickActionFor(view, id).act ?? []);
+  const choices: readonly (readonly [weight: number, acts: readonly Act[]])[] = [
+    [6, click(nodes)],
+    [5, click(rng.sample(failed, rng.between(1, 3)))],
+    [2, click([writer])],
+    [1, click([instance])],
+    [2, click([az])],
+    [2, nodes.map(destroy)],
+    [1, nodes.map((target) => ({ op: 'isolate', target, on: true }))],
+    [1, [{ op: 'isolate', target: instance, on: true }]],
+    [1, [{ op: 'isolate-zone', az, on: true }]],
+    [1, [rng.pick([partitionAct([writer], nodes), partitionAct(nodes, [writer])])]],
+    [2, [{ op: 'loss', ppm: rng.pick([0, 50_000, 300_000, 1_000_000]) }]],
+    [2, [rng.pick([LOCK_HOT_ROW, LOCK_HOT_ROW, UNLOCK])]],
+    [1, [{ op: 'promote', target: null }]],
+    [1, [{ op: 'control', on: rng.chancePermille(400) }]],
+    [2, [insertRow(rowId)]],
+  ];
+  return rng.pick(choices.flatMap(([weight, acts]) => Array<typeof acts>(weight).fill(acts))) ?? [];
+}
+
+/** Ends within a commit, a restart, gossip, a failover or a copy, and sometimes after a repair. */
+const randomWaitMs = (rng: SeededRng): number =>
+  rng.chancePermille(30) ? 15_000 : rng.pick([0, 0, 2, 60, 300, 300, 1_500, 1_500, 5_500, 8_000]);
+
+/** What a user does in the sandbox. */
+function sandboxScript(seed: number): Script {
+  const rng = new SeededRng(seed);
+  return {
+    config: randomConfig(rng),
+    seed,
+    *steps(view) {
+      yield [[insertRow(1)], 200];
+      for (let left = rng.between(3, 6); left > 0; left--)
+        yield [randomActs(rng, view(), 1 + left), randomWaitMs(rng)];
+    },
+  };
+}
+
+/** Commits without some nodes, and then takes away the others, or destroys three or more disks. */
+function lossScript(seed: number): Script {
+  const rng = new SeededRng(seed);
+  const isUnsafe = rng.chancePermille(500);
+  const rule = isUnsafe && ({ quorumModel: '4/6', mutations: ['three-writes'] } as const);
+  return {
+    config: { ...randomConfig(rng), ...rule },
+    seed,
+    *steps(view) {
+      const nodes = rng.sample(nodesOfRandomGroup(rng, view()), 6);
+      const stale = nodes.slice(0, isUnsafe ? 3 : rng.between(0, 2));
+      const current = nodes.slice(stale.length).slice(0, rng.between(3, 6));
+      yield [[...stale.map(kill), insertRow(1)], 300];
+      yield [current.map(isUnsafe ? rng.pick([kill, destroy]) : destroy), rng.pick([0, 300])];
+      yield [stale.map(restart), randomWaitMs(rng)];
+      if (rng.chancePermille(600)) yield [[kill('W')], 8_000];
+      yield [randomActs(rng, view(), 2), randomWaitMs(rng)];
+    },
+  };
+}
+
+const FAULT_GENERATORS: readonly f.FaultGenerator[] = [
+  ...[f.crashHost, f.crashHost, f.crashHost, f.restoreHost, f.destroyHost, f.destroyRestartingHost],
+  ...[f.crashWriter, f.crashWriter, f.crashRandomInstance, f.restoreRandomInstance, f.crashReplica],
+  ...[
+    f.crashZone,
+    f.crashZone,
+    f.restoreZone,
+    f.toggleIsolation(f.storageHostIds),
+    f.toggleIsolation(f.allInstanceIds),
+  ],
+  ...[
+    f.toggleControlPlane,
+    f.toggleControlPlane,
+    f.promoteReplica,
+    f.replaceSegment,
+    f.patchHostOrZone,
+    f.toggleExtendedZoneLoss,
+    f.growVolume,
+    f.corruptRandomPage,
+  ],
+  ...[
+    f.toggleSlowNode,
+    f.dropNextMessage,
+    f.setMessageLoss,
+    f.setMessageDuplication,
+    f.partitionWriter,
+    f.partitionNetwork,
+    f.healPartitions,
+  ],
+  (rng) => [
+    { op: 'isolate-zone', az: rng.pick(['A', 'B', 'C'] as const), on: rng.chancePermille(700) },
+  ],
+];
+
+/** The fuzzer's faults in its small clusters, which detect and repair a failure in milliseconds. */
+function fuzzerScript(seed: number): Script {
+  const rng = new SeededRng(seed);
+  const quorumModel = rng.pick(['4/6', '4/6', '4/6', '3/4', '2/3', 'full-tail', '6/6'] as const);
+  const overrides = { detectsFailures: rng.chancePermille(850), steadyLoad: true, perSecond: 40 };
+  const config = { ...randomSmallCluster(rng, overrides), quorumModel, tailPpm: 0 };
+  return {
+    config,
+    seed,
+    *steps() {
+      for (let left = rng.between(1, 6); left > 0; left--)
+        yield [rng.pick(FAULT_GENERATORS)?.(rng, config) ?? [], rng.pick([0, 1, 20, 200])];
+    },
+  };
+}
+
+export const FAMILIES = { sandbox: sandboxScript, loss: lossScript, fuzzer: fuzzerScript };

@@ -25,11 +25,11 @@ describe('a custom cluster', () => {
       isWaiting: false,
     });
     await act({ op: 'crash-zone', az: 'C' });
-    expect(caption()).toMatchObject({ id: 'status.degraded', claim: { liveSegments: 4 } });
+    expect(caption()).toMatchObject({ id: 'cluster.zone-down', claim: { liveSegments: 4 } });
     await act({ op: 'crash', target: 'B1' });
     expect(caption()).toMatchObject({
-      id: 'status.no-write-quorum',
-      claim: { missingSegments: 1 },
+      id: 'cluster.writes-stop',
+      claim: { liveSegments: 3 },
       action: { label: 'Restart B1' },
       isWaiting: false,
     });
@@ -39,8 +39,8 @@ describe('a custom cluster', () => {
       playUntilPaused();
     }
     expect(caption()).toMatchObject({
-      id: 'status.cannot-reopen',
-      claim: { starting: [expect.stringMatching(/^R/)], missingSegments: 1 },
+      id: 'cluster.recovery-blocked',
+      claim: { liveSegments: 3, writeQuorum: 4 },
       action: { label: 'Restart B1' },
     });
     await act(caption().action!.acts![0]!);
@@ -48,7 +48,7 @@ describe('a custom cluster', () => {
       await skip();
       playUntilPaused();
     }
-    expect(caption()).toMatchObject({ id: 'status.degraded', claim: { liveSegments: 4 } });
+    expect(caption()).toMatchObject({ id: 'cluster.zone-down', claim: { liveSegments: 4 } });
     expect(currentWriter(player.view())?.id).not.toBe('W');
     expect(questions.moment().lostCommitCount).toBe(0);
   });

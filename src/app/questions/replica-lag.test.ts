@@ -132,8 +132,8 @@ describe('the replica lag question', () => {
   });
 
   it.each([
-    [['A1'], 'status.degraded', /enough nodes/],
-    [['A1', 'B1', 'C1'], 'status.no-write-quorum', /too few nodes/],
+    [['A1'], 'cluster.nodes-down', /1 of 6 unavailable/],
+    [['A1', 'B1', 'C1'], 'cluster.writes-stop', /no write quorum/],
   ])('makes the consequence the subject after killing %s', async (victims, id, label) => {
     const { questions } = await openTestQuestion('reader', true);
     for (const target of victims) await questions.act({ op: 'crash', target });

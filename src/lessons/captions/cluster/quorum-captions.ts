@@ -45,6 +45,7 @@ function describeRepairNeed({ view, diagnosis }: Diagnosed, count: CopyCount): s
 function recoveryBlockedCaption(cluster: Diagnosed, condition: NoQuorum): ConditionCaption {
   const { view, diagnosis } = cluster;
   const { count } = condition;
+  const { readQuorum, writeQuorum, isWholeVolume } = count;
   const { detail, subject } = RECOVERY_BLOCKED.caption({ ...count, failed: count.missing });
   const missing = findCondition(diagnosis, 'no-writer');
   const writer = missing?.zone
@@ -52,12 +53,13 @@ function recoveryBlockedCaption(cluster: Diagnosed, condition: NoQuorum): Condit
     : missing && sentence(describeCause(missing));
   return {
     id: 'cluster.recovery-blocked',
-    ...headlineOf(
-      condition,
-      count.isWholeVolume ? 'a new writer cannot start' : 'no writer can start',
-    ),
+    ...headlineOf(condition, isWholeVolume ? 'a new writer cannot start' : 'no writer can start'),
     detail: joinSentences(writer, detail, describeRepairNeed(cluster, count)),
-    claim: { ...claimCount(view, condition), ...(missing && { unreachable: [missing.writer] }) },
+    claim: {
+      ...(isWholeVolume && { readQuorum, writeQuorum }),
+      ...claimCount(view, condition),
+      ...(missing && { unreachable: [missing.writer] }),
+    },
     subject,
   };
 }

@@ -1,8 +1,10 @@
 /** The captions of a cluster without a writer, and of its other instances. */
+
 import type { ClusterView, InstanceView } from '../../../sim/aurora/view/view.ts';
 import type { Condition } from '../../../status/cluster/condition.ts';
 import {
   claimStates,
+  currentWriter,
   findInstanceView,
   isComingOnline,
   isNodeReachable,
@@ -167,9 +169,12 @@ export function patchCaption(condition: Condition<'patch'>): ConditionCaption {
 /** The caller checks that writes continue. */
 export function replicaCaption(view: ClusterView, replica: InstanceView): ConditionCaption {
   const { id } = replica;
+  // After a failover, a failed instance may have been the writer.
+  const wasReplica = currentWriter(view)?.id === 'W' || isComingOnline(replica);
+  const name = wasReplica ? `read replica ${id}` : id === 'W' ? 'the old writer' : id;
   const caption = {
     id: 'cluster.replica-away',
-    ...causeAndEffect(`read replica ${id} is ${nodeStatus(replica).label}`, WRITE_EFFECTS.commit),
+    ...causeAndEffect(`${name} is ${nodeStatus(replica).label}`, WRITE_EFFECTS.commit),
     detail: 'It copies no data, because it reads the same storage as the writer.',
     claim: { ...claimStates([replica]), replica: id, canWrite: true },
     subject: pointAt('not needed for a commit', `machine:${id}`, 'count', 'client'),

@@ -1,0 +1,95 @@
+import { expect, it } from 'vitest';
+import { clusterStatusCaption } from '../../../lessons/kit/status-caption.ts';
+import { BEGIN, updateOrderStatement } from '../../../scenario/demonstrations/demonstration.ts';
+import { createHomeRun } from '../../../scenario/home-run.ts';
+import type { Act } from '../../../sim/aurora/intervention.ts';
+import { openSandbox } from './sandbox.testkit.ts';
+
+const each = (op: 'crash' | 'lose' | 'restore') => (ids: string) =>
+  ids.split(' ').map((target): Act => ({ op, target }));
+const [kill, destroy, restart] = [each('crash'), each('lose'), each('restore')];
+const LOCK: Act = {
+  op: 'sql',
+  session: 102,
+  endpoint: 'cluster',
+  statements: [BEGIN, updateOrderStatement(1900, 'x')],
+  text: '',
+};
+const HOME = createHomeRun();
+const FOUR_GROUPS = { groups: 4, workload: { ...HOME.scenario.config.workload, on: false } };
+
+/** A number in a script is a wait in milliseconds. */
+async function play(script: readonly (Act | number)[], settings = {}) {
+  const config = { ...HOME.scenario.config, ...settings };
+  const sandbox = openSandbox({ ...HOME, scenario: { ...HOME.scenario, config } });
+  for (const step of script)
+    await (typeof step === 'number' ? sandbox.wait(step * 1_000) : sandbox.act(step));
+  expect(sandbox.problems()).toEqual([]);
+  return sandbox;
+}
+
+it.each<[string, (Act | number)[], RegExp, object?]>([
+  ['a row lock', [LOCK, 500, ...kill('C1')], /^An open transaction has locked a row: writes wait/],
+  [
+    'lost messages',
+    [{ op: 'loss', ppm: 300_000 }, ...kill('C1')],
+    /^30% of messages are lost: some writes wait.*C1 is down/,
+  ],
+  [
+    'a node’s own groups',
+    kill('B4'),
+    /^Five nodes left in PG 1 and PG 3: writes continue/,
+    FOUR_GROUPS,
+  ],
+  ['two nodes of different groups', kill('C1 B4'), /^B4 is down.*in every group/, FOUR_GROUPS],
+  [
+    'an idle group without a quorum',
+    kill('B4 A1 B1 C1'),
+    /^Three nodes left in PG 0 and PG 2: no write quorum.*Click A1/,
+    FOUR_GROUPS,
+  ],
+  [
+    'reads after a zone and a node',
+    [{ op: 'crash-zone', az: 'C' }, ...kill('A1')],
+    /^Three nodes left: writes stop.*Reads still work/,
+  ],
+  ['three destroyed disks', destroy('A1 B1 C1'), /only a repair helps(?!.*Click)/],
+  [
+    'an empty node that restarts',
+    [...destroy('A1 B1 C1'), ...restart('A1'), 500],
+    /only a repair helps(?!.*Click)/,
+  ],
+  ['the one node worth restarting', [...destroy('A1 B1'), ...kill('C1')], /Click C1 to restart it/],
+  [
+    'a replica killed in an outage',
+    kill('A1 B1 C1 R1'),
+    /^Three nodes left: writes stop.*R1 is down/,
+  ],
+  ['every machine', kill('A1 A2 B1 B2 C1 C2 W R1'), /^All instances and all copies are down/],
+  [
+    'a planned failover',
+    [...kill('A1'), { op: 'promote', target: 'R1' }, 5_000],
+    /^R1 is now the writer\..*under 60 s/,
+  ],
+  [
+    'commits below a gap',
+    [...kill('A1 B1 C1'), 200, ...destroy('A2 B2 C2'), ...restart('A1 B1 C1'), 500],
+    /^\w+ commits are lost/,
+    { mutations: ['three-writes'] },
+  ],
+])('gives the true cause for %s', async (_, script, expected, settings) => {
+  const { headline, detail, prompt = '' } = (await play(script, settings)).caption();
+  expect(`${headline} ${detail} ${prompt}`).toMatch(expected);
+});
+
+it.each(['A1 B1', 'A1 B1 C1', 'W', 'A1 B1 C1 W', 'R1'])(
+  'has the lessons’ words after killing %s',
+  async (ids) => {
+    const { caption, moment } = (await play(kill(ids))).presenter.screen();
+    const { headline, detail } = caption;
+    expect(clusterStatusCaption({ ...moment, lostCommitCount: 0 })).toMatchObject({
+      headline,
+      detail,
+    });
+  },
+);

@@ -42,13 +42,13 @@ it.each([
   await writeAndReadBack(session, ['plum', step]);
   expect(session.screen.headline).toContain(right);
   expect(isAccepted(session, session.screen.headline.replace(right, wrong))).toBe(false);
-  expect(isAccepted(session, 'R1 recovered, but a committed write is lost.')).toBe(false);
+  expect(isAccepted(session, 'One commit is lost.')).toBe(false);
 });
 
 it.each([true, false])('finds the commit that 3 of 6 loses (stepped: %s)', async (isStepped) => {
   const session = await openSession();
   await session.perform('3 of 6', () => session.driver.selectQuorum('3 of 6'));
   await failOverOnOtherNodes(session, isStepped);
-  expect(session.screen.headline).toMatch(/The commit was lost|a committed write is lost/);
+  expect(session.screen.headline).toMatch(/The commit was lost|One commit is lost/);
   expect(isAccepted(session, 'No commit was lost.')).toBe(false);
 });

@@ -115,6 +115,11 @@ function auditOf({ run, view }: Screen): OrderAudit {
   return audit;
 }
 
+/** The audit reads when a writer opens, so it cannot judge a loss that is reported before then. */
+const claimsLoss = ({ headline, view }: Screen): boolean =>
+  /^(?!No )\w+ commits? (is|are) lost/.test(headline) &&
+  view.instances.some(({ role, state }) => role === 'writer' && state === 'open');
+
 /** Yields each verdict in the caption that a SELECT contradicts. */
 export function* findFalseVerdicts(screen: Screen): Iterable<string> {
   const { headline, detail, description, kind, view } = screen;
@@ -122,7 +127,7 @@ export function* findFalseVerdicts(screen: Screen): Iterable<string> {
   const caption = `${headline} ${detail}`;
   const deniesLoss = /(no commit(ted write)?|nothing) (is|was) lost/i.test(caption);
   if (deniesLoss && auditOf(screen).hasLostCommit) yield caption;
-  if (/a committed write is lost/.test(headline) && !auditOf(screen).hasLostCommit) yield caption;
+  if (claimsLoss(screen) && !auditOf(screen).hasLostCommit) yield caption;
   const verdict = /The (?:committed )?(?:write|commit) (survived|is lost|was lost)/.exec(
     headline,
   )?.[1];

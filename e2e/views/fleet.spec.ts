@@ -27,7 +27,7 @@ test('arrow keys move between groups and segments, and Enter selects', async ({ 
   await hexGrid(page).focus();
   await page.keyboard.press('ArrowRight');
   await expect(readout(page)).toHaveText(
-    /^PG 0: 6 of 6 segments are available, so writes continue\. Pages: \d+ shop, 5 system \(storage treats them all alike\)\. PGCL \d+/,
+    /^PG 0: 6 of 6 segments are available, so the write quorum is intact\. Pages: \d+ shop, 5 system \(storage treats them all alike\)\. PGCL \d+/,
   );
   await page.keyboard.press('ArrowRight');
   await page.keyboard.press('Enter');
@@ -83,7 +83,7 @@ test('the run extrapolates to 128 TiB with AZ+1 down, and groups and nodes can b
   await find.fill('PG 812');
   await find.press('Enter');
   await expect(readout(page)).toHaveText(
-    /^PG 812: 4 of 6 segments are available, so writes continue/,
+    /^PG 812: 4 of 6 segments are available, so the write quorum is intact/,
   );
   await find.fill('A400');
   await find.press('Enter');

@@ -80,7 +80,7 @@ test('the status announcement names every failed node and says whether writes co
   await expect.poll(async () => (await readAnnouncements()).at(-1)).toMatch(/B1.*C2/);
   // Use the last announcement, because events from the elapsed time may be announced first.
   const status = (await readAnnouncements()).at(-1);
-  expect(status).toMatch(/4 of 6.*writes continue/);
+  expect(status).toMatch(/4 of 6.*Writes continue/);
   expect(status).not.toMatch(/\bA1\b|\bA2\b/);
 });
 

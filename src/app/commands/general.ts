@@ -1,5 +1,6 @@
 import { statusAnnouncement } from '../feeds/announcer.ts';
 import { currentWorkload } from '../run/workload.ts';
+import { diagnosePlayer } from '../selectors/diagnosis.ts';
 import type { DialogName } from '../store/app-store.ts';
 import type { CommandContext, CommandSpec } from './command.ts';
 
@@ -60,11 +61,15 @@ const announceStatusCommand = ({ player, shell }: CommandContext): CommandSpec =
   keys: ['N'],
   run: () =>
     shell.announce(
-      statusAnnouncement(player.view(), {
-        shownUs: player.shownUs(),
-        state: player.state(),
-        workload: currentWorkload(player),
-      }),
+      statusAnnouncement(
+        player.view(),
+        {
+          shownUs: player.shownUs(),
+          state: player.state(),
+          workload: currentWorkload(player),
+        },
+        diagnosePlayer(player),
+      ),
     ),
 });
 

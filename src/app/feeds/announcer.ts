@@ -1,6 +1,8 @@
+import { describeWrites } from '../../lessons/captions/cluster/condition-caption.ts';
 import { formatSpokenClockTime } from '../../sim/aurora/narration/clock-text.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { WorkloadConfig } from '../../sim/database/workload.ts';
+import type { Diagnosis } from '../../status/cluster/condition.ts';
 import { knownVdl } from '../../status/components/durable-lsn.ts';
 import { findLeastHealthyGroup } from '../../status/components/groups.ts';
 import { isActiveWriter } from '../../status/components/nodes.ts';
@@ -165,7 +167,9 @@ export interface PlaybackStatus {
 export function statusAnnouncement(
   view: ClusterView,
   { shownUs, state, workload }: PlaybackStatus,
+  diagnosis?: Diagnosis,
 ): string {
+  const writes = diagnosis && describeWrites({ view, diagnosis });
   const group = findLeastHealthyGroup(view);
   const replica = slowestReplica(view);
   const down = downComponentNames(view);
@@ -180,6 +184,7 @@ export function statusAnnouncement(
     ...(view.application ? [view.application.problem ?? 'The application is running'] : []),
     vdl === null ? 'The VDL is unknown until recovery computes it' : `Durable up to LSN ${vdl}`,
     ...(group ? [`${segmentAvailabilityText(group)}: ${groupStatusText(view, group)}`] : []),
+    ...(writes ? [writes] : []),
     down.length > 0 ? `Down: ${formatList(down)}` : 'Nothing is down',
     ...(replica ? [describeReplicaLag(replica)] : []),
     ...(waiting > 0 ? [`${formatCount(waiting, 'commit is', 'commits are')} waiting`] : []),

@@ -1,13 +1,13 @@
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
-import { diagnose } from '../../status/cluster/diagnose.ts';
 import { currentWriter } from '../../status/components/nodes.ts';
 import { remedyLabel } from '../../wording/remedy.ts';
 import type { RunPlayer } from '../run/run-player.ts';
+import { diagnosePlayer } from '../selectors/diagnosis.ts';
 import type { StatusSummary } from '../store/app-store.ts';
 
 function computeStatus(player: RunPlayer): StatusSummary {
   const view = player.view();
-  const { remedy, writes } = player.inspect(({ network }) => diagnose(view, network));
+  const { remedy, writes } = diagnosePlayer(player);
   const { action, isAutomatic } = remedy;
   return {
     action: action && { ...action, label: remedyLabel(action, currentWriter(view)?.id) },

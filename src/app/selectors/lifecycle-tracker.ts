@@ -78,10 +78,6 @@ export class LifecycleTracker {
     return isNear && this.#player.eventAt(this.#count) === this.#lastEvent;
   }
 
-  lostCommitCount(): number {
-    return this.#player.lostCommitCount();
-  }
-
   /** Yields events in reverse order, starting at the playhead by default. */
   *eventsNewestFirst(from = this.#player.count()): Iterable<AuroraEvent> {
     for (let count = from; count > 0; count--) {

@@ -62,7 +62,7 @@ it('names the lock that blocks the workload and its session, until the transacti
 });
 
 it.each<[string, Act[], RegExp, string, string]>([
-  ['records are dropped', [DROP_RECORDS], /needs gossip/, 'writes continue', 'writes continue'],
+  ['records are dropped', [DROP_RECORDS], /needs gossip/, 'writes continue', 'write quorum intact'],
   [
     'acks are dropped',
     [DROP_ACKS],

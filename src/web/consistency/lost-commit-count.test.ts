@@ -6,7 +6,6 @@ import {
 } from '../../analysis/account/clients/record-clients.testkit.ts';
 import { computeAccount } from '../../analysis/account/compute-account.ts';
 import { measureAuroraOutcome } from '../../analysis/experiments/rules/aurora-outcome.ts';
-import { LifecycleTracker } from '../../app/selectors/lifecycle-tracker.ts';
 import {
   ORDER_IDS,
   readOrderAct,
@@ -40,7 +39,7 @@ function openAt(run: Run, ms: number) {
   const { player, frames } = openFirstScreen(run, endOfInstant(millis(ms)));
   const lostCount = (): number => {
     while (player.state() === 'seeking') frames.advance(100, 100);
-    return new LifecycleTracker(player).lostCommitCount();
+    return player.lostCommitCount();
   };
   return { player, lostCount };
 }

@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { followWrite, startWrite, writeOutcome } from '../../analysis/history/write-lifecycle.ts';
 import { OlderEngineFaultChecker } from '../../app/selectors/engine-fault-checker.ts';
-import { LifecycleTracker } from '../../app/selectors/lifecycle-tracker.ts';
 import { readOrderAct, writeWordAct } from '../../lessons/captions/stepper/word-acts.ts';
 import { createSixCopiesRun } from '../../scenario/six-copies-run.ts';
 import { actAt } from '../../sim/aurora/integration/test-cluster.testkit.ts';
@@ -80,7 +79,7 @@ describe.each([8, 9] as const)(
       const restart = [...all(11_000, 'crash', ['R1']), ...all(11_001, 'restore', ['R1'])];
       const { player } = loseCommit(engine, 13_000, ...restart);
       expect(player.view().volume.ranges).toHaveLength(2);
-      expect(new LifecycleTracker(player).lostCommitCount()).toBe(1);
+      expect(player.lostCommitCount()).toBe(1);
     });
   },
 );

@@ -26,7 +26,7 @@ const STATUS_PATTERNS: readonly (readonly [pattern: RegExp, ...names: string[]])
   [/corrupt|bad page/, 'damaged'],
   [/being made|copying|restoring/i, 'restoring'],
   [/healthy|up to date/i, 'healthy'],
-  [/writes? (go on|continue)|are enough|quorum intact/i, 'writes continue'],
+  [/writes? (go on|continue)|are enough|quorum (is )?intact/i, 'writes continue'],
   [/writes? (will )?(waits?|stop|(are )?blocked)/i, 'writes wait'],
   [
     /(writes blocked, data )?at risk|only reads still work|read quorum is lost|reads go on, writes wait/i,

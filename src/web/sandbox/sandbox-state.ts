@@ -2,12 +2,12 @@ import type { ClusterOptions, ClusterSource } from '../../analysis/cluster-model
 import { type HealingHistory, readHealingHistory } from '../../analysis/history/healing-history.ts';
 import { currentRepairSettings } from '../../app/run/repair-settings.ts';
 import type { RunPlayer } from '../../app/run/run-player.ts';
+import { diagnosePlayer } from '../../app/selectors/diagnosis.ts';
 import type { LifecycleTracker } from '../../app/selectors/lifecycle-tracker.ts';
 import { UNEXPLAINED } from '../../lessons/captions/library/step.ts';
 import { hostOf } from '../../lessons/captions/stepper/step-moment.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import type { Diagnosis } from '../../status/cluster/condition.ts';
-import { diagnose } from '../../status/cluster/diagnose.ts';
 import { blockingGroupId, troubledGroupId } from '../../status/cluster/status-group.ts';
 import { lastWrittenGroupId } from '../../status/components/groups.ts';
 import { type RepairOutlook, repairOutlook } from '../../status/components/repair-outlook.ts';
@@ -48,7 +48,6 @@ export function deriveSandboxState(
   // If the picture turned to a refused write's row, a failover would seem to erase the last value.
   const write = lastAccepted ?? latest;
   const healingHistory = readHealingHistory(view, tracker.eventsNewestFirst());
-  const lostCount = tracker.lostCommitCount();
   const aftermath = readAftermath(player);
   const settings = currentRepairSettings(player);
   const { deployment } = player.run().scenario.config;
@@ -61,7 +60,7 @@ export function deriveSandboxState(
     write,
     // No caption explains the pages that a recovery reads for itself.
     page: healing?.kind === 'truncating' || healing?.kind === 'reconnecting' ? null : page,
-    diagnosis: player.inspect(({ network }) => diagnose(view, network, lostCount)),
+    diagnosis: diagnosePlayer(player),
     healing,
     wait,
     waitContext,

@@ -47,7 +47,7 @@ export interface Stretch {
   readonly blockedFromUs?: Micros;
   /** Nothing committed, and a write waits for a row lock at the end. That is not an outage. */
   readonly waitsForLock?: true;
-  /** Qualifies a stop wherever its length is shown, such as "omitting restart and DNS delays". */
+  /** Qualifies a stop wherever its length is shown, such as "not counting restart and DNS delays". */
   readonly caveat?: string;
 }
 

@@ -133,7 +133,7 @@ test('still finds the reads that a replica’s death stopped before writes did',
 
 test('keeps the caveat of a failover’s length', () => {
   expect(compare(scriptedRun([[100, kill('W')]], 'one-row'), 0, 8_000).detail).toContain(
-    'omitting',
+    'not counting',
   );
 });
 

@@ -8,8 +8,8 @@ import type { ClusterState } from '../cluster/cluster-state.ts';
 import { causeKey, type OutagePart } from '../cluster/outage-parts.ts';
 import { type Facts, isBefore, lengthOf } from './facts.ts';
 
-export const FAILOVER_CAVEAT = `omitting ${OMITTED_FAILOVER_STEPS}`;
-export const REAL_FAILOVER = `a real failover is an outage, ${PUBLISHED_FAILOVER.range}`;
+export const FAILOVER_CAVEAT = `not counting ${OMITTED_FAILOVER_STEPS}`;
+export const REAL_FAILOVER = `a real failover is an outage: AWS says ${PUBLISHED_FAILOVER.range}`;
 
 /** A segment is repaired in this time (SIGMOD'17 §2.2), so a shorter outage would happen anyway. */
 const REPAIR_US = seconds(10);

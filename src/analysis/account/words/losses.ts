@@ -1,11 +1,12 @@
 /** Words whether commits survived, and what put them at risk. */
+
 import type { Position } from '../../../sim/engine/time.ts';
-import { spellCount } from '../../../text/format.ts';
+import { describeCause } from '../../../wording/causes.ts';
 import type { WriteOutcomes } from '../clients/experience.ts';
 import { consequenceOf, type Facts, type Line } from './facts.ts';
 
 export const describeLost = (count: number): string =>
-  `${spellCount(count, 'commit was', 'commits were')} lost`;
+  describeCause({ kind: 'commits-lost', writes: 'commit', lostCount: count }, 'past');
 
 export function describeCommits({ lost, keepsCommits, committed }: WriteOutcomes): string | null {
   if (lost > 0) return describeLost(lost);

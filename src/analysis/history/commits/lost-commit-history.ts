@@ -12,6 +12,9 @@ export class LostCommitHistory {
   /** Has read every event up to the timeline's edge. */
   #latest = new LostCommitCounter();
 
+  /** The last look-up before the edge, from which playback continues. */
+  #cursor: { readonly count: number; readonly counter: LostCommitCounter } | null = null;
+
   constructor(timeline: Timeline<AuroraSystem>) {
     this.#timeline = timeline;
   }
@@ -27,6 +30,7 @@ export class LostCommitHistory {
     const { edgeCount } = this.#timeline;
     this.#checkpoints.length = Math.floor(edgeCount / CHECKPOINT_SPACING);
     this.#latest = this.#counterAt(edgeCount);
+    this.#cursor = null;
   }
 
   /** Returns the number of commits that are lost at the timeline's position. */
@@ -37,8 +41,16 @@ export class LostCommitHistory {
 
   #counterAt(count: number): LostCommitCounter {
     const passed = Math.floor(count / CHECKPOINT_SPACING);
-    const counter = this.#checkpoints[passed - 1]?.copy() ?? new LostCommitCounter();
-    for (let next = passed * CHECKPOINT_SPACING + 1; next <= count; next++) {
+    const [cursor, from] = [this.#cursor, passed * CHECKPOINT_SPACING];
+    const { count: read, counter } =
+      cursor && cursor.count >= from && cursor.count <= count
+        ? cursor
+        : {
+            count: from,
+            counter: this.#checkpoints[passed - 1]?.copy() ?? new LostCommitCounter(),
+          };
+    this.#cursor = { count, counter };
+    for (let next = read + 1; next <= count; next++) {
       const event = this.#timeline.eventAt(next);
       if (event) counter.read(event);
     }

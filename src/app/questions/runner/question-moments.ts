@@ -131,7 +131,7 @@ export class QuestionMoments {
       get page() {
         return latest()?.page ?? null;
       },
-      lostCommitCount: tracker?.lostCommitCount() ?? 0,
+      lostCommitCount: tracker ? player.lostCommitCount() : 0,
       word: this.#adoptWord(),
       sliderSteps: this.#deps.store.getState().sliderSteps,
       opened: this.#deps.store.getState().opened,

@@ -15,9 +15,9 @@ import { describePageOwners } from './page-owner-text.ts';
 const HEALTH_LABELS = [
   'the read quorum is lost',
   'writes are blocked',
-  'writes continue',
-  'writes continue',
-  'writes continue',
+  'the write quorum is intact',
+  'the write quorum is intact',
+  'the write quorum is intact',
 ] as const;
 
 /** Describes a protection group: its health, the owners of its pages, and its PGCL and epoch. */

@@ -2,6 +2,7 @@
 
 import { assert } from '../../../sim/engine/assert.ts';
 import { type Condition, findCondition, findHoldUp } from '../../../status/cluster/condition.ts';
+import { canQuorumsBeDisjoint } from '../../../status/cluster/group-copies.ts';
 import {
   claimStates,
   findInstanceView,
@@ -30,22 +31,25 @@ import {
 export const CONTROL_PLANE_ROLE_TEXT =
   'Writes do not pass through it, but failover, repair and growth need it.';
 
+/** A repair can have replaced the destroyed disks since, so a cause is named only while it is certain. */
+function explainLoss({ view, diagnosis: { groups } }: Diagnosed, them: string): string {
+  const hasRecovered = view.volume.ranges.length > 0;
+  const isDestroyed = groups.some(({ destroyed }) => destroyed.length > 0);
+  if (isDestroyed && !hasRecovered) return `Every disk that had ${them} is destroyed.`;
+  return hasRecovered && groups.some(canQuorumsBeDisjoint)
+    ? `None of the nodes in recovery’s read quorum had ${them}.`
+    : `The writer confirmed ${them}, but the volume’s log no longer has ${them}.`;
+}
+
 function lostCommitsCaption(
   cluster: Diagnosed,
   condition: Condition<'commits-lost'>,
 ): ConditionCaption {
-  const [them, holdUp] = [condition.lostCount > 1 ? 'them' : 'it', holdUpCaption(cluster)];
-  const hasRecovered = cluster.view.volume.ranges.length > 0;
-  const isDestroyed = cluster.diagnosis.groups.some(({ destroyed }) => destroyed.length > 0);
+  const cause = explainLoss(cluster, condition.lostCount > 1 ? 'them' : 'it');
   return {
     id: 'cluster.commit-lost',
     headline: sentence(describeCause(condition)),
-    detail: joinSentences(
-      isDestroyed && !hasRecovered
-        ? `Every disk that had ${them} is destroyed.`
-        : `The writer confirmed ${them}, but the volume’s log no longer has ${them}.`,
-      holdUp?.headline,
-    ),
+    detail: joinSentences(cause, holdUpCaption(cluster)?.headline),
     claim: { keepsCommits: false },
     subject: pointAt('a commit is missing', 'logs'),
   };
@@ -120,6 +124,10 @@ export function holdUpCaption(cluster: Diagnosed): ConditionCaption | null {
   const holdUp = findHoldUp(cluster.diagnosis);
   return holdUp ? captionOfCondition(cluster, holdUp) : null;
 }
+
+/** Returns one sentence that says whether writes continue, and if not, why. */
+export const describeWrites = (cluster: Diagnosed): string =>
+  holdUpCaption(cluster)?.headline ?? sentence(WRITE_EFFECTS.commit);
 
 /** Failed nodes leave the quorum less choice, so they are a part of these causes. */
 const WORSE_WITH_FEWER_NODES: readonly Condition['kind'][] = ['message-loss', 'slow-quorum'];

@@ -138,7 +138,7 @@ export function noQuorumCaption(cluster: Diagnosed, condition: NoQuorum): Condit
       id: 'cluster.group-blocked',
       ...headlineOf(condition, 'no write quorum'),
       detail: joinSentences(
-        'Other groups can commit, but the first write there will hold up all later commits.',
+        `Other groups can commit, until a write reaches ${count.groups.length > 1 ? 'one of these' : 'this one'}. That holds up all later commits.`,
         describeRepairNeed(cluster, count),
       ),
       claim: { ...claimCount(view, condition), hasWriter: true },

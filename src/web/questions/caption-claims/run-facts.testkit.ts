@@ -98,7 +98,7 @@ export const wasAnnulled = ({ view: { volume } }: RunMoment, lsn: number): boole
 export const areAllCommitsPreserved = (moment: RunMoment): boolean =>
   notesOfType(moment, 'commit-returned').every(
     ({ lsn }) => lsn <= moment.view.volume.vdl && !wasAnnulled(moment, lsn),
-  );
+  ) && moment.view.groups.every(({ segments, pgcl }) => segments.some(({ scl }) => scl >= pgcl));
 
 export const hostOfSegment = ({ view }: RunMoment, segment: string) =>
   view.groups.flatMap(({ segments }) => segments).find(({ id }) => id === segment)?.host;

@@ -1,7 +1,7 @@
 /** The captions of the phases in which a cluster heals. */
 
-import { pointAt, sentence } from '../../../lessons/captions/cluster/caption-parts.ts';
-import { holdUpCaption } from '../../../lessons/captions/cluster/condition-caption.ts';
+import { pointAt } from '../../../lessons/captions/cluster/caption-parts.ts';
+import { describeWrites } from '../../../lessons/captions/cluster/condition-caption.ts';
 import { AWAITS_QUORUM_TEXT } from '../../../lessons/captions/cluster/quorum-captions.ts';
 import { restartingCaption } from '../../../lessons/captions/cluster/storage-captions.ts';
 import { LOG_END, REOPENED } from '../../../lessons/captions/library/failover.ts';
@@ -17,7 +17,6 @@ import {
 import { isActiveWriter } from '../../../status/components/nodes.ts';
 import { laggingSegments } from '../../../status/components/segment-lag.ts';
 import { formatNodesWithVerb } from '../../../text/node-names.ts';
-import { WRITE_EFFECTS } from '../../../wording/causes.ts';
 import type { Caption, CaptionContext } from './caption-parts.ts';
 
 function gapsCaption(nodes: readonly string[], writeStatus: string): Caption {
@@ -56,7 +55,7 @@ function catchUpCaption(context: CaptionContext, writeStatus: string): Caption |
   }
 }
 
-function describeWrites(context: CaptionContext): string {
+function writeStatusOf(context: CaptionContext): string {
   const { view, diagnosis } = context;
   const holdUp = findHoldUp(diagnosis);
   const awaitsQuorum = holdUp
@@ -64,21 +63,19 @@ function describeWrites(context: CaptionContext): string {
     : view.volume.blockingRecord ||
       (view.volume.vdl < view.volume.allocated &&
         diagnosis.groups.some(({ lagging }) => lagging.length > 0));
-  return awaitsQuorum
-    ? AWAITS_QUORUM_TEXT
-    : (holdUpCaption(context)?.headline ?? sentence(WRITE_EFFECTS.commit));
+  return awaitsQuorum ? AWAITS_QUORUM_TEXT : describeWrites(context);
 }
 
 function storagePhaseCaption(context: CaptionContext): Caption | null {
   const { diagnosis, group, healing } = context;
   const restarting = findCondition(diagnosis, 'nodes-restarting');
   if (restarting)
-    return restartingCaption(restarting, `${describeWrites(context)} Playback skips the wait.`);
+    return restartingCaption(restarting, `${writeStatusOf(context)} Playback skips the wait.`);
   // Gossip cannot bring a node up to date unless a reachable peer is.
   if (healing === null || !diagnosis.groups[group.id]?.servesReads) return null;
-  if (healing) return catchUpCaption(context, describeWrites(context));
+  if (healing) return catchUpCaption(context, writeStatusOf(context));
   const behind = laggingSegments(group).map(({ host }) => host);
-  return behind.length > 0 ? gapsCaption(behind, describeWrites(context)) : null;
+  return behind.length > 0 ? gapsCaption(behind, writeStatusOf(context)) : null;
 }
 
 function failoverPhaseCaption({ view, healing, diagnosis }: CaptionContext): Caption | null {

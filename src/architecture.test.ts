@@ -71,7 +71,7 @@ const belowRender = [
     'scenario',
     'sql',
     'status/cluster',
-    'wording',
+    'analysis/wording',
     'status/components',
   ],
   ...['verify', ...model],
@@ -118,7 +118,7 @@ const questionLayer = (...below: readonly string[]): Layer => ({
     'analysis/history',
     'scenario',
     'status/cluster',
-    'wording',
+    'analysis/wording',
     'status/components',
     ...model,
     'd3-array',
@@ -153,23 +153,23 @@ const layers: Readonly<Record<string, Layer>> = {
     files: ['sim/aurora/volume/quorum.ts'],
   },
   // The words for each condition of the cluster, and for its remedy.
-  wording: { imports: ['status/components'], types: ['status/cluster', 'sim/aurora'] },
+  'analysis/wording': { imports: ['status/components'], types: ['status/cluster', 'sim/aurora'] },
   // Code that executes runs may not load the SQL parser, so a saved run never depends on the
   // parser's version.
-  scenario: { imports: ['wording', 'status/components', ...model, 'valibot', 'fflate'] },
+  scenario: { imports: ['status/components', ...model, 'valibot', 'fflate'] },
   sql: {
     imports: ['scenario', 'sim/database', 'sim/engine', 'valibot', 'd3-array'],
     lazy: [parser],
   },
   'lessons/captions/library': {
-    imports: ['wording', 'status/components'],
+    imports: ['analysis/wording', 'status/components'],
     files: ['analysis/cluster-model/options.ts'],
   },
   lessons: {
     imports: [
       'lessons/captions/library',
       'scenario',
-      'wording',
+      'analysis/wording',
       'status/components',
       'sim/aurora',
       'sim/engine',
@@ -179,7 +179,7 @@ const layers: Readonly<Record<string, Layer>> = {
   'analysis/history': {
     imports: [
       'status/cluster',
-      'wording',
+      'analysis/wording',
       'status/components',
       'sim/aurora',
       'sim/database',
@@ -190,11 +190,24 @@ const layers: Readonly<Record<string, Layer>> = {
     files: ['scenario/json-values.ts', 'sim/mysql/blocks.ts', 'sim/mysql/disk-traffic.ts'],
   },
   'analysis/cluster-model': {
-    imports: ['analysis/history', 'scenario', 'wording', 'status/components', ...model, 'd3-array'],
+    imports: [
+      'analysis/history',
+      'scenario',
+      'analysis/wording',
+      'status/components',
+      ...model,
+      'd3-array',
+    ],
   },
   'analysis/account': {
     imports: [
-      ...['analysis/history', 'scenario', 'status/cluster', 'wording', 'status/components'],
+      ...[
+        'analysis/history',
+        'scenario',
+        'status/cluster',
+        'analysis/wording',
+        'status/components',
+      ],
       ...[...model, 'd3-array'],
     ],
   },
@@ -209,7 +222,7 @@ const layers: Readonly<Record<string, Layer>> = {
     imports: ['scenario', 'analysis/history', 'verify', ...model, 'valibot', 'd3-array'],
   },
   'graphics/scene': {
-    imports: ['wording', 'status/components', ...pureD3],
+    imports: ['analysis/wording', 'status/components', ...pureD3],
     files: ['sim/aurora/view/record-state.ts'],
     types: [
       'analysis/cluster-model',
@@ -223,7 +236,7 @@ const layers: Readonly<Record<string, Layer>> = {
   'lessons/captions/cluster': {
     imports: [
       'lessons/captions/library',
-      'wording',
+      'analysis/wording',
       'status/cluster',
       'status/components',
       'sim/engine',
@@ -237,7 +250,7 @@ const layers: Readonly<Record<string, Layer>> = {
       'analysis/history',
       'scenario',
       'status/cluster',
-      'wording',
+      'analysis/wording',
       'status/components',
       ...model,
     ],
@@ -441,7 +454,7 @@ const inexact = [
 const deterministic = [
   ...model,
   'text',
-  'wording',
+  'analysis/wording',
   'status/components',
   'analysis/history',
   'analysis/operations',

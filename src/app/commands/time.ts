@@ -1,7 +1,7 @@
+import { explainObstacle } from '../../analysis/wording/repair.ts';
 import { isCommitEvent } from '../../sim/aurora/narration/key-events.ts';
 import { START_POSITION } from '../../sim/engine/time.ts';
 import { canRepair, repairOutlook } from '../../status/components/repair-outlook.ts';
-import { explainObstacle } from '../../wording/repair.ts';
 import { DEFAULT_PLAYBACK_RATE, nextPlaybackRate } from '../player/playback.ts';
 import { isAwaitingReply } from '../replies/statement-wait.ts';
 import { currentRepairSettings, REPAIR_LABEL } from '../run/repair-settings.ts';

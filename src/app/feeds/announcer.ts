@@ -1,3 +1,4 @@
+import { groupStatusText } from '../../analysis/wording/group-status.ts';
 import { describeWrites } from '../../lessons/captions/cluster/condition-caption.ts';
 import { formatSpokenClockTime } from '../../sim/aurora/narration/clock-text.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
@@ -7,7 +8,6 @@ import { knownVdl } from '../../status/components/durable-lsn.ts';
 import { findLeastHealthyGroup } from '../../status/components/groups.ts';
 import { isActiveWriter } from '../../status/components/nodes.ts';
 import { formatCount, formatList } from '../../text/format.ts';
-import { groupStatusText } from '../../wording/group-status.ts';
 import type { PlayerState } from '../run/run-player.ts';
 import {
   describeReplicaLag,

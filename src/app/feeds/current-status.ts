@@ -1,6 +1,6 @@
+import { remedyLabel } from '../../analysis/wording/remedy.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { currentWriter } from '../../status/components/nodes.ts';
-import { remedyLabel } from '../../wording/remedy.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { diagnosePlayer } from '../selectors/diagnosis.ts';
 import type { StatusSummary } from '../store/app-store.ts';

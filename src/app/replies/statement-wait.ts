@@ -1,3 +1,4 @@
+import { describeCause } from '../../analysis/wording/causes.ts';
 import type { ClientView, ClusterView, InstanceView } from '../../sim/aurora/view/view.ts';
 import type { SessionId } from '../../sim/database/ids.ts';
 import { clientOfSession, sessionOfClient } from '../../sim/database/statements/connections.ts';
@@ -7,7 +8,6 @@ import { quorumConditions } from '../../status/cluster/storage-conditions.ts';
 import { suggestSegmentRestore } from '../../status/cluster/suggested-actions.ts';
 import { currentWriter, findInstanceView, isNodeReachable } from '../../status/components/nodes.ts';
 import { canGroupServeReads } from '../../status/components/segment-lag.ts';
-import { describeCause } from '../../wording/causes.ts';
 import { sessionNumber } from '../store/sql-sessions.ts';
 
 /** Why a statement has no reply yet. */

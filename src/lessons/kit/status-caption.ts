@@ -1,8 +1,8 @@
+import { remedyButton } from '../../analysis/wording/remedy.ts';
 import type { Diagnosis } from '../../status/cluster/condition.ts';
 import { diagnose } from '../../status/cluster/diagnose.ts';
 import { currentWriter } from '../../status/components/nodes.ts';
 import { spellCount } from '../../text/format.ts';
-import { remedyButton } from '../../wording/remedy.ts';
 import { conditionCaption } from '../captions/cluster/condition-caption.ts';
 import type { QuestionCaption, QuestionMoment } from './question.ts';
 

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { groupStatusText } from '../../analysis/wording/group-status.ts';
 import { describeClusterStatus } from '../../lessons/captions/cluster/cluster-status.ts';
 import { SIX_COPIES_PRESET } from '../../scenario/six-copies.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
@@ -11,7 +12,6 @@ import {
   findStatusViolations,
 } from '../../verify/status-check/check-status.ts';
 import { statusScheduleOf } from '../../verify/status-check/status-schedule.ts';
-import { groupStatusText } from '../../wording/group-status.ts';
 import { StatusTestCluster } from './status-cluster.testkit.ts';
 
 const base = SIX_COPIES_PRESET.config;

@@ -1,3 +1,4 @@
+import { remedyLabel } from '../../analysis/wording/remedy.ts';
 import { describeClusterStatus } from '../../lessons/captions/cluster/cluster-status.ts';
 import { createAuroraModel } from '../../sim/aurora/aurora.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
@@ -6,7 +7,6 @@ import { buildClusterView, type World } from '../../sim/aurora/view/cluster-view
 import { createCompiledDriver } from '../../sim/engine/charts/driver.ts';
 import { Kernel } from '../../sim/engine/kernel/kernel.ts';
 import { type Micros, millis } from '../../sim/engine/time.ts';
-import { remedyLabel } from '../../wording/remedy.ts';
 import { diagnose } from './diagnose.ts';
 
 const driver = createCompiledDriver();

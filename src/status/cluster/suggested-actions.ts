@@ -17,7 +17,7 @@ interface RestoreOption {
   readonly restoredHosts: readonly string[];
 }
 
-export const suggestRestart = (target: string): RemedyAction => ({
+const suggestRestart = (target: string): RemedyAction => ({
   act: { op: 'restore', target },
   target,
 });

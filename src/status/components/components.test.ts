@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { groupStatusText } from '../../analysis/wording/group-status.ts';
 import {
   actAt,
   idleConfig,
@@ -7,7 +8,6 @@ import {
 import type { Intervention } from '../../sim/aurora/intervention.ts';
 import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
 import type { HostView, InstanceView } from '../../sim/aurora/view/view.ts';
-import { groupStatusText } from '../../wording/group-status.ts';
 import { isDownOrDestroyed, isNodeReachable, nodeStatus } from './nodes.ts';
 
 const HOST = { id: 'A1', az: 'A', state: 'up', isolated: false, cutFrom: [], segments: [] };

@@ -3,6 +3,7 @@
 import { expect, it } from 'vitest';
 import { RunSource } from '../../analysis/cluster-model/run-source.testkit.ts';
 import { MetricsHistory } from '../../analysis/history/metrics/metrics-history.ts';
+import { describeAnnulledLsns } from '../../analysis/wording/lsns.ts';
 import { statusAnnouncement } from '../../app/feeds/announcer.ts';
 import { lateAcksPlot } from '../../graphics/scene/metrics/late-acks.ts';
 import { computeTimeRange } from '../../graphics/scene/metrics/time-range.ts';
@@ -10,7 +11,6 @@ import { describeClusterStatus } from '../../lessons/captions/cluster/cluster-st
 import { createSixCopiesRun } from '../../scenario/six-copies-run.ts';
 import { ORDERS_TABLE, sqlAct } from '../../sim/aurora/script-builders.ts';
 import { FIRST_CONSOLE_SESSION } from '../../sim/database/statements/connections.ts';
-import { describeAnnulledLsns } from '../../wording/lsns.ts';
 import { durableLsnFact, volumeDetailFacts } from '../workbench/inspector/facts/volume-facts.ts';
 import { drawWorkbench } from '../workbench/stage/workbench-picture.testkit.ts';
 

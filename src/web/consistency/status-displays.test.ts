@@ -6,6 +6,7 @@
  * lists the controls that kill or restart an entity.
  */
 import { expect, it } from 'vitest';
+import { groupStatusText } from '../../analysis/wording/group-status.ts';
 import { clickActionFor } from '../../scenario/acts/click-action.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { ComponentStatus } from '../../status/components/component-status.ts';
@@ -13,7 +14,6 @@ import { findNodeOrInstance, isNodeReachable } from '../../status/components/nod
 import { nodeStatusWithSegments, segmentStatus } from '../../status/components/segments.ts';
 import { serviceStatus } from '../../status/components/services.ts';
 import { findZoneView, zoneStatus } from '../../status/components/zones.ts';
-import { groupStatusText } from '../../wording/group-status.ts';
 import { type ClickOutcome, POWER_CONTROLS } from './power-controls.testkit.ts';
 import { STATUS_CASES } from './status-cases.testkit.ts';
 import {

@@ -1,4 +1,6 @@
 /** Chooses between the caption of a healing phase, that of the diagnosis and the welcome. */
+
+import { WRITE_EFFECTS } from '../../analysis/wording/causes.ts';
 import { causeAndEffect } from '../../lessons/captions/cluster/caption-parts.ts';
 import { conditionCaption } from '../../lessons/captions/cluster/condition-caption.ts';
 import {
@@ -8,7 +10,6 @@ import {
 import { replicaCaption } from '../../lessons/captions/cluster/writer-captions.ts';
 import { type Condition, findCondition } from '../../status/cluster/condition.ts';
 import { currentWriter, findInstanceView, isComingOnline } from '../../status/components/nodes.ts';
-import { WRITE_EFFECTS } from '../../wording/causes.ts';
 import type { Caption, CaptionContext, SandboxCaption } from './captions/caption-parts.ts';
 import { healingCaption } from './captions/healing-captions.ts';
 import { nextPrompt } from './captions/prompts.ts';

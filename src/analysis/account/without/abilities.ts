@@ -1,7 +1,7 @@
 /** Compares what the two clusters can do, where the clients' requests do not show it. */
 import type { Micros } from '../../../sim/engine/time.ts';
 import type { WriteOutlook } from '../../../status/cluster/condition.ts';
-import { describeCause } from '../../../wording/causes.ts';
+import { describeCause } from '../../wording/causes.ts';
 import type { Account } from '../account.ts';
 import type { Stretch } from '../clients/experience.ts';
 import {

@@ -6,7 +6,7 @@ import type { Position } from '../../../sim/engine/time.ts';
 import { findCondition } from '../../../status/cluster/condition.ts';
 import { formatCount, spellNumber } from '../../../text/format.ts';
 import { formatSpan } from '../../../text/span.ts';
-import { isPlainCount } from '../../../wording/counts.ts';
+import { isPlainCount } from '../../wording/counts.ts';
 import type { EntryClause } from '../account.ts';
 import type { ClusterHistory } from '../cluster/cluster-history.ts';
 import { type ClusterState, countCopies, isBlocked } from '../cluster/cluster-state.ts';

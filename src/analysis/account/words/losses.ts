@@ -1,7 +1,7 @@
 /** Words whether commits survived, and what put them at risk. */
 
 import type { Position } from '../../../sim/engine/time.ts';
-import { describeCause } from '../../../wording/causes.ts';
+import { describeCause } from '../../wording/causes.ts';
 import type { WriteOutcomes } from '../clients/experience.ts';
 import { consequenceOf, type Facts, type Line } from './facts.ts';
 

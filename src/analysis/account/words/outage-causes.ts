@@ -2,7 +2,7 @@
 import { groups, least, sort, sum } from 'd3-array';
 import { type Condition, findCondition } from '../../../status/cluster/condition.ts';
 import { formatSpan } from '../../../text/span.ts';
-import { QUORUM_WAS_LOST } from '../../../wording/counts.ts';
+import { QUORUM_WAS_LOST } from '../../wording/counts.ts';
 import type { ClusterState } from '../cluster/cluster-state.ts';
 import { causeKey, causesOf, type OutagePart } from '../cluster/outage-parts.ts';
 import { explainCause } from './causes.ts';

@@ -8,7 +8,7 @@ import {
 } from '../../../sim/engine/time.ts';
 import { formatList } from '../../../text/format.ts';
 import { formatSpan } from '../../../text/span.ts';
-import { DETECTION_CAVEAT, describeStuckCopy } from '../../../wording/repair.ts';
+import { DETECTION_CAVEAT, describeStuckCopy } from '../../wording/repair.ts';
 import type { ClusterHistory } from '../cluster/cluster-history.ts';
 import { hasQuorum } from '../cluster/cluster-state.ts';
 import type { Milestone } from '../cluster/milestones.ts';

@@ -5,8 +5,8 @@ import { findCondition, findHoldUp } from '../../../status/cluster/condition.ts'
 import type { Caption, Claim } from '../../../text/caption.ts';
 import { spellCount } from '../../../text/format.ts';
 import { formatSpan } from '../../../text/span.ts';
-import { describeCause } from '../../../wording/causes.ts';
-import { explainCount } from '../../../wording/counts.ts';
+import { describeCause } from '../../wording/causes.ts';
+import { explainCount } from '../../wording/counts.ts';
 import type { Stretch } from '../clients/experience.ts';
 import {
   blocksAllWrites,

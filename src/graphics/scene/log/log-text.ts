@@ -1,13 +1,13 @@
 import { min } from 'd3-array';
 import type { RedoRecordHistory } from '../../../analysis/history/log-history.ts';
-import { recordState } from '../../../sim/aurora/view/record-state.ts';
-import { findRecoveringInstance } from '../../../status/components/nodes.ts';
-import { capitalize, formatCount, plural, spellCount } from '../../../text/format.ts';
 import {
   describeBlockingRecord,
   describeHeldVdl,
   describeMergedReplies,
-} from '../../../wording/lsns.ts';
+} from '../../../analysis/wording/lsns.ts';
+import { recordState } from '../../../sim/aurora/view/record-state.ts';
+import { findRecoveringInstance } from '../../../status/components/nodes.ts';
+import { capitalize, formatCount, plural, spellCount } from '../../../text/format.ts';
 
 import { formatLsnRangeWithCount } from '../drawing/quantity-text.ts';
 import type { LogLayout } from './log-layout.ts';

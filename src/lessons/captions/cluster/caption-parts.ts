@@ -1,9 +1,9 @@
+import { describeCause, WRITE_EFFECTS } from '../../../analysis/wording/causes.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import type { Condition, Diagnosis } from '../../../status/cluster/condition.ts';
 import type { Caption } from '../../../text/caption.ts';
 import { capitalize } from '../../../text/format.ts';
 import type { PartId } from '../../../text/subject.ts';
-import { describeCause, WRITE_EFFECTS } from '../../../wording/causes.ts';
 
 export interface Diagnosed {
   readonly view: ClusterView;

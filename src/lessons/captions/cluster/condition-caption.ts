@@ -1,5 +1,6 @@
 /** Turns a diagnosis into the caption that the sandbox, the lessons and the stepper share. */
 
+import { describeCause, WRITE_EFFECTS } from '../../../analysis/wording/causes.ts';
 import { assert } from '../../../sim/engine/assert.ts';
 import { type Condition, findCondition, findHoldUp } from '../../../status/cluster/condition.ts';
 import { canQuorumsBeDisjoint } from '../../../status/cluster/group-copies.ts';
@@ -8,7 +9,6 @@ import {
   findInstanceView,
   isDownOrDestroyed,
 } from '../../../status/components/nodes.ts';
-import { describeCause, WRITE_EFFECTS } from '../../../wording/causes.ts';
 import {
   type ConditionCaption,
   type Diagnosed,
@@ -55,7 +55,7 @@ function lostCommitsCaption(
   };
 }
 
-export function captionOfCondition(cluster: Diagnosed, condition: Condition): ConditionCaption {
+function captionOfCondition(cluster: Diagnosed, condition: Condition): ConditionCaption {
   const { view } = cluster;
   switch (condition.kind) {
     case 'beyond-repair':

@@ -1,4 +1,6 @@
 /** The captions of storage nodes that are out of service while writes continue. */
+
+import { describeCause, inGroups, WRITE_EFFECTS } from '../../../analysis/wording/causes.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import type { Condition } from '../../../status/cluster/condition.ts';
 import { type CopyCount, canQuorumsBeDisjoint } from '../../../status/cluster/group-copies.ts';
@@ -13,7 +15,6 @@ import type { Claim, Clause } from '../../../text/caption.ts';
 import { spellCount, spellNumber } from '../../../text/format.ts';
 import { formatNodesWithVerb } from '../../../text/node-names.ts';
 import { partsOf } from '../../../text/subject.ts';
-import { describeCause, inGroups, WRITE_EFFECTS } from '../../../wording/causes.ts';
 import { WRITES_CONTINUE } from '../library/outage.ts';
 import {
   type ConditionCaption,

@@ -1,10 +1,11 @@
 /** The captions of writes that wait although the writer and enough storage nodes are up. */
+
+import { describeCause, WRITE_EFFECTS } from '../../../analysis/wording/causes.ts';
+import { describeBlockingRecord, describeHeldVdl } from '../../../analysis/wording/lsns.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import type { Condition } from '../../../status/cluster/condition.ts';
 import { currentWriter } from '../../../status/components/nodes.ts';
 import { partsOf } from '../../../text/subject.ts';
-import { describeCause, WRITE_EFFECTS } from '../../../wording/causes.ts';
-import { describeBlockingRecord, describeHeldVdl } from '../../../wording/lsns.ts';
 import {
   type ConditionCaption,
   headlineOf,

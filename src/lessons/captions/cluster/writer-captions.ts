@@ -1,5 +1,6 @@
 /** The captions of a cluster without a writer, and of its other instances. */
 
+import { describeCause, WRITE_EFFECTS } from '../../../analysis/wording/causes.ts';
 import type { ClusterView, InstanceView } from '../../../sim/aurora/view/view.ts';
 import type { Condition } from '../../../status/cluster/condition.ts';
 import {
@@ -13,7 +14,6 @@ import {
   runningReplicas,
 } from '../../../status/components/nodes.ts';
 import { capitalize, spellCount } from '../../../text/format.ts';
-import { describeCause, WRITE_EFFECTS } from '../../../wording/causes.ts';
 import { TAKEOVER, WRITER_DOWN } from '../library/failover.ts';
 import {
   type ConditionCaption,

@@ -1,8 +1,8 @@
 /** What failed storage nodes mean for writes. `left` counts the nodes that are up. */
 
+import { nodesLeft, WRITE_EFFECTS } from '../../../analysis/wording/causes.ts';
 import { capitalize } from '../../../text/format.ts';
 import { partsOf } from '../../../text/subject.ts';
-import { nodesLeft, WRITE_EFFECTS } from '../../../wording/causes.ts';
 import { type Step, UNEXPLAINED } from './step.ts';
 
 interface Outage {

@@ -1,3 +1,5 @@
+import { droppedMessageName } from '../../../analysis/wording/faults.ts';
+import { instanceDisplayName } from '../../../analysis/wording/remedy.ts';
 import { type Act, isDropAct } from '../../../sim/aurora/intervention.ts';
 import type { ClusterView, HostView, InstanceView } from '../../../sim/aurora/view/view.ts';
 import {
@@ -11,8 +13,6 @@ import { findZoneView, zoneStatus } from '../../../status/components/zones.ts';
 import type { Clause } from '../../../text/caption.ts';
 import { capitalize } from '../../../text/format.ts';
 import { type PartId, partsOf, type Subject } from '../../../text/subject.ts';
-import { droppedMessageName } from '../../../wording/faults.ts';
-import { instanceDisplayName } from '../../../wording/remedy.ts';
 import type { StepCaption } from '../library/step.ts';
 import { claimDrop, droppedPart } from './latest-drop.ts';
 import { describeHosts, failedHosts, type StepMoment } from './step-moment.ts';

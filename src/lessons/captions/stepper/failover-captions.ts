@@ -8,13 +8,13 @@ import {
   type WriteLifecycle,
   writeOutcome,
 } from '../../../analysis/history/write-lifecycle.ts';
+import { describeMergedReplies } from '../../../analysis/wording/lsns.ts';
 import { type Act, isDropAct } from '../../../sim/aurora/intervention.ts';
 import { findCondition } from '../../../status/cluster/condition.ts';
 import { findInstanceView, isNodeReachable } from '../../../status/components/nodes.ts';
 import { findOutageZone } from '../../../status/components/zones.ts';
 import { PUBLISHED_FAILOVER } from '../../../text/failover-time.ts';
 import { capitalize, spellCount, spellNumber } from '../../../text/format.ts';
-import { describeMergedReplies } from '../../../wording/lsns.ts';
 import { holdUpCaption } from '../cluster/condition-caption.ts';
 import {
   describeRecoveryQuorums,

@@ -1,9 +1,9 @@
+import { droppedMessageName } from '../../../analysis/wording/faults.ts';
 import { type DropAct, type Intervention, isDropAct } from '../../../sim/aurora/intervention.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import type { Caption, Claim } from '../../../text/caption.ts';
 import { capitalize } from '../../../text/format.ts';
 import type { PartId } from '../../../text/subject.ts';
-import { droppedMessageName } from '../../../wording/faults.ts';
 
 export const claimDrop = ({ op, target }: DropAct): Claim => ({
   dropped: { kind: op === 'drop-ack' ? 'ack' : 'redo', node: target },

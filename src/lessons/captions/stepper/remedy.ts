@@ -1,4 +1,5 @@
 import { awaitsGossip, hasLostWriter } from '../../../analysis/history/write-lifecycle.ts';
+import { remedyButton } from '../../../analysis/wording/remedy.ts';
 import { clickActionFor } from '../../../scenario/acts/click-action.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { SegmentView } from '../../../sim/aurora/view/view.ts';
@@ -7,7 +8,6 @@ import { findCondition } from '../../../status/cluster/condition.ts';
 import { isSegmentDataIntact } from '../../../status/cluster/reachability.ts';
 import { suggestZoneRestart } from '../../../status/cluster/suggested-actions.ts';
 import { formatList, spellCount } from '../../../text/format.ts';
-import { remedyButton } from '../../../wording/remedy.ts';
 import { hasNoWriter, isCutOff } from './obstacles.ts';
 import {
   type AnyMoment,

@@ -11,6 +11,7 @@ import {
   PAGE_READ_STAGES,
   type PageReadLifecycle,
 } from '../../../analysis/history/page-read-lifecycle.ts';
+import { remedyButton } from '../../../analysis/wording/remedy.ts';
 import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
 import type { HostView, InstanceView } from '../../../sim/aurora/view/view.ts';
 import type { SegmentPageView } from '../../../sim/aurora/view/view-segment-contents.ts';
@@ -28,7 +29,6 @@ import type { Caption } from '../../../text/caption.ts';
 import { capitalize, spellCount } from '../../../text/format.ts';
 import type { Subject } from '../../../text/subject.ts';
 import { quoteWord } from '../../../text/word.ts';
-import { remedyButton } from '../../../wording/remedy.ts';
 import { PAGE_BUILT, PAGE_REQUESTED, PAGE_RETURNED } from '../../captions/library/read.ts';
 import { type ClusterChoice, createQuestionRenderer } from '../../kit/cluster-renderer.ts';
 import { isSelectAct, pastInterventions } from '../../kit/observations.ts';

@@ -7,6 +7,7 @@
  * `picture.ts` labels them. This file defines the run and the captions.
  */
 
+import { remedyButton } from '../../../analysis/wording/remedy.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { NoteOf } from '../../../sim/aurora/notes/notes.ts';
 import type { HostView } from '../../../sim/aurora/view/view.ts';
@@ -24,7 +25,6 @@ import {
   isNodeRestarting,
 } from '../../../status/components/nodes.ts';
 import { formatCount, formatList } from '../../../text/format.ts';
-import { remedyButton } from '../../../wording/remedy.ts';
 import { createQuestionRenderer } from '../../kit/cluster-renderer.ts';
 import { UNTIL_APPLIED } from '../../kit/pause-conditions.ts';
 import type {

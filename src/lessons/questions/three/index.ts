@@ -7,6 +7,7 @@
  * This file defines the run and its captions. `picture.ts` labels the nodes that have the row.
  */
 
+import { instanceDisplayName } from '../../../analysis/wording/remedy.ts';
 import type { Act, Intervention } from '../../../sim/aurora/intervention.ts';
 import { endOfInstant, millis, seconds } from '../../../sim/engine/time.ts';
 import { isFailoverPending } from '../../../status/cluster/failover-target.ts';
@@ -17,7 +18,6 @@ import {
 } from '../../../status/components/nodes.ts';
 import { FAILOVER_DELAY_TEXT } from '../../../text/failover-time.ts';
 import { capitalize, spellCount, spellNumber } from '../../../text/format.ts';
-import { instanceDisplayName } from '../../../wording/remedy.ts';
 import { describeRecoveryQuorums, WRITER_DOWN } from '../../captions/library/failover.ts';
 import { WRITE_OUTCOME } from '../../captions/library/outcome.ts';
 import { createQuestionRenderer } from '../../kit/cluster-renderer.ts';

@@ -1,13 +1,13 @@
 /** The rules of recovery, one caption each. */
 
+import { describeMergedReplies } from '../../../analysis/wording/lsns.ts';
+import { instanceDisplayName } from '../../../analysis/wording/remedy.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { InstanceView } from '../../../sim/aurora/view/view.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';
 import { millis, seconds } from '../../../sim/engine/time.ts';
 import { capitalize, formatList, spellCount, spellNumber } from '../../../text/format.ts';
 import { partsOf } from '../../../text/subject.ts';
-import { describeMergedReplies } from '../../../wording/lsns.ts';
-import { instanceDisplayName } from '../../../wording/remedy.ts';
 import { describeRecoveryQuorums } from '../../captions/library/failover.ts';
 import { isReadQuorumEvent, untilNote } from '../../kit/pause-conditions.ts';
 import type { CaptionText, PauseCondition, QuestionCaption } from '../../kit/question.ts';

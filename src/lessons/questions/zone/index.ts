@@ -8,6 +8,7 @@ import {
   type GroupQuorumStatus,
   groupQuorumStatus,
 } from '../../../analysis/history/group-status.ts';
+import { remedyButton } from '../../../analysis/wording/remedy.ts';
 import { type Micros, millis } from '../../../sim/engine/time.ts';
 import { suggestSegmentRestore } from '../../../status/cluster/suggested-actions.ts';
 import {
@@ -21,7 +22,6 @@ import { downZoneIds } from '../../../status/components/zones.ts';
 import type { Clause } from '../../../text/caption.ts';
 import { capitalize, spellCount, spellNumber } from '../../../text/format.ts';
 import { partsOf } from '../../../text/subject.ts';
-import { remedyButton } from '../../../wording/remedy.ts';
 import { WRITES_CONTINUE, WRITES_RESUME, WRITES_STOP } from '../../captions/library/outage.ts';
 import { pastInterventions } from '../../kit/observations.ts';
 import { RESTART_TIMING } from '../../kit/outcome.ts';

@@ -1,5 +1,6 @@
 /** Every kill is followed by a write, so that the run itself shows whether writes still commit. */
 
+import { remedyButton } from '../../../analysis/wording/remedy.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { millis, seconds } from '../../../sim/engine/time.ts';
 import { suggestSegmentRestore } from '../../../status/cluster/suggested-actions.ts';
@@ -7,7 +8,6 @@ import { currentWriter } from '../../../status/components/nodes.ts';
 import { hostsInZone } from '../../../status/components/zones.ts';
 import { partsOf } from '../../../text/subject.ts';
 import { quoteWord } from '../../../text/word.ts';
-import { remedyButton } from '../../../wording/remedy.ts';
 import { writeWordAct } from '../../captions/stepper/word-acts.ts';
 import { isRestartAct } from '../../kit/observations.ts';
 import { RESTART_TIMING } from '../../kit/outcome.ts';

@@ -1,4 +1,6 @@
 /** The part's end: writes have resumed, and Aurora replaces the nodes that stay down. */
+
+import { explainObstacle } from '../../../analysis/wording/repair.ts';
 import { isSegment } from '../../../sim/aurora/cluster/cluster.ts';
 import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
 import { seconds } from '../../../sim/engine/time.ts';
@@ -7,7 +9,6 @@ import { canRepair, repairOutlook } from '../../../status/components/repair-outl
 import { capitalize, plural, spellCount } from '../../../text/format.ts';
 import { partsOf } from '../../../text/subject.ts';
 import { quoteWord } from '../../../text/word.ts';
-import { explainObstacle } from '../../../wording/repair.ts';
 import { WRITES_RESUME } from '../../captions/library/outage.ts';
 import {
   COPYING,

@@ -1,10 +1,10 @@
 /** Joins the answer to the latest act with the caption of the cluster's state, so that neither hides the other. */
 
+import { WRITE_EFFECTS } from '../../../analysis/wording/causes.ts';
 import { blocksWrites, type Diagnosis, isDataLoss } from '../../../status/cluster/condition.ts';
 import { isActiveWriter } from '../../../status/components/nodes.ts';
 import { capitalize } from '../../../text/format.ts';
 import { isAbout, splitPart } from '../../../text/subject.ts';
-import { WRITE_EFFECTS } from '../../../wording/causes.ts';
 import type { Caption, CaptionContext, SandboxCaption } from '../captions/caption-parts.ts';
 import type { Answer } from './answer.ts';
 import { answerAct } from './answer-act.ts';

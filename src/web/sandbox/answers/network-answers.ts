@@ -1,5 +1,7 @@
 /** Answers the acts that delay, drop, duplicate or block messages. */
 
+import { describeCause } from '../../../analysis/wording/causes.ts';
+import { droppedMessageName } from '../../../analysis/wording/faults.ts';
 import { waitCaption } from '../../../lessons/captions/cluster/wait-captions.ts';
 import {
   describeDropRecovery,
@@ -14,8 +16,6 @@ import {
 } from '../../../status/components/nodes.ts';
 import { formatList, spellCount } from '../../../text/format.ts';
 import { type PartId, partsOf } from '../../../text/subject.ts';
-import { describeCause } from '../../../wording/causes.ts';
-import { droppedMessageName } from '../../../wording/faults.ts';
 import {
   type ActOf,
   type Answer,

@@ -1,5 +1,6 @@
 /** Answers the acts that damage, maintain, grow or restore the volume. */
 
+import { describeCause } from '../../../analysis/wording/causes.ts';
 import { patchCaption } from '../../../lessons/captions/cluster/writer-captions.ts';
 import { whyCannotPatchInstance } from '../../../scenario/acts/preconditions.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
@@ -12,7 +13,6 @@ import {
   isNodeReachable,
 } from '../../../status/components/nodes.ts';
 import { formatCount } from '../../../text/format.ts';
-import { describeCause } from '../../../wording/causes.ts';
 import {
   type ActOf,
   type Answer,

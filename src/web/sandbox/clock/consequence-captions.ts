@@ -1,5 +1,6 @@
 /** The captions of the long waits, and of what they lead to. */
 
+import { describeStuckCopy, explainObstacle } from '../../../analysis/wording/repair.ts';
 import { pointAt } from '../../../lessons/captions/cluster/caption-parts.ts';
 import { LOG_END, TAKEOVER } from '../../../lessons/captions/library/failover.ts';
 import {
@@ -20,7 +21,6 @@ import {
   isNodeReachable,
 } from '../../../status/components/nodes.ts';
 import { partsOf } from '../../../text/subject.ts';
-import { describeStuckCopy, explainObstacle } from '../../../wording/repair.ts';
 import type { Caption } from '../captions/caption-parts.ts';
 import type { Aftermath } from '../healing/aftermath.ts';
 import { findReplacedWriter, newInstances } from '../healing/long-wait.ts';

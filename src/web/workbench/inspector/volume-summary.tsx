@@ -1,6 +1,6 @@
 import { type PropsWithChildren, useState } from 'react';
+import { describeAnnulledLsns } from '../../../analysis/wording/lsns.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
-import { describeAnnulledLsns } from '../../../wording/lsns.ts';
 import { TermText } from '../../kit/term-text.tsx';
 import { KeyFigures } from './facts/key-figures.tsx';
 import { volumeSummaryFacts } from './facts/volume-facts.ts';

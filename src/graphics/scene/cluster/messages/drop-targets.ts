@@ -1,5 +1,5 @@
+import { droppedMessageName } from '../../../../analysis/wording/faults.ts';
 import { dropActFor } from '../../../../status/components/droppable.ts';
-import { droppedMessageName } from '../../../../wording/faults.ts';
 import type { Rect } from '../../drawing/display-list.ts';
 import { insetRect, rect } from '../../drawing/geometry.ts';
 import type { ClusterTarget } from '../display.ts';

@@ -1,5 +1,6 @@
 import { sum } from 'd3-array';
 import type { GroupPages } from '../../../../analysis/history/fleet/page-owners.ts';
+import { groupStatusText } from '../../../../analysis/wording/group-status.ts';
 import {
   findSegment,
   findSegments,
@@ -15,7 +16,6 @@ import {
 } from '../../../../status/components/segments.ts';
 import { findZoneView, hostsInZone, zoneStatus } from '../../../../status/components/zones.ts';
 import { formatCount, formatNumber } from '../../../../text/format.ts';
-import { groupStatusText } from '../../../../wording/group-status.ts';
 import { formatLsn } from '../../../kit/format.ts';
 import type { EntityDetails, FactTable, InspectorFact, OptionalFact } from './fact.ts';
 import { truncationFact } from './volume-facts.ts';

@@ -1,6 +1,6 @@
 /** Words a group's copies together with its quorum rule. Every function returns a clause. */
-import type { CopyCount } from '../status/cluster/group-copies.ts';
-import { spellCount, spellNumber } from '../text/format.ts';
+import type { CopyCount } from '../../status/cluster/group-copies.ts';
+import { spellCount, spellNumber } from '../../text/format.ts';
 import { describeCopies, inGroups } from './causes.ts';
 
 /** Returns a clause such as "three nodes left, four needed". The rule is left out while a node is to spare. */

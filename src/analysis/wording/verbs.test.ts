@@ -1,10 +1,18 @@
 import { expect, it } from 'vitest';
-import { ACTION_PROVIDERS, describeActWithTime, timelineFlagText } from '../scenario/acts/acts.ts';
-import { actAt, idleConfig, TestCluster } from '../sim/aurora/integration/test-cluster.testkit.ts';
-import type { Act } from '../sim/aurora/intervention.ts';
-import { buildClusterView } from '../sim/aurora/view/cluster-view.ts';
-import type { ClusterView } from '../sim/aurora/view/view.ts';
-import { diagnose } from '../status/cluster/diagnose.ts';
+import {
+  ACTION_PROVIDERS,
+  describeActWithTime,
+  timelineFlagText,
+} from '../../scenario/acts/acts.ts';
+import {
+  actAt,
+  idleConfig,
+  TestCluster,
+} from '../../sim/aurora/integration/test-cluster.testkit.ts';
+import type { Act } from '../../sim/aurora/intervention.ts';
+import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
+import type { ClusterView } from '../../sim/aurora/view/view.ts';
+import { diagnose } from '../../status/cluster/diagnose.ts';
 import { remedyLabel } from './remedy.ts';
 
 const KILL = ['Kill', 'killed'] as const;

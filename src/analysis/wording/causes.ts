@@ -2,9 +2,9 @@
  * Words each condition of the cluster, and its effect on writes. Live captions use the present
  * tense, and the account uses the past. Every function returns a clause.
  */
-import type { Condition, ConditionKind, WriteOutlook } from '../status/cluster/condition.ts';
-import type { CopyCount } from '../status/cluster/group-copies.ts';
-import { formatList, formatNumber, spellCount } from '../text/format.ts';
+import type { Condition, ConditionKind, WriteOutlook } from '../../status/cluster/condition.ts';
+import type { CopyCount } from '../../status/cluster/group-copies.ts';
+import { formatList, formatNumber, spellCount } from '../../text/format.ts';
 import { INJECTED_FAULT_LABELS } from './faults.ts';
 
 export type Tense = 'present' | 'past';

@@ -1,4 +1,4 @@
-import type { RemedyAction } from '../status/cluster/condition.ts';
+import type { RemedyAction } from '../../status/cluster/condition.ts';
 
 /** Names an instance in a sentence: "the writer" for the initial writer, and otherwise its ID. */
 export const instanceDisplayName = (id: string): string => (id === 'W' ? 'the writer' : id);

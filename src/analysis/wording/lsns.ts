@@ -1,7 +1,7 @@
 /** Explains where the log's durable part ends, for the captions and for the Log view. */
-import type { ClusterView } from '../sim/aurora/view/view.ts';
-import { lastRecordUpTo, type MergedReplies } from '../status/components/durable-lsn.ts';
-import { spellCount } from '../text/format.ts';
+import type { ClusterView } from '../../sim/aurora/view/view.ts';
+import { lastRecordUpTo, type MergedReplies } from '../../status/components/durable-lsn.ts';
+import { spellCount } from '../../text/format.ts';
 
 /** Says which record the VDL is waiting for, and why. Returns null if none holds it back. */
 export function describeBlockingRecord({ volume, groups }: ClusterView): string | null {

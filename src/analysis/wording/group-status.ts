@@ -1,5 +1,5 @@
-import type { ClusterView, GroupView } from '../sim/aurora/view/view.ts';
-import { isActiveWriter } from '../status/components/nodes.ts';
+import type { ClusterView, GroupView } from '../../sim/aurora/view/view.ts';
+import { isActiveWriter } from '../../status/components/nodes.ts';
 
 /** Describes one protection group. Whether writes continue depends on more, and is for the diagnosis to say. */
 export function groupStatusText(

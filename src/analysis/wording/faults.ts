@@ -1,4 +1,4 @@
-import type { DropAct } from '../sim/aurora/intervention.ts';
+import type { DropAct } from '../../sim/aurora/intervention.ts';
 
 /** The faults that ALTER SYSTEM SIMULATE can inject. */
 export const INJECTED_FAULT_LABELS = {

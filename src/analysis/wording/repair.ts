@@ -1,6 +1,6 @@
 /** Words what holds up a repair. Except where noted, these are clauses. */
-import type { RepairObstacle } from '../status/components/repair-outlook.ts';
-import { capitalize } from '../text/format.ts';
+import type { RepairObstacle } from '../../status/components/repair-outlook.ts';
+import { capitalize } from '../../text/format.ts';
 
 /** Goes with every figure that includes the wait before a repair. */
 export const DETECTION_CAVEAT = 'the detection delay is our setting, not AWS’s';

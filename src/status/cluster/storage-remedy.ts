@@ -1,8 +1,16 @@
 /** Chooses between a restart, a repair and the backup for a group that lacks copies. */
+
 import type { ClusterView, InstanceView } from '../../sim/aurora/view/view.ts';
-import { currentWriter, isActiveWriter, isNodeRestarting } from '../components/nodes.ts';
+import { zoneOfHost } from '../../sim/aurora/volume/topology.ts';
+import {
+  currentWriter,
+  isActiveWriter,
+  isNodeReachable,
+  isNodeRestarting,
+  isUp,
+} from '../components/nodes.ts';
 import { isControlPlaneUp } from '../components/services.ts';
-import type { Condition, Remedy } from './condition.ts';
+import type { Condition, Remedy, RemedyAction } from './condition.ts';
 import { connectedWriter, type GroupCopies } from './group-copies.ts';
 import {
   repairProgressPercent,
@@ -10,7 +18,12 @@ import {
   suggestBackupRestore,
   suggestSegmentReplacement,
 } from './repair.ts';
-import { RESTART_CONTROL_PLANE_ACTION, suggestSegmentRestore } from './suggested-actions.ts';
+import {
+  RESTART_CONTROL_PLANE_ACTION,
+  suggestReconnect,
+  suggestRestartWithZone,
+  suggestSegmentRestore,
+} from './suggested-actions.ts';
 
 /**
  * True if the cluster is already recovering without intervention: a node is restarting, a replica
@@ -52,8 +65,19 @@ function restartOrRepair({ id }: GroupCopies, { view, detectsFailures }: RemedyC
   return { action: lost ? suggestSegmentReplacement(lost) : null, isAutomatic: detectsFailures };
 }
 
+/** A failed node without a copy of the group can take a replacement, even if it restarts empty. */
+function suggestSpare({ nodes, destroyed }: GroupCopies, view: ClusterView): RemedyAction | null {
+  const zones = destroyed.map(zoneOfHost);
+  const spare = view.hosts.find(
+    (each) => zones.includes(each.az) && !nodes.includes(each.id) && !isNodeReachable(each),
+  );
+  if (!spare) return null;
+  return isUp(spare) ? suggestReconnect(spare.id) : suggestRestartWithZone(view, spare);
+}
+
 export function storageRemedy(group: GroupCopies, context: RemedyContext): Remedy {
   const remedy = group.isRecoverable && restartOrRepair(group, context);
   if (remedy && (remedy.action || remedy.isAutomatic || group.shortfall === 0)) return remedy;
-  return { action: suggestBackupRestore(context.view), isAutomatic: false };
+  const spare = group.isRecoverable ? suggestSpare(group, context.view) : null;
+  return { action: spare ?? suggestBackupRestore(context.view), isAutomatic: false };
 }

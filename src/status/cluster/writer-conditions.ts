@@ -105,7 +105,10 @@ export function* clientConditions(view: ClusterView, instance: InstanceView): Ge
   const [writer, workload] = [instance.id, workloadClients(view)];
   if (!isControlPlaneUp(view) && !hasWorkloadFound(view, instance))
     yield { kind: 'endpoint-unknown', writes: 'wait', writer };
-  const isUnused = workload.length > 0 && workload.every(({ endpoint }) => endpoint !== writer);
+  // A client that has found the writer may have sent its latest read to a replica.
+  const isUnused =
+    workload.length > 0 &&
+    workload.every((each) => each.endpoint !== writer && each.writer !== writer);
   if (view.control.failover && isUnused)
     yield {
       kind: 'reconnecting',

@@ -123,7 +123,14 @@ function refutePrompt({ world }: Moment, { target = '' }: Claim): Refutation {
     if (countWorking(copy.world) > countWorking(world)) return false;
     copy.run(NOTICEABLE_US);
   }
-  return 'the click brings back no copy and no instance';
+  // A node may also help as a spare, which shows only after a repair.
+  const unclicked = new RunCopy(world).stopWorkload();
+  copy.run(REPAIR_US);
+  unclicked.run(copy.nowUs - unclicked.nowUs);
+  return (
+    countWorking(copy.world) <= countWorking(unclicked.world) &&
+    'the click brings back no copy and no instance'
+  );
 }
 
 const refuteFate =

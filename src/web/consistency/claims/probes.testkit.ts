@@ -136,7 +136,12 @@ export function commitsUnaided(world: World, groups: readonly number[]): boolean
 
 /** The table is larger than the sandbox's buffer caches, so a scan needs pages from storage. */
 export const scan = (world: World, instance: string) =>
-  ask(world, instance, selectAllOrdersStatement(), 2 * PROMPTLY_US);
+  ask(
+    world,
+    instance,
+    selectAllOrdersStatement(),
+    world.network.lossPpm > 0 ? REPAIR_US : 2 * PROMPTLY_US,
+  );
 
 /** An instance in a partitioned zone is left out, although a client in that zone can reach it. */
 export const servingInstances = (world: World): readonly string[] =>

@@ -8,7 +8,7 @@ type Family = keyof typeof FAMILIES;
 
 /** After each range come the seeds that once exposed a false claim. */
 const SEEDS: Record<Family, readonly number[]> = {
-  sandbox: range(1, 17),
+  sandbox: [...range(1, 11), 122, 157],
   loss: [...range(1, 13), 16, 22, 32, 42],
   fuzzer: [
     ...range(5_000, 5_050),

@@ -145,6 +145,20 @@ function lossScript(seed: number): Script {
   };
 }
 
+/** Destroys four or five of Aurora's six copies. A disk still has each commit, but no quorum does. */
+function ruinScript(seed: number): Script {
+  const rng = new SeededRng(seed);
+  return {
+    config: { ...randomConfig(rng), quorumModel: '4/6', mutations: [] },
+    seed,
+    *steps(view) {
+      yield [[insertRow(1)], 200];
+      yield [rng.sample(nodesOfRandomGroup(rng, view()), rng.between(4, 5)).map(destroy), 300];
+      yield [randomActs(rng, view(), 2), randomWaitMs(rng)];
+    },
+  };
+}
+
 const FAULT_GENERATORS: readonly f.FaultGenerator[] = [
   ...[f.crashHost, f.crashHost, f.crashHost, f.restoreHost, f.destroyHost, f.destroyRestartingHost],
   ...[f.crashWriter, f.crashWriter, f.crashRandomInstance, f.restoreRandomInstance, f.crashReplica],
@@ -195,4 +209,9 @@ function fuzzerScript(seed: number): Script {
   };
 }
 
-export const FAMILIES = { sandbox: sandboxScript, loss: lossScript, fuzzer: fuzzerScript };
+export const FAMILIES = {
+  sandbox: sandboxScript,
+  loss: lossScript,
+  ruin: ruinScript,
+  fuzzer: fuzzerScript,
+};

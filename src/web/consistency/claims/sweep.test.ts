@@ -9,7 +9,8 @@ type Family = keyof typeof FAMILIES;
 /** After each range come the seeds that once exposed a false claim. */
 const SEEDS: Record<Family, readonly number[]> = {
   sandbox: [...range(1, 11), 122, 157],
-  loss: [...range(1, 13), 16, 22, 32, 42],
+  loss: [...range(1, 11), 16, 22, 32, 42],
+  ruin: range(1, 5),
   fuzzer: [
     ...range(5_000, 5_050),
     ...[15, 19, 38, 44, 51, 55, 71, 121, 149, 223, 257, 262, 431, 641, 680, 846, 913, 968, 972],

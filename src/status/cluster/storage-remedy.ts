@@ -1,7 +1,6 @@
 /** Chooses between a restart, a repair and the backup for a group that lacks copies. */
 
 import type { ClusterView, InstanceView } from '../../sim/aurora/view/view.ts';
-import { zoneOfHost } from '../../sim/aurora/volume/topology.ts';
 import {
   currentWriter,
   isActiveWriter,
@@ -67,7 +66,7 @@ function restartOrRepair({ id }: GroupCopies, { view, detectsFailures }: RemedyC
 
 /** A failed node without a copy of the group can take a replacement, even if it restarts empty. */
 function suggestSpare({ nodes, destroyed }: GroupCopies, view: ClusterView): RemedyAction | null {
-  const zones = destroyed.map(zoneOfHost);
+  const zones = view.hosts.flatMap(({ id, az }) => (destroyed.includes(id) ? az : []));
   const spare = view.hosts.find(
     (each) => zones.includes(each.az) && !nodes.includes(each.id) && !isNodeReachable(each),
   );

@@ -3,6 +3,7 @@ import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import { isSegment } from '../../../sim/aurora/cluster/cluster.ts';
 import type { AuroraNote, NoteType } from '../../../sim/aurora/notes/notes.ts';
 import { getCurrentWriter, type World } from '../../../sim/aurora/view/view-actors.ts';
+import { withCurrentMembers } from '../../../sim/aurora/view/view-groups.ts';
 import {
   activeWriterId,
   buildHealthView,
@@ -27,13 +28,15 @@ const CLUSTER_NOTES: ReadonlySet<NoteType> = new Set([
   ...(['instance', 'epoch-raised', 'recovery', 'volume-opened', 'fenced'] as const),
 ]);
 
-/** Returns the group whose segments or quorum a note changes, as the current writer sees them. */
+/** Returns the group whose segments or quorum a note changes. */
 function changedGroupOf(note: AuroraNote, world: World): GroupId | null {
   switch (note.type) {
     case 'segment-state':
       return parseSegmentId(note.segment).group;
     case 'membership-adopted':
       return isCurrentWriter(world, note.actor) ? note.group : null;
+    case 'membership':
+    case 'membership-recorded':
     case 'write-quorum-lost':
     case 'write-quorum-regained':
       return note.group;
@@ -63,7 +66,7 @@ function withCurrentGroups(world: World, view: HealthView, ids: ReadonlySet<Grou
   const writerId = activeWriterId(view.instances);
   const current = view.groups.map((old) => {
     const group = ids.has(old.id) && groups.at(old.id);
-    return group ? groupHealthView(world, group, writerId) : old;
+    return group ? groupHealthView(world, withCurrentMembers(world)(group), writerId) : old;
   });
   return { ...view, groups: current };
 }

@@ -6,6 +6,7 @@
  * the actors. The other `view-*.ts` files each build one part, such as instances, storage, messages
  * or recovery, and `buildClusterView` assembles the snapshot.
  */
+
 import { unavailableZones } from '../cluster/zones.ts';
 import { AZS, type Az, MAX_REPLICAS, nextReplicaId } from '../volume/topology.ts';
 import { minReadPoint } from '../writer/min-read-point.ts';
@@ -21,6 +22,7 @@ import {
 import { applicationView } from './view-application.ts';
 import { blockingRecordView } from './view-blocking-record.ts';
 import { flightViews } from './view-flights.ts';
+import { withCurrentMembers } from './view-groups.ts';
 import { activeWriterId } from './view-health.ts';
 import { clientViews, instanceView, pageRebuildViews, transactionViews } from './view-instances.ts';
 import { serviceViews } from './view-services.ts';
@@ -39,7 +41,9 @@ export function buildClusterView(world: World): ClusterView {
   const flights = flightViews(world, pending);
   const instances = instanceIds(world).map((id) => instanceView(world, id));
   const active = activeWriterId(instances);
-  const groups = [...writer.groups].map((group) => groupView(world, group, pending, active));
+  const groups = [...writer.groups]
+    .map(withCurrentMembers(world))
+    .map((group) => groupView(world, group, pending, active));
   const blockingRecord = active && blockingRecordView(world, writer, groups, pending);
   return {
     timeUs: world.position.timeUs,

@@ -2,6 +2,7 @@
  * Decides which quorums a protection group has. The cluster's view includes the result, but
  * availability needs nothing else, so it can also be built without the rest of that view.
  */
+
 import { worstFaultAffecting } from '../cluster/injected-faults.ts';
 import { countSlotsWhere, readQuorumOf, writeQuorumOf } from '../volume/membership.ts';
 import { satisfiesQuorum } from '../volume/quorum.ts';
@@ -9,6 +10,7 @@ import type { SegmentId } from '../volume/topology.ts';
 import type { WriterGroup } from '../writer/writer.ts';
 import type { GroupView, SegmentView } from './view.ts';
 import { getCurrentWriter, getSegment, instanceIds, type World } from './view-actors.ts';
+import { withCurrentMembers } from './view-groups.ts';
 import { type InstanceHealth, instanceHealthView } from './view-instances.ts';
 import { segmentStateOf } from './view-members.ts';
 import { writePathView } from './view-write-path.ts';
@@ -87,6 +89,8 @@ export function buildHealthView(world: World): HealthView {
   const { groups } = getCurrentWriter(world).context;
   return {
     instances,
-    groups: [...groups].map((group) => groupHealthView(world, group, writer)),
+    groups: [...groups]
+      .map(withCurrentMembers(world))
+      .map((group) => groupHealthView(world, group, writer)),
   };
 }

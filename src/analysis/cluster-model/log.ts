@@ -177,6 +177,7 @@ function withFollowedRow(context: Context, records: readonly KnownRecord[]) {
 const isLeftOut = ({ view, write, hides, shows }: Context, { lsn, group }: KnownRecord): boolean =>
   hides('recovery details') &&
   !shows('axis') &&
+  !shows('annulled records') &&
   lsn < (write?.records[0] ?? 0) &&
   isRecordAnnulled(view, lsn, group ?? undefined);
 

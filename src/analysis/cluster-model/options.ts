@@ -67,6 +67,8 @@ export type ClusterDetail =
   | 'replica wires'
   /** A replica's latest record of the row stays until the next arrives, whatever the subject is. */
   | 'replica activity'
+  /** The annulled records of earlier writes, such as a lost commit. */
+  | 'annulled records'
   /**
    * Redo and acks start partway along their wires, so that they do not overlap at a paused step.
    */

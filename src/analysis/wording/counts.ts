@@ -32,5 +32,8 @@ export function explainCount(count: CopyCount): string {
   const { left, copies, shortfall } = count;
   const some = left === 0 ? 'none' : `${shortfall === 0 ? 'at worst,' : 'only'} ${left}`;
   const nodes = `${some} of ${copies} storage nodes${inGroups(count)}`;
-  return `${nodes} ${left > 1 ? 'were' : 'was'} reachable; writes need ${explainRule(count)}`;
+  // A node whose disk was destroyed can be running again, without its copy.
+  const state =
+    count.destroyed.length > 0 ? 'had a usable copy' : `${left > 1 ? 'were' : 'was'} reachable`;
+  return `${nodes} ${state}; writes need ${explainRule(count)}`;
 }

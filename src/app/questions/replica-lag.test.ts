@@ -143,6 +143,12 @@ describe('the replica lag question', () => {
     for (const victim of victims) expect(caption?.subject?.parts).toContain(`machine:${victim}`);
   });
 
+  it('answers a kill that comes before the prediction', async () => {
+    const { questions } = await openTestQuestion('reader', true, '#q=reader');
+    await questions.act({ op: 'crash', target: 'R1' });
+    expect(questions.guide.step().caption?.detail).toMatch(/^Read replica R1 is down/);
+  });
+
   it('accepts another action during playback', async () => {
     const { questions, frames, player, playUntilPaused } = await openTestQuestion('reader');
     await questions.act({ op: 'crash', target: 'W' });

@@ -92,7 +92,8 @@ function quorumRemedy({ count, cause }: Condition<'no-quorum'>, context: RemedyC
   const { view } = context;
   if (cause === 'injected-fault')
     return { action: suggestSegmentRestore(view, connectedWriter(view)), isAutomatic: true };
-  const storage = view.hosts.some(isNodeRestarting) ? WAIT : storageRemedy(count, context);
+  if (view.hosts.some(isNodeRestarting)) return WAIT;
+  const storage = storageRemedy(count, context);
   const outage = findCondition(context, 'no-writer', 'recovering');
   const writer = outage ? remedyOf(outage, context) : NONE;
   return {

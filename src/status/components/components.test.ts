@@ -74,7 +74,7 @@ it('a protection group does not say that writes continue while there is no write
     const view = buildClusterView(new TestCluster(idleConfig(), acts).runTo(2).kernel);
     return groupStatusText(view, view.groups[0]!);
   };
-  expect(statusAfter()).toBe('writes continue');
+  expect(statusAfter()).toBe('write quorum intact');
   expect(statusAfter(actAt(1, { op: 'crash', target: 'W' }))).toBe(
     'write quorum intact, no writer',
   );

@@ -36,6 +36,8 @@ function optionsFor(
 ): ClusterOptions {
   // The next write would reset a count of acks while the label still says that the quorum is back.
   if (id === 'cluster.writes-resume') return { ...options, countsNodes: true };
+  if (id === 'cluster.commit-lost')
+    return { ...options, show: [...(options.show ?? []), 'annulled records'] };
   if (!subject?.parts[0]?.startsWith('service:') && isControlPlaneUp(view)) return options;
   const { show = [], hide = [] } = options;
   return {

@@ -121,10 +121,16 @@ function flowLine(action: PastAction, facts: Facts, effect: Clause | null): Line
   return line('normal', lead, describePace({ ...main, count }, effect !== null && !newDrag));
 }
 
-const describeWait = (state: ClusterState): Clause =>
-  lacksWriter(state)
-    ? stating('still no writer', 'no-writer')
-    : stating('writes stayed stopped', 'stopped');
+function describeWait(state: ClusterState): Clause {
+  if (lacksWriter(state)) return stating('still no writer', 'no-writer');
+  // A count that is enough for a quorum does not explain the wait.
+  const [cause] = hasQuorum(state) ? causesOf(state) : [];
+  return stating(
+    because(cause ? nameCause(cause) : null, 'writes stayed stopped'),
+    'stopped',
+    cause?.kind,
+  );
+}
 
 /** Gossip later than this after a restart fills some other gap. */
 const CATCH_UP_US = seconds(2);

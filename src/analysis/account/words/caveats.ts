@@ -59,9 +59,10 @@ function detectionUs(part: OutagePart, { history, config }: Facts): Micros {
 /** Returns a phrase that must follow the total length of these parts, or '' if it needs none. */
 export function describeCaveat(parts: readonly OutagePart[], facts: Facts): string {
   const waitUs = sum(parts, (part) => detectionUs(part, facts));
-  const share = waitUs === sum(parts, lengthOf) ? 'all' : formatSpan(waitUs);
+  const share =
+    waitUs === sum(parts, lengthOf) ? 'all within' : `including ${formatSpan(waitUs)} of`;
   return [
-    waitUs > 0 && `${share} of it this model’s detection delay`,
+    waitUs > 0 && `${share} this model’s detection delay`,
     parts.some((part) => isShortenedFailover(part, facts)) && FAILOVER_CAVEAT,
   ]
     .filter(Boolean)

@@ -85,7 +85,7 @@ describe('a figure keeps its caveat', () => {
       13_000,
     );
     for (const text of [headline, lines[2], caveats[0]])
-      expect(text).toMatch(/[34]\.\d s of it this model’s detection delay/);
+      expect(text).toMatch(/[34]\.\d s of this model’s detection delay/);
   });
 
   it.each<[string, Act]>([

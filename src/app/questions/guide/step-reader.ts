@@ -5,6 +5,7 @@ import type {
   QuestionAction,
   QuestionCaption,
 } from '../../../lessons/kit/question.ts';
+import { clusterStatusCaption } from '../../../lessons/kit/status-caption.ts';
 import { comparePositions } from '../../../sim/engine/time.ts';
 import { isGuided } from '../runner/question-openings.ts';
 import type { GuidePlace } from './guide-place.ts';
@@ -80,9 +81,18 @@ export class StepReader {
     return this.isAsking() ? latestDropCaption(player.run().interventions, player.view()) : null;
   }
 
-  #withDrop(caption: QuestionCaption): QuestionCaption {
-    const drop = this.dropWhileAsking();
-    return drop ? { ...caption, detail: `${drop.headline} ${caption.detail}`.trim() } : caption;
+  /** Describes what the reader has broken before making a prediction. */
+  #faultWhileAsking(): QuestionCaption | null {
+    const { player, runner, question } = this.#deps;
+    const status = this.isAsking() && !question()?.chapter && clusterStatusCaption(runner.moment());
+    const opening = status && question()?.opening(player.run());
+    const applied = player.inspect((world) => world.applied);
+    return opening && applied > opening.run.interventions.length ? status : null;
+  }
+
+  #withOwnActs(caption: QuestionCaption): QuestionCaption {
+    const own = this.dropWhileAsking() ?? this.#faultWhileAsking();
+    return own ? { ...caption, detail: `${own.headline} ${caption.detail}`.trim() } : caption;
   }
 
   /** Returns the furthest named step so far, because a caption may name none or an earlier one. */
@@ -108,10 +118,10 @@ export class StepReader {
     const leadIn = this.leadIns(prediction)[this.#place.current.leadIn ?? Infinity];
     const index = this.#stepIndex(prediction);
     if (prediction && !leadIn) {
-      const caption = this.#withDrop(prediction.prompt);
+      const caption = this.#withOwnActs(prediction.prompt);
       return { moment, caption, index, prediction };
     }
-    const caption = leadIn ? this.#withDrop({ ...leadIn, action: NEXT_STEP }) : runner.caption();
+    const caption = leadIn ? this.#withOwnActs({ ...leadIn, action: NEXT_STEP }) : runner.caption();
     const canReturn = !this.#deps.question()?.chapter && this.#deps.player.state() === 'paused';
     const isStuck = isStuckAt(this.#place.saved.trail, { moment, caption });
     return this.#withVerdict({ canReturn, isStuck, moment, caption, index });

@@ -5,6 +5,7 @@ import { type Condition, findCondition } from '../../../status/cluster/condition
 import { type CopyCount, canQuorumsBeDisjoint } from '../../../status/cluster/group-copies.ts';
 import { repairProgressPercent } from '../../../status/cluster/repair.ts';
 import { spellNumber } from '../../../text/format.ts';
+import { partsOf } from '../../../text/subject.ts';
 import { RECOVERY_BLOCKED } from '../library/failover.ts';
 import { WRITES_STOP } from '../library/outage.ts';
 import {
@@ -47,6 +48,7 @@ function recoveryBlockedCaption(cluster: Diagnosed, condition: NoQuorum): Condit
   const { count } = condition;
   const { readQuorum, writeQuorum, isWholeVolume } = count;
   const { detail, subject } = RECOVERY_BLOCKED.caption({ ...count, failed: count.missing });
+  const restarting = findCondition(diagnosis, 'nodes-restarting');
   const missing = findCondition(diagnosis, 'no-writer');
   const writer = missing?.zone
     ? `The writer was in AZ ${missing.zone}.`
@@ -54,7 +56,12 @@ function recoveryBlockedCaption(cluster: Diagnosed, condition: NoQuorum): Condit
   return {
     id: 'cluster.recovery-blocked',
     ...headlineOf(condition, isWholeVolume ? 'a new writer cannot start' : 'no writer can start'),
-    detail: joinSentences(writer, detail, describeRepairNeed(cluster, count)),
+    detail: joinSentences(
+      writer,
+      detail,
+      restarting && sentence(describeCause(restarting)),
+      describeRepairNeed(cluster, count),
+    ),
     claim: {
       ...(isWholeVolume && { readQuorum, writeQuorum }),
       ...claimCount(view, condition),
@@ -70,7 +77,7 @@ function cachedOnlyCaption(caption: ConditionCaption, count: CopyCount): Conditi
         ...caption,
         id: 'cluster.all-down',
         detail: CACHED_ONLY_TEXT,
-        subject: pointAt('no storage left', 'nodes'),
+        subject: pointAt('no copy left', ...partsOf('machine', count.missing)),
       }
     : {
         ...caption,
@@ -112,7 +119,9 @@ function writesStopCaption(cluster: Diagnosed, condition: NoQuorum): ConditionCa
       partitioned && sentence(partitioned.clause),
       describeRepairNeed(cluster, count) ??
         (isSafe && !partitioned ? step.detail : describeQuorumRule(count)),
-      'Reads still work.',
+      findCondition(diagnosis, 'replica-away')
+        ? 'Reads still work on the writer.'
+        : 'Reads still work.',
     ),
     claim: { ...claim, ...(isWholeVolume && { showsDurable: false }) },
   };
@@ -163,8 +172,20 @@ export function noQuorumCaption(cluster: Diagnosed, condition: NoQuorum): Condit
       claim: { groupHealth: { group: count.id, segments: { min: count.left } } },
       subject: pointAt('both quorums are needed', 'count'),
     };
-  return partitionCaption(view, condition) ?? writesStopCaption(cluster, condition);
+  return withOtherGroups(
+    cluster,
+    partitionCaption(view, condition) ?? writesStopCaption(cluster, condition),
+  );
 }
+
+/** Says why the groups that have their quorum cannot commit either. */
+const withOtherGroups = ({ diagnosis }: Diagnosed, caption: ConditionCaption): ConditionCaption =>
+  diagnosis.groups.some(({ shortfall }) => shortfall === 0)
+    ? {
+        ...caption,
+        detail: `Commits follow the log’s order, so other groups wait too. ${caption.detail}`,
+      }
+    : caption;
 
 export function beyondRepairCaption(
   { view, diagnosis }: Diagnosed,

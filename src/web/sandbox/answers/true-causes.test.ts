@@ -65,6 +65,22 @@ it.each<[string, (Act | number)[], RegExp, object?]>([
     kill('A1 B1 C1 R1'),
     /^Three nodes left: writes stop.*R1 is down/,
   ],
+  [
+    'a repair that ended without a writer',
+    [...kill('R1 A1 B1 C1 W'), 60_000],
+    /^(?!Three nodes).*W2 is starting/,
+  ],
+  [
+    'a restart that is not enough',
+    [...kill('A1 A2 B1 B2 R1 W'), ...restart('A1')],
+    /A1 is restarting(?!.*Click)/,
+  ],
+  [
+    'the way to a lost commit',
+    [...kill('A1 A2 B1'), 200, ...kill('B2')],
+    /kill C1 and C2, then restart A1, A2, and B1/,
+    { mutations: ['three-writes'] },
+  ],
   ['every machine', kill('A1 A2 B1 B2 C1 C2 W R1'), /^All instances and all copies are down/],
   [
     'a planned failover',

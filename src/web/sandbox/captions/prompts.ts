@@ -1,16 +1,20 @@
 /** Suggests the next click: the diagnosis's remedy, or the next fault to try. */
+
 import {
   blocksWrites,
   findCondition,
   type RemedyAction,
 } from '../../../status/cluster/condition.ts';
+import { canQuorumsBeDisjoint } from '../../../status/cluster/group-copies.ts';
 import {
   suggestReconnect,
   suggestRestartWithZone,
 } from '../../../status/cluster/suggested-actions.ts';
 import {
   currentWriter,
+  findHostView,
   findInstanceView,
+  isActiveWriter,
   isComingOnline,
   isNodeReachable,
   isUp,
@@ -68,6 +72,21 @@ function swapPrompt({ diagnosis }: CaptionContext): string {
   return `Kill ${formatList(up)}. Restart ${formatList(count.missing)}. Then kill the writer.`;
 }
 
+/** Continues that experiment once a write quorum of nodes has missed a commit. Returns '' otherwise. */
+function restOfSwap({ view, group, diagnosis }: CaptionContext): string {
+  const [gravest] = diagnosis.conditions;
+  if (gravest?.kind !== 'no-quorum' || !view.instances.some(isActiveWriter)) return '';
+  const { count } = gravest;
+  const stale = group.segments.flatMap(({ host, scl }) => (scl < group.pgcl ? host : []));
+  const toRestart = stale.filter((id) => findHostView(view, id)?.state === 'down');
+  const isSwap =
+    count.groupCount === 1 && canQuorumsBeDisjoint(count) && count.destroyed.length === 0;
+  if (!isSwap || stale.length < count.writeQuorum || toRestart.length === 0) return '';
+  const toKill = count.nodes.filter((id) => !stale.includes(id) && !count.missing.includes(id));
+  const kill = toKill.length > 0 ? `kill ${formatList(toKill)}, then ` : '';
+  return `To lose a commit, ${kill}restart ${formatList(toRestart)}.`;
+}
+
 export function nextPrompt(context: CaptionContext, { id, claim }: Caption): string {
   switch (id) {
     case 'cluster.nodes-down':
@@ -85,6 +104,6 @@ export function nextPrompt(context: CaptionContext, { id, claim }: Caption): str
     case 'cluster.node-back':
       return remedyPrompt(context);
     default:
-      return blocksWrites(context.diagnosis) ? remedyPrompt(context) : '';
+      return blocksWrites(context.diagnosis) ? restOfSwap(context) || remedyPrompt(context) : '';
   }
 }

@@ -15,6 +15,7 @@ import {
 import type { StepCaption } from '../../../lessons/captions/library/step.ts';
 import { deepEqual } from '../../../scenario/json-values.ts';
 import { zoneOfHost } from '../../../sim/aurora/volume/topology.ts';
+import { blocksWrites } from '../../../status/cluster/condition.ts';
 import {
   claimStates,
   findInstanceView,
@@ -205,6 +206,8 @@ export function withConsequence(usual: Caption, state: SandboxState): Caption {
   const { aftermath } = state;
   if (!aftermath || usual.id === 'cluster.commit-lost') return usual;
   const own = ownCaption(state, aftermath);
+  if (own?.id === 'repair.blocked' && blocksWrites(state.diagnosis))
+    return { ...own, prompt: usual.prompt ?? '' };
   if (own?.id.startsWith('repair.')) return own;
   const caption = own ?? usual;
   const meanwhile = describeMeanwhile(state, aftermath);

@@ -9,6 +9,7 @@ import { pictureOf, viewportInWindow } from '../picture.testkit.ts';
 import { FRAME_MS, play, type Script } from './play.testkit.ts';
 
 const REPAIR = { link: REPAIR_LABEL };
+const WHY = { link: 'Why no repair?' };
 const SKIP = 'Skip the wait';
 const ADD = { op: 'add-instance', az: 'C' } as const;
 
@@ -107,7 +108,7 @@ it.each<[Script, string]>([
   [['A3', 'A4', 'A1'], 'no spare'],
   [[{ op: 'control', on: false }, 'A1'], 'control plane'],
 ])('says why repair cannot help after %j', async (script, reason) => {
-  const { seen, player } = await play([...script, REPAIR, 1]);
+  const { seen, player } = await play([...script, WHY, 1]);
   expect(seen()).toMatchObject({ id: 'repair.blocked', detail: expect.stringContaining(reason) });
   player.seekUntil(seconds(75));
   expect(player.landmarks().flatMap(({ notes }) => notes.map(({ type }) => type))).not.toContain(
@@ -180,7 +181,7 @@ it('with the tools, builds no view for steady frames, but paces a failover', asy
 it('neither promises nor waits for a repair that 3 of 6 cannot finish', async () => {
   const run = createHomeRun();
   const config = { ...run.scenario.config, mutations: ['three-writes'] } as const;
-  const { seen, player, wait } = await play(['A1', 'B1', 'C1', REPAIR, 1], false, {
+  const { seen, player, wait } = await play(['A1', 'B1', 'C1', WHY, 1], false, {
     ...run,
     scenario: { ...run.scenario, config },
   });

@@ -116,5 +116,7 @@ export function skipLinks(
   const isExplained = aftermath?.repairs.length || repair.blocked.some(({ hasBegun }) => hasBegun);
   const isOffered = canRepair(repair) || (repair.blocked.length > 0 && !isExplained);
   if (!isOffered || waitContext.request === 'repair') return [];
-  return [[REPAIR_LABEL, () => player.requestSkip('repair')]];
+  return [
+    [canRepair(repair) ? REPAIR_LABEL : 'Why no repair?', () => player.requestSkip('repair')],
+  ];
 }

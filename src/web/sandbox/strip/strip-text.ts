@@ -36,9 +36,11 @@ export const describeCommit = (commit: Commit): string =>
   `a write, committed in ${formatSpan(roundTripUs(commit))}`;
 
 function outageLabels(
-  { fromUs, toUs, count, isOpen, caveat }: Piece,
+  { fromUs, toUs, count, isOpen, isAbandoned, caveat }: Piece,
   requests: Requests,
 ): readonly string[] {
+  // No read followed, so the stretch ends before the outage may have.
+  if (requests === 'reads' && isAbandoned) return ['some failed', 'failed'];
   const length = formatSpan(toUs - fromUs);
   // Reads can fail at one replica while another one answers.
   const word = requests === 'reads' && count > 0 ? 'some stopped' : 'stopped';

@@ -7,7 +7,7 @@ import { blockersOf, type ClusterState, dragOf, isWriterOutage } from './cluster
 
 export interface OutagePart extends Pick<Stretch, 'fromUs' | 'toUs' | 'isOpen'> {
   /** The condition with which it began. A dropped message leaves none. */
-  readonly cause: Condition | 'drop' | 'unknown';
+  readonly cause: Condition | 'drop' | 'new-members' | 'unknown';
   /** When its cause arose, which can be long before the first write that waits. */
   readonly onset: Position;
   /** The states in which its cause held. */

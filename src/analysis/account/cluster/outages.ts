@@ -34,11 +34,15 @@ function stallPart(stretch: Stretch, toUs: Micros, history: ClusterHistory): Out
   const { fromUs, evidentUs = fromUs } = stretch;
   const states = history.statesDuring(endOfInstant(evidentUs), { timeUs: toUs, n: 0 });
   const condition = states.map(findStallCause).find(Boolean);
+  const isChanging = states.some(({ groups }) => groups.some(({ rule }) => rule === 'changing'));
   const drop = history.next('drop', '', endOfInstant(fromUs - ARMED_DROP_US));
   const followsDrop = drop && drop.at.timeUs <= fromUs + IN_FLIGHT_US;
   const act = history.actBefore(endOfInstant(Math.min(fromUs + IN_FLIGHT_US, toUs)));
   return {
-    cause: followsDrop && condition?.kind !== 'message-loss' ? 'drop' : (condition ?? 'unknown'),
+    cause:
+      followsDrop && condition?.kind !== 'message-loss'
+        ? 'drop'
+        : (condition ?? (isChanging ? 'new-members' : 'unknown')),
     onset: act && act.at.timeUs >= fromUs ? act.at : endOfInstant(fromUs),
     states,
     fromUs,

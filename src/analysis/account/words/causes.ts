@@ -17,6 +17,7 @@ const isCounted = (cause: OutagePart['cause']): cause is Condition<'no-quorum'> 
 /** A few words, for the list. */
 export function nameCause(cause: OutagePart['cause']): string {
   if (cause === 'drop') return 'a dropped message left too few acks';
+  if (cause === 'new-members') return 'a group’s members were changing';
   if (cause === 'unknown') return 'a write was slow, despite a writer and a quorum';
   return isCounted(cause) ? describeCount(cause.count) : describeCause(cause, 'past');
 }

@@ -1,8 +1,10 @@
 /** Words Aurora's repairs. Those that overlap, or follow at once, share an entry. */
+
 import { greatest, max, sort } from 'd3-array';
 import {
   comparePositions,
   type Micros,
+  millis,
   START_POSITION,
   seconds,
 } from '../../../sim/engine/time.ts';
@@ -106,12 +108,17 @@ function describeProgress(batch: Batch, nodes: string, { history }: Facts): stri
     : 'the new copy is not complete yet';
 }
 
+/** A complete copy counts toward the quorum just before it joins. An earlier end has another cause. */
+const JOIN_US = millis(100);
+
 function describeWrites(batch: Batch, last: Milestone, facts: Facts): string | null {
   const needed = batch.find(({ first }) => !hasQuorum(facts.history.stateBefore(first.at)));
   const outage = needed && outageAt(facts, needed.first.at);
   return outage &&
     !outage.isOpen &&
     !outage.isAbandoned &&
+    outage.toUs >=
+      Math.min(...batch.map(({ finished }) => finished[0]?.at.timeUs ?? 0)) - JOIN_US &&
     outage.toUs <= last.at.timeUs + FOLLOW_US
     ? `writes resumed after ${formatSpan(lengthOf(outage))}`
     : null;

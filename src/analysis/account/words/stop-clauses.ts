@@ -30,7 +30,8 @@ export const describeZoneWriter = ({ act, before, after }: PastAction): string |
 
 /** Later actions can worsen a cause before any write meets it, so this names it as it began. */
 function nameOnset({ cause, onset }: OutagePart, action: PastAction, { history }: Facts): string {
-  const [key, drag, state] = [causeKey(cause), dragOf(action.before), history.stateAfter(onset)];
+  const [key, drag] = [causeKey(cause), dragOf(action.before)];
+  const state = onset.timeUs === action.at.timeUs ? action.after : history.stateAfter(onset);
   const name = nameCause(
     (state && causesOf(state).find((each) => causeKey(each) === key)) ?? cause,
   );

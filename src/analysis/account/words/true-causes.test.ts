@@ -196,3 +196,12 @@ it('leads with the gravest fact, whatever was killed last', () => {
     expect(lines.at(-1)).toMatch(/^All instances and all copies/);
   }
 });
+
+it('credits a restart, and not the repair that it overtook', () => {
+  const { lines } = read(home([250, ...THREE], [67_000, restart('A1'), restart('B1')]), 69_000);
+  expect(lines.slice(-3)).toEqual([
+    expect.stringMatching(/Writes resumed \d+ ms later/),
+    expect.stringContaining('members were changing'),
+    expect.stringMatching(/took 8\.0 s(?!.*resumed)/),
+  ]);
+});

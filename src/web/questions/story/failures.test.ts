@@ -61,7 +61,9 @@ it.each([
     await press(lessons.next);
   }
   // A recovery that waits for a repair reports its status first.
-  const told = ids.filter((each) => !each.startsWith('status.'));
+  const told = ids.filter(
+    (each) => !['cluster.recovery-blocked', 'cluster.promoting'].includes(each),
+  );
   expect([told.lastIndexOf(id), shownStep(questions).id], ids.join()).toEqual([0, 'repair.done']);
 });
 

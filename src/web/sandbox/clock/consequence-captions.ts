@@ -204,7 +204,8 @@ function ownCaption(state: SandboxState, aftermath: Aftermath): Caption | null {
 /** Replaces the caption during a long wait and at its outcome. Any other caption mentions a repair. */
 export function withConsequence(usual: Caption, state: SandboxState): Caption {
   const { aftermath } = state;
-  if (!aftermath || usual.id === 'cluster.commit-lost') return usual;
+  if (!aftermath || (usual.id === 'cluster.commit-lost' && state.waitContext.request !== 'repair'))
+    return usual;
   const own = ownCaption(state, aftermath);
   if (own?.id === 'repair.blocked' && blocksWrites(state.diagnosis))
     return { ...own, prompt: usual.prompt ?? '' };

@@ -9,6 +9,8 @@ export function remedyLabel({ act, target }: RemedyAction, writer = 'W'): string
   switch (act.op) {
     case 'restore':
       return `Restart ${name}`;
+    case 'crash':
+      return 'Kill the writer';
     case 'isolate':
       return `Reconnect ${name}`;
     case 'restore-zone':

@@ -1,4 +1,5 @@
 /** Chooses the user's next step for the gravest condition, and says whether time alone helps. */
+
 import type { ClusterView, InstanceView } from '../../sim/aurora/view/view.ts';
 import {
   findInstanceView,
@@ -8,6 +9,7 @@ import {
   runningReplicas,
 } from '../components/nodes.ts';
 import { type Condition, findCondition, type Remedy, type RemedyAction } from './condition.ts';
+import { findFailoverTarget } from './failover-target.ts';
 import { connectedWriter, countGroupCopies } from './group-copies.ts';
 import { reachableSegments } from './reachability.ts';
 import { type RemedyContext, storageRemedy } from './storage-remedy.ts';
@@ -31,6 +33,11 @@ function suggestInstanceRestore(view: ClusterView): RemedyAction | null {
   if (candidate?.isolated) return suggestReconnect(candidate.id);
   const down = [candidate, ...view.instances].find((each) => each && isDownOrDestroyed(each));
   return down ? suggestRestartWithZone(view, down) : null;
+}
+
+function suggestRecovery(view: ClusterView): RemedyAction {
+  const target = view.endpoint.writer;
+  return findFailoverTarget(view) ? FAIL_OVER : { act: { op: 'crash', target }, target };
 }
 
 function noWriterRemedy({ failover }: Condition<'no-writer'>, context: RemedyContext): Remedy {
@@ -135,7 +142,7 @@ function remedyOf(condition: Condition, context: RemedyContext): Remedy {
       return manual(RESTART_CONTROL_PLANE_ACTION);
     // If the latest writes are on no disk, only a recovery moves the writer past them.
     case 'stale-nodes':
-      return view.hosts.some(isComingOnline) ? WAIT : manual(restore() ?? FAIL_OVER);
+      return view.hosts.some(isComingOnline) ? WAIT : manual(restore() ?? suggestRecovery(view));
     case 'catching-up':
       return { action: stallRemedy(context).action, isAutomatic: !hasCutLinks(view.hosts) };
     case 'injected-fault':

@@ -187,6 +187,9 @@ function lockGist({ lockWaits, writes }: Facts): Gist | null {
 
 function blockedGist(now: ClusterState): Gist {
   const holdUp = findHoldUp(now);
+  // The new writer would commit, and only the clients have not found it.
+  if (holdUp?.kind === 'reconnecting')
+    return { id: 'blocked', headline: describeCause(holdUp), causes: [] };
   return {
     id: now.writes === 'wait' ? 'blocked' : 'would-block',
     headline: describeOutlook(now, true),
@@ -208,8 +211,8 @@ function findGist(since: Position, facts: Facts): Gist {
   if (last) return outageGist(last, now, facts);
   if (isBlocked(now)) return blockedGist(now);
   const lock = lockGist(facts);
-  if (lock || now.writes === 'wait') return lock ?? blockedGist(now);
-  const flow = flowGist(since, now, facts);
+  if (lock) return lock;
+  const flow = now.writes === 'wait' ? blockedGist(now) : flowGist(since, now, facts);
   return failoverGist(flow, facts) ?? flow;
 }
 

@@ -8,13 +8,13 @@ type Family = keyof typeof FAMILIES;
 
 /** After each range come the seeds that once exposed a false claim. */
 const SEEDS: Record<Family, readonly number[]> = {
-  sandbox: [...range(1, 11), 122, 157],
-  loss: [...range(1, 11), 16, 22, 32, 42],
+  sandbox: [...range(1, 11), 38, 122, 157, 222, 262],
+  loss: [...range(1, 11), 16, 22, 32, 42, 217],
   ruin: range(1, 5),
   fuzzer: [
     ...range(5_000, 5_050),
     ...[15, 19, 38, 44, 51, 55, 71, 121, 149, 223, 257, 262, 431, 641, 680, 846, 913, 968, 972],
-    ...[1_031, 1_141, 1_267, 1_281, 1_580, 1_744, 1_814, 10_028, 10_094],
+    ...[488, 1_031, 1_141, 1_267, 1_281, 1_580, 1_744, 1_814, 10_028, 10_094],
   ],
 };
 

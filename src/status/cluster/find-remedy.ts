@@ -36,8 +36,11 @@ function suggestInstanceRestore(view: ClusterView): RemedyAction | null {
 }
 
 function suggestRecovery(view: ClusterView): RemedyAction {
-  const target = view.endpoint.writer;
-  return findFailoverTarget(view) ? FAIL_OVER : { act: { op: 'crash', target }, target };
+  const [target, successor] = [view.endpoint.writer, findFailoverTarget(view)];
+  // Left to choose, the control plane may try a replica whose failure it has not noticed.
+  return successor
+    ? { ...FAIL_OVER, act: { op: 'promote', target: successor.id } }
+    : { act: { op: 'crash', target }, target };
 }
 
 function noWriterRemedy({ failover }: Condition<'no-writer'>, context: RemedyContext): Remedy {

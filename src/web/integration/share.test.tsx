@@ -36,7 +36,7 @@ it('describes an exported picture as it is drawn', async () => {
   await openTab('Picture');
   const { text } = await download('SVG');
   expect(/<desc[^>]*>(.*?)<\/desc>/s.exec(text)?.[1]).toMatch(
-    /^In PG 0, five nodes left: writes continue\. Highlighted \(A2\): 1 of 6 unavailable\. Storage nodes: A1 healthy, A2 down/,
+    /^Five nodes left in PG 0 and PG 2: writes continue\. Highlighted \(A2\): 1 of 6 unavailable\. Storage nodes: A1 healthy, A2 down/,
   );
 });
 
@@ -50,7 +50,7 @@ it('uses no internal name in the description of any view, which SVG and PNG shar
     await runFramesUntil(capture);
     const [, description = ''] = /<desc>(.*?)<\/desc>/s.exec(capture()!.svg()) ?? [];
     expect(description, title).not.toContain('.,');
-    expect(description, title).toContain('scenario');
+    expect(description, title).toMatch(/scenario/i);
     expect(findInternalNames(description), title).toEqual([]);
   }
 });

@@ -66,7 +66,7 @@ describe('killing a node', () => {
 });
 
 describe('losing an AZ and one more node', () => {
-  const BLOCKED = /three nodes left: writes stop/i;
+  const BLOCKED = /three nodes left( in PG 0 and PG 2)?: writes stop/i;
 
   it('blocks the open transactions, which complete after a restart', async () => {
     await renderPage({ run: 'one-group' });

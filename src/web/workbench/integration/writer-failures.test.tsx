@@ -152,7 +152,7 @@ describe('patching the writer', () => {
     await runSql('BEGIN');
     await chooseMenuItem(/^Writer/, /^Patch the writer/);
     await advanceMs(20);
-    expect(captionRegion()).toHaveTextContent('The patch is waiting until no transaction is open.');
+    expect(captionRegion()).toHaveTextContent('The patch is waiting for transactions to end.');
     await runSql('COMMIT');
     await advanceMs(20);
     expect(captionRegion()).toHaveTextContent('The writer is restarting for its patch.');

@@ -88,7 +88,7 @@ test('in short viewports, a warning is fully visible and does not overlap its bu
     await expect(restore).toBeVisible();
     await waitUntilSettled(page);
     const buttonBox = await restore.boundingBox();
-    const text = captionRegion(page).getByText(/three nodes left: writes stop/);
+    const text = captionRegion(page).getByText(/Three nodes left.*: writes stop/);
     const line = await text.boundingBox();
     const bounds = await captionRegion(page).boundingBox();
     expect(line!.y).toBeGreaterThanOrEqual(bounds!.y);
@@ -122,7 +122,7 @@ for (const [width, height] of [
     });
     // At this point the failover has started but the repair has not finished.
     await advanceMs(page, 8_000);
-    await expect(captionRegion(page)).toContainText('a new writer cannot start');
+    await expect(captionRegion(page)).toContainText('no writer can start');
     await waitUntilSettled(page);
     expect(await drawing.boundingBox()).toEqual(before);
   });

@@ -136,8 +136,12 @@ const CLAIMS: readonly (readonly [RegExp, (view: ClusterView, subject: string) =
   [
     /^(\w+) nodes? left/,
     ({ groups, hosts }, count) =>
-      groups.some(({ segments }) => {
-        const members = hosts.filter(({ id }) => segments.some(({ host }) => host === id));
+      groups.some(({ segments, places }) => {
+        // A spare that is still copying is not one of the nodes that are left.
+        const complete = segments.filter(({ id }) =>
+          places.every(({ replacement }) => replacement?.segment !== id || replacement.hydrated),
+        );
+        const members = hosts.filter(({ id }) => complete.some(({ host }) => host === id));
         const left = members.filter((host) => isRunning(host) && !host.isolated).length;
         return count.toLowerCase().replace(/^no$/, spellNumber(0)) === spellNumber(left);
       }),

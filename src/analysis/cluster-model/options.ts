@@ -1,6 +1,7 @@
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { ClusterView, GroupView } from '../../sim/aurora/view/view.ts';
 import type { World } from '../../sim/aurora/view/view-actors.ts';
+import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import type { PageNo } from '../../sim/database/ids.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
 import type { Subject } from '../../text/subject.ts';
@@ -36,7 +37,7 @@ export interface KeptRequest {
   readonly select: RowRead | null;
 }
 
-/** The storage node or instance that is drawn opened. */
+/** The storage node, instance or protection group that is drawn opened. */
 export interface Opened {
   readonly id: string;
   /** The page that is opened to its rows. */
@@ -171,6 +172,8 @@ export interface ClusterOptions {
     readonly names: readonly string[];
     readonly pages: readonly DatabasePage[];
   };
+  /** Among tiles, the protection group whose copies are marked. */
+  readonly pickedGroup?: GroupId | null;
   /** A machine that keeps its own row or card when there are too many. */
   readonly pinned?: string | null;
   /** The number of LSNs that one column stands for. See `createLogScale`. */

@@ -32,8 +32,25 @@ const NODE_STATUSES = defineStatusTable({
 
 export type NodeStatus = (typeof NODE_STATUSES)[keyof typeof NODE_STATUSES];
 
-export const findHostView = ({ hosts }: ClusterView, id: string | null): HostView | undefined =>
-  hosts.find((host) => host.id === id);
+/** Up to this many storage nodes in a zone, each can be shown and named with its one copy. */
+export const MAX_FEW_NODES_PER_ZONE = 4;
+
+/** True if a protection group's nodes are only a small part of the cluster. */
+export const hasManyNodes = ({ hosts, zones }: ClusterView): boolean =>
+  hosts.length > MAX_FEW_NODES_PER_ZONE * zones.length;
+
+const hostIndexes = new WeakMap<ClusterView['hosts'], ReadonlyMap<string | null, HostView>>();
+
+/** A diagnosis looks up the node of every segment, so each view's nodes are indexed once. */
+export function findHostView({ hosts }: ClusterView, id: string | null): HostView | undefined {
+  let index = hostIndexes.get(hosts);
+  if (!index) {
+    index = new Map(hosts.map((host) => [host.id, host]));
+    hostIndexes.set(hosts, index);
+  }
+  return index.get(id);
+}
+
 export const findInstanceView = (
   { instances }: ClusterView,
   id: string | null,

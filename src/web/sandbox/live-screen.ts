@@ -6,6 +6,7 @@ import { currentWorkload } from '../../app/run/workload.ts';
 import { latestDropCaption } from '../../lessons/captions/stepper/latest-drop.ts';
 import { interventionsUpTo } from '../../scenario/run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
+import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import { blocksWrites } from '../../status/cluster/condition.ts';
 import { isControlPlaneUp } from '../../status/components/services.ts';
 import { withAnswer } from './answers/answer-caption.ts';
@@ -26,6 +27,8 @@ interface LiveOptions {
   readonly isReplay?: boolean;
   /** True while a machine is open or a record is selected. */
   readonly isInspecting: boolean;
+  /** The protection group that the user has picked or opened among tiles. */
+  readonly pickedGroup?: GroupId | null;
 }
 
 /** Makes the picture draw what the caption points at, and a control plane that is down. */

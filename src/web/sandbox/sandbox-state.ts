@@ -53,7 +53,7 @@ export function deriveSandboxState(
   const { deployment } = player.run().scenario.config;
   const staleDnsUs = deployment ? deployment.dnsDelayUs + deployment.dnsTtlUs : 0;
   const waitContext = { act: aftermath?.act, request: player.skipRequest(), settings, staleDnsUs };
-  const { healing, wait } = currentPhase(view, group, healingHistory, waitContext);
+  const { healing, wait } = currentPhase(view, healingHistory, waitContext);
   return {
     view,
     group,

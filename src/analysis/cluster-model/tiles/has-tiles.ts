@@ -1,13 +1,12 @@
 /** Decides between the picture's two layouts: a row per storage node, or a tile per storage node. */
 import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
 import type { GroupId } from '../../../sim/aurora/volume/record.ts';
+import { MAX_FEW_NODES_PER_ZONE } from '../../../status/components/nodes.ts';
 import type { Opened } from '../options.ts';
-
-const MAX_ROWS_PER_ZONE = 4;
 
 /** True if the run has too many storage nodes for a row each. */
 export const hasTiles = ({ hostsPerZone }: Pick<ClusterConfig, 'hostsPerZone'>): boolean =>
-  hostsPerZone > MAX_ROWS_PER_ZONE;
+  hostsPerZone > MAX_FEW_NODES_PER_ZONE;
 
 /** Opens a protection group, which shows its nodes as rows in place of the tiles. */
 export const openGroup = (group: GroupId): Opened => ({ id: `G${group}` });

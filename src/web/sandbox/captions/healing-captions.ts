@@ -72,7 +72,7 @@ function storagePhaseCaption(context: CaptionContext): Caption | null {
   if (restarting)
     return restartingCaption(restarting, `${writeStatusOf(context)} Playback skips the wait.`);
   // Gossip cannot bring a node up to date unless a reachable peer is.
-  if (healing === null || !diagnosis.groups[group.id]?.servesReads) return null;
+  if (healing === null || !diagnosis.groups.every(({ servesReads }) => servesReads)) return null;
   if (healing) return catchUpCaption(context, writeStatusOf(context));
   const behind = laggingSegments(group).map(({ host }) => host);
   return behind.length > 0 ? gapsCaption(behind, writeStatusOf(context)) : null;

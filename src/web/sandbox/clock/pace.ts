@@ -91,9 +91,7 @@ export function pacedPhase(player: RunPlayer, state: SandboxState): PacedPhase |
         const isDue = event.timeUs - checkedUs >= CHECK_EVERY_US;
         if (history === before && !isDue && !mayEndPhase(event)) return false;
         checkedUs = event.timeUs;
-        const view = readView();
-        const group = view.groups[state.group.id];
-        return !group || keyOf(currentPhase(view, group, history, state.waitContext)) !== key;
+        return keyOf(currentPhase(readView(), history, state.waitContext)) !== key;
       };
     },
   };

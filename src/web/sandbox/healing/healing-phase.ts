@@ -95,16 +95,16 @@ function segmentsCatchingUp(view: ClusterView, group: GroupView): readonly Segme
 
 function catchUpPhase(
   view: ClusterView,
-  group: GroupView,
   { catchUps, resumed, filledLast }: HealingHistory,
 ): HealingPhase | null {
-  if (resumed && group.writesOk) return { kind: 'resumed' };
+  const hasQuorums = view.groups.every(({ writesOk }) => writesOk);
+  if (resumed && hasQuorums) return { kind: 'resumed' };
   const segments = view.groups.flatMap((each) => segmentsCatchingUp(view, each));
   if (segments.length === 0) {
     // The filled segment's ack has yet to reach a write that waits for it.
     const isAwaited =
       view.groups.length === 1 &&
-      group.writesOk &&
+      hasQuorums &&
       classifyWriter(view).instance?.waitingCommits.some(
         ({ sinceUs }) => view.timeUs - sinceUs >= BLOCKED_COMMIT_US,
       );
@@ -142,27 +142,25 @@ export interface Phase {
 
 function healingPhase(
   view: ClusterView,
-  group: GroupView,
   history: HealingHistory,
   context: WaitContext,
 ): HealingPhase | null {
   const kind = writerPhaseKind(view, history, context.settings.detectsFailures);
   if (kind) return { kind };
   if (view.hosts.some(isNodeRestarting)) return { kind: 'node restarting' };
-  const phase = catchUpPhase(view, group, history);
+  const phase = catchUpPhase(view, history);
   return phase ?? (hasRestartingReplica(view, context) ? { kind: 'replica restarting' } : null);
 }
 
 export function currentPhase(
   view: ClusterView,
-  group: GroupView,
   history: HealingHistory,
   context: WaitContext,
 ): Phase {
   const wait = longWait(view, context);
   // These waits include restarts and catch-ups, which get no phases of their own.
   if (isRepairWait(wait) || wait === 'patching') return { healing: null, wait };
-  const healing = healingPhase(view, group, history, context);
+  const healing = healingPhase(view, history, context);
   const isPartOfWait = wait === 'redirecting' && healing?.kind === 'replica restarting';
   return healing && !isPartOfWait ? { healing, wait: null } : { healing: null, wait };
 }

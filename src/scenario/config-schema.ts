@@ -25,6 +25,16 @@ export const workloadSchema = v.strictObject({
   skewPermille: clampedInteger(0, 1_000),
   statementsPerTransaction: clampedInteger(1, 20),
   hotRowId: v.exactOptional(clampedInteger(0, 1_000_000)),
+  tables: v.exactOptional(
+    boundedArray(
+      v.strictObject({
+        database: identifierSchema,
+        table: identifierSchema,
+        rows: clampedInteger(2, 2_000),
+      }),
+      16,
+    ),
+  ),
 }) satisfies v.GenericSchema<unknown, WorkloadConfig>;
 
 const tableSchema = v.strictObject({
@@ -46,6 +56,7 @@ const detectionSchema = v.strictObject({
   heartbeatUs: clampedInteger(1_000, 60_000_000),
   instanceUs: clampedInteger(2_000, 600_000_000),
   segmentUs: clampedInteger(1_000, 600_000_000),
+  checksNodes: v.exactOptional(v.boolean()),
   endpointUs: clampedInteger(1_000, 600_000_000),
 }) satisfies v.GenericSchema<unknown, FailureDetectionConfig>;
 
@@ -91,6 +102,7 @@ export const configSchema = v.strictObject({
   groups: clampedInteger(1, 13_108),
   pagesPerGroup: clampedInteger(8, 31),
   hostsPerZone: clampedInteger(2, 100),
+  placement: v.exactOptional(v.picklist(['paired', 'scattered'])),
   replicas: clampedInteger(0, MAX_REPLICAS),
   connections: clampedInteger(1, 64),
   cachePages: clampedInteger(MIN_CACHE_PAGES, 4_096),

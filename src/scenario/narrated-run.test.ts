@@ -28,9 +28,8 @@ const interventions = [
 ];
 
 const scenario = findPreset('tiny-cache') ?? DEFAULT_RUN.scenario;
-const { hostsPerZone } = scenario.config;
 const lookups: NarrationLookups = {
-  hostOf: (segment) => hostOfSegment(hostsPerZone, segment),
+  hostOf: (segment) => hostOfSegment(scenario.config, segment),
   groupOf: (page) => groupOf(scenario.config, page),
   writer: INITIAL_WRITER_ID,
 };

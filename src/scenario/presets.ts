@@ -6,6 +6,7 @@ import { DEMONSTRATIONS } from './demonstrations/demonstrations.ts';
 import { HOME_PRESET } from './home-run.ts';
 import type { Run, Scenario } from './run.ts';
 import { SIX_COPIES_PRESET } from './six-copies.ts';
+import { TERABYTE_PRESET } from './terabyte-run.ts';
 
 /**
  * The named starting points for runs. Links and files store a run as a diff against one of these
@@ -125,6 +126,7 @@ export const PRESETS: readonly [Scenario, ...Scenario[]] = [
     },
   },
   HOME_PRESET,
+  TERABYTE_PRESET,
   ...DEMONSTRATIONS.map((demonstration) => demonstration.scenario),
 ];
 

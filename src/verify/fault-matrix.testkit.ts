@@ -68,7 +68,7 @@ export interface FaultCase {
  * 'ace'.
  */
 export const hostsOfSlots = (slots: string): readonly ActorId[] =>
-  [...slots].map((slot) => initialHostOf(HOSTS_PER_ZONE, 0, slot as Slot));
+  [...slots].map((slot) => initialHostOf({ hostsPerZone: HOSTS_PER_ZONE }, 0, slot as Slot));
 export const STORAGE_HOSTS = hostIds(HOSTS_PER_ZONE);
 
 export const actOnTargetsAt = (

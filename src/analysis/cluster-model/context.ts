@@ -1,6 +1,7 @@
 import type { LoadGenerator } from '../../sim/aurora/client/load-generator.ts';
 import type { InstanceView } from '../../sim/aurora/view/view.ts';
 import { getActorState, type World } from '../../sim/aurora/view/view-actors.ts';
+import type { SegmentPlacement } from '../../sim/aurora/volume/placement.ts';
 import { LOAD_GENERATOR_ID } from '../../sim/aurora/volume/topology.ts';
 import { usesOneRow } from '../../sim/database/workload.ts';
 import { currentWriter, findRecoveringInstance } from '../../status/components/nodes.ts';
@@ -31,6 +32,7 @@ export interface Context extends ClusterSource {
   readonly hasRawRecords: boolean;
   /** True if the picture moves from row to row with the workload. */
   readonly hasManyRows: boolean;
+  readonly placement: SegmentPlacement;
   /** The LSN at which the initial data ends. */
   readonly firstLsn: number;
   shows(detail: ClusterDetail): boolean;
@@ -101,6 +103,7 @@ export function createContext(source: ClusterSource, options: ClusterOptions): C
     isRecovery,
     hasRawRecords,
     hasManyRows: source.inspect((world) => hasManyRows(world, options)),
+    placement: config,
     firstLsn,
     lsnsPerColumn: isRecovery || options.follows ? 1 : (options.lsnsPerColumn ?? 1),
     shows: (detail) => details.includes(detail) && !hidden.includes(detail),

@@ -6,7 +6,6 @@ import { getSegment } from '../../sim/aurora/view/view-actors.ts';
 import { hostOfSegment, initialHostOf } from '../../sim/aurora/volume/topology.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
 import { countIssuedLsns } from '../../status/components/issued-lsns.ts';
-import { hostsInZone } from '../../status/components/zones.ts';
 import { formatCount, formatNumber } from '../../text/format.ts';
 import type { Context } from './context.ts';
 import { recordMark } from './marks.ts';
@@ -116,13 +115,14 @@ export function deriveStoppedLog(
 }
 
 /** For a node without a segment, names the node that now has its place in the only protection group. */
-export function replacedNotice({ view, group }: Context, host: HostView): Note | null {
+export function replacedNotice({ view, group, placement }: Context, host: HostView): Note | null {
   if (view.groups.length > 1) return null;
-  const perZone = hostsInZone(view, host.az).length;
-  const place = group.places.find(({ slot }) => initialHostOf(perZone, group.id, slot) === host.id);
+  const place = group.places.find(
+    ({ slot }) => initialHostOf(placement, group.id, slot) === host.id,
+  );
   if (!place) return null;
   return {
-    wordings: [`replaced by ${hostOfSegment(perZone, place.segment)}`, 'replaced'],
+    wordings: [`replaced by ${hostOfSegment(placement, place.segment)}`, 'replaced'],
     tone: 'plain',
   };
 }

@@ -35,7 +35,7 @@ export interface NarrationWindow {
  */
 function placementLookups({ config }: Scenario): Omit<NarrationLookups, 'writer'> {
   return {
-    hostOf: (segment) => hostOfSegment(config.hostsPerZone, segment),
+    hostOf: (segment) => hostOfSegment(config, segment),
     groupOf: (page) => groupOf(config, page),
   };
 }

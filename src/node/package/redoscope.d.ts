@@ -123,6 +123,8 @@ interface ClusterConfig {
   readonly groups: number;
   readonly pagesPerGroup: number;
   readonly hostsPerZone: number;
+  /** How the groups' segments are spread over the hosts. The default is `paired`. */
+  readonly placement?: PlacementName;
   readonly replicas: number;
   readonly connections: number;
   /**
@@ -201,6 +203,13 @@ interface ClusterConfig {
 type EngineVersion = 2 | 3 | 4 | 5 | 6 | 7 | 8 | 9 | 10;
 
 /**
+ * `paired` gives each group the next two hosts, and the same two in every zone, so groups share a few
+ * sets of six hosts. `scattered` shuffles each zone's hosts, so nearly every group has its own set
+ * (SIGMOD'17 §3.3: high-entropy placement; the shuffle is a protocol choice).
+ */
+type PlacementName = 'paired' | 'scattered';
+
+/**
  * How the PGCL is computed: from the segments' SCLs, as the paper defines it, or by counting each
  * record's acks, as its Figure 3 shows (SIGMOD'18).
  */
@@ -229,6 +238,11 @@ interface FailureDetectionConfig {
    * (protocol choice: 1 s).
    */
   readonly segmentUs: Micros;
+  /**
+   * If true, the control plane checks every storage node, and replaces all segments of one that has
+   * been silent for `segmentUs`. Otherwise a segment is suspected only once it has missed a write.
+   */
+  readonly checksNodes?: boolean;
   /** How long clients cache the address of the cluster endpoint. */
   readonly endpointUs: Micros;
 }
@@ -251,6 +265,15 @@ interface WorkloadOptions {
   readonly statementsPerTransaction: number;
   /** The ID of a single order that replaces the hot keys. Each write gives it a new item. */
   readonly hotRowId?: number;
+  /** The tables that are read and updated, instead of the 120 initial rows of `shop.orders`. */
+  readonly tables?: readonly WorkloadTable[];
+}
+
+/** A table with the columns `id` and `item`, and with `rows` rows whose IDs are 1000, 1010, and so on. */
+interface WorkloadTable {
+  readonly database: string;
+  readonly table: string;
+  readonly rows: number;
 }
 
 /** The databases and tables that a volume contains at the start of a run. */

@@ -1,3 +1,4 @@
+import type { SegmentPlacement } from '../../sim/aurora/volume/placement.ts';
 import type { InstancePlacement } from '../../sim/aurora/volume/topology.ts';
 import {
   AZS,
@@ -36,8 +37,8 @@ export const isClient = (id: string): boolean =>
 /**
  * Returns the node that an actor runs on. Lifelines belong to nodes, so a segment maps to its host.
  */
-export const nodeOfActor = (hostsPerZone: number, id: ActorId): string =>
-  id.includes('/') ? hostOfSegment(hostsPerZone, id as SegmentId) : id;
+export const nodeOfActor = (placement: SegmentPlacement, id: ActorId): string =>
+  id.includes('/') ? hostOfSegment(placement, id as SegmentId) : id;
 
 /** The mapping from nodes to the diagram's lifelines. */
 export interface Lifelines {

@@ -103,8 +103,9 @@ function printDiagram(
   subject: DiagramSubject,
   filter: DiagramFilter,
 ) {
-  const { hostsPerZone, pgclRule } = subject.run.scenario.config;
-  const selected = buildDiagramSteps(events, filter, (id) => nodeOfActor(hostsPerZone, id));
+  const { config } = subject.run.scenario;
+  const { pgclRule } = config;
+  const selected = buildDiagramSteps(events, filter, (id) => nodeOfActor(config, id));
   const lifelines = assignLifelines(selected.steps.flatMap(participantsOf));
   const printer = new MermaidStepPrinter(
     lifelines,

@@ -46,11 +46,11 @@ export function* toNodeEvents(
   fromUs: Micros = 0,
   writer: ActorId = INITIAL_WRITER_ID,
 ): Generator<NodeEvent> {
-  const nodeOf = (id: ActorId): string => nodeOfActor(config.hostsPerZone, id);
+  const nodeOf = (id: ActorId): string => nodeOfActor(config, id);
   const crossesNetwork = ({ from, to }: AuroraEnvelope): boolean =>
     from !== OUTSIDE && nodeOf(from) !== nodeOf(to);
   const lookups: Omit<NarrationLookups, 'writer'> = {
-    hostOf: (segment) => hostOfSegment(config.hostsPerZone, segment),
+    hostOf: (segment) => hostOfSegment(config, segment),
     groupOf: (page) => groupOf(config, page),
   };
   let currentWriter = writer;

@@ -166,7 +166,7 @@ function segmentInput(cluster: Cluster, id: SegmentId): SegmentInput {
   const { config, firstLsn } = cluster;
   return {
     id,
-    host: hostOfSegment(config.hostsPerZone, id),
+    host: hostOfSegment(config, id),
     membership: initialMembership(config, group),
     writer: INITIAL_WRITER_ID,
     firstPage: group * config.pagesPerGroup,

@@ -45,6 +45,7 @@ function instanceSettings({
     replicaBehindUs,
     maxGroups,
     initialGroups: config.groups,
+    ...(config.placement && { placement: config.placement }),
     ...(config.deployment && { deployment: config.deployment }),
     ...(config.replicaEvictsAfterUs && { replicaEvictsAfterUs: config.replicaEvictsAfterUs }),
     initialLsn,

@@ -65,25 +65,26 @@ export const createItemsTable = (database: string, table: string): CreateTable =
   ifMissing: false,
 });
 
+/** Returns a database with one table of items, whose IDs are 1000, 1010, and so on. */
+export const itemsDatabase = (name: string, table: string, rows: number): DatabaseSpec => ({
+  name,
+  tables: [
+    {
+      create: createItemsTable(name, table),
+      rows: Array.from({ length: rows }, (_, i) => [
+        DEFAULT_KEYS.first + i * DEFAULT_KEYS.step,
+        orderItemName(i * 7),
+      ]),
+    },
+  ],
+});
+
 /**
  * A `shop` database with one `orders` table of 120 rows. The built-in workload never uses keys
  * below 1000.
  */
 export const DEFAULT_VOLUME: VolumeSpec = {
-  databases: [
-    {
-      name: 'shop',
-      tables: [
-        {
-          create: createItemsTable('shop', 'orders'),
-          rows: Array.from({ length: DEFAULT_KEYS.count }, (_, i) => [
-            DEFAULT_KEYS.first + i * DEFAULT_KEYS.step,
-            orderItemName(i * 7),
-          ]),
-        },
-      ],
-    },
-  ],
+  databases: [itemsDatabase('shop', 'orders', DEFAULT_KEYS.count)],
 };
 
 const ROWS_PER_INSERT = 20;

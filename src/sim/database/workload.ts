@@ -1,3 +1,4 @@
+import { InvariantError } from '../engine/assert.ts';
 import type { TimerDelay } from '../engine/effect.ts';
 import { deriveRandom, randomIntBelow } from '../engine/random/keyed-random.ts';
 import type { WhereCondition } from './statements/select.ts';
@@ -13,6 +14,15 @@ export interface WorkloadOptions {
   readonly statementsPerTransaction: number;
   /** The ID of a single order that replaces the hot keys. Each write gives it a new item. */
   readonly hotRowId?: number;
+  /** The tables that are read and updated, instead of the 120 initial rows of `shop.orders`. */
+  readonly tables?: readonly WorkloadTable[];
+}
+
+/** A table with the columns `id` and `item`, and with `rows` rows whose IDs are 1000, 1010, and so on. */
+export interface WorkloadTable {
+  readonly database: string;
+  readonly table: string;
+  readonly rows: number;
 }
 
 /** The settings of the steady load that the application's connections generate. */
@@ -25,7 +35,7 @@ export interface WorkloadConfig extends WorkloadOptions {
 export const usesOneRow = ({ hotRowId, skewPermille }: WorkloadOptions): boolean =>
   hotRowId !== undefined && skewPermille === 1000;
 
-const TABLE = { database: 'shop', table: 'orders' } as const;
+const TABLE = { database: 'shop', table: 'orders' };
 const HOT_KEY_COUNT = 4;
 /**
  * The workload inserts and deletes extra keys between the initial ones. There is one extra key for
@@ -111,9 +121,8 @@ export function generateTransaction(
     const draw = deriveRandom(random, RANDOM_STREAM.statement + (i << 8));
     if (hotId !== undefined && isHotAccess(options, draw))
       return isReadOnly ? selectRows(hotId, whereId(hotId)) : writeHotRow(hotId, turn + i);
-    const picked = pickKeyIndex(options, draw);
-    const key = rowIdAt(picked) === reservedId ? (picked + 1) % DEFAULT_KEYS.count : picked;
-    return isReadOnly ? generateRead(key, draw) : generateWrite(key, draw);
+    const accessRow = options.tables?.length ? accessListedTable : accessDefaultTable;
+    return accessRow(options, draw, reservedId, isReadOnly ? null : turn + i);
   };
   if (count === 1) return [access(0).statement];
   const accesses = Array.from({ length: count }, (_, i) => access(i));
@@ -121,7 +130,7 @@ export function generateTransaction(
   return isReadOnly ? sorted : [{ kind: 'begin' }, ...sorted, { kind: 'commit' }];
 }
 
-/** A statement and the first row it touches. */
+/** A statement and the first row it touches. A transaction's statements are sorted by `id`. */
 interface RowAccess {
   readonly id: number;
   readonly statement: Statement;
@@ -131,13 +140,13 @@ const isHotAccess = ({ skewPermille }: WorkloadOptions, draw: number): boolean =
   randomIntBelow(deriveRandom(draw, RANDOM_STREAM.hot), 1000) < skewPermille;
 
 /**
- * Returns the index (0 to 119) of an initial key: a hot key with probability `skewPermille` / 1000,
+ * Returns the index of one of `count` initial keys: a hot key with probability `skewPermille` / 1000,
  * and otherwise any key.
  */
-function pickKeyIndex(options: WorkloadOptions, draw: number): number {
+function pickKeyIndex(options: WorkloadOptions, draw: number, count: number): number {
   const keyDraw = deriveRandom(draw, RANDOM_STREAM.key);
-  if (!isHotAccess(options, draw)) return randomIntBelow(keyDraw, DEFAULT_KEYS.count);
-  return randomIntBelow(keyDraw, HOT_KEY_COUNT) * Math.floor(DEFAULT_KEYS.count / HOT_KEY_COUNT);
+  if (!isHotAccess(options, draw)) return randomIntBelow(keyDraw, count);
+  return randomIntBelow(keyDraw, HOT_KEY_COUNT) * Math.floor(count / HOT_KEY_COUNT);
 }
 
 const rowIdAt = (key: number): number => DEFAULT_KEYS.first + key * DEFAULT_KEYS.step;
@@ -152,14 +161,14 @@ const churnRowIdNear = (key: number): number =>
 
 const whereId = (id: number): readonly WhereCondition[] => [{ column: 'id', is: '=', value: id }];
 
-const selectRows = (id: number, where: readonly WhereCondition[]): RowAccess => ({
+const selectRows = (id: number, where: readonly WhereCondition[], table = TABLE): RowAccess => ({
   id,
-  statement: { kind: 'select', table: TABLE, columns: 'all', where, limit: null },
+  statement: { kind: 'select', table, columns: 'all', where, limit: null },
 });
 
-const updateRow = (id: number, value: string): RowAccess => ({
+const updateRow = (id: number, value: string, table = TABLE): RowAccess => ({
   id,
-  statement: { kind: 'update', table: TABLE, set: [{ column: 'item', value }], where: whereId(id) },
+  statement: { kind: 'update', table, set: [{ column: 'item', value }], where: whereId(id) },
 });
 
 function upsertRow(id: number, value: string): RowAccess {
@@ -197,3 +206,44 @@ function generateWrite(key: number, draw: number): RowAccess {
  */
 const writeHotRow = (id: number, turn: number): RowAccess =>
   (turn % OPERATION_CHOICES === 0 ? upsertRow : updateRow)(id, orderItemName(turn + 1));
+
+/** Writes one row of `shop.orders`, or reads it if `turn` is null. */
+function accessDefaultTable(
+  options: WorkloadOptions,
+  draw: number,
+  reservedId: number | undefined,
+  turn: number | null,
+): RowAccess {
+  const picked = pickKeyIndex(options, draw, DEFAULT_KEYS.count);
+  const key = rowIdAt(picked) === reservedId ? (picked + 1) % DEFAULT_KEYS.count : picked;
+  return turn === null ? generateRead(key, draw) : generateWrite(key, draw);
+}
+
+/**
+ * Updates one row of `options.tables`, or reads it if `turn` is null. The new item ends with the turn,
+ * because writing the row's current value would log nothing.
+ */
+function accessListedTable(
+  options: WorkloadOptions,
+  draw: number,
+  reservedId: number | undefined,
+  turn: number | null,
+): RowAccess {
+  const { tables = [] } = options;
+  const count = tables.reduce((sum, { rows }) => sum + rows, 0);
+  const picked = pickKeyIndex(options, draw, count);
+  let first = 0;
+  for (const { rows, ...table } of tables) {
+    if (picked < first + rows) {
+      const key = (picked - first + (rowIdAt(picked - first) === reservedId ? 1 : 0)) % rows;
+      const id = rowIdAt(key);
+      const { statement } =
+        turn === null
+          ? selectRows(id, whereId(id), table)
+          : updateRow(id, `${orderItemName(turn)} ${turn}`, table);
+      return { id: rowIdAt(first + key), statement };
+    }
+    first += rows;
+  }
+  throw new InvariantError('the picked row is in no table');
+}

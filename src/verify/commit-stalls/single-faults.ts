@@ -119,7 +119,7 @@ export function isProgressGuaranteed(
     groups.every((group) =>
       satisfiesQuorum(
         writeQuorumOf(initialMembership(config, group)),
-        (segment) => !silencedNodes.includes(hostOfSegment(config.hostsPerZone, segment)),
+        (segment) => !silencedNodes.includes(hostOfSegment(config, segment)),
       ),
     )
   );

@@ -66,8 +66,7 @@ function canRunInstance({ world, outages, cluster }: Ledger): boolean {
   );
 }
 
-const hostOf = ({ network }: World, id: SegmentId) =>
-  hostOfSegment(network.cluster.config.hostsPerZone, id);
+const hostOf = ({ network }: World, id: SegmentId) => hostOfSegment(network.cluster.config, id);
 
 export const isSegmentAlive = (world: World, id: SegmentId): boolean =>
   isInService(world, hostOf(world, id)) && getSegment(world, id).state !== 'absent';

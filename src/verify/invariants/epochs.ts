@@ -107,7 +107,7 @@ function checkOverlapAcrossChange(before: Membership | null, after: Membership):
 }
 
 function checkSegmentPlacement(membership: Membership, { cluster }: Ledger): Breach | null {
-  const hostOf = (id: SegmentId): string => hostOfSegment(cluster.config.hostsPerZone, id);
+  const hostOf = (id: SegmentId): string => hostOfSegment(cluster.config, id);
   const hosts = membersOf(membership).map(hostOf);
   const zones = new Map<string, boolean[]>();
   for (const { member } of membership.places) {

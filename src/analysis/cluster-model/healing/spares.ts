@@ -7,7 +7,7 @@ import type { Context } from '../context.ts';
 
 /** `hosts` are all the storage nodes of one zone. */
 export function shownHosts(context: Context, hosts: readonly HostView[]): readonly HostView[] {
-  const { view, options, hides } = context;
+  const { view, options, hides, placement } = context;
   if (options.showsSpares && !(hides('idle spares') && hosts.every(isNodeReachable))) return hosts;
   // A node keeps its row after it has lost its segments, so that the user can restart it.
   const isUsed = ({ id, segments }: HostView): boolean =>
@@ -15,7 +15,7 @@ export function shownHosts(context: Context, hosts: readonly HostView[]): readon
     view.groups.some(
       (group) =>
         group.segments.some(({ host, state }) => host === id && state !== 'absent') ||
-        SLOTS.some((slot) => initialHostOf(hosts.length, group.id, slot) === id),
+        SLOTS.some((slot) => initialHostOf(placement, group.id, slot) === id),
     );
   const spares = hosts.filter((host) => !isUsed(host));
   // A fault that all of a zone's spares share is the zone's, which its other rows show.

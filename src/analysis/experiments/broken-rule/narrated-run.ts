@@ -44,7 +44,7 @@ export interface NarratedRun {
  */
 export function narrateRun(run: Run, untilUs: Micros): NarratedRun {
   const { config } = run.scenario;
-  const hostOf = (segment: SegmentId): HostId => hostOfSegment(config.hostsPerZone, segment);
+  const hostOf = (segment: SegmentId): HostId => hostOfSegment(config, segment);
   const lookups = { hostOf, groupOf: (page: PageNo) => groupOf(config, page) };
   const world = createWorld(run);
   const keyEvents: NarratedKeyEvent[] = [];

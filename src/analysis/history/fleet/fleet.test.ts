@@ -174,7 +174,11 @@ describe('repair in an extrapolated fleet', () => {
       const view = buildClusterView(world);
       yield {
         live: fleetFromView(view),
-        large: extrapolateFleet(view, 1_024, computeRepairProgress(view, interventions)),
+        large: extrapolateFleet(
+          view,
+          1_024,
+          computeRepairProgress(view, interventions, { hostsPerZone: 4 }),
+        ),
       };
     }
   }

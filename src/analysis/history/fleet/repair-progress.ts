@@ -1,5 +1,6 @@
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
 import type { ClusterView, HostView, SegmentView } from '../../../sim/aurora/view/view.ts';
+import type { SegmentPlacement } from '../../../sim/aurora/volume/placement.ts';
 import { AZS, type Az, type HostId, hostOfSegment } from '../../../sim/aurora/volume/topology.ts';
 import { isNodeReachable } from '../../../status/components/nodes.ts';
 import { segmentStatus } from '../../../status/components/segments.ts';
@@ -50,6 +51,7 @@ function wasLastActZoneWide(az: Az, interventions: readonly Intervention[]): boo
 export function computeRepairProgress(
   view: ClusterView,
   interventions: readonly Intervention[],
+  placement: SegmentPlacement,
 ): RepairProgress {
   // Exclude replacement segments, which do not have a slot of their own yet.
   const memberSegments = view.groups.flatMap(({ segments, places }) =>
@@ -58,7 +60,7 @@ export function computeRepairProgress(
   // The original host of each slot whose segment has since moved to another node.
   const vacatedHosts = view.groups.flatMap(({ id, places, segments }) =>
     places.flatMap(({ slot, member }) => {
-      const originalHost = hostOfSegment(view.hosts.length / AZS.length, `${id}/${slot}`);
+      const originalHost = hostOfSegment(placement, `${id}/${slot}`);
       return member === slot || segments.some(({ host }) => host === originalHost)
         ? []
         : originalHost;

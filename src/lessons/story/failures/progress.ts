@@ -36,7 +36,7 @@ const LATER_WORDS = ['lemon', 'peach', 'melon'];
 export const WRITE_TIMEOUT_US = millis(4);
 
 export const hostOf = ({ run }: QuestionMoment, segment: SegmentId): string =>
-  hostOfSegment(run.scenario.config.hostsPerZone, segment);
+  hostOfSegment(run.scenario.config, segment);
 
 const notesSince = (moment: QuestionMoment, fromUs: number | undefined) =>
   eventsSince(moment, fromUs).flatMap(({ notes }) => notes);
@@ -54,7 +54,7 @@ function latestGossip(moment: QuestionMoment) {
 /** Returns the nodes that have given their place to a spare, and the peer that it last copied from. */
 const finishedRepairs = (moment: QuestionMoment, notes: readonly AuroraNote[]) =>
   moment.group.places.flatMap(({ slot, segment }) => {
-    const from = initialHostOf(moment.run.scenario.config.hostsPerZone, moment.group.id, slot);
+    const from = initialHostOf(moment.run.scenario.config, moment.group.id, slot);
     const to = hostOf(moment, segment);
     if (from === to) return [];
     const copy = notes.findLast((note) => note.type === 'copied' && note.segment === segment);

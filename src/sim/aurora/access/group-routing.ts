@@ -17,7 +17,7 @@ import {
 } from '../volume/topology.ts';
 import type { PendingPageRead, ReadOverdueMessage } from './page-fetch.ts';
 
-type PlacementSettings = Pick<ClusterConfig, 'hostsPerZone'> & InstancePlacement;
+type PlacementSettings = Pick<ClusterConfig, 'hostsPerZone' | 'placement'> & InstancePlacement;
 
 /**
  * An instance's view of a protection group's members. `hosts` and `latencyUs` are parallel to
@@ -67,7 +67,7 @@ export function createGroupRouting(
   settings: PlacementSettings,
 ): GroupRouting {
   const members = membersOf(membership);
-  const hosts = members.map((id) => hostOfSegment(settings.hostsPerZone, id));
+  const hosts = members.map((id) => hostOfSegment(settings, id));
   const zone = zoneOfInstance(instance, settings);
   const latencyUs = hosts.map((host) => initialLatencyUs(host, zone));
   const epochs =

@@ -140,7 +140,7 @@ function placeOf(this: Cluster, id: ActorId): ActorLocation {
 
 function computePlace(config: ClusterConfig, id: ActorId): ActorLocation {
   if (isSegment(id)) {
-    const host = hostOfSegment(config.hostsPerZone, id);
+    const host = hostOfSegment(config, id);
     return { host, zone: zoneOfHost(host), role: 'segment' };
   }
   if (isInstanceId(id)) return { host: id, zone: zoneOfInstance(id, config), role: 'instance' };
@@ -182,7 +182,7 @@ export function initialSegmentsOnHost({ config }: Cluster, host: HostId): readon
   const slots = slotsOfModel(effectiveQuorumModel(config.quorumModel, config.mutations));
   for (let group = 0; group < config.groups; group++)
     for (const slot of slots)
-      if (azOfSlot(slot) === zone && initialHostOf(config.hostsPerZone, group, slot) === host)
+      if (azOfSlot(slot) === zone && initialHostOf(config, group, slot) === host)
         segments.push(segmentId(group, slot));
   return segments;
 }

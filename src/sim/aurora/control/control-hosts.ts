@@ -7,6 +7,7 @@ import {
   hostIds,
   hostOfSegment,
   type SegmentId,
+  SLOTS,
   type Slot,
   zoneOfHost,
 } from '../volume/topology.ts';
@@ -34,43 +35,62 @@ export function chooseHostForSlot(
   const pending = others.flatMap(({ candidate }) => candidate ?? []);
   const eligible = eligibleHosts(repair, slot, [...membersOf(membership), ...pending]);
   const suspected = suspectedHosts(repair);
-  const healthy = eligible.filter((host) => !suspected.has(host));
+  const healthy = eligible.filter((host) => !suspected.has(host) && !repair.missedChecks.has(host));
   const loads = countSegmentsPerHost(repair, [...allSegments(repair), ...pendingSegments(repair)]);
-  return pickBestHost(repair, group, healthy.length > 0 ? healthy : eligible, tried, loads);
+  return pickBestHost(repair, group, slot, healthy.length > 0 ? healthy : eligible, tried, loads);
 }
 
 /** Returns the hosts in the slot's zone that store none of the given segments. */
 function eligibleHosts(
-  { settings: { hostsPerZone } }: RepairState,
+  { settings }: RepairState,
   slot: Slot,
   segments: readonly SegmentId[],
 ): readonly HostId[] {
-  const taken = segments.map((id) => hostOfSegment(hostsPerZone, id));
-  return hostIds(hostsPerZone).filter(
+  const taken = segments.map((id) => hostOfSegment(settings, id));
+  return hostIds(settings.hostsPerZone).filter(
     (host) => zoneOfHost(host) === azOfSlot(slot) && !taken.includes(host),
   );
 }
 
 /**
- * Returns the host with the fewest unanswered requests. Breaks ties by fewest segments, then by the
- * group's placement order.
+ * Returns the host with the fewest unanswered requests. Breaks ties by fewest incoming copies, then by
+ * fewest segments, then by the group's placement order.
  */
 function pickBestHost(
-  { settings: { hostsPerZone } }: RepairState,
+  repair: RepairState,
   group: GroupId,
+  slot: Slot,
   hosts: readonly HostId[],
   tried: readonly HostId[],
   loads: ReadonlyMap<HostId, number>,
 ): HostId | null {
+  const incoming = countCopies(repair, 'candidate');
+  const copies = (host: HostId): number => incoming.get(host) ?? 0;
   const tries = (host: HostId): number => tried.filter((each) => each === host).length;
   const load = (host: HostId): number => loads.get(host) ?? 0;
   const turn = (host: HostId): number =>
-    hostPlacementRank(hostsPerZone, group, Number(host.slice(1)) - 1);
+    hostPlacementRank(repair.settings, group, SLOTS.indexOf(slot), Number(host.slice(1)) - 1);
   const [best] = hosts.toSorted(
-    (a, b) => tries(a) - tries(b) || load(a) - load(b) || turn(a) - turn(b),
+    (a, b) =>
+      tries(a) - tries(b) || copies(a) - copies(b) || load(a) - load(b) || turn(a) - turn(b),
   );
   return best ?? null;
 }
+
+/**
+ * Counts the copies that each host is receiving or sending. Only a scattered volume counts them, to
+ * spread a repair over as many hosts as possible (SIGMOD'17 §2.2; the order is a protocol choice).
+ */
+export const countCopies = (
+  repair: RepairState,
+  end: 'candidate' | 'source',
+): ReadonlyMap<HostId, number> =>
+  countSegmentsPerHost(
+    repair,
+    repair.settings.placement === 'scattered'
+      ? repair.groupWork.flatMap((work) => work.replacements.flatMap((each) => each[end] ?? []))
+      : [],
+  );
 
 function countSegmentsPerHost(
   { settings }: RepairState,
@@ -78,7 +98,7 @@ function countSegmentsPerHost(
 ): ReadonlyMap<HostId, number> {
   const loads = new Map<HostId, number>();
   for (const id of segments) {
-    const host = hostOfSegment(settings.hostsPerZone, id);
+    const host = hostOfSegment(settings, id);
     loads.set(host, (loads.get(host) ?? 0) + 1);
   }
   return loads;
@@ -107,11 +127,10 @@ function suspectedHosts({ groupWork, settings }: RepairState): ReadonlySet<HostI
   const hosts = new Set<HostId>();
   for (const { replacements } of groupWork)
     for (const { segment, reason, isResponding } of replacements)
-      if (reason === 'suspected' && !isResponding)
-        hosts.add(hostOfSegment(settings.hostsPerZone, segment));
+      if (reason === 'suspected' && !isResponding) hosts.add(hostOfSegment(settings, segment));
   return hosts;
 }
 
 /** Returns the segments on a host, according to the current memberships. */
 export const currentSegmentsOnHost = (repair: RepairState, host: HostId): readonly SegmentId[] =>
-  allSegments(repair).filter((id) => hostOfSegment(repair.settings.hostsPerZone, id) === host);
+  allSegments(repair).filter((id) => hostOfSegment(repair.settings, id) === host);

@@ -30,6 +30,7 @@ import {
   type GroupRepairWork,
   type RepairState,
   scheduleRepairRound,
+  updatePendingReplacements,
   withMembership,
   withoutRepairWork,
   withPendingReplacement,
@@ -111,7 +112,16 @@ export function onMembershipRecorded(
   const { repair } = control;
   const work = findRepairWork(repair, group);
   if (work === undefined || epoch !== currentMembership(repair, group).epoch) return [control, []];
-  const next = withReport(work, { segment, scl, highest, hasBasePages });
+  const reported = withReport(work, { segment, scl, highest, hasBasePages });
+  // The writer may have nothing to send to this group, so this report is the sign that a node is back.
+  const returned = work.replacements.find((each) => each.isNodeSilent && each.segment === segment);
+  const next =
+    returned && hasBasePages
+      ? {
+          ...reported,
+          replacements: updatePendingReplacements(reported, { ...returned, isResponding: true }),
+        }
+      : reported;
   return advanceMembershipChange(
     { ...control, repair: withRepairWork(repair, next) },
     group,

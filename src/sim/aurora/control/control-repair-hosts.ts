@@ -4,8 +4,15 @@ import { note } from '../notes/note.ts';
 import { findSlotAssignment, type Membership } from '../volume/membership.ts';
 import { newMemberSegmentId, reserveMemberName } from '../volume/membership-steps.ts';
 import type { GroupId } from '../volume/record.ts';
-import { azOfSlot, type HostId, type SegmentId, type Slot } from '../volume/topology.ts';
-import { chooseHostForSlot } from './control-hosts.ts';
+import {
+  azOfSlot,
+  type HostId,
+  hostOfSegment,
+  type SegmentId,
+  type Slot,
+  zoneOfHost,
+} from '../volume/topology.ts';
+import { chooseHostForSlot, countCopies } from './control-hosts.ts';
 import {
   currentMembership,
   findRepairWork,
@@ -74,10 +81,12 @@ function requestNewSegment(
     );
   const triedHosts = tried.includes(host) ? [host] : [...tried, host];
   const waitedRounds = pending.waitedRounds + 1;
+  const [source] = order.sources;
   const next = withPendingReplacement(repair, work, {
     ...pending,
     memberNumber,
     candidate,
+    ...(repair.settings.placement === 'scattered' && source && { source }),
     tried: triedHosts,
     silentRounds: 0,
     waitedRounds,
@@ -86,19 +95,42 @@ function requestNewSegment(
 }
 
 /**
- * Orders the full segments that a new member can copy from, with suspected ones last. The starting
- * point rotates by group and slot to spread the load.
+ * Orders the full segments that a new member can copy from, with suspected and silent ones last. The
+ * starting point rotates by group and slot to spread the load.
  */
 function rankCopySources(
   repair: RepairState,
   membership: Membership,
   { slot }: PendingReplacement,
 ): readonly SegmentId[] {
+  const { settings, missedChecks } = repair;
   const suspects =
     findRepairWork(repair, membership.group)?.replacements.map(({ segment }) => segment) ?? [];
   const full = membership.places.filter(({ kind }) => kind === 'full').map(({ member }) => member);
-  const healthy = full.filter((member) => !suspects.includes(member));
+  const healthy = full.filter(
+    (member) => !suspects.includes(member) && !missedChecks.has(hostOfSegment(settings, member)),
+  );
   const offset = (membership.group + slot.charCodeAt(0)) % Math.max(1, healthy.length);
-  const others = full.filter((member) => suspects.includes(member));
-  return [...healthy.slice(offset), ...healthy.slice(0, offset), ...others];
+  const rotated = [...healthy.slice(offset), ...healthy.slice(0, offset)];
+  const others = full.filter((member) => !healthy.includes(member));
+  const ranked =
+    settings.placement === 'scattered' ? leastBusyFirst(repair, slot, rotated) : rotated;
+  return [...ranked, ...others];
+}
+
+/**
+ * Prefers the hosts that send the fewest copies, and then those outside the slot's zone, whose own
+ * hosts have the copies to receive.
+ */
+function leastBusyFirst(
+  repair: RepairState,
+  slot: Slot,
+  sources: readonly SegmentId[],
+): readonly SegmentId[] {
+  const outgoing = countCopies(repair, 'source');
+  const cost = (source: SegmentId): number => {
+    const host = hostOfSegment(repair.settings, source);
+    return 2 * (outgoing.get(host) ?? 0) + Number(zoneOfHost(host) === azOfSlot(slot));
+  };
+  return sources.toSorted((a, b) => cost(a) - cost(b));
 }

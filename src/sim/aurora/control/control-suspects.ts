@@ -8,11 +8,7 @@ import {
 } from '../../engine/effect.ts';
 import { isSegment } from '../cluster/cluster.ts';
 import type { ReplaceSegmentsRequest } from '../messages/messages.ts';
-import type {
-  HostLostMessage,
-  LostHostTimeoutMessage,
-  SuspectSegmentMessage,
-} from '../messages/messages-membership.ts';
+import type { HostLostMessage, LostHostTimeoutMessage } from '../messages/messages-membership.ts';
 import { note } from '../notes/note.ts';
 import { engineHasRule } from '../settings/engine-version.ts';
 import { findSlotAssignment, type ReplaceReason } from '../volume/membership.ts';
@@ -38,13 +34,6 @@ import {
   withPendingReplacement,
   withRepairWork,
 } from './repair-state.ts';
-
-/** Starts replacing a member that the writer suspects has failed (SIGMOD'18 §4.1). */
-export const onSegmentSuspected = (
-  control: ControlPlaneState,
-  { message, from }: Delivery<SuspectSegmentMessage>,
-): RuleResult<ControlPlaneState> =>
-  requestReplacements(control, [message.segment], 'suspected', from);
 
 /** Handles a user's request to replace a segment, or all segments on a host (SIGMOD'17 §2.3). */
 export function onReplaceRequest(
@@ -108,6 +97,7 @@ export function requestReplacements(
   segments: readonly SegmentId[],
   reason: ReplaceReason,
   by: ActorId,
+  isNodeSilent = false,
 ): RuleResult<ControlPlaneState> {
   const effects: Effect[] = [];
   let { repair } = control;
@@ -122,7 +112,10 @@ export function requestReplacements(
     const current = work ?? newRepairWork(group);
     repair = withRepairWork(repair, {
       ...current,
-      replacements: [...current.replacements, pending],
+      replacements: [
+        ...current.replacements,
+        isNodeSilent ? { ...pending, isNodeSilent } : pending,
+      ],
     });
     if (
       work !== undefined &&

@@ -60,7 +60,6 @@ import {
   resumeGrowthTimer,
   retryGrowth,
 } from './control-growth.ts';
-import { onHealthCheckDue, onHealthCheckReply, withHealthChecks } from './control-health.ts';
 import { onAddInstance, onZoneStatus } from './control-instances.ts';
 import {
   onMemberJoined,
@@ -77,11 +76,12 @@ import {
   onHostLost,
   onLostHostTimeout,
   onReplaceRequest,
-  onSegmentSuspected,
   rearmLostHostTimers,
 } from './control-suspects.ts';
 import { onOpenVolume, onVolumeReady, recordTruncationRange } from './control-volume.ts';
 import { preferLiveInstance, withInstanceChecks, withTargetOverride } from './failover-progress.ts';
+import { onHealthCheckDue, onHealthCheckReply, withHealthChecks } from './health/control-health.ts';
+import { onSegmentSuspected } from './health/node-checks.ts';
 import { newRepairState } from './repair-state.ts';
 
 export type ControlInput = Pick<Cluster, 'config' | 'replicas' | 'firstLsn'>;

@@ -26,6 +26,10 @@ export interface PendingReplacement {
   readonly memberNumber: number | null;
   /** The new segment's ID, or null until a host has been asked to create it. */
   readonly candidate: SegmentId | null;
+  /** The member that the candidate copies from first. It is recorded only in a scattered volume. */
+  readonly source?: SegmentId;
+  /** True if the old member is suspected because its whole node is silent. */
+  readonly isNodeSilent?: boolean;
   /** True once the candidate has started copying data. */
   readonly joined: boolean;
   /** True once the candidate has been added to the membership. */
@@ -109,6 +113,8 @@ export interface RepairState {
   readonly patching: FleetPatchState | null;
   /** Permanently lost hosts whose segments have not been scheduled for replacement yet. */
   readonly lostHosts: readonly HostId[];
+  /** With `detection.checksNodes`, the silent hosts, and how many checks in a row each has missed. */
+  readonly missedChecks: ReadonlyMap<HostId, number>;
 }
 
 /** Creates a state in which every group has its initial membership and no repair is in progress. */
@@ -120,6 +126,7 @@ export const newRepairState = (settings: ClusterConfig, groups: number): RepairS
   quorumChange: null,
   patching: null,
   lostHosts: [],
+  missedChecks: new Map(),
 });
 
 /** Returns a group's current membership, as recorded in the metadata service. */
@@ -162,8 +169,17 @@ export function withRepairWork(repair: RepairState, work: GroupRepairWork): Repa
     ? repair.groupWork.map((each) => (each.group === work.group ? work : each))
     : [...repair.groupWork, work];
   // Every report of a member makes this copy, and a spread is about 20 times slower in V8.
-  const { settings, groups, memberships, quorumChange, patching, lostHosts } = repair;
-  return { settings, groups, memberships, groupWork, quorumChange, patching, lostHosts };
+  const { settings, groups, memberships, quorumChange, patching, lostHosts, missedChecks } = repair;
+  return {
+    settings,
+    groups,
+    memberships,
+    groupWork,
+    quorumChange,
+    patching,
+    lostHosts,
+    missedChecks,
+  };
 }
 
 /** Returns the work with a member's latest report. A candidate that reports is no longer silent. */

@@ -29,6 +29,13 @@ export type PgclRule = 'scl' | 'perRecord';
 export type QuorumModelName = '4/6' | '3/4' | '2/3' | '6/6' | 'full-tail';
 
 /**
+ * `paired` gives each group the next two hosts, and the same two in every zone, so groups share a few
+ * sets of six hosts. `scattered` shuffles each zone's hosts, so nearly every group has its own set
+ * (SIGMOD'17 §3.3: high-entropy placement; the shuffle is a protocol choice).
+ */
+type PlacementName = 'paired' | 'scattered';
+
+/**
  * Settings for automatic failure detection. If `on` is false, failover and repair happen only at
  * the user's request.
  */
@@ -43,6 +50,11 @@ export interface FailureDetectionConfig {
    * (protocol choice: 1 s).
    */
   readonly segmentUs: Micros;
+  /**
+   * If true, the control plane checks every storage node, and replaces all segments of one that has
+   * been silent for `segmentUs`. Otherwise a segment is suspected only once it has missed a write.
+   */
+  readonly checksNodes?: boolean;
   /** How long clients cache the address of the cluster endpoint. */
   readonly endpointUs: Micros;
 }
@@ -61,6 +73,8 @@ export interface ClusterConfig {
   readonly groups: number;
   readonly pagesPerGroup: number;
   readonly hostsPerZone: number;
+  /** How the groups' segments are spread over the hosts. The default is `paired`. */
+  readonly placement?: PlacementName;
   readonly replicas: number;
   readonly connections: number;
   /**

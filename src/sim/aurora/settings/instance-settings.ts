@@ -20,6 +20,7 @@ export interface InstanceSettings
     | 'replicaEvictsAfterUs'
     | 'pagesPerGroup'
     | 'hostsPerZone'
+    | 'placement'
     | 'detection'
     | 'mutations'
     | 'replicaBehindUs'

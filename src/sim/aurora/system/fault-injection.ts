@@ -68,7 +68,7 @@ export function executeSimulateQuery(
     forUs: seconds(durationS),
   };
   const targetLabel = (id: ActorId): string =>
-    isSegment(id) ? `${id} on ${hostOfSegment(server.settings.hostsPerZone, id)}` : id;
+    isSegment(id) ? `${id} on ${hostOfSegment(server.settings, id)}` : id;
   const names =
     targets.length > MAX_NAMED_TARGETS ? '' : ` (${formatList(targets.map(targetLabel))})`;
   const targetsText = `${targets.length} of ${candidates.value.length} segments${names}`;
@@ -122,9 +122,7 @@ function findTargetSegments(
       `There is no ${unit} ${index}: the highest index is ${count - 1}. See SHOW VOLUME STATUS.`,
     );
   if (unit === 'disk') return ok(members[index] ?? []);
-  const hosted = members
-    .flat()
-    .filter((id) => hostOfSegment(settings.hostsPerZone, id) === hosts[index]);
+  const hosted = members.flat().filter((id) => hostOfSegment(settings, id) === hosts[index]);
   return hosted.length > 0
     ? ok(hosted)
     : err(`Storage node ${index} (${hosts[index]}) holds no segments.`);

@@ -29,7 +29,7 @@ function controlPlanePlacement(
     }
     const membership = { ...rest, places: chosen };
     repair = { ...withMembership(repair, membership), groups: group + 1 };
-    hostsByGroup.push(membersOf(membership).map((id) => hostOfSegment(hostsPerZone, id)));
+    hostsByGroup.push(membersOf(membership).map((id) => hostOfSegment({ hostsPerZone }, id)));
   }
   return hostsByGroup;
 }

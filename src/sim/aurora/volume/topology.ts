@@ -11,6 +11,7 @@
 
 import type { DeploymentConfig } from '../settings/deployment.ts';
 import { type EngineVersion, engineHasRule } from '../settings/engine-version.ts';
+import { initialHostIndex, type SegmentPlacement } from './placement.ts';
 import type { GroupId } from './record.ts';
 
 /** The location of an actor, which determines its network latency and the faults that affect it. */
@@ -138,19 +139,14 @@ export function parseSegmentId(id: SegmentId): ParsedSegmentId {
 export const hostIds = (perZone: number): readonly HostId[] =>
   AZS.flatMap((az) => Array.from({ length: perZone }, (_, i) => `${az}${i + 1}`));
 
-/**
- * Returns the host of a group's initial segment. Each group uses two distinct hosts per zone, and
- * the pair shifts from group to group to spread the load.
- */
-export function initialHostOf(perZone: number, group: GroupId, slot: Slot): HostId {
-  const second = SLOTS.indexOf(slot) % 2;
-  return `${azOfSlot(slot)}${((2 * group + second) % perZone) + 1}`;
-}
+/** Returns the host of a group's initial segment. */
+export const initialHostOf = (placement: SegmentPlacement, group: GroupId, slot: Slot): HostId =>
+  `${azOfSlot(slot)}${initialHostIndex(placement, group, SLOTS.indexOf(slot)) + 1}`;
 
 /** Returns the host of an initial or replacement segment, derived from its ID. */
-export function hostOfSegment(perZone: number, id: SegmentId): HostId {
+export function hostOfSegment(placement: SegmentPlacement, id: SegmentId): HostId {
   const { group, member, host } = parseSegmentId(id);
-  return host ?? initialHostOf(perZone, group, SLOTS.find((slot) => slot === member) ?? 'a');
+  return host ?? initialHostOf(placement, group, SLOTS.find((slot) => slot === member) ?? 'a');
 }
 
 export const zoneOfHost = (host: HostId): Az => AZS.find((az) => host.startsWith(az)) ?? 'A';

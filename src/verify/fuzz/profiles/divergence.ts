@@ -116,8 +116,8 @@ type BeforeCrashActs = (rng: SeededRng, complete: readonly string[]) => readonly
  */
 const divergenceScript =
   (beforeCrash: BeforeCrashActs = () => []) =>
-  (rng: SeededRng, { hostsPerZone }: ClusterConfig): PermilleTimedActs => {
-    const hosts = SLOTS.map((slot) => initialHostOf(hostsPerZone, 0, slot));
+  (rng: SeededRng, cluster: ClusterConfig): PermilleTimedActs => {
+    const hosts = SLOTS.map((slot) => initialHostOf(cluster, 0, slot));
     const script = new ScriptBuilder(rng).wait(5, 20);
     script.maybeAdd(700, { op: 'partition', from: hosts, to: hosts, on: true });
     const complete = addDivergentWrites(script, rng, hosts);

@@ -13,7 +13,7 @@ function hostsOfSlots(
   slots: readonly Slot[],
 ): readonly ActorId[] {
   const group = rng.below(cluster.groups);
-  return slots.map((slot) => initialHostOf(cluster.hostsPerZone, group, slot));
+  return slots.map((slot) => initialHostOf(cluster, group, slot));
 }
 
 export const actsAtPermille = (atPermille: number, acts: readonly Act[]): PermilleTimedActs =>

@@ -61,9 +61,9 @@ const partitionBothWays = (from: readonly ActorId[], to: readonly ActorId[]): re
  * Replaces a segment while its storage node is partitioned from the control plane, so the old
  * segment keeps acting as a member. The node may then restart or be destroyed.
  */
-function staleMemberScript(rng: SeededRng, { hostsPerZone }: ClusterConfig): PermilleTimedActs {
+function staleMemberScript(rng: SeededRng, cluster: ClusterConfig): PermilleTimedActs {
   const slot = rng.pick(SLOTS) ?? 'a';
-  const host = initialHostOf(hostsPerZone, 0, slot);
+  const host = initialHostOf(cluster, 0, slot);
   const target = segmentId(0, slot);
   return [
     ...actsAtPermille(50, [
@@ -86,10 +86,10 @@ function staleMemberScript(rng: SeededRng, { hostsPerZone }: ClusterConfig): Per
  * Blocks messages from one zone's storage nodes to the control plane during a segment replacement,
  * so the control plane has to repeat its request to host the new segment.
  */
-function oneWayPartitionScript(rng: SeededRng, { hostsPerZone }: ClusterConfig): PermilleTimedActs {
+function oneWayPartitionScript(rng: SeededRng, cluster: ClusterConfig): PermilleTimedActs {
   const slot = rng.pick(SLOTS) ?? 'a';
-  const zone = zoneOfHost(initialHostOf(hostsPerZone, 0, slot));
-  const hosts = hostIds(hostsPerZone).filter((host) => zoneOfHost(host) === zone);
+  const zone = zoneOfHost(initialHostOf(cluster, 0, slot));
+  const hosts = hostIds(cluster.hostsPerZone).filter((host) => zoneOfHost(host) === zone);
   const target = segmentId(0, slot);
   return [
     ...actsAtPermille(100, [
@@ -103,12 +103,10 @@ function oneWayPartitionScript(rng: SeededRng, { hostsPerZone }: ClusterConfig):
 /**
  * Restarts a storage node while it is partitioned from its peers, then corrupts some of its pages.
  */
-function isolatedCorruptHostScript(
-  rng: SeededRng,
-  { hostsPerZone, pagesPerGroup }: ClusterConfig,
-): PermilleTimedActs {
+function isolatedCorruptHostScript(rng: SeededRng, cluster: ClusterConfig): PermilleTimedActs {
   const slot = rng.pick(SLOTS) ?? 'a';
-  const target = initialHostOf(hostsPerZone, 0, slot);
+  const { pagesPerGroup } = cluster;
+  const target = initialHostOf(cluster, 0, slot);
   const damage = Array.from(
     { length: 8 },
     (): Act => ({

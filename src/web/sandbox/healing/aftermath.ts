@@ -59,7 +59,7 @@ export function readAftermath(player: RunPlayer): Aftermath | null {
   const latest = interventions.findLast(({ act }) => !REQUEST_OPS.includes(act.op));
   if (!latest) return null;
   const { act, at } = latest;
-  const nodeOf = (segment: SegmentId) => hostOfSegment(run.scenario.config.hostsPerZone, segment);
+  const nodeOf = (segment: SegmentId) => hostOfSegment(run.scenario.config, segment);
   const repairs: Aftermath['repairs'][number][] = [];
   let started: string | null = null;
   let hasRecovered = false;

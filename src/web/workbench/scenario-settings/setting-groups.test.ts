@@ -35,8 +35,10 @@ function adjustmentsFor(changed: ClusterConfig): readonly string[] {
 
 describe('scenario settings', () => {
   it('cover every configuration field except tables and protocol mutations', () => {
+    const detection = { ...config.detection, checksNodes: true };
+    const optional = { replicaEvictsAfterUs: 0, placement: 'paired', detection } as const;
     expect(allSettings.map(({ id }) => id).toSorted()).toEqual(
-      settingPaths(clusterSettingsOf({ ...config, replicaEvictsAfterUs: 0 })).toSorted(),
+      settingPaths(clusterSettingsOf({ ...config, ...optional })).toSorted(),
     );
   });
 

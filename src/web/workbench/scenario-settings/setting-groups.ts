@@ -46,6 +46,28 @@ const quorumModel: ChoiceSetting = {
   ],
 };
 
+const placement: ChoiceSetting = {
+  kind: 'choice',
+  id: 'placement',
+  read: (config) => config.placement ?? 'paired',
+  write: (config, value) => ({ ...config, placement: value === 'scattered' ? value : 'paired' }),
+  label: 'Segment placement',
+  description: 'Which two storage nodes in each AZ hold a protection group’s segments.',
+  options: [
+    {
+      value: 'paired',
+      label: 'In pairs',
+      description: 'Groups take the nodes in order, so many groups share the same six.',
+    },
+    {
+      value: 'scattered',
+      label: 'Scattered',
+      description:
+        'The nodes are shuffled, so many nodes share the repair of one. More combinations of three failures then stop some group.',
+    },
+  ],
+};
+
 const pgclRule: ChoiceSetting = {
   kind: 'choice',
   ...configField<string>('pgclRule'),
@@ -113,6 +135,7 @@ export const SETTING_GROUPS: readonly SettingGroup[] = [
         label: 'Storage nodes per AZ',
         description: 'With spare nodes, a lost segment can be rebuilt on another node.',
       }),
+      placement,
       numberSetting('cachePages', [MIN_CACHE_PAGES, 4_096], {
         label: 'Buffer cache pages per instance',
         description: 'Pages that are not cached are read from storage.',
@@ -217,6 +240,18 @@ export const SETTING_GROUPS: readonly SettingGroup[] = [
           'A segment is suspected of failure after leaving a write unacknowledged for this long. The value is our choice, not a figure from AWS.',
         unit: MILLISECONDS,
       }),
+      {
+        kind: 'toggle',
+        id: 'detection.checksNodes',
+        read: ({ detection }) => detection.checksNodes ?? false,
+        write: (config, checksNodes) => ({
+          ...config,
+          detection: { ...config.detection, checksNodes },
+        }),
+        label: 'Check every storage node',
+        description:
+          'A node that is silent for the segment timeout has all of its segments replaced, even those that get no writes.',
+      },
       numberSetting('repairRoundUs', [2_000, 10_000_000], {
         label: 'Repair retry interval',
         description: 'After five attempts with no reply, the repair tries another storage node.',

@@ -47,7 +47,7 @@ class FleetCache {
   #extrapolate(player: RunPlayer, size: number): StorageFleet {
     const view = player.view();
     const applied = player.run().interventions.filter(({ at }) => at.timeUs <= view.timeUs);
-    const repairs = computeRepairProgress(view, applied);
+    const repairs = computeRepairProgress(view, applied, player.run().scenario.config);
     const key = fleetCacheKey(view, size, repairs);
     if (this.#fleet?.extrapolated && key === this.#key) return this.#fleet;
     this.#key = key;

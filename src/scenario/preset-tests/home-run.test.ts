@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import type { AuroraEvent } from '../sim/aurora/aurora-event.ts';
-import type { Act } from '../sim/aurora/intervention.ts';
-import { createHomeRun, HOME_START_POSITION } from './home-run.ts';
-import { createWorld } from './open.ts';
-import { SANDBOX_SIM_US_PER_SECOND } from './six-copies-run.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
+import type { Act } from '../../sim/aurora/intervention.ts';
+import { createHomeRun, HOME_START_POSITION } from '../home-run.ts';
+import { createWorld } from '../open.ts';
+import { SANDBOX_SIM_US_PER_SECOND } from '../six-copies-run.ts';
 
 const world = createWorld(createHomeRun());
 const events = Array.from({ length: 600 }, () => world.step()!);

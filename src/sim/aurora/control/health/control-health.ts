@@ -2,7 +2,8 @@
  * Normally the writer reports storage nodes that stop acknowledging. When there is no writer, the
  * control plane checks the nodes itself. Otherwise a group that is down to a read quorum would
  * never be repaired, and recovery, which needs a write quorum, could not finish (SIGMOD'17 §2.1;
- * the health checks are a protocol choice).
+ * the health checks are a protocol choice). With `detection.checksNodes`, the checks never stop, and
+ * `node-checks.ts` evaluates them.
  */
 import {
   arm,
@@ -11,27 +12,23 @@ import {
   NO_EFFECTS,
   type RuleResult,
   send,
-} from '../../engine/effect.ts';
-import { signal } from '../../engine/signal.ts';
-import type { Micros } from '../../engine/time.ts';
-import type { HealthyMessage } from '../messages/recovery-messages.ts';
-import { engineHasRule } from '../settings/engine-version.ts';
+} from '../../../engine/effect.ts';
+import { signal } from '../../../engine/signal.ts';
+import type { Micros } from '../../../engine/time.ts';
+import type { HealthyMessage } from '../../messages/recovery-messages.ts';
+import { engineHasRule } from '../../settings/engine-version.ts';
 import {
   CONTROL_PLANE_ID,
   type HostId,
+  hostIds,
   hostOfSegment,
   type SegmentId,
-} from '../volume/topology.ts';
-import { type ControlPlaneState, isZoneAvailableFor } from './control-state.ts';
-import { requestReplacements } from './control-suspects.ts';
-import { recordAvailableSegments } from './recovery-timeout.ts';
-import { currentMemberships, findRepairWork } from './repair-state.ts';
-
-/**
- * The number of unanswered checks before a node is suspected, so that one lost message does not
- * start a repair.
- */
-const HEALTH_CHECK_ATTEMPTS = 5;
+} from '../../volume/topology.ts';
+import { type ControlPlaneState, isZoneAvailableFor } from '../control-state.ts';
+import { requestReplacements } from '../control-suspects.ts';
+import { recordAvailableSegments } from '../recovery-timeout.ts';
+import { currentMemberships, findRepairWork } from '../repair-state.ts';
+import { countMissedCheck, HEALTH_CHECK_ATTEMPTS, recordNodeReply } from './node-checks.ts';
 
 function lacksWriter(control: ControlPlaneState): boolean {
   const { failover, volumeEpoch, endpointEpoch, writer } = control;
@@ -49,7 +46,7 @@ const unsuspectedMembers = ({ repair }: ControlPlaneState): readonly SegmentId[]
   });
 
 const hostOf = ({ repair }: ControlPlaneState, segment: SegmentId): HostId =>
-  hostOfSegment(repair.settings.hostsPerZone, segment);
+  hostOfSegment(repair.settings, segment);
 
 /** Extends a rule's result to start health checks, if they are needed and not already running. */
 export function withHealthChecks([
@@ -59,15 +56,18 @@ export function withHealthChecks([
   const isDue =
     control.healthCheck === null &&
     control.detection.on &&
-    engineHasRule(control.repair.settings.engine, 'repair needs no writer') &&
-    lacksWriter(control);
+    (control.detection.checksNodes ||
+      (engineHasRule(control.repair.settings.engine, 'repair needs no writer') &&
+        lacksWriter(control)));
   if (!isDue) return [control, effects];
   const [next, checkEffects] = startHealthCheck(control);
   return [next, [...effects, ...checkEffects]];
 }
 
 function startHealthCheck(control: ControlPlaneState): RuleResult<ControlPlaneState> {
-  const hosts = new Set(unsuspectedMembers(control).map((id) => hostOf(control, id)));
+  const hosts = control.detection.checksNodes
+    ? hostIds(control.repair.settings.hostsPerZone)
+    : new Set(unsuspectedMembers(control).map((id) => hostOf(control, id)));
   return sendHealthChecks(control, [...hosts], 1);
 }
 
@@ -87,7 +87,7 @@ export function onHealthCheckReply(
   before: ControlPlaneState,
   reply: Delivery<HealthyMessage>,
 ): RuleResult<ControlPlaneState> {
-  const control = recordAvailableSegments(before, reply);
+  const control = recordNodeReply(recordAvailableSegments(before, reply), reply.from);
   const check = control.healthCheck;
   if (check === null) return [control, NO_EFFECTS];
   const silent = check.silent.filter((host) => host !== reply.from);
@@ -100,6 +100,8 @@ export function onHealthCheckReply(
  */
 export function onHealthCheckDue(control: ControlPlaneState): RuleResult<ControlPlaneState> {
   const check = control.healthCheck;
+  if (check !== null && control.detection.checksNodes)
+    return withHealthChecks(countMissedCheck({ ...control, healthCheck: null }, check.silent));
   if (check === null || !lacksWriter(control))
     return [{ ...control, healthCheck: null }, NO_EFFECTS];
   if (check.attempt < HEALTH_CHECK_ATTEMPTS)

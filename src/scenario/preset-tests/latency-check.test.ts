@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import type { AuroraNote } from '../sim/aurora/notes/notes.ts';
-import { seconds } from '../sim/engine/time.ts';
-import { createTimeline } from './open.ts';
-import { DEFAULT_RUN, findPreset } from './presets.ts';
+import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
+import { seconds } from '../../sim/engine/time.ts';
+import { createTimeline } from '../open.ts';
+import { DEFAULT_RUN, findPreset } from '../presets.ts';
 
 /** Yields every note of the `latency-check` preset's run, with its time. */
 function* notesUntil(untilUs: number): Generator<readonly [AuroraNote, number]> {

@@ -6,6 +6,7 @@ import type { Position } from '../../../sim/engine/time.ts';
 import { findCondition } from '../../../status/cluster/condition.ts';
 import { formatCount, spellNumber } from '../../../text/format.ts';
 import { formatSpan } from '../../../text/span.ts';
+import { shorten } from '../../../text/word.ts';
 import { isPlainCount } from '../../wording/counts.ts';
 import type { EntryClause } from '../account.ts';
 import type { ClusterHistory } from '../cluster/cluster-history.ts';
@@ -38,14 +39,13 @@ const MAX_PROBLEM_LENGTH = 70;
 function describeSqlResult(result: SqlResult | undefined, sent: Position): string {
   if (!result) return 'no answer yet';
   const took = spanBetween(sent, result.at);
-  const [problem = ''] = result.problem?.split(/\.(?: |$)|\n/) ?? [];
   return {
     committed: `committed, and answered in ${took}`,
     open: 'its transaction stayed open',
     rows: `returned ${formatCount(result.rows.length, 'row')} in ${took}`,
     done: `answered in ${took}`,
     unknown: 'no answer: its outcome is unknown',
-    error: problem.length > MAX_PROBLEM_LENGTH ? 'it ended with an error' : `error: ${problem}`,
+    error: `error: “${shorten(result.problem ?? '', MAX_PROBLEM_LENGTH)}”`,
   }[result.outcome];
 }
 

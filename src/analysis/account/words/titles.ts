@@ -4,6 +4,7 @@ import { isSegment } from '../../../sim/aurora/cluster/cluster.ts';
 import type { Act, SqlAct } from '../../../sim/aurora/intervention.ts';
 import { formatPpmAsPercent } from '../../../sim/aurora/narration/format.ts';
 import {
+  AZS,
   CONTROL_PLANE_ID,
   INITIAL_WRITER_ID,
   isInstanceId,
@@ -24,7 +25,21 @@ import type { AccountEntry } from '../account.ts';
 import { isImportedRows } from '../actions/list-actions.ts';
 import { formatTimes } from './duration.ts';
 
-type Phrase = readonly [verb: string, object: string, rest?: string];
+/** A label above the strip has room only for the `short` form. */
+interface Noun {
+  readonly full: string;
+  readonly short: string;
+}
+
+type Phrase = readonly [verb: string, object: string | Noun, rest?: string];
+
+const noun = (lead: string, short: string): Noun => ({ full: `${lead} ${short}`, short });
+const toNoun = (name: string | Noun): Noun =>
+  typeof name === 'string' ? { full: name, short: name } : name;
+const possessive = ({ full, short }: Noun, thing: string): Noun => ({
+  full: `${full}’s ${thing}`,
+  short: `${short}’s ${thing}`,
+});
 
 const IRREGULAR_PAST: Readonly<Record<string, string>> = {
   'cut off': 'cut off',
@@ -49,19 +64,26 @@ const IRREGULAR_GERUND: Readonly<Record<string, string>> = {
 const gerundOf = (verb: string): string | undefined =>
   verb in IRREGULAR_PAST ? IRREGULAR_GERUND[verb] : verb.replace(/e?$/, 'ing');
 
-/** Names a machine by the role that it had while `writer` was the writer. */
-export function nameOf(id: string, writer: string): string {
-  if (id === CONTROL_PLANE_ID) return 'the control plane';
-  if (id === INITIAL_WRITER_ID) return id === writer ? 'the writer' : 'the old writer';
-  if (isSegment(id)) return `a copy in PG ${parseSegmentId(id).group}`;
-  if (id === writer) return `the writer ${id}`;
-  return isInstanceId(id) ? `replica ${id}` : id;
+function machineNoun(id: string, writer: string): Noun {
+  if (id === CONTROL_PLANE_ID) return noun('the', 'control plane');
+  if (id === INITIAL_WRITER_ID) return noun('the', id === writer ? 'writer' : 'old writer');
+  if (isSegment(id)) return noun('a', `copy in PG ${parseSegmentId(id).group}`);
+  if (id === writer) return noun('the', `writer ${id}`);
+  return isInstanceId(id) ? noun('replica', id) : toNoun(id);
 }
 
-const namesOf = (ids: readonly string[], writer: string): string =>
-  ids.length > (ids.some(isSegment) ? 1 : 3) || ids.length === 0
-    ? spellCount(ids.length, ids.some(isInstanceId) ? 'machine' : 'node')
-    : formatList(ids.map((id) => nameOf(id, writer)));
+/** Names a machine by the role that it had while `writer` was the writer. */
+export const nameOf = (id: string, writer: string): string => machineNoun(id, writer).full;
+
+function namesOf(ids: readonly string[], writer: string): Noun {
+  if (ids.length > (ids.some(isSegment) ? 1 : 3) || ids.length === 0)
+    return toNoun(spellCount(ids.length, ids.some(isInstanceId) ? 'machine' : 'node'));
+  const nouns = ids.map((id) => machineNoun(id, writer));
+  return {
+    full: formatList(nouns.map(({ full }) => full)),
+    short: formatList(nouns.map(({ short }) => short)),
+  };
+}
 
 const keywordsOf = ({ statements }: SqlAct): readonly string[] =>
   statements
@@ -87,7 +109,7 @@ const ratePhrase = (object: string, ppm: number): Phrase =>
 type Phrasers = {
   readonly [Op in Act['op']]: (
     act: Extract<Act, { op: Op }>,
-    name: string,
+    name: Noun,
     writer: string,
   ) => Phrase;
 };
@@ -95,45 +117,45 @@ type Phrasers = {
 const PHRASES: Phrasers = {
   crash: (_, name) => ['kill', name],
   restore: (_, name) => ['restart', name],
-  lose: (_, name) => ['destroy', `${name}’s disk`],
+  lose: (_, name) => ['destroy', possessive(name, 'disk')],
   'crash-zone': ({ az }) => ['kill', `zone ${az}`],
   'restore-zone': ({ az }) => ['restart', `zone ${az}`],
-  control: ({ on }) => [on ? 'restart' : 'kill', 'the control plane'],
-  slow: ({ on }, name) => (on ? ['slow', name] : ['restore', `${name}’s speed`]),
+  control: ({ on }) => [on ? 'restart' : 'kill', noun('the', 'control plane')],
+  slow: ({ on }, name) => (on ? ['slow', name] : ['restore', possessive(name, 'speed')]),
   isolate: ({ on }, name) => [on ? 'cut off' : 'reconnect', name],
   'isolate-zone': ({ az, on }) => [on ? 'cut off' : 'reconnect', `zone ${az}`],
   partition: ({ from, to, on }, _, writer) => [
     on ? 'partition' : 'reconnect',
     namesOf(from, writer),
-    `${on ? 'from' : 'to'} ${namesOf(to, writer)}`,
+    `${on ? 'from' : 'to'} ${namesOf(to, writer).full}`,
   ],
-  'drop-next': (_, name) => ['drop', 'the next message', `to ${name}`],
-  'drop-redo': (_, name) => ['drop', `redo to ${name}`],
-  'drop-ack': (_, name) => ['drop', `${name}’s ack`],
+  'drop-next': (_, name) => ['drop', noun('the', 'next message'), `to ${name.full}`],
+  'drop-redo': (_, name) => ['drop', `redo to ${name.full}`],
+  'drop-ack': (_, name) => ['drop', possessive(name, 'ack')],
   loss: ({ ppm }) => ratePhrase('message loss', ppm),
   duplicate: ({ ppm }) => ratePhrase('message duplication', ppm),
   sql: (act, _, writer) => sqlPhrase(act, writer),
   write: ({ count }) => ['send', spellCount(count, 'write')],
   records: ({ groups }) => ['send', spellCount(groups.length, 'redo record')],
-  read: ({ target }, name) => ['send', 'a read', isInstanceId(target) ? `to ${name}` : ''],
+  read: ({ target }, name) => ['send', noun('a', 'read'), isInstanceId(target) ? `to ${name.full}` : ''],
   workload: ({ workload: { on, perSecond } }) =>
-    on ? ['set', 'the load', `to ${formatNumber(perSecond)} per second`] : ['stop', 'the load'],
-  'reserve-row': () => ['reserve', 'a row'],
-  corrupt: ({ page }, name) => ['corrupt', `page ${page}`, `on ${name}`],
-  promote: ({ target }) => ['request', 'a failover', target === null ? '' : `to ${target}`],
-  'add-instance': ({ az }) => ['add', 'a replica', `in zone ${az}`],
+    on ? ['set', noun('the', 'load'), `to ${formatNumber(perSecond)} per second`] : ['stop', noun('the', 'load')],
+  'reserve-row': () => ['reserve', noun('a', 'row')],
+  corrupt: ({ page }, name) => ['corrupt', `page ${page}`, `on ${name.full}`],
+  promote: ({ target }) => ['request', noun('a', 'failover'), target === null ? '' : `to ${target}`],
+  'add-instance': ({ az }) => ['add', noun('a', 'replica'), `in zone ${az}`],
   'remove-instance': (_, name) => ['delete', name],
-  'set-tier': ({ tier }, name) => ['set', `${name}’s tier`, `to ${tier}`],
-  replace: (_, name) => ['request', 'a replacement', `for ${name}`],
-  patch: (_, name) => ['patch', name.length === 1 ? `zone ${name}` : name],
+  'set-tier': ({ tier }, name) => ['set', possessive(name, 'tier'), `to ${tier}`],
+  replace: (_, name) => ['request', noun('a', 'replacement'), `for ${name.full}`],
+  patch: ({ target }, name) => ['patch', AZS.some((az) => az === target) ? `zone ${target}` : name],
   'extended-loss': ({ az, on }) =>
     on ? ['exclude', `zone ${az}`, 'from the quorum'] : ['include', `zone ${az}`, 'in the quorum'],
-  grow: () => ['add', 'a protection group'],
-  'restore-volume': ({ toUs }) => ['restore', 'a backup', `as of ${formatSpan(toUs)}`],
+  grow: () => ['add', noun('a', 'protection group')],
+  'restore-volume': ({ toUs }) => ['restore', noun('a', 'backup'), `as of ${formatSpan(toUs)}`],
 };
 
-const phraseOf = (act: Act, name: string, writer: string): Phrase =>
-  (PHRASES[act.op] as (act: Act, name: string, writer: string) => Phrase)(act, name, writer);
+const phraseOf = (act: Act, name: Noun, writer: string): Phrase =>
+  (PHRASES[act.op] as (act: Act, name: Noun, writer: string) => Phrase)(act, name, writer);
 
 const countRows = (act: Act): number =>
   act.op === 'sql'
@@ -150,7 +172,7 @@ function phrasesOf(
   if (acts.length > 1 && acts.some(isImportedRows))
     return [['insert', formatCount(total(countRows), 'row')]];
   const writes = total((act) => (act.op === 'write' ? act.count : 0));
-  if (writes > 0) return [phraseOf({ op: 'write', count: writes }, '', writer)];
+  if (writes > 0) return [phraseOf({ op: 'write', count: writes }, toNoun(''), writer)];
   const name = namesOf(machines, writer);
   return (machines.length > 1 ? acts.slice(0, 1) : acts).map((act) => phraseOf(act, name, writer));
 }
@@ -172,13 +194,13 @@ export function nameAction(
   const phrases = word
     ? acts.map((): Phrase => ['write', quoteWord(word)])
     : phrasesOf(acts, machines, writer);
-  const [verb, object, rest] = phrases[0] ?? ['', ''];
+  const [verb, name, rest] = phrases[0] ?? ['', ''];
+  const { full: object, short } = toNoun(name);
   const verbs = [...new Set(phrases.map(([each]) => each))];
-  const count = phrases.filter((each) => each[0] === verb && each[1] === object).length;
+  const count = phrases.filter((each) => each[0] === verb && toNoun(each[1]).full === object).length;
   const words = (...parts: readonly (string | false | undefined)[]) =>
     parts.filter(Boolean).join(' ');
   const done = isAhead ? `will ${formatList(verbs)}` : formatList(verbs.map(pastOf));
-  const short = object.replace(/^(the|an?|replica) /, '');
   const label = isAhead
     ? words(verb, short)
     : words(short, verb !== 'run' && !word && pastOf(verb));

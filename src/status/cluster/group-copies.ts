@@ -46,7 +46,7 @@ export function connectedWriter(view: ClusterView): InstanceView | undefined {
 }
 
 function countCopies(view: ClusterView, group: GroupView, writer?: InstanceView): GroupCopies {
-  const { id, copies, write, read, segments, places, pgcl } = group;
+  const { id, copies, nextWrite: write = group.write, read, segments, places, pgcl } = group;
   const reachable = reachableSegments(view, group, writer);
   const members = segments.filter((_, slot) => places[slot]?.struck === false);
   const intact = segments.filter((each) => isSegmentDataIntact(view, each));

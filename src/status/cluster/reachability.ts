@@ -38,10 +38,13 @@ export const among =
 
 /** Returns how many more segments the group needs for both a write quorum and a read quorum. */
 export const countShortfall = (
-  { write, read }: GroupView,
+  { write, nextWrite = write, read }: GroupView,
   segments: readonly SegmentView[],
 ): number =>
-  Math.max(countMissingMembers(write, among(segments)), countMissingMembers(read, among(segments)));
+  Math.max(
+    countMissingMembers(nextWrite, among(segments)),
+    countMissingMembers(read, among(segments)),
+  );
 
 /**
  * Returns the segments of a group that the instance can reach, if only by gossip. The storage nodes
@@ -74,7 +77,7 @@ export function canCompleteLatestRecord(
   group: GroupView,
   instance: InstanceView | undefined,
 ): boolean {
-  const { meter, tail, write } = group;
+  const { meter, tail, nextWrite: write = group.write } = group;
   const acked = meter?.lsn === tail ? meter.slots.filter(({ state }) => state === 'acked') : [];
   const members = [...acked, ...reachableSegments(view, group, instance)].map(
     ({ member }) => member,

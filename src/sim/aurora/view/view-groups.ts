@@ -1,6 +1,8 @@
 import { currentMembership } from '../control/repair-state.ts';
-import { membersOf } from '../volume/membership.ts';
+import { toMemberLetters } from '../volume/format-quorum.ts';
+import { type Membership, membersOf, writeQuorumOf } from '../volume/membership.ts';
 import type { WriterGroup } from '../writer/writer.ts';
+import type { GroupView } from './view.ts';
 import { getControlPlane, getCurrentWriter, type World } from './view-actors.ts';
 
 /**
@@ -18,4 +20,17 @@ export function withCurrentMembers(world: World): (group: WriterGroup) => Writer
     const scl = members.map((id) => group.points.scl[group.members.indexOf(id)] ?? 0);
     return { ...group, membership, members, points: { ...group.points, scl } };
   };
+}
+
+/** Storage refuses the old epoch's writes as soon as the control plane has begun a quorum change. */
+export function nextWriteView(
+  world: World,
+  known: Membership,
+): Pick<GroupView, 'nextWrite'> | null {
+  const { repair } = getControlPlane(world).context;
+  if (repair.quorumChange === null || known.towards !== null) return null;
+  const { epoch, towards } = currentMembership(repair, known.group);
+  return towards && epoch > known.epoch
+    ? { nextWrite: toMemberLetters(writeQuorumOf({ ...known, towards })) }
+    : null;
 }

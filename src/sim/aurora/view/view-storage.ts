@@ -31,6 +31,7 @@ import {
   type World,
 } from './view-actors.ts';
 import { corruptPageViews } from './view-backup.ts';
+import { nextWriteView } from './view-groups.ts';
 import { groupHealthOf } from './view-health.ts';
 import { quorumSlotView, segmentStateOf } from './view-members.ts';
 
@@ -114,6 +115,7 @@ export function groupView(
     lastPage: (group.id + 1) * config.pagesPerGroup - 1,
     meter: quorumMeterView(world, group, segments, pending, quorums.needed),
     ...(viaGossip && { viaGossip }),
+    ...nextWriteView(world, membership),
   };
 }
 

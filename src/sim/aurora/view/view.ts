@@ -335,6 +335,8 @@ export interface GroupView {
    */
   readonly write: Quorum;
   readonly read: Quorum;
+  /** The write quorum of a change that storage is adopting, and that has yet to reach the writer. */
+  readonly nextWrite?: Quorum;
   /** The write quorum as text, such as `4/6 of abcdef AND 4/6 of abcdeg`. */
   readonly writeText: string;
   readonly readText: string;

@@ -13,6 +13,8 @@ function describeObstacle(obstacle: RepairObstacle): string {
       return 'repair needs a read quorum';
     case 'unseen-commits':
       return 'the failed nodes are a write quorum, so they alone could hold a commit';
+    case 'cut-links':
+      return 'a partition separates the spare node from every copy';
     case 'zone-unavailable':
       return `a copy stays in its zone, and AZ ${obstacle.az} is unavailable`;
     case 'no-spare':

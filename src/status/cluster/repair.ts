@@ -17,12 +17,11 @@ export const suggestSegmentReplacement = ({ id, host }: SegmentView): RemedyActi
 
 /**
  * Returns the progress of the group's most advanced repair, in percent, or null if there is none.
- * Repairs that cannot finish, or whose node is partitioned, are ignored.
+ * Repairs that cannot finish are ignored.
  */
 export function repairProgressPercent(view: ClusterView, group: GroupView): number | null {
-  const partitionedIds = [...view.hosts, ...view.instances].flatMap(({ cutFrom }) => cutFrom);
   const percents = groupRepairs(view, group).flatMap(({ copy, obstacle }) =>
-    copy && !obstacle && !partitionedIds.includes(copy.host) ? copy.percent : [],
+    copy && !obstacle ? copy.percent : [],
   );
   return percents.length > 0 ? Math.max(...percents) : null;
 }

@@ -8,6 +8,7 @@ import {
   isNodeRestarting,
   isUp,
 } from '../components/nodes.ts';
+import { groupRepairs } from '../components/repair-outlook.ts';
 import { isControlPlaneUp } from '../components/services.ts';
 import type { Condition, Remedy, RemedyAction } from './condition.ts';
 import { connectedWriter, type GroupCopies } from './group-copies.ts';
@@ -20,6 +21,7 @@ import {
 import {
   RESTART_CONTROL_PLANE_ACTION,
   suggestReconnect,
+  suggestReconnectLinks,
   suggestRestartWithZone,
   suggestSegmentRestore,
 } from './suggested-actions.ts';
@@ -58,6 +60,8 @@ function restartOrRepair({ id }: GroupCopies, { view, detectsFailures }: RemedyC
   const action = suggestSegmentRestore(view, connectedWriter(view));
   const isAutomatic = isSelfHealing(view);
   if (action || isAutomatic || !group) return { action, isAutomatic };
+  if (groupRepairs(view, group).some(({ obstacle }) => obstacle?.kind === 'cut-links'))
+    return { action: suggestReconnectLinks(view), isAutomatic };
   const [lost] = replaceableSegments(view, group);
   if (!lost && repairProgressPercent(view, group) === null) return { action, isAutomatic };
   if (!isControlPlaneUp(view)) return { action: RESTART_CONTROL_PLANE_ACTION, isAutomatic };

@@ -1,5 +1,5 @@
 /** Predicts what the control plane does about failed storage nodes if it is only given time. */
-import type { ClusterView, GroupView, SegmentView } from '../../sim/aurora/view/view.ts';
+import type { ClusterView, GroupView, HostView, SegmentView } from '../../sim/aurora/view/view.ts';
 import type { ReplacementView } from '../../sim/aurora/volume/control-views.ts';
 import { satisfiesQuorum } from '../../sim/aurora/volume/quorum.ts';
 import { findHostView, isActiveWriter, isNodeReachable, isNodeRestarting } from './nodes.ts';
@@ -14,7 +14,7 @@ export interface RepairSettings {
 
 /** Why time alone does not replace a node. */
 export type RepairObstacle =
-  | { readonly kind: 'no-control-plane' | 'no-read-quorum' | 'unseen-commits' }
+  | { readonly kind: 'no-control-plane' | 'no-read-quorum' | 'unseen-commits' | 'cut-links' }
   | { readonly kind: 'zone-unavailable' | 'no-spare'; readonly az: string }
   | { readonly kind: 'detection-off' | 'unnoticed' };
 
@@ -64,13 +64,30 @@ function findGroupObstacle(view: ClusterView, group: GroupView): RepairObstacle 
   return mayHaveUnseenCommits(view, group) ? { kind: 'unseen-commits' } : null;
 }
 
+/** A spare asks a running full member for each part, so it needs that link in both directions. */
+function isCutFromSources(
+  view: ClusterView,
+  { segments, places }: GroupView,
+  spare: HostView,
+): boolean {
+  const sources = segments
+    .filter((each, slot) => slot < places.length && each.kind === 'full' && !hasFailed(view, each))
+    .flatMap(({ host }) => findHostView(view, host) ?? []);
+  return (
+    sources.length > 0 &&
+    sources.every(({ id, cutFrom }) => cutFrom.includes(spare.id) || spare.cutFrom.includes(id))
+  );
+}
+
 function findSpareObstacle(
   view: ClusterView,
   group: GroupView,
   { az }: SegmentView,
 ): RepairObstacle | null {
   const running = view.hosts.filter((node) => node.az === az && isNodeReachable(node));
-  if (running.some(({ id }) => !group.segments.some(({ host }) => host === id))) return null;
+  const spares = running.filter(({ id }) => !group.segments.some(({ host }) => host === id));
+  if (spares.some((spare) => !isCutFromSources(view, group, spare))) return null;
+  if (spares.length > 0) return { kind: 'cut-links' };
   const isZoneOut = view.zones.some((zone) => zone.az === az && zone.unavailable);
   return { kind: isZoneOut ? 'zone-unavailable' : 'no-spare', az };
 }
@@ -116,6 +133,8 @@ function findStorageObstacle(
   segment: SegmentView,
   copy: ReplacementView | null,
 ): RepairObstacle | null {
+  const spare = copy && findHostView(view, copy.host);
+  if (spare && !copy.hydrated && isCutFromSources(view, group, spare)) return { kind: 'cut-links' };
   if (copy) return canFinish(view, group, copy) ? null : findGroupObstacle(view, group);
   return findGroupObstacle(view, group) ?? findSpareObstacle(view, group, segment);
 }

@@ -12,9 +12,9 @@ function createTermElement(term: string, text: string): HTMLElement {
   return span;
 }
 
-/** Splits text at its node names, which are excluded from page translation. */
-const markNodeNames = (text: string): readonly (Node | string)[] =>
-  text.split(NODE_NAME).map((part, i) => (i % 2 ? createElement('bdi', undefined, part) : part));
+/** Splits text at its node names, which neither wrap nor get translated with the page. */
+export const markNodeNames = (text: string): readonly (Node | string)[] =>
+  text.split(NODE_NAME).map((part, i) => (i % 2 ? createElement('bdi', 'node-name', part) : part));
 
 /**
  * Splits text into strings, node names and clickable glossary terms. Share `seen` between the lines

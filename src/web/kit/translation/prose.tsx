@@ -10,7 +10,7 @@ export function Prose({ text }: { readonly text: string }) {
   return [...sentence.split(NODE_NAME), ...(sql ? [sql] : [])].map((part, i) =>
     i % 2 ? (
       // biome-ignore lint/suspicious/noArrayIndexKey: the parts have no identity but their position.
-      <bdi key={i} translate="no">
+      <bdi key={i} translate="no" className={part === sql ? undefined : 'node-name'}>
         {part}
       </bdi>
     ) : (

@@ -2,6 +2,7 @@ import type { AccountEntry } from '../../../analysis/account/account.ts';
 import type { RunAction } from '../../../analysis/account/actions/action.ts';
 import { listLines } from '../../../analysis/account/words/list-lines.ts';
 import { createButton, createElement, getText, setText } from '../../../graphics/host/dom.ts';
+import { markNodeNames } from '../../../graphics/host/terms.ts';
 import { guardDoubleClicks } from '../../frame/double-click.ts';
 import styles from './account.module.css';
 
@@ -54,7 +55,7 @@ function createRow(entry: AccountEntry, actions: EntryActions) {
     const label = action ? TOGGLE_LABELS[action.status] : '';
     setText(number, String(action?.number ?? ''));
     setText(title, next.title);
-    setText(consequence, line);
+    setText(consequence, line, markNodeNames(line));
     setText(toggle, label);
     Object.assign(root.dataset, { status, tone, ahead: String(isAhead) });
     root.toggleAttribute('data-shows-toggle', showsToggle);

@@ -176,7 +176,7 @@ export const openToyTimeline: TimelineFactory = (run) => {
   const timeline = new Timeline(toyModel, run.seed, run.interventions);
   return toRunTimeline(timeline, ({ position, count }) => toyClusterView(position.timeUs, count), {
     availability: { upTo: () => [] },
-    lostCommits: { count: () => 0 },
+    lostCommits: { count: () => 0, rows: () => [] },
   });
 };
 

@@ -138,6 +138,8 @@ export class TimelinePlayer implements RunPlayer {
   hash = (): string => this.#playhead.timeline.hash();
   fault = (): Error | null => this.#fault;
   lostCommitCount = (): number => this.#playhead.timeline.lostCommits.count();
+  lostRows = () => this.#playhead.timeline.lostCommits.rows();
+  isAtActLimit = (): boolean => this.#playhead.timeline.applied >= MAX_INTERVENTIONS;
   availability = () => this.#playhead.timeline.availability.upTo(this.#playhead.edgeCount);
   branches = (): readonly RunBranch[] => this.#history.branches;
   canUndo = (): boolean => canUndoHistory(this.#history);
@@ -368,7 +370,7 @@ export class TimelinePlayer implements RunPlayer {
 
   #applyAct(act: Act, to?: Position): string {
     const at = this.position();
-    if (this.#playhead.timeline.applied >= MAX_INTERVENTIONS) return interventionLimitMessage();
+    if (this.isAtActLimit()) return interventionLimitMessage();
     const noOpReason = whyActIsNoOp(() => this.#viewAfterImmediateEvents(at.timeUs), act);
     if (noOpReason !== null) return noOpReason;
     this.interveneAll([{ at, act }], to);

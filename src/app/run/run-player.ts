@@ -13,6 +13,7 @@ import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { World } from '../../sim/aurora/view/view-actors.ts';
+import type { Row } from '../../sim/database/ids.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import type { Micros, Position } from '../../sim/engine/time.ts';
 import type { LoopRange } from './playback-bounds.ts';
@@ -183,6 +184,10 @@ export interface RunPlayer {
   availability(): readonly AvailabilityChange[];
   /** The number of acknowledged commits that a recovery has annulled, or that no disk holds. */
   lostCommitCount(): number;
+  /** Rows that those commits wrote, the latest last. */
+  lostRows(): readonly Row[];
+  /** True if the run has as many acts as a link can hold, so that a new one is refused. */
+  isAtActLimit(): boolean;
 
   /** Paces free playback by phases, and slows it between them, until it is called with null. */
   paceBy(source: PhaseSource | null, slowMotion?: SlowMotionSource): void;

@@ -25,7 +25,7 @@ export interface RunTimeline extends Omit<Timeline<AuroraSystem>, 'kernel'> {
    */
   checkpoint(): () => void;
   readonly availability: Pick<AvailabilityHistory, 'upTo'>;
-  readonly lostCommits: Pick<LostCommitHistory, 'count'>;
+  readonly lostCommits: Pick<LostCommitHistory, 'count' | 'rows'>;
   view(): ClusterView;
   /** Calls `read` with the current simulation state, for data that `view()` does not expose. */
   inspect<T>(read: (world: World) => T): T;

@@ -143,9 +143,8 @@ export function open(source: string | Uint8Array | object): Redoscope {
         parseInterventionArg(what, player.run(), player.position()),
       );
       if (position) redoscope.seek(position);
-      const says = withFaultCheck(() => player.executeAct(act));
-      if (says === interventionLimitMessage()) throw new Error(says);
-      return says;
+      if (player.isAtActLimit()) throw new Error(interventionLimitMessage());
+      return withFaultCheck(() => player.executeAct(act));
     },
     state: () => jsonClone(player.view()),
     events(query = {}) {

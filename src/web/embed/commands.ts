@@ -1,7 +1,6 @@
 import { createConsoleCommands, executeIntervention } from '../../app/console/console-api.ts';
 import { unwrapOrThrow } from '../../app/console/console-arguments.ts';
 import { parseInterventionArg } from '../../app/console/console-runs.ts';
-import { interventionLimitMessage } from '../../app/run/run-history.ts';
 import type { RunPlayer } from '../../app/run/run-player.ts';
 import { quoteValue } from '../../scenario/quote.ts';
 import { formatList } from '../../text/format.ts';
@@ -56,8 +55,9 @@ export function createEmbedCommands(
         player.run(),
         player.position(),
       );
+      const run = player.run();
       const message = await executeIntervention(player, unwrapOrThrow(parsed));
-      if (message === interventionLimitMessage()) throw new Error(message);
+      if (player.run() === run && player.isAtActLimit()) throw new Error(message);
       notifier.flush();
       return message;
     },

@@ -1,4 +1,6 @@
 /** Chooses the links at the end of the sandbox's caption. */
+import { remedyLabel } from '../../analysis/wording/remedy.ts';
+import { suggestBackupRestore } from '../../status/cluster/repair.ts';
 import { hasJustArrived, START_LINK_LABEL } from '../frame/arrival.ts';
 import { focusMainButton } from '../frame/bar.ts';
 import type { SandboxBar } from './bar/sandbox-bar.ts';
@@ -8,7 +10,7 @@ import type { SandboxPresenter } from './sandbox-presenter.ts';
 import type { SandboxScreen, StepControls } from './sandbox-screen.ts';
 
 export function captionLinks(
-  { links: offered, steps, replayEntry }: SandboxScreen,
+  { links: offered, steps, replayEntry, moment }: SandboxScreen,
   { presenter, bar }: { readonly presenter: SandboxPresenter; readonly bar: SandboxBar },
   shell: PageShell,
 ): readonly CaptionLink[] {
@@ -17,6 +19,8 @@ export function captionLinks(
   if (replayEntry !== undefined) return links;
   if (steps?.action === 'crash') links.push(['Read without a crash', () => readBack(presenter)]);
   links.push(...offered.filter((link) => typeof link !== 'string'));
+  const backup = offered.includes('backup') && suggestBackupRestore(moment.view);
+  if (backup) links.push([remedyLabel(backup), () => void presenter.controls.act(backup.act)]);
   if (offered.includes('undo')) links.push(['Undo', () => void presenter.controls.undo()]);
   // The main button leads to the next part instead.
   else if (steps?.asksForWord && leadTo) links.push([steps.label, () => bar.askForWord()]);

@@ -13,6 +13,7 @@ import { withAnswer } from './answers/answer-caption.ts';
 import { hasShownConsequence } from './answers/emphasis.ts';
 import { findLatestAct } from './answers/latest-act.ts';
 import { withBackupAndRepair } from './captions/backup-and-repair.ts';
+import { withLostWord } from './captions/lost-word.ts';
 import { withConsequence } from './clock/consequence-captions.ts';
 import { skipLinks } from './clock/pace.ts';
 import { type Caption, sandboxCaption } from './sandbox-caption.ts';
@@ -56,6 +57,9 @@ const hasSettled = (caption: Caption, state: SandboxState, isShown: boolean): bo
   ['act.sql-answered', 'act.sql-open'].includes(caption.id) ||
   (!state.healing && !state.wait && isShown);
 
+const needsBackup = ({ diagnosis }: SandboxState): boolean =>
+  blocksWrites(diagnosis) && diagnosis.remedy.action?.act.op === 'restore-volume';
+
 const asksForWord = ({ isHome, isReplay }: LiveOptions): boolean => isHome && !isReplay;
 
 export function liveScreen(
@@ -78,7 +82,7 @@ export function liveScreen(
     player,
     ({ op }: Act) => hasTools || isReplay || !['sql', 'reserve-row'].includes(op),
   );
-  const standing = sandboxCaption(context);
+  const standing = withLostWord(sandboxCaption(context), player, context);
   const isShown = hasShownConsequence(state, {
     hasLoad: currentWorkload(player).on,
     isHeldUp: blocksWrites(state.diagnosis),
@@ -93,7 +97,11 @@ export function liveScreen(
     moment: state,
     options: optionsFor(caption, state, livePictureOptions(state, isHome && !isInspecting)),
     caption: hasTools ? withBackupAndRepair(caption, context) : caption,
-    links: [...skipLinks(player, state), ...(offersUndo ? (['undo'] as const) : [])],
+    links: [
+      ...skipLinks(player, state),
+      ...(needsBackup(state) ? (['backup'] as const) : []),
+      ...(offersUndo ? (['undo'] as const) : []),
+    ],
     steps: null,
     isSettled,
     isQuiet:

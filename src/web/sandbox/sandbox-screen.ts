@@ -23,7 +23,7 @@ export interface StepControls extends StepPlace {
 }
 
 /** The page supplies the label and the action of a link that is only named. */
-type ScreenLink = 'undo' | 'questions' | CaptionLink;
+type ScreenLink = 'undo' | 'questions' | 'backup' | CaptionLink;
 
 /** Everything that the sandbox shows, as plain data. */
 export interface SandboxScreen {

@@ -7,12 +7,14 @@ import { getControlPlane, getSegment, type World } from '../../../sim/aurora/vie
 import { type Membership, membersOf } from '../../../sim/aurora/volume/membership.ts';
 import type { GroupId, LogRecord } from '../../../sim/aurora/volume/record.ts';
 import { combinedCompleteLsn } from '../../../sim/aurora/volume/recovery-points.ts';
-import type { Lsn } from '../../../sim/database/ids.ts';
+import type { Lsn, Row } from '../../../sim/database/ids.ts';
 import { AppendLog } from '../../../sim/engine/containers/append-log.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
 
-/** A transaction's last record in each protection group that it wrote to. */
-type LastRecords = readonly Pick<LogRecord, 'group' | 'lsn'>[];
+/** A transaction's last record in each protection group that it wrote to, and its last row there. */
+type LastRecords = readonly (Pick<LogRecord, 'group' | 'lsn'> & {
+  readonly row?: Row | undefined;
+})[];
 
 type Truncation = NoteOf<'range-recorded'>;
 
@@ -45,7 +47,7 @@ export class LostCommitCounter {
   #ranges: readonly Truncation[] = [];
   /** The epoch in which each instance last opened the volume. */
   #epochs: Readonly<Record<ActorId, number>> = {};
-  #annulledCount = 0;
+  #annulled = AppendLog.empty<LastRecords>();
   #issuedLsn = 0;
   /**
    * The latest LSN at the last change of a segment's state. No failure has touched a later record,
@@ -60,7 +62,7 @@ export class LostCommitCounter {
     copy.#highestAckedLsns = new Map(this.#highestAckedLsns);
     copy.#ranges = this.#ranges;
     copy.#epochs = this.#epochs;
-    copy.#annulledCount = this.#annulledCount;
+    copy.#annulled = this.#annulled;
     copy.#issuedLsn = this.#issuedLsn;
     copy.#exposedLsn = this.#exposedLsn;
     return copy;
@@ -98,19 +100,34 @@ export class LostCommitCounter {
   }
 
   /** `world` is the simulation whose events were read. Only the disks of `groups` are examined. */
-  count(world: World, groups: Iterable<GroupId> = this.#highestAckedLsns.keys()): number {
+  count(world: World, groups?: Iterable<GroupId>): number {
+    return this.#annulled.length + this.#findUnstored(world, groups).length;
+  }
+
+  /** Returns rows that the lost commits wrote, the latest last. */
+  rows(world: World): readonly Row[] {
+    return [...this.#annulled, ...this.#findUnstored(world)].flat().flatMap(({ row }) => row ?? []);
+  }
+
+  #findUnstored(
+    world: World,
+    groups: Iterable<GroupId> = this.#highestAckedLsns.keys(),
+  ): readonly LastRecords[] {
     const lacking = [...groups].filter((group) => this.lacksRecords(world, group));
-    if (lacking.length === 0) return this.#annulledCount;
+    if (lacking.length === 0) return [];
     const storedLsns = new Map(lacking.map((group) => [group, recoverableLsn(world, group)]));
     const isMissing = (commit: LastRecords): boolean =>
       commit.some(({ lsn, group }) => lsn > (storedLsns.get(group) ?? Infinity));
-    return this.#annulledCount + this.#acked.slice(0).filter(isMissing).length;
+    return this.#acked.slice(0).filter(isMissing);
   }
 
   #addRecords(key: string, records: readonly LogRecord[]): void {
     let last = this.#open.get(key) ?? [];
-    for (const { group, lsn } of records)
-      last = last.filter((each) => each.group !== group).concat({ group, lsn });
+    for (const { group, lsn, delta } of records) {
+      const row =
+        delta.kind === 'put-row' ? delta.row : last.find((each) => each.group === group)?.row;
+      last = last.filter((each) => each.group !== group).concat({ group, lsn, row });
+    }
     this.#open.set(key, last);
     this.#issuedLsn = Math.max(this.#issuedLsn, records.at(-1)?.lsn ?? 0);
   }
@@ -140,7 +157,7 @@ export class LostCommitCounter {
 
   #keepUnlessAnnulled(commit: LastRecords, ranges: readonly Truncation[]): void {
     if (ranges.some((range) => annuls(range, commit))) {
-      this.#annulledCount++;
+      this.#annulled = this.#annulled.push(commit);
       return;
     }
     this.#acked = this.#acked.push(commit);

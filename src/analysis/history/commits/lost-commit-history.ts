@@ -1,4 +1,5 @@
 import type { AuroraEvent, AuroraSystem } from '../../../sim/aurora/aurora-event.ts';
+import type { Row } from '../../../sim/database/ids.ts';
 import type { Timeline } from '../../../sim/engine/timeline.ts';
 import { LostCommitCounter } from './lost-commit-counter.ts';
 
@@ -35,8 +36,16 @@ export class LostCommitHistory {
 
   /** Returns the number of commits that are lost at the timeline's position. */
   count(): number {
-    const { count, edgeCount, kernel } = this.#timeline;
-    return (count === edgeCount ? this.#latest : this.#counterAt(count)).count(kernel);
+    return this.#current().count(this.#timeline.kernel);
+  }
+
+  rows(): readonly Row[] {
+    return this.#current().rows(this.#timeline.kernel);
+  }
+
+  #current(): LostCommitCounter {
+    const { count, edgeCount } = this.#timeline;
+    return count === edgeCount ? this.#latest : this.#counterAt(count);
   }
 
   #counterAt(count: number): LostCommitCounter {

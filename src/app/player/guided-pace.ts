@@ -1,7 +1,8 @@
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { Micros } from '../../sim/engine/time.ts';
-import { classifyWriter, needsManualRecovery } from '../../status/cluster/classify.ts';
+import { classifyWriter } from '../../status/cluster/classify.ts';
+import { needsManualRecovery } from '../../status/cluster/storage-conditions.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 
 /** `guided` skips idle time between key events, `constant` does not, and `auto` does in slow motion. */

@@ -3,8 +3,9 @@ import type { ClientView, ClusterView, InstanceView } from '../../sim/aurora/vie
 import type { SessionId } from '../../sim/database/ids.ts';
 import { clientOfSession, sessionOfClient } from '../../sim/database/statements/connections.ts';
 import type { Micros } from '../../sim/engine/time.ts';
-import { classifyWriter, needsManualRecovery } from '../../status/cluster/classify.ts';
-import { quorumConditions } from '../../status/cluster/storage-conditions.ts';
+import { classifyWriter } from '../../status/cluster/classify.ts';
+import { connectedWriter } from '../../status/cluster/group-copies.ts';
+import { needsManualRecovery, quorumConditions } from '../../status/cluster/storage-conditions.ts';
 import { suggestSegmentRestore } from '../../status/cluster/suggested-actions.ts';
 import { currentWriter, findInstanceView, isNodeReachable } from '../../status/components/nodes.ts';
 import { canGroupServeReads } from '../../status/components/segment-lag.ts';
@@ -101,7 +102,7 @@ function lockWait(heldBy: SessionId, view: ClusterView): StatementWait {
 
 function storageWait(text: string, view: ClusterView): StatementWait {
   if (!needsManualRecovery(view)) return { kind: 'outage', text };
-  const advice = suggestSegmentRestore(view)
+  const advice = suggestSegmentRestore(view, connectedWriter(view))
     ? 'Restart or reconnect a storage node.'
     : 'A restart cannot bring back a destroyed disk.';
   return { kind: 'repair', text: `${text} ${advice}` };

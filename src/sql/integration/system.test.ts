@@ -9,7 +9,7 @@ import { testConfig } from '../../sim/aurora/integration/test-cluster.testkit.ts
 import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
 import { printStatement } from '../../sim/database/statements/print-statement.ts';
 import { endOfInstant, millis } from '../../sim/engine/time.ts';
-import { needsManualRecovery } from '../../status/cluster/classify.ts';
+import { needsManualRecovery } from '../../status/cluster/storage-conditions.ts';
 import { parseSql } from '../parse-sql.ts';
 import { createScriptedCluster } from './cluster.testkit.ts';
 

@@ -35,14 +35,6 @@ export const restartingHostIds = ({ hosts }: ClusterView): readonly string[] =>
   hosts.filter(isNodeRestarting).map(({ id }) => id);
 
 /**
- * True if writes are blocked until the user restarts or reconnects a storage node, so skipping
- * ahead in time would not help. False while a node is restarting or a simulated fault is active,
- * because both end on their own.
- */
-export const needsManualRecovery = ({ hosts, groups, simulated }: ClusterView): boolean =>
-  groups.some(({ writesOk }) => !writesOk) && !hosts.some(isNodeRestarting) && !simulated;
-
-/**
  * The availability of reads or writes:
  * - `available`: they can proceed.
  * - `blocked`: they are blocked until a failed component recovers.

@@ -26,7 +26,9 @@ function outlookWithout(view: ClusterView, failed: readonly GroupCopies[]) {
 
 function whyNoQuorum(view: ClusterView, count: CopyCount): Condition<'no-quorum'>['cause'] {
   const group = view.groups[count.id];
-  if (group?.writesOk && group.readsOk) return 'links';
+  const isOldQuorumMet = group?.writesOk && group.readsOk;
+  if (isOldQuorumMet)
+    return group.nextWrite && count.left === group.healthy ? 'quorum-change' : 'links';
   if (group?.segments.some(({ simulated }) => simulated === 'disk-failure'))
     return 'injected-fault';
   return count.rule === 'changing' && count.left >= count.writeQuorum ? 'quorum-change' : 'nodes';
@@ -91,4 +93,15 @@ export function* survivedStorageConditions(view: ClusterView): Generator<Conditi
     view.groups.length,
   );
   if (count) yield { kind: 'degraded', writes: 'commit', count };
+}
+
+/**
+ * True if writes are blocked until the user restarts or reconnects a storage node, so skipping
+ * ahead in time would not help. False while a node is restarting or a simulated fault is active,
+ * because both end on their own, and while the control plane may find a writer with better links.
+ */
+export function needsManualRecovery(view: ClusterView): boolean {
+  const count = findBlockedCount(view);
+  if (!count || view.simulated || restartingHostIds(view).length > 0) return false;
+  return classifyWriter(view).state === 'writing' || whyNoQuorum(view, count) !== 'links';
 }

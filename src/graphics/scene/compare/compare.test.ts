@@ -16,6 +16,7 @@ import type { SimEvent } from '../../../sim/engine/sim-event.ts';
 import { endOfInstant, millis } from '../../../sim/engine/time.ts';
 import type { Timeline } from '../../../sim/engine/timeline.ts';
 import { buildBaselineView } from '../../../sim/mysql/view.ts';
+import { diagnose } from '../../../status/cluster/diagnose.ts';
 import type { PictureSize } from '../drawing/picture.ts';
 import { serializeScene } from '../scene-snapshot.testkit.ts';
 import {
@@ -69,7 +70,10 @@ function simulateBoth(ms: number, acts: readonly (readonly [ms: number, act: Act
   const nowUs = millis(ms);
   const found = commitPairAt(both, nowUs, null);
   const moment: ComparisonMoment = {
-    stopped: findStoppedSystems(view, buildBaselineView(pair.kernel)),
+    stopped: findStoppedSystems(
+      diagnose(view, cluster.kernel.network),
+      buildBaselineView(pair.kernel),
+    ),
     isBehind: false,
     emptyText: 'None yet.',
     transaction: found?.mysql
@@ -229,6 +233,12 @@ describe('the comparison picture', () => {
     { op: 'crash', target: 'B1' },
     { op: 'crash', target: 'W' },
     { op: 'slow', target: 'B1', on: true },
+    {
+      op: 'partition',
+      from: ['A1', 'A2', 'A3', 'A4', 'B1', 'B2', 'B3', 'B4'],
+      to: ['W'],
+      on: true,
+    },
   ])('reports a system as stopped exactly when its commits stop: %o', (act) => {
     const { moment } = momentAt(140, [[100, act]]);
     const { both } = momentAt(220, [[100, act]]);
@@ -241,10 +251,10 @@ describe('the comparison picture', () => {
   });
 
   it('does not mention MySQL until its simulation has caught up', () => {
-    const { moment, view } = momentAt(140, [[100, { op: 'crash', target: 'W' }]]);
-    expect(pictureOf({ ...moment, stopped: findStoppedSystems(view, null) }).description).toBe(
-      'Writes have stopped on Aurora.',
-    );
+    const { moment } = momentAt(140, [[100, { op: 'crash', target: 'W' }]]);
+    expect(
+      pictureOf({ ...moment, stopped: findStoppedSystems({ writes: 'wait' }, null) }).description,
+    ).toBe('Writes have stopped on Aurora.');
   });
 
   it('is dimmed while the MySQL simulation is catching up', () => {

@@ -1,7 +1,6 @@
 import type { CommitPath } from '../../../analysis/history/commits/commit-path.ts';
-import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import type { BaselineView } from '../../../sim/mysql/view.ts';
-import { isActiveWriter } from '../../../status/components/nodes.ts';
+import type { Diagnosis } from '../../../status/cluster/condition.ts';
 import type { TxnId } from '../drawing/view-types.ts';
 import { logShare } from './log-share.ts';
 import type { ComparedSystem } from './race.ts';
@@ -30,10 +29,10 @@ export interface ComparisonMoment {
  * its view is not available.
  */
 export const findStoppedSystems = (
-  aurora: ClusterView,
+  aurora: Pick<Diagnosis, 'writes'>,
   mysql: BaselineView | null,
 ): ComparisonMoment['stopped'] => ({
-  aurora: !aurora.instances.some(isActiveWriter) || aurora.groups.some(({ writesOk }) => !writesOk),
+  aurora: aurora.writes === 'wait',
   mysql: mysql?.isStopped ?? null,
 });
 

@@ -72,6 +72,6 @@ export function segmentHealthPlot(
 
 function summarize({ group, healthy, copies }: SegmentHealthSample, write: number): string {
   if (healthy === copies) return `All ${copies} copies of every protection group are healthy`;
-  const consequence = healthy >= write ? 'writes continue' : 'its writes are blocked';
+  const consequence = healthy >= write ? 'it has a write quorum' : 'its writes are blocked';
   return `PG ${group} has ${healthy} of ${copies} healthy copies, so ${consequence}`;
 }

@@ -3,6 +3,7 @@ import {
   auroraCommitPath,
   mysqlCommitPath,
 } from '../../../../analysis/history/commits/commit-path.ts';
+import { diagnosePlayer } from '../../../../app/selectors/diagnosis.ts';
 import type { EntityRef } from '../../../../app/store/app-store.ts';
 import {
   type CommitHistories,
@@ -73,7 +74,10 @@ export function useComparedMoment(
     const view = player.view();
     const commits = getCommits();
     const nowUs = player.shownUs();
-    const stopped = findStoppedSystems(view, mirrored.isCaughtUp ? mirrored.view() : null);
+    const stopped = findStoppedSystems(
+      diagnosePlayer(player),
+      mirrored.isCaughtUp ? mirrored.view() : null,
+    );
     // If MySQL has stopped, its last commit is stale, so show Aurora's latest transaction instead.
     const newest = commits.aurora.all.findLast(({ returned }) => returned.timeUs <= nowUs);
     const pair = currentPair(

@@ -7,8 +7,10 @@
  * `console-arguments.ts` validates simple arguments, and the lazily loaded `console-runs.ts`
  * validates runs and acts. `query-events.ts` and `console-events.ts` implement `events()`.
  */
+
 import type { Run } from '../../scenario/run.ts';
 import { type Position, START_POSITION } from '../../sim/engine/time.ts';
+import { openWithWarning } from '../browser/large-run-warning.ts';
 import type { FrameReport, FrameStats } from '../clock/frame-stats.ts';
 import { nextTask } from '../clock/next-task.ts';
 import type { Grain, PlayerState, RunPlayer } from '../run/run-player.ts';
@@ -108,7 +110,7 @@ export function createConsoleCommands({ player }: Pick<ConsoleApiDeps, 'player'>
     async open(source: unknown): Promise<void> {
       const { parseRunSource } = await import('./console-runs.ts');
       const { run, at } = unwrapOrThrow(parseRunSource(source));
-      player.open(run, at ?? START_POSITION);
+      await openWithWarning(run, () => player.open(run, at ?? START_POSITION));
       await waitUntilSettled();
     },
     async seek(at: number | Position): Promise<void> {

@@ -2,7 +2,10 @@
  * Opens a route in two phases. Loading fetches the screen's code and changes nothing. Showing then
  * switches the run, the screen and its settings at once, so no screen ever describes another's run.
  */
+
+import { deepEqual } from '../../scenario/json-values.ts';
 import type { LinkUiSettings } from '../../scenario/links/payload.ts';
+import { isLargeRun, warnOfLargeRun } from '../browser/large-run-warning.ts';
 import type { PracticeController } from '../practice/practice-controller.ts';
 import { isLessonScreen, type LessonScreen } from '../store/navigation/screen.ts';
 import type { LogProblems } from '../tours/homework.ts';
@@ -28,13 +31,17 @@ export interface RouteDeps extends ShowRunDeps {
   };
 }
 
-/** Loads the code that a route needs. The result is synchronous if it needs none. */
+/** Loads the code that a route needs. The result is synchronous if it needs neither code nor a warning. */
 export function loadRoute(route: Route, deps: RouteDeps): ShowRoute | Promise<ShowRoute> {
   if (route.kind === 'invalid')
     return () => deps.questions.resume({ kind: 'linkProblem', problem: route.problem }, null);
   if (route.kind === 'lesson') return deps.lessons.open(route);
-  const { screen } = route;
-  return isLessonScreen(screen)
+  const { screen, run } = route;
+  const loaded = isLessonScreen(screen)
     ? deps.lessons.open({ ...route, screen })
     : () => showRun(route, deps);
+  // A tour's next moment in the same scenario continues the open run.
+  const continues = () => route.isRunOpen && deepEqual(run.scenario, deps.player.run().scenario);
+  if (!isLargeRun(run) || continues()) return loaded;
+  return Promise.resolve(loaded).then((show) => show && warnOfLargeRun(run).then(() => show));
 }

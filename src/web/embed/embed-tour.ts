@@ -1,8 +1,10 @@
 /** Follows a tour of plain runs on the sandbox. A moment on any other screen links to the full app. */
+import { openWithWarning } from '../../app/browser/large-run-warning.ts';
 import type { PlayerHandle } from '../../app/player/create-player.ts';
 import { type TourPlace, TourPlayer } from '../../app/tours/tour-player.ts';
 import { browserUrl } from '../../app/url/browser-url.ts';
 import { formatPageRoute, momentRouteOf } from '../../app/url/tour-route.ts';
+import { deepEqual } from '../../scenario/json-values.ts';
 import type { SandboxPage } from '../sandbox/sandbox-page.ts';
 import { TourBar } from '../tours/tour-bar.ts';
 import { listenForTourKeys } from '../tours/tour-keys.ts';
@@ -56,9 +58,17 @@ export function followEmbeddedTour(
     }
     showLinkView(route, stage, handle);
   };
+  let requested = start;
   const open = (next: TourPlace): void => {
-    [place, route] = [next, playableRoute(next)];
-    tours.show(place, route ?? 'lesson', showScreen);
+    requested = next;
+    const nextRoute = playableRoute(next);
+    const show = (): void => {
+      if (requested !== next) return;
+      [place, route] = [next, nextRoute];
+      tours.show(place, route ?? 'lesson', showScreen);
+    };
+    if (!nextRoute || deepEqual(nextRoute.run.scenario, player.run().scenario)) show();
+    else void openWithWarning(nextRoute.run, show);
   };
   const tours: TourPlayer = new TourPlayer({ ...handle, open, snapshot, screen: () => route });
   new TourBar({

@@ -10,6 +10,7 @@
  */
 
 import { browserFrameScheduler } from '../../app/browser/browser.ts';
+import { openWithWarning } from '../../app/browser/large-run-warning.ts';
 import { createPlayer, type PlayerHandle } from '../../app/player/create-player.ts';
 import { isWorthSkippingAhead } from '../../app/player/guided-pace.ts';
 import { MAX_PACED_RATE } from '../../app/player/playback.ts';
@@ -165,5 +166,7 @@ export async function mountEmbed(
   root.replaceChildren();
   // The `ready` event must describe the link's own screen.
   if (tour || link.step !== null || link.ui['open']) await loadDetails();
-  mountStage(embedded, params, startPlayback(link, params, reducedMotion));
+  return openWithWarning(link.run, () =>
+    mountStage(embedded, params, startPlayback(link, params, reducedMotion)),
+  );
 }

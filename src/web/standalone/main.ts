@@ -6,6 +6,7 @@
 import './standalone.css';
 import { prefersReducedMotion } from '../../app/browser/browser.ts';
 import { ignoreInputMethodKeys } from '../../app/browser/input-method.ts';
+import { openWithWarning } from '../../app/browser/large-run-warning.ts';
 import { installConsoleApi } from '../../app/console/console-api.ts';
 import { APP_VERSION } from '../../app/console/version.ts';
 import type { PlayerHandle } from '../../app/player/create-player.ts';
@@ -55,14 +56,8 @@ function buildCurrentLink(
 /**
  * Shows the saved run. If the page contains no run, plays the run of `#q=1`.
  */
-function mountStandalone(saved: ParsedScenarioFile | null): void {
-  const playing = createSandboxPlayer(
-    prefersReducedMotion,
-    describeActWithTime,
-    createSixCopiesRun(),
-    SIX_COPIES_START_POSITION,
-  );
-  const { player, stats } = playing;
+function mountStage(playing: PlayerHandle, saved: ParsedScenarioFile | null): SandboxPage {
+  const { player } = playing;
   const appUrl = saved?.page ?? null;
   if (saved) {
     const { run, at, rateUs } = saved;
@@ -90,15 +85,33 @@ function mountStandalone(saved: ParsedScenarioFile | null): void {
   listenForStepKeys(stage);
   if (player.run().scenario.config.engine <= LAST_ENGINE_WITH_REPORTED_FAULTS)
     mountOlderEngineNotice(playing, header.root);
+  return stage;
+}
+
+/** The console API exists at once, even while a large run waits for its warning. */
+function mountStandalone(saved: ParsedScenarioFile | null): void {
+  const playing = createSandboxPlayer(
+    prefersReducedMotion,
+    describeActWithTime,
+    createSixCopiesRun(),
+    SIX_COPIES_START_POSITION,
+  );
+  const { player, stats } = playing;
+  let stage: SandboxPage | undefined;
+  const mounted = openWithWarning(saved?.run ?? player.run(), () => {
+    stage = mountStage(playing, saved);
+  });
+  const currentLink = (): string =>
+    buildCurrentLink(playing, saved?.page ?? null, stage?.opened.linkUi ?? {});
   const console = installConsoleApi(window, {
     player,
     links: { currentLink },
     stats,
     version: APP_VERSION,
-    loaded: loadDetails().then(() => player.settled()),
+    loaded: Promise.all([mounted, loadDetails()]).then(() => player.settled()),
     verdict: () => EMPTY_VERDICT,
   });
-  console.setDisplayList(() => stage.displayList());
+  console.setDisplayList(() => stage?.displayList() ?? []);
   console.setReady();
 }
 

@@ -1,5 +1,6 @@
 import { nameOtherFormat } from '../../../analysis/operations/drill/import/other-tools.ts';
 import type { AppServices } from '../../../app/app.ts';
+import { openWithWarning } from '../../../app/browser/large-run-warning.ts';
 import { showScenarioDescription } from '../../../app/browser/scenario-description.ts';
 import { FIRST_SCREEN } from '../../../app/store/navigation/screen.ts';
 import { browserUrl } from '../../../app/url/browser-url.ts';
@@ -65,7 +66,10 @@ export async function openUserFiles(page: FileOpenContext, files: readonly File[
   if (!parsed.ok && isForDrill(file.name, text))
     return (await import('../../drill/inbox.ts')).sendToDrill(page.questions, files);
   reportIgnoredFiles();
-  if (parsed.ok) return openRun(page, file.name, parsed.value, adjusted);
+  if (parsed.ok)
+    return openWithWarning(parsed.value.run, () =>
+      openRun(page, file.name, parsed.value, adjusted),
+    );
   const format = guessTableFormat(file.name, text);
   if (format) return importTableFile(page, file, format, { text, adjusted });
   if (!(await openLog(page, text, false))) toast(parsed.problem, { tone: 'problem' });

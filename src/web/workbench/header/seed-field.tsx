@@ -1,4 +1,5 @@
 import { type FormEvent, useRef } from 'react';
+import { openWithWarning } from '../../../app/browser/large-run-warning.ts';
 import { formatNumber } from '../../../text/format.ts';
 import { usePage, useRunSummary } from '../../kit/hooks/page.ts';
 import styles from './scenarios.module.css';
@@ -20,7 +21,8 @@ export function SeedField() {
       if (field.current) field.current.value = String(seed);
     } else if (next !== seed) {
       const { scenario, interventions } = player.run();
-      player.keepPlayingAcross(() => player.open({ scenario, seed: next, interventions }));
+      const run = { scenario, seed: next, interventions };
+      void openWithWarning(run, () => player.keepPlayingAcross(() => player.open(run)));
     }
   };
   return (

@@ -4,7 +4,9 @@
  * between stored and displayed units. `setting-groups.ts` lists the settings, `fields.tsx` renders
  * them, and `mutation-options.tsx` adds the deliberate protocol bugs.
  */
+
 import { type ReactNode, type SyntheticEvent, useRef, useState } from 'react';
+import { openWithWarning } from '../../../app/browser/large-run-warning.ts';
 import { REPLAY_WITH_CURRENT_ENGINE_LABEL } from '../../../app/run/current-engine.ts';
 import { presetConfig, reconfigureRun } from '../../../scenario/reconfigure.ts';
 import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
@@ -55,11 +57,14 @@ export function ScenarioSettingsDialog() {
       setError(result.problem);
       return;
     }
+    const run = result.value.value;
     const wasPlaying = player.state() === 'playing';
-    player.replaceRun(result.value.value);
-    if (wasPlaying) player.play();
     store.getState().openDialog(null);
-    store.getState().toast('Restarted the run with the new settings', { action: 'undo' });
+    void openWithWarning(run, () => {
+      player.replaceRun(run);
+      if (wasPlaying) player.play();
+      store.getState().toast('Restarted the run with the new settings', { action: 'undo' });
+    });
   };
 
   return (

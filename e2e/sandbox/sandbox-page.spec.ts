@@ -24,7 +24,7 @@ const nodeButton = (page: Page, name: string) =>
 
 const FIRST_STEP = 'step.in-memory';
 
-test('the first screen labels its picture and stays within 12 controls and 140 words', async ({
+test('the first screen labels its picture and stays within 14 controls and 140 words', async ({
   page,
 }) => {
   await page.goto('/');
@@ -34,7 +34,7 @@ test('the first screen labels its picture and stays within 12 controls and 140 w
   ).toBeVisible();
   await expect(page.locator('[data-term]')).toHaveCount(1);
   await page.evaluate(() => window.redoscope!.ready);
-  expect(await countControls(page)).toBeLessThanOrEqual(12);
+  expect(await countControls(page)).toBeLessThanOrEqual(14);
   // Sample a frame every 100 µs during one write and one read, so that the frame with the most text is included.
   const frames = await page.evaluate(async (startUs) => {
     const { pause, seek, displayList, state } = window.redoscope!;

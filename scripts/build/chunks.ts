@@ -16,7 +16,7 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
       (name) => `web/frame/${name}.module.css`,
     ),
     ...['web/sandbox/sandbox.module.css', 'graphics/host/picture.module.css'],
-    'web/sandbox/bar/sandbox-bar.module.css',
+    ...['web/sandbox/bar/sandbox-bar.module.css', 'web/sandbox/volume/volume.module.css'],
     // `links` would otherwise hold up `app` with a request for 2 kB of styles.
     ...['web/frame/seek-progress-banner.module.css', 'web/tours/tour-bar.module.css'],
     // `route` shares these with the simulator, and must not wait for it.

@@ -35,6 +35,7 @@ import { createPausePredicate } from './feeds/pause-on.ts';
 import { SummaryFeed } from './feeds/summary-feed.ts';
 import { LessonPlayer } from './lessons/lesson-player.ts';
 import type { LessonDeps } from './lessons/question-lesson.ts';
+import { SizeSwitcher } from './lessons/size-switcher.ts';
 import { OwnStatementReader } from './own-statement/reader.ts';
 import { createPlayer, type PlayerHandle } from './player/create-player.ts';
 import { isWorthSkippingAhead, paceSkipsIdleTime } from './player/guided-pace.ts';
@@ -92,6 +93,8 @@ export interface AppServices {
   readonly lessons: LessonPlayer;
   readonly questions: QuestionController;
   readonly practice: PracticeController;
+  /** Opens the sandbox's 10 GB or 1 TB database. */
+  readonly sizes: SizeSwitcher;
   readonly replayThread: ReplayThread;
   readonly api: ConsoleApiHandle;
   /** Subscribes a display of the time to playback. Returns a function that unsubscribes. */
@@ -185,7 +188,8 @@ function createLessons(
   const questions = new QuestionController({ ...deps, loadScreen });
   const practice = new PracticeController({ ...deps, questions });
   const lessons = new LessonPlayer({ ...deps, questions, practice });
-  return { questions, practice, lessons };
+  const sizes = new SizeSwitcher({ ...deps, questions, practice });
+  return { questions, practice, lessons, sizes };
 }
 
 /** Lets the stepper return to the SQL, and returns the way into it. Their code loads on first use. */

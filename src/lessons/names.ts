@@ -101,3 +101,6 @@ export const isScreenName = (name: unknown): name is LessonName =>
   [...QUESTION_NAMES, ...OTHER_SCREENS].some((each) => each === name) ||
   isOperationsScreen(name) ||
   isPracticeName(name);
+
+/** Opens the first screen with its 1 TB database. */
+export const TERABYTE_FRAGMENT = '#q=terabyte';

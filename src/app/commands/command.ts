@@ -1,4 +1,5 @@
 import type { LessonPlayer } from '../lessons/lesson-player.ts';
+import type { SizeSwitcher } from '../lessons/size-switcher.ts';
 import type { QuestionController } from '../questions/question-controller.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import type { LazyStepper } from '../stepping/lazy-stepper.ts';
@@ -66,6 +67,7 @@ export interface CommandContext {
   readonly store: AppStore;
   readonly shell: CommandShell;
   readonly lessons: Pick<LessonPlayer, 'move' | 'exit' | 'log'>;
+  readonly sizes: Pick<SizeSwitcher, 'open'>;
   readonly tours: Pick<TourPlayer, 'state'>;
   readonly questions: Pick<QuestionController, 'open'>;
 }

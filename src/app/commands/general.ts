@@ -29,6 +29,7 @@ export function generalCommands(context: CommandContext): readonly CommandSpec[]
       title: () => 'Print this moment',
       run: () => shell.print(),
     },
+    ...databaseSizeCommands(context),
     announceStatusCommand(context),
     {
       id: 'filter',
@@ -80,3 +81,21 @@ const focusRegionCommand = ({ shell }: CommandContext, direction: 1 | -1): Comma
   keys: [direction === 1 ? 'F6' : 'Shift+F6'],
   run: () => shell.focusRegion(direction),
 });
+
+/** Returns the commands that open the sandbox's two clusters. */
+const databaseSizeCommands = ({ sizes }: CommandContext): readonly CommandSpec[] => [
+  {
+    id: 'terabyte',
+    group: 'Page',
+    title: () => 'Open the 1 TB database',
+    keywords: ['terabyte', 'large database', 'whole volume', 'database size', '48 nodes'],
+    run: () => sizes.open('1 TB'),
+  },
+  {
+    id: 'ten-gigabytes',
+    group: 'Page',
+    title: () => 'Open the 10 GB database',
+    keywords: ['small database', 'database size'],
+    run: () => sizes.open('10 GB'),
+  },
+];

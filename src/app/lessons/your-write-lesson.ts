@@ -1,6 +1,10 @@
 import { adjacentLesson } from '../../lessons/course/order.ts';
 import { depthOf } from '../../lessons/course/outline.ts';
-import { HOME_OPENING, SANDBOX_OPENING } from '../../lessons/story/your-write/openings.ts';
+import {
+  HOME_OPENING,
+  SANDBOX_OPENING,
+  TERABYTE_OPENING,
+} from '../../lessons/story/your-write/openings.ts';
 import { nextKill } from '../../lessons/story/your-write/presentation.ts';
 import { cleanWord } from '../../text/word.ts';
 import { undoAndReturn } from '../run/undo-and-return.ts';
@@ -45,9 +49,10 @@ export class YourWriteLesson implements Lesson {
   async #openStart(route: Extract<LessonRoute, { kind: 'lesson' }>): Promise<ShowRoute> {
     const { questions, store } = this.#deps;
     if ((await questions.load(NAME)) === undefined) return null;
+    const small = route.hasFixedRun ? SANDBOX_OPENING : HOME_OPENING;
     return () => {
       resetViewFor(route, store);
-      void questions.start(NAME, null, true, route.hasFixedRun ? SANDBOX_OPENING : HOME_OPENING);
+      void questions.start(NAME, null, true, route.isTerabyte ? TERABYTE_OPENING : small);
     };
   }
 

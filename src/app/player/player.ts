@@ -21,6 +21,7 @@ import { endOfInstant, type Micros, type Position, START_POSITION } from '../../
 import type { FrameScheduler } from '../clock/frame-scheduler.ts';
 import { type SlicedTask, TIME_SLICE_MS, TimeSlice } from '../clock/sliced-task.ts';
 import type { LoopRange } from '../run/playback-bounds.ts';
+import type { RunBranch } from '../run/run-history.ts';
 import {
   type ActContext,
   appendActs,
@@ -42,7 +43,6 @@ import type {
   PauseRequest,
   PhaseSource,
   PlayerState,
-  RunBranch,
   RunPlayer,
   SeekProgress,
   SkippedRange,
@@ -201,6 +201,13 @@ export class TimelinePlayer implements RunPlayer {
       this.#playback.onRunOpened(run, at, endUs);
       this.#startTask(this.#playhead.seek(at));
     });
+  }
+
+  history = (): RunHistory => this.#history;
+
+  restoreHistory(history: RunHistory): void {
+    this.#history = history;
+    this.#lastJump = {};
   }
 
   lockActs(lockedActs: number): void {

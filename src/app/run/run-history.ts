@@ -3,7 +3,6 @@ import { endComparison, MAX_INTERVENTIONS, type Run } from '../../scenario/run.t
 import type { Intervention } from '../../sim/aurora/intervention.ts';
 import { comparePositions, endOfInstant, type Position } from '../../sim/engine/time.ts';
 import { formatCount } from '../../text/format.ts';
-import type { RunBranch } from './run-player.ts';
 
 const MAX_BRANCHES = 8;
 
@@ -13,6 +12,15 @@ const MAX_BRANCHES = 8;
  */
 export const interventionLimitMessage = (): string =>
   `This run has reached the limit of ${formatCount(MAX_INTERVENTIONS, 'action')}. Undo some, or start a new run.`;
+
+/** A run that was saved when the user intervened in its past. The user can switch back to it. */
+export interface RunBranch {
+  readonly id: number;
+  readonly run: Run;
+  readonly leftAt: Position;
+  /** A label for the first act in which the branch differs from the run that replaced it. */
+  readonly title: string;
+}
 
 /** A run, with the branches that were saved when the user intervened in the past. */
 interface HistoryEntry {

@@ -17,16 +17,8 @@ import type { Row } from '../../sim/database/ids.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import type { Micros, Position } from '../../sim/engine/time.ts';
 import type { LoopRange } from './playback-bounds.ts';
+import type { RunBranch, RunHistory } from './run-history.ts';
 import type { RunFork } from './run-timeline.ts';
-
-/** A run that was saved when the user intervened in its past. The user can switch back to it. */
-export interface RunBranch {
-  readonly id: number;
-  readonly run: Run;
-  readonly leftAt: Position;
-  /** A label for the first act in which the branch differs from the run that replaced it. */
-  readonly title: string;
-}
 
 /** The progress of a seek that takes several frames. */
 export interface SeekProgress {
@@ -196,6 +188,10 @@ export interface RunPlayer {
   /** Plays, and paces every phase until the next act, jump or change of rate. */
   requestSkip(request: SkipRequest): void;
   skipRequest(): SkipRequest | null;
+  /** The run with its undo stack and its branches. */
+  history(): RunHistory;
+  /** Continues an earlier history, whose run must have just been opened. The run then does not count as new. */
+  restoreHistory(history: RunHistory): void;
   /** Prevents the first `lockedActs` acts from being undone. */
   lockActs(lockedActs: number): void;
   /**

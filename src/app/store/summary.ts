@@ -4,7 +4,8 @@ import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { type Position, START_POSITION } from '../../sim/engine/time.ts';
 import type { RemedyAction } from '../../status/cluster/condition.ts';
 import type { LoopRange } from '../run/playback-bounds.ts';
-import type { PlayerState, RunBranch, SkippedRange } from '../run/run-player.ts';
+import type { RunBranch } from '../run/run-history.ts';
+import type { PlayerState, SkippedRange } from '../run/run-player.ts';
 import { type CheckerVerdict, EMPTY_VERDICT } from '../selectors/verdict.ts';
 import type { SliceCreator } from './slice.ts';
 

@@ -1,4 +1,5 @@
 import type { Opened } from '../../analysis/cluster-model/options.ts';
+import { openedGroupId, openGroup } from '../../analysis/cluster-model/tiles/has-tiles.ts';
 import type { EntityRef } from '../../graphics/scene/drawing/picture.ts';
 import { deepEqual } from '../../scenario/json-values.ts';
 import type { Scenario } from '../../scenario/run.ts';
@@ -219,10 +220,16 @@ export const uiSlice: SliceCreator<UiSlice> = (set, get) => ({
     if (!isSameSelection(hover, get().hover)) set({ hover });
   },
   setOpened: (opened) => {
-    if (!deepEqual(opened, get().opened)) set({ opened });
+    if (deepEqual(opened, get().opened)) return;
+    // An opened group is also the picked one, and stays picked after it has closed.
+    const group = openedGroupId(opened);
+    set(group === null ? { opened } : { opened, focusGroup: group, focusPinned: true });
   },
-  setFocusGroup: (group) =>
-    set(group === null ? { focusPinned: false } : { focusGroup: group, focusPinned: true }),
+  setFocusGroup: (group) => {
+    if (openedGroupId(get().opened) !== null)
+      get().setOpened(typeof group === 'number' ? openGroup(group) : undefined);
+    set(group === null ? { focusPinned: false } : { focusGroup: group, focusPinned: true });
+  },
   autoFocusGroup: (focusGroup) => {
     if (!get().focusPinned && get().focusGroup !== focusGroup) set({ focusGroup });
   },

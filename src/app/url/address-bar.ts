@@ -1,3 +1,5 @@
+import { TERABYTE_FRAGMENT } from '../../lessons/names.ts';
+import { TERABYTE_OPENING } from '../../lessons/story/your-write/openings.ts';
 import { deepEqual } from '../../scenario/json-values.ts';
 import { isPartialLink } from '../../scenario/links/link.ts';
 import type { Run } from '../../scenario/run.ts';
@@ -42,6 +44,18 @@ function settingsOf(route: PageRoute, isPlaying: boolean): object {
   if (route.kind === 'tour')
     return { ...route, own: route.own && settingsOf(route.own, isPlaying) };
   return route.kind === 'run' ? { ...route, run: null, at: isPlaying ? null : route.at } : route;
+}
+
+/** True if `TERABYTE_FRAGMENT` opens the same page, apart from how far playback has come. */
+function isUntouchedTerabyte(route: PageRoute): boolean {
+  if (route.kind !== 'run' || route.screen.kind !== 'first') return false;
+  const { run, at, rateUs } = TERABYTE_OPENING;
+  return (
+    !(route.course || route.title || route.step) &&
+    (route.play || deepEqual(route.at, at)) &&
+    deepEqual(route.ui, { rate: rateUs }) &&
+    deepEqual(route.run, run)
+  );
 }
 
 /**
@@ -243,7 +257,7 @@ export class AddressBarSync {
   /** Accounts for one write. Returns the fragment, and the run if the fragment holds only part of it. */
   #encodeLatest(): [fragment: string, run: Run | undefined] {
     const { route, run } = this.#latest;
-    const fragment = formatPageRoute(route);
+    const fragment = isUntouchedTerabyte(route) ? TERABYTE_FRAGMENT : formatPageRoute(route);
     this.#budget.spend();
     this.#written = this.#latest;
     const ownFragment = route.kind === 'tour' && route.own && formatPageRoute(route.own);

@@ -77,14 +77,15 @@ export function applyLinkUi(
   route: RunRoute,
   { player, store }: { readonly player: RunPlayer; readonly store: AppStore },
 ): void {
-  const { screen, run, ui } = route;
+  const { screen, ui } = route;
   const { sel, open, cam, pg, rate, theme, hall } = ui;
   const state = store.getState();
   state.select(parseSelection(sel));
-  state.setOpened(parseOpened(open));
   state.setViewZoom(parseViewZoom(cam));
-  const isGroup = pg === 'all' || isIndexBelow(pg, run.scenario.config.groups);
+  // The volume can grow, so `showRun` checks the group at the link's position.
+  const isGroup = pg === 'all' || isIndexBelow(pg, Number.MAX_SAFE_INTEGER);
   state.setFocusGroup(isGroup && canFocus(screen, pg) ? pg : null);
+  state.setOpened(parseOpened(open));
   applyWorkbenchUi(route, state);
   if (typeof rate === 'number' && rate >= 1 && rate <= 1e9) player.setRate(rate);
   if (hall === true) state.setPresenting(true);

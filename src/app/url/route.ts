@@ -5,6 +5,7 @@ import {
   isPracticeName,
   PRACTICE_NAMES,
   questionFragment,
+  TERABYTE_FRAGMENT,
 } from '../../lessons/names.ts';
 import {
   isQuestionOneLink,
@@ -66,6 +67,8 @@ export type Route =
       readonly isPresenting: boolean;
       /** Set for `HOME_FRAGMENT`. */
       readonly isHome?: true;
+      /** Set for `TERABYTE_FRAGMENT`. */
+      readonly isTerabyte?: true;
       /** Set if the first screen opens with the run of its earliest address, which never changes. */
       readonly hasFixedRun?: true;
       /** The problem on a practice screen. */
@@ -91,7 +94,8 @@ const asksForHall = (text: string): boolean => /[&?]hall\b/i.test(unescapeAndJoi
 
 function parseQuestionRoute(name: string, fragment: string, text: string): Route {
   const isHome = `#q=${name}` === HOME_FRAGMENT;
-  const question = isHome ? FIRST_SCREEN.lesson : restoreScreenName(name);
+  const isTerabyte = `#q=${name}` === TERABYTE_FRAGMENT;
+  const question = isHome || isTerabyte ? FIRST_SCREEN.lesson : restoreScreenName(name);
   const valid = name.startsWith('practice')
     ? `one of ${PRACTICE_NAMES.join(', ')}`
     : `#q=1 through #q=${NUMBERED_QUESTIONS.length}`;
@@ -103,6 +107,7 @@ function parseQuestionRoute(name: string, fragment: string, text: string): Route
     screen: lessonScreen(question),
     isPresenting: asksForHall(text),
     ...(isHome && { isHome }),
+    ...(isTerabyte && { isTerabyte }),
     ...(isQuestionOneLink(`#q=${name}`) && { hasFixedRun: true }),
     ...(practice && { practice: practice.value }),
     ...(isLogScreen(question) && { log: fragment.replace(/^[^&]*/, '') }),
@@ -143,6 +148,7 @@ function withinKeyLimit(ui: LinkUiSettings): LinkUiSettings {
 
 function startFragment(route: Extract<Route, { kind: 'lesson' }>): string {
   if (route.hasFixedRun) return QUESTION_ONE_FRAGMENT;
+  if (route.isTerabyte) return TERABYTE_FRAGMENT;
   return route.isHome ? HOME_FRAGMENT : questionFragment(route.screen.lesson);
 }
 

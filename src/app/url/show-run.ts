@@ -1,3 +1,4 @@
+import { openedGroupId } from '../../analysis/cluster-model/tiles/has-tiles.ts';
 import type { Question } from '../../lessons/kit/question.ts';
 import { START_POSITION } from '../../sim/engine/time.ts';
 import { findNodeOrInstance } from '../../status/components/nodes.ts';
@@ -58,6 +59,17 @@ export function resetViewFor(route: Extract<Route, { kind: 'lesson' }>, store: A
   state.followTxn(null);
 }
 
+/** A machine or a protection group can join during the run, so a link's are checked only at its position. */
+function dropUnknownChoices(player: RunPlayer, store: AppStore): void {
+  const { opened, focusGroup, setOpened, setFocusGroup } = store.getState();
+  const view = player.view();
+  const group = openedGroupId(opened);
+  const isKnown = (id: string) =>
+    group === null ? findNodeOrInstance(view, id) : view.groups[group];
+  if (opened && !isKnown(opened.id)) setOpened(undefined);
+  if (focusGroup !== 'all' && !view.groups[focusGroup]) setFocusGroup(null);
+}
+
 /** Switches to a route's run, screen and view settings at once. */
 export function showRun(
   route: RunRoute,
@@ -88,10 +100,7 @@ export function showRun(
   if (engineWarning) state.toast(engineWarning, { tone: 'problem' });
   const finish = (hasArrived: boolean): void => {
     if (opensRun && player.run().scenario !== run.scenario) return;
-    const { opened } = store.getState();
-    // A machine can join during the run, so the link's ID is checked only at the link's position.
-    const isUnknown = opened && opensRun && !findNodeOrInstance(player.view(), opened.id);
-    if (isUnknown) state.setOpened(undefined);
+    if (opensRun) dropUnknownChoices(player, store);
     afterSeek?.();
     if (route.play && hasArrived) player.play();
   };

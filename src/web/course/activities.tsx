@@ -1,6 +1,7 @@
 import { courseLink } from '../../app/course/course-rows.ts';
 import type { QuestionIcon } from '../../graphics/scene/lesson-diagrams/question-glyphs.ts';
 import type { LessonName } from '../../lessons/names.ts';
+import { TERABYTE_FRAGMENT } from '../../lessons/names.ts';
 import { usePage } from '../kit/hooks/page.ts';
 import styles from './course.module.css';
 import { LessonLink } from './lesson-link.tsx';
@@ -36,10 +37,19 @@ const AFTER_THE_STORY: readonly Activity[] = [
 
 export function AfterTheStory() {
   const page = usePage();
+  const terabyte = {
+    title: 'Try a 1 TB database',
+    fragment: TERABYTE_FRAGMENT,
+    open: () => page.sizes.open('1 TB'),
+  };
   return (
     <section className={styles['part']}>
       <h3>What next?</h3>
       <div className={styles['activities']}>
+        <LessonLink lesson={terabyte}>
+          <QuestionGlyph name="row" />
+          <b>{terabyte.title}</b> Watch 48 nodes share the data.
+        </LessonLink>
         {AFTER_THE_STORY.map(({ name, icon, title, detail }) => (
           <LessonLink key={name} lesson={courseLink(page, name)}>
             <QuestionGlyph name={icon} />

@@ -29,6 +29,12 @@ export function LoseLink({ from }: { readonly from: LessonName }) {
   );
 }
 
+/** Leads from the story's protection groups to a volume that has a hundred of them. */
+function TerabyteLink() {
+  const { sizes } = usePage();
+  return <LinkButton onClick={() => void sizes.open('1 TB')}>See a 1 TB database</LinkButton>;
+}
+
 /** Offers a finished part's first depth, or a finished depth's practice. */
 export function QuestionLessons({ name }: { readonly name: LessonName }) {
   const { questions } = usePage();
@@ -38,6 +44,7 @@ export function QuestionLessons({ name }: { readonly name: LessonName }) {
   return (
     <>
       {name === 'failures' ? <LoseLink from="quorum" /> : null}
+      {name === 'row' ? <TerabyteLink /> : null}
       {depth ? (
         <LinkButton onClick={() => void questions.openDepth(depth)}>
           {depthLinkLabel(depth)}

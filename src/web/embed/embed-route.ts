@@ -15,6 +15,7 @@ import {
   SANDBOX_SIM_US_PER_SECOND,
   SIX_COPIES_START_POSITION,
 } from '../../scenario/six-copies-run.ts';
+import { createTerabyteRun, TERABYTE_START_POSITION } from '../../scenario/terabyte-run.ts';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
 import { type EmbedParams, isLessonLink } from './embed-params.ts';
 import { hasEmbeddableLesson, isEmbeddableLesson, unsupportedRoute } from './embed-support.ts';
@@ -49,6 +50,11 @@ const SANDBOX_ROUTE: RunRoute = {
   ui: {},
 };
 const HOME_ROUTE: RunRoute = { ...SANDBOX_ROUTE, run: createHomeRun(), at: HOME_START_POSITION };
+const TERABYTE_ROUTE: RunRoute = {
+  ...SANDBOX_ROUTE,
+  run: createTerabyteRun(),
+  at: TERABYTE_START_POSITION,
+};
 
 export const rateOf = ({ ui: { rate } }: RunRoute): number =>
   typeof rate === 'number' && rate >= 1 && rate <= 1e9 ? rate : SANDBOX_SIM_US_PER_SECOND;
@@ -57,6 +63,7 @@ export const rateOf = ({ ui: { rate } }: RunRoute): number =>
 export function smallPlayerRoute(route: Route): RunRoute | null {
   if (route.kind === 'invalid' || unsupportedRoute(route) || isEmbeddableLesson(route)) return null;
   if (route.kind === 'run') return route;
+  if (route.isTerabyte) return TERABYTE_ROUTE;
   return route.isHome ? HOME_ROUTE : SANDBOX_ROUTE;
 }
 

@@ -29,13 +29,13 @@ export function followEmbeddedTour(
   });
   const appLink = (): string => {
     const isExploring = tours.state.getState()?.phase === 'exploring';
-    const { record: _, ...ui } = route?.ui ?? {};
+    const { record: _record, pg: _pg, ...ui } = route?.ui ?? {};
     const own =
       route && isExploring
         ? {
             ...route,
             ...snapshot(),
-            ui: { ...ui, ...stage.opened.linkUi, ...handle.recordSelection.linkUi() },
+            ui: { ...ui, ...stage.linkUi, ...handle.recordSelection.linkUi() },
           }
         : undefined;
     return browserUrl.base() + formatPageRoute({ ...place, kind: 'tour', own });

@@ -9,6 +9,7 @@
  * `EmbedNotifier` emits events. See docs/embedding.md.
  */
 
+import { hasTiles } from '../../analysis/cluster-model/tiles/has-tiles.ts';
 import { browserFrameScheduler } from '../../app/browser/browser.ts';
 import { openWithWarning } from '../../app/browser/large-run-warning.ts';
 import { createPlayer, type PlayerHandle } from '../../app/player/create-player.ts';
@@ -21,7 +22,7 @@ import { LAST_ENGINE_WITH_REPORTED_FAULTS } from '../../sim/aurora/settings/engi
 import { mountSeekProgressBanner } from '../frame/seek-progress-banner.ts';
 import { installTermPopover } from '../frame/terms/term-popover.ts';
 import { loadDetails } from '../sandbox/details/load-details.ts';
-import type { OpenedChoice } from '../sandbox/opened-choice.ts';
+import type { SandboxPage } from '../sandbox/sandbox-page.ts';
 import { createEmbedCommands } from './commands.ts';
 import styles from './embed.module.css';
 import { createEmbedHeader } from './embed-chrome.ts';
@@ -72,11 +73,11 @@ function mountStage(
   playerHandle: PlayerHandle,
 ): void {
   const { player } = playerHandle;
-  let opened: OpenedChoice | undefined;
+  let page: SandboxPage | undefined;
   let currentLink = (): string => {
     const step = playerHandle.stepSelection.getState();
-    const { record: _, ...linkUi } = link.ui;
-    const ui = { ...linkUi, ...opened?.linkUi, ...playerHandle.recordSelection.linkUi() };
+    const { record: _record, pg: _pg, ...linkUi } = link.ui;
+    const ui = { ...linkUi, ...page?.linkUi, ...playerHandle.recordSelection.linkUi() };
     return (
       browserUrl.base() +
       formatRoute({ ...link, step, ui, run: player.run(), at: player.position() })
@@ -84,7 +85,7 @@ function mountStage(
   };
   const header = createEmbedHeader(problems, () => currentLink());
   const stage = createEmbedStage(playerHandle, header, params.show, reportSelections());
-  opened = stage.opened;
+  page = stage;
   showLinkView(link, stage, playerHandle);
   stage.show(true);
   const headline = stage.root.querySelector('#headline') as Node;
@@ -165,7 +166,8 @@ export async function mountEmbed(
   const { link, tour } = embedded;
   root.replaceChildren();
   // The `ready` event must describe the link's own screen.
-  if (tour || link.step !== null || link.ui['open']) await loadDetails();
+  if (tour || link.step !== null || link.ui['open'] || hasTiles(link.run.scenario.config))
+    await loadDetails();
   return openWithWarning(link.run, () =>
     mountStage(embedded, params, startPlayback(link, params, reducedMotion)),
   );

@@ -1,3 +1,4 @@
+import type { DatabaseSize } from '../../app/run/database-size.ts';
 import type { EntityRef } from '../../app/store/app-store.ts';
 import { HOME_FRAGMENT } from '../../app/url/fragment.ts';
 import {
@@ -22,6 +23,8 @@ export interface HeaderActions {
   /** Adds the tools, at the given view if there is one. Without a view, it removes tools that are shown. */
   openTools(view?: 'fleet'): void;
   openLink(fragment: string): void;
+  /** Switches the sandbox to the cluster of that size. */
+  openSize(size: DatabaseSize): void;
   /** Opens the contents. */
   openQuestions(): void;
   /** Opens what follows the reader's write: the story's next part, or the depth. */

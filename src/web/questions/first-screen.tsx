@@ -38,6 +38,7 @@ export function useSmallPlayer(): void {
     const page = sandboxPage();
     let lastScene: Scene | null = null;
     page.opened.saveWith(store.getState().setOpened);
+    page.picked.saveWith(store.getState().setFocusGroup);
     page.setDisplayOptions(displayOptionsOf(store.getState()));
     page.show(true);
     page.host.animateFrom(outgoingScene());

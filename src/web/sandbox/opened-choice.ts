@@ -6,44 +6,54 @@ import type { LinkUiSettings } from '../../scenario/links/payload.ts';
 export type OpenedValue = Opened | null | undefined;
 
 /**
- * The machine that the user has opened. The app's store holds it, but the first screen appears
- * before the store has loaded, and embeds and saved pages have none.
+ * Something that the user has chosen in the picture. The app's store holds it, but the first screen
+ * appears before the store has loaded, and embeds and saved pages have none.
  */
-export class OpenedChoice {
-  #value: OpenedValue;
-  #save: ((value: OpenedValue) => void) | null = null;
+export class Choice<T> {
+  #value: T;
+  #save: ((value: T) => void) | null = null;
+  readonly #initial: T;
   readonly #onChange: () => void;
 
-  constructor(onChange: () => void) {
+  constructor(initial: T, onChange: () => void) {
+    this.#value = initial;
+    this.#initial = initial;
     this.#onChange = onChange;
   }
 
-  get value(): OpenedValue {
+  get value(): T {
     return this.#value;
   }
 
-  /** The link settings that open the same machine. */
-  get linkUi(): LinkUiSettings {
-    return this.#value === undefined ? {} : { open: formatOpened(this.#value) };
-  }
-
   /** Applies the user's choice. */
-  choose(value: OpenedValue): void {
+  choose(value: T): void {
     if (value === this.#value) return;
     this.show(value);
     this.#save?.(value);
   }
 
   /** Applies a value from the store or from a link. */
-  show(value: OpenedValue): void {
+  show(value: T): void {
     if (value === this.#value) return;
     this.#value = value;
     this.#onChange();
   }
 
   /** Passes the user's choices to `save`, including one that was made before the first call. */
-  saveWith(save: (value: OpenedValue) => void): void {
-    if (!this.#save && this.#value !== undefined) save(this.#value);
+  saveWith(save: (value: T) => void): void {
+    if (!this.#save && this.#value !== this.#initial) save(this.#value);
     this.#save = save;
+  }
+}
+
+/** The machine or the protection group that the user has opened. */
+export class OpenedChoice extends Choice<OpenedValue> {
+  constructor(onChange: () => void) {
+    super(undefined, onChange);
+  }
+
+  /** The link settings that open the same machine. */
+  get linkUi(): LinkUiSettings {
+    return this.value === undefined ? {} : { open: formatOpened(this.value) };
   }
 }

@@ -19,6 +19,7 @@ export interface PageShell {
   /** An embed leaves these out. */
   readonly openLesson?: (name: LessonName) => void;
   readonly leadTo?: HeaderActions['leadTo'];
+  readonly openSize?: HeaderActions['openSize'];
   /** Opens the menu of actions for an entity. */
   openMenu(subject: EntityRef): void;
   /** Only the app has this, and with it a visible menu on each machine and zone. */
@@ -36,6 +37,7 @@ export const createPageShell = (actions: HeaderActions): PageShell => ({
   openQuestions: actions.openQuestions,
   openLesson: (name) => actions.openLink(questionFragment(name)),
   leadTo: actions.leadTo,
+  openSize: actions.openSize,
   openMenu: actions.openMenu,
   inspect: actions.inspect,
   openFleet: () => actions.openTools('fleet'),

@@ -9,6 +9,7 @@
  */
 
 import { createStore } from 'zustand/vanilla';
+import { hasTiles, openedGroupId } from '../../analysis/cluster-model/tiles/has-tiles.ts';
 import { isSamePeriod } from '../../app/clock/refresh-period.ts';
 import type { PlayerHandle } from '../../app/player/create-player.ts';
 import type { EntityRef } from '../../app/store/app-store.ts';
@@ -18,6 +19,7 @@ import type { ClusterTarget, ClusterViewport } from '../../graphics/scene/cluste
 import { clusterViewportIn } from '../../graphics/scene/cluster/viewport.ts';
 import type { DisplayItem, Scene } from '../../graphics/scene/drawing/display-list.ts';
 import type { Theme } from '../../graphics/scene/theme/palettes.ts';
+import type { LinkUiSettings } from '../../scenario/links/payload.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import { SIMULATED_CLUSTER_LABEL } from '../../text/simulated-cluster.ts';
@@ -28,10 +30,10 @@ import { HOME_PLACE, type Place } from '../frame/header.ts';
 import pageStyles from '../frame/page.module.css';
 import { createAccountLoader } from './account-loader.ts';
 import { SandboxBar } from './bar/sandbox-bar.ts';
-import { CaptionBox } from './caption-box.ts';
+import { CaptionBox, type CaptionLink } from './caption-box.ts';
 import { captionLinks } from './caption-links.ts';
 import { loadedDetails } from './details/load-details.ts';
-import type { OpenedChoice, OpenedValue } from './opened-choice.ts';
+import { Choice, type OpenedChoice, type OpenedValue } from './opened-choice.ts';
 import type { PageShell } from './page-shell.ts';
 import type { PageTools } from './page-tools.ts';
 import { createScreenPicture } from './picture.ts';
@@ -41,6 +43,7 @@ import { SandboxPresenter } from './sandbox-presenter.ts';
 import { offersQuorum, type SandboxScreen } from './sandbox-screen.ts';
 import { TimelineMarks } from './timeline-marks.ts';
 import type { createTrackControl } from './track/track-control.ts';
+import { VolumeControls } from './volume/volume-controls.ts';
 
 /** Display options that the rest of the app sets on the sandbox. */
 export interface PageDisplayOptions {
@@ -60,6 +63,8 @@ const TOUCH_MEDIA_QUERY = matchMedia('(hover: none)');
 export class SandboxPage {
   readonly root: HTMLElement;
   readonly opened: OpenedChoice;
+  /** The protection group that the user has picked. */
+  readonly picked = new Choice<GroupId | null>(null, () => this.#applyLayout());
   readonly host: PictureHost<ClusterTarget>;
   /** What the page last showed, for the tools to follow. */
   readonly rendered = createStore<SandboxScreen | null>(() => null);
@@ -80,7 +85,7 @@ export class SandboxPage {
   #tools: PageTools | null = null;
   #renderedTools: PageTools | null = null;
   #renderedMs = 0;
-  #group: GroupId | null = null;
+  readonly #volumeControls: VolumeControls;
   readonly #shell: PageShell;
   #viewport: ClusterViewport;
 
@@ -124,6 +129,7 @@ export class SandboxPage {
     this.root = createElement('div', `${pageStyles['page']} ${gridStyles['grid']}`);
     this.root.toggleAttribute('data-framed');
     this.root.append(...Object.values(regions), this.bar.playback.strip);
+    this.#volumeControls = new VolumeControls(this, shell);
     // Stepping swaps the bar's controls, and the picture grows into the place of the strip's links.
     guardDoubleClicks(this.root, () => !this.rendered.getState()?.steps);
     container.append(this.root);
@@ -140,12 +146,10 @@ export class SandboxPage {
 
   setDisplayOptions({ isPresenting, group, opened }: PageDisplayOptions): void {
     this.opened.show(opened);
+    this.picked.show(openedGroupId(opened) ?? group);
     const { root } = this;
-    const isUnchanged =
-      isPresenting === root.hasAttribute('data-presenting') && group === this.#group;
-    if (isUnchanged) return;
+    if (isPresenting === root.hasAttribute('data-presenting')) return;
     root.toggleAttribute('data-presenting', isPresenting);
-    this.#group = group;
     this.#applyLayout();
   }
 
@@ -203,7 +207,7 @@ export class SandboxPage {
     const hasAccount = this.accountLoader?.hasFailed() === false && !this.bar.root.hidden;
     this.presenter.setOptions({
       hasAccount,
-      group: this.#group,
+      group: this.picked.value,
       isHome,
       isTouch,
       hasTools: !!this.#tools,
@@ -239,8 +243,9 @@ export class SandboxPage {
       this.captionBox.setPlace(place);
     }
     this.#renderQuorum(screen);
+    this.#volumeControls.render(screen);
     this.captionBox.setAnnouncesDetail(screen.steps !== null);
-    const links = captionLinks(screen, this, this.#shell);
+    const links = [...captionLinks(screen, this, this.#shell), ...this.#fleetLinks(screen)];
     this.captionBox.render(
       tools?.captionFor(screen) ?? screen.caption,
       tools?.linksFor(links) ?? links,
@@ -249,6 +254,14 @@ export class SandboxPage {
     this.#renderedTools = this.#tools;
     this.#renderedMs = performance.now();
     this.rendered.setState(screen, true);
+  }
+
+  /** A whole volume leads on to the Fleet view's calculated sizes, while nothing else is going on. */
+  #fleetLinks({ isQuiet, steps }: SandboxScreen): readonly CaptionLink[] {
+    const { openFleet } = this.#shell;
+    const isTiled = hasTiles(this.playerHandle.player.run().scenario.config);
+    const isOffered = openFleet && isTiled && isQuiet && !steps && !this.#tools;
+    return isOffered ? [['Larger volumes', openFleet]] : [];
   }
 
   /** Paints the current state. Called for every frame in which something changes. */
@@ -343,11 +356,23 @@ export class SandboxPage {
       );
   }
 
+  /** An opened group is also the picked one, and stays picked after it has closed. */
+  open(opened: OpenedValue): void {
+    this.opened.choose(opened);
+    this.picked.choose(openedGroupId(opened) ?? this.picked.value);
+  }
+
   #onTargetClick({ id, action, opens, leadsTo, lsn }: ClusterTarget): void {
     if (action?.act) this.act(action.act);
-    else if (opens !== undefined) this.opened.choose(opens);
+    else if (opens !== undefined) this.open(opens);
     else if (leadsTo) this.#shell.openFleet?.();
     else if (lsn !== undefined) this.presenter.controls.showRecordOrigin(id, lsn);
+  }
+
+  /** The link settings that pick and open the same things. */
+  get linkUi(): LinkUiSettings {
+    const { value: pg } = this.picked;
+    return { ...this.opened.linkUi, ...(pg !== null && { pg }) };
   }
 
   get hasTools(): boolean {

@@ -1,7 +1,13 @@
 import type { AppServices } from '../../app/app.ts';
 import type { PracticeAddress } from '../../app/practice/practice-address.ts';
 import { questionRowOf } from '../../lessons/course/question-text.ts';
-import { isIncidentName, isLogScreen, isStepName, lessonKindOf } from '../../lessons/names.ts';
+import {
+  isIncidentName,
+  isLogScreen,
+  isStepName,
+  lessonKindOf,
+  TERABYTE_FRAGMENT,
+} from '../../lessons/names.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { currentWriter, isDownOrDestroyed } from '../../status/components/nodes.ts';
 import { formatList } from '../../text/format.ts';
@@ -26,7 +32,9 @@ function isUntouched(app: LinkSource): boolean {
   const route = app.links.currentRoute();
   const hasDetail =
     route.kind === 'run' && ['open', 'zoom', 'checked'].some((key) => key in route.ui);
-  return app.questions.isAtOpening() && !isStepping(app) && !hasDetail;
+  // The first screen has no question, so only the player records that the user has chosen a moment.
+  const hasJumped = route.screen.kind === 'first' && !app.player.lastJump().openedAt;
+  return app.questions.isAtOpening() && !isStepping(app) && !hasDetail && !hasJumped;
 }
 
 /** Prefers the short link, unless it would lose the user's changes, position or current step. */
@@ -45,9 +53,10 @@ export const downNodeNames = (view: ClusterView): readonly string[] =>
   });
 
 /** Describes what the short link opens. */
-export function describeScreen({ store }: LinkSource): string {
+export function describeScreen({ store, questions }: LinkSource): string {
   const { lesson, course } = store.getState();
   if (course !== null) return 'the course';
+  if (questions.shortUrlHash() === TERABYTE_FRAGMENT) return 'the 1 TB database from its start';
   if (isIncidentName(lesson)) return 'this incident from its start';
   if (isStepName(lesson))
     return `this ${lessonKindOf(lesson) === 'puzzle' ? 'puzzle' : 'step'} from its start`;

@@ -1,3 +1,4 @@
+import { hasTiles } from '../../analysis/cluster-model/tiles/has-tiles.ts';
 import type { AppServices } from '../../app/app.ts';
 import { NEW_BRANCH_NOTICE, performActWithToast } from '../../app/commands/acts.ts';
 import { isSandboxScreen } from '../../app/store/navigation/screen.ts';
@@ -53,6 +54,7 @@ export function createPageServices(
         if (view) store.getState().setTab(view);
       }),
     leadTo: (target) => void started.then(() => app.lessons.yourWrite.leadTo(target)),
+    openSize: (size) => void started.then(() => app.sizes.open(size)),
     openLink: (fragment) => void started.then(() => links.open(fragment)),
   };
   let sandbox = shown;
@@ -97,8 +99,9 @@ export async function showPage(
 ): Promise<void> {
   const { store, questions } = page;
   const currentModule = () => moduleOf(store.getState().screen, questions.question !== null);
-  // A link that steps through a request or opens a machine is not ready without this code.
-  if (page.playing.stepper.isActive() || store.getState().opened) await loadDetails();
+  // A link that steps through a request, opens a machine or has tiles is not ready without this code.
+  const isTiled = hasTiles(page.player.run().scenario.config);
+  if (page.playing.stepper.isActive() || store.getState().opened || isTiled) await loadDetails();
   let sandbox = shown;
   const showsCourse = store.getState().course !== null;
   if (!sandbox && !showsCourse && currentModule() === 'first') {

@@ -41,6 +41,7 @@ export async function startFirstScreen(
     openQuestions: () => void withApp(({ openQuestions }) => openQuestions()),
     leadTo: (target) => void withApp(({ leadTo }) => leadTo(target)),
     openLink: (fragment) => void withApp(({ openLink }) => openLink(fragment)),
+    openSize: (size) => void withApp(({ openSize }) => openSize(size)),
     openTools: (view) => void withApp(({ openTools }) => openTools(view)),
   };
   root.replaceChildren();

@@ -76,7 +76,7 @@ function mountStage(playing: PlayerHandle, saved: ParsedScenarioFile | null): Sa
     openFleet: hasApp ? () => openFleetInApp(appUrl, player) : null,
   };
   const stage = new SandboxPage(document.body, playing, chrome);
-  const currentLink = (): string => buildCurrentLink(playing, appUrl, stage.opened.linkUi);
+  const currentLink = (): string => buildCurrentLink(playing, appUrl, stage.linkUi);
   if (hasApp) header.root.append(createOpenInAppLink(currentLink));
   stage.show(true);
   mountSeekProgressBanner(player);

@@ -1,6 +1,7 @@
 import type { StoreApi } from 'zustand/vanilla';
 import type { Question, QuestionOpening } from '../../../lessons/kit/question.ts';
 import { isStepName, type LessonName } from '../../../lessons/names.ts';
+import { afterSeek } from '../../run/after-seek.ts';
 import type { RunPlayer } from '../../run/run-player.ts';
 import type { StepSelection } from '../../stepping/step-selection.ts';
 import type { AppStore } from '../../store/app-store.ts';
@@ -113,7 +114,8 @@ export class QuestionOpener {
     const { player, reducedMotion } = this.#deps;
     if (!opening?.isLive)
       await this.#deps.playback.playOpening(opening?.until, this.#deps.guide.isAtStart());
-    else if (!reducedMotion()) player.play();
+    // Playback would cancel a seek to the opening that takes several time slices.
+    else if (!reducedMotion()) await afterSeek(player, () => player.play());
   }
 
   /** Saves the current question's run and position, so that `open` can resume there. */

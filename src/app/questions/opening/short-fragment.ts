@@ -1,6 +1,7 @@
 import type { StoreApi } from 'zustand/vanilla';
 import type { Question } from '../../../lessons/kit/question.ts';
-import { isOperationsScreen, questionFragment } from '../../../lessons/names.ts';
+import { isOperationsScreen, questionFragment, TERABYTE_FRAGMENT } from '../../../lessons/names.ts';
+import { TERABYTE_OPENING } from '../../../lessons/story/your-write/openings.ts';
 import { deepEqual } from '../../../scenario/json-values.ts';
 import { DEFAULT_WORD } from '../../../text/word.ts';
 import type { RunPlayer } from '../../run/run-player.ts';
@@ -31,9 +32,16 @@ export function shortFragment(
 ): string | undefined {
   const { screen, course } = deps.store.getState();
   if (course !== null) return course === 'course' ? questionFragment(course) : undefined;
+  if (isFreshTerabyte(deps, question)) return TERABYTE_FRAGMENT;
   const isFreshSql =
     deepEqual(screen, SQL_SCREEN) && deepEqual(deps.player.run(), sqlOpening().run);
   return isFreshSql ? questionFragment('own') : lessonFragment(deps, question);
+}
+
+function isFreshTerabyte({ player, store }: ShortFragmentDeps, question: Question | null): boolean {
+  const { screen, focusPinned } = store.getState();
+  const isPlain = screen.kind === 'first' && !question && !focusPinned;
+  return isPlain && deepEqual(player.run(), TERABYTE_OPENING.run);
 }
 
 function lessonFragment(deps: ShortFragmentDeps, question: Question | null): string | undefined {

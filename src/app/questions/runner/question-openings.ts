@@ -6,7 +6,11 @@ import {
   type LessonName,
   lessonKindOf,
 } from '../../../lessons/names.ts';
-import { HOME_OPENING, SANDBOX_OPENING } from '../../../lessons/story/your-write/openings.ts';
+import {
+  HOME_OPENING,
+  SANDBOX_OPENING,
+  TERABYTE_OPENING,
+} from '../../../lessons/story/your-write/openings.ts';
 import { deepEqual } from '../../../scenario/json-values.ts';
 import type { Run } from '../../../scenario/run.ts';
 
@@ -42,6 +46,6 @@ export const IDLE_OPENING: QuestionOpening = { ...SANDBOX_OPENING, isLive: false
 /** Returns the runs of a screen that no `Question` opens, with the default first. */
 export function screenOpenings(name: LessonName): readonly QuestionOpening[] {
   if (name === 'own') return [sqlOpening()];
-  if (lessonKindOf(name) === 'first') return [HOME_OPENING, SANDBOX_OPENING];
+  if (lessonKindOf(name) === 'first') return [HOME_OPENING, SANDBOX_OPENING, TERABYTE_OPENING];
   return isOperationsScreen(name) || isLogScreen(name) ? [IDLE_OPENING] : [];
 }

@@ -4,6 +4,7 @@ import {
   SANDBOX_SIM_US_PER_SECOND,
   SIX_COPIES_START_POSITION,
 } from '../../../scenario/six-copies-run.ts';
+import { createTerabyteRun, TERABYTE_START_POSITION } from '../../../scenario/terabyte-run.ts';
 import type { QuestionOpening } from '../../kit/question.ts';
 
 /** The run that a visitor without a link sees. */
@@ -12,6 +13,13 @@ export const HOME_OPENING: QuestionOpening = {
   at: HOME_START_POSITION,
   rateUs: SANDBOX_SIM_US_PER_SECOND,
   isLive: true,
+};
+
+/** The first screen at 1 TB. */
+export const TERABYTE_OPENING: QuestionOpening = {
+  ...HOME_OPENING,
+  run: createTerabyteRun(),
+  at: TERABYTE_START_POSITION,
 };
 
 /** What the published link `#q=1` opens. */

@@ -1,4 +1,4 @@
-import type { RunBranch } from '../../../app/run/run-player.ts';
+import type { RunBranch } from '../../../app/run/run-history.ts';
 import { createButton, createElement, setText } from '../../../graphics/host/dom.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import { formatCount } from '../../../text/format.ts';

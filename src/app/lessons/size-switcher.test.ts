@@ -1,0 +1,69 @@
+import { expect, it } from 'vitest';
+import { openGroup } from '../../analysis/cluster-model/tiles/has-tiles.ts';
+import { TERABYTE_FRAGMENT } from '../../lessons/names.ts';
+import { encodeLink } from '../../scenario/links/link.ts';
+import { createTerabyteRun, TERABYTE_START_POSITION } from '../../scenario/terabyte-run.ts';
+import { createTestApp, type TestApp } from '../app.testkit.ts';
+import { databaseSizeOf } from '../run/database-size.ts';
+import { HOME_FRAGMENT } from '../url/fragment.ts';
+
+const visit = (hash: string) => createTestApp({ hash, reducedMotion: true });
+const sizeIn = ({ app }: TestApp) => databaseSizeOf(app.player.run());
+
+it('each size keeps its actions, its position and its undo stack', async () => {
+  const page = await visit(HOME_FRAGMENT);
+  const { player, sizes, store } = page.app;
+  player.executeAct({ op: 'crash', target: 'A1' });
+  player.executeAct({ op: 'crash', target: 'B1' });
+  player.undo();
+  const small = [player.run(), player.position(), player.hash()];
+  await sizes.open('1 TB');
+  expect([sizeIn(page), player.canUndo()]).toEqual(['1 TB', false]);
+  expect(store.getState().toasts).toHaveLength(1);
+  player.executeAct({ op: 'crash', target: 'C9' });
+  const large = player.run();
+  store.getState().setOpened(openGroup(41));
+  await sizes.open('10 GB');
+  expect([player.run(), player.position(), player.hash()]).toEqual(small);
+  expect(store.getState()).toMatchObject({ opened: undefined, focusPinned: false });
+  expect(player.redo()).toBe(true);
+  await page.app.questions.open('row');
+  await sizes.open('1 TB');
+  expect([store.getState().screen.kind, player.run()]).toEqual(['first', large]);
+});
+
+it('the untouched terabyte has a short address and a history entry', async () => {
+  const page = await visit(HOME_FRAGMENT);
+  const { app, address, frames } = page;
+  await app.sizes.open('1 TB');
+  frames.advance(5_000);
+  expect([address.fragments.length, address.fragments[1]]).toEqual([2, TERABYTE_FRAGMENT]);
+  expect(app.questions.shortUrlHash()).toBe(TERABYTE_FRAGMENT);
+  app.player.executeAct({ op: 'crash', target: 'C9' });
+  frames.advance(5_000);
+  expect(address.fragments[1]).not.toBe(TERABYTE_FRAGMENT);
+  expect(app.questions.shortUrlHash()).toBeUndefined();
+  address.back();
+  await app.links.settled();
+  expect(sizeIn(page)).toBe('10 GB');
+  await app.sizes.open('1 TB');
+  expect(app.player.run().interventions).toHaveLength(1);
+});
+
+it('an opened group is the picked one, stays picked, and survives a reload', async () => {
+  const page = await visit(TERABYTE_FRAGMENT);
+  const { store } = page.app;
+  store.getState().setOpened(openGroup(41));
+  store.getState().setFocusGroup(7);
+  const picked = { focusGroup: 7, focusPinned: true, isSimpleView: true };
+  const reloaded = (await page.reload()).app.store;
+  expect(reloaded.getState()).toMatchObject({ ...picked, opened: openGroup(7) });
+  reloaded.getState().setOpened({ id: 'A1' });
+  expect(reloaded.getState()).toMatchObject(picked);
+});
+
+it('ignores a link’s group that the volume does not have', async () => {
+  const link = { run: createTerabyteRun(), at: TERABYTE_START_POSITION, play: false, title: '' };
+  const { app } = await visit(encodeLink({ ...link, ui: { open: 'G100', pg: 100 } }));
+  expect(app.store.getState()).toMatchObject({ opened: undefined, focusPinned: false });
+});

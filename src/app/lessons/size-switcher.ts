@@ -1,0 +1,83 @@
+import type { QuestionOpening } from '../../lessons/kit/question.ts';
+import { HOME_OPENING, TERABYTE_OPENING } from '../../lessons/story/your-write/openings.ts';
+import { afterSeek } from '../run/after-seek.ts';
+import { type DatabaseSize, databaseSizeOf } from '../run/database-size.ts';
+import type { RunHistory } from '../run/run-history.ts';
+import { FIRST_SCREEN, isSandboxScreen } from '../store/navigation/screen.ts';
+import type { LessonDeps } from './question-lesson.ts';
+
+/** A run as the user left it. */
+interface Experiment extends QuestionOpening {
+  readonly history?: RunHistory;
+}
+
+/** Switches the sandbox between its two clusters, each of which keeps its own experiment. */
+export class SizeSwitcher {
+  readonly #deps: LessonDeps;
+  readonly #experiments: Record<DatabaseSize, Experiment> = {
+    '10 GB': HOME_OPENING,
+    '1 TB': TERABYTE_OPENING,
+  };
+
+  constructor(deps: LessonDeps) {
+    this.#deps = deps;
+    // Links, lessons and the browser's Back also replace the run, and give no notice.
+    deps.player.subscribe(() => this.#remember());
+  }
+
+  #shownSize(): DatabaseSize | null {
+    const { player, store } = this.#deps;
+    return isSandboxScreen(store.getState().screen) ? databaseSizeOf(player.run()) : null;
+  }
+
+  #remember(): void {
+    const { player, stepper } = this.#deps;
+    const size = this.#shownSize();
+    if (!size) return;
+    this.#experiments[size] = {
+      run: player.run(),
+      history: player.history(),
+      at: stepper.replay?.returnTo ?? player.destination(),
+      rateUs: player.rateUs(),
+      isLive: player.isPlaying() && !player.isWaiting(),
+    };
+  }
+
+  /** Shows a size's experiment. The tools stay open, and any lesson gives way to the first screen. */
+  async open(size: DatabaseSize): Promise<void> {
+    const { player, store, questions, reducedMotion } = this.#deps;
+    const isInLesson = !isSandboxScreen(store.getState().screen);
+    if (isInLesson && (await store.getState().load(questions.load('your-write'))) === undefined)
+      return;
+    this.#remember();
+    const left = this.#shownSize();
+    const hadActs = player.run().interventions.length > 0;
+    store.getState().closeCourse();
+    if (left === size) return;
+    const experiment = this.#experiments[size];
+    player.batch(() => this.#show(experiment));
+    if (left && hadActs)
+      store
+        .getState()
+        .toast(`This is another cluster. Choose ${left} to return to your experiment.`);
+    // With reduced motion, only a run that the user has started plays on.
+    if (experiment.isLive && (experiment.history || !reducedMotion()))
+      await afterSeek(player, () => player.play());
+  }
+
+  #show(experiment: Experiment): void {
+    const { player, store, questions, stepper } = this.#deps;
+    const { screen, select, setFocusGroup, setOpened, followTxn } = store.getState();
+    stepper.replay?.leave(false);
+    stepper.stop();
+    if (screen.kind === 'workbench') {
+      player.setRate(experiment.rateUs);
+      player.open(experiment.run, experiment.at);
+    } else void questions.start(FIRST_SCREEN.lesson, null, true, { ...experiment, isLive: false });
+    if (experiment.history) player.restoreHistory(experiment.history);
+    select(null);
+    followTxn(null);
+    setOpened(undefined);
+    setFocusGroup(null);
+  }
+}

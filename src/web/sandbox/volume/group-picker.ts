@@ -1,0 +1,72 @@
+import { openedGroupId, openGroup } from '../../../analysis/cluster-model/tiles/has-tiles.ts';
+import { createButton, createElement, setText } from '../../../graphics/host/dom.ts';
+import type { GroupId } from '../../../sim/aurora/volume/record.ts';
+import type { Choice, OpenedValue } from '../opened-choice.ts';
+import styles from './volume.module.css';
+
+export interface GroupChoices {
+  readonly root: HTMLElement;
+  readonly picked: Choice<GroupId | null>;
+  readonly opened: Choice<OpenedValue>;
+  open(opened: OpenedValue): void;
+}
+
+/** Picks a protection group among the tiles, and opens it or goes back. */
+export class GroupPicker {
+  readonly root = createElement('div', styles['group']);
+  readonly #select = createElement('select', undefined, new Option('None'));
+  readonly #toggle = createButton(undefined, () => this.#openOrClose());
+  readonly #page: GroupChoices;
+
+  constructor(page: GroupChoices, isEmbedded = false) {
+    this.#page = page;
+    const select = this.#select;
+    select.ariaLabel = 'Protection group';
+    select.addEventListener('change', () => this.#pick(select.selectedIndex - 1));
+    // An embed has no shortcuts, and the app's leave a form control's keys alone.
+    (isEmbedded ? page.root : this.root).addEventListener('keydown', (event) => {
+      if (event.key !== 'Escape' || !this.#isOpen()) return;
+      event.stopPropagation();
+      page.open(null);
+    });
+    const label = createElement('span', undefined, 'Protection ');
+    this.root.append(
+      createElement(
+        'label',
+        undefined,
+        createElement('span', styles['name'], label, 'group'),
+        select,
+      ),
+      this.#toggle,
+    );
+  }
+
+  #isOpen = (): boolean => openedGroupId(this.#page.opened.value) !== null;
+
+  #pick(index: number): void {
+    if (this.#isOpen()) this.#page.open(index < 0 ? null : openGroup(index));
+    this.#page.picked.choose(index < 0 ? null : index);
+  }
+
+  /** Without a pick, the first group opens, so that the button always works. */
+  #openOrClose(): void {
+    if (this.#isOpen()) this.#page.open(null);
+    else this.#page.open(openGroup(Math.max(0, this.#select.selectedIndex - 1)));
+  }
+
+  /** The volume can grow, and shrinks again when the user goes back in time. */
+  render(groupCount: number): void {
+    const select = this.#select;
+    if (select.length > groupCount + 1) select.length = groupCount + 1;
+    const added = new DocumentFragment();
+    for (let id = select.length - 1; id < groupCount; id++) added.append(new Option(String(id)));
+    select.append(added);
+    const group = this.#page.picked.value;
+    const index = group !== null && group < groupCount ? group + 1 : 0;
+    // Setting the index would also reset a list that the user is browsing.
+    if (select.selectedIndex !== index) select.selectedIndex = index;
+    const action = this.#isOpen() ? 'Close' : 'Open';
+    setText(this.#toggle, action);
+    this.#toggle.ariaLabel = `${action} group ${Math.max(0, index - 1)}`;
+  }
+}

@@ -1,0 +1,25 @@
+import { DATABASE_SIZES, type DatabaseSize } from '../../../app/run/database-size.ts';
+import { createButton, createElement } from '../../../graphics/host/dom.ts';
+import styles from './volume.module.css';
+
+/** Two buttons that choose between the first screen's clusters. */
+export class SizeSwitch {
+  readonly root = createElement('div', styles['size']);
+  readonly #buttons: readonly HTMLElement[];
+
+  constructor(open: (size: DatabaseSize) => void) {
+    this.#buttons = DATABASE_SIZES.map((size) => createButton(undefined, () => open(size), size));
+    const hint = createElement('small', undefined, 'two separate clusters');
+    const label = createElement('span', styles['label'], 'Database size', hint);
+    label.ariaHidden = 'true';
+    Object.assign(this.root, { role: 'group', ariaLabel: 'Database size: two separate clusters' });
+    this.root.append(label, createElement('span', styles['options'], ...this.#buttons));
+  }
+
+  render(current: DatabaseSize | null): void {
+    this.#buttons.forEach((button, k) => {
+      const isPressed = String(DATABASE_SIZES[k] === current);
+      if (button.ariaPressed !== isPressed) button.ariaPressed = isPressed;
+    });
+  }
+}

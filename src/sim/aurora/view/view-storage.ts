@@ -71,8 +71,48 @@ const describeQuorums = memoize((membership: Membership) => {
   return { write, read, writeText: formatQuorum(write), readText: formatQuorum(read), needed };
 });
 
-/** Builds the view of a protection group and its segments. */
+interface CachedGroupView {
+  readonly view: GroupView;
+  readonly network: World['network'];
+  readonly activeWriter: string | undefined;
+  readonly actors: readonly ReturnType<World['actor']>[];
+}
+
+const groupViewCache = new WeakMap<WriterGroup, CachedGroupView>();
+
+/**
+ * Returns the view of a protection group and its segments. An event changes few groups of a large
+ * volume, so the others keep their previous view.
+ */
 export function groupView(
+  world: World,
+  group: WriterGroup,
+  pending: World['pending'],
+  activeWriter: string | undefined,
+): GroupView {
+  const { network } = world;
+  const cached = groupViewCache.get(group);
+  if (
+    cached?.network === network &&
+    cached.activeWriter === activeWriter &&
+    group.members.every((id, index) => world.actor(id) === cached.actors[index])
+  )
+    return cached.view;
+  const view = buildGroupView(world, group, pending, activeWriter);
+  if (network.blocked.length === 0 && isAtRest(view)) {
+    const actors = group.members.map((id) => world.actor(id));
+    groupViewCache.set(group, { view, network, activeWriter, actors });
+  }
+  return view;
+}
+
+/** False if the view also depends on the clock, the control plane, or the messages in flight. */
+const isAtRest = ({ places, segments, meter }: GroupView): boolean =>
+  places.every(({ replacement }) => replacement === null) &&
+  segments.every(({ percent }) => percent === null) &&
+  !meter?.slots.some(({ state }) => state === 'sent' || state === 'missing');
+
+function buildGroupView(
   world: World,
   group: WriterGroup,
   pending: World['pending'],
@@ -215,12 +255,16 @@ function quorumMeterView(
   const { boxcar, points } = group;
   const lsn = boxcar[0]?.prevSegmentLsn ?? points.tail;
   if (lsn <= world.network.cluster.firstLsn) return null;
-  const awaiting = segmentsAwaitingRecord(world, pending, group.id, lsn);
+  let awaiting: ReadonlySet<string> | undefined;
+  const isSent = (id: SegmentId): boolean => {
+    awaiting ??= segmentsAwaitingRecord(world, pending, group.id, lsn);
+    return awaiting.has(id);
+  };
   const slots = segments.map((segment) => ({
     slot: segment.slot,
     member: segment.member,
     host: segment.host,
-    state: meterSlotState(segment, lsn, awaiting.has(segment.id)),
+    state: meterSlotState(segment, lsn, isSent),
   }));
   const acked = countSlotsWhere(
     group.membership,
@@ -232,12 +276,12 @@ function quorumMeterView(
 function meterSlotState(
   segment: SegmentView,
   lsn: number,
-  sent: boolean,
+  isSent: (id: SegmentId) => boolean,
 ): QuorumMeterView['slots'][number]['state'] {
   if (segment.ackedScl >= lsn) return 'acked';
   if (segment.state === 'down') return 'down';
   if (hasLiveRecord(segment, lsn)) return 'stored';
-  return sent ? 'sent' : 'missing';
+  return isSent(segment.id) ? 'sent' : 'missing';
 }
 
 /** Returns the segments for which a batch containing `lsn` is in flight or queued for the disk. */

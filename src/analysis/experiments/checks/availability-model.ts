@@ -1,3 +1,4 @@
+import { initialHostIndex, type SegmentPlacement } from '../../../sim/aurora/volume/placement.ts';
 import { HOP_DELAYS } from './latency-model.ts';
 
 /**
@@ -6,10 +7,11 @@ import { HOP_DELAYS } from './latency-model.ts';
  * replaces a missing segment as soon as three conditions hold: the failure has been detected, the
  * group has a read quorum, and the zone has a free node.
  */
-export interface AvailabilityModelParams {
+export interface AvailabilityModelParams extends SegmentPlacement {
   readonly rule: keyof typeof QUORUM_RULES;
   readonly groups: number;
-  readonly hostsPerZone: number;
+  /** True if a node that is down is detected without a write. */
+  readonly checksNodes?: boolean;
   readonly durationMs: number;
   /**
    * The mean time between failures of each node. Zero means that nodes never fail; the same applies
@@ -79,7 +81,7 @@ class AvailabilityModel {
     }));
     this.#groups = Array.from({ length: rule === 'mysql' ? 1 : groups }, (_, group) =>
       QUORUM_RULES[rule].slots.flatMap((slot) => {
-        const node = this.#nodes[(slot >> 1) * each + ((2 * group + (slot % 2)) % each)];
+        const node = this.#nodes[(slot >> 1) * each + initialHostIndex(params, group, slot)];
         return node ? { slot, node, isDestroyed: false, detectedMs: null, repair: null } : [];
       }),
     );
@@ -154,10 +156,10 @@ class AvailabilityModel {
       return;
     }
     // A destroyed node is reported immediately. A node that is merely down is detected on the next
-    // write to its group.
+    // write to its group, unless all nodes are checked.
     const idleMs = (1_000 * this.#params.groups) / this.#params.writesPerSecond;
-    segment.detectedMs ??=
-      DETECTION_MS + (segment.isDestroyed ? this.#nowMs : this.#sampleNextMs(idleMs));
+    const isNoticed = segment.isDestroyed || this.#params.checksNodes;
+    segment.detectedMs ??= DETECTION_MS + (isNoticed ? this.#nowMs : this.#sampleNextMs(idleMs));
     const { read } = this.#quorums(group);
     if (read && segment.repair && segment.repair.node.upAtMs <= this.#nowMs) return;
     const free = this.#nodes.filter(

@@ -48,13 +48,16 @@ function unsupportedReason(setup: RulesExperimentSetup): string | null {
 }
 
 function estimateForRule(setup: RulesExperimentSetup, rule: QuorumRuleId) {
-  const { groups, hostsPerZone, workload } = runConditionsFor(setup).run.scenario.config;
+  const { config } = runConditionsFor(setup).run.scenario;
+  const { groups, hostsPerZone, placement = 'paired', detection, workload } = config;
   const { ms: durationMs, node: nodeMtbfMs, zone: zoneMtbfMs, losesDisk, load } = setup.asked;
   const writesPerSecond = load * (1 - workload.readPermille / 1_000);
   const params = {
     rule,
     groups,
     hostsPerZone,
+    placement,
+    checksNodes: detection.checksNodes ?? false,
     durationMs,
     nodeMtbfMs,
     zoneMtbfMs,

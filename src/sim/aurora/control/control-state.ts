@@ -125,7 +125,12 @@ export interface ControlPlaneState {
   /**
    * The health check in progress: the storage nodes that have not replied, and the attempt number.
    */
-  readonly healthCheck: { readonly silent: readonly HostId[]; readonly attempt: number } | null;
+  readonly healthCheck: {
+    readonly silent: readonly HostId[];
+    readonly attempt: number;
+    /** True once a check of all nodes has been evaluated, until the next one begins. */
+    readonly isCounted?: boolean;
+  } | null;
   /** While a recovery is slow, the segments that were available at `sinceUs`. */
   readonly recoveryCheck: {
     readonly sinceUs: Micros;

@@ -64,7 +64,6 @@ import { onAddInstance, onZoneStatus } from './control-instances.ts';
 import {
   onMemberJoined,
   onMemberRetiring,
-  onMembershipRecorded,
   onSuspectResponding,
   resumeRepairRounds,
   runRepairRound,
@@ -81,7 +80,7 @@ import {
 import { onOpenVolume, onVolumeReady, recordTruncationRange } from './control-volume.ts';
 import { preferLiveInstance, withInstanceChecks, withTargetOverride } from './failover-progress.ts';
 import { onHealthCheckDue, onHealthCheckReply, withHealthChecks } from './health/control-health.ts';
-import { onSegmentSuspected } from './health/node-checks.ts';
+import { onSegmentReport, onSegmentSuspected } from './health/node-checks.ts';
 import { newRepairState } from './repair-state.ts';
 
 export type ControlInput = Pick<Cluster, 'config' | 'replicas' | 'firstLsn'>;
@@ -229,7 +228,7 @@ export const controlMachine = setup({
         ANSWERS: { actions: ruleAction(onSuspectResponding) },
         REPLACE: { actions: ruleAction(onReplaceRequest) },
         JOINED: { actions: ruleAction(onMemberJoined) },
-        RECORDED: { actions: ruleAction(onMembershipRecorded) },
+        RECORDED: { actions: ruleAction(onSegmentReport) },
         RETIRING: { actions: ruleAction(onMemberRetiring) },
         ROUND: { actions: ruleAction(runRepairRound) },
         EXTENDED_LOSS: { actions: ruleAction(onExtendedZoneLoss) },

@@ -2,8 +2,8 @@
  * Normally the writer reports storage nodes that stop acknowledging. When there is no writer, the
  * control plane checks the nodes itself. Otherwise a group that is down to a read quorum would
  * never be repaired, and recovery, which needs a write quorum, could not finish (SIGMOD'17 §2.1;
- * the health checks are a protocol choice). With `detection.checksNodes`, the checks never stop, and
- * `node-checks.ts` evaluates them.
+ * the health checks are a protocol choice). With `detection.checksNodes`, `node-checks.ts` takes
+ * their place.
  */
 import {
   arm,
@@ -14,13 +14,11 @@ import {
   send,
 } from '../../../engine/effect.ts';
 import { signal } from '../../../engine/signal.ts';
-import type { Micros } from '../../../engine/time.ts';
 import type { HealthyMessage } from '../../messages/recovery-messages.ts';
 import { engineHasRule } from '../../settings/engine-version.ts';
 import {
   CONTROL_PLANE_ID,
   type HostId,
-  hostIds,
   hostOfSegment,
   type SegmentId,
 } from '../../volume/topology.ts';
@@ -28,7 +26,13 @@ import { type ControlPlaneState, isZoneAvailableFor } from '../control-state.ts'
 import { requestReplacements } from '../control-suspects.ts';
 import { recordAvailableSegments } from '../recovery-timeout.ts';
 import { currentMemberships, findRepairWork } from '../repair-state.ts';
-import { countMissedCheck, HEALTH_CHECK_ATTEMPTS, recordNodeReply } from './node-checks.ts';
+import {
+  checkAllNodes,
+  checkIntervalUs,
+  HEALTH_CHECK_ATTEMPTS,
+  onNodeCheckDue,
+  recordNodeReply,
+} from './node-checks.ts';
 
 function lacksWriter(control: ControlPlaneState): boolean {
   const { failover, volumeEpoch, endpointEpoch, writer } = control;
@@ -53,21 +57,17 @@ export function withHealthChecks([
   control,
   effects,
 ]: RuleResult<ControlPlaneState>): RuleResult<ControlPlaneState> {
-  const isDue =
-    control.healthCheck === null &&
-    control.detection.on &&
-    (control.detection.checksNodes ||
-      (engineHasRule(control.repair.settings.engine, 'repair needs no writer') &&
-        lacksWriter(control)));
-  if (!isDue) return [control, effects];
-  const [next, checkEffects] = startHealthCheck(control);
+  if (control.healthCheck !== null || !control.detection.on) return [control, effects];
+  const { checksNodes } = control.detection;
+  const isNeeded =
+    engineHasRule(control.repair.settings.engine, 'repair needs no writer') && lacksWriter(control);
+  if (!checksNodes && !isNeeded) return [control, effects];
+  const [next, checkEffects] = checksNodes ? checkAllNodes(control) : startHealthCheck(control);
   return [next, [...effects, ...checkEffects]];
 }
 
 function startHealthCheck(control: ControlPlaneState): RuleResult<ControlPlaneState> {
-  const hosts = control.detection.checksNodes
-    ? hostIds(control.repair.settings.hostsPerZone)
-    : new Set(unsuspectedMembers(control).map((id) => hostOf(control, id)));
+  const hosts = new Set(unsuspectedMembers(control).map((id) => hostOf(control, id)));
   return sendHealthChecks(control, [...hosts], 1);
 }
 
@@ -76,9 +76,8 @@ function sendHealthChecks(
   silent: readonly HostId[],
   attempt: number,
 ): RuleResult<ControlPlaneState> {
-  const intervalUs: Micros = Math.ceil(control.detection.segmentUs / HEALTH_CHECK_ATTEMPTS);
   const effects: Effect[] = silent.map((host) => send(host, signal('HEALTH_CHECK')));
-  effects.push(arm('health check', intervalUs, signal('HEALTH_CHECK_DUE')));
+  effects.push(arm('health check', checkIntervalUs(control), signal('HEALTH_CHECK_DUE')));
   return [{ ...control, healthCheck: { silent, attempt } }, effects];
 }
 
@@ -87,11 +86,7 @@ export function onHealthCheckReply(
   before: ControlPlaneState,
   reply: Delivery<HealthyMessage>,
 ): RuleResult<ControlPlaneState> {
-  const control = recordNodeReply(recordAvailableSegments(before, reply), reply.from);
-  const check = control.healthCheck;
-  if (check === null) return [control, NO_EFFECTS];
-  const silent = check.silent.filter((host) => host !== reply.from);
-  return [{ ...control, healthCheck: { ...check, silent } }, NO_EFFECTS];
+  return [recordNodeReply(recordAvailableSegments(before, reply), reply.from), NO_EFFECTS];
 }
 
 /**
@@ -100,8 +95,7 @@ export function onHealthCheckReply(
  */
 export function onHealthCheckDue(control: ControlPlaneState): RuleResult<ControlPlaneState> {
   const check = control.healthCheck;
-  if (check !== null && control.detection.checksNodes)
-    return withHealthChecks(countMissedCheck({ ...control, healthCheck: null }, check.silent));
+  if (control.detection.checksNodes) return onNodeCheckDue(control);
   if (check === null || !lacksWriter(control))
     return [{ ...control, healthCheck: null }, NO_EFFECTS];
   if (check.attempt < HEALTH_CHECK_ATTEMPTS)

@@ -2,10 +2,15 @@
  * Detects dead storage nodes, if `detection.checksNodes` is set. In a large volume, the writer may send
  * a group nothing for a long time, so missing acks reveal only some of a dead node's segments. The
  * control plane checks every node instead, and replaces all segments of a silent one together
- * (SIGMOD'17 §2.2; the checks are a protocol choice). `control-health.ts` sends the checks.
+ * (SIGMOD'17 §2.2; the checks are a protocol choice).
  */
-import { type Delivery, NO_EFFECTS, type RuleResult } from '../../../engine/effect.ts';
-import type { SuspectSegmentMessage } from '../../messages/messages-membership.ts';
+import { arm, type Delivery, NO_EFFECTS, type RuleResult, send } from '../../../engine/effect.ts';
+import { signal } from '../../../engine/signal.ts';
+import type { Micros } from '../../../engine/time.ts';
+import type {
+  MembershipRecordedMessage,
+  SuspectSegmentMessage,
+} from '../../messages/messages-membership.ts';
 import { membersOf } from '../../volume/membership.ts';
 import {
   type Az,
@@ -15,6 +20,7 @@ import {
   hostOfSegment,
   zoneOfHost,
 } from '../../volume/topology.ts';
+import { onMembershipRecorded } from '../control-membership.ts';
 import type { ControlPlaneState } from '../control-state.ts';
 import { requestReplacements } from '../control-suspects.ts';
 import { currentMemberships } from '../repair-state.ts';
@@ -24,6 +30,33 @@ import { currentMemberships } from '../repair-state.ts';
  * start a repair.
  */
 export const HEALTH_CHECK_ATTEMPTS = 5;
+
+export const checkIntervalUs = ({ detection }: ControlPlaneState): Micros =>
+  Math.ceil(detection.segmentUs / HEALTH_CHECK_ATTEMPTS);
+
+/** Replies are counted soon after a check, so that a node that has since returned is not suspected. */
+const replyTimeoutUs = (control: ControlPlaneState): Micros =>
+  Math.min(checkIntervalUs(control), control.repair.settings.repairRoundUs);
+
+const armCheckTimer = (delayUs: Micros) => arm('health check', delayUs, signal('HEALTH_CHECK_DUE'));
+
+export function checkAllNodes(control: ControlPlaneState): RuleResult<ControlPlaneState> {
+  const silent = hostIds(control.repair.settings.hostsPerZone);
+  const checks = silent.map((host) => send(host, signal('HEALTH_CHECK')));
+  return [
+    { ...control, healthCheck: { silent, attempt: 1 } },
+    [...checks, armCheckTimer(replyTimeoutUs(control))],
+  ];
+}
+
+/** Counts the replies to the current check, or else starts the next check. */
+export function onNodeCheckDue(control: ControlPlaneState): RuleResult<ControlPlaneState> {
+  const check = control.healthCheck;
+  if (check === null || check.isCounted) return checkAllNodes(control);
+  const healthCheck = { ...check, isCounted: true };
+  const [next, effects] = countMissedCheck({ ...control, healthCheck }, check.silent);
+  return [next, [...effects, armCheckTimer(checkIntervalUs(control) - replyTimeoutUs(control))]];
+}
 
 const withMissedChecks = (
   control: ControlPlaneState,
@@ -42,7 +75,7 @@ const canRepairIn = ({ repair, unavailableZones }: ControlPlaneState, zone: Az):
  * that have missed too many. The count stays at one in a zone that is down, so that its nodes get the
  * whole timeout to restart when it returns.
  */
-export function countMissedCheck(
+function countMissedCheck(
   before: ControlPlaneState,
   silent: readonly HostId[],
 ): RuleResult<ControlPlaneState> {
@@ -52,15 +85,34 @@ export function countMissedCheck(
     host,
     1 + (canRepairIn(probed, zoneOfHost(host)) ? (missedChecks.get(host) ?? 0) : 0),
   ]);
-  const dead = counts.filter(([, count]) => count >= HEALTH_CHECK_ATTEMPTS).map(([host]) => host);
+  // The first and the last of these checks are `segmentUs` apart.
+  const dead = counts.filter(([, count]) => count > HEALTH_CHECK_ATTEMPTS).map(([host]) => host);
   return replaceNodes(withMissedChecks(before, new Map(counts)), dead);
 }
 
-export function recordNodeReply(control: ControlPlaneState, host: HostId): ControlPlaneState {
+/** Marks a storage node as having responded. */
+export function recordNodeReply(before: ControlPlaneState, host: HostId): ControlPlaneState {
+  const check = before.healthCheck;
+  const control = check?.silent.includes(host)
+    ? { ...before, healthCheck: { ...check, silent: check.silent.filter((each) => each !== host) } }
+    : before;
   if (!control.repair.missedChecks.has(host)) return control;
   const missedChecks = new Map(control.repair.missedChecks);
   missedChecks.delete(host);
   return withMissedChecks(control, missedChecks);
+}
+
+/** A segment's report during a repair also shows that its node is back, sooner than the next check. */
+export function onSegmentReport(
+  control: ControlPlaneState,
+  report: Delivery<MembershipRecordedMessage>,
+): RuleResult<ControlPlaneState> {
+  const { settings, missedChecks } = control.repair;
+  const next =
+    missedChecks.size === 0
+      ? control
+      : recordNodeReply(control, hostOfSegment(settings, report.message.segment));
+  return onMembershipRecorded(next, report);
 }
 
 function replaceNodes(

@@ -7,6 +7,7 @@ import type { SeededRng } from './seeded-rng.ts';
 /** The settings that a fault profile overrides in the randomly generated cluster. */
 export type ClusterOverrides = Partial<Omit<ClusterConfig, 'workload'>> & {
   readonly detectsFailures?: boolean;
+  readonly checksNodes?: boolean;
   readonly endpointUs?: Micros;
   /**
    * True to run the workload continuously, false to write in bursts. Chosen at random if omitted.
@@ -34,6 +35,7 @@ const STEADY_LOAD_PERMILLE = 500;
 export function randomSmallCluster(rng: SeededRng, overrides: ClusterOverrides): ClusterConfig {
   const {
     detectsFailures = true,
+    checksNodes,
     endpointUs,
     steadyLoad,
     perSecond,
@@ -67,6 +69,7 @@ export function randomSmallCluster(rng: SeededRng, overrides: ClusterOverrides):
       heartbeatUs: millis(5),
       instanceUs: millis(rng.pick([12, 18])),
       segmentUs: millis(rng.pick([15, 40])),
+      ...(checksNodes && { checksNodes }),
       endpointUs: endpointUs ?? millis(rng.pick([5, 20])),
     },
     workload: {

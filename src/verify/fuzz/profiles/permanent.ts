@@ -58,6 +58,23 @@ const TRANSIENT_FAULTS: readonly f.FaultGenerator[] = [
   addInstance,
 ];
 
+export const NO_HEALING_PROFILE: FaultProfile = {
+  id: 'no-healing',
+  title: 'Faults that never heal',
+  says: 'Up to four failures of storage nodes, instances, or Availability Zones are permanent, while others heal. Writes must resume whenever enough of the cluster survives.',
+  matrixRows: ['F3', 'F5', 'F9'],
+  overrides: (rng) => ({
+    ...fastRepairOverrides(rng),
+    quorumModel: rng.pick(['4/6', '4/6', '4/6', 'full-tail']),
+  }),
+  permanentFaults: (rng, cluster) =>
+    Array.from({ length: rng.between(1, 4) }, () =>
+      rng.pick([failNode, failNode, failNode, failInstance, failInstance, failZone])(rng, cluster),
+    ).flat(),
+  faults: TRANSIENT_FAULTS,
+  faultCount: [0, 6],
+};
+
 /**
  * Profiles that test liveness without healing, as in TigerBeetle's simulator. Some faults are
  * permanent, and liveness property L6 requires progress despite them.
@@ -73,23 +90,5 @@ export const PERMANENT_FAULT_PROFILES: readonly FaultProfile[] = [
     faults: TRANSIENT_FAULTS,
     faultCount: [0, 3],
   },
-  {
-    id: 'no-healing',
-    title: 'Faults that never heal',
-    says: 'Up to four failures of storage nodes, instances, or Availability Zones are permanent, while others heal. Writes must resume whenever enough of the cluster survives.',
-    matrixRows: ['F3', 'F5', 'F9'],
-    overrides: (rng) => ({
-      ...fastRepairOverrides(rng),
-      quorumModel: rng.pick(['4/6', '4/6', '4/6', 'full-tail']),
-    }),
-    permanentFaults: (rng, cluster) =>
-      Array.from({ length: rng.between(1, 4) }, () =>
-        rng.pick([failNode, failNode, failNode, failInstance, failInstance, failZone])(
-          rng,
-          cluster,
-        ),
-      ).flat(),
-    faults: TRANSIENT_FAULTS,
-    faultCount: [0, 6],
-  },
+  NO_HEALING_PROFILE,
 ];

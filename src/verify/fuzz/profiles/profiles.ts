@@ -17,11 +17,12 @@ import { FAULT_INJECTION_PROFILE } from './injection.ts';
 import { INSTANCE_PROFILES } from './instances.ts';
 import { MAINTENANCE_PROFILES } from './maintenance.ts';
 import { WRITER_PATCH_PROFILE } from './patch.ts';
-import { PERMANENT_FAULT_PROFILES } from './permanent.ts';
+import { NO_HEALING_PROFILE, PERMANENT_FAULT_PROFILES } from './permanent.ts';
 import type { FaultProfile } from './profile.ts';
 import { RARE_FAULT_PROFILES } from './rare.ts';
 import { REPLICA_SESSIONS_PROFILE } from './replica-sessions.ts';
 import { ENGINE_RESTARTS_PROFILE } from './restarts.ts';
+import { onScatteredVolume } from './scattered.ts';
 import { SCHEMA_CHANGE_PROFILE } from './schemas.ts';
 import { SINGLE_FAULT_PROFILE } from './single-fault.ts';
 import { STORAGE_PROFILES } from './storage.ts';
@@ -105,6 +106,16 @@ export const FAULT_PROFILES: readonly FaultProfile[] = [
   DEPLOYMENT_PROFILE,
   APPLICATION_PROFILE,
   ...FAILOVER_PROFILES,
+  onScatteredVolume(SWARM_PROFILE, {
+    id: 'scattered',
+    title: 'Scattered volume',
+    says: 'Many protection groups are scattered over the storage nodes, which the control plane checks. Any recoverable fault can occur.',
+  }),
+  onScatteredVolume(NO_HEALING_PROFILE, {
+    id: 'scattered-no-healing',
+    title: 'Scattered volume with faults that never heal',
+    says: 'Storage nodes, instances, or Availability Zones of a scattered volume fail for good. Writes must resume whenever enough of the cluster survives.',
+  }),
 ];
 
 export const findFaultProfile = (id: string): FaultProfile | undefined =>

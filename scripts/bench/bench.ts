@@ -28,6 +28,7 @@ import { ACCOUNT_BENCHMARK, DRIVERS_BENCHMARK } from './processes/processes.ts';
 import { formatHeader, formatRow } from './report.ts';
 import { SANDBOX_BENCHMARKS } from './sandbox.ts';
 import { STORY_BENCHMARKS } from './story.ts';
+import { TERABYTE_BENCHMARKS } from './terabyte.ts';
 import { VIEW_BENCHMARKS } from './views.ts';
 import { WORKBENCH_BENCHMARKS } from './workbench.ts';
 
@@ -62,6 +63,7 @@ const allBenchmarks = [
   ...ENGINE_BENCHMARKS,
   DRIVERS_BENCHMARK,
   ACCOUNT_BENCHMARK,
+  ...TERABYTE_BENCHMARKS,
   ...LAB_BENCHMARKS,
   ...pageBenchmarks,
   ...heapBenchmarks(options.minutes),

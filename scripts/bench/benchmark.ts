@@ -23,6 +23,8 @@ export interface Sample {
   readonly value: number;
   /** A budget for a value that does not depend on the machine's speed, such as a count. */
   readonly limit?: Bound;
+  /** A budget for the ratio to the baseline. */
+  readonly maxRatio?: number;
 }
 
 export interface Benchmark {
@@ -30,6 +32,8 @@ export interface Benchmark {
   readonly id: string;
   /** Runs one round on one build. Every round must return the same labels. */
   measure(build: Build): Promise<readonly Sample[]>;
+  /** If set, the baseline is this measurement of the working tree, and not the other revision. */
+  readonly measureBaseline?: Benchmark['measure'];
   /** If set, only the working tree is measured, for at most this many rounds. */
   readonly soloRounds?: number;
   /** Limits the rounds of a slow benchmark whose result hardly varies. */
@@ -47,15 +51,19 @@ export interface Series extends Omit<Sample, 'value'> {
  * neither a drift in the machine's speed nor a warm cache favors one of them.
  */
 export async function runAlternating(
-  { measure, soloRounds, maxRounds = soloRounds }: Benchmark,
+  { measure, measureBaseline, soloRounds, maxRounds = soloRounds }: Benchmark,
   builds: Readonly<Record<'current' | 'baseline', Build>>,
   rounds: number,
 ): Promise<readonly Series[]> {
   const sides = soloRounds ? (['current'] as const) : (['baseline', 'current'] as const);
+  const measureSide = (side: keyof typeof builds) =>
+    side === 'baseline' && measureBaseline
+      ? measureBaseline(builds.current)
+      : measure(builds[side]);
   const seriesByLabel = new Map<string, Series>();
   for (let round = 0; round < Math.min(rounds, maxRounds ?? rounds); round++) {
     for (const side of round % 2 === 0 ? sides : sides.toReversed()) {
-      for (const { value, ...metric } of await measure(builds[side])) {
+      for (const { value, ...metric } of await measureSide(side)) {
         const series = seriesByLabel.get(metric.label) ?? { ...metric, current: [], baseline: [] };
         seriesByLabel.set(metric.label, { ...series, [side]: [...series[side], value] });
       }

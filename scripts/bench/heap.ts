@@ -9,7 +9,7 @@ import type { Benchmark, Sample } from './benchmark.ts';
 const FRAME_MS = 100;
 const CHECKPOINTS = 6;
 
-async function installFakeClock({ page }: BenchPage): Promise<void> {
+export async function installFakeClock({ page }: BenchPage): Promise<void> {
   await page.clock.install();
   await page.addInitScript((frameMs) => {
     window.requestAnimationFrame = (callback) =>

@@ -30,18 +30,19 @@ function verdict(values: readonly number[], bound: Bound, unit: string): string 
  * baseline's in the same round, so it cancels changes in the machine's speed between rounds.
  */
 export function formatRow(series: Series): string {
-  const { label, current, baseline, limit } = series;
+  const { label, current, baseline, limit, maxRatio } = series;
   const unit = series.unit && ` ${series.unit}`;
   const ratios = baseline.map((value, round) =>
     value === current[round] ? 1 : (current[round] ?? Number.NaN) / value,
   );
   const isPaired = ratios.length > 0;
+  const ratioVerdict = maxRatio ? verdict(ratios, { max: maxRatio }, '×') : '';
   return tableRow([
     label,
     isPaired ? numberFormat.format(medianOf(baseline)) + unit : '',
     formatSpread(current, numberFormat.format, unit),
     isPaired ? formatSpread(ratios, (ratio) => ratio.toFixed(2), '×') : '',
-    limit ? verdict(current, limit, unit) : '',
+    limit ? verdict(current, limit, unit) : ratioVerdict,
   ]);
 }
 

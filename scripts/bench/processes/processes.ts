@@ -7,7 +7,7 @@ import type { Benchmark } from '../benchmark.ts';
 const OUT_DIR = 'node_modules/.cache/redoscope-processes';
 
 /** Bundles a script first, because running TypeScript directly slows down every function. */
-async function outputOf(script: string): Promise<string> {
+export async function outputOf(script: string, ...args: string[]): Promise<string> {
   await build({
     configFile: false,
     logLevel: 'error',
@@ -19,7 +19,9 @@ async function outputOf(script: string): Promise<string> {
       rolldownOptions: { output: { entryFileNames: 'process.mjs', codeSplitting: false } },
     },
   });
-  return execFileSync(process.execPath, [join(OUT_DIR, 'process.mjs')], { encoding: 'utf8' });
+  return execFileSync(process.execPath, [join(OUT_DIR, 'process.mjs'), ...args], {
+    encoding: 'utf8',
+  });
 }
 
 /** Compares the compiled state machines with XState's interpreter. */

@@ -9,26 +9,46 @@ import { INJECTED_FAULT_LABELS } from './faults.ts';
 
 export type Tense = 'present' | 'past';
 
-const VERBS = {
-  present: { is: 'is', are: 'are', has: 'has', needs: 'needs', cannot: 'cannot' },
-  past: { is: 'was', are: 'were', has: 'had', needs: 'needed', cannot: 'could not' },
+export const VERBS = {
+  present: { is: 'is', are: 'are', has: 'has', have: 'have', needs: 'needs', cannot: 'cannot' },
+  past: { is: 'was', are: 'were', has: 'had', have: 'had', needs: 'needed', cannot: 'could not' },
 } as const;
 
 type Verbs = (typeof VERBS)[Tense];
 
-/** Returns a suffix such as " in PG 1 and PG 3", or '' if the count is true of the whole volume. */
-export function inGroups({ groups, groupCount, isWholeVolume }: CopyCount): string {
-  if (isWholeVolume) return '';
-  if (groups.length === groupCount) return ' in every group';
-  return groups.length > 2
-    ? ` in ${formatNumber(groups.length)} of ${formatNumber(groupCount)} groups`
-    : ` in ${formatList(groups.map((id) => `PG ${id}`))}`;
+type Groups = Pick<CopyCount, 'groups' | 'groupCount' | 'isAmongMany'>;
+
+/** The first screen shows many nodes to newcomers, who have not met the abbreviation. */
+export const nameGroup = (id: number, isAmongMany: boolean): string =>
+  `${isAmongMany ? 'group' : 'PG'} ${id}`;
+
+/** Returns a phrase such as "PG 1 and PG 3", "group 41" or "12 of 100 groups". */
+export function nameGroups({ groups, groupCount, isAmongMany }: Groups): string {
+  if (groups.length === groupCount) return groupCount > 1 ? 'every group' : 'the volume';
+  if (groups.length > 2)
+    return `${formatNumber(groups.length)} of ${formatNumber(groupCount)} groups`;
+  return isAmongMany && groups.length > 1
+    ? `groups ${groups.join(' and ')}`
+    : formatList(groups.map((id) => nameGroup(id, isAmongMany)));
 }
+
+/** Returns a suffix such as " in PG 1 and PG 3", or '' if the count is true of the whole volume. */
+export const inGroups = (count: CopyCount): string =>
+  count.isWholeVolume ? '' : ` in ${nameGroups(count)}`;
+
+export const isOneSubject = ({ groups, groupCount }: Groups): boolean =>
+  groups.length === 1 || groups.length === groupCount;
 
 export const nodesLeft = (left: number): string =>
   `${left === 0 ? 'no nodes' : spellCount(left, 'node')} left`;
 
-export const describeCopies = (count: CopyCount): string => nodesLeft(count.left) + inGroups(count);
+export const spellCopies = (count: number): string => spellCount(count, 'copy', 'copies');
+
+/** Among 48 nodes, “five nodes left” would be false, so the groups are the subject there. */
+export const describeCopies = (count: CopyCount, { has, have }: Verbs): string =>
+  count.isAmongMany
+    ? `${nameGroups(count)} ${isOneSubject(count) ? has : have} ${spellCopies(count.left)} left`
+    : nodesLeft(count.left) + inGroups(count);
 
 const withVerb = (ids: readonly string[], { is, are }: Verbs): string =>
   `${ids.length > 2 ? spellCount(ids.length, 'node') : formatList(ids)} ${ids.length > 1 ? are : is}`;
@@ -53,12 +73,12 @@ const CAUSES: {
   'commits-lost': ({ lostCount }, { is, are }) =>
     `${spellCount(lostCount, `commit ${is}`, `commits ${are}`)} lost`,
   'all-down': (_, { are }) => `all instances and all copies ${are} down`,
-  'no-quorum': ({ count, cause }, { are, has }) =>
+  'no-quorum': ({ count, cause }, verbs) =>
     ({
-      nodes: describeCopies(count),
-      links: `links to storage ${are} cut${inGroups(count)}`,
+      nodes: describeCopies(count, verbs),
+      links: `links to storage ${verbs.are} cut${inGroups(count)}`,
       'injected-fault': `SQL injected ${INJECTED_FAULT_LABELS['disk-failure']}`,
-      'quorum-change': `a quorum change ${has} too few nodes`,
+      'quorum-change': `a quorum change ${verbs.has} too few nodes`,
     })[cause],
   'no-writer': ({ state }, { is }) =>
     `the writer ${is} ${state === 'replaced' ? 'being replaced' : state}`,
@@ -88,7 +108,7 @@ const CAUSES: {
   'injected-fault': ({ fault }) => `SQL injected ${INJECTED_FAULT_LABELS[fault]}`,
   'application-failing': (_, { is }) => `the application ${is} failing`,
   'nodes-restarting': ({ nodes }, verbs) => `${withVerb(nodes, verbs)} restarting`,
-  degraded: ({ count }) => describeCopies(count),
+  degraded: ({ count }, verbs) => describeCopies(count, verbs),
   'control-plane-down': (_, { is }) => `the control plane ${is} down`,
   'replica-away': ({ replicas }, { is, are }) =>
     `${replicas.length > 1 ? `${spellCount(replicas.length, 'replica')} ${are}` : `replica ${replicas[0]} ${is}`} unavailable`,

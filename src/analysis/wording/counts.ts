@@ -1,14 +1,25 @@
 /** Words a group's copies together with its quorum rule. Every function returns a clause. */
 import type { CopyCount } from '../../status/cluster/group-copies.ts';
 import { spellCount, spellNumber } from '../../text/format.ts';
-import { describeCopies, inGroups } from './causes.ts';
+import {
+  describeCopies,
+  inGroups,
+  isOneSubject,
+  nameGroups,
+  spellCopies,
+  VERBS,
+} from './causes.ts';
 
 /** Returns a clause such as "three nodes left, four needed". The rule is left out while a node is to spare. */
 export function describeCount(count: CopyCount, state: 'left' | 'up' = 'left'): string {
   const { left, copies, writeQuorum, shortfall, rule } = count;
-  const [isMet, up] = [shortfall === 0, `${spellCount(left, 'node')} up${inGroups(count)}`];
-  if (left === copies && isMet) return `all ${up}`;
-  const nodes = state === 'up' ? up : describeCopies(count);
+  const isMet = shortfall === 0;
+  const all = left === copies && isMet ? 'all ' : '';
+  const up = count.isAmongMany
+    ? `${nameGroups(count)} had ${all}${spellCopies(left)} up`
+    : `${all}${spellCount(left, 'node')} up${inGroups(count)}`;
+  if (all) return up;
+  const nodes = state === 'up' ? up : describeCopies(count, VERBS.past);
   if (isPlainCount(count))
     return left > writeQuorum ? nodes : `${nodes}, ${spellNumber(writeQuorum)} needed`;
   if (isMet) return `${nodes}, enough for a quorum`;
@@ -30,6 +41,8 @@ function explainRule(count: CopyCount): string {
 /** Gives a past count and the rule to a reader who may not know yet what a node is. */
 export function explainCount(count: CopyCount): string {
   const { left, copies, shortfall } = count;
+  if (count.isAmongMany)
+    return `${shortfall === 0 ? 'at worst, ' : ''}${nameGroups(count)} had ${left || 'none'} of ${isOneSubject(count) ? 'its' : 'their'} ${copies} copies; writes need ${explainRule(count)}`;
   const some = left === 0 ? 'none' : `${shortfall === 0 ? 'at worst,' : 'only'} ${left}`;
   const nodes = `${some} of ${copies} storage nodes${inGroups(count)}`;
   // A node whose disk was destroyed can be running again, without its copy.

@@ -1,6 +1,7 @@
 /** Counts each protection group's copies, as the writer sees them. */
 import type { ClusterView, GroupView, InstanceView } from '../../sim/aurora/view/view.ts';
 import { minQuorumSize, satisfiesQuorum } from '../../sim/aurora/volume/quorum.ts';
+import { hasManyNodes } from '../components/nodes.ts';
 import { isSegmentBehind } from '../components/segment-lag.ts';
 import { classifyWriter } from './classify.ts';
 import { among, countShortfall, isSegmentDataIntact, reachableSegments } from './reachability.ts';
@@ -27,6 +28,8 @@ export interface GroupCopies {
   readonly isRecoverable: boolean;
   /** True if a running copy has the pages and every durable record. */
   readonly servesReads: boolean;
+  /** True if the cluster has so many nodes that a count of the group's would pass for theirs. */
+  readonly isAmongMany: boolean;
 }
 
 /** One group's copies, which stand for those of all `groups`. */
@@ -77,6 +80,7 @@ function countCopies(view: ClusterView, group: GroupView, writer?: InstanceView)
     servesReads: running.some(
       ({ kind, percent, scl }) => kind === 'full' && percent === null && scl >= pgcl,
     ),
+    isAmongMany: hasManyNodes(view),
   };
 }
 
@@ -101,6 +105,11 @@ export function worstCount(some: readonly GroupCopies[], groupCount: number): Co
   const groups = tied.map(({ id }) => id).sort((a, b) => a - b);
   return { ...worst, groups, groupCount, isWholeVolume };
 }
+
+/** Returns the storage nodes of all copies that are out of reach. */
+export const missingNodes = (groups: readonly GroupCopies[]): readonly string[] => [
+  ...new Set(groups.flatMap(({ missing }) => missing)),
+];
 
 /** True if two write quorums can have no node in common, so that one can miss the other's writes. */
 export const canQuorumsBeDisjoint = ({ copies, writeQuorum }: GroupCopies): boolean =>

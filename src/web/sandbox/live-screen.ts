@@ -8,6 +8,7 @@ import { interventionsUpTo } from '../../scenario/run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import { blocksWrites } from '../../status/cluster/condition.ts';
+import { hasManyNodes } from '../../status/components/nodes.ts';
 import { isControlPlaneUp } from '../../status/components/services.ts';
 import { withAnswer } from './answers/answer-caption.ts';
 import { hasShownConsequence } from './answers/emphasis.ts';
@@ -16,6 +17,7 @@ import { withBackupAndRepair } from './captions/backup-and-repair.ts';
 import { withLostWord } from './captions/lost-word.ts';
 import { withConsequence } from './clock/consequence-captions.ts';
 import { skipLinks } from './clock/pace.ts';
+import { loadedDetails } from './details/load-details.ts';
 import { type Caption, sandboxCaption } from './sandbox-caption.ts';
 import { hasFailure, type ScreenContent } from './sandbox-screen.ts';
 import { livePictureOptions, type SandboxState } from './sandbox-state.ts';
@@ -62,6 +64,14 @@ const needsBackup = ({ diagnosis }: SandboxState): boolean =>
 
 const asksForWord = ({ isHome, isReplay }: LiveOptions): boolean => isHome && !isReplay;
 
+const volumeWordsFor = ({ view }: SandboxState) =>
+  hasManyNodes(view) ? loadedDetails()?.volumeWords : undefined;
+
+const namedLinks = (state: SandboxState, offersUndo: boolean) => [
+  ...(needsBackup(state) ? (['backup'] as const) : []),
+  ...(offersUndo ? (['undo'] as const) : []),
+];
+
 export function liveScreen(
   player: RunPlayer,
   state: SandboxState,
@@ -82,7 +92,9 @@ export function liveScreen(
     player,
     ({ op }: Act) => hasTools || isReplay || !['sql', 'reserve-row'].includes(op),
   );
-  const standing = withLostWord(sandboxCaption(context), player, context);
+  const volume = volumeWordsFor(state);
+  const usual = withLostWord(sandboxCaption(context), player, context);
+  const standing = volume?.withWelcome(usual, state, player.run().scenario) ?? usual;
   const isShown = hasShownConsequence(state, {
     hasLoad: currentWorkload(player).on,
     isHeldUp: blocksWrites(state.diagnosis),
@@ -90,17 +102,20 @@ export function liveScreen(
   const answered =
     latestDropCaption(interventions, state.view) ??
     (latest ? withAnswer(standing, latest, context, !isShown && !state.healing) : standing);
-  const caption = withConsequence(answered, state);
+  const consequent = withConsequence(answered, state, volume);
+  const caption =
+    volume?.withPickedGroup(consequent, state, { ...options, level: standing.level, isShown }) ??
+    consequent;
   const isSettled = hasSettled(caption, state, isShown);
-  const offersUndo = (latest || hasFailure(state)) && player.canUndo();
+  const offersUndo = (!!latest || hasFailure(state)) && player.canUndo();
   return {
     moment: state,
     options: optionsFor(caption, state, livePictureOptions(state, isHome && !isInspecting)),
     caption: hasTools ? withBackupAndRepair(caption, context) : caption,
     links: [
+      ...(volume?.volumeLinks(player, state, consequent) ?? []),
       ...skipLinks(player, state),
-      ...(needsBackup(state) ? (['backup'] as const) : []),
-      ...(offersUndo ? (['undo'] as const) : []),
+      ...namedLinks(state, offersUndo),
     ],
     steps: null,
     isSettled,

@@ -2,7 +2,7 @@ import type { ClusterModel } from '../../analysis/cluster-model/model.ts';
 import type { ClusterOptions, ClusterSource } from '../../analysis/cluster-model/options.ts';
 import type { StepAction, StepPlace } from '../../app/stepping/step-place.ts';
 import type { StoryPlace } from '../../lessons/course/story-place.ts';
-import { isDownOrDestroyed } from '../../status/components/nodes.ts';
+import { hasManyNodes, isDownOrDestroyed } from '../../status/components/nodes.ts';
 import type { CaptionLink } from './caption-box.ts';
 import type { Caption } from './sandbox-caption.ts';
 
@@ -55,7 +55,7 @@ export interface ScreenContent extends Omit<SandboxScreen, 'model' | 'subject'> 
 
 /** True if the picture shows a storage node or an instance that is out of service. */
 export const hasFailure = ({ view, group }: Pick<ClusterSource, 'view' | 'group'>): boolean =>
-  group.healthy < group.copies ||
+  (hasManyNodes(view) ? view.groups : [group]).some(({ healthy, copies }) => healthy < copies) ||
   view.instances.some((each) => isDownOrDestroyed(each) || each.isolated);
 
 /** While the user steps, the write quorum can be changed only where the picture counts acks. */

@@ -97,6 +97,12 @@ export const replicasOut = (state: ClusterState): readonly string[] =>
     state.instances.some(({ id, isNew }) => id === replica && !isNew),
   ) ?? [];
 
-/** Counts the worst of a storage node's groups, or of all groups if no node is given. */
+/**
+ * Counts the worst of a storage node's groups, or of all groups if no node is given. Among many
+ * nodes, a count such as “12 of 100 groups” must be that of the whole volume.
+ */
 export const countCopies = ({ groups }: ClusterState, node = ''): CopyCount | null =>
-  worstCount(node ? groups.filter(({ nodes }) => nodes.includes(node)) : groups, groups.length);
+  worstCount(
+    groups.filter(({ nodes, isAmongMany }) => !node || isAmongMany || nodes.includes(node)),
+    groups.length,
+  );

@@ -96,7 +96,8 @@ export class StateSchedule {
         break;
       case 'commit-returned':
         this.#overdueUs = Infinity;
-        if (state.writes === 'wait') this.readSoon(event, state);
+        // The account would otherwise say that writes cannot commit, beside this commit.
+        if (state.writes === 'wait') this.#dueCount = Math.min(this.#dueCount, event.count);
         break;
       default:
         if (mayChange(note, state)) this.readSoon(event, state);

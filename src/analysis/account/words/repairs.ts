@@ -1,6 +1,6 @@
 /** Words Aurora's repairs. Those that overlap, or follow at once, share an entry. */
 
-import { greatest, max, sort } from 'd3-array';
+import { greatest, max, sort, sum } from 'd3-array';
 import {
   comparePositions,
   type Micros,
@@ -8,9 +8,15 @@ import {
   START_POSITION,
   seconds,
 } from '../../../sim/engine/time.ts';
-import { formatList } from '../../../text/format.ts';
+import { formatList, spellCount } from '../../../text/format.ts';
 import { formatSpan } from '../../../text/span.ts';
-import { DETECTION_CAVEAT, describeStuckCopy } from '../../wording/repair.ts';
+import { spellCopies } from '../../wording/causes.ts';
+import {
+  COPY_TIME_CAVEAT,
+  DELAY_AND_COPY_CAVEAT,
+  DETECTION_CAVEAT,
+  describeStuckCopy,
+} from '../../wording/repair.ts';
 import type { ClusterHistory } from '../cluster/cluster-history.ts';
 import { hasQuorum } from '../cluster/cluster-state.ts';
 import type { Milestone } from '../cluster/milestones.ts';
@@ -96,13 +102,18 @@ function listNodes(nodes: readonly string[]): string {
   return all.length > MAX_NAMES ? `${all[0]} and ${all.length - 1} other nodes` : formatList(all);
 }
 
+const hasManyNodes = ({ states }: ClusterHistory): boolean => !!states[0].groups[0]?.isAmongMany;
+
 function describeProgress(batch: Batch, nodes: string, { history }: Facts): string {
+  const count = sum(batch, ({ pending, finished }) => pending + finished.length);
+  const isAmongMany = hasManyNodes(history);
   if (isUndone(batch[0]))
-    return `it dropped the new ${batch.length > 1 ? 'copies' : 'copy'}, and kept ${nodes}`;
+    return `it dropped the new ${batch.length > 1 || (isAmongMany && count > 1) ? 'copies' : 'copy'}, and kept ${nodes}`;
   const [obstacle] = batch.flatMap(
     ({ first, pending }) => (pending > 0 && findRepairObstacle(history, first.subject)) || [],
   );
   if (obstacle) return describeStuckCopy(obstacle);
+  if (isAmongMany && count > 1) return `${count} copies are being rebuilt`;
   return batch.length > 1
     ? 'not all new copies are complete yet'
     : 'the new copy is not complete yet';
@@ -153,17 +164,23 @@ function describeBatch(batch: Batch, facts: Facts) {
     spanBetween(first.at, last.at),
     sparesOf(batch[0]).length > 1 ? 'copies' : 'copy',
   ];
+  const targets = batch.flatMap(sparesOf);
+  const isSpread = hasManyNodes(facts.history) && targets.length > MAX_NAMES;
+  const spreadCaveat = caveat ? DELAY_AND_COPY_CAVEAT : COPY_TIME_CAVEAT;
+  const usualTitle =
+    batch.length > 1
+      ? `Aurora replaced ${nodes} with ${spares}`
+      : `Aurora rebuilt ${nodes}’s ${copies} on ${spares}`;
   return {
     ...shared,
     at: last.at,
-    title:
-      batch.length > 1
-        ? `Aurora replaced ${nodes} with ${spares}`
-        : `Aurora rebuilt ${nodes}’s ${copies} on ${spares}`,
+    title: isSpread
+      ? `Aurora rebuilt the ${spellCopies(targets.length)} of ${nodes} on ${spellCount(new Set(targets).size, 'other node')}`
+      : usualTitle,
     label: `${nodes} replaced`,
     ...consequenceOf(
       delay ? `${delay}, and took ${span}` : `copied from peers in ${span}`,
-      caveat,
+      isSpread ? spreadCaveat : caveat,
       describeWrites(batch, last, facts),
     ),
   };

@@ -113,17 +113,36 @@ function writesStopCaption(cluster: Diagnosed, condition: NoQuorum): ConditionCa
     (each) => each.hasReadQuorum && !canQuorumsBeDisjoint(each),
   );
   const partitioned = findPartitioned(view, count);
+  // Among many nodes, the other groups' wait needs the room.
+  const safety = count.isAmongMany ? 'Nothing is lost.' : step.detail;
   return {
     ...caption,
     detail: joinSentences(
       partitioned && sentence(partitioned.clause),
       describeRepairNeed(cluster, count) ??
-        (isSafe && !partitioned ? step.detail : describeQuorumRule(count)),
+        (isSafe && !partitioned ? safety : describeQuorumRule(count)),
       findCondition(diagnosis, 'replica-away')
         ? 'Reads still work on the writer.'
         : 'Reads still work.',
     ),
     claim: { ...claim, ...(isWholeVolume && { showsDurable: false }) },
+  };
+}
+
+function wouldBlockCaption(cluster: Diagnosed, condition: NoQuorum): ConditionCaption {
+  const [{ view }, { count }] = [cluster, condition];
+  return {
+    id: 'cluster.group-blocked',
+    ...headlineOf(condition, 'no write quorum'),
+    detail: joinSentences(
+      `Other groups can commit, until a write reaches ${count.groups.length > 1 ? 'one of these' : 'this one'}. That holds up all later commits.`,
+      describeRepairNeed(cluster, count),
+    ),
+    claim: { ...claimCount(view, condition), hasWriter: true },
+    // Among many nodes, the count of acks is that of a write to some other group.
+    subject: count.isAmongMany
+      ? pointAt('a group has no quorum', ...partsOf('machine', count.missing))
+      : pointAt('a group has no quorum', 'count', 'client'),
   };
 }
 
@@ -142,17 +161,7 @@ export function noQuorumCaption(cluster: Diagnosed, condition: NoQuorum): Condit
   if (outage?.kind === 'recovering' && outage.obstacle === 'links')
     return recoveryCaption(view, outage);
   if (outage) return recoveryBlockedCaption(cluster, condition);
-  if (writes === 'would-block')
-    return {
-      id: 'cluster.group-blocked',
-      ...headlineOf(condition, 'no write quorum'),
-      detail: joinSentences(
-        `Other groups can commit, until a write reaches ${count.groups.length > 1 ? 'one of these' : 'this one'}. That holds up all later commits.`,
-        describeRepairNeed(cluster, count),
-      ),
-      claim: { ...claimCount(view, condition), hasWriter: true },
-      subject: pointAt('a group has no quorum', 'count', 'client'),
-    };
+  if (writes === 'would-block') return wouldBlockCaption(cluster, condition);
   const restarting = findCondition(diagnosis, 'nodes-restarting');
   if (restarting?.nodes.some((id) => count.missing.includes(id)))
     return restartingCaption(restarting, AWAITS_QUORUM_TEXT);
@@ -183,7 +192,7 @@ const withOtherGroups = ({ diagnosis }: Diagnosed, caption: ConditionCaption): C
   diagnosis.groups.some(({ shortfall }) => shortfall === 0)
     ? {
         ...caption,
-        detail: `Commits follow the log’s order, so other groups wait too. ${caption.detail}`,
+        detail: `${diagnosis.groups[0]?.isAmongMany ? 'The log is one sequence, so all later commits wait too, in every group.' : 'Commits follow the log’s order, so other groups wait too.'} ${caption.detail}`,
       }
     : caption;
 

@@ -1,9 +1,21 @@
 /** The captions of storage nodes that are out of service while writes continue. */
 
-import { describeCause, inGroups, WRITE_EFFECTS } from '../../../analysis/wording/causes.ts';
+import {
+  describeCause,
+  describeCopies,
+  inGroups,
+  spellCopies,
+  VERBS,
+  WRITE_EFFECTS,
+} from '../../../analysis/wording/causes.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import type { Condition } from '../../../status/cluster/condition.ts';
-import { type CopyCount, canQuorumsBeDisjoint } from '../../../status/cluster/group-copies.ts';
+import {
+  type CopyCount,
+  canQuorumsBeDisjoint,
+  countGroupCopies,
+  missingNodes,
+} from '../../../status/cluster/group-copies.ts';
 import {
   claimStates,
   currentWriter,
@@ -20,6 +32,7 @@ import {
   type ConditionCaption,
   causeAndEffect,
   headlineOf,
+  joinSentences,
   pointAt,
   sentence,
 } from './caption-parts.ts';
@@ -30,7 +43,15 @@ export const describeQuorumRule = ({ writeQuorum, copies, rule }: CopyCount): st
   `The write quorum is ${writeQuorum} of ${copies}${rule === 'full-tail' ? ', or the three full copies' : ''}.`;
 
 export const describeNodesUp = (count: CopyCount): string =>
-  sentence(`${spellCount(count.left, 'node is', 'nodes are')} up${inGroups(count)}`);
+  sentence(
+    count.isAmongMany
+      ? describeCopies(count, VERBS.present)
+      : `${spellCount(count.left, 'node is', 'nodes are')} up${inGroups(count)}`,
+  );
+
+/** Among many nodes, one group's failed nodes are only some of those that the user sees. */
+const failedNodes = (view: ClusterView, count: CopyCount): readonly string[] =>
+  count.isAmongMany ? missingNodes(countGroupCopies(view)) : count.missing;
 
 /** The picture may show another group, and nodes that run beyond a cut link. */
 export function claimCount(view: ClusterView, { count, writes }: Counted): Claim {
@@ -43,7 +64,8 @@ export function claimCount(view: ClusterView, { count, writes }: Counted): Claim
 }
 
 /** Returns the missing nodes that are running but partitioned, with a clause that names them. */
-export function findPartitioned(view: ClusterView, { missing }: CopyCount) {
+export function findPartitioned(view: ClusterView, count: CopyCount) {
+  const missing = failedNodes(view, count);
   const nodes = view.hosts.filter(
     (node) => missing.includes(node.id) && nodeStatus(node).name === 'isolated',
   );
@@ -63,12 +85,12 @@ export function findPartitioned(view: ClusterView, { missing }: CopyCount) {
 export function partitionCaption(view: ClusterView, condition: Counted): ConditionCaption | null {
   const { count, writes } = condition;
   const partitioned = findPartitioned(view, count);
-  if (partitioned?.ids.length !== count.missing.length) return null;
+  if (partitioned?.ids.length !== failedNodes(view, count).length) return null;
   const effect = WRITE_EFFECTS[writes];
   return {
     id: 'cluster.partitioned',
     ...causeAndEffect(partitioned.clause, effect),
-    detail: `The writer can reach ${spellCount(count.left, 'node')}${inGroups(count)}. ${describeQuorumRule(count)}`,
+    detail: `The writer can reach ${count.isAmongMany ? spellCopies(count.left) : spellCount(count.left, 'node')}${inGroups(count)}. ${describeQuorumRule(count)}`,
     claim: { ...claimCount(view, condition), partitioned: partitioned.ids },
     subject: pointAt(`partitioned: ${effect}`, ...partsOf('machine', partitioned.ids), 'count'),
   };
@@ -98,6 +120,16 @@ function describeZoneInstances(view: ClusterView, az: string): Clause | null {
   return { text: sentence(`${subject} also in AZ ${az}`), claim: claimStates(down) };
 }
 
+/** Says why several failures among many nodes stop nothing. */
+function explainSpread(failedCount: number, { missing }: CopyCount): string | false {
+  return (
+    failedCount > missing.length &&
+    sentence(
+      `${spellCount(failedCount, 'node')} are out of service, but no group has lost more than ${spellCopies(missing.length)}`,
+    )
+  );
+}
+
 export function degradedCaption(
   view: ClusterView,
   condition: Condition<'degraded'>,
@@ -105,16 +137,22 @@ export function degradedCaption(
   const partition = partitionCaption(view, condition);
   if (partition) return partition;
   const { count } = condition;
-  const { left, copies, writeQuorum, missing } = count;
+  const { left, copies, writeQuorum, isAmongMany } = count;
+  const missing = failedNodes(view, count);
+  const spread = explainSpread(missing.length, count);
   const step = WRITES_CONTINUE.caption({ ...count, failed: missing });
   // The label stands at the failed nodes, because each write starts the count at “0 acks”.
   const parts = [...new Set([...partsOf('machine', missing), ...step.subject.parts])];
   const caption = {
     id: step.id,
     ...headlineOf(condition),
-    detail: describeQuorumRule(count),
+    detail: joinSentences(spread, describeQuorumRule(count)),
     claim: { ...claimCount(view, condition), ...(count.isWholeVolume && { writeQuorum }) },
-    subject: { ...step.subject, parts, label: `${missing.length} of ${copies} unavailable` },
+    subject: {
+      ...step.subject,
+      parts,
+      label: `${missing.length} of ${isAmongMany ? view.hosts.length : copies} unavailable`,
+    },
   };
   if (left === writeQuorum && canQuorumsBeDisjoint(count))
     return {
@@ -129,7 +167,7 @@ export function degradedCaption(
       ...caption,
       id: 'cluster.zone-down',
       ...causeAndEffect(`Availability Zone ${zone} is down`, WRITE_EFFECTS.commit),
-      detail: `${describeNodesUp(count)} ${instances?.text ?? caption.detail}`,
+      detail: `${describeNodesUp(count)} ${instances?.text ?? describeQuorumRule(count)}`,
       claim: { ...caption.claim, zoneDown: zone, ...instances?.claim },
     };
   }
@@ -141,7 +179,7 @@ export function degradedCaption(
     ...caption,
     id: 'cluster.bare-quorum',
     ...headlineOf(condition, effect),
-    detail: `Every ${writes} now waits for the slowest of the ${spellNumber(left)}.`,
+    detail: spread || `Every ${writes} now waits for the slowest of the ${spellNumber(left)}.`,
     subject: { ...caption.subject, phrase: 'just enough' },
   };
 }

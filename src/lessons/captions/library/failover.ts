@@ -82,10 +82,15 @@ export const REOPENED: Step<NewWriter, 'outcome'> = {
 interface Quorums {
   readonly readQuorum: number;
   readonly writeQuorum: number;
+  readonly isAmongMany?: boolean;
 }
 
-export const describeRecoveryQuorums = ({ readQuorum, writeQuorum }: Quorums): string =>
-  `Finding every commit takes ${spellCount(readQuorum, 'node')}, and reopening for writes takes ${spellNumber(writeQuorum)}.`;
+export const describeRecoveryQuorums = ({
+  readQuorum,
+  writeQuorum,
+  isAmongMany,
+}: Quorums): string =>
+  `${isAmongMany ? 'In each group, finding' : 'Finding'} every commit takes ${spellCount(readQuorum, 'node')}, and reopening for writes takes ${spellNumber(writeQuorum)}.`;
 
 /** `failed` lists the nodes that recovery waits for. */
 export const RECOVERY_BLOCKED: Step<
@@ -94,10 +99,10 @@ export const RECOVERY_BLOCKED: Step<
 > = {
   stop: 'no-quorum',
   picture: WRITE_PICTURE,
-  caption: ({ failed, hasReadQuorum, readQuorum, writeQuorum }) => ({
+  caption: ({ failed, hasReadQuorum, readQuorum, writeQuorum, isAmongMany = false }) => ({
     id: hasReadQuorum ? 'failover.no-write-quorum' : 'failover.no-read-quorum',
     headline: `Recovery cannot ${hasReadQuorum ? 'reopen for writes' : 'find every commit'}.`,
-    detail: describeRecoveryQuorums({ readQuorum, writeQuorum }),
+    detail: describeRecoveryQuorums({ readQuorum, writeQuorum, isAmongMany }),
     claim: {
       liveSegments: { max: (hasReadQuorum ? writeQuorum : readQuorum) - 1 },
       readQuorum,

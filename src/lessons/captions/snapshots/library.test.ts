@@ -46,6 +46,7 @@ const ENTRIES = [
     failover.RECOVERY_BLOCKED,
     { failed: THREE, hasReadQuorum: true, readQuorum: 3, writeQuorum: 4 },
     { failed: FOUR, hasReadQuorum: false },
+    { isAmongMany: true },
   ),
   vary(WRITE_OUTCOME, { word, isKept: true, isConfirmed: true }, { isConfirmed: false }),
   vary(WRITE_OUTCOME, { word, isKept: false, isConfirmed: true }, { isConfirmed: false }),

@@ -4,6 +4,7 @@ import { formatRequests } from '../../../app/stepping/step-selection.ts';
 import { statementIn } from '../../../app/tracing/find-statement.ts';
 import { createHomeRun, HOME_START_POSITION } from '../../../scenario/home-run.ts';
 import { findPresetRun } from '../../../scenario/preset-run.ts';
+import { createTerabyteRun, TERABYTE_START_POSITION } from '../../../scenario/terabyte-run.ts';
 import { FIRST_CONSOLE_SESSION } from '../../../sim/database/statements/connections.ts';
 import { endOfInstant, millis, seconds } from '../../../sim/engine/time.ts';
 import { parseStatement } from '../../../sql/integration/locking/simulator.testkit.ts';
@@ -21,6 +22,7 @@ import { formatCaption } from './format.testkit.ts';
 /** Any other name is that of a preset. */
 const RUNS: Readonly<Record<string, () => FirstScreen>> = {
   home: () => openFirstScreen(createHomeRun(), HOME_START_POSITION),
+  terabyte: () => openFirstScreen(createTerabyteRun(), TERABYTE_START_POSITION),
   'many rows': () => openFirstScreen(),
   idle: () => openFirstScreen(idleSixCopiesRun()),
   'all cached': () => openFirstScreen(idleSixCopiesRun({ cachePages: 40 })),

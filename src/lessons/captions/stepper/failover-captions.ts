@@ -267,16 +267,18 @@ function actCaption(moment: WriteMoment, act: Act): StepCaption {
       claim: { hasWriter: false },
       subject: actSubject(moment, act),
     };
-  const left = countUsableCopies(moment);
-  const { readQuorum, writeQuorum } = copiesOf(moment);
+  const { readQuorum, writeQuorum, isAmongMany } = copiesOf(moment);
+  // Recovery needs every group, and among many nodes an act seldom hits the write's own.
+  const groups = isAmongMany ? moment.diagnosis.groups : [copiesOf(moment)];
+  const left = Math.min(...groups.map((each) => countUsableCopies(moment, each)));
   const needed = Math.max(readQuorum, writeQuorum);
   const ofInstance = isInstanceAct(moment, act) && instanceActCaption(moment, act, left >= needed);
   if (ofInstance) return ofInstance;
   return {
     id: 'failover.nodes-left',
     headline,
-    detail: `${describeRecoveryQuorums(copiesOf(moment))} Recovery will have ${left === 0 ? 'none' : spellNumber(left)}.`,
-    claim: { liveSegments: { max: left } },
+    detail: `${describeRecoveryQuorums(copiesOf(moment))} ${isAmongMany ? 'The weakest group' : 'Recovery'} will have ${left === 0 ? 'none' : spellNumber(left)}.`,
+    claim: isAmongMany ? { readQuorum, writeQuorum } : { liveSegments: { max: left } },
     subject: actSubject(moment, act),
   };
 }

@@ -25,8 +25,8 @@ export function copiesOf({ diagnosis, group }: AnyMoment): GroupCopies {
 }
 
 /** Counts the group's copies that are reachable, or will be once their nodes have restarted. */
-export function countUsableCopies(moment: AnyMoment): number {
-  const { left, missing, destroyed } = copiesOf(moment);
+export function countUsableCopies(moment: AnyMoment, group = copiesOf(moment)): number {
+  const { left, missing, destroyed } = group;
   const { nodes = [] } = findCondition(moment.diagnosis, 'nodes-restarting') ?? {};
   return left + missing.filter((id) => nodes.includes(id) && !destroyed.includes(id)).length;
 }

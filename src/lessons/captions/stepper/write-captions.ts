@@ -7,10 +7,12 @@ import {
   type WriteLifecycle,
   writeOutcome,
 } from '../../../analysis/history/write-lifecycle.ts';
+import { describeCause, spellCopies } from '../../../analysis/wording/causes.ts';
 import { type Act, isDropAct } from '../../../sim/aurora/intervention.ts';
 import { minQuorumSize } from '../../../sim/aurora/volume/quorum.ts';
 import { isConsoleSession } from '../../../sim/database/statements/connections.ts';
 import { blocksWrites, findCondition } from '../../../status/cluster/condition.ts';
+import { findHostView, hasManyNodes } from '../../../status/components/nodes.ts';
 import {
   capitalize,
   formatList,
@@ -19,6 +21,7 @@ import {
   spellNumber,
   spellOrdinal,
 } from '../../../text/format.ts';
+import { sentence } from '../cluster/caption-parts.ts';
 import { holdUpCaption } from '../cluster/condition-caption.ts';
 import type { StepCaption } from '../library/step.ts';
 import { COMMITTED, IN_MEMORY, QUORUM, REDO_SENT, STORED } from '../library/write.ts';
@@ -74,6 +77,19 @@ function describeRule(moment: WriteMoment): { readonly needs: string; readonly h
   };
 }
 
+/** Among many nodes, it matters most which of them get the records. */
+function sentCaption(moment: WriteMoment): StepCaption {
+  const { request: write, view, group } = moment;
+  const caption = REDO_SENT.caption({ word: wordOf(write) });
+  if (!hasManyNodes(view) || spansGroups(moment)) return caption;
+  const nodes = group.segments.map(({ host }) => host);
+  return {
+    ...caption,
+    detail: `Small redo records go to the nodes of group ${group.id}: ${formatList(nodes)}. The other ${view.hosts.length - nodes.length} get nothing.`,
+    claim: { ...caption.claim, recipients: nodes.length, writtenGroup: group.id },
+  };
+}
+
 function quorumCaption(moment: WriteMoment): StepCaption {
   const { group } = moment;
   const { acked = [], quorumAcks = acked, gossiped = [] } = progressInGroup(moment) ?? {};
@@ -89,6 +105,15 @@ function quorumCaption(moment: WriteMoment): StepCaption {
       claim: { acks: { min: quorumAcks.length }, isDurable: true, writtenGroups },
     };
   }
+  // Its later acks arrived while the VDL was waiting for another group.
+  if (hasManyNodes(moment.view) && acked.length > quorumAcks.length)
+    return {
+      ...caption,
+      headline: 'The write is durable.',
+      detail: 'It had its own write quorum, and now every earlier record in the log has one too.',
+      claim: { acks: acked.length, isDurable: true },
+      subject: { ...caption.subject, phrase: 'write quorum' },
+    };
   const last = quorumAcks.at(-1);
   return last && gossiped.includes(last)
     ? { ...caption, detail: `${hostOf(group, last)} caught up by gossip. ${caption.detail}` }
@@ -152,7 +177,7 @@ function stageCaption(moment: WriteMoment): StepCaption {
   const { request: write } = moment;
   switch (write.steps.at(-1)?.kind) {
     case REDO_SENT.stop:
-      return REDO_SENT.caption({ word: wordOf(write) });
+      return sentCaption(moment);
     case STORED.stop:
       return storedCaption(moment);
     case QUORUM.stop:
@@ -165,6 +190,20 @@ function stageCaption(moment: WriteMoment): StepCaption {
     default:
       return inMemoryCaption(write);
   }
+}
+
+/** Returns the reason if a record that waits in some other group holds up this write, or else null. */
+function explainOtherGroup({ request, diagnosis }: WriteMoment): string | null {
+  const blocked = findCondition(diagnosis, 'no-quorum');
+  const isOther =
+    blocked?.writes === 'wait' &&
+    blocked.count.isAmongMany &&
+    request.groups.length > 0 &&
+    request.groups.every(({ id }) => diagnosis.groups[id]?.shortfall === 0) &&
+    !findCondition(diagnosis, 'nodes-restarting', 'no-writer', 'recovering');
+  return isOther
+    ? `${sentence(describeCause(blocked))} The log is one sequence, so this write waits for an earlier one there.`
+    : null;
 }
 
 function stuckCaption(moment: WriteMoment): StepCaption {
@@ -181,6 +220,7 @@ function stuckCaption(moment: WriteMoment): StepCaption {
       id: 'step.stuck',
       headline: 'This write is stuck.',
       detail:
+        explainOtherGroup(moment) ||
         (blocksWrites(moment.diagnosis) && holdUpCaption(moment)?.headline) ||
         'It is waiting for a lock, a page or a COMMIT.',
       claim: { isClientWaiting: true },
@@ -218,6 +258,16 @@ function stuckCaption(moment: WriteMoment): StepCaption {
   };
 }
 
+/** Returns a sentence, and a space, if the act hit one of many nodes that the write does not use. */
+function describeBystander({ view, request }: WriteMoment, act: Act): string {
+  const node = hasManyNodes(view) && 'target' in act && findHostView(view, act.target);
+  const isUsed = ({ id }: { readonly id: number }) =>
+    view.groups[id]?.segments.some(({ host }) => node && host === node.id);
+  return node && request.groups.length > 0 && !request.groups.some(isUsed)
+    ? `This write does not go to ${node.id}. `
+    : '';
+}
+
 /** Says whether the write can still collect a quorum of acks. */
 function prospectsCaption(moment: WriteMoment, result: string, act: Act): StepCaption {
   const possible = possibleAcks(moment);
@@ -238,12 +288,21 @@ function prospectsCaption(moment: WriteMoment, result: string, act: Act): StepCa
       claim: { missingSegments: { min: 1 } },
       subject: actSubject(moment, act),
     };
+  const other = explainOtherGroup(moment);
+  if (other)
+    return {
+      id: 'step.will-stall',
+      headline: `${result}: this write will stall.`,
+      detail: other,
+      claim: { isDurable: false },
+      subject: actSubject(moment, act),
+    };
   if (needsSecondTry(moment)) return delayedCaption(moment, act);
   const verdict = stepActKind(act) === 'fault' ? 'can still commit' : 'can continue';
   return {
     id: 'step.can-commit',
     headline: `${result}: this write ${verdict}.`,
-    detail: `${needs}, and ${supply}`,
+    detail: `${describeBystander(moment, act)}${needs}, and ${supply}`,
     claim: { writeQuorum, isCommitted: false },
     subject: actSubject(moment, act),
   };
@@ -283,7 +342,9 @@ function durableCaption(moment: WriteMoment, result: string, act: Act): StepCapt
   const left = group.healthy === 0 ? 'No nodes' : capitalize(spellCount(group.healthy, 'node'));
   return {
     id: 'step.last-durable',
-    headline: `${left} left: writes stop, but this one ${stays}.`,
+    headline: hasManyNodes(moment.view)
+      ? `Group ${group.id} has ${spellCopies(group.healthy)} left, but this write ${stays}.`
+      : `${left} left: writes stop, but this one ${stays}.`,
     detail,
     claim: { isDurable: true, liveSegments: group.healthy, canWrite: false },
     subject: stuckSubject(moment, 'records', 'its records: still on disk'),

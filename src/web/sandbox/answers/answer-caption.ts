@@ -2,7 +2,11 @@
 
 import { WRITE_EFFECTS } from '../../../analysis/wording/causes.ts';
 import { blocksWrites, type Diagnosis, isDataLoss } from '../../../status/cluster/condition.ts';
-import { isActiveWriter } from '../../../status/components/nodes.ts';
+import {
+  hasManyNodes,
+  isActiveWriter,
+  isDownOrDestroyed,
+} from '../../../status/components/nodes.ts';
 import { capitalize } from '../../../text/format.ts';
 import { isAbout, splitPart } from '../../../text/subject.ts';
 import type { Caption, CaptionContext, SandboxCaption } from '../captions/caption-parts.ts';
@@ -108,13 +112,18 @@ export function withAnswer(
     if (state.id === answer.explains) return captionOfAnswer(answer);
     return isNew && mayLead(answer, diagnosis) ? aheadOf(state, answer) : behind(state, answer);
   }
-  return isCovered ? withSubject(state, answer) : aheadOf(state, answer);
+  return isCovered ? withSubject(state, answer, latest) : aheadOf(state, answer);
 }
 
-function withSubject(state: SandboxCaption, answer: Answer): Caption {
+function withSubject(state: SandboxCaption, answer: Answer, { view }: LatestAct): Caption {
   const subject = state.subject ?? { parts: answer.parts, label: answer.result };
+  // Among many nodes, the detail of several failures has more to explain.
+  const isCrowded = hasManyNodes(view) && view.hosts.filter(isDownOrDestroyed).length > 1;
   // This is how a kill differs from a destroyed disk.
-  const disk = state.id === 'cluster.nodes-down' && answer.id === 'node' ? ` ${answer.detail}` : '';
+  const disk =
+    state.id === 'cluster.nodes-down' && answer.id === 'node' && !isCrowded
+      ? ` ${answer.detail}`
+      : '';
   return { ...state, subject, detail: state.detail + disk };
 }
 

@@ -1,11 +1,12 @@
 /** Answers the acts that take a machine or a zone out of service, or return it. */
 
-import type { HostView, InstanceView } from '../../../sim/aurora/view/view.ts';
+import type { ClusterView, HostView, InstanceView } from '../../../sim/aurora/view/view.ts';
 import { isSegmentDataIntact } from '../../../status/cluster/reachability.ts';
 import {
   claimStates,
   currentWriter,
   findNodeOrInstance,
+  hasManyNodes,
   isActiveWriter,
   isComingOnline,
   isDownOrDestroyed,
@@ -14,6 +15,7 @@ import {
   nodeStatus,
 } from '../../../status/components/nodes.ts';
 import { hostsInZone } from '../../../status/components/zones.ts';
+import { spellCount } from '../../../text/format.ts';
 import {
   type ActOf,
   type Answer,
@@ -29,10 +31,13 @@ import { promotedAnswer } from './instance-answers.ts';
 const stateOf = (machine: NodeOrInstanceView): string =>
   isNodeReachable(machine) ? 'back' : nodeStatus(machine).label;
 
-function describeDisk(node: HostView): string {
-  if (isDownOrDestroyed(node)) return `${node.id} keeps its disk, but misses each new write.`;
+function describeDisk(view: ClusterView, node: HostView): string {
+  const writes = hasManyNodes(view)
+    ? `the writes to its ${spellCount(node.segments.length, 'group')}`
+    : 'each new write';
+  if (isDownOrDestroyed(node)) return `${node.id} keeps its disk, but misses ${writes}.`;
   return node.isolated
-    ? 'It keeps running, but misses each new write.'
+    ? `It keeps running, but misses ${writes}.`
     : `${node.id} asks its peers for any redo records that it missed.`;
 }
 
@@ -46,7 +51,7 @@ function nodeAnswer(node: HostView, { view }: AnswerFacts): Answer {
       ...base,
       id: 'destroyed',
       result: `${id}’s disk is destroyed`,
-      detail: 'A restart cannot bring its copy back. That takes a repair from other nodes.',
+      detail: `A restart cannot bring its ${hasManyNodes(view) ? 'copies' : 'copy'} back. That takes a repair from other nodes.`,
       claim: { destroyed: [id] },
     };
   if (group.segments.every((each) => each.host !== id || !isSegmentDataIntact(view, each)))
@@ -56,7 +61,12 @@ function nodeAnswer(node: HostView, { view }: AnswerFacts): Answer {
       result: `${id} is ${stateOf(node)}, but empty`,
       detail: 'Without a copy of the data, it does not count toward a quorum.',
     };
-  return { ...base, id: 'node', result: `${id} is ${stateOf(node)}`, detail: describeDisk(node) };
+  return {
+    ...base,
+    id: 'node',
+    result: `${id} is ${stateOf(node)}`,
+    detail: describeDisk(view, node),
+  };
 }
 
 function instanceAnswer(instance: InstanceView, { view, before }: AnswerFacts): Answer {

@@ -1,3 +1,4 @@
+import { nameGroup } from '../../../analysis/wording/causes.ts';
 import { SLOW_WRITER_TEXT, SLOWER } from '../../../lessons/captions/cluster/wait-captions.ts';
 import type { GroupView } from '../../../sim/aurora/view/view.ts';
 import { minQuorumSize } from '../../../sim/aurora/volume/quorum.ts';
@@ -7,6 +8,7 @@ import {
   currentWriter,
   findHostView,
   findNodeOrInstance,
+  hasManyNodes,
   isDownOrDestroyed,
 } from '../../../status/components/nodes.ts';
 import { plural, spellCount, spellNumber } from '../../../text/format.ts';
@@ -56,7 +58,10 @@ function slowNodeAnswer({ target, on }: ActOf<'slow'>, facts: AnswerFacts, own: 
   const group = slowed ?? own;
   const fastCount = fastMembers(facts.view, group, facts.network.slow).length;
   const fast = fastCount === 0 ? 'no node is' : spellCount(fastCount, 'node is', 'nodes are');
-  const write = facts.view.groups.length > 1 ? `A write to PG ${group.id}` : 'A write';
+  const write =
+    facts.view.groups.length > 1
+      ? `A write to ${nameGroup(group.id, hasManyNodes(facts.view))}`
+      : 'A write';
   const detail =
     'k' in group.write
       ? `${write} needs the first ${spellNumber(minQuorumSize(group.write))} acks, and ${fast} at full speed.`

@@ -10,9 +10,11 @@ import { isSegmentDataIntact } from '../../../status/cluster/reachability.ts';
 import {
   claimStates,
   findInstanceView,
+  hasManyNodes,
   isNodeReachable,
 } from '../../../status/components/nodes.ts';
-import { formatCount } from '../../../text/format.ts';
+import { formatCount, formatList } from '../../../text/format.ts';
+import { partsOf } from '../../../text/subject.ts';
 import {
   type ActOf,
   type Answer,
@@ -190,6 +192,16 @@ function growAnswer(_: ActOf<'grow'>, { view, before, network }: AnswerFacts): A
       'nodes',
       { groups },
     );
+  const nodes = view.groups.at(-1)?.segments.map(({ host }) => host) ?? [];
+  if (hasGrown && hasManyNodes(view))
+    return {
+      id: 'grown',
+      result: `The volume has a new group, number ${groups - 1}`,
+      concernsWrites: true,
+      detail: `Its copies are on ${formatList(nodes)}. It adds 10 GB, and no data has to move.`,
+      claim: { groups, holders: nodes },
+      parts: partsOf('machine', nodes),
+    };
   return {
     id: hasGrown ? 'grown' : 'growing',
     result: hasGrown ? `The volume grew to ${groups} groups` : 'The volume is growing',

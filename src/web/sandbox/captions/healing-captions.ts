@@ -1,6 +1,7 @@
 /** The captions of the phases in which a cluster heals. */
 
-import { pointAt } from '../../../lessons/captions/cluster/caption-parts.ts';
+import { WRITE_EFFECTS } from '../../../analysis/wording/causes.ts';
+import { pointAt, sentence } from '../../../lessons/captions/cluster/caption-parts.ts';
 import { describeWrites } from '../../../lessons/captions/cluster/condition-caption.ts';
 import { AWAITS_QUORUM_TEXT } from '../../../lessons/captions/cluster/quorum-captions.ts';
 import { restartingCaption } from '../../../lessons/captions/cluster/storage-captions.ts';
@@ -14,14 +15,21 @@ import {
   findHoldUp,
   isDataLoss,
 } from '../../../status/cluster/condition.ts';
-import { isActiveWriter } from '../../../status/components/nodes.ts';
+import { hasManyNodes, isActiveWriter } from '../../../status/components/nodes.ts';
 import { laggingSegments } from '../../../status/components/segment-lag.ts';
 import { formatNodesWithVerb } from '../../../text/node-names.ts';
 import type { Caption, CaptionContext } from './caption-parts.ts';
 
-function gapsCaption(nodes: readonly string[], writeStatus: string): Caption {
+function gapsCaption(
+  { view }: CaptionContext,
+  nodes: readonly string[],
+  writeStatus: string,
+): Caption {
   const caption = CATCHING_UP.caption({ nodes });
-  return { ...caption, id: 'cluster.catching-up', detail: `${caption.detail} ${writeStatus}` };
+  const detail = hasManyNodes(view)
+    ? 'Each copy asks a peer in its own group for any redo records that it missed.'
+    : caption.detail;
+  return { ...caption, id: 'cluster.catching-up', detail: `${detail} ${writeStatus}` };
 }
 
 const nodesOf = ({ view }: CaptionContext, ids: readonly string[]): readonly string[] =>
@@ -32,7 +40,7 @@ function catchUpCaption(context: CaptionContext, writeStatus: string): Caption |
   const { healing, group } = context;
   switch (healing?.kind) {
     case CATCHING_UP.stop:
-      return gapsCaption(nodesOf(context, healing.segments), writeStatus);
+      return gapsCaption(context, nodesOf(context, healing.segments), writeStatus);
     case GOSSIP_SENT.stop: {
       const [from, to] = [hostOf(group, healing.peer), hostOf(group, healing.segment)];
       return { ...GOSSIP_SENT.caption({ ...healing, from, to }), id: 'cluster.gossip-sent' };
@@ -63,6 +71,9 @@ function writeStatusOf(context: CaptionContext): string {
     : view.volume.blockingRecord ||
       (view.volume.vdl < view.volume.allocated &&
         diagnosis.groups.some(({ lagging }) => lagging.length > 0));
+  // The headline already has the cause.
+  if (holdUp?.kind === 'catching-up' && !awaitsQuorum)
+    return sentence(WRITE_EFFECTS[holdUp.writes]);
   return awaitsQuorum ? AWAITS_QUORUM_TEXT : describeWrites(context);
 }
 
@@ -75,7 +86,7 @@ function storagePhaseCaption(context: CaptionContext): Caption | null {
   if (healing === null || !diagnosis.groups.every(({ servesReads }) => servesReads)) return null;
   if (healing) return catchUpCaption(context, writeStatusOf(context));
   const behind = laggingSegments(group).map(({ host }) => host);
-  return behind.length > 0 ? gapsCaption(behind, writeStatusOf(context)) : null;
+  return behind.length > 0 ? gapsCaption(context, behind, writeStatusOf(context)) : null;
 }
 
 function failoverPhaseCaption({ view, healing, diagnosis }: CaptionContext): Caption | null {

@@ -87,13 +87,22 @@ function restOfSwap({ view, group, diagnosis }: CaptionContext): string {
   return `To lose a commit, ${kill}restart ${formatList(toRestart)}.`;
 }
 
+/** Among many nodes, few kills break a quorum, so the prompt names one that does. */
+function lastKillPrompt({ diagnosis }: CaptionContext): string {
+  const count = findCondition(diagnosis, 'degraded')?.count;
+  const node = count?.nodes.findLast((id) => !count.missing.includes(id));
+  return count?.isAmongMany && count.groups.length < count.groupCount
+    ? `Kill another, or ${node} to break group ${count.id}.`
+    : 'Kill one more.';
+}
+
 export function nextPrompt(context: CaptionContext, { id, claim }: Caption): string {
   switch (id) {
     case 'cluster.nodes-down':
       return 'Kill another.';
     case 'cluster.bare-quorum':
     case 'cluster.zone-down':
-      return 'Kill one more.';
+      return lastKillPrompt(context);
     case 'cluster.unsafe-quorum':
       return swapPrompt(context);
     case 'cluster.only-stale-nodes':

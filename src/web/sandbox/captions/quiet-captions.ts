@@ -91,16 +91,16 @@ export function quietCaption(context: CaptionContext): Caption {
   if (writer && writer !== 'W') return promotedCaption(view, writer);
   const group = diagnosis.groups[context.group.id];
   if (!group) throw new Error('the picture shows a group that the volume does not have');
+  const nodes = group.isAmongMany ? view.hosts.map(({ id }) => id) : group.nodes;
   const hadFault = interventions.some(
     ({ act }) =>
-      isCrashOrIsolation(act) &&
-      (!('target' in act) || group.nodes.some((id) => id === act.target)),
+      isCrashOrIsolation(act) && (!('target' in act) || nodes.some((id) => id === act.target)),
   );
   if (!hadFault) return introCaption(context, group);
   return {
     id: 'cluster.all-back',
     headline:
-      view.groups.length > 1
+      view.groups.length > 1 || group.isAmongMany
         ? `Every group has its ${spellNumber(group.copies)} copies again.`
         : `All ${spellNumber(group.copies)} nodes are up again.`,
     detail: 'They fetch any redo records they missed from their peers, by gossip.',

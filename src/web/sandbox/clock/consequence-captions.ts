@@ -19,6 +19,7 @@ import { blocksWrites } from '../../../status/cluster/condition.ts';
 import {
   claimStates,
   findInstanceView,
+  hasManyNodes,
   isNodeReachable,
 } from '../../../status/components/nodes.ts';
 import { partsOf } from '../../../text/subject.ts';
@@ -26,9 +27,11 @@ import type { Caption } from '../captions/caption-parts.ts';
 import type { Aftermath } from '../healing/aftermath.ts';
 import { findReplacedWriter, newInstances } from '../healing/long-wait.ts';
 import type { SandboxState } from '../sandbox-state.ts';
+import type { VolumeWords } from '../volume-words/volume-words.ts';
 
 /** With several protection groups, the picture has rows only for the nodes of one. */
-function withShownNodes({ group }: SandboxState, caption: StepCaption): Caption {
+function withShownNodes({ view, group }: SandboxState, caption: StepCaption): Caption {
+  if (hasManyNodes(view)) return caption;
   const { subject } = caption;
   const parts = subject.parts.filter((part) =>
     group.segments.some(({ host }) => part === `machine:${host}`),
@@ -49,9 +52,13 @@ function copyingCaption(state: SandboxState): Caption {
   return withShownNodes(state, COPYING.caption({ repairs: copying, isSingle }));
 }
 
-function repairedCaption(state: SandboxState, { repairs }: Aftermath): Caption {
+function repairedCaption(
+  state: SandboxState,
+  { repairs }: Aftermath,
+  volume?: VolumeWords,
+): Caption {
   const { healthy: left, writesOk } = state.group;
-  const caption = REPLACED.caption({ repairs, left, writesOk });
+  const caption = volume?.rebuiltCaption(state) ?? REPLACED.caption({ repairs, left, writesOk });
   const blocked = blockedCaption(state);
   const rest = blocked ? `${blocked.headline} ${blocked.detail}` : 'No node had to be restarted.';
   return withShownNodes(state, { ...caption, detail: `${caption.detail} ${rest}` });
@@ -115,13 +122,13 @@ function plannedFailoverCaption(
   };
 }
 
-function waitCaption(state: SandboxState): Caption | null {
+function waitCaption(state: SandboxState, volume?: VolumeWords): Caption | null {
   const { view, wait, aftermath } = state;
   switch (wait) {
     case SUSPECTING.stop:
       return suspectingCaption(state);
     case COPYING.stop:
-      return copyingCaption(state);
+      return volume?.rebuildingCaption(state) ?? copyingCaption(state);
     case 'creating':
       return aftermath?.act.op === 'add-instance' ? creatingCaption(state) : null;
     case 'demoting':
@@ -162,7 +169,11 @@ const isTargetReplaced = ({ act, repairs }: Aftermath): boolean =>
   repairs.some(({ from }) => 'target' in act && from === act.target);
 
 /** Returns the caption of a repair, unless something else has a better claim to the headline. */
-function repairCaption(state: SandboxState, aftermath: Aftermath): Caption | null {
+function repairCaption(
+  state: SandboxState,
+  aftermath: Aftermath,
+  volume?: VolumeWords,
+): Caption | null {
   const isRequested = state.waitContext.request === 'repair';
   if (aftermath.hasRecovered && !isRequested && !isTargetReplaced(aftermath)) return null;
   if (
@@ -170,7 +181,7 @@ function repairCaption(state: SandboxState, aftermath: Aftermath): Caption | nul
     !(isRequested || STORAGE_FAULTS.includes(aftermath.act.op))
   )
     return null;
-  if (aftermath.repairs.length > 0) return repairedCaption(state, aftermath);
+  if (aftermath.repairs.length > 0) return repairedCaption(state, aftermath, volume);
   return isRequested ? blockedCaption(state) : null;
 }
 
@@ -193,20 +204,28 @@ function describeMeanwhile(
   )}`;
 }
 
-function ownCaption(state: SandboxState, aftermath: Aftermath): Caption | null {
+function ownCaption(
+  state: SandboxState,
+  aftermath: Aftermath,
+  volume?: VolumeWords,
+): Caption | null {
   const { healing, wait, waitContext } = state;
   if (healing) return plannedFailoverCaption(state, aftermath);
   if (aftermath.hasLaterRequest && !waitContext.request) return null;
-  if (wait) return waitCaption(state);
-  return repairCaption(state, aftermath) ?? createdCaption(state, aftermath);
+  if (wait) return waitCaption(state, volume);
+  return repairCaption(state, aftermath, volume) ?? createdCaption(state, aftermath);
 }
 
 /** Replaces the caption during a long wait and at its outcome. Any other caption mentions a repair. */
-export function withConsequence(usual: Caption, state: SandboxState): Caption {
+export function withConsequence(
+  usual: Caption,
+  state: SandboxState,
+  volume?: VolumeWords,
+): Caption {
   const { aftermath } = state;
   if (!aftermath || (usual.id === 'cluster.commit-lost' && state.waitContext.request !== 'repair'))
     return usual;
-  const own = ownCaption(state, aftermath);
+  const own = ownCaption(state, aftermath, volume);
   if (own?.id === 'repair.blocked' && blocksWrites(state.diagnosis))
     return { ...own, prompt: usual.prompt ?? '' };
   if (own?.id.startsWith('repair.')) return own;

@@ -35,6 +35,10 @@ const ENDING_NOTES: readonly NoteType[] = [
 ];
 /** Some phases end without a note, so the view is also checked at this interval. */
 const CHECK_EVERY_US = 250_000;
+/** In a large volume, many groups log the same step at once, so their notes share one check. */
+const FEW_GROUPS = 16;
+const EVENTS_PER_GROUP = 2;
+const MAX_DELAY_US = 500;
 
 const mayEndPhase = (event: AuroraEvent): boolean =>
   event.notes.length > 0 &&
@@ -84,13 +88,18 @@ export function pacedPhase(player: RunPlayer, state: SandboxState): PacedPhase |
     watchForEnd: (readView) => {
       let history = state.healingHistory;
       let checkedUs = Math.max(state.view.timeUs, endUs);
+      const minGap = EVENTS_PER_GROUP * Math.max(0, state.view.groups.length - FEW_GROUPS);
+      let [checkedCount, dueUs] = [-Infinity, Infinity];
       return (event) => {
         const before = history;
         history = advanceHealingHistory(before, event);
         // Building a view for every event would be too slow.
         const isDue = event.timeUs - checkedUs >= CHECK_EVERY_US;
-        if (history === before && !isDue && !mayEndPhase(event)) return false;
-        checkedUs = event.timeUs;
+        if (history !== before || isDue || mayEndPhase(event))
+          dueUs = Math.min(dueUs, event.timeUs);
+        const waitedUs = event.timeUs - dueUs;
+        if (waitedUs < (event.count - checkedCount < minGap ? MAX_DELAY_US : 0)) return false;
+        [checkedUs, checkedCount, dueUs] = [event.timeUs, event.count, Infinity];
         return keyOf(currentPhase(readView(), history, state.waitContext)) !== key;
       };
     },

@@ -3,6 +3,7 @@
 import { deriveClusterModel } from '../../../analysis/cluster-model/cluster-model.ts';
 import { createClusterRenderer } from '../../../graphics/scene/cluster/cluster-picture.ts';
 import { createTrackControl } from '../track/track-control.ts';
+import { VOLUME_WORDS } from '../volume-words/volume-words.ts';
 import { openedCaption } from './opened-caption.ts';
 import { playingScreen } from './playing-screen.ts';
 import { describeRecordOrigin, recordTargets } from './record-origins.ts';
@@ -17,4 +18,5 @@ export const DETAILS = {
   openedCaption,
   playingScreen,
   steppingScreen,
+  volumeWords: VOLUME_WORDS,
 };

@@ -24,7 +24,8 @@ const PENDING_CAPTION: Caption = {
 
 /** No client sees what an opened machine holds or a record waits for, so a summary would hide the point. */
 export const keepsLiveCaption = (live: ScreenContent, isOpened: boolean): boolean =>
-  live.caption.id === 'cluster.record-waits' || (isOpened && !!live.isQuiet);
+  ['cluster.record-waits', 'volume.group'].includes(live.caption.id) ||
+  (isOpened && !!live.isQuiet);
 
 export const summaryScreen = (live: ScreenContent, caption = PENDING_CAPTION): ScreenContent => ({
   ...live,

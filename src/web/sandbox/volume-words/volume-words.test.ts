@@ -1,0 +1,105 @@
+import { expect, test } from 'vitest';
+import { computeAccount } from '../../../analysis/account/compute-account.ts';
+import { LifecycleTracker } from '../../../app/selectors/lifecycle-tracker.ts';
+import { createTerabyteRun, TERABYTE_START_POSITION } from '../../../scenario/terabyte-run.ts';
+import { millis, seconds } from '../../../sim/engine/time.ts';
+import { openSandbox } from '../answers/sandbox.testkit.ts';
+import { liveScreen } from '../live-screen.ts';
+import { deriveSandboxState } from '../sandbox-state.ts';
+
+/** Failures are detected sooner than in the preset, so that a repair takes less to simulate. */
+function openVolume() {
+  const { scenario, ...run } = createTerabyteRun();
+  const detection = { ...scenario.config.detection, segmentUs: seconds(2) };
+  const sandbox = openSandbox(
+    { ...run, scenario: { ...scenario, config: { ...scenario.config, detection } } },
+    TERABYTE_START_POSITION,
+  );
+  const { player, presenter } = sandbox;
+  const links = () => presenter.screen().links.filter((link) => typeof link !== 'string');
+  return {
+    ...sandbox,
+    /** Checks the caption's claim against the run, too. */
+    text: () => `${sandbox.seen().headline} ${sandbox.seen().detail}`,
+    nodesOf: (group: number) => player.view().groups[group]!.segments.map(({ host }) => host),
+    countOn: (node: string) =>
+      player.view().groups.filter(({ segments }) => segments.some(({ host }) => host === node))
+        .length,
+    account: () => computeAccount(player.run(), player.position()),
+    follow(label: string) {
+      links().find(([each]) => each === label)![1]();
+      player.pause();
+    },
+  };
+}
+
+test('the welcome and a kill count the whole volume, and hold still from write to write', async () => {
+  const { text, wait, click, countOn } = openVolume();
+  expect(text()).toMatch(/six of these 48 nodes.*three databases in 100 .* only 12 or 13/);
+  await click('B6');
+  const texts = new Set<string>();
+  for (let k = 0; k < 8; k++) {
+    await wait(millis(37));
+    texts.add(text());
+  }
+  expect([...texts]).toEqual([
+    expect.stringContaining(
+      `${countOn('B6')} of 100 groups have five copies left: writes continue`,
+    ),
+  ]);
+});
+
+test('a group without a quorum stops every commit once the offered write reaches it', async () => {
+  const { text, wait, click, nodesOf, follow, player } = openVolume();
+  await click(...nodesOf(41).filter((_, slot) => slot % 2));
+  await wait(millis(100));
+  expect(text()).toMatch(/^Group 41 has three copies left: no write quorum/);
+  const { commits } = player.view().counters;
+  expect(commits).toBeGreaterThan(1);
+  follow('Write to group 41');
+  await wait(millis(400));
+  expect(player.view().volume.blockingRecord?.group).toBe(41);
+  expect(player.view().counters.commits).toBe(commits);
+  expect(text()).toMatch(/writes stop\. The log is one sequence/);
+});
+
+test('a repair is one caption and one entry, whose time has its caveat', async () => {
+  const { text, wait, act, click, countOn, follow, player, account } = openVolume();
+  const count = countOn('B6');
+  await act({ op: 'crash-zone', az: 'C' });
+  await wait(millis(1));
+  expect(text()).toContain('Every group has four copies left');
+  await click('B6');
+  await wait(seconds(10));
+  follow('Let Aurora repair it');
+  const sources = player
+    .view()
+    .groups.flatMap(({ places, segments }) =>
+      segments.filter(({ id }) => places.some(({ replacement }) => replacement?.source === id)),
+    );
+  expect(text()).toContain(`${count} copies are being rebuilt at once`);
+  expect(text()).toContain(`${new Set(sources.map(({ host }) => host)).size} nodes send`);
+  await wait(seconds(7));
+  expect(text()).toMatch(`Aurora rebuilt B6’s ${count} copies`);
+  const { entries, summary } = account();
+  const [repair, ...others] = entries.filter(({ action }) => !action);
+  expect(others).toEqual([]);
+  expect(repair?.title).toContain(`${count} copies of B6`);
+  expect(repair?.consequence).toMatch(/took 8\.0\ss.*our settings/);
+  expect(summary?.headline).not.toContain('cannot commit');
+});
+
+test('growth names the new group’s nodes, and a picked group names its own', async () => {
+  const { text, wait, click, follow, nodesOf, player } = openVolume();
+  follow('Grow the volume');
+  await wait(millis(100));
+  expect(text()).toMatch(/number 100: writes continue/);
+  for (const node of nodesOf(100)) expect(text()).toContain(node);
+  await click(nodesOf(20)[0]!);
+  await wait(millis(300));
+  const options = { isTouch: false, isHome: true, hasTools: false, isInspecting: false };
+  const state = deriveSandboxState(player, new LifecycleTracker(player));
+  const { headline, detail } = liveScreen(player, state, { ...options, pickedGroup: 20 }).caption;
+  expect(headline).toBe('Group 20 has five of its six copies up.');
+  for (const name of [...nodesOf(20), 'shop']) expect(detail).toContain(name);
+});

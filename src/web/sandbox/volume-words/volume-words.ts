@@ -1,0 +1,14 @@
+/** The captions and links that only a volume on many nodes needs. They load with its tiles. */
+import { rebuildingCaption, rebuiltCaption } from './repair-captions.ts';
+import { withPickedGroup, withWelcome } from './volume-captions.ts';
+import { volumeLinks } from './volume-links.ts';
+
+export const VOLUME_WORDS = {
+  withWelcome,
+  withPickedGroup,
+  rebuildingCaption,
+  rebuiltCaption,
+  volumeLinks,
+};
+
+export type VolumeWords = typeof VOLUME_WORDS;

@@ -55,20 +55,19 @@ test('hovering over a node previews its loss, and killing it updates the counts'
 });
 
 test('a button grows the volume by 10 GB', async ({ page }) => {
-  await expect(page.getByRole('heading', { name: /4 PGs.* 40 GB$/ })).toBeVisible();
+  await expect(page.getByRole('heading', { name: /^40 GB.* 4 PGs on 12 nodes$/ })).toBeVisible();
   await page.getByRole('button', { name: 'Grow by 10 GB' }).click();
   await advanceMs(page, 100);
-  await expect(page.getByRole('heading', { name: /5 PGs.* 50 GB$/ })).toBeVisible();
+  await expect(page.getByRole('heading', { name: /^50 GB.* 5 PGs on 12 nodes$/ })).toBeVisible();
 });
 
-test('a segment under repair is listed with its progress and source', async ({ page }) => {
+test('a segment under repair is described with its progress and source', async ({ page }) => {
   await intervene(page, { op: 'lose', target: 'B2' });
   await advanceMs(page, 4_000);
-  const lane = page.getByRole('region', { name: 'Repairs in progress' });
-  await expect(lane.getByRole('progressbar').first()).toHaveAccessibleName(
-    /^Copying PG 0 segment d to B\d: \d+%/,
+  await page.keyboard.press('Shift+T');
+  await expect(page.getByRole('row', { name: /^PG 0/ })).toContainText(
+    /B\d: \d+% copied from [ABC]\d, replacing segment d/,
   );
-  await expect(lane).toContainText(/source: [ABC]\d/);
 });
 
 test('the run extrapolates to 128 TiB with AZ+1 down, and groups and nodes can be searched', async ({
@@ -93,14 +92,7 @@ test('the run extrapolates to 128 TiB with AZ+1 down, and groups and nodes can b
   await expectAccessible(page);
 });
 
-test('the fleet can be shown as a placement matrix and as a table', async ({ page }) => {
-  await page.getByRole('button', { name: 'Placement matrix' }).click();
-  const matrix = page.getByRole('group', { name: 'Fleet: placement of segments on storage nodes' });
-  await matrix.focus();
-  await page.keyboard.press('ArrowRight');
-  await page.keyboard.press('Shift+ArrowRight');
-  await expect(readout(page)).toHaveText(/^PG 0, segment a on A1: up to date\./);
-  await expectAccessible(page);
+test('the fleet can be shown as a table', async ({ page }) => {
   await page.keyboard.press('Shift+T');
   const table = page.getByRole('region', { name: 'Data table' });
   await expect(table.getByRole('row')).toHaveCount(5);
@@ -129,22 +121,18 @@ for (const [width, height] of [
     await expectAccessible(page);
   });
 
-test('the fleet size and layout are saved in the link and restored by Back', async ({ page }) => {
-  await sizeSelect(page).selectOption('64');
-  await page.getByRole('button', { name: 'Placement matrix' }).click();
+test('the fleet size is saved in the link and restored by Back', async ({ page }) => {
+  await sizeSelect(page).selectOption('1024');
   await expect(page).toHaveURL(/#v1/);
   const link = await evaluateWhenSettled(page, () => window.redoscope!.url());
   await page.getByRole('tab', { name: 'Log' }).click();
   await page.goBack();
-  const matrix = page.getByRole('group', { name: 'Fleet: placement of segments on storage nodes' });
-  await expect(matrix).toBeVisible();
-  await expect(sizeSelect(page)).toHaveValue('64');
+  await expect(hexGrid(page)).toBeVisible();
+  await expect(sizeSelect(page)).toHaveValue('1024');
   const other = await page.context().newPage();
   await other.goto(link);
-  await expect(
-    other.getByRole('group', { name: 'Fleet: placement of segments on storage nodes' }),
-  ).toBeVisible();
-  await expect(sizeSelect(other)).toHaveValue('64');
+  await expect(hexGrid(other)).toBeVisible();
+  await expect(sizeSelect(other)).toHaveValue('1024');
 });
 
 test.describe('on a phone', () => {
@@ -155,7 +143,7 @@ test.describe('on a phone', () => {
     // Playwright's tap fails if another element would intercept it.
     await page.getByRole('button', { name: 'Grow by 10 GB' }).tap();
     await advanceMs(page, 100);
-    await expect(page.getByRole('heading', { name: /5 PGs.* 50 GB$/ })).toBeVisible();
+    await expect(page.getByRole('heading', { name: /^50 GB.* 5 PGs on 12 nodes$/ })).toBeVisible();
   });
 
   test('the hexagons stay visible and respond to taps while a panel is open', async ({ page }) => {

@@ -59,20 +59,6 @@ export type ShareTab = 'link' | 'image' | 'data' | 'video' | 'embed' | 'page' | 
 export type FleetScale = 'live' | number;
 
 /**
- * The Fleet view's layouts: a hex grid (`comb`), or a matrix with storage nodes as rows and
- * protection groups as columns.
- */
-export const FLEET_LAYOUT_MODES = ['comb', 'matrix'] as const;
-export type FleetLayoutMode = (typeof FLEET_LAYOUT_MODES)[number];
-
-export interface FleetViewSettings {
-  readonly scale: FleetScale;
-  readonly form: FleetLayoutMode;
-}
-
-export const DEFAULT_FLEET_VIEW_SETTINGS: FleetViewSettings = { scale: 'live', form: 'comb' };
-
-/**
  * How far the user has zoomed and scrolled a view, in that view's own units. Null leaves a value to
  * the view.
  */
@@ -104,7 +90,7 @@ export interface UiSlice {
   readonly followedTxn: TxnId | null;
   /** The user's last statement at the time of their return to the workload. */
   readonly leftStatement: Act | null;
-  readonly fleet: FleetViewSettings;
+  readonly fleetScale: FleetScale;
   /** Another screen or view resets it. */
   readonly viewZoom: ViewZoom;
   /**
@@ -155,7 +141,7 @@ export interface UiSlice {
   autoFocusGroup(group: GroupId): void;
   followTxn(txn: TxnId | null): void;
   leaveStatement(act: Act | null): void;
-  setFleet(change: Partial<FleetViewSettings>): void;
+  setFleetScale(scale: FleetScale): void;
   setViewZoom(change: Partial<ViewZoom>): void;
   setLabQuery(query: string): void;
   setAsTable(on: boolean): void;
@@ -190,7 +176,7 @@ export const uiSlice: SliceCreator<UiSlice> = (set, get) => ({
   focusPinned: false,
   followedTxn: null,
   leftStatement: null,
-  fleet: DEFAULT_FLEET_VIEW_SETTINGS,
+  fleetScale: 'live',
   viewZoom: DEFAULT_VIEW_ZOOM,
   labQuery: '',
   asTable: false,
@@ -237,7 +223,7 @@ export const uiSlice: SliceCreator<UiSlice> = (set, get) => ({
   leaveStatement: (leftStatement) => {
     if (leftStatement !== get().leftStatement) set({ leftStatement });
   },
-  setFleet: (change) => set({ fleet: { ...get().fleet, ...change } }),
+  setFleetScale: (fleetScale) => set({ fleetScale }),
   setViewZoom: (change) => {
     const viewZoom = { ...get().viewZoom, ...change };
     if (!deepEqual(viewZoom, get().viewZoom)) set({ viewZoom });

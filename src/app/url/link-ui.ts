@@ -29,14 +29,13 @@ function parseViewZoom(text: unknown): ViewZoom {
 
 /** Converts the view state to link parameters, omitting default values. */
 export function linkUiFromState(state: AppState): LinkUiSettings {
-  const { screen, selection, focusGroup, focusPinned, fleet, isSimpleView } = state;
+  const { screen, selection, focusGroup, focusPinned, fleetScale, isSimpleView } = state;
   const cam = formatViewZoom(state.viewZoom);
   return {
     ...(selection && { sel: formatSelection(selection) }),
     ...(state.opened !== undefined && { open: formatOpened(state.opened) }),
     ...(focusPinned && canFocus(screen, focusGroup) && { pg: focusGroup }),
-    ...(fleet.scale !== 'live' && { fleet: fleet.scale }),
-    ...(fleet.form !== 'comb' && { form: fleet.form }),
+    ...(fleetScale !== 'live' && { fleet: fleetScale }),
     ...(cam !== '' && { cam }),
     ...(!isSimpleView && workbenchUi(state)),
   };

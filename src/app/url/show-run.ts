@@ -1,8 +1,8 @@
 import { openedGroupId } from '../../analysis/cluster-model/tiles/has-tiles.ts';
+import { findVolumeSize } from '../../analysis/history/fleet/fleet-scales.ts';
 import type { Question } from '../../lessons/kit/question.ts';
 import { START_POSITION } from '../../sim/engine/time.ts';
 import { findNodeOrInstance } from '../../status/components/nodes.ts';
-import { parseFleetLinkOptions } from '../browser/fleet-link-options.ts';
 import { showScenarioDescription } from '../browser/scenario-description.ts';
 import type { GuideState } from '../questions/guide/guide-state.ts';
 import type { QuestionController } from '../questions/question-controller.ts';
@@ -12,6 +12,9 @@ import type { StepSelection } from '../stepping/step-selection.ts';
 import type { AppStore } from '../store/app-store.ts';
 import { applyLinkUi } from './link-ui.ts';
 import type { Route, RunRoute } from './route.ts';
+
+const UNKNOWN_FLEET_SIZE =
+  'The link has an unknown fleet size, so the Fleet view shows this run’s volume.';
 
 export interface ShowRunDeps {
   readonly player: RunPlayer;
@@ -79,7 +82,8 @@ export function showRun(
   const { player, store, questions, stepSelection } = deps;
   const { run, at, screen, ui, adjusted = [], engineWarning } = route;
   const state = store.getState();
-  const fleet = parseFleetLinkOptions(ui);
+  const fleetSize = findVolumeSize(ui['fleet']);
+  const isFleetUnknown = ui['fleet'] !== undefined && !fleetSize;
   const opensRun = !route.isRunOpen?.();
   player.batch(() => {
     stepSelection.setState(null);
@@ -90,13 +94,13 @@ export function showRun(
     questions.resume(screen, question, sliderSteps, guide);
     applyLinkUi(route, deps);
     deps.recordSelection.restore(route);
-    state.setFleet(fleet.options);
+    state.setFleetScale(fleetSize?.groups ?? 'live');
     stepSelection.setState(opensRun ? route.step : null);
   });
   if (route.course) state.openCourse(route.course);
   state.setLinkTitle(route.title);
   showScenarioDescription(store, run.scenario, at, screen);
-  notifyAdjustedSettings(store, [...adjusted, ...fleet.adjustments]);
+  notifyAdjustedSettings(store, isFleetUnknown ? [...adjusted, UNKNOWN_FLEET_SIZE] : adjusted);
   if (engineWarning) state.toast(engineWarning, { tone: 'problem' });
   const finish = (hasArrived: boolean): void => {
     if (opensRun && player.run().scenario !== run.scenario) return;

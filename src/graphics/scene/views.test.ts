@@ -58,7 +58,7 @@ const SCENES: Readonly<Record<string, (size: Size) => Scene>> = {
   },
   fleet: (size) => {
     const camera = { k: 1, x: 0, y: 0 };
-    const options = { theme: 'dark', form: 'comb', camera, cursor: null, selected: null } as const;
+    const options = { theme: 'dark', camera, cursor: null, selected: null } as const;
     return buildFleetPicture(
       fleetFromView(view),
       { ...options, hosts: new Set() },

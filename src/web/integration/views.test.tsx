@@ -42,8 +42,8 @@ describe('on the first screen’s run', () => {
 
   it('Fleet offers more than one protection group', async () => {
     await click('tab', 'Fleet');
-    await click('button', 'Show a 640 GB volume');
-    expect(pageText()).toContain('All 64 protection groups are healthy.');
+    await click('button', 'Open the 1 TB database');
+    expect(pageText()).toContain('All 100 protection groups are healthy.');
   });
 
   it('a selected node stays folded above the controls of a view', async () => {

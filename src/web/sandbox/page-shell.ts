@@ -24,7 +24,7 @@ export interface PageShell {
   openMenu(subject: EntityRef): void;
   /** Only the app has this, and with it a visible menu on each machine and zone. */
   readonly inspect?: (subject: EntityRef) => void;
-  /** Shows the run in the Fleet view, which lists every storage node. Null if there is no app to open. */
+  /** Extrapolates the run to a larger volume in the Fleet view. Null if there is no app to open. */
   readonly openFleet: (() => void) | null;
   /** An embed keeps the behavior that it was published with, so it shows no account of its run. */
   readonly isEmbedded?: boolean;

@@ -1,4 +1,5 @@
 import { hasTiles } from '../../analysis/cluster-model/tiles/has-tiles.ts';
+import { LARGER_VOLUME_GROUPS } from '../../analysis/history/fleet/fleet-scales.ts';
 import type { AppServices } from '../../app/app.ts';
 import { NEW_BRANCH_NOTICE, performActWithToast } from '../../app/commands/acts.ts';
 import { isSandboxScreen } from '../../app/store/navigation/screen.ts';
@@ -51,7 +52,9 @@ export function createPageServices(
         if (isSimpleView || (course === null && !view))
           commands.find(({ id }) => id === 'simple')?.run();
         else store.getState().closeCourse();
-        if (view) store.getState().setTab(view);
+        if (!view) return;
+        store.getState().setFleetScale(LARGER_VOLUME_GROUPS);
+        store.getState().setTab(view);
       }),
     leadTo: (target) => void started.then(() => app.lessons.yourWrite.leadTo(target)),
     openSize: (size) => void started.then(() => app.sizes.open(size)),

@@ -39,7 +39,6 @@ function buildFleetFigure(recorded: RecordedStep, viewport: Viewport): FigurePic
     group: focusGroupOf(recorded),
     selected: null,
     cursor: null,
-    form: 'comb',
     camera: { k: 1, x: 0, y: 0 },
     hosts: new Set<string>(),
     theme: viewport.theme,

@@ -1,5 +1,5 @@
 import type { ClusterView, HostView } from '../../../sim/aurora/view/view.ts';
-import { assignHostPairs } from '../../../sim/aurora/volume/host-pairs.ts';
+import { initialHostIndex, type SegmentPlacement } from '../../../sim/aurora/volume/placement.ts';
 import { satisfiesQuorum } from '../../../sim/aurora/volume/quorum.ts';
 import {
   modelReadQuorum,
@@ -30,8 +30,8 @@ import {
 import type { RepairProgress, SegmentRepairState } from './repair-progress.ts';
 
 /**
- * The number of segments per host in an extrapolated fleet. The real figure is not published. This
- * value is chosen so that 64 groups fill the run's 12 hosts.
+ * The maximum number of segments per host in an extrapolated fleet. The real figure is not published,
+ * so this one is our choice.
  */
 export const SEGMENTS_PER_HOST = 32;
 
@@ -48,21 +48,25 @@ export const extrapolationProblem = ({ volume }: ClusterView): string | null =>
     ? null
     : `This scenario has ${spellCount(slotsOfModel(volume.model).length, 'segment')} per protection group instead of six.`;
 
-/** Caches the host placement for each fleet size, because the size rarely changes. */
+/** Shuffling a large fleet takes longer than a frame, and its size rarely changes. */
 const placementCache = new Map<string, Uint16Array>();
 
-function cachedHostPairs(groups: number, perZone: number): Uint16Array {
-  const key = `${groups} ${perZone}`;
-  const cached = placementCache.get(key);
-  if (cached !== undefined) return cached;
-  const pairs = assignHostPairs(groups, perZone);
-  placementCache.set(key, pairs);
-  return pairs;
+/** Returns each segment's index among the hosts of all zones: six entries per group, in slot order. */
+function placeSegments(groups: number, settings: SegmentPlacement): Uint16Array {
+  const key = `${groups} ${settings.hostsPerZone} ${settings.placement}`;
+  const hostIndexes =
+    placementCache.get(key) ??
+    Uint16Array.from({ length: groups * SLOTS_PER_GROUP }, (_, index) => {
+      const [group, k] = [Math.floor(index / SLOTS_PER_GROUP), index % SLOTS_PER_GROUP];
+      return (k >> 1) * settings.hostsPerZone + initialHostIndex(settings, group, k);
+    });
+  placementCache.set(key, hostIndexes);
+  return hostIndexes;
 }
 
 /**
- * Extrapolates the run to a volume of `groups` protection groups, using the control plane's
- * placement rule and the run's quorum.
+ * Extrapolates the run to a volume of `groups` protection groups, using the run's placement and
+ * quorum.
  *
  * A host or zone that is unavailable in the run is also unavailable in the result, matched by name.
  * Its segments are shown as repaired in the same proportion as in the run, starting with the
@@ -70,25 +74,24 @@ function cachedHostPairs(groups: number, perZone: number): Uint16Array {
  */
 export function extrapolateFleet(
   view: ClusterView,
+  settings: SegmentPlacement,
   groups: number,
   repairs: RepairProgress = { hosts: {}, zones: {} },
 ): StorageFleet {
-  const liveHostsPerZone = view.hosts.length / AZS.length;
-  const perZone = hostsPerZoneAtScale(groups, liveHostsPerZone);
-  const pairs = cachedHostPairs(groups, perZone);
-  const loads = new Uint16Array(perZone);
-  for (const host of pairs) loads[host] = (loads[host] ?? 0) + 1;
+  const perZone = hostsPerZoneAtScale(groups, settings.hostsPerZone);
+  const placed = placeSegments(groups, { ...settings, hostsPerZone: perZone });
+  const loads = new Uint16Array(AZS.length * perZone);
+  for (const host of placed) loads[host] = (loads[host] ?? 0) + 1;
   const hosts = extrapolateHosts(view, perZone, loads);
   const states = Uint8Array.from(hosts, ({ status }) => slotStatusCode(status));
   const quorums = buildQuorumTables(view);
   const arrays = allocateFleetArrays(groups);
   const isExcluded = (k: number): boolean => ((quorums.includedMask >> k) & 1) === 0;
-  for (let index = 0; index < arrays.hostIndexes.length; index++) {
-    const k = index % SLOTS_PER_GROUP;
-    const host = (k >> 1) * perZone + (pairs[((index - k) / SLOTS_PER_GROUP) * 2 + (k & 1)] ?? 0);
-    arrays.hostIndexes[index] = host;
-    arrays.statusCodes[index] = isExcluded(k) ? EXCLUDED_STATUS_CODE : (states[host] ?? 0);
-  }
+  arrays.hostIndexes.set(placed);
+  placed.forEach((host, index) => {
+    const isCounted = !isExcluded(index % SLOTS_PER_GROUP);
+    arrays.statusCodes[index] = isCounted ? (states[host] ?? 0) : EXCLUDED_STATUS_CODE;
+  });
   applyRepairProgress(arrays, hosts, repairs);
   for (let group = 0; group < groups; group++) {
     const mask = reachableSlotMask(arrays.statusCodes, group);
@@ -115,36 +118,34 @@ function applyRepairProgress(
   repairs: RepairProgress,
 ): void {
   const statesByHost = hosts.map(({ id, az }) => repairs.zones[az] ?? repairs.hosts[id] ?? []);
+  const reachableByZone = AZS.map((az) =>
+    hosts.flatMap((host, i) => (host.az === az && !host.downReason ? i : [])),
+  );
   for (let index = 0; index < hostIndexes.length; index++) {
     const [group, hostIndex] = [Math.floor(index / SLOTS_PER_GROUP), hostIndexes[index] ?? 0];
     const hostStates = statesByHost[hostIndex] ?? [];
     const repairState = hostStates[Math.floor((group * hostStates.length) / groupCount)];
     const state = repairState && STATUS_CODE_AFTER_REPAIR[repairState];
     if (state === undefined || statusCodes[index] === EXCLUDED_STATUS_CODE) continue;
+    const reachable = reachableByZone[(index % SLOTS_PER_GROUP) >> 1] ?? [];
     const to =
       repairState === 'catching up'
         ? hostIndex
-        : pickReplacementHost(hosts, hostIndex, hostIndexes[index ^ 1], group);
+        : pickReplacementHost(reachable, hostIndexes[index ^ 1], group);
     if (to === undefined) continue;
     hostIndexes[index] = to;
     statusCodes[index] = state;
   }
 }
 
-/**
- * Returns the index of a reachable host in the same zone that holds no other segment of the group,
- * if there is one.
- */
+/** Returns one of a zone's reachable hosts, other than the one with the group's second segment there. */
 function pickReplacementHost(
-  hosts: readonly ExtrapolatedHost[],
-  hostIndex: number,
+  reachable: readonly number[],
   taken: number | undefined,
   group: number,
 ) {
-  const free = hosts.flatMap(({ az, downReason }, i) =>
-    az === hosts[hostIndex]?.az && downReason === null && i !== taken ? i : [],
-  );
-  return free[group % free.length];
+  const candidates = [group, group + 1].map((at) => reachable[at % reachable.length]);
+  return candidates.find((host) => host !== taken);
 }
 
 const { healthy: HEALTHY, isolated: ISOLATED, down: DOWN } = SLOT_STATUSES;
@@ -172,7 +173,7 @@ function extrapolateHosts(
 ): readonly ExtrapolatedHost[] {
   const liveHosts = new Map(view.hosts.map((host) => [host.id, host]));
   const downZones = downZoneIds(view);
-  return AZS.flatMap((az) =>
+  return AZS.flatMap((az, zone) =>
     Array.from({ length: perZone }, (_, i): ExtrapolatedHost => {
       const id = `${az}${i + 1}`;
       const host = liveHosts.get(id);
@@ -180,7 +181,7 @@ function extrapolateHosts(
       return {
         id,
         az,
-        segments: loads[i] ?? 0,
+        segments: loads[zone * perZone + i] ?? 0,
         isRestarting,
         ...extrapolateHostStatus(host, downZones.includes(az)),
       };

@@ -8,13 +8,19 @@ export interface VolumeSizePreset {
   readonly source: string;
 }
 
-const publishedLimit = (size: string): readonly VolumeSizePreset[] =>
-  VOLUME_SIZE_LIMITS.filter((limit) => limit.size === size);
+const EXAMPLE = 'an example size, not a published limit';
 
-/** The selectable sizes, from a small example volume up to Aurora's published limits. */
+/** The sizes that the Fleet view offers, from ten times the simulated terabyte to Aurora's limits. */
 export const VOLUME_SIZE_PRESETS: readonly VolumeSizePreset[] = [
-  { groups: 64, size: '640 GB', source: 'an example size, not a published limit' },
-  { groups: 1_024, size: '10 TB', source: 'an example size, not a published limit' },
-  ...publishedLimit('64 TB'),
-  ...publishedLimit('128 TiB'),
+  { groups: 1_024, size: '10 TB', source: EXAMPLE },
+  ...VOLUME_SIZE_LIMITS,
 ];
+
+/** Released links can still name this size. */
+const RETIRED_SIZE: VolumeSizePreset = { groups: 64, size: '640 GB', source: EXAMPLE };
+
+/** The size, 128 TiB, at which the sandbox opens the Fleet view. */
+export const LARGER_VOLUME_GROUPS = 13_108;
+
+export const findVolumeSize = (groups: unknown): VolumeSizePreset | undefined =>
+  [RETIRED_SIZE, ...VOLUME_SIZE_PRESETS].find((each) => each.groups === groups);

@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { IDLE_CONFIG } from '../../../scenario/demonstrations/base-config.ts';
+import { createWorld } from '../../../scenario/open.ts';
 import { DEFAULT_RUN } from '../../../scenario/presets.ts';
+import { createTerabyteRun } from '../../../scenario/terabyte-run.ts';
 import { createAuroraModel } from '../../../sim/aurora/aurora.ts';
 import type { Act, Intervention } from '../../../sim/aurora/intervention.ts';
 import { buildClusterView } from '../../../sim/aurora/view/cluster-view.ts';
@@ -102,7 +104,11 @@ describe('an extrapolated fleet', () => {
   it.each(VOLUME_SIZE_PRESETS.map(({ groups }) => groups))(
     'places each of %i groups on six distinct hosts, two in each zone',
     (groups) => {
-      const fleet = extrapolateFleet(healthyView, groups);
+      const fleet = extrapolateFleet(
+        healthyView,
+        { hostsPerZone: 4, placement: 'scattered' },
+        groups,
+      );
       expect(fleet.groupCount).toBe(groups);
       const wrong: number[] = [];
       for (let group = 0; group < groups; group++) {
@@ -118,7 +124,7 @@ describe('an extrapolated fleet', () => {
   it.each(VOLUME_SIZE_PRESETS.map(({ groups }) => groups))(
     'computes the same host loss impact on %i groups as a brute-force count',
     (groups) => {
-      const fleet = extrapolateFleet(healthyView, groups);
+      const fleet = extrapolateFleet(healthyView, IDLE_CONFIG, groups);
       const losses: readonly ((host: FleetHost) => boolean)[] = [
         () => false,
         ({ id }) => id === 'A1',
@@ -139,10 +145,10 @@ describe('an extrapolated fleet', () => {
       { op: 'crash', target: 'A1' },
     ]);
     const expected = computeHostLossImpact(
-      extrapolateFleet(healthyView, 1_024),
+      extrapolateFleet(healthyView, IDLE_CONFIG, 1_024),
       ({ id, az }) => az === 'C' || id === 'A1',
     );
-    const fleet = extrapolateFleet(view, 1_024);
+    const fleet = extrapolateFleet(view, IDLE_CONFIG, 1_024);
     expect(histogramOf(fleet)).toEqual(expected.histogram);
     expect(expected.histogram).toEqual([0, 0, 0, 32, 992, 0, 0]);
     expect(fleet.writesOk.filter((ok) => ok === 0)).toHaveLength(32);
@@ -152,9 +158,37 @@ describe('an extrapolated fleet', () => {
   it('counts only four segments per group once a zone is excluded from the quorum', () => {
     const view = runWith([{ op: 'extended-loss', az: 'C', on: true }], seconds(2));
     expect(view.groups[0]?.copies).toBe(4);
-    const fleet = extrapolateFleet(view, 64);
+    const fleet = extrapolateFleet(view, IDLE_CONFIG, 64);
     expect(histogramOf(fleet)).toEqual([0, 0, 0, 0, 64, 0, 0]);
     expect(fleet.segmentAt(0, 4)?.status.name).toBe('not counted');
+  });
+});
+
+describe('the terabyte, extrapolated to its own size', () => {
+  const describeFleet = (fleet: StorageFleet) => ({
+    hosts: fleet.hosts.map(({ id, segments, downReason }) => [id, segments, downReason]),
+    hostIndexes: fleet.hostIndexes,
+    healthyCounts: fleet.healthyCounts,
+    writesOk: fleet.writesOk,
+    readsOk: fleet.readsOk,
+  });
+  const crash = (target: string): Act => ({ op: 'crash', target });
+
+  it.each<[string, readonly Act[], number]>([
+    ['no fault', [], 6],
+    ['a dead node', [crash('B6')], 5],
+    ['a dead zone and one more node', [{ op: 'crash-zone', az: 'C' }, crash('B6')], 3],
+  ])('has the hosts and quorums of the simulated volume, with %s', (_, acts, minCopies) => {
+    const interventions = acts.map((act, i) => ({ at: { timeUs: millis(5 + i), n: 0 }, act }));
+    const run = { ...createTerabyteRun(), interventions };
+    const world = createWorld(run);
+    while (world.nextUs()! <= millis(50)) world.step();
+    const view = buildClusterView(world);
+    const { config } = run.scenario;
+    const repairs = computeRepairProgress(view, interventions, config);
+    const calculated = extrapolateFleet(view, config, config.groups, repairs);
+    expect(describeFleet(calculated)).toEqual(describeFleet(fleetFromView(view)));
+    expect(Math.min(...calculated.healthyCounts)).toBe(minCopies);
   });
 });
 
@@ -176,8 +210,9 @@ describe('repair in an extrapolated fleet', () => {
         live: fleetFromView(view),
         large: extrapolateFleet(
           view,
+          config,
           1_024,
-          computeRepairProgress(view, interventions, { hostsPerZone: 4 }),
+          computeRepairProgress(view, interventions, config),
         ),
       };
     }

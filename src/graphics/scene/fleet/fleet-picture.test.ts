@@ -46,7 +46,6 @@ const DEFAULT_SIZE = { widthPx: 700, heightPx: 420 };
 
 const displayOptions = (overrides: Partial<FleetDisplayOptions> = {}): FleetDisplayOptions => ({
   theme: 'dark',
-  form: 'comb',
   camera: { k: 1, x: 0, y: 0 },
   cursor: null,
   hosts: new Set(),
@@ -129,7 +128,11 @@ describe('the hex grid', () => {
   it.each(VOLUME_SIZE_PRESETS.map(({ groups }) => groups))(
     'has no overlapping labels with %i groups',
     (groups) => {
-      const fleet = extrapolateFleet(viewAfter([{ op: 'crash', target: 'A1' }]), groups);
+      const fleet = extrapolateFleet(
+        viewAfter([{ op: 'crash', target: 'A1' }]),
+        IDLE_CONFIG,
+        groups,
+      );
       const max = maxFleetZoom(groups, DEFAULT_SIZE);
       for (const fraction of [0, 0.2, 0.4, 0.6, 0.8, 1]) {
         const camera = cameraOn(fleet, groups - 2, 1 + (max - 1) * fraction);
@@ -290,13 +293,13 @@ describe('the number of display items', () => {
         { op: 'crash-zone', az: 'C' },
         { op: 'crash', target: 'A1' },
       ];
-      const fleet = extrapolateFleet(viewAfter(acts), groups);
+      const fleet = extrapolateFleet(viewAfter(acts), IDLE_CONFIG, groups);
       const max = maxFleetZoom(groups, DEFAULT_SIZE);
       for (const fraction of [0, 0.05, 0.1, 0.2, 0.4, 0.7, 1]) {
         const camera = cameraOn(fleet, Math.floor(groups / 2), 1 + (max - 1) * fraction);
         expect(drawItems(fleet, { camera, hosts: new Set(['A1']) }).length).toBeLessThan(2_400);
       }
-      expect(drawItems(fleet).length).toBeLessThan(groups > 1_000 ? 300 : 400);
+      expect(drawItems(fleet).length).toBeLessThan(groups > 20_000 ? 400 : 300);
     },
   );
 });
@@ -308,6 +311,7 @@ describe('a fleet drawn as a texture', () => {
         { op: 'crash-zone', az: 'C' },
         { op: 'crash', target: 'A1' },
       ]),
+      IDLE_CONFIG,
       6_400,
     );
     const items = drawItems(fleet);
@@ -323,22 +327,5 @@ describe('a fleet drawn as a texture', () => {
     expect(matchingIds(items, /^blocked/)).toHaveLength(blocked.length);
     expect(items.find(({ id }) => id === 'worst.count')).toMatchObject({ text: '3 up' });
     expect(items.find(({ id }) => id === 'worst.counted')).toMatchObject({ text: 'worst PG' });
-  });
-});
-
-describe('the placement matrix', () => {
-  it('has six cells per group, each in the row of its host', () => {
-    const fleet = extrapolateFleet(viewAfter(), 64);
-    const items = drawItems(fleet, { form: 'matrix' });
-    expect(matchingIds(items, /^copy/)).toHaveLength(64 * 6);
-    const picture = buildFleetPicture(
-      fleet,
-      displayOptions({ form: 'matrix' }),
-      DEFAULT_SIZE,
-      estimateTextWidth,
-    );
-    const box = items.find(({ id }) => id === 'copy 3 c');
-    if (box?.kind !== 'rect') throw new Error('no such place');
-    expect(picture.hitTest?.(box.x + box.w / 2, box.y + box.h / 2)?.id).toBe('3/2');
   });
 });

@@ -4,7 +4,7 @@
  *
  * `layout.ts` fits a hex grid to the viewport and picks a level of detail from the cell radius.
  * `hexagons.ts` draws large cells individually, and `texture.ts` thousands of tiny ones with few
- * items. `matrix.ts` draws the node-by-group view, and `fleet-text.ts` provides the descriptions.
+ * items. `fleet-text.ts` provides the descriptions.
  */
 import type { StorageFleet } from '../../../analysis/history/fleet/fleet.ts';
 import type { MeasureText } from '../drawing/display-list.ts';
@@ -23,7 +23,6 @@ import {
   type FleetLayout,
   layoutFleet,
 } from './layout.ts';
-import { drawPlacementMatrix, matrixCursorAt } from './matrix.ts';
 import { drawFleetTexture } from './texture.ts';
 
 export interface FleetPicture extends Picture {
@@ -31,10 +30,7 @@ export interface FleetPicture extends Picture {
   readonly description: string;
 }
 
-/**
- * Builds the picture of the storage fleet, either as a hex grid with as much detail as fits or as a
- * matrix of nodes and groups.
- */
+/** Builds the picture of the storage fleet, as a hex grid with as much detail as fits. */
 export function buildFleetPicture(
   fleet: StorageFleet,
   options: FleetDisplayOptions,
@@ -47,18 +43,14 @@ export function buildFleetPicture(
     front,
     scene,
   } = createSceneLayers({ ...size, theme: options.theme, measure });
-  const asMatrix = options.form === 'matrix';
-  if (asMatrix) drawPlacementMatrix(pen, layout);
-  else {
-    const cells = visibleCells(layout.grid, size.widthPx, size.heightPx);
-    if (layout.isTexture) drawFleetTexture(pen, layout, cells);
-    else drawGroupHexagons(pen, layout, cells);
-    pen.withOwner('worst', 1, () => drawWorstGroup(pen, layout));
-    drawFleetHighlights(front, layout, cells);
-  }
+  const cells = visibleCells(layout.grid, size.widthPx, size.heightPx);
+  if (layout.isTexture) drawFleetTexture(pen, layout, cells);
+  else drawGroupHexagons(pen, layout, cells);
+  pen.withOwner('worst', 1, () => drawWorstGroup(pen, layout));
+  drawFleetHighlights(front, layout, cells);
   if (fleet.extrapolated) drawExtrapolatedBadge(front, size);
   const hitTest = (px: number, py: number): HitTarget | null => {
-    const cursor = asMatrix ? matrixCursorAt(layout, px, py) : gridCursorAt(layout, px, py);
+    const cursor = gridCursorAt(layout, px, py);
     if (!cursor) return null;
     const [id, name] = [`${cursor.group}/${cursor.slotIndex ?? ''}`, describeCursor(fleet, cursor)];
     return { id, name, entity: entityAtCursor(fleet, cursor), ...rect(px, py, 1, 1) };

@@ -65,7 +65,10 @@ export function describeSegmentState(
   const place = fleet.groupView(group)?.places.find((each) => each.slot === slot);
   const replacement = place?.replacement;
   if (!replacement) return status.label;
-  const progress = replacement.hydrated ? 'fully copied' : `${replacement.percent}% copied`;
+  const source = fleet.groupView(group)?.segments.find(({ id }) => id === replacement.source);
+  const progress = replacement.hydrated
+    ? 'fully copied'
+    : `${replacement.percent}% copied${source ? ` from ${source.host}` : ''}`;
   if (replacement.host === host.id) return `${progress}, replacing segment ${place?.member}`;
   return `${status.label}; its replacement on ${replacement.host} is ${progress}`;
 }

@@ -34,8 +34,11 @@ const APPEARANCES: Partial<Record<SlotStatus['name'], SegmentAppearance>> = {
   'not counted': 'empty',
 };
 
+/** In a smaller hexagon, a group's number fits only without “PG”. */
+const MIN_PREFIXED_RADIUS_PX = 50;
+
 /** The working segments of a degraded group are dark, so that they are easy to count. */
-export const appearanceOf = (
+const appearanceOf = (
   fleet: StorageFleet,
   group: number,
   { name }: SlotStatus,
@@ -75,7 +78,13 @@ function drawGroup(pen: Pen, fleet: StorageFleet, cell: HexCell, pages: GroupPag
   drawGroupHexagon(pen, cell, sectorsOf(fleet, group), writesOk);
   if (pages) drawGroupPages(pen, cell, pageUses(pages), [`PG ${group}`, count], fill);
   else if (r >= 20 || isDegraded(fleet, group))
-    drawHexagonLabel(pen, cell, count, `PG ${group}`, fill);
+    drawHexagonLabel(
+      pen,
+      cell,
+      count,
+      r < MIN_PREFIXED_RADIUS_PX ? `${group}` : `PG ${group}`,
+      fill,
+    );
 }
 
 /** Draws each group as its own hexagon and, if their pages are drawn, a key to the pages' owners. */

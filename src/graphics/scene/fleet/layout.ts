@@ -16,8 +16,6 @@ export interface FleetCursor {
 
 export interface FleetDisplayOptions {
   readonly theme: Theme;
-  /** `comb` is a grid of hexagons. `matrix` has a row per storage node and a column per group. */
-  readonly form: 'comb' | 'matrix';
   readonly camera: { readonly k: number; readonly x: number; readonly y: number };
   readonly cursor: FleetCursor | null;
   /** Storage nodes whose segments are outlined. */

@@ -1,9 +1,13 @@
+import { sort, union } from 'd3-array';
 import { Search } from 'lucide-react';
 import { type FormEvent, useState } from 'react';
 import { extrapolationProblem } from '../../../../analysis/history/fleet/extrapolate-fleet.ts';
-import { VOLUME_SIZE_PRESETS } from '../../../../analysis/history/fleet/fleet-scales.ts';
+import {
+  findVolumeSize,
+  VOLUME_SIZE_PRESETS,
+} from '../../../../analysis/history/fleet/fleet-scales.ts';
 import type { FleetScale } from '../../../../app/store/app-store.ts';
-import { formatCount, formatNumber } from '../../../../text/format.ts';
+import { formatNumber } from '../../../../text/format.ts';
 import { useAppState, useClusterView } from '../../../kit/hooks/page.ts';
 import styles from './fleet.module.css';
 
@@ -17,12 +21,20 @@ export interface FleetControlProps {
   onSearch(text: string): boolean;
 }
 
+const formatVolumeSize = (groups: number): string =>
+  groups % 100 === 0 ? `${groups / 100} TB` : `${formatNumber(groups * 10)} GB`;
+
 export function VolumeSizeSelect({
   scale,
   onScaleChange,
 }: Pick<FleetControlProps, 'scale' | 'onScaleChange'>) {
   const view = useClusterView();
   const disabledReason = view && extrapolationProblem(view);
+  // A link can name a size that is no longer offered.
+  const sizes = sort(
+    union(VOLUME_SIZE_PRESETS, [findVolumeSize(scale) ?? []].flat()),
+    ({ groups }) => groups,
+  );
   return (
     <select
       aria-label="Volume size"
@@ -31,12 +43,12 @@ export function VolumeSizeSelect({
       onChange={({ target: { value } }) => onScaleChange(value === 'live' ? 'live' : Number(value))}
     >
       <optgroup label="This run">
-        <option value="live">{formatCount(view?.groups.length ?? 0, 'PG')}</option>
+        <option value="live">{formatVolumeSize(view?.groups.length ?? 0)}</option>
       </optgroup>
       <optgroup label="Extrapolated from this run">
-        {VOLUME_SIZE_PRESETS.map(({ groups }) => (
+        {sizes.map(({ groups, size }) => (
           <option key={groups} value={groups} disabled={disabledReason !== null}>
-            {`${formatNumber(groups)} PGs`}
+            {size}
           </option>
         ))}
       </optgroup>

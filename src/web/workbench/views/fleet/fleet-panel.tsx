@@ -1,17 +1,14 @@
-import {
-  extrapolationProblem,
-  SEGMENTS_PER_HOST,
-} from '../../../../analysis/history/fleet/extrapolate-fleet.ts';
+import { hasTiles } from '../../../../analysis/cluster-model/tiles/has-tiles.ts';
+import { SEGMENTS_PER_HOST } from '../../../../analysis/history/fleet/extrapolate-fleet.ts';
 import type { StorageFleet } from '../../../../analysis/history/fleet/fleet.ts';
-import { VOLUME_SIZE_PRESETS } from '../../../../analysis/history/fleet/fleet-scales.ts';
+import { findVolumeSize } from '../../../../analysis/history/fleet/fleet-scales.ts';
+import { databaseSizeOf } from '../../../../app/run/database-size.ts';
 import type { FleetPicture } from '../../../../graphics/scene/fleet/fleet-picture.ts';
-import { MAX_MATRIX_GROUPS } from '../../../../graphics/scene/fleet/matrix.ts';
 import { killOrRestartZoneAction } from '../../../../scenario/acts/power.ts';
 import {
   VOLUME_SIZE_LIMITS,
   volumeLimitsText,
 } from '../../../../sim/aurora/settings/volume-limits.ts';
-import { AZS } from '../../../../sim/aurora/volume/topology.ts';
 import { formatCount, formatNumber } from '../../../../text/format.ts';
 import { Button } from '../../../kit/button.tsx';
 import { usePage } from '../../../kit/hooks/page.ts';
@@ -32,7 +29,6 @@ import { ZoomButtons } from '../frame/zoom-buttons.tsx';
 import { type FleetControlProps, FleetSearchBox, VolumeSizeSelect } from './fleet-fields.tsx';
 import { LossTargetPicker } from './loss-target-picker.tsx';
 import { countGroupsBySegmentsUp } from './loss-targets.ts';
-import { RepairProgressList } from './repairs.tsx';
 import type { LossSelection } from './use-loss-selection.ts';
 
 interface FleetPanelProps extends FleetControlProps {
@@ -42,15 +38,15 @@ interface FleetPanelProps extends FleetControlProps {
 
 /**
  * The side panel of the fleet view. It shows how many protection groups have each number of
- * available segments, a search box, controls that preview node losses, and repair progress. It also
- * sets the caption.
+ * available segments, a search box, and controls that preview node losses. It also sets
+ * the caption.
  */
 export function FleetPanel({
   picture: { description, layout },
   lossSelection,
   ...controls
 }: FleetPanelProps) {
-  const { player } = usePage();
+  const { player, sizes } = usePage();
   const suggestedAction = useSuggestedAction();
   const intervene = useApplyAct();
   const { fleet } = layout;
@@ -60,26 +56,38 @@ export function FleetPanel({
     label: on ? 'Restart AZ C' : 'Kill AZ C',
     run: () => intervene(act),
   };
-  // One group does not show how a volume is spread over the nodes.
-  const [larger] = fleet.groupCount === 1 && !extrapolationProblem(view) ? VOLUME_SIZE_PRESETS : [];
-  const scaleAction = larger && {
-    label: `Show a ${larger.size} volume`,
-    run: () => controls.onScaleChange(larger.groups),
+  const { config } = player.run().scenario;
+  const terabyte = {
+    label: 'Open the 1 TB database',
+    run: () => {
+      controls.onScaleChange('live');
+      void sizes.open('1 TB');
+    },
   };
-  const scale = fleet.extrapolated
-    ? VOLUME_SIZE_PRESETS.find(({ groups }) => groups === fleet.groupCount)
-    : undefined;
+  // One group does not show how a volume is spread over the nodes.
+  const needsTerabyte = fleet.groupCount === 1;
+  const scale = fleet.extrapolated ? findVolumeSize(fleet.groupCount) : undefined;
   return (
     <>
-      <PublishCaption text={description} action={scaleAction ?? suggestedAction ?? zoneAction} />
+      <PublishCaption
+        text={description}
+        action={needsTerabyte ? terabyte : (suggestedAction ?? zoneAction)}
+      />
       <ViewPanel>
-        <PanelTitle subtitle={scale?.size ?? `${formatNumber(fleet.groupCount * 10)} GB`}>
+        <PanelTitle
+          subtitle={`${formatCount(fleet.groupCount, 'PG')} on ${formatCount(fleet.hosts.length, 'node')}`}
+        >
           <VolumeSizeSelect {...controls} />
         </PanelTitle>
         {scale ? <PanelNote>Extrapolated from this run, not simulated in full.</PanelNote> : null}
         <KeyFigures facts={availabilityFacts(fleet)} />
         <FleetSearchBox {...controls} />
-        <VolumeButtons isMatrix={layout.options.form === 'matrix'} groupCount={fleet.groupCount} />
+        <ButtonGroup name="Volume">
+          {scale ? null : <GrowButton />}
+          {needsTerabyte || databaseSizeOf(player.run()) === '1 TB' ? null : (
+            <Button onClick={terabyte.run}>{terabyte.label}</Button>
+          )}
+        </ButtonGroup>
         <CollapsibleSection name="What if">
           <LossTargetPicker
             {...{
@@ -88,7 +96,8 @@ export function FleetPanel({
               onHover: lossSelection.hover,
               onSelect: lossSelection.toggle,
             }}
-            nodesPerZone={view.hosts.length / AZS.length}
+            // The tiles already show what each node holds.
+            nodesPerZone={hasTiles(config) ? 0 : config.hostsPerZone}
           />
         </CollapsibleSection>
         <CollapsibleSection name="More">
@@ -101,7 +110,6 @@ export function FleetPanel({
           </PanelNote>
           <PanelNote>{`The published size limit is ${VOLUME_SIZE_LIMITS.at(-1)?.size}. ${volumeLimitsText()}`}</PanelNote>
         </CollapsibleSection>
-        <RepairProgressList view={view} />
       </ViewPanel>
     </>
   );
@@ -126,33 +134,13 @@ const availabilityFacts = (fleet: StorageFleet): readonly InspectorFact[] => [
   },
 ];
 
-function VolumeButtons({
-  isMatrix,
-  groupCount,
-}: {
-  readonly isMatrix: boolean;
-  readonly groupCount: number;
-}) {
-  const { player, store } = usePage();
+function GrowButton() {
+  const { player } = usePage();
   const perform = useRunMenuAction();
-  const { setFleet, toast } = store.getState();
   const grow = findMenuAction(player.view(), 'grow', 'control');
-  const tooMany = groupCount > MAX_MATRIX_GROUPS;
-  const toggleMatrix = (): void => {
-    const reason = `The placement matrix shows at most ${MAX_MATRIX_GROUPS} protection groups; this volume has ${formatNumber(groupCount)}.`;
-    if (tooMany) toast(reason, { tone: 'problem' });
-    else setFleet({ form: isMatrix ? 'comb' : 'matrix' });
-  };
-  return (
-    <ButtonGroup name="Volume">
-      <Button aria-pressed={isMatrix} aria-disabled={tooMany} onClick={toggleMatrix}>
-        Placement matrix
-      </Button>
-      {grow ? (
-        <Button aria-disabled={grow.disabledReason !== undefined} onClick={() => perform(grow)}>
-          Grow by 10 GB
-        </Button>
-      ) : null}
-    </ButtonGroup>
-  );
+  return grow ? (
+    <Button aria-disabled={grow.disabledReason !== undefined} onClick={() => perform(grow)}>
+      Grow by 10 GB
+    </Button>
+  ) : null;
 }

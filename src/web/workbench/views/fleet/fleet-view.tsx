@@ -8,7 +8,7 @@
 import { type KeyboardEvent, type RefObject, useRef, useState } from 'react';
 import { extrapolationProblem } from '../../../../analysis/history/fleet/extrapolate-fleet.ts';
 import type { StorageFleet } from '../../../../analysis/history/fleet/fleet.ts';
-import type { EntityRef, FleetLayoutMode, FleetScale } from '../../../../app/store/app-store.ts';
+import type { EntityRef, FleetScale } from '../../../../app/store/app-store.ts';
 import type { Camera } from '../../../../graphics/render/camera.ts';
 import {
   buildFleetPicture,
@@ -24,7 +24,6 @@ import {
   fleetHexGrid,
   maxFleetZoom,
 } from '../../../../graphics/scene/fleet/layout.ts';
-import { MAX_MATRIX_GROUPS } from '../../../../graphics/scene/fleet/matrix.ts';
 import { formatPageCounts } from '../../../../graphics/scene/fleet/page-owner-text.ts';
 import { parseSegmentId, type SegmentId } from '../../../../sim/aurora/volume/topology.ts';
 import { useAppState, usePage, useRunSummary } from '../../../kit/hooks/page.ts';
@@ -40,20 +39,16 @@ import { useLossSelection } from './use-loss-selection.ts';
 
 const KEYBOARD_HINT = 'Arrow keys move between protection groups, or between segments with Shift';
 
-/**
- * Draws the volume as a hex grid of protection groups or as a matrix of nodes and groups, and
- * previews the effect of losing nodes.
- */
+/** Draws the volume as a hex grid of protection groups, and previews the effect of losing nodes. */
 function FleetView() {
   const { store } = usePage();
-  const options = useAppState((state) => state.fleet);
+  const chosenScale = useAppState((state) => state.fleetScale);
   const isLiveOnly = useRunSummary(
     ({ view }) => view !== null && extrapolationProblem(view) !== null,
   );
-  const scale = isLiveOnly ? 'live' : options.scale;
+  const scale = isLiveOnly ? 'live' : chosenScale;
   const liveSize = useRunSummary(({ view }) => view?.groups.length ?? 0);
   const size = scale === 'live' ? liveSize : scale;
-  const form = size > MAX_MATRIX_GROUPS ? 'comb' : options.form;
   const [cursor, setCursor] = useState<FleetCursor | null>(null);
   const [hovered, setHovered] = useState<FleetCursor | null>(null);
   const camera = useRef<Camera | null>(null);
@@ -71,7 +66,7 @@ function FleetView() {
   );
 
   const onScaleChange = (next: FleetScale): void => {
-    store.getState().setFleet({ scale: next });
+    store.getState().setFleetScale(next);
     setCursor(null);
     lossSelection.select(null);
   };
@@ -82,11 +77,11 @@ function FleetView() {
     lossSelection.select(group === null ? hostLossTarget(found.host) : null);
     if (group === null) return true;
     setCursor({ group, slotIndex: null });
-    if (lastPicture.current && form === 'comb')
+    if (lastPicture.current)
       camera.current?.zoomTo(groupZoomBounds(lastPicture.current.layout, group));
     return true;
   };
-  useFleetZoom(camera, lastPicture, form);
+  useFleetZoom(camera, lastPicture);
   const onKey = (event: KeyboardEvent, { layout }: FleetPicture): boolean => {
     const moved = moveFleetCursor(event, layout, cursor);
     if (moved || event.key === 'Escape') {
@@ -100,11 +95,7 @@ function FleetView() {
   };
   return (
     <ViewCanvas<FleetPicture>
-      label={
-        form === 'comb'
-          ? 'Fleet: one hexagon per protection group'
-          : 'Fleet: placement of segments on storage nodes'
-      }
+      label="Fleet: one hexagon per protection group"
       {...{
         hint: scale === 'live' ? `${KEYBOARD_HINT}. Enter selects one.` : `${KEYBOARD_HINT}.`,
         readout,
@@ -113,10 +104,10 @@ function FleetView() {
       }}
       revision={getFleet}
       onHover={(hitTarget) => setHovered(hitTarget ? parseFleetCursor(hitTarget.id) : null)}
-      maxZoom={(viewport) => (form === 'matrix' ? 1 : maxFleetZoom(size, viewport))}
+      maxZoom={(viewport) => maxFleetZoom(size, viewport)}
       draw={(viewport, transform) => {
         const hosts = active?.hosts ?? hostsAtCursor(getFleet(), hovered ?? cursor);
-        const display = { theme: viewport.theme, form, camera: transform, cursor, hosts, selected };
+        const display = { theme: viewport.theme, camera: transform, cursor, hosts, selected };
         lastPicture.current = buildFleetPicture(getFleet(), display, viewport, viewport.measure);
         return lastPicture.current;
       }}
@@ -166,11 +157,10 @@ function hostsAtCursor(fleet: StorageFleet, cursor: FleetCursor | null): Readonl
   return segment ? new Set([segment.host.id]) : NO_HOSTS;
 }
 
-/** Connects the zoom commands to the camera. Only the hex grid can be zoomed. */
+/** Connects the zoom commands to the camera. */
 function useFleetZoom(
   camera: RefObject<Camera | null>,
   lastPicture: RefObject<FleetPicture | null>,
-  form: FleetLayoutMode,
 ): void {
   useRegisterZoomTarget({
     zoomIn: () => camera.current?.zoomIn(),
@@ -178,7 +168,7 @@ function useFleetZoom(
     fit: () => camera.current?.fit(),
     zoomTo: ({ kind, id }) => {
       const group = groupOfEntity(kind, id);
-      if (group === null || !lastPicture.current || form !== 'comb') return false;
+      if (group === null || !lastPicture.current) return false;
       if (isZoomedIn(camera.current)) camera.current?.fit();
       else camera.current?.zoomTo(groupZoomBounds(lastPicture.current.layout, group));
       return true;

@@ -47,11 +47,12 @@ class FleetCache {
   #extrapolate(player: RunPlayer, size: number): StorageFleet {
     const view = player.view();
     const applied = player.run().interventions.filter(({ at }) => at.timeUs <= view.timeUs);
-    const repairs = computeRepairProgress(view, applied, player.run().scenario.config);
-    const key = fleetCacheKey(view, size, repairs);
+    const { config } = player.run().scenario;
+    const repairs = computeRepairProgress(view, applied, config);
+    const key = `${config.placement} ${fleetCacheKey(view, size, repairs)}`;
     if (this.#fleet?.extrapolated && key === this.#key) return this.#fleet;
     this.#key = key;
-    return extrapolateFleet(view, size, repairs);
+    return extrapolateFleet(view, config, size, repairs);
   }
 }
 

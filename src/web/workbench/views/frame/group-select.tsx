@@ -2,7 +2,7 @@ import { useAppState, useClusterValue, usePage } from '../../../kit/hooks/page.t
 import { SettingRow } from './panel.tsx';
 
 /** The maximum number of groups listed. Others can be reached through search or the fleet view. */
-const MAX_LISTED_GROUPS = 64;
+const MAX_LISTED_GROUPS = 128;
 
 /** Selects the protection group that a view shows. Hidden if the volume has only one group. */
 export function ProtectionGroupSelect() {

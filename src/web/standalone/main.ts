@@ -102,7 +102,7 @@ function mountStandalone(saved: ParsedScenarioFile | null): void {
     stage = mountStage(playing, saved);
   });
   const currentLink = (): string =>
-    buildCurrentLink(playing, saved?.page ?? null, stage?.opened.linkUi ?? {});
+    buildCurrentLink(playing, saved?.page ?? null, stage?.linkUi ?? {});
   const console = installConsoleApi(window, {
     player,
     links: { currentLink },

@@ -1,4 +1,5 @@
-import { troubledGroupId } from '../../status/cluster/status-group.ts';
+import { hasTiles } from '../../analysis/cluster-model/tiles/has-tiles.ts';
+import { blockingGroupId, troubledGroupId } from '../../status/cluster/status-group.ts';
 import { lastWrittenGroupId } from '../../status/components/groups.ts';
 import { groupOfOwn, type OwnStatementReader } from '../own-statement/reader.ts';
 import type { RunPlayer } from '../run/run-player.ts';
@@ -25,7 +26,9 @@ export function focusStatusGroup(
   const isTooFast = player.state() === 'playing' && player.rateUs() > MAX_FOLLOW_RATE_US;
   const written = isTooFast ? null : lastWrittenGroupId(view);
   const ofOwn = followsOwnStatement(store.getState()) ? groupOfOwn(view, own.current()) : null;
-  const group = (followedTxn === null ? troubledGroupId(view) : null) ?? ofOwn ?? written;
+  // Among many nodes, a group that merely lacks a copy gets too few writes to be worth watching.
+  const findTrouble = hasTiles(player.run().scenario.config) ? blockingGroupId : troubledGroupId;
+  const group = (followedTxn === null ? findTrouble(view) : null) ?? ofOwn ?? written;
   if (group !== null) autoFocusGroup(group);
   // The previous run may have had more groups than this one.
   else if (focusGroup !== 'all' && focusGroup >= view.groups.length) autoFocusGroup(0);

@@ -7,13 +7,15 @@
  */
 
 import type { AuroraEnvelope, AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
+import { isSegment } from '../../../sim/aurora/cluster/cluster.ts';
 import {
   DROPPED_BY_USER,
   LOST_MESSAGE_TRAVEL_PERMILLE,
 } from '../../../sim/aurora/cluster/network.ts';
 import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
 import { flightKindOf, messageContent } from '../../../sim/aurora/view/message-content.ts';
-import type { InstancePlacement } from '../../../sim/aurora/volume/topology.ts';
+import type { GroupId } from '../../../sim/aurora/volume/record.ts';
+import { type InstancePlacement, parseSegmentId } from '../../../sim/aurora/volume/topology.ts';
 import type { TxnId } from '../../../sim/database/ids.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
@@ -45,6 +47,13 @@ const LONG_TRANSIT_US = 5_000;
 export interface ActivePeriod {
   readonly fromUs: Micros;
   readonly toUs: Micros;
+  /** The groups whose segments were active. Null stands for activity that involves no segment. */
+  readonly groups: Set<GroupId | null>;
+}
+
+function groupOfActors(...actors: readonly ActorId[]): GroupId | null {
+  const segment = actors.find(isSegment);
+  return segment === undefined ? null : parseSegmentId(segment).group;
 }
 
 /**
@@ -56,6 +65,7 @@ export class MessageHistory {
   #events: ActorLocalEvent[] = [];
   readonly #outages = new SpanTracker<'down'>();
   #activePeriods: ActivePeriod[] = [];
+  #periodsOfGroup = { group: -1, count: -1, periods: this.#activePeriods };
   #count = 0;
   /** The longest transit time of any message so far. */
   #maxTransitUs = 0;
@@ -99,6 +109,19 @@ export class MessageHistory {
   /** The sequence number of the last event read, which callers can use to detect changes. */
   get count(): number {
     return this.#count;
+  }
+
+  /** Leaves out the periods in which only other groups were active, which are most of a large volume's. */
+  activePeriodsOf(group: GroupId | 'all'): readonly ActivePeriod[] {
+    if (group === 'all') return this.#activePeriods;
+    const count = this.#count;
+    if (this.#periodsOfGroup.group !== group || this.#periodsOfGroup.count !== count) {
+      const periods = this.#activePeriods.filter(
+        ({ groups }) => groups.has(group) || groups.has(null),
+      );
+      this.#periodsOfGroup = { group, count, periods };
+    }
+    return this.#periodsOfGroup.periods;
   }
 
   /**
@@ -176,7 +199,11 @@ export class MessageHistory {
     this.#messages.push(message);
     this.#maxTransitUs = Math.max(this.#maxTransitUs, atUs - sentUs);
     if (kind !== 'heartbeat')
-      this.#markActive(sentUs, atUs - sentUs > LONG_TRANSIT_US ? sentUs : atUs);
+      this.#markActive(
+        sentUs,
+        atUs - sentUs > LONG_TRANSIT_US ? sentUs : atUs,
+        groupOfActors(from, to),
+      );
     this.#inFlight.set(order, message);
   }
 
@@ -184,13 +211,14 @@ export class MessageHistory {
    * Marks an interval as active. Start times never decrease, so the interval either extends the
    * last period or starts a new one.
    */
-  #markActive(fromUs: Micros, toUs: Micros): void {
+  #markActive(fromUs: Micros, toUs: Micros, group: GroupId | null): void {
     const last = this.#activePeriods.at(-1);
     if (last !== undefined && fromUs <= last.toUs) {
+      last.groups.add(group);
       if (toUs > last.toUs) this.#activePeriods[this.#activePeriods.length - 1] = { ...last, toUs };
       return;
     }
-    this.#activePeriods.push({ fromUs, toUs });
+    this.#activePeriods.push({ fromUs, toUs, groups: new Set([group]) });
     if (this.#activePeriods.length > TRIM_FACTOR * MAX_ACTIVE_PERIODS)
       this.#activePeriods = this.#activePeriods.slice(-MAX_ACTIVE_PERIODS);
   }
@@ -217,7 +245,8 @@ export class MessageHistory {
     const message = this.#inFlight.get(order);
     if (message === undefined) return;
     this.#inFlight.delete(order);
-    if (atUs - sentUs > LONG_TRANSIT_US) this.#markActive(atUs, atUs);
+    if (atUs - sentUs > LONG_TRANSIT_US)
+      this.#markActive(atUs, atUs, groupOfActors(message.from, message.to));
     if (lost !== null) return;
     this.#cones.delete(message);
     message.arrivedN = n;
@@ -233,7 +262,7 @@ export class MessageHistory {
     if (note.type === 'volume-opened') this.#trackOutage(note.instance, { state: 'up' }, atUs);
     const description = describeNoteAsLocalEvent(note);
     if (description === null) return;
-    this.#markActive(atUs, atUs);
+    this.#markActive(atUs, atUs, groupOfActors(actor));
     this.#events.push({ id, n, atUs, actor, lsn: null, page: null, ...description });
   }
 

@@ -104,8 +104,15 @@ export function drawLaneNames(pen: Pen, layout: SpacetimeLayout): void {
   const w = leftPx - 3;
   pen.rect('margin', 'frame', rect(0, 0, w, heightPx), 0, { fill: pen.colors.stage });
   drawZoneBands(pen, layout, 'margin', w);
-  if (lanes.stepPx >= canvasFonts.name.size)
-    for (const lane of lanes.all) drawLaneName(pen, layout, lane);
+  const hasRoom = lanes.stepPx >= canvasFonts.name.size;
+  for (const lane of lanes.all)
+    if (hasRoom || lane.id === lanes.writerId) drawLaneName(pen, layout, lane);
+  // With too many lanes to name, their zones are named instead.
+  for (const { zone, y } of hasRoom ? [] : lanes.bands)
+    pen.text(`zone name ${zone}`, `AZ ${zone}`, layout.narrow ? 8 : 24, y + 14, {
+      face: 'dense',
+      fill: pen.colors.muted,
+    });
 }
 
 function drawLaneName(pen: Pen, layout: SpacetimeLayout, lane: Lane): void {

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { MessageHistory } from '../../../analysis/history/messages/message-history.ts';
 import type { Demonstration } from '../../../scenario/demonstrations/demonstration.ts';
 import { DEMONSTRATIONS } from '../../../scenario/demonstrations/demonstrations.ts';
+import { createTerabyteRun } from '../../../scenario/terabyte-run.ts';
 import { createAuroraModel } from '../../../sim/aurora/aurora.ts';
 import { buildClusterView } from '../../../sim/aurora/view/cluster-view.ts';
 import { Kernel } from '../../../sim/engine/kernel/kernel.ts';
@@ -34,6 +35,24 @@ it('opens the failover scenario on a whole write', () => {
   const { write, xOf, leftPx } = opening!.layout;
   expect(opening!.description).toMatch(/^The fourth ack completed the write quorum/);
   expect(xOf(write!.commit.closedUs)).toBeGreaterThan(leftPx);
+});
+
+it('skips the gossip of a large volume’s other groups, which would leave the diagram empty', () => {
+  const { scenario, seed } = createTerabyteRun();
+  const world = new Kernel(createAuroraModel(scenario.config), seed, []);
+  const history = new MessageHistory(scenario.config);
+  for (let nowUs = 1_000_000; nowUs < 1_200_000; nowUs += 20_000) {
+    while (world.nextUs()! <= nowUs) history.read(world.step()!);
+    const view = buildClusterView(world);
+    const options = spacetimeOptions({ nowUs, group: lastWrittenGroupId(view)! });
+    const { layout } = renderSpacetimeDiagram(
+      view,
+      history,
+      options,
+      testViewport(VIEWPORT_SIZES[0]),
+    );
+    expect(layout.messages.length + layout.events.length).toBeGreaterThan(0);
+  }
 });
 
 it('shows the start of the captioned write in every scenario, or says that a waiting write began earlier', () => {

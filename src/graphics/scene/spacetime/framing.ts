@@ -30,7 +30,7 @@ export function frameTimeAxis(
   const { nowUs: toUs, pxPerMs, collapseIdle, isPlaying } = options;
   const axisAt = (pxPerUs: number): TimeAxis =>
     buildTimeAxis(
-      history.activePeriods,
+      history.activePeriodsOf(options.group),
       { fromUs: historyStartUs(history), toUs },
       pxPerUs,
       collapseIdle,

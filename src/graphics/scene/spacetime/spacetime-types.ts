@@ -18,6 +18,7 @@ export type SpacetimeHistory = Pick<
   | 'commits'
   | 'outages'
   | 'activePeriods'
+  | 'activePeriodsOf'
   | 'inFlightBetween'
   | 'isSlow'
   | 'causalConeOf'

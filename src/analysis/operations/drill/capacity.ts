@@ -5,7 +5,7 @@ import { capacityOfSize } from '../../../sim/aurora/settings/instance-size.ts';
 import type { Az } from '../../../sim/aurora/volume/topology.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
 import { formatCount, formatList } from '../../../text/format.ts';
-import { type ImportedCluster, instanceIdAt, type Topology } from './cluster.ts';
+import { type ImportedCluster, instanceIdAt, nameById, type Topology } from './cluster.ts';
 
 export interface Instance extends InstanceSpec {
   readonly index: number;
@@ -115,14 +115,14 @@ export function compareCandidates(
 }
 
 /** Returns the assumption that the drills make about Serverless v2 instances, if there are any. */
-export function describeServerless({
-  topology,
-  serverless: { ids, maxAcus },
-}: Pick<ImportedCluster, 'topology' | 'serverless'>): readonly string[] {
+export function describeServerless(
+  { topology, serverless: { ids, maxAcus } }: Pick<ImportedCluster, 'topology' | 'serverless'>,
+  nameOf = nameById,
+): readonly string[] {
   const first = listInstances(topology).find(({ id }) => ids.includes(id));
   if (first === undefined) return [];
   const basis = maxAcus === null ? '' : `, based on the maximum of ${maxAcus} ACUs`;
   return [
-    `Serverless v2 does not scale in the drills: they give ${formatList(ids)} the fixed size ${first.size}${basis}. The checks use the capacity range instead.`,
+    `Serverless v2 does not scale in the drills: they give ${formatList(ids.map(nameOf))} the fixed size ${first.size}${basis}. The checks use the capacity range instead.`,
   ];
 }

@@ -89,3 +89,13 @@ export interface ImportedCluster {
 /** Returns the cluster's identifier, as in "shop@eu-west-1" if it needs a region to be unique. */
 export const qualifiedName = ({ cluster, region }: ClusterNames): string | null =>
   cluster !== null && region !== undefined ? `${cluster}@${region}` : cluster;
+
+/** Names an instance in a sentence. Beside its picture, the page keeps the simulator's IDs. */
+export type InstanceNamer = (id: ActorId) => string;
+export const nameById: InstanceNamer = (id) => id;
+
+/** Uses the user's identifiers, where the input has them. */
+export const nameByIdentifier =
+  (identifiers: Readonly<Partial<Record<ActorId, string>>>): InstanceNamer =>
+  (id) =>
+    identifiers[id] ?? id;

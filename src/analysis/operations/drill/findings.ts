@@ -17,7 +17,13 @@ import {
   listInstances,
   readersInPromotionOrder,
 } from './capacity.ts';
-import { type ImportedCluster, instanceIdAt, type Topology } from './cluster.ts';
+import {
+  type ImportedCluster,
+  type InstanceNamer,
+  instanceIdAt,
+  nameById,
+  type Topology,
+} from './cluster.ts';
 import {
   createReaderCommand,
   deleteInstanceCommand,
@@ -40,7 +46,7 @@ export interface FindingFix {
 export interface Finding {
   readonly id: 'single-instance' | 'one-zone' | 'smaller-first-in-line';
   readonly headline: string;
-  /** The cause and its consequence. It calls the instances W, R1, R2 and so on. */
+  /** The cause and its consequence. */
   readonly detail: string;
   /** The instances that the finding is about. */
   readonly instances: readonly ActorId[];
@@ -80,7 +86,11 @@ function addReaderElsewhere(cluster: ImportedCluster, writer: Instance): Finding
   };
 }
 
-function findPlacementProblem(cluster: ImportedCluster, writer: Instance): Finding | null {
+function findPlacementProblem(
+  cluster: ImportedCluster,
+  writer: Instance,
+  nameOf: InstanceNamer,
+): Finding | null {
   const { topology, assumed } = cluster;
   if (assumed.membership || topology.some(({ az }) => az !== writer.az)) return null;
   const instances = topology.map((_, index) => instanceIdAt(index));
@@ -89,8 +99,7 @@ function findPlacementProblem(cluster: ImportedCluster, writer: Instance): Findi
     return {
       id: 'single-instance',
       headline: 'Your cluster has no reader to fail over to.',
-      detail:
-        'If W fails, writes stop for minutes while AWS recreates it. If its Availability Zone fails, they stop until you create an instance elsewhere.',
+      detail: `If ${nameOf(writer.id)} fails, writes stop for minutes while AWS recreates it. If its Availability Zone fails, they stop until you create an instance elsewhere.`,
       instances,
       fix,
     };
@@ -154,6 +163,7 @@ function putLargeReaderFirst(
 function findSmallerFirstInLine(
   cluster: ImportedCluster,
   writer: Instance,
+  nameOf: InstanceNamer,
   lostZone?: Az,
 ): Finding | null {
   const { topology, assumed } = cluster;
@@ -166,9 +176,9 @@ function findSmallerFirstInLine(
   const capacity = [...new Set(candidates.map(({ shortfall }) => shortfall))].join(', or ');
   const scope = lostZone ? ' outside that zone' : '';
   const choice = readers.every(({ tier }) => tier === first.tier)
-    ? `${first.id} is first in line${scope}, and`
-    : `The lowest promotion tier${scope} wins, so ${first.id}`;
-  const tie = `${formatList(instances)} are tied, so ${instances.length === 2 ? 'either' : 'any of them'} may be promoted,`;
+    ? `${nameOf(first.id)} is first in line${scope}, and`
+    : `The lowest promotion tier${scope} wins, so ${nameOf(first.id)}`;
+  const tie = `${formatList(instances.map(nameOf))} are tied, so ${instances.length === 2 ? 'either' : 'any of them'} may be promoted,`;
   return {
     id: 'smaller-first-in-line',
     headline: `${lostZone ? "Losing the writer's zone" : 'A failover'} would promote a smaller instance.`,
@@ -179,13 +189,15 @@ function findSmallerFirstInLine(
 }
 
 /** Returns the findings, the most serious first. */
-export function listFindings(cluster: ImportedCluster): readonly Finding[] {
+export function listFindings(cluster: ImportedCluster, nameOf = nameById): readonly Finding[] {
   const [writer] = listInstances(cluster.topology);
   if (writer === undefined) return [];
   const smaller =
-    findSmallerFirstInLine(cluster, writer) ??
-    (cluster.assumed.zones ? null : findSmallerFirstInLine(cluster, writer, writer.az));
-  return [findPlacementProblem(cluster, writer), smaller].filter((finding) => finding !== null);
+    findSmallerFirstInLine(cluster, writer, nameOf) ??
+    (cluster.assumed.zones ? null : findSmallerFirstInLine(cluster, writer, nameOf, writer.az));
+  return [findPlacementProblem(cluster, writer, nameOf), smaller].filter(
+    (finding) => finding !== null,
+  );
 }
 
 /** Returns the cluster as it would be after a fix. */

@@ -81,7 +81,7 @@ export async function executeDrillCommand(command: DrillCommand): Promise<Result
     if (!inventory.ok) return err(`${name}: ${inventory.problem}`);
     inventories.push(inventory.value);
   }
-  const imported = importClusters(inventories);
+  const imported = importClusters(inventories, 'identifier');
   if (!imported.ok) return imported;
   const cluster = chooseCluster(imported.value, command.cluster);
   if (!cluster.ok) return cluster;

@@ -1,20 +1,22 @@
 /** Builds the output of `redoscope drill`. Its keys are public. */
-import { type ImportedCluster, instanceIdAt } from '../../../analysis/operations/drill/cluster.ts';
+import {
+  type ImportedCluster,
+  instanceIdAt,
+  nameByIdentifier,
+} from '../../../analysis/operations/drill/cluster.ts';
 import { runDrills } from '../../../analysis/operations/drill/drill-runner.ts';
 import { DRILL_TIMING_NOTE, listDrills } from '../../../analysis/operations/drill/drills.ts';
 import { listFindings } from '../../../analysis/operations/drill/findings.ts';
 import type { SkippedDatabase } from '../../../analysis/operations/drill/import/import-clusters.ts';
 import { encodeDrillLink, packAssumedFacts } from '../../../analysis/operations/drill/links.ts';
 import { listUndecided } from '../../../analysis/operations/drill/undecided.ts';
-import type { ActorId } from '../../../sim/engine/effect.ts';
 
 export type DrillReport = ReturnType<typeof createDrillReport>;
 
 export function createDrillReport(cluster: ImportedCluster, skipped: readonly SkippedDatabase[]) {
   const { topology, names } = cluster;
-  const identifierOf = (id: ActorId): string => names.instances[id] ?? id;
-  const withIdentifiers = (text: string): string => text.replace(/\b(W|R\d+)\b/g, identifierOf);
-  const findings = listFindings(cluster);
+  const identifierOf = nameByIdentifier(names.instances);
+  const findings = listFindings(cluster, identifierOf);
   const undecided = listUndecided(cluster);
   const verdictWithoutFindings = undecided.length > 0 ? 'undecided' : 'clear';
   return {
@@ -23,7 +25,7 @@ export function createDrillReport(cluster: ImportedCluster, skipped: readonly Sk
     verdict: findings.length > 0 ? 'weak' : verdictWithoutFindings,
     findings: findings.map(({ id, headline, detail, instances, fix }) => ({
       id,
-      message: `${headline} ${withIdentifiers(detail)}`,
+      message: `${headline} ${detail}`,
       instances: instances.map(identifierOf),
       fixCommand: fix.command,
     })),
@@ -49,7 +51,7 @@ export function createDrillReport(cluster: ImportedCluster, skipped: readonly Sk
       size,
       isSizeAssumed: cluster.assumed.sizes.includes(instanceIdAt(index)),
     })),
-    assumptions: cluster.assumptions.map(withIdentifiers),
+    assumptions: cluster.assumptions,
     missingCommands: cluster.missingCommands,
     skipped,
     timing: DRILL_TIMING_NOTE,

@@ -1,7 +1,7 @@
 /** Works out what the input leaves open about a cluster, and says what the drills assume instead. */
 import { DEFAULT_TIER } from '../../../../sim/aurora/settings/deployment.ts';
 import { formatList } from '../../../../text/format.ts';
-import { INPUT_GAPS, type InputGap, instanceIdAt } from '../cluster.ts';
+import { INPUT_GAPS, type InputGap, type InstanceNamer, instanceIdAt } from '../cluster.ts';
 import type { InstanceEntry } from './entries.ts';
 import type { JoinedCluster } from './join-entries.ts';
 import { hasUnknownClass } from './size-instances.ts';
@@ -95,6 +95,7 @@ export function describeCluster(cluster: JoinedCluster): readonly string[] {
 export function describeStatuses(
   all: readonly InstanceEntry[],
   simulated: readonly InstanceEntry[],
+  nameOf: InstanceNamer,
 ): readonly string[] {
   return all.flatMap((instance) => {
     const { status } = instance;
@@ -107,19 +108,23 @@ export function describeStatuses(
         : `has the status "${status}"`;
     return index < 0
       ? `${subject} ${state}, so the drills leave it out.`
-      : `${instanceIdAt(index)} has the status "${status}". The drills assume that it is available.`;
+      : `${nameOf(instanceIdAt(index))} has the status "${status}". The drills assume that it is available.`;
   });
 }
 
 export function describeRoles(
   cluster: JoinedCluster,
   [writer, ...readers]: readonly InstanceEntry[],
+  nameOf: InstanceNamer,
 ): readonly string[] {
-  const untiered = readers.flatMap(({ tier }, i) => (tier === null ? [instanceIdAt(i + 1)] : []));
+  const untiered = readers.flatMap(({ tier }, i) =>
+    tier === null ? [nameOf(instanceIdAt(i + 1))] : [],
+  );
   const consequence = 'and no finding checks which reader is first in line';
+  const writerName = nameOf(instanceIdAt(0));
   const unknownWriter = hasNoWriter(cluster)
-    ? 'The cluster has no writer, as in a secondary region of a global database. The drills assume that W is the writer'
-    : `The input does not say which instance ${isLosingWriter(cluster) ? 'will be' : 'is'} the writer. The drills assume that it is W`;
+    ? `The cluster has no writer, as in a secondary region of a global database. The drills assume that ${writerName} is the writer`
+    : `The input does not say which instance ${isLosingWriter(cluster) ? 'will be' : 'is'} the writer. The drills assume that it is ${writerName}`;
   const sentences = [
     !writer?.isWriter &&
       (readers.length > 0 || hasNoWriter(cluster)) &&
@@ -130,7 +135,10 @@ export function describeRoles(
   return sentences.filter((text) => text !== false);
 }
 
-export const describePendingClasses = (instances: readonly InstanceEntry[]): readonly string[] =>
+export const describePendingClasses = (
+  instances: readonly InstanceEntry[],
+  nameOf: InstanceNamer,
+): readonly string[] =>
   instances.flatMap((instance, index) => {
     const { instanceClass, pendingClass } = instance;
     if (pendingClass === null) return [];
@@ -138,5 +146,5 @@ export const describePendingClasses = (instances: readonly InstanceEntry[]): rea
       ? 'another class'
       : pendingClass.replace(/^db\./, '');
     const moment = instanceClass === pendingClass ? 'after' : 'before';
-    return `${instanceIdAt(index)} has a pending change to ${name}. The report describes the cluster ${moment} that change.`;
+    return `${nameOf(instanceIdAt(index))} has a pending change to ${name}. The report describes the cluster ${moment} that change.`;
   });

@@ -3,7 +3,7 @@ import { capacityOfSize } from '../../../../sim/aurora/settings/instance-size.ts
 import { MAX_REPLICAS } from '../../../../sim/aurora/volume/topology.ts';
 import { err, ok, type Result } from '../../../../sim/engine/result.ts';
 import { describeServerless } from '../capacity.ts';
-import { type ImportedCluster, instanceIdAt } from '../cluster.ts';
+import { type ImportedCluster, instanceIdAt, nameById, nameByIdentifier } from '../cluster.ts';
 import { DESCRIBE_CLUSTERS, DESCRIBE_INSTANCES, RUN_BOTH_COMMANDS } from '../describe-commands.ts';
 import { listFindings } from '../findings.ts';
 import { readerPrefix } from '../fix-commands.ts';
@@ -116,13 +116,20 @@ function chooseWriter(instances: readonly InstanceEntry[]): InstanceEntry {
   );
 }
 
-function importCluster(cluster: JoinedCluster): ImportedCluster {
+/** How a report's sentences name the instances. */
+type Naming = 'id' | 'identifier';
+
+function importCluster(cluster: JoinedCluster, naming: Naming): ImportedCluster {
   const writer = chooseWriter(cluster.instances);
   const readers = cluster.instances.filter((each) => each !== writer && !isLost(each));
   const instances = [writer, ...readers];
-  const placement = placeInstances(cluster, instances);
-  const sizing = sizeInstances(instances, cluster);
-  const roleAssumptions = describeRoles(cluster, instances);
+  const identifiers = Object.fromEntries(
+    instances.map(({ identifier }, index) => [instanceIdAt(index), identifier]),
+  );
+  const nameOf = naming === 'id' ? nameById : nameByIdentifier(identifiers);
+  const placement = placeInstances(cluster, instances, nameOf);
+  const sizing = sizeInstances(instances, cluster, nameOf);
+  const roleAssumptions = describeRoles(cluster, instances, nameOf);
   const lacksRoles =
     cluster.members !== 'listed' &&
     (writer.isWriter === null || readers.some(({ tier }) => tier === null));
@@ -142,9 +149,7 @@ function importCluster(cluster: JoinedCluster): ImportedCluster {
     serverless,
     names: {
       cluster: cluster.identifier,
-      instances: Object.fromEntries(
-        instances.map(({ identifier }, index) => [instanceIdAt(index), identifier]),
-      ),
+      instances: identifiers,
       zones: placement.names,
       writerClass: writer.instanceClass,
     },
@@ -163,10 +168,10 @@ function importCluster(cluster: JoinedCluster): ImportedCluster {
     assumptions: [
       ...roleAssumptions,
       ...placement.assumptions,
-      ...describeServerless({ topology, serverless }),
+      ...describeServerless({ topology, serverless }, nameOf),
       ...sizing.assumptions,
-      ...describePendingClasses(instances),
-      ...new Set(describeStatuses(cluster.instances, instances)),
+      ...describePendingClasses(instances, nameOf),
+      ...new Set(describeStatuses(cluster.instances, instances, nameOf)),
       ...describeCluster(cluster),
     ],
     missingCommands: [
@@ -177,13 +182,13 @@ function importCluster(cluster: JoinedCluster): ImportedCluster {
 }
 
 /** Imports the cluster as it is now, or as it will be if its pending changes make it worse. */
-function importWorseState(cluster: JoinedCluster): ImportedCluster {
-  const now = importCluster(cluster);
+function importWorseState(cluster: JoinedCluster, naming: Naming): ImportedCluster {
+  const now = importCluster(cluster, naming);
   const instances = cluster.instances.map((each) => ({
     ...each,
     instanceClass: each.pendingClass ?? each.instanceClass,
   }));
-  const later = importCluster({ ...cluster, instances });
+  const later = importCluster({ ...cluster, instances }, naming);
   const added =
     listFindings(later).length - listFindings(now).length ||
     listUndecided(later).length - listUndecided(now).length;
@@ -191,8 +196,12 @@ function importWorseState(cluster: JoinedCluster): ImportedCluster {
 }
 
 /** Adds what a fix command needs to know about the rest of the input. */
-function importAmong(cluster: JoinedCluster, all: readonly JoinedCluster[]): ImportedCluster {
-  const imported = importWorseState(cluster);
+function importAmong(
+  cluster: JoinedCluster,
+  all: readonly JoinedCluster[],
+  naming: Naming,
+): ImportedCluster {
+  const imported = importWorseState(cluster, naming);
   const prefix = readerPrefix(imported.names);
   const taken = all
     .flatMap(({ instances }) => instances)
@@ -214,7 +223,10 @@ function importAmong(cluster: JoinedCluster, all: readonly JoinedCluster[]): Imp
 const MAX_REPORTED_REASONS = 3;
 
 /** Joins what `readAwsOutput` returned for each input. Fails if no cluster can be drilled. */
-export function importClusters(inventories: readonly Inventory[]): Result<ClusterImport> {
+export function importClusters(
+  inventories: readonly Inventory[],
+  naming: Naming = 'id',
+): Result<ClusterImport> {
   const clusters: ImportedCluster[] = [];
   const skipped: SkippedDatabase[] = [];
   const joined = joinEntries(inventories).toSorted((a, b) =>
@@ -222,7 +234,7 @@ export function importClusters(inventories: readonly Inventory[]): Result<Cluste
   );
   for (const cluster of joined) {
     const refusal = findRefusal(cluster);
-    if (refusal === null) clusters.push(importAmong(cluster, joined));
+    if (refusal === null) clusters.push(importAmong(cluster, joined, naming));
     else
       skipped.push({
         identifier: cluster.identifier,

@@ -1,7 +1,7 @@
 /** Maps a region's Availability Zones to the simulator's three. */
 import { AZS, type Az } from '../../../../sim/aurora/volume/topology.ts';
 import { formatList } from '../../../../text/format.ts';
-import { type ClusterNames, instanceIdAt } from '../cluster.ts';
+import { type ClusterNames, type InstanceNamer, instanceIdAt } from '../cluster.ts';
 import type { InstanceEntry } from './entries.ts';
 import type { JoinedCluster } from './join-entries.ts';
 
@@ -32,10 +32,14 @@ function leastUsedZone(candidates: readonly Az[], azs: readonly (Az | undefined)
   return candidates.reduce((best, az) => (countOf(az) < countOf(best) ? az : best));
 }
 
-function describeUnknownZones(instances: readonly InstanceEntry[], isOneZone: boolean): string[] {
+function describeUnknownZones(
+  instances: readonly InstanceEntry[],
+  isOneZone: boolean,
+  nameOf: InstanceNamer,
+): string[] {
   const ids = instances.flatMap(({ zone }, index) => (zone === null ? [instanceIdAt(index)] : []));
   if (ids.length === 0) return [];
-  const subject = `The input has no Availability Zone for ${formatList(ids, 'disjunction')}.`;
+  const subject = `The input has no Availability Zone for ${formatList(ids.map(nameOf), 'disjunction')}.`;
   if (instances.length === 1) return [`${subject} The drills assume zone A.`];
   return isOneZone
     ? [`${subject} The cluster is not Multi-AZ, so the drills put all instances in one zone.`]
@@ -49,6 +53,7 @@ function describeUnknownZones(instances: readonly InstanceEntry[], isOneZone: bo
 export function placeInstances(
   cluster: JoinedCluster,
   instances: readonly InstanceEntry[],
+  nameOf: InstanceNamer,
 ): Placement {
   const used = [...new Set(instances.flatMap(({ zone }) => zone ?? []))];
   const subnetZones = instances.flatMap(({ allowedZones }) => allowedZones);
@@ -80,7 +85,7 @@ export function placeInstances(
     azs: placed,
     names,
     assumptions: [
-      ...describeUnknownZones(instances, isOneZone),
+      ...describeUnknownZones(instances, isOneZone, nameOf),
       ...(used.length > AZS.length ? [merged] : []),
     ],
   };

@@ -6,7 +6,7 @@ import {
 import type { ActorId } from '../../../../sim/engine/effect.ts';
 import { formatList } from '../../../../text/format.ts';
 import { GIB_PER_ACU } from '../capacity.ts';
-import { instanceIdAt, type ServerlessInstances } from '../cluster.ts';
+import { type InstanceNamer, instanceIdAt, type ServerlessInstances } from '../cluster.ts';
 import type { InstanceEntry } from './entries.ts';
 import type { JoinedCluster } from './join-entries.ts';
 
@@ -43,6 +43,7 @@ const sizeForAcus = (acus: number): string =>
 export function sizeInstances(
   instances: readonly InstanceEntry[],
   { minAcus, maxAcus }: JoinedCluster,
+  nameOf: InstanceNamer,
 ): Sizing {
   const known = instances.map(provisionedSizeOf);
   const fallback = known.find((size) => size !== null) ?? DEFAULT_SIZE;
@@ -54,7 +55,7 @@ export function sizeInstances(
   const unknown = idsWhere((index) => known[index] === null && !isServerless[index]);
   const assumptions = [
     unknown.length > 0 &&
-      `The input has no known instance class for ${formatList(unknown, 'disjunction')}. The drills assume ${fallback}, and no finding compares that size.`,
+      `The input has no known instance class for ${formatList(unknown.map(nameOf), 'disjunction')}. The drills assume ${fallback}, and no finding compares that size.`,
   ];
   return {
     sizes: known.map((size, index) => size ?? (isServerless[index] ? serverlessSize : fallback)),

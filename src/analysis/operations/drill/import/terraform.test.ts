@@ -115,7 +115,9 @@ describe('a plan of two new clusters', () => {
     const resources = both((key) => [cluster(`${C}.${key}`, name), instance(`${I}.${key}`)]).flat();
     const clusters = importAll(plan(resources, direct));
     expect(clusters.map(({ names }) => names.cluster)).toEqual([`${C}.a`, `${C}.b`]);
-    expect(clusters.flatMap(listFindings)[0]?.fix.command).toContain('CLUSTER_IDENTIFIER');
+    expect(clusters.flatMap((each) => listFindings(each))[0]?.fix.command).toContain(
+      'CLUSTER_IDENTIFIER',
+    );
   });
 
   it.each([

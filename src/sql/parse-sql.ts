@@ -18,7 +18,7 @@ import { stripExplainPrefix, wrapInExplainNode } from './explain.ts';
 import { isHandledByRegex } from './parse-by-regex.ts';
 import { astToStatement } from './parse-statement.ts';
 import { quoteLongDecimals, rewriteForParser } from './rewrite.ts';
-import { describeSyntaxError, describeSyntaxErrorAt } from './syntax-error.ts';
+import { describeSyntaxError, describeSyntaxErrorAt, type ErrorStyle } from './syntax-error.ts';
 import { isNoOpStatement, NO_OP_STATEMENT_MESSAGE } from './text/no-op-statements.ts';
 import { normalizeLiterals } from './text/normalize-literals.ts';
 import { findOtherDialectHint } from './text/other-dialects.ts';
@@ -57,7 +57,10 @@ async function loadParser(): Promise<SqlParser> {
  * parser library's syntax tree is not exposed outside this folder, so a run never depends on the
  * library's version.
  */
-export async function parseSql(text: string): Promise<Result<readonly Statement[]>> {
+export async function parseSql(
+  text: string,
+  style: ErrorStyle = 'with position',
+): Promise<Result<readonly Statement[]>> {
   if (text.length > MAX_SQL_LENGTH) {
     return err(
       `This SQL is too long (${formatNumber(text.length)} characters; the limit is ${formatNumber(MAX_SQL_LENGTH)}). Split it, or drop it on the page as a .sql file.`,
@@ -65,8 +68,8 @@ export async function parseSql(text: string): Promise<Result<readonly Statement[
   }
   loadedParser ??= await loadParser();
   const normalized = normalizeLiterals(await toPlainSql(text));
-  const parsed = parseText(loadedParser, normalized);
-  const statements = parsed.ok ? toStatements(parsed.value) : parsed;
+  const parsed = parseText(loadedParser, normalized, style);
+  const statements = parsed.ok ? toStatements(parsed.value, style) : parsed;
   if (statements.ok) {
     const misread = findMisreadFeature(normalized);
     return misread === null ? statements : err(misread);
@@ -91,22 +94,30 @@ export async function toPlainSql(text: string): Promise<string> {
     if (unaffected.has(sql)) continue;
     const canCalculate = /^(?:select|insert|replace|update|delete|explain|desc)/i.test(sql);
     if (!canCalculate || sql.length > MAX_SQL_LENGTH) return standard;
-    if (!parseText(loadedParser, normalizeLiterals(sql)).ok) return standard;
+    if (!parseText(loadedParser, normalizeLiterals(sql), 'without position').ok) return standard;
   }
   return mysql;
 }
 
-const parseText = (parser: SqlParser, text: string): Result<readonly unknown[]> =>
-  parseSeparately(parser, text) ?? parseWithFallbacks(parser, text);
+const parseText = (
+  parser: SqlParser,
+  text: string,
+  style: ErrorStyle,
+): Result<readonly unknown[]> =>
+  parseSeparately(parser, text, style) ?? parseWithFallbacks(parser, text, style);
 
-function parseWithFallbacks(parser: SqlParser, text: string): Result<readonly unknown[]> {
+function parseWithFallbacks(
+  parser: SqlParser,
+  text: string,
+  style: ErrorStyle,
+): Result<readonly unknown[]> {
   try {
     return ok(parseToAsts(parser, text));
   } catch (error) {
     return (
-      parseExplainedDml(parser, text) ??
-      parseRewritten(parser, text) ??
-      err(describeSyntaxError(text, error))
+      parseExplainedDml(parser, text, style) ??
+      parseRewritten(parser, text, style) ??
+      err(describeSyntaxError(text, error, style))
     );
   }
 }
@@ -115,7 +126,11 @@ function parseWithFallbacks(parser: SqlParser, text: string): Result<readonly un
  * Parses the statements one at a time, which is necessary if any is a no-op, a definition, or
  * handled by `parseByRegex`. Returns null if the text can be parsed as a whole.
  */
-function parseSeparately(parser: SqlParser, text: string): Result<readonly unknown[]> | null {
+function parseSeparately(
+  parser: SqlParser,
+  text: string,
+  style: ErrorStyle,
+): Result<readonly unknown[]> | null {
   const all = splitStatements(text);
   const pieces = all.filter((piece) => !isNoOpStatement(piece, all));
   const needsSeparateParse = ({ normalized }: StatementText) =>
@@ -135,7 +150,7 @@ function parseSeparately(parser: SqlParser, text: string): Result<readonly unkno
     }
     const parsed = isHandledByRegex(piece.normalized)
       ? ok([{ type: 'unparsed', text: piece.normalized }])
-      : parseWithFallbacks(parser, piece.text);
+      : parseWithFallbacks(parser, piece.text, style);
     if (!parsed.ok) return parsed;
     trees.push(...parsed.value);
   }
@@ -151,10 +166,14 @@ function parseToAsts(parser: SqlParser, text: string): readonly unknown[] {
 /**
  * Parses text that starts with EXPLAIN UPDATE or EXPLAIN DELETE. Returns null for any other text.
  */
-function parseExplainedDml(parser: SqlParser, text: string): Result<readonly unknown[]> | null {
+function parseExplainedDml(
+  parser: SqlParser,
+  text: string,
+  style: ErrorStyle,
+): Result<readonly unknown[]> | null {
   const dml = stripExplainPrefix(text);
   if (dml === text) return null;
-  const parsed = parseWithFallbacks(parser, dml);
+  const parsed = parseWithFallbacks(parser, dml, style);
   return parsed.ok
     ? ok(parsed.value.map((tree, i) => (i === 0 ? wrapInExplainNode(tree) : tree)))
     : parsed;
@@ -164,17 +183,21 @@ function parseExplainedDml(parser: SqlParser, text: string): Result<readonly unk
  * Parses the text after rewriting the MySQL syntax that the parser library does not support.
  * Returns null if there is nothing to rewrite.
  */
-function parseRewritten(parser: SqlParser, text: string): Result<readonly unknown[]> | null {
+function parseRewritten(
+  parser: SqlParser,
+  text: string,
+  style: ErrorStyle,
+): Result<readonly unknown[]> | null {
   const rewrittenSql = rewriteForParser(text);
   if (rewrittenSql === text) return null;
   try {
     return ok(parseToAsts(parser, rewrittenSql));
   } catch (error) {
-    return err(describeSyntaxError(text, error, rewrittenSql));
+    return err(describeSyntaxError(text, error, style, rewrittenSql));
   }
 }
 
-function toStatements(trees: readonly unknown[]): Result<readonly Statement[]> {
+function toStatements(trees: readonly unknown[], style: ErrorStyle): Result<readonly Statement[]> {
   if (trees.length === 0)
     return err('No SQL statement found. Try INSERT INTO orders VALUES (123).');
   const count = trees.filter((tree) => tree !== SKIPPED_STATEMENT).length;
@@ -184,7 +207,7 @@ function toStatements(trees: readonly unknown[]): Result<readonly Statement[]> {
   const statements: Statement[] = [];
   for (const [i, tree] of trees.entries()) {
     if (tree === SKIPPED_STATEMENT) continue;
-    const statement = tryToStatement(tree);
+    const statement = tryToStatement(tree, style);
     if (!statement.ok) {
       return trees.length === 1 ? statement : err(`Statement ${i + 1}: ${statement.problem}`);
     }
@@ -193,12 +216,12 @@ function toStatements(trees: readonly unknown[]): Result<readonly Statement[]> {
   return ok(statements);
 }
 
-function tryToStatement(tree: unknown): Result<Statement> {
+function tryToStatement(tree: unknown, style: ErrorStyle): Result<Statement> {
   try {
     return ok(typeof tree === 'string' ? parseDefinition(tree) : astToStatement(tree));
   } catch (error) {
     if (error instanceof UnexpectedTokenError)
-      return err(describeSyntaxErrorAt(String(tree), error.offset));
+      return err(describeSyntaxErrorAt(String(tree), error.offset, style));
     if (error instanceof SqlRejectionError) return err(error.message);
     return err('This statement is too complex to parse. Simplify it.');
   }

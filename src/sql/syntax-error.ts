@@ -20,22 +20,31 @@ const CLAUSE_KEYWORD = /^(?:from|where|and|or|group|having|order|limit)$/i;
 /** A semicolon in a string ends no statement, even if the string is never closed. */
 const WHOLE_STATEMENTS = new RegExp(`^(?:${QUOTED}|[^'"\`])*;`);
 
+/** A position in a statement that was cut from a file would not refer to the file's lines. */
+export type ErrorStyle = 'with position' | 'without position';
+
 /**
  * Returns a message for the user that explains a parse error in `text`. If the text was rewritten
  * before parsing, `parsed` is the rewritten version.
  */
-export function describeSyntaxError(text: string, error: unknown, parsed = text): string {
+export function describeSyntaxError(
+  text: string,
+  error: unknown,
+  style: ErrorStyle,
+  parsed = text,
+): string {
   const stop = errorOffset(parsed, error);
   // Map the offset back to the original text by its distance from the end, because the text after
   // the error is usually not rewritten.
   const offset = stop === null ? null : Math.max(0, stop + text.length - parsed.length);
-  return describeSyntaxErrorAt(text, offset, error);
+  return describeSyntaxErrorAt(text, offset, style, error);
 }
 
 /** Explains a parse error at `offset`, which is null if `error` has no location. */
 export function describeSyntaxErrorAt(
   text: string,
   offset: number | null,
+  style: ErrorStyle,
   error?: unknown,
 ): string {
   const verb = statementVerbAt(text, offset ?? 0);
@@ -47,11 +56,11 @@ export function describeSyntaxErrorAt(
   const isUnknown = verb !== '' && !SUPPORTED_VERBS.has(verb.toLowerCase());
   // An apostrophe in prose is not a string that lacks its closing quote.
   const cause = isUnknown && hasUnclosedQuote(text) ? null : findSyntaxHint(text, offset ?? 0);
-  if (cause !== null) return withLocation(cause, text, offset);
+  if (cause !== null) return style === 'with position' ? withLocation(cause, text, offset) : cause;
   if (isUnknown) {
     return `“${verb}” is not a known statement: use ${SUPPORTED_STATEMENTS_TEXT}.`;
   }
-  return offset === null ? describeUnlocatedError(error) : describeErrorAt(text, offset);
+  return offset === null ? describeUnlocatedError(error) : describeErrorAt(text, offset, style);
 }
 
 const withLocation = (cause: string, text: string, offset: number | null): string =>
@@ -59,14 +68,14 @@ const withLocation = (cause: string, text: string, offset: number | null): strin
     ? `${cause} Parsing stopped at ${formatLineAndColumn(text, offset)}.`
     : cause;
 
-function describeErrorAt(text: string, offset: number): string {
+function describeErrorAt(text: string, offset: number, style: ErrorStyle): string {
   // The parser can stop in the middle of a word that starts like a keyword, so move back to the
   // start of the word.
   const from = /\w/.test(text[offset] ?? '') ? text.slice(0, offset).search(/\w*$/) : offset;
-  const location = formatLineAndColumn(text, from);
+  const location = style === 'with position' ? ` at ${formatLineAndColumn(text, from)}` : '';
   const rest = text.slice(from).trim();
-  if (rest === '') return `The statement ends unexpectedly at ${location}.`;
-  return `Syntax error near “${errorExcerpt(rest)}” at ${location}.`;
+  if (rest === '') return `The statement ends unexpectedly${location}.`;
+  return `Syntax error near “${errorExcerpt(rest)}”${location}.`;
 }
 
 /**

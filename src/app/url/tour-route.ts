@@ -1,6 +1,7 @@
 /** A tour's route wraps the route of its current moment, so a tour can show any screen. */
 import { parseTourFile, serializeTourFile } from '../../scenario/files/tour-file.ts';
 import { findLinkCandidates } from '../../scenario/links/extract-links.ts';
+import { LINK_TRUNCATED_MESSAGE, MOMENT_TRUNCATED_MESSAGE } from '../../scenario/packing/pack.ts';
 import { findLimitProblem, TOUR_FORMAT, type Tour } from '../../scenario/tours/tour.ts';
 import {
   checksum,
@@ -61,10 +62,11 @@ export function validateTour(tour: Tour): Result<Tour> {
     const candidates = findLinkCandidates(text);
     const link = candidates.find((each) => parseMomentLink(each).kind !== 'invalid');
     const failure = link ? null : parseMomentLink(text);
-    if (failure?.kind === 'invalid')
-      return err(
-        `Moment ${index + 1}: ${failure.problem.message.replace(', or ask for a file instead', '')}`,
-      );
+    if (failure?.kind === 'invalid') {
+      const { message } = failure.problem;
+      const reason = message === LINK_TRUNCATED_MESSAGE ? MOMENT_TRUNCATED_MESSAGE : message;
+      return err(`Moment ${index + 1}: ${reason}`);
+    }
     moments.push({ link: link ?? text, caption });
   }
   return ok({ title: tour.title, moments });

@@ -31,8 +31,10 @@ const INFLATE_CHUNK_BYTES = 256;
 
 export const LINK_DAMAGED_MESSAGE =
   'This link is damaged: some of its characters were changed. Copy it again from its source.';
-export const LINK_TRUNCATED_MESSAGE =
-  'This link is cut off: its end is missing. Copy it again in full, or ask for a file instead.';
+const CUT_OFF = 'This link is cut off: its end is missing. Copy it again in full';
+export const LINK_TRUNCATED_MESSAGE = `${CUT_OFF}, or ask for a file instead.`;
+/** A file cannot stand in for a tour's moment. */
+export const MOMENT_TRUNCATED_MESSAGE = `${CUT_OFF}.`;
 export const LINK_TOO_LARGE_MESSAGE =
   'This link is too large to open. Ask the sender for a scenario file instead.';
 

@@ -52,16 +52,11 @@ export const MAX_IMPORT_ROWS = 600;
 /** Slightly less than the limit of `parseSql`, whose message is meant for typed SQL. */
 export const MAX_STATEMENT_LENGTH = 3_900;
 
-/** Removes the position from a syntax error, because it does not refer to the file's lines. */
-export const withoutPosition = (problem: string): string =>
-  problem.replace(/ Parsing stopped at line \d+, column \d+\.| at line \d+, column \d+/, '');
-
 /** Parses a table definition or the INSERT statement of one row. */
 export async function parseImportedSql(sql: string): Promise<Result<readonly Statement[]>> {
   if (sql.length > MAX_STATEMENT_LENGTH)
     return err(`It is longer than ${formatNumber(MAX_STATEMENT_LENGTH)} characters.`);
-  const parsed = await parseSql(sql);
-  return parsed.ok ? parsed : err(withoutPosition(parsed.problem));
+  return parseSql(sql, 'without position');
 }
 
 async function readColumns({ create }: SourceTable): Promise<Result<readonly ColumnReading[]>> {

@@ -44,7 +44,7 @@ function textOf(statement: string, reply: QueryReply | undefined): string {
  * results.
  */
 async function simulatedResults(): Promise<readonly string[]> {
-  const parseResults = await Promise.all(STATEMENTS.map(parseSql));
+  const parseResults = await Promise.all(STATEMENTS.map((each) => parseSql(each)));
   for (const [i, parsed] of parseResults.entries()) {
     for (const statement of parsed.ok ? parsed.value : []) {
       expect(await parseSql(printStatement(statement)), STATEMENTS[i]).toEqual(parsed);

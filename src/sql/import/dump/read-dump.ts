@@ -18,7 +18,7 @@ import {
   replaceWithSpaces,
   splitStatements,
 } from '../../text/split-sql.ts';
-import { type ImportPlan, planImport, withoutPosition } from '../tables.ts';
+import { type ImportPlan, planImport } from '../tables.ts';
 import { applyAlterClause } from './apply-alter.ts';
 import { type DumpTable, quoteName } from './dump-table.ts';
 import { DumpTables } from './dump-tables.ts';
@@ -151,7 +151,7 @@ function catchProblem(sql: string, action: () => void): string | null {
   } catch (error) {
     if (error instanceof SqlRejectionError) return error.message;
     if (!(error instanceof UnexpectedTokenError)) throw error;
-    return withoutPosition(describeSyntaxErrorAt(sql, error.offset));
+    return describeSyntaxErrorAt(sql, error.offset, 'without position');
   }
 }
 

@@ -20,6 +20,7 @@ const LINE: NarrationLine = {
     txns: [17],
     pages: [23],
     instances: ['R1'],
+    actors: ['application', 'dns'],
   },
 };
 const EMPTY_FILTER: EventFilter = { level: 'beat', text: '', chips: [] };
@@ -35,6 +36,8 @@ describe('a narration line refers to', () => {
     ['transaction', '17', '18'],
     ['page', '23', '24'],
     ['zone', 'B', 'A'],
+    ['client', 'application', 'app1'],
+    ['service', 'dns', 'control'],
   ] as const)('the %s %s and not %s', (kind, yes, no) => {
     expect([
       refersToEntity(LINE, { kind, id: yes }),

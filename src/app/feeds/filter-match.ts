@@ -2,8 +2,7 @@ import type { KeyEventKind } from '../../sim/aurora/narration/key-events.ts';
 import type { NarrationGlyph, NarrationLine } from '../../sim/aurora/narration/narration-line.ts';
 import type { LsnRange } from '../../sim/aurora/volume/record.ts';
 import type { InstancePlacement } from '../../sim/aurora/volume/topology.ts';
-import { DNS_ID, zoneOfInstance } from '../../sim/aurora/volume/topology.ts';
-import { APPLICATION_ID } from '../../sim/database/statements/connections.ts';
+import { zoneOfInstance } from '../../sim/aurora/volume/topology.ts';
 import { unreachable } from '../../sim/engine/assert.ts';
 import { toHalfWidth } from '../../text/half-width.ts';
 import type { EntityRef, EventFilter, FilterChip } from '../store/app-store.ts';
@@ -36,7 +35,7 @@ const containsLsn = (range: LsnRange, lsn: number): boolean =>
 
 /** True if the narration line refers to the entity. */
 export function refersToEntity(
-  { refs, sentence }: NarrationLine,
+  { refs }: NarrationLine,
   { kind, id }: EntityRef,
   placement: InstancePlacement = {},
 ): boolean {
@@ -62,8 +61,7 @@ export function refersToEntity(
       );
     case 'client':
     case 'service':
-      // Narration lines mention clients and services only in their text, not in `refs`.
-      return (id === APPLICATION_ID || id === DNS_ID) && sentence.toLowerCase().includes(id);
+      return refs.actors?.includes(id) ?? false;
     default:
       return unreachable(kind);
   }

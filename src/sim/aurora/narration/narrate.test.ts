@@ -321,10 +321,8 @@ describe('narration', () => {
   });
 
   it('lists the entities that a line refers to, without duplicates', () => {
-    const [narration] = narrateEvent(
-      eventWithNotes([TYPICAL_NOTES['gossip-filled']]),
-      TEST_LOOKUPS,
-    );
+    const event = eventWithNotes([TYPICAL_NOTES['gossip-filled']]);
+    const [{ envelope }, [narration]] = [event, narrateEvent(event, TEST_LOOKUPS)];
     expect(narration?.refs).toEqual({
       hosts: ['C1', 'B2'],
       segments: ['0/e', '0/c'],
@@ -333,6 +331,7 @@ describe('narration', () => {
       txns: [],
       pages: [],
       instances: [],
+      actors: [envelope.from, envelope.to],
     });
   });
 });

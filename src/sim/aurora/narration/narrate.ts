@@ -73,7 +73,11 @@ export function narrateEvent(
     nameOf: (actor) => actorDisplayName(actor, lookups.writer),
   };
   const noteLines = notes.map((note) => narrateNote(note, context));
-  return message === null ? noteLines : [message, ...noteLines];
+  const actors = [event.envelope.from, event.envelope.to];
+  return (message === null ? noteLines : [message, ...noteLines]).map((line) => ({
+    ...line,
+    refs: { ...line.refs, actors },
+  }));
 }
 
 function narrateNote(note: AuroraNote, context: NarrationContext): NarrationLine {

@@ -45,6 +45,8 @@ export interface NarrationRefs {
   readonly txns: readonly TxnId[];
   readonly pages: readonly PageNo[];
   readonly instances: readonly ActorId[];
+  /** The sender and the receiver of the line's event. */
+  readonly actors?: readonly ActorId[];
 }
 
 /**

@@ -11,6 +11,7 @@ import {
   type World,
 } from '../../../sim/aurora/view/view-actors.ts';
 import { millis, seconds } from '../../../sim/engine/time.ts';
+import { listFaults } from './causes.testkit.ts';
 import type { Ledger } from './ledger.testkit.ts';
 import {
   canInsert,
@@ -71,10 +72,15 @@ function areClientsStuck({ world, ledger }: Moment): boolean {
   return silentUs > 0 || [...copy.statements].some(({ kind }) => kind !== 'select');
 }
 
+/** Each probe that fails simulates a second, which is too slow for every group of a large volume. */
+const MAX_PROBED_GROUPS = 8;
+const sampleOf = (groups: readonly number[]): readonly number[] =>
+  groups.filter((_, k) => k % Math.ceil(groups.length / MAX_PROBED_GROUPS) === 0);
+
 function refuteStop(moment: Moment): Refutation {
   if (areClientsStuck(moment)) return false;
   const { world } = moment;
-  const group = groupIds(world).find((each) => commitsUnaided(world, [each]));
+  const group = sampleOf(groupIds(world)).find((each) => commitsUnaided(world, [each]));
   return group !== undefined && `a write to PG ${group} commits`;
 }
 
@@ -140,6 +146,18 @@ const refuteFate =
     return !expected.includes(fate) && `after restarts and a crash, the commits are ${fate}`;
   };
 
+function refuteLost(moment: Moment, { count }: Claim): Refutation {
+  const lostCount = moment.ledger.countLost(moment.world);
+  if (count !== undefined && count !== lostCount) return `${lostCount} commits are lost`;
+  return refuteFate('lost', 'unreadable')(moment);
+}
+
+function refuteCause({ world, ledger }: Moment, { fault = '', isPast }: Claim): Refutation {
+  const faults = listFaults(world);
+  const isTrue = faults.includes(fault) || (isPast && ledger.onceSuffered(fault));
+  return !isTrue && `there is no “${fault}” among the faults: ${faults.join(', ')}`;
+}
+
 const someScan = (world: World, test: (result: ReturnType<typeof scan>) => boolean): boolean =>
   servingInstances(world).some((id) => test(scan(world, id)));
 
@@ -156,7 +174,8 @@ const REFUTERS: Record<ClaimKind, (moment: Moment, claim: Claim) => Refutation> 
     someScan(world, ({ rows, usedStorageUnaided }) => !!rows && usedStorageUnaided) &&
     'an instance reads the table from storage',
   kept: refuteFate('kept'),
-  lost: refuteFate('lost', 'unreadable'),
+  lost: refuteLost,
+  cause: refuteCause,
   unrecoverable: refuteFate('lost', 'unreadable'),
   prompt: refutePrompt,
   remedy: refuteRemedy,

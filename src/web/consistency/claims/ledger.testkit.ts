@@ -1,9 +1,14 @@
+import { min, rollup } from 'd3-array';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
+import { currentMembership } from '../../../sim/aurora/control/repair-state.ts';
 import type { QueryMessage, QueryReply } from '../../../sim/aurora/messages/messages.ts';
-import { getControlPlane, type World } from '../../../sim/aurora/view/view-actors.ts';
+import { ORDERS_TABLE } from '../../../sim/aurora/script-builders.ts';
+import { getControlPlane, getSegment, type World } from '../../../sim/aurora/view/view-actors.ts';
+import { membersOf } from '../../../sim/aurora/volume/membership.ts';
 import type { LogRecord } from '../../../sim/aurora/volume/record.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
+import { listFaults } from './causes.testkit.ts';
 import { groupIds, trueCounts } from './run-copy.testkit.ts';
 
 interface Write {
@@ -14,8 +19,9 @@ interface Write {
   readonly item: unknown;
 }
 
-/** Every statement of the sweep changes at most one row. */
+/** Every statement of the sweep changes at most one row. A probe reads only the orders. */
 function changeOf(statement: Statement): readonly unknown[] {
+  if (!('table' in statement) || statement.table?.table !== ORDERS_TABLE.table) return [];
   if (statement.kind === 'insert') return statement.rows[0] ?? [];
   if (statement.kind !== 'update' && statement.kind !== 'delete') return [];
   const [where] = statement.where;
@@ -23,14 +29,33 @@ function changeOf(statement: Statement): readonly unknown[] {
   return [where, set].map((each) => (each && 'value' in each ? each.value : undefined));
 }
 
-/** The sweep's own record of a run: what clients were promised, and how many copies there were. */
+function isTruncated(world: World, { lsn, group }: LogRecord): boolean {
+  const { ranges, groupTails } = getControlPlane(world).context;
+  return ranges.some(({ upTo }, k) => lsn <= upTo && lsn > (groupTails[k]?.[group] ?? 0));
+}
+
+const isOnDisk = (world: World, { lsn, group }: LogRecord): boolean =>
+  membersOf(currentMembership(getControlPlane(world).context.repair, group))
+    .map((id) => getSegment(world, id))
+    .some(
+      ({ state, context: { hydration, scl, aboveGap } }) =>
+        state !== 'absent' &&
+        !hydration &&
+        (lsn <= scl || aboveGap.some((each) => each.lsn === lsn)),
+    );
+
+const CHANGES_FAULTS = /^(node|instance|zone|recovery|failover|control)/;
+
+/** The sweep's own record of a run: what clients were promised, and what had failed. */
 export class Ledger {
   readonly #waiting = new Map<number | null, Write>();
   readonly #unconfirmed = new Set<Write>();
   readonly #lastConfirmed = new Map<unknown, Write>();
   /** The redo of each writer's open transactions. */
   readonly #redo = new Map<string, Set<LogRecord>>();
-  readonly #confirmedRedo: LogRecord[] = [];
+  readonly #commits: (readonly LogRecord[])[] = [];
+  readonly #sentRedo = new Set<LogRecord>();
+  readonly #faults = new Set<string>();
   readonly #copyCounts = new Set<string>();
   /** True from a write that lost its connection until the next commit. */
   hasFailedWrite = false;
@@ -40,6 +65,10 @@ export class Ledger {
     if (envelope.message.type === 'REPLY' && !envelope.lost)
       this.#onAnswered(envelope.message, timeUs);
     for (const each of sent) this.#onSent(each);
+    for (const { txn } of notes.filter((note) => note.type === 'commit-returned'))
+      this.#commits.push([...this.#redoOf(envelope.to, txn)]);
+    if (envelope.from === 'outside' || notes.some(({ type }) => CHANGES_FAULTS.test(type)))
+      this.#addFaults(world);
     if (notes.some(({ type }) => type === 'range-recorded')) this.#redo.clear();
     if (
       envelope.from === 'outside' ||
@@ -50,9 +79,16 @@ export class Ledger {
 
   #onSent({ message, from, sentUs }: AuroraEvent['envelope']): void {
     if (message.type === 'QUERY') this.#onQuery(message, sentUs);
-    if (message.type === 'REPLY' && message.commit) this.#onCommit(message, from);
+    if (message.type === 'REPLY' && message.commit) this.#onCommit(message);
     if (message.type === 'WRITE')
-      for (const record of message.records) this.#redoOf(from, record.txn).add(record);
+      for (const record of message.records) {
+        this.#redoOf(from, record.txn).add(record);
+        this.#sentRedo.add(record);
+      }
+  }
+
+  #addFaults(world: World): void {
+    for (const fault of listFaults(world)) this.#faults.add(fault);
   }
 
   #redoOf(writer: string, txn: number | null | undefined): Set<LogRecord> {
@@ -70,8 +106,7 @@ export class Ledger {
     this.#unconfirmed.add(write);
   }
 
-  #onCommit({ session, commit }: QueryReply, writer: string): void {
-    this.#confirmedRedo.push(...this.#redoOf(writer, commit?.txn));
+  #onCommit({ session }: QueryReply): void {
     const write = this.#waiting.get(session);
     if (write?.key === undefined) return;
     this.#unconfirmed.delete(write);
@@ -92,6 +127,8 @@ export class Ledger {
 
   onceHad = (group: number, count: number): boolean => this.#copyCounts.has(`${group} ${count}`);
 
+  onceSuffered = (fault: string): boolean => this.#faults.has(fault);
+
   /** Returns how long the oldest unanswered write has waited. */
   longestWaitUs(nowUs: Micros): Micros {
     return Math.max(0, ...[...this.#waiting.values()].map(({ sinceUs }) => nowUs - sinceUs));
@@ -111,11 +148,18 @@ export class Ledger {
 
   /** True if a recovery cut confirmed redo from the log. A later write can hide that from a read. */
   isTruncatedIn(world: World): boolean {
-    const { ranges, groupTails } = getControlPlane(world).context;
-    return ranges.some(({ upTo }, k) =>
-      this.#confirmedRedo.some(
-        ({ lsn, group }) => lsn <= upTo && lsn > (groupTails[k]?.[group] ?? 0),
-      ),
+    return this.#commits.flat().some((record) => isTruncated(world, record));
+  }
+
+  /** Counts the confirmed commits with a record that was cut, or that follows one which no disk has. */
+  countLost(world: World): number {
+    const gaps = rollup(
+      [...this.#sentRedo].filter((each) => !isTruncated(world, each) && !isOnDisk(world, each)),
+      (records) => min(records, ({ lsn }) => lsn),
+      ({ group }) => group,
     );
+    const isLost = (record: LogRecord): boolean =>
+      isTruncated(world, record) || record.lsn >= (gaps.get(record.group) ?? Infinity);
+    return this.#commits.filter((records) => records.some(isLost)).length;
   }
 }

@@ -54,6 +54,11 @@ const CASES: readonly (readonly [name: string, Script, sentences: readonly strin
       'Writes can still commit.',
       'Click a failed node to restart it.',
       'Too many disks are destroyed.',
+      'The writer is down: writes stop.',
+      'The writer was down for 2 s.',
+      'Links to storage are cut: writes stop.',
+      'Availability Zone A is down: writes stop.',
+      '30% of messages were lost.',
     ],
   ],
   [
@@ -70,7 +75,7 @@ const CASES: readonly (readonly [name: string, Script, sentences: readonly strin
       [FIRST.map(kill), 300],
       [[...OTHERS.map(destroy), ...FIRST.map(restart)], 300],
     ),
-    ['Nothing is lost.'],
+    ['Nothing is lost.', 'One commit was lost.', '40 commits are lost.'],
   ],
   [
     'three kills in one of four groups',

@@ -62,8 +62,11 @@ export function write(copy: RunCopy, groups: readonly number[], timeoutUs: Micro
     copy.nowUs < untilUs;
     waitUs = Math.min(Math.ceil(1.5 * waitUs), seconds(2))
   ) {
-    copy.act({ op: 'records', groups });
-    if (copy.run(Math.min(waitUs, untilUs - copy.nowUs), isCommitted)) return true;
+    // During a long wait, a workload can evict the pages that the last attempt fetched.
+    for (const us of waitUs > seconds(1) ? [STATEMENT_US, waitUs] : [waitUs]) {
+      copy.act({ op: 'records', groups });
+      if (copy.run(Math.max(0, Math.min(us, untilUs - copy.nowUs)), isCommitted)) return true;
+    }
   }
   return false;
 }
@@ -140,7 +143,7 @@ export const scan = (world: World, instance: string) =>
     world,
     instance,
     selectAllOrdersStatement(),
-    world.network.lossPpm > 0 ? REPAIR_US : 2 * PROMPTLY_US,
+    world.network.lossPpm > 0 ? 4 * REPAIR_US : 2 * PROMPTLY_US,
   );
 
 /** An instance in a partitioned zone is left out, although a client in that zone can reach it. */

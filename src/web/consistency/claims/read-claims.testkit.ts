@@ -3,6 +3,7 @@
 import { range } from 'd3-array';
 import { type Diagnosis, findCondition } from '../../../status/cluster/condition.ts';
 import { spellNumber } from '../../../text/format.ts';
+import { readCauses } from './causes.testkit.ts';
 
 const PHRASES = {
   'can-commit':
@@ -17,13 +18,13 @@ const PHRASES = {
   'reads-fail':
     /only pages already in a buffer cache|can be read only from a cache|no instance can serve reads|no reads or writes/i,
   kept: /no commit was lost|nothing (is|was) lost|has every committed write/i,
-  lost: /(?<!no )(commits?|committed writes?) (was|were|is|are) lost/i,
+  lost: /\b(?!no )([\w,]+) (?:commits?|committed writes?) (?:was|were|is|are) lost/i,
   unrecoverable: /commits may be lost|too many disks|only the backup can help/i,
   prompt: /Click (.+) to (?:restart|reconnect) it/,
 } as const;
 
 const SPOKEN_KINDS = Object.keys(PHRASES) as (keyof typeof PHRASES)[];
-export const CLAIM_KINDS = [...SPOKEN_KINDS, 'remedy', 'automatic'] as const;
+export const CLAIM_KINDS = [...SPOKEN_KINDS, 'cause', 'remedy', 'automatic'] as const;
 export type ClaimKind = (typeof CLAIM_KINDS)[number];
 
 export interface Claim {
@@ -32,19 +33,23 @@ export interface Claim {
   readonly groups?: readonly number[];
   /** How many groups it is about, if it names none. */
   readonly groupCount?: number | 'every';
-  /** The number of copies. */
+  /** The number of copies, or of lost commits. */
   readonly count?: number;
   /** A summary's count may be that of an earlier moment. */
   readonly isPast?: boolean;
   /** What a prompt says to click. */
   readonly target?: string;
+  readonly fault?: string;
 }
 
 const NUMBERS = new Map([
   ['no', 0],
   ['none', 0],
-  ...range(13).flatMap((n) => [[spellNumber(n), n] as const, [`${n}`, n] as const]),
+  ...range(13).map((n) => [spellNumber(n), n] as const),
 ]);
+
+const readNumber = (word: string): number | undefined =>
+  /^\d/.test(word) ? Number(word.replaceAll(',', '')) : NUMBERS.get(word.toLowerCase());
 
 const groupsIn = (text: string): readonly number[] =>
   (/PGs? \d+((, | and | or )(PG )?\d+\b(?! of))*/.exec(text)?.[0].match(/\d+/g) ?? []).map(Number);
@@ -52,18 +57,19 @@ const groupsIn = (text: string): readonly number[] =>
 export function claimsOfDiagnosis(diagnosis: Diagnosis): readonly Claim[] {
   const { writes, reads, groups, remedy } = diagnosis;
   const blocked = findCondition(diagnosis, 'no-quorum', 'stale-nodes')?.count.groups ?? [];
+  const lostCount = findCondition(diagnosis, 'commits-lost')?.lostCount;
   const kinds: readonly (ClaimKind | false | undefined)[] = [
     writes === 'commit' && 'can-commit',
     writes === 'delayed' && 'delayed',
     writes === 'wait' && 'stop',
     reads === 'served' ? 'reads-work' : 'reads-fail',
-    findCondition(diagnosis, 'commits-lost') && 'lost',
     findCondition(diagnosis, 'beyond-repair') && 'unrecoverable',
     (writes === 'wait' || writes === 'would-block' || !!remedy.action) && 'remedy',
     remedy.isAutomatic && 'automatic',
   ];
   return [
     ...kinds.flatMap((kind) => (kind ? { kind } : [])),
+    ...(lostCount ? [{ kind: 'lost', count: lostCount } as const] : []),
     ...(writes === 'would-block' ? [{ kind: writes, groups: blocked }] : []),
     ...groups.map(({ id, left }): Claim => ({ kind: 'copies', count: left, groups: [id] })),
   ];
@@ -81,8 +87,9 @@ function readClaim(
   if (kind === 'prompt') return { kind, target: word };
   const groups = groupsIn(sentence);
   if (kind === 'would-block') return { kind, groups: groups.length > 0 ? groups : groupsIn(text) };
+  const count = readNumber(word);
+  if (kind === 'lost' && count !== undefined) return { kind, count };
   if (kind !== 'copies') return { kind };
-  const count = NUMBERS.get(word.toLowerCase());
   const groupCount = sentence.includes('every group')
     ? 'every'
     : Number(/(\d+) of \d+ groups/.exec(sentence)?.[1] ?? 1);
@@ -92,4 +99,7 @@ function readClaim(
 export const readClaims = (text: string, isPast = false): readonly Claim[] =>
   text
     .split(/(?<=\.) /)
-    .flatMap((sentence) => SPOKEN_KINDS.flatMap((kind) => readClaim(kind, sentence, text, isPast)));
+    .flatMap((sentence) => [
+      ...SPOKEN_KINDS.flatMap((kind) => readClaim(kind, sentence, text, isPast)),
+      ...readCauses(sentence).map((cause): Claim => ({ kind: 'cause', ...cause })),
+    ]);

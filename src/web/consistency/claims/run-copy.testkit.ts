@@ -1,13 +1,19 @@
 import { range } from 'd3-array';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
+import { currentMembership } from '../../../sim/aurora/control/repair-state.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import {
+  getControlPlane,
   getCurrentWriter,
   getSegment,
   getStorageNode,
   type World,
 } from '../../../sim/aurora/view/view-actors.ts';
-import { countSlotsWhere } from '../../../sim/aurora/volume/membership.ts';
+import {
+  countSlotsWhere,
+  type Membership,
+  membersOf,
+} from '../../../sim/aurora/volume/membership.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 
@@ -54,17 +60,22 @@ export class RunCopy {
 export const groupIds = (world: World): readonly number[] =>
   [...getCurrentWriter(world).context.groups].map(({ id }) => id);
 
+/** Repair goes on without a writer, whose list of members then goes out of date. */
+function membershipOf(world: World, group: number): Membership {
+  const { state, context } = getCurrentWriter(world);
+  const isConnected = state === 'open' && !world.network.isolated.includes(context.id);
+  const known = isConnected && context.groups.at(group)?.membership;
+  return known || currentMembership(getControlPlane(world).context.repair, group);
+}
+
 export const segmentsOf = (world: World, group: number) =>
-  (getCurrentWriter(world).context.groups.at(group)?.members ?? []).map((id) =>
-    getSegment(world, id),
-  );
+  membersOf(membershipOf(world, group)).map((id) => getSegment(world, id));
 
 /** Counts the group's copies on running nodes that are not isolated. */
 export function countCopies(world: World, group: number, isStrict = false): number {
   const instance = getCurrentWriter(world).context.id;
   const { isolated, blocked } = world.network;
-  const membership = getCurrentWriter(world).context.groups.at(group)?.membership;
-  if (!membership) return 0;
+  const membership = membershipOf(world, group);
   return countSlotsWhere(membership, (id) => {
     const {
       state,

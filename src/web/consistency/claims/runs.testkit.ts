@@ -3,6 +3,7 @@
 import { clickActionFor } from '../../../scenario/acts/click-action.ts';
 import { BASE_CONFIG } from '../../../scenario/demonstrations/base-config.ts';
 import { HOME_PRESET } from '../../../scenario/home-run.ts';
+import { TERABYTE_PRESET } from '../../../scenario/terabyte-run.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import {
   insertOrdersStatement,
@@ -74,6 +75,24 @@ function randomConfig(rng: SeededRng): ClusterConfig {
   };
 }
 
+/** The first screen's terabyte, with the same shorter waits. */
+const TERABYTE: ClusterConfig = {
+  ...TERABYTE_PRESET.config,
+  detection: { ...TERABYTE_PRESET.config.detection, segmentUs: ONE_GROUP.detection.segmentUs },
+  segmentBytes: ONE_GROUP.segmentBytes,
+};
+
+/** A few groups on so many nodes that most failures touch only some of them. */
+const scatteredConfig = (rng: SeededRng): ClusterConfig => ({
+  ...MANY_GROUPS,
+  placement: 'scattered',
+  detection: TERABYTE.detection,
+  groups: rng.pick([6, 8]),
+  maxGroups: 12,
+  hostsPerZone: rng.pick([5, 6, 8]),
+  workload: { ...MANY_GROUPS.workload, on: rng.chancePermille(700) },
+});
+
 const nodesOfRandomGroup = (rng: SeededRng, { groups }: ClusterView): readonly string[] =>
   rng.pick(groups)?.segments.map(({ host }) => host) ?? [];
 
@@ -111,10 +130,10 @@ const randomWaitMs = (rng: SeededRng): number =>
   rng.chancePermille(30) ? 15_000 : rng.pick([0, 0, 2, 60, 300, 300, 1_500, 1_500, 5_500, 8_000]);
 
 /** What a user does in the sandbox. */
-function sandboxScript(seed: number): Script {
+function sandboxScript(seed: number, chooseConfig = randomConfig): Script {
   const rng = new SeededRng(seed);
   return {
-    config: randomConfig(rng),
+    config: chooseConfig(rng),
     seed,
     *steps(view) {
       yield [[insertRow(1)], 200];
@@ -210,7 +229,9 @@ function fuzzerScript(seed: number): Script {
 }
 
 export const FAMILIES = {
-  sandbox: sandboxScript,
+  sandbox: (seed: number) => sandboxScript(seed),
+  scattered: (seed: number) => sandboxScript(seed, scatteredConfig),
+  terabyte: (seed: number) => sandboxScript(seed, () => TERABYTE),
   loss: lossScript,
   ruin: ruinScript,
   fuzzer: fuzzerScript,

@@ -9,6 +9,9 @@ type Family = keyof typeof FAMILIES;
 /** After each range come the seeds that once exposed a false claim. */
 const SEEDS: Record<Family, readonly number[]> = {
   sandbox: [...range(1, 11), 38, 122, 157, 222, 262],
+  scattered: range(1, 5),
+  // One run takes as long as twenty others, so only `CLAIM_SEEDS` adds any.
+  terabyte: [],
   loss: [...range(1, 11), 16, 22, 32, 42, 217],
   ruin: range(1, 5),
   fuzzer: [
@@ -33,9 +36,9 @@ const COMMON: readonly ClaimKind[] = [
 ];
 const EXPECTED_KINDS: Record<Verdict['source'], readonly ClaimKind[]> = {
   diagnosis: [...COMMON, 'delayed', 'remedy', 'automatic'],
-  sandbox: [...COMMON, 'delayed', 'wait', 'kept', 'prompt'],
-  lesson: [...COMMON, 'delayed', 'wait', 'kept'],
-  summary: [...COMMON, 'wait', 'kept'],
+  sandbox: [...COMMON, 'cause', 'delayed', 'wait', 'kept', 'prompt'],
+  lesson: [...COMMON, 'cause', 'delayed', 'wait', 'kept'],
+  summary: [...COMMON, 'cause', 'wait', 'kept'],
 };
 const MIN_PER_SOURCE = 2;
 const MIN_PER_KIND = 25;

@@ -143,6 +143,7 @@ export class SqlOutcomeTracker {
             kind: 'problem',
             message: describeSqlFailure(failure),
             canForward: reply.canForward,
+            ...(reply.code && { code: reply.code }),
           },
     );
     connection.queue.shift();

@@ -5,7 +5,7 @@ import { CLUSTER_ENDPOINT } from '../../sim/aurora/volume/topology.ts';
 import type { SessionId, TxnId, Value } from '../../sim/database/ids.ts';
 import type { VisitedPage } from '../../sim/database/reads/explain.ts';
 import { FIRST_CONSOLE_SESSION } from '../../sim/database/statements/connections.ts';
-import type { Statement } from '../../sim/database/statements/statement.ts';
+import type { ErrorCode, Statement } from '../../sim/database/statements/statement.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import type { Micros, Position } from '../../sim/engine/time.ts';
 import type { ImportProgress, ImportReport } from './file-import.ts';
@@ -60,6 +60,7 @@ export type SqlOutcome =
   | {
       readonly kind: 'problem';
       readonly message: string;
+      readonly code?: ErrorCode;
       /** True if a replica rejected the statement but supports write forwarding. */
       readonly canForward?: true | undefined;
       /** Absent if the text never reached the cluster. */

@@ -168,6 +168,7 @@ function runPhase(
         kind: 'failed',
         db: endStatement(db, session),
         problem: phase.problem,
+        ...(phase.code && { code: phase.code }),
         commit: work.commit,
       };
   }

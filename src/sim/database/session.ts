@@ -6,7 +6,7 @@ import type { RowFilter } from './reads/row-filter.ts';
 import type { PlannedAssignment } from './reads/set-expression.ts';
 import type { KeyRange } from './reads/tree.ts';
 import type { SortedMap } from './sorted-map.ts';
-import type { IsolationLevel, QueryResult, Statement } from './statements/statement.ts';
+import type { ErrorCode, IsolationLevel, QueryResult, Statement } from './statements/statement.ts';
 import type { Table } from './statements/table.ts';
 
 /** A linked list of a transaction's locks, newest first. */
@@ -169,7 +169,7 @@ export type StatementPhase =
       readonly nextPhase: StatementPhase;
     }
   | { readonly kind: 'reply'; readonly result: QueryResult }
-  | { readonly kind: 'fail'; readonly problem: string };
+  | { readonly kind: 'fail'; readonly problem: string; readonly code?: ErrorCode };
 
 export interface ActiveStatement {
   readonly statement: Statement;

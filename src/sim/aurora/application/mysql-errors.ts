@@ -27,12 +27,10 @@ export const mysqlErrorMessage = (error: number): string => MESSAGES[error] ?? '
  * succeeded. A connection that died before the statement gives 2006, and one that died during it
  * gives 2013.
  */
-export function errorNumberOf({ problem, refused, lost }: QueryReply): number | null {
+export function errorNumberOf({ problem, code, refused, lost }: QueryReply): number | null {
   if (problem === null) return null;
   if (refused === 'read-only') return MYSQL_ERROR.readOnly;
   if (refused !== null) return MYSQL_ERROR.serverGone;
   if (lost) return MYSQL_ERROR.connectionLost;
-  return problem.includes('already has a row with')
-    ? MYSQL_ERROR.duplicateKey
-    : MYSQL_ERROR.unknown;
+  return code === 'duplicate-key' ? MYSQL_ERROR.duplicateKey : MYSQL_ERROR.unknown;
 }

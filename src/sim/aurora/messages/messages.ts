@@ -9,7 +9,7 @@
 import type { Lsn, PageNo, SessionId, TxnId } from '../../database/ids.ts';
 import type { Page } from '../../database/pages/page.ts';
 import type { CommitHistory } from '../../database/reads/commit-history.ts';
-import type { QueryResult, Statement } from '../../database/statements/statement.ts';
+import type { ErrorCode, QueryResult, Statement } from '../../database/statements/statement.ts';
 import type { WorkloadConfig } from '../../database/workload.ts';
 import type { ActorId } from '../../engine/effect.ts';
 import type { Micros } from '../../engine/time.ts';
@@ -265,6 +265,7 @@ export interface QueryReply {
   readonly session: SessionId | null;
   readonly result: QueryResult | null;
   readonly problem: string | null;
+  readonly code?: ErrorCode;
   /** The reason that the statement was not run, or null if it was run. */
   readonly refused: 'not-serving' | 'no-connection' | 'busy' | 'read-only' | null;
   /** True if the connection was lost, along with any open transaction. */

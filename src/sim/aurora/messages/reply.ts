@@ -1,6 +1,6 @@
 import type { SessionId } from '../../database/ids.ts';
 import { clientOfSession } from '../../database/statements/connections.ts';
-import type { QueryResult } from '../../database/statements/statement.ts';
+import type { ErrorCode, QueryResult } from '../../database/statements/statement.ts';
 import { type Effect, send } from '../../engine/effect.ts';
 import type { QueryReply } from './messages.ts';
 
@@ -67,9 +67,13 @@ export function replyWithError(
   session: SessionId,
   problem: string,
   endsTransaction = false,
+  code?: ErrorCode,
 ): Effect {
   return send(
     clientOfSession(session),
-    withTransactionStatus({ ...EMPTY_REPLY, session, problem }, endsTransaction),
+    withTransactionStatus(
+      { ...EMPTY_REPLY, session, problem, ...(code && { code }) },
+      endsTransaction,
+    ),
   );
 }

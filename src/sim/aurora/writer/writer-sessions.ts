@@ -188,6 +188,7 @@ function stepStatement(
           session,
           step.problem,
           !get(step.db.sessions, session)?.txn && bindsTxnsToConnections(writer),
+          step.code,
         ),
       );
   }

@@ -138,3 +138,6 @@ export type QueryResult =
     };
 
 export const INSTANCE_ONLY_ERROR = 'This statement runs only on the writer or a read replica.';
+
+/** The errors that a client treats differently from the others. */
+export type ErrorCode = 'duplicate-key' | 'volume-full';

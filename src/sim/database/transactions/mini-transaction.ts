@@ -14,7 +14,7 @@ import type { DraftRecord } from '../pages/delta.ts';
 import { evictToFit, peekPage } from '../pages/page-cache.ts';
 import type { PageMiss } from '../reads/read-view.ts';
 import type { CommitRef, Session, SessionWait, StatementPhase } from '../session.ts';
-import type { QueryResult } from '../statements/statement.ts';
+import type { ErrorCode, QueryResult } from '../statements/statement.ts';
 import { suspendSession } from './locks.ts';
 
 /**
@@ -68,6 +68,7 @@ export type StatementProgress =
       readonly kind: 'failed';
       readonly db: Database;
       readonly problem: string;
+      readonly code?: ErrorCode;
       readonly commit: CommitRef | null;
     };
 

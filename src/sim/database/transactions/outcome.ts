@@ -2,7 +2,7 @@ import { formatCount } from '../../../text/format.ts';
 import { type Database, sessionOf, withPhase, withSession } from '../database.ts';
 import type { SessionId } from '../ids.ts';
 import type { Session, StatementPhase } from '../session.ts';
-import type { QueryResult } from '../statements/statement.ts';
+import type { ErrorCode, QueryResult } from '../statements/statement.ts';
 import { waitForEarlierCommits } from './durability-wait.ts';
 import { wakeSession } from './locks.ts';
 import { continueStep, enterPhase, type StatementStep } from './mini-transaction.ts';
@@ -32,8 +32,13 @@ export function finishStatement(
  * Fails a statement and rolls back its changes. In autocommit mode, the whole transaction is rolled
  * back.
  */
-export function failStatement(db: Database, session: Session, problem: string): StatementStep {
-  const fail: StatementPhase = { kind: 'fail', problem };
+export function failStatement(
+  db: Database,
+  session: Session,
+  problem: string,
+  code?: ErrorCode,
+): StatementStep {
+  const fail: StatementPhase = { kind: 'fail', problem, ...(code && { code }) };
   if (session.txn === null) return enterPhase(db, session, fail);
   const to = session.txn.explicit ? (session.work?.savepoint ?? null) : null;
   const undo: StatementPhase = {

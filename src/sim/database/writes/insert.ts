@@ -142,6 +142,7 @@ function onDuplicateKey(
       db,
       session,
       `Table ${table.name} already has a row with ${name} ${row.values[table.key]}: use a different key, or UPDATE that row.`,
+      'duplicate-key',
     );
   }
   const mysqlSemantics = usesMysqlSemantics(db, session.id);

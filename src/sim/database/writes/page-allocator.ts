@@ -58,7 +58,7 @@ export function onVolumeFull(db: Database, session: Session): StatementStep {
   if (layout.groups < maxGroups)
     return waitStep(db, session.id, { reason: 'volume-growth', groups: layout.groups });
   const problem = `The volume is full: it has reached its limit of ${formatCount(maxGroups, 'protection group')} and has no free pages. Start a run with a higher limit.`;
-  return failStatement(db, session, problem);
+  return failStatement(db, session, problem, 'volume-full');
 }
 
 /**

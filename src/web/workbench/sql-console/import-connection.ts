@@ -24,6 +24,7 @@ interface ImportFailure {
   readonly problem: string;
   /** True if the database gave no answer, so sending other statements is pointless. */
   readonly isBlocked: boolean;
+  readonly isVolumeFull?: boolean;
 }
 
 export type ImportReply =
@@ -138,7 +139,12 @@ export class ImportConnection {
       const outcome = this.#tracker.outcome(act);
       if (outcome?.kind === 'result') return { ok: true, value: outcome.tables };
       if (outcome?.kind === 'problem')
-        return { ok: false, problem: outcome.message, isBlocked: false };
+        return {
+          ok: false,
+          problem: outcome.message,
+          isBlocked: false,
+          isVolumeFull: outcome.code === 'volume-full',
+        };
       if (this.#slice.isExpired()) await this.yieldToPage();
     }
     return blocked(

@@ -71,11 +71,9 @@ async function insertRows(
     const half = Math.ceil(rows.length / 2);
     await insertRows(connection, rows.slice(0, half), loaded);
     await insertRows(connection, rows.slice(half), loaded);
-  } else if (reply.isBlocked || isVolumeFull(reply.problem)) loaded.fatalProblem = reply.problem;
+  } else if (reply.isBlocked || reply.isVolumeFull) loaded.fatalProblem = reply.problem;
   else loaded.skipped.push(skippedRow(first.number, first.values, reply.problem));
 }
-
-const isVolumeFull = (problem: string): boolean => problem.startsWith('The volume is full');
 
 /** Runs the UPDATE, DELETE and TRUNCATE statements that come after exactly `count` rows. */
 async function runChanges(

@@ -90,6 +90,9 @@ export function groupView(
   pending: World['pending'],
   activeWriter: string | undefined,
 ): GroupView {
+  // A quorum change shows in the view before any of the group's actors has changed.
+  if (getControlPlane(world).context.repair.quorumChange)
+    return buildGroupView(world, group, pending, activeWriter);
   const { network } = world;
   const cached = groupViewCache.get(group);
   if (

@@ -9,7 +9,11 @@
  */
 
 import { createStore } from 'zustand/vanilla';
-import { hasTiles, openedGroupId } from '../../analysis/cluster-model/tiles/has-tiles.ts';
+import {
+  hasTiles,
+  openedGroupId,
+  openGroup,
+} from '../../analysis/cluster-model/tiles/has-tiles.ts';
 import { isSamePeriod } from '../../app/clock/refresh-period.ts';
 import type { PlayerHandle } from '../../app/player/create-player.ts';
 import type { EntityRef } from '../../app/store/app-store.ts';
@@ -256,11 +260,12 @@ export class SandboxPage {
     this.rendered.setState(screen, true);
   }
 
+  #hasTiles = (): boolean => hasTiles(this.playerHandle.player.run().scenario.config);
+
   /** A whole volume leads on to the Fleet view's calculated sizes, while nothing else is going on. */
   #fleetLinks({ isQuiet, steps }: SandboxScreen): readonly CaptionLink[] {
     const { openFleet } = this.#shell;
-    const isTiled = hasTiles(this.playerHandle.player.run().scenario.config);
-    const isOffered = openFleet && isTiled && isQuiet && !steps && !this.#tools;
+    const isOffered = openFleet && this.#hasTiles() && isQuiet && !steps && !this.#tools;
     return isOffered ? [['Larger volumes', openFleet]] : [];
   }
 
@@ -349,6 +354,7 @@ export class SandboxPage {
           openMachineMenu(this.playerHandle.player, subject, {
             act: this.act,
             lookInside,
+            pickGroup: this.#hasTiles() ? this.pick : undefined,
             inspect,
           }),
         // The app tries again, and reports code that cannot be loaded.
@@ -361,6 +367,13 @@ export class SandboxPage {
     this.opened.choose(opened);
     this.picked.choose(openedGroupId(opened) ?? this.picked.value);
   }
+
+  /** While a group is open, the picked one takes its place. */
+  pick = (group: GroupId | null): void => {
+    if (openedGroupId(this.opened.value) !== null)
+      this.opened.choose(group === null ? null : openGroup(group));
+    this.picked.choose(group);
+  };
 
   #onTargetClick({ id, action, opens, leadsTo, lsn }: ClusterTarget): void {
     if (action?.act) this.act(action.act);

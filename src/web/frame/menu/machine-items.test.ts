@@ -58,3 +58,13 @@ it('leaves out what does not apply to a destroyed node', () => {
   choose('Destroy its disk');
   expect(labels()).toBe('Restart A1 with an empty disk, Look inside, Inspect');
 });
+
+it('lists a node’s protection groups among tiles', () => {
+  const { view } = RunSource.preset('terabyte').source();
+  const picked: number[] = [];
+  const handlers = { act() {}, lookInside() {}, inspect() {}, pickGroup: picked.push.bind(picked) };
+  for (const { run } of machineItems(view, { kind: 'node', id: 'B6' }, handlers).more) run();
+  expect(new Set(picked).size).toBe(view.hosts.find(({ id }) => id === 'B6')!.segments.length);
+  for (const group of picked)
+    expect(view.groups[group]!.segments.map(({ host }) => host)).toContain('B6');
+});

@@ -4,6 +4,7 @@ import type { Action, ActionTargetKind } from '../../../scenario/acts/act-defini
 import { actionsFor } from '../../../scenario/acts/acts.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
+import type { GroupId } from '../../../sim/aurora/volume/record.ts';
 import { findInstanceView } from '../../../status/components/nodes.ts';
 import type { MenuContent, MenuItem } from './menu.ts';
 
@@ -11,6 +12,8 @@ export interface MachineHandlers {
   act(act: Act): void;
   lookInside(id: string): void;
   inspect(subject: EntityRef): void;
+  /** Set among tiles, where a node's menu also lists its protection groups. */
+  readonly pickGroup?: ((group: GroupId) => void) | undefined;
 }
 
 const partitionLabel = ({ on }: Action): string => (on ? 'Reconnect it' : 'Cut it off the network');
@@ -35,6 +38,17 @@ function targetKinds(view: ClusterView, { kind, id }: EntityRef): readonly Actio
   if (kind === 'node' || kind === 'zone') return [kind];
   const instance = findInstanceView(view, id);
   return instance ? ['instance', instance.role] : [];
+}
+
+/** The group picker serves a node with more copies than this. */
+const MAX_LISTED_GROUPS = 24;
+
+function groupItems(view: ClusterView, id: string, { pickGroup }: MachineHandlers): MenuItem[] {
+  if (!pickGroup) return [];
+  const groups = view.groups.filter(({ segments }) => segments.some(({ host }) => host === id));
+  return groups.length > MAX_LISTED_GROUPS
+    ? []
+    : groups.map((group) => ({ label: `Show group ${group.id}`, run: () => pickGroup(group.id) }));
 }
 
 export function machineItems(
@@ -64,7 +78,8 @@ export function machineItems(
     ],
     more: actions
       .filter(({ action }) => common.every((each) => each.action !== action))
-      .map(({ action }) => ({ ...toItem(action), description: action.description }))
-      .toSorted((a, b) => Number(!!a.disabledReason) - Number(!!b.disabledReason)),
+      .map(({ action }): MenuItem => ({ ...toItem(action), description: action.description }))
+      .toSorted((a, b) => Number(!!a.disabledReason) - Number(!!b.disabledReason))
+      .concat(groupItems(view, subject.id, handlers)),
   };
 }

@@ -8,6 +8,7 @@ export interface GroupChoices {
   readonly root: HTMLElement;
   readonly picked: Choice<GroupId | null>;
   readonly opened: Choice<OpenedValue>;
+  pick(group: GroupId | null): void;
   open(opened: OpenedValue): void;
 }
 
@@ -22,7 +23,9 @@ export class GroupPicker {
     this.#page = page;
     const select = this.#select;
     select.ariaLabel = 'Protection group';
-    select.addEventListener('change', () => this.#pick(select.selectedIndex - 1));
+    select.addEventListener('change', () =>
+      page.pick(select.selectedIndex > 0 ? select.selectedIndex - 1 : null),
+    );
     // An embed has no shortcuts, and the app's leave a form control's keys alone.
     (isEmbedded ? page.root : this.root).addEventListener('keydown', (event) => {
       if (event.key !== 'Escape' || !this.#isOpen()) return;
@@ -42,11 +45,6 @@ export class GroupPicker {
   }
 
   #isOpen = (): boolean => openedGroupId(this.#page.opened.value) !== null;
-
-  #pick(index: number): void {
-    if (this.#isOpen()) this.#page.open(index < 0 ? null : openGroup(index));
-    this.#page.picked.choose(index < 0 ? null : index);
-  }
 
   /** Without a pick, the first group opens, so that the button always works. */
   #openOrClose(): void {

@@ -54,13 +54,12 @@ export class VolumeControls {
     if (hasSpace && hasTiles(run.scenario.config)) this.#showPicker(moment.view.groups.length);
     else this.#picker.root.remove();
     if (!this.#switch) return;
-    const size = hasSpace && !hasTools ? databaseSizeOf(run) : null;
+    const size = hasSpace && !hasTools && !steps ? databaseSizeOf(run) : null;
     const { root } = this.#switch;
     const parent = isNarrow ? bar.playback.strip : this.#inHeader;
     // Moving an element takes the focus from it.
     if (!size) root.remove();
     else if (root.parentElement !== parent) parent.append(root);
-    root.style.visibility = steps ? 'hidden' : '';
     this.#switch.render(size);
   }
 

@@ -95,20 +95,22 @@ async function serveBuild(dir: string, browser: Browser): Promise<Build> {
 }
 
 async function compare(benchmarks: readonly Benchmark[], commit: string, tempDir: string) {
-  console.error(`Building ${options.against} and the working tree…`);
-  const baselineDir = buildCommit(commit, tempDir);
+  const usesRevision = benchmarks.some((each) => !each.soloRounds && !each.measureBaseline);
+  console.error(`Building ${usesRevision ? `${options.against} and ` : ''}the working tree…`);
+  const baselineDir = usesRevision ? buildCommit(commit, tempDir) : tempDir;
   if (!options.prebuilt) await buildWorkingTree(tempDir);
   // The libraries are ES modules, and they are now outside the package that declares this.
   for (const dir of [baselineDir, tempDir])
     writeFileSync(join(dir, 'package.json'), '{ "type": "module" }');
   const browser = await launchBrowser();
   try {
+    const current = await serveBuild(options.prebuilt ? '.' : tempDir, browser);
     const builds = {
-      baseline: await serveBuild(baselineDir, browser),
-      current: await serveBuild(options.prebuilt ? '.' : tempDir, browser),
+      current,
+      baseline: usesRevision ? await serveBuild(baselineDir, browser) : current,
     };
     console.log(`Chromium ${browser.version()}, Node ${process.versions.node}\n`);
-    console.log(formatHeader(commit.slice(0, 8)));
+    console.log(formatHeader(usesRevision ? commit.slice(0, 8) : 'Baseline'));
     for (const benchmark of benchmarks)
       for (const series of await runAlternating(benchmark, builds, options.rounds))
         console.log(formatRow(series));

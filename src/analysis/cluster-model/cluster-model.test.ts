@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import { createHomeRun, HOME_START_POSITION } from '../../scenario/home-run.ts';
-import { findPresetRun } from '../../scenario/preset-run.ts';
 import { SIX_COPIES_PRESET } from '../../scenario/six-copies.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 import { deriveClusterModel } from './cluster-model.ts';
@@ -130,18 +129,4 @@ it('shows a reconstruction in its row until the next write starts', () => {
   expect(reading).toMatchObject([{ rebuild: { page: page?.page, left: [] } }]);
   expect(reading[0]?.rebuild?.applied).toHaveLength(page?.recordCount ?? Number.NaN);
   expect(nodesOf(modelOf(run.until('commit-queued'))).filter(({ rebuild }) => rebuild)).toEqual([]);
-});
-
-it('folds the nodes of other protection groups when a zone has more than four', () => {
-  const { run } = findPresetRun('quiet')!;
-  const config = { ...run.scenario.config, hostsPerZone: 6 };
-  const source = new RunSource({ ...run, scenario: { ...run.scenario, config } }).source(0);
-  const model = deriveClusterModel(source);
-  expect(nodesOf(model).map(({ id }) => id)).toEqual(
-    source.group.segments.map(({ host }) => host).sort(),
-  );
-  expect(model.zones.map(({ folded }) => folded?.ids.length)).toEqual([4, 4, 4]);
-
-  const id = model.zones[0]!.folded!.ids[0]!;
-  expect(nodeOf(deriveClusterModel(source, { opened: { id } }), id)).toBeDefined();
 });

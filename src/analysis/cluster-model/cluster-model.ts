@@ -6,12 +6,15 @@ import { deriveInterior } from './inside/interior.ts';
 import type { ClusterModel } from './model.ts';
 import type { ClusterOptions, ClusterSource } from './options.ts';
 import { deriveOutside } from './outside.ts';
+import { hasTiles } from './tiles/has-tiles.ts';
+import { deriveManyNodes } from './tiles/tiles.ts';
 
 export function deriveClusterModel(
   source: ClusterSource,
   options: ClusterOptions = {},
 ): ClusterModel {
-  const model = deriveOutside(source, options);
+  const isTiled = source.inspect(({ network }) => hasTiles(network.cluster.config));
+  const model = (isTiled ? deriveManyNodes : deriveOutside)(source, options);
   const { opened } = options;
   const interior = deriveInterior(source, options, model.log);
   return opened && interior ? { ...model, opened: { id: opened.id, interior } } : model;

@@ -12,6 +12,7 @@ import { findMergedReplies } from '../history/merged-replies.ts';
 import type { Context } from './context.ts';
 import { firstGapEnd, lastMissedLsns } from './healing/catch-up.ts';
 import type { LogColumn, LogMarker, LogModel, LogSpan, Wordings } from './model.ts';
+import { hasTiles } from './tiles/has-tiles.ts';
 import {
   findStoredRecord,
   leadingLsns,
@@ -100,8 +101,10 @@ function knownRecords(context: Context): readonly KnownRecord[] {
       endsMtr: false,
       contents: findStoredRecord(context, group, lsn),
     }));
-  const segments =
-    records.length < MAX_COLUMNS ? view.groups.flatMap((group) => group.segments) : [];
+  const earlier = records.length < MAX_COLUMNS ? view.groups : [];
+  // Among many groups, the latest records of one may be much older than the others'.
+  const groups = hasTiles(context.placement) ? [context.group] : earlier;
+  const segments = groups.flatMap((group) => group.segments);
   const followed = writeInView(context)?.groups ?? [];
   const all: readonly KnownRecord[] = [
     ...segments.flatMap(({ group, recent }) => unseen(group, recent)),
@@ -231,8 +234,8 @@ export function deriveColumns(context: Context): readonly Column[] {
   const { view, lsnsPerColumn } = context;
   if (lsnsPerColumn > 1) return rangeColumns(context, lsnsPerColumn);
   const ranges = annulledRanges(view);
-  // A lesson about one segment's steps skips the records that go to other protection groups.
-  const isOneGroup = context.options.opened?.step !== undefined;
+  // An opened group, and a lesson about one segment's steps, skip the records of other groups.
+  const isOneGroup = context.options.opened?.step !== undefined || hasTiles(context.placement);
   const known = onePerWrite(context, knownRecords(context)).filter(
     (record) => (!isOneGroup || record.group === context.group.id) && !isLeftOut(context, record),
   );

@@ -13,6 +13,7 @@ import type { ComponentStatus } from '../../status/components/component-status.t
 import type { Subject } from '../../text/subject.ts';
 import type { RowValue } from '../history/row/row-value.ts';
 import type { Interior } from './interior-model.ts';
+import type { VolumeModel } from './tiles/tile-model.ts';
 import type {
   DiskValue,
   MemoryValue,
@@ -70,6 +71,10 @@ export interface ClusterModel {
   readonly disk: 'pages' | 'segments' | 'all segments' | 'nothing';
   /** The databases whose pages the segments show. Empty if they show none. */
   readonly databases: readonly string[];
+  /** Set if the storage nodes are tiles. They then have no logs and no pages. */
+  readonly volume?: VolumeModel;
+  /** The label of the button that closes an opened protection group. It replaces the control plane's. */
+  readonly wayBack?: Wordings;
   readonly opened: { readonly id: string; readonly interior: Interior } | null;
 }
 
@@ -80,8 +85,6 @@ export interface ZoneModel {
   readonly action: ClickAction | null;
   readonly instances: readonly InstanceModel[];
   readonly nodes: readonly NodeModel[];
-  /** The storage nodes that share one row, because the zone has too many for a row each. */
-  readonly folded: { readonly ids: readonly string[]; readonly unreachableCount: number } | null;
 }
 
 export interface MachineModel {

@@ -63,7 +63,11 @@ function segmentNote(context: Context, segment: SegmentView, isCounted: boolean)
     : gossipNote(context, segment);
 }
 
-function wireState(context: Context, host: HostView, count: QuorumCount | null): WireState | null {
+export function wireState(
+  context: Context,
+  host: HostView,
+  count: QuorumCount | null,
+): WireState | null {
   const { writer, lsnsPerColumn } = context;
   if (context.hides('wires')) return null;
   if (!writer || healthOf(writer) === 'down' || writer.state === 'restarting') return null;

@@ -1,27 +1,24 @@
 import { clickActionFor } from '../../scenario/acts/click-action.ts';
 import type { HostView, SegmentView, ZoneView } from '../../sim/aurora/view/view.ts';
-import { areNodesConnected, isNodeReachable } from '../../status/components/nodes.ts';
+import { areNodesConnected } from '../../status/components/nodes.ts';
 import { hasRunningInstance, hostsInZone, zoneStatus } from '../../status/components/zones.ts';
-import { isAbout } from '../../text/subject.ts';
 import { deriveClient } from './client.ts';
 import { type Context, createContext } from './context.ts';
 import { deriveCount } from './count.ts';
 import { visibleFlights } from './flights.ts';
 import { shownHosts } from './healing/spares.ts';
 import { deriveInstance } from './instances.ts';
-import { deriveColumns, deriveLog, durableLsn } from './log.ts';
-import type { ClusterModel, ZoneModel } from './model.ts';
+import { type Column, deriveColumns, deriveLog, durableLsn } from './log.ts';
+import type { ClusterModel, NodeModel, ZoneModel } from './model.ts';
 import { deriveNode, type RowInputs } from './nodes.ts';
 import type { ClusterOptions, ClusterSource } from './options.ts';
 import { showsValues } from './row.ts';
 import { deriveServices } from './services.ts';
 import { withSubject } from './subject.ts';
+import { hasTiles } from './tiles/has-tiles.ts';
 import { deriveElapsed } from './values/elapsed.ts';
 import { deriveMemoryValue } from './values/pages.ts';
 import { deriveRow, deriveValueRecord } from './values/record.ts';
-
-/** A zone with more storage nodes gives rows only to those of the followed protection group. */
-const MAX_ROWS_PER_ZONE = 4;
 
 const SEGMENT_DETAILS = ['all segments', 'segments'] as const;
 
@@ -31,23 +28,35 @@ function zoneFailure({ view }: Context, zone: ZoneView): ZoneModel['failure'] {
   return status.name === 'healthy' || status.name === 'partly down' ? null : status;
 }
 
+/** Derives the storage nodes that the picture shows of one zone's `hosts`. */
+type NodeDeriver = (hosts: readonly HostView[], inputs: RowInputs) => readonly NodeModel[];
+
+/** With many nodes, the rows are those of one opened group. */
+const drawnGroups = ({ view, group, placement }: Context) =>
+  hasTiles(placement) ? [group] : view.groups;
+
+function createRowDeriver(context: Context): NodeDeriver {
+  const { view, group, options, placement } = context;
+  const hasMany = hasTiles(placement);
+  const segmentsByHost = new Map<string, SegmentView[]>(view.hosts.map(({ id }) => [id, []]));
+  for (const { segments } of drawnGroups(context))
+    for (const segment of segments) segmentsByHost.get(segment.host)?.push(segment);
+  const isInGroup = ({ id }: HostView): boolean =>
+    id === options.opened?.id || group.segments.some(({ host }) => host === id);
+  return (hosts, inputs) =>
+    (hasMany ? hosts.filter(isInGroup) : shownHosts(context, hosts)).map((host) =>
+      deriveNode(context, host, segmentsByHost.get(host.id) ?? [], inputs),
+    );
+}
+
 function deriveZone(
   context: Context,
   zone: ZoneView,
-  segmentsByHost: ReadonlyMap<string, readonly SegmentView[]>,
+  deriveNodes: NodeDeriver,
   inputs: RowInputs,
 ): ZoneModel {
-  const { view, group, options, hides } = context;
+  const { view, hides } = context;
   const { az } = zone;
-  const hosts = shownHosts(context, hostsInZone(view, az));
-  const hasRow = ({ id }: HostView): boolean =>
-    hosts.length <= MAX_ROWS_PER_ZONE ||
-    id === options.pinned ||
-    isAbout(options.subject, id) ||
-    id === options.opened?.id ||
-    group.segments.some(({ host }) => host === id);
-  const folded = hosts.filter((host) => !hasRow(host));
-  const unreachableCount = folded.filter((host) => !isNodeReachable(host)).length;
   const instances = hides('instances') ? [] : view.instances.filter((each) => each.az === az);
   return {
     az,
@@ -57,29 +66,25 @@ function deriveZone(
       ...deriveInstance(context, instance),
       memory: deriveMemoryValue(context, instance, inputs.valueRecord),
     })),
-    nodes: hosts
-      .filter(hasRow)
-      .map((host) => deriveNode(context, host, segmentsByHost.get(host.id) ?? [], inputs)),
-    folded: folded.length > 0 ? { ids: folded.map(({ id }) => id), unreachableCount } : null,
+    nodes: deriveNodes(hostsInZone(view, az), inputs),
   };
 }
 
-const activeCopies = ({ view }: Context): ClusterModel['copies'] =>
-  view.groups.flatMap(({ places, segments }) =>
+const activeCopies = (context: Context): ClusterModel['copies'] =>
+  drawnGroups(context).flatMap(({ places, segments }) =>
     places.flatMap(({ replacement }) => {
       const source = replacement && segments.find(({ id }) => id === replacement.source);
       return source && !replacement.hydrated ? { from: source.host, to: replacement.host } : [];
     }),
   );
 
-/** Derives all but the inside of an opened machine, whose code the first screen loads later. */
-export function deriveOutside(source: ClusterSource, options: ClusterOptions = {}): ClusterModel {
-  const context = createContext(source, options);
-  const { view, writer, shows, hides } = context;
-  const segmentsByHost = new Map<string, SegmentView[]>(view.hosts.map(({ id }) => [id, []]));
-  for (const { segments } of view.groups)
-    for (const segment of segments) segmentsByHost.get(segment.host)?.push(segment);
-  const columns = deriveColumns(context);
+/** Derives the zones, the instances and the messages around storage nodes of either layout. */
+export function deriveWithNodes(
+  context: Context,
+  columns: readonly Column[],
+  deriveNodes: NodeDeriver,
+): ClusterModel {
+  const { view, options, writer, shows, hides } = context;
   const vdl = durableLsn(context);
   const valueRecord = deriveValueRecord(context, vdl);
   const inputs = {
@@ -91,9 +96,9 @@ export function deriveOutside(source: ClusterSource, options: ClusterOptions = {
   const { pinned = null } = options;
   const log = { ...deriveLog(context, columns), valueRecord, durableLsn: vdl };
   const model: ClusterModel = {
-    zones: view.zones.map((zone) => deriveZone(context, zone, segmentsByHost, inputs)),
+    zones: view.zones.map((zone) => deriveZone(context, zone, deriveNodes, inputs)),
     log,
-    ...(showsValues(source, options) && { row: deriveRow(context, valueRecord) }),
+    ...(showsValues(context, options) && { row: deriveRow(context, valueRecord) }),
     writerId: writer?.id ?? null,
     pinnedId: pinned,
     count: inputs.count,
@@ -110,4 +115,10 @@ export function deriveOutside(source: ClusterSource, options: ClusterOptions = {
     opened: null,
   };
   return withSubject(model, options);
+}
+
+/** Derives a picture of rows. The first screen loads the code for opened machines and tiles later. */
+export function deriveOutside(source: ClusterSource, options: ClusterOptions = {}): ClusterModel {
+  const context = createContext(source, options);
+  return deriveWithNodes(context, deriveColumns(context), createRowDeriver(context));
 }

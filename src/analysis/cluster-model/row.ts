@@ -70,6 +70,10 @@ export const showsValues = ({ inspect }: ClusterSource, { hide = [] }: ClusterOp
 const upcomingRequest = (source: ClusterSource, { upcoming }: ClusterOptions): FollowedRequest =>
   upcoming ? { ...NO_REQUEST, row: locate(source, upcoming) } : NO_REQUEST;
 
+/** The wires and the count are those of one protection group, so another group's row stays out of view. */
+const isInGroup = ({ group }: ClusterSource, row: RowAddress | null): boolean =>
+  !row || (group.firstPage <= row.page && row.page <= group.lastPage);
+
 function latestRequest(source: ClusterSource, options: ClusterOptions): FollowedRequest {
   const { write, select } = source;
   const { follows, lsnsPerColumn = 1 } = options;
@@ -78,9 +82,14 @@ function latestRequest(source: ClusterSource, options: ClusterOptions): Followed
   const change = write && rowChangeOf(write);
   if (select) return { row: change ?? locate(source, select.statement), change, read: select };
   const read = follows ? follows === 'read' && readOfPage(source) : readAfterWrite(source);
-  if (read) return { row: locate(source, read.statement), change: null, read };
-  if (!write || follows === 'read') return upcomingRequest(source, options);
-  return { row: change ?? locate(source, write.statement), change, read: null };
+  const requests: FollowedRequest[] = [];
+  if (read) requests.push({ row: locate(source, read.statement), change: null, read });
+  if (write && follows !== 'read')
+    requests.push({ row: change ?? locate(source, write.statement), change, read: null });
+  return (
+    requests.find(({ row }) => follows || isInGroup(source, row)) ??
+    upcomingRequest(source, options)
+  );
 }
 
 export function followedRequest(source: ClusterSource, options: ClusterOptions): FollowedRequest {

@@ -29,7 +29,10 @@ function controlActivity({ control, groups, instances }: ClusterView): Wordings 
   if (failover?.phase === 'recovering' && isOpen) return ['redirecting clients', 'redirecting'];
   if (failover) return [FAILOVER_LABELS[failover.phase], 'failover'];
   if (growing) return [`adding PG ${growing.group}`, 'growing'];
-  const repaired = groups.find(({ places }) => places.some(({ replacement }) => replacement));
+  const [repaired, ...others] = groups.filter(({ places }) =>
+    places.some(({ replacement }) => replacement),
+  );
+  if (others.length > 0) return [`repairing ${others.length + 1} groups`, 'repairing'];
   if (repaired) return [`repairing PG ${repaired.id}`, 'repairing'];
   const [next] = patching;
   if (next) return [`patching ${next}, ${patching.length - 1} left`, `patching ${next}`];

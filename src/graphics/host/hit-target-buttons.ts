@@ -58,6 +58,7 @@ export class HitTargetButtons<S extends HitTarget> {
       handlers.openMenu(entity);
     });
     root.addEventListener('keydown', (event) => this.#moveFocus(event));
+    root.addEventListener('focusin', () => this.#updateTabStop());
     root.addEventListener('focusout', () => this.#showDisabledReason());
     const onFirstInteraction = (): void => this.#addDeferredButtons();
     container.addEventListener('pointermove', onFirstInteraction, { once: true });
@@ -148,6 +149,20 @@ export class HitTargetButtons<S extends HitTarget> {
       node.remove();
       this.#buttons.delete(id);
     }
+    this.#updateTabStop();
+  }
+
+  /** Of the buttons that share a tab stop, the one that last had the focus takes it. */
+  #updateTabStop(): void {
+    const sharing = this.#targets.flatMap(
+      (each) => (each.sharesTabStop && this.buttonOf(each)) || [],
+    );
+    const stop =
+      sharing.find((node) => node === document.activeElement) ??
+      sharing.find((node) => node.tabIndex === 0) ??
+      sharing[0];
+    for (const node of sharing)
+      if ((node.tabIndex === 0) !== (node === stop)) node.tabIndex = node === stop ? 0 : -1;
   }
 
   /** Keeps the tab order equal to the targets' order, with deferred ones last. Returns the first new button. */
@@ -216,6 +231,9 @@ function updateButton(node: HTMLButtonElement, target: ClusterTarget, { x, y, w,
   const reason = action?.reason ?? '';
   const cacheKey = `${name}${reason}${css}${target.checkbox?.isChecked}`;
   if (node.dataset['rendered'] === cacheKey) return;
+  // A tile's button stays when its node becomes a row, which has a tab stop of its own.
+  if (node.hasAttribute('data-tile') && !target.sharesTabStop) node.tabIndex = 0;
+  node.toggleAttribute('data-tile', !!target.sharesTabStop);
   node.dataset['rendered'] = cacheKey;
   node.style.cssText = css;
   node.dataset['tone'] = toneOf(target);

@@ -1,8 +1,14 @@
-import type { Point } from '../scene/drawing/display-list.ts';
+import type { Point, Rect } from '../scene/drawing/display-list.ts';
 import type { Explanation } from '../scene/drawing/picture.ts';
 import { createElement, getText, setText } from './dom.ts';
 import { pointIn } from './message-clicks.ts';
 import styles from './picture.module.css';
+
+function createOutline({ x, y, w, h }: Rect): HTMLElement {
+  const outline = createElement('span', undefined);
+  outline.style.cssText = `left:${x}px;top:${y}px;width:${w}px;height:${h}px`;
+  return outline;
+}
 
 /**
  * Explains the mark under the pointer. The tooltip takes no clicks, so the button underneath still
@@ -15,18 +21,21 @@ export function showMarkTooltips(
   signal: AbortSignal,
 ): () => void {
   const tooltip = Object.assign(createElement('p', styles['explanation']), { role: 'tooltip' });
+  const outlines = createElement('div', styles['related']);
   let pointer: Point | null = null;
   function update(): void {
     const found = pointer && explainAt(pointer);
     if (!found) {
       tooltip.remove();
+      outlines.remove();
       return;
     }
     const { x, y, w, h } = found.box;
     const isAbove = y > drawing.clientHeight / 2;
     if (getText(tooltip) !== found.text) setText(tooltip, found.text);
     tooltip.style.cssText = `--x:${x + w / 2}px;top:${isAbove ? y - 6 : y + h + 6}px;translate:-50% ${isAbove ? -100 : 0}%`;
-    if (!tooltip.isConnected) container.append(tooltip);
+    outlines.replaceChildren(...(found.related ?? []).map(createOutline));
+    if (!tooltip.isConnected) container.append(outlines, tooltip);
   }
   function hide(): void {
     pointer = null;

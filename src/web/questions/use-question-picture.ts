@@ -20,8 +20,8 @@ import { watchQuestion } from './use-question-content.ts';
 /** Only the first screen can step back to the redo record that wrote a row. */
 const isUsable = ({ lsn }: ClusterTarget): boolean => lsn === undefined;
 
-function activate({ questions, store, headerActions }: PageServices, target: ClusterTarget): void {
-  const { action, opens, leadsTo } = target;
+function activate({ questions, store }: PageServices, target: ClusterTarget): void {
+  const { action, opens } = target;
   if (action?.act) void questions.guide.act(action.act);
   else if (target.chooses) void questions.choose(target.chooses);
   else if (target.checkbox) {
@@ -29,7 +29,6 @@ function activate({ questions, store, headerActions }: PageServices, target: Clu
     const { slider } = target.checkbox;
     questions.setSlider(slider, store.getState().sliderSteps[slider] === 1 ? 0 : 1);
   } else if (opens !== undefined) store.getState().setOpened(opens);
-  else if (leadsTo) headerActions.openTools(leadsTo);
   else if (target.entity?.kind === 'group') void questions.zoom.showGroup(groupIdOf(target));
 }
 

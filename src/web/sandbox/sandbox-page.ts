@@ -378,7 +378,6 @@ export class SandboxPage {
   #onTargetClick({ id, action, opens, leadsTo, lsn }: ClusterTarget): void {
     if (action?.act) this.act(action.act);
     else if (opens !== undefined) this.open(opens);
-    else if (leadsTo) this.#shell.openFleet?.();
     else if (lsn !== undefined) this.presenter.controls.showRecordOrigin(id, lsn);
   }
 

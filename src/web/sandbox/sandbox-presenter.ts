@@ -5,6 +5,7 @@
 
 import { createLogScale } from '../../analysis/cluster-model/log-scale.ts';
 import { deriveOutside } from '../../analysis/cluster-model/outside.ts';
+import { hasTiles, openedGroupId } from '../../analysis/cluster-model/tiles/has-tiles.ts';
 import { REFRESH_PERIOD_MS } from '../../app/clock/refresh-period.ts';
 import type { PlayerHandle } from '../../app/player/create-player.ts';
 import { describeEngineFault } from '../../app/player/engine-fault-text.ts';
@@ -62,6 +63,8 @@ export class SandboxPresenter {
   readonly #state: SandboxStateCache;
   #options: PresenterOptions = { group: null, isTouch: false };
   readonly #logScale = createLogScale();
+  /** A scenario whose tiles could not be loaded is drawn as rows, one protection group at a time. */
+  #unloadedScenario: unknown = null;
   #screen: SandboxScreen | null = null;
   /** The inputs from which `#screen` was computed. */
   #inputs: readonly unknown[] = [];
@@ -73,6 +76,7 @@ export class SandboxPresenter {
     this.opened = new OpenedChoice(onChange);
     this.notice = new NoticeState(handle.player, onChange);
     this.loader = new DetailsLoader(onChange, () => {
+      this.#unloadedScenario = handle.player.run().scenario;
       handle.player.pause();
       handle.stepper.stop();
       this.opened.choose(undefined);
@@ -92,10 +96,9 @@ export class SandboxPresenter {
   setPacing(isOn: boolean): void {
     const { player } = this.#handle;
     const phase = () => {
-      const { hasTools, group } = this.#options;
       // The tools derive the state once per refresh, not for every frame.
-      if (hasTools && this.#state.wasJustSteady()) return null;
-      return pacedPhase(player, this.#state.read(group));
+      if (this.#options.hasTools && this.#state.wasJustSteady()) return null;
+      return pacedPhase(player, this.#readState());
     };
     const slowed = () => (this.#options.hasTools ? null : slowMotion(player, () => this.screen()));
     player.paceBy(isOn ? phase : null, slowed);
@@ -108,9 +111,24 @@ export class SandboxPresenter {
 
   /** False while the screen needs code that has not loaded. The first such call requests it. */
   ensureLoaded(): boolean {
-    if (loadedDetails() || !(this.opened.value || this.#handle.stepper.isActive())) return true;
+    const { player, stepper } = this.#handle;
+    const needsTiles = this.#hasTiles() && player.run().scenario !== this.#unloadedScenario;
+    const needsDetails = this.opened.value || stepper.isActive() || needsTiles;
+    if (loadedDetails() || !needsDetails) return true;
     void this.loader.load();
     return false;
+  }
+
+  #hasTiles = (): boolean => hasTiles(this.#handle.player.run().scenario.config);
+
+  #pickedGroup(): GroupId | null {
+    return this.#hasTiles() ? (openedGroupId(this.opened.value) ?? this.#options.group) : null;
+  }
+
+  /** Among tiles, a picked group is only marked, and the wires go on following the writes. */
+  #readState() {
+    const group = this.#hasTiles() ? openedGroupId(this.opened.value) : this.#options.group;
+    return this.#state.read(group);
   }
 
   #isPlaying = (): boolean => this.#options.showsPlayback || this.#handle.player.isPlaying();
@@ -182,7 +200,8 @@ export class SandboxPresenter {
     const subject = subjectOf(content, opened !== null, this.#isAnimating());
     let derived: SandboxScreen['model'] | undefined;
     const model = () => {
-      derived ??= derive(content.moment, { ...content.options, lsnsPerColumn, opened, subject });
+      const choices = { lsnsPerColumn, opened, subject, pickedGroup: this.#pickedGroup() };
+      derived ??= derive(content.moment, { ...content.options, ...choices });
       return derived;
     };
     // The tools draw their own pictures.
@@ -207,8 +226,9 @@ export class SandboxPresenter {
 
   #clusterScreen(): ScreenContent {
     const { player, recordSelection, stepper } = this.#handle;
-    const { group, isTouch, isHome = false, hasTools = false, hasAccount } = this.#options;
-    const plain = liveScreen(player, this.#state.read(group), {
+    const { isTouch, isHome = false, hasTools = false, hasAccount } = this.#options;
+    const plain = liveScreen(player, this.#readState(), {
+      pickedGroup: this.#pickedGroup(),
       isTouch,
       hasTools,
       isHome: isHome && !hasTools,

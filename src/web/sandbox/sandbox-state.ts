@@ -1,4 +1,5 @@
 import type { ClusterOptions, ClusterSource } from '../../analysis/cluster-model/options.ts';
+import { hasTiles } from '../../analysis/cluster-model/tiles/has-tiles.ts';
 import { type HealingHistory, readHealingHistory } from '../../analysis/history/healing-history.ts';
 import { currentRepairSettings } from '../../app/run/repair-settings.ts';
 import type { RunPlayer } from '../../app/run/run-player.ts';
@@ -40,8 +41,11 @@ export function deriveSandboxState(
     (each) =>
       laggingSegments(each).length > 0 || each.places.some(({ replacement }) => replacement),
   );
-  const automatic =
-    blockingGroupId(view) ?? catchingUp?.id ?? troubledGroupId(view) ?? lastWrittenGroupId(view);
+  // Tiles mark every troubled group by themselves.
+  const troubled = hasTiles(player.run().scenario.config)
+    ? view.volume.blockingRecord?.group
+    : (blockingGroupId(view) ?? catchingUp?.id ?? troubledGroupId(view));
+  const automatic = troubled ?? lastWrittenGroupId(view);
   const group = view.groups[requestedGroup ?? automatic ?? 0] ?? view.groups[0];
   if (!group) throw new Error('the volume has no protection group');
   const { write: latest, page, lastAccepted } = tracker.current();
@@ -85,11 +89,10 @@ export function livePictureOptions(
     const contents = transfer.hasPages ? 'pages' : formatCount(transfer.recordCount, 'record');
     return { from, to: hostOf(group, segment), label: `${contents} from ${from}` };
   });
-  // With several groups or raw records, captions name LSNs.
+  const { config } = inspect(({ network }) => network.cluster);
+  // With a few groups or raw records, captions name LSNs.
   const isPlain =
-    isForNewcomer &&
-    view.groups.length === 1 &&
-    inspect(({ network }) => network.cluster.config.source) !== 'records';
+    isForNewcomer && (view.groups.length === 1 || hasTiles(config)) && config.source !== 'records';
   const stopwatch =
     aftermath && (healing || wait || aftermath.isDelayed) ? aftermath.stopwatch : null;
   const unexplained = UNEXPLAINED.filter(

@@ -143,15 +143,6 @@ it('describes every set of a compound read quorum', () => {
   expect(describeCluster(model)).toMatch(/Recovery has \d of 3 any and \d of 1 full replies/);
 });
 
-it('counts the unreachable nodes of a folded row', () => {
-  const model = deriveClusterModel(afterWrites(1).source());
-  const folded = { ids: ['A3', 'A4', 'A5'], unreachableCount: 1 };
-  const zones = model.zones.map((zone) => ({ ...zone, folded }));
-  const render = createClusterRenderer(estimateTextWidth);
-  const { scene } = render({ ...model, zones }, DESKTOP, { ...PAUSED, shownUs: 0 });
-  expect(sceneTexts(scene)).toContain('3 more nodes outside this protection group, 1 unreachable');
-});
-
 it('enlarges everything in a lecture hall', () => {
   const size = { widthPx: 1_280, heightPx: 530 };
   const smallestText = (isHall: boolean): number =>

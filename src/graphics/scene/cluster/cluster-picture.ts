@@ -10,6 +10,8 @@ import {
   type ClusterPicture as Picture,
   type ClusterRenderer as Renderer,
 } from './painter.ts';
+import { layoutTiles } from './tiles/layout.ts';
+import { drawTiles } from './tiles/tiles.ts';
 
 export type ClusterPicture = Picture;
 export type ClusterRenderer = Renderer;
@@ -19,4 +21,4 @@ export type ClusterRenderer = Renderer;
  * viewport object after fonts have loaded.
  */
 export const createClusterRenderer = (measure: MeasureText): ClusterRenderer =>
-  createRenderer(measure, { crop: cropToOpened, layout: layoutInterior });
+  createRenderer(measure, { crop: cropToOpened, layout: layoutInterior, layoutTiles, drawTiles });

@@ -75,16 +75,12 @@ function describeDatabases(nodes: readonly NodeModel[], databases: readonly stri
     });
 }
 
-export function describeCluster(model: ClusterModel): string {
+/** `storage` replaces the list of storage nodes. */
+export function describeCluster(model: ClusterModel, storage?: string): string {
   const { zones, log, count, client, services, databases } = model;
   const nodes = zones.flatMap((zone) => zone.nodes);
-  const foldedCount = zones.reduce((sum, { folded }) => sum + (folded?.ids.length ?? 0), 0);
-  const list = [
-    ...nodes.map(({ id, status }) => `${id} ${status}`),
-    ...(foldedCount > 0 ? [`and ${foldedCount} more`] : []),
-  ];
   const sentences = [
-    `Storage nodes: ${list.join(', ')}`,
+    storage ?? `Storage nodes: ${nodes.map(({ id, status }) => `${id} ${status}`).join(', ')}`,
     ...zones.map(({ az, failure }) => failure && `Availability Zone ${az} is ${failure.label}`),
     ...zones.flatMap(({ az, instances }) =>
       instances.map(({ role, id, status }) => `${role} ${id} in AZ ${az}: ${status}`),

@@ -62,8 +62,6 @@ export interface ClusterTarget extends HitTarget {
   readonly iconAt?: Point;
   /** True if a finger goes through to the machine underneath. A mouse and the keyboard reach it. */
   readonly ignoresTouch?: boolean;
-  /** Set on the row of folded storage nodes, which the Fleet view shows one by one. */
-  readonly leadsTo?: 'fleet';
   /** Makes the button a checkbox, whose state is a lesson's slider. */
   readonly checkbox?: { readonly slider: number; readonly isChecked: boolean };
   /** Sets a lesson's sliders. With `advances`, the lesson also takes its next step. */

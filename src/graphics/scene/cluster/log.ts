@@ -236,14 +236,13 @@ export function drawAxis(pen: Pen, log: LogModel, axis: Axis, layout: ClusterLay
 /** Returns the pieces of a vertical line that leave out opened machines, stopped logs and, on a phone, names. */
 function linePieces(
   x: number,
-  { bands, nodes, instances, hasStackedRows, zones }: ClusterLayout,
+  { bands, nodes, instances, hasStackedRows }: ClusterLayout,
   stoppedIds: readonly string[],
 ): number[] {
   const isSkipped = ({ id, isOpen }: MachinePlace): boolean => isOpen || stoppedIds.includes(id);
   const covered = [...nodes.values(), ...instances.values()]
     .filter((each) => (isSkipped(each) || hasStackedRows) && each.box.x < x && x < right(each.box))
     .map((each) => (isSkipped(each) ? each.box : { ...each.name, y: each.box.y + 2 }))
-    .concat(zones.flatMap(({ folded }) => folded ?? []))
     .sort((a, b) => a.y - b.y);
   const ys = [bands.y, ...covered.flatMap((box) => [box.y, bottom(box)]), bottom(bands) + 4];
   return ys.flatMap((y) => [x, y]);

@@ -50,7 +50,7 @@ export function drawCard(
   pen.hatch('down', place.box, cardRadius(place), colors.fail, opacity, 7);
 }
 
-const looksFailed = ({ health, condition }: MachineModel): boolean =>
+export const looksFailed = ({ health, condition }: MachineModel): boolean =>
   health !== 'up' && condition !== 'starting';
 
 /** Returns the longest name that fits, in the largest type that it fits in. */

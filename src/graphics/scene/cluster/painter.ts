@@ -7,10 +7,10 @@
  */
 
 import type { ClusterModel } from '../../../analysis/cluster-model/model.ts';
-import type { DirtyLayers, MeasureText, Rect, Scene } from '../drawing/display-list.ts';
+import type { DirtyLayers, MeasureText, Point, Rect, Scene } from '../drawing/display-list.ts';
 import { clamp } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
-import type { Picture } from '../drawing/picture.ts';
+import type { Explanation, Picture } from '../drawing/picture.ts';
 import { isDeepEqual } from '../drawing/same-items.ts';
 import { sceneColors } from '../theme/scene-colors.ts';
 import { pendingScroll, placeAxis } from './columns/axis.ts';
@@ -95,8 +95,8 @@ function groundPart({ model, layout }: Prepared): Part {
 }
 
 function stillParts(prepared: Prepared, motion: Motion, display: ClusterDisplay): readonly Part[] {
-  const { model, layout, axis, interior, hasControls } = prepared;
-  const parts = [...machineParts(model, layout, hasControls)];
+  const { model, layout, axis, interior, tiles, hasControls } = prepared;
+  const parts = [...machineParts(model, layout, hasControls), ...(tiles?.parts ?? [])];
   if (motion.scroll === 0) parts.push(...logParts(model, layout, axis));
   if (interior)
     parts.push({
@@ -133,6 +133,12 @@ function movingParts(
   ];
 }
 
+function explainTile(tiles: Prepared['tiles'], { x, y }: Point, scale: number): Explanation | null {
+  const found = tiles?.explainAt({ x: x / scale, y: y / scale });
+  const magnify = (box: Rect): Rect => magnifyRect(box, scale);
+  return found ? { ...found, box: magnify(found.box), related: found.related?.map(magnify) } : null;
+}
+
 /** Draws the frames of one layout in one style. */
 class LayoutPainter {
   readonly #viewport: ClusterViewport;
@@ -162,7 +168,11 @@ class LayoutPainter {
     this.#scale = scaleFor(viewport);
     this.#cache = new PartCache(measure, this.#scale, display);
     this.#subject = new SubjectPainter(measure, viewport, this.#scale, display);
-    const bare = layoutCluster(this.#shape, magnifyRect(viewport.area, 1 / this.#scale));
+    const area = magnifyRect(viewport.area, 1 / this.#scale);
+    const bare =
+      model.volume && inside
+        ? inside.layoutTiles(this.#shape, area, !!display.hasMenus)
+        : layoutCluster(this.#shape, area);
     const layout = display.hasMenus ? withMenus(bare, this.#shape, !!display.offersReplica) : bare;
     this.#prepared = prepare(model, layout, this.#scale, !viewport.isReadOnly, inside);
   }
@@ -186,7 +196,8 @@ class LayoutPainter {
     const [scale, { layout, hasControls }] = [this.#scale, this.#prepared];
     if (model !== this.#prepared.model)
       this.#prepared = prepare(model, layout, scale, hasControls, this.#inside);
-    const { flights, isUncovered, hitTargets, scaledBoxes, description, interior } = this.#prepared;
+    const { flights, isUncovered, hitTargets, scaledBoxes, description, interior, tiles } =
+      this.#prepared;
     const motion = motionOf(this.#prepared, display);
     this.#updateStill(motion, display);
     const hasStreams = this.#streams.update(flights, model.log.lsnsPerColumn > 1, display);
@@ -212,7 +223,7 @@ class LayoutPainter {
       scene: this.#shown,
       dirty: { ground: ground !== layers.ground, actors: actors !== layers.actors, front: true },
       subject: shown,
-      explainAt: (at) => explainAt(model, layers.actors, at),
+      explainAt: (at) => explainTile(tiles, at, scale) ?? explainAt(model, layers.actors, at),
       layout,
       scale,
       messages,
@@ -227,7 +238,7 @@ class LayoutPainter {
   }
 }
 
-/** Without `inside`, the renderer draws only models in which no machine is opened. */
+/** Without `inside`, the renderer draws only models of rows in which no machine is opened. */
 export function createRenderer(measure: MeasureText, inside: InsideDrawer | null): ClusterRenderer {
   let painter: LayoutPainter | null = null;
   let cropped: { whole: ClusterModel; viewport: ClusterViewport; model: ClusterModel } | undefined;

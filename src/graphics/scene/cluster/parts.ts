@@ -13,16 +13,10 @@ import { drawLanes } from './lanes.ts';
 import type { ClusterLayout } from './layout/types.ts';
 import { drawAxis, drawMarkers, drawRecords, hasLogSpace } from './log.ts';
 import { drawNodeRow, drawSelection } from './node-row.ts';
-import { drawOmitted, drawService } from './services.ts';
+import { drawOmitted, drawService, drawWayBack } from './services.ts';
 import { drawStoppedLog } from './stopped-log.ts';
 import { drawCopyLabel, drawWire, wiresOf } from './wires.ts';
-import {
-  drawFoldedNodes,
-  drawGroupName,
-  drawOverflowChip,
-  drawZoneLabel,
-  groupNameBox,
-} from './zones.ts';
+import { drawGroupName, drawOverflowChip, drawZoneLabel, groupNameBox } from './zones.ts';
 
 /** Something that is redrawn only when its `data` differs from the previous frame's. */
 export interface Part {
@@ -34,7 +28,7 @@ export interface Part {
   draw(pen: Pen): void;
 }
 
-const part = (
+export const part = (
   owner: string,
   data: unknown,
   draw: Part['draw'],
@@ -74,15 +68,12 @@ function zoneParts(
   return model.zones.flatMap((zone, k): Part[] => {
     const place = layout.zones[k];
     if (!place) return [];
-    const { az, failure, folded } = zone;
-    const { overflow, folded: foldedBox } = place;
+    const { az, failure } = zone;
+    const { overflow } = place;
     return [
       part(`zone:${az}`, [failure, zone.action !== null], (pen) =>
         drawZoneLabel(pen, zone, place, hasControls),
       ),
-      folded && foldedBox
-        ? part(`more:${az}`, folded, (pen) => drawFoldedNodes(pen, folded, foldedBox))
-        : [],
       overflow ? part(`more-instances:${az}`, null, (pen) => drawOverflowChip(pen, overflow)) : [],
       zone.instances.flatMap(({ stream, reads, pages, ...rest }) => {
         const card = layout.instances.get(rest.id);
@@ -98,7 +89,7 @@ function zoneParts(
             )
           : [];
       }),
-      zone.nodes.flatMap((node) => nodeParts(node, model, layout, hasControls)),
+      model.volume ? [] : zone.nodes.flatMap((node) => nodeParts(node, model, layout, hasControls)),
     ].flat();
   });
 }
@@ -114,12 +105,12 @@ export function machineParts(
   layout: ClusterLayout,
   hasControls: boolean,
 ): readonly Part[] {
-  const { client, count, services, omitted } = model;
+  const { client, count, services, omitted, wayBack } = model;
   const writer = layout.instances.get(model.writerId ?? '');
   const countBox = writer?.count;
   const headings = headingsOf(model);
   return [
-    layout.hasHeadings
+    layout.hasHeadings && !model.volume
       ? part('headings', headings, (pen) => drawHeadings(pen, headings, layout))
       : [],
     wiresOf(model).map((wire) =>
@@ -130,6 +121,9 @@ export function machineParts(
     count && countBox ? part('group', count, (pen) => drawCount(pen, count, writer)) : [],
     groupNamePart(model, layout),
     omitted ? part('omitted', omitted, (pen) => drawOmitted(pen, omitted, layout)) : [],
+    wayBack && !omitted && hasControls
+      ? part('back', wayBack, (pen) => drawWayBack(pen, wayBack, layout))
+      : [],
     services.flatMap((service) => {
       const box = layout.services.get(service.id);
       return box ? part(service.id, service, (pen) => drawService(pen, service, box)) : [];
@@ -156,7 +150,7 @@ function logPart(
 }
 
 export function logParts(model: ClusterModel, layout: ClusterLayout, axis: Axis): readonly Part[] {
-  if (!layout.hasHeadings) return [];
+  if (!layout.hasHeadings || model.volume) return [];
   const { zones, log, copies } = model;
   const headings = headingsOf(model);
   const rows = zones.flatMap(({ nodes }) =>
@@ -182,12 +176,15 @@ export function logParts(model: ClusterModel, layout: ClusterLayout, axis: Axis)
 }
 
 export function markerPart(
-  { log, services, elapsed, omitted, zones }: ClusterModel,
+  { log, services, elapsed, omitted, wayBack, zones }: ClusterModel,
   layout: ClusterLayout,
   axis: Axis,
   display: ClusterDisplay,
 ): Part {
-  const ids = [...services.map(({ id }) => id), ...(elapsed || omitted ? ['control'] : [])];
+  const ids = [
+    ...services.map(({ id }) => id),
+    ...(elapsed || omitted || wayBack ? ['control'] : []),
+  ];
   const stoppedIds = zones.flatMap(({ nodes }) =>
     nodes.flatMap(({ id, stopped, diskNotice }) => (stopped || diskNotice ? id : [])),
   );

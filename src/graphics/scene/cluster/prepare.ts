@@ -1,16 +1,27 @@
 import type { ClusterModel } from '../../../analysis/cluster-model/model.ts';
 import type { Point, Rect } from '../drawing/display-list.ts';
 import { bottom, contains, insetRect, rect, right } from '../drawing/geometry.ts';
+import type { Explanation } from '../drawing/picture.ts';
 import { type Axis, columnOpacity, placeAxis } from './columns/axis.ts';
 import { describeCluster } from './description.ts';
 import type { InteriorDrawing, InteriorFrame } from './inside/frame.ts';
 import { magnifyRect } from './layout/magnify.ts';
-import type { ClusterLayout } from './layout/types.ts';
+import type { ClusterLayout, ClusterShape } from './layout/types.ts';
 import { routeFlights } from './messages/flights.ts';
+import type { Part } from './parts.ts';
 import { clusterBoxes, clusterTargets } from './targets.ts';
 
-/** The code that draws an opened machine. It is passed in, so that the first screen can load it later. */
+/** What the tiles add to the zones, the instances and the wires. */
+export interface TileDrawing {
+  readonly parts: readonly Part[];
+  readonly description: string;
+  explainAt(at: Point): Explanation | null;
+}
+
+/** The code that draws opened machines and tiles. It is passed in, so that the first screen can load it later. */
 export interface InsideDrawer {
+  layoutTiles(shape: ClusterShape, area: Rect, hasMenus: boolean): ClusterLayout;
+  drawTiles(model: ClusterModel, layout: ClusterLayout, hasControls: boolean): TileDrawing | null;
   crop(model: ClusterModel, openedId: string, area: Rect): ClusterModel;
   layout(model: ClusterModel, frame: InteriorFrame): InteriorDrawing;
 }
@@ -49,6 +60,7 @@ export function prepare(
 ) {
   const axis = placeAxis(model.log, layout, 0);
   const interior = inside && openedInterior(inside, model, layout, axis);
+  const tiles = inside?.drawTiles(model, layout, hasControls);
   const openedId = model.opened?.id ?? '';
   const cover = (layout.nodes.get(openedId) ?? layout.instances.get(openedId))?.box;
   const boxes = { ...clusterBoxes(model, layout), ...interior?.boxes };
@@ -62,6 +74,7 @@ export function prepare(
     hasControls,
     axis,
     interior,
+    tiles,
     flights: routeFlights(model, layout),
     // On a phone, the wires to other machines pass behind an opened machine.
     isUncovered: (at: Point): boolean => !cover || !contains(insetRect(cover, 2), at),
@@ -69,6 +82,7 @@ export function prepare(
     scaledBoxes: Object.fromEntries(
       Object.entries(boxes).map(([id, box]) => [id, magnifyRect(box, scale)]),
     ),
-    description: `${describeCluster(model)} ${interior?.description ?? ''}`.trim(),
+    description:
+      `${describeCluster(model, tiles?.description)} ${interior?.description ?? ''}`.trim(),
   };
 }

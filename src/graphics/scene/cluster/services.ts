@@ -4,7 +4,7 @@ import type {
   Wordings,
 } from '../../../analysis/cluster-model/model.ts';
 import type { Rect } from '../drawing/display-list.ts';
-import { center, rect, right } from '../drawing/geometry.ts';
+import { bottom, center, rect, right } from '../drawing/geometry.ts';
 import { drawIcon } from '../drawing/icons.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { Micros } from '../drawing/view-types.ts';
@@ -41,7 +41,8 @@ const SECOND_PX = 12;
 
 /** The stopwatch takes the control plane's place, or else what the other labels leave free. */
 function elapsedBox(model: ClusterModel, layout: ClusterLayout): Rect | null {
-  const { services, omitted, log, elapsed } = model;
+  const { services, log, elapsed } = model;
+  const omitted = model.omitted ?? model.wayBack;
   const [control, store] = [layout.services.get('control'), layout.services.get('S3')];
   if (!elapsed || !control || !store || services.some(({ id }) => id === 'restored')) return null;
   const x = omitted || services.some(({ id }) => id === 'control') ? right(control) : control.x;
@@ -80,6 +81,18 @@ export function drawElapsed(
         fill: muted,
       });
   });
+}
+
+export function wayBackBox({ bands, nodeX }: ClusterLayout): Rect {
+  return rect(bands.x, bottom(bands) + 1, Math.min(180, nodeX - bands.x - 8), 24);
+}
+
+export function drawWayBack(pen: Pen, wordings: Wordings, layout: ClusterLayout): void {
+  const [box, face, fill] = [wayBackBox(layout), font(14, 650), pen.colors.selected];
+  const { y } = center(box);
+  drawIcon(pen, 'undo', box.x + 12, y, 16, fill);
+  const text = fitText(pen, wordings, face, box.w - 28);
+  pen.text('name', text, box.x + 26, baselineAt(y, face), { face, fill });
 }
 
 export function drawOmitted(pen: Pen, wordings: Wordings, { services }: ClusterLayout): void {

@@ -18,6 +18,7 @@ import { zonePowerPoint } from './layout/zone-label.ts';
 import { iconBox, MIN_TARGET_PX, magnifierBeside, TOUCH_PX } from './menus/boxes.ts';
 import { extensionPx } from './pages/reconstruction.ts';
 import { segmentChips } from './segments/chips.ts';
+import { wayBackBox } from './services.ts';
 
 function actionVerb({ on, act }: ClickAction): string {
   if (!on) return 'Kill';
@@ -148,34 +149,30 @@ function nodeTargets(node: NodeModel, layout: ClusterLayout): readonly ClusterTa
     place?.valuePage && node.rebuild?.copy?.next
       ? Math.min(extensionPx(place.box, layout), wireColumnPx(layout))
       : 0;
+  if (layout.routeToTile)
+    return machineTargets(node, place).map((target) => ({ ...target, sharesTabStop: true }));
   return machineTargets(node, place).map((target) =>
     target.action ? { ...target, x: target.x - px, w: target.w + px } : target,
   );
 }
 
 export function clusterTargets(
-  { zones }: ClusterModel,
+  { zones, wayBack }: ClusterModel,
   layout: ClusterLayout,
 ): readonly ClusterTarget[] {
-  return zones.flatMap((zone, k): ClusterTarget[] => {
-    const { az, instances, nodes, folded } = zone;
+  const [name] = wayBack ?? [];
+  const back = name ? [{ id: 'back', name, entity: null, opens: null, ...wayBackBox(layout) }] : [];
+  const machines = zones.flatMap((zone, k): ClusterTarget[] => {
+    const { instances, nodes } = zone;
     const place = layout.zones[k];
     if (!place) return [];
-    const more = folded &&
-      place.folded && {
-        id: `more:${az}`,
-        name: `Show all storage nodes of AZ ${az} in Fleet`,
-        entity: null,
-        leadsTo: 'fleet' as const,
-        ...place.folded,
-      };
     return [
       zoneTargets(zone, place),
       instances.flatMap((each) => machineTargets(each, layout.instances.get(each.id))),
       nodes.flatMap((each) => nodeTargets(each, layout)),
-      more ?? [],
     ].flat();
   });
+  return [...back, ...machines];
 }
 
 function nodeBoxes(

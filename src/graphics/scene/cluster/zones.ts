@@ -1,6 +1,5 @@
 /** Draws what frames the machines: the zones' bands and labels. */
 import type { ClusterModel, ZoneModel } from '../../../analysis/cluster-model/model.ts';
-import { formatCount } from '../../../text/format.ts';
 import type { Rect } from '../drawing/display-list.ts';
 import { bottom, center, contains, rect, right } from '../drawing/geometry.ts';
 import { drawIcon } from '../drawing/icons.ts';
@@ -84,31 +83,6 @@ export function drawGroupName(pen: Pen, group: number, box: Rect): void {
     face,
     fill: pen.colors.text,
   });
-}
-
-export function drawFoldedNodes(
-  pen: Pen,
-  { ids, unreachableCount }: NonNullable<ZoneModel['folded']>,
-  box: Rect,
-): void {
-  const { colors } = pen;
-  const face = font(box.h < 24 ? 12 : 14);
-  const problem = unreachableCount > 0 ? `, ${unreachableCount} unreachable` : '';
-  const [more, short] = [formatCount(ids.length, 'more node'), `+${ids.length}`];
-  const text = fitText(
-    pen,
-    [`${more} outside this protection group${problem}`, more + problem, short + problem, short],
-    face,
-    box.w - 24,
-  );
-  pen.rect('plate', 'frame', box, Math.min(10, box.h / 3), {
-    stroke: colors.ghost,
-    width: 1.25,
-    dash: DASH,
-  });
-  const fill = unreachableCount > 0 ? colors.failText : colors.muted;
-  if (box.h >= 12)
-    pen.text('name', text, box.x + 12, baselineAt(center(box).y, face), { face, fill });
 }
 
 export function drawOverflowChip(pen: Pen, { box, ids }: NonNullable<ZonePlace['overflow']>): void {

@@ -48,6 +48,8 @@ export interface HitTarget extends Rect {
   readonly menuOf?: EntityRef;
   /** A shortcut for the pointer. The keyboard and screen readers get there through other targets. */
   readonly isPointerOnly?: boolean;
+  /** Such targets are one stop for the Tab key together, and the arrow keys move between them. */
+  readonly sharesTabStop?: boolean;
 }
 
 export interface PictureSize {
@@ -67,6 +69,8 @@ export interface Viewport extends PictureSize {
 export interface Explanation {
   readonly text: string;
   readonly box: Rect;
+  /** The marks that the text is also about. They are outlined. */
+  readonly related?: readonly Rect[] | undefined;
 }
 
 /** A scene to export, with the words that describe it to screen readers. */

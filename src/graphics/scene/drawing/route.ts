@@ -74,12 +74,16 @@ export class PathBuilder {
     return this.lineTo(x, y);
   }
 
-  toRoute(): Route {
+  /** A long route with tight corners `keepsCorners`, because equal pieces would cut them off. */
+  toRoute(keepsCorners = false): Route {
     const legs = pairs(this.points, (a, b) => Math.hypot(b.x - a.x, b.y - a.y));
     const distances = [0, ...cumsum(legs)];
     const length = distances.at(-1) ?? 0;
     const pointAtDistance = piecewiseScale(distances, this.points);
-    return createRoute((fraction) => pointAtDistance(fraction * length), length);
+    const pointAt = (fraction: number): Point => pointAtDistance(fraction * length);
+    return keepsCorners
+      ? { pointAt, samples: flattenPoints(this.points), length }
+      : createRoute(pointAt, length);
   }
 }
 
@@ -98,5 +102,8 @@ function createRoute(path: Route['pointAt'], length: number): Route {
   return { pointAt: piecewiseScale(FRACTIONS, points), samples: flattenPoints(points), length };
 }
 
-export const reverseRoute = ({ pointAt, length }: Route): Route =>
-  createRoute((fraction) => pointAt(1 - fraction), length);
+export const reverseRoute = ({ pointAt, samples, length }: Route): Route => ({
+  pointAt: (fraction) => pointAt(1 - fraction),
+  samples: samples.map((_, k) => samples[samples.length - 2 - k + 2 * (k % 2)] ?? 0),
+  length,
+});

@@ -94,7 +94,7 @@ function layoutMachines(
     for (const [i, { id }] of nodes.entries())
       machines.set(id, placeNode(id, cellOf(rows, i, 1, nodes.length, padPx * 0.7), em, isWide));
     // The zone's name may reach over the wires' column.
-    return { az, band, label: { ...label, w: nodeX - label.x }, folded: null, overflow: null };
+    return { az, band, label: { ...label, w: nodeX - label.x }, overflow: null };
   });
   return { zones, machines };
 }

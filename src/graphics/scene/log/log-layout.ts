@@ -75,7 +75,6 @@ function layoutTracks(view: ClusterView, tracks: readonly LogTrack[], size: Pict
     az,
     instances: [],
     nodes: tracks.filter((track) => track.az === az).map(({ name }) => name),
-    hasFolded: false,
   }));
   const marginPx = size.widthPx < 700 ? 4 : 12;
   return layoutCluster(

@@ -65,7 +65,7 @@ export function renderLogPicture(
 function drawZones(pen: Pen, { cluster }: LogLayout): void {
   for (const place of cluster.zones) {
     const { az } = place;
-    const zone = { az, failure: null, action: null, instances: [], nodes: [], folded: null };
+    const zone = { az, failure: null, action: null, instances: [], nodes: [] };
     pen.withOwner(`zone:${az}`, 1, () => {
       drawBand(pen, place, false);
       drawZoneLabel(pen, zone, place, false);

@@ -14,6 +14,7 @@ import {
 } from '../../../graphics/scene/cluster/cluster-picture.ts';
 import type { ClusterTarget } from '../../../graphics/scene/cluster/display.ts';
 import { clusterViewportIn } from '../../../graphics/scene/cluster/viewport.ts';
+import type { Point } from '../../../graphics/scene/drawing/display-list.ts';
 import { describedScene, type Picture } from '../../../graphics/scene/drawing/picture.ts';
 import { areSameInputs, isDeepEqual } from '../../../graphics/scene/drawing/same-items.ts';
 import type { Theme } from '../../../graphics/scene/theme/palettes.ts';
@@ -106,7 +107,9 @@ export function startPainting(
     const { scene, dirty } = picture;
     const messageTargets = () => messageTargetsOf(picture);
     const openedDescription = () => picture.openedDescription?.();
-    return { scene, dirty, hitTargets, messageTargets, openedDescription };
+    // Only the tiles have marks that no button names.
+    const explainAt = (at: Point) => (frame.model.volume && picture.explainAt?.(at)) || null;
+    return { scene, dirty, hitTargets, messageTargets, openedDescription, explainAt };
   }
 
   function paint(): void {

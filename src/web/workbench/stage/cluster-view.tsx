@@ -64,10 +64,9 @@ export function ClusterDiagram() {
 }
 
 function activate({ player, store, act }: PageServices, target: ClusterTarget): void {
-  const { action, leadsTo, opens, lsn, entity } = target;
-  const { setTab, setOpened, setFocusGroup, select, selection } = store.getState();
+  const { action, opens, lsn, entity } = target;
+  const { setOpened, setFocusGroup, select, selection } = store.getState();
   if (action?.act) act(action.act);
-  else if (leadsTo) setTab(leadsTo);
   else if (opens !== undefined) setOpened(opens);
   else if (lsn !== undefined) select({ kind: 'record', id: String(lsn) });
   else if (entity) select(entity);

@@ -1,10 +1,7 @@
 import { sum } from 'd3-array';
 import type { Rect } from '../../drawing/display-list.ts';
 import { clamp, rect } from '../../drawing/geometry.ts';
-import type { ClusterShape, Frame, ZoneShape } from './types.ts';
-
-export const rowCount = ({ nodes, hasFolded }: ZoneShape): number =>
-  nodes.length + Number(hasFolded);
+import type { ClusterShape, Frame } from './types.ts';
 
 /** The height to which the other rows shrink while a machine is open. */
 export const thinRowPx = ({ bands, isTight }: Frame): number =>
@@ -19,18 +16,18 @@ function bandHeights({ zones, openedId }: ClusterShape, frame: Frame, totalPx: n
   );
   if (!opened) {
     // On a phone, a zone that has gained rows needs its full share, or no row has space for its page.
-    const evenness = frame.isNarrow && zones.some((zone) => rowCount(zone) > 2) ? 0 : 2;
+    const evenness = frame.isNarrow && zones.some((zone) => zone.nodes.length > 2) ? 0 : 2;
     const weights = zones.map((zone) => {
       // The writer takes the space of two cards. Every zone has it, so that a promotion moves no row.
       const cards = zone.instances.length + 1;
-      return evenness + Math.max(2, rowCount(zone), Math.min(4, cards));
+      return evenness + Math.max(2, zone.nodes.length, Math.min(4, cards));
     });
     return weights.map((weight) => (totalPx * weight) / sum(weights));
   }
   const thinPx = thinRowPx(frame);
   const [gapPx, padPx] = frame.isTight ? [2, 2] : [3, 7];
   const needs = zones.map((zone) =>
-    zone === opened ? 0 : Math.max(2, rowCount(zone)) * (thinPx + gapPx) + padPx,
+    zone === opened ? 0 : Math.max(2, zone.nodes.length) * (thinPx + gapPx) + padPx,
   );
   const shrink = Math.min(1, (totalPx * (1 - MIN_OPENED_SHARE)) / sum(needs));
   return needs.map((need) => (need || (totalPx - sum(needs) * shrink) / shrink) * shrink);

@@ -8,7 +8,7 @@ import type { ClusterModel } from '../../../../analysis/cluster-model/model.ts';
 import { splitPart } from '../../../../text/subject.ts';
 import type { Rect } from '../../drawing/display-list.ts';
 import { bottom, clamp, rect } from '../../drawing/geometry.ts';
-import { layoutBands, rowCount, thinRowPx } from './bands.ts';
+import { layoutBands, thinRowPx } from './bands.ts';
 import { layoutFrame, layoutServices } from './frame.ts';
 import { layoutInstances, placeLoneInstance } from './instances.ts';
 import { layoutColumns, layoutRows, placeNode, stackedRowPx } from './nodes.ts';
@@ -29,11 +29,10 @@ const pageSubjects = ({ subject, zones }: ClusterModel): readonly string[] =>
   });
 
 export const shapeOf = (model: ClusterModel): ClusterShape => ({
-  zones: model.zones.map(({ az, instances, nodes, folded }) => ({
+  zones: model.zones.map(({ az, instances, nodes }) => ({
     az,
     instances: instances.map(({ id }) => id),
     nodes: nodes.map(({ id }) => id),
-    hasFolded: folded !== null,
   })),
   writerId: model.writerId,
   openedId: model.opened?.id ?? null,
@@ -83,7 +82,7 @@ function layoutZone(zone: ZoneShape, band: Rect, shape: ClusterShape, frame: Fra
   let [rowsBand, openedBox]: [Rect, Rect | null] = [band, null];
   if (takesWidth(zone.instances)) {
     // The zone's other instances stand beside its rows, and need one line even if it has none.
-    const lineCount = Math.max(rowCount(zone), zone.instances.length > 1 ? 1.5 : 0);
+    const lineCount = Math.max(zone.nodes.length, zone.instances.length > 1 ? 1.5 : 0);
     const rowsPx = Math.min(band.h * 0.36, lineCount * (thinRowPx(frame) + 3) + 7);
     rowsBand = { ...band, y: Math.round(bottom(band) - rowsPx), h: Math.round(rowsPx) };
     openedBox = rect(area.x, area.y, nodeX + nodeW - area.x, rowsBand.y - area.y);
@@ -95,10 +94,9 @@ function layoutZone(zone: ZoneShape, band: Rect, shape: ClusterShape, frame: Fra
     first && !second && first !== openedId
       ? { places: [placeLoneInstance(first, area, shape, frame)], overflow: null }
       : layoutInstances(zone.instances, area, shape, frame, openedBox);
-  const folded = (zone.hasFolded && rows.at(-1)) || null;
   const nodes = zone.nodes.flatMap((id, k) => (rows[k] ? { id, box: rows[k] } : []));
   return {
-    place: { az: zone.az, band, label, folded, overflow },
+    place: { az: zone.az, band, label, overflow },
     nodes,
     instances: places.map((place) => withContents(place, shape)),
   };

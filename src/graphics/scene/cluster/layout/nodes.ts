@@ -1,6 +1,6 @@
 import type { Rect } from '../../drawing/display-list.ts';
 import { bottom, clamp, rect, right } from '../../drawing/geometry.ts';
-import { rowCount, thinRowPx } from './bands.ts';
+import { thinRowPx } from './bands.ts';
 import type { ClusterShape, Frame, LogColumns, NodePlace, ZoneShape } from './types.ts';
 
 const MAX_ROW_PX = 92;
@@ -31,7 +31,7 @@ function rowSpacing(
 }
 
 /**
- * Returns the bounds of a zone's rows, the folded one last. On a phone, an opened node takes the
+ * Returns the bounds of a zone's rows. On a phone, an opened node takes the
  * whole width, and so starts at least `headPx` below the top of the band.
  */
 export function layoutRows(
@@ -42,7 +42,7 @@ export function layoutRows(
   headPx: number,
 ): readonly Rect[] {
   const { nodeX, nodeW, isNarrow, instanceX } = frame;
-  const count = rowCount(zone);
+  const count = zone.nodes.length;
   const openedAt = zone.nodes.indexOf(openedId ?? '');
   const [pad, gap] = rowSpacing(band.h / count, isNarrow, openedAt >= 0);
   const spacePx = band.h - 2 * pad - gap * (count - 1);

@@ -17,14 +17,13 @@ export const keepNodes = (
   isKept: (node: NodeModel) => boolean,
 ): ClusterModel => ({
   ...model,
-  zones: model.zones.map((zone) => ({ ...zone, nodes: zone.nodes.filter(isKept), folded: null })),
+  zones: model.zones.map((zone) => ({ ...zone, nodes: zone.nodes.filter(isKept) })),
 });
 
 export const isFollowedNode = ({ marks, segments }: NodeModel): boolean =>
   !marks || segments.some(({ isFollowed }) => isFollowed);
 
-const nodeCount = ({ zones }: ClusterModel): number =>
-  sum(zones, ({ nodes, folded }) => nodes.length + (folded?.ids.length ?? 0));
+const nodeCount = ({ zones }: ClusterModel): number => sum(zones, ({ nodes }) => nodes.length);
 
 /** Adds the note that counts the nodes that `cropped` lacks. It takes the control plane's place. */
 export function withOmittedNote(
@@ -41,8 +40,8 @@ export function withOmittedNote(
 
 /** Keeps only the followed protection group and failed nodes, if the rows would have no names. */
 export function cropToGroup(model: ClusterModel, area: Rect): ClusterModel {
-  const hasSpareRows = model.zones.some(({ nodes, folded }) => nodes.length > 2 || folded);
-  const isAboutAllNodes = model.disk === 'all segments' || model.log.isWhole;
+  const hasSpareRows = model.zones.some(({ nodes }) => nodes.length > 2);
+  const isAboutAllNodes = model.disk === 'all segments' || model.log.isWhole || model.volume;
   if (area.h >= SHORT_PICTURE_PX || !hasSpareRows || isAboutAllNodes) return model;
   const rows = [...layoutCluster(shapeOf(model), area).nodes.values()];
   if (rows.every(({ box }) => box.h >= MIN_NAMED_ROW_PX)) return model;

@@ -139,6 +139,7 @@ function controlRoute(layout: ClusterLayout, control: Rect, { box, kind }: Machi
 }
 
 function machineRoute(layout: ClusterLayout, a: MachinePlace, b: MachinePlace): Route | null {
+  if (layout.routeToTile && b.kind === 'node') return layout.routeToTile(a, b);
   if (a.kind === 'node') return b.kind === 'node' ? marginRoute(layout, a.box, b.box, false) : null;
   return b.kind === 'node' ? storageRoute(layout, a, b) : streamRoute(layout, a.box, b.box);
 }

@@ -1,4 +1,5 @@
 import type { Point, Rect } from '../../drawing/display-list.ts';
+import type { Route } from '../../drawing/route.ts';
 
 /** The parts of a model that decide where things go. Equal shapes give equal layouts. */
 export interface ClusterShape {
@@ -30,7 +31,6 @@ export interface ZoneShape {
   readonly az: string;
   readonly instances: readonly string[];
   readonly nodes: readonly string[];
-  readonly hasFolded: boolean;
 }
 
 /** The horizontal positions that all zones share, and the space above and below them. */
@@ -61,8 +61,6 @@ export interface ZonePlace {
   readonly menu?: Point;
   /** Where a zone without instances offers to add a replica. */
   readonly replicaSlot?: Rect;
-  /** The one row that stands for all the storage nodes in `ZoneModel.folded`. */
-  readonly folded: Rect | null;
   /** The chip that counts the instances that do not fit. */
   readonly overflow: { readonly box: Rect; readonly ids: readonly string[] } | null;
 }
@@ -123,4 +121,6 @@ export interface ClusterLayout extends Frame {
   readonly columns: LogColumns;
   /** True if a row has its name above its log. */
   readonly hasStackedRows: boolean;
+  /** Set if the storage nodes are tiles. It returns the route from any machine to one of them. */
+  readonly routeToTile?: (from: MachinePlace, tile: MachinePlace) => Route;
 }

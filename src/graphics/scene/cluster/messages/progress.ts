@@ -17,8 +17,12 @@ const FAN_OUT_US = 300;
 /** A wire is clear of its neighbors for this share of the column's width, before its node. */
 const CLEAR_SHARE = 0.55;
 /** With the `head start` detail, a message skips this share of its route. */
-const HEAD_STARTS: Partial<Record<FlightView['kind'], number>> = { ack: 0.12, stream: 0.5 };
-/** Redo skips this share of the fan-out instead, which lets the user pick one record of the six. */
+const HEAD_STARTS: Partial<Record<FlightView['kind'], number>> = {
+  redo: 0.45,
+  ack: 0.12,
+  stream: 0.5,
+};
+/** Between rows, redo skips this share of the fan-out instead, which lets the user pick one record of the six. */
 const FAN_HEAD_START = { wide: 0.3, narrow: 0.55 };
 
 export function progressOf(
@@ -27,7 +31,8 @@ export function progressOf(
   layout: ClusterLayout,
   hasHeadStart: boolean,
 ): Progress {
-  if (kind !== 'redo') {
+  // Among tiles, the wires are long and soon part.
+  if (kind !== 'redo' || layout.routeToTile) {
     const start = hasHeadStart ? (HEAD_STARTS[kind] ?? 0) : 0;
     return (share) => start + (1 - start) * share;
   }

@@ -67,13 +67,8 @@ function obstaclesOf(layout: ClusterLayout): readonly Rect[] {
       // A replica has no count, but the label of its redo stream must stay uncovered.
       count ?? rect(box.x + box.w - 70, box.y - 20, 82, 20),
     ]),
-    ...layout.zones.flatMap(({ label, folded, overflow, replicaSlot }) =>
-      [
-        { ...label, w: Math.min(label.w, 236) },
-        folded ?? [],
-        replicaSlot ?? [],
-        overflow?.box ?? [],
-      ].flat(),
+    ...layout.zones.flatMap(({ label, overflow, replicaSlot }) =>
+      [{ ...label, w: Math.min(label.w, 236) }, replicaSlot ?? [], overflow?.box ?? []].flat(),
     ),
   ];
   obstaclesByLayout.set(layout, obstacles);

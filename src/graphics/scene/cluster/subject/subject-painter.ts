@@ -163,8 +163,9 @@ export class SubjectPainter {
     if (isMissing && !isPlaying) return { actors, overlay: [], shown, restyle: (items) => items };
     // An opened machine stays in full color unless the subject is one of its parts.
     const isInside = label !== '' && actors.some((item) => item.of === 'inside' && isSubject(item));
+    // Among tiles, color is the only sign of a copy's state, so nothing turns quiet.
     const isChosen: ItemTest = ({ of, id }) =>
-      of === 'inside' ? !isInside : /^(selection|elapsed)/.test(id);
+      of === 'inside' ? !isInside : !!model.volume || /^(selection|elapsed)/.test(id);
     // A whole machine gains weight only in its outline.
     const isDetail = createSubjectTest(
       model,

@@ -36,11 +36,12 @@ const NARROW_ZONE_LABEL_PX = 58;
 
 /** Returns the left and right limits within which a message covers no machine's labels. */
 function spanOf(
-  { flight: { kind }, hasWireLabel }: Message,
+  { flight: { kind }, hasWireLabel, route }: Message,
   layout: ClusterLayout,
 ): readonly [number, number] {
   const { instanceX, instanceW, nodeX, isNarrow, bands, instances } = layout;
   const columnEnd = instanceX + instanceW;
+  if (kind === 'redo' && layout.routeToTile) return [columnEnd + 4, route.pointAt(1).x + 28];
   if (kind === 'redo') return [columnEnd + (isNarrow ? -6 : 4), nodeX];
   if (kind === 'page') return [columnEnd - 2, nodeX + 6];
   if (kind !== 'stream') return [columnEnd, right(bands)];
@@ -83,7 +84,10 @@ export function withValueBoxes<M extends Message>(
   groupName: Rect | null,
 ): readonly M[] {
   const { bands, isNarrow } = layout;
-  const hasText = (each: M) => !each.isLost && (each.carries || each.isDurableNotice);
+  // An aisle between tiles has space for a record's word at most.
+  const fits = ({ flight: { kind } }: M) =>
+    !layout.routeToTile || kind === 'stream' || (kind === 'redo' && !isNarrow);
+  const hasText = (each: M) => !each.isLost && (each.carries || each.isDurableNotice) && fits(each);
   const isRecord = (each: M) => hasText(each) && each.flight.kind === 'redo';
   const records = messages.filter(isRecord).sort((a, b) => a.y - b.y);
   const spread = spreadBoxes(

@@ -1,0 +1,48 @@
+/** Chooses the one protection group that the wires, the count and the value belong to. */
+import type { GroupView } from '../../../sim/aurora/view/view.ts';
+import { lastWrittenGroupId } from '../../../status/components/groups.ts';
+import { groupOfPage } from '../../history/row/latest-page.ts';
+import { isRowStatement, locateRow } from '../../history/row/locate-row.ts';
+import type { ClusterOptions, ClusterSource } from '../options.ts';
+import { openedGroupId } from './has-tiles.ts';
+
+/** A write that has logged nothing yet will go to the group of its row's page. */
+function groupOfWrite(source: ClusterSource): GroupView | undefined {
+  const { view, write, inspect } = source;
+  const logged = write?.groups[0];
+  if (logged) return view.groups[logged.id];
+  if (!write || write.reply || !isRowStatement(write.statement)) return undefined;
+  const row = inspect((world) => locateRow(world, view, write.statement));
+  return row ? groupOfPage(source, row.page) : undefined;
+}
+
+/** Returns the group of the followed request, or the one that holds back commits, or the latest write's. */
+export function writtenGroup(source: ClusterSource, { follows, keeps }: ClusterOptions): GroupView {
+  const { view, group } = source;
+  if (follows) return group;
+  const groupOf = (id: number | null | undefined) => view.groups[id ?? -1];
+  return (
+    groupOf(view.volume.blockingRecord?.group) ??
+    (keeps?.row ? groupOfPage(source, keeps.row.page) : undefined) ??
+    groupOfWrite(source) ??
+    groupOf(lastWrittenGroupId(view)) ??
+    group
+  );
+}
+
+/** Returns the group whose nodes are rows while something is opened, or null to draw tiles. */
+export function openedGroup(source: ClusterSource, options: ClusterOptions): GroupView | null {
+  const { view } = source;
+  const { opened, follows, pickedGroup } = options;
+  const groupId = openedGroupId(opened);
+  if (groupId !== null) return view.groups[groupId] ?? null;
+  const picked = view.groups[pickedGroup ?? -1];
+  if (view.instances.some(({ id }) => id === opened?.id))
+    return (follows ? undefined : picked) ?? writtenGroup(source, options);
+  if (!view.hosts.some(({ id }) => id === opened?.id)) return null;
+  const candidates = [follows ? source.group : undefined, picked, ...view.groups];
+  return (
+    candidates.find((each) => each?.segments.some(({ host }) => host === opened?.id)) ??
+    source.group
+  );
+}

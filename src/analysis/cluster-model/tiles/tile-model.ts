@@ -1,0 +1,53 @@
+/** The data that the picture draws when each storage node is a tile, and each of its copies a square. */
+import type { GroupId } from '../../../sim/aurora/volume/record.ts';
+
+/**
+ * What a square says about one copy of a protection group.
+ * - `awaited`, `pending` and `durable`: the drawn write is on its way to it, on its disk, or durable.
+ * - `down`: its node is out of reach. `no quorum`: it is up, but its group cannot take writes.
+ * - `source` and `target`: a repair copies from it, or into it.
+ * - `behind`: it is fetching the redo that it missed. `new`: the volume has just grown by its group.
+ */
+export type CopyState =
+  | 'idle'
+  | 'awaited'
+  | 'pending'
+  | 'durable'
+  | 'down'
+  | 'no quorum'
+  | 'source'
+  | 'target'
+  | 'behind'
+  | 'new';
+
+export interface CopyModel {
+  readonly id: string;
+  readonly group: GroupId;
+  readonly state: CopyState;
+  readonly isPicked: boolean;
+}
+
+export interface CopyAddress {
+  readonly node: string;
+  readonly segment: string;
+}
+
+export interface RepairModel {
+  readonly from: CopyAddress;
+  readonly to: CopyAddress;
+  /** The fraction copied so far. */
+  readonly copied: number;
+}
+
+export interface VolumeModel {
+  /** Each storage node's copies, by its ID. A replacement comes after the node's first copies. */
+  readonly copies: ReadonlyMap<string, readonly CopyModel[]>;
+  readonly groupCount: number;
+  /** The group of the drawn write, or null under load, when writes go to many at once. */
+  readonly writtenGroup: GroupId | null;
+  readonly pickedGroup: GroupId | null;
+  readonly groupsWithoutQuorum: readonly GroupId[];
+  readonly repairs: readonly RepairModel[];
+  /** Returns the databases that have pages in a group. It walks their B-trees, so it is not cheap. */
+  databasesIn(group: GroupId): readonly string[];
+}

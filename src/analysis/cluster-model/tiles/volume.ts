@@ -1,0 +1,93 @@
+/** Finds the state of every copy in the volume. */
+import { recordState } from '../../../sim/aurora/view/record-state.ts';
+import type { SegmentView } from '../../../sim/aurora/view/view.ts';
+import type { Lsn } from '../../../sim/database/ids.ts';
+import { countGroupCopies } from '../../../status/cluster/group-copies.ts';
+import { areNodesConnected } from '../../../status/components/nodes.ts';
+import { isSegmentBehind } from '../../../status/components/segment-lag.ts';
+import type { Context } from '../context.ts';
+import { healthOf } from '../machine.ts';
+import { databasesInGroup } from './databases.ts';
+import type { CopyModel, CopyState, RepairModel, VolumeModel } from './tile-model.ts';
+
+function repairsOf({ view }: Context): readonly RepairModel[] {
+  return view.groups.flatMap(({ places, segments }) =>
+    places.flatMap(({ replacement }) => {
+      const source = replacement && segments.find(({ id }) => id === replacement.source);
+      if (!source || replacement.hydrated) return [];
+      if (!areNodesConnected(view, source.host, replacement.host)) return [];
+      return {
+        from: { node: source.host, segment: source.id },
+        to: { node: replacement.host, segment: replacement.segment },
+        copied: replacement.percent / 100,
+      };
+    }),
+  );
+}
+
+/** Returns the drawn write's last LSN in the drawn group, or null if it has logged nothing there. */
+function writtenLsn({ view, group, write, lsnsPerColumn, options }: Context): Lsn | null {
+  if (lsnsPerColumn > 1 || options.follows === 'read') return null;
+  const { blockingRecord } = view.volume;
+  const own = write?.groups.find(({ id }) => id === group.id)?.lastLsn;
+  return own ?? (blockingRecord?.group === group.id ? blockingRecord.lsn : null);
+}
+
+function writeState({ view }: Context, segment: SegmentView, lsn: Lsn): CopyState {
+  const { isStored, isDurable, isAnnulled } = recordState(view, segment, lsn);
+  if (isAnnulled) return 'idle';
+  if (!isStored) return 'awaited';
+  return isDurable ? 'durable' : 'pending';
+}
+
+/** Returns a function that finds a copy's state. The first state that applies is shown. */
+function createStateFinder(context: Context, repairs: readonly RepairModel[]) {
+  const { view, group: written, inspect } = context;
+  const sources = new Set(repairs.map(({ from }) => from.segment));
+  const down = new Set(view.hosts.flatMap((host) => (healthOf(host) === 'up' ? [] : host.id)));
+  const lsn = writtenLsn(context);
+  const counts = countGroupCopies(view);
+  const hasGrown = view.groups.length > inspect(({ network }) => network.cluster.config.groups);
+  function restingState(segment: SegmentView): CopyState {
+    if (counts[segment.group]?.shortfall) return 'no quorum';
+    if (isSegmentBehind(segment)) return 'behind';
+    return hasGrown && segment.group === view.groups.length - 1 ? 'new' : 'idle';
+  }
+  return (segment: SegmentView): CopyState => {
+    if (down.has(segment.host)) return 'down';
+    if (segment.percent !== null || segment.state === 'absent') return 'target';
+    if (sources.has(segment.id)) return 'source';
+    const isWritten = segment.group === written.id && lsn !== null;
+    return isWritten ? writeState(context, segment, lsn) : restingState(segment);
+  };
+}
+
+export function deriveVolume(context: Context): VolumeModel {
+  const { view, group: written, options, lsnsPerColumn } = context;
+  const repairs = repairsOf(context);
+  const stateOf = createStateFinder(context, repairs);
+  const pickedGroup = view.groups[options.pickedGroup ?? -1]?.id ?? null;
+  const copies = new Map<string, CopyModel[]>(view.hosts.map(({ id }) => [id, []]));
+  const add = (segment: SegmentView): void => {
+    const { id, group, host } = segment;
+    copies.get(host)?.push({ id, group, state: stateOf(segment), isPicked: group === pickedGroup });
+  };
+  // Listing replacements last keeps a node's other squares in their places when one arrives.
+  const replacements: SegmentView[] = [];
+  for (const { segments } of view.groups)
+    for (const segment of segments)
+      if (segment.member === segment.slot) add(segment);
+      else replacements.push(segment);
+  replacements.forEach(add);
+  return {
+    copies,
+    groupCount: view.groups.length,
+    writtenGroup: lsnsPerColumn > 1 ? null : written.id,
+    pickedGroup,
+    groupsWithoutQuorum: countGroupCopies(view).flatMap(({ id, shortfall }) =>
+      shortfall > 0 ? id : [],
+    ),
+    repairs,
+    databasesIn: (id) => databasesInGroup(context, id),
+  };
+}

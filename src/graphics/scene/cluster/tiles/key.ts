@@ -1,0 +1,87 @@
+/** Names the tiles' columns, and says what the squares stand for. */
+import type { Wordings } from '../../../../analysis/cluster-model/model.ts';
+import type {
+  CopyState,
+  VolumeModel,
+} from '../../../../analysis/cluster-model/tiles/tile-model.ts';
+import { formatNumber } from '../../../../text/format.ts';
+import { rect } from '../../drawing/geometry.ts';
+import type { Pen } from '../../drawing/pen.ts';
+import type { ClusterLayout } from '../layout/types.ts';
+import { fitText, font } from '../marks.ts';
+import { drawPicked, drawSquare } from './squares.ts';
+
+interface KeyEntry {
+  readonly mark: CopyState | 'picked';
+  readonly wordings: Wordings;
+}
+
+const COPY_ENTRY: KeyEntry = {
+  mark: 'idle',
+  wordings: ['one copy of a 10 GB protection group', 'one copy of 10 GB', '10 GB'],
+};
+
+/** The gravest mark in the picture comes first, because a phone has space for only one. */
+const STATE_WORDINGS: readonly (readonly [CopyState, Wordings])[] = [
+  ['target', ['being copied']],
+  ['no quorum', ['its group has no write quorum', 'no write quorum']],
+  ['behind', ['catching up']],
+  ['down', ['out of reach']],
+  ['new', ['the newest group', 'new group']],
+];
+
+export function keyEntries({
+  copies,
+  pickedGroup,
+  writtenGroup,
+}: VolumeModel): readonly KeyEntry[] {
+  const states = new Set<CopyState>();
+  for (const list of copies.values()) for (const { state } of list) states.add(state);
+  const entries: KeyEntry[] = STATE_WORDINGS.flatMap(([mark, wordings]) =>
+    states.has(mark) ? { mark, wordings } : [],
+  );
+  if (pickedGroup !== null) entries.unshift({ mark: 'picked', wordings: [`group ${pickedGroup}`] });
+  if (entries.length > 0 || writtenGroup === null) return entries;
+  return [
+    { mark: 'awaited', wordings: ['write on its way', 'on its way'] },
+    { mark: 'pending', wordings: ['on disk'] },
+    { mark: 'durable', wordings: ['durable'] },
+  ];
+}
+
+/** Draws as many entries as fit between `x` and `endX`. The first gives up words for the others. */
+function drawEntries(pen: Pen, entries: readonly KeyEntry[], x: number, endX: number, y: number) {
+  const face = font(endX - x < 300 ? 12 : 13);
+  const shortestPx = ({ wordings }: KeyEntry) => pen.measure(wordings.at(-1) ?? '', face.font) + 26;
+  for (const [k, { mark, wordings }] of entries.entries()) {
+    const laterPx = entries.slice(k + 1).reduce((sum, each) => sum + shortestPx(each), 0);
+    const text =
+      fitText(pen, wordings, face, endX - x - 14 - laterPx) ||
+      fitText(pen, wordings.slice(-1), face, endX - x - 14);
+    if (!text) return;
+    const box = rect(x, y - 9, 9, 9);
+    if (mark === 'picked') drawPicked(pen, 'key-picked', box, true);
+    else drawSquare(pen, `key-${mark}`, mark, box);
+    x += 26 + pen.text(`key-${mark}-name`, text, x + 14, y, { face, fill: pen.colors.muted });
+  }
+}
+
+export function drawKey(
+  pen: Pen,
+  entries: readonly KeyEntry[],
+  layout: ClusterLayout,
+  hasClient: boolean,
+): void {
+  const { bands, instanceX, nodeX, nodeW, isNarrow, hasUpperLine, nodes, instances } = layout;
+  const strong = { face: font(isNarrow ? 13 : 15, 650), fill: pen.colors.text };
+  const [y, endX] = [bands.y - 8, nodeX + nodeW];
+  if (instances.size > 0 && !(isNarrow && hasClient))
+    pen.text('instances', isNarrow ? 'Instances' : 'Database instances', instanceX + 2, y, strong);
+  // On a phone, the client's statement and status take the left of both lines.
+  const hasTwoLines = isNarrow && hasUpperLine;
+  const titleY = hasTwoLines ? y - 16 : y;
+  const title = `${formatNumber(nodes.size)} ${isNarrow ? 'nodes' : 'storage nodes'}`;
+  const x = nodeX + 14 + pen.text('storage', title, nodeX + 2, titleY, strong);
+  drawEntries(pen, hasTwoLines ? [COPY_ENTRY] : [COPY_ENTRY, ...entries], x, endX, titleY);
+  if (hasTwoLines) drawEntries(pen, entries, nodeX + 2, endX, y);
+}

@@ -1,0 +1,64 @@
+/** Places and draws a node's copies, one square each. */
+import type { CopyState } from '../../../../analysis/cluster-model/tiles/tile-model.ts';
+import type { PaintStyle, Rect } from '../../drawing/display-list.ts';
+import { insetRect, rect } from '../../drawing/geometry.ts';
+import type { Pen } from '../../drawing/pen.ts';
+import type { SceneColors } from '../../theme/scene-colors.ts';
+
+const PITCH_PX = { min: 5.5, max: 17 };
+/** Every tile has space for this many copies, so that a repair does not shrink the squares. */
+const MIN_CAPACITY = 15;
+
+/** Returns the bounds of a tile's `k`th square. */
+export type SquareAt = (area: Rect, k: number) => Rect;
+
+/** Returns null if `count` squares would be too small in `area`. The copies are then counted. */
+export function fitSquares({ w, h }: Rect, count: number): SquareAt | null {
+  const capacity = Math.max(MIN_CAPACITY, count);
+  for (let pitch = PITCH_PX.max; pitch >= PITCH_PX.min; pitch -= 0.5) {
+    const gapPx = pitch < 8 ? 1 : 2.5;
+    const columns = Math.floor((w + gapPx) / pitch);
+    if (columns * Math.floor((h + gapPx) / pitch) >= capacity)
+      return ({ x, y }, k) =>
+        rect(
+          x + (k % columns) * pitch,
+          y + Math.floor(k / columns) * pitch,
+          pitch - gapPx,
+          pitch - gapPx,
+        );
+  }
+  return null;
+}
+
+function styleOf(colors: SceneColors, state: CopyState, width: number): PaintStyle {
+  const hollow = (stroke: string): PaintStyle => ({ fill: colors.card, stroke, width });
+  const styles: Readonly<Record<CopyState, PaintStyle>> = {
+    idle: { fill: colors.wire },
+    awaited: hollow(colors.redoStroke),
+    pending: { fill: colors.redo, stroke: colors.redoStroke, width: 1 },
+    durable: { fill: colors.ack },
+    down: { fill: colors.failStroke },
+    'no quorum': hollow(colors.failStroke),
+    source: { fill: colors.gossip },
+    target: hollow(colors.gossipStroke),
+    behind: { ...hollow(colors.gossipStroke), dash: [2, 2] },
+    new: { fill: colors.text },
+  };
+  return styles[state];
+}
+
+export function drawSquare(pen: Pen, name: string, state: CopyState, box: Rect): void {
+  const { colors } = pen;
+  const width = box.w < 7 ? 1.25 : 1.75;
+  pen.rect(name, 'pip', box, box.w / 5, styleOf(colors, state, width));
+  if (state !== 'no quorum') return;
+  const { x, y, w, h } = box;
+  pen.lines(`${name}-slash`, 'mark', [x, y + h, x + w, y], { stroke: colors.failStroke, width });
+}
+
+/** A picked copy keeps its state's color inside a ring. An idle one has no color to keep. */
+export function drawPicked(pen: Pen, name: string, box: Rect, isIdle: boolean): void {
+  const { selected } = pen.colors;
+  const style = { stroke: selected, width: 1.75, ...(isIdle && { fill: selected }) };
+  pen.rect(name, 'mark', insetRect(box, isIdle ? 0 : -1.5), box.w / 4, style);
+}

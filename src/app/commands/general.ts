@@ -88,7 +88,7 @@ const databaseSizeCommands = ({ sizes }: CommandContext): readonly CommandSpec[]
     id: 'terabyte',
     group: 'Page',
     title: () => 'Open the 1 TB database',
-    keywords: ['terabyte', 'large database', 'whole volume', 'database size', '48 nodes'],
+    keywords: ['1 TB', 'terabyte', 'large database', 'whole volume', 'database size', '48 nodes'],
     run: () => sizes.open('1 TB'),
   },
   {

@@ -1,8 +1,14 @@
 import { HOME_PRESET, HOME_START_POSITION } from '../../scenario/home-run.ts';
 import { findPresetRun, opensAtResult } from '../../scenario/preset-run.ts';
 import type { Run } from '../../scenario/run.ts';
+import { TERABYTE_PRESET, TERABYTE_START_POSITION } from '../../scenario/terabyte-run.ts';
 import { type Position, START_POSITION } from '../../sim/engine/time.ts';
 import type { RunPlayer } from './run-player.ts';
+
+const FIRST_SCREEN_STARTS = new Map([
+  [HOME_PRESET.id, HOME_START_POSITION],
+  [TERABYTE_PRESET.id, TERABYTE_START_POSITION],
+]);
 
 /** For a run that has started over, where the user left the previous one. */
 const positionsLeft = new WeakMap<Run, Position>();
@@ -11,7 +17,7 @@ const positionsLeft = new WeakMap<Run, Position>();
 export function startOver(player: RunPlayer): void {
   const { scenario, seed } = player.run();
   const opening = findPresetRun(scenario.id);
-  const at = scenario.id === HOME_PRESET.id ? HOME_START_POSITION : (opening?.at ?? START_POSITION);
+  const at = FIRST_SCREEN_STARTS.get(scenario.id) ?? opening?.at ?? START_POSITION;
   // With a copy of the scenario, the player starts a new run at the given position.
   const run = { scenario: { ...scenario }, seed, interventions: opening?.run.interventions ?? [] };
   positionsLeft.set(run, player.position());

@@ -16,7 +16,11 @@ export class SizeSwitch {
     this.root.append(label, createElement('span', styles['options'], ...this.#buttons));
   }
 
-  render(current: DatabaseSize | null): void {
+  /** Any other run has no switch. */
+  render(current: DatabaseSize | null, parent: HTMLElement): void {
+    // Moving an element takes the focus from it.
+    if (!current) this.root.remove();
+    else if (this.root.parentElement !== parent) parent.append(this.root);
     this.#buttons.forEach((button, k) => {
       const isPressed = String(DATABASE_SIZES[k] === current);
       if (button.ariaPressed !== isPressed) button.ariaPressed = isPressed;

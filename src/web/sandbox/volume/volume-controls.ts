@@ -7,7 +7,6 @@ import type { PlayerHandle } from '../../../app/player/create-player.ts';
 import { databaseSizeOf } from '../../../app/run/database-size.ts';
 import { createElement } from '../../../graphics/host/dom.ts';
 import type { SandboxBar } from '../bar/sandbox-bar.ts';
-import type { CaptionBox } from '../caption-box.ts';
 import type { PageShell } from '../page-shell.ts';
 import type { SandboxPresenter } from '../sandbox-presenter.ts';
 import type { SandboxScreen } from '../sandbox-screen.ts';
@@ -21,7 +20,6 @@ interface Page extends GroupChoices {
   readonly playerHandle: PlayerHandle;
   readonly presenter: SandboxPresenter;
   readonly bar: SandboxBar;
-  readonly captionBox: CaptionBox;
   readonly hasTools: boolean;
 }
 
@@ -49,25 +47,13 @@ export class VolumeControls {
     const { playerHandle, bar, hasTools } = this.#page;
     const run = playerHandle.player.run();
     const isNarrow = NARROW_QUERY.matches;
-    // A tour has its own controls, and a narrow header must say which steps are under way.
-    const hasSpace = !bar.root.hidden && !(steps && isNarrow);
-    if (hasSpace && hasTiles(run.scenario.config)) this.#showPicker(moment.view.groups.length);
-    else this.#picker.root.remove();
-    if (!this.#switch) return;
-    const size = hasSpace && !hasTools && !steps ? databaseSizeOf(run) : null;
-    const { root } = this.#switch;
-    const parent = isNarrow ? bar.playback.strip : this.#inHeader;
-    // Moving an element takes the focus from it.
-    if (!size) root.remove();
-    else if (root.parentElement !== parent) parent.append(root);
-    this.#switch.render(size);
-  }
-
-  /** The tools fill the header, so the picker then joins the caption's links. */
-  #showPicker(groupCount: number): void {
-    const { root } = this.#picker;
-    const parent = this.#page.hasTools ? this.#page.captionBox.linkRow : this.#inHeader;
-    if (root.parentElement !== parent) parent.prepend(root);
-    this.#picker.render(groupCount);
+    // A tour and the tools have their own controls, and a narrow header must name the steps.
+    const hasSpace = !bar.root.hidden && !hasTools && !(steps && isNarrow);
+    const hasPicker = hasSpace && hasTiles(run.scenario.config);
+    const size = hasSpace && !steps ? databaseSizeOf(run) : null;
+    if (hasPicker) this.#picker.render(moment.view.groups.length);
+    if (!hasPicker) this.#picker.root.remove();
+    else if (!this.#picker.root.parentNode) this.#inHeader.prepend(this.#picker.root);
+    this.#switch?.render(size, isNarrow ? bar.playback.strip : this.#inHeader);
   }
 }

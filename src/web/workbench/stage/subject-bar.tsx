@@ -1,12 +1,33 @@
 import { X } from 'lucide-react';
+import {
+  hasTiles,
+  openedGroupId,
+  openGroup,
+} from '../../../analysis/cluster-model/tiles/has-tiles.ts';
 import { describeLaterValue, describeOwnStatement } from '../../../app/own-statement/marks.ts';
 import { lastTypedAct } from '../../../app/store/own-statement-choice.ts';
 import { focusRegion } from '../../frame/focus-region.ts';
 import { Button } from '../../kit/button.tsx';
-import { usePage, useRunSummary } from '../../kit/hooks/page.ts';
+import { useAppState, usePage, useRunSummary } from '../../kit/hooks/page.ts';
 import { useOwnStatement } from '../hooks/use-own-statement.ts';
 import { ProtectionGroupSelect } from '../views/frame/group-select.tsx';
 import styles from './subject-bar.module.css';
+
+/** Among tiles, shows the focused protection group's nodes as rows, or goes back. */
+function OpenGroupButton() {
+  const { player, store } = usePage();
+  const isTiled = useRunSummary(() => hasTiles(player.run().scenario.config));
+  const isOpen = useAppState(({ opened }) => openedGroupId(opened) !== null);
+  const toggle = (): void => {
+    const { focusGroup, setOpened } = store.getState();
+    setOpened(isOpen ? null : openGroup(focusGroup === 'all' ? 0 : focusGroup));
+  };
+  return isTiled ? (
+    <Button kind="quiet" onClick={toggle}>
+      {isOpen ? 'Close group' : 'Open group'}
+    </Button>
+  ) : null;
+}
 
 /** Says what the picture follows: the user's own statement, and in the Cluster view a protection group. */
 export function SubjectBar({ offersGroups }: { readonly offersGroups: boolean }) {
@@ -48,6 +69,7 @@ export function SubjectBar({ offersGroups }: { readonly offersGroups: boolean })
         </section>
       ) : null}
       {offersGroups ? <ProtectionGroupSelect /> : null}
+      {offersGroups ? <OpenGroupButton /> : null}
     </div>
   );
 }

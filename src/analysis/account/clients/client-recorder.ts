@@ -14,8 +14,8 @@ import { AppendLog } from '../../../sim/engine/containers/append-log.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import {
+  AvailabilitySampler,
   affectsAvailability,
-  availabilityOf,
 } from '../../history/timeline/availability-history.ts';
 import { CommitCheck } from './commit-check.ts';
 import { CommitTimer } from './commit-timer.ts';
@@ -36,6 +36,8 @@ export class ClientRecorder {
   #commitTimer = new CommitTimer();
   /** When the cluster's availability may last have changed, or null if it was sampled since. */
   #changedUs: Micros | null = null;
+  /** A copy starts with a new one, whose first sample reads every group. */
+  readonly #sampler = new AvailabilitySampler();
 
   copy(): ClientRecorder {
     const copy = new ClientRecorder();
@@ -53,6 +55,7 @@ export class ClientRecorder {
   /** Takes every event of the run in order, with the world just after it. */
   read(event: AuroraEvent, world: World): void {
     if (event.count === 1) this.log = new RequestLog(world.network.cluster.config);
+    this.#sampler.observe(event, world);
     this.#sampleAvailability(event, world);
     for (const note of event.notes) this.#readNote(note, event, world);
     this.#readDelivery(event, world);
@@ -65,7 +68,7 @@ export class ClientRecorder {
     const sinceUs = this.#changedUs;
     if (sinceUs === null || sinceUs === event.timeUs || !this.log.writes.isActive) return;
     this.#changedUs = null;
-    const isBlocked = availabilityOf(world).writes !== 'available';
+    const isBlocked = this.#sampler.sample(world).writes !== 'available';
     this.log.writes.setBlockage(event, isBlocked ? { sinceUs, graceUs: this.log.graceUs } : null);
   }
 

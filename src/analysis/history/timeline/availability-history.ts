@@ -71,14 +71,43 @@ function withCurrentGroups(world: World, view: HealthView, ids: ReadonlySet<Grou
   return { ...view, groups: current };
 }
 
+/** Reads the volume's availability, and rebuilds only the groups that events have changed. */
+export class AvailabilitySampler {
+  /** The view of the last sample, or null if all of it is stale. */
+  #view: HealthView | null = null;
+  readonly #staleGroups = new Set<GroupId>();
+
+  get isStale(): boolean {
+    return this.#view === null || this.#staleGroups.size > 0;
+  }
+
+  /** Takes every event since the last sample, with the world just after it. */
+  observe({ envelope, notes }: AuroraEvent, world: World): void {
+    if (envelope.type === 'INTERVENTION') this.#view = null;
+    if (envelope.type === 'MEMBERSHIP' && isCurrentWriter(world, envelope.to))
+      this.#staleGroups.add(envelope.message.membership.group);
+    for (const note of notes) {
+      if (CLUSTER_NOTES.has(note.type)) this.#view = null;
+      const group = changedGroupOf(note, world);
+      if (group !== null) this.#staleGroups.add(group);
+    }
+  }
+
+  sample(world: World): VolumeAvailability {
+    this.#view = this.#view
+      ? withCurrentGroups(world, this.#view, this.#staleGroups)
+      : buildHealthView(world);
+    this.#staleGroups.clear();
+    return availabilityOf(world, this.#view);
+  }
+}
+
 /** Records the volume's availability while a run is simulated, for the Metrics view and the Lab. */
 export class AvailabilityHistory {
   readonly #world: World;
   #changes: readonly AvailabilityChange[] = [];
   #observedCount = 0;
-  /** The view of the last sample, or null if all of it is stale. */
-  #view: HealthView | null = null;
-  readonly #staleGroups = new Set<GroupId>();
+  #sampler = new AvailabilitySampler();
 
   constructor(world: World) {
     this.#world = world;
@@ -99,32 +128,16 @@ export class AvailabilityHistory {
     const hasForked = count <= this.#observedCount;
     if (hasForked) this.#changes = this.upTo(count - 1);
     this.#observedCount = count;
-    if (hasForked) this.#view = null;
-    this.#markStale(event);
-    const isStale = this.#view === null || this.#staleGroups.size > 0;
+    if (hasForked) this.#sampler = new AvailabilitySampler();
+    this.#sampler.observe(event, this.#world);
     // A zone fails in many events of one microsecond, and only their result matters.
-    if (isStale && this.#world.nextUs() !== timeUs) this.#sample();
-  }
-
-  #markStale({ envelope, notes }: AuroraEvent): void {
-    if (envelope.type === 'INTERVENTION') this.#view = null;
-    if (envelope.type === 'MEMBERSHIP' && isCurrentWriter(this.#world, envelope.to))
-      this.#staleGroups.add(envelope.message.membership.group);
-    for (const note of notes) {
-      if (CLUSTER_NOTES.has(note.type)) this.#view = null;
-      const group = changedGroupOf(note, this.#world);
-      if (group !== null) this.#staleGroups.add(group);
-    }
+    if (this.#sampler.isStale && this.#world.nextUs() !== timeUs) this.#sample();
   }
 
   #sample(): void {
     const world = this.#world;
     const { count, position } = world;
-    this.#view = this.#view
-      ? withCurrentGroups(world, this.#view, this.#staleGroups)
-      : buildHealthView(world);
-    this.#staleGroups.clear();
-    const [last, availability] = [this.#changes.at(-1), availabilityOf(world, this.#view)];
+    const [last, availability] = [this.#changes.at(-1), this.#sampler.sample(world)];
     if (!deepEqual(last, { ...last, ...availability }))
       this.#changes = [...this.#changes, { ...availability, fromUs: position.timeUs, count }];
   }

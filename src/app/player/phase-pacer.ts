@@ -15,6 +15,7 @@ import type { Playhead, StopPredicate } from './playhead.ts';
 const MAX_SPEEDUP = 3;
 /** A time-lapse moves in jumps, because values that change in every frame cannot be read. */
 const JUMP_MS = 500;
+const INTERLUDE_SEARCH_US = 400_000;
 /** A skip of this many events has shown its progress, so a pause during it means “Stop here”. */
 const LONG_SKIP_EVENTS = 15_000;
 
@@ -27,6 +28,8 @@ interface Plan {
   readonly durationMs: number;
   shownMs: number;
   jumps: number;
+  /** What is left of the interlude, or null before it has been looked for. */
+  interludeMs: number | null;
 }
 
 export class PhasePacer {
@@ -57,7 +60,10 @@ export class PhasePacer {
   }
 
   /** Looks ahead for the phase's end, to choose its rate. */
-  *plan({ key, seconds, watchForEnd, earliestEndUs = 0 }: PacedPhase, rateUs: Micros): SlicedTask {
+  *plan(
+    { key, seconds, watchForEnd, earliestEndUs = 0, interlude }: PacedPhase,
+    rateUs: Micros,
+  ): SlicedTask {
     const playhead = this.#playhead;
     const { shownUs: fromUs, timeline } = playhead;
     const horizonUs = fromUs + rateUs * seconds * MAX_SPEEDUP;
@@ -72,7 +78,32 @@ export class PhasePacer {
       durationMs: seconds * 1_000,
       shownMs: 0,
       jumps: 0,
+      interludeMs: interlude ? null : 0,
     };
+  }
+
+  isInterludeDue(): boolean {
+    const plan = this.#plan;
+    return !!plan?.lapseToUs && plan.interludeMs === null && plan.shownMs >= plan.durationMs / 2;
+  }
+
+  /** Moves to the interlude's start, if that is near. Returns true if an event matched `shouldStop`. */
+  *startInterlude(
+    { interlude }: PacedPhase,
+    limitUs: number,
+    shouldStop: StopPredicate,
+  ): SlicedTask<boolean> {
+    const [plan, playhead] = [this.#plan, this.#playhead];
+    if (!plan) return false;
+    plan.interludeMs = 0;
+    let isStopped = false;
+    const toUs = Math.min(limitUs, playhead.shownUs + INTERLUDE_SEARCH_US);
+    const isFound = yield* playhead.seekUntil(toUs, (event) => {
+      isStopped = shouldStop?.(event) ?? false;
+      return isStopped || !!interlude?.isStart(event);
+    });
+    if (isFound && interlude) plan.interludeMs = interlude.seconds * 1_000;
+    return isStopped;
   }
 
   /** Returns how far a frame plays or jumps, or null once the phase's time on screen is over. */
@@ -80,6 +111,10 @@ export class PhasePacer {
     const plan = this.#plan;
     if (!plan) return null;
     const { fromUs, lapseToUs, durationMs, rateUs } = plan;
+    if (plan.interludeMs !== null && plan.interludeMs > 0) {
+      plan.interludeMs -= wallMs;
+      return { spanUs: simulatedUsPerFrame(wallMs, rateUs) };
+    }
     plan.shownMs += wallMs;
     if (plan.shownMs >= durationMs) return null;
     if (lapseToUs === null) return { spanUs: simulatedUsPerFrame(wallMs, rateUs) };

@@ -209,6 +209,7 @@ export class PlaybackController {
     if (!phase) return this.#advanceFreely(wallMs);
     this.#idleTimer.reset();
     if (!this.#pacer.hasPlanFor(phase)) return this.#pacer.plan(phase, this.#rateUs);
+    if (this.#pacer.isInterludeDue()) return this.#startInterlude(phase);
     const move = this.#pacer.nextMove(wallMs);
     if (move && 'spanUs' in move) return this.#advanceBy(move.spanUs);
     return this.#skipPhase(phase, move?.jumpToUs);
@@ -220,6 +221,15 @@ export class PlaybackController {
     const spanUs = stretchedSpanUs(slowMotion?.stretches ?? [], shownUs, wallMs, this.#rateUs);
     this.#idleTimer.advance(wallMs);
     return this.#advanceBy(spanUs, slowMotion);
+  }
+
+  *#startInterlude(phase: PacedPhase): SlicedTask {
+    const stopped = yield* this.#pacer.startInterlude(
+      phase,
+      this.#limitUs(),
+      this.#pausePredicate(),
+    );
+    if (stopped || this.replayPosition() !== null) this.#deps.pause();
   }
 
   *#skipPhase(phase: PacedPhase, toUs = Number.POSITIVE_INFINITY): SlicedTask {

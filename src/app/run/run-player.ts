@@ -55,6 +55,8 @@ export interface PacedPhase {
   readonly timeoutUs: Micros;
   /** True if the phase is paced only after `requestSkip`. */
   readonly needsRequest: boolean;
+  /** Halfway through a time-lapse, playback runs at its rate for so long, from the next such event. */
+  readonly interlude?: { readonly seconds: number; isStart(event: AuroraEvent): boolean };
   /**
    * Returns a predicate that is called with each later event in order, and is true for the one that
    * ends the phase. `readView` returns the view after that event.

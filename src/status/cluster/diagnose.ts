@@ -76,12 +76,16 @@ export function diagnose(view: ClusterView, network: NetworkState, lostCount = 0
     .concat(lostCount > 0 ? { kind: 'commits-lost', writes: 'commit', lostCount } : [])
     .sort((a, b) => rankOf(a) - rankOf(b));
   let remedy: Remedy | undefined;
+  let reads: Diagnosis['reads'] | undefined;
   return {
     groups: countGroupCopies(view),
     conditions,
     writes:
       WRITE_OUTLOOKS.find((each) => conditions.some(({ writes }) => writes === each)) ?? 'commit',
-    reads: readOutlook(view, network.lossPpm === ALL_PPM),
+    get reads() {
+      reads ??= readOutlook(view, network.lossPpm === ALL_PPM);
+      return reads;
+    },
     get remedy() {
       remedy ??= findRemedy({
         view,

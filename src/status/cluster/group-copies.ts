@@ -1,6 +1,7 @@
 /** Counts each protection group's copies, as the writer sees them. */
 import type { ClusterView, GroupView, InstanceView } from '../../sim/aurora/view/view.ts';
 import { minQuorumSize, satisfiesQuorum } from '../../sim/aurora/volume/quorum.ts';
+import { memoizeByGroup } from '../components/group-memo.ts';
 import { hasManyNodes } from '../components/nodes.ts';
 import { isSegmentBehind } from '../components/segment-lag.ts';
 import { classifyWriter } from './classify.ts';
@@ -48,9 +49,9 @@ export function connectedWriter(view: ClusterView): InstanceView | undefined {
     : undefined;
 }
 
-function countCopies(view: ClusterView, group: GroupView, writer?: InstanceView): GroupCopies {
+function countCopies(view: ClusterView, group: GroupView): GroupCopies {
   const { id, copies, nextWrite: write = group.write, read, segments, places, pgcl } = group;
-  const reachable = reachableSegments(view, group, writer);
+  const reachable = reachableSegments(view, group, connectedWriter(view));
   const members = segments.filter((_, slot) => places[slot]?.struck === false);
   const intact = segments.filter((each) => isSegmentDataIntact(view, each));
   const outside = (some: typeof segments) =>
@@ -84,11 +85,11 @@ function countCopies(view: ClusterView, group: GroupView, writer?: InstanceView)
   };
 }
 
+const copiesOfGroup = memoizeByGroup(countCopies, (view) => connectedWriter(view)?.id);
 const counted = new WeakMap<ClusterView, readonly GroupCopies[]>();
 
 export function countGroupCopies(view: ClusterView): readonly GroupCopies[] {
-  const writer = connectedWriter(view);
-  const groups = counted.get(view) ?? view.groups.map((each) => countCopies(view, each, writer));
+  const groups = counted.get(view) ?? view.groups.map((each) => copiesOfGroup(view, each));
   counted.set(view, groups);
   return groups;
 }

@@ -2,6 +2,7 @@
 import type { ClusterView, GroupView, HostView, SegmentView } from '../../sim/aurora/view/view.ts';
 import type { ReplacementView } from '../../sim/aurora/volume/control-views.ts';
 import { satisfiesQuorum } from '../../sim/aurora/volume/quorum.ts';
+import { memoizeByGroup } from './group-memo.ts';
 import { findHostView, isActiveWriter, isNodeReachable, isNodeRestarting } from './nodes.ts';
 import { canGroupServeReads } from './segment-lag.ts';
 import { isControlPlaneUp } from './services.ts';
@@ -112,7 +113,7 @@ const canFinish = (view: ClusterView, group: GroupView, copy: ReplacementView): 
  * Returns the members that have failed, or that a running spare is replacing, each with the obstacle
  * that storage itself presents.
  */
-export const groupRepairs = (view: ClusterView, group: GroupView) =>
+export const groupRepairs = memoizeByGroup((view, group) =>
   group.places.flatMap(({ struck, replacement }, slot) => {
     const segment = group.segments[slot];
     const spare = replacement && findHostView(view, replacement.host);
@@ -125,7 +126,8 @@ export const groupRepairs = (view: ClusterView, group: GroupView) =>
       copy,
       obstacle: findStorageObstacle(view, group, segment, copy),
     };
-  });
+  }),
+);
 
 function findStorageObstacle(
   view: ClusterView,

@@ -175,7 +175,7 @@ function describeBatch(batch: Batch, facts: Facts) {
     ...shared,
     at: last.at,
     title: isSpread
-      ? `Aurora rebuilt the ${spellCopies(targets.length)} of ${nodes} on ${spellCount(new Set(targets).size, 'other node')}`
+      ? `Aurora rebuilt ${batch.length > 1 ? '' : `${nodes}’s `}${spellCopies(targets.length)} on ${spellCount(new Set(targets).size, 'other node')}`
       : usualTitle,
     label: `${nodes} replaced`,
     ...consequenceOf(

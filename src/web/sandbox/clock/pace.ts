@@ -10,6 +10,7 @@ import type { NoteType } from '../../../sim/aurora/notes/notes.ts';
 import { getControlPlane } from '../../../sim/aurora/view/view-actors.ts';
 import { type Micros, seconds } from '../../../sim/engine/time.ts';
 import { findCondition } from '../../../status/cluster/condition.ts';
+import { hasManyNodes } from '../../../status/components/nodes.ts';
 import { canRepair } from '../../../status/components/repair-outlook.ts';
 import { currentPhase, type Phase } from '../healing/healing-phase.ts';
 import { isRepairWait } from '../healing/long-wait.ts';
@@ -22,6 +23,12 @@ const TIMEOUT_US = { usual: seconds(60), gossip: seconds(2) };
 
 /** Links that version 1.0 made during a restart have this rate, which the user did not choose. */
 const OLD_FAST_FORWARD_RATE_US = 25_000;
+
+/** A time-lapse hides writes, so a repair among many nodes stops halfway to show that they go on. */
+const ONE_WRITE: NonNullable<PacedPhase['interlude']> = {
+  seconds: 3,
+  isStart: ({ notes }) => notes.some(({ type }) => type === 'commit-queued'),
+};
 
 const keyOf = ({ healing, wait }: Phase): string | null => healing?.kind ?? wait;
 
@@ -85,6 +92,7 @@ export function pacedPhase(player: RunPlayer, state: SandboxState): PacedPhase |
     timeoutUs: timeoutUs(player, key),
     // The user chose how long an injected fault lasts, in order to watch it.
     needsRequest: key === 'simulating',
+    ...(key === 'copying' && hasManyNodes(state.view) && { interlude: ONE_WRITE }),
     watchForEnd: (readView) => {
       let history = state.healingHistory;
       let checkedUs = Math.max(state.view.timeUs, endUs);

@@ -84,7 +84,7 @@ test('a repair is one caption and one entry, whose time has its caveat', async (
   const { entries, summary } = account();
   const [repair, ...others] = entries.filter(({ action }) => !action);
   expect(others).toEqual([]);
-  expect(repair?.title).toContain(`${count} copies of B6`);
+  expect(repair?.title).toContain(`B6’s ${count} copies`);
   expect(repair?.consequence).toMatch(/took 8\.0\ss.*our settings/);
   expect(summary?.headline).not.toContain('cannot commit');
 });

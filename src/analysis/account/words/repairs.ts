@@ -8,7 +8,7 @@ import {
   START_POSITION,
   seconds,
 } from '../../../sim/engine/time.ts';
-import { formatList, spellCount } from '../../../text/format.ts';
+import { capitalize, formatList, spellCount } from '../../../text/format.ts';
 import { formatSpan } from '../../../text/span.ts';
 import { spellCopies } from '../../wording/causes.ts';
 import {
@@ -140,6 +140,17 @@ function wasDetected({ first, failure }: Repair, { history }: Facts): boolean {
   return detection !== undefined && isBefore(detection.at, first.at);
 }
 
+/** `isSpread` is true if the copies went to too many of a large cluster's nodes to name them. */
+function titleOfFinished(batch: Batch, nodes: string, isSpread: boolean): string {
+  const spares = batch.flatMap(sparesOf);
+  const owner = batch.length > 1 ? '' : `${nodes}’s `;
+  if (isSpread)
+    return `Aurora rebuilt ${owner}${spellCopies(spares.length)} on ${spellCount(new Set(spares).size, 'other node')}`;
+  return owner
+    ? `Aurora rebuilt ${owner}${spares.length > 1 ? 'copies' : 'copy'} on ${listNodes(spares)}`
+    : `Aurora replaced ${nodes} with ${listNodes(spares)}`;
+}
+
 function describeBatch(batch: Batch, facts: Facts) {
   const [{ first, failure }] = batch;
   const nodes = listNodes(batch.map((each) => each.first.subject));
@@ -160,27 +171,18 @@ function describeBatch(batch: Batch, facts: Facts) {
       label: `replacing ${nodes}`,
       ...consequenceOf(delay, caveat, describeProgress(batch, nodes, facts)),
     };
-  const [span, copies] = [
-    spanBetween(first.at, last.at),
-    sparesOf(batch[0]).length > 1 ? 'copies' : 'copy',
-  ];
-  const targets = batch.flatMap(sparesOf);
-  const isSpread = hasManyNodes(facts.history) && targets.length > MAX_NAMES;
-  const spreadCaveat = caveat ? DELAY_AND_COPY_CAVEAT : COPY_TIME_CAVEAT;
-  const usualTitle =
-    batch.length > 1
-      ? `Aurora replaced ${nodes} with ${spares}`
-      : `Aurora rebuilt ${nodes}’s ${copies} on ${spares}`;
+  const span = spanBetween(first.at, last.at);
+  const figures = delay ? `${delay}, and took ${span}` : `copied from peers in ${span}`;
+  const isSpread = hasManyNodes(facts.history) && batch.flatMap(sparesOf).length > MAX_NAMES;
+  const copyCaveat = caveat ? DELAY_AND_COPY_CAVEAT : COPY_TIME_CAVEAT;
   return {
     ...shared,
     at: last.at,
-    title: isSpread
-      ? `Aurora rebuilt ${batch.length > 1 ? '' : `${nodes}’s `}${spellCopies(targets.length)} on ${spellCount(new Set(targets).size, 'other node')}`
-      : usualTitle,
+    title: titleOfFinished(batch, nodes, isSpread),
     label: `${nodes} replaced`,
     ...consequenceOf(
-      delay ? `${delay}, and took ${span}` : `copied from peers in ${span}`,
-      isSpread ? spreadCaveat : caveat,
+      // A replay shows only the first clause, so that has the caveat.
+      ...(isSpread ? [`${figures}. ${capitalize(copyCaveat)}`] : [figures, caveat]),
       describeWrites(batch, last, facts),
     ),
   };

@@ -193,6 +193,8 @@ function describeMeanwhile(
   { act, repairs, hasLaterRequest }: Aftermath,
 ): string | null {
   const { repair, wait, view } = state;
+  if (repair.copying.length > 1 && hasManyNodes(view))
+    return `Aurora is rebuilding the copies of ${nameAll(nodesOfRepairs(repair.copying).old)}`;
   if (repair.copying.length > 0) return describeReplacing(repair.copying);
   const stuck = repair.blocked.find(({ hasBegun }) => hasBegun);
   if (stuck) return describeStuckCopy(stuck.obstacle);

@@ -27,6 +27,7 @@ import {
 import type { Claim, ClaimKind } from './read-claims.testkit.ts';
 import { type Adviser, refuteAutomatic, refuteRemedy } from './remedies.testkit.ts';
 import { countCopies, groupIds, RunCopy, trueCounts } from './run-copy.testkit.ts';
+import { kill } from './runs.testkit.ts';
 
 export interface Moment {
   readonly world: World;
@@ -100,7 +101,11 @@ function refuteCopies(
   const all = groupIds(world);
   // A group may have been added since a summary's moment.
   const total = isPast ? world.network.cluster.config.groups : all.length;
+  const certain = all.filter((group) => trueCounts(world, group).every((each) => each === count));
+  const isUnderstated =
+    !isPast && groupCount !== 'every' && groupCount > 1 && certain.length > groupCount;
   const isTrue =
+    !isUnderstated &&
     groups.every(matches) &&
     all.filter(matches).length >= (groupCount === 'every' ? total : groupCount);
   return (
@@ -178,6 +183,9 @@ const REFUTERS: Record<ClaimKind, (moment: Moment, claim: Claim) => Refutation> 
   cause: refuteCause,
   unrecoverable: refuteFate('lost', 'unreadable'),
   prompt: refutePrompt,
+  breaks: ({ world }, { target = '', groups = [] }) =>
+    commitsUnaided(new RunCopy(world).act(kill(target)).world, groups) &&
+    'a write to that group commits without the node',
   remedy: refuteRemedy,
   automatic: refuteAutomatic,
   delayed: ({ world }) =>

@@ -88,6 +88,10 @@ const CASES: readonly (readonly [name: string, Script, sentences: readonly strin
       'Writes continue.',
       'A write to PG 1 would wait.',
       'Three nodes left in PG 1.',
+      'Groups 0 and 1 have three copies left.',
+      'At worst, group 0 had 2 of its 6 copies.',
+      '3 of 4 groups have three copies left.',
+      'Kill another, or B4 to break group 1.',
     ],
   ],
 ];

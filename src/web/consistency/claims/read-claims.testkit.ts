@@ -13,13 +13,14 @@ const PHRASES = {
   delayed: /some writes wait|can commit, with delays/i,
   wait: /(?<!some )\bwrites (still |are )?wait(ing)?\b|a write is waiting|writes have been stopped|are still stopped|writes have waited|now wait for a lock/i,
   copies:
-    /(\w+) (?:nodes?|copies|copy) (?:left|(?:is|are) up)|can reach (\w+) node|(\w+) of \d storage nodes/i,
+    /(\w+) (?:nodes?|copies|copy) (?:left|(?:is|are) up)|can reach (\w+) node|(\w+) of (?:\d storage nodes|(?:its|their) \d copies)/i,
   'reads-work': /reads (still work|continue)|can still be read/i,
   'reads-fail':
     /only pages already in a buffer cache|can be read only from a cache|no instance can serve reads|no reads or writes/i,
   kept: /no commit was lost|nothing (is|was) lost|has every committed write/i,
   lost: /\b(?!no )([\w,]+) (?:commits?|committed writes?) (?:was|were|is|are) lost/i,
   unrecoverable: /commits may be lost|too many disks|only the backup can help/i,
+  breaks: /(\w+) to break group \d+/,
   prompt: /Click (.+) to (?:restart|reconnect) it/,
 } as const;
 
@@ -52,7 +53,14 @@ const readNumber = (word: string): number | undefined =>
   /^\d/.test(word) ? Number(word.replaceAll(',', '')) : NUMBERS.get(word.toLowerCase());
 
 const groupsIn = (text: string): readonly number[] =>
-  (/PGs? \d+((, | and | or )(PG )?\d+\b(?! of))*/.exec(text)?.[0].match(/\d+/g) ?? []).map(Number);
+  (
+    /(PGs?|[Gg]roups?) \d+((,|,? and| or) (PG )?\d+\b(?! of))*/.exec(text)?.[0].match(/\d+/g) ?? []
+  ).map(Number);
+
+const groupCountIn = (sentence: string): number | 'every' =>
+  sentence.includes('every group')
+    ? 'every'
+    : Number(/(\d+) of \d+ groups/.exec(sentence)?.[1] ?? 1);
 
 export function claimsOfDiagnosis(diagnosis: Diagnosis): readonly Claim[] {
   const { writes, reads, groups, remedy } = diagnosis;
@@ -84,16 +92,15 @@ function readClaim(
   const match = PHRASES[kind].exec(sentence);
   if (!match) return [];
   const word = match.slice(1).find(Boolean) ?? '';
-  if (kind === 'prompt') return { kind, target: word };
   const groups = groupsIn(sentence);
+  if (kind === 'prompt' || kind === 'breaks') return { kind, groups, target: word };
   if (kind === 'would-block') return { kind, groups: groups.length > 0 ? groups : groupsIn(text) };
   const count = readNumber(word);
   if (kind === 'lost' && count !== undefined) return { kind, count };
   if (kind !== 'copies') return { kind };
-  const groupCount = sentence.includes('every group')
-    ? 'every'
-    : Number(/(\d+) of \d+ groups/.exec(sentence)?.[1] ?? 1);
-  return count === undefined ? [] : { kind, count, isPast, groups, groupCount };
+  return count === undefined
+    ? []
+    : { kind, count, isPast, groups, groupCount: groupCountIn(sentence) };
 }
 
 export const readClaims = (text: string, isPast = false): readonly Claim[] =>

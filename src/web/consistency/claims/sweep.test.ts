@@ -65,7 +65,8 @@ it('has found every kind of claim in those runs, from every source that makes it
     kinds.map((kind) => `${source} ${kind}`),
   );
   expect(expected.filter((key) => (counts.get(key) ?? 0) < MIN_PER_SOURCE)).toEqual([]);
-  for (const kind of CLAIM_KINDS)
+  // Only a volume of many groups has a prompt to break one.
+  for (const kind of CLAIM_KINDS.filter((each) => each !== 'breaks'))
     expect(verdicts.filter((each) => each.kind === kind).length, kind).toBeGreaterThanOrEqual(
       MIN_PER_KIND,
     );

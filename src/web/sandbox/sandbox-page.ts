@@ -375,7 +375,7 @@ export class SandboxPage {
     this.picked.choose(group);
   };
 
-  #onTargetClick({ id, action, opens, leadsTo, lsn }: ClusterTarget): void {
+  #onTargetClick({ id, action, opens, lsn }: ClusterTarget): void {
     if (action?.act) this.act(action.act);
     else if (opens !== undefined) this.open(opens);
     else if (lsn !== undefined) this.presenter.controls.showRecordOrigin(id, lsn);

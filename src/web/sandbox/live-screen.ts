@@ -59,8 +59,11 @@ const hasSettled = (caption: Caption, state: SandboxState, isShown: boolean): bo
   ['act.sql-answered', 'act.sql-open'].includes(caption.id) ||
   (!state.healing && !state.wait && isShown);
 
-const needsBackup = ({ diagnosis }: SandboxState): boolean =>
-  blocksWrites(diagnosis) && diagnosis.remedy.action?.act.op === 'restore-volume';
+/** While the player is paused, a request for the backup has yet to arrive. */
+const needsBackup = ({ diagnosis, aftermath }: SandboxState): boolean =>
+  blocksWrites(diagnosis) &&
+  diagnosis.remedy.action?.act.op === 'restore-volume' &&
+  aftermath?.act.op !== 'restore-volume';
 
 const asksForWord = ({ isHome, isReplay }: LiveOptions): boolean => isHome && !isReplay;
 

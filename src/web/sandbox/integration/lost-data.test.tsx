@@ -68,6 +68,7 @@ it('offers the backup once it alone can help, and only until it is restored', as
   }
   expect(screen.seen().detail).toContain('Only the backup can help');
   findLink()?.[1]();
+  expect(findLink()).toBeUndefined();
   await wait(screen, 10_000);
   expect(player.view().restored?.state).toBe('open');
   expect(screen.seen().detail).toContain('The restored volume is ready');

@@ -10,7 +10,8 @@ import type { MachinePlace } from './layout/types.ts';
 import { baselineAt, DASH, fitText, font, textColor } from './marks.ts';
 import { drawMenuIcon } from './menus/marks.ts';
 
-export const cardRadius = ({ box }: MachinePlace): number => Math.min(11, box.h / 4);
+export const cardRadius = ({ box, kind }: MachinePlace): number =>
+  Math.min(11, box.h / 4, kind === 'node' ? box.w / 10 : Infinity);
 
 /** Each state has an edge of its own, so that color is not the only difference. */
 function cardStyle(colors: SceneColors, { health, condition }: MachineModel): PaintStyle {

@@ -19,6 +19,8 @@ export interface SceneColors extends ThemeColors {
   readonly ghost: string;
   /** A redo record that is not being followed. */
   readonly record: string;
+  /** A copy of a protection group that nothing is happening to. */
+  readonly copy: string;
   /** Behind an earlier value, which is durable. */
   readonly ackTint: string;
   /** The cards of a machine that is down, destroyed or slow. */
@@ -44,6 +46,7 @@ function computeSceneColors(theme: Theme): SceneColors {
     wire: mix(base.line, base.lineStrong, dark ? 0.2 : 0.3),
     tick: mix(base.lineStrong, base.muted, dark ? 0.45 : 0.5),
     record: mix(base.line, base.lineStrong, dark ? 0.5 : 0.36),
+    copy: mix(base.line, base.lineStrong, dark ? 0.2 : 0.08),
     ackTint: tint(base.ack, 0.17, 0.22),
     cardDown: tint(base.fail, 0.13, 0.22),
     cardDestroyed: tint(base.fail, 0.3, 0.38),

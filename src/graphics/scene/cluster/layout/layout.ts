@@ -37,6 +37,9 @@ export const shapeOf = (model: ClusterModel): ClusterShape => ({
   writerId: model.writerId,
   openedId: model.opened?.id ?? null,
   pinnedId: model.zones.some(({ instances }) => instances.length > 2) ? model.pinnedId : null,
+  ...(model.volume && {
+    wiredIds: model.zones.flatMap(({ nodes }) => nodes.flatMap(({ id, wire }) => (wire ? id : []))),
+  }),
   hasValues: model.row !== undefined,
   hasCount: model.count !== null,
   pageSubjects: pageSubjects(model),

@@ -8,6 +8,8 @@ export interface ClusterShape {
   readonly openedId: string | null;
   /** `ClusterModel.pinnedId`, or null if every instance fits, so that it cannot affect the layout. */
   readonly pinnedId: string | null;
+  /** Among tiles, the nodes that have a wire from the writer. Their wires keep apart. */
+  readonly wiredIds?: readonly string[];
   readonly hasClient: boolean;
   /** True if there must be space for the followed row's values. */
   readonly hasValues: boolean;

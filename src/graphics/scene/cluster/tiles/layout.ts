@@ -75,9 +75,7 @@ function placeZone(ids: readonly string[], band: Rect, x: number, grid: Grid) {
     const pairY = top + Math.floor(row / 2) * (2 * h + aislePx + gapPx);
     const isAbove = row % 2 === 0;
     const box = rect(Math.round(x + column * (w + gapPx)), pairY, Math.floor(w), h);
-    // The lanes of nearer tiles lie nearer their own row, so that no two wires cross.
-    const offsetPx = (aislePx / 2) * (0.3 + (0.62 * column) / Math.max(1, columns - 1));
-    const aisle: Aisle = { isAbove, laneY: pairY + h + (isAbove ? offsetPx : aislePx - offsetPx) };
+    const aisle: Aisle = { y: pairY + h, h: aislePx, isAbove, column };
     return { id, box: isAbove ? box : { ...box, y: pairY + h + aislePx }, aisle };
   });
 }
@@ -101,6 +99,6 @@ export function layoutTiles(shape: ClusterShape, area: Rect, hasMenus: boolean):
     nodeX,
     nodeW,
     nodes: new Map(tiles.map(({ id, box }) => [id, placeTile(id, box, hasMenus)])),
-    routeToTile: createTileRouter(aisles, instanceX + instanceW, nodeX),
+    routeToTile: createTileRouter(aisles, shape.wiredIds ?? [], instanceX + instanceW, nodeX),
   };
 }

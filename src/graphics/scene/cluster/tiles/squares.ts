@@ -33,7 +33,7 @@ export function fitSquares({ w, h }: Rect, count: number): SquareAt | null {
 function styleOf(colors: SceneColors, state: CopyState, width: number): PaintStyle {
   const hollow = (stroke: string): PaintStyle => ({ fill: colors.card, stroke, width });
   const styles: Readonly<Record<CopyState, PaintStyle>> = {
-    idle: { fill: colors.wire },
+    idle: { fill: colors.copy },
     awaited: hollow(colors.redoStroke),
     pending: { fill: colors.redo, stroke: colors.redoStroke, width: 1 },
     durable: { fill: colors.ack },

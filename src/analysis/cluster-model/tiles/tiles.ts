@@ -2,9 +2,11 @@
 import type { FlightView, HostView } from '../../../sim/aurora/view/view.ts';
 import { nodeStatus } from '../../../status/components/nodes.ts';
 import { formatCount } from '../../../text/format.ts';
+import { splitPart } from '../../../text/subject.ts';
+import { isRowStatement } from '../../history/row/locate-row.ts';
 import { type Context, createContext } from '../context.ts';
 import { deriveMachine, statusNote } from '../machine.ts';
-import type { ClusterModel, InstanceModel, NodeModel, QuorumCount } from '../model.ts';
+import type { ClientModel, ClusterModel, InstanceModel, NodeModel, QuorumCount } from '../model.ts';
 import { wireState } from '../nodes.ts';
 import type { ClusterOptions, ClusterSource } from '../options.ts';
 import { deriveOutside, deriveWithNodes } from '../outside.ts';
@@ -43,7 +45,28 @@ function deriveTile(context: Context, host: HostView, count: QuorumCount | null)
 const withActiveReads = (instance: InstanceModel): InstanceModel =>
   instance.reads?.isActive === false ? { ...instance, reads: null } : instance;
 
-function deriveTiles(source: ClusterSource, options: ClusterOptions): ClusterModel {
+/** A label beside a tile would cover its neighbors, and the key already names the squares. */
+function withoutTileLabel(options: ClusterOptions, { view }: ClusterSource): ClusterOptions {
+  const { subject } = options;
+  if (!subject?.parts[0]) return options;
+  const [kind, id] = splitPart(subject.parts[0]);
+  const isBesideTiles =
+    ['client', 'count', 'service'].includes(kind) || view.instances.some((each) => each.id === id);
+  return isBesideTiles ? options : { ...options, subject: { ...subject, label: '' } };
+}
+
+/** Says which database the client's statement is for, since the volume's groups mix them. */
+function withDatabase(client: ClientModel, { request, write }: Context): ClientModel {
+  const statement = (request.read ?? write)?.statement;
+  const database = statement && isRowStatement(statement) && statement.table.database;
+  const { lines, written } = client.request;
+  if (!database || lines.length === 0) return client;
+  const short = written ? { short: `${written} in ${database}` } : {};
+  return { ...client, request: { ...client.request, lines: [...lines, `in ${database}`], ...short } };
+}
+
+function deriveTiles(source: ClusterSource, chosen: ClusterOptions): ClusterModel {
+  const options = withoutTileLabel(chosen, source);
   const context = createContext({ ...source, group: writtenGroup(source, options) }, options);
   const model = deriveWithNodes(context, [], (hosts, { count }) =>
     hosts.map((host) => deriveTile(context, host, count)),
@@ -56,6 +79,7 @@ function deriveTiles(source: ClusterSource, options: ClusterOptions): ClusterMod
     zones: model.zones.map((zone) => ({ ...zone, instances: zone.instances.map(withActiveReads) })),
     log: { ...model.log, markers: [], spans: null, hasAxis: false },
     flights: model.flights.filter((flight) => !isRoutine(flight)),
+    client: model.client && withDatabase(model.client, context),
     copies: [],
     volume,
   };

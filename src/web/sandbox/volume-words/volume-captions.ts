@@ -1,5 +1,6 @@
 /** The captions of a volume on many nodes that has nothing to report: the welcome, and one group. */
 import { extent } from 'd3-array';
+import { databasesInGroup } from '../../../analysis/cluster-model/tiles/databases.ts';
 import { spellCopies } from '../../../analysis/wording/causes.ts';
 import { joinSentences, sentence } from '../../../lessons/captions/cluster/caption-parts.ts';
 import type { Scenario } from '../../../scenario/run.ts';
@@ -10,7 +11,7 @@ import { formatCount, formatList, plural, spellCount, spellNumber } from '../../
 import { formatNodesWithVerb } from '../../../text/node-names.ts';
 import type { Caption, SandboxCaption } from '../captions/caption-parts.ts';
 import type { SandboxState } from '../sandbox-state.ts';
-import { databasesInGroup, readCatalog } from './volume-pages.ts';
+import { readCatalog } from './read-catalog.ts';
 
 function describeShare({ view }: SandboxState): string {
   const [min = 0, max = 0] = extent(view.hosts, ({ segments }) => segments.length);
@@ -47,7 +48,7 @@ function groupCaption(state: SandboxState, group: GroupCopies): Caption {
     id: 'volume.group',
     headline: `Group ${id} has ${left === copies ? `all ${spellCopies(copies)}` : `${spellNumber(left)} of its ${spellCopies(copies)}`} up.`,
     detail: joinSentences(
-      `They are on ${formatList(nodes)}.`,
+      `Its nodes are ${formatList(nodes)}.`,
       missing.length > 0 && sentence(`${formatNodesWithVerb(missing)} out`),
       databases.length > 0
         ? `It has pages of the ${formatList(databases)} ${plural(databases.length, 'database')}.`

@@ -1,6 +1,7 @@
 /** The actions that a caption offers among many nodes. Both are ordinary acts, so links replay them. */
 import type { ClusterSource } from '../../../analysis/cluster-model/options.ts';
 import { findPageOwners } from '../../../analysis/history/fleet/page-owners.ts';
+import { latestPages } from '../../../analysis/history/row/latest-page.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import { idleSession } from '../../../app/stepping/sessions.ts';
 import { statementAct } from '../../../lessons/captions/stepper/word-acts.ts';
@@ -12,15 +13,16 @@ import { findCondition } from '../../../status/cluster/condition.ts';
 import type { CaptionLink } from '../caption-box.ts';
 import type { Caption } from '../captions/caption-parts.ts';
 import type { SandboxState } from '../sandbox-state.ts';
-import { readCatalog, readPage } from './volume-pages.ts';
+import { readCatalog } from './read-catalog.ts';
 
 /** Returns an UPDATE for each group that has a row with a text column. */
 function findUpdates(source: ClusterSource): ReadonlyMap<GroupId, Statement> {
   const updates = new Map<GroupId, Statement>();
   const { databases } = readCatalog(source);
-  for (const [no, { database, table }] of findPageOwners((no) => readPage(source, no))) {
-    const { body } = readPage(source, no);
-    const row = body.kind === 'leaf' && body.rows.find(({ deleted }) => !deleted);
+  const getPage = source.inspect((world) => latestPages(source.view, world));
+  for (const [no, { database, table }] of findPageOwners(getPage)) {
+    const body = getPage(no)?.body;
+    const row = body?.kind === 'leaf' && body.rows.find(({ deleted }) => !deleted);
     const entry = databases
       .find(({ name }) => name === database)
       ?.tables.find(({ name }) => name === table);

@@ -1,0 +1,9 @@
+import type { ClusterSource } from '../../../analysis/cluster-model/options.ts';
+import { latestPages } from '../../../analysis/history/row/latest-page.ts';
+import { CATALOG_PAGE } from '../../../sim/database/pages/layout.ts';
+import { catalogBodyOf, emptyPage } from '../../../sim/database/pages/page.ts';
+
+export const readCatalog = ({ view, inspect }: ClusterSource) =>
+  catalogBodyOf(
+    inspect((world) => latestPages(view, world)(CATALOG_PAGE)) ?? emptyPage(CATALOG_PAGE),
+  );

@@ -71,7 +71,7 @@ function simulateBoth(ms: number, acts: readonly (readonly [ms: number, act: Act
   const found = commitPairAt(both, nowUs, null);
   const moment: ComparisonMoment = {
     stopped: findStoppedSystems(
-      diagnose(view, cluster.kernel.network),
+      diagnose(view, cluster.kernel.network).writes === 'wait',
       buildBaselineView(pair.kernel),
     ),
     isBehind: false,
@@ -252,9 +252,9 @@ describe('the comparison picture', () => {
 
   it('does not mention MySQL until its simulation has caught up', () => {
     const { moment } = momentAt(140, [[100, { op: 'crash', target: 'W' }]]);
-    expect(
-      pictureOf({ ...moment, stopped: findStoppedSystems({ writes: 'wait' }, null) }).description,
-    ).toBe('Writes have stopped on Aurora.');
+    expect(pictureOf({ ...moment, stopped: findStoppedSystems(true, null) }).description).toBe(
+      'Writes have stopped on Aurora.',
+    );
   });
 
   it('is dimmed while the MySQL simulation is catching up', () => {

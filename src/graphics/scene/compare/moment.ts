@@ -1,6 +1,5 @@
 import type { CommitPath } from '../../../analysis/history/commits/commit-path.ts';
 import type { BaselineView } from '../../../sim/mysql/view.ts';
-import type { Diagnosis } from '../../../status/cluster/condition.ts';
 import type { TxnId } from '../drawing/view-types.ts';
 import { logShare } from './log-share.ts';
 import type { ComparedSystem } from './race.ts';
@@ -29,10 +28,10 @@ export interface ComparisonMoment {
  * its view is not available.
  */
 export const findStoppedSystems = (
-  aurora: Pick<Diagnosis, 'writes'>,
+  isAuroraStopped: boolean,
   mysql: BaselineView | null,
 ): ComparisonMoment['stopped'] => ({
-  aurora: aurora.writes === 'wait',
+  aurora: isAuroraStopped,
   mysql: mysql?.isStopped ?? null,
 });
 

@@ -75,7 +75,7 @@ export function useComparedMoment(
     const commits = getCommits();
     const nowUs = player.shownUs();
     const stopped = findStoppedSystems(
-      diagnosePlayer(player),
+      diagnosePlayer(player).writes === 'wait',
       mirrored.isCaughtUp ? mirrored.view() : null,
     );
     // If MySQL has stopped, its last commit is stale, so show Aurora's latest transaction instead.

@@ -56,7 +56,7 @@ it.each([4, 6])('offers no repair once %i disks are destroyed', async (count) =>
     ...targets.map((target) => ({ op: 'lose', target }) as const),
     1,
   ]);
-  expect(presenter.screen().links).toEqual(['undo']);
+  expect(presenter.screen().links).toEqual(['backup', 'undo']);
 });
 
 it.each([5, 9])(

@@ -4,17 +4,19 @@ import { LifecycleTracker } from '../../../app/selectors/lifecycle-tracker.ts';
 import { createTerabyteRun, TERABYTE_START_POSITION } from '../../../scenario/terabyte-run.ts';
 import { millis, seconds } from '../../../sim/engine/time.ts';
 import { openSandbox } from '../answers/sandbox.testkit.ts';
+import { FRAME_MS, play } from '../clock/play.testkit.ts';
 import { liveScreen } from '../live-screen.ts';
 import { deriveSandboxState } from '../sandbox-state.ts';
 
 /** Failures are detected sooner than in the preset, so that a repair takes less to simulate. */
-function openVolume() {
+function createRun() {
   const { scenario, ...run } = createTerabyteRun();
   const detection = { ...scenario.config.detection, segmentUs: seconds(2) };
-  const sandbox = openSandbox(
-    { ...run, scenario: { ...scenario, config: { ...scenario.config, detection } } },
-    TERABYTE_START_POSITION,
-  );
+  return { ...run, scenario: { ...scenario, config: { ...scenario.config, detection } } };
+}
+
+function openVolume() {
+  const sandbox = openSandbox(createRun(), TERABYTE_START_POSITION);
   const { player, presenter } = sandbox;
   const links = () => presenter.screen().links.filter((link) => typeof link !== 'string');
   return {
@@ -102,4 +104,24 @@ test('growth names the new group’s nodes, and a picked group names its own', a
   const { headline, detail } = liveScreen(player, state, { ...options, pickedGroup: 20 }).caption;
   expect(headline).toBe('Group 20 has five of its six copies up.');
   for (const name of [...nodesOf(20), 'shop']) expect(detail).toContain(name);
+});
+
+test('playback shows a node’s repair under one headline, with a write on its way', async () => {
+  const { phases } = await play(
+    ['B6', 1, { link: 'Let Aurora repair it' }, 16],
+    false,
+    createRun(),
+  );
+  expect(phases.map(({ shown }) => shown[0]?.caption.id)).toEqual([
+    'repair.waiting',
+    'repair.copying',
+    'repair.done',
+  ]);
+  const times = new Set(phases[1]?.shown.map(({ moment }) => moment.view.timeUs));
+  const inFlight = phases[1]!.shown.filter(({ moment }) =>
+    moment.view.flights.some(({ kind }) => kind === 'redo' || kind === 'ack'),
+  );
+  expect(inFlight.length * FRAME_MS).toBeGreaterThan(1_000);
+  // A time-lapse alone has ten moments.
+  expect(times.size).toBeGreaterThan(20);
 });

@@ -294,8 +294,9 @@ function completenessText(view: ClusterView, az: string): string {
       ).length,
   );
   const coveredGroups = readableCounts.filter((copies) => copies > 0).length;
-  if (coveredGroups === view.groups.length)
-    return `all (${Math.min(...readableCounts)} of 6 copies)`;
+  const fewest = Math.min(...readableCounts);
+  const bound = readableCounts.some((copies) => copies > fewest) ? 'at least ' : '';
+  if (coveredGroups === view.groups.length) return `all (${bound}${fewest} of 6 copies)`;
   return `${coveredGroups} of ${formatCount(view.groups.length, 'PG')}`;
 }
 

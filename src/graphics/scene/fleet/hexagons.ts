@@ -34,7 +34,7 @@ const APPEARANCES: Partial<Record<SlotStatus['name'], SegmentAppearance>> = {
   'not counted': 'empty',
 };
 
-/** In a smaller hexagon, a group's number fits only without “PG”. */
+/** In a smaller hexagon, a number of two digits fits only without “PG”. */
 const MIN_PREFIXED_RADIUS_PX = 50;
 
 /** The working segments of a degraded group are dark, so that they are easy to count. */
@@ -77,14 +77,10 @@ function drawGroup(pen: Pen, fleet: StorageFleet, cell: HexCell, pages: GroupPag
   const count = `${fleet.healthyCounts[group]}${r < MIN_DETAILED_RADIUS_PX ? '' : ' up'}`;
   drawGroupHexagon(pen, cell, sectorsOf(fleet, group), writesOk);
   if (pages) drawGroupPages(pen, cell, pageUses(pages), [`PG ${group}`, count], fill);
-  else if (r >= 20 || isDegraded(fleet, group))
-    drawHexagonLabel(
-      pen,
-      cell,
-      count,
-      r < MIN_PREFIXED_RADIUS_PX ? `${group}` : `PG ${group}`,
-      fill,
-    );
+  else if (r >= 20 || isDegraded(fleet, group)) {
+    const isTight = r < MIN_PREFIXED_RADIUS_PX && fleet.groupCount > 10;
+    drawHexagonLabel(pen, cell, count, isTight ? `${group}` : `PG ${group}`, fill);
+  }
 }
 
 /** Draws each group as its own hexagon and, if their pages are drawn, a key to the pages' owners. */

@@ -15,6 +15,7 @@ import {
   AZS,
   type Az,
   azOfSlot,
+  initialHostOf,
   SLOTS,
   type Slot,
   segmentId,
@@ -27,15 +28,6 @@ export interface ClusterShape {
 }
 
 export const DEFAULT_CLUSTER_SHAPE: ClusterShape = { hostsPerZone: 4, replicas: 2, groups: 4 };
-
-/**
- * Returns the storage node for a protection group's slot. Each group uses two adjacent nodes per
- * AZ, and the next group uses the next two.
- */
-function hostOfSlot(group: number, slot: Slot, { hostsPerZone }: ClusterShape): string {
-  const second = SLOTS.indexOf(slot) % 2;
-  return `${azOfSlot(slot)}${((group * 2 + second) % hostsPerZone) + 1}`;
-}
 
 const LATEST_LSN = 1042;
 
@@ -55,7 +47,7 @@ export function makeSegmentView(
     group,
     slot,
     member: slot,
-    host: hostOfSlot(group, slot, shape),
+    host: initialHostOf(shape, group, slot),
     az: azOfSlot(slot),
     state: 'complete',
     chart: 'complete',

@@ -102,18 +102,16 @@ test('a machine opens by its own button, stays live, and can be killed while ope
   await expect(clusterButton(page, /^Look inside B1$/)).toBeVisible();
 });
 
-test('the picture follows a chosen group, and the folded row leads to Fleet', async ({ page }) => {
+test('with many nodes, the picture has a tile for each, and marks a chosen group', async ({
+  page,
+}) => {
   await openRun(page, { id: 'quiet', config: { hostsPerZone: 6 } });
   await page.getByRole('combobox', { name: 'Protection group' }).selectOption('PG 2');
   const readPicture = () => page.evaluate(() => window.redoscope!.displayList());
-  await expect.poll(readPicture).toContainEqual(
-    expect.objectContaining({
-      id: expect.stringContaining('group-name'),
-      text: 'protection group 2',
-    }),
-  );
-  await clusterButton(page, /^Show all storage nodes of AZ B/).click();
-  await expect(page.getByRole('tab', { name: 'Fleet' })).toHaveAttribute('aria-selected', 'true');
+  const pickedCopies = async () =>
+    (await readPicture()).filter(({ id }) => id.includes('.picked-2/'));
+  await expect.poll(pickedCopies).toHaveLength(6);
+  await expect(page.locator('[data-kind="node"]')).toHaveCount(18);
 });
 
 test('a message’s menu inspects its record, and a click drops it', async ({ page }) => {

@@ -7,6 +7,7 @@ import { isDownOrDestroyed } from '../../status/components/nodes.ts';
 import { isDownOrPartitioned, segmentStatus } from '../../status/components/segments.ts';
 import type { Context } from './context.ts';
 import type { QuorumCount, QuorumSetCount } from './model.ts';
+import { groupOfWrite } from './row.ts';
 
 /** What is being counted, and which segments count. */
 interface Tally extends Pick<QuorumCount, 'unit' | 'result' | 'awaitsWriteQuorum'> {
@@ -98,6 +99,8 @@ function hasUnsentWrite(context: Context): boolean {
   if (options.keeps && !write?.groups.some(({ id }) => id === group.id)) return false;
   if (write?.stages.length !== 1 || write.reply || write.isInterrupted || lsnsPerColumn > 1)
     return false;
+  const target = context.view.groups.length > 1 && groupOfWrite({ ...context, write });
+  if (target && target.id !== group.id) return false;
   return !meter || (meter.durable && meter.lsn < (write.records[0] ?? Infinity));
 }
 

@@ -1,7 +1,9 @@
 /** Chooses the one request, and the one row, whose values the picture shows. */
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
+import type { GroupView } from '../../sim/aurora/view/view.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
 import { currentWriter, isNodeReachable, isUp } from '../../status/components/nodes.ts';
+import { groupOfPage } from '../history/row/latest-page.ts';
 import { locateRow } from '../history/row/locate-row.ts';
 import { type RowChange, rowChangeOf } from '../history/row/row-change.ts';
 import { followRowRead, type RowRead, startRowRead } from '../history/row/row-read.ts';
@@ -23,6 +25,15 @@ const MAX_READ_EVENTS = 1_000;
 
 const locate = ({ view, inspect }: ClusterSource, statement: Statement) =>
   inspect((world) => locateRow(world, view, statement));
+
+/** Returns the group of the source's write. One that has logged nothing yet will go to its row's. */
+export function groupOfWrite(source: ClusterSource): GroupView | undefined {
+  const { view, write } = source;
+  const logged = write?.groups[0];
+  if (logged) return view.groups[logged.id];
+  const row = write && !write.reply && locate(source, write.statement);
+  return row ? groupOfPage(source, row.page) : undefined;
+}
 
 /** Returns the latest matching SELECT that reached an instance after a time. */
 export function findRead(

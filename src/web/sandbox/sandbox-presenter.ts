@@ -227,13 +227,14 @@ export class SandboxPresenter {
   #clusterScreen(): ScreenContent {
     const { player, recordSelection, stepper } = this.#handle;
     const { isTouch, isHome = false, hasTools = false, hasAccount } = this.#options;
+    const isMachineOpen = !!this.opened.value && openedGroupId(this.opened.value) === null;
     const plain = liveScreen(player, this.#readState(), {
       pickedGroup: this.#pickedGroup(),
       isTouch,
       hasTools,
       isHome: isHome && !hasTools,
       isReplay: !!stepper.replay,
-      isInspecting: !!(this.opened.value || recordSelection.current()),
+      isInspecting: isMachineOpen || !!recordSelection.current(),
     });
     if (!hasAccount) return plain;
     const live = wasOpenedBeforeActs(player) ? { ...plain, offersReplay: true } : plain;

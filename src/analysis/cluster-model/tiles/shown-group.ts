@@ -2,19 +2,9 @@
 import type { GroupView } from '../../../sim/aurora/view/view.ts';
 import { lastWrittenGroupId } from '../../../status/components/groups.ts';
 import { groupOfPage } from '../../history/row/latest-page.ts';
-import { isRowStatement, locateRow } from '../../history/row/locate-row.ts';
 import type { ClusterOptions, ClusterSource } from '../options.ts';
+import { groupOfWrite } from '../row.ts';
 import { openedGroupId } from './has-tiles.ts';
-
-/** A write that has logged nothing yet will go to the group of its row's page. */
-function groupOfWrite(source: ClusterSource): GroupView | undefined {
-  const { view, write, inspect } = source;
-  const logged = write?.groups[0];
-  if (logged) return view.groups[logged.id];
-  if (!write || write.reply || !isRowStatement(write.statement)) return undefined;
-  const row = inspect((world) => locateRow(world, view, write.statement));
-  return row ? groupOfPage(source, row.page) : undefined;
-}
 
 /** Returns the group of the followed request, or the one that holds back commits, or the latest write's. */
 export function writtenGroup(source: ClusterSource, { follows, keeps }: ClusterOptions): GroupView {

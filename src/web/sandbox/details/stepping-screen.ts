@@ -1,4 +1,5 @@
-import type { Opened } from '../../../analysis/cluster-model/options.ts';
+import type { ClusterOptions, Opened } from '../../../analysis/cluster-model/options.ts';
+import { hasTiles, openGroup } from '../../../analysis/cluster-model/tiles/has-tiles.ts';
 import { hasLostWriter, writeOutcome } from '../../../analysis/history/write-lifecycle.ts';
 import { type StepAction, stepPlace } from '../../../app/stepping/step-place.ts';
 import type { Stepper } from '../../../app/stepping/stepper.ts';
@@ -90,6 +91,15 @@ function contentOf(
   };
 }
 
+/** Tiles have no pages, so a step about the pages on disk opens their protection group. */
+function withPagesInView(step: AnyMoment, options: ClusterOptions, { subject }: StepCaption) {
+  const isCoalescing = !isWriteMoment(step) && !isReadMoment(step);
+  const isAboutPages = isCoalescing || subject.parts.includes('pages');
+  return isAboutPages && step.inspect(({ network }) => hasTiles(network.cluster.config))
+    ? { ...options, opened: options.opened ?? openGroup(step.group.id) }
+    : options;
+}
+
 /** Between two steps, nothing is labeled, because a label would cover what moves. */
 function captionAt(
   step: AnyMoment,
@@ -137,5 +147,6 @@ export function steppingScreen(
   const content = contentOf(step);
   const own = captionAt(step, content.caption, isTouch);
   const caption = action.kind === 'crash' ? withCrashPrompt(own, action.target, isTouch) : own;
-  return { ...content, caption, links: linksFor(stepper, step, action), steps };
+  const options = withPagesInView(step, content.options, content.caption);
+  return { ...content, options, caption, links: linksFor(stepper, step, action), steps };
 }

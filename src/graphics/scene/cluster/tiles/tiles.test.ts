@@ -1,0 +1,169 @@
+import { describe, expect, it } from 'vitest';
+import { deriveClusterModel } from '../../../../analysis/cluster-model/cluster-model.ts';
+import { RunSource } from '../../../../analysis/cluster-model/run-source.testkit.ts';
+import { openGroup } from '../../../../analysis/cluster-model/tiles/has-tiles.ts';
+import { createTerabyteRun } from '../../../../scenario/terabyte-run.ts';
+import { center, contains, encloses, insetRect, overlaps } from '../../drawing/geometry.ts';
+import { hitTargetAt } from '../../drawing/picture.ts';
+import { estimateTextWidth } from '../../measure.testkit.ts';
+import { sceneItems, sceneTexts } from '../../texts.testkit.ts';
+import { createClusterRenderer } from '../cluster-picture.ts';
+import { routeBetween } from '../layout/routes.ts';
+import { clusterViewportIn } from '../viewport.ts';
+
+const LAPTOP = clusterViewportIn({ widthPx: 1_167, heightPx: 561 });
+const PHONE = clusterViewportIn({ widthPx: 393, heightPx: 359 });
+const DISPLAY = { theme: 'light', rateUs: 500, reducedMotion: false, hasMenus: true } as const;
+
+function terabyte(config = {}) {
+  const run = createTerabyteRun();
+  return new RunSource({
+    ...run,
+    scenario: { ...run.scenario, config: { ...run.scenario.config, ...config } },
+  });
+}
+
+function draw(run: RunSource, viewport = LAPTOP, options = {}) {
+  const source = run.source();
+  const model = deriveClusterModel(source, options);
+  const display = { ...DISPLAY, shownUs: source.view.timeUs };
+  return {
+    ...createClusterRenderer(estimateTextWidth)(model, viewport, display),
+    model,
+    ...source,
+  };
+}
+
+type Drawn = ReturnType<typeof draw>;
+
+const hostsOf = ({ view }: Drawn, group: number) =>
+  view.groups[group]!.segments.map(({ host }) => host).sort();
+
+const copiesIn = ({ model }: Drawn, ...states: string[]) =>
+  [...model.volume!.copies].flatMap(([host, copies]) =>
+    copies.flatMap((copy) => (states.includes(copy.state) ? { ...copy, host } : [])),
+  );
+
+describe.each([
+  ['a laptop', LAPTOP],
+  ['a phone', PHONE],
+])('on %s', (_, viewport) => {
+  const picture = draw(terabyte().until('commit-returned'), viewport);
+  const tiles = [...picture.layout.nodes.values()];
+
+  it('every node has a tile in its zone, and a click on its middle kills it', () => {
+    expect(tiles).toHaveLength(48);
+    for (const { id, box } of tiles) {
+      expect(encloses(picture.boxes[`zone:${id[0]}`]!, box)).toBe(true);
+      expect(tiles.filter((other) => overlaps(other.box, box))).toHaveLength(1);
+      expect(Math.min(box.w, box.h)).toBeGreaterThanOrEqual(24);
+      const { x, y } = center(box);
+      expect(hitTargetAt(picture, x, y)?.action?.act).toEqual({ op: 'crash', target: id });
+    }
+  });
+
+  it('no wire passes through a tile', () => {
+    for (const { id } of tiles) {
+      const { pointAt } = routeBetween(picture.layout, 'W', id)!;
+      const points = Array.from({ length: 201 }, (_, k) => pointAt(k / 200));
+      const crossed = tiles.filter(({ box }) =>
+        points.some((at) => contains(insetRect(box, 1), at)),
+      );
+      expect(crossed).toEqual([]);
+    }
+  });
+
+  it('the tiles are one stop for the Tab key', () => {
+    const ofNodes = picture.hitTargets.filter(
+      (each) => (each.menuOf ?? each.entity)?.kind === 'node',
+    );
+    expect(ofNodes.length).toBeGreaterThanOrEqual(48);
+    expect(ofNodes.every(({ sharesTabStop }) => sharesTabStop)).toBe(true);
+  });
+});
+
+it('draws every copy, and counts them where they do not fit', () => {
+  const run = terabyte().until('commit-returned');
+  const squares = sceneItems(draw(run).scene).filter(({ id }) => /\.copy-\d+\//.test(id));
+  expect(squares).toHaveLength(600);
+  const phone = draw(run, PHONE);
+  for (const { id, segments } of phone.view.hosts)
+    expect(sceneItems(phone.scene)).toContainEqual(
+      expect.objectContaining({ id: `${id}.copies`, text: String(segments.length) }),
+    );
+});
+
+it('wires, counts and marks the nodes to which the engine sends each write', () => {
+  const run = terabyte().until('commit-returned').kill('B6', 'A2');
+  const groups = new Set<number>();
+  for (let writes = 0; writes < 8; ) {
+    const sent = run.step()!.sent.filter(({ message }) => message.type === 'WRITE');
+    if (sent.length < 6) continue;
+    writes++;
+    const picture = draw(run);
+    const { model, view } = picture;
+    const receivers = view.flights.flatMap(({ kind, toHost }) => (kind === 'redo' ? toHost : []));
+    const nodes = model.zones.flatMap((zone) => zone.nodes);
+    const wired = nodes.flatMap(({ id, wire }) => (wire ? id : []));
+    expect(wired.toSorted()).toEqual(hostsOf(picture, model.count!.group!));
+    expect(receivers).toEqual(expect.arrayContaining(wired));
+    const marked = copiesIn(picture, 'awaited', 'pending', 'durable').map(({ host }) => host);
+    expect(marked).toEqual(wired.filter((id) => !['B6', 'A2'].includes(id)));
+    groups.add(model.count!.group!);
+  }
+  expect(groups.size).toBeGreaterThan(4);
+});
+
+it('explains a copy under the pointer, and outlines its group’s six', () => {
+  const picture = draw(terabyte().until('commit-returned'));
+  const square = sceneItems(picture.scene).find(({ id }) => id.endsWith('.copy-55/c'))!;
+  const found = picture.explainAt!(center(square as never))!;
+  expect(found.text).toMatch(/^Protection group 55 .* pages of the shop/);
+  const owners = found.related!.map((box) => hitTargetAt(picture, box.x + 1, box.y + 9)?.id);
+  expect(owners.toSorted()).toEqual(hostsOf(picture, 55));
+});
+
+it('marks the copies that are left of a group without a quorum', () => {
+  const run = terabyte().until('commit-returned');
+  const [a, b, c, ...left] = hostsOf(draw(run), 41);
+  const picture = draw(run.kill(a!, b!, c!));
+  const marked = copiesIn(picture, 'no quorum').filter(({ group }) => group === 41);
+  expect(marked.map(({ host }) => host).sort()).toEqual(left);
+  expect(picture.description).toMatch(/No write quorum in groups? .*41/);
+});
+
+it('draws an arrow from source to target for each copy of a dead node', () => {
+  const run = terabyte().until('commit-returned');
+  const lost = draw(run).view.hosts.find(({ id }) => id === 'B6')!.segments;
+  const picture = draw(run.kill('B6').act({ op: 'replace', target: 'B6' }).after(1_000_000));
+  const { repairs } = picture.model.volume!;
+  expect(repairs).toHaveLength(lost.length);
+  for (const { from, to, copied } of repairs) {
+    expect(copied).toBeGreaterThan(0);
+    const way = sceneItems(picture.scene).find(({ id }) => id === `repair:${to.segment}.way`);
+    const [x, y, ...rest] = (way as { points: readonly number[] }).points;
+    expect(contains(picture.boxes[from.node]!, { x: x!, y: y! })).toBe(true);
+    const end = { x: rest.at(-2)!, y: rest.at(-1)! };
+    expect(contains(insetRect(picture.boxes[to.node]!, -4), end)).toBe(true);
+  }
+});
+
+it('opens a group as six rows, with a way back', () => {
+  const run = terabyte().until('commit-returned');
+  const picture = draw(run, LAPTOP, { opened: openGroup(41) });
+  expect([...picture.layout.nodes.keys()].sort()).toEqual(hostsOf(picture, 41));
+  expect(sceneTexts(picture.scene)).toContain('Back to all 48 nodes');
+  expect(picture.hitTargets.filter(({ opens }) => opens === null)).toHaveLength(1);
+  // A link may name a group that the run does not have yet.
+  expect(draw(run, LAPTOP, { opened: openGroup(120) }).layout.nodes.size).toBe(48);
+});
+
+it.each([5, 7, 33, 100])('fits %i nodes per zone, in any size', (hostsPerZone) => {
+  const run = terabyte({ hostsPerZone }).until('commit-returned');
+  for (const viewport of [LAPTOP, PHONE, clusterViewportIn({ widthPx: 320, heightPx: 180 })]) {
+    const { layout, scene } = draw(run, viewport);
+    expect(layout.nodes.size).toBe(3 * hostsPerZone);
+    for (const { box } of layout.nodes.values()) expect(encloses(layout.bands, box)).toBe(true);
+    expect(sceneItems(scene).flatMap(Object.values).flat()).not.toContain(Number.NaN);
+  }
+});

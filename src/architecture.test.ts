@@ -190,6 +190,8 @@ const layers: Readonly<Record<string, Layer>> = {
     files: ['scenario/json-values.ts', 'sim/mysql/blocks.ts', 'sim/mysql/disk-traffic.ts'],
   },
   'analysis/cluster-model': {
+    // The tiles mark the groups that the diagnosis finds without a quorum.
+    files: ['status/cluster/group-copies.ts'],
     imports: [
       'analysis/history',
       'scenario',

@@ -7,7 +7,7 @@ import type { ClusterModel } from './model.ts';
 import type { ClusterOptions, ClusterSource } from './options.ts';
 import { deriveOutside } from './outside.ts';
 import { hasTiles } from './tiles/has-tiles.ts';
-import { deriveManyNodes } from './tiles/tiles.ts';
+import { deriveManyNodes } from './volume/tiles.ts';
 
 export function deriveClusterModel(
   source: ClusterSource,

@@ -13,7 +13,7 @@ import type { ComponentStatus } from '../../status/components/component-status.t
 import type { Subject } from '../../text/subject.ts';
 import type { RowValue } from '../history/row/row-value.ts';
 import type { Interior } from './interior-model.ts';
-import type { VolumeModel } from './tiles/tile-model.ts';
+import type { VolumeModel } from './tiles/volume-model.ts';
 import type {
   DiskValue,
   MemoryValue,

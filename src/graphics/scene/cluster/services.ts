@@ -84,7 +84,7 @@ export function drawElapsed(
 }
 
 export function wayBackBox({ bands, nodeX }: ClusterLayout): Rect {
-  return rect(bands.x, bottom(bands) + 1, Math.min(180, nodeX - bands.x - 8), 24);
+  return rect(bands.x, bottom(bands) + 1, Math.min(200, nodeX - bands.x - 8), 24);
 }
 
 export function drawWayBack(pen: Pen, wordings: Wordings, layout: ClusterLayout): void {

@@ -1,7 +1,7 @@
 /** Describes the tiles for screen readers, and a copy for the pointer. */
 import { extent, group } from 'd3-array';
 import type { NodeModel } from '../../../../analysis/cluster-model/model.ts';
-import type { VolumeModel } from '../../../../analysis/cluster-model/tiles/tile-model.ts';
+import type { VolumeModel } from '../../../../analysis/cluster-model/tiles/volume-model.ts';
 import { formatCount, formatList, formatNumber, plural } from '../../../../text/format.ts';
 
 /** A longer list of groups is only counted. */

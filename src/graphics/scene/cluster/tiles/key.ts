@@ -3,7 +3,7 @@ import type { Wordings } from '../../../../analysis/cluster-model/model.ts';
 import type {
   CopyState,
   VolumeModel,
-} from '../../../../analysis/cluster-model/tiles/tile-model.ts';
+} from '../../../../analysis/cluster-model/tiles/volume-model.ts';
 import { formatNumber } from '../../../../text/format.ts';
 import { rect } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';

@@ -31,7 +31,8 @@ export function arcBetween(from: Point, to: Point): Route {
 }
 
 /** Returns the middle of a tile's part, if `ids` divide the range from 0 to 1 evenly. */
-const shareOf = (ids: readonly string[], id: string): number => (ids.indexOf(id) + 0.5) / ids.length;
+const shareOf = (ids: readonly string[], id: string): number =>
+  (ids.indexOf(id) + 0.5) / ids.length;
 
 /** The wires fan out between `startX`, where the instances end, and `endX`, where the tiles begin. */
 export function createTileRouter(

@@ -1,5 +1,5 @@
 /** Places and draws a node's copies, one square each. */
-import type { CopyState } from '../../../../analysis/cluster-model/tiles/tile-model.ts';
+import type { CopyState } from '../../../../analysis/cluster-model/tiles/volume-model.ts';
 import type { PaintStyle, Rect } from '../../drawing/display-list.ts';
 import { insetRect, rect } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';

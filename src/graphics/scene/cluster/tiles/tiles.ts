@@ -1,7 +1,7 @@
 /** Draws the storage nodes as tiles, and the repairs between them. */
 import { max, mean, range } from 'd3-array';
 import type { ClusterModel } from '../../../../analysis/cluster-model/model.ts';
-import type { CopyAddress } from '../../../../analysis/cluster-model/tiles/tile-model.ts';
+import type { CopyAddress } from '../../../../analysis/cluster-model/tiles/volume-model.ts';
 import type { Point, Rect } from '../../drawing/display-list.ts';
 import { center, contains, insetRect } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';

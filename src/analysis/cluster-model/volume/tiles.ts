@@ -10,9 +10,9 @@ import type { ClientModel, ClusterModel, InstanceModel, NodeModel, QuorumCount }
 import { wireState } from '../nodes.ts';
 import type { ClusterOptions, ClusterSource } from '../options.ts';
 import { deriveOutside, deriveWithNodes } from '../outside.ts';
-import { openedGroupId } from './has-tiles.ts';
+import { openedGroupId } from '../tiles/has-tiles.ts';
+import { deriveVolume } from './copies.ts';
 import { openedGroup, writtenGroup } from './shown-group.ts';
-import { deriveVolume } from './volume.ts';
 
 /** Hundreds of segments send these all the time, and a repair has an arrow of its own. */
 const ROUTINE_KINDS: readonly FlightView['kind'][] = [
@@ -62,7 +62,10 @@ function withDatabase(client: ClientModel, { request, write }: Context): ClientM
   const { lines, written } = client.request;
   if (!database || lines.length === 0) return client;
   const short = written ? { short: `${written} in ${database}` } : {};
-  return { ...client, request: { ...client.request, lines: [...lines, `in ${database}`], ...short } };
+  return {
+    ...client,
+    request: { ...client.request, lines: [...lines, `in ${database}`], ...short },
+  };
 }
 
 function deriveTiles(source: ClusterSource, chosen: ClusterOptions): ClusterModel {

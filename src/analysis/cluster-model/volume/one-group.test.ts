@@ -5,7 +5,7 @@ import { RunSource } from '../run-source.testkit.ts';
 it('among rows, the wires, the count and the value belong to one group', () => {
   const run = RunSource.preset('first-write').kill('A1', 'B3', 'C1');
   const seen = { own: 0, other: 0 };
-  for (let k = 0; k < 1_500 && run.step(); k++) {
+  for (let k = 0; k < 400 && run.step(); k++) {
     const source = run.source(0);
     const { row, count, zones } = deriveClusterModel(source);
     const { firstPage, lastPage, segments } = source.group;

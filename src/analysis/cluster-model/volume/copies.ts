@@ -7,8 +7,8 @@ import { areNodesConnected } from '../../../status/components/nodes.ts';
 import { isSegmentBehind } from '../../../status/components/segment-lag.ts';
 import type { Context } from '../context.ts';
 import { healthOf } from '../machine.ts';
-import { databasesInGroup } from './databases.ts';
-import type { CopyModel, CopyState, RepairModel, VolumeModel } from './tile-model.ts';
+import { databasesInGroup } from '../tiles/databases.ts';
+import type { CopyModel, CopyState, RepairModel, VolumeModel } from '../tiles/volume-model.ts';
 
 function repairsOf({ view }: Context): readonly RepairModel[] {
   return view.groups.flatMap(({ places, segments }) =>

@@ -4,7 +4,7 @@ import { lastWrittenGroupId } from '../../../status/components/groups.ts';
 import { groupOfPage } from '../../history/row/latest-page.ts';
 import type { ClusterOptions, ClusterSource } from '../options.ts';
 import { groupOfWrite } from '../row.ts';
-import { openedGroupId } from './has-tiles.ts';
+import { openedGroupId } from '../tiles/has-tiles.ts';
 
 /** Returns the group of the followed request, or the one that holds back commits, or the latest write's. */
 export function writtenGroup(source: ClusterSource, { follows, keeps }: ClusterOptions): GroupView {

@@ -77,11 +77,14 @@ function deriveTiles(source: ClusterSource, chosen: ClusterOptions): ClusterMode
   const volume = deriveVolume(context);
   const isRoutine = ({ kind, fromHost, toHost }: FlightView): boolean =>
     ROUTINE_KINDS.includes(kind) && [fromHost, toHost].some((id) => volume.copies.has(id));
+  // A new writer reads pages of every group for itself, which no caption is about.
+  const isStrayRead = ({ kind, page }: FlightView): boolean =>
+    (kind === 'page' || kind === 'page-request') && page !== source.page?.page;
   return {
     ...model,
     zones: model.zones.map((zone) => ({ ...zone, instances: zone.instances.map(withActiveReads) })),
     log: { ...model.log, markers: [], spans: null, hasAxis: false },
-    flights: model.flights.filter((flight) => !isRoutine(flight)),
+    flights: model.flights.filter((flight) => !isRoutine(flight) && !isStrayRead(flight)),
     client: model.client && withDatabase(model.client, context),
     copies: [],
     volume,

@@ -45,14 +45,16 @@ function deriveTile(context: Context, host: HostView, count: QuorumCount | null)
 const withActiveReads = (instance: InstanceModel): InstanceModel =>
   instance.reads?.isActive === false ? { ...instance, reads: null } : instance;
 
-/** A label beside a tile would cover its neighbors, and the key already names the squares. */
+/** A label would cover tiles or their key, so only a step has one, and only beside the tiles. */
 function withoutTileLabel(options: ClusterOptions, { view }: ClusterSource): ClusterOptions {
   const { subject } = options;
   if (!subject?.parts[0]) return options;
   const [kind, id] = splitPart(subject.parts[0]);
   const isBesideTiles =
     ['client', 'count', 'service'].includes(kind) || view.instances.some((each) => each.id === id);
-  return isBesideTiles ? options : { ...options, subject: { ...subject, label: '' } };
+  return isBesideTiles && options.follows
+    ? options
+    : { ...options, subject: { ...subject, label: '' } };
 }
 
 /** Says which database the client's statement is for, since the volume's groups mix them. */

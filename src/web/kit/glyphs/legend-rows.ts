@@ -54,7 +54,7 @@ const MESSAGE_LEGEND = [
 
 /** Explains the parts of the cluster diagram that have no legend symbol. */
 const CLUSTER_LEGEND_NOTE =
-  'A band is an Availability Zone, a row is a storage node’s log, and a column is an LSN, or a range of LSNs under load. A blank is another protection group’s record. The hexagon is the writer’s count of acks for the highlighted protection group (PG), with one sector for each segment. A repair needs two counts. A dashed PG is a tail segment, and hatching means down. The magnifier opens a machine.';
+  'A band is an Availability Zone, a row is a storage node’s log, and a column is an LSN, or a range of LSNs under load. A blank is another protection group’s record. The hexagon is the writer’s count of acks for the highlighted protection group (PG), with one sector for each segment. A repair needs two counts. A dashed PG is a tail segment, and hatching means down. The magnifier opens a machine. With many storage nodes, each is a tile, with one square for each of its segments.';
 
 /** The legend entries of the views that draw their own symbols. */
 export const LEGEND_ENTRIES_BY_VIEW: Partial<Readonly<Record<ViewTab, readonly LegendEntry[]>>> = {

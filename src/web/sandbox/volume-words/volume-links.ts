@@ -48,12 +48,20 @@ function findUpdates(source: ClusterSource): ReadonlyMap<GroupId, Statement> {
 /** The search reads every page, so a frame uses the result since the latest act. */
 const writableGroups = new WeakMap<Run, ReadonlySet<GroupId>>();
 
-function writeLinks(player: RunPlayer, state: SandboxState): readonly CaptionLink[] {
-  const blocked = findCondition(state.diagnosis, 'no-quorum');
-  if (!blocked || state.diagnosis.writes !== 'would-block') return [];
+/** Offers a write to a group without a quorum, or else to the picked one, which the load seldom reaches. */
+function writeLinks(
+  player: RunPlayer,
+  state: SandboxState,
+  pickedGroup: GroupId | null,
+): readonly CaptionLink[] {
+  const { diagnosis } = state;
+  const blocked = diagnosis.writes === 'would-block' && findCondition(diagnosis, 'no-quorum');
+  const picked = pickedGroup !== null && diagnosis.writes === 'commit' ? [pickedGroup] : [];
+  const groups = blocked ? blocked.count.groups : picked;
+  if (groups.length === 0) return [];
   const writable = writableGroups.get(player.run()) ?? new Set(findUpdates(state).keys());
   writableGroups.set(player.run(), writable);
-  const group = blocked.count.groups.find((id) => writable.has(id));
+  const group = groups.find((id) => writable.has(id));
   if (group === undefined) return [];
   const write = (): void => {
     const update = findUpdates({ ...state, view: player.view() }).get(group);
@@ -84,7 +92,11 @@ export const volumeLinks = (
   player: RunPlayer,
   state: SandboxState,
   caption: Caption,
+  pickedGroup: GroupId | null,
 ): readonly CaptionLink[] =>
   state.healing || state.wait
     ? []
-    : [...writeLinks(player, state), ...growLinks(player, state, caption)];
+    : [
+        ...writeLinks(player, state, pickedGroup),
+        ...(pickedGroup === null ? growLinks(player, state, caption) : []),
+      ];

@@ -47,7 +47,7 @@ const bestGrid = (count: number, space: Rect): Grid =>
 function placeTile(id: string, box: Rect, hasMenu: boolean): NodePlace {
   const { x, y, w, h } = box;
   const hasIcons = w >= MIN_ICON_TILE.w && h >= MIN_ICON_TILE.h;
-  const [padPx, linePx] = hasIcons ? [6, 21] : [w < 34 ? 2 : 4, Math.min(15, h)];
+  const [padPx, linePx] = hasIcons ? [6, 21] : [w < 34 ? 2 : 4, Math.min(14, h)];
   const lineY = y + linePx / 2 + 1;
   return {
     id,

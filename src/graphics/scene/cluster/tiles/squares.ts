@@ -47,9 +47,12 @@ function styleOf(colors: SceneColors, state: CopyState, width: number): PaintSty
   return styles[state];
 }
 
-export function drawSquare(pen: Pen, name: string, state: CopyState, box: Rect): void {
+export function drawSquare(pen: Pen, name: string, state: CopyState, cell: Rect): void {
   const { colors } = pen;
-  const width = box.w < 7 ? 1.25 : 1.75;
+  const isSmall = cell.w < 7;
+  // A small square that is worth a look takes the gap around it too.
+  const box = isSmall && state !== 'idle' && state !== 'down' ? insetRect(cell, -0.5) : cell;
+  const width = isSmall ? 1.25 : 1.75;
   pen.rect(name, 'pip', box, box.w / 5, styleOf(colors, state, width));
   if (state !== 'no quorum') return;
   const { x, y, w, h } = box;

@@ -23,19 +23,20 @@ export interface Tile {
 
 const COUNTED_SQUARE_PX = 7;
 
-/** Where the squares do not fit, a number counts the copies, beside the one that is worth a look. */
+/** Where the squares do not fit, a number counts the copies, and one that is worth a look follows it. */
 function drawCounted(pen: Pen, copies: readonly CopyModel[], area: Rect): void {
   const face = font(12);
   if (area.h < 10) return;
-  const marked = copies.find(({ state, isPicked }) => isPicked || state !== 'idle');
   const { y } = center(area);
   const wordings = [formatCount(copies.length, 'copy', 'copies'), formatNumber(copies.length)];
   const text = fitText(pen, wordings, face, area.w - COUNTED_SQUARE_PX - 1);
-  const style = { face, fill: pen.colors.muted };
-  pen.text('copies', text, area.x + COUNTED_SQUARE_PX + 2, baselineAt(y, face), style);
-  const box = rect(area.x, y - COUNTED_SQUARE_PX / 2, COUNTED_SQUARE_PX, COUNTED_SQUARE_PX);
-  drawSquare(pen, 'copy', marked?.state ?? 'idle', box);
-  if (marked?.isPicked) drawPicked(pen, 'picked', box, marked.state === 'idle');
+  pen.text('copies', text, area.x, baselineAt(y, face), { face, fill: pen.colors.muted });
+  const marked = copies.find(({ state, isPicked }) => isPicked || state !== 'idle');
+  if (!marked) return;
+  const sidePx = COUNTED_SQUARE_PX;
+  const box = rect(right(area) - sidePx, y - sidePx / 2, sidePx, sidePx);
+  drawSquare(pen, 'copy', marked.state, box);
+  if (marked.isPicked) drawPicked(pen, 'picked', box, marked.state === 'idle');
 }
 
 function drawCopies(pen: Pen, copies: readonly CopyModel[], area: Rect, squareAt: SquareAt): void {

@@ -84,11 +84,14 @@ describe.each([
 
 it('draws every copy, and counts them where they do not fit', () => {
   const run = terabyte().until('commit-returned');
-  const squares = sceneItems(draw(run).scene).filter(({ id }) => /\.copy-\d+\//.test(id));
-  expect(squares).toHaveLength(600);
-  const phone = draw(run, PHONE);
-  for (const { id, segments } of phone.view.hosts)
-    expect(sceneItems(phone.scene)).toContainEqual(
+  const squaresIn = ({ scene }: Drawn) =>
+    sceneItems(scene).filter(({ id }) => /\.copy-\d+\//.test(id));
+  expect(squaresIn(draw(run))).toHaveLength(600);
+  expect(squaresIn(draw(run, PHONE))).toHaveLength(600);
+  const low = draw(run, clusterViewportIn({ widthPx: 393, heightPx: 310 }));
+  expect(squaresIn(low)).toEqual([]);
+  for (const { id, segments } of low.view.hosts)
+    expect(sceneItems(low.scene)).toContainEqual(
       expect.objectContaining({ id: `${id}.copies`, text: String(segments.length) }),
     );
 });

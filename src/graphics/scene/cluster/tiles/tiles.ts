@@ -30,13 +30,15 @@ function drawRepair(pen: Pen, from: Rect, to: Rect, copied: number, isThin: bool
     flattenPoints(
       range(ARC_PIECES + 1).map((k) => pointAt(start + ((end - start) * share * k) / ARC_PIECES)),
     );
-  const width = isThin ? 1.5 : 2.5;
-  pen.withOwner(pen.owner, 0.75, () =>
-    pen.poly('halo', 'edge', stretch(1), { stroke: card, width: width + 2.5 }),
-  );
+  const width = isThin ? 1.75 : 2.5;
+  // On a phone, a dozen halos would hide the tiles.
+  if (!isThin)
+    pen.withOwner(pen.owner, 0.75, () =>
+      pen.poly('halo', 'edge', stretch(1), { stroke: card, width: width + 2.5 }),
+    );
   pen.poly('way', 'edge', stretch(1), { stroke, width: 1, dash: [3, 3] });
   if (copied > 0) pen.poly('copied', 'edge', stretch(copied), { stroke, width });
-  drawArrowhead(pen, pointAt(end - 4 / length), pointAt(end), stroke, isThin ? 1.5 : 2);
+  drawArrowhead(pen, pointAt(end - 4 / length), pointAt(end), stroke, isThin ? 1.25 : 2);
 }
 
 /** Returns null for a picture of rows. */

@@ -1,4 +1,3 @@
-import { initialHostIndex, type SegmentPlacement } from '../../../sim/aurora/volume/placement.ts';
 import { HOP_DELAYS } from './latency-model.ts';
 
 /**
@@ -7,9 +6,12 @@ import { HOP_DELAYS } from './latency-model.ts';
  * replaces a missing segment as soon as three conditions hold: the failure has been detected, the
  * group has a read quorum, and the zone has a free node.
  */
-export interface AvailabilityModelParams extends SegmentPlacement {
+export interface AvailabilityModelParams {
   readonly rule: keyof typeof QUORUM_RULES;
   readonly groups: number;
+  readonly hostsPerZone: number;
+  /** Returns the zero-based index, in its zone, of the node that first holds a group's slot. */
+  readonly hostIndexOf: (group: number, slot: number) => number;
   /** True if a node that is down is detected without a write. */
   readonly checksNodes?: boolean;
   readonly durationMs: number;
@@ -81,7 +83,7 @@ class AvailabilityModel {
     }));
     this.#groups = Array.from({ length: rule === 'mysql' ? 1 : groups }, (_, group) =>
       QUORUM_RULES[rule].slots.flatMap((slot) => {
-        const node = this.#nodes[(slot >> 1) * each + initialHostIndex(params, group, slot)];
+        const node = this.#nodes[(slot >> 1) * each + params.hostIndexOf(group, slot)];
         return node ? { slot, node, isDestroyed: false, detectedMs: null, repair: null } : [];
       }),
     );

@@ -25,6 +25,7 @@ it('four volumes that are each 90% available have a combined availability of 0.9
     rule: 'mysql',
     groups: 1,
     hostsPerZone: 2,
+    hostIndexOf: (_: number, slot: number) => slot % 2,
     durationMs: 1e6,
     writesPerSecond: 1,
     ...failureRates,

@@ -1,3 +1,4 @@
+import { initialHostIndex } from '../../../sim/aurora/volume/placement.ts';
 import { estimateWriteAvailability } from '../checks/availability-model.ts';
 import type { CrossCheck } from '../checks/cross-check.ts';
 import type { Experiment } from '../experiment.ts';
@@ -49,14 +50,14 @@ function unsupportedReason(setup: RulesExperimentSetup): string | null {
 
 function estimateForRule(setup: RulesExperimentSetup, rule: QuorumRuleId) {
   const { config } = runConditionsFor(setup).run.scenario;
-  const { groups, hostsPerZone, placement = 'paired', detection, workload } = config;
+  const { groups, hostsPerZone, detection, workload } = config;
   const { ms: durationMs, node: nodeMtbfMs, zone: zoneMtbfMs, losesDisk, load } = setup.asked;
   const writesPerSecond = load * (1 - workload.readPermille / 1_000);
   const params = {
     rule,
     groups,
     hostsPerZone,
-    placement,
+    hostIndexOf: (group: number, slot: number) => initialHostIndex(config, group, slot),
     checksNodes: detection.checksNodes ?? false,
     durationMs,
     nodeMtbfMs,

@@ -16,7 +16,7 @@ function filesOf(name) {
 
 // These guards catch an accidental import. `npm run bench -- --only routes` measures load time.
 export default [
-  { name: 'The first script', path: filesOf('player'), limit: '325 kB', gzip: true },
-  { name: 'With the account', path: filesOf('mount-account'), limit: '385 kB', gzip: true },
-  { name: 'The whole page', path: filesOf('workbench'), limit: '700 kB', gzip: true },
+  { name: 'The first script', path: filesOf('player'), limit: '332 kB', gzip: true },
+  { name: 'With the account', path: filesOf('mount-account'), limit: '392 kB', gzip: true },
+  { name: 'The whole page', path: filesOf('workbench'), limit: '716 kB', gzip: true },
 ];

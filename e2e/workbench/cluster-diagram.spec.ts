@@ -109,7 +109,7 @@ test('with many nodes, the picture has a tile for each, and marks a chosen group
   await page.getByRole('combobox', { name: 'Protection group' }).selectOption('PG 2');
   const readPicture = () => page.evaluate(() => window.redoscope!.displayList());
   const pickedCopies = async () =>
-    (await readPicture()).filter(({ id }) => id.includes('.picked-2/'));
+    (await readPicture()).filter((item) => (item as { id: string }).id.includes('.picked-2/'));
   await expect.poll(pickedCopies).toHaveLength(6);
   await expect(page.locator('[data-kind="node"]')).toHaveCount(18);
 });

@@ -138,7 +138,9 @@ it('marks the copies that are left of a group without a quorum', () => {
 it('draws an arrow from source to target for each copy of a dead node', () => {
   const run = terabyte().until('commit-returned');
   const lost = draw(run).view.hosts.find(({ id }) => id === 'B6')!.segments;
-  const picture = draw(run.kill('B6').act({ op: 'replace', target: 'B6' }).after(1_000_000));
+  const picture = draw(
+    run.kill('B6').act({ op: 'replace', target: 'B6', reason: 'suspected' }).after(1_000_000),
+  );
   const { repairs } = picture.model.volume!;
   expect(repairs).toHaveLength(lost.length);
   for (const { from, to, copied } of repairs) {

@@ -19,7 +19,7 @@ export interface WorkloadOptions {
 }
 
 /** A table with the columns `id` and `item`, and with `rows` rows whose IDs are 1000, 1010, and so on. */
-export interface WorkloadTable {
+interface WorkloadTable {
   readonly database: string;
   readonly table: string;
   readonly rows: number;

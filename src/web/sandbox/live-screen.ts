@@ -116,7 +116,7 @@ export function liveScreen(
     options: optionsFor(caption, state, livePictureOptions(state, isHome && !isInspecting)),
     caption: hasTools ? withBackupAndRepair(caption, context) : caption,
     links: [
-      ...(volume?.volumeLinks(player, state, consequent, options.pickedGroup ?? null) ?? []),
+      ...(volume?.volumeLinks(player, state, consequent, options.pickedGroup) ?? []),
       ...skipLinks(player, state),
       ...namedLinks(state, offersUndo),
     ],

@@ -107,11 +107,7 @@ const ratePhrase = (object: string, ppm: number): Phrase =>
   ppm === 0 ? ['end', object] : ['set', object, `to ${formatPpmAsPercent(ppm)}`];
 
 type Phrasers = {
-  readonly [Op in Act['op']]: (
-    act: Extract<Act, { op: Op }>,
-    name: Noun,
-    writer: string,
-  ) => Phrase;
+  readonly [Op in Act['op']]: (act: Extract<Act, { op: Op }>, name: Noun, writer: string) => Phrase;
 };
 
 const PHRASES: Phrasers = {
@@ -137,12 +133,22 @@ const PHRASES: Phrasers = {
   sql: (act, _, writer) => sqlPhrase(act, writer),
   write: ({ count }) => ['send', spellCount(count, 'write')],
   records: ({ groups }) => ['send', spellCount(groups.length, 'redo record')],
-  read: ({ target }, name) => ['send', noun('a', 'read'), isInstanceId(target) ? `to ${name.full}` : ''],
+  read: ({ target }, name) => [
+    'send',
+    noun('a', 'read'),
+    isInstanceId(target) ? `to ${name.full}` : '',
+  ],
   workload: ({ workload: { on, perSecond } }) =>
-    on ? ['set', noun('the', 'load'), `to ${formatNumber(perSecond)} per second`] : ['stop', noun('the', 'load')],
+    on
+      ? ['set', noun('the', 'load'), `to ${formatNumber(perSecond)} per second`]
+      : ['stop', noun('the', 'load')],
   'reserve-row': () => ['reserve', noun('a', 'row')],
   corrupt: ({ page }, name) => ['corrupt', `page ${page}`, `on ${name.full}`],
-  promote: ({ target }) => ['request', noun('a', 'failover'), target === null ? '' : `to ${target}`],
+  promote: ({ target }) => [
+    'request',
+    noun('a', 'failover'),
+    target === null ? '' : `to ${target}`,
+  ],
   'add-instance': ({ az }) => ['add', noun('a', 'replica'), `in zone ${az}`],
   'remove-instance': (_, name) => ['delete', name],
   'set-tier': ({ tier }, name) => ['set', possessive(name, 'tier'), `to ${tier}`],
@@ -197,7 +203,9 @@ export function nameAction(
   const [verb, name, rest] = phrases[0] ?? ['', ''];
   const { full: object, short } = toNoun(name);
   const verbs = [...new Set(phrases.map(([each]) => each))];
-  const count = phrases.filter((each) => each[0] === verb && toNoun(each[1]).full === object).length;
+  const count = phrases.filter(
+    (each) => each[0] === verb && toNoun(each[1]).full === object,
+  ).length;
   const words = (...parts: readonly (string | false | undefined)[]) =>
     parts.filter(Boolean).join(' ');
   const done = isAhead ? `will ${formatList(verbs)}` : formatList(verbs.map(pastOf));

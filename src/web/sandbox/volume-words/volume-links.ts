@@ -92,7 +92,7 @@ export const volumeLinks = (
   player: RunPlayer,
   state: SandboxState,
   caption: Caption,
-  pickedGroup: GroupId | null,
+  pickedGroup: GroupId | null = null,
 ): readonly CaptionLink[] =>
   state.healing || state.wait
     ? []

@@ -142,7 +142,6 @@ export class FrameReader {
       countsLatest: rateUs <= MAX_FOLLOW_RATE_US,
       follows: isLatestFollowed ? 'write' : null,
       keeps: own,
-      pickedGroup: typeof choices.focusGroup === 'number' ? choices.focusGroup : null,
       subject: path ?? undefined,
       pinned: selection && (findSegment(view, selection.id)?.host ?? selection.id),
     });

@@ -19,6 +19,7 @@ import { describedScene, type Picture } from '../../../graphics/scene/drawing/pi
 import { areSameInputs, isDeepEqual } from '../../../graphics/scene/drawing/same-items.ts';
 import type { Theme } from '../../../graphics/scene/theme/palettes.ts';
 import { APPLICATION_ID } from '../../../sim/database/statements/connections.ts';
+import { displayOptionsOf } from '../../sandbox/display-options.ts';
 import type { SandboxPage } from '../../sandbox/sandbox-page.ts';
 import type { SandboxScreen } from '../../sandbox/sandbox-screen.ts';
 import { createEntityNamer } from './accessible-names.ts';
@@ -42,7 +43,8 @@ function choicesOf(state: AppState, screen: SandboxScreen | null): ClusterChoice
   const [{ labels }, { awaited }] = [state.settings, state.summary.status];
   const followed = { followedTxn, followsOwn: followsOwnStatement(state) };
   // The tools hide no detail.
-  const captionMarks = { ...screen?.options, hide: [], subject: screen?.subject };
+  const marks = { hide: [], subject: screen?.subject, pickedGroup: displayOptionsOf(state).group };
+  const captionMarks = { ...screen?.options, ...marks };
   return { selection, hover, focusGroup, ...followed, opened, labels, awaited, captionMarks };
 }
 

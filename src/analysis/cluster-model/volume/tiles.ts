@@ -11,6 +11,7 @@ import { wireState } from '../nodes.ts';
 import type { ClusterOptions, ClusterSource } from '../options.ts';
 import { deriveOutside, deriveWithNodes } from '../outside.ts';
 import { openedGroupId } from '../tiles/has-tiles.ts';
+import type { VolumeModel } from '../tiles/volume-model.ts';
 import { deriveVolume } from './copies.ts';
 import { openedGroup, writtenGroup } from './shown-group.ts';
 
@@ -23,15 +24,22 @@ const ROUTINE_KINDS: readonly FlightView['kind'][] = [
   'gossip',
 ];
 
-function deriveTile(context: Context, host: HostView, count: QuorumCount | null): NodeModel {
+function deriveTile(
+  context: Context,
+  host: HostView,
+  count: QuorumCount | null,
+  { copies }: VolumeModel,
+): NodeModel {
   const { group, lsnsPerColumn } = context;
   const status = nodeStatus(host);
   const member = group.segments.find((segment) => segment.host === host.id);
   // Under load, every protection group is being written.
   const isWired = lsnsPerColumn > 1 ? host.segments.length > 0 : member !== undefined;
+  const isReplaced = host.segments.length > 0 && copies.get(host.id)?.length === 0;
   const followed = { group: group.id, isFollowed: true, problem: null, pages: [] };
   return {
     ...deriveMachine(context, host, status.icon ? statusNote(status) : null),
+    ...(isReplaced && { condition: 'replaced' }),
     marks: null,
     scl: null,
     wire: isWired ? wireState(context, host, count) : null,
@@ -73,10 +81,10 @@ function withDatabase(client: ClientModel, { request, write }: Context): ClientM
 function deriveTiles(source: ClusterSource, chosen: ClusterOptions): ClusterModel {
   const options = withoutTileLabel(chosen, source);
   const context = createContext({ ...source, group: writtenGroup(source, options) }, options);
-  const model = deriveWithNodes(context, [], (hosts, { count }) =>
-    hosts.map((host) => deriveTile(context, host, count)),
-  );
   const volume = deriveVolume(context);
+  const model = deriveWithNodes(context, [], (hosts, { count }) =>
+    hosts.map((host) => deriveTile(context, host, count, volume)),
+  );
   const isRoutine = ({ kind, fromHost, toHost }: FlightView): boolean =>
     ROUTINE_KINDS.includes(kind) && [fromHost, toHost].some((id) => volume.copies.has(id));
   // A new writer reads pages of every group for itself, which no caption is about.

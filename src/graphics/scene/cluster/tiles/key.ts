@@ -1,4 +1,5 @@
 /** Names the tiles' columns, and says what the squares stand for. */
+import { sum } from 'd3-array';
 import type { Wordings } from '../../../../analysis/cluster-model/model.ts';
 import type {
   CopyState,
@@ -14,6 +15,8 @@ import { drawPicked, drawSquare } from './squares.ts';
 interface KeyEntry {
   readonly mark: CopyState | 'picked';
   readonly wordings: Wordings;
+  /** True if it takes only the space that the others leave. */
+  readonly isOptional?: boolean;
 }
 
 const COPY_ENTRY: KeyEntry = {
@@ -21,13 +24,20 @@ const COPY_ENTRY: KeyEntry = {
   wordings: ['one copy of a 10 GB protection group', 'one copy of 10 GB', '10 GB'],
 };
 
-/** The gravest mark in the picture comes first, because a phone has space for only one. */
+/** The gravest mark in the picture comes first, because a phone has space for few. */
 const STATE_WORDINGS: readonly (readonly [CopyState, Wordings])[] = [
-  ['target', ['being copied']],
+  ['source', ['copied from', 'from']],
+  ['target', ['copied to', 'to']],
   ['no quorum', ['its group has no write quorum', 'no write quorum']],
   ['behind', ['catching up']],
   ['down', ['out of reach']],
   ['new', ['the newest group', 'new group']],
+];
+
+const WRITE_ENTRIES: readonly KeyEntry[] = [
+  { mark: 'awaited', wordings: ['write on its way', 'on its way'] },
+  { mark: 'pending', wordings: ['on disk'] },
+  { mark: 'durable', wordings: ['durable'] },
 ];
 
 export function keyEntries({
@@ -41,12 +51,9 @@ export function keyEntries({
     states.has(mark) ? { mark, wordings } : [],
   );
   if (pickedGroup !== null) entries.unshift({ mark: 'picked', wordings: [`group ${pickedGroup}`] });
-  if (entries.length > 0 || writtenGroup === null) return entries;
-  return [
-    { mark: 'awaited', wordings: ['write on its way', 'on its way'] },
-    { mark: 'pending', wordings: ['on disk'] },
-    { mark: 'durable', wordings: ['durable'] },
-  ];
+  if (writtenGroup === null) return entries;
+  const isOptional = entries.length > 0;
+  return [...entries, ...WRITE_ENTRIES.map((entry) => ({ ...entry, isOptional }))];
 }
 
 /** Draws as many entries as fit between `x` and `endX`. The first gives up words for the others. */
@@ -54,7 +61,7 @@ function drawEntries(pen: Pen, entries: readonly KeyEntry[], x: number, endX: nu
   const face = font(endX - x < 300 ? 12 : 13);
   const shortestPx = ({ wordings }: KeyEntry) => pen.measure(wordings.at(-1) ?? '', face.font) + 26;
   for (const [k, { mark, wordings }] of entries.entries()) {
-    const laterPx = entries.slice(k + 1).reduce((sum, each) => sum + shortestPx(each), 0);
+    const laterPx = sum(entries.slice(k + 1), (each) => (each.isOptional ? 0 : shortestPx(each)));
     const text =
       fitText(pen, wordings, face, endX - x - 14 - laterPx) ||
       fitText(pen, wordings.slice(-1), face, endX - x - 14);

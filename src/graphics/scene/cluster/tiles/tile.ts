@@ -96,7 +96,8 @@ export function drawTile(
   if (copies.length === 0) {
     const face = font(12);
     const style = { face, fill: pen.colors.muted };
-    const text = disk.h < 10 ? '' : fitText(pen, ['no copies', 'none', '0'], face, disk.w);
+    const wordings = [machine.condition === 'replaced' ? 'replaced' : 'no copies', '0'];
+    const text = disk.h < 10 ? '' : fitText(pen, wordings, face, disk.w);
     pen.text('copies', text, disk.x, baselineAt(center(disk).y, face), style);
   } else if (squareAt) drawCopies(pen, copies, disk, squareAt);
   else drawCounted(pen, copies, disk);

@@ -41,7 +41,7 @@ function spanOf(
 ): readonly [number, number] {
   const { instanceX, instanceW, nodeX, isNarrow, bands, instances } = layout;
   const columnEnd = instanceX + instanceW;
-  if (kind === 'redo' && layout.routeToTile) return [columnEnd + 4, route.pointAt(1).x + 28];
+  if (kind === 'redo' && layout.routeToTile) return [columnEnd + 2, route.pointAt(1).x];
   if (kind === 'redo') return [columnEnd + (isNarrow ? -6 : 4), nodeX];
   if (kind === 'page') return [columnEnd - 2, nodeX + 6];
   if (kind !== 'stream') return [columnEnd, right(bands)];
@@ -69,7 +69,9 @@ function boxOf(pen: Pen, message: Message, layout: ClusterLayout): Rect {
   const w = Math.min(wordPx, end - left, 120);
   const h = (isNarrow ? 17 : 20) + (isPage ? 22 : 0);
   // A record leaves with its tail at the writer and arrives with its tip, so it never stands still.
-  const behindPx = w * (flight.kind === 'redo' ? (x - left) / (end - left) : 0.5);
+  // Among tiles its tip leads all the way, which keeps it off the tiles until it turns into an aisle.
+  const redoShare = layout.routeToTile ? 1 + TIP_PX / w : (x - left) / (end - left);
+  const behindPx = w * (flight.kind === 'redo' ? redoShare : 0.5);
   return rect(clamp(x - behindPx, left, end - w), topOf(message, h), w, h);
 }
 

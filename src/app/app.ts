@@ -130,7 +130,11 @@ function isGuided(store: AppStore, player: RunPlayer): boolean {
   if (screen.kind === 'practice') return false;
   const isSandbox = screen.kind === 'first' || screen.kind === 'workbench';
   const isWanted = !isSandbox || paceSkipsIdleTime(settings.pace, player);
-  return isWanted && isWorthSkippingAhead(player.view());
+  if (!isWanted) return false;
+  const view = player.view();
+  // Behind cut links, a lesson's action plays until its timeout, which takes minutes in slow motion.
+  const hasOnlyCutLinks = !isSandbox && view.groups.every(({ writesOk }) => writesOk);
+  return hasOnlyCutLinks || isWorthSkippingAhead(view);
 }
 
 const keepsRate = (store: AppStore, rateUs: number): boolean =>

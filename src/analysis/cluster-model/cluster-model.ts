@@ -7,15 +7,19 @@ import type { ClusterModel } from './model.ts';
 import type { ClusterOptions, ClusterSource } from './options.ts';
 import { deriveOutside } from './outside.ts';
 import { hasTiles } from './tiles/has-tiles.ts';
-import { deriveManyNodes } from './volume/tiles.ts';
+import { openedGroup } from './volume/shown-group.ts';
+import { deriveOpenedGroup, deriveTiles } from './volume/tiles.ts';
 
 export function deriveClusterModel(
   source: ClusterSource,
   options: ClusterOptions = {},
 ): ClusterModel {
   const isTiled = source.inspect(({ network }) => hasTiles(network.cluster.config));
-  const model = (isTiled ? deriveManyNodes : deriveOutside)(source, options);
+  const group = isTiled ? openedGroup(source, options) : source.group;
+  if (!group) return deriveTiles(source, options);
+  const shown = { ...source, group };
+  const model = (isTiled ? deriveOpenedGroup : deriveOutside)(shown, options);
   const { opened } = options;
-  const interior = deriveInterior(source, options, model.log);
+  const interior = deriveInterior(shown, options, model.log);
   return opened && interior ? { ...model, opened: { id: opened.id, interior } } : model;
 }

@@ -151,7 +151,15 @@ function latestTally(context: Context): Tally | null {
 function chooseTally(context: Context): Tally {
   if (context.isRecovery) return replyTally(context);
   if (context.options.countsNodes) return nodeTally(context);
-  return (context.isFollowingWrite ? followedTally : latestTally)(context) ?? nodeTally(context);
+  const { view, group, write, isFollowingWrite } = context;
+  // A followed write may wait behind another group's record, whose acks are then the ones that matter.
+  const isBehind =
+    view.volume.blockingRecord?.group === group.id &&
+    !!write?.groups[0] &&
+    write.groups.every(({ id }) => id !== group.id);
+  return (
+    (isFollowingWrite && !isBehind ? followedTally : latestTally)(context) ?? nodeTally(context)
+  );
 }
 
 /** The order of the acks is known only for the source's write. */

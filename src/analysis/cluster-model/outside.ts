@@ -39,8 +39,10 @@ function createRowDeriver(context: Context): NodeDeriver {
   const { view, group, options, placement } = context;
   const hasMany = hasTiles(placement);
   const segmentsByHost = new Map<string, SegmentView[]>(view.hosts.map(({ id }) => [id, []]));
-  for (const { segments } of drawnGroups(context))
-    for (const segment of segments) segmentsByHost.get(segment.host)?.push(segment);
+  for (const { id, segments } of view.groups)
+    for (const segment of segments)
+      if (!hasMany || id === group.id || segment.host === options.opened?.id)
+        segmentsByHost.get(segment.host)?.push(segment);
   const isInGroup = ({ id }: HostView): boolean =>
     id === options.opened?.id || group.segments.some(({ host }) => host === id);
   return (hosts, inputs) =>

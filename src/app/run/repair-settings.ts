@@ -6,8 +6,10 @@ export const REPAIR_LABEL = 'Let Aurora repair it';
 
 export function currentRepairSettings(player: RunPlayer): RepairSettings {
   const { on, readPermille } = currentWorkload(player);
+  const { detection } = player.run().scenario.config;
   return {
-    detectsFailures: player.run().scenario.config.detection.on,
+    detectsFailures: detection.on,
+    checksNodes: detection.checksNodes,
     hasWrites: (on && readPermille < 1_000) || player.view().application !== undefined,
   };
 }

@@ -11,6 +11,8 @@ import { isControlPlaneUp } from './services.ts';
 export interface RepairSettings {
   readonly detectsFailures: boolean;
   readonly hasWrites: boolean;
+  /** True if the control plane checks every node, so that a failure needs no write to be noticed. */
+  readonly checksNodes?: boolean | undefined;
 }
 
 /** Why time alone does not replace a node. */
@@ -97,11 +99,13 @@ function findDetectionObstacle(
   view: ClusterView,
   group: GroupView,
   { host, scl }: SegmentView,
-  { detectsFailures, hasWrites }: RepairSettings,
+  { detectsFailures, hasWrites, checksNodes }: RepairSettings,
 ): RepairObstacle | null {
   if (!detectsFailures) return { kind: 'detection-off' };
   const isReported =
-    findHostView(view, host)?.state === 'lost' || !view.instances.some(isActiveWriter);
+    checksNodes ||
+    findHostView(view, host)?.state === 'lost' ||
+    !view.instances.some(isActiveWriter);
   return isReported || hasWrites || scl < group.tail ? null : { kind: 'unnoticed' };
 }
 

@@ -4,7 +4,8 @@ import type { GroupId } from '../../../sim/aurora/volume/record.ts';
 /**
  * What a square says about one copy of a protection group.
  * - `awaited`, `pending` and `durable`: the drawn write is on its way to it, on its disk, or durable.
- * - `down`: its node is out of reach. `no quorum`: it is up, but its group cannot take writes.
+ * - `down`: its node is out of reach. `destroyed`: its disk is gone.
+ * - `no quorum`: it is up, but its group cannot take writes.
  * - `source` and `target`: a repair copies from it, or into it.
  * - `behind`: it is fetching the redo that it missed. `new`: the volume has just grown by its group.
  */
@@ -14,6 +15,7 @@ export type CopyState =
   | 'pending'
   | 'durable'
   | 'down'
+  | 'destroyed'
   | 'no quorum'
   | 'source'
   | 'target'

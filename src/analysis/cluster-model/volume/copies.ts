@@ -44,7 +44,13 @@ function writeState({ view }: Context, segment: SegmentView, lsn: Lsn): CopyStat
 function createStateFinder(context: Context, repairs: readonly RepairModel[]) {
   const { view, group: written, inspect } = context;
   const sources = new Set(repairs.map(({ from }) => from.segment));
-  const down = new Set(view.hosts.flatMap((host) => (healthOf(host) === 'up' ? [] : host.id)));
+  const failed = view.hosts.filter((host) => healthOf(host) !== 'up');
+  const faults = new Map(
+    failed.map(({ id, state }): [string, CopyState] => [
+      id,
+      state === 'lost' ? 'destroyed' : 'down',
+    ]),
+  );
   const lsn = writtenLsn(context);
   const counts = countGroupCopies(view);
   const hasGrown = view.groups.length > inspect(({ network }) => network.cluster.config.groups);
@@ -54,7 +60,8 @@ function createStateFinder(context: Context, repairs: readonly RepairModel[]) {
     return hasGrown && segment.group === view.groups.length - 1 ? 'new' : 'idle';
   }
   return (segment: SegmentView): CopyState => {
-    if (down.has(segment.host)) return 'down';
+    const fault = faults.get(segment.host);
+    if (fault) return fault;
     if (segment.percent !== null || segment.state === 'absent') return 'target';
     if (sources.has(segment.id)) return 'source';
     const isWritten = segment.group === written.id && lsn !== null;

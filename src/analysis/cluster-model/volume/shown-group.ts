@@ -1,6 +1,8 @@
 /** Chooses the one protection group that the wires, the count and the value belong to. */
 import type { GroupView } from '../../../sim/aurora/view/view.ts';
+import { countGroupCopies } from '../../../status/cluster/group-copies.ts';
 import { lastWrittenGroupId } from '../../../status/components/groups.ts';
+import { findRecoveringInstance } from '../../../status/components/nodes.ts';
 import { groupOfPage } from '../../history/row/latest-page.ts';
 import type { ClusterOptions, ClusterSource } from '../options.ts';
 import { groupOfWrite } from '../row.ts';
@@ -11,8 +13,11 @@ export function writtenGroup(source: ClusterSource, { follows, keeps }: ClusterO
   const { view, group } = source;
   if (follows) return group;
   const groupOf = (id: number | null | undefined) => view.groups[id ?? -1];
+  // A recovery needs every group, so it waits for any that has no quorum.
+  const awaited =
+    findRecoveringInstance(view) && countGroupCopies(view).find(({ shortfall }) => shortfall > 0);
   return (
-    groupOf(view.volume.blockingRecord?.group) ??
+    groupOf(awaited?.id ?? view.volume.blockingRecord?.group) ??
     (keeps?.row ? groupOfPage(source, keeps.row.page) : undefined) ??
     groupOfWrite(source) ??
     groupOf(lastWrittenGroupId(view)) ??

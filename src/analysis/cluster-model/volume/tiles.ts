@@ -10,10 +10,9 @@ import type { ClientModel, ClusterModel, InstanceModel, NodeModel, QuorumCount }
 import { wireState } from '../nodes.ts';
 import type { ClusterOptions, ClusterSource } from '../options.ts';
 import { deriveOutside, deriveWithNodes } from '../outside.ts';
-import { openedGroupId } from '../tiles/has-tiles.ts';
 import type { VolumeModel } from '../tiles/volume-model.ts';
 import { deriveVolume } from './copies.ts';
-import { openedGroup, writtenGroup } from './shown-group.ts';
+import { writtenGroup } from './shown-group.ts';
 
 /** Hundreds of segments send these all the time, and a repair has an arrow of its own. */
 const ROUTINE_KINDS: readonly FlightView['kind'][] = [
@@ -49,6 +48,10 @@ function deriveTile(
   };
 }
 
+/** False for a message from or to a segment of another group. */
+const isOfGroup = ({ group }: ClusterSource, { from, to, fromHost, toHost }: FlightView): boolean =>
+  (from === fromHost && to === toHost) || group.segments.some(({ id }) => id === from || id === to);
+
 /** The wire of a finished read would suggest that its node takes part in the drawn write. */
 const withActiveReads = (instance: InstanceModel): InstanceModel =>
   instance.reads?.isActive === false ? { ...instance, reads: null } : instance;
@@ -78,7 +81,7 @@ function withDatabase(client: ClientModel, { request, write }: Context): ClientM
   };
 }
 
-function deriveTiles(source: ClusterSource, chosen: ClusterOptions): ClusterModel {
+export function deriveTiles(source: ClusterSource, chosen: ClusterOptions): ClusterModel {
   const options = withoutTileLabel(chosen, source);
   const context = createContext({ ...source, group: writtenGroup(source, options) }, options);
   const volume = deriveVolume(context);
@@ -87,32 +90,31 @@ function deriveTiles(source: ClusterSource, chosen: ClusterOptions): ClusterMode
   );
   const isRoutine = ({ kind, fromHost, toHost }: FlightView): boolean =>
     ROUTINE_KINDS.includes(kind) && [fromHost, toHost].some((id) => volume.copies.has(id));
-  // A new writer reads pages of every group for itself, which no caption is about.
-  const isStrayRead = ({ kind, page }: FlightView): boolean =>
-    (kind === 'page' || kind === 'page-request') && page !== source.page?.page;
+  // A new writer asks every group for its state and for pages, but the count is of one group.
+  const isStray = (flight: FlightView): boolean =>
+    flight.kind === 'page' || flight.kind === 'page-request'
+      ? flight.page !== source.page?.page
+      : flight.kind.startsWith('recovery') && !isOfGroup(context, flight);
   return {
     ...model,
     zones: model.zones.map((zone) => ({ ...zone, instances: zone.instances.map(withActiveReads) })),
     log: { ...model.log, markers: [], spans: null, hasAxis: false },
-    flights: model.flights.filter((flight) => !isRoutine(flight) && !isStrayRead(flight)),
+    flights: model.flights.filter((flight) => !isRoutine(flight) && !isStray(flight)),
     client: model.client && withDatabase(model.client, context),
     copies: [],
     volume,
   };
 }
 
-/** Derives all but the inside of an opened machine. */
-export function deriveManyNodes(source: ClusterSource, options: ClusterOptions): ClusterModel {
-  const group = openedGroup(source, options);
-  if (!group) return deriveTiles(source, options);
-  const outside = deriveOutside({ ...source, group }, options);
-  // The nodes also serve other groups, whose messages the rows could not explain.
-  const isMember = (id: string): boolean => group.segments.some((each) => each.id === id);
-  const isOwn = ({ from, to, fromHost, toHost }: FlightView): boolean =>
-    (from === fromHost && to === toHost) || isMember(from) || isMember(to);
-  const model = { ...outside, flights: outside.flights.filter(isOwn) };
-  if (openedGroupId(options.opened) === null) return model;
+/** Derives all but the inside of an opened machine, which is drawn among the rows of `source.group`. */
+export function deriveOpenedGroup(source: ClusterSource, options: ClusterOptions): ClusterModel {
+  const model = deriveOutside(source, options);
   const nodes = formatCount(source.view.hosts.length, 'node');
-  const services = model.services.filter(({ id }) => id === 'S3');
-  return { ...model, services, wayBack: [`Back to all ${nodes}`, `All ${nodes}`, 'Back'] };
+  return {
+    ...model,
+    // The nodes also serve other groups, whose messages the rows could not explain.
+    flights: model.flights.filter((flight) => isOfGroup(source, flight)),
+    services: model.services.filter(({ id }) => id === 'S3'),
+    wayBack: [`Back to all ${nodes}`, `All ${nodes}`, 'Back'],
+  };
 }

@@ -142,6 +142,16 @@ export function machineTargets(
   ].flat();
 }
 
+/** Tiles stand close together, so a menu keeps to its tile's corner. */
+function tileTargets(node: NodeModel, place: MachinePlace): readonly ClusterTarget[] {
+  const corner = rect(right(place.box) - MIN_TARGET_PX, place.box.y, MIN_TARGET_PX, MIN_TARGET_PX);
+  return machineTargets(node, place).map((target) => ({
+    ...target,
+    ...(target.menuOf && corner),
+    sharesTabStop: true,
+  }));
+}
+
 /** A node's box includes the copy of a page that it is reconstructing. */
 function nodeTargets(node: NodeModel, layout: ClusterLayout): readonly ClusterTarget[] {
   const place = layout.nodes.get(node.id);
@@ -149,18 +159,17 @@ function nodeTargets(node: NodeModel, layout: ClusterLayout): readonly ClusterTa
     place?.valuePage && node.rebuild?.copy?.next
       ? Math.min(extensionPx(place.box, layout), wireColumnPx(layout))
       : 0;
-  if (layout.routeToTile)
-    return machineTargets(node, place).map((target) => ({ ...target, sharesTabStop: true }));
+  if (place && layout.routeToTile) return tileTargets(node, place);
   return machineTargets(node, place).map((target) =>
     target.action ? { ...target, x: target.x - px, w: target.w + px } : target,
   );
 }
 
 export function clusterTargets(
-  { zones, wayBack }: ClusterModel,
+  { zones, wayBack, omitted }: ClusterModel,
   layout: ClusterLayout,
 ): readonly ClusterTarget[] {
-  const [name] = wayBack ?? [];
+  const name = !omitted && wayBack?.[0];
   const back = name ? [{ id: 'back', name, entity: null, opens: null, ...wayBackBox(layout) }] : [];
   const machines = zones.flatMap((zone, k): ClusterTarget[] => {
     const { instances, nodes } = zone;
@@ -172,7 +181,7 @@ export function clusterTargets(
       nodes.flatMap((each) => nodeTargets(each, layout)),
     ].flat();
   });
-  return [...back, ...machines];
+  return [...machines, ...back];
 }
 
 function nodeBoxes(

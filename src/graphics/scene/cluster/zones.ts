@@ -62,7 +62,7 @@ export function drawZoneLabel(
 /** Returns the space for the counted protection group's name, in the line of the writer's zone label. */
 export function groupNameBox(
   { count: counted }: ClusterModel,
-  { instances, writerId, zones, nodeX }: ClusterLayout,
+  { instances, writerId, zones, nodeX, routeToTile }: ClusterLayout,
 ): Rect | null {
   const writer = instances.get(writerId ?? '');
   if (!writer || counted?.group == null) return null;
@@ -72,7 +72,9 @@ export function groupNameBox(
   // The tip of a large hexagon reaches into this line. The name then extends over the wires' column.
   const minX = count && count.y < box.y ? center(count).x + 30 : lastIconX(zone) + 14;
   const x = Math.max(minX, right(zone.label) - GROUP_NAME_PX);
-  return rect(x, center(zone.label).y - 8, Math.min(GROUP_NAME_PX, nodeX - 36 - x), 16);
+  // The wires to tiles rise steeply, right beside the card.
+  const endX = routeToTile ? Math.max(right(box) + 8, x + 60) : nodeX - 36;
+  return rect(x, center(zone.label).y - 8, Math.min(GROUP_NAME_PX, endX - x), 16);
 }
 
 export function drawGroupName(pen: Pen, group: number, box: Rect): void {

@@ -27,13 +27,16 @@ export function describeReplacing(repairs: Repairs): string {
   return `${nameAll(spares)} ${plural(spares.length, 'is', 'are')} taking over from ${nameAll(old)}`;
 }
 
-export const SUSPECTING: Step<{ nodes: readonly string[]; intervalUs: number }, 'suspecting'> = {
+export const SUSPECTING: Step<
+  { nodes: readonly string[]; intervalUs: number; checksNodes?: boolean | undefined },
+  'suspecting'
+> = {
   stop: 'suspecting',
   picture,
-  caption: ({ nodes, intervalUs }) => ({
+  caption: ({ nodes, intervalUs, checksNodes }) => ({
     id: 'repair.waiting',
     headline: `Aurora waits to be sure that ${nameAll(nodes)} ${plural(nodes.length, 'is', 'are')} gone.`,
-    detail: `Most failures are brief. It checks every ${intervalUs / 1e6} s, which is our choice and not AWS’s figure.`,
+    detail: `Most failures are brief. It ${checksNodes ? `waits for ${intervalUs / 1e6} s of silence` : `checks every ${intervalUs / 1e6} s`}, which is our choice and not AWS’s figure.`,
     claim: { isControlPlaneUp: true },
     subject: { parts: partsOf('machine', nodes), label: 'still no reply' },
   }),

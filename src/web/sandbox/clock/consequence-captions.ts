@@ -40,8 +40,11 @@ function withShownNodes({ view, group }: SandboxState, caption: StepCaption): Ca
 }
 
 function suspectingCaption(state: SandboxState): Caption {
-  const intervalUs = state.inspect(({ network }) => network.cluster.config.detection.segmentUs);
-  return withShownNodes(state, SUSPECTING.caption({ nodes: state.repair.waiting, intervalUs }));
+  const { segmentUs: intervalUs, checksNodes } = state.inspect(
+    ({ network }) => network.cluster.config.detection,
+  );
+  const nodes = state.repair.waiting;
+  return withShownNodes(state, SUSPECTING.caption({ nodes, intervalUs, checksNodes }));
 }
 
 function copyingCaption(state: SandboxState): Caption {

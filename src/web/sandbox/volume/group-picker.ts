@@ -18,6 +18,7 @@ export class GroupPicker {
   readonly #select = createElement('select', undefined, new Option('None'));
   readonly #toggle = createButton(undefined, () => this.#openOrClose());
   readonly #page: GroupChoices;
+  #groupToOpen: GroupId = 0;
 
   constructor(page: GroupChoices, isEmbedded = false) {
     this.#page = page;
@@ -46,14 +47,16 @@ export class GroupPicker {
 
   #isOpen = (): boolean => openedGroupId(this.#page.opened.value) !== null;
 
-  /** Without a pick, the first group opens, so that the button always works. */
   #openOrClose(): void {
     if (this.#isOpen()) this.#page.open(null);
-    else this.#page.open(openGroup(Math.max(0, this.#select.selectedIndex - 1)));
+    else this.#page.open(openGroup(this.#groupToOpen));
   }
 
-  /** The volume can grow, and shrinks again when the user goes back in time. */
-  render(groupCount: number): void {
+  /**
+   * The volume can grow, and shrinks again when the user goes back in time. Without a pick, the button
+   * opens `currentGroup`.
+   */
+  render(groupCount: number, currentGroup: GroupId): void {
     const select = this.#select;
     if (select.length > groupCount + 1) select.length = groupCount + 1;
     const added = new DocumentFragment();
@@ -65,6 +68,7 @@ export class GroupPicker {
     if (select.selectedIndex !== index) select.selectedIndex = index;
     const action = this.#isOpen() ? 'Close' : 'Open';
     setText(this.#toggle, action);
-    this.#toggle.ariaLabel = `${action} group ${Math.max(0, index - 1)}`;
+    this.#groupToOpen = index > 0 ? index - 1 : currentGroup;
+    this.#toggle.ariaLabel = `${action} ${index > 0 ? `group ${index - 1}` : 'the current group'}`;
   }
 }

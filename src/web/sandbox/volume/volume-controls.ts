@@ -6,6 +6,7 @@ import { hasTiles } from '../../../analysis/cluster-model/tiles/has-tiles.ts';
 import type { PlayerHandle } from '../../../app/player/create-player.ts';
 import { databaseSizeOf } from '../../../app/run/database-size.ts';
 import { createElement } from '../../../graphics/host/dom.ts';
+import { blockingGroupId } from '../../../status/cluster/status-group.ts';
 import type { SandboxBar } from '../bar/sandbox-bar.ts';
 import type { PageShell } from '../page-shell.ts';
 import type { SandboxPresenter } from '../sandbox-presenter.ts';
@@ -51,7 +52,8 @@ export class VolumeControls {
     const hasSpace = !bar.root.hidden && !hasTools && !(steps && isNarrow);
     const hasPicker = hasSpace && hasTiles(run.scenario.config);
     const size = hasSpace && !steps ? databaseSizeOf(run) : null;
-    if (hasPicker) this.#picker.render(moment.view.groups.length);
+    const { view, group } = moment;
+    if (hasPicker) this.#picker.render(view.groups.length, blockingGroupId(view) ?? group.id);
     if (!hasPicker) this.#picker.root.remove();
     else if (!this.#picker.root.parentNode) this.#inHeader.prepend(this.#picker.root);
     this.#switch?.render(size, isNarrow ? bar.playback.strip : this.#inHeader);

@@ -13,7 +13,7 @@ import { fitText, font } from '../marks.ts';
 import { drawPicked, drawSquare } from './squares.ts';
 
 interface KeyEntry {
-  readonly mark: CopyState | 'picked';
+  readonly mark: CopyState | 'picked' | null;
   readonly wordings: Wordings;
   /** True if it takes only the space that the others leave. */
   readonly isOptional?: boolean;
@@ -24,12 +24,18 @@ const COPY_ENTRY: KeyEntry = {
   wordings: ['one copy of a 10 GB protection group', 'one copy of 10 GB', '10 GB'],
 };
 
+const COUNT_ENTRY: KeyEntry = {
+  mark: null,
+  wordings: ['each with its number of 10 GB copies', 'and their 10 GB copies', 'and copies'],
+};
+
 /** The gravest mark in the picture comes first, because a phone has space for few. */
 const STATE_WORDINGS: readonly (readonly [CopyState, Wordings])[] = [
   ['source', ['copied from', 'from']],
   ['target', ['copied to', 'to']],
   ['no quorum', ['its group has no write quorum', 'no write quorum']],
   ['behind', ['catching up']],
+  ['destroyed', ['destroyed']],
   ['down', ['out of reach']],
   ['new', ['the newest group', 'new group']],
 ];
@@ -68,7 +74,8 @@ function drawEntries(pen: Pen, entries: readonly KeyEntry[], x: number, endX: nu
     if (!text) return;
     const box = rect(x, y - 9, 9, 9);
     if (mark === 'picked') drawPicked(pen, 'key-picked', box, true);
-    else drawSquare(pen, `key-${mark}`, mark, box);
+    else if (mark) drawSquare(pen, `key-${mark}`, mark, box);
+    else x -= 20;
     x += 26 + pen.text(`key-${mark}-name`, text, x + 14, y, { face, fill: pen.colors.muted });
   }
 }
@@ -77,7 +84,7 @@ export function drawKey(
   pen: Pen,
   entries: readonly KeyEntry[],
   layout: ClusterLayout,
-  hasClient: boolean,
+  { hasClient, isCounted }: { readonly hasClient: boolean; readonly isCounted: boolean },
 ): void {
   const { bands, instanceX, nodeX, nodeW, isNarrow, hasUpperLine, nodes, instances } = layout;
   const strong = { face: font(isNarrow ? 13 : 15, 650), fill: pen.colors.text };
@@ -89,6 +96,7 @@ export function drawKey(
   const titleY = hasTwoLines ? y - 16 : y;
   const title = `${formatNumber(nodes.size)} ${isNarrow ? 'nodes' : 'storage nodes'}`;
   const x = nodeX + 14 + pen.text('storage', title, nodeX + 2, titleY, strong);
-  drawEntries(pen, hasTwoLines ? [COPY_ENTRY] : [COPY_ENTRY, ...entries], x, endX, titleY);
+  const first = isCounted ? COUNT_ENTRY : COPY_ENTRY;
+  drawEntries(pen, hasTwoLines ? [first] : [first, ...entries], x, endX, titleY);
   if (hasTwoLines) drawEntries(pen, entries, nodeX + 2, endX, y);
 }

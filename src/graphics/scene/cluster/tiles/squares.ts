@@ -5,7 +5,7 @@ import { insetRect, rect } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
 import type { SceneColors } from '../../theme/scene-colors.ts';
 
-const PITCH_PX = { min: 5.5, max: 17 };
+const PITCH_PX = { min: 5, max: 17 };
 /** Every tile has space for this many copies, so that a repair does not shrink the squares. */
 const MIN_CAPACITY = 15;
 
@@ -38,6 +38,7 @@ function styleOf(colors: SceneColors, state: CopyState, width: number): PaintSty
     pending: { fill: colors.redo, stroke: colors.redoStroke, width: 1 },
     durable: { fill: colors.ack },
     down: { fill: colors.failStroke },
+    destroyed: { ...hollow(colors.failStroke), width: 1, dash: [2, 2] },
     'no quorum': hollow(colors.failStroke),
     source: { fill: colors.gossip },
     target: hollow(colors.gossipStroke),
@@ -51,7 +52,10 @@ export function drawSquare(pen: Pen, name: string, state: CopyState, cell: Rect)
   const { colors } = pen;
   const isSmall = cell.w < 7;
   // A small square that is worth a look takes the gap around it too.
-  const box = isSmall && state !== 'idle' && state !== 'down' ? insetRect(cell, -0.5) : cell;
+  const box =
+    isSmall && state !== 'idle' && state !== 'down' && state !== 'destroyed'
+      ? insetRect(cell, -0.5)
+      : cell;
   const width = isSmall ? 1.25 : 1.75;
   pen.rect(name, 'pip', box, box.w / 5, styleOf(colors, state, width));
   if (state !== 'no quorum') return;

@@ -5,10 +5,12 @@ import { openGroup } from '../../../../analysis/cluster-model/tiles/has-tiles.ts
 import { createTerabyteRun } from '../../../../scenario/terabyte-run.ts';
 import { center, contains, encloses, insetRect, overlaps } from '../../drawing/geometry.ts';
 import { hitTargetAt } from '../../drawing/picture.ts';
+import { findNearestInDirection } from '../../drawing/spatial-navigation.ts';
 import { estimateTextWidth } from '../../measure.testkit.ts';
 import { sceneItems, sceneTexts } from '../../texts.testkit.ts';
 import { createClusterRenderer } from '../cluster-picture.ts';
 import { routeBetween } from '../layout/routes.ts';
+import { navigationBox } from '../menus/machine-buttons.ts';
 import { clusterViewportIn } from '../viewport.ts';
 
 const LAPTOP = clusterViewportIn({ widthPx: 1_167, heightPx: 561 });
@@ -88,7 +90,7 @@ it('draws every copy, and counts them where they do not fit', () => {
     sceneItems(scene).filter(({ id }) => /\.copy-\d+\//.test(id));
   expect(squaresIn(draw(run))).toHaveLength(600);
   expect(squaresIn(draw(run, PHONE))).toHaveLength(600);
-  const low = draw(run, clusterViewportIn({ widthPx: 393, heightPx: 310 }));
+  const low = draw(run, clusterViewportIn({ widthPx: 393, heightPx: 290 }));
   expect(squaresIn(low)).toEqual([]);
   for (const { id, segments } of low.view.hosts)
     expect(sceneItems(low.scene)).toContainEqual(
@@ -151,6 +153,23 @@ it('draws an arrow from source to target for each copy of a dead node', () => {
     const end = { x: rest.at(-2)!, y: rest.at(-1)! };
     expect(contains(insetRect(picture.boxes[to.node]!, -4), end)).toBe(true);
   }
+});
+
+it('keeps a tile’s menu off its neighbors, so that the down arrow reaches the tile below', () => {
+  const { hitTargets, boxes } = draw(terabyte().until('commit-returned'));
+  const menus = hitTargets.filter(({ menuOf }) => menuOf?.kind === 'node');
+  expect(menus).toHaveLength(48);
+  for (const menu of menus) expect(encloses(boxes[menu.menuOf!.id]!, menu)).toBe(true);
+  const boxOf = (target: (typeof hitTargets)[number]) => navigationBox(target, hitTargets);
+  const from = boxOf(hitTargets.find(({ id }) => id === 'A2')!);
+  expect(findNearestInDirection(hitTargets, from, 'ArrowDown', boxOf)?.id).toBe('A10');
+});
+
+it('opens a node in one of its groups, and counts all its segments', () => {
+  const picture = draw(terabyte().until('commit-returned'), LAPTOP, { opened: { id: 'A5' } });
+  const count = picture.view.hosts.find(({ id }) => id === 'A5')!.segments.length;
+  expect(picture.openedDescription!()).toContain(`${count} segments`);
+  expect(picture.openedDescription!()).toContain(`protection group ${picture.model.count!.group} `);
 });
 
 it('opens a group as six rows, with a way back', () => {

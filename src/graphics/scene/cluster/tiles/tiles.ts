@@ -82,7 +82,8 @@ export function drawTiles(
     return part(`repair:${to.segment}`, [a, b, copied], draw);
   });
   const entries = keyEntries(volume);
-  const key = part('headings', entries, (pen) => drawKey(pen, entries, layout, client !== null));
+  const style = { hasClient: client !== null, isCounted: !squareAt };
+  const key = part('headings', [entries, style], (pen) => drawKey(pen, entries, layout, style));
 
   const explainAt = (at: Point): Explanation | null => {
     const tile = [...layout.nodes.values()].find(({ box }) => contains(box, at));

@@ -22,6 +22,8 @@ export interface Outage extends Stretch {
   readonly onset: Position;
   /** In the order of their onsets. */
   readonly parts: readonly OutagePart[];
+  /** When the last write before it committed. Writes to other groups can outlast its onset. */
+  readonly lastCommitUs: Micros;
 }
 
 /** A fault this soon after a write was sent can still catch it. */
@@ -73,6 +75,26 @@ function findParts(
     : [stall, ...divideOutage(stretch, blockedUs, blocked, history)];
 }
 
+/**
+ * A group without a quorum stops nothing until a write reaches it. If a fault stops all writes before
+ * that, the outage begins with the fault, and the lost quorum counts only from there.
+ */
+function fromFullStop(
+  parts: readonly OutagePart[],
+  { fromUs }: Stretch,
+  history: ClusterHistory,
+): readonly OutagePart[] {
+  const stop = parts.find(
+    ({ onset }) =>
+      onset.timeUs <= fromUs + IN_FLIGHT_US && history.stateBefore(onset).writes === 'would-block',
+  );
+  const state = stop && history.stateAfter(stop.onset);
+  if (!stop || !state || !blocksAllWrites(state)) return parts;
+  const index = parts.indexOf(stop);
+  const earlier = parts.slice(0, index).map((part) => ({ ...part, onset: stop.onset }));
+  return [stop, ...earlier, ...parts.slice(index + 1)];
+}
+
 export function explainOutages(
   writes: readonly Stretch[],
   history: ClusterHistory,
@@ -82,10 +104,11 @@ export function explainOutages(
   return stops.map((stretch, k) => {
     const start = endOfInstant(stretch.fromUs);
     const commitUs = commits.at(countUntil(commits, start) - 1)?.timeUs ?? 0;
-    const parts = findParts(stretch, Math.max(commitUs, stops[k - 1]?.toUs ?? 0), history).toSorted(
+    const found = findParts(stretch, Math.max(commitUs, stops[k - 1]?.toUs ?? 0), history).toSorted(
       (a, b) => comparePositions(a.onset, b.onset),
     );
-    return { ...stretch, parts, onset: parts[0]?.onset ?? start };
+    const parts = fromFullStop(found, stretch, history);
+    return { ...stretch, parts, onset: parts[0]?.onset ?? start, lastCommitUs: commitUs };
   });
 }
 

@@ -46,6 +46,7 @@ import {
   type Line,
   NEVER,
   outageAt,
+  outagesArising,
   stating,
   stretchesDuring,
 } from './facts.ts';
@@ -225,7 +226,10 @@ function laterLine(action: PastAction, facts: Facts, effect: Clause | null): Lin
     (state) => !causesOf(state).map(causeKey).includes(causeKey(added)),
   );
   const cause = nameCause(added);
-  if (end) {
+  // A lost quorum that no write met can still prolong an outage that something else began.
+  const joinsOutage =
+    end && after.writes === 'would-block' && outagesArising(facts, at, end.at).length > 0;
+  if (end && !joinsOutage) {
     const isShortened =
       causeKey(added) === 'writer' && end.writer !== before.writer && !facts.config.deployment;
     const figure = `${cause}, for ${spanBetween(at, end.at)}`;

@@ -75,8 +75,14 @@ export const outagesArising = (
   to: Position,
 ): readonly Outage[] => outages.slice(byOnset.left(outages, from), byOnset.left(outages, to));
 
-/** Returns the outage whose cause arose before `at`, and that had not ended by then. */
-export function outageAt({ outages }: Facts, at: Position): Outage | undefined {
+/**
+ * Returns the outage whose cause arose before `at`, and that had not ended by then. There is none yet
+ * while writes still commit in the groups that have a quorum.
+ */
+export function outageAt({ outages, history }: Facts, at: Position): Outage | undefined {
   const outage = outages[byEnd.left(outages, at.timeUs)];
-  return outage && isBefore(outage.onset, at) ? outage : undefined;
+  if (!outage || !isBefore(outage.onset, at)) return undefined;
+  const isAhead =
+    at.timeUs < outage.lastCommitUs && history.stateBefore(at).writes === 'would-block';
+  return isAhead ? undefined : outage;
 }

@@ -91,6 +91,37 @@ test('a repair is one caption and one entry, whose time has its caveat', async (
   expect(summary?.headline).not.toContain('cannot commit');
 });
 
+test('a lost quorum is not blamed for a stop that no write to its groups began', async () => {
+  const { wait, click, nodesOf, player, account } = openVolume();
+  const lines = () => account().entries.flatMap((each) => (each.action ? each.consequence : []));
+  await click(...nodesOf(41).filter((_, slot) => slot % 2));
+  const { commits } = player.view().counters;
+  await wait(millis(200));
+  expect(player.view().counters.commits).toBeGreaterThan(commits);
+  await click('W');
+  for (const us of [seconds(1), seconds(14)]) {
+    await wait(us);
+    const [, , node, writer] = lines();
+    expect(node).toContain('a write to some pages would wait');
+    expect(writer).toMatch(/the writer was down.*: writes stopped/i);
+  }
+});
+
+test('an action between a lost quorum and the write that meets it finds writes running', async () => {
+  const { wait, click, nodesOf, follow, player, account } = openVolume();
+  await click(...nodesOf(41).filter((_, slot) => slot % 2));
+  await wait(millis(50));
+  await click('R1');
+  const { commits } = player.view().counters;
+  await wait(millis(200));
+  expect(player.view().counters.commits).toBeGreaterThan(commits);
+  follow('Write to group 41');
+  await wait(millis(400));
+  const lines = account().entries.map(({ consequence }) => consequence);
+  expect(lines[2]).toContain('writes stopped');
+  expect(lines[3]).not.toMatch(/writes (stayed )?stopped/i);
+});
+
 test('growth names the new group’s nodes, and a picked group names its own', async () => {
   const { text, wait, click, follow, nodesOf, player } = openVolume();
   follow('Grow the volume');

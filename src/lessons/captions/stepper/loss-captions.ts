@@ -35,7 +35,7 @@ export function describeGaps(moment: WriteMoment): string {
 }
 
 /** Returns the segments whose ack does not depend on a resend or on gossip. */
-function expectedAcks(moment: WriteMoment) {
+export function expectedAcks(moment: WriteMoment) {
   const { request, view } = moment;
   const lastLsn = progressInGroup(moment)?.lastLsn ?? Infinity;
   const isRedoInFlight = (id: string): boolean =>

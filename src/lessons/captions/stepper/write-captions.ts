@@ -40,6 +40,7 @@ import {
   delayedCaption,
   describeGaps,
   dropCaption,
+  expectedAcks,
   lossStepCaption,
   needsSecondTry,
   openGapCaption,
@@ -278,13 +279,13 @@ function prospectsCaption(moment: WriteMoment, result: string, act: Act): StepCa
     .filter((segment) => failed.includes(segment.host) && hasSentAck(moment, segment))
     .map(({ host }) => host);
   const counts = early.length > 0 ? ` ${formatList(early)} acknowledged before failing.` : '';
-  const count = possible.length;
-  const supply = `${spellNumber(count)} ${plural(count, 'is', 'are')} possible${here}.${counts}`;
+  const supply = ({ length }: readonly unknown[]): string =>
+    `${spellNumber(length)} ${plural(length, 'is', 'are')} possible${here}.${counts}`;
   if (!formsWriteQuorum(moment, possible))
     return {
       id: 'step.will-stall',
       headline: `${result}: this write will stall.`,
-      detail: `${needs}, but ${count === 0 ? `no node${here} can send one.` : `only ${supply}`}`,
+      detail: `${needs}, but ${possible.length === 0 ? `no node${here} can send one.` : `only ${supply(possible)}`}`,
       claim: { missingSegments: { min: 1 } },
       subject: actSubject(moment, act),
     };
@@ -299,10 +300,12 @@ function prospectsCaption(moment: WriteMoment, result: string, act: Act): StepCa
     };
   if (needsSecondTry(moment)) return delayedCaption(moment, act);
   const verdict = stepActKind(act) === 'fault' ? 'can still commit' : 'can continue';
+  // Among many groups, most acts miss this write, and must not seem to give back a dropped ack.
+  const acks = moment.view.groups.length > 1 ? expectedAcks(moment) : possible;
   return {
     id: 'step.can-commit',
     headline: `${result}: this write ${verdict}.`,
-    detail: `${describeBystander(moment, act)}${needs}, and ${supply}`,
+    detail: `${describeBystander(moment, act)}${needs}, and ${supply(acks)}`,
     claim: { writeQuorum, isCommitted: false },
     subject: actSubject(moment, act),
   };

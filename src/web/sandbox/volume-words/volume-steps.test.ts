@@ -1,0 +1,15 @@
+import { expect, test } from 'vitest';
+import { createTerabyteRun, TERABYTE_START_POSITION } from '../../../scenario/terabyte-run.ts';
+import { openFirstScreen } from '../stepping.testkit.ts';
+
+const openVolume = () => openFirstScreen(createTerabyteRun(), TERABYTE_START_POSITION);
+
+test('a dropped message still counts after a node outside the write’s group is killed', async () => {
+  const { press, drop, click, seen, write, player } = openVolume();
+  await press(2);
+  const nodes = player.view().groups[write().groups[0]!.id]!.segments.map(({ host }) => host);
+  await drop(nodes[3]!);
+  expect(seen().detail).toContain('can get five');
+  await click(player.view().hosts.find(({ id }) => !nodes.includes(id))!.id);
+  expect(seen().detail).toMatch(/does not go to .* five are possible/);
+});

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { expand, pageText } from '../testing/lessons.testkit.ts';
-import { currentPage, renderPage } from '../testing/render.testkit.tsx';
+import { currentPage, renderPage, user } from '../testing/render.testkit.tsx';
 import {
   advanceMs,
   click,
@@ -44,6 +44,9 @@ describe('on the first screen’s run', () => {
     await click('tab', 'Fleet');
     await click('button', 'Open the 1 TB database');
     expect(pageText()).toContain('All 100 protection groups are healthy.');
+    expect(pageText()).not.toContain('calculated from');
+    await user.selectOptions(get('combobox', 'Volume size'), '13108');
+    expect(pageText()).toContain('128 TiB, calculated from the 1 TB run. All 13,108 protection');
   });
 
   it('a selected node stays folded above the controls of a view', async () => {

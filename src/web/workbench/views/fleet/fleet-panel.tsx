@@ -1,7 +1,10 @@
 import { hasTiles } from '../../../../analysis/cluster-model/tiles/has-tiles.ts';
 import { SEGMENTS_PER_HOST } from '../../../../analysis/history/fleet/extrapolate-fleet.ts';
 import type { StorageFleet } from '../../../../analysis/history/fleet/fleet.ts';
-import { findVolumeSize } from '../../../../analysis/history/fleet/fleet-scales.ts';
+import {
+  findVolumeSize,
+  type VolumeSizePreset,
+} from '../../../../analysis/history/fleet/fleet-scales.ts';
 import { databaseSizeOf } from '../../../../app/run/database-size.ts';
 import type { FleetPicture } from '../../../../graphics/scene/fleet/fleet-picture.ts';
 import { killOrRestartZoneAction } from '../../../../scenario/acts/power.ts';
@@ -36,6 +39,10 @@ interface FleetPanelProps extends FleetControlProps {
   readonly lossSelection: LossSelection;
 }
 
+/** The 1 TB run's title, just above the caption, must not pass for that of a larger volume. */
+const describeOrigin = (scale: VolumeSizePreset | undefined, isTerabyte: boolean): string =>
+  scale && isTerabyte ? `${scale.size}, calculated from the 1 TB run. ` : '';
+
 /**
  * The side panel of the fleet view. It shows how many protection groups have each number of
  * available segments, a search box, and controls that preview node losses. It also sets
@@ -67,10 +74,11 @@ export function FleetPanel({
   // One group does not show how a volume is spread over the nodes.
   const needsTerabyte = fleet.groupCount === 1;
   const scale = fleet.extrapolated ? findVolumeSize(fleet.groupCount) : undefined;
+  const isTerabyte = databaseSizeOf(player.run()) === '1 TB';
   return (
     <>
       <PublishCaption
-        text={description}
+        text={describeOrigin(scale, isTerabyte) + description}
         action={needsTerabyte ? terabyte : (suggestedAction ?? zoneAction)}
       />
       <ViewPanel>
@@ -84,7 +92,7 @@ export function FleetPanel({
         <FleetSearchBox {...controls} />
         <ButtonGroup name="Volume">
           {scale ? null : <GrowButton />}
-          {needsTerabyte || databaseSizeOf(player.run()) === '1 TB' ? null : (
+          {needsTerabyte || isTerabyte ? null : (
             <Button onClick={terabyte.run}>{terabyte.label}</Button>
           )}
         </ButtonGroup>

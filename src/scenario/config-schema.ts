@@ -115,6 +115,7 @@ export const configSchema = v.strictObject({
   ...FIELDS_SINCE_ENGINE_2,
   ...FIELDS_SINCE_ENGINE_5,
   replicaEvictsAfterUs: v.exactOptional(clampedInteger(0, 600_000_000)),
+  replicasStartCold: v.exactOptional(v.boolean()),
   workload: workloadSchema,
   volume: volumeSchema,
   deployment: v.exactOptional(deploymentSchema),

@@ -1,5 +1,5 @@
 import { itemsDatabase } from '../sim/database/volume.ts';
-import { type Position, seconds } from '../sim/engine/time.ts';
+import { millis, type Position, seconds } from '../sim/engine/time.ts';
 import type { Run, Scenario } from './run.ts';
 import { SIX_COPIES_PRESET } from './six-copies.ts';
 
@@ -16,7 +16,7 @@ export const TERABYTE_PRESET: Scenario = {
   ...SIX_COPIES_PRESET,
   id: 'terabyte',
   title: 'A terabyte on 48 nodes',
-  says: 'Three databases share 100 protection groups of 10 GB, and each write goes to its own group’s six nodes. The 48 nodes, and the 30 s of silence before a node is replaced, are our choices.',
+  says: 'Three databases share 100 protection groups of 10 GB, and each write goes to its group’s six nodes. We chose the 48 nodes, the 30 s before a silent node is replaced, and the replica’s 150 ms eviction.',
   config: {
     ...config,
     groups: 100,
@@ -24,8 +24,11 @@ export const TERABYTE_PRESET: Scenario = {
     pagesPerGroup: 16,
     hostsPerZone: 16,
     placement: 'scattered',
-    // Every page starts in the buffer caches, so a write does not begin with a read from storage.
+    // Every page starts in the writer's cache, so a write does not begin with a read from storage.
     cachePages: 512,
+    // Otherwise, no read would ever reach a storage node.
+    replicasStartCold: true,
+    replicaEvictsAfterUs: millis(150),
     // A killed node stays in its groups for long enough to watch writes go on, or stop, without it.
     detection: { ...config.detection, segmentUs: seconds(30), checksNodes: true },
     workload: {

@@ -140,6 +140,8 @@ interface ClusterConfig {
    * queries that compete for its cache.
    */
   readonly replicaEvictsAfterUs?: Micros;
+  /** If true, replicas start with no leaf page in their buffer caches, and read rows from storage. */
+  readonly replicasStartCold?: boolean;
   /** The number of reconstructed pages that each segment caches. */
   readonly builtPages: number;
   /**

@@ -110,5 +110,5 @@ it('reproduces the recorded hash of a link', () => {
   if (!opened.ok) throw new Error(opened.problem);
   const world = createWorld(opened.value.link.run);
   for (const _ of world.runUntil(seconds(45)));
-  expect(world.hash()).toBe('80911a1eb29a8146');
+  expect(world.hash()).toBe('5276563e19941bf6');
 });

@@ -81,7 +81,10 @@ function replicaInput(cluster: Cluster, id: ActorId): ReplicaInput {
   const isCold =
     !cluster.replicas.includes(id) &&
     engineHasRule(config.engine, 'cache survives an engine restart');
-  const warmPages = isCold ? [] : cluster.warmPages;
+  const cached = config.replicasStartCold
+    ? cluster.warmPages.filter(({ body }) => body.kind !== 'leaf')
+    : cluster.warmPages;
+  const warmPages = isCold ? [] : cached;
   return {
     role: 'replica',
     id,

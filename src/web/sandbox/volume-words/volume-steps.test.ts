@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { createTerabyteRun, TERABYTE_START_POSITION } from '../../../scenario/terabyte-run.ts';
+import { seconds } from '../../../sim/engine/time.ts';
 import { openFirstScreen } from '../stepping.testkit.ts';
 
 const openVolume = () => openFirstScreen(createTerabyteRun(), TERABYTE_START_POSITION);
@@ -12,4 +13,15 @@ test('a dropped message still counts after a node outside the write’s group is
   expect(seen().detail).toContain('can get five');
   await click(player.view().hosts.find(({ id }) => !nodes.includes(id))!.id);
   expect(seen().detail).toMatch(/does not go to .* five are possible/);
+});
+
+test.each([0, 1])('after %i s, a stepped read gets its row from a storage node', async (s) => {
+  const { press, seen, presenter, player } = openVolume();
+  player.seek({ timeUs: TERABYTE_START_POSITION.timeUs + seconds(s), n: 0 });
+  await player.settled();
+  await presenter.controls.showRead();
+  await press(2);
+  expect(seen().id).toBe('read.reconstructed');
+  await press(2);
+  expect(seen().headline).toMatch(/^The client reads “/);
 });

@@ -36,7 +36,12 @@ function adjustmentsFor(changed: ClusterConfig): readonly string[] {
 describe('scenario settings', () => {
   it('cover every configuration field except tables and protocol mutations', () => {
     const detection = { ...config.detection, checksNodes: true };
-    const optional = { replicaEvictsAfterUs: 0, placement: 'paired', detection } as const;
+    const optional = {
+      replicaEvictsAfterUs: 0,
+      replicasStartCold: true,
+      placement: 'paired',
+      detection,
+    } as const;
     expect(allSettings.map(({ id }) => id).toSorted()).toEqual(
       settingPaths(clusterSettingsOf({ ...config, ...optional })).toSorted(),
     );

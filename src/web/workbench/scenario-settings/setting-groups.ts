@@ -146,6 +146,14 @@ export const SETTING_GROUPS: readonly SettingGroup[] = [
           'Stands in for other queries that compete for the cache. At 0, only a full cache evicts.',
         unit: MILLISECONDS,
       }),
+      {
+        kind: 'toggle',
+        id: 'replicasStartCold',
+        read: ({ replicasStartCold }) => replicasStartCold ?? false,
+        write: (config, replicasStartCold) => ({ ...config, replicasStartCold }),
+        label: 'Replicas start cold',
+        description: 'They start with no rows cached, so their first reads go to storage.',
+      },
       numberSetting('builtPages', [1, 1_024], {
         label: 'Materialized pages per segment',
         description: 'Other pages are reconstructed from the redo log on demand.',

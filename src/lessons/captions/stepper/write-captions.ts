@@ -300,8 +300,8 @@ function prospectsCaption(moment: WriteMoment, result: string, act: Act): StepCa
     };
   if (needsSecondTry(moment)) return delayedCaption(moment, act);
   const verdict = stepActKind(act) === 'fault' ? 'can still commit' : 'can continue';
-  // Among many groups, most acts miss this write, and must not seem to give back a dropped ack.
-  const acks = moment.view.groups.length > 1 ? expectedAcks(moment) : possible;
+  // A later act must not seem to give back a dropped ack.
+  const acks = expectedAcks(moment);
   return {
     id: 'step.can-commit',
     headline: `${result}: this write ${verdict}.`,

@@ -12,7 +12,11 @@ export class SizeSwitch {
     const hint = createElement('small', undefined, 'two separate clusters');
     const label = createElement('span', styles['label'], 'Database size', hint);
     label.ariaHidden = 'true';
-    Object.assign(this.root, { role: 'group', ariaLabel: 'Database size: two separate clusters' });
+    Object.assign(this.root, {
+      role: 'group',
+      ariaLabel: 'Database size',
+      ariaDescription: 'Two separate clusters',
+    });
     this.root.append(label, createElement('span', styles['options'], ...this.#buttons));
   }
 

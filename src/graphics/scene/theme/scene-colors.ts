@@ -19,7 +19,7 @@ export interface SceneColors extends ThemeColors {
   readonly ghost: string;
   /** A redo record that is not being followed. */
   readonly record: string;
-  /** A copy of a protection group that nothing is happening to. */
+  /** An idle copy of a protection group. */
   readonly copy: string;
   /** Behind an earlier value, which is durable. */
   readonly ackTint: string;

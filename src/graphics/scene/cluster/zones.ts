@@ -73,7 +73,7 @@ export function groupNameBox(
   const minX = count && count.y < box.y ? center(count).x + 30 : lastIconX(zone) + 14;
   const x = Math.max(minX, right(zone.label) - GROUP_NAME_PX);
   // The wires to tiles rise steeply, right beside the card.
-  const endX = routeToTile ? Math.max(right(box) + 8, x + 60) : nodeX - 36;
+  const endX = routeToTile ? Math.min(nodeX - 2, Math.max(right(box) + 8, x + 60)) : nodeX - 36;
   return rect(x, center(zone.label).y - 8, Math.min(GROUP_NAME_PX, endX - x), 16);
 }
 

@@ -3,7 +3,7 @@ import { deriveClusterModel } from '../../../../analysis/cluster-model/cluster-m
 import { RunSource } from '../../../../analysis/cluster-model/run-source.testkit.ts';
 import { openGroup } from '../../../../analysis/cluster-model/tiles/has-tiles.ts';
 import { createTerabyteRun } from '../../../../scenario/terabyte-run.ts';
-import { center, contains, encloses, insetRect, overlaps } from '../../drawing/geometry.ts';
+import { center, contains, encloses, insetRect, overlaps, right } from '../../drawing/geometry.ts';
 import { hitTargetAt } from '../../drawing/picture.ts';
 import { findNearestInDirection } from '../../drawing/spatial-navigation.ts';
 import { estimateTextWidth } from '../../measure.testkit.ts';
@@ -11,6 +11,7 @@ import { sceneItems, sceneTexts } from '../../texts.testkit.ts';
 import { createClusterRenderer } from '../cluster-picture.ts';
 import { routeBetween } from '../layout/routes.ts';
 import { navigationBox } from '../menus/machine-buttons.ts';
+import { boundsOf } from '../subject/bounds.ts';
 import { clusterViewportIn } from '../viewport.ts';
 
 const LAPTOP = clusterViewportIn({ widthPx: 1_167, heightPx: 561 });
@@ -73,6 +74,11 @@ describe.each([
       );
       expect(crossed).toEqual([]);
     }
+  });
+
+  it('the name of the write’s group ends before the tiles', () => {
+    const name = sceneItems(picture.scene).find(({ id }) => id === 'group.group-name')!;
+    expect(right(boundsOf(name))).toBeLessThan(picture.layout.nodeX);
   });
 
   it('the tiles are one stop for the Tab key', () => {

@@ -72,7 +72,12 @@ const ENTRIES = [
   vary(gossip.CATCHING_UP, { nodes: [node] }, { nodes: ['C1', 'C2'] }),
   vary(gossip.GOSSIP_SENT, { from: 'A1', to: node }, { hasPages: true }),
   vary(gossip.GAP_FILLED, { nodes: [node] }),
-  vary(repair.SUSPECTING, { nodes: [node], intervalUs: 30e6 }, { nodes: FOUR }),
+  vary(
+    repair.SUSPECTING,
+    { nodes: [node], intervalUs: 30e6 },
+    { nodes: FOUR },
+    { checksNodes: true },
+  ),
   vary(
     repair.COPYING,
     { repairs: ONE_REPAIR, isSingle: true },

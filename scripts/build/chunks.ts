@@ -58,6 +58,7 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     ...['app/url/tour-route.ts', 'app/tours/tour-player.ts', 'web/tours'],
     'app/console/console-api.ts',
     'app/run/current-engine.ts',
+    'analysis/history/fleet/fleet-scales.ts',
     'app/selectors/background-checker.ts',
     'scenario/files/reach.ts',
     'web/frame/terms/term-popover.ts',

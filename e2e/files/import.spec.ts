@@ -78,6 +78,23 @@ test('a statement on an imported table can be stepped through, with a kill and U
   await expect(sqlResult(page, update)).not.toContainText('2 rows');
 });
 
+test('Enter during an import does not cancel it', async ({ page }) => {
+  await openWarmedUpRun(page);
+  const rows = Array.from({ length: 100 }, (_, i) => `${i + 1},${'x'.repeat(1_900)}`);
+  // Press the focused control from inside the page, so that the import cannot finish first.
+  const pressed = page.waitForFunction(() => {
+    const focused = document.querySelector<HTMLElement>('[role=dialog]:has(progress) :focus');
+    focused?.click();
+    return !!focused;
+  });
+  await dropFile(page, 'wide.csv', ['id,body', ...rows].join('\n'));
+  await pressed;
+  const report = page.getByRole('dialog', { name: 'Import report' });
+  await expect(report).toContainText('100 rows');
+  await page.keyboard.press('Escape');
+  await expect(report).toBeHidden();
+});
+
 test('canceling an import leaves the run unchanged', async ({ page }) => {
   await openWarmedUpRun(page);
   const before = await readFingerprint(page);

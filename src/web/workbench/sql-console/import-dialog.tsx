@@ -31,10 +31,19 @@ export function ImportDialog() {
   );
 }
 
+/** Otherwise the dialog would focus “Close”, and a stray Enter would cancel the import. */
+const takeFocus = (element: HTMLElement | null): void => element?.focus();
+
 function Progress({ fileName, completedRows, totalRows }: ImportProgress) {
   const state = { completedCount: completedRows, totalCount: totalRows, remainingMs: null };
   return (
-    <div className={styles['progress']}>
+    <div
+      className={styles['progress']}
+      role="group"
+      aria-label={fileName}
+      tabIndex={-1}
+      ref={takeFocus}
+    >
       <p translate="no">{fileName}</p>
       {completedRows < totalRows ? (
         <ExperimentProgress unit="row" verb="Importing" state={state} />

@@ -93,3 +93,15 @@ for (const viewport of [
       expect(await readActs(page)).toEqual([{ op: 'add-instance', az: 'C' }]);
     });
   });
+
+test('a tile without a menu button is outlined while its menu is open', async ({ page }) => {
+  await page.setViewportSize({ width: 393, height: 659 });
+  await page.goto('/#q=terabyte');
+  const tile = button(page, 'Kill B6');
+  await tile.dispatchEvent('contextmenu');
+  await expect(item(page, 'Kill B6')).toBeVisible();
+  await expect(tile).not.toHaveCSS('box-shadow', 'none');
+  await item(page, 'Slow it down').click();
+  await page.mouse.move(0, 0);
+  await expect(tile).toHaveCSS('box-shadow', 'none');
+});

@@ -77,6 +77,7 @@ class Menu {
     this.#anchor = this.#button ?? findButton('data-target', subject);
     this.#anchor?.scrollIntoView({ block: 'nearest' });
     this.#button?.setAttribute('aria-expanded', 'true');
+    this.#anchor?.toggleAttribute('data-menu-open', true);
     const name = subject.kind === 'zone' ? `Availability Zone ${subject.id}` : subject.id;
     // The menu scrolls in a short window, so it must be focusable.
     Object.assign(this.#root, {
@@ -229,6 +230,7 @@ class Menu {
     if (this.#root.contains(document.activeElement)) target?.focus({ preventScroll: true });
     this.#root.remove();
     this.#button?.setAttribute('aria-expanded', 'false');
+    this.#anchor?.toggleAttribute('data-menu-open', false);
     this.#listeners.abort();
   }
 }

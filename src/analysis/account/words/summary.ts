@@ -45,6 +45,7 @@ interface Gist {
     | 'locked'
     | 'failover'
     | 'slower'
+    | 'unanswered'
     | 'can-commit'
     | 'continued';
   readonly headline: string;
@@ -216,16 +217,25 @@ function findGist(since: Position, facts: Facts): Gist {
   return failoverGist(flow, facts) ?? flow;
 }
 
-/** `since` is the position of the first action. */
-export function summarize(since: Position, facts: Facts): Caption {
-  const { id, headline, causes, claim } = findGist(since, facts);
+const isFlowing = ({ id }: Pick<Gist, 'id'>): boolean => id === 'continued' || id === 'can-commit';
+
+/** Other clients' commits would be mistaken for that of the unanswered SQL. */
+const withUnanswered = (gist: Gist): Gist =>
+  isFlowing(gist)
+    ? { ...gist, id: 'unanswered', headline: 'the SQL is waiting for its reply' }
+    : gist;
+
+/** `since` is the position of the first action. `isUnanswered` is true if the last is SQL that waits. */
+export function summarize(since: Position, facts: Facts, isUnanswered: boolean): Caption {
+  const gist = findGist(since, facts);
+  const { id, headline, causes, claim } = isUnanswered ? withUnanswered(gist) : gist;
   const { unknown, failed, keepsCommits } = facts.outcomes;
   const reads = describeReadStops(facts.readStops, facts);
   const [isDirect, readCause] = [
     !!nameDirectReplicas(facts.readStops, facts),
     explainReadStops(facts),
   ];
-  const leadsWithReads = (id === 'continued' || id === 'can-commit') && reads !== null;
+  const leadsWithReads = isFlowing({ id }) && reads !== null;
   const leads = [
     leadsWithReads ? `${headline}, but ${reads}` : headline,
     describeCommits(facts.outcomes),

@@ -162,6 +162,7 @@ export function tellRun(
     return actionEntry(action, past, starts[reached] ?? NEVER, facts);
   });
   const since = entries.find(({ isAhead, at }) => !isAhead && !isBefore(until, at))?.at;
+  const isUnanswered = entries.findLast((_, k) => pasts[k]?.length)?.answer === null;
   const end = history.stateBefore(NEVER);
   return {
     ...experience,
@@ -174,6 +175,6 @@ export function tellRun(
       entries.some((entry) => entry.starts?.some(({ endUs }) => endUs === null)),
     untilUs: until.timeUs,
     entries: since ? foldAuroraEntries(merge(entries, listAuroraEntries(facts))) : entries,
-    summary: since ? summarize(since, facts) : null,
+    summary: since ? summarize(since, facts, isUnanswered) : null,
   };
 }

@@ -54,6 +54,13 @@ it('says since when it counts a few writes', () => {
   );
 });
 
+it('does not lead with other commits while the last SQL has no answer', () => {
+  const run = home([250, kill('A1')], [320, sql(updateOrderStatement(2000, 'zebra'))]);
+  const { id, lines } = read(run, 320.3);
+  expect([id, lines.at(-1)]).toEqual(['summary.unanswered', 'No answer yet.']);
+  expect(read(run, 330).id).toBe('summary.continued');
+});
+
 describe('a figure keeps its caveat', () => {
   it.each<[string, Run, number, string]>([
     [

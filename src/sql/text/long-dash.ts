@@ -11,21 +11,24 @@ const NUMBER = String.raw`\.?\d[\d.]*(?![\p{L}\w])`;
 
 const pattern = (...alternatives: readonly string[]) => new RegExp(alternatives.join('|'), 'iu');
 
-const ENDS_WITH_OPERAND = pattern(String.raw`(?:${WORD}|[)'"\x60])\s*$`);
-const ENDS_WITH_COLUMN = pattern(String.raw`(?:\p{L}\w*|\x60)\s*$`);
+/** A lookbehind is tried only at the end, whereas a plain pattern would be tried at every character. */
+const ending = (...alternatives: readonly string[]) =>
+  pattern(String.raw`$(?<=(?:${alternatives.join('|')})\s*)`);
+
+const ENDS_WITH_OPERAND = ending(WORD, String.raw`[)'"\x60]`);
+const ENDS_WITH_COLUMN = ending(String.raw`\p{L}\w*|\x60`);
 /** A table's name, an alias, a limit and an inserted row look like operands, but are none. */
-const ENDS_WITH_OTHER = pattern(
-  String.raw`\b(?:from|into|update|as|limit|offset)\s+[\p{L}\w.\x60]+\s*$`,
-  String.raw`(?:\bvalues?|\)\s*,)\s*\((?:[^()]|\([^()]*\))*\)\s*$`,
+const ENDS_WITH_OTHER = ending(
+  String.raw`\b(?:from|into|update|as|limit|offset)\s+[\p{L}\w.\x60]+`,
+  String.raw`(?:\bvalues?|\)\s*,)\s*\((?:[^()]|\([^()]*\))*\)`,
 );
-const EXPECTS_OPERAND = pattern(
-  String.raw`(?:[-+*/=<>(,]|\b(?:select|where|and|or|between|default))\s*$`,
-);
+const EXPECTS_OPERAND = ending(String.raw`[-+*/=<>(,]|\b(?:select|where|and|or|between|default)`);
 
 /** Two words in a row, or the end of a sentence, cannot be part of an expression. */
 const PROSE = pattern(String.raw`${WORD}[\s'’]+(?=\p{L})${WORD}`, String.raw`\p{L}[.!?]\s*$`, ':');
 const STATEMENT_REST = /;\s*$|\b(?:FROM|WHERE)\b|\bwhere\b.*[=<>]|,\s*\w+\s*=/;
 const STARTS_WITH_NUMBER = pattern(String.raw`^[\s(]*${NUMBER}`);
+const NUMBER_AND_WORD = pattern(String.raw`^\s*${NUMBER}\s+${WORD}\s*$`);
 const LISTED_NUMBER = pattern(String.raw`^\s*${NUMBER}\s*(?:[,);]|${KEYWORD})`);
 const STARTS_WITH_CLAUSE = pattern(String.raw`^\s*(?!interval)${KEYWORD}`);
 
@@ -44,10 +47,14 @@ const isSign = (before: string, after: string): boolean =>
   STARTS_WITH_NUMBER.test(after) &&
   !isProse(after);
 
+/** In `n — 50 rest`, the word could be an alias or a unit. */
+const maySubtract = (before: string, after: string): boolean =>
+  NUMBER_AND_WORD.test(after) && ENDS_WITH_COLUMN.test(before);
+
 function classifyAfterOperand(before: string, after: string): Meaning {
   const continuesStatement = STATEMENT_REST.test(after);
   if (isProse(after) || STARTS_WITH_CLAUSE.test(after))
-    return continuesStatement ? 'unclear' : 'comment';
+    return continuesStatement || maySubtract(before, after) ? 'unclear' : 'comment';
   if (continuesStatement || LISTED_NUMBER.test(after)) return 'minus';
   // After a constant, a lone number could also be a comment that gives the result.
   if (STARTS_WITH_NUMBER.test(after)) return ENDS_WITH_COLUMN.test(before) ? 'minus' : 'unclear';

@@ -146,6 +146,8 @@ it.each([
   [`First:\nBEGIN;\n${block(`${ALL}; ROLLBACK;`)}`, 'Should “BEGIN” run?'],
   [`${block(ALL)}Add this:\nWHERE id = 1`, 'Should “WHERE id = 1” run?'],
   ['UPDATE t SET a = a — fee\nWHERE id = 1', 'long dash in “a — fee”'],
+  ['UPDATE t SET a = a — 50 grams\nWHERE id = 1', 'long dash in “a — 50 grams”'],
+  ['SELECT a — 50 rest\nFROM t', 'long dash in “a — 50 rest”'],
   ['DELETE FROM t WHERE id = 3 — 1', 'long dash in “3 — 1”'],
   ['UPDATE t SET a = 0 — WHERE id = 1', 'long dash in “0 — WHERE id = 1”'],
   [`mysql> ${ONE}; ${ALL};\n${DUPLICATE}`, 'Which statement failed'],

@@ -51,7 +51,7 @@ const SYNTAX_HINTS: readonly (readonly [pattern: RegExp, hint: string])[] = [
   [/,\s*(\)|from\b|where\b)/i, 'Remove the extra comma before “$1”.'],
   [
     /^\s*(?!select|insert|update|delete|replace|create|explain|desc|alter|show)(\w+)[^\n]*?(?::|\)\s)\s*(?:select|insert|update|delete)\s/i,
-    '“$1 …” looks like a log prefix: remove it.',
+    '“$1 …” looks like a log prefix or prose. Keep only the statements that you want to run.',
   ],
   [/^\s*select\b(?!.*\bfrom\b).*\s(form)\s/is, '“$1” is misspelled: write FROM.'],
   [
@@ -91,6 +91,22 @@ const SYNTAX_HINTS: readonly (readonly [pattern: RegExp, hint: string])[] = [
 const MISSING_SEMICOLON =
   /\S(?<!\b(?:key|for|on|explain)|\()\s*\n\s*(select|insert|update|delete|create|drop|commit|rollback|show)\b.*$/i;
 
+/** Matches the words between a minus sign and the end of its line, and the space up to the next token. */
+const WORDS_AFTER_MINUS =
+  /(?<=\s)-[ \t]+(?!.*\b(?:from|form|where)\b)(\p{L}(?:[\p{L} ,.]*[\p{L}.])?)[ \t]*$\s*/gimu;
+const STRAY_WORD = /^(?!(?:from|set|values|where|and|or|order|limit)\b)\p{L}/iu;
+
+/** Blogs print `--` as an en dash, which is read as a minus. Returns such a comment at `offset`. */
+function findOneDashComment(statement: string, offset: number): string | undefined {
+  const match = [...statement.matchAll(WORDS_AFTER_MINUS)].findLast(({ index }) => index <= offset);
+  if (!match) return undefined;
+  const [text, words = ''] = match;
+  const end = match.index + text.length;
+  // One word can be an operand, and then a mistake after it has another cause.
+  const isOperand = offset === end && !words.includes(' ') && STRAY_WORD.test(statement.slice(end));
+  return offset > end || isOperand ? undefined : words;
+}
+
 const countOccurrences = (text: string, character: string): number =>
   text.split(character).length - 1;
 
@@ -104,6 +120,8 @@ export function findSyntaxHint(text: string, offset: number): string | null {
   const mask = maskQuotes(text);
   const from = mask.slice(0, offset).lastIndexOf(';') + 1;
   const statement = mask.slice(from, `${mask};`.indexOf(';', offset));
+  const comment = findOneDashComment(statement, offset - from);
+  if (comment) return `If “${comment}” is a comment, start it with two hyphens and a space.`;
   for (const [pattern, hint] of SYNTAX_HINTS) {
     const match = pattern.exec(statement);
     if (match) return hint.replaceAll('$1', () => match[1] ?? '');

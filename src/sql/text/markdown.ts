@@ -15,6 +15,7 @@ import {
   splitStatements,
 } from './split-sql.ts';
 import { quoteStatement, type SqlReading } from './sql-reading.ts';
+import { startsWithVerb } from './verb-spelling.ts';
 
 /**
  * Matches a Markdown code fence at the start or end of the text. A fence elsewhere may be part of a
@@ -140,7 +141,20 @@ function readBelow(block: string, text: string, isBeforeBlock: boolean): SqlRead
 const WARNING =
   /\b(?:do not|don['’]t|never)[*_]*\s+(?:run|execute|do)\s+(?:this|these|the following)\b/i;
 
+/** Matches the sign of a statement, a prompt or a comment. */
+const SQL_SYMBOL = /[;='>]|^[-#/]/;
+/** Matches a row, a rule or the row count of a result. */
+const RESULT_LINE = /\||^[-+= ]+$|^\(\d+ rows?\)$/;
+
+/** `transcript.ts` finds only the results that have a frame, or that follow a prompt. */
+function isBareResult(code: string): boolean {
+  const [header = '', ...rows] = code.match(/\S.*/g) ?? [];
+  const isHeader = header.includes('|') && !SQL_SYMBOL.test(header) && !startsWithVerb(header);
+  return isHeader && rows.length > 0 && rows.every((row) => RESULT_LINE.test(row.trim()));
+}
+
 function readBlock(code: string, above: string): SqlReading {
+  if (isBareResult(code)) return { sql: ';\n', skipped: [] };
   const introduction =
     above
       .trimEnd()

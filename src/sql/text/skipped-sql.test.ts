@@ -112,6 +112,19 @@ describe('a statement that failed in a transcript is skipped and named', () => {
   });
 });
 
+it.each([
+  'id   | item\n1010 | rug',
+  '| id | item |\n|----|------|\n| 1 | DELETE FROM t; |',
+  ' id | item\r\n----+-----\r\n  1 | rug\r\n(1 row)',
+])('the result %j in a code block is skipped', (table) => {
+  expect(read(`Run this:\n${BLOCK}Output:\n\`\`\`\n${table}\n\`\`\``).runs).toEqual([ONE]);
+});
+
+it('a statement with a bar on each line is not taken for a result', () => {
+  const sql = 'SELECT a | 1\nFROM t WHERE a | 2';
+  expect(read(`Run this:\n${block(sql)}`).runs).toEqual([sql.replace('\n', ' ')]);
+});
+
 describe('a long dash', () => {
   it.each([...'‐‑‒–—―−﹘﹣－'])('%s subtracts', async (dash) => {
     const outcome = await runAndGetLastOutcome(

@@ -32,6 +32,18 @@ it('each size keeps its actions, its position and its undo stack', async () => {
   expect([store.getState().screen.kind, player.run()]).toEqual(['first', large]);
 });
 
+it.each(['switch', 'Back'])('the notice of another cluster goes on return by %s', async (way) => {
+  const { app, address, frames } = await visit(HOME_FRAGMENT);
+  app.player.executeAct({ op: 'crash', target: 'A1' });
+  await app.sizes.open('1 TB');
+  frames.advance(1_000);
+  expect(app.store.getState().toasts).toHaveLength(1);
+  if (way === 'switch') await app.sizes.open('10 GB');
+  else address.back();
+  await app.links.settled();
+  expect(app.store.getState().toasts).toEqual([]);
+});
+
 it('the untouched terabyte has a short address and a history entry', async () => {
   const page = await visit(HOME_FRAGMENT);
   const { app, address, frames } = page;

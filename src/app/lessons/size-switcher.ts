@@ -11,6 +11,9 @@ interface Experiment extends QuestionOpening {
   readonly history?: RunHistory;
 }
 
+const returnNotice = (size: DatabaseSize): string =>
+  `This is another cluster. Choose ${size.replace(' ', '\u00a0')} to return to your experiment.`;
+
 /** Switches the sandbox between its two clusters, each of which keeps its own experiment. */
 export class SizeSwitcher {
   readonly #deps: LessonDeps;
@@ -22,12 +25,22 @@ export class SizeSwitcher {
   constructor(deps: LessonDeps) {
     this.#deps = deps;
     // Links, lessons and the browser's Back also replace the run, and give no notice.
-    deps.player.subscribe(() => this.#remember());
+    deps.player.subscribe(() => {
+      this.#remember();
+      this.#dismissStaleNotice();
+    });
   }
 
   #shownSize(): DatabaseSize | null {
     const { player, store } = this.#deps;
     return isSandboxScreen(store.getState().screen) ? databaseSizeOf(player.run()) : null;
+  }
+
+  #dismissStaleNotice(): void {
+    const { toasts, dismissToast } = this.#deps.store.getState();
+    const size = toasts.length > 0 && this.#shownSize();
+    const stale = size && toasts.find(({ text }) => text === returnNotice(size));
+    if (stale) dismissToast(stale.id);
   }
 
   #remember(): void {
@@ -56,10 +69,7 @@ export class SizeSwitcher {
     if (left === size) return;
     const experiment = this.#experiments[size];
     player.batch(() => this.#show(experiment));
-    if (left && hadActs)
-      store
-        .getState()
-        .toast(`This is another cluster. Choose ${left} to return to your experiment.`);
+    if (left && hadActs) store.getState().toast(returnNotice(left));
     // With reduced motion, only a run that the user has started plays on.
     if (experiment.isLive && (experiment.history || !reducedMotion()))
       await afterSeek(player, () => player.play());

@@ -1,6 +1,6 @@
 import { expect, test } from '../fixtures.ts';
 import { openPage, openRun } from '../page-api.ts';
-import { runSql, sqlResult } from '../sql.ts';
+import { runSql, sqlInput, sqlResult } from '../sql.ts';
 import { openPanel, openWarmedUpRun } from '../workbench-page.ts';
 
 const INSERT = "INSERT INTO orders VALUES (123, 'book')";
@@ -18,6 +18,26 @@ test('the latest result stays visible when the window becomes narrow', async ({ 
   await runSql(page, SELECT);
   await expect(sqlResult(page, SELECT).getByRole('row', { name: '123 book' })).toBeVisible();
   await expect(sqlResult(page, SELECT).getByText(SELECT)).toBeInViewport({ ratio: 1 });
+});
+
+test('a doubled Enter does not run the example, but a later one does', async ({ page }) => {
+  await openPage(page, '#q=own');
+  await sqlInput(page).fill(INSERT);
+  // Press from inside the page, so that a busy machine cannot delay the second press.
+  await sqlInput(page).evaluate(async (field) => {
+    const presses = [0, 1].map(() => new KeyboardEvent('keydown', { key: 'Enter', bubbles: true }));
+    for (const press of presses) {
+      field.dispatchEvent(press);
+      await new Promise((resolve) => setTimeout(resolve));
+    }
+  });
+  const results = page.getByRole('log', { name: 'Results' }).getByRole('article');
+  await expect(sqlResult(page, INSERT)).toContainText('1 row');
+  await expect(results).toHaveCount(1);
+  await expect(async () => {
+    await sqlInput(page).press('Enter');
+    await expect(results.last()).toContainText('id = 1010', { timeout: 2_000 });
+  }).toPass();
 });
 
 test.describe('on a phone', () => {

@@ -1,4 +1,4 @@
-import type { KeyboardEvent } from 'react';
+import { type KeyboardEvent, useRef } from 'react';
 import { submitSqlDraft } from '../../../app/replies/answer-now.ts';
 import type { SqlSession } from '../../../app/store/app-store.ts';
 import { isRepeatedClick } from '../../../graphics/host/repeated-click.ts';
@@ -20,6 +20,7 @@ const HINTS: Readonly<Record<DraftEnding, string | null>> = {
   'may-be-complete': 'Enter now runs it. Shift+Enter adds a line.',
 };
 const AWAITS_MORE: readonly DraftEnding[] = ['no-where', 'unfinished'];
+const DOUBLE_PRESS_MS = 500;
 
 /**
  * The SQL field. Enter runs its text, unless more is evidently to come. Shift+Enter adds a line,
@@ -30,6 +31,7 @@ export function SqlEditor({ session }: { readonly session: SqlSession }) {
   const { id, draft } = session;
   const setDraft = (text: string): void => page.store.getState().setDraft(id, text);
   const recall = useHistoryRecall(session, setDraft);
+  const lastEnterMs = useRef(Number.NEGATIVE_INFINITY);
 
   const submit = (event: { preventDefault(): void }): void => {
     event.preventDefault();
@@ -38,8 +40,10 @@ export function SqlEditor({ session }: { readonly session: SqlSession }) {
     recall.reset();
   };
   const onEnter = (event: KeyboardEvent): void => {
-    // The first press empties the field, so a held key or a double click would run the placeholder.
-    if (event.repeat) event.preventDefault();
+    const isDoubled = event.timeStamp - lastEnterMs.current < DOUBLE_PRESS_MS;
+    lastEnterMs.current = event.timeStamp;
+    // The first press empties the field, so a second press or click would run the placeholder.
+    if (event.repeat || (isDoubled && draft === '')) event.preventDefault();
     else if (hasBrowserModifier(event) || !AWAITS_MORE.includes(classifyDraftEnding(draft)))
       submit(event);
   };

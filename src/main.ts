@@ -15,11 +15,13 @@ import type { ConsoleApi } from './app/console/console-api.ts';
 import { readRawSettings } from './app/store/raw-settings.ts';
 import { frontEndOf } from './app/url/fragment.ts';
 import { followForcedDarkMode } from './graphics/host/forced-dark.ts';
+import { guardAgainstStrayClicks } from './web/frame/double-click.ts';
 import { showLoadFailure } from './web/frame/load-failure.ts';
 import { guardSlidersFromSwipes } from './web/frame/touch/swipes.ts';
 import { cacheUsedFiles } from './web/offline/used-files.ts';
 
 guardAgainstStrayKeys();
+guardAgainstStrayClicks();
 guardSlidersFromSwipes();
 followForcedDarkMode();
 

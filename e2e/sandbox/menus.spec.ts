@@ -42,6 +42,35 @@ test('neither dismissing a menu nor a double click in it kills the node undernea
   expect(await readActs(page)).toEqual([{ op: 'slow', target: 'A1', on: true }]);
 });
 
+test.describe('the rest of a double click presses nothing underneath', () => {
+  test.use({ viewport: { width: 393, height: 659 }, hasTouch: true });
+
+  test('a dialog', async ({ page }) => {
+    await page.goto('/');
+    await button(page, 'Contents').click();
+    await page.getByRole('dialog').getByText('Start', { exact: true }).click();
+    await expect(page.getByRole('dialog')).toBeHidden();
+    await button(page, 'Actions for A2').hover();
+    await page.mouse.down({ clickCount: 2 });
+    await page.mouse.up({ clickCount: 2 });
+    await expect(button(page, 'Actions for A2')).not.toBeFocused();
+    await expect(button(page, 'Actions for A2')).toHaveAttribute('aria-expanded', 'false');
+  });
+
+  test('a menu', async ({ page }) => {
+    await page.goto('/');
+    const link = (await button(page, 'Step through a read').boundingBox())!;
+    await button(page, 'Actions for A1').click();
+    await expect(item(page, 'Kill A1')).toBeVisible();
+    await page.mouse.dblclick(link.x + link.width / 2, link.y + link.height - 2);
+    await expect(page.locator('[data-caption]')).toHaveAttribute(
+      'data-caption',
+      'cluster.nodes-down',
+    );
+    await expect(button(page, 'Step through a read')).not.toBeFocused();
+  });
+});
+
 for (const hasTools of [false, true])
   test(`a menu acts during a step, and Inspect shows its machine (tools: ${hasTools})`, async ({
     page,

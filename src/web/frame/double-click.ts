@@ -1,4 +1,4 @@
-import { isRepeatedClick } from '../../graphics/host/repeated-click.ts';
+import { isRepeatedClick, watchDoubleTaps } from '../../graphics/host/repeated-click.ts';
 
 /**
  * Ignores the rest of a double click if its first click changed what `target` does. `readPurpose`
@@ -19,4 +19,26 @@ export function guardDoubleClicks(target: EventTarget, readPurpose: () => string
   };
   for (const type of ['mousedown', 'click'])
     target.addEventListener(type, guard, { capture: true });
+}
+
+const overlayOf = ({ target }: Event): Element | null =>
+  target instanceof Element ? target.closest('dialog, [role=dialog], [role=menu]') : null;
+
+/**
+ * Ignores the rest of a double click whose first click opened or closed a menu or a dialog. It would
+ * press whatever has come under the pointer.
+ */
+export function guardAgainstStrayClicks(): void {
+  let firstOverlay: Element | null = null;
+  const guard = (event: MouseEvent): void => {
+    if (!isRepeatedClick(event)) {
+      if (event.type === 'click') firstOverlay = overlayOf(event);
+    } else if (overlayOf(event) !== firstOverlay) {
+      event.preventDefault();
+      event.stopImmediatePropagation();
+    }
+  };
+  watchDoubleTaps();
+  for (const type of ['mousedown', 'click', 'dblclick'] as const)
+    addEventListener(type, guard, true);
 }

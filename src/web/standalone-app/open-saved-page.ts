@@ -8,6 +8,7 @@ import { formatPageRoute, type PageRoute } from '../../app/url/tour-route.ts';
 import { createElement } from '../../graphics/host/dom.ts';
 import { followForcedDarkMode } from '../../graphics/host/forced-dark.ts';
 import { isPartialLink } from '../../scenario/links/link.ts';
+import { guardAgainstStrayClicks } from '../frame/double-click.ts';
 import { guardSlidersFromSwipes } from '../frame/touch/swipes.ts';
 import { setPageTemplate } from '../share/export/save-page.ts';
 import { readSavedPage } from '../share/outputs/saved-screen.ts';
@@ -45,6 +46,7 @@ export async function openSavedPage(): Promise<void> {
   if (saved) enterRoute(saved.value.route);
   if (saved?.value.site) setPublicSite(saved.value.site);
   guardAgainstStrayKeys();
+  guardAgainstStrayClicks();
   guardSlidersFromSwipes();
   followForcedDarkMode();
   document.body.replaceChildren(

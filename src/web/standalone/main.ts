@@ -23,6 +23,7 @@ import { LAST_ENGINE_WITH_REPORTED_FAULTS } from '../../sim/aurora/settings/engi
 import { START_POSITION } from '../../sim/engine/time.ts';
 import { createOpenInAppLink, openFleetInApp } from '../embed/embed-chrome.ts';
 import { mountOlderEngineNotice } from '../embed/older-engine.ts';
+import { guardAgainstStrayClicks } from '../frame/double-click.ts';
 import { createBareHeader } from '../frame/header.ts';
 import { mountSeekProgressBanner } from '../frame/seek-progress-banner.ts';
 import { installTermPopover } from '../frame/terms/term-popover.ts';
@@ -116,6 +117,7 @@ function mountStandalone(saved: ParsedScenarioFile | null): void {
 }
 
 guardAgainstStrayKeys();
+guardAgainstStrayClicks();
 guardSlidersFromSwipes();
 followForcedDarkMode();
 const scenarioText = document.getElementById('run')?.textContent ?? '';

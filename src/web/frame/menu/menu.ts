@@ -29,7 +29,6 @@ type Entry = MenuItem & { readonly turns?: 'next' | 'back' };
 
 /** The part of a machine's button that holds its name. */
 const NAME_PX = { node: 56, instance: 124, height: 44 };
-const DOUBLE_CLICK_MS = 500;
 
 function boundsOf(element: Element): Rect {
   const { x, y, width, height } = element.getBoundingClientRect();
@@ -51,12 +50,9 @@ const PICTURE = ':is(button[data-tone], [role=img])';
 const isOn = ({ target }: Event, selector: string): boolean =>
   target instanceof Element && target.closest(selector) !== null;
 
-/** Keeps a stray click from the picture, where it would kill a machine. */
-function shieldPicture(isStray: (click: MouseEvent) => boolean, signal: AbortSignal): void {
-  const onClick = (click: MouseEvent): void => {
-    if (isOn(click, `${PICTURE}:not([data-menu-of])`) && isStray(click)) click.stopPropagation();
-  };
-  addEventListener('click', onClick, { capture: true, signal });
+/** Keeps the click that dismisses a menu from the picture, where it would kill a machine. */
+function shieldPicture(click: MouseEvent): void {
+  if (isOn(click, `${PICTURE}:not([data-menu-of])`)) click.stopPropagation();
 }
 
 class Menu {
@@ -96,7 +92,7 @@ class Menu {
   #listen(): void {
     const options = { capture: true, signal: this.closed };
     addEventListener('keydown', (event) => this.#onKey(event), options);
-    shieldPicture(() => true, this.closed);
+    addEventListener('click', shieldPicture, options);
     addEventListener('click', (click) => this.#onClick(click), options);
     // iOS sends no click for a tap on plain text.
     addEventListener(
@@ -204,12 +200,7 @@ class Menu {
     const entry = this.#entries[index];
     // The first half of a double click has put this item under the pointer.
     if (!entry || entry.disabledReason || isRepeatedClick(click)) return;
-    if (!entry.turns) {
-      this.close();
-      const shield = new AbortController();
-      shieldPicture(isRepeatedClick, shield.signal);
-      setTimeout(() => shield.abort(), DOUBLE_CLICK_MS);
-    }
+    if (!entry.turns) this.close();
     entry.run();
   }
 

@@ -141,7 +141,7 @@ function readBelow(block: string, text: string, isBeforeBlock: boolean): SqlRead
 const WARNING =
   /\b(?:do not|don['’]t|never)[*_]*\s+(?:run|execute|do)\s+(?:this|these|the following)\b/i;
 
-/** Matches the sign of a statement, a prompt or a comment. */
+/** Matches a character that marks a line as a statement, a prompt or a comment. */
 const SQL_SYMBOL = /[;='>]|^[-#/]/;
 /** Matches a row, a rule or the row count of a result. */
 const RESULT_LINE = /\||^[-+= ]+$|^\(\d+ rows?\)$/;

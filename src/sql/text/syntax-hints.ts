@@ -91,9 +91,13 @@ const SYNTAX_HINTS: readonly (readonly [pattern: RegExp, hint: string])[] = [
 const MISSING_SEMICOLON =
   /\S(?<!\b(?:key|for|on|explain)|\()\s*\n\s*(select|insert|update|delete|create|drop|commit|rollback|show)\b.*$/i;
 
-/** Matches the words between a minus sign and the end of its line, and the space up to the next token. */
+/**
+ * Matches the words between a minus sign and the end of its line, and the space up to the next token.
+ * Words that include WHERE, FROM or its typo FORM are part of the statement.
+ */
 const WORDS_AFTER_MINUS =
   /(?<=\s)-[ \t]+(?!.*\b(?:from|form|where)\b)(\p{L}(?:[\p{L} ,.]*[\p{L}.])?)[ \t]*$\s*/gimu;
+/** Matches a word that is not a keyword that starts a clause or a condition. */
 const STRAY_WORD = /^(?!(?:from|set|values|where|and|or|order|limit)\b)\p{L}/iu;
 
 /** Blogs print `--` as an en dash, which is read as a minus. Returns such a comment at `offset`. */

@@ -219,13 +219,16 @@ function findGist(since: Position, facts: Facts): Gist {
 
 const isFlowing = ({ id }: Pick<Gist, 'id'>): boolean => id === 'continued' || id === 'can-commit';
 
-/** Other clients' commits would be mistaken for that of the unanswered SQL. */
+/** A headline about other clients' commits would suggest that the unanswered SQL has committed. */
 const withUnanswered = (gist: Gist): Gist =>
   isFlowing(gist)
     ? { ...gist, id: 'unanswered', headline: 'the SQL is waiting for its reply' }
     : gist;
 
-/** `since` is the position of the first action. `isUnanswered` is true if the last is SQL that waits. */
+/**
+ * `since` is the position of the first action. `isUnanswered` is true if the latest action is SQL
+ * that has no reply yet.
+ */
 export function summarize(since: Position, facts: Facts, isUnanswered: boolean): Caption {
   const gist = findGist(since, facts);
   const { id, headline, causes, claim } = isUnanswered ? withUnanswered(gist) : gist;

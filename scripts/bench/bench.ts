@@ -31,6 +31,7 @@ import { SANDBOX_BENCHMARKS } from './sandbox.ts';
 import { STORY_BENCHMARK } from './story.ts';
 import { TERABYTE_BENCHMARKS } from './terabyte.ts';
 import { VIEW_BENCHMARKS } from './views.ts';
+import { WAIT_BENCHMARKS } from './waits/waits.ts';
 import { WORKBENCH_BENCHMARKS } from './workbench.ts';
 
 function parseCount(text: string): number {
@@ -66,6 +67,7 @@ const allBenchmarks = [
   DRIVERS_BENCHMARK,
   ACCOUNT_BENCHMARK,
   ...TERABYTE_BENCHMARKS,
+  ...WAIT_BENCHMARKS,
   ...LAB_BENCHMARKS,
   ...pageBenchmarks,
   ...heapBenchmarks(options.minutes),

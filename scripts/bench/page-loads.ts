@@ -54,16 +54,19 @@ export const gzippedScriptKb = ({ siteDir }: Build, paths: Iterable<string>): nu
     path.endsWith('.js') ? gzipSync(readFileSync(join(siteDir, path))).length / 1_000 : 0,
   );
 
-async function prepare(benchPage: BenchPage): Promise<void> {
-  const { page, cdp } = benchPage;
-  await page.addInitScript(watchFirstDraw);
+export async function emulateNetwork({ cdp }: BenchPage, latencyMs: number): Promise<void> {
   await cdp.send('Network.enable');
   await cdp.send('Network.emulateNetworkConditions', {
     offline: false,
-    latency: LATENCY_MS,
+    latency: latencyMs,
     downloadThroughput: BYTES_PER_SECOND,
     uploadThroughput: BYTES_PER_SECOND,
   });
+}
+
+async function prepare(benchPage: BenchPage): Promise<void> {
+  await benchPage.page.addInitScript(watchFirstDraw);
+  await emulateNetwork(benchPage, LATENCY_MS);
   await waitForIdleBrowser(benchPage);
 }
 

@@ -1,0 +1,48 @@
+/** The links whose opening is measured. Figures are comparable only while these stay the same. */
+import { createHomeRun, HOME_START_POSITION } from '../../../src/scenario/home-run.ts';
+import { encodeLink } from '../../../src/scenario/links/link.ts';
+import type { Run } from '../../../src/scenario/run.ts';
+import { createTerabyteRun, TERABYTE_START_POSITION } from '../../../src/scenario/terabyte-run.ts';
+import type { Act } from '../../../src/sim/aurora/intervention.ts';
+import { type Position, seconds } from '../../../src/sim/engine/time.ts';
+
+export interface LinkedRun {
+  readonly title: string;
+  readonly run: Run;
+  readonly at: Position;
+}
+
+const experimentOn =
+  (run: Run, start: Position) =>
+  (title: string, atSeconds: number, ...acts: Act[]): LinkedRun => ({
+    title,
+    run: { ...run, interventions: acts.map((act) => ({ at: start, act })) },
+    at: { timeUs: seconds(atSeconds), n: 0 },
+  });
+
+function withGroups(run: Run, groups: number): Run {
+  const config = { ...run.scenario.config, groups, maxGroups: groups };
+  return { ...run, scenario: { ...run.scenario, config } };
+}
+
+const small = experimentOn(createHomeRun(), HOME_START_POSITION);
+const large = experimentOn(createTerabyteRun(), TERABYTE_START_POSITION);
+const huge = experimentOn(withGroups(createTerabyteRun(), 1_000), TERABYTE_START_POSITION);
+
+const kill = (target: string): Act => ({ op: 'crash', target });
+const destroy = (target: string): Act => ({ op: 'lose', target });
+
+export const LINKED_RUNS = {
+  '1tb-repair': large('1 TB, A11 destroyed', 55, destroy('A11')),
+  '1tb-zone': large('1 TB, zone C and A7 killed', 70, { op: 'crash-zone', az: 'C' }, kill('A7')),
+  '1tb-failover': large('1 TB, failover', 20, kill('W')),
+  '10gb-repair': small('10 GB, A1 destroyed', 55, destroy('A1')),
+  '10gb-failover': small('10 GB, failover', 20, kill('W')),
+  '10tb-repair': huge('1,000 groups, A11 destroyed', 55, destroy('A11')),
+};
+
+/** “Let Aurora repair it” is offered at this moment. */
+export const BEFORE_REPAIR = large('1 TB, B6 killed', 0.2, kill('B6'));
+
+export const firstScreenLinkTo = ({ run, at }: LinkedRun): string =>
+  `${encodeLink({ run, at, play: false, title: '', ui: {} })}&simple=1`;

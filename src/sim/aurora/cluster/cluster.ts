@@ -6,6 +6,7 @@
  * each message's latency and whether it is delivered. `injected-faults.ts` adds the faults
  * requested through `ALTER SYSTEM SIMULATE`, and `zones.ts` reports which zones are unavailable.
  */
+
 import type { Lsn, PageNo } from '../../database/ids.ts';
 import { CATALOG_PAGE, undoPageOf } from '../../database/pages/layout.ts';
 import { emptyPage, type Page } from '../../database/pages/page.ts';
@@ -15,23 +16,19 @@ import { createGroupRouting, type GroupRouting } from '../access/group-routing.t
 import type { ClusterConfig } from '../settings/config.ts';
 import { comparisonOptionsFor } from '../settings/instance-settings.ts';
 import type { MaintenanceSettings } from '../storage/segment.ts';
-import { initialMembership } from '../volume/membership.ts';
-import { effectiveQuorumModel, slotsOfModel } from '../volume/quorum-model.ts';
+import { initialMembership, initialSegmentsByHost } from '../volume/membership.ts';
 import type { GroupId } from '../volume/record.ts';
 import {
   type ActorLocation,
-  azOfSlot,
   CONTROL_PLANE_ID,
   type HostId,
   hostIds,
   hostOfSegment,
-  initialHostOf,
   isInstanceId,
   OBJECT_STORE_ID,
   RESTORED_INSTANCE_ID,
   replicaId,
   type SegmentId,
-  segmentId,
   zoneOfHost,
   zoneOfInstance,
 } from '../volume/topology.ts';
@@ -176,13 +173,5 @@ export function initialPagesOfGroup(
 }
 
 /** Returns the segments that a host stores at the start of the run. */
-export function initialSegmentsOnHost({ config }: Cluster, host: HostId): readonly SegmentId[] {
-  const segments: SegmentId[] = [];
-  const zone = zoneOfHost(host);
-  const slots = slotsOfModel(effectiveQuorumModel(config.quorumModel, config.mutations));
-  for (let group = 0; group < config.groups; group++)
-    for (const slot of slots)
-      if (azOfSlot(slot) === zone && initialHostOf(config, group, slot) === host)
-        segments.push(segmentId(group, slot));
-  return segments;
-}
+export const initialSegmentsOnHost = ({ config }: Cluster, host: HostId): readonly SegmentId[] =>
+  initialSegmentsByHost(config).get(host) ?? [];

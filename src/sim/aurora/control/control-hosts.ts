@@ -34,10 +34,12 @@ export function chooseHostForSlot(
     findRepairWork(repair, group)?.replacements.filter((each) => each.slot !== slot) ?? [];
   const pending = others.flatMap(({ candidate }) => candidate ?? []);
   const eligible = eligibleHosts(repair, slot, [...membersOf(membership), ...pending]);
-  const suspected = suspectedHosts(repair);
+  if (eligible.length === 0) return null;
+  const suspected = countPerHost(repair, ({ segment, reason, isResponding }) =>
+    reason === 'suspected' && !isResponding ? segment : null,
+  );
   const healthy = eligible.filter((host) => !suspected.has(host) && !repair.missedChecks.has(host));
-  const loads = countSegmentsPerHost(repair, [...allSegments(repair), ...pendingSegments(repair)]);
-  return pickBestHost(repair, group, slot, healthy.length > 0 ? healthy : eligible, tried, loads);
+  return pickBestHost(repair, group, slot, healthy.length > 0 ? healthy : eligible, tried);
 }
 
 /** Returns the hosts in the slot's zone that store none of the given segments. */
@@ -62,12 +64,13 @@ function pickBestHost(
   slot: Slot,
   hosts: readonly HostId[],
   tried: readonly HostId[],
-  loads: ReadonlyMap<HostId, number>,
 ): HostId | null {
   const incoming = countCopies(repair, 'candidate');
   const copies = (host: HostId): number => incoming.get(host) ?? 0;
   const tries = (host: HostId): number => tried.filter((each) => each === host).length;
-  const load = (host: HostId): number => loads.get(host) ?? 0;
+  const requested = countPerHost(repair, ({ candidate, added }) => (added ? null : candidate));
+  const load = (host: HostId): number =>
+    (repair.membersPerHost.get(host) ?? 0) + (requested.get(host) ?? 0);
   const turn = (host: HostId): number =>
     hostPlacementRank(repair.settings, group, SLOTS.indexOf(slot), Number(host.slice(1)) - 1);
   const [best] = hosts.toSorted(
@@ -85,52 +88,25 @@ export const countCopies = (
   repair: RepairState,
   end: 'candidate' | 'source',
 ): ReadonlyMap<HostId, number> =>
-  countSegmentsPerHost(
-    repair,
-    repair.settings.placement === 'scattered'
-      ? repair.groupWork.flatMap((work) => work.replacements.flatMap((each) => each[end] ?? []))
-      : [],
-  );
+  repair.settings.placement === 'scattered' ? countPerHost(repair, (each) => each[end]) : new Map();
 
-function countSegmentsPerHost(
-  { settings }: RepairState,
-  segments: readonly SegmentId[],
+/** Counts the replacements in progress by the host of the segment that `segmentOf` selects, if any. */
+function countPerHost(
+  { settings, groupWork }: RepairState,
+  segmentOf: (replacement: PendingReplacement) => SegmentId | null | undefined,
 ): ReadonlyMap<HostId, number> {
-  const loads = new Map<HostId, number>();
-  for (const id of segments) {
-    const host = hostOfSegment(settings, id);
-    loads.set(host, (loads.get(host) ?? 0) + 1);
-  }
-  return loads;
-}
-
-/** Returns every segment in the current memberships. */
-const allSegments = (repair: RepairState): readonly SegmentId[] =>
-  currentMemberships(repair).flatMap(membersOf);
-
-/**
- * Returns the replacement segments that have been requested from hosts but are not in a membership
- * yet.
- */
-const pendingSegments = ({ groupWork }: RepairState): readonly SegmentId[] =>
-  groupWork.flatMap(({ replacements }) =>
-    replacements.flatMap(({ candidate, added }) =>
-      candidate === null || added ? [] : [candidate],
-    ),
-  );
-
-/**
- * Returns the hosts that have a suspected, unresponsive segment. Placement avoids them when
- * possible.
- */
-function suspectedHosts({ groupWork, settings }: RepairState): ReadonlySet<HostId> {
-  const hosts = new Set<HostId>();
+  const counts = new Map<HostId, number>();
   for (const { replacements } of groupWork)
-    for (const { segment, reason, isResponding } of replacements)
-      if (reason === 'suspected' && !isResponding) hosts.add(hostOfSegment(settings, segment));
-  return hosts;
+    for (const replacement of replacements) {
+      const id = segmentOf(replacement);
+      const host = id && hostOfSegment(settings, id);
+      if (host) counts.set(host, (counts.get(host) ?? 0) + 1);
+    }
+  return counts;
 }
 
 /** Returns the segments on a host, according to the current memberships. */
 export const currentSegmentsOnHost = (repair: RepairState, host: HostId): readonly SegmentId[] =>
-  allSegments(repair).filter((id) => hostOfSegment(repair.settings, id) === host);
+  currentMemberships(repair)
+    .flatMap(membersOf)
+    .filter((id) => hostOfSegment(repair.settings, id) === host);

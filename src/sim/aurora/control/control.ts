@@ -111,7 +111,7 @@ export const newControlPlaneState = ({
   growth: null,
   lateMembers: [],
   detection: config.detection,
-  repair: newRepairState(config, config.groups),
+  repair: newRepairState(config),
 });
 
 const onControlDown = (control: ControlPlaneState): RuleResult<ControlPlaneState> => [

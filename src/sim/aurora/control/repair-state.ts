@@ -5,12 +5,20 @@ import type { RepairRoundMessage } from '../messages/messages-membership.ts';
 import type { ClusterConfig } from '../settings/config.ts';
 import {
   initialMembership,
+  initialSegmentsByHost,
   type Membership,
+  membersOf,
   type QuorumChange,
   type ReplaceReason,
 } from '../volume/membership.ts';
 import type { GroupId } from '../volume/record.ts';
-import type { Az, HostId, SegmentId, Slot } from '../volume/topology.ts';
+import {
+  type Az,
+  type HostId,
+  hostOfSegment,
+  type SegmentId,
+  type Slot,
+} from '../volume/topology.ts';
 
 /**
  * The progress of one member's replacement, from the search for a host through the membership
@@ -108,6 +116,8 @@ export interface RepairState {
   readonly groups: number;
   /** The memberships that differ from their group's initial membership. */
   readonly memberships: ReadonlyMap<GroupId, Membership>;
+  /** How many members each host stores. Counting them for each new segment would take quadratic time. */
+  readonly membersPerHost: ReadonlyMap<HostId, number>;
   readonly groupWork: readonly GroupRepairWork[];
   readonly quorumChange: ZoneQuorumChange | null;
   readonly patching: FleetPatchState | null;
@@ -118,10 +128,13 @@ export interface RepairState {
 }
 
 /** Creates a state in which every group has its initial membership and no repair is in progress. */
-export const newRepairState = (settings: ClusterConfig, groups: number): RepairState => ({
+export const newRepairState = (settings: ClusterConfig): RepairState => ({
   settings,
-  groups,
+  groups: settings.groups,
   memberships: new Map(),
+  membersPerHost: new Map(
+    [...initialSegmentsByHost(settings)].map(([host, { length }]) => [host, length]),
+  ),
   groupWork: [],
   quorumChange: null,
   patching: null,
@@ -164,16 +177,16 @@ export const newRepairWork = (group: GroupId): GroupRepairWork => ({
 
 /** Returns the state with a group's repair work added or replaced. */
 export function withRepairWork(repair: RepairState, work: GroupRepairWork): RepairState {
-  const exists = repair.groupWork.some(({ group }) => group === work.group);
-  const groupWork = exists
-    ? repair.groupWork.map((each) => (each.group === work.group ? work : each))
-    : [...repair.groupWork, work];
+  const index = repair.groupWork.findIndex(({ group }) => group === work.group);
+  const groupWork = repair.groupWork.slice();
+  groupWork[index < 0 ? groupWork.length : index] = work;
   // Every report of a member makes this copy, and a spread is about 20 times slower in V8.
   const { settings, groups, memberships, quorumChange, patching, lostHosts, missedChecks } = repair;
   return {
     settings,
     groups,
     memberships,
+    membersPerHost: repair.membersPerHost,
     groupWork,
     quorumChange,
     patching,
@@ -221,10 +234,24 @@ export const withoutRepairWork = (repair: RepairState, group: GroupId): RepairSt
 });
 
 /** Returns the state with `membership` as its group's current membership. */
-export const withMembership = (repair: RepairState, membership: Membership): RepairState => ({
-  ...repair,
-  memberships: new Map(repair.memberships).set(membership.group, membership),
-});
+export function withMembership(repair: RepairState, membership: Membership): RepairState {
+  const { group } = membership;
+  const membersPerHost = new Map(repair.membersPerHost);
+  const count = (counted: Membership, change: 1 | -1): void => {
+    for (const id of membersOf(counted)) {
+      const host = hostOfSegment(repair.settings, id);
+      membersPerHost.set(host, (membersPerHost.get(host) ?? 0) + change);
+    }
+  };
+  // A group that the volume is growing by has no earlier members.
+  if (group < repair.groups) count(currentMembership(repair, group), -1);
+  count(membership, 1);
+  return {
+    ...repair,
+    memberships: new Map(repair.memberships).set(group, membership),
+    membersPerHost,
+  };
+}
 
 /**
  * The number of repair rounds after which a request to a host, or a membership step, times out

@@ -12,7 +12,15 @@ import {
   slotsOfModel,
 } from './quorum-model.ts';
 import type { GroupId } from './record.ts';
-import { type SegmentId, SLOTS, type Slot, segmentId } from './topology.ts';
+import {
+  type HostId,
+  hostIds,
+  initialHostOf,
+  type SegmentId,
+  SLOTS,
+  type Slot,
+  segmentId,
+} from './topology.ts';
 
 /**
  * Why a segment is being replaced: it does not respond (`suspected`), or its disk is overloaded
@@ -79,6 +87,18 @@ export function initialMembership(
   }));
   return { group, epoch: 1, model, places, away: [], towards: null, named: SLOTS.length };
 }
+
+/** Returns the segments that each host stores at the start of a run, in group order. */
+export const initialSegmentsByHost = memoize(
+  (config: ClusterConfig): ReadonlyMap<HostId, readonly SegmentId[]> => {
+    const byHost = new Map(hostIds(config.hostsPerZone).map((host) => [host, [] as SegmentId[]]));
+    const slots = slotsOfModel(effectiveQuorumModel(config.quorumModel, config.mutations));
+    for (let group = 0; group < config.groups; group++)
+      for (const slot of slots)
+        byHost.get(initialHostOf(config, group, slot))?.push(segmentId(group, slot));
+    return byHost;
+  },
+);
 
 /**
  * Returns all of the group's segments: the current members in slot order, then the replacements.

@@ -9,6 +9,7 @@
  * fencing (SIGMOD'18 §2.3, §2.4).
  */
 
+import { memoize } from '../../engine/memoize.ts';
 import type { DeploymentConfig } from '../settings/deployment.ts';
 import { type EngineVersion, engineHasRule } from '../settings/engine-version.ts';
 import { initialHostIndex, type SegmentPlacement } from './placement.ts';
@@ -143,10 +144,19 @@ export const hostIds = (perZone: number): readonly HostId[] =>
 export const initialHostOf = (placement: SegmentPlacement, group: GroupId, slot: Slot): HostId =>
   `${azOfSlot(slot)}${initialHostIndex(placement, group, SLOTS.indexOf(slot)) + 1}`;
 
+/** Finding a scattered host takes a shuffle, and a repair looks up the same hosts many times. */
+const hostCacheOf = memoize((_: SegmentPlacement) => new Map<SegmentId, HostId>());
+
 /** Returns the host of an initial or replacement segment, derived from its ID. */
 export function hostOfSegment(placement: SegmentPlacement, id: SegmentId): HostId {
+  const cache = hostCacheOf(placement);
+  const cached = cache.get(id);
+  if (cached) return cached;
   const { group, member, host } = parseSegmentId(id);
-  return host ?? initialHostOf(placement, group, SLOTS.find((slot) => slot === member) ?? 'a');
+  const found =
+    host ?? initialHostOf(placement, group, SLOTS.find((slot) => slot === member) ?? 'a');
+  cache.set(id, found);
+  return found;
 }
 
 export const zoneOfHost = (host: HostId): Az => AZS.find((az) => host.startsWith(az)) ?? 'A';

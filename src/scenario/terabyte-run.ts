@@ -1,5 +1,6 @@
-import { itemsDatabase } from '../sim/database/volume.ts';
+import { itemsDatabase, withPrebuiltPages } from '../sim/database/volume.ts';
 import { millis, type Position, seconds } from '../sim/engine/time.ts';
+import PAGES from './prebuilt/terabyte-pages.json' with { type: 'json' };
 import type { Run, Scenario } from './run.ts';
 import { SIX_COPIES_PRESET } from './six-copies.ts';
 
@@ -38,9 +39,9 @@ export const TERABYTE_PRESET: Scenario = {
       skewPermille: 0,
       tables: TABLES,
     },
-    volume: {
+    volume: withPrebuiltPages(PAGES, {
       databases: TABLES.map(({ database, table, rows }) => itemsDatabase(database, table, rows)),
-    },
+    }),
   },
 };
 

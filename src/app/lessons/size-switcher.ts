@@ -68,11 +68,19 @@ export class SizeSwitcher {
     store.getState().closeCourse();
     if (left === size) return;
     const experiment = this.#experiments[size];
-    player.batch(() => this.#show(experiment));
-    if (left && hadActs) store.getState().toast(returnNotice(left));
     // With reduced motion, only a run that the user has started plays on.
-    if (experiment.isLive && (experiment.history || !reducedMotion()))
-      await afterSeek(player, () => player.play());
+    const plays = experiment.isLive && (experiment.history || !reducedMotion());
+    const show = async (): Promise<void> => {
+      let started: Promise<void> | undefined;
+      player.batch(() => {
+        this.#show(experiment);
+        if (plays) started = afterSeek(player, () => player.play());
+      });
+      if (left && hadActs) store.getState().toast(returnNotice(left));
+      await started;
+    };
+    // A new experiment starts after a few events, which take less time than a picture on the way.
+    await (experiment.history ? show() : player.withoutSlicing(show));
   }
 
   #show(experiment: Experiment): void {

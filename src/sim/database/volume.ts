@@ -1,6 +1,7 @@
 import { buildVolumePages } from './build-volume.ts';
 import type { Lsn, Row, TxnId, Value } from './ids.ts';
-import { layoutKey, loadPrebuiltPages } from './pages/first-pages.ts';
+import DEFAULT_PAGES from './pages/first-pages.json' with { type: 'json' };
+import { loadPrebuiltPages, type PrebuiltPages } from './pages/first-pages.ts';
 import type { VolumeLayout } from './pages/layout.ts';
 import type { Page } from './pages/page.ts';
 import type { CreateTable } from './statements/definition.ts';
@@ -79,13 +80,23 @@ export const itemsDatabase = (name: string, table: string, rows: number): Databa
   ],
 });
 
+const prebuiltPagesOf = new WeakMap<VolumeSpec, PrebuiltPages>();
+
+/** Returns a specification that opens from a generated file, if a run has that file's layout. */
+export function withPrebuiltPages(file: object, spec: VolumeSpec): VolumeSpec {
+  prebuiltPagesOf.set(spec, file as PrebuiltPages);
+  return spec;
+}
+
+const layoutKey = ({ groups, pagesPerGroup }: VolumeLayout): string => `${groups} ${pagesPerGroup}`;
+
 /**
  * A `shop` database with one `orders` table of 120 rows. The built-in workload never uses keys
  * below 1000.
  */
-export const DEFAULT_VOLUME: VolumeSpec = {
+export const DEFAULT_VOLUME: VolumeSpec = withPrebuiltPages(DEFAULT_PAGES, {
   databases: [itemsDatabase('shop', 'orders', DEFAULT_KEYS.count)],
-};
+});
 
 const ROWS_PER_INSERT = 20;
 
@@ -123,21 +134,22 @@ const withCollation = ({ no, lsn, body }: Page, rules: ComparisonOptions): Page 
 const volumeCache = new WeakMap<VolumeSpec, Map<string, InitialVolume>>();
 
 /**
- * Loads the default volume from prebuilt pages, or returns null if there are none for this
+ * Loads a volume from prebuilt pages, or returns null if there are none for this
  * specification and layout. Running the volume's statements instead would take longer than
  * everything else the app does before its first frame. Each of those statements still uses up one
  * transaction ID.
  */
 function loadPrebuiltVolume(spec: VolumeSpec, layout: VolumeLayout): InitialVolume | null {
-  if (spec !== DEFAULT_VOLUME) return null;
+  const prebuilt = prebuiltPagesOf.get(spec);
+  if (!prebuilt || layoutKey(prebuilt.layout) !== layoutKey(layout)) return null;
   const statements = [...statementsOf(spec)];
   const rows = statements.flatMap((statement, i) =>
     statement.kind === 'insert'
       ? statement.rows.map((values) => initialRow(values as readonly Value[], i + 1))
       : [],
   );
-  const pages = loadPrebuiltPages(layout, FIRST_LSN - 1, rows);
-  return pages ? { pages, nextLsn: FIRST_LSN, nextTxn: statements.length + 1 } : null;
+  const pages = loadPrebuiltPages(prebuilt, FIRST_LSN - 1, rows);
+  return { pages, nextLsn: FIRST_LSN, nextTxn: statements.length + 1 };
 }
 
 const initialRow = (values: readonly Value[], txn: TxnId): Row => ({

@@ -9,6 +9,7 @@
 import type { ClusterModel } from '../../../analysis/cluster-model/model.ts';
 import type { DirtyLayers, MeasureText, Point, Rect, Scene } from '../drawing/display-list.ts';
 import { clamp } from '../drawing/geometry.ts';
+import { createMemo } from '../drawing/memo.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { Explanation, Picture } from '../drawing/picture.ts';
 import { isDeepEqual } from '../drawing/same-items.ts';
@@ -36,6 +37,7 @@ import { explainAt } from './subject/explain.ts';
 import type { ShownSubject } from './subject/find.ts';
 import { SubjectPainter } from './subject/subject-painter.ts';
 import { withValueBoxes } from './values/message.ts';
+import { drawWireLabels, freeWireLabels, placeWireLabels, type WireLabel } from './wires.ts';
 import { drawBand, groupNameBox } from './zones.ts';
 
 /** A larger area magnifies the picture. A lecture hall does so from a smaller size. */
@@ -149,6 +151,7 @@ class LayoutPainter {
   readonly #inside: InsideDrawer | null;
   readonly #subject: SubjectPainter;
   readonly #streams = new Streams();
+  readonly #wireLabels = createMemo<readonly WireLabel[]>();
   #prepared: Prepared;
   #stillKey: readonly unknown[] = [];
   #still: Pick<Scene, 'ground' | 'actors'> = { ground: [], actors: [] };
@@ -182,12 +185,17 @@ class LayoutPainter {
     return model === this.#prepared.model || isDeepEqual(shapeOf(model), this.#shape);
   }
 
-  #updateStill(motion: Motion, display: ClusterDisplay): void {
+  #updateStill(motion: Motion, display: ClusterDisplay, labels: readonly WireLabel[]): void {
     const prepared = this.#prepared;
-    const key = [prepared, motion.scroll > 0, motion.isMarkerMoving];
+    const key = [prepared, motion.scroll > 0, motion.isMarkerMoving, labels.length, ...labels];
     if (key.some((each, k) => each !== this.#stillKey[k])) {
       const ground = this.#cache.cached(groundPart(prepared));
-      this.#still = { ground, actors: this.#cache.actors(stillParts(prepared, motion, display)) };
+      const draw = (pen: Pen): void => drawWireLabels(pen, labels);
+      const parts = [
+        ...stillParts(prepared, motion, display),
+        { key: 'wire labels', owner: '', data: labels, draw },
+      ];
+      this.#still = { ground, actors: this.#cache.actors(parts) };
       this.#stillKey = key;
     }
   }
@@ -199,7 +207,7 @@ class LayoutPainter {
     const { flights, isUncovered, hitTargets, scaledBoxes, description, interior, tiles } =
       this.#prepared;
     const motion = motionOf(this.#prepared, display);
-    this.#updateStill(motion, display);
+    let labels: readonly WireLabel[] = [];
     const hasStreams = this.#streams.update(flights, model.log.lsnsPerColumn > 1, display);
     let placed: readonly PlacedFlight[] = hasStreams
       ? []
@@ -209,8 +217,11 @@ class LayoutPainter {
       placed = withValueBoxes(pen, placed, layout, groupNameBox(model, layout));
       drawFlights(pen, placed, layout, display, isUncovered);
       const hasHint = hasControls && !!model.hasHeadStart && !display.isPlaying;
-      drawMessageTags(pen, placed, model, layout, display, hasHint);
+      const taken = drawMessageTags(pen, placed, model, layout, display, hasHint);
+      const candidates = this.#wireLabels([model], () => placeWireLabels(pen, model, layout));
+      labels = freeWireLabels(candidates, taken);
     }).flatMap((part) => this.#cache.draw(part));
+    this.#updateStill(motion, display, labels);
     const { widthPx: width, heightPx: height } = this.#viewport;
     const { shown, ...layers } = this.#subject.frame(
       { ...this.#still, front, model, layout, boxes: scaledBoxes },

@@ -114,26 +114,45 @@ function wireLabel(pen: Pen, { from, to }: Wire, layout: ClusterLayout) {
   return { text: 'page reads', x: right(sender) + 6, y: bottom(sender) + 8, fill };
 }
 
-/** Labels the replicas' wires where there is space. A label gives way to whatever is in `taken`. */
-export function drawWireLabels(
+export interface WireLabel {
+  readonly owner: string;
+  readonly text: string;
+  readonly x: number;
+  readonly y: number;
+  readonly fill: string;
+  readonly box: Rect;
+}
+
+/** Returns the labels of the replicas' wires for which the layout has space. */
+export const placeWireLabels = (
   pen: Pen,
   model: ClusterModel,
   layout: ClusterLayout,
-  taken: readonly Rect[],
-): void {
-  const boxes = [...taken];
-  for (const wire of wiresOf(model)) {
+): readonly WireLabel[] =>
+  wiresOf(model).flatMap((wire) => {
     // A read in progress labels its own messages.
     const label = wire.isLabeled && wire.state !== 'read' && wireLabel(pen, wire, layout);
-    if (!label) continue;
-    const { text, x, y, fill } = label;
-    const box = rect(x, y - 12, pen.measure(text, LABEL_FONT.font), 16);
-    if (boxes.some((other) => overlaps(other, box))) continue;
-    boxes.push(box);
-    pen.withOwner(`wire:${wire.from}-${wire.to}`, 1, () =>
-      pen.text('label', text, x, y, { face: LABEL_FONT, fill }),
-    );
+    if (!label) return [];
+    const box = rect(label.x, label.y - 12, pen.measure(label.text, LABEL_FONT.font), 16);
+    return { ...label, box, owner: `wire:${wire.from}-${wire.to}` };
+  });
+
+/** A label gives way to whatever is in `taken`, and to an earlier label. */
+export function freeWireLabels(
+  labels: readonly WireLabel[],
+  taken: readonly Rect[],
+): readonly WireLabel[] {
+  const free: WireLabel[] = [];
+  for (const label of labels) {
+    const boxes = [...taken, ...free.map(({ box }) => box)];
+    if (!boxes.some((box) => overlaps(box, label.box))) free.push(label);
   }
+  return free;
+}
+
+export function drawWireLabels(pen: Pen, labels: readonly WireLabel[]): void {
+  for (const { owner, text, x, y, fill } of labels)
+    pen.withOwner(owner, 1, () => pen.text('label', text, x, y, { face: LABEL_FONT, fill }));
 }
 
 /** Labels an arrow between nodes at the receiver's edge that faces the sender. */

@@ -19,7 +19,6 @@ import type { ClusterDisplay } from '../display.ts';
 import { routeBetween } from '../layout/routes.ts';
 import type { ClusterLayout } from '../layout/types.ts';
 import { drawTag, redoPen, TAG_HEIGHT_PX, tagWidth } from '../marks.ts';
-import { drawWireLabels } from '../wires.ts';
 import { groupNameBox } from '../zones.ts';
 import type { PlacedFlight } from './flights.ts';
 
@@ -117,7 +116,8 @@ const kindOf = ({ isLost, flight }: PlacedFlight) => (isLost ? 'lost' : flight.k
 
 /**
  * Labels the wires, and one message of each kind: the one that will arrive last, so that the label
- * stays with it. No label covers a message, and those of a write also avoid its wires.
+ * stays with it. No label covers a message, and those of a write also avoid its wires. Returns the
+ * boxes that the messages and their labels take.
  */
 export function drawMessageTags(
   pen: Pen,
@@ -126,8 +126,9 @@ export function drawMessageTags(
   layout: ClusterLayout,
   display: ClusterDisplay,
   hasHint: boolean,
-): void {
+): readonly Rect[] {
   const taken = [...flights.map(messageBox), groupNameBox(model, layout) ?? []].flat();
+  if (flights.length === 0) return taken;
   const isFree = (box: Rect): boolean =>
     [taken, obstaclesOf(layout)].every((boxes) => !boxes.some((other) => overlaps(other, box)));
   const labeled = new Set<string>();
@@ -156,5 +157,5 @@ export function drawMessageTags(
       .filter(({ box }) => encloses(area, box) && !avoided.some((wire) => crosses(wire, box)));
     label(placed, tags);
   }
-  drawWireLabels(pen, model, layout, taken);
+  return taken;
 }

@@ -18,7 +18,7 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     ...['web/sandbox/sandbox.module.css', 'graphics/host/picture.module.css'],
     ...['web/sandbox/bar/sandbox-bar.module.css', 'web/sandbox/volume/volume.module.css'],
     // `links` would otherwise hold up `app` with a request for 2 kB of styles.
-    ...['web/frame/seek-progress-banner.module.css', 'web/tours/tour-bar.module.css'],
+    ...['web/frame/seek-progress.module.css', 'web/tours/tour-bar.module.css'],
     // `route` shares these with the simulator, and must not wait for it.
     ...['sim/engine/assert.ts', 'sim/engine/result.ts'],
     // `route` shares this with the sandbox, which must not need `route`.
@@ -62,7 +62,7 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     'app/selectors/background-checker.ts',
     'scenario/files/reach.ts',
     'web/frame/terms/term-popover.ts',
-    'web/frame/seek-progress-banner.ts',
+    'web/frame/seek-progress.ts',
   ],
   app: [
     ...['web/shell/start.ts', 'app/run/pause-temporarily.ts'],

@@ -4,6 +4,7 @@ import { type AppServices, createApp } from './app.ts';
 import type { ConsoleApi } from './console/console-api.ts';
 import { createPlayer } from './player/create-player.ts';
 import { FakeFrames } from './player/player.testkit.ts';
+import type { ReplayWorker } from './replay/replay-thread.ts';
 import type { ParseSql } from './replies/sql-runner.ts';
 import { loadStepper } from './stepping/lazy-stepper.ts';
 import { MemoryTab } from './url/memory-tab.testkit.ts';
@@ -29,6 +30,7 @@ interface TestAppOptions {
   readonly hash?: string;
   readonly reducedMotion?: boolean;
   readonly parse?: ParseSql;
+  readonly spawnWorker?: () => ReplayWorker;
   /** Called before `start`, to simulate a user who acts before the page has finished loading. */
   readonly beforeStart?: (app: AppServices) => void;
 }
@@ -68,6 +70,7 @@ export async function createTestApp(options: TestAppOptions = {}): Promise<TestA
       },
       page: { print: () => focused.push('print'), reload: () => focused.push('reload') },
       ...(parse ? { parse } : {}),
+      spawnWorker: options.spawnWorker ?? null,
       target: {},
       version: '0.0.0',
     },

@@ -158,8 +158,11 @@ function createWiredStore(platform: Platform, player: RunPlayer): AppStore {
   return store;
 }
 
-/** Checking a shorter run costs less than starting a worker. */
-const MIN_WORKER_CHECK_EVENTS = 1_000;
+/**
+ * Checking a shorter run costs less than starting a worker. Outside lessons, the checker keeps up
+ * with playback, so the worker is needed later.
+ */
+const MIN_WORKER_CHECK_EVENTS = { lesson: 1_000, other: 5_000 };
 
 /**
  * A question or an incident plays briefly and fast, and shows no invariants, so it is checked once
@@ -341,8 +344,9 @@ async function startCheckerWhenReady(
   await api.api.ready;
   const { ThreadedChecker } = await import('./replay/threaded-checker.ts');
   const prefersThread = (): boolean =>
-    showsLesson(store) &&
-    (replayThread.isReady || player.cachedRange().to >= MIN_WORKER_CHECK_EVENTS);
+    showsLesson(store)
+      ? replayThread.isReady || player.cachedRange().to >= MIN_WORKER_CHECK_EVENTS.lesson
+      : player.cachedRange().to >= MIN_WORKER_CHECK_EVENTS.other;
   checker.start((run) => new ThreadedChecker(run, replayThread, prefersThread));
 }
 

@@ -7,7 +7,7 @@ import type { Lsn } from '../../sim/database/ids.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import { areNodesConnected } from '../../status/components/nodes.ts';
 import { laggingSegments } from '../../status/components/segment-lag.ts';
-import { startWrite } from './write-lifecycle.ts';
+import { startsAcceptedWrite } from './write-lifecycle.ts';
 
 /** A restarted segment's gossip for the records that it missed. */
 export interface CatchUp {
@@ -152,7 +152,7 @@ export function advanceHealingHistory(before: HealingHistory, event: AuroraEvent
   let history = before;
   for (const note of event.notes) history = applyNote(history, note, event.timeUs);
   if (history.catchUps.length > 0) history = event.sent.reduce(applySent, history);
-  if (history.reopened && startWrite(event)?.isAccepted) history = { ...history, reopened: null };
+  if (history.reopened && startsAcceptedWrite(event)) history = { ...history, reopened: null };
   return withoutExpired(history, event.timeUs);
 }
 

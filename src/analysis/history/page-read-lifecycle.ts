@@ -91,8 +91,8 @@ export function applyPageReadNote(
 
 /** False for the work of a segment that a hedged request has replaced or outrun. */
 const isOnCurrentAttempt = (read: PageReadLifecycle, note: AuroraNote): note is PageReadNote =>
-  belongsToRead(read, note) &&
   read.stages.length < PAGE_READ_STAGES.length &&
+  belongsToRead(read, note) &&
   (note.type === 'page-base'
     ? read.stages.length < 3
     : !('segment' in note) || note.segment === read.segment);

@@ -1,12 +1,14 @@
 /** Reconstructs the end of the log and the latest crash recovery from a run's events. */
+
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
-import type { AuroraNote, NoteOf, NoteType } from '../../sim/aurora/notes/notes.ts';
+import type { AuroraNote, NoteOf } from '../../sim/aurora/notes/notes.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { LogRecord } from '../../sim/aurora/volume/record.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import { findInstanceView } from '../../status/components/nodes.ts';
+import { recentLogEvents } from './recent-log-events.ts';
 
 /** The last instance to have the volume open, and its VDL. A field is null until an event reveals it. */
 interface WriterState {
@@ -37,50 +39,6 @@ export interface RecoveryHistory {
   writer: WriterState;
   /** The latest attempt, unless it started before the history does. */
   attempt: RecoveryAttempt | null;
-}
-
-/** The history reaches back over this many events that issued redo records. */
-const MAX_WRITE_EVENTS = 64;
-
-const LOG_NOTE_TYPES: ReadonlySet<NoteType> = new Set([
-  'instance',
-  'mtr-closed',
-  'received',
-  'persisted',
-  'gossip-filled',
-  'vdl',
-  'recovery',
-  'recovery-answered',
-  'recovery-points',
-  'volume-opened',
-]);
-
-/**
- * The results of `recentLogEvents`, by newest event. A stalled recovery can last for any number of
- * heartbeats, which would otherwise be scanned again in every frame. A result replaces the one that
- * it extends, because playback would otherwise leave kilobytes behind for each event.
- */
-const logEventsCache = new WeakMap<AuroraEvent, readonly AuroraEvent[]>();
-
-/** Returns the recent events that concern the log, newest first. */
-function recentLogEvents(eventsNewestFirst: Iterable<AuroraEvent>): readonly AuroraEvent[] {
-  const found: AuroraEvent[] = [];
-  let writeEvents = 0;
-  const collect = (event: AuroraEvent): void => {
-    if (writeEvents === MAX_WRITE_EVENTS) return;
-    if (event.notes.some(({ type }) => LOG_NOTE_TYPES.has(type))) found.push(event);
-    if (event.notes.some(({ type }) => type === 'mtr-closed')) writeEvents++;
-  };
-  let newest: AuroraEvent | undefined;
-  for (const event of eventsNewestFirst) {
-    newest ??= event;
-    const cached = logEventsCache.get(event);
-    logEventsCache.delete(event);
-    for (const each of cached ?? [event]) collect(each);
-    if (cached || writeEvents === MAX_WRITE_EVENTS) break;
-  }
-  if (newest) logEventsCache.set(newest, found);
-  return found;
 }
 
 function applyRecoveryNote(history: RecoveryHistory, note: AuroraNote): void {

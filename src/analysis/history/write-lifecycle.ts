@@ -73,12 +73,22 @@ export interface WriteLifecycle extends WriteProgress {
 
 export const WRITE_STATEMENT_KINDS: readonly Statement['kind'][] = ['insert', 'update', 'delete'];
 
+const isWriteQuery = ({ envelope }: AuroraEvent): boolean =>
+  envelope.type === 'QUERY' && WRITE_STATEMENT_KINDS.includes(envelope.message.statement.kind);
+
+const startsStatement = ({ notes }: AuroraEvent): boolean =>
+  notes.some(({ type }) => type === 'statement');
+
+/** True if a write arrives in this event, and a writer starts to run it. */
+export const startsAcceptedWrite = (event: AuroraEvent): boolean =>
+  isWriteQuery(event) && startsStatement(event);
+
 /** Returns the lifecycle of the statement that arrives in this event, before the event's notes. */
 export function newWrite(event: AuroraEvent): WriteLifecycle | null {
-  const { envelope, notes } = event;
+  const { envelope } = event;
   if (envelope.type !== 'QUERY') return null;
   const { session, text, statement } = envelope.message;
-  const isAccepted = notes.some(({ type }) => type === 'statement');
+  const isAccepted = startsStatement(event);
   const at = positionOf(event);
   return {
     ...newWriteProgress(envelope.to, null),
@@ -98,10 +108,7 @@ export function newWrite(event: AuroraEvent): WriteLifecycle | null {
 
 /** Returns the lifecycle of the write whose statement arrives in this event, if there is one. */
 export function startWrite(event: AuroraEvent): WriteLifecycle | null {
-  const { envelope } = event;
-  const isWrite =
-    envelope.type === 'QUERY' && WRITE_STATEMENT_KINDS.includes(envelope.message.statement.kind);
-  const write = isWrite ? newWrite(event) : null;
+  const write = isWriteQuery(event) ? newWrite(event) : null;
   return write && followWrite(write, event);
 }
 

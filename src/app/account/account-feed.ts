@@ -3,14 +3,16 @@
  * the player simulates. It simulates by itself, in time slices, only what the player does not: the
  * part of the run that it missed, the original of a comparison, and what `reach` asks for.
  */
+
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { shallow } from 'zustand/vanilla/shallow';
 import type { Account } from '../../analysis/account/account.ts';
 import type { Run } from '../../scenario/run.ts';
 import { memoize } from '../../sim/engine/memoize.ts';
-import { comparePositions, type Position } from '../../sim/engine/time.ts';
+import { comparePositions, type Position, START_POSITION } from '../../sim/engine/time.ts';
 import { EVENTS_PER_CLOCK_CHECK } from '../clock/sliced-task.ts';
 import type { PlayerHandle } from '../player/create-player.ts';
+import { isOpening } from '../run/opened-after-acts.ts';
 import { type Accounts, PlayerRecordings, SHORT_GAP_EVENTS } from './player-recordings.ts';
 import { type ProgressTask, TaskQueue } from './task-queue.ts';
 
@@ -121,7 +123,9 @@ export class AccountFeed {
     this.#playerSubscriptions = [
       player.subscribe(() => this.#update(player.state() === 'paused')),
       subscribeToNewEvents((event) =>
-        this.#withRecordings((all) => player.inspect((world) => all.read(event, world))),
+        this.#withRecordings((all) =>
+          player.inspect((world) => all.read(event, world, this.#isStopped)),
+        ),
       ),
     ];
     this.#update(true);
@@ -163,7 +167,7 @@ export class AccountFeed {
       yield (reachedUs() - fromUs) / Math.max(1, target().timeUs - fromUs);
   }
 
-  /** The user is waiting for a seek, so the feed does not compete with it. */
+  /** The user is waiting for a seek, so the feed starts no work that competes with it. */
   #mayCatchUp = (): boolean => !this.#isStopped && this.#handle.player.state() !== 'seeking';
 
   #closeShortGap(recordings: PlayerRecordings): void {
@@ -195,7 +199,8 @@ export class AccountFeed {
       this.#closeShortGap(recordings);
       const [run, until, before] = [
         player.run(),
-        recordings.reachedBy(player.edge()),
+        // While a link opens, its actions are listed without consequences that would keep changing.
+        isOpening(player) ? START_POSITION : recordings.reachedBy(player.edge()),
         this.#stateOf,
       ];
       const playedTo = this.#playedBeyond(until);

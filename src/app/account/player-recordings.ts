@@ -16,6 +16,9 @@ import type { RunPlayer } from '../run/run-player.ts';
 /** A recording that is at most this many events behind catches up at once, instead of in slices. */
 export const SHORT_GAP_EVENTS = 1_024;
 
+/** During a seek, a recording that is further behind simulates this many events for each new one. */
+const CATCH_UP_RATE = 16;
+
 export interface Accounts {
   readonly account: Account;
   /** The account of the run with its left-out action put back, or null if none is left out. */
@@ -52,10 +55,12 @@ export class PlayerRecordings {
   }
 
   /** Takes an event that the player has simulated for the first time. */
-  read(event: AuroraEvent, world: World): void {
+  read(event: AuroraEvent, world: World, isStopped: boolean): void {
     const shown = this.#all[0];
     const missed = event.count - 1 - shown.count;
     if (missed > 0 && missed <= SHORT_GAP_EVENTS) shown.advanceTo(world.position, missed);
+    else if (missed > 0 && !isStopped && this.#player.state() === 'seeking')
+      shown.advanceTo(world.position, CATCH_UP_RATE);
     shown.read(event, world);
   }
 

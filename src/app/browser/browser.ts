@@ -1,4 +1,5 @@
 import type { FrameScheduler } from '../clock/frame-scheduler.ts';
+import { inNextTask } from '../clock/next-task.ts';
 import type { KeyValueStorage } from '../store/storage.ts';
 
 /**
@@ -11,6 +12,7 @@ export const browserFrameScheduler: FrameScheduler = {
   request: (callback) => requestAnimationFrame(callback),
   cancel: (request) => cancelAnimationFrame(request),
   after: (ms, callback) => {
+    if (ms === 0) return inNextTask(callback);
     const timer = setTimeout(callback, ms);
     return () => clearTimeout(timer);
   },

@@ -197,6 +197,8 @@ export class SummaryFeed {
       window ??= narrator.rowsAroundPlayhead(player, matchesFilter);
       return window;
     };
+    // The first screen has its own captions, and the search for a key event can simulate thousands.
+    if (store.getState().screen.kind === 'first') return { caption: '', undoCaption: '' };
     return {
       caption: this.#narrator.lastKeyEventRow(player)?.sentence ?? '',
       undoCaption: this.#narrator.undoneRow(player)?.sentence ?? '',

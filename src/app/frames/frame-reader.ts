@@ -15,7 +15,6 @@ import { focusedGroup, statusGroupId } from '../../status/cluster/status-group.t
 import { MAX_FOLLOW_RATE_US } from '../browser/group-focus.ts';
 import { groupOfOwn, type OwnStatement, OwnStatementReader } from '../own-statement/reader.ts';
 import type { RunPlayer } from '../run/run-player.ts';
-import { LifecycleTracker } from '../selectors/lifecycle-tracker.ts';
 import { findSegment } from '../selectors/segments.ts';
 import { soleReadPath, transactionPath } from './followed-path.ts';
 import { chooseRings, type Ringed } from './rings.ts';
@@ -72,7 +71,6 @@ const MESSAGE_LABELS = { few: 'few', usual: 'contents' } as const;
 /** Reads the Cluster view's content from a player, and reuses it for as long as it is current. */
 export class FrameReader {
   readonly #player: RunPlayer;
-  readonly #tracker: LifecycleTracker;
   readonly #own: OwnStatementReader;
   readonly #logScale = createLogScale();
   #last: {
@@ -84,7 +82,6 @@ export class FrameReader {
   constructor(player: RunPlayer, own = new OwnStatementReader(player)) {
     this.#player = player;
     this.#own = own;
-    this.#tracker = new LifecycleTracker(player);
   }
 
   /** Pass the same `choices` object for as long as they are unchanged. */
@@ -114,8 +111,8 @@ export class FrameReader {
     return {
       view,
       group,
-      ...this.#tracker.current(),
-      eventsNewestFirst: () => this.#tracker.eventsNewestFirst(),
+      ...this.#player.lifecycles(),
+      eventsNewestFirst: () => this.#player.eventsNewestFirst(),
       inspect: (read) => this.#player.inspect(read),
     };
   }

@@ -1,7 +1,10 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import { LostCommitHistory } from '../../analysis/history/commits/lost-commit-history.ts';
+import { LostCommitCounter } from '../../analysis/history/commits/lost-commit-counter.ts';
 import { changesPageOwnership } from '../../analysis/history/fleet/page-allocation.ts';
+import { LifecycleReader } from '../../analysis/history/lifecycle-reader.ts';
+import { RecentLogCollector } from '../../analysis/history/recent-log-events.ts';
 import { AvailabilityHistory } from '../../analysis/history/timeline/availability-history.ts';
+import { ReaderHistory } from '../../analysis/history/timeline/reader-history.ts';
 import { createTimeline } from '../../scenario/open.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
@@ -80,14 +83,29 @@ const isLandmark = (event: AuroraEvent): boolean =>
 function openAuroraTimeline(run: Run, onNewEvent: (event: AuroraEvent) => void): RunTimeline {
   const timeline = createTimeline(run, isLandmark);
   const availability = new AvailabilityHistory(timeline.kernel);
-  const lostCommits = new LostCommitHistory(timeline);
-  timeline.onFork = () => lostCommits.truncate();
+  const lostCommits = new ReaderHistory(timeline, new LostCommitCounter());
+  const lifecycles = new ReaderHistory(timeline, new LifecycleReader());
+  const recentLog = new RecentLogCollector();
+  timeline.onFork = () => {
+    lostCommits.truncate();
+    lifecycles.truncate();
+    recentLog.truncate(timeline.edgeCount);
+  };
   timeline.onNewEvent = (event) => {
     lostCommits.observe(event);
+    lifecycles.observe(event);
+    recentLog.observe(event);
     availability.observe(event);
     onNewEvent(event);
   };
-  return toRunTimeline(timeline, buildClusterView, { availability, lostCommits });
+  return toRunTimeline(timeline, buildClusterView, {
+    availability,
+    lostCommits: {
+      count: () => lostCommits.current().count(timeline.kernel),
+      rows: () => lostCommits.current().rows(timeline.kernel),
+    },
+    lifecycles: () => lifecycles.current().latest(),
+  });
 }
 
 /** Creates a player for the run, backed by the Aurora simulation. */

@@ -177,6 +177,7 @@ export const openToyTimeline: TimelineFactory = (run) => {
   return toRunTimeline(timeline, ({ position, count }) => toyClusterView(position.timeUs, count), {
     availability: { upTo: () => [] },
     lostCommits: { count: () => 0, rows: () => [] },
+    lifecycles: () => ({ write: null, page: null, lastAccepted: null }),
   });
 };
 

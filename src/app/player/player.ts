@@ -57,11 +57,9 @@ import { FrameLoop, type TickKind } from './frame-loop.ts';
 import { PlaybackController, type PlaybackHooks } from './playback-controller.ts';
 import { playerMachine } from './player-machine.ts';
 import { Playhead } from './playhead.ts';
+import { SeekPacing } from './seek-pacing.ts';
 import type { StepGoal } from './step-target.ts';
 import { TaskRunner } from './task-runner.ts';
-
-/** The minimum interval between progress notifications during a long seek. */
-const SEEK_PROGRESS_INTERVAL_MS = 250;
 
 export interface PlayerDeps extends PlaybackHooks {
   readonly open: TimelineFactory;
@@ -82,6 +80,7 @@ export class TimelinePlayer implements RunPlayer {
   readonly #pauses = new Emitter<PauseRequest>();
   readonly subscribeToPauses = this.#pauses.subscribe;
   readonly #frameLoop: FrameLoop;
+  readonly #seekPacing: SeekPacing;
   readonly #playback: PlaybackController;
   #steppedBackFrom: number | null = null;
   #history: RunHistory;
@@ -94,13 +93,12 @@ export class TimelinePlayer implements RunPlayer {
   #hasStepped = false;
   #isSlicing = true;
   #lastJump: Jump = {};
-  /** The wall-clock time of the last progress notification during a long seek. */
-  #lastProgressMs = 0;
 
   constructor(deps: PlayerDeps, run: Run) {
     this.#deps = deps;
     this.#history = createRunHistory(run, 0);
     this.#slice = new TimeSlice(() => deps.frames.now());
+    this.#seekPacing = new SeekPacing(deps.frames);
     this.#playhead = new Playhead(deps.open, deps.eventClassifier, this.#slice, run);
     this.#playback = new PlaybackController({
       hooks: deps,
@@ -109,7 +107,11 @@ export class TimelinePlayer implements RunPlayer {
       pause: () => this.#chart.send({ type: 'PAUSE' }),
     });
     this.#frameLoop = new FrameLoop(deps.frames, {
-      frame: (nowMs, wallMs) => this.#runGuarded(() => this.#onFrame(nowMs, wallMs)),
+      frame: (nowMs, wallMs) => {
+        this.#runSilently(() => this.#onFrame(nowMs, wallMs));
+        // The first slice of a skip is not worth a picture.
+        if (!this.#tasks.busy) this.#notifier.notify();
+      },
       still: () =>
         this.#runGuarded(() =>
           this.#startTask(this.#playback.advanceStillFrame(), { plays: true }),
@@ -139,6 +141,8 @@ export class TimelinePlayer implements RunPlayer {
   fault = (): Error | null => this.#fault;
   lostCommitCount = (): number => this.#playhead.timeline.lostCommits.count();
   lostRows = () => this.#playhead.timeline.lostCommits.rows();
+  lifecycles = () => this.#playhead.timeline.lifecycles();
+  eventsNewestFirst = (): Iterable<AuroraEvent> => this.#playhead.eventsNewestFirst();
   isAtActLimit = (): boolean => this.#playhead.timeline.applied >= MAX_INTERVENTIONS;
   availability = () => this.#playhead.timeline.availability.upTo(this.#playhead.edgeCount);
   branches = (): readonly RunBranch[] => this.#history.branches;
@@ -176,6 +180,11 @@ export class TimelinePlayer implements RunPlayer {
     return work().finally(() => {
       this.#isSlicing = true;
     });
+  }
+
+  holdSeekUntil(loading: Promise<unknown>): void {
+    if (this.#tasks.busy)
+      this.#seekPacing.holdUntil(loading, () => this.#frameLoop.schedule(this.#nextTickKind()));
   }
 
   seekProgress(): SeekProgress | null {
@@ -500,6 +509,7 @@ export class TimelinePlayer implements RunPlayer {
     this.#hasStepped = isStep;
     this.#tasks.start(task, { playsAfter, isStep });
     this.#runSlice();
+    if (this.#tasks.busy) this.#seekPacing.onSeekStart();
   }
 
   /** Runs one time slice of the current task. */
@@ -526,7 +536,12 @@ export class TimelinePlayer implements RunPlayer {
    * Runs `work`, then schedules the next tick and notifies subscribers. All entry points use this,
    * so that an engine error pauses the player instead of crashing the page.
    */
-  #runGuarded(work: () => void, shouldNotify = true): void {
+  #runGuarded(work: () => void): void {
+    this.#runSilently(work);
+    this.#notifier.notify();
+  }
+
+  #runSilently(work: () => void): void {
     this.#steppedBackFrom = null;
     try {
       work();
@@ -537,7 +552,6 @@ export class TimelinePlayer implements RunPlayer {
       this.#chart.send({ type: 'PAUSE' });
     }
     this.#frameLoop.schedule(this.#nextTickKind());
-    if (shouldNotify || !this.#tasks.busy) this.#notifier.notify();
   }
 
   /** Returns the kind of tick to schedule next, or null if no tick is needed. */
@@ -547,7 +561,7 @@ export class TimelinePlayer implements RunPlayer {
     // Playback stops while the page is hidden, but a task continues because a caller may be
     // awaiting it.
     if (!chart.hasTag('moving') || !(chart.hasTag('seen') || busy)) return null;
-    if (busy) return 'slice';
+    if (busy) return this.#seekPacing.isHeldAt(this.count()) ? null : 'slice';
     return this.#deps.reducedMotion() ? 'still' : 'frame';
   }
 
@@ -566,9 +580,7 @@ export class TimelinePlayer implements RunPlayer {
    * slice would take most of the time.
    */
   #nextSlice(): void {
-    const nowMs = this.#deps.frames.now();
-    const shouldNotify = nowMs - this.#lastProgressMs >= SEEK_PROGRESS_INTERVAL_MS;
-    if (shouldNotify) this.#lastProgressMs = nowMs;
-    this.#runGuarded(() => this.#runSlice(), shouldNotify);
+    this.#runSilently(() => this.#runSlice());
+    this.#seekPacing.showIfDue(!this.#tasks.busy, () => this.#notifier.notify());
   }
 }

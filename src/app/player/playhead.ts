@@ -154,6 +154,14 @@ export class Playhead {
     return this.#timeline.eventsBetween({ timeUs: from.timeUs, n: from.n - 1 }, end);
   }
 
+  *eventsNewestFirst(from = this.#timeline.count): Iterable<AuroraEvent> {
+    for (let count = from; count > 0; count--) {
+      const event = this.#timeline.eventAt(count);
+      if (event === null) return;
+      yield event;
+    }
+  }
+
   writerAt(at: Position): ActorId {
     const { landmarks } = this.#timeline;
     const last = landmarks.findLast(

@@ -15,7 +15,6 @@ import { formatList } from '../../text/format.ts';
 import { DEFAULT_PLAYBACK_RATE } from '../player/playback.ts';
 import type { QuestionController } from '../questions/question-controller.ts';
 import type { RunPlayer } from '../run/run-player.ts';
-import { LifecycleTracker } from '../selectors/lifecycle-tracker.ts';
 import type { AppStore } from '../store/app-store.ts';
 import type { PracticeAddress } from './practice-address.ts';
 import { nextSeed, randomSeed, type Seed, seedNumber } from './seed.ts';
@@ -57,13 +56,11 @@ export class PracticeController {
   readonly #attempts = new Map<PracticeName, Attempt>();
   #createProblem: typeof createProblem | null = null;
   #current: Attempt | null = null;
-  readonly #lifecycles: LifecycleTracker;
   #drawn: { attempt: Attempt; view: ClusterView; model: ClusterModel } | null = null;
 
   constructor(deps: PracticeDeps) {
     this.#deps = deps;
-    const { store, questions, player } = deps;
-    this.#lifecycles = new LifecycleTracker(player);
+    const { store, questions } = deps;
     store.subscribe(({ screen }, before) => screen !== before.screen && this.#followScreen());
     questions.subscribe(() => this.#hasLostRun() && this.#followScreen());
   }
@@ -162,8 +159,8 @@ export class PracticeController {
     const [group] = view.groups;
     assert(group, 'the volume has a protection group');
     return {
-      ...{ view, group, ...this.#lifecycles.current() },
-      eventsNewestFirst: () => this.#lifecycles.eventsNewestFirst(),
+      ...{ view, group, ...this.#deps.player.lifecycles() },
+      eventsNewestFirst: () => this.#deps.player.eventsNewestFirst(),
       inspect: player.inspect,
     };
   }

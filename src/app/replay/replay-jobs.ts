@@ -1,8 +1,10 @@
 /** The worker's side of `ReplayThread`. Each request continues a replay for one time slice. */
+
 import type { OperationsRecord } from '../../analysis/operations/record.ts';
 import { OperationsRecorder } from '../../analysis/operations/recorder.ts';
 import { deepEqual } from '../../scenario/json-values.ts';
 import type { Run } from '../../scenario/run.ts';
+import { assert } from '../../sim/engine/assert.ts';
 import type { Position } from '../../sim/engine/time.ts';
 import { EVENTS_PER_CLOCK_CHECK, TimeSlice } from '../clock/sliced-task.ts';
 import { RunInvariantChecker } from '../selectors/run-checker.ts';
@@ -18,7 +20,8 @@ export type ReplayRequest =
   | { readonly job: 'ping' }
   /** The reply's record omits the first `knownCount` requests, which the caller already has. */
   | { readonly job: 'record'; readonly run: Run; readonly knownCount: number }
-  | { readonly job: 'check'; readonly run: Run; readonly upTo: Position };
+  /** Copying a large run takes a millisecond, so it is null if it is that of the last check. */
+  | { readonly job: 'check'; readonly run: Run | null; readonly upTo: Position };
 
 export interface ReplayReplies {
   readonly ping: true;
@@ -32,6 +35,7 @@ export class ReplayJobs {
   #recording: { readonly run: Run; readonly recorder: OperationsRecorder; sliceMs: number } | null =
     null;
   #checker: RunInvariantChecker | null = null;
+  #checkedRun: Run | null = null;
 
   constructor(now: () => number) {
     this.#slice = new TimeSlice(now);
@@ -58,7 +62,10 @@ export class ReplayJobs {
     return { record: { ...record, requests: record.requests.slice(knownCount) }, isComplete };
   }
 
-  #check(run: Run, upTo: Position): ReplayReplies['check'] {
+  #check(newRun: Run | null, upTo: Position): ReplayReplies['check'] {
+    const run = newRun ?? this.#checkedRun;
+    assert(run, 'the first check has no run');
+    this.#checkedRun = run;
     this.#slice.start(SLICE_MS);
     this.#checker ??= new RunInvariantChecker(run);
     const isCaughtUp = this.#checker.checkUpTo(run, upTo, () => this.#slice.isExpired());

@@ -1,5 +1,5 @@
 /**
- * Besides the player, two things simulate a lesson's run: an incident's recorder and the invariant
+ * Besides the player, two things simulate a run: an incident's recorder and the invariant
  * checker. This folder moves both to a Web Worker. They continue on the main thread if the worker is
  * unavailable, fails or stops replying. An error of the simulator then recurs there, and is reported.
  */

@@ -9,28 +9,11 @@ import { createPausedTestApp } from '../app.testkit.ts';
 import { FakeFrames } from '../player/player.testkit.ts';
 import { IncidentControls } from '../questions/incident-controls.ts';
 import { RunInvariantChecker } from '../selectors/run-checker.ts';
-import { ReplayJobs } from './replay-jobs.ts';
 import { REPLY_TIMEOUT_MS, ReplayThread, type ReplayWorker } from './replay-thread.ts';
 import { ThreadedChecker } from './threaded-checker.ts';
+import { createWorker } from './worker.testkit.ts';
 
 afterEach(() => vi.restoreAllMocks());
-
-/** Runs the real jobs on copies of the messages, in short slices. It fails after `maxReplies`. */
-function createWorker(maxReplies = Infinity): ReplayWorker {
-  let [nowMs, replyCount] = [0, 0];
-  const jobs = new ReplayJobs(() => 3 * nowMs++);
-  const worker: ReplayWorker = {
-    onmessage: null,
-    onerror: null,
-    terminate: () => {},
-    postMessage: (request) =>
-      setImmediate(() => {
-        if (++replyCount > maxReplies) worker.onerror?.(new Event('error'));
-        else worker.onmessage?.({ data: structuredClone(jobs.handle(structuredClone(request))) });
-      }),
-  };
-  return worker;
-}
 
 const WORKERS = Object.entries<() => ReplayWorker>({
   works: () => createWorker(),

@@ -37,8 +37,14 @@ export class ThreadedChecker implements RunChecker {
     this.#run = run;
     if (this.#thread.isAvailable && this.#prefersThread()) return this.#poll(run, upTo);
     const isCaughtUp = this.#local.checkUpTo(run, upTo, shouldYield);
-    this.verdict = this.#local.verdict;
+    this.#adopt(this.#local.verdict, isCaughtUp);
     return isCaughtUp;
+  }
+
+  /** A check that moves to the other thread starts over, which must not hide a known violation. */
+  #adopt(verdict: CheckerVerdict, isCaughtUp: boolean): void {
+    if (isCaughtUp || comparePositions(verdict.upTo, this.verdict.upTo) >= 0)
+      this.verdict = verdict;
   }
 
   /** Takes the worker's reply if it has arrived, and requests another slice unless it reached `upTo`. */
@@ -46,14 +52,16 @@ export class ThreadedChecker implements RunChecker {
     const last = this.#request;
     if (last && last.reply === undefined) return false;
     if (last?.reply && last.run === run) {
-      this.verdict = last.reply.verdict;
+      this.#adopt(last.reply.verdict, last.reply.isCaughtUp);
       if (last.reply.isCaughtUp && comparePositions(last.upTo, upTo) === 0) return true;
     }
     const request: CheckRequest = { run, upTo };
     this.#request = request;
-    void this.#thread.request({ job: 'check', run, upTo }).then((reply) => {
-      request.reply = reply;
-    });
+    void this.#thread
+      .request({ job: 'check', run: last?.run === run ? null : run, upTo })
+      .then((reply) => {
+        request.reply = reply;
+      });
     return false;
   }
 }

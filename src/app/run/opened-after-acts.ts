@@ -16,6 +16,12 @@ export function wasOpenedAfterActs(player: RunPlayer): boolean {
   return !!openedAt && isAfterActs(player.run(), openedAt);
 }
 
+/** True while the player is on its way to the moment at which a link or a file opens its run. */
+export function isOpening(player: RunPlayer): boolean {
+  const { openedAt } = player.lastJump();
+  return player.state() === 'seeking' && player.destination() === openedAt;
+}
+
 export function hasActsAhead(player: RunPlayer): boolean {
   const last = player.run().interventions.at(-1);
   return !!last && comparePositions(last.at, player.destination()) >= 0;

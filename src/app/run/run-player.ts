@@ -7,6 +7,7 @@
  * mirrors the run on MySQL.
  */
 
+import type { LatestLifecycles } from '../../analysis/history/lifecycle-reader.ts';
 import type { AvailabilityChange } from '../../analysis/history/timeline/availability-history.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
@@ -180,6 +181,10 @@ export interface RunPlayer {
   lostCommitCount(): number;
   /** Rows that those commits wrote, the latest last. */
   lostRows(): readonly Row[];
+  /** The latest write and page read at the current position, however it was reached. */
+  lifecycles(): LatestLifecycles;
+  /** Yields the events up to the current position. Those that are no longer cached are simulated again. */
+  eventsNewestFirst(): Iterable<AuroraEvent>;
   /** True if the run has as many acts as a link can hold, so that a new one is refused. */
   isAtActLimit(): boolean;
 
@@ -239,6 +244,11 @@ export interface RunPlayer {
    * state.
    */
   batch(work: () => void): void;
+  /**
+   * Makes a long seek wait until `loading` settles, or for a few seconds. It is for code that reads every
+   * event, and would have to simulate again what it missed.
+   */
+  holdSeekUntil(loading: Promise<unknown>): void;
   /** Ends each seek synchronously until `work` settles, so the page cannot paint in between. */
   withoutSlicing(work: () => Promise<void>): Promise<void>;
   /**

@@ -1,10 +1,11 @@
-import type { LostCommitHistory } from '../../analysis/history/commits/lost-commit-history.ts';
+import type { LatestLifecycles } from '../../analysis/history/lifecycle-reader.ts';
 import type { AvailabilityHistory } from '../../analysis/history/timeline/availability-history.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { AuroraEvent, AuroraSystem } from '../../sim/aurora/aurora-event.ts';
 import type { Intervention } from '../../sim/aurora/intervention.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { World } from '../../sim/aurora/view/view-actors.ts';
+import type { Row } from '../../sim/database/ids.ts';
 import type { Micros, Position } from '../../sim/engine/time.ts';
 import type { Timeline } from '../../sim/engine/timeline.ts';
 
@@ -25,7 +26,8 @@ export interface RunTimeline extends Omit<Timeline<AuroraSystem>, 'kernel'> {
    */
   checkpoint(): () => void;
   readonly availability: Pick<AvailabilityHistory, 'upTo'>;
-  readonly lostCommits: Pick<LostCommitHistory, 'count' | 'rows'>;
+  readonly lostCommits: { count(): number; rows(): readonly Row[] };
+  lifecycles(): LatestLifecycles;
   view(): ClusterView;
   /** Calls `read` with the current simulation state, for data that `view()` does not expose. */
   inspect<T>(read: (world: World) => T): T;
@@ -42,7 +44,7 @@ export type TimelineFactory = (run: Run) => RunTimeline;
 export function toRunTimeline(
   timeline: Timeline<AuroraSystem>,
   view: (world: World) => ClusterView,
-  histories: Pick<RunTimeline, 'availability' | 'lostCommits'>,
+  histories: Pick<RunTimeline, 'availability' | 'lostCommits' | 'lifecycles'>,
 ): RunTimeline {
   const { kernel } = timeline;
   return Object.assign(timeline, {

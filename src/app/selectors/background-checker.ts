@@ -1,4 +1,5 @@
 import type { Run } from '../../scenario/run.ts';
+import { START_POSITION } from '../../sim/engine/time.ts';
 import type { FrameScheduler } from '../clock/frame-scheduler.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import type { OlderEngineFaultChecker } from './engine-fault-checker.ts';
@@ -37,6 +38,8 @@ export class BackgroundChecker {
   #cancelTimer: (() => void) | null = null;
   /** The player's event count when the checker last caught up, or null if it is behind. */
   #caughtUpAtCount: number | null = null;
+  /** The position to check up to, and the number of events before it. */
+  #target = { count: 0, at: START_POSITION };
 
   constructor(deps: CheckerDeps) {
     this.#deps = deps;
@@ -83,6 +86,15 @@ export class BackgroundChecker {
     return state === 'seeking' || (state === 'playing' && !!this.#deps.waitsForPause?.());
   }
 
+  /** During playback, the edge moves in every frame, so a worker's reply would never have reached it. */
+  #moveTarget(run: Run, isPlaying: boolean): void {
+    const { player } = this.#deps;
+    const count = player.cachedRange().to;
+    if (!isPlaying || run !== this.#checkedRun || count !== this.#target.count)
+      this.#target = { count, at: player.edge() };
+    this.#checkedRun = run;
+  }
+
   #runSlice(): void {
     const { player, frames } = this.#deps;
     this.#cancelTimer?.();
@@ -92,12 +104,12 @@ export class BackgroundChecker {
     const run = player.run();
     // A new run always gets one slice, which replaces the previous run's verdict.
     if (run === this.#checkedRun && this.#mustWait()) return;
-    this.#checkedRun = run;
+    this.#moveTarget(run, playing);
     const deadlineMs = frames.now() + (playing ? PLAYING_BUDGET_MS : IDLE_BUDGET_MS);
     this.#checker ??= this.#createChecker(run);
     const isCaughtUp = this.#checker.checkUpTo(
       run,
-      player.edge(),
+      this.#target.at,
       () => frames.now() >= deadlineMs,
     );
     this.#caughtUpAtCount = isCaughtUp && playing ? player.count() : null;

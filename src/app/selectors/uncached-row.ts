@@ -1,7 +1,6 @@
 import { findUncachedRows, type UncachedRow } from '../../lessons/kit/uncached-rows.ts';
 import { runningReplicas } from '../../status/components/nodes.ts';
 import type { RunPlayer } from '../run/run-player.ts';
-import { LifecycleTracker } from './lifecycle-tracker.ts';
 
 /**
  * Returns the most recently changed row whose page is not in the first running replica's buffer
@@ -9,8 +8,6 @@ import { LifecycleTracker } from './lifecycle-tracker.ts';
  */
 export function findRowUncachedOnReplica(player: RunPlayer): UncachedRow | undefined {
   const [replica] = runningReplicas(player.view());
-  const [row] = replica
-    ? findUncachedRows(replica, new LifecycleTracker(player).eventsNewestFirst())
-    : [];
+  const [row] = replica ? findUncachedRows(replica, player.eventsNewestFirst()) : [];
   return row;
 }

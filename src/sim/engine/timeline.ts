@@ -84,7 +84,7 @@ export class Timeline<S extends SystemTypes> {
   onFork: (() => void) | null = null;
   readonly #kernel: Kernel<S>;
   readonly #retention: RetentionPolicy;
-  readonly #recentEvents = Array.from<SimEvent<S> | undefined>({ length: RECENT_EVENT_COUNT });
+  #recentEvents = Array.from<SimEvent<S> | undefined>({ length: RECENT_EVENT_COUNT });
   readonly #eventCache: EventCache<S>;
   readonly #isLandmark: LandmarkPredicate<S>;
   #landmarks: SimEvent<S>[] = [];
@@ -324,6 +324,8 @@ export class Timeline<S extends SystemTypes> {
   /** Replays the cache page that contains event `count`, then restores the current position. */
   #recomputeEvent(count: number): SimEvent<S> | null {
     const present = this.#kernel.save();
+    // The replay must not displace the recent events, which would then be recomputed in turn.
+    const recentEvents = this.#recentEvents.slice();
     const [first, last] = this.#eventCache.pageRange(count);
     this.#seekToCount(first - 1);
     while (this.#kernel.count < Math.min(last, this.#edgeCount)) {
@@ -332,6 +334,7 @@ export class Timeline<S extends SystemTypes> {
       this.#eventCache.set(event);
     }
     this.#kernel.restore(present);
+    this.#recentEvents = recentEvents;
     return this.#eventCache.get(count) ?? null;
   }
 

@@ -2,7 +2,6 @@ import { PAGE_READ_STAGES } from '../../analysis/history/page-read-lifecycle.ts'
 import { WRITE_STAGES } from '../../analysis/history/write-lifecycle.ts';
 import { nextTask } from '../../app/clock/next-task.ts';
 import type { RunPlayer } from '../../app/run/run-player.ts';
-import { LifecycleTracker } from '../../app/selectors/lifecycle-tracker.ts';
 import { describeActWithTime } from '../../scenario/acts/acts.ts';
 import type { Intervention } from '../../sim/aurora/intervention.ts';
 import type { EmbedEvents } from './messages.ts';
@@ -23,7 +22,6 @@ export class EmbedNotifier {
   readonly ready: Promise<void>;
   readonly caption: () => string;
   readonly #player: RunPlayer;
-  readonly #lifecycles: LifecycleTracker;
   readonly #problems: readonly string[];
   #acts: readonly Intervention[];
   #lastSent = { at: '', step: '' };
@@ -34,7 +32,6 @@ export class EmbedNotifier {
 
   constructor(player: RunPlayer, says: () => string, problems: readonly string[]) {
     this.#player = player;
-    this.#lifecycles = new LifecycleTracker(player);
     this.caption = says;
     this.#problems = problems;
     this.#acts = player.run().interventions;
@@ -69,7 +66,7 @@ export class EmbedNotifier {
     this.#emitPosition();
     // Do not report the intermediate steps that a long seek passes through.
     if (this.#player.state() === 'seeking') return;
-    const { write, page } = this.#lifecycles.current();
+    const { write, page } = this.#player.lifecycles();
     this.#emitIfChanged('step', {
       says: this.caption(),
       write: WRITE_STAGES[(write?.stages.length ?? 0) - 1] ?? null,

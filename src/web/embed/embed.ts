@@ -19,7 +19,7 @@ import { browserUrl } from '../../app/url/browser-url.ts';
 import { formatRoute, type RunRoute } from '../../app/url/route.ts';
 import { describeActWithTime } from '../../scenario/acts/acts.ts';
 import { LAST_ENGINE_WITH_REPORTED_FAULTS } from '../../sim/aurora/settings/engine-version.ts';
-import { mountSeekProgressBanner } from '../frame/seek-progress-banner.ts';
+import { mountSeekProgress } from '../frame/seek-progress.ts';
 import { installTermPopover } from '../frame/terms/term-popover.ts';
 import { loadDetails } from '../sandbox/details/load-details.ts';
 import type { SandboxPage } from '../sandbox/sandbox-page.ts';
@@ -90,7 +90,7 @@ function mountStage(
   stage.show(true);
   const headline = stage.root.querySelector('#headline') as Node;
   if (tour) currentLink = followEmbeddedTour(tour, playerHandle, stage);
-  mountSeekProgressBanner(player);
+  mountSeekProgress(player);
   installTermPopover(player, { appUrl: browserUrl.base(), opensNewTab: true });
   const notifier = new EmbedNotifier(player, () => stage.says, problems);
   // The parent page also receives the stages at which a press does not stop.

@@ -21,7 +21,7 @@ export function eventTimeline(player: RunPlayer): Timeline {
   const copyOf = memoize((_run: Run) => ({ world: player.forkBeforeAct(-1), isStalled: false }));
   const endUs = (): number => {
     const us = player.scriptEndUs() ?? Infinity;
-    return us < player.edge().timeUs ? Infinity : us;
+    return us < Math.max(player.edge().timeUs, player.destination().timeUs) ? Infinity : us;
   };
   const length = (): number => {
     const { to } = player.cachedRange();

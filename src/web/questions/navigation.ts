@@ -8,11 +8,12 @@ const PRELOAD_DELAY_MS = 1_000;
 
 /** Fetches the question after `name`, so that it opens without waiting. */
 export function usePreloadNext(name: LessonName): void {
-  const { questions, store } = usePage();
+  const { questions, store, player } = usePage();
   useEffect(() => {
     const next = name === store.getState().lesson && questions.adjacent(1);
     if (!next || isSaveDataOn()) return;
-    const timer = setTimeout(() => void questions.preload(next), PRELOAD_DELAY_MS);
+    const preload = () => player.settled().then(() => questions.preload(next));
+    const timer = setTimeout(preload, PRELOAD_DELAY_MS);
     return () => clearTimeout(timer);
-  }, [name, questions, store]);
+  }, [name, questions, store, player]);
 }

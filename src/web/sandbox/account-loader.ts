@@ -1,5 +1,6 @@
 import { whenIdleAfterPaint } from '../../app/browser/browser.ts';
 import { isSaveDataOn } from '../../app/browser/save-data.ts';
+import { isOpening } from '../../app/run/opened-after-acts.ts';
 import type { RunPlayer } from '../../app/run/run-player.ts';
 import { hasActs } from '../../scenario/run.ts';
 import { showLoadFailure } from '../frame/load-failure.ts';
@@ -14,15 +15,17 @@ export function createAccountLoader(
   let hasFailed = false;
   let isScheduled = false;
   const load = (): Promise<void> => {
-    loading ??= mount().catch((error) => {
+    if (loading) return loading;
+    loading = mount().catch((error) => {
       hasFailed = true;
       showLoadFailure(error);
       onFailure();
     });
+    player.holdSeekUntil(loading);
     return loading;
   };
   const onPaint = (hasTools: boolean): void => {
-    if (hasTools || hasActs(player.run())) void load();
+    if (hasTools || hasActs(player.run()) || isOpening(player)) void load();
     else if (!isScheduled && !isSaveDataOn()) whenIdleAfterPaint(() => void load());
     isScheduled = true;
   };

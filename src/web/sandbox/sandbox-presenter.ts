@@ -9,9 +9,12 @@ import { hasTiles, openedGroupId } from '../../analysis/cluster-model/tiles/has-
 import { REFRESH_PERIOD_MS } from '../../app/clock/refresh-period.ts';
 import type { PlayerHandle } from '../../app/player/create-player.ts';
 import { describeEngineFault } from '../../app/player/engine-fault-text.ts';
-import { wasOpenedAfterActs, wasOpenedBeforeActs } from '../../app/run/opened-after-acts.ts';
+import {
+  isOpening,
+  wasOpenedAfterActs,
+  wasOpenedBeforeActs,
+} from '../../app/run/opened-after-acts.ts';
 import { statusPeriodMs } from '../../app/run/workload.ts';
-import { LifecycleTracker } from '../../app/selectors/lifecycle-tracker.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import { inTransit } from '../../text/subject.ts';
 import { NoticeState } from './captions/notice-state.ts';
@@ -72,7 +75,7 @@ export class SandboxPresenter {
   /** `onChange` is called whenever `screen` may return something new. */
   constructor(handle: PlayerHandle, onChange: () => void = () => {}) {
     this.#handle = handle;
-    this.#state = new SandboxStateCache(handle.player, new LifecycleTracker(handle.player));
+    this.#state = new SandboxStateCache(handle.player);
     this.opened = new OpenedChoice(onChange);
     this.notice = new NoticeState(handle.player, onChange);
     this.loader = new DetailsLoader(onChange, () => {
@@ -178,6 +181,7 @@ export class SandboxPresenter {
       this.#handle.recordSelection.current(),
       this.#options,
       player.lastJump(),
+      isOpening(player),
       ...(this.account?.inputs() ?? []),
     ];
     if (previous && inputs.every((input, k) => input === this.#inputs[k])) return previous;
@@ -238,6 +242,8 @@ export class SandboxPresenter {
     });
     if (!hasAccount) return plain;
     const live = wasOpenedBeforeActs(player) ? { ...plain, offersReplay: true } : plain;
+    // The moments on the way to a link's own would each bring another caption.
+    if (isOpening(player) && wasOpenedAfterActs(player)) return summaryScreen(live);
     const hasOwnCaption =
       this.notice.current() ||
       recordSelection.current() ||

@@ -4,7 +4,6 @@ import { type HealingHistory, readHealingHistory } from '../../analysis/history/
 import { currentRepairSettings } from '../../app/run/repair-settings.ts';
 import type { RunPlayer } from '../../app/run/run-player.ts';
 import { diagnosePlayer } from '../../app/selectors/diagnosis.ts';
-import type { LifecycleTracker } from '../../app/selectors/lifecycle-tracker.ts';
 import { UNEXPLAINED } from '../../lessons/captions/library/step.ts';
 import { hostOf } from '../../lessons/captions/stepper/step-moment.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
@@ -33,7 +32,6 @@ export interface SandboxState extends ClusterSource, Phase {
  */
 export function deriveSandboxState(
   player: RunPlayer,
-  tracker: LifecycleTracker,
   requestedGroup: GroupId | null = null,
 ): SandboxState {
   const view = player.view();
@@ -48,10 +46,10 @@ export function deriveSandboxState(
   const automatic = troubled ?? lastWrittenGroupId(view);
   const group = view.groups[requestedGroup ?? automatic ?? 0] ?? view.groups[0];
   if (!group) throw new Error('the volume has no protection group');
-  const { write: latest, page, lastAccepted } = tracker.current();
+  const { write: latest, page, lastAccepted } = player.lifecycles();
   // If the picture turned to a refused write's row, a failover would seem to erase the last value.
   const write = lastAccepted ?? latest;
-  const healingHistory = readHealingHistory(view, tracker.eventsNewestFirst());
+  const healingHistory = readHealingHistory(view, player.eventsNewestFirst());
   const aftermath = readAftermath(player);
   const settings = currentRepairSettings(player);
   const { deployment } = player.run().scenario.config;
@@ -71,7 +69,7 @@ export function deriveSandboxState(
     aftermath,
     repair: repairOutlook(view, settings),
     healingHistory,
-    eventsNewestFirst: () => tracker.eventsNewestFirst(),
+    eventsNewestFirst: () => player.eventsNewestFirst(),
     inspect: (read) => player.inspect(read),
   };
 }

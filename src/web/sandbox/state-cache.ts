@@ -1,6 +1,5 @@
 import type { RunPlayer } from '../../app/run/run-player.ts';
 import { statusPeriodMs } from '../../app/run/workload.ts';
-import type { LifecycleTracker } from '../../app/selectors/lifecycle-tracker.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import { deriveSandboxState, type SandboxState } from './sandbox-state.ts';
@@ -8,16 +7,14 @@ import { deriveSandboxState, type SandboxState } from './sandbox-state.ts';
 /** The pacer and the picture both need the state after each event, so it is derived once. */
 export class SandboxStateCache {
   readonly #player: RunPlayer;
-  readonly #tracker: LifecycleTracker;
   #latest: {
     readonly run: Run;
     readonly group: GroupId | null;
     readonly state: SandboxState;
   } | null = null;
 
-  constructor(player: RunPlayer, tracker: LifecycleTracker) {
+  constructor(player: RunPlayer) {
     this.#player = player;
-    this.#tracker = tracker;
   }
 
   read(group: GroupId | null): SandboxState {
@@ -30,7 +27,7 @@ export class SandboxStateCache {
       this.#latest = {
         run: player.run(),
         group,
-        state: deriveSandboxState(player, this.#tracker, group),
+        state: deriveSandboxState(player, group),
       };
     return this.#latest.state;
   }

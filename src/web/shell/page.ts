@@ -5,6 +5,7 @@ import { NEW_BRANCH_NOTICE, performActWithToast } from '../../app/commands/acts.
 import { isSandboxScreen } from '../../app/store/navigation/screen.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { HeaderActions } from '../frame/header.ts';
+import { mountSeekProgress } from '../frame/seek-progress.ts';
 import { ViewExportRegistry } from '../kit/hooks/view-export.ts';
 import { focusWhenMounted } from '../kit/regions.ts';
 import { loadDetails } from '../sandbox/details/load-details.ts';
@@ -100,12 +101,18 @@ export async function showPage(
   page: ShellServices,
   shown?: SandboxPage,
 ): Promise<void> {
-  const { store, questions } = page;
+  const { store, questions, player } = page;
   const currentModule = () => moduleOf(store.getState().screen, questions.question !== null);
-  // A link that steps through a request, opens a machine or has tiles is not ready without this code.
-  const isTiled = hasTiles(page.player.run().scenario.config);
-  if (page.playing.stepper.isActive() || store.getState().opened || isTiled) await loadDetails();
   let sandbox = shown;
+  // The sandbox's account reads the link's events, and loads only once its page is shown.
+  const holdingSeek = <T>(loading: Promise<T>): Promise<T> => {
+    if (!sandbox && isSandboxScreen(store.getState().screen)) player.holdSeekUntil(loading);
+    return loading;
+  };
+  // A link that steps through a request, opens a machine or has tiles is not ready without this code.
+  const isTiled = hasTiles(player.run().scenario.config);
+  if (page.playing.stepper.isActive() || store.getState().opened || isTiled)
+    await holdingSeek(loadDetails());
   const showsCourse = store.getState().course !== null;
   if (!sandbox && !showsCourse && currentModule() === 'first') {
     root.replaceChildren();
@@ -113,11 +120,15 @@ export async function showPage(
     sandbox.setDisplayOptions(displayOptionsOf(store.getState()));
     sandbox.show(true);
   }
-  const [{ mountApp }] = await Promise.all([
-    import('./mount.tsx'),
-    loadScreen(currentModule()),
-    showsCourse && loadScreen('course'),
-  ]);
+  if (sandbox) mountSeekProgress(player);
+  const [{ mountApp }] = await holdingSeek(
+    Promise.all([
+      import('./mount.tsx'),
+      loadScreen(currentModule()),
+      showsCourse && loadScreen('course'),
+    ]),
+  );
   if (currentModule() !== 'first') sandbox?.show(false);
   mountApp(root, page);
+  if (!sandbox) mountSeekProgress(player);
 }

@@ -9,7 +9,6 @@ import {
 import { focusRegion } from '../frame/focus-region.ts';
 import { ALL_TOOLS_BUTTON_ID } from '../frame/header.ts';
 import { showLoadFailure } from '../frame/load-failure.ts';
-import { mountSeekProgressBanner } from '../frame/seek-progress-banner.ts';
 import { usePage } from '../kit/hooks/page.ts';
 import { RegionErrorBoundary } from '../kit/region-boundary.tsx';
 import { focusWhenMounted } from '../kit/regions.ts';
@@ -19,7 +18,7 @@ import { loadedScreen, loadScreen, moduleOf, type ScreenModule } from './screen-
 
 /** Renders the screen that the navigation machine names, or the poster while its code loads. */
 export function ActiveScreen() {
-  const { store, questions, player } = usePage();
+  const { store, questions } = usePage();
   const subscribe = useCallback(
     (listener: () => void) => {
       const stops = [store.subscribe(listener), questions.subscribe(listener)];
@@ -37,7 +36,6 @@ export function ActiveScreen() {
   useEffect(() => {
     if (!Screen) loadScreen(module).then(() => setLastLoaded(module), showLoadFailure);
   }, [Screen, module]);
-  useEffect(() => mountSeekProgressBanner(player), [player]);
   const shown = Screen ? module : null;
   useFocusOnChange(shown);
   return (

@@ -3,6 +3,7 @@
  * screens are the app's own. There is no storage, history, console API, service worker or Share
  * panel.
  */
+
 import { type AppServices, createApp, type Platform } from '../../app/app.ts';
 import { browserFrameScheduler } from '../../app/browser/browser.ts';
 import { APP_VERSION } from '../../app/console/version.ts';
@@ -18,6 +19,7 @@ import { createEmbedStage, reportSelections } from '../embed/embed-stage.ts';
 import { currentAppLink, needsApp, prepareForHost, stepAlone } from '../embed/lesson-controls.ts';
 import { listenForEmbedRequests } from '../embed/parent-messaging.ts';
 import { pauseWhenOffscreen } from '../embed/visibility.ts';
+import { mountSeekProgress } from '../frame/seek-progress.ts';
 import { installTermPopover } from '../frame/terms/term-popover.ts';
 import { hasBrowserModifier } from '../kit/modifiers.ts';
 import { loadDetails } from '../sandbox/details/load-details.ts';
@@ -167,6 +169,7 @@ export async function startEmbeddedLesson(
   const state = store.getState();
   if (!needsApp(state)) await loadScreen(moduleOf(state.screen, questions.question !== null));
   mountApp(root, page, EmbeddedApp);
+  mountSeekProgress(player);
   const errors = state.toasts.filter(({ tone }) => tone === 'problem').map(({ text }) => text);
   const problems = [...link.problems, ...errors].concat(state.linkProblem?.message ?? []);
   const notifier = new EmbedNotifier(player, () => captionOf(page), [...new Set(problems)]);

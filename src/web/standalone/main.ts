@@ -25,7 +25,7 @@ import { createOpenInAppLink, openFleetInApp } from '../embed/embed-chrome.ts';
 import { mountOlderEngineNotice } from '../embed/older-engine.ts';
 import { guardAgainstStrayClicks } from '../frame/double-click.ts';
 import { createBareHeader } from '../frame/header.ts';
-import { mountSeekProgressBanner } from '../frame/seek-progress-banner.ts';
+import { mountSeekProgress } from '../frame/seek-progress.ts';
 import { installTermPopover } from '../frame/terms/term-popover.ts';
 import { guardSlidersFromSwipes } from '../frame/touch/swipes.ts';
 import { loadDetails } from '../sandbox/details/load-details.ts';
@@ -80,7 +80,7 @@ function mountStage(playing: PlayerHandle, saved: ParsedScenarioFile | null): Sa
   const currentLink = (): string => buildCurrentLink(playing, appUrl, stage.linkUi);
   if (hasApp) header.root.append(createOpenInAppLink(currentLink));
   stage.show(true);
-  mountSeekProgressBanner(player);
+  mountSeekProgress(player);
   installTermPopover(player, { appUrl: isSandboxedFrame() ? null : appUrl, opensNewTab: true });
   // An open definition takes Escape first.
   listenForStepKeys(stage);

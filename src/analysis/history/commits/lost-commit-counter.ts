@@ -73,12 +73,14 @@ export class LostCommitCounter {
   }
 
   #readNote(note: AuroraNote, to: ActorId): void {
-    if (note.type === 'mtr-closed') this.#addRecords(`${to} ${note.txn}`, note.records);
-    else if (note.type === 'commit-returned') this.#acknowledge(to, `${to} ${note.txn}`);
-    else if (note.type === 'rolled-back') this.#open.delete(`${to} ${note.txn}`);
-    else if (note.type === 'range-recorded') this.#truncate(note);
-    else if (note.type === 'volume-opened') this.#openEpoch(to, note.epoch);
-    else if (note.type === 'segment-state') this.#exposedLsn = this.#issuedLsn;
+    // Notes have many shapes, which makes each read of a property slow.
+    const { type } = note;
+    if (type === 'mtr-closed') this.#addRecords(`${to} ${note.txn}`, note.records);
+    else if (type === 'commit-returned') this.#acknowledge(to, `${to} ${note.txn}`);
+    else if (type === 'rolled-back') this.#open.delete(`${to} ${note.txn}`);
+    else if (type === 'range-recorded') this.#truncate(note);
+    else if (type === 'volume-opened') this.#openEpoch(to, note.epoch);
+    else if (type === 'segment-state') this.#exposedLsn = this.#issuedLsn;
   }
 
   hasCommitIn(group: GroupId): boolean {

@@ -13,7 +13,6 @@ import { DEFAULT_WORD } from '../../../text/word.ts';
 import type { FrameScheduler } from '../../clock/frame-scheduler.ts';
 import type { SlicedTask } from '../../clock/sliced-task.ts';
 import type { RunPlayer } from '../../run/run-player.ts';
-import { LifecycleTracker } from '../../selectors/lifecycle-tracker.ts';
 import type { CheckerVerdict } from '../../selectors/verdict.ts';
 import type { AppStore } from '../../store/app-store.ts';
 import { BackgroundTask } from './background-task.ts';
@@ -53,7 +52,6 @@ function captionOf(question: Question, moment: QuestionMoment): QuestionCaption 
 /** Computes and caches what a question shows at the playhead. */
 export class QuestionMoments {
   readonly #deps: QuestionMomentsDeps;
-  readonly #lifecycles: LifecycleTracker;
   readonly #background: BackgroundTask;
   readonly #lookahead: BackgroundTask;
   #moment: QuestionMoment | null = null;
@@ -65,7 +63,6 @@ export class QuestionMoments {
 
   constructor(deps: QuestionMomentsDeps) {
     this.#deps = deps;
-    this.#lifecycles = new LifecycleTracker(deps.player);
     this.#background = new BackgroundTask(deps.frames);
     this.#lookahead = new BackgroundTask(deps.frames);
   }
@@ -104,15 +101,13 @@ export class QuestionMoments {
       cached.isSeeking === isSeeking &&
       (player.isPlaying() || comparePositions(cached.position, player.position()) === 0);
     if (isCurrent) return cached;
-    // An incident shows nothing that the tracker finds, and plays hundreds of events in each frame.
-    const tracker = isOperationsScreen(this.#deps.store.getState().lesson)
-      ? null
-      : this.#lifecycles;
+    // An incident shows no single request, and plays hundreds of events in each frame.
+    const source = isOperationsScreen(this.#deps.store.getState().lesson) ? null : player;
     // Most questions show neither the latest write nor the latest page read, so during playback
     // these are computed only on first use.
-    let lifecycles = player.state() === 'playing' ? undefined : tracker?.current();
+    let lifecycles = player.state() === 'playing' ? undefined : source?.lifecycles();
     const latest = () => {
-      lifecycles ??= tracker?.current();
+      lifecycles ??= source?.lifecycles();
       return lifecycles;
     };
     const group = view.groups[lastWrittenGroupId(view) ?? 0] ?? view.groups[0];
@@ -131,11 +126,11 @@ export class QuestionMoments {
       get page() {
         return latest()?.page ?? null;
       },
-      lostCommitCount: tracker ? player.lostCommitCount() : 0,
+      lostCommitCount: source?.lostCommitCount() ?? 0,
       word: this.#adoptWord(),
       sliderSteps: this.#deps.store.getState().sliderSteps,
       opened: this.#deps.store.getState().opened,
-      eventsNewestFirst: () => this.#lifecycles.eventsNewestFirst(),
+      eventsNewestFirst: () => player.eventsNewestFirst(),
       eventsBetween: (from, to) => player.events(from, to),
       violatedInvariants: () =>
         this.#deps.checkerVerdict().violations.map(({ invariant }) => invariant),

@@ -1,6 +1,5 @@
 import { createTestApp, type TestApp } from '../../../app/app.testkit.ts';
 import { submitSqlDraft } from '../../../app/replies/answer-now.ts';
-import { LifecycleTracker } from '../../../app/selectors/lifecycle-tracker.ts';
 import { endOfInstant } from '../../../sim/engine/time.ts';
 import { cleanWord } from '../../../text/word.ts';
 import { QUORUM_OPTIONS, withQuorum } from '../../sandbox/quorum-rules.ts';
@@ -83,7 +82,7 @@ class AppDriver implements Driver {
 
   #checkValues(screen: Screen): readonly Fault[] {
     const { player } = this.#page.app;
-    const events = new LifecycleTracker(player).eventsNewestFirst();
+    const events = player.eventsNewestFirst();
     return player.inspect((world) => [...checkValues(screen, world, events)]);
   }
 

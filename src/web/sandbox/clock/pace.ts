@@ -107,7 +107,7 @@ export function pacedPhase(player: RunPlayer, state: SandboxState): PacedPhase |
           dueUs = Math.min(dueUs, event.timeUs);
         const waitedUs = event.timeUs - dueUs;
         if (waitedUs < (event.count - checkedCount < minGap ? MAX_DELAY_US : 0)) return false;
-        [checkedUs, checkedCount, dueUs] = [event.timeUs, event.count, Infinity];
+        [checkedUs, checkedCount, dueUs] = [Math.max(event.timeUs, endUs), event.count, Infinity];
         return keyOf(currentPhase(readView(), history, state.waitContext)) !== key;
       };
     },

@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest';
 import { createPlayer } from '../../../app/player/create-player.ts';
 import { FakeFrames } from '../../../app/player/player.testkit.ts';
-import { LifecycleTracker } from '../../../app/selectors/lifecycle-tracker.ts';
 import { readCount } from '../../../graphics/scene/texts.testkit.ts';
 import { sceneColors } from '../../../graphics/scene/theme/scene-colors.ts';
 import { createSixCopiesRun } from '../../../scenario/six-copies-run.ts';
@@ -157,7 +156,7 @@ function openRun(seed: number, config: Partial<ClusterConfig> = {}) {
   });
   const { player } = handle;
   player.seek(endOfInstant(millis(3)));
-  return { handle, player, reader: new LifecycleTracker(player) };
+  return { handle, player };
 }
 
 /**
@@ -212,7 +211,7 @@ function scriptsFor(seed: number): readonly (readonly [Script, Partial<ClusterCo
 }
 
 function* sampleStates(seed: number, script: Script, config?: Partial<ClusterConfig>) {
-  const { player, reader: tracker } = openRun(seed, config);
+  const { player } = openRun(seed, config);
   for (const step of script) {
     if ('op' in step) {
       player.executeAct(step);
@@ -221,7 +220,7 @@ function* sampleStates(seed: number, script: Script, config?: Partial<ClusterCon
     const [ms, samples] = step;
     for (let k = 0; k < samples; k++) {
       player.seek(endOfInstant(player.position().timeUs + millis(ms / samples)));
-      const sandboxState = deriveSandboxState(player, tracker);
+      const sandboxState = deriveSandboxState(player);
       yield {
         ...sandboxState,
         run: player.run(),

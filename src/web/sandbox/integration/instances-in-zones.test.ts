@@ -4,7 +4,6 @@ import type { ClusterModel } from '../../../analysis/cluster-model/model.ts';
 import type { ClusterSource } from '../../../analysis/cluster-model/options.ts';
 import { createPlayer } from '../../../app/player/create-player.ts';
 import { FakeFrames } from '../../../app/player/player.testkit.ts';
-import { LifecycleTracker } from '../../../app/selectors/lifecycle-tracker.ts';
 import { createClusterRenderer } from '../../../graphics/scene/cluster/cluster-picture.ts';
 import type { ClusterViewport } from '../../../graphics/scene/cluster/display.ts';
 import { clusterViewportIn } from '../../../graphics/scene/cluster/viewport.ts';
@@ -31,7 +30,7 @@ function momentAt(ms: number, acts: readonly Act[] = [], settings: Partial<Clust
   };
   const { player } = createPlayer(new FakeFrames(), run);
   player.seek({ timeUs: millis(ms), n: 0 });
-  return deriveSandboxState(player, new LifecycleTracker(player));
+  return deriveSandboxState(player);
 }
 
 const DESKTOP = viewportInWindow(1_440, 900);

@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest';
 import { createPlayer, DEFAULT_PLAYER_HOOKS } from '../../../app/player/create-player.ts';
 import { FakeFrames } from '../../../app/player/player.testkit.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
-import { LifecycleTracker } from '../../../app/selectors/lifecycle-tracker.ts';
 import { findRowUncachedOnReplica } from '../../../app/selectors/uncached-row.ts';
 import { createSixCopiesRun } from '../../../scenario/six-copies-run.ts';
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
@@ -38,8 +37,7 @@ function runWithHostsDown(downHosts: readonly string[]): RunPlayer {
 }
 
 function claimOf(player: RunPlayer) {
-  const tracker = new LifecycleTracker(player);
-  const state = deriveSandboxState(player, tracker);
+  const state = deriveSandboxState(player);
   const interventions = player.run().interventions;
   return sandboxCaption({
     ...state,

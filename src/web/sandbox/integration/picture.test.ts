@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest';
 import { createPlayer, DEFAULT_PLAYER_HOOKS } from '../../../app/player/create-player.ts';
 import { FakeFrames } from '../../../app/player/player.testkit.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
-import { LifecycleTracker } from '../../../app/selectors/lifecycle-tracker.ts';
 import { findRowUncachedOnReplica } from '../../../app/selectors/uncached-row.ts';
 import type { DisplayItem, Rect } from '../../../graphics/scene/drawing/display-list.ts';
 import { bottom, right } from '../../../graphics/scene/drawing/geometry.ts';
@@ -37,10 +36,7 @@ function runAt(timeUs: Micros, acts: readonly Act[] = [], fromMs = 3): RunPlayer
 }
 
 const pictureOf = (player: RunPlayer, [widthPx, heightPx]: readonly [number, number]) =>
-  draw(
-    deriveSandboxState(player, new LifecycleTracker(player)),
-    viewportInWindow(widthPx, heightPx),
-  );
+  draw(deriveSandboxState(player), viewportInWindow(widthPx, heightPx));
 
 /** Returns the bounding box of the text and icons with the given IDs. */
 function boundingBox(items: readonly DisplayItem[], ids: readonly string[]): Rect {

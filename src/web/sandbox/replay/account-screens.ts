@@ -32,7 +32,7 @@ export const summaryScreen = (live: ScreenContent, caption = PENDING_CAPTION): S
   caption,
   // The time since a restart would be mistaken for the length of the outage.
   options: { ...live.options, hide: [...(live.options.hide ?? []), 'elapsed time'] },
-  links: live.links.filter((link) => link !== 'undo'),
+  links: caption === PENDING_CAPTION ? [] : live.links.filter((link) => link !== 'undo'),
   isSummary: true,
   offersReplay: true,
   isSettled: true,

@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import { computeAccount } from '../../../analysis/account/compute-account.ts';
-import { LifecycleTracker } from '../../../app/selectors/lifecycle-tracker.ts';
 import { createTerabyteRun, TERABYTE_START_POSITION } from '../../../scenario/terabyte-run.ts';
 import { millis, seconds } from '../../../sim/engine/time.ts';
 import { openSandbox } from '../answers/sandbox.testkit.ts';
@@ -131,7 +130,7 @@ test('growth names the new group’s nodes, and a picked group names its own', a
   await click(nodesOf(20)[0]!);
   await wait(millis(300));
   const options = { isTouch: false, isHome: true, hasTools: false, isInspecting: false };
-  const state = deriveSandboxState(player, new LifecycleTracker(player));
+  const state = deriveSandboxState(player);
   const { headline, detail } = liveScreen(player, state, { ...options, pickedGroup: 20 }).caption;
   expect(headline).toBe('Group 20 has five of its six copies up.');
   for (const name of [...nodesOf(20), 'shop']) expect(detail).toContain(name);

@@ -2,7 +2,6 @@ import { accountFeedOf } from '../../../app/account/account-feed.ts';
 import { summaryOf } from '../../../app/account/replay/summary-choice.ts';
 import type { PlayerHandle } from '../../../app/player/create-player.ts';
 import { isAfterActs } from '../../../app/run/opened-after-acts.ts';
-import { LifecycleTracker } from '../../../app/selectors/lifecycle-tracker.ts';
 import { parseOpened } from '../../../app/store/opened-text.ts';
 import { parseRoute, type RunRoute } from '../../../app/url/route.ts';
 import { liveScreen } from '../../sandbox/live-screen.ts';
@@ -12,8 +11,7 @@ import { showsAccount } from './coverage.ts';
 
 function hasOwnCaption({ player }: PlayerHandle, { screen, ui }: RunRoute): boolean {
   if (ui['record']) return true;
-  const tracker = new LifecycleTracker(player);
-  const state = deriveSandboxState(player, tracker, typeof ui['pg'] === 'number' ? ui['pg'] : null);
+  const state = deriveSandboxState(player, typeof ui['pg'] === 'number' ? ui['pg'] : null);
   const [hasTools, isOpened] = [screen.kind === 'workbench', !!parseOpened(ui['open'])];
   const live = liveScreen(player, state, {
     hasTools,

@@ -6,7 +6,6 @@ import {
 } from '../../../analysis/history/write-lifecycle.ts';
 import type { LoopRange } from '../../../app/run/playback-bounds.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
-import { LifecycleTracker } from '../../../app/selectors/lifecycle-tracker.ts';
 import { eventsAhead } from '../../../app/stepping/find-request.ts';
 import { comparePositions, type Micros, type Position } from '../../../sim/engine/time.ts';
 
@@ -46,7 +45,7 @@ export async function suggestVideoTimeRange(
   const recentAct = player
     .run()
     .interventions.findLast(({ at }) => at.timeUs > earliestUs && comparePositions(at, now) <= 0);
-  const write = new LifecycleTracker(player).current().write;
+  const write = player.lifecycles().write;
   const isRecent = write !== null && !finishedBefore(write, now.timeUs - rateUs);
   const distant = isRecent ? null : findDistantWrite(player);
   if (distant) {

@@ -1,23 +1,33 @@
 import type { AuroraEvent, AuroraSystem } from '../../../sim/aurora/aurora-event.ts';
-import type { Row } from '../../../sim/database/ids.ts';
 import type { Timeline } from '../../../sim/engine/timeline.ts';
-import { LostCommitCounter } from './lost-commit-counter.ts';
 
 /** This is the size of a page of the timeline's event cache, so a look-up recomputes at most one. */
 const CHECKPOINT_SPACING = 1_024;
 
-/** Keeps a `LostCommitCounter` in step with a timeline, which can seek backward and fork. */
-export class LostCommitHistory {
+/** Accumulates facts from a run's events, which it takes in order. */
+interface EventReader<Reader> {
+  read(event: AuroraEvent): void;
+  copy(): Reader;
+}
+
+/**
+ * Keeps a reader of events in step with a timeline, which can seek backward and fork. The timeline
+ * keeps few events, so a search back through them would simulate the run again.
+ */
+export class ReaderHistory<Reader extends EventReader<Reader>> {
   readonly #timeline: Timeline<AuroraSystem>;
-  readonly #checkpoints: LostCommitCounter[] = [];
+  readonly #initial: Reader;
+  readonly #checkpoints: Reader[] = [];
   /** Has read every event up to the timeline's edge. */
-  #latest = new LostCommitCounter();
+  #latest: Reader;
 
   /** The last look-up before the edge, from which playback continues. */
-  #cursor: { readonly count: number; readonly counter: LostCommitCounter } | null = null;
+  #cursor: { readonly count: number; readonly reader: Reader } | null = null;
 
-  constructor(timeline: Timeline<AuroraSystem>) {
+  constructor(timeline: Timeline<AuroraSystem>, initial: Reader) {
     this.#timeline = timeline;
+    this.#initial = initial;
+    this.#latest = initial.copy();
   }
 
   /** Takes each event when it is first simulated. */
@@ -30,39 +40,28 @@ export class LostCommitHistory {
   truncate(): void {
     const { edgeCount } = this.#timeline;
     this.#checkpoints.length = Math.floor(edgeCount / CHECKPOINT_SPACING);
-    this.#latest = this.#counterAt(edgeCount);
+    this.#latest = this.#readerAt(edgeCount);
     this.#cursor = null;
   }
 
-  /** Returns the number of commits that are lost at the timeline's position. */
-  count(): number {
-    return this.#current().count(this.#timeline.kernel);
-  }
-
-  rows(): readonly Row[] {
-    return this.#current().rows(this.#timeline.kernel);
-  }
-
-  #current(): LostCommitCounter {
+  /** Returns a reader that has read the events up to the timeline's position. */
+  current(): Reader {
     const { count, edgeCount } = this.#timeline;
-    return count === edgeCount ? this.#latest : this.#counterAt(count);
+    return count === edgeCount ? this.#latest : this.#readerAt(count);
   }
 
-  #counterAt(count: number): LostCommitCounter {
+  #readerAt(count: number): Reader {
     const passed = Math.floor(count / CHECKPOINT_SPACING);
     const [cursor, from] = [this.#cursor, passed * CHECKPOINT_SPACING];
-    const { count: read, counter } =
+    const { count: read, reader } =
       cursor && cursor.count >= from && cursor.count <= count
         ? cursor
-        : {
-            count: from,
-            counter: this.#checkpoints[passed - 1]?.copy() ?? new LostCommitCounter(),
-          };
-    this.#cursor = { count, counter };
+        : { count: from, reader: (this.#checkpoints[passed - 1] ?? this.#initial).copy() };
+    this.#cursor = { count, reader };
     for (let next = read + 1; next <= count; next++) {
       const event = this.#timeline.eventAt(next);
-      if (event) counter.read(event);
+      if (event) reader.read(event);
     }
-    return counter;
+    return reader;
   }
 }

@@ -9,7 +9,7 @@ import { findPreset } from '../../src/scenario/presets.ts';
 import { expect, expectAccessibleInBothThemes, REDUCED_MOTION, test } from '../fixtures.ts';
 import { evaluateWhenSettled, openPage, openRun, readFingerprint, seek } from '../page-api.ts';
 import { namePublicSite, openShareTab, PUBLIC_SITE, shareDialog } from '../share-panel.ts';
-import { selectBySearch } from '../workbench-page.ts';
+import { expectInvariantsHold, selectBySearch } from '../workbench-page.ts';
 
 test.use(REDUCED_MOTION);
 
@@ -311,6 +311,16 @@ for (const [kind, ui] of [
     expect(pageErrors).toEqual([]);
     await saved.context().close();
   });
+
+test('the whole saved page checks all of a long run in its worker', async ({ page, browser }) => {
+  await openPage(page, momentLink(10_000_000, ['C1'], { view: 'cluster' }));
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  const { page: saved, pageErrors } = await openOffline(browser, await saveFromNotice(page));
+  await expect(saved.locator('#headline')).toHaveAttribute('data-caption', /^summary/);
+  await expectInvariantsHold(saved);
+  expect([saved.workers().length, pageErrors]).toEqual([1, []]);
+  await saved.context().close();
+});
 
 test('on a local address, homework goes out and comes back as saved pages', async ({
   page,

@@ -1,6 +1,10 @@
-import type { Page } from '@playwright/test';
+import type { Page, Route } from '@playwright/test';
+import { DEFAULT_LINK, encodeLink } from '../../src/scenario/links/link.ts';
+import { createTerabyteRun } from '../../src/scenario/terabyte-run.ts';
 import { expect, expectAccessible, test } from '../fixtures.ts';
+import { holdTimers } from '../hold-timers.ts';
 import { openPage, readState, readStateWhilePlaying } from '../page-api.ts';
+import { expectInvariantsHold } from '../workbench-page.ts';
 
 /**
  * Ten simulated minutes. That is millions of events, so the seek cannot finish before the test
@@ -8,9 +12,10 @@ import { openPage, readState, readStateWhilePlaying } from '../page-api.ts';
  */
 const DISTANT_TIME = 't=600s';
 const FIRST_RUN = '#v1.j.eyJzYyI6InNpeC1jb3BpZXMiLCJzZWVkIjo3LCJldiI6M30';
-const SEEK_ANNOUNCEMENT = /^Going to 10:00\S*\. Choose “Stop here” to cancel\.$/;
+const SEEK_ANNOUNCEMENT = /^Simulating the run\. Choose “Stop here” to cancel\.$/;
 
-const progressBar = (page: Page) => page.getByRole('progressbar', { name: /Going to/ });
+const progressBar = (page: Page) =>
+  page.getByRole('progressbar', { name: /Going to 10:00|Simulating the run/ });
 const stopButton = (page: Page) => page.getByRole('button', { name: 'Stop here' });
 
 test('a link far into a run shows seek progress and can be stopped', async ({ page }) => {
@@ -57,7 +62,9 @@ test('the sandbox shows and announces a long seek, which can be stopped by keybo
 }) => {
   await page.goto(`/${FIRST_RUN}&${DISTANT_TIME}&simple=1`);
   await expect(progressBar(page)).toBeVisible();
-  await expect(page.locator('[aria-live]', { hasText: 'Going to' })).toHaveText(SEEK_ANNOUNCEMENT);
+  await expect(page.locator('[aria-live]', { hasText: 'Simulating' })).toHaveText(
+    SEEK_ANNOUNCEMENT,
+  );
   await expectAccessible(page);
   await page.keyboard.press('Tab');
   await expect(stopButton(page)).toBeFocused();
@@ -73,7 +80,9 @@ test('a long seek continues after switching to All tools, and can be stopped in 
   await page.goto(`/${FIRST_RUN}&${DISTANT_TIME}&simple=1`);
   await page.getByRole('button', { name: 'All tools' }).click();
   await expect(page.getByRole('button', { name: 'All tools' })).toBeHidden();
-  await expect(page.locator('[aria-live]', { hasText: 'Going to' })).toHaveText(SEEK_ANNOUNCEMENT);
+  await expect(page.locator('[aria-live]', { hasText: 'Simulating' })).toHaveText(
+    SEEK_ANNOUNCEMENT,
+  );
   await stopButton(page).press('Enter');
   await expect(page.locator('#playback')).toBeFocused();
 
@@ -81,4 +90,62 @@ test('a long seek continues after switching to All tools, and can be stopped in 
   await page.goto(`/#${DISTANT_TIME}&embed=1`);
   await stopButton(page).click();
   await expect(progressBar(page)).toBeHidden();
+});
+
+function failoverLink(timeUs: number): string {
+  const kill = { at: { timeUs: 50_000, n: 0 }, act: { op: 'crash', target: 'W' } } as const;
+  const run = { ...createTerabyteRun(), interventions: [kill] };
+  return `/${encodeLink({ ...DEFAULT_LINK, run, at: { timeUs, n: 0 } })}`;
+}
+
+const summary = (page: Page) => page.locator('[data-caption^="summary."]');
+
+test('a link lists its actions beside one line of progress, and Stop sums up the run so far', async ({
+  page,
+}) => {
+  await page.goto(`${failoverLink(600_000_000)}&simple=1`);
+  await expect(page.locator('#caption').getByRole('progressbar')).toBeVisible();
+  await expect(page.getByRole('region', { name: 'What happened' })).toContainText(
+    'Killed the writer',
+  );
+  await expect(page.getByRole('progressbar')).toHaveCount(1);
+  await stopButton(page).click();
+  await expect(summary(page)).toBeVisible();
+  await expect(page.getByRole('progressbar')).toHaveCount(0);
+});
+
+for (const [screen, suffix] of [
+  ['first screen', '&simple=1'],
+  ['workbench', ''],
+])
+  test(`a link to the ${screen} waits for its account, and is checked in the worker`, async ({
+    page,
+  }) => {
+    await page.addInitScript(holdTimers, 'never');
+    const account = new Promise<Route>((resolve) => void page.route(/mount-account.*js/, resolve));
+    await page.goto(failoverLink(10_000_000) + suffix, { waitUntil: 'commit' });
+    // The announcement comes after a second, in which the seek could have gone far.
+    await expect(page.locator('[aria-live]', { hasText: 'Simulating' })).toBeAttached();
+    expect((await readStateWhilePlaying(page)).counters.events).toBeLessThan(2_000);
+    await (await account).continue();
+    await expect(summary(page)).toBeVisible();
+    await expectInvariantsHold(page);
+    expect(page.workers()).toHaveLength(1);
+  });
+
+test('a link opens in a background tab, where neither frames nor timers run', async ({ page }) => {
+  await page.addInitScript(() => {
+    Object.defineProperties(document, {
+      hidden: { value: true },
+      visibilityState: { value: 'hidden' },
+    });
+    const never = () => 0;
+    Object.assign(window, {
+      setTimeout: never,
+      requestAnimationFrame: never,
+      requestIdleCallback: never,
+    });
+  });
+  await page.goto(`${failoverLink(10_000_000)}&simple=1`);
+  await expect(summary(page)).toBeAttached();
 });

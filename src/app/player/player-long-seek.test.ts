@@ -40,6 +40,44 @@ describe('a long seek', () => {
     expect(frames.pendingCount).toBe(0);
   });
 
+  it('shows fewer pictures on a device that paints them slowly', () => {
+    const countPictures = (paintMs: number): number => {
+      const { player, frames } = slowPlayer();
+      let pictures = 0;
+      player.seek(positionAt(5_000_000));
+      player.subscribe(() => {
+        pictures++;
+        frames.nowMs += paintMs;
+      });
+      frames.advance(60_000);
+      return pictures;
+    };
+    expect(countPictures(100)).toBeGreaterThan(1);
+    expect(countPictures(100)).toBeLessThan(countPictures(0) / 4);
+  });
+
+  it.each(['resolve', 'reject'] as const)(
+    'waits for loading code until it can %s',
+    async (outcome) => {
+      const { player, frames } = slowPlayer();
+      let settle = () => {};
+      player.seek(positionAt(1_000_000));
+      player.holdSeekUntil(
+        new Promise<void>((resolve, reject) => {
+          settle = { resolve, reject }[outcome];
+        }),
+      );
+      frames.advance(500);
+      const held = player.count();
+      frames.advance(500);
+      expect([player.state(), player.count()]).toEqual(['seeking', held]);
+      settle();
+      await Promise.resolve();
+      frames.advance(100);
+      expect(player.count()).toBeGreaterThan(held);
+    },
+  );
+
   it('is canceled by pause or play, and leaves the player at the position reached', async () => {
     const { player, frames } = slowPlayer();
     player.seek(positionAt(1_000_000));

@@ -70,3 +70,19 @@ it.each(WORKERS)('reaches the same verdict with a worker that %s', async (name, 
   }
   expect(thread.isAvailable).toBe(name === 'works');
 });
+
+it('keeps its verdict while the worker takes over, and sends it the run only once', async () => {
+  const worker = createWorker();
+  const { calls } = vi.spyOn(worker, 'postMessage').mock;
+  const prefersThread = vi.fn(() => false);
+  const thread = new ReplayThread(new FakeFrames(), () => worker);
+  const checker = new ThreadedChecker(DEFAULT_RUN, thread, prefersThread);
+  checker.checkUpTo(DEFAULT_RUN, endOfInstant(millis(150)), () => false);
+  prefersThread.mockReturnValue(true);
+  while (!checker.checkUpTo(DEFAULT_RUN, endOfInstant(millis(200)), () => false)) {
+    expect(checker.verdict.upTo.timeUs).toBeGreaterThanOrEqual(millis(150));
+    await new Promise(setImmediate);
+  }
+  expect(calls.length).toBeGreaterThan(2);
+  expect(calls.filter(([request]) => 'run' in request && request.run)).toHaveLength(1);
+});

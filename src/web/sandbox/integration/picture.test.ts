@@ -129,3 +129,9 @@ describe('the writer’s count', () => {
     expect(count(downCount)).toBe(label),
   );
 });
+
+it('keeps the labels of wires out of the layer that every frame repaints', () => {
+  const { actors, front } = pictureOf(runAt(0), SIZES[0]).scene;
+  const isLabel = ({ id }: DisplayItem) => /^wire:.*\.label$/.test(id);
+  expect([actors.some(isLabel), front.some(isLabel)]).toEqual([true, false]);
+});

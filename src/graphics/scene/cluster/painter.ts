@@ -180,8 +180,19 @@ class LayoutPainter {
     this.#prepared = prepare(model, layout, this.#scale, !viewport.isReadOnly, inside);
   }
 
+  #hasStyleOf(viewport: ClusterViewport, style: string): boolean {
+    return viewport === this.#viewport && style === this.#style;
+  }
+
+  /** Among tiles, each write has its own layout, which must not repaint the whole canvas. */
+  continueFrom(previous: LayoutPainter | null): this {
+    if (previous && this.#hasStyleOf(previous.#viewport, previous.#style))
+      this.#shown = previous.#shown;
+    return this;
+  }
+
   fits(model: ClusterModel, viewport: ClusterViewport, display: ClusterDisplay): boolean {
-    if (viewport !== this.#viewport || styleKey(display) !== this.#style) return false;
+    if (!this.#hasStyleOf(viewport, styleKey(display))) return false;
     return model === this.#prepared.model || isDeepEqual(shapeOf(model), this.#shape);
   }
 
@@ -232,7 +243,11 @@ class LayoutPainter {
     const messages = () => drawnMessages(placed, scale);
     return {
       scene: this.#shown,
-      dirty: { ground: ground !== layers.ground, actors: actors !== layers.actors, front: true },
+      dirty: {
+        ground: !isDeepEqual(ground, layers.ground),
+        actors: actors !== layers.actors,
+        front: true,
+      },
       subject: shown,
       explainAt: (at) => explainTile(tiles, at, scale) ?? explainAt(model, layers.actors, at),
       layout,
@@ -265,7 +280,7 @@ export function createRenderer(measure: MeasureText, inside: InsideDrawer | null
     }
     const { model } = cropped;
     if (!painter?.fits(model, viewport, display))
-      painter = new LayoutPainter(measure, inside, model, viewport, display);
+      painter = new LayoutPainter(measure, inside, model, viewport, display).continueFrom(painter);
     return painter.frame(model, display);
   };
 }

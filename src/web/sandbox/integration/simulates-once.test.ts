@@ -66,7 +66,7 @@ async function open(link: string, lateMs = 1_000) {
     const checks = vi.spyOn(ThreadedChecker.prototype, 'checkUpTo');
     await runUntil(() => checks.mock.results.at(-1)?.value);
     expect(app.api.api.state()).toMatchObject({ checker: { upTo: player.edge(), broken: 0 } });
-    return counter.events / player.count();
+    return counter.events / player.cachedRange().to;
   };
   return { playing, player, presenter, runUntil, untilCaption, finalRatio };
 }
@@ -96,6 +96,14 @@ it('simulates a skip to a repair once', async () => {
   await untilCaption(/^summary/);
   player.requestSkip('repair');
   await untilCaption(/^repair.done/);
+  expect(await finalRatio()).toBeLessThanOrEqual(MAX_RATIO);
+});
+
+it('simulates nothing again for a replay that is requested while the link opens', async () => {
+  const { presenter, runUntil, finalRatio } = await open(FAILOVER);
+  await runUntil(() => presenter.account);
+  void presenter.controls.watch();
+  await runUntil(() => presenter.screen().replayEntry !== undefined);
   expect(await finalRatio()).toBeLessThanOrEqual(MAX_RATIO);
 });
 

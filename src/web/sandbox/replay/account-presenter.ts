@@ -11,7 +11,11 @@ import {
   summaryOf,
 } from '../../../app/account/replay/summary-choice.ts';
 import type { PlayerHandle } from '../../../app/player/create-player.ts';
-import { hasActsAhead, wasOpenedBeforeActs } from '../../../app/run/opened-after-acts.ts';
+import {
+  hasActsAhead,
+  isOpening,
+  wasOpenedBeforeActs,
+} from '../../../app/run/opened-after-acts.ts';
 import type { Jump } from '../../../app/run/run-player.ts';
 import type { Position } from '../../../sim/engine/time.ts';
 import { readingMs } from '../../../text/action-line.ts';
@@ -122,10 +126,12 @@ export class AccountPresenter implements AccountScreens {
 
   async watch(): Promise<void> {
     const { player, stepper } = this.#handle;
+    // The replay needs the account that the opening is about to complete.
+    if (isOpening(player) && !(await player.settled())) return;
     if (this.#replay) return;
     const jump = player.lastJump();
-    const isOpening = this.#choice.isOn() || wasOpenedBeforeActs(player);
-    const openedAt = isOpening ? player.destination() : null;
+    const isAsOpened = this.#choice.isOn() || wasOpenedBeforeActs(player);
+    const openedAt = isAsOpened ? player.destination() : null;
     if (player.isPlaying()) player.pause();
     const found = await findReplayEnd(this.#handle, openedAt ?? player.edge());
     if (!found || jump !== player.lastJump() || player.isPlaying()) return;

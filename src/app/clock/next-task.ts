@@ -1,22 +1,35 @@
+/** Opening a channel for each slice would take 3% of a seek, so the tasks share one. */
+let channel: MessageChannel | undefined;
+const queue: (() => void)[] = [];
+
+function runOldest(this: MessagePort): void {
+  const run = queue.shift();
+  // In Node, a listener would keep the process alive.
+  if (queue.length === 0) this.onmessage = null;
+  run?.();
+}
+
 /**
  * Runs the callback in a new event loop task, and returns a function that cancels it. It uses a
  * `MessageChannel`, because a chain of timers waits 4 ms each time, and a second in a background tab.
  */
 export function inNextTask(callback: () => void): () => void {
-  const { port1, port2 } = new MessageChannel();
+  let isPending = true;
   const cancel = (): void => {
     clearTimeout(timer);
-    port1.onmessage = null;
-    port1.close();
+    isPending = false;
   };
   const run = (): void => {
+    if (!isPending) return;
     cancel();
     callback();
   };
   // A fake clock controls only timers. With this one, the callback has run once that clock advances.
   const timer = setTimeout(run);
-  port1.onmessage = run;
-  port2.postMessage(null);
+  queue.push(run);
+  channel ??= new MessageChannel();
+  channel.port1.onmessage = runOldest;
+  channel.port2.postMessage(null);
   return cancel;
 }
 

@@ -12,10 +12,10 @@ import { expectInvariantsHold } from '../workbench-page.ts';
  */
 const DISTANT_TIME = 't=600s';
 const FIRST_RUN = '#v1.j.eyJzYyI6InNpeC1jb3BpZXMiLCJzZWVkIjo3LCJldiI6M30';
-const SEEK_ANNOUNCEMENT = /^Simulating the run\. Choose “Stop here” to cancel\.$/;
+const SEEK_ANNOUNCEMENT = /^Simulating\. Choose “Stop here” to cancel\.$/;
 
 const progressBar = (page: Page) =>
-  page.getByRole('progressbar', { name: /Going to 10:00|Simulating the run/ });
+  page.getByRole('progressbar', { name: /Going to 10:00|Simulating/ });
 const stopButton = (page: Page) => page.getByRole('button', { name: 'Stop here' });
 
 test('a link far into a run shows seek progress and can be stopped', async ({ page }) => {
@@ -112,6 +112,8 @@ test('a link lists its actions beside one line of progress, and Stop sums up the
   await stopButton(page).click();
   await expect(summary(page)).toBeVisible();
   await expect(page.getByRole('progressbar')).toHaveCount(0);
+  await page.getByRole('button', { name: /^Continue to/ }).press('Enter');
+  await expect(page.locator('#caption').getByRole('progressbar')).toBeVisible();
 });
 
 for (const [screen, suffix] of [

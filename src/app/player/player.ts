@@ -212,6 +212,11 @@ export class TimelinePlayer implements RunPlayer {
     });
   }
 
+  continueOpening(): void {
+    const { openedAt } = this.#lastJump;
+    if (openedAt) this.#runGuarded(() => this.#startTask(this.#playhead.seek(openedAt)));
+  }
+
   history = (): RunHistory => this.#history;
 
   restoreHistory(history: RunHistory): void {

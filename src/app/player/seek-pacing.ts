@@ -29,7 +29,8 @@ export class SeekPacing {
   /** Calls `show` if the seek has ended or a picture is due, and adapts the interval to its cost. */
   showIfDue(hasEnded: boolean, show: () => void): void {
     const startMs = this.#frames.now();
-    if (!hasEnded && startMs - this.#shownMs < this.#intervalMs) return;
+    const isDue = this.#holds.size === 0 && startMs - this.#shownMs >= this.#intervalMs;
+    if (!hasEnded && !isDue) return;
     show();
     this.#shownMs = this.#frames.now();
     const restMs = (this.#shownMs - startMs) / PICTURE_TIME_SHARE;

@@ -144,6 +144,8 @@ export interface RunPlayer {
    * `step` and edits to the run; `settled` resolves when the work ends.
    */
   open(run: Run, at?: Position, endUs?: Micros | null, lockedActs?: number): void;
+  /** Goes on to the position that `open` was given, after a pause has stopped it short. */
+  continueOpening(): void;
   seek(to: Position): void;
   step(grain: Grain, direction: StepDirection): void;
   /** True if a step led to the current position, rather than playback, a seek or an act. */

@@ -18,7 +18,7 @@ class SeekProgressView {
   readonly #player: RunPlayer;
   readonly #text = createElement('span', undefined);
   readonly #bar = createElement('progress', undefined);
-  readonly #percent = createElement('bdi', styles['percent']);
+  readonly #amount = createElement('bdi', styles['amount']);
   readonly #stop = createButton(undefined, () => this.#player.pause(), STOP_LABEL);
   readonly #root = createElement('section', undefined);
   readonly #liveRegion = createElement('p', 'visually-hidden');
@@ -28,7 +28,7 @@ class SeekProgressView {
   constructor(player: RunPlayer) {
     this.#player = player;
     const label = createElement('label', undefined, this.#text, this.#bar);
-    this.#root.append(label, this.#percent, this.#stop);
+    this.#root.append(label, this.#amount, this.#stop);
     this.#root.ariaLabel = 'Seek progress';
     // Screen readers do not announce a live region that is inserted with its text already in it.
     this.#liveRegion.ariaLive = 'polite';
@@ -47,13 +47,21 @@ class SeekProgressView {
     const caption = isOpening(this.#player) && document.querySelector('[data-shows-opening]');
     this.#place(caption || null);
     const hasEnd = seek.toUs !== null;
-    setText(this.#text, caption ? 'Simulating the run' : describeSeek(seek));
-    setText(this.#percent, hasEnd && !caption ? `${Math.floor(100 * seek.fraction)}%` : '');
+    setText(this.#text, caption ? 'Simulating' : describeSeek(seek));
+    setText(this.#amount, this.#describeAmount(seek, !!caption));
     if (hasEnd) this.#bar.value = seek.fraction;
     else this.#bar.removeAttribute('value');
     if (++this.#ticks === ANNOUNCE_TICKS)
       this.#liveRegion.textContent = `${getText(this.#text)}. Choose “${STOP_LABEL}” to cancel.`;
   };
+
+  /** On a slow device, the picture and its clock can be seconds behind the place where Stop would end. */
+  #describeAmount({ toUs, fraction }: SeekProgress, namesTime: boolean): string {
+    if (toUs === null) return '';
+    if (!namesTime) return `${Math.floor(100 * fraction)}%`;
+    const inSeconds = (us: number): string => (us / 1e6).toFixed(toUs < 1e7 ? 2 : 0);
+    return `${inSeconds(this.#player.shownUs())} of ${inSeconds(toUs)} s`;
+  }
 
   #place(caption: Element | null): void {
     const root = this.#root;

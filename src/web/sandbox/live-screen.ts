@@ -10,6 +10,7 @@ import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import { blocksWrites } from '../../status/cluster/condition.ts';
 import { hasManyNodes } from '../../status/components/nodes.ts';
 import { isControlPlaneUp } from '../../status/components/services.ts';
+import { formatSpan } from '../../text/span.ts';
 import { withAnswer } from './answers/answer-caption.ts';
 import { hasShownConsequence } from './answers/emphasis.ts';
 import { findLatestAct } from './answers/latest-act.ts';
@@ -75,6 +76,13 @@ const namedLinks = (state: SandboxState, offersUndo: boolean) => [
   ...(offersUndo ? (['undo'] as const) : []),
 ];
 
+/** Offers the rest of a link whose opening was stopped. */
+function continueLinks(player: RunPlayer): ScreenContent['links'] {
+  const toUs = player.lastJump().openedAt?.timeUs ?? 0;
+  if (player.state() !== 'paused' || player.edge().timeUs >= toUs) return [];
+  return [[`Continue to ${formatSpan(toUs)}`, () => player.continueOpening()]];
+}
+
 export function liveScreen(
   player: RunPlayer,
   state: SandboxState,
@@ -116,6 +124,7 @@ export function liveScreen(
     options: optionsFor(caption, state, livePictureOptions(state, isHome && !isInspecting)),
     caption: hasTools ? withBackupAndRepair(caption, context) : caption,
     links: [
+      ...continueLinks(player),
       ...(volume?.volumeLinks(player, state, consequent, options.pickedGroup) ?? []),
       ...skipLinks(player, state),
       ...namedLinks(state, offersUndo),

@@ -16,6 +16,7 @@ import {
 } from '../../analysis/cluster-model/tiles/has-tiles.ts';
 import { isSamePeriod } from '../../app/clock/refresh-period.ts';
 import type { PlayerHandle } from '../../app/player/create-player.ts';
+import { isOpening } from '../../app/run/opened-after-acts.ts';
 import type { EntityRef } from '../../app/store/app-store.ts';
 import { createElement } from '../../graphics/host/dom.ts';
 import { PictureHost } from '../../graphics/host/picture-host.ts';
@@ -253,7 +254,7 @@ export class SandboxPage {
     const links = [...captionLinks(screen, this, this.#shell), ...this.#fleetLinks(screen)];
     this.captionBox.render(
       tools?.captionFor(screen) ?? screen.caption,
-      tools?.linksFor(links) ?? links,
+      isOpening(this.playerHandle.player) ? [] : (tools?.linksFor(links) ?? links),
       screen.isSummary && this.playerHandle.player.isPlaying(),
     );
     this.#renderedTools = this.#tools;

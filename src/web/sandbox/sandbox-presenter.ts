@@ -242,13 +242,12 @@ export class SandboxPresenter {
     });
     if (!hasAccount) return plain;
     const live = wasOpenedBeforeActs(player) ? { ...plain, offersReplay: true } : plain;
-    // The moments on the way to a link's own would each bring another caption.
-    if (isOpening(player) && wasOpenedAfterActs(player)) return summaryScreen(live);
     const hasOwnCaption =
       this.notice.current() ||
       recordSelection.current() ||
       keepsLiveCaption(live, !!this.opened.value);
-    if (hasOwnCaption && !stepper.replay) return live;
+    // The moments on the way to a link's own would each bring another caption.
+    if (hasOwnCaption && !stepper.replay && !isOpening(player)) return live;
     return this.account?.over(live) ?? (wasOpenedAfterActs(player) ? summaryScreen(live) : live);
   }
 

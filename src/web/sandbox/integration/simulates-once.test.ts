@@ -9,6 +9,7 @@ import { createHomeRun } from '../../../scenario/home-run.ts';
 import { createTerabyteRun } from '../../../scenario/terabyte-run.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { Kernel } from '../../../sim/engine/kernel/kernel.ts';
+import type { CaptionLink } from '../caption-box.ts';
 import { loadDetails } from '../details/load-details.ts';
 import { AccountPresenter } from '../replay/account-presenter.ts';
 import { linkTo, type Script, scriptedRun } from '../replay/replay.testkit.ts';
@@ -103,7 +104,20 @@ it('simulates nothing again for a replay that is requested while the link opens'
   const { presenter, runUntil, finalRatio } = await open(FAILOVER);
   await runUntil(() => presenter.account);
   void presenter.controls.watch();
+  expect(presenter.screen().caption.headline).toContain('replay');
   await runUntil(() => presenter.screen().replayEntry !== undefined);
+  expect(await finalRatio()).toBeLessThanOrEqual(MAX_RATIO);
+});
+
+it('continues a stopped opening to the link’s own summary', async () => {
+  const { player, presenter, runUntil, untilCaption, finalRatio } = await open(FAILOVER);
+  await runUntil(() => player.count() > 6_000);
+  player.pause();
+  const [label, proceed] = presenter.screen().links[0] as CaptionLink;
+  expect(label).toMatch(/^Continue to 20\ss$/);
+  proceed();
+  await untilCaption(/^summary/);
+  expect([player.position().timeUs, presenter.screen().links]).toEqual([20_000_000, []]);
   expect(await finalRatio()).toBeLessThanOrEqual(MAX_RATIO);
 });
 

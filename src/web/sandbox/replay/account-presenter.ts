@@ -48,6 +48,7 @@ export class AccountPresenter implements AccountScreens {
   #version = 0;
   #summary: Summary | null = null;
   #replay: Replay | null = null;
+  #isReplayWaiting = false;
   #stopText = '';
   /** The jump that ended a replay after its last stop. A held key must not start it again. */
   #finishedBy: Jump | null = null;
@@ -78,7 +79,7 @@ export class AccountPresenter implements AccountScreens {
       return screen;
     }
     if (!this.#choice.isOn()) return this.#withReplacedNote(live);
-    if (player.state() === 'seeking' && !player.isPlaying()) return summaryScreen(live);
+    if (player.state() === 'seeking' && !player.isPlaying()) return this.#pendingScreen(live);
     const { caption } = this.#summaryFor(live);
     if (caption === null) return { ...live, offersReplay: hasActsAhead(player) };
     if (!caption) return summaryScreen(live);
@@ -88,6 +89,21 @@ export class AccountPresenter implements AccountScreens {
       ...(player.run().leftOut && { links: live.links }),
       offersReplay: canReplay(player.run()) && this.#finishedBy !== player.lastJump(),
     };
+  }
+
+  #pendingScreen(live: ScreenContent): ScreenContent {
+    const screen = summaryScreen(live);
+    if (!this.#isReplayWaiting) return screen;
+    return { ...screen, caption: { ...screen.caption, headline: 'Preparing the replay…' } };
+  }
+
+  /** A replay needs the account that the opening is about to complete. Returns false if that is stopped. */
+  async #waitForOpening(): Promise<boolean> {
+    this.#isReplayWaiting = true;
+    this.#onChange();
+    const hasArrived = await this.#handle.player.settled();
+    this.#isReplayWaiting = false;
+    return hasArrived;
   }
 
   /** During playback, the words change only when the list or the cluster's state does. */
@@ -126,8 +142,7 @@ export class AccountPresenter implements AccountScreens {
 
   async watch(): Promise<void> {
     const { player, stepper } = this.#handle;
-    // The replay needs the account that the opening is about to complete.
-    if (isOpening(player) && !(await player.settled())) return;
+    if (isOpening(player) && !(await this.#waitForOpening())) return;
     if (this.#replay) return;
     const jump = player.lastJump();
     const isAsOpened = this.#choice.isOn() || wasOpenedBeforeActs(player);

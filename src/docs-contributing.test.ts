@@ -57,11 +57,13 @@ function testExamples(args: readonly string[]): string {
   symlinkSync(resolve('node_modules'), join(root, 'node_modules'));
   for (const diff of examplesIn(PAGE, 'diff')) applyDiff(root, diff);
 
-  const options = ['--maxWorkers=1', '--no-cache', '--reporter=verbose'];
+  // Each worker would load the app again, and projects ignore the `--maxWorkers` option.
+  const env = { ...process.env, VITEST_MAX_WORKERS: '1' };
+  const options = ['--no-cache', '--reporter=verbose'];
   const { status, stdout, stderr } = spawnSync(
     process.execPath,
     [resolve('node_modules/vitest/vitest.mjs'), 'run', ...options, ...args],
-    { cwd: root, encoding: 'utf8', timeout: 290_000 },
+    { cwd: root, env, encoding: 'utf8', timeout: 290_000 },
   );
   expect(status, stdout + stderr).toBe(0);
   return stdout;

@@ -29,10 +29,9 @@ it('orders all printable ASCII characters as the Unicode collation does', () => 
 
 it('treats the same Latin, Greek and Cyrillic letters as equal as Unicode does, except for a few rare ones', () => {
   const letters = characters(0x20, 0x500).filter((letter) => !RARE_LETTERS.includes(letter));
-  const mismatches = letters.filter((a) =>
-    letters.some(
-      (b) => (collationKey(a) === collationKey(b)) !== (rootCollator.compare(a, b) === 0),
-    ),
+  const keys = letters.map((letter) => collationKey(letter));
+  const mismatches = letters.filter((a, i) =>
+    letters.some((b, j) => (keys[i] === keys[j]) !== (rootCollator.compare(a, b) === 0)),
   );
   expect(mismatches.join('')).toBe('');
 });

@@ -65,6 +65,9 @@ describe('a broken rule', () => {
     });
   });
 
+  /** Rules with the same fault profile have the same control runs, which are simulated once. */
+  const violationsByRun = new Map<string, readonly unknown[]>();
+
   it.each(PROTOCOL_MUTATIONS)('causes no violations once the rule is restored: $id', ({ id }) => {
     for (let seed = 1; seed <= 5; seed++) {
       const schedule = scheduleWithBrokenRule(id, seed);
@@ -73,7 +76,9 @@ describe('a broken rule', () => {
         config: { ...schedule.config, mutations: [] },
         ignoredInvariants: [],
       };
-      expect(runSchedule(control).violations).toEqual([]);
+      const key = JSON.stringify(control);
+      if (!violationsByRun.has(key)) violationsByRun.set(key, runSchedule(control).violations);
+      expect(violationsByRun.get(key)).toEqual([]);
     }
   });
 

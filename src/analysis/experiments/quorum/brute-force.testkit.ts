@@ -61,14 +61,18 @@ export function solveByEnumeration(
   const maxRate = Math.max(
     ...transitions.map((row) => row.reduce((sum, [, rate]) => sum + rate, 0)),
   );
+  // The inner loop runs many millions of times, so it reads flat arrays.
+  const targets = Int32Array.from(transitions.flat(), ([to]) => to);
+  const flatRates = Float64Array.from(transitions.flat(), ([, rate]) => rate);
   const step = (distribution: Float64Array, isAllowed: (state: number) => boolean) => {
     const next = new Float64Array(size);
     for (let state = 0; state < size; state++) {
       const probability = distribution[state]!;
       if (probability === 0) continue;
       let remaining = probability;
-      for (const [to, rate] of transitions[state]!) {
-        const outflow = (probability * rate) / maxRate;
+      for (let k = state * bits; k < (state + 1) * bits; k++) {
+        const to = targets[k]!;
+        const outflow = (probability * flatRates[k]!) / maxRate;
         remaining -= outflow;
         if (isAllowed(to)) next[to]! += outflow;
       }

@@ -29,7 +29,7 @@ export function simulateFleetYears(
 
 type Rng = () => number;
 const setBitIndexes = (set: number): readonly number[] =>
-  Array.from({ length: 6 }, (_, member) => member).filter((member) => hasBit(set, member));
+  [0, 1, 2, 3, 4, 5].filter((member) => hasBit(set, member));
 
 class FleetSimulation {
   readonly #group: ProtectionGroupModel;

@@ -16,11 +16,18 @@ function readAfter(run: Run, waitSeconds: number) {
   };
 }
 
+/** Many tests check the same few runs, each of which is played once. */
+const endings = new Map<string, ReturnType<typeof readAfter>>();
+
 /**
  * Plays a whole run, and reads the row through the cluster endpoint: after a failover, or else well after
  * a new instance has been created. It shares no code with the trials.
  */
 export function playToEnding(run: Run, maxSeconds = 200) {
-  const early = readAfter(run, 9);
-  return early.value === null ? readAfter(run, maxSeconds) : early;
+  const key = JSON.stringify([run, maxSeconds]);
+  if (!endings.has(key)) {
+    const early = readAfter(run, 9);
+    endings.set(key, early.value === null ? readAfter(run, maxSeconds) : early);
+  }
+  return endings.get(key)!;
 }

@@ -10,6 +10,7 @@ import {
   getCurrentWriter,
   type World,
 } from '../../../sim/aurora/view/view-actors.ts';
+import { memoize } from '../../../sim/engine/memoize.ts';
 import { millis, seconds } from '../../../sim/engine/time.ts';
 import { listFaults } from './causes.testkit.ts';
 import type { Ledger } from './ledger.testkit.ts';
@@ -144,10 +145,13 @@ function refutePrompt({ world }: Moment, { target = '' }: Claim): Refutation {
   );
 }
 
+/** Several claims about a moment depend on this one experiment. */
+const fateAt = memoize(({ world, ledger }: Moment) => fateOfCommits(world, ledger));
+
 const refuteFate =
   (...expected: readonly ReturnType<typeof fateOfCommits>[]) =>
-  ({ world, ledger }: Moment): Refutation => {
-    const fate = fateOfCommits(world, ledger);
+  (moment: Moment): Refutation => {
+    const fate = fateAt(moment);
     return !expected.includes(fate) && `after restarts and a crash, the commits are ${fate}`;
   };
 

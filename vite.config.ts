@@ -9,12 +9,13 @@ import { ELEMENT_SCRIPT_FILE, SERVICE_WORKER_FILE } from './scripts/build/file-n
 import { firstRequestsPlugin } from './scripts/build/first-requests.ts';
 import { linkPreviewPlugin } from './scripts/build/link-preview.ts';
 import { precacheManifestPlugin } from './scripts/build/precache-manifest.ts';
-import { listSlowTests } from './scripts/build/slow-tests.ts';
 import { standalonePagePlugin } from './scripts/build/standalone-page.ts';
 import { staticPagesPlugin } from './scripts/build/static-pages.ts';
 import { translatableReactPlugin } from './scripts/build/translatable-react.ts';
 import { bindImportsPlugin } from './scripts/test/bind-imports.ts';
+import { TEST_PROJECTS } from './scripts/test/projects.ts';
 import { ListOrderSequencer } from './scripts/test/sequencer.ts';
+import { shareTrialsPlugin } from './scripts/test/share-trials.ts';
 
 /**
  * Adapts index.html to the dev server. Removes the Content Security Policy, which would block the
@@ -61,15 +62,6 @@ const bundleOptions = {
   },
 };
 
-const slowTests = listSlowTests('src');
-
-const inJsdom = {
-  environment: 'jsdom',
-  setupFiles: ['./src/web/testing/setup.testkit.ts'],
-  // The first hook that renders a screen also compiles its code.
-  hookTimeout: 120_000,
-};
-
 export default defineConfig(({ isSsrBuild }) => ({
   // Relative URLs let the build be served from any path on any host.
   base: './',
@@ -86,6 +78,7 @@ export default defineConfig(({ isSsrBuild }) => ({
     elementIifePlugin,
     precacheManifestPlugin,
     bindImportsPlugin,
+    shareTrialsPlugin,
   ],
   // The Content Security Policy forbids data: URLs for fonts, so assets must not be inlined.
   build: {
@@ -106,14 +99,7 @@ export default defineConfig(({ isSsrBuild }) => ({
   preview: { host: '127.0.0.1', port: Number(process.env['PORT'] ?? 4173) },
   test: {
     environment: 'node',
-    // A file belongs to a slow project if it is listed in slow-tests.txt. A `.test.tsx` file renders
-    // components. Without --project, all projects run.
-    projects: [
-      { name: 'fast', include: ['{src,scripts}/**/*.test.ts'], exclude: slowTests },
-      { name: 'components', include: ['src/**/*.test.tsx'], exclude: slowTests, ...inJsdom },
-      { name: 'slow', include: slowTests, exclude: ['**/*.tsx'] },
-      { name: 'slow-components', include: slowTests, exclude: ['**/*.ts'], ...inJsdom },
-    ].map((test) => ({ extends: true as const, test })),
+    projects: TEST_PROJECTS.map((test) => ({ extends: true as const, test })),
     setupFiles: ['./scripts/test/property-seed.ts'],
     // Property tests run many cases and must not time out on a busy machine.
     testTimeout: 120_000,

@@ -89,6 +89,12 @@ async function runCli(link: string, untilMs: number): Promise<unknown> {
   );
 }
 
+// The hashes must agree under V8's default settings, which are what users run.
+test.use({
+  launchOptions: ({ launchOptions: { args = [], ...rest } }, use) =>
+    use({ ...rest, args: args.filter((arg) => !arg.startsWith('--js-flags')) }),
+});
+
 test.beforeAll(async () => {
   await build({
     build: { ssr: 'src/node/cli/sim.ts', outDir: CLI_BUNDLE_DIR, emptyOutDir: true },

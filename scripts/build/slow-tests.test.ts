@@ -1,5 +1,6 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { HASH_TESTS } from '../test/v8-flags.ts';
 import { listSlowTests } from './slow-tests.ts';
 
 const testFilesIn = (folder: string): string[] =>
@@ -32,4 +33,8 @@ describe('the lists of slow tests', () => {
     const listed = listSlowTests('e2e');
     expect(testFilesIn('e2e/browsers').filter((path) => !listed.includes(path))).toEqual([]);
   });
+});
+
+it('lists only hash tests that exist', () => {
+  expect(HASH_TESTS.filter((path) => !existsSync(path))).toEqual([]);
 });

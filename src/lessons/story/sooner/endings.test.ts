@@ -15,6 +15,7 @@ import {
 } from './crash-run.ts';
 import { playToEnding } from './ending.testkit.ts';
 import { simulateTrials, stretchesOf } from './endings.ts';
+import { simulateTrials as simulateSharedTrials } from './shared-trials.testkit.ts';
 
 const ORDERS = { database: 'shop', table: 'orders' };
 const baseline = findBaseline(createWriteRun('mango'))!;
@@ -30,6 +31,15 @@ it('finds three stretches, which change when the redo and the answer are sent', 
     { fromUs: baseline.sentUs, value: 'mango', isConfirmed: false },
     { fromUs: baseline.committedUs, value: 'mango', isConfirmed: true },
   ]);
+});
+
+it('gives the tests that share trials the same results, in as many slices', () => {
+  const record = (simulate: typeof simulateTrials, word: string) => {
+    const [write, known] = [findBaseline(createWriteRun(word))!, new Map()];
+    return { slices: [...simulate(write, [CRASH_WRITER], [write.sentUs], known)], known };
+  };
+  for (const word of ['mango', 'plum', 'mango'])
+    expect(record(simulateSharedTrials, word)).toEqual(record(simulateTrials, word));
 });
 
 const dropAllRedo = ['A1', 'A2', 'B1', 'B2', 'C1', 'C2'].map(

@@ -1,0 +1,32 @@
+import { listSlowTests } from '../build/slow-tests.ts';
+import { HASH_TESTS, NODE_V8_FLAGS } from './v8-flags.ts';
+
+const slowTests = listSlowTests('src');
+
+const inNode = { execArgv: NODE_V8_FLAGS };
+
+const inJsdom = {
+  ...inNode,
+  environment: 'jsdom',
+  setupFiles: ['./src/web/testing/setup.testkit.ts'],
+  // The first hook that renders a screen also compiles its code.
+  hookTimeout: 120_000,
+};
+
+/**
+ * Vitest's projects, in the order in which they start. A file belongs to a slow one if it is listed in
+ * slow-tests.txt. A `.test.tsx` file renders components. Without --project, all projects run.
+ */
+export const TEST_PROJECTS = [
+  { name: 'hashes', include: HASH_TESTS, exclude: slowTests },
+  { name: 'components', include: ['src/**/*.test.tsx'], exclude: slowTests, ...inJsdom },
+  {
+    name: 'fast',
+    include: ['{src,scripts}/**/*.test.ts'],
+    exclude: [...slowTests, ...HASH_TESTS],
+    ...inNode,
+  },
+  { name: 'slow-hashes', include: HASH_TESTS.filter((path) => slowTests.includes(path)) },
+  { name: 'slow', include: slowTests, exclude: ['**/*.tsx', ...HASH_TESTS], ...inNode },
+  { name: 'slow-components', include: slowTests, exclude: ['**/*.ts'], ...inJsdom },
+];

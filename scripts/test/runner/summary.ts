@@ -1,0 +1,31 @@
+import type { StageResult } from './stage.ts';
+
+const MAX_DETAILS = 10;
+const STATUS_WIDTH = 'unavailable'.length;
+
+/** A stage that did not run needs no check, because the stage that it needed has a result too. */
+export const hasPassed = (results: readonly StageResult[]): boolean =>
+  results.every(({ status }) => status !== 'failed');
+
+export function formatResult({ name, status, seconds }: StageResult): string {
+  const label = status === 'passed' ? status : status.toUpperCase();
+  const time = status === 'not run' ? '' : `${Math.round(seconds)} s`;
+  return `${label.padEnd(STATUS_WIDTH)} ${time.padStart(6)}  ${name}`;
+}
+
+function formatDetails({ status, details, rerun }: StageResult): string[] {
+  if (status === 'passed') return [];
+  const lines = details.slice(0, MAX_DETAILS);
+  if (details.length > MAX_DETAILS) lines.push(`… and ${details.length - MAX_DETAILS} more`);
+  return [...lines, `Rerun: ${rerun}`].map((line) => `    ${line}`);
+}
+
+/** Stages overlap, so `totalSeconds` is less than the sum of their times. */
+export function formatSummary(results: readonly StageResult[], totalSeconds: number): string {
+  const passedCount = results.filter(({ status }) => status === 'passed').length;
+  return [
+    'Summary',
+    ...results.flatMap((result) => [formatResult(result), ...formatDetails(result)]),
+    `${passedCount} of ${results.length} stages passed in ${Math.round(totalSeconds)} s.`,
+  ].join('\n');
+}

@@ -1,7 +1,9 @@
 import { listSlowTests } from '../build/slow-tests.ts';
 import { HASH_TESTS, NODE_V8_FLAGS } from './v8-flags.ts';
 
-const slowTests = listSlowTests('src');
+// To find the affected tests, Vitest compiles the app once for each project. `npm run test:changed`
+// runs fast and slow tests alike, so it does without the slow projects.
+const slowTests = process.env['npm_lifecycle_event'] === 'test:changed' ? [] : listSlowTests('src');
 
 const inNode = { execArgv: NODE_V8_FLAGS };
 
@@ -29,4 +31,4 @@ export const TEST_PROJECTS = [
   { name: 'slow-hashes', include: HASH_TESTS.filter((path) => slowTests.includes(path)) },
   { name: 'slow', include: slowTests, exclude: ['**/*.tsx', ...HASH_TESTS], ...inNode },
   { name: 'slow-components', include: slowTests, exclude: ['**/*.ts'], ...inJsdom },
-];
+].filter(({ include }) => include.length > 0);

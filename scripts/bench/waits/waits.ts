@@ -26,15 +26,14 @@ const whenCaptionShows = (idPrefix: string): Promise<number> =>
 /** Runs in the page. Clicks, and resolves to the time until the frame that first draws the last tile. */
 const timeUntilTiles = (button: HTMLElement): Promise<number> =>
   new Promise((resolve) => {
-    const { prototype } = CanvasRenderingContext2D;
-    const { fillText } = prototype;
     const startMs = performance.now();
-    prototype.fillText = function (...args) {
-      fillText.apply(this, args);
-      if (args[0] !== 'C16') return;
-      prototype.fillText = fillText;
-      requestAnimationFrame(() => resolve(performance.now() - startMs));
-    };
+    for (const { prototype } of [CanvasRenderingContext2D, OffscreenCanvasRenderingContext2D]) {
+      const { fillText } = prototype;
+      prototype.fillText = function (...args) {
+        fillText.apply(this, args);
+        if (args[0] === 'C16') requestAnimationFrame(() => resolve(performance.now() - startMs));
+      };
+    }
     button.click();
   });
 

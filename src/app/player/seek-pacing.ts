@@ -4,6 +4,8 @@ import type { FrameScheduler } from '../clock/frame-scheduler.ts';
 const PICTURE_TIME_SHARE = 0.05;
 const MIN_PICTURE_INTERVAL_MS = 250;
 const MAX_PICTURE_INTERVAL_MS = 3_000;
+/** A page that has just loaded has painted already, and its first pictures are its slowest. */
+const AFTER_HOLD_INTERVAL_MS = 1_500;
 
 /** A seek is not held within these first events, so that a link to an early moment never waits. */
 const UNHELD_EVENTS = 512;
@@ -14,8 +16,7 @@ export const MAX_HOLD_MS = 3_000;
 export class SeekPacing {
   readonly #frames: FrameScheduler;
   readonly #holds = new Set<unknown>();
-  /** A page's first pictures are its slowest. */
-  #intervalMs = 2 * MIN_PICTURE_INTERVAL_MS;
+  #intervalMs = MIN_PICTURE_INTERVAL_MS;
   #shownMs = 0;
 
   constructor(frames: FrameScheduler) {
@@ -45,7 +46,8 @@ export class SeekPacing {
   holdUntil(loading: Promise<unknown>, onRelease: () => void): void {
     const release = (): void => {
       cancelTimeout();
-      this.#holds.delete(loading);
+      if (!this.#holds.delete(loading)) return;
+      this.#intervalMs = AFTER_HOLD_INTERVAL_MS;
       this.onSeekStart();
       onRelease();
     };

@@ -1,5 +1,6 @@
-import { useEffect } from 'react';
+import { useEffect, useSyncExternalStore } from 'react';
 import { isSaveDataOn } from '../../app/browser/save-data.ts';
+import { isOpening } from '../../app/run/opened-after-acts.ts';
 import type { LessonName } from '../../lessons/names.ts';
 import { usePage } from '../kit/hooks/page.ts';
 
@@ -9,11 +10,11 @@ const PRELOAD_DELAY_MS = 1_000;
 /** Fetches the question after `name`, so that it opens without waiting. */
 export function usePreloadNext(name: LessonName): void {
   const { questions, store, player } = usePage();
+  const isOpen = useSyncExternalStore(player.subscribe, () => !isOpening(player));
   useEffect(() => {
     const next = name === store.getState().lesson && questions.adjacent(1);
-    if (!next || isSaveDataOn()) return;
-    const preload = () => player.settled().then(() => questions.preload(next));
-    const timer = setTimeout(preload, PRELOAD_DELAY_MS);
+    if (!next || !isOpen || isSaveDataOn()) return;
+    const timer = setTimeout(() => void questions.preload(next), PRELOAD_DELAY_MS);
     return () => clearTimeout(timer);
-  }, [name, questions, store, player]);
+  }, [name, questions, store, isOpen]);
 }

@@ -3,7 +3,6 @@
  * screens are the app's own. There is no storage, history, console API, service worker or Share
  * panel.
  */
-
 import { type AppServices, createApp, type Platform } from '../../app/app.ts';
 import { browserFrameScheduler } from '../../app/browser/browser.ts';
 import { APP_VERSION } from '../../app/console/version.ts';

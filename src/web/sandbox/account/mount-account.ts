@@ -1,3 +1,4 @@
+import { isOpening } from '../../../app/run/opened-after-acts.ts';
 import { AccountPresenter } from '../replay/account-presenter.ts';
 import type { SandboxPage } from '../sandbox-page.ts';
 import { mountStrip } from '../strip/mount-strip.ts';
@@ -22,5 +23,6 @@ export function mountAccount(page: SandboxPage): void {
   pauseReplayOnInspection(page);
   const list = new ListPlacement(page);
   page.whileShown(() => list.follow());
-  page.paint();
+  // Until a link has opened, the account changes neither the caption nor the picture.
+  if (!isOpening(page.playerHandle.player)) page.paint();
 }

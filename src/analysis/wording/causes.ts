@@ -45,10 +45,12 @@ export const nodesLeft = (left: number): string =>
 export const spellCopies = (count: number): string => spellCount(count, 'copy', 'copies');
 
 /** Among 48 nodes, “five nodes left” would be false, so the groups are the subject there. */
-export const describeCopies = (count: CopyCount, { has, have }: Verbs): string =>
-  count.isAmongMany
-    ? `${nameGroups(count)} ${isOneSubject(count) ? has : have} ${spellCopies(count.left)} left`
-    : nodesLeft(count.left) + inGroups(count);
+export function describeCopies(count: CopyCount, { has, have }: Verbs): string {
+  const { isAmongMany, isUneven, left } = count;
+  if (!isAmongMany && !isUneven) return nodesLeft(left) + inGroups(count);
+  const copies = isUneven ? 'too few copies' : `${spellCopies(left)} left`;
+  return `${nameGroups(count)} ${isOneSubject(count) ? has : have} ${copies}`;
+}
 
 const withVerb = (ids: readonly string[], { is, are }: Verbs): string =>
   `${ids.length > 2 ? spellCount(ids.length, 'node') : formatList(ids)} ${ids.length > 1 ? are : is}`;

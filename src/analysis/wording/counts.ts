@@ -13,6 +13,7 @@ import {
 /** Returns a clause such as "three nodes left, four needed". The rule is left out while a node is to spare. */
 export function describeCount(count: CopyCount, state: 'left' | 'up' = 'left'): string {
   const { left, copies, writeQuorum, shortfall, rule } = count;
+  if (count.isUneven) return describeCopies(count, VERBS.past);
   const isMet = shortfall === 0;
   const all = left === copies && isMet ? 'all ' : '';
   const up = count.isAmongMany
@@ -41,6 +42,8 @@ function explainRule(count: CopyCount): string {
 /** Gives a past count and the rule to a reader who may not know yet what a node is. */
 export function explainCount(count: CopyCount): string {
   const { left, copies, shortfall } = count;
+  if (count.isUneven)
+    return `${describeCopies(count, VERBS.past)}; writes need ${explainRule(count)}`;
   if (count.isAmongMany)
     return `${shortfall === 0 ? 'at worst, ' : ''}${nameGroups(count)} had ${left || 'none'} of ${isOneSubject(count) ? 'its' : 'their'} ${copies} copies; writes need ${explainRule(count)}`;
   const some = left === 0 ? 'none' : `${shortfall === 0 ? 'at worst,' : 'only'} ${left}`;

@@ -39,6 +39,8 @@ export interface CopyCount extends GroupCopies {
   readonly groupCount: number;
   /** True if every group of the volume has lost the same nodes, so that none needs naming. */
   readonly isWholeVolume: boolean;
+  /** Set if `groups` differ in how many copies they have left, so that `left` is only this one's. */
+  readonly isUneven?: boolean;
 }
 
 /** A writer that is down or isolated is a condition of its own, and its links do not count. */
@@ -105,6 +107,26 @@ export function worstCount(some: readonly GroupCopies[], groupCount: number): Co
     tied.every(({ missing }) => missing.every((node) => worst.missing.includes(node)));
   const groups = tied.map(({ id }) => id).sort((a, b) => a - b);
   return { ...worst, groups, groupCount, isWholeVolume };
+}
+
+/**
+ * Counts all the `failed` groups, because a sentence that named only the worst would imply that the
+ * others work. The worst of `first` stands for them.
+ */
+export function failedCount(
+  failed: readonly GroupCopies[],
+  groupCount: number,
+  first = failed,
+): CopyCount | null {
+  const worst = worstCount(first, groupCount);
+  return (
+    worst && {
+      ...worst,
+      groups: failed.map(({ id }) => id),
+      isWholeVolume: !!worstCount(failed, groupCount)?.isWholeVolume,
+      isUneven: failed.some(({ left }) => left !== worst.left),
+    }
+  );
 }
 
 /** Returns the storage nodes of all copies that are out of reach. */

@@ -7,8 +7,8 @@ import {
   type CopyCount,
   connectedWriter,
   countGroupCopies,
+  failedCount,
   type GroupCopies,
-  worstCount,
 } from './group-copies.ts';
 import { canCompleteLatestRecord } from './reachability.ts';
 
@@ -26,8 +26,8 @@ export function holdsBackCommits(view: ClusterView, id: GroupId): boolean {
 }
 
 /**
- * Returns the groups that are furthest from a quorum, or null if every group has one. Those with
- * waiting records come first, because an idle one holds back no commit.
+ * Returns the groups without a quorum, or null if every group has one. One with a waiting record
+ * stands for them, because an idle one holds back no commit.
  */
 export function findBlockedCount(view: ClusterView): CopyCount | null {
   const failed = countGroupCopies(view).filter(({ shortfall }) => shortfall > 0);
@@ -35,13 +35,7 @@ export function findBlockedCount(view: ClusterView): CopyCount | null {
   // Among equally blocked groups, the one that the VDL is waiting for matters first.
   const isAwaited = ({ id }: GroupCopies) => Number(id === view.volume.blockingRecord?.group);
   waiting.sort((a, b) => isAwaited(b) - isAwaited(a));
-  const worst = worstCount(waiting.length > 0 ? waiting : failed, view.groups.length);
-  if (!worst) return null;
-  const alike = failed.filter(
-    ({ id, left, shortfall }) =>
-      id !== worst.id && left === worst.left && shortfall === worst.shortfall,
-  );
-  return worstCount([worst, ...alike], view.groups.length);
+  return failedCount(failed, view.groups.length, waiting.length > 0 ? waiting : failed);
 }
 
 export function findBlockedGroup(view: ClusterView) {

@@ -7,6 +7,7 @@ import {
   type CopyCount,
   canQuorumsBeDisjoint,
   countGroupCopies,
+  failedCount,
   type GroupCopies,
   worstCount,
 } from './group-copies.ts';
@@ -48,7 +49,7 @@ export function* quorumConditions(view: ClusterView): Generator<Condition> {
     view,
     groups.filter(({ shortfall }) => shortfall > 0),
   );
-  const ruined = worstCount(
+  const ruined = failedCount(
     groups.filter(({ isRecoverable }) => !isRecoverable),
     groups.length,
   );
@@ -62,7 +63,7 @@ export function* gapConditions(view: ClusterView): Generator<Condition> {
   const stale = countGroupCopies(view).filter(
     (each) => each.shortfall === 0 && !each.servesReads && canQuorumsBeDisjoint(each),
   );
-  const count = worstCount(stale, view.groups.length);
+  const count = failedCount(stale, view.groups.length);
   // These nodes store a new record, but their gaps keep it from becoming durable.
   const hasRecord = view.groups.some(
     ({ id, pgcl, tail }) => pgcl < tail && stale.some((each) => each.id === id),

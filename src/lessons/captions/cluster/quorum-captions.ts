@@ -1,6 +1,6 @@
 /** The captions of a protection group that has lost its write quorum, or its data. */
 
-import { describeCause, inGroups } from '../../../analysis/wording/causes.ts';
+import { describeCause, inGroups, nameGroup } from '../../../analysis/wording/causes.ts';
 import { type Condition, findCondition } from '../../../status/cluster/condition.ts';
 import { type CopyCount, canQuorumsBeDisjoint } from '../../../status/cluster/group-copies.ts';
 import { repairProgressPercent } from '../../../status/cluster/repair.ts';
@@ -47,7 +47,11 @@ function recoveryBlockedCaption(cluster: Diagnosed, condition: NoQuorum): Condit
   const { view, diagnosis } = cluster;
   const { count } = condition;
   const { readQuorum, writeQuorum, isWholeVolume } = count;
-  const { detail, subject } = RECOVERY_BLOCKED.caption({ ...count, failed: count.missing });
+  const { detail, subject } = RECOVERY_BLOCKED.caption({
+    ...count,
+    hasReadQuorum: diagnosis.groups.every((each) => each.hasReadQuorum),
+    failed: count.missing,
+  });
   const restarting = findCondition(diagnosis, 'nodes-restarting');
   const missing = findCondition(diagnosis, 'no-writer');
   const writer = missing?.zone
@@ -183,18 +187,30 @@ export function noQuorumCaption(cluster: Diagnosed, condition: NoQuorum): Condit
     };
   return withOtherGroups(
     cluster,
+    count,
     partitionCaption(view, condition) ?? writesStopCaption(cluster, condition),
   );
 }
 
-/** Says why the groups that have their quorum cannot commit either. */
-const withOtherGroups = ({ diagnosis }: Diagnosed, caption: ConditionCaption): ConditionCaption =>
-  diagnosis.groups.some(({ shortfall }) => shortfall === 0)
-    ? {
-        ...caption,
-        detail: `${diagnosis.groups[0]?.isAmongMany ? 'The log is one sequence, so all later commits wait too, in every group.' : 'Commits follow the log’s order, so other groups wait too.'} ${caption.detail}`,
-      }
-    : caption;
+/** Names the group that the log waits for, and says why those with a quorum cannot commit either. */
+function withOtherGroups(
+  { view }: Diagnosed,
+  { groups, groupCount, isAmongMany }: CopyCount,
+  caption: ConditionCaption,
+): ConditionCaption {
+  if (groups.length === groupCount) return caption;
+  const awaited = view.volume.blockingRecord?.group ?? -1;
+  const detail = joinSentences(
+    groups.length > 1 &&
+      groups.includes(awaited) &&
+      `A write has reached ${nameGroup(awaited, isAmongMany)}.`,
+    isAmongMany
+      ? 'The log is one sequence, so all later commits wait too, in every group.'
+      : 'Commits follow the log’s order, so other groups wait too.',
+    caption.detail,
+  );
+  return { ...caption, detail };
+}
 
 export function beyondRepairCaption(
   { view, diagnosis }: Diagnosed,

@@ -87,10 +87,11 @@ export function partitionCaption(view: ClusterView, condition: Counted): Conditi
   const partitioned = findPartitioned(view, count);
   if (partitioned?.ids.length !== failedNodes(view, count).length) return null;
   const effect = WRITE_EFFECTS[writes];
+  const left = count.isAmongMany ? spellCopies(count.left) : spellCount(count.left, 'node');
   return {
     id: 'cluster.partitioned',
     ...causeAndEffect(partitioned.clause, effect),
-    detail: `The writer can reach ${count.isAmongMany ? spellCopies(count.left) : spellCount(count.left, 'node')}${inGroups(count)}. ${describeQuorumRule(count)}`,
+    detail: `The writer can reach ${count.isUneven ? 'too few copies' : left}${inGroups(count)}. ${describeQuorumRule(count)}`,
     claim: { ...claimCount(view, condition), partitioned: partitioned.ids },
     subject: pointAt(`partitioned: ${effect}`, ...partsOf('machine', partitioned.ids), 'count'),
   };

@@ -10,6 +10,8 @@ import type { HealingPhase } from '../healing/healing-phase.ts';
 export interface Caption extends ConditionCaption {
   /** A suggestion of what to kill, restart or reconnect next. It is shown after a power icon. */
   readonly prompt?: string;
+  /** A sentence of the detail that qualifies a figure, so that nothing near it repeats it. */
+  readonly caveat?: string;
 }
 
 export interface SandboxCaption extends Caption {

@@ -3,6 +3,7 @@
 import type { ClusterOptions } from '../../analysis/cluster-model/options.ts';
 import type { RunPlayer } from '../../app/run/run-player.ts';
 import { currentWorkload } from '../../app/run/workload.ts';
+import { states } from '../../lessons/captions/cluster/facts.ts';
 import { latestDropCaption } from '../../lessons/captions/stepper/latest-drop.ts';
 import { interventionsUpTo } from '../../scenario/run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
@@ -11,12 +12,14 @@ import { blocksWrites } from '../../status/cluster/condition.ts';
 import { hasManyNodes } from '../../status/components/nodes.ts';
 import { isControlPlaneUp } from '../../status/components/services.ts';
 import { formatSpan } from '../../text/span.ts';
-import { withAnswer } from './answers/answer-caption.ts';
+import { answerOffers } from './answers/answer-caption.ts';
 import { hasShownConsequence } from './answers/emphasis.ts';
 import { findLatestAct } from './answers/latest-act.ts';
-import { withBackupAndRepair } from './captions/backup-and-repair.ts';
-import { withLostWord } from './captions/lost-word.ts';
-import { withConsequence } from './clock/consequence-captions.ts';
+import { backupOrRepairAside } from './captions/backup-and-repair.ts';
+import { chooseCaption } from './captions/choose-caption.ts';
+import { lostWordAside } from './captions/lost-word.ts';
+import { stateCandidate } from './captions/state-candidate.ts';
+import { consequenceOffers } from './clock/consequence-captions.ts';
 import { skipLinks } from './clock/pace.ts';
 import { loadedDetails } from './details/load-details.ts';
 import { type Caption, sandboxCaption } from './sandbox-caption.ts';
@@ -37,15 +40,15 @@ interface LiveOptions {
 
 /** Makes the picture draw what the caption points at, and a control plane that is down. */
 function optionsFor(
-  { id, subject }: Caption,
+  caption: Caption,
   { view }: SandboxState,
   options: ClusterOptions,
 ): ClusterOptions {
   // The next write would reset a count of acks while the label still says that the quorum is back.
-  if (id === 'cluster.writes-resume') return { ...options, countsNodes: true };
-  if (id === 'cluster.commit-lost')
+  if (states(caption, 'writes-resume')) return { ...options, countsNodes: true };
+  if (states(caption, 'commits-lost'))
     return { ...options, show: [...(options.show ?? []), 'annulled records'] };
-  if (!subject?.parts[0]?.startsWith('service:') && isControlPlaneUp(view)) return options;
+  if (!caption.subject?.parts[0]?.startsWith('service:') && isControlPlaneUp(view)) return options;
   const { show = [], hide = [] } = options;
   return {
     ...options,
@@ -57,7 +60,7 @@ function optionsFor(
 const hasSettled = (caption: Caption, state: SandboxState, isShown: boolean): boolean =>
   !caption.subject ||
   // The SQL tab has a reply, and the player may stay paused at it.
-  ['act.sql-answered', 'act.sql-open'].includes(caption.id) ||
+  states(caption, 'sql-reply', 'open-transaction') ||
   (!state.healing && !state.wait && isShown);
 
 /** While the player is paused, a request for the backup has yet to arrive. */
@@ -88,7 +91,8 @@ export function liveScreen(
   state: SandboxState,
   options: LiveOptions,
 ): ScreenContent {
-  const { isHome, hasTools, isInspecting, isReplay } = options;
+  const { isHome, hasTools, isInspecting, isReplay, pickedGroup = null } = options;
+  const volume = volumeWordsFor(state);
   const breaksRules = player.run().scenario.config.mutations.length > 0;
   const interventions = interventionsUpTo(player.run(), player.position());
   const context = {
@@ -97,44 +101,46 @@ export function liveScreen(
     interventions,
     breaksRules,
     isHome: asksForWord(options),
+    welcome: () => volume?.welcomeCaption(state, player.run().scenario),
   };
   // Without the tools, statements come from the stepper, which has answered them.
   const latest = findLatestAct(
     player,
     ({ op }: Act) => hasTools || isReplay || !['sql', 'reserve-row'].includes(op),
   );
-  const volume = volumeWordsFor(state);
-  const usual = withLostWord(sandboxCaption(context), player, context);
-  const standing = volume?.withWelcome(usual, state, player.run().scenario) ?? usual;
+  const standing = sandboxCaption(context);
   const isShown = hasShownConsequence(state, {
     hasLoad: currentWorkload(player).on,
     isHeldUp: blocksWrites(state.diagnosis),
   });
-  const answered =
-    latestDropCaption(interventions, state.view) ??
-    (latest ? withAnswer(standing, latest, context, !isShown && !state.healing) : standing);
-  const consequent = withConsequence(answered, state, volume);
-  const caption =
-    volume?.withPickedGroup(consequent, state, { ...options, level: standing.level, isShown }) ??
-    consequent;
+  const drop = latestDropCaption(interventions, state.view);
+  const caption = chooseCaption([
+    drop && { rank: 'dropped message', caption: drop },
+    ...(latest ? answerOffers(standing, latest, context, !isShown && !state.healing) : []),
+    volume?.pickedGroupCandidate(state, pickedGroup, isShown),
+    ...consequenceOffers(state, { volume, prompt: standing.prompt }),
+    stateCandidate(standing, context),
+    lostWordAside(player, context),
+    hasTools && backupOrRepairAside(context),
+  ]);
   const isSettled = hasSettled(caption, state, isShown);
   const offersUndo = (!!latest || hasFailure(state)) && player.canUndo();
   return {
     moment: state,
     options: optionsFor(caption, state, livePictureOptions(state, isHome && !isInspecting)),
-    caption: hasTools ? withBackupAndRepair(caption, context) : caption,
+    caption,
     links: [
       ...continueLinks(player),
-      ...(volume?.volumeLinks(player, state, consequent, options.pickedGroup) ?? []),
+      ...(volume?.volumeLinks(player, state, caption, pickedGroup) ?? []),
       ...skipLinks(player, state),
       ...namedLinks(state, offersUndo),
     ],
     steps: null,
     isSettled,
     isQuiet:
-      caption === answered &&
-      standing.level === 'quiet' &&
+      states(standing, 'quiet') &&
+      !states(caption, 'background-work', 'picked-group') &&
       !hasFailure(state) &&
-      (isSettled || caption.id === standing.id),
+      (isSettled || states(caption, 'quiet')),
   };
 }

@@ -3,6 +3,7 @@
 import { WRITE_EFFECTS } from '../../analysis/wording/causes.ts';
 import { causeAndEffect } from '../../lessons/captions/cluster/caption-parts.ts';
 import { conditionCaption } from '../../lessons/captions/cluster/condition-caption.ts';
+import { states, withFacts } from '../../lessons/captions/cluster/facts.ts';
 import {
   describeNodesUp,
   describeQuorumRule,
@@ -10,7 +11,7 @@ import {
 import { replicaCaption } from '../../lessons/captions/cluster/writer-captions.ts';
 import { type Condition, findCondition } from '../../status/cluster/condition.ts';
 import { currentWriter, findInstanceView, isComingOnline } from '../../status/components/nodes.ts';
-import type { Caption, CaptionContext, SandboxCaption } from './captions/caption-parts.ts';
+import type { Caption, CaptionContext } from './captions/caption-parts.ts';
 import { healingCaption } from './captions/healing-captions.ts';
 import { nextPrompt } from './captions/prompts.ts';
 import { quietCaption } from './captions/quiet-captions.ts';
@@ -45,7 +46,7 @@ function nodeBackCaption(
   usual: Caption,
 ): Caption | null {
   const [[gravest], act] = [diagnosis.conditions, interventions.at(-1)?.act];
-  if (gravest?.kind !== 'degraded' || usual.id === 'cluster.partitioned') return null;
+  if (gravest?.kind !== 'degraded' || states(usual, 'partition')) return null;
   const { count } = gravest;
   const isNode =
     act?.op === 'restore' &&
@@ -55,6 +56,7 @@ function nodeBackCaption(
   if (!name) return null;
   return {
     id: 'cluster.node-back',
+    facts: ['node-back'],
     ...causeAndEffect(`${name} is back`, WRITE_EFFECTS.commit),
     detail: `${describeNodesUp(count)} ${describeQuorumRule(count)}`,
     claim: { ...usual.claim, ...(isNode && { up: [name] }) },
@@ -63,20 +65,20 @@ function nodeBackCaption(
 }
 
 /** Returns the caption for the cluster's current state, worded for a first-time visitor. */
-export function sandboxCaption(context: CaptionContext): SandboxCaption {
+export function sandboxCaption(context: CaptionContext): Caption {
   const phase = healingCaption(context);
-  if (phase) return { ...phase, level: 'trouble' };
+  if (phase) return withFacts(phase, 'trouble');
   const [[gravest], usual] = [context.diagnosis.conditions, conditionCaption(context)];
-  if (!gravest || !usual) return { ...quietCaption(context), level: 'quiet' };
+  if (!gravest || !usual) return withFacts(quietCaption(context), 'quiet');
   const isSurvived = gravest.writes === 'commit' && SURVIVED.includes(gravest.kind);
   const latest = isSurvived && (latestReplicaCaption(context) ?? nodeBackCaption(context, usual));
   // The old writer is only the trace of a failover, which matters more.
   if (!latest && gravest.kind === 'replica-away' && currentWriter(context.view)?.id !== 'W')
-    return { ...quietCaption(context), level: 'quiet' };
-  const caption = latest || usual;
-  return {
-    ...caption,
-    prompt: nextPrompt(context, caption),
-    level: isSurvived ? 'survived' : 'trouble',
-  };
+    return withFacts(quietCaption(context), 'quiet');
+  const caption = withFacts(
+    latest || usual,
+    !latest && gravest.kind,
+    isSurvived ? 'survived' : 'trouble',
+  );
+  return { ...caption, prompt: nextPrompt(context, caption) };
 }

@@ -4,15 +4,16 @@ import type { Condition, Diagnosis } from '../../../status/cluster/condition.ts'
 import type { Caption } from '../../../text/caption.ts';
 import { capitalize } from '../../../text/format.ts';
 import type { PartId } from '../../../text/subject.ts';
+import type { HasFacts } from './facts.ts';
 
 export interface Diagnosed {
   readonly view: ClusterView;
   readonly diagnosis: Diagnosis;
 }
 
-export interface ConditionCaption extends Caption {
+export interface ConditionCaption extends Caption, HasFacts {
   /** The headline without its effect, for a caption that only mentions the condition. */
-  readonly cause?: string;
+  readonly cause?: string | undefined;
 }
 
 export const sentence = (clause: string): string => `${capitalize(clause)}.`;

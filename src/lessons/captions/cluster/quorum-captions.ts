@@ -80,6 +80,7 @@ function cachedOnlyCaption(caption: ConditionCaption, count: CopyCount): Conditi
     ? {
         ...caption,
         id: 'cluster.all-down',
+        facts: ['all-nodes'],
         detail: CACHED_ONLY_TEXT,
         subject: pointAt('no copy left', ...partsOf('machine', count.missing)),
       }

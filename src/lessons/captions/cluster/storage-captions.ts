@@ -90,6 +90,7 @@ export function partitionCaption(view: ClusterView, condition: Counted): Conditi
   const left = count.isAmongMany ? spellCopies(count.left) : spellCount(count.left, 'node');
   return {
     id: 'cluster.partitioned',
+    facts: ['partition'],
     ...causeAndEffect(partitioned.clause, effect),
     detail: `The writer can reach ${count.isUneven ? 'too few copies' : left}${inGroups(count)}. ${describeQuorumRule(count)}`,
     claim: { ...claimCount(view, condition), partitioned: partitioned.ids },
@@ -159,6 +160,7 @@ export function degradedCaption(
     return {
       ...caption,
       id: 'cluster.unsafe-quorum',
+      facts: ['unsafe-quorum'],
       detail: 'The other nodes miss these writes.',
     };
   const zone = findOnlyDownZone(view);
@@ -167,19 +169,24 @@ export function degradedCaption(
     return {
       ...caption,
       id: 'cluster.zone-down',
+      facts: ['no-spare-copy'],
       ...causeAndEffect(`Availability Zone ${zone} is down`, WRITE_EFFECTS.commit),
       detail: `${describeNodesUp(count)} ${instances?.text ?? describeQuorumRule(count)}`,
       claim: { ...caption.claim, zoneDown: zone, ...instances?.claim },
     };
   }
-  if (left > writeQuorum || count.rule === 'full-tail') return caption;
+  if (left > writeQuorum || count.rule === 'full-tail')
+    return { ...caption, facts: ['spare-copy'] };
   const [effect, writes] = count.isWholeVolume
     ? ['just enough for a write quorum', 'write']
     : ['just enough to write', 'write there'];
   return {
     ...caption,
     id: 'cluster.bare-quorum',
+    facts: ['no-spare-copy'],
     ...headlineOf(condition, effect),
+    // The effect is the point, even in a mention.
+    cause: undefined,
     detail: spread || `Every ${writes} now waits for the slowest of the ${spellNumber(left)}.`,
     subject: { ...caption.subject, phrase: 'just enough' },
   };
@@ -190,6 +197,7 @@ export const restartingCaption = (
   writeStatus: string,
 ): ConditionCaption => ({
   id: 'cluster.restarting',
+  facts: ['nodes-rejoin'],
   headline: sentence(describeCause(condition)),
   detail: writeStatus,
   claim: { restartingNodes: condition.nodes },

@@ -174,6 +174,7 @@ export function replicaCaption(view: ClusterView, replica: InstanceView): Condit
   const name = wasReplica ? `read replica ${id}` : id === 'W' ? 'the old writer' : id;
   const caption = {
     id: 'cluster.replica-away',
+    facts: ['replica-away'] as const,
     ...causeAndEffect(`${name} is ${nodeStatus(replica).label}`, WRITE_EFFECTS.commit),
     detail: 'It copies no data, because it reads the same storage as the writer.',
     claim: { ...claimStates([replica]), replica: id, canWrite: true },

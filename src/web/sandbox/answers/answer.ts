@@ -1,3 +1,4 @@
+import type { Fact, HasFacts } from '../../../lessons/captions/cluster/facts.ts';
 import type { NetworkState } from '../../../sim/aurora/cluster/network.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { ClusterView, GroupView } from '../../../sim/aurora/view/view.ts';
@@ -8,17 +9,23 @@ import type { Claim } from '../../../text/caption.ts';
 import type { PartId } from '../../../text/subject.ts';
 
 /** What has come of one act so far. */
-export interface Answer {
+export interface Answer extends HasFacts {
   /** A caption's ID is this with the prefix `act.`. */
   readonly id: string;
   /** A short clause, such as "A1 is slow". */
   readonly result: string;
+  readonly isRefusal?: true;
   /** A clause such as "commits do not wait for it". It holds only while the cluster can write. */
   readonly effect?: string;
   /** Set if the effect is whether writes continue, which the diagnosis decides. */
   readonly concernsWrites?: true;
-  /** The ID of a condition's caption that this answer replaces, because the act is its cause. */
-  readonly explains?: string;
+  /** The condition whose caption this answer replaces, because the act is its cause. */
+  readonly explains?: Fact;
+  /** A caption of the state that has one of these facts says the same in fuller words. */
+  readonly yieldsTo?: readonly Fact[];
+  /** Set if its detail is still worth adding to a caption that states this fact. */
+  readonly continues?: Fact | false;
+  readonly caveat?: string | undefined;
   /** Sentences that say why. They hold whatever else has failed. */
   readonly detail: string;
   readonly claim: Claim;
@@ -48,6 +55,7 @@ export const unchanged = (
   claim: Claim = {},
 ): Answer => ({
   id: 'unchanged',
+  isRefusal: true,
   result: `No change: ${reason}`,
   detail,
   claim,

@@ -29,8 +29,9 @@ import {
 
 export const promotedAnswer = (view: ClusterView, writer: string): Answer => ({
   id: 'promoted',
+  yieldsTo: [`names ${writer}`],
   result: `${writer} is now the writer`,
-  detail: describeFailover(view),
+  ...describeFailover(view),
   claim: { writer },
   parts: [`machine:${writer}`],
 });
@@ -48,6 +49,7 @@ function promoteAnswer({ target }: ActOf<'promote'>, { view, before }: AnswerFac
   const next = findInstanceView(view, failover.target);
   return {
     id: 'failing-over',
+    yieldsTo: ['writer-outage', `names ${next?.id ?? 'control'}`],
     result: next ? `A failover to ${next.id} has begun` : 'The failover needs an instance',
     detail: 'Once a new writer opens the volume, storage refuses the old writer’s records.',
     claim: claimStates(next ? [next] : []),
@@ -119,6 +121,7 @@ function tierAnswer({ target, tier }: ActOf<'set-tier'>, { view }: AnswerFacts):
 
 const controlPlaneAnswer = (isUp: boolean): Answer => ({
   id: isUp ? 'control-up' : 'control-down',
+  yieldsTo: isUp ? [] : ['names control'],
   result: `The control plane is ${isUp ? 'back' : 'down'}`,
   concernsWrites: true,
   detail: isUp ? 'It handles failover, repair and growth again.' : CONTROL_PLANE_ROLE_TEXT,

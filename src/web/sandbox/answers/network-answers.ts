@@ -95,7 +95,7 @@ function lossAnswer({ ppm }: ActOf<'loss'>, { view }: AnswerFacts): Answer {
           result: 'No messages are lost at random',
           detail: 'Gossip fills any gaps that remain in the logs.',
         };
-  return { id: 'loss', ...words, claim, parts: TRAFFIC };
+  return { id: 'loss', yieldsTo: ['message-loss'], ...words, claim, parts: TRAFFIC };
 }
 
 export const NETWORK_ANSWERS = {

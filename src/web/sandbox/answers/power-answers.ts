@@ -61,9 +61,14 @@ function nodeAnswer(node: HostView, { view }: AnswerFacts): Answer {
       result: `${id} is ${stateOf(node)}, but empty`,
       detail: 'Without a copy of the data, it does not count toward a quorum.',
     };
+  // Among many nodes, the detail of several failures has more to explain.
+  const isCrowded = hasManyNodes(view) && view.hosts.filter(isDownOrDestroyed).length > 1;
   return {
     ...base,
     id: 'node',
+    yieldsTo: ['all-nodes', `names ${id}`],
+    // The detail says how a kill differs from a destroyed disk.
+    continues: !isCrowded && 'spare-copy',
     result: `${id} is ${stateOf(node)}`,
     detail: describeDisk(view, node),
   };
@@ -77,6 +82,7 @@ function instanceAnswer(instance: InstanceView, { view, before }: AnswerFacts): 
   const isWriter = currentWriter(view) === instance;
   return {
     id: isWriter ? 'writer' : 'replica',
+    yieldsTo: isWriter ? ['writer-outage', `names ${id}`] : [`names ${id}`],
     result: `${nameOf(view, id)} is ${stateOf(instance)}`,
     concernsWrites: true,
     detail: isWriter
@@ -114,8 +120,12 @@ function zoneAnswer(
   const { az } = act;
   const [hosts, part] = [hostsInZone(view, az), `zone:${az}` as const];
   const claim = claimStates(hosts);
+  const names = [...hosts, ...view.instances].flatMap((each) =>
+    each.az === az ? (`names ${each.id}` as const) : [],
+  );
   const answer = (state: string, detail: string): Answer => ({
     id: 'zone',
+    yieldsTo: ['all-nodes', 'node-back', 'healing', `names ${az}`, ...names],
     result: `AZ ${az} is ${state}`,
     concernsWrites: true,
     detail,

@@ -57,12 +57,15 @@ function sqlAnswer({ session }: ActOf<'sql'>, { view }: AnswerFacts): Answer {
     ? {
         ...base,
         id: 'sql-open',
+        facts: ['open-transaction'],
         result: 'The transaction is still open',
         detail: 'It keeps its row locks until COMMIT or ROLLBACK.',
       }
     : {
         ...base,
         id: 'sql-answered',
+        facts: ['sql-reply'],
+        yieldsTo: ['survived'],
         result: 'The SQL has its reply',
         detail: 'The SQL tab shows it.',
       };

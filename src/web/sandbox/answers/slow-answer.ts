@@ -40,7 +40,7 @@ function slowInstanceAnswer({ target, on }: ActOf<'slow'>, { view }: AnswerFacts
     ? {
         ...base,
         id: 'slow-writer',
-        explains: 'cluster.slow-writer',
+        explains: 'slow-writer',
         effect: SLOWER,
         detail: SLOW_WRITER_TEXT,
       }
@@ -70,7 +70,7 @@ function slowNodeAnswer({ target, on }: ActOf<'slow'>, facts: AnswerFacts, own: 
   if (!on)
     return {
       id: 'full-speed',
-      explains: 'cluster.slow-quorum',
+      explains: 'slow-quorum',
       result: `${target} is fast again`,
       effect: slowed ? 'commits still wait for others' : 'no node holds up commits',
       detail,
@@ -82,7 +82,7 @@ function slowNodeAnswer({ target, on }: ActOf<'slow'>, facts: AnswerFacts, own: 
   );
   return {
     id: slowed ? 'slow-commits' : 'slow-node',
-    explains: 'cluster.slow-quorum',
+    explains: 'slow-quorum',
     result: `${formatNodesWithVerb(slow)} slow`,
     effect: slowed ? SLOWER : `commits do not wait for ${plural(slow.length, 'it', 'them')}`,
     detail,

@@ -111,22 +111,22 @@ function replaceAnswer({ target }: ActOf<'replace'>, facts: AnswerFacts): Answer
 function writerPatchAnswer(id: string, { view, before }: AnswerFacts): Answer {
   const patch = findInstanceView(view, id)?.patch;
   const part = `machine:${id}` as const;
+  const base = { id: 'writer-patch', yieldsTo: [`names ${id}`], parts: [part] } as const;
   if (patch) {
     const condition = { kind: 'patch', writes: 'commit', writer: id, ...patch } as const;
     const { detail, claim } = patchCaption(condition);
-    return { id: 'writer-patch', result: describeCause(condition), detail, claim, parts: [part] };
+    return { ...base, result: describeCause(condition), detail, claim };
   }
   const refusal = whyCannotPatchInstance(before(), id);
   if (refusal) return unchanged('it cannot be patched', refusal, part);
   // The view forgets a patch soon, but the patch's restart has opened a new epoch.
   const isPatched = view.endpoint.writer === id && view.volume.epoch > before().volume.epoch;
   return {
-    id: 'writer-patch',
+    ...base,
     result: isPatched ? 'The writer is patched' : 'The writer’s patch did not finish',
     concernsWrites: true,
     detail: 'A patch waits until no transaction is open, and keeps the sessions connected.',
     claim: {},
-    parts: [part],
   };
 }
 
@@ -204,6 +204,7 @@ function growAnswer(_: ActOf<'grow'>, { view, before, network }: AnswerFacts): A
     };
   return {
     id: hasGrown ? 'grown' : 'growing',
+    facts: hasGrown ? [] : ['growing'],
     result: hasGrown ? `The volume grew to ${groups} groups` : 'The volume is growing',
     effect: 'no data has to move',
     detail: 'A new protection group adds 10 GB, with its own copies and its own quorum.',

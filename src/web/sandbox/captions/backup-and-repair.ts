@@ -2,18 +2,21 @@ import { countRecordsNotBackedUp, repairProgressPercent } from '../../../status/
 import { findLeastHealthyGroup } from '../../../status/components/groups.ts';
 import { hasManyNodes } from '../../../status/components/nodes.ts';
 import { formatCount } from '../../../text/format.ts';
-import type { Caption, CaptionContext } from './caption-parts.ts';
+import type { CaptionContext } from './caption-parts.ts';
+import type { Aside } from './choose-caption.ts';
 
-/** Adds how much data is at risk, or how far a repair has come. A newcomer's caption omits both. */
-export function withBackupAndRepair(caption: Caption, context: CaptionContext): Caption {
+/** Says how much data is at risk, or how far a repair has come. A newcomer's caption omits both. */
+export function backupOrRepairAside(context: CaptionContext): Aside | null {
   const { view } = context;
   // Among many nodes, the picture's group changes with every write.
   const group = (hasManyNodes(view) && findLeastHealthyGroup(view)) || context.group;
-  const add = (text: string): Caption => ({ ...caption, detail: `${caption.detail} ${text}` });
   const atRisk = group.readsOk || !view.store ? 0 : countRecordsNotBackedUp(view, group);
   if (atRisk > 0)
-    return add(`${formatCount(atRisk, 'redo record is', 'redo records are')} not backed up yet.`);
-  if (hasManyNodes(view) && caption.id === 'repair.copying') return caption;
+    return {
+      text: `${formatCount(atRisk, 'redo record is', 'redo records are')} not backed up yet.`,
+    };
   const percent = repairProgressPercent(view, group);
-  return percent === null ? caption : add(`The repair has copied ${percent}%.`);
+  return percent === null
+    ? null
+    : { text: `The repair has copied ${percent}%.`, yieldsTo: ['repair-progress'] };
 }

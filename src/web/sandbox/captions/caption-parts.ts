@@ -11,15 +11,7 @@ export interface Caption extends ConditionCaption {
   /** A suggestion of what to kill, restart or reconnect next. It is shown after a power icon. */
   readonly prompt?: string;
   /** A sentence of the detail that qualifies a figure, so that nothing near it repeats it. */
-  readonly caveat?: string;
-}
-
-export interface SandboxCaption extends Caption {
-  /**
-   * How much it has to report: nothing, a fault that writes survive, or trouble, which is writes
-   * that wait, lost data or a phase of healing.
-   */
-  readonly level: 'quiet' | 'survived' | 'trouble';
+  readonly caveat?: string | undefined;
 }
 
 /** The inputs from which a caption is generated. */
@@ -35,4 +27,6 @@ export interface CaptionContext extends Diagnosed {
   readonly isTouch?: boolean;
   /** True if the screen has the field for the reader's word, and leads into the story. */
   readonly isHome?: boolean;
+  /** Replaces the usual welcome, whose six nodes would pass for the whole of a large cluster. */
+  welcome?(): Caption | undefined;
 }

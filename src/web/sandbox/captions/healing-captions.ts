@@ -29,7 +29,12 @@ function gapsCaption(
   const detail = hasManyNodes(view)
     ? 'Each copy asks a peer in its own group for any redo records that it missed.'
     : caption.detail;
-  return { ...caption, id: 'cluster.catching-up', detail: `${detail} ${writeStatus}` };
+  return {
+    ...caption,
+    id: 'cluster.catching-up',
+    facts: ['nodes-rejoin'],
+    detail: `${detail} ${writeStatus}`,
+  };
 }
 
 const nodesOf = ({ view }: CaptionContext, ids: readonly string[]): readonly string[] =>
@@ -57,7 +62,9 @@ function catchUpCaption(context: CaptionContext, writeStatus: string): Caption |
       return { ...caption, headline: `Gossip has filled the gap on ${node}.`, detail };
     }
     case WRITES_RESUME.stop:
-      return blocksWrites(context.diagnosis) ? null : WRITES_RESUME.caption();
+      return blocksWrites(context.diagnosis)
+        ? null
+        : { ...WRITES_RESUME.caption(), facts: ['writes-resume', 'all-nodes'] };
     default:
       return null;
   }
@@ -118,5 +125,9 @@ export function healingCaption(context: CaptionContext): Caption | null {
   );
   return hasOtherTrouble
     ? null
-    : { ...REOPENED.caption({ writer, isRestart: writer === 'W' }), id: 'cluster.reopened' };
+    : {
+        ...REOPENED.caption({ writer, isRestart: writer === 'W' }),
+        id: 'cluster.reopened',
+        facts: ['reopened'],
+      };
 }

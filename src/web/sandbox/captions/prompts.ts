@@ -1,5 +1,6 @@
 /** Suggests the next click: the diagnosis's remedy, or the next fault to try. */
 
+import { states } from '../../../lessons/captions/cluster/facts.ts';
 import {
   blocksWrites,
   findCondition,
@@ -96,23 +97,12 @@ function lastKillPrompt({ diagnosis }: CaptionContext): string {
     : 'Kill one more.';
 }
 
-export function nextPrompt(context: CaptionContext, { id, claim }: Caption): string {
-  switch (id) {
-    case 'cluster.nodes-down':
-      return 'Kill another.';
-    case 'cluster.bare-quorum':
-    case 'cluster.zone-down':
-      return lastKillPrompt(context);
-    case 'cluster.unsafe-quorum':
-      return swapPrompt(context);
-    case 'cluster.only-stale-nodes':
-      return 'Kill the writer.';
-    case 'cluster.replica-away':
-      return replicaPrompt(context, claim.replica ?? null);
-    case 'cluster.partitioned':
-    case 'cluster.node-back':
-      return remedyPrompt(context);
-    default:
-      return blocksWrites(context.diagnosis) ? restOfSwap(context) || remedyPrompt(context) : '';
-  }
+export function nextPrompt(context: CaptionContext, caption: Caption): string {
+  if (states(caption, 'spare-copy')) return 'Kill another.';
+  if (states(caption, 'no-spare-copy')) return lastKillPrompt(context);
+  if (states(caption, 'unsafe-quorum')) return swapPrompt(context);
+  if (states(caption, 'stale-nodes')) return 'Kill the writer.';
+  if (states(caption, 'replica-away')) return replicaPrompt(context, caption.claim.replica ?? null);
+  if (states(caption, 'partition', 'node-back')) return remedyPrompt(context);
+  return blocksWrites(context.diagnosis) ? restOfSwap(context) || remedyPrompt(context) : '';
 }

@@ -33,6 +33,9 @@ function introCaption(context: CaptionContext, group: GroupCopies): Caption {
       claim: {},
       prompt,
     };
+  const claim = { liveSegments: copies, writeQuorum };
+  const welcome = context.welcome?.();
+  if (welcome) return { ...welcome, claim: { ...claim, ...welcome.claim }, prompt };
   const detail = context.isHome
     ? 'Aurora sends each change to six storage nodes, and commits when four have it.'
     : 'A record is one change. Four copies make it durable.';
@@ -43,17 +46,17 @@ function introCaption(context: CaptionContext, group: GroupCopies): Caption {
       : `Aurora ${sends}.`,
     detail:
       rule === 'full-tail' ? `${detail} The three full copies alone are also a quorum.` : detail,
-    claim: { liveSegments: copies, writeQuorum },
+    claim,
     prompt,
   };
 }
 
 /** Explains a finished failover. Only a deployment, whose instances have sizes, simulates all of its delays. */
-export function describeFailover(view: ClusterView): string {
+export function describeFailover(view: ClusterView): Pick<Caption, 'detail' | 'caveat'> {
   const writer = currentWriter(view);
   return writer?.id.startsWith('R') && !writer.size
-    ? `No data was copied. ${FAILOVER_TIME_CAVEAT}`
-    : 'A failover copies no data, because the new writer uses the same storage.';
+    ? { detail: `No data was copied. ${FAILOVER_TIME_CAVEAT}`, caveat: FAILOVER_TIME_CAVEAT }
+    : { detail: 'A failover copies no data, because the new writer uses the same storage.' };
 }
 
 function promotedCaption(view: ClusterView, writer: string): Caption {
@@ -61,7 +64,7 @@ function promotedCaption(view: ClusterView, writer: string): Caption {
   return {
     id: 'cluster.promoted',
     headline: `${writer} is now the writer. No commit was lost.`,
-    detail: describeFailover(view),
+    ...describeFailover(view),
     claim: { writer, keepsCommits: true },
     ...(down && {
       subject: pointAt(
@@ -99,6 +102,7 @@ export function quietCaption(context: CaptionContext): Caption {
   if (!hadFault) return introCaption(context, group);
   return {
     id: 'cluster.all-back',
+    facts: ['all-nodes', 'nodes-rejoin'],
     headline:
       view.groups.length > 1 || group.isAmongMany
         ? `Every group has its ${spellNumber(group.copies)} copies again.`

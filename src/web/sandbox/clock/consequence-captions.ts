@@ -2,6 +2,7 @@
 
 import { describeStuckCopy, explainObstacle } from '../../../analysis/wording/repair.ts';
 import { pointAt } from '../../../lessons/captions/cluster/caption-parts.ts';
+import { withFacts } from '../../../lessons/captions/cluster/facts.ts';
 import { LOG_END, TAKEOVER } from '../../../lessons/captions/library/failover.ts';
 import {
   COPYING,
@@ -24,13 +25,21 @@ import {
 } from '../../../status/components/nodes.ts';
 import { partsOf } from '../../../text/subject.ts';
 import type { Caption } from '../captions/caption-parts.ts';
+import type { Offer } from '../captions/choose-caption.ts';
 import type { Aftermath } from '../healing/aftermath.ts';
 import { findReplacedWriter, newInstances } from '../healing/long-wait.ts';
 import type { SandboxState } from '../sandbox-state.ts';
 import type { VolumeWords } from '../volume-words/volume-words.ts';
 
+interface Extras {
+  readonly volume: VolumeWords | undefined;
+  /** The user's own remedy, for when Aurora has none. */
+  readonly prompt: string | undefined;
+}
+
 /** With several protection groups, the picture has rows only for the nodes of one. */
-function withShownNodes({ view, group }: SandboxState, caption: StepCaption): Caption {
+function asRepairCaption({ view, group }: SandboxState, step: StepCaption): Caption {
+  const caption = withFacts(step, 'repair');
   if (hasManyNodes(view)) return caption;
   const { subject } = caption;
   const parts = subject.parts.filter((part) =>
@@ -44,7 +53,7 @@ function suspectingCaption(state: SandboxState): Caption {
     ({ network }) => network.cluster.config.detection,
   );
   const nodes = state.repair.waiting;
-  return withShownNodes(state, SUSPECTING.caption({ nodes, intervalUs, checksNodes }));
+  return asRepairCaption(state, SUSPECTING.caption({ nodes, intervalUs, checksNodes }));
 }
 
 function copyingCaption(state: SandboxState): Caption {
@@ -52,7 +61,7 @@ function copyingCaption(state: SandboxState): Caption {
   // Several repairs start and end at different times, and the headline must hold still.
   const all = nodesOfRepairs([...copying, ...(state.aftermath?.repairs ?? [])]);
   const isSingle = all.spares.length + waiting.length === 1;
-  return withShownNodes(state, COPYING.caption({ repairs: copying, isSingle }));
+  return asRepairCaption(state, COPYING.caption({ repairs: copying, isSingle }));
 }
 
 function repairedCaption(
@@ -64,7 +73,7 @@ function repairedCaption(
   const caption = volume?.rebuiltCaption(state) ?? REPLACED.caption({ repairs, left, writesOk });
   const blocked = blockedCaption(state);
   const rest = blocked ? `${blocked.headline} ${blocked.detail}` : 'No node had to be restarted.';
-  return withShownNodes(state, { ...caption, detail: `${caption.detail} ${rest}` });
+  return asRepairCaption(state, { ...caption, detail: `${caption.detail} ${rest}` });
 }
 
 function blockedCaption(state: SandboxState): Caption | null {
@@ -74,7 +83,7 @@ function blockedCaption(state: SandboxState): Caption | null {
   const nodes = blocked.flatMap(({ node, obstacle }) =>
     deepEqual(obstacle, first.obstacle) ? node : [],
   );
-  return withShownNodes(state, {
+  return asRepairCaption(state, {
     id: 'repair.blocked',
     headline: `Aurora cannot replace ${nameAll(nodes)}.`,
     detail: explainObstacle(first.obstacle),
@@ -116,11 +125,12 @@ function plannedFailoverCaption(
   const writer = view.control.failover?.target;
   if (act.op !== 'promote' || !writer) return null;
   if (healing?.kind === 'truncating')
-    return { ...LOG_END.caption({ writer }), id: 'cluster.log-end' };
+    return { ...LOG_END.caption({ writer }), id: 'cluster.log-end', facts: ['trouble'] };
   if (healing?.kind !== 'polling') return null;
   return {
     ...TAKEOVER.caption({ writer, isRestart: false }),
     id: 'cluster.promoting',
+    facts: ['trouble'],
     claim: { notDown: [writer] },
   };
 }
@@ -175,7 +185,7 @@ const isTargetReplaced = ({ act, repairs }: Aftermath): boolean =>
 function repairCaption(
   state: SandboxState,
   aftermath: Aftermath,
-  volume?: VolumeWords,
+  { volume, prompt = '' }: Extras,
 ): Caption | null {
   const isRequested = state.waitContext.request === 'repair';
   if (aftermath.hasRecovered && !isRequested && !isTargetReplaced(aftermath)) return null;
@@ -185,7 +195,8 @@ function repairCaption(
   )
     return null;
   if (aftermath.repairs.length > 0) return repairedCaption(state, aftermath, volume);
-  return isRequested ? blockedCaption(state) : null;
+  const blocked = isRequested ? blockedCaption(state) : null;
+  return blocked && blocksWrites(state.diagnosis) ? { ...blocked, prompt } : blocked;
 }
 
 const STORAGE_FAULTS = ['crash', 'crash-zone', 'lose', 'isolate', 'isolate-zone', 'replace'];
@@ -209,32 +220,27 @@ function describeMeanwhile(
   )}`;
 }
 
-function ownCaption(
-  state: SandboxState,
-  aftermath: Aftermath,
-  volume?: VolumeWords,
-): Caption | null {
+function ownCaption(state: SandboxState, aftermath: Aftermath, extras: Extras): Caption | null {
   const { healing, wait, waitContext } = state;
   if (healing) return plannedFailoverCaption(state, aftermath);
   if (aftermath.hasLaterRequest && !waitContext.request) return null;
-  if (wait) return waitCaption(state, volume);
-  return repairCaption(state, aftermath, volume) ?? createdCaption(state, aftermath);
+  if (wait) return waitCaption(state, extras.volume);
+  return repairCaption(state, aftermath, extras) ?? createdCaption(state, aftermath);
 }
 
-/** Replaces the caption during a long wait and at its outcome. Any other caption mentions a repair. */
-export function withConsequence(
-  usual: Caption,
-  state: SandboxState,
-  volume?: VolumeWords,
-): Caption {
-  const { aftermath } = state;
-  if (!aftermath || (usual.id === 'cluster.commit-lost' && state.waitContext.request !== 'repair'))
-    return usual;
-  const own = ownCaption(state, aftermath, volume);
-  if (own?.id === 'repair.blocked' && blocksWrites(state.diagnosis))
-    return { ...own, prompt: usual.prompt ?? '' };
-  if (own?.id.startsWith('repair.')) return own;
-  const caption = own ?? usual;
+/** Offers a caption during a long wait and at its outcome, and a mention of a repair for any other. */
+export function consequenceOffers(state: SandboxState, extras: Extras): readonly Offer[] {
+  const { aftermath, waitContext } = state;
+  if (!aftermath) return [];
+  const yieldsTo = waitContext.request === 'repair' ? [] : (['commits-lost'] as const);
+  const own = ownCaption(state, aftermath, extras);
   const meanwhile = describeMeanwhile(state, aftermath);
-  return meanwhile ? { ...caption, detail: `${caption.detail} Meanwhile, ${meanwhile}.` } : caption;
+  return [
+    own && { rank: 'consequence', caption: withFacts(own, 'background-work'), yieldsTo },
+    !!meanwhile && {
+      text: `Meanwhile, ${meanwhile}.`,
+      facts: ['background-work'],
+      yieldsTo: [...yieldsTo, 'repair', 'picked-group'],
+    },
+  ];
 }

@@ -1,4 +1,5 @@
 /** The part of the summary and the replay that the first picture needs. The rest loads later. */
+import { states } from '../../../lessons/captions/cluster/facts.ts';
 import type { Caption } from '../sandbox-caption.ts';
 import type { ScreenContent } from '../sandbox-screen.ts';
 
@@ -24,8 +25,7 @@ const PENDING_CAPTION: Caption = {
 
 /** No client sees what an opened machine holds or a record waits for, so a summary would hide the point. */
 export const keepsLiveCaption = (live: ScreenContent, isOpened: boolean): boolean =>
-  ['cluster.record-waits', 'volume.group'].includes(live.caption.id) ||
-  (isOpened && !!live.isQuiet);
+  states(live.caption, 'record-waits', 'picked-group') || (isOpened && !!live.isQuiet);
 
 export const summaryScreen = (live: ScreenContent, caption = PENDING_CAPTION): ScreenContent => ({
   ...live,

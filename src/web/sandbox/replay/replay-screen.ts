@@ -1,7 +1,9 @@
 /** What the sandbox shows during a replay. The words are the live caption's and the account's. */
+
 import { sentences } from '../../../analysis/account/words/facts.ts';
 import type { Replay } from '../../../app/account/replay/replay.ts';
 import { type Stop, startsOf } from '../../../app/account/replay/stops.ts';
+import { states } from '../../../lessons/captions/cluster/facts.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { isInstanceId } from '../../../sim/aurora/volume/topology.ts';
 import {
@@ -61,18 +63,18 @@ const movingCaption = (stop: Stop): Caption => ({
 });
 
 /** The live caption answers actions and follows a failover, but a repair is only an aside in it. */
-function isLiveAbout({ kind, entries }: Stop, { id, subject }: Caption): boolean {
-  if (kind === 'aurora') return id === 'cluster.reopened';
+function isLiveAbout({ kind, entries }: Stop, live: Caption): boolean {
+  if (kind === 'aurora') return states(live, 'reopened');
   const isStatement = entries.at(-1)?.action?.interventions[0]?.act.op === 'sql';
-  return !!subject && !isStatement;
+  return !!live.subject && !isStatement;
 }
 
 /** Answers a restart or a new replica, if the live headline is about something else. */
 function startCaption(live: Caption, view: ClusterView, stop: Stop): Caption | null {
   const machines = startsOf(stop).flatMap(({ machine }) => findNodeOrInstance(view, machine) ?? []);
   const isAnswered =
-    !live.id.startsWith('cluster.') ||
-    ['cluster.restarting', 'cluster.catching-up', 'cluster.all-back'].includes(live.id) ||
+    !states(live, 'quiet', 'survived', 'trouble') ||
+    states(live, 'nodes-rejoin', 'catching-up') ||
     machines.some(
       ({ id }) => id === currentWriter(view)?.id || (isInstanceId(id) && isAbout(live.subject, id)),
     );
@@ -96,7 +98,7 @@ function stopCaption({ caption, moment: { view } }: ScreenContent, stop: Stop): 
   if (!entry || isLiveAbout(stop, caption)) return { ...caption, prompt: '' };
   // The rest of a consequence can lie beyond the stop, as can the reply to a statement.
   const outcome = sentences(entry.clauses[0]);
-  const isHeldUp = entry.action && caption.subject && caption.id !== 'act.sql-answered';
+  const isHeldUp = entry.action && caption.subject && !states(caption, 'sql-reply');
   const named = (entry.machines ?? []).filter((id) => findNodeOrInstance(view, id));
   return {
     id: 'replay.entry',

@@ -44,6 +44,7 @@ export function rebuildingCaption(state: SandboxState): Caption {
   const percent = Math.floor((mean(copies, (each) => each.percent) ?? 0) / 10) * 10;
   return {
     id: 'repair.copying',
+    facts: ['repair', 'repair-progress'],
     headline: sentence(
       `${spellCopies(count)} ${count > 1 ? 'are being rebuilt at once' : 'is being rebuilt'}`,
     ),

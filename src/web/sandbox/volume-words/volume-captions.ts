@@ -1,4 +1,5 @@
 /** The captions of a volume on many nodes that has nothing to report: the welcome, and one group. */
+
 import { extent } from 'd3-array';
 import { databasesInGroup } from '../../../analysis/cluster-model/tiles/databases.ts';
 import { spellCopies } from '../../../analysis/wording/causes.ts';
@@ -9,7 +10,8 @@ import type { GroupId } from '../../../sim/aurora/volume/record.ts';
 import type { GroupCopies } from '../../../status/cluster/group-copies.ts';
 import { formatCount, formatList, plural, spellCount, spellNumber } from '../../../text/format.ts';
 import { formatNodesWithVerb } from '../../../text/node-names.ts';
-import type { Caption, SandboxCaption } from '../captions/caption-parts.ts';
+import type { Caption } from '../captions/caption-parts.ts';
+import type { Candidate } from '../captions/choose-caption.ts';
 import type { SandboxState } from '../sandbox-state.ts';
 import { readCatalog } from './read-catalog.ts';
 
@@ -20,24 +22,17 @@ function describeShare({ view }: SandboxState): string {
   return `Each node holds a copy of only ${range} of them.`;
 }
 
-/** Rewords the welcome, whose six nodes would pass for the whole cluster. */
-export function withWelcome(
-  welcome: SandboxCaption,
-  state: SandboxState,
-  { id }: Scenario,
-): SandboxCaption {
-  if (welcome.id !== 'cluster.healthy') return welcome;
+export function welcomeCaption(state: SandboxState, { id }: Scenario): Caption {
   const { view, group } = state;
   const databases = readCatalog(state).databases.length;
   const [groups, storageNodes] = [view.groups.length, view.hosts.length];
   // The size switch looks as if it had resized the first screen's cluster.
   const cluster = id === TERABYTE_PRESET.id ? 'This separate cluster' : 'This cluster';
   return {
-    ...welcome,
     id: 'volume.healthy',
     headline: `Each write goes to ${spellNumber(group.copies)} of these ${storageNodes} nodes.`,
     detail: `${cluster} keeps ${spellCount(databases, 'database')} in ${formatCount(groups, 'protection group')} of 10 GB. ${describeShare(state)}`,
-    claim: { ...welcome.claim, groups, storageNodes },
+    claim: { groups, storageNodes },
   };
 }
 
@@ -46,6 +41,7 @@ function groupCaption(state: SandboxState, group: GroupCopies): Caption {
   const databases = databasesInGroup(state, id);
   return {
     id: 'volume.group',
+    facts: ['picked-group'],
     headline: `Group ${id} has ${left === copies ? `all ${spellCopies(copies)}` : `${spellNumber(left)} of its ${spellCopies(copies)}`} up.`,
     detail: joinSentences(
       `Its nodes are ${formatList(nodes)}.`,
@@ -58,30 +54,21 @@ function groupCaption(state: SandboxState, group: GroupCopies): Caption {
   };
 }
 
-interface PickContext extends Pick<SandboxCaption, 'level'> {
-  readonly pickedGroup?: GroupId | null;
-  /** True once the consequence of the latest act has been shown. */
-  readonly isShown: boolean;
-}
-
 /**
- * Describes the group that the user has picked, unless the usual caption has news. The headline of
- * a fault that writes survive moves to the detail.
+ * Describes the group that the user has picked, unless there is news. `isShown` is true once the
+ * consequence of the latest act has been shown.
  */
-export function withPickedGroup(
-  usual: Caption,
+export function pickedGroupCandidate(
   state: SandboxState,
-  { pickedGroup, level, isShown }: PickContext,
-): Caption {
-  const group = state.diagnosis.groups[pickedGroup ?? -1];
-  const hasNews = level === 'trouble' || state.wait || (usual.id.startsWith('act.') && !isShown);
-  if (!group || hasNews) return usual;
-  const caption = groupCaption(state, group);
-  return state.diagnosis.conditions.length > 0
-    ? {
-        ...caption,
-        detail: `${caption.detail} ${usual.headline}`,
-        claim: { ...usual.claim, ...caption.claim },
-      }
-    : caption;
+  picked: GroupId | null,
+  isShown: boolean,
+): Candidate | null {
+  const group = state.diagnosis.groups[picked ?? -1];
+  if (!group || state.wait) return null;
+  return {
+    rank: 'picked group',
+    caption: groupCaption(state, group),
+    yieldsTo: isShown ? ['trouble'] : ['trouble', 'answer'],
+    mentionsNext: state.diagnosis.conditions.length > 0,
+  };
 }

@@ -1,9 +1,11 @@
 /** The actions that a caption offers among many nodes. Both are ordinary acts, so links replay them. */
+
 import type { ClusterSource } from '../../../analysis/cluster-model/options.ts';
 import { findPageOwners } from '../../../analysis/history/fleet/page-owners.ts';
 import { latestPages } from '../../../analysis/history/row/latest-page.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import { idleSession } from '../../../app/stepping/sessions.ts';
+import { states } from '../../../lessons/captions/cluster/facts.ts';
 import { statementAct } from '../../../lessons/captions/stepper/word-acts.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { GroupId } from '../../../sim/aurora/volume/record.ts';
@@ -75,11 +77,11 @@ function writeLinks(
 function growLinks(
   player: RunPlayer,
   { view, diagnosis }: SandboxState,
-  { id }: Caption,
+  caption: Caption,
 ): readonly CaptionLink[] {
   const canGrow =
     diagnosis.conditions.length === 0 &&
-    id !== 'act.growing' &&
+    !states(caption, 'growing') &&
     view.groups.length < player.run().scenario.config.maxGroups;
   const grow = (): void => {
     player.executeAct({ op: 'grow' });

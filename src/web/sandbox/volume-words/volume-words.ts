@@ -1,11 +1,11 @@
 /** The captions and links that only a volume on many nodes needs. They load with its tiles. */
 import { rebuildingCaption, rebuiltCaption } from './repair-captions.ts';
-import { withPickedGroup, withWelcome } from './volume-captions.ts';
+import { pickedGroupCandidate, welcomeCaption } from './volume-captions.ts';
 import { volumeLinks } from './volume-links.ts';
 
 export const VOLUME_WORDS = {
-  withWelcome,
-  withPickedGroup,
+  welcomeCaption,
+  pickedGroupCandidate,
   rebuildingCaption,
   rebuiltCaption,
   volumeLinks,

@@ -2,7 +2,11 @@ import { SLOW_HOST_FACTOR } from '../../sim/aurora/cluster/network.ts';
 import type { HostView, SegmentView } from '../../sim/aurora/view/view.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
 import { nodeStatus } from '../../status/components/nodes.ts';
-import { isDownOrPartitioned, segmentStatus } from '../../status/components/segments.ts';
+import {
+  isDownOrPartitioned,
+  isSegmentEmpty,
+  segmentStatus,
+} from '../../status/components/segments.ts';
 import type { Context } from './context.ts';
 import { gossipNote, gossipRange } from './healing/catch-up.ts';
 import type { Column } from './log.ts';
@@ -67,24 +71,35 @@ export function wireState(
   context: Context,
   host: HostView,
   count: QuorumCount | null,
+  segment: SegmentView | undefined,
 ): WireState | null {
   const { writer, lsnsPerColumn } = context;
   if (context.hides('wires')) return null;
   if (!writer || healthOf(writer) === 'down' || writer.state === 'restarting') return null;
-  if (isCut(writer, host)) return 'broken';
+  const isSilent = segment && (segment.simulated === 'disk-failure' || isSegmentEmpty(segment));
+  if (isCut(writer, host) || (isSilent && lsnsPerColumn === 1)) return 'broken';
   const isCounted = count?.ackOrder?.includes(host.id) ?? isCountedIn(count, host);
   return isCounted && !context.request.read && lsnsPerColumn === 1 && !isReadInView(context)
     ? 'acked'
     : 'idle';
 }
 
-function hostNote({ shows }: Context, host: HostView, isSpare: boolean): Note | null {
+/** True if the disk is destroyed, or if the node has restarted without the row's copies. */
+const isEmptied = ({ state }: HostView, segments: readonly SegmentView[]): boolean =>
+  state === 'lost' || (segments.length > 0 && segments.every(isSegmentEmpty));
+
+function hostNote(
+  { shows }: Context,
+  host: HostView,
+  segments: readonly SegmentView[],
+): Note | null {
   const status = nodeStatus(host);
   // A node that is cut off from only some machines still reports its SCL.
   const hasScl = shows('scls') && healthOf(host) === 'up' && host.cutFrom.length > 0;
   if (status.name === 'slow' && !hasScl) return statusNote(status, `${SLOW_HOST_FACTOR}× slower`);
   if (status.icon && !hasScl) return statusNote(status);
-  return isSpare ? { wordings: ['spare'], tone: 'plain' } : null;
+  if (isEmptied(host, segments)) return { wordings: ['empty'], tone: 'fail' };
+  return segments.length === 0 ? { wordings: ['spare'], tone: 'plain' } : null;
 }
 
 const isCountedIn = (count: QuorumCount | null, { id }: HostView): boolean =>
@@ -97,7 +112,7 @@ const isCountedIn = (count: QuorumCount | null, { id }: HostView): boolean =>
  * In a run of raw records, a node's only segment is shown even if it is in another group.
  */
 const describedSegment = ({ group, hasRawRecords }: Context, segments: readonly SegmentView[]) =>
-  segments.find((segment) => segment.group === group.id) ??
+  segments.findLast((segment) => segment.group === group.id) ??
   (hasRawRecords && segments.length === 1 ? segments[0] : undefined);
 
 type DiskContents = Pick<
@@ -115,7 +130,7 @@ function diskOf(
 ): DiskContents {
   const replaced = segments.length === 0 && replacedNotice(context, host);
   if (replaced) return { ...EMPTY_DISK, diskNotice: replaced, condition: 'replaced' };
-  if (host.state === 'lost') return { ...EMPTY_DISK, diskNotice: DESTROYED_NOTICE };
+  if (isEmptied(host, segments)) return { ...EMPTY_DISK, diskNotice: DESTROYED_NOTICE };
   if (host.segments.length === 0) return EMPTY_DISK;
   const isStopped = healthOf(host) !== 'up';
   const followed = describedSegment(context, segments);
@@ -168,13 +183,21 @@ function ackNote(
     : { wordings: [`${ORDINALS[k] ?? `${k + 1}th`} ack`], tone: 'ack' };
 }
 
+/** A row with one of a node's many copies shows only the simulated fault of that copy. */
+function withFaultOf(host: HostView, [only, other]: readonly SegmentView[]): HostView {
+  if (!host.simulated || !only || other) return host;
+  const { simulated, failsPartly, ...rest } = host;
+  return only.simulated ? { ...rest, simulated: only.simulated } : rest;
+}
+
 export function deriveNode(
   context: Context,
-  host: HostView,
+  node: HostView,
   segments: readonly SegmentView[],
   inputs: RowInputs,
 ): NodeModel {
   const { options, lsnsPerColumn } = context;
+  const host = withFaultOf(node, segments);
   const followed = describedSegment(context, segments);
   const rebuild = deriveRebuild(context, host);
   const disk = diskOf(context, host, segments, inputs);
@@ -183,8 +206,7 @@ export function deriveNode(
   const merge = deriveMerge(context, host);
   const routine = mergeNote(context, host, merge) ?? ackNote(context, inputs.count, host);
   const activity = isOpen ? null : activityNote(context, disk, rebuild, routine);
-  const isSpare = segments.length === 0 || host.segments.length === 0;
-  const note = hostNote(context, host, isSpare) ?? ownNote ?? activity;
+  const note = hostNote(context, host, segments) ?? ownNote ?? activity;
   const machine = deriveMachine(context, host, note);
   // Under load, every protection group is being written.
   const isInUse = followed !== undefined || (segments.length > 0 && lsnsPerColumn > 1);
@@ -194,7 +216,7 @@ export function deriveNode(
     ...disk,
     gossip: gossipRange(context, followed),
     isDim: isIdle && !isOpen,
-    wire: isInUse ? wireState(context, host, inputs.count) : null,
+    wire: isInUse ? wireState(context, host, inputs.count, followed) : null,
     rebuild,
     merge,
     ...(options.selections && { selection: options.selections[host.id] }),

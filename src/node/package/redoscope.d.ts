@@ -1285,6 +1285,8 @@ interface HostView {
    */
   readonly cutFrom: readonly ActorId[];
   readonly simulated?: SimulatedFaultView['is'];
+  /** Present if a simulated disk failure spares some of the host's segments. */
+  readonly failsPartly?: boolean;
   readonly dropNext: boolean;
   /** True while the host is down or restarting for a software patch. */
   readonly patching: boolean;

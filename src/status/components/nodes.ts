@@ -21,6 +21,7 @@ const NODE_STATUSES = defineStatusTable({
   isolated: ['unlink', 'fail', 'partitioned'],
   recovering: ['catching', 'warn', 'recovering'],
   attaching: ['catching', 'warn', 'attaching'],
+  'partly failing': ['warning', 'warn', 'partly failing'],
   failing: ['unlink', 'fail', 'simulated failure'],
   congested: ['hourglass', 'warn', 'congested'],
   slow: ['hourglass', 'warn', 'slow'],
@@ -65,7 +66,7 @@ export const findNodeOrInstance = (
  * instances.
  */
 type NodeStatusFields = Pick<NodeOrInstanceView, 'state' | 'isolated' | 'cutFrom' | 'simulated'> &
-  Partial<Pick<HostView, 'patching' | 'slow' | 'dropNext'>> &
+  Partial<Pick<HostView, 'patching' | 'slow' | 'dropNext' | 'failsPartly'>> &
   Partial<Pick<InstanceView, 'role' | 'isNew'>>;
 
 /** The status rules in priority order. The first rule that matches determines a node's status. */
@@ -82,6 +83,7 @@ const STATUS_RULES: readonly (readonly [
   // A zombie is a writer that has been replaced but that storage has not fenced yet.
   [{ ...NODE_STATUSES.fenced, label: 'zombie' }, ({ role }) => role === 'zombie'],
   [NODE_STATUSES.isolated, ({ isolated }) => isolated],
+  [NODE_STATUSES['partly failing'], ({ failsPartly }) => failsPartly === true],
   [NODE_STATUSES.failing, ({ simulated }) => simulated?.endsWith('failure') ?? false],
   [NODE_STATUSES.recovering, ({ state }) => state === 'recovering'],
   [NODE_STATUSES.attaching, ({ state }) => state === 'attaching'],

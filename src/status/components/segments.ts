@@ -18,6 +18,9 @@ export const SEGMENT_STATUSES = defineStatusTable({
 
 export type SegmentStatus = (typeof SEGMENT_STATUSES)[keyof typeof SEGMENT_STATUSES];
 
+/** True if a group still lists the segment, but its node has no data for it, even after a restart. */
+export const isSegmentEmpty = ({ chart }: SegmentView): boolean => chart === 'absent';
+
 export function segmentStatus(
   view: ClusterView,
   { state, host, damage, simulated }: SegmentView,

@@ -120,8 +120,8 @@ function chooseSegment(
   const highest = ({ segments }: GroupView): Lsn =>
     segments.find((segment) => segment.host === host.id)?.highest ?? 0;
   const others = isBusy ? view.groups : view.groups.toSorted((a, b) => highest(b) - highest(a));
-  for (const each of host.state === 'lost' ? [] : [...owner, group, ...others]) {
-    const shown = each.segments.find((segment) => segment.host === host.id);
+  for (const each of [...owner, group, ...others]) {
+    const shown = each.segments.find(({ id }) => host.segments.includes(id));
     if (shown) return { group: each, shown };
   }
   return null;

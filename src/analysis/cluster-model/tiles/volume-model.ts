@@ -1,10 +1,11 @@
 /** The data that the picture draws when each storage node is a tile, and each of its copies a square. */
 import type { GroupId } from '../../../sim/aurora/volume/record.ts';
+import type { Micros } from '../../../sim/engine/time.ts';
 
 /**
  * What a square says about one copy of a protection group.
  * - `awaited`, `pending` and `durable`: the drawn write is on its way to it, on its disk, or durable.
- * - `down`: its node is out of reach. `destroyed`: its disk is gone.
+ * - `down`: it is out of reach. `destroyed`: its data is gone. `corrupted`: it has a corrupt page.
  * - `no quorum`: it is up, but its group cannot take writes.
  * - `source` and `target`: a repair copies from it, or into it.
  * - `behind`: it is fetching the redo that it missed. `new`: the volume has just grown by its group.
@@ -16,6 +17,7 @@ export type CopyState =
   | 'durable'
   | 'down'
   | 'destroyed'
+  | 'corrupted'
   | 'no quorum'
   | 'source'
   | 'target'
@@ -39,6 +41,8 @@ export interface RepairModel {
   readonly to: CopyAddress;
   /** The fraction copied so far. */
   readonly copied: number;
+  /** Returns that fraction for a frame between this event and the next. */
+  copiedAt(shownUs: Micros): number;
 }
 
 export interface VolumeModel {

@@ -1,25 +1,42 @@
 /** Finds the state of every copy in the volume. */
 import { recordState } from '../../../sim/aurora/view/record-state.ts';
 import type { SegmentView } from '../../../sim/aurora/view/view.ts';
+import { getSegment } from '../../../sim/aurora/view/view-actors.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';
 import { countGroupCopies } from '../../../status/cluster/group-copies.ts';
 import { areNodesConnected } from '../../../status/components/nodes.ts';
 import { isSegmentBehind } from '../../../status/components/segment-lag.ts';
+import { isSegmentEmpty } from '../../../status/components/segments.ts';
 import type { Context } from '../context.ts';
 import { healthOf } from '../machine.ts';
 import { databasesInGroup } from '../tiles/databases.ts';
 import type { CopyModel, CopyState, RepairModel, VolumeModel } from '../tiles/volume-model.ts';
 
-function repairsOf({ view }: Context): readonly RepairModel[] {
+/** A copy can fail by itself, on a node whose other copies work. */
+function faultOf(segment: SegmentView, ofNode?: CopyState): CopyState | undefined {
+  if (isSegmentEmpty(segment)) return 'destroyed';
+  const isDown = segment.state === 'down' || segment.simulated === 'disk-failure';
+  return ofNode ?? (isDown ? 'down' : undefined);
+}
+
+function repairsOf({ view, inspect }: Context): readonly RepairModel[] {
   return view.groups.flatMap(({ places, segments }) =>
-    places.flatMap(({ replacement }) => {
-      const source = replacement && segments.find(({ id }) => id === replacement.source);
-      if (!source || replacement.hydrated) return [];
-      if (!areNodesConnected(view, source.host, replacement.host)) return [];
+    places.flatMap(({ replacement }): RepairModel | [] => {
+      if (!replacement?.doneAtUs) return [];
+      const { doneAtUs, percent } = replacement;
+      const source = segments.find(({ id }) => id === replacement.source);
+      const target = segments.find(({ id }) => id === replacement.segment);
+      if (!source || !target || faultOf(source) || faultOf(target)) return [];
+      if (!areNodesConnected(view, source.host, target.host)) return [];
+      const { hydration } = inspect((world) => getSegment(world, target.id).context);
+      // A copy stands still while it waits for its source to answer.
+      const totalUs = hydration?.sinceUs && hydration.chunks * hydration.chunkUs;
+      const copied = percent / 100;
       return {
         from: { node: source.host, segment: source.id },
-        to: { node: replacement.host, segment: replacement.segment },
-        copied: replacement.percent / 100,
+        to: { node: target.host, segment: target.id },
+        copied,
+        copiedAt: (shownUs) => (totalUs ? Math.min(1, 1 - (doneAtUs - shownUs) / totalUs) : copied),
       };
     }),
   );
@@ -36,7 +53,7 @@ function writtenLsn({ view, group, write, lsnsPerColumn, options }: Context): Ls
 function writeState({ view }: Context, segment: SegmentView, lsn: Lsn): CopyState {
   const { isStored, isDurable, isAnnulled } = recordState(view, segment, lsn);
   if (isAnnulled) return 'idle';
-  if (!isStored) return 'awaited';
+  if (!isStored) return isSegmentBehind(segment) ? 'behind' : 'awaited';
   return isDurable ? 'durable' : 'pending';
 }
 
@@ -60,10 +77,11 @@ function createStateFinder(context: Context, repairs: readonly RepairModel[]) {
     return hasGrown && segment.group === view.groups.length - 1 ? 'new' : 'idle';
   }
   return (segment: SegmentView): CopyState => {
-    const fault = faults.get(segment.host);
+    const fault = faultOf(segment, faults.get(segment.host));
     if (fault) return fault;
-    if (segment.percent !== null || segment.state === 'absent') return 'target';
+    if (segment.percent !== null) return 'target';
     if (sources.has(segment.id)) return 'source';
+    if (segment.damage.length > 0) return 'corrupted';
     const isWritten = segment.group === written.id && lsn !== null;
     return isWritten ? writeState(context, segment, lsn) : restingState(segment);
   };

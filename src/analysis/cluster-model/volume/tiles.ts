@@ -14,7 +14,7 @@ import type { VolumeModel } from '../tiles/volume-model.ts';
 import { deriveVolume } from './copies.ts';
 import { writtenGroup } from './shown-group.ts';
 
-/** Hundreds of segments send these all the time, and a repair has an arrow of its own. */
+/** Hundreds of segments send these all the time, and a repair is drawn as its traveling copy. */
 const ROUTINE_KINDS: readonly FlightView['kind'][] = [
   'backup',
   'hydration',
@@ -31,17 +31,19 @@ function deriveTile(
 ): NodeModel {
   const { group, lsnsPerColumn } = context;
   const status = nodeStatus(host);
-  const member = group.segments.find((segment) => segment.host === host.id);
+  const member = group.segments.findLast((segment) => segment.host === host.id);
   // Under load, every protection group is being written.
   const isWired = lsnsPerColumn > 1 ? host.segments.length > 0 : member !== undefined;
   const isReplaced = host.segments.length > 0 && copies.get(host.id)?.length === 0;
   const followed = { group: group.id, isFollowed: true, problem: null, pages: [] };
+  // The squares already show which copies fail.
+  const hasNote = status.icon && status.name !== 'partly failing';
   return {
-    ...deriveMachine(context, host, status.icon ? statusNote(status) : null),
+    ...deriveMachine(context, host, hasNote ? statusNote(status) : null),
     ...(isReplaced && { condition: 'replaced' }),
     marks: null,
     scl: null,
-    wire: isWired ? wireState(context, host, count) : null,
+    wire: isWired ? wireState(context, host, count, member) : null,
     segments: member ? [{ ...followed, id: member.id, isTail: member.kind === 'tail' }] : [],
     copied: null,
     rebuild: null,

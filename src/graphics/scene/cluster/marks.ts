@@ -36,6 +36,7 @@ export const textColor = (colors: SceneColors, tone: Tone): string => colors[TEX
 /**
  * Amber means "not yet durable", so for durable redo this returns a pen that draws it in green.
  * Logs, messages and pages must all turn green together, or a committed value would look unsafe.
+ * Only a replica's records wait, until the replica has learned that they are durable.
  */
 export function redoPen(pen: Pen, isDurable: boolean): Pen {
   if (!isDurable) return pen;

@@ -112,7 +112,7 @@ function stillParts(prepared: Prepared, motion: Motion, display: ClusterDisplay)
 }
 
 function movingParts(
-  { model, layout, axis, interior }: Prepared,
+  { model, layout, axis, interior, tiles }: Prepared,
   motion: Motion,
   display: ClusterDisplay,
   drawMessages: Part['draw'],
@@ -123,7 +123,7 @@ function movingParts(
     if (model.count?.sets.length === 1 && writer)
       drawQuorumRipple(pen, model.count, writer, display, groupNameBox(model, layout));
     drawElapsed(pen, model, layout, display.shownUs);
-    interior?.drawMotion(pen, display);
+    (interior ?? tiles)?.drawMotion(pen, display);
     drawReplicaRecords(pen, model, layout, display);
     drawPageWork(pen, model, layout, scrolled, display);
     drawMessages(pen);

@@ -12,7 +12,7 @@ import type { Part } from './parts.ts';
 import { clusterBoxes, clusterTargets } from './targets.ts';
 
 /** What the tiles add to the zones, the instances and the wires. */
-export interface TileDrawing {
+export interface TileDrawing extends Pick<InteriorDrawing, 'drawMotion'> {
   readonly parts: readonly Part[];
   readonly description: string;
   explainAt(at: Point): Explanation | null;

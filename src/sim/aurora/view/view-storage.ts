@@ -48,6 +48,9 @@ const HOST_STATES: Readonly<Record<string, HostView['state']>> = {
 export function hostView(world: World, id: HostId): HostView {
   const { context, chart, state } = getStorageNode(world, id);
   const { isolated, slow, dropNext, blocked, injectedFaults } = world.network;
+  const fault = worstFaultAffecting(injectedFaults, context.segments);
+  const isSpared = (segment: SegmentId): boolean =>
+    worstFaultAffecting(injectedFaults, [segment]).simulated !== 'disk-failure';
   return {
     id,
     az: zoneOfHost(id),
@@ -60,7 +63,9 @@ export function hostView(world: World, id: HostId): HostView {
     diskQueue: context.queue.length,
     chart,
     segments: context.segments,
-    ...worstFaultAffecting(injectedFaults, context.segments),
+    ...fault,
+    ...(fault.simulated === 'disk-failure' &&
+      context.segments.some(isSpared) && { failsPartly: true }),
   };
 }
 

@@ -2,9 +2,11 @@ import { pairs } from 'd3-array';
 import { describe, expect, it } from 'vitest';
 import { boundsOf } from '../../../graphics/scene/cluster/subject/bounds.ts';
 import { clusterViewportIn } from '../../../graphics/scene/cluster/viewport.ts';
+import type { RectItem } from '../../../graphics/scene/drawing/display-list.ts';
 import { overlaps } from '../../../graphics/scene/drawing/geometry.ts';
 import { estimateTextWidth } from '../../../graphics/scene/measure.testkit.ts';
 import { sceneItems } from '../../../graphics/scene/texts.testkit.ts';
+import { sceneColors } from '../../../graphics/scene/theme/scene-colors.ts';
 import { FRAME_MS, play, type Script } from '../clock/play.testkit.ts';
 import { createScreenPicture } from '../picture.ts';
 
@@ -52,6 +54,20 @@ describe.each([
       expect(before.text(/\.notice/)).toBe('durable');
       expect(frames[frames.indexOf(after) + 8]?.text(/^R1\./)).toContain('applied');
     }
+  });
+
+  it('keeps the replica’s record amber for as long as it waits', () => {
+    const fillsWhile = (label: string) =>
+      new Set(
+        frames
+          .filter(({ text }) => text(/^R1\./).includes(label))
+          .map(
+            ({ items }) => (items.find(({ id }) => id === 'R1.activity-record') as RectItem).fill,
+          ),
+      );
+    const { redo, ack } = sceneColors('light');
+    expect(fillsWhile('waits')).toEqual(new Set([redo]));
+    expect(fillsWhile('applied')).toEqual(new Set([ack]));
   });
 
   it('says that our timer evicted the page, and then discards its record', () => {

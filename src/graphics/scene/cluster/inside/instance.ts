@@ -61,7 +61,7 @@ function layoutRecords(
   const pitch = Math.min(28, (h - LINE_PX) / Math.max(1, Math.min(count, records.length)));
   const placed = records.slice(first, first + count).map((record, k) => ({
     ...record,
-    isDurable: record.state !== 'pending' && isDurableIn(log, record.lsn),
+    isDurable: !['pending', 'waiting'].includes(record.state) && isDurableIn(log, record.lsn),
     hasLsn: !log.hidesLsns,
     x: x + 16,
     y: area.y + LINE_PX + (k + 0.5) * pitch,

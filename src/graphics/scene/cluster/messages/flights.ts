@@ -83,8 +83,10 @@ function carriedValue({ row, log }: ClusterModel, { id }: FlightView): PageValue
   return { value, isChanged: value === record?.value, isDurable: record?.isDurable ?? false };
 }
 
-const carriesDurable = ({ log }: ClusterModel, { kind, last }: FlightView): boolean =>
-  kind === 'page' || ((kind === 'redo' || kind === 'stream') && isDurableIn(log, last ?? 0));
+/** A record for a replica stays amber, because only a later message says that it is durable. */
+const carriesDurable = ({ log }: ClusterModel, { kind, last, count }: FlightView): boolean =>
+  kind === 'page' ||
+  ((kind === 'redo' || (kind === 'stream' && count === 0)) && isDurableIn(log, last ?? 0));
 
 /** Returns the messages whose sender and receiver are both in the picture. */
 export function routeFlights(model: ClusterModel, layout: ClusterLayout): readonly RoutedFlight[] {

@@ -55,8 +55,13 @@ export function drawReplicaRecords(
     const w = Math.min(slot.w, recordWidth(pen, record.value, 14));
     const entryY = writerY < slot.y ? place.box.y : bottom(place.box);
     const at = recordCorner(record, slot, { x: right(slot) - w, y: entryY - slot.h / 2 }, display);
+    // A replica applies a record as soon as it learns that it is durable, which the writer knew earlier.
     pen.withOwner(id, 1, () =>
-      drawRecord(redoPen(pen, isDurableIn(log, record.lsn)), record, { ...slot, ...at, w }),
+      drawRecord(redoPen(pen, record.kind === 'applied' && isDurableIn(log, record.lsn)), record, {
+        ...slot,
+        ...at,
+        w,
+      }),
     );
   }
 }

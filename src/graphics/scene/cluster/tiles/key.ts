@@ -15,8 +15,8 @@ import { drawPicked, drawSquare } from './squares.ts';
 interface KeyEntry {
   readonly mark: CopyState | 'picked' | null;
   readonly wordings: Wordings;
-  /** True if it takes only the space that the others leave. */
-  readonly isOptional?: boolean;
+  /** True if no square has this mark now. It is named only where all the entries fit. */
+  readonly isAbsent?: boolean;
 }
 
 const COPY_ENTRY: KeyEntry = {
@@ -31,15 +31,18 @@ const COUNT_ENTRY: KeyEntry = {
 
 /** The gravest mark in the picture comes first, because a phone has space for few. */
 const STATE_WORDINGS: readonly (readonly [CopyState, Wordings])[] = [
-  ['source', ['copied from', 'from']],
-  ['target', ['copied to', 'to']],
+  ['source', ['copied from', 'source']],
+  ['target', ['copied to', 'target']],
   ['no quorum', ['its group has no write quorum', 'no write quorum']],
   ['behind', ['catching up']],
-  ['destroyed', ['destroyed']],
+  // A group that was added while a node was down never had data there.
+  ['destroyed', ['no data']],
+  ['corrupted', ['corrupted']],
   ['down', ['out of reach']],
   ['new', ['the newest group', 'new group']],
 ];
 
+/** These change with every write, so the key keeps all three if it can, and then stands still. */
 const WRITE_ENTRIES: readonly KeyEntry[] = [
   { mark: 'awaited', wordings: ['write on its way', 'on its way'] },
   { mark: 'pending', wordings: ['on disk'] },
@@ -51,26 +54,31 @@ export function keyEntries({
   pickedGroup,
   writtenGroup,
 }: VolumeModel): readonly KeyEntry[] {
-  const states = new Set<CopyState>();
+  const states = new Set<KeyEntry['mark']>();
   for (const list of copies.values()) for (const { state } of list) states.add(state);
   const entries: KeyEntry[] = STATE_WORDINGS.flatMap(([mark, wordings]) =>
     states.has(mark) ? { mark, wordings } : [],
   );
   if (pickedGroup !== null) entries.unshift({ mark: 'picked', wordings: [`group ${pickedGroup}`] });
   if (writtenGroup === null) return entries;
-  const isOptional = entries.length > 0;
-  return [...entries, ...WRITE_ENTRIES.map((entry) => ({ ...entry, isOptional }))];
+  return [
+    ...entries,
+    ...WRITE_ENTRIES.map((entry) => ({ ...entry, isAbsent: !states.has(entry.mark) })),
+  ];
 }
 
 /** Draws as many entries as fit between `x` and `endX`. The first gives up words for the others. */
-function drawEntries(pen: Pen, entries: readonly KeyEntry[], x: number, endX: number, y: number) {
+function drawEntries(pen: Pen, all: readonly KeyEntry[], x: number, endX: number, y: number) {
   const face = font(endX - x < 300 ? 12 : 13);
   const shortestPx = ({ wordings }: KeyEntry) => pen.measure(wordings.at(-1) ?? '', face.font) + 26;
+  // The last entry needs no gap after it.
+  const isCrowded = sum(all, shortestPx) - 12 > endX - x;
+  const entries = isCrowded
+    ? all.flatMap((each) => (each.isAbsent ? [] : { ...each, wordings: each.wordings.slice(-1) }))
+    : all;
   for (const [k, { mark, wordings }] of entries.entries()) {
-    const laterPx = sum(entries.slice(k + 1), (each) => (each.isOptional ? 0 : shortestPx(each)));
-    const text =
-      fitText(pen, wordings, face, endX - x - 14 - laterPx) ||
-      fitText(pen, wordings.slice(-1), face, endX - x - 14);
+    const laterPx = isCrowded ? 0 : sum(entries.slice(k + 1), shortestPx);
+    const text = fitText(pen, wordings, face, endX - x - 14 - laterPx);
     if (!text) return;
     const box = rect(x, y - 9, 9, 9);
     if (mark === 'picked') drawPicked(pen, 'key-picked', box, true);

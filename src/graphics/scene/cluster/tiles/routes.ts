@@ -19,7 +19,7 @@ const CORNER_PX = 6;
 const ARC_BEND = 0.16;
 
 /** Traffic between storage nodes arcs over the tiles, so that it does not look like a wire. */
-export function arcBetween(from: Point, to: Point): Route {
+function arcBetween(from: Point, to: Point): Route {
   const [dx, dy] = [to.x - from.x, to.y - from.y];
   // It always bends upward or to the left, where the picture has its margins.
   const bend = ARC_BEND * (Math.abs(dx) > Math.abs(dy) ? Math.sign(dx) : -Math.sign(dy));

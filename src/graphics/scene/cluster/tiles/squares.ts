@@ -1,11 +1,12 @@
 /** Places and draws a node's copies, one square each. */
+import { median } from 'd3-array';
 import type { CopyState } from '../../../../analysis/cluster-model/tiles/volume-model.ts';
 import type { PaintStyle, Rect } from '../../drawing/display-list.ts';
 import { insetRect, rect } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
 import type { SceneColors } from '../../theme/scene-colors.ts';
 
-const PITCH_PX = { min: 5, max: 17 };
+const PITCH_PX = { crowded: 4, min: 5, max: 17 };
 /** Every tile has space for this many copies, so that a repair does not shrink the squares. */
 const MIN_CAPACITY = 15;
 
@@ -13,9 +14,9 @@ const MIN_CAPACITY = 15;
 export type SquareAt = (area: Rect, k: number) => Rect;
 
 /** Returns null if `count` squares would be too small in `area`. The copies are then counted. */
-export function fitSquares({ w, h }: Rect, count: number): SquareAt | null {
+function fitSquares({ w, h }: Rect, count: number, minPitchPx: number): SquareAt | null {
   const capacity = Math.max(MIN_CAPACITY, count);
-  for (let pitch = PITCH_PX.max; pitch >= PITCH_PX.min; pitch -= 0.5) {
+  for (let pitch = PITCH_PX.max; pitch >= minPitchPx; pitch -= 0.5) {
     const gapPx = pitch < 8 ? 1 : 2.5;
     const columns = Math.floor((w + gapPx) / pitch);
     if (columns * Math.floor((h + gapPx) / pitch) >= capacity)
@@ -30,6 +31,18 @@ export function fitSquares({ w, h }: Rect, count: number): SquareAt | null {
   return null;
 }
 
+/**
+ * Returns a function that gives the squares of a tile with `count` copies. All tiles share one size,
+ * except that a node on which repairs pile up shrinks only its own.
+ */
+export function createSquareFitter(area: Rect, counts: readonly number[]) {
+  const limit = Math.max(MIN_CAPACITY, 2 * (median(counts) ?? 0));
+  const usualCount = Math.max(0, ...counts.filter((count) => count <= limit));
+  const usual = fitSquares(area, usualCount, PITCH_PX.min);
+  return (count: number): SquareAt | null =>
+    usual && count > usualCount ? fitSquares(area, count, PITCH_PX.crowded) : usual;
+}
+
 function styleOf(colors: SceneColors, state: CopyState, width: number): PaintStyle {
   const hollow = (stroke: string): PaintStyle => ({ fill: colors.card, stroke, width });
   const styles: Readonly<Record<CopyState, PaintStyle>> = {
@@ -39,6 +52,7 @@ function styleOf(colors: SceneColors, state: CopyState, width: number): PaintSty
     durable: { fill: colors.ack },
     down: { fill: colors.failStroke },
     destroyed: { ...hollow(colors.failStroke), width: 1, dash: [2, 2] },
+    corrupted: { fill: colors.copy, stroke: colors.failStroke, width: 1 },
     'no quorum': hollow(colors.failStroke),
     source: { fill: colors.gossip },
     target: hollow(colors.gossipStroke),
@@ -53,12 +67,12 @@ export function drawSquare(pen: Pen, name: string, state: CopyState, cell: Rect)
   const isSmall = cell.w < 7;
   // A small square that is worth a look takes the gap around it too.
   const box =
-    isSmall && state !== 'idle' && state !== 'down' && state !== 'destroyed'
+    isSmall && cell.w >= 4 && state !== 'idle' && state !== 'down' && state !== 'destroyed'
       ? insetRect(cell, -0.5)
       : cell;
-  const width = isSmall ? 1.25 : 1.75;
+  const width = cell.w < 4 ? 0.75 : isSmall ? 1.25 : 1.75;
   pen.rect(name, 'pip', box, box.w / 5, styleOf(colors, state, width));
-  if (state !== 'no quorum') return;
+  if (state !== 'no quorum' && state !== 'corrupted') return;
   const { x, y, w, h } = box;
   pen.lines(`${name}-slash`, 'mark', [x, y + h, x + w, y], { stroke: colors.failStroke, width });
 }

@@ -3,7 +3,7 @@ import type { MachineModel } from '../../../../analysis/cluster-model/model.ts';
 import type { CopyModel } from '../../../../analysis/cluster-model/tiles/volume-model.ts';
 import { formatCount, formatNumber } from '../../../../text/format.ts';
 import type { Rect } from '../../drawing/display-list.ts';
-import { bottom, center, insetRect, rect, right } from '../../drawing/geometry.ts';
+import { center, rect, right } from '../../drawing/geometry.ts';
 import { drawIcon } from '../../drawing/icons.ts';
 import type { Pen } from '../../drawing/pen.ts';
 import type { NodePlace } from '../layout/types.ts';
@@ -17,8 +17,6 @@ export interface Tile {
   readonly copies: readonly CopyModel[];
   /** True if it has a copy of the drawn write's group. */
   readonly isWritten: boolean;
-  /** The fraction that it has received of the copies that it is being sent, or null. */
-  readonly copied: number | null;
 }
 
 const COUNTED_SQUARE_PX = 7;
@@ -69,14 +67,6 @@ function drawIcons(pen: Pen, machine: MachineModel, { power, menu }: NodePlace, 
   if (menu && isLive) drawMenuIcon(pen, menu, 12, color);
 }
 
-function drawProgress(pen: Pen, box: Rect, copied: number): void {
-  const { gossip } = pen.colors;
-  const inner = insetRect(box, Math.min(6, box.w / 10), 0);
-  const track = rect(inner.x, bottom(box) - 2, right(inner) - inner.x, 4);
-  pen.rect('copy-track', 'ruler', track, 2, { fill: pen.colors.card, stroke: gossip, width: 1 });
-  pen.rect('copied', 'ruler', { ...track, w: track.w * copied }, 2, { fill: gossip });
-}
-
 export function drawTile(
   pen: Pen,
   tile: Tile,
@@ -84,7 +74,7 @@ export function drawTile(
   squareAt: SquareAt | null,
   hasControls: boolean,
 ): void {
-  const { machine, copies, isWritten, copied } = tile;
+  const { machine, copies, isWritten } = tile;
   const { box, disk } = place;
   // The outlines of idle nodes recede, so that the six of a write stand out.
   drawCard(pen.recolored({ lineStrong: pen.colors.nodeLine }), machine, place, isWritten);
@@ -101,5 +91,4 @@ export function drawTile(
     pen.text('copies', text, disk.x, baselineAt(center(disk).y, face), style);
   } else if (squareAt) drawCopies(pen, copies, disk, squareAt);
   else drawCounted(pen, copies, disk);
-  if (copied !== null) drawProgress(pen, box, copied);
 }

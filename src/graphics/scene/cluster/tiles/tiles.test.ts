@@ -165,22 +165,118 @@ it('marks the copies that are left of a group without a quorum', () => {
   expect(picture.description).toMatch(/No write quorum in groups? .*41/);
 });
 
-it('draws an arrow from source to target for each copy of a dead node', () => {
-  const run = terabyte().until('commit-returned');
-  const lost = draw(run).view.hosts.find(({ id }) => id === 'B6')!.segments;
-  const picture = draw(
-    run.kill('B6').act({ op: 'replace', target: 'B6', reason: 'suspected' }).after(1_000_000),
+const itemOf = ({ scene }: Drawn, id: string) => sceneItems(scene).find((each) => each.id === id);
+const squareOf = (picture: Drawn, { host, id }: { host: string; id: string }) =>
+  center(itemOf(picture, `${host}.copy-${id}`) as never);
+const nodesOf = ({ model }: Drawn) => model.zones.flatMap(({ nodes }) => nodes);
+const replace = (target: string) => ({ op: 'replace', target, reason: 'suspected' }) as const;
+
+function expectTravelers(picture: Drawn, count: number): void {
+  const repairs = picture.view.groups.flatMap(({ places, segments }) =>
+    places.flatMap(({ replacement }) => (replacement ? { ...replacement, segments } : [])),
   );
-  const { repairs } = picture.model.volume!;
-  expect(repairs).toHaveLength(lost.length);
-  for (const { from, to, copied } of repairs) {
-    expect(copied).toBeGreaterThan(0);
-    const way = sceneItems(picture.scene).find(({ id }) => id === `repair:${to.segment}.way`);
-    const [x, y, ...rest] = (way as { points: readonly number[] }).points;
-    expect(contains(picture.boxes[from.node]!, { x: x!, y: y! })).toBe(true);
-    const end = { x: rest.at(-2)!, y: rest.at(-1)! };
-    expect(contains(insetRect(picture.boxes[to.node]!, -4), end)).toBe(true);
+  expect(repairs).toHaveLength(count);
+  for (const { segment, source, host, percent, segments } of repairs) {
+    const from = squareOf(picture, segments.find(({ id }) => id === source)!);
+    const to = squareOf(picture, { host, id: segment });
+    expect(itemOf(picture, `repair:${segment}.way`)).toMatchObject({
+      points: [from.x, from.y, to.x, to.y],
+    });
+    const at = center(itemOf(picture, `repair:${segment}.traveler`) as never);
+    const share =
+      Math.hypot(at.x - from.x, at.y - from.y) / Math.hypot(to.x - from.x, to.y - from.y);
+    expect(percent).toBeGreaterThan(0);
+    expect(Math.floor(share * 100)).toBe(percent);
   }
+}
+
+it('moves each copy of a dead node from its source to its target', () => {
+  const run = terabyte().until('commit-returned').kill('B6').act(replace('B6'));
+  expectTravelers(draw(run.after(1_000_000)), 13);
+  expectTravelers(draw(run.after(1_000_000), PHONE), 13);
+});
+
+it('keeps the other tiles’ squares when repairs pile up on one node', () => {
+  const { detection } = createTerabyteRun().scenario.config;
+  const run = terabyte({ detection: { ...detection, segmentUs: 1_000_000 } });
+  const before = draw(run.until('commit-returned'));
+  const dead = before.view.hosts.flatMap(({ id, az }) => (az === 'C' && id !== 'C5' ? id : []));
+  const picture = draw(run.kill(...dead).after(4_000_000));
+  expectTravelers(picture, 88);
+  const square = before.view.groups[0]!.segments[0]!;
+  expect(squareOf(picture, square).x).toBeCloseTo(squareOf(before, square).x);
+});
+
+it('shows that a node which restarts without its disk is empty', () => {
+  const run = terabyte().until('commit-returned').act({ op: 'lose', target: 'B6' });
+  const picture = draw(run.act({ op: 'restore', target: 'B6' }).after(1_000_000));
+  const gone = copiesIn(picture, 'destroyed');
+  expect(gone.map(({ host }) => host)).toEqual(Array(13).fill('B6'));
+  expect(picture.description).toContain('13 copies of 13 groups are empty, on B6');
+  expect(picture.explainAt!(squareOf(picture, gone[0]!))!.text).toContain('B6 (empty)');
+  const rows = draw(run, LAPTOP, { opened: openGroup(gone[0]!.group) });
+  expect(rows.description).toContain('B6: its log and pages are gone');
+  expect(sceneTexts(rows.scene)).not.toContain('spare');
+  expect(draw(run, LAPTOP, { opened: { id: 'B6' } }).model.opened?.interior).toMatchObject({
+    segment: null,
+  });
+  expect(copiesIn(draw(run.kill('B6')), 'destroyed')).toEqual(gone);
+});
+
+it.each([
+  [30, 50_000, null],
+  [6, 1_000_000, { of: 'disk', index: 41 }],
+] as const)(
+  'marks only the %i copies that a simulated disk failure blocks',
+  (count, ppm, where) => {
+    const fault = { is: 'disk-failure', in: where } as const;
+    const statements = [{ kind: 'system', does: 'simulate', fault, ppm, seconds: 60 }] as const;
+    const run = terabyte().act({
+      op: 'sql',
+      session: 101,
+      endpoint: 'cluster',
+      statements,
+      text: '',
+    });
+    const picture = draw(run.after(100_000));
+    const blocked = picture.view.groups.flatMap(({ segments }) =>
+      segments.filter(({ simulated }) => simulated),
+    );
+    expect(
+      copiesIn(picture, 'down')
+        .map(({ id }) => id)
+        .sort(),
+    ).toEqual(blocked.map(({ id }) => id).sort());
+    expect(picture.description).toMatch(new RegExp(`${count} copies of [^.]* are out of reach`));
+    const failedIn = (drawn: Drawn) =>
+      nodesOf(drawn).flatMap(({ id, health }) => (health === 'up' ? [] : id));
+    expect(failedIn(picture)).toEqual([]);
+    for (const { group } of picture.model.volume!.copies.get(blocked[0]!.host)!)
+      expect(failedIn(draw(run, LAPTOP, { opened: openGroup(group) })).sort()).toEqual(
+        blocked.flatMap((each) => (each.group === group ? each.host : [])).sort(),
+      );
+  },
+);
+
+it('marks a copy with a corrupt page, and no other on its node', () => {
+  const run = terabyte().until('commit-returned');
+  const { segments, firstPage: page } = draw(run).view.groups[41]!;
+  const picture = draw(run.act({ op: 'corrupt', target: segments[0]!.id, page }).after(100));
+  expect(copiesIn(picture, 'corrupted').map(({ id }) => id)).toEqual([segments[0]!.id]);
+});
+
+it('calls no copy of a new group destroyed', () => {
+  const run = terabyte().until('commit-returned').act({ op: 'grow' });
+  while (run.source().view.groups.length === 100) run.step();
+  expect(copiesIn(draw(run), 'destroyed')).toEqual([]);
+});
+
+it('names the drawn squares in the key before any others', () => {
+  const run = terabyte().to(100_000).kill('B6').to(900_000);
+  const keyOf = ({ scene }: Drawn) =>
+    sceneItems(scene).flatMap(({ id }) => /^headings\.key-(.*)-name/.exec(id)?.[1] ?? []);
+  expect(keyOf(draw(run, PHONE))).toEqual(['idle', 'down', 'durable']);
+  expect(keyOf(draw(run))).toEqual(['idle', 'down', 'awaited', 'pending', 'durable']);
 });
 
 it('keeps a tile’s menu off its neighbors, so that the down arrow reaches the tile below', () => {

@@ -1,45 +1,22 @@
 /** Draws the storage nodes as tiles, and the repairs between them. */
-import { max, mean, range } from 'd3-array';
 import type { ClusterModel } from '../../../../analysis/cluster-model/model.ts';
 import type { CopyAddress } from '../../../../analysis/cluster-model/tiles/volume-model.ts';
 import type { Point, Rect } from '../../drawing/display-list.ts';
 import { center, contains, insetRect } from '../../drawing/geometry.ts';
-import type { Pen } from '../../drawing/pen.ts';
 import type { Explanation } from '../../drawing/picture.ts';
-import { flattenPoints } from '../../drawing/route.ts';
 import type { ClusterLayout } from '../layout/types.ts';
-import { drawArrowhead } from '../marks.ts';
 import { part } from '../parts.ts';
 import type { TileDrawing } from '../prepare.ts';
 import { describeGroup, describeTiles, nodesOfGroup } from './describe.ts';
 import { drawKey, keyEntries } from './key.ts';
-import { arcBetween } from './routes.ts';
-import { fitSquares } from './squares.ts';
+import { drawTraveler, drawWay } from './repairs.ts';
+import { createSquareFitter } from './squares.ts';
 import { drawTile } from './tile.ts';
 
-/** With more repairs than this, their arrows would hide the tiles, whose bars still show the progress. */
-const MAX_ARROWS = 48;
-const ARC_PIECES = 24;
-
-/** The arrow is solid as far as the copy has come. Its halo lifts it off the tiles that it passes. */
-function drawRepair(pen: Pen, from: Rect, to: Rect, copied: number, isThin: boolean): void {
-  const { gossipStroke: stroke, card } = pen.colors;
-  const { pointAt, length } = arcBetween(center(from), center(to));
-  const [start, end] = [from.w / 2 / length, 1 - (to.w / 2 + 2) / length];
-  const stretch = (share: number) =>
-    flattenPoints(
-      range(ARC_PIECES + 1).map((k) => pointAt(start + ((end - start) * share * k) / ARC_PIECES)),
-    );
-  const width = isThin ? 1.75 : 2.5;
-  // On a phone, a dozen halos would hide the tiles.
-  if (!isThin)
-    pen.withOwner(pen.owner, 0.75, () =>
-      pen.poly('halo', 'edge', stretch(1), { stroke: card, width: width + 2.5 }),
-    );
-  pen.poly('way', 'edge', stretch(1), { stroke, width: 1, dash: [3, 3] });
-  if (copied > 0) pen.poly('copied', 'edge', stretch(copied), { stroke, width });
-  drawArrowhead(pen, pointAt(end - 4 / length), pointAt(end), stroke, isThin ? 1.25 : 2);
-}
+/** Above this many repairs, the traveling copies are smaller. */
+const FEW_REPAIRS = 30;
+/** A copy's tooltip leaves this much space for its tile's own label. */
+const LABEL_PX = 18;
 
 /** Returns null for a picture of rows. */
 export function drawTiles(
@@ -51,17 +28,19 @@ export function drawTiles(
   if (!volume || !first?.disk) return null;
   const { repairs, writtenGroup } = volume;
   const nodes = zones.flatMap((zone) => zone.nodes);
-  const maxCopies = max(volume.copies.values(), ({ length }) => length) ?? 0;
-  const squareAt = fitSquares(first.disk, maxCopies);
   const copiesOf = (node: string) => volume.copies.get(node) ?? [];
+  const squaresFor = createSquareFitter(
+    first.disk,
+    nodes.map(({ id }) => copiesOf(id).length),
+  );
   const boxOf = (node: string, k: number): Rect | undefined => {
-    const place = layout.nodes.get(node);
-    return squareAt && place?.disk && k >= 0 ? squareAt(place.disk, k) : undefined;
+    const disk = layout.nodes.get(node)?.disk;
+    return disk && k >= 0 ? squaresFor(copiesOf(node).length)?.(disk, k) : undefined;
   };
-  const endOf = ({ node, segment }: CopyAddress): Rect | undefined => {
+  const endOf = ({ node, segment }: CopyAddress): Point | undefined => {
     const k = copiesOf(node).findIndex(({ id }) => id === segment);
-    const tile = layout.nodes.get(node)?.box;
-    return boxOf(node, k) ?? (tile && { ...center(tile), w: 0, h: 0 });
+    const box = boxOf(node, k) ?? layout.nodes.get(node)?.box;
+    return box && center(box);
   };
 
   const tiles = nodes.flatMap(({ id, status, health, condition, note, action, segments }) => {
@@ -70,19 +49,21 @@ export function drawTiles(
       machine: { id, status, health, condition, note, action, isDim: false },
       copies: copiesOf(id),
       isWritten: writtenGroup !== null && segments.length > 0,
-      copied: mean(repairs, ({ to, copied }) => (to.node === id ? copied : null)) ?? null,
     };
-    const data = [tile, squareAt && boxOf(id, maxCopies)];
+    const squareAt = squaresFor(tile.copies.length);
+    const data = [tile, boxOf(id, tile.copies.length)];
     return place ? part(id, data, (pen) => drawTile(pen, tile, place, squareAt, hasControls)) : [];
   });
-  const arrows = (repairs.length > MAX_ARROWS ? [] : repairs).flatMap(({ from, to, copied }) => {
-    const [a, b] = [endOf(from), endOf(to)];
-    if (!a || !b) return [];
-    const draw = (pen: Pen): void => drawRepair(pen, a, b, copied, layout.isNarrow);
-    return part(`repair:${to.segment}`, [a, b, copied], draw);
+  const ways = repairs.flatMap(({ from: source, to: target, copiedAt }) => {
+    const [from, to] = [endOf(source), endOf(target)];
+    return from && to ? { owner: `repair:${target.segment}`, way: { from, to }, copiedAt } : [];
   });
+  const lines = ways.map(({ owner, way }) =>
+    part(owner, [way, ways.length], (pen) => drawWay(pen, way, ways.length)),
+  );
+  const travelerPx = (layout.isNarrow ? 8 : 14) * (ways.length > FEW_REPAIRS ? 0.65 : 1);
   const entries = keyEntries(volume);
-  const style = { hasClient: client !== null, isCounted: !squareAt };
+  const style = { hasClient: client !== null, isCounted: !squaresFor(0) };
   const key = part('headings', [entries, style], (pen) => drawKey(pen, entries, layout, style));
 
   const explainAt = (at: Point): Explanation | null => {
@@ -98,10 +79,18 @@ export function drawTiles(
       const k = copiesOf(node).findIndex(({ group }) => group === copy.group);
       return boxOf(node, k) ?? [];
     });
-    return { text: describeGroup(volume, copy.group), box: tile.box, related };
+    return {
+      text: describeGroup(volume, copy.group),
+      box: insetRect(tile.box, 0, -LABEL_PX),
+      related,
+    };
   };
   return {
-    parts: [...(layout.hasHeadings ? [key] : []), ...tiles, ...arrows],
+    parts: [...(layout.hasHeadings ? [key] : []), ...tiles, ...lines],
+    drawMotion(pen, { shownUs }) {
+      for (const { owner, way, copiedAt } of ways)
+        pen.withOwner(owner, 1, () => drawTraveler(pen, way, copiedAt(shownUs), travelerPx));
+    },
     description: describeTiles(volume, nodes),
     explainAt,
   };

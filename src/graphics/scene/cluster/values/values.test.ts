@@ -233,7 +233,10 @@ it.each([null, { id: 'W' }, { id: 'R1' }, { id: 'A1' }, { id: 'B1', page: 24 }])
       );
     const run = write().until('persisted');
     expect(amber(run)).not.toEqual([]);
-    expect(amber(run.until('commit-returned'))).toEqual([]);
+    // The replica learns of it one message later than the writer.
+    const replica = opened?.id === 'R1' ? 'inside' : 'R1';
+    expect(amber(run.until('commit-returned')).filter(({ of }) => of !== replica)).toEqual([]);
+    expect(amber(run.until('read-view'))).toEqual([]);
     expect(amber(run.after(5_000).act(SELECT).until('page-answered'))).toEqual([]);
     expect(amber(run.after(3_000))).toEqual([]);
   },

@@ -10,7 +10,7 @@ export const COPY_TIME_CAVEAT = 'the copy time is our setting, and copies share 
 export const DELAY_AND_COPY_CAVEAT =
   'the delay and a copy’s time are our settings, and copies share no bandwidth';
 
-function describeObstacle(obstacle: RepairObstacle): string {
+export function describeObstacle(obstacle: RepairObstacle): string {
   switch (obstacle.kind) {
     case 'no-control-plane':
       return 'the control plane, which replaces nodes, is down';

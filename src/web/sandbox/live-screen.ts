@@ -15,7 +15,7 @@ import { formatSpan } from '../../text/span.ts';
 import { answerOffers } from './answers/answer-caption.ts';
 import { hasShownConsequence } from './answers/emphasis.ts';
 import { findLatestAct } from './answers/latest-act.ts';
-import { backupOrRepairAside } from './captions/backup-and-repair.ts';
+import { automaticRepairAside, backupOrRepairAside } from './captions/backup-and-repair.ts';
 import { chooseCaption } from './captions/choose-caption.ts';
 import { lostWordAside } from './captions/lost-word.ts';
 import { stateCandidate } from './captions/state-candidate.ts';
@@ -113,6 +113,7 @@ export function liveScreen(
     hasLoad: currentWorkload(player).on,
     isHeldUp: blocksWrites(state.diagnosis),
   });
+  const skips = skipLinks(player, state);
   const drop = latestDropCaption(interventions, state.view);
   const caption = chooseCaption([
     drop && { rank: 'dropped message', caption: drop },
@@ -122,6 +123,7 @@ export function liveScreen(
     stateCandidate(standing, context),
     lostWordAside(player, context),
     hasTools && backupOrRepairAside(context),
+    context.isHome && automaticRepairAside(state, skips),
   ]);
   const isSettled = hasSettled(caption, state, isShown);
   const offersUndo = (!!latest || hasFailure(state)) && player.canUndo();
@@ -132,7 +134,7 @@ export function liveScreen(
     links: [
       ...continueLinks(player),
       ...(volume?.volumeLinks(player, state, caption, pickedGroup) ?? []),
-      ...skipLinks(player, state),
+      ...skips,
       ...namedLinks(state, offersUndo),
     ],
     steps: null,

@@ -1,7 +1,10 @@
+import { REPAIR_LABEL } from '../../../app/run/repair-settings.ts';
 import { countRecordsNotBackedUp, repairProgressPercent } from '../../../status/cluster/repair.ts';
 import { findLeastHealthyGroup } from '../../../status/components/groups.ts';
 import { hasManyNodes } from '../../../status/components/nodes.ts';
 import { formatCount } from '../../../text/format.ts';
+import type { CaptionLink } from '../caption-box.ts';
+import type { SandboxState } from '../sandbox-state.ts';
 import type { CaptionContext } from './caption-parts.ts';
 import type { Aside } from './choose-caption.ts';
 
@@ -19,4 +22,16 @@ export function backupOrRepairAside(context: CaptionContext): Aside | null {
   return percent === null
     ? null
     : { text: `The repair has copied ${percent}%.`, yieldsTo: ['repair-progress'] };
+}
+
+/** The link's label alone would suggest that Aurora waits for the user's permission. */
+export function automaticRepairAside(
+  { repair }: SandboxState,
+  links: readonly CaptionLink[],
+): Aside | null {
+  if (repair.copying.length > 0 || !links.some(([label]) => label === REPAIR_LABEL)) return null;
+  return {
+    text: 'Repair starts by itself after a delay, which the link only skips.',
+    yieldsTo: ['picked-group', 'commits-lost'],
+  };
 }

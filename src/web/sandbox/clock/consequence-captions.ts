@@ -69,8 +69,9 @@ function repairedCaption(
   { repairs }: Aftermath,
   volume?: VolumeWords,
 ): Caption {
+  if (volume) return asRepairCaption(state, volume.rebuiltCaption(state));
   const { healthy: left, writesOk } = state.group;
-  const caption = volume?.rebuiltCaption(state) ?? REPLACED.caption({ repairs, left, writesOk });
+  const caption = REPLACED.caption({ repairs, left, writesOk });
   const blocked = blockedCaption(state);
   const rest = blocked ? `${blocked.headline} ${blocked.detail}` : 'No node had to be restarted.';
   return asRepairCaption(state, { ...caption, detail: `${caption.detail} ${rest}` });

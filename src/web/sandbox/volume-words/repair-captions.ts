@@ -1,78 +1,103 @@
 /** The captions of a repair among many nodes, in which each lost copy has its own source and target. */
-import { mean } from 'd3-array';
+
+import { mean, rollups, sort } from 'd3-array';
 import { describeCopies, spellCopies, VERBS } from '../../../analysis/wording/causes.ts';
+import { describeLinkNeed } from '../../../analysis/wording/link-need.ts';
+import { describeObstacle } from '../../../analysis/wording/repair.ts';
 import {
   joinSentences,
   pointAt,
   sentence,
 } from '../../../lessons/captions/cluster/caption-parts.ts';
+import { holdUpCaption } from '../../../lessons/captions/cluster/condition-caption.ts';
 import { nameAll, nodesOfRepairs } from '../../../lessons/captions/library/repair.ts';
 import type { StepCaption } from '../../../lessons/captions/library/step.ts';
 import { worstCount } from '../../../status/cluster/group-copies.ts';
 import { groupRepairs } from '../../../status/components/repair-outlook.ts';
-import { spellCount } from '../../../text/format.ts';
+import { formatList, plural, spellCount, spellNumber } from '../../../text/format.ts';
 import { partsOf } from '../../../text/subject.ts';
 import type { Caption } from '../captions/caption-parts.ts';
 import type { SandboxState } from '../sandbox-state.ts';
 
-/**
- * Counts the copies of the `old` nodes that are rebuilt together. Where Aurora checks nodes, it starts
- * all of a node's copies at once, although their groups add them and finish at different moments.
- */
-function countTogether(state: SandboxState, old: readonly string[]): number | null {
-  const { view, aftermath, inspect } = state;
-  if (!inspect(({ network }) => network.cluster.config.detection.checksNodes)) return null;
-  const pending = view.groups
-    .flatMap((group) => groupRepairs(view, group))
-    .flatMap(({ segment, obstacle }) => (obstacle ? [] : segment.host));
-  const finished = aftermath?.repairs.map(({ from }) => from) ?? [];
-  return [...pending, ...finished].filter((node) => old.includes(node)).length;
+const listRepairs = ({ view }: SandboxState) =>
+  view.groups.flatMap((group) => groupRepairs(view, group));
+
+/** Counts the copies behind each obstacle. Those of the weakest groups come first. */
+function describeStuck(state: SandboxState): readonly string[] {
+  const reasons = sort(listRepairs(state), ({ group }) => group.healthy).flatMap(({ obstacle }) =>
+    obstacle ? describeObstacle(obstacle) : [],
+  );
+  return rollups(reasons, ({ length }) => length, String).map(([reason, count]) =>
+    sentence(`${spellCount(count, 'copy waits', 'copies wait')}: ${reason}`),
+  );
 }
 
-export function rebuildingCaption(state: SandboxState): Caption {
-  const { view, repair, aftermath } = state;
-  const { old, spares } = nodesOfRepairs(repair.copying);
-  const isReplacement = aftermath?.act.op === 'replace';
-  const count = (!isReplacement && countTogether(state, old)) || repair.copying.length;
-  const copies = view.groups.flatMap(({ places, segments }) =>
-    places.flatMap(({ replacement }) => {
-      const source = segments.find(({ id }) => id === replacement?.source);
-      return replacement && source ? { source: source.host, percent: replacement.percent } : [];
-    }),
+function describePileUp(
+  { inspect }: SandboxState,
+  repairs: readonly { readonly to: string }[],
+): string | null {
+  const need = describeLinkNeed(
+    repairs.map(({ to }) => to),
+    inspect(({ network }) => network.cluster.config),
   );
-  const sourceCount = new Set(copies.map(({ source }) => source)).size;
-  const percent = Math.floor((mean(copies, (each) => each.percent) ?? 0) / 10) * 10;
+  return need && sentence(need);
+}
+
+/** The headline has no count, because copies start and finish at different moments. */
+export function rebuildingCaption(state: SandboxState): Caption {
+  const { copying, waiting } = state.repair;
+  const done = state.aftermath?.repairs ?? [];
+  const { old, spares } = nodesOfRepairs(copying);
+  const isOneNode = [...waiting, ...nodesOfRepairs([...copying, ...done]).old].every(
+    (id) => id === old[0],
+  );
+  const possible = listRepairs(state).filter(({ obstacle }) => !obstacle);
+  const unstarted = possible.length - copying.length;
+  const sources = new Set(
+    possible.flatMap(
+      ({ group, copy }) => group.segments.find(({ id }) => id === copy?.source)?.host ?? [],
+    ),
+  );
+  const percent = Math.floor((mean(possible, ({ copy }) => copy?.percent) ?? 0) / 10) * 10;
+  const pileUp = describePileUp(state, copying);
+  const progress = [
+    done.length > 0 && `${spellCount(done.length, 'is', 'are')} done`,
+    `${spellCount(copying.length, 'is', 'are')} ${percent}% copied`,
+    unstarted > 0 && `${spellCount(unstarted, 'has', 'have')} yet to start`,
+  ].flatMap((clause) => clause || []);
   return {
     id: 'repair.copying',
     facts: ['repair', 'repair-progress'],
-    headline: sentence(
-      `${spellCopies(count)} ${count > 1 ? 'are being rebuilt at once' : 'is being rebuilt'}`,
-    ),
+    headline: `Aurora is rebuilding ${isOneNode ? `${old[0]}’s` : 'the missing'} ${plural(possible.length + done.length, 'copy', 'copies')}.`,
     detail: joinSentences(
-      `${count > 1 ? 'Each' : 'It'} comes from another node of its own group.`,
-      sourceCount > 1 &&
-        copies.length === count &&
-        sentence(
-          `${spellCount(sourceCount, 'node')} send, and ${spellCount(spares.length, 'receives', 'receive')}`,
-        ),
-      `${percent}% is copied.`,
+      sentence(formatList(progress)),
+      pileUp ??
+        (sources.size > 1
+          ? `Each comes from its own group, so ${spellCount(sources.size, 'node')} send and ${spellNumber(spares.length)} receive at once.`
+          : 'A copy comes from another node of its own group.'),
+      ...describeStuck(state),
     ),
     claim: { up: spares },
     subject: pointAt('being replaced', ...partsOf('machine', old)),
   };
 }
 
-export function rebuiltCaption({ diagnosis: { groups }, aftermath }: SandboxState): StepCaption {
-  const repairs = aftermath?.repairs ?? [];
+export function rebuiltCaption(state: SandboxState): StepCaption {
+  const { groups } = state.diagnosis;
+  const repairs = state.aftermath?.repairs ?? [];
   const { old, spares } = nodesOfRepairs(repairs);
   const count = worstCount(groups, groups.length);
   return {
     id: 'repair.done',
     headline: `Aurora rebuilt ${old.length > 1 ? '' : `${old[0]}’s `}${repairs.length > 1 ? spellCopies(repairs.length) : 'copy'} on ${nameAll(spares, 'other node')}.`,
-    detail:
-      count && count.missing.length > 0
-        ? sentence(describeCopies(count, VERBS.present))
-        : `Every group has its ${spellCopies(count?.copies ?? 0)} again.`,
+    detail: joinSentences(
+      describePileUp(state, repairs),
+      holdUpCaption(state)?.headline ??
+        (count && count.missing.length > 0
+          ? sentence(describeCopies(count, VERBS.present))
+          : `Every group has its ${spellCopies(count?.copies ?? 0)} again. No node had to be restarted.`),
+      ...describeStuck(state),
+    ),
     claim: { holders: spares },
     subject: pointAt('replaced', ...partsOf('machine', old)),
   };

@@ -78,7 +78,8 @@ test('a repair is one caption and one entry, whose time has its caveat', async (
     .groups.flatMap(({ places, segments }) =>
       segments.filter(({ id }) => places.some(({ replacement }) => replacement?.source === id)),
     );
-  expect(text()).toContain(`${count} copies are being rebuilt at once`);
+  expect(text()).toMatch(new RegExp(`rebuilding B6’s copies. ${count} are \\d+% copied`));
+  expect(text()).not.toContain('Gbit/s');
   expect(text()).toContain(`${new Set(sources.map(({ host }) => host)).size} nodes send`);
   await wait(seconds(7));
   expect(text()).toMatch(`Aurora rebuilt B6’s ${count} copies`);
@@ -88,6 +89,43 @@ test('a repair is one caption and one entry, whose time has its caveat', async (
   expect(repair?.title).toContain(`B6’s ${count} copies`);
   expect(repair?.consequence).toMatch(/took 8\.0\ss.*our settings/);
   expect(summary?.headline).not.toContain('cannot commit');
+});
+
+test('unequal groups are all counted, and a partial repair says what waits and why', async () => {
+  const { text, wait, act, click, player } = openVolume();
+  const withFewerThan = (copies: number) =>
+    player.view().groups.filter(({ healthy }) => healthy < copies);
+  await act({ op: 'crash-zone', az: 'C' });
+  await click('A7', 'B6');
+  expect([withFewerThan(4).length, withFewerThan(3).length]).toEqual([23, 2]);
+  expect(text()).toMatch(/^23 of 100 groups have too few copies/);
+  await wait(seconds(1));
+  const awaited = player.view().groups.filter(({ pgcl, tail }) => pgcl < tail);
+  expect(text()).toContain(
+    `writes stop. A write has reached group ${awaited.map(({ id }) => id)}.`,
+  );
+  await wait(seconds(17));
+  expect(text()).toMatch(/rebuilt 21 copies.*Groups 54 and 61 have two copies left: /);
+  expect(text()).toMatch(/Eight copies wait: repair needs a read quorum\. 196 copies wait: .*AZ C/);
+});
+
+test('copies that pile up on a node get the time that its link would need', async () => {
+  const { text, wait, act, follow, countOn } = openVolume();
+  const count = 100 - countOn('C5');
+  await act({ op: 'crash-zone', az: 'C' }, { op: 'restore', target: 'C5' });
+  await wait(seconds(10));
+  follow('Let Aurora repair it');
+  const minutes = Math.round((count * 80e9) / 10e9 / 60);
+  expect(text()).toContain(`link to C5 would need about ${minutes} minutes (${count} copies`);
+});
+
+test('the first screen says that a repair needs no click, and it does start', async () => {
+  const { text, wait, click, presenter } = openVolume();
+  presenter.setOptions({ isHome: true });
+  await click('B6');
+  expect(text()).toContain('Repair starts by itself');
+  await wait(seconds(10));
+  expect(text()).toMatch(/Aurora is rebuilding the copies of B6\.$/);
 });
 
 test('a lost quorum is not blamed for a stop that no write to its groups began', async () => {

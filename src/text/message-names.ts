@@ -106,6 +106,7 @@ const MESSAGE_DISPLAY_NAMES: Readonly<Record<string, string>> = {
   SEND_STREAM: 'send redo to replicas',
   PROBE: 'probe lagging replicas',
   PURGE: 'purge undo',
+  ASK_SILENT: 'ask silent segments for an ack',
   WATCH: 'check for failures',
   ROUND: 'check membership changes',
   START_OVER: 'restart',

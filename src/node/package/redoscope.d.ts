@@ -202,7 +202,7 @@ interface ClusterConfig {
  * The version of the simulator's behavior. Links and saved files record their version, so that an
  * older run always replays exactly as it did when it was created.
  */
-type EngineVersion = 2 | 3 | 4 | 5 | 6 | 7 | 8 | 9 | 10;
+type EngineVersion = 2 | 3 | 4 | 5 | 6 | 7 | 8 | 9 | 10 | 11;
 
 /**
  * `paired` gives each group the next two hosts, and the same two in every zone, so groups share a few
@@ -1822,7 +1822,7 @@ type QueryResult =
 /** A violated invariant, with the position in the run at which the violation was first detected. */
 export interface Violation extends Breach {
   /**
-   * The invariant's ID, such as I1 to I44 (protocol), H1 to H9 (client history) or L1 to L9
+   * The invariant's ID, such as I1 to I45 (protocol), H1 to H9 (client history) or L1 to L9
    * (liveness).
    */
   readonly invariant: string;

@@ -4,7 +4,7 @@
  * They compare the actors' state and messages with the `Ledger`, the checker's independent record
  * of the run, and return a `Breach` on a mismatch.
  *
- * I1 to I44 are defined in this folder, grouped by topic. H1 to H8 are the rules of the client
+ * I1 to I45 are defined in this folder, grouped by topic. H1 to H8 are the rules of the client
  * history checker. The liveness properties, L1 to L8, are listed in `liveness.ts`.
  */
 
@@ -17,7 +17,7 @@ import type { Invariant } from './invariant.ts';
 import { LOG_ORDER_INVARIANTS } from './log-order.ts';
 import { LOG_POSITION_INVARIANTS } from './log-positions.ts';
 import { MAINTENANCE_INVARIANTS } from './maintenance.ts';
-import { MEMBERSHIP_INVARIANTS } from './membership.ts';
+import { MEMBERSHIP_INVARIANTS, SUSPICION_INVARIANT } from './membership.ts';
 import { PROMOTION_INVARIANT } from './promotion.ts';
 import { READ_INVARIANTS } from './reads.ts';
 import { REPLICA_INVARIANTS } from './replicas.ts';
@@ -37,6 +37,7 @@ export const INVARIANTS: readonly Invariant[] = [
   ZONE_INVARIANT,
   PROMOTION_INVARIANT,
   ...APPLICATION_INVARIANTS,
+  SUSPICION_INVARIANT,
   // `ClientHistory` reports violations of these rules, so they have no checks against the ledger.
   ...Object.entries(HISTORY_RULES).map(([id, rule]) => ({ id, ...rule, checks: {} })),
 ];

@@ -7,6 +7,7 @@ import {
   testConfig,
 } from '../../sim/aurora/integration/test-cluster.testkit.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
+import { ENGINE_VERSION, type EngineVersion } from '../../sim/aurora/settings/engine-version.ts';
 import type { MutationName } from '../../sim/aurora/settings/mutations.ts';
 import { InvariantChecker } from '../checker.ts';
 import { Ledger } from '../ledger/ledger.ts';
@@ -71,6 +72,49 @@ describe('membership changes', () => {
       expect.objectContaining({ segment: '0/f', state: 'absent' }),
     );
     expect(checker.violations).toEqual([]);
+  });
+});
+
+describe.each([
+  [
+    'missed a failover',
+    [
+      actAt(10, { op: 'crash-zone', az: 'A' }),
+      actAt(300, { op: 'write', count: 1 }),
+      // The zone returns between the check that finds it behind and the one that would suspect it.
+      actAt(1_500, { op: 'restore-zone', az: 'A' }),
+    ],
+  ],
+  [
+    'lost its last ack',
+    [
+      actAt(10, { op: 'partition', from: ['B1', 'B3'], to: ['W'], on: true }),
+      actAt(20, { op: 'write', count: 1 }),
+      actAt(300, { op: 'partition', from: ['B1', 'B3'], to: ['W'], on: false }),
+    ],
+  ],
+])('a healthy, idle segment that %s', (_, acts) => {
+  const timeouts = { heartbeatUs: 20_000, instanceUs: 60_000, endpointUs: 20_000 };
+  const detection = { ...testConfig().detection, ...timeouts, on: true };
+  const clusterOf = (engine: EngineVersion) =>
+    new TestCluster(fastCopyConfig({ engine, detection, workload: { on: false } }), acts);
+
+  it('is not suspected', () => {
+    const cluster = clusterOf(ENGINE_VERSION);
+    const checker = withChecker(cluster);
+    expect(cluster.runTo(5_000).notesOf('suspected')).toEqual([]);
+    expect(checker.violations).toEqual([]);
+  });
+
+  it('is replaced by engine 10, which violates I45 only by the rules of a later engine', () => {
+    const cluster = clusterOf(10);
+    const own = withChecker(cluster);
+    const later = new InvariantChecker(clusterOf(11).kernel);
+    cluster.watch((event) => later.observe(event, cluster.kernel));
+    cluster.runTo(3_000);
+    expect(cluster.notesOf('membership').map(({ step }) => step)).toContain('forward');
+    expect(later.violations.map(({ invariant }) => invariant)).toEqual(['I45']);
+    expect(own.violations).toEqual([]);
   });
 });
 

@@ -1,5 +1,6 @@
 import type { AuroraEnvelope } from '../../sim/aurora/aurora-event.ts';
 import { isSegment } from '../../sim/aurora/cluster/cluster.ts';
+import { engineHasRule } from '../../sim/aurora/settings/engine-version.ts';
 import { parseSegmentId, type SegmentId } from '../../sim/aurora/volume/topology.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
 import type { Ledger } from '../ledger/ledger.ts';
@@ -82,6 +83,30 @@ export const MEMBERSHIP_INVARIANTS: readonly Invariant[] = [
     },
   },
 ];
+
+/**
+ * A healthy segment can rightly be suspected if messages are lost or late. This rule therefore
+ * judges whether the writer asked, and not whether the segment was running.
+ */
+export const SUSPICION_INVARIANT: Invariant = {
+  id: 'I45',
+  title: 'An idle segment is not taken for a failed one',
+  says: 'From engine 11, the writer suspects a segment only if it has asked that segment for an ack in the second half of the detection timeout.',
+  checks: {
+    sent: {
+      SUSPECT({ from, sentUs, message: { segment } }, { cluster, ackRequestedUs }) {
+        const { engine, detection } = cluster.config;
+        const askedUs = ackRequestedUs.get(segment);
+        const wasAsked = askedUs !== undefined && sentUs - askedUs <= detection.segmentUs / 2;
+        if (wasAsked || !engineHasRule(engine, 'suspects are asked first')) return null;
+        return createBreach(`${from} suspected ${segment} without asking it for an ack.`, {
+          segments: [segment],
+          instances: [from],
+        });
+      },
+    },
+  },
+};
 
 /**
  * Checks that a new segment has every record that was durable when it joined its protection group.

@@ -154,7 +154,10 @@ export class LedgerUpdater {
     const disk = this.#ledger.currentDisk;
     if (disk !== null) this.#recordSegmentState(disk);
     else this.#recordWriterPositions(envelope);
-    for (const each of sent) if (each.type === 'REPLY') this.#onReply(each);
+    for (const each of sent)
+      if (each.type === 'REPLY') this.#onReply(each);
+      else if (each.type === 'WRITE' || (each.type === 'POINTS' && each.message.needsAck))
+        this.#ledger.ackRequestedUs.set(each.to, each.sentUs);
   }
 
   /**

@@ -95,6 +95,8 @@ export class Ledger {
   readonly membershipHistory: MembershipHistory;
   /** The Availability Zones that are currently down, and when each outage began. */
   readonly outages = new Map<string, Micros>();
+  /** When a writer last sent each segment a message that requires an ack. */
+  readonly ackRequestedUs = new Map<ActorId, Micros>();
   readonly candidates: PromotionCandidates;
   readonly idleCandidates = new IdleCandidates();
   readonly application: ApplicationTracker;

@@ -8,6 +8,7 @@ import type {
   TimedNote,
 } from '../../../lessons/kit/question.ts';
 import { deepEqual } from '../../../scenario/json-values.ts';
+import { withEngine } from '../../../scenario/run.ts';
 import { isDropAct } from '../../../sim/aurora/intervention.ts';
 import type { RunPlayer } from '../../run/run-player.ts';
 
@@ -66,7 +67,11 @@ function isTestedIn(question: Question, prediction: Prediction, { run }: Questio
   const { followUp } = question;
   if (prediction === followUp && followUp.isTestedIn) return followUp.isTestedIn(run);
   const first = question.opening(undefined, question.wordIn?.(run));
-  return deepEqual(question.opening(run)?.run, first?.run);
+  // A link from an earlier release opens the same test with its own engine.
+  const [own, usual] = [question.opening(run), first].map(
+    (opening) => opening && withEngine(opening.run, run.scenario.config.engine),
+  );
+  return deepEqual(own, usual);
 }
 
 /** `result` is the wording of `observed`, with its caveats. */

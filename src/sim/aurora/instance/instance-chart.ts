@@ -111,7 +111,7 @@ import {
   probeReplicas,
   sendStream,
 } from '../writer/writer-stream.ts';
-import { reportSuspectSegments } from '../writer/writer-suspects.ts';
+import { askSilentSegments, reportSuspectSegments } from '../writer/writer-suspects.ts';
 import { sendHeartbeat } from './heartbeat.ts';
 import { asReplicaRule, asWriterRule, type Instance } from './instance.ts';
 import {
@@ -181,7 +181,7 @@ type InstanceEvent =
   | Delivery<GeometryMessage>
   | Delivery<MembershipMessage>
   | Delivery<MembershipRequest>
-  | SignalDelivery<'TELL_POINTS' | 'ASK_AGAIN_TO_GROW' | 'WATCH'>
+  | SignalDelivery<'TELL_POINTS' | 'ASK_AGAIN_TO_GROW' | 'WATCH' | 'ASK_SILENT'>
   | SignalDelivery<'RECOVERY_AGAIN' | 'GRACE_OVER' | 'TRUNCATION_DONE' | 'COMPLETED' | 'OPENED'>
   | SignalDelivery<'HEARTBEAT_DUE' | 'REGISTER_DUE' | 'PATCH'>
   | SignalDelivery<'FEEDBACK_DUE' | 'STREAM_GAP' | 'ATTACH_AGAIN' | 'RESTORE'>
@@ -272,6 +272,7 @@ const OPEN_STATE = {
     FORWARD_DUE: { actions: ruleAction(asWriterRule(expireIdleSession)) },
     PURGE: { actions: ruleAction(asWriterRule(runPurgeStep)) },
     RESEND: { actions: ruleAction(asWriterRule(resendOverdueRecords)) },
+    ASK_SILENT: { actions: ruleAction(asWriterRule(askSilentSegments)) },
     WATCH: { actions: ruleAction(asWriterRule(reportSuspectSegments)) },
     MEMBERSHIP: { actions: ruleAction(asWriterRule(adoptMembership)) },
     ASK_MEMBERSHIP: { actions: ruleAction(asWriterRule(onMembershipRequest)) },

@@ -39,6 +39,15 @@ export const MEMBERSHIP_SCRIPTS: readonly (readonly [ms: number, script: () => T
         stopWorkloadAt(2_000),
       ]),
   ],
+  // The writer asks a dead node's segments for an ack, and then suspects them.
+  [
+    150,
+    () => {
+      const config = fastRepairConfig();
+      const detection = { ...config.detection, on: true };
+      return new TestCluster({ ...config, detection }, [actAt(1, { op: 'crash', target: 'B2' })]);
+    },
+  ],
   // The storage node of a replacement segment crashes and restarts. Later, the node of another
   // replacement is lost.
   [

@@ -31,6 +31,8 @@ export interface ConsistencyPointsMessage {
   readonly allCompleteTo: Lsn;
   readonly epochs: Epochs;
   readonly ranges: readonly TruncationRange[];
+  /** Set if the writer is about to suspect the segment, unless it replies with its SCL. */
+  readonly needsAck?: true;
 }
 
 /**

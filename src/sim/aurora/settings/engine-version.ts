@@ -2,10 +2,10 @@
  * The version of the simulator's behavior. Links and saved files record their version, so that an
  * older run always replays exactly as it did when it was created.
  */
-export type EngineVersion = 2 | 3 | 4 | 5 | 6 | 7 | 8 | 9 | 10;
+export type EngineVersion = 2 | 3 | 4 | 5 | 6 | 7 | 8 | 9 | 10 | 11;
 
 /** The current engine version, used for all new runs. */
-export const ENGINE_VERSION: EngineVersion = 10;
+export const ENGINE_VERSION: EngineVersion = 11;
 
 export const FIRST_ENGINE_WITH_DEPLOYMENTS: EngineVersion = 7;
 
@@ -17,7 +17,8 @@ export const LAST_ENGINE_WITH_REPORTED_FAULTS: EngineVersion = 8;
  * oldest supported one map to that one, and future versions map to the current one.
  */
 export const supportedEngineVersion = (savedVersion: number): EngineVersion =>
-  ([2, 3, 4, 5, 6, 7, 8, 9] as const).find((engine) => savedVersion < engine + 1) ?? ENGINE_VERSION;
+  ([2, 3, 4, 5, 6, 7, 8, 9, 10] as const).find((engine) => savedVersion < engine + 1) ??
+  ENGINE_VERSION;
 
 /**
  * Maps each behavior change that affects a run's events to the engine version that introduced it.
@@ -191,6 +192,8 @@ const RULE_INTRODUCED_IN = {
   'annulled pages are evicted': 9,
   /** A replica's gap timer restarts when the stream advances, and outlasts a slow link's delay. */
   'delayed redo is not lost redo': 10,
+  /** The writer asks a silent segment for an ack before it suspects that segment. */
+  'suspects are asked first': 11,
 } as const satisfies Readonly<Record<string, EngineVersion>>;
 
 /** True if the engine version includes the given behavior change. */

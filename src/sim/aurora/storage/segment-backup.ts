@@ -123,9 +123,9 @@ export function onBackupAck(
 }
 
 /**
- * Applies consistency points that the writer sent without records. If the sender is a new writer,
- * the segment replies with its SCL, so that the writer does not consider the segment unresponsive
- * (protocol choice).
+ * Applies consistency points that the writer sent without records. If the sender is a new writer or
+ * asks for an ack, the segment replies with its SCL, so that the writer does not consider the segment
+ * unresponsive (protocol choice).
  */
 export function onConsistencyPoints(
   segment: Segment,
@@ -134,7 +134,8 @@ export function onConsistencyPoints(
   const { message, from } = delivery;
   return withWriterEpochCheck(segment, delivery, (next, effects) => {
     applyConsistencyPoints(next, message);
-    if (from !== segment.writer) effects.push(send(from, createWriteAck(next, [])));
+    if (from !== segment.writer || message.needsAck)
+      effects.push(send(from, createWriteAck(next, [])));
     return scheduleBackgroundWork(next, effects);
   });
 }

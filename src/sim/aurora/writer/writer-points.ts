@@ -48,6 +48,7 @@ export function sendConsistencyPoints(
   members: readonly SegmentId[],
   writer: Writer,
   { id, epochs, points: { scl } }: WriterGroup,
+  request?: Pick<ConsistencyPointsMessage, 'needsAck'>,
 ): readonly Effect[] {
   const message: ConsistencyPointsMessage = {
     type: 'POINTS',
@@ -58,6 +59,7 @@ export function sendConsistencyPoints(
     allCompleteTo: Math.min(...scl),
     epochs,
     ranges: writer.ranges,
+    ...request,
   };
   return members.map((segment) => send(segment, message));
 }

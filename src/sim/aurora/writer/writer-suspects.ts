@@ -13,9 +13,14 @@ import type {
   SuspectRespondingMessage,
   SuspectSegmentMessage,
 } from '../messages/messages-membership.ts';
+import { engineHasRule } from '../settings/engine-version.ts';
 import type { GroupPoints } from '../volume/points.ts';
 import { CONTROL_PLANE_ID, type SegmentId } from '../volume/topology.ts';
 import { cloneWriter, cloneWriterGroup, type Writer, type WriterGroup } from './writer.ts';
+import { sendConsistencyPoints } from './writer-points.ts';
+
+/** This covers a round trip to a slow node. */
+const REPLY_TIMEOUT_US = 100_000;
 
 /** Schedules the next check for segments that do not acknowledge writes. */
 export function scheduleSuspectCheck(writer: Mutable<Writer>, effects: Effect[]): void {
@@ -50,8 +55,25 @@ export function reportSuspectSegments(
     next.groups = resetSuspectWindow(next.groups, group, maxScl);
   }
   if (anyBehind || writer.volume.pending.length > 0) scheduleSuspectCheck(next, effects);
+  const { engine, detection } = writer.settings;
+  if (anyBehind && engineHasRule(engine, 'suspects are asked first')) {
+    const { segmentUs } = detection;
+    const delayUs = Math.max(segmentUs - REPLY_TIMEOUT_US, Math.ceil(segmentUs / 2));
+    effects.push(arm('ask silent', delayUs, signal('ASK_SILENT')));
+  }
   return [next, effects];
 }
+
+/**
+ * Requests an ack from each segment that the coming check would suspect (protocol choice). In an idle
+ * group, silence proves nothing: the segment's last ack may have been lost, or sent to a former writer.
+ */
+export const askSilentSegments = (writer: Writer): RuleResult<Writer> => [
+  writer,
+  [...writer.groups].flatMap((group) =>
+    sendConsistencyPoints(unresponsiveMembers(group), writer, group, { needsAck: true }),
+  ),
+];
 
 /**
  * Returns the members that are behind and have sent no ack in this period. Replacements are skipped

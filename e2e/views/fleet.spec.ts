@@ -27,7 +27,7 @@ test('arrow keys move between groups and segments, and Enter selects', async ({ 
   await hexGrid(page).focus();
   await page.keyboard.press('ArrowRight');
   await expect(readout(page)).toHaveText(
-    /^PG 0: 6 of 6 segments are available, so the write quorum is intact\. Pages: \d+ shop, 5 system \(storage treats them all alike\)\. PGCL \d+/,
+    /^PG 0: 6 of 6 segments are available: write quorum intact\. Pages: \d+ shop, 5 system \(storage treats them all alike\)\. PGCL \d+/,
   );
   await page.keyboard.press('ArrowRight');
   await page.keyboard.press('Enter');
@@ -81,9 +81,7 @@ test('the run extrapolates to 128 TiB with AZ+1 down, and groups and nodes can b
   const find = page.getByRole('searchbox', { name: 'PG or storage node' });
   await find.fill('PG 812');
   await find.press('Enter');
-  await expect(readout(page)).toHaveText(
-    /^PG 812: 4 of 6 segments are available, so the write quorum is intact/,
-  );
+  await expect(readout(page)).toHaveText(/^PG 812: 4 of 6 segments are available\. Extrapolated/);
   await find.fill('A400');
   await find.press('Enter');
   await expect(readout(page)).toHaveText(
@@ -111,7 +109,7 @@ for (const [width, height] of [
     await page.setViewportSize({ width, height });
     await expect(hexGrid(page)).toBeVisible();
     await expect(
-      captionRegion(page).getByText('All 1,024 protection groups are healthy.'),
+      captionRegion(page).getByText('calculated from this run. Every group has all its copies.'),
     ).toBeVisible();
     const spareWidth = await evaluateWhenSettled(page, () => {
       const { scrollWidth, clientWidth } = document.documentElement;

@@ -20,10 +20,10 @@ const metricButton = (page: Page, name: string) =>
   page.getByRole('button', { name: new RegExp(`^${name}`) });
 
 const CHART_SUMMARIES = [
-  ['Max latency', /^Commit latency: median [\d.]+ ms, p99 [\d.]+ ms\.$/],
+  ['Max latency', /^Commit latency at the writer: median [\d.]+ ms, p99 [\d.]+ ms\.$/],
   ['Max records in flight', /redo records? .*in flight/],
   ['Replica lag', /^Replica lag: median [\d.]+ ms/],
-  ['Healthy copies', /^All 6 copies of every protection group are healthy\.$/],
+  ['Healthy copies', /^Every group has all its copies\.$/],
   ['Messages per commit', /^Each commit takes [\d.]+ messages/],
   ['Median latency', /took up to [\d.]+ ms, but commits only [\d.]+ ms/],
 ] as const;
@@ -71,7 +71,9 @@ test('the table lists every commit, and the empty state offers to write a row', 
   await openWarmedUpRun(page);
   await openMetricsView(page);
   await page.keyboard.press('Shift+T');
-  const table = page.getByRole('table', { name: /^Latest \d+ commits.*Commit latency: median/ });
+  const table = page.getByRole('table', {
+    name: /^Latest \d+ commits.*Commit latency at the writer: median/,
+  });
   const { commits } = (await readState(page)).counters;
   await expect(table.getByRole('row')).toHaveCount(commits + 1);
   await expect(table.getByRole('columnheader', { name: 'Ack 6' })).toBeVisible();

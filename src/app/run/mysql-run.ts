@@ -1,4 +1,5 @@
 import { MysqlCommitHistory } from '../../analysis/history/commits/mysql-commits.ts';
+import { withFairFaults } from '../../scenario/comparison/fair-faults.ts';
 import {
   createMysqlTimeline,
   type MysqlTimeline,
@@ -120,10 +121,10 @@ export class MirroredMysqlRun {
     const before = this.#run;
     this.#run = run;
     if (this.#timeline === null || before === null || !hasSameScenarioAndSeed(before, run)) {
-      this.#timeline = createMysqlTimeline(run);
+      this.#timeline = createMysqlTimeline(withFairFaults(run));
       this.#resetCommits(0);
     } else if (before !== run) {
-      this.#timeline.setInterventions(mysqlInterventions(run));
+      this.#timeline.setInterventions(mysqlInterventions(withFairFaults(run)));
       // The commit history cannot drop commits from a discarded future, so it has to be rebuilt.
       if (this.#timeline.edgeCount < this.#readCount)
         this.#resetCommits(this.#timeline.oldestCachedCount - 1);

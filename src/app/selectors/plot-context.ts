@@ -1,9 +1,8 @@
 import type { AvailabilityChange } from '../../analysis/history/timeline/availability-history.ts';
 import type { PlotContext } from '../../graphics/scene/metrics/plots.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
-import { minQuorumSize } from '../../sim/aurora/volume/quorum.ts';
 import { endOfInstant } from '../../sim/engine/time.ts';
-import { findLeastHealthyGroup } from '../../status/components/groups.ts';
+import { countGroupCopies, worstCount } from '../../status/cluster/group-copies.ts';
 
 /**
  * Returns the current values that the charts need: the quorum sizes of the least healthy protection
@@ -14,11 +13,8 @@ export function plotContextOf(
   nowUs: number,
   availability: readonly AvailabilityChange[] = [],
 ): PlotContext {
-  const worst = view && findLeastHealthyGroup(view);
-  const quorums = {
-    write: worst ? minQuorumSize(worst.write) : 0,
-    read: worst ? minQuorumSize(worst.read) : 0,
-  };
+  const worst = view && worstCount(countGroupCopies(view), view.groups.length);
+  const quorums = { write: worst?.writeQuorum ?? 0, read: worst?.readQuorum ?? 0 };
   const pendingCommits = view?.instances.flatMap(({ waitingCommits }) => waitingCommits) ?? [];
   const segmentHealth = availability.flatMap(({ worst, fromUs }, i) => {
     const before = availability[i - 1]?.worst;

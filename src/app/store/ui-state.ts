@@ -32,7 +32,7 @@ export interface ViewAction {
 
 /** The caption that the active view shows below its diagram. */
 interface ViewCaption {
-  readonly text: string;
+  readonly text: string | undefined;
   readonly action: ViewAction | null;
 }
 

@@ -112,16 +112,15 @@ describe('the caption of each view matches the run, for 60 seeds', () => {
         expect(says.toLowerCase()).toContain(`${NUMBERS[now - 4]} more arrived`);
   });
 
-  it('Fleet: counts the groups that cannot write, and never reports healthy after a crash', () => {
+  it('Fleet: names the groups that cannot write, and never reports healthy after a crash', () => {
     const captions = RUNS.map(({ view }, i) => {
       const caption = describeFleet(fleetFromView(view));
-      const blockedCount = view.groups.filter(({ writesOk }) => !writesOk).length;
-      const [, count = '0'] =
-        /(\d+) (?:of \d+ )?protection groups cannot accept writes/.exec(caption) ?? [];
-      expect(Number(count)).toBe(blockedCount);
+      const blocked = view.groups.filter(({ writesOk }) => !writesOk).map(({ id }) => id);
+      const [, subject = ''] = /^(.*) ha(?:s|ve) no write quorum/.exec(caption) ?? [];
+      expect(subject.match(/\d+/g)?.map(Number) ?? []).toEqual(blocked);
       const faults = FAULT_SCENARIOS[(i + 1) % FAULT_SCENARIOS.length]!;
       if (faults.some(({ act }) => act.op.startsWith('crash')))
-        expect(caption).not.toContain('healthy');
+        expect(caption).not.toContain('all its copies');
       return caption;
     });
     expect(new Set(captions).size).toBeGreaterThan(3);

@@ -4,6 +4,7 @@ import {
   KEY_DIFFERENCE_TEXT,
 } from '../../scenario/comparison/caveats.ts';
 import { compareWithMysql, PUBLISHED_IO_RESULTS } from '../../scenario/comparison/compare.ts';
+import { whyUnfairMatch } from '../../scenario/comparison/fair-faults.ts';
 import { runWithStallLink } from '../../scenario/links/stall-link.ts';
 import { ok } from '../../sim/engine/result.ts';
 import { loadScenarioInput } from './input.ts';
@@ -36,5 +37,9 @@ export function executeCompareCommand(command: CommandNamed<'compare'>) {
     calibration: calibrationCaveats(run.scenario.config.engine),
   };
   const warnings = run.scenario.config.application ? [APPLICATION_WARNING] : [];
+  const [unfair] = run.interventions.flatMap(
+    ({ act, at }) => (at.timeUs <= untilUs && whyUnfairMatch(act, run.scenario.config)) || [],
+  );
+  if (unfair) warnings.push(`A storage node’s fault was also applied to MySQL, but ${unfair}.`);
   return ok({ report, remarks: [...remarks, ...warnings] });
 }

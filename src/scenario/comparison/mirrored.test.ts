@@ -4,7 +4,8 @@ import { millis } from '../../sim/engine/time.ts';
 import { whyNoMysqlCounterpart } from '../acts/acts.ts';
 import { findPreset, PRESETS } from '../presets.ts';
 import type { Run } from '../run.ts';
-import { auroraOnlyInterventions, createMysqlTimeline, mysqlInterventions } from './mirrored.ts';
+import { whyAuroraOnly } from './fair-faults.ts';
+import { createMysqlTimeline, mysqlInterventions } from './mirrored.ts';
 
 const interventionAt = (ms: number, act: Act): Intervention => ({
   at: { timeUs: millis(ms), n: 2 },
@@ -27,7 +28,10 @@ it('each intervention is either applied to MySQL at the same position or listed 
     { at: SLOW.at, act: { op: 'slow', target: 'ebsB', on: true } },
     { at: CRASH.at, act: { op: 'crash', target: 'mysqlA' } },
   ]);
-  expect(auroraOnlyInterventions(run)).toEqual([ISOLATE, ZONE]);
+  expect(run.interventions.filter(({ act }) => whyAuroraOnly(act, run.scenario.config))).toEqual([
+    ISOLATE,
+    ZONE,
+  ]);
 });
 
 it('explains why an act has no MySQL equivalent', () => {

@@ -35,7 +35,3 @@ export const createMysqlTimeline = (run: Run): MysqlTimeline =>
     run.seed,
     mysqlInterventions(run),
   );
-
-/** Returns the interventions that have no equivalent on mirrored MySQL. */
-export const auroraOnlyInterventions = ({ interventions }: Run): readonly Intervention[] =>
-  interventions.filter((each) => toMysqlIntervention(each) === null);

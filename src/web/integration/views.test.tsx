@@ -1,12 +1,15 @@
+import { waitFor } from '@testing-library/react';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { expand, pageText } from '../testing/lessons.testkit.ts';
 import { currentPage, renderPage, user } from '../testing/render.testkit.tsx';
 import {
   advanceMs,
+  captionRegion,
   click,
   focus,
   get,
   getAll,
+  intervene,
   press,
   readCommitCount,
   readView,
@@ -43,10 +46,10 @@ describe('on the first screen’s run', () => {
   it('Fleet offers more than one protection group', async () => {
     await click('tab', 'Fleet');
     await click('button', 'Open the 1 TB database');
-    expect(pageText()).toContain('All 100 protection groups are healthy.');
+    expect(pageText()).toContain('Every group has all its copies.');
     expect(pageText()).not.toContain('calculated from');
     await user.selectOptions(get('combobox', 'Volume size'), '13108');
-    expect(pageText()).toContain('128 TiB, calculated from the 1 TB run. All 13,108 protection');
+    expect(pageText()).toContain('128 TiB, calculated from the 1 TB run. Every group');
   });
 
   it('a selected node stays folded above the controls of a view', async () => {
@@ -57,6 +60,29 @@ describe('on the first screen’s run', () => {
     expect(getAll('tab', 'Statechart')).toEqual([]);
     await click('button', 'Details of A1');
     expect(get('tab', 'Statechart')).toBeVisible();
+  });
+});
+
+describe('at 1 TB, with B6 killed', () => {
+  beforeEach(async () => {
+    await renderPage({ run: 'terabyte' });
+    await seek(100_000);
+    await intervene({ op: 'crash', target: 'B6' });
+    await advanceMs(100);
+  });
+
+  it('Compare gives no verdict on faults that only Aurora has', async () => {
+    await click('tab', 'Compare');
+    await waitFor(() => expect(captionRegion()).toHaveTextContent('One round trip versus'));
+    expect(pageText()).toContain('one node of 48 is no fair match for one disk of four');
+    await intervene({ op: 'isolate', target: 'W', on: true });
+    await advanceMs(10);
+    expect(captionRegion()).toHaveTextContent('this outage does not compare them');
+  });
+
+  it('Fleet keeps the cluster’s caption', async () => {
+    await click('tab', 'Fleet');
+    expect(captionRegion().textContent.match(/13 of 100/g)).toHaveLength(1);
   });
 });
 

@@ -8,12 +8,7 @@ import {
   slotsOfModel,
 } from '../../../sim/aurora/volume/quorum-model.ts';
 import { AZS, SLOTS, type Slot } from '../../../sim/aurora/volume/topology.ts';
-import {
-  isNodeReachable,
-  isNodeRestarting,
-  isUp,
-  nodeStatus,
-} from '../../../status/components/nodes.ts';
+import { isNodeReachable, isUp, nodeStatus } from '../../../status/components/nodes.ts';
 import { downZoneIds } from '../../../status/components/zones.ts';
 import { spellCount } from '../../../text/format.ts';
 import {
@@ -177,12 +172,10 @@ function extrapolateHosts(
     Array.from({ length: perZone }, (_, i): ExtrapolatedHost => {
       const id = `${az}${i + 1}`;
       const host = liveHosts.get(id);
-      const isRestarting = host !== undefined && isNodeRestarting(host);
       return {
         id,
         az,
         segments: loads[zone * perZone + i] ?? 0,
-        isRestarting,
         ...extrapolateHostStatus(host, downZones.includes(az)),
       };
     }),

@@ -10,7 +10,7 @@ import type { QuorumSlotView } from '../../../sim/aurora/volume/control-views.ts
 import type { Az, HostId, Slot } from '../../../sim/aurora/volume/topology.ts';
 import { SLOTS } from '../../../sim/aurora/volume/topology.ts';
 import { defineStatusTable } from '../../../status/components/component-status.ts';
-import { isNodeReachable, isNodeRestarting, nodeStatus } from '../../../status/components/nodes.ts';
+import { isNodeReachable, nodeStatus } from '../../../status/components/nodes.ts';
 import {
   isDownOrPartitioned,
   SEGMENT_STATUSES,
@@ -37,7 +37,6 @@ export interface FleetHost {
   readonly az: Az;
   /** A short label that says why the host is unreachable. Null if it is reachable. */
   readonly downReason: string | null;
-  readonly isRestarting: boolean;
   readonly segments: number;
 }
 
@@ -55,6 +54,8 @@ export interface FleetSegment {
 export interface StorageFleet {
   /** True if the fleet was extrapolated from the run rather than simulated. */
   readonly extrapolated: boolean;
+  /** The cluster that a simulated fleet was built from. */
+  readonly view?: ClusterView;
   readonly groupCount: number;
   readonly hosts: readonly FleetHost[];
   /** The index into `hosts` of each segment: six entries per group, in slot order. */
@@ -202,13 +203,12 @@ export function fleetFromView(
     (host): FleetHost => ({
       id: host.id,
       az: host.az,
-      isRestarting: isNodeRestarting(host),
       downReason: isNodeReachable(host) ? null : nodeStatus(host).label,
       segments: host.segments.length,
     }),
   );
   const groupView = (group: number) => view.groups[group] ?? null;
-  return createFleet({ ...arrays, extrapolated: false, hosts, groupView, pages });
+  return createFleet({ ...arrays, extrapolated: false, view, hosts, groupView, pages });
 }
 
 /**

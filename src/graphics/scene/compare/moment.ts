@@ -16,6 +16,8 @@ export interface ComparedTransaction {
 export interface ComparisonMoment {
   /** Whether writes have stopped on each system, or null if that is unknown. */
   readonly stopped: Readonly<Record<ComparedSystem, boolean | null>>;
+  /** If false, neither system gets credit for continuing while the other has stopped. */
+  readonly hasSameFaults: boolean;
   /** True if the MySQL simulation has not caught up to this instant yet. */
   readonly isBehind: boolean;
   readonly transaction: ComparedTransaction | null;
@@ -35,8 +37,15 @@ export const findStoppedSystems = (
   mysql: mysql?.isStopped ?? null,
 });
 
-export function comparisonHeadline({ stopped, transaction, emptyText }: ComparisonMoment): string {
+export function comparisonHeadline({
+  stopped,
+  hasSameFaults,
+  transaction,
+  emptyText,
+}: ComparisonMoment): string {
   if (stopped.aurora && stopped.mysql) return 'Writes have stopped on both systems.';
+  if (!hasSameFaults && (stopped.aurora || stopped.mysql))
+    return 'The two systems got different faults, so this outage does not compare them.';
   if (stopped.mysql) return 'Writes have stopped on MySQL, but continue on Aurora.';
   if (stopped.aurora)
     return `Writes have stopped on Aurora${stopped.mysql === null ? '' : ', but continue on MySQL'}.`;

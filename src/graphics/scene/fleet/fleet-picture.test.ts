@@ -195,7 +195,7 @@ describe("a group's hexagon", () => {
     const at = sectorCenter('a', { ...SHAPE, r: picture.layout.grid.r });
     const target = picture.hitTest?.(x + at.x, y + at.y);
     expect(target?.name).toMatch(
-      /^PG 0, segment a on A1: down\. 3 of 6 segments are available, so writes are blocked\./,
+      /^PG 0, segment a on A1: down\. 3 of 6 segments are available: writes blocked\./,
     );
     expect(target?.entity).toEqual({ kind: 'segment', id: '0/a' });
     expect(picture.hitTest?.(x, y)?.entity).toEqual({ kind: 'group', id: '0' });

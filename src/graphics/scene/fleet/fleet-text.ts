@@ -1,24 +1,11 @@
+import { min, range } from 'd3-array';
 import type { FleetSegment, StorageFleet } from '../../../analysis/history/fleet/fleet.ts';
-import {
-  capitalize,
-  formatCount,
-  formatList,
-  formatNumber,
-  plural,
-  spellNumber,
-} from '../../../text/format.ts';
+import { isOneSubject, nameGroups, spellCopies } from '../../../analysis/wording/causes.ts';
+import { groupStatusText } from '../../../analysis/wording/group-status.ts';
+import { capitalize, formatCount } from '../../../text/format.ts';
 import type { FleetCursor } from './layout.ts';
 import { isDegraded } from './layout.ts';
 import { describePageOwners } from './page-owner-text.ts';
-
-/** The effect of each health level on reads and writes, in the order of `HEALTH_LEVELS`. */
-const HEALTH_LABELS = [
-  'the read quorum is lost',
-  'writes are blocked',
-  'the write quorum is intact',
-  'the write quorum is intact',
-  'the write quorum is intact',
-] as const;
 
 /** Describes a protection group: its health, the owners of its pages, and its PGCL and epoch. */
 export function describeGroup(fleet: StorageFleet, group: number): string {
@@ -34,8 +21,9 @@ export function describeGroup(fleet: StorageFleet, group: number): string {
 /** Describes how many of a group's segments are available, and what that means for writes. */
 function describeGroupHealth(fleet: StorageFleet, group: number): string {
   const available = fleet.healthyCounts[group] ?? 0;
-  const health = HEALTH_LABELS[fleet.health[group] ?? 0];
-  return `${available} of ${countMembers(fleet, group)} segments are available, so ${health}.`;
+  const live = fleet.groupView(group);
+  const status = fleet.view && live ? `: ${groupStatusText(fleet.view, live)}` : '';
+  return `${available} of ${countMembers(fleet, group)} segments are available${status}.`;
 }
 
 function describeGroupProgress(fleet: StorageFleet, group: number): string {
@@ -102,62 +90,25 @@ export function describeNodeLoss(
 
 const descriptionCache = new WeakMap<StorageFleet, string>();
 
-/**
- * Returns the fleet's headline: which nodes are unavailable, and how many groups are blocked, being
- * repaired or degraded.
- */
+/** Describes the groups that are drawn. Whether writes continue is for the diagnosis to say. */
 export function describeFleet(fleet: StorageFleet): string {
-  const text =
-    descriptionCache.get(fleet) ??
-    `${describeUnavailableNodes(fleet)}${describeAffectedGroups(fleet)}`;
+  const text = descriptionCache.get(fleet) ?? `${capitalize(describeWorstGroups(fleet))}.`;
   descriptionCache.set(fleet, text);
   return text;
 }
 
-function describeUnavailableNodes({ hosts, extrapolated }: StorageFleet): string {
-  const unavailable = hosts.filter((host) => host.downReason !== null);
-  const zones = [...new Set(unavailable.map(({ az }) => az))].filter((az) =>
-    hosts.every((host) => host.az !== az || host.downReason !== null),
-  );
-  const single = unavailable.filter(({ az }) => !zones.includes(az)).map(({ id }) => id);
-  const names = [
-    ...zones.map((az) => `AZ ${az}`),
-    ...(single.length + zones.length > 2 && single.length > 1
-      ? [`${spellNumber(single.length)} storage nodes`]
-      : single),
-  ];
-  if (names.length === 0) return '';
-
-  const starting = unavailable.filter((host) => host.isRestarting);
-  // Extrapolated nodes are not simulated, so they count as restarting if their AZ is restarting.
-  const isStarting = unavailable.every(
-    (host) =>
-      starting.includes(host) ||
-      (extrapolated && zones.includes(host.az) && starting.some(({ az }) => az === host.az)),
-  );
-  return `${capitalize(formatList(names))} ${plural(zones.length + single.length, 'is', 'are')} ${isStarting ? 'restarting' : 'unavailable'}. `;
-}
-
-function describeAffectedGroups(fleet: StorageFleet): string {
-  const { groupCount, writesOk } = fleet;
-  const count = (predicate: (group: number) => boolean): number =>
-    writesOk.reduce((sum, _, group) => sum + Number(predicate(group)), 0);
-  const subject = (part: number): string => {
-    if (groupCount === 1) return 'The volume’s only protection group';
-    return part === groupCount
-      ? `All ${formatNumber(groupCount)} protection groups`
-      : `${formatNumber(part)} of ${formatNumber(groupCount)} protection groups`;
+function describeWorstGroups(fleet: StorageFleet): string {
+  const { groupCount, writesOk, healthyCounts } = fleet;
+  const subject = (groups: readonly number[]): string => {
+    const count = { groups, groupCount, isAmongMany: false };
+    return `${nameGroups(count)} ${isOneSubject(count) ? 'has' : 'have'}`;
   };
-  const blocked = count((group) => writesOk[group] === 0);
-  if (blocked > 0) return `${subject(blocked)} cannot accept writes.`;
-  const repairing = count((group) => fleet.repairingMasks[group] !== 0);
-  if (repairing > 0)
-    return `${subject(repairing)} ${plural(repairing, 'is', 'are')} being repaired.`;
-  const degraded = count((group) => isDegraded(fleet, group));
-  if (degraded === 0) return `${subject(groupCount)} ${plural(groupCount, 'is', 'are')} healthy.`;
-  if (degraded === groupCount)
-    return `${subject(groupCount)} ${plural(groupCount, 'keeps its', 'keep their')} write quorum.`;
-  return `${subject(degraded)} ${plural(degraded, 'is', 'are')} degraded, but writes continue.`;
+  const degraded = range(groupCount).filter((group) => isDegraded(fleet, group));
+  const blocked = degraded.filter((group) => writesOk[group] === 0);
+  if (blocked.length > 0) return `${subject(blocked)} no write quorum`;
+  const left = min(degraded, (group) => healthyCounts[group]);
+  if (left === undefined) return `${subject(range(groupCount))} all its copies`;
+  return `${subject(degraded.filter((group) => healthyCounts[group] === left))} ${spellCopies(left)} left`;
 }
 
 export const describeCursor = (fleet: StorageFleet, { group, slotIndex }: FleetCursor): string => {

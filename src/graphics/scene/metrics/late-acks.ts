@@ -159,11 +159,11 @@ function summarize(
   if (slowestUs === undefined) return 'No commits in this time range';
   const delayed = commits.filter(({ waitedUs }) => waitedUs > slowUs).length;
   if (delayed > 0)
-    return `${formatNumber(delayed)} of ${formatCount(commits.length, 'commit')} ${plural(delayed, 'was', 'were')} slow, taking up to ${formatLatency(slowestUs)}`;
+    return `${formatNumber(delayed)} of ${formatCount(commits.length, 'commit')} ${plural(delayed, 'was', 'were')} slow, taking up to ${formatLatency(slowestUs)} at the writer`;
   const late = commits.flatMap(lateAcksOf).filter(({ atUs }) => atUs <= nowUs);
   const latestUs = max(late, ackLatencyUs) ?? 0;
   if (latestUs <= slowestUs)
-    return `Commits took ${formatLatency(slowestUs)} at most, and no ack took longer`;
+    return `Commits took ${formatLatency(slowestUs)} or less at the writer, and no ack took longer`;
   const hosts = [
     ...new Set(late.filter((ack) => ackLatencyUs(ack) > slowUs).map(({ host }) => host)),
   ];
@@ -173,5 +173,5 @@ function summarize(
       : hosts[0]
         ? `Acks from ${hosts[0]}`
         : 'Acks';
-  return `${subject} took up to ${formatLatency(latestUs)}, but commits only ${formatLatency(slowestUs)}`;
+  return `${subject} took up to ${formatLatency(latestUs)}, but commits only ${formatLatency(slowestUs)} at the writer`;
 }

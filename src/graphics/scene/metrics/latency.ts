@@ -120,8 +120,9 @@ function summarize(
     return `${subject} waiting, the oldest for ${formatLatency(longest * 1_000)}`;
   }
   if (commits.length === 0) return 'No commits in this time range';
-  if (commits.length === 1) return `The only commit took ${formatThreeDigits(medianMs)} ms`;
-  return `Commit latency: median ${formatThreeDigits(medianMs)} ms, p99 ${formatThreeDigits(p99Ms)} ms`;
+  if (commits.length === 1)
+    return `The only commit took ${formatThreeDigits(medianMs)} ms at the writer`;
+  return `Commit latency at the writer: median ${formatThreeDigits(medianMs)} ms, p99 ${formatThreeDigits(p99Ms)} ms`;
 }
 
 /**

@@ -49,13 +49,14 @@ describe('the charts of a run without faults', () => {
   it('have summaries that agree with the plotted data', () => {
     const waits = history.commits.map(({ waitedUs }) => waitedUs).toSorted((a, b) => a - b);
     const medianUs = waits[Math.floor(waits.length / 2)]!;
-    const [, reportedMedianMs] = /^Commit latency: median ([\d.]+) ms, p99 [\d.]+ ms$/.exec(
-      plots.latency.summary,
-    )!;
+    const [, reportedMedianMs] =
+      /^Commit latency at the writer: median ([\d.]+) ms, p99 [\d.]+ ms$/.exec(
+        plots.latency.summary,
+      )!;
     expect(Math.abs(Number(reportedMedianMs) - medianUs / 1_000)).toBeLessThan(0.05);
     expect(plots.frontier.summary).toMatch(/in flight/);
     expect(plots.lag.summary).toMatch(/^Replica lag: median [\d.]+ ms, max [\d.]+ ms$/);
-    expect(plots.copies.summary).toBe('All 6 copies of every protection group are healthy');
+    expect(plots.copies.summary).toBe('Every group has all its copies');
     expect(plots.traffic.summary).toMatch(
       /^Each commit takes [\d.]+ messages and [\d.]+\sKB of redo records$/,
     );
@@ -124,7 +125,7 @@ describe('the charts of a run with crashed nodes', () => {
       ],
     });
     expect(latency!.summary).toBe('1 commit is waiting, the oldest for 90.0 ms');
-    expect(copies!.summary).toMatch(/^PG \d has 3 of 6 healthy copies, so its writes are blocked$/);
+    expect(copies!.summary).toBe('At worst, a group has three copies left');
     expect(pointsOf(copies!, 'line', 'copies').map(([, healthy]) => healthy)).toContain(3);
   });
 

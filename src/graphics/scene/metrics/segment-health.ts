@@ -1,5 +1,6 @@
 import type { LsnProgressSample } from '../../../analysis/history/metrics/lsn-history.ts';
 import type { AvailabilityChange } from '../../../analysis/history/timeline/availability-history.ts';
+import { spellCopies } from '../../../analysis/wording/causes.ts';
 import type { Plot, TimeValuePoint } from './plot.ts';
 import { samplesInRange, type TimeRange } from './time-range.ts';
 
@@ -30,7 +31,7 @@ export function segmentHealthPlot(
   return {
     id: 'copies',
     name: 'Healthy copies',
-    summary: current ? summarize(current, write) : 'No segment data in this time range',
+    summary: current ? summarize(current) : 'No segment data in this time range',
     keyMetric: {
       label: 'Healthy copies',
       shortLabel: 'Copies',
@@ -65,13 +66,13 @@ export function segmentHealthPlot(
       at: sample.at,
       txn: null,
       describe: () =>
-        `${summarize(sample, write)}. The write quorum is ${write} and the read quorum is ${read}`,
+        `${summarize(sample)}. The write quorum is ${write} and the read quorum is ${read}`,
     })),
   };
 }
 
-function summarize({ group, healthy, copies }: SegmentHealthSample, write: number): string {
-  if (healthy === copies) return `All ${copies} copies of every protection group are healthy`;
-  const consequence = healthy >= write ? 'it has a write quorum' : 'its writes are blocked';
-  return `PG ${group} has ${healthy} of ${copies} healthy copies, so ${consequence}`;
-}
+/** Many groups can be as badly off, so the diagnosis names them, and says what becomes of writes. */
+const summarize = ({ healthy, copies }: SegmentHealthSample): string =>
+  healthy === copies
+    ? 'Every group has all its copies'
+    : `At worst, a group has ${spellCopies(healthy)} left`;

@@ -1,7 +1,8 @@
 import type { CommitHistories } from '../../../../graphics/scene/compare/commit-pairs.ts';
 import type { ComparisonPicture } from '../../../../graphics/scene/compare/picture.ts';
-import { toggleSlowAction } from '../../../../scenario/acts/power.ts';
+import { killOrRestartZoneAction, toggleSlowAction } from '../../../../scenario/acts/power.ts';
 import { PAPER_LOAD_DEMO } from '../../../../scenario/comparison/paper-load.ts';
+import { hasManyNodes } from '../../../../status/components/nodes.ts';
 import { usePage } from '../../../kit/hooks/page.ts';
 import { useApplyAct } from '../../hooks/use-run-action.ts';
 import { useSuggestedAction } from '../../hooks/use-suggested-action.ts';
@@ -35,15 +36,17 @@ export function ComparePanel(
   const suggestedAction = useSuggestedAction();
   const intervene = useApplyAct();
   const { transaction } = comparison.moment;
-  const { act, on } = toggleSlowAction(player.view(), SLOW_DISK_NODE);
-  const slowDiskAction = act && {
-    label: on ? 'Restore disk speed' : 'Slow down a disk',
-    run: () => intervene(act),
-  };
+  const view = player.view();
+  // Among many nodes, a zone is the smallest storage fault that both systems can have.
+  const [{ act, on }, start, end] = hasManyNodes(view)
+    ? [killOrRestartZoneAction(view, 'B'), 'Kill AZ B', 'Restart AZ B']
+    : [toggleSlowAction(view, SLOW_DISK_NODE), 'Slow down a disk', 'Restore disk speed'];
+  const faultAction = act && { label: on ? end : start, run: () => intervene(act) };
   return (
     <>
-      <PublishCaption text={comparison.description} action={suggestedAction ?? slowDiskAction} />
+      <PublishCaption text={comparison.description} action={suggestedAction ?? faultAction} />
       <ViewPanel>
+        <AuroraOnlyNote />
         <CompareStatsTable getCommits={getCommits} transaction={transaction}>
           <TransactionSelect {...props} />
         </CompareStatsTable>
@@ -58,7 +61,6 @@ export function ComparePanel(
         </CollapsibleSection>
         <LatencySinceFaultNote getCommits={getCommits} />
         <AuroraOnlySettingsNote />
-        <AuroraOnlyNote />
       </ViewPanel>
     </>
   );

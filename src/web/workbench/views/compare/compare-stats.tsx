@@ -8,8 +8,10 @@ import {
 import type { ComparedSystem, Race } from '../../../../graphics/scene/compare/race.ts';
 import { formatByteSize, formatLatency } from '../../../../graphics/scene/metrics/axis-format.ts';
 import { describeActWithTime, isFault } from '../../../../scenario/acts/acts.ts';
+import { whyAuroraOnly } from '../../../../scenario/comparison/fair-faults.ts';
 import { formatNumber } from '../../../../text/format.ts';
 import { usePage, useRunSummary } from '../../../kit/hooks/page.ts';
+import { CommitLatencyNote } from '../frame/commit-latency-note.tsx';
 import { LessonFigures } from '../frame/lesson-figures.tsx';
 import { PanelNote } from '../frame/panel.tsx';
 import styles from './compare.module.css';
@@ -80,6 +82,7 @@ export function CompareStatsTable({ getCommits, transaction, children }: Compare
       >
         {children}
       </SideBySideTable>
+      <CommitLatencyNote />
       <PanelNote>
         Bytes count every copy. MySQL sends its pages later, and commits can share one. Offered load
         limits the commit counts.
@@ -118,7 +121,12 @@ export function LatencySinceFaultNote({ getCommits }: Pick<CompareStatsTableProp
   return (
     <PanelNote>
       {description}. Median commit latency before and after:{' '}
-      <b>Aurora {formatLatencyChange(aurora)}</b>, <b>MySQL {formatLatencyChange(mysql)}</b>
+      <b>Aurora {formatLatencyChange(aurora)}</b>
+      {whyAuroraOnly(lastFault.act, player.run().scenario.config) ? null : (
+        <>
+          , <b>MySQL {formatLatencyChange(mysql)}</b>
+        </>
+      )}
     </PanelNote>
   );
 }

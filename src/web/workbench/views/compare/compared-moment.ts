@@ -15,6 +15,7 @@ import {
   type ComparisonMoment,
   findStoppedSystems,
 } from '../../../../graphics/scene/compare/moment.ts';
+import { haveSameFaults } from '../../../../scenario/comparison/fair-faults.ts';
 import type { Run } from '../../../../scenario/run.ts';
 import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
 import { usePage } from '../../../kit/hooks/page.ts';
@@ -88,6 +89,7 @@ export function useComparedMoment(
     const isBehind = !mirrored.isCaughtUp && player.state() !== 'playing';
     return {
       stopped,
+      hasSameFaults: haveSameFaults(player.run(), nowUs, (at) => player.writerAt(at)),
       isBehind,
       transaction: pair && compareCommits(pair, view, nowUs),
       emptyText: isBehind

@@ -1,18 +1,19 @@
 import { performActWithToast } from '../../../../app/commands/acts.ts';
 import type { Action } from '../../../../scenario/acts/act-definition.ts';
-import { describeActWithTime, whyNoMysqlCounterpart } from '../../../../scenario/acts/acts.ts';
+import { describeActWithTime } from '../../../../scenario/acts/acts.ts';
 import {
   killOrRestartAction,
   killOrRestartZoneAction,
   toggleSlowAction,
 } from '../../../../scenario/acts/power.ts';
-import { auroraOnlyInterventions } from '../../../../scenario/comparison/mirrored.ts';
+import { whyAuroraOnly } from '../../../../scenario/comparison/fair-faults.ts';
 import type { Run } from '../../../../scenario/run.ts';
 import type { Intervention } from '../../../../sim/aurora/intervention.ts';
 import { INITIAL_WRITER_ID } from '../../../../sim/aurora/volume/topology.ts';
 import {
   currentWriter,
   findInstanceView,
+  hasManyNodes,
   isDownOrDestroyed,
 } from '../../../../status/components/nodes.ts';
 import { formatCount } from '../../../../text/format.ts';
@@ -55,11 +56,13 @@ export function CompareFaultButtons() {
   );
   return (
     <ButtonGroup name="Faults on both systems">
-      {renderButton(
-        'Slow down one disk 10×',
-        `Slows down storage node ${SLOW_DISK_NODE} on Aurora and the standby’s EBS volume on MySQL`,
-        toggleSlowAction(view, SLOW_DISK_NODE),
-      )}
+      {hasManyNodes(view)
+        ? null
+        : renderButton(
+            'Slow down one disk 10×',
+            `Slows down storage node ${SLOW_DISK_NODE} on Aurora and the standby’s EBS volume on MySQL`,
+            toggleSlowAction(view, SLOW_DISK_NODE),
+          )}
       {renderButton(
         'Kill AZ B',
         'Aurora loses two of six copies and any replica there. MySQL loses its standby.',
@@ -81,7 +84,9 @@ export function CompareFaultButtons() {
 
 /** Returns the interventions up to `nowUs` that have no MySQL equivalent. */
 const auroraOnlyUpTo = (run: Run, nowUs: number): readonly Intervention[] =>
-  auroraOnlyInterventions(run).filter(({ at }) => at.timeUs <= nowUs);
+  run.interventions.filter(
+    ({ act, at }) => at.timeUs <= nowUs && whyAuroraOnly(act, run.scenario.config),
+  );
 
 /** Says which parts of the scenario apply only to Aurora, if any do. */
 export function AuroraOnlySettingsNote() {
@@ -111,7 +116,7 @@ export function AuroraOnlyNote() {
   return (
     <PanelNote>
       <strong>Aurora only:</strong> {description}
-      {others}. MySQL has no equivalent: {whyNoMysqlCounterpart(last.act)}.
+      {others}. MySQL has no equivalent: {whyAuroraOnly(last.act, player.run().scenario.config)}.
     </PanelNote>
   );
 }

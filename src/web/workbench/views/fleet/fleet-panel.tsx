@@ -6,6 +6,8 @@ import {
   type VolumeSizePreset,
 } from '../../../../analysis/history/fleet/fleet-scales.ts';
 import { databaseSizeOf } from '../../../../app/run/database-size.ts';
+import type { RunPlayer } from '../../../../app/run/run-player.ts';
+import { diagnosePlayer } from '../../../../app/selectors/diagnosis.ts';
 import type { FleetPicture } from '../../../../graphics/scene/fleet/fleet-picture.ts';
 import { killOrRestartZoneAction } from '../../../../scenario/acts/power.ts';
 import {
@@ -39,9 +41,13 @@ interface FleetPanelProps extends FleetControlProps {
   readonly lossSelection: LossSelection;
 }
 
-/** The 1 TB run's title, just above the caption, must not pass for that of a larger volume. */
-const describeOrigin = (scale: VolumeSizePreset | undefined, isTerabyte: boolean): string =>
-  scale && isTerabyte ? `${scale.size}, calculated from the 1 TB run. ` : '';
+/** Returns nothing if the cluster's own caption already says what is wrong with the drawn volume. */
+function captionOf(player: RunPlayer, description: string, scale: VolumeSizePreset | undefined) {
+  if (!scale) return diagnosePlayer(player).conditions.length > 0 ? undefined : description;
+  // A calculated count must not pass for the run's own.
+  const origin = databaseSizeOf(player.run()) === '1 TB' ? 'the 1 TB' : 'this';
+  return `${scale.size}, calculated from ${origin} run. ${description}`;
+}
 
 /**
  * The side panel of the fleet view. It shows how many protection groups have each number of
@@ -78,7 +84,7 @@ export function FleetPanel({
   return (
     <>
       <PublishCaption
-        text={describeOrigin(scale, isTerabyte) + description}
+        text={captionOf(player, description, scale)}
         action={needsTerabyte ? terabyte : (suggestedAction ?? zoneAction)}
       />
       <ViewPanel>

@@ -3,7 +3,8 @@ import type { ViewAction } from '../../../../app/store/ui-state.ts';
 import { usePage } from '../../../kit/hooks/page.ts';
 
 interface PublishCaptionProps {
-  readonly text: string;
+  /** Without a text, the cluster's caption stays. */
+  readonly text: string | undefined;
   readonly action: ViewAction | null;
 }
 

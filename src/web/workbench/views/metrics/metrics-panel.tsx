@@ -1,6 +1,7 @@
 import { MAX_SEEDS } from '../../../../analysis/experiments/seeds/seed-runs.ts';
 import { timeForWritesUs } from '../../../../analysis/experiments/write-rate.ts';
 import type { CostEstimate } from '../../../../app/selectors/cost-estimate.ts';
+import { diagnosePlayer } from '../../../../app/selectors/diagnosis.ts';
 import type { ViewAction } from '../../../../app/store/ui-state.ts';
 import { formatShortDuration } from '../../../../graphics/scene/drawing/quantity-text.ts';
 import { formatRoundedDollars } from '../../../../graphics/scene/metrics/bill-text.ts';
@@ -18,6 +19,7 @@ import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts'
 import { formatCount } from '../../../../text/format.ts';
 import { Button } from '../../../kit/button.tsx';
 import { useAppState, usePage, useRunSummary } from '../../../kit/hooks/page.ts';
+import { CommitLatencyNote } from '../frame/commit-latency-note.tsx';
 import { ButtonGroup, PanelNote, PanelTitle, ViewPanel } from '../frame/panel.tsx';
 import { PublishCaption } from '../frame/publish-caption.ts';
 import styles from './metrics.module.css';
@@ -41,7 +43,8 @@ interface MetricsPanelProps extends MetricsChartData {
  */
 export function MetricsPanel(props: MetricsPanelProps) {
   const { caption, plots, range, estimate, retainedFromUs, open, setOpen } = props;
-  const isBlocked = useRunSummary(({ status }) => status.awaited !== null);
+  const { player } = usePage();
+  const isBlocked = useRunSummary(() => diagnosePlayer(player).writes === 'wait');
   const seedsAction = useSeedRunsAction(range);
   const skipAction = useSkipToMoreCommits();
   const mainAction = isBlocked ? null : (skipAction ?? seedsAction);
@@ -85,6 +88,7 @@ export function MetricsPanel(props: MetricsPanelProps) {
         </ButtonGroup>
         {seedsFinding ? <PanelNote>{seedsFinding}</PanelNote> : null}
         <SeedRunsStatus />
+        <CommitLatencyNote />
         {retainedFromUs > 0 ? (
           <PanelNote>Data before {formatClockTime(retainedFromUs)} was discarded.</PanelNote>
         ) : null}

@@ -1,3 +1,4 @@
+import { findLostGroup } from '../../lessons/captions/stepper/disks.ts';
 import type { actionAtEnd } from '../../lessons/captions/stepper/end-action.ts';
 import type { Remedy } from '../../lessons/captions/stepper/remedy.ts';
 import { type StepListItem, stepList } from '../../lessons/captions/stepper/step-list.ts';
@@ -34,7 +35,7 @@ const ACTION_LABELS = {
 } as const;
 
 const asksForWord = (action: StepAction, step: AnyMoment): boolean =>
-  action.kind === 'resume' && !step.isStuck && writeOf(step) !== null;
+  action.kind === 'resume' && !step.isStuck && writeOf(step) !== null && !findLostGroup(step);
 
 function labelOf(action: StepAction, step: AnyMoment): string {
   if (action.kind === 'remedy') return action.label;

@@ -3,8 +3,10 @@
  * on disk. Its only state is the `StepSelection`. `RequestFollower` finds the steps, and
  * `lessons/captions/stepper` words them.
  */
+
 import type { StoreApi } from 'zustand/vanilla';
 import { startWrite } from '../../analysis/history/write-lifecycle.ts';
+import { findLostGroup } from '../../lessons/captions/stepper/disks.ts';
 import { actionAtEnd } from '../../lessons/captions/stepper/end-action.ts';
 import { endsStory } from '../../lessons/captions/stepper/library-step.ts';
 import { findStepRemedy } from '../../lessons/captions/stepper/remedy.ts';
@@ -154,6 +156,7 @@ export class Stepper {
   nextAction(): StepAction {
     const moment = this.moment();
     if (!moment) return { kind: 'write' };
+    if (findLostGroup(moment)) return { kind: moment.isTyped ? 'return' : 'resume' };
     if (moment.isStuck) return this.#actionWhenStuck(moment);
     const [target, isAtEnd] = [writerToCrash(moment), this.#follower?.isAtEnd()];
     if (isAtEnd && precedesActions(this.#player, moment)) return { kind: 'return' };

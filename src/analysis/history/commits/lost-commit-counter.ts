@@ -32,7 +32,7 @@ export const intactSegments = (world: World, group: GroupId): readonly Segment[]
     .map(({ context }) => context);
 
 /** A record above a gap that no disk can fill is of no use, because recovery stops at the gap. */
-const recoverableLsn = (world: World, group: GroupId): Lsn =>
+export const recoverableLsn = (world: World, group: GroupId): Lsn =>
   combinedCompleteLsn(
     intactSegments(world, group).map(({ scl, aboveGap }) => ({ scl, records: aboveGap })),
   );

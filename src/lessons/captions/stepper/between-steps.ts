@@ -1,9 +1,11 @@
 /** A step's caption is true only at its own moment, so a moment between two steps has another. */
+
 import { hasLostWriter } from '../../../analysis/history/write-lifecycle.ts';
 import { captionOfLine } from '../../../text/action-line.ts';
 import type { Caption, Clause } from '../../../text/caption.ts';
 import { spellCount } from '../../../text/format.ts';
 import { inTransit } from '../../../text/subject.ts';
+import { describeDisksLeft } from './disks.ts';
 import { readLine, writeLine } from './step-line.ts';
 import { type AnyMoment, isReadMoment, isWriteMoment } from './step-moment.ts';
 import { progressInGroup } from './write-acks.ts';
@@ -25,7 +27,9 @@ function describeProgress(moment: AnyMoment): Clause | null {
   const counted =
     acks > 0 ? `the writer has counted ${spellCount(acks, 'ack')}` : 'no ack counts yet';
   return {
-    text: `${start} redo has reached ${disks > 0 ? `${spellCount(disks, 'disk')}, and ${counted}` : 'no disk yet'}.`,
+    text:
+      describeDisksLeft(moment) ||
+      `${start} redo has reached ${disks > 0 ? `${spellCount(disks, 'disk')}, and ${counted}` : 'no disk yet'}.`,
     claim: { acks },
   };
 }

@@ -11,6 +11,7 @@ import { WRITE_OUTCOME } from '../library/outcome.ts';
 import { COALESCED, describeRowValue } from '../library/read.ts';
 import type { StepCaption } from '../library/step.ts';
 import { actResult, actSubject, describeActResult, stuckSubject, withActResult } from './acts.ts';
+import { describeDisksLeft } from './disks.ts';
 import { type CoalescingMoment, describeHosts, hostOf, segmentsHoldingLog } from './step-moment.ts';
 import { nameChange } from './value-text.ts';
 
@@ -139,7 +140,7 @@ export function coalescingCaption(moment: CoalescingMoment): StepCaption {
     ? {
         id: 'coalescing.after-act',
         headline: `${describeActResult(moment, act)}.`,
-        detail: caption.headline,
+        detail: describeDisksLeft(moment) || caption.headline,
         claim: actResult(moment, act).claim,
         subject: actSubject(moment, act),
       }

@@ -33,6 +33,7 @@ import {
   stuckSubject,
   withActResult,
 } from './acts.ts';
+import { describeDisksLeft } from './disks.ts';
 import { describeReplies } from './loss-captions.ts';
 import { copiesOf, countUsableCopies, hasNoWriter, isCutOff, isHoldUp } from './obstacles.ts';
 import { describeHosts, failedHosts, type WriteMoment } from './step-moment.ts';
@@ -75,6 +76,8 @@ function describeRecords(moment: WriteMoment): string {
   const { request: write } = moment;
   if (!write.isAccepted) return 'The client keeps retrying its statement.';
   if (write.recovery) return 'Recovery has to run again.';
+  const disksLeft = describeDisksLeft(moment);
+  if (disksLeft) return disksLeft;
   if (write.reply?.problem === null) return describeReplied(write);
   if (write.isDurable) return 'This write is durable, but its client has no reply yet.';
   if (!wasSent(write)) return 'This write was still in the writer’s memory.';
@@ -255,7 +258,7 @@ function actCaption(moment: WriteMoment, act: Act): StepCaption {
     return {
       id: 'failover.act-after-outcome',
       headline,
-      detail: outcome.headline,
+      detail: describeDisksLeft(moment) || outcome.headline,
       claim: outcome.claim,
       subject: actSubject(moment, act),
     };

@@ -9,6 +9,7 @@ import { partsOf } from '../../../text/subject.ts';
 import { GAP_FILLED } from '../library/gossip.ts';
 import type { StepCaption } from '../library/step.ts';
 import { actSubject, describeActResult } from './acts.ts';
+import { describeDisksLeft, disksWith } from './disks.ts';
 import { claimDrop } from './latest-drop.ts';
 import { describeHosts, failedHosts, hostOf, type WriteMoment } from './step-moment.ts';
 import {
@@ -100,7 +101,7 @@ export function dropCaption(moment: WriteMoment, act: DropAct): StepCaption {
       subject: actSubject(moment, act),
     };
   if (needsSecondTry(moment)) return delayedCaption(moment, act);
-  const effect = describeDrop(moment, act);
+  const effect = describeDisksLeft(moment) || describeDrop(moment, act);
   const quorum = spellCount(minQuorumSize(group.write), 'ack');
   return write.isDurable
     ? {
@@ -201,14 +202,17 @@ export function openGapCaption(moment: WriteMoment): StepCaption {
 }
 
 /** Says how the nodes that replied to recovery decide a write that reached only some of them. */
-export function describeReplies({ request: write, group }: WriteMoment): string | null {
+export function describeReplies(moment: WriteMoment): string | null {
+  const { request: write, group } = moment;
   const { recovery, commitLsn, groups, losses } = write;
   if (!losses || !recovery || commitLsn === null || groups.length !== 1) return null;
   const hostsOf = (segments: readonly string[]) => segments.map((id) => hostOf(group, id)).sort();
   const replied = `${formatList(hostsOf(recovery.replied))} replied.`;
   if (recovery.keepsWrite)
     return `${replied} At least one of them has this write, so recovery keeps it.`;
-  const holders = hostsOf(groups[0]?.stored ?? []);
+  const holders = disksWith(moment, groups[0])
+    .map(({ host }) => host)
+    .sort();
   if (holders.length === 0) return `${replied} No node has all of this write’s records.`;
   return hostsOf(recovery.replied).some((host) => holders.includes(host))
     ? null

@@ -19,6 +19,7 @@ import {
 } from '../library/read.ts';
 import type { StepCaption } from '../library/step.ts';
 import { actResult, actSubject, describeActResult, stuckSubject, withActResult } from './acts.ts';
+import { hasNewerPage } from './newer-write.ts';
 import { resultCaption } from './result-caption.ts';
 import { describeHosts, failedHosts, hostOf, type ReadMoment } from './step-moment.ts';
 
@@ -53,6 +54,27 @@ function valueIn({ request: { write } }: ReadMoment, { rows }: PageReadLifecycle
   );
 }
 
+function builtCaption(
+  moment: ReadMoment,
+  read: PageReadLifecycle,
+  built: Parameters<typeof PAGE_BUILT.caption>[0],
+): StepCaption {
+  const general = PAGE_BUILT.caption(built);
+  const caption =
+    built.records > 0 && built.value === undefined
+      ? { ...general, detail: describeAppliedRecords(read) }
+      : general;
+  if (!hasNewerPage(moment)) return caption;
+  return {
+    ...caption,
+    ...(built.records === 0 && {
+      headline: `${built.node} already has the page that this read needs.`,
+      detail: 'The read asks for the page as it was before the writer’s latest change.',
+    }),
+    subject: { ...caption.subject, label: 'the page as of this read', phrase: 'the page' },
+  };
+}
+
 function pageCaption(
   moment: ReadMoment,
   { shown, steps, attempts, behind }: FollowedRead,
@@ -76,9 +98,7 @@ function pageCaption(
     case OLD_PAGE.stop:
       return OLD_PAGE.caption(built);
     case PAGE_BUILT.stop:
-      return built.records > 0 && built.value === undefined
-        ? { ...PAGE_BUILT.caption(built), detail: describeAppliedRecords(shown) }
-        : PAGE_BUILT.caption(built);
+      return builtCaption(moment, shown, built);
     default:
       return PAGE_RETURNED.caption(request);
   }

@@ -16,7 +16,7 @@ export interface ReadVerdict {
   readonly value: RowValue;
 }
 
-function hasNoteSince(
+export function hasNoteSince(
   moment: ReadMoment,
   sinceUs: Micros,
   test: (note: AuroraNote) => boolean,

@@ -5,23 +5,25 @@ import { formatCount, spellCount } from '../../../text/format.ts';
 import { quoteRowValue } from '../../../text/word.ts';
 import { VALUE_READ } from '../library/read.ts';
 import type { StepCaption } from '../library/step.ts';
+import { explainOlderValue, hasNewerPage } from './newer-write.ts';
 import { readVerdict } from './read-verdict.ts';
 import { hostOf, type ReadMoment } from './step-moment.ts';
 import { nameChange } from './value-text.ts';
 import { withWordResult } from './word-result.ts';
 
 /** Says where the page came from. */
-function describeSource({ request: { page, select }, group }: ReadMoment): Clause {
+function describeSource(moment: ReadMoment): Clause {
+  const { page, select } = moment.request;
   if (!page)
     return {
       text: `${select?.instance} had the page in its buffer cache, so it was not reconstructed.`,
       claim: {},
     };
   const { segment, recordCount, page: no } = page.shown;
-  const node = hostOf(group, segment);
+  const node = hostOf(moment.group, segment);
   const text = recordCount
     ? `${node} reconstructed page ${no} from an old version and ${spellCount(recordCount, 'redo record')}.`
-    : `${node} already had the current version of page ${no}.`;
+    : `${node} already had the ${hasNewerPage(moment) ? 'requested' : 'current'} version of page ${no}.`;
   return { text, claim: { served: { node, records: recordCount ?? 0 } } };
 }
 
@@ -36,13 +38,19 @@ export function nameResult(moment: ReadMoment): string {
   return count > 1 ? formatCount(count, 'row') : quoteRowValue(value);
 }
 
+/** Returns null unless the writer has a newer value of the one row that was read. */
+export function explainResult(moment: ReadMoment): string | null {
+  const { count, value } = resultOf(moment);
+  return count > 1 ? null : explainOlderValue(moment, value);
+}
+
 function plainCaption(moment: ReadMoment): StepCaption {
   const { count, value } = resultOf(moment);
   const [source, result] = [describeSource(moment), nameResult(moment)];
   return {
     id: 'result.plain',
     headline: `The client reads ${result}.`,
-    detail: source.text,
+    detail: explainResult(moment) ?? source.text,
     claim: { ...source.claim, ...(count > 1 ? { readRows: count } : { valueRead: value }) },
     subject: { parts: ['client'], label: `result: ${result}`, phrase: 'The client' },
   };

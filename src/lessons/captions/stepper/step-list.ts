@@ -14,6 +14,7 @@ import {
   type WriteLifecycle,
   type WriteStepKind,
 } from '../../../analysis/history/write-lifecycle.ts';
+import { findLostGroup } from './disks.ts';
 import { actionAtEnd } from './end-action.ts';
 import { isMinor, READ_STEPS, WRITE_STEPS } from './library-step.ts';
 import {
@@ -188,6 +189,16 @@ function labelsAfterWrite({ request: write, isTyped }: WriteMoment): readonly st
  * the write to its page on disk, so that progress does not start over with each request.
  */
 export function stepList(moment: AnyMoment): readonly StepListItem[] {
+  const items = plannedSteps(moment);
+  if (!findLostGroup(moment)) return items;
+  const taken = items.filter(({ state }) => state === 'reached' || state === 'failure');
+  return [
+    ...taken.map((item) => ({ ...item, isCurrent: false })),
+    { label: 'Lost', state: 'failure', isCurrent: true },
+  ];
+}
+
+function plannedSteps(moment: AnyMoment): readonly StepListItem[] {
   if (isWriteMoment(moment))
     return [
       ...writeItems(moment.request, moment.isStuck, leavesTransactionOpen(moment)),

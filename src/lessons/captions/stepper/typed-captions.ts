@@ -17,7 +17,7 @@ import { markRowId, shorten } from '../../../text/word.ts';
 import type { StepCaption } from '../library/step.ts';
 import { actResult, actSubject, afterActResult, describeActResult, withActResult } from './acts.ts';
 import { readerName } from './read-captions.ts';
-import { nameResult } from './result-caption.ts';
+import { explainResult, nameResult } from './result-caption.ts';
 import {
   type AnyMoment,
   isReadMoment,
@@ -196,7 +196,7 @@ function readWords(moment: ReadMoment, caption: StepCaption): Partial<StepCaptio
   if (caption.id === 'result.plain')
     return {
       headline: `You read ${nameResult(moment)}.`,
-      detail: describePages(moment, caption.detail),
+      detail: explainResult(moment) ?? describePages(moment, caption.detail),
       subject: { ...caption.subject, phrase: 'You read' },
     };
   if (caption.id !== 'read.cached') return {};

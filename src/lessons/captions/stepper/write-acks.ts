@@ -1,6 +1,7 @@
 import type { GroupProgress } from '../../../analysis/history/write-progress.ts';
 import type { SegmentView } from '../../../sim/aurora/view/view.ts';
 import { satisfiesQuorum } from '../../../sim/aurora/volume/quorum.ts';
+import { isSegmentDataIntact } from '../../../status/cluster/reachability.ts';
 import { failedHosts, type WriteMoment } from './step-moment.ts';
 
 /** Returns the write's progress in the protection group on screen. */
@@ -26,8 +27,11 @@ export function hasSentAck(moment: WriteMoment, { id, host }: SegmentView): bool
 /** Returns the segments that have acknowledged the write or are still able to. */
 export function possibleAcks(moment: WriteMoment): readonly SegmentView[] {
   const failed = failedHosts(moment).map(({ id }) => id);
+  // A destroyed node restarts without its segments.
   return moment.group.segments.filter(
-    (segment) => !failed.includes(segment.host) || hasSentAck(moment, segment),
+    (segment) =>
+      (!failed.includes(segment.host) && isSegmentDataIntact(moment.view, segment)) ||
+      hasSentAck(moment, segment),
   );
 }
 

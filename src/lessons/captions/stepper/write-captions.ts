@@ -35,6 +35,7 @@ import {
   withActClaim,
   withActResult,
 } from './acts.ts';
+import { describeDisksLeft, disksWith } from './disks.ts';
 import { failoverCaption } from './failover-captions.ts';
 import {
   delayedCaption,
@@ -45,7 +46,7 @@ import {
   needsSecondTry,
   openGapCaption,
 } from './loss-captions.ts';
-import { hasNoWriter, isCutOff } from './obstacles.ts';
+import { copiesOf, hasNoWriter, isCutOff } from './obstacles.ts';
 import { describeHosts, failedHosts, hostOf, type WriteMoment } from './step-moment.ts';
 import { wordOf } from './value-text.ts';
 import {
@@ -174,6 +175,11 @@ function commitCaption(moment: WriteMoment): StepCaption {
   return { ...caption, detail: caption.detail + describeGaps(moment) };
 }
 
+/** An ack still counts after its disk is destroyed, so the acks alone would overstate the copies. */
+function withDisksLeft(moment: WriteMoment, caption: StepCaption): StepCaption {
+  return { ...caption, detail: `${caption.detail} ${describeDisksLeft(moment)}`.trim() };
+}
+
 function stageCaption(moment: WriteMoment): StepCaption {
   const { request: write } = moment;
   switch (write.steps.at(-1)?.kind) {
@@ -182,9 +188,9 @@ function stageCaption(moment: WriteMoment): StepCaption {
     case STORED.stop:
       return storedCaption(moment);
     case QUORUM.stop:
-      return quorumCaption(moment);
+      return withDisksLeft(moment, quorumCaption(moment));
     case COMMITTED.stop:
-      return commitCaption(moment);
+      return withDisksLeft(moment, commitCaption(moment));
     // Aurora replaces a partitioned writer, which has not failed.
     case 'launch':
       return failoverCaption(moment);
@@ -302,19 +308,27 @@ function prospectsCaption(moment: WriteMoment, result: string, act: Act): StepCa
   const verdict = stepActKind(act) === 'fault' ? 'can still commit' : 'can continue';
   // A later act must not seem to give back a dropped ack.
   const acks = expectedAcks(moment);
-  return {
+  return withDisksLeft(moment, {
     id: 'step.can-commit',
     headline: `${result}: this write ${verdict}.`,
     detail: `${describeBystander(moment, act)}${needs}, and ${supply(acks)}`,
     claim: { writeQuorum, isCommitted: false },
     subject: actSubject(moment, act),
-  };
+  });
 }
 
 /** Says what the user's act means for this write. */
 function actCaption(moment: WriteMoment, act: Act): StepCaption {
   const { request: write } = moment;
   const result = describeActResult(moment, act);
+  if (write.isDurable && write.groups.some(({ id }) => !moment.diagnosis.groups[id]?.isRecoverable))
+    return {
+      id: 'step.beyond-repair',
+      headline: `${result}: too few disks are left for a repair.`,
+      detail: `${describeDisksLeft(moment)} Repair and recovery both need a read quorum.`.trim(),
+      claim: { isDurable: true },
+      subject: actSubject(moment, act),
+    };
   const canCommit = write.isDurable || formsWriteQuorum(moment, possibleAcks(moment));
   if (canCommit && isDropAct(act)) return dropCaption(moment, act);
   if (canCommit && isInstanceAct(moment, act))
@@ -331,9 +345,13 @@ function actCaption(moment: WriteMoment, act: Act): StepCaption {
 
 function durableCaption(moment: WriteMoment, result: string, act: Act): StepCaption {
   const { request: write, group } = moment;
-  const copies = spellCount(progressInGroup(moment)?.stored.length ?? 0, 'disk');
+  const copies = spellCount(
+    disksWith(moment, progressInGroup(moment) ?? write.groups[0]).length,
+    'disk',
+  );
   const stays = `stays ${write.reply ? 'committed' : 'durable'}`;
-  const detail = `Its redo records are already on ${copies}. A node that is down keeps its data.`;
+  const keeps = copiesOf(moment).destroyed.length > 0 ? '' : ' A node that is down keeps its data.';
+  const detail = describeDisksLeft(moment) || `Its redo records are already on ${copies}.${keeps}`;
   if (group.writesOk || stepActKind(act) === 'repair')
     return {
       id: 'step.stays-durable',

@@ -7,6 +7,7 @@ import { READ_PICTURE } from '../../../lessons/captions/library/read.ts';
 import { type StepCaption, WRITE_PICTURE } from '../../../lessons/captions/library/step.ts';
 import { betweenStepsCaption } from '../../../lessons/captions/stepper/between-steps.ts';
 import { coalescingCaption } from '../../../lessons/captions/stepper/coalescing-captions.ts';
+import { destroyedWriteCaption, findLostGroup } from '../../../lessons/captions/stepper/disks.ts';
 import { actionAtEnd } from '../../../lessons/captions/stepper/end-action.ts';
 import { reopenedCaption } from '../../../lessons/captions/stepper/failover-captions.ts';
 import { libraryStepAt } from '../../../lessons/captions/stepper/library-step.ts';
@@ -52,7 +53,11 @@ function linksFor(stepper: Stepper, step: AnyMoment, action: StepAction): Sandbo
   const [act, start] = [stepper.undoableAct(), write?.stages[0] ?? step.request.steps[0]?.at];
   // Undoing an earlier act would also discard the request on screen.
   const canUndo = act && start && comparePositions(act.at, start) >= 0;
-  const hasEnded = ['coalesce', 'resume'].includes(action.kind) && !step.act && !step.isStuck;
+  const hasEnded =
+    ['coalesce', 'resume'].includes(action.kind) &&
+    !step.act &&
+    !step.isStuck &&
+    !findLostGroup(step);
   // The story's own crash is no mistake, and Previous step returns from it.
   const isPlanned = act && !step.isTyped && !step.isStuck && isInvitedCrash(act, step);
   if (isAffected && canUndo && !hasEnded && !isPlanned) return ['undo'];
@@ -145,7 +150,7 @@ export function steppingScreen(
     canGoBack: stepper.canGoBack(),
   };
   const content = contentOf(step);
-  const own = captionAt(step, content.caption, isTouch);
+  const own = destroyedWriteCaption(step) ?? captionAt(step, content.caption, isTouch);
   const caption = action.kind === 'crash' ? withCrashPrompt(own, action.target, isTouch) : own;
   const options = withPagesInView(step, content.options, content.caption);
   return { ...content, options, caption, links: linksFor(stepper, step, action), steps };

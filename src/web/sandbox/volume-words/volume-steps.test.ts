@@ -25,3 +25,15 @@ test.each([0, 1])('after %i s, a stepped read gets its row from a storage node',
   await press(2);
   expect(seen().headline).toMatch(/^The client reads “/);
 });
+
+test('a read of a row whose write is in flight says that it came first', async () => {
+  const { press, seen, presenter, player } = openVolume();
+  player.seekUntil(seconds(1), ({ notes }) => notes.some(({ type }) => type === 'batch-sent'));
+  await player.settled();
+  await presenter.controls.showRead();
+  while (seen().steps?.action === 'step') {
+    await press();
+    expect(`${seen().headline} ${seen().detail} ${seen().subject?.label}`).not.toContain('current');
+  }
+  expect(seen().detail).toMatch(/^The read came first: “.+” was not committed/);
+});

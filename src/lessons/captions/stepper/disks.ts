@@ -1,0 +1,64 @@
+/** Finds the disks that have a write now. Its progress also lists those that have since been destroyed. */
+import { recoverableLsn } from '../../../analysis/history/commits/lost-commit-counter.ts';
+import type { GroupProgress } from '../../../analysis/history/write-progress.ts';
+import { segmentsStoring } from '../../../sim/aurora/view/record-state.ts';
+import type { SegmentView } from '../../../sim/aurora/view/view.ts';
+import { segmentsAwaitingRecord } from '../../../sim/aurora/view/view-storage.ts';
+import { capitalize, spellCount } from '../../../text/format.ts';
+import { partsOf } from '../../../text/subject.ts';
+import type { StepCaption } from '../library/step.ts';
+import { afterActResult } from './acts.ts';
+import { type AnyMoment, writeOf } from './step-moment.ts';
+import { nameChange } from './value-text.ts';
+
+export function disksWith({ view }: AnyMoment, progress?: GroupProgress): readonly SegmentView[] {
+  const group = progress && view.groups[progress.id];
+  return group ? segmentsStoring(view, group, progress.lastLsn) : [];
+}
+
+const damagedGroups = (moment: AnyMoment): readonly GroupProgress[] =>
+  writeOf(moment)?.groups.filter(({ id }) => moment.diagnosis.groups[id]?.destroyed.length) ?? [];
+
+/** Returns '' unless a disk that had the write is destroyed. The weakest of its groups counts. */
+export function describeDisksLeft(moment: AnyMoment): string {
+  const counts = damagedGroups(moment).flatMap((progress) => {
+    const { length } = disksWith(moment, progress);
+    return length < progress.stored.length ? length : [];
+  });
+  if (counts.length === 0) return '';
+  const count = Math.min(...counts);
+  return `This write is now on ${count > 0 ? `only ${spellCount(count, 'disk')}` : 'no disk'}.`;
+}
+
+/** True if no disk has the group's records, and none is about to store them. */
+const isGone = ({ view, diagnosis, inspect }: AnyMoment, { id, lastLsn }: GroupProgress): boolean =>
+  inspect((world) => {
+    if (recoverableLsn(world, id) >= lastLsn) return false;
+    const awaiting = segmentsAwaitingRecord(world, world.pending, id, lastLsn);
+    return !view.groups[id]?.segments.some(
+      (each) => awaiting.has(each.id) && !diagnosis.groups[id]?.missing.includes(each.host),
+    );
+  });
+
+/** Returns the group whose destroyed disks took a durable write with them. That ends its steps. */
+export function findLostGroup(moment: AnyMoment): GroupProgress | undefined {
+  const write = writeOf(moment);
+  const wasSafe = (write?.isDurable || write?.recovery?.keepsWrite) && !write.isLost;
+  return wasSafe ? damagedGroups(moment).find((each) => isGone(moment, each)) : undefined;
+}
+
+export function destroyedWriteCaption(moment: AnyMoment): StepCaption | null {
+  const [write, lost] = [writeOf(moment), findLostGroup(moment)];
+  if (!write || !lost) return null;
+  return {
+    id: 'step.destroyed',
+    headline: `${capitalize(nameChange(write))} was ${write.isConfirmed ? 'committed' : 'durable'}, but it is lost.`,
+    detail: afterActResult(moment, 'No disk has all of its redo records now.'),
+    claim: { isCommitted: write.isConfirmed },
+    subject: {
+      parts: partsOf('machine', moment.diagnosis.groups[lost.id]?.destroyed ?? []),
+      label: 'destroyed disks',
+      phrase: 'lost',
+    },
+  };
+}

@@ -25,14 +25,16 @@ const COUNTED_SQUARE_PX = 7;
 function drawCounted(pen: Pen, copies: readonly CopyModel[], area: Rect): void {
   const face = font(12);
   if (area.h < 10) return;
-  const { y } = center(area);
+  // A narrow tile has the square below the number, so that three digits fit.
+  const isStacked = area.w < 32 && area.h >= 18;
+  const y = isStacked ? area.y + 5 : center(area).y;
   const wordings = [formatCount(copies.length, 'copy', 'copies'), formatNumber(copies.length)];
-  const text = fitText(pen, wordings, face, area.w - COUNTED_SQUARE_PX - 1);
+  const text = fitText(pen, wordings, face, area.w - (isStacked ? 0 : COUNTED_SQUARE_PX + 1));
   pen.text('copies', text, area.x, baselineAt(y, face), { face, fill: pen.colors.muted });
   const marked = copies.find(({ state, isPicked }) => isPicked || state !== 'idle');
   if (!marked) return;
   const sidePx = COUNTED_SQUARE_PX;
-  const box = rect(right(area) - sidePx, y - sidePx / 2, sidePx, sidePx);
+  const box = rect(right(area) - sidePx, isStacked ? y + 6 : y - sidePx / 2, sidePx, sidePx);
   drawSquare(pen, 'copy', marked.state, box);
   if (marked.isPicked) drawPicked(pen, 'picked', box, marked.state === 'idle');
 }

@@ -39,7 +39,9 @@ export function deriveDiskValue(
   const segment = segments.find(({ group, kind }) => group === owner?.id && kind === 'full');
   if (!segment || segment.percent !== null) return null;
   const { stored, laterRecords } = inspect((world) => segmentPageView(world, segment.id, row.page));
-  const { aboveGap } = inspect((world) => getSegment(world, segment.id).context);
+  const { aboveGap, pages } = inspect((world) => getSegment(world, segment.id).context);
+  // A replacement's pages arrive just after its timed copy has ended.
+  if (pages.length === 0) return null;
   const page = pageValue(stored, row, record);
   // A node that was down has a stale page, but nothing newer in its own log.
   const lacksEarlier = change !== null && page.value !== change.before;

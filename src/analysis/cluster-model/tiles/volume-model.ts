@@ -7,7 +7,7 @@ import type { Micros } from '../../../sim/engine/time.ts';
  * - `awaited`, `pending` and `durable`: the drawn write is on its way to it, on its disk, or durable.
  * - `down`: it is out of reach. `destroyed`: its data is gone. `corrupted`: it has a corrupt page.
  * - `no quorum`: it is up, but its group cannot take writes.
- * - `source` and `target`: a repair copies from it, or into it.
+ * - `source` and `target`: a repair copies from it, or into it. `rebuilt`: that repair ended recently.
  * - `behind`: it is fetching the redo that it missed. `new`: the volume has just grown by its group.
  */
 export type CopyState =
@@ -21,6 +21,7 @@ export type CopyState =
   | 'no quorum'
   | 'source'
   | 'target'
+  | 'rebuilt'
   | 'behind'
   | 'new';
 

@@ -3,6 +3,7 @@ import { recordState } from '../../../sim/aurora/view/record-state.ts';
 import type { SegmentView } from '../../../sim/aurora/view/view.ts';
 import { getSegment } from '../../../sim/aurora/view/view-actors.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';
+import { seconds } from '../../../sim/engine/time.ts';
 import { countGroupCopies } from '../../../status/cluster/group-copies.ts';
 import { areNodesConnected } from '../../../status/components/nodes.ts';
 import { isSegmentBehind } from '../../../status/components/segment-lag.ts';
@@ -11,6 +12,15 @@ import type { Context } from '../context.ts';
 import { healthOf } from '../machine.ts';
 import { databasesInGroup } from '../tiles/databases.ts';
 import type { CopyModel, CopyState, RepairModel, VolumeModel } from '../tiles/volume-model.ts';
+
+/** At 1 TB, the marks of one repair have gone before a node that is killed afterward is replaced. */
+const REBUILT_MARK_US = seconds(30);
+
+function isJustRebuilt({ view, inspect }: Context, { id, member, slot }: SegmentView): boolean {
+  if (member === slot) return false;
+  const { hydratedUs } = inspect((world) => getSegment(world, id).context);
+  return hydratedUs !== null && view.timeUs - hydratedUs < REBUILT_MARK_US;
+}
 
 /** A copy can fail by itself, on a node whose other copies work. */
 function faultOf(segment: SegmentView, ofNode?: CopyState): CopyState | undefined {
@@ -74,6 +84,7 @@ function createStateFinder(context: Context, repairs: readonly RepairModel[]) {
   function restingState(segment: SegmentView): CopyState {
     if (counts[segment.group]?.shortfall) return 'no quorum';
     if (isSegmentBehind(segment)) return 'behind';
+    if (isJustRebuilt(context, segment)) return 'rebuilt';
     return hasGrown && segment.group === view.groups.length - 1 ? 'new' : 'idle';
   }
   return (segment: SegmentView): CopyState => {

@@ -6,7 +6,7 @@ import {
   type RuleResult,
   send,
 } from '../../engine/effect.ts';
-import { signal } from '../../engine/signal.ts';
+import { type SignalDelivery, signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { GossipMessage } from '../messages/messages.ts';
 import type {
@@ -146,11 +146,15 @@ export function retryCopyFromNextPeer(segment: Segment): RuleResult<Segment> {
  * Ends the timed copy and starts catching up. The chunks only simulate transfer time: the actual
  * pages and the log arrive in one gossip exchange with the source.
  */
-export function finishHydration(segment: Segment): RuleResult<Segment> {
+export function finishHydration(
+  segment: Segment,
+  { atUs }: SignalDelivery<'COPIED'>,
+): RuleResult<Segment> {
   const { id, hydration, epochs, ranges, scl } = segment;
   const source = hydration?.sources[0];
   const next = cloneSegment(segment);
   next.hydration = null;
+  next.hydratedUs = atUs;
   next.gossipArmed = true;
   const effects: Effect[] = [
     note({ type: 'segment-state', segment: id, state: 'catching up' }),

@@ -137,6 +137,8 @@ export interface Segment {
   readonly firstPage: PageNo;
   /** The progress of hydration, or null if the segment is not hydrating. */
   readonly hydration: HydrationState | null;
+  /** When hydration ended, or null if it has not. Only the picture reads it. */
+  readonly hydratedUs: Micros | null;
   /** True if the segment has been replaced and no longer serves requests. */
   readonly retired: boolean;
 
@@ -232,6 +234,7 @@ export function newSegment(input: SegmentInput): Segment {
     writer,
     firstPage,
     hydration: null,
+    hydratedUs: null,
     retired: false,
     scl: lsn,
     floor: lsn,
@@ -279,6 +282,7 @@ export function cloneSegment(segment: Segment): Mutable<Segment> {
     writer: segment.writer,
     firstPage: segment.firstPage,
     hydration: segment.hydration,
+    hydratedUs: segment.hydratedUs,
     retired: segment.retired,
     scl: segment.scl,
     floor: segment.floor,

@@ -15,6 +15,7 @@ const OWN_STATES: Partial<Record<CopyState, string>> = {
   destroyed: 'empty',
   down: 'out of reach',
   corrupted: 'corrupted',
+  rebuilt: 'newly rebuilt',
 };
 
 function nameGroups(ids: readonly number[]): string {

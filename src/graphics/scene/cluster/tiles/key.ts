@@ -39,6 +39,7 @@ const STATE_WORDINGS: readonly (readonly [CopyState, Wordings])[] = [
   ['destroyed', ['no data']],
   ['corrupted', ['corrupted']],
   ['down', ['out of reach']],
+  ['rebuilt', ['just rebuilt', 'rebuilt']],
   ['new', ['the newest group', 'new group']],
 ];
 

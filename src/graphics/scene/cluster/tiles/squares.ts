@@ -56,6 +56,7 @@ function styleOf(colors: SceneColors, state: CopyState, width: number): PaintSty
     'no quorum': hollow(colors.failStroke),
     source: { fill: colors.gossip },
     target: hollow(colors.gossipStroke),
+    rebuilt: { fill: colors.gossipStroke, stroke: colors.gossipStroke, width },
     behind: { ...hollow(colors.gossipStroke), dash: [2, 2] },
     new: { fill: colors.text },
   };
@@ -72,9 +73,12 @@ export function drawSquare(pen: Pen, name: string, state: CopyState, cell: Rect)
       : cell;
   const width = cell.w < 4 ? 0.75 : isSmall ? 1.25 : 1.75;
   pen.rect(name, 'pip', box, box.w / 5, styleOf(colors, state, width));
-  if (state !== 'no quorum' && state !== 'corrupted') return;
   const { x, y, w, h } = box;
-  pen.lines(`${name}-slash`, 'mark', [x, y + h, x + w, y], { stroke: colors.failStroke, width });
+  if (state === 'rebuilt') {
+    const check = [x + w * 0.15, y + h * 0.55, x + w * 0.4, y + h * 0.8, x + w * 0.85, y + h * 0.2];
+    pen.poly(`${name}-check`, 'mark', check, { stroke: colors.card, width });
+  } else if (state === 'no quorum' || state === 'corrupted')
+    pen.lines(`${name}-slash`, 'mark', [x, y + h, x + w, y], { stroke: colors.failStroke, width });
 }
 
 /** A picked copy keeps its state's color inside a ring. An idle one has no color to keep. */

@@ -196,6 +196,20 @@ it('moves each copy of a dead node from its source to its target', () => {
   expectTravelers(draw(run.after(1_000_000), PHONE), 13);
 });
 
+it('checks off rebuilt copies for 30 simulated seconds', () => {
+  const { workload } = createTerabyteRun().scenario.config;
+  const run = terabyte({ workload: { ...workload, on: false } })
+    .kill('B6')
+    .act(replace('B6'));
+  const targets = copiesIn(draw(run.after(1_000_000)), 'target');
+  const picture = draw(run.to(37_000_000));
+  for (const { host, id } of targets)
+    expect(itemOf(picture, `${host}.copy-${id}-check`)).toBeDefined();
+  expect(itemOf(picture, 'headings.key-rebuilt-name')).toBeDefined();
+  expect(picture.description).toContain('13 copies of 13 groups are newly rebuilt');
+  expect(copiesIn(draw(run.to(39_000_000)), 'rebuilt')).toEqual([]);
+});
+
 it('keeps the other tiles’ squares when repairs pile up on one node', () => {
   const { detection } = createTerabyteRun().scenario.config;
   const run = terabyte({ detection: { ...detection, segmentUs: 1_000_000 } });

@@ -153,7 +153,10 @@ const layers: Readonly<Record<string, Layer>> = {
     files: ['sim/aurora/volume/quorum.ts'],
   },
   // The words for each condition of the cluster, and for its remedy.
-  'analysis/wording': { imports: ['status/components'], types: ['status/cluster', 'sim/aurora'] },
+  'analysis/wording': {
+    imports: ['status/components', 'd3-array'],
+    types: ['status/cluster', 'sim/aurora'],
+  },
   // Code that executes runs may not load the SQL parser, so a saved run never depends on the
   // parser's version.
   scenario: { imports: ['status/components', ...model, 'valibot', 'fflate'] },

@@ -123,7 +123,7 @@ export function liveScreen(
     stateCandidate(standing, context),
     lostWordAside(player, context),
     hasTools && backupOrRepairAside(context),
-    context.isHome && automaticRepairAside(state, skips),
+    context.isHome && automaticRepairAside(state, skips[0]?.[0]),
   ]);
   const isSettled = hasSettled(caption, state, isShown);
   const offersUndo = (!!latest || hasFailure(state)) && player.canUndo();

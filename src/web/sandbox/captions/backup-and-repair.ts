@@ -3,7 +3,6 @@ import { countRecordsNotBackedUp, repairProgressPercent } from '../../../status/
 import { findLeastHealthyGroup } from '../../../status/components/groups.ts';
 import { hasManyNodes } from '../../../status/components/nodes.ts';
 import { formatCount } from '../../../text/format.ts';
-import type { CaptionLink } from '../caption-box.ts';
 import type { SandboxState } from '../sandbox-state.ts';
 import type { CaptionContext } from './caption-parts.ts';
 import type { Aside } from './choose-caption.ts';
@@ -27,9 +26,9 @@ export function backupOrRepairAside(context: CaptionContext): Aside | null {
 /** The link's label alone would suggest that Aurora waits for the user's permission. */
 export function automaticRepairAside(
   { repair }: SandboxState,
-  links: readonly CaptionLink[],
+  linkLabel: string | undefined,
 ): Aside | null {
-  if (repair.copying.length > 0 || !links.some(([label]) => label === REPAIR_LABEL)) return null;
+  if (repair.copying.length > 0 || linkLabel !== REPAIR_LABEL) return null;
   return {
     text: 'Repair starts by itself after a delay, which the link only skips.',
     yieldsTo: ['picked-group', 'commits-lost'],

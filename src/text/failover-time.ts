@@ -13,8 +13,10 @@ export const OMITTED_FAILOVER_STEPS = 'restart and DNS delays';
 
 export const PUBLISHED_FAILOVER_TEXT = `Real failovers are ${PUBLISHED_FAILOVER.range} (Aurora User Guide).`;
 
+export const OMITTED_FAILOVER_TEXT = `This run omits ${OMITTED_FAILOVER_STEPS}.`;
+
 /** Follows the time of a failover in a scenario without a deployment. */
-export const FAILOVER_TIME_CAVEAT = `This run omits ${OMITTED_FAILOVER_STEPS}. ${PUBLISHED_FAILOVER_TEXT}`;
+export const FAILOVER_TIME_CAVEAT = `${OMITTED_FAILOVER_TEXT} ${PUBLISHED_FAILOVER_TEXT}`;
 
 /** Explains why a failover does not start immediately. */
 export const FAILOVER_DELAY_TEXT =

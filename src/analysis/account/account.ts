@@ -15,6 +15,13 @@ export interface EntryClause {
   readonly text: string;
   /** Identifies a state that consecutive actions can share. An outage, a loss or a reply has none. */
   readonly fact?: string;
+  /** True if it qualifies the figure before it. The caption and the list state it once between them. */
+  readonly isCaveat?: true;
+}
+
+export interface Summary extends Caption {
+  /** The sentences of the detail that must accompany the headline's figure. */
+  readonly caveat?: string;
 }
 
 /** One line of the list. */
@@ -62,5 +69,5 @@ export interface Account extends ClientExperience {
   /** True if a failover, a repair or a machine's start is unfinished at the end. */
   readonly isHealing?: boolean;
   /** Sums up the run. Null before the first action. */
-  readonly summary: Caption | null;
+  readonly summary: Summary | null;
 }

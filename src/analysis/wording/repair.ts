@@ -2,14 +2,6 @@
 import type { RepairObstacle } from '../../status/components/repair-outlook.ts';
 import { capitalize } from '../../text/format.ts';
 
-/** Goes with every figure that includes the wait before a repair. */
-export const DETECTION_CAVEAT = 'the detection delay is our setting, not AWS’s';
-
-/** Goes with the time of several copies, which would otherwise pass for a measured speedup. */
-export const COPY_TIME_CAVEAT = 'the copy time is our setting, and copies share no bandwidth';
-export const DELAY_AND_COPY_CAVEAT =
-  'the delay and a copy’s time are our settings, and copies share no bandwidth';
-
 export function describeObstacle(obstacle: RepairObstacle): string {
   switch (obstacle.kind) {
     case 'no-control-plane':

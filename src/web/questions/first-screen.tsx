@@ -7,7 +7,7 @@ import { displayOptionsOf } from '../sandbox/display-options.ts';
 import { useScreenExport } from '../screen/use-screen-export.ts';
 import { usePreloadNext } from './navigation.ts';
 import { connectZoom } from './picture-zoom.ts';
-import { SandboxPageContext } from './sandbox-context.ts';
+import { headlineWithCaveat, SandboxPageContext } from './sandbox-context.ts';
 import { outgoingScene, setOutgoingScene } from './scene-handover.ts';
 
 /** Shows the sandbox, which may have been on screen before React loaded. */
@@ -26,7 +26,11 @@ export function SmallPlayerPicture() {
     const stage = host.drawing.parentElement;
     return stage ? connectZoom({ store, questions }, stage, host) : undefined;
   }, [sandboxPage, questions, store]);
-  useScreenExport(sandboxPage);
+  useScreenExport(() => ({
+    says: headlineWithCaveat(sandboxPage()),
+    displayList: () => sandboxPage().displayList(),
+    snapshot: (theme) => sandboxPage().snapshot(theme),
+  }));
   return null;
 }
 

@@ -5,3 +5,7 @@ import type { SandboxPage } from '../sandbox/sandbox-page.ts';
 export const SandboxPageContext = createContext((): SandboxPage => {
   throw new Error('The first screen must be inside a SandboxPageContext provider');
 });
+
+/** An exported picture has no second line, so a figure's caveat follows the headline. */
+export const headlineWithCaveat = ({ says, rendered }: SandboxPage): string =>
+  `${says} ${rendered.getState()?.caption.caveat ?? ''}`.trim();

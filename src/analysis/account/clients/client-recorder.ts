@@ -2,7 +2,12 @@
 import type { Application } from '../../../sim/aurora/application/application.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
-import { getActorState, getClient, type World } from '../../../sim/aurora/view/view-actors.ts';
+import {
+  getActorState,
+  getClient,
+  getCurrentWriter,
+  type World,
+} from '../../../sim/aurora/view/view-actors.ts';
 import { LOAD_GENERATOR_ID } from '../../../sim/aurora/volume/topology.ts';
 import type { SessionId } from '../../../sim/database/ids.ts';
 import {
@@ -20,6 +25,7 @@ import {
 import { CommitCheck } from './commit-check.ts';
 import { CommitTimer } from './commit-timer.ts';
 import type { Commit } from './experience.ts';
+import { findHeadGroup, lacksAcks } from './log-head.ts';
 import { RequestLog } from './request-log.ts';
 import { withChange } from './series.ts';
 import { type ApplicationState, followApplication } from './sources/application.ts';
@@ -36,6 +42,8 @@ export class ClientRecorder {
   #commitTimer = new CommitTimer();
   /** When the cluster's availability may last have changed, or null if it was sampled since. */
   #changedUs: Micros | null = null;
+  /** Set while writes depend on which group they reach. It has the log's head at the last sample. */
+  #watched: { readonly head: number | undefined } | null = null;
   /** A copy starts with a new one, whose first sample reads every group. */
   readonly #sampler = new AvailabilitySampler();
 
@@ -49,6 +57,7 @@ export class ClientRecorder {
     copy.#locked = new Set(this.#locked);
     copy.#commitTimer = this.#commitTimer.copy();
     copy.#changedUs = this.#changedUs;
+    copy.#watched = this.#watched;
     return copy;
   }
 
@@ -65,11 +74,27 @@ export class ClientRecorder {
 
   /** A zone fails in many events of one microsecond, so the sample waits for a later one. */
   #sampleAvailability(event: AuroraEvent, world: World): void {
-    const sinceUs = this.#changedUs;
-    if (sinceUs === null || sinceUs === event.timeUs || !this.log.writes.isActive) return;
-    this.#changedUs = null;
-    const isBlocked = this.#sampler.sample(world).writes !== 'available';
-    this.log.writes.setBlockage(event, isBlocked ? { sinceUs, graceUs: this.log.graceUs } : null);
+    const { log } = this;
+    const changedUs = this.#changedUs;
+    if (changedUs === event.timeUs || !log.writes.isActive) return;
+    let isBlocked = false;
+    if (changedUs !== null) {
+      this.#changedUs = null;
+      const { writes, stallReason } = this.#sampler.sample(world);
+      isBlocked = writes !== 'available';
+      const mayCommit =
+        isBlocked &&
+        stallReason !== 'no writer' &&
+        getCurrentWriter(world).context.groups.length > 1;
+      this.#watched = mayCommit ? { head: undefined } : null;
+    } else if (!this.#watched || this.#watched.head === findHeadGroup(world)) return;
+    if (this.#watched) {
+      const head = findHeadGroup(world);
+      this.#watched = { head };
+      isBlocked = head !== undefined && lacksAcks(world, head);
+    }
+    const sinceUs = changedUs ?? event.timeUs;
+    log.writes.setBlockage(event, isBlocked ? { sinceUs, graceUs: log.graceUs } : null);
   }
 
   #readNote(note: AuroraNote, event: AuroraEvent, world: World): void {

@@ -11,6 +11,7 @@ export interface AppliedAct {
   readonly index: number;
   /** The act's target, or the storage node of a target that is a segment. Empty without a target. */
   readonly machine: string;
+  readonly isFault: boolean;
 }
 
 const byPosition = bisector((each: { readonly at: Position }, at: Position) =>

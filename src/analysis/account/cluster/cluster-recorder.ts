@@ -1,3 +1,4 @@
+import { isFault } from '../../../scenario/acts/acts.ts';
 import { deepEqual } from '../../../scenario/json-values.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import { isSegment } from '../../../sim/aurora/cluster/cluster.ts';
@@ -10,7 +11,7 @@ import { findCondition } from '../../../status/cluster/condition.ts';
 import { positionOf } from '../../history/step.ts';
 import { isRequest } from '../actions/list-actions.ts';
 import { type AppliedAct, ClusterHistory } from './cluster-history.ts';
-import { type ClusterState, readClusterState } from './cluster-state.ts';
+import { type ClusterState, findAwaitedGroup, readClusterState } from './cluster-state.ts';
 import { type ConsoleSession, followSession, type SqlResult, submit } from './console-session.ts';
 import { hostOf, type Milestone, milestoneOf } from './milestones.ts';
 import { StateSchedule } from './state-schedule.ts';
@@ -52,6 +53,13 @@ export class ClusterRecorder {
       const milestone = milestoneOf(note, world);
       if (milestone) this.#addMilestone({ ...milestone, at: positionOf(event) });
     }
+    const { awaited } = this.#state;
+    if (
+      awaited !== undefined &&
+      !isSegment(envelope.to) &&
+      awaited?.id !== findAwaitedGroup(world, this.#state)?.id
+    )
+      this.#schedule.readNow();
     // A zone fails in many events of one microsecond, and only their result matters.
     if (!this.#schedule.advance(event, this.#state) || world.hasMessageDue()) return;
     const state = readClusterState(world, this.#state);
@@ -84,7 +92,12 @@ export class ClusterRecorder {
     const { acts } = this.#logs;
     const target = ('target' in act && act.target) || '';
     const machine = isSegment(target) ? hostOf(world, target) : target;
-    this.#logs.acts = acts.push({ at: positionOf(event), index: acts.length, machine });
+    this.#logs.acts = acts.push({
+      at: positionOf(event),
+      index: acts.length,
+      machine,
+      isFault: isFault(act),
+    });
     this.#seen.clear();
     if (!isRequest(act)) this.#schedule.readNow();
     if (act.op !== 'sql') return;

@@ -1,6 +1,7 @@
 /** The diagnosis of one moment, as an account keeps it. */
 import { deepEqual } from '../../../scenario/json-values.ts';
 import { buildClusterView, type World } from '../../../sim/aurora/view/cluster-view.ts';
+import { getInstance, instanceIds } from '../../../sim/aurora/view/view-actors.ts';
 import type { Position } from '../../../sim/engine/time.ts';
 import {
   type Condition,
@@ -12,11 +13,20 @@ import { ALL_PPM, diagnose } from '../../../status/cluster/diagnose.ts';
 import { type CopyCount, worstCount } from '../../../status/cluster/group-copies.ts';
 import { currentWriter } from '../../../status/components/nodes.ts';
 import { type RepairOutlook, repairOutlook } from '../../../status/components/repair-outlook.ts';
+import { findHeadGroup } from '../clients/log-head.ts';
+
+/** A failed protection group that a request waits for, to store its record or to supply a page. */
+export interface AwaitedGroup {
+  readonly id: number;
+  readonly by: 'write' | 'read';
+}
 
 export interface ClusterState
   extends Pick<Diagnosis, 'groups' | 'conditions' | 'writes' | 'reads'> {
   readonly at: Position;
   readonly writer: string;
+  /** Undefined unless a writer is open, and only some of the groups have failed. */
+  readonly awaited: AwaitedGroup | null | undefined;
   /** The storage nodes that hold no segment. */
   readonly spares: readonly string[];
   readonly repair: RepairOutlook;
@@ -27,12 +37,35 @@ export interface ClusterState
   }[];
 }
 
+export const lacksQuorum = ({ groups }: Pick<Diagnosis, 'groups'>, id: number): boolean =>
+  !!groups[id]?.shortfall;
+
+export function findAwaitedGroup(
+  world: World,
+  { groups }: Pick<Diagnosis, 'groups'>,
+): AwaitedGroup | null {
+  const id = findHeadGroup(world);
+  if (id !== undefined && lacksQuorum({ groups }, id)) return { id, by: 'write' };
+  // A connection's next write also waits behind its read at a replica.
+  const read = instanceIds(world)
+    .flatMap((each) => getInstance(world, each).context.reads)
+    .find(
+      ({ group }) =>
+        lacksQuorum({ groups }, group) && !(groups[group]?.left && groups[group].servesReads),
+    );
+  return read ? { id: read.group, by: 'read' } : null;
+}
+
 /** Unchanged groups are shared with `previous`, so that the states of a large volume stay small. */
 export function readClusterState(world: World, previous?: ClusterState): ClusterState {
   const view = buildClusterView(world);
   const { groups, conditions, writes, reads } = diagnose(view, world.network);
   const holders = new Set(view.groups.flatMap(({ segments }) => segments.map(({ host }) => host)));
+  const failed = groups.filter(({ shortfall }) => shortfall > 0).length;
+  // A recovery needs every group.
+  const isPartial = failed > 0 && failed < groups.length && !conditions.some(isWriterOutage);
   return {
+    awaited: isPartial ? findAwaitedGroup(world, { groups }) : undefined,
     at: world.position,
     groups: groups.map((group, k) => {
       const old = previous?.groups[k];
@@ -101,8 +134,12 @@ export const replicasOut = (state: ClusterState): readonly string[] =>
  * Counts the worst of a storage node's groups, or of all groups if no node is given. Among many
  * nodes, a count such as “12 of 100 groups” must be that of the whole volume.
  */
-export const countCopies = ({ groups }: ClusterState, node = ''): CopyCount | null =>
-  worstCount(
+export function countCopies(state: ClusterState, node = ''): CopyCount | null {
+  const { groups } = state;
+  const lost = findCondition(state, 'no-quorum')?.count;
+  if (lost && (!node || lost.isAmongMany)) return lost;
+  return worstCount(
     groups.filter(({ nodes, isAmongMany }) => !node || isAmongMany || nodes.includes(node)),
     groups.length,
   );
+}

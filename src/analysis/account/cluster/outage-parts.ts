@@ -3,11 +3,20 @@ import type { Micros, Position } from '../../../sim/engine/time.ts';
 import { type Condition, findCondition, findHoldUp } from '../../../status/cluster/condition.ts';
 import type { Stretch } from '../clients/experience.ts';
 import type { ClusterHistory } from './cluster-history.ts';
-import { blockersOf, type ClusterState, dragOf, isWriterOutage } from './cluster-state.ts';
+import {
+  type AwaitedGroup,
+  blockersOf,
+  type ClusterState,
+  dragOf,
+  isWriterOutage,
+  lacksQuorum,
+} from './cluster-state.ts';
 
 export interface OutagePart extends Pick<Stretch, 'fromUs' | 'toUs' | 'isOpen'> {
   /** The condition with which it began. A dropped message leaves none. */
   readonly cause: Condition | 'drop' | 'new-members' | 'unknown';
+  /** The one group that it waited for, if others had their quorum. */
+  readonly awaited?: AwaitedGroup | undefined;
   /** When its cause arose, which can be long before the first write that waits. */
   readonly onset: Position;
   /** The states in which its cause held. */
@@ -24,9 +33,24 @@ export function causeKey(cause: OutagePart['cause']): string {
 export const causesOf = (state: ClusterState): readonly Condition[] =>
   blockersOf(state).filter(({ kind }) => kind !== 'all-down' && kind !== 'beyond-repair');
 
+/** Leaves out the failure of groups that no request waits for. */
+const asExperienced = (state: ClusterState): ClusterState =>
+  state.awaited === null
+    ? {
+        ...state,
+        conditions: state.conditions.filter(
+          ({ kind }) => kind !== 'no-quorum' && kind !== 'beyond-repair',
+        ),
+      }
+    : state;
+
+/** True if a write that waits in this state has a lasting reason to. */
+export const holdsWrites = (state: ClusterState): boolean =>
+  causesOf(asExperienced(state)).length > 0;
+
 /** Explains a stop in a cluster that has a writer and enough nodes. Loss and detours cause gaps. */
 export const findStallCause = (state: ClusterState): Condition | undefined =>
-  findCondition(state, 'message-loss', 'via-gossip') ?? findHoldUp(state);
+  findCondition(state, 'message-loss', 'via-gossip') ?? findHoldUp(asExperienced(state));
 
 /** True if two states are slow for the same reason, or neither is slow. */
 export function haveSameDrag(a: ClusterState, b: ClusterState): boolean {
@@ -36,11 +60,18 @@ export function haveSameDrag(a: ClusterState, b: ClusterState): boolean {
   return first === second;
 }
 
-function findOnset(key: string, first: ClusterState, history: ClusterHistory): Position {
+/** A lost quorum dates from the failure of the groups that were needed, and not of any other. */
+function findOnset(cause: Condition, first: ClusterState, history: ClusterHistory): Position {
+  const holds = (state: ClusterState): boolean =>
+    cause.kind === 'no-quorum'
+      ? (first.awaited ? [first.awaited.id] : cause.count.groups).every((id) =>
+          lacksQuorum(state, id),
+        )
+      : causesOf(state).map(causeKey).includes(causeKey(cause));
   let onset = first;
   for (;;) {
     const state = history.stateBefore(onset.at);
-    if (state === onset || !causesOf(state).map(causeKey).includes(key)) return onset.at;
+    if (state === onset || !holds(state)) return onset.at;
     onset = state;
   }
 }
@@ -58,6 +89,7 @@ export function divideOutage(
 ): readonly OutagePart[] {
   type Growing = {
     cause: Condition;
+    awaited: OutagePart['awaited'];
     onset: Position;
     states: ClusterState[];
     fromUs: Micros;
@@ -67,13 +99,17 @@ export function divideOutage(
   let current: readonly Growing[] = [];
   for (const [k, state] of states.entries()) {
     const fromUs = k === 0 ? startUs : Math.max(startUs, state.at.timeUs);
-    const blockers = causesOf(state);
+    const blockers = causesOf(asExperienced(state));
     const next = (blockers.length > 0 ? blockers : findNextCause(state)).map((cause): Growing => {
       const key = causeKey(cause);
       return (
-        current.find((each) => causeKey(each.cause) === key) ?? {
+        current.find(
+          (each) =>
+            causeKey(each.cause) === key && (!each.awaited || lacksQuorum(state, each.awaited.id)),
+        ) ?? {
           cause,
-          onset: findOnset(key, state, history),
+          awaited: (key === 'no-quorum' && state.awaited) || undefined,
+          onset: findOnset(cause, state, history),
           states: [],
           fromUs,
           toUs: fromUs,

@@ -11,8 +11,8 @@ import type { Stretch } from '../clients/experience.ts';
 import { WRITE_LIMIT_US } from '../clients/request-log.ts';
 import { countUntil, type Series } from '../clients/series.ts';
 import type { ClusterHistory } from './cluster-history.ts';
-import { blocksAllWrites, type ClusterState, isBlocked, lacksWriter } from './cluster-state.ts';
-import { divideOutage, findStallCause, type OutagePart } from './outage-parts.ts';
+import { blocksAllWrites, type ClusterState, lacksWriter } from './cluster-state.ts';
+import { divideOutage, findStallCause, holdsWrites, type OutagePart } from './outage-parts.ts';
 
 export interface Outage extends Stretch {
   /**
@@ -20,10 +20,8 @@ export interface Outage extends Stretch {
    * that write was sent.
    */
   readonly onset: Position;
-  /** In the order of their onsets. */
+  /** In the order in which writes met them. */
   readonly parts: readonly OutagePart[];
-  /** When the last write before it committed. Writes to other groups can outlast its onset. */
-  readonly lastCommitUs: Micros;
 }
 
 /** A fault this soon after a write was sent can still catch it. */
@@ -64,7 +62,7 @@ function findParts(
     const states = history.statesDuring(endOfInstant(timeUs), endOfInstant(toUs));
     return states.some(test) ? states.slice(states.findIndex(test)) : [];
   };
-  const blocked = statesFrom(fromUs, isBlocked);
+  const blocked = statesFrom(fromUs, holdsWrites);
   const blockedUs = blocked[0]?.at.timeUs ?? Infinity;
   if (blockedUs <= evidentUs) return divideOutage(stretch, fromUs, blocked, history);
   const stall = stallPart(stretch, Math.min(blockedUs, toUs), history);
@@ -105,10 +103,10 @@ export function explainOutages(
     const start = endOfInstant(stretch.fromUs);
     const commitUs = commits.at(countUntil(commits, start) - 1)?.timeUs ?? 0;
     const found = findParts(stretch, Math.max(commitUs, stops[k - 1]?.toUs ?? 0), history).toSorted(
-      (a, b) => comparePositions(a.onset, b.onset),
+      (a, b) => a.fromUs - b.fromUs || comparePositions(a.onset, b.onset),
     );
     const parts = fromFullStop(found, stretch, history);
-    return { ...stretch, parts, onset: parts[0]?.onset ?? start, lastCommitUs: commitUs };
+    return { ...stretch, parts, onset: parts[0]?.onset ?? start };
   });
 }
 

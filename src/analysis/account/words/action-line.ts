@@ -19,7 +19,7 @@ import {
   isBlocked,
   lacksWriter,
 } from '../cluster/cluster-state.ts';
-import { causeKey, causesOf, haveSameDrag } from '../cluster/outage-parts.ts';
+import { causeKey, causesOf, haveSameDrag, holdsWrites } from '../cluster/outage-parts.ts';
 import type { Outage } from '../cluster/outages.ts';
 import {
   copiesGained,
@@ -30,12 +30,13 @@ import {
 } from './action-effects.ts';
 import {
   countClause,
+  describeArrival,
   describeLockWaits,
   describeOutlook,
   describeResumption,
   nameCause,
 } from './causes.ts';
-import { FAILOVER_CAVEAT, withCaveat } from './caveats.ts';
+import { FAILOVER_CAVEAT } from './caveats.ts';
 import {
   because,
   type Clause,
@@ -44,6 +45,7 @@ import {
   type Facts,
   isBefore,
   type Line,
+  leadOf,
   NEVER,
   outageAt,
   outagesArising,
@@ -101,7 +103,7 @@ function slowerLine(action: PastAction, facts: Facts, effect: Clause | null): Li
   );
 }
 
-/** The line of an action after which no write stopped. */
+/** The line of an action that stopped no write. */
 function flowLine(action: PastAction, facts: Facts, effect: Clause | null): Line {
   const { act, from, to, before, after } = action;
   const stretches = stretchesDuring(facts.writes, from, to).filter(
@@ -115,6 +117,11 @@ function flowLine(action: PastAction, facts: Facts, effect: Clause | null): Line
   );
   if (isLocked || main?.waitsForLock)
     return line('normal', lead, stating('writes waited for a row lock', 'lock'));
+  // An earlier action may have left a group without its quorum, which a write meets only now.
+  const next = facts.outages.find(({ fromUs }) => fromUs >= from.timeUs && fromUs < to.timeUs)
+    ?.parts[0];
+  const arrival = next && isBefore(next.onset, from) && describeArrival(next);
+  if (arrival) return line('normal', lead, `writes could commit until ${arrival}`);
   // That effect already says that commits do not wait.
   if (act.op === 'slow' && effect) return line('normal', effect);
   if (!main?.count) return line('normal', lead, outlookClause(action, facts, lead !== null));
@@ -157,8 +164,8 @@ function nodeBackLine(
       count,
     );
   const outage = outageAt(facts, state.at);
-  if (outage && isBlocked(state)) return line('normal', count, describeWait(state));
-  if (outage && isBlocked(history.stateBefore(state.at)))
+  if (outage && holdsWrites(state)) return line('normal', count, describeWait(state));
+  if (outage && holdsWrites(history.stateBefore(state.at)))
     return line('normal', count, describeResumption(outage, at));
   const gossip = history.next('gossip', node, at)?.at ?? NEVER;
   const hasCaughtUp = gossip.timeUs - state.at.timeUs < CATCH_UP_US;
@@ -188,7 +195,7 @@ function restartLine(action: PastAction, facts: Facts): Line {
 
 function duringOutageLine(outage: Outage, action: PastAction, effect: Clause | null): Line {
   const { act, at, to, before, after } = action;
-  const endsIt = isBlocked(before) ? !isBlocked(after) : outage.toUs <= to.timeUs;
+  const endsIt = holdsWrites(before) ? !holdsWrites(after) : outage.toUs <= to.timeUs;
   if (endsIt && !isFault(act)) return line('normal', effect, describeResumption(outage, at));
   // A count below the quorum already says that writes wait.
   const isEvident = !hasQuorum(after) && copiesGained(action) < 0 && after.groups.length === 1;
@@ -203,7 +210,7 @@ function quickFailoverLine({ act, at, to, before }: PastAction, facts: Facts): L
     (each) => each.writer !== before.writer && !lacksWriter(each),
   );
   return end && isBefore(end.at, to)
-    ? line('normal', `it took ${spanBetween(at, end.at)}, ${FAILOVER_CAVEAT}`)
+    ? line('normal', `it took ${spanBetween(at, end.at)}`, FAILOVER_CAVEAT)
     : null;
 }
 
@@ -233,11 +240,7 @@ function laterLine(action: PastAction, facts: Facts, effect: Clause | null): Lin
     const isShortened =
       causeKey(added) === 'writer' && end.writer !== before.writer && !facts.config.deployment;
     const figure = `${cause}, for ${spanBetween(at, end.at)}`;
-    return line(
-      'normal',
-      withCaveat(figure, isShortened ? FAILOVER_CAVEAT : ''),
-      'no write was held up',
-    );
+    return line('normal', figure, isShortened && FAILOVER_CAVEAT, 'no write was held up');
   }
   return line(
     blocksAllWrites(after) ? 'stopped' : 'normal',
@@ -258,12 +261,21 @@ function readsLine(action: PastAction, facts: Facts, effect: Clause | null): Lin
   return line('stopped', ...laterLine(action, facts, lead).clauses, reads);
 }
 
+/** The run has no state between faults that are applied together, so the last one has their result. */
+function joinsNextFault({ act, actIndex, after }: PastAction, { history }: Facts): boolean {
+  const next = history.acts[actIndex + 1];
+  return isFault(act) && !!next?.isFault && !isBefore(after.at, next.at) && isBlocked(after);
+}
+
 export function describeAction(action: PastAction, facts: Facts): Line {
   const { act, from, to, before, after } = action;
+  if (joinsNextFault(action, facts))
+    return line('normal', stating('it took effect together with the next action', 'joint'));
   const effect = describeEffect(action, facts.history);
   const stops = describeStopsArising(action, facts, effect);
   const allDown = !findCondition(before, 'all-down') && findCondition(after, 'all-down');
-  if (allDown) return line('stopped', nameCause(allDown), stops?.[0]);
+  if (allDown)
+    return line('stopped', nameCause(allDown), ...leadOf(consequenceOf(...(stops ?? []))));
   if (stops) return line('stopped', ...stops);
   if (isRequest(act) && effect) {
     const locks = facts.lockWaits.filter(

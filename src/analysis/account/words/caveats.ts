@@ -1,15 +1,25 @@
-/** Says how much of an outage's length comes from the simulator's choices, and not from Aurora. */
-import { sum } from 'd3-array';
-import { endOfInstant, type Micros, seconds } from '../../../sim/engine/time.ts';
+/** Says what in an outage's length comes from the simulator's choices, and not from Aurora. */
+import { endOfInstant, seconds } from '../../../sim/engine/time.ts';
 import { findCondition } from '../../../status/cluster/condition.ts';
-import { OMITTED_FAILOVER_STEPS, PUBLISHED_FAILOVER } from '../../../text/failover-time.ts';
+import {
+  OMITTED_FAILOVER_STEPS,
+  OMITTED_FAILOVER_TEXT,
+  PUBLISHED_FAILOVER_TEXT,
+} from '../../../text/failover-time.ts';
 import { formatSpan } from '../../../text/span.ts';
+import type { EntryClause } from '../account.ts';
 import type { ClusterState } from '../cluster/cluster-state.ts';
 import { causeKey, type OutagePart } from '../cluster/outage-parts.ts';
-import { type Facts, isBefore, lengthOf } from './facts.ts';
+import { asCaveat, type Facts, isBefore, lengthOf } from './facts.ts';
 
-export const FAILOVER_CAVEAT = `not counting ${OMITTED_FAILOVER_STEPS}`;
-export const REAL_FAILOVER = `a real failover is an outage: AWS says ${PUBLISHED_FAILOVER.range}`;
+export const FAILOVER_CAVEAT = asCaveat(OMITTED_FAILOVER_TEXT.slice(0, -1));
+export const REAL_FAILOVER = asCaveat(PUBLISHED_FAILOVER_TEXT.slice(0, -1));
+
+/** A failure between two checks is detected only by the one after them. */
+export const detectionCaveat = ({ config }: Facts): EntryClause =>
+  asCaveat(
+    `the wait before a repair, ${formatSpan(config.detection.segmentUs)} or more, is our setting, not AWS’s`,
+  );
 
 /** A segment is repaired in this time (SIGMOD'17 §2.2), so a shorter outage would happen anyway. */
 const REPAIR_US = seconds(10);
@@ -22,23 +32,23 @@ export function findNewWriter(part: OutagePart, { history }: Facts): string | un
   return writer === history.stateBefore(part.onset).writer ? undefined : writer;
 }
 
-export const isShortenedFailover = (part: OutagePart, facts: Facts): boolean =>
+const isShortenedFailover = (part: OutagePart, facts: Facts): boolean =>
   !facts.config.deployment && findNewWriter(part, facts) !== undefined;
 
-function canRepair(state: ClusterState): boolean {
+function canRepair(state: ClusterState, group: number): boolean {
   const lost = findCondition(state, 'no-quorum');
   return (
     lost?.cause === 'nodes' &&
-    lost.count.hasReadQuorum &&
+    !!state.groups[group]?.hasReadQuorum &&
     !findCondition(state, 'control-plane-down')
   );
 }
 
-/** Returns for how long a repair that could have ended the part waited for failure detection. */
-function detectionUs(part: OutagePart, { history, config }: Facts): Micros {
+/** True if a repair that could have ended the part waited for failure detection. */
+function awaitsDetection(part: OutagePart, { history, config }: Facts): boolean {
   const { cause, fromUs, toUs, isOpen, states } = part;
-  if (typeof cause === 'string' || cause.kind !== 'no-quorum' || !config.detection.on) return 0;
-  const { rule, missing } = cause.count;
+  if (typeof cause === 'string' || cause.kind !== 'no-quorum' || !config.detection.on) return false;
+  const { id, rule, missing } = cause.count;
   const begun = history.milestones.find(
     ({ kind, subject, at }) =>
       kind === 'repair-begun' &&
@@ -46,28 +56,27 @@ function detectionUs(part: OutagePart, { history, config }: Facts): Micros {
       at.timeUs > fromUs &&
       at.timeUs <= toUs,
   );
-  if (rule === 'changing' || !(begun || (isOpen && lengthOf(part) > REPAIR_US))) return 0;
+  if (rule === 'changing' || !(begun || (isOpen && lengthOf(part) > REPAIR_US))) return false;
   const end = begun?.at ?? endOfInstant(toUs);
-  const detection = begun && history.next('detected', begun.subject, part.onset);
-  const isRequested = begun && !(detection && isBefore(detection.at, end));
-  const isPossible = states.every((state) => !isBefore(state.at, end) || canRepair(state));
+  const isRequested =
+    begun && !isBefore(history.next('detected', begun.subject, part.onset)?.at ?? end, end);
+  const isPossible = states.every((state) => !isBefore(state.at, end) || canRepair(state, id));
   // Detection takes up to two checks, so a wait that outlasts a third has another reason.
-  const waitUs = end.timeUs - fromUs;
-  return isPossible && !isRequested && waitUs < 3 * config.detection.segmentUs ? waitUs : 0;
+  return isPossible && !isRequested && end.timeUs - fromUs < 3 * config.detection.segmentUs;
 }
 
-/** Returns a phrase that must follow the total length of these parts, or '' if it needs none. */
-export function describeCaveat(parts: readonly OutagePart[], facts: Facts): string {
-  const waitUs = sum(parts, (part) => detectionUs(part, facts));
-  const share =
-    waitUs === sum(parts, lengthOf) ? 'all within' : `including ${formatSpan(waitUs)} of`;
-  return [
-    waitUs > 0 && `${share} this model’s detection delay`,
-    parts.some((part) => isShortenedFailover(part, facts)) && FAILOVER_CAVEAT,
-  ]
-    .filter(Boolean)
+/** Returns the sentences that must follow the total length of these parts. */
+export const listCaveats = (parts: readonly OutagePart[], facts: Facts): readonly EntryClause[] => [
+  ...(parts.some((part) => awaitsDetection(part, facts)) ? [detectionCaveat(facts)] : []),
+  ...(parts.some((part) => isShortenedFailover(part, facts)) ? [FAILOVER_CAVEAT] : []),
+];
+
+/** Returns the same as a phrase, for a figure that has no line below it. */
+export const describeCaveat = (parts: readonly OutagePart[], facts: Facts): string =>
+  listCaveats(parts, facts)
+    .map((each) =>
+      each === FAILOVER_CAVEAT
+        ? `not counting ${OMITTED_FAILOVER_STEPS}`
+        : 'including our wait before a repair',
+    )
     .join(', ');
-}
-
-export const withCaveat = (figure: string, caveat: string | undefined): string =>
-  caveat ? `${figure}, ${caveat}` : figure;

@@ -53,12 +53,23 @@ export const consequenceOf = (...clauses: Clauses): Omit<Line, 'tone'> => ({
   consequence: sentences(...clauses),
 });
 
+export const asCaveat = (text: string): EntryClause => ({ text, isCaveat: true });
+
+/** Returns the text of a caption's second line, and the caveats that it contains. */
+export const detailOf = (...clauses: Clauses) => ({
+  detail: sentences(...clauses),
+  caveat: sentences(...present(clauses).filter(({ isCaveat }) => isCaveat)),
+});
+
+/** Returns a line's first clause, with its caveats. */
+export const leadOf = ({ clauses }: Pick<Line, 'clauses'>): readonly EntryClause[] =>
+  clauses.filter((_, k) => clauses.slice(1, k + 1).every(({ isCaveat }) => isCaveat));
+
 export const because = (cause: string | null, result: string): string =>
   cause ? `${cause}: ${result}` : result;
 
 const byEnd = bisector((each: Stretch) => (each.isOpen ? Number.MAX_VALUE : each.toUs));
 const byStart = bisector((each: Stretch) => each.fromUs);
-const byOnset = bisector((each: Outage, at: Position) => comparePositions(each.onset, at));
 
 /** Actions of one microsecond share the stretch that follows them. */
 export const stretchesDuring = (
@@ -73,7 +84,8 @@ export const outagesArising = (
   { outages }: Facts,
   from: Position,
   to: Position,
-): readonly Outage[] => outages.slice(byOnset.left(outages, from), byOnset.left(outages, to));
+): readonly Outage[] =>
+  outages.filter(({ onset }) => !isBefore(onset, from) && isBefore(onset, to));
 
 /**
  * Returns the outage whose cause arose before `at`, and that had not ended by then. There is none yet
@@ -82,7 +94,6 @@ export const outagesArising = (
 export function outageAt({ outages, history }: Facts, at: Position): Outage | undefined {
   const outage = outages[byEnd.left(outages, at.timeUs)];
   if (!outage || !isBefore(outage.onset, at)) return undefined;
-  const isAhead =
-    at.timeUs < outage.lastCommitUs && history.stateBefore(at).writes === 'would-block';
+  const isAhead = at.timeUs <= outage.fromUs && history.stateBefore(at).writes === 'would-block';
   return isAhead ? undefined : outage;
 }

@@ -1,21 +1,26 @@
 /** Explains a run's outages for its summary. Each cause gets its own share of the time. */
-import { groups, least, sort, sum } from 'd3-array';
+import { groups, sort, sum } from 'd3-array';
 import { type Condition, findCondition } from '../../../status/cluster/condition.ts';
 import { formatSpan } from '../../../text/span.ts';
+import { nameGroups } from '../../wording/causes.ts';
 import { QUORUM_WAS_LOST } from '../../wording/counts.ts';
 import type { ClusterState } from '../cluster/cluster-state.ts';
 import { causeKey, causesOf, type OutagePart } from '../cluster/outage-parts.ts';
 import { explainCause } from './causes.ts';
-import { describeCaveat, findNewWriter, isShortenedFailover, REAL_FAILOVER } from './caveats.ts';
+import { describeCaveat, findNewWriter } from './caveats.ts';
 import { type Clauses, type Facts, lengthOf, NEVER } from './facts.ts';
 import { describeReadOutlook, nameDirectReplicas } from './read-stops.ts';
 
 /** More causes than this would not fit on a phone. */
 const MAX_CAUSES = 3;
 
-/** Returns the state in which a group without a quorum had the fewest copies. */
+/** Returns the state in which the most groups had no quorum, and then that with the fewest copies. */
 const findWorst = (states: readonly ClusterState[]): ClusterState | undefined =>
-  least(states, (state) => findCondition(state, 'no-quorum')?.count.left);
+  sort(
+    states,
+    (state) => -(findCondition(state, 'no-quorum')?.count.groups.length ?? 0),
+    (state) => findCondition(state, 'no-quorum')?.count.left,
+  )[0];
 
 /** Continues a clause about a missing writer with what came of it. */
 function describeSequel(part: OutagePart, facts: Facts): string {
@@ -62,11 +67,22 @@ function rankCauses(facts: Facts) {
 
 type Share = ReturnType<typeof rankCauses>[number];
 
+/** Of the groups without a quorum, only those that a request reached have stopped anything. */
+function describeAwaited({ cause, parts }: Share): string | null {
+  const ids = sort(new Set(parts.flatMap(({ awaited }) => awaited?.id ?? [])));
+  return typeof cause !== 'string' && 'count' in cause && parts.every(({ awaited }) => awaited)
+    ? `writes waited for ${nameGroups({ ...cause.count, groups: ids })}`
+    : null;
+}
+
 /** Words one of several causes. The lowest count may not have held for the whole of its time. */
 function describeShare(share: Share, all: readonly Share[], facts: Facts): string {
   const { last, cause, worst, us, parts } = share;
   const isMain = share === all[0];
-  const name = worst && !(isMain && last.isOpen) ? QUORUM_WAS_LOST : explainCause(cause);
+  const name =
+    worst && !(isMain && last.isOpen)
+      ? (describeAwaited(share) ?? QUORUM_WAS_LOST)
+      : explainCause(cause);
   const sequel = isMain || all.length < MAX_CAUSES ? describeSequel(last, facts) : '';
   if (last.isOpen) return `${isMain ? '' : 'also, '}${name}${sequel}`;
   // The headline of several outages, of which one still lasts, has no figure and so no caveat.
@@ -79,13 +95,17 @@ export function explainOutageCauses(facts: Facts): Clauses {
   const causes = rankCauses(facts).slice(0, MAX_CAUSES);
   const [main] = causes;
   if (!main) return [];
-  if (causes.length > 1) return causes.map((each) => describeShare(each, causes, facts));
+  if (causes.length > 1)
+    return causes.flatMap((each) => [
+      describeShare(each, causes, facts),
+      each === main && main.last.isOpen && describeAwaited(main),
+    ]);
   const { last, cause, worst } = main;
   const state = last.isOpen ? facts.history.stateBefore(NEVER) : worst;
   const isUntried = facts.readStops.length === 0 || nameDirectReplicas(facts.readStops, facts);
   return [
     explainCause(cause) + describeSequel(last, facts),
-    isShortenedFailover(last, facts) && REAL_FAILOVER,
+    describeAwaited(main),
     state && isUntried && describeReadOutlook(state, last.isOpen),
   ];
 }

@@ -65,7 +65,8 @@ export function describeReadOutlook(state: ClusterState, isNow: boolean): string
   if (!lost) return null;
   if (state.reads === 'no-instance') return `no instance ${can} serve reads`;
   if (state.reads === 'cached-only') return `some pages ${can} be read only from a cache`;
-  const { rule, left } = lost.count;
-  const isCount = rule !== 'full-tail' && lost.cause === 'nodes' && left > 0;
+  const { rule, left, isUneven, isAmongMany } = lost.count;
+  const isCount =
+    rule !== 'full-tail' && lost.cause === 'nodes' && left > 0 && !isUneven && !isAmongMany;
   return `${isCount ? spellCount(left, 'copy', 'copies') : 'the data'} ${can} still be read`;
 }

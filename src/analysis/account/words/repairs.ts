@@ -8,21 +8,26 @@ import {
   START_POSITION,
   seconds,
 } from '../../../sim/engine/time.ts';
-import { capitalize, formatList, spellCount } from '../../../text/format.ts';
+import { formatList, spellCount } from '../../../text/format.ts';
 import { formatSpan } from '../../../text/span.ts';
 import { spellCopies } from '../../wording/causes.ts';
-import {
-  COPY_TIME_CAVEAT,
-  DELAY_AND_COPY_CAVEAT,
-  DETECTION_CAVEAT,
-  describeStuckCopy,
-} from '../../wording/repair.ts';
+import { describeLinkNeed } from '../../wording/link-need.ts';
+import { describeStuckCopy } from '../../wording/repair.ts';
 import type { ClusterHistory } from '../cluster/cluster-history.ts';
 import { hasQuorum } from '../cluster/cluster-state.ts';
 import type { Milestone } from '../cluster/milestones.ts';
 import { findRepairObstacle } from '../cluster/progress.ts';
 import { spanBetween } from './action-effects.ts';
-import { consequenceOf, type Facts, isBefore, lengthOf, outageAt } from './facts.ts';
+import { detectionCaveat } from './caveats.ts';
+import {
+  asCaveat,
+  type Clauses,
+  consequenceOf,
+  type Facts,
+  isBefore,
+  lengthOf,
+  outageAt,
+} from './facts.ts';
 
 /** Another repair, or the end of an outage, that follows a repair this soon is mentioned with it. */
 const FOLLOW_US = seconds(1);
@@ -104,19 +109,25 @@ function listNodes(nodes: readonly string[]): string {
 
 const hasManyNodes = ({ states }: ClusterHistory): boolean => !!states[0].groups[0]?.isAmongMany;
 
-function describeProgress(batch: Batch, nodes: string, { history }: Facts): string {
-  const count = sum(batch, ({ pending, finished }) => pending + finished.length);
-  const isAmongMany = hasManyNodes(history);
+/** Says how many copies are done, and what the others wait for. */
+function describeProgress(batch: Batch, nodes: string, { history }: Facts): Clauses {
+  const [done, left] = [batch.flatMap(sparesOf).length, sum(batch, ({ pending }) => pending)];
+  const isCounted =
+    hasManyNodes(history) && sum(batch, ({ finished }) => finished.length) + left > 1;
   if (isUndone(batch[0]))
-    return `it dropped the new ${batch.length > 1 || (isAmongMany && count > 1) ? 'copies' : 'copy'}, and kept ${nodes}`;
+    return [
+      `it dropped the new ${batch.length > 1 || isCounted ? 'copies' : 'copy'}, and kept ${nodes}`,
+    ];
   const [obstacle] = batch.flatMap(
     ({ first, pending }) => (pending > 0 && findRepairObstacle(history, first.subject)) || [],
   );
-  if (obstacle) return describeStuckCopy(obstacle);
-  if (isAmongMany && count > 1) return `${count} copies are being rebuilt`;
-  return batch.length > 1
-    ? 'not all new copies are complete yet'
-    : 'the new copy is not complete yet';
+  const rebuilt = isCounted && done > 0 && `it has rebuilt ${done} of ${done + left} copies`;
+  if (obstacle)
+    return [rebuilt, `${rebuilt ? 'for the rest, ' : ''}${describeStuckCopy(obstacle)}`];
+  if (isCounted) return [rebuilt || `it is rebuilding ${spellCopies(left)}`];
+  return [
+    batch.length > 1 ? 'not all new copies are complete yet' : 'the new copy is not complete yet',
+  ];
 }
 
 /** A complete copy counts toward the quorum just before it joins. An earlier end has another cause. */
@@ -158,7 +169,7 @@ function describeBatch(batch: Batch, facts: Facts) {
   const last = greatest(batch, endOf)?.finished.at(-1);
   const delay =
     failure && `it began ${spanBetween(failure.at, first.at)} after ${first.subject} failed`;
-  const caveat = wasDetected(batch[0], facts) && DETECTION_CAVEAT;
+  const caveat = wasDetected(batch[0], facts) && detectionCaveat(facts);
   const machines = [
     ...new Set([...batch.flatMap(sparesOf), ...batch.map((each) => each.first.subject)]),
   ];
@@ -169,22 +180,23 @@ function describeBatch(batch: Batch, facts: Facts) {
       at: first.at,
       title: `Aurora began to replace ${nodes}`,
       label: `replacing ${nodes}`,
-      ...consequenceOf(delay, caveat, describeProgress(batch, nodes, facts)),
+      ...consequenceOf(delay, caveat, ...describeProgress(batch, nodes, facts)),
     };
   const span = spanBetween(first.at, last.at);
   const figures = delay ? `${delay}, and took ${span}` : `copied from peers in ${span}`;
   const isSpread = hasManyNodes(facts.history) && batch.flatMap(sparesOf).length > MAX_NAMES;
-  const copyCaveat = caveat ? DELAY_AND_COPY_CAVEAT : COPY_TIME_CAVEAT;
+  // The time of many copies would otherwise pass for a measured speedup.
+  const copyCaveat =
+    isSpread &&
+    asCaveat(
+      describeLinkNeed(batch.flatMap(sparesOf), facts.config) ?? 'a copy’s time is our setting',
+    );
   return {
     ...shared,
     at: last.at,
     title: titleOfFinished(batch, nodes, isSpread),
     label: `${nodes} replaced`,
-    ...consequenceOf(
-      // A replay shows only the first clause, so that has the caveat.
-      ...(isSpread ? [`${figures}. ${capitalize(copyCaveat)}`] : [figures, caveat]),
-      describeWrites(batch, last, facts),
-    ),
+    ...consequenceOf(figures, caveat, copyCaveat, describeWrites(batch, last, facts)),
   };
 }
 

@@ -6,8 +6,8 @@ import { dragOf, hasQuorum, lacksWriter } from '../cluster/cluster-state.ts';
 import { causeKey, causesOf, haveSameDrag, type OutagePart } from '../cluster/outage-parts.ts';
 import type { Outage } from '../cluster/outages.ts';
 import { copiesGained, NO_REPLICA, type PastAction } from './action-effects.ts';
-import { describeBlockers, nameCause } from './causes.ts';
-import { describeCaveat, withCaveat } from './caveats.ts';
+import { describeArrival, describeBlockers, nameCause } from './causes.ts';
+import { listCaveats } from './caveats.ts';
 import { formatTimes } from './duration.ts';
 import {
   because,
@@ -47,27 +47,28 @@ function describeStops(
   own: readonly OutagePart[],
   again: boolean,
   facts: Facts,
-) {
+): readonly [string, ...Clauses] {
   const ownUs = sum(outages, ({ fromUs, parts }) =>
     Math.max(...parts.map((part) => (own.includes(part) ? part.toUs - fromUs : 0))),
   );
-  const [length, caveat] = [formatSpan(ownUs), describeCaveat(own, facts)];
+  const [length, caveats] = [formatSpan(ownUs), listCaveats(own, facts)];
   const stopped = `writes stopped${again ? ' again' : ''}`;
   if (outages.length > 1)
-    return withCaveat(`writes stopped ${formatTimes(outages.length)}, ${length} in all`, caveat);
-  if (own.some(({ isOpen }) => isOpen)) return stopped;
+    return [`writes stopped ${formatTimes(outages.length)}, ${length} in all`, ...caveats];
+  if (own.some(({ isOpen }) => isOpen)) return [stopped];
   const isShared = ownUs < sum(outages, lengthOf);
-  return withCaveat(
+  return [
     isShared ? `${stopped}. This cause lasted ${length}` : `${stopped} for ${length}`,
-    caveat,
-  );
+    ...caveats,
+  ];
 }
 
 function describeAddedCause(part: OutagePart, action: PastAction, facts: Facts): Clauses {
   const cause = nameOnset(part, action, facts);
-  if (part.isOpen) return [cause, 'writes were already stopped'];
+  const arrival = describeArrival(part);
+  if (part.isOpen) return [cause, arrival ? `later, ${arrival}` : 'writes were already stopped'];
   const share = `${formatSpan(lengthOf(part))} of the outage`;
-  return [because(cause, withCaveat(share, describeCaveat([part], facts)))];
+  return [because(cause, share), ...listCaveats([part], facts)];
 }
 
 /** Returns null if no cause of an outage arose between the action and the next one. */
@@ -84,15 +85,21 @@ export function describeStopsArising(
   const own = arising.flatMap(({ parts }) => parts.filter(isOwn));
   const [first] = own;
   if (!first) {
-    const added = earlier?.parts.find(
-      (part) => isOwn(part) && (act.op === 'promote' || !isBefore(after.at, part.onset)),
-    );
+    const added = facts.outages
+      .flatMap((each) => each.parts.filter(({ awaited }) => awaited || each === earlier))
+      .find((part) => isOwn(part) && (act.op === 'promote' || !isBefore(after.at, part.onset)));
     return added ? describeAddedCause(added, action, facts) : null;
   }
-  const stops = describeStops(arising, own, earlier !== undefined, facts);
-  if (isRequest(act) && effect) return [effect, stops];
-  if (causesOf(after).length > 1) return [because(describeBlockers(after), stops)];
-  return explainStops(first, stops, action, facts, effect);
+  const [stops, ...caveats] = describeStops(arising, own, earlier !== undefined, facts);
+  return [...explainStops(first, stops, action, facts, effect), ...caveats];
+}
+
+/** Commits can follow the action, until a request reaches the group that it broke. */
+function withArrival(part: OutagePart, stops: string, { at }: PastAction): string | null {
+  const [arrival, delayUs] = [describeArrival(part), part.fromUs - at.timeUs];
+  return (
+    arrival && because(delayUs > 0 ? `after ${formatSpan(delayUs)}, ${arrival}` : arrival, stops)
+  );
 }
 
 function explainStops(
@@ -102,7 +109,11 @@ function explainStops(
   facts: Facts,
   effect: Clause | null,
 ): Clauses {
-  const { to, after } = action;
+  const { act, to, after } = action;
+  const met = withArrival(first, stops, action);
+  if (isRequest(act) && effect) return [effect, met ?? stops];
+  if (met) return [nameOnset(first, action, facts), met];
+  if (causesOf(after).length > 1) return [because(describeBlockers(after), stops)];
   const key = causeKey(first.cause);
   const main = because(nameOnset(first, action, facts), stops);
   if (key === 'no-quorum') return [main, first.isOpen && describeReadOutlook(after, to === NEVER)];

@@ -2,11 +2,12 @@
 import { greatest, least, sum } from 'd3-array';
 import { endOfInstant, type Position } from '../../../sim/engine/time.ts';
 import { findCondition, findHoldUp } from '../../../status/cluster/condition.ts';
-import type { Caption, Claim } from '../../../text/caption.ts';
+import type { Claim } from '../../../text/caption.ts';
 import { spellCount } from '../../../text/format.ts';
 import { formatSpan } from '../../../text/span.ts';
-import { describeCause } from '../../wording/causes.ts';
+import { describeCause, nameGroups } from '../../wording/causes.ts';
 import { explainCount } from '../../wording/counts.ts';
+import type { Summary } from '../account.ts';
 import type { Stretch } from '../clients/experience.ts';
 import {
   blocksAllWrites,
@@ -15,13 +16,21 @@ import {
   isBlocked,
   lacksWriter,
 } from '../cluster/cluster-state.ts';
-import { causesOf } from '../cluster/outage-parts.ts';
+import { causesOf, holdsWrites } from '../cluster/outage-parts.ts';
 import type { Outage } from '../cluster/outages.ts';
 import { spanBetween } from './action-effects.ts';
 import { describeLockWaits, describeOutlook, explainCause, nameCause } from './causes.ts';
-import { describeCaveat, FAILOVER_CAVEAT, REAL_FAILOVER, withCaveat } from './caveats.ts';
+import { FAILOVER_CAVEAT, listCaveats, REAL_FAILOVER } from './caveats.ts';
 import { formatTimes } from './duration.ts';
-import { type Clauses, type Facts, lengthOf, NEVER, sentences, stretchesDuring } from './facts.ts';
+import {
+  type Clauses,
+  detailOf,
+  type Facts,
+  lengthOf,
+  NEVER,
+  sentences,
+  stretchesDuring,
+} from './facts.ts';
 import { describeCommits, describeRule, explainLoss } from './losses.ts';
 import { explainOutageCauses } from './outage-causes.ts';
 import {
@@ -64,32 +73,42 @@ function describeEnding(now: ClusterState, hasResumed: boolean): string {
   return hasResumed ? ', then resumed' : '';
 }
 
-/** The headline also stands alone, so it has the caveat of its figure. */
-function describeOutages(last: Outage, now: ClusterState, facts: Facts): string {
+/** Returns a headline, and the caveats of its figure. */
+function describeOutages(
+  last: Outage,
+  now: ClusterState,
+  facts: Facts,
+): readonly [string, ...Clauses] {
   const { outages } = facts;
   const [total, times] = [formatSpan(sum(outages, lengthOf)), formatTimes(outages.length)];
-  const caveat = describeCaveat(
+  const isSingle = outages.length === 1;
+  if (last.isOpen && !isSingle) return [`writes stopped ${times}, and are still stopped`];
+  const caveats = listCaveats(
     outages.flatMap(({ parts }) => parts),
     facts,
   );
-  const isSingle = outages.length === 1;
-  if (last.isOpen)
-    return isSingle
-      ? withCaveat(`writes have been stopped for ${total}`, caveat)
-      : `writes stopped ${times}, and are still stopped`;
   const stops = isSingle
     ? `writes stopped for ${total}`
     : `writes stopped ${times}, for ${total} in all`;
-  return withCaveat(stops, caveat) + describeEnding(now, isSingle && !last.isAbandoned && !caveat);
+  return [
+    last.isOpen
+      ? `writes have been stopped for ${total}`
+      : stops + describeEnding(now, isSingle && !last.isAbandoned),
+    ...caveats,
+    caveats.includes(FAILOVER_CAVEAT) && REAL_FAILOVER,
+  ];
 }
 
 function outageGist(last: Outage, now: ClusterState, facts: Facts): Gist {
   const isOver =
-    !isBlocked(now) && last.parts.some(({ isOpen, states }) => isOpen && states.every(isBlocked));
+    !holdsWrites(now) &&
+    last.parts.some(({ isOpen, states }) => isOpen && states.every(holdsWrites));
+  const [headline, ...caveats] = describeOutages(last, now, facts);
   return {
     id: last.isOpen ? 'stopped' : 'resumed',
-    headline: describeOutages(last, now, facts),
+    headline,
     causes: [
+      ...caveats,
       ...explainOutageCauses(facts),
       isOver && 'the cause is gone, but no write has committed yet',
       !last.isOpen && isBlocked(now) && `at the end, ${explainBlocked(now)}`,
@@ -129,11 +148,14 @@ function failoverGist(flow: Gist, { history, config }: Facts): Gist | null {
   if (!start || !end) return null;
   const { writer } = end;
   const from = history.actBefore(start.at)?.at ?? start.at;
-  const took = `the failover to ${writer} took ${spanBetween(from, end.at)}`;
   return {
     id: 'failover',
-    headline: withCaveat(took, config.deployment ? '' : FAILOVER_CAVEAT),
-    causes: [REAL_FAILOVER, flow.id !== 'continued' && flow.headline],
+    headline: `the failover to ${writer} took ${spanBetween(from, end.at)}`,
+    causes: [
+      !config.deployment && FAILOVER_CAVEAT,
+      REAL_FAILOVER,
+      flow.id !== 'continued' && flow.headline,
+    ],
     claim: { writer },
   };
 }
@@ -191,9 +213,13 @@ function blockedGist(now: ClusterState): Gist {
   // The new writer would commit, and only the clients have not found it.
   if (holdUp?.kind === 'reconnecting')
     return { id: 'blocked', headline: describeCause(holdUp), causes: [] };
+  const lost = now.writes !== 'wait' && findCondition(now, 'no-quorum')?.count;
   return {
     id: now.writes === 'wait' ? 'blocked' : 'would-block',
-    headline: describeOutlook(now, true),
+    headline:
+      lost && lost.groups.length === 1
+        ? `a write to ${nameGroups(lost)} would wait`
+        : describeOutlook(now, true),
     causes: [explainBlocked(now) || (holdUp && nameCause(holdUp)), describeReadOutlook(now, true)],
   };
 }
@@ -206,7 +232,7 @@ function findGist(since: Position, facts: Facts): Gist {
     return {
       id: 'all-down',
       headline: describeCause(allDown),
-      causes: [last ? describeOutages(last, now, facts) : describeOutlook(now, true)],
+      causes: last ? describeOutages(last, now, facts) : [describeOutlook(now, true)],
       claim: { liveInstances: 0, canWrite: false },
     };
   if (last) return outageGist(last, now, facts);
@@ -229,7 +255,7 @@ const withUnanswered = (gist: Gist): Gist =>
  * `since` is the position of the first action. `isUnanswered` is true if the latest action is SQL
  * that has no reply yet.
  */
-export function summarize(since: Position, facts: Facts, isUnanswered: boolean): Caption {
+export function summarize(since: Position, facts: Facts, isUnanswered: boolean): Summary {
   const gist = findGist(since, facts);
   const { id, headline, causes, claim } = isUnanswered ? withUnanswered(gist) : gist;
   const { unknown, failed, keepsCommits } = facts.outcomes;
@@ -246,7 +272,7 @@ export function summarize(since: Position, facts: Facts, isUnanswered: boolean):
   return {
     id: `summary.${id}`,
     headline: sentences(...(keepsCommits ? leads : leads.reverse())),
-    detail: sentences(
+    ...detailOf(
       ...(leadsWithReads
         ? [readCause, isDirect && READER_ENDPOINT, ...causes]
         : [...causes, reads]),

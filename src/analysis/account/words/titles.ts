@@ -67,7 +67,7 @@ const gerundOf = (verb: string): string | undefined =>
 function machineNoun(id: string, writer: string): Noun {
   if (id === CONTROL_PLANE_ID) return noun('the', 'control plane');
   if (id === INITIAL_WRITER_ID) return noun('the', id === writer ? 'writer' : 'old writer');
-  if (isSegment(id)) return noun('a', `copy in PG ${parseSegmentId(id).group}`);
+  if (isSegment(id)) return noun('a', `copy in protection group ${parseSegmentId(id).group}`);
   if (id === writer) return noun('the', `writer ${id}`);
   return isInstanceId(id) ? noun('replica', id) : toNoun(id);
 }

@@ -5,11 +5,15 @@ import type { Run } from '../../../scenario/run.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
 import { endOfInstant, millis, seconds } from '../../../sim/engine/time.ts';
-import { PUBLISHED_FAILOVER } from '../../../text/failover-time.ts';
+import {
+  FAILOVER_TIME_CAVEAT,
+  OMITTED_FAILOVER_TEXT,
+  PUBLISHED_FAILOVER,
+} from '../../../text/failover-time.ts';
 import { presetWith, type TimedActs } from '../clients/record-clients.testkit.ts';
 import { computeAccount } from '../compute-account.ts';
 import { kill, restart } from '../without/without.testkit.ts';
-import { FAILOVER_CAVEAT } from './caveats.ts';
+import { listLines } from './list-lines.ts';
 
 const THREE = ['A1', 'B1', 'C1'].map(kill);
 const PROMOTE: Act = { op: 'promote', target: 'R1' };
@@ -28,10 +32,20 @@ const home = (...script: TimedActs[]): Run => ({
 function read(run: Run, endMs: number) {
   const { summary, entries, writes, reads } = computeAccount(run, endOfInstant(millis(endMs)));
   const plain = (text: string) => text.replace(/\s/g, ' ');
-  const { id, headline, detail, claim } = summary!;
+  const { id, headline, detail, claim, caveat = '' } = summary!;
+  const column = plain([headline, detail, ...listLines(entries, caveat)].join(' '));
   const lines = entries.map(({ consequence }) => plain(consequence));
   const caveats = [...writes, ...reads].flatMap(({ caveat }) => (caveat ? plain(caveat) : []));
-  return { id, claim, headline: plain(headline), detail: plain(detail), lines, caveats };
+  return {
+    id,
+    claim,
+    column,
+    caveat: plain(caveat),
+    headline: plain(headline),
+    detail: plain(detail),
+    lines,
+    caveats,
+  };
 }
 
 describe('where no write was tried', () => {
@@ -78,21 +92,25 @@ describe('a figure keeps its caveat', () => {
     ['a killed writer', home([250, kill('W')]), 7_500, 'resumed'],
     ['a killed writer without clients', presetWith('quiet', [[10, kill('W')]]), 7_500, 'failover'],
   ])('in %s', (_, run, endMs, gist) => {
-    const { id, headline, detail, lines, caveats } = read(run, endMs);
+    const { id, caveat, column, detail, lines, caveats } = read(run, endMs);
     expect(id).toBe(`summary.${gist}`);
-    for (const text of [headline, lines[0]]) expect(text).toContain(FAILOVER_CAVEAT);
+    expect([caveat, detail.indexOf(caveat)]).toEqual([FAILOVER_TIME_CAVEAT, 0]);
+    expect(lines[0]).toContain(OMITTED_FAILOVER_TEXT);
+    expect(column.match(/DNS|under 60/g)).toEqual(['DNS', 'under 60']);
     for (const text of [detail, lines[1]]) expect(text).toContain(PUBLISHED_FAILOVER.range);
-    expect(caveats).toEqual(gist === 'resumed' ? [FAILOVER_CAVEAT] : []);
+    expect(caveats).toEqual(gist === 'resumed' ? ['not counting restart and DNS delays'] : []);
   });
 
   it('in a repair that waited for failure detection', () => {
     const detection = { ...createHomeRun().scenario.config.detection, segmentUs: seconds(2) };
-    const { headline, lines, caveats } = read(
+    const { headline, caveat, column, lines, caveats } = read(
       presetWith('one-row', [[250, ...THREE]], { detection }),
       13_000,
     );
-    for (const text of [headline, lines[2], caveats[0]])
-      expect(text).toMatch(/[34]\.\d s of this model’s detection delay/);
+    expect(headline).toMatch(/^Writes stopped twice, for \d+ s in all\./);
+    for (const text of [caveat, lines[2]]) expect(text).toContain('2.0 s or more, is our setting');
+    expect(column.match(/our setting/g)).toHaveLength(1);
+    expect(caveats[0]).toBe('including our wait before a repair');
   });
 
   it.each<[string, Act]>([

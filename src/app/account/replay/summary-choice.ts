@@ -1,8 +1,7 @@
-import type { Account } from '../../../analysis/account/account.ts';
+import type { Account, Summary } from '../../../analysis/account/account.ts';
 import { compareAccounts } from '../../../analysis/account/without/compare-accounts.ts';
 import { differsOnlyInLeftOut } from '../../../scenario/acts/left-out.ts';
 import type { Run } from '../../../scenario/run.ts';
-import type { Caption } from '../../../text/caption.ts';
 import type { PlayerHandle } from '../../player/create-player.ts';
 import { wasOpenedAfterActs } from '../../run/opened-after-acts.ts';
 import type { Jump } from '../../run/run-player.ts';
@@ -14,7 +13,7 @@ const READING_MS = 8_000;
 /** Returns the caption that a link opens with, or null if no action precedes its moment. */
 export function summaryOf(
   accounts: { readonly account: Account; readonly original: Account | null } | null,
-): Caption | null {
+): Summary | null {
   if (!accounts) return null;
   const { account, original } = accounts;
   return original?.summary ? compareAccounts(account, original) : account.summary;

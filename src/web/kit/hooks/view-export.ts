@@ -16,7 +16,7 @@ export interface ViewExportSource {
   readonly snapshot: SceneSnapshotFn;
   /** True if the view shows the state at the playhead, and false while it is still catching up. */
   isReady(): boolean;
-  /** The headline on screen, for a view that has no description of its own. */
+  /** The headline on screen and its caveat, for a view that has no description of its own. */
   headline?(): string | undefined;
   /** Set outside the workbench, where an export has the screen's caption and a short legend. */
   readonly overrides?: { caption(): string };

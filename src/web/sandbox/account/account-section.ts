@@ -41,7 +41,13 @@ export class AccountSection {
     styles['empty'],
     'Your actions and their results appear here.',
   );
-  #shown: { readonly entries: readonly AccountEntry[]; readonly current: number } | undefined;
+  #shown:
+    | {
+        readonly entries: readonly AccountEntry[];
+        readonly current: number;
+        readonly caveat: string | undefined;
+      }
+    | undefined;
 
   /** `onChoose` is called before any of the section's controls changes the picture. */
   constructor(page: SandboxPage, onChoose: () => void = () => {}) {
@@ -121,9 +127,12 @@ export class AccountSection {
   #renderEntries(entries: readonly AccountEntry[]): void {
     const before = this.#shown;
     const current = this.#currentIndex(entries);
-    if (entries === before?.entries && current === before.current) return;
-    this.#shown = { entries, current };
-    this.#list.render(entries, current);
+    // The tools can replace the caption's second line, and its caveat with it.
+    const caveat = this.#page.hasTools ? undefined : this.#page.rendered.getState()?.caption.caveat;
+    if (entries === before?.entries && current === before.current && caveat === before.caveat)
+      return;
+    this.#shown = { entries, current, caveat };
+    this.#list.render(entries, current, caveat);
     const hasChanged =
       current !== before?.current ||
       entries[current]?.consequence !== before.entries[current]?.consequence;

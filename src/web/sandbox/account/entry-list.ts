@@ -79,9 +79,9 @@ export class EntryList {
   }
 
   /** `current` is an index, or -1. */
-  render(entries: readonly AccountEntry[], current: number): void {
+  render(entries: readonly AccountEntry[], current: number, captionCaveat?: string): void {
     const before = this.#rows;
-    const lines = listLines(entries);
+    const lines = listLines(entries, captionCaveat);
     const offered =
       entries.slice(0, current + 1).findLast(canLeaveOut) ?? entries.find(canLeaveOut);
     this.#rows = new Map(

@@ -1,6 +1,6 @@
 /** What the sandbox shows during a replay. The words are the live caption's and the account's. */
 
-import { sentences } from '../../../analysis/account/words/facts.ts';
+import { detailOf, leadOf } from '../../../analysis/account/words/facts.ts';
 import type { Replay } from '../../../app/account/replay/replay.ts';
 import { type Stop, startsOf } from '../../../app/account/replay/stops.ts';
 import { states } from '../../../lessons/captions/cluster/facts.ts';
@@ -97,13 +97,13 @@ function stopCaption({ caption, moment: { view } }: ScreenContent, stop: Stop): 
   const entry = stop.entries.at(-1);
   if (!entry || isLiveAbout(stop, caption)) return { ...caption, prompt: '' };
   // The rest of a consequence can lie beyond the stop, as can the reply to a statement.
-  const outcome = sentences(entry.clauses[0]);
+  const outcome = detailOf(...leadOf(entry));
   const isHeldUp = entry.action && caption.subject && !states(caption, 'sql-reply');
   const named = (entry.machines ?? []).filter((id) => findNodeOrInstance(view, id));
   return {
     id: 'replay.entry',
     headline: `${titleOf(stop)}.`,
-    detail: isHeldUp ? caption.headline : outcome,
+    ...(isHeldUp ? { detail: caption.headline } : outcome),
     claim: caption.claim,
     subject:
       named.length > 0 ? { parts: partsOf('machine', named), label: entry.label } : caption.subject,

@@ -87,7 +87,7 @@ test('a repair is one caption and one entry, whose time has its caveat', async (
   const [repair, ...others] = entries.filter(({ action }) => !action);
   expect(others).toEqual([]);
   expect(repair?.title).toContain(`B6’s ${count} copies`);
-  expect(repair?.consequence).toMatch(/took 8\.0\ss.*our settings/);
+  expect(repair?.consequence).toMatch(/took 8\.0\ss.*our setting/);
   expect(summary?.headline).not.toContain('cannot commit');
 });
 

@@ -75,7 +75,7 @@ it.each<[string, boolean, string, LinkOptions?, ((tab: Tab) => unknown)?]>([
   const preview = await finish(sender, findLinkSummary(sender.app.playing, link));
   const { isSummary = false, caption } = (await open(fragmentOf(link))).presenter.screen();
   expect(isSummary).toBe(hasSummary);
-  expect(preview).toBe(hasSummary ? caption.headline : null);
+  expect(preview).toEqual(hasSummary ? caption : null);
 });
 
 it.each([{}, ONLY_RUN])('agrees with a recipient who is in the Lab, for %j', async (options) => {
@@ -90,7 +90,7 @@ it.each([{}, ONLY_RUN])('agrees with a recipient who is in the Lab, for %j', asy
   expect(tab).not.toBe('lab');
   expect(recipient.presenter.screen()).toMatchObject({
     isQuiet: false,
-    caption: { headline: preview },
+    caption: { headline: preview?.headline },
   });
 });
 

@@ -1,3 +1,4 @@
+import type { Summary } from '../../../analysis/account/account.ts';
 import { accountFeedOf } from '../../../app/account/account-feed.ts';
 import { summaryOf } from '../../../app/account/replay/summary-choice.ts';
 import type { PlayerHandle } from '../../../app/player/create-player.ts';
@@ -22,13 +23,13 @@ function hasOwnCaption({ player }: PlayerHandle, { screen, ui }: RunRoute): bool
   return keepsLiveCaption(live, isOpened);
 }
 
-/** Resolves to the summary's headline if a link to the player's run opens with it, and otherwise to null. */
-export async function findLinkSummary(handle: PlayerHandle, link: string): Promise<string | null> {
+/** Resolves to the summary if a link to the player's run opens with it, and otherwise to null. */
+export async function findLinkSummary(handle: PlayerHandle, link: string): Promise<Summary | null> {
   const route = parseRoute(link);
   if (route?.kind !== 'run' || !route.at || !showsAccount(route)) return null;
   await handle.player.settled();
   if (!isAfterActs(route.run, route.at) || hasOwnCaption(handle, route)) return null;
   const feed = accountFeedOf(handle);
   await feed.reach(route.at);
-  return summaryOf(feed.accountAt(route.at))?.headline ?? null;
+  return summaryOf(feed.accountAt(route.at));
 }

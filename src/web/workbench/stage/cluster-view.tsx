@@ -17,7 +17,7 @@ import { type PageServices, usePage } from '../../kit/hooks/page.ts';
 import { useMediaQuery } from '../../kit/hooks/use-media.ts';
 import { useReducedMotion } from '../../kit/hooks/use-reduced-motion.ts';
 import { useViewExport } from '../../kit/hooks/use-view-export.ts';
-import { SandboxPageContext } from '../../questions/sandbox-context.ts';
+import { headlineWithCaveat, SandboxPageContext } from '../../questions/sandbox-context.ts';
 import { usePictureHost } from '../../screen/use-picture-host.ts';
 import { startPainting } from './cluster-painter.ts';
 import styles from './cluster-view.module.css';
@@ -111,7 +111,7 @@ function useClusterPicture(element: RefObject<HTMLElement | null>) {
   useViewExport(
     (theme) => painter.current?.snapshot(theme) ?? null,
     undefined,
-    () => sandbox.says,
+    () => headlineWithCaveat(sandbox),
   );
   return picture;
 }

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
 import type { Remedy } from '../../../status/cluster/condition.ts';
+import { judgeBlame } from './blame.testkit.ts';
 import { type Moment, refute } from './judge.testkit.ts';
 import { CLAIM_KINDS, readClaims } from './read-claims.testkit.ts';
 import {
@@ -28,8 +29,9 @@ const script = (config: ClusterConfig, ...steps: readonly Step[]): Script => ({
 const after = (...acts: readonly Act[]): Script => script(ONE_GROUP, [acts, 100]);
 
 async function lastMoment(played: Script) {
-  let last: Parameters<typeof judge>[0] | undefined;
-  for await (const moment of play(played)) last = moment;
+  const moments = [];
+  for await (const moment of play(played)) moments.push(moment);
+  const last = moments.at(-1);
   if (!last) throw new Error('the script has no step');
   return last;
 }
@@ -114,6 +116,33 @@ describe('the engine as a judge', () => {
       ({ kind }) => kind,
     );
     expect(CLAIM_KINDS.filter((kind) => !planted.includes(kind))).toEqual(['remedy', 'automatic']);
+  });
+
+  it('refutes planted outages, groups and blame', async () => {
+    const idle = { ...MANY_GROUPS, workload: { ...MANY_GROUPS.workload, on: false } };
+    const kills = [...FIRST, 'C2'].map((node): Step => [[kill(node)], 10]);
+    const moment = await lastMoment(
+      script(idle, ...kills, [[insertRow(2), { op: 'records', groups: [0] }], 200]),
+    );
+    const { entries, writes } = moment.account;
+    const refuted = (planted: object, text = '') =>
+      judgeBlame({
+        ...moment,
+        account: { entries, writes, ...planted },
+        statements: [{ source: 'summary', text }],
+      }).flatMap(({ kind, refutation }) => (refutation ? kind : []));
+    const blaming = (k: number) => ({
+      entries: [
+        { ...entries[k], tone: 'stopped', consequence: 'A write reached PG 0: writes stopped.' },
+      ],
+    });
+    expect(refuted({})).toEqual([]);
+    expect(
+      refuted({ writes: [...writes, { kind: 'stopped', fromUs: 131_000, toUs: 135_000 }] }),
+    ).toEqual(['outage']);
+    expect(refuted({}, 'Writes waited for PG 1.')).toEqual(['awaited']);
+    expect(refuted({}, '3 of 4 groups had too few copies.')).toEqual(['all-counted']);
+    expect([2, 3, 4].map((k) => refuted(blaming(k)))).toEqual([['blame'], [], ['blame']]);
   });
 
   it('refutes planted remedies', async () => {

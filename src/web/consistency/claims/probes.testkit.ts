@@ -29,6 +29,7 @@ import { groupIds, RunCopy, segmentsOf } from './run-copy.testkit.ts';
 import { kill, restart } from './runs.testkit.ts';
 
 const PROBE_SESSION = FIRST_CONSOLE_SESSION + 5;
+const MAX_SERIAL_FETCHES = 16;
 /** A probe's statement takes less than this in a healthy cluster. */
 const STATEMENT_US = millis(20);
 /** Long enough for gossip and retransmissions, but not for the sandbox's failover or repair. */
@@ -67,6 +68,9 @@ export function write(copy: RunCopy, groups: readonly number[], timeoutUs: Micro
       copy.act({ op: 'records', groups });
       if (copy.run(Math.max(0, Math.min(us, untilUs - copy.nowUs)), isCommitted)) return true;
     }
+    // An attempt fetches only one missing page, so a large volume needs one for each group.
+    if (lsns.size === 0 && groups.length > MAX_SERIAL_FETCHES)
+      copy.act(...groups.map((group): Act => ({ op: 'records', groups: [group] })));
   }
   return false;
 }

@@ -52,7 +52,7 @@ const NUMBERS = new Map([
 const readNumber = (word: string): number | undefined =>
   /^\d/.test(word) ? Number(word.replaceAll(',', '')) : NUMBERS.get(word.toLowerCase());
 
-const groupsIn = (text: string): readonly number[] =>
+export const groupsIn = (text: string): readonly number[] =>
   (
     /(PGs?|[Gg]roups?) \d+((,|,? and| or) (PG )?\d+\b(?! of))*/.exec(text)?.[0].match(/\d+/g) ?? []
   ).map(Number);

@@ -13,7 +13,10 @@ import {
   countSlotsWhere,
   type Membership,
   membersOf,
+  writeQuorumOf,
 } from '../../../sim/aurora/volume/membership.ts';
+import { satisfiesQuorum } from '../../../sim/aurora/volume/quorum.ts';
+import type { SegmentId } from '../../../sim/aurora/volume/topology.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 
@@ -71,23 +74,43 @@ function membershipOf(world: World, group: number): Membership {
 export const segmentsOf = (world: World, group: number) =>
   membersOf(membershipOf(world, group)).map((id) => getSegment(world, id));
 
+/** With `needsLinks`, a copy must also have both of its links to the writer. */
+function isUsable(world: World, id: SegmentId, needsLinks: boolean): boolean {
+  const { isolated, blocked } = world.network;
+  const {
+    state,
+    context: { host },
+  } = getSegment(world, id);
+  const isCut = blocked.some(({ from, to }) =>
+    [host, getCurrentWriter(world).context.id].every((end) => end === from || end === to),
+  );
+  if (needsLinks && isCut) return false;
+  const isUp = getStorageNode(world, host).state === 'up';
+  return isUp && !isolated.includes(host) && !['absent', 'retired', 'down'].includes(state);
+}
+
 /** Counts the group's copies on running nodes that are not isolated. */
 export function countCopies(world: World, group: number, isStrict = false): number {
-  const instance = getCurrentWriter(world).context.id;
-  const { isolated, blocked } = world.network;
   const membership = membershipOf(world, group);
-  return countSlotsWhere(membership, (id) => {
-    const {
-      state,
-      context: { host },
-    } = getSegment(world, id);
-    const isCut = blocked.some(
-      ({ from, to }) => (from === host && to === instance) || (from === instance && to === host),
+  return countSlotsWhere(
+    membership,
+    (id) =>
+      isUsable(world, id, isStrict) &&
+      (!isStrict || membership.places.some(({ member }) => member === id)),
+  );
+}
+
+/** Gossip can bring redo to a copy that the writer cannot send to, but an ack has no other route. */
+export function hasWriteQuorum(world: World, group: number): boolean {
+  const canAck = (id: SegmentId): boolean =>
+    !world.network.blocked.some(
+      ({ from, to }) =>
+        from === getSegment(world, id).context.host && to === getCurrentWriter(world).context.id,
     );
-    if (isStrict && (isCut || !membership.places.some(({ member }) => member === id))) return false;
-    const isUp = getStorageNode(world, host).state === 'up';
-    return isUp && !isolated.includes(host) && !['absent', 'retired', 'down'].includes(state);
-  });
+  return satisfiesQuorum(
+    writeQuorumOf(membershipOf(world, group)),
+    (id) => isUsable(world, id, false) && canAck(id),
+  );
 }
 
 /** A sentence may leave out a node with a cut link to the writer, and a copy that has yet to join. */

@@ -178,6 +178,36 @@ function ruinScript(seed: number): Script {
   };
 }
 
+/** Leaves many groups with different numbers of copies, while several connections write to them. */
+function unequalScript(seed: number): Script {
+  const rng = new SeededRng(seed);
+  const workload = { ...TERABYTE.workload, connections: rng.pick([1, 4, 4]) };
+  return {
+    config: {
+      ...TERABYTE,
+      workload,
+      hostsPerZone: rng.pick([8, 16]),
+      // A probe writes to every group at once, so the cache must hold a page of each.
+      cachePages: rng.pick([200, 512]),
+    },
+    seed,
+    *steps(view) {
+      const fail = (node: string): Act => rng.pick([kill, kill, destroy])(node);
+      const failSome = (count: number) =>
+        rng.sample(nodesOfRandomGroup(rng, view()), count).map(fail);
+      const waitMs = (): number => rng.pick([0, 60, 300, 1_500]);
+      yield [
+        rng.chancePermille(500) ? [{ op: 'crash-zone', az: 'C' }, ...failSome(1)] : failSome(3),
+        waitMs(),
+      ];
+      yield [failSome(rng.between(1, 4)), waitMs()];
+      yield [randomActs(rng, view(), 1), randomWaitMs(rng)];
+      const down = view().hosts.flatMap(({ id, state }) => (state === 'up' ? [] : id));
+      yield [rng.sample(down, 2).map(restart), 1_500];
+    },
+  };
+}
+
 const FAULT_GENERATORS: readonly f.FaultGenerator[] = [
   ...[f.crashHost, f.crashHost, f.crashHost, f.restoreHost, f.destroyHost, f.destroyRestartingHost],
   ...[f.crashWriter, f.crashWriter, f.crashRandomInstance, f.restoreRandomInstance, f.crashReplica],
@@ -232,6 +262,7 @@ export const FAMILIES = {
   sandbox: (seed: number) => sandboxScript(seed),
   scattered: (seed: number) => sandboxScript(seed, scatteredConfig),
   terabyte: (seed: number) => sandboxScript(seed, () => TERABYTE),
+  unequal: unequalScript,
   loss: lossScript,
   ruin: ruinScript,
   fuzzer: fuzzerScript,

@@ -1,5 +1,6 @@
 import { range, rollup } from 'd3-array';
 import { expect, it } from 'vitest';
+import { BLAME_KINDS } from './blame.testkit.ts';
 import { CLAIM_KINDS, type ClaimKind } from './read-claims.testkit.ts';
 import { FAMILIES } from './runs.testkit.ts';
 import { listFalsehoods, sweep, type Verdict } from './sweep.testkit.ts';
@@ -9,9 +10,10 @@ type Family = keyof typeof FAMILIES;
 /** After each range come the seeds that once exposed a false claim. */
 const SEEDS: Record<Family, readonly number[]> = {
   sandbox: [...range(1, 11), 38, 122, 157, 222, 262],
-  scattered: range(1, 5),
+  scattered: [...range(1, 5), 13],
   // One run takes as long as twenty others, so only `CLAIM_SEEDS` adds any.
   terabyte: [],
+  unequal: range(1, 4),
   loss: [...range(1, 11), 16, 22, 32, 42, 217],
   ruin: range(1, 5),
   fuzzer: [
@@ -34,11 +36,11 @@ const COMMON: readonly ClaimKind[] = [
   'lost',
   'unrecoverable',
 ];
-const EXPECTED_KINDS: Record<Verdict['source'], readonly ClaimKind[]> = {
+const EXPECTED_KINDS: Record<Verdict['source'], readonly Verdict['kind'][]> = {
   diagnosis: [...COMMON, 'delayed', 'remedy', 'automatic'],
-  sandbox: [...COMMON, 'cause', 'delayed', 'wait', 'kept', 'prompt'],
+  sandbox: [...COMMON, 'cause', 'delayed', 'wait', 'kept', 'prompt', 'all-counted'],
   lesson: [...COMMON, 'cause', 'delayed', 'wait', 'kept'],
-  summary: [...COMMON, 'cause', 'wait', 'kept'],
+  summary: [...COMMON, 'cause', 'wait', 'kept', ...BLAME_KINDS],
 };
 const MIN_PER_SOURCE = 2;
 const MIN_PER_KIND = 25;

@@ -1,5 +1,6 @@
 /** Plays a script on the first screen, and has the engine judge what the app says after each step. */
 
+import type { Account } from '../../../analysis/account/account.ts';
 import { RunRecording } from '../../../analysis/account/run-recording.ts';
 import type { QuestionMoment } from '../../../lessons/kit/question.ts';
 import { HOME_PRESET } from '../../../scenario/home-run.ts';
@@ -11,6 +12,7 @@ import { diagnose } from '../../../status/cluster/diagnose.ts';
 import { lastWrittenGroupId } from '../../../status/components/groups.ts';
 import { fallbackCaption } from '../../questions/fallback-caption.ts';
 import { type FirstScreen, openFirstScreen } from '../../sandbox/stepping.testkit.ts';
+import { type BlameKind, judgeBlame } from './blame.testkit.ts';
 import { type Moment, type Refutation, refute } from './judge.testkit.ts';
 import { Ledger } from './ledger.testkit.ts';
 import {
@@ -21,6 +23,7 @@ import {
 } from './read-claims.testkit.ts';
 import type { Adviser } from './remedies.testkit.ts';
 import type { Script } from './runs.testkit.ts';
+import { WaitLog } from './wait-log.testkit.ts';
 
 interface Statement {
   readonly source: 'diagnosis' | 'sandbox' | 'lesson' | 'summary';
@@ -29,7 +32,7 @@ interface Statement {
 }
 
 export interface Verdict extends Omit<Statement, 'claims'> {
-  readonly kind: ClaimKind;
+  readonly kind: ClaimKind | BlameKind;
   readonly refutation: Refutation;
   /** The steps up to the claim. */
   readonly history: string;
@@ -47,7 +50,7 @@ function fromCaption(
 
 function collectStatements(
   { player, presenter }: FirstScreen,
-  recording: RunRecording,
+  account: Account,
 ): readonly Statement[] {
   const view = player.view();
   const network = player.inspect((world) => world.network);
@@ -64,7 +67,7 @@ function collectStatements(
     { source: 'diagnosis', text, claims: claimsOfDiagnosis(diagnosis) },
     fromCaption('sandbox', presenter.screen().caption),
     fromCaption('lesson', fallbackCaption(lesson)),
-    fromCaption('summary', recording.accountAt(player.position()).summary),
+    fromCaption('summary', account.summary),
   ];
 }
 
@@ -73,7 +76,7 @@ export async function* play({ config, seed, steps }: Script) {
   const run: Run = { scenario: { ...HOME_PRESET, config }, seed, interventions: [] };
   const screen = openFirstScreen(run, endOfInstant(millis(10)));
   const { player } = screen;
-  const [world, ledger] = [createWorld(run), new Ledger()];
+  const [world, ledger, waits] = [createWorld(run), new Ledger(), new WaitLog()];
   let recording = RunRecording.start(run, world);
   let history = '';
   for (const [acts, waitMs] of steps(() => player.view())) {
@@ -85,6 +88,7 @@ export async function* play({ config, seed, steps }: Script) {
     recording = recording.forkFor(player.run());
     for (const event of world.runUntil(untilUs)) {
       ledger.read(event, world);
+      waits.read(event, world);
       recording.read(event, world);
     }
     world.advanceClock(untilUs);
@@ -96,13 +100,19 @@ export async function* play({ config, seed, steps }: Script) {
       act.op === 'sql' ? act.statements[0]?.kind : Object.values(act).join(' '),
     );
     history += `${names.join(', ')} +${waitMs} ms; `;
-    yield { advise, world, ledger, history, statements: collectStatements(screen, recording) };
+    const account = recording.accountAt(player.position());
+    const statements = collectStatements(screen, account);
+    yield { advise, world, ledger, history, statements, account, waits, run: player.run() };
   }
 }
 
 export async function sweep(script: Script): Promise<readonly Verdict[]> {
   const verdicts: Verdict[] = [];
-  for await (const moment of play(script)) verdicts.push(...judge(moment));
+  for await (const moment of play(script))
+    verdicts.push(
+      ...judge(moment),
+      ...judgeBlame(moment).map((each) => ({ ...each, history: moment.history })),
+    );
   return verdicts;
 }
 

@@ -44,11 +44,12 @@ export function buildComparisonPicture(
   const layout = layoutRace(race, rect(0, 0, viewport.widthPx, viewport.heightPx));
   ground.rect('band', 'band', layout.area, 0, { fill: ground.colors.band });
   drawRaceAxis(ground, layout, true);
-  ground.text('measure', 'commit latency at the writer', layout.endX, layout.area.h * 0.2 + 20, {
-    face: font(layout.face.size),
-    fill: ground.colors.muted,
-    align: 'right',
-  });
+  if (!stopped.aurora)
+    ground.text('measure', 'commit latency at the writer', layout.endX, layout.area.h * 0.2 + 20, {
+      face: font(layout.face.size),
+      fill: ground.colors.muted,
+      align: 'right',
+    });
   pen.alpha = moment.isBehind ? 0.5 : 1;
   for (const arc of layout.arcs) drawRaceArc(pen, layout, arc);
   drawLogBrackets(pen, layout);

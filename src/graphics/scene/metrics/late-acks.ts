@@ -71,7 +71,7 @@ export function lateAcksPlot(
     name: 'Commits and late acks',
     summary: summarize(upToNow, nowUs, slowUs, waiting),
     keyMetric: {
-      label: 'Median latency',
+      label: 'Median latency at the writer',
       shortLabel: 'Median',
       value: medianUs === undefined ? '–' : formatLatency(medianUs),
     },

@@ -64,7 +64,7 @@ export const groupIds = (world: World): readonly number[] =>
   [...getCurrentWriter(world).context.groups].map(({ id }) => id);
 
 /** Repair goes on without a writer, whose list of members then goes out of date. */
-function membershipOf(world: World, group: number): Membership {
+export function membershipOf(world: World, group: number): Membership {
   const { state, context } = getCurrentWriter(world);
   const isConnected = state === 'open' && !world.network.isolated.includes(context.id);
   const known = isConnected && context.groups.at(group)?.membership;

@@ -1,0 +1,40 @@
+import { followedRow } from '../../../analysis/cluster-model/row.ts';
+import type { DisplayItem } from '../../../graphics/scene/drawing/display-list.ts';
+import { estimateTextWidth } from '../../../graphics/scene/measure.testkit.ts';
+import { viewportInWindow } from '../../sandbox/picture.testkit.ts';
+import { createScreenPicture } from '../../sandbox/picture.ts';
+import type { FirstScreen } from '../../sandbox/stepping.testkit.ts';
+import { EventLog } from './event-log.testkit.ts';
+import type { Frame } from './frame.testkit.ts';
+
+const VIEWPORT = viewportInWindow(1_536, 695);
+/** With more contrast, what is not the caption's subject keeps its colors. */
+const DISPLAY = { theme: 'light', rateUs: 500, reducedMotion: false, moreContrast: true } as const;
+
+const flatten = (item: DisplayItem): readonly DisplayItem[] =>
+  item.kind === 'sprite' ? item.items : [item];
+
+/** Returns a function that draws the screen. It keeps its renderer, so a stale cache would show. */
+export function createCamera({ player, presenter }: FirstScreen): () => Frame {
+  const render = createScreenPicture(estimateTextWidth);
+  let log = new EventLog();
+  return () => {
+    if (player.count() < log.count) log = new EventLog();
+    while (log.count < player.count()) log.read(player.eventAt(log.count + 1)!);
+    const screen = presenter.screen();
+    const { moment, options, model } = screen;
+    const { scene } = render(screen, VIEWPORT, { ...DISPLAY, shownUs: player.position().timeUs });
+    const items = [...scene.actors, ...scene.front].flatMap(flatten);
+    const group =
+      moment.view.groups[model.count?.group ?? model.volume?.writtenGroup ?? -1] ?? moment.group;
+    return {
+      shapes: new Map(items.map((item) => [item.id, item])),
+      log,
+      row: followedRow({ ...moment, group }, options),
+      records: (options.keeps ?? moment).write?.logged ?? [],
+      follows: options.follows,
+      hasTiles: !!model.volume,
+      world: player.inspect((world) => world),
+    };
+  };
+}

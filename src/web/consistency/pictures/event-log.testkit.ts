@@ -1,0 +1,34 @@
+import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
+import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
+import type { LogRecord } from '../../../sim/aurora/volume/record.ts';
+import type { SegmentId } from '../../../sim/aurora/volume/topology.ts';
+
+/** What the run's events show, and its actors no longer hold. */
+export class EventLog {
+  count = 0;
+  readonly records: LogRecord[] = [];
+  /** The keys have a replica and an LSN. */
+  readonly replayed = new Map<string, 'applied' | 'discarded'>();
+  /** The segments that have answered the latest recovery. */
+  readonly replies = new Set<string>();
+  /** The segment that each replacement last asked for its pages, and when it had them all. */
+  readonly copySources = new Map<string, SegmentId>();
+  readonly copiedUs = new Map<string, number>();
+
+  read({ count, envelope, sent, notes, timeUs }: AuroraEvent): void {
+    this.count = count;
+    if (envelope.type === 'COPIED') this.copiedUs.set(envelope.to, timeUs);
+    for (const { message, from, to } of sent)
+      if (message.type === 'COPY') this.copySources.set(from, to as SegmentId);
+    for (const note of notes) this.#readNote(note);
+  }
+
+  #readNote(note: AuroraNote): void {
+    const { type } = note;
+    if (type === 'mtr-closed') this.records.push(...note.records);
+    if (type === 'replica-applied') this.replayed.set(`${note.replica} ${note.lsn}`, 'applied');
+    if (type === 'replica-skipped') this.replayed.set(`${note.replica} ${note.lsn}`, 'discarded');
+    if (type === 'recovery' && note.phase === 'claiming') this.replies.clear();
+    if (type === 'recovery-answered') this.replies.add(note.segment);
+  }
+}

@@ -1,0 +1,70 @@
+import { range } from 'd3-array';
+import { expect, it } from 'vitest';
+import { FAMILIES } from './runs.testkit.ts';
+import { SQUARE_STATES } from './squares.testkit.ts';
+import { sweep } from './sweep.testkit.ts';
+
+const SEEDS = [
+  ['home', 'live', range(1, 4)],
+  ['home', 'stepped', range(1, 4)],
+  ['rules', 'live', range(4, 7)],
+  ['rules', 'stepped', range(4, 7)],
+  ['tiles', 'live', range(1, 4)],
+  ['tiles', 'stepped', range(1, 4)],
+  ['tiles', 'stalled', [4, 5, 103]],
+  ['repair', 'live', range(1, 5)],
+  ['busy', 'live', range(1, 4)],
+  ['terabyte', 'live', [1]],
+  ['terabyte', 'stepped', [1]],
+] as const;
+
+/** `PICTURE_SEEDS=100..119` adds those seeds to every row above. */
+const [first = 0, last = -1] = process.env['PICTURE_SEEDS']?.split('..').map(Number) ?? [];
+const runs = SEEDS.flatMap(([family, mode, seeds]) =>
+  [...seeds, ...range(first, last + 1)].map((seed) => [mode, family, seed] as const),
+);
+
+const EXPECTED = [
+  ...['live', 'opened group', 'step', 'between steps'],
+  ...SQUARE_STATES.map((state) => `square ${state}`),
+  ...[
+    'repair end',
+    'repair progress',
+    'writer page',
+    'replica page',
+    'disk page',
+    'reconstructed page',
+  ],
+  ...['acks', 'replies', 'nodes up', 'number', 'faults', 'quorum'].map((part) => `hexagon ${part}`),
+  ...['queued', 'applied', 'discarded'].map((state) => `replica record ${state}`),
+];
+const MIN_PER_KIND = 5;
+
+const counts: Record<string, number> = {};
+function count(key: string): void {
+  counts[key] = (counts[key] ?? 0) + 1;
+}
+
+it.each(runs)(
+  'draws only what the engine bears out in %s %s run %i',
+  async (mode, family, seed) => {
+    const falsehoods: string[] = [];
+    for await (const { moment, timeUs, caption, facts } of sweep(FAMILIES[family](seed), mode)) {
+      count(moment);
+      for (const { kind, of, drawn, allowed } of facts) {
+        count(kind === 'square' || kind === 'replica record' ? `${kind} ${drawn}` : kind);
+        if (!allowed.includes(drawn))
+          falsehoods.push(
+            `${kind} of ${of} is “${drawn}”, not “${allowed.join('” or “')}” (${moment}, ${caption}, ${timeUs} µs)`,
+          );
+      }
+    }
+    expect(falsehoods).toEqual([]);
+  },
+);
+
+// A judge finds nothing to refute once its shapes have been renamed.
+it('has judged every kind of moment and of mark', async ({ annotate }) => {
+  await annotate(JSON.stringify(counts));
+  expect(EXPECTED.filter((key) => (counts[key] ?? 0) < MIN_PER_KIND)).toEqual([]);
+});

@@ -141,7 +141,9 @@ export class RequestFollower<Request extends WithSteps> {
       failed.find(({ id }) => this.#kind.awaitsGroup?.(state, id));
     // A statement that is still running may not have reached the group yet.
     const stalled = looksAhead && findStall(this.#player.fork(null), this.#kind, request);
-    return stalled ? (awaitedBy(stalled) ?? failed[0]) : awaitedBy(request);
+    if (!stalled) return awaitedBy(request);
+    const { blockingRecord } = this.#player.view().volume;
+    return awaitedBy(stalled) ?? failed.find(({ id }) => id === blockingRecord?.group) ?? failed[0];
   }
 
   #lastIntervention(): Intervention | undefined {

@@ -39,13 +39,16 @@ function explainRule(count: CopyCount): string {
   return count.rule === 'full-tail' ? '4, or all 3 full copies' : 'two quorums during a change';
 }
 
+function explainGroups(count: CopyCount): string {
+  const { left, copies, shortfall, isUneven } = count;
+  if (isUneven) return describeCopies(count, VERBS.past);
+  return `${shortfall === 0 ? 'at worst, ' : ''}${nameGroups(count)} had ${left || 'none'} of ${isOneSubject(count) ? 'its' : 'their'} ${copies} copies`;
+}
+
 /** Gives a past count and the rule to a reader who may not know yet what a node is. */
 export function explainCount(count: CopyCount): string {
-  const { left, copies, shortfall } = count;
-  if (count.isUneven)
-    return `${describeCopies(count, VERBS.past)}; writes need ${explainRule(count)}`;
-  if (count.isAmongMany)
-    return `${shortfall === 0 ? 'at worst, ' : ''}${nameGroups(count)} had ${left || 'none'} of ${isOneSubject(count) ? 'its' : 'their'} ${copies} copies; writes need ${explainRule(count)}`;
+  const { left, copies, shortfall, isUneven, isAmongMany } = count;
+  if (isUneven || isAmongMany) return `${explainGroups(count)}; writes need ${explainRule(count)}`;
   const some = left === 0 ? 'none' : `${shortfall === 0 ? 'at worst,' : 'only'} ${left}`;
   const nodes = `${some} of ${copies} storage nodes${inGroups(count)}`;
   // A node whose disk was destroyed can be running again, without its copy.

@@ -1,4 +1,5 @@
 import { VIEW_TABS, type ViewTab } from '../../app/store/views.ts';
+import { joinSentences } from '../../lessons/captions/cluster/caption-parts.ts';
 import type { CaptionLink } from './caption-box.ts';
 import type { Caption } from './sandbox-caption.ts';
 import type { SandboxScreen } from './sandbox-screen.ts';
@@ -17,10 +18,12 @@ export function captionInView(
   event = '',
 ): Caption {
   const howToRead = VIEW_TABS.find(({ id }) => id === tab)?.description;
-  if (!howToRead) return event ? { ...caption, detail: event, prompt: '' } : caption;
-  const { id, claim, headline, detail } = caption;
+  const { id, claim, headline, detail, caveat } = caption;
+  // The headline's figure keeps its caveat, whatever replaces the rest of the line.
+  const line = (text: string): string => (text ? joinSentences(caveat, text) : detail);
+  if (!howToRead) return event ? { ...caption, detail: line(event), prompt: '' } : caption;
   if (!isQuiet && tab !== 'lab')
-    return { id, claim, headline, detail: viewText ?? (event || detail) };
+    return { id, claim, headline, caveat, detail: line(viewText ?? event) };
   const own = { id: `view.${tab}`, claim: {}, headline: viewText ?? howToRead };
   return { ...own, detail: (tab !== 'lab' && event) || (viewText ? howToRead : '') };
 }

@@ -127,8 +127,7 @@ export class AccountSection {
   #renderEntries(entries: readonly AccountEntry[]): void {
     const before = this.#shown;
     const current = this.#currentIndex(entries);
-    // The tools can replace the caption's second line, and its caveat with it.
-    const caveat = this.#page.hasTools ? undefined : this.#page.rendered.getState()?.caption.caveat;
+    const { caveat } = this.#page.captionBox;
     if (entries === before?.entries && current === before.current && caveat === before.caveat)
       return;
     this.#shown = { entries, current, caveat };

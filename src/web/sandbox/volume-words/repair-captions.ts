@@ -35,12 +35,12 @@ function describeStuck(state: SandboxState): readonly string[] {
 function describePileUp(
   { inspect }: SandboxState,
   repairs: readonly { readonly to: string }[],
-): string | null {
+): string | undefined {
   const need = describeLinkNeed(
     repairs.map(({ to }) => to),
     inspect(({ network }) => network.cluster.config),
   );
-  return need && sentence(need);
+  return need ? sentence(need) : undefined;
 }
 
 /** The headline has no count, because copies start and finish at different moments. */
@@ -77,27 +77,30 @@ export function rebuildingCaption(state: SandboxState): Caption {
           : 'A copy comes from another node of its own group.'),
       ...describeStuck(state),
     ),
+    caveat: pileUp,
     claim: { up: spares },
     subject: pointAt('being replaced', ...partsOf('machine', old)),
   };
 }
 
-export function rebuiltCaption(state: SandboxState): StepCaption {
+export function rebuiltCaption(state: SandboxState): StepCaption & Caption {
   const { groups } = state.diagnosis;
   const repairs = state.aftermath?.repairs ?? [];
   const { old, spares } = nodesOfRepairs(repairs);
+  const caveat = describePileUp(state, repairs);
   const count = worstCount(groups, groups.length);
   return {
     id: 'repair.done',
     headline: `Aurora rebuilt ${old.length > 1 ? '' : `${old[0]}’s `}${repairs.length > 1 ? spellCopies(repairs.length) : 'copy'} on ${nameAll(spares, 'other node')}.`,
     detail: joinSentences(
-      describePileUp(state, repairs),
+      caveat,
       holdUpCaption(state)?.headline ??
         (count && count.missing.length > 0
           ? sentence(describeCopies(count, VERBS.present))
           : `Every group has its ${spellCopies(count?.copies ?? 0)} again. No node had to be restarted.`),
       ...describeStuck(state),
     ),
+    caveat,
     claim: { holders: spares },
     subject: pointAt('replaced', ...partsOf('machine', old)),
   };

@@ -1,10 +1,12 @@
 /** Times the Lab's comparison of quorum rules with its default settings, but fewer runs. */
+
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { encodeLink } from '../../src/scenario/links/link.ts';
 import { DEFAULT_RUN } from '../../src/scenario/presets.ts';
 import { withApp } from './bench-page.ts';
 import type { Benchmark, Sample } from './benchmark.ts';
+import { withBaselineEngine } from './waits/link-runs.ts';
 
 const RUN_COUNT = 200;
 const QUERY = `rules?runs=${RUN_COUNT}`;
@@ -17,7 +19,7 @@ async function sampleTime(place: string, work: () => unknown): Promise<readonly 
 }
 
 const LINK = encodeLink({
-  run: DEFAULT_RUN,
+  run: withBaselineEngine(DEFAULT_RUN),
   at: null,
   play: false,
   title: '',

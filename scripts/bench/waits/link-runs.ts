@@ -1,7 +1,7 @@
 /** The links whose opening is measured. Figures are comparable only while these stay the same. */
 import { createHomeRun, HOME_START_POSITION } from '../../../src/scenario/home-run.ts';
 import { encodeLink } from '../../../src/scenario/links/link.ts';
-import type { Run } from '../../../src/scenario/run.ts';
+import { type Run, withEngine } from '../../../src/scenario/run.ts';
 import { createTerabyteRun, TERABYTE_START_POSITION } from '../../../src/scenario/terabyte-run.ts';
 import type { Act } from '../../../src/sim/aurora/intervention.ts';
 import { type Position, seconds } from '../../../src/sim/engine/time.ts';
@@ -12,11 +12,14 @@ export interface LinkedRun {
   readonly at: Position;
 }
 
+/** Version 1.4.0 must be able to open the links too. */
+export const withBaselineEngine = (run: Run): Run => withEngine(run, 10);
+
 const experimentOn =
   (run: Run, start: Position) =>
   (title: string, atSeconds: number, ...acts: Act[]): LinkedRun => ({
     title,
-    run: { ...run, interventions: acts.map((act) => ({ at: start, act })) },
+    run: { ...withBaselineEngine(run), interventions: acts.map((act) => ({ at: start, act })) },
     at: { timeUs: seconds(atSeconds), n: 0 },
   });
 

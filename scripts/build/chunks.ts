@@ -41,6 +41,8 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     'sim/aurora/narration/format.ts',
     '../node_modules/zustand/esm/vanilla/shallow.mjs',
   ],
+  // The account and `details` share this, and the first picture does not need it.
+  'link-need': ['analysis/wording/link-need.ts'],
   // What lessons share with `details`: opened machines, and following a request.
   inside: [
     ...['graphics/scene/cluster/cluster-picture.ts', 'analysis/cluster-model/cluster-model.ts'],

@@ -98,7 +98,7 @@ it('tells the groups without a quorum from the one that a write waited for', () 
   const { summary, lines } = read(script, 12_000, QUICK_REPAIR);
   expect(summary).toMatch(/23 of 100 groups had too few copies.*Writes waited for group 73\./);
   expect(lines.join()).not.toMatch(/54|61|continued/);
-  expect(lines.at(-1)).toMatch(/rebuilt 21 of 23 copies.*read quorum/);
+  expect(lines.at(-1)).toMatch(/rebuilt 21 of the 23 copies.*read quorum/);
 });
 
 it('says what a link would need if copies pile up on one node', () => {

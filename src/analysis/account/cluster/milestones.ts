@@ -5,7 +5,7 @@ import type { Position } from '../../../sim/engine/time.ts';
 
 export type MilestoneKind =
   | ('down' | 'restarting' | 'up' | 'gossip' | 'drop')
-  | ('launching' | 'opened' | 'fell-behind')
+  | ('launching' | 'opened' | 'fell-behind' | 'adopted')
   | ('detected' | 'copy-begun' | 'repair-begun' | 'repaired' | 'repair-undone' | 'no-spare')
   | (
       | 'page-repaired'
@@ -85,6 +85,8 @@ export function milestoneOf(note: AuroraNote, world: World): Step {
       return note.state === 'hydrating' ? { kind: 'copy-begun', subject: note.segment } : null;
     case 'membership':
       return repairStep(note, world);
+    case 'membership-adopted':
+      return isInstanceId(note.actor) ? { kind: 'adopted', subject: '' } : null;
     case 'no-host':
       return { kind: 'no-spare', subject: hostOf(world, note.segment) };
     case 'block-repaired':

@@ -18,7 +18,7 @@ export const REAL_FAILOVER = asCaveat(PUBLISHED_FAILOVER_TEXT.slice(0, -1));
 /** A failure between two checks is detected only by the one after them. */
 export const detectionCaveat = ({ config }: Facts): EntryClause =>
   asCaveat(
-    `the wait before a repair, ${formatSpan(config.detection.segmentUs)} or more, is our setting, not AWS’s`,
+    `a repair starts by itself after ${formatSpan(config.detection.segmentUs)} or more, which is our setting, not AWS’s`,
   );
 
 /** A segment is repaired in this time (SIGMOD'17 §2.2), so a shorter outage would happen anyway. */

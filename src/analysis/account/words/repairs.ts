@@ -121,10 +121,15 @@ function describeProgress(batch: Batch, nodes: string, { history }: Facts): Clau
   const [obstacle] = batch.flatMap(
     ({ first, pending }) => (pending > 0 && findRepairObstacle(history, first.subject)) || [],
   );
-  const rebuilt = isCounted && done > 0 && `it has rebuilt ${done} of ${done + left} copies`;
-  if (obstacle)
-    return [rebuilt, `${rebuilt ? 'for the rest, ' : ''}${describeStuckCopy(obstacle)}`];
-  if (isCounted) return [rebuilt || `it is rebuilding ${spellCopies(left)}`];
+  const stuck = obstacle && describeStuckCopy(obstacle);
+  if (isCounted)
+    return [
+      done > 0
+        ? `it has rebuilt ${done} of the ${done + left} copies that it started`
+        : `it has started ${spellCopies(left)}`,
+      stuck && `in at least one group, ${stuck}`,
+    ];
+  if (stuck) return [stuck];
   return [
     batch.length > 1 ? 'not all new copies are complete yet' : 'the new copy is not complete yet',
   ];
@@ -132,6 +137,13 @@ function describeProgress(batch: Batch, nodes: string, { history }: Facts): Clau
 
 /** A complete copy counts toward the quorum just before it joins. An earlier end has another cause. */
 const JOIN_US = millis(100);
+
+/** The picture has the writer's members, which change just after the control plane's. */
+const whenShown = ({ at }: Milestone, { history }: Facts) =>
+  history.milestones.findLast(
+    (each) =>
+      each.kind === 'adopted' && isBefore(at, each.at) && each.at.timeUs - at.timeUs < JOIN_US,
+  )?.at ?? at;
 
 function describeWrites(batch: Batch, last: Milestone, facts: Facts): string | null {
   const needed = batch.find(({ first }) => !hasQuorum(facts.history.stateBefore(first.at)));
@@ -189,11 +201,11 @@ function describeBatch(batch: Batch, facts: Facts) {
   const copyCaveat =
     isSpread &&
     asCaveat(
-      describeLinkNeed(batch.flatMap(sparesOf), facts.config) ?? 'a copy’s time is our setting',
+      describeLinkNeed(batch.flatMap(sparesOf), facts.config) ?? 'we chose how long a copy takes',
     );
   return {
     ...shared,
-    at: last.at,
+    at: whenShown(last, facts),
     title: titleOfFinished(batch, nodes, isSpread),
     label: `${nodes} replaced`,
     ...consequenceOf(figures, caveat, copyCaveat, describeWrites(batch, last, facts)),

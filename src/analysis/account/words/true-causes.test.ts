@@ -108,7 +108,8 @@ describe('a figure keeps its caveat', () => {
       13_000,
     );
     expect(headline).toMatch(/^Writes stopped twice, for \d+ s in all\./);
-    for (const text of [caveat, lines[2]]) expect(text).toContain('2.0 s or more, is our setting');
+    for (const text of [caveat, lines[2]])
+      expect(text).toContain('2.0 s or more, which is our setting');
     expect(column.match(/our setting/g)).toHaveLength(1);
     expect(caveats[0]).toBe('including our wait before a repair');
   });

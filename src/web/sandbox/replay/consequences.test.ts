@@ -97,3 +97,13 @@ it.each<Act>([kill('C2'), { op: 'sql', session: 1, endpoint: 'W', statements: []
     expect(screen().caption.detail).not.toContain('Undo');
   },
 );
+
+it('stops at a finished repair only once the picture has the new copy', async () => {
+  const run = createHomeRun();
+  const { config } = run.scenario;
+  const detection = { ...config.detection, segmentUs: 200_000 };
+  const scenario = { ...run.scenario, config: { ...config, detection, copyMbps: 1_000_000 } };
+  const stops = await stopsOf([[10, kill('A1')]], 2_000, { ...run, scenario });
+  const { view } = stops.find(({ headline }) => headline.startsWith('Aurora rebuilt'))!;
+  expect(view.groups[0]?.segments.map(({ host }) => host)).not.toContain('A1');
+});

@@ -12,18 +12,20 @@ export interface PageTools {
 
 /** An action's answer keeps the headline in every view but the Lab, whose experiments use other runs. */
 export function captionInView(
-  { caption, isQuiet }: SandboxScreen,
+  { caption, isQuiet, isSummary }: SandboxScreen,
   tab: ViewTab,
   viewText?: string,
   event = '',
 ): Caption {
   const howToRead = VIEW_TABS.find(({ id }) => id === tab)?.description;
-  const { id, claim, headline, detail, caveat } = caption;
-  // The headline's figure keeps its caveat, whatever replaces the rest of the line.
-  const line = (text: string): string => (text ? joinSentences(caveat, text) : detail);
-  if (!howToRead) return event ? { ...caption, detail: line(event), prompt: '' } : caption;
-  if (!isQuiet && tab !== 'lab')
-    return { id, claim, headline, caveat, detail: line(viewText ?? event) };
+  const { id, claim, headline } = caption;
+  // A summary's figure keeps its caveat, whatever replaces the rest of the line.
+  const line = (text: string) => {
+    const caveat = isSummary || !text ? caption.caveat : undefined;
+    return { caveat, detail: text ? joinSentences(caveat, text) : caption.detail };
+  };
+  if (!howToRead) return event ? { ...caption, ...line(event), prompt: '' } : caption;
+  if (!isQuiet && tab !== 'lab') return { id, claim, headline, ...line(viewText ?? event) };
   const own = { id: `view.${tab}`, claim: {}, headline: viewText ?? howToRead };
   return { ...own, detail: (tab !== 'lab' && event) || (viewText ? howToRead : '') };
 }

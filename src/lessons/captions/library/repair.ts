@@ -36,7 +36,7 @@ export const SUSPECTING: Step<
   caption: ({ nodes, intervalUs, checksNodes }) => ({
     id: 'repair.waiting',
     headline: `Aurora waits to be sure that ${nameAll(nodes)} ${plural(nodes.length, 'is', 'are')} gone.`,
-    detail: `Most failures are brief. It ${checksNodes ? `waits for at least ${intervalUs / 1e6} s of silence` : `checks every ${intervalUs / 1e6} s`}, which is our choice and not AWS’s figure.`,
+    detail: `Most failures are brief. Repair starts by itself, after ${checksNodes ? `at least ${intervalUs / 1e6} s of silence` : `checks that are ${intervalUs / 1e6} s apart`}, which is our choice and not AWS’s figure.`,
     claim: { isControlPlaneUp: true },
     subject: { parts: partsOf('machine', nodes), label: 'still no reply' },
   }),

@@ -30,7 +30,8 @@ export function automaticRepairAside(
 ): Aside | null {
   if (repair.copying.length > 0 || linkLabel !== REPAIR_LABEL) return null;
   return {
-    text: 'Repair starts by itself after a delay, which the link only skips.',
-    yieldsTo: ['picked-group', 'commits-lost'],
+    text: `Repair is automatic; “${REPAIR_LABEL}” skips the wait.`,
+    // These captions fill a phone's column. The wait's own caption says it too.
+    yieldsTo: ['picked-group', 'trouble'],
   };
 }

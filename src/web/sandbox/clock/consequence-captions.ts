@@ -195,9 +195,11 @@ function repairCaption(
     !(isRequested || STORAGE_FAULTS.includes(aftermath.act.op))
   )
     return null;
-  if (aftermath.repairs.length > 0) return repairedCaption(state, aftermath, volume);
-  const blocked = isRequested ? blockedCaption(state) : null;
-  return blocked && blocksWrites(state.diagnosis) ? { ...blocked, prompt } : blocked;
+  const caption =
+    aftermath.repairs.length > 0
+      ? repairedCaption(state, aftermath, volume)
+      : isRequested && blockedCaption(state);
+  return caption && blocksWrites(state.diagnosis) ? { ...caption, prompt } : caption || null;
 }
 
 const STORAGE_FAULTS = ['crash', 'crash-zone', 'lose', 'isolate', 'isolate-zone', 'replace'];

@@ -5,13 +5,14 @@ import { describeCopies, spellCopies, VERBS } from '../../../analysis/wording/ca
 import { describeLinkNeed } from '../../../analysis/wording/link-need.ts';
 import { describeObstacle } from '../../../analysis/wording/repair.ts';
 import {
+  headlineOf,
   joinSentences,
   pointAt,
   sentence,
 } from '../../../lessons/captions/cluster/caption-parts.ts';
-import { holdUpCaption } from '../../../lessons/captions/cluster/condition-caption.ts';
 import { nameAll, nodesOfRepairs } from '../../../lessons/captions/library/repair.ts';
 import type { StepCaption } from '../../../lessons/captions/library/step.ts';
+import { findHoldUp } from '../../../status/cluster/condition.ts';
 import { worstCount } from '../../../status/cluster/group-copies.ts';
 import { groupRepairs } from '../../../status/components/repair-outlook.ts';
 import { formatList, plural, spellCount, spellNumber } from '../../../text/format.ts';
@@ -87,6 +88,7 @@ export function rebuiltCaption(state: SandboxState): StepCaption & Caption {
   const { groups } = state.diagnosis;
   const repairs = state.aftermath?.repairs ?? [];
   const { old, spares } = nodesOfRepairs(repairs);
+  const holdUp = findHoldUp(state.diagnosis);
   const caveat = describePileUp(state, repairs);
   const count = worstCount(groups, groups.length);
   return {
@@ -94,7 +96,7 @@ export function rebuiltCaption(state: SandboxState): StepCaption & Caption {
     headline: `Aurora rebuilt ${old.length > 1 ? '' : `${old[0]}’s `}${repairs.length > 1 ? spellCopies(repairs.length) : 'copy'} on ${nameAll(spares, 'other node')}.`,
     detail: joinSentences(
       caveat,
-      holdUpCaption(state)?.headline ??
+      (holdUp && headlineOf(holdUp).headline) ??
         (count && count.missing.length > 0
           ? sentence(describeCopies(count, VERBS.present))
           : `Every group has its ${spellCopies(count?.copies ?? 0)} again. No node had to be restarted.`),

@@ -92,7 +92,7 @@ test('a repair is one caption and one entry, whose time has its caveat', async (
 });
 
 test('unequal groups are all counted, and a partial repair says what waits and why', async () => {
-  const { text, wait, act, click, player } = openVolume();
+  const { text, wait, act, click, player, caption } = openVolume();
   const withFewerThan = (copies: number) =>
     player.view().groups.filter(({ healthy }) => healthy < copies);
   await act({ op: 'crash-zone', az: 'C' });
@@ -107,6 +107,7 @@ test('unequal groups are all counted, and a partial repair says what waits and w
   await wait(seconds(17));
   expect(text()).toMatch(/rebuilt 21 copies.*Groups 54 and 61 have two copies left: /);
   expect(text()).toMatch(/Eight copies wait: repair needs a read quorum\. 196 copies wait: .*AZ C/);
+  expect(caption().prompt).toMatch(/to restart it/);
 });
 
 test('copies that pile up on a node get the time that its link would need', async () => {
@@ -123,7 +124,7 @@ test('the first screen says that a repair needs no click, and it does start', as
   const { text, wait, click, presenter } = openVolume();
   presenter.setOptions({ isHome: true });
   await click('B6');
-  expect(text()).toContain('Repair starts by itself');
+  expect(text()).toContain('Repair is automatic');
   await wait(seconds(10));
   expect(text()).toMatch(/Aurora is rebuilding the copies of B6\.$/);
 });

@@ -3,6 +3,8 @@ import { inflateSync } from 'node:zlib';
 import type { Download, Page } from '@playwright/test';
 import { strFromU8, unzipSync } from 'fflate';
 import { VIEW_TABS } from '../../src/app/store/views.ts';
+import { createHomeRun, HOME_START_POSITION } from '../../src/scenario/home-run.ts';
+import { encodeLink } from '../../src/scenario/links/link.ts';
 import { expect, expectAccessible, expectAccessibleInBothThemes, test } from '../fixtures.ts';
 import { withTimersHeld } from '../hold-timers.ts';
 import {
@@ -138,6 +140,25 @@ test('every view exports as PNG and SVG with its time, link and legend', async (
       await page.keyboard.press('Escape');
     });
   }
+});
+
+test('a summary’s caveat stands once on the page, and follows its figure into a picture', async ({
+  page,
+}) => {
+  const interventions = [{ at: HOME_START_POSITION, act: { op: 'crash', target: 'W' } } as const];
+  const [run, at] = [
+    { ...createHomeRun(), interventions },
+    { timeUs: 9e6, n: 0 },
+  ];
+  await page.goto(`./${encodeLink({ run, at, play: false, title: '', ui: {} })}&simple=1`);
+  await waitUntilSettled(page);
+  await expect(page.locator('#headline')).toHaveText(/^Writes stopped for [\d.]+\ss, then resumed/);
+  await expect(
+    page.getByText(/omits restart and DNS delays/).filter({ visible: true }),
+  ).toHaveCount(1);
+  await openTab(page, 'Picture');
+  const svg = await readSvg(page, (await downloadFile(page, 'SVG')).toString('utf8'));
+  expect(svg.text).toMatch(/Writes stopped for.*omits restart and DNS delays/);
 });
 
 test('a picture exports at 2x and 3x, in the light theme, and with a transparent background', async ({

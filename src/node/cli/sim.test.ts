@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { serializeScenarioFile } from '../../scenario/files/file.ts';
+import { createHomeRun } from '../../scenario/home-run.ts';
 import { decodeLink, encodeLink } from '../../scenario/links/link.ts';
 import { DEFAULT_RUN, PRESETS } from '../../scenario/presets.ts';
 import type { SequenceDiagramScope } from '../../scenario/sequence/sequence.ts';
@@ -294,6 +295,19 @@ describe('the compare command', () => {
       seed: null,
     });
     expect(compared).toMatchObject({ ok: false, problem: expect.stringContaining('no-such') });
+  });
+
+  it.each([
+    ['A1', 0],
+    ['B3', 1],
+  ])('warns only if MySQL has no fair match for the failed node: %s', (target, count) => {
+    const interventions = [{ at: { timeUs: 1_000, n: 0 }, act: { op: 'crash', target } } as const];
+    const run = { ...createHomeRun(), interventions };
+    const input = encodeLink({ run, at: null, play: false, title: '', ui: {} });
+    const compared = executeCompareCommand({ name: 'compare', input, untilUs: 5_000, seed: null });
+    expect(compared).toMatchObject({
+      value: { remarks: Array(count).fill(expect.stringContaining('MySQL')) },
+    });
   });
 });
 

@@ -7,8 +7,9 @@ import type { ClusterModel } from './model.ts';
 import type { ClusterOptions, ClusterSource } from './options.ts';
 import { deriveOutside } from './outside.ts';
 import { hasTiles } from './tiles/has-tiles.ts';
+import { deriveOpenedGroup } from './volume/opened-group.ts';
 import { openedGroup } from './volume/shown-group.ts';
-import { deriveOpenedGroup, deriveTiles } from './volume/tiles.ts';
+import { deriveTiles } from './volume/tiles.ts';
 
 export function deriveClusterModel(
   source: ClusterSource,

@@ -1,7 +1,6 @@
-/** Derives the picture of a run with many storage nodes: all of them as tiles, or one group's as rows. */
+/** Derives the picture of a run with many storage nodes, which are drawn as tiles. */
 import type { FlightView, HostView } from '../../../sim/aurora/view/view.ts';
 import { nodeStatus } from '../../../status/components/nodes.ts';
-import { formatCount } from '../../../text/format.ts';
 import { splitPart } from '../../../text/subject.ts';
 import { isRowStatement } from '../../history/row/locate-row.ts';
 import { type Context, createContext } from '../context.ts';
@@ -9,9 +8,10 @@ import { deriveMachine, statusNote } from '../machine.ts';
 import type { ClientModel, ClusterModel, InstanceModel, NodeModel, QuorumCount } from '../model.ts';
 import { wireState } from '../nodes.ts';
 import type { ClusterOptions, ClusterSource } from '../options.ts';
-import { deriveOutside, deriveWithNodes } from '../outside.ts';
+import { deriveWithNodes } from '../outside.ts';
 import type { VolumeModel } from '../tiles/volume-model.ts';
 import { deriveVolume } from './copies.ts';
+import { isOfGroup } from './opened-group.ts';
 import { writtenGroup } from './shown-group.ts';
 
 /** Hundreds of segments send these all the time, and a repair is drawn as its traveling copy. */
@@ -49,10 +49,6 @@ function deriveTile(
     rebuild: null,
   };
 }
-
-/** False for a message from or to a segment of another group. */
-const isOfGroup = ({ group }: ClusterSource, { from, to, fromHost, toHost }: FlightView): boolean =>
-  (from === fromHost && to === toHost) || group.segments.some(({ id }) => id === from || id === to);
 
 /** The wire of a finished read would suggest that its node takes part in the drawn write. */
 const withActiveReads = (instance: InstanceModel): InstanceModel =>
@@ -105,18 +101,5 @@ export function deriveTiles(source: ClusterSource, chosen: ClusterOptions): Clus
     client: model.client && withDatabase(model.client, context),
     copies: [],
     volume,
-  };
-}
-
-/** Derives all but the inside of an opened machine, which is drawn among the rows of `source.group`. */
-export function deriveOpenedGroup(source: ClusterSource, options: ClusterOptions): ClusterModel {
-  const model = deriveOutside(source, options);
-  const nodes = formatCount(source.view.hosts.length, 'node');
-  return {
-    ...model,
-    // The nodes also serve other groups, whose messages the rows could not explain.
-    flights: model.flights.filter((flight) => isOfGroup(source, flight)),
-    services: model.services.filter(({ id }) => id === 'S3'),
-    wayBack: [`Back to all ${nodes}`, `All ${nodes}`, 'Back'],
   };
 }

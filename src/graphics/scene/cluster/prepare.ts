@@ -16,6 +16,8 @@ export interface TileDrawing extends Pick<InteriorDrawing, 'drawMotion'> {
   readonly parts: readonly Part[];
   readonly description: string;
   explainAt(at: Point): Explanation | null;
+  /** Returns the squares of a group's copies, or their nodes' bounds where there are no squares. */
+  boxesOfGroup(group: number): readonly Rect[];
 }
 
 /** The code that draws opened machines and tiles. It is passed in, so that the first screen can load it later. */

@@ -66,6 +66,11 @@ export function drawTiles(
   const style = { hasClient: client !== null, isCounted: !squaresFor(0) };
   const key = part('headings', [entries, style], (pen) => drawKey(pen, entries, layout, style));
 
+  const boxesOfGroup = (id: number): readonly Rect[] =>
+    nodesOfGroup(volume, id).flatMap((node) => {
+      const k = copiesOf(node).findIndex(({ group }) => group === id);
+      return boxOf(node, k) ?? layout.nodes.get(node)?.box ?? [];
+    });
   const explainAt = (at: Point): Explanation | null => {
     const tile = [...layout.nodes.values()].find(({ box }) => contains(box, at));
     const copy =
@@ -75,14 +80,10 @@ export function drawTiles(
         return box && contains(insetRect(box, -1.25), at);
       });
     if (!copy) return null;
-    const related = nodesOfGroup(volume, copy.group).flatMap((node) => {
-      const k = copiesOf(node).findIndex(({ group }) => group === copy.group);
-      return boxOf(node, k) ?? [];
-    });
     return {
       text: describeGroup(volume, copy.group),
       box: insetRect(tile.box, 0, -LABEL_PX),
-      related,
+      related: boxesOfGroup(copy.group),
     };
   };
   return {
@@ -93,5 +94,6 @@ export function drawTiles(
     },
     description: describeTiles(volume, nodes),
     explainAt,
+    boxesOfGroup,
   };
 }

@@ -1,6 +1,6 @@
 import { createElement } from '../../../graphics/host/dom.ts';
+import { bindDrag, fractionAt } from '../../../graphics/host/drag.ts';
 import type { PictureSlider } from '../../../graphics/scene/lesson-diagrams/diagram.ts';
-import { bindDrag, fractionAt } from './drag.ts';
 
 /** The invisible thumb can be taller than a track, and must neither take clicks nor scroll the page. */
 const PLACEMENT = 'position:absolute;z-index:2;min-height:0;contain:paint';

@@ -1,14 +1,9 @@
-/** A finger that has moved less than this may still be about to scroll the page. */
-const TOUCH_SLOP_PX = 8;
-
-export function isSideways(from: PointerEvent, to: PointerEvent): boolean {
-  const dx = Math.abs(to.clientX - from.clientX);
-  return dx > Math.max(TOUCH_SLOP_PX, Math.abs(to.clientY - from.clientY));
-}
+import { isExtraFinger, isSideways } from '../../../graphics/host/drag.ts';
 
 /**
  * Chrome moves a range input as soon as a finger touches it, even if the finger goes on to scroll the
- * page. This holds back the change of every range input until the touch is a tap or moves sideways.
+ * page or to pinch. This holds back the change of every range input until the touch is a tap or
+ * moves sideways.
  */
 export function guardSlidersFromSwipes(): void {
   let touch: {
@@ -16,6 +11,7 @@ export function guardSlidersFromSwipes(): void {
     slider: HTMLInputElement;
     value: number;
     heldValue?: number;
+    gesture?: 'drag' | 'pinch';
   } | null = null;
   const on = <K extends keyof WindowEventMap>(
     type: K,
@@ -24,22 +20,27 @@ export function guardSlidersFromSwipes(): void {
   on('pointerdown', (start) => {
     const { target: slider, pointerType } = start;
     const isSlider = slider instanceof HTMLInputElement && slider.type === 'range';
-    touch =
-      isSlider && pointerType === 'touch' ? { start, slider, value: slider.valueAsNumber } : null;
+    if (!touch || !isExtraFinger(start))
+      touch =
+        isSlider && pointerType === 'touch' ? { start, slider, value: slider.valueAsNumber } : null;
+    if (touch && isExtraFinger(start)) touch.gesture ??= 'pinch';
   });
   on('input', (event) => {
-    if (touch?.slider !== event.target) return;
+    if (touch?.slider !== event.target || touch.gesture === 'drag') return;
     event.stopPropagation();
     touch.heldValue = touch.slider.valueAsNumber;
     touch.slider.valueAsNumber = touch.value;
   });
   on('pointermove', (event) => {
-    if (touch && isSideways(touch.start, event)) touch = null;
+    if (touch && isSideways(touch.start, event)) touch.gesture ??= 'drag';
   });
-  on('pointercancel', () => {
-    touch = null;
-  });
+  // Pointer events stop when the browser takes the gesture, but the input still follows the touch.
+  for (const type of ['touchend', 'touchcancel'] as const)
+    on(type, ({ touches }) => {
+      if (touches.length === 0) touch = null;
+    });
   on('pointerup', () => {
+    if (touch?.gesture) return;
     const tap = touch;
     touch = null;
     if (tap?.heldValue === undefined) return;

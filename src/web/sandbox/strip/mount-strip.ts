@@ -9,6 +9,7 @@ import { accountFeedOf } from '../../../app/account/account-feed.ts';
 import { isSamePeriod } from '../../../app/clock/refresh-period.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import { createElement, setText, setTickingText } from '../../../graphics/host/dom.ts';
+import { fractionAt } from '../../../graphics/host/drag.ts';
 import { fontFamilies } from '../../../graphics/scene/theme/tokens.ts';
 import {
   formatClockTime,
@@ -23,7 +24,6 @@ import {
 import { focusMainButton } from '../../frame/bar.ts';
 import type { PlaybackBar } from '../../frame/playback-bar.ts';
 import { holdsSpokenValue, TIME_REFRESH_MS } from '../../frame/playback-controls.ts';
-import { fractionAt } from '../../frame/touch/drag.ts';
 import type { SandboxPage } from '../sandbox-page.ts';
 import { eventAxis, timeAxis } from './axis.ts';
 import { commitAt, commitNear, DOT_REACH_PX } from './commit-dots.ts';

@@ -1,7 +1,7 @@
 import { STEP_KEYS } from '../../../app/commands/step-keys.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
+import { bindDrag, fractionAt } from '../../../graphics/host/drag.ts';
 import { START_POSITION } from '../../../sim/engine/time.ts';
-import { bindDrag, fractionAt } from '../../frame/touch/drag.ts';
 
 /** This far above or below the strip, a drag moves the handle at half speed. */
 const FINE_DISTANCE_PX = 60;

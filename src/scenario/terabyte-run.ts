@@ -51,9 +51,18 @@ const SEED = 315;
 /** One write has committed, and the second is about to start. */
 export const TERABYTE_START_POSITION: Position = { timeUs: 45_100, n: 0 };
 
+/**
+ * With one connection, no commit could wait behind another. Links store their differences from the
+ * preset, so the preset itself must keep its one.
+ */
+const SCENARIO: Scenario = {
+  ...TERABYTE_PRESET,
+  config: { ...TERABYTE_PRESET.config, connections: 4 },
+};
+
 /** Returns the run that the first screen shows at 1 TB. */
 export const createTerabyteRun = (): Run => ({
-  scenario: TERABYTE_PRESET,
+  scenario: SCENARIO,
   seed: SEED,
   interventions: [],
 });

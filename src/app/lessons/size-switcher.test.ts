@@ -2,7 +2,11 @@ import { expect, it } from 'vitest';
 import { openGroup } from '../../analysis/cluster-model/tiles/has-tiles.ts';
 import { TERABYTE_FRAGMENT } from '../../lessons/names.ts';
 import { encodeLink } from '../../scenario/links/link.ts';
-import { createTerabyteRun, TERABYTE_START_POSITION } from '../../scenario/terabyte-run.ts';
+import {
+  createTerabyteRun,
+  TERABYTE_PRESET,
+  TERABYTE_START_POSITION,
+} from '../../scenario/terabyte-run.ts';
 import { createTestApp, type TestApp } from '../app.testkit.ts';
 import { databaseSizeOf } from '../run/database-size.ts';
 import { HOME_FRAGMENT } from '../url/fragment.ts';
@@ -78,4 +82,12 @@ it('ignores a link’s group that the volume does not have', async () => {
   const link = { run: createTerabyteRun(), at: TERABYTE_START_POSITION, play: false, title: '' };
   const { app } = await visit(encodeLink({ ...link, ui: { open: 'G100', pg: 100 } }));
   expect(app.store.getState()).toMatchObject({ opened: undefined, focusPinned: false });
+});
+
+it('opens the terabyte with four connections, while an older link keeps its one and its size', async () => {
+  const run = { ...createTerabyteRun(), scenario: TERABYTE_PRESET };
+  const older = encodeLink({ run, at: TERABYTE_START_POSITION, play: false, title: '', ui: {} });
+  const pages = [await visit(TERABYTE_FRAGMENT), await visit(older)];
+  expect(pages.map(({ app }) => app.player.run().scenario.config.connections)).toEqual([4, 1]);
+  expect(pages.map(sizeIn)).toEqual(['1 TB', '1 TB']);
 });

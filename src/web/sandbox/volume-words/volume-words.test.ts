@@ -100,10 +100,11 @@ test('unequal groups are all counted, and a partial repair says what waits and w
   expect([withFewerThan(4).length, withFewerThan(3).length]).toEqual([23, 2]);
   expect(text()).toMatch(/^23 of 100 groups have too few copies/);
   await wait(seconds(1));
-  const awaited = player.view().groups.filter(({ pgcl, tail }) => pgcl < tail);
-  expect(text()).toContain(
-    `writes stop. A write has reached group ${awaited.map(({ id }) => id)}.`,
-  );
+  const [oldest] = player
+    .view()
+    .groups.filter(({ pgcl, tail }) => pgcl < tail)
+    .sort((a, b) => a.tail - b.tail);
+  expect(text()).toContain(`writes stop. A write has reached group ${oldest?.id}.`);
   await wait(seconds(17));
   expect(text()).toMatch(/rebuilt 21 copies.*Groups 54 and 61 have two copies left: /);
   expect(text()).toMatch(/Eight copies wait: repair needs a read quorum\. 196 copies wait: .*AZ C/);

@@ -17,6 +17,7 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     ),
     ...['web/sandbox/sandbox.module.css', 'graphics/host/picture.module.css'],
     ...['web/sandbox/bar/sandbox-bar.module.css', 'web/sandbox/volume/volume.module.css'],
+    'web/sandbox/map/map.module.css',
     // `links` would otherwise hold up `app` with a request for 2 kB of styles.
     ...['web/frame/seek-progress.module.css', 'web/tours/tour-bar.module.css'],
     // `route` shares these with the simulator, and must not wait for it.
@@ -33,7 +34,7 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
   player: [
     'web/shell/start-first-screen.ts',
     // The account and the stepper share these, and neither must load the other.
-    ...['web/frame/touch/drag.ts', 'text/action-line.ts'],
+    ...['graphics/host/drag.ts', 'text/action-line.ts'],
   ],
   // What the account of a run shares with the app, so that a first kill needs neither it nor React.
   presets: [

@@ -2,11 +2,14 @@
  * Turns one moment of a run into the `ClusterModel` that the cluster picture draws. Every screen
  * calls `deriveClusterModel`, and differs only in its `ClusterOptions`.
  */
+
+import { createContext } from './context.ts';
 import { deriveInterior } from './inside/interior.ts';
+import { deriveMap } from './map/volume-map.ts';
 import type { ClusterModel } from './model.ts';
 import type { ClusterOptions, ClusterSource } from './options.ts';
 import { deriveOutside } from './outside.ts';
-import { hasTiles } from './tiles/has-tiles.ts';
+import { hasTiles, openedGroupId } from './tiles/has-tiles.ts';
 import { deriveOpenedGroup } from './volume/opened-group.ts';
 import { openedGroup } from './volume/shown-group.ts';
 import { deriveTiles } from './volume/tiles.ts';
@@ -21,6 +24,8 @@ export function deriveClusterModel(
   const shown = { ...source, group };
   const model = (isTiled ? deriveOpenedGroup : deriveOutside)(shown, options);
   const { opened } = options;
+  if (isTiled && openedGroupId(opened) !== null)
+    return { ...model, map: deriveMap(createContext(shown, options), model) };
   const interior = deriveInterior(shown, options, model.log);
   return opened && interior ? { ...model, opened: { id: opened.id, interior } } : model;
 }

@@ -13,6 +13,7 @@ import type { ComponentStatus } from '../../status/components/component-status.t
 import type { Subject } from '../../text/subject.ts';
 import type { RowValue } from '../history/row/row-value.ts';
 import type { Interior } from './interior-model.ts';
+import type { VolumeMapModel } from './map/map-model.ts';
 import type { VolumeModel } from './tiles/volume-model.ts';
 import type {
   DiskValue,
@@ -73,6 +74,8 @@ export interface ClusterModel {
   readonly databases: readonly string[];
   /** Set if the storage nodes are tiles. They then have no logs and no pages. */
   readonly volume?: VolumeModel;
+  /** Set above tiles and above an opened group. */
+  readonly map?: VolumeMapModel;
   /** The label of the button that closes an opened protection group. It replaces the control plane's. */
   readonly wayBack?: Wordings;
   readonly opened: { readonly id: string; readonly interior: Interior } | null;

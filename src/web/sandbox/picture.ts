@@ -3,9 +3,12 @@ import type {
   ClusterTarget,
   ClusterViewport,
 } from '../../graphics/scene/cluster/display.ts';
-import { type ClusterRenderer, createRenderer } from '../../graphics/scene/cluster/painter.ts';
+import {
+  type ClusterPicture,
+  type ClusterRenderer,
+  createRenderer,
+} from '../../graphics/scene/cluster/painter.ts';
 import type { MeasureText } from '../../graphics/scene/drawing/display-list.ts';
-import type { Picture } from '../../graphics/scene/drawing/picture.ts';
 import { loadedDetails } from './details/load-details.ts';
 import type { SandboxScreen } from './sandbox-screen.ts';
 
@@ -18,7 +21,7 @@ export function createScreenPicture(measure: MeasureText) {
     { model, steps }: Pick<SandboxScreen, 'model' | 'steps'>,
     viewport: ClusterViewport,
     display: ClusterDisplay,
-  ): Picture<ClusterTarget> => {
+  ): ClusterPicture => {
     const details = loadedDetails();
     renderAll ??= details?.createClusterRenderer(measure);
     const picture = (renderAll ?? renderOutside)(model, viewport, display);

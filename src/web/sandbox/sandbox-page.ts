@@ -38,6 +38,7 @@ import { SandboxBar } from './bar/sandbox-bar.ts';
 import { CaptionBox, type CaptionLink } from './caption-box.ts';
 import { captionLinks } from './caption-links.ts';
 import { loadedDetails } from './details/load-details.ts';
+import type { MapControls } from './map/map-controls.ts';
 import { Choice, type OpenedChoice, type OpenedValue } from './opened-choice.ts';
 import type { PageShell } from './page-shell.ts';
 import type { PageTools } from './page-tools.ts';
@@ -87,6 +88,7 @@ export class SandboxPage {
   readonly presenter: SandboxPresenter;
   readonly #marks: TimelineMarks;
   #track: ReturnType<typeof createTrackControl> | undefined;
+  #mapControls: MapControls | undefined;
   #tools: PageTools | null = null;
   #renderedTools: PageTools | null = null;
   #renderedMs = 0;
@@ -312,11 +314,20 @@ export class SandboxPage {
       reducedMotion: this.playerHandle.reducedMotion(),
     };
     const isSandbox = !!this.#shell.inspect && !this.bar.root.hidden;
+    const details = loadedDetails();
+    if (details) this.#mapControls ??= new details.MapControls(this);
     this.host.show((canvas) => {
       const { theme, isExport } = canvas;
       const menus = { hasMenus: isSandbox && !isExport, offersReplica: !screen.steps };
-      const draw = (model: SandboxScreen['model'], viewport: ClusterViewport) =>
-        this.#picture({ model, steps: screen.steps }, viewport, { ...time, ...menus, theme });
+      const draw = (model: SandboxScreen['model'], viewport: ClusterViewport) => {
+        const picture = this.#picture({ model, steps: screen.steps }, viewport, {
+          ...time,
+          ...menus,
+          theme,
+        });
+        if (!isExport) this.#mapControls?.show(picture.map, this.host.drawing);
+        return picture;
+      };
       return (
         this.#track?.draw(screen.model, this.#viewport, canvas, draw) ??
         draw(screen.model, this.#viewport)

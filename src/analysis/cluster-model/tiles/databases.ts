@@ -1,18 +1,46 @@
+/** Finds where the databases lie in the volume. */
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
-import type { World } from '../../../sim/aurora/view/view-actors.ts';
+import { getCurrentWriter, type World } from '../../../sim/aurora/view/view-actors.ts';
 import type { GroupId } from '../../../sim/aurora/volume/record.ts';
-import { findPageOwners } from '../../history/fleet/page-owners.ts';
+import type { PageNo } from '../../../sim/database/ids.ts';
+import { CATALOG_PAGE, groupOf } from '../../../sim/database/pages/layout.ts';
+import { catalogBodyOf } from '../../../sim/database/pages/page.ts';
+import { findPageOwners, type TablePageOwner } from '../../history/fleet/page-owners.ts';
 import { latestPages } from '../../history/row/latest-page.ts';
+import type { DatabaseLane } from '../map/map-model.ts';
 
 interface Moment {
   readonly view: ClusterView;
   inspect<T>(read: (world: World) => T): T;
 }
 
-/** Returns the databases that have pages in a protection group, in the catalog's order. */
-export function databasesInGroup({ view, inspect }: Moment, id: GroupId): readonly string[] {
-  const { firstPage = 0, lastPage = -1 } = view.groups[id] ?? {};
-  const owners = [...inspect((world) => findPageOwners(latestPages(view, world)))];
-  const inGroup = owners.filter(([page]) => firstPage <= page && page <= lastPage);
-  return [...new Set(inGroup.map(([, { database }]) => database))];
+interface DatabasePlaces {
+  readonly owners: ReadonlyMap<PageNo, TablePageOwner>;
+  /** In the catalog's order. */
+  readonly lanes: readonly DatabaseLane[];
 }
+
+function findPlaces(view: ClusterView, world: World): DatabasePlaces {
+  const getPage = latestPages(view, world);
+  const [owners, catalog] = [findPageOwners(getPage), getPage(CATALOG_PAGE)];
+  const databases = catalog ? catalogBodyOf(catalog).databases : [];
+  const groups = new Map(databases.map(({ name }) => [name, new Set<GroupId>()]));
+  for (const [page, { database }] of owners)
+    groups.get(database)?.add(groupOf(world.network.cluster.config, page));
+  return { owners, lanes: [...groups].map(([name, ids]) => ({ name, groups: [...ids] })) };
+}
+
+/** Every change to a page passes through the writer's cache, so most frames reuse the last search. */
+const placesByCache = new WeakMap<object, DatabasePlaces>();
+
+export const locateDatabases = ({ view, inspect }: Moment): DatabasePlaces =>
+  inspect((world) => {
+    const { cache } = getCurrentWriter(world).context.db;
+    const places = placesByCache.get(cache) ?? findPlaces(view, world);
+    placesByCache.set(cache, places);
+    return places;
+  });
+
+/** Returns the databases that have pages in a protection group, in the catalog's order. */
+export const databasesInGroup = (moment: Moment, id: GroupId): readonly string[] =>
+  locateDatabases(moment).lanes.flatMap(({ name, groups }) => (groups.includes(id) ? name : []));

@@ -1,10 +1,12 @@
 /** Derives the picture of a run with many storage nodes, which are drawn as tiles. */
+
 import type { FlightView, HostView } from '../../../sim/aurora/view/view.ts';
 import { nodeStatus } from '../../../status/components/nodes.ts';
 import { splitPart } from '../../../text/subject.ts';
 import { isRowStatement } from '../../history/row/locate-row.ts';
 import { type Context, createContext } from '../context.ts';
 import { deriveMachine, statusNote } from '../machine.ts';
+import { deriveMap } from '../map/volume-map.ts';
 import type { ClientModel, ClusterModel, InstanceModel, NodeModel, QuorumCount } from '../model.ts';
 import { wireState } from '../nodes.ts';
 import type { ClusterOptions, ClusterSource } from '../options.ts';
@@ -101,5 +103,6 @@ export function deriveTiles(source: ClusterSource, chosen: ClusterOptions): Clus
     client: model.client && withDatabase(model.client, context),
     copies: [],
     volume,
+    map: deriveMap(context, model),
   };
 }

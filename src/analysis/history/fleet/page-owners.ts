@@ -139,16 +139,16 @@ function replayOwnership({ pages }: InitialVolume, events: readonly AuroraEvent[
 export function findPageOwners(getPage: (no: PageNo) => Page | undefined): OwnerMap {
   const catalog = getPage(CATALOG_PAGE);
   const owners: OwnerMap = new Map();
+  function visit(page: PageNo, owner: TablePageOwner, isLeaf: boolean): void {
+    owners.set(page, owner);
+    // Most pages are leaves, which need not be read.
+    const body = isLeaf ? undefined : getPage(page)?.body;
+    if (body?.kind === 'branch')
+      for (const child of body.children.toReversed()) visit(child.page, owner, body.level === 1);
+  }
   for (const { name: database, tables } of catalog ? catalogBodyOf(catalog).databases : [])
-    for (const { name: table, root } of tables) {
-      const owner: TablePageOwner = { kind: 'table', database, table };
-      const stack = [root];
-      for (let pageNo = stack.pop(); pageNo !== undefined; pageNo = stack.pop()) {
-        owners.set(pageNo, owner);
-        const body = getPage(pageNo)?.body;
-        if (body?.kind === 'branch') stack.push(...body.children.map(({ page }) => page));
-      }
-    }
+    for (const { name: table, root } of tables)
+      visit(root, { kind: 'table', database, table }, false);
   return owners;
 }
 

@@ -2,9 +2,11 @@
  * The one picture of the cluster: zones are bands, machines are rows, LSNs are columns, and the
  * writer counts the acks. It is a function of a `ClusterModel`, a viewport and the displayed time.
  */
+
 import type { MeasureText } from '../drawing/display-list.ts';
 import { cropToOpened } from './inside/crop.ts';
 import { layoutInterior } from './inside/interior.ts';
+import { withMap } from './map/with-map.ts';
 import {
   createRenderer,
   type ClusterPicture as Picture,
@@ -21,4 +23,7 @@ export type ClusterRenderer = Renderer;
  * viewport object after fonts have loaded.
  */
 export const createClusterRenderer = (measure: MeasureText): ClusterRenderer =>
-  createRenderer(measure, { crop: cropToOpened, layout: layoutInterior, layoutTiles, drawTiles });
+  withMap(
+    measure,
+    createRenderer(measure, { crop: cropToOpened, layout: layoutInterior, layoutTiles, drawTiles }),
+  );

@@ -10,6 +10,8 @@ export interface ClusterViewport extends PictureSize {
   readonly area: Rect;
   /** The height at the area's bottom that the screen draws over, where no label may stand. */
   readonly coveredPx?: number;
+  /** The magnification, if `area` is only a part of the picture. */
+  readonly scale?: number;
   /** True in a lecture hall, where the count, the labels and the wires are enlarged. */
   readonly isHall?: boolean;
   /** True if nothing can be killed or opened, as in a video. Those icons are then left out. */

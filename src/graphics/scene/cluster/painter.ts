@@ -22,6 +22,7 @@ import { magnifyRect } from './layout/magnify.ts';
 import { cropToGroup } from './layout/omit.ts';
 import type { ClusterLayout, ClusterShape } from './layout/types.ts';
 import { isSliding } from './log.ts';
+import type { DrawnMap } from './map/layout.ts';
 import { withMenus } from './menus/layout.ts';
 import { type DrawnMessage, drawnMessages, dropTargets } from './messages/drop-targets.ts';
 import { drawFlights, type PlacedFlight, placeFlights } from './messages/flights.ts';
@@ -31,7 +32,7 @@ import { drawMessageTags } from './messages/tags.ts';
 import { drawPageWork } from './pages/page-work.ts';
 import { PartCache } from './part-cache.ts';
 import { logParts, machineParts, markerPart, type Part } from './parts.ts';
-import { type InsideDrawer, prepare } from './prepare.ts';
+import { type InsideDrawer, prepare, type TileDrawing } from './prepare.ts';
 import { drawElapsed } from './services.ts';
 import { explainAt } from './subject/explain.ts';
 import type { ShownSubject } from './subject/find.ts';
@@ -47,10 +48,10 @@ const MAX_SCALE = 2.5;
 const styleKey = ({ theme, moreContrast, hasMenus, offersReplica }: ClusterDisplay): string =>
   `${theme} ${moreContrast} ${hasMenus} ${offersReplica}`;
 
-function scaleFor({ area, isHall }: ClusterViewport): number {
+export function scaleFor({ area, isHall, scale }: ClusterViewport): number {
   const { w, h } = DESIGN_SIZES[isHall ? 'hall' : 'usual'];
   // Steps of an eighth keep the number of distinct fonts small.
-  return clamp(Math.floor(Math.min(area.w / w, area.h / h) * 8) / 8, 1, MAX_SCALE);
+  return scale ?? clamp(Math.floor(Math.min(area.w / w, area.h / h) * 8) / 8, 1, MAX_SCALE);
 }
 
 export interface ClusterPicture extends Picture<ClusterTarget> {
@@ -62,6 +63,8 @@ export interface ClusterPicture extends Picture<ClusterTarget> {
   readonly layout: ClusterLayout;
   readonly scale: number;
   readonly subject?: ShownSubject | undefined;
+  readonly map?: DrawnMap;
+  readonly boxesOfGroup?: TileDrawing['boxesOfGroup'] | undefined;
   /** Returns each message that is drawn by itself, from back to front. */
   messages(): readonly DrawnMessage[];
 }
@@ -252,6 +255,7 @@ class LayoutPainter {
       explainAt: (at) => explainTile(tiles, at, scale) ?? explainAt(model, layers.actors, at),
       layout,
       scale,
+      boxesOfGroup: tiles?.boxesOfGroup,
       messages,
       // Messages can be dropped only where machines can be killed.
       messageTargets: () =>

@@ -2,6 +2,7 @@
 
 import { deriveClusterModel } from '../../../analysis/cluster-model/cluster-model.ts';
 import { createClusterRenderer } from '../../../graphics/scene/cluster/cluster-picture.ts';
+import { MapControls } from '../map/map-controls.ts';
 import { createTrackControl } from '../track/track-control.ts';
 import { VOLUME_WORDS } from '../volume-words/volume-words.ts';
 import { openedCaption } from './opened-caption.ts';
@@ -13,6 +14,7 @@ export const DETAILS = {
   deriveClusterModel,
   createClusterRenderer,
   createTrackControl,
+  MapControls,
   describeRecordOrigin,
   recordTargets,
   openedCaption,

@@ -3,6 +3,7 @@
  * `FrameReader` reads the model from the player, the cluster renderer turns it into a scene, and a
  * `PictureHost` draws that.
  */
+
 import type { AppServices } from '../../../app/app.ts';
 import type { ClusterChoices, FrameReader } from '../../../app/frames/frame-reader.ts';
 import type { AppState } from '../../../app/store/app-store.ts';
@@ -20,6 +21,7 @@ import { areSameInputs, isDeepEqual } from '../../../graphics/scene/drawing/same
 import type { Theme } from '../../../graphics/scene/theme/palettes.ts';
 import { APPLICATION_ID } from '../../../sim/database/statements/connections.ts';
 import { displayOptionsOf } from '../../sandbox/display-options.ts';
+import type { MapControls } from '../../sandbox/map/map-controls.ts';
 import type { SandboxPage } from '../../sandbox/sandbox-page.ts';
 import type { SandboxScreen } from '../../sandbox/sandbox-screen.ts';
 import { createEntityNamer } from './accessible-names.ts';
@@ -79,6 +81,7 @@ export function startPainting(
   }: Pick<AppServices, 'player' | 'store'> & Pick<SandboxPage, 'rendered'>,
   host: PictureHost<ClusterTarget>,
   reader: FrameReader,
+  mapControls: MapControls,
   { isTouch, ...preferences }: Preferences,
 ) {
   const { theme, measure, ...size } = host.viewport;
@@ -99,18 +102,16 @@ export function startPainting(
 
   function draw(): Picture<ClusterTarget> {
     const frame = read(choices);
-    const picture = render(frame.model, viewport, {
-      ...frame.display,
-      hasMenus: true,
-      offersReplica: true,
-    });
+    const display = { ...frame.display, hasMenus: true, offersReplica: true };
+    const picture = render(frame.model, viewport, display);
+    mapControls.show(picture.map, host.drawing);
     const hitTargets = targetsOf(picture, frame);
     // The buttons' names replace the picture's description.
     const { scene, dirty } = picture;
     const messageTargets = () => messageTargetsOf(picture);
     const openedDescription = () => picture.openedDescription?.();
-    // Only the tiles have marks that no button names.
-    const explainAt = (at: Point) => (frame.model.volume && picture.explainAt?.(at)) || null;
+    // Only the tiles and the map have marks that no button names.
+    const explainAt = (at: Point) => (frame.model.map && picture.explainAt?.(at)) || null;
     return { scene, dirty, hitTargets, messageTargets, openedDescription, explainAt };
   }
 

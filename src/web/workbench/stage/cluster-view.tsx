@@ -18,6 +18,7 @@ import { useMediaQuery } from '../../kit/hooks/use-media.ts';
 import { useReducedMotion } from '../../kit/hooks/use-reduced-motion.ts';
 import { useViewExport } from '../../kit/hooks/use-view-export.ts';
 import { headlineWithCaveat, SandboxPageContext } from '../../questions/sandbox-context.ts';
+import { MapControls } from '../../sandbox/map/map-controls.ts';
 import { usePictureHost } from '../../screen/use-picture-host.ts';
 import { startPainting } from './cluster-painter.ts';
 import styles from './cluster-view.module.css';
@@ -88,6 +89,10 @@ function useClusterPicture(element: RefObject<HTMLElement | null>) {
   const { rendered } = sandbox;
   const picture = usePictureHost<ClusterTarget>(element, (target) => activate(page, target));
   const [reader] = useState(() => new FrameReader(page.player, page.ownStatement));
+  const [mapControls] = useState(() => {
+    const { setFocusGroup, setOpened } = page.store.getState();
+    return new MapControls({ pick: setFocusGroup, open: setOpened });
+  });
   const painter = useRef<ReturnType<typeof startPainting>>(null);
   const reducedMotion = useReducedMotion();
   const moreContrast = useMediaQuery('(prefers-contrast: more)');
@@ -95,9 +100,15 @@ function useClusterPicture(element: RefObject<HTMLElement | null>) {
   useLayoutEffect(() => {
     if (!picture?.viewport.widthPx || !picture.viewport.heightPx) return;
     const preferences = { reducedMotion, moreContrast, isTouch };
-    painter.current = startPainting({ ...page, rendered }, picture.host, reader, preferences);
+    painter.current = startPainting(
+      { ...page, rendered },
+      picture.host,
+      reader,
+      mapControls,
+      preferences,
+    );
     return painter.current.stop;
-  }, [page, rendered, picture, reader, reducedMotion, moreContrast, isTouch]);
+  }, [page, rendered, picture, reader, mapControls, reducedMotion, moreContrast, isTouch]);
   const host = picture?.host;
   useLayoutEffect(() => {
     if (!host || !element.current) return;

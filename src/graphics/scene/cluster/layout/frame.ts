@@ -3,7 +3,7 @@ import { bottom, clamp, rect, right } from '../../drawing/geometry.ts';
 import type { ClusterShape, Frame } from './types.ts';
 import { LONG_LABEL_PX } from './zone-label.ts';
 
-const NARROW_PX = 740;
+export const NARROW_PX = 740;
 /** In a taller picture, brackets above the logs always have space, so that adding them moves nothing. */
 const ROOMY_HEIGHT_PX = 500;
 /** A lower picture needs the height for its rows more than for the followed write's label. */

@@ -18,7 +18,7 @@ const OWN_STATES: Partial<Record<CopyState, string>> = {
   rebuilt: 'newly rebuilt',
 };
 
-function nameGroups(ids: readonly number[]): string {
+export function nameGroups(ids: readonly number[]): string {
   return ids.length > MAX_NAMED_GROUPS
     ? formatCount(ids.length, 'group')
     : `${plural(ids.length, 'group')} ${formatList(ids.map(String))}`;

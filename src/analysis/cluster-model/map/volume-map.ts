@@ -1,0 +1,89 @@
+/** Derives the volume map that stands above the tiles, and above an opened group. */
+
+import { isRecordAnnulled, isRecordDurable } from '../../../sim/aurora/view/record-state.ts';
+import { getCurrentWriter } from '../../../sim/aurora/view/view-actors.ts';
+import type { GroupId, LogRecord } from '../../../sim/aurora/volume/record.ts';
+import { criticalNodesOf } from '../../../status/cluster/critical-nodes.ts';
+import { countGroupCopies } from '../../../status/cluster/group-copies.ts';
+import { groupOfPage } from '../../history/row/latest-page.ts';
+import type { Context } from '../context.ts';
+import type { ClusterModel } from '../model.ts';
+import { locateDatabases } from '../tiles/databases.ts';
+import { openedGroupId } from '../tiles/has-tiles.ts';
+import type { LitCell, MapRoute, VolumeMapModel } from './map-model.ts';
+
+/** Lights the cells of `drawn`, and of every record that the writer is waiting for. */
+function writtenCells(context: Context, drawn: readonly LogRecord[]): readonly LitCell[] {
+  const { view, inspect } = context;
+  const { owners } = locateDatabases(context);
+  const { pending } = inspect((world) => getCurrentWriter(world).context.volume);
+  const cells = new Map<string, LitCell>();
+  const withTablePages = new Set<GroupId>();
+  // A row's change counts only once its transaction's last record is durable.
+  const last = drawn.at(-1);
+  const isDurable = last !== undefined && isRecordDurable(view, last.lsn, last.group);
+  const light = (records: Iterable<LogRecord>, state: LitCell['state']): void => {
+    for (const { lsn, group, page } of records) {
+      if (isRecordAnnulled(view, lsn, group)) continue;
+      const database = owners.get(page)?.database ?? null;
+      if (database !== null) withTablePages.add(group);
+      cells.set(`${group} ${database ?? ''}`, { group, database, state });
+    }
+  };
+  light(drawn, isDurable ? 'durable' : 'pending');
+  light(pending, 'pending');
+  return [...cells.values()].filter(
+    ({ group, database }) => database || !withTablePages.has(group),
+  );
+}
+
+function deriveRoute(context: Context, { row }: ClusterModel): MapRoute | null {
+  const { group: wired, write, request } = context;
+  const written = request.read ? [] : (write?.groups.map(({ id }) => id) ?? []);
+  const group = row ? groupOfPage(context, row.page)?.id : written.find((id) => id === wired.id);
+  if (group === undefined) return null;
+  return {
+    group,
+    row: row ? { name: row.name, page: row.page } : null,
+    database: (row && locateDatabases(context).owners.get(row.page)?.database) ?? null,
+    otherGroupCount: written.filter((id) => id !== group).length,
+  };
+}
+
+function newGroupOf({ view, inspect }: Context): GroupId | null {
+  const hasGrown = view.groups.length > inspect(({ network }) => network.cluster.config.groups);
+  return view.control.growing?.group ?? (hasGrown ? view.groups.length - 1 : null);
+}
+
+/** An opened group leaves other groups' writes to the map, which gets the latest as `write`. */
+export function deriveMap(
+  context: Context,
+  model: ClusterModel,
+  write = context.write,
+): VolumeMapModel {
+  const { view, options, request, group: wired } = context;
+  const groups = countGroupCopies(view);
+  const route = deriveRoute(context, model);
+  const read: LitCell[] =
+    route && request.read ? [{ group: route.group, database: route.database, state: 'read' }] : [];
+  const criticalNodes = (id: GroupId): readonly string[] =>
+    view.groups[id] ? criticalNodesOf(view, view.groups[id]) : [];
+  const isOpen = openedGroupId(options.opened) === wired.id;
+  const damaged = groups.filter(({ missing, shortfall }) => missing.length > 0 || shortfall > 0);
+  return {
+    groups,
+    lanes: locateDatabases(context).lanes,
+    cells: [
+      ...writtenCells(context, options.follows === 'read' ? [] : (write?.logged ?? [])),
+      ...read,
+    ],
+    route,
+    wiredGroup: wired.id,
+    pickedGroup: isOpen ? wired.id : (groups[options.pickedGroup ?? -1]?.id ?? null),
+    isOpen,
+    newGroup: newGroupOf(context),
+    stopped: damaged.flatMap(({ id, shortfall }) => (shortfall > 0 ? id : [])),
+    endangered: damaged.flatMap(({ id }) => (criticalNodes(id).length > 0 ? id : [])),
+    criticalNodes,
+  };
+}

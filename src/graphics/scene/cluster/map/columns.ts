@@ -1,0 +1,151 @@
+/** Draws the map's columns: the databases' pages, the lit cells and the lost copies. */
+import { greatest, range, rollup, ticks } from 'd3-array';
+import type { LitCell, VolumeMapModel } from '../../../../analysis/cluster-model/map/map-model.ts';
+import type { GroupId } from '../../../../sim/aurora/volume/record.ts';
+import type { PaintStyle, Rect } from '../../drawing/display-list.ts';
+import { bottom, center, insetRect, rect } from '../../drawing/geometry.ts';
+import type { Pen } from '../../drawing/pen.ts';
+import { mixColors } from '../../theme/color.ts';
+import type { SceneColors } from '../../theme/scene-colors.ts';
+import { font } from '../marks.ts';
+import { cellOf, columnOf, type MapLayout } from './layout.ts';
+
+/** A narrower column shows its lost copies as the length of a bar. */
+const DIGIT_PITCH_PX = 8;
+
+export type CellLook = LitCell['state'] | 'pages' | 'no pages';
+
+export const cellStyles = (colors: SceneColors) =>
+  ({
+    'no pages': { fill: mixColors(colors.stage, colors.copy, 0.45) },
+    pages: { fill: colors.record },
+    pending: { fill: colors.redo, stroke: colors.redoStroke, width: 1 },
+    durable: { fill: colors.ack },
+    read: { fill: colors.card, stroke: colors.pageText, width: 2 },
+  }) satisfies Record<CellLook, PaintStyle>;
+
+/** One display item for hundreds of bars keeps the comparison of two frames short. */
+function drawBars(pen: Pen, name: string, bars: readonly Rect[], stroke: string): void {
+  const points = bars.flatMap(({ x, y, w, h }) => [x + w / 2, y, x + w / 2, y + h]);
+  pen.lines(name, 'slot', points, { stroke, width: bars[0]?.w ?? 0, cap: 'butt' });
+}
+
+/** No gap divides the lanes, so that a column reads as one group. */
+export function drawColumns(pen: Pen, { groups, lanes }: VolumeMapModel, layout: MapLayout): void {
+  const styles = cellStyles(pen.colors);
+  const columns = range(0, groups.length, layout.groupsPerColumn).map((id) => columnOf(layout, id));
+  drawBars(pen, 'columns', columns, styles['no pages'].fill);
+  const cells = lanes.flatMap((lane, k) => lane.groups.map((id) => cellOf(layout, id, k)));
+  drawBars(pen, 'pages', cells, styles.pages.fill);
+}
+
+export function drawLitCells(pen: Pen, { cells, lanes }: VolumeMapModel, layout: MapLayout): void {
+  const styles = cellStyles(pen.colors);
+  for (const { group, database, state } of cells) {
+    const lane = lanes.findIndex(({ name }) => name === database);
+    const box = lane < 0 ? columnOf(layout, group) : cellOf(layout, group, lane);
+    pen.rect(
+      `cell-${group}-${lane}-${state}`,
+      'light',
+      insetRect(box, box.w < 5 ? -1 : 0, 0),
+      1,
+      styles[state],
+    );
+  }
+}
+
+export function outlineColumn(pen: Pen, name: string, column: Rect, style: PaintStyle): void {
+  pen.rect(name, 'mark', insetRect(column, column.w < 5 ? -2.5 : -1.5, -1.5), 3, style);
+}
+
+function drawFootName(pen: Pen, text: string, { foot }: MapLayout, fill: string): void {
+  const y = bottom(foot) - (foot.h < 12 ? -1 : 3);
+  pen.text('foot-name', text, foot.x - 6, y, { face: font(12), fill, align: 'right' });
+}
+
+function drawGroupNumbers(pen: Pen, groupCount: number, layout: MapLayout): void {
+  const style = { face: font(12), fill: pen.colors.muted, align: 'center' } as const;
+  drawFootName(pen, 'group', layout, style.fill);
+  for (const id of ticks(0, groupCount - 1, Math.min(10, groupCount - 1) || 1))
+    pen.text(
+      `number-${id}`,
+      String(id),
+      center(columnOf(layout, id)).x,
+      bottom(layout.foot) - 2,
+      style,
+    );
+}
+
+export interface Loss {
+  readonly group: GroupId;
+  readonly count: number;
+  readonly risk: 'safe' | 'endangered' | 'stopped';
+}
+
+export function listLosses({ groups, stopped, endangered }: VolumeMapModel): readonly Loss[] {
+  const risks = new Map<GroupId, Loss['risk']>(endangered.map((id) => [id, 'endangered']));
+  for (const id of stopped) risks.set(id, 'stopped');
+  return groups
+    .filter(({ missing }) => missing.length > 0)
+    .map(({ id, missing }) => ({
+      group: id,
+      count: missing.length,
+      risk: risks.get(id) ?? 'safe',
+    }));
+}
+
+function drawLoss(pen: Pen, { group, count, risk }: Loss, layout: MapLayout): void {
+  const { failStroke, failText, cardDestroyed, stage } = pen.colors;
+  const { foot, pitchPx, isNarrow } = layout;
+  const column = columnOf(layout, group);
+  const hasDigit = pitchPx >= DIGIT_PITCH_PX && !isNarrow;
+  const box = rect(
+    column.x,
+    foot.y + 1,
+    column.w,
+    (foot.h - 1) * (hasDigit ? 1 : Math.min(1, count / 3)),
+  );
+  const isSolid = risk === 'stopped' || !hasDigit;
+  if (risk !== 'safe')
+    pen.rect(
+      `${risk}-${group}`,
+      'state',
+      column,
+      0,
+      { fill: failStroke },
+      risk === 'stopped' ? 0.7 : 0.25,
+    );
+  pen.rect(
+    `lost-${group}`,
+    'state',
+    box,
+    1,
+    { fill: isSolid ? failText : cardDestroyed },
+    risk === 'safe' ? 0.6 : 1,
+  );
+  if (!hasDigit) return;
+  const style = {
+    face: font(12, risk === 'safe' ? 450 : 700),
+    fill: isSolid ? stage : failText,
+    align: 'center',
+  } as const;
+  pen.text(`lost-count-${group}`, String(count), center(box).x, bottom(box) - 3, style);
+}
+
+/** Counts each column's lost copies below it. A healthy volume has its groups' numbers there. */
+export function drawFoot(
+  pen: Pen,
+  losses: readonly Loss[],
+  groupCount: number,
+  layout: MapLayout,
+): void {
+  if (losses.length > 0)
+    drawFootName(pen, layout.isNarrow ? 'down' : 'copies down', layout, pen.colors.failText);
+  else if (!layout.isNarrow) drawGroupNumbers(pen, groupCount, layout);
+  const worstByColumn = rollup(
+    losses,
+    (shared) => greatest(shared, ({ count, risk }) => count + (risk === 'stopped' ? 6 : 0)),
+    ({ group }) => columnOf(layout, group).x,
+  );
+  for (const loss of worstByColumn.values()) if (loss) drawLoss(pen, loss, layout);
+}

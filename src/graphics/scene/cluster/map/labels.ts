@@ -1,0 +1,97 @@
+/** Draws the map's title, its key, the lanes' names and the route of the drawn request. */
+import { sum } from 'd3-array';
+import type { VolumeMapModel } from '../../../../analysis/cluster-model/map/map-model.ts';
+import type { Wordings } from '../../../../analysis/cluster-model/model.ts';
+import type { GroupId } from '../../../../sim/aurora/volume/record.ts';
+import { bottom, center, clamp, rect, right } from '../../drawing/geometry.ts';
+import type { Pen } from '../../drawing/pen.ts';
+import { fitText, font } from '../marks.ts';
+import { type CellLook, cellStyles, outlineColumn } from './columns.ts';
+import { columnOf, LANE_PX, type MapLayout } from './layout.ts';
+
+type KeyEntry = readonly [CellLook, string];
+
+const PAGES_KEY: readonly KeyEntry[] = [
+  ['pages', 'this database has pages here'],
+  ['no pages', 'none'],
+];
+/** The tiles' key names these colors, but an opened group has no tiles. */
+const WRITES_KEY: readonly KeyEntry[] = [
+  ['pending', 'any client’s write, under way'],
+  ['durable', 'durable'],
+];
+const KEY_GAP_PX = 28;
+
+export interface MapTitle {
+  readonly wordings: Wordings;
+  /** Takes the key's place, and on a phone the title's. */
+  readonly losses: Wordings;
+  readonly isOpen: boolean;
+  readonly widthPx: number;
+}
+
+function drawKey(pen: Pen, entries: readonly KeyEntry[], startX: number, y: number): void {
+  const style = { face: font(13), fill: pen.colors.muted };
+  let x = startX;
+  for (const [look, text] of entries) {
+    pen.rect(`key-${look}`, 'light', rect(x + 16, y - 10, 8, 11), 1, cellStyles(pen.colors)[look]);
+    x += KEY_GAP_PX + pen.text(`key-${look}-name`, text, x + KEY_GAP_PX, y, style);
+  }
+}
+
+export function drawTitle(
+  pen: Pen,
+  { wordings, losses, isOpen, widthPx }: MapTitle,
+  layout: MapLayout,
+): void {
+  const { title, isNarrow, namedLaneCount } = layout;
+  const [face, y] = [font(isNarrow ? 12 : 14, 650), title.y + 16];
+  const loss = fitText(pen, losses, face, widthPx);
+  const hasKey = !loss && !isNarrow && namedLaneCount > 0;
+  const key = hasKey ? (isOpen ? WRITES_KEY : PAGES_KEY) : [];
+  const takenPx = loss
+    ? pen.measure(loss, face.font) + 16
+    : sum(key, ([, text]) => pen.measure(text, font(13).font) + KEY_GAP_PX);
+  // Two counts of groups side by side would be confused.
+  const text = fitText(pen, loss ? wordings.slice(0, -1) : wordings, face, widthPx - takenPx);
+  const x = title.x + pen.text('title', text, title.x, y, { face, fill: pen.colors.text });
+  pen.text('losses', loss, text ? x + 16 : x, y, { face, fill: pen.colors.failText });
+  drawKey(pen, key, x, y);
+}
+
+export function drawLaneNames(pen: Pen, { lanes, route }: VolumeMapModel, layout: MapLayout): void {
+  const { box, lanes: area, namedLaneCount } = layout;
+  const names = lanes.slice(0, namedLaneCount).map(({ name }) => name);
+  if (namedLaneCount === 0) names.push('groups');
+  else if (lanes.length > namedLaneCount)
+    names[namedLaneCount - 1] = `${lanes.length - namedLaneCount + 1} more`;
+  for (const [k, name] of names.entries())
+    pen.text(`lane-${k}`, name, area.x - 6, area.y + k * LANE_PX + 10, {
+      face: font(12),
+      fill: name === route?.database ? pen.colors.text : pen.colors.muted,
+      align: 'right',
+      maxWidth: area.x - box.x - 2,
+    });
+}
+
+/** Outlines a column, and hangs a label from it. */
+export function drawRoute(pen: Pen, group: GroupId, wordings: Wordings, layout: MapLayout): void {
+  const { routeLine, isNarrow, foot } = layout;
+  const [column, stroke] = [columnOf(layout, group), pen.colors.text];
+  outlineColumn(pen, 'route-column', column, { stroke, width: 1.75 });
+  if (!routeLine) return;
+  const face = font(isNarrow ? 12 : 13, 600);
+  const text = fitText(pen, wordings, face, routeLine.w);
+  const [widthPx, { x }] = [pen.measure(text, face.font), center(column)];
+  const startX = clamp(x - widthPx / 2, routeLine.x, right(routeLine) - widthPx);
+  // The pointer stays below the foot, whose numbers it would cross. A phone has none.
+  const tipY = isNarrow ? bottom(foot) - 4 : bottom(foot);
+  pen.poly(
+    'route-pointer',
+    'mark',
+    [x, tipY, x + 4, tipY + 5, x - 4, tipY + 5],
+    { fill: stroke },
+    true,
+  );
+  pen.text('route', text, startX, tipY + (isNarrow ? 16 : 17), { face, fill: stroke });
+}

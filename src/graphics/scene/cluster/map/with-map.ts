@@ -1,0 +1,56 @@
+/** Draws the volume map, and the cluster in the space that is left below it. */
+import type { VolumeMapModel } from '../../../../analysis/cluster-model/map/map-model.ts';
+import type { DisplayItem, MeasureText } from '../../drawing/display-list.ts';
+import { createMemo } from '../../drawing/memo.ts';
+import type { ClusterViewport } from '../display.ts';
+import { magnifyRect } from '../layout/magnify.ts';
+import { type ClusterRenderer, scaleFor } from '../painter.ts';
+import { PartCache } from '../part-cache.ts';
+import { explainWithMap } from './explain.ts';
+import { type DrawnMap, layoutMap } from './layout.ts';
+import { listMapParts } from './parts.ts';
+
+type Items = readonly DisplayItem[];
+
+function divide(viewport: ClusterViewport, { groups, lanes }: VolumeMapModel) {
+  const [{ area }, scale] = [viewport, scaleFor(viewport)];
+  const layout = layoutMap(magnifyRect(area, 1 / scale), groups.length, lanes.length);
+  if (!layout) return null;
+  const mapPx = Math.round(layout.box.h * scale);
+  const below = { ...viewport, scale, area: { ...area, y: area.y + mapPx, h: area.h - mapPx } };
+  return { layout, scale, below };
+}
+
+export function withMap(measure: MeasureText, renderCluster: ClusterRenderer): ClusterRenderer {
+  const spaceMemo = createMemo<ReturnType<typeof divide>>();
+  const cacheMemo = createMemo<PartCache>();
+  const mapMemo = createMemo<{ drawn: DrawnMap; items: Items; description: string }>();
+  const actorsMemo = createMemo<Items>();
+  let shownActors: Items | undefined;
+  return (model, viewport, display) => {
+    const { map } = model;
+    const space =
+      map &&
+      spaceMemo([viewport, map.groups.length, map.lanes.length], () => divide(viewport, map));
+    if (!space) return renderCluster(model, viewport, display);
+    const { layout, scale, below } = space;
+    const cache = cacheMemo([space, display.theme], () => new PartCache(measure, scale, display));
+    const { drawn, items, description } = mapMemo([map, cache], () => {
+      const { parts, description } = listMapParts(map, layout, !viewport.isReadOnly);
+      return { drawn: { model: map, layout, scale }, items: cache.actors(parts), description };
+    });
+    const cluster = renderCluster(model, below, display);
+    const { scene, dirty } = cluster;
+    const actors = actorsMemo([scene.actors, items], () => scene.actors.concat(items));
+    const hasChanged = actors !== shownActors;
+    shownActors = actors;
+    return {
+      ...cluster,
+      map: drawn,
+      scene: { ...scene, actors },
+      dirty: { ...dirty, actors: hasChanged },
+      description: `${cluster.description} ${description}`,
+      explainAt: (at) => explainWithMap(drawn, cluster, at),
+    };
+  };
+}

@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test';
+import { insetRect, overlaps, rect } from '../../src/graphics/scene/drawing/geometry.ts';
 import { expect, expectAccessible, FIRST_VISIT, test } from '../fixtures.ts';
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
@@ -133,4 +134,50 @@ test('a tile without a menu button is outlined while its menu is open', async ({
   await item(page, 'Slow it down').click();
   await page.mouse.move(0, 0);
   await expect(tile).toHaveCSS('box-shadow', 'none');
+});
+
+test('tiles show their icons on hover and focus, and take a grid’s keys', async ({ page }) => {
+  await page.goto('/#q=terabyte');
+  const [tile, menu] = [button(page, 'Kill B6'), button(page, 'Actions for B6')];
+  const icons = page.locator('[data-tile] svg:visible');
+  await tile.hover();
+  await page.evaluate(() => window.redoscope!.pause());
+  await expect(icons).toHaveCount(2);
+  await page.mouse.move(0, 0);
+  await expect(icons).toHaveCount(0);
+
+  await tile.focus();
+  const stops = { 'Control+Home': 'A1', ArrowDown: 'A9', End: 'A16', ArrowLeft: 'A15' };
+  for (const [key, id] of Object.entries(stops)) {
+    await page.keyboard.press(key);
+    await expect(button(page, `Kill ${id}`)).toBeFocused();
+  }
+  await expect(icons).toHaveCount(2);
+  for (const key of ['ArrowDown', 'ArrowLeft', 'Tab']) await page.keyboard.press(key);
+  await expect(menu).toBeFocused();
+  await expectAccessible(page);
+
+  await page.keyboard.press('Enter');
+  const [box, list] = [await tile.boundingBox(), await page.getByRole('menu').boundingBox()];
+  const [near, opened] = [box!, list!].map(({ x, y, width, height }) => rect(x, y, width, height));
+  expect([1, -2].map((px) => overlaps(insetRect(near!, px), opened!))).toEqual([false, true]);
+  expect(await readActs(page)).toEqual([]);
+});
+
+test('no click kills while tiles grow into rows', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await page.goto('/#q=terabyte');
+  await button(page, 'Actions for B6').click();
+  await page.evaluate(() => {
+    void window.redoscope!.pause();
+    const tile = document.querySelector('[data-target=B6]')!;
+    // The click lands in the transition's first frame, however slow the machine is.
+    const click = () => tile.dispatchEvent(new MouseEvent('click', { detail: 1 }));
+    new MutationObserver(click).observe(tile, { attributeFilter: ['data-tile'] });
+  });
+  await page.getByRole('menuitem', { name: 'Look inside' }).click();
+  await expect(button(page, 'Close B6')).toBeVisible();
+  expect(await readActs(page)).toEqual([]);
+  await button(page, 'Kill B6').click();
+  await expect(button(page, 'Restart B6')).toBeVisible();
 });

@@ -10,6 +10,7 @@ import type { ClusterModel } from './model.ts';
 import type { ClusterOptions, ClusterSource } from './options.ts';
 import { deriveOutside } from './outside.ts';
 import { hasTiles, openedGroupId } from './tiles/has-tiles.ts';
+import { deriveVolume } from './volume/copies.ts';
 import { deriveOpenedGroup } from './volume/opened-group.ts';
 import { openedGroup } from './volume/shown-group.ts';
 import { deriveTiles } from './volume/tiles.ts';
@@ -24,8 +25,10 @@ export function deriveClusterModel(
   const shown = { ...source, group };
   const model = (isTiled ? deriveOpenedGroup : deriveOutside)(shown, options);
   const { opened } = options;
-  if (isTiled && openedGroupId(opened) !== null)
-    return { ...model, map: deriveMap(createContext(shown, options), model) };
+  if (isTiled && openedGroupId(opened) !== null) {
+    const context = createContext(shown, { ...options, pickedGroup: group.id });
+    return { ...model, map: deriveMap(context, model), openedVolume: deriveVolume(context) };
+  }
   const interior = deriveInterior(shown, options, model.log);
   return opened && interior ? { ...model, opened: { id: opened.id, interior } } : model;
 }

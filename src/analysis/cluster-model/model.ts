@@ -76,6 +76,8 @@ export interface ClusterModel {
   readonly volume?: VolumeModel;
   /** Set above tiles and above an opened group. */
   readonly map?: VolumeMapModel;
+  /** Set if the rows are those of an opened protection group, which is this volume's picked one. */
+  readonly openedVolume?: VolumeModel;
   /** The label of the button that closes an opened protection group. It replaces the control plane's. */
   readonly wayBack?: Wordings;
   readonly opened: { readonly id: string; readonly interior: Interior } | null;

@@ -87,19 +87,27 @@ export class HitTargetButtons<S extends HitTarget> {
 
   buttonOf = ({ id }: S): HTMLButtonElement | undefined => this.#buttons.get(id);
 
-  /** Moves the focus to the nearest button in the arrow key's direction. */
+  /** While tiles and rows turn into each other, a pointer kills nothing. */
+  setMoving(isMoving: boolean): void {
+    this.root.toggleAttribute('data-moving', isMoving);
+  }
+
+  /** Moves the focus within a grid, or else to the nearest button in the arrow key's direction. */
   #moveFocus(event: KeyboardEvent): void {
     const { key, target, altKey, ctrlKey, metaKey, shiftKey } = event;
     const from = this.targetOf(target);
-    if (!from || !isArrowKey(key) || altKey || ctrlKey || metaKey || shiftKey) return;
+    if (!from || altKey || metaKey || shiftKey) return;
+    const cell = from.gridKeys?.(this.#targets, from, key, ctrlKey);
+    if (!cell && (!isArrowKey(key) || ctrlKey)) return;
     event.preventDefault();
     const boxOf = (hitTarget: S) => navigationBox(hitTarget, this.#targets);
     const focusable = this.#targets.filter(({ isPointerOnly }) => !isPointerOnly);
-    const next = findNearestInDirection(focusable, boxOf(from), key, boxOf);
+    const next = cell ?? findNearestInDirection(focusable, boxOf(from), key, boxOf);
     if (next) this.buttonOf(next)?.focus();
   }
 
   activate(hitTarget: S & ClusterTarget, click: MouseEvent): void {
+    if (hitTarget.action && click.detail > 0 && this.root.hasAttribute('data-moving')) return;
     // Opening and dropping change the targets, so the rest of a double click could hit one that kills.
     if (isRepeatedClick(click) && this.#hasClickMovedTargets) return;
     this.#hasClickMovedTargets =
@@ -152,17 +160,18 @@ export class HitTargetButtons<S extends HitTarget> {
     this.#updateTabStop();
   }
 
-  /** Of the buttons that share a tab stop, the one that last had the focus takes it. */
+  /** In a grid, Tab stops at the cell that last had the focus, and at its menu. */
   #updateTabStop(): void {
-    const sharing = this.#targets.flatMap(
-      (each) => (each.sharesTabStop && this.buttonOf(each)) || [],
-    );
+    const cells = this.#targets.filter(({ gridKeys }) => gridKeys);
     const stop =
-      sharing.find((node) => node === document.activeElement) ??
-      sharing.find((node) => node.tabIndex === 0) ??
-      sharing[0];
-    for (const node of sharing)
-      if ((node.tabIndex === 0) !== (node === stop)) node.tabIndex = node === stop ? 0 : -1;
+      cells.find((cell) => this.buttonOf(cell) === document.activeElement) ??
+      cells.find((cell) => this.buttonOf(cell)?.tabIndex === 0) ??
+      cells[0];
+    for (const cell of cells) {
+      const node = this.buttonOf(cell);
+      const tabIndex = (cell.menuOf ?? cell).id === (stop?.menuOf ?? stop)?.id ? 0 : -1;
+      if (node && node.tabIndex !== tabIndex) node.tabIndex = tabIndex;
+    }
   }
 
   /** Keeps the tab order equal to the targets' order, with deferred ones last. Returns the first new button. */
@@ -226,6 +235,14 @@ function toneOf(target: ClusterTarget): string {
   return isMagnifier(target) ? 'open' : 'info';
 }
 
+/** A tile's button holds its icon. The button stays when its node becomes a row, which draws its own. */
+function updateTile(node: HTMLButtonElement, { gridKeys, menuOf, iconAt }: ClusterTarget): void {
+  node.toggleAttribute('data-tile', !!gridKeys);
+  node.querySelector('svg')?.remove();
+  if (!gridKeys) node.tabIndex = 0;
+  else if (menuOf || iconAt) node.append(createIcon(menuOf ? 'dots' : 'power'));
+}
+
 function updateButton(node: HTMLButtonElement, target: ClusterTarget, { x, y, w, h }: Rect): void {
   const { name, action, opens, outlinedShare = 1, iconAt } = target;
   const icon = iconAt ? `--icon-x:${w * iconAt.x}px;--icon-y:${h * iconAt.y}px` : '';
@@ -233,9 +250,7 @@ function updateButton(node: HTMLButtonElement, target: ClusterTarget, { x, y, w,
   const reason = action?.reason ?? '';
   const cacheKey = `${name}${reason}${css}${target.checkbox?.isChecked}`;
   if (node.dataset['rendered'] === cacheKey) return;
-  // A tile's button stays when its node becomes a row, which has a tab stop of its own.
-  if (node.hasAttribute('data-tile') && !target.sharesTabStop) node.tabIndex = 0;
-  node.toggleAttribute('data-tile', !!target.sharesTabStop);
+  if (target.gridKeys || node.hasAttribute('data-tile')) updateTile(node, target);
   node.dataset['rendered'] = cacheKey;
   node.style.cssText = css;
   node.dataset['tone'] = toneOf(target);

@@ -2,10 +2,12 @@ import { describe, expect, it } from 'vitest';
 import { deriveClusterModel } from '../../analysis/cluster-model/cluster-model.ts';
 import type { Opened } from '../../analysis/cluster-model/options.ts';
 import { RunSource } from '../../analysis/cluster-model/run-source.testkit.ts';
+import { openGroup } from '../../analysis/cluster-model/tiles/has-tiles.ts';
 import { createSixCopiesRun } from '../../scenario/six-copies-run.ts';
+import { createTerabyteRun } from '../../scenario/terabyte-run.ts';
 import { createClusterRenderer } from '../scene/cluster/cluster-picture.ts';
-import type { Scene } from '../scene/drawing/display-list.ts';
-import { center, rect } from '../scene/drawing/geometry.ts';
+import type { PolyItem, Rect, Scene } from '../scene/drawing/display-list.ts';
+import { center, contains, insetRect, rect } from '../scene/drawing/geometry.ts';
 import { estimateTextWidth } from '../scene/measure.testkit.ts';
 import { findZoomInTarget, findZoomOutTarget } from './opening-targets.ts';
 import { tweenScene } from './scene-tween.ts';
@@ -81,4 +83,25 @@ describe('the transition that opens a machine', () => {
     expect(insideCount(at(0.5))).toBe(0);
     expect(insideCount(at(0.9))).toBeGreaterThan(0);
   });
+});
+
+it('keeps a wire on each tile that grows into a row, and on the way back', () => {
+  const run = new RunSource(createTerabyteRun()).until('commit-returned');
+  const tiles = draw(null, run).scene;
+  // Only the written group has wires among the tiles.
+  for (const group of [deriveClusterModel(run.source()).volume!.writtenGroup!, 41]) {
+    const { scene: rows, layout } = draw(openGroup(group), run);
+    const scenes = [0.1, 0.5, 0.9].flatMap((progress) => [
+      tweenScene(tiles, rows, progress),
+      tweenScene(rows, tiles, progress),
+    ]);
+    expect(layout.nodes.size).toBe(6);
+    for (const { actors } of scenes)
+      for (const node of layout.nodes.keys()) {
+        const wires = actors.filter(({ id }) => id === `wire:W-${node}.wire`) as PolyItem[];
+        const card = insetRect(actors.find(({ id }) => id === `${node}.plate`) as Rect, -1);
+        const ends = wires.map(({ points }) => ({ x: points.at(-2)!, y: points.at(-1)! }));
+        expect(ends.map((end) => contains(card, end))).toEqual([true]);
+      }
+  }
 });

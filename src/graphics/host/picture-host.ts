@@ -36,6 +36,8 @@ import { markTouchUse } from './touch-use.ts';
 /** About 300 dots per inch. */
 const PRINT_PIXEL_RATIO = 3;
 
+const hasGrid = (targets: readonly HitTarget[]): boolean => targets.some((each) => each.gridKeys);
+
 /** Builds the picture of one simulated instant for a viewport. */
 export type DrawPicture<S extends HitTarget> = (viewport: Viewport) => Picture<S>;
 
@@ -200,6 +202,9 @@ export class PictureHost<S extends HitTarget> {
     const hasOpenedOrClosed = findCloseTarget(before)?.id !== findCloseTarget(now)?.id;
     if (hasOpenedOrClosed && (!this.#isStale || this.#transition.isRunning))
       this.animateFrom(this.shownScene());
+    // The buttons are already in their new places, where the canvas still shows other nodes.
+    if (this.#transition.isRunning && hasGrid(before) !== hasGrid(now))
+      this.buttons.setMoving(true);
   }
 
   #discardSurface(): void {
@@ -219,6 +224,7 @@ export class PictureHost<S extends HitTarget> {
   #paintCanvas(): void {
     const picture = this.#picture;
     if (!picture) return;
+    if (!this.#transition.isRunning) this.buttons.setMoving(false);
     if (this.#isStale) this.#fitCanvas();
     const scene = this.#transition.sceneToward(picture.scene);
     this.#ensureSurface().paint(scene, this.#isStale ? undefined : picture.dirty);

@@ -3,7 +3,6 @@
  * opened machine grows in place. Every other item fades out early or fades in late.
  */
 import type { DisplayItem, Scene } from '../scene/drawing/display-list.ts';
-import { clamp } from '../scene/drawing/geometry.ts';
 
 const LENGTHS = ['x', 'y', 'w', 'h', 'r', 'width', 'scale'] as const;
 /** The share of the movement during which an item fades. */
@@ -12,6 +11,8 @@ const FADE_SHARE = 0.25;
 /** Returns what an item must share with its counterpart, or null if it can have none. */
 function likeness(item: DisplayItem): string | null {
   if (!item.of || item.kind === 'sprite') return null;
+  // A node's squares look alike, but each stands for one copy.
+  if (/\.(copy-\d|picked)/.test(item.id)) return item.id;
   const shape =
     ('text' in item && `${item.align} ${item.text}`) ||
     ('d' in item && item.d) ||
@@ -39,6 +40,27 @@ function tweenItem(from: DisplayItem, to: DisplayItem, progress: number): Displa
 const faded = (item: DisplayItem, opacity: number): readonly DisplayItem[] =>
   opacity > 0 ? [{ ...item, alpha: (item.alpha ?? 1) * opacity }] : [];
 
+/**
+ * Returns a wire of `own` bent toward the place that its machine has in `other`, so that it stays
+ * attached while it fades. Any other item is returned as it is.
+ */
+function attached(
+  item: DisplayItem,
+  own: readonly DisplayItem[],
+  other: readonly DisplayItem[],
+  progress: number,
+): DisplayItem {
+  const machine = /^wire:.*-(.*)\.wire$/.exec(item.id)?.[1];
+  if (!machine || item.kind !== 'poly') return item;
+  const [a, b] = [own, other].map((items) => items.find(({ id }) => id === `${machine}.plate`));
+  if (a?.kind !== 'rect' || b?.kind !== 'rect') return item;
+  const [x = 0, y = 0] = item.points.slice(-2);
+  const [dx, dy] = [b.x + ((x - a.x) * b.w) / a.w - x, b.y + ((y - a.y) * b.h) / a.h - y];
+  const step = progress / (item.points.length / 2 - 1);
+  const points = item.points.map((at, k) => at + (k % 2 ? dy : dx) * Math.floor(k / 2) * step);
+  return { ...item, points };
+}
+
 function tweenLayer(
   from: readonly DisplayItem[],
   to: readonly DisplayItem[],
@@ -50,13 +72,18 @@ function tweenLayer(
     const key = likeness(item);
     if (key !== null) candidates.set(key, [...(candidates.get(key) ?? []), item]);
   }
+  /** `distance` is how far the transition is from `own`. A wire lasts for as long as its machine moves. */
+  const fadeOut = (item: DisplayItem, own: typeof from, other: typeof to, distance: number) => {
+    const moved = attached(item, own, other, distance);
+    return faded(moved, 1 - (moved === item ? distance / FADE_SHARE : distance ** 2));
+  };
   const arriving = to.flatMap((item) => {
     const counterpart = candidates.get(likeness(item))?.shift();
-    if (!counterpart) return faded(item, clamp(1 - (1 - progress) / FADE_SHARE, 0, 1));
+    if (!counterpart) return fadeOut(item, to, from, 1 - progress);
     unmatched.delete(counterpart);
     return tweenItem(counterpart, item, progress);
   });
-  const leaving = [...unmatched].flatMap((item) => faded(item, 1 - progress / FADE_SHARE));
+  const leaving = [...unmatched].flatMap((item) => fadeOut(item, from, to, progress));
   return [...arriving, ...leaving];
 }
 

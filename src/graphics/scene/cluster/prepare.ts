@@ -1,9 +1,10 @@
-import type { ClusterModel } from '../../../analysis/cluster-model/model.ts';
+import type { ClusterModel, NodeModel } from '../../../analysis/cluster-model/model.ts';
 import type { Point, Rect } from '../drawing/display-list.ts';
 import { bottom, contains, insetRect, rect, right } from '../drawing/geometry.ts';
 import type { Explanation } from '../drawing/picture.ts';
 import { type Axis, columnOpacity, placeAxis } from './columns/axis.ts';
 import { describeCluster } from './description.ts';
+import type { ClusterTarget } from './display.ts';
 import type { InteriorDrawing, InteriorFrame } from './inside/frame.ts';
 import { magnifyRect } from './layout/magnify.ts';
 import type { ClusterLayout, ClusterShape } from './layout/types.ts';
@@ -14,16 +15,18 @@ import { clusterBoxes, clusterTargets } from './targets.ts';
 /** What the tiles add to the zones, the instances and the wires. */
 export interface TileDrawing extends Pick<InteriorDrawing, 'drawMotion'> {
   readonly parts: readonly Part[];
-  readonly description: string;
+  /** Absent for an opened group, whose rows have their own description and buttons. */
+  readonly description?: string;
+  targetsOf?(node: NodeModel): readonly ClusterTarget[];
   explainAt(at: Point): Explanation | null;
-  /** Returns the squares of a group's copies, or their nodes' bounds where there are no squares. */
+  /** Returns the squares of a group's copies, or their tiles where there are no squares. */
   boxesOfGroup(group: number): readonly Rect[];
 }
 
 /** The code that draws opened machines and tiles. It is passed in, so that the first screen can load it later. */
 export interface InsideDrawer {
   layoutTiles(shape: ClusterShape, area: Rect, hasMenus: boolean): ClusterLayout;
-  drawTiles(model: ClusterModel, layout: ClusterLayout, hasControls: boolean): TileDrawing | null;
+  drawTiles(model: ClusterModel, layout: ClusterLayout): TileDrawing | null;
   crop(model: ClusterModel, openedId: string, area: Rect): ClusterModel;
   layout(model: ClusterModel, frame: InteriorFrame): InteriorDrawing;
 }
@@ -62,13 +65,13 @@ export function prepare(
 ) {
   const axis = placeAxis(model.log, layout, 0);
   const interior = inside && openedInterior(inside, model, layout, axis);
-  const tiles = inside?.drawTiles(model, layout, hasControls);
+  const tiles = inside?.drawTiles(model, layout);
   const openedId = model.opened?.id ?? '';
   const cover = (layout.nodes.get(openedId) ?? layout.instances.get(openedId))?.box;
   const boxes = { ...clusterBoxes(model, layout), ...interior?.boxes };
   // An opened machine's own buttons follow its close button in the tab order.
-  const targets = (hasControls ? clusterTargets(model, layout) : []).flatMap((target) =>
-    target.opens === null ? [target, ...(interior?.targets ?? [])] : target,
+  const targets = (hasControls ? clusterTargets(model, layout, tiles?.targetsOf) : []).flatMap(
+    (target) => (target.opens === null ? [target, ...(interior?.targets ?? [])] : target),
   );
   return {
     model,

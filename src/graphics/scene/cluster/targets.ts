@@ -142,16 +142,6 @@ export function machineTargets(
   ].flat();
 }
 
-/** Tiles stand close together, so a menu keeps to its tile's corner. */
-function tileTargets(node: NodeModel, place: MachinePlace): readonly ClusterTarget[] {
-  const corner = rect(right(place.box) - MIN_TARGET_PX, place.box.y, MIN_TARGET_PX, MIN_TARGET_PX);
-  return machineTargets(node, place).map((target) => ({
-    ...target,
-    ...(target.menuOf && corner),
-    sharesTabStop: true,
-  }));
-}
-
 /** A node's box includes the copy of a page that it is reconstructing. */
 function nodeTargets(node: NodeModel, layout: ClusterLayout): readonly ClusterTarget[] {
   const place = layout.nodes.get(node.id);
@@ -159,7 +149,6 @@ function nodeTargets(node: NodeModel, layout: ClusterLayout): readonly ClusterTa
     place?.valuePage && node.rebuild?.copy?.next
       ? Math.min(extensionPx(place.box, layout), wireColumnPx(layout))
       : 0;
-  if (place && layout.routeToTile) return tileTargets(node, place);
   return machineTargets(node, place).map((target) =>
     target.action ? { ...target, x: target.x - px, w: target.w + px } : target,
   );
@@ -168,6 +157,7 @@ function nodeTargets(node: NodeModel, layout: ClusterLayout): readonly ClusterTa
 export function clusterTargets(
   { zones, wayBack, omitted }: ClusterModel,
   layout: ClusterLayout,
+  targetsOf = (node: NodeModel) => nodeTargets(node, layout),
 ): readonly ClusterTarget[] {
   const name = !omitted && wayBack?.[0];
   const back = name ? [{ id: 'back', name, entity: null, opens: null, ...wayBackBox(layout) }] : [];
@@ -178,7 +168,7 @@ export function clusterTargets(
     return [
       zoneTargets(zone, place),
       instances.flatMap((each) => machineTargets(each, layout.instances.get(each.id))),
-      nodes.flatMap((each) => nodeTargets(each, layout)),
+      nodes.flatMap(targetsOf),
     ].flat();
   });
   return [...machines, ...back];

@@ -48,9 +48,17 @@ export interface HitTarget extends Rect {
   readonly menuOf?: EntityRef;
   /** A shortcut for the pointer. The keyboard and screen readers get there through other targets. */
   readonly isPointerOnly?: boolean;
-  /** Such targets are one stop for the Tab key together, and the arrow keys move between them. */
-  readonly sharesTabStop?: boolean;
+  /** Set for the cells of a grid. Tab stops at only one of them, and at its menu. */
+  readonly gridKeys?: GridKeys;
 }
+
+/** Returns the cell that a key leads to, which is `from` at an edge, or nothing for any other key. */
+export type GridKeys = <S extends HitTarget>(
+  targets: readonly S[],
+  from: S,
+  key: string,
+  hasCtrl: boolean,
+) => S | undefined;
 
 export interface PictureSize {
   readonly widthPx: number;

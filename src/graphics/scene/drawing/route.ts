@@ -81,9 +81,14 @@ export class PathBuilder {
     const length = distances.at(-1) ?? 0;
     const pointAtDistance = piecewiseScale(distances, this.points);
     const pointAt = (fraction: number): Point => pointAtDistance(fraction * length);
-    return keepsCorners
-      ? { pointAt, samples: flattenPoints(this.points), length }
-      : createRoute(pointAt, length);
+    if (!keepsCorners) return createRoute(pointAt, length);
+    // The remaining pieces divide the longest leg.
+    const k = legs.indexOf(Math.max(...legs));
+    const count = PIECES + 1 - legs.length;
+    const added = range(1, count).map((n) =>
+      pointAtDistance((distances[k] ?? 0) + ((legs[k] ?? 0) * n) / count),
+    );
+    return { pointAt, samples: flattenPoints(this.points.toSpliced(k + 1, 0, ...added)), length };
   }
 }
 

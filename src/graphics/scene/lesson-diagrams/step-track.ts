@@ -44,9 +44,14 @@ function sizeFor({ area: { w, h }, isHall }: ClusterViewport) {
   return isHall || h >= 780 ? SIZES.hall : SIZES.usual;
 }
 
-/** A small picture gives the row below its zones to the track, unless a note or an LSN may need it. */
+/** A small picture gives the row below its zones to the track, unless a note, a link or an LSN may need it. */
 export function canTakeFoot(model: ClusterModel, viewport: ClusterViewport): boolean {
-  if (sizeFor(viewport).h >= SIZES.usual.h || model.opened || model.log.markers.length > 0)
+  if (
+    sizeFor(viewport).h >= SIZES.usual.h ||
+    model.opened ||
+    model.wayBack ||
+    model.log.markers.length > 0
+  )
     return false;
   return !cropToGroup(model, layOutTrack(viewport, true).above.area).omitted;
 }

@@ -61,6 +61,8 @@ class Menu {
   readonly #read: () => MenuContent;
   readonly #button: HTMLElement | null;
   readonly #anchor: HTMLElement | null;
+  /** The subject's button, if it is a tile. */
+  readonly #tile: HTMLElement | null;
   readonly #opener = document.activeElement;
   #entries: readonly Entry[] = [];
   #showsMore = false;
@@ -70,10 +72,12 @@ class Menu {
   constructor(subject: EntityRef, read: () => MenuContent) {
     this.#read = read;
     this.#button = findButton('data-menu-of', subject);
-    this.#anchor = this.#button ?? findButton('data-target', subject);
+    const target = findButton('data-target', subject);
+    this.#anchor = this.#button ?? target;
+    this.#tile = target?.hasAttribute('data-tile') ? target : null;
     this.#anchor?.scrollIntoView({ block: 'nearest' });
     this.#button?.setAttribute('aria-expanded', 'true');
-    this.#anchor?.toggleAttribute('data-menu-open', true);
+    (this.#tile ?? this.#anchor)?.toggleAttribute('data-menu-open', true);
     const name = subject.kind === 'zone' ? `Availability Zone ${subject.id}` : subject.id;
     // The menu scrolls in a short window, so it must be focusable.
     Object.assign(this.#root, {
@@ -206,9 +210,11 @@ class Menu {
 
   #place(): void {
     const button = this.#anchor
-      ? boundsOf(this.#anchor)
+      ? boundsOf(this.#tile ?? this.#anchor)
       : rect(innerWidth / 2, innerHeight / 2, 0, 0);
-    const { x, y } = placeMenu(boundsOf(this.#root), button, nameBoxes(), popoverBounds());
+    // Among tiles, the nearest place that covers no name is far away.
+    const names = this.#tile ? [] : nameBoxes();
+    const { x, y } = placeMenu(boundsOf(this.#root), button, names, popoverBounds());
     this.#root.style.setProperty('--x', `${x}px`);
     this.#root.style.setProperty('--y', `${y}px`);
   }
@@ -221,7 +227,7 @@ class Menu {
     if (this.#root.contains(document.activeElement)) target?.focus({ preventScroll: true });
     this.#root.remove();
     this.#button?.setAttribute('aria-expanded', 'false');
-    this.#anchor?.toggleAttribute('data-menu-open', false);
+    (this.#tile ?? this.#anchor)?.toggleAttribute('data-menu-open', false);
     this.#listeners.abort();
   }
 }

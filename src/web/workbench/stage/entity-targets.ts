@@ -14,6 +14,7 @@ import {
 import type { Rect } from '../../../graphics/scene/drawing/display-list.ts';
 import { bottom, center, rect, right } from '../../../graphics/scene/drawing/geometry.ts';
 import type { EntityKind, EntityRef } from '../../../graphics/scene/drawing/picture.ts';
+import { isKeyStop } from './toolbar.ts';
 
 export interface TargetContext {
   readonly picture: ClusterPicture;
@@ -54,7 +55,8 @@ function segmentTargets(context: TargetContext, nodeId: string, row: Rect) {
 function withStatus({ picture, nameOf }: TargetContext, target: ClusterTarget): ClusterTarget {
   const { menuOf, entity, action, name } = target;
   if (menuOf) return { ...target, name: nameOf(menuOf) };
-  if (!action || !entity || picture.hitTargets.some((each) => each.menuOf?.id === entity.id))
+  if (!action || !entity) return target;
+  if (picture.hitTargets.some((each) => each.menuOf?.id === entity.id && isKeyStop(each)))
     return target;
   return { ...target, name: `${name}: ${nameOf(entity)}` };
 }

@@ -10,14 +10,15 @@ import {
   findNearestInDirection as nearest,
 } from '../../../graphics/scene/drawing/spatial-navigation.ts';
 
-/** The arrow keys skip magnifiers, whose action has a key of its own and a place in the menu. */
+/** The arrow keys skip magnifiers and the tiles' menus, whose actions have keys of their own. */
 export const isKeyStop = (target: ClusterTarget): boolean =>
-  !isMagnifier(target) && !target.isPointerOnly;
+  !isMagnifier(target) && !target.isPointerOnly && !(target.gridKeys && target.menuOf);
 
 /**
  * Returns the target that a navigation key moves focus to. Left and right follow the list, and so reach
  * every target. Up and down move to the nearest one, preferably of the same kind.
  * Home and End move to the first and last of that kind, or with Ctrl to the ends of the list.
+ * Tiles have a grid's keys, except that an arrow key leads on past their edge.
  */
 export function nextTargetForKey(
   targets: readonly ClusterTarget[],
@@ -25,6 +26,8 @@ export function nextTargetForKey(
   key: string,
   ctrl: boolean,
 ): ClusterTarget | undefined {
+  const cell = from.gridKeys?.(targets, from, key, ctrl);
+  if (cell && (cell !== from || !isArrowKey(key))) return cell;
   const stops = targets.filter(isKeyStop);
   const sameKind = stops.filter(
     ({ entity, menuOf }) =>

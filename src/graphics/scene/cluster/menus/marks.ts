@@ -1,13 +1,11 @@
 import type { Point, Rect } from '../../drawing/display-list.ts';
 import { center } from '../../drawing/geometry.ts';
-import { drawIcon } from '../../drawing/icons.ts';
+import { DOTS_PATH, drawIcon } from '../../drawing/icons.ts';
 import type { Pen } from '../../drawing/pen.ts';
 import { baselineAt, DASH, fitText, font } from '../marks.ts';
 
-const DOTS = [3, 11, 19].map((x) => `M${x} 12a1 1 0 1 0 2 0a1 1 0 1 0-2 0`).join('');
-
 export function drawMenuIcon(pen: Pen, { x, y }: Point, sizePx: number, color: string): void {
-  drawIcon(pen, ['menu', DOTS], x, y, sizePx, color);
+  drawIcon(pen, ['menu', DOTS_PATH], x, y, sizePx, color);
 }
 
 export function drawReplicaSlot(pen: Pen, box: Rect): void {

@@ -6,7 +6,7 @@ import { insetRect, rect } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
 import type { SceneColors } from '../../theme/scene-colors.ts';
 
-const PITCH_PX = { crowded: 4, min: 5, max: 17 };
+const PITCH_PX = { crowded: 4, min: 4.5, max: 17 };
 /** Every tile has space for this many copies, so that a repair does not shrink the squares. */
 const MIN_CAPACITY = 15;
 
@@ -30,6 +30,11 @@ function fitSquares({ w, h }: Rect, count: number, minPitchPx: number): SquareAt
   }
   return null;
 }
+
+export const fitsSquares = (area: Rect): boolean => fitSquares(area, 0, PITCH_PX.min) !== null;
+
+/** True if a number of two digits fits. */
+export const fitsNumber = ({ w, h }: Rect): boolean => w >= 14 && h >= 9;
 
 /**
  * Returns a function that gives the squares of a tile with `count` copies. All tiles share one size,
@@ -63,15 +68,18 @@ function styleOf(colors: SceneColors, state: CopyState, width: number): PaintSty
   return styles[state];
 }
 
+export const isOfWrite = (state: CopyState): boolean =>
+  state === 'awaited' || state === 'pending' || state === 'durable';
+
 export function drawSquare(pen: Pen, name: string, state: CopyState, cell: Rect): void {
   const { colors } = pen;
   const isSmall = cell.w < 7;
   // A small square that is worth a look takes the gap around it too.
   const box =
-    isSmall && cell.w >= 4 && state !== 'idle' && state !== 'down' && state !== 'destroyed'
-      ? insetRect(cell, -0.5)
+    isSmall && cell.w > 3 && state !== 'idle' && state !== 'down' && state !== 'destroyed'
+      ? insetRect(cell, isOfWrite(state) ? -1 : -0.5)
       : cell;
-  const width = cell.w < 4 ? 0.75 : isSmall ? 1.25 : 1.75;
+  const width = box.w < 4 ? 0.75 : isSmall ? 1.25 : 1.75;
   pen.rect(name, 'pip', box, box.w / 5, styleOf(colors, state, width));
   const { x, y, w, h } = box;
   if (state === 'rebuilt') {

@@ -3,14 +3,13 @@ import type { MachineModel } from '../../../../analysis/cluster-model/model.ts';
 import type { CopyModel } from '../../../../analysis/cluster-model/tiles/volume-model.ts';
 import { formatCount, formatNumber } from '../../../../text/format.ts';
 import type { Rect } from '../../drawing/display-list.ts';
-import { center, rect, right } from '../../drawing/geometry.ts';
+import { center, clamp, rect, right } from '../../drawing/geometry.ts';
 import { drawIcon } from '../../drawing/icons.ts';
 import type { Pen } from '../../drawing/pen.ts';
 import type { NodePlace } from '../layout/types.ts';
 import { cardRadius, drawCard, looksFailed } from '../machine.ts';
 import { baselineAt, fitText, font, textColor } from '../marks.ts';
-import { drawMenuIcon } from '../menus/marks.ts';
-import { drawPicked, drawSquare, type SquareAt } from './squares.ts';
+import { drawPicked, drawSquare, fitsNumber, isOfWrite, type SquareAt } from './squares.ts';
 
 export interface Tile {
   readonly machine: MachineModel;
@@ -19,27 +18,43 @@ export interface Tile {
   readonly isWritten: boolean;
 }
 
-const COUNTED_SQUARE_PX = 7;
+const COUNTED_SQUARE_PX = { min: 3, max: 7 };
 
-/** Where the squares do not fit, a number counts the copies, and one that is worth a look follows it. */
+/**
+ * Where the squares do not fit, a number counts the copies, and one that is worth a look follows it.
+ * If there is space for only one of the two, it goes to that square.
+ */
 function drawCounted(pen: Pen, copies: readonly CopyModel[], area: Rect): void {
   const face = font(12);
-  if (area.h < 10) return;
+  const marked =
+    copies.find(({ state }) => isOfWrite(state)) ??
+    copies.find(({ isPicked }) => isPicked) ??
+    copies.find(({ state }) => state !== 'idle');
   // A narrow tile has the square below the number, so that three digits fit.
   const isStacked = area.w < 32 && area.h >= 18;
   const y = isStacked ? area.y + 5 : center(area).y;
-  const wordings = [formatCount(copies.length, 'copy', 'copies'), formatNumber(copies.length)];
-  const text = fitText(pen, wordings, face, area.w - (isStacked ? 0 : COUNTED_SQUARE_PX + 1));
-  pen.text('copies', text, area.x, baselineAt(y, face), { face, fill: pen.colors.muted });
-  const marked = copies.find(({ state, isPicked }) => isPicked || state !== 'idle');
+  const { min, max } = COUNTED_SQUARE_PX;
+  const number = formatNumber(copies.length);
+  const text =
+    fitText(pen, [formatCount(copies.length, 'copy', 'copies')], face, area.w - max - 1) ||
+    fitText(pen, [number], face, area.w - (marked && !isStacked ? min : 0));
+  const style = { face, fill: pen.colors.muted };
+  const textPx = fitsNumber(area)
+    ? pen.text('copies', text, area.x, baselineAt(y, face), style)
+    : 0;
   if (!marked) return;
-  const sidePx = COUNTED_SQUARE_PX;
+  const sidePx = clamp(Math.min(area.h, area.w - (isStacked ? 0 : textPx + 1)), min, max);
   const box = rect(right(area) - sidePx, isStacked ? y + 6 : y - sidePx / 2, sidePx, sidePx);
   drawSquare(pen, 'copy', marked.state, box);
   if (marked.isPicked) drawPicked(pen, 'picked', box, marked.state === 'idle');
 }
 
-function drawCopies(pen: Pen, copies: readonly CopyModel[], area: Rect, squareAt: SquareAt): void {
+export function drawCopies(
+  pen: Pen,
+  copies: readonly CopyModel[],
+  area: Rect,
+  squareAt: SquareAt,
+): void {
   for (const [k, { id, state, isPicked }] of copies.entries()) {
     const box = squareAt(area, k);
     drawSquare(pen, `copy-${id}`, state, box);
@@ -58,38 +73,24 @@ function drawName(pen: Pen, { machine, isWritten }: Tile, { name, namePx }: Node
   pen.text('name', text, name.x, baselineAt(center(name).y, face), { face, fill });
 }
 
-/** A fault's icon takes the place of the power icon. */
-function drawIcons(pen: Pen, machine: MachineModel, { power, menu }: NodePlace, isLive: boolean) {
-  const { colors } = pen;
-  const { note } = machine;
-  if (power && note?.icon)
-    drawIcon(pen, note.icon, power.x, power.y, 13, textColor(colors, note.tone));
-  else if (power && isLive) drawIcon(pen, 'power', power.x, power.y, 11, colors.ghost);
-  const color = looksFailed(machine) ? colors.failText : colors.ghost;
-  if (menu && isLive) drawMenuIcon(pen, menu, 12, color);
-}
-
-export function drawTile(
-  pen: Pen,
-  tile: Tile,
-  place: NodePlace,
-  squareAt: SquareAt | null,
-  hasControls: boolean,
-): void {
+/** The power and menu icons are not on the canvas, because their buttons show them only when wanted. */
+export function drawTile(pen: Pen, tile: Tile, place: NodePlace, squareAt: SquareAt | null): void {
   const { machine, copies, isWritten } = tile;
-  const { box, disk } = place;
+  const { box, disk, power } = place;
+  const { note } = machine;
   // The outlines of idle nodes recede, so that the six of a write stand out.
   drawCard(pen.recolored({ lineStrong: pen.colors.nodeLine }), machine, place, isWritten);
   if (copies.some(({ isPicked }) => isPicked))
     pen.rect('picked', 'mark', box, cardRadius(place), { stroke: pen.colors.selected, width: 2.5 });
   drawName(pen, tile, place);
-  drawIcons(pen, machine, place, hasControls && machine.action !== null);
+  if (power && note?.icon)
+    drawIcon(pen, note.icon, power.x, power.y, 13, textColor(pen.colors, note.tone));
   if (!disk) return;
   if (copies.length === 0) {
     const face = font(12);
     const style = { face, fill: pen.colors.muted };
     const wordings = [machine.condition === 'replaced' ? 'replaced' : 'no copies', '0'];
-    const text = disk.h < 10 ? '' : fitText(pen, wordings, face, disk.w);
+    const text = fitsNumber(disk) ? fitText(pen, wordings, face, disk.w) : '';
     pen.text('copies', text, disk.x, baselineAt(center(disk).y, face), style);
   } else if (squareAt) drawCopies(pen, copies, disk, squareAt);
   else drawCounted(pen, copies, disk);

@@ -6,12 +6,10 @@ import { createTerabyteRun } from '../../../../scenario/terabyte-run.ts';
 import type { DisplayItem, PathItem } from '../../drawing/display-list.ts';
 import { center, contains, encloses, insetRect, overlaps, right } from '../../drawing/geometry.ts';
 import { hitTargetAt } from '../../drawing/picture.ts';
-import { findNearestInDirection } from '../../drawing/spatial-navigation.ts';
 import { estimateTextWidth } from '../../measure.testkit.ts';
 import { sceneItems, sceneTexts } from '../../texts.testkit.ts';
 import { createClusterRenderer } from '../cluster-picture.ts';
 import { routeBetween } from '../layout/routes.ts';
-import { navigationBox } from '../menus/machine-buttons.ts';
 import { boundsOf } from '../subject/bounds.ts';
 import { clusterViewportIn } from '../viewport.ts';
 
@@ -82,12 +80,12 @@ describe.each([
     expect(right(boundsOf(name))).toBeLessThan(picture.layout.nodeX);
   });
 
-  it('the tiles are one stop for the Tab key', () => {
+  it('the tiles are one grid for the keyboard', () => {
     const ofNodes = picture.hitTargets.filter(
       (each) => (each.menuOf ?? each.entity)?.kind === 'node',
     );
     expect(ofNodes.length).toBeGreaterThanOrEqual(48);
-    expect(ofNodes.every(({ sharesTabStop }) => sharesTabStop)).toBe(true);
+    expect(ofNodes.every(({ gridKeys }) => gridKeys)).toBe(true);
   });
 });
 
@@ -118,7 +116,7 @@ it('draws every copy, and counts them where they do not fit', () => {
     sceneItems(scene).filter(({ id }) => /\.copy-\d+\//.test(id));
   expect(squaresIn(draw(run))).toHaveLength(600);
   expect(squaresIn(draw(run, PHONE))).toHaveLength(600);
-  const low = draw(run, clusterViewportIn({ widthPx: 393, heightPx: 290 }));
+  const low = draw(run, clusterViewportIn({ widthPx: 393, heightPx: 230 }));
   expect(squaresIn(low)).toEqual([]);
   for (const { id, segments } of low.view.hosts)
     expect(sceneItems(low.scene)).toContainEqual(
@@ -293,14 +291,11 @@ it('names the drawn squares in the key before any others', () => {
   expect(keyOf(draw(run))).toEqual(['idle', 'down', 'awaited', 'pending', 'durable']);
 });
 
-it('keeps a tile’s menu off its neighbors, so that the down arrow reaches the tile below', () => {
+it('keeps a tile’s menu off its neighbors', () => {
   const { hitTargets, boxes } = draw(terabyte().until('commit-returned'));
   const menus = hitTargets.filter(({ menuOf }) => menuOf?.kind === 'node');
   expect(menus).toHaveLength(48);
   for (const menu of menus) expect(encloses(boxes[menu.menuOf!.id]!, menu)).toBe(true);
-  const boxOf = (target: (typeof hitTargets)[number]) => navigationBox(target, hitTargets);
-  const from = boxOf(hitTargets.find(({ id }) => id === 'A2')!);
-  expect(findNearestInDirection(hitTargets, from, 'ArrowDown', boxOf)?.id).toBe('A10');
 });
 
 it('opens a node in one of its groups, and counts all its segments', () => {

@@ -1,6 +1,9 @@
 /** Draws the storage nodes as tiles, and the repairs between them. */
 import type { ClusterModel } from '../../../../analysis/cluster-model/model.ts';
-import type { CopyAddress } from '../../../../analysis/cluster-model/tiles/volume-model.ts';
+import type {
+  CopyAddress,
+  VolumeModel,
+} from '../../../../analysis/cluster-model/tiles/volume-model.ts';
 import type { Point, Rect } from '../../drawing/display-list.ts';
 import { center, contains, insetRect } from '../../drawing/geometry.ts';
 import type { Explanation } from '../../drawing/picture.ts';
@@ -10,20 +13,80 @@ import type { TileDrawing } from '../prepare.ts';
 import { describeGroup, describeTiles, nodesOfGroup } from './describe.ts';
 import { drawKey, keyEntries } from './key.ts';
 import { drawTraveler, drawWay } from './repairs.ts';
-import { createSquareFitter } from './squares.ts';
-import { drawTile } from './tile.ts';
+import { placeRowSquares } from './row-squares.ts';
+import { createSquareFitter, fitsNumber } from './squares.ts';
+import { tileTargets } from './targets.ts';
+import { drawCopies, drawTile } from './tile.ts';
 
 /** Above this many repairs, the traveling copies are smaller. */
 const FEW_REPAIRS = 30;
 /** A copy's tooltip leaves this much space for its tile's own label. */
 const LABEL_PX = 18;
 
-/** Returns null for a picture of rows. */
-export function drawTiles(
-  { volume, zones, client }: ClusterModel,
+/** `boxOf` returns the bounds of a node's `k`th square, if it is drawn. */
+function locateCopies(
+  volume: VolumeModel,
   layout: ClusterLayout,
-  hasControls: boolean,
-): TileDrawing | null {
+  boxOf: (node: string, k: number) => Rect | undefined,
+) {
+  const copiesOf = (node: string) => volume.copies.get(node) ?? [];
+  const boxesOfGroup = (id: number): readonly Rect[] =>
+    nodesOfGroup(volume, id).flatMap((node) => {
+      const k = copiesOf(node).findIndex(({ group }) => group === id);
+      return boxOf(node, k) ?? (layout.routeToTile && layout.nodes.get(node)?.box) ?? [];
+    });
+  const explainAt = (at: Point): Explanation | null => {
+    const tile = [...layout.nodes.values()].find(({ box }) => contains(box, at));
+    const copy =
+      tile &&
+      copiesOf(tile.id).find((_, k) => {
+        const box = boxOf(tile.id, k);
+        return box && contains(insetRect(box, -1.25), at);
+      });
+    if (!copy) return null;
+    return {
+      text: describeGroup(volume, copy.group),
+      box: insetRect(tile.box, 0, -LABEL_PX),
+      related: boxesOfGroup(copy.group),
+    };
+  };
+  return { boxesOfGroup, explainAt };
+}
+
+/** An opened group's rows keep their tiles' squares, which show that a node also serves other groups. */
+function drawRowSquares(
+  volume: VolumeModel,
+  zones: ClusterModel['zones'],
+  layout: ClusterLayout,
+): TileDrawing {
+  const rows = placeRowSquares(
+    volume,
+    zones.flatMap(({ nodes }) => nodes),
+    layout,
+  );
+  return {
+    parts: rows.map(({ node: { id, isDim }, copies, area, squareAt }) => {
+      const data = [copies, squareAt(area, copies.length)];
+      return part(
+        id,
+        data,
+        (pen) => drawCopies(pen, copies, area, squareAt),
+        isDim,
+        `copies:${id}`,
+      );
+    }),
+    drawMotion() {},
+    ...locateCopies(volume, layout, (id, k) => {
+      const row = rows.find(({ node }) => node.id === id);
+      return row?.squareAt(row.area, k);
+    }),
+  };
+}
+
+/** Returns null for a picture without squares. */
+export function drawTiles(model: ClusterModel, layout: ClusterLayout): TileDrawing | null {
+  const { volume, openedVolume, zones, client } = model;
+  if (openedVolume) return drawRowSquares(openedVolume, zones, layout);
   const [first] = layout.nodes.values();
   if (!volume || !first?.disk) return null;
   const { repairs, writtenGroup } = volume;
@@ -52,7 +115,7 @@ export function drawTiles(
     };
     const squareAt = squaresFor(tile.copies.length);
     const data = [tile, boxOf(id, tile.copies.length)];
-    return place ? part(id, data, (pen) => drawTile(pen, tile, place, squareAt, hasControls)) : [];
+    return place ? part(id, data, (pen) => drawTile(pen, tile, place, squareAt)) : [];
   });
   const ways = repairs.flatMap(({ from: source, to: target, copiedAt }) => {
     const [from, to] = [endOf(source), endOf(target)];
@@ -63,29 +126,9 @@ export function drawTiles(
   );
   const travelerPx = (layout.isNarrow ? 8 : 14) * (ways.length > FEW_REPAIRS ? 0.65 : 1);
   const entries = keyEntries(volume);
-  const style = { hasClient: client !== null, isCounted: !squaresFor(0) };
+  const style = { hasClient: client !== null, isCounted: !squaresFor(0) && fitsNumber(first.disk) };
   const key = part('headings', [entries, style], (pen) => drawKey(pen, entries, layout, style));
 
-  const boxesOfGroup = (id: number): readonly Rect[] =>
-    nodesOfGroup(volume, id).flatMap((node) => {
-      const k = copiesOf(node).findIndex(({ group }) => group === id);
-      return boxOf(node, k) ?? layout.nodes.get(node)?.box ?? [];
-    });
-  const explainAt = (at: Point): Explanation | null => {
-    const tile = [...layout.nodes.values()].find(({ box }) => contains(box, at));
-    const copy =
-      tile &&
-      copiesOf(tile.id).find((_, k) => {
-        const box = boxOf(tile.id, k);
-        return box && contains(insetRect(box, -1.25), at);
-      });
-    if (!copy) return null;
-    return {
-      text: describeGroup(volume, copy.group),
-      box: insetRect(tile.box, 0, -LABEL_PX),
-      related: boxesOfGroup(copy.group),
-    };
-  };
   return {
     parts: [...(layout.hasHeadings ? [key] : []), ...tiles, ...lines],
     drawMotion(pen, { shownUs }) {
@@ -93,7 +136,10 @@ export function drawTiles(
         pen.withOwner(owner, 1, () => drawTraveler(pen, way, copiedAt(shownUs), travelerPx));
     },
     description: describeTiles(volume, nodes),
-    explainAt,
-    boxesOfGroup,
+    targetsOf(node) {
+      const place = layout.nodes.get(node.id);
+      return place ? tileTargets(node, place) : [];
+    },
+    ...locateCopies(volume, layout, boxOf),
   };
 }

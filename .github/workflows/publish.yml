@@ -50,6 +50,8 @@ jobs:
         if: github.event_name != 'pull_request'
         with:
           path: dist
+          # A retry can publish for as long as it can rerun the tests. The default is one day.
+          retention-days: 7
 
   # These sets need no build, so they start at once.
   slow-node:

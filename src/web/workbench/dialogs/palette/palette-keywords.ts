@@ -59,6 +59,7 @@ export const COMMAND_KEYWORDS: Readonly<Record<string, readonly string[]>> = {
   ],
   'panel-account': ['history', 'intervention'],
   undo: ['undo', 'revert', 'take back'],
+  terabyte: ['sharded', 'sharding', 'shards', 'how many storage nodes', 'number of storage nodes'],
   'view-cluster': ['storage nodes', 'machines', 'servers', 'zones', 'topology', 'architecture'],
   'view-log': ['log records', 'redo log', 'records', 'which copy has what'],
   'view-spacetime': [
@@ -258,7 +259,7 @@ export const GLOSSARY_KEYWORDS: { readonly [K in keyof typeof GLOSSARY]?: readon
   undo: ['undo recovery'],
   'double-write': ['torn page', 'doublewrite buffer'],
   'two-phase commit': ['2-phase commit', 'distributed transaction'],
-  'garbage collection': ['GC', 'garbage collect'],
+  'garbage collection': ['GC', 'garbage collect', 'old redo', 'delete old redo logs'],
   MVCC: ['snapshot isolation', 'multiversion concurrency control'],
   MTTR: ['MTTF', 'mean time to failure'],
 };

@@ -389,6 +389,38 @@ it.each([
   expect(missing(id, queries)).toEqual([]);
 });
 
+it('leads questions about sharding and nodes to the 1 TB database', () => {
+  const queries = [
+    'does each storage node hold the whole database',
+    'Does every node have a full copy?',
+    'how many storage nodes',
+    'How many nodes does Aurora use?',
+    'are there only six storage nodes',
+    'is Aurora sharded',
+    'Does Aurora shard my data?',
+    'sharding',
+    'How is the data spread across nodes?',
+  ];
+  expect(missing('do terabyte', queries, 3)).toEqual([]);
+  expect(topEntryId('How many nodes must acknowledge a write?')).not.toBe('do terabyte');
+});
+
+it('leads questions about deleting old redo to garbage collection', () => {
+  const queries = [
+    'when is old redo deleted',
+    'When are redo logs deleted?',
+    'deleting old redo',
+    'Does Aurora ever delete the log?',
+    'how are old log records cleaned up',
+    'Does the log grow forever?',
+    'Are redo records removed after they are applied?',
+    'Old redo logs are discarded.',
+  ];
+  expect(missing('word garbage collection', queries)).toEqual([]);
+  const others = ['Why does a replica discard redo?', 'What redo does a DELETE write?'];
+  expect(others.map(topEntryId)).not.toContain('word garbage collection');
+});
+
 const EXERCISES = {
   'practice-vdl': [
     'Compute the VCL and the VDL.',

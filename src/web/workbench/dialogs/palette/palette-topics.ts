@@ -14,6 +14,14 @@ const TOPICS: readonly (readonly [entryId: string, ...phrases: RegExp[]])[] = [
     'question row',
     /\b(?:multiple|several|many|different|two|other|all(?: the)?) (?:databases|schemas|dbs)\b|\b(?:per|each) database\b(?! instance)|databases shar/i,
   ],
+  // When is old redo deleted? Recovery and replicas discard redo for other reasons.
+  [
+    'word garbage collection',
+    /\b(?:redo|logs?)\b/i,
+    /\b(?:delet(?:ed|ing)|(?<!\ba )deletes?|remov\w+|discard\w*|purg\w+|clean\w* up|thrown? away|reclaim\w*|fill up|grows? forever)\b/i,
+    /^(?:when|how|why|who|what|is|are|do|does|will|can)\b|\bold\b/i,
+    /^(?!.*\b(?:recover|crash|failover|replica|reader|rows?\b|undo))/i,
+  ],
   // Is a write applied in memory or on disk?
   ['question page', /\b(?:reconstruct|rebuil[dt])/i, /\bpages?\b/i, /\b(?:redo|logs?|demand)\b/i],
   [
@@ -47,6 +55,18 @@ const TOPICS: readonly (readonly [entryId: string, ...phrases: RegExp[]])[] = [
     /\bwhich (?:protection groups?|shards?|(?:storage )?nodes?) (?:contain|hold|store|ha[sv])/i,
   ],
   ['question three', /\bquorums?\b/i, /\b(?:overlap|intersect)/i],
+  // How is a large database spread over the nodes?
+  ['do terabyte', /\bshard(?:s|ed|ing)?\b/i],
+  [
+    'do terabyte',
+    /\b(?:how many|number of|(?:only|just|more than) (?:six|6)) (?:storage )?(?:nodes|servers)\b/i,
+    /^(?!.*\b(?:fail|los[est]|die|down|kill|crash|ack|confirm|quorum|writ|read|commit|repl[iy]))/i,
+  ],
+  [
+    'do terabyte',
+    /\bnodes?\b/i,
+    /\b(?:whole|entire|full|complete|all(?: of)?(?: the| my)?) (?:database|data|volume|copy)\b|\b(?:data|database|volume)\b.*\b(?:split|spread|striped|distributed|divided|partitioned) (?:across|over|among|between)\b/i,
+  ],
   // What happens inside a storage node?
   [
     'chapter s04',

@@ -23,6 +23,7 @@ import { actSchema } from './act-schema.ts';
 import type { ActTargetType } from './acts/act-definition.ts';
 import { ACT_OPS, actFieldSpecs, isActOp } from './acts/acts.ts';
 import { type MarkedAct, withMarkedActs } from './acts/left-out.ts';
+import { findWorkloadWarnings } from './acts/workload-tables.ts';
 import { configSchema } from './config-schema.ts';
 import { applyDiff, deepDiff, isNestedTooDeeply, isRecord } from './json-values.ts';
 import { findPreset, PRESETS } from './presets.ts';
@@ -102,6 +103,7 @@ export function validateRun(raw: RawRun, actName?: string): Result<Validated<Run
     ...scenario.value.adjustments,
     ...seedAdjustments,
     ...acts.value.adjustments,
+    ...findWorkloadWarnings(run),
   ];
   return ok({ value: run, adjustments });
 }

@@ -348,7 +348,7 @@ describe('a URL that names a chapter’s step', () => {
       address.type(hash);
       await vi.waitFor(() => expect(app.store.getState().linkProblem).not.toBeNull(), 30_000);
       const { linkProblem } = app.store.getState();
-      expect(linkProblem).toMatchObject({ raw: hash, needsUpdate: false });
+      expect(linkProblem).toMatchObject({ raw: hash });
       expect(linkProblem?.message).toMatch(
         new RegExp(`no (step|chapter) “${hash.slice('#ch='.length)}”`),
       );

@@ -19,7 +19,6 @@ import {
   decodeLink,
   encodeLink,
   findLinkInText,
-  isNewerLinkFormat,
   newerEngineWarning,
 } from '../../scenario/links/link.ts';
 import {
@@ -135,7 +134,7 @@ export function parseRunRoute(text: string, isSimple: boolean) {
 
 const invalidRoute = (message: string, raw: string): Extract<Route, { kind: 'invalid' }> => ({
   kind: 'invalid',
-  problem: { message, raw, needsUpdate: isNewerLinkFormat(raw) },
+  problem: { message, raw },
 });
 
 /** Every release rejects a link with too many keys, so the optional ones are left out if they do not fit. */

@@ -35,21 +35,18 @@ interface LinkedLesson {
   readonly afterSeek?: (() => void) | undefined;
 }
 
-/**
- * Shows one toast for all the settings in a link or file that were out of range and had to be
- * adjusted.
- */
+/** Shows one toast for all of a link's or file's warnings, such as settings that were adjusted. */
 export function notifyAdjustedSettings(store: AppStore, adjusted: readonly string[]): void {
   const { toast } = store.getState();
   const [only, ...others] = adjusted;
   if (only === undefined) return;
-  const summary = `${adjusted.length} settings were out of range and were adjusted.`;
+  const summary = `Opened with ${adjusted.length} warnings.`;
   if (others.length === 0) toast(only, { tone: 'problem' });
   else toast(summary, { tone: 'problem', details: adjusted });
 }
 
 export function showLinkProblem(message: string, raw: string, { questions }: ShowRunDeps): void {
-  questions.resume({ kind: 'linkProblem', problem: { message, raw, needsUpdate: false } }, null);
+  questions.resume({ kind: 'linkProblem', problem: { message, raw } }, null);
 }
 
 /** Gives a link to the start of a lesson the default view settings. */

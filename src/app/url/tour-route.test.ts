@@ -70,9 +70,7 @@ describe('a tour’s link', () => {
   });
 
   it('names a newer format, a missing moment and an exceeded limit', () => {
-    expect(parse(LINK.replace('tour=1', 'tour=2'))).toMatchObject({
-      problem: { needsUpdate: true },
-    });
+    expect(parse(LINK.replace('tour=1', 'tour=2'))).toMatchObject(invalid(/newer version/));
     expect(parse(`${LINK}0`)).toMatchObject({
       index: 0,
       warning: expect.stringMatching(/no moment 30/),

@@ -2,7 +2,7 @@
 import { parseTourFile, serializeTourFile } from '../../scenario/files/tour-file.ts';
 import { findLinkCandidates } from '../../scenario/links/extract-links.ts';
 import { LINK_TRUNCATED_MESSAGE, MOMENT_TRUNCATED_MESSAGE } from '../../scenario/packing/pack.ts';
-import { findLimitProblem, TOUR_FORMAT, type Tour } from '../../scenario/tours/tour.ts';
+import { findLimitProblem, type Tour } from '../../scenario/tours/tour.ts';
 import {
   checksum,
   formatTourFragment,
@@ -41,9 +41,9 @@ const DAMAGED_ANSWERS_MESSAGE =
 const NOT_A_MOMENT_MESSAGE =
   'This is not a link to a moment in Redoscope. Copy one from Share; it contains "#v1.", "#q=" or "#ch=".';
 
-const invalid = (message: string, raw: string, needsUpdate = false): InvalidRoute => ({
+const invalid = (message: string, raw: string): InvalidRoute => ({
   kind: 'invalid',
-  problem: { message, raw, needsUpdate },
+  problem: { message, raw },
 });
 
 /** Parses a moment's link. Only its fragment is used, so a moment cannot lead to another site. */
@@ -93,7 +93,7 @@ function toRoute(fragment: TourFragment, text: string, tab: UrlAdapter): ParsedT
   const { body, index, own, answers } = fragment;
   const read = readTour(body, tab);
   const tour = read.ok ? validateTour(read.value) : read;
-  if (!tour.ok) return invalid(tour.problem, text, Number.parseInt(body, 10) > TOUR_FORMAT.version);
+  if (!tour.ok) return invalid(tour.problem, text);
   const isPresenting = /[&?;]hall\b/i.test(text);
   const submission = answers === undefined ? undefined : unpackAnswerSheet(answers);
   if (submission === null) return invalid(DAMAGED_ANSWERS_MESSAGE, text);

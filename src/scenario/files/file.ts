@@ -30,7 +30,7 @@ import { formatPosition, parsePosition } from '../position.ts';
 import type { Run } from '../run.ts';
 import { type RawIntervention, validateRun } from '../validate-run.ts';
 import { validateWithSchema } from '../validation.ts';
-import { parseLenientJson } from './lenient-json.ts';
+import { parseJsonFile } from './lenient-json.ts';
 import { parseTraceHeader } from './parse-trace-header.ts';
 import { embedScenarioInHtml, extractScenarioFromHtml, extractScreenFromHtml } from './run-page.ts';
 import { namesTourFormat } from './tour-file.ts';
@@ -226,7 +226,7 @@ export function buildStandalonePage(
 
 /** Parses a scenario file's JSON and upgrades it to the current format version. */
 function parseAndUpgrade(text: string): Result<unknown> {
-  const parsed = parseLenientJson(text);
+  const parsed = parseJsonFile(text, SCENARIO_FILE_FORMAT);
   if (!parsed.ok && text.includes(SCENARIO_FILE_FORMAT))
     return err(
       `This scenario file has invalid JSON at ${parsed.problem}. Check the commas and quotes there.`,

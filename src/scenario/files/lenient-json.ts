@@ -27,6 +27,25 @@ export function parseLenientJson(text: string): Result<unknown> {
   }
 }
 
+/** A JSON string cannot span lines, so a fence at either end of a line is never inside one. */
+const CODE_FENCE = /^[ \t]*(?:```|~~~)[^{\n]*|```[ \t]*$/m;
+
+/** Parses a file that is either JSON, or Markdown with a code block that names `format`. */
+export function parseJsonFile(text: string, format: string): Result<unknown> {
+  const whole = parseLenientJson(text);
+  if (whole.ok) return whole;
+  const parts = text.split(CODE_FENCE);
+  const index = parts.findIndex((part, i) => i % 2 === 1 && part.includes(format));
+  if (index < 0) return whole;
+  // The earlier line breaks stay, so that an error names the right line of the file.
+  return parseLenientJson(
+    parts
+      .slice(0, index)
+      .join('')
+      .replace(/[^\n]+/g, '') + parts[index],
+  );
+}
+
 const TOKEN = new RegExp(
   String.raw`\s*(?:([{}[\],:])|(${STRING_PATTERN})|-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?|true|false|null)`,
   'y',

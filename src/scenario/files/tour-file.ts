@@ -3,7 +3,7 @@ import { err, ok, type Result } from '../../sim/engine/result.ts';
 import { upgradeToCurrentVersion } from '../links/versions.ts';
 import { TOUR_FORMAT, type Tour } from '../tours/tour.ts';
 import { validateWithSchema } from '../validation.ts';
-import { parseLenientJson } from './lenient-json.ts';
+import { parseJsonFile } from './lenient-json.ts';
 
 const TOUR_FILE_FORMAT = 'redoscope-tour';
 
@@ -26,7 +26,7 @@ export function serializeTourFile({ title, moments }: Tour): string {
 
 /** Reads a tour file. Its limits and the moments' links are not checked. */
 export function parseTourFile(text: string): Result<Tour> {
-  const json = parseLenientJson(text.replace(/^\ufeff/, ''));
+  const json = parseJsonFile(text.replace(/^\ufeff/, ''), TOUR_FILE_FORMAT);
   if (!json.ok)
     return err(
       `This tour file has invalid JSON at ${json.problem}. Check the commas and quotes there.`,

@@ -157,11 +157,6 @@ export function newerEngineWarning(madeWith: number): string | null {
   return `This run was made with a newer simulator (version ${madeWith}; this is version ${ENGINE_VERSION}), so it may play differently.`;
 }
 
-/** True if the text contains a link whose format version is newer than this build can read. */
-export function isNewerLinkFormat(text: string): boolean {
-  return Number(/^#v(\d{1,6})\b/.exec(findLinkInText(text))?.[1] ?? 0) > LINK_FORMAT.version;
-}
-
 /** Returns a link's length and advice on sharing it, since some apps truncate long links. */
 export function rateLinkLength(link: string): {
   readonly characters: number;

@@ -83,6 +83,15 @@ it('shows an error and a way to continue for a damaged, oversized, too new or ho
   }
 });
 
+it('offers a reload for a preset that a later release may have added, but not for a truncated link', async () => {
+  const { tab } = await renderPage();
+  await follow(tab, linkWithPayload(payload({ sc: 'petabyte' })));
+  expect(get('main', 'Link problem')).toHaveTextContent('may need a newer version');
+  expect(get('button', 'Reload')).toBeVisible();
+  await follow(tab, link.slice(0, 20));
+  expect(get('main', 'Link problem')).not.toHaveTextContent('Reload');
+});
+
 it('recovers from a bad link with the default scenario, not the previous run', async () => {
   const { api, tab } = await renderPage({ run: 'busy' });
   await seek(5_000);

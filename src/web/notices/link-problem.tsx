@@ -6,6 +6,12 @@ import { HomeLink } from '../kit/home-link.tsx';
 import { useAppState, usePage } from '../kit/hooks/page.ts';
 import { reloadPage } from '../offline/reload-page.ts';
 import styles from './link-problem.module.css';
+import { updateNeedOf } from './update-need.ts';
+
+const UPDATE_ADVICE = {
+  certain: 'Reload to get the latest version of Redoscope.',
+  possible: 'The link may need a newer version of Redoscope. Reload to get the latest one.',
+};
 
 /**
  * The error page for a link that could not be opened. Explains the problem and offers ways to
@@ -16,6 +22,7 @@ export function LinkErrorPage() {
   const problem = useAppState((state) => state.linkProblem);
   if (!problem) return null;
   const practice = PRACTICE_NAMES.find((name) => problem.raw.includes(`q=${name}`));
+  const updateNeed = updateNeedOf(problem.raw);
   const openDefault = (): void => {
     // An empty link opens the default scenario.
     links.open('');
@@ -25,12 +32,14 @@ export function LinkErrorPage() {
       <HomeLink />
       <h1>This link could not be opened</h1>
       <p role="alert">{problem.message}</p>
-      {problem.needsUpdate ? (
-        <p className={styles['more']}>Reload to get the latest version of Redoscope.</p>
-      ) : null}
+      {updateNeed ? <p className={styles['more']}>{UPDATE_ADVICE[updateNeed]}</p> : null}
       <div className="button-row">
-        {problem.needsUpdate ? (
-          <Button kind="primary" icon={RotateCw} onClick={() => void reloadPage()}>
+        {updateNeed ? (
+          <Button
+            kind={practice ? 'plain' : 'primary'}
+            icon={RotateCw}
+            onClick={() => void reloadPage()}
+          >
             Reload
           </Button>
         ) : null}
@@ -39,7 +48,7 @@ export function LinkErrorPage() {
             Open another practice problem
           </Button>
         ) : null}
-        <Button kind={problem.needsUpdate || practice ? 'plain' : 'primary'} onClick={openDefault}>
+        <Button kind={updateNeed || practice ? 'plain' : 'primary'} onClick={openDefault}>
           Open the default scenario
         </Button>
         <Button onClick={() => store.getState().openDialog('raw-link')}>Show the raw data</Button>

@@ -45,7 +45,7 @@ const DEFAULT_CONTEXT: Omit<NavigationContext, 'load'> = {
   lesson: FIRST_SCREEN,
   view: 'cluster',
   isForSql: false,
-  problem: { message: '', raw: '', needsUpdate: false },
+  problem: { message: '', raw: '' },
 };
 
 function contextOfScreen(screen: Screen): Partial<NavigationContext> {

@@ -5,8 +5,6 @@ import type { ViewTab } from '../views.ts';
 export interface LinkProblem {
   readonly message: string;
   readonly raw: string;
-  /** True if the link requires a newer version of the app. */
-  readonly needsUpdate: boolean;
 }
 
 /** Any screen outside the workbench that shows a run. */

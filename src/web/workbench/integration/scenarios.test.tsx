@@ -112,7 +112,7 @@ describe('a file', () => {
       JSON.stringify({ format: 'redoscope-scenario', version: 1, preset: 'first-write', config }),
     );
     const notice = within(alertWith('out of range')!);
-    await user.click(notice.getByText('2 settings were out of range and were adjusted.'));
+    await user.click(notice.getByText('Opened with 2 warnings.'));
     expect(notice.getAllByRole('listitem')).toHaveLength(2);
   });
 

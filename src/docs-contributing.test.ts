@@ -1,4 +1,4 @@
-/** Applies the worked examples of the contributor's guide to a copy of the sources, and runs their tests. */
+/** Applies the worked examples of the contributor's guide to a copy of the sources, then compiles and tests them. */
 import { spawnSync } from 'node:child_process';
 import {
   cpSync,
@@ -17,6 +17,7 @@ import { examplesIn } from './docs.testkit.ts';
 
 const PAGE = 'docs/CONTRIBUTING.md';
 const SOURCES = ['src', 'scripts', 'docs', 'package.json', 'tsconfig.json', 'vite.config.ts'];
+const DIFFS = examplesIn(PAGE, 'diff');
 
 /**
  * Applies a diff that consists of a `+++ path` line and one hunk. The hunk has no line numbers, so its
@@ -49,14 +50,34 @@ function argumentsInGuide(firstFilter: string): readonly string[] {
   return text.split(' ');
 }
 
-/** Runs Vitest on a copy of the sources with all examples applied, and returns its report. */
-function testExamples(args: readonly string[]): string {
+/** Returns the folder of a temporary copy of the sources, with the diffs applied. */
+function copyWith(diffs: readonly string[]): string {
   const root = mkdtempSync(join(tmpdir(), 'redoscope-contributing-'));
   onTestFinished(() => rmSync(root, { recursive: true }));
   for (const path of SOURCES) cpSync(path, join(root, path), { recursive: true });
   symlinkSync(resolve('node_modules'), join(root, 'node_modules'));
-  for (const diff of examplesIn(PAGE, 'diff')) applyDiff(root, diff);
+  for (const diff of diffs) applyDiff(root, diff);
+  return root;
+}
 
+/** Type-checks the paths in `include`, and what they import, with the diffs applied. */
+function typeCheck(diffs: readonly string[], include: readonly string[]) {
+  const root = copyWith(diffs);
+  writeFileSync(join(root, 'check.json'), JSON.stringify({ extends: './tsconfig.json', include }));
+  return spawnSync(
+    process.execPath,
+    [resolve('node_modules/typescript/bin/tsc'), '-p', 'check.json'],
+    {
+      cwd: root,
+      encoding: 'utf8',
+      timeout: 290_000,
+    },
+  );
+}
+
+/** Runs Vitest on a copy of the sources with all examples applied, and returns its report. */
+function testExamples(args: readonly string[]): string {
+  const root = copyWith(DIFFS);
   // Each worker would load the app again, and projects ignore the `--maxWorkers` option.
   const env = { ...process.env, VITEST_MAX_WORKERS: '1' };
   const options = ['--no-cache', '--reporter=verbose'];
@@ -68,6 +89,42 @@ function testExamples(args: readonly string[]): string {
   expect(status, stdout + stderr).toBe(0);
   return stdout;
 }
+
+it('the examples compile', () => {
+  const { status, stdout, stderr } = typeCheck(DIFFS, ['src']);
+  expect(status, stdout + stderr).toBe(0);
+}, 300_000);
+
+it('the compiler asks for each trait of a new act', () => {
+  const diffs = [
+    "+++ src/sim/aurora/intervention.ts\n export type Act =\n+  | { readonly op: 'flood' }",
+    "+++ src/scenario/acts/power.ts\n+  flood: { fields: {}, describe: () => '', flagText: () => '' },\n   'restore-zone': {",
+  ];
+  const traitCounts = {
+    'analysis/account/without/act-effect': 2,
+    'analysis/account/words/action-effects': 1,
+    'analysis/account/words/titles': 1,
+    'lessons/captions/stepper/acts': 1,
+    'scenario/acts/preconditions': 1,
+    'scenario/comparison/counterpart': 1,
+    'sim/aurora/aurora-acts': 1,
+    'web/sandbox/answers/answer-act': 2,
+    'web/sandbox/clock/consequence-captions': 1,
+    'web/sandbox/healing/aftermath': 2,
+    'web/sandbox/timeline-marks': 1,
+  };
+  const { stdout } = typeCheck(
+    diffs,
+    Object.keys(traitCounts).map((file) => `src/${file}.ts`),
+  );
+  const files = [...stdout.matchAll(/^src\/(\S+)\.ts\(/gm)].map(([, file]) => file);
+  for (const [file, count] of Object.entries(traitCounts))
+    expect(
+      files.filter((each) => each === file).length,
+      `${file}\n${stdout}`,
+    ).toBeGreaterThanOrEqual(count);
+  expect(stdout).toMatch(/missing.*isFault, whyNoCounterpart/);
+}, 300_000);
 
 it('the example fault passes the tests that the guide says to run', () => {
   expect(testExamples(argumentsInGuide('slow-zone'))).toMatch(/✓.*slow-zone.test.ts/);

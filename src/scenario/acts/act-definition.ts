@@ -3,6 +3,7 @@ import type { ClusterView, InstanceView } from '../../sim/aurora/view/view.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import { type NodeOrInstanceView, nodeStatus } from '../../status/components/nodes.ts';
 import { isControlPlaneUp } from '../../status/components/services.ts';
+import type { ActOf, CommandOp, VolumeOp } from './act-families.ts';
 import { currentDisplayName } from './current-name.ts';
 
 /**
@@ -104,9 +105,17 @@ export interface ActDefinition<A extends Act> {
   readonly providers?: readonly ActionProvider[];
 }
 
+/** An act may omit a trait only if it is listed here as one that the default suits. */
+type RequiredTraits<O> =
+  | (O extends CommandOp ? never : 'isFault')
+  | (O extends VolumeOp | 'lose' | 'corrupt' | 'write' | 'read' | 'workload'
+      ? never
+      : 'whyNoCounterpart');
+
 /** Maps every `op` to its definition. Each file of definitions provides a subset. */
 export type ActDefinitions = {
-  readonly [O in Act['op']]: ActDefinition<Extract<Act, { readonly op: O }>>;
+  readonly [O in Act['op']]: ActDefinition<ActOf<O>> &
+    Required<Pick<ActDefinition<ActOf<O>>, RequiredTraits<O>>>;
 };
 
 /** Returns the reason why an action is disabled for a node or instance that is not running. */

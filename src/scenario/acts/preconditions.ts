@@ -12,6 +12,7 @@ import {
 import { findZoneView } from '../../status/components/zones.ts';
 import { deepEqual } from '../json-values.ts';
 import { controlPlaneDownReason } from './act-definition.ts';
+import type { ActOf, CommandOp, SlowdownOp } from './act-families.ts';
 import { whyCannotRestart } from './click-action.ts';
 import { currentDisplayName } from './current-name.ts';
 
@@ -55,6 +56,17 @@ export function whyActIsNoOp(getView: () => ClusterView, act: Act): string | nul
     case 'grow':
       return whyCannotGrow(getView());
     default:
+      act satisfies ActOf<
+        | CommandOp
+        | SlowdownOp
+        | 'isolate-zone'
+        | 'partition'
+        | 'drop-next'
+        | 'loss'
+        | 'duplicate'
+        | 'control'
+        | 'corrupt'
+      >;
       return null;
   }
 }

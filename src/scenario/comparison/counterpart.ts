@@ -12,6 +12,7 @@ import {
   redoLogCapacityFor,
 } from '../../sim/mysql/config.ts';
 import { INSTANCE_IDS, MIRROR_IDS, VOLUME_IDS } from '../../sim/mysql/topology.ts';
+import type { ActOf, CommandOp, MessageFaultOp, PartitionOp } from '../acts/act-families.ts';
 
 /**
  * True if MySQL's redo log is sized in proportion to the data. Runs of raw records have no data to
@@ -86,6 +87,9 @@ export function toMysqlAct(act: Act): BaselineAct | null {
     case 'workload':
       return { op: 'workload', workload: act.workload };
     default:
+      act satisfies ActOf<
+        CommandOp | PartitionOp | MessageFaultOp | 'lose' | 'control' | 'corrupt'
+      >;
       return null;
   }
 }

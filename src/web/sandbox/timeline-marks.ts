@@ -1,10 +1,21 @@
 import type { RunPlayer } from '../../app/run/run-player.ts';
+import type {
+  ActTable,
+  CommandOp,
+  MessageFaultOp,
+  SlowdownOp,
+} from '../../scenario/acts/act-families.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 
+const TAKES_OFFLINE: ActTable<
+  boolean,
+  CommandOp | SlowdownOp | MessageFaultOp | 'lose' | 'partition' | 'control' | 'corrupt'
+> = { crash: true, 'crash-zone': true, isolate: true, 'isolate-zone': true };
+
 /** True if an act crashes or isolates a node, an instance or a zone. */
 export const isCrashOrIsolation = (act: Act): boolean =>
-  /^(crash|isolate)/.test(act.op) && (!('on' in act) || act.on);
+  TAKES_OFFLINE[act.op] === true && (!('on' in act) || act.on);
 
 const isFaultEvent = ({ envelope }: AuroraEvent): boolean =>
   envelope.type === 'INTERVENTION' && isCrashOrIsolation(envelope.message.intervention.act);

@@ -1,4 +1,13 @@
 /** Decides what an act would do to a cluster, so that its effects in two runs can be compared. */
+
+import type {
+  ActOf,
+  ActTable,
+  CommandOp,
+  CrashOp,
+  DropOp,
+  MessageFaultOp,
+} from '../../../scenario/acts/act-families.ts';
 import { isFault } from '../../../scenario/acts/acts.ts';
 import { whyActIsNoOp } from '../../../scenario/acts/preconditions.ts';
 import { deepEqual } from '../../../scenario/json-values.ts';
@@ -90,6 +99,7 @@ function changesState(act: Act, { view, network, workload }: ClusterState): bool
     case 'replace':
       return hasControl && findHostView(view, act.target)?.segments.length !== 0;
     default:
+      act satisfies ActOf<CommandOp | CrashOp | DropOp | 'corrupt'>;
       return true;
   }
 }
@@ -98,7 +108,10 @@ const RESTARTS = ['restore', 'restore-zone'] as const;
 const RECONNECTS = ['isolate', 'isolate-zone', ...RESTARTS] as const;
 
 /** Any other fault is ended by an act of its own kind. */
-const ENDED_BY: Partial<Record<Act['op'], readonly Act['op'][]>> = {
+const ENDED_BY: ActTable<
+  readonly Act['op'][],
+  CommandOp | MessageFaultOp | 'partition' | 'control' | 'corrupt'
+> = {
   crash: RESTARTS,
   'crash-zone': RESTARTS,
   lose: RESTARTS,

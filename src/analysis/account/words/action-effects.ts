@@ -1,5 +1,6 @@
 /** Says what an action did to the cluster, apart from what writes experienced. */
 import { sum } from 'd3-array';
+import type { ActOf, CommandOp, DropOp } from '../../../scenario/acts/act-families.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { isInstanceId } from '../../../sim/aurora/volume/topology.ts';
 import type { Position } from '../../../sim/engine/time.ts';
@@ -176,6 +177,7 @@ export function describeEffect(action: PastAction, history: ClusterHistory): Cla
     case 'read':
       return 'a read needs no quorum';
     default:
+      act satisfies ActOf<CommandOp | DropOp | 'loss' | 'corrupt'>;
       return describeResponse(action, history) ?? describeTask(action, history);
   }
 }

@@ -1,5 +1,6 @@
 import { droppedMessageName } from '../../../analysis/wording/faults.ts';
 import { instanceDisplayName } from '../../../analysis/wording/remedy.ts';
+import type { ActOf, CommandOp, SlowdownOp } from '../../../scenario/acts/act-families.ts';
 import { type Act, isDropAct } from '../../../sim/aurora/intervention.ts';
 import type { ClusterView, HostView, InstanceView } from '../../../sim/aurora/view/view.ts';
 import {
@@ -34,6 +35,16 @@ export function stepActKind(act: Act): 'fault' | 'repair' | null {
     case 'isolate-zone':
       return act.on ? 'fault' : 'repair';
     default:
+      act satisfies ActOf<
+        | CommandOp
+        | SlowdownOp
+        | 'partition'
+        | 'drop-next'
+        | 'loss'
+        | 'duplicate'
+        | 'control'
+        | 'corrupt'
+      >;
       return null;
   }
 }

@@ -3,6 +3,14 @@
  * cluster before it, so a link or a seek gives the same words as playback.
  */
 
+import type {
+  ActTable,
+  CommandOp,
+  CrashOp,
+  MessageFaultOp,
+  PartitionOp,
+  SlowdownOp,
+} from '../../../scenario/acts/act-families.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { isInstanceId } from '../../../sim/aurora/volume/topology.ts';
 import { findInstanceView } from '../../../status/components/nodes.ts';
@@ -28,18 +36,21 @@ const ANSWERS: Answerers = {
   ...REQUEST_ANSWERS,
 };
 
-const CONTROL_PLANE_OPS: readonly Act['op'][] = [
-  'promote',
-  'add-instance',
-  'remove-instance',
-  'set-tier',
-  'replace',
-  'extended-loss',
-  'grow',
-];
+const NEEDS_CONTROL_PLANE: ActTable<
+  boolean,
+  CommandOp | CrashOp | PartitionOp | SlowdownOp | MessageFaultOp | 'control' | 'corrupt'
+> = {
+  promote: true,
+  'add-instance': true,
+  'remove-instance': true,
+  'set-tier': true,
+  replace: true,
+  'extended-loss': true,
+  grow: true,
+};
 
 const needsControlPlane = (act: Act): boolean =>
-  act.op === 'patch' ? !isInstanceId(act.target) : CONTROL_PLANE_OPS.includes(act.op);
+  act.op === 'patch' ? !isInstanceId(act.target) : NEEDS_CONTROL_PLANE[act.op] === true;
 
 export function answerAct(act: Act, facts: AnswerFacts): Answer {
   if (needsControlPlane(act) && !isControlPlaneUp(facts.before()))

@@ -1,4 +1,5 @@
 import type { Fact, HasFacts } from '../../../lessons/captions/cluster/facts.ts';
+import type { ActOf } from '../../../scenario/acts/act-families.ts';
 import type { NetworkState } from '../../../sim/aurora/cluster/network.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { ClusterView, GroupView } from '../../../sim/aurora/view/view.ts';
@@ -40,7 +41,6 @@ export interface AnswerFacts {
   before(): ClusterView;
 }
 
-export type ActOf<Op extends Act['op']> = Extract<Act, { readonly op: Op }>;
 export type Answerers = {
   readonly [Op in Act['op']]: (act: ActOf<Op>, facts: AnswerFacts) => Answer;
 };

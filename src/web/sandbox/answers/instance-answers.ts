@@ -1,6 +1,7 @@
 /** Answers the acts on the control plane, and on the instances that it manages. */
 
 import { CONTROL_PLANE_ROLE_TEXT } from '../../../lessons/captions/cluster/condition-caption.ts';
+import type { ActOf } from '../../../scenario/acts/act-families.ts';
 import {
   whyCannotAddInstance,
   whyCannotRemoveInstance,
@@ -18,7 +19,6 @@ import {
 import { isControlPlaneUp } from '../../../status/components/services.ts';
 import { describeFailover } from '../captions/quiet-captions.ts';
 import {
-  type ActOf,
   type Answer,
   type Answerers,
   type AnswerFacts,

@@ -7,6 +7,7 @@ import {
   describeDropRecovery,
   droppedPart,
 } from '../../../lessons/captions/stepper/latest-drop.ts';
+import type { ActOf } from '../../../scenario/acts/act-families.ts';
 import type { DropAct } from '../../../sim/aurora/intervention.ts';
 import { CONTROL_PLANE_ID } from '../../../sim/aurora/volume/topology.ts';
 import {
@@ -16,14 +17,7 @@ import {
 } from '../../../status/components/nodes.ts';
 import { formatList, spellCount } from '../../../text/format.ts';
 import { type PartId, partsOf } from '../../../text/subject.ts';
-import {
-  type ActOf,
-  type Answer,
-  type Answerers,
-  type AnswerFacts,
-  hostOfTarget,
-  nameOf,
-} from './answer.ts';
+import { type Answer, type Answerers, type AnswerFacts, hostOfTarget, nameOf } from './answer.ts';
 import { slowAnswer } from './slow-answer.ts';
 
 const TRAFFIC: readonly PartId[] = ['logs', 'wires', 'count', 'messages:redo', 'messages:ack'];

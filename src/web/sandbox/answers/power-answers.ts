@@ -1,5 +1,6 @@
 /** Answers the acts that take a machine or a zone out of service, or return it. */
 
+import type { ActOf } from '../../../scenario/acts/act-families.ts';
 import type { ClusterView, HostView, InstanceView } from '../../../sim/aurora/view/view.ts';
 import { isSegmentDataIntact } from '../../../status/cluster/reachability.ts';
 import {
@@ -17,7 +18,6 @@ import {
 import { hostsInZone } from '../../../status/components/zones.ts';
 import { spellCount } from '../../../text/format.ts';
 import {
-  type ActOf,
   type Answer,
   type Answerers,
   type AnswerFacts,

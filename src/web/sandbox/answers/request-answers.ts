@@ -1,11 +1,12 @@
 /** Answers the acts that give the database work to do. */
 
+import type { ActOf } from '../../../scenario/acts/act-families.ts';
 import { clientOfSession } from '../../../sim/database/statements/connections.ts';
 import { claimStates, findInstanceView, isUp } from '../../../status/components/nodes.ts';
 import { formatCount, spellCount } from '../../../text/format.ts';
 import type { PartId } from '../../../text/subject.ts';
 import { isFindingWriter } from '../healing/long-wait.ts';
-import { type ActOf, type Answer, type Answerers, type AnswerFacts, nameOf } from './answer.ts';
+import { type Answer, type Answerers, type AnswerFacts, nameOf } from './answer.ts';
 
 const WRITE_PATH: readonly PartId[] = ['client', 'count', 'logs', 'messages:redo', 'messages:ack'];
 

@@ -1,5 +1,6 @@
 import { nameGroup } from '../../../analysis/wording/causes.ts';
 import { SLOW_WRITER_TEXT, SLOWER } from '../../../lessons/captions/cluster/wait-captions.ts';
+import type { ActOf } from '../../../scenario/acts/act-families.ts';
 import type { GroupView } from '../../../sim/aurora/view/view.ts';
 import { minQuorumSize } from '../../../sim/aurora/volume/quorum.ts';
 import { isInstanceId } from '../../../sim/aurora/volume/topology.ts';
@@ -15,7 +16,6 @@ import { plural, spellCount, spellNumber } from '../../../text/format.ts';
 import { formatNodesWithVerb } from '../../../text/node-names.ts';
 import { partsOf } from '../../../text/subject.ts';
 import {
-  type ActOf,
   type Answer,
   type AnswerFacts,
   groupOn,

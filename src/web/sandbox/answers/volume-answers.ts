@@ -2,6 +2,7 @@
 
 import { describeCause } from '../../../analysis/wording/causes.ts';
 import { patchCaption } from '../../../lessons/captions/cluster/writer-captions.ts';
+import type { ActOf } from '../../../scenario/acts/act-families.ts';
 import { whyCannotPatchInstance } from '../../../scenario/acts/preconditions.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
@@ -16,7 +17,6 @@ import {
 import { formatCount, formatList } from '../../../text/format.ts';
 import { partsOf } from '../../../text/subject.ts';
 import {
-  type ActOf,
   type Answer,
   type Answerers,
   type AnswerFacts,

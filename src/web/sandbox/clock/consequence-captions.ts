@@ -14,6 +14,12 @@ import {
   SUSPECTING,
 } from '../../../lessons/captions/library/repair.ts';
 import type { StepCaption } from '../../../lessons/captions/library/step.ts';
+import type {
+  ActTable,
+  CommandOp,
+  MessageFaultOp,
+  SlowdownOp,
+} from '../../../scenario/acts/act-families.ts';
 import { deepEqual } from '../../../scenario/json-values.ts';
 import { zoneOfHost } from '../../../sim/aurora/volume/topology.ts';
 import { blocksWrites } from '../../../status/cluster/condition.ts';
@@ -190,10 +196,7 @@ function repairCaption(
 ): Caption | null {
   const isRequested = state.waitContext.request === 'repair';
   if (aftermath.hasRecovered && !isRequested && !isTargetReplaced(aftermath)) return null;
-  if (
-    state.repair.copying.length > 0 ||
-    !(isRequested || STORAGE_FAULTS.includes(aftermath.act.op))
-  )
+  if (state.repair.copying.length > 0 || !(isRequested || CAN_CAUSE_REPAIR[aftermath.act.op]))
     return null;
   const caption =
     aftermath.repairs.length > 0
@@ -202,7 +205,17 @@ function repairCaption(
   return caption && blocksWrites(state.diagnosis) ? { ...caption, prompt } : caption || null;
 }
 
-const STORAGE_FAULTS = ['crash', 'crash-zone', 'lose', 'isolate', 'isolate-zone', 'replace'];
+const CAN_CAUSE_REPAIR: ActTable<
+  boolean,
+  CommandOp | SlowdownOp | MessageFaultOp | 'partition' | 'control' | 'corrupt'
+> = {
+  crash: true,
+  'crash-zone': true,
+  lose: true,
+  isolate: true,
+  'isolate-zone': true,
+  replace: true,
+};
 
 /** Returns a sentence about the work that goes on behind a caption which is about something else. */
 function describeMeanwhile(

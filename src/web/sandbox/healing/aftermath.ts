@@ -1,6 +1,15 @@
 /** Finds what has come of the latest act. It reads only landmarks, so a skip of any length hides nothing. */
 import type { ClusterModel } from '../../../analysis/cluster-model/model.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
+import type {
+  ActOf,
+  ActTable,
+  CommandOp,
+  CrashOp,
+  MessageFaultOp,
+  PartitionOp,
+  SlowdownOp,
+} from '../../../scenario/acts/act-families.ts';
 import { interventionsUpTo } from '../../../scenario/run.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { hostOfSegment, type SegmentId } from '../../../sim/aurora/volume/topology.ts';
@@ -21,13 +30,10 @@ export interface Aftermath {
 }
 
 const REQUEST_OPS: readonly Act['op'][] = ['sql', 'reserve-row', 'write', 'read', 'records'];
-const DELAYED_OPS: readonly Act['op'][] = [
-  'restore',
-  'restore-zone',
-  'corrupt',
-  'patch',
-  'restore-volume',
-];
+const IS_DELAYED: ActTable<
+  boolean,
+  CommandOp | CrashOp | PartitionOp | SlowdownOp | MessageFaultOp | 'control'
+> = { restore: true, 'restore-zone': true, corrupt: true, patch: true, 'restore-volume': true };
 
 function nameMoment(act: Act, writer: string): string {
   switch (act.op) {
@@ -48,6 +54,7 @@ function nameMoment(act: Act, writer: string): string {
     case 'add-instance':
       return 'the replica was added';
     default:
+      act satisfies ActOf<CommandOp | SlowdownOp | MessageFaultOp | 'control' | 'corrupt'>;
       return 'the last action';
   }
 }
@@ -75,7 +82,7 @@ export function readAftermath(player: RunPlayer): Aftermath | null {
   }
   const stopwatch = { fromUs: at.timeUs, since: `since ${nameMoment(act, player.writerAt(at))}` };
   const isDelayed =
-    hasRecovered || started !== null || repairs.length > 0 || DELAYED_OPS.includes(act.op);
+    hasRecovered || started !== null || repairs.length > 0 || IS_DELAYED[act.op] === true;
   const hasLaterRequest = latest !== interventions.at(-1);
   return { act, hasLaterRequest, stopwatch, repairs, started, hasRecovered, isDelayed };
 }

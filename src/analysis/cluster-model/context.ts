@@ -32,7 +32,7 @@ export interface Context extends ClusterSource {
   readonly hasRawRecords: boolean;
   /** True if the picture moves from row to row with the workload. */
   readonly hasManyRows: boolean;
-  readonly placement: SegmentPlacement;
+  readonly placement: SegmentPlacement & { readonly groups: number };
   /** The LSN at which the initial data ends. */
   readonly firstLsn: number;
   shows(detail: ClusterDetail): boolean;
@@ -56,7 +56,7 @@ const hiddenMarks = ({ hide = [] }: ClusterOptions) =>
 const recoveryDetails = ({ hide }: ClusterOptions): readonly ClusterDetail[] =>
   hide?.includes('recovery details') ? [] : RECOVERY_DETAILS;
 
-const workloadOf = (world: World) =>
+export const workloadOf = (world: World) =>
   (getActorState(world, LOAD_GENERATOR_ID).context as LoadGenerator).workload;
 
 export const hasOneRowWorkload = (world: World): boolean => usesOneRow(workloadOf(world));

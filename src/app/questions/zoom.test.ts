@@ -57,6 +57,24 @@ it.each(PRESETS.map(({ id }) => id))('shows every zoom level of "%s"', async (id
   }
 });
 
+it('among many nodes, a group’s level shows that group’s rows', async () => {
+  const { questions, player } = await openTestQuestion('own');
+  const preset = PRESETS.find(({ id }) => id === 'first-write')!;
+  const scenario = {
+    ...preset,
+    config: { ...preset.config, groups: 12, maxGroups: 12, hostsPerZone: 8 },
+  };
+  player.open({ scenario, seed: 1, interventions: [] }, { timeUs: 3_000, n: 0 });
+  player.executeAct({ op: 'crash', target: 'B3' });
+  (await questions.zoom.loadLinked('group:2'))();
+  const nodes = draw(questions).hitTargets.flatMap(({ entity }) =>
+    entity?.kind === 'node' ? entity.id : [],
+  );
+  expect(new Set(nodes)).toEqual(
+    new Set(player.view().groups[2]!.segments.map(({ host }) => host)),
+  );
+});
+
 // These links were written by the app while a segment and a page had pictures of their own.
 it.each(ZOOM_LINKS)('opens the subject of an older link to $zoom', async ({ link, ...subject }) => {
   const test = await createPausedTestApp({ hash: link });

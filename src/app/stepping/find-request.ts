@@ -141,7 +141,7 @@ function findUpcomingRead(player: RunPlayer): AuroraEvent | undefined {
 }
 
 /** True if the instance would ask storage for a page as soon as the query arrives. */
-function missesCache(player: RunPlayer, query: Act): boolean {
+export function missesCache(player: RunPlayer, query: Act): boolean {
   const act = { ...query, session: idleSession(player) };
   for (const event of eventsAhead(player, MAX_DELIVERY_US, act))
     if (startRowRead(event)?.session === act.session)

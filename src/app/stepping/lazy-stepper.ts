@@ -1,6 +1,7 @@
 import type { StoreApi } from 'zustand/vanilla';
 import type { Run } from '../../scenario/run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
+import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import { Emitter } from '../../sim/engine/emitter.ts';
 import type { Position } from '../../sim/engine/time.ts';
 import { afterSeek } from '../run/after-seek.ts';
@@ -106,9 +107,9 @@ export class LazyStepper {
   isSeeking = (): boolean => this.loaded?.isSeeking() ?? false;
   isPlayingThrough = (): boolean => this.loaded?.isPlayingThrough() ?? false;
   moment = () => this.loaded?.moment() ?? null;
-  forward = () => this.#run((stepper) => stepper.forward());
+  forward = (group?: GroupId | null) => this.#run((stepper) => stepper.forward(group));
   readBack = () => this.#run((stepper) => stepper.readBack());
-  followRead = () => this.#run((stepper) => stepper.followRead());
+  followRead = (group?: GroupId | null) => this.#run((stepper) => stepper.followRead(group));
   back = () => this.#run((stepper) => stepper.back());
   undo = () => this.#run((stepper) => stepper.undo());
   act = (act: Act) => this.#run((stepper) => stepper.act(act));

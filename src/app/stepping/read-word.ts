@@ -1,20 +1,30 @@
-/** Reads the row to which the reader wrote a word earlier in the run. */
+/** Reads the row to which the reader wrote a word earlier in the run, or a row of the picked group. */
+
 import { type FollowedSelect, startSelect } from '../../analysis/history/row/followed-select.ts';
+import { groupOfStatement } from '../../analysis/history/row/group-rows.ts';
 import { rowChangeOf } from '../../analysis/history/row/row-change.ts';
 import { startRowRead } from '../../analysis/history/row/row-read.ts';
 import { type WriteLifecycle, writeOutcome } from '../../analysis/history/write-lifecycle.ts';
-import { readOrderAct } from '../../lessons/captions/stepper/word-acts.ts';
+import { readRowAct } from '../../lessons/captions/stepper/word-acts.ts';
 import { latestWord, type WrittenWord } from '../../scenario/acts/written-words.ts';
 import { deepEqual } from '../../scenario/json-values.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
+import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import { comparePositions, millis } from '../../sim/engine/time.ts';
 import { isNodeReachable, runningReplicas } from '../../status/components/nodes.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { findStatement } from '../tracing/find-statement.ts';
-import { type SearchResult, seekTo, seekToStorageRead, sendQuery } from './find-request.ts';
+import {
+  missesCache,
+  type SearchResult,
+  seekTo,
+  seekToStorageRead,
+  sendQuery,
+} from './find-request.ts';
 import { RequestHistory } from './request-history.ts';
 import { type RequestKind, readKind, WRITE } from './request-kinds.ts';
 import { awaitReplica, writerEndpoint } from './send-read-back.ts';
+import { readableRows } from './word-rows.ts';
 
 /** A write commits within this time, even if its redo has to be sent again. */
 const MAX_COMMIT_US = millis(100);
@@ -31,7 +41,7 @@ function historyOf(player: RunPlayer, { update }: WrittenWord) {
 function wordWriteAt(player: RunPlayer, event: AuroraEvent): WriteLifecycle | null {
   const written = latestWord(player.run(), event);
   const statements = [startRowRead(event)?.statement];
-  if (!written || !deepEqual(statements, readOrderAct(written.id).statements)) return null;
+  if (!written || !deepEqual(statements, readRowAct(written.statement).statements)) return null;
   const history = historyOf(player, written);
   return history?.current() ? history.after(event) : null;
 }
@@ -74,17 +84,32 @@ async function awaitCacheMiss(player: RunPlayer, written: WrittenWord): Promise<
   );
 }
 
-/**
- * Moves to the arrival of a read of the reader's row, or of any row if they have written no word.
- * Without a replica, as after a failover, the writer reads their row.
- */
-export async function seekToRead(player: RunPlayer): Promise<SearchResult> {
-  const written = latestWord(player.run(), player.position());
-  if (!written) return seekToStorageRead(player);
-  for (const wait of [awaitCommit, awaitCacheMiss])
-    if ((await wait(player, written)) === 'canceled') return 'canceled';
+/** Reads the first of `rows` whose page must come from storage, or else the first of all. */
+async function sendRead(
+  player: RunPlayer,
+  rows: readonly Parameters<typeof readRowAct>[0][],
+): Promise<SearchResult> {
   const [view, now] = [player.view(), player.position()];
   const endpoint = runningReplicas(view).find(isNodeReachable)?.id ?? writerEndpoint(view);
   const later = player.run().interventions.filter(({ at }) => comparePositions(at, now) > 0);
-  return sendQuery(player, readOrderAct(written.id, endpoint), [], later);
+  const reads = rows.map((row) => readRowAct(row, endpoint));
+  const read = reads.find((each) => reads.length > 1 && missesCache(player, each)) ?? reads[0];
+  return read ? sendQuery(player, read, [], later) : 'none';
+}
+
+const groupOfWord = (player: RunPlayer, { statement }: WrittenWord): GroupId | undefined =>
+  groupOfStatement({ view: player.view(), inspect: (read) => player.inspect(read) }, statement)?.id;
+
+/**
+ * Moves to the arrival of a read of the reader's row, or of any row if they have written no word. The
+ * row is in `group`, if one is picked. Without a replica, as after a failover, the writer reads it.
+ */
+export async function seekToRead(player: RunPlayer, group: GroupId | null): Promise<SearchResult> {
+  const written = latestWord(player.run(), player.position());
+  if (group !== null && (!written || groupOfWord(player, written) !== group))
+    return sendRead(player, readableRows(player, group));
+  if (!written) return seekToStorageRead(player);
+  for (const wait of [awaitCommit, awaitCacheMiss])
+    if ((await wait(player, written)) === 'canceled') return 'canceled';
+  return sendRead(player, [written.statement]);
 }

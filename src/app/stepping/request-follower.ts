@@ -5,6 +5,7 @@
  * own about quorums.
  */
 
+import { groupOfStatement } from '../../analysis/history/row/group-rows.ts';
 import type { WithSteps } from '../../analysis/history/step.ts';
 import { waitsForLock } from '../../analysis/history/typed-statement.ts';
 import { stepActKind } from '../../lessons/captions/stepper/acts.ts';
@@ -22,6 +23,7 @@ import {
 import type { Diagnosis } from '../../status/cluster/condition.ts';
 import { diagnose } from '../../status/cluster/diagnose.ts';
 import { lastWrittenGroupId } from '../../status/components/groups.ts';
+import { hasManyNodes } from '../../status/components/nodes.ts';
 import { readingMs } from '../../text/action-line.ts';
 import type { ActionLine } from '../../text/caption.ts';
 import type { RunPlayer } from '../run/run-player.ts';
@@ -111,9 +113,16 @@ export class RequestFollower<Request extends WithSteps> {
     return this.#moment;
   }
 
+  /** Among many nodes, a request that has not reached storage is shown with its row's group. */
+  #groupOfRow(request: Request, view: ClusterView): number | undefined {
+    const statement = this.#kind.statementOf?.(request);
+    if (!statement || !hasManyNodes(view)) return undefined;
+    return groupOfStatement({ view, inspect: (read) => this.#player.inspect(read) }, statement)?.id;
+  }
+
   #assess(request: Request, view: ClusterView) {
-    const group =
-      view.groups[this.#kind.groupOf(request) ?? lastWrittenGroupId(view) ?? 0] ?? view.groups[0];
+    const id = this.#kind.groupOf(request) ?? this.#groupOfRow(request, view);
+    const group = view.groups[id ?? lastWrittenGroupId(view) ?? 0] ?? view.groups[0];
     if (!group) throw new Error('the volume has no protection group');
     const diagnosis = this.#player.inspect(({ network }) => diagnose(view, network));
     const awaitsFailover = this.#kind.needsWriter(request) && isFailoverUnderWay(diagnosis);

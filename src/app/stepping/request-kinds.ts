@@ -39,6 +39,7 @@ import { type StepMoment, segmentsHoldingLog } from '../../lessons/captions/step
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import { parseSegmentId } from '../../sim/aurora/volume/topology.ts';
+import type { Statement } from '../../sim/database/statements/statement.ts';
 import { type Micros, seconds } from '../../sim/engine/time.ts';
 import type { ActionLine } from '../../text/caption.ts';
 import { runToCompletion } from '../clock/sliced-task.ts';
@@ -53,6 +54,7 @@ export interface RequestKind<Request> {
   /** Returns the name of each kind of step. */
   labelsOf(request: Request): Readonly<Record<string, string>>;
   groupOf(request: Request): GroupId | undefined;
+  statementOf?(request: Request): Statement | undefined;
   /** True if the request has records in the group that lack their write quorum. */
   awaitsGroup?(request: Request, id: GroupId): boolean;
   needsWriter(request: Request): boolean;
@@ -92,6 +94,7 @@ export const WRITE: RequestKind<WriteLifecycle> = {
   labelsOf: writeLabels,
   isFinished: (write) => writeOutcome(write) !== null && !awaitsGossip(write),
   groupOf: (write) => groupOfGap(write) ?? groupOfWrite(write),
+  statementOf: ({ statement }) => statement,
   awaitsGroup: (write, id) =>
     groupOfGap(write) === undefined &&
     write.groups.some((each) => each.id === id && !each.hasQuorum),
@@ -107,6 +110,7 @@ export const readKind = (write: () => WriteLifecycle | null): RequestKind<Follow
   isFinished: isSelectFinished,
   groupOf: (read) =>
     read.page ? parseSegmentId(read.page.shown.segment).group : groupOfRow(read.write),
+  statementOf: ({ select }) => select?.statement,
   needsWriter: ({ steps }) => steps.at(-1)?.kind === 'refused',
   lineFrom: readLine,
 });

@@ -1,4 +1,5 @@
 /** Chooses a moment and a row for the reader's word, and sends its UPDATE. */
+
 import { rowChangeOf } from '../../analysis/history/row/row-change.ts';
 import { positionOf } from '../../analysis/history/step.ts';
 import {
@@ -6,16 +7,18 @@ import {
   startWrite,
   type WriteLifecycle,
 } from '../../analysis/history/write-lifecycle.ts';
-import { ORDER_IDS, writeWordAct } from '../../lessons/captions/stepper/word-acts.ts';
+import { type WordRow, writeRowAct } from '../../lessons/captions/stepper/word-acts.ts';
 import { writtenWords } from '../../scenario/acts/written-words.ts';
 import type { Run } from '../../scenario/run.ts';
 import { isCommitEvent } from '../../sim/aurora/narration/key-events.ts';
+import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import { comparePositions, millis, type Position } from '../../sim/engine/time.ts';
 import { runningReplicas } from '../../status/components/nodes.ts';
 import { cleanWord } from '../../text/word.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { eventsAhead, type SearchResult, sendQuery } from './find-request.ts';
 import { idleSession, pendingKeys } from './sessions.ts';
+import { writableRows } from './word-rows.ts';
 
 /** A write takes less than this, even if it must fetch its page. */
 const QUIET_US = millis(3);
@@ -44,13 +47,13 @@ function findQuietMoment(player: RunPlayer): Position {
 /** Runs the UPDATE in a copy of the simulation, until it changes its row or ends. */
 function tryWrite(
   player: RunPlayer,
-  id: number,
+  row: WordRow,
   word: string,
   spanUs = QUIET_US,
 ): WriteLifecycle | null {
   const session = idleSession(player);
   let write: WriteLifecycle | null = null;
-  for (const event of eventsAhead(player, spanUs, { ...writeWordAct(id, word), session })) {
+  for (const event of eventsAhead(player, spanUs, { ...writeRowAct(row, word), session })) {
     const next: WriteLifecycle | null = write ? followWrite(write, event) : startWrite(event);
     if (next?.session === session) write = next;
     if (write && (write.reply || rowChangeOf(write))) break;
@@ -58,39 +61,48 @@ function tryWrite(
   return write;
 }
 
+const keyOf = ({ where }: WordRow) => where[0].value;
+
 /**
- * Chooses an order that the word changes, if possible on a page that the replica has not cached. A
+ * Chooses a row that the word changes, if possible on a page that the replica has not cached. A
  * storage node must then reconstruct the page for the read-back.
  */
-function chooseOrder(player: RunPlayer, word: string): number | undefined {
+function chooseRow(player: RunPlayer, word: string, group: GroupId | null): WordRow | undefined {
   const [replica] = runningReplicas(player.view());
   const pending = pendingKeys(player);
-  const written = writtenWords(player.run().interventions)
+  const written: readonly unknown[] = writtenWords(player.run().interventions)
     .filter((each) => each.word === word && comparePositions(each.update.at, player.position()) < 0)
     .map(({ id }) => id);
-  const usable: number[] = [];
-  for (const id of ORDER_IDS.filter((each) => !pending.includes(each))) {
-    const write = tryWrite(player, id, word);
+  const usable: WordRow[] = [];
+  for (const row of writableRows(player, group, word)) {
+    if (pending.includes(keyOf(row))) continue;
+    const write = tryWrite(player, row, word);
     const change = write && rowChangeOf(write);
-    if (change && !replica?.cache.some(({ page }) => page === change.page)) return id;
-    if (write && !write.reply) usable.push(id);
+    if (change && !replica?.cache.some(({ page }) => page === change.page)) return row;
+    if (write && !write.reply) usable.push(row);
   }
   // Without a writer, only a longer trial shows whether the row already has the word. If no writer
   // comes at all, the best guess is a row to which the reader has not written it.
   return usable
-    .sort((a, b) => Number(written.includes(a)) - Number(written.includes(b)))
-    .find((id) => tryWrite(player, id, word, MAX_FAILOVER_US)?.reply?.problem !== null);
+    .sort((a, b) => Number(written.includes(keyOf(a))) - Number(written.includes(keyOf(b))))
+    .find((row) => tryWrite(player, row, word, MAX_FAILOVER_US)?.reply?.problem !== null);
 }
 
-/** Moves to the arrival of the reader's UPDATE. Returns `none` if the run has no order to update. */
-export async function sendWord(player: RunPlayer, word: string): Promise<SearchResult> {
+/** Moves to the arrival of the reader's UPDATE. Returns `none` if no row can take the word. */
+export async function sendWord(
+  player: RunPlayer,
+  word: string,
+  group: GroupId | null,
+): Promise<SearchResult> {
   player.seek(findQuietMoment(player));
   if (!(await player.settled())) return 'canceled';
-  const id = chooseOrder(player, word);
-  if (id === undefined) return 'none';
+  const row = chooseRow(player, word, group);
+  if (!row) return 'none';
+  // The act also marks the UPDATE as a word's. It takes only small integers, like the workload's keys.
+  const id = /^\d{1,6}$/.test(`${keyOf(row)}`) ? Number(keyOf(row)) : 0;
   const run = player.run();
   const later = run.interventions.filter(({ at }) => comparePositions(at, player.position()) > 0);
   // A scripted run keeps its faults, but the reader's earlier attempt is replaced.
   const script = wordInRun(run) ? [] : later;
-  return sendQuery(player, writeWordAct(id, word), [{ op: 'reserve-row', id }], script);
+  return sendQuery(player, writeRowAct(row, word), [{ op: 'reserve-row', id }], script);
 }

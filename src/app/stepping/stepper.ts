@@ -19,6 +19,7 @@ import {
 import { writerToCrash } from '../../lessons/story/your-write/crash.ts';
 import { endComparison, type Run } from '../../scenario/run.ts';
 import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
+import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
 import { Emitter } from '../../sim/engine/emitter.ts';
 import { comparePositions, type Position, seconds } from '../../sim/engine/time.ts';
@@ -62,6 +63,8 @@ export class Stepper {
   /** Commands run one after another, because each may need several seeks. */
   #queue: Promise<unknown> = Promise.resolve();
   #pendingCount = 0;
+  /** The group that was picked at the latest press. The reader's word goes to one of its rows. */
+  #group: GroupId | null = null;
   /** The latest moment on screen. The picture stays there during a seek. */
   #shown: { readonly run: Run; readonly follower: Follower; readonly at: Position } | null = null;
   readonly #playThrough: PlayThrough;
@@ -219,7 +222,8 @@ export class Stepper {
   }
 
   /** Runs the main button's action. Resolves to false if there is no write to step through. */
-  forward(): Promise<boolean> {
+  forward(group: GroupId | null = null): Promise<boolean> {
+    this.#group = group;
     const wasSeeking = this.isSeeking();
     // A press during an animation only finishes it, so that no caption is skipped.
     if (this.#follower && !wasSeeking && this.#player.state() === 'stepping')
@@ -281,8 +285,9 @@ export class Stepper {
 
   /** Writes the reader's word, or follows the run's own next write if it has no table for the word. */
   async #followNextWrite(): Promise<boolean> {
-    const sent = await sendWord(this.#player, this.#word.getState());
-    return this.#followWrite(sent === 'none' ? await seekToNextWrite(this.#player) : sent);
+    const sent = await sendWord(this.#player, this.#word.getState(), this.#group);
+    const takesAny = sent === 'none' && this.#group === null;
+    return this.#followWrite(takesAny ? await seekToNextWrite(this.#player) : sent);
   }
 
   /** Starts at the change of the row, even if the writer must fetch the row's page first. */
@@ -316,11 +321,11 @@ export class Stepper {
   }
 
   /** Starts stepping through a read. Resolves to false if there is nothing to read. */
-  followRead(): Promise<boolean> {
+  followRead(group: GroupId | null = null): Promise<boolean> {
     return this.#enqueue(async () => {
       // A double click must not send a second query.
       if (this.#follower) return true;
-      return this.#followIfFound('read', await seekToRead(this.#player));
+      return this.#followIfFound('read', await seekToRead(this.#player, group));
     });
   }
 

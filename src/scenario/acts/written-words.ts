@@ -7,18 +7,17 @@ import type { Run } from '../run.ts';
 
 export interface WrittenWord {
   readonly word: string;
-  /** The order whose item the word replaces. */
+  /** The ID of the row that gets the word. */
   readonly id: number;
   readonly session: SessionId;
   readonly update: Intervention;
+  readonly statement: Extract<Statement, { kind: 'update' }>;
 }
 
-/** Returns the word that a statement writes, or null if it is not an UPDATE of an order's item. */
+/** Returns the word that a statement writes, or null if it is not an UPDATE of a row's text. */
 export function wordOfStatement(statement: Statement | undefined): string | null {
   const set = statement?.kind === 'update' ? statement.set[0] : undefined;
-  return set?.column === 'item' && 'value' in set && typeof set.value === 'string'
-    ? set.value
-    : null;
+  return set && 'value' in set && typeof set.value === 'string' ? set.value : null;
 }
 
 export const wordOfAct = (act: Act): string | null =>
@@ -29,8 +28,10 @@ export const writtenWords = (interventions: readonly Intervention[]): readonly W
   interventions.flatMap((update, k) => {
     const [before, { act }] = [interventions[k - 1]?.act, update];
     if (before?.op !== 'reserve-row' || act.op !== 'sql') return [];
-    const word = wordOfAct(act);
-    return word ? { word, id: before.id, session: act.session, update } : [];
+    const [word, [statement]] = [wordOfAct(act), act.statements];
+    return word && statement?.kind === 'update'
+      ? { word, id: before.id, session: act.session, update, statement }
+      : [];
   });
 
 export const latestWord = ({ interventions }: Run, before: Position): WrittenWord | undefined =>

@@ -36,7 +36,7 @@ export const usesOneRow = ({ hotRowId, skewPermille }: WorkloadOptions): boolean
   hotRowId !== undefined && skewPermille === 1000;
 
 const TABLE = { database: 'shop', table: 'orders' };
-const HOT_KEY_COUNT = 4;
+export const HOT_KEY_COUNT = 4;
 /**
  * The workload inserts and deletes extra keys between the initial ones. There is one extra key for
  * every `CHURN_KEY_STRIDE` initial keys, so a leaf gains at most one row.

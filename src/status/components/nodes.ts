@@ -36,9 +36,9 @@ export type NodeStatus = (typeof NODE_STATUSES)[keyof typeof NODE_STATUSES];
 /** Up to this many storage nodes in a zone, each can be shown and named with its one copy. */
 export const MAX_FEW_NODES_PER_ZONE = 4;
 
-/** True if a protection group's nodes are only a small part of the cluster. */
-export const hasManyNodes = ({ hosts, zones }: ClusterView): boolean =>
-  hosts.length > MAX_FEW_NODES_PER_ZONE * zones.length;
+/** True if there are several protection groups, each on only a small part of the nodes. */
+export const hasManyNodes = ({ hosts, zones, groups }: ClusterView): boolean =>
+  hosts.length > MAX_FEW_NODES_PER_ZONE * zones.length && groups.length > 1;
 
 const hostIndexes = new WeakMap<ClusterView['hosts'], ReadonlyMap<string | null, HostView>>();
 

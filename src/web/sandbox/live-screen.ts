@@ -1,6 +1,7 @@
 /** What the sandbox shows while the user is not stepping. */
 
 import type { ClusterOptions } from '../../analysis/cluster-model/options.ts';
+import { hasTiles } from '../../analysis/cluster-model/tiles/has-tiles.ts';
 import type { RunPlayer } from '../../app/run/run-player.ts';
 import { currentWorkload } from '../../app/run/workload.ts';
 import { states } from '../../lessons/captions/cluster/facts.ts';
@@ -9,7 +10,6 @@ import { interventionsUpTo } from '../../scenario/run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import { blocksWrites } from '../../status/cluster/condition.ts';
-import { hasManyNodes } from '../../status/components/nodes.ts';
 import { isControlPlaneUp } from '../../status/components/services.ts';
 import { formatSpan } from '../../text/span.ts';
 import { answerOffers } from './answers/answer-caption.ts';
@@ -71,8 +71,8 @@ const needsBackup = ({ diagnosis, aftermath }: SandboxState): boolean =>
 
 const asksForWord = ({ isHome, isReplay }: LiveOptions): boolean => isHome && !isReplay;
 
-const volumeWordsFor = ({ view }: SandboxState) =>
-  hasManyNodes(view) ? loadedDetails()?.volumeWords : undefined;
+const volumeWordsFor = (player: RunPlayer) =>
+  hasTiles(player.run().scenario.config) ? loadedDetails()?.volumeWords : undefined;
 
 const namedLinks = (state: SandboxState, offersUndo: boolean) => [
   ...(needsBackup(state) ? (['backup'] as const) : []),
@@ -92,7 +92,7 @@ export function liveScreen(
   options: LiveOptions,
 ): ScreenContent {
   const { isHome, hasTools, isInspecting, isReplay, pickedGroup = null } = options;
-  const volume = volumeWordsFor(state);
+  const volume = volumeWordsFor(player);
   const breaksRules = player.run().scenario.config.mutations.length > 0;
   const interventions = interventionsUpTo(player.run(), player.position());
   const context = {
@@ -101,7 +101,7 @@ export function liveScreen(
     interventions,
     breaksRules,
     isHome: asksForWord(options),
-    welcome: () => volume?.welcomeCaption(state, player.run().scenario),
+    welcome: (): Caption | undefined => volume?.welcomeCaption(context),
   };
   // Without the tools, statements come from the stepper, which has answered them.
   const latest = findLatestAct(
@@ -118,7 +118,7 @@ export function liveScreen(
   const caption = chooseCaption([
     drop && { rank: 'dropped message', caption: drop },
     ...(latest ? answerOffers(standing, latest, context, !isShown && !state.healing) : []),
-    volume?.pickedGroupCandidate(state, pickedGroup, isShown),
+    volume?.pickedGroupCandidate(context, pickedGroup, isShown),
     ...consequenceOffers(state, { volume, prompt: standing.prompt }),
     stateCandidate(standing, context),
     lostWordAside(player, context),

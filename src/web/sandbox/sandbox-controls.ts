@@ -1,9 +1,11 @@
+import { openedGroupId } from '../../analysis/cluster-model/tiles/has-tiles.ts';
 import type { PlayerHandle } from '../../app/player/create-player.ts';
 import { undoLastAction } from '../../app/run/undo-last-action.ts';
 import { whyActIsNoOp } from '../../scenario/acts/preconditions.ts';
 import { latestWord } from '../../scenario/acts/written-words.ts';
 import type { Run } from '../../scenario/run.ts';
 import { type Act, type DropAct, isDropAct } from '../../sim/aurora/intervention.ts';
+import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
 import { endOfInstant } from '../../sim/engine/time.ts';
 import { diagnose } from '../../status/cluster/diagnose.ts';
@@ -24,6 +26,7 @@ interface PageState {
   readonly notice: NoticeState;
   readonly loader: DetailsLoader;
   readonly account: AccountScreens | null;
+  pickedGroup(): GroupId | null;
 }
 
 /** What the sandbox's buttons, links and picture do when they are clicked. */
@@ -45,17 +48,24 @@ export class SandboxControls {
     // A machine that the user has closed stays closed only for the current step, so that a later
     // read can open one again.
     if (this.#page.opened.value === null) this.#page.opened.choose(undefined);
-    if (!(await this.#handle.stepper.forward())) this.#page.notice.show(NO_WRITE_CAPTION);
+    if (!(await this.#handle.stepper.forward(this.#page.pickedGroup()))) this.#showNoRequest(true);
+  }
+
+  #showNoRequest(isWrite: boolean): void {
+    const group = this.#page.pickedGroup();
+    const noRow = loadedDetails()?.volumeWords.noRowCaption(this.#handle.player, group, isWrite);
+    this.#page.notice.show(noRow ?? (isWrite ? NO_WRITE_CAPTION : NO_READ_CAPTION));
   }
 
   async showRead(): Promise<void> {
     if (!loadedDetails() && !(await this.#page.loader.load())) return;
-    this.#page.opened.choose(undefined);
+    if (openedGroupId(this.#page.opened.value) === null) this.#page.opened.choose(undefined);
     const { player } = this.#handle;
     const hasWord = latestWord(player.run(), player.position());
     if (!hasWord && !runningReplicas(player.view()).some(isNodeReachable))
       this.#page.notice.show(NO_REPLICA_CAPTION);
-    else if (!(await this.#handle.stepper.followRead())) this.#page.notice.show(NO_READ_CAPTION);
+    else if (!(await this.#handle.stepper.followRead(this.#page.pickedGroup())))
+      this.#showNoRequest(false);
   }
 
   /** Steps through an earlier write, given the event in which its statement arrived. */

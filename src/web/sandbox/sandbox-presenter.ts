@@ -24,7 +24,7 @@ import { slowMotion } from './clock/slow-motion.ts';
 import { DetailsLoader } from './details/details-loader.ts';
 import { loadedDetails } from './details/load-details.ts';
 import { liveScreen } from './live-screen.ts';
-import { OpenedChoice } from './opened-choice.ts';
+import { OpenedChoice, type OpenedValue } from './opened-choice.ts';
 import { type AccountScreens, keepsLiveCaption, summaryScreen } from './replay/account-screens.ts';
 import type { Caption } from './sandbox-caption.ts';
 import { SandboxControls } from './sandbox-controls.ts';
@@ -92,7 +92,26 @@ export class SandboxPresenter {
   }
 
   setOptions(options: Partial<PresenterOptions>): void {
+    const { group } = this.#options;
     this.#options = { ...this.#options, ...options };
+    // A notice may be about the group that was picked.
+    if (group !== this.#options.group) this.notice.clear();
+  }
+
+  /** Applies the user's choice. Steps that cannot be shown with it end at the current moment. */
+  open(opened: OpenedValue): void {
+    const { stepper } = this.#handle;
+    this.opened.choose(opened);
+    if (!opened || !stepper.hasSteps() || this.#openedOn(this.screen())?.id === opened.id) return;
+    stepper.replay?.leave(false);
+    stepper.stop();
+  }
+
+  #openedOn(content: ScreenContent) {
+    const [{ value = content.options.opened ?? null }, details] = [this.opened, loadedDetails()];
+    return value && content.steps && details && this.#hasTiles()
+      ? details.volumeWords.openedAtStep(content, value)
+      : value;
   }
 
   /** Paces restarts and failovers. Other screens share the player, so a hidden page turns this off. */
@@ -124,13 +143,16 @@ export class SandboxPresenter {
 
   #hasTiles = (): boolean => hasTiles(this.#handle.player.run().scenario.config);
 
-  #pickedGroup(): GroupId | null {
-    return this.#hasTiles() ? (openedGroupId(this.opened.value) ?? this.#options.group) : null;
+  /** A group that the volume has yet to grow does not count. */
+  pickedGroup(): GroupId | null {
+    const id = this.#hasTiles() ? (openedGroupId(this.opened.value) ?? this.#options.group) : null;
+    return id !== null && this.#handle.player.view().groups[id] ? id : null;
   }
 
   /** Among tiles, a picked group is only marked, and the wires go on following the writes. */
   #readState() {
-    const group = this.#hasTiles() ? openedGroupId(this.opened.value) : this.#options.group;
+    const opened = this.#handle.stepper.replay ? null : this.opened.value;
+    const group = this.#hasTiles() ? openedGroupId(opened) : this.#options.group;
     return this.#state.read(group);
   }
 
@@ -199,12 +221,12 @@ export class SandboxPresenter {
   }
 
   #withPicture(content: ScreenContent, lsnsPerColumn: number): SandboxScreen {
-    const { value: opened = content.options.opened ?? null } = this.opened;
+    const opened = this.#openedOn(content);
     const derive = loadedDetails()?.deriveClusterModel ?? deriveOutside;
     const subject = subjectOf(content, opened !== null, this.#isAnimating());
     let derived: SandboxScreen['model'] | undefined;
     const model = () => {
-      const choices = { lsnsPerColumn, opened, subject, pickedGroup: this.#pickedGroup() };
+      const choices = { lsnsPerColumn, opened, subject, pickedGroup: this.pickedGroup() };
       derived ??= derive(content.moment, { ...content.options, ...choices });
       return derived;
     };
@@ -233,7 +255,7 @@ export class SandboxPresenter {
     const { isTouch, isHome = false, hasTools = false, hasAccount } = this.#options;
     const isMachineOpen = !!this.opened.value && openedGroupId(this.opened.value) === null;
     const plain = liveScreen(player, this.#readState(), {
-      pickedGroup: this.#pickedGroup(),
+      pickedGroup: stepper.replay ? null : this.pickedGroup(),
       isTouch,
       hasTools,
       isHome: isHome && !hasTools,

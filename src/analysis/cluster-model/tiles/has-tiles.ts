@@ -3,9 +3,12 @@ import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
 import type { GroupId } from '../../../sim/aurora/volume/record.ts';
 import { MAX_FEW_NODES_PER_ZONE } from '../../../status/components/nodes.ts';
 
-/** True if the run has too many storage nodes for a row each. */
-export const hasTiles = ({ hostsPerZone }: Pick<ClusterConfig, 'hostsPerZone'>): boolean =>
-  hostsPerZone > MAX_FEW_NODES_PER_ZONE;
+/** True if the run has too many storage nodes for a row each. A single group uses only six of them. */
+export const hasTiles = ({
+  hostsPerZone,
+  groups,
+}: Pick<ClusterConfig, 'hostsPerZone' | 'groups'>): boolean =>
+  hostsPerZone > MAX_FEW_NODES_PER_ZONE && groups > 1;
 
 /** Opens a protection group, which shows its nodes as rows in place of the tiles. */
 export const openGroup = (group: GroupId) => ({ id: `G${group}` });

@@ -4,6 +4,7 @@
  * its own.
  */
 
+import { hasTiles, openGroup } from '../../../analysis/cluster-model/tiles/has-tiles.ts';
 import type { GroupView } from '../../../sim/aurora/view/view.ts';
 import type { GroupId } from '../../../sim/aurora/volume/record.ts';
 import type { Caption } from '../../../text/caption.ts';
@@ -66,5 +67,9 @@ export const questionForZoomLevel = (level: ZoomLevel): Question => ({
       ? createVolumeRenderer(measure)
       : createQuestionRenderer(measure, (moment) => ({
           group: groupByIdOrCurrent(moment, level.group),
+          ...(hasTiles(moment.run.scenario.config) && {
+            opened: openGroup(level.group),
+            pickedGroup: level.group,
+          }),
         })),
 });

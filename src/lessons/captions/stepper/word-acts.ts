@@ -1,4 +1,5 @@
 /** The reader's own statements. They are built as data, so the word never passes through a parser. */
+import type { TableRow } from '../../../analysis/history/row/group-rows.ts';
 import { rowChangeOf } from '../../../analysis/history/row/row-change.ts';
 import type { WriteLifecycle } from '../../../analysis/history/write-lifecycle.ts';
 import type { SqlAct } from '../../../sim/aurora/intervention.ts';
@@ -17,11 +18,13 @@ import type { ActorId } from '../../../sim/engine/effect.ts';
  */
 export const ORDER_IDS = [2000, 2040, 2110, 2170, 1850, 1790, 1730, 1680, 1560, 1520, 1440, 1380];
 
-const orderRow = (id: number) =>
-  ({
-    table: { database: 'shop', table: 'orders' },
-    where: [{ column: 'id', is: '=', value: id }],
-  }) as const;
+export type WordRow = Required<TableRow>;
+
+export const orderRow = (id: number): WordRow => ({
+  table: { database: 'shop', table: 'orders' },
+  where: [{ column: 'id', is: '=', value: id }],
+  text: { column: 'item' },
+});
 
 export const statementAct = (statement: Statement, endpoint: ActorId): SqlAct => ({
   op: 'sql',
@@ -31,24 +34,41 @@ export const statementAct = (statement: Statement, endpoint: ActorId): SqlAct =>
   text: printStatement(statement),
 });
 
-/** Returns the act that sets an order's item to the word. */
-export const writeWordAct = (
-  id: number,
+/** Returns the act that sets a row's text to the word. */
+export const writeRowAct = (
+  { table, where, text }: WordRow,
   word: string,
   endpoint: ActorId = CLUSTER_ENDPOINT,
 ): SqlAct =>
   statementAct(
-    { kind: 'update', ...orderRow(id), set: [{ column: 'item', value: word }] },
+    { kind: 'update', table, where, set: [{ column: text.column, value: word }] },
     endpoint,
   );
+
+/** Returns the act that sets an order's item to the word. */
+export const writeWordAct = (id: number, word: string, endpoint?: ActorId): SqlAct =>
+  writeRowAct(orderRow(id), word, endpoint);
 
 /** True for the reader's own UPDATE, as opposed to a write of the workload. */
 export const isReadersWrite = ({ session, statement }: WriteLifecycle): boolean =>
   isConsoleSession(session) && statement.kind === 'update';
 
+type Update = Extract<Statement, { kind: 'update' }>;
+
+/** Returns the act that selects a row, or the row of an UPDATE. */
+export function readRowAct(
+  { table, where, set }: Pick<Update, 'table' | 'where'> & Partial<Pick<Update, 'set'>>,
+  endpoint: ActorId = CLUSTER_ENDPOINT,
+): SqlAct {
+  // The steps show a result's last column, which in the built-in tables is the item.
+  const column = set?.[0]?.column ?? 'item';
+  const columns = column === 'item' ? 'all' : [column];
+  return statementAct({ kind: 'select', table, where, columns, limit: null }, endpoint);
+}
+
 /** Returns the act that selects an order. */
-export const readOrderAct = (id: number, endpoint: ActorId = CLUSTER_ENDPOINT): SqlAct =>
-  statementAct({ kind: 'select', ...orderRow(id), columns: 'all', limit: null }, endpoint);
+export const readOrderAct = (id: number, endpoint?: ActorId): SqlAct =>
+  readRowAct(orderRow(id), endpoint);
 
 /** Returns the act that selects the row that a write changed, or null if its key column is unknown. */
 export function readBackAct(write: WriteLifecycle, endpoint: ActorId): SqlAct | null {
@@ -60,10 +80,8 @@ export function readBackAct(write: WriteLifecycle, endpoint: ActorId): SqlAct | 
     return isOrder ? readOrderAct(key, endpoint) : null;
   }
   if (statement.kind !== 'update' && statement.kind !== 'delete') return null;
-  const { table } = statement;
   const where = statement.where.filter(
     (each) => 'value' in each && each.is === '=' && each.value === key,
   );
-  if (where.length !== 1) return null;
-  return statementAct({ kind: 'select', table, where, columns: 'all', limit: null }, endpoint);
+  return where.length === 1 ? readRowAct({ ...statement, where }, endpoint) : null;
 }

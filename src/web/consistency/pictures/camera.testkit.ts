@@ -1,4 +1,6 @@
 import { followedRow } from '../../../analysis/cluster-model/row.ts';
+import { openedGroupId } from '../../../analysis/cluster-model/tiles/has-tiles.ts';
+import { withOwnRequests } from '../../../analysis/cluster-model/volume/own-requests.ts';
 import type { DisplayItem } from '../../../graphics/scene/drawing/display-list.ts';
 import { estimateTextWidth } from '../../../graphics/scene/measure.testkit.ts';
 import { viewportInWindow } from '../../sandbox/picture.testkit.ts';
@@ -14,6 +16,16 @@ const DISPLAY = { theme: 'light', rateUs: 500, reducedMotion: false, moreContras
 const flatten = (item: DisplayItem): readonly DisplayItem[] =>
   item.kind === 'sprite' ? item.items : [item];
 
+/** An opened group chooses a request of its own. */
+function drawnRequest(presenter: FirstScreen['presenter']) {
+  const screen = presenter.screen();
+  const openedGroup = openedGroupId(presenter.opened.value);
+  if (openedGroup === null || !screen.model.wayBack || screen.options.opened)
+    return { ...screen, openedGroup: null };
+  const [moment, options] = withOwnRequests(screen.moment, screen.options);
+  return { openedGroup, moment, options };
+}
+
 /** Returns a function that draws the screen. It keeps its renderer, so a stale cache would show. */
 export function createCamera({ player, presenter }: FirstScreen): () => Frame {
   const render = createScreenPicture(estimateTextWidth);
@@ -22,7 +34,8 @@ export function createCamera({ player, presenter }: FirstScreen): () => Frame {
     if (player.count() < log.count) log = new EventLog();
     while (log.count < player.count()) log.read(player.eventAt(log.count + 1)!);
     const screen = presenter.screen();
-    const { moment, options, model } = screen;
+    const { model } = screen;
+    const { openedGroup, moment, options } = drawnRequest(presenter);
     const { scene } = render(screen, VIEWPORT, { ...DISPLAY, shownUs: player.position().timeUs });
     const items = [...scene.actors, ...scene.front].flatMap(flatten);
     const group =
@@ -30,6 +43,7 @@ export function createCamera({ player, presenter }: FirstScreen): () => Frame {
     return {
       shapes: new Map(items.map((item) => [item.id, item])),
       log,
+      openedGroup,
       row: followedRow({ ...moment, group }, options),
       records: (options.keeps ?? moment).write?.logged ?? [],
       follows: options.follows,

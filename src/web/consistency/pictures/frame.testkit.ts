@@ -18,6 +18,8 @@ export interface Frame {
   readonly records: readonly LogRecord[];
   readonly follows: string | null | undefined;
   readonly hasTiles: boolean;
+  /** The group that the user has opened, while it is drawn. */
+  readonly openedGroup: number | null;
 }
 
 /** One thing that a frame shows. It is true if `drawn` is among the `allowed` values. */

@@ -14,6 +14,8 @@ const SEEDS = [
   ['tiles', 'stalled', [4, 5, 103]],
   ['repair', 'live', range(1, 5)],
   ['busy', 'live', range(1, 4)],
+  ['busy', 'opened', [1, 2]],
+  ['terabyte', 'opened', [1]],
   ['terabyte', 'live', [1]],
   ['terabyte', 'stepped', [1]],
 ] as const;
@@ -36,6 +38,7 @@ const EXPECTED = [
     'reconstructed page',
   ],
   ...['acks', 'replies', 'nodes up', 'number', 'faults', 'quorum'].map((part) => `hexagon ${part}`),
+  ...['node', 'hexagon', 'page', 'step', 'client', 'commit'].map((part) => `opened ${part}`),
   ...['queued', 'applied', 'discarded'].map((state) => `replica record ${state}`),
 ];
 const MIN_PER_KIND = 5;

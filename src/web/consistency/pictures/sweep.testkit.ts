@@ -1,6 +1,7 @@
 /** Plays a script on the first screen, live and in the stepper, and has the engine judge its frames. */
 
 import { openGroup } from '../../../analysis/cluster-model/tiles/has-tiles.ts';
+import { readableRows } from '../../../app/stepping/word-rows.ts';
 import { HOME_PRESET } from '../../../scenario/home-run.ts';
 import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
 import { endOfInstant, millis } from '../../../sim/engine/time.ts';
@@ -9,6 +10,7 @@ import { type FirstScreen, openFirstScreen } from '../../sandbox/stepping.testki
 import { destroy, kill, type Script } from '../claims/runs.testkit.ts';
 import { createCamera } from './camera.testkit.ts';
 import { judgeHexagon } from './hexagon.testkit.ts';
+import { judgeOpenedGroup } from './opened-group.testkit.ts';
 import { judgeTiles } from './squares.testkit.ts';
 import { judgeWords } from './words.testkit.ts';
 
@@ -51,6 +53,8 @@ async function* watch(screen: FirstScreen, rng: SeededRng, { steps }: Script): M
     const { model, moment } = presenter.screen();
     if (!model.volume) continue;
     presenter.opened.choose(openGroup(model.volume.writtenGroup ?? moment.group.id));
+    yield 'opened group';
+    presenter.opened.choose(openGroup((moment.group.id + 1) % moment.view.groups.length));
     yield 'opened group';
     presenter.opened.choose(undefined);
   }
@@ -107,7 +111,19 @@ function stall(screen: FirstScreen, rng: SeededRng): Moments {
   return step(screen, rng);
 }
 
-const MODES = { live: watch, stepped: step, stalled: stall };
+/** Watches one opened group under the load of all, and then steps through a write to it. */
+async function* stepInGroup(screen: FirstScreen, rng: SeededRng): Moments {
+  const { player, presenter } = screen;
+  const groups = player.view().groups.filter(({ id }) => readableRows(player, id).length > 0);
+  presenter.open(openGroup(rng.pick(groups)!.id));
+  for (let left = 12; left > 0; left--) {
+    await wait(screen, rng.between(50, 900));
+    yield 'opened group';
+  }
+  yield* step(screen, rng);
+}
+
+const MODES = { live: watch, stepped: step, stalled: stall, opened: stepInGroup };
 
 /** Yields the facts of each frame. */
 export async function* sweep(script: Script, mode: keyof typeof MODES) {
@@ -117,7 +133,9 @@ export async function* sweep(script: Script, mode: keyof typeof MODES) {
   const [draw, rng] = [createCamera(screen), new SeededRng(seed)];
   for await (const moment of MODES[mode](screen, rng, script)) {
     const frame = draw();
-    const facts = [judgeTiles, judgeHexagon, judgeWords].flatMap((judge) => [...judge(frame)]);
+    const facts = [judgeTiles, judgeHexagon, judgeOpenedGroup, judgeWords].flatMap((judge) => [
+      ...judge(frame),
+    ]);
     yield {
       moment,
       timeUs: frame.world.position.timeUs,

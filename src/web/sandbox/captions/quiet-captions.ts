@@ -35,7 +35,7 @@ function introCaption(context: CaptionContext, group: GroupCopies): Caption {
     };
   const claim = { liveSegments: copies, writeQuorum };
   const welcome = context.welcome?.();
-  if (welcome) return { ...welcome, claim: { ...claim, ...welcome.claim }, prompt };
+  if (welcome) return { prompt, ...welcome, claim: { ...claim, ...welcome.claim } };
   const detail = context.isHome
     ? 'Aurora sends each change to six storage nodes, and commits when four have it.'
     : 'A record is one change. Four copies make it durable.';

@@ -91,6 +91,12 @@ export class AccountPresenter implements AccountScreens {
     };
   }
 
+  closeSummary(): void {
+    if (!this.#choice.isOn()) return;
+    this.#choice.set(false);
+    this.#onChange();
+  }
+
   #pendingScreen(live: ScreenContent): ScreenContent {
     const screen = summaryScreen(live);
     if (!this.#isReplayWaiting) return screen;

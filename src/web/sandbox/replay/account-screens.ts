@@ -10,6 +10,7 @@ export interface AccountScreens {
   over(live: ScreenContent): ScreenContent;
   /** Adds to a step's caption that its act has replaced later actions. */
   overStep(step: ScreenContent): ScreenContent;
+  closeSummary(): void;
   watch(): Promise<void>;
   /** Moves to the replay's next or previous stop. */
   move(direction: 1 | -1): Promise<void>;
@@ -25,7 +26,8 @@ const PENDING_CAPTION: Caption = {
 
 /** No client sees what an opened machine holds or a record waits for, so a summary would hide the point. */
 export const keepsLiveCaption = (live: ScreenContent, isOpened: boolean): boolean =>
-  states(live.caption, 'record-waits', 'picked-group') || (isOpened && !!live.isQuiet);
+  states(live.caption, 'record-waits') ||
+  (isOpened && (live.isQuiet || states(live.caption, 'picked-group')));
 
 export const summaryScreen = (live: ScreenContent, caption = PENDING_CAPTION): ScreenContent => ({
   ...live,

@@ -1,44 +1,81 @@
 /** The captions of a volume on many nodes that has nothing to report: the welcome, and one group. */
 
-import { extent } from 'd3-array';
-import { databasesInGroup } from '../../../analysis/cluster-model/tiles/databases.ts';
+import { workloadOf } from '../../../analysis/cluster-model/context.ts';
+import { rowsInGroup, type TableRow } from '../../../analysis/history/row/group-rows.ts';
 import { spellCopies } from '../../../analysis/wording/causes.ts';
+import type { RunPlayer } from '../../../app/run/run-player.ts';
+import { readableRows } from '../../../app/stepping/word-rows.ts';
 import { joinSentences, sentence } from '../../../lessons/captions/cluster/caption-parts.ts';
-import type { Scenario } from '../../../scenario/run.ts';
-import { TERABYTE_PRESET } from '../../../scenario/terabyte-run.ts';
 import type { GroupId } from '../../../sim/aurora/volume/record.ts';
 import type { GroupCopies } from '../../../status/cluster/group-copies.ts';
-import { formatCount, formatList, plural, spellCount, spellNumber } from '../../../text/format.ts';
+import {
+  capitalize,
+  formatCount,
+  formatList,
+  spellCount,
+  spellNumber,
+} from '../../../text/format.ts';
 import { formatNodesWithVerb } from '../../../text/node-names.ts';
-import type { Caption } from '../captions/caption-parts.ts';
+import type { Caption, CaptionContext } from '../captions/caption-parts.ts';
 import type { Candidate } from '../captions/choose-caption.ts';
+import { clickVerb } from '../captions/prompts.ts';
 import type { SandboxState } from '../sandbox-state.ts';
 import { readCatalog } from './read-catalog.ts';
+import { writeShare } from './write-share.ts';
 
-function describeShare({ view }: SandboxState): string {
-  const [min = 0, max = 0] = extent(view.hosts, ({ segments }) => segments.length);
-  if (min === 0) return 'Some nodes hold nothing of it.';
-  const range = min === max ? max : `${min} ${max - min > 1 ? 'to' : 'or'} ${max}`;
-  return `Each node holds a copy of only ${range} of them.`;
-}
-
-export function welcomeCaption(state: SandboxState, { id }: Scenario): Caption {
-  const { view, group } = state;
-  const databases = readCatalog(state).databases.length;
+export function welcomeCaption(context: CaptionContext & SandboxState): Caption {
+  const { view, group, isHome } = context;
+  const databases = readCatalog(context).databases.length;
   const [groups, storageNodes] = [view.groups.length, view.hosts.length];
-  // The size switch looks as if it had resized the first screen's cluster.
-  const cluster = id === TERABYTE_PRESET.id ? 'This separate cluster' : 'This cluster';
+  const owners =
+    databases > 1 ? `${capitalize(spellCount(databases, 'database'))} share` : 'The cluster has';
   return {
     id: 'volume.healthy',
     headline: `Each write goes to ${spellNumber(group.copies)} of these ${storageNodes} nodes.`,
-    detail: `${cluster} keeps ${spellCount(databases, 'database')} in ${formatCount(groups, 'protection group')} of 10 GB. ${describeShare(state)}`,
+    detail: `${owners} one volume, split into ${formatCount(groups, 'protection group')}. A row’s page decides its group.`,
     claim: { groups, storageNodes },
+    // An embed may have no space for the map.
+    ...(isHome && {
+      prompt: `${clickVerb(context)} a node to kill it, or the volume to pick a group.`,
+    }),
   };
 }
 
-function groupCaption(state: SandboxState, group: GroupCopies): Caption {
+/** Returns a clause about the rows' share of the steady load, or nothing if that writes no rows. */
+function describeShare({ inspect }: SandboxState, rows: readonly TableRow[]): string {
+  const workload = inspect(workloadOf);
+  const isRaw = inspect(({ network }) => network.cluster.config.source === 'records');
+  if (!workload.on || workload.readPermille === 1_000 || isRaw) return '';
+  const share = writeShare(workload, rows);
+  if (share === 0) return ', which the workload does not write';
+  return share > 0.25
+    ? `, and gets about ${Math.round(100 * share)}% of the writes`
+    : `, and gets about 1 in ${formatCount(Number(Math.round(1 / share).toPrecision(2)), 'write')}`;
+}
+
+/** Explains why the reader's statement has found no row in the picked group, if the group is the reason. */
+export function noRowCaption(
+  player: RunPlayer,
+  id: GroupId | null,
+  isWrite: boolean,
+): Caption | null {
+  const group = player.view().groups[id ?? -1];
+  // The rows of a group that cannot be read are unknown.
+  if (!group?.healthy) return null;
+  const rows = readableRows(player, group.id);
+  if (rows.some(({ text }) => text || !isWrite)) return null;
+  return {
+    id: 'notice.no-row',
+    headline: `Group ${id} has no ${rows.length > 0 ? 'row with text' : 'rows yet'}.`,
+    detail: `Pick another group to ${isWrite ? 'write your word' : 'read a row'}.`,
+    claim: {},
+  };
+}
+
+function groupCaption(state: CaptionContext & SandboxState, group: GroupCopies): Caption {
   const { id, left, copies, nodes, missing } = group;
-  const databases = databasesInGroup(state, id);
+  const rows = [...rowsInGroup(state, id)];
+  const databases = [...new Set(rows.map(({ table }) => table.database))];
   return {
     id: 'volume.group',
     facts: ['picked-group'],
@@ -47,8 +84,9 @@ function groupCaption(state: SandboxState, group: GroupCopies): Caption {
       `Its nodes are ${formatList(nodes)}.`,
       missing.length > 0 && sentence(`${formatNodesWithVerb(missing)} out`),
       databases.length > 0
-        ? `It has pages of the ${formatList(databases)} ${plural(databases.length, 'database')}.`
-        : 'No database has pages in it yet.',
+        ? `It has rows of ${formatList(databases)}${describeShare(state, rows)}.`
+        : 'It has no rows yet.',
+      state.isHome && rows.some(({ text }) => text) && 'Your word will go here.',
     ),
     claim: { holders: nodes, groupHealth: { group: id, segments: { min: left } } },
   };
@@ -59,7 +97,7 @@ function groupCaption(state: SandboxState, group: GroupCopies): Caption {
  * consequence of the latest act has been shown.
  */
 export function pickedGroupCandidate(
-  state: SandboxState,
+  state: CaptionContext & SandboxState,
   picked: GroupId | null,
   isShown: boolean,
 ): Candidate | null {

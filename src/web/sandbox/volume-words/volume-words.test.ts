@@ -36,7 +36,9 @@ function openVolume() {
 
 test('the welcome and a kill count the whole volume, and hold still from write to write', async () => {
   const { text, wait, click, countOn } = openVolume();
-  expect(text()).toMatch(/six of these 48 nodes.*three databases in 100 .* only 12 or 13/);
+  expect(text()).toMatch(
+    /six of these 48 nodes.*Three databases share one volume.* 100 protection groups/,
+  );
   await click('B6');
   const texts = new Set<string>();
   for (let k = 0; k < 8; k++) {

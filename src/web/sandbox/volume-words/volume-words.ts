@@ -1,10 +1,13 @@
 /** The captions and links that only a volume on many nodes needs. They load with its tiles. */
+import { openedAtStep } from './opened-at-step.ts';
 import { rebuildingCaption, rebuiltCaption } from './repair-captions.ts';
-import { pickedGroupCandidate, welcomeCaption } from './volume-captions.ts';
+import { noRowCaption, pickedGroupCandidate, welcomeCaption } from './volume-captions.ts';
 import { volumeLinks } from './volume-links.ts';
 
 export const VOLUME_WORDS = {
   welcomeCaption,
+  noRowCaption,
+  openedAtStep,
   pickedGroupCandidate,
   rebuildingCaption,
   rebuiltCaption,

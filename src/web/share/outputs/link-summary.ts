@@ -1,4 +1,5 @@
 import type { Summary } from '../../../analysis/account/account.ts';
+import { openedGroupId } from '../../../analysis/cluster-model/tiles/has-tiles.ts';
 import { accountFeedOf } from '../../../app/account/account-feed.ts';
 import { summaryOf } from '../../../app/account/replay/summary-choice.ts';
 import type { PlayerHandle } from '../../../app/player/create-player.ts';
@@ -19,6 +20,7 @@ function hasOwnCaption({ player }: PlayerHandle, { screen, ui }: RunRoute): bool
     isHome: !hasTools,
     isTouch: false,
     isInspecting: isOpened,
+    pickedGroup: openedGroupId(parseOpened(ui['open'])),
   });
   return keepsLiveCaption(live, isOpened);
 }

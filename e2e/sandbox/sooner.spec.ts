@@ -40,6 +40,9 @@ test('the crash follows the mouse, a touch and the keys, and Back returns to it'
   await expectCaption(page, 'confirmed');
   for (const key of ['Home', ...Array(4).fill('ArrowRight')]) await page.keyboard.press(key);
   await expect(slider).toHaveAttribute('aria-valuetext', /0\.16 ms, kept.*never confirmed/);
+  // After a tap, the key belongs to the lesson again.
+  await slider.tap();
+  await expectCaption(page, 'unconfirmed');
   await page.keyboard.press('PageDown');
   await expectCaption(page, 'confirmed');
   await slider.tap();

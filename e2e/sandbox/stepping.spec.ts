@@ -127,7 +127,7 @@ test('drags a write, kills the writer there, and drags on to the outcome', async
   }).toPass();
   await slider.press('Home');
   await expect(headline(page)).toHaveAttribute('data-caption', 'step.in-memory');
-  await slider.press('PageDown');
+  await slider.press('PageUp');
   await expect(headline(page)).toHaveAttribute('data-caption', 'step.sent');
   await dragTo(1, 'failover.write-survived');
   await page.keyboard.press('Escape');

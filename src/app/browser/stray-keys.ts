@@ -1,5 +1,6 @@
 /** Keeps Enter and Space from pressing a control that the user did not choose, such as “Kill”. */
 import { ignoreInputMethodKeys } from './input-method.ts';
+import { watchControlUse } from './key-owner.ts';
 
 /** What a held key must not press. Enter submits a field, but Space types into it. */
 const PRESSED_BY: Readonly<Record<string, string>> = {
@@ -8,7 +9,8 @@ const PRESSED_BY: Readonly<Record<string, string>> = {
 };
 
 /** Space presses these after a click too, unless the click was on a fault. The bars step and pause. */
-const KEEPS_SPACE = ':is(#playback, #tour, dialog, [role=dialog]) *, [role=checkbox]';
+const KEEPS_SPACE =
+  ':is(#playback, #tour, dialog, [role=dialog]) *, [role=checkbox], [role=gridcell] > :not([data-tone])';
 
 function cancel(event: Event): void {
   event.preventDefault();
@@ -54,4 +56,5 @@ export function guardAgainstStrayKeys(): void {
   ignoreInputMethodKeys();
   addEventListener('keydown', ignoreHeldKey, true);
   releaseClickedButtons();
+  watchControlUse();
 }

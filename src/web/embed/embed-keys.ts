@@ -2,6 +2,7 @@
  * Shares the keyboard with the parent page. A focused iframe receives all key events, so a slide deck
  * around it would otherwise stop responding to keys.
  */
+import { belongsToControl } from '../../app/browser/key-owner.ts';
 import { emitEmbedEvent } from './parent-messaging.ts';
 import { onVisibilityChange } from './visibility.ts';
 
@@ -28,8 +29,8 @@ const forward = ({ key, code, keyCode, shiftKey }: KeyboardEvent): void =>
 export function forwardKeysToParent(): void {
   if (parent === window) return;
   addEventListener('keydown', (event) => {
-    if (isNavigationKey(event) && !event.defaultPrevented && !isUsedByControl(event))
-      forward(event);
+    const isUsed = event.defaultPrevented || isUsedByControl(event) || belongsToControl(event);
+    if (isNavigationKey(event) && !isUsed) forward(event);
   });
 }
 

@@ -63,6 +63,26 @@ describe('Space after a click', () => {
     expect(getAll('menu')).toEqual([]);
   });
 
+  it('does not end the steps', async () => {
+    const { stepper } = (await renderPage({ hash: '#q=home' })).app.playing;
+    await click('button', 'Step through a write');
+    await runFramesUntil(() => stepper.isActive() && !stepper.isSeeking());
+    await user.click(clusterButton(/^Kill A1/));
+    await press(' ', ' ');
+    expect([readOps(), stepper.isActive()]).toEqual([['sql', 'crash'], true]);
+  });
+
+  it('toggles the records of a log', async () => {
+    await renderPage({ hash: '#q=log' });
+    const records = () =>
+      [...document.querySelectorAll('[role=gridcell] > [aria-pressed]')].slice(-2);
+    const read = () => records().map((each) => each.getAttribute('aria-pressed') === 'true');
+    await user.click(records()[0]!);
+    const before = read();
+    await press(' ', 'ArrowRight', ' ');
+    expect(read()).toEqual(before.map((isHeld) => !isHeld));
+  });
+
   it('does not go on from one fault of the story to the next', async () => {
     await renderPage({ hash: '#q=failures' });
     await click('button', 'Kill zone C', get('contentinfo'));

@@ -1,4 +1,5 @@
 import type { AppServices } from '../../app/app.ts';
+import { belongsToControl } from '../../app/browser/key-owner.ts';
 import { isCourseScreen } from '../../app/store/navigation/screen.ts';
 import { canScroll } from '../../graphics/host/can-scroll.ts';
 import { hasBrowserModifier } from '../kit/modifiers.ts';
@@ -70,12 +71,11 @@ function arrowHandler(
   return action ? () => guide.next(action) : undefined;
 }
 
-function hasSteps(key: string, isOnStrip: boolean, { store, playing }: Services): boolean {
+function hasSteps(key: string, { store, playing }: Services): boolean {
   const { isSimpleView, screen, presenting } = store.getState();
   if (presenting && isCourseScreen(screen)) return true;
   if (!key.startsWith('Page')) return isSimpleView;
-  // The strip steps by commit with these keys. Starting the stepper instead would send a write.
-  return playing.stepper.hasSteps() || (isSimpleView && !isOnStrip);
+  return playing.stepper.hasSteps() || isSimpleView;
 }
 
 /** Steps through the open lesson by key. In presentation mode and in a tour, digits also answer. */
@@ -85,9 +85,10 @@ export function listenForLessonKeys(app: Services): void {
     const { course, presenting } = app.store.getState();
     const isWithin = (selector: string) => target instanceof Element && !!target.closest(selector);
     if (
-      !hasSteps(key, isWithin('[data-keys=timeline]'), app) ||
+      !hasSteps(key, app) ||
       course !== null ||
       hasBrowserModifier(event) ||
+      belongsToControl(event) ||
       isWithin(ownersOf(key))
     )
       return;
@@ -100,4 +101,10 @@ export function listenForLessonKeys(app: Services): void {
     if (!repeat) void handler();
   };
   addEventListener('keydown', onKeyDown, { capture: true });
+  // After a click on a machine, Space goes to the page. Playing the run would end the steps.
+  document.addEventListener('keydown', (event) => {
+    const { player, stepper } = app.playing;
+    const isAtStep = stepper.isActive() && player.state() !== 'stepping';
+    if (event.key === ' ' && event.target === document.body && isAtStep) event.preventDefault();
+  });
 }

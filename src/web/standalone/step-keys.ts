@@ -1,3 +1,4 @@
+import { belongsToControl } from '../../app/browser/key-owner.ts';
 import { canScroll } from '../../graphics/host/can-scroll.ts';
 import type { SandboxPage } from '../sandbox/sandbox-page.ts';
 
@@ -13,14 +14,13 @@ export function listenForStepKeys(page: SandboxPage): void {
     if (key === 'Escape') return leave;
     if (key === ' ') return stepper.replay?.toggle;
     const direction = key === 'PageDown' ? 1 : -1;
-    // The focused strip steps by commit with these keys.
-    const isOnStrip = document.activeElement === page.bar.playback.slider;
-    const hasStep = stepper.hasSteps() || (direction === 1 && page.offersReplay() && !isOnStrip);
+    const hasStep = stepper.hasSteps() || (direction === 1 && page.offersReplay());
     return key.startsWith('Page') && hasStep && !canScroll(key) ? () => page.step(direction) : null;
   };
   const onKeyDown = (event: KeyboardEvent): void => {
     const { key, target, repeat, altKey, ctrlKey, metaKey, shiftKey } = event;
-    const isOwned = target instanceof Element && target.closest(ownersOf(key));
+    const isOwned =
+      belongsToControl(event) || (target instanceof Element && target.closest(ownersOf(key)));
     const handler = !(isOwned || altKey || ctrlKey || metaKey || shiftKey) && handlerFor(key);
     if (!handler) return;
     event.preventDefault();

@@ -1,3 +1,4 @@
+import { belongsToControl } from '../../app/browser/key-owner.ts';
 import type { TourPlayer } from '../../app/tours/tour-player.ts';
 
 type Directions = Readonly<Record<string, 1 | -1>>;
@@ -49,7 +50,7 @@ export function listenForTourKeys(
     const isActive = tours.state.getState() !== null || layout() === 'embed';
     if (!isActive || altKey || ctrlKey || metaKey || shiftKey) return;
     const direction = target instanceof Element && directionOf(key, target);
-    if (!direction) return;
+    if (!direction || belongsToControl(event)) return;
     if (activatesButton(key, target)) event.stopImmediatePropagation();
     else move(direction, event);
   };

@@ -12,6 +12,8 @@ export interface PictureSlider {
   readonly valueText: string;
   /** The values at which the picture's data changes, in ascending order. The arrow keys visit them. */
   readonly stops: readonly number[];
+  /** The values that Page Up and Page Down visit, if they skip some stops. */
+  readonly majorStops?: readonly number[];
   /** Returns the value at a share of the box's width. */
   valueAt(share: number): number;
 }

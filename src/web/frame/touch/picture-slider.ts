@@ -1,3 +1,4 @@
+import { belongsToControl } from '../../../app/browser/key-owner.ts';
 import { createElement } from '../../../graphics/host/dom.ts';
 import { bindDrag, fractionAt } from '../../../graphics/host/drag.ts';
 import type { PictureSlider } from '../../../graphics/scene/lesson-diagrams/diagram.ts';
@@ -8,7 +9,7 @@ const PLACEMENT = 'position:absolute;z-index:2;min-height:0;contain:paint';
 /** The share of the window's height by which browsers scroll for these keys. */
 const PAGE_SCROLLS: Readonly<Record<string, number>> = { PageUp: -0.875, PageDown: 0.875 };
 
-/** Page Up and Page Down step through the lesson or scroll. A range input would take them for itself. */
+/** After a drag, Page Up and Page Down step or scroll. A range input would take them for itself. */
 function scrollByKey(event: KeyboardEvent): void {
   const pages = PAGE_SCROLLS[event.key];
   if (!pages || event.defaultPrevented) return;
@@ -16,9 +17,12 @@ function scrollByKey(event: KeyboardEvent): void {
   scrollBy(0, pages * innerHeight);
 }
 
-function valueForKey(key: string, { stops, value }: PictureSlider): number | undefined {
-  if (key === 'ArrowRight' || key === 'ArrowUp') return stops.find((each) => each > value) ?? value;
-  if (key === 'ArrowLeft' || key === 'ArrowDown')
+function valueForKey(key: string, slider: PictureSlider): number | undefined {
+  const { value } = slider;
+  const stops = (key in PAGE_SCROLLS && slider.majorStops) || slider.stops;
+  if (['ArrowRight', 'ArrowUp', 'PageUp'].includes(key))
+    return stops.find((each) => each > value) ?? value;
+  if (['ArrowLeft', 'ArrowDown', 'PageDown'].includes(key))
     return stops.findLast((each) => each < value) ?? value;
   if (key === 'Home') return stops[0];
   return key === 'End' ? stops.at(-1) : undefined;
@@ -84,7 +88,8 @@ export function createSliderControl(
   });
   node.addEventListener('keydown', (event) => {
     // This listener runs last, so that a slide deck around an embed still gets the key.
-    if (event.key in PAGE_SCROLLS) addEventListener('keydown', scrollByKey, { once: true });
+    if (event.key in PAGE_SCROLLS && !belongsToControl(event))
+      return addEventListener('keydown', scrollByKey, { once: true });
     const value = shown && valueForKey(event.key, shown);
     if (value === undefined || event.altKey || event.ctrlKey || event.metaKey) return;
     event.preventDefault();

@@ -89,7 +89,8 @@ export function createTrackControl(
       const layout = layoutMemo([viewport, takesFoot], () => layOutTrack(viewport, takesFoot));
       const { scene, ...picture } = drawCluster(model, layout.above);
       const pen = new Pen(sceneColors(theme), measure);
-      slider.show(drawStepTrack(pen, shown, layout));
+      const drawn = drawStepTrack(pen, shown, layout);
+      slider.show(drawn && { ...drawn, majorStops: shown.steps.map(({ share }) => share) });
       return { ...picture, scene: { ...scene, front: [...scene.front, ...pen.items] } };
     },
   };

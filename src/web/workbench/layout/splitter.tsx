@@ -1,10 +1,12 @@
-import { type KeyboardEvent, type PointerEvent, useRef } from 'react';
+import { type KeyboardEvent, useCallback } from 'react';
 import { PANEL_PERCENT_RANGE } from '../../../app/store/storage.ts';
+import { bindDrag } from '../../../graphics/host/drag.ts';
 import { useAppState, useCommand, usePage } from '../../kit/hooks/page.ts';
 import { hasBrowserModifier } from '../../kit/modifiers.ts';
 import styles from './splitter.module.css';
 
 const KEY_STEP_PERCENT = 2;
+const { min, max } = PANEL_PERCENT_RANGE;
 
 const percentAt = ({ clientX }: PointerEvent): number => (100 * clientX) / innerWidth;
 
@@ -17,10 +19,10 @@ export function PanelSplitter() {
   // Close the panel through its command, so that the shortcut reopens the same panel.
   const close = useCommand('panel');
   const value = useAppState((state) => state.settings.panel.size);
-  const offsetPercent = useRef(0);
-  const { min, max } = PANEL_PERCENT_RANGE;
-  const resize = (to: number): void =>
-    store.getState().setPanelSize(Math.min(max, Math.max(min, to)));
+  const resize = useCallback(
+    (to: number): void => store.getState().setPanelSize(Math.min(max, Math.max(min, to))),
+    [store],
+  );
 
   const steps: Readonly<Record<string, number>> = {
     ArrowRight: value + KEY_STEP_PERCENT,
@@ -38,18 +40,19 @@ export function PanelSplitter() {
     event.preventDefault();
   };
 
-  const onPointerDown = (event: PointerEvent): void => {
-    if (event.button !== 0) return;
-    event.currentTarget.setPointerCapture(event.pointerId);
-    offsetPercent.current = value - percentAt(event);
-  };
-  const onPointerMove = (event: PointerEvent): void => {
-    // A swipe reports one movement before the browser takes it for scrolling.
-    const isSwipe =
-      event.pointerType === 'touch' && Math.abs(event.movementY) > Math.abs(event.movementX);
-    if (!isSwipe && event.currentTarget.hasPointerCapture(event.pointerId))
-      resize(percentAt(event) + offsetPercent.current);
-  };
+  const bindPointer = useCallback(
+    (element: HTMLElement | null): void => {
+      if (!element) return;
+      let offsetPercent = 0;
+      bindDrag(element, {
+        start(event) {
+          offsetPercent = store.getState().settings.panel.size - percentAt(event);
+        },
+        move: (event) => resize(percentAt(event) + offsetPercent),
+      });
+    },
+    [store, resize],
+  );
 
   return (
     <div
@@ -63,8 +66,7 @@ export function PanelSplitter() {
       aria-valuemax={max}
       className={styles['splitter']}
       onKeyDown={onKeyDown}
-      onPointerDown={onPointerDown}
-      onPointerMove={onPointerMove}
+      ref={bindPointer}
       onDoubleClick={() => void close.run()}
     />
   );

@@ -16,10 +16,14 @@ export const countVisibleControls = (page: Page): Promise<number> =>
 
 /** Counts the visible words in the DOM. For a select element, only the selected option counts. */
 export const countVisibleWords = (page: Page): Promise<number> =>
-  page.locator('#root').evaluate((root) => {
-    const texts = [...root.querySelectorAll('*')].flatMap((each) => {
-      const { width, height } = each.getBoundingClientRect();
-      if (width <= 1 || height <= 1 || !each.checkVisibility({ opacityProperty: true })) return [];
+  page.locator('body').evaluate((body) => {
+    const texts = [...body.querySelectorAll('*')].flatMap((each) => {
+      const { width, height, bottom } = each.getBoundingClientRect();
+      const { color, clipPath } = getComputedStyle(each);
+      // The picture's buttons have transparent labels, and some text is only for screen readers.
+      const isUnseen = color === 'rgba(0, 0, 0, 0)' || clipPath === 'inset(50%)' || bottom <= 0;
+      const isRendered = each.checkVisibility({ opacityProperty: true, visibilityProperty: true });
+      if (width <= 1 || height <= 1 || isUnseen || !isRendered) return [];
       if (each instanceof HTMLSelectElement) return each.selectedOptions[0]?.text ?? [];
       return [...each.childNodes].flatMap((node) => (node instanceof Text ? node.data : []));
     });

@@ -12,7 +12,8 @@ test('the first screen leads to losing a commit, and Back returns to the attempt
   page,
 }) => {
   await openPage(page);
-  await button(page, 'Try to lose a write').click();
+  await button(page, 'Other things to try').click();
+  await page.getByRole('menuitem', { name: 'Try to lose a write' }).click();
   await expect(page).toHaveTitle(/^Try to lose a committed write/);
   await button(page, 'Try a write quorum of three').click();
   await expect(questionCaption(page)).toContainText('write quorum of three');

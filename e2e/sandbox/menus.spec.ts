@@ -60,16 +60,40 @@ test.describe('the rest of a double click presses nothing underneath', () => {
 
   test('a menu', async ({ page }) => {
     await page.goto('/');
-    const link = (await button(page, 'Step through a read').boundingBox())!;
+    // The item lies on the strip, where a click would go back to before the kill.
+    await expect(page.locator('[data-handle]')).toBeAttached();
     await button(page, 'Actions for A1').click();
-    await expect(item(page, 'Kill A1')).toBeVisible();
-    await page.mouse.dblclick(link.x + link.width / 2, link.y + link.height - 2);
+    await item(page, 'Kill A1').dblclick();
     await expect(page.locator('[data-caption]')).toHaveAttribute(
       'data-caption',
       'cluster.nodes-down',
     );
-    await expect(button(page, 'Step through a read')).not.toBeFocused();
+    await expect(button(page, 'Actions for A1')).toBeFocused();
   });
+});
+
+test('a phone has the read and the rules in one menu, and a changed rule stays in view', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 393, height: 659 });
+  await page.goto('/');
+  const menuButton = button(page, 'Other things to try');
+  await menuButton.click();
+  await expect(page.getByRole('menuitemradio', { checked: true })).toContainText('4 of 6');
+  await expectAccessible(page);
+  await page.getByRole('menuitemradio', { name: '6 of 6' }).click();
+  const rule = page.getByText('Quorum 6 of 6');
+  await expect(rule).toBeInViewport();
+  await menuButton.press('Enter');
+  await item(page, 'Step through a read').press('Enter');
+  await expect(button(page, 'Next step')).toBeFocused();
+  await expect(rule).toBeInViewport();
+  await button(page, 'Back to live').click();
+  await button(page, 'All tools').click();
+  await button(page, 'View: Cluster').click();
+  await expect(rule).toBeInViewport();
+  await item(page, 'Switch to the 1 TB database').click();
+  await expect(page.locator('[data-target=B6]')).toBeVisible();
 });
 
 for (const hasTools of [false, true])

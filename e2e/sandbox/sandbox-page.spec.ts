@@ -14,6 +14,7 @@ import type { PageState } from '../page-api.ts';
 import { readStateWhilePlaying, waitUntilSettled } from '../page-api.ts';
 import { namePublicSite, openShareTab, PUBLIC_SITE } from '../share-panel.ts';
 import { PHONE } from '../viewport-sizes.ts';
+import { countVisibleWords } from '../visible-counts.ts';
 import { countControls, headerPlace, questionsButton } from './question-page.ts';
 
 test.use(FIRST_VISIT);
@@ -35,6 +36,9 @@ test('the first screen labels its picture and stays within 14 controls and 147 w
   await expect(page.locator('[data-term]')).toHaveCount(1);
   await page.evaluate(() => window.redoscope!.ready);
   expect(await countControls(page)).toBeLessThanOrEqual(14);
+  const wordsAround = await countVisibleWords(page);
+  expect(wordsAround).toBeGreaterThan(0);
+  expect(wordsAround).toBeLessThanOrEqual(70);
   // Sample a frame every 100 µs during one write and one read, so that the frame with the most text is included.
   const frames = await page.evaluate(async (startUs) => {
     const { pause, seek, displayList, state } = window.redoscope!;
@@ -83,7 +87,7 @@ test('the playback bar has its labels before the first frame', async ({ page }) 
   await page.goto('/');
   await expect(page.locator('body')).toHaveAttribute(
     'data-first-labels',
-    /^(Play|Pause),Step through a write,Step through a read,Try to lose a write$/,
+    /^(Play|Pause),Step through a write,Step through a read,Other things to try$/,
   );
 });
 
@@ -245,7 +249,8 @@ test('changing the write quorum shows the same simulated time under the new quor
   await nodeButton(page, 'B1').click();
   await expect(caption(page)).toHaveAttribute('data-caption', 'cluster.bare-quorum');
   const quorumSelect = page.getByLabel('Write quorum', { exact: true });
-  await quorumSelect.selectOption('6 of 6');
+  await page.getByRole('button', { name: 'Other things to try' }).click();
+  await page.getByRole('menuitemradio', { name: '6 of 6' }).click();
   await expect(caption(page)).toHaveAttribute('data-caption', 'cluster.writes-stop');
   await quorumSelect.selectOption('3 of 6');
   await expect(caption(page)).toHaveAttribute('data-caption', 'cluster.nodes-down');

@@ -82,7 +82,12 @@ export class BrowserDriver implements Driver {
   }
 
   async selectQuorum(label: string): Promise<void> {
-    await this.#page.getByRole('combobox', { name: 'Write quorum' }).selectOption({ label });
+    const select = this.#page.getByRole('combobox', { name: 'Write quorum' });
+    if (await select.isVisible()) await select.selectOption({ label });
+    else {
+      await this.press('Write quorum');
+      await this.#page.getByRole('menuitemradio', { name: label }).press('Enter');
+    }
     await this.#settle();
   }
 

@@ -54,11 +54,11 @@ export function readScreen(suggestedAction: string): Screen {
 
   const practice = all('[data-practice]')[0]?.dataset['practice'];
   const suggested = 'main:not([data-practice]) + * [data-answered], [data-is=action]';
-  // The bar's exit has the same name as the header's button.
+  // The bar's exit has the same name as the header's button, and its menu has the quorum rules.
   const uniqueName = (control: HTMLElement): string =>
     nameOf(control) === 'Contents' && !control.matches('[data-questions]')
       ? 'Back to the contents'
-      : nameOf(control);
+      : nameOf(control).replace('Other things to try', 'Write quorum');
   const controlName = (control: HTMLElement): string => {
     if (control.matches('[role=dialog][aria-label=Contents] [aria-expanded]'))
       return `Lessons of ${control.closest('li')?.querySelector('a')?.textContent}`;

@@ -30,7 +30,10 @@ for (const viewport of [DESKTOP, LAPTOP, PHONE, { width: 734, height: 343 }])
     const before = await read();
     await page.getByRole('button', { name: 'All tools' }).click();
     await waitForViewReady(page);
-    expect(await read()).toEqual(before);
+    // On an upright phone, the time tools need a row of their own.
+    const [headline, picture, ...others] = before;
+    const height = picture!.height - (viewport === PHONE ? 30 : 0);
+    expect(await read()).toEqual([headline, { ...picture, height }, ...others]);
     for (const panel of ['SQL', 'Inspect'] as const) {
       await openPanel(page, panel);
       await expect(

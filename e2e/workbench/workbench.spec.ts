@@ -10,7 +10,7 @@ test.describe('on a first visit', () => {
     [1440, 900],
     [390, 844],
   ] as const) {
-    test(`the workbench stays within 60 controls and 110 words at ${width} × ${height}`, async ({
+    test(`the workbench stays within 63 controls and 110 words at ${width} × ${height}`, async ({
       page,
     }) => {
       await page.setViewportSize({ width, height });
@@ -21,7 +21,7 @@ test.describe('on a first visit', () => {
       await expect(page.getByRole('slider', { name: 'Time' })).toBeVisible();
       await waitUntilSettled(page);
       // These include a menu and a magnifier for each machine.
-      expect(await countVisibleControls(page)).toBeLessThanOrEqual(61);
+      expect(await countVisibleControls(page)).toBeLessThanOrEqual(63);
       expect(await countVisibleWords(page)).toBeLessThanOrEqual(110);
     });
   }

@@ -4,7 +4,7 @@
  */
 
 const LISTS = 'select, [role=listbox]';
-const SLIDERS_AND_GRIDS = '[type=range], [role=slider], [role=grid]';
+const SLIDERS_AND_GRIDS = '[type=range], [role=slider], [role=grid], [data-tile]';
 const CONTROL_KEYS = /^(?:Arrow\w+|Page\w+|Home|End|Enter)$/;
 /** These keys show that the user has gone from the pointer to the keyboard. */
 const KEYBOARD_KEYS = /^(?:Arrow\w+|Home|End|Tab|F6)$/;

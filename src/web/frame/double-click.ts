@@ -21,6 +21,8 @@ export function guardDoubleClicks(target: EventTarget, readPurpose: () => string
     target.addEventListener(type, guard, { capture: true });
 }
 
+const DOUBLE_CLICK = { maxDelayMs: 500, maxDistancePx: 30 };
+
 const overlayOf = ({ target }: Event): Element | null =>
   target instanceof Element ? target.closest('dialog, [role=dialog], [role=menu]') : null;
 
@@ -30,15 +32,25 @@ const overlayOf = ({ target }: Event): Element | null =>
  */
 export function guardAgainstStrayClicks(): void {
   let firstOverlay: Element | null = null;
+  let firstClick: MouseEvent | null = null;
   const guard = (event: MouseEvent): void => {
     if (!isRepeatedClick(event)) {
-      if (event.type === 'click') firstOverlay = overlayOf(event);
+      if (event.type === 'click') [firstClick, firstOverlay] = [event, overlayOf(event)];
     } else if (overlayOf(event) !== firstOverlay) {
       event.preventDefault();
       event.stopImmediatePropagation();
     }
   };
+  // A slider moves on `pointerdown`, which does not count clicks.
+  const guardSlider = (event: PointerEvent): void => {
+    if (!firstClick || !firstOverlay || !(event.target instanceof HTMLInputElement)) return;
+    const isRepeated =
+      event.timeStamp - firstClick.timeStamp < DOUBLE_CLICK.maxDelayMs &&
+      Math.hypot(event.x - firstClick.x, event.y - firstClick.y) < DOUBLE_CLICK.maxDistancePx;
+    if (isRepeated && !overlayOf(event)) event.stopPropagation();
+  };
   watchDoubleTaps();
+  addEventListener('pointerdown', guardSlider, true);
   for (const type of ['mousedown', 'click', 'dblclick'] as const)
     addEventListener(type, guard, true);
 }

@@ -17,7 +17,7 @@ export interface StripTools {
  * picture.
  */
 export class PlaybackBar {
-  /** Holds the timeline, the clock and `links`. The caller puts it in the frame. */
+  /** Holds the timeline and the clock. The caller puts it in the frame. */
   readonly strip = createElement('section', styles['strip']);
   readonly slider = createElement('input', undefined);
   readonly digits = createElement('span', undefined);
@@ -28,11 +28,10 @@ export class PlaybackBar {
   readonly #renderPlayButton: () => void;
   readonly #playButton: HTMLElement;
   readonly #clock = createElement('span', styles['clock'], this.digits);
-  readonly #links: readonly HTMLElement[];
   readonly #marks = createSvg('0 0 1000 24', '', '');
   #marksKey = '';
 
-  constructor(bar: Bar, player: RunPlayer, links: readonly HTMLElement[] = []) {
+  constructor(bar: Bar, player: RunPlayer) {
     const playButton = Object.assign(createElement('button', barButtonClass('round')), {
       type: 'button',
     });
@@ -45,8 +44,7 @@ export class PlaybackBar {
     this.#marks.children[1]?.setAttribute('class', styles['committed'] ?? '');
     this.#marks.setAttribute('preserveAspectRatio', 'none');
     const time = createElement('div', styles['time'], this.#marks, this.slider);
-    this.#links = links;
-    this.strip.append(createElement('div', styles['timeline'], time, this.#clock), ...links);
+    this.strip.append(createElement('div', styles['timeline'], time, this.#clock));
     this.strip.ariaLabel = 'Live run';
     Object.assign(this.strip.dataset, { frame: 'below', playback: '' });
     this.#playButton = playButton;
@@ -64,12 +62,11 @@ export class PlaybackBar {
   setHidden(isHidden: boolean, keepsStrip = false): void {
     this.#playButton.hidden = isHidden;
     this.strip.hidden = isHidden && !keepsStrip;
-    for (const link of this.#links) link.style.visibility = isHidden ? 'hidden' : '';
   }
 
-  /** The tools put their own controls in place of the clock and the links. */
+  /** The tools put their own controls in place of the clock. */
   setHasTools(hasTools: boolean): void {
-    for (const each of [this.#clock, ...this.#links]) each.hidden = hasTools;
+    this.#clock.hidden = hasTools;
   }
 
   render(): void {

@@ -1,6 +1,7 @@
 import type { RunPlayer } from '../../app/run/run-player.ts';
 import { createElement, setText } from '../../graphics/host/dom.ts';
 import type { Run } from '../../scenario/run.ts';
+import { focusMainButton } from '../frame/bar.ts';
 import { matchesQuorum, QUORUM_OPTIONS, withQuorum } from './quorum-rules.ts';
 import styles from './sandbox.module.css';
 
@@ -14,7 +15,6 @@ export class QuorumSelect {
 
   constructor(player: RunPlayer, replaceRun: (run: Run) => void) {
     this.#player = player;
-    this.#label.ariaHidden = 'true';
     const select = this.#select;
     select.ariaLabel = 'Write quorum';
     select.append(...QUORUM_OPTIONS.map(([label], k) => new Option(label, String(k))));
@@ -24,14 +24,21 @@ export class QuorumSelect {
     });
   }
 
-  /** Selects the run's current quorum. */
-  render(): void {
+  /** A rule other than Aurora's always shows, as plain text where it cannot be changed. */
+  render(parent: HTMLElement, canChange: boolean, showsDefault: boolean): void {
     const { config } = this.#player.run().scenario;
+    const index = QUORUM_OPTIONS.findIndex(([, rule]) => matchesQuorum(config, rule));
+    const isHidden = index === 0 && !(canChange && showsDefault);
+    if (isHidden && document.activeElement === this.#select) focusMainButton();
+    if (this.root.parentElement !== parent) parent.append(this.root);
+    this.root.toggleAttribute('hidden', isHidden);
+    this.#select.toggleAttribute('hidden', !canChange);
+    if (this.#label.ariaHidden !== `${canChange}`) this.#label.ariaHidden = `${canChange}`;
     if (config === this.#renderedConfig) return;
     this.#renderedConfig = config;
-    const index = QUORUM_OPTIONS.findIndex(([, rule]) => matchesQuorum(config, rule));
     this.#select.selectedIndex = index;
-    const [label = '', , size = label] = QUORUM_OPTIONS[index] ?? [];
+    const [label = config.quorumModel.replace('/', ' of '), , size = label] =
+      QUORUM_OPTIONS[index] ?? [];
     setText(this.#label, `Quorum ${size}`);
   }
 }

@@ -34,6 +34,7 @@ import gridStyles from '../frame/grid.module.css';
 import { HOME_PLACE, type Place } from '../frame/header.ts';
 import pageStyles from '../frame/page.module.css';
 import { createAccountLoader } from './account-loader.ts';
+import { openMoreMenu } from './bar/more-menu.ts';
 import { SandboxBar } from './bar/sandbox-bar.ts';
 import { CaptionBox, type CaptionLink } from './caption-box.ts';
 import { captionLinks } from './caption-links.ts';
@@ -121,6 +122,9 @@ export class SandboxPage {
       back: () => void presenter.controls.back(),
       watch: () => void this.#watch(),
       showRead: () => void presenter.controls.showRead(),
+      openMenu: shell.isEmbedded
+        ? null
+        : (button, items) => openMoreMenu(player, presenter, button, items),
       openLesson: shell.openLesson,
       leadTo: shell.leadTo,
     });
@@ -223,13 +227,14 @@ export class SandboxPage {
     this.paint();
   }
 
-  /** The steps hide the strip below the picture, so the menu then joins the caption's links. */
+  /** The steps hide the strip and the tools fill it, so the rule then joins the caption's links. */
   #renderQuorum(screen: SandboxScreen): void {
-    const { root } = this.#quorumSelect;
-    const parent = screen.steps ? this.captionBox.linkRow : this.bar.playback.strip;
-    if (root.parentElement !== parent) parent.append(root);
-    root.toggleAttribute('hidden', this.#showsView(screen) || !offersQuorum(screen));
-    this.#quorumSelect.render();
+    const { strip } = this.bar.playback;
+    this.#quorumSelect.render(
+      strip.hidden || this.#tools ? this.captionBox.linkRow : strip,
+      !this.#showsView(screen) && offersQuorum(screen),
+      !!screen.steps || !!this.#shell.isEmbedded,
+    );
   }
 
   #showsView(screen: SandboxScreen | null): boolean {

@@ -1,4 +1,4 @@
-/** The menu of something in a picture, without React. It follows the ARIA menu pattern. */
+/** The menu of a button, or of something in a picture, without React. It follows the ARIA menu pattern. */
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import type { EntityRef } from '../../../app/store/app-store.ts';
 import { createButton, createElement, createIcon } from '../../../graphics/host/dom.ts';
@@ -15,6 +15,8 @@ export interface MenuItem {
   readonly description?: string | undefined;
   /** A disabled item stays focusable, and shows this. */
   readonly disabledReason?: string | undefined;
+  /** Set on items of which one is chosen. */
+  readonly isChecked?: boolean;
   run(): void;
 }
 
@@ -45,6 +47,20 @@ const nameBoxes = (): readonly Rect[] =>
 const findButton = (attribute: string, { id }: EntityRef) =>
   document.querySelector<HTMLElement>(`[${attribute}="${CSS.escape(id)}"]`);
 
+type Subject = EntityRef | HTMLElement;
+
+/** Returns a menu's name, the button that opens it, and its target in the picture. */
+function resolveSubject(subject: Subject) {
+  if (subject instanceof HTMLElement)
+    return { ariaLabel: subject.ariaLabel, button: subject, target: null };
+  const name = subject.kind === 'zone' ? `Availability Zone ${subject.id}` : subject.id;
+  return {
+    ariaLabel: `Actions for ${name}`,
+    button: findButton('data-menu-of', subject),
+    target: findButton('data-target', subject),
+  };
+}
+
 const PICTURE = ':is(button[data-tone], [role=img])';
 
 const isOn = ({ target }: Event, selector: string): boolean =>
@@ -69,20 +85,19 @@ class Menu {
   /** Aborts when the menu has closed. */
   readonly closed = this.#listeners.signal;
 
-  constructor(subject: EntityRef, read: () => MenuContent) {
+  constructor(subject: Subject, read: () => MenuContent) {
     this.#read = read;
-    this.#button = findButton('data-menu-of', subject);
-    const target = findButton('data-target', subject);
-    this.#anchor = this.#button ?? target;
+    const { ariaLabel, button, target } = resolveSubject(subject);
+    this.#button = button;
+    this.#anchor = button ?? target;
     this.#tile = target?.hasAttribute('data-tile') ? target : null;
     this.#anchor?.scrollIntoView({ block: 'nearest' });
     this.#button?.setAttribute('aria-expanded', 'true');
     (this.#tile ?? this.#anchor)?.toggleAttribute('data-menu-open', true);
-    const name = subject.kind === 'zone' ? `Availability Zone ${subject.id}` : subject.id;
     // The menu scrolls in a short window, so it must be focusable.
     Object.assign(this.#root, {
       role: 'menu',
-      ariaLabel: `Actions for ${name}`,
+      ariaLabel,
       tabIndex: 0,
       popover: 'manual',
     });
@@ -101,7 +116,7 @@ class Menu {
     // iOS sends no click for a tap on plain text.
     addEventListener(
       'pointerdown',
-      (event) => isOn(event, `${PICTURE}, [role=menu]`) || this.close(),
+      (event) => isOn(event, `${PICTURE}, [role=menu], [data-menu-open]`) || this.close(),
       options,
     );
     addEventListener('popstate', () => this.close(), options);
@@ -187,14 +202,19 @@ class Menu {
     else this.#focus(index);
   }
 
-  #createItem({ label, description, disabledReason, turns }: Entry, index: number): HTMLElement {
+  #createItem(
+    { label, description, disabledReason, turns, isChecked }: Entry,
+    index: number,
+  ): HTMLElement {
     const hint = disabledReason ?? description;
     const text = createElement('span', undefined, label);
     if (hint) text.append(' ', createElement('small', undefined, hint));
     const button = createButton(styles['item'], (click) => this.#choose(index, click), text);
     if (turns) button[turns === 'back' ? 'prepend' : 'append'](createIcon(turns));
+    if (isChecked) button.append(createIcon('done'));
     return Object.assign(button, {
-      role: 'menuitem',
+      role: isChecked === undefined ? 'menuitem' : 'menuitemradio',
+      ariaChecked: isChecked?.toString() ?? null,
       tabIndex: -1,
       ariaDisabled: String(!!disabledReason),
     });
@@ -205,7 +225,7 @@ class Menu {
     // The first half of a double click has put this item under the pointer.
     if (!entry || entry.disabledReason || isRepeatedClick(click)) return;
     if (!entry.turns) this.close();
-    entry.run();
+    if (!entry.isChecked) entry.run();
   }
 
   #place(): void {
@@ -237,7 +257,7 @@ let current: Menu | undefined;
 /** Opens a menu at its subject's button, in place of any other. */
 export function openMenu(
   player: RunPlayer,
-  subject: EntityRef,
+  subject: Subject,
   contentOf: (view: ClusterView) => MenuContent,
 ): Pick<Menu, 'close' | 'closed'> {
   current?.close();

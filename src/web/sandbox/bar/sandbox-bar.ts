@@ -3,6 +3,8 @@ import { createButton, createIcon } from '../../../graphics/host/dom.ts';
 import { isRepeatedClick } from '../../../graphics/host/repeated-click.ts';
 import type { LessonName } from '../../../lessons/names.ts';
 import { Bar, barButtonClass, focusMainButton } from '../../frame/bar.ts';
+import { buttonClass } from '../../frame/button-class.ts';
+import type { MenuItem } from '../../frame/menu/menu.ts';
 import { PlaybackBar } from '../../frame/playback-bar.ts';
 import { StepBar } from '../../frame/step-bar.ts';
 import type { SandboxScreen, StepControls } from '../sandbox-screen.ts';
@@ -15,11 +17,14 @@ interface SandboxBarActions {
   watch(): void;
   showRead(): void;
   exit(): void;
+  /** Null in an embed, which has its links below the picture. */
+  readonly openMenu: ((button: HTMLElement, items: readonly MenuItem[]) => void) | null;
   readonly openLesson: ((name: LessonName) => void) | undefined;
   readonly leadTo: ((target: 'next') => void) | undefined;
 }
 
 const WRITE_LABEL = 'Step through a write';
+const READ_LABEL = 'Step through a read';
 
 /** Wraps the action of a control that the action hides. */
 const withFocusOnMain = (action: () => void) => (): void => {
@@ -36,6 +41,12 @@ export class SandboxBar {
   readonly #wordField: HTMLElement;
   /** Takes the word field's place while the main button offers the replay. */
   readonly #writeLink: HTMLElement;
+  readonly #readLink: HTMLElement;
+  readonly #menuButton = createButton(
+    buttonClass('filled', styles['menu']),
+    () => this.#openMenu(),
+    createIcon('next'),
+  );
   /** Steps through a replay, whose main button plays and pauses. */
   readonly #next: HTMLElement;
   readonly #stepper: PlayerHandle['stepper'];
@@ -45,7 +56,7 @@ export class SandboxBar {
   #offersReplay = false;
 
   constructor({ player, stepper, word }: PlayerHandle, actions: SandboxBarActions) {
-    const { forward, back, showRead, exit, openLesson } = actions;
+    const { forward, back, showRead, exit, openMenu } = actions;
     this.#actions = actions;
     this.#stepper = stepper;
     this.#next = createButton(
@@ -57,10 +68,17 @@ export class SandboxBar {
     this.#writeLink = createButton(barButtonClass('exit'), withFocusOnMain(forward), WRITE_LABEL);
     this.#writeLink.dataset['secondary'] = '';
     this.root.append(this.#wordField);
-    const links = [createButton(undefined, withFocusOnMain(showRead), 'Step through a read')];
-    if (openLesson)
-      links.push(createButton(undefined, () => openLesson('lose'), 'Try to lose a write'));
-    this.playback = new PlaybackBar(this.#bar, player, links);
+    this.#readLink = createButton(undefined, withFocusOnMain(showRead), READ_LABEL);
+    this.playback = new PlaybackBar(this.#bar, player);
+    if (openMenu) {
+      Object.assign(this.#menuButton, {
+        ariaLabel: 'Other things to try',
+        ariaHasPopup: 'menu',
+        ariaExpanded: 'false',
+      });
+      this.#readLink.className = styles['read'] ?? '';
+      this.root.append(this.#readLink, this.#menuButton);
+    } else this.playback.strip.append(this.#readLink);
     this.#stepBar = new StepBar(this.#bar, { back, exit: withFocusOnMain(exit) });
     this.root.addEventListener('keydown', (event) => this.#onKeyDown(event));
     // The bar is in the page before the first frame, and its buttons must already have their names.
@@ -77,6 +95,16 @@ export class SandboxBar {
     else if (!this.#steps?.asksForWord) this.#actions.forward();
     else if (this.#actions.leadTo) this.#actions.leadTo('next');
     else this.askForWord();
+  }
+
+  #openMenu(): void {
+    const { showRead, openLesson, openMenu } = this.#actions;
+    const items: MenuItem[] = [];
+    // The style sheet shows the link only where the bar has a row for it.
+    if (!this.#readLink.offsetWidth)
+      items.push({ label: READ_LABEL, run: withFocusOnMain(showRead) });
+    if (openLesson) items.push({ label: 'Try to lose a write', run: () => openLesson('lose') });
+    openMenu?.(this.#menuButton, items);
   }
 
   askForWord(): void {
@@ -113,6 +141,7 @@ export class SandboxBar {
     this.root.toggleAttribute('data-stepping', steps !== null);
     this.#renderMain();
     this.#wordField.hidden = steps !== null || hasTools || offersReplay;
+    for (const each of [this.#readLink, this.#menuButton]) each.hidden = steps !== null || hasTools;
     if (offersReplay) this.#wordField.after(this.#writeLink);
     else this.#writeLink.remove();
     this.playback.setHasTools(hasTools);

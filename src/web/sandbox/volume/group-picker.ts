@@ -20,15 +20,15 @@ export class GroupPicker {
   readonly #page: GroupChoices;
   #groupToOpen: GroupId = 0;
 
-  constructor(page: GroupChoices, isEmbedded = false) {
+  constructor(page: GroupChoices) {
     this.#page = page;
     const select = this.#select;
     select.ariaLabel = 'Protection group';
     select.addEventListener('change', () =>
       page.pick(select.selectedIndex > 0 ? select.selectedIndex - 1 : null),
     );
-    // An embed has no shortcuts, and the app's leave a form control's keys alone.
-    (isEmbedded ? page.root : this.root).addEventListener('keydown', (event) => {
+    // An embed has no shortcuts.
+    page.root.addEventListener('keydown', (event) => {
       if (event.key !== 'Escape' || !this.#isOpen()) return;
       event.stopPropagation();
       page.open(null);

@@ -9,22 +9,20 @@ export class SizeSwitch {
 
   constructor(open: (size: DatabaseSize) => void) {
     this.#buttons = DATABASE_SIZES.map((size) => createButton(undefined, () => open(size), size));
-    const hint = createElement('small', undefined, 'two separate clusters');
-    const label = createElement('span', styles['label'], 'Database size', hint);
+    const label = createElement('span', styles['label'], 'Database size');
     label.ariaHidden = 'true';
     Object.assign(this.root, {
+      hidden: true,
       role: 'group',
       ariaLabel: 'Database size',
-      ariaDescription: 'Two separate clusters',
+      title: 'Two separate clusters',
     });
     this.root.append(label, createElement('span', styles['options'], ...this.#buttons));
   }
 
   /** Any other run has no switch. */
-  render(current: DatabaseSize | null, parent: HTMLElement): void {
-    // Moving an element takes the focus from it.
-    if (!current) this.root.remove();
-    else if (this.root.parentElement !== parent) parent.append(this.root);
+  render(current: DatabaseSize | null): void {
+    this.root.toggleAttribute('hidden', !current);
     this.#buttons.forEach((button, k) => {
       const isPressed = String(DATABASE_SIZES[k] === current);
       if (button.ariaPressed !== isPressed) button.ariaPressed = isPressed;

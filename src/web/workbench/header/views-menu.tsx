@@ -1,15 +1,19 @@
 import { DropdownMenu } from 'radix-ui';
 import type { ReactElement } from 'react';
+import { DATABASE_SIZES, databaseSizeOf } from '../../../app/run/database-size.ts';
 import { isViewTab, VIEW_TABS } from '../../../app/store/views.ts';
-import { useAppState, usePage } from '../../kit/hooks/page.ts';
+import { useAppState, usePage, useRunSummary } from '../../kit/hooks/page.ts';
 import { Menu } from '../../kit/menu/menu.tsx';
 import { MenuItem, MenuRadioItem, MenuSeparator } from '../../kit/menu/menu-items.tsx';
 import { useLayoutMode } from '../hooks/use-layout-mode.ts';
 import { useChooseView } from './use-choose-view.ts';
 
-/** The menu of views. On a phone it also has an item that opens the scenario list. */
+/** The menu of views. On a phone it also leads to the other database size and to the scenario list. */
 export function ViewsMenu({ trigger }: { readonly trigger: ReactElement }) {
-  const { player, store } = usePage();
+  const { player, store, sizes } = usePage();
+  useRunSummary((summary) => summary.scenarioId);
+  const size = databaseSizeOf(player.run());
+  const otherSize = size && DATABASE_SIZES.find((each) => each !== size);
   const tab = useAppState((state) => state.tab);
   const isPhone = useLayoutMode() !== 'wide';
   const { openDialog } = store.getState();
@@ -29,6 +33,11 @@ export function ViewsMenu({ trigger }: { readonly trigger: ReactElement }) {
       {isPhone ? (
         <>
           <MenuSeparator />
+          {otherSize ? (
+            <MenuItem
+              onSelect={() => void sizes.open(otherSize)}
+            >{`Switch to the ${otherSize} database`}</MenuItem>
+          ) : null}
           <MenuItem onSelect={() => openDialog('scenarios')}>
             <span>
               Scenario

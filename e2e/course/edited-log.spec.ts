@@ -83,6 +83,14 @@ test('a table can be pasted, dropped or typed, and a bad one changes nothing', a
   await expect(points).toHaveText(TABLE_POINTS);
 });
 
+test('one click says what the marks below a doubtful title mean', async ({ page }) => {
+  await openPage(page, '#q=log');
+  await expect(page.locator('#points')).toBeVisible();
+  await send(page, 'paste', 'Unsent records\n501 . . . . . x\n502 x x x x . .');
+  await button(page, 'x = missing').click();
+  await expect(page.locator('#points')).toHaveText('VCL 501 · VDL 501');
+});
+
 test('a table that is pasted on the first screen opens as a log', async ({ page }) => {
   await openPage(page, '');
   await send(page, 'paste', TABLE);

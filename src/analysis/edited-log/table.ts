@@ -12,10 +12,10 @@ import { type EditedLog, MAX_RECORDS, NODES } from './edited-log.ts';
 import { extractCpls } from './table/ends.ts';
 import { DEFAULT_GROUP_NUMBER, EMPTY_GROUPS, extractHeadings } from './table/groups.ts';
 import { extractLegend } from './table/legend.ts';
-import { isComment, type Line, splitLines } from './table/lines.ts';
+import { isComment, LINE_END, type Line, splitLines } from './table/lines.ts';
 import { readNodeLists } from './table/lists/node-lists.ts';
 import { readNodeRows } from './table/node-rows.ts';
-import { TableError } from './table/problem.ts';
+import { type Answers, TableError } from './table/problem.ts';
 import { readRecordRows } from './table/record-rows.ts';
 import { readLog, SORTED } from './table/records.ts';
 import {
@@ -50,14 +50,26 @@ export const isTooLarge = (text: string): boolean =>
  * `isSwapped` exchanges the marks for held and missing. A problem starts with its line, such as
  * "Line 4: ", unless it concerns the whole text.
  */
-export function parseTable(text: string, { isSwapped = false } = {}): Result<ParsedTable> {
+export function parseTable(
+  text: string,
+  { isSwapped = false } = {},
+): Result<ParsedTable> & { readonly answers?: Answers | undefined } {
   if (isTooLarge(text)) return err(TOO_LARGE);
   try {
     return parseLines(splitLines(text), isSwapped);
   } catch (error) {
-    if (error instanceof TableError) return err(describeStars(text) ?? error.message);
+    if (error instanceof TableError)
+      return { ...err(describeStars(text) ?? error.message), answers: error.answers };
     throw error;
   }
+}
+
+/** If one more line would settle a doubt about the table, returns each such line and the text with it. */
+export function findAnswers(text: string): readonly (readonly [line: string, text: string])[] {
+  const { lines = [], at = 1 } = parseTable(text).answers ?? {};
+  const rows = text.split(LINE_END);
+  const answers = lines.map((line) => [line, rows.toSpliced(at - 1, 0, line).join('\n')] as const);
+  return answers.some(([, answered]) => parseTable(answered).ok) ? answers : [];
 }
 
 /** A star could mean a commit, a mini-transaction's end or a footnote, so it is not guessed. */

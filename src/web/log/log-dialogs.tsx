@@ -1,7 +1,7 @@
 import { type FormEvent, type SyntheticEvent, useId } from 'react';
 import { MAX_GROUPS, MAX_RECORDS } from '../../analysis/edited-log/edited-log.ts';
 import { EXAMPLES } from '../../analysis/edited-log/examples.ts';
-import { isTooLarge, TOO_LARGE } from '../../analysis/edited-log/table.ts';
+import { findAnswers, isTooLarge, TOO_LARGE } from '../../analysis/edited-log/table.ts';
 import type { LogEditor } from '../../app/log/log-editor.ts';
 import { buttonClass } from '../frame/button-class.ts';
 import { Modal } from '../kit/modal.tsx';
@@ -53,9 +53,21 @@ export function TableDialog({
         <p id={problemId} role="alert">
           {draft.problem}
         </p>
-        <button type="submit" className={buttonClass('filled')}>
-          Use this log
-        </button>
+        <div className={styles['answers']}>
+          {(draft.problem ? findAnswers(draft.text) : []).map(([line, text]) => (
+            <button
+              key={line}
+              type="button"
+              className={buttonClass('line')}
+              onClick={() => input.take(text)}
+            >
+              {line}
+            </button>
+          ))}
+          <button type="submit" className={buttonClass('filled')}>
+            Use this log
+          </button>
+        </div>
       </form>
     </Modal>
   );

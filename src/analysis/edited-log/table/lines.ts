@@ -40,10 +40,11 @@ const normalize = (text: string): string =>
 
 /** Matches blank lines, rows of empty cells, and the rules that Markdown and terminals draw. */
 const EMPTY_LINE = /^[\s|,;:+="\u2500-\u257f-]*$/;
+export const LINE_END = /\r\n|[\n\r\u2028\u2029]/;
 const CODE_FENCE = /^\s*(```|~~~)[\w-]*\s*$/;
 
 export function splitLines(text: string): readonly Line[] {
-  return text.split(/\r\n|[\n\r\u2028\u2029]/).flatMap((raw, index) => {
+  return text.split(LINE_END).flatMap((raw, index) => {
     const number = index + 1;
     if (raw.includes('\0'))
       throw new TableError(

@@ -1,6 +1,6 @@
 /** Decides what the marks in a table mean, from its legend and from the other marks beside them. */
 import { formatList } from '../../../text/format.ts';
-import { quote, TableError } from './problem.ts';
+import { type Answers, quote, TableError } from './problem.ts';
 import { type Cell, type Mark, markOf } from './values.ts';
 
 /** Whether each mark, in lowercase, means yes. A blank cell is the empty string. */
@@ -12,6 +12,8 @@ const distinct = (cells: readonly Cell[]): readonly Cell[] =>
   cells.filter((cell, index) => cells.findIndex((each) => keyOf(each) === keyOf(cell)) === index);
 
 const nameOf = ({ text }: Cell): string => (text === '' ? 'a blank' : quote(text));
+
+export type Fix = readonly [advice: string, answers?: Answers];
 
 type Has = (...marks: readonly Mark[]) => boolean;
 
@@ -36,7 +38,7 @@ const RULES: Readonly<Record<Mark, (has: Has) => boolean | undefined>> = {
 };
 
 /** Leaves out any text that is no mark. `fix` tells the user how to settle a doubt. */
-function decide(marks: readonly Cell[], known: Meanings, fix: (mark: Cell) => string): Meanings {
+function decide(marks: readonly Cell[], known: Meanings, fix: (mark: Cell) => Fix): Meanings {
   const kindOf = (cell: Cell): Mark | undefined => {
     if (!known.has(keyOf(cell))) return markOf(cell.text);
     return known.get(keyOf(cell)) ? 'check' : 'no';
@@ -52,14 +54,20 @@ function decide(marks: readonly Cell[], known: Meanings, fix: (mark: Cell) => st
   return new Map(entries);
 }
 
-function doubt(mark: Cell, marks: readonly Cell[], fix: string): TableError {
+function doubt(mark: Cell, marks: readonly Cell[], [fix, answers]: Fix): TableError {
   const others = marks.filter((each) => each !== mark).slice(0, 3);
   const context = others.length > 0 ? `Beside ${formatList(others.map(nameOf))}` : 'On its own';
-  return new TableError(mark.line, `${context}, ${nameOf(mark)} could mean yes or no. ${fix}`);
+  return new TableError(
+    mark.line,
+    `${context}, ${nameOf(mark)} could mean yes or no. ${fix}`,
+    answers,
+  );
 }
 
-const suggestLegend = ({ text }: Cell): string =>
-  `Add the line “${text || 'blank'} = held” or “${text || 'blank'} = missing”.`;
+export function suggestLegend({ text }: Pick<Cell, 'text'>): Fix {
+  const lines = ['held', 'missing'].map((meaning) => `${text || 'blank'} = ${meaning}`);
+  return [`Add the line “${lines.join('” or “')}”.`, { lines, at: Number.POSITIVE_INFINITY }];
+}
 
 /** Decides which marks in the nodes' cells mean that the node holds the record. */
 export function readNodeMarks(cells: readonly Cell[], legend: Meanings): Meanings {
@@ -84,7 +92,7 @@ export function readEndMarks(cells: readonly Cell[], nodeMarks: Meanings): Meani
     const standsOut = marks.length > 1 && ['x', 'cross'].includes(markOf(key) ?? '');
     return only && others.length === 0 && key === keyOf(only) && (isYes || !standsOut);
   });
-  return decide(marks, new Map(inherited), () => 'Write yes where a mini-transaction ends.');
+  return decide(marks, new Map(inherited), () => ['Write yes where a mini-transaction ends.']);
 }
 
 /** Names every mark in the cells, as in `“x” is held, and “.” is missing`. */

@@ -1,7 +1,16 @@
+/** Lines of which any one settles a doubt, if it is inserted above the line with the number `at`. */
+export interface Answers {
+  readonly lines: readonly string[];
+  readonly at: number;
+}
+
 /** A mistake in a table. `parseTable` turns it into a failed `Result`. */
 export class TableError extends Error {
-  constructor(line: number, message: string) {
+  readonly answers: Answers | undefined;
+
+  constructor(line: number, message: string, answers?: Answers) {
     super(`Line ${line}: ${message}`);
+    this.answers = answers;
   }
 }
 

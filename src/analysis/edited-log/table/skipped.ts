@@ -2,7 +2,7 @@
 import { formatList } from '../../../text/format.ts';
 import { NODES } from '../edited-log.ts';
 import { isComment, type Line, trailingComment } from './lines.ts';
-import type { Meanings } from './marks.ts';
+import { type Fix, type Meanings, suggestLegend } from './marks.ts';
 import { splitLabel } from './names.ts';
 import { quote, TableError } from './problem.ts';
 import { refuseMissingTitle } from './titles.ts';
@@ -67,11 +67,11 @@ export function refuseReversedMarks(
     return header && text ? { ...header, text } : [];
   });
   const mark = cells.find((text) => text !== '' && markOf(text) !== 'no') ?? cells.find(Boolean);
-  const fix = mark
-    ? `Add the line “${mark} = held” or “${mark} = missing”.`
-    : 'Remove it, and give the number of copies that exist.';
+  const fix: Fix = mark
+    ? suggestLegend({ text: mark })
+    : ['Remove it, and give the number of copies that exist.'];
   const lastRow = Math.max(...tables.flatMap(({ lines }) => lines.map(({ number }) => number)));
-  refuseMissingTitle([...titles, ...notes], lastRow, fix);
+  refuseMissingTitle([...titles, ...notes], lastRow, ...fix);
 }
 
 const MAX_LISTED = 4;

@@ -1,8 +1,8 @@
 /** Decides what a title or a column's name says about the LSNs or the marks below it. */
 import { HELD } from './legend.ts';
-import { isComment, type Line } from './lines.ts';
+import type { Line } from './lines.ts';
 import { NODE_WORD } from './names.ts';
-import { quote, TableError } from './problem.ts';
+import { type Answers, quote, TableError } from './problem.ts';
 
 /** What a node's LSNs are: the records that it holds, those that it lacks, or its SCL. */
 export type ListKind = 'held' | 'missing' | 'scl';
@@ -26,7 +26,7 @@ const DOUBTFUL_PHRASES = new RegExp(
 );
 /** These match the titles “Not durable”, “Unreplicated” and “Still to be gossiped”. */
 const DENIES_DELIVERY = new RegExp(
-  `^\\W*(?:not |never |un(?=\\w+ed\\b)|(?:yet |still )?to be )(?:${DELIVERED})\\b`,
+  `^\\W*(?:not |never |un|(?:yet |still )?to be )(?:${DELIVERED})\\b`,
   'i',
 );
 /** These match the first key words of “Failed writes”, “Unreplicated records” and “No copy of”. */
@@ -87,11 +87,27 @@ const NAMES_TABLE =
 /** In “Records received (some were lost)”, the first clause says what the table shows. */
 const SAYS_HELD_FIRST = new RegExp(`^[^;(]*\\b(?!has|have)(?:${HELD})\\b[^;(]*[;(]`, 'i');
 
-const startsDoubtfully = (title: string): boolean =>
-  DENIES_DELIVERY.test(title) ||
-  (NAMES_RECORDS.test(title) && DOUBTFUL_START.test(keyWordsOf(title)));
+const HINT_WORDS =
+  /\b(?:mis+ing|misisng|mssing|missng|missign|missin|backlog|nacks?|unsent)\b|\bbrakuj|^\W*to[ -]?do\W*$/i;
 
-function mayMeanMissing(text: string, isAbove: boolean): boolean {
+/** A hint is too weak to refuse a table for, so it counts only if one click can answer it. */
+function hintsAtMissing(text: string, isTitle: boolean, canAsk: boolean): boolean {
+  const [hints, denies] = [canAsk && HINT_WORDS.test(text), DENIES_DELIVERY.test(text)];
+  if ((hints || denies) && /\b(?:records|lsns|writes|entries|mark(?:s|ed))\b/i.test(text))
+    return true;
+  if (!isTitle) return false;
+  // A hint alone is harmless in a comment, and in a document's title such as “Week 5 backlog”.
+  const isHeading =
+    !/^\W*(?:(?<!#)#(?!#)|\/\/|-- )/.test(text) &&
+    !/\d/.test(text.replace(new RegExp(GROUP_NAME, 'i'), ''));
+  return (
+    denies ||
+    (hints && isHeading) ||
+    (NAMES_RECORDS.test(text) && DOUBTFUL_START.test(keyWordsOf(text)))
+  );
+}
+
+function mayMeanMissing(text: string, isAbove: boolean, canAsk: boolean): boolean {
   if (consistsOf(`${MISSING_WORDS}|${GAP_WORDS}|${DOUBTFUL_WORDS}`, text)) return !isAside(text);
   return sentencesOf(text).some((sentence) => {
     const heldClause = SAYS_HELD_FIRST.exec(sentence)?.[0];
@@ -101,21 +117,24 @@ function mayMeanMissing(text: string, isAbove: boolean): boolean {
     if (isAboutOneNode || (!isTitle && !NAMES_TABLE.test(sentence))) return false;
     const patterns = [toPattern(MISSING_WORDS), DOUBTFUL_PHRASES, MISSING_IN_OTHER_LANGUAGES];
     if (patterns.some((pattern) => pattern.test(sentence))) return true;
-    return isTitle && startsDoubtfully(sentence);
+    return hintsAtMissing(sentence, isTitle, canAsk);
   });
 }
 
 /** Throws if a line could say that the table, which ends at `lastRow`, shows what the nodes lack. */
-export function refuseMissingTitle(lines: readonly Line[], lastRow: number, fix: string): void {
-  const title = lines.find(({ number, text }) => mayMeanMissing(text, number <= lastRow));
-  if (title) throw doubtfulTitleError(title, fix);
-}
-
-export const doubtfulTitleError = (title: Line, fix: string): TableError =>
-  new TableError(
-    title.number,
-    `${quoteTitle(title)} may mean that the table shows what the nodes lack. ${fix}`,
+export function refuseMissingTitle(
+  lines: readonly Line[],
+  lastRow: number,
+  fix: string,
+  answers?: Answers,
+): void {
+  const title = lines.find(({ number, text }) =>
+    mayMeanMissing(text, number <= lastRow, Boolean(answers)),
   );
+  if (!title) return;
+  const message = `${quoteTitle(title)} may mean that the table shows what the nodes lack. ${fix}`;
+  throw new TableError(title.number, message, answers);
+}
 
 const DOCUMENT_WORDS =
   'exercise|homework|assignment|problem|question|task|quiz|exam|midterm|test|practice|lab|lecture|class|course|example|sample|scenario|solution|answer|note|draft|report|export(?:ed)?|table|figure|\\w*sheet|name|title|source';
@@ -126,24 +145,6 @@ const CONTEXT = toPattern(`(?:${DOCUMENT_WORDS}|${TOPIC_WORDS})s?|(?:${HELD})(?!
 /** True for a label that only gives context, as in “Exercise: 3” and “VDL: 301”. */
 export const givesContext = (label: string): boolean =>
   isAside(label) || CONTEXT.test(label) || keyWordsOf(label) === '';
-
-const HINT_WORDS =
-  /\b(?:mis+ing|misisng|mssing|missng|missign|missin|backlog|nacks?|unsent)\b|\bbrakuj|^\W*to[ -]?do\W*$/i;
-
-/**
- * True for a bare heading such as “Backlog”. The same words are harmless in a comment, in a sentence,
- * and in a document's title such as “Week 5 backlog”.
- */
-export function hintsAtMissing(heading: Line): boolean {
-  // Markdown's subheadings start like comments.
-  if (isComment(heading) && !/^\s*##/.test(heading.text)) return false;
-  // In “Question 2: unsent records”, the number says nothing about the records.
-  const text =
-    /(?::| - )([^:]*\b(?:records|lsns|writes)\b.*)/i.exec(heading.text)?.[1] ?? heading.text;
-  const isSentence = /\S \S+ \S.*[.?!][\s,;"|]*$/.test(text);
-  if (isSentence || isAside(heading.text) || /\d/.test(keyWordsOf(text))) return false;
-  return HINT_WORDS.test(text) && !givesContext(text);
-}
 
 export const quoteTitle = ({ text }: Line): string =>
   quote(text.replace(/^[\s,;|"]+|[\s,;|":]+$/g, '').replace(/\s+/g, ' '));

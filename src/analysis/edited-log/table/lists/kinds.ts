@@ -2,9 +2,7 @@
 import type { Line } from '../lines.ts';
 import { TableError } from '../problem.ts';
 import {
-  doubtfulTitleError,
   GROUP_NAME,
-  hintsAtMissing,
   kindNamed,
   type ListKind,
   mentionsScls,
@@ -36,15 +34,6 @@ const isAbove =
   ({ line, group }: List) =>
   ({ number, text }: Line): boolean =>
     number < line && (number === group?.line || !GROUP.test(text));
-
-const ADD_KIND = 'Put the line “Held:” or “Missing:” right above the lists.';
-
-/** Lists of held and of missing records look alike, so even a hint in their heading is not skipped. */
-function refuseHintingHeading({ line, group }: List, titles: readonly Line[]): void {
-  const heading = titles.findLast(({ number }) => number < line && number !== group?.line);
-  if (heading && !GROUP.test(heading.text) && hintsAtMissing(heading))
-    throw doubtfulTitleError(heading, ADD_KIND);
-}
 
 /**
  * Returns the lists with their kinds, and the titles that gave them. `titles` are all the other lines.
@@ -89,13 +78,12 @@ export function applyTitles(
   refuseMissingTitle(
     titles.filter((title) => !kinds.has(title) && open.some((list) => isInDoubt(list, title))),
     lastRow,
-    ADD_KIND,
+    'Put the line “Held:” or “Missing:” right above the lists.',
+    { lines: ['Held:', 'Missing:'], at: open[0]?.line ?? 1 },
   );
   // A note after one node's name, as in “A1 (lost)”, is about the node, and not about its list.
   const notes = new Set(open.map(({ label }) => kindNamed(/\((.*)\)/.exec(label)?.[1] ?? '')));
   const [noted] = notes.size === 1 ? notes : [];
-  const untitled = open.filter((list) => !noted && !kinds.has(owners.get(list)));
-  for (const list of untitled) refuseHintingHeading(list, titles);
   return {
     lists: lists.map((list) => ({
       ...list,

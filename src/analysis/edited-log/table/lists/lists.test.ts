@@ -143,7 +143,7 @@ describe('missing records', () => {
       ...['Part (a)', 'From the whiteboard', '练习一', 'Ungraded quiz', '## Warm-up', 'Aufgabe'],
       ...['Not graded', 'Not yet graded', 'Not for distribution', 'To be handed in'],
       ...['Without notes', 'Behind the scenes', 'Unsolved', 'Unexpected crash'],
-      ...['# TODO', 'Week 5 backlog', 'Exercise 3: acks and nacks', '# Unsent', 'Week 2: mssing'],
+      ...['# TODO', 'Week 5 backlog', 'Exercise 3: acks and nacks', '# Backlog', 'Week 2: mssing'],
       ...['Zadanie 2: brakujące rekordy', 'Each node sends acks or nacks.'],
     ])('skips and reports the unknown title %j', (title) => {
       expect(read(`${title}\n${table}`)).toBe(read(table));
@@ -167,9 +167,9 @@ describe('missing records', () => {
     },
   );
 
-  it.each(['TODO', 'Backlog', 'Nacks', 'Unsent'])('skips and reports %j above marks', (title) => {
-    expect(read(`${title}\n${GRID}`)).toBe(read(GRID));
-    expect(summaryOf(`${title}\n${GRID}`)).toContain(`Skipped line 1 (“${title}”)`);
+  it.each(['TODO', 'Backlog', 'Nacks', 'Unsent'])('asks what the marks below %j mean', (title) => {
+    expect(read(`${title}\n${GRID}`)).toContain('Add the line “x = held” or “x = missing”.');
+    expect(read(`${title}\n${GRID}x = held`)).toBe(read(GRID));
   });
 
   it.each(['The backlog is shown above.', 'Unconfirmed, like each table in this quiz.'])(

@@ -1,4 +1,4 @@
-import { expect, test } from '../fixtures.ts';
+import { expect, expectAccessible, test } from '../fixtures.ts';
 import { openPage, openRun } from '../page-api.ts';
 import { runSql, sqlInput, sqlResult } from '../sql.ts';
 import { openPanel, openWarmedUpRun } from '../workbench-page.ts';
@@ -75,3 +75,27 @@ test.describe('on a small phone', () => {
         await expect(part).toBeInViewport({ ratio: 0.99 });
     });
 });
+
+for (const hash of ['#q=own', '#q=own&embed=1'])
+  test(`a ROLLBACK in prose is asked about before anything runs, at ${hash}`, async ({ page }) => {
+    const text = `\`\`\`sql\nBEGIN; ${INSERT};\n\`\`\`\nTo undo it:\nROLLBACK;`;
+    const question = page.getByRole('dialog', { name: 'What should run?' });
+    await page.goto(`/${hash}`);
+    await sqlInput(page).fill(text);
+    await page.keyboard.press('Enter');
+    await expect(question.getByRole('region').getByRole('code')).toHaveText([
+      `BEGIN; ${INSERT}; ROLLBACK;`,
+      `BEGIN; ${INSERT};`,
+    ]);
+    await expectAccessible(page);
+    for (const key of ['Enter', 'Escape']) await page.keyboard.press(key);
+    await expect(sqlInput(page)).toBeFocused();
+    await expect(sqlInput(page)).toHaveValue(text);
+    await expect(sqlResult(page, INSERT)).toBeHidden();
+
+    await page.keyboard.press('Enter');
+    await expect(question).toBeVisible();
+    for (const key of ['Tab', 'Enter']) await page.keyboard.press(key);
+    await expect(sqlResult(page, INSERT)).toContainText(/rolled back/i);
+    await expect(sqlInput(page)).toBeFocused();
+  });

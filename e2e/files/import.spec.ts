@@ -17,6 +17,23 @@ const dropFile = (page: Page, name: string, text: string): Promise<void> =>
 test.describe('on the sandbox', () => {
   test.use(FIRST_VISIT);
 
+  test('a dropped file asks which of the statements in its prose should run', async ({ page }) => {
+    await openPage(page);
+    const sql = 'CREATE TABLE t (id INT KEY); INSERT INTO t VALUES (7); BEGIN; DELETE FROM t;';
+    await dropFile(
+      page,
+      'notes.md',
+      `\`\`\`\n${sql}\n\`\`\`\nKeep it:\nCOMMIT;\nUndo it:\nROLLBACK;`,
+    );
+    await page.getByRole('checkbox', { name: 'COMMIT' }).uncheck();
+    await page.getByRole('button', { name: 'Run with the checked SQL' }).click();
+    const report = page.getByRole('dialog', { name: 'Import report' });
+    await expect(report).toContainText('Skipped “COMMIT”.');
+    await report.getByRole('button', { name: 'Done' }).click();
+    await runSql(page, 'SELECT id FROM t');
+    await expect(sqlResult(page, 'SELECT id FROM t').getByRole('cell')).toHaveText('7');
+  });
+
   test('the report of a dropped file offers the other reading', async ({ page }) => {
     await openPage(page);
     await dropFile(page, 'stock.csv', 'Nr;Menge;Lager\n1;1.500;7\n2;12;<b>leer</b>\n3;1;8\n');

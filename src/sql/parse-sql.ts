@@ -23,8 +23,9 @@ import { isNoOpStatement, NO_OP_STATEMENT_MESSAGE } from './text/no-op-statement
 import { normalizeLiterals } from './text/normalize-literals.ts';
 import { findOtherDialectHint } from './text/other-dialects.ts';
 import { MAX_SQL_LENGTH, readSql } from './text/read-sql.ts';
+import type { DashRule } from './text/scan-sql.ts';
 import { type StatementText, splitStatements } from './text/split-sql.ts';
-import type { SqlReading } from './text/sql-reading.ts';
+import { type Accepts, quoteStatement, type SqlReading } from './text/sql-reading.ts';
 import { findMisreadFeature, findUnsupportedFeature } from './text/unsupported-features.ts';
 
 const MAX_STATEMENTS = 20;
@@ -68,8 +69,11 @@ export async function parseSql(
     );
   }
   loadedParser ??= await loadParser();
-  const { sql, skipped, question } = await toPlainSql(text);
-  if (question) return err(`Nothing was run. ${question}`);
+  const { sql, skipped, doubts } = await toPlainSql(text);
+  if (doubts[0])
+    return err(
+      `Nothing was run, because ${quoteStatement(doubts[0].sql)} is in doubt. ${doubts[0].reason}`,
+    );
   if (skipped.length > 0 && splitStatements(sql).length === 0)
     return err(`Nothing was run. ${skipped.join(' ')}`);
   const normalized = normalizeLiterals(sql);
@@ -88,10 +92,14 @@ export async function parseSql(
  * Reads typed text or a file as MySQL does. If a `--` without a space after it then causes a syntax
  * error, the text's author means it as a comment, as in other databases.
  */
-export async function toPlainSql(text: string): Promise<SqlReading> {
-  const mysql = readSql(text, 'mysql');
+export async function toPlainSql(
+  text: string,
+  accepts?: Accepts,
+): Promise<SqlReading & { readonly dashes: DashRule }> {
+  const read = (dashes: DashRule) => ({ ...readSql(text, dashes, accepts), dashes });
+  const mysql = read('mysql');
   if (!mysql.sql.includes('- -')) return mysql;
-  const standard = readSql(text, 'standard');
+  const standard = read('standard');
   const statementsOf = ({ sql }: SqlReading) =>
     splitStatements(sql).map(({ normalized }) => normalized);
   const unaffected = new Set(statementsOf(standard));

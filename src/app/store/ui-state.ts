@@ -45,6 +45,7 @@ export type DialogName =
   | 'share'
   | 'about'
   | 'import'
+  | 'sql-question'
   | 'raw-link'
   | 'palette'
   | 'chart';

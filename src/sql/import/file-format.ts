@@ -20,9 +20,9 @@ const SAMPLE_LINES = 20;
  * fills a table, or most of its first lines have the same number of separators.
  */
 export function formatFromText(text: string): TableFileFormat | null {
-  const { sql, skipped, question } = readSql(text, 'standard');
+  const { sql, skipped } = readSql(text, 'standard');
   // The importer explains why the text's statements do not run.
-  if (TABLE_STATEMENT.test(sql) || skipped.length > 0 || question) return 'sql';
+  if (TABLE_STATEMENT.test(sql) || skipped.length > 0) return 'sql';
   // The lines of a JSON document also have one comma each.
   if (/^\s*[{[<]/.test(text)) return null;
   const lines = text

@@ -45,6 +45,8 @@ export interface ImportPlan {
   readonly warnings: readonly string[];
   /** How the file was interpreted, if its format leaves room for interpretation. */
   readonly reading?: FileReading;
+  /** Set if nothing can be planned until the user has chosen which of the file's SQL runs. */
+  readonly isInDoubt?: true;
 }
 
 /** The maximum number of rows per file. The default volume holds this many, at eight per page. */

@@ -22,6 +22,8 @@ const ENDS_WITH_OTHER = ending(
   String.raw`\b(?:from|into|update|as|limit|offset)\s+[\p{L}\w.\x60]+`,
   String.raw`(?:\bvalues?|\)\s*,)\s*\((?:[^()]|\([^()]*\))*\)`,
 );
+/** A word cannot be subtracted from a string, or from a column that the rows are sorted by. */
+const ENDS_WITHOUT_ARITHMETIC = ending(`['"]`, String.raw`\border\s+by\s[\p{L}\w\s.,\x60]+`);
 const EXPECTS_OPERAND = ending(String.raw`[-+*/=<>(,]|\b(?:select|where|and|or|between|default)`);
 
 /** Two words in a row, or the end of a sentence, cannot be part of an expression. */
@@ -58,7 +60,7 @@ function classifyAfterOperand(before: string, after: string): Meaning {
   if (continuesStatement || LISTED_NUMBER.test(after)) return 'minus';
   // After a constant, a lone number could also be a comment that gives the result.
   if (STARTS_WITH_NUMBER.test(after)) return ENDS_WITH_COLUMN.test(before) ? 'minus' : 'unclear';
-  return after.trim() === '' || /['"]\s*$/.test(before) ? 'comment' : 'unclear';
+  return after.trim() === '' || ENDS_WITHOUT_ARITHMETIC.test(before) ? 'comment' : 'unclear';
 }
 
 /**

@@ -2,10 +2,9 @@
  * Finds the SQL in Markdown text, such as a chat message or a tutorial.
  *
  * Code blocks run, and so does SQL next to them that has no prose around it. Prose can quote a
- * statement in order to warn against it, so a statement that belongs to a sentence is skipped and
- * named. If one merely stands near prose, and is more than a query, the user has to decide.
+ * statement in order to warn against it, so the user decides on the statements near prose.
  */
-import { describeInlineStatements, describeQuoted, STATEMENT_START } from './prose.ts';
+import { joinPieces, type Piece, QUERY, STATEMENT_START } from './prose.ts';
 import { scanSql } from './scan-sql.ts';
 import {
   hasUnclosedQuote,
@@ -14,7 +13,7 @@ import {
   replaceWithSpaces,
   splitStatements,
 } from './split-sql.ts';
-import { quoteStatement, type SqlReading } from './sql-reading.ts';
+import { type Accepts, quoteStatement, type SqlReading } from './sql-reading.ts';
 import { startsWithVerb } from './verb-spelling.ts';
 
 /**
@@ -43,23 +42,14 @@ const LAST_STATEMENT =
 const INSTRUCTION = /^[A-Z][a-z][^;*=(]*$/;
 /** A line that starts with `#` is left out, because it is a heading in Markdown. */
 const SPACE_AND_COMMENTS = /(?:[\s;]|--.*|(?<=;[ \t]*)[#—].*|\/\*[\s\S]*?\*\/)*/y;
-const LINE = /.*/y;
+/** A statement that starts within a line of prose can have its clauses on the next lines. */
+const LINE = /.*(?:\n *(?:where|set|values|from|and|or|order by|limit) .*)*/iy;
 /** Matches what a user adds below a block to finish its last statement. */
 const CONTINUATION =
   /\b(?<=^[ \t]*)(?:where|and|or)\s+\S+?\s*(?:[=<>!]|\b(?:in\s*\(|between \S+ and|like '|is (?:not )?null))(?:'[^'\n]*'|(?!\n\s*\n)[^;])*;?/im;
 const OPEN_CHANGE = /(?:^|;)\s*(?:update|delete)\b[^;]*$/i;
 const SENTENCE_END = /[.:!?。：][*_]*\s*$/m;
 const INTRODUCTION = /[:：][*_]*\s*$/;
-
-const QUERY = /^(?:select|show|explain|desc)/i;
-/** Without one of these, the statements after it would have another effect. */
-const SESSION_STATEMENT = /^(?:begin|start|rollback|savepoint|use|set)\b/i;
-
-/** A statement, or a line of prose. */
-interface Piece {
-  readonly text: string;
-  readonly isProse: boolean;
-}
 
 function matchAt(pattern: RegExp, text: string, at: number): string {
   pattern.lastIndex = at;
@@ -79,7 +69,7 @@ function piecesAt(text: string, at: number): readonly Piece[] {
     if (statement === '' || hasSentence(statement))
       return [{ text: text.slice(at, end) + matchAt(LINE, text, end), isProse: true }];
     const space = matchAt(SPACE_AND_COMMENTS, text, end);
-    pieces.push({ text: statement + space, isProse: false });
+    pieces.push({ text: statement + space });
     end += space.length;
     if (end === text.length || space.includes('\n') || !statement.endsWith(';')) return pieces;
   }
@@ -97,44 +87,37 @@ function splitPieces(text: string): readonly Piece[] {
   }
 }
 
-const askAbout = (code: string): string =>
-  `Should ${quoteStatement(withoutComments(code))} run? It is outside the code blocks, next to prose. Move it into a block, or remove it.`;
+const inDoubt = (code: string, reason: string) => ({ sql: withoutComments(code).trim(), reason });
 
 /** Reads the text before, between or after the code blocks. */
-function readOutside(text: string, isBeforeBlock: boolean): SqlReading {
+function readOutside(text: string): readonly Piece[] {
   const pieces = splitPieces(text);
-  const hasProse = pieces.some(({ isProse }) => isProse);
-  const [kept, skipped, unclear]: [string[], string[], string[]] = [[], [], []];
-  const runsAlone = (statement: string): boolean => !hasProse || QUERY.test(statement);
-  const isNeeded = (statement: string): boolean =>
-    isBeforeBlock && SESSION_STATEMENT.test(statement);
-  let isIntroduced = false;
-  for (const { text, isProse } of pieces) {
-    if (isProse) {
-      isIntroduced = INTRODUCTION.test(text);
-      skipped.push(...describeInlineStatements(text));
-    } else if (!isIntroduced && runsAlone(text)) kept.push(text);
-    else if (!isIntroduced || isNeeded(text)) unclear.push(text);
-    else skipped.push(describeQuoted(withoutComments(text)));
-  }
-  return {
-    sql: kept.map((statement) => `;\n${statement}\n`).join(''),
-    skipped,
-    question: unclear[0] && askAbout(unclear[0]),
-  };
+  let prose = pieces.find(({ isProse }) => isProse)?.text;
+  return pieces.map((piece) => {
+    if (piece.isProse) {
+      prose = piece.text;
+      return piece;
+    }
+    const text = `;\n${piece.text}\n`;
+    if (!prose || (QUERY.test(piece.text) && !INTRODUCTION.test(prose))) return { text };
+    const reason = `It is outside the code blocks, next to ${quoteStatement(prose)}.`;
+    return { text, doubt: inDoubt(piece.text, reason) };
+  });
 }
 
-/** Reads the text below a block, which may start with the rest of the block's last statement. */
-function readBelow(block: string, text: string, isBeforeBlock: boolean): SqlReading {
-  const clause = CONTINUATION.exec(text);
-  if (clause?.index === text.search(/\S/) && !SENTENCE_END.test(maskQuotes(clause[0]))) {
-    const rest = readOutside(text.slice(clause.index + clause[0].length), isBeforeBlock);
-    return { ...rest, sql: `${clause[0]}\n${rest.sql}` };
-  }
-  const reading = readOutside(text, isBeforeBlock);
+/** Reads the text below a block, which may have the rest of the block's last statement. */
+function readBelow(block: string, text: string): readonly Piece[] {
+  const next = CONTINUATION.exec(text);
+  if (next?.index === text.search(/\S/) && !SENTENCE_END.test(maskQuotes(next[0])))
+    return [{ text: `${next[0]}\n` }, ...readOutside(text.slice(next.index + next[0].length))];
+  const pieces = readOutside(text);
+  const [clause] = pieces.flatMap(
+    ({ text, isProse }) => (isProse && CONTINUATION.exec(text)) || [],
+  );
   // Without the clause, an open UPDATE or DELETE could change more rows than the user means.
-  const isUnclear = clause && OPEN_CHANGE.test(maskQuotes(withoutComments(block)));
-  return isUnclear ? { ...reading, question: askAbout(clause[0]) } : reading;
+  if (!clause || !OPEN_CHANGE.test(maskQuotes(withoutComments(block)))) return pieces;
+  const doubt = inDoubt(clause, 'It may continue the code block above it.');
+  return [{ text: `${clause}\n`, doubt }, ...pieces];
 }
 
 /** Matches a line that warns against the block below it. */
@@ -153,42 +136,29 @@ function isBareResult(code: string): boolean {
   return isHeader && rows.length > 0 && rows.every((row) => RESULT_LINE.test(row.trim()));
 }
 
-function readBlock(code: string, above: string): SqlReading {
-  if (isBareResult(code)) return { sql: ';\n', skipped: [] };
+function readBlock(code: string, above: string): Piece {
+  if (isBareResult(code)) return { text: ';\n' };
   const introduction =
     above
       .trimEnd()
       .split(/[\r\n]/)
       .at(-1) ?? '';
-  const change =
+  const isWarnedAgainst =
     WARNING.test(introduction) &&
-    splitStatements(withoutComments(code)).find(({ normalized }) => !QUERY.test(normalized));
-  const reading = { sql: `;\n${code}`, skipped: [] };
-  if (!change) return reading;
-  const question = `Should ${quoteStatement(change.normalized)} run? The line above its code block warns against it. Remove the block, or the warning.`;
-  return { ...reading, question };
+    splitStatements(withoutComments(code)).some(({ normalized }) => !QUERY.test(normalized));
+  const reason = `It is below the warning ${quoteStatement(introduction)}.`;
+  return { text: `;\n${code}`, doubt: isWarnedAgainst ? inDoubt(code, reason) : undefined };
 }
 
-function joinBlocks(text: string): SqlReading {
-  const parts = text.split(FENCED_BLOCKS);
-  const readings = parts.map((part, i): SqlReading => {
-    if (i % 2 === 1) return readBlock(part, parts[i - 1] ?? '');
-    const [outside, isBeforeBlock] = [
-      part.replace(/\r\n?|[\u2028\u2029]/g, '\n'),
-      i + 1 < parts.length,
-    ];
-    return i === 0
-      ? readOutside(outside, isBeforeBlock)
-      : readBelow(parts[i - 1] ?? '', outside, isBeforeBlock);
+function joinBlocks(text: string, accepts: Accepts): SqlReading {
+  const pieces = text.split(FENCED_BLOCKS).flatMap((part, i, parts) => {
+    const above = parts[i - 1] ?? '';
+    if (i % 2 === 1) return readBlock(part, above);
+    const outside = part.replace(/\r\n?|[\u2028\u2029]/g, '\n');
+    return i === 0 ? readOutside(outside) : readBelow(above, outside);
   });
-  return {
-    sql: readings
-      .map(({ sql }) => sql)
-      .join('')
-      .slice(';\n'.length),
-    skipped: readings.flatMap(({ skipped }) => skipped),
-    question: readings.find(({ question }) => question)?.question,
-  };
+  const reading = joinPieces(pieces, accepts, 'markdown');
+  return { ...reading, sql: reading.sql.slice(';\n'.length) };
 }
 
 /** True if the text ends inside a string or a comment, where a fence is not markup. */
@@ -200,13 +170,13 @@ function endsInsideSql(text: string): boolean {
 }
 
 /** Returns only the code from Markdown text. Text without code markup is returned unchanged. */
-export function readMarkdown(text: string): SqlReading {
+export function readMarkdown(text: string, accepts: Accepts): SqlReading {
   const blocks = [...text.matchAll(FENCED_BLOCKS)].filter(([, code]) => code?.trim());
   const isSingleBlock = blocks.length === 1 && /^\s*```.*```\s*$/s.test(text);
   if (blocks[0] && !isSingleBlock && !endsInsideSql(text.slice(0, blocks[0].index)))
-    return joinBlocks(text);
+    return joinBlocks(text, accepts);
   const sql = text
     .replace(CODE_FENCE, replaceWithSpaces)
     .replace(/^(\s*)`(?=[^`]*`\s*$)([^`]+\s[^`]+)`\s*$/, '$1 $2');
-  return { sql, skipped: [] };
+  return { sql, skipped: [], doubts: [] };
 }

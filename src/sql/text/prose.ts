@@ -1,5 +1,5 @@
-/** Recognizes statements amid the prose of a tutorial or a chat message. */
-import { quoteStatement } from './sql-reading.ts';
+/** Finds statements amid the prose of a tutorial or a chat message, so that the user can be asked. */
+import { type Accepts, type Doubt, quoteStatement, type SqlReading } from './sql-reading.ts';
 
 const GAP = String.raw`(?:\s|--\s.*$)`;
 /** An English sentence can start with the same verb as a statement, but seldom continues alike. */
@@ -29,11 +29,79 @@ const OTHER_STATEMENT = /^[A-Z]{3,}\b.*;/;
 /** The search takes quadratic time, so it stops after the length of a long paragraph. */
 const MAX_PROSE_LENGTH = 2_000;
 
-export const describeQuoted = (statement: string): string =>
-  `Skipped ${quoteStatement(statement)}, because it is part of the prose.`;
+/** Without a semicolon, these are ordinary words, unless they are in capitals or stand apart. */
+const TRANSACTION_WORD =
+  /\b(?:BEGIN|START TRANSACTION|COMMIT|ROLLBACK|SET (?:autocommit|AUTOCOMMIT) ?= ?(?:0|OFF))\b(?: TO (?:SAVEPOINT )?\w+)?|(?<=^\W*|`|: )(?:[Bb]egin|[Cc]ommit|[Rr]ollback)(?: to [\w ]+)?(?=\W*$|`)/g;
+/** Matches the start of a transaction, which it captures, or its end. A prompt may come first. */
+const TRANSACTION_BOUNDARY =
+  /(?:^|[;>#])[ \t]*(?:(begin|start|set\b.*\bautocommit)|commit|rollback(?!\s+to))\b/gim;
 
-/** Returns a message for each statement within the prose. */
-export function describeInlineStatements(prose: string): readonly string[] {
-  const text = prose.slice(0, MAX_PROSE_LENGTH);
-  return (text.match(INLINE_STATEMENT) ?? text.match(OTHER_STATEMENT) ?? []).map(describeQuoted);
+export const QUERY = /^(?:select|show|explain|desc)/i;
+
+export function isInTransactionAfter(sql: string, wasInTransaction = false): boolean {
+  const last = [...sql.matchAll(TRANSACTION_BOUNDARY)].at(-1);
+  return last ? last[1] !== undefined : wasInTransaction;
+}
+
+/** Some code, or a line of prose. */
+export interface Piece {
+  readonly text: string;
+  readonly isProse?: boolean;
+  /** Present if the code may not be meant to run. */
+  readonly doubt?: Omit<Doubt, 'id'> | undefined;
+}
+
+/** True if the code has transactions, and each has its start and its end. */
+function hasWholeTransactions(code: string): boolean {
+  const boundaries = [...code.matchAll(TRANSACTION_BOUNDARY)];
+  return /^(?:\(+\))+$/.test(boundaries.map(([, start]) => (start ? '(' : ')')).join(''));
+}
+
+/**
+ * A change in a sentence is in doubt if it has a semicolon, or could belong to a transaction.
+ * Otherwise, the sentence only mentions it, as when it explains the code's own BEGIN and COMMIT.
+ */
+function findInProse(prose: string, isInTransaction: boolean, isCodeWhole: boolean) {
+  const statements: readonly string[] =
+    prose.match(INLINE_STATEMENT) ?? prose.match(OTHER_STATEMENT) ?? [];
+  const words = (prose.match(TRANSACTION_WORD) ?? []).filter(
+    (word) => (!isCodeWhole || / to /i.test(word)) && !statements.join().includes(word),
+  );
+  const isInDoubt = (sql: string): boolean =>
+    !QUERY.test(sql) &&
+    (sql.endsWith(';') || isInTransaction || (!isCodeWhole && isInTransactionAfter(sql)));
+  const all = [...statements, ...words].sort((a, b) => prose.indexOf(a) - prose.indexOf(b));
+  const inDoubt = all.some(isInDoubt) ? all.filter((sql) => !QUERY.test(sql)) : [];
+  return { inDoubt, mentioned: statements.filter((sql) => !inDoubt.includes(sql)) };
+}
+
+/** Joins the code with the SQL in doubt that the user has accepted. */
+export function joinPieces(
+  pieces: readonly Piece[],
+  accepts: Accepts,
+  idPrefix: string,
+): SqlReading {
+  const isCodeWhole = hasWholeTransactions(
+    pieces.flatMap(({ text, isProse }) => (isProse ? [] : text)).join(''),
+  );
+  const [skipped, doubts]: [string[], Doubt[]] = [[], []];
+  let [joined, isInTransaction] = ['', false];
+  const addCode = ({ text, doubt }: Piece): void => {
+    const id = `${idPrefix} ${doubts.length}`;
+    if (doubt) doubts.push({ id, ...doubt });
+    joined += !doubt || accepts(id) ? text : ';\n';
+    // An end that is in doubt may be skipped, which leaves the transaction open.
+    if (!doubt || !isInTransaction) isInTransaction = isInTransactionAfter(text, isInTransaction);
+  };
+  const addProse = (prose: string): void => {
+    const { inDoubt, mentioned } = findInProse(prose, isInTransaction, isCodeWhole);
+    const reason = `It is part of the line ${quoteStatement(prose)}.`;
+    for (const sql of inDoubt) addCode({ text: `;\n${sql};\n`, doubt: { sql, reason } });
+    for (const sql of mentioned)
+      skipped.push(`Skipped ${quoteStatement(sql)}, because it is part of the prose.`);
+  };
+  for (const piece of pieces)
+    if (piece.isProse) addProse(piece.text.slice(0, MAX_PROSE_LENGTH));
+    else addCode(piece);
+  return { sql: joined, skipped, doubts };
 }

@@ -5,7 +5,7 @@
  */
 import { readMarkdown } from './markdown.ts';
 import { type DashRule, scanSql } from './scan-sql.ts';
-import type { SqlReading } from './sql-reading.ts';
+import { type Accepts, quoteStatement, type SqlReading } from './sql-reading.ts';
 import { Transcript } from './transcript.ts';
 
 /** The limit for typed or pasted text. A dropped file can be longer. */
@@ -24,19 +24,26 @@ function stripLinePrefixes(text: string): string {
 
 /**
  * Returns the statements in the text as plain SQL without comments. Text in straight quotes keeps
- * its value, and line and column numbers are preserved where possible.
+ * its value, and line and column numbers are preserved where possible. SQL that is in doubt is left
+ * out, unless the caller accepts it.
  */
-export function readSql(text: string, dashes: DashRule): SqlReading {
-  const markdown = readMarkdown(text);
+export function readSql(
+  text: string,
+  dashes: DashRule,
+  accepts: Accepts = () => false,
+): SqlReading {
+  const markdown = readMarkdown(text, accepts);
   const code = stripLinePrefixes(markdown.sql);
   const transcript = new Transcript(code);
-  const input = scanSql(code, dashes, transcript);
+  const input = scanSql(code, dashes, accepts, transcript);
   // Without a prompt or a reply, a line that is not SQL is a mistake to report.
-  const { sql, skipped, question } = transcript.isConfirmed ? input : scanSql(code, dashes);
-  const inProse = transcript.isConfirmed ? transcript.describeSkippedProse() : [];
-  return {
-    sql,
-    skipped: [...new Set([...markdown.skipped, ...inProse, ...skipped])],
-    question: markdown.question ?? question,
-  };
+  const scanned = transcript.isConfirmed ? input : scanSql(code, dashes, accepts);
+  const doubts = [
+    ...new Map([...markdown.doubts, ...scanned.doubts].map((each) => [each.id, each])).values(),
+  ];
+  const declined = doubts.flatMap(({ id, sql }) =>
+    accepts(id) ? [] : `Skipped ${quoteStatement(sql)}.`,
+  );
+  const skipped = [...new Set([...markdown.skipped, ...scanned.skipped, ...declined])];
+  return { sql: scanned.sql, skipped, doubts };
 }

@@ -1,5 +1,7 @@
 /** Matches a transcript's replies with its statements, to find those that had no effect. */
-import { quoteStatement } from './sql-reading.ts';
+import { isInTransactionAfter, joinPieces } from './prose.ts';
+import { replaceWithSpaces } from './split-sql.ts';
+import { type Accepts, type Doubt, quoteStatement, type SqlReading } from './sql-reading.ts';
 
 /** The line with which a client reports the outcome of one statement. */
 export interface Reply {
@@ -7,11 +9,18 @@ export interface Reply {
   readonly isError: boolean;
 }
 
-export interface SentStatement {
-  /** The plain SQL, from the end of the previous statement of the exchange. */
-  readonly sql: string;
+export interface ScannedStatement {
+  /** The statement's range of indexes in the scanner's parts. */
+  readonly from: number;
+  readonly to: number;
   /** True if the statement has no prompt, and follows prose or rows that may only quote it. */
   readonly mayBeQuoted: boolean;
+  readonly doubts: readonly Doubt[];
+}
+
+interface SentStatement extends ScannedStatement {
+  /** The plain SQL, from the end of the previous statement of the exchange. */
+  readonly sql: string;
 }
 
 /** The statements after one prompt, and the replies that follow them. */
@@ -22,7 +31,8 @@ export interface Exchange<Statement> {
 
 /** A statement that must not run, and the SQL that has the effect that it had in the transcript. */
 interface Omission {
-  readonly message: string;
+  /** Absent if the user chose to skip the statement. */
+  readonly message?: string;
   readonly replacement: string;
 }
 
@@ -36,7 +46,7 @@ const EXECUTION_ERROR = /^ERROR:? (?!1064)\d/;
 const CONNECTION_LOST = /^ERROR 20(?:06|13)\b/;
 
 function findOmission(
-  { sql, mayBeQuoted }: SentStatement,
+  sql: string,
   reply: Reply | undefined,
   isInTransaction: boolean,
 ): Omission | null {
@@ -44,8 +54,7 @@ function findOmission(
     message: `Skipped ${quoteStatement(sql)}, because ${reason}.`,
     replacement,
   });
-  if (!reply)
-    return mayBeQuoted && DESTRUCTIVE.test(sql) ? omit('it has no prompt and no reply') : null;
+  if (!reply) return null;
   // PostgreSQL refuses to commit a transaction in which a statement has failed.
   if (reply.line === 'ROLLBACK' && /^\s*(?:commit|end)\b/i.test(sql))
     return omit('the transcript answers it with ROLLBACK', 'ROLLBACK;');
@@ -65,38 +74,92 @@ function alignReplies({ statements, replies }: Exchange<SentStatement>) {
   return statements.map((_, i) => final[i - missing]);
 }
 
-/** Returns a question if an error with too few replies around it may belong to an earlier write. */
-function askAboutError(exchange: Exchange<SentStatement>): string | undefined {
-  const { statements } = exchange;
-  const replies = alignReplies(exchange);
-  const at = replies.findIndex((reply) => reply?.isError);
-  const [error, sql = ''] = [replies[at]?.line, statements[at]?.sql];
-  if (!error || replies[0] || !statements.slice(0, at).some((each) => WRITE.test(each.sql)))
-    return undefined;
-  const startsLine = /^\s*\n/.test(sql);
-  if (startsLine && WRITE.test(sql) && !/ at line \d+:/.test(error)) return undefined;
-  return `Which statement failed with ${quoteStatement(error)}? Several come before that error. Remove the one that failed, and the error.`;
-}
-
-function isInTransactionAfter(sql: string, wasInTransaction: boolean): boolean {
-  if (/^\s*(?:begin|start|set\b.*\bautocommit)\b/i.test(sql)) return true;
-  return wasInTransaction && !/^\s*(?:commit|rollback(?!\s+to))\b/i.test(sql);
-}
-
-/** Returns the statements that must not run, and a question if it is unclear which they are. */
-export function findOmissions<Statement extends SentStatement>(
-  exchanges: readonly Exchange<Statement>[],
+/** If an error has too few replies around it, returns the statements that it may belong to. */
+function findSuspects(
+  { statements }: Exchange<SentStatement>,
+  replies: readonly (Reply | undefined)[],
 ) {
-  const omissions = new Map<Statement, Omission>();
+  const at = replies.findIndex((reply) => reply?.isError);
+  const [error, sql = ''] = [replies[at], statements[at]?.sql];
+  if (!error || replies[0] || !statements.slice(0, at).some((each) => WRITE.test(each.sql)))
+    return null;
+  const isLikely = /^\s*\n/.test(sql) && WRITE.test(sql) && !/ at line \d+:/.test(error.line);
+  return { error, statements: new Set(statements.slice(isLikely ? at : 0, at + 1)) };
+}
+
+/** Returns the statements that must not run, and those on which the user has to decide. */
+function findOmissions(exchanges: readonly Exchange<SentStatement>[], accepts: Accepts) {
+  const omissions = new Map<SentStatement, Omission>();
+  const [doubts, dashes]: [Doubt[], Doubt[]] = [[], []];
   let isInTransaction = false;
+  const ask = (sql: string, reason: string, error?: Reply): Omission | null => {
+    const id = `reply ${doubts.length}`;
+    doubts.push({ id, sql: sql.replace(/^[\s;]+/, ''), reason });
+    return accepts(id)
+      ? null
+      : { replacement: findOmission(sql, error, isInTransaction)?.replacement ?? '' };
+  };
   for (const exchange of exchanges) {
     const replies = alignReplies(exchange);
+    const suspects = findSuspects(exchange, replies);
+    const decide = (statement: SentStatement, reply: Reply | undefined): Omission | null => {
+      const { sql, mayBeQuoted } = statement;
+      if (suspects?.statements.has(statement))
+        return ask(
+          sql,
+          `It may have failed with ${quoteStatement(suspects.error.line)}.`,
+          suspects.error,
+        );
+      if (!reply && mayBeQuoted && DESTRUCTIVE.test(sql))
+        return ask(sql, 'It has no prompt and no reply.');
+      return findOmission(sql, reply, isInTransaction);
+    };
     for (const [i, statement] of exchange.statements.entries()) {
-      const omission = findOmission(statement, replies[i], isInTransaction);
+      const omission = decide(statement, replies[i]);
       if (omission) omissions.set(statement, omission);
+      else dashes.push(...statement.doubts);
       const sql = omission?.replacement ?? statement.sql;
       isInTransaction = isInTransactionAfter(sql, isInTransaction);
     }
   }
-  return { omissions, question: exchanges.map(askAboutError).find(Boolean) };
+  return { omissions, doubts: [...doubts, ...dashes] };
+}
+
+interface ScannedTranscript {
+  readonly parts: string[];
+  readonly exchanges: readonly Exchange<ScannedStatement>[];
+  /** Each line of prose, with its index in `parts`. */
+  readonly prose: readonly { readonly at: number; readonly text: string }[];
+  readonly hasPrompt: boolean;
+}
+
+/** Leaves out the statements that had no effect in a transcript, and returns the rest. */
+export function omitIneffective(
+  { parts, exchanges, prose, hasPrompt }: ScannedTranscript,
+  accepts: Accepts,
+): SqlReading {
+  const sent = exchanges.map(({ statements, replies }) => ({
+    replies,
+    statements: statements.map((each, i) => ({
+      ...each,
+      sql: parts.slice(statements[i - 1]?.to ?? each.from, each.to).join(''),
+      mayBeQuoted: each.mayBeQuoted && hasPrompt,
+    })),
+  }));
+  const { omissions, doubts } = findOmissions(sent, accepts);
+  for (const [{ from, to }, { replacement }] of omissions) {
+    for (let i = from; i < to; i++) parts[i] = replaceWithSpaces(parts[i] ?? '');
+    parts[from] = replacement + parts[from];
+  }
+  const codeBefore = (i: number) => ({
+    text: parts.slice(prose[i - 1]?.at, prose[i]?.at).join(''),
+  });
+  const pieces = prose.flatMap(({ text }, i) => [codeBefore(i), { text, isProse: true }]);
+  const rest = joinPieces([...pieces, codeBefore(prose.length)], accepts, 'transcript');
+  const failed = [...omissions.values()].flatMap(({ message }) => message ?? []);
+  return {
+    sql: rest.sql,
+    skipped: [...rest.skipped, ...failed],
+    doubts: [...doubts, ...rest.doubts],
+  };
 }

@@ -1,8 +1,8 @@
 /** Reduces text to plain SQL in one pass, because quotes, comments and prompts can hide each other. */
 import { classifyLongDash } from './long-dash.ts';
-import { type Exchange, findOmissions } from './replies.ts';
+import { type Exchange, omitIneffective, type ScannedStatement } from './replies.ts';
 import { maskQuotes, QUOTED, replaceWithSpaces } from './split-sql.ts';
-import { quoteStatement, type SqlReading } from './sql-reading.ts';
+import { type Accepts, type Doubt, quoteStatement, type SqlReading } from './sql-reading.ts';
 import { INVISIBLE, type Transcript } from './transcript.ts';
 
 /**
@@ -105,18 +105,12 @@ const TOKENS: readonly (readonly [RegExp, (token: string) => string])[] = [
   [/./suy, String],
 ];
 
-interface ScannedStatement {
-  /** The statement's range of indexes in the scanner's parts. */
-  readonly from: number;
-  readonly to: number;
-  readonly mayBeQuoted: boolean;
-  readonly question: string | undefined;
-}
-
 class Scanner {
   readonly #text: string;
   readonly #dashes: DashRule;
   readonly #transcript: Transcript | undefined;
+  readonly #accepts: Accepts;
+  readonly #prose: { at: number; text: string }[] = [];
   readonly #parts: string[] = [];
   readonly #punctuatedNames = new Set<string>();
   /** Searching for the end of each unclosed comment would take quadratic time. */
@@ -128,15 +122,16 @@ class Scanner {
   /** The open statement's first characters, with quoted text masked. */
   #head = '';
   /** What the user has to clarify in the open statement. */
-  #question: string | undefined;
+  #doubts: Doubt[] = [];
   #mayBeQuoted = false;
   #exchange: Exchange<ScannedStatement> = { statements: [], replies: [] };
   readonly #exchanges = [this.#exchange];
 
-  constructor(text: string, dashes: DashRule, transcript?: Transcript) {
+  constructor(text: string, dashes: DashRule, accepts: Accepts, transcript?: Transcript) {
     this.#text = text;
     this.#lastCommentEnd = text.lastIndexOf('*/');
     this.#dashes = dashes;
+    this.#accepts = accepts;
     this.#transcript = transcript;
   }
 
@@ -148,34 +143,11 @@ class Scanner {
         this.#takeToken();
     }
     this.#endStatement();
-    if (this.#transcript?.isConfirmed) return this.#omitIneffective(this.#transcript);
-    const unclear = this.#exchanges
-      .flatMap(({ statements }) => statements)
-      .find(({ question }) => question);
-    return { sql: this.#parts.join(''), skipped: [], question: unclear?.question };
-  }
-
-  /** Leaves out the statements that had no effect in a transcript, and returns the rest. */
-  #omitIneffective({ hasPrompt }: Transcript): SqlReading {
-    const parts = this.#parts;
-    const exchanges = this.#exchanges.map(({ statements, replies }) => ({
-      replies,
-      statements: statements.map((each, i) => ({
-        ...each,
-        sql: parts.slice(statements[i - 1]?.to ?? each.from, each.to).join(''),
-        mayBeQuoted: each.mayBeQuoted && hasPrompt,
-      })),
-    }));
-    const { omissions, question } = findOmissions(exchanges);
-    for (const [{ from, to }, { replacement }] of omissions) {
-      for (let i = from; i < to; i++) parts[i] = replaceWithSpaces(parts[i] ?? '');
-      parts[from] = replacement + parts[from];
-    }
-    const unclear = exchanges
-      .flatMap(({ statements }) => statements)
-      .find((each) => each.question && !omissions.has(each));
-    const skipped = [...omissions.values()].map(({ message }) => message);
-    return { sql: parts.join(''), skipped, question: question ?? unclear?.question };
+    const [parts, exchanges, prose] = [this.#parts, this.#exchanges, this.#prose];
+    const { isConfirmed, hasPrompt = false } = this.#transcript ?? {};
+    if (isConfirmed) return omitIneffective({ parts, exchanges, prose, hasPrompt }, this.#accepts);
+    const doubts = this.#exchange.statements.flatMap((each) => each.doubts);
+    return { sql: parts.join(''), skipped: [], doubts };
   }
 
   #startExchange(): void {
@@ -186,9 +158,9 @@ class Scanner {
   #endStatement(from = this.#statementStart): void {
     if (from === null) return;
     if (this.#exchange.replies.length > 0) this.#startExchange();
-    const [to, question] = [this.#parts.length, this.#question];
-    this.#exchange.statements.push({ from, to, question, mayBeQuoted: this.#mayBeQuoted });
-    [this.#statementStart, this.#question] = [null, undefined];
+    const [to, doubts] = [this.#parts.length, this.#doubts];
+    this.#exchange.statements.push({ from, to, doubts, mayBeQuoted: this.#mayBeQuoted });
+    [this.#statementStart, this.#doubts] = [null, []];
   }
 
   #peek(pattern: RegExp): RegExpExecArray | null {
@@ -213,6 +185,7 @@ class Scanner {
     this.#parts.push(isInStatement && skip.endsStatement ? `;${blank.slice(1)}` : blank);
     this.#at += skip.length;
     if (skip.endsStatement) this.#endStatement();
+    if (skip.prose) this.#prose.push({ at: this.#parts.length, text: skip.prose });
     if (skip.reply) this.#exchange.replies.push(skip.reply);
     if (!skip.isPrompt) return;
     this.#startExchange();
@@ -265,10 +238,14 @@ class Scanner {
     // The parentheses in a string must not count, but a string must differ from a quoted name.
     const before = tail.map((token) => (/^['"]/.test(token) ? "''" : token)).join('');
     const meaning = classifyLongDash(before, line.slice(1), this.#canCalculate());
-    if (meaning === 'minus') return this.#take(/./y, () => '-');
-    if (meaning === 'unclear')
-      this.#question ??= `Is the long dash in ${quoteStatement(`${/\S*\s*$/.exec(before)?.[0]}${line}`)} a minus sign or the start of a comment? Replace it with - or with --.`;
-    return this.#take(LONG_DASH_LINE);
+    // An offset would change with the user's other answers.
+    const id = `dash ${before.slice(before.lastIndexOf('\n') + 1)}${line}`;
+    if (meaning === 'unclear') {
+      const reason = `The dash in ${quoteStatement(`${/\S*\s*$/.exec(before)?.[0]}${line}`)} may subtract, or start a comment.`;
+      this.#doubts.push({ id, sql: `-${line.slice(1)}`, reason });
+    }
+    const isMinus = meaning === 'unclear' ? this.#accepts(id) : meaning === 'minus';
+    return isMinus ? this.#take(/./y, () => '-') : this.#take(LONG_DASH_LINE);
   }
 
   /**
@@ -296,7 +273,7 @@ class Scanner {
       this.#endStatement(this.#parts.length - 1);
     else if (this.#transcript?.isConfirmed && this.#take(CANCELLATION)) {
       for (const part of this.#parts.splice(start ?? -1)) this.#parts.push(replaceWithSpaces(part));
-      [this.#statementStart, this.#question] = [null, undefined];
+      [this.#statementStart, this.#doubts] = [null, []];
     } else if (this.#take(TERMINATOR, ({ length }) => ';'.padEnd(length))) this.#endStatement();
     else return false;
     return true;
@@ -318,5 +295,9 @@ const removeQuotePrompts = (quoted: string): string =>
   quoted.replace(new RegExp(`(?<=[\r\n])${quotePrompt(quoted.charAt(0))}`, 'gm'), '');
 
 /** Replaces comments, and whatever `transcript` skips, with spaces. */
-export const scanSql = (text: string, dashes: DashRule, transcript?: Transcript): SqlReading =>
-  new Scanner(text, dashes, transcript).scan();
+export const scanSql = (
+  text: string,
+  dashes: DashRule,
+  accepts: Accepts = () => false,
+  transcript?: Transcript,
+): SqlReading => new Scanner(text, dashes, accepts, transcript).scan();

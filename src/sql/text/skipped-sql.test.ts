@@ -7,9 +7,9 @@ import { readSql } from './read-sql.ts';
 import { splitStatements } from './split-sql.ts';
 
 /** Returns the statements that run, and those that the messages name. */
-function read(text: string) {
-  const { sql, skipped, question } = readSql(text, 'mysql');
-  expect(question).toBeUndefined();
+function read(text: string, doubtCount = 0) {
+  const { sql, skipped, doubts } = readSql(text, 'mysql');
+  expect(doubts).toHaveLength(doubtCount);
   return {
     runs: splitStatements(sql).map(({ normalized }) => normalized),
     names: skipped.map((message) => /“(.*)”/.exec(message)?.[1]),
@@ -23,7 +23,7 @@ const BLOCK = block(`${ONE};`);
 const TYPED = `mysql> ${ONE};\nQuery OK, 1 row affected (0.01 sec)\n\n`;
 const DUPLICATE = "ERROR 1062 (23000): Duplicate entry '1' for key 'PRIMARY'";
 
-describe('a statement in prose is skipped and named', () => {
+describe('a statement in prose is in doubt, and is named if the user declines it', () => {
   it.each([
     [`${BLOCK}Never run it without a WHERE:\n${ALL};`, ALL],
     [`${BLOCK}**Niemals:**\n\n    DELETE\n    FROM t; -- weg\nDanke.`, ALL],
@@ -38,11 +38,11 @@ describe('a statement in prose is skipped and named', () => {
     [`${TYPED}${ALL}; removes every row`, ALL],
   ])('%j', (text, name) => {
     for (const lineEnd of ['\n', '\r\n', '\r'])
-      expect(read(text.replaceAll('\n', lineEnd))).toEqual({ runs: [ONE], names: [name] });
+      expect(read(text.replaceAll('\n', lineEnd), 1)).toEqual({ runs: [ONE], names: [name] });
   });
 
   it('also in the rows of SQLite, which have no frame', () => {
-    expect(read(`sqlite> SELECT a FROM t;\n${ALL};`)).toEqual({
+    expect(read(`sqlite> SELECT a FROM t;\n${ALL};`, 1)).toEqual({
       runs: ['SELECT a FROM t'],
       names: [ALL],
     });
@@ -69,8 +69,8 @@ it.each([
 ])(
   'a code block below %j runs unless it is a change that the line warns against',
   (line, sql, asks) => {
-    const { question } = readSql(`${line}${block(`${sql};`)}`, 'mysql');
-    expect(question).toEqual(asks ? expect.stringContaining(`Should “${ALL}” run?`) : undefined);
+    const { doubts } = readSql(`${line}${block(`${sql};`)}`, 'mysql');
+    expect(doubts.map((doubt) => doubt.sql)).toEqual(asks ? [`${sql};`] : []);
   },
 );
 
@@ -80,8 +80,6 @@ describe('a statement that failed in a transcript is skipped and named', () => {
     `MariaDB [a]> ${ONE};\nMariaDB [a]> DELETE\n    -> FROM t;\nERROR 1451: No`,
     `mysql> ${ALL}; ${ONE};\n${DUPLICATE}\nQuery OK`,
     `mysql> ${ONE}; ${ALL};\nQuery OK\nRows matched: 1\n\n${DUPLICATE}`,
-    `${ONE};\n${ALL};\n${DUPLICATE}`,
-    `${BLOCK}Then:\n${block(ALL)}It fails:\n${block(DUPLICATE)}`,
     `a=# ${ALL};\nERROR:  permission denied\nLINE 1: SELECT a FROM t;\n        ^\na=# ${ONE};`,
     `${ONE};\nDELETE 1\n${ALL};\nERROR:  permission denied\nDETAIL:  Key (id)=(1).`,
     `sqlite> ${ONE};\nsqlite> ${ALL};\nRuntime error: FOREIGN KEY constraint failed (19)`,
@@ -95,6 +93,13 @@ describe('a statement that failed in a transcript is skipped and named', () => {
     [`a=# BEGIN;\na=*# ${ONE};\na=*# ${ALL};\nERROR:  no\na=!# COMMIT;\nROLLBACK`, 'ROLLBACK'],
   ])('but still ends its transaction in %j', (text, end) => {
     expect(read(text).runs).toEqual(['BEGIN', ONE, end]);
+  });
+
+  it.each([
+    `${ONE};\n${ALL};\n${DUPLICATE}`,
+    `${BLOCK}Then:\n${block(ALL)}It fails:\n${block(DUPLICATE)}`,
+  ])('once the user has confirmed whose error it is in %j', (text) => {
+    expect(read(text, 1)).toEqual({ runs: [ONE], names: [ALL] });
   });
 
   it('even if it has a dash that would be unclear', () => {
@@ -154,19 +159,22 @@ describe('a long dash', () => {
 });
 
 it.each([
-  [`${BLOCK}${ALL};\nwould remove every row.`, `Should “${ALL}” run?`],
-  [`${BLOCK}# Never\n${ALL};`, `Should “${ALL}” run?`],
-  [`First:\nBEGIN;\n${block(`${ALL}; ROLLBACK;`)}`, 'Should “BEGIN” run?'],
-  [`${block(ALL)}Add this:\nWHERE id = 1`, 'Should “WHERE id = 1” run?'],
-  ['UPDATE t SET a = a — fee\nWHERE id = 1', 'long dash in “a — fee”'],
-  ['UPDATE t SET a = a — 50 grams\nWHERE id = 1', 'long dash in “a — 50 grams”'],
-  ['SELECT a — 50 rest\nFROM t', 'long dash in “a — 50 rest”'],
-  ['DELETE FROM t WHERE id = 3 — 1', 'long dash in “3 — 1”'],
-  ['UPDATE t SET a = 0 — WHERE id = 1', 'long dash in “0 — WHERE id = 1”'],
-  [`mysql> ${ONE}; ${ALL};\n${DUPLICATE}`, 'Which statement failed'],
-  [`${ALL};\nSELECT 1;\n${DUPLICATE}`, 'Which statement failed'],
-])('%j is unclear, so it runs neither when pasted nor when dropped', async (text, question) => {
-  const message = expect.stringContaining(question);
-  expect(await parseSql(text)).toEqual({ ok: false, problem: message });
-  expect(await importSqlDump(text)).toEqual({ tables: [], warnings: [message] });
-});
+  [`${BLOCK}${ALL};\nwould remove every row.`, `“${ALL}” is in doubt`],
+  [`${BLOCK}# Never\n${ALL};`, `“${ALL}” is in doubt`],
+  [`First:\nBEGIN;\n${block(`${ALL}; ROLLBACK;`)}`, '“BEGIN” is in doubt'],
+  [`${block(ALL)}Add this:\nWHERE id = 1`, '“WHERE id = 1” is in doubt'],
+  ['UPDATE t SET a = a — fee\nWHERE id = 1', 'dash in “a — fee”'],
+  ['UPDATE t SET a = a — 50 grams\nWHERE id = 1', 'dash in “a — 50 grams”'],
+  ['SELECT a — 50 rest\nFROM t', 'dash in “a — 50 rest”'],
+  ['DELETE FROM t WHERE id = 3 — 1', 'dash in “3 — 1”'],
+  ['UPDATE t SET a = 0 — WHERE id = 1', 'dash in “0 — WHERE id = 1”'],
+  [`mysql> ${ONE}; ${ALL};\n${DUPLICATE}`, 'It may have failed'],
+  [`${ALL};\nSELECT 1;\n${DUPLICATE}`, 'It may have failed'],
+])(
+  '%j is unclear, so neither a paste nor a file runs without an answer',
+  async (text, question) => {
+    const message = expect.stringContaining(question);
+    expect(await parseSql(text)).toEqual({ ok: false, problem: message });
+    expect(await importSqlDump(text)).toEqual({ tables: [], warnings: [], isInDoubt: true });
+  },
+);

@@ -1,11 +1,22 @@
+/** SQL that the text's author may or may not mean to run. */
+export interface Doubt {
+  /** Identifies the doubt when the text is read again. */
+  readonly id: string;
+  readonly sql: string;
+  readonly reason: string;
+}
+
+/** Returns true if the user wants the SQL of the doubt with this ID to run. */
+export type Accepts = (id: string) => boolean;
+
 /** The result of reading typed, pasted or dropped text. */
 export interface SqlReading {
   /** The statements to run. */
   readonly sql: string;
   /** A message for each statement that the text contains, but that must not run. */
   readonly skipped: readonly string[];
-  /** Present if the text has two plausible meanings. Nothing may run until the user has chosen. */
-  readonly question?: string | undefined;
+  /** Nothing may run until the user has decided on these. */
+  readonly doubts: readonly Doubt[];
 }
 
 const MAX_QUOTED_LENGTH = 60;

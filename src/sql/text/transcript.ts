@@ -1,6 +1,5 @@
 /** Separates what a user typed into a database client from the prompts, banners and replies. */
 import { LineSearch } from './line-search.ts';
-import { describeInlineStatements } from './prose.ts';
 import type { Reply } from './replies.ts';
 import { startsWithVerb } from './verb-spelling.ts';
 
@@ -75,6 +74,7 @@ interface Skip {
   readonly endsStatement?: boolean;
   /** True if the client asks for a new statement, and so has printed all earlier replies. */
   readonly isPrompt?: boolean;
+  readonly prose?: string;
   readonly reply?: Reply | undefined;
   /** True if a statement on this line may be an example in prose, or a value in a result. */
   readonly mayBeQuoted?: boolean;
@@ -98,7 +98,6 @@ export class Transcript {
   #isPsql: boolean;
   /** True from a line of prose, or from a query in SQLite, to the next prompt or reply. */
   #mayQuote = false;
-  readonly #proseLines: string[] = [];
   readonly #text: string;
   readonly #statementEnd: LineSearch;
   readonly #longReplies: readonly (readonly [firstLine: RegExp, lastLine: LineSearch])[];
@@ -127,17 +126,12 @@ export class Transcript {
     if (output) this.#mayQuote = false;
     else if (this.#isInput(words, at)) return { length: 0, mayBeQuoted: this.#mayQuote };
     else if (/\p{L}/u.test(words)) {
-      this.#proseLines.push(words);
       this.#mayQuote = true;
+      return { length: line.length, endsStatement: true, prose: words };
     }
     // A lone semicolon separates two code blocks.
     else if (words === ';') this.#mayQuote = false;
     return { length: line.length, endsStatement: true, ...output };
-  }
-
-  /** Returns a message for each statement within the prose that was skipped. */
-  describeSkippedProse(): readonly string[] {
-    return this.#proseLines.flatMap(describeInlineStatements);
   }
 
   /** Returns the client's output that starts on this line, or null if there is none. */

@@ -211,8 +211,8 @@ function readStatements(text: string): DumpTables {
 
 /** Plans the import of a SQL file. */
 export async function importSqlDump(text: string): Promise<ImportPlan> {
-  const { sql, skipped, question } = await toPlainSql(text);
-  if (question) return { tables: [], warnings: [question] };
+  const { sql, skipped, doubts } = await toPlainSql(text);
+  if (doubts.length > 0) return { tables: [], warnings: [], isInDoubt: true };
   const { all, warnings, firstDatabase } = readStatements(sql);
   const converted = new Map<string, ConvertedTable>();
   for (const table of all) {

@@ -20,6 +20,9 @@ const DIALOGS: Readonly<Record<DialogName, ComponentType>> = {
   import: lazyComponent(
     async () => (await import('../sql-console/import-dialog.tsx')).ImportDialog,
   ),
+  'sql-question': lazyComponent(
+    async () => (await import('../sql-console/question/question-dialog.tsx')).SqlQuestionDialog,
+  ),
   'raw-link': lazyComponent(async () => (await import('./raw-link.tsx')).RawLinkDialog),
 };
 

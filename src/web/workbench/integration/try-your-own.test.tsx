@@ -54,21 +54,27 @@ it('names a statement that it skipped, also in a link, unless the link has run i
   const note = 'Skipped “DELETE FROM shop.orders”';
   const { player, sqlRunner } = (await renderPage({ hash: '#q=own' })).app;
   await pasteAndRun(text);
+  await click('button', 'Run without it');
   expect(lastResult()).toHaveTextContent(note);
   const link = { run: player.run(), at: player.position(), play: false, title: '' };
   await renderPage({ hash: `${encodeLink({ ...link, ui: { q: 'own' } })}&simple=1` });
   await waitFor(() => expect(lastResult()).toHaveTextContent(note));
 
-  // Release 1.3 stored both statements for this text.
-  const both = await sqlRunner.parse(`${UPDATE}; DELETE FROM shop.orders`);
-  const statements = both.ok ? both.value : [];
-  const interventions = link.run.interventions.map(({ at, act }) => ({
-    at,
-    act: act.op === 'sql' && act.text === text ? { ...act, statements } : act,
-  }));
-  const run = { ...link.run, interventions };
-  await renderPage({ hash: `${encodeLink({ ...link, run, ui: { q: 'own' } })}&simple=1` });
-  await act(() => sqlRunner.parse(text));
+  const openStored = async (sql: string): Promise<void> => {
+    const parsed = await sqlRunner.parse(sql);
+    const statements = parsed.ok ? parsed.value : [];
+    const interventions = link.run.interventions.map(({ at, act }) => ({
+      at,
+      act: act.op === 'sql' && act.text.includes(note) ? { ...act, text, statements } : act,
+    }));
+    const run = { ...link.run, interventions };
+    await renderPage({ hash: `${encodeLink({ ...link, run, ui: { q: 'own' } })}&simple=1` });
+    await act(() => sqlRunner.parse(sql));
+  };
+  // For this text, release 1.4 stored one statement, and release 1.3 stored both.
+  await openStored(UPDATE);
+  await waitFor(() => expect(lastResult()).toHaveTextContent(note));
+  await openStored(`${UPDATE}; DELETE FROM shop.orders`);
   expect(lastResult()).toHaveTextContent('Never run this');
   expect(lastResult()).not.toHaveTextContent(note);
 });

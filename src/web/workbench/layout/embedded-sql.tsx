@@ -1,9 +1,11 @@
 import { useContext, useLayoutEffect } from 'react';
 import { createPortal } from 'react-dom';
 import { useStore } from 'zustand';
+import { useAppState } from '../../kit/hooks/page.ts';
 import { RegionErrorBoundary } from '../../kit/region-boundary.tsx';
 import { SmallPlayerPicture, useSmallPlayer } from '../../questions/first-screen.tsx';
 import { SandboxPageContext } from '../../questions/sandbox-context.ts';
+import { ActiveDialog } from '../dialogs/dialogs.tsx';
 import styles from './embedded-sql.module.css';
 import { SqlConsole } from './panels.tsx';
 import { useFocusWhileHidden } from './use-focus-while-hidden.ts';
@@ -20,6 +22,8 @@ export function EmbeddedSql() {
   useSmallPlayer();
   const slots = useSlots();
   const ref = useFocusWhileHidden(isStepping);
+  // An embed has none of the app's other dialogs.
+  const isAsking = useAppState(({ dialog }) => dialog === 'sql-question');
   const panel = (
     <aside
       ref={ref}
@@ -38,6 +42,7 @@ export function EmbeddedSql() {
     <>
       <SmallPlayerPicture />
       {slots && createPortal(panel, slots.panel)}
+      {isAsking ? <ActiveDialog /> : null}
     </>
   );
 }

@@ -19,6 +19,7 @@ import type { ReadingOptions } from '../../../sql/import/reading.ts';
 import type { ImportPlan } from '../../../sql/import/tables.ts';
 import { ImportConnection } from './import-connection.ts';
 import { findDatabaseFor, type LoadedTables, loadTables } from './import-load.ts';
+import { askWhatRuns } from './question/ask.ts';
 
 type ImportContext = Pick<AppServices, 'player' | 'store' | 'frames'>;
 
@@ -132,7 +133,12 @@ async function runInDialog(
  * Makes the job replace the tables of an earlier import. If that import has been undone, a table of
  * the same name did not come from the file, so it must not be dropped.
  */
-function replacing({ player }: ImportContext, job: ImportJob, earlier: EarlierImport): ImportJob {
+function replacing(
+  { player }: ImportContext,
+  job: ImportJob,
+  earlier: EarlierImport | null,
+): ImportJob {
+  if (!earlier) return job;
   const applied = player.run().interventions.slice(
     0,
     player.inspect((world) => world.applied),
@@ -149,6 +155,13 @@ function showReport({ store }: ImportContext, session: SessionId, report: Import
   const [table] = report.tables;
   if (table) setDraft(session, `SELECT * FROM ${quoteName(table.name)} LIMIT 10`);
   setImportReport(session, report);
+}
+
+async function askAndImport(page: ImportContext, file: TableFile): Promise<void> {
+  const reading = await askWhatRuns(page.store, file.text);
+  if (!reading) return;
+  const warnings = [...reading.skipped, ...file.warnings];
+  await importTables(page, { ...file, text: reading.sql, warnings });
 }
 
 /**
@@ -171,13 +184,14 @@ export async function importTables(
       details: plan.warnings.filter((warning) => warning !== reason),
     });
   if (state.importProgress) return refuse('Another import is still running.');
+  if (plan.isInDoubt) return askAndImport(page, file);
   if (plan.tables.length === 0) return refuse(plan.warnings[0] ?? NO_TABLES_MESSAGE);
   state.setSimpleView(false);
   state.showPanel('sql');
   player.pause();
   const session = earlier?.session ?? state.openSession(CLUSTER_ENDPOINT);
   const job = { file, options, plan, session, isReplacement: false };
-  const result = await runInDialog(page, earlier ? replacing(page, job, earlier) : job);
+  const result = await runInDialog(page, replacing(page, job, earlier));
   if (result?.ok) showReport(page, session, result.value);
   else {
     if (!earlier) state.closeSession(session);

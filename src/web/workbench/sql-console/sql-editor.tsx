@@ -3,11 +3,13 @@ import { submitSqlDraft } from '../../../app/replies/answer-now.ts';
 import type { SqlSession } from '../../../app/store/app-store.ts';
 import { isRepeatedClick } from '../../../graphics/host/repeated-click.ts';
 import { classifyDraftEnding, type DraftEnding } from '../../../sql/text/draft-ending.ts';
+import type { SqlReading } from '../../../sql/text/sql-reading.ts';
 import { Button } from '../../kit/button.tsx';
 import { usePage } from '../../kit/hooks/page.ts';
 import { hasBrowserModifier } from '../../kit/modifiers.ts';
 import { EndpointSelect } from './endpoint-choice.tsx';
 import { LoadOptionsMenu } from './load-menu.tsx';
+import { askWhatRuns, isDraftInDoubt, toDraft } from './question/ask.ts';
 import styles from './sql-console.module.css';
 import { useHistoryRecall } from './use-history-recall.ts';
 
@@ -33,10 +35,18 @@ export function SqlEditor({ session }: { readonly session: SqlSession }) {
   const recall = useHistoryRecall(session, setDraft);
   const lastEnterMs = useRef(Number.NEGATIVE_INFINITY);
 
+  const run = (): void => void submitSqlDraft(page, id);
+  const runChosen = (reading: SqlReading | null): void => {
+    if (!reading) return;
+    setDraft(toDraft(reading));
+    run();
+  };
   const submit = (event: { preventDefault(): void }): void => {
     event.preventDefault();
     if (draft.trim() === '') setDraft(EXAMPLE);
-    void submitSqlDraft(page, id);
+    // If the parser cannot be loaded to ask, the runner says so. It runs no text that is in doubt.
+    if (isDraftInDoubt(draft)) askWhatRuns(page.store, draft).then(runChosen, run);
+    else run();
     recall.reset();
   };
   const onEnter = (event: KeyboardEvent): void => {

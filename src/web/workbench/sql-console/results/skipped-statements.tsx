@@ -10,15 +10,15 @@ export function SkippedStatements({ entry }: { readonly entry: SqlHistoryEntry }
   const { sqlRunner } = usePage();
   const { id, text, isExternal } = entry;
   const act = useRunSummary(() => sqlRunner.interventionOf(id))?.act;
-  const { skipped } = useMemo(() => readSql(text, 'standard'), [text]);
+  const { sql, skipped } = useMemo(() => readSql(text, 'standard'), [text]);
   // A stored run keeps its statements, and an earlier release may have run what is skipped today.
   const [isReadAlike, setReadAlike] = useState(!isExternal);
   useEffect(() => {
     if (!isExternal || act?.op !== 'sql' || skipped.length === 0) return;
     void sqlRunner
-      .parse(text)
+      .parse(sql)
       .then((parsed) => setReadAlike(parsed.ok && deepEqual(parsed.value, act.statements)));
-  }, [sqlRunner, act, text, skipped, isExternal]);
+  }, [sqlRunner, act, sql, skipped, isExternal]);
   if (!act || !isReadAlike) return null;
   return skipped.map((message) => (
     <p key={message} className={styles['warning']}>

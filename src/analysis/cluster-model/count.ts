@@ -1,4 +1,5 @@
 /** Computes the writer's count toward a quorum (SIGMOD'17 §2.1, SIGMOD'18 §4.1). */
+
 import type { GroupView, SegmentView } from '../../sim/aurora/view/view.ts';
 import { minQuorumSize, type Quorum, satisfiesQuorum } from '../../sim/aurora/volume/quorum.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
@@ -8,6 +9,7 @@ import { isDownOrPartitioned, segmentStatus } from '../../status/components/segm
 import type { Context } from './context.ts';
 import type { QuorumCount, QuorumSetCount } from './model.ts';
 import { groupOfWrite } from './row.ts';
+import { hasTiles } from './tiles/has-tiles.ts';
 
 /** What is being counted, and which segments count. */
 interface Tally extends Pick<QuorumCount, 'unit' | 'result' | 'awaitsWriteQuorum'> {
@@ -116,6 +118,15 @@ function findAwaitedLsn({ view, group, options }: Context): Lsn | null {
 /** A writer has acks only from this LSN on. The SCLs below it come from its recovery. */
 const firstOwnLsn = ({ view }: Context): Lsn => (view.volume.ranges.at(-1)?.upTo ?? 0) + 1;
 
+/** Among tiles, the count stays with the drawn write, even if a later one reaches its group. */
+function drawnLsn({ view, group, write, placement, options }: Context): Lsn | undefined {
+  const { blockingRecord } = view.volume;
+  if (!hasTiles(placement) || options.countsLatest) return undefined;
+  if (blockingRecord?.group === group.id) return blockingRecord.lsn;
+  if (options.keeps || write?.reply || write?.recovery) return undefined;
+  return write?.groups.find(({ id }) => id === group.id)?.lastLsn;
+}
+
 /** Under load, the latest record changes in every frame, so the count is of one that has settled. */
 function settledLsn(context: Context): Lsn {
   const { view, group, lsnsPerColumn } = context;
@@ -133,7 +144,9 @@ function latestTally(context: Context): Tally | null {
   if (hasUnsentWrite(context)) return { ...acks, result: null, counts: () => false };
   if (!meter || meter.lsn < firstOwnLsn(context) || (meter.durable && !writesOk)) return null;
   const isSettled = lsnsPerColumn > 1 && writesOk && !options.countsLatest;
-  const lsn = isSettled ? settledLsn(context) : (findAwaitedLsn(context) ?? meter.lsn);
+  const lsn = isSettled
+    ? settledLsn(context)
+    : (drawnLsn(context) ?? findAwaitedLsn(context) ?? meter.lsn);
   const counts = ({ ackedScl }: SegmentView): boolean => ackedScl >= lsn;
   const { blockingRecord } = view.volume;
   // A writer that counts each record's copies also has acks from beyond a gap, which no SCL shows.

@@ -1,6 +1,7 @@
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import { countIssuedLsns } from '../../status/components/issued-lsns.ts';
+import { hasManyNodes } from '../../status/components/nodes.ts';
 
 /** The LSN rate is averaged over this much wall-clock time, so that one write is not a load. */
 const WINDOW_SECONDS = 2;
@@ -9,6 +10,8 @@ const MIN_WINDOW_SECONDS = 0.15;
 const HEAVY_LOAD_LSNS = 30;
 /** The log scrolls by at most about this many columns per second of wall-clock time. */
 const MAX_COLUMNS_PER_SECOND = 4;
+/** Tiles have no log to scroll, so they follow single writes while one lasts half a second. */
+const MAX_FOLLOWING_RATE_US = 2_500;
 const LSNS_PER_COLUMN_STEPS = [1, 5, 20, 100, 500, 2_000, 10_000, 50_000];
 
 /**
@@ -23,6 +26,9 @@ function chooseLsnsPerColumn(lsnsPerUs: number, rateUs: Micros, previous: number
   return stepFor(1) >= previous ? stepFor(1) : Math.min(previous, stepFor(2));
 }
 
+const followsOneWrite = (view: ClusterView, rateUs: Micros): boolean =>
+  rateUs <= MAX_FOLLOWING_RATE_US && view.groups.length > 1 && hasManyNodes(view);
+
 /** The load is measured anew after a rewind, and for each writer. */
 const isComparable = (start: ClusterView, view: ClusterView): boolean =>
   start.timeUs <= view.timeUs && start.volume.epoch === view.volume.epoch && !start.endpoint.moving;
@@ -35,7 +41,7 @@ export function createLogScale() {
   let start: ClusterView | null = null;
   let lsnsPerColumn = 1;
   return (view: ClusterView, rateUs: Micros, isPlaying = false): number => {
-    if (!isPlaying) {
+    if (!isPlaying || followsOneWrite(view, rateUs)) {
       start = null;
       lsnsPerColumn = 1;
       return 1;

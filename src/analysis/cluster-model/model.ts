@@ -14,6 +14,7 @@ import type { Subject } from '../../text/subject.ts';
 import type { RowValue } from '../history/row/row-value.ts';
 import type { Interior } from './interior-model.ts';
 import type { VolumeMapModel } from './map/map-model.ts';
+import type { LineEntry } from './tiles/line-model.ts';
 import type { VolumeModel } from './tiles/volume-model.ts';
 import type {
   DiskValue,
@@ -337,7 +338,9 @@ export interface RequestLabel {
 export interface ClientModel {
   readonly instanceId: string;
   readonly state: 'idle' | 'waiting' | 'committed' | 'answered' | 'failed';
-  readonly name: 'Client' | 'You';
+  readonly name: 'Client' | 'Clients' | 'You';
+  /** With many nodes, the commits that wait while a record holds up the log. */
+  readonly line?: readonly LineEntry[];
   readonly request: RequestLabel;
   /** The instance that its wire leads to, if that is not the one that it is drawn beside. */
   readonly queriedId?: string;

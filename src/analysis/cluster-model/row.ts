@@ -23,7 +23,7 @@ const NO_REQUEST: FollowedRequest = { row: null, change: null, read: null };
 /** The search for a SELECT covers this many recent events. */
 const MAX_READ_EVENTS = 1_000;
 
-const locate = ({ view, inspect }: ClusterSource, statement: Statement) =>
+export const locate = ({ view, inspect }: ClusterSource, statement: Statement) =>
   inspect((world) => locateRow(world, view, statement));
 
 /** Returns the group of the source's write. One that has logged nothing yet will go to its row's. */
@@ -63,7 +63,7 @@ function readOfPage(source: ClusterSource): RowRead | null {
 }
 
 /** A write that waits, or a cluster that cannot take one, matters more than a later read. */
-function readAfterWrite(source: ClusterSource): RowRead | null {
+export function readAfterWrite(source: ClusterSource): RowRead | null {
   const { view, group, write } = source;
   const writer = currentWriter(view);
   const canWrite = group.writesOk && writer && isUp(writer) && isNodeReachable(writer);

@@ -1,4 +1,6 @@
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
+import type { SessionId } from '../../sim/database/ids.ts';
+import { isConsoleSession } from '../../sim/database/statements/connections.ts';
 import { advancePageReadLifecycle, type PageReadLifecycle } from './page-read-lifecycle.ts';
 import {
   advanceWriteLifecycle,
@@ -21,13 +23,41 @@ export class LifecycleReader {
   #page: PageReadLifecycle | null = null;
   /** A seek shows few of its writes, so their events are applied only on demand. */
   #unapplied: AuroraEvent[] = [];
+  readonly #followsToEnd: boolean;
+  /** The event in which the followed write began, and its session. */
+  #start: { readonly count: number; readonly session: SessionId } | null = null;
+  #isCommitting = false;
+
+  /** With `followsToEnd`, the workload's other writes do not replace one whose commit is waiting. */
+  constructor(followsToEnd: boolean) {
+    this.#followsToEnd = followsToEnd;
+  }
 
   read(event: AuroraEvent): void {
-    if (event.notes.length > 0) {
-      this.#page = advancePageReadLifecycle(this.#page, event);
-      if (startsAcceptedWrite(event)) this.#unapplied = [];
-    }
+    if (event.notes.length > 0) this.#readNotes(event);
+    const { envelope } = event;
+    if (this.#isCommitting && envelope.type === 'REPLY')
+      this.#isCommitting = envelope.message.session !== this.#start?.session;
     this.#unapplied.push(event);
+  }
+
+  #readNotes(event: AuroraEvent): void {
+    const { envelope, notes, count } = event;
+    this.#page = advancePageReadLifecycle(this.#page, event);
+    if (envelope.type === 'QUERY' && startsAcceptedWrite(event)) {
+      const { session } = envelope.message;
+      if (this.#isCommitting && !isConsoleSession(session)) return;
+      this.#start = { count, session };
+      this.#isCommitting = false;
+      this.#unapplied = [];
+    }
+    if (!this.#followsToEnd) return;
+    for (const note of notes) {
+      if (note.type === 'commit-queued')
+        this.#isCommitting ||= note.session === this.#start?.session;
+      // A client may never get a reply from a writer that has been replaced.
+      if (note.type === 'volume-opened') this.#isCommitting = false;
+    }
   }
 
   /** Returns the same object until the next event. */
@@ -36,7 +66,8 @@ export class LifecycleReader {
     let { write, lastAccepted } = this.#latest;
     for (const event of this.#unapplied.splice(0)) {
       const accepted: WriteLifecycle | null = write?.isAccepted ? write : lastAccepted;
-      write = advanceWriteLifecycle(write, event);
+      const isOther = event.count !== this.#start?.count && startsAcceptedWrite(event);
+      write = write && isOther ? followWrite(write, event) : advanceWriteLifecycle(write, event);
       lastAccepted = write?.isAccepted ? null : accepted && followWrite(accepted, event);
     }
     this.#latest = { write, page: this.#page, lastAccepted };
@@ -44,7 +75,9 @@ export class LifecycleReader {
   }
 
   copy(): LifecycleReader {
-    const copy = new LifecycleReader();
+    const copy = new LifecycleReader(this.#followsToEnd);
+    copy.#start = this.#start;
+    copy.#isCommitting = this.#isCommitting;
     copy.#latest = this.latest();
     copy.#page = this.#page;
     return copy;

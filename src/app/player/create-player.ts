@@ -1,4 +1,5 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
+import { hasTiles } from '../../analysis/cluster-model/tiles/has-tiles.ts';
 import { LostCommitCounter } from '../../analysis/history/commits/lost-commit-counter.ts';
 import { changesPageOwnership } from '../../analysis/history/fleet/page-allocation.ts';
 import { LifecycleReader } from '../../analysis/history/lifecycle-reader.ts';
@@ -84,7 +85,11 @@ function openAuroraTimeline(run: Run, onNewEvent: (event: AuroraEvent) => void):
   const timeline = createTimeline(run, isLandmark);
   const availability = new AvailabilityHistory(timeline.kernel);
   const lostCommits = new ReaderHistory(timeline, new LostCommitCounter());
-  const lifecycles = new ReaderHistory(timeline, new LifecycleReader());
+  // Among tiles, each write has its own nodes, so the picture must not turn away from one too soon.
+  const lifecycles = new ReaderHistory(
+    timeline,
+    new LifecycleReader(hasTiles(run.scenario.config)),
+  );
   const recentLog = new RecentLogCollector();
   timeline.onFork = () => {
     lostCommits.truncate();

@@ -39,6 +39,6 @@ export class SandboxStateCache {
     const { view, healing, wait } = this.#latest.state;
     const playedMs = (1_000 * (player.shownUs() - view.timeUs)) / player.rateUs();
     const isRecent = playedMs >= 0 && playedMs < 2 * statusPeriodMs(player);
-    return isRecent && !healing && !wait && !player.skipRequest();
+    return isRecent && !healing && !wait && !view.volume.blockingRecord && !player.skipRequest();
   }
 }

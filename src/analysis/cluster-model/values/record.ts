@@ -72,7 +72,7 @@ export function deriveRow(context: Context, record: ValueRecord | null): RowMode
   const { request, write, inspect } = context;
   const { row, read } = request;
   const statement = (read ?? write)?.statement ?? context.options.upcoming;
-  if (!row || !statement) return null;
+  if (!row || !(statement || request.change)) return null;
   const carried: Record<number, RowValue> = {};
   for (const { order, message, to } of inspect(({ pending }) => pending)) {
     if (message.type === 'GOSSIP_FILL' && hasRecord(context, to, record)) continue;

@@ -10,8 +10,8 @@ import type { RequestLabel, Wordings } from '../model.ts';
 
 export const rowId = ({ key }: RowAddress): string => markRowId(`${displayKey(key)}`);
 
-export function rowName(statement: Statement, row: RowAddress): string {
-  const isOrder = isRowStatement(statement) && statement.table.table === 'orders';
+export function rowName(statement: Statement | undefined, row: RowAddress): string {
+  const isOrder = statement && isRowStatement(statement) && statement.table.table === 'orders';
   return `${isOrder ? 'order' : 'row'} ${rowId(row)}`;
 }
 

@@ -1,7 +1,9 @@
 /** Finds the state of every copy in the volume. */
+
 import { recordState } from '../../../sim/aurora/view/record-state.ts';
 import type { SegmentView } from '../../../sim/aurora/view/view.ts';
 import { getSegment } from '../../../sim/aurora/view/view-actors.ts';
+import type { GroupId } from '../../../sim/aurora/volume/record.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';
 import { seconds } from '../../../sim/engine/time.ts';
 import { countGroupCopies } from '../../../status/cluster/group-copies.ts';
@@ -12,6 +14,7 @@ import type { Context } from '../context.ts';
 import { healthOf } from '../machine.ts';
 import { databasesInGroup } from '../tiles/databases.ts';
 import type { CopyModel, CopyState, RepairModel, VolumeModel } from '../tiles/volume-model.ts';
+import { waitingWrites } from './waiting-writes.ts';
 
 /** At 1 TB, the marks of one repair have gone before a node that is killed afterward is replaced. */
 const REBUILT_MARK_US = seconds(30);
@@ -52,12 +55,12 @@ function repairsOf({ view, inspect }: Context): readonly RepairModel[] {
   );
 }
 
-/** Returns the drawn write's last LSN in the drawn group, or null if it has logged nothing there. */
-function writtenLsn({ view, group, write, lsnsPerColumn, options }: Context): Lsn | null {
-  if (lsnsPerColumn > 1 || options.follows === 'read') return null;
-  const { blockingRecord } = view.volume;
-  const own = write?.groups.find(({ id }) => id === group.id)?.lastLsn;
-  return own ?? (blockingRecord?.group === group.id ? blockingRecord.lsn : null);
+/** Returns the LSN that each group's copies show: the drawn write's last, or else a waiting write's. */
+function writtenLsns(context: Context): ReadonlyMap<GroupId, Lsn> {
+  const { write, lsnsPerColumn, options } = context;
+  if (lsnsPerColumn > 1 || options.follows === 'read') return new Map();
+  const writes = [...waitingWrites(context).toReversed(), ...(write ? [write] : [])];
+  return new Map(writes.flatMap(({ logged }) => logged.map(({ group, lsn }) => [group, lsn])));
 }
 
 function writeState({ view }: Context, segment: SegmentView, lsn: Lsn): CopyState {
@@ -69,7 +72,7 @@ function writeState({ view }: Context, segment: SegmentView, lsn: Lsn): CopyStat
 
 /** Returns a function that finds a copy's state. The first state that applies is shown. */
 function createStateFinder(context: Context, repairs: readonly RepairModel[]) {
-  const { view, group: written, inspect } = context;
+  const { view, inspect } = context;
   const sources = new Set(repairs.map(({ from }) => from.segment));
   const failed = view.hosts.filter((host) => healthOf(host) !== 'up');
   const faults = new Map(
@@ -78,7 +81,7 @@ function createStateFinder(context: Context, repairs: readonly RepairModel[]) {
       state === 'lost' ? 'destroyed' : 'down',
     ]),
   );
-  const lsn = writtenLsn(context);
+  const lsns = writtenLsns(context);
   const counts = countGroupCopies(view);
   const hasGrown = view.groups.length > inspect(({ network }) => network.cluster.config.groups);
   function restingState(segment: SegmentView): CopyState {
@@ -93,8 +96,8 @@ function createStateFinder(context: Context, repairs: readonly RepairModel[]) {
     if (segment.percent !== null) return 'target';
     if (sources.has(segment.id)) return 'source';
     if (segment.damage.length > 0) return 'corrupted';
-    const isWritten = segment.group === written.id && lsn !== null;
-    return isWritten ? writeState(context, segment, lsn) : restingState(segment);
+    const lsn = lsns.get(segment.group);
+    return lsn === undefined ? restingState(segment) : writeState(context, segment, lsn);
   };
 }
 

@@ -4,7 +4,7 @@ import type { FlightView, HostView } from '../../../sim/aurora/view/view.ts';
 import { nodeStatus } from '../../../status/components/nodes.ts';
 import { splitPart } from '../../../text/subject.ts';
 import { isRowStatement } from '../../history/row/locate-row.ts';
-import { type Context, createContext } from '../context.ts';
+import type { Context } from '../context.ts';
 import { deriveMachine, statusNote } from '../machine.ts';
 import { deriveMap } from '../map/volume-map.ts';
 import type { ClientModel, ClusterModel, InstanceModel, NodeModel, QuorumCount } from '../model.ts';
@@ -13,8 +13,8 @@ import type { ClusterOptions, ClusterSource } from '../options.ts';
 import { deriveWithNodes } from '../outside.ts';
 import type { VolumeModel } from '../tiles/volume-model.ts';
 import { deriveVolume } from './copies.ts';
+import { createTileContext, isBusy } from './drawn-request.ts';
 import { isOfGroup } from './opened-group.ts';
-import { writtenGroup } from './shown-group.ts';
 
 /** Hundreds of segments send these all the time, and a repair is drawn as its traveling copy. */
 const ROUTINE_KINDS: readonly FlightView['kind'][] = [
@@ -83,7 +83,7 @@ function withDatabase(client: ClientModel, { request, write }: Context): ClientM
 
 export function deriveTiles(source: ClusterSource, chosen: ClusterOptions): ClusterModel {
   const options = withoutTileLabel(chosen, source);
-  const context = createContext({ ...source, group: writtenGroup(source, options) }, options);
+  const context = createTileContext(source, options);
   const volume = deriveVolume(context);
   const model = deriveWithNodes(context, [], (hosts, { count }) =>
     hosts.map((host) => deriveTile(context, host, count, volume)),
@@ -95,11 +95,17 @@ export function deriveTiles(source: ClusterSource, chosen: ClusterOptions): Clus
     flight.kind === 'page' || flight.kind === 'page-request'
       ? flight.page !== source.page?.page
       : flight.kind.startsWith('recovery') && !isOfGroup(context, flight);
+  // Under load, other writes' acks would seem to be missing from the count.
+  const isCrowded = isBusy(source) && !options.follows && context.lsnsPerColumn === 1;
+  const isOfOtherWrite = (flight: FlightView): boolean =>
+    isCrowded && (flight.kind === 'redo' || flight.kind === 'ack') && !isOfGroup(context, flight);
   return {
     ...model,
     zones: model.zones.map((zone) => ({ ...zone, instances: zone.instances.map(withActiveReads) })),
     log: { ...model.log, markers: [], spans: null, hasAxis: false },
-    flights: model.flights.filter((flight) => !isRoutine(flight) && !isStray(flight)),
+    flights: model.flights.filter(
+      (flight) => !isRoutine(flight) && !isStray(flight) && !isOfOtherWrite(flight),
+    ),
     client: model.client && withDatabase(model.client, context),
     copies: [],
     volume,

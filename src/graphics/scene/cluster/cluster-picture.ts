@@ -6,6 +6,7 @@
 import type { MeasureText } from '../drawing/display-list.ts';
 import { cropToOpened } from './inside/crop.ts';
 import { layoutInterior } from './inside/interior.ts';
+import { drawLine } from './line/line.ts';
 import { withMap } from './map/with-map.ts';
 import {
   createRenderer,
@@ -25,5 +26,11 @@ export type ClusterRenderer = Renderer;
 export const createClusterRenderer = (measure: MeasureText): ClusterRenderer =>
   withMap(
     measure,
-    createRenderer(measure, { crop: cropToOpened, layout: layoutInterior, layoutTiles, drawTiles }),
+    createRenderer(measure, {
+      crop: cropToOpened,
+      drawLine,
+      layout: layoutInterior,
+      layoutTiles,
+      drawTiles,
+    }),
   );

@@ -102,6 +102,7 @@ function groundPart({ model, layout }: Prepared): Part {
 function stillParts(prepared: Prepared, motion: Motion, display: ClusterDisplay): readonly Part[] {
   const { model, layout, axis, interior, tiles, hasControls } = prepared;
   const parts = [...machineParts(model, layout, hasControls), ...(tiles?.parts ?? [])];
+  parts.push(...(prepared.line?.parts ?? []));
   if (motion.scroll === 0) parts.push(...logParts(model, layout, axis));
   if (interior)
     parts.push({

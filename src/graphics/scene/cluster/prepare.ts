@@ -23,10 +23,13 @@ export interface TileDrawing extends Pick<InteriorDrawing, 'drawMotion'> {
   boxesOfGroup(group: number): readonly Rect[];
 }
 
+export type LineDrawing = Pick<TileDrawing, 'parts' | 'description'>;
+
 /** The code that draws opened machines and tiles. It is passed in, so that the first screen can load it later. */
 export interface InsideDrawer {
   layoutTiles(shape: ClusterShape, area: Rect, hasMenus: boolean): ClusterLayout;
   drawTiles(model: ClusterModel, layout: ClusterLayout): TileDrawing | null;
+  drawLine(model: ClusterModel, layout: ClusterLayout): LineDrawing | null;
   crop(model: ClusterModel, openedId: string, area: Rect): ClusterModel;
   layout(model: ClusterModel, frame: InteriorFrame): InteriorDrawing;
 }
@@ -66,6 +69,7 @@ export function prepare(
   const axis = placeAxis(model.log, layout, 0);
   const interior = inside && openedInterior(inside, model, layout, axis);
   const tiles = inside?.drawTiles(model, layout);
+  const line = inside?.drawLine(model, layout);
   const openedId = model.opened?.id ?? '';
   const cover = (layout.nodes.get(openedId) ?? layout.instances.get(openedId))?.box;
   const boxes = { ...clusterBoxes(model, layout), ...interior?.boxes };
@@ -80,6 +84,7 @@ export function prepare(
     axis,
     interior,
     tiles,
+    line,
     flights: routeFlights(model, layout),
     // On a phone, the wires to other machines pass behind an opened machine.
     isUncovered: (at: Point): boolean => !cover || !contains(insetRect(cover, 2), at),
@@ -87,7 +92,12 @@ export function prepare(
     scaledBoxes: Object.fromEntries(
       Object.entries(boxes).map(([id, box]) => [id, magnifyRect(box, scale)]),
     ),
-    description:
-      `${describeCluster(model, tiles?.description)} ${interior?.description ?? ''}`.trim(),
+    description: [
+      describeCluster(model, tiles?.description),
+      line?.description,
+      interior?.description,
+    ]
+      .filter(Boolean)
+      .join(' '),
   };
 }

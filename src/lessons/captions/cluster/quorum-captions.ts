@@ -206,7 +206,7 @@ function withOtherGroups(
       groups.includes(awaited) &&
       `A write has reached ${nameGroup(awaited, isAmongMany)}.`,
     isAmongMany
-      ? 'The log is one sequence, so all later commits wait too, in every group.'
+      ? 'The log is one sequence, so later commits wait in every group, even with their acks.'
       : 'Commits follow the log’s order, so other groups wait too.',
     caption.detail,
   );

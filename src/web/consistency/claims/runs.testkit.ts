@@ -3,7 +3,7 @@
 import { clickActionFor } from '../../../scenario/acts/click-action.ts';
 import { BASE_CONFIG } from '../../../scenario/demonstrations/base-config.ts';
 import { HOME_PRESET } from '../../../scenario/home-run.ts';
-import { TERABYTE_PRESET } from '../../../scenario/terabyte-run.ts';
+import { createTerabyteRun, TERABYTE_PRESET } from '../../../scenario/terabyte-run.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import {
   insertOrdersStatement,
@@ -77,7 +77,7 @@ function randomConfig(rng: SeededRng): ClusterConfig {
 
 /** The first screen's terabyte, with the same shorter waits. */
 const TERABYTE: ClusterConfig = {
-  ...TERABYTE_PRESET.config,
+  ...createTerabyteRun().scenario.config,
   detection: { ...TERABYTE_PRESET.config.detection, segmentUs: ONE_GROUP.detection.segmentUs },
   segmentBytes: ONE_GROUP.segmentBytes,
 };
@@ -181,11 +181,10 @@ function ruinScript(seed: number): Script {
 /** Leaves many groups with different numbers of copies, while several connections write to them. */
 function unequalScript(seed: number): Script {
   const rng = new SeededRng(seed);
-  const workload = { ...TERABYTE.workload, connections: rng.pick([1, 4, 4]) };
   return {
     config: {
       ...TERABYTE,
-      workload,
+      connections: rng.pick([1, 4, 4]),
       hostsPerZone: rng.pick([8, 16]),
       // A probe writes to every group at once, so the cache must hold a page of each.
       cachePages: rng.pick([200, 512]),

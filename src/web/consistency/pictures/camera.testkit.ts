@@ -1,5 +1,6 @@
 import { followedRow } from '../../../analysis/cluster-model/row.ts';
 import { openedGroupId } from '../../../analysis/cluster-model/tiles/has-tiles.ts';
+import { createTileContext } from '../../../analysis/cluster-model/volume/drawn-request.ts';
 import { withOwnRequests } from '../../../analysis/cluster-model/volume/own-requests.ts';
 import type { DisplayItem } from '../../../graphics/scene/drawing/display-list.ts';
 import { estimateTextWidth } from '../../../graphics/scene/measure.testkit.ts';
@@ -40,12 +41,13 @@ export function createCamera({ player, presenter }: FirstScreen): () => Frame {
     const items = [...scene.actors, ...scene.front].flatMap(flatten);
     const group =
       moment.view.groups[model.count?.group ?? model.volume?.writtenGroup ?? -1] ?? moment.group;
+    const tiled = model.volume && createTileContext(moment, options);
     return {
       shapes: new Map(items.map((item) => [item.id, item])),
       log,
       openedGroup,
-      row: followedRow({ ...moment, group }, options),
-      records: (options.keeps ?? moment).write?.logged ?? [],
+      row: tiled ? tiled.request.row : followedRow({ ...moment, group }, options),
+      records: (tiled ?? options.keeps ?? moment).write?.logged ?? [],
       follows: options.follows,
       hasTiles: !!model.volume,
       world: player.inspect((world) => world),

@@ -14,13 +14,36 @@ export class EventLog {
   /** The segment that each replacement last asked for its pages, and when it had them all. */
   readonly copySources = new Map<string, SegmentId>();
   readonly copiedUs = new Map<string, number>();
+  /** The current writer's records above its VDL, and its commits that have not returned. */
+  undurable: LogRecord[] = [];
+  readonly queued = new Set<number>();
+  readonly pgcls = new Map<number, number>();
+  readonly ackedScls = new Map<string, number>();
 
   read({ count, envelope, sent, notes, timeUs }: AuroraEvent): void {
     this.count = count;
     if (envelope.type === 'COPIED') this.copiedUs.set(envelope.to, timeUs);
     for (const { message, from, to } of sent)
       if (message.type === 'COPY') this.copySources.set(from, to as SegmentId);
-    for (const note of notes) this.#readNote(note);
+    for (const note of notes) {
+      this.#readNote(note);
+      this.#readDurability(note);
+    }
+  }
+
+  #readDurability(note: AuroraNote): void {
+    const { type } = note;
+    if (type === 'mtr-closed') this.undurable.push(...note.records);
+    if (type === 'vdl') this.undurable = this.undurable.filter(({ lsn }) => lsn > note.to);
+    if (type === 'commit-queued') this.queued.add(note.txn);
+    if (type === 'commit-returned') this.queued.delete(note.txn);
+    if (type === 'pgcl') this.pgcls.set(note.group, note.to);
+    if (type === 'acked')
+      this.ackedScls.set(note.segment, Math.max(note.scl, this.ackedScls.get(note.segment) ?? 0));
+    if (type === 'recovery-points') {
+      this.undurable = [];
+      this.queued.clear();
+    }
   }
 
   #readNote(note: AuroraNote): void {

@@ -1,5 +1,6 @@
 /** Judges the writer's hexagon: its sectors, its number and its outline. */
 
+import { hasTiles } from '../../../analysis/cluster-model/tiles/has-tiles.ts';
 import { getCurrentWriter } from '../../../sim/aurora/view/view-actors.ts';
 import {
   findSlotAssignment,
@@ -47,6 +48,8 @@ function countedLsns({ world, log, records, follows }: Frame, id: number): reado
   return [
     boxcar[0]?.prevSegmentLsn ?? points.tail,
     waiting[0]?.lsn ?? [],
+    // With many nodes, the count stays with its write when another reaches the same group.
+    own && hasTiles(world.network.cluster.config) ? own.lsn : [],
     isUnsent ? Infinity : [],
   ].flat();
 }

@@ -20,7 +20,8 @@ export function* judgeOpenedGroup(frame: Frame): Iterable<Fact> {
     )
     .join(' ');
   // Every statement of the sweep names a row, and the client omits only one that is out of view.
-  if (request) yield fact('opened client', `${request} in ${of}`, row !== null, true);
+  if (request && !shapes.has('line.order'))
+    yield fact('opened client', `${request} in ${of}`, row !== null, true);
   const commits = [...shapes.values()].some(
     (shape) =>
       shape.kind === 'text' &&

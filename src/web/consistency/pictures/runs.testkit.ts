@@ -1,5 +1,6 @@
 /** The runs whose pictures are judged. A family and a seed determine a run. */
 
+import { createTerabyteRun } from '../../../scenario/terabyte-run.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { sqlAct } from '../../../sim/aurora/script-builders.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
@@ -58,11 +59,26 @@ const withLoad = ({ config, seed }: Script): Script => ({
   },
 });
 
+/** The four connections line up behind a group that loses its quorum, and then regains it. */
+const withStuckGroup = (seed: number): Script => ({
+  config: createTerabyteRun().scenario.config,
+  seed,
+  *steps(view) {
+    const rng = new SeededRng(seed);
+    const { id, segments } = rng.pick(view().groups)!;
+    const nodes = rng.sample(segments, 3).map(({ host }) => host);
+    yield [[...nodes.map(kill), { op: 'records', groups: [id] }], 60];
+    yield [[], 400];
+    yield [nodes.map(restart), 3_000];
+  },
+});
+
 export const FAMILIES = {
   home: (seed: number): Script => ({ ...CLAIM_FAMILIES.sandbox(seed), config: ONE_GROUP }),
   rules: CLAIM_FAMILIES.sandbox,
   tiles: CLAIM_FAMILIES.scattered,
   repair: (seed: number) => withRepair(CLAIM_FAMILIES.scattered(seed)),
   busy: (seed: number) => withLoad(CLAIM_FAMILIES.scattered(seed)),
+  stuck: withStuckGroup,
   terabyte: (seed: number) => withRepair(CLAIM_FAMILIES.terabyte(seed)),
 };

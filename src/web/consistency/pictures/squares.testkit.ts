@@ -11,15 +11,8 @@ import type { SegmentId } from '../../../sim/aurora/volume/topology.ts';
 import { seconds } from '../../../sim/engine/time.ts';
 import { groupIds, membershipOf, segmentsOf } from '../claims/run-copy.testkit.ts';
 import { faultOf, isAnnulled, isDurable, isLinkCut } from './engine.testkit.ts';
-import {
-  COLORS,
-  type Fact,
-  type Frame,
-  fact,
-  namedGroup,
-  shapeOf,
-  textOf,
-} from './frame.testkit.ts';
+import { COLORS, type Fact, type Frame, fact, shapeOf, textOf } from './frame.testkit.ts';
+import { trueLine } from './line.testkit.ts';
 
 /** Each state's fill, outline and mark. The picture's key would repeat a swap of two colors. */
 const LOOKS = {
@@ -86,20 +79,13 @@ function writtenState({ world }: Frame, { id, scl, aboveGap }: Segment, record: 
 
 /** Returns each record that the group's squares may show, and undefined if they may show none. */
 function shownRecords(frame: Frame, group: number): readonly (LogRecord | undefined)[] {
-  const { world, records, follows } = frame;
-  const named = namedGroup(frame);
-  if (follows === 'read' || (named ?? group) !== group) return [undefined];
-  const own = records.findLast((record) => record.group === group);
-  // A step may turn to another group, if that one holds up the write or a recovery.
-  const isSubject =
-    named === group ||
-    (follows &&
-      records.every((each) => each.group === group) &&
-      groupIds(world).every((id) => id === group || hasQuorums(frame, id, false)));
-  if (own) return isSubject ? [own] : [own, undefined];
-  const { volume } = getCurrentWriter(world).context;
-  const blocking = frame.log.records.find(({ lsn }) => lsn > volume.vcl);
-  return blocking?.group === group ? [blocking, undefined] : [undefined];
+  const { records, follows, shapes } = frame;
+  if (follows === 'read') return [undefined];
+  const lastOf = (write: readonly LogRecord[]) => write.findLast((each) => each.group === group);
+  const own = lastOf(records);
+  if (own) return [own];
+  const waiting = trueLine(frame).map(lastOf).find(Boolean);
+  return shapes.has('line.order') ? [waiting] : [waiting, undefined];
 }
 
 const squareId = ({ host, id }: Segment): string => `${host}.copy-${id}`;

@@ -16,6 +16,7 @@ const SEEDS = [
   ['busy', 'live', range(1, 4)],
   ['busy', 'opened', [1, 2]],
   ['terabyte', 'opened', [1]],
+  ['stuck', 'live', [1]],
   ['terabyte', 'live', [1]],
   ['terabyte', 'stepped', [1]],
 ] as const;
@@ -39,6 +40,8 @@ const EXPECTED = [
   ],
   ...['acks', 'replies', 'nodes up', 'number', 'faults', 'quorum'].map((part) => `hexagon ${part}`),
   ...['node', 'hexagon', 'page', 'step', 'client', 'commit'].map((part) => `opened ${part}`),
+  ...['group', 'word', 'acks', 'with quorum', 'without quorum'].map((part) => `card ${part}`),
+  ...['line shown', 'line length'],
   ...['queued', 'applied', 'discarded'].map((state) => `replica record ${state}`),
 ];
 const MIN_PER_KIND = 5;

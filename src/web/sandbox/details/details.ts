@@ -2,6 +2,7 @@
 
 import { deriveClusterModel } from '../../../analysis/cluster-model/cluster-model.ts';
 import { createClusterRenderer } from '../../../graphics/scene/cluster/cluster-picture.ts';
+import { linePhase } from '../clock/line-phase.ts';
 import { MapControls } from '../map/map-controls.ts';
 import { createTrackControl } from '../track/track-control.ts';
 import { VOLUME_WORDS } from '../volume-words/volume-words.ts';
@@ -17,6 +18,7 @@ export const DETAILS = {
   MapControls,
   describeRecordOrigin,
   recordTargets,
+  linePhase,
   openedCaption,
   playingScreen,
   steppingScreen,

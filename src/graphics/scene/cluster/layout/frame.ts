@@ -39,11 +39,12 @@ export function layoutFrame(shape: ClusterShape, area: Rect): Frame {
   const { isTight, hasHeadings, hasUpperLine } = densityOf(shape, area, isNarrow);
   const [headPx, footPx] = hasHeadings ? [hasUpperLine ? 36 : 24, 25] : [0, 22];
   const clientPx = isNarrow || !shape.hasClient ? 0 : clamp(Math.round(area.w * 0.09), 84, 124);
+  const linePx = isNarrow && shape.hasLine && !isTight ? 22 : 0;
   const bands = rect(
     area.x + clientPx,
-    area.y + headPx,
+    area.y + linePx + headPx,
     area.w - clientPx,
-    area.h - headPx - footPx,
+    area.h - linePx - headPx - footPx,
   );
   const instanceX = bands.x + (isNarrow ? 9 : 14);
   const [instanceW = 0, wireW = 0] = columnWidths(shape, bands.w, isNarrow).map(Math.round);
@@ -57,6 +58,7 @@ export function layoutFrame(shape: ClusterShape, area: Rect): Frame {
     hasHeadings,
     area,
     bands,
+    ...(linePx > 0 && { lineBox: { ...area, y: area.y + 3, h: linePx - 4 } }),
     instanceX,
     instanceW,
     nodeX,

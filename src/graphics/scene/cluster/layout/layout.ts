@@ -44,6 +44,7 @@ export const shapeOf = (model: ClusterModel): ClusterShape => ({
   hasCount: model.count !== null,
   pageSubjects: pageSubjects(model),
   hasClient: model.client !== null,
+  hasLine: !!model.client?.line,
   hasRestoredVolume: model.services.some(({ id }) => id === 'restored'),
   disk: model.disk === 'all segments' ? 'segments' : model.disk,
   segmentCount: model.disk === 'all segments' ? maxSegmentsPerNode(model) : 0,

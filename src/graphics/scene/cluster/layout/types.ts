@@ -11,6 +11,7 @@ export interface ClusterShape {
   /** Among tiles, the nodes that have a wire from the writer. Their wires keep apart. */
   readonly wiredIds?: readonly string[];
   readonly hasClient: boolean;
+  readonly hasLine?: boolean;
   /** True if there must be space for the followed row's values. */
   readonly hasValues: boolean;
   readonly hasCount: boolean;
@@ -48,6 +49,8 @@ export interface Frame {
   readonly area: Rect;
   /** The bounds of the three bands together. */
   readonly bands: Rect;
+  /** A phone has no margin for the waiting commits, so they get a line above the headings. */
+  readonly lineBox?: Rect;
   readonly instanceX: number;
   readonly instanceW: number;
   readonly nodeX: number;

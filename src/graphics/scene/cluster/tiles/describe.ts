@@ -75,7 +75,9 @@ export function describeTiles(volume: VolumeModel, nodes: readonly NodeModel[]):
     repairs.length > 0 &&
       `Repairing ${formatCount(repairs.length, 'copy', 'copies')}: ${ways.join('; ')}`,
     pickedGroup !== null && `Marked: ${placeOf(pickedGroup)}`,
-    writtenGroup !== null && `The wires lead to ${placeOf(writtenGroup)}`,
+    writtenGroup !== null &&
+      nodes.some(({ wire }) => wire) &&
+      `The wires lead to ${placeOf(writtenGroup)}`,
   ]
     .filter(Boolean)
     .join('. ');

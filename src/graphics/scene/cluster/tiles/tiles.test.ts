@@ -284,7 +284,7 @@ it('calls no copy of a new group destroyed', () => {
 });
 
 it('names the drawn squares in the key before any others', () => {
-  const run = terabyte().to(100_000).kill('B6').to(900_000);
+  const run = terabyte().to(100_000).kill('B6').to(870_000);
   const keyOf = ({ scene }: Drawn) =>
     sceneItems(scene).flatMap(({ id }) => /^headings\.key-(.*)-name/.exec(id)?.[1] ?? []);
   expect(keyOf(draw(run, PHONE))).toEqual(['idle', 'down', 'durable']);

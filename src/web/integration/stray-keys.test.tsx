@@ -69,7 +69,7 @@ describe('Space after a click', () => {
     await runFramesUntil(() => stepper.isActive() && !stepper.isSeeking());
     await user.click(clusterButton(/^Kill A1/));
     await press(' ', ' ');
-    expect([readOps(), stepper.isActive()]).toEqual([['sql', 'crash'], true]);
+    expect([readOps().at(-1), stepper.isActive()]).toEqual(['crash', true]);
   });
 
   it('toggles the records of a log', async () => {

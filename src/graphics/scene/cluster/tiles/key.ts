@@ -82,7 +82,7 @@ function drawEntries(pen: Pen, all: readonly KeyEntry[], x: number, endX: number
     const text = fitText(pen, wordings, face, endX - x - 14 - laterPx);
     if (!text) return;
     const box = rect(x, y - 9, 9, 9);
-    if (mark === 'picked') drawPicked(pen, 'key-picked', box, true);
+    if (mark === 'picked') drawPicked(pen, 'key-picked', box, 'idle');
     else if (mark) drawSquare(pen, `key-${mark}`, mark, box);
     else x -= 20;
     x += 26 + pen.text(`key-${mark}-name`, text, x + 14, y, { face, fill: pen.colors.muted });

@@ -18,8 +18,10 @@ function fitSquares({ w, h }: Rect, count: number, minPitchPx: number): SquareAt
   const capacity = Math.max(MIN_CAPACITY, count);
   for (let pitch = PITCH_PX.max; pitch >= minPitchPx; pitch -= 0.5) {
     const gapPx = pitch < 8 ? 1 : 2.5;
-    const columns = Math.floor((w + gapPx) / pitch);
-    if (columns * Math.floor((h + gapPx) / pitch) >= capacity)
+    const rows = Math.ceil(capacity / Math.floor((w + gapPx) / pitch));
+    // Rows of equal length give a tile and its row the same arrangement more often.
+    const columns = Math.ceil(capacity / rows);
+    if (rows > 0 && rows * pitch <= h + gapPx)
       return ({ x, y }, k) =>
         rect(
           x + (k % columns) * pitch,
@@ -90,8 +92,10 @@ export function drawSquare(pen: Pen, name: string, state: CopyState, cell: Rect)
 }
 
 /** A picked copy keeps its state's color inside a ring. An idle one has no color to keep. */
-export function drawPicked(pen: Pen, name: string, box: Rect, isIdle: boolean): void {
+export function drawPicked(pen: Pen, name: string, box: Rect, state: CopyState): void {
   const { selected } = pen.colors;
+  const isIdle = state === 'idle';
   const style = { stroke: selected, width: 1.75, ...(isIdle && { fill: selected }) };
-  pen.rect(name, 'mark', insetRect(box, isIdle ? 0 : -1.5), box.w / 4, style);
+  const gapPx = isOfWrite(state) ? 2.5 : 1.5;
+  pen.rect(name, 'mark', insetRect(box, isIdle ? 0 : -gapPx), box.w / 4, style);
 }

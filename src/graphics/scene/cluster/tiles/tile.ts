@@ -46,7 +46,7 @@ function drawCounted(pen: Pen, copies: readonly CopyModel[], area: Rect): void {
   const sidePx = clamp(Math.min(area.h, area.w - (isStacked ? 0 : textPx + 1)), min, max);
   const box = rect(right(area) - sidePx, isStacked ? y + 6 : y - sidePx / 2, sidePx, sidePx);
   drawSquare(pen, 'copy', marked.state, box);
-  if (marked.isPicked) drawPicked(pen, 'picked', box, marked.state === 'idle');
+  if (marked.isPicked) drawPicked(pen, 'picked', box, marked.state);
 }
 
 export function drawCopies(
@@ -55,11 +55,11 @@ export function drawCopies(
   area: Rect,
   squareAt: SquareAt,
 ): void {
-  for (const [k, { id, state, isPicked }] of copies.entries()) {
-    const box = squareAt(area, k);
-    drawSquare(pen, `copy-${id}`, state, box);
-    if (isPicked) drawPicked(pen, `picked-${id}`, box, state === 'idle');
-  }
+  for (const [k, { id, state }] of copies.entries())
+    drawSquare(pen, `copy-${id}`, state, squareAt(area, k));
+  // A ring reaches over the squares around it.
+  for (const [k, { id, state, isPicked }] of copies.entries())
+    if (isPicked) drawPicked(pen, `picked-${id}`, squareAt(area, k), state);
 }
 
 function drawName(pen: Pen, { machine, isWritten }: Tile, { name, namePx }: NodePlace): void {

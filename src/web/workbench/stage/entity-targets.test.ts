@@ -4,6 +4,7 @@ import type { ClusterTarget } from '../../../graphics/scene/cluster/display.ts';
 import { elementBox } from '../../../graphics/scene/cluster/menus/machine-buttons.ts';
 import { center, contains } from '../../../graphics/scene/drawing/geometry.ts';
 import { VIEWPORT_SIZES } from '../../../graphics/scene/texts.testkit.ts';
+import { createTerabyteRun } from '../../../scenario/terabyte-run.ts';
 import { entityTargets } from './entity-targets.ts';
 import { isKeyStop, nextTargetForKey } from './toolbar.ts';
 import { drawWorkbench } from './workbench-picture.testkit.ts';
@@ -27,6 +28,17 @@ it('lists the client, each zone with its machines, and then the services', () =>
   expect(idsOf(targets.filter(({ entity }) => entity))).toBe(
     'clients A W A1 A2 B R1 B1 B2 C R2 C1 C2 control S3',
   );
+});
+
+it('takes one key press per tile, and leads on past the tiles’ edge', () => {
+  const targets = targetsOf(drawWorkbench(new RunSource(createTerabyteRun()).source()));
+  const after = (id: string, key: string) =>
+    nextTargetForKey(targets, targets.find((each) => each.id === id)!, key, false)?.id;
+  expect([after('A1', 'ArrowRight'), after('B2', 'Home'), after('A16', 'ArrowRight')]).toEqual([
+    'A2',
+    'B1',
+    'B',
+  ]);
 });
 
 describe.each(['one-group', 'quiet', 'many-replicas', 'paper'])('in %s', (preset) => {

@@ -194,8 +194,12 @@ export class SubjectPainter {
     return this.#ringed([actors, JSON.stringify(rings)], () => {
       const pen = new Pen(this.#colors, this.#measure);
       const find = createPartFinder(model, actors, boxes);
-      for (const ring of rings)
-        drawRing(pen, ring, boxes[ring.part] ?? find(ring.part)[0], this.#scale);
+      for (const { part, kind } of rings) {
+        // A tile has no power icon on the canvas, so the whole tile is outlined.
+        const isTile = model.volume?.copies.has(part.replace('power:', ''));
+        const ring: Ring = { part, kind: isTile && kind === 'awaited' ? 'selected' : kind };
+        drawRing(pen, ring, boxes[part] ?? find(part)[0], this.#scale);
+      }
       return [...actors, ...pen.items];
     });
   }

@@ -136,3 +136,11 @@ it('keeps the stepper’s track off the way back to the tiles', () => {
   const stepped = { ...rows, log: { ...rows.log, markers: [] } };
   expect([tiles, stepped].map((model) => canTakeFoot(model, viewport))).toEqual([true, false]);
 });
+
+it('outlines a tile whose kill is awaited', () => {
+  const viewport = clusterViewportIn({ widthPx: 1_167, heightPx: 561 });
+  const display = { ...DISPLAY, rings: [{ part: 'power:B6', kind: 'awaited' }] } as const;
+  const { scene, boxes } = createClusterRenderer(estimateTextWidth)(tiles, viewport, display);
+  const ring = sceneItems(scene).find(({ of }) => of === 'frames')!;
+  expect(encloses(boundsOf(ring), boxes['B6']!)).toBe(true);
+});

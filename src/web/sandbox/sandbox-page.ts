@@ -364,7 +364,7 @@ export class SandboxPage {
 
   #openMenu(subject: EntityRef): void {
     const { inspect, openMenu } = this.#shell;
-    const lookInside = (id: string): void => this.opened.choose({ id });
+    const lookInside = (id: string): void => this.open({ id });
     if (!inspect) openMenu(subject);
     else
       import('../frame/menu/machine-menu.ts').then(
@@ -382,7 +382,7 @@ export class SandboxPage {
 
   /** An opened group is also the picked one, and stays picked after it has closed. */
   open(opened: OpenedValue): void {
-    this.opened.choose(opened);
+    this.presenter.open(opened);
     this.picked.choose(openedGroupId(opened) ?? this.picked.value);
   }
 
@@ -391,6 +391,7 @@ export class SandboxPage {
     if (openedGroupId(this.opened.value) !== null)
       this.opened.choose(group === null ? null : openGroup(group));
     this.picked.choose(group);
+    this.presenter.account?.closeSummary();
   };
 
   #onTargetClick({ id, action, opens, lsn }: ClusterTarget): void {

@@ -97,7 +97,13 @@ function zoneParts(
 function groupNamePart(model: ClusterModel, layout: ClusterLayout): Part | [] {
   const [group, box] = [model.count?.group, groupNameBox(model, layout)];
   if (group == null || !box) return [];
-  return part('group', group, (pen) => drawGroupName(pen, group, box), false, 'group name');
+  return part(
+    'group',
+    group,
+    (pen) => drawGroupName(pen, group, box, !!model.map && layout.isNarrow),
+    false,
+    'group name',
+  );
 }
 
 export function machineParts(

@@ -61,24 +61,28 @@ export function drawZoneLabel(
 
 /** Returns the space for the counted protection group's name, in the line of the writer's zone label. */
 export function groupNameBox(
-  { count: counted }: ClusterModel,
-  { instances, writerId, zones, nodeX, routeToTile }: ClusterLayout,
+  { count: counted, map }: ClusterModel,
+  { instances, writerId, zones, nodeX, routeToTile, isNarrow }: ClusterLayout,
 ): Rect | null {
   const writer = instances.get(writerId ?? '');
   if (!writer || counted?.group == null) return null;
   const { box, count } = writer;
   const zone = zones.find(({ band }) => contains(band, center(box)));
   if (!zone || box.y < bottom(zone.label) - 1) return null;
+  const isTight = !!map && isNarrow;
+  const iconGap = isTight && routeToTile ? 9 : 14;
   // The tip of a large hexagon reaches into this line. The name then extends over the wires' column.
-  const minX = count && count.y < box.y ? center(count).x + 30 : lastIconX(zone) + 14;
+  const minX = count && count.y < box.y ? center(count).x + 30 : lastIconX(zone) + iconGap;
   const x = Math.max(minX, right(zone.label) - GROUP_NAME_PX);
   // The wires to tiles rise steeply, right beside the card.
-  const endX = routeToTile ? Math.min(nodeX - 2, Math.max(right(box) + 8, x + 60)) : nodeX - 36;
+  const endX =
+    routeToTile || isTight ? Math.min(nodeX - 1, Math.max(right(box) + 8, x + 60)) : nodeX - 36;
   return rect(x, center(zone.label).y - 8, Math.min(GROUP_NAME_PX, endX - x), 16);
 }
 
-export function drawGroupName(pen: Pen, group: number, box: Rect): void {
-  const face = font(13, 650);
+/** Below a phone's volume map, smaller type avoids “PG”, which no caption there explains. */
+export function drawGroupName(pen: Pen, group: number, box: Rect, isTight: boolean): void {
+  const face = isTight ? font(12, 500) : font(13, 650);
   const wordings = ['protection group', 'group', 'PG'].map((name) => `${name} ${group}`);
   const text = fitText(pen, wordings, face, box.w);
   pen.text('group-name', text, box.x, baselineAt(center(box).y, face), {

@@ -69,5 +69,7 @@ export function readVerdict(moment: ReadMoment): ReadVerdict | null {
   const result = select?.reply?.result;
   if (!write || !change || result?.kind !== 'rows') return null;
   const [row] = result.rows;
-  return judge(moment, write, change, row ? formatValue(row[change.column]) : null);
+  // A read-back selects the whole row, or only the written column.
+  const column = row?.length === 1 ? 0 : change.column;
+  return judge(moment, write, change, row ? formatValue(row[column]) : null);
 }

@@ -1,9 +1,11 @@
 /** The reader's own statements. They are built as data, so the word never passes through a parser. */
+
 import type { TableRow } from '../../../analysis/history/row/group-rows.ts';
 import { rowChangeOf } from '../../../analysis/history/row/row-change.ts';
 import type { WriteLifecycle } from '../../../analysis/history/write-lifecycle.ts';
 import type { SqlAct } from '../../../sim/aurora/intervention.ts';
 import { CLUSTER_ENDPOINT } from '../../../sim/aurora/volume/topology.ts';
+import { displayKey } from '../../../sim/database/collation.ts';
 import {
   FIRST_CONSOLE_SESSION,
   isConsoleSession,
@@ -81,7 +83,11 @@ export function readBackAct(write: WriteLifecycle, endpoint: ActorId): SqlAct | 
   }
   if (statement.kind !== 'update' && statement.kind !== 'delete') return null;
   const where = statement.where.filter(
-    (each) => 'value' in each && each.is === '=' && each.value === key,
+    (each) =>
+      'value' in each &&
+      each.is === '=' &&
+      key !== undefined &&
+      each.value === displayKey(key, [each.value]),
   );
   return where.length === 1 ? readRowAct({ ...statement, where }, endpoint) : null;
 }

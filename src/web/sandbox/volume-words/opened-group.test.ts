@@ -4,6 +4,7 @@ import { openGroup } from '../../../analysis/cluster-model/tiles/has-tiles.ts';
 import { groupOfStatement, rowsInGroup } from '../../../analysis/history/row/group-rows.ts';
 import { statementAct } from '../../../lessons/captions/stepper/word-acts.ts';
 import { createTerabyteRun, TERABYTE_START_POSITION } from '../../../scenario/terabyte-run.ts';
+import { itemsDatabase } from '../../../sim/database/volume.ts';
 import { generateWriteBurst } from '../../../sim/database/workload.ts';
 import { millis } from '../../../sim/engine/time.ts';
 import { openSandbox } from '../answers/sandbox.testkit.ts';
@@ -21,7 +22,7 @@ function open(group: number) {
 test('the word goes to an opened group without orders, and is read from there', async () => {
   const sandbox = open(90);
   const { seen, screen, write, stepper, presenter } = sandbox;
-  expect(seen().detail).toMatch(/rows of stock, and gets about 1 in 200 writes/);
+  expect(seen().detail).toMatch(/pages of billing and stock, and gets about 1 in 200 writes/);
   do {
     await withoutCrash(sandbox).press();
     expect([screen().moment.group.id, !!screen().model.wayBack], seen().id).toEqual([90, true]);
@@ -44,6 +45,25 @@ test.each([0, 41, 90])('every step of a read stays in opened group %i', async (g
     expect([screen().moment.group.id, !!screen().model.wayBack], seen().id).toEqual([group, true]);
   }
   expect(opened.some(Boolean), 'the node that serves the page').toBe(true);
+});
+
+test('the word is read back from a table with a text key, whose last column is a number', async () => {
+  const { create } = itemsDatabase('zoo', 'pets', 0).tables[0]!;
+  const [id, item] = create.columns;
+  const columns = [
+    { ...id!, type: item!.type },
+    { ...item!, name: 'food' },
+    { ...item!, name: 'age', type: id!.type },
+  ];
+  const tables = [{ create: { ...create, columns }, rows: [['Cat', 'fish', 3]] }];
+  const volume = { databases: [{ name: 'zoo', tables }] };
+  const run = idleSixCopiesRun({ groups: 2, maxGroups: 2, hostsPerZone: 5, volume });
+  const { presenter, press, seen } = withoutCrash(openFirstScreen(run));
+  const { moment } = presenter.screen();
+  presenter.setOptions({ group: [0, 1].find((each) => !rowsInGroup(moment, each).next().done)! });
+  do await press();
+  while (['step', 'crash'].includes(seen().steps!.action));
+  expect(seen().headline).toMatch(/read.* “hello”/);
 });
 
 test('an empty group says so, and nothing is sent', async () => {

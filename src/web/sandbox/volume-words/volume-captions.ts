@@ -1,6 +1,7 @@
 /** The captions of a volume on many nodes that has nothing to report: the welcome, and one group. */
 
 import { workloadOf } from '../../../analysis/cluster-model/context.ts';
+import { databasesInGroup } from '../../../analysis/cluster-model/tiles/databases.ts';
 import { rowsInGroup, type TableRow } from '../../../analysis/history/row/group-rows.ts';
 import { spellCopies } from '../../../analysis/wording/causes.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
@@ -43,6 +44,7 @@ export function welcomeCaption(context: CaptionContext & SandboxState): Caption 
 
 /** Returns a clause about the rows' share of the steady load, or nothing if that writes no rows. */
 function describeShare({ inspect }: SandboxState, rows: readonly TableRow[]): string {
+  if (rows.length === 0) return ', but no rows';
   const workload = inspect(workloadOf);
   const isRaw = inspect(({ network }) => network.cluster.config.source === 'records');
   if (!workload.on || workload.readPermille === 1_000 || isRaw) return '';
@@ -75,7 +77,9 @@ export function noRowCaption(
 function groupCaption(state: CaptionContext & SandboxState, group: GroupCopies): Caption {
   const { id, left, copies, nodes, missing } = group;
   const rows = [...rowsInGroup(state, id)];
-  const databases = [...new Set(rows.map(({ table }) => table.database))];
+  const databases = databasesInGroup(state, id);
+  // During a failure, the caption needs the space to say what happens to writes.
+  const invitesWord = state.isHome && state.diagnosis.conditions.length === 0;
   return {
     id: 'volume.group',
     facts: ['picked-group'],
@@ -84,9 +88,9 @@ function groupCaption(state: CaptionContext & SandboxState, group: GroupCopies):
       `Its nodes are ${formatList(nodes)}.`,
       missing.length > 0 && sentence(`${formatNodesWithVerb(missing)} out`),
       databases.length > 0
-        ? `It has rows of ${formatList(databases)}${describeShare(state, rows)}.`
+        ? `It has pages of ${formatList(databases)}${describeShare(state, rows)}.`
         : 'It has no rows yet.',
-      state.isHome && rows.some(({ text }) => text) && 'Your word will go here.',
+      invitesWord && rows.some(({ text }) => text) && 'Your word will go here.',
     ),
     claim: { holders: nodes, groupHealth: { group: id, segments: { min: left } } },
   };

@@ -1,4 +1,4 @@
-/** Compares the first screen at 1 TB with the same screen at 10 GB, both in the working tree. */
+/** Compares the first screen at 1 TB with the same screen at 10 GB, and its frame with another revision's. */
 import { createHomeRun, HOME_START_POSITION } from '../../src/scenario/home-run.ts';
 import { encodeLink } from '../../src/scenario/links/link.ts';
 import { createTerabyteRun, TERABYTE_START_POSITION } from '../../src/scenario/terabyte-run.ts';
@@ -69,5 +69,14 @@ export const TERABYTE_BENCHMARKS: readonly Benchmark[] = [
     JSON.parse(await outputOf('scripts/bench/processes/size-process.ts', size)),
   ),
   pageBenchmark('frame', {}, sampleFrame),
+  {
+    id: 'cluster-picture/terabyte',
+    measure: (build) =>
+      withApp(build, { path: '#q=terabyte' }, async (benchPage) => {
+        await benchPage.page.evaluate(() => window.redoscope?.play());
+        const sample = await sampleFrame(benchPage);
+        return [{ ...sample, label: `1 TB: ${sample.label}`, maxRatio: 1.1 }];
+      }),
+  },
   { ...pageBenchmark('heap', { prepare: installFakeClock }, sampleHeap), maxRounds: 1 },
 ];

@@ -2,7 +2,11 @@
 import { createHomeRun, HOME_START_POSITION } from '../../../src/scenario/home-run.ts';
 import { encodeLink } from '../../../src/scenario/links/link.ts';
 import { type Run, withEngine } from '../../../src/scenario/run.ts';
-import { createTerabyteRun, TERABYTE_START_POSITION } from '../../../src/scenario/terabyte-run.ts';
+import {
+  createTerabyteRun,
+  TERABYTE_PRESET,
+  TERABYTE_START_POSITION,
+} from '../../../src/scenario/terabyte-run.ts';
 import type { Act } from '../../../src/sim/aurora/intervention.ts';
 import { type Position, seconds } from '../../../src/sim/engine/time.ts';
 
@@ -28,9 +32,12 @@ function withGroups(run: Run, groups: number): Run {
   return { ...run, scenario: { ...run.scenario, config } };
 }
 
+/** The preset has one connection, as the first screen had when these links were chosen. */
+const terabyte = { ...createTerabyteRun(), scenario: TERABYTE_PRESET };
+
 const small = experimentOn(createHomeRun(), HOME_START_POSITION);
-const large = experimentOn(createTerabyteRun(), TERABYTE_START_POSITION);
-const huge = experimentOn(withGroups(createTerabyteRun(), 1_000), TERABYTE_START_POSITION);
+const large = experimentOn(terabyte, TERABYTE_START_POSITION);
+const huge = experimentOn(withGroups(terabyte, 1_000), TERABYTE_START_POSITION);
 
 const kill = (target: string): Act => ({ op: 'crash', target });
 const destroy = (target: string): Act => ({ op: 'lose', target });

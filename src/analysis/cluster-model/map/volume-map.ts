@@ -19,19 +19,14 @@ function writtenCells(context: Context, drawn: readonly LogRecord[]): readonly L
   const { pending } = inspect((world) => getCurrentWriter(world).context.volume);
   const cells = new Map<string, LitCell>();
   const withTablePages = new Set<GroupId>();
-  // A row's change counts only once its transaction's last record is durable.
-  const last = drawn.at(-1);
-  const isDurable = last !== undefined && isRecordDurable(view, last.lsn, last.group);
-  const light = (records: Iterable<LogRecord>, state: LitCell['state']): void => {
-    for (const { lsn, group, page } of records) {
-      if (isRecordAnnulled(view, lsn, group)) continue;
-      const database = owners.get(page)?.database ?? null;
-      if (database !== null) withTablePages.add(group);
-      cells.set(`${group} ${database ?? ''}`, { group, database, state });
-    }
-  };
-  light(drawn, isDurable ? 'durable' : 'pending');
-  light(pending, 'pending');
+  // The pending records come last, so that a cell turns green only once all its records are durable.
+  for (const { lsn, group, page } of [...drawn, ...pending]) {
+    if (isRecordAnnulled(view, lsn, group)) continue;
+    const database = owners.get(page)?.database ?? null;
+    if (database !== null) withTablePages.add(group);
+    const state = isRecordDurable(view, lsn, group) ? 'durable' : 'pending';
+    cells.set(`${group} ${database ?? ''}`, { group, database, state });
+  }
   return [...cells.values()].filter(
     ({ group, database }) => database || !withTablePages.has(group),
   );

@@ -58,22 +58,22 @@ export function outlineColumn(pen: Pen, name: string, column: Rect, style: Paint
   pen.rect(name, 'mark', insetRect(column, column.w < 5 ? -2.5 : -1.5, -1.5), 3, style);
 }
 
-function drawFootName(pen: Pen, text: string, { foot }: MapLayout, fill: string): void {
-  const y = bottom(foot) - (foot.h < 12 ? -1 : 3);
-  pen.text('foot-name', text, foot.x - 6, y, { face: font(12), fill, align: 'right' });
-}
-
-function drawGroupNumbers(pen: Pen, groupCount: number, layout: MapLayout): void {
+/** Numbers some of the columns, but none that the line from `labeled` would cross. */
+export function drawGroupNumbers(
+  pen: Pen,
+  groupCount: number,
+  labeled: GroupId | undefined,
+  layout: MapLayout,
+): void {
   const style = { face: font(12), fill: pen.colors.muted, align: 'center' } as const;
-  drawFootName(pen, 'group', layout, style.fill);
-  for (const id of ticks(0, groupCount - 1, Math.min(10, groupCount - 1) || 1))
-    pen.text(
-      `number-${id}`,
-      String(id),
-      center(columnOf(layout, id)).x,
-      bottom(layout.foot) - 2,
-      style,
-    );
+  const xOf = (id: GroupId): number => center(columnOf(layout, id)).x;
+  for (const id of ticks(
+    0,
+    groupCount - 1,
+    Math.min(layout.isNarrow ? 5 : 10, groupCount - 1) || 1,
+  ))
+    if (labeled === undefined || Math.abs(xOf(id) - xOf(labeled)) > 12)
+      pen.text(`number-${id}`, String(id), xOf(id), layout.foot.y + 12, style);
 }
 
 export interface Loss {
@@ -132,16 +132,11 @@ function drawLoss(pen: Pen, { group, count, risk }: Loss, layout: MapLayout): vo
   pen.text(`lost-count-${group}`, String(count), center(box).x, bottom(box) - 3, style);
 }
 
-/** Counts each column's lost copies below it. A healthy volume has its groups' numbers there. */
-export function drawFoot(
-  pen: Pen,
-  losses: readonly Loss[],
-  groupCount: number,
-  layout: MapLayout,
-): void {
-  if (losses.length > 0)
-    drawFootName(pen, layout.isNarrow ? 'down' : 'copies down', layout, pen.colors.failText);
-  else if (!layout.isNarrow) drawGroupNumbers(pen, groupCount, layout);
+/** Counts each column's lost copies below it. A shared column stands for its worst group. */
+export function drawLosses(pen: Pen, losses: readonly Loss[], layout: MapLayout): void {
+  const { foot, isNarrow } = layout;
+  const style = { face: font(12), fill: pen.colors.failText, align: 'right' } as const;
+  pen.text('lost-name', isNarrow ? 'down' : 'copies down', foot.x - 6, bottom(foot) - 2, style);
   const worstByColumn = rollup(
     losses,
     (shared) => greatest(shared, ({ count, risk }) => count + (risk === 'stopped' ? 6 : 0)),

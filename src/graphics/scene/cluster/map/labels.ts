@@ -12,12 +12,12 @@ import { columnOf, LANE_PX, type MapLayout } from './layout.ts';
 type KeyEntry = readonly [CellLook, string];
 
 const PAGES_KEY: readonly KeyEntry[] = [
-  ['pages', 'this database has pages here'],
+  ['pages', 'has pages of that database'],
   ['no pages', 'none'],
 ];
 /** The tiles' key names these colors, but an opened group has no tiles. */
 const WRITES_KEY: readonly KeyEntry[] = [
-  ['pending', 'any client’s write, under way'],
+  ['pending', 'a write to any group'],
   ['durable', 'durable'],
 ];
 const KEY_GAP_PX = 28;
@@ -74,8 +74,13 @@ export function drawLaneNames(pen: Pen, { lanes, route }: VolumeMapModel, layout
     });
 }
 
-/** Outlines a column, and hangs a label from it. */
-export function drawRoute(pen: Pen, group: GroupId, wordings: Wordings, layout: MapLayout): void {
+/** Outlines a column, and hangs a label from it, or from the count of its lost copies. */
+export function drawRoute(
+  pen: Pen,
+  { group, wordings }: { readonly group: GroupId; readonly wordings: Wordings },
+  isDamaged: boolean,
+  layout: MapLayout,
+): void {
   const { routeLine, isNarrow, foot } = layout;
   const [column, stroke] = [columnOf(layout, group), pen.colors.text];
   outlineColumn(pen, 'route-column', column, { stroke, width: 1.75 });
@@ -84,14 +89,7 @@ export function drawRoute(pen: Pen, group: GroupId, wordings: Wordings, layout: 
   const text = fitText(pen, wordings, face, routeLine.w);
   const [widthPx, { x }] = [pen.measure(text, face.font), center(column)];
   const startX = clamp(x - widthPx / 2, routeLine.x, right(routeLine) - widthPx);
-  // The pointer stays below the foot, whose numbers it would cross. A phone has none.
-  const tipY = isNarrow ? bottom(foot) - 4 : bottom(foot);
-  pen.poly(
-    'route-pointer',
-    'mark',
-    [x, tipY, x + 4, tipY + 5, x - 4, tipY + 5],
-    { fill: stroke },
-    true,
-  );
-  pen.text('route', text, startX, tipY + (isNarrow ? 16 : 17), { face, fill: stroke });
+  const [startY, endY] = [isDamaged ? bottom(foot) : foot.y + 1, bottom(foot) + (isNarrow ? 2 : 5)];
+  pen.lines('route-line', 'mark', [x, startY, x, endY], { stroke, width: 1.75, cap: 'butt' });
+  pen.text('route', text, startX, endY + face.size - 1, { face, fill: stroke });
 }

@@ -1,7 +1,14 @@
 /** Lists the map's parts in paint order. Each is drawn again only when its data changes. */
 import type { VolumeMapModel } from '../../../../analysis/cluster-model/map/map-model.ts';
 import { type Part, part } from '../parts.ts';
-import { drawColumns, drawFoot, drawLitCells, listLosses, outlineColumn } from './columns.ts';
+import {
+  drawColumns,
+  drawGroupNumbers,
+  drawLitCells,
+  drawLosses,
+  listLosses,
+  outlineColumn,
+} from './columns.ts';
 import { drawLaneNames, drawRoute, drawTitle } from './labels.ts';
 import { columnOf, type MapLayout } from './layout.ts';
 import { describeMap, lossWordings, routeWordings, titleWordings } from './words.ts';
@@ -23,6 +30,7 @@ function labelOf(map: VolumeMapModel) {
 export function listMapParts(map: VolumeMapModel, layout: MapLayout, hasButtons: boolean) {
   const { groups, lanes, cells, route, pickedGroup, newGroup, isOpen } = map;
   const [label, losses] = [labelOf(map), listLosses(map)];
+  const isLabeledDamaged = losses.some(({ group }) => group === label?.group);
   const labelInTitle = label && !layout.routeLine ? label.wordings : [];
   const title = {
     wordings: [...labelInTitle, ...titleWordings(map, layout.groupsPerColumn)],
@@ -35,9 +43,13 @@ export function listMapParts(map: VolumeMapModel, layout: MapLayout, hasButtons:
     mapPart('columns', lanes, (pen) => drawColumns(pen, map, layout)),
     mapPart('names', [lanes, route?.database], (pen) => drawLaneNames(pen, map, layout)),
     mapPart('title', title, (pen) => drawTitle(pen, title, layout)),
-    mapPart('foot', losses, (pen) => drawFoot(pen, losses, groups.length, layout)),
+    losses.length > 0
+      ? mapPart('losses', losses, (pen) => drawLosses(pen, losses, layout))
+      : mapPart('numbers', label?.group, (pen) =>
+          drawGroupNumbers(pen, groups.length, label?.group, layout),
+        ),
     mapPart('cells', [cells, lanes], (pen) => drawLitCells(pen, map, layout)),
-    mapPart('marks', [label, pickedGroup, newGroup], (pen) => {
+    mapPart('marks', [label, pickedGroup, newGroup, isLabeledDamaged], (pen) => {
       const { text, selected } = pen.colors;
       if (newGroup !== null)
         outlineColumn(pen, 'new', columnOf(layout, newGroup), {
@@ -45,7 +57,7 @@ export function listMapParts(map: VolumeMapModel, layout: MapLayout, hasButtons:
           width: 1.25,
           dash: [3, 2],
         });
-      if (label) drawRoute(pen, label.group, label.wordings, layout);
+      if (label) drawRoute(pen, label, isLabeledDamaged, layout);
       if (pickedGroup !== null)
         outlineColumn(pen, 'picked', columnOf(layout, pickedGroup), {
           stroke: selected,

@@ -25,6 +25,7 @@ export function titleWordings(
     `One volume: ${databases}${long} of 10 GB`,
     `One volume: ${databases}${short} of 10 GB`,
     `One volume: ${databases}${short}`,
+    `${databases}${short}`,
     `One volume: ${short}`,
     `${short}`,
   ];

@@ -379,3 +379,21 @@ for (const { size, fragment, start, caption, node } of [
     await visitor.expectText('#headline', node);
     expect(await readSliderTime(visitor, TRACK_LABEL)).toBe(time);
   });
+
+test('open, kill, pick a group, step and share', async ({ visitor, site }) => {
+  const map = 'input[aria-label="Protection group"]';
+  await visitor.open(`${site.url}#q=terabyte`);
+  await visitor.pauseAt(TERABYTE_START_POSITION);
+  await visitor.click('Kill B7');
+  await visitor.clickDrawn('map.lost-count-20');
+  await expectPoll(() => visitor.count(`${map}[aria-valuetext^="Group 20 "]`)).toBe(1);
+  await visitor.click('Open group 20');
+  await visitor.speedUpPlayback();
+  for (const step of ['step.in-memory', 'step.sent']) {
+    await visitor.click('#main-button');
+    await visitor.expectCaption(step);
+    await visitor.waitUntilSettled();
+  }
+  await expectToReopen(visitor, await copyLink(visitor));
+  await visitor.expectText(`${map} + div`, 'Close group 20');
+});

@@ -1,6 +1,6 @@
 import type { Locator, Page } from '@playwright/test';
 import { center, overlaps, rect } from '../../src/graphics/scene/drawing/geometry.ts';
-import { drawnBox, expectToggles, POINTERS } from '../drawn-machines.ts';
+import { drawnBox, expectToggles, POINTERS, pressAt } from '../drawn-machines.ts';
 import {
   expect,
   expectAccessibleInBothThemes,
@@ -15,7 +15,7 @@ import { actionButton, questionCaption } from './question-page.ts';
 test.use({ ...FIRST_VISIT, ...REDUCED_MOTION });
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
-const picker = (page: Page) => page.getByRole('combobox', { name: 'Protection group' });
+const picker = (page: Page) => page.getByRole('slider', { name: 'Protection group' });
 const readPlaces = (page: Page) =>
   Promise.all(
     [page.locator('[data-frame=picture]'), button(page, '1 TB')].map((each) => each.boundingBox()),
@@ -31,31 +31,56 @@ for (const [name, options] of Object.entries(POINTERS))
   test.describe(name, () => {
     test.use(options);
 
+    test('picks and opens a group on the map, by pointer and by key', async ({ page }) => {
+      await page.goto('/#q=terabyte');
+      await expect(picker(page)).toBeVisible();
+      await waitUntilSettled(page);
+      const { x, y, w } = await drawnBox(page, 'map.number-40');
+      const column = { x: x + w / 2, y: y - 12 };
+      await pressAt(page, column, options.hasTouch);
+      await expect(button(page, 'Open group 40')).toBeVisible();
+      await pressAt(page, column, options.hasTouch);
+      await button(page, 'Next group').click();
+      await expect(button(page, 'Close group 41')).toBeVisible();
+      for (const [key, label] of [
+        ['Enter', 'Open group 41'],
+        ['End', 'Open group 99'],
+        ['PageDown', 'Open group 89'],
+        ['ArrowLeft', 'Open group 88'],
+        ['Home', 'Open group 0'],
+        ['Escape', 'Open a group'],
+      ] as const) {
+        await picker(page).press(key);
+        await expect(button(page, label)).toBeVisible();
+      }
+      expect(await page.evaluate(() => window.redoscope!.run().interventions)).toEqual([]);
+
+      await page.setViewportSize({ width: 734, height: 343 });
+      await page.getByRole('combobox', { name: 'Protection group' }).selectOption('7');
+      await expect(questionCaption(page)).toContainText('Group 7');
+    });
+
     test('switches to the terabyte, experiments there, and switches back', async ({ page }) => {
       await openPage(page);
       await button(page, 'Kill B1').click();
       const places = await readPlaces(page);
       await button(page, '1 TB').press('Enter');
       await expect(page).toHaveURL(/#q=terabyte$/);
-      await expect(picker(page)).toHaveValue('None');
+      await expect(picker(page)).toHaveAttribute('aria-valuetext', 'None');
       await waitUntilSettled(page);
       expect(await readPlaces(page)).toEqual(places);
       await expectToggles(page, 'B6', center(await drawnBox(page, 'B6.plate')), options.hasTouch);
       await button(page, '10 GB').click();
       await expect(button(page, 'Restart B1')).toBeVisible();
       await button(page, '1 TB').click();
-      await picker(page).selectOption('41');
+      await picker(page).fill('41');
       await expectAccessibleInBothThemes(page);
 
-      await page.locator('#header').getByRole('button', { name: 'Open group 41' }).click();
-      await picker(page).selectOption('7');
-      await expect(
-        page.locator('#header').getByRole('button', { name: 'Close group 7' }),
-      ).toBeVisible();
+      await button(page, 'Open group 41').click();
+      await picker(page).fill('7');
+      await expect(button(page, 'Close group 7')).toBeVisible();
       await page.keyboard.press('Escape');
-      await expect(
-        page.locator('#header').getByRole('button', { name: 'Open group 7' }),
-      ).toBeVisible();
+      await expect(button(page, 'Open group 7')).toBeVisible();
 
       await page.getByRole('textbox', { name: 'Your word' }).fill('zebra');
       await actionButton(page).click();
@@ -77,3 +102,12 @@ for (const [name, options] of Object.entries(POINTERS))
       await expect(picker(page)).toHaveCount(0);
     });
   });
+
+test('a low embed has a list of groups in place of the map', async ({ page }) => {
+  await page.setViewportSize({ width: 393, height: 480 });
+  await page.goto('/#q=terabyte&embed=1&show=controls');
+  await page.getByRole('combobox', { name: 'Protection group' }).selectOption('41');
+  await button(page, 'Open group 41').click();
+  await expect(button(page, 'Back to all 48 nodes')).toBeVisible();
+  await expect(picker(page)).toHaveCount(0);
+});

@@ -13,8 +13,8 @@ import type { ComponentStatus } from '../../status/components/component-status.t
 import type { Subject } from '../../text/subject.ts';
 import type { RowValue } from '../history/row/row-value.ts';
 import type { Interior } from './interior-model.ts';
-import type { VolumeMapModel } from './map/map-model.ts';
 import type { LineEntry } from './tiles/line-model.ts';
+import type { VolumeMapModel } from './tiles/map-model.ts';
 import type { VolumeModel } from './tiles/volume-model.ts';
 import type {
   DiskValue,

@@ -1,13 +1,13 @@
 import type {
+  ClusterPicture,
+  ClusterRenderer,
+} from '../../graphics/scene/cluster/cluster-picture.ts';
+import type {
   ClusterDisplay,
   ClusterTarget,
   ClusterViewport,
 } from '../../graphics/scene/cluster/display.ts';
-import {
-  type ClusterPicture,
-  type ClusterRenderer,
-  createRenderer,
-} from '../../graphics/scene/cluster/painter.ts';
+import { createRenderer } from '../../graphics/scene/cluster/painter.ts';
 import type { MeasureText } from '../../graphics/scene/drawing/display-list.ts';
 import { loadedDetails } from './details/load-details.ts';
 import type { SandboxScreen } from './sandbox-screen.ts';

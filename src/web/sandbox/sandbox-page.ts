@@ -16,6 +16,7 @@ import {
 } from '../../analysis/cluster-model/tiles/has-tiles.ts';
 import { isSamePeriod } from '../../app/clock/refresh-period.ts';
 import type { PlayerHandle } from '../../app/player/create-player.ts';
+import { databaseSizeOf } from '../../app/run/database-size.ts';
 import { isOpening } from '../../app/run/opened-after-acts.ts';
 import type { EntityRef } from '../../app/store/app-store.ts';
 import { createElement } from '../../graphics/host/dom.ts';
@@ -39,7 +40,7 @@ import { SandboxBar } from './bar/sandbox-bar.ts';
 import { CaptionBox, type CaptionLink } from './caption-box.ts';
 import { captionLinks } from './caption-links.ts';
 import { loadedDetails } from './details/load-details.ts';
-import type { MapControls } from './map/map-controls.ts';
+import type { ShowGroupControls } from './map/group-controls.ts';
 import { Choice, type OpenedChoice, type OpenedValue } from './opened-choice.ts';
 import type { PageShell } from './page-shell.ts';
 import type { PageTools } from './page-tools.ts';
@@ -50,7 +51,7 @@ import { SandboxPresenter } from './sandbox-presenter.ts';
 import { offersQuorum, type SandboxScreen } from './sandbox-screen.ts';
 import { TimelineMarks } from './timeline-marks.ts';
 import type { createTrackControl } from './track/track-control.ts';
-import { VolumeControls } from './volume/volume-controls.ts';
+import { SizeSwitch } from './volume/size-switch.ts';
 
 /** Display options that the rest of the app sets on the sandbox. */
 export interface PageDisplayOptions {
@@ -89,11 +90,11 @@ export class SandboxPage {
   readonly presenter: SandboxPresenter;
   readonly #marks: TimelineMarks;
   #track: ReturnType<typeof createTrackControl> | undefined;
-  #mapControls: MapControls | undefined;
+  #showGroupControls: ShowGroupControls | undefined;
   #tools: PageTools | null = null;
   #renderedTools: PageTools | null = null;
   #renderedMs = 0;
-  readonly #volumeControls: VolumeControls;
+  readonly #sizeSwitch: SizeSwitch;
   readonly #shell: PageShell;
   #viewport: ClusterViewport;
 
@@ -140,7 +141,7 @@ export class SandboxPage {
     this.root = createElement('div', `${pageStyles['page']} ${gridStyles['grid']}`);
     this.root.toggleAttribute('data-framed');
     this.root.append(...Object.values(regions), this.bar.playback.strip);
-    this.#volumeControls = new VolumeControls(this, shell);
+    this.#sizeSwitch = new SizeSwitch(shell, () => presenter.loader.load());
     // Stepping swaps the bar's controls, and the picture grows into the place of the strip's links.
     guardDoubleClicks(this.root, () => !this.rendered.getState()?.steps);
     container.append(this.root);
@@ -237,6 +238,10 @@ export class SandboxPage {
     );
   }
 
+  /** A tour has its own controls, and during steps the header names them. */
+  #switchableSize = ({ steps }: SandboxScreen) =>
+    this.bar.root.hidden || steps ? null : databaseSizeOf(this.playerHandle.player.run());
+
   #showsView(screen: SandboxScreen | null): boolean {
     return this.#tools !== null && !screen?.steps;
   }
@@ -256,7 +261,7 @@ export class SandboxPage {
       this.captionBox.setPlace(place);
     }
     this.#renderQuorum(screen);
-    this.#volumeControls.render(screen);
+    this.#sizeSwitch.render(this.#switchableSize(screen));
     this.captionBox.setAnnouncesDetail(screen.steps !== null);
     const links = [...captionLinks(screen, this, this.#shell), ...this.#fleetLinks(screen)];
     this.captionBox.render(
@@ -293,7 +298,8 @@ export class SandboxPage {
     const screen = this.presenter.screen();
     if (screen !== before) this.#renderControls(screen);
     this.#updateTrack(screen);
-    if (!this.#showsView(screen)) this.#paintPicture(screen);
+    if (this.#showsView(screen)) this.#showGroupControls?.();
+    else this.#paintPicture(screen);
     this.accountLoader?.onPaint(this.#tools !== null);
   }
 
@@ -319,8 +325,7 @@ export class SandboxPage {
       reducedMotion: this.playerHandle.reducedMotion(),
     };
     const isSandbox = !!this.#shell.inspect && !this.bar.root.hidden;
-    const details = loadedDetails();
-    if (details) this.#mapControls ??= new details.MapControls(this);
+    this.#showGroupControls ??= loadedDetails()?.createGroupControls(this, this.#shell);
     this.host.show((canvas) => {
       const { theme, isExport } = canvas;
       const menus = { hasMenus: isSandbox && !isExport, offersReplica: !screen.steps };
@@ -330,7 +335,7 @@ export class SandboxPage {
           ...menus,
           theme,
         });
-        if (!isExport) this.#mapControls?.show(picture.map, this.host.drawing);
+        if (!isExport) this.#showGroupControls?.(screen, picture.map);
         return picture;
       };
       return (

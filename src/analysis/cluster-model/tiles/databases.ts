@@ -7,7 +7,7 @@ import { CATALOG_PAGE, groupOf } from '../../../sim/database/pages/layout.ts';
 import { catalogBodyOf } from '../../../sim/database/pages/page.ts';
 import { findPageOwners, type TablePageOwner } from '../../history/fleet/page-owners.ts';
 import { latestPages } from '../../history/row/latest-page.ts';
-import type { DatabaseLane } from '../map/map-model.ts';
+import type { DatabaseLane } from './map-model.ts';
 
 interface Moment {
   readonly view: ClusterView;

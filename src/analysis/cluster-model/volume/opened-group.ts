@@ -5,12 +5,12 @@ import { findHostView, isNodeReachable } from '../../../status/components/nodes.
 import { formatCount } from '../../../text/format.ts';
 import { type PartId, type Subject, splitPart } from '../../../text/subject.ts';
 import { createContext } from '../context.ts';
-import { deriveMap } from '../map/volume-map.ts';
 import type { ClusterModel } from '../model.ts';
 import type { ClusterOptions, ClusterSource } from '../options.ts';
 import { deriveOutside } from '../outside.ts';
 import { openedGroupId } from '../tiles/has-tiles.ts';
 import { deriveVolume } from './copies.ts';
+import { deriveMap } from './map.ts';
 import { withOwnRequests, withOwnTraffic } from './own-requests.ts';
 
 /** False for a message from or to a segment of another group. */

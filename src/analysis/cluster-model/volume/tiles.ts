@@ -6,7 +6,6 @@ import { splitPart } from '../../../text/subject.ts';
 import { isRowStatement } from '../../history/row/locate-row.ts';
 import type { Context } from '../context.ts';
 import { deriveMachine, statusNote } from '../machine.ts';
-import { deriveMap } from '../map/volume-map.ts';
 import type { ClientModel, ClusterModel, InstanceModel, NodeModel, QuorumCount } from '../model.ts';
 import { wireState } from '../nodes.ts';
 import type { ClusterOptions, ClusterSource } from '../options.ts';
@@ -14,6 +13,7 @@ import { deriveWithNodes } from '../outside.ts';
 import type { VolumeModel } from '../tiles/volume-model.ts';
 import { deriveVolume } from './copies.ts';
 import { createTileContext, isBusy } from './drawn-request.ts';
+import { deriveMap } from './map.ts';
 import { isOfGroup } from './opened-group.ts';
 
 /** Hundreds of segments send these all the time, and a repair is drawn as its traveling copy. */

@@ -7,17 +7,13 @@ import type { MeasureText } from '../drawing/display-list.ts';
 import { cropToOpened } from './inside/crop.ts';
 import { layoutInterior } from './inside/interior.ts';
 import { drawLine } from './line/line.ts';
-import { withMap } from './map/with-map.ts';
-import {
-  createRenderer,
-  type ClusterPicture as Picture,
-  type ClusterRenderer as Renderer,
-} from './painter.ts';
+import { type RendererWithMap, withMap } from './map/with-map.ts';
+import { createRenderer } from './painter.ts';
 import { layoutTiles } from './tiles/layout.ts';
 import { drawTiles } from './tiles/tiles.ts';
 
-export type ClusterPicture = Picture;
-export type ClusterRenderer = Renderer;
+export type ClusterPicture = ReturnType<RendererWithMap>;
+export type ClusterRenderer = RendererWithMap;
 
 /**
  * Creates a renderer, which reuses what has not changed since its previous frame. Pass a new

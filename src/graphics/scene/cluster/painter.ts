@@ -22,7 +22,6 @@ import { magnifyRect } from './layout/magnify.ts';
 import { cropToGroup } from './layout/omit.ts';
 import type { ClusterLayout, ClusterShape } from './layout/types.ts';
 import { isSliding } from './log.ts';
-import type { DrawnMap } from './map/layout.ts';
 import { withMenus } from './menus/layout.ts';
 import { type DrawnMessage, drawnMessages, dropTargets } from './messages/drop-targets.ts';
 import { drawFlights, type PlacedFlight, placeFlights } from './messages/flights.ts';
@@ -63,7 +62,6 @@ export interface ClusterPicture extends Picture<ClusterTarget> {
   readonly layout: ClusterLayout;
   readonly scale: number;
   readonly subject?: ShownSubject | undefined;
-  readonly map?: DrawnMap;
   readonly boxesOfGroup?: TileDrawing['boxesOfGroup'] | undefined;
   /** Returns each message that is drawn by itself, from back to front. */
   messages(): readonly DrawnMessage[];

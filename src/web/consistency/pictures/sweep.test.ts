@@ -42,6 +42,7 @@ const EXPECTED = [
   ...['node', 'hexagon', 'page', 'step', 'client', 'commit'].map((part) => `opened ${part}`),
   ...['group', 'word', 'acks', 'with quorum', 'without quorum'].map((part) => `card ${part}`),
   ...['line shown', 'line length'],
+  ...['columns', 'loss', 'pending', 'durable', 'lit', 'route'].map((part) => `map ${part}`),
   ...['queued', 'applied', 'discarded'].map((state) => `replica record ${state}`),
 ];
 const MIN_PER_KIND = 5;

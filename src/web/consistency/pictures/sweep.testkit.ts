@@ -11,6 +11,7 @@ import { destroy, kill, type Script } from '../claims/runs.testkit.ts';
 import { createCamera } from './camera.testkit.ts';
 import { judgeHexagon } from './hexagon.testkit.ts';
 import { judgeLine } from './line.testkit.ts';
+import { judgeMap } from './map.testkit.ts';
 import { judgeOpenedGroup } from './opened-group.testkit.ts';
 import { judgeTiles } from './squares.testkit.ts';
 import { judgeWords } from './words.testkit.ts';
@@ -134,9 +135,14 @@ export async function* sweep(script: Script, mode: keyof typeof MODES) {
   const [draw, rng] = [createCamera(screen), new SeededRng(seed)];
   for await (const moment of MODES[mode](screen, rng, script)) {
     const frame = draw();
-    const facts = [judgeTiles, judgeHexagon, judgeLine, judgeOpenedGroup, judgeWords].flatMap(
-      (judge) => [...judge(frame)],
-    );
+    const facts = [
+      judgeTiles,
+      judgeHexagon,
+      judgeLine,
+      judgeMap,
+      judgeOpenedGroup,
+      judgeWords,
+    ].flatMap((judge) => [...judge(frame)]);
     yield {
       moment,
       timeUs: frame.world.position.timeUs,

@@ -3,7 +3,7 @@
 import { deriveClusterModel } from '../../../analysis/cluster-model/cluster-model.ts';
 import { createClusterRenderer } from '../../../graphics/scene/cluster/cluster-picture.ts';
 import { linePhase } from '../clock/line-phase.ts';
-import { MapControls } from '../map/map-controls.ts';
+import { createGroupControls } from '../map/group-controls.ts';
 import { createTrackControl } from '../track/track-control.ts';
 import { VOLUME_WORDS } from '../volume-words/volume-words.ts';
 import { openedCaption } from './opened-caption.ts';
@@ -15,7 +15,7 @@ export const DETAILS = {
   deriveClusterModel,
   createClusterRenderer,
   createTrackControl,
-  MapControls,
+  createGroupControls,
   describeRecordOrigin,
   recordTargets,
   linePhase,

@@ -64,7 +64,7 @@ export class MapControls {
 
   constructor(actions: GroupActions) {
     this.#actions = actions;
-    this.#root.dataset['keys'] = 'widget';
+    this.#slider.dataset['keys'] = 'widget';
     this.#root.addEventListener('keydown', (event) => {
       if (event.altKey || event.ctrlKey || event.metaKey || !this.#handleKey(event)) return;
       event.preventDefault();

@@ -1,5 +1,6 @@
 import { DATABASE_SIZES, type DatabaseSize } from '../../../app/run/database-size.ts';
 import { createButton, createElement } from '../../../graphics/host/dom.ts';
+import type { PageShell } from '../page-shell.ts';
 import styles from './volume.module.css';
 
 /** Two buttons that choose between the first screen's clusters. */
@@ -7,8 +8,16 @@ export class SizeSwitch {
   readonly root = createElement('div', styles['size']);
   readonly #buttons: readonly HTMLElement[];
 
-  constructor(open: (size: DatabaseSize) => void) {
-    this.#buttons = DATABASE_SIZES.map((size) => createButton(undefined, () => open(size), size));
+  constructor({ header, openSize, isEmbedded }: PageShell, loadTiles: () => Promise<boolean>) {
+    const open = async (size: DatabaseSize): Promise<void> => {
+      // If the tiles cannot be loaded, the caption says so and the run stays.
+      if (size === '10 GB' || (await loadTiles())) openSize?.(size);
+    };
+    // An embed and a saved run show one run.
+    if (openSize && !isEmbedded) header.root.querySelector('[data-questions]')?.before(this.root);
+    this.#buttons = DATABASE_SIZES.map((size) =>
+      createButton(undefined, () => void open(size), size),
+    );
     const label = createElement('span', styles['label'], 'Database size');
     label.ariaHidden = 'true';
     Object.assign(this.root, {

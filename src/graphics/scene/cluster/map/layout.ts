@@ -1,5 +1,5 @@
 /** Places the volume map at the top of the picture. It gives up its height before the cluster does. */
-import type { VolumeMapModel } from '../../../../analysis/cluster-model/map/map-model.ts';
+import type { VolumeMapModel } from '../../../../analysis/cluster-model/tiles/map-model.ts';
 import type { GroupId } from '../../../../sim/aurora/volume/record.ts';
 import type { Rect } from '../../drawing/display-list.ts';
 import { bottom, clamp, rect } from '../../drawing/geometry.ts';
@@ -10,7 +10,7 @@ export const LANE_PX = 12;
 const MAX_LANES = 6;
 const PITCH_PX = { min: 2.4, max: 40 };
 /** The height that the cluster keeps below a map with all its lanes, and below one with a single lane. */
-const CLUSTER_PX = { narrow: 300, wide: 380, min: 240 };
+const CLUSTER_PX = { narrow: 300, wide: 380, min: 230 };
 /** Spare places at the end let the volume grow without moving its columns each time. */
 const GROWTH_STEP = 4;
 

@@ -1,5 +1,5 @@
 /** Draws the volume map, and the cluster in the space that is left below it. */
-import type { VolumeMapModel } from '../../../../analysis/cluster-model/map/map-model.ts';
+import type { VolumeMapModel } from '../../../../analysis/cluster-model/tiles/map-model.ts';
 import type { DisplayItem, MeasureText } from '../../drawing/display-list.ts';
 import { createMemo } from '../../drawing/memo.ts';
 import type { ClusterViewport } from '../display.ts';
@@ -9,6 +9,11 @@ import { PartCache } from '../part-cache.ts';
 import { explainWithMap } from './explain.ts';
 import { type DrawnMap, layoutMap } from './layout.ts';
 import { listMapParts } from './parts.ts';
+
+/** The picture has no map if its run has none, or if it is too low. */
+export type RendererWithMap = (
+  ...input: Parameters<ClusterRenderer>
+) => ReturnType<ClusterRenderer> & { readonly map?: DrawnMap };
 
 type Items = readonly DisplayItem[];
 
@@ -21,7 +26,7 @@ function divide(viewport: ClusterViewport, { groups, lanes }: VolumeMapModel) {
   return { layout, scale, below };
 }
 
-export function withMap(measure: MeasureText, renderCluster: ClusterRenderer): ClusterRenderer {
+export function withMap(measure: MeasureText, renderCluster: ClusterRenderer): RendererWithMap {
   const spaceMemo = createMemo<ReturnType<typeof divide>>();
   const cacheMemo = createMemo<PartCache>();
   const mapMemo = createMemo<{ drawn: DrawnMap; items: Items; description: string }>();

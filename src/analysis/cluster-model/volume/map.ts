@@ -3,14 +3,13 @@
 import { isRecordAnnulled, isRecordDurable } from '../../../sim/aurora/view/record-state.ts';
 import { getCurrentWriter } from '../../../sim/aurora/view/view-actors.ts';
 import type { GroupId, LogRecord } from '../../../sim/aurora/volume/record.ts';
-import { criticalNodesOf } from '../../../status/cluster/critical-nodes.ts';
-import { countGroupCopies } from '../../../status/cluster/group-copies.ts';
+import { countGroupCopies, criticalNodesOf } from '../../../status/cluster/group-copies.ts';
 import { groupOfPage } from '../../history/row/latest-page.ts';
 import type { Context } from '../context.ts';
 import type { ClusterModel } from '../model.ts';
 import { locateDatabases } from '../tiles/databases.ts';
 import { openedGroupId } from '../tiles/has-tiles.ts';
-import type { LitCell, MapRoute, VolumeMapModel } from './map-model.ts';
+import type { LitCell, MapRoute, VolumeMapModel } from '../tiles/map-model.ts';
 
 /** Lights the cells of `drawn`, and of every record that the writer is waiting for. */
 function writtenCells(context: Context, drawn: readonly LogRecord[]): readonly LitCell[] {

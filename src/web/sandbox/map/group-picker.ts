@@ -2,7 +2,7 @@ import { openedGroupId, openGroup } from '../../../analysis/cluster-model/tiles/
 import { createButton, createElement, setText } from '../../../graphics/host/dom.ts';
 import type { GroupId } from '../../../sim/aurora/volume/record.ts';
 import type { Choice, OpenedValue } from '../opened-choice.ts';
-import styles from './volume.module.css';
+import styles from '../volume/volume.module.css';
 
 export interface GroupChoices {
   readonly root: HTMLElement;
@@ -20,15 +20,15 @@ export class GroupPicker {
   readonly #page: GroupChoices;
   #groupToOpen: GroupId = 0;
 
-  constructor(page: GroupChoices) {
+  constructor(page: GroupChoices, isEmbedded = false) {
     this.#page = page;
     const select = this.#select;
     select.ariaLabel = 'Protection group';
     select.addEventListener('change', () =>
       page.pick(select.selectedIndex > 0 ? select.selectedIndex - 1 : null),
     );
-    // An embed has no shortcuts.
-    page.root.addEventListener('keydown', (event) => {
+    // An embed has no shortcuts, and the app's leave a form control's keys alone.
+    (isEmbedded ? page.root : this.root).addEventListener('keydown', (event) => {
       if (event.key !== 'Escape' || !this.#isOpen()) return;
       event.stopPropagation();
       page.open(null);

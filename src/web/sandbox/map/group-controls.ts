@@ -1,0 +1,44 @@
+/** Lets the user pick a protection group: on the map, or from a list in an embed or a window too low for the map. */
+import { hasTiles } from '../../../analysis/cluster-model/tiles/has-tiles.ts';
+import type { DrawnMap } from '../../../graphics/scene/cluster/map/layout.ts';
+import { createMemo } from '../../../graphics/scene/drawing/memo.ts';
+import type { PageShell } from '../page-shell.ts';
+import type { SandboxScreen } from '../sandbox-screen.ts';
+import { type GroupChoices, GroupPicker } from './group-picker.ts';
+import { MapControls } from './map-controls.ts';
+
+interface Page extends GroupChoices {
+  readonly bar: { readonly root: HTMLElement };
+  readonly host: { readonly drawing: HTMLElement };
+}
+
+/** Pass no screen while the tools draw their own picture. */
+export type ShowGroupControls = (screen?: SandboxScreen, map?: DrawnMap) => void;
+
+export function createGroupControls(
+  page: Page,
+  { header, isEmbedded }: PageShell,
+): ShowGroupControls {
+  const [controls, picker] = [new MapControls(page), new GroupPicker(page, isEmbedded)];
+  const listed = createMemo<void>();
+  const needsList = ({ moment, model }: SandboxScreen, map?: DrawnMap): boolean =>
+    isEmbedded
+      ? moment.inspect(({ network }) => hasTiles(network.cluster.config))
+      : !!model.map && !map;
+
+  function showList({ moment, model }: SandboxScreen): void {
+    picker.render(moment.view.groups.length, model.map?.wiredGroup ?? moment.group.id);
+    if (!picker.root.parentNode)
+      header.root.insertBefore(
+        picker.root,
+        header.root.querySelector(':scope > :is([role=group], [data-questions])'),
+      );
+  }
+
+  return (screen, map) => {
+    controls.show(map, page.host.drawing);
+    // A tour hides the bar, and has its own controls.
+    const shown = screen && !page.bar.root.hidden && needsList(screen, map) ? screen : null;
+    listed([shown], () => (shown ? showList(shown) : picker.root.remove()));
+  };
+}

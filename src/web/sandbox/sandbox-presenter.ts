@@ -120,7 +120,7 @@ export class SandboxPresenter {
     const phase = () => {
       // The tools derive the state once per refresh, not for every frame.
       if (this.#options.hasTools && this.#state.wasJustSteady()) return null;
-      return pacedPhase(player, this.#readState());
+      return pacedPhase(player, this.#readState()) ?? loadedDetails()?.linePhase(player) ?? null;
     };
     const slowed = () => (this.#options.hasTools ? null : slowMotion(player, () => this.screen()));
     player.paceBy(isOn ? phase : null, slowed);

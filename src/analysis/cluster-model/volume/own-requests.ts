@@ -1,7 +1,9 @@
 /** Keeps other groups' requests out of an opened group's hexagon, pages, client and replica. */
+
 import type { AuroraEvent, AuroraMessage } from '../../../sim/aurora/aurora-event.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
 import { groupOfStatement, holdsPage, rowsInGroup } from '../../history/row/group-rows.ts';
+import { rowChangeOf } from '../../history/row/row-change.ts';
 import {
   followWrite,
   startsAcceptedWrite,
@@ -9,8 +11,9 @@ import {
   type WriteLifecycle,
 } from '../../history/write-lifecycle.ts';
 import type { ClusterModel, InstanceModel } from '../model.ts';
-import type { ClusterOptions, ClusterSource } from '../options.ts';
+import type { ClusterOptions, ClusterSource, KeptRequest } from '../options.ts';
 import { followedRequest } from '../row.ts';
+import { waitingWrites } from './waiting-writes.ts';
 
 /** The search for the group's latest write covers this many recent events. */
 const MAX_EVENTS = 300;
@@ -33,6 +36,15 @@ function latestOwnWrite(source: ClusterSource): WriteLifecycle | null {
     if (later.push(event) > MAX_EVENTS) break;
   }
   return null;
+}
+
+/** A commit that waits in line keeps its row in view, long after its events have passed. */
+function waitingRequest(source: ClusterSource): KeptRequest | null {
+  const change = waitingWrites(source)
+    .filter(({ isCommit }) => isCommit)
+    .map(rowChangeOf)
+    .find((each) => holdsPage(source.group, each?.page));
+  return change ? { row: change, change, write: null, select: null } : null;
 }
 
 /** Between its writes, a group counts its nodes instead of old acks, and its pages show its first row. */
@@ -61,7 +73,8 @@ export function withOwnRequests(
   if (options.follows && !isForeign) return [source, options];
   const write = latestOwnWrite(source);
   const page = holdsPage(group, source.page?.page) ? source.page : null;
-  const keeps = options.keeps && holdsPage(group, options.keeps.row?.page) ? options.keeps : null;
+  const kept = options.keeps && holdsPage(group, options.keeps.row?.page) ? options.keeps : null;
+  const keeps = kept ?? (write ? null : waitingRequest(source));
   const isResting = !write && !keeps && group.tail <= view.volume.vdl;
   return [
     { ...source, write, page },
@@ -104,7 +117,7 @@ export function withOwnTraffic(
     ...model,
     flights,
     // The row of a resting group is not the reader's own.
-    client: client && !request && !options.keeps ? { ...client, name: 'Client' } : client,
+    client: client && !request && !options.keeps?.write ? { ...client, name: 'Client' } : client,
     zones: zones.map((zone) => ({
       ...zone,
       instances: zone.instances.map((each) => withOwnReads(source, each)),

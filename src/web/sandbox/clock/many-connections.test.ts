@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { openGroup } from '../../../analysis/cluster-model/tiles/has-tiles.ts';
 import { createTerabyteRun } from '../../../scenario/terabyte-run.ts';
 import { pictureOf, viewportInWindow } from '../picture.testkit.ts';
 import { FRAME_MS, play, type Script } from './play.testkit.ts';
@@ -32,6 +33,16 @@ it('words the line for a phone and a screen reader, and stops skipping once it i
   const fromUs = player.shownUs();
   wait(5);
   expect(player.shownUs() - fromUs).toBeCloseTo(5 * player.rateUs());
+});
+
+it('keeps the line, and the word of its own waiting commit, in an opened group', async () => {
+  const { presenter, player } = await watch([...KILLS, WRITE]);
+  player.seek({ timeUs: 1_500_000, n: 0 });
+  await player.settled();
+  const { group, value } = presenter.screen().model.client!.line![1]!;
+  presenter.open(openGroup(group));
+  const { text } = pictureOf(presenter.screen());
+  expect([text('line:0.name'), text('W.page-value')]).toEqual(['group 20', `“${value}”`]);
 });
 
 it('gives a stepped write a card, however far back it waits', async () => {

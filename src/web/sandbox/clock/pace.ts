@@ -12,7 +12,6 @@ import { type Micros, seconds } from '../../../sim/engine/time.ts';
 import { findCondition } from '../../../status/cluster/condition.ts';
 import { hasManyNodes } from '../../../status/components/nodes.ts';
 import { canRepair } from '../../../status/components/repair-outlook.ts';
-import { loadedDetails } from '../details/load-details.ts';
 import { currentPhase, type Phase } from '../healing/healing-phase.ts';
 import { isRepairWait } from '../healing/long-wait.ts';
 import type { SandboxState } from '../sandbox-state.ts';
@@ -81,7 +80,7 @@ function timeoutUs(player: RunPlayer, key: string): Micros {
 /** Returns the phase at the player's position, if anything is under way. */
 export function pacedPhase(player: RunPlayer, state: SandboxState): PacedPhase | null {
   const key = keyOf(state);
-  if (!key) return loadedDetails()?.linePhase(player) ?? null;
+  if (!key) return null;
   if (player.rateUs() === OLD_FAST_FORWARD_RATE_US && !player.isRateChosen())
     player.setRate(SANDBOX_SIM_US_PER_SECOND);
   const endUs = earliestEndUs(player, state);

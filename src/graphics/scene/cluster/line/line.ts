@@ -35,7 +35,7 @@ function drawPlate(pen: Pen, { state, isFollowed }: LineEntry, box: Rect): void 
 
 function drawCard(pen: Pen, entry: LineEntry, box: Rect): void {
   const { colors } = pen;
-  const padPx = box.h < CARD_PX.max ? 2 : 4;
+  const padPx = 2 + (box.h < CARD_PX.withValue ? 0 : Math.floor((box.h - CARD_PX.withValue) / 3));
   const [{ x }, y] = [center(box), bottom(box) - padPx - 2];
   const style = { align: 'center', maxWidth: box.w - 2 } as const;
   drawPlate(pen, entry, box);

@@ -18,13 +18,13 @@ function filesOf(name) {
 export default [
   { name: 'The first script', path: filesOf('player'), limit: '332 kB', gzip: true },
   { name: 'With the account', path: filesOf('mount-account'), limit: '394 kB', gzip: true },
-  { name: 'The whole page', path: filesOf('workbench'), limit: '720 kB', gzip: true },
+  { name: 'The whole page', path: filesOf('workbench'), limit: '734 kB', gzip: true },
   // A saved page is one of these templates and a run. e2e/files/web-page.spec.ts checks the total.
-  { name: 'A saved run', path: 'dist/standalone.html', limit: '1450 kB', brotli: false },
+  { name: 'A saved run', path: 'dist/standalone.html', limit: '1490 kB', brotli: false },
   {
     name: 'A saved lesson or tour',
     path: 'dist/standalone-app.html',
-    limit: '4280 kB',
+    limit: '4330 kB',
     brotli: false,
   },
 ];

@@ -52,8 +52,8 @@ export function drawTitle(
   const takenPx = loss
     ? pen.measure(loss, face.font) + 16
     : sum(key, ([, text]) => pen.measure(text, font(13).font) + KEY_GAP_PX);
-  // Two counts of groups side by side would be confused.
-  const text = fitText(pen, loss ? wordings.slice(0, -1) : wordings, face, widthPx - takenPx);
+  // Two counts of groups on a phone's line would be confused.
+  const text = loss && isNarrow ? '' : fitText(pen, wordings, face, widthPx - takenPx);
   const x = title.x + pen.text('title', text, title.x, y, { face, fill: pen.colors.text });
   pen.text('losses', loss, text ? x + 16 : x, y, { face, fill: pen.colors.failText });
   drawKey(pen, key, x, y);

@@ -48,10 +48,15 @@ function fitColumns(groupCount: number, widthPx: number) {
   return { groupsPerColumn, pitchPx, w: count * pitchPx };
 }
 
-/** Returns null if the cluster needs the whole area. */
-export function layoutMap(area: Rect, groupCount: number, databaseCount: number): MapLayout | null {
+/** Returns null if the cluster needs the whole area. On a phone, a line of commits displaces the route. */
+export function layoutMap(
+  area: Rect,
+  groupCount: number,
+  databaseCount: number,
+  hasLine = false,
+): MapLayout | null {
   const isNarrow = area.w < NARROW_PX;
-  const [footPx, routePx, namesPx] = isNarrow ? [12, 13, 44] : [15, 13, 84];
+  const [footPx, routePx, namesPx] = isNarrow ? [12, 17, 44] : [15, 13, 84];
   const sparePx = area.h - CLUSTER_PX[isNarrow ? 'narrow' : 'wide'] - TITLE_PX - footPx - routePx;
   const fitting = Math.min(Math.floor(sparePx / LANE_PX), MAX_LANES);
   const isLow = fitting < clamp(databaseCount, 1, 3);
@@ -61,7 +66,8 @@ export function layoutMap(area: Rect, groupCount: number, databaseCount: number)
   const title = { ...line, h: TITLE_PX };
   const lanes = rect(area.x + namesPx, bottom(title), w, Math.max(1, namedLaneCount) * LANE_PX);
   const foot = { ...lanes, y: bottom(lanes), h: footPx };
-  const routeLine = isLow ? null : { ...line, y: bottom(foot), h: routePx };
+  const routeLine =
+    isLow || (isNarrow && hasLine) ? null : { ...line, y: bottom(foot), h: routePx };
   const box = { ...area, h: bottom(routeLine ?? foot) - area.y };
   if (area.h - box.h < CLUSTER_PX.min) return null;
   return { isNarrow, box, title, lanes, namedLaneCount, foot, routeLine, ...columns };

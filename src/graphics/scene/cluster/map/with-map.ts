@@ -17,9 +17,9 @@ export type RendererWithMap = (
 
 type Items = readonly DisplayItem[];
 
-function divide(viewport: ClusterViewport, { groups, lanes }: VolumeMapModel) {
+function divide(viewport: ClusterViewport, { groups, lanes }: VolumeMapModel, hasLine: boolean) {
   const [{ area }, scale] = [viewport, scaleFor(viewport)];
-  const layout = layoutMap(magnifyRect(area, 1 / scale), groups.length, lanes.length);
+  const layout = layoutMap(magnifyRect(area, 1 / scale), groups.length, lanes.length, hasLine);
   if (!layout) return null;
   const mapPx = Math.round(layout.box.h * scale);
   const below = { ...viewport, scale, area: { ...area, y: area.y + mapPx, h: area.h - mapPx } };
@@ -33,10 +33,12 @@ export function withMap(measure: MeasureText, renderCluster: ClusterRenderer): R
   const actorsMemo = createMemo<Items>();
   let shownActors: Items | undefined;
   return (model, viewport, display) => {
-    const { map } = model;
+    const [{ map }, hasLine] = [model, !!model.client?.line];
     const space =
       map &&
-      spaceMemo([viewport, map.groups.length, map.lanes.length], () => divide(viewport, map));
+      spaceMemo([viewport, map.groups.length, map.lanes.length, hasLine], () =>
+        divide(viewport, map, hasLine),
+      );
     if (!space) return renderCluster(model, viewport, display);
     const { layout, scale, below } = space;
     const cache = cacheMemo([space, display.theme], () => new PartCache(measure, scale, display));

@@ -51,10 +51,7 @@ export function lossWordings(map: VolumeMapModel): Wordings {
     ids === endangered
       ? `. ${kill} stop writes`
       : `, and ${ids === stopped ? 'no' : 'still a'} write quorum`;
-  return [
-    ...names.map((name) => `${name} ${has} ${down}${effect}`),
-    ...names.map((name) => `${name}: ${down}`),
-  ];
+  return names.flatMap((name) => [`${name} ${has} ${down}${effect}`, `${name}: ${down}`]);
 }
 
 export function routeWordings({ route, groups }: VolumeMapModel): Wordings {

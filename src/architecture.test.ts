@@ -194,7 +194,7 @@ const layers: Readonly<Record<string, Layer>> = {
   },
   'analysis/cluster-model': {
     // The tiles mark the groups that the diagnosis finds without a quorum.
-    files: ['status/cluster/group-copies.ts'],
+    files: ['status/cluster/group-copies.ts', 'status/cluster/critical-nodes.ts'],
     imports: [
       'analysis/history',
       'scenario',

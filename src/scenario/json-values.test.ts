@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { applyDiff, deepDiff, deepEqual } from './json-values.ts';
+import { applyDiff, deepDiff } from './json-diff.ts';
+import { deepEqual } from './json-values.ts';
 
 const BASE = { groups: 4, workload: { on: true, perSecond: 400 }, tables: [{ name: 'orders' }] };
 

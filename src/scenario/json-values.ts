@@ -2,42 +2,6 @@
 export const isRecord = (value: unknown): value is { readonly [key: string]: unknown } =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
-/**
- * The maximum nesting depth of input. It is far above what any run needs, and far below what would
- * overflow the call stack.
- */
-const MAX_DEPTH = 40;
-
-/** True if arrays and objects are nested beyond `MAX_DEPTH`. */
-export function isNestedTooDeeply(value: unknown): boolean {
-  let level: object[] = [{ value }];
-  for (let depth = 0; depth < MAX_DEPTH && level.length > 0; depth++) {
-    const inner: object[] = [];
-    for (const outer of level)
-      for (const each of Object.values(outer))
-        if (typeof each === 'object' && each !== null) inner.push(each);
-    level = inner;
-  }
-  return level.length > 0;
-}
-
-/** Keys that could pollute an object's prototype. No setting has one of these names. */
-const UNSAFE_KEYS: ReadonlySet<string> = new Set(['__proto__', 'constructor', 'prototype']);
-
-/**
- * Returns the parts of `value` that differ from `base`, or undefined if there are none. Objects are
- * compared field by field, and all other values as a whole.
- */
-export function deepDiff(base: unknown, value: unknown): unknown {
-  if (!isRecord(base) || !isRecord(value)) {
-    return deepEqual(base, value) ? undefined : value;
-  }
-  const changed = Object.keys(value)
-    .map((key) => [key, deepDiff(base[key], value[key])] as const)
-    .filter(([, change]) => change !== undefined);
-  return changed.length === 0 ? undefined : Object.fromEntries(changed);
-}
-
 /** True if two JSON values are equal, ignoring the order of keys. */
 export function deepEqual(a: unknown, b: unknown): boolean {
   if (a === b) return true;
@@ -46,16 +10,4 @@ export function deepEqual(a: unknown, b: unknown): boolean {
   if (!isRecord(a) || !isRecord(b)) return false;
   const keys = new Set([...Object.keys(a), ...Object.keys(b)]);
   return [...keys].every((key) => deepEqual(a[key], b[key]));
-}
-
-/**
- * Returns `base` with a diff from `deepDiff` applied. Skips keys that could pollute a prototype.
- */
-export function applyDiff(base: unknown, changes: unknown): unknown {
-  if (changes === undefined) return base;
-  if (!isRecord(base) || !isRecord(changes)) return changes;
-  const changed: Record<string, unknown> = { ...base };
-  for (const key of Object.keys(changes))
-    if (!UNSAFE_KEYS.has(key)) changed[key] = applyDiff(base[key], changes[key]);
-  return changed;
 }

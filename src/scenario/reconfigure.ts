@@ -1,6 +1,6 @@
 import type { ClusterConfig } from '../sim/aurora/settings/config.ts';
 import type { Result } from '../sim/engine/result.ts';
-import { deepDiff } from './json-values.ts';
+import { deepDiff } from './json-diff.ts';
 import { basePresetOf, configDiffFromPreset, scenarioMetadata } from './links/payload.ts';
 import type { Run } from './run.ts';
 import { validateRun } from './validate-run.ts';

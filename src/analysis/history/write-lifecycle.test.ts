@@ -5,7 +5,8 @@ import { FIRST_CONSOLE_SESSION } from '../../sim/database/statements/connections
 import type { Statement } from '../../sim/database/statements/statement.ts';
 import { millis } from '../../sim/engine/time.ts';
 import { RunSource } from '../cluster-model/run-source.testkit.ts';
-import { WRITE_STAGES, writeOutcome } from './write-lifecycle.ts';
+import { WRITE_STAGES } from './write-lifecycle.ts';
+import { writeOutcome } from './write-outcome.ts';
 
 const { config } = SIX_COPIES_PRESET;
 const IDLE_SCENARIO = {

@@ -4,7 +4,8 @@ import { type FollowedSelect, startSelect } from '../../analysis/history/row/fol
 import { groupOfStatement } from '../../analysis/history/row/group-rows.ts';
 import { rowChangeOf } from '../../analysis/history/row/row-change.ts';
 import { startRowRead } from '../../analysis/history/row/row-read.ts';
-import { type WriteLifecycle, writeOutcome } from '../../analysis/history/write-lifecycle.ts';
+import type { WriteLifecycle } from '../../analysis/history/write-lifecycle.ts';
+import { writeOutcome } from '../../analysis/history/write-outcome.ts';
 import { readRowAct } from '../../lessons/captions/stepper/word-acts.ts';
 import { latestWord, type WrittenWord } from '../../scenario/acts/written-words.ts';
 import { deepEqual } from '../../scenario/json-values.ts';

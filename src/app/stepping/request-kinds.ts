@@ -21,14 +21,13 @@ import {
   withSelectWaits,
 } from '../../analysis/history/typed-statement.ts';
 import {
-  awaitsGossip,
   followWrite,
   hasLostWriter,
   mainStep,
   startWrite,
   type WriteLifecycle,
-  writeOutcome,
 } from '../../analysis/history/write-lifecycle.ts';
+import { awaitsGossip, writeOutcome } from '../../analysis/history/write-outcome.ts';
 import { readLine, writeLine } from '../../lessons/captions/stepper/step-line.ts';
 import {
   coalescingLabels,

@@ -9,8 +9,9 @@ import { createClusterRenderer } from '../scene/cluster/cluster-picture.ts';
 import type { PolyItem, Rect, Scene } from '../scene/drawing/display-list.ts';
 import { center, contains, insetRect, rect } from '../scene/drawing/geometry.ts';
 import { estimateTextWidth } from '../scene/measure.testkit.ts';
-import { findZoomInTarget, findZoomOutTarget } from './opening-targets.ts';
+import { findZoomOutTarget } from './opening-targets.ts';
 import { tweenScene } from './scene-tween.ts';
+import { findZoomInTarget } from './zoom-in-target.ts';
 
 const VIEWPORT = { widthPx: 1_200, heightPx: 560, area: rect(0, 0, 1_200, 560) };
 const startRun = () => new RunSource(createSixCopiesRun()).until('commit-returned');

@@ -2,7 +2,8 @@
 import { sum } from 'd3-array';
 import type { OperationsRecord, RequestRecord } from '../../analysis/operations/record.ts';
 import { experienceOf, outageOf } from '../../analysis/operations/requests.ts';
-import { MYSQL_ERROR, mysqlErrorMessage } from '../../sim/aurora/application/mysql-errors.ts';
+import { MYSQL_ERROR } from '../../sim/aurora/application/mysql-errors.ts';
+import { mysqlErrorMessage } from '../../sim/aurora/application/mysql-messages.ts';
 import { type Micros, seconds } from '../../sim/engine/time.ts';
 import { capitalize, formatCount, formatNumber, spellCount } from '../../text/format.ts';
 import type { Outcome } from './incident.ts';

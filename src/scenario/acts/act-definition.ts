@@ -2,7 +2,6 @@ import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterView, InstanceView } from '../../sim/aurora/view/view.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import { type NodeOrInstanceView, nodeStatus } from '../../status/components/nodes.ts';
-import { isControlPlaneUp } from '../../status/components/services.ts';
 import type { ActOf, CommandOp, VolumeOp } from './act-families.ts';
 import { currentDisplayName } from './current-name.ts';
 
@@ -140,13 +139,6 @@ export const createAction = ({
   reason,
   on,
 });
-
-/**
- * Returns the reason to disable an action that needs the control plane, or null if the control
- * plane is up.
- */
-export const controlPlaneDownReason = (view: ClusterView): string | null =>
-  isControlPlaneUp(view) ? null : 'This needs the control plane, which is down.';
 
 export const NODE_OR_INSTANCE: readonly ActTargetType[] = ['host', 'instance'];
 

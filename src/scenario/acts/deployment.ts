@@ -5,11 +5,10 @@ import {
   type ActDefinitions,
   type Action,
   type ActionProvider,
-  controlPlaneDownReason,
   createAction,
 } from './act-definition.ts';
 import { currentDisplayName } from './current-name.ts';
-import { whyCannotRemoveInstance } from './preconditions.ts';
+import { controlPlaneDownReason, whyCannotRemoveInstance } from './preconditions.ts';
 
 /** Returns an instance if the scenario has a deployment, without which it has no size. */
 function findDeployedInstance(view: ClusterView, id: string): InstanceView | undefined {

@@ -12,7 +12,6 @@ import { findRecreationZone, findZoneView } from '../../status/components/zones.
 import {
   type ActDefinitions,
   type Action,
-  controlPlaneDownReason,
   createAction,
   disabledAction,
   enabledAction,
@@ -23,7 +22,7 @@ import {
 } from './act-definition.ts';
 import { powerClickAction, zonePowerClickAction } from './click-action.ts';
 import { currentDisplayName } from './current-name.ts';
-import { whyCannotAddInstance } from './preconditions.ts';
+import { controlPlaneDownReason, whyCannotAddInstance } from './preconditions.ts';
 
 export function killOrRestartAction(view: ClusterView, target: ActorId | null): Action {
   const node = findNodeOrInstance(view, target);

@@ -9,9 +9,10 @@ import {
   isDownOrDestroyed,
   isUp,
 } from '../../status/components/nodes.ts';
+import { isControlPlaneUp } from '../../status/components/services.ts';
 import { findZoneView } from '../../status/components/zones.ts';
 import { deepEqual } from '../json-values.ts';
-import { controlPlaneDownReason } from './act-definition.ts';
+
 import type { ActOf, CommandOp, SlowdownOp } from './act-families.ts';
 import { whyCannotRestart } from './click-action.ts';
 import { currentDisplayName } from './current-name.ts';
@@ -121,3 +122,10 @@ export function whyCannotRemoveInstance(view: ClusterView, id: string): string |
     return 'No replica is available to replace the writer.';
   return controlPlaneDownReason(view);
 }
+
+/**
+ * Returns the reason to disable an action that needs the control plane, or null if the control
+ * plane is up.
+ */
+export const controlPlaneDownReason = (view: ClusterView): string | null =>
+  isControlPlaneUp(view) ? null : 'This needs the control plane, which is down.';

@@ -3,12 +3,16 @@ import type { ClusterView, SegmentView } from '../../sim/aurora/view/view.ts';
 import {
   type ActDefinitions,
   type Action,
-  controlPlaneDownReason,
   createAction,
   disabledAction,
   enabledAction,
 } from './act-definition.ts';
-import { whyActIsNoOp, whyCannotGrow, whyCannotPatchInstance } from './preconditions.ts';
+import {
+  controlPlaneDownReason,
+  whyActIsNoOp,
+  whyCannotGrow,
+  whyCannotPatchInstance,
+} from './preconditions.ts';
 
 /** Returns the segment with this ID, or the first segment on the storage node with this ID. */
 const findSegment = ({ groups }: ClusterView, id: string): SegmentView | undefined =>

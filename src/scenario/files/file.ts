@@ -12,7 +12,8 @@ import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
 import type { Micros, Position } from '../../sim/engine/time.ts';
 import { allActsOf } from '../acts/left-out.ts';
-import { deepDiff, isRecord } from '../json-values.ts';
+import { deepDiff } from '../json-diff.ts';
+import { isRecord } from '../json-values.ts';
 import {
   type DecodedLink,
   decodeLink,

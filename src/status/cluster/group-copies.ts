@@ -96,21 +96,6 @@ export function countGroupCopies(view: ClusterView): readonly GroupCopies[] {
   return groups;
 }
 
-function findCriticalNodes(view: ClusterView, group: GroupView): readonly string[] {
-  const reachable = reachableSegments(view, group, connectedWriter(view));
-  if (countShortfall(group, reachable) > 0) return [];
-  const without = (node: string) => reachable.filter(({ host }) => host !== node);
-  return reachable
-    .map(({ host }) => host)
-    .filter((node) => countShortfall(group, without(node)) > 0);
-}
-
-/** Returns the storage nodes whose death would cost a group the quorum that it still has. */
-export const criticalNodesOf = memoizeByGroup(
-  findCriticalNodes,
-  (view) => connectedWriter(view)?.id,
-);
-
 /** Returns the worst off of `some` groups, or null if there are none. Ties go to the first. */
 export function worstCount(some: readonly GroupCopies[], groupCount: number): CopyCount | null {
   const compare = (a: GroupCopies, b: GroupCopies) => b.shortfall - a.shortfall || a.left - b.left;

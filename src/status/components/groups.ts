@@ -35,3 +35,6 @@ export function lastWrittenGroupId(view: ClusterView): GroupId | null {
       newest = { id, lsn: meter.lsn };
   return newest?.id ?? null;
 }
+
+export const hostOf = ({ segments }: GroupView, segment: string): string =>
+  segments.find(({ id }) => id === segment)?.host ?? segment;

@@ -12,7 +12,7 @@ import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { ComponentStatus } from '../../status/components/component-status.ts';
 import { findNodeOrInstance, isNodeReachable } from '../../status/components/nodes.ts';
 import { nodeStatusWithSegments, segmentStatus } from '../../status/components/segments.ts';
-import { serviceStatus } from '../../status/components/services.ts';
+import { serviceStatus } from '../../status/components/service-status.ts';
 import { findZoneView, zoneStatus } from '../../status/components/zones.ts';
 import { type ClickOutcome, POWER_CONTROLS } from './power-controls.testkit.ts';
 import { STATUS_CASES } from './status-cases.testkit.ts';

@@ -4,12 +4,9 @@
  */
 import type { AppServices } from '../../app/app.ts';
 import type { Zoomable } from '../../app/store/ui-state.ts';
-import {
-  findZoomInTarget,
-  findZoomOutTarget,
-  isMagnifier,
-} from '../../graphics/host/opening-targets.ts';
+import { findZoomOutTarget, isMagnifier } from '../../graphics/host/opening-targets.ts';
 import type { PictureHost } from '../../graphics/host/picture-host.ts';
+import { findZoomInTarget } from '../../graphics/host/zoom-in-target.ts';
 import type { ClusterTarget } from '../../graphics/scene/cluster/display.ts';
 import type { Point } from '../../graphics/scene/drawing/display-list.ts';
 import { hitTargetAt } from '../../graphics/scene/drawing/picture.ts';

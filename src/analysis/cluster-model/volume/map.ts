@@ -3,7 +3,8 @@
 import { isRecordAnnulled, isRecordDurable } from '../../../sim/aurora/view/record-state.ts';
 import { getCurrentWriter } from '../../../sim/aurora/view/view-actors.ts';
 import type { GroupId, LogRecord } from '../../../sim/aurora/volume/record.ts';
-import { countGroupCopies, criticalNodesOf } from '../../../status/cluster/group-copies.ts';
+import { criticalNodesOf } from '../../../status/cluster/critical-nodes.ts';
+import { countGroupCopies } from '../../../status/cluster/group-copies.ts';
 import { groupOfPage } from '../../history/row/latest-page.ts';
 import type { Context } from '../context.ts';
 import type { ClusterModel } from '../model.ts';

@@ -1,10 +1,7 @@
 import { min } from 'd3-array';
 import type { RedoRecordHistory } from '../../../analysis/history/log-history.ts';
-import {
-  describeBlockingRecord,
-  describeHeldVdl,
-  describeMergedReplies,
-} from '../../../analysis/wording/lsns.ts';
+import { describeBlockingRecord, describeHeldVdl } from '../../../analysis/wording/lsns.ts';
+import { describeMergedReplies } from '../../../analysis/wording/recovery-lsns.ts';
 import { recordState } from '../../../sim/aurora/view/record-state.ts';
 import { findRecoveringInstance } from '../../../status/components/nodes.ts';
 import { capitalize, formatCount, plural, spellCount } from '../../../text/format.ts';

@@ -5,6 +5,7 @@ import {
 import { valueInPage } from '../../../analysis/history/row/row-value.ts';
 import { recordState } from '../../../sim/aurora/view/record-state.ts';
 import { segmentPageView } from '../../../sim/aurora/view/view-segment-contents.ts';
+import { hostOf } from '../../../status/components/groups.ts';
 import type { Clause } from '../../../text/caption.ts';
 import { capitalize, spellCount, spellNumber } from '../../../text/format.ts';
 import { WRITE_OUTCOME } from '../library/outcome.ts';
@@ -12,7 +13,7 @@ import { COALESCED, describeRowValue } from '../library/read.ts';
 import type { StepCaption } from '../library/step.ts';
 import { actResult, actSubject, describeActResult, stuckSubject, withActResult } from './acts.ts';
 import { describeDisksLeft } from './disks.ts';
-import { type CoalescingMoment, describeHosts, hostOf, segmentsHoldingLog } from './step-moment.ts';
+import { type CoalescingMoment, describeHosts, segmentsHoldingLog } from './step-moment.ts';
 import { nameChange } from './value-text.ts';
 
 function waitingCaption({ request: { write, change }, group }: CoalescingMoment): StepCaption {

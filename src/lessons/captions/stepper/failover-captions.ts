@@ -6,9 +6,9 @@ import {
   mainStep,
   responsibleInstance,
   type WriteLifecycle,
-  writeOutcome,
 } from '../../../analysis/history/write-lifecycle.ts';
-import { describeMergedReplies } from '../../../analysis/wording/lsns.ts';
+import { writeOutcome } from '../../../analysis/history/write-outcome.ts';
+import { describeMergedReplies } from '../../../analysis/wording/recovery-lsns.ts';
 import { type Act, isDropAct } from '../../../sim/aurora/intervention.ts';
 import { findCondition } from '../../../status/cluster/condition.ts';
 import { findInstanceView, isNodeReachable } from '../../../status/components/nodes.ts';

@@ -4,6 +4,7 @@ import { hasLostWriter } from '../../../analysis/history/write-lifecycle.ts';
 import type { LossStepKind } from '../../../analysis/history/write-losses.ts';
 import type { Act, DropAct } from '../../../sim/aurora/intervention.ts';
 import { minQuorumSize } from '../../../sim/aurora/volume/quorum.ts';
+import { hostOf } from '../../../status/components/groups.ts';
 import { formatList, plural, spellCount, spellNumber } from '../../../text/format.ts';
 import { partsOf } from '../../../text/subject.ts';
 import { GAP_FILLED } from '../library/gossip.ts';
@@ -11,7 +12,7 @@ import type { StepCaption } from '../library/step.ts';
 import { actSubject, describeActResult } from './acts.ts';
 import { describeDisksLeft, disksWith } from './disks.ts';
 import { claimDrop } from './latest-drop.ts';
-import { describeHosts, failedHosts, hostOf, type WriteMoment } from './step-moment.ts';
+import { describeHosts, failedHosts, type WriteMoment } from './step-moment.ts';
 import {
   countAcks,
   formsWriteQuorum,

@@ -1,4 +1,5 @@
-import { hostOf, type WriteMoment } from './step-moment.ts';
+import { hostOf } from '../../../status/components/groups.ts';
+import type { WriteMoment } from './step-moment.ts';
 
 /** Returns the arrow of the gossip that has just filled a gap, whose message has already arrived. */
 export function gossipArrows({ request, group }: WriteMoment) {

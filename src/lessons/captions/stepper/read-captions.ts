@@ -2,6 +2,7 @@ import type { FollowedRead } from '../../../analysis/history/followed-read.ts';
 import type { PageReadLifecycle } from '../../../analysis/history/page-read-lifecycle.ts';
 import { rowChangeOf } from '../../../analysis/history/row/row-change.ts';
 import { valueInRow } from '../../../analysis/history/row/row-value.ts';
+import { hostOf } from '../../../status/components/groups.ts';
 import {
   findHostView,
   findInstanceView,
@@ -21,7 +22,7 @@ import type { StepCaption } from '../library/step.ts';
 import { actResult, actSubject, describeActResult, stuckSubject, withActResult } from './acts.ts';
 import { hasNewerPage } from './newer-write.ts';
 import { resultCaption } from './result-caption.ts';
-import { describeHosts, failedHosts, hostOf, type ReadMoment } from './step-moment.ts';
+import { describeHosts, failedHosts, type ReadMoment } from './step-moment.ts';
 
 /**
  * Describes the applied records. Several records may change one row, so the text counts both

@@ -5,7 +5,8 @@ import {
   type RowValue,
   valueInRecord,
 } from '../../../analysis/history/row/row-value.ts';
-import { type WriteLifecycle, writeOutcome } from '../../../analysis/history/write-lifecycle.ts';
+import type { WriteLifecycle } from '../../../analysis/history/write-lifecycle.ts';
+import { writeOutcome } from '../../../analysis/history/write-outcome.ts';
 import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import { findInstanceView } from '../../../status/components/nodes.ts';

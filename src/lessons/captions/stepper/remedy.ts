@@ -1,4 +1,5 @@
-import { awaitsGossip, hasLostWriter } from '../../../analysis/history/write-lifecycle.ts';
+import { hasLostWriter } from '../../../analysis/history/write-lifecycle.ts';
+import { awaitsGossip } from '../../../analysis/history/write-outcome.ts';
 import { remedyButton } from '../../../analysis/wording/remedy.ts';
 import { clickActionFor } from '../../../scenario/acts/click-action.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';

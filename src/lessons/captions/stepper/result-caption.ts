@@ -1,5 +1,6 @@
 import { valueInReply } from '../../../analysis/history/row/row-read.ts';
 import { hasLostWriter } from '../../../analysis/history/write-lifecycle.ts';
+import { hostOf } from '../../../status/components/groups.ts';
 import type { Clause } from '../../../text/caption.ts';
 import { formatCount, spellCount } from '../../../text/format.ts';
 import { quoteRowValue } from '../../../text/word.ts';
@@ -7,7 +8,7 @@ import { VALUE_READ } from '../library/read.ts';
 import type { StepCaption } from '../library/step.ts';
 import { explainOlderValue, hasNewerPage } from './newer-write.ts';
 import { readVerdict } from './read-verdict.ts';
-import { hostOf, type ReadMoment } from './step-moment.ts';
+import type { ReadMoment } from './step-moment.ts';
 import { nameChange } from './value-text.ts';
 import { withWordResult } from './word-result.ts';
 

@@ -1,10 +1,11 @@
 /** Selects the line that stands from a step until the request's next one. */
 import {
-  awaitsGossip,
   hasLostWriter,
   mainStep,
   responsibleInstance,
 } from '../../../analysis/history/write-lifecycle.ts';
+import { awaitsGossip } from '../../../analysis/history/write-outcome.ts';
+import { hostOf } from '../../../status/components/groups.ts';
 import type { ActionLine } from '../../../text/caption.ts';
 import {
   AWAITING_ACKS,
@@ -22,7 +23,7 @@ import {
 } from '../library/lines.ts';
 import { hasNoWriter } from './obstacles.ts';
 import { instanceOf } from './read-captions.ts';
-import { hostOf, type ReadMoment, type WriteMoment } from './step-moment.ts';
+import type { ReadMoment, WriteMoment } from './step-moment.ts';
 import { keywordOf } from './typed-captions.ts';
 import { readBackAct } from './word-acts.ts';
 

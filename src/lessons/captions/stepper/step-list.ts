@@ -6,7 +6,6 @@ import {
   type SelectStepKind,
 } from '../../../analysis/history/row/followed-select.ts';
 import {
-  awaitsGossip,
   hasLostWriter,
   isLossStep,
   mainStep,
@@ -14,6 +13,7 @@ import {
   type WriteLifecycle,
   type WriteStepKind,
 } from '../../../analysis/history/write-lifecycle.ts';
+import { awaitsGossip } from '../../../analysis/history/write-outcome.ts';
 import { findLostGroup } from './disks.ts';
 import { actionAtEnd } from './end-action.ts';
 import { isMinor, READ_STEPS, WRITE_STEPS } from './library-step.ts';

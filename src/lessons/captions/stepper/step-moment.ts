@@ -67,9 +67,6 @@ export const leavesTransactionOpen = ({ isTyped, request, inspect }: WriteMoment
   request.statement.kind !== 'commit' &&
   inspect((world) => getClient(world, clientOfSession(request.session)).context.inTransaction);
 
-export const hostOf = ({ segments }: GroupView, segment: string): string =>
-  segments.find(({ id }) => id === segment)?.host ?? segment;
-
 /** Returns the group's storage nodes that are unreachable and are not already restarting. */
 export const failedHosts = ({
   view,

@@ -1,17 +1,17 @@
 import { segmentsWithPage } from '../../../analysis/history/row/coalescing.ts';
 import { rowChangeOf } from '../../../analysis/history/row/row-change.ts';
 import {
-  awaitsGossip,
   hasLostWriter,
   isLossStep,
   type WriteLifecycle,
-  writeOutcome,
 } from '../../../analysis/history/write-lifecycle.ts';
+import { awaitsGossip, writeOutcome } from '../../../analysis/history/write-outcome.ts';
 import { describeCause, spellCopies } from '../../../analysis/wording/causes.ts';
 import { type Act, isDropAct } from '../../../sim/aurora/intervention.ts';
 import { minQuorumSize } from '../../../sim/aurora/volume/quorum.ts';
 import { isConsoleSession } from '../../../sim/database/statements/connections.ts';
 import { blocksWrites, findCondition } from '../../../status/cluster/condition.ts';
+import { hostOf } from '../../../status/components/groups.ts';
 import { findHostView, hasManyNodes } from '../../../status/components/nodes.ts';
 import {
   capitalize,
@@ -47,7 +47,7 @@ import {
   openGapCaption,
 } from './loss-captions.ts';
 import { copiesOf, hasNoWriter, isCutOff } from './obstacles.ts';
-import { describeHosts, failedHosts, hostOf, type WriteMoment } from './step-moment.ts';
+import { describeHosts, failedHosts, type WriteMoment } from './step-moment.ts';
 import { wordOf } from './value-text.ts';
 import {
   countAcks,

@@ -2,7 +2,7 @@
 import type { Note } from '../../../analysis/cluster-model/model.ts';
 import { groupQuorumStatus } from '../../../analysis/history/group-status.ts';
 import { rowChangeOf } from '../../../analysis/history/row/row-change.ts';
-import { writeOutcome } from '../../../analysis/history/write-lifecycle.ts';
+import { writeOutcome } from '../../../analysis/history/write-outcome.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { isNodeReachable, isNodeRestarting } from '../../../status/components/nodes.ts';
 import { formatList } from '../../../text/format.ts';

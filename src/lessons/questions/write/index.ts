@@ -8,11 +8,8 @@
  */
 
 import { groupQuorumStatus } from '../../../analysis/history/group-status.ts';
-import {
-  awaitsGossip,
-  hasLostWriter,
-  writeOutcome,
-} from '../../../analysis/history/write-lifecycle.ts';
+import { hasLostWriter } from '../../../analysis/history/write-lifecycle.ts';
+import { awaitsGossip, writeOutcome } from '../../../analysis/history/write-outcome.ts';
 import { millis, seconds } from '../../../sim/engine/time.ts';
 import { currentWriter, isNodeReachable } from '../../../status/components/nodes.ts';
 import { quoteWord } from '../../../text/word.ts';

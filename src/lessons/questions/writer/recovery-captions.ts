@@ -1,6 +1,6 @@
 /** The rules of recovery, one caption each. */
 
-import { describeMergedReplies } from '../../../analysis/wording/lsns.ts';
+import { describeMergedReplies } from '../../../analysis/wording/recovery-lsns.ts';
 import { instanceDisplayName } from '../../../analysis/wording/remedy.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { InstanceView } from '../../../sim/aurora/view/view.ts';

@@ -7,8 +7,8 @@ import {
 import {
   advanceWriteLifecycle,
   type WriteLifecycle,
-  writeOutcome,
 } from '../../../analysis/history/write-lifecycle.ts';
+import { writeOutcome } from '../../../analysis/history/write-outcome.ts';
 import { wordOfAct } from '../../../scenario/acts/written-words.ts';
 import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
 import {

@@ -8,13 +8,13 @@ import { restartingCaption } from '../../../lessons/captions/cluster/storage-cap
 import { LOG_END, REOPENED } from '../../../lessons/captions/library/failover.ts';
 import { CATCHING_UP, GAP_FILLED, GOSSIP_SENT } from '../../../lessons/captions/library/gossip.ts';
 import { WRITES_RESUME } from '../../../lessons/captions/library/outage.ts';
-import { hostOf } from '../../../lessons/captions/stepper/step-moment.ts';
 import {
   blocksWrites,
   findCondition,
   findHoldUp,
   isDataLoss,
 } from '../../../status/cluster/condition.ts';
+import { hostOf } from '../../../status/components/groups.ts';
 import { hasManyNodes, isActiveWriter } from '../../../status/components/nodes.ts';
 import { laggingSegments } from '../../../status/components/segment-lag.ts';
 import { formatNodesWithVerb } from '../../../text/node-names.ts';

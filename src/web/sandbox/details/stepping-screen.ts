@@ -1,6 +1,7 @@
 import type { ClusterOptions, Opened } from '../../../analysis/cluster-model/options.ts';
 import { hasTiles, openGroup } from '../../../analysis/cluster-model/tiles/has-tiles.ts';
-import { hasLostWriter, writeOutcome } from '../../../analysis/history/write-lifecycle.ts';
+import { hasLostWriter } from '../../../analysis/history/write-lifecycle.ts';
+import { writeOutcome } from '../../../analysis/history/write-outcome.ts';
 import { type StepAction, stepPlace } from '../../../app/stepping/step-place.ts';
 import type { Stepper } from '../../../app/stepping/stepper.ts';
 import { READ_PICTURE } from '../../../lessons/captions/library/read.ts';
@@ -15,7 +16,6 @@ import { gossipArrows } from '../../../lessons/captions/stepper/loss-picture.ts'
 import { readStepCaption } from '../../../lessons/captions/stepper/read-captions.ts';
 import {
   type AnyMoment,
-  hostOf,
   isReadMoment,
   isWriteMoment,
   type ReadMoment,
@@ -28,6 +28,7 @@ import { writeStepCaption } from '../../../lessons/captions/stepper/write-captio
 import { storyPlace } from '../../../lessons/course/story-place.ts';
 import { isInvitedCrash, withCrashPrompt } from '../../../lessons/story/your-write/crash.ts';
 import { comparePositions } from '../../../sim/engine/time.ts';
+import { hostOf } from '../../../status/components/groups.ts';
 import { inTransit } from '../../../text/subject.ts';
 import { hasFailure, type SandboxScreen, type ScreenContent } from '../sandbox-screen.ts';
 

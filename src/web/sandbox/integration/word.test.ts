@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { rowChangeOf } from '../../../analysis/history/row/row-change.ts';
 import { valueInReply } from '../../../analysis/history/row/row-read.ts';
 import { valueInRecord } from '../../../analysis/history/row/row-value.ts';
-import { writeOutcome } from '../../../analysis/history/write-lifecycle.ts';
+import { writeOutcome } from '../../../analysis/history/write-outcome.ts';
 import { createTestApp } from '../../../app/app.testkit.ts';
 import { glossaryTermsUsedIn } from '../../../lessons/glossary/auto-terms.ts';
 import { createHomeRun, HOME_START_POSITION } from '../../../scenario/home-run.ts';

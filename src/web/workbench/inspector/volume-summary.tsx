@@ -1,5 +1,5 @@
 import { type PropsWithChildren, useState } from 'react';
-import { describeAnnulledLsns } from '../../../analysis/wording/lsns.ts';
+import { describeAnnulledLsns } from '../../../analysis/wording/recovery-lsns.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { TermText } from '../../kit/term-text.tsx';
 import { KeyFigures } from './facts/key-figures.tsx';

@@ -9,7 +9,7 @@ import type {
 import { INITIAL_WRITER_ID } from '../../../sim/aurora/volume/topology.ts';
 import { findHostView, findInstanceView, nodeStatus } from '../../../status/components/nodes.ts';
 import { nodeStatusWithSegments, segmentStatus } from '../../../status/components/segments.ts';
-import { serviceStatus } from '../../../status/components/services.ts';
+import { serviceStatus } from '../../../status/components/service-status.ts';
 import { findZoneView, zoneStatus } from '../../../status/components/zones.ts';
 import { formatCount, formatList } from '../../../text/format.ts';
 

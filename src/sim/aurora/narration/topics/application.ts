@@ -1,5 +1,5 @@
 import { formatList } from '../../../../text/format.ts';
-import { mysqlErrorMessage } from '../../application/mysql-errors.ts';
+import { mysqlErrorMessage } from '../../application/mysql-messages.ts';
 import type { NoteOf } from '../../notes/notes.ts';
 import type { ApplicationNote, CloseReason } from '../../notes/notes-application.ts';
 import { appendTruncated } from '../format.ts';

@@ -1,7 +1,8 @@
 import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
 import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
 import { countIssuedLsns } from '../../../../status/components/issued-lsns.ts';
-import { isControlPlaneUp, serviceStatus } from '../../../../status/components/services.ts';
+import { serviceStatus } from '../../../../status/components/service-status.ts';
+import { isControlPlaneUp } from '../../../../status/components/services.ts';
 import { formatNumber } from '../../../../text/format.ts';
 import { formatLsn } from '../../../kit/format.ts';
 import type { EntityDetails, FactTable } from './fact.ts';

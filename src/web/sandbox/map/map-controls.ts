@@ -53,9 +53,9 @@ export class MapControls {
   readonly #buttons = createElement(
     'div',
     undefined,
+    iconButton('close', 'Pick no group', () => this.#clear()),
     iconButton('back', 'Previous group', () => this.#move(-1)),
     iconButton('next', 'Next group', () => this.#move(1)),
-    iconButton('close', 'Pick no group', () => this.#clear()),
     this.#toggle,
   );
   readonly #root = createElement('div', styles['map'], this.#slider, this.#buttons);
@@ -154,6 +154,7 @@ export class MapControls {
     });
     this.#buttons.style.cssText = `${cssOf(magnifyRect(title, scale))};font-size:${13 * scale}px`;
     this.#buttons.toggleAttribute('data-picked', pickedGroup !== null);
+    this.#buttons.toggleAttribute('data-open', isOpen);
     setText(
       this.#toggle,
       `${isOpen ? 'Close' : 'Open'} ${pickedGroup === null ? 'a group' : `group ${pickedGroup}`}`,

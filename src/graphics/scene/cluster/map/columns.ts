@@ -11,7 +11,7 @@ import type { Pen } from '../../drawing/pen.ts';
 import { mixColors } from '../../theme/color.ts';
 import type { SceneColors } from '../../theme/scene-colors.ts';
 import { font } from '../marks.ts';
-import { cellOf, columnOf, type MapLayout } from './layout.ts';
+import { cellOf, columnOf, LANE_PX, type MapLayout } from './layout.ts';
 
 /** A narrower column shows its lost copies as the length of a bar. */
 const DIGIT_PITCH_PX = 8;
@@ -33,13 +33,16 @@ function drawBars(pen: Pen, name: string, bars: readonly Rect[], stroke: string)
   pen.lines(name, 'slot', points, { stroke, width: bars[0]?.w ?? 0, cap: 'butt' });
 }
 
-/** No gap divides the lanes, so that a column reads as one group. */
+/** Only a faint line divides the lanes, so that a column reads as one group. */
 export function drawColumns(pen: Pen, { groups, lanes }: VolumeMapModel, layout: MapLayout): void {
   const styles = cellStyles(pen.colors);
   const columns = range(0, groups.length, layout.groupsPerColumn).map((id) => columnOf(layout, id));
   drawBars(pen, 'columns', columns, styles['no pages'].fill);
   const cells = lanes.flatMap((lane, k) => lane.groups.map((id) => cellOf(layout, id, k)));
   drawBars(pen, 'pages', cells, styles.pages.fill);
+  const { x, y, w, h } = layout.lanes;
+  const dividers = range(y + LANE_PX, y + h, LANE_PX).flatMap((at) => [x, at, x + w, at]);
+  pen.lines('dividers', 'slot', dividers, { stroke: pen.colors.stage, width: 1, cap: 'butt' }, 0.6);
 }
 
 export function drawLitCells(pen: Pen, { cells, lanes }: VolumeMapModel, layout: MapLayout): void {
@@ -98,7 +101,7 @@ export function listLosses({ groups, stopped, endangered }: VolumeMapModel): rea
 }
 
 function drawLoss(pen: Pen, { group, count, risk }: Loss, layout: MapLayout): void {
-  const { failStroke, failText, cardDestroyed, stage } = pen.colors;
+  const { failStroke, failText, cardDown, stage } = pen.colors;
   const { foot, pitchPx, isNarrow } = layout;
   const column = columnOf(layout, group);
   const hasDigit = pitchPx >= DIGIT_PITCH_PX && !isNarrow;
@@ -123,7 +126,8 @@ function drawLoss(pen: Pen, { group, count, risk }: Loss, layout: MapLayout): vo
     'state',
     box,
     1,
-    { fill: isSolid ? failText : cardDestroyed },
+    // An outline keeps two neighbors' digits from reading as one number.
+    isSolid ? { fill: failText } : { fill: cardDown, stroke: failText, width: 0.75 },
     risk === 'safe' ? 0.6 : 1,
   );
   if (!hasDigit) return;

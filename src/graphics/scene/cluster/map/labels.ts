@@ -17,7 +17,7 @@ const PAGES_KEY: readonly KeyEntry[] = [
 ];
 /** The tiles' key names these colors, but an opened group has no tiles. */
 const WRITES_KEY: readonly KeyEntry[] = [
-  ['pending', 'a write to any group'],
+  ['pending', 'being written, by any client'],
   ['durable', 'durable'],
 ];
 const KEY_GAP_PX = 28;

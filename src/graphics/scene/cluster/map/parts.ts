@@ -46,7 +46,7 @@ export function listMapParts(map: VolumeMapModel, layout: MapLayout, hasButtons:
     losses.length > 0
       ? mapPart('losses', losses, (pen) => drawLosses(pen, losses, layout))
       : mapPart('numbers', label?.group, (pen) =>
-          drawGroupNumbers(pen, groups.length, label?.group, layout),
+          drawGroupNumbers(pen, groups.length, layout.routeLine ? label?.group : undefined, layout),
         ),
     mapPart('cells', [cells, lanes], (pen) => drawLitCells(pen, map, layout)),
     mapPart('marks', [label, pickedGroup, newGroup, isLabeledDamaged], (pen) => {

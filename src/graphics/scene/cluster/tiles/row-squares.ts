@@ -11,7 +11,7 @@ function areaIn({ box, name, note, power }: NodePlace, node: NodeModel): Rect | 
   // A page that is being reconstructed, and its records, pass through this space.
   if (!note || !power || node.rebuild?.copy) return null;
   if (note.y < bottom(name)) return node.note ? null : insetRect(note, 3, (note.h - 13) / 2);
-  if (!node.note) return rect(note.x, note.y, note.w - 8, bottom(box) - note.y - 4);
+  if (!node.note) return rect(note.x, note.y + 3, note.w - 8, bottom(box) - note.y - 7);
   return rect(power.x + 14, name.y + 1, right(note) - power.x - 18, name.h - 2);
 }
 

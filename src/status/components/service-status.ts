@@ -1,6 +1,5 @@
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { defineStatusTable } from './component-status.ts';
-import type { ServiceStatus } from './services.ts';
 import { isControlPlaneUp } from './services.ts';
 
 const SERVICE_STATUSES = defineStatusTable({
@@ -8,6 +7,8 @@ const SERVICE_STATUSES = defineStatusTable({
   restoring: ['copy', 'warn', 'restoring'],
   healthy: [null, 'healthy', 'available'],
 });
+
+type ServiceStatus = (typeof SERVICE_STATUSES)[keyof typeof SERVICE_STATUSES];
 
 /**
  * Returns the status of the control plane, the S3 object store or the restored volume, or null if

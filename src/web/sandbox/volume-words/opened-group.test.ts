@@ -66,6 +66,23 @@ test('the word is read back from a table with a text key, whose last column is a
   expect(seen().headline).toMatch(/read.* “hello”/);
 });
 
+test('the write to a broken group leaves the reader’s word alone', async () => {
+  const { press, stepper, wait, click, screen, player } = open(98);
+  await press();
+  stepper.stop();
+  await wait(millis(10));
+  await click('A3', 'A6', 'B7');
+  await wait(millis(10));
+  const [, write] = screen().links.find(([label]) => label === 'Write to group 98')!;
+  (write as () => void)();
+  const rows = player
+    .run()
+    .interventions.flatMap(({ act }) =>
+      act.op === 'sql' ? act.text.replace(/SET.*WHERE/, '') : [],
+    );
+  expect(new Set(rows).size).toBe(2);
+});
+
 test('an empty group says so, and nothing is sent', async () => {
   const { act, wait, press, seen, presenter, player } = open(0);
   await act({ op: 'grow' });

@@ -4,7 +4,8 @@ import type { RunPlayer } from '../../../app/run/run-player.ts';
 import { idleSession } from '../../../app/stepping/sessions.ts';
 import { writableRows } from '../../../app/stepping/word-rows.ts';
 import { states } from '../../../lessons/captions/cluster/facts.ts';
-import { writeRowAct } from '../../../lessons/captions/stepper/word-acts.ts';
+import { type WordRow, writeRowAct } from '../../../lessons/captions/stepper/word-acts.ts';
+import { writtenWords } from '../../../scenario/acts/written-words.ts';
 import type { GroupId } from '../../../sim/aurora/volume/record.ts';
 import { findCondition } from '../../../status/cluster/condition.ts';
 import type { CaptionLink } from '../caption-box.ts';
@@ -16,7 +17,12 @@ const WORD = 'kiwi';
 /** Offers a write to a group without a quorum, which the load seldom reaches. */
 function writeLinks(player: RunPlayer, { diagnosis }: SandboxState): readonly CaptionLink[] {
   const blocked = diagnosis.writes === 'would-block' && findCondition(diagnosis, 'no-quorum');
-  const rowIn = (id: GroupId) => writableRows(player, id, WORD)[0];
+  const hasWord = ({ text }: WordRow): boolean =>
+    writtenWords(player.run().interventions).some(({ word }) => word === text.value);
+  const rowIn = (id: GroupId) => {
+    const rows = writableRows(player, id, WORD);
+    return rows.find((row) => !hasWord(row)) ?? rows[0];
+  };
   const group = blocked ? blocked.count.groups.find(rowIn) : undefined;
   if (group === undefined) return [];
   const write = (): void => {

@@ -53,6 +53,8 @@ for (const [name, options] of Object.entries(POINTERS))
         await picker(page).press(key);
         await expect(button(page, label)).toBeVisible();
       }
+      await button(page, 'Kill B5').press('ArrowRight');
+      await expect(page.getByRole('tooltip')).toContainText('B6 has a copy of 13 groups');
       expect(await page.evaluate(() => window.redoscope!.run().interventions)).toEqual([]);
 
       await page.setViewportSize({ width: 734, height: 343 });
@@ -110,4 +112,31 @@ test('a low embed has a list of groups in place of the map', async ({ page }) =>
   await button(page, 'Open group 41').click();
   await expect(button(page, 'Back to all 48 nodes')).toBeVisible();
   await expect(picker(page)).toHaveCount(0);
+});
+
+test('a pick replaces the group that a step has opened, and a summary’s links keep apart', async ({
+  page,
+}) => {
+  await page.setViewportSize(POINTERS.mouse.viewport);
+  await page.goto('/#q=terabyte');
+  await picker(page).fill('98');
+  for (let step = 0; step < 5; step++) {
+    await actionButton(page).click();
+    await waitUntilSettled(page);
+  }
+  await expect(button(page, 'Close group 98')).toBeVisible();
+  await picker(page).fill('30');
+  await button(page, 'Close group 30').click();
+
+  for (const node of ['A3', 'A6', 'B7', 'C1', 'C2'])
+    await button(page, `Kill ${node}`).press('Enter');
+  await page.getByRole('button', { name: /^Write to group/ }).click();
+  await page.evaluate(() => window.redoscope!.pause());
+  await button(page, 'Share').click();
+  await expect(shareDialog(page)).toBeVisible();
+  await page.reload();
+  await expect(actionButton(page)).toHaveText('Watch it happen');
+  const startOver = await boxOf(button(page, 'Start over'));
+  for (const link of ['Step through a write', 'Step through a read'])
+    expect(overlaps(startOver, await boxOf(button(page, link)))).toBe(false);
 });

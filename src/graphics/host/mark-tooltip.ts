@@ -11,8 +11,8 @@ function createOutline({ x, y, w, h }: Rect): HTMLElement {
 }
 
 /**
- * Explains the mark under the pointer. The tooltip takes no clicks, so the button underneath still
- * works. Returns a function to call when the marks have changed.
+ * Explains the mark under the pointer, or the tile that a key has reached. The tooltip takes no clicks,
+ * so the button underneath still works. Returns a function to call when the marks have changed.
  */
 export function showMarkTooltips(
   container: HTMLElement,
@@ -45,6 +45,13 @@ export function showMarkTooltips(
     pointer = event.pointerType === 'touch' ? null : pointIn(drawing, event);
     update();
   }
+  function followFocus({ key, target }: KeyboardEvent): void {
+    if (key === 'Escape' || !(target instanceof HTMLElement) || !target.matches('[data-tile]'))
+      return;
+    pointer = { x: target.offsetLeft + target.offsetWidth / 2, y: target.offsetTop + 10 };
+    update();
+  }
+  container.addEventListener('keyup', followFocus, { signal });
   container.addEventListener('pointermove', follow, { signal });
   container.addEventListener('pointerleave', hide, { signal });
   for (const type of ['keydown', 'pointerdown']) document.addEventListener(type, hide, { signal });

@@ -393,8 +393,10 @@ export class SandboxPage {
 
   /** While a group is open, the picked one takes its place. */
   pick = (group: GroupId | null): void => {
-    if (openedGroupId(this.opened.value) !== null)
-      this.opened.choose(group === null ? null : openGroup(group));
+    // A step can open a group by itself.
+    const isStepOpen = this.rendered.getState()?.steps && this.presenter.screen().model.map?.isOpen;
+    if (isStepOpen || openedGroupId(this.opened.value) !== null)
+      this.presenter.open(group === null ? null : openGroup(group));
     this.picked.choose(group);
     this.presenter.account?.closeSummary();
   };

@@ -36,7 +36,6 @@ const KEY_STEPS: Readonly<Record<string, number>> = {
 
 /** A finger cannot hit the same narrow column twice. */
 const SECOND_TAP_PX = 7;
-const MIN_SLIDER_PX = 24;
 
 const cssOf = ({ x, y, w, h }: Rect): string => `left:${x}px;top:${y}px;width:${w}px;height:${h}px`;
 
@@ -144,8 +143,8 @@ export class MapControls {
 
   #render({ model, layout, scale }: DrawnMap, valueText: string): void {
     const { groups, pickedGroup, isOpen } = model;
-    const { lanes, title, box } = layout;
-    const h = Math.max(MIN_SLIDER_PX, bottom(box) - lanes.y);
+    const { lanes, title, foot } = layout;
+    const h = bottom(foot) - lanes.y;
     this.#slider.style.cssText = cssOf(magnifyRect({ ...lanes, h }, scale));
     Object.assign(this.#slider, {
       max: groups.length - 1,

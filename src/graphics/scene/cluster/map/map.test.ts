@@ -83,13 +83,15 @@ it('lights every group that one statement writes', () => {
     set: [{ column: 'item', value: 'many' }],
     where: [{ column: 'id', is: '<', value: 1_400 }],
   });
-  const { write, items, map, words } = draw(terabyte().act(update).until('commit-returned'));
+  const { write, items, map, words, model } = draw(terabyte().act(update).until('commit-returned'));
   const written = new Set(write!.logged.map(({ group }) => group));
   const lit = items.flatMap((item) =>
     item.kind === 'rect' && item.id.includes('cell') ? groupAt(map!.layout, center(item).x) : [],
   );
   expect(written.size).toBeGreaterThanOrEqual(7);
   expect(new Set(lit)).toEqual(written);
+  const copies = [...model.volume!.copies.values()].flat().filter(({ state }) => state !== 'idle');
+  expect(copies).toHaveLength(6 * written.size);
   expect(words).toContain(`${written.size - 1} other groups`);
 });
 

@@ -26,13 +26,13 @@ export const CLUSTER_LOG_LEGEND: readonly LegendEntry[] = [
     name: 'Durable LSN (VDL)',
     description: 'everything left of this line is durable',
     draw: (pen, { x, y }) =>
-      pen.lines('vdl', 'seal', [x, 0, x, 2 * y], { stroke: pen.colors.ackStroke, width: 3 }),
+      pen.lines('vdl', 'seal', [x, y - 9, x, y + 9], { stroke: pen.colors.ackStroke, width: 3 }),
   },
   {
     name: 'Complete LSN (VCL)',
     description: 'every record left of this line has a write quorum; shown if above the VDL',
     draw: (pen, { x, y }) =>
-      pen.lines('vcl', 'seal', [x, 0, x, 2 * y], { stroke: pen.colors.muted, dash: DASH }),
+      pen.lines('vcl', 'seal', [x, y - 9, x, y + 9], { stroke: pen.colors.muted, dash: DASH }),
   },
   {
     name: 'Segment complete LSN (SCL)',

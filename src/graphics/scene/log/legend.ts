@@ -49,7 +49,7 @@ export const LOG_LEGEND: readonly LegendEntry[] = [
     name: 'Durable LSN (VDL)',
     description: 'dashed lines show the VCL and PGCL when they are higher',
     draw: (pen, { x, y }) =>
-      pen.lines('vdl', 'mark', [x, 0, x, 2 * y], { stroke: pen.colors.ackStroke, width: 2.5 }),
+      pen.lines('vdl', 'mark', [x, y - 9, x, y + 9], { stroke: pen.colors.ackStroke, width: 2.5 }),
   },
   {
     name: 'End of a mini-transaction',

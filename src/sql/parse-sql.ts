@@ -22,6 +22,7 @@ import { describeSyntaxError, describeSyntaxErrorAt, type ErrorStyle } from './s
 import { isNoOpStatement, NO_OP_STATEMENT_MESSAGE } from './text/no-op-statements.ts';
 import { normalizeLiterals } from './text/normalize-literals.ts';
 import { findOtherDialectHint } from './text/other-dialects.ts';
+import { findProseHint } from './text/prose-hint.ts';
 import { MAX_SQL_LENGTH, readSql } from './text/read-sql.ts';
 import type { DashRule } from './text/scan-sql.ts';
 import { type StatementText, splitStatements } from './text/split-sql.ts';
@@ -84,7 +85,10 @@ export async function parseSql(
     return misread === null ? statements : err(misread);
   }
   return err(
-    findOtherDialectHint(normalized) ?? findUnsupportedFeature(normalized) ?? statements.problem,
+    findProseHint(sql) ??
+      findOtherDialectHint(normalized) ??
+      findUnsupportedFeature(normalized) ??
+      statements.problem,
   );
 }
 

@@ -92,6 +92,14 @@ it('Enter starts a new line while a WHERE may follow, and says why', async () =>
   expect(lastResult()).toHaveTextContent('1 row deleted.');
 });
 
+it('does not offer to run refused text until it is edited', async () => {
+  await renderConsole();
+  expect(await submitSql('Like this:\nSELECT * FROM orders')).toHaveTextContent('prose');
+  expect(sqlInput().form).not.toHaveTextContent('Enter now runs it');
+  await user.paste(' LIMIT 1');
+  expect(sqlInput().form).toHaveTextContent('Enter now runs it');
+});
+
 it('Enter starts a new line in an unfinished statement', async () => {
   await renderConsole();
   await submitSql('INSERT INTO orders');

@@ -24,6 +24,13 @@ const HINTS: Readonly<Record<DraftEnding, string | null>> = {
 const AWAITS_MORE: readonly DraftEnding[] = ['no-where', 'unfinished'];
 const DOUBLE_PRESS_MS = 500;
 
+function hintFor({ draft, history }: SqlSession): string | null {
+  const last = history.at(-1);
+  // Refused text returns to the field, where running it again would only repeat the error.
+  const wasRefused = last?.outcome.kind === 'problem' && last.text === draft;
+  return draft.includes('\n') && !wasRefused ? HINTS[classifyDraftEnding(draft)] : null;
+}
+
 /**
  * The SQL field. Enter runs its text, unless more is evidently to come. Shift+Enter adds a line,
  * and the up arrow recalls a statement.
@@ -66,7 +73,7 @@ export function SqlEditor({ session }: { readonly session: SqlSession }) {
     <form className={styles['editor']} onSubmit={submit}>
       {/* The hint follows the text, because some phone keyboards add a line without a key event. */}
       <p className={styles['hint']} aria-live="polite">
-        {draft.includes('\n') ? HINTS[classifyDraftEnding(draft)] : null}
+        {hintFor(session)}
       </p>
       <textarea
         translate="no"

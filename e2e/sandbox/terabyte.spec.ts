@@ -8,6 +8,7 @@ import {
   REDUCED_MOTION,
   test,
 } from '../fixtures.ts';
+import { cell, findLayoutProblems } from '../frame-layout.ts';
 import { openPage, waitUntilSettled } from '../page-api.ts';
 import { shareDialog } from '../share-panel.ts';
 import { actionButton, questionCaption } from './question-page.ts';
@@ -139,4 +140,31 @@ test('a pick replaces the group that a step has opened, and a summary’s links 
   const startOver = await boxOf(button(page, 'Start over'));
   for (const link of ['Step through a write', 'Step through a read'])
     expect(overlaps(startOver, await boxOf(button(page, link)))).toBe(false);
+});
+
+test('beside the tools, a phone shows all of a long caption, and keeps the map', async ({
+  openInNewContext,
+}) => {
+  const page = await openInNewContext('/#q=terabyte', POINTERS.touch);
+  await button(page, 'All tools').click();
+  await expect(button(page, 'Open group')).toBeVisible();
+  await page.evaluate(async () => {
+    for (const target of ['A7', 'B6', 'C6'])
+      await window.redoscope!.intervene({ op: 'crash', target });
+    await window.redoscope!.seek(300_000);
+  });
+  await page.getByRole('combobox', { name: 'Protection group' }).selectOption('61');
+  const expectUnclipped = async (text: string): Promise<void> => {
+    const caption = cell(page, 'caption');
+    await expect(caption).toContainText(text);
+    const { x, w } = await boxOf(button(page, 'Open group'));
+    await waitUntilSettled(page);
+    expect.soft(x + w).toBeLessThanOrEqual(POINTERS.touch.viewport.width);
+    expect(await caption.evaluate((each) => each.scrollHeight - each.clientHeight)).toBe(0);
+    expect(await page.evaluate(findLayoutProblems, 0)).toEqual([]);
+    await expect(picker(page)).toBeVisible();
+  };
+  await expectUnclipped('three copies left');
+  await page.reload();
+  await expectUnclipped('No commit was lost');
 });

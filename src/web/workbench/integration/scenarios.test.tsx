@@ -111,7 +111,7 @@ describe('a file', () => {
     await openScenarioFile(
       JSON.stringify({ format: 'redoscope-scenario', version: 1, preset: 'first-write', config }),
     );
-    const notice = within(alertWith('out of range')!);
+    const notice = within(alertWith('2 warnings')!);
     await user.click(notice.getByText('Opened with 2 warnings.'));
     expect(notice.getAllByRole('listitem')).toHaveLength(2);
   });

@@ -11,7 +11,7 @@ import type { Pen } from '../../drawing/pen.ts';
 import { mixColors } from '../../theme/color.ts';
 import type { SceneColors } from '../../theme/scene-colors.ts';
 import { font } from '../marks.ts';
-import { cellOf, columnOf, LANE_PX, type MapLayout } from './layout.ts';
+import { cellOf, columnOf, LANE_PX, type MapLayout, THIN_FOOT_PX } from './layout.ts';
 
 /** A narrower column shows its lost copies as the length of a bar. */
 const DIGIT_PITCH_PX = 8;
@@ -71,6 +71,7 @@ export function drawGroupNumbers(
   labeled: GroupId | undefined,
   layout: MapLayout,
 ): void {
+  if (layout.foot.h <= THIN_FOOT_PX) return;
   const style = { face: font(12), fill: pen.colors.muted, align: 'center' } as const;
   const xOf = (id: GroupId): number => center(columnOf(layout, id)).x;
   for (const id of ticks(
@@ -143,7 +144,8 @@ function drawLoss(pen: Pen, { group, count, risk }: Loss, layout: MapLayout): vo
 export function drawLosses(pen: Pen, losses: readonly Loss[], layout: MapLayout): void {
   const { foot, isNarrow } = layout;
   const style = { face: font(12), fill: pen.colors.failText, align: 'right' } as const;
-  pen.text('lost-name', isNarrow ? 'down' : 'copies down', foot.x - 6, bottom(foot) - 2, style);
+  if (foot.h > THIN_FOOT_PX)
+    pen.text('lost-name', isNarrow ? 'down' : 'copies down', foot.x - 6, bottom(foot) - 2, style);
   const worstByColumn = rollup(
     losses,
     (shared) => greatest(shared, ({ count, risk }) => count + (risk === 'stopped' ? 6 : 0)),

@@ -7,10 +7,12 @@ import { NARROW_PX } from '../layout/frame.ts';
 
 const TITLE_PX = 24;
 export const LANE_PX = 12;
+/** Such a foot has space for bars, but not for text. */
+export const THIN_FOOT_PX = 7;
 const MAX_LANES = 6;
 const PITCH_PX = { min: 2.4, max: 40 };
 /** The height that the cluster keeps below a map with all its lanes, and below one with a single lane. */
-const CLUSTER_PX = { narrow: 300, wide: 380, min: 230 };
+const CLUSTER_PX = { narrow: 300, wide: 380, min: 240 };
 /** Spare places at the end let the volume grow without moving its columns each time. */
 const GROWTH_STEP = 4;
 
@@ -65,7 +67,7 @@ export function layoutMap(
   const line = isNarrow ? area : { ...area, x: area.x + namesPx, w: area.w - namesPx };
   const title = { ...line, h: TITLE_PX };
   const lanes = rect(area.x + namesPx, bottom(title), w, Math.max(1, namedLaneCount) * LANE_PX);
-  const foot = { ...lanes, y: bottom(lanes), h: footPx };
+  const foot = { ...lanes, y: bottom(lanes), h: isLow && isNarrow ? THIN_FOOT_PX : footPx };
   const routeLine =
     isLow || (isNarrow && hasLine) ? null : { ...line, y: bottom(foot), h: routePx };
   const box = { ...area, h: bottom(routeLine ?? foot) - area.y };

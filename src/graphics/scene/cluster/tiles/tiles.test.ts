@@ -103,7 +103,7 @@ it('keeps the pulse of a commit off the group’s name, also when magnified', ()
 
 it('keeps the count’s words inside the writer in a low embed', () => {
   const run = terabyte().until('commit-returned');
-  for (let heightPx = 260; heightPx <= 300; heightPx += 8) {
+  for (let heightPx = 260; heightPx <= 300; heightPx += 5) {
     const { scene, boxes } = draw(run, clusterViewportIn({ widthPx: 393, heightPx }));
     const words = sceneItems(scene).find(({ id }) => id === 'seat:.needed')!;
     expect(encloses(insetRect(boxes['W']!, 2), boundsOf(words))).toBe(true);

@@ -128,9 +128,14 @@ for (const [screen, suffix] of [
     await page.goto(failoverLink(10_000_000) + suffix, { waitUntil: 'commit' });
     // The announcement comes after a second, in which the seek could have gone far.
     await expect(page.locator('[aria-live]', { hasText: 'Simulating' })).toBeAttached();
-    expect((await readStateWhilePlaying(page)).counters.events).toBeLessThan(2_000);
+    const countEvents = async () => (await readStateWhilePlaying(page)).counters.events;
+    // How far the seek gets before it is held depends on the machine, but then it must stand still.
+    const held = await countEvents();
+    await page.evaluate(() => new Promise(requestAnimationFrame));
+    expect(await countEvents()).toBe(held);
     await (await account).continue();
     await expect(summary(page)).toBeVisible();
+    expect(await countEvents()).toBeGreaterThan(held);
     await expectInvariantsHold(page);
     expect(page.workers()).toHaveLength(1);
   });

@@ -47,6 +47,9 @@ const LINE = /.*(?:\n *(?:where|set|values|from|and|or|order by|limit) .*)*/iy;
 /** Matches what a user adds below a block to finish its last statement. */
 const CONTINUATION =
   /\b(?<=^[ \t]*)(?:where|and|or)\s+\S+?\s*(?:[=<>!]|\b(?:in\s*\(|between \S+ and|like '|is (?:not )?null))(?:'[^'\n]*'|(?!\n\s*\n)[^;])*;?/im;
+/** Matches any other line that could narrow a statement. It does not end like a sentence. */
+const POSSIBLE_CONTINUATION =
+  /\b(?<=^[ \t]*)(?:where\b|(?:and|or)\b(?=.*[=<>('\d])|order by\s|limit \d)(?!.*[.:!?] *$)[^;]*;?/im;
 const OPEN_CHANGE = /(?:^|;)\s*(?:update|delete)\b[^;]*$/i;
 const SENTENCE_END = /[.:!?。：][*_]*\s*$/m;
 const INTRODUCTION = /[:：][*_]*\s*$/;
@@ -112,12 +115,16 @@ function readBelow(block: string, text: string): readonly Piece[] {
     return [{ text: `${next[0]}\n` }, ...readOutside(text.slice(next.index + next[0].length))];
   const pieces = readOutside(text);
   const [clause] = pieces.flatMap(
-    ({ text, isProse }) => (isProse && CONTINUATION.exec(text)) || [],
+    ({ text, isProse }) =>
+      (isProse && (POSSIBLE_CONTINUATION.exec(text) ?? CONTINUATION.exec(text))) || [],
   );
   // Without the clause, an open UPDATE or DELETE could change more rows than the user means.
   if (!clause || !OPEN_CHANGE.test(maskQuotes(withoutComments(block)))) return pieces;
   const doubt = inDoubt(clause, 'It may continue the code block above it.');
-  return [{ text: `${clause}\n`, doubt }, ...pieces];
+  const rest = pieces.map((each) =>
+    each.isProse ? { ...each, text: each.text.replace(clause, '') } : each,
+  );
+  return [{ text: `${clause}\n`, doubt }, ...rest];
 }
 
 /** Matches a line that warns against the block below it. */

@@ -13,7 +13,8 @@ export const STATEMENT_START = String.raw`(?=${[
   String.raw`(?:start transaction|show (?:tables|databases))\s*(?:;|$|read\s|with consistent)`,
   String.raw`(?:create|alter|drop|truncate|rename) (?:table|database|schema|index)\s(?:.*[;(]|\S+${GAP}+(?:add\s|\())`,
   String.raw`(?:insert(?: ignore)?|replace)${GAP}+into${GAP}+\S+${GAP}*(?:\(|values|set\s)`,
-  String.raw`update${GAP}+\S+${GAP}+set${GAP}+\S+${GAP}*=`,
+  String.raw`(?:insert|replace) \S+ values ?\(.*;`,
+  String.raw`update${GAP}+\S+(?: (?:as )?\w+)?${GAP}+set${GAP}+\S+${GAP}*=`,
   String.raw`delete${GAP}+from${GAP}+\S+${GAP}*(?:;|$|(?:where|order by|limit)\s)`,
 ].join('|')})(?![^'"‘“\n;#-]* the )`;
 const INLINE_STATEMENT = new RegExp(
@@ -32,6 +33,8 @@ const MAX_PROSE_LENGTH = 2_000;
 /** Without a semicolon, these are ordinary words, unless they are in capitals or stand apart. */
 const TRANSACTION_WORD =
   /\b(?:BEGIN|START TRANSACTION|COMMIT|ROLLBACK|SET (?:autocommit|AUTOCOMMIT) ?= ?(?:0|OFF))\b(?: TO (?:SAVEPOINT )?\w+)?|(?<=^\W*|`|: )(?:[Bb]egin|[Cc]ommit|[Rr]ollback)(?: to [\w ]+)?(?=\W*$|`)/g;
+/** If the code leaves its transaction open, any mention of an end may be meant to run. */
+const TRANSACTION_END = /\b(?:commit|rollback)\b/gi;
 /** Matches the start of a transaction, which it captures, or its end. A prompt may come first. */
 const TRANSACTION_BOUNDARY =
   /(?:^|[;>#])[ \t]*(?:(begin|start|set\b.*\bautocommit)|commit|rollback(?!\s+to))\b/gim;
@@ -62,9 +65,11 @@ function hasWholeTransactions(code: string): boolean {
  * Otherwise, the sentence only mentions it, as when it explains the code's own BEGIN and COMMIT.
  */
 function findInProse(prose: string, isInTransaction: boolean, isCodeWhole: boolean) {
+  const start = prose.slice(0, MAX_PROSE_LENGTH);
   const statements: readonly string[] =
-    prose.match(INLINE_STATEMENT) ?? prose.match(OTHER_STATEMENT) ?? [];
-  const words = (prose.match(TRANSACTION_WORD) ?? []).filter(
+    start.match(INLINE_STATEMENT) ?? start.match(OTHER_STATEMENT) ?? [];
+  const ends = isInTransaction ? [...new Set(prose.match(TRANSACTION_END))] : [];
+  const words = (start.match(TRANSACTION_WORD) ?? ends).filter(
     (word) => (!isCodeWhole || / to /i.test(word)) && !statements.join().includes(word),
   );
   const isInDoubt = (sql: string): boolean =>
@@ -101,7 +106,7 @@ export function joinPieces(
       skipped.push(`Skipped ${quoteStatement(sql)}, because it is part of the prose.`);
   };
   for (const piece of pieces)
-    if (piece.isProse) addProse(piece.text.slice(0, MAX_PROSE_LENGTH));
+    if (piece.isProse) addProse(piece.text);
     else addCode(piece);
   return { sql: joined, skipped, doubts };
 }

@@ -16,6 +16,7 @@ const SEEK_ANNOUNCEMENT = /^Simulating\. Choose “Stop here” to cancel\.$/;
 
 const progressBar = (page: Page) =>
   page.getByRole('progressbar', { name: /Going to 10:00|Simulating/ });
+const announcement = (page: Page) => page.locator('[aria-live]', { hasText: 'to cancel' });
 const stopButton = (page: Page) => page.getByRole('button', { name: 'Stop here' });
 
 test('a link far into a run shows seek progress and can be stopped', async ({ page }) => {
@@ -62,9 +63,7 @@ test('the sandbox shows and announces a long seek, which can be stopped by keybo
 }) => {
   await page.goto(`/${FIRST_RUN}&${DISTANT_TIME}&simple=1`);
   await expect(progressBar(page)).toBeVisible();
-  await expect(page.locator('[aria-live]', { hasText: 'Simulating' })).toHaveText(
-    SEEK_ANNOUNCEMENT,
-  );
+  await expect(announcement(page)).toHaveText(SEEK_ANNOUNCEMENT);
   await expectAccessible(page);
   await page.keyboard.press('Tab');
   await expect(stopButton(page)).toBeFocused();
@@ -80,14 +79,15 @@ test('a long seek continues after switching to All tools, and can be stopped in 
   await page.goto(`/${FIRST_RUN}&${DISTANT_TIME}&simple=1`);
   await page.getByRole('button', { name: 'All tools' }).click();
   await expect(page.getByRole('button', { name: 'All tools' })).toBeHidden();
-  await expect(page.locator('[aria-live]', { hasText: 'Simulating' })).toHaveText(
-    SEEK_ANNOUNCEMENT,
-  );
-  await stopButton(page).press('Enter');
+  await expect(announcement(page)).toHaveText(SEEK_ANNOUNCEMENT);
+  await expect(page.getByRole('tab', { name: 'Cluster' })).toBeVisible();
+  await page.locator('#caption').getByRole('button', { name: 'Stop here' }).press('Enter');
   await expect(page.locator('#playback')).toBeFocused();
 
   await page.goto('about:blank');
   await page.goto(`/#${DISTANT_TIME}&embed=1`);
+  // A banner announces a link in the same words as a caption.
+  await expect(announcement(page)).toHaveText(SEEK_ANNOUNCEMENT);
   await stopButton(page).click();
   await expect(progressBar(page)).toBeHidden();
 });
@@ -127,7 +127,7 @@ for (const [screen, suffix] of [
     const account = new Promise<Route>((resolve) => void page.route(/mount-account.*js/, resolve));
     await page.goto(failoverLink(10_000_000) + suffix, { waitUntil: 'commit' });
     // The announcement comes after a second, in which the seek could have gone far.
-    await expect(page.locator('[aria-live]', { hasText: 'Simulating' })).toBeAttached();
+    await expect(announcement(page)).toBeAttached();
     const countEvents = async () => (await readStateWhilePlaying(page)).counters.events;
     // How far the seek gets before it is held depends on the machine, but then it must stand still.
     const held = await countEvents();

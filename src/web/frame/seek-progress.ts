@@ -1,10 +1,11 @@
 import { isOpening } from '../../app/run/opened-after-acts.ts';
 import type { RunPlayer, SeekProgress } from '../../app/run/run-player.ts';
-import { createButton, createElement, getText, setText } from '../../graphics/host/dom.ts';
+import { createButton, createElement, setText } from '../../graphics/host/dom.ts';
 import { formatClockTime } from '../../sim/aurora/narration/clock-text.ts';
 import { buttonClass } from './button-class.ts';
 import styles from './seek-progress.module.css';
 
+const OPENING_LABEL = 'Simulating';
 const STOP_LABEL = 'Stop here';
 /** A shorter seek shows no progress, which would only flash. */
 const TICK_MS = 250;
@@ -44,15 +45,17 @@ class SeekProgressView {
   #tick = (): void => {
     const seek = this.#player.seekProgress();
     if (!seek) return;
-    const caption = isOpening(this.#player) && document.querySelector('[data-shows-opening]');
+    const opensLink = isOpening(this.#player);
+    const caption = opensLink && document.querySelector('[data-shows-opening]');
     this.#place(caption || null);
     const hasEnd = seek.toUs !== null;
-    setText(this.#text, caption ? 'Simulating' : describeSeek(seek));
+    setText(this.#text, caption ? OPENING_LABEL : describeSeek(seek));
     setText(this.#amount, this.#describeAmount(seek, !!caption));
     if (hasEnd) this.#bar.value = seek.fraction;
     else this.#bar.removeAttribute('value');
+    // The bar can still move between the banner and the caption, but the announcement is made once.
     if (++this.#ticks === ANNOUNCE_TICKS)
-      this.#liveRegion.textContent = `${getText(this.#text)}. Choose “${STOP_LABEL}” to cancel.`;
+      this.#liveRegion.textContent = `${opensLink ? OPENING_LABEL : describeSeek(seek)}. Choose “${STOP_LABEL}” to cancel.`;
   };
 
   /** On a slow device, the picture and its clock can be seconds behind the place where Stop would end. */
@@ -66,10 +69,12 @@ class SeekProgressView {
   #place(caption: Element | null): void {
     const root = this.#root;
     if (root.parentNode === (caption ?? document.body)) return;
+    const hadFocus = document.activeElement === this.#stop;
     root.className = styles[caption ? 'line' : 'banner'] ?? '';
     this.#stop.className = caption ? 'link' : buttonClass('line');
     if (caption) caption.querySelector('h2')?.after(root);
     else document.body.prepend(root);
+    if (hadFocus) this.#stop.focus();
     addEventListener('keydown', this.#takeFirstTab);
   }
 

@@ -14,6 +14,7 @@ import type { Context } from '../context.ts';
 import { healthOf } from '../machine.ts';
 import { databasesInGroup } from '../tiles/databases.ts';
 import type { CopyModel, CopyState, RepairModel, VolumeModel } from '../tiles/volume-model.ts';
+import { newGroupOf } from './new-group.ts';
 import { waitingWrites } from './waiting-writes.ts';
 
 /** At 1 TB, the marks of one repair have gone before a node that is killed afterward is replaced. */
@@ -72,7 +73,7 @@ function writeState({ view }: Context, segment: SegmentView, lsn: Lsn): CopyStat
 
 /** Returns a function that finds a copy's state. The first state that applies is shown. */
 function createStateFinder(context: Context, repairs: readonly RepairModel[]) {
-  const { view, inspect } = context;
+  const { view } = context;
   const sources = new Set(repairs.map(({ from }) => from.segment));
   const failed = view.hosts.filter((host) => healthOf(host) !== 'up');
   const faults = new Map(
@@ -83,12 +84,12 @@ function createStateFinder(context: Context, repairs: readonly RepairModel[]) {
   );
   const lsns = writtenLsns(context);
   const counts = countGroupCopies(view);
-  const hasGrown = view.groups.length > inspect(({ network }) => network.cluster.config.groups);
+  const newGroup = newGroupOf(context);
   function restingState(segment: SegmentView): CopyState {
     if (counts[segment.group]?.shortfall) return 'no quorum';
     if (isSegmentBehind(segment)) return 'behind';
     if (isJustRebuilt(context, segment)) return 'rebuilt';
-    return hasGrown && segment.group === view.groups.length - 1 ? 'new' : 'idle';
+    return segment.group === newGroup ? 'new' : 'idle';
   }
   return (segment: SegmentView): CopyState => {
     const fault = faultOf(segment, faults.get(segment.host));

@@ -11,6 +11,7 @@ import type { ClusterModel } from '../model.ts';
 import { locateDatabases } from '../tiles/databases.ts';
 import { openedGroupId } from '../tiles/has-tiles.ts';
 import type { LitCell, MapRoute, VolumeMapModel } from '../tiles/map-model.ts';
+import { newGroupOf } from './new-group.ts';
 
 /** Lights the cells of `drawn`, and of every record that the writer is waiting for. */
 function writtenCells(context: Context, drawn: readonly LogRecord[]): readonly LitCell[] {
@@ -43,11 +44,6 @@ function deriveRoute(context: Context, { row }: ClusterModel): MapRoute | null {
     database: (row && locateDatabases(context).owners.get(row.page)?.database) ?? null,
     otherGroupCount: written.filter((id) => id !== group).length,
   };
-}
-
-function newGroupOf({ view, inspect }: Context): GroupId | null {
-  const hasGrown = view.groups.length > inspect(({ network }) => network.cluster.config.groups);
-  return view.control.growing?.group ?? (hasGrown ? view.groups.length - 1 : null);
 }
 
 /** An opened group leaves other groups' writes to the map, which gets the latest as `write`. */

@@ -10,7 +10,7 @@ import {
   plural,
   spellCount,
 } from '../../../../text/format.ts';
-import { nameGroups } from '../tiles/describe.ts';
+import { describeGroup, nameGroups } from '../tiles/describe.ts';
 
 export function titleWordings(
   { lanes, groups }: VolumeMapModel,
@@ -76,9 +76,8 @@ export function describeColumn({ groups, lanes }: VolumeMapModel, id: GroupId): 
   const { nodes = [], missing = [], shortfall = 0 } = groups[id] ?? {};
   const places = nodes.map((node) => (missing.includes(node) ? `${node} (down)` : node));
   const databases = lanes.flatMap(({ name, groups: own }) => (own.includes(id) ? name : []));
-  const contents = databases.length > 0 ? `pages of ${formatList(databases)}` : 'no table pages';
   const quorum = shortfall > 0 ? ' It has no write quorum.' : '';
-  return `Group ${id} has ${contents}. Its copies are on ${formatList(places)}.${quorum}`;
+  return describeGroup(id, databases, places) + quorum;
 }
 
 /** Says what a storage node holds of the volume, and whether a write quorum depends on it. */

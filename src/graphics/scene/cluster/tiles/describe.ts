@@ -42,18 +42,23 @@ function describeOwnStates({ copies }: VolumeModel, nodes: readonly NodeModel[])
 export const nodesOfGroup = ({ copies }: VolumeModel, id: number): readonly string[] =>
   [...copies].flatMap(([node, list]) => (list.some((copy) => copy.group === id) ? node : []));
 
-export function describeGroup(volume: VolumeModel, id: number): string {
-  const databases = volume.databasesIn(id);
-  const contents =
-    databases.length > 0
-      ? `It has pages of the ${formatList(databases)} ${plural(databases.length, 'database')}.`
-      : 'No table has a page in it.';
+/** Each of `places` is a node's name, which a note may follow. */
+export function describeGroup(
+  id: number,
+  databases: readonly string[],
+  places: readonly string[],
+): string {
+  const contents = databases.length > 0 ? `pages of ${formatList(databases)}` : 'no table pages';
+  return `Group ${id} has ${contents}. Its copies are on ${formatList(places)}.`;
+}
+
+export function describeSquare(volume: VolumeModel, id: number): string {
   const places = [...volume.copies].flatMap(([node, list]) =>
     list
       .filter((copy) => copy.group === id)
       .map(({ state }) => (OWN_STATES[state] ? `${node} (${OWN_STATES[state]})` : node)),
   );
-  return `Protection group ${id} has copies on ${formatList(places)}. ${contents}`;
+  return describeGroup(id, volume.databasesIn(id), places);
 }
 
 export function describeTiles(volume: VolumeModel, nodes: readonly NodeModel[]): string {

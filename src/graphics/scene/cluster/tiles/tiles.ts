@@ -10,7 +10,7 @@ import type { Explanation } from '../../drawing/picture.ts';
 import type { ClusterLayout } from '../layout/types.ts';
 import { part } from '../parts.ts';
 import type { TileDrawing } from '../prepare.ts';
-import { describeGroup, describeTiles, nodesOfGroup } from './describe.ts';
+import { describeSquare, describeTiles, nodesOfGroup } from './describe.ts';
 import { drawKey, keyEntries } from './key.ts';
 import { drawTraveler, drawWay } from './repairs.ts';
 import { placeRowSquares } from './row-squares.ts';
@@ -45,7 +45,7 @@ function locateCopies(
       });
     if (!copy) return null;
     return {
-      text: describeGroup(volume, copy.group),
+      text: describeSquare(volume, copy.group),
       box: insetRect(tile.box, 0, -LABEL_PX),
       related: boxesOfGroup(copy.group),
     };

@@ -188,6 +188,23 @@ test('tiles show their icons on hover and focus, and take a grid’s keys', asyn
   expect(await readActs(page)).toEqual([]);
 });
 
+test('tiles form a grid for screen readers, until a group is opened', async ({ page }) => {
+  await page.goto('/#q=terabyte');
+  const grid = page.getByRole('grid', { name: 'Storage nodes' });
+  await expect(grid.getByRole('row')).toHaveCount(6);
+  await expect(grid.getByRole('gridcell')).toHaveCount(48);
+  await button(page, 'Kill A9').click();
+  const cell = grid.getByRole('row').nth(1).getByRole('gridcell').first();
+  await expect(cell).toHaveAccessibleName('Restart A9 Actions for A9');
+  await button(page, 'Open a group').click();
+  await expect(grid).toHaveCount(0);
+  await page.getByRole('button', { name: /^Close group/ }).click();
+  await expect(cell).toHaveAccessibleName('Restart A9 Actions for A9');
+  await button(page, 'All tools').click();
+  await expect(page.getByRole('tab', { name: 'Cluster' })).toBeVisible();
+  await expect(grid.getByRole('gridcell')).toHaveCount(48);
+});
+
 test('no click kills while tiles grow into rows', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await page.goto('/#q=terabyte');

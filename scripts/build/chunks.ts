@@ -49,7 +49,7 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     ...['graphics/scene/cluster/cluster-picture.ts', 'analysis/cluster-model/cluster-model.ts'],
     ...['app/stepping/request-follower.ts', 'app/stepping/request-kinds.ts'],
     'lessons/captions/stepper/word-acts.ts',
-    'web/frame/touch/picture-slider.ts',
+    ...['web/frame/touch/picture-slider.ts', 'graphics/host/tile-grid.ts'],
     'lessons/kit/uncached-rows.ts',
     'lessons/course/story-place.ts',
     'app/selectors/uncached-row.ts',

@@ -28,6 +28,8 @@ export interface HitTargetHandlers<S extends HitTarget> {
  */
 export class HitTargetButtons<S extends HitTarget> {
   readonly root = createElement('div', undefined);
+  /** Called with the targets that have a button. `tile-grid.ts` sets it, and loads with the tiles. */
+  onRender: ((targets: readonly S[]) => void) | undefined;
   readonly #handlers: HitTargetHandlers<S>;
   readonly #buttons = new Map<string, HTMLButtonElement>();
   /** Shows why the clicked target is disabled. */
@@ -58,7 +60,6 @@ export class HitTargetButtons<S extends HitTarget> {
       handlers.openMenu(entity);
     });
     root.addEventListener('keydown', (event) => this.#moveFocus(event));
-    root.addEventListener('focusin', () => this.#updateTabStop());
     root.addEventListener('focusout', () => this.#showDisabledReason());
     const onFirstInteraction = (): void => this.#addDeferredButtons();
     container.addEventListener('pointermove', onFirstInteraction, { once: true });
@@ -157,21 +158,7 @@ export class HitTargetButtons<S extends HitTarget> {
       node.remove();
       this.#buttons.delete(id);
     }
-    this.#updateTabStop();
-  }
-
-  /** In a grid, Tab stops at the cell that last had the focus, and at its menu. */
-  #updateTabStop(): void {
-    const cells = this.#targets.filter(({ gridKeys }) => gridKeys);
-    const stop =
-      cells.find((cell) => this.buttonOf(cell) === document.activeElement) ??
-      cells.find((cell) => this.buttonOf(cell)?.tabIndex === 0) ??
-      cells[0];
-    for (const cell of cells) {
-      const node = this.buttonOf(cell);
-      const tabIndex = (cell.menuOf ?? cell).id === (stop?.menuOf ?? stop)?.id ? 0 : -1;
-      if (node && node.tabIndex !== tabIndex) node.tabIndex = tabIndex;
-    }
+    this.onRender?.(visible);
   }
 
   /** Keeps the tab order equal to the targets' order, with deferred ones last. Returns the first new button. */

@@ -1,5 +1,6 @@
 import { type RefObject, useEffectEvent, useLayoutEffect, useState } from 'react';
 import { PictureHost } from '../../graphics/host/picture-host.ts';
+import { addTileGrid } from '../../graphics/host/tile-grid.ts';
 import type { HitTarget, Viewport } from '../../graphics/scene/drawing/picture.ts';
 import { usePage } from '../kit/hooks/page.ts';
 
@@ -25,6 +26,7 @@ export function usePictureHost<Target extends HitTarget>(
       reducedMotion,
       isMoving: () => player.state() !== 'paused',
     });
+    addTileGrid(host.buttons);
     onInvalidate();
     return () => host.destroy();
   }, [container, openMenu, reducedMotion, player]);

@@ -1,5 +1,9 @@
 /** Lets the user pick a protection group: on the map, or from a list in an embed or a window too low for the map. */
+
 import { hasTiles } from '../../../analysis/cluster-model/tiles/has-tiles.ts';
+import type { PictureHost } from '../../../graphics/host/picture-host.ts';
+import { addTileGrid } from '../../../graphics/host/tile-grid.ts';
+import type { ClusterTarget } from '../../../graphics/scene/cluster/display.ts';
 import type { DrawnMap } from '../../../graphics/scene/cluster/map/layout.ts';
 import { createMemo } from '../../../graphics/scene/drawing/memo.ts';
 import type { PageShell } from '../page-shell.ts';
@@ -9,7 +13,7 @@ import { MapControls } from './map-controls.ts';
 
 interface Page extends GroupChoices {
   readonly bar: { readonly root: HTMLElement };
-  readonly host: { readonly drawing: HTMLElement };
+  readonly host: PictureHost<ClusterTarget>;
 }
 
 /** Pass no screen while the tools draw their own picture. */
@@ -19,6 +23,7 @@ export function createGroupControls(
   page: Page,
   { header, isEmbedded }: PageShell,
 ): ShowGroupControls {
+  addTileGrid(page.host.buttons);
   const [controls, picker] = [new MapControls(page), new GroupPicker(page, isEmbedded)];
   const listed = createMemo<void>();
   const needsList = ({ moment, model }: SandboxScreen, map?: DrawnMap): boolean =>

@@ -2,7 +2,9 @@ import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { FailoverPhase } from '../../sim/aurora/volume/control-views.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import { countIssuedLsns } from '../../status/components/issued-lsns.ts';
+import { hasManyNodes } from '../../status/components/nodes.ts';
 import { isControlPlaneUp } from '../../status/components/services.ts';
+import { nameGroup } from '../../text/node-names.ts';
 import type { Context } from './context.ts';
 import type { ServiceModel, Wordings } from './model.ts';
 
@@ -19,7 +21,8 @@ const NORMAL_BACKUP_LAG_US = 3_000_000;
 const formatSeconds = (us: Micros): string => `${Number((us / 1e6).toPrecision(3))} s`;
 
 /** Returns the control plane's most urgent activity, or null if it is idle. */
-function controlActivity({ control, groups, instances }: ClusterView): Wordings | null {
+function controlActivity(view: ClusterView): Wordings | null {
+  const { control, groups, instances } = view;
   const { failover, growing, patching, withoutZone } = control;
   if (failover?.isBlocked) return ['failover blocked, no instance', 'failover blocked'];
   // The new writer opens before its report reaches the control plane.
@@ -28,12 +31,12 @@ function controlActivity({ control, groups, instances }: ClusterView): Wordings 
   );
   if (failover?.phase === 'recovering' && isOpen) return ['redirecting clients', 'redirecting'];
   if (failover) return [FAILOVER_LABELS[failover.phase], 'failover'];
-  if (growing) return [`adding PG ${growing.group}`, 'growing'];
+  if (growing) return [`adding ${nameGroup(growing.group, hasManyNodes(view))}`, 'growing'];
   const [repaired, ...others] = groups.filter(({ places }) =>
     places.some(({ replacement }) => replacement),
   );
   if (others.length > 0) return [`repairing ${others.length + 1} groups`, 'repairing'];
-  if (repaired) return [`repairing PG ${repaired.id}`, 'repairing'];
+  if (repaired) return [`repairing ${nameGroup(repaired.id, hasManyNodes(view))}`, 'repairing'];
   const [next] = patching;
   if (next) return [`patching ${next}, ${patching.length - 1} left`, `patching ${next}`];
   return withoutZone && [`3 of 4 quorum without AZ ${withoutZone}`, '3 of 4 quorum'];

@@ -2,9 +2,11 @@
  * Words each condition of the cluster, and its effect on writes. Live captions use the present
  * tense, and the account uses the past. Every function returns a clause.
  */
+
 import type { Condition, ConditionKind, WriteOutlook } from '../../status/cluster/condition.ts';
 import type { CopyCount } from '../../status/cluster/group-copies.ts';
 import { formatList, formatNumber, spellCount } from '../../text/format.ts';
+import { nameGroup } from '../../text/node-names.ts';
 import { INJECTED_FAULT_LABELS } from './faults.ts';
 
 export type Tense = 'present' | 'past';
@@ -17,10 +19,6 @@ export const VERBS = {
 type Verbs = (typeof VERBS)[Tense];
 
 type Groups = Pick<CopyCount, 'groups' | 'groupCount' | 'isAmongMany'>;
-
-/** The first screen shows many nodes to newcomers, who have not met the abbreviation. */
-export const nameGroup = (id: number, isAmongMany: boolean): string =>
-  `${isAmongMany ? 'group' : 'PG'} ${id}`;
 
 /** Returns a phrase such as "PG 1 and PG 3", "group 41" or "12 of 100 groups". */
 export function nameGroups({ groups, groupCount, isAmongMany }: Groups): string {

@@ -2,8 +2,9 @@
 import { sum } from 'd3-array';
 import type { Position } from '../../../sim/engine/time.ts';
 import type { Condition } from '../../../status/cluster/condition.ts';
+import { nameGroup } from '../../../text/node-names.ts';
 import { formatSpan } from '../../../text/span.ts';
-import { describeCause, nameGroup } from '../../wording/causes.ts';
+import { describeCause } from '../../wording/causes.ts';
 import { describeCount, explainCount } from '../../wording/counts.ts';
 import type { Stretch } from '../clients/experience.ts';
 import { type ClusterState, countCopies } from '../cluster/cluster-state.ts';

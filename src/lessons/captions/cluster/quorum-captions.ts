@@ -1,10 +1,11 @@
 /** The captions of a protection group that has lost its write quorum, or its data. */
 
-import { describeCause, inGroups, nameGroup } from '../../../analysis/wording/causes.ts';
+import { describeCause, inGroups } from '../../../analysis/wording/causes.ts';
 import { type Condition, findCondition } from '../../../status/cluster/condition.ts';
 import { type CopyCount, canQuorumsBeDisjoint } from '../../../status/cluster/group-copies.ts';
 import { repairProgressPercent } from '../../../status/cluster/repair.ts';
 import { spellNumber } from '../../../text/format.ts';
+import { nameGroup } from '../../../text/node-names.ts';
 import { partsOf } from '../../../text/subject.ts';
 import { RECOVERY_BLOCKED } from '../library/failover.ts';
 import { WRITES_STOP } from '../library/outage.ts';

@@ -1,4 +1,3 @@
-import { nameGroup } from '../../../analysis/wording/causes.ts';
 import { SLOW_WRITER_TEXT, SLOWER } from '../../../lessons/captions/cluster/wait-captions.ts';
 import type { ActOf } from '../../../scenario/acts/act-families.ts';
 import type { GroupView } from '../../../sim/aurora/view/view.ts';
@@ -13,7 +12,7 @@ import {
   isDownOrDestroyed,
 } from '../../../status/components/nodes.ts';
 import { plural, spellCount, spellNumber } from '../../../text/format.ts';
-import { formatNodesWithVerb } from '../../../text/node-names.ts';
+import { formatNodesWithVerb, nameGroup } from '../../../text/node-names.ts';
 import { partsOf } from '../../../text/subject.ts';
 import {
   type Answer,

@@ -26,6 +26,7 @@ it.each<[string, boolean, Scenario, Position | null, LinkUiSettings]>([
   ['a custom description', true, CUSTOM, LATER, {}],
   ['the start of a preset', true, LOSSY, null, {}],
   ['a later moment of a preset', false, LOSSY, LATER, {}],
+  ['a changed preset', false, { ...LOSSY, config: { ...LOSSY.config, groups: 3 } }, null, {}],
   ['the default scenario', false, DEFAULT_RUN.scenario, null, {}],
   ['the first screen', false, SIX_COPIES_PRESET, null, {}],
   ['an empty description', false, { ...LOSSY, says: '' }, null, {}],

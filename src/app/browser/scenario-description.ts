@@ -1,4 +1,5 @@
 import { HOME_PRESET } from '../../scenario/home-run.ts';
+import { deepEqual } from '../../scenario/json-values.ts';
 import { findPresetRun } from '../../scenario/preset-run.ts';
 import { DEFAULT_RUN, PRESETS } from '../../scenario/presets.ts';
 import type { Scenario } from '../../scenario/run.ts';
@@ -22,7 +23,8 @@ const DEFAULT_SCENARIO_IDS: readonly string[] = [
 /**
  * Shows the description of a scenario that was opened from a link or a file. A custom description
  * is always shown. A built-in description is shown only at time zero or at the preset's start
- * position. Lessons and the Lab have their own text and show no description.
+ * position, and only with the settings that it describes. Lessons and the Lab have their own text
+ * and show no description.
  */
 export function showScenarioDescription(
   store: AppStore,
@@ -32,9 +34,11 @@ export function showScenarioDescription(
 ): void {
   const hasOwnText = screen.kind === 'workbench' ? screen.view === 'lab' : screen.kind !== 'first';
   const isCustom = scenario.says !== '' && PRESETS.every(({ says }) => says !== scenario.says);
-  const startTimes = [0, findPresetRun(scenario.id)?.at.timeUs];
+  const preset = findPresetRun(scenario.id);
+  const startTimes = [0, preset?.at.timeUs];
   const isStart =
     startTimes.includes(at?.timeUs ?? 0) &&
+    deepEqual(scenario.config, preset?.run.scenario.config) &&
     scenario.says !== '' &&
     !DEFAULT_SCENARIO_IDS.includes(scenario.id);
   store.getState().setDescribedScenario(!hasOwnText && (isCustom || isStart) ? scenario : null);

@@ -1,5 +1,4 @@
 /** Gives the tiles' buttons the roles and the single tab stop of the ARIA grid pattern. */
-import { groups } from 'd3-array';
 import { createMemo } from '../scene/drawing/memo.ts';
 import type { HitTarget } from '../scene/drawing/picture.ts';
 import { createElement } from './dom.ts';
@@ -43,8 +42,9 @@ export function addTileGrid<S extends HitTarget>(buttons: HitTargetButtons<S>): 
 
   function renderRows(): void {
     const tiles = members.filter(({ menuOf }) => !menuOf);
-    const rows = groups(tiles, ({ y }) => y);
-    grid.replaceChildren(...rows.map(([, row]) => createPart('row', ...row.map(createCell))));
+    const tops = [...new Set(tiles.map(({ y }) => y))];
+    const rows = tops.map((top) => tiles.filter(({ y }) => y === top));
+    grid.replaceChildren(...rows.map((row) => createPart('row', ...row.map(createCell))));
     if (tiles[0]) buttonOf(tiles[0])?.before(grid);
     else grid.remove();
   }

@@ -35,7 +35,7 @@ export function followEmbeddedTour(
         ? {
             ...route,
             ...snapshot(),
-            ui: { ...ui, ...stage.linkUi, ...handle.recordSelection.linkUi() },
+            ui: { ...ui, ...stage.choices.linkUi, ...handle.recordSelection.linkUi() },
           }
         : undefined;
     return browserUrl.base() + formatPageRoute({ ...place, kind: 'tour', own });

@@ -77,7 +77,7 @@ function mountStage(
   let currentLink = (): string => {
     const step = playerHandle.stepSelection.getState();
     const { record: _record, pg: _pg, ...linkUi } = link.ui;
-    const ui = { ...linkUi, ...page?.linkUi, ...playerHandle.recordSelection.linkUi() };
+    const ui = { ...linkUi, ...page?.choices.linkUi, ...playerHandle.recordSelection.linkUi() };
     return (
       browserUrl.base() +
       formatRoute({ ...link, step, ui, run: player.run(), at: player.position() })

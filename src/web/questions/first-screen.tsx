@@ -41,8 +41,8 @@ export function useSmallPlayer(): void {
   useLayoutEffect(() => {
     const page = sandboxPage();
     let lastScene: Scene | null = null;
-    page.opened.saveWith(store.getState().setOpened);
-    page.picked.saveWith(store.getState().setFocusGroup);
+    page.choices.opened.saveWith(store.getState().setOpened);
+    page.choices.picked.saveWith(store.getState().setFocusGroup);
     page.setDisplayOptions(displayOptionsOf(store.getState()));
     page.show(true);
     page.host.animateFrom(outgoingScene());

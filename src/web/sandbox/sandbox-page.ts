@@ -9,23 +9,17 @@
  */
 
 import { createStore } from 'zustand/vanilla';
-import {
-  hasTiles,
-  openedGroupId,
-  openGroup,
-} from '../../analysis/cluster-model/tiles/has-tiles.ts';
+import { hasTiles } from '../../analysis/cluster-model/tiles/has-tiles.ts';
 import { isSamePeriod } from '../../app/clock/refresh-period.ts';
 import type { PlayerHandle } from '../../app/player/create-player.ts';
 import { databaseSizeOf } from '../../app/run/database-size.ts';
 import { isOpening } from '../../app/run/opened-after-acts.ts';
-import type { EntityRef } from '../../app/store/app-store.ts';
 import { createElement } from '../../graphics/host/dom.ts';
 import { PictureHost } from '../../graphics/host/picture-host.ts';
 import type { ClusterTarget, ClusterViewport } from '../../graphics/scene/cluster/display.ts';
 import { clusterViewportIn } from '../../graphics/scene/cluster/viewport.ts';
 import type { DisplayItem, Scene } from '../../graphics/scene/drawing/display-list.ts';
 import type { Theme } from '../../graphics/scene/theme/palettes.ts';
-import type { LinkUiSettings } from '../../scenario/links/payload.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import { SIMULATED_CLUSTER_LABEL } from '../../text/simulated-cluster.ts';
@@ -41,11 +35,12 @@ import { CaptionBox, type CaptionLink } from './caption-box.ts';
 import { captionLinks } from './caption-links.ts';
 import { loadedDetails } from './details/load-details.ts';
 import type { ShowGroupControls } from './map/group-controls.ts';
-import { Choice, type OpenedChoice, type OpenedValue } from './opened-choice.ts';
+import type { OpenedValue } from './opened-choice.ts';
 import type { PageShell } from './page-shell.ts';
 import type { PageTools } from './page-tools.ts';
 import { createScreenPicture } from './picture.ts';
-import { QuorumSelect } from './quorum-select.ts';
+import { PictureChoices } from './picture-choices.ts';
+import { QuorumSelect } from './quorum/quorum-select.ts';
 import styles from './sandbox.module.css';
 import { SandboxPresenter } from './sandbox-presenter.ts';
 import { offersQuorum, type SandboxScreen } from './sandbox-screen.ts';
@@ -70,9 +65,7 @@ const TOUCH_MEDIA_QUERY = matchMedia('(hover: none)');
 /** The sandbox: the picture of the cluster, a caption and a playback bar. */
 export class SandboxPage {
   readonly root: HTMLElement;
-  readonly opened: OpenedChoice;
-  /** The protection group that the user has picked. */
-  readonly picked = new Choice<GroupId | null>(null, () => this.#applyLayout());
+  readonly choices: PictureChoices;
   readonly host: PictureHost<ClusterTarget>;
   /** What the page last showed, for the tools to follow. */
   readonly rendered = createStore<SandboxScreen | null>(() => null);
@@ -107,7 +100,7 @@ export class SandboxPage {
     this.#shell = shell;
     const presenter = new SandboxPresenter(playerHandle, () => this.paint());
     this.presenter = presenter;
-    this.opened = presenter.opened;
+    this.choices = new PictureChoices(this, shell, () => this.#applyLayout());
     this.accountLoader = shell.isEmbedded
       ? null
       : createAccountLoader(
@@ -147,8 +140,8 @@ export class SandboxPage {
     container.append(this.root);
     this.host = new PictureHost(cell, {
       onInvalidate: () => this.#applyLayout(),
-      activate: (target) => this.#onTargetClick(target),
-      openMenu: (subject) => this.#openMenu(subject),
+      activate: (target) => this.choices.activate(target),
+      openMenu: (subject) => this.choices.openMenu(subject),
       reducedMotion: () => playerHandle.reducedMotion(),
       isMoving: () => player.state() !== 'paused' || !!this.#track?.isDragged(),
     });
@@ -157,8 +150,7 @@ export class SandboxPage {
   }
 
   setDisplayOptions({ isPresenting, group, opened }: PageDisplayOptions): void {
-    this.opened.show(opened);
-    this.picked.show(openedGroupId(opened) ?? group);
+    this.choices.show(opened, group);
     const { root } = this;
     if (isPresenting === root.hasAttribute('data-presenting')) return;
     root.toggleAttribute('data-presenting', isPresenting);
@@ -220,7 +212,7 @@ export class SandboxPage {
     this.captionBox.root.toggleAttribute('data-shows-opening', hasAccount);
     this.presenter.setOptions({
       hasAccount,
-      group: this.picked.value,
+      group: this.choices.picked.value,
       isHome,
       isTouch,
       hasTools: !!this.#tools,
@@ -274,12 +266,11 @@ export class SandboxPage {
     this.rendered.setState(screen, true);
   }
 
-  #hasTiles = (): boolean => hasTiles(this.playerHandle.player.run().scenario.config);
-
   /** A whole volume leads on to the Fleet view's calculated sizes, while nothing else is going on. */
   #fleetLinks({ isQuiet, steps }: SandboxScreen): readonly CaptionLink[] {
     const { openFleet } = this.#shell;
-    const isOffered = openFleet && this.#hasTiles() && isQuiet && !steps && !this.#tools;
+    const { config } = this.playerHandle.player.run().scenario;
+    const isOffered = openFleet && hasTiles(config) && isQuiet && !steps && !this.#tools;
     return isOffered ? [['Larger volumes', openFleet]] : [];
   }
 
@@ -366,52 +357,6 @@ export class SandboxPage {
   }
 
   act = (act: Act): void => void this.presenter.controls.act(act);
-
-  #openMenu(subject: EntityRef): void {
-    const { inspect, openMenu } = this.#shell;
-    const lookInside = (id: string): void => this.open({ id });
-    if (!inspect) openMenu(subject);
-    else
-      import('../frame/menu/machine-menu.ts').then(
-        ({ openMachineMenu }) =>
-          openMachineMenu(this.playerHandle.player, subject, {
-            act: this.act,
-            lookInside,
-            pickGroup: this.#hasTiles() ? this.pick : undefined,
-            inspect,
-          }),
-        // The app tries again, and reports code that cannot be loaded.
-        () => openMenu(subject),
-      );
-  }
-
-  /** An opened group is also the picked one, and stays picked after it has closed. */
-  open(opened: OpenedValue): void {
-    this.presenter.open(opened);
-    this.picked.choose(openedGroupId(opened) ?? this.picked.value);
-  }
-
-  /** While a group is open, the picked one takes its place. */
-  pick = (group: GroupId | null): void => {
-    // A step can open a group by itself.
-    const isStepOpen = this.rendered.getState()?.steps && this.presenter.screen().model.map?.isOpen;
-    if (isStepOpen || openedGroupId(this.opened.value) !== null)
-      this.presenter.open(group === null ? null : openGroup(group));
-    this.picked.choose(group);
-    this.presenter.account?.closeSummary();
-  };
-
-  #onTargetClick({ id, action, opens, lsn }: ClusterTarget): void {
-    if (action?.act) this.act(action.act);
-    else if (opens !== undefined) this.open(opens);
-    else if (lsn !== undefined) this.presenter.controls.showRecordOrigin(id, lsn);
-  }
-
-  /** The link settings that pick and open the same things. */
-  get linkUi(): LinkUiSettings {
-    const { value: pg } = this.picked;
-    return { ...this.opened.linkUi, ...(pg !== null && { pg }) };
-  }
 
   get hasTools(): boolean {
     return this.#tools !== null;

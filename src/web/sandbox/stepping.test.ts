@@ -4,7 +4,7 @@ import { rowChangeOf } from '../../analysis/history/row/row-change.ts';
 import { createTraceTarget, TransactionTracer } from '../../app/tracing/transaction-tracer.ts';
 import { createSixCopiesRun, SIX_COPIES_START_POSITION } from '../../scenario/six-copies-run.ts';
 import { endOfInstant, millis, seconds } from '../../sim/engine/time.ts';
-import { QUORUM_OPTIONS, withQuorum } from './quorum-rules.ts';
+import { QUORUM_OPTIONS, withQuorum } from './quorum/quorum-rules.ts';
 import {
   checkedPress,
   type FirstScreen,

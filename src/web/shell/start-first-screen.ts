@@ -46,7 +46,7 @@ export async function startFirstScreen(
   };
   root.replaceChildren();
   const sandbox = mountSandboxPage(document.body, playing, actions, draft?.plays ?? true);
-  const { opened } = sandbox.stage;
+  const { opened } = sandbox.stage.choices;
   opened.show(draft?.opened);
   saveDraftOnUnload(browserUrl, playing, () => opened.value);
   onDroppedFiles((files) => void withApp(({ openFiles }) => openFiles(files)));

@@ -77,7 +77,7 @@ function mountStage(playing: PlayerHandle, saved: ParsedScenarioFile | null): Sa
     openFleet: hasApp ? () => openFleetInApp(appUrl, player) : null,
   };
   const stage = new SandboxPage(document.body, playing, chrome);
-  const currentLink = (): string => buildCurrentLink(playing, appUrl, stage.linkUi);
+  const currentLink = (): string => buildCurrentLink(playing, appUrl, stage.choices.linkUi);
   if (hasApp) header.root.append(createOpenInAppLink(currentLink));
   stage.show(true);
   mountSeekProgress(player);
@@ -103,7 +103,7 @@ function mountStandalone(saved: ParsedScenarioFile | null): void {
     stage = mountStage(playing, saved);
   });
   const currentLink = (): string =>
-    buildCurrentLink(playing, saved?.page ?? null, stage?.linkUi ?? {});
+    buildCurrentLink(playing, saved?.page ?? null, stage?.choices.linkUi ?? {});
   const console = installConsoleApi(window, {
     player,
     links: { currentLink },

@@ -9,7 +9,8 @@ const ownersOf = (key: string): string =>
 /** Gives the replay and the stepper the keys that they have in the app, which this page lacks. */
 export function listenForStepKeys(page: SandboxPage): void {
   const { stepper } = page.playerHandle;
-  const leave = (): void => (page.opened.value ? page.opened.choose(null) : page.stopStepping());
+  const leave = (): void =>
+    page.choices.opened.value ? page.choices.opened.choose(null) : page.stopStepping();
   const handlerFor = (key: string): (() => void) | null | undefined => {
     if (key === 'Escape') return leave;
     if (key === ' ') return stepper.replay?.toggle;

@@ -19,7 +19,7 @@ import { seconds } from '../../../sim/engine/time.ts';
 import { randomSmallCluster } from '../../../verify/fuzz/cluster.ts';
 import * as f from '../../../verify/fuzz/faults.ts';
 import { SeededRng } from '../../../verify/fuzz/seeded-rng.ts';
-import { QUORUM_OPTIONS } from '../../sandbox/quorum-rules.ts';
+import { QUORUM_OPTIONS } from '../../sandbox/quorum/quorum-rules.ts';
 
 /** The sweep applies the acts, waits, and then judges what the app says. */
 export type Step = readonly [acts: readonly Act[], waitMs: number];

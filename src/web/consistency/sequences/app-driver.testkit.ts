@@ -2,7 +2,7 @@ import { createTestApp, type TestApp } from '../../../app/app.testkit.ts';
 import { submitSqlDraft } from '../../../app/replies/answer-now.ts';
 import { endOfInstant } from '../../../sim/engine/time.ts';
 import { cleanWord } from '../../../text/word.ts';
-import { QUORUM_OPTIONS, withQuorum } from '../../sandbox/quorum-rules.ts';
+import { QUORUM_OPTIONS, withQuorum } from '../../sandbox/quorum/quorum-rules.ts';
 import { AppScreens } from './app-screens.testkit.ts';
 import { checkScreen } from './checks.testkit.ts';
 import {

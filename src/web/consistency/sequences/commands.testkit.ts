@@ -8,7 +8,7 @@ import { INCIDENT_NAMES } from '../../../lessons/incidents/names.ts';
 import { isStepName, PRACTICE_NAMES, QUESTION_NAMES } from '../../../lessons/names.ts';
 import { PUZZLES } from '../../../lessons/puzzles/puzzles.ts';
 import { decodeLink, encodeLink } from '../../../scenario/links/link.ts';
-import { QUORUM_OPTIONS } from '../../sandbox/quorum-rules.ts';
+import { QUORUM_OPTIONS } from '../../sandbox/quorum/quorum-rules.ts';
 import { compareScreens, isSame, STEP } from './checks.testkit.ts';
 import {
   DROP,

@@ -5,9 +5,9 @@ import { mountStrip } from '../strip/mount-strip.ts';
 import { ListPlacement } from './list-placement.ts';
 
 /** A replay must not move on from a machine or a record that the user has just chosen to look at. */
-function pauseReplayOnInspection({ rendered, opened, playerHandle }: SandboxPage): void {
+function pauseReplayOnInspection({ rendered, choices, playerHandle }: SandboxPage): void {
   const { stepper, recordSelection } = playerHandle;
-  const read = () => recordSelection.current()?.targetId ?? opened.value?.id;
+  const read = () => recordSelection.current()?.targetId ?? choices.opened.value?.id;
   let inspected = read();
   rendered.subscribe(() => {
     const before = inspected;

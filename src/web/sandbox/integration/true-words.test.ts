@@ -1,7 +1,7 @@
 /** The stepper's words stay true when the reader leaves the suggested steps. */
 import { expect, it } from 'vitest';
 import { createHomeRun, HOME_START_POSITION } from '../../../scenario/home-run.ts';
-import { QUORUM_OPTIONS, withQuorum } from '../quorum-rules.ts';
+import { QUORUM_OPTIONS, withQuorum } from '../quorum/quorum-rules.ts';
 import { type FirstScreen, openFirstScreen } from '../stepping.testkit.ts';
 
 const openHome = (run = createHomeRun()) => openFirstScreen(run, HOME_START_POSITION);

@@ -12,7 +12,7 @@ import { DEFAULT_LINK, encodeLink } from '../../../scenario/links/link.ts';
 import { MANY_ROWS_RUN, MANY_ROWS_START } from '../../../scenario/links/many-rows-run.testkit.ts';
 import { endOfInstant, millis, seconds } from '../../../sim/engine/time.ts';
 import { cleanWord, quoteWord } from '../../../text/word.ts';
-import { QUORUM_OPTIONS, withQuorum } from '../quorum-rules.ts';
+import { QUORUM_OPTIONS, withQuorum } from '../quorum/quorum-rules.ts';
 import { SandboxPresenter } from '../sandbox-presenter.ts';
 import {
   checkedPress,

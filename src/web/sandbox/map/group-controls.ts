@@ -11,7 +11,9 @@ import type { SandboxScreen } from '../sandbox-screen.ts';
 import { type GroupChoices, GroupPicker } from './group-picker.ts';
 import { MapControls } from './map-controls.ts';
 
-interface Page extends GroupChoices {
+interface Page {
+  readonly root: HTMLElement;
+  readonly choices: GroupChoices;
   readonly bar: { readonly root: HTMLElement };
   readonly host: PictureHost<ClusterTarget>;
 }
@@ -24,7 +26,10 @@ export function createGroupControls(
   { header, isEmbedded }: PageShell,
 ): ShowGroupControls {
   addTileGrid(page.host.buttons);
-  const [controls, picker] = [new MapControls(page), new GroupPicker(page, isEmbedded)];
+  const [controls, picker] = [
+    new MapControls(page.choices),
+    new GroupPicker(page.root, page.choices, isEmbedded),
+  ];
   const listed = createMemo<void>();
   const needsList = ({ moment, model }: SandboxScreen, map?: DrawnMap): boolean =>
     isEmbedded

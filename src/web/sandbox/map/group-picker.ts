@@ -5,7 +5,6 @@ import type { Choice, OpenedValue } from '../opened-choice.ts';
 import styles from '../volume/volume.module.css';
 
 export interface GroupChoices {
-  readonly root: HTMLElement;
   readonly picked: Choice<GroupId | null>;
   readonly opened: Choice<OpenedValue>;
   pick(group: GroupId | null): void;
@@ -17,21 +16,21 @@ export class GroupPicker {
   readonly root = createElement('div', styles['group']);
   readonly #select = createElement('select', undefined, new Option('None'));
   readonly #toggle = createButton(undefined, () => this.#openOrClose());
-  readonly #page: GroupChoices;
+  readonly #choices: GroupChoices;
   #groupToOpen: GroupId = 0;
 
-  constructor(page: GroupChoices, isEmbedded = false) {
-    this.#page = page;
+  constructor(page: HTMLElement, choices: GroupChoices, isEmbedded = false) {
+    this.#choices = choices;
     const select = this.#select;
     select.ariaLabel = 'Protection group';
     select.addEventListener('change', () =>
-      page.pick(select.selectedIndex > 0 ? select.selectedIndex - 1 : null),
+      choices.pick(select.selectedIndex > 0 ? select.selectedIndex - 1 : null),
     );
     // An embed has no shortcuts, and the app's leave a form control's keys alone.
-    (isEmbedded ? page.root : this.root).addEventListener('keydown', (event) => {
+    (isEmbedded ? page : this.root).addEventListener('keydown', (event) => {
       if (event.key !== 'Escape' || !this.#isOpen()) return;
       event.stopPropagation();
-      page.open(null);
+      choices.open(null);
     });
     const label = createElement('span', undefined, 'Protection ');
     this.root.append(
@@ -45,11 +44,11 @@ export class GroupPicker {
     );
   }
 
-  #isOpen = (): boolean => openedGroupId(this.#page.opened.value) !== null;
+  #isOpen = (): boolean => openedGroupId(this.#choices.opened.value) !== null;
 
   #openOrClose(): void {
-    if (this.#isOpen()) this.#page.open(null);
-    else this.#page.open(openGroup(this.#groupToOpen));
+    if (this.#isOpen()) this.#choices.open(null);
+    else this.#choices.open(openGroup(this.#groupToOpen));
   }
 
   /**
@@ -62,7 +61,7 @@ export class GroupPicker {
     const added = new DocumentFragment();
     for (let id = select.length - 1; id < groupCount; id++) added.append(new Option(String(id)));
     select.append(added);
-    const group = this.#page.picked.value;
+    const group = this.#choices.picked.value;
     const index = group !== null && group < groupCount ? group + 1 : 0;
     // Setting the index would also reset a list that the user is browsing.
     if (select.selectedIndex !== index) select.selectedIndex = index;

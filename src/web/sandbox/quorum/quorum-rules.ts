@@ -1,5 +1,5 @@
-import { endComparison, type Run } from '../../scenario/run.ts';
-import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
+import { endComparison, type Run } from '../../../scenario/run.ts';
+import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
 
 type QuorumConfig = Pick<ClusterConfig, 'quorumModel' | 'mutations'>;
 

@@ -81,17 +81,31 @@ test('a second finger does not take the track’s handle', async ({ openInNewCon
   expect(await readTime(page)).toBe(draggedUs);
   await touch('touchMove', 0.2, 0.9);
   expect(await readTime(page)).toBeLessThan(draggedUs);
+  // The fingers are now far enough apart for a pinch, which would open a machine.
+  await touch('touchMove', 0.05, 0.95);
+  await waitUntilSettled(page);
+  await expect(page.getByRole('button', { name: /^Close / })).toHaveCount(0);
+  await expect(page.getByRole('slider', { name: 'Simulated time since' })).toBeVisible();
 });
 
-test('a pinch on the strip zooms the page, and the run stays', async ({ openInNewContext }) => {
-  const page = await openInNewContext('/', { viewport: PHONE, hasTouch: true, isMobile: true });
-  await expect(page.locator('[data-handle]')).toBeAttached();
-  const touch = await fingersOn(page.getByRole('slider', { name: 'Time' }));
-  const startUs = await readTime(page);
-  await touch('touchStart', 0.3);
-  await touch('touchStart', 0.3, 0.5);
-  for (let k = 1; k < 6; k++) await touch('touchMove', 0.3 - k * 0.05, 0.5 + k * 0.08);
-  await touch('touchEnd');
-  expect(await readTime(page)).toBe(startUs);
-  await expect.poll(() => page.evaluate(() => visualViewport!.scale)).toBeGreaterThan(1);
-});
+for (const [name, findSlider] of Object.entries({
+  strip: (page: Page) => page.getByRole('slider', { name: 'Time' }),
+  map: (page: Page) => page.getByRole('slider', { name: 'Protection group' }),
+  track: startSteps,
+}))
+  test(`a pinch on the ${name} zooms the page, and the run stays`, async ({ openInNewContext }) => {
+    const page = await openInNewContext('/#q=terabyte', {
+      viewport: PHONE,
+      hasTouch: true,
+      isMobile: true,
+    });
+    await expect(page.locator('[data-handle]')).toBeAttached();
+    const touch = await fingersOn(await findSlider(page));
+    const startUs = await readTime(page);
+    await touch('touchStart', 0.3);
+    await touch('touchStart', 0.3, 0.5);
+    for (let k = 1; k < 6; k++) await touch('touchMove', 0.3 - k * 0.05, 0.5 + k * 0.08);
+    await touch('touchEnd');
+    expect(await readTime(page)).toBe(startUs);
+    await expect.poll(() => page.evaluate(() => visualViewport!.scale)).toBeGreaterThan(1);
+  });

@@ -24,6 +24,9 @@ const PINCH_STEP_RATIO = 1.35;
 const isOverText = ({ target }: Event): boolean =>
   target instanceof Element && target.closest('section') !== null;
 
+/** A finger on a slider is dragging it, so a second one must not take the picture away. */
+const isOnSlider = ({ target }: Touch): boolean => target instanceof HTMLInputElement;
+
 type WheelInput = Pick<WheelEvent, 'deltaY' | 'deltaMode' | 'ctrlKey' | 'timeStamp'>;
 
 const wheelDeltaPx = ({ deltaY, deltaMode, ctrlKey }: WheelInput): number =>
@@ -80,7 +83,10 @@ export function listenForZoom(stage: HTMLElement, onZoom: ZoomHandler): () => vo
   };
   on('touchstart', (event) => {
     // A pinch on text magnifies the page, and on a magnified page any pinch must be able to undo that.
-    const isForPage = isOverText(event) || (visualViewport?.scale ?? 1) > 1.01;
+    const isForPage =
+      isOverText(event) ||
+      [...event.touches].some(isOnSlider) ||
+      (visualViewport?.scale ?? 1) > 1.01;
     isPinching = event.touches.length === 2 && !isForPage;
     startDistance = isPinching ? touchDistance([...event.touches]) : 0;
     // The zoom step can remove the touched button, whose later events would not reach the stage.

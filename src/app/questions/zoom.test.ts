@@ -1,18 +1,21 @@
 import { expect, it } from 'vitest';
+import { withSubjectLabel } from '../../graphics/scene/lesson-diagrams/figure-subject.ts';
 import { questionViewportInWindow } from '../../graphics/scene/lesson-diagrams/window.testkit.ts';
 import { estimateTextWidth } from '../../graphics/scene/measure.testkit.ts';
 import { PRESETS } from '../../scenario/presets.ts';
+import type { Subject } from '../../text/subject.ts';
 import { createPausedTestApp } from '../app.testkit.ts';
 import { openTestQuestion } from './question-controller.testkit.ts';
 import type { QuestionController } from './question-controller.ts';
 import ZOOM_LINKS from './runner/zoom-links.json' with { type: 'json' };
 
-function draw({ question, moment }: QuestionController) {
+function draw({ question, moment }: QuestionController, subject?: Subject) {
   if (!question) throw new Error('no question is open');
   const shownUs = moment().view.timeUs;
-  const display = { theme: 'light', shownUs, rateUs: 500, reducedMotion: true } as const;
+  const display = { theme: 'light', shownUs, rateUs: 500, reducedMotion: true, subject } as const;
   const viewport = questionViewportInWindow(1_440, 900);
-  return question.createRenderer(estimateTextWidth)(moment(), viewport, display);
+  const render = withSubjectLabel(question.createRenderer(estimateTextWidth), estimateTextWidth);
+  return render(moment(), viewport, display);
 }
 
 const closeButtonName = (questions: QuestionController) =>
@@ -73,6 +76,10 @@ it('among many nodes, a group’s level shows that group’s rows', async () => 
   expect(new Set(nodes)).toEqual(
     new Set(player.view().groups[2]!.segments.map(({ host }) => host)),
   );
+  // B3 is not among the rows, so its label must not move to something else.
+  const { subject } = questions.caption()!;
+  expect(subject?.label).toBe('1 of 24 unavailable');
+  expect(JSON.stringify(draw(questions, subject).scene)).not.toContain('unavailable');
 });
 
 // These links were written by the app while a segment and a page had pictures of their own.

@@ -74,6 +74,12 @@ export function createQuestionRenderer(
       placed = { outer, viewport: clusterViewportIn(outer, outer.top, outer.bottomY) };
     const { description, ...picture } = render(shown.model, placed.viewport, display);
     const labeled = `${description}${shown.labels}`;
-    return { ...picture, description: labeled };
+    // An opened group leaves out a subject that lies elsewhere, and no other label must stand in for it.
+    const isLeftOut = subject && !shown.model.subject;
+    return {
+      ...picture,
+      ...(isLeftOut && { subject: { parts: new Map(), label: null } }),
+      description: labeled,
+    };
   };
 }

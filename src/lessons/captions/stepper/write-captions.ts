@@ -6,13 +6,13 @@ import {
   type WriteLifecycle,
 } from '../../../analysis/history/write-lifecycle.ts';
 import { awaitsGossip, writeOutcome } from '../../../analysis/history/write-outcome.ts';
-import { describeCause, spellCopies } from '../../../analysis/wording/causes.ts';
+import { spellCopies } from '../../../analysis/wording/causes.ts';
 import { type Act, isDropAct } from '../../../sim/aurora/intervention.ts';
 import { minQuorumSize } from '../../../sim/aurora/volume/quorum.ts';
 import { isConsoleSession } from '../../../sim/database/statements/connections.ts';
 import { blocksWrites, findCondition } from '../../../status/cluster/condition.ts';
 import { hostOf } from '../../../status/components/groups.ts';
-import { findHostView, hasManyNodes } from '../../../status/components/nodes.ts';
+import { hasManyNodes } from '../../../status/components/nodes.ts';
 import {
   capitalize,
   formatList,
@@ -21,7 +21,6 @@ import {
   spellNumber,
   spellOrdinal,
 } from '../../../text/format.ts';
-import { sentence } from '../cluster/caption-parts.ts';
 import { holdUpCaption } from '../cluster/condition-caption.ts';
 import type { StepCaption } from '../library/step.ts';
 import { COMMITTED, IN_MEMORY, QUORUM, REDO_SENT, STORED } from '../library/write.ts';
@@ -46,7 +45,15 @@ import {
   needsSecondTry,
   openGapCaption,
 } from './loss-captions.ts';
-import { copiesOf, hasNoWriter, isCutOff } from './obstacles.ts';
+import {
+  copiesOf,
+  describeBystander,
+  explainAwaitedNode,
+  explainOtherGroup,
+  hasNoWriter,
+  isCutOff,
+  waitingSubject,
+} from './obstacles.ts';
 import { describeHosts, failedHosts, type WriteMoment } from './step-moment.ts';
 import { wordOf } from './value-text.ts';
 import {
@@ -199,20 +206,6 @@ function stageCaption(moment: WriteMoment): StepCaption {
   }
 }
 
-/** Returns the reason if a record that waits in some other group holds up this write, or else null. */
-function explainOtherGroup({ request, diagnosis }: WriteMoment): string | null {
-  const blocked = findCondition(diagnosis, 'no-quorum');
-  const isOther =
-    blocked?.writes === 'wait' &&
-    blocked.count.isAmongMany &&
-    request.groups.length > 0 &&
-    request.groups.every(({ id }) => diagnosis.groups[id]?.shortfall === 0) &&
-    !findCondition(diagnosis, 'nodes-restarting', 'no-writer', 'recovering');
-  return isOther
-    ? `${sentence(describeCause(blocked))} The log is one sequence, so this write waits for an earlier one there.`
-    : null;
-}
-
 function stuckCaption(moment: WriteMoment): StepCaption {
   const { request: write, group } = moment;
   const failed = failedHosts(moment);
@@ -231,7 +224,7 @@ function stuckCaption(moment: WriteMoment): StepCaption {
         (blocksWrites(moment.diagnosis) && holdUpCaption(moment)?.headline) ||
         'It is waiting for a lock, a page or a COMMIT.',
       claim: { isClientWaiting: true },
-      subject: stuckSubject(moment, 'client', 'waiting client'),
+      subject: waitingSubject(moment),
     };
   const { needs, here } = describeRule(moment);
   const inGroup = here && `${needs}, but ${describeHosts(failed)}${here}.`;
@@ -263,16 +256,6 @@ function stuckCaption(moment: WriteMoment): StepCaption {
     claim: { acks, unreachable, writeQuorum: needed },
     subject: stuckSubject(moment, 'count', 'acks: too few'),
   };
-}
-
-/** Returns a sentence, and a space, if the act hit one of many nodes that the write does not use. */
-function describeBystander({ view, request }: WriteMoment, act: Act): string {
-  const node = hasManyNodes(view) && 'target' in act && findHostView(view, act.target);
-  const isUsed = ({ id }: { readonly id: number }) =>
-    view.groups[id]?.segments.some(({ host }) => node && host === node.id);
-  return node && request.groups.length > 0 && !request.groups.some(isUsed)
-    ? `This write does not go to ${node.id}. `
-    : '';
 }
 
 /** Says whether the write can still collect a quorum of acks. */
@@ -311,7 +294,9 @@ function prospectsCaption(moment: WriteMoment, result: string, act: Act): StepCa
   return withDisksLeft(moment, {
     id: 'step.can-commit',
     headline: `${result}: this write ${verdict}.`,
-    detail: `${describeBystander(moment, act)}${needs}, and ${supply(acks)}`,
+    detail:
+      explainAwaitedNode(moment, act) ??
+      `${describeBystander(moment, act)}${needs}, and ${supply(acks)}`,
     claim: { writeQuorum, isCommitted: false },
     subject: actSubject(moment, act),
   });

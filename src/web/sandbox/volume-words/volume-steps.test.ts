@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { createTerabyteRun, TERABYTE_START_POSITION } from '../../../scenario/terabyte-run.ts';
 import { seconds } from '../../../sim/engine/time.ts';
+import type { CaptionLink } from '../caption-box.ts';
 import { openFirstScreen } from '../stepping.testkit.ts';
 
 const openVolume = () => openFirstScreen(createTerabyteRun(), TERABYTE_START_POSITION);
@@ -36,4 +37,18 @@ test('a read of a row whose write is in flight says that it came first', async (
     expect(`${seen().headline} ${seen().detail} ${seen().subject?.label}`).not.toContain('current');
   }
   expect(seen().detail).toMatch(/^The read came first: “.+” was not committed/);
+});
+
+test('a write behind a stuck one says whose acks are counted, and why a restart frees it', async () => {
+  const { press, click, seen, presenter, player } = openVolume();
+  for (const id of ['A6', 'B8', 'C2']) await click(id);
+  const link = presenter.screen().links.find(([label]) => label === 'Write to group 41');
+  (link as CaptionLink)[1]();
+  player.pause();
+  player.seekUntil(seconds(1), () => !!player.view().volume.blockingRecord);
+  await player.settled();
+  for (let k = 0; k < 8 && seen().id !== 'step.stuck'; k++) await press();
+  expect(seen().subject?.label).toBe('earlier write’s acks');
+  await click('A6');
+  expect(seen().detail).toMatch(/an earlier write in group 41, which has a copy on A6/);
 });

@@ -50,6 +50,8 @@ for (const [name, options] of Object.entries(POINTERS))
         ['ArrowLeft', 'Open group 88'],
         ['Home', 'Open group 0'],
         ['Escape', 'Open a group'],
+        ['PageDown', 'Open group 90'],
+        ['Escape', 'Open a group'],
       ] as const) {
         await picker(page).press(key);
         await expect(button(page, label)).toBeVisible();
@@ -167,4 +169,23 @@ test('beside the tools, a phone shows all of a long caption, and keeps the map',
   await expectUnclipped('three copies left');
   await page.reload();
   await expectUnclipped('No commit was lost');
+});
+
+test('without a pick, the group that is worst off opens', async ({ page }) => {
+  await page.goto('/#q=terabyte');
+  for (const id of ['A6', 'B8', 'C2']) await button(page, `Kill ${id}`).click();
+  await expect(questionCaption(page)).toContainText('Group 41');
+  await button(page, 'Open a group').click();
+  await expect(button(page, 'Close group 41')).toBeVisible();
+});
+
+test('the list of a low window names the group that a step has opened', async ({ page }) => {
+  await page.setViewportSize({ width: 734, height: 343 });
+  await page.goto('/#q=terabyte');
+  await button(page, 'Step through a write').click();
+  await page.getByRole('slider', { name: 'Simulated time since' }).press('End');
+  await expect(page.getByRole('combobox', { name: 'Protection group' })).toHaveValue('20');
+  await button(page, 'Close group 20').click();
+  await expect(button(page, 'Kill B6')).toBeVisible();
+  await expect(button(page, 'Crash the writer')).toBeVisible();
 });

@@ -31,8 +31,8 @@ export interface VolumeMapModel {
   readonly lanes: readonly DatabaseLane[];
   readonly cells: readonly LitCell[];
   readonly route: MapRoute | null;
-  /** The group that the wires lead to. */
-  readonly wiredGroup: GroupId;
+  /** The group to open if none is picked: the step's, the worst off, or the drawn request's. */
+  readonly defaultGroup: GroupId;
   readonly pickedGroup: GroupId | null;
   readonly isOpen: boolean;
   /** The group by which the volume has last grown. It is not among `groups` until it has its copies. */

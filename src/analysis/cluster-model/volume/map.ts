@@ -61,6 +61,10 @@ export function deriveMap(
     view.groups[id] ? criticalNodesOf(view, view.groups[id]) : [];
   const isOpen = openedGroupId(options.opened) === wired.id;
   const damaged = groups.filter(({ missing, shortfall }) => missing.length > 0 || shortfall > 0);
+  const stopped = damaged.flatMap(({ id, shortfall }) => (shortfall > 0 ? id : []));
+  const endangered = damaged.flatMap(({ id }) => (criticalNodes(id).length > 0 ? id : []));
+  const [worst = wired.id] =
+    options.follows || stopped.includes(wired.id) ? [] : [...stopped, ...endangered];
   return {
     groups,
     lanes: locateDatabases(context).lanes,
@@ -69,12 +73,12 @@ export function deriveMap(
       ...read,
     ],
     route,
-    wiredGroup: wired.id,
+    defaultGroup: worst,
     pickedGroup: isOpen ? wired.id : (groups[options.pickedGroup ?? -1]?.id ?? null),
     isOpen,
     newGroup: newGroupOf(context),
-    stopped: damaged.flatMap(({ id, shortfall }) => (shortfall > 0 ? id : [])),
-    endangered: damaged.flatMap(({ id }) => (criticalNodes(id).length > 0 ? id : [])),
+    stopped,
+    endangered,
     criticalNodes,
   };
 }

@@ -37,7 +37,11 @@ export function createGroupControls(
       : !!model.map && !map;
 
   function showList({ moment, model }: SandboxScreen): void {
-    picker.render(moment.view.groups.length, model.map?.wiredGroup ?? moment.group.id);
+    picker.render(
+      moment.view.groups.length,
+      model.map?.defaultGroup ?? moment.group.id,
+      model.map?.isOpen ? model.map.pickedGroup : null,
+    );
     if (!picker.root.parentNode)
       header.root.insertBefore(
         picker.root,

@@ -18,6 +18,7 @@ export class GroupPicker {
   readonly #toggle = createButton(undefined, () => this.#openOrClose());
   readonly #choices: GroupChoices;
   #groupToOpen: GroupId = 0;
+  #drawnOpen: GroupId | null = null;
 
   constructor(page: HTMLElement, choices: GroupChoices, isEmbedded = false) {
     this.#choices = choices;
@@ -44,7 +45,8 @@ export class GroupPicker {
     );
   }
 
-  #isOpen = (): boolean => openedGroupId(this.#choices.opened.value) !== null;
+  #isOpen = (): boolean =>
+    this.#drawnOpen !== null || openedGroupId(this.#choices.opened.value) !== null;
 
   #openOrClose(): void {
     if (this.#isOpen()) this.#choices.open(null);
@@ -53,15 +55,16 @@ export class GroupPicker {
 
   /**
    * The volume can grow, and shrinks again when the user goes back in time. Without a pick, the button
-   * opens `currentGroup`.
+   * opens `currentGroup`. A step can draw a group open that the user has not chosen.
    */
-  render(groupCount: number, currentGroup: GroupId): void {
+  render(groupCount: number, currentGroup: GroupId, drawnOpen: GroupId | null): void {
+    this.#drawnOpen = drawnOpen;
     const select = this.#select;
     if (select.length > groupCount + 1) select.length = groupCount + 1;
     const added = new DocumentFragment();
     for (let id = select.length - 1; id < groupCount; id++) added.append(new Option(String(id)));
     select.append(added);
-    const group = this.#choices.picked.value;
+    const group = drawnOpen ?? this.#choices.picked.value;
     const index = group !== null && group < groupCount ? group + 1 : 0;
     // Setting the index would also reset a list that the user is browsing.
     if (select.selectedIndex !== index) select.selectedIndex = index;

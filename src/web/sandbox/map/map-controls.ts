@@ -111,9 +111,12 @@ export class MapControls {
     if (id !== pickedGroup) this.#actions.pick(id);
   }
 
-  /** Without a pick, the first step to the right reaches group 0. */
+  /** Without a pick, steps to the right start at the first group, and steps to the left at the last. */
   #move(count: number): void {
-    this.#pick((this.#map?.model.pickedGroup ?? (count === 1 ? -1 : 0)) + count);
+    if (!this.#map) return;
+    const { pickedGroup, groups } = this.#map.model;
+    const start = count < 0 ? groups.length : count === 1 ? -1 : 0;
+    this.#pick((pickedGroup ?? start) + count);
   }
 
   #clear(): void {
@@ -124,8 +127,8 @@ export class MapControls {
 
   #openOrClose(): void {
     if (!this.#map) return;
-    const { isOpen, pickedGroup, wiredGroup } = this.#map.model;
-    this.#actions.open(isOpen ? null : openGroup(pickedGroup ?? wiredGroup));
+    const { isOpen, pickedGroup, defaultGroup } = this.#map.model;
+    this.#actions.open(isOpen ? null : openGroup(pickedGroup ?? defaultGroup));
   }
 
   /** Returns false if the key means nothing here. */

@@ -37,7 +37,7 @@ export function welcomeCaption(context: CaptionContext & SandboxState): Caption 
     claim: { groups, storageNodes },
     // An embed may have no space for the map.
     ...(isHome && {
-      prompt: `${clickVerb(context)} a node to kill it, or the volume to pick a group.`,
+      prompt: `${clickVerb(context)} a node to kill it, or a group to pick it.`,
     }),
   };
 }

@@ -60,7 +60,8 @@ export function routeWordings({ route, groups }: VolumeMapModel): Wordings {
   const nodes = groups[group]?.nodes ?? [];
   const path = `${row ? `${row.name} → page ${row.page}` : 'the write'} → group ${group}`;
   const others = otherGroupCount > 0 ? `, and ${formatCount(otherGroupCount, 'more group')}` : '';
-  const start = row ? `${row.name} is on page ${row.page}, in` : 'the write goes to';
+  // A statement can also look for a row that does not exist.
+  const start = row ? `${row.name} belongs on page ${row.page}, in` : 'the write goes to';
   const rest =
     otherGroupCount > 0
       ? `. The statement also writes ${formatCount(otherGroupCount, 'other group')}`

@@ -1,8 +1,8 @@
 import { explainObstacle } from '../../analysis/wording/repair.ts';
 import { isCommitEvent } from '../../sim/aurora/narration/key-events.ts';
-import { START_POSITION } from '../../sim/engine/time.ts';
+import { type Micros, START_POSITION } from '../../sim/engine/time.ts';
 import { canRepair, repairOutlook } from '../../status/components/repair-outlook.ts';
-import { DEFAULT_PLAYBACK_RATE, nextPlaybackRate } from '../player/playback.ts';
+import { DEFAULT_PLAYBACK_RATE, PLAYBACK_RATES } from '../player/playback.ts';
 import { isAwaitingReply } from '../replies/statement-wait.ts';
 import { currentRepairSettings, REPAIR_LABEL } from '../run/repair-settings.ts';
 import type { RunPlayer } from '../run/run-player.ts';
@@ -188,3 +188,12 @@ const pauseOnCommands = (store: AppStore): readonly CommandSpec[] =>
     isPressed: () => store.getState().pauseOn.includes(reason),
     run: () => store.getState().togglePauseOn(reason),
   }));
+
+/** Returns the next faster (1) or slower (-1) playback rate, or `rateUs` if there is none. */
+function nextPlaybackRate(rateUs: Micros, direction: 1 | -1): Micros {
+  const found =
+    direction === 1
+      ? PLAYBACK_RATES.find((rate) => rate > rateUs)
+      : PLAYBACK_RATES.findLast((rate) => rate < rateUs);
+  return found ?? rateUs;
+}

@@ -20,15 +20,6 @@ export const isUserChosenRate = (rateUs: Micros): boolean =>
 /** How long each still frame is shown in reduced-motion mode. */
 export const STILL_FRAME_MS = 1_500;
 
-/** Returns the next faster (1) or slower (-1) playback rate, or `rateUs` if there is none. */
-export function nextPlaybackRate(rateUs: Micros, direction: 1 | -1): Micros {
-  const found =
-    direction === 1
-      ? PLAYBACK_RATES.find((rate) => rate > rateUs)
-      : PLAYBACK_RATES.findLast((rate) => rate < rateUs);
-  return found ?? rateUs;
-}
-
 /**
  * Longer frames are treated as stalls and clamped to this duration, so playback does not jump ahead
  * to catch up.

@@ -1,7 +1,6 @@
 import type { ClusterView, SegmentView } from '../../sim/aurora/view/view.ts';
 import { type ComponentStatus, defineStatusTable } from './component-status.ts';
-import { findHostView, type NodeOrInstanceView, type NodeStatus, nodeStatus } from './nodes.ts';
-import { laggingSegments } from './segment-lag.ts';
+import { findHostView } from './nodes.ts';
 
 /** The statuses of a segment, in priority order. The first one that applies is shown. */
 export const SEGMENT_STATUSES = defineStatusTable({
@@ -42,10 +41,3 @@ export function segmentStatus(
  */
 export const isDownOrPartitioned = ({ name }: ComponentStatus): boolean =>
   name === 'down' || name === 'isolated';
-
-/** Returns a node's status, taking into account whether any of its segments is catching up. */
-export const nodeStatusWithSegments = (view: ClusterView, node: NodeOrInstanceView): NodeStatus =>
-  nodeStatus(
-    node,
-    view.groups.some((group) => laggingSegments(group).some(({ host }) => host === node.id)),
-  );

@@ -2,7 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { DatabaseHarness, insert, remove } from '../database-harness.testkit.ts';
 import type { Page } from '../pages/page.ts';
 import type { WhereCondition } from '../statements/select.ts';
-import { parseExplainRows, type VisitedPage } from './explain.ts';
+import type { VisitedPage } from './explain.ts';
+import { parseExplainRows } from './parse-explain.ts';
 
 const whereId = (is: '=' | '>=' | '<', value: number): WhereCondition => ({
   column: 'id',

@@ -1,5 +1,5 @@
 import { ok, type Result } from '../../engine/result.ts';
-import type { PageNo, Row, TxnId, Value } from '../ids.ts';
+import type { PageNo, Row, TxnId } from '../ids.ts';
 import type { CatalogBody } from '../pages/page.ts';
 import type { Explain, QueryResult } from '../statements/statement.ts';
 import type { Table } from '../statements/table.ts';
@@ -123,13 +123,3 @@ export const explainResult = ({ pages }: ExplainScan): QueryResult => ({
     readFrom,
   ]),
 });
-
-/** Converts the rows of an EXPLAIN result back into `VisitedPage` values. */
-export const parseExplainRows = (rows: readonly (readonly Value[])[]): readonly VisitedPage[] =>
-  rows.map(([page, kind, found, transaction, readFrom]) => ({
-    page: Number(page),
-    kind: kind === 'branch' ? 'branch' : 'leaf',
-    rows: found === null ? null : Number(found),
-    transaction: transaction === null ? null : Number(transaction),
-    readFrom: readFrom === 'storage' ? 'storage' : 'cache',
-  }));

@@ -7,8 +7,9 @@ import type {
   SegmentView,
 } from '../../../sim/aurora/view/view.ts';
 import { INITIAL_WRITER_ID } from '../../../sim/aurora/volume/topology.ts';
+import { nodeStatusWithSegments } from '../../../status/components/node-with-segments.ts';
 import { findHostView, findInstanceView, nodeStatus } from '../../../status/components/nodes.ts';
-import { nodeStatusWithSegments, segmentStatus } from '../../../status/components/segments.ts';
+import { segmentStatus } from '../../../status/components/segments.ts';
 import { serviceStatus } from '../../../status/components/service-status.ts';
 import { findZoneView, zoneStatus } from '../../../status/components/zones.ts';
 import { formatCount, formatList } from '../../../text/format.ts';

@@ -1,5 +1,5 @@
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
-import { nodeStatusWithSegments } from '../../../status/components/segments.ts';
+import { nodeStatusWithSegments } from '../../../status/components/node-with-segments.ts';
 
 /** Returns one row per storage node: its name, zone, status, segments and disk queue length. */
 export function clusterTableRows(view: ClusterView): readonly (readonly (string | number)[])[] {

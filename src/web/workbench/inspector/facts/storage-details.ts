@@ -8,12 +8,9 @@ import {
 } from '../../../../app/selectors/segments.ts';
 import type { ClusterView, GroupView, SegmentView } from '../../../../sim/aurora/view/view.ts';
 import type { QuorumSlotView } from '../../../../sim/aurora/volume/control-views.ts';
+import { nodeStatusWithSegments } from '../../../../status/components/node-with-segments.ts';
 import { findHostView, isDownOrDestroyed, isUp } from '../../../../status/components/nodes.ts';
-import {
-  nodeStatusWithSegments,
-  type SegmentStatus,
-  segmentStatus,
-} from '../../../../status/components/segments.ts';
+import { type SegmentStatus, segmentStatus } from '../../../../status/components/segments.ts';
 import { findZoneView, hostsInZone, zoneStatus } from '../../../../status/components/zones.ts';
 import { formatCount, formatNumber } from '../../../../text/format.ts';
 import { formatLsn } from '../../../kit/format.ts';

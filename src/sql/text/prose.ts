@@ -14,7 +14,7 @@ export const STATEMENT_START = String.raw`(?=${[
   String.raw`(?:create|alter|drop|truncate|rename) (?:table|database|schema|index)\s(?:.*[;(]|\S+${GAP}+(?:add\s|\())`,
   String.raw`(?:insert(?: ignore)?|replace)${GAP}+into${GAP}+\S+${GAP}*(?:\(|values|set\s)`,
   String.raw`(?:insert|replace) \S+ values ?\(.*;`,
-  String.raw`update${GAP}+\S+(?: (?:as )?\w+)?${GAP}+set${GAP}+\S+${GAP}*=`,
+  String.raw`update${GAP}+\S+(?: (?:as )?(?!and |to |then )\w+)?${GAP}+set${GAP}+\S+${GAP}*=`,
   String.raw`delete${GAP}+from${GAP}+\S+${GAP}*(?:;|$|(?:where|order by|limit)\s)`,
 ].join('|')})(?![^'"‘“\n;#-]* the )`;
 const INLINE_STATEMENT = new RegExp(

@@ -126,9 +126,7 @@ it.each([
   expect(
     named(SQUARE).filter((each) => texts.some((box) => overlaps(box, boundsOf(each)))),
   ).toEqual([]);
-  expect(explainAt!(center(boundsOf(named(/\.copy-41\//)[0]!)))!.text).toMatch(
-    /^Protection group 41 /,
-  );
+  expect(explainAt!(center(boundsOf(named(/\.copy-41\//)[0]!)))!.text).toMatch(/^Group 41 /);
 });
 
 it('keeps the stepper’s track off the way back to the tiles', () => {

@@ -149,7 +149,7 @@ it('explains a copy under the pointer, and outlines its group’s six', () => {
   const picture = draw(terabyte().until('commit-returned'));
   const square = sceneItems(picture.scene).find(({ id }) => id.endsWith('.copy-55/c'))!;
   const found = picture.explainAt!(center(square as never))!;
-  expect(found.text).toMatch(/Protection group 55 .* pages of the shop/);
+  expect(found.text).toMatch(/Group 55 has pages of shop/);
   const owners = found
     .related!.filter((box) => encloses(picture.layout.bands, box))
     .map((box) => hitTargetAt(picture, box.x + 1, box.y + 9)?.id);

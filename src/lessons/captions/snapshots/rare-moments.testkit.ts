@@ -6,7 +6,7 @@ import { lossStepCaption, openGapCaption } from '../stepper/loss-captions.ts';
 import { readStepCaption } from '../stepper/read-captions.ts';
 import type { CoalescingMoment, ReadMoment, WriteMoment } from '../stepper/step-moment.ts';
 import { typedCaption } from '../stepper/typed-captions.ts';
-import { writeStepCaption } from '../stepper/write-captions.ts';
+import { writeStepCaption } from '../stepper/write/write-captions.ts';
 import { formatCaption } from './format.testkit.ts';
 import { playSituation } from './situation.testkit.ts';
 

@@ -17,7 +17,7 @@ import { COALESCED } from '../../captions/library/read.ts';
 import { findStepRemedy } from '../../captions/stepper/remedy.ts';
 import type { WriteMoment } from '../../captions/stepper/step-moment.ts';
 import { writeWordAct } from '../../captions/stepper/word-acts.ts';
-import { writeStepCaption } from '../../captions/stepper/write-captions.ts';
+import { writeStepCaption } from '../../captions/stepper/write/write-captions.ts';
 import { UNTIL_APPLIED, untilWriteStage } from '../../kit/pause-conditions.ts';
 import type {
   PauseCondition,

@@ -24,7 +24,7 @@ import {
 } from '../../../lessons/captions/stepper/step-moment.ts';
 import { keywordOf, typedCaption } from '../../../lessons/captions/stepper/typed-captions.ts';
 import { isReadersWrite } from '../../../lessons/captions/stepper/word-acts.ts';
-import { writeStepCaption } from '../../../lessons/captions/stepper/write-captions.ts';
+import { writeStepCaption } from '../../../lessons/captions/stepper/write/write-captions.ts';
 import { storyPlace } from '../../../lessons/course/story-place.ts';
 import { isInvitedCrash, withCrashPrompt } from '../../../lessons/story/your-write/crash.ts';
 import { comparePositions } from '../../../sim/engine/time.ts';

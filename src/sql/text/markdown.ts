@@ -24,6 +24,7 @@ const CODE_FENCE = /^\s*```(?:[\w-]*(?=[ \t]*[\r\n]))?|```\s*$/g;
 /** Matches a Markdown code block. A selection may have left out the last closing fence. */
 const FENCED_BLOCKS =
   /^[ \t\ufeff]*```[ \t]*(?:[\w-]+(?: +\w+=[^\r\n]*)?[ \t]*)?(?:\r?\n|\r)(.*?)(?:^[ \t]*```|(?<=;)```[ \t]*$|(?!.))/gms;
+const TILDE_FENCES = /^([ \t\ufeff]*)~~~(?=[ \t]*[\w-]*[ \t]*$)/gm;
 /** An apostrophe between letters opens no string, except after the prefix of a literal. */
 const APOSTROPHE = /'(?<=\p{L}')(?<!\b(?:[nxb]|_\w+)')(?=\p{L})/giu;
 const CONTRACTION = /'(?<=\p{L}')(?=(?:[dmst]|ll|re|ve) )/gu;
@@ -176,8 +177,16 @@ function endsInsideSql(text: string): boolean {
   return hasUnclosedQuote(sql) || maskQuotes(sql).includes('/*');
 }
 
+/** Markdown also has fences of tildes. A single such line, or one beside backticks, may be a rule. */
+function withBacktickFences(text: string): string {
+  const [first, second] = text.includes('```') ? [] : text.matchAll(TILDE_FENCES);
+  const isFenced = first && second && !endsInsideSql(text.slice(0, first.index));
+  return isFenced ? text.replace(TILDE_FENCES, '$1```') : text;
+}
+
 /** Returns only the code from Markdown text. Text without code markup is returned unchanged. */
-export function readMarkdown(text: string, accepts: Accepts): SqlReading {
+export function readMarkdown(markdown: string, accepts: Accepts): SqlReading {
+  const text = withBacktickFences(markdown);
   const blocks = [...text.matchAll(FENCED_BLOCKS)].filter(([, code]) => code?.trim());
   const isSingleBlock = blocks.length === 1 && /^\s*```.*```\s*$/s.test(text);
   if (blocks[0] && !isSingleBlock && !endsInsideSql(text.slice(0, blocks[0].index)))

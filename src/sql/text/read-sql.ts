@@ -13,6 +13,8 @@ export const MAX_SQL_LENGTH = 4_000;
 
 /** Per-line prefixes to strip: email quote markers and line numbers. */
 const LINE_PREFIXES = [/^[ \t]*> ?/gm, /^[ \t]*\d+[.:]?(?:[^\S\r\n]|$)/gm];
+/** In a forwarded message, the fences have the quote marker too. */
+const QUOTED_FENCE = /^[ \t]*> ?(?:```|~~~)/m;
 
 function stripLinePrefixes(text: string): string {
   const lines = text.match(/.+/g) ?? [];
@@ -32,7 +34,7 @@ export function readSql(
   dashes: DashRule,
   accepts: Accepts = () => false,
 ): SqlReading {
-  const markdown = readMarkdown(text, accepts);
+  const markdown = readMarkdown(QUOTED_FENCE.test(text) ? stripLinePrefixes(text) : text, accepts);
   const code = stripLinePrefixes(markdown.sql);
   const transcript = new Transcript(code);
   const input = scanSql(code, dashes, accepts, transcript);

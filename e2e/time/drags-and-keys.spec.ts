@@ -70,6 +70,20 @@ test('Escape ends a drag, and the next track does not follow the mouse', async (
   expect(await readTime(page)).toBe(startUs);
 });
 
+test('after Escape in a drag, the map’s slider keeps the value of the picture', async ({
+  page,
+}) => {
+  await page.goto('/#q=terabyte');
+  const map = page.getByRole('slider', { name: 'Protection group' });
+  await map.hover();
+  await page.mouse.down();
+  await page.keyboard.press('Escape');
+  const value = await map.inputValue();
+  await map.hover({ position: { x: 100, y: 12 } });
+  await page.mouse.up();
+  await expect(map).toHaveValue(value);
+});
+
 test('a second finger does not take the track’s handle', async ({ openInNewContext }) => {
   const page = await openInNewContext('/', { viewport: PHONE, hasTouch: true, isMobile: true });
   const touch = await fingersOn(await startSteps(page));

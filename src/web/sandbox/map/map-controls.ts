@@ -69,6 +69,11 @@ export class MapControls {
       event.preventDefault();
       event.stopPropagation();
     });
+    // The input follows the pointer on its own scale, even after Escape has ended the drag.
+    const showPick = (): void => {
+      this.#slider.valueAsNumber = this.#map?.model.pickedGroup ?? 0;
+    };
+    this.#slider.addEventListener('change', showPick);
     let isSecondClick = false;
     bindDrag(this.#slider, {
       press: (event) => {
@@ -82,8 +87,7 @@ export class MapControls {
       end: () => {
         if (isSecondClick && !this.#map?.model.isOpen) this.#openOrClose();
         isSecondClick = false;
-        // The input has followed the pointer on its own scale.
-        this.#slider.valueAsNumber = this.#map?.model.pickedGroup ?? 0;
+        showPick();
       },
       input: () => this.#pick(this.#slider.valueAsNumber),
     });

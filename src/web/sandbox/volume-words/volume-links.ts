@@ -1,6 +1,7 @@
 /** The actions that a caption offers among many nodes. Both are ordinary acts, so links replay them. */
 
 import type { RunPlayer } from '../../../app/run/run-player.ts';
+import { wordInRun } from '../../../app/stepping/send-word.ts';
 import { idleSession } from '../../../app/stepping/sessions.ts';
 import { writableRows } from '../../../app/stepping/word-rows.ts';
 import { states } from '../../../lessons/captions/cluster/facts.ts';
@@ -8,27 +9,28 @@ import { type WordRow, writeRowAct } from '../../../lessons/captions/stepper/wor
 import { writtenWords } from '../../../scenario/acts/written-words.ts';
 import type { GroupId } from '../../../sim/aurora/volume/record.ts';
 import { findCondition } from '../../../status/cluster/condition.ts';
+import { DEFAULT_WORD } from '../../../text/word.ts';
 import type { CaptionLink } from '../caption-box.ts';
 import type { Caption } from '../captions/caption-parts.ts';
 import type { SandboxState } from '../sandbox-state.ts';
 
-const WORD = 'kiwi';
-
 /** Offers a write to a group without a quorum, which the load seldom reaches. */
 function writeLinks(player: RunPlayer, { diagnosis }: SandboxState): readonly CaptionLink[] {
   const blocked = diagnosis.writes === 'would-block' && findCondition(diagnosis, 'no-quorum');
+  if (!blocked) return [];
+  const word = wordInRun(player.run()) ?? DEFAULT_WORD;
   const hasWord = ({ text }: WordRow): boolean =>
-    writtenWords(player.run().interventions).some(({ word }) => word === text.value);
+    writtenWords(player.run().interventions).some((each) => each.word === text.value);
   const rowIn = (id: GroupId) => {
-    const rows = writableRows(player, id, WORD);
+    const rows = writableRows(player, id, word);
     return rows.find((row) => !hasWord(row)) ?? rows[0];
   };
-  const group = blocked ? blocked.count.groups.find(rowIn) : undefined;
+  const group = blocked.count.groups.find(rowIn);
   if (group === undefined) return [];
   const write = (): void => {
     const row = rowIn(group);
     if (!row) return;
-    player.executeAct({ ...writeRowAct(row, WORD), session: idleSession(player) });
+    player.executeAct({ ...writeRowAct(row, word), session: idleSession(player) });
     player.play();
   };
   return [[`Write to group ${group}`, write]];

@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest';
+import { writeWordAct } from '../../../lessons/captions/stepper/word-acts.ts';
+import { wordOfAct } from '../../../scenario/acts/written-words.ts';
 import { createTerabyteRun, TERABYTE_START_POSITION } from '../../../scenario/terabyte-run.ts';
 import { seconds } from '../../../sim/engine/time.ts';
 import type { CaptionLink } from '../caption-box.ts';
@@ -51,4 +53,14 @@ test('a write behind a stuck one says whose acks are counted, and why a restart 
   expect(seen().subject?.label).toBe('earlier write’s acks');
   await click('A6');
   expect(seen().detail).toMatch(/an earlier write in group 41, which has a copy on A6/);
+});
+
+test('the write to a group without a quorum has the reader’s latest word', async () => {
+  const { click, presenter, player } = openVolume();
+  player.executeAct({ op: 'reserve-row', id: 2000 });
+  player.executeAct(writeWordAct(2000, 'plum'));
+  for (const id of ['A6', 'B8', 'C2']) await click(id);
+  const link = presenter.screen().links.find(([label]) => label === 'Write to group 41');
+  (link as CaptionLink)[1]();
+  expect(wordOfAct(player.run().interventions.at(-1)!.act)).toBe('plum');
 });

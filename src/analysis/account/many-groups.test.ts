@@ -23,11 +23,21 @@ function read(script: readonly TimedActs[], endMs: number, changes: Partial<Clus
   const { summary, entries, writes } = computeAccount(run, endOfInstant(millis(endMs)));
   const plain = (text: string) => text.replace(/\s/g, ' ');
   return {
+    writes,
     stops: writes.filter(({ kind }) => kind === 'stopped').length,
     summary: plain(`${summary?.headline} ${summary?.detail}`),
     lines: listLines(entries, summary?.caveat).map(plain),
   };
 }
+
+it('says that every write failed if the workload names a missing table', () => {
+  const tables = [{ database: 'shop', table: 'order', rows: 400 }];
+  const workload = { ...TERABYTE_PRESET.config.workload, tables };
+  const { stops, summary, writes } = read([[500, kill('B6')]], 2_000, { workload });
+  expect(stops).toBe(0);
+  expect(summary).toMatch(/\d+ writes failed/);
+  expect(writes.map(({ onlyFails }) => onlyFails)).toEqual([true, true]);
+});
 
 describe('a group without a quorum', () => {
   it('does not make an outage of a write that reads pages', () => {

@@ -1,5 +1,5 @@
 import type { AppendLog } from '../../../sim/engine/containers/append-log.ts';
-import type { Micros, Position } from '../../../sim/engine/time.ts';
+import { endOfInstant, type Micros, type Position } from '../../../sim/engine/time.ts';
 import type { ClientRecorder } from './client-recorder.ts';
 import type { ClientExperience, Stretch, Success } from './experience.ts';
 import type { Outage } from './outage-tracker.ts';
@@ -19,17 +19,21 @@ export function experienceOf(
   const times = actionTimes.filter((timeUs) => timeUs <= until.timeUs);
   const lane = (waits: AppendLog<Success>, outages: readonly Outage[], nominalUs: Micros) =>
     stretchesOf(waits, spansOf(outages, times), nominalUs, until);
-  const withLockWait = (stretch: Stretch): Stretch =>
-    stretch.kind === 'none' &&
-    valueAt(series.waitsForLock, stretch.isOpen ? until : { timeUs: stretch.toUs, n: 0 })
-      ? { ...stretch, waitsForLock: true }
-      : stretch;
+  const withIdleCause = (stretch: Stretch): Stretch => {
+    if (stretch.kind !== 'none') return stretch;
+    const end = stretch.isOpen ? until : { timeUs: stretch.toUs, n: 0 };
+    if (valueAt(series.waitsForLock, end)) return { ...stretch, waitsForLock: true };
+    const failedCount =
+      countUntil(series.failed, end) - countUntil(series.failed, endOfInstant(stretch.fromUs));
+    // One mistyped statement says nothing about the other writes.
+    return failedCount > 1 ? { ...stretch, onlyFails: true } : stretch;
+  };
   const readOutages = unionOf([...log.reads.values()].flatMap((each) => each.outagesUntil(until)));
   const committed = countUntil(series.commits, until);
   const { lost, keepsCommits } = commitCheck.resultAt(until);
   return {
     writes: lane(series.commits, log.writes.outagesUntil(until), log.nominalWaitUs).map(
-      withLockWait,
+      withIdleCause,
     ),
     // A read's wait depends on the cache far more than on faults, so reads are never slower.
     reads: readOutages.length > 0 ? lane(series.reads, readOutages, Infinity) : [],

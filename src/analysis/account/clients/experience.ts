@@ -47,6 +47,8 @@ export interface Stretch {
   readonly blockedFromUs?: Micros;
   /** Nothing committed, and a write waits for a row lock at the end. That is not an outage. */
   readonly waitsForLock?: true;
+  /** Nothing committed, and several writes got an error, such as a missing table. That is not an outage. */
+  readonly onlyFails?: true;
   /** Qualifies a stop wherever its length is shown, such as "not counting restart and DNS delays". */
   readonly caveat?: string;
 }

@@ -68,6 +68,17 @@ const WRITES = [
   stretch('slower', 251, 300),
 ];
 
+it('tells failing writes from an idle time and from a lock wait', () => {
+  const writes: readonly Stretch[] = [
+    stretch('none', 0, 100),
+    { ...stretch('none', 100, 200), onlyFails: true },
+    { ...stretch('none', 200, 300), waitsForLock: true },
+  ];
+  const { lane } = layOut([], writes, 300);
+  expect(lane.map(({ kind }) => kind)).toEqual(['normal', 'none', 'none']);
+  expect(textOf(lane)).toBe('|every write failed|waiting for a lock');
+});
+
 describe('the axis', () => {
   it('is to scale where the spans are alike', () => {
     const { x } = layOut(actionsAt(60, 120, 260), WRITES, 300);

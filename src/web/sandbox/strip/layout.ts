@@ -142,13 +142,14 @@ type StretchBox = ReturnType<typeof stretchBox>;
 
 /** An idle time between commits is not an event. Reads have no dots, so only their color shows a success. */
 function calmed(piece: Piece, requests: Requests): Piece {
-  const isIdle = requests === 'writes' && piece.kind === 'none' && !piece.waitsForLock;
+  const isIdle =
+    requests === 'writes' && piece.kind === 'none' && !piece.waitsForLock && !piece.onlyFails;
   return isIdle || piece.kind === 'few' ? { ...piece, kind: 'normal' } : piece;
 }
 
 /** Returns one stretch for two that look alike. Each outage and each slowdown keeps its own figure. */
 const joinStretches = (a: Piece, b: Piece): Piece | null =>
-  a.kind === b.kind && a.kind !== 'stopped' && a.kind !== 'slower'
+  a.kind === b.kind && a.onlyFails === b.onlyFails && a.kind !== 'stopped' && a.kind !== 'slower'
     ? { ...b, fromUs: a.fromUs }
     : null;
 

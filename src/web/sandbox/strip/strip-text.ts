@@ -17,6 +17,7 @@ export function stretchLabels(stretch: Piece, requests: Requests): readonly stri
   if (kind === 'blocked') return ['cannot\ncommit'];
   if (kind === 'stopped') return outageLabels(stretch, requests);
   if (stretch.waitsForLock) return ['waiting for a lock'];
+  if (stretch.onlyFails) return ['every write failed', 'failed'];
   if (kind !== 'slower' || medianWaitUs === null) return [];
   const wait = formatSpan(medianWaitUs);
   return [`slower: ${wait} per commit`, `slower:\n${wait} each`, `${wait}\neach`];

@@ -49,6 +49,18 @@ const model = ['sim/aurora', 'sim/mysql', 'sim/database', 'sim/engine'];
 const questionLayers = ['kit', 'story', 'questions', 'released', 'adapters'].map(
   (folder) => `lessons/${folder}`,
 );
+/** The folders that each read a run's events for one subject. */
+const subjects = [
+  'events',
+  'requests',
+  'log',
+  'health',
+  'commits',
+  'messages',
+  'fleet',
+  'metrics',
+  'compare',
+].map((folder) => `analysis/${folder}`);
 const belowRender = [
   ...[
     'lessons/names.ts',
@@ -66,7 +78,7 @@ const belowRender = [
     'analysis/experiments',
     'analysis/operations',
     'analysis/cluster-model',
-    'analysis/history',
+    ...subjects,
     'lessons',
     'scenario',
     'sql',
@@ -115,7 +127,7 @@ const questionLayer = (...below: readonly string[]): Layer => ({
     'analysis/operations',
     'analysis/cluster-model',
     'analysis/experiments',
-    'analysis/history',
+    ...subjects,
     'scenario',
     'status/cluster',
     'analysis/wording',
@@ -125,6 +137,14 @@ const questionLayer = (...below: readonly string[]): Layer => ({
   ],
   types: ['graphics/scene'],
   files: questionRenderers,
+});
+
+const subjectLayer = (...below: readonly string[]): Layer => ({
+  imports: [
+    ...below,
+    ...['status/cluster', 'analysis/wording', 'status/components'],
+    ...['sim/aurora', 'sim/database', 'sim/engine', 'd3-array'],
+  ],
 });
 
 const layers: Readonly<Record<string, Layer>> = {
@@ -179,24 +199,28 @@ const layers: Readonly<Record<string, Layer>> = {
     ],
     types: ['sim/database', 'analysis/cluster-model'],
   },
-  'analysis/history': {
-    imports: [
-      'status/cluster',
-      'analysis/wording',
-      'status/components',
-      'sim/aurora',
-      'sim/database',
-      'sim/engine',
-    ],
+  'analysis/events': subjectLayer(),
+  'analysis/requests': subjectLayer('analysis/events'),
+  'analysis/log': subjectLayer(),
+  'analysis/health': {
+    ...subjectLayer('analysis/requests'),
+    files: ['scenario/json-values.ts'],
+  },
+  'analysis/commits': subjectLayer('analysis/log'),
+  'analysis/messages': subjectLayer('analysis/events', 'analysis/commits'),
+  'analysis/fleet': subjectLayer(),
+  'analysis/metrics': subjectLayer('analysis/commits', 'analysis/log'),
+  'analysis/compare': {
+    ...subjectLayer('analysis/commits', 'analysis/log'),
     types: ['sim/mysql'],
-    // The two MySQL files measure its messages, and load none of its state machines.
-    files: ['scenario/json-values.ts', 'sim/mysql/blocks.ts', 'sim/mysql/disk-traffic.ts'],
+    // These two files measure MySQL's messages, and load none of its state machines.
+    files: ['sim/mysql/blocks.ts', 'sim/mysql/disk-traffic.ts'],
   },
   'analysis/cluster-model': {
     // The tiles mark the groups that the diagnosis finds without a quorum.
     files: ['status/cluster/group-copies.ts', 'status/cluster/critical-nodes.ts'],
     imports: [
-      'analysis/history',
+      ...subjects,
       'scenario',
       'analysis/wording',
       'status/components',
@@ -206,13 +230,7 @@ const layers: Readonly<Record<string, Layer>> = {
   },
   'analysis/account': {
     imports: [
-      ...[
-        'analysis/history',
-        'scenario',
-        'status/cluster',
-        'analysis/wording',
-        'status/components',
-      ],
+      ...[...subjects, 'scenario', 'status/cluster', 'analysis/wording', 'status/components'],
       ...[...model, 'd3-array'],
     ],
   },
@@ -221,10 +239,10 @@ const layers: Readonly<Record<string, Layer>> = {
     files: ['sql/import/csv/records.ts'],
   },
   'analysis/experiments': {
-    imports: ['scenario', 'analysis/history', 'verify', ...model, 'd3-array'],
+    imports: ['scenario', ...subjects, 'verify', ...model, 'd3-array'],
   },
   'analysis/operations': {
-    imports: ['scenario', 'analysis/history', 'verify', ...model, 'valibot', 'd3-array'],
+    imports: ['scenario', ...subjects, 'verify', ...model, 'valibot', 'd3-array'],
   },
   'graphics/scene': {
     imports: ['analysis/wording', 'status/components', ...pureD3],
@@ -232,7 +250,7 @@ const layers: Readonly<Record<string, Layer>> = {
     types: [
       'analysis/cluster-model',
       'analysis/experiments',
-      'analysis/history',
+      ...subjects,
       'scenario',
       'sim/aurora',
       'sim/mysql',
@@ -252,7 +270,7 @@ const layers: Readonly<Record<string, Layer>> = {
     imports: [
       'lessons/captions/cluster',
       'lessons/captions/library',
-      'analysis/history',
+      ...subjects,
       'scenario',
       'status/cluster',
       'analysis/wording',
@@ -462,7 +480,7 @@ const deterministic = [
   'text',
   'analysis/wording',
   'status/components',
-  'analysis/history',
+  ...subjects,
   'analysis/operations',
   'lessons/incidents',
   'verify',

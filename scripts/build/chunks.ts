@@ -61,7 +61,7 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     ...['app/url/tour-route.ts', 'app/tours/tour-player.ts', 'web/tours'],
     'app/console/console-api.ts',
     'app/run/current-engine.ts',
-    'analysis/history/fleet/fleet-scales.ts',
+    'analysis/fleet/fleet-scales.ts',
     'app/selectors/background-checker.ts',
     'scenario/files/reach.ts',
     'web/frame/terms/term-popover.ts',
@@ -89,7 +89,7 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     'lessons/kit',
     'graphics/scene/lesson-diagrams',
     'scenario/cost/usage.ts',
-    'analysis/history/fleet/page-owners.ts',
+    'analysis/fleet/page-owners.ts',
   ],
   // The editable log, the incidents and Share have the same dialog styles.
   modal: ['web/kit/modal.tsx'],

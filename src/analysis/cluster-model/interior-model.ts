@@ -3,7 +3,7 @@
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import type { Lsn, PageNo } from '../../sim/database/ids.ts';
 import type { Micros } from '../../sim/engine/time.ts';
-import type { RowValue } from '../history/row/row-value.ts';
+import type { RowValue } from '../requests/row/row-value.ts';
 
 /** A page with all its newer records spelled out, so that the reader can reconstruct it by hand. */
 export interface RecordListInterior extends Pick<OpenedPage, 'stored' | 'built'> {

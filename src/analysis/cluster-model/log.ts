@@ -8,7 +8,7 @@ import type { Lsn, PageNo } from '../../sim/database/ids.ts';
 import { knownVdl, lastRecordUpTo } from '../../status/components/durable-lsn.ts';
 import { countIssuedLsns } from '../../status/components/issued-lsns.ts';
 import { findHostView, isUp } from '../../status/components/nodes.ts';
-import { findMergedReplies } from '../history/merged-replies.ts';
+import { findMergedReplies } from '../log/merged-replies.ts';
 import type { Context } from './context.ts';
 import { firstGapEnd, lastMissedLsns } from './healing/catch-up.ts';
 import type { LogColumn, LogMarker, LogModel, LogSpan, Wordings } from './model.ts';

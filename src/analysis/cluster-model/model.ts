@@ -11,7 +11,7 @@ import type { Lsn, PageNo } from '../../sim/database/ids.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import type { ComponentStatus } from '../../status/components/component-status.ts';
 import type { Subject } from '../../text/subject.ts';
-import type { RowValue } from '../history/row/row-value.ts';
+import type { RowValue } from '../requests/row/row-value.ts';
 import type { Interior } from './interior-model.ts';
 import type { LineEntry } from './tiles/line-model.ts';
 import type { VolumeMapModel } from './tiles/map-model.ts';

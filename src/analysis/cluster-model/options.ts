@@ -5,12 +5,12 @@ import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import type { PageNo } from '../../sim/database/ids.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
 import type { Subject } from '../../text/subject.ts';
-import type { CatchUp } from '../history/healing-history.ts';
-import type { PageReadLifecycle } from '../history/page-read-lifecycle.ts';
-import type { RowChange } from '../history/row/row-change.ts';
-import type { RowRead } from '../history/row/row-read.ts';
-import type { RowAddress } from '../history/row/row-value.ts';
-import type { WriteLifecycle } from '../history/write-lifecycle.ts';
+import type { CatchUp } from '../health/healing-history.ts';
+import type { PageReadLifecycle } from '../requests/read/page-read-lifecycle.ts';
+import type { RowChange } from '../requests/row/row-change.ts';
+import type { RowRead } from '../requests/row/row-read.ts';
+import type { RowAddress } from '../requests/row/row-value.ts';
+import type { WriteLifecycle } from '../requests/write/write-lifecycle.ts';
 import type { ClusterModel, DatabasePage, LogMarker, Note, RowSelection } from './model.ts';
 
 /** One moment of a run. */

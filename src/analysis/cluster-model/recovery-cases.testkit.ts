@@ -10,7 +10,7 @@ import {
   advanceWriteLifecycle,
   followWrite,
   type WriteLifecycle,
-} from '../history/write-lifecycle.ts';
+} from '../requests/write/write-lifecycle.ts';
 import { deriveClusterModel } from './cluster-model.ts';
 import type { ClusterSource } from './options.ts';
 

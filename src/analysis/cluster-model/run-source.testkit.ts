@@ -7,8 +7,8 @@ import type { Act } from '../../sim/aurora/intervention.ts';
 import type { NoteType } from '../../sim/aurora/notes/notes.ts';
 import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
 import { lastWrittenGroupId } from '../../status/components/groups.ts';
-import { advancePageReadLifecycle } from '../history/page-read-lifecycle.ts';
-import { advanceWriteLifecycle } from '../history/write-lifecycle.ts';
+import { advancePageReadLifecycle } from '../requests/read/page-read-lifecycle.ts';
+import { advanceWriteLifecycle } from '../requests/write/write-lifecycle.ts';
 import type { ClusterSource } from './options.ts';
 
 const MAX_EVENTS = 200_000;

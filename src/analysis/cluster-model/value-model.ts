@@ -1,7 +1,7 @@
 /** The followed row's value in each place. Each is read from that component's own state. */
 import type { Lsn, PageNo } from '../../sim/database/ids.ts';
 import type { Micros } from '../../sim/engine/time.ts';
-import type { RowValue } from '../history/row/row-value.ts';
+import type { RowValue } from '../requests/row/row-value.ts';
 
 export interface RowModel {
   /** A name such as "order #1900". */

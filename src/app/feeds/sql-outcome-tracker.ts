@@ -1,10 +1,10 @@
-import type { RunningStatement } from '../../analysis/history/cost/pages-used.ts';
 import {
   followSent,
   type LastSent,
   matchReply,
   nothingSent,
-} from '../../analysis/history/reply-matcher.ts';
+} from '../../analysis/events/reply-matcher.ts';
+import type { RunningStatement } from '../../analysis/requests/cost/pages-used.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import { isInTransactionAfter } from '../../sim/aurora/client/client-connection.ts';
 import type { Act, SqlAct } from '../../sim/aurora/intervention.ts';

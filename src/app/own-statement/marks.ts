@@ -1,6 +1,6 @@
 /** Names the user's own statement, and says what the Log and Space-time views mark for it. */
 import { rowName } from '../../analysis/cluster-model/values/request.ts';
-import { isRowStatement } from '../../analysis/history/row/locate-row.ts';
+import { isRowStatement } from '../../analysis/requests/row/locate-row.ts';
 import type { MarkedWrite } from '../../graphics/scene/log/log-layout.ts';
 import type { MarkedStatement } from '../../graphics/scene/spacetime/spacetime-types.ts';
 import { clientOfSession } from '../../sim/database/statements/connections.ts';

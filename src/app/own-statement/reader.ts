@@ -5,21 +5,21 @@
  */
 
 import type { KeptRequest } from '../../analysis/cluster-model/options.ts';
-import { groupOfPage, latestPages } from '../../analysis/history/row/latest-page.ts';
-import { findRowPage, isRowStatement, locateRow } from '../../analysis/history/row/locate-row.ts';
-import { type RowChange, rowChangeOf } from '../../analysis/history/row/row-change.ts';
+import { groupOfPage, latestPages } from '../../analysis/requests/row/latest-page.ts';
+import { findRowPage, isRowStatement, locateRow } from '../../analysis/requests/row/locate-row.ts';
+import { type RowChange, rowChangeOf } from '../../analysis/requests/row/row-change.ts';
 import {
   type RowAddress,
   type RowValue,
   valueInPage,
-} from '../../analysis/history/row/row-value.ts';
+} from '../../analysis/requests/row/row-value.ts';
 import {
   followTypedScript,
   isTypedScript,
   startTypedScript,
   type TypedScript,
-} from '../../analysis/history/row/typed-script.ts';
-import type { WriteLifecycle } from '../../analysis/history/write-lifecycle.ts';
+} from '../../analysis/requests/row/typed-script.ts';
+import type { WriteLifecycle } from '../../analysis/requests/write/write-lifecycle.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';

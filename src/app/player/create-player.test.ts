@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { advancePageReadLifecycle } from '../../analysis/history/page-read-lifecycle.ts';
-import { recentLogEvents } from '../../analysis/history/recent-log-events.ts';
-import { advanceWriteLifecycle } from '../../analysis/history/write-lifecycle.ts';
+import { recentLogEvents } from '../../analysis/log/recent-log-events.ts';
+import { advancePageReadLifecycle } from '../../analysis/requests/read/page-read-lifecycle.ts';
+import { advanceWriteLifecycle } from '../../analysis/requests/write/write-lifecycle.ts';
 import { createHomeRun } from '../../scenario/home-run.ts';
 import { createWorld } from '../../scenario/open.ts';
 import { endOfInstant, millis } from '../../sim/engine/time.ts';

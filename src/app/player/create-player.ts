@@ -1,11 +1,11 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { hasTiles } from '../../analysis/cluster-model/tiles/has-tiles.ts';
-import { LostCommitCounter } from '../../analysis/history/commits/lost-commit-counter.ts';
-import { changesPageOwnership } from '../../analysis/history/fleet/page-allocation.ts';
-import { LifecycleReader } from '../../analysis/history/lifecycle-reader.ts';
-import { RecentLogCollector } from '../../analysis/history/recent-log-events.ts';
-import { AvailabilityHistory } from '../../analysis/history/timeline/availability-history.ts';
-import { ReaderHistory } from '../../analysis/history/timeline/reader-history.ts';
+import { LostCommitCounter } from '../../analysis/commits/lost-commit-counter.ts';
+import { ReaderHistory } from '../../analysis/events/reader-history.ts';
+import { changesPageOwnership } from '../../analysis/fleet/page-allocation.ts';
+import { AvailabilityHistory } from '../../analysis/health/availability-history.ts';
+import { RecentLogCollector } from '../../analysis/log/recent-log-events.ts';
+import { LifecycleReader } from '../../analysis/requests/lifecycle-reader.ts';
 import { createTimeline } from '../../scenario/open.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';

@@ -1,4 +1,4 @@
-import { positionOf } from '../../analysis/history/step.ts';
+import { positionOf } from '../../analysis/events/step.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import { type Position, START_POSITION } from '../../sim/engine/time.ts';
 import { EVENTS_PER_CLOCK_CHECK, type SlicedTask, type TimeSlice } from '../clock/sliced-task.ts';

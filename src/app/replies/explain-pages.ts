@@ -1,8 +1,8 @@
 import {
   findMysqlShortcut,
   type MysqlShortcut,
-} from '../../analysis/history/cost/mysql-shortcut.ts';
-import { latestPages } from '../../analysis/history/row/latest-page.ts';
+} from '../../analysis/requests/cost/mysql-shortcut.ts';
+import { latestPages } from '../../analysis/requests/row/latest-page.ts';
 import type { SqlAct } from '../../sim/aurora/intervention.ts';
 import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
 import { getCurrentWriter, type World } from '../../sim/aurora/view/view-actors.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { StatementCost } from '../../analysis/history/cost/statement-cost.ts';
+import type { StatementCost } from '../../analysis/requests/cost/statement-cost.ts';
 import type { NoteOf, NoteType } from '../../sim/aurora/notes/notes.ts';
 import { recordBytes } from '../../sim/aurora/volume/record-bytes.ts';
 import type { WorkloadConfig } from '../../sim/database/workload.ts';

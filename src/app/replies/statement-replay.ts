@@ -1,4 +1,4 @@
-import { CostMeter } from '../../analysis/history/cost/statement-cost.ts';
+import { CostMeter } from '../../analysis/requests/cost/statement-cost.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { Instance } from '../../sim/aurora/instance/instance.ts';
 import type { Act, Intervention, SqlAct } from '../../sim/aurora/intervention.ts';

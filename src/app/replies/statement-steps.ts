@@ -1,6 +1,6 @@
 /** Rewinds to a statement of the SQL tab in order to step through it, and returns to its result. */
 
-import { positionOf } from '../../analysis/history/step.ts';
+import { positionOf } from '../../analysis/events/step.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { Intervention } from '../../sim/aurora/intervention.ts';
 import { isConsoleSession } from '../../sim/database/statements/connections.ts';

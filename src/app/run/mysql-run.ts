@@ -1,4 +1,4 @@
-import { MysqlCommitHistory } from '../../analysis/history/commits/mysql-commits.ts';
+import { MysqlCommitHistory } from '../../analysis/compare/mysql-commits.ts';
 import { withFairFaults } from '../../scenario/comparison/fair-faults.ts';
 import {
   createMysqlTimeline,

@@ -7,8 +7,8 @@
  * mirrors the run on MySQL.
  */
 
-import type { LatestLifecycles } from '../../analysis/history/lifecycle-reader.ts';
-import type { AvailabilityChange } from '../../analysis/history/timeline/availability-history.ts';
+import type { AvailabilityChange } from '../../analysis/health/availability-history.ts';
+import type { LatestLifecycles } from '../../analysis/requests/lifecycle-reader.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { Act, Intervention } from '../../sim/aurora/intervention.ts';

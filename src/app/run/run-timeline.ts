@@ -1,5 +1,5 @@
-import type { LatestLifecycles } from '../../analysis/history/lifecycle-reader.ts';
-import type { AvailabilityHistory } from '../../analysis/history/timeline/availability-history.ts';
+import type { AvailabilityHistory } from '../../analysis/health/availability-history.ts';
+import type { LatestLifecycles } from '../../analysis/requests/lifecycle-reader.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { AuroraEvent, AuroraSystem } from '../../sim/aurora/aurora-event.ts';
 import type { Intervention } from '../../sim/aurora/intervention.ts';

@@ -1,4 +1,4 @@
-import { latestPages } from '../../analysis/history/row/latest-page.ts';
+import { latestPages } from '../../analysis/requests/row/latest-page.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { World } from '../../sim/aurora/view/view-actors.ts';
 import type { PageNo } from '../../sim/database/ids.ts';

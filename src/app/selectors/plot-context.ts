@@ -1,4 +1,4 @@
-import type { AvailabilityChange } from '../../analysis/history/timeline/availability-history.ts';
+import type { AvailabilityChange } from '../../analysis/health/availability-history.ts';
 import type { PlotContext } from '../../graphics/scene/metrics/plots.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { endOfInstant } from '../../sim/engine/time.ts';

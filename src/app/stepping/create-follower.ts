@@ -1,7 +1,7 @@
-import type { Coalescing } from '../../analysis/history/row/coalescing.ts';
-import type { FollowedSelect } from '../../analysis/history/row/followed-select.ts';
-import type { WithSteps } from '../../analysis/history/step.ts';
-import type { WriteLifecycle } from '../../analysis/history/write-lifecycle.ts';
+import type { WithSteps } from '../../analysis/events/step.ts';
+import type { Coalescing } from '../../analysis/requests/row/coalescing.ts';
+import type { FollowedSelect } from '../../analysis/requests/row/followed-select.ts';
+import type { WriteLifecycle } from '../../analysis/requests/write/write-lifecycle.ts';
 import { usesOneRow } from '../../sim/database/workload.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { currentWorkload } from '../run/workload.ts';

@@ -1,5 +1,5 @@
 /** Runs a copy of the simulation to a request's end, with the run's later acts, to find all of its steps. */
-import { positionOf, type WithSteps } from '../../analysis/history/step.ts';
+import { positionOf, type WithSteps } from '../../analysis/events/step.ts';
 import { isFailureStep } from '../../lessons/captions/stepper/step-list.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';

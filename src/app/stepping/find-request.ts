@@ -1,8 +1,8 @@
 /** Moves the player to the start of the request that the stepper follows next. */
 
-import { startRowRead } from '../../analysis/history/row/row-read.ts';
-import { followWrite, startWrite } from '../../analysis/history/write-lifecycle.ts';
-import { writeOutcome } from '../../analysis/history/write-outcome.ts';
+import { startRowRead } from '../../analysis/requests/row/row-read.ts';
+import { followWrite, startWrite } from '../../analysis/requests/write/write-lifecycle.ts';
+import { writeOutcome } from '../../analysis/requests/write/write-outcome.ts';
 import { ORDER_IDS, readOrderAct } from '../../lessons/captions/stepper/word-acts.ts';
 import { selectAct } from '../../lessons/kit/uncached-rows.ts';
 import { deepEqual } from '../../scenario/json-values.ts';

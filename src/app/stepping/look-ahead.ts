@@ -1,5 +1,5 @@
 /** Runs a copy of the simulation ahead, to see what becomes of a request if the user does nothing. */
-import { positionOf, type WithSteps } from '../../analysis/history/step.ts';
+import { positionOf, type WithSteps } from '../../analysis/events/step.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import { type Position, seconds } from '../../sim/engine/time.ts';
 import type { RunFork } from '../run/run-timeline.ts';

@@ -1,4 +1,4 @@
-import { CostMeter, type StatementCost } from '../../analysis/history/cost/statement-cost.ts';
+import { CostMeter, type StatementCost } from '../../analysis/requests/cost/statement-cost.ts';
 import { getInstance, instanceIds } from '../../sim/aurora/view/view-actors.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 

@@ -1,11 +1,11 @@
 /** Reads the row to which the reader wrote a word earlier in the run, or a row of the picked group. */
 
-import { type FollowedSelect, startSelect } from '../../analysis/history/row/followed-select.ts';
-import { groupOfStatement } from '../../analysis/history/row/group-rows.ts';
-import { rowChangeOf } from '../../analysis/history/row/row-change.ts';
-import { startRowRead } from '../../analysis/history/row/row-read.ts';
-import type { WriteLifecycle } from '../../analysis/history/write-lifecycle.ts';
-import { writeOutcome } from '../../analysis/history/write-outcome.ts';
+import { type FollowedSelect, startSelect } from '../../analysis/requests/row/followed-select.ts';
+import { groupOfStatement } from '../../analysis/requests/row/group-rows.ts';
+import { rowChangeOf } from '../../analysis/requests/row/row-change.ts';
+import { startRowRead } from '../../analysis/requests/row/row-read.ts';
+import type { WriteLifecycle } from '../../analysis/requests/write/write-lifecycle.ts';
+import { writeOutcome } from '../../analysis/requests/write/write-outcome.ts';
 import { readRowAct } from '../../lessons/captions/stepper/word-acts.ts';
 import { latestWord, type WrittenWord } from '../../scenario/acts/written-words.ts';
 import { deepEqual } from '../../scenario/json-values.ts';

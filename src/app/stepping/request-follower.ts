@@ -5,9 +5,9 @@
  * own about quorums.
  */
 
-import { groupOfStatement } from '../../analysis/history/row/group-rows.ts';
-import type { WithSteps } from '../../analysis/history/step.ts';
-import { waitsForLock } from '../../analysis/history/typed-statement.ts';
+import type { WithSteps } from '../../analysis/events/step.ts';
+import { groupOfStatement } from '../../analysis/requests/row/group-rows.ts';
+import { waitsForLock } from '../../analysis/requests/typed-statement.ts';
 import { stepActKind } from '../../lessons/captions/stepper/acts.ts';
 import type { StepMoment } from '../../lessons/captions/stepper/step-moment.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';

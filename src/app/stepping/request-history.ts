@@ -1,4 +1,4 @@
-import { positionOf } from '../../analysis/history/step.ts';
+import { positionOf } from '../../analysis/events/step.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import { comparePositions, type Position } from '../../sim/engine/time.ts';

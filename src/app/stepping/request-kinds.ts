@@ -4,30 +4,30 @@ import {
   followCoalescing,
   isCoalescingFinished,
   startCoalescing,
-} from '../../analysis/history/row/coalescing.ts';
+} from '../../analysis/requests/row/coalescing.ts';
 import {
   type FollowedSelect,
   followSelect,
   isSelectFinished,
   startSelect,
-} from '../../analysis/history/row/followed-select.ts';
-import { rowChangeOf } from '../../analysis/history/row/row-change.ts';
-import type { RowRead } from '../../analysis/history/row/row-read.ts';
+} from '../../analysis/requests/row/followed-select.ts';
+import { rowChangeOf } from '../../analysis/requests/row/row-change.ts';
+import type { RowRead } from '../../analysis/requests/row/row-read.ts';
 import {
   followTypedSelect,
   followTypedWrite,
   type ProgressBefore,
   startTypedWrite,
   withSelectWaits,
-} from '../../analysis/history/typed-statement.ts';
+} from '../../analysis/requests/typed-statement.ts';
 import {
   followWrite,
   hasLostWriter,
   mainStep,
   startWrite,
   type WriteLifecycle,
-} from '../../analysis/history/write-lifecycle.ts';
-import { awaitsGossip, writeOutcome } from '../../analysis/history/write-outcome.ts';
+} from '../../analysis/requests/write/write-lifecycle.ts';
+import { awaitsGossip, writeOutcome } from '../../analysis/requests/write/write-outcome.ts';
 import { readLine, writeLine } from '../../lessons/captions/stepper/step-line.ts';
 import {
   coalescingLabels,

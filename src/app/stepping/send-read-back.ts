@@ -1,4 +1,7 @@
-import { hasLostWriter, type WriteLifecycle } from '../../analysis/history/write-lifecycle.ts';
+import {
+  hasLostWriter,
+  type WriteLifecycle,
+} from '../../analysis/requests/write/write-lifecycle.ts';
 import { readBackAct } from '../../lessons/captions/stepper/word-acts.ts';
 import type { ClusterView, InstanceView } from '../../sim/aurora/view/view.ts';
 import { CLUSTER_ENDPOINT } from '../../sim/aurora/volume/topology.ts';

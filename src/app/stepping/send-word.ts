@@ -1,12 +1,12 @@
 /** Chooses a moment and a row for the reader's word, and sends its UPDATE. */
 
-import { rowChangeOf } from '../../analysis/history/row/row-change.ts';
-import { positionOf } from '../../analysis/history/step.ts';
+import { positionOf } from '../../analysis/events/step.ts';
+import { rowChangeOf } from '../../analysis/requests/row/row-change.ts';
 import {
   followWrite,
   startWrite,
   type WriteLifecycle,
-} from '../../analysis/history/write-lifecycle.ts';
+} from '../../analysis/requests/write/write-lifecycle.ts';
 import { type WordRow, writeRowAct } from '../../lessons/captions/stepper/word-acts.ts';
 import { writtenWords } from '../../scenario/acts/written-words.ts';
 import type { Run } from '../../scenario/run.ts';

@@ -5,7 +5,7 @@
  */
 
 import type { StoreApi } from 'zustand/vanilla';
-import { startWrite } from '../../analysis/history/write-lifecycle.ts';
+import { startWrite } from '../../analysis/requests/write/write-lifecycle.ts';
 import { findLostGroup } from '../../lessons/captions/stepper/disks.ts';
 import { actionAtEnd } from '../../lessons/captions/stepper/end-action.ts';
 import { endsStory } from '../../lessons/captions/stepper/library-step.ts';

@@ -1,5 +1,5 @@
 /** Chooses the rows that the reader's statements can go to. */
-import { rowsInGroup, type TableRow } from '../../analysis/history/row/group-rows.ts';
+import { rowsInGroup, type TableRow } from '../../analysis/requests/row/group-rows.ts';
 import { ORDER_IDS, orderRow, type WordRow } from '../../lessons/captions/stepper/word-acts.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import type { RunPlayer } from '../run/run-player.ts';

@@ -1,5 +1,5 @@
 /** Decides whether the workbench follows the user's own statement or the workload. */
-import { isTypedScript } from '../../analysis/history/row/typed-script.ts';
+import { isTypedScript } from '../../analysis/requests/row/typed-script.ts';
 import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import type { AppState, AppStore } from './app-store.ts';

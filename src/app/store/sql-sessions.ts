@@ -1,5 +1,5 @@
-import type { MysqlShortcut } from '../../analysis/history/cost/mysql-shortcut.ts';
-import type { StatementCost } from '../../analysis/history/cost/statement-cost.ts';
+import type { MysqlShortcut } from '../../analysis/requests/cost/mysql-shortcut.ts';
+import type { StatementCost } from '../../analysis/requests/cost/statement-cost.ts';
 import type { NoteOf } from '../../sim/aurora/notes/notes.ts';
 import { CLUSTER_ENDPOINT } from '../../sim/aurora/volume/topology.ts';
 import type { SessionId, TxnId, Value } from '../../sim/database/ids.ts';

@@ -1,4 +1,4 @@
-import type { WriteProgress } from '../../analysis/history/write-progress.ts';
+import type { WriteProgress } from '../../analysis/requests/write/write-progress.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import { comparisonOptionsFor } from '../../sim/aurora/settings/instance-settings.ts';

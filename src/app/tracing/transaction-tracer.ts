@@ -1,11 +1,11 @@
-import { positionOf } from '../../analysis/history/step.ts';
+import { positionOf } from '../../analysis/events/step.ts';
 import {
   advanceWriteProgress,
   hasSurvivedRecovery,
   holdsInEveryGroup,
   newWriteProgress,
   type WriteProgress,
-} from '../../analysis/history/write-progress.ts';
+} from '../../analysis/requests/write/write-progress.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import { groupOfSegment } from '../../sim/aurora/narration/format.ts';
 import type { AuroraNote, NoteOf } from '../../sim/aurora/notes/notes.ts';

@@ -1,5 +1,5 @@
 import { openedGroupId } from '../../analysis/cluster-model/tiles/has-tiles.ts';
-import { findVolumeSize } from '../../analysis/history/fleet/fleet-scales.ts';
+import { findVolumeSize } from '../../analysis/fleet/fleet-scales.ts';
 import { parseZoomLevel } from '../../lessons/adapters/zoom/zoom-level.ts';
 import type { Question } from '../../lessons/kit/question.ts';
 import { START_POSITION } from '../../sim/engine/time.ts';

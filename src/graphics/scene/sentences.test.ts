@@ -1,9 +1,9 @@
 import { max, range } from 'd3-array';
 import { describe, expect, it } from 'vitest';
-import { fleetFromView } from '../../analysis/history/fleet/fleet.ts';
-import { LogHistory } from '../../analysis/history/log-history.ts';
-import { interventionAt, recordRun } from '../../analysis/history/messages/recorded-run.testkit.ts';
-import { MetricsHistory } from '../../analysis/history/metrics/metrics-history.ts';
+import { fleetFromView } from '../../analysis/fleet/fleet.ts';
+import { LogHistory } from '../../analysis/log/log-history.ts';
+import { interventionAt, recordRun } from '../../analysis/messages/recorded-run.testkit.ts';
+import { MetricsHistory } from '../../analysis/metrics/metrics-history.ts';
 import { describeFleet } from './fleet/fleet-text.ts';
 import { renderLogPicture } from './log/log-picture.ts';
 import { lateAcksPlot } from './metrics/late-acks.ts';

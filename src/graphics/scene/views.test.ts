@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { fleetFromView } from '../../analysis/history/fleet/fleet.ts';
-import { LogHistory } from '../../analysis/history/log-history.ts';
-import { MessageHistory } from '../../analysis/history/messages/message-history.ts';
+import { fleetFromView } from '../../analysis/fleet/fleet.ts';
+import { LogHistory } from '../../analysis/log/log-history.ts';
+import { MessageHistory } from '../../analysis/messages/message-history.ts';
 import { DEFAULT_RUN } from '../../scenario/presets.ts';
 import { createAuroraModel } from '../../sim/aurora/aurora.ts';
 import type { Intervention } from '../../sim/aurora/intervention.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { changesPageOwnership } from '../../analysis/history/fleet/page-allocation.ts';
-import { PageOwnerIndex } from '../../analysis/history/fleet/page-owners.ts';
+import { changesPageOwnership } from '../../analysis/fleet/page-allocation.ts';
+import { PageOwnerIndex } from '../../analysis/fleet/page-owners.ts';
 import { createMysqlTimeline } from '../../scenario/comparison/mirrored.ts';
 import { createTimeline } from '../../scenario/open.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';

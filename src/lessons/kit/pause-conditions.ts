@@ -2,7 +2,7 @@ import {
   advanceWriteLifecycle,
   WRITE_STAGES,
   type WriteLifecycle,
-} from '../../analysis/history/write-lifecycle.ts';
+} from '../../analysis/requests/write/write-lifecycle.ts';
 import { findNewWriter } from '../../sim/aurora/narration/writer-change.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import type { World } from '../../sim/aurora/view/view-actors.ts';

@@ -10,8 +10,8 @@
  */
 
 import type { Opened } from '../../analysis/cluster-model/options.ts';
-import type { PageReadLifecycle } from '../../analysis/history/page-read-lifecycle.ts';
-import type { WriteLifecycle } from '../../analysis/history/write-lifecycle.ts';
+import type { PageReadLifecycle } from '../../analysis/requests/read/page-read-lifecycle.ts';
+import type { WriteLifecycle } from '../../analysis/requests/write/write-lifecycle.ts';
 import type { MeasureText } from '../../graphics/scene/drawing/display-list.ts';
 import type {
   DiagramPicture,

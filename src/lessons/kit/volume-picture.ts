@@ -1,4 +1,4 @@
-import { reconstructLatestPage } from '../../analysis/history/row/latest-page.ts';
+import { reconstructLatestPage } from '../../analysis/requests/row/latest-page.ts';
 import type { MeasureText } from '../../graphics/scene/drawing/display-list.ts';
 import type { GroupAppearance } from '../../graphics/scene/lesson-diagrams/volume-picture.ts';
 import {

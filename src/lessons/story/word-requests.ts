@@ -4,12 +4,12 @@ import {
   type RowRead,
   startRowRead,
   valueInReply,
-} from '../../analysis/history/row/row-read.ts';
+} from '../../analysis/requests/row/row-read.ts';
 import {
   followWrite,
   startWrite,
   type WriteLifecycle,
-} from '../../analysis/history/write-lifecycle.ts';
+} from '../../analysis/requests/write/write-lifecycle.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import {

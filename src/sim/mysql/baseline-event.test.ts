@@ -1,6 +1,6 @@
 import { expectTypeOf, it } from 'vitest';
-import { AuroraCommitHistory } from '../../analysis/history/commits/aurora-commits.ts';
-import { MysqlCommitHistory } from '../../analysis/history/commits/mysql-commits.ts';
+import { AuroraCommitHistory } from '../../analysis/compare/aurora-commits.ts';
+import { MysqlCommitHistory } from '../../analysis/compare/mysql-commits.ts';
 import type { AuroraEvent } from '../aurora/aurora-event.ts';
 import type { SystemTypes } from '../engine/model.ts';
 import type { SimEvent } from '../engine/sim-event.ts';

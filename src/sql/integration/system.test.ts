@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { assert, describe, expect, it } from 'vitest';
-import { AvailabilityHistory } from '../../analysis/history/timeline/availability-history.ts';
+import { AvailabilityHistory } from '../../analysis/health/availability-history.ts';
 import { describeClusterStatus } from '../../lessons/captions/cluster/cluster-status.ts';
 import { toMysqlAct } from '../../scenario/comparison/counterpart.ts';
 import { statementSchema } from '../../scenario/statements/statement-schema.ts';

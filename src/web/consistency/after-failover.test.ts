@@ -2,7 +2,7 @@
 
 import { expect, it } from 'vitest';
 import { RunSource } from '../../analysis/cluster-model/run-source.testkit.ts';
-import { MetricsHistory } from '../../analysis/history/metrics/metrics-history.ts';
+import { MetricsHistory } from '../../analysis/metrics/metrics-history.ts';
 import { describeAnnulledLsns } from '../../analysis/wording/recovery-lsns.ts';
 import { statusAnnouncement } from '../../app/feeds/announcer.ts';
 import { lateAcksPlot } from '../../graphics/scene/metrics/late-acks.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { LogHistory } from '../../analysis/history/log-history.ts';
+import { LogHistory } from '../../analysis/log/log-history.ts';
 import { createTestApp } from '../../app/app.testkit.ts';
 import { renderLogPicture } from '../../graphics/scene/log/log-picture.ts';
 import {

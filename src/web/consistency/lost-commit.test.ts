@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { followWrite, startWrite } from '../../analysis/history/write-lifecycle.ts';
-import { writeOutcome } from '../../analysis/history/write-outcome.ts';
+import { followWrite, startWrite } from '../../analysis/requests/write/write-lifecycle.ts';
+import { writeOutcome } from '../../analysis/requests/write/write-outcome.ts';
 import { OlderEngineFaultChecker } from '../../app/selectors/engine-fault-checker.ts';
 import { readOrderAct, writeWordAct } from '../../lessons/captions/stepper/word-acts.ts';
 import { createSixCopiesRun } from '../../scenario/six-copies-run.ts';

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { deriveClusterModel } from '../../analysis/cluster-model/cluster-model.ts';
 import { RunSource } from '../../analysis/cluster-model/run-source.testkit.ts';
-import { LogHistory } from '../../analysis/history/log-history.ts';
+import { LogHistory } from '../../analysis/log/log-history.ts';
 import { openTestQuestion } from '../../app/questions/question-controller.testkit.ts';
 import { releasedLink } from '../../app/questions/released/links.testkit.ts';
 import { renderLogPicture } from '../../graphics/scene/log/log-picture.ts';

@@ -1,6 +1,6 @@
 import { RunSource } from '../../analysis/cluster-model/run-source.testkit.ts';
 import { deriveWorkbenchModel } from '../../analysis/cluster-model/workbench-model.ts';
-import { fleetFromView } from '../../analysis/history/fleet/fleet.ts';
+import { fleetFromView } from '../../analysis/fleet/fleet.ts';
 import { statusAnnouncement } from '../../app/feeds/announcer.ts';
 import { downComponentNames } from '../../app/selectors/cluster-text.ts';
 import { findSegment } from '../../app/selectors/segments.ts';

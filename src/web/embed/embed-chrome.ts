@@ -1,4 +1,4 @@
-import { LARGER_VOLUME_GROUPS } from '../../analysis/history/fleet/fleet-scales.ts';
+import { LARGER_VOLUME_GROUPS } from '../../analysis/fleet/fleet-scales.ts';
 import type { RunPlayer } from '../../app/run/run-player.ts';
 import { formatRoute } from '../../app/url/route.ts';
 import { createButton, createElement, createIcon } from '../../graphics/host/dom.ts';

@@ -1,5 +1,5 @@
-import { PAGE_READ_STAGES } from '../../analysis/history/page-read-lifecycle.ts';
-import { WRITE_STAGES } from '../../analysis/history/write-lifecycle.ts';
+import { PAGE_READ_STAGES } from '../../analysis/requests/read/page-read-lifecycle.ts';
+import { WRITE_STAGES } from '../../analysis/requests/write/write-lifecycle.ts';
 import { nextTask } from '../../app/clock/next-task.ts';
 import type { RunPlayer } from '../../app/run/run-player.ts';
 import { describeActWithTime } from '../../scenario/acts/acts.ts';

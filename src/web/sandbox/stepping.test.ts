@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { rowChangeOf } from '../../analysis/history/row/row-change.ts';
+import { rowChangeOf } from '../../analysis/requests/row/row-change.ts';
 import { createTraceTarget, TransactionTracer } from '../../app/tracing/transaction-tracer.ts';
 import { createSixCopiesRun, SIX_COPIES_START_POSITION } from '../../scenario/six-copies-run.ts';
 import { endOfInstant, millis, seconds } from '../../sim/engine/time.ts';

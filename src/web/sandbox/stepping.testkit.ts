@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { writeOutcome } from '../../analysis/history/write-outcome.ts';
+import { writeOutcome } from '../../analysis/requests/write/write-outcome.ts';
 import { createPlayer, type PlayerHandle } from '../../app/player/create-player.ts';
 import { FakeFrames } from '../../app/player/player.testkit.ts';
 import { writeOf } from '../../lessons/captions/stepper/step-moment.ts';

@@ -1,5 +1,5 @@
 import { hasTiles } from '../../analysis/cluster-model/tiles/has-tiles.ts';
-import { LARGER_VOLUME_GROUPS } from '../../analysis/history/fleet/fleet-scales.ts';
+import { LARGER_VOLUME_GROUPS } from '../../analysis/fleet/fleet-scales.ts';
 import type { AppServices } from '../../app/app.ts';
 import { NEW_BRANCH_NOTICE, performActWithToast } from '../../app/commands/acts.ts';
 import { isSandboxScreen } from '../../app/store/navigation/screen.ts';

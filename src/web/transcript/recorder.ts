@@ -1,7 +1,7 @@
 import type { ClusterSource } from '../../analysis/cluster-model/options.ts';
-import { MetricsHistory } from '../../analysis/history/metrics/metrics-history.ts';
-import { advancePageReadLifecycle } from '../../analysis/history/page-read-lifecycle.ts';
-import { advanceWriteLifecycle } from '../../analysis/history/write-lifecycle.ts';
+import { MetricsHistory } from '../../analysis/metrics/metrics-history.ts';
+import { advancePageReadLifecycle } from '../../analysis/requests/read/page-read-lifecycle.ts';
+import { advanceWriteLifecycle } from '../../analysis/requests/write/write-lifecycle.ts';
 import type { EventConsumer } from '../../app/selectors/run-reader.ts';
 import { needsChecker } from '../../lessons/chapters/conditions/condition.ts';
 import {

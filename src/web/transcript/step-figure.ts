@@ -1,5 +1,5 @@
 import { deriveClusterModel } from '../../analysis/cluster-model/cluster-model.ts';
-import { fleetFromView } from '../../analysis/history/fleet/fleet.ts';
+import { fleetFromView } from '../../analysis/fleet/fleet.ts';
 import { plotContextOf } from '../../app/selectors/plot-context.ts';
 import { createClusterRenderer } from '../../graphics/scene/cluster/cluster-picture.ts';
 import { clusterViewportIn } from '../../graphics/scene/cluster/viewport.ts';

@@ -18,10 +18,7 @@ import {
 import { AppendLog } from '../../../sim/engine/containers/append-log.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
-import {
-  AvailabilitySampler,
-  affectsAvailability,
-} from '../../history/timeline/availability-history.ts';
+import { AvailabilitySampler, affectsAvailability } from '../../health/availability-history.ts';
 import { CommitCheck } from './commit-check.ts';
 import { CommitTimer } from './commit-timer.ts';
 import type { Commit } from './experience.ts';

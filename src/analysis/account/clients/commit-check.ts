@@ -11,7 +11,7 @@ import {
   intactSegments,
   LostCommitCounter,
   recordedMembership,
-} from '../../history/commits/lost-commit-counter.ts';
+} from '../../commits/lost-commit-counter.ts';
 import type { WriteOutcomes } from './experience.ts';
 import { type Series, valueAt, withChange } from './series.ts';
 

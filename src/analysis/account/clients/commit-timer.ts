@@ -3,7 +3,7 @@ import type { QueryMessage } from '../../../sim/aurora/messages/messages.ts';
 import type { Lsn, SessionId } from '../../../sim/database/ids.ts';
 import { isConsoleSession } from '../../../sim/database/statements/connections.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
-import { WRITE_STATEMENT_KINDS } from '../../history/write-lifecycle.ts';
+import { WRITE_STATEMENT_KINDS } from '../../requests/write/write-lifecycle.ts';
 import type { Commit } from './experience.ts';
 
 /** Pairs each confirmation of a commit with the statement from which the picture times it too. */

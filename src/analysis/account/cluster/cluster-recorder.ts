@@ -8,7 +8,7 @@ import { clientOfSession } from '../../../sim/database/statements/connections.ts
 import { AppendLog } from '../../../sim/engine/containers/append-log.ts';
 import { comparePositions, type Position } from '../../../sim/engine/time.ts';
 import { findCondition } from '../../../status/cluster/condition.ts';
-import { positionOf } from '../../history/step.ts';
+import { positionOf } from '../../events/step.ts';
 import { isRequest } from '../actions/list-actions.ts';
 import { type AppliedAct, ClusterHistory } from './cluster-history.ts';
 import { type ClusterState, findAwaitedGroup, readClusterState } from './cluster-state.ts';

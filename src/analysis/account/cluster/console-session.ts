@@ -5,8 +5,8 @@ import type { SqlAct } from '../../../sim/aurora/intervention.ts';
 import type { QueryReply } from '../../../sim/aurora/messages/messages.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
 import type { Position } from '../../../sim/engine/time.ts';
-import { followSent, type LastSent, matchReply, nothingSent } from '../../history/reply-matcher.ts';
-import { positionOf } from '../../history/step.ts';
+import { followSent, type LastSent, matchReply, nothingSent } from '../../events/reply-matcher.ts';
+import { positionOf } from '../../events/step.ts';
 
 /** How the statements of one act ended. */
 export interface SqlResult {

@@ -8,7 +8,7 @@ import type { LogRecord } from '../../../sim/aurora/volume/record.ts';
 import { type Lsn, type PageNo, SYSTEM_TXN } from '../../../sim/database/ids.ts';
 import { type PageCache, peekPage } from '../../../sim/database/pages/page-cache.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
-import { valueInPage, valueInRecord } from '../../history/row/row-value.ts';
+import { valueInPage, valueInRecord } from '../../requests/row/row-value.ts';
 import type { InstanceInterior, InstanceRecord } from '../interior-model.ts';
 import type { ClusterSource, Opened } from '../options.ts';
 import { lineIdOf, pageImage, rowLine } from './page-image.ts';

@@ -7,7 +7,7 @@ import type { LogRecord } from '../../../sim/aurora/volume/record.ts';
 import type { Lsn, PageNo } from '../../../sim/database/ids.ts';
 import { applyDelta, type PageDelta } from '../../../sim/database/pages/delta.ts';
 import type { Page } from '../../../sim/database/pages/page.ts';
-import { belongsToRead, type PageReadLifecycle } from '../../history/page-read-lifecycle.ts';
+import { belongsToRead, type PageReadLifecycle } from '../../requests/read/page-read-lifecycle.ts';
 import type { OpenedPage, PageRecord, RowInNode } from '../interior-model.ts';
 import type { ClusterSource } from '../options.ts';
 import { readSpan } from '../values/page-work.ts';

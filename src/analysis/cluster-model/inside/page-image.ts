@@ -6,7 +6,7 @@ import { pageIndexesInBitmap } from '../../../sim/database/pages/layout.ts';
 import type { Page } from '../../../sim/database/pages/page.ts';
 import { plural } from '../../../text/format.ts';
 import { isolateWord } from '../../../text/word.ts';
-import type { RowAddress } from '../../history/row/row-value.ts';
+import type { RowAddress } from '../../requests/row/row-value.ts';
 import type { PageImage, PageLine } from '../interior-model.ts';
 
 const KIND_NAMES: Readonly<Record<Page['body']['kind'], string>> = {

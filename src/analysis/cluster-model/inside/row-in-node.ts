@@ -6,8 +6,8 @@ import { leafRowsOf } from '../../../sim/aurora/storage/segment-read.ts';
 import type { LogRecord } from '../../../sim/aurora/volume/record.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';
 import type { Page } from '../../../sim/database/pages/page.ts';
-import type { PageReadLifecycle } from '../../history/page-read-lifecycle.ts';
-import { type RowAddress, valueInPage, valueInRecord } from '../../history/row/row-value.ts';
+import type { PageReadLifecycle } from '../../requests/read/page-read-lifecycle.ts';
+import { type RowAddress, valueInPage, valueInRecord } from '../../requests/row/row-value.ts';
 import type { RowInNode, RowRecord } from '../interior-model.ts';
 import { lineIdOf } from './page-image.ts';
 

@@ -1,6 +1,6 @@
 /** The commits that wait behind a record without a write quorum, in log order. */
 import type { GroupId } from '../../../sim/aurora/volume/record.ts';
-import type { RowValue } from '../../history/row/row-value.ts';
+import type { RowValue } from '../../requests/row/row-value.ts';
 
 export interface LineEntry {
   /** The place in the line, from 0. */

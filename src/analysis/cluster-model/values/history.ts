@@ -2,7 +2,7 @@
 import { getSegment } from '../../../sim/aurora/view/view-actors.ts';
 import type { GroupId, LogRecord } from '../../../sim/aurora/volume/record.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';
-import { valueInRecord } from '../../history/row/row-value.ts';
+import { valueInRecord } from '../../requests/row/row-value.ts';
 import type { Context } from '../context.ts';
 
 /** A few more than the picture shows, so that the oldest can scroll out of view. */

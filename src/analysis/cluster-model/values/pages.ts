@@ -10,7 +10,7 @@ import { PAGE_BYTES, type Page } from '../../../sim/database/pages/page.ts';
 import { peekPage } from '../../../sim/database/pages/page-cache.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
 import { isDownOrDestroyed } from '../../../status/components/nodes.ts';
-import { type RowAddress, valueInPage, valueInRecord } from '../../history/row/row-value.ts';
+import { type RowAddress, valueInPage, valueInRecord } from '../../requests/row/row-value.ts';
 import type { Context } from '../context.ts';
 import type {
   DiskValue,

@@ -10,7 +10,7 @@ import {
   type RowValue,
   valueInPage,
   valueInRecord,
-} from '../../history/row/row-value.ts';
+} from '../../requests/row/row-value.ts';
 import type { Context } from '../context.ts';
 import type { RowModel, ValueRecord } from '../value-model.ts';
 import { rowName } from './request.ts';

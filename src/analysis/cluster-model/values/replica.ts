@@ -3,7 +3,7 @@
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import type { Replica } from '../../../sim/aurora/replica/replica.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';
-import { type RowAddress, valueInRecord } from '../../history/row/row-value.ts';
+import { type RowAddress, valueInRecord } from '../../requests/row/row-value.ts';
 import type { Context } from '../context.ts';
 import type { Eviction, StreamActivity } from '../value-model.ts';
 

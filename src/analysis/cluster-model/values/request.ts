@@ -3,9 +3,9 @@
 import { displayKey } from '../../../sim/database/collation.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
 import { markRowId, quoteRowValue } from '../../../text/word.ts';
-import { isRowStatement } from '../../history/row/locate-row.ts';
-import { type RowRead, valueInReply } from '../../history/row/row-read.ts';
-import { formatValue, type RowAddress } from '../../history/row/row-value.ts';
+import { isRowStatement } from '../../requests/row/locate-row.ts';
+import { type RowRead, valueInReply } from '../../requests/row/row-read.ts';
+import { formatValue, type RowAddress } from '../../requests/row/row-value.ts';
 import type { RequestLabel, Wordings } from '../model.ts';
 
 export const rowId = ({ key }: RowAddress): string => markRowId(`${displayKey(key)}`);

@@ -1,6 +1,6 @@
 /** Chooses the one request that the wires, the count and the pages show among tiles. */
-import { groupOfPage } from '../../history/row/latest-page.ts';
-import { rowChangeOf } from '../../history/row/row-change.ts';
+import { groupOfPage } from '../../requests/row/latest-page.ts';
+import { rowChangeOf } from '../../requests/row/row-change.ts';
 import { type Context, createContext, workloadOf } from '../context.ts';
 import type { ClusterOptions, ClusterSource } from '../options.ts';
 import { locate, readAfterWrite, showsValues } from '../row.ts';

@@ -4,7 +4,7 @@ import { hasAckedRecord } from '../../../sim/aurora/view/view-blocking-record.ts
 import { countSlotsWhere } from '../../../sim/aurora/volume/membership.ts';
 import { countGroupCopies } from '../../../status/cluster/group-copies.ts';
 import { formatCount } from '../../../text/format.ts';
-import { rowChangeOf } from '../../history/row/row-change.ts';
+import { rowChangeOf } from '../../requests/row/row-change.ts';
 import type { ClusterModel } from '../model.ts';
 import type { ClusterOptions, ClusterSource } from '../options.ts';
 import type { LineEntry } from '../tiles/line-model.ts';

@@ -5,7 +5,7 @@ import { getCurrentWriter } from '../../../sim/aurora/view/view-actors.ts';
 import type { GroupId, LogRecord } from '../../../sim/aurora/volume/record.ts';
 import { criticalNodesOf } from '../../../status/cluster/critical-nodes.ts';
 import { countGroupCopies } from '../../../status/cluster/group-copies.ts';
-import { groupOfPage } from '../../history/row/latest-page.ts';
+import { groupOfPage } from '../../requests/row/latest-page.ts';
 import type { Context } from '../context.ts';
 import type { ClusterModel } from '../model.ts';
 import { locateDatabases } from '../tiles/databases.ts';

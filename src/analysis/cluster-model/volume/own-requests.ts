@@ -2,14 +2,14 @@
 
 import type { AuroraEvent, AuroraMessage } from '../../../sim/aurora/aurora-event.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
-import { groupOfStatement, holdsPage, rowsInGroup } from '../../history/row/group-rows.ts';
-import { rowChangeOf } from '../../history/row/row-change.ts';
+import { groupOfStatement, holdsPage, rowsInGroup } from '../../requests/row/group-rows.ts';
+import { rowChangeOf } from '../../requests/row/row-change.ts';
 import {
   followWrite,
   startsAcceptedWrite,
   startWrite,
   type WriteLifecycle,
-} from '../../history/write-lifecycle.ts';
+} from '../../requests/write/write-lifecycle.ts';
 import type { ClusterModel, InstanceModel } from '../model.ts';
 import type { ClusterOptions, ClusterSource, KeptRequest } from '../options.ts';
 import { followedRequest } from '../row.ts';

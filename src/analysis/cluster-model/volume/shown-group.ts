@@ -3,7 +3,7 @@ import type { GroupView } from '../../../sim/aurora/view/view.ts';
 import { countGroupCopies } from '../../../status/cluster/group-copies.ts';
 import { lastWrittenGroupId } from '../../../status/components/groups.ts';
 import { findRecoveringInstance } from '../../../status/components/nodes.ts';
-import { groupOfPage } from '../../history/row/latest-page.ts';
+import { groupOfPage } from '../../requests/row/latest-page.ts';
 import type { ClusterOptions, ClusterSource } from '../options.ts';
 import { groupOfWrite } from '../row.ts';
 import { openedGroupId } from '../tiles/has-tiles.ts';

@@ -3,7 +3,7 @@
 import type { FlightView, HostView } from '../../../sim/aurora/view/view.ts';
 import { nodeStatus } from '../../../status/components/nodes.ts';
 import { splitPart } from '../../../text/subject.ts';
-import { isRowStatement } from '../../history/row/locate-row.ts';
+import { isRowStatement } from '../../requests/row/locate-row.ts';
 import type { Context } from '../context.ts';
 import { deriveMachine, statusNote } from '../machine.ts';
 import type { ClientModel, ClusterModel, InstanceModel, NodeModel, QuorumCount } from '../model.ts';

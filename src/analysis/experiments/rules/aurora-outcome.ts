@@ -4,8 +4,8 @@ import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
-import { LostCommitCounter } from '../../history/commits/lost-commit-counter.ts';
-import { AvailabilityHistory } from '../../history/timeline/availability-history.ts';
+import { LostCommitCounter } from '../../commits/lost-commit-counter.ts';
+import { AvailabilityHistory } from '../../health/availability-history.ts';
 import { type CommitLatency, commitDeadlineUs, type RunOutcome, UptimeTracker } from './outcome.ts';
 
 /**

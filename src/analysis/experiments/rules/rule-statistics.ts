@@ -1,6 +1,6 @@
 import { sum } from 'd3-array';
 import type { Micros } from '../../../sim/engine/time.ts';
-import { histogramEntries, histogramValueCount } from '../../history/metrics/histogram.ts';
+import { histogramEntries, histogramValueCount } from '../../metrics/histogram.ts';
 import { STUDENT_T_95 } from '../samples.ts';
 import { mergeSamples, type QuorumRuleResult, type RuleSample } from './rules-experiment.ts';
 

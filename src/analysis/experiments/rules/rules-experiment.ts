@@ -15,7 +15,7 @@ import {
   bucketIndex,
   type Histogram,
   mergeHistogram,
-} from '../../history/metrics/histogram.ts';
+} from '../../metrics/histogram.ts';
 import type { Experiment } from '../experiment.ts';
 import { SAMPLE_COUNT } from '../samples.ts';
 import { measureAuroraOutcome } from './aurora-outcome.ts';

@@ -5,7 +5,7 @@ import type { Run } from '../../../scenario/run.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { millis } from '../../../sim/engine/time.ts';
 import { SeededRng } from '../../../verify/fuzz/seeded-rng.ts';
-import { addToHistogram } from '../../history/metrics/histogram.ts';
+import { addToHistogram } from '../../metrics/histogram.ts';
 import { measureAuroraOutcome } from './aurora-outcome.ts';
 import { measureMysqlOutcome } from './mysql-outcome.ts';
 import { latencyPercentileDots } from './percentile-dots.ts';

@@ -3,11 +3,8 @@ import { DEFAULT_RUN } from '../../../scenario/presets.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { millis } from '../../../sim/engine/time.ts';
-import {
-  createTimeSlices,
-  mergeLatencyHistograms,
-} from '../../history/metrics/latency-histograms.ts';
-import { summarizeLatencies } from '../../history/metrics/latency-summary.ts';
+import { createTimeSlices, mergeLatencyHistograms } from '../../metrics/latency-histograms.ts';
+import { summarizeLatencies } from '../../metrics/latency-summary.ts';
 import { MULTI_SEED_EXPERIMENT } from './seed-runs.ts';
 
 const slices = createTimeSlices(0, millis(60));

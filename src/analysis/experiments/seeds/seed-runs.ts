@@ -17,7 +17,7 @@ import {
   mergeLatencyHistograms,
   simulationEndUs,
   type TimeSlices,
-} from '../../history/metrics/latency-histograms.ts';
+} from '../../metrics/latency-histograms.ts';
 import type { Experiment } from '../experiment.ts';
 
 /** The experiment always uses seeds 1 to this number, so repeating it gives the same result. */

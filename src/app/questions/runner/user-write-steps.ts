@@ -1,7 +1,7 @@
 import {
   WRITE_STATEMENT_KINDS,
   type WriteLifecycle,
-} from '../../../analysis/history/write-lifecycle.ts';
+} from '../../../analysis/requests/write/write-lifecycle.ts';
 import type { WriteMoment } from '../../../lessons/captions/stepper/step-moment.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';

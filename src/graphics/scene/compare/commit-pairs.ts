@@ -1,9 +1,6 @@
-import type { AckedCommit } from '../../../analysis/history/commits/acked-commits.ts';
-import type { AuroraCommitHistory } from '../../../analysis/history/commits/aurora-commits.ts';
-import type {
-  MysqlCommit,
-  MysqlCommitHistory,
-} from '../../../analysis/history/commits/mysql-commits.ts';
+import type { AckedCommit } from '../../../analysis/commits/acked-commits.ts';
+import type { AuroraCommitHistory } from '../../../analysis/compare/aurora-commits.ts';
+import type { MysqlCommit, MysqlCommitHistory } from '../../../analysis/compare/mysql-commits.ts';
 import type { Micros, TxnId } from '../drawing/view-types.ts';
 
 /** The commit histories of Aurora and mirrored MySQL. */

@@ -1,7 +1,7 @@
 import { quantile } from 'd3-array';
-import type { AckedCommit } from '../../../analysis/history/commits/acked-commits.ts';
-import type { AuroraCommitHistory } from '../../../analysis/history/commits/aurora-commits.ts';
-import type { MysqlCommit } from '../../../analysis/history/commits/mysql-commits.ts';
+import type { AckedCommit } from '../../../analysis/commits/acked-commits.ts';
+import type { AuroraCommitHistory } from '../../../analysis/compare/aurora-commits.ts';
+import type { MysqlCommit } from '../../../analysis/compare/mysql-commits.ts';
 import type { Micros } from '../drawing/view-types.ts';
 import type { CommitHistories } from './commit-pairs.ts';
 

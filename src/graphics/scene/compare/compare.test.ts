@@ -1,10 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { AuroraCommitHistory } from '../../../analysis/history/commits/aurora-commits.ts';
-import {
-  auroraCommitPath,
-  mysqlCommitPath,
-} from '../../../analysis/history/commits/commit-path.ts';
-import { MysqlCommitHistory } from '../../../analysis/history/commits/mysql-commits.ts';
+import { AuroraCommitHistory } from '../../../analysis/compare/aurora-commits.ts';
+import { auroraCommitPath, mysqlCommitPath } from '../../../analysis/compare/commit-path.ts';
+import { MysqlCommitHistory } from '../../../analysis/compare/mysql-commits.ts';
 import { createMysqlTimeline } from '../../../scenario/comparison/mirrored.ts';
 import { createTimeline } from '../../../scenario/open.ts';
 import { findPreset } from '../../../scenario/presets.ts';

@@ -1,4 +1,4 @@
-import type { CommitStep } from '../../../analysis/history/commits/commit-path.ts';
+import type { CommitStep } from '../../../analysis/compare/commit-path.ts';
 
 /** Returns the number of hops that write one of MySQL's logs, and the time that they take. */
 export function logShare(steps: readonly CommitStep[], log: string) {

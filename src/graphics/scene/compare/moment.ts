@@ -1,4 +1,4 @@
-import type { CommitPath } from '../../../analysis/history/commits/commit-path.ts';
+import type { CommitPath } from '../../../analysis/compare/commit-path.ts';
 import type { BaselineView } from '../../../sim/mysql/view.ts';
 import type { TxnId } from '../drawing/view-types.ts';
 import { logShare } from './log-share.ts';

@@ -4,7 +4,7 @@
  * latency over the whole run.
  */
 
-import type { CommitStep } from '../../../analysis/history/commits/commit-path.ts';
+import type { CommitStep } from '../../../analysis/compare/commit-path.ts';
 import { font } from '../cluster/marks.ts';
 import { rect } from '../drawing/geometry.ts';
 import { createSceneLayers } from '../drawing/layers.ts';

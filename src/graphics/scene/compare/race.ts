@@ -5,7 +5,7 @@
  */
 import { groups, max, range } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
-import type { CommitPath, CommitStep } from '../../../analysis/history/commits/commit-path.ts';
+import type { CommitPath, CommitStep } from '../../../analysis/compare/commit-path.ts';
 import { formatUsAsMs } from '../../../text/format.ts';
 import { fitText, font } from '../cluster/marks.ts';
 import type { PaintStyle, Rect } from '../drawing/display-list.ts';

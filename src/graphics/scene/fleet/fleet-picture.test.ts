@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { extrapolateFleet } from '../../../analysis/history/fleet/extrapolate-fleet.ts';
+import { extrapolateFleet } from '../../../analysis/fleet/extrapolate-fleet.ts';
 import {
   fleetFromView,
   SLOT_STATUSES,
   type StorageFleet,
   slotStatusCode,
-} from '../../../analysis/history/fleet/fleet.ts';
-import { VOLUME_SIZE_PRESETS } from '../../../analysis/history/fleet/fleet-scales.ts';
-import { PageOwnerIndex } from '../../../analysis/history/fleet/page-owners.ts';
+} from '../../../analysis/fleet/fleet.ts';
+import { VOLUME_SIZE_PRESETS } from '../../../analysis/fleet/fleet-scales.ts';
+import { PageOwnerIndex } from '../../../analysis/fleet/page-owners.ts';
 import { IDLE_CONFIG } from '../../../scenario/demonstrations/base-config.ts';
 import { createAuroraModel } from '../../../sim/aurora/aurora.ts';
 import type { Act, Intervention } from '../../../sim/aurora/intervention.ts';

@@ -6,7 +6,7 @@
  * `hexagons.ts` draws large cells individually, and `texture.ts` thousands of tiny ones with few
  * items. `fleet-text.ts` provides the descriptions.
  */
-import type { StorageFleet } from '../../../analysis/history/fleet/fleet.ts';
+import type { StorageFleet } from '../../../analysis/fleet/fleet.ts';
 import type { MeasureText } from '../drawing/display-list.ts';
 import { rect } from '../drawing/geometry.ts';
 import { createSceneLayers } from '../drawing/layers.ts';

@@ -1,5 +1,5 @@
 import { min, range } from 'd3-array';
-import type { FleetSegment, StorageFleet } from '../../../analysis/history/fleet/fleet.ts';
+import type { FleetSegment, StorageFleet } from '../../../analysis/fleet/fleet.ts';
 import { isOneSubject, nameGroups, spellCopies } from '../../../analysis/wording/causes.ts';
 import { groupStatusText } from '../../../analysis/wording/group-status.ts';
 import { capitalize, formatCount } from '../../../text/format.ts';

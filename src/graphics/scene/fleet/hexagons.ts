@@ -1,6 +1,6 @@
 import { minIndex, range } from 'd3-array';
-import type { SlotStatus, StorageFleet } from '../../../analysis/history/fleet/fleet.ts';
-import type { GroupPages } from '../../../analysis/history/fleet/page-owners.ts';
+import type { SlotStatus, StorageFleet } from '../../../analysis/fleet/fleet.ts';
+import type { GroupPages } from '../../../analysis/fleet/page-owners.ts';
 import { center, rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { SegmentAppearance, SegmentSector } from '../lesson-diagrams/group-hexagon.ts';

@@ -1,4 +1,4 @@
-import type { StorageFleet } from '../../../analysis/history/fleet/fleet.ts';
+import type { StorageFleet } from '../../../analysis/fleet/fleet.ts';
 import { rect } from '../drawing/geometry.ts';
 import { createMemo } from '../drawing/memo.ts';
 import type { PictureSize } from '../drawing/picture.ts';

@@ -1,4 +1,4 @@
-import type { GroupPages } from '../../../analysis/history/fleet/page-owners.ts';
+import type { GroupPages } from '../../../analysis/fleet/page-owners.ts';
 import { DATABASE_MARK_COUNT } from '../lesson-diagrams/group-pages.ts';
 
 const formatDatabasePageCounts = ({ databases }: GroupPages): string =>

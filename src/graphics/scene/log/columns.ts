@@ -1,4 +1,4 @@
-import type { RedoRecordHistory } from '../../../analysis/history/log-history.ts';
+import type { RedoRecordHistory } from '../../../analysis/log/log-history.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 
 type Lsn = RedoRecordHistory['lsn'];

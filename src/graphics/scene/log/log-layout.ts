@@ -1,4 +1,4 @@
-import type { RedoRecordHistory } from '../../../analysis/history/log-history.ts';
+import type { RedoRecordHistory } from '../../../analysis/log/log-history.ts';
 import type { ClusterView, GroupView, SegmentView } from '../../../sim/aurora/view/view.ts';
 import { knownVdl } from '../../../status/components/durable-lsn.ts';
 import { layoutCluster } from '../cluster/layout/layout.ts';

@@ -1,9 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { LogHistory } from '../../../analysis/history/log-history.ts';
-import {
-  interventionAt,
-  recordRun,
-} from '../../../analysis/history/messages/recorded-run.testkit.ts';
+import { LogHistory } from '../../../analysis/log/log-history.ts';
+import { interventionAt, recordRun } from '../../../analysis/messages/recorded-run.testkit.ts';
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
 import { hitTargetAt, type PictureSize } from '../drawing/picture.ts';
 import {

@@ -8,7 +8,7 @@
  * record's state at a segment, for both the picture and its table.
  */
 
-import type { RedoRecordHistory } from '../../../analysis/history/log-history.ts';
+import type { RedoRecordHistory } from '../../../analysis/log/log-history.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { drawHeadings, drawLogHeadings, headingsOf } from '../cluster/columns/headings.ts';
 import { drawAxis, drawMarkers } from '../cluster/log.ts';

@@ -1,5 +1,5 @@
 import { min } from 'd3-array';
-import type { RedoRecordHistory } from '../../../analysis/history/log-history.ts';
+import type { RedoRecordHistory } from '../../../analysis/log/log-history.ts';
 import { describeBlockingRecord, describeHeldVdl } from '../../../analysis/wording/lsns.ts';
 import { describeMergedReplies } from '../../../analysis/wording/recovery-lsns.ts';
 import { recordState } from '../../../sim/aurora/view/record-state.ts';

@@ -1,4 +1,4 @@
-import type { RedoRecordHistory } from '../../../analysis/history/log-history.ts';
+import type { RedoRecordHistory } from '../../../analysis/log/log-history.ts';
 import { recordState } from '../../../sim/aurora/view/record-state.ts';
 import type { ClusterView, SegmentView } from '../../../sim/aurora/view/view.ts';
 

@@ -1,5 +1,5 @@
 import { ascending } from 'd3-array';
-import type { RedoRecordHistory } from '../../../analysis/history/log-history.ts';
+import type { RedoRecordHistory } from '../../../analysis/log/log-history.ts';
 import type {
   ClusterView,
   GroupView,

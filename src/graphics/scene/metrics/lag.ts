@@ -1,6 +1,6 @@
 import { max, median } from 'd3-array';
-import type { ReplicaLagSample } from '../../../analysis/history/metrics/lsn-history.ts';
-import type { RunMetrics } from '../../../analysis/history/metrics/metrics-history.ts';
+import type { ReplicaLagSample } from '../../../analysis/metrics/lsn-history.ts';
+import type { RunMetrics } from '../../../analysis/metrics/metrics-history.ts';
 import { axisFromZero, formatLatency, usToMs } from './axis-format.ts';
 import type { Plot, PlotMark } from './plot.ts';
 import { downsampleByMax, samplesInRange, type TimeRange } from './time-range.ts';

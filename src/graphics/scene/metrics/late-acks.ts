@@ -1,7 +1,7 @@
 import { groups, max, median } from 'd3-array';
-import type { AckedCommit } from '../../../analysis/history/commits/acked-commits.ts';
-import type { RecordAck } from '../../../analysis/history/log-history.ts';
-import type { RunMetrics } from '../../../analysis/history/metrics/metrics-history.ts';
+import type { AckedCommit } from '../../../analysis/commits/acked-commits.ts';
+import type { RecordAck } from '../../../analysis/log/log-history.ts';
+import type { RunMetrics } from '../../../analysis/metrics/metrics-history.ts';
 import { formatCount, formatNumber, plural, spellNumber } from '../../../text/format.ts';
 import type { Micros } from '../drawing/view-types.ts';
 import { axisFromZero, formatLatency, formatThreeDigits, usToMs } from './axis-format.ts';

@@ -1,6 +1,6 @@
 import { quantileSorted } from 'd3-array';
-import type { AckedCommit } from '../../../analysis/history/commits/acked-commits.ts';
-import type { RunMetrics } from '../../../analysis/history/metrics/metrics-history.ts';
+import type { AckedCommit } from '../../../analysis/commits/acked-commits.ts';
+import type { RunMetrics } from '../../../analysis/metrics/metrics-history.ts';
 import { formatCount } from '../../../text/format.ts';
 import { axisFromZero, formatLatency, formatThreeDigits, usToMs } from './axis-format.ts';
 import type { PlotSeriesKind } from './mark-styles.ts';

@@ -1,6 +1,6 @@
 import { max, min, range } from 'd3-array';
-import type { LsnProgressSample } from '../../../analysis/history/metrics/lsn-history.ts';
-import type { RunMetrics } from '../../../analysis/history/metrics/metrics-history.ts';
+import type { LsnProgressSample } from '../../../analysis/metrics/lsn-history.ts';
+import type { RunMetrics } from '../../../analysis/metrics/metrics-history.ts';
 import { formatCount, formatNumber } from '../../../text/format.ts';
 import { axisFromZero, niceTickStep } from './axis-format.ts';
 import type { PlotSeriesKind } from './mark-styles.ts';

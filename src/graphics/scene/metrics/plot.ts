@@ -1,4 +1,4 @@
-import type { LsnProgressSample } from '../../../analysis/history/metrics/lsn-history.ts';
+import type { LsnProgressSample } from '../../../analysis/metrics/lsn-history.ts';
 import type { PlotSeriesKind } from './mark-styles.ts';
 
 /** The position in the run that a data point corresponds to. */

@@ -1,4 +1,4 @@
-import type { RunMetrics } from '../../../analysis/history/metrics/metrics-history.ts';
+import type { RunMetrics } from '../../../analysis/metrics/metrics-history.ts';
 import { replicaLagPlot } from './lag.ts';
 import { lateAcksPlot } from './late-acks.ts';
 import { commitLatencyPlot, type PendingCommit } from './latency.ts';

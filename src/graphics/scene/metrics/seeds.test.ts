@@ -1,8 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type {
-  LatencySummary,
-  PercentileBand,
-} from '../../../analysis/history/metrics/latency-summary.ts';
+import type { LatencySummary, PercentileBand } from '../../../analysis/metrics/latency-summary.ts';
 import type { Plot } from './plot.ts';
 import { overlaySeedBands, seedTableRows } from './seeds.ts';
 

@@ -2,7 +2,7 @@ import type {
   LatencyPercentiles,
   LatencySummary,
   PercentileBand,
-} from '../../../analysis/history/metrics/latency-summary.ts';
+} from '../../../analysis/metrics/latency-summary.ts';
 import { formatCount } from '../../../text/format.ts';
 import { axisFromZero, formatLatency, formatThreeDigits, usToMs } from './axis-format.ts';
 import type { Plot, PlotMark, PlotPanel, TimeIntervalPoint, TimeValuePoint } from './plot.ts';

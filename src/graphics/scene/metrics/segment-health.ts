@@ -1,5 +1,5 @@
-import type { LsnProgressSample } from '../../../analysis/history/metrics/lsn-history.ts';
-import type { AvailabilityChange } from '../../../analysis/history/timeline/availability-history.ts';
+import type { AvailabilityChange } from '../../../analysis/health/availability-history.ts';
+import type { LsnProgressSample } from '../../../analysis/metrics/lsn-history.ts';
 import { spellCopies } from '../../../analysis/wording/causes.ts';
 import type { Plot, TimeValuePoint } from './plot.ts';
 import { samplesInRange, type TimeRange } from './time-range.ts';

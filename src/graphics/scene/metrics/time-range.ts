@@ -1,5 +1,5 @@
 import { bisector } from 'd3-array';
-import type { RunMetrics } from '../../../analysis/history/metrics/metrics-history.ts';
+import type { RunMetrics } from '../../../analysis/metrics/metrics-history.ts';
 
 /** The range of simulated time that all charts show. */
 export interface TimeRange {

@@ -1,8 +1,5 @@
-import type {
-  AckedCommit,
-  MessageTraffic,
-} from '../../../analysis/history/commits/acked-commits.ts';
-import type { RunMetrics } from '../../../analysis/history/metrics/metrics-history.ts';
+import type { AckedCommit, MessageTraffic } from '../../../analysis/commits/acked-commits.ts';
+import type { RunMetrics } from '../../../analysis/metrics/metrics-history.ts';
 import { axisFromZero, formatByteSize, formatThreeDigits } from './axis-format.ts';
 import type { Plot, TimeIntervalPoint } from './plot.ts';
 import { commitsInRange, downsampleByMax, type TimeRange } from './time-range.ts';

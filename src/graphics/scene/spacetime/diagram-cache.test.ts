@@ -1,8 +1,5 @@
 import { expect, it } from 'vitest';
-import {
-  interventionAt,
-  recordRun,
-} from '../../../analysis/history/messages/recorded-run.testkit.ts';
+import { interventionAt, recordRun } from '../../../analysis/messages/recorded-run.testkit.ts';
 import type { DisplayItem } from '../drawing/display-list.ts';
 import type { Viewport } from '../drawing/picture.ts';
 import { sceneItems, testViewport, VIEWPORT_SIZES } from '../texts.testkit.ts';

@@ -1,4 +1,4 @@
-import type { SentMessage } from '../../../analysis/history/messages/message.ts';
+import type { SentMessage } from '../../../analysis/messages/message.ts';
 import { clamp, rect } from '../drawing/geometry.ts';
 import { drawLostMessageMark } from '../drawing/glyphs.ts';
 import type { LineStyle, Pen } from '../drawing/pen.ts';

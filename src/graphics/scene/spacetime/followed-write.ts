@@ -1,6 +1,6 @@
 import { bisector } from 'd3-array';
-import type { CommitLifecycle } from '../../../analysis/history/commits/commit-tracker.ts';
-import type { ActorLocalEvent, SentMessage } from '../../../analysis/history/messages/message.ts';
+import type { CommitLifecycle } from '../../../analysis/commits/commit-tracker.ts';
+import type { ActorLocalEvent, SentMessage } from '../../../analysis/messages/message.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import type { Micros } from '../drawing/view-types.ts';
 import type {

@@ -1,5 +1,5 @@
 /** Chooses the automatic zoom level, which keeps the write in the caption in view. */
-import type { CommitLifecycle } from '../../../analysis/history/commits/commit-tracker.ts';
+import type { CommitLifecycle } from '../../../analysis/commits/commit-tracker.ts';
 import type { Micros } from '../drawing/view-types.ts';
 import { buildTimeAxis, type TimeAxis } from './axis/time-axis.ts';
 import { chooseCommitToFollow } from './followed-write.ts';

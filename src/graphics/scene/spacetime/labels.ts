@@ -1,4 +1,4 @@
-import type { ActorLocalEvent } from '../../../analysis/history/messages/message.ts';
+import type { ActorLocalEvent } from '../../../analysis/messages/message.ts';
 import type { Rect } from '../drawing/display-list.ts';
 import { rect } from '../drawing/geometry.ts';
 import { type LabelRequest, placeLabels } from '../drawing/labels.ts';

@@ -1,5 +1,5 @@
 import { bisector } from 'd3-array';
-import type { ActorLocalEvent } from '../../../analysis/history/messages/message.ts';
+import type { ActorLocalEvent } from '../../../analysis/messages/message.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { clamp } from '../drawing/geometry.ts';
 import { NARROW_VIEWPORT_PX } from '../drawing/layers.ts';

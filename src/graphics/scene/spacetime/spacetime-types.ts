@@ -1,7 +1,7 @@
-import type { CommitLifecycle } from '../../../analysis/history/commits/commit-tracker.ts';
-import type { CausalCone } from '../../../analysis/history/messages/causal-cone.ts';
-import type { ActorLocalEvent, SentMessage } from '../../../analysis/history/messages/message.ts';
-import type { MessageHistory } from '../../../analysis/history/messages/message-history.ts';
+import type { CommitLifecycle } from '../../../analysis/commits/commit-tracker.ts';
+import type { CausalCone } from '../../../analysis/messages/causal-cone.ts';
+import type { ActorLocalEvent, SentMessage } from '../../../analysis/messages/message.ts';
+import type { MessageHistory } from '../../../analysis/messages/message-history.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import type { LabelDensity } from '../drawing/labels.ts';
 import type { EntityRef, PictureSize } from '../drawing/picture.ts';

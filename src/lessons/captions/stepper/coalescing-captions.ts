@@ -1,8 +1,8 @@
 import {
   COALESCING_TIMEOUT_S,
   segmentsWithPage,
-} from '../../../analysis/history/row/coalescing.ts';
-import { valueInPage } from '../../../analysis/history/row/row-value.ts';
+} from '../../../analysis/requests/row/coalescing.ts';
+import { valueInPage } from '../../../analysis/requests/row/row-value.ts';
 import { recordState } from '../../../sim/aurora/view/record-state.ts';
 import { segmentPageView } from '../../../sim/aurora/view/view-segment-contents.ts';
 import { hostOf } from '../../../status/components/groups.ts';

@@ -1,6 +1,6 @@
 /** Finds the disks that have a write now. Its progress also lists those that have since been destroyed. */
-import { recoverableLsn } from '../../../analysis/history/commits/lost-commit-counter.ts';
-import type { GroupProgress } from '../../../analysis/history/write-progress.ts';
+import { recoverableLsn } from '../../../analysis/commits/lost-commit-counter.ts';
+import type { GroupProgress } from '../../../analysis/requests/write/write-progress.ts';
 import { segmentsStoring } from '../../../sim/aurora/view/record-state.ts';
 import type { SegmentView } from '../../../sim/aurora/view/view.ts';
 import { segmentsAwaitingRecord } from '../../../sim/aurora/view/view-storage.ts';

@@ -1,4 +1,4 @@
-import { rowChangeOf } from '../../../analysis/history/row/row-change.ts';
+import { rowChangeOf } from '../../../analysis/requests/row/row-change.ts';
 import { isRecordAnnulled } from '../../../sim/aurora/view/record-state.ts';
 import { readVerdict } from './read-verdict.ts';
 import { type AnyMoment, isReadMoment, isWriteMoment } from './step-moment.ts';

@@ -1,13 +1,13 @@
 /** The captions of a write whose writer has failed, from the crash to the write's outcome. */
 
-import { findMergedReplies } from '../../../analysis/history/merged-replies.ts';
-import { readRecoveryHistory } from '../../../analysis/history/recovery-history.ts';
+import { findMergedReplies } from '../../../analysis/log/merged-replies.ts';
+import { readRecoveryHistory } from '../../../analysis/log/recovery-history.ts';
 import {
   mainStep,
   responsibleInstance,
   type WriteLifecycle,
-} from '../../../analysis/history/write-lifecycle.ts';
-import { writeOutcome } from '../../../analysis/history/write-outcome.ts';
+} from '../../../analysis/requests/write/write-lifecycle.ts';
+import { writeOutcome } from '../../../analysis/requests/write/write-outcome.ts';
 import { describeMergedReplies } from '../../../analysis/wording/recovery-lsns.ts';
 import { type Act, isDropAct } from '../../../sim/aurora/intervention.ts';
 import { findCondition } from '../../../status/cluster/condition.ts';

@@ -1,5 +1,8 @@
 /** Selects the library's step for the milestone that a request has reached. */
-import { hasLostWriter, type WriteLifecycle } from '../../../analysis/history/write-lifecycle.ts';
+import {
+  hasLostWriter,
+  type WriteLifecycle,
+} from '../../../analysis/requests/write/write-lifecycle.ts';
 import { LOG_END, REOPENED, TAKEOVER, WRITER_DOWN } from '../library/failover.ts';
 import {
   COALESCED,

@@ -1,6 +1,6 @@
 /** Explains a read that returns something older than the writer's page beside it. */
-import { locateRow } from '../../../analysis/history/row/locate-row.ts';
-import { type RowValue, valueInRow } from '../../../analysis/history/row/row-value.ts';
+import { locateRow } from '../../../analysis/requests/row/locate-row.ts';
+import { type RowValue, valueInRow } from '../../../analysis/requests/row/row-value.ts';
 import { getCurrentWriter } from '../../../sim/aurora/view/view-actors.ts';
 import type { PageNo } from '../../../sim/database/ids.ts';
 import { peekPage } from '../../../sim/database/pages/page-cache.ts';

@@ -1,7 +1,7 @@
-import type { FollowedRead } from '../../../analysis/history/followed-read.ts';
-import type { PageReadLifecycle } from '../../../analysis/history/page-read-lifecycle.ts';
-import { rowChangeOf } from '../../../analysis/history/row/row-change.ts';
-import { valueInRow } from '../../../analysis/history/row/row-value.ts';
+import type { FollowedRead } from '../../../analysis/requests/read/followed-read.ts';
+import type { PageReadLifecycle } from '../../../analysis/requests/read/page-read-lifecycle.ts';
+import { rowChangeOf } from '../../../analysis/requests/row/row-change.ts';
+import { valueInRow } from '../../../analysis/requests/row/row-value.ts';
 import { hostOf } from '../../../status/components/groups.ts';
 import {
   findHostView,

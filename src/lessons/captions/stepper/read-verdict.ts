@@ -1,12 +1,12 @@
 /** Judges a write by the value that its read-back returned. */
-import { type RowChange, rowChangeOf } from '../../../analysis/history/row/row-change.ts';
+import { type RowChange, rowChangeOf } from '../../../analysis/requests/row/row-change.ts';
 import {
   formatValue,
   type RowValue,
   valueInRecord,
-} from '../../../analysis/history/row/row-value.ts';
-import type { WriteLifecycle } from '../../../analysis/history/write-lifecycle.ts';
-import { writeOutcome } from '../../../analysis/history/write-outcome.ts';
+} from '../../../analysis/requests/row/row-value.ts';
+import type { WriteLifecycle } from '../../../analysis/requests/write/write-lifecycle.ts';
+import { writeOutcome } from '../../../analysis/requests/write/write-outcome.ts';
 import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import { findInstanceView } from '../../../status/components/nodes.ts';

@@ -1,5 +1,5 @@
-import { hasLostWriter } from '../../../analysis/history/write-lifecycle.ts';
-import { awaitsGossip } from '../../../analysis/history/write-outcome.ts';
+import { hasLostWriter } from '../../../analysis/requests/write/write-lifecycle.ts';
+import { awaitsGossip } from '../../../analysis/requests/write/write-outcome.ts';
 import { remedyButton } from '../../../analysis/wording/remedy.ts';
 import { clickActionFor } from '../../../scenario/acts/click-action.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';

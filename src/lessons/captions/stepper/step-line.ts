@@ -3,8 +3,8 @@ import {
   hasLostWriter,
   mainStep,
   responsibleInstance,
-} from '../../../analysis/history/write-lifecycle.ts';
-import { awaitsGossip } from '../../../analysis/history/write-outcome.ts';
+} from '../../../analysis/requests/write/write-lifecycle.ts';
+import { awaitsGossip } from '../../../analysis/requests/write/write-outcome.ts';
 import { hostOf } from '../../../status/components/groups.ts';
 import type { ActionLine } from '../../../text/caption.ts';
 import {

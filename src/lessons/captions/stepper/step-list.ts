@@ -1,10 +1,10 @@
-import { PAGE_READ_STAGES } from '../../../analysis/history/page-read-lifecycle.ts';
-import type { Coalescing } from '../../../analysis/history/row/coalescing.ts';
+import { PAGE_READ_STAGES } from '../../../analysis/requests/read/page-read-lifecycle.ts';
+import type { Coalescing } from '../../../analysis/requests/row/coalescing.ts';
 import {
   type FollowedSelect,
   isSelectFinished,
   type SelectStepKind,
-} from '../../../analysis/history/row/followed-select.ts';
+} from '../../../analysis/requests/row/followed-select.ts';
 import {
   hasLostWriter,
   isLossStep,
@@ -12,8 +12,8 @@ import {
   WRITE_STAGES,
   type WriteLifecycle,
   type WriteStepKind,
-} from '../../../analysis/history/write-lifecycle.ts';
-import { awaitsGossip } from '../../../analysis/history/write-outcome.ts';
+} from '../../../analysis/requests/write/write-lifecycle.ts';
+import { awaitsGossip } from '../../../analysis/requests/write/write-outcome.ts';
 import { findLostGroup } from './disks.ts';
 import { actionAtEnd } from './end-action.ts';
 import { isMinor, READ_STEPS, WRITE_STEPS } from './library-step.ts';

@@ -4,10 +4,10 @@
  * (`remedy.ts`). Each is a pure function of a `StepMoment`, so a link reproduces it.
  */
 
-import type { StatementCost } from '../../../analysis/history/cost/statement-cost.ts';
-import type { Coalescing } from '../../../analysis/history/row/coalescing.ts';
-import type { FollowedSelect } from '../../../analysis/history/row/followed-select.ts';
-import type { WriteLifecycle } from '../../../analysis/history/write-lifecycle.ts';
+import type { StatementCost } from '../../../analysis/requests/cost/statement-cost.ts';
+import type { Coalescing } from '../../../analysis/requests/row/coalescing.ts';
+import type { FollowedSelect } from '../../../analysis/requests/row/followed-select.ts';
+import type { WriteLifecycle } from '../../../analysis/requests/write/write-lifecycle.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { recordState } from '../../../sim/aurora/view/record-state.ts';

@@ -1,12 +1,12 @@
 /** The captions and words that only a statement which the user typed needs. */
 
-import { rowChangeOf } from '../../../analysis/history/row/row-change.ts';
-import { waitsForLock } from '../../../analysis/history/typed-statement.ts';
+import { rowChangeOf } from '../../../analysis/requests/row/row-change.ts';
+import { waitsForLock } from '../../../analysis/requests/typed-statement.ts';
 import {
   hasLostWriter,
   mainStep,
   type WriteLifecycle,
-} from '../../../analysis/history/write-lifecycle.ts';
+} from '../../../analysis/requests/write/write-lifecycle.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { minQuorumSize } from '../../../sim/aurora/volume/quorum.ts';
 import { displayKey } from '../../../sim/database/collation.ts';

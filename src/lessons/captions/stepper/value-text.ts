@@ -1,6 +1,6 @@
-import { rowChangeOf } from '../../../analysis/history/row/row-change.ts';
-import type { RowValue } from '../../../analysis/history/row/row-value.ts';
-import type { WriteLifecycle } from '../../../analysis/history/write-lifecycle.ts';
+import { rowChangeOf } from '../../../analysis/requests/row/row-change.ts';
+import type { RowValue } from '../../../analysis/requests/row/row-value.ts';
+import type { WriteLifecycle } from '../../../analysis/requests/write/write-lifecycle.ts';
 import { ROW_UNCHANGED } from '../library/outcome.ts';
 import { nameWord } from '../library/write.ts';
 

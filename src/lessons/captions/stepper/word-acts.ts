@@ -1,8 +1,8 @@
 /** The reader's own statements. They are built as data, so the word never passes through a parser. */
 
-import type { TableRow } from '../../../analysis/history/row/group-rows.ts';
-import { rowChangeOf } from '../../../analysis/history/row/row-change.ts';
-import type { WriteLifecycle } from '../../../analysis/history/write-lifecycle.ts';
+import type { TableRow } from '../../../analysis/requests/row/group-rows.ts';
+import { rowChangeOf } from '../../../analysis/requests/row/row-change.ts';
+import type { WriteLifecycle } from '../../../analysis/requests/write/write-lifecycle.ts';
 import type { SqlAct } from '../../../sim/aurora/intervention.ts';
 import { CLUSTER_ENDPOINT } from '../../../sim/aurora/volume/topology.ts';
 import { displayKey } from '../../../sim/database/collation.ts';

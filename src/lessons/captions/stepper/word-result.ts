@@ -1,7 +1,7 @@
 /** Words the result of a later read of the row to which the reader wrote a word. */
-import { valueInReply } from '../../../analysis/history/row/row-read.ts';
-import type { WriteLifecycle } from '../../../analysis/history/write-lifecycle.ts';
-import { writeOutcome } from '../../../analysis/history/write-outcome.ts';
+import { valueInReply } from '../../../analysis/requests/row/row-read.ts';
+import type { WriteLifecycle } from '../../../analysis/requests/write/write-lifecycle.ts';
+import { writeOutcome } from '../../../analysis/requests/write/write-outcome.ts';
 import { wordOfStatement } from '../../../scenario/acts/written-words.ts';
 import { isRecordAnnulled } from '../../../sim/aurora/view/record-state.ts';
 import { quoteRowValue } from '../../../text/word.ts';

@@ -1,4 +1,4 @@
-import { reconstructLatestPage } from '../../../analysis/history/row/latest-page.ts';
+import { reconstructLatestPage } from '../../../analysis/requests/row/latest-page.ts';
 import type { PageUse } from '../../../graphics/scene/lesson-diagrams/group-pages.ts';
 import type { VolumeData } from '../../../graphics/scene/lesson-diagrams/volume-picture.ts';
 import type { PageNo } from '../../../sim/database/ids.ts';

@@ -1,6 +1,6 @@
 /** The update of an old row, which shows that a full protection group still receives redo. */
 
-import { rowChangeOf } from '../../../analysis/history/row/row-change.ts';
+import { rowChangeOf } from '../../../analysis/requests/row/row-change.ts';
 import type { PageNo } from '../../../sim/database/ids.ts';
 import { pastInterventions } from '../../kit/observations.ts';
 import type { QuestionMoment } from '../../kit/question.ts';

@@ -5,13 +5,13 @@ import {
   type RowRead,
   startRowRead,
   valueInReply,
-} from '../../../analysis/history/row/row-read.ts';
-import type { RowValue } from '../../../analysis/history/row/row-value.ts';
+} from '../../../analysis/requests/row/row-read.ts';
+import type { RowValue } from '../../../analysis/requests/row/row-value.ts';
 import {
   followWrite,
   startWrite,
   type WriteLifecycle,
-} from '../../../analysis/history/write-lifecycle.ts';
+} from '../../../analysis/requests/write/write-lifecycle.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
 import { isKeptByRecovery } from '../../../sim/aurora/view/record-state.ts';

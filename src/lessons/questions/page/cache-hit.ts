@@ -3,7 +3,7 @@
  * answers from its page cache.
  */
 
-import { PAGE_READ_STAGES } from '../../../analysis/history/page-read-lifecycle.ts';
+import { PAGE_READ_STAGES } from '../../../analysis/requests/read/page-read-lifecycle.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { InstanceView } from '../../../sim/aurora/view/view.ts';
 import { seconds } from '../../../sim/engine/time.ts';

@@ -10,7 +10,7 @@
 import {
   PAGE_READ_STAGES,
   type PageReadLifecycle,
-} from '../../../analysis/history/page-read-lifecycle.ts';
+} from '../../../analysis/requests/read/page-read-lifecycle.ts';
 import { remedyButton } from '../../../analysis/wording/remedy.ts';
 import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
 import type { HostView, InstanceView } from '../../../sim/aurora/view/view.ts';

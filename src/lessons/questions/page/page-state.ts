@@ -2,7 +2,7 @@ import {
   advancePageReadLifecycle,
   belongsToRead,
   type PageReadLifecycle,
-} from '../../../analysis/history/page-read-lifecycle.ts';
+} from '../../../analysis/requests/read/page-read-lifecycle.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';

@@ -3,7 +3,7 @@
 import {
   type GroupQuorumStatus,
   groupQuorumStatus,
-} from '../../../analysis/history/group-status.ts';
+} from '../../../analysis/requests/write/group-status.ts';
 import { millis, seconds } from '../../../sim/engine/time.ts';
 import { isNodeReachable } from '../../../status/components/nodes.ts';
 import { capitalize, spellCount } from '../../../text/format.ts';

@@ -6,7 +6,7 @@
 import {
   type GroupQuorumStatus,
   groupQuorumStatus,
-} from '../../../analysis/history/group-status.ts';
+} from '../../../analysis/requests/write/group-status.ts';
 import { millis } from '../../../sim/engine/time.ts';
 import {
   currentWriter,

@@ -1,4 +1,4 @@
-import { groupQuorumStatus } from '../../../analysis/history/group-status.ts';
+import { groupQuorumStatus } from '../../../analysis/requests/write/group-status.ts';
 import { minQuorumSize } from '../../../sim/aurora/volume/quorum.ts';
 import { millis } from '../../../sim/engine/time.ts';
 import { spellOrdinal } from '../../../text/format.ts';

@@ -1,8 +1,8 @@
 /** The reader writes the word with only a write quorum left, and reads it back with less than a read quorum. */
 import type { Note } from '../../../analysis/cluster-model/model.ts';
-import { groupQuorumStatus } from '../../../analysis/history/group-status.ts';
-import { rowChangeOf } from '../../../analysis/history/row/row-change.ts';
-import { writeOutcome } from '../../../analysis/history/write-outcome.ts';
+import { rowChangeOf } from '../../../analysis/requests/row/row-change.ts';
+import { groupQuorumStatus } from '../../../analysis/requests/write/group-status.ts';
+import { writeOutcome } from '../../../analysis/requests/write/write-outcome.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { isNodeReachable, isNodeRestarting } from '../../../status/components/nodes.ts';
 import { formatList } from '../../../text/format.ts';

@@ -7,9 +7,9 @@
  * and labels.
  */
 
-import { groupQuorumStatus } from '../../../analysis/history/group-status.ts';
-import { hasLostWriter } from '../../../analysis/history/write-lifecycle.ts';
-import { awaitsGossip, writeOutcome } from '../../../analysis/history/write-outcome.ts';
+import { groupQuorumStatus } from '../../../analysis/requests/write/group-status.ts';
+import { hasLostWriter } from '../../../analysis/requests/write/write-lifecycle.ts';
+import { awaitsGossip, writeOutcome } from '../../../analysis/requests/write/write-outcome.ts';
 import { millis, seconds } from '../../../sim/engine/time.ts';
 import { currentWriter, isNodeReachable } from '../../../status/components/nodes.ts';
 import { quoteWord } from '../../../text/word.ts';

@@ -1,6 +1,6 @@
 /** The library's steps of a write, with the terms and details that the story leaves out. */
-import { groupQuorumStatus } from '../../../analysis/history/group-status.ts';
-import type { WriteLifecycle } from '../../../analysis/history/write-lifecycle.ts';
+import { groupQuorumStatus } from '../../../analysis/requests/write/group-status.ts';
+import type { WriteLifecycle } from '../../../analysis/requests/write/write-lifecycle.ts';
 import { capitalize, formatCount, spellCount } from '../../../text/format.ts';
 import { COMMITTED, IN_MEMORY, REDO_SENT, STORED } from '../../captions/library/write.ts';
 import type { CaptionText, QuestionMoment } from '../../kit/question.ts';

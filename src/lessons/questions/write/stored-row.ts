@@ -4,8 +4,8 @@ import {
   followWrite,
   startWrite,
   type WriteLifecycle,
-} from '../../../analysis/history/write-lifecycle.ts';
-import { writeOutcome } from '../../../analysis/history/write-outcome.ts';
+} from '../../../analysis/requests/write/write-lifecycle.ts';
+import { writeOutcome } from '../../../analysis/requests/write/write-outcome.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
 import { segmentPageView } from '../../../sim/aurora/view/view-segment-contents.ts';

@@ -1,4 +1,4 @@
-import type { WriteLifecycle } from '../../../analysis/history/write-lifecycle.ts';
+import type { WriteLifecycle } from '../../../analysis/requests/write/write-lifecycle.ts';
 import { FIRST_CONSOLE_SESSION } from '../../../sim/database/statements/connections.ts';
 import type { QuestionMoment } from '../../kit/question.ts';
 

@@ -1,10 +1,10 @@
-import { findMergedReplies } from '../../../analysis/history/merged-replies.ts';
-import { liveAttempt, readRecoveryHistory } from '../../../analysis/history/recovery-history.ts';
+import { findMergedReplies } from '../../../analysis/log/merged-replies.ts';
+import { liveAttempt, readRecoveryHistory } from '../../../analysis/log/recovery-history.ts';
 import {
   followWrite,
   startWrite,
   type WriteLifecycle,
-} from '../../../analysis/history/write-lifecycle.ts';
+} from '../../../analysis/requests/write/write-lifecycle.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import type { SegmentView } from '../../../sim/aurora/view/view.ts';
 import { minQuorumSize } from '../../../sim/aurora/volume/quorum.ts';

@@ -7,7 +7,7 @@
 import {
   type GroupQuorumStatus,
   groupQuorumStatus,
-} from '../../../analysis/history/group-status.ts';
+} from '../../../analysis/requests/write/group-status.ts';
 import { remedyButton } from '../../../analysis/wording/remedy.ts';
 import { type Micros, millis } from '../../../sim/engine/time.ts';
 import { suggestSegmentRestore } from '../../../status/cluster/suggested-actions.ts';

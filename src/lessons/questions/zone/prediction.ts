@@ -1,4 +1,4 @@
-import { groupQuorumStatus } from '../../../analysis/history/group-status.ts';
+import { groupQuorumStatus } from '../../../analysis/requests/write/group-status.ts';
 import { type Micros, seconds } from '../../../sim/engine/time.ts';
 import { canGroupServeReads } from '../../../status/components/segment-lag.ts';
 import { downZoneIds } from '../../../status/components/zones.ts';

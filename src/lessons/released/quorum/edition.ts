@@ -1,4 +1,4 @@
-import { groupQuorumStatus } from '../../../analysis/history/group-status.ts';
+import { groupQuorumStatus } from '../../../analysis/requests/write/group-status.ts';
 import {
   currentWriter,
   isNodeReachable,

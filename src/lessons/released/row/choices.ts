@@ -1,5 +1,5 @@
 import type { Note } from '../../../analysis/cluster-model/model.ts';
-import { findPageOwners } from '../../../analysis/history/fleet/page-owners.ts';
+import { findPageOwners } from '../../../analysis/fleet/page-owners.ts';
 import { partsOf } from '../../../text/subject.ts';
 import { quoteWord } from '../../../text/word.ts';
 import type { ClusterChoice } from '../../kit/cluster-renderer.ts';

@@ -1,14 +1,12 @@
 /** How far the reader has come in “How many nodes can fail?”, whichever nodes they chose to kill. */
-import { groupQuorumStatus } from '../../../analysis/history/group-status.ts';
-import {
-  BLOCKED_COMMIT_US,
-  readHealingHistory,
-} from '../../../analysis/history/healing-history.ts';
+
+import { BLOCKED_COMMIT_US, readHealingHistory } from '../../../analysis/health/healing-history.ts';
+import { groupQuorumStatus } from '../../../analysis/requests/write/group-status.ts';
 import {
   advanceWriteLifecycle,
   type WriteLifecycle,
-} from '../../../analysis/history/write-lifecycle.ts';
-import { writeOutcome } from '../../../analysis/history/write-outcome.ts';
+} from '../../../analysis/requests/write/write-lifecycle.ts';
+import { writeOutcome } from '../../../analysis/requests/write/write-outcome.ts';
 import { wordOfAct } from '../../../scenario/acts/written-words.ts';
 import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
 import {

@@ -1,4 +1,4 @@
-import type { CommitPath, CommitStep } from '../../../analysis/history/commits/commit-path.ts';
+import type { CommitPath, CommitStep } from '../../../analysis/compare/commit-path.ts';
 import { logShare } from '../../../graphics/scene/compare/log-share.ts';
 import { createRaceRenderer } from '../../../graphics/scene/compare/race-renderer.ts';
 import type { MeasureText } from '../../../graphics/scene/drawing/display-list.ts';

@@ -1,11 +1,11 @@
-import { AckedCommitHistory } from '../../../analysis/history/commits/acked-commits.ts';
-import type { CommitPath } from '../../../analysis/history/commits/commit-path.ts';
+import { AckedCommitHistory } from '../../../analysis/commits/acked-commits.ts';
+import type { CommitPath } from '../../../analysis/compare/commit-path.ts';
 import {
   auroraCommitPath,
   MIRROR_HOPS,
   mysqlCommitPath,
-} from '../../../analysis/history/commits/commit-path.ts';
-import { MysqlCommitHistory } from '../../../analysis/history/commits/mysql-commits.ts';
+} from '../../../analysis/compare/commit-path.ts';
+import { MysqlCommitHistory } from '../../../analysis/compare/mysql-commits.ts';
 import type { Race } from '../../../graphics/scene/compare/race.ts';
 import { createMysqlTimeline } from '../../../scenario/comparison/mirrored.ts';
 import { createTimeline } from '../../../scenario/open.ts';

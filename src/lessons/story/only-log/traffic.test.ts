@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { AuroraCommitHistory } from '../../../analysis/history/commits/aurora-commits.ts';
-import { MysqlCommitHistory } from '../../../analysis/history/commits/mysql-commits.ts';
+import { AuroraCommitHistory } from '../../../analysis/compare/aurora-commits.ts';
+import { MysqlCommitHistory } from '../../../analysis/compare/mysql-commits.ts';
 import { commitStatsAt } from '../../../graphics/scene/compare/commit-stats.ts';
 import { totalBytes } from '../../../graphics/scene/lesson-diagrams/write-traffic.ts';
 import { createMysqlTimeline } from '../../../scenario/comparison/mirrored.ts';

@@ -1,6 +1,6 @@
 /** The reader writes the word while the replica is slow, and reads it there before and after it catches up. */
 
-import { writeOutcome } from '../../../analysis/history/write-outcome.ts';
+import { writeOutcome } from '../../../analysis/requests/write/write-outcome.ts';
 import { PUBLISHED_REPLICA_LAG_TEXT } from '../../../scenario/published.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { isConsoleSession } from '../../../sim/database/statements/connections.ts';

@@ -1,5 +1,5 @@
 /** The page that the reader has chosen in the picture. A link stores it as the question's sliders. */
-import { groupOfPage } from '../../../analysis/history/row/latest-page.ts';
+import { groupOfPage } from '../../../analysis/requests/row/latest-page.ts';
 import type { GroupView } from '../../../sim/aurora/view/view.ts';
 import { pastInterventions } from '../../kit/observations.ts';
 import type { QuestionMoment } from '../../kit/question.ts';

@@ -1,4 +1,4 @@
-import { groupOfPage } from '../../../analysis/history/row/latest-page.ts';
+import { groupOfPage } from '../../../analysis/requests/row/latest-page.ts';
 import { notesOfType } from '../../kit/observations.ts';
 import type { FollowUp, Prediction, QuestionMoment, TimedNote } from '../../kit/question.ts';
 import { canWrite, isQueryPending } from '../../kit/write-readiness.ts';

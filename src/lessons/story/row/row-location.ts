@@ -1,6 +1,6 @@
 /** Finds rows by searching the B+trees as the writer sees them. */
 
-import { groupOfPage, latestPages } from '../../../analysis/history/row/latest-page.ts';
+import { groupOfPage, latestPages } from '../../../analysis/requests/row/latest-page.ts';
 import type { GroupView, SegmentView } from '../../../sim/aurora/view/view.ts';
 import { CATALOG_PAGE } from '../../../sim/database/pages/layout.ts';
 import { catalogBodyOf } from '../../../sim/database/pages/page.ts';

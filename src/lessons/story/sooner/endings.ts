@@ -1,6 +1,6 @@
 /** Finds every ending of the write, by simulating a crash at each of its events and reading the row. */
 
-import { valueInReply } from '../../../analysis/history/row/row-read.ts';
+import { valueInReply } from '../../../analysis/requests/row/row-read.ts';
 import { createWorld } from '../../../scenario/open.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';

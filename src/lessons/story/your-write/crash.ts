@@ -1,6 +1,6 @@
 /** Between the commit and the read, the first part invites the reader to crash the writer. */
-import { hasLostWriter } from '../../../analysis/history/write-lifecycle.ts';
-import { awaitsGossip, writeOutcome } from '../../../analysis/history/write-outcome.ts';
+import { hasLostWriter } from '../../../analysis/requests/write/write-lifecycle.ts';
+import { awaitsGossip, writeOutcome } from '../../../analysis/requests/write/write-outcome.ts';
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
 import { comparePositions } from '../../../sim/engine/time.ts';
 import type { Caption } from '../../../text/caption.ts';

@@ -1,4 +1,4 @@
-import type { RowAddress } from '../../../analysis/history/row/row-value.ts';
+import type { RowAddress } from '../../../analysis/requests/row/row-value.ts';
 import type { DisplayItem } from '../../../graphics/scene/drawing/display-list.ts';
 import { sceneColors } from '../../../graphics/scene/theme/scene-colors.ts';
 import type { World } from '../../../sim/aurora/view/view-actors.ts';

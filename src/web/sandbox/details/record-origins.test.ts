@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { rowChangeOf } from '../../../analysis/history/row/row-change.ts';
+import { rowChangeOf } from '../../../analysis/requests/row/row-change.ts';
 import { elementBox } from '../../../graphics/scene/cluster/menus/machine-buttons.ts';
 import { boundsOf } from '../../../graphics/scene/cluster/subject/bounds.ts';
 import { center, right } from '../../../graphics/scene/drawing/geometry.ts';

@@ -5,9 +5,9 @@ import {
   findLoggedRecord,
   findRecordSource,
   findStatementForRecord,
-} from '../../../analysis/history/record-origin.ts';
-import { describeRecord } from '../../../analysis/history/row/describe-record.ts';
-import { rowChangeOf } from '../../../analysis/history/row/row-change.ts';
+} from '../../../analysis/log/record-origin.ts';
+import { describeRecord } from '../../../analysis/requests/row/describe-record.ts';
+import { rowChangeOf } from '../../../analysis/requests/row/row-change.ts';
 import type { ClusterPicture } from '../../../graphics/scene/cluster/cluster-picture.ts';
 import { placeAxis } from '../../../graphics/scene/cluster/columns/axis.ts';
 import type { ClusterTarget } from '../../../graphics/scene/cluster/display.ts';

@@ -1,7 +1,7 @@
 import type { ClusterOptions, Opened } from '../../../analysis/cluster-model/options.ts';
 import { hasTiles, openGroup } from '../../../analysis/cluster-model/tiles/has-tiles.ts';
-import { hasLostWriter } from '../../../analysis/history/write-lifecycle.ts';
-import { writeOutcome } from '../../../analysis/history/write-outcome.ts';
+import { hasLostWriter } from '../../../analysis/requests/write/write-lifecycle.ts';
+import { writeOutcome } from '../../../analysis/requests/write/write-outcome.ts';
 import { type StepAction, stepPlace } from '../../../app/stepping/step-place.ts';
 import type { Stepper } from '../../../app/stepping/stepper.ts';
 import { READ_PICTURE } from '../../../lessons/captions/library/read.ts';

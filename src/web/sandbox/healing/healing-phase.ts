@@ -7,7 +7,7 @@ import {
   BLOCKED_COMMIT_US,
   type CatchUp,
   type HealingHistory,
-} from '../../../analysis/history/healing-history.ts';
+} from '../../../analysis/health/healing-history.ts';
 import type { ClusterView, GroupView } from '../../../sim/aurora/view/view.ts';
 import type { SegmentId } from '../../../sim/aurora/volume/topology.ts';
 import { classifyWriter } from '../../../status/cluster/classify.ts';

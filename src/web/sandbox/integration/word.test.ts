@@ -1,10 +1,10 @@
 /** Follows the reader's word from its UPDATE to its read-back, and into a page on disk. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { rowChangeOf } from '../../../analysis/history/row/row-change.ts';
-import { valueInReply } from '../../../analysis/history/row/row-read.ts';
-import { valueInRecord } from '../../../analysis/history/row/row-value.ts';
-import { writeOutcome } from '../../../analysis/history/write-outcome.ts';
+import { rowChangeOf } from '../../../analysis/requests/row/row-change.ts';
+import { valueInReply } from '../../../analysis/requests/row/row-read.ts';
+import { valueInRecord } from '../../../analysis/requests/row/row-value.ts';
+import { writeOutcome } from '../../../analysis/requests/write/write-outcome.ts';
 import { createTestApp } from '../../../app/app.testkit.ts';
 import { glossaryTermsUsedIn } from '../../../lessons/glossary/auto-terms.ts';
 import { createHomeRun, HOME_START_POSITION } from '../../../scenario/home-run.ts';

@@ -1,7 +1,7 @@
 import { range } from 'd3-array';
 import { expect, test } from 'vitest';
 import { openGroup } from '../../../analysis/cluster-model/tiles/has-tiles.ts';
-import { groupOfStatement, rowsInGroup } from '../../../analysis/history/row/group-rows.ts';
+import { groupOfStatement, rowsInGroup } from '../../../analysis/requests/row/group-rows.ts';
 import { statementAct } from '../../../lessons/captions/stepper/word-acts.ts';
 import { createTerabyteRun, TERABYTE_START_POSITION } from '../../../scenario/terabyte-run.ts';
 import { itemsDatabase } from '../../../sim/database/volume.ts';

@@ -1,5 +1,5 @@
 import type { ClusterSource } from '../../../analysis/cluster-model/options.ts';
-import { latestPages } from '../../../analysis/history/row/latest-page.ts';
+import { latestPages } from '../../../analysis/requests/row/latest-page.ts';
 import { CATALOG_PAGE } from '../../../sim/database/pages/layout.ts';
 import { catalogBodyOf, emptyPage } from '../../../sim/database/pages/page.ts';
 

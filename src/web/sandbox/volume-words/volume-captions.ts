@@ -2,7 +2,7 @@
 
 import { workloadOf } from '../../../analysis/cluster-model/context.ts';
 import { databasesInGroup } from '../../../analysis/cluster-model/tiles/databases.ts';
-import { rowsInGroup, type TableRow } from '../../../analysis/history/row/group-rows.ts';
+import { rowsInGroup, type TableRow } from '../../../analysis/requests/row/group-rows.ts';
 import { spellCopies } from '../../../analysis/wording/causes.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import { readableRows } from '../../../app/stepping/word-rows.ts';

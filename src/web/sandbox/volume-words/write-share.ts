@@ -1,6 +1,6 @@
 /** Computes how much of the steady load goes to some rows. Its test compares it with the generator. */
 import { sum } from 'd3-array';
-import type { TableRow } from '../../../analysis/history/row/group-rows.ts';
+import type { TableRow } from '../../../analysis/requests/row/group-rows.ts';
 import { DEFAULT_KEYS } from '../../../sim/database/volume.ts';
 import { HOT_KEY_COUNT, type WorkloadOptions } from '../../../sim/database/workload.ts';
 

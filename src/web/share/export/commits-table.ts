@@ -1,5 +1,5 @@
-import type { AckedCommit } from '../../../analysis/history/commits/acked-commits.ts';
-import { MetricsHistory } from '../../../analysis/history/metrics/metrics-history.ts';
+import type { AckedCommit } from '../../../analysis/commits/acked-commits.ts';
+import { MetricsHistory } from '../../../analysis/metrics/metrics-history.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import { IncrementalRunReader } from '../../../app/selectors/run-reader.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';

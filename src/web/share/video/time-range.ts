@@ -1,9 +1,9 @@
-import { positionOf } from '../../../analysis/history/step.ts';
+import { positionOf } from '../../../analysis/events/step.ts';
 import {
   startWrite,
   WRITE_STAGES,
   type WriteLifecycle,
-} from '../../../analysis/history/write-lifecycle.ts';
+} from '../../../analysis/requests/write/write-lifecycle.ts';
 import type { LoopRange } from '../../../app/run/playback-bounds.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import { eventsAhead } from '../../../app/stepping/find-request.ts';

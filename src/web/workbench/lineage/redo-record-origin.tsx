@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { describeRecord } from '../../../analysis/history/row/describe-record.ts';
+import { describeRecord } from '../../../analysis/requests/row/describe-record.ts';
 import { LogRecordReader } from '../../../app/tracing/find-record.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';
 import { capitalize } from '../../../text/format.ts';

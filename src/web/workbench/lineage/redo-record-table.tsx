@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { describeRecord } from '../../../analysis/history/row/describe-record.ts';
+import { describeRecord } from '../../../analysis/requests/row/describe-record.ts';
 import type { LogRecord } from '../../../sim/aurora/volume/record.ts';
 import styles from './step-list.module.css';
 import { EntityLink } from './step-list.tsx';

@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'react';
-import { groupOfPage } from '../../../analysis/history/row/latest-page.ts';
+import { groupOfPage } from '../../../analysis/requests/row/latest-page.ts';
 import type { ClusterView, GroupView, HostView } from '../../../sim/aurora/view/view.ts';
 import type { Value } from '../../../sim/database/ids.ts';
 import type { VisitedPage } from '../../../sim/database/reads/explain.ts';

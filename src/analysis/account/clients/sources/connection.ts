@@ -6,7 +6,7 @@ import { CLUSTER_ENDPOINT } from '../../../../sim/aurora/volume/topology.ts';
 import { isDdlStatement } from '../../../../sim/database/statements/definition.ts';
 import type { Statement } from '../../../../sim/database/statements/statement.ts';
 import type { Micros } from '../../../../sim/engine/time.ts';
-import { WRITE_STATEMENT_KINDS } from '../../../history/write-lifecycle.ts';
+import { WRITE_STATEMENT_KINDS } from '../../../requests/write/write-lifecycle.ts';
 import { LOCK_WAIT } from '../outage-tracker.ts';
 import type { SourceContext } from './source.ts';
 

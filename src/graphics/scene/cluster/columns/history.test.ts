@@ -3,7 +3,7 @@ import { ADVANCED_MARKS } from '../../../../analysis/cluster-model/options.ts';
 import { deriveOutside } from '../../../../analysis/cluster-model/outside.ts';
 import { RunSource } from '../../../../analysis/cluster-model/run-source.testkit.ts';
 import { deriveWorkbenchModel } from '../../../../analysis/cluster-model/workbench-model.ts';
-import { rowChangeOf } from '../../../../analysis/history/row/row-change.ts';
+import { rowChangeOf } from '../../../../analysis/requests/row/row-change.ts';
 import { createHomeRun, HOME_START_POSITION } from '../../../../scenario/home-run.ts';
 import type { PictureSize } from '../../drawing/picture.ts';
 import { canvasInWindow } from '../../lesson-diagrams/window.testkit.ts';

@@ -1,7 +1,7 @@
 /** Chooses the records that show their value, and gives each column its width. */
 import { sum } from 'd3-array';
 import type { LogModel } from '../../../../analysis/cluster-model/model.ts';
-import type { RowValue } from '../../../../analysis/history/row/row-value.ts';
+import type { RowValue } from '../../../../analysis/requests/row/row-value.ts';
 import { graphemes } from '../../../../text/graphemes.ts';
 import { clamp } from '../../drawing/geometry.ts';
 import { WHOLE_LOG_EXTRA_COLUMNS } from '../layout/nodes.ts';

@@ -9,7 +9,7 @@ import type {
   RowInNode,
 } from '../../../../analysis/cluster-model/interior-model.ts';
 import type { NodeModel } from '../../../../analysis/cluster-model/model.ts';
-import type { RowValue } from '../../../../analysis/history/row/row-value.ts';
+import type { RowValue } from '../../../../analysis/requests/row/row-value.ts';
 import { formatCount } from '../../../../text/format.ts';
 import { quoteWord } from '../../../../text/word.ts';
 

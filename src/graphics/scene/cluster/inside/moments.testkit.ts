@@ -3,11 +3,11 @@ import type { ClusterSource } from '../../../../analysis/cluster-model/options.t
 import {
   advancePageReadLifecycle,
   type PageReadLifecycle,
-} from '../../../../analysis/history/page-read-lifecycle.ts';
+} from '../../../../analysis/requests/read/page-read-lifecycle.ts';
 import {
   advanceWriteLifecycle,
   type WriteLifecycle,
-} from '../../../../analysis/history/write-lifecycle.ts';
+} from '../../../../analysis/requests/write/write-lifecycle.ts';
 import {
   insertOrder,
   insertOrders,

@@ -1,7 +1,7 @@
 /** The captions of a write's stages, from its statement to its commit. */
-import { segmentsWithPage } from '../../../../analysis/history/row/coalescing.ts';
-import { rowChangeOf } from '../../../../analysis/history/row/row-change.ts';
-import type { WriteLifecycle } from '../../../../analysis/history/write-lifecycle.ts';
+import { segmentsWithPage } from '../../../../analysis/requests/row/coalescing.ts';
+import { rowChangeOf } from '../../../../analysis/requests/row/row-change.ts';
+import type { WriteLifecycle } from '../../../../analysis/requests/write/write-lifecycle.ts';
 import { isConsoleSession } from '../../../../sim/database/statements/connections.ts';
 import { hostOf } from '../../../../status/components/groups.ts';
 import { hasManyNodes } from '../../../../status/components/nodes.ts';

@@ -1,5 +1,5 @@
-import { hasLostWriter, isLossStep } from '../../../../analysis/history/write-lifecycle.ts';
-import { awaitsGossip, writeOutcome } from '../../../../analysis/history/write-outcome.ts';
+import { hasLostWriter, isLossStep } from '../../../../analysis/requests/write/write-lifecycle.ts';
+import { awaitsGossip, writeOutcome } from '../../../../analysis/requests/write/write-outcome.ts';
 import type { StepCaption } from '../../library/step.ts';
 import { afterActResult, withActClaim, withActResult } from '../acts.ts';
 import { failoverCaption } from '../failover-captions.ts';

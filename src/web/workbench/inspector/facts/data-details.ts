@@ -1,4 +1,4 @@
-import { groupOfPage } from '../../../../analysis/history/row/latest-page.ts';
+import { groupOfPage } from '../../../../analysis/requests/row/latest-page.ts';
 import { formatShortDuration } from '../../../../graphics/scene/drawing/quantity-text.ts';
 import {
   isRecordAnnulled,

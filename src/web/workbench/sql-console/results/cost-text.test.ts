@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { StatementCost } from '../../../../analysis/history/cost/statement-cost.ts';
+import type { StatementCost } from '../../../../analysis/requests/cost/statement-cost.ts';
 import { costText } from './cost-text.ts';
 
 const FREE: StatementCost = {

@@ -1,5 +1,5 @@
-import type { MysqlShortcut } from '../../../../analysis/history/cost/mysql-shortcut.ts';
-import type { StatementCost } from '../../../../analysis/history/cost/statement-cost.ts';
+import type { MysqlShortcut } from '../../../../analysis/requests/cost/mysql-shortcut.ts';
+import type { StatementCost } from '../../../../analysis/requests/cost/statement-cost.ts';
 import { formatKilobytes } from '../../../../graphics/scene/drawing/quantity-text.ts';
 import {
   formatCount,

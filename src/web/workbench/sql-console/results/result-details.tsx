@@ -1,4 +1,4 @@
-import { groupOfPage } from '../../../../analysis/history/row/latest-page.ts';
+import { groupOfPage } from '../../../../analysis/requests/row/latest-page.ts';
 import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
 import { formatCount, plural } from '../../../../text/format.ts';
 import { useClusterView, useIsEmbedded } from '../../../kit/hooks/page.ts';

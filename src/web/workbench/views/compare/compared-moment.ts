@@ -1,8 +1,5 @@
 import { useRef } from 'react';
-import {
-  auroraCommitPath,
-  mysqlCommitPath,
-} from '../../../../analysis/history/commits/commit-path.ts';
+import { auroraCommitPath, mysqlCommitPath } from '../../../../analysis/compare/commit-path.ts';
 import { diagnosePlayer } from '../../../../app/selectors/diagnosis.ts';
 import type { EntityRef } from '../../../../app/store/app-store.ts';
 import {

@@ -1,5 +1,5 @@
 import { useEffect, useLayoutEffect, useReducer, useState } from 'react';
-import { AuroraCommitHistory } from '../../../../analysis/history/commits/aurora-commits.ts';
+import { AuroraCommitHistory } from '../../../../analysis/compare/aurora-commits.ts';
 import { MirroredMysqlRun } from '../../../../app/run/mysql-run.ts';
 import { IncrementalRunReader } from '../../../../app/selectors/run-reader.ts';
 import type { CommitHistories } from '../../../../graphics/scene/compare/commit-pairs.ts';

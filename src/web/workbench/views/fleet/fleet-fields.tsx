@@ -1,11 +1,8 @@
 import { sort, union } from 'd3-array';
 import { Search } from 'lucide-react';
 import { type FormEvent, useState } from 'react';
-import { extrapolationProblem } from '../../../../analysis/history/fleet/extrapolate-fleet.ts';
-import {
-  findVolumeSize,
-  VOLUME_SIZE_PRESETS,
-} from '../../../../analysis/history/fleet/fleet-scales.ts';
+import { extrapolationProblem } from '../../../../analysis/fleet/extrapolate-fleet.ts';
+import { findVolumeSize, VOLUME_SIZE_PRESETS } from '../../../../analysis/fleet/fleet-scales.ts';
 import type { FleetScale } from '../../../../app/store/app-store.ts';
 import { formatNumber } from '../../../../text/format.ts';
 import { useAppState, useClusterView } from '../../../kit/hooks/page.ts';

@@ -1,10 +1,7 @@
 import { hasTiles } from '../../../../analysis/cluster-model/tiles/has-tiles.ts';
-import { SEGMENTS_PER_HOST } from '../../../../analysis/history/fleet/extrapolate-fleet.ts';
-import type { StorageFleet } from '../../../../analysis/history/fleet/fleet.ts';
-import {
-  findVolumeSize,
-  type VolumeSizePreset,
-} from '../../../../analysis/history/fleet/fleet-scales.ts';
+import { SEGMENTS_PER_HOST } from '../../../../analysis/fleet/extrapolate-fleet.ts';
+import type { StorageFleet } from '../../../../analysis/fleet/fleet.ts';
+import { findVolumeSize, type VolumeSizePreset } from '../../../../analysis/fleet/fleet-scales.ts';
 import { databaseSizeOf } from '../../../../app/run/database-size.ts';
 import type { RunPlayer } from '../../../../app/run/run-player.ts';
 import { diagnosePlayer } from '../../../../app/selectors/diagnosis.ts';

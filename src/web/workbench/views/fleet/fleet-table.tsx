@@ -1,4 +1,4 @@
-import { fleetFromView, type StorageFleet } from '../../../../analysis/history/fleet/fleet.ts';
+import { fleetFromView, type StorageFleet } from '../../../../analysis/fleet/fleet.ts';
 import { describeSegmentState } from '../../../../graphics/scene/fleet/fleet-text.ts';
 import { formatPageCounts } from '../../../../graphics/scene/fleet/page-owner-text.ts';
 import { formatCount, formatNumber } from '../../../../text/format.ts';

@@ -6,8 +6,8 @@
  * statistics and controls, and `fleet-table.tsx` is the table version.
  */
 import { type KeyboardEvent, type RefObject, useRef, useState } from 'react';
-import { extrapolationProblem } from '../../../../analysis/history/fleet/extrapolate-fleet.ts';
-import type { StorageFleet } from '../../../../analysis/history/fleet/fleet.ts';
+import { extrapolationProblem } from '../../../../analysis/fleet/extrapolate-fleet.ts';
+import type { StorageFleet } from '../../../../analysis/fleet/fleet.ts';
 import type { EntityRef, FleetScale } from '../../../../app/store/app-store.ts';
 import type { Camera } from '../../../../graphics/render/camera.ts';
 import {

@@ -1,5 +1,5 @@
-import type { StorageFleet } from '../../../../analysis/history/fleet/fleet.ts';
-import { fleetHostsInZone } from '../../../../analysis/history/fleet/fleet.ts';
+import type { StorageFleet } from '../../../../analysis/fleet/fleet.ts';
+import { fleetHostsInZone } from '../../../../analysis/fleet/fleet.ts';
 import { AZS, type Az } from '../../../../sim/aurora/volume/topology.ts';
 import styles from './fleet.module.css';
 import {

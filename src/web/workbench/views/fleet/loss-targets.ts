@@ -5,7 +5,7 @@ import {
   type GroupCountsByCopiesLeft,
   type HostLossImpact,
   type StorageFleet,
-} from '../../../../analysis/history/fleet/fleet.ts';
+} from '../../../../analysis/fleet/fleet.ts';
 import { describeNodeLoss } from '../../../../graphics/scene/fleet/fleet-text.ts';
 import type { Az } from '../../../../sim/aurora/volume/topology.ts';
 

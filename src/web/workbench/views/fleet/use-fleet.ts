@@ -1,10 +1,10 @@
 import { useState } from 'react';
-import { extrapolateFleet } from '../../../../analysis/history/fleet/extrapolate-fleet.ts';
-import { fleetFromView, type StorageFleet } from '../../../../analysis/history/fleet/fleet.ts';
+import { extrapolateFleet } from '../../../../analysis/fleet/extrapolate-fleet.ts';
+import { fleetFromView, type StorageFleet } from '../../../../analysis/fleet/fleet.ts';
 import {
   computeRepairProgress,
   type RepairProgress,
-} from '../../../../analysis/history/fleet/repair-progress.ts';
+} from '../../../../analysis/fleet/repair-progress.ts';
 import type { RunPlayer } from '../../../../app/run/run-player.ts';
 import type { FleetScale } from '../../../../app/store/app-store.ts';
 import type { ClusterView } from '../../../../sim/aurora/view/view.ts';

@@ -1,4 +1,4 @@
-import type { RedoRecordHistory } from '../../../../analysis/history/log-history.ts';
+import type { RedoRecordHistory } from '../../../../analysis/log/log-history.ts';
 import { describeRecordOnSegment } from '../../../../graphics/scene/log/rows.ts';
 import { formatCount } from '../../../../text/format.ts';
 import { useAppState, useClusterView } from '../../../kit/hooks/page.ts';

@@ -1,4 +1,4 @@
-import { LogHistory } from '../../../../analysis/history/log-history.ts';
+import { LogHistory } from '../../../../analysis/log/log-history.ts';
 import { IncrementalRunReader } from '../../../../app/selectors/run-reader.ts';
 import { useViewHistory, type ViewHistory } from '../frame/view-history.tsx';
 

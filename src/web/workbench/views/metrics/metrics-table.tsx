@@ -1,6 +1,6 @@
-import type { RecordAck } from '../../../../analysis/history/log-history.ts';
-import type { LsnProgressSample } from '../../../../analysis/history/metrics/lsn-history.ts';
-import type { RunMetrics } from '../../../../analysis/history/metrics/metrics-history.ts';
+import type { RecordAck } from '../../../../analysis/log/log-history.ts';
+import type { LsnProgressSample } from '../../../../analysis/metrics/lsn-history.ts';
+import type { RunMetrics } from '../../../../analysis/metrics/metrics-history.ts';
 import {
   formatByteSize,
   formatThreeDigits,

@@ -1,7 +1,4 @@
-import {
-  MetricsHistory,
-  type RunMetrics,
-} from '../../../../analysis/history/metrics/metrics-history.ts';
+import { MetricsHistory, type RunMetrics } from '../../../../analysis/metrics/metrics-history.ts';
 import { plotContextOf } from '../../../../app/selectors/plot-context.ts';
 import { IncrementalRunReader } from '../../../../app/selectors/run-reader.ts';
 import type { PlotContext } from '../../../../graphics/scene/metrics/plots.ts';

@@ -9,8 +9,8 @@ import {
   type MultiSeedResult,
   type MultiSeedSetup,
 } from '../../../../analysis/experiments/seeds/seed-runs.ts';
-import { createTimeSlices } from '../../../../analysis/history/metrics/latency-histograms.ts';
-import { summarizeLatencies } from '../../../../analysis/history/metrics/latency-summary.ts';
+import { createTimeSlices } from '../../../../analysis/metrics/latency-histograms.ts';
+import { summarizeLatencies } from '../../../../analysis/metrics/latency-summary.ts';
 import type { MultiSeedResults } from '../../../../graphics/scene/metrics/seeds.ts';
 import type { TimeRange } from '../../../../graphics/scene/metrics/time-range.ts';
 import { formatNumber } from '../../../../text/format.ts';

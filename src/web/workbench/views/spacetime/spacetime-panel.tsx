@@ -2,7 +2,7 @@ import { useCallback, useMemo, useState } from 'react';
 import {
   MESSAGE_PATTERNS,
   type MessagePattern,
-} from '../../../../analysis/history/messages/message-patterns.ts';
+} from '../../../../analysis/messages/message-patterns.ts';
 import type { SpacetimeDiagram } from '../../../../graphics/scene/spacetime/diagram.ts';
 import {
   commitLatencyBreakdown,

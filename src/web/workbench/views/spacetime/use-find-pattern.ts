@@ -1,9 +1,9 @@
-import { describeNoteAsLocalEvent } from '../../../../analysis/history/messages/local-events.ts';
+import { describeNoteAsLocalEvent } from '../../../../analysis/messages/local-events.ts';
 import {
   findNextPatternEvent,
   findPatternEndNote,
   type MessagePattern,
-} from '../../../../analysis/history/messages/message-patterns.ts';
+} from '../../../../analysis/messages/message-patterns.ts';
 import type { RunPlayer } from '../../../../app/run/run-player.ts';
 import {
   formatTimestampMs,

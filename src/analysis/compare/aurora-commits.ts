@@ -1,0 +1,74 @@
+import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
+import type { TxnId } from '../../sim/database/ids.ts';
+import type { Micros } from '../../sim/engine/time.ts';
+import { type AckedCommit, AckedCommitHistory } from '../commits/acked-commits.ts';
+import { SubmissionTracker } from './submission-tracker.ts';
+
+/** A crash recovery that ended with the database open again. */
+export interface CompletedRecovery {
+  readonly atUs: Micros;
+  readonly tookUs: Micros;
+}
+
+/**
+ * Records Aurora's commits under keys that identify the submitted work, so that each can be matched
+ * with the same commit on mirrored MySQL.
+ */
+export class AuroraCommitHistory {
+  readonly #commits = new AckedCommitHistory();
+  readonly #submissions = new SubmissionTracker();
+  readonly #keys = new Map<TxnId, string>();
+  #recoveries: readonly CompletedRecovery[] = [];
+  #startedMidRun: boolean | null = null;
+
+  /**
+   * The most recent acknowledged commits (at least 1,000), in the order in which they were
+   * acknowledged.
+   */
+  get all(): readonly AckedCommit[] {
+    return this.#commits.all;
+  }
+  /**
+   * True if `all` has every commit of the run: reading began at the first event, and nothing has
+   * been evicted.
+   */
+  get isComplete(): boolean {
+    return this.#startedMidRun !== true && this.#commits.fromUs === 0;
+  }
+  get recoveries(): readonly CompletedRecovery[] {
+    return this.#recoveries;
+  }
+
+  /**
+   * Returns the key that identifies a transaction on both systems, or null if no client submitted
+   * it.
+   */
+  keyOf(txn: TxnId): string | null {
+    return this.#keys.get(txn) ?? null;
+  }
+
+  read(event: AuroraEvent): void {
+    const { count, timeUs, notes } = event;
+    this.#startedMidRun ??= count > 1;
+    this.#submissions.read(event);
+    this.#commits.read(event);
+    for (const note of notes) {
+      if (note.type === 'commit-queued')
+        this.#onCommitQueued(note.txn, this.#submissions.keyOf(note.session));
+      if (note.type === 'volume-opened')
+        this.#recoveries = [...this.#recoveries, { atUs: timeUs, tookUs: note.tookUs }];
+    }
+  }
+
+  #onCommitQueued(txn: TxnId, key: string | null): void {
+    if (key !== null) this.#keys.set(txn, key);
+    if (this.#keys.size <= 2 * MAX_KEYS) return;
+    for (const old of [...this.#keys.keys()].slice(0, -MAX_KEYS)) this.#keys.delete(old);
+  }
+}
+
+/**
+ * The number of transaction keys to retain. It exceeds the number of retained commits, so that each
+ * of those commits still has its key.
+ */
+const MAX_KEYS = 4_000;

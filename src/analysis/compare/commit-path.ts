@@ -1,0 +1,110 @@
+import type { ClusterView } from '../../sim/aurora/view/view.ts';
+import type { Micros } from '../../sim/engine/time.ts';
+import type { WriteHop } from '../../sim/mysql/notes.ts';
+import type { AckedCommit } from '../commits/acked-commits.ts';
+import type { MysqlCommit } from './mysql-commits.ts';
+
+/** One interval of a commit's latency. Times are relative to when the commit was queued. */
+export interface CommitStep {
+  readonly id: string;
+  /**
+   * On Aurora, a round trip is `counted` toward the write quorum, completes the `quorum`, or is
+   * `late`. On MySQL, a step is a `hop` or the standby's `ack`. A `wait` transfers nothing.
+   */
+  readonly kind: 'counted' | 'quorum' | 'late' | 'hop' | 'ack' | 'wait';
+  readonly fromUs: Micros;
+  readonly toUs: Micros;
+  /** The storage node of a round trip, or the destination of a hop. */
+  readonly name: string;
+  /** The log that a MySQL step writes. */
+  readonly log?: string;
+  /** True if it leads to or from a disk that the reader has slowed down. */
+  readonly isSlow?: boolean;
+  readonly description: string;
+}
+
+/** What one commit waited for. */
+export interface CommitPath {
+  readonly steps: readonly CommitStep[];
+  readonly waitedUs: Micros;
+  /** The number of sequential messages on the critical path. */
+  readonly hops: number;
+  /** The slots of the segments whose acks formed the write quorum. Empty on MySQL. */
+  readonly quorumSlots: readonly string[];
+}
+
+const waitBetween = (fromUs: Micros, toUs: Micros, description: string): readonly CommitStep[] =>
+  toUs > fromUs ? [{ id: description, kind: 'wait', name: '', fromUs, toUs, description }] : [];
+
+/** Returns the parallel round trips of an Aurora commit that have ended by `nowUs`. */
+export function auroraCommitPath(
+  { queuedUs, quorumUs, waitedUs, acks, group }: AckedCommit,
+  { groups }: ClusterView,
+  nowUs = Number.POSITIVE_INFINITY,
+): CommitPath {
+  const quorumAfterUs = quorumUs === null ? waitedUs : quorumUs - queuedUs;
+  const counted =
+    acks.findIndex(({ completesQuorum }) => completesQuorum) + 1 ||
+    acks.filter(({ atUs }) => atUs - queuedUs <= quorumAfterUs).length;
+  const trips = acks.map(
+    ({ segment, host, atUs, completesQuorum }, i): CommitStep => ({
+      id: segment,
+      kind: completesQuorum ? 'quorum' : i < counted ? 'counted' : 'late',
+      fromUs: 0,
+      toUs: atUs - queuedUs,
+      name: host,
+      description: `Aurora, redo records sent to ${host} and acknowledged (ack ${i + 1})`,
+    }),
+  );
+  const segments = groups[group ?? -1]?.segments ?? [];
+  const wait = 'Aurora, waiting for earlier records in other protection groups';
+  return {
+    steps: [
+      ...trips.filter(({ toUs }) => queuedUs + toUs <= nowUs),
+      ...waitBetween(quorumAfterUs, waitedUs, wait),
+    ],
+    waitedUs,
+    hops: 2,
+    quorumSlots: acks
+      .slice(0, counted)
+      .map(({ segment, member }) => segments.find(({ id }) => id === segment)?.slot ?? member),
+  };
+}
+
+/** The hops of one mirrored write, in order. */
+export const MIRROR_HOPS: Readonly<
+  Record<WriteHop['step'], readonly [name: string, text: string]>
+> = {
+  volume: ['disk', 'sent to the EBS volume'],
+  mirror: ['mirror', 'copied to the EBS mirror'],
+  'to standby': ['standby', 'sent to the standby in the other AZ'],
+  'standby volume': ['disk', 'sent to the standby’s EBS volume'],
+  'standby mirror': ['mirror', 'copied to the standby’s EBS mirror'],
+  ack: ['ack', 'acknowledged by the standby'],
+};
+
+/** Returns the hops of a mirrored MySQL commit, each of which starts when the previous one ends. */
+export function mysqlCommitPath(commit: MysqlCommit): CommitPath {
+  const { queuedUs, groupStartUs, path, waitedUs } = commit;
+  const steps = path.flatMap(({ block, hops }) =>
+    hops.map(({ step, fromUs, toUs }): CommitStep => {
+      const [name, text] = MIRROR_HOPS[step];
+      const log = block === 'redo' ? 'redo log' : block;
+      return {
+        id: `${block} ${step}`,
+        kind: step === 'ack' ? 'ack' : 'hop',
+        fromUs: fromUs - queuedUs,
+        toUs: toUs - queuedUs,
+        name,
+        log,
+        description: `MySQL, ${log} ${text}`,
+      };
+    }),
+  );
+  const wait = waitBetween(
+    0,
+    groupStartUs - queuedUs,
+    'MySQL, waiting for the previous group commit',
+  );
+  return { steps: [...wait, ...steps], waitedUs, hops: steps.length, quorumSlots: [] };
+}

@@ -1,0 +1,168 @@
+import type { SessionId, TxnId } from '../../sim/database/ids.ts';
+import type { Micros } from '../../sim/engine/time.ts';
+import type { BaselineEvent } from '../../sim/mysql/baseline-event.ts';
+import { type BlockKind, blockBytes } from '../../sim/mysql/blocks.ts';
+import { blockSentToDisk } from '../../sim/mysql/disk-traffic.ts';
+import type { BaselineNote, BaselineNoteOf, WriteHop } from '../../sim/mysql/notes.ts';
+import type { CompletedRecovery } from './aurora-commits.ts';
+import { SubmissionTracker } from './submission-tracker.ts';
+
+/**
+ * A block write that a commit waits for, as a sequence of hops. Each hop starts when the previous
+ * one ends.
+ */
+interface CommitPathWrite {
+  readonly block: BlockKind;
+  readonly hops: readonly WriteHop[];
+}
+
+/** Cumulative write totals, including page writes. */
+export interface CumulativeWrites {
+  /** The I/Os that the instance issued to its own volume. */
+  readonly ios: number;
+  /** The I/Os that all four volumes persisted to disk. */
+  readonly storedIos: number;
+  /** The bytes sent to all four volumes. */
+  readonly bytes: number;
+}
+
+/** An acknowledged commit on mirrored MySQL. */
+export interface MysqlCommit {
+  readonly txn: TxnId;
+  /** Identifies the same transaction on both systems. Null if no client submitted it. */
+  readonly key: string | null;
+  /** The text of the statement that committed the transaction. */
+  readonly text: string;
+  readonly queuedUs: Micros;
+  /**
+   * When this commit's group commit started. Until then, it was waiting for the previous group to
+   * finish.
+   */
+  readonly groupStartUs: Micros;
+  readonly returnedUs: Micros;
+  readonly waitedUs: Micros;
+  /** The block writes that the commit waited for, in chronological order. */
+  readonly path: readonly CommitPathWrite[];
+  readonly written: CumulativeWrites;
+}
+
+/**
+ * The block kinds that a commit waits for. Pages, doublewrites and checkpoints are written in the
+ * background.
+ */
+const COMMIT_PATH_BLOCK_KINDS: readonly BlockKind[] = ['redo', 'metadata', 'binlog'];
+
+const MAX_COMMITS = 1_000;
+
+/** Records mirrored MySQL's commits and the writes that each one waited for. */
+export class MysqlCommitHistory {
+  readonly #submissions = new SubmissionTracker();
+  readonly #texts = new Map<SessionId, string>();
+  #all: MysqlCommit[] = [];
+  #byKey = new Map<string, MysqlCommit>();
+  #recoveries: readonly CompletedRecovery[] = [];
+  #written: CumulativeWrites = { ios: 0, storedIos: 0, bytes: 0 };
+  #sentTotals: { readonly atUs: Micros; readonly bytes: number }[] = [];
+  #startedMidRun: boolean | null = null;
+  #hasEvicted = false;
+  #groupStartUs: Micros = 0;
+  #path: readonly CommitPathWrite[] = [];
+
+  /**
+   * The most recent commits (at least `MAX_COMMITS`), in the order in which they were acknowledged.
+   */
+  get all(): readonly MysqlCommit[] {
+    return this.#all;
+  }
+  /**
+   * True if `all` has every commit of the run: reading began at the first event, and nothing has
+   * been evicted.
+   */
+  get isComplete(): boolean {
+    return this.#startedMidRun !== true && !this.#hasEvicted;
+  }
+  get recoveries(): readonly CompletedRecovery[] {
+    return this.#recoveries;
+  }
+
+  findByKey(key: string): MysqlCommit | null {
+    return this.#byKey.get(key) ?? null;
+  }
+
+  /** Unlike a commit's own total, this includes the pages that were flushed after the last commit. */
+  bytesSentBy(timeUs: Micros): number {
+    return this.#sentTotals.findLast(({ atUs }) => atUs <= timeUs)?.bytes ?? 0;
+  }
+
+  read(event: BaselineEvent): void {
+    this.#startedMidRun ??= event.count > 1;
+    this.#submissions.read(event);
+    for (const note of event.notes) this.#onNote(note, event.timeUs);
+    for (const { message } of event.sent) {
+      const block = blockSentToDisk(message);
+      if (!block) continue;
+      const bytes = this.#written.bytes + blockBytes(block);
+      this.#written = { ...this.#written, bytes };
+      this.#sentTotals.push({ atUs: event.timeUs, bytes });
+    }
+  }
+
+  #onNote(note: BaselineNote, atUs: Micros): void {
+    switch (note.type) {
+      case 'statement':
+        this.#texts.set(note.session, note.text);
+        break;
+      case 'write-begun': {
+        const { ios } = this.#written;
+        this.#written = { ...this.#written, ios: ios + note.ios };
+        break;
+      }
+      case 'block-stored': {
+        const { storedIos } = this.#written;
+        this.#written = { ...this.#written, storedIos: storedIos + note.ios };
+        break;
+      }
+      case 'group-begun':
+        this.#groupStartUs = atUs;
+        this.#path = [];
+        break;
+      case 'write-done':
+        if (COMMIT_PATH_BLOCK_KINDS.includes(note.block))
+          this.#path = [...this.#path, { block: note.block, hops: note.hops }];
+        break;
+      case 'commit-returned':
+        this.#onCommitReturned(note, atUs);
+        break;
+      case 'recovered':
+        this.#recoveries = [...this.#recoveries, { atUs, tookUs: note.tookUs }];
+    }
+  }
+
+  #onCommitReturned(
+    { txn, session, waitedUs }: BaselineNoteOf<'commit-returned'>,
+    returnedUs: Micros,
+  ): void {
+    const key = this.#submissions.keyOf(session);
+    const commit: MysqlCommit = {
+      txn,
+      key,
+      returnedUs,
+      waitedUs,
+      queuedUs: returnedUs - waitedUs,
+      text: (session !== null && this.#texts.get(session)) || '',
+      groupStartUs: this.#groupStartUs,
+      path: this.#path,
+      written: this.#written,
+    };
+    this.#all.push(commit);
+    if (key !== null) this.#byKey.set(key, commit);
+    if (this.#all.length <= 2 * MAX_COMMITS) return;
+    this.#hasEvicted = true;
+    this.#all = this.#all.slice(-MAX_COMMITS);
+    const oldestUs = this.#all[0]?.queuedUs ?? 0;
+    this.#sentTotals = this.#sentTotals.filter(({ atUs }) => atUs >= oldestUs);
+    this.#byKey = new Map(
+      this.#all.flatMap((each) => (each.key === null ? [] : [[each.key, each]])),
+    );
+  }
+}

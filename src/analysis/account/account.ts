@@ -9,6 +9,7 @@ import type { ClientExperience } from './clients/experience.ts';
 import type { ClusterHistory } from './cluster/cluster-history.ts';
 import type { SqlResult } from './cluster/console-session.ts';
 import type { MachineStart } from './cluster/progress.ts';
+import type { MachineHistory, Period, ReplicaLag } from './machines/machine.ts';
 
 /** One sentence of an entry, without its capital and its period. */
 export interface EntryClause {
@@ -32,6 +33,8 @@ export interface AccountEntry {
   readonly action: RunAction | null;
   /** Where a click goes: the first moment that shows the entry. */
   readonly at: Position;
+  /** The time that shows its consequence, such as an outage, a catch-up or a statement's wait. */
+  readonly span: Period;
   /** In the past tense, such as "Killed zone C". */
   readonly title: string;
   /** The few words above the strip, such as "zone C killed". */
@@ -66,6 +69,10 @@ export interface Account extends ClientExperience {
   readonly entries: readonly AccountEntry[];
   /** The cluster's diagnosis at the start, and after each change. */
   readonly states: ClusterHistory['states'];
+  /** The instances, and then the storage nodes. */
+  readonly machines: readonly MachineHistory[];
+  /** Every instance that has been a replica. */
+  readonly replicas: readonly ReplicaLag[];
   /** True if a failover, a repair or a machine's start is unfinished at the end. */
   readonly isHealing?: boolean;
   /** Sums up the run. Null before the first action. */

@@ -7,15 +7,15 @@ import { comparePositions, type Position, START_POSITION } from '../../sim/engin
 import type { Account } from './account.ts';
 import { ClientRecorder } from './clients/client-recorder.ts';
 import { ClusterRecorder } from './cluster/cluster-recorder.ts';
-import { tellRun } from './words/tell-run.ts';
+import { LagRecorder } from './machines/lag-recorder.ts';
+import { MachineRecorder } from './machines/machine-recorder.ts';
+import { type Recorders, tellRun } from './words/tell-run.ts';
 
 /** The timeline's keyframes have the same spacing, so the two share most of their memory. */
 const CHECKPOINT_SPACING = 768;
 
 /** The recorders, and the last event that they have read. */
-interface Recorded {
-  readonly clients: ClientRecorder;
-  readonly cluster: ClusterRecorder;
+interface Recorded extends Recorders {
   count: number;
   position: Position;
   /** The number of interventions up to that event. */
@@ -28,12 +28,14 @@ interface Checkpoint extends Readonly<Recorded> {
   readonly savedBy: World;
 }
 
-const copyOf = ({ clients, cluster, count, position, applied }: Recorded): Recorded => ({
-  clients: clients.copy(),
-  cluster: cluster.copy(),
-  count,
-  position,
-  applied,
+const copyOf = (recorded: Recorded): Recorded => ({
+  clients: recorded.clients.copy(),
+  cluster: recorded.cluster.copy(),
+  machines: recorded.machines.copy(),
+  lags: recorded.lags.copy(),
+  count: recorded.count,
+  position: recorded.position,
+  applied: recorded.applied,
 });
 
 export const earliest = (positions: readonly Position[]): Position =>
@@ -61,7 +63,12 @@ export class RunRecording {
 
   /** `world` must be at the start of the run, and is not changed. */
   static start(run: Run, world: World): RunRecording {
-    const recorders = { clients: new ClientRecorder(), cluster: new ClusterRecorder(world) };
+    const recorders = {
+      clients: new ClientRecorder(),
+      cluster: new ClusterRecorder(world),
+      machines: new MachineRecorder(world),
+      lags: new LagRecorder(),
+    };
     const head = { ...recorders, count: 0, position: START_POSITION, applied: 0 };
     const recording = new RunRecording(run, head, []);
     recording.#saveCheckpoint(world);
@@ -90,6 +97,8 @@ export class RunRecording {
     if (event.count !== head.count + 1) return;
     head.clients.read(event, world);
     head.cluster.read(event, world);
+    head.machines.read(event, world);
+    head.lags.read(event, world);
     head.count = event.count;
     head.position = event;
     head.applied = world.applied;

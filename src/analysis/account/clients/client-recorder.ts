@@ -61,6 +61,7 @@ export class ClientRecorder {
   /** Takes every event of the run in order, with the world just after it. */
   read(event: AuroraEvent, world: World): void {
     if (event.count === 1) this.log = new RequestLog(world.network.cluster.config);
+    if (event.envelope.type === 'INTERVENTION') this.log.waits.startSection();
     this.#sampler.observe(event, world);
     this.#sampleAvailability(event, world);
     for (const note of event.notes) this.#readNote(note, event, world);

@@ -34,7 +34,7 @@ export class CommitTimer {
     this.#statements.delete(session);
     if (value === undefined) return undefined;
     const { sentUs = envelope.sentUs - value, arrivalCount = null } = statement ?? {};
-    return { timeUs, n, value, sentUs, arrivalCount };
+    return { timeUs, n, value, sentUs, arrivalCount, txn: commit.txn, beganUs: sentUs };
   }
 
   /**

@@ -38,6 +38,8 @@ export function experienceOf(
     // A read's wait depends on the cache far more than on faults, so reads are never slower.
     reads: readOutages.length > 0 ? lane(series.reads, readOutages, Infinity) : [],
     commits: series.commits.take(committed),
+    waits: log.waits.waitsUntil(until, log.heldLimitUs),
+    waitingCounts: series.waiting.take(countUntil(series.waiting, until)),
     outcomes: {
       committed,
       failed: countUntil(series.failed, until),

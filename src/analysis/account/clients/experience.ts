@@ -1,5 +1,8 @@
+import type { TxnId } from '../../../sim/database/ids.ts';
 import type { AppendLog } from '../../../sim/engine/containers/append-log.ts';
 import type { Micros, Position } from '../../../sim/engine/time.ts';
+import type { Series } from './series.ts';
+import type { Bucket } from './thinned-series.ts';
 
 /** A request that succeeded, at the position where its client received the reply. */
 export interface Success extends Position {
@@ -14,6 +17,22 @@ export interface Success extends Position {
 export interface Commit extends Success {
   /** The number of the event in which its statement arrived. Null for DDL and raw redo records. */
   readonly arrivalCount: number | null;
+  readonly txn: TxnId;
+  /** When its client first sent it, or began to wait to send it. `sentUs` is the last attempt. */
+  readonly beganUs: Micros;
+}
+
+/** A commit's time for its client, including every retry. */
+export const wholeWaitUs = ({ timeUs, beganUs }: Commit): Micros => timeUs - beganUs;
+
+export type WriteOutcome = 'committed' | 'failed' | 'unknown';
+
+/** The whole wait of each write, by its outcome. */
+export interface WriteWaits extends Readonly<Record<WriteOutcome, readonly Bucket[]>> {
+  /** When the oldest unanswered write began, if it has waited for `limitUs` or longer. */
+  readonly heldSinceUs: Micros | null;
+  /** A wait of this length is far beyond any healthy one. */
+  readonly limitUs: Micros;
 }
 
 export const roundTripUs = ({ timeUs, sentUs }: Success): Micros => timeUs - sentUs;
@@ -49,6 +68,8 @@ export interface Stretch {
   readonly waitsForLock?: true;
   /** Nothing committed, and several writes got an error, such as a missing table. That is not an outage. */
   readonly onlyFails?: true;
+  /** Why writes stopped, in a few words, such as "no writer". */
+  readonly cause?: string;
   /** Qualifies a stop wherever its length is shown, such as "not counting restart and DNS delays". */
   readonly caveat?: string;
 }
@@ -75,4 +96,7 @@ export interface ClientExperience {
   readonly reads: readonly Stretch[];
   readonly commits: AppendLog<Commit>;
   readonly outcomes: WriteOutcomes;
+  readonly waits: WriteWaits;
+  /** The number of unanswered writes, after each change. */
+  readonly waitingCounts: Series<number>;
 }

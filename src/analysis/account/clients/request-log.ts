@@ -5,6 +5,7 @@ import { type Micros, millis, type Position } from '../../../sim/engine/time.ts'
 import type { Commit, Success } from './experience.ts';
 import { OutageTracker } from './outage-tracker.ts';
 import { type Series, withChange, withSample } from './series.ts';
+import { WaitRecorder } from './wait-recorder.ts';
 
 /** About the median wait for a commit in a healthy cluster with the default latencies. */
 const NOMINAL_WAIT_US = 1_100;
@@ -27,6 +28,7 @@ export class RequestLog {
   readonly #config: TimingConfig;
   #waitingByClient = new Map<ActorId, number>();
   writes: OutageTracker;
+  waits = new WaitRecorder();
   /** Each endpoint has its own outages, because one replica can fail while another answers. */
   reads = new Map<ActorId, OutageTracker>();
   series = {
@@ -47,6 +49,7 @@ export class RequestLog {
     const copy = new RequestLog(this.#config);
     copy.#waitingByClient = new Map(this.#waitingByClient);
     copy.writes = this.writes.copy();
+    copy.waits = this.waits.copy();
     copy.reads = new Map([...this.reads].map(([endpoint, tracker]) => [endpoint, tracker.copy()]));
     copy.series = { ...this.series };
     return copy;
@@ -54,6 +57,10 @@ export class RequestLog {
 
   get nominalWaitUs(): Micros {
     return this.#scaled(NOMINAL_WAIT_US);
+  }
+
+  get heldLimitUs(): Micros {
+    return this.#scaled(WRITE_LIMIT_US);
   }
 
   get graceUs(): Micros {
@@ -72,6 +79,7 @@ export class RequestLog {
   addCommit(commit: Commit, sinceUs: Micros): void {
     this.series.commits = this.series.commits.push(commit);
     this.writes.succeed(commit, sinceUs);
+    this.waits.end('committed', commit, commit.beganUs);
   }
 
   addRead(at: Position, endpoint: ActorId, sinceUs: Micros): void {
@@ -85,7 +93,8 @@ export class RequestLog {
     this.readsAt(endpoint).succeed(at, sinceUs);
   }
 
-  addUncommitted(at: Position, outcome: 'failed' | 'unknown'): void {
+  addUncommitted(at: Position, outcome: 'failed' | 'unknown', beganUs: Micros): void {
+    this.waits.end(outcome, at, beganUs);
     this.series[outcome] = withSample(this.series[outcome], at, null);
   }
 

@@ -1,24 +1,23 @@
 /** The entries of what Aurora did by itself. A key starts with the entry's kind. */
 import { isInstanceId } from '../../../sim/aurora/volume/topology.ts';
 import { capitalize } from '../../../text/format.ts';
-import type { AccountEntry } from '../account.ts';
 import type { Milestone } from '../cluster/milestones.ts';
 import { describeStart } from './action-effects.ts';
 import { describeResumption } from './causes.ts';
 import { REAL_FAILOVER } from './caveats.ts';
 import { formatTimes } from './duration.ts';
-import { consequenceOf, type Facts, outageAt } from './facts.ts';
+import { consequenceOf, type EntryWords, type Facts, outageAt } from './facts.ts';
 import { withLoss } from './losses.ts';
 import { describeRepairs } from './repairs.ts';
 import { nameOf } from './titles.ts';
 
 type Words = Pick<
-  AccountEntry,
+  EntryWords,
   'title' | 'label' | 'consequence' | 'clauses' | 'repeats' | 'machines'
 >;
 
 /** Entries with one topic report the same step of the same machines. */
-type TopicalEntry = AccountEntry & { readonly topic?: string };
+type TopicalEntry = EntryWords & { readonly topic?: string };
 
 const entryOf = (kind: string, { at, subject }: Milestone, words: Words): TopicalEntry => ({
   machines: [subject],
@@ -103,12 +102,13 @@ export const listAuroraEntries = (facts: Facts): readonly TopicalEntry[] => [
   ...describeRepairs(facts).map(({ first, at, ...words }) => ({
     ...entryOf('repair', first, words),
     at,
+    since: first.at,
   })),
 ];
 
 /** Folds each streak of Aurora's entries with one topic into its first. */
-export function foldAuroraEntries(entries: readonly TopicalEntry[]): readonly AccountEntry[] {
-  const folded: { entry: AccountEntry; count: number }[] = [];
+export function foldAuroraEntries(entries: readonly TopicalEntry[]): readonly EntryWords[] {
+  const folded: { entry: EntryWords; count: number }[] = [];
   const sinceAction = new Map<string, (typeof folded)[number]>();
   for (const { topic, ...entry } of entries) {
     if (entry.action) sinceAction.clear();

@@ -19,6 +19,12 @@ export interface Facts extends ClientExperience {
   commitsAt(at: Position): Pick<WriteOutcomes, 'lost' | 'keepsCommits'>;
 }
 
+/** An entry whose span is not known yet. */
+export interface EntryWords extends Omit<AccountEntry, 'span'> {
+  /** When a repair began. It equals `at` while the repair lasts. */
+  readonly since?: Position;
+}
+
 export type Line = Pick<AccountEntry, 'consequence' | 'clauses' | 'tone'>;
 
 export const NEVER: Position = { timeUs: Number.POSITIVE_INFINITY, n: 0 };

@@ -1,9 +1,9 @@
-/** Puts a run into words, from what the two recorders have seen of it. */
+/** Puts a run into words, from what the recorders have seen of it. */
 import type { Run } from '../../../scenario/run.ts';
 import type { Act, Intervention } from '../../../sim/aurora/intervention.ts';
 import { comparePositions, type Position } from '../../../sim/engine/time.ts';
 import { formatSpan } from '../../../text/span.ts';
-import type { Account, AccountEntry } from '../account.ts';
+import type { Account } from '../account.ts';
 import type { RunAction } from '../actions/action.ts';
 import { isRequest, listActions } from '../actions/list-actions.ts';
 import type { ClientRecorder } from '../clients/client-recorder.ts';
@@ -14,14 +14,25 @@ import type { ClusterRecorder } from '../cluster/cluster-recorder.ts';
 import { hasQuorum, lacksWriter } from '../cluster/cluster-state.ts';
 import { explainOutages, findLockWaits, withBlockedEnd } from '../cluster/outages.ts';
 import { isRepairing, listStarts } from '../cluster/progress.ts';
+import type { LagRecorder } from '../machines/lag-recorder.ts';
+import type { MachineRecorder } from '../machines/machine-recorder.ts';
 import { describeAction } from './action-line.ts';
 import { foldAuroraEntries, listAuroraEntries } from './aurora-entries.ts';
+import { labelCauses } from './cause-label.ts';
 import { describeCaveat } from './caveats.ts';
-import { consequenceOf, type Facts, isBefore, NEVER } from './facts.ts';
+import { withSpans } from './entry-span.ts';
+import { consequenceOf, type EntryWords, type Facts, isBefore, NEVER } from './facts.ts';
 import { withLoss } from './losses.ts';
 import { nameDirectReplicas } from './read-stops.ts';
 import { summarize } from './summary.ts';
 import { nameAction } from './titles.ts';
+
+export interface Recorders {
+  readonly clients: ClientRecorder;
+  readonly cluster: ClusterRecorder;
+  readonly machines: MachineRecorder;
+  readonly lags: LagRecorder;
+}
 
 type PastAct = AppliedAct & { readonly act: Act };
 
@@ -34,7 +45,7 @@ const LEFT_OUT_LINES = {
 const keyOf = ({ number }: RunAction): string => `action-${number}`;
 
 /** The entry of an action that is left out, or that the account has not reached. */
-function absentEntry(action: RunAction, { history, playedTo }: Facts): AccountEntry {
+function absentEntry(action: RunAction, { history, playedTo }: Facts): EntryWords {
   const { interventions, status } = action;
   const at = interventions[0]?.at ?? NEVER;
   const acts = interventions.map(({ act }) => act);
@@ -58,7 +69,7 @@ function actionEntry(
   past: readonly PastAct[],
   to: Position,
   facts: Facts,
-): AccountEntry {
+): EntryWords {
   const [first, last] = [past[0], past.at(-1)];
   if (!first || !last) return absentEntry(action, facts);
   const { history } = facts;
@@ -93,10 +104,7 @@ function actionEntry(
 }
 
 /** Inserts Aurora's entries by their time. The actions keep their order. */
-function merge(
-  actions: readonly AccountEntry[],
-  own: readonly AccountEntry[],
-): readonly AccountEntry[] {
+function merge(actions: readonly EntryWords[], own: readonly EntryWords[]): readonly EntryWords[] {
   return [...actions, ...own].sort(
     (a, b) =>
       a.at.timeUs - b.at.timeUs || (a.action && b.action ? 0 : comparePositions(a.at, b.at)),
@@ -104,12 +112,12 @@ function merge(
 }
 
 function qualifyWrites(facts: Facts): readonly Stretch[] {
-  const caveats = new Map(
-    facts.outages.map(({ fromUs, parts }) => [fromUs, describeCaveat(parts, facts)]),
-  );
+  const partsByStart = new Map(facts.outages.map(({ fromUs, parts }) => [fromUs, parts]));
   return facts.writes.map((each) => {
-    const caveat = each.kind === 'stopped' && caveats.get(each.fromUs);
-    return caveat ? { ...each, caveat } : each;
+    const parts = each.kind === 'stopped' && partsByStart.get(each.fromUs);
+    if (!parts) return each;
+    const [cause, caveat] = [labelCauses(parts), describeCaveat(parts, facts)];
+    return { ...each, ...(cause && { cause }), ...(caveat && { caveat }) };
   });
 }
 
@@ -121,7 +129,7 @@ const qualifyReads = (facts: Facts): readonly Stretch[] =>
 
 export function tellRun(
   run: Run,
-  recorders: { readonly clients: ClientRecorder; readonly cluster: ClusterRecorder },
+  recorders: Recorders,
   until: Position,
   playedTo?: Position,
 ): Account {
@@ -164,8 +172,12 @@ export function tellRun(
   const since = entries.find(({ isAhead, at }) => !isAhead && !isBefore(until, at))?.at;
   const isUnanswered = entries.findLast((_, k) => pasts[k]?.length)?.answer === null;
   const end = history.stateBefore(NEVER);
+  const machines = recorders.machines.upTo(until);
+  const listed = since ? foldAuroraEntries(merge(entries, listAuroraEntries(facts))) : entries;
   return {
     ...experience,
+    machines,
+    replicas: recorders.lags.upTo(machines, until),
     writes: qualifyWrites(facts).map((each) => withBlockedEnd(each, history, commits, until)),
     reads: qualifyReads(facts),
     states: history.states,
@@ -174,7 +186,7 @@ export function tellRun(
       isRepairing(history) ||
       entries.some((entry) => entry.starts?.some(({ endUs }) => endUs === null)),
     untilUs: until.timeUs,
-    entries: since ? foldAuroraEntries(merge(entries, listAuroraEntries(facts))) : entries,
+    entries: withSpans(listed, { facts, machines, untilUs: until.timeUs }),
     summary: since ? summarize(since, facts, isUnanswered) : null,
   };
 }

@@ -1,5 +1,5 @@
 import type { Account, AccountEntry } from '../../../analysis/account/account.ts';
-import { type Commit, roundTripUs } from '../../../analysis/account/clients/experience.ts';
+import { type Commit, wholeWaitUs } from '../../../analysis/account/clients/experience.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import { formatCount } from '../../../text/format.ts';
@@ -34,7 +34,7 @@ function describeStretch(stretch: Piece, requests: Requests): string | undefined
 }
 
 export const describeCommit = (commit: Commit): string =>
-  `a write, committed in ${formatSpan(roundTripUs(commit))}`;
+  `a write, committed in ${formatSpan(wholeWaitUs(commit))}`;
 
 function outageLabels(
   { fromUs, toUs, count, isOpen, isAbandoned, caveat }: Piece,

@@ -1,17 +1,26 @@
 /** Logs the requests of an application, which also wait for a connection from its pool. */
+import { min } from 'd3-array';
 import type { Application, Request } from '../../../../sim/aurora/application/application.ts';
 import { MYSQL_ERROR } from '../../../../sim/aurora/application/mysql-errors.ts';
+import type { AuroraEvent } from '../../../../sim/aurora/aurora-event.ts';
 import type { NoteOf } from '../../../../sim/aurora/notes/notes.ts';
 import { APPLICATION_ID } from '../../../../sim/database/statements/connections.ts';
 import type { Micros } from '../../../../sim/engine/time.ts';
 import { LOCK_WAIT } from '../outage-tracker.ts';
-import type { SourceContext } from './source.ts';
+import { begunBy, type SourceContext } from './source.ts';
 
 export interface ApplicationState {
   readonly app: Application;
   /** When the pool was last freed from lock waits. Null while it has one, which can exhaust it. */
   readonly unlockedUs: Micros | null;
+  /** When each write that is being retried first began. The application resets its own time. */
+  readonly retried: ReadonlyMap<number, Micros>;
 }
+
+const beganUs = (
+  retried: ApplicationState['retried'],
+  { id, sinceUs }: Pick<Request, 'id' | 'sinceUs'>,
+): Micros => retried.get(id) ?? sinceUs;
 
 const requestsOf = ({ connections, waiting }: Application): readonly Request[] => [
   ...connections.flatMap(({ request }) => request ?? []),
@@ -25,7 +34,7 @@ export function followApplication(
 ): ApplicationState {
   const { event, log, locked } = context;
   if (before) {
-    logSuccess(context, before.app);
+    logSuccess(context, before);
     for (const note of event.notes) if (note.type === 'request') logFailure(context, before, note);
   }
   const isLocked = app.connections.some(({ socket }) => socket && locked.has(socket.session));
@@ -35,30 +44,62 @@ export function followApplication(
     waits[stage].push(Math.max(sinceUs, unlockedUs ?? LOCK_WAIT));
   log.setWaitingWrites(event, APPLICATION_ID, waits.write.length, waits.write);
   log.readsAt(APPLICATION_ID).setWaits(event, APPLICATION_ID, waits.read);
-  return { app, unlockedUs };
+  const retried = before ? followRetries(context, before) : new Map();
+  const writes = requestsOf(app).filter(({ stage }) => stage === 'write');
+  log.waits.setOldest(
+    APPLICATION_ID,
+    min([...retried.values(), ...writes.map(({ sinceUs }) => sinceUs)]),
+  );
+  return { app, unlockedUs, retried };
 }
 
-function logSuccess({ event, log, commit }: SourceContext, app: Application): void {
+const answeredRequest = ({ connections }: Application, { envelope: { message } }: AuroraEvent) =>
+  message.type === 'REPLY'
+    ? connections.find(({ socket }) => socket?.session === message.session)?.request
+    : undefined;
+
+const without = (retried: ApplicationState['retried'], ended: number | undefined) =>
+  retried.has(ended ?? -1) ? new Map([...retried].filter(([id]) => id !== ended)) : retried;
+
+function followRetries({ event, commit }: SourceContext, { app, retried }: ApplicationState) {
+  // A write that has committed may go on to read its row back.
+  let next = without(retried, commit && answeredRequest(app, event)?.id);
+  for (const note of event.notes) {
+    if (note.type !== 'request') continue;
+    const request =
+      note.state === 'retrying' && requestsOf(app).find(({ id }) => id === note.request);
+    if (request && request.stage === 'write')
+      next = new Map(next).set(request.id, beganUs(next, request));
+    else if (note.state !== 'retrying') next = without(next, note.request);
+  }
+  return next;
+}
+
+function logSuccess(
+  { event, log, commit }: SourceContext,
+  { app, retried }: ApplicationState,
+): void {
   const { message, to } = event.envelope;
   if (to !== APPLICATION_ID || message.type !== 'REPLY' || message.problem !== null) return;
-  const request = app.connections.find(
-    ({ socket }) => socket?.session === message.session,
-  )?.request;
+  const request = answeredRequest(app, event);
   if (request?.stage === 'read') log.addRead(event, APPLICATION_ID, request.sinceUs);
-  else if (request && commit) log.addCommit(commit, request.sinceUs);
+  else if (request && commit)
+    log.addCommit(begunBy(commit, beganUs(retried, request)), request.sinceUs);
 }
 
 function logFailure(
   { event, log }: SourceContext,
-  { app, unlockedUs }: ApplicationState,
+  { app, unlockedUs, retried }: ApplicationState,
   { request: id, state, error }: NoteOf<'request'>,
 ): void {
   if (state !== 'failed' && state !== 'retrying') return;
   // A request that a full queue rejects has never been in it.
   const request = requestsOf(app).find((each) => each.id === id);
   const isWrite = (request?.stage ?? app.config.request) !== 'read';
-  if (isWrite && error === MYSQL_ERROR.connectionLost) log.addUncommitted(event, 'unknown');
-  else if (isWrite && state === 'failed') log.addUncommitted(event, 'failed');
+  const firstUs = beganUs(retried, { id, sinceUs: event.timeUs, ...request });
+  if (isWrite && error === MYSQL_ERROR.connectionLost)
+    log.addUncommitted(event, 'unknown', firstUs);
+  else if (isWrite && state === 'failed') log.addUncommitted(event, 'failed', firstUs);
   const isSqlError = error === MYSQL_ERROR.duplicateKey || error === MYSQL_ERROR.unknown;
   if (isSqlError || unlockedUs === null) return;
   const sinceUs = Math.max(request?.sinceUs ?? event.timeUs, unlockedUs);

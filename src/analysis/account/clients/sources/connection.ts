@@ -8,12 +8,14 @@ import type { Statement } from '../../../../sim/database/statements/statement.ts
 import type { Micros } from '../../../../sim/engine/time.ts';
 import { WRITE_STATEMENT_KINDS } from '../../../requests/write/write-lifecycle.ts';
 import { LOCK_WAIT } from '../outage-tracker.ts';
-import type { SourceContext } from './source.ts';
+import { begunBy, type SourceContext } from './source.ts';
 
 export interface ConnectionState {
   readonly client: Client;
   /** Since when a write has waited without progress. Null if there is none, or it waits for a lock. */
   readonly writeSinceUs: Micros | null;
+  /** When that write began, however it has progressed since. Null if there is none. */
+  readonly beganUs: Micros | null;
 }
 
 const changesRows = ({ kind }: Statement): boolean => WRITE_STATEMENT_KINDS.includes(kind);
@@ -42,6 +44,24 @@ function waitStartUs({ event, log }: SourceContext, before: ConnectionState | un
   return isLong && event.notes.some(({ type }) => type === 'mtr-closed') ? event.timeUs : sinceUs;
 }
 
+/**
+ * A transaction is timed from its last change of a row, like the picture's. If an earlier statement
+ * of it was held up, such as its BEGIN during a failover, then that wait counts too.
+ */
+function continuesWait(
+  { event, log, commit }: SourceContext,
+  { client: answered, beganUs }: ConnectionState,
+  { current, isApplication }: Client,
+  { problem }: QueryReply,
+): boolean {
+  if (commit || (problem !== null && answered.current && isWrite(answered.current))) return false;
+  const isHeld = beganUs !== null && event.timeUs - beganUs >= log.heldLimitUs;
+  return isHeld || (isApplication && current?.statement.kind === 'commit');
+}
+
+const writeStartUs = ({ event }: SourceContext, client: Client, continued?: ConnectionState) =>
+  hasWrite(client) ? (continued?.beganUs ?? event.timeUs) : null;
+
 export function followConnection(
   context: SourceContext,
   before: ConnectionState | undefined,
@@ -60,7 +80,10 @@ export function followConnection(
   const waits = isWriting ? [isLocked ? LOCK_WAIT : sinceUs] : [];
   log.setWaitingWrites(event, client.id, Number(isWriting), waits);
   logWaitingRead(context, client);
-  return { client, writeSinceUs: isWriting && !isLocked ? sinceUs : null };
+  const continues = !isAnswered || continuesWait(context, before, client, message);
+  const beganUs = writeStartUs(context, client, continues ? before : undefined);
+  log.waits.setOldest(client.id, beganUs);
+  return { client, writeSinceUs: isWriting && !isLocked ? sinceUs : null, beganUs };
 }
 
 function logWaitingRead({ event, log, locked }: SourceContext, client: Client): void {
@@ -72,15 +95,15 @@ function logWaitingRead({ event, log, locked }: SourceContext, client: Client): 
 
 function logWriteReply(
   { event, log, commit }: SourceContext,
-  { client: { current, inTransaction, isApplication }, writeSinceUs }: ConnectionState,
+  { client: { current, inTransaction, isApplication }, writeSinceUs, beganUs }: ConnectionState,
   { problem, refused, lost }: QueryReply,
 ): void {
   const sinceUs = writeSinceUs ?? event.timeUs;
-  if (commit) log.addCommit(commit, sinceUs);
+  if (commit) log.addCommit(begunBy(commit, beganUs ?? sinceUs), sinceUs);
   if (problem === null || current === null || !isWrite(current)) return;
   const mayHaveRun = lost && refused === null && problem !== NO_WRITER_MESSAGE;
   const awaitsCommit = inTransaction && changesRows(current.statement);
-  log.addUncommitted(event, mayHaveRun && !awaitsCommit ? 'unknown' : 'failed');
+  log.addUncommitted(event, mayHaveRun && !awaitsCommit ? 'unknown' : 'failed', beganUs ?? sinceUs);
   // An SQL error leaves the connection open, and says nothing about the cluster.
   if (lost) log.writes.fail(event, sinceUs, isApplication);
 }

@@ -14,7 +14,7 @@ export function followRawWrites(context: SourceContext, before: RawWrites): RawW
   let unanswered: Iterable<Micros> = [];
   if (commit) {
     const sentUs = before.at(0) ?? commit.sentUs;
-    log.addCommit({ ...commit, sentUs }, sentUs);
+    log.addCommit({ ...commit, sentUs, beganUs: sentUs }, sentUs);
     pending = before.drop(1);
   } else if (notes.some(({ type }) => type === 'volume-opened')) {
     unanswered = before;
@@ -22,9 +22,10 @@ export function followRawWrites(context: SourceContext, before: RawWrites): RawW
   } else if (!accepted) unanswered = [envelope.sentUs];
   else if (notes.some(({ type }) => type === 'mtr-closed')) pending = before.push(envelope.sentUs);
   for (const sinceUs of unanswered) {
-    log.addUncommitted(event, 'unknown');
+    log.addUncommitted(event, 'unknown', sinceUs);
     log.writes.fail(event, sinceUs, true);
   }
   log.setWaitingWrites(event, LOAD_GENERATOR_ID, pending.length, pending.slice(0, 1));
+  log.waits.setOldest(LOAD_GENERATOR_ID, pending.at(0));
   return pending;
 }

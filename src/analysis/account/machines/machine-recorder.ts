@@ -1,0 +1,149 @@
+/** Records each machine's role and status, with the labels that the picture uses. */
+import { group } from 'd3-array';
+import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
+import type { AuroraNote, NoteType } from '../../../sim/aurora/notes/notes.ts';
+import { getSegment, instanceIds, type World } from '../../../sim/aurora/view/view-actors.ts';
+import { instanceView } from '../../../sim/aurora/view/view-instances.ts';
+import { hostView } from '../../../sim/aurora/view/view-storage.ts';
+import { type Az, isInstanceId } from '../../../sim/aurora/volume/topology.ts';
+import { AppendLog } from '../../../sim/engine/containers/append-log.ts';
+import type { Position } from '../../../sim/engine/time.ts';
+import type { ComponentStatus } from '../../../status/components/component-status.ts';
+import { nodeStatus } from '../../../status/components/nodes.ts';
+import { countUntil, type Series, withSample } from '../clients/series.ts';
+import { hostOf } from '../cluster/milestones.ts';
+import type { MachineHistory, MachineState } from './machine.ts';
+
+interface Reading extends MachineState {
+  readonly id: string;
+  readonly az: Az;
+}
+
+const HEALTHY: ComponentStatus = { name: 'healthy', icon: null, tone: 'healthy', label: 'healthy' };
+const COPYING: ComponentStatus = { name: 'copying', icon: 'copy', tone: 'warn', label: 'copying' };
+const EMPTY: ComponentStatus = { name: 'empty', icon: 'warning', tone: 'fail', label: 'empty' };
+const REMOVED: ComponentStatus = { name: 'removed', icon: 'ban', tone: 'fail', label: 'removed' };
+
+/** These can change the status of any machine. */
+const CLUSTER_NOTES: ReadonlySet<NoteType> = new Set([
+  ...(['node', 'zone', 'partition', 'simulated-fault', 'patch'] as const),
+  ...(['instance', 'failover', 'epoch-raised', 'volume-opened', 'fenced'] as const),
+]);
+
+const isCatchUp = ({ name }: ComponentStatus): boolean =>
+  name === 'catching up' || name === 'attaching';
+
+function readInstance(world: World, id: string): Reading {
+  const view = instanceView(world, id);
+  const role = view.role === 'zombie' ? 'old writer' : view.role;
+  return {
+    id,
+    az: view.az,
+    role,
+    status: instanceIds(world).includes(id) ? nodeStatus(view) : REMOVED,
+  };
+}
+
+function readStorageNode(world: World, id: string, wasDestroyed: boolean): Reading {
+  const view = hostView(world, id);
+  const states = view.segments.map((segment) => getSegment(world, segment).state);
+  const status = nodeStatus(view, states.includes('catchingUp'));
+  const reading = { id, az: view.az, role: 'storage', status } as const;
+  if (status.name !== 'healthy' && !isCatchUp(status)) return reading;
+  if (states.includes('hydrating')) return { ...reading, status: COPYING };
+  const isEmpty = wasDestroyed && states.every((state) => state === 'absent');
+  return isEmpty ? { ...reading, status: EMPTY } : reading;
+}
+
+export class MachineRecorder {
+  #changes: Series<Reading> = AppendLog.empty();
+  #latest = new Map<string, Reading>();
+  #destroyed = new Set<string>();
+  /**
+   * The machines whose next catch-up follows a fault of their own. Others have brief gaps all the time
+   * if messages are lost or reordered, and recording those would take unbounded memory.
+   */
+  #watched = new Set<string>();
+  #stale = new Set<string>();
+  #isAllStale = true;
+
+  /** Takes the world before its first event. */
+  constructor(world?: World) {
+    if (world) this.#readStale(world.position, world);
+  }
+
+  copy(): MachineRecorder {
+    const copy = new MachineRecorder();
+    copy.#changes = this.#changes;
+    copy.#latest = new Map(this.#latest);
+    copy.#destroyed = new Set(this.#destroyed);
+    copy.#watched = new Set(this.#watched);
+    copy.#stale = new Set(this.#stale);
+    copy.#isAllStale = this.#isAllStale;
+    return copy;
+  }
+
+  read(event: AuroraEvent, world: World): void {
+    const { envelope, notes } = event;
+    if (envelope.type === 'INTERVENTION') this.#isAllStale = true;
+    for (const note of notes) this.#readNote(note, world);
+    if (this.#watched.size > 0 && this.#isWaitingFor(envelope.to)) this.#stale.add(envelope.to);
+    // A zone fails in many events of one microsecond, and only their result matters.
+    if ((this.#isAllStale || this.#stale.size > 0) && !world.hasMessageDue())
+      this.#readStale(event, world);
+  }
+
+  upTo(until: Position): readonly MachineHistory[] {
+    const changes = this.#changes.slice(0, countUntil(this.#changes, until));
+    return Array.from(group(changes, ({ value }) => value.id).values(), (own) => ({
+      id: own[0]?.value.id ?? '',
+      az: own[0]?.value.az ?? 'A',
+      spans: own
+        .map(({ timeUs, value: { role, status } }, k) => {
+          const next = own[k + 1];
+          return { role, status, fromUs: timeUs, toUs: (next ?? until).timeUs, isOpen: !next };
+        })
+        .filter(({ fromUs, toUs, isOpen }) => isOpen || fromUs < toUs),
+    }));
+  }
+
+  /** An instance finishes attaching, and a node drops its one message, without a note of its status. */
+  #isWaitingFor(id: string): boolean {
+    const name = this.#latest.get(id)?.status.name;
+    return name === 'attaching' || name === 'starting' || name === 'drops next';
+  }
+
+  #readNote(note: AuroraNote, world: World): void {
+    if (CLUSTER_NOTES.has(note.type)) this.#isAllStale = true;
+    if (note.type !== 'segment-state' && note.type !== 'gap-found') return;
+    const node = hostOf(world, note.segment);
+    const beginsCopy = note.type === 'segment-state' && note.state === 'hydrating';
+    if (beginsCopy || this.#watched.has(node)) this.#stale.add(node);
+  }
+
+  #readStale(at: Position, world: World): void {
+    const ids = this.#isAllStale
+      ? new Set([...instanceIds(world), ...world.network.cluster.hosts, ...this.#latest.keys()])
+      : this.#stale;
+    for (const id of ids) {
+      const found = isInstanceId(id)
+        ? readInstance(world, id)
+        : readStorageNode(world, id, this.#destroyed.has(id));
+      const isRoutine = isCatchUp(found.status) && !this.#watched.has(id);
+      this.#record(at, isRoutine ? { ...found, status: HEALTHY } : found);
+    }
+    this.#stale.clear();
+    this.#isAllStale = false;
+  }
+
+  #record(at: Position, reading: Reading): void {
+    const { id, role, status } = reading;
+    const before = this.#latest.get(id);
+    if (before?.role === role && before.status.label === status.label) return;
+    this.#latest.set(id, reading);
+    this.#changes = withSample(this.#changes, at, reading);
+    if (status.name === 'lost') this.#destroyed.add(id);
+    if (status.name !== 'healthy') this.#watched.add(id);
+    else if (before && isCatchUp(before.status)) this.#watched.delete(id);
+  }
+}

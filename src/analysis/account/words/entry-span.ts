@@ -1,0 +1,71 @@
+/** Finds the time in which an entry's consequence can be seen. */
+import { max, min } from 'd3-array';
+import type { Micros, Position } from '../../../sim/engine/time.ts';
+import type { AccountEntry } from '../account.ts';
+import { countUntil } from '../clients/series.ts';
+import type { MachineHistory, Period } from '../machines/machine.ts';
+import { type EntryWords, type Facts, isBefore, NEVER, outagesArising } from './facts.ts';
+
+/** The statuses that a machine leaves by itself. */
+const PASSING = ['starting', 'restarting', 'recovering', 'attaching', 'copying', 'catching up'];
+
+const union = (fromUs: Micros, periods: readonly Period[]): Period => ({
+  fromUs: min(periods, (each) => Math.min(fromUs, each.fromUs)) ?? fromUs,
+  toUs: max(periods, (each) => Math.max(fromUs, each.toUs)) ?? fromUs,
+  isOpen: periods.some(({ isOpen }) => isOpen),
+});
+
+/** Returns a machine's start, recovery, copy or catch-up around a time, if it has one. */
+function workAround({ spans }: MachineHistory, us: Micros): readonly Period[] {
+  const streaks: Period[] = [];
+  for (const span of spans.filter(({ status }) => PASSING.includes(status.name))) {
+    const earlier = streaks.at(-1)?.toUs === span.fromUs ? streaks.pop() : undefined;
+    streaks.push({ ...span, fromUs: (earlier ?? span).fromUs });
+  }
+  return streaks.filter(({ fromUs, toUs }) => fromUs <= us && us <= toUs);
+}
+
+/** Returns the first write that was sent after an action, once it has committed. */
+function firstWrite({ commits }: Facts, at: Position): readonly Period[] {
+  let index = countUntil(commits, at);
+  while ((commits.at(index)?.sentUs ?? Infinity) < at.timeUs) index++;
+  const commit = commits.at(index);
+  return commit ? [{ fromUs: at.timeUs, toUs: commit.timeUs, isOpen: false }] : [];
+}
+
+interface Context {
+  readonly facts: Facts;
+  readonly machines: readonly MachineHistory[];
+  readonly untilUs: Micros;
+}
+
+function periodsOf(entry: EntryWords, to: Position, context: Context): readonly Period[] {
+  const { facts, machines, untilUs } = context;
+  const { at, action, answer, since, starts = [] } = entry;
+  if (entry.isAhead || (action && action.status !== 'applied') || at.timeUs > untilUs) return [];
+  if (since) {
+    const isOpen = !isBefore(since, at);
+    return [{ fromUs: since.timeUs, toUs: isOpen ? untilUs : at.timeUs, isOpen }];
+  }
+  if (answer !== undefined)
+    return [{ fromUs: at.timeUs, toUs: answer?.at.timeUs ?? untilUs, isOpen: !answer }];
+  const ids = entry.machines ?? starts.map(({ machine }) => machine);
+  const work = machines
+    .filter(({ id }) => ids.includes(id))
+    .flatMap((each) => workAround(each, at.timeUs));
+  if (!action) return work;
+  // The entry stands after its act's events, and an outage's onset can be one of them.
+  const outages = outagesArising(facts, { timeUs: at.timeUs, n: 0 }, to);
+  const effects = [...work, ...outages];
+  return effects.length > 0 ? effects : firstWrite(facts, at);
+}
+
+export function withSpans(entries: readonly EntryWords[], context: Context): AccountEntry[] {
+  const starts = entries.flatMap(({ action, at }) => (action?.status === 'applied' ? at : []));
+  return entries.map((entry) => {
+    const next = starts.find((each) => each.timeUs > entry.at.timeUs);
+    const to = next ? { timeUs: next.timeUs, n: 0 } : NEVER;
+    const { since: _, ...words } = entry;
+    return { ...words, span: union(entry.at.timeUs, periodsOf(entry, to, context)) };
+  });
+}

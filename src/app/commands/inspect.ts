@@ -46,8 +46,10 @@ export function inspectCommands(context: CommandContext): readonly CommandSpec[]
       group: 'Inspect',
       title: () => 'Show estimated cost',
       run: () => {
-        store.getState().setTab('metrics');
-        store.getState().setBillOpen(true);
+        const { setTab, metricsChart, setMetricsChart, setBillOpen } = store.getState();
+        setTab('metrics');
+        if (metricsChart === 'tracks') setMetricsChart('all');
+        setBillOpen(true);
       },
     },
     ...zoomCommands(context),

@@ -1,5 +1,6 @@
 import type { Opened } from '../../analysis/cluster-model/options.ts';
 import { openedGroupId, openGroup } from '../../analysis/cluster-model/tiles/has-tiles.ts';
+import type { ChartId, TimeRangeLength } from '../../analysis/metrics/chart-options.ts';
 import type { EntityRef } from '../../graphics/scene/drawing/picture.ts';
 import { deepEqual } from '../../scenario/json-values.ts';
 import type { Scenario } from '../../scenario/run.ts';
@@ -59,6 +60,9 @@ export type ShareTab = 'link' | 'image' | 'data' | 'video' | 'embed' | 'page' | 
  */
 export type FleetScale = 'live' | number;
 
+/** What the Metrics view shows: its tracks, the grid of all charts, or one enlarged chart. */
+export type MetricsChart = 'tracks' | 'all' | ChartId;
+
 /**
  * How far the user has zoomed and scrolled a view, in that view's own units. Null leaves a value to
  * the view.
@@ -92,6 +96,9 @@ export interface UiSlice {
   /** The user's last statement at the time of their return to the workload. */
   readonly leftStatement: Act | null;
   readonly fleetScale: FleetScale;
+  readonly metricsChart: MetricsChart;
+  /** The time range of the charts. The tracks always cover the whole run. */
+  readonly metricsRange: TimeRangeLength;
   /** Another screen or view resets it. */
   readonly viewZoom: ViewZoom;
   /**
@@ -143,6 +150,8 @@ export interface UiSlice {
   followTxn(txn: TxnId | null): void;
   leaveStatement(act: Act | null): void;
   setFleetScale(scale: FleetScale): void;
+  setMetricsChart(chart: MetricsChart): void;
+  setMetricsRange(range: TimeRangeLength): void;
   setViewZoom(change: Partial<ViewZoom>): void;
   setLabQuery(query: string): void;
   setAsTable(on: boolean): void;
@@ -178,6 +187,8 @@ export const uiSlice: SliceCreator<UiSlice> = (set, get) => ({
   followedTxn: null,
   leftStatement: null,
   fleetScale: 'live',
+  metricsChart: 'tracks',
+  metricsRange: 'auto',
   viewZoom: DEFAULT_VIEW_ZOOM,
   labQuery: '',
   asTable: false,
@@ -225,6 +236,8 @@ export const uiSlice: SliceCreator<UiSlice> = (set, get) => ({
     if (leftStatement !== get().leftStatement) set({ leftStatement });
   },
   setFleetScale: (fleetScale) => set({ fleetScale }),
+  setMetricsChart: (metricsChart) => set({ metricsChart }),
+  setMetricsRange: (metricsRange) => set({ metricsRange }),
   setViewZoom: (change) => {
     const viewZoom = { ...get().viewZoom, ...change };
     if (!deepEqual(viewZoom, get().viewZoom)) set({ viewZoom });

@@ -1,4 +1,9 @@
 /** Converts the view settings of a screen, such as its selection and panel, to and from a link. */
+import {
+  CHART_IDS,
+  RANGE_LENGTHS_US,
+  type TimeRangeLength,
+} from '../../analysis/metrics/chart-options.ts';
 import { isFault } from '../../scenario/acts/acts.ts';
 import type { LinkUiSettings } from '../../scenario/links/payload.ts';
 import type { RunPlayer } from '../run/run-player.ts';
@@ -27,6 +32,9 @@ function parseViewZoom(text: unknown): ViewZoom {
   return { scale, x, y };
 }
 
+const formatRange = (range: TimeRangeLength): string =>
+  typeof range === 'number' ? `${range / 1000}ms` : range;
+
 /** Converts the view state to link parameters, omitting default values. */
 export function linkUiFromState(state: AppState): LinkUiSettings {
   const { screen, selection, focusGroup, focusPinned, fleetScale, isSimpleView } = state;
@@ -42,11 +50,13 @@ export function linkUiFromState(state: AppState): LinkUiSettings {
 }
 
 function workbenchUi(state: AppState): LinkUiSettings {
-  const { tab, labQuery, asTable, followedTxn, selection } = state;
+  const { tab, labQuery, asTable, followedTxn, selection, metricsChart, metricsRange } = state;
   const implied = impliedPanel(selection !== null);
   const panel = implied ? activePanel(state) : state.panel;
   return {
     ...(tab === 'lab' && labQuery !== '' && { lab: labQuery }),
+    ...(metricsChart !== 'tracks' && { chart: metricsChart }),
+    ...(metricsRange !== 'auto' && { range: formatRange(metricsRange) }),
     ...(panel !== implied && { panel: panel ?? 'none' }),
     ...(asTable && { table: true }),
     ...(followedTxn !== null && { txn: followedTxn }),
@@ -98,7 +108,7 @@ function panelOf(screen: Screen, { panel, sel }: LinkUiSettings): AppState['pane
 }
 
 function applyWorkbenchUi({ screen, run, ui }: RunRoute, state: AppState): void {
-  const { lab, table, txn, workload } = ui;
+  const { lab, table, txn, workload, chart, range } = ui;
   state.showPanel(panelOf(screen, ui));
   // A Lab link with no settings and no faults means the `rules` experiment with its defaults. Name
   // the experiment explicitly, because with an empty query the Lab would choose its own initial
@@ -106,6 +116,10 @@ function applyWorkbenchUi({ screen, run, ui }: RunRoute, state: AppState): void 
   const usesDefaultExperiment =
     state.tab === 'lab' && !run.interventions.some(({ act }) => isFault(act));
   state.setLabQuery(String(lab ?? (usesDefaultExperiment ? 'rules' : '')));
+  state.setMetricsChart(['all' as const, ...CHART_IDS].find((id) => id === chart) ?? 'tracks');
+  state.setMetricsRange(
+    ['all' as const, ...RANGE_LENGTHS_US].find((each) => formatRange(each) === range) ?? 'auto',
+  );
   const isWorkbench = !isLessonScreen(screen);
   state.setAsTable(isWorkbench && table === true);
   state.followTxn(isWorkbench && isIndexBelow(txn, Number.MAX_SAFE_INTEGER) ? txn : null);

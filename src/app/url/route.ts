@@ -140,7 +140,7 @@ const invalidRoute = (message: string, raw: string): Extract<Route, { kind: 'inv
 /** Every release rejects a link with too many keys, so the optional ones are left out if they do not fit. */
 function withinKeyLimit(ui: LinkUiSettings): LinkUiSettings {
   const kept = { ...ui };
-  for (const key of ['cam', 'open', 'judged', 'word', 'followUp'])
+  for (const key of ['cam', 'range', 'chart', 'open', 'judged', 'word', 'followUp'])
     if (Object.keys(kept).length > MAX_UI_SETTINGS) delete kept[key];
   return kept;
 }

@@ -3,10 +3,10 @@
 import { expect, it } from 'vitest';
 import { RunSource } from '../../analysis/cluster-model/run-source.testkit.ts';
 import { MetricsHistory } from '../../analysis/metrics/metrics-history.ts';
+import { computeTimeRange } from '../../analysis/metrics/time-range.ts';
 import { describeAnnulledLsns } from '../../analysis/wording/recovery-lsns.ts';
 import { statusAnnouncement } from '../../app/feeds/announcer.ts';
 import { lateAcksPlot } from '../../graphics/scene/metrics/late-acks.ts';
-import { computeTimeRange } from '../../graphics/scene/metrics/time-range.ts';
 import { describeClusterStatus } from '../../lessons/captions/cluster/cluster-status.ts';
 import { createSixCopiesRun } from '../../scenario/six-copies-run.ts';
 import { ORDERS_TABLE, sqlAct } from '../../sim/aurora/script-builders.ts';

@@ -1,5 +1,6 @@
 import { deriveClusterModel } from '../../analysis/cluster-model/cluster-model.ts';
 import { fleetFromView } from '../../analysis/fleet/fleet.ts';
+import { computeTimeRange } from '../../analysis/metrics/time-range.ts';
 import { plotContextOf } from '../../app/selectors/plot-context.ts';
 import { createClusterRenderer } from '../../graphics/scene/cluster/cluster-picture.ts';
 import { clusterViewportIn } from '../../graphics/scene/cluster/viewport.ts';
@@ -7,7 +8,6 @@ import type { Viewport } from '../../graphics/scene/drawing/picture.ts';
 import { buildFleetPicture } from '../../graphics/scene/fleet/fleet-picture.ts';
 import { renderChartGrid } from '../../graphics/scene/metrics/metrics-picture.ts';
 import { buildMetricsPlots } from '../../graphics/scene/metrics/plots.ts';
-import { computeTimeRange } from '../../graphics/scene/metrics/time-range.ts';
 import type { ColorScheme } from '../../graphics/scene/theme/tokens.ts';
 import { playedStepPicture, stepPicture } from '../../lessons/adapters/chapter/step-picture.ts';
 import { troubledGroupId } from '../../status/cluster/status-group.ts';

@@ -1,8 +1,8 @@
 import { type ScaleLinear, scaleLinear } from 'd3-scale';
+import type { TimeRange } from '../../../analysis/metrics/time-range.ts';
 import type { Rect } from '../drawing/display-list.ts';
 import { formatTimeTicks } from './axis-format.ts';
 import type { PlotMark, PlotPanel } from './plot.ts';
-import type { TimeRange } from './time-range.ts';
 
 export type LinearScale = ScaleLinear<number, number>;
 

@@ -1,4 +1,5 @@
 import { least } from 'd3-array';
+import type { TimeRange } from '../../../analysis/metrics/time-range.ts';
 import type { Rect } from '../drawing/display-list.ts';
 import { clamp, overlaps, rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
@@ -13,7 +14,6 @@ import {
 } from './axes.ts';
 import { markSvgPath, plotMarkStyle } from './paths.ts';
 import type { Plot, PlotPanel, PlotPoint } from './plot.ts';
-import type { TimeRange } from './time-range.ts';
 
 /** A plot with its position, size and scales. */
 export interface MetricsChartLayout extends Rect {

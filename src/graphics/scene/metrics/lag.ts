@@ -1,9 +1,10 @@
 import { max, median } from 'd3-array';
 import type { ReplicaLagSample } from '../../../analysis/metrics/lsn-history.ts';
 import type { RunMetrics } from '../../../analysis/metrics/metrics-history.ts';
+import type { TimeRange } from '../../../analysis/metrics/time-range.ts';
 import { axisFromZero, formatLatency, usToMs } from './axis-format.ts';
 import type { Plot, PlotMark } from './plot.ts';
-import { downsampleByMax, samplesInRange, type TimeRange } from './time-range.ts';
+import { downsampleByMax, samplesInRange } from './time-range.ts';
 
 /** Aurora's replica lag is usually below this value. */
 const TYPICAL_MAX_LAG_MS = 100;

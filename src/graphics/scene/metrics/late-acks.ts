@@ -2,12 +2,13 @@ import { groups, max, median } from 'd3-array';
 import type { AckedCommit } from '../../../analysis/commits/acked-commits.ts';
 import type { RecordAck } from '../../../analysis/log/log-history.ts';
 import type { RunMetrics } from '../../../analysis/metrics/metrics-history.ts';
+import type { TimeRange } from '../../../analysis/metrics/time-range.ts';
 import { formatCount, formatNumber, plural, spellNumber } from '../../../text/format.ts';
 import type { Micros } from '../drawing/view-types.ts';
 import { axisFromZero, formatLatency, formatThreeDigits, usToMs } from './axis-format.ts';
 import type { PendingCommit } from './latency.ts';
 import type { Plot, PlotMark, TimeValuePoint } from './plot.ts';
-import { commitsInRange, downsampleByMax, type TimeRange } from './time-range.ts';
+import { commitsInRange, downsampleByMax } from './time-range.ts';
 
 /** An ack that arrived after its commit had already returned to the client. */
 interface LateAck extends Pick<RecordAck, 'host' | 'atUs' | 'outage'> {
@@ -67,7 +68,7 @@ export function lateAcksPlot(
       isFailure: true,
     }));
   return {
-    id: 'answers',
+    id: 'late-acks',
     name: 'Commits and late acks',
     summary: summarize(upToNow, nowUs, slowUs, waiting),
     keyMetric: {

@@ -1,11 +1,12 @@
 import { quantileSorted } from 'd3-array';
 import type { AckedCommit } from '../../../analysis/commits/acked-commits.ts';
 import type { RunMetrics } from '../../../analysis/metrics/metrics-history.ts';
+import type { TimeRange } from '../../../analysis/metrics/time-range.ts';
 import { formatCount } from '../../../text/format.ts';
 import { axisFromZero, formatLatency, formatThreeDigits, usToMs } from './axis-format.ts';
 import type { PlotSeriesKind } from './mark-styles.ts';
 import type { Plot, TimeValuePoint } from './plot.ts';
-import { commitsInRange, downsampleByMax, type TimeRange } from './time-range.ts';
+import { commitsInRange, downsampleByMax } from './time-range.ts';
 
 /** The number of most recent commits over which the percentiles are computed. */
 const WINDOW_COMMITS = 100;

@@ -1,11 +1,12 @@
 import { max, min, range } from 'd3-array';
 import type { LsnProgressSample } from '../../../analysis/metrics/lsn-history.ts';
 import type { RunMetrics } from '../../../analysis/metrics/metrics-history.ts';
+import type { TimeRange } from '../../../analysis/metrics/time-range.ts';
 import { formatCount, formatNumber } from '../../../text/format.ts';
 import { axisFromZero, niceTickStep } from './axis-format.ts';
 import type { PlotSeriesKind } from './mark-styles.ts';
 import type { Plot, PlotMark, PlotPanel, TimeIntervalPoint, TimeValuePoint } from './plot.ts';
-import { downsampleByMax, samplesInRange, type TimeRange } from './time-range.ts';
+import { downsampleByMax, samplesInRange } from './time-range.ts';
 
 /** Plots the latest LSN, the VCL, the VDL and each replica's read point over time. */
 export function lsnProgressPlot(metrics: RunMetrics, timeRange: TimeRange, nowUs: number): Plot {
@@ -17,7 +18,7 @@ export function lsnProgressPlot(metrics: RunMetrics, timeRange: TimeRange, nowUs
     : sampled;
   const upToNow = inRange.filter(({ at }) => at.timeUs <= nowUs);
   return {
-    id: 'frontier',
+    id: 'lsn-progress',
     name: 'Latest and durable LSN',
     summary: summarize(upToNow.length > 0 ? upToNow : inRange),
     keyMetric: {

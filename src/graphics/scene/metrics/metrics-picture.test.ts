@@ -1,5 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { MetricsHistory } from '../../../analysis/metrics/metrics-history.ts';
+import { computeTimeRange } from '../../../analysis/metrics/time-range.ts';
 import { DEFAULT_RUN } from '../../../scenario/presets.ts';
 import { createAuroraModel } from '../../../sim/aurora/aurora.ts';
 import { Kernel } from '../../../sim/engine/kernel/kernel.ts';
@@ -16,7 +17,6 @@ import {
 } from './metrics-picture.ts';
 import type { Plot } from './plot.ts';
 import { buildMetricsPlots } from './plots.ts';
-import { computeTimeRange } from './time-range.ts';
 
 const UNTIL_US = millis(60);
 const BILL = { finding: 'Aurora Standard is cheaper', origin: 'Prices: published' };
@@ -84,7 +84,7 @@ describe('the display list of the metrics charts', () => {
   it('matches the snapshot', () => {
     expect(
       serializeScene(
-        renderMetricsPicture(chartData, displayOptions('answers'), testViewport()).scene,
+        renderMetricsPicture(chartData, displayOptions('late-acks'), testViewport()).scene,
       ),
     ).toMatchSnapshot();
   });
@@ -122,7 +122,11 @@ describe('the display list of the metrics charts', () => {
   });
 
   it('hit-tests to a data point in the large chart, and to the whole chart in a small one', () => {
-    const { hitTest } = renderMetricsPicture(chartData, displayOptions('answers'), testViewport());
+    const { hitTest } = renderMetricsPicture(
+      chartData,
+      displayOptions('late-acks'),
+      testViewport(),
+    );
     expect(hitTest?.(500, 200)?.name).toMatch(/^At .*: Transaction \d+ committed in/);
     expect(hitTest?.(200, VIEWPORT_SIZES[0].heightPx - 20)).toMatchObject({
       plotId: 'copies',

@@ -7,6 +7,8 @@
  * percentiles from runs with other seeds. `chart.ts` lays out and draws one plot, and this file
  * arranges the charts and handles hit testing.
  */
+
+import type { TimeRange } from '../../../analysis/metrics/time-range.ts';
 import { wrapText } from '../drawing/export-figure.ts';
 import { clamp, contains, rect } from '../drawing/geometry.ts';
 import { createSceneLayers } from '../drawing/layers.ts';
@@ -22,7 +24,6 @@ import {
   type MetricsChartLayout,
 } from './chart.ts';
 import type { Plot } from './plot.ts';
-import type { TimeRange } from './time-range.ts';
 
 export interface MetricsChartData {
   readonly plots: readonly Plot[];
@@ -57,7 +58,7 @@ const GAP_PX = 8;
 /**
  * The candidates for the two small charts, in order of preference. The expanded chart is skipped.
  */
-const SMALL_CHART_IDS: readonly Plot['id'][] = ['copies', 'lag', 'answers'];
+const SMALL_CHART_IDS: readonly Plot['id'][] = ['copies', 'lag', 'late-acks'];
 const COMPACT_HEIGHT_PX = 300;
 
 /**

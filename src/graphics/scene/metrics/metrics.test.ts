@@ -1,5 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { MetricsHistory } from '../../../analysis/metrics/metrics-history.ts';
+import { computeTimeRange } from '../../../analysis/metrics/time-range.ts';
 import { DEFAULT_RUN } from '../../../scenario/presets.ts';
 import { createAuroraModel } from '../../../sim/aurora/aurora.ts';
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
@@ -8,7 +9,7 @@ import { millis } from '../../../sim/engine/time.ts';
 import { axisFromZero, formatLatency, formatThreeDigits, formatTimeTicks } from './axis-format.ts';
 import type { Plot, PlotMark } from './plot.ts';
 import { buildMetricsPlots, type PlotContext } from './plots.ts';
-import { computeTimeRange, downsampleByMax, samplesInRange } from './time-range.ts';
+import { downsampleByMax, samplesInRange } from './time-range.ts';
 
 const { config } = DEFAULT_RUN.scenario;
 const UNTIL_US = millis(400);
@@ -54,7 +55,7 @@ describe('the charts of a run without faults', () => {
         plots.latency.summary,
       )!;
     expect(Math.abs(Number(reportedMedianMs) - medianUs / 1_000)).toBeLessThan(0.05);
-    expect(plots.frontier.summary).toMatch(/in flight/);
+    expect(plots['lsn-progress'].summary).toMatch(/in flight/);
     expect(plots.lag.summary).toMatch(/^Replica lag: median [\d.]+ ms, max [\d.]+ ms$/);
     expect(plots.copies.summary).toBe('Every group has all its copies');
     expect(plots.traffic.summary).toMatch(
@@ -65,11 +66,11 @@ describe('the charts of a run without faults', () => {
   it('have a dot and a stem for every commit, and a ring for every late ack', () => {
     const { commits } = history;
     expect(pointsOf(plots.latency, 'dots', 'commit')).toHaveLength(commits.length);
-    expect(pointsOf(plots.answers, 'stems', 'commit')).toHaveLength(commits.length);
+    expect(pointsOf(plots['late-acks'], 'stems', 'commit')).toHaveLength(commits.length);
     const late = commits.flatMap(({ acks, returned }) =>
       acks.filter(({ atUs }) => atUs > returned.timeUs),
     );
-    expect(pointsOf(plots.answers, 'rings', 'late answer')).toHaveLength(late.length);
+    expect(pointsOf(plots['late-acks'], 'rings', 'late answer')).toHaveLength(late.length);
   });
 
   it('give every point a description and a position in the run', () => {
@@ -84,12 +85,12 @@ describe('the charts of a run without faults', () => {
         expect(value).toBeGreaterThanOrEqual(0);
       }
     }
-    expect(plots.answers.points[0]!.describe()).toMatch(
+    expect(plots['late-acks'].points[0]!.describe()).toMatch(
       /in ms: ([ABC]\d.[\d.]+ · ){3}[ABC]\d.[\d.]+ \(write quorum\)( · [ABC]\d.[\d.]+){2}$/,
     );
   });
 
-  it.each(['answers', 'latency', 'frontier', 'lag', 'copies', 'traffic'] as const)(
+  it.each(['late-acks', 'latency', 'lsn-progress', 'lag', 'copies', 'traffic'] as const)(
     'keep all marks within the axis range: %s',
     (id) => {
       for (const { domain, marks, ticks } of plots[id].panels) {

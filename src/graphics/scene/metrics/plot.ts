@@ -1,3 +1,4 @@
+import type { ChartId } from '../../../analysis/metrics/chart-options.ts';
 import type { LsnProgressSample } from '../../../analysis/metrics/lsn-history.ts';
 import type { PlotSeriesKind } from './mark-styles.ts';
 
@@ -62,7 +63,7 @@ export interface PlotPoint {
 
 /** The data and text of one chart, independent of its size and colors. */
 export interface Plot {
-  readonly id: 'answers' | 'latency' | 'frontier' | 'lag' | 'copies' | 'traffic';
+  readonly id: ChartId;
   readonly name: string;
   /** A sentence that states the chart's main result. */
   readonly summary: string;

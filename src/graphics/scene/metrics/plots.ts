@@ -1,11 +1,11 @@
 import type { RunMetrics } from '../../../analysis/metrics/metrics-history.ts';
+import type { TimeRange } from '../../../analysis/metrics/time-range.ts';
 import { replicaLagPlot } from './lag.ts';
 import { lateAcksPlot } from './late-acks.ts';
 import { commitLatencyPlot, type PendingCommit } from './latency.ts';
 import { lsnProgressPlot } from './lsn-progress.ts';
 import type { Plot } from './plot.ts';
 import { type QuorumSizes, type SegmentHealthSample, segmentHealthPlot } from './segment-health.ts';
-import type { TimeRange } from './time-range.ts';
 import { trafficPlot } from './traffic.ts';
 
 /** The current time and the cluster state that the plots need. */

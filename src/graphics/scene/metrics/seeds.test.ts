@@ -70,7 +70,7 @@ describe('results from other seeds', () => {
   });
 
   it('leave a plot unchanged if they have no data for it', () => {
-    for (const id of ['lag', 'copies', 'frontier', 'traffic'] as const)
+    for (const id of ['lag', 'copies', 'lsn-progress', 'traffic'] as const)
       expect(plotWithSeeds(id)).toEqual(plot(id));
   });
 

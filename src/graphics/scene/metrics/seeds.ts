@@ -39,7 +39,7 @@ export const overlaySeedBands = (
   });
 
 function bandsOf(id: Plot['id'], { waits, lags }: LatencySummary): readonly PercentileBand[] {
-  if (id === 'answers' || id === 'latency') return waits.bands;
+  if (id === 'late-acks' || id === 'latency') return waits.bands;
   return id === 'lag' ? lags.bands : [];
 }
 
@@ -85,7 +85,7 @@ const medianLine = (bands: readonly PercentileBand[], label: string | null): Plo
 function summarize(id: Plot['id'], { summary, count }: MultiSeedResults): string | null {
   const seedCount = formatCount(count, 'seed');
   const { waits, lags } = summary;
-  if ((id === 'answers' || id === 'latency') && waits.all) {
+  if ((id === 'late-acks' || id === 'latency') && waits.all) {
     const { p50Us, p95Us, p99Us } = waits.all;
     const [p50, p95, p99] = [p50Us, p95Us, p99Us].map((us) => formatThreeDigits(usToMs(us)));
     return `Over ${seedCount}: median ${p50} ms, p95 ${p95} ms, p99 ${p99} ms`;

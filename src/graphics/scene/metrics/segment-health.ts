@@ -1,8 +1,9 @@
 import type { AvailabilityChange } from '../../../analysis/health/availability-history.ts';
 import type { LsnProgressSample } from '../../../analysis/metrics/lsn-history.ts';
+import type { TimeRange } from '../../../analysis/metrics/time-range.ts';
 import { spellCopies } from '../../../analysis/wording/causes.ts';
 import type { Plot, TimeValuePoint } from './plot.ts';
-import { samplesInRange, type TimeRange } from './time-range.ts';
+import { samplesInRange } from './time-range.ts';
 
 /** The number of segments in a write quorum and in a read quorum. */
 export interface QuorumSizes {

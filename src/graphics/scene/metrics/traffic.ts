@@ -1,8 +1,9 @@
 import type { AckedCommit, MessageTraffic } from '../../../analysis/commits/acked-commits.ts';
 import type { RunMetrics } from '../../../analysis/metrics/metrics-history.ts';
+import type { TimeRange } from '../../../analysis/metrics/time-range.ts';
 import { axisFromZero, formatByteSize, formatThreeDigits } from './axis-format.ts';
 import type { Plot, TimeIntervalPoint } from './plot.ts';
-import { commitsInRange, downsampleByMax, type TimeRange } from './time-range.ts';
+import { commitsInRange, downsampleByMax } from './time-range.ts';
 
 /** The number of commits over which traffic is averaged. */
 const WINDOW_COMMITS = 20;

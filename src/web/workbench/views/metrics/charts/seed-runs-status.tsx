@@ -1,10 +1,10 @@
-import { describeActWithTime } from '../../../../scenario/acts/acts.ts';
-import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
-import { formatCount, formatNumber } from '../../../../text/format.ts';
-import { usePage } from '../../../kit/hooks/page.ts';
-import { ExperimentProgress } from '../../../kit/progress.tsx';
-import { PanelNote } from '../frame/panel.tsx';
-import { StalledRunLink } from '../frame/stalled-run-link.tsx';
+import { describeActWithTime } from '../../../../../scenario/acts/acts.ts';
+import { formatClockTime } from '../../../../../sim/aurora/narration/clock-text.ts';
+import { formatCount, formatNumber } from '../../../../../text/format.ts';
+import { usePage } from '../../../../kit/hooks/page.ts';
+import { ExperimentProgress } from '../../../../kit/progress.tsx';
+import { PanelNote } from '../../frame/panel.tsx';
+import { StalledRunLink } from '../../frame/stalled-run-link.tsx';
 import { useSeedRuns } from './use-seed-runs.ts';
 
 /**

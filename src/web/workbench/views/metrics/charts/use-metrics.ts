@@ -1,15 +1,15 @@
-import { MetricsHistory, type RunMetrics } from '../../../../analysis/metrics/metrics-history.ts';
-import { plotContextOf } from '../../../../app/selectors/plot-context.ts';
-import { IncrementalRunReader } from '../../../../app/selectors/run-reader.ts';
-import type { PlotContext } from '../../../../graphics/scene/metrics/plots.ts';
+import type { TimeRangeLength } from '../../../../../analysis/metrics/chart-options.ts';
 import {
-  computeTimeRange,
-  type TimeRange,
-  type TimeRangeLength,
-} from '../../../../graphics/scene/metrics/time-range.ts';
-import { usePage } from '../../../kit/hooks/page.ts';
-import { useThrottledSummary } from '../../hooks/use-throttled-summary.ts';
-import { useViewHistory, type ViewHistory } from '../frame/view-history.tsx';
+  MetricsHistory,
+  type RunMetrics,
+} from '../../../../../analysis/metrics/metrics-history.ts';
+import { computeTimeRange, type TimeRange } from '../../../../../analysis/metrics/time-range.ts';
+import { plotContextOf } from '../../../../../app/selectors/plot-context.ts';
+import { IncrementalRunReader } from '../../../../../app/selectors/run-reader.ts';
+import type { PlotContext } from '../../../../../graphics/scene/metrics/plots.ts';
+import { usePage } from '../../../../kit/hooks/page.ts';
+import { useThrottledSummary } from '../../../hooks/use-throttled-summary.ts';
+import { useViewHistory, type ViewHistory } from '../../frame/view-history.tsx';
 
 /**
  * How often the charts refresh during playback. Each refresh rebuilds every chart, and faster

@@ -1,39 +1,33 @@
-import { MAX_SEEDS } from '../../../../analysis/experiments/seeds/seed-runs.ts';
-import { timeForWritesUs } from '../../../../analysis/experiments/write-rate.ts';
-import type { CostEstimate } from '../../../../app/selectors/cost-estimate.ts';
-import { diagnosePlayer } from '../../../../app/selectors/diagnosis.ts';
-import type { ViewAction } from '../../../../app/store/ui-state.ts';
-import { formatShortDuration } from '../../../../graphics/scene/drawing/quantity-text.ts';
-import { formatRoundedDollars } from '../../../../graphics/scene/metrics/bill-text.ts';
+import { MAX_SEEDS } from '../../../../../analysis/experiments/seeds/seed-runs.ts';
+import { timeForWritesUs } from '../../../../../analysis/experiments/write-rate.ts';
+import { RANGE_LENGTHS_US } from '../../../../../analysis/metrics/chart-options.ts';
+import { AUTO_RANGE_COMMITS, type TimeRange } from '../../../../../analysis/metrics/time-range.ts';
+import type { CostEstimate } from '../../../../../app/selectors/cost-estimate.ts';
+import { diagnosePlayer } from '../../../../../app/selectors/diagnosis.ts';
+import type { ViewAction } from '../../../../../app/store/ui-state.ts';
+import { formatShortDuration } from '../../../../../graphics/scene/drawing/quantity-text.ts';
+import { formatRoundedDollars } from '../../../../../graphics/scene/metrics/bill-text.ts';
 import type {
   MetricsChartData,
   MetricsDisplayOptions,
-} from '../../../../graphics/scene/metrics/metrics-picture.ts';
-import {
-  AUTO_RANGE_COMMITS,
-  RANGE_LENGTHS_US,
-  type TimeRange,
-  type TimeRangeLength,
-} from '../../../../graphics/scene/metrics/time-range.ts';
-import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
-import { formatCount } from '../../../../text/format.ts';
-import { Button } from '../../../kit/button.tsx';
-import { useAppState, usePage, useRunSummary } from '../../../kit/hooks/page.ts';
-import { CommitLatencyNote } from '../frame/commit-latency-note.tsx';
-import { ButtonGroup, PanelNote, PanelTitle, ViewPanel } from '../frame/panel.tsx';
-import { PublishCaption } from '../frame/publish-caption.ts';
-import styles from './metrics.module.css';
+} from '../../../../../graphics/scene/metrics/metrics-picture.ts';
+import { formatClockTime } from '../../../../../sim/aurora/narration/clock-text.ts';
+import { formatCount } from '../../../../../text/format.ts';
+import { Button } from '../../../../kit/button.tsx';
+import { useAppState, usePage, useRunSummary } from '../../../../kit/hooks/page.ts';
+import { CommitLatencyNote } from '../../frame/commit-latency-note.tsx';
+import { ButtonGroup, PanelNote, PanelTitle, ViewPanel } from '../../frame/panel.tsx';
+import { PublishCaption } from '../../frame/publish-caption.ts';
+import styles from './charts-panel.module.css';
 import { SeedRunsStatus } from './seed-runs-status.tsx';
 import { useSeedRuns } from './use-seed-runs.ts';
 
-interface MetricsPanelProps extends MetricsChartData {
+interface ChartsPanelProps extends MetricsChartData {
   readonly caption: string;
   readonly estimate: CostEstimate;
   /** The time before which data has been discarded, or 0 if all data is retained. */
   readonly retainedFromUs: number;
-  readonly span: TimeRangeLength;
   readonly open: MetricsDisplayOptions['expanded'];
-  setSpan(span: TimeRangeLength): void;
   setOpen(open: MetricsDisplayOptions['expanded']): void;
 }
 
@@ -41,7 +35,7 @@ interface MetricsPanelProps extends MetricsChartData {
  * The side panel of the metrics view. Each chart has a button that shows its key metric and expands
  * the chart. The panel also sets the caption.
  */
-export function MetricsPanel(props: MetricsPanelProps) {
+export function ChartsPanel(props: ChartsPanelProps) {
   const { caption, plots, range, estimate, retainedFromUs, open, setOpen } = props;
   const { player } = usePage();
   const isBlocked = useRunSummary(() => diagnosePlayer(player).writes === 'wait');
@@ -58,7 +52,7 @@ export function MetricsPanel(props: MetricsPanelProps) {
       {isBlocked ? null : <PublishCaption text={caption} action={mainAction} />}
       <ViewPanel>
         <PanelTitle>
-          <TimeRangeSelect {...props} />
+          <TimeRangeSelect />
         </PanelTitle>
         {plots.map(({ id, keyMetric }) => (
           <MetricButton
@@ -76,9 +70,10 @@ export function MetricsPanel(props: MetricsPanelProps) {
           onOpen={() => setBill(!isBillOpen)}
         />
         <ButtonGroup name="Charts">
+          <BackToTracks />
           <Button
             aria-pressed={open === 'all'}
-            onClick={() => setOpen(open === 'all' ? 'answers' : 'all')}
+            onClick={() => setOpen(open === 'all' ? 'late-acks' : 'all')}
           >
             All charts
           </Button>
@@ -95,6 +90,11 @@ export function MetricsPanel(props: MetricsPanelProps) {
       </ViewPanel>
     </>
   );
+}
+
+export function BackToTracks() {
+  const setChart = useAppState((state) => state.setMetricsChart);
+  return <Button onClick={() => setChart('tracks')}>Back to the tracks</Button>;
 }
 
 /** In slow motion, the charts would take minutes to fill. Returns null once they have enough commits. */
@@ -134,7 +134,9 @@ const MetricButton = ({ label, value, isOpen, onOpen }: MetricButtonProps) => (
 );
 
 /** Selects the time range that the charts show. */
-function TimeRangeSelect({ span, setSpan }: Pick<MetricsPanelProps, 'span' | 'setSpan'>) {
+function TimeRangeSelect() {
+  const span = useAppState((state) => state.metricsRange);
+  const setSpan = useAppState((state) => state.setMetricsRange);
   return (
     <select
       aria-label="Time range"

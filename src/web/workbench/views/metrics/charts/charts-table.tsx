@@ -1,23 +1,23 @@
-import type { RecordAck } from '../../../../analysis/log/log-history.ts';
-import type { LsnProgressSample } from '../../../../analysis/metrics/lsn-history.ts';
-import type { RunMetrics } from '../../../../analysis/metrics/metrics-history.ts';
+import type { RecordAck } from '../../../../../analysis/log/log-history.ts';
+import type { LsnProgressSample } from '../../../../../analysis/metrics/lsn-history.ts';
+import type { RunMetrics } from '../../../../../analysis/metrics/metrics-history.ts';
 import {
   formatByteSize,
   formatThreeDigits,
   usToMs,
-} from '../../../../graphics/scene/metrics/axis-format.ts';
-import { buildMetricsPlots } from '../../../../graphics/scene/metrics/plots.ts';
-import { SEED_TABLE_HEADERS, seedTableRows } from '../../../../graphics/scene/metrics/seeds.ts';
-import { commitsInRange } from '../../../../graphics/scene/metrics/time-range.ts';
+} from '../../../../../graphics/scene/metrics/axis-format.ts';
+import { buildMetricsPlots } from '../../../../../graphics/scene/metrics/plots.ts';
+import { SEED_TABLE_HEADERS, seedTableRows } from '../../../../../graphics/scene/metrics/seeds.ts';
+import { commitsInRange } from '../../../../../graphics/scene/metrics/time-range.ts';
 import {
   averageTrafficPerCommit,
   messageCount,
-} from '../../../../graphics/scene/metrics/traffic.ts';
-import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
-import { formatCount } from '../../../../text/format.ts';
-import { DataTable } from '../frame/data-table.tsx';
-import { CostSummary } from './cost-summary.tsx';
-import { useCostEstimate } from './use-cost-estimate.ts';
+} from '../../../../../graphics/scene/metrics/traffic.ts';
+import { formatClockTime } from '../../../../../sim/aurora/narration/clock-text.ts';
+import { formatCount } from '../../../../../text/format.ts';
+import { DataTable } from '../../frame/data-table.tsx';
+import { CostSummary } from '../cost-summary.tsx';
+import { useCostEstimate } from '../use-cost-estimate.ts';
 import { useMetrics } from './use-metrics.ts';
 import { useSeedRuns } from './use-seed-runs.ts';
 
@@ -28,7 +28,7 @@ const ACK_NUMBERS = [1, 2, 3, 4, 5, 6] as const;
  * The table version of the metrics view, with one row per commit up to the current time, newest
  * first.
  */
-export function MetricsTable() {
+export function ChartsTable() {
   const { metrics, range, present } = useMetrics('all');
   const { overlay: seeds } = useSeedRuns();
   const estimate = useCostEstimate();

@@ -2,20 +2,20 @@ import { useMemo } from 'react';
 import type {
   ExperimentRunner,
   ExperimentState,
-} from '../../../../analysis/experiments/experiment-runner.ts';
+} from '../../../../../analysis/experiments/experiment-runner.ts';
 import {
   MAX_SEEDS,
   MULTI_SEED_EXPERIMENT,
   type MultiSeedResult,
   type MultiSeedSetup,
-} from '../../../../analysis/experiments/seeds/seed-runs.ts';
-import { createTimeSlices } from '../../../../analysis/metrics/latency-histograms.ts';
-import { summarizeLatencies } from '../../../../analysis/metrics/latency-summary.ts';
-import type { MultiSeedResults } from '../../../../graphics/scene/metrics/seeds.ts';
-import type { TimeRange } from '../../../../graphics/scene/metrics/time-range.ts';
-import { formatNumber } from '../../../../text/format.ts';
-import { type PageServices, usePage } from '../../../kit/hooks/page.ts';
-import { onExperimentEnd, useExperimentRunner } from '../../hooks/use-experiment-runner.ts';
+} from '../../../../../analysis/experiments/seeds/seed-runs.ts';
+import { createTimeSlices } from '../../../../../analysis/metrics/latency-histograms.ts';
+import { summarizeLatencies } from '../../../../../analysis/metrics/latency-summary.ts';
+import type { TimeRange } from '../../../../../analysis/metrics/time-range.ts';
+import type { MultiSeedResults } from '../../../../../graphics/scene/metrics/seeds.ts';
+import { formatNumber } from '../../../../../text/format.ts';
+import { type PageServices, usePage } from '../../../../kit/hooks/page.ts';
+import { onExperimentEnd, useExperimentRunner } from '../../../hooks/use-experiment-runner.ts';
 
 /**
  * Stops the seed runs when the user leaves the metrics view, discards their results when the run

@@ -72,6 +72,7 @@ const belowRender = [
     'lessons/practice',
     'lessons/log',
     'lessons/course',
+    'analysis/tracks',
     'analysis/account',
     'analysis/edited-log',
     'graphics/scene',
@@ -234,6 +235,7 @@ const layers: Readonly<Record<string, Layer>> = {
       ...[...model, 'd3-array'],
     ],
   },
+  'analysis/tracks': subjectLayer('analysis/account'),
   'analysis/edited-log': {
     imports: ['sim/aurora', 'sim/database', 'sim/engine'],
     files: ['sql/import/csv/records.ts'],
@@ -250,6 +252,7 @@ const layers: Readonly<Record<string, Layer>> = {
     types: [
       'analysis/cluster-model',
       'analysis/experiments',
+      'analysis/tracks',
       ...subjects,
       'scenario',
       'sim/aurora',

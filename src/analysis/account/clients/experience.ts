@@ -29,8 +29,8 @@ export type WriteOutcome = 'committed' | 'failed' | 'unknown';
 
 /** The whole wait of each write, by its outcome. */
 export interface WriteWaits extends Readonly<Record<WriteOutcome, readonly Bucket[]>> {
-  /** When the oldest unanswered write began, if it has waited for `limitUs` or longer. */
-  readonly heldSinceUs: Micros | null;
+  /** When the oldest unanswered write began, or null if there is none. */
+  readonly oldestUs: Micros | null;
   /** A wait of this length is far beyond any healthy one. */
   readonly limitUs: Micros;
 }

@@ -32,7 +32,6 @@ export class WaitRecorder {
     this.#mapEnded((series) => series.startSection());
   }
 
-  /** A short wait is left out of `heldSinceUs`, because every write has one. */
   waitsUntil(until: Position, limitUs: Micros): WriteWaits {
     const { committed, failed, unknown } = this.#mapEnded((series) => series.splitAt(until));
     const later = [...committed[1], ...failed[1], ...unknown[1]];
@@ -41,7 +40,7 @@ export class WaitRecorder {
       committed: committed[0],
       failed: failed[0],
       unknown: unknown[0],
-      heldSinceUs: until.timeUs - oldestUs >= limitUs ? oldestUs : null,
+      oldestUs: oldestUs <= until.timeUs ? oldestUs : null,
       limitUs,
     };
   }

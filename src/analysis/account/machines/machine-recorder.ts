@@ -19,7 +19,6 @@ interface Reading extends MachineState {
   readonly az: Az;
 }
 
-const HEALTHY: ComponentStatus = { name: 'healthy', icon: null, tone: 'healthy', label: 'healthy' };
 const COPYING: ComponentStatus = { name: 'copying', icon: 'copy', tone: 'warn', label: 'copying' };
 const EMPTY: ComponentStatus = { name: 'empty', icon: 'warning', tone: 'fail', label: 'empty' };
 const REMOVED: ComponentStatus = { name: 'removed', icon: 'ban', tone: 'fail', label: 'removed' };
@@ -29,9 +28,6 @@ const CLUSTER_NOTES: ReadonlySet<NoteType> = new Set([
   ...(['node', 'zone', 'partition', 'simulated-fault', 'patch'] as const),
   ...(['instance', 'failover', 'epoch-raised', 'volume-opened', 'fenced'] as const),
 ]);
-
-const isCatchUp = ({ name }: ComponentStatus): boolean =>
-  name === 'catching up' || name === 'attaching';
 
 function readInstance(world: World, id: string): Reading {
   const view = instanceView(world, id);
@@ -49,7 +45,7 @@ function readStorageNode(world: World, id: string, wasDestroyed: boolean): Readi
   const states = view.segments.map((segment) => getSegment(world, segment).state);
   const status = nodeStatus(view, states.includes('catchingUp'));
   const reading = { id, az: view.az, role: 'storage', status } as const;
-  if (status.name !== 'healthy' && !isCatchUp(status)) return reading;
+  if (status.name !== 'healthy' && status.name !== 'catching up') return reading;
   if (states.includes('hydrating')) return { ...reading, status: COPYING };
   const isEmpty = wasDestroyed && states.every((state) => state === 'absent');
   return isEmpty ? { ...reading, status: EMPTY } : reading;
@@ -59,11 +55,6 @@ export class MachineRecorder {
   #changes: Series<Reading> = AppendLog.empty();
   #latest = new Map<string, Reading>();
   #destroyed = new Set<string>();
-  /**
-   * The machines whose next catch-up follows a fault of their own. Others have brief gaps all the time
-   * if messages are lost or reordered, and recording those would take unbounded memory.
-   */
-  #watched = new Set<string>();
   #stale = new Set<string>();
   #isAllStale = true;
 
@@ -77,7 +68,6 @@ export class MachineRecorder {
     copy.#changes = this.#changes;
     copy.#latest = new Map(this.#latest);
     copy.#destroyed = new Set(this.#destroyed);
-    copy.#watched = new Set(this.#watched);
     copy.#stale = new Set(this.#stale);
     copy.#isAllStale = this.#isAllStale;
     return copy;
@@ -87,7 +77,7 @@ export class MachineRecorder {
     const { envelope, notes } = event;
     if (envelope.type === 'INTERVENTION') this.#isAllStale = true;
     for (const note of notes) this.#readNote(note, world);
-    if (this.#watched.size > 0 && this.#isWaitingFor(envelope.to)) this.#stale.add(envelope.to);
+    if (this.#isWaitingFor(envelope.to)) this.#stale.add(envelope.to);
     // A zone fails in many events of one microsecond, and only their result matters.
     if ((this.#isAllStale || this.#stale.size > 0) && !world.hasMessageDue())
       this.#readStale(event, world);
@@ -115,10 +105,7 @@ export class MachineRecorder {
 
   #readNote(note: AuroraNote, world: World): void {
     if (CLUSTER_NOTES.has(note.type)) this.#isAllStale = true;
-    if (note.type !== 'segment-state' && note.type !== 'gap-found') return;
-    const node = hostOf(world, note.segment);
-    const beginsCopy = note.type === 'segment-state' && note.state === 'hydrating';
-    if (beginsCopy || this.#watched.has(node)) this.#stale.add(node);
+    else if (note.type === 'segment-state') this.#stale.add(hostOf(world, note.segment));
   }
 
   #readStale(at: Position, world: World): void {
@@ -129,8 +116,10 @@ export class MachineRecorder {
       const found = isInstanceId(id)
         ? readInstance(world, id)
         : readStorageNode(world, id, this.#destroyed.has(id));
-      const isRoutine = isCatchUp(found.status) && !this.#watched.has(id);
-      this.#record(at, isRoutine ? { ...found, status: HEALTHY } : found);
+      // A replica attaches again after each lost stream message. Its lag shows what that costs.
+      const isRoutine =
+        found.status.name === 'attaching' && this.#latest.get(id)?.status.name === 'healthy';
+      if (!isRoutine) this.#record(at, found);
     }
     this.#stale.clear();
     this.#isAllStale = false;
@@ -143,7 +132,5 @@ export class MachineRecorder {
     this.#latest.set(id, reading);
     this.#changes = withSample(this.#changes, at, reading);
     if (status.name === 'lost') this.#destroyed.add(id);
-    if (status.name !== 'healthy') this.#watched.add(id);
-    else if (before && isCatchUp(before.status)) this.#watched.delete(id);
   }
 }

@@ -5,10 +5,10 @@
 import { cumsum, max, pairs, sort, sum } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
 import type { Account } from '../../../analysis/account/account.ts';
+import { isRed, piecesOf } from '../../../analysis/account/clients/pieces.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import { type Axis, axisThrough, knotsOf } from './knots.ts';
-import { isRed, piecesOf } from './pieces.ts';
 import { chooseFirstWrites, widenWrites } from './widen-writes.ts';
 
 /** Actions that are closer than this count as simultaneous. */

@@ -2,9 +2,9 @@
 import { sort } from 'd3-array';
 import type { AccountEntry } from '../../../analysis/account/account.ts';
 import type { Stretch } from '../../../analysis/account/clients/experience.ts';
+import { isRed, type Piece, piecesOf } from '../../../analysis/account/clients/pieces.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import type { Axis } from './knots.ts';
-import { isRed, type Piece, piecesOf } from './pieces.ts';
 import { entryLabel, inOneLine, isLeftOut, type Requests, stretchLabels } from './strip-text.ts';
 
 export interface StripSpace {

@@ -28,9 +28,10 @@ import type { SandboxPage } from '../sandbox-page.ts';
 import { eventAxis, timeAxis } from './axis.ts';
 import { commitAt, commitNear, DOT_REACH_PX } from './commit-dots.ts';
 import type { Axis } from './knots.ts';
-import type { Mark, StripSpace } from './layout.ts';
+import { type Mark, placeMarks, type StripSpace } from './layout.ts';
 import { bindLoopHandle } from './loop-handles.ts';
 import { bindKeys, bindScrubbing, SLIDER_STEPS } from './scrubbing.ts';
+import { sharedAxisOf } from './shared-axis.ts';
 import { StepButton } from './step-button.ts';
 import styles from './strip.module.css';
 import { hasNames, listLanes, percent, StripRows } from './strip-rows.ts';
@@ -44,12 +45,15 @@ const NARROW_PX = 420;
 const NAME_GAP_PX = 8;
 const MARKS_HEIGHT_PX = 20;
 const FINGER_REACH_PX = 16;
+/** A phone's panel hides the strip. A view then still needs an axis, of about this width. */
+const HIDDEN_WIDTH_PX = 360;
 
 class Strip {
   readonly stepButton: StepButton;
   readonly #bar: PlaybackBar;
   readonly #player: RunPlayer;
   readonly #feed;
+  readonly #shared;
   readonly #measure: (text: string) => number;
   readonly #rows = new StripRows();
   readonly #handle = createElement('div', styles['handle']);
@@ -64,18 +68,19 @@ class Strip {
   #axis: Axis = timeAxis([], 0, 0);
   #widthPx = 0;
   #axisWidthPx = 0;
-  #isDragging = false;
   #drawnInputs: readonly unknown[] = [];
   #renderedMs = Number.NEGATIVE_INFINITY;
   #movedMs = Number.NEGATIVE_INFINITY;
   #handleFraction = -1;
 
-  constructor({ bar, playerHandle, host, presenter }: SandboxPage) {
+  constructor(page: SandboxPage) {
+    const { bar, playerHandle, host, presenter } = page;
     const { player } = playerHandle;
     const { slider } = bar.playback;
     this.#bar = bar.playback;
     this.#player = player;
     this.#feed = accountFeedOf(playerHandle).state;
+    this.#shared = sharedAxisOf(page);
     this.#measure = (text) => host.viewport.measure(text, FONT);
     const { root } = this.#rows;
     // The slider stays in the page, so it keeps the focus.
@@ -92,11 +97,12 @@ class Strip {
     });
     this.#tooltip.before(this.stepButton.root);
 
-    const setDragging = (isDragging: boolean): void => {
-      this.#isDragging = isDragging;
+    const setDragging = (isDragging: boolean): void => this.#shared.setState({ isDragging });
+    this.#shared.subscribe(({ isDragging }, before) => {
+      if (isDragging === before.isDragging) return;
       setText(this.#tooltip, '');
       this.render();
-    };
+    });
     bindKeys(slider, player);
     bindScrubbing(slider, {
       handle: this.#handle,
@@ -132,6 +138,10 @@ class Strip {
     document.fonts.addEventListener('loadingdone', resize);
   }
 
+  get #isDragging(): boolean {
+    return this.#shared.getState().isDragging;
+  }
+
   /** During playback, most frames only move the handle. */
   render(isUrgent = false): void {
     const nowMs = performance.now();
@@ -149,6 +159,7 @@ class Strip {
     if (Math.abs(fraction - this.#handleFraction) * this.#axisWidthPx < 0.5) return;
     this.#handleFraction = fraction;
     this.#handle.style.transform = `translateX(${100 * fraction}cqi)`;
+    this.#shared.setState({ playhead: fraction });
   }
 
   #draw(): void {
@@ -159,14 +170,18 @@ class Strip {
     if (inputs.every((input, k) => input === this.#drawnInputs[k])) return;
     this.#drawnInputs = inputs;
     strip.toggleAttribute('data-comparing', Boolean(player.run().leftOut?.length));
-    if (this.#widthPx === 0) return;
+    if (this.#widthPx === 0 && !tools) return;
 
     const { account, original, isBehind } = state;
     const accounts = [account, original].filter((each) => each !== null);
     if (!this.#isDragging) this.#layOutAxis(accounts, edgeUs);
     // The account trails playback by a moment, which must not show as a flickering gap.
     const untilUs = account && isBehind ? account.untilUs : edgeUs;
-    this.#rows.draw(this.#space(), accounts, untilUs);
+    const space = this.#space();
+    const marks = placeMarks(space, account?.entries ?? []);
+    if (this.#widthPx > 0) this.#rows.draw(space, accounts, marks, untilUs);
+    const { axis, widthPx } = space;
+    this.#shared.setState({ drawing: { axis, widthPx, account, untilUs, marks } });
   }
 
   #space(): StripSpace {
@@ -180,7 +195,7 @@ class Strip {
     const names = lanes.map(({ name }) => this.#measure(name) + NAME_GAP_PX);
     const namesPx = hasNames(lanes, this.#space().isNarrow) ? Math.ceil(Math.max(0, ...names)) : 0;
     strip.style.setProperty('--names-width', `${namesPx / FONT_PX}em`);
-    this.#axisWidthPx = this.#widthPx - namesPx;
+    this.#axisWidthPx = (this.#widthPx || HIDDEN_WIDTH_PX) - namesPx;
     const axis = tools?.spacesEventsEvenly
       ? eventAxis(this.#player, edgeUs)
       : timeAxis(accounts, edgeUs, this.#axisWidthPx);

@@ -3,14 +3,7 @@ import { createElement, setText, setTickingText } from '../../../graphics/host/d
 import type { Micros } from '../../../sim/engine/time.ts';
 import { layOutDots } from './commit-dots.ts';
 import { isToScale } from './knots.ts';
-import {
-  type Box,
-  layOutLane,
-  layOutMarks,
-  type Mark,
-  placeMarks,
-  type StripSpace,
-} from './layout.ts';
+import { type Box, layOutLane, layOutMarks, type Mark, type StripSpace } from './layout.ts';
 import styles from './strip.module.css';
 
 /** The note's width, with room for half of the handle's grip. */
@@ -75,10 +68,14 @@ export class StripRows {
     this.root.ariaHidden = 'true';
   }
 
-  draw(space: StripSpace, accounts: readonly Account[], untilUs: Micros): void {
-    const entries = accounts[0]?.entries ?? [];
+  draw(
+    space: StripSpace,
+    accounts: readonly Account[],
+    marks: readonly Mark[],
+    untilUs: Micros,
+  ): void {
     const lanes = listLanes(accounts);
-    this.marks = placeMarks(space, entries);
+    this.marks = marks;
     this.#drawRow(this.#marks, layOutMarks(space, this.marks), space);
     const [names, rows] = [this.#names, this.#lanes].map((each) => childrenOf(each, lanes.length));
     for (const [k, lane] of lanes.entries()) {

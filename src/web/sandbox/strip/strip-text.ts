@@ -1,10 +1,10 @@
 import type { Account, AccountEntry } from '../../../analysis/account/account.ts';
 import { type Commit, wholeWaitUs } from '../../../analysis/account/clients/experience.ts';
+import { type Piece, piecesOf } from '../../../analysis/account/clients/pieces.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import { formatCount } from '../../../text/format.ts';
 import { formatSpan } from '../../../text/span.ts';
-import { type Piece, piecesOf } from './pieces.ts';
 
 export type Requests = 'writes' | 'reads';
 

@@ -1,4 +1,4 @@
-import type { Stretch } from '../../../analysis/account/clients/experience.ts';
+import type { Stretch } from './experience.ts';
 
 /** What a lane draws: a stretch, or the end of one in which the cluster could not commit. */
 export interface Piece extends Omit<Stretch, 'kind'> {

@@ -1,0 +1,101 @@
+/** A lane for each machine that something happened to. Among many nodes, a zone's share one. */
+import { groups, rollups, sort } from 'd3-array';
+import { memoize } from '../../sim/engine/memoize.ts';
+import { MAX_FEW_NODES_PER_ZONE } from '../../status/components/nodes.ts';
+import { formatCount, formatList } from '../../text/format.ts';
+import type { Account } from '../account/account.ts';
+import {
+  type MachineHistory,
+  type MachineState,
+  type Period,
+  periodAt,
+} from '../account/machines/machine.ts';
+import { edgesOf, labelPeriods } from './periods.ts';
+
+export interface LaneState {
+  readonly label: string;
+  /** `healing` is work on a copy, and `impaired` is any other state that is not a failure. */
+  readonly look: 'writer' | 'up' | 'failed' | 'impaired' | 'healing';
+}
+
+export interface Lane {
+  readonly name: string;
+  readonly spans: readonly (LaneState & Period)[];
+}
+
+/** A zone of many nodes shows this many of its failed ones in lanes of their own. */
+const MAX_OWN_LANES = 2;
+const MAX_NAMED = 4;
+const LOOKS_BY_GRAVITY = ['failed', 'impaired', 'healing', 'writer', 'up'] as const;
+
+function laneStateOf({ role, status: { name, tone, label } }: MachineState): LaneState {
+  if (name === 'copying' || name === 'catching up') return { label, look: 'healing' };
+  if (tone === 'fail') return { label, look: 'failed' };
+  const roleLabel = role === 'storage' ? 'up' : role;
+  if (tone === 'healthy') return { label: roleLabel, look: role === 'writer' ? 'writer' : 'up' };
+  const keepsRole = name === 'slow' && role !== 'storage';
+  return { label: keepsRole ? `${label} ${role}` : label, look: 'impaired' };
+}
+
+function stateAt({ spans }: MachineHistory, us: number): LaneState | null {
+  const span = periodAt(spans, us);
+  return span ? laneStateOf(span) : null;
+}
+
+const ownLane = (machine: MachineHistory, untilUs: number): Lane => ({
+  name: machine.id,
+  spans: labelPeriods(edgesOf(machine.spans), untilUs, (us) => stateAt(machine, us)),
+});
+
+function zoneStateAt(nodes: readonly MachineHistory[], us: number): LaneState {
+  const troubled = sort(
+    nodes.flatMap((node) => stateAt(node, us) ?? []).filter(({ look }) => look !== 'up'),
+    ({ look }) => LOOKS_BY_GRAVITY.indexOf(look),
+  );
+  const counts = rollups(
+    troubled,
+    ({ length }) => length,
+    ({ label }) => label,
+  );
+  const label = counts.map(([state, count]) => `${formatCount(count, 'node')} ${state}`).join(', ');
+  return { label: label || 'up', look: troubled[0]?.look ?? 'up' };
+}
+
+const isTouched = ({ spans }: MachineHistory): boolean =>
+  spans.length > 1 || spans.some(({ fromUs, status }) => fromUs > 0 || status.name !== 'healthy');
+
+const hasOwnFault = ({ spans }: MachineHistory): boolean =>
+  spans.some((span) => !['up', 'healing'].includes(laneStateOf(span).look));
+
+function zoneLanes(az: string, nodes: readonly MachineHistory[], untilUs: number): Lane[] {
+  const touched = nodes.filter(isTouched);
+  if (nodes.length <= MAX_FEW_NODES_PER_ZONE || touched.length <= MAX_OWN_LANES)
+    return touched.map((node) => ownLane(node, untilUs));
+  const faulty = touched.filter(hasOwnFault);
+  const own = faulty.length <= MAX_OWN_LANES ? faulty : [];
+  const shared = touched.filter((node) => !own.includes(node));
+  const times = edgesOf(shared.flatMap(({ spans }) => spans));
+  const spans = labelPeriods(times, untilUs, (us) => zoneStateAt(shared, us));
+  return [...own.map((node) => ownLane(node, untilUs)), { name: `Zone ${az}`, spans }];
+}
+
+export const lanesOf = memoize(({ machines, untilUs }: Account): readonly Lane[] => {
+  const isNode = ({ spans }: MachineHistory): boolean => spans[0]?.role === 'storage';
+  const instances = machines.filter((each) => !isNode(each) && isTouched(each));
+  const zones = sort(
+    groups(machines.filter(isNode), ({ az }) => az),
+    ([az]) => az,
+  );
+  return [
+    ...instances.map((instance) => ownLane(instance, untilUs)),
+    ...zones.flatMap(([az, nodes]) => zoneLanes(az, nodes, untilUs)),
+  ];
+});
+
+/** Says which machines have no lane. Empty if all have one. */
+export function describeUntouched({ machines }: Account): string {
+  const ids = machines.flatMap((each) => (isTouched(each) ? [] : each.id));
+  if (ids.length === machines.length) return 'Every machine stayed up';
+  if (ids.length > MAX_NAMED) return `The other ${ids.length} machines stayed up`;
+  return ids.length > 0 ? `${formatList(ids)} stayed up` : '';
+}

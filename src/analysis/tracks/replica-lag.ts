@@ -1,0 +1,164 @@
+/** Each replica's lag over the run, and the reason wherever it has none. */
+import { greatest } from 'd3-array';
+import type { Micros } from '../../sim/engine/time.ts';
+import type { Account } from '../account/account.ts';
+import { oldestStartAt } from '../account/clients/thinned-series.ts';
+import { OVERDUE_LAG_US } from '../account/machines/lag-recorder.ts';
+import {
+  isRunningReplica,
+  type MachineSpan,
+  type Period,
+  periodAt,
+  type ReplicaLag,
+} from '../account/machines/machine.ts';
+import { type Column, type PixelOf, toColumns } from './columns.ts';
+import { edgesOf, labelPeriods, outagesOf } from './periods.ts';
+
+export type LagReading = { readonly id: string } & (
+  | { readonly kind: 'gap'; readonly cause: string }
+  /**
+   * - `behind`: it lacks redo of this age.
+   * - `measured`: the redo that it applied last was this old. With `at most`, thinning has left only
+   *   the highest lag of that time.
+   * - `caught up`: that redo was overdue, but it lacks no other.
+   */
+  | { readonly kind: 'behind' | 'measured' | 'at most' | 'caught up'; readonly lagUs: Micros }
+);
+
+export const PROMOTED = 'promoted';
+const NO_REDO = 'no redo yet';
+const OUT_OF_CONTACT = ['isolated', 'attaching', 'failing'];
+
+const spansOf = ({ machines }: Account, id: string): readonly MachineSpan[] =>
+  machines.find((each) => each.id === id)?.spans ?? [];
+
+const isPromoted = ({ role, status }: MachineSpan): boolean =>
+  role !== 'replica' || status.name === 'recovering';
+
+/** Returns why a replica that lacks no redo has no lag at a time, if there is a reason. */
+function gapCause(account: Account, span: MachineSpan, us: Micros): string | null {
+  if (isPromoted(span)) return PROMOTED;
+  if (!isRunningReplica(span) || OUT_OF_CONTACT.includes(span.status.name))
+    return span.status.label;
+  const outage = periodAt(outagesOf(account), us);
+  if (!outage) return null;
+  const hasWriter = account.machines.some(({ spans }) => {
+    const { role, status } = periodAt(spans, us) ?? {};
+    return role === 'writer' && status?.tone !== 'fail' && status?.name !== 'restarting';
+  });
+  return hasWriter ? 'no commits' : 'no writer';
+}
+
+/** Returns when the oldest redo that a replica lacks at a time became durable, if that is long ago. */
+function behindSinceUs({ lags, behindSinceUs }: ReplicaLag, us: Micros): Micros | null {
+  const sinceUs = Math.min(behindSinceUs ?? Infinity, oldestStartAt(lags, us));
+  return us - sinceUs >= OVERDUE_LAG_US ? sinceUs : null;
+}
+
+function readReplica(account: Account, replica: ReplicaLag, us: Micros): LagReading | null {
+  const { id, lags } = replica;
+  const spans = spansOf(account, id);
+  const span = periodAt(spans, us);
+  const wasReplica = spans.some((each) => each.fromUs <= us && isRunningReplica(each));
+  if (!span || !wasReplica) return null;
+  const sinceUs = behindSinceUs(replica, us);
+  if (sinceUs !== null) return { id, kind: 'behind', lagUs: us - sinceUs };
+  const cause = gapCause(account, span, us);
+  if (cause) return { id, kind: 'gap', cause };
+  const startedUs = spans.findLast((each) => each.toUs <= us && !isRunningReplica(each))?.toUs ?? 0;
+  const bucket = lags.findLast(({ fromUs }) => fromUs <= us);
+  if (!bucket || bucket.last.timeUs < startedUs) return { id, kind: 'gap', cause: NO_REDO };
+  if (bucket.last.timeUs > us) return { id, kind: 'at most', lagUs: bucket.max.value };
+  const lagUs = bucket.last.value;
+  return { id, kind: lagUs >= OVERDUE_LAG_US ? 'caught up' : 'measured', lagUs };
+}
+
+/** Returns a reading for each instance that has been a replica by that time. */
+export const readLags = (account: Account, us: Micros): readonly LagReading[] =>
+  account.replicas.flatMap((replica) => readReplica(account, replica, us) ?? []);
+
+export const isReplicaNow = (reading: LagReading): boolean =>
+  reading.kind !== 'gap' || (reading.cause !== PROMOTED && reading.cause !== 'removed');
+
+/** Returns the replica that is worst off. One that is out of contact is worse than a current one. */
+export function worstLag(readings: readonly LagReading[]): LagReading | undefined {
+  const rankOf = (each: LagReading): number => {
+    if (each.kind === 'gap') return each.cause === NO_REDO ? -1 : OVERDUE_LAG_US - 1;
+    return each.kind === 'caught up' ? 0 : each.lagUs;
+  };
+  return greatest(readings.filter(isReplicaNow), rankOf);
+}
+
+/** Returns a replica's highest lag so far, and whether it is still growing. */
+export function findMaxLag({ lags, behindSinceUs }: ReplicaLag, untilUs: Micros) {
+  const measuredUs = greatest(lags, ({ max }) => max.value)?.max.value ?? null;
+  const growingUs = behindSinceUs === null ? -1 : untilUs - behindSinceUs;
+  if (growingUs > (measuredUs ?? 0)) return { lagUs: growingUs, isGrowing: true };
+  return measuredUs === null ? null : { lagUs: measuredUs, isGrowing: false };
+}
+
+export interface ReplicaLine {
+  readonly id: string;
+  /** No line joins two of these, because something that has no lag lies between them. */
+  readonly pieces: readonly (readonly Column[])[];
+  /** In each of these times it applied nothing, so its lag was the time since the start. */
+  readonly climbs: readonly Period[];
+}
+
+export interface LagTrack {
+  readonly lines: readonly ReplicaLine[];
+  readonly gaps: readonly (Period & { readonly label: string })[];
+}
+
+function lineOf(account: Account, replica: ReplicaLag, untilUs: Micros, pixelOf: PixelOf) {
+  const { id, lags, behindSinceUs } = replica;
+  const breaks = [
+    ...outagesOf(account),
+    ...spansOf(account, id).filter((span) => gapCause(account, span, span.fromUs)),
+  ];
+  const pieces: Column[][] = [];
+  const climbs: Period[] = [];
+  let previousUs = -1;
+  for (const column of toColumns(lags, pixelOf)) {
+    const { timeUs, maxUs } = column;
+    const fromUs = timeUs - maxUs;
+    const isClimb = maxUs >= OVERDUE_LAG_US && pixelOf(timeUs) - pixelOf(fromUs) > 1;
+    const followsSilence = isClimb && (timeUs - previousUs) * 2 > maxUs;
+    if (followsSilence) climbs.push({ fromUs, toUs: timeUs, isOpen: false });
+    const isBroken = breaks.some((each) => each.fromUs < timeUs && each.toUs > previousUs);
+    const piece = isBroken || followsSilence ? undefined : pieces.at(-1);
+    if (piece) piece.push(column);
+    else pieces.push([column]);
+    previousUs = timeUs;
+  }
+  if (behindSinceUs !== null) climbs.push({ fromUs: behindSinceUs, toUs: untilUs, isOpen: true });
+  return { id, pieces, climbs };
+}
+
+function gapLabelAt(account: Account, us: Micros): { readonly label: string } | null {
+  const present = account.replicas.flatMap(({ id }) => {
+    const spans = spansOf(account, id);
+    const span = periodAt(spans, us);
+    const wasReplica = spans.some((each) => each.fromUs <= us && isRunningReplica(each));
+    return span && wasReplica && !isPromoted(span) && span.status.name !== 'removed'
+      ? { id, span, cause: gapCause(account, span, us) }
+      : [];
+  });
+  if (present.length === 0) return { label: 'no replica' };
+  const causes = present.flatMap(({ id, span, cause }) =>
+    cause === span.status.label ? `${id} ${cause}` : (cause ?? []),
+  );
+  return causes.length > 0 ? { label: [...new Set(causes)].join(', ') } : null;
+}
+
+export function buildLagTrack(account: Account, untilUs: Micros, pixelOf: PixelOf): LagTrack {
+  const instances = account.machines.filter(({ spans }) => spans[0]?.role !== 'storage');
+  const times = [
+    0,
+    ...edgesOf([...outagesOf(account), ...instances.flatMap(({ spans }) => spans)]),
+  ];
+  return {
+    lines: account.replicas.map((replica) => lineOf(account, replica, untilUs, pixelOf)),
+    gaps: labelPeriods(times, untilUs, (us) => gapLabelAt(account, us)),
+  };
+}

@@ -1,0 +1,61 @@
+/** The figures that sum up the tracks over the whole run. */
+import { least } from 'd3-array';
+import { memoize } from '../../sim/engine/memoize.ts';
+import { formatNumber } from '../../text/format.ts';
+import { formatSpan } from '../../text/span.ts';
+import type { Account } from '../account/account.ts';
+import { findLongestWait, medianCommitUs, readCommitTime } from './commit-time.ts';
+import { copiesStepsOf } from './copies.ts';
+import { findMaxLag } from './replica-lag.ts';
+
+export interface RunFigure {
+  readonly label: string;
+  readonly value: string;
+}
+
+const WAIT_ENDINGS = {
+  committed: '',
+  failed: ', then failed',
+  unknown: ', outcome unknown',
+  waiting: ' so far',
+} as const;
+
+function waitFigures(account: Account): readonly RunFigure[] {
+  const [medianUs, longest] = [medianCommitUs(account), findLongestWait(account)];
+  return [
+    {
+      label: 'Longest wait',
+      value: longest ? formatSpan(longest.waitUs) + WAIT_ENDINGS[longest.outcome] : '–',
+    },
+    { label: 'Median commit time', value: medianUs === null ? '–' : formatSpan(medianUs) },
+  ];
+}
+
+function countFigures(account: Account): readonly RunFigure[] {
+  const { committed, failed, unknown, lost } = account.outcomes;
+  const now = readCommitTime(account, account.untilUs);
+  const troubles = [
+    ['Writes waiting', now.kind === 'waiting' ? now.count : 0],
+    ['Writes failed', failed],
+    ['Outcome unknown', unknown],
+    ['Commits lost', lost],
+  ] as const;
+  return [['Commits', committed] as const, ...troubles.filter(([, count]) => count > 0)].map(
+    ([label, count]) => ({ label, value: formatNumber(count) }),
+  );
+}
+
+export const runFiguresOf = memoize((account: Account): readonly RunFigure[] => {
+  const fewest = least(copiesStepsOf(account), ({ count }) => count.left)?.count;
+  const lags = account.replicas.flatMap((replica) => {
+    const max = findMaxLag(replica, account.untilUs);
+    const value = max ? formatSpan(max.lagUs) + (max.isGrowing ? ' so far' : '') : '–';
+    return { label: `Max lag of ${replica.id}`, value };
+  });
+  return [
+    ...waitFigures(account),
+    ...countFigures(account),
+    { label: 'Fewest copies up', value: fewest ? `${fewest.left} of ${fewest.copies}` : '–' },
+    ...lags,
+  ];
+});

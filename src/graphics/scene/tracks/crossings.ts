@@ -1,0 +1,106 @@
+/** Draws what crosses all tracks: outages, the actions with their numbers, and a cursor. */
+import type { Tracks } from '../../../analysis/tracks/tracks.ts';
+import { formatSpan } from '../../../text/span.ts';
+import { bottom, rect } from '../drawing/geometry.ts';
+import type { Pen } from '../drawing/pen.ts';
+import { canvasFonts } from '../theme/fonts.ts';
+import { TRACK_IDS, type TracksLayout } from './layout.ts';
+
+/** One of the strip's marks. Its ends are fractions of the axis. */
+export interface AxisMark {
+  readonly left: number;
+  readonly right: number;
+  /** The actions' numbers. It is empty for something that Aurora did by itself. */
+  readonly text: string;
+  readonly label: string;
+  /** True for an action that is left out, or still to come. */
+  readonly isAbsent: boolean;
+  readonly timesUs: readonly number[];
+}
+
+const BADGE_Y = 4;
+const BADGE_PX = 16;
+
+export const tracksOf = (layout: TracksLayout) =>
+  [...TRACK_IDS, 'lanes' as const].map((id) => layout[id]);
+
+export function drawBands(pen: Pen, { outages }: Tracks, layout: TracksLayout): void {
+  for (const [k, track] of tracksOf(layout).entries()) {
+    pen.rect(`track ${k}`, 'band', track, 0, { fill: pen.colors.band });
+    for (const [i, outage] of outages.entries()) {
+      const alpha = outage.kind === 'stopped' ? 1 : 0.5;
+      pen.rect(
+        `outage ${k} ${i}`,
+        'band',
+        layout.boxOf(outage, track),
+        0,
+        { fill: pen.colors.cardDown },
+        alpha,
+      );
+    }
+  }
+}
+
+/** Returns the pieces of a vertical line that lie in the tracks, so that it crosses no heading. */
+export function lineAcross(layout: TracksLayout, us: number): readonly number[] {
+  const x = Math.round(layout.xOf(us)) + 0.5;
+  if (layout.readouts) return [x, BADGE_Y + BADGE_PX, x, bottom(layout.lanes)];
+  return tracksOf(layout).flatMap((track) => [x, track.y, x, bottom(track)]);
+}
+
+export function drawMarks(pen: Pen, marks: readonly AxisMark[], layout: TracksLayout): void {
+  const { text, stage, lineStrong, muted } = pen.colors;
+  const { x, w } = layout.commit;
+  const lines = marks.flatMap(({ timesUs, isAbsent }) =>
+    isAbsent ? [] : timesUs.flatMap((us) => lineAcross(layout, us)),
+  );
+  pen.lines('actions', 'ruler', lines, { stroke: lineStrong, width: 1, cap: 'butt' }, 0.7);
+  for (const [k, mark] of marks.entries()) {
+    const box = rect(x + mark.left * w, BADGE_Y, (mark.right - mark.left) * w, BADGE_PX);
+    const [cx, cy] = [box.x + box.w / 2, BADGE_Y + BADGE_PX / 2];
+    if (mark.text) {
+      const style = mark.isAbsent ? { stroke: muted, width: 1 } : { fill: text };
+      pen.rect(`mark ${k}`, 'mark', box, BADGE_PX / 2, style);
+      pen.text(`mark ${k} number`, mark.text, cx, cy + 4, {
+        face: 'caption',
+        fill: mark.isAbsent ? muted : stage,
+        align: 'center',
+      });
+    } else
+      pen.poly(
+        `mark ${k}`,
+        'mark',
+        [cx - 6, cy, cx, cy - 6, cx + 6, cy, cx, cy + 6],
+        { stroke: text, width: 1.5 },
+        true,
+      );
+    const roomPx = ((marks[k + 1]?.left ?? 1) - mark.right) * w - 8;
+    if (pen.measure(mark.label, canvasFonts.caption.font) <= roomPx)
+      pen.text(`mark ${k} label`, mark.label, box.x + box.w + 4, cy + 4, {
+        face: 'caption',
+        fill: text,
+      });
+  }
+}
+
+/** An exported picture has no strip below it, so it labels the axis itself. */
+export function drawTimes(
+  pen: Pen,
+  { untilUs, outages }: Tracks,
+  marks: readonly AxisMark[],
+  layout: TracksLayout,
+): void {
+  const y = bottom(layout.lanes) + 15;
+  const style = { face: 'caption', fill: pen.colors.muted } as const;
+  let freeX = layout.lanes.x + pen.text('scale', 'not to scale', layout.lanes.x, y, style) + 8;
+  const times = [
+    ...marks.flatMap(({ timesUs }) => timesUs),
+    ...outages.map(({ toUs }) => toUs),
+    untilUs,
+  ];
+  for (const us of times.sort((a, b) => a - b)) {
+    const text = formatSpan(us);
+    const x = layout.xOf(us) - pen.measure(text, canvasFonts.caption.font) / 2;
+    if (x >= freeX) freeX = x + pen.text(`time ${us}`, text, x, y, style) + 8;
+  }
+}

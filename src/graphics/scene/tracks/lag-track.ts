@@ -1,0 +1,89 @@
+import { max, range } from 'd3-array';
+import type { ReplicaLine } from '../../../analysis/tracks/replica-lag.ts';
+import type { Period, Tracks } from '../../../analysis/tracks/tracks.ts';
+import { formatSpan } from '../../../text/span.ts';
+import { bottom, right } from '../drawing/geometry.ts';
+import type { Pen } from '../drawing/pen.ts';
+import type { TracksLayout } from './layout.ts';
+import {
+  type DurationScale,
+  drawDecades,
+  drawDots,
+  durationScale,
+  TrackLabels,
+} from './track-pen.ts';
+
+const LOWEST_US = 100;
+const CLIMB_STEP_PX = 3;
+
+const lengthOf = ({ fromUs, toUs }: Period): number => toUs - fromUs;
+
+interface Canvas {
+  readonly pen: Pen;
+  readonly labels: TrackLabels;
+  readonly layout: TracksLayout;
+  readonly y: DurationScale;
+}
+
+/** The line follows each pixel's highest lag, and a paler stroke reaches down to its lowest. */
+function drawLine({ pen, layout: { xOf }, y }: Canvas, { id, pieces }: ReplicaLine): void {
+  const stroke = pen.colors.page;
+  const x = (us: number): number => Math.round(xOf(us)) + 0.5;
+  const spreads = pieces
+    .flat()
+    .filter(({ count }) => count > 1)
+    .flatMap(({ timeUs, minUs, maxUs }) => [x(timeUs), y(minUs), x(timeUs), y(maxUs)]);
+  pen.lines(`${id} range`, 'mark', spreads, { stroke, width: 1, cap: 'butt' }, 0.4);
+  const dots: [number, number][] = [];
+  for (const [k, piece] of pieces.entries()) {
+    const points = piece.map(({ timeUs, maxUs }): [number, number] => [x(timeUs), y(maxUs)]);
+    if (points.length === 1) dots.push(...points);
+    else pen.poly(`${id} ${k}`, 'mark', points.flat(), { stroke, width: 1 });
+  }
+  drawDots(pen, `${id} dots`, dots, stroke, 4);
+}
+
+function drawClimbs({ pen, labels, layout, y }: Canvas, { id, climbs }: ReplicaLine): void {
+  const stroke = pen.colors.failText;
+  for (const [k, climb] of climbs.entries()) {
+    const [box, top] = [layout.boxOf(climb, layout.lag), y(lengthOf(climb))];
+    const points = range(box.x, right(box), CLIMB_STEP_PX).flatMap((x) => [
+      x,
+      y(Math.max(1, layout.usAt(x) - climb.fromUs)),
+    ]);
+    pen.poly(`${id} climb ${k}`, 'mark', [...points, right(box), top], { stroke, width: 2 });
+    const text = `${id} ${formatSpan(lengthOf(climb))} behind`;
+    const x = right(box) - labels.widthOf(text) - 4;
+    labels.put(text, stroke, [
+      [x, top - 5],
+      [right(box) + 6, top + 4],
+      [x, top + 17],
+    ]);
+  }
+}
+
+function nameLine({ pen, labels, layout, y }: Canvas, { id, pieces }: ReplicaLine): void {
+  const columns = pieces.flat();
+  // Healthy replicas lie on top of each other, so each name tries other places along its line.
+  const places = range(0, 1, 1 / 16).flatMap((share) => {
+    const column = columns[Math.floor(share * columns.length)];
+    return column ? [[layout.xOf(column.timeUs) + 2, y(column.maxUs) - 7] as const] : [];
+  });
+  labels.put(id, pen.colors.pageText, [...places, ...places.map(([x, y]) => [x, y + 22] as const)]);
+}
+
+export function drawLagTrack(pen: Pen, { lag: { lines, gaps } }: Tracks, layout: TracksLayout) {
+  const { lag: track } = layout;
+  const highUs = max(lines, ({ pieces, climbs }) =>
+    max([...pieces.flat().map(({ maxUs }) => maxUs), ...climbs.map(lengthOf)]),
+  );
+  const y = durationScale(track, LOWEST_US, Math.max(highUs ?? 0, 100 * LOWEST_US));
+  const canvas = { pen, labels: new TrackLabels(pen, track), layout, y };
+  if (highUs !== undefined) drawDecades(pen, canvas.labels, layout, y);
+  for (const line of lines) drawLine(canvas, line);
+  for (const line of lines) drawClimbs(canvas, line);
+  const baselines = [bottom(track) - 5, track.y + 14];
+  for (const gap of gaps)
+    canvas.labels.putWithin([gap.label], pen.colors.muted, layout.boxOf(gap, track), baselines);
+  for (const line of lines) nameLine(canvas, line);
+}

@@ -1,0 +1,112 @@
+/** What the tracks share: a logarithmic value axis, dots, and labels that avoid each other. */
+import { range } from 'd3-array';
+import { type ScaleLogarithmic, scaleLog } from 'd3-scale';
+import type { Rect } from '../drawing/display-list.ts';
+import { bottom, encloses, overlaps, rect, right } from '../drawing/geometry.ts';
+import type { Pen } from '../drawing/pen.ts';
+import { canvasFonts } from '../theme/fonts.ts';
+import type { TracksLayout } from './layout.ts';
+
+export type DurationScale = ScaleLogarithmic<number, number>;
+
+const PADDING_PX = 7;
+const MIN_TICK_GAP_PX = 15;
+const LABEL_PX = 13;
+
+/** The scale grows by whole decades, so that its marks stand still while a run plays. */
+export function durationScale(track: Rect, minUs: number, maxUs: number): DurationScale {
+  const high = 10 ** Math.ceil(Math.log10(Math.max(maxUs, 10 * minUs)));
+  return scaleLog([minUs, high], [bottom(track) - PADDING_PX, track.y + PADDING_PX]).clamp(true);
+}
+
+function formatDecade(us: number): string {
+  return us < 1e6 ? `${us / 1e3} ms` : `${us / 1e6} s`;
+}
+
+/** Places the labels of one track. A label that finds no free place is left out. */
+export class TrackLabels {
+  readonly #pen: Pen;
+  readonly #track: Rect;
+  readonly #taken: Rect[] = [];
+
+  constructor(pen: Pen, track: Rect) {
+    this.#pen = pen;
+    this.#track = track;
+  }
+
+  widthOf(text: string): number {
+    return this.#pen.measure(text, canvasFonts.caption.font);
+  }
+
+  /** Draws the text at the first free one of `places`, which are left ends of its baseline. */
+  put(text: string, fill: string, places: readonly (readonly [x: number, y: number])[]): boolean {
+    const w = this.widthOf(text);
+    for (const [x, y] of places) {
+      const box = rect(x - 2, y - LABEL_PX + 3, w + 4, LABEL_PX);
+      if (!encloses(this.#track, box) || this.#taken.some((each) => overlaps(each, box))) continue;
+      this.#pen.text(`label ${this.#taken.push(box)}`, text, x, y, { face: 'caption', fill });
+      return true;
+    }
+    return false;
+  }
+
+  /** Centers the first of `texts` that fits in a box, on the first free one of `baselines`. */
+  putWithin(texts: readonly string[], fill: string, box: Rect, baselines: readonly number[]) {
+    const text = texts.find((each) => each && this.widthOf(each) + 6 <= box.w);
+    if (!text) return false;
+    const x = Math.round(box.x + (box.w - this.widthOf(text)) / 2);
+    return this.put(
+      text,
+      fill,
+      baselines.map((y) => [x, y]),
+    );
+  }
+}
+
+/** Labels a value to the left of its track, or else inside its right end, where the run is yet to come. */
+export function drawTick(
+  pen: Pen,
+  labels: TrackLabels,
+  { hasGutter, commit: track }: TracksLayout,
+  text: string,
+  y: number,
+): void {
+  const fill = pen.colors.muted;
+  if (hasGutter)
+    pen.text(`tick ${text}`, text, track.x - 6, y + 4, { face: 'caption', fill, align: 'right' });
+  else labels.put(text, fill, [[track.x + 3, y + 3]]);
+}
+
+export function drawDecades(
+  pen: Pen,
+  labels: TrackLabels,
+  layout: TracksLayout,
+  scale: DurationScale,
+): void {
+  const [low = 1, high = 1] = scale.domain();
+  const decadePx = scale(high / 10) - scale(high);
+  const step = Math.max(1, Math.ceil(MIN_TICK_GAP_PX / decadePx));
+  const exponents = range(Math.round(Math.log10(high)), Math.log10(low) - 0.01, -step);
+  const ticks = exponents.map((exponent) => 10 ** exponent);
+  const { x } = layout.commit;
+  const lines = ticks.flatMap((us) => {
+    const y = Math.round(scale(us)) + 0.5;
+    return [x, y, right(layout.commit), y];
+  });
+  pen.lines('grid', 'ruler', lines, { stroke: pen.colors.line, width: 1, cap: 'butt' });
+  for (const us of ticks) drawTick(pen, labels, layout, formatDecade(us), scale(us));
+}
+
+/** Draws many dots as one item. A crowd gets squares, which are much faster to paint. */
+export function drawDots(
+  pen: Pen,
+  name: string,
+  dots: readonly (readonly [x: number, y: number])[],
+  stroke: string,
+  size: number,
+): void {
+  const isRound = size > 3;
+  const half = isRound ? 0.01 : size / 2;
+  const points = dots.flatMap(([x, y]) => [x - half, y, x + half, y]);
+  pen.lines(name, 'mark', points, { stroke, width: size, ...(!isRound && { cap: 'butt' }) });
+}

@@ -1,0 +1,141 @@
+import { useLayoutEffect, useMemo, useRef } from 'react';
+import type { Account } from '../../../../../analysis/account/account.ts';
+import { wholeWaitUs } from '../../../../../analysis/account/clients/experience.ts';
+import { findCommit } from '../../../../../analysis/tracks/cursor.ts';
+import { describeMoment, readMoment } from '../../../../../analysis/tracks/moment.ts';
+import { buildTracks } from '../../../../../analysis/tracks/tracks.ts';
+import type { Viewport } from '../../../../../graphics/scene/drawing/picture.ts';
+import type { AxisMark } from '../../../../../graphics/scene/tracks/crossings.ts';
+import { minTracksHeightPx } from '../../../../../graphics/scene/tracks/layout.ts';
+import { renderTracks } from '../../../../../graphics/scene/tracks/tracks-picture.ts';
+import { memoize } from '../../../../../sim/engine/memoize.ts';
+import { useAppState, usePage } from '../../../../kit/hooks/page.ts';
+import type { AxisDrawing } from '../../../../sandbox/strip/shared-axis.ts';
+import { entryLabel } from '../../../../sandbox/strip/strip-text.ts';
+import { useThrottledSummary } from '../../../hooks/use-throttled-summary.ts';
+import { useViewPicture } from '../../frame/use-view-picture.ts';
+import canvasStyles from '../../frame/view-canvas.module.css';
+import { ViewPlaceholder } from '../../frame/view-placeholder.tsx';
+import styles from './tracks.module.css';
+import { TracksPanel } from './tracks-panel.tsx';
+import { type AxisPlace, useAxisDrawing, useAxisPlace, useSharedAxis } from './use-axis.ts';
+import { useCursor } from './use-cursor.ts';
+
+const KEYBOARD_HINT =
+  'Arrow keys move between commits, and Page Up and Page Down between changes. Enter jumps to that time.';
+/** Faster readouts would be unreadable. */
+const READOUT_REFRESH_MS = 500;
+
+/** The tracks stand above the strip, on its axis. */
+export function TracksView() {
+  const drawing = useAxisDrawing();
+  const account = drawing?.account;
+  return (
+    <>
+      {drawing && account ? (
+        <TracksCanvas drawing={drawing} account={account} />
+      ) : (
+        <ViewPlaceholder />
+      )}
+      <TracksPanel account={account ?? null} />
+    </>
+  );
+}
+
+const marksOf = ({ marks, widthPx }: AxisDrawing): readonly AxisMark[] =>
+  marks.map(({ kind, left, right, text, entries }) => ({
+    left: left / widthPx,
+    right: right / widthPx,
+    text,
+    label: entries.map(entryLabel).join(', '),
+    isAbsent: kind === 'left-out' || kind === 'scheduled',
+    timesUs: entries.map(({ at }) => at.timeUs),
+  }));
+
+function useSelectedCommit(account: Account) {
+  const txn = useAppState(({ hover, selection }) => {
+    const transaction = [hover, selection].find((entity) => entity?.kind === 'transaction');
+    return transaction ? Number(transaction.id) : null;
+  });
+  return useMemo(() => {
+    const commit = txn === null ? undefined : findCommit(account, txn);
+    return commit ? { timeUs: commit.timeUs, waitUs: wholeWaitUs(commit) } : null;
+  }, [account, txn]);
+}
+
+function TracksCanvas({
+  drawing,
+  account,
+}: {
+  readonly drawing: AxisDrawing;
+  readonly account: Account;
+}) {
+  const { player } = usePage();
+  const frame = useRef<HTMLDivElement>(null);
+  const place = useAxisPlace(frame);
+  const { axis, tracks, drawOn } = useMemo(() => {
+    const axis = { ...place, scale: drawing.axis };
+    const pixelOf = (us: number): number => Math.round(drawing.axis(us) * place.widthPx);
+    const tracks = buildTracks(account, drawing.untilUs, pixelOf);
+    const input = { tracks, axis, marks: marksOf(drawing) };
+    return { axis, tracks, drawOn: memoize((viewport: Viewport) => renderTracks(input, viewport)) };
+  }, [drawing, account, place]);
+  const { cursor, handlers } = useCursor(frame, account, axis);
+  useThrottledSummary(READOUT_REFRESH_MS);
+  // The account trails playback by a moment.
+  const nowUs = Math.floor(player.shownUs());
+  const playheadUs = player.isPlaying() ? Math.min(nowUs, account.untilUs) : nowUs;
+  const moment = readMoment(account, cursor?.timeUs ?? playheadUs, cursor?.commit);
+  const selected = useSelectedCommit(account);
+  const label = 'Metrics: the whole run';
+  useViewPicture(frame, {
+    label,
+    draw: (viewport) => drawOn(viewport)({ moment, hasLine: cursor !== null, selected }),
+    print: (viewport) =>
+      drawOn({ ...viewport, isExport: true })({ moment, hasLine: true, selected }),
+    isReady: () => account.untilUs >= Math.floor(player.shownUs()) || player.isPlaying(),
+  });
+  return (
+    <div className={styles['scroller']}>
+      <div
+        className={canvasStyles['picture']}
+        style={{ minBlockSize: minTracksHeightPx(tracks.lanes.length) }}
+      >
+        <div
+          ref={frame}
+          className={`${canvasStyles['frame']} ${styles['frame']}`}
+          role="group"
+          aria-label={label}
+          aria-describedby="view-readout"
+          data-keys="stage"
+          tabIndex={0}
+          {...handlers}
+        />
+        <p
+          className={cursor ? 'visually-hidden' : canvasStyles['readout']}
+          id="view-readout"
+          aria-live={cursor?.isByKey === false ? 'off' : 'polite'}
+          data-hint={cursor === null || undefined}
+        >
+          {cursor ? describeMoment(moment) : KEYBOARD_HINT}
+        </p>
+        <Playhead {...place} />
+      </div>
+    </div>
+  );
+}
+
+/** Continues the strip's playhead upward. It moves without a render, in the same frame as the strip's. */
+function Playhead({ leftPx, widthPx }: AxisPlace) {
+  const shared = useSharedAxis();
+  const line = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    const move = (): void => {
+      const x = leftPx + shared.getState().playhead * widthPx;
+      if (line.current) line.current.style.transform = `translateX(${x}px)`;
+    };
+    move();
+    return shared.subscribe(({ playhead }, before) => playhead === before.playhead || move());
+  }, [shared, leftPx, widthPx]);
+  return <div ref={line} className={styles['playhead']} data-playhead />;
+}

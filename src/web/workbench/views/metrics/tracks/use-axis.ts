@@ -1,0 +1,70 @@
+import { type RefObject, useContext, useLayoutEffect, useState } from 'react';
+import type { TimeAxis } from '../../../../../graphics/scene/tracks/layout.ts';
+import { usePage } from '../../../../kit/hooks/page.ts';
+import { SandboxPageContext } from '../../../../questions/sandbox-context.ts';
+import { type AxisDrawing, sharedAxisOf } from '../../../../sandbox/strip/shared-axis.ts';
+
+/** During playback, the tracks are drawn again this often, or as soon as the axis moves. */
+const REFRESH_MS = 500;
+const MARGIN_PX = 12;
+
+export const useSharedAxis = () => sharedAxisOf(useContext(SandboxPageContext)());
+
+/** True if nothing that was drawn on the old axis would lie a pixel or more from its new place. */
+const isInPlace = ({ axis: before, widthPx }: AxisDrawing, { axis: now }: AxisDrawing): boolean =>
+  [...before.domain(), ...now.domain()].every((us) => Math.abs(before(us) - now(us)) * widthPx < 1);
+
+/** Returns what the strip has drawn, or null before it has. */
+export function useAxisDrawing(): AxisDrawing | null {
+  const [{ player }, shared] = [usePage(), useSharedAxis()];
+  const [drawing, setDrawing] = useState(shared.getState().drawing);
+  useLayoutEffect(() => {
+    let shown: AxisDrawing | null = null;
+    let shownMs = 0;
+    const update = (): void => {
+      const next = shared.getState().drawing;
+      if (next === shown) return;
+      const isRecent = player.isPlaying() && performance.now() - shownMs < REFRESH_MS;
+      const hasSameEntries = shown?.account?.entries.length === next?.account?.entries.length;
+      if (isRecent && shown && next && hasSameEntries && isInPlace(shown, next)) return;
+      [shown, shownMs] = [next, performance.now()];
+      setDrawing(next);
+    };
+    update();
+    const subscriptions = [
+      shared.subscribe(update),
+      player.subscribe(() => player.isPlaying() || update()),
+    ];
+    return () => {
+      for (const unsubscribe of subscriptions) unsubscribe();
+    };
+  }, [shared, player]);
+  return drawing;
+}
+
+export type AxisPlace = Pick<TimeAxis, 'leftPx' | 'widthPx'>;
+
+/** Returns where the strip's axis lies within `frame`. A phone's panel hides the strip, and then it fills the frame. */
+export function useAxisPlace(frame: RefObject<HTMLElement | null>): AxisPlace {
+  const { slider } = useContext(SandboxPageContext)().bar.playback;
+  const [place, setPlace] = useState({ leftPx: MARGIN_PX, widthPx: 1 });
+  useLayoutEffect(() => {
+    const element = frame.current;
+    if (!element) return;
+    const measure = (): void => {
+      const [own, strip] = [element.getBoundingClientRect(), slider.getBoundingClientRect()];
+      const [leftPx, widthPx] =
+        strip.width > 0
+          ? [strip.left - own.left, strip.width]
+          : [MARGIN_PX, Math.max(1, element.clientWidth - 2 * MARGIN_PX)];
+      setPlace((old) =>
+        old.leftPx === leftPx && old.widthPx === widthPx ? old : { leftPx, widthPx },
+      );
+    };
+    measure();
+    const observer = new ResizeObserver(measure);
+    for (const each of [element, slider]) observer.observe(each);
+    return () => observer.disconnect();
+  }, [frame, slider]);
+  return place;
+}

@@ -111,7 +111,7 @@ const questionRenderers = [
   ...['crash-strip.ts', 'question-viewport.ts', 'volume-picture.ts', 'write-traffic.ts'].map(
     (file) => `lesson-diagrams/${file}`,
   ),
-  ...['compare/race-renderer.ts', 'compare/log-share.ts'],
+  'compare/race-renderer.ts',
   'group-map/group-map.ts',
   'experiments/odds-renderer.ts',
 ].map((file) => `graphics/scene/${file}`);

@@ -4,6 +4,9 @@ import type { WriteHop } from '../../sim/mysql/notes.ts';
 import type { AckedCommit } from '../commits/acked-commits.ts';
 import type { MysqlCommit } from './mysql-commits.ts';
 
+const MYSQL_LOGS = { redo: 'redo log', metadata: 'metadata', binlog: 'binlog' } as const;
+export type MysqlLog = (typeof MYSQL_LOGS)[keyof typeof MYSQL_LOGS];
+
 /** One interval of a commit's latency. Times are relative to when the commit was queued. */
 export interface CommitStep {
   readonly id: string;
@@ -17,10 +20,16 @@ export interface CommitStep {
   /** The storage node of a round trip, or the destination of a hop. */
   readonly name: string;
   /** The log that a MySQL step writes. */
-  readonly log?: string;
+  readonly log?: MysqlLog;
   /** True if it leads to or from a disk that the reader has slowed down. */
   readonly isSlow?: boolean;
   readonly description: string;
+}
+
+/** The number of hops that write one of MySQL's logs, and the time that they take. */
+interface LogShare {
+  readonly hops: number;
+  readonly tookUs: Micros;
 }
 
 /** What one commit waited for. */
@@ -31,6 +40,10 @@ export interface CommitPath {
   readonly hops: number;
   /** The slots of the segments whose acks formed the write quorum. Empty on MySQL. */
   readonly quorumSlots: readonly string[];
+}
+
+export interface MysqlCommitPath extends CommitPath {
+  readonly logs: Readonly<Record<MysqlLog, LogShare>>;
 }
 
 const waitBetween = (fromUs: Micros, toUs: Micros, description: string): readonly CommitStep[] =>
@@ -84,12 +97,12 @@ export const MIRROR_HOPS: Readonly<
 };
 
 /** Returns the hops of a mirrored MySQL commit, each of which starts when the previous one ends. */
-export function mysqlCommitPath(commit: MysqlCommit): CommitPath {
+export function mysqlCommitPath(commit: MysqlCommit): MysqlCommitPath {
   const { queuedUs, groupStartUs, path, waitedUs } = commit;
   const steps = path.flatMap(({ block, hops }) =>
     hops.map(({ step, fromUs, toUs }): CommitStep => {
       const [name, text] = MIRROR_HOPS[step];
-      const log = block === 'redo' ? 'redo log' : block;
+      const log = MYSQL_LOGS[block];
       return {
         id: `${block} ${step}`,
         kind: step === 'ack' ? 'ack' : 'hop',
@@ -106,5 +119,15 @@ export function mysqlCommitPath(commit: MysqlCommit): CommitPath {
     groupStartUs - queuedUs,
     'MySQL, waiting for the previous group commit',
   );
-  return { steps: [...wait, ...steps], waitedUs, hops: steps.length, quorumSlots: [] };
+  const logs = {
+    'redo log': logShare(steps, 'redo log'),
+    metadata: logShare(steps, 'metadata'),
+    binlog: logShare(steps, 'binlog'),
+  };
+  return { steps: [...wait, ...steps], waitedUs, hops: steps.length, quorumSlots: [], logs };
+}
+
+function logShare(steps: readonly CommitStep[], log: MysqlLog): LogShare {
+  const hops = steps.filter((step) => step.log === log);
+  return { hops: hops.length, tookUs: (hops.at(-1)?.toUs ?? 0) - (hops[0]?.fromUs ?? 0) };
 }

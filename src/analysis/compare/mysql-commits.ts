@@ -12,7 +12,7 @@ import { SubmissionTracker } from './submission-tracker.ts';
  * one ends.
  */
 interface CommitPathWrite {
-  readonly block: BlockKind;
+  readonly block: 'redo' | 'metadata' | 'binlog';
   readonly hops: readonly WriteHop[];
 }
 
@@ -50,7 +50,8 @@ export interface MysqlCommit {
  * The block kinds that a commit waits for. Pages, doublewrites and checkpoints are written in the
  * background.
  */
-const COMMIT_PATH_BLOCK_KINDS: readonly BlockKind[] = ['redo', 'metadata', 'binlog'];
+const isOnCommitPath = (block: BlockKind): block is CommitPathWrite['block'] =>
+  block === 'redo' || block === 'metadata' || block === 'binlog';
 
 const MAX_COMMITS = 1_000;
 
@@ -127,7 +128,7 @@ export class MysqlCommitHistory {
         this.#path = [];
         break;
       case 'write-done':
-        if (COMMIT_PATH_BLOCK_KINDS.includes(note.block))
+        if (isOnCommitPath(note.block))
           this.#path = [...this.#path, { block: note.block, hops: note.hops }];
         break;
       case 'commit-returned':

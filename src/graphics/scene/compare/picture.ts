@@ -1,17 +1,16 @@
 /**
- * The picture of the Compare view. `commit-pairs.ts` matches transactions across the two simulations,
- * a `ComparisonMoment` holds one of them, and `race.ts` draws it. `commit-stats.ts` computes I/Os and
- * latency over the whole run.
+ * The picture of the Compare view: one transaction on both systems, which `analysis/compare` finds
+ * and `race.ts` draws.
  */
 
 import type { CommitStep } from '../../../analysis/compare/commit-path.ts';
+import type { ComparisonMoment } from '../../../analysis/compare/comparison-moment.ts';
 import { font } from '../cluster/marks.ts';
 import { rect } from '../drawing/geometry.ts';
 import { createSceneLayers } from '../drawing/layers.ts';
 import type { Picture, Viewport } from '../drawing/picture.ts';
 import { formatLatency } from '../metrics/axis-format.ts';
-import type { ComparisonMoment } from './moment.ts';
-import { comparisonHeadline } from './moment.ts';
+import { comparisonHeadline } from './headline.ts';
 import {
   arcPoints,
   COMPARED_SYSTEMS,

@@ -5,7 +5,12 @@
  */
 import { groups, max, range } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
-import type { CommitPath, CommitStep } from '../../../analysis/compare/commit-path.ts';
+import type {
+  CommitPath,
+  CommitStep,
+  MysqlCommitPath,
+  MysqlLog,
+} from '../../../analysis/compare/commit-path.ts';
 import { formatUsAsMs } from '../../../text/format.ts';
 import { fitText, font } from '../cluster/marks.ts';
 import type { PaintStyle, Rect } from '../drawing/display-list.ts';
@@ -14,13 +19,15 @@ import { drawGlyph } from '../drawing/glyphs.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { formatShortDuration } from '../drawing/quantity-text.ts';
 import { drawQuorumBadge } from '../drawing/quorum-badge.ts';
-import { logShare } from './log-share.ts';
 
 export const COMPARED_SYSTEMS = ['aurora', 'mysql'] as const;
 export type ComparedSystem = (typeof COMPARED_SYSTEMS)[number];
 
 /** A system's path is null if it has no commit to show. */
-export type Race = Readonly<Record<ComparedSystem, CommitPath | null>>;
+export interface Race {
+  readonly aurora: CommitPath | null;
+  readonly mysql: (CommitPath & Partial<MysqlCommitPath>) | null;
+}
 
 /** A step, and the bounds of its arc. */
 interface RaceArc extends CommitStep, Rect {
@@ -141,9 +148,10 @@ export function drawArcLabel(pen: Pen, { face }: RaceLayout, arc: RaceArc): void
 }
 
 /** A log gets its figures once all its hops have been drawn. A preview has none. */
-function logWordings({ race, arcs }: RaceLayout, log: string, drawn: readonly RaceArc[]) {
-  const { hops, tookUs } = logShare(arcs, log);
-  if (!race.mysql?.hops || drawn.length < hops) return [log];
+function logWordings({ race }: RaceLayout, log: MysqlLog, drawn: readonly RaceArc[]) {
+  const share = race.mysql?.logs?.[log];
+  if (!share || drawn.length < share.hops) return [log];
+  const { hops, tookUs } = share;
   const counted = `${log}: ${hops} hops`;
   const remark = log === 'binlog' ? 'off in this Aurora' : formatUsAsMs(tookUs);
   return [`${counted}, ${remark}`, counted, log];

@@ -1,5 +1,4 @@
 import type { CommitPath, CommitStep } from '../../../analysis/compare/commit-path.ts';
-import { logShare } from '../../../graphics/scene/compare/log-share.ts';
 import { createRaceRenderer } from '../../../graphics/scene/compare/race-renderer.ts';
 import type { MeasureText } from '../../../graphics/scene/drawing/display-list.ts';
 import { formatUsAsMs } from '../../../text/format.ts';
@@ -15,14 +14,17 @@ import {
 
 const describeRace = (race: CommitRace | undefined): string =>
   race
-    ? `The same write on one timeline. Aurora makes six parallel round trips and gets its fourth ack after ${formatUsAsMs(race.aurora.waitedUs)}. MySQL makes ${race.mysql.hops} sequential hops, which take ${formatUsAsMs(race.mysql.waitedUs)}. Of these, ${logShare(race.mysql.steps, 'binlog').hops} are its binlog, which this Aurora does not write.`
+    ? `The same write on one timeline. Aurora makes six parallel round trips and gets its fourth ack after ${formatUsAsMs(race.aurora.waitedUs)}. MySQL makes ${race.mysql.hops} sequential hops, which take ${formatUsAsMs(race.mysql.waitedUs)}. Of these, ${race.mysql.logs.binlog.hops} are its binlog, which this Aurora does not write.`
     : 'One timeline for both. Aurora writes to six storage nodes in parallel. Mirrored MySQL writes to one disk after another.';
 
 /** A hop's ID is its log, followed by its place in the chain. */
 const passesThrough = ({ id, name }: CommitStep, disk: string): boolean =>
   name === disk || (MYSQL_HOPS_AT[disk]?.some((hop) => hop === id.replace(/^\w+ /, '')) ?? false);
 
-const markSlowSteps = (path: CommitPath, slowDisks: readonly string[]): CommitPath => ({
+const markSlowSteps = <Path extends CommitPath>(
+  path: Path,
+  slowDisks: readonly string[],
+): Path => ({
   ...path,
   steps: path.steps.map((step) => ({
     ...step,

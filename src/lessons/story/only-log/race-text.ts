@@ -1,6 +1,5 @@
 /** The captions of a race, for both questions that show one. */
 
-import { logShare } from '../../../graphics/scene/compare/log-share.ts';
 import { PUBLISHED_IO_RESULTS } from '../../../scenario/comparison/compare.ts';
 import type { ActionLine } from '../../../text/caption.ts';
 import { capitalize, formatUsAsMs, spellCount, spellNumber } from '../../../text/format.ts';
@@ -43,7 +42,7 @@ export const raceLine = (slowDisks: readonly string[]): ActionLine => ({
 });
 
 export function healthyRaceText({ race: { mysql } }: StartedCommitRace): CaptionText {
-  const [redo, binlog] = [logShare(mysql.steps, 'redo log'), logShare(mysql.steps, 'binlog')];
+  const { 'redo log': redo, binlog } = mysql.logs;
   return {
     id: 'mysql.result',
     headline: `Aurora’s redo takes one round trip. MySQL’s takes ${spellNumber(redo.hops)} hops.`,
@@ -67,7 +66,7 @@ export function slowRaceText(started: StartedCommitRace): CaptionText {
   const { race, slowDisks } = started;
   const times = [race.aurora, race.mysql].map(({ waitedUs }) => formatUsAsMs(waitedUs));
   const [auroraWaits, mysqlWaits] = [hasAuroraWaited(started), slowDisks.some(isMysqlDisk)];
-  const redoTime = formatUsAsMs(race.mysql.waitedUs - logShare(race.mysql.steps, 'binlog').tookUs);
+  const redoTime = formatUsAsMs(race.mysql.waitedUs - race.mysql.logs.binlog.tookUs);
   const disks = spellCount(slowDisks.length, 'slow disk');
   return {
     id: 'mysql.slow-result',

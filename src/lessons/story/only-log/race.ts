@@ -1,5 +1,5 @@
 import { AckedCommitHistory } from '../../../analysis/commits/acked-commits.ts';
-import type { CommitPath } from '../../../analysis/compare/commit-path.ts';
+import type { CommitPath, MysqlCommitPath } from '../../../analysis/compare/commit-path.ts';
 import {
   auroraCommitPath,
   MIRROR_HOPS,
@@ -52,7 +52,7 @@ export interface CommitRace {
   /** The delay from the act until Aurora's commit is queued, which is time zero of the race. */
   readonly startDelayUs: Micros;
   readonly aurora: CommitPath;
-  readonly mysql: CommitPath;
+  readonly mysql: MysqlCommitPath;
 }
 
 /** A race, the SQL intervention that triggered it, and its start time in the run. */
@@ -168,7 +168,7 @@ export function previewRace(): Race {
       toUs: millis(toMs),
     }) as const;
   const trips = Array.from({ length: 6 }, (_, i) => step(`trip-${i}`, 0, 0.75 + i / 4));
-  const hops = ['redo log', 'binlog']
+  const hops = (['redo log', 'binlog'] as const)
     .flatMap((log) => Object.values(MIRROR_HOPS).map(([name]) => ({ log, name })))
     .map((hop, i) => ({ ...step(`hop-${i}`, i, i + 1), ...hop }));
   const unknown = { waitedUs: 0, hops: 0, quorumSlots: [] };

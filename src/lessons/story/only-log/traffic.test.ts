@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { AuroraCommitHistory } from '../../../analysis/compare/aurora-commits.ts';
+import { commitStatsAt } from '../../../analysis/compare/commit-stats.ts';
 import { MysqlCommitHistory } from '../../../analysis/compare/mysql-commits.ts';
-import { commitStatsAt } from '../../../graphics/scene/compare/commit-stats.ts';
 import { totalBytes } from '../../../graphics/scene/lesson-diagrams/write-traffic.ts';
 import { createMysqlTimeline } from '../../../scenario/comparison/mirrored.ts';
 import { createWorld } from '../../../scenario/open.ts';

@@ -1,4 +1,4 @@
-import type { CommitHistories } from '../../../../graphics/scene/compare/commit-pairs.ts';
+import type { CommitHistories } from '../../../../analysis/compare/commit-pairs.ts';
 import type { ComparisonPicture } from '../../../../graphics/scene/compare/picture.ts';
 import { killOrRestartZoneAction, toggleSlowAction } from '../../../../scenario/acts/power.ts';
 import { PAPER_LOAD_DEMO } from '../../../../scenario/comparison/paper-load.ts';

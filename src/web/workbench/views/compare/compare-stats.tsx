@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react';
-import type { CommitHistories } from '../../../../graphics/scene/compare/commit-pairs.ts';
+import type { CommitHistories } from '../../../../analysis/compare/commit-pairs.ts';
 import {
   commitStatsAt,
   latencyChangesAt,
   type MedianLatencyChange,
-} from '../../../../graphics/scene/compare/commit-stats.ts';
+} from '../../../../analysis/compare/commit-stats.ts';
 import type { ComparedSystem, Race } from '../../../../graphics/scene/compare/race.ts';
 import { formatByteSize, formatLatency } from '../../../../graphics/scene/metrics/axis-format.ts';
 import { describeActWithTime, isFault } from '../../../../scenario/acts/acts.ts';

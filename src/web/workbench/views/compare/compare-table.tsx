@@ -1,4 +1,4 @@
-import { commitPairAt, commitPairsUpTo } from '../../../../graphics/scene/compare/commit-pairs.ts';
+import { commitPairAt, commitPairsUpTo } from '../../../../analysis/compare/commit-pairs.ts';
 import { formatLatency } from '../../../../graphics/scene/metrics/axis-format.ts';
 import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
 import { formatCount } from '../../../../text/format.ts';

@@ -7,7 +7,7 @@
  * results.
  */
 import { type KeyboardEvent, useState } from 'react';
-import { commitPairsUpTo } from '../../../../graphics/scene/compare/commit-pairs.ts';
+import { commitPairsUpTo } from '../../../../analysis/compare/commit-pairs.ts';
 import {
   buildComparisonPicture,
   type ComparisonPicture,

@@ -1,17 +1,17 @@
 import { useRef } from 'react';
-import { auroraCommitPath, mysqlCommitPath } from '../../../../analysis/compare/commit-path.ts';
-import { diagnosePlayer } from '../../../../app/selectors/diagnosis.ts';
-import type { EntityRef } from '../../../../app/store/app-store.ts';
 import {
   type CommitHistories,
   type CommitPair,
   commitPairAt,
-} from '../../../../graphics/scene/compare/commit-pairs.ts';
+} from '../../../../analysis/compare/commit-pairs.ts';
+import { auroraCommitPath, mysqlCommitPath } from '../../../../analysis/compare/commit-path.ts';
 import {
   type ComparedTransaction,
   type ComparisonMoment,
   findStoppedSystems,
-} from '../../../../graphics/scene/compare/moment.ts';
+} from '../../../../analysis/compare/comparison-moment.ts';
+import { diagnosePlayer } from '../../../../app/selectors/diagnosis.ts';
+import type { EntityRef } from '../../../../app/store/app-store.ts';
 import { haveSameFaults } from '../../../../scenario/comparison/fair-faults.ts';
 import type { Run } from '../../../../scenario/run.ts';
 import type { ClusterView } from '../../../../sim/aurora/view/view.ts';

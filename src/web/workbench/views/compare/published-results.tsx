@@ -1,5 +1,5 @@
-import type { CommitHistories } from '../../../../graphics/scene/compare/commit-pairs.ts';
-import { commitStatsAt } from '../../../../graphics/scene/compare/commit-stats.ts';
+import type { CommitHistories } from '../../../../analysis/compare/commit-pairs.ts';
+import { commitStatsAt } from '../../../../analysis/compare/commit-stats.ts';
 import type { ComparedSystem } from '../../../../graphics/scene/compare/race.ts';
 import {
   formatLatency,

@@ -1,8 +1,8 @@
 import { useEffect, useLayoutEffect, useReducer, useState } from 'react';
 import { AuroraCommitHistory } from '../../../../analysis/compare/aurora-commits.ts';
+import type { CommitHistories } from '../../../../analysis/compare/commit-pairs.ts';
 import { MirroredMysqlRun } from '../../../../app/run/mysql-run.ts';
 import { IncrementalRunReader } from '../../../../app/selectors/run-reader.ts';
-import type { CommitHistories } from '../../../../graphics/scene/compare/commit-pairs.ts';
 import { type PageServices, usePage } from '../../../kit/hooks/page.ts';
 import { useViewHistory, type ViewHistory } from '../frame/view-history.tsx';
 

@@ -1,9 +1,9 @@
 import { quantile } from 'd3-array';
-import type { AckedCommit } from '../../../analysis/commits/acked-commits.ts';
-import type { AuroraCommitHistory } from '../../../analysis/compare/aurora-commits.ts';
-import type { MysqlCommit } from '../../../analysis/compare/mysql-commits.ts';
-import type { Micros } from '../drawing/view-types.ts';
+import type { Micros } from '../../sim/engine/time.ts';
+import type { AckedCommit } from '../commits/acked-commits.ts';
+import type { AuroraCommitHistory } from './aurora-commits.ts';
 import type { CommitHistories } from './commit-pairs.ts';
+import type { MysqlCommit } from './mysql-commits.ts';
 
 /**
  * The cost and latency of one system's commits up to a given time. I/Os and bytes are averages per

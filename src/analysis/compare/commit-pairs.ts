@@ -1,7 +1,8 @@
-import type { AckedCommit } from '../../../analysis/commits/acked-commits.ts';
-import type { AuroraCommitHistory } from '../../../analysis/compare/aurora-commits.ts';
-import type { MysqlCommit, MysqlCommitHistory } from '../../../analysis/compare/mysql-commits.ts';
-import type { Micros, TxnId } from '../drawing/view-types.ts';
+import type { TxnId } from '../../sim/database/ids.ts';
+import type { Micros } from '../../sim/engine/time.ts';
+import type { AckedCommit } from '../commits/acked-commits.ts';
+import type { AuroraCommitHistory } from './aurora-commits.ts';
+import type { MysqlCommit, MysqlCommitHistory } from './mysql-commits.ts';
 
 /** The commit histories of Aurora and mirrored MySQL. */
 export interface CommitHistories {

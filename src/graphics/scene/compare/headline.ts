@@ -1,0 +1,20 @@
+import type { ComparisonMoment } from '../../../analysis/compare/comparison-moment.ts';
+
+export function comparisonHeadline({
+  stopped,
+  hasSameFaults,
+  transaction,
+  emptyText,
+}: ComparisonMoment): string {
+  if (stopped.aurora && stopped.mysql) return 'Writes have stopped on both systems.';
+  if (!hasSameFaults && (stopped.aurora || stopped.mysql))
+    return 'The two systems got different faults, so this outage does not compare them.';
+  if (stopped.mysql) return 'Writes have stopped on MySQL, but continue on Aurora.';
+  if (stopped.aurora)
+    return `Writes have stopped on Aurora${stopped.mysql === null ? '' : ', but continue on MySQL'}.`;
+  if (!transaction) return emptyText;
+  if (!transaction.mysql) return 'Aurora has committed. MySQL is still waiting.';
+  const { hops, logs } = transaction.mysql;
+  const binlog = logs.binlog.hops;
+  return `One round trip versus ${hops - binlog} sequential hops${binlog > 0 ? `, plus ${binlog} for MySQL’s binlog` : ''}.`;
+}

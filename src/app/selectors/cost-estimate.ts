@@ -1,6 +1,7 @@
-import { estimateMonthlyBill, type MonthlyBill } from '../../scenario/cost/bill.ts';
-import { describePriceSource, pricesWithOverrides } from '../../scenario/cost/prices.ts';
-import { billedVolumeBytes, UsageMeter } from '../../scenario/cost/usage.ts';
+import { formatInstanceClasses } from '../../scenario/cost/instance-classes.ts';
+import { describePriceSource } from '../../scenario/cost/prices.ts';
+import { billRun, type RunBill } from '../../scenario/cost/run-bill.ts';
+import { UsageMeter } from '../../scenario/cost/usage.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { IncrementalRunReader } from './run-reader.ts';
@@ -8,12 +9,11 @@ import { IncrementalRunReader } from './run-reader.ts';
 /**
  * The resources that a run has used up to the playhead, and the monthly cost at that rate of use.
  */
-export interface CostEstimate {
+export interface CostEstimate extends RunBill {
   readonly usage: UsageMeter;
   /** The length of simulated time that `usage` covers. */
   readonly measuredUs: Micros;
-  readonly bill: MonthlyBill;
-  /** A description of where the prices come from. */
+  /** A description of where the prices come from, and of the instances that they are for. */
   readonly priceSource: string;
 }
 
@@ -29,18 +29,14 @@ export function createCostEstimator(): (
   return (player, priceOverrides) => {
     const usage = reader.readToPlayhead(player);
     const untilUs = player.shownUs();
-    const { groups, instances } = player.view();
-    const cluster = {
-      usage,
-      untilUs,
-      volumeBytes: billedVolumeBytes(usage, groups.length, player.run().scenario.config),
-      instances: instances.length,
-    };
+    const { config } = player.run().scenario;
+    const { bill, instances } = billRun(usage, untilUs, player.view(), config, priceOverrides);
     return {
       usage,
       measuredUs: untilUs - usage.fromUs,
-      bill: estimateMonthlyBill(cluster, pricesWithOverrides(priceOverrides)),
-      priceSource: describePriceSource(priceOverrides),
+      bill,
+      instances,
+      priceSource: `${describePriceSource(priceOverrides)}; for ${formatInstanceClasses(instances)}`,
     };
   };
 }

@@ -1,6 +1,6 @@
-import { estimateMonthlyBill, type MonthlyCost } from '../../scenario/cost/bill.ts';
-import { pricesWithOverrides } from '../../scenario/cost/prices.ts';
-import { billedVolumeBytes, UsageMeter } from '../../scenario/cost/usage.ts';
+import type { MonthlyCost } from '../../scenario/cost/bill.ts';
+import { billRun } from '../../scenario/cost/run-bill.ts';
+import { UsageMeter } from '../../scenario/cost/usage.ts';
 import { createStallReport } from '../../scenario/links/stall-link.ts';
 import { createWorld } from '../../scenario/open.ts';
 import { type Run, withEngine } from '../../scenario/run.ts';
@@ -38,6 +38,10 @@ export interface RunReport {
     readonly writeIos: number;
     readonly readIos: number;
     readonly monthInDollars: MonthlyCost;
+    /** The priced class of each instance, such as `db.r6g.large`. */
+    readonly instanceClasses: readonly string[];
+    /** The vCPUs that the busiest instance uses on average, or null if a deployment sets the classes. */
+    readonly vcpusNeeded: number | null;
   };
   /**
    * The first violation of each invariant. Empty if all invariants hold or `--engine-only` skipped
@@ -63,12 +67,18 @@ export function executeRunCommand(command: CommandNamed<'run'>): Result<RunComma
   const untilUs = command.untilUs ?? run.scenario.lengthUs;
   const trace = command.trace === null ? ok(null) : openTraceFile(command.trace, run);
   if (!trace.ok) return trace;
-  const { report, stall, fault } = simulateRun(run, untilUs, trace.value, command.engineOnly);
+  const { report, stall, fault, billWarning } = simulateRun(
+    run,
+    untilUs,
+    trace.value,
+    command.engineOnly,
+  );
   trace.value?.close();
   const engineHint = `Add --engine ${ENGINE_VERSION} to replay it with the current engine.`;
   const remarks = [
     ...input.value.remarks,
     ...(fault ? [`${olderEngineNotice(fault)} ${engineHint}`] : []),
+    ...(billWarning ? [billWarning] : []),
   ];
   if (stall === null) return ok({ report, remarks });
   const { message, link } = createStallReport(stall, run);
@@ -108,10 +118,10 @@ function simulateRun(
   }
   checker?.runPeriodicChecks();
   const wallMs = performance.now() - startMs;
-  const { volume, groups, instances } = buildClusterView(world);
-  const volumeBytes = billedVolumeBytes(usage, groups.length, run.scenario.config);
-  const cluster = { usage, untilUs, volumeBytes, instances: instances.length };
-  const { standard, optimized } = estimateMonthlyBill(cluster, pricesWithOverrides({})).total;
+  const view = buildClusterView(world);
+  const { volume } = view;
+  const { bill, instances } = billRun(usage, untilUs, view, run.scenario.config);
+  const { standard, optimized } = bill.total;
   const stalls = stall === null ? [] : [stallToViolation(stall, world.count)];
   const report: RunReport = {
     scenario: run.scenario.id,
@@ -128,12 +138,14 @@ function simulateRun(
       writeIos: usage.writeIos,
       readIos: usage.readIos,
       monthInDollars: { standard: roundToCents(standard), optimized: roundToCents(optimized) },
+      instanceClasses: instances.classes,
+      vcpusNeeded: instances.vcpusNeeded && Math.ceil(instances.vcpusNeeded * 100) / 100,
     },
     violations: [...(checker?.violations ?? []), ...stalls],
     wallMs: Math.round(wallMs * 10) / 10,
     eventsPerSecond: Math.round((world.count * 1_000) / Math.max(wallMs, 1)),
   };
-  return { report, stall, fault: faults.fault };
+  return { report, stall, fault: faults.fault, billWarning: instances.warning };
 }
 
 const countCommits = (notes: readonly AuroraNote[]): number =>

@@ -209,7 +209,10 @@ describe('the run command', () => {
       hash: expect.stringMatching(/^[0-9a-f]{16}$/),
       // 40 GB at $0.225 each, plus three instances for 730 hours at $0.26 per hour with a 30%
       // surcharge.
-      billed: { monthInDollars: { optimized: 749.22 } },
+      billed: {
+        monthInDollars: { optimized: 749.22 },
+        instanceClasses: Array(3).fill('db.r6g.large'),
+      },
     });
     expect(withoutTimings(runReport('first-write', '--until', '30ms'))).toEqual(report);
     expect(withoutTimings(runReport('first-write', '--until', '30ms', '--seed', '2'))).not.toEqual(

@@ -4,7 +4,7 @@
  *
  * `usage.ts` counts the billable I/Os and log bytes in the run's events, and `prices.ts` holds the
  * published prices, which the user can override. This file extrapolates the usage to a month and
- * applies the prices.
+ * applies the prices. `run-bill.ts` does so for instances that can carry the run's load.
  */
 import type { Micros } from '../../sim/engine/time.ts';
 import type { Prices } from './prices.ts';

@@ -35,15 +35,19 @@ interface PublishedPrice {
 }
 
 const TOOLKIT_URL =
-  'https://github.com/aws/agent-toolkit-for-aws/blob/main/skills/specialized-skills/database-skills/amazon-aurora-mysql/references';
+  'https://github.com/aws/agent-toolkit-for-aws/blob/main/skills/specialized-skills/database-skills/amazon-aurora-mysql';
 
 const STORAGE_PAGE: SourcePage = {
   title: 'Aurora storage pricing',
-  url: `${TOOLKIT_URL}/io-optimized-pricing.md`,
+  url: `${TOOLKIT_URL}/references/io-optimized-pricing.md`,
 };
 const TABLES_PAGE: SourcePage = {
   title: 'Aurora pricing tables',
-  url: `${TOOLKIT_URL}/serverless-advisory-formulas-and-examples.md`,
+  url: `${TOOLKIT_URL}/references/serverless-advisory-formulas-and-examples.md`,
+};
+const INSTANCES_PAGE: SourcePage = {
+  title: 'Aurora instance prices',
+  url: `${TOOLKIT_URL}/scripts/io_optimized_analyzer.py`,
 };
 const BACKUP_PAGE: SourcePage = {
   title: 'Aurora User Guide, backups',
@@ -72,7 +76,8 @@ export const PUBLISHED_PRICES: Readonly<Record<PriceName, PublishedPrice>> = {
   storage: publishedPrice(0.1, 'Storage, Standard', GB_MONTH, STORAGE_PAGE),
   optimizedStorage: publishedPrice(0.225, 'Storage, I/O-Optimized', GB_MONTH, STORAGE_PAGE),
   ios: publishedPrice(0.2, 'I/Os, Standard', '$ per million', STORAGE_PAGE),
-  instance: publishedPrice(0.26, 'Instance, db.r6g.large', '$ per hour', TABLES_PAGE),
+  // This is the smallest class's price. `instance-classes.ts` has the others.
+  instance: publishedPrice(0.26, 'Instance', '$ per hour', INSTANCES_PAGE),
   optimizedInstance: publishedPrice(30, 'Instances, I/O-Optimized', '% more', STORAGE_PAGE),
   backup: publishedPrice(0.021, 'Backup storage', GB_MONTH, TABLES_PAGE),
   backupDays: {
@@ -91,12 +96,19 @@ export const PRICE_NAMES = Object.keys(PUBLISHED_PRICES) as readonly PriceName[]
 export const isValidPrice = (name: PriceName, value: number | undefined): value is number =>
   value !== undefined && value >= PUBLISHED_PRICES[name].min && value <= PUBLISHED_PRICES[name].max;
 
-/** Returns the published prices, with the user's valid overrides applied. */
-export const pricesWithOverrides = (overrides: Readonly<Record<string, number>>): Prices =>
+/**
+ * Returns the published prices, with the user's valid overrides applied. `instancePrice` is the
+ * published price of the billed instances.
+ */
+export const pricesWithOverrides = (
+  overrides: Readonly<Record<string, number>>,
+  instancePrice = PUBLISHED_PRICES.instance.value,
+): Prices =>
   Object.fromEntries(
     PRICE_NAMES.map((name) => {
       const override = overrides[name];
-      return [name, isValidPrice(name, override) ? override : PUBLISHED_PRICES[name].value];
+      const published = name === 'instance' ? instancePrice : PUBLISHED_PRICES[name].value;
+      return [name, isValidPrice(name, override) ? override : published];
     }),
   ) as Record<PriceName, number>;
 

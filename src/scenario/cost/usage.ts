@@ -6,6 +6,7 @@ import { recordBytes } from '../../sim/aurora/volume/record-bytes.ts';
 import type { PageNo } from '../../sim/database/ids.ts';
 import { pageIndexesInBitmap } from '../../sim/database/pages/layout.ts';
 import type { Micros } from '../../sim/engine/time.ts';
+import { CpuMeter } from './cpu-meter.ts';
 
 /** Redo is billed at one write I/O per unit of this size. */
 const WRITE_IO_BYTES = 4_096;
@@ -18,6 +19,7 @@ export const billedWriteIos = (bytes: number): number => Math.ceil(bytes / WRITE
 
 /** Counts a run's billable usage. Call `read` with each event, in order. */
 export class UsageMeter {
+  readonly cpu = new CpuMeter();
   /**
    * The highest LSN counted for each protection group, so that the six copies and any retries are
    * billed only once.
@@ -53,7 +55,9 @@ export class UsageMeter {
     return this.#freedPages.size;
   }
 
-  read({ count, timeUs, notes, sent }: AuroraEvent): void {
+  read(event: AuroraEvent): void {
+    const { count, timeUs, notes, sent } = event;
+    this.cpu.read(event);
     this.#fromUs ??= count > 1 ? timeUs : 0;
     for (const { type, message } of sent) if (type === 'WRITE') this.#countWrite(message);
     for (const { type } of notes) if (type === 'page-admitted') this.#readIos++;

@@ -11,6 +11,9 @@ import type { InstanceSettings } from '../settings/instance-settings.ts';
 const READ_CPU_US = 53;
 const WRITE_CPU_US = 264;
 
+export const statementCpuUs = ({ kind }: Statement): Micros =>
+  kind === 'insert' || kind === 'update' || kind === 'delete' ? WRITE_CPU_US : READ_CPU_US;
+
 /**
  * This many history list entries cost a statement as much again as its own work (protocol choice).
  * AWS says only that a long history list slows queries down.
@@ -40,7 +43,7 @@ export function usageBefore(cpu: CpuUsage, second: number): Micros {
  */
 export function reserveVcpu<Instance extends VcpuPool>(
   instance: Instance,
-  { kind }: Statement,
+  statement: Statement,
   atUs: Micros,
   historyListLength: (instance: Instance) => number,
 ): Micros {
@@ -49,11 +52,10 @@ export function reserveVcpu<Instance extends VcpuPool>(
   const freeUs = instance.vcpusFreeUs.filter((us) => us > atUs);
   const isOneFree = freeUs.length < vcpus;
   const fromUs = isOneFree ? atUs : Math.min(...freeUs);
-  const isWrite = kind === 'insert' || kind === 'update' || kind === 'delete';
   const factor = deployment
     ? deployment.statementCostFactor * (1 + historyListLength(instance) / HISTORY_ENTRIES_PER_COST)
     : 1;
-  const costUs = Math.round(factor * (isWrite ? WRITE_CPU_US : READ_CPU_US));
+  const costUs = Math.round(factor * statementCpuUs(statement));
   freeUs[isOneFree ? freeUs.length : freeUs.indexOf(fromUs)] = fromUs + costUs;
   instance.vcpusFreeUs = freeUs;
   const { cpu } = instance;

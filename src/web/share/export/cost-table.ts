@@ -8,8 +8,8 @@ import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import type { ExportedTable } from './table-formats.ts';
 
 /**
- * The headings name the source of the prices, because a CSV file has no other place for that
- * information.
+ * The headings name the source of the prices and the instance classes, because a CSV file has no
+ * other place for that information.
  */
 const costColumns = (prices: string): ExportedTable['columns'] => [
   { key: 'what', heading: 'What is billed' },
@@ -30,10 +30,11 @@ export function buildCostTable(
   priceOverrides: Readonly<Record<string, number>>,
 ): ExportedTable {
   const { scenario, seed } = player.run();
-  const { usage, bill, priceSource } = createCostEstimator()(player, priceOverrides);
+  const { usage, bill, instances, priceSource } = createCostEstimator()(player, priceOverrides);
   const used: Partial<Record<string, number>> = { writes: usage.writeIos, reads: usage.readIos };
   const prices = `prices: ${priceSource}`;
   const rangeLabel = `${formatClockTime(usage.fromUs)} to ${formatClockTime(player.shownUs())}`;
+  const warning = instances.warning ? ` ${instances.warning}` : '';
   return {
     name: 'costs',
     columns: costColumns(prices),
@@ -43,7 +44,7 @@ export function buildCostTable(
       return [name, unit, used[part] ?? null, ...values];
     }),
     link,
-    range: `${describeCostComparison(bill.total)}. Usage measured from ${rangeLabel}; ${prices}.`,
+    range: `${describeCostComparison(bill.total)}. Usage measured from ${rangeLabel}; ${prices}.${warning}`,
     scenario: scenario.title,
     seed,
   };

@@ -89,4 +89,5 @@ it("buildCostTable reports the usage so far and the monthly cost at the user's p
   expect(table.range).toMatch(
     /^I\/O-Optimized is cheaper.* 0\.000 ms to 60\.000 ms; prices: some edited/,
   );
+  expect(table.columns.at(-1)?.heading).toMatch(/for 3\s×\sdb\.r6g\.large\)$/);
 });

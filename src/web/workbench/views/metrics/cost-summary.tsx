@@ -3,8 +3,10 @@ import { formatShortDuration } from '../../../../graphics/scene/drawing/quantity
 import {
   BILL_LINE_ITEMS,
   describeCostComparison,
+  describeSizing,
   formatExactDollars,
 } from '../../../../graphics/scene/metrics/bill-text.ts';
+import { formatInstanceClasses } from '../../../../scenario/cost/instance-classes.ts';
 import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
 import { formatNumber } from '../../../../text/format.ts';
 import { useAppState, usePage } from '../../../kit/hooks/page.ts';
@@ -16,6 +18,7 @@ import { PriceFields } from './price-fields.tsx';
  * breakdown and the prices.
  */
 export function CostSummary({ estimate }: { readonly estimate: CostEstimate }) {
+  const { bill, instances } = estimate;
   const { store } = usePage();
   const open = useAppState((state) => state.billOpen);
   return (
@@ -24,11 +27,14 @@ export function CostSummary({ estimate }: { readonly estimate: CostEstimate }) {
       open={open}
       onToggle={({ currentTarget }) => store.getState().setBillOpen(currentTarget.open)}
     >
-      <summary>{describeCostComparison(estimate.bill.total)}</summary>
+      <summary>
+        {describeCostComparison(bill.total)}, on {formatInstanceClasses(instances)}
+        {instances.warning ? `. ${instances.warning}` : ''}
+      </summary>
       {open ? (
         <>
           <CostTable {...estimate} />
-          <PriceFields />
+          <PriceFields instances={instances} />
         </>
       ) : null}
     </details>
@@ -43,7 +49,7 @@ const formatAmount = (amount: number): string =>
     ? formatNumber(Math.round(amount))
     : `${formatNumber(Number((amount / MILLION).toPrecision(3)))}\u00a0million`;
 
-function CostTable({ usage, measuredUs, bill }: CostEstimate) {
+function CostTable({ usage, measuredUs, bill, instances }: CostEstimate) {
   const { writeIos, readIos, fromUs } = usage;
   const usageSoFar: Partial<Record<string, number>> = { writes: writeIos, reads: readIos };
   const since = fromUs > 0 ? ` since ${formatClockTime(fromUs)}` : '';
@@ -51,7 +57,7 @@ function CostTable({ usage, measuredUs, bill }: CostEstimate) {
     <table>
       <caption>
         Usage in {formatShortDuration(measuredUs)} of simulated time{since}, counted as AWS bills it
-        and projected to a 730-hour month.
+        and projected to a 730-hour month. {describeSizing(instances.vcpusNeeded)}
       </caption>
       <thead>
         <tr>

@@ -1,4 +1,5 @@
 import { useId } from 'react';
+import type { BilledInstances } from '../../../../scenario/cost/instance-classes.ts';
 import {
   describePriceSource,
   PRICE_NAMES,
@@ -15,7 +16,7 @@ import styles from './cost-summary.module.css';
 /**
  * An editable field for each price, with a link to its source. Overrides are saved in this browser.
  */
-export function PriceFields() {
+export function PriceFields({ instances }: { readonly instances: BilledInstances }) {
   const { store } = usePage();
   const overrides = useAppState((state) => state.settings.prices);
   const hasOverrides = Object.keys(overrides).length > 0;
@@ -24,7 +25,7 @@ export function PriceFields() {
       <summary>Prices: {describePriceSource(overrides)}</summary>
       <div className={styles['prices']}>
         {PRICE_NAMES.map((name) => (
-          <PriceField key={name} name={name} />
+          <PriceField key={name} name={name} instances={instances} />
         ))}
         {hasOverrides ? (
           <Button onClick={() => store.getState().updateSettings({ prices: {} })}>
@@ -36,13 +37,25 @@ export function PriceFields() {
   );
 }
 
-function PriceField({ name }: { readonly name: PriceName }) {
+function instanceTitle({ classes }: BilledInstances): string {
+  const [name, ...others] = new Set(classes);
+  return `Instance, ${others.length > 0 ? 'mean of all classes' : name}`;
+}
+
+interface PriceFieldProps {
+  readonly name: PriceName;
+  readonly instances: BilledInstances;
+}
+
+function PriceField({ name, instances }: PriceFieldProps) {
   const { store } = usePage();
   const id = useId();
   const overrides = useAppState((state) => state.settings.prices);
-  const { title, unit, value, page, ...range } = PUBLISHED_PRICES[name];
+  const { title, unit, page, ...range } = PUBLISHED_PRICES[name];
+  const value = pricesWithOverrides({}, instances.publishedPrice)[name];
   const parse = (text: string) => parseNumberSetting({ ...range, unit: '' }, text);
-  const inputProps = useDraftInput(String(pricesWithOverrides(overrides)[name]), (text) => {
+  const price = pricesWithOverrides(overrides, instances.publishedPrice)[name];
+  const inputProps = useDraftInput(String(price), (text) => {
     const parsed = parse(text);
     if ('problem' in parsed) return;
     const { [name]: _, ...others } = overrides;
@@ -53,7 +66,7 @@ function PriceField({ name }: { readonly name: PriceName }) {
   const problem = 'problem' in current ? current.problem : null;
   return (
     <div>
-      <label htmlFor={id}>{title}</label>
+      <label htmlFor={id}>{name === 'instance' ? instanceTitle(instances) : title}</label>
       <input
         id={id}
         inputMode="decimal"

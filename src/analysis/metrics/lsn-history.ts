@@ -60,7 +60,8 @@ export class LsnProgressHistory {
         this.#recordSample(at, { vdl: note.to });
         break;
       case 'recovery-points':
-        this.#recordSample(at, { vcl: note.vcl, vdl: note.vdl });
+        // The LSNs above the VCL are annulled, and would otherwise count as records in flight.
+        this.#recordSample(at, { allocated: note.vcl, vcl: note.vcl, vdl: note.vdl });
         break;
       case 'volume-opened':
         this.#recordSample(at, { allocated: note.next - 1, vcl: note.vdl, vdl: note.vdl });

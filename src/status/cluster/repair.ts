@@ -27,15 +27,14 @@ export function repairProgressPercent(view: ClusterView, group: GroupView): numb
 }
 
 /**
- * Returns the number of the group's redo records that are not in the backup yet, and that a
- * restored volume would lack.
+ * Returns the number of redo records that a restored volume would lack. It counts from the object
+ * store's LSN, because a destroyed segment forgets what it has uploaded. A restore cuts all groups
+ * at that LSN, so it counts the records of all groups.
  */
-export function countRecordsNotBackedUp(
-  { volume }: ClusterView,
-  { segments, tail }: GroupView,
-): number {
-  const backedUpTo = Math.max(...segments.map((segment) => segment.backedUpTo));
-  return countIssuedLsns(volume.ranges, backedUpTo, tail);
+export function countRecordsNotBackedUp({ volume, groups, store }: ClusterView): number {
+  // A recovering writer finds the groups' tails before it allocates an LSN.
+  const latest = Math.max(volume.allocated, ...groups.map(({ tail }) => tail));
+  return store ? countIssuedLsns(volume.ranges, store.backedUpTo, latest) : 0;
 }
 
 /**

@@ -12,7 +12,7 @@ export function backupOrRepairAside(context: CaptionContext): Aside | null {
   const { view } = context;
   // Among many nodes, the picture's group changes with every write.
   const group = (hasManyNodes(view) && findLeastHealthyGroup(view)) || context.group;
-  const atRisk = group.readsOk || !view.store ? 0 : countRecordsNotBackedUp(view, group);
+  const atRisk = group.readsOk ? 0 : countRecordsNotBackedUp(view);
   if (atRisk > 0)
     return {
       text: `${formatCount(atRisk, 'redo record is', 'redo records are')} not backed up yet.`,

@@ -1,6 +1,6 @@
 import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
 import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
-import { countIssuedLsns } from '../../../../status/components/issued-lsns.ts';
+import { countRecordsNotBackedUp } from '../../../../status/cluster/repair.ts';
 import { serviceStatus } from '../../../../status/components/service-status.ts';
 import { isControlPlaneUp } from '../../../../status/components/services.ts';
 import { formatNumber } from '../../../../text/format.ts';
@@ -66,7 +66,7 @@ const repairTable = ({ groups }: ClusterView): FactTable => ({
 });
 
 function objectStoreDetails(view: ClusterView): EntityDetails | null {
-  const { store, volume } = view;
+  const { store } = view;
   if (!store) return null;
   return {
     kind: 'Object store',
@@ -77,7 +77,7 @@ function objectStoreDetails(view: ClusterView): EntityDetails | null {
       { label: 'Backed up to LSN', term: 'backup', value: formatLsn(store.backedUpTo) },
       {
         label: 'Records not backed up',
-        value: formatNumber(countIssuedLsns(volume.ranges, store.backedUpTo, volume.vdl)),
+        value: formatNumber(countRecordsNotBackedUp(view)),
       },
     ],
     facts: [

@@ -5,6 +5,7 @@ import { countIssuedLsns } from '../../status/components/issued-lsns.ts';
 import {
   findPreferredInstance,
   isDownOrDestroyed,
+  isReplicaCutOff,
   isUp,
   nodeStatus,
 } from '../../status/components/nodes.ts';
@@ -59,13 +60,11 @@ function namesOf({ view }: Context, id: string, role: InstanceModel['role']): Wo
   return [`${role} ${id}`, ...(role === 'New writer' ? [`Writer ${id}`] : []), id];
 }
 
-function replicaNote(
-  { volume }: ClusterView,
-  { lagUs, readPoint, oldestReadView }: InstanceView,
-): Note | null {
-  if (countIssuedLsns(volume.ranges, oldestReadView, readPoint) > OLD_READ_VIEW_LSNS)
+function replicaNote(view: ClusterView, replica: InstanceView): Note | null {
+  const { lagUs, readPoint, oldestReadView } = replica;
+  if (countIssuedLsns(view.volume.ranges, oldestReadView, readPoint) > OLD_READ_VIEW_LSNS)
     return { wordings: [`snapshot at ${oldestReadView}`, 'snapshot'], tone: 'warn' };
-  if (lagUs <= 0) return null;
+  if (lagUs <= 0 || isReplicaCutOff(view, replica)) return null;
   const lag = lagUs < 1e6 ? `${(lagUs / 1e3).toFixed(1)} ms` : `${(lagUs / 1e6).toFixed(1)} s`;
   return { wordings: [`${lag} behind`], tone: 'plain' };
 }

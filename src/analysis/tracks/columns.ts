@@ -1,6 +1,6 @@
 import { median } from 'd3-array';
 import type { Micros } from '../../sim/engine/time.ts';
-import type { Bucket } from '../account/clients/thinned-series.ts';
+import type { Bucket } from '../account/clients/bucket.ts';
 
 /** Returns the pixel at which the time axis draws a time. */
 export type PixelOf = (us: Micros) => number;

@@ -2,9 +2,9 @@
 import { greatest, range } from 'd3-array';
 import { endOfInstant, type Micros } from '../../sim/engine/time.ts';
 import type { Account } from '../account/account.ts';
+import { type Bucket, oldestStartAt } from '../account/clients/bucket.ts';
 import { type Commit, type WriteOutcome, wholeWaitUs } from '../account/clients/experience.ts';
 import { countUntil, valueAt } from '../account/clients/series.ts';
-import { type Bucket, oldestStartAt } from '../account/clients/thinned-series.ts';
 import { type Period, periodAt } from '../account/machines/machine.ts';
 import { type Column, type PixelOf, toColumns } from './columns.ts';
 import { outagesOf } from './periods.ts';

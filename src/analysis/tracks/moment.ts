@@ -10,7 +10,7 @@ import { nameGroups } from '../wording/causes.ts';
 import { type CommitReading, readCommitTime, readingOf } from './commit-time.ts';
 import { copiesStepsOf } from './copies.ts';
 import { lanesOf } from './lanes.ts';
-import { isReplicaNow, type LagReading, readLags, worstLag } from './replica-lag.ts';
+import { isIdle, isReplicaNow, type LagReading, readLags, worstLag } from './replica-lag.ts';
 
 /** One track at one time. `detail` may be empty. */
 export interface Readout {
@@ -27,6 +27,12 @@ export interface Moment {
   readonly lag: Readout;
   /** Each lane's state, in the order of the lanes. It is empty before a machine exists. */
   readonly lanes: readonly { readonly name: string; readonly label: string }[];
+}
+
+/** An account, and the time at which to read it. */
+export interface AccountAt {
+  readonly account: Account;
+  readonly us: Micros;
 }
 
 export const TRACK_NAMES = {
@@ -89,6 +95,7 @@ export function lagReadout(account: Account, us: Micros): Readout {
   const readings = readLags(account, us).filter(isReplicaNow);
   const worst = worstLag(readings);
   if (!worst) return { value: 'no replica', detail: '', isFault: false };
+  if (isIdle(worst)) return { value: '–', detail: formatLag(worst), isFault: false };
   const others = readings.filter((each) => each !== worst);
   const rest = others.map((each) => `${each.id} ${formatLag(each)}`).join(', ');
   return {

@@ -2,11 +2,11 @@
 import { greatest } from 'd3-array';
 import type { Micros } from '../../sim/engine/time.ts';
 import type { Account } from '../account/account.ts';
-import { oldestStartAt } from '../account/clients/thinned-series.ts';
-import { OVERDUE_LAG_US } from '../account/machines/lag-recorder.ts';
+import { oldestStartAt } from '../account/clients/bucket.ts';
 import {
   isRunningReplica,
   type MachineSpan,
+  OVERDUE_LAG_US,
   type Period,
   periodAt,
   type ReplicaLag,
@@ -25,8 +25,10 @@ export type LagReading = { readonly id: string } & (
   | { readonly kind: 'behind' | 'measured' | 'at most' | 'caught up'; readonly lagUs: Micros }
 );
 
-export const PROMOTED = 'promoted';
+const PROMOTED = 'promoted';
 const NO_REDO = 'no redo yet';
+const NO_COMMITS = 'no commits';
+const NO_WRITER = 'no writer';
 const OUT_OF_CONTACT = ['isolated', 'attaching', 'failing'];
 
 const spansOf = ({ machines }: Account, id: string): readonly MachineSpan[] =>
@@ -46,7 +48,7 @@ function gapCause(account: Account, span: MachineSpan, us: Micros): string | nul
     const { role, status } = periodAt(spans, us) ?? {};
     return role === 'writer' && status?.tone !== 'fail' && status?.name !== 'restarting';
   });
-  return hasWriter ? 'no commits' : 'no writer';
+  return hasWriter ? NO_COMMITS : NO_WRITER;
 }
 
 /** Returns when the oldest redo that a replica lacks at a time became durable, if that is long ago. */
@@ -80,10 +82,14 @@ export const readLags = (account: Account, us: Micros): readonly LagReading[] =>
 export const isReplicaNow = (reading: LagReading): boolean =>
   reading.kind !== 'gap' || (reading.cause !== PROMOTED && reading.cause !== 'removed');
 
+/** True if the replica has no lag for a reason that is not its own. */
+export const isIdle = (reading: LagReading): boolean =>
+  reading.kind === 'gap' && [NO_REDO, NO_COMMITS, NO_WRITER].includes(reading.cause);
+
 /** Returns the replica that is worst off. One that is out of contact is worse than a current one. */
 export function worstLag(readings: readonly LagReading[]): LagReading | undefined {
   const rankOf = (each: LagReading): number => {
-    if (each.kind === 'gap') return each.cause === NO_REDO ? -1 : OVERDUE_LAG_US - 1;
+    if (each.kind === 'gap') return isIdle(each) ? -1 : OVERDUE_LAG_US - 1;
     return each.kind === 'caught up' ? 0 : each.lagUs;
   };
   return greatest(readings.filter(isReplicaNow), rankOf);

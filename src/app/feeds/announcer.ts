@@ -13,7 +13,6 @@ import {
   describeReplicaLag,
   downComponentNames,
   segmentAvailabilityText,
-  slowestReplica,
 } from '../selectors/cluster-text.ts';
 import type { AnnouncementVerbosity } from '../store/app-store.ts';
 
@@ -81,11 +80,10 @@ function playbackAnnouncement(previous: AnnouncerState, { view }: AnnouncerInput
   const commits = view.counters.commits - previous.commits;
   const changed = healthSummary(view) !== previous.health;
   if (commits <= 0 && !changed) return null;
-  const replica = slowestReplica(view);
   return [
     ...(commits > 0 ? [formatCount(commits, 'commit')] : []),
     ...healthSentences(view, changed),
-    ...(replica ? [describeReplicaLag(replica)] : []),
+    ...describeReplicaLag(view),
   ].join('. ');
 }
 
@@ -171,7 +169,6 @@ export function statusAnnouncement(
 ): string {
   const writes = diagnosis && describeWrites({ view, diagnosis });
   const group = findLeastHealthyGroup(view);
-  const replica = slowestReplica(view);
   const down = downComponentNames(view);
   const vdl = knownVdl(view);
   const waiting = view.instances.reduce((sum, i) => sum + i.waitingCommits.length, 0);
@@ -186,7 +183,7 @@ export function statusAnnouncement(
     ...(group ? [`${segmentAvailabilityText(group)}: ${groupStatusText(view, group)}`] : []),
     ...(writes ? [writes] : []),
     down.length > 0 ? `Down: ${formatList(down)}` : 'Nothing is down',
-    ...(replica ? [describeReplicaLag(replica)] : []),
+    ...describeReplicaLag(view),
     ...(waiting > 0 ? [`${formatCount(waiting, 'commit is', 'commits are')} waiting`] : []),
     ...stalled,
   ]

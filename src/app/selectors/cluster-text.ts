@@ -1,6 +1,7 @@
-import type { ClusterView, GroupView, InstanceView } from '../../sim/aurora/view/view.ts';
+import type { ClusterView, GroupView } from '../../sim/aurora/view/view.ts';
 import {
   isDownOrDestroyed,
+  isReplicaCutOff,
   type NodeOrInstanceView,
   runningReplicas,
 } from '../../status/components/nodes.ts';
@@ -9,20 +10,17 @@ import { zoneStatus } from '../../status/components/zones.ts';
 export const segmentAvailabilityText = ({ id, healthy, copies }: GroupView): string =>
   `PG ${id} has ${healthy} of ${copies} segments available`;
 
-/** Returns the running replica with the highest lag, or null if none is running. */
-export function slowestReplica(view: ClusterView): InstanceView | null {
-  let slowest: InstanceView | null = null;
-  for (const instance of runningReplicas(view)) {
-    if (slowest === null || instance.lagUs > slowest.lagUs) slowest = instance;
-  }
-  return slowest;
-}
-
 const formatLag = (us: number): string =>
   us < 10_000 ? `${(us / 1_000).toFixed(1)} ms` : `${Math.round(us / 1_000)} ms`;
 
-export const describeReplicaLag = ({ id, lagUs }: InstanceView): string =>
-  `Replica lag on ${id} is ${formatLag(lagUs)}`;
+/** Describes the running replica that is worst off. Returns nothing if none is running. */
+export function describeReplicaLag(view: ClusterView): readonly string[] {
+  const replicas = runningReplicas(view);
+  const cutOff = replicas.find((replica) => isReplicaCutOff(view, replica));
+  if (cutOff) return [`Replica ${cutOff.id} receives no redo`];
+  const [slowest] = replicas.toSorted((a, b) => b.lagUs - a.lagUs);
+  return slowest ? [`Replica lag on ${slowest.id} is ${formatLag(slowest.lagUs)}`] : [];
+}
 
 /**
  * Returns the names of all components that are down. A failed Availability Zone is listed once, in

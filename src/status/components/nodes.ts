@@ -153,6 +153,13 @@ export const isActiveWriter = (instance: InstanceHealth): boolean =>
 export const runningReplicas = ({ instances }: ClusterView): readonly InstanceView[] =>
   instances.filter((each) => each.role === 'replica' && isUp(each));
 
+/** True if a partition keeps redo from a replica, so that the lag it last measured is out of date. */
+export const isReplicaCutOff = (
+  { instances }: ClusterView,
+  { id, isolated }: InstanceView,
+): boolean =>
+  isolated || instances.some(({ role, cutFrom }) => role === 'writer' && cutFrom.includes(id));
+
 /**
  * Returns the instance that is recovering the volume. If there are several, returns the one with
  * the highest epoch.

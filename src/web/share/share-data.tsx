@@ -1,4 +1,6 @@
 import { type ReactNode, useState } from 'react';
+import type { Account } from '../../analysis/account/account.ts';
+import { accountFeedOf } from '../../app/account/account-feed.ts';
 import type { RunPlayer } from '../../app/run/run-player.ts';
 import type { UserSettings } from '../../app/store/storage.ts';
 import { browserUrl } from '../../app/url/browser-url.ts';
@@ -21,6 +23,7 @@ type TableBuilder = (
   player: RunPlayer,
   link: string,
   typedPrices: UserSettings['prices'],
+  account: Account | null,
 ) => ExportedTable;
 
 const TABLES: readonly (readonly [title: string, says: string, build: TableBuilder])[] = [
@@ -31,8 +34,8 @@ const TABLES: readonly (readonly [title: string, says: string, build: TableBuild
   ],
   [
     'Metrics',
-    'One row per commit, with its latency and the time of each acknowledgment.',
-    buildCommitsTable,
+    'One row per commit, with its time for the client and the time of each acknowledgment.',
+    (player, link, _, account) => buildCommitsTable(player, link, account),
   ],
   ['Cost', 'The usage so far, and the AWS cost per month at the same rate.', buildCostTable],
 ];
@@ -82,6 +85,7 @@ export function ShareDataTab() {
       player,
       links.currentLink({ needsRun: true }),
       store.getState().settings.prices,
+      accountFeedOf(page.playing).accountAt(player.position())?.account ?? null,
     );
     const name = exportFileName(player.run().scenario.id, table.seed, table.name);
     downloadText(`${name}.${format.toLowerCase()}`, serialize(table), type);

@@ -1,8 +1,8 @@
 import type { TxnId } from '../../../sim/database/ids.ts';
 import type { AppendLog } from '../../../sim/engine/containers/append-log.ts';
 import type { Micros, Position } from '../../../sim/engine/time.ts';
+import type { Bucket } from './bucket.ts';
 import type { Series } from './series.ts';
-import type { Bucket } from './thinned-series.ts';
 
 /** A request that succeeded, at the position where its client received the reply. */
 export interface Success extends Position {

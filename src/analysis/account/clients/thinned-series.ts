@@ -5,21 +5,7 @@
 import { greatestIndex, range } from 'd3-array';
 import { AppendLog } from '../../../sim/engine/containers/append-log.ts';
 import { comparePositions, type Micros, type Position } from '../../../sim/engine/time.ts';
-import type { Sample } from './series.ts';
-
-/** A duration, at the position where it ended. */
-export type Duration = Sample<Micros>;
-
-export interface Bucket {
-  readonly count: number;
-  /** When its first duration ended. */
-  readonly fromUs: Micros;
-  readonly min: Duration;
-  readonly max: Duration;
-  readonly last: Duration;
-  /** A few of its values, evenly spread, from which a median can be estimated. */
-  readonly values: readonly Micros[];
-}
+import type { Bucket, Duration } from './bucket.ts';
 
 /** Even after it has been halved, a series has a bucket for each pixel of a wide window. */
 export const MAX_BUCKETS = 2_048;
@@ -112,14 +98,4 @@ export class ThinnedSeries {
     sections[index] = halved;
     this.#bucketCount -= longest.buckets.length - halved.buckets.length;
   }
-}
-
-export const startOf = ({ timeUs, value }: Duration): Micros => timeUs - value;
-
-/** Returns the start of the oldest duration that had begun, and not ended, at a time. */
-export function oldestStartAt(buckets: readonly Bucket[], us: Micros): Micros {
-  let oldestUs = Infinity;
-  for (const { max } of buckets)
-    if (max.timeUs > us && startOf(max) <= us) oldestUs = Math.min(oldestUs, startOf(max));
-  return oldestUs;
 }

@@ -1,7 +1,8 @@
 import type { ActorId } from '../../../sim/engine/effect.ts';
 import type { Micros, Position } from '../../../sim/engine/time.ts';
+import { oldestStartAt } from './bucket.ts';
 import type { WriteOutcome, WriteWaits } from './experience.ts';
-import { oldestStartAt, ThinnedSeries } from './thinned-series.ts';
+import { ThinnedSeries } from './thinned-series.ts';
 
 /** Records how long each write waited for its outcome, over all its attempts. */
 export class WaitRecorder {

@@ -6,12 +6,16 @@ import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import { getInstance, instanceIds, type World } from '../../../sim/aurora/view/view-actors.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';
 import { AppendLog } from '../../../sim/engine/containers/append-log.ts';
-import { type Micros, millis, type Position } from '../../../sim/engine/time.ts';
-import { oldestStartAt, ThinnedSeries } from '../clients/thinned-series.ts';
-import { isRunningReplica, type MachineHistory, type ReplicaLag } from './machine.ts';
+import type { Micros, Position } from '../../../sim/engine/time.ts';
+import { oldestStartAt } from '../clients/bucket.ts';
+import { ThinnedSeries } from '../clients/thinned-series.ts';
+import {
+  isRunningReplica,
+  type MachineHistory,
+  OVERDUE_LAG_US,
+  type ReplicaLag,
+} from './machine.ts';
 
-/** Redo that is younger than this is on its way, and the replica's own measurement stands. */
-export const OVERDUE_LAG_US = millis(50);
 /** The oldest advances matter most, so later ones are not kept for a replica that is far behind. */
 const MAX_UNAPPLIED = 256;
 

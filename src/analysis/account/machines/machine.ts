@@ -1,7 +1,7 @@
 import type { Az } from '../../../sim/aurora/volume/topology.ts';
-import type { Micros } from '../../../sim/engine/time.ts';
+import { type Micros, millis } from '../../../sim/engine/time.ts';
 import type { ComponentStatus } from '../../../status/components/component-status.ts';
-import type { Bucket } from '../clients/thinned-series.ts';
+import type { Bucket } from '../clients/bucket.ts';
 
 /** A span of simulated time. An open one still lasts at the end of the account. */
 export interface Period {
@@ -24,6 +24,9 @@ export interface MachineHistory {
   /** These cover the machine's life without gaps. */
   readonly spans: readonly MachineSpan[];
 }
+
+/** Redo that is younger than this is on its way, and the replica's own measurement stands. */
+export const OVERDUE_LAG_US = millis(50);
 
 export interface ReplicaLag {
   readonly id: string;

@@ -16,7 +16,7 @@ import {
   TrackLabels,
 } from './track-pen.ts';
 
-const USUAL_MIN_US = 1_000;
+const USUAL_MIN_US = 700;
 const LOWEST_US = 100;
 /** With fewer pixels than this for each dot, the dots are small. */
 const ROOMY_PX = 5;
@@ -30,7 +30,7 @@ export function commitScaleOf({ commits }: Tracks, { commit }: TracksLayout): Du
   const { committed, held } = commits;
   const lowUs = min(committed, ({ medianUs }) => medianUs) ?? USUAL_MIN_US;
   const highUs = max([...committed.map(({ maxUs }) => maxUs), ...held.map(waitOf)]) ?? 0;
-  return durationScale(commit, lowUs < 0.7 * USUAL_MIN_US ? LOWEST_US : USUAL_MIN_US, highUs);
+  return durationScale(commit, lowUs < USUAL_MIN_US ? LOWEST_US : USUAL_MIN_US, highUs);
 }
 
 /** A pixel with several commits has a dot at their median, and a line up to the longest. */
@@ -139,7 +139,7 @@ function drawHeldWrites(
 
 export function drawCommitTrack(pen: Pen, tracks: Tracks, layout: TracksLayout): void {
   const [scale, labels] = [commitScaleOf(tracks, layout), new TrackLabels(pen, layout.commit)];
-  drawDecades(pen, labels, layout, scale);
+  drawDecades(pen, layout, scale);
   drawCommits(pen, tracks.commits.committed, layout, scale);
   drawHeldWrites(pen, labels, tracks.commits.held, layout, scale);
   drawUncommitted(pen, labels, tracks, layout, scale);

@@ -51,8 +51,8 @@ export function drawCopiesTrack(pen: Pen, { copies: steps }: Tracks, layout: Tra
   const scale = scaleLinear([low, high], [bottom(track) - PADDING_PX, track.y + PADDING_PX]);
   const y = (copies: number): number => Math.round(scale(copies));
   drawSteps(pen, steps, layout, y);
-  for (const value of layout.hasGutter ? spaceOut([high, low, needed, ...lefts], y) : [])
-    drawTick(pen, labels, layout, String(value), y(value));
+  for (const value of spaceOut([high, low, needed, ...lefts], y))
+    drawTick(pen, layout, String(value), y(value));
   labels.put(`writes need ${needed}`, failText, [
     [track.x + 4, y(needed) + 13],
     [track.x + 4, y(needed) - 3],

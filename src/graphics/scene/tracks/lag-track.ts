@@ -79,7 +79,7 @@ export function drawLagTrack(pen: Pen, { lag: { lines, gaps } }: Tracks, layout:
   );
   const y = durationScale(track, LOWEST_US, Math.max(highUs ?? 0, 100 * LOWEST_US));
   const canvas = { pen, labels: new TrackLabels(pen, track), layout, y };
-  if (highUs !== undefined) drawDecades(pen, canvas.labels, layout, y);
+  if (highUs !== undefined) drawDecades(pen, layout, y);
   for (const line of lines) drawLine(canvas, line);
   for (const line of lines) drawClimbs(canvas, line);
   const baselines = [bottom(track) - 5, track.y + 14];

@@ -18,8 +18,6 @@ export interface TracksLayout extends Readonly<Record<TrackId | 'lanes', Rect>> 
   readonly laneHeightPx: number;
   /** The readouts stand here, beside the tracks. If it is null, each stands above its track. */
   readonly readouts: { readonly x: number; readonly w: number } | null;
-  /** True if labels fit to the left of the tracks. Otherwise they stand inside. */
-  readonly hasGutter: boolean;
   xOf(us: number): number;
   usAt(x: number): number;
   /** Returns a period's box in a track. It is wide enough to see. */
@@ -31,7 +29,6 @@ export const HEADING_PX = 17;
 export const NOTE_PX = 18;
 const GAP_PX = 8;
 const MIN_READOUT_PX = 170;
-const MIN_GUTTER_PX = 44;
 const LANE_PX = { min: 16, max: 26 };
 const MIN_TRACK_PX = { commit: 64, copies: 36, lag: 36 };
 const SHARES = { commit: 0.52, copies: 0.22, lag: 0.26 };
@@ -69,7 +66,6 @@ export function layOutTracks(
   return {
     ...{ commit, copies, lag, laneHeightPx, readouts, xOf },
     lanes: rect(leftPx, y + GAP_PX, axis.widthPx, laneCount * laneHeightPx + NOTE_PX),
-    hasGutter: leftPx >= MIN_GUTTER_PX,
     usAt: (x) => scale.invert((x - leftPx) / axis.widthPx),
     boxOf({ fromUs, toUs, isOpen }, track) {
       const [from, to] = [Math.round(xOf(fromUs)), Math.round(xOf(isOpen ? untilUs : toUs))];

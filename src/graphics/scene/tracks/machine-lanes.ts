@@ -3,7 +3,7 @@ import type { Lane, LaneState } from '../../../analysis/tracks/lanes.ts';
 import type { Tracks } from '../../../analysis/tracks/tracks.ts';
 import { formatSpan } from '../../../text/span.ts';
 import type { PaintStyle, Rect } from '../drawing/display-list.ts';
-import { bottom, rect, right } from '../drawing/geometry.ts';
+import { bottom, rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { canvasFonts } from '../theme/fonts.ts';
 import type { SceneColors } from '../theme/scene-colors.ts';
@@ -56,38 +56,25 @@ function drawSpans(pen: Pen, { name, spans }: Lane, row: Rect, layout: TracksLay
     pen.rect(`${name} ${k}`, 'state', box, 2, looks[look].style);
 }
 
-/** Without a gutter, the lane's name precedes its first label. Returns true if it did. */
-function labelSpans(
-  pen: Pen,
-  lane: Lane,
-  row: Rect,
-  layout: TracksLayout,
-  untilUs: number,
-): boolean {
+function labelSpans(pen: Pen, lane: Lane, row: Rect, layout: TracksLayout, untilUs: number): void {
   const looks = looksOf(pen.colors);
   let hidden: string[] = [];
-  let prefix = layout.hasGutter ? '' : `${lane.name} `;
   for (const [k, span] of lane.spans.entries()) {
     const box = layout.boxOf(span, row);
-    const texts = [...labelsOf(span, hidden, untilUs), ''].map((each) => prefix + each);
-    const text = texts.find(
+    const text = labelsOf(span, hidden, untilUs).find(
       (each) => pen.measure(each, canvasFonts.caption.font) + 2 * PADDING_PX <= box.w,
     );
-    hidden = (!text || text === prefix) && isTrouble(span) ? [...hidden, span.label] : [];
-    if (!text) continue;
-    prefix = '';
+    hidden = !text && isTrouble(span) ? [...hidden, span.label] : [];
     const style = { face: 'caption', fill: looks[span.look].ink } as const;
-    pen.text(`${lane.name} label ${k}`, text.trim(), box.x + PADDING_PX, baselineOf(row), style);
+    pen.text(`${lane.name} label ${k}`, text ?? '', box.x + PADDING_PX, baselineOf(row), style);
   }
-  return !layout.hasGutter && prefix === '';
 }
 
 function drawLane(pen: Pen, lane: Lane, row: Rect, layout: TracksLayout, untilUs: number): void {
   drawSpans(pen, lane, row, layout);
-  if (labelSpans(pen, lane, row, layout, untilUs)) return;
-  const x = layout.hasGutter ? row.x - 6 : right(row) - 2;
+  labelSpans(pen, lane, row, layout, untilUs);
   const style = { face: 'name', fill: pen.colors.text, align: 'right' } as const;
-  pen.text(`${lane.name} name`, lane.name, x, baselineOf(row), style);
+  pen.text(`${lane.name} name`, lane.name, row.x - 5, baselineOf(row), style);
 }
 
 export function drawLanes(pen: Pen, { lanes, untouched, untilUs }: Tracks, layout: TracksLayout) {

@@ -2,7 +2,7 @@
 import type { Moment, Readout } from '../../../analysis/tracks/moment.ts';
 import type { Tracks } from '../../../analysis/tracks/tracks.ts';
 import type { Rect } from '../drawing/display-list.ts';
-import { bottom, right } from '../drawing/geometry.ts';
+import { bottom } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { canvasFonts } from '../theme/fonts.ts';
 import { MARKS_PX, TRACK_IDS, type TrackId, type TracksLayout } from './layout.ts';
@@ -23,8 +23,8 @@ function drawAbove(pen: Pen, id: TrackId, name: string, readout: Readout, track:
     'caption',
     maxWidth,
   );
-  const style = { face: 'caption', fill: inkOf(pen, readout), align: 'right', maxWidth } as const;
-  pen.text(`${id} value`, text, right(track), y, style);
+  const style = { face: 'caption', fill: inkOf(pen, readout), maxWidth } as const;
+  pen.text(`${id} value`, text, track.x + namePx + 8, y, style);
 }
 
 function drawBeside(
@@ -56,7 +56,7 @@ function drawCommitKey(pen: Pen, { commits }: Tracks, track: Rect, { x, w }: Col
   const isCrowded = commits.committed.some(({ count }) => count > 1);
   const lines = [
     'A dot is a write’s whole wait, for its client.',
-    ...(isCrowded ? ['Where many share a pixel: median and maximum.'] : []),
+    ...(isCrowded ? ['In a crowd: the median, with a line up to the longest.'] : []),
   ].filter((line) => pen.measure(line, canvasFonts.caption.font) <= w);
   if (track.h < 60 + 16 * lines.length) return;
   for (const [k, line] of lines.toReversed().entries())

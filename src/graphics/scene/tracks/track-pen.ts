@@ -63,26 +63,16 @@ export class TrackLabels {
   }
 }
 
-/** Labels a value to the left of its track, or else inside its right end, where the run is yet to come. */
-export function drawTick(
-  pen: Pen,
-  labels: TrackLabels,
-  { hasGutter, commit: track }: TracksLayout,
-  text: string,
-  y: number,
-): void {
-  const fill = pen.colors.muted;
-  if (hasGutter)
-    pen.text(`tick ${text}`, text, track.x - 6, y + 4, { face: 'caption', fill, align: 'right' });
-  else labels.put(text, fill, [[track.x + 3, y + 3]]);
+/** Labels a value to the left of its track. */
+export function drawTick(pen: Pen, { commit: { x } }: TracksLayout, text: string, y: number): void {
+  pen.text(`tick ${text}`, text, x - 5, y + 4, {
+    face: 'caption',
+    fill: pen.colors.muted,
+    align: 'right',
+  });
 }
 
-export function drawDecades(
-  pen: Pen,
-  labels: TrackLabels,
-  layout: TracksLayout,
-  scale: DurationScale,
-): void {
+export function drawDecades(pen: Pen, layout: TracksLayout, scale: DurationScale): void {
   const [low = 1, high = 1] = scale.domain();
   const decadePx = scale(high / 10) - scale(high);
   const step = Math.max(1, Math.ceil(MIN_TICK_GAP_PX / decadePx));
@@ -94,7 +84,7 @@ export function drawDecades(
     return [x, y, right(layout.commit), y];
   });
   pen.lines('grid', 'ruler', lines, { stroke: pen.colors.line, width: 1, cap: 'butt' });
-  for (const us of ticks) drawTick(pen, labels, layout, formatDecade(us), scale(us));
+  for (const us of ticks) drawTick(pen, layout, formatDecade(us), scale(us));
 }
 
 /** Draws many dots as one item. A crowd gets squares, which are much faster to paint. */

@@ -34,7 +34,7 @@ import { bindKeys, bindScrubbing, SLIDER_STEPS } from './scrubbing.ts';
 import { sharedAxisOf } from './shared-axis.ts';
 import { StepButton } from './step-button.ts';
 import styles from './strip.module.css';
-import { hasNames, listLanes, percent, StripRows } from './strip-rows.ts';
+import { listLanes, percent, StripRows } from './strip-rows.ts';
 import { describeCommit, describeEntries, describeTime } from './strip-text.ts';
 import { borrowIdleTime } from './widen-writes.ts';
 
@@ -98,10 +98,10 @@ class Strip {
     this.#tooltip.before(this.stepButton.root);
 
     const setDragging = (isDragging: boolean): void => this.#shared.setState({ isDragging });
-    this.#shared.subscribe(({ isDragging }, before) => {
-      if (isDragging === before.isDragging) return;
+    this.#shared.subscribe(({ isDragging, isShared }, before) => {
+      if (isDragging === before.isDragging && isShared === before.isShared) return;
       setText(this.#tooltip, '');
-      this.render();
+      this.render(true);
     });
     bindKeys(slider, player);
     bindScrubbing(slider, {
@@ -166,7 +166,7 @@ class Strip {
     const [player, { tools, strip }] = [this.#player, this.#bar];
     const state = this.#feed.getState();
     const edgeUs = player.edge().timeUs;
-    const inputs = [state, edgeUs, tools, player.run(), this.#isDragging];
+    const inputs = [state, edgeUs, tools, player.run(), this.#isDragging, this.#hasNames()];
     if (inputs.every((input, k) => input === this.#drawnInputs[k])) return;
     this.#drawnInputs = inputs;
     strip.toggleAttribute('data-comparing', Boolean(player.run().leftOut?.length));
@@ -179,9 +179,14 @@ class Strip {
     const untilUs = account && isBehind ? account.untilUs : edgeUs;
     const space = this.#space();
     const marks = placeMarks(space, account?.entries ?? []);
-    if (this.#widthPx > 0) this.#rows.draw(space, accounts, marks, untilUs);
+    if (this.#widthPx > 0) this.#rows.draw(space, accounts, marks, untilUs, this.#hasNames());
     const { axis, widthPx } = space;
-    this.#shared.setState({ drawing: { axis, widthPx, account, untilUs, marks } });
+    this.#shared.setState({ drawing: { axis, widthPx, account, isBehind, untilUs, marks } });
+  }
+
+  /** A narrow strip leaves out the name of its only lane. */
+  #hasNames(): boolean {
+    return this.#widthPx >= NARROW_PX || this.#shared.getState().isShared;
   }
 
   #space(): StripSpace {
@@ -193,7 +198,7 @@ class Strip {
     const { tools, strip } = this.#bar;
     const lanes = listLanes(accounts);
     const names = lanes.map(({ name }) => this.#measure(name) + NAME_GAP_PX);
-    const namesPx = hasNames(lanes, this.#space().isNarrow) ? Math.ceil(Math.max(0, ...names)) : 0;
+    const namesPx = this.#hasNames() || lanes.length > 1 ? Math.ceil(Math.max(0, ...names)) : 0;
     strip.style.setProperty('--names-width', `${namesPx / FONT_PX}em`);
     this.#axisWidthPx = (this.#widthPx || HIDDEN_WIDTH_PX) - namesPx;
     const axis = tools?.spacesEventsEvenly

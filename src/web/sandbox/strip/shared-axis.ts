@@ -11,6 +11,8 @@ import type { Mark } from './layout.ts';
 export interface AxisDrawing {
   readonly axis: Axis;
   readonly account: Account | null;
+  /** True while the account ends early, because the rest is still to be computed. */
+  readonly isBehind: boolean;
   /** Where the periods that are still open end. */
   readonly untilUs: Micros;
   readonly marks: readonly Mark[];
@@ -24,8 +26,15 @@ interface SharedAxis {
   readonly playhead: number;
   /** The axis stands still during a drag, on the strip or in a view. */
   readonly isDragging: boolean;
+  /** True while a view draws on the axis. It needs the margin of the lanes' names for its own labels. */
+  readonly isShared: boolean;
 }
 
 export const sharedAxisOf = memoize((_: SandboxPage) =>
-  createStore<SharedAxis>(() => ({ drawing: null, playhead: 0, isDragging: false })),
+  createStore<SharedAxis>(() => ({
+    drawing: null,
+    playhead: 0,
+    isDragging: false,
+    isShared: false,
+  })),
 );

@@ -37,9 +37,6 @@ export function listLanes(accounts: readonly Account[]) {
   });
 }
 
-export const hasNames = (lanes: readonly unknown[], isNarrow: boolean): boolean =>
-  !isNarrow || lanes.length > 1;
-
 /** Keeps `count` children in `parent`. They are reused, so that unchanged text keeps its translation. */
 function childrenOf(parent: HTMLElement, count: number): readonly HTMLElement[] {
   while (parent.children.length > count) parent.lastElementChild?.remove();
@@ -73,6 +70,7 @@ export class StripRows {
     accounts: readonly Account[],
     marks: readonly Mark[],
     untilUs: Micros,
+    hasNames: boolean,
   ): void {
     const lanes = listLanes(accounts);
     this.marks = marks;
@@ -81,7 +79,7 @@ export class StripRows {
     for (const [k, lane] of lanes.entries()) {
       const [name, row] = [names?.[k], rows?.[k]];
       if (!name || !row) continue;
-      setText(name, hasNames(lanes, space.isNarrow) ? lane.name : '');
+      setText(name, hasNames || lanes.length > 1 ? lane.name : '');
       for (const each of [name, row]) each.toggleAttribute('data-tall', lane.isTall);
       const boxes = layOutLane(space, lane.stretches, { ...lane, untilUs });
       const dots = lane.commits ? layOutDots(space, lane.commits, boxes, lane.isTall) : [];

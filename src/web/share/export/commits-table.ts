@@ -1,3 +1,5 @@
+import type { Account } from '../../../analysis/account/account.ts';
+import { type Commit, wholeWaitUs } from '../../../analysis/account/clients/experience.ts';
 import type { AckedCommit } from '../../../analysis/commits/acked-commits.ts';
 import { MetricsHistory } from '../../../analysis/metrics/metrics-history.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
@@ -25,28 +27,52 @@ const COLUMNS: ExportedTable['columns'] = [
   { key: 'streamsSent', heading: 'Stream messages so far (number)' },
   { key: 'otherSent', heading: 'Other messages so far (number)' },
   { key: 'redoBytes', heading: 'Redo sent so far, each copy counted (bytes)' },
+  { key: 'firstSentUs', heading: 'First sent by the client (µs, simulated)' },
+  { key: 'commitTimeUs', heading: 'Commit time for the client (µs, simulated)' },
 ];
 
 /**
- * Builds a table of metrics for every commit acknowledged up to the playhead, as far back as the
- * history is retained.
+ * Builds a table of every commit up to the playhead. The account has each one's time for its client,
+ * and the history has the writer's details of the recent ones.
  */
-export function buildCommitsTable(player: RunPlayer, link: string): ExportedTable {
+export function buildCommitsTable(
+  player: RunPlayer,
+  link: string,
+  account: Account | null,
+): ExportedTable {
   const { scenario, seed } = player.run();
   const reader = new IncrementalRunReader(() => new MetricsHistory());
   const { commits, fromUs } = reader.readToPlayhead(player);
   const until = formatClockTime(player.position().timeUs);
-  const since = fromUs > 0 ? `from ${formatClockTime(fromUs)}` : 'from the beginning';
-  const evictedNote = fromUs > 0 ? ' Earlier commits are no longer in memory.' : '';
+  const answered = new Map(account?.commits.slice(0).map((commit) => [commit.txn, commit]));
+  const recent = commits.map((commit) => [
+    ...commitRow(commit),
+    ...clientCells(answered.get(commit.txn)),
+  ]);
+  for (const { txn } of commits) answered.delete(txn);
+  const rows = [...Array.from(answered.values(), earlierRow), ...recent];
+  const start = formatClockTime(fromUs);
+  const since = fromUs > 0 && !account ? `from ${start}` : 'from the beginning';
+  const missing = account
+    ? `Before ${start}, they lack their LSNs and acks.`
+    : 'Earlier commits are no longer in memory.';
   return {
     name: 'commits',
     columns: COLUMNS,
-    rows: commits.map(commitRow),
+    rows,
     link,
-    range: `${formatCount(commits.length, 'commit')}, ${since} to ${until}.${evictedNote}`,
+    range: `${formatCount(rows.length, 'commit')}, ${since} to ${until}.${fromUs > 0 ? ` ${missing}` : ''}`,
     scenario: scenario.title,
     seed,
   };
+}
+
+const clientCells = (commit: Commit | undefined): readonly (number | null)[] =>
+  commit ? [commit.beganUs, wholeWaitUs(commit)] : [null, null];
+
+function earlierRow(commit: Commit): ExportedTable['rows'][number] {
+  const known: Record<string, number> = { transaction: commit.txn, waitedUs: commit.value };
+  return [...COLUMNS.slice(0, -2).map(({ key }) => known[key] ?? null), ...clientCells(commit)];
 }
 
 function commitRow(commit: AckedCommit): ExportedTable['rows'][number] {

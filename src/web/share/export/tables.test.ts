@@ -55,7 +55,7 @@ describe('buildEventsTable', () => {
 describe('buildCommitsTable', () => {
   it('has one row per acknowledged commit', async () => {
     const player = await playerAt(60_000);
-    const table = buildCommitsTable(player, LINK);
+    const table = buildCommitsTable(player, LINK, null);
     expect(table.rows).toHaveLength(player.view().counters.commits);
     expect(table.range).toMatch(/^\d+ commits, from the beginning to 60\.000 ms\.$/);
     const [queued, answered, waited] = ['queuedUs', 'answeredUs', 'waitedUs'].map((key) =>
@@ -70,7 +70,7 @@ describe('buildCommitsTable', () => {
     const player = await playerAt(20_000);
     for (const { columns, rows } of [
       buildEventsTable(player, LINK),
-      buildCommitsTable(player, LINK),
+      buildCommitsTable(player, LINK, null),
     ])
       expect(new Set(rows.map((row) => row.length))).toEqual(new Set([columns.length]));
   });

@@ -8,6 +8,7 @@ import { IconButton } from '../../kit/button.tsx';
 import { StatusBadge } from '../../kit/glyphs/status-badge.tsx';
 import { useAppState, usePage } from '../../kit/hooks/page.ts';
 import { TermText } from '../../kit/term-text.tsx';
+import { useAccountAt } from '../hooks/use-account.ts';
 import { usePageOwners } from '../hooks/use-page-owners.ts';
 import { RedoRecordOrigin } from '../lineage/redo-record-origin.tsx';
 import { TransactionTimeline } from '../lineage/transaction-timeline.tsx';
@@ -81,7 +82,8 @@ const keyOf = ({ kind, id }: EntityRef): string => `${kind} ${id}`;
 
 function useEntityDetails(view: ClusterView, selection: EntityRef) {
   const owners = usePageOwners();
-  return entityDetails(view, selection, (group) => owners().groupPages(group));
+  const at = useAccountAt(view.timeUs);
+  return entityDetails(view, selection, (group) => owners().groupPages(group), at);
 }
 
 function EntityBody(props: EntityOverviewProps) {

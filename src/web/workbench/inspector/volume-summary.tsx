@@ -2,6 +2,7 @@ import { type PropsWithChildren, useState } from 'react';
 import { describeAnnulledLsns } from '../../../analysis/wording/recovery-lsns.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { TermText } from '../../kit/term-text.tsx';
+import { useAccountAt } from '../hooks/use-account.ts';
 import { KeyFigures } from './facts/key-figures.tsx';
 import { volumeSummaryFacts } from './facts/volume-facts.ts';
 import styles from './inspector.module.css';
@@ -13,11 +14,12 @@ export function VolumeSummary({
   children,
 }: PropsWithChildren<{ readonly view: ClusterView }>) {
   const [open, setOpen] = useState(false);
+  const at = useAccountAt(view.timeUs);
   const annulled = describeAnnulledLsns(view);
   return (
     <div className={styles['inspector']}>
       <h2 className={styles['name']}>Cluster volume</h2>
-      <KeyFigures facts={volumeSummaryFacts(view)} />
+      <KeyFigures facts={volumeSummaryFacts(view, at)} />
       {annulled && (
         <p className={styles['description']}>
           <TermText text={annulled} />

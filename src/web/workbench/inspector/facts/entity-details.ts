@@ -6,6 +6,7 @@
  * the results.
  */
 import type { GroupPages } from '../../../../analysis/fleet/page-owners.ts';
+import type { AccountAt } from '../../../../analysis/tracks/moment.ts';
 import type { EntityRef } from '../../../../app/store/app-store.ts';
 import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
 import { DNS_ID } from '../../../../sim/aurora/volume/topology.ts';
@@ -24,12 +25,14 @@ import {
 
 /**
  * Returns the details of the selection, or null if it does not exist in this view. If `pages` is
- * given, the details of a protection group include the owners of its pages.
+ * given, the details of a protection group include the owners of its pages. A replica's lag comes
+ * from the run's account, `at`.
  */
 export function entityDetails(
   view: ClusterView,
   selection: EntityRef,
   pages: (group: number) => GroupPages | null = () => null,
+  at: AccountAt | null = null,
 ): EntityDetails | null {
   const { kind, id } = selection;
   const { application } = view;
@@ -39,7 +42,7 @@ export function entityDetails(
     case 'node':
       return storageNodeDetails(view, id);
     case 'instance':
-      return instanceDetails(view, id);
+      return instanceDetails(view, id, at);
     case 'segment':
       return segmentDetails(view, id);
     case 'group':

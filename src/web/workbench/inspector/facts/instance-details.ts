@@ -1,3 +1,5 @@
+import { type AccountAt, formatLag } from '../../../../analysis/tracks/moment.ts';
+import { readLags } from '../../../../analysis/tracks/replica-lag.ts';
 import { formatShortDuration } from '../../../../graphics/scene/drawing/quantity-text.ts';
 import { capacityOfSize } from '../../../../sim/aurora/settings/instance-size.ts';
 import type { ClusterView, InstanceView } from '../../../../sim/aurora/view/view.ts';
@@ -16,7 +18,11 @@ const ROLE_LABELS: Readonly<Record<InstanceView['role'], string>> = {
   replica: 'Read replica',
 };
 
-export function instanceDetails(view: ClusterView, id: string): EntityDetails | null {
+export function instanceDetails(
+  view: ClusterView,
+  id: string,
+  at: AccountAt | null,
+): EntityDetails | null {
   const instance = findInstanceView(view, id);
   if (!instance) return null;
   // Show an instance that is restarting for a patch as the writer, not as a replica, even though it
@@ -30,7 +36,7 @@ export function instanceDetails(view: ClusterView, id: string): EntityDetails | 
     location: `AZ ${instance.az}${instance.size ? `, tier ${instance.tier}, ${instance.size}` : ''}`,
     status: nodeStatus(instance),
     description: describeInstance(instance),
-    keyFacts: recovery ? recoveryKeyFacts(recovery) : instanceKeyFacts(view, instance),
+    keyFacts: recovery ? recoveryKeyFacts(recovery) : instanceKeyFacts(view, instance, at),
     facts: [
       ...deploymentFacts(instance),
       ...recoveryFacts(instance),
@@ -46,11 +52,16 @@ export function instanceDetails(view: ClusterView, id: string): EntityDetails | 
   };
 }
 
-function instanceKeyFacts(view: ClusterView, instance: InstanceView): readonly InspectorFact[] {
-  const { role, lagUs, readPoint, waitingCommits } = instance;
+function instanceKeyFacts(
+  view: ClusterView,
+  instance: InstanceView,
+  at: AccountAt | null,
+): readonly InspectorFact[] {
+  const { id, role, readPoint, waitingCommits } = instance;
+  const lag = at && readLags(at.account, at.us).find((each) => each.id === id);
   if (role === 'replica')
     return [
-      { label: 'Replica lag', term: 'replica lag', value: formatShortDuration(lagUs) },
+      { label: 'Replica lag', term: 'replica lag', value: lag ? formatLag(lag) : '–' },
       { label: 'Read point LSN', term: 'read point', value: formatLsn(readPoint) },
       cachedPagesFact(instance),
     ];

@@ -8,6 +8,7 @@ import {
 } from '../../../../app/selectors/segments.ts';
 import type { ClusterView, GroupView, SegmentView } from '../../../../sim/aurora/view/view.ts';
 import type { QuorumSlotView } from '../../../../sim/aurora/volume/control-views.ts';
+import { countGroupCopies } from '../../../../status/cluster/group-copies.ts';
 import { nodeStatusWithSegments } from '../../../../status/components/node-with-segments.ts';
 import { findHostView, isDownOrDestroyed, isUp } from '../../../../status/components/nodes.ts';
 import { type SegmentStatus, segmentStatus } from '../../../../status/components/segments.ts';
@@ -80,7 +81,7 @@ export function groupDetails(
     kind: 'Protection group',
     name: `PG ${id}`,
     location: `pages ${group.firstPage}–${group.lastPage}`,
-    description: `${group.healthy} of ${group.copies} segments up: ${groupStatusText(view, group)}.`,
+    description: `${countGroupCopies(view)[id]?.left} of ${group.copies} segments up: ${groupStatusText(view, group)}.`,
     keyFacts: [
       { label: 'Complete LSN (PGCL)', term: 'PGCL', value: formatLsn(group.pgcl) },
       { label: 'Latest LSN', term: 'LSN', value: formatLsn(group.tail) },

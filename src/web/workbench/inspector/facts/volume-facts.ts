@@ -1,9 +1,11 @@
-import { slowestReplica } from '../../../../app/selectors/cluster-text.ts';
-import { formatShortDuration } from '../../../../graphics/scene/drawing/quantity-text.ts';
+import { readCommitTime } from '../../../../analysis/tracks/commit-time.ts';
+import { type AccountAt, lagReadout } from '../../../../analysis/tracks/moment.ts';
 import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
+import { countGroupCopies } from '../../../../status/cluster/group-copies.ts';
 import { knownVdl } from '../../../../status/components/durable-lsn.ts';
 import { findRecoveringInstance } from '../../../../status/components/nodes.ts';
 import { formatNumber } from '../../../../text/format.ts';
+import { formatSpan } from '../../../../text/span.ts';
 import { formatLsn } from '../../../kit/format.ts';
 import type { InspectorFact } from './fact.ts';
 
@@ -15,18 +17,18 @@ const GROUP_GB = 10;
  * Returns the longest client wait if it exceeds `LONG_WAIT_US`, and otherwise the maximum replica
  * lag.
  */
-function waitOrLagFact(view: ClusterView): InspectorFact {
+function waitOrLagFact(view: ClusterView, at: AccountAt | null): InspectorFact {
+  const write = at && readCommitTime(at.account, at.us);
   const waits = view.clients.map(({ waitingSinceUs }) =>
     waitingSinceUs === null ? 0 : view.timeUs - waitingSinceUs,
   );
-  const longest = Math.max(0, ...waits);
-  if (longest > LONG_WAIT_US)
-    return { label: 'Max client wait', value: formatShortDuration(longest) };
-  const slowest = slowestReplica(view);
+  // The account has a write's whole wait, and the view adds the reads.
+  const longest = write?.kind === 'waiting' ? write.waitUs : Math.max(0, ...waits);
+  if (longest > LONG_WAIT_US) return { label: 'Max client wait', value: formatSpan(longest) };
   return {
     label: 'Max replica lag',
     term: 'replica lag',
-    value: slowest ? formatShortDuration(slowest.lagUs) : '–',
+    value: at ? lagReadout(at.account, at.us).value : '–',
   };
 }
 
@@ -86,16 +88,19 @@ export const truncationFact = (range: ClusterView['volume']['ranges'][number]): 
 });
 
 /** Returns the six facts that summarize the volume. */
-export function volumeSummaryFacts(view: ClusterView): readonly InspectorFact[] {
+export function volumeSummaryFacts(
+  view: ClusterView,
+  at: AccountAt | null = null,
+): readonly InspectorFact[] {
   const { counters, groups } = view;
-  const total = (count: 'healthy' | 'copies'): string =>
-    formatNumber(groups.reduce((sum, group) => sum + group[count], 0));
+  const total = (count: 'left' | 'copies'): string =>
+    formatNumber(countGroupCopies(view).reduce((sum, group) => sum + group[count], 0));
   return [
     { label: 'Commits', value: formatNumber(counters.commits) },
     durableLsnFact(view),
     latestLsnFact(view),
-    { label: 'Segments up', term: 'segment', value: `${total('healthy')} of ${total('copies')}` },
-    waitOrLagFact(view),
+    { label: 'Segments up', term: 'segment', value: `${total('left')} of ${total('copies')}` },
+    waitOrLagFact(view, at),
     { label: 'Size', value: `${formatNumber(GROUP_GB * groups.length)} GB` },
   ];
 }

@@ -12,13 +12,14 @@ import { memoize } from '../../../../../sim/engine/memoize.ts';
 import { useAppState, usePage } from '../../../../kit/hooks/page.ts';
 import type { AxisDrawing } from '../../../../sandbox/strip/shared-axis.ts';
 import { entryLabel } from '../../../../sandbox/strip/strip-text.ts';
+import { readableTime, useSharedAxis } from '../../../hooks/use-account.ts';
 import { useThrottledSummary } from '../../../hooks/use-throttled-summary.ts';
 import { useViewPicture } from '../../frame/use-view-picture.ts';
 import canvasStyles from '../../frame/view-canvas.module.css';
 import { ViewPlaceholder } from '../../frame/view-placeholder.tsx';
 import styles from './tracks.module.css';
 import { TracksPanel } from './tracks-panel.tsx';
-import { type AxisPlace, useAxisDrawing, useAxisPlace, useSharedAxis } from './use-axis.ts';
+import { type AxisPlace, useAxisDrawing, useAxisPlace } from './use-axis.ts';
 import { useCursor } from './use-cursor.ts';
 
 const KEYBOARD_HINT =
@@ -82,9 +83,7 @@ function TracksCanvas({
   }, [drawing, account, place]);
   const { cursor, handlers } = useCursor(frame, account, axis);
   useThrottledSummary(READOUT_REFRESH_MS);
-  // The account trails playback by a moment.
-  const nowUs = Math.floor(player.shownUs());
-  const playheadUs = player.isPlaying() ? Math.min(nowUs, account.untilUs) : nowUs;
+  const playheadUs = readableTime(drawing, Math.floor(player.shownUs()));
   const moment = readMoment(account, cursor?.timeUs ?? playheadUs, cursor?.commit);
   const selected = useSelectedCommit(account);
   const label = 'Metrics: the whole run';
@@ -93,7 +92,7 @@ function TracksCanvas({
     draw: (viewport) => drawOn(viewport)({ moment, hasLine: cursor !== null, selected }),
     print: (viewport) =>
       drawOn({ ...viewport, isExport: true })({ moment, hasLine: true, selected }),
-    isReady: () => account.untilUs >= Math.floor(player.shownUs()) || player.isPlaying(),
+    isReady: () => playheadUs <= account.untilUs,
   });
   return (
     <div className={styles['scroller']}>

@@ -2,13 +2,13 @@ import { type RefObject, useContext, useLayoutEffect, useState } from 'react';
 import type { TimeAxis } from '../../../../../graphics/scene/tracks/layout.ts';
 import { usePage } from '../../../../kit/hooks/page.ts';
 import { SandboxPageContext } from '../../../../questions/sandbox-context.ts';
-import { type AxisDrawing, sharedAxisOf } from '../../../../sandbox/strip/shared-axis.ts';
+import type { AxisDrawing } from '../../../../sandbox/strip/shared-axis.ts';
+import { useSharedAxis } from '../../../hooks/use-account.ts';
 
 /** During playback, the tracks are drawn again this often, or as soon as the axis moves. */
 const REFRESH_MS = 500;
-const MARGIN_PX = 12;
-
-export const useSharedAxis = () => sharedAxisOf(useContext(SandboxPageContext)());
+const LEFT_MARGIN_PX = 56;
+const RIGHT_MARGIN_PX = 12;
 
 /** True if nothing that was drawn on the old axis would lie a pixel or more from its new place. */
 const isInPlace = ({ axis: before, widthPx }: AxisDrawing, { axis: now }: AxisDrawing): boolean =>
@@ -47,7 +47,8 @@ export type AxisPlace = Pick<TimeAxis, 'leftPx' | 'widthPx'>;
 /** Returns where the strip's axis lies within `frame`. A phone's panel hides the strip, and then it fills the frame. */
 export function useAxisPlace(frame: RefObject<HTMLElement | null>): AxisPlace {
   const { slider } = useContext(SandboxPageContext)().bar.playback;
-  const [place, setPlace] = useState({ leftPx: MARGIN_PX, widthPx: 1 });
+  const shared = useSharedAxis();
+  const [place, setPlace] = useState({ leftPx: LEFT_MARGIN_PX, widthPx: 1 });
   useLayoutEffect(() => {
     const element = frame.current;
     if (!element) return;
@@ -56,15 +57,19 @@ export function useAxisPlace(frame: RefObject<HTMLElement | null>): AxisPlace {
       const [leftPx, widthPx] =
         strip.width > 0
           ? [strip.left - own.left, strip.width]
-          : [MARGIN_PX, Math.max(1, element.clientWidth - 2 * MARGIN_PX)];
+          : [LEFT_MARGIN_PX, Math.max(1, element.clientWidth - LEFT_MARGIN_PX - RIGHT_MARGIN_PX)];
       setPlace((old) =>
         old.leftPx === leftPx && old.widthPx === widthPx ? old : { leftPx, widthPx },
       );
     };
+    shared.setState({ isShared: true });
     measure();
     const observer = new ResizeObserver(measure);
     for (const each of [element, slider]) observer.observe(each);
-    return () => observer.disconnect();
-  }, [frame, slider]);
+    return () => {
+      observer.disconnect();
+      shared.setState({ isShared: false });
+    };
+  }, [frame, slider, shared]);
   return place;
 }

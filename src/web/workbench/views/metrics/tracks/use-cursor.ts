@@ -16,7 +16,7 @@ import { usePage } from '../../../../kit/hooks/page.ts';
 import { hasBrowserModifier } from '../../../../kit/modifiers.ts';
 import { commitNear } from '../../../../sandbox/strip/commit-dots.ts';
 import type { Axis } from '../../../../sandbox/strip/knots.ts';
-import { useSharedAxis } from './use-axis.ts';
+import { useSharedAxis } from '../../../hooks/use-account.ts';
 
 const MOVES: Readonly<Record<string, Parameters<typeof moveCursor>[3]>> = {
   ArrowLeft: ['commit', -1],

@@ -1,0 +1,20 @@
+import { useContext } from 'react';
+import { useStore } from 'zustand';
+import type { AccountAt } from '../../../analysis/tracks/moment.ts';
+import { SandboxPageContext } from '../../questions/sandbox-context.ts';
+import { type AxisDrawing, sharedAxisOf } from '../../sandbox/strip/shared-axis.ts';
+
+export const useSharedAxis = () => sharedAxisOf(useContext(SandboxPageContext)());
+
+/** The account trails playback by a moment. Only one that is still being computed lacks the playhead's time. */
+export const readableTime = ({ account, isBehind }: AxisDrawing, us: number): number =>
+  account && !isBehind ? Math.min(us, account.untilUs) : us;
+
+/** Returns the account that the strip shows, to be read at a time. Null until it covers that time. */
+export function useAccountAt(timeUs: number): AccountAt | null {
+  const shared = useSharedAxis();
+  const account = useStore(shared, ({ drawing }) => drawing?.account);
+  const { drawing } = shared.getState();
+  const us = drawing ? readableTime(drawing, timeUs) : timeUs;
+  return account && us <= account.untilUs ? { account, us } : null;
+}

@@ -2,7 +2,8 @@
 import type { Page } from '@playwright/test';
 import { mean } from 'd3-array';
 import { VIEW_TABS, type ViewTab } from '../../src/app/store/views.ts';
-import { type BenchPage, withApp } from './bench-page.ts';
+import type { Position } from '../../src/sim/engine/time.ts';
+import { type BenchPage, readCdpMetric, withApp } from './bench-page.ts';
 import type { Benchmark, Sample } from './benchmark.ts';
 import {
   frameRateSample,
@@ -100,6 +101,43 @@ async function sampleSeeks({ page }: BenchPage): Promise<readonly Sample[]> {
   );
 }
 
+interface CheckedState {
+  readonly checker: { readonly upTo: Position };
+  readonly edge: Position;
+}
+
+/** Plays Metrics late in a run with a failover. Its frames must not cost more as the run grows. */
+async function sampleLongMetrics(benchPage: BenchPage): Promise<readonly Sample[]> {
+  const { page, cdp } = benchPage;
+  await page.evaluate(async () => {
+    await window.redoscope?.open('one-row');
+    await window.redoscope?.seek(1_000_000);
+    await window.redoscope?.intervene({ op: 'crash', target: 'W' });
+  });
+  await pressViewKey(page, 'metrics');
+  const samples: Sample[] = [];
+  for (const minutes of [1, 10]) {
+    await page.evaluate((us) => window.redoscope?.seek(us), minutes * 60_000_000);
+    // The invariant checker must have caught up, or its work would count as the frames'.
+    await page.waitForFunction(() => {
+      const { checker, edge } = window.redoscope?.state() as CheckedState;
+      return checker.upTo.timeUs >= edge.timeUs;
+    }, undefined, { timeout: 0, polling: 500 });
+    await page.evaluate(() => window.redoscope?.play(100_000));
+    await page.waitForTimeout(1_500);
+    samples.push((await sampleFrameCost(benchPage, `Metrics at ${minutes} min`, 6_000))[1]);
+    await page.evaluate(() => window.redoscope?.pause());
+  }
+  await cdp.send('HeapProfiler.collectGarbage');
+  const heapMb = (await readCdpMetric(cdp, 'JSHeapUsedSize')) / 1e6;
+  const [early = Number.NaN, late = Number.NaN] = samples.map(({ value }) => value);
+  return [
+    ...samples,
+    { label: 'Metrics: a frame at 10 min, divided by one at 1 min', unit: '×', value: late / early },
+    { label: 'Metrics at 10 min: heap', unit: 'MB', value: heapMb },
+  ];
+}
+
 export const VIEW_BENCHMARKS: readonly Benchmark[] = [
   ...VIEW_TABS.map(({ id, title }) =>
     viewBenchmark(id, async (benchPage) => {
@@ -113,6 +151,7 @@ export const VIEW_BENCHMARKS: readonly Benchmark[] = [
       ];
     }),
   ),
+  viewBenchmark('long-metrics', sampleLongMetrics),
   viewBenchmark('largest-fleet', sampleLargestFleet),
   viewBenchmark('change', ({ page }) => {
     const pressNextKey = (i: number) => page.keyboard.press(String(1 + (i % VIEW_TABS.length)));

@@ -1,5 +1,6 @@
 /** Commit times as the client sees them: from a write's first attempt until its answer. */
 import { greatest, range } from 'd3-array';
+import { memoize } from '../../sim/engine/memoize.ts';
 import { endOfInstant, type Micros } from '../../sim/engine/time.ts';
 import type { Account } from '../account/account.ts';
 import { type Bucket, oldestStartAt } from '../account/clients/bucket.ts';
@@ -118,8 +119,8 @@ export function findLongestWait(account: Account) {
 }
 
 /** Of two middle values this takes the higher, as the strip does. */
-export function medianCommitUs({ commits }: Account): Micros | null {
+export const medianCommitUs = memoize(({ commits }: Account): Micros | null => {
   const stride = Math.max(1, Math.ceil(commits.length / MAX_MEDIAN_SAMPLES));
   const sample = range(0, commits.length, stride).flatMap((index) => commits.at(index) ?? []);
   return Float64Array.from(sample, wholeWaitUs).sort()[sample.length >> 1] ?? null;
-}
+});

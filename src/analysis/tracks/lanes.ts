@@ -53,12 +53,14 @@ function zoneStateAt(nodes: readonly MachineHistory[], us: number): LaneState {
     ({ look }) => LOOKS_BY_GRAVITY.indexOf(look),
   );
   const counts = rollups(
-    troubled,
+    troubled.filter(({ look }) => look !== 'healing'),
     ({ length }) => length,
     ({ label }) => label,
   );
   const label = counts.map(([state, count]) => `${formatCount(count, 'node')} ${state}`).join(', ');
-  return { label: label || 'up', look: troubled[0]?.look ?? 'up' };
+  const look = troubled[0]?.look ?? 'up';
+  // Copies finish one by one, and a count of them would cut the span into slivers.
+  return { label: label || (look === 'healing' ? 'copying' : 'up'), look };
 }
 
 const isTouched = ({ spans }: MachineHistory): boolean =>
@@ -69,14 +71,22 @@ const hasOwnFault = ({ spans }: MachineHistory): boolean =>
 
 function zoneLanes(az: string, nodes: readonly MachineHistory[], untilUs: number): Lane[] {
   const touched = nodes.filter(isTouched);
-  if (nodes.length <= MAX_FEW_NODES_PER_ZONE || touched.length <= MAX_OWN_LANES)
-    return touched.map((node) => ownLane(node, untilUs));
+  const lanes = touched.map((node) => ownLane(node, untilUs));
+  const keys = new Set(
+    lanes.map(({ spans }) => spans.map((each) => each.label + each.fromUs).join()),
+  );
+  const isWholeZone = touched.length === nodes.length && keys.size === 1;
+  const isFew = nodes.length <= MAX_FEW_NODES_PER_ZONE && !isWholeZone;
+  if (isFew || touched.length <= MAX_OWN_LANES) return lanes;
   const faulty = touched.filter(hasOwnFault);
   const own = faulty.length <= MAX_OWN_LANES ? faulty : [];
   const shared = touched.filter((node) => !own.includes(node));
   const times = edgesOf(shared.flatMap(({ spans }) => spans));
   const spans = labelPeriods(times, untilUs, (us) => zoneStateAt(shared, us));
-  return [...own.map((node) => ownLane(node, untilUs)), { name: `Zone ${az}`, spans }];
+  return [
+    ...own.map((node) => ownLane(node, untilUs)),
+    { name: `${own.length > 0 ? 'Other' : 'Zone'} ${az}`, spans },
+  ];
 }
 
 export const lanesOf = memoize(({ machines, untilUs }: Account): readonly Lane[] => {

@@ -1,5 +1,5 @@
 /** The figures that sum up the tracks over the whole run. */
-import { least } from 'd3-array';
+import { greatest, least } from 'd3-array';
 import { memoize } from '../../sim/engine/memoize.ts';
 import { formatNumber } from '../../text/format.ts';
 import { formatSpan } from '../../text/span.ts';
@@ -43,6 +43,20 @@ function countFigures(account: Account): readonly RunFigure[] {
   return [['Commits', committed] as const, ...troubles.filter(([, count]) => count > 0)].map(
     ([label, count]) => ({ label, value: formatNumber(count) }),
   );
+}
+
+/** Says in one sentence how long writes took, with the caveat that a failover's time needs. */
+export function summarizeWaits(account: Account): string {
+  const stops = account.writes.filter(({ kind }) => kind === 'stopped');
+  const stop = greatest(stops, ({ fromUs, toUs }) => toUs - fromUs);
+  if (stop) {
+    const length = `${formatSpan(stop.toUs - stop.fromUs)}${stop.isOpen ? ' so far' : ''}`;
+    const times = stops.length > 1 ? `${stops.length} times, at most ` : '';
+    return `Writes stopped ${times}for ${length}${stop.caveat ? `, ${stop.caveat}` : ''}.`;
+  }
+  const [medianUs, longest] = [medianCommitUs(account), findLongestWait(account)];
+  if (medianUs === null || !longest) return 'No commits yet.';
+  return `The median commit took ${formatSpan(medianUs)}, and the longest wait was ${formatSpan(longest.waitUs)}.`;
 }
 
 export const runFiguresOf = memoize((account: Account): readonly RunFigure[] => {

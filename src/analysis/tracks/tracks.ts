@@ -15,7 +15,7 @@ import { describeUntouched, type Lane, lanesOf } from './lanes.ts';
 import { TRACK_NAMES } from './moment.ts';
 import { outagesOf } from './periods.ts';
 import { buildLagTrack, type LagTrack } from './replica-lag.ts';
-import { runFiguresOf } from './run-figures.ts';
+import { runFiguresOf, summarizeWaits } from './run-figures.ts';
 
 export type { Period };
 
@@ -35,7 +35,7 @@ export interface Tracks {
 
 export function describeRun(account: Account): string {
   const figures = runFiguresOf(account).map(({ label, value }) => `${label}: ${value}.`);
-  return `The whole run of ${formatSpan(account.untilUs)}, simulated. ${figures.join(' ')}`;
+  return `The whole run of ${formatSpan(account.untilUs)}, simulated. ${summarizeWaits(account)} ${figures.join(' ')}`;
 }
 
 export function buildTracks(account: Account, untilUs: Micros, pixelOf: PixelOf): Tracks {

@@ -24,7 +24,7 @@ export const VIEW_TABS = [
   {
     id: 'metrics',
     title: 'Metrics',
-    description: 'These charts share one time axis.',
+    description: 'Click a track to go to that moment.',
   },
   {
     id: 'compare',

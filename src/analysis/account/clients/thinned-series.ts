@@ -10,6 +10,8 @@ import type { Bucket, Duration } from './bucket.ts';
 /** Even after it has been halved, a series has a bucket for each pixel of a wide window. */
 export const MAX_BUCKETS = 2_048;
 const MAX_VALUES = 8;
+/** The time axis widens the first write after an action, so a section's first durations stay apart. */
+const KEPT_FIRST = 16;
 
 /** The buckets from one action to the next. */
 interface Section {
@@ -34,7 +36,7 @@ const join = (a: Bucket, b: Bucket, values: readonly Micros[]): Bucket => ({
 });
 
 function halve({ stride, buckets }: Section): Section {
-  const pairs = range(0, buckets.length, 2).flatMap((index, k) => {
+  const pairs = range(KEPT_FIRST, buckets.length, 2).flatMap((index, k) => {
     const [a, b] = [buckets.at(index), buckets.at(index + 1)];
     if (!a || !b) return a ?? [];
     const all = [...a.values, ...b.values].sort((x, y) => x - y);
@@ -42,7 +44,7 @@ function halve({ stride, buckets }: Section): Section {
     const kept = all.length > MAX_VALUES ? all.filter((_, i) => (i + k) % 2 === 0) : all;
     return join(a, b, kept);
   });
-  return { stride: 2 * stride, buckets: AppendLog.of(pairs) };
+  return { stride: 2 * stride, buckets: AppendLog.of([...buckets.slice(0, KEPT_FIRST), ...pairs]) };
 }
 
 export class ThinnedSeries {
@@ -91,7 +93,7 @@ export class ThinnedSeries {
     const { stride, buckets } = this.#lastSection;
     sections[sections.length - 1] = { stride, buckets: buckets.push(this.#open) };
     this.#open = null;
-    if (++this.#bucketCount <= MAX_BUCKETS) return;
+    if (++this.#bucketCount <= MAX_BUCKETS + KEPT_FIRST * sections.length) return;
     const index = greatestIndex(sections, (each) => each.buckets.length) ?? 0;
     const longest = sections[index] ?? EMPTY_SECTION;
     const halved = halve(longest);

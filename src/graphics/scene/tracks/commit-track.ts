@@ -20,6 +20,7 @@ const USUAL_MIN_US = 700;
 const LOWEST_US = 100;
 /** With fewer pixels than this for each dot, the dots are small. */
 const ROOMY_PX = 5;
+const WIDENED_PX = 12;
 const MIN_LINE_PX = 4;
 /** Only the longest waits get a line. The others have their dots. */
 const MAX_LINES = 32;
@@ -40,6 +41,12 @@ function drawCommits(pen: Pen, columns: readonly Column[], layout: TracksLayout,
     .filter(({ count }) => count > 1)
     .flatMap((each) => [x(each), y(each.medianUs), x(each), y(each.maxUs) - 1]);
   pen.lines('maxima', 'mark', spreads, { stroke: pen.colors.ack, width: 1, cap: 'butt' }, 0.5);
+  // The axis widens the first write after an action, whose wait would otherwise look like a gap.
+  const waits = columns.flatMap((each) => {
+    const [fromX, height] = [layout.xOf(each.timeUs - each.maxUs), y(each.maxUs)];
+    return x(each) - fromX >= WIDENED_PX ? [fromX, height, x(each), height] : [];
+  });
+  pen.lines('waits', 'mark', waits, { stroke: pen.colors.ack, width: 1, cap: 'butt' }, 0.5);
   const dots = columns.map((each) => [x(each), y(each.medianUs)] as const);
   const size = columns.length * ROOMY_PX > layout.commit.w ? 3 : 5;
   drawDots(pen, 'commits', dots, pen.colors.ack, size);

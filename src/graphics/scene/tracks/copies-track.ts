@@ -53,10 +53,15 @@ export function drawCopiesTrack(pen: Pen, { copies: steps }: Tracks, layout: Tra
   drawSteps(pen, steps, layout, y);
   for (const value of spaceOut([high, low, needed, ...lefts], y))
     drawTick(pen, layout, String(value), y(value));
-  labels.put(`writes need ${needed}`, failText, [
-    [track.x + 4, y(needed) + 13],
-    [track.x + 4, y(needed) - 3],
-  ]);
+  labels.put(
+    `writes need ${needed}`,
+    failText,
+    [
+      [track.x + 4, y(needed) + 13],
+      [track.x + 4, y(needed) - 3],
+    ],
+    pen.colors.band,
+  );
   for (const step of steps) {
     const { left, copies, writeQuorum, shortfall } = step.count;
     // A label keeps off the hatching and the quorum's line.

@@ -69,7 +69,12 @@ function nameLine({ pen, labels, layout, y }: Canvas, { id, pieces }: ReplicaLin
     const column = columns[Math.floor(share * columns.length)];
     return column ? [[layout.xOf(column.timeUs) + 2, y(column.maxUs) - 7] as const] : [];
   });
-  labels.put(id, pen.colors.pageText, [...places, ...places.map(([x, y]) => [x, y + 22] as const)]);
+  labels.put(
+    id,
+    pen.colors.pageText,
+    [...places, ...places.map(([x, y]) => [x, y + 22] as const)],
+    pen.colors.band,
+  );
 }
 
 export function drawLagTrack(pen: Pen, { lag: { lines, gaps } }: Tracks, layout: TracksLayout) {

@@ -38,13 +38,23 @@ export class TrackLabels {
     return this.#pen.measure(text, canvasFonts.caption.font);
   }
 
-  /** Draws the text at the first free one of `places`, which are left ends of its baseline. */
-  put(text: string, fill: string, places: readonly (readonly [x: number, y: number])[]): boolean {
+  /**
+   * Draws the text at the first free one of `places`, which are left ends of its baseline. With a
+   * `backing`, it hides the lines behind it.
+   */
+  put(
+    text: string,
+    fill: string,
+    places: readonly (readonly [x: number, y: number])[],
+    backing?: string,
+  ): boolean {
     const w = this.widthOf(text);
     for (const [x, y] of places) {
       const box = rect(x - 2, y - LABEL_PX + 3, w + 4, LABEL_PX);
       if (!encloses(this.#track, box) || this.#taken.some((each) => overlaps(each, box))) continue;
-      this.#pen.text(`label ${this.#taken.push(box)}`, text, x, y, { face: 'caption', fill });
+      const name = `label ${this.#taken.push(box)}`;
+      if (backing) this.#pen.rect(`${name} backing`, 'label', box, 2, { fill: backing }, 0.85);
+      this.#pen.text(name, text, x, y, { face: 'caption', fill });
       return true;
     }
     return false;

@@ -101,6 +101,7 @@ class Strip {
     this.#shared.subscribe(({ isDragging, isShared }, before) => {
       if (isDragging === before.isDragging && isShared === before.isShared) return;
       setText(this.#tooltip, '');
+      this.#handle.toggleAttribute('data-shared', isShared);
       this.render(true);
     });
     bindKeys(slider, player);

@@ -28,7 +28,7 @@ export function TracksPanel({ account }: { readonly account: Account | null }) {
       {isEmpty ? <PublishCaption text="No commits yet." action={action} /> : null}
       <ViewPanel>
         <PanelTitle subtitle={account ? `${formatSpan(account.untilUs)}, simulated` : ''}>
-          The whole run
+          Whole run
         </PanelTitle>
         <FactDefinitionList
           facts={account ? runFiguresOf(account) : []}

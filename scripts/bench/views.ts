@@ -133,7 +133,7 @@ async function sampleLongMetrics(benchPage: BenchPage): Promise<readonly Sample[
   const [early = Number.NaN, late = Number.NaN] = samples.map(({ value }) => value);
   return [
     ...samples,
-    { label: 'Metrics: a frame at 10 min, divided by one at 1 min', unit: '×', value: late / early },
+    { label: 'Metrics: a frame at 10 min, divided by one at 1 min', unit: '', value: late / early },
     { label: 'Metrics at 10 min: heap', unit: 'MB', value: heapMb },
   ];
 }

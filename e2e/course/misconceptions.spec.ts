@@ -190,6 +190,7 @@ const MISCONCEPTION_CHECKS: readonly (readonly [
     'redo bytes are shown per commit',
     async (page) => {
       await openView(page, 'Metrics');
+      await page.getByRole('button', { name: 'All charts' }).click();
       await page.keyboard.press('Shift+T');
       const bytes = await readTableColumn(page, 'Redo per commit');
       expect(bytes.length).toBeGreaterThan(2);

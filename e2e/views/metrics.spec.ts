@@ -13,6 +13,11 @@ async function openMetricsView(page: Page): Promise<void> {
   await page.keyboard.press('5');
   await waitForViewReady(page);
 }
+async function openCharts(page: Page): Promise<void> {
+  await openMetricsView(page);
+  await page.getByRole('button', { name: 'All charts' }).click();
+  await metricButton(page, 'Median latency').click();
+}
 const chart = (page: Page) => page.getByRole('group', { name: /^Metrics: / });
 const readout = (page: Page) => page.locator('#view-readout');
 const captionWith = (page: Page, text: RegExp) => captionRegion(page).getByText(text);
@@ -22,8 +27,6 @@ const metricButton = (page: Page, name: string) =>
 const CHART_SUMMARIES = [
   ['Max latency', /^Commit latency at the writer: median [\d.]+ ms, p99 [\d.]+ ms\.$/],
   ['Max records in flight', /redo records? .*in flight/],
-  ['Replica lag', /^Replica lag: median [\d.]+ ms/],
-  ['Healthy copies', /^Every group has all its copies\.$/],
   ['Messages per commit', /^Each commit takes [\d.]+ messages/],
   ['Median latency', /took up to [\d.]+ ms, but commits only [\d.]+ ms/],
 ] as const;
@@ -32,7 +35,7 @@ test('each metric opens its chart with a summary, and the charts are accessible 
   page,
 }) => {
   await openWarmedUpRun(page);
-  await openMetricsView(page);
+  await openCharts(page);
   for (const [name, summary] of CHART_SUMMARIES) {
     await metricButton(page, name).click();
     await expect(captionWith(page, summary)).toBeVisible();
@@ -46,7 +49,7 @@ test('hovering shows chart values, and clicking seeks there without discarding l
   page,
 }) => {
   await openWarmedUpRun(page);
-  await openMetricsView(page);
+  await openCharts(page);
   await page.getByLabel('Time range').selectOption('all');
   await metricButton(page, 'Max records in flight').click();
   const inFlightChart = chart(page);
@@ -69,7 +72,7 @@ test('the table lists every commit, and the empty state offers to write a row', 
   page,
 }) => {
   await openWarmedUpRun(page);
-  await openMetricsView(page);
+  await openCharts(page);
   await page.keyboard.press('Shift+T');
   const table = page.getByRole('table', {
     name: /^Latest \d+ commits.*Commit latency at the writer: median/,
@@ -85,13 +88,15 @@ test('the table lists every commit, and the empty state offers to write a row', 
 });
 
 test('on a phone, clicking a small chart expands it', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
   await openWarmedUpRun(page);
-  await openMetricsView(page);
+  await openCharts(page);
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.reload();
+  await waitForViewReady(page);
   const { width, height } = (await chart(page).boundingBox())!;
   expect(width).toBeLessThanOrEqual(390);
-  await chart(page).click({ position: { x: 60, y: height - 20 } });
-  await expect(chart(page)).toHaveAccessibleName('Metrics: Healthy copies');
+  await chart(page).click({ position: { x: 60, y: height - 64 } });
+  await expect(chart(page)).toHaveAccessibleName('Metrics: Commit latency at the writer');
   await expectAccessible(page);
 });
 
@@ -106,7 +111,7 @@ test('results from 1,000 seeds are overlaid on the charts and announced when rea
   await openWarmedUpRun(page);
   await openRun(page, 'first-write');
   await seek(page, 6_000);
-  await openMetricsView(page);
+  await openCharts(page);
   await runSeeds(page).focus();
   await page.keyboard.press('Enter');
   await expect(stopSeeds(page)).toBeFocused();
@@ -129,7 +134,7 @@ test('switching views stops the seed runs, and an intervention discards their re
   page,
 }) => {
   await openWarmedUpRun(page);
-  await openMetricsView(page);
+  await openCharts(page);
   await runSeeds(page).click();
   await expect(page.getByText(/\d+ seeds:/)).toBeVisible();
   await page.getByRole('tab', { name: 'Log' }).click();
@@ -165,7 +170,7 @@ test('searching for “price” opens the cost estimate, and an edited price sur
   await price.fill('a lot');
   await expect(price).toHaveAccessibleDescription(/^Enter a number from 0 to 1,000,000\./);
   await page.reload();
-  await openMetricsView(page);
+  await waitForViewReady(page);
   await metricButton(page, 'Cost per month').click();
   await page.getByText(/^Prices: some edited/).click();
   await expect(page.getByLabel('I/Os, Standard')).toHaveValue('20.5');

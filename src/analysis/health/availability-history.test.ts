@@ -19,7 +19,7 @@ function availabilityUntil(interventions: readonly Intervention[], untilMs: numb
   const history = new AvailabilityHistory(world);
   while ((world.nextUs() ?? Number.POSITIVE_INFINITY) <= millis(untilMs))
     history.observe(world.step()!);
-  return history.upTo(world.count);
+  return history.changes;
 }
 
 const ZONE_AND_NODE_FAILURES = script(
@@ -43,14 +43,14 @@ describe('availability', () => {
     while (world.position.timeUs < millis(2_000)) {
       history.observe(world.step()!);
       if (world.count % 10 > 0 || world.nextUs() === world.position.timeUs) continue;
-      expect(history.upTo(world.count).at(-1)).toMatchObject(availabilityOf(world));
+      expect(history.changes.at(-1)).toMatchObject(availabilityOf(world));
       const { instances, groups } = buildHealthView(world);
       expect(buildClusterView(world)).toMatchObject({
         instances,
         groups: groups.map(({ servesPages, viaGossip, ...health }) => health),
       });
     }
-    expect(history.upTo(world.count).length).toBeGreaterThan(1);
+    expect(history.changes.length).toBeGreaterThan(1);
   });
 
   it('reports writes as available, blocked, lost, blocked and available again as a zone and two nodes fail and recover', () => {

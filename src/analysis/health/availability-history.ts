@@ -18,8 +18,6 @@ import { classifyAvailability, type VolumeAvailability } from '../../status/clus
 /** The volume's availability from `fromUs` until the next change. */
 export interface AvailabilityChange extends VolumeAvailability {
   readonly fromUs: Micros;
-  /** The number of the last event at `fromUs`. */
-  readonly count: number;
 }
 
 /** A volume can have thousands of groups, so only an act or one of these notes rebuilds the whole view. */
@@ -102,43 +100,33 @@ export class AvailabilitySampler {
   }
 }
 
-/** Records the volume's availability while a run is simulated, for the Metrics view and the Lab. */
+/** Records the volume's availability while a run is simulated, for the Lab. */
 export class AvailabilityHistory {
   readonly #world: World;
   #changes: readonly AvailabilityChange[] = [];
-  #observedCount = 0;
-  #sampler = new AvailabilitySampler();
+  readonly #sampler = new AvailabilitySampler();
 
   constructor(world: World) {
     this.#world = world;
     this.#sample();
   }
 
-  /** Returns the changes up to event number `count`, oldest first. The first is at time zero. */
-  upTo(count: number): readonly AvailabilityChange[] {
-    const changes = this.#changes;
-    return (changes.at(-1)?.count ?? 0) <= count
-      ? changes
-      : changes.filter((each) => each.count <= count);
+  /** Oldest first. The first is at time zero. */
+  get changes(): readonly AvailabilityChange[] {
+    return this.#changes;
   }
 
-  /** Takes the event that the world has just run. A repeated event number means that the run has forked. */
+  /** Takes the event that the world has just run. */
   observe(event: AuroraEvent): void {
-    const { count, timeUs } = event;
-    const hasForked = count <= this.#observedCount;
-    if (hasForked) this.#changes = this.upTo(count - 1);
-    this.#observedCount = count;
-    if (hasForked) this.#sampler = new AvailabilitySampler();
     this.#sampler.observe(event, this.#world);
     // A zone fails in many events of one microsecond, and only their result matters.
-    if (this.#sampler.isStale && this.#world.nextUs() !== timeUs) this.#sample();
+    if (this.#sampler.isStale && this.#world.nextUs() !== event.timeUs) this.#sample();
   }
 
   #sample(): void {
     const world = this.#world;
-    const { count, position } = world;
     const [last, availability] = [this.#changes.at(-1), this.#sampler.sample(world)];
     if (!deepEqual(last, { ...last, ...availability }))
-      this.#changes = [...this.#changes, { ...availability, fromUs: position.timeUs, count }];
+      this.#changes = [...this.#changes, { ...availability, fromUs: world.position.timeUs }];
   }
 }

@@ -1,13 +1,6 @@
 /** The charts and time ranges that Metrics offers. Links hold these values, so they never change. */
 
-export const CHART_IDS = [
-  'late-acks',
-  'latency',
-  'lsn-progress',
-  'lag',
-  'copies',
-  'traffic',
-] as const;
+export const CHART_IDS = ['late-acks', 'latency', 'lsn-progress', 'lag', 'traffic'] as const;
 
 export type ChartId = (typeof CHART_IDS)[number];
 

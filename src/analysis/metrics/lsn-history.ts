@@ -5,7 +5,7 @@ import type { Micros, Position } from '../../sim/engine/time.ts';
 
 /**
  * The volume's consistency points and the replicas' read points, valid from `at` until the next
- * sample.
+ * sample. A point is 0 while it is unknown, as it is without a writer.
  */
 export interface LsnProgressSample {
   readonly at: Position;
@@ -17,20 +17,12 @@ export interface LsnProgressSample {
   readonly readPoints: ReadonlyMap<ActorId, Lsn>;
 }
 
-/** A replica's lag at the moment it advanced its read point. */
-export interface ReplicaLagSample {
-  readonly at: Position;
-  readonly replica: ActorId;
-  readonly lagUs: Micros;
-}
-
 /** The number of samples to retain. The oldest are evicted once there are twice as many. */
 const MAX_SAMPLES = 8_000;
 
 /** Records the allocated LSN, the VCL, the VDL and the replicas' read points over time. */
 export class LsnProgressHistory {
   #samples: LsnProgressSample[] = [];
-  #lags: ReplicaLagSample[] = [];
   #fromUs: Micros = 0;
 
   /** The time from which the history is complete. Zero until a sample has been evicted. */
@@ -41,11 +33,6 @@ export class LsnProgressHistory {
   /** One sample for each event that changed a value, oldest first. */
   get samples(): readonly LsnProgressSample[] {
     return this.#samples;
-  }
-
-  /** The lag samples of all replicas, oldest first. */
-  get lags(): readonly ReplicaLagSample[] {
-    return this.#lags;
   }
 
   read(note: AuroraNote, at: Position): void {
@@ -66,15 +53,31 @@ export class LsnProgressHistory {
       case 'volume-opened':
         this.#recordSample(at, { allocated: note.next - 1, vcl: note.vdl, vdl: note.vdl });
         break;
+      case 'instance':
+        if (note.state !== 'up') this.#endReadPoint(note.instance, at);
+        break;
+      case 'recovery':
+        this.#endReadPoint(note.instance, at);
+        break;
       case 'read-view':
         this.#onReadView(note, at);
     }
   }
 
-  #onReadView({ replica, to, lagUs }: NoteOf<'read-view'>, at: Position): void {
+  /** The consistency points are the writer's own, and end with it. */
+  endWriter(at: Position): void {
+    this.#recordSample(at, { allocated: 0, vcl: 0, vdl: 0 });
+  }
+
+  /** A replica that is down or promoted has no read point. */
+  #endReadPoint(instance: ActorId, at: Position): void {
+    const readPoints = new Map(this.#samples.at(-1)?.readPoints);
+    if (readPoints.delete(instance)) this.#recordSample(at, { readPoints });
+  }
+
+  #onReadView({ replica, to }: NoteOf<'read-view'>, at: Position): void {
     const readPoints = new Map(this.#samples.at(-1)?.readPoints);
     readPoints.set(replica, to);
-    this.#lags.push({ at, replica, lagUs });
     this.#recordSample(at, { readPoints });
   }
 
@@ -86,9 +89,6 @@ export class LsnProgressHistory {
     if (this.#samples.length <= 2 * MAX_SAMPLES) return;
     this.#samples = this.#samples.slice(-MAX_SAMPLES);
     this.#fromUs = this.#samples[0]?.at.timeUs ?? 0;
-    // Every lag sample is recorded with a progress sample, so trimming the lags to the same start
-    // time also bounds their number.
-    this.#lags = this.#lags.filter(({ at }) => at.timeUs >= this.#fromUs);
   }
 }
 

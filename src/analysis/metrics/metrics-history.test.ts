@@ -75,10 +75,9 @@ describe('LSN progress', () => {
       vcl: view.volume.vcl,
       vdl: view.volume.vdl,
     });
-    for (const { id, role, readPoint, lagUs } of view.instances) {
+    for (const { id, role, readPoint } of view.instances) {
       if (role !== 'replica') continue;
       expect(last.readPoints.get(id)).toBe(readPoint);
-      expect(history.lags.findLast(({ replica }) => replica === id)?.lagUs).toBe(lagUs);
     }
   });
 

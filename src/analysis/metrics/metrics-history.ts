@@ -1,6 +1,6 @@
 /**
  * The time series behind the Metrics view. `MetricsHistory` reads the events of one run and
- * combines its commits and its LSN progress (`lsn-history.ts`).
+ * combines its commits and its LSN progress (`lsn-history.ts`), and `charts` computes their statistics.
  * For statistics over many seeds, `latency-histograms.ts` collects
  * mergeable histograms (`histogram.ts`), and `latency-summary.ts` converts them to percentiles.
  */
@@ -13,11 +13,7 @@ import {
   AckedCommitHistory,
   type MessageTraffic,
 } from '../commits/acked-commits.ts';
-import {
-  LsnProgressHistory,
-  type LsnProgressSample,
-  type ReplicaLagSample,
-} from './lsn-history.ts';
+import { LsnProgressHistory, type LsnProgressSample } from './lsn-history.ts';
 
 /** The time series from which the metrics charts are drawn. */
 export interface RunMetrics {
@@ -29,7 +25,6 @@ export interface RunMetrics {
   /** The commits in the order in which they were acknowledged. */
   readonly commits: readonly AckedCommit[];
   readonly lsnProgress: readonly LsnProgressSample[];
-  readonly lags: readonly ReplicaLagSample[];
   readonly sent: MessageTraffic;
   /** Each time that the writer went down or was fenced. */
   readonly writerFailures: readonly WriterFailure[];
@@ -60,9 +55,6 @@ export class MetricsHistory implements RunMetrics {
   get lsnProgress(): readonly LsnProgressSample[] {
     return this.#lsnProgress.samples;
   }
-  get lags(): readonly ReplicaLagSample[] {
-    return this.#lsnProgress.lags;
-  }
   get sent(): MessageTraffic {
     return this.#commits.sent;
   }
@@ -74,15 +66,16 @@ export class MetricsHistory implements RunMetrics {
     this.#commits.read(event);
     for (const note of notes) {
       this.#lsnProgress.read(note, at);
-      this.#followWriter(note, envelope.to, timeUs);
+      this.#followWriter(note, envelope.to, at);
     }
   }
 
-  #followWriter(note: AuroraNote, actor: string, atUs: Micros): void {
+  #followWriter(note: AuroraNote, actor: string, at: Position): void {
     if (note.type === 'commit-queued' || note.type === 'volume-opened') this.#writer = actor;
     const hasFailed = note.type === 'fenced' || (note.type === 'instance' && note.state === 'down');
     if (!hasFailed || note.instance !== this.#writer) return;
-    this.writerFailures.push({ instance: note.instance, atUs });
+    this.writerFailures.push({ instance: note.instance, atUs: at.timeUs });
+    this.#lsnProgress.endWriter(at);
     this.#writer = null;
   }
 }

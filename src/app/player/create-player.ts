@@ -3,7 +3,6 @@ import { hasTiles } from '../../analysis/cluster-model/tiles/has-tiles.ts';
 import { LostCommitCounter } from '../../analysis/commits/lost-commit-counter.ts';
 import { ReaderHistory } from '../../analysis/events/reader-history.ts';
 import { changesPageOwnership } from '../../analysis/fleet/page-allocation.ts';
-import { AvailabilityHistory } from '../../analysis/health/availability-history.ts';
 import { RecentLogCollector } from '../../analysis/log/recent-log-events.ts';
 import { LifecycleReader } from '../../analysis/requests/lifecycle-reader.ts';
 import { createTimeline } from '../../scenario/open.ts';
@@ -83,7 +82,6 @@ const isLandmark = (event: AuroraEvent): boolean =>
 
 function openAuroraTimeline(run: Run, onNewEvent: (event: AuroraEvent) => void): RunTimeline {
   const timeline = createTimeline(run, isLandmark);
-  const availability = new AvailabilityHistory(timeline.kernel);
   const lostCommits = new ReaderHistory(timeline, new LostCommitCounter());
   // Among tiles, each write has its own nodes, so the picture must not turn away from one too soon.
   const lifecycles = new ReaderHistory(
@@ -100,11 +98,9 @@ function openAuroraTimeline(run: Run, onNewEvent: (event: AuroraEvent) => void):
     lostCommits.observe(event);
     lifecycles.observe(event);
     recentLog.observe(event);
-    availability.observe(event);
     onNewEvent(event);
   };
   return toRunTimeline(timeline, buildClusterView, {
-    availability,
     lostCommits: {
       count: () => lostCommits.current().count(timeline.kernel),
       rows: () => lostCommits.current().rows(timeline.kernel),

@@ -175,7 +175,6 @@ export const toyClusterView = (timeUs: number, events: number): ClusterView => (
 export const openToyTimeline: TimelineFactory = (run) => {
   const timeline = new Timeline(toyModel, run.seed, run.interventions);
   return toRunTimeline(timeline, ({ position, count }) => toyClusterView(position.timeUs, count), {
-    availability: { upTo: () => [] },
     lostCommits: { count: () => 0, rows: () => [] },
     lifecycles: () => ({ write: null, page: null, lastAccepted: null }),
   });

@@ -144,7 +144,6 @@ export class TimelinePlayer implements RunPlayer {
   lifecycles = () => this.#playhead.timeline.lifecycles();
   eventsNewestFirst = (): Iterable<AuroraEvent> => this.#playhead.eventsNewestFirst();
   isAtActLimit = (): boolean => this.#playhead.timeline.applied >= MAX_INTERVENTIONS;
-  availability = () => this.#playhead.timeline.availability.upTo(this.#playhead.edgeCount);
   branches = (): readonly RunBranch[] => this.#history.branches;
   canUndo = (): boolean => canUndoHistory(this.#history);
   canRedo = (): boolean => redoHistory(this.#history) !== null;

@@ -7,7 +7,6 @@
  * mirrors the run on MySQL.
  */
 
-import type { AvailabilityChange } from '../../analysis/health/availability-history.ts';
 import type { LatestLifecycles } from '../../analysis/requests/lifecycle-reader.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
@@ -177,8 +176,6 @@ export interface RunPlayer {
    * frame during playback. Returns a function that unsubscribes.
    */
   subscribe(listener: () => void): () => void;
-  /** Returns each change of the volume's availability, up to the furthest position computed. */
-  availability(): readonly AvailabilityChange[];
   /** The number of acknowledged commits that a recovery has annulled, or that no disk holds. */
   lostCommitCount(): number;
   /** Rows that those commits wrote, the latest last. */

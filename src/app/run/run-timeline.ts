@@ -1,4 +1,3 @@
-import type { AvailabilityHistory } from '../../analysis/health/availability-history.ts';
 import type { LatestLifecycles } from '../../analysis/requests/lifecycle-reader.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { AuroraEvent, AuroraSystem } from '../../sim/aurora/aurora-event.ts';
@@ -25,7 +24,6 @@ export interface RunTimeline extends Omit<Timeline<AuroraSystem>, 'kernel'> {
    * valid only while earlier interventions stay unchanged.
    */
   checkpoint(): () => void;
-  readonly availability: Pick<AvailabilityHistory, 'upTo'>;
   readonly lostCommits: { count(): number; rows(): readonly Row[] };
   lifecycles(): LatestLifecycles;
   view(): ClusterView;
@@ -44,7 +42,7 @@ export type TimelineFactory = (run: Run) => RunTimeline;
 export function toRunTimeline(
   timeline: Timeline<AuroraSystem>,
   view: (world: World) => ClusterView,
-  histories: Pick<RunTimeline, 'availability' | 'lostCommits' | 'lifecycles'>,
+  histories: Pick<RunTimeline, 'lostCommits' | 'lifecycles'>,
 ): RunTimeline {
   const { kernel } = timeline;
   return Object.assign(timeline, {

@@ -1,25 +1,52 @@
-import type { AvailabilityChange } from '../../analysis/health/availability-history.ts';
-import type { PlotContext } from '../../graphics/scene/metrics/plots.ts';
+import type { Account } from '../../analysis/account/account.ts';
+import type { Stretch } from '../../analysis/account/clients/experience.ts';
+import { causesOf } from '../../analysis/account/cluster/outage-parts.ts';
+import { nameCause } from '../../analysis/account/words/causes.ts';
+import type { Gap, Interval, PlotContext } from '../../analysis/metrics/charts/period.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
-import { endOfInstant } from '../../sim/engine/time.ts';
-import { countGroupCopies, worstCount } from '../../status/cluster/group-copies.ts';
+import { seconds } from '../../sim/engine/time.ts';
 
-/**
- * Returns the current values that the charts need: the quorum sizes of the least healthy protection
- * group and its health so far, and the pending commits.
- */
+/** Every action starts a stretch, so a shorter one without writes can lie between two of a steady load. */
+const MIN_IDLE_US = seconds(1);
+
+/** The published account trails playback, so an open stretch is taken to last. */
+const intervalOf = ({ fromUs, toUs, isOpen }: Stretch): Interval => ({
+  fromUs,
+  toUs: isOpen ? Infinity : toUs,
+});
+
+function causeAt({ states }: Account, timeUs: number): string {
+  const state = states.findLast(({ at }) => at.timeUs <= timeUs);
+  return nameCause((state && causesOf(state)[0]) ?? 'unknown');
+}
+
+function gapsOf(stretch: Stretch, account: Account): readonly Gap[] {
+  const { kind, fromUs, toUs, evidentUs = fromUs, blockedFromUs, caveat } = stretch;
+  const interval = intervalOf(stretch);
+  if (kind === 'stopped')
+    return [{ ...interval, kind: 'outage', cause: causeAt(account, evidentUs), caveat }];
+  if (blockedFromUs !== undefined) {
+    const cause = causeAt(account, blockedFromUs);
+    return [{ ...interval, fromUs: blockedFromUs, kind: 'blocked', cause }];
+  }
+  if (stretch.waitsForLock)
+    return [{ ...interval, kind: 'blocked', cause: 'writes waited for a row lock' }];
+  if (stretch.onlyFails) return [{ ...interval, kind: 'blocked', cause: 'every write failed' }];
+  const isIdle = kind === 'none' && toUs - fromUs >= MIN_IDLE_US;
+  return isIdle ? [{ ...interval, kind: 'idle', cause: 'no client wrote' }] : [];
+}
+
+/** Returns what the charts need besides their own history: the pending commits, and the account's outages. */
 export function plotContextOf(
   view: ClusterView | null,
   nowUs: number,
-  availability: readonly AvailabilityChange[] = [],
+  { account, isBehind }: { readonly account: Account | null; readonly isBehind: boolean },
 ): PlotContext {
-  const worst = view && worstCount(countGroupCopies(view), view.groups.length);
-  const quorums = { write: worst?.writeQuorum ?? 0, read: worst?.readQuorum ?? 0 };
-  const pendingCommits = view?.instances.flatMap(({ waitingCommits }) => waitingCommits) ?? [];
-  const segmentHealth = availability.flatMap(({ worst, fromUs }, i) => {
-    const before = availability[i - 1]?.worst;
-    const isSame = before?.healthy === worst?.healthy && before?.copies === worst?.copies;
-    return worst && !isSame ? { ...worst, at: endOfInstant(fromUs) } : [];
-  });
-  return { nowUs, quorums, pendingCommits, segmentHealth };
+  return {
+    nowUs,
+    pendingCommits: view?.instances.flatMap(({ waitingCommits }) => waitingCommits) ?? [],
+    gaps: account?.writes.flatMap((stretch) => gapsOf(stretch, account)) ?? [],
+    slowdowns: account?.writes.filter(({ kind }) => kind === 'slower').map(intervalOf) ?? [],
+    knownUntilUs: account && !isBehind ? Infinity : (account?.untilUs ?? -1),
+  };
 }

@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest';
 import { fleetFromView } from '../../analysis/fleet/fleet.ts';
 import { LogHistory } from '../../analysis/log/log-history.ts';
 import { interventionAt, recordRun } from '../../analysis/messages/recorded-run.testkit.ts';
+import { seriesAt } from '../../analysis/metrics/charts/series.testkit.ts';
 import { MetricsHistory } from '../../analysis/metrics/metrics-history.ts';
-import { computeTimeRange } from '../../analysis/metrics/time-range.ts';
 import { describeFleet } from './fleet/fleet-text.ts';
 import { renderLogPicture } from './log/log-picture.ts';
 import { lateAcksPlot } from './metrics/late-acks.ts';
@@ -130,8 +130,7 @@ describe('the caption of each view matches the run, for 60 seeds', () => {
     const checked = RUNS.filter(({ events, history, view: { timeUs } }) => {
       const metrics = new MetricsHistory();
       for (const event of events) metrics.read(event);
-      const all = computeTimeRange(metrics, { nowUs: timeUs, edgeUs: timeUs }, 'all');
-      const { summary } = lateAcksPlot(metrics, all, timeUs, []);
+      const { summary } = lateAcksPlot(seriesAt(metrics, timeUs));
       const [, figure, unit] =
         /(?:Commits took|commits only|slow, taking up to) ([\d.]+) (ms|µs)/.exec(summary) ?? [];
       if (!figure) return false;

@@ -203,7 +203,7 @@ describe('ALTER SYSTEM SIMULATE', () => {
     ]);
     const history = new AvailabilityHistory(cluster.kernel);
     cluster.watch((event) => history.observe(event));
-    const availability = () => history.upTo(cluster.kernel.count).at(-1)!;
+    const availability = () => history.changes.at(-1)!;
     expect(describeClusterStatus(viewAt(cluster, 1_500), cluster.kernel.network)?.headline).toMatch(
       /disk failure: writes stop/,
     );

@@ -2,8 +2,8 @@
 
 import { expect, it } from 'vitest';
 import { RunSource } from '../../analysis/cluster-model/run-source.testkit.ts';
+import { seriesAt } from '../../analysis/metrics/charts/series.testkit.ts';
 import { MetricsHistory } from '../../analysis/metrics/metrics-history.ts';
-import { computeTimeRange } from '../../analysis/metrics/time-range.ts';
 import { describeAnnulledLsns } from '../../analysis/wording/recovery-lsns.ts';
 import { statusAnnouncement } from '../../app/feeds/announcer.ts';
 import { lateAcksPlot } from '../../graphics/scene/metrics/late-acks.ts';
@@ -43,8 +43,7 @@ function lateAcksOf(run: RunSource) {
   const { view, eventsNewestFirst } = run.source();
   const history = new MetricsHistory();
   for (const event of [...eventsNewestFirst()].reverse()) history.read(event);
-  const range = computeTimeRange(history, { nowUs: view.timeUs, edgeUs: view.timeUs }, 'all');
-  const { panels, summary } = lateAcksPlot(history, range, view.timeUs, []);
+  const { panels, summary } = lateAcksPlot(seriesAt(history, view.timeUs));
   return { labels: panels[0]?.annotations?.map(({ text }) => text), summary };
 }
 

@@ -10,6 +10,7 @@ import {
   get,
   getAll,
   intervene,
+  openChart,
   press,
   readCommitCount,
   readView,
@@ -28,7 +29,7 @@ describe('on the first screen’s run', () => {
   });
 
   it('Metrics offers the commits that fill its charts', async () => {
-    await click('tab', 'Metrics');
+    await openChart('late-acks');
     expect(readCommitCount()).toBeLessThan(10);
     await click('button', /^Skip .* for more commits/);
     expect(readCommitCount()).toBeGreaterThan(20);
@@ -89,7 +90,7 @@ describe('at 1 TB, with B6 killed', () => {
 describe('Metrics', () => {
   beforeEach(async () => {
     await renderWarmedUpRun();
-    await press('5');
+    await openChart('late-acks');
   });
 
   it('moves between commits by arrow keys, and seeks to the current one on Enter', async () => {
@@ -105,6 +106,18 @@ describe('Metrics', () => {
     expect(readCommitCount()).toBeLessThan(before);
     expect(chart).toHaveFocus();
     expect(get('heading', /^Transaction/, inspector())).toBeVisible();
+  });
+
+  it('keeps its chart and range through a change of view, and leads back to the tracks', async () => {
+    await click('button', /^Messages per commit/);
+    await user.selectOptions(get('combobox', 'Time range'), 'Whole run');
+    await click('tab', 'Log');
+    await click('tab', 'Metrics');
+    expect(get('group', 'Metrics: Traffic per commit')).toBeVisible();
+    expect(get('combobox', 'Time range')).toHaveValue('all');
+    expect(inspector()).toHaveTextContent(/Figures cover 0\.000.ms to/);
+    await click('button', 'Back to the tracks');
+    expect(currentPage().store.getState().metricsChart).toBe('tracks');
   });
 
   it('shows an error if no worker can be created to run seeds', async () => {

@@ -2,6 +2,7 @@
 import { File } from 'node:buffer';
 import { act, type ByRoleMatcher, fireEvent, screen, within } from '@testing-library/react';
 import { expect, vi } from 'vitest';
+import type { MetricsChart } from '../../app/store/ui-state.ts';
 import type { Position } from '../../sim/engine/time.ts';
 import {
   currentPage,
@@ -118,6 +119,11 @@ export async function openPanel(name: 'Inspect' | 'SQL' | 'Events'): Promise<voi
 }
 
 /** Opens Search and types before it has rendered, which saves rendering its full list. */
+export async function openChart(chart: MetricsChart): Promise<void> {
+  act(() => currentPage().store.getState().setMetricsChart(chart));
+  await click('tab', 'Metrics');
+}
+
 export async function search(text: string): Promise<void> {
   act(() => {
     fireEvent.keyDown(document.activeElement!, { key: 'k', ctrlKey: true });

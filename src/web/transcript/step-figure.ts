@@ -1,13 +1,14 @@
 import { deriveClusterModel } from '../../analysis/cluster-model/cluster-model.ts';
 import { fleetFromView } from '../../analysis/fleet/fleet.ts';
-import { computeTimeRange } from '../../analysis/metrics/time-range.ts';
+import { computeChartSeries } from '../../analysis/metrics/charts/chart-series.ts';
+import { computeTimeRange } from '../../analysis/metrics/charts/time-range.ts';
 import { plotContextOf } from '../../app/selectors/plot-context.ts';
 import { createClusterRenderer } from '../../graphics/scene/cluster/cluster-picture.ts';
 import { clusterViewportIn } from '../../graphics/scene/cluster/viewport.ts';
 import type { Viewport } from '../../graphics/scene/drawing/picture.ts';
 import { buildFleetPicture } from '../../graphics/scene/fleet/fleet-picture.ts';
+import { commitLatencyPlot } from '../../graphics/scene/metrics/latency.ts';
 import { renderChartGrid } from '../../graphics/scene/metrics/metrics-picture.ts';
-import { buildMetricsPlots } from '../../graphics/scene/metrics/plots.ts';
 import type { ColorScheme } from '../../graphics/scene/theme/tokens.ts';
 import { playedStepPicture, stepPicture } from '../../lessons/adapters/chapter/step-picture.ts';
 import { troubledGroupId } from '../../status/cluster/status-group.ts';
@@ -66,8 +67,13 @@ function buildMetricsFigure({ view, recorder }: RecordedStep, viewport: Viewport
   const { metrics } = recorder;
   const nowUs = view.timeUs;
   const range = computeTimeRange(metrics, { nowUs, edgeUs: nowUs }, 'auto');
-  const plots = buildMetricsPlots(metrics, range, plotContextOf(view, nowUs));
-  const chartData = { plots: plots.filter(({ id }) => id === 'latency'), range, nowUs };
+  // The steps that show charts have no outage, so they need no account.
+  const context = {
+    ...plotContextOf(view, nowUs, { account: null, isBehind: false }),
+    knownUntilUs: nowUs,
+  };
+  const series = computeChartSeries(metrics, range, context);
+  const chartData = { plots: [commitLatencyPlot(series)], series };
   const description = chartData.plots.map(({ summary }) => `${summary}.`).join(' ');
   return { ...renderChartGrid(chartData, viewport), description };
 }

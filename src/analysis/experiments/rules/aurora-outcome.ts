@@ -27,7 +27,7 @@ export function measureAuroraOutcome(run: Run, untilUs: Micros): RunOutcome {
     lostCommits.read(event);
     availability.observe(event);
   }
-  for (const { writes, fromUs } of availability.upTo(world.count)) {
+  for (const { writes, fromUs } of availability.changes) {
     writable.set(writes === 'available', fromUs);
     readable.set(writes !== 'lost', fromUs);
   }

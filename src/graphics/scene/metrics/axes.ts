@@ -1,5 +1,5 @@
 import { type ScaleLinear, scaleLinear } from 'd3-scale';
-import type { TimeRange } from '../../../analysis/metrics/time-range.ts';
+import type { TimeRange } from '../../../analysis/metrics/charts/time-range.ts';
 import type { Rect } from '../drawing/display-list.ts';
 import { formatTimeTicks } from './axis-format.ts';
 import type { PlotMark, PlotPanel } from './plot.ts';

@@ -1,5 +1,6 @@
 import { least } from 'd3-array';
-import type { TimeRange } from '../../../analysis/metrics/time-range.ts';
+import type { Gap } from '../../../analysis/metrics/charts/period.ts';
+import type { TimeRange } from '../../../analysis/metrics/charts/time-range.ts';
 import type { Rect } from '../drawing/display-list.ts';
 import { clamp, overlaps, rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
@@ -12,6 +13,7 @@ import {
   timeTicks,
   valueTicks,
 } from './axes.ts';
+import { drawGaps } from './gaps.ts';
 import { markSvgPath, plotMarkStyle } from './paths.ts';
 import type { Plot, PlotPanel, PlotPoint } from './plot.ts';
 
@@ -67,11 +69,18 @@ export function layoutMetricsChart(
   };
 }
 
-export function drawMetricsChart(pen: Pen, chart: MetricsChartLayout, nowUs: number): void {
+export function drawMetricsChart(
+  pen: Pen,
+  chart: MetricsChartLayout,
+  nowUs: number,
+  gaps: readonly Gap[],
+): void {
   const { plot, size, timeScale, valueScales } = chart;
   pen.rect('ground', 'band', chart, 0, { fill: pen.colors.band });
   drawHeader(pen, chart);
   const bottom = valueScales.at(-1)?.range()[0] ?? 0;
+  const top = valueScales[0]?.range()[1] ?? 0;
+  drawGaps(pen, gaps, timeScale, rect(chart.x, top, chart.w, bottom - top));
   for (const { value, text } of size === 'small' ? [] : timeTicks(timeScale)) {
     const x = clamp(
       timeScale(value),
@@ -317,10 +326,8 @@ export function drawPointHighlight(
   point: PlotPoint,
   stroke: string,
 ): void {
+  if (!y) return;
   const x = timeScale(Math.max(point.timeUs, timeScale.domain()[0] ?? 0));
-  if (y)
-    pen.circle(name, 'frame', x, Math.max(y.range()[1] ?? 0, y(point.value)), 7, {
-      stroke,
-      width: 2,
-    });
+  const [bottom = 0, top = 0] = y.range();
+  pen.circle(name, 'frame', x, clamp(y(point.value), top, bottom), 7, { stroke, width: 2 });
 }

@@ -1,97 +1,93 @@
-import { max, min, range } from 'd3-array';
-import type { LsnProgressSample } from '../../../analysis/metrics/lsn-history.ts';
-import type { RunMetrics } from '../../../analysis/metrics/metrics-history.ts';
-import type { TimeRange } from '../../../analysis/metrics/time-range.ts';
+import { extent, range } from 'd3-array';
+import type { ChartSeries } from '../../../analysis/metrics/charts/chart-series.ts';
+import type {
+  LsnLine,
+  LsnProgressSeries,
+  LsnStep,
+} from '../../../analysis/metrics/charts/lsn-progress.ts';
 import { formatCount, formatNumber } from '../../../text/format.ts';
 import { axisFromZero, niceTickStep } from './axis-format.ts';
 import type { PlotSeriesKind } from './mark-styles.ts';
-import type { Plot, PlotMark, PlotPanel, TimeIntervalPoint, TimeValuePoint } from './plot.ts';
-import { downsampleByMax, samplesInRange } from './time-range.ts';
+import {
+  labelLastPart,
+  type Plot,
+  type PlotMark,
+  type PlotPanel,
+  type TimeIntervalPoint,
+} from './plot.ts';
+import { summaryWithTrouble } from './trouble.ts';
 
 /** Plots the latest LSN, the VCL, the VDL and each replica's read point over time. */
-export function lsnProgressPlot(metrics: RunMetrics, timeRange: TimeRange, nowUs: number): Plot {
-  const inRange = samplesInRange(metrics.lsnProgress, timeRange);
-  const sampled = downsampleByMax(inRange, inFlightCount);
-  const last = inRange.at(-1);
-  const extended = last
-    ? [...sampled, { ...last, at: { timeUs: timeRange.dataEndUs, n: 0 } }]
-    : sampled;
-  const upToNow = inRange.filter(({ at }) => at.timeUs <= nowUs);
+export function lsnProgressPlot(series: ChartSeries): Plot {
+  const { lsnProgress } = series;
   return {
     id: 'lsn-progress',
     name: 'Latest and durable LSN',
-    summary: summarize(upToNow.length > 0 ? upToNow : inRange),
-    keyMetric: {
-      label: 'Max records in flight',
-      shortLabel: 'In flight',
-      value: String(max(upToNow, inFlightCount) ?? 0),
-    },
+    summary: summaryWithTrouble(series, summarize(lsnProgress)),
+    keyMetric: keyMetricOf(series),
     legend:
       'Top: the latest LSN, the VCL, the VDL and each replica’s read point. Bottom: redo records that are not durable yet.',
     isStepwise: true,
-    panels: [lsnPanel(extended, timeRange), inFlightPanel(extended, timeRange)],
-    points: sampled
-      .filter(({ at }) => at.timeUs >= timeRange.fromUs)
-      .map((sample) => ({
-        timeUs: sample.at.timeUs,
-        value: sample.vdl,
-        at: sample.at,
-        txn: null,
-        describe: () => describeSample(sample),
-      })),
+    panels: [lsnPanel(lsnProgress), inFlightPanel(lsnProgress)],
+    points: lsnProgress.samples.map((sample) => ({
+      timeUs: sample.at.timeUs,
+      value: sample.vdl,
+      at: sample.at,
+      txn: null,
+      describe: () => describeSample(sample),
+    })),
   };
 }
 
-/**
- * Builds the upper panel, which has a line for the latest LSN, the VCL, the VDL and each read
- * point.
- */
-function lsnPanel(samples: readonly LsnProgressSample[], timeRange: TimeRange): PlotPanel {
-  const lowest = min(
-    samples.flatMap(({ allocated, vcl, vdl, readPoints }) => [
-      allocated,
-      vcl,
-      vdl,
-      ...readPoints.values(),
-    ]),
-    (lsn) => lsn || undefined,
-  );
-  const highest = max(samples, ({ allocated }) => allocated) ?? 1;
-  const last = samples.at(-1);
-  const vclEqualsVdl = last?.vcl === last?.vdl;
-  const line = (
-    series: PlotSeriesKind,
-    label: string | null,
-    valueFor: (sample: LsnProgressSample) => number | undefined,
-  ): PlotMark => ({
-    kind: 'line',
-    series,
+/** Unlike the figures about commits, this one goes on measuring while a writer waits for storage. */
+function keyMetricOf(series: ChartSeries): Plot['keyMetric'] {
+  const { maxInFlight, nowInFlight } = series.lsnProgress;
+  const value = maxInFlight === undefined ? '–' : formatNumber(maxInFlight);
+  const figure = { label: 'Max records in flight', shortLabel: 'In flight', value };
+  if (!series.period.blockage) return figure;
+  return { ...figure, value: nowInFlight ? `${formatNumber(nowInFlight)} waiting` : 'stopped' };
+}
+
+const lineMarks = (series: PlotSeriesKind, label: string | null, line: LsnLine) =>
+  labelLastPart(
     label,
-    stepped: true,
-    points: linePoints(samples, timeRange, valueFor),
-  });
+    line.map(
+      (part): PlotMark => ({
+        kind: 'line',
+        series,
+        stepped: true,
+        points: part.map(({ timeUs, value }) => [timeUs, value]),
+      }),
+    ),
+  );
+
+const areaMarks = (
+  series: PlotSeriesKind,
+  line: LsnLine,
+  pointOf: (step: LsnStep) => TimeIntervalPoint,
+) =>
+  line.map(
+    (part): PlotMark => ({ kind: 'area', series, stepped: true, points: part.map(pointOf) }),
+  );
+
+function lsnPanel({ allocated, vcl, vdl, inFlight, readPoints }: LsnProgressSeries): PlotPanel {
+  const lines = [allocated, vcl, vdl, ...readPoints.map(([, line]) => line)];
+  const [lowest = 0, highest = 1] = extent(lines.flat(2), ({ value }) => value);
+  const vclEqualsVdl = vcl.at(-1)?.at(-1)?.value === vdl.at(-1)?.at(-1)?.value;
   return {
     unit: '',
-    ...lsnAxis(Math.min(lowest ?? 0, highest - 1), highest),
+    ...lsnAxis(Math.min(lowest, highest - 1), highest),
     guides: [],
     marks: [
-      {
-        kind: 'area',
-        series: 'in flight',
-        stepped: true,
-        points: areaPoints(
-          samples,
-          timeRange,
-          ({ vdl }) => vdl,
-          ({ allocated }) => allocated,
-        ),
-      },
-      line('allocated', 'latest', ({ allocated }) => allocated || undefined),
-      line('complete', vclEqualsVdl ? null : 'VCL', ({ vcl }) => vcl || undefined),
-      line('durable', vclEqualsVdl ? 'VCL = VDL' : 'VDL', ({ vdl }) => vdl || undefined),
-      ...[...(last?.readPoints.keys() ?? [])]
-        .toSorted()
-        .map((id) => line('read point', id, ({ readPoints }) => readPoints.get(id))),
+      ...areaMarks('in flight', inFlight, ({ timeUs, sample }) => [
+        timeUs,
+        sample.vdl,
+        sample.allocated,
+      ]),
+      ...lineMarks('allocated', 'latest', allocated),
+      ...lineMarks('complete', vclEqualsVdl ? null : 'VCL', vcl),
+      ...lineMarks('durable', vclEqualsVdl ? 'VCL = VDL' : 'VDL', vdl),
+      ...readPoints.flatMap(([id, line]) => lineMarks('read point', id, line)),
     ],
   };
 }
@@ -100,54 +96,19 @@ function lsnPanel(samples: readonly LsnProgressSample[], timeRange: TimeRange): 
  * Builds the lower panel, which shows the latest LSN minus the VDL. A gap of a few records is
  * invisible on an axis that spans a thousand LSNs.
  */
-function inFlightPanel(samples: readonly LsnProgressSample[], timeRange: TimeRange): PlotPanel {
+function inFlightPanel({ inFlight }: LsnProgressSeries): PlotPanel {
+  const areas = areaMarks('redo', inFlight, ({ timeUs, value }) => [timeUs, 0, value]);
   return {
     unit: '',
-    ...axisFromZero(samples.map(inFlightCount), 4, 2),
+    ...axisFromZero(
+      inFlight.flat().map(({ value }) => value),
+      4,
+      2,
+    ),
     guides: [],
-    marks: [
-      {
-        kind: 'area',
-        series: 'redo',
-        label: 'in flight',
-        stepped: true,
-        points: areaPoints(samples, timeRange, () => 0, inFlightCount),
-      },
-    ],
+    marks: labelLastPart('in flight', areas),
   };
 }
-
-const inFlightCount = ({ allocated, vdl }: LsnProgressSample): number =>
-  allocated > 0 && vdl > 0 ? Math.max(0, allocated - vdl) : 0;
-
-/**
- * Returns a line point for each sample that has a value. A sample from before the range is moved to
- * the start of the range.
- */
-function linePoints(
-  samples: readonly LsnProgressSample[],
-  { fromUs }: TimeRange,
-  valueFor: (sample: LsnProgressSample) => number | undefined,
-): readonly TimeValuePoint[] {
-  return samples.flatMap((sample): readonly TimeValuePoint[] => {
-    const value = valueFor(sample);
-    return value === undefined ? [] : [[Math.max(fromUs, sample.at.timeUs), value]];
-  });
-}
-
-/**
- * Returns the points of an area between two values, skipping samples in which the latest LSN or the
- * VDL is not known yet.
- */
-const areaPoints = (
-  samples: readonly LsnProgressSample[],
-  { fromUs }: TimeRange,
-  lowOf: (sample: LsnProgressSample) => number,
-  highOf: (sample: LsnProgressSample) => number,
-): readonly TimeIntervalPoint[] =>
-  samples
-    .filter(({ allocated, vdl }) => allocated > 0 && vdl > 0)
-    .map((sample) => [Math.max(fromUs, sample.at.timeUs), lowOf(sample), highOf(sample)]);
 
 /**
  * Returns an axis that fits the given LSNs, with ticks at round numbers. LSNs are identifiers
@@ -160,22 +121,21 @@ function lsnAxis(from: number, to: number) {
   return { domain: [from, to + Math.max(1, (to - from) * 0.06)] as const, ticks };
 }
 
-function summarize(samples: readonly LsnProgressSample[]): string {
-  const last = samples.at(-1);
-  if (!last) return 'No writes in this time range';
-  const maxInFlight = max(samples, inFlightCount) ?? 0;
-  const inFlight = inFlightCount(last);
-  return inFlight === 0
+function summarize({ maxInFlight, nowInFlight }: LsnProgressSeries): string | null {
+  if (maxInFlight === undefined || nowInFlight === undefined) return null;
+  return nowInFlight === 0
     ? `All redo records are durable. At most ${formatCount(maxInFlight, 'was', 'were')} in flight at once`
-    : `${formatCount(inFlight, 'redo record is', 'redo records are')} in flight. The maximum was ${formatNumber(maxInFlight)}`;
+    : `${formatCount(nowInFlight, 'redo record is', 'redo records are')} in flight. The maximum was ${formatNumber(maxInFlight)}`;
 }
 
-function describeSample(sample: LsnProgressSample): string {
-  const { allocated, vcl, vdl, readPoints } = sample;
-  const read = [...readPoints].toSorted().map(([id, lsn]) => `${id} read point ${lsn}`);
+function describeSample(sample: LsnProgressSeries['samples'][number]): string {
+  const { allocated, vcl, vdl, readPoints, inFlight } = sample;
+  const known = Object.entries({ 'Latest LSN': allocated, VCL: vcl, VDL: vdl }).filter(
+    ([, lsn]) => lsn > 0,
+  );
   return [
-    `Latest LSN ${allocated || 'unchanged'}, VCL ${vcl || 'unchanged'}, VDL ${vdl || 'unchanged'}`,
-    formatCount(inFlightCount(sample), 'record').concat(' in flight'),
-    ...read,
+    ...(known.length > 0 ? known.map((pair) => pair.join(' ')) : ['No writer']),
+    ...(inFlight === undefined ? [] : [`${formatCount(inFlight, 'record')} in flight`]),
+    ...[...readPoints].toSorted().map(([id, lsn]) => `${id} read point ${lsn}`),
   ].join(', ');
 }

@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
+import { seriesAt } from '../../../analysis/metrics/charts/series.testkit.ts';
 import { MetricsHistory } from '../../../analysis/metrics/metrics-history.ts';
-import { computeTimeRange } from '../../../analysis/metrics/time-range.ts';
 import { DEFAULT_RUN } from '../../../scenario/presets.ts';
 import { createAuroraModel } from '../../../sim/aurora/aurora.ts';
 import { Kernel } from '../../../sim/engine/kernel/kernel.ts';
@@ -39,15 +39,9 @@ describe('the display list of the metrics charts', () => {
       const event = kernel.step();
       if (event) history.read(event);
     }
-    const range = computeTimeRange(history, { nowUs: UNTIL_US, edgeUs: UNTIL_US }, 'all');
-    const context = {
-      nowUs: UNTIL_US,
-      quorums: { write: 4, read: 3 },
-      pendingCommits: [],
-      segmentHealth: [{ at: { timeUs: 0, n: 0 }, group: 0, healthy: 6, copies: 6 }],
-    };
-    plots = buildMetricsPlots(history, range, context);
-    chartData = { plots, range, nowUs: UNTIL_US };
+    const series = seriesAt(history, UNTIL_US);
+    plots = buildMetricsPlots(series);
+    chartData = { plots, series };
     draw = (widthPx, heightPx) =>
       renderChartGrid({ ...chartData, bill: BILL }, testViewport({ widthPx, heightPx })).scene;
   });
@@ -57,6 +51,7 @@ describe('the display list of the metrics charts', () => {
     const texts = actors.flatMap((item) => (item.kind === 'text' ? [item.text] : []));
     for (const { name } of plots) expect(texts.some((text) => text.startsWith(name))).toBe(true);
     expect(texts).toEqual(expect.arrayContaining(Object.values(BILL)));
+    expect(texts).toContain('Figures cover 0.000 ms to 60.000 ms.');
     const drawn = actors.filter(({ kind }) => kind === 'path').length;
     const marks = plots
       .flatMap(({ panels }) => panels.flatMap((panel) => panel.marks))
@@ -115,7 +110,7 @@ describe('the display list of the metrics charts', () => {
       testViewport(size),
     ).scene;
     const lines = actors.flatMap((item) =>
-      item.kind === 'text' && /head 0|bill/.test(item.id) ? item.text : [],
+      item.kind === 'text' && /head 0|footer/.test(item.id) ? item.text : [],
     );
     expect(lines.join(' ')).toContain(bill.finding);
     expect(lines.filter((text) => text.endsWith('…'))).toEqual([]);
@@ -128,8 +123,8 @@ describe('the display list of the metrics charts', () => {
       testViewport(),
     );
     expect(hitTest?.(500, 200)?.name).toMatch(/^At .*: Transaction \d+ committed in/);
-    expect(hitTest?.(200, VIEWPORT_SIZES[0].heightPx - 20)).toMatchObject({
-      plotId: 'copies',
+    expect(hitTest?.(200, VIEWPORT_SIZES[0].heightPx - 44)).toMatchObject({
+      plotId: 'latency',
       readout: null,
     });
   });

@@ -1,14 +1,13 @@
 /**
- * Renders the metrics view: time-series charts of a run's latency, LSN progress, replica lag,
- * segment health and traffic.
+ * Renders the charts of the metrics view: a run's latency, LSN progress and traffic over time.
  *
- * `plots.ts` turns the recorded `RunMetrics` within a `TimeRange` into `Plot` values, with one
+ * `plots.ts` turns the `ChartSeries` from `analysis/metrics/charts` into `Plot` values, with one
  * builder file per chart. A `Plot` is plain data, without pixels or colors. `seeds.ts` can overlay
  * percentiles from runs with other seeds. `chart.ts` lays out and draws one plot, and this file
  * arranges the charts and handles hit testing.
  */
 
-import type { TimeRange } from '../../../analysis/metrics/time-range.ts';
+import type { ChartSeries } from '../../../analysis/metrics/charts/chart-series.ts';
 import { wrapText } from '../drawing/export-figure.ts';
 import { clamp, contains, rect } from '../drawing/geometry.ts';
 import { createSceneLayers } from '../drawing/layers.ts';
@@ -23,12 +22,12 @@ import {
   layoutMetricsChart,
   type MetricsChartLayout,
 } from './chart.ts';
+import { describeGap } from './gaps.ts';
 import type { Plot } from './plot.ts';
 
 export interface MetricsChartData {
   readonly plots: readonly Plot[];
-  readonly range: TimeRange;
-  readonly nowUs: number;
+  readonly series: ChartSeries;
   /**
    * The text below the chart grid: a sentence about the run's cost (`finding`) and the source of
    * the prices (`origin`).
@@ -58,7 +57,7 @@ const GAP_PX = 8;
 /**
  * The candidates for the two small charts, in order of preference. The expanded chart is skipped.
  */
-const SMALL_CHART_IDS: readonly Plot['id'][] = ['copies', 'lag', 'late-acks'];
+const SMALL_CHART_IDS: readonly Plot['id'][] = ['lag', 'latency', 'traffic', 'late-acks'];
 const COMPACT_HEIGHT_PX = 300;
 
 /**
@@ -70,8 +69,11 @@ export function renderMetricsPicture(
   options: MetricsDisplayOptions,
   viewport: Viewport,
 ): Picture<ChartHitTarget> {
-  const { plots, range } = data;
-  const { widthPx, heightPx } = viewport;
+  const { plots, series } = data;
+  const { range } = series;
+  const footer = footerLines({ plots, series }, viewport);
+  const { widthPx } = viewport;
+  const heightPx = viewport.heightPx - footerHeightPx(footer);
   const expanded = plots.find(({ id }) => id === options.expanded);
   if (!expanded) return renderChartGrid(data, viewport, options);
   const smallPx = heightPx < COMPACT_HEIGHT_PX ? 0 : clamp(heightPx * 0.2, 76, 140);
@@ -95,22 +97,29 @@ export function renderMetricsPicture(
       ),
     ),
   ];
-  return { ...renderCharts(charts, data, options, viewport), description: `${expanded.summary}.` };
+  return {
+    ...renderCharts(charts, data, options, viewport, footer),
+    description: `${expanded.summary}.`,
+  };
 }
 
 const COLUMN_WIDTH_PX = 320;
 const MIN_CHART_HEIGHT_PX = 170;
-const BILL_LINE_PX = 18;
+const FOOTER_LINE_PX = 18;
 
-/** Returns the bill's text, wrapped to the width of the viewport. */
-function billLines({ bill }: MetricsChartData, { widthPx, measure }: Viewport) {
-  if (!bill) return [];
+const footerHeightPx = (lines: readonly unknown[]): number => 6 + lines.length * FOOTER_LINE_PX;
+
+/** Returns the period and the bill, wrapped to the width of the viewport. */
+function footerLines({ series, bill }: MetricsChartData, { widthPx, measure }: Viewport) {
   const linesOf = (paragraph: string, face: 'name' | 'dense') =>
     wrapText(paragraph, canvasFonts[face].font, widthPx - 32, measure).map((text) => ({
       text,
       face,
     }));
-  return [...linesOf(bill.finding, 'name'), ...linesOf(bill.origin, 'dense')];
+  const billLines = bill
+    ? [...linesOf(bill.finding, 'name'), ...linesOf(bill.origin, 'dense')]
+    : [];
+  return [...linesOf(series.periodText, 'dense'), ...billLines];
 }
 
 /**
@@ -122,57 +131,62 @@ export function renderChartGrid(
   viewport: Viewport,
   options?: MetricsDisplayOptions,
 ): Picture<ChartHitTarget> {
-  const { plots, range } = data;
-  const bill = billLines(data, viewport);
-  const columns = Math.min(
-    plots.length,
-    clamp(Math.floor(viewport.widthPx / COLUMN_WIDTH_PX), options ? 2 : 1, 3),
-  );
-  const rows = Math.ceil(plots.length / columns);
-  const billPx = bill.length > 0 ? 8 + bill.length * BILL_LINE_PX : 0;
+  const { plots, series } = data;
+  const footer = footerLines(data, viewport);
+  const maxColumns = clamp(Math.floor(viewport.widthPx / COLUMN_WIDTH_PX), options ? 2 : 1, 3);
+  const rows = Math.ceil(plots.length / maxColumns);
+  const columns = Math.ceil(plots.length / rows);
+  const footerPx = footerHeightPx(footer);
   const w = (viewport.widthPx + GAP_PX) / columns - GAP_PX;
-  const availablePx = (viewport.heightPx - billPx + GAP_PX) / rows - GAP_PX;
+  const availablePx = (viewport.heightPx - footerPx + GAP_PX) / rows - GAP_PX;
   const h = options ? availablePx : Math.max(MIN_CHART_HEIGHT_PX, availablePx);
   const size = w < COLUMN_WIDTH_PX * 0.75 || h < MIN_CHART_HEIGHT_PX * 0.9 ? 'small' : 'titled';
   const charts = plots.map((plot, i) => {
     const box = rect((i % columns) * (w + GAP_PX), Math.floor(i / columns) * (h + GAP_PX), w, h);
-    return layoutMetricsChart(plot, range, box, size);
+    return layoutMetricsChart(plot, series.range, box, size);
   });
-  const heightPx = rows * (h + GAP_PX) - GAP_PX + billPx;
+  const heightPx = rows * (h + GAP_PX) - GAP_PX + footerPx;
   return {
-    ...renderCharts(charts, data, options ?? NO_SELECTION, { ...viewport, heightPx }, bill),
+    ...renderCharts(charts, data, options ?? NO_SELECTION, { ...viewport, heightPx }, footer),
     description: `${plots[0]?.summary}.`,
   };
 }
 
 function renderCharts(
   charts: readonly MetricsChartLayout[],
-  { range, nowUs }: MetricsChartData,
+  { series: { range, period, gaps } }: MetricsChartData,
   { readout, selected }: Omit<MetricsDisplayOptions, 'expanded'>,
   viewport: Viewport,
-  bill: ReturnType<typeof billLines> = [],
+  footer: ReturnType<typeof footerLines>,
 ): Picture<ChartHitTarget> {
   const { actors: pen, scene } = createSceneLayers(viewport);
   for (const chart of charts)
     pen.withOwner(chart.plot.id, 1, () => {
-      drawMetricsChart(pen, chart, nowUs);
+      drawMetricsChart(pen, chart, period.toUs, gaps);
       const selectedPoint = chart.plot.points.find(({ txn }) => txn !== null && txn === selected);
       if (selectedPoint)
         drawPointHighlight(pen, 'selected', chart, selectedPoint, pen.colors.selected);
       if (readout?.plotId === chart.plot.id)
         drawPointHighlight(pen, 'read', chart, readout.point, pen.colors.text);
     });
-  bill.forEach(({ text, face }, i) => {
-    const y = viewport.heightPx - 6 - (bill.length - 1 - i) * BILL_LINE_PX;
-    pen.text(`bill ${i}`, text, 16, y, {
+  footer.forEach(({ text, face }, i) => {
+    const y = viewport.heightPx - 6 - (footer.length - 1 - i) * FOOTER_LINE_PX;
+    pen.text(`footer ${i}`, text, 16, y, {
       face,
       fill: face === 'name' ? pen.colors.text : pen.colors.muted,
     });
   });
   const hitTest = (px: number, py: number): ChartHitTarget | null => {
     const chart = charts.find((each) => contains(each, { x: px, y: py }));
-    const readout = chart && chart.size !== 'small' ? chartReadoutAt(chart, range, px, py) : null;
-    return chart ? chartHitTarget(chart, readout) : null;
+    if (!chart) return null;
+    if (chart.size === 'small') return chartHitTarget(chart, null);
+    const target = chartHitTarget(chart, chartReadoutAt(chart, range, px, py));
+    const timeUs = chart.timeScale.invert(px);
+    const gap = gaps.find(({ fromUs, toUs }) => fromUs < timeUs && timeUs < toUs);
+    if (!gap) return target;
+    // A stepwise chart has a value within a gap. In the others, the nearest point lies outside it.
+    if (chart.plot.isStepwise) return { ...target, name: `${target.name}. ${describeGap(gap)}` };
+    return { ...chartHitTarget(chart, null), id: `gap ${gap.fromUs}`, name: describeGap(gap) };
   };
   return { scene, hitTargets: [], hitTest };
 }

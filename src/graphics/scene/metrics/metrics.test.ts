@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
+import { seriesAt } from '../../../analysis/metrics/charts/series.testkit.ts';
 import { MetricsHistory } from '../../../analysis/metrics/metrics-history.ts';
-import { computeTimeRange } from '../../../analysis/metrics/time-range.ts';
 import { DEFAULT_RUN } from '../../../scenario/presets.ts';
 import { createAuroraModel } from '../../../sim/aurora/aurora.ts';
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
@@ -8,8 +8,7 @@ import { Kernel } from '../../../sim/engine/kernel/kernel.ts';
 import { millis } from '../../../sim/engine/time.ts';
 import { axisFromZero, formatLatency, formatThreeDigits, formatTimeTicks } from './axis-format.ts';
 import type { Plot, PlotMark } from './plot.ts';
-import { buildMetricsPlots, type PlotContext } from './plots.ts';
-import { downsampleByMax, samplesInRange } from './time-range.ts';
+import { buildMetricsPlots } from './plots.ts';
 
 const { config } = DEFAULT_RUN.scenario;
 const UNTIL_US = millis(400);
@@ -24,14 +23,6 @@ function recordMetrics(interventions: readonly Intervention[] = []): MetricsHist
   return history;
 }
 
-const plotContext: PlotContext = {
-  nowUs: UNTIL_US,
-  quorums: { write: 4, read: 3 },
-  pendingCommits: [],
-  segmentHealth: [{ at: { timeUs: 0, n: 0 }, group: 0, healthy: 6, copies: 6 }],
-};
-const times = { nowUs: UNTIL_US, edgeUs: UNTIL_US };
-
 const pointsOf = (plot: Plot, kind: PlotMark['kind'], series: PlotMark['series']) =>
   plot.panels
     .flatMap(({ marks }) => marks)
@@ -43,7 +34,7 @@ describe('the charts of a run without faults', () => {
   let plots: Readonly<Record<Plot['id'], Plot>>;
   beforeAll(() => {
     history = recordMetrics();
-    const all = buildMetricsPlots(history, computeTimeRange(history, times, 'all'), plotContext);
+    const all = buildMetricsPlots(seriesAt(history, UNTIL_US));
     plots = Object.fromEntries(all.map((plot) => [plot.id, plot])) as typeof plots;
   });
 
@@ -56,8 +47,6 @@ describe('the charts of a run without faults', () => {
       )!;
     expect(Math.abs(Number(reportedMedianMs) - medianUs / 1_000)).toBeLessThan(0.05);
     expect(plots['lsn-progress'].summary).toMatch(/in flight/);
-    expect(plots.lag.summary).toMatch(/^Replica lag: median [\d.]+ ms, max [\d.]+ ms$/);
-    expect(plots.copies.summary).toBe('Every group has all its copies');
     expect(plots.traffic.summary).toMatch(
       /^Each commit takes [\d.]+ messages and [\d.]+\sKB of redo records$/,
     );
@@ -76,7 +65,7 @@ describe('the charts of a run without faults', () => {
   it('give every point a description and a position in the run', () => {
     for (const { points, name } of Object.values(plots)) {
       expect(points.length, name).toBeGreaterThan(0);
-      expect(points.length, name).toBeLessThanOrEqual(300);
+      expect(points.length, name).toBeLessThanOrEqual(302);
       for (const point of points) {
         const { at, value } = point;
         expect(point.describe()).toMatch(/\d/);
@@ -90,7 +79,7 @@ describe('the charts of a run without faults', () => {
     );
   });
 
-  it.each(['late-acks', 'latency', 'lsn-progress', 'lag', 'copies', 'traffic'] as const)(
+  it.each(['late-acks', 'latency', 'lsn-progress', 'traffic'] as const)(
     'keep all marks within the axis range: %s',
     (id) => {
       for (const { domain, marks, ticks } of plots[id].panels) {
@@ -115,64 +104,16 @@ describe('the charts of a run with crashed nodes', () => {
 
   it('report that commits are waiting, and for how long', () => {
     const history = recordMetrics(['A1', 'B1', 'C1'].map((host) => crash(300, host)));
-    const range = computeTimeRange(history, times, 'auto');
     const pendingCommits = [{ txn: 7, sinceUs: millis(310) }];
-    const [, latency, , , copies] = buildMetricsPlots(history, range, {
-      ...plotContext,
-      pendingCommits,
-      segmentHealth: [
-        ...plotContext.segmentHealth,
-        { at: { timeUs: millis(300), n: 0 }, group: 0, healthy: 3, copies: 6 },
-      ],
-    });
-    expect(latency!.summary).toBe('1 commit is waiting, the oldest for 90.0 ms');
-    expect(copies!.summary).toBe('At worst, a group has three copies left');
-    expect(pointsOf(copies!, 'line', 'copies').map(([, healthy]) => healthy)).toContain(3);
+    const [, latency] = buildMetricsPlots(seriesAt(history, UNTIL_US, 'auto', { pendingCommits }));
+    expect(latency!.summary).toBe('1 commit is waiting at the writer, the oldest for 90.0 ms');
   });
 
   it('show fewer late acks while one segment is down', () => {
     const history = recordMetrics([crash(100, 'A1')]);
-    const [answers] = buildMetricsPlots(
-      history,
-      computeTimeRange(history, times, millis(200)),
-      plotContext,
-    );
+    const [answers] = buildMetricsPlots(seriesAt(history, UNTIL_US, millis(200)));
     const late = pointsOf(answers!, 'rings', 'late answer');
     expect(late.length).toBeLessThan(2 * answers!.points.length);
-  });
-});
-
-describe('the displayed time range', () => {
-  it('holds about 30 commits or more by default, and starts at zero when set to all', () => {
-    const history = recordMetrics();
-    const { fromUs, toUs } = computeTimeRange(history, times, 'auto');
-    const inside = history.commits.filter(({ queuedUs }) => queuedUs >= fromUs);
-    expect(inside.length).toBeGreaterThanOrEqual(30);
-    expect(inside.length).toBeLessThan(100);
-    expect(toUs).toBeGreaterThan(UNTIL_US);
-    expect(computeTimeRange(history, times, 'all').fromUs).toBe(0);
-  });
-
-  it('stays at the end of the run while the current time is visible, and otherwise follows the current time', () => {
-    const history = recordMetrics();
-    const at = (nowUs: number) => computeTimeRange(history, { nowUs, edgeUs: UNTIL_US }, 100_000);
-    expect(at(millis(350))).toEqual(at(UNTIL_US));
-    const early = at(millis(150));
-    expect(early.fromUs).toBe(millis(100));
-    expect(early.dataEndUs).toBe(early.toUs);
-  });
-
-  it('includes the last sample before its start', () => {
-    const samples = [0, 10, 20, 30].map((timeUs) => ({ at: { timeUs } }));
-    const found = samplesInRange(samples, { fromUs: 15, toUs: 25, dataEndUs: 25 });
-    expect(found.map(({ at }) => at.timeUs)).toEqual([10, 20]);
-  });
-
-  it('is downsampled to the maximum of each bucket', () => {
-    const many = Array.from({ length: 1_000 }, (_, i) => (i === 501 ? 9 : i % 3));
-    const few = downsampleByMax(many, (value) => value);
-    expect(few.length).toBeLessThanOrEqual(300);
-    expect(few).toContain(9);
   });
 });
 

@@ -89,3 +89,12 @@ export interface Plot {
   readonly panels: readonly PlotPanel[];
   readonly points: readonly PlotPoint[];
 }
+
+/** Labels a series that gaps divide into several marks. */
+export function labelLastPart(
+  label: string | null,
+  marks: readonly PlotMark[],
+): readonly PlotMark[] {
+  const parts = marks.filter(({ points }) => points.length > 0);
+  return parts.map((mark) => (mark === parts.at(-1) ? { ...mark, label } : mark));
+}

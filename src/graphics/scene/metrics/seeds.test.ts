@@ -62,7 +62,7 @@ describe('results from other seeds', () => {
 
   it('are summarized with the seed count and percentiles', () => {
     expect(plotWithSeeds('latency').seedSummary).toBe(
-      'Over 1,000 seeds: median 1.00 ms, p95 2.00 ms, p99 3.00 ms',
+      'Over 1,000 seeds: median 1.00 ms, p95 2.00 ms, p99 3.00 ms at the writer',
     );
     expect(plotWithSeeds('latency').legend).toBe(
       'Key. The band spans p5 to p95 over 1,000 seeds, and its line is the median.',
@@ -70,17 +70,17 @@ describe('results from other seeds', () => {
   });
 
   it('leave a plot unchanged if they have no data for it', () => {
-    for (const id of ['lag', 'copies', 'lsn-progress', 'traffic'] as const)
+    for (const id of ['lag', 'lsn-progress', 'traffic'] as const)
       expect(plotWithSeeds(id)).toEqual(plot(id));
   });
 
   it('are also available as table rows', () => {
     const rows = seedTableRows({ summary, count: 1_000 });
     expect(rows.map(([name]) => name)).toEqual([
-      'Commit latency',
+      'Commit latency at the writer',
       ...[1, 2, 3, 4, 5, 6].map((n) => `Ack ${n}`),
       'Time to write quorum',
     ]);
-    expect(rows[0]).toEqual(['Commit latency', '0.50', '1.00', '2.00', '3.00', 50]);
+    expect(rows[0]).toEqual(['Commit latency at the writer', '0.50', '1.00', '2.00', '3.00', 50]);
   });
 });

@@ -88,7 +88,7 @@ function summarize(id: Plot['id'], { summary, count }: MultiSeedResults): string
   if ((id === 'late-acks' || id === 'latency') && waits.all) {
     const { p50Us, p95Us, p99Us } = waits.all;
     const [p50, p95, p99] = [p50Us, p95Us, p99Us].map((us) => formatThreeDigits(usToMs(us)));
-    return `Over ${seedCount}: median ${p50} ms, p95 ${p95} ms, p99 ${p99} ms`;
+    return `Over ${seedCount}: median ${p50} ms, p95 ${p95} ms, p99 ${p99} ms at the writer`;
   }
   if (id === 'lag' && lags.all) {
     const { p50Us, p95Us } = lags.all;
@@ -106,7 +106,7 @@ export const SEED_TABLE_HEADERS = ['Metric', 'p5', 'Median', 'p95', 'p99', 'Samp
 export function seedTableRows({ summary }: MultiSeedResults): readonly Row[] {
   const { waits, quorums, acks, lags } = summary;
   return [
-    ...percentileRow('Commit latency', waits.all),
+    ...percentileRow('Commit latency at the writer', waits.all),
     ...acks.flatMap((ack, i) => percentileRow(`Ack ${i + 1}`, ack)),
     ...percentileRow('Time to write quorum', quorums.all),
     ...percentileRow('Replica lag', lags.all),

@@ -1,130 +1,79 @@
-import type { AckedCommit, MessageTraffic } from '../../../analysis/commits/acked-commits.ts';
-import type { RunMetrics } from '../../../analysis/metrics/metrics-history.ts';
-import type { TimeRange } from '../../../analysis/metrics/time-range.ts';
+import type { ChartSeries } from '../../../analysis/metrics/charts/chart-series.ts';
+import type { TrafficPerCommit, TrafficSeries } from '../../../analysis/metrics/charts/traffic.ts';
 import { axisFromZero, formatByteSize, formatThreeDigits } from './axis-format.ts';
-import type { Plot, TimeIntervalPoint } from './plot.ts';
-import { commitsInRange, downsampleByMax } from './time-range.ts';
-
-/** The number of commits over which traffic is averaged. */
-const WINDOW_COMMITS = 20;
-
-/** The traffic per commit, averaged over the window that ends at `commit`. */
-export interface TrafficPerCommit extends MessageTraffic {
-  readonly commit: AckedCommit;
-}
+import { labelLastPart, type Plot, type PlotMark } from './plot.ts';
+import { commitFigure, summaryWithTrouble } from './trouble.ts';
 
 /**
  * Plots the messages sent per commit (writes, acks and the replicas' redo stream) and the bytes of
  * redo per commit.
  */
-export function trafficPlot(metrics: RunMetrics, range: TimeRange, nowUs: number): Plot {
-  const { commits } = metrics;
-  const costs = downsampleByMax(
-    averageTrafficPerCommit(commits, commitsInRange(commits, range)),
-    messageCount,
-  );
-  const upToNow = costs.filter(({ commit }) => returnTimeUs(commit) <= nowUs);
-  const stacked = (
-    from: (cost: TrafficPerCommit) => number,
-    to: (cost: TrafficPerCommit) => number,
-  ): readonly TimeIntervalPoint[] =>
-    costs.map((cost) => [returnTimeUs(cost.commit), from(cost), to(cost)]);
-  const newest = upToNow.at(-1);
-  const zero = () => 0;
-  const writes = ({ writes }: TrafficPerCommit) => writes;
-  const writesAndAcks = (cost: TrafficPerCommit) => cost.writes + cost.acks;
+export function trafficPlot(series: ChartSeries): Plot {
+  const { byMessages, byBytes, latest, windowCommits } = series.traffic;
   const kilobytes = ({ bytes }: TrafficPerCommit) => bytes / 1_024;
   return {
     id: 'traffic',
     name: 'Traffic per commit',
-    summary: summarize(newest ?? costs.at(0)),
-    keyMetric: {
+    summary: summaryWithTrouble(series, latest && summarize(latest)),
+    keyMetric: commitFigure(series, {
       label: 'Messages per commit',
       shortLabel: 'Messages',
-      value: newest ? formatThreeDigits(messageCount(newest)) : '–',
-    },
-    legend: `Averaged over ${WINDOW_COMMITS} commits. A redo record counts once for each node that it is sent to.`,
+      value: latest ? formatThreeDigits(latest.messages) : '–',
+    }),
+    legend: `Averaged over ${windowCommits} commits. A redo record counts once for each node that it is sent to.`,
     isStepwise: false,
     panels: [
       {
         unit: 'messages',
-        ...axisFromZero(costs.map(messageCount), 4, 3),
+        ...axisFromZero(
+          byMessages.flat().map(({ messages }) => messages),
+          4,
+          3,
+        ),
         guides: [],
         marks: [
-          areaMark('redo', 'writes', stacked(zero, writes)),
-          areaMark('ack', 'acks', stacked(writes, writesAndAcks)),
-          areaMark('stream', 'replicas', stacked(writesAndAcks, messageCount)),
+          ...areaMarks('redo', 'writes', byMessages, ({ writes }) => [0, writes]),
+          ...areaMarks('ack', 'acks', byMessages, ({ writes, acks }) => [writes, writes + acks]),
+          ...areaMarks('stream', 'replicas', byMessages, ({ writes, acks, messages }) => [
+            writes + acks,
+            messages,
+          ]),
         ],
       },
       {
         unit: 'KB',
-        ...axisFromZero(costs.map(kilobytes), 0.2, 2),
+        ...axisFromZero(byBytes.flat().map(kilobytes), 0.2, 2),
         guides: [],
-        marks: [areaMark('redo', 'redo', stacked(zero, kilobytes))],
+        marks: areaMarks('redo', 'redo', byBytes, (cost) => [0, kilobytes(cost)]),
       },
     ],
-    points: costs.map((cost) => {
+    points: byMessages.flat().map((cost) => {
       const { returned, txn } = cost.commit;
-      const value = messageCount(cost);
-      return {
-        timeUs: returned.timeUs,
-        value,
-        at: returned,
-        txn,
-        describe: () => describeTraffic(cost),
-      };
+      const describe = () => describeTraffic(cost);
+      return { timeUs: returned.timeUs, value: cost.messages, at: returned, txn, describe };
     }),
   };
 }
 
-const areaMark = (
+const areaMarks = (
   series: 'redo' | 'ack' | 'stream',
   label: string,
-  points: readonly TimeIntervalPoint[],
-) => ({
-  kind: 'area' as const,
-  series,
-  label,
-  points,
-});
+  parts: TrafficSeries['byMessages'],
+  extentOf: (cost: TrafficPerCommit) => readonly [from: number, to: number],
+) =>
+  labelLastPart(
+    label,
+    parts.map(
+      (part): PlotMark => ({
+        kind: 'area',
+        series,
+        points: part.map((cost) => [cost.commit.returned.timeUs, ...extentOf(cost)]),
+      }),
+    ),
+  );
 
-const returnTimeUs = ({ returned }: AckedCommit): number => returned.timeUs;
-
-export const messageCount = ({ writes, acks, streams }: MessageTraffic): number =>
-  writes + acks + streams;
-
-/**
- * Returns, for each commit in `inRange`, the average traffic of the last `WINDOW_COMMITS` commits
- * up to and including it.
- */
-export function averageTrafficPerCommit(
-  all: readonly AckedCommit[],
-  inRange: readonly AckedCommit[],
-): readonly TrafficPerCommit[] {
-  const first = inRange[0] ? all.indexOf(inRange[0]) : 0;
-  return inRange.map((commit, i) => {
-    const since = Math.max(0, first + i - WINDOW_COMMITS);
-    const before = first + i === 0 ? NO_TRAFFIC : (all[since]?.sent ?? NO_TRAFFIC);
-    const count = Math.max(1, first + i - since);
-    const average = (part: keyof MessageTraffic): number =>
-      (commit.sent[part] - before[part]) / count;
-    return {
-      commit,
-      writes: average('writes'),
-      acks: average('acks'),
-      streams: average('streams'),
-      other: average('other'),
-      bytes: average('bytes'),
-    };
-  });
-}
-
-const NO_TRAFFIC: MessageTraffic = { writes: 0, acks: 0, streams: 0, other: 0, bytes: 0 };
-
-function summarize(cost: TrafficPerCommit | undefined): string {
-  if (!cost) return 'No commits in this time range';
-  return `Each commit takes ${formatThreeDigits(messageCount(cost))} messages and ${formatByteSize(cost.bytes)} of redo records`;
-}
+const summarize = ({ messages, bytes }: TrafficPerCommit): string =>
+  `Each commit takes ${formatThreeDigits(messages)} messages and ${formatByteSize(bytes)} of redo records`;
 
 function describeTraffic(cost: TrafficPerCommit): string {
   const { writes, acks, streams, bytes, other } = cost;

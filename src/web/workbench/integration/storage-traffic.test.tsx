@@ -8,6 +8,7 @@ import {
   getAll,
   inspect,
   intervene,
+  openChart,
   press,
   readCommitCount,
   readView,
@@ -27,9 +28,9 @@ async function measureMedianLatency(slowNode?: string): Promise<number> {
   await renderPage({ run: { id: 'one-group', config: { workload: { perSecond: 100 } } } });
   if (slowNode) await intervene({ op: 'slow', target: slowNode, on: true });
   await seek(1_500_000);
-  await click('tab', 'Metrics');
+  await openChart('all');
   await press('Shift+T');
-  const latencies = readTableColumn('Latency').map(Number);
+  const latencies = readTableColumn('Latency at the writer').map(Number);
   return latencies.toSorted((a, b) => a - b)[Math.floor(latencies.length / 2)]!;
 }
 

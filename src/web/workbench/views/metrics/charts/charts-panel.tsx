@@ -1,7 +1,10 @@
 import { MAX_SEEDS } from '../../../../../analysis/experiments/seeds/seed-runs.ts';
 import { timeForWritesUs } from '../../../../../analysis/experiments/write-rate.ts';
 import { RANGE_LENGTHS_US } from '../../../../../analysis/metrics/chart-options.ts';
-import { AUTO_RANGE_COMMITS, type TimeRange } from '../../../../../analysis/metrics/time-range.ts';
+import {
+  AUTO_RANGE_COMMITS,
+  type TimeRange,
+} from '../../../../../analysis/metrics/charts/time-range.ts';
 import type { CostEstimate } from '../../../../../app/selectors/cost-estimate.ts';
 import { diagnosePlayer } from '../../../../../app/selectors/diagnosis.ts';
 import type { ViewAction } from '../../../../../app/store/ui-state.ts';
@@ -11,7 +14,6 @@ import type {
   MetricsChartData,
   MetricsDisplayOptions,
 } from '../../../../../graphics/scene/metrics/metrics-picture.ts';
-import { formatClockTime } from '../../../../../sim/aurora/narration/clock-text.ts';
 import { formatCount } from '../../../../../text/format.ts';
 import { Button } from '../../../../kit/button.tsx';
 import { useAppState, usePage, useRunSummary } from '../../../../kit/hooks/page.ts';
@@ -25,8 +27,6 @@ import { useSeedRuns } from './use-seed-runs.ts';
 interface ChartsPanelProps extends MetricsChartData {
   readonly caption: string;
   readonly estimate: CostEstimate;
-  /** The time before which data has been discarded, or 0 if all data is retained. */
-  readonly retainedFromUs: number;
   readonly open: MetricsDisplayOptions['expanded'];
   setOpen(open: MetricsDisplayOptions['expanded']): void;
 }
@@ -36,10 +36,10 @@ interface ChartsPanelProps extends MetricsChartData {
  * the chart. The panel also sets the caption.
  */
 export function ChartsPanel(props: ChartsPanelProps) {
-  const { caption, plots, range, estimate, retainedFromUs, open, setOpen } = props;
+  const { caption, plots, series, estimate, open, setOpen } = props;
   const { player } = usePage();
   const isBlocked = useRunSummary(() => diagnosePlayer(player).writes === 'wait');
-  const seedsAction = useSeedRunsAction(range);
+  const seedsAction = useSeedRunsAction(series.range);
   const skipAction = useSkipToMoreCommits();
   const mainAction = isBlocked ? null : (skipAction ?? seedsAction);
   const isBillOpen = useAppState((state) => state.billOpen);
@@ -69,6 +69,7 @@ export function ChartsPanel(props: ChartsPanelProps) {
           isOpen={isBillOpen}
           onOpen={() => setBill(!isBillOpen)}
         />
+        <PanelNote>{series.periodText}</PanelNote>
         <ButtonGroup name="Charts">
           <BackToTracks />
           <Button
@@ -84,9 +85,6 @@ export function ChartsPanel(props: ChartsPanelProps) {
         {seedsFinding ? <PanelNote>{seedsFinding}</PanelNote> : null}
         <SeedRunsStatus />
         <CommitLatencyNote />
-        {retainedFromUs > 0 ? (
-          <PanelNote>Data before {formatClockTime(retainedFromUs)} was discarded.</PanelNote>
-        ) : null}
       </ViewPanel>
     </>
   );

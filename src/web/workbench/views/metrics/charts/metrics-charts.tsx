@@ -1,10 +1,9 @@
 /**
- * The charts of the metrics view, such as commit latency and LSN progress. `use-metrics.ts`
+ * The charts of the metrics view, such as commit latency and LSN progress. `use-chart-data.ts`
  * accumulates their data from the run's events. `use-seed-runs.ts` repeats the run with other seeds
  * to overlay percentile bands. `charts-table.tsx` is the table version.
  */
-import { type KeyboardEvent, useMemo, useState } from 'react';
-import type { TimeRangeLength } from '../../../../../analysis/metrics/chart-options.ts';
+import { type KeyboardEvent, useState } from 'react';
 import { clamp } from '../../../../../graphics/scene/drawing/geometry.ts';
 import { describeCostComparison } from '../../../../../graphics/scene/metrics/bill-text.ts';
 import {
@@ -18,10 +17,8 @@ import {
   renderMetricsPicture,
 } from '../../../../../graphics/scene/metrics/metrics-picture.ts';
 import type { Plot } from '../../../../../graphics/scene/metrics/plot.ts';
-import { buildMetricsPlots } from '../../../../../graphics/scene/metrics/plots.ts';
-import { overlaySeedBands } from '../../../../../graphics/scene/metrics/seeds.ts';
 import { comparePositions, endOfInstant } from '../../../../../sim/engine/time.ts';
-import { useAppState, usePage } from '../../../../kit/hooks/page.ts';
+import { useAppState, usePage, useRunSummary } from '../../../../kit/hooks/page.ts';
 import { useApplyAct } from '../../../hooks/use-run-action.ts';
 import { ViewPanel } from '../../frame/panel.tsx';
 import { PublishCaption } from '../../frame/publish-caption.ts';
@@ -31,8 +28,7 @@ import { CostSummary } from '../cost-summary.tsx';
 import { useCostEstimate } from '../use-cost-estimate.ts';
 import { BackToTracks, ChartsPanel } from './charts-panel.tsx';
 import { useChartChoice } from './use-chart-choice.ts';
-import { METRICS_HISTORY, useMetrics } from './use-metrics.ts';
-import { useSeedRuns } from './use-seed-runs.ts';
+import { METRICS_HISTORY, useChartData } from './use-chart-data.ts';
 
 const KEYBOARD_HINT = 'Arrow keys move between points; Enter jumps to that time.';
 
@@ -44,22 +40,27 @@ export const MetricsCharts = () => (
 
 /** Draws the charts on a shared time axis, with one chart expanded. */
 function LoadedCharts() {
-  const { chart: expanded, span, setChart: setOpen } = useChartChoice();
+  const { chart, span, setChart: setOpen } = useChartChoice();
   const isBillOpen = useAppState((state) => state.billOpen);
   const selected = useAppState(({ hover, selection }) => {
     const transaction = [hover, selection].find((entity) => entity?.kind === 'transaction');
     return transaction ? Number(transaction.id) : null;
   });
-  const { isEmpty, retainedFromUs, ...chartData } = useChartData(span);
+  const { metrics, context, series, plots, isReady } = useChartData(span);
+  const hasCommitted = useRunSummary(({ view }) => Boolean(view?.counters.commits));
   const estimate = useCostEstimate();
-  const { plots, nowUs } = chartData;
-  const plot = plots.find(({ id }) => id === expanded) ?? plots[0];
-  const { reading: readout, setReading, onKey, seekTo } = useChartCursor(plot, nowUs);
+  const plot = plots.find(({ id }) => id === chart) ?? plots[0];
+  // The lag chart exists only while seeds are overlaid.
+  const expanded = chart === 'all' || !plot ? 'all' : plot.id;
+  const { reading: readout, setReading, onKey, seekTo } = useChartCursor(plot, context.nowUs);
   const bill = {
     finding: describeCostComparison(estimate.bill.total),
     origin: `Prices: ${estimate.priceSource}`,
   };
-  if (isEmpty)
+  const hasWrites =
+    metrics.commits.length + context.pendingCommits.length > 0 ||
+    context.gaps.some(({ kind }) => kind === 'outage');
+  if (!hasWrites && !hasCommitted)
     return (
       <>
         <EmptyState />
@@ -72,6 +73,7 @@ function LoadedCharts() {
         label={`Metrics: ${expanded === 'all' ? 'all charts' : plot?.name}`}
         hint={`${plot?.legend} ${KEYBOARD_HINT}`}
         readout={readout && describeReadout(readout)}
+        isReady={() => isReady}
         onKey={onKey}
         onHover={(hitTarget) => setReading((hitTarget as ChartHitTarget | null)?.readout ?? null)}
         onClick={(hitTarget) => {
@@ -81,13 +83,13 @@ function LoadedCharts() {
           return true;
         }}
         draw={(viewport) =>
-          renderMetricsPicture({ ...chartData, bill }, { expanded, readout, selected }, viewport)
+          renderMetricsPicture({ plots, series, bill }, { expanded, readout, selected }, viewport)
         }
-        print={(viewport) => renderChartGrid({ ...chartData, bill }, viewport)}
+        print={(viewport) => renderChartGrid({ plots, series, bill }, viewport)}
       />
       {isBillOpen ? <CostSummary estimate={estimate} /> : null}
       <ChartsPanel
-        {...{ ...chartData, estimate, retainedFromUs, open: expanded, setOpen }}
+        {...{ plots, series, estimate, open: expanded, setOpen }}
         caption={`${plot?.summary}.`}
       />
     </>
@@ -105,27 +107,6 @@ function EmptyState() {
       </ViewPanel>
     </>
   );
-}
-
-/**
- * Builds the plots for a time range, overlaid with the results from other seeds if there are any.
- */
-function useChartData(span: TimeRangeLength) {
-  const { eventCount, metrics, range, present } = useMetrics(span);
-  const { nowUs } = present;
-  const { fromUs, toUs } = range;
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the plots change only when these values do.
-  const basePlots = useMemo(
-    () => buildMetricsPlots(metrics, range, present),
-    [metrics, fromUs, toUs, nowUs, eventCount],
-  );
-  const { overlay: seeds } = useSeedRuns();
-  const plots = useMemo(
-    () => (seeds ? overlaySeedBands(basePlots, seeds) : basePlots),
-    [basePlots, seeds],
-  );
-  const isEmpty = metrics.commits.length === 0 && present.pendingCommits.length === 0;
-  return { plots, range, nowUs, isEmpty, retainedFromUs: metrics.fromUs };
 }
 
 const STEP_BY_KEY: Readonly<Record<string, number>> = {

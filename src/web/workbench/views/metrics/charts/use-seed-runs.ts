@@ -9,9 +9,9 @@ import {
   type MultiSeedResult,
   type MultiSeedSetup,
 } from '../../../../../analysis/experiments/seeds/seed-runs.ts';
+import type { TimeRange } from '../../../../../analysis/metrics/charts/time-range.ts';
 import { createTimeSlices } from '../../../../../analysis/metrics/latency-histograms.ts';
 import { summarizeLatencies } from '../../../../../analysis/metrics/latency-summary.ts';
-import type { TimeRange } from '../../../../../analysis/metrics/time-range.ts';
 import type { MultiSeedResults } from '../../../../../graphics/scene/metrics/seeds.ts';
 import { formatNumber } from '../../../../../text/format.ts';
 import { type PageServices, usePage } from '../../../../kit/hooks/page.ts';

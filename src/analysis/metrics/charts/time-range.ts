@@ -1,6 +1,6 @@
 import { bisector } from 'd3-array';
-import { RANGE_LENGTHS_US, type TimeRangeLength } from './chart-options.ts';
-import type { RunMetrics } from './metrics-history.ts';
+import { RANGE_LENGTHS_US, type TimeRangeLength } from '../chart-options.ts';
+import type { RunMetrics } from '../metrics-history.ts';
 
 /** The range of simulated time that all charts show. */
 export interface TimeRange {
@@ -67,5 +67,34 @@ const returnTimeBisector = bisector(
 );
 
 /** Returns the number of commits that had returned by `timeUs`. */
-const countCommitsUpTo = (commits: RunMetrics['commits'], timeUs: number): number =>
+export const countCommitsUpTo = (commits: RunMetrics['commits'], timeUs: number): number =>
   returnTimeBisector.right(commits, timeUs);
+
+/** Returns the commits that returned within the range. */
+export const commitsInRange = (
+  commits: RunMetrics['commits'],
+  { fromUs, toUs }: Pick<TimeRange, 'fromUs' | 'toUs'>,
+): RunMetrics['commits'] =>
+  commits.slice(returnTimeBisector.left(commits, fromUs), countCommitsUpTo(commits, toUs));
+
+interface Sample {
+  readonly at: { readonly timeUs: number };
+}
+
+const sampleTimeBisector = bisector((sample: Sample) => sample.at.timeUs);
+
+/** Returns the latest sample at or before the given time. */
+export const sampleAt = <S extends Sample>(samples: readonly S[], timeUs: number): S | undefined =>
+  samples[sampleTimeBisector.right(samples, timeUs) - 1];
+
+/**
+ * Returns the samples within the range, plus the preceding sample, which gives the value at the
+ * start of the range.
+ */
+export function samplesInRange<S extends Sample>(
+  samples: readonly S[],
+  { fromUs, toUs }: Pick<TimeRange, 'fromUs' | 'toUs'>,
+): readonly S[] {
+  const first = Math.max(0, sampleTimeBisector.right(samples, fromUs) - 1);
+  return samples.slice(first, sampleTimeBisector.right(samples, toUs));
+}

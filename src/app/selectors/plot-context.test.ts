@@ -1,0 +1,132 @@
+import { describe, expect, it } from 'vitest';
+import { computeAccount } from '../../analysis/account/compute-account.ts';
+import { seriesAt } from '../../analysis/metrics/charts/series.testkit.ts';
+import { MetricsHistory } from '../../analysis/metrics/metrics-history.ts';
+import type { Plot } from '../../graphics/scene/metrics/plot.ts';
+import { buildMetricsPlots } from '../../graphics/scene/metrics/plots.ts';
+import { createHomeRun } from '../../scenario/home-run.ts';
+import { createWorld } from '../../scenario/open.ts';
+import type { Act } from '../../sim/aurora/intervention.ts';
+import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
+import { endOfInstant, millis } from '../../sim/engine/time.ts';
+import { formatSpan } from '../../text/span.ts';
+import { plotContextOf } from './plot-context.ts';
+
+type Script = readonly (readonly [ms: number, act: Act])[];
+
+const crash = (target: string): Act => ({ op: 'crash', target });
+const restore = (target: string): Act => ({ op: 'restore', target });
+
+/** `firstMs` is where the charts' history begins, as if the earlier events had left the cache. */
+function simulate(script: Script, untilMs: number, firstMs = 0) {
+  const interventions = script.map(([ms, act]) => ({ at: endOfInstant(millis(ms)), act }));
+  const run = { ...createHomeRun(), interventions };
+  const [world, metrics, nowUs] = [createWorld(run), new MetricsHistory(), millis(untilMs)];
+  while (world.hasEventBy(endOfInstant(nowUs))) {
+    const event = world.step()!;
+    if (event.timeUs >= millis(firstMs)) metrics.read(event);
+  }
+  const account = computeAccount(run, endOfInstant(nowUs));
+  const view = buildClusterView(world);
+  const context = plotContextOf(view, nowUs, { account, isBehind: false });
+  const series = seriesAt(metrics, nowUs, 'all', context);
+  const outage = account.writes.find(({ kind }) => kind === 'stopped');
+  return { account, view, metrics, series, outage, plots: buildMetricsPlots(series) };
+}
+
+const linesOf = ({ panels }: Plot) =>
+  panels.flatMap(({ marks }) => marks).filter(({ kind }) => kind === 'line' || kind === 'area');
+
+const crossing = (plot: Plot, timeUs: number) =>
+  linesOf(plot)
+    .filter(({ points }) => points[0]![0] < timeUs && timeUs < points.at(-1)![0])
+    .map(({ series }) => series);
+
+const figuresOf = (plots: readonly Plot[]) => plots.map(({ keyMetric }) => keyMetric.value);
+
+describe('after a failover', () => {
+  const { series, outage, plots, view } = simulate([[1_000, crash('W')]], 12_000);
+  const { fromUs, toUs } = outage!;
+
+  it('the account’s outage is a gap with its cause, and no line runs through it', () => {
+    const cause = expect.stringContaining('writer');
+    expect(series.gaps.at(-1)).toMatchObject({ kind: 'outage', fromUs, toUs, cause });
+    const others = plots.flatMap((plot) => crossing(plot, fromUs + millis(500)));
+    // The replica is up until its promotion.
+    expect(others).toEqual(['read point']);
+  });
+
+  it('every summary leads with the outage, and no figure hides it', () => {
+    const length = formatSpan(toUs - fromUs);
+    for (const { summary } of plots) expect(summary).toMatch(`Writes stopped for ${length}`);
+    const [median, max, , traffic] = plots.map(({ keyMetric }) => keyMetric);
+    expect(max!.value).toBe(`${length} outage`);
+    for (const each of [median, traffic]) expect(each!.label).toMatch(/not counting the outage/);
+  });
+
+  it('the promoted replica’s read point ends', () => {
+    expect(view.endpoint.writer).toBe('R1');
+    const [, line] = series.lsnProgress.readPoints.find(([id]) => id === 'R1')!;
+    expect(line.flat().at(-1)!.timeUs).toBeLessThan(toUs);
+  });
+
+  it('the recovery’s messages count toward no commit', () => {
+    const [before, after] = series.traffic.byMessages.map((part) =>
+      Math.max(...part.map(({ messages }) => messages)),
+    );
+    expect(after).toBeLessThanOrEqual(before!);
+  });
+});
+
+it('leaves a gap in the read point of a replica while it is down', () => {
+  const script: Script = [
+    [500, crash('R1')],
+    [2_500, restore('R1')],
+  ];
+  const { series, plots } = simulate(script, 4_000);
+  expect(series.lsnProgress.readPoints[0]![1]).toHaveLength(2);
+  expect(crossing(plots[2]!, millis(1_500))).not.toContain('read point');
+});
+
+it('keeps no figure from before an outage that lasts', () => {
+  const noWriter = simulate([[1_000, crash('W')]], 3_000);
+  expect(figuresOf(noWriter.plots)).toEqual([
+    'stopped',
+    expect.stringMatching(/s outage$/),
+    'stopped',
+    'stopped',
+  ]);
+  const noQuorum = simulate(
+    ['A1', 'B1', 'C1'].map((id) => [1_000, crash(id)]),
+    4_000,
+  );
+  const [max, inFlight] = [/^over [\d.]+ s$/, /^\d+ waiting$/].map((each) =>
+    expect.stringMatching(each),
+  );
+  expect(figuresOf(noQuorum.plots)).toEqual(['stopped', max, inFlight, 'stopped']);
+  for (const { summary } of noQuorum.plots) expect(summary).toMatch(/waiting at the writer/);
+});
+
+it('reports a slowdown that most commits share', () => {
+  const script: Script = [
+    [1_000, { op: 'crash-zone', az: 'C' }],
+    [1_000, { op: 'slow', target: 'A1', on: true }],
+  ];
+  expect(simulate(script, 4_000).plots[0]!.summary).toMatch(/^Writes slowed down to a median of/);
+});
+
+it('names the period, and an outage before it, once earlier data is gone', () => {
+  const { series } = simulate([[1_000, crash('W')]], 12_000, 10_000);
+  expect(series.periodText).toMatch(
+    /^Figures cover (10\.\d+.s) to 12\.0+.s\. Writes stopped before that\. Data before \1 was discarded\.$/,
+  );
+});
+
+it('shows no figure about commits while the account is behind', () => {
+  const { account, view, metrics } = simulate([], 1_000);
+  const context = plotContextOf(view, millis(2_000), { account, isBehind: true });
+  const [median, max, , traffic] = figuresOf(
+    buildMetricsPlots(seriesAt(metrics, millis(2_000), 'all', context)),
+  );
+  expect([median, max, traffic]).toEqual(['–', '–', '–']);
+});

@@ -1,7 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { computeAccount } from '../../analysis/account/compute-account.ts';
+import { replicaLagSeries } from '../../analysis/metrics/charts/replica-lag.ts';
 import { seriesAt } from '../../analysis/metrics/charts/series.testkit.ts';
 import { MetricsHistory } from '../../analysis/metrics/metrics-history.ts';
+import { replicaLagPlot } from '../../graphics/scene/metrics/lag.ts';
 import type { Plot } from '../../graphics/scene/metrics/plot.ts';
 import { buildMetricsPlots } from '../../graphics/scene/metrics/plots.ts';
 import { createHomeRun } from '../../scenario/home-run.ts';
@@ -10,7 +12,7 @@ import type { Act } from '../../sim/aurora/intervention.ts';
 import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
 import { endOfInstant, millis } from '../../sim/engine/time.ts';
 import { formatSpan } from '../../text/span.ts';
-import { plotContextOf } from './plot-context.ts';
+import { plotContextOf, replicaRecordsOf } from './plot-context.ts';
 
 type Script = readonly (readonly [ms: number, act: Act])[];
 
@@ -18,9 +20,14 @@ const crash = (target: string): Act => ({ op: 'crash', target });
 const restore = (target: string): Act => ({ op: 'restore', target });
 
 /** `firstMs` is where the charts' history begins, as if the earlier events had left the cache. */
-function simulate(script: Script, untilMs: number, firstMs = 0) {
+function simulate(script: Script, untilMs: number, { firstMs = 0, replicas = 1 } = {}) {
   const interventions = script.map(([ms, act]) => ({ at: endOfInstant(millis(ms)), act }));
-  const run = { ...createHomeRun(), interventions };
+  const { scenario, seed } = createHomeRun();
+  const run = {
+    scenario: { ...scenario, config: { ...scenario.config, replicas } },
+    seed,
+    interventions,
+  };
   const [world, metrics, nowUs] = [createWorld(run), new MetricsHistory(), millis(untilMs)];
   while (world.hasEventBy(endOfInstant(nowUs))) {
     const event = world.step()!;
@@ -116,7 +123,7 @@ it('reports a slowdown that most commits share', () => {
 });
 
 it('names the period, and an outage before it, once earlier data is gone', () => {
-  const { series } = simulate([[1_000, crash('W')]], 12_000, 10_000);
+  const { series } = simulate([[1_000, crash('W')]], 12_000, { firstMs: 10_000 });
   expect(series.periodText).toMatch(
     /^Figures cover (10\.\d+.s) to 12\.0+.s\. Writes stopped before that\. Data before \1 was discarded\.$/,
   );
@@ -129,4 +136,41 @@ it('shows no figure about commits while the account is behind', () => {
     buildMetricsPlots(seriesAt(metrics, millis(2_000), 'all', context)),
   );
   expect([median, max, traffic]).toEqual(['–', '–', '–']);
+});
+
+describe('the lag chart', () => {
+  function lagPlotOf(script: Script, untilMs: number, replicas: number): Plot {
+    const { account, series } = simulate(script, untilMs, { replicas });
+    return replicaLagPlot(series, replicaLagSeries(replicaRecordsOf(account), series));
+  }
+  const labelsOf = (plot: Plot) => linesOf(plot).flatMap(({ label }) => label ?? []);
+
+  it('climbs for a replica that is cut off', () => {
+    const plot = lagPlotOf([[1_000, { op: 'isolate', target: 'R1', on: true }]], 4_000, 2);
+    expect(plot.summary).toMatch(/^R1 is 2\.\d+ s behind$/);
+    expect(plot.keyMetric.value).toMatch(/^2\.\d+ s$/);
+    expect(linesOf(plot)[0]!.points.at(-1)![1]).toBeGreaterThan(2_000);
+  });
+
+  it('draws every replica, and names the slow one', () => {
+    const plot = lagPlotOf([[0, { op: 'slow', target: 'R1', on: true }]], 3_000, 3);
+    expect(labelsOf(plot)).toEqual(['R1', 'R2', 'R3']);
+    expect(plot.summary).toMatch(/at R1$/);
+    expect(Number.parseFloat(plot.keyMetric.value)).toBeGreaterThan(3);
+  });
+
+  it('has a gap, with its cause, while a replica is down', () => {
+    const plot = lagPlotOf(
+      [
+        [500, crash('R1')],
+        [2_500, restore('R1')],
+      ],
+      4_000,
+      1,
+    );
+    expect(linesOf(plot)).toHaveLength(2);
+    expect(crossing(plot, millis(1_500))).toEqual([]);
+    const texts = [plot.summary, plot.keyMetric.label, plot.panels[0]!.annotations![0]!.text];
+    for (const text of texts) expect(text).toContain('R1 was down');
+  });
 });

@@ -1,16 +1,20 @@
 import type { Account } from '../../analysis/account/account.ts';
 import type { Stretch } from '../../analysis/account/clients/experience.ts';
+import { startOf } from '../../analysis/account/clients/thinned-series.ts';
 import { causesOf } from '../../analysis/account/cluster/outage-parts.ts';
+import { OVERDUE_LAG_US } from '../../analysis/account/machines/lag-recorder.ts';
+import { isRunningReplica, type Period } from '../../analysis/account/machines/machine.ts';
 import { nameCause } from '../../analysis/account/words/causes.ts';
 import type { Gap, Interval, PlotContext } from '../../analysis/metrics/charts/period.ts';
+import type { ReplicaRecord } from '../../analysis/metrics/charts/replica-lag.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
-import { seconds } from '../../sim/engine/time.ts';
+import { comparePositions, seconds } from '../../sim/engine/time.ts';
 
 /** Every action starts a stretch, so a shorter one without writes can lie between two of a steady load. */
 const MIN_IDLE_US = seconds(1);
 
 /** The published account trails playback, so an open stretch is taken to last. */
-const intervalOf = ({ fromUs, toUs, isOpen }: Stretch): Interval => ({
+const intervalOf = ({ fromUs, toUs, isOpen }: Period): Interval => ({
   fromUs,
   toUs: isOpen ? Infinity : toUs,
 });
@@ -50,3 +54,25 @@ export function plotContextOf(
     knownUntilUs: account && !isBehind ? Infinity : (account?.untilUs ?? -1),
   };
 }
+
+/** Returns each replica's lag as the account has it, with the times in which it had none. */
+export const replicaRecordsOf = ({ replicas, machines }: Account): readonly ReplicaRecord[] =>
+  replicas.map(({ id, lags, behindSinceUs }) => {
+    const spans = machines.find((machine) => machine.id === id)?.spans ?? [];
+    const overdue = lags.map(({ max }) => max).filter(({ value }) => value >= OVERDUE_LAG_US);
+    return {
+      id,
+      lags: lags.flatMap(({ min, max }) => [...new Set([min, max])].sort(comparePositions)),
+      arrears: [
+        ...overdue.map((lag) => ({ fromUs: startOf(lag), toUs: lag.timeUs })),
+        ...(behindSinceUs === null ? [] : [{ fromUs: behindSinceUs, toUs: Infinity }]),
+      ],
+      absences: spans
+        .slice(spans.findIndex(isRunningReplica))
+        .filter((span) => !isRunningReplica(span))
+        .map((span) => ({
+          ...intervalOf(span),
+          cause: span.role === 'replica' ? span.status.name : 'promoted',
+        })),
+    };
+  });

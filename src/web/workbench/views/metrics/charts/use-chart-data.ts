@@ -1,11 +1,13 @@
 import { useMemo, useSyncExternalStore } from 'react';
 import type { TimeRangeLength } from '../../../../../analysis/metrics/chart-options.ts';
 import { computeChartSeries } from '../../../../../analysis/metrics/charts/chart-series.ts';
+import { replicaLagSeries } from '../../../../../analysis/metrics/charts/replica-lag.ts';
 import { computeTimeRange } from '../../../../../analysis/metrics/charts/time-range.ts';
 import { MetricsHistory } from '../../../../../analysis/metrics/metrics-history.ts';
 import { type AccountState, accountFeedOf } from '../../../../../app/account/account-feed.ts';
-import { plotContextOf } from '../../../../../app/selectors/plot-context.ts';
+import { plotContextOf, replicaRecordsOf } from '../../../../../app/selectors/plot-context.ts';
 import { IncrementalRunReader } from '../../../../../app/selectors/run-reader.ts';
+import { replicaLagPlot } from '../../../../../graphics/scene/metrics/lag.ts';
 import { buildMetricsPlots } from '../../../../../graphics/scene/metrics/plots.ts';
 import { overlaySeedBands } from '../../../../../graphics/scene/metrics/seeds.ts';
 import { usePage } from '../../../../kit/hooks/page.ts';
@@ -47,9 +49,11 @@ export function useChartData(span: TimeRangeLength) {
     const series = computeChartSeries(metrics, range, context);
     return { metrics, context, series, plots: buildMetricsPlots(series) };
   }, [metrics, span, nowUs, edgeUs, view, count, account, isBehind]);
-  const plots = useMemo(
-    () => (seeds ? overlaySeedBands(data.plots, seeds) : data.plots),
-    [data, seeds],
-  );
+  const plots = useMemo(() => {
+    if (!seeds) return data.plots;
+    // The tracks show this run's lag, so its chart is needed only to carry the seeds' band.
+    const lag = replicaLagSeries(account ? replicaRecordsOf(account) : [], data.series);
+    return overlaySeedBands([...data.plots, replicaLagPlot(data.series, lag)], seeds);
+  }, [data, seeds, account]);
   return { ...data, plots, isReady: !isBehind || isStopped };
 }

@@ -120,6 +120,13 @@ describe('Metrics', () => {
     expect(currentPage().store.getState().metricsChart).toBe('tracks');
   });
 
+  it('lists an outage among the commits of its table', async () => {
+    await intervene({ op: 'crash', target: 'W' });
+    await advanceMs(500);
+    await press('Shift+T');
+    expect(getAll('row')[1]).toHaveTextContent(/^Gap from .*Writes stopped: the writer was down$/);
+  });
+
   it('shows an error if no worker can be created to run seeds', async () => {
     await click('button', 'Run 1,000 seeds');
     expect(pageText()).toContain('This could not be computed');

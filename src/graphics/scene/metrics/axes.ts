@@ -37,15 +37,19 @@ interface Tick {
  * Returns the ticks of a value axis, or only the first and last if space is tight. A short unit is
  * appended to the last label.
  */
-export function valueTicks({ ticks, unit }: PlotPanel, y: LinearScale): readonly Tick[] {
-  const digits = decimalsForTicks(ticks);
+export function valueTicks(panel: PlotPanel, y: LinearScale): readonly Tick[] {
+  const { ticks, domain } = panel;
+  // Thousands of milliseconds would not fit beside the axis.
+  const [unit, divisor] =
+    panel.unit === 'ms' && domain[1] >= 1_000 ? ['s', 1_000] : [panel.unit, 1];
+  const digits = decimalsForTicks(ticks.map((tick) => tick / divisor));
   const unitSuffix = unit.length <= 2 ? ` ${unit}`.trimEnd() : '';
   const [bottom = 0, top = 0] = y.range();
   const isTight = bottom - top < (ticks.length - 1) * LABEL_HEIGHT_PX;
   const visible = isTight ? ticks.filter((_, i, { length }) => i % (length - 1) === 0) : ticks;
   return visible.map((value, i) => ({
     value,
-    text: `${value.toFixed(digits)}${i === visible.length - 1 ? unitSuffix : ''}`,
+    text: `${(value / divisor).toFixed(digits)}${i === visible.length - 1 ? unitSuffix : ''}`,
   }));
 }
 

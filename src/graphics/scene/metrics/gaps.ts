@@ -21,9 +21,12 @@ export function drawGaps(pen: Pen, gaps: readonly Gap[], x: LinearScale, area: R
     const box = rect(x(gap.fromUs), area.y, Math.max(1, x(gap.toUs) - x(gap.fromUs)), area.h);
     const fill = mixColors(band, isOutage ? fail : muted, 0.1);
     pen.rect(`gap ${i}`, 'band', box, 0, { fill });
-    const label = [describeGap(gap), capitalize(gap.cause), nameOf(gap)].find(
-      (text) => pen.measure(text, canvasFonts.dense.font) <= box.w - 2 * LABEL_MARGIN_PX,
-    );
+    const label = [
+      describeGap(gap),
+      capitalize(gap.cause),
+      nameOf(gap),
+      ...(isOutage ? ['Outage'] : []),
+    ].find((text) => pen.measure(text, canvasFonts.dense.font) <= box.w - 2 * LABEL_MARGIN_PX);
     if (label)
       pen.text(`gap ${i} cause`, label, box.x + box.w / 2, box.y + 14, {
         face: 'dense',

@@ -23,7 +23,6 @@ export function replicaLagPlot(series: ChartSeries, lag: ReplicaLagSeries): Plot
   );
   const nowUs = series.period.toUs;
   const past = absences.filter(({ fromUs }) => fromUs <= nowUs);
-  // A restart has several stages, and the first names its cause.
   const notes = replicas
     .flatMap(({ id }) => past.find((each) => each.id === id) ?? [])
     .map(describeAbsence);
@@ -34,7 +33,7 @@ export function replicaLagPlot(series: ChartSeries, lag: ReplicaLagSeries): Plot
   return {
     id: 'lag',
     name: 'Replica lag',
-    summary: summaryWithTrouble(
+    ...summaryWithTrouble(
       series,
       [...notes, finding ?? 'No replica lag was measured in this time range'].join('. '),
     ),
@@ -51,11 +50,16 @@ export function replicaLagPlot(series: ChartSeries, lag: ReplicaLagSeries): Plot
         unit: 'ms',
         ...axis,
         guides: [],
-        annotations: absences.map((each) => ({
-          at: [Math.max(series.range.fromUs, each.fromUs), axis.domain[1] / 2],
-          text: describeAbsence(each),
-          isFailure: true,
-        })),
+        // A restart has several stages, and the first names its cause.
+        annotations: absences
+          .filter(
+            ({ id, fromUs }, i) => id !== absences[i - 1]?.id || fromUs !== absences[i - 1]?.toUs,
+          )
+          .map((each) => ({
+            at: [Math.max(series.range.fromUs, each.fromUs), axis.domain[1] / 2],
+            text: describeAbsence(each),
+            isFailure: true,
+          })),
         marks: replicas.flatMap(replicaMarks),
       },
     ],

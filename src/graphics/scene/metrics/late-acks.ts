@@ -29,10 +29,10 @@ export function lateAcksPlot(series: ChartSeries): Plot {
   return {
     id: 'late-acks',
     name: 'Commits and late acks at the writer',
-    summary: summaryWithTrouble(series, summarize(series)),
+    ...summaryWithTrouble(series, summarize(series)),
     keyMetric: commitFigure(series, {
       label: 'Median latency at the writer',
-      shortLabel: 'Writer’s median',
+      shortLabel: 'Median',
       value: stats ? formatLatency(stats.medianUs) : '–',
     }),
     legend:

@@ -35,10 +35,10 @@ export function commitLatencyPlot(chartSeries: ChartSeries): Plot {
   return {
     id: 'latency',
     name: 'Commit latency at the writer',
-    summary: summaryWithTrouble(chartSeries, summarize(chartSeries)),
+    ...summaryWithTrouble(chartSeries, summarize(chartSeries)),
     keyMetric: {
       label: 'Max latency at the writer',
-      shortLabel: 'Writer’s max',
+      shortLabel: 'Max',
       value: formatMax(chartSeries),
     },
     legend: `Each dot is a commit; rings are commits still waiting. Lines show percentiles over the last ${windowCommits} commits.`,

@@ -23,7 +23,7 @@ export function lsnProgressPlot(series: ChartSeries): Plot {
   return {
     id: 'lsn-progress',
     name: 'Latest and durable LSN',
-    summary: summaryWithTrouble(series, summarize(lsnProgress)),
+    ...summaryWithTrouble(series, summarize(lsnProgress)),
     keyMetric: keyMetricOf(series),
     legend:
       'Top: the latest LSN, the VCL, the VDL and each replica’s read point. Bottom: redo records that are not durable yet.',

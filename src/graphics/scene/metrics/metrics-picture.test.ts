@@ -127,6 +127,8 @@ describe('the display list of the metrics charts', () => {
       plotId: 'latency',
       readout: null,
     });
+    const { widthPx, heightPx } = VIEWPORT_SIZES[0];
+    expect(hitTest?.(widthPx - 40, heightPx - 44)).toMatchObject({ plotId: 'traffic' });
   });
 
   it.each([390, 688, 1_400])(

@@ -78,8 +78,8 @@ export function renderMetricsPicture(
   if (!expanded) return renderChartGrid(data, viewport, options);
   const smallPx = heightPx < COMPACT_HEIGHT_PX ? 0 : clamp(heightPx * 0.2, 76, 140);
   const others = SMALL_CHART_IDS.filter((id) => id !== expanded.id)
-    .slice(0, smallPx > 0 ? 2 : 0)
-    .flatMap((id) => plots.find((plot) => plot.id === id) ?? []);
+    .flatMap((id) => plots.find((plot) => plot.id === id) ?? [])
+    .slice(0, smallPx > 0 ? 2 : 0);
   const w = (widthPx - GAP_PX) / 2;
   const charts = [
     layoutMetricsChart(
@@ -119,7 +119,10 @@ function footerLines({ series, bill }: MetricsChartData, { widthPx, measure }: V
   const billLines = bill
     ? [...linesOf(bill.finding, 'name'), ...linesOf(bill.origin, 'dense')]
     : [];
-  return [...linesOf(series.periodText, 'dense'), ...billLines];
+  // A narrow chart has no room to qualify its own figure.
+  const scope = `Latency is measured at the writer${series.period.stoppage ? ', outside the outage' : ''}.`;
+  const note = widthPx < 2 * COLUMN_WIDTH_PX ? `${series.periodText} ${scope}` : series.periodText;
+  return [...linesOf(note, 'dense'), ...billLines];
 }
 
 /**

@@ -67,6 +67,8 @@ export interface Plot {
   readonly name: string;
   /** A sentence that states the chart's main result. */
   readonly summary: string;
+  /** Replaces `summary` on the page, whose headline already describes an outage. */
+  readonly caption?: string;
   /** The chart's headline number and its label. */
   readonly keyMetric: {
     readonly label: string;

@@ -92,7 +92,7 @@ function summarize(id: Plot['id'], { summary, count }: MultiSeedResults): string
   }
   if (id === 'lag' && lags.all) {
     const { p50Us, p95Us } = lags.all;
-    return `Over ${seedCount}: median ${formatLatency(p50Us)}, p95 ${formatLatency(p95Us)}`;
+    return `Over ${seedCount}: median ${formatLatency(p50Us)}, p95 ${formatLatency(p95Us)} while replicas applied redo`;
   }
   return null;
 }

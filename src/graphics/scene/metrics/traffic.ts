@@ -14,7 +14,7 @@ export function trafficPlot(series: ChartSeries): Plot {
   return {
     id: 'traffic',
     name: 'Traffic per commit',
-    summary: summaryWithTrouble(series, latest && summarize(latest)),
+    ...summaryWithTrouble(series, latest && summarize(latest)),
     keyMetric: commitFigure(series, {
       label: 'Messages per commit',
       shortLabel: 'Messages',

@@ -27,9 +27,16 @@ export function stoppedValue({ period, latency }: ChartSeries): string | null {
 }
 
 /** Puts the period's trouble before a chart's own result, which is left out while commits cannot go on. */
-export function summaryWithTrouble(series: ChartSeries, summary: string | null): string {
-  const sentences = [describeTrouble(series), stoppedValue(series) === null && summary];
-  return sentences.filter(Boolean).join('. ') || 'No commits in this time range';
+export function summaryWithTrouble(
+  series: ChartSeries,
+  result: string | null,
+): Pick<Plot, 'summary' | 'caption'> {
+  const own = stoppedValue(series) === null && result;
+  const summary = [describeTrouble(series), own].filter(Boolean).join('. ');
+  return {
+    summary: summary || 'No commits in this time range',
+    ...(own && series.period.stoppage && { caption: `${own}, not counting the outage` }),
+  };
 }
 
 /** Returns a figure about the commits that succeeded, which says nothing about an outage. */
@@ -42,7 +49,7 @@ export function commitFigure(
     return { label, shortLabel, value: stopped ?? value };
   return {
     label: `${label}, not counting the outage`,
-    shortLabel: `${shortLabel}, outage aside`,
+    shortLabel,
     value,
   };
 }

@@ -7,7 +7,7 @@ interface DataTableProps {
   /** A sentence that describes the table's contents. */
   readonly caption: string;
   readonly headers: readonly string[];
-  /** The first cell of each row is its header. */
+  /** The first cell of each row is its header. The last cell of a short row fills the rest. */
   readonly rows: readonly (readonly (string | number)[])[];
 }
 
@@ -35,7 +35,12 @@ export function DataTable({ name = 'Data table', caption, headers, rows }: DataT
             <tr key={name}>
               <th scope="row">{name}</th>
               {cells.map((cell, i) => (
-                <td key={headers[i + 1]}>{cell}</td>
+                <td
+                  key={headers[i + 1]}
+                  colSpan={i === cells.length - 1 ? headers.length - cells.length : undefined}
+                >
+                  {cell}
+                </td>
               ))}
             </tr>
           ))}

@@ -69,7 +69,6 @@ export function ChartsPanel(props: ChartsPanelProps) {
           isOpen={isBillOpen}
           onOpen={() => setBill(!isBillOpen)}
         />
-        <PanelNote>{series.periodText}</PanelNote>
         <ButtonGroup name="Charts">
           <BackToTracks />
           <Button
@@ -82,6 +81,7 @@ export function ChartsPanel(props: ChartsPanelProps) {
             <Button onClick={seedsAction.run}>{seedsAction.label}</Button>
           ) : null}
         </ButtonGroup>
+        <PanelNote>{series.periodText}</PanelNote>
         {seedsFinding ? <PanelNote>{seedsFinding}</PanelNote> : null}
         <SeedRunsStatus />
         <CommitLatencyNote />

@@ -1,7 +1,6 @@
 import type { AckedCommit } from '../../../../../analysis/commits/acked-commits.ts';
 import type { RecordAck } from '../../../../../analysis/log/log-history.ts';
 import { replicasIn } from '../../../../../analysis/metrics/charts/lsn-progress.ts';
-import type { Gap } from '../../../../../analysis/metrics/charts/period.ts';
 import { commitsInRange, sampleAt } from '../../../../../analysis/metrics/charts/time-range.ts';
 import { averageTraffic } from '../../../../../analysis/metrics/charts/traffic.ts';
 import type { LsnProgressSample } from '../../../../../analysis/metrics/lsn-history.ts';
@@ -33,23 +32,35 @@ export function ChartsTable() {
   const replicas = replicasIn(samples.filter((sample) => sample !== undefined));
   const averages = averageTraffic(metrics, range, context.gaps).flat();
   const costs = new Map(averages.map((cost) => [cost.commit, cost]));
-  const rows = shown.map((commit, i) => {
+  const commitRows = shown.map((commit, i) => {
     const cost = costs.get(commit);
-    return [
+    const cells = [
       ...commitCells(commit),
       ...lsnCells(samples[i]),
       ...replicas.map((id) => samples[i]?.readPoints.get(id) ?? '–'),
       ...(cost ? [formatThreeDigits(cost.messages), formatByteSize(cost.bytes)] : ['–', '–']),
     ];
+    return { timeUs: commit.returned.timeUs, cells };
   });
+  const sinceUs = shown.length < MAX_ROWS ? 0 : (commitRows[0]?.timeUs ?? 0);
+  const gapRows = gaps
+    .filter(({ fromUs, toUs }) => toUs >= sinceUs && fromUs <= period.toUs)
+    .map((gap) => ({
+      timeUs: gap.fromUs,
+      cells: [
+        `Gap from ${formatClockTime(gap.fromUs)}`,
+        `to ${formatClockTime(Math.min(gap.toUs, period.toUs))}`,
+        describeGap(gap),
+      ],
+    }));
+  const rows = [...commitRows, ...gapRows].sort((a, b) => a.timeUs - b.timeUs);
   // After an outage, every chart's summary opens with the same sentence.
   const findings = new Set(plots.flatMap(({ summary }) => summary.split('. ')));
   return (
     <>
       <SeedsTable />
-      <GapsTable gaps={gaps.filter(({ fromUs }) => fromUs <= period.toUs)} nowUs={period.toUs} />
       <DataTable
-        caption={`Latest ${formatCount(rows.length, 'commit')}, newest first, times at the writer in milliseconds (simulated). ${periodText} ${[...findings].join('. ')}.`}
+        caption={`Latest ${formatCount(shown.length, 'commit')}, newest first, times at the writer in milliseconds (simulated). ${periodText} ${[...findings].join('. ')}.`}
         headers={[
           'Commit',
           'Committed at',
@@ -63,7 +74,7 @@ export function ChartsTable() {
           'Messages per commit',
           'Redo per commit',
         ]}
-        rows={rows.toReversed()}
+        rows={rows.map(({ cells }) => cells).reverse()}
       />
       <CostSummary estimate={estimate} />
     </>
@@ -81,24 +92,6 @@ function SeedsTable() {
         rows={seedTableRows(seeds)}
       />
     )
-  );
-}
-
-function GapsTable({ gaps, nowUs }: { readonly gaps: readonly Gap[]; readonly nowUs: number }) {
-  if (gaps.length === 0) return null;
-  return (
-    <DataTable
-      name="Gaps"
-      caption="Times without commits, newest first."
-      headers={['From', 'To', 'Cause']}
-      rows={gaps
-        .toReversed()
-        .map((gap) => [
-          formatClockTime(gap.fromUs),
-          formatClockTime(Math.min(gap.toUs, nowUs)),
-          describeGap(gap),
-        ])}
-    />
   );
 }
 

@@ -90,7 +90,7 @@ function LoadedCharts() {
       {isBillOpen ? <CostSummary estimate={estimate} /> : null}
       <ChartsPanel
         {...{ plots, series, estimate, open: expanded, setOpen }}
-        caption={`${plot?.summary}.`}
+        caption={`${plot?.caption ?? plot?.summary}.`}
       />
     </>
   );

@@ -1,10 +1,10 @@
 import type { Account } from '../../analysis/account/account.ts';
-import type { Stretch } from '../../analysis/account/clients/experience.ts';
-import { startOf } from '../../analysis/account/clients/thinned-series.ts';
-import { causesOf } from '../../analysis/account/cluster/outage-parts.ts';
-import { OVERDUE_LAG_US } from '../../analysis/account/machines/lag-recorder.ts';
-import { isRunningReplica, type Period } from '../../analysis/account/machines/machine.ts';
-import { nameCause } from '../../analysis/account/words/causes.ts';
+import { type Piece, piecesOf } from '../../analysis/account/clients/pieces.ts';
+import {
+  isRunningReplica,
+  OVERDUE_LAG_US,
+  type Period,
+} from '../../analysis/account/machines/machine.ts';
 import type { Gap, Interval, PlotContext } from '../../analysis/metrics/charts/period.ts';
 import type { ReplicaRecord } from '../../analysis/metrics/charts/replica-lag.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
@@ -19,25 +19,15 @@ const intervalOf = ({ fromUs, toUs, isOpen }: Period): Interval => ({
   toUs: isOpen ? Infinity : toUs,
 });
 
-function causeAt({ states }: Account, timeUs: number): string {
-  const state = states.findLast(({ at }) => at.timeUs <= timeUs);
-  return nameCause((state && causesOf(state)[0]) ?? 'unknown');
-}
-
-function gapsOf(stretch: Stretch, account: Account): readonly Gap[] {
-  const { kind, fromUs, toUs, evidentUs = fromUs, blockedFromUs, caveat } = stretch;
-  const interval = intervalOf(stretch);
-  if (kind === 'stopped')
-    return [{ ...interval, kind: 'outage', cause: causeAt(account, evidentUs), caveat }];
-  if (blockedFromUs !== undefined) {
-    const cause = causeAt(account, blockedFromUs);
-    return [{ ...interval, fromUs: blockedFromUs, kind: 'blocked', cause }];
-  }
-  if (stretch.waitsForLock)
-    return [{ ...interval, kind: 'blocked', cause: 'writes waited for a row lock' }];
-  if (stretch.onlyFails) return [{ ...interval, kind: 'blocked', cause: 'every write failed' }];
+function gapsOf(piece: Piece): readonly Gap[] {
+  const { kind, fromUs, toUs, cause = 'the cluster could not commit', caveat } = piece;
+  const gap = { ...intervalOf(piece), kind: 'blocked', cause } as const;
+  if (kind === 'stopped') return [{ ...gap, kind: 'outage', caveat }];
+  if (kind === 'blocked') return [gap];
+  if (piece.waitsForLock) return [{ ...gap, cause: 'writes waited for a row lock' }];
+  if (piece.onlyFails) return [{ ...gap, cause: 'every write failed' }];
   const isIdle = kind === 'none' && toUs - fromUs >= MIN_IDLE_US;
-  return isIdle ? [{ ...interval, kind: 'idle', cause: 'no client wrote' }] : [];
+  return isIdle ? [{ ...gap, kind: 'idle', cause: 'no client wrote' }] : [];
 }
 
 /** Returns what the charts need besides their own history: the pending commits, and the account's outages. */
@@ -49,7 +39,7 @@ export function plotContextOf(
   return {
     nowUs,
     pendingCommits: view?.instances.flatMap(({ waitingCommits }) => waitingCommits) ?? [],
-    gaps: account?.writes.flatMap((stretch) => gapsOf(stretch, account)) ?? [],
+    gaps: piecesOf(account?.writes ?? []).flatMap(gapsOf),
     slowdowns: account?.writes.filter(({ kind }) => kind === 'slower').map(intervalOf) ?? [],
     knownUntilUs: account && !isBehind ? Infinity : (account?.untilUs ?? -1),
   };
@@ -64,7 +54,7 @@ export const replicaRecordsOf = ({ replicas, machines }: Account): readonly Repl
       id,
       lags: lags.flatMap(({ min, max }) => [...new Set([min, max])].sort(comparePositions)),
       arrears: [
-        ...overdue.map((lag) => ({ fromUs: startOf(lag), toUs: lag.timeUs })),
+        ...overdue.map((lag) => ({ fromUs: lag.timeUs - lag.value, toUs: lag.timeUs })),
         ...(behindSinceUs === null ? [] : [{ fromUs: behindSinceUs, toUs: Infinity }]),
       ],
       absences: spans

@@ -124,7 +124,7 @@ describe('Metrics', () => {
     await intervene({ op: 'crash', target: 'W' });
     await advanceMs(500);
     await press('Shift+T');
-    expect(getAll('row')[1]).toHaveTextContent(/^Gap from .*Writes stopped: the writer was down$/);
+    expect(getAll('row')[1]).toHaveTextContent(/^Gap from .*Writes stopped: no writer$/);
   });
 
   it('shows an error if no worker can be created to run seeds', async () => {

@@ -16,7 +16,7 @@ export interface Interval {
 export interface Gap extends Interval {
   /** `blocked` is no outage, but writes cannot commit. `idle` means that no client wrote. */
   readonly kind: 'outage' | 'blocked' | 'idle';
-  /** A clause such as "the writer was down". */
+  /** A few words, such as "no writer". */
   readonly cause: string;
   /** Qualifies an outage wherever its length is shown. */
   readonly caveat?: string | undefined;

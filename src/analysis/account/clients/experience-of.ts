@@ -1,9 +1,10 @@
 import type { AppendLog } from '../../../sim/engine/containers/append-log.ts';
 import { endOfInstant, type Micros, type Position } from '../../../sim/engine/time.ts';
 import type { ClientRecorder } from './client-recorder.ts';
-import type { ClientExperience, Stretch, Success } from './experience.ts';
+import type { ClientExperience, Detour, Stretch, Success } from './experience.ts';
 import type { Outage } from './outage-tracker.ts';
 import { divideByPace } from './pace.ts';
+import type { RequestLog } from './request-log.ts';
 import { countUntil, valueAt } from './series.ts';
 
 /** If too few commits precede the first action, a slowdown must exceed the nominal wait by more. */
@@ -17,8 +18,6 @@ export function experienceOf(
 ): ClientExperience {
   const { series } = log;
   const times = actionTimes.filter((timeUs) => timeUs <= until.timeUs);
-  const lane = (waits: AppendLog<Success>, outages: readonly Outage[], nominalUs: Micros) =>
-    stretchesOf(waits, spansOf(outages, times), nominalUs, until);
   const withIdleCause = (stretch: Stretch): Stretch => {
     if (stretch.kind !== 'none') return stretch;
     const end = stretch.isOpen ? until : { timeUs: stretch.toUs, n: 0 };
@@ -28,15 +27,12 @@ export function experienceOf(
     // One mistyped statement says nothing about the other writes.
     return failedCount > 1 ? { ...stretch, onlyFails: true } : stretch;
   };
-  const readOutages = unionOf([...log.reads.values()].flatMap((each) => each.outagesUntil(until)));
+  const writeSpans = spansOf(log.writes.outagesUntil(until), times);
   const committed = countUntil(series.commits, until);
   const { lost, keepsCommits } = commitCheck.resultAt(until);
   return {
-    writes: lane(series.commits, log.writes.outagesUntil(until), log.nominalWaitUs).map(
-      withIdleCause,
-    ),
-    // A read's wait depends on the cache far more than on faults, so reads are never slower.
-    reads: readOutages.length > 0 ? lane(series.reads, readOutages, Infinity) : [],
+    writes: stretchesOf(series.commits, writeSpans, log.nominalWaitUs, until).map(withIdleCause),
+    reads: readsOf(log, times, until),
     commits: series.commits.take(committed),
     waits: log.waits.waitsUntil(until, log.heldLimitUs),
     waitingCounts: series.waiting.take(countUntil(series.waiting, until)),
@@ -51,6 +47,26 @@ export function experienceOf(
     },
   };
 }
+
+function readsOf(log: RequestLog, times: readonly Micros[], until: Position): readonly Stretch[] {
+  const outages = unionOf([...log.reads.values()].flatMap((each) => each.outagesUntil(until)));
+  if (outages.length === 0) return [];
+  const detours = [...log.reads].flatMap(([replica, tracker]) =>
+    tracker.detoursUntil(until).map((each) => ({ ...each, replica })),
+  );
+  const returns = detours.flatMap(({ toUs, isOpen }) => (isOpen ? [] : toUs));
+  const spans = spansOf(outages, [...times, ...returns]);
+  // A read's wait depends on the cache far more than on faults, so reads are never slower.
+  return stretchesOf(log.series.reads, spans, Infinity, until).map((stretch) => {
+    const own = detours.filter((each) => isPartOf(stretch, each));
+    return own.length > 0 ? { ...stretch, detours: own } : stretch;
+  });
+}
+
+const isPartOf = ({ kind, count, fromUs, toUs }: Stretch, detour: Detour): boolean =>
+  kind === 'stopped'
+    ? fromUs <= detour.fromUs && detour.fromUs < toUs
+    : count > 0 && detour.movedUs <= fromUs && (detour.isOpen || fromUs < detour.toUs);
 
 function unionOf(outages: readonly Outage[]): readonly Outage[] {
   const union: Outage[] = [];

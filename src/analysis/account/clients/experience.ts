@@ -37,6 +37,16 @@ export interface WriteWaits extends Readonly<Record<WriteOutcome, readonly Bucke
 
 export const roundTripUs = ({ timeUs, sentUs }: Success): Micros => timeUs - sentUs;
 
+/** A time in which a replica answered no reads, and its clients sent them to the writer instead. */
+export interface Detour {
+  readonly replica: string;
+  /** When the first unanswered read was sent, and when the writer first answered one instead. */
+  readonly fromUs: Micros;
+  readonly movedUs: Micros;
+  readonly toUs: Micros;
+  readonly isOpen: boolean;
+}
+
 /** A span of time in which one kind of request fared alike. */
 export interface Stretch {
   readonly fromUs: Micros;
@@ -70,6 +80,8 @@ export interface Stretch {
   readonly onlyFails?: true;
   /** Why writes stopped, in a few words, such as "no writer". */
   readonly cause?: string;
+  /** Of reads: the detours that a stop led to, or on which another stretch's reads succeeded. */
+  readonly detours?: readonly Detour[];
   /** Qualifies a stop wherever its length is shown, such as "not counting restart and DNS delays". */
   readonly caveat?: string;
 }

@@ -12,7 +12,7 @@ import {
   START_POSITION,
   seconds,
 } from '../../../sim/engine/time.ts';
-import type { Stretch } from './experience.ts';
+import type { Detour, Stretch } from './experience.ts';
 import { countUntil, type Sample, type Series, valueAt, withSample } from './series.ts';
 
 export type Outage = Pick<Stretch, 'fromUs' | 'toUs' | 'evidentUs' | 'isOpen' | 'isAbandoned'>;
@@ -52,6 +52,8 @@ export class OutageTracker {
     /** The earlier stalls that reached their deadlines. No query can see the others. */
     stalls: AppendLog.empty() as Series<Stall | null>,
     outages: AppendLog.empty() as Series<Outage>,
+    /** The outage that began each detour, and null where the detour ended. */
+    detours: AppendLog.empty() as Series<Outage | null>,
     blockage: null as Blockage | null,
     /** No stall begins before the previous one has ended. */
     endedUs: 0,
@@ -98,6 +100,20 @@ export class OutageTracker {
     this.#endStall(at);
   }
 
+  /** Another instance has served a request that was meant for this one. */
+  succeedElsewhere(at: Position, sinceUs: Micros): void {
+    const state = this.#state;
+    const { length } = state.outages;
+    this.succeed(at, sinceUs);
+    const outage = state.outages.at(length)?.value;
+    if (outage && !state.detours.last?.value) state.detours = withSample(state.detours, at, outage);
+  }
+
+  endDetour(at: Position): void {
+    const { detours } = this.#state;
+    if (detours.last?.value) this.#state.detours = withSample(detours, at, null);
+  }
+
   /** `expectsMore` is true for a steady load, whose next request will show whether the stall lasts. */
   fail(at: Position, sinceUs: Micros, expectsMore: boolean, startsOutage = false): void {
     const state = this.#state;
@@ -116,6 +132,16 @@ export class OutageTracker {
     const stall = comparePositions(current, until) <= 0 ? current.value : valueAt(stalls, until);
     const latest = stall && outageAt(stall, until.timeUs);
     return latest ? [...ended, latest] : ended;
+  }
+
+  detoursUntil(until: Position): readonly Omit<Detour, 'replica'>[] {
+    const { detours } = this.#state;
+    return detours.slice(0, countUntil(detours, until)).flatMap(({ timeUs, value }, k, all) => {
+      const end = all[k + 1];
+      return value
+        ? { fromUs: value.fromUs, movedUs: timeUs, toUs: (end ?? until).timeUs, isOpen: !end }
+        : [];
+    });
   }
 
   /** One request that hangs while later ones succeed is no outage. */

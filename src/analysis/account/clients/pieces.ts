@@ -1,8 +1,11 @@
 import type { Stretch } from './experience.ts';
 
-/** What a lane draws: a stretch, or the end of one in which the cluster could not commit. */
+/**
+ * What a lane draws: a stretch, the end of one in which the cluster could not commit, or the
+ * stretches whose reads moved to the writer.
+ */
 export interface Piece extends Omit<Stretch, 'kind'> {
-  readonly kind: Stretch['kind'] | 'blocked';
+  readonly kind: Stretch['kind'] | 'blocked' | 'moved';
 }
 
 export const isRed = ({ kind }: Pick<Piece, 'kind'>): boolean =>
@@ -10,15 +13,18 @@ export const isRed = ({ kind }: Pick<Piece, 'kind'>): boolean =>
 
 export function piecesOf(stretches: readonly Stretch[]): readonly Piece[] {
   const pieces: Piece[] = [];
+  const extend = (piece: Piece): void => {
+    const joined = pieces.at(-1)?.kind === piece.kind ? pieces.pop() : undefined;
+    pieces.push({ ...piece, fromUs: (joined ?? piece).fromUs });
+  };
   for (const stretch of stretches) {
-    const { fromUs, blockedFromUs } = stretch;
-    if (blockedFromUs === undefined) {
-      pieces.push(stretch);
-      continue;
+    const { kind, fromUs, blockedFromUs, detours } = stretch;
+    if (detours && kind !== 'stopped') extend({ ...stretch, kind: 'moved' });
+    else if (blockedFromUs === undefined) pieces.push(stretch);
+    else {
+      if (blockedFromUs > fromUs) pieces.push({ ...stretch, toUs: blockedFromUs, isOpen: false });
+      extend({ ...stretch, kind: 'blocked', fromUs: blockedFromUs, count: 0 });
     }
-    if (blockedFromUs > fromUs) pieces.push({ ...stretch, toUs: blockedFromUs, isOpen: false });
-    const joined = pieces.at(-1)?.kind === 'blocked' ? pieces.pop() : undefined;
-    pieces.push({ ...stretch, kind: 'blocked', fromUs: joined?.fromUs ?? blockedFromUs, count: 0 });
   }
   return pieces;
 }

@@ -9,6 +9,7 @@ import type { Stretch } from '../clients/experience.ts';
 import { describeLost } from '../words/losses.ts';
 import { canCompareReads, compareBlockers, compareQuorums, describeAbility } from './abilities.ts';
 import { compareAnswers } from './answers.ts';
+import { compareDetours } from './detours.ts';
 import type { Comparison, Finding } from './finding.ts';
 
 /** Any change reshuffles some delays and retries, so smaller ratios are noise. */
@@ -149,7 +150,7 @@ const compareNewWrites: Comparison = (account, original, sinceUs) => {
 };
 
 const compareReads: Comparison = (...runs) =>
-  canCompareReads(...runs) ? compareOutages('reads')(...runs) : null;
+  compareDetours(...runs) ?? (canCompareReads(...runs) ? compareOutages('reads')(...runs) : null);
 
 const compareWaits: Comparison = (account, original, sinceUs) => {
   const changed = comparableWaits(account, original, sinceUs).filter(

@@ -55,8 +55,9 @@ import {
 import {
   describeReadOutlook,
   describeReadStops,
+  describeReadsReturn,
+  describeRerouting,
   nameDirectReplicas,
-  READER_ENDPOINT,
   readStopsAfter,
 } from './read-stops.ts';
 import { describeStopsArising, describeZoneWriter } from './stop-clauses.ts';
@@ -185,12 +186,12 @@ function restartLine(action: PastAction, facts: Facts): Line {
   const machine = candidates.find(
     (id) => history.next('restarting', id, at)?.at.timeUs === at.timeUs,
   );
-  if (!machine) return laterLine(action, facts, null);
+  if (!machine) return laterLine(action, facts, describeReadsReturn(action, facts));
   const end = history.endOfStart(machine, at);
   const state = end?.kind === 'up' && !isInstanceId(machine) && history.stateAfter(end.at);
   return state
     ? nodeBackLine(machine, action, state, facts)
-    : line('normal', describeStart(machine, at, history));
+    : line('normal', describeStart(machine, at, history), describeReadsReturn(action, facts));
 }
 
 function duringOutageLine(outage: Outage, action: PastAction, effect: Clause | null): Line {
@@ -249,14 +250,16 @@ function laterLine(action: PastAction, facts: Facts, effect: Clause | null): Lin
   );
 }
 
-/** The line of an action that took out a replica at which reads then stopped. */
+/** The line of an action that reconnected a replica, or took out one at which reads then stopped. */
 function readsLine(action: PastAction, facts: Facts, effect: Clause | null): Line | null {
+  const returned = describeReadsReturn(action, facts);
+  if (returned) return laterLine(action, facts, returned);
   const stops = readStopsAfter(action, facts);
   const reads = describeReadStops(stops, facts);
   if (!reads) return null;
   const isZone = 'az' in action.act;
   if (!isZone && !isBlocked(action.after) && nameDirectReplicas(stops, facts))
-    return line('stopped', reads, READER_ENDPOINT);
+    return line('stopped', reads, describeRerouting(stops, facts));
   const lead = isZone || lacksWriter(action.after) ? effect : null;
   return line('stopped', ...laterLine(action, facts, lead).clauses, reads);
 }

@@ -36,9 +36,8 @@ import { explainOutageCauses } from './outage-causes.ts';
 import {
   describeReadOutlook,
   describeReadStops,
+  describeRerouting,
   explainReadStops,
-  nameDirectReplicas,
-  READER_ENDPOINT,
 } from './read-stops.ts';
 
 /** Fewer writes than this are counted, because they show little. */
@@ -260,10 +259,6 @@ export function summarize(since: Position, facts: Facts, isUnanswered: boolean):
   const { id, headline, causes, claim } = isUnanswered ? withUnanswered(gist) : gist;
   const { unknown, failed, keepsCommits } = facts.outcomes;
   const reads = describeReadStops(facts.readStops, facts);
-  const [isDirect, readCause] = [
-    !!nameDirectReplicas(facts.readStops, facts),
-    explainReadStops(facts),
-  ];
   const leadsWithReads = isFlowing({ id }) && reads !== null;
   const leads = [
     leadsWithReads ? `${headline}, but ${reads}` : headline,
@@ -274,7 +269,7 @@ export function summarize(since: Position, facts: Facts, isUnanswered: boolean):
     headline: sentences(...(keepsCommits ? leads : leads.reverse())),
     ...detailOf(
       ...(leadsWithReads
-        ? [readCause, isDirect && READER_ENDPOINT, ...causes]
+        ? [explainReadStops(facts), describeRerouting(facts.readStops, facts), ...causes]
         : [...causes, reads]),
       explainLoss(facts),
       describeRule(facts),

@@ -23,7 +23,7 @@ import { describeCaveat } from './caveats.ts';
 import { withSpans } from './entry-span.ts';
 import { consequenceOf, type EntryWords, type Facts, isBefore, NEVER } from './facts.ts';
 import { withLoss } from './losses.ts';
-import { nameDirectReplicas } from './read-stops.ts';
+import { describeReadCaveat } from './read-stops.ts';
 import { summarize } from './summary.ts';
 import { nameAction } from './titles.ts';
 
@@ -123,8 +123,8 @@ function qualifyWrites(facts: Facts): readonly Stretch[] {
 
 const qualifyReads = (facts: Facts): readonly Stretch[] =>
   facts.reads.map((each) => {
-    const replicas = each.kind === 'stopped' && nameDirectReplicas([each], facts);
-    return replicas ? { ...each, caveat: `for those sent to ${replicas}` } : each;
+    const caveat = each.kind === 'stopped' && describeReadCaveat(each, facts);
+    return caveat ? { ...each, caveat } : each;
   });
 
 export function tellRun(

@@ -68,6 +68,36 @@ const WRITES = [
   stretch('slower', 251, 300),
 ];
 
+it('draws the reads that moved to the writer as one piece, across later actions', () => {
+  const detours = [
+    {
+      replica: 'R1',
+      fromUs: millis(1_000),
+      movedUs: millis(1_066),
+      toUs: millis(9_000),
+      isOpen: true,
+    },
+  ];
+  const reads: readonly Stretch[] = [
+    stretch('normal', 0, 1_000),
+    { ...stretch('stopped', 1_000, 1_066), count: 0, detours },
+    { ...stretch('normal', 1_066, 5_000), detours },
+    { ...stretch('normal', 5_000, 9_000), detours, isOpen: true },
+  ];
+  const untilUs = millis(9_000);
+  const space = {
+    axis: layOut([], [], 9_000).axis,
+    widthPx: 1_400,
+    isNarrow: false,
+    measure: (text: string) => 6.5 * text.length,
+  };
+  const lane = layOutLane(space, reads, { requests: 'reads', isTall: false, untilUs });
+  expect(lane.map(({ kind }) => kind)).toEqual(['normal', 'stopped', 'moved', 'outage-label']);
+  expect(textOf(lane)).toBe(
+    '||moved to the writer (R1 has answered no reads for 8.0 s)|stopped 66 ms →',
+  );
+});
+
 it('tells failing writes from an idle time and from a lock wait', () => {
   const writes: readonly Stretch[] = [
     stretch('none', 0, 100),

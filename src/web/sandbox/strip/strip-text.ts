@@ -1,6 +1,7 @@
 import type { Account, AccountEntry } from '../../../analysis/account/account.ts';
 import { type Commit, wholeWaitUs } from '../../../analysis/account/clients/experience.ts';
 import { type Piece, piecesOf } from '../../../analysis/account/clients/pieces.ts';
+import { describeSilence } from '../../../analysis/account/words/read-stops.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import { formatCount } from '../../../text/format.ts';
@@ -16,6 +17,12 @@ export function stretchLabels(stretch: Piece, requests: Requests): readonly stri
   const { kind, medianWaitUs } = stretch;
   if (kind === 'blocked') return ['cannot\ncommit'];
   if (kind === 'stopped') return outageLabels(stretch, requests);
+  if (stretch.detours)
+    return [
+      `moved to the writer (${describeSilence(stretch.detours)})`,
+      'moved to the writer',
+      'moved',
+    ];
   if (stretch.waitsForLock) return ['waiting for a lock'];
   if (stretch.onlyFails) return ['every write failed', 'failed'];
   if (kind !== 'slower' || medianWaitUs === null) return [];

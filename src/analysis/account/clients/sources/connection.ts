@@ -115,9 +115,11 @@ function logReadReply({ event, log }: SourceContext, client: Client, reply: Quer
   if (reply.lost) log.readsAt(endpoint).fail(event, sinceUs, client.isApplication, true);
   if (reply.problem === null) {
     log.addRead(event, endpoint, sinceUs);
+    log.reads.get(event.envelope.from)?.endDetour(event);
     // The writer now serves the reads that were meant for these replicas.
     if (endpoint === CLUSTER_ENDPOINT)
-      for (const replica of client.unresponsive) log.readsAt(replica).succeed(event, sinceUs);
+      for (const replica of client.unresponsive)
+        log.readsAt(replica).succeedElsewhere(event, sinceUs);
   }
   log.readsAt(endpoint).setWaits(event, client.id, []);
 }

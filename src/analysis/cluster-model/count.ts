@@ -5,7 +5,7 @@ import { minQuorumSize, type Quorum, satisfiesQuorum } from '../../sim/aurora/vo
 import type { Lsn } from '../../sim/database/ids.ts';
 import { findHeldBackLsn } from '../../status/components/durable-lsn.ts';
 import { isDownOrDestroyed } from '../../status/components/nodes.ts';
-import { isDownOrPartitioned, segmentStatus } from '../../status/components/segments.ts';
+import { isOutOfService, segmentStatus } from '../../status/components/segments.ts';
 import type { Context } from './context.ts';
 import type { QuorumCount, QuorumSetCount } from './model.ts';
 import { groupOfWrite } from './row.ts';
@@ -44,7 +44,7 @@ function countSets({ view, group }: Context, { quorum, counts }: Tally): readonl
         slot: segment.slot,
         host: segment.host,
         isCounted: counted.includes(segment.member),
-        isDown: isDownOrPartitioned(segmentStatus(view, segment)),
+        isDown: isOutOfService(segmentStatus(view, segment)),
       }));
     return {
       name: all.length > 1 ? setName(group, members) : '',
@@ -60,7 +60,7 @@ const nodeTally = ({ view, group }: Context): Tally => ({
   unit: 'nodes up',
   result: null,
   quorum: group.write,
-  counts: (segment) => !isDownOrPartitioned(segmentStatus(view, segment)),
+  counts: (segment) => !isOutOfService(segmentStatus(view, segment)),
 });
 
 function replyTally({ group, attempt, writer, isFollowingWrite }: Context): Tally {
@@ -199,6 +199,9 @@ export function deriveCount(context: Context): QuorumCount | null {
     unit: tally.unit,
     result: tally.result,
     ...(tally.awaitsWriteQuorum && { awaitsWriteQuorum: true }),
+    ...(group.segments.some((each) => segmentStatus(view, each).name === 'empty') && {
+      hasEmptyNode: true,
+    }),
     sets: countSets(context, tally),
     ...ackOrderOf(context, tally),
     operator: 'or' in tally.quorum ? 'or' : 'and',

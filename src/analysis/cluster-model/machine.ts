@@ -1,5 +1,6 @@
 import { clickActionFor } from '../../scenario/acts/click-action.ts';
 import type { ComponentStatus } from '../../status/components/component-status.ts';
+import { nodeStatusInCluster } from '../../status/components/empty-nodes.ts';
 import {
   isDownOrDestroyed,
   type NodeOrInstanceView,
@@ -44,7 +45,7 @@ export function deriveMachine(
 ): MachineModel {
   const { id } = machine;
   const health = healthOf(machine);
-  const { name, label } = nodeStatus(machine);
+  const { name, label } = nodeStatusInCluster(view, machine);
   return {
     id,
     status: label,

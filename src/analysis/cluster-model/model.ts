@@ -290,6 +290,8 @@ export interface LogMarker {
 /** The writer's count toward a quorum of the followed protection group. */
 export interface QuorumCount {
   readonly unit: 'acks' | 'replies' | 'nodes up' | 'complete';
+  /** True if a node of the group is up but empty, so that a count of nodes up would be false. */
+  readonly hasEmptyNode?: true;
   /** A repair, or a rule with tail segments, has several sets. */
   readonly sets: readonly QuorumSetCount[];
   readonly operator: 'and' | 'or';

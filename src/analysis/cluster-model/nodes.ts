@@ -1,12 +1,8 @@
 import { SLOW_HOST_FACTOR } from '../../sim/aurora/cluster/network.ts';
 import type { HostView, SegmentView } from '../../sim/aurora/view/view.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
-import { nodeStatus } from '../../status/components/nodes.ts';
-import {
-  isDownOrPartitioned,
-  isSegmentEmpty,
-  segmentStatus,
-} from '../../status/components/segments.ts';
+import { nodeStatusInCluster } from '../../status/components/empty-nodes.ts';
+import { isOutOfService, isSegmentEmpty, segmentStatus } from '../../status/components/segments.ts';
 import type { Context } from './context.ts';
 import { gossipNote, gossipRange } from './healing/catch-up.ts';
 import type { Column } from './log.ts';
@@ -39,8 +35,7 @@ function segmentModel(context: Context, segment: SegmentView): SegmentModel {
   const { view, group, hides } = context;
   const status = segmentStatus(view, segment);
   // A segment is briefly catching up after most writes, which is no problem.
-  const isRoutine =
-    status.icon === null || status.name === 'catching up' || isDownOrPartitioned(status);
+  const isRoutine = status.icon === null || status.name === 'catching up' || isOutOfService(status);
   return {
     id: segment.id,
     group: segment.group,
@@ -89,11 +84,11 @@ const isEmptied = ({ state }: HostView, segments: readonly SegmentView[]): boole
   state === 'lost' || (segments.length > 0 && segments.every(isSegmentEmpty));
 
 function hostNote(
-  { shows }: Context,
+  { view, shows }: Context,
   host: HostView,
   segments: readonly SegmentView[],
 ): Note | null {
-  const status = nodeStatus(host);
+  const status = nodeStatusInCluster(view, host);
   // A node that is cut off from only some machines still reports its SCL.
   const hasScl = shows('scls') && healthOf(host) === 'up' && host.cutFrom.length > 0;
   if (status.name === 'slow' && !hasScl) return statusNote(status, `${SLOW_HOST_FACTOR}× slower`);

@@ -8,12 +8,13 @@ import {
   slotsOfModel,
 } from '../../sim/aurora/volume/quorum-model.ts';
 import { AZS, SLOTS, type Slot } from '../../sim/aurora/volume/topology.ts';
-import { isNodeReachable, isUp, nodeStatus } from '../../status/components/nodes.ts';
+import { isNodeReachable, isUp } from '../../status/components/nodes.ts';
 import { downZoneIds } from '../../status/components/zones.ts';
 import { spellCount } from '../../text/format.ts';
 import {
   allocateFleetArrays,
   createFleet,
+  downReasonOf,
   type FleetHost,
   reachableSlotMask,
   SLOT_STATUSES,
@@ -143,7 +144,7 @@ function pickReplacementHost(
   return candidates.find((host) => host !== taken);
 }
 
-const { healthy: HEALTHY, isolated: ISOLATED, down: DOWN } = SLOT_STATUSES;
+const { healthy: HEALTHY, isolated: ISOLATED, down: DOWN, empty: EMPTY } = SLOT_STATUSES;
 const EXCLUDED_STATUS_CODE = slotStatusCode(SLOT_STATUSES['not counted']);
 
 type ExtrapolatedHost = FleetHost & { readonly status: SlotStatus };
@@ -153,12 +154,18 @@ type ExtrapolatedHost = FleetHost & { readonly status: SlotStatus };
  * no such host.
  */
 function extrapolateHostStatus(
+  view: ClusterView,
   host: HostView | undefined,
   isZoneDown: boolean,
 ): Pick<ExtrapolatedHost, 'downReason' | 'status'> {
-  if (host ? isNodeReachable(host) : !isZoneDown) return { downReason: null, status: HEALTHY };
-  if (host === undefined) return { downReason: DOWN.label, status: DOWN };
-  return { downReason: nodeStatus(host).label, status: isUp(host) ? ISOLATED : DOWN };
+  if (!host)
+    return isZoneDown
+      ? { downReason: DOWN.label, status: DOWN }
+      : { downReason: null, status: HEALTHY };
+  const downReason = downReasonOf(view, host);
+  if (downReason === null) return { downReason, status: HEALTHY };
+  if (isNodeReachable(host)) return { downReason, status: EMPTY };
+  return { downReason, status: isUp(host) ? ISOLATED : DOWN };
 }
 
 function extrapolateHosts(
@@ -176,7 +183,7 @@ function extrapolateHosts(
         id,
         az,
         segments: loads[zone * perZone + i] ?? 0,
-        ...extrapolateHostStatus(host, downZones.includes(az)),
+        ...extrapolateHostStatus(view, host, downZones.includes(az)),
       };
     }),
   );

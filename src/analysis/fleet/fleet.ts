@@ -5,14 +5,16 @@
  * failures and its repair progress from `repair-progress.ts`. `page-owners.ts` determines which
  * table each page of a group belongs to.
  */
-import type { ClusterView, GroupView } from '../../sim/aurora/view/view.ts';
+
+import type { ClusterView, GroupView, HostView } from '../../sim/aurora/view/view.ts';
 import type { QuorumSlotView } from '../../sim/aurora/volume/control-views.ts';
 import type { Az, HostId, Slot } from '../../sim/aurora/volume/topology.ts';
 import { SLOTS } from '../../sim/aurora/volume/topology.ts';
 import { defineStatusTable } from '../../status/components/component-status.ts';
-import { isNodeReachable, nodeStatus } from '../../status/components/nodes.ts';
+import { isNodeEmpty, nodeStatusInCluster } from '../../status/components/empty-nodes.ts';
+import { isNodeReachable } from '../../status/components/nodes.ts';
 import {
-  isDownOrPartitioned,
+  isOutOfService,
   SEGMENT_STATUSES,
   segmentStatus,
 } from '../../status/components/segments.ts';
@@ -35,10 +37,13 @@ const STATUS_BY_CODE: readonly SlotStatus[] = Object.values(SLOT_STATUSES);
 export interface FleetHost {
   readonly id: HostId;
   readonly az: Az;
-  /** A short label that says why the host is unreachable. Null if it is reachable. */
+  /** A short label that says why the host serves no segment. Null if it is reachable, and not empty. */
   readonly downReason: string | null;
   readonly segments: number;
 }
+
+export const downReasonOf = (view: ClusterView, host: HostView): string | null =>
+  isNodeReachable(host) && !isNodeEmpty(view, host) ? null : nodeStatusInCluster(view, host).label;
 
 /** One slot of a protection group, with its host and status. */
 export interface FleetSegment {
@@ -203,7 +208,7 @@ export function fleetFromView(
     (host): FleetHost => ({
       id: host.id,
       az: host.az,
-      downReason: isNodeReachable(host) ? null : nodeStatus(host).label,
+      downReason: downReasonOf(view, host),
       segments: host.segments.length,
     }),
   );
@@ -225,7 +230,7 @@ function slotHostAndStatus(
   const { 'not counted': notCounted, down, hydrating, healthy } = SLOT_STATUSES;
   if (struck) return { host, status: notCounted };
   const status = member ? segmentStatus(view, member) : down;
-  if (replacement === null || !isDownOrPartitioned(status)) return { host, status };
+  if (replacement === null || !isOutOfService(status)) return { host, status };
   return { host: replacement.host, status: replacement.hydrated ? healthy : hydrating };
 }
 

@@ -4,6 +4,7 @@ import type { SegmentPlacement } from '../../sim/aurora/volume/placement.ts';
 import { AZS, type Az, type HostId, hostOfSegment } from '../../sim/aurora/volume/topology.ts';
 import { isNodeReachable } from '../../status/components/nodes.ts';
 import { segmentStatus } from '../../status/components/segments.ts';
+import { downReasonOf } from './fleet.ts';
 
 /**
  * The repair states of a segment, from most to least advanced. `moved` means that a complete
@@ -27,8 +28,9 @@ function repairStateOf(
   host: HostView,
   current: SegmentView,
 ): SegmentRepairState {
-  if (isNodeReachable(host))
-    return segmentStatus(view, current).name === 'catching up' ? 'catching up' : 'healthy';
+  const { name } = segmentStatus(view, current);
+  if (isNodeReachable(host) && name !== 'empty')
+    return name === 'catching up' ? 'catching up' : 'healthy';
   const slotView = view.groups[current.group]?.places.find(({ segment }) => segment === current.id);
   if (slotView === undefined || slotView.replacement?.hydrated) return 'moved';
   return slotView.replacement ? 'hydrating' : 'unreachable';
@@ -71,7 +73,7 @@ export function computeRepairProgress(
       .filter((current) => current.host === host.id)
       .map((current) => repairStateOf(view, host, current)),
     ...vacatedHosts
-      .filter((id) => id === host.id && !isNodeReachable(host))
+      .filter((id) => id === host.id && downReasonOf(view, host) !== null)
       .map((): SegmentRepairState => 'moved'),
   ];
   const hosts = Object.fromEntries(

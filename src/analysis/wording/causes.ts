@@ -42,10 +42,14 @@ export const nodesLeft = (left: number): string =>
 
 export const spellCopies = (count: number): string => spellCount(count, 'copy', 'copies');
 
+/** A node whose disk was destroyed can be up again without its copy, so copies are counted then. */
+export const spellLeft = ({ left, destroyed }: Pick<CopyCount, 'left' | 'destroyed'>): string =>
+  destroyed.length > 0 ? spellCopies(left) : spellCount(left, 'node');
+
 /** Among 48 nodes, “five nodes left” would be false, so the groups are the subject there. */
 export function describeCopies(count: CopyCount, { has, have }: Verbs): string {
   const { isAmongMany, isUneven, left } = count;
-  if (!isAmongMany && !isUneven) return nodesLeft(left) + inGroups(count);
+  if (!isAmongMany && !isUneven) return `${spellLeft(count)} left${inGroups(count)}`;
   const copies = isUneven ? 'too few copies' : `${spellCopies(left)} left`;
   return `${nameGroups(count)} ${isOneSubject(count) ? has : have} ${copies}`;
 }

@@ -1,12 +1,13 @@
 /** Words a group's copies together with its quorum rule. Every function returns a clause. */
 import type { CopyCount } from '../../status/cluster/group-copies.ts';
-import { spellCount, spellNumber } from '../../text/format.ts';
+import { spellNumber } from '../../text/format.ts';
 import {
   describeCopies,
   inGroups,
   isOneSubject,
   nameGroups,
   spellCopies,
+  spellLeft,
   VERBS,
 } from './causes.ts';
 
@@ -18,7 +19,7 @@ export function describeCount(count: CopyCount, state: 'left' | 'up' = 'left'): 
   const all = left === copies && isMet ? 'all ' : '';
   const up = count.isAmongMany
     ? `${nameGroups(count)} had ${all}${spellCopies(left)} up`
-    : `${all}${spellCount(left, 'node')} up${inGroups(count)}`;
+    : `${all}${spellLeft(count)} up${inGroups(count)}`;
   if (all) return up;
   const nodes = state === 'up' ? up : describeCopies(count, VERBS.past);
   if (isPlainCount(count))

@@ -5,6 +5,7 @@ import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { WorkloadConfig } from '../../sim/database/workload.ts';
 import type { Diagnosis } from '../../status/cluster/condition.ts';
 import { knownVdl } from '../../status/components/durable-lsn.ts';
+import { isNodeEmpty } from '../../status/components/empty-nodes.ts';
 import { findLeastHealthyGroup } from '../../status/components/groups.ts';
 import { isActiveWriter } from '../../status/components/nodes.ts';
 import { formatCount, formatList } from '../../text/format.ts';
@@ -170,6 +171,7 @@ export function statusAnnouncement(
   const writes = diagnosis && describeWrites({ view, diagnosis });
   const group = findLeastHealthyGroup(view);
   const down = downComponentNames(view);
+  const empty = view.hosts.flatMap((host) => (isNodeEmpty(view, host) ? host.id : []));
   const vdl = knownVdl(view);
   const waiting = view.instances.reduce((sum, i) => sum + i.waitingCommits.length, 0);
   const stalled = view.instances.flatMap((i) => (i.stalled ? [i.stalled] : []));
@@ -183,6 +185,7 @@ export function statusAnnouncement(
     ...(group ? [`${segmentAvailabilityText(group)}: ${groupStatusText(view, group)}`] : []),
     ...(writes ? [writes] : []),
     down.length > 0 ? `Down: ${formatList(down)}` : 'Nothing is down',
+    ...(empty.length > 0 ? [`Up, but empty: ${formatList(empty)}`] : []),
     ...describeReplicaLag(view),
     ...(waiting > 0 ? [`${formatCount(waiting, 'commit is', 'commits are')} waiting`] : []),
     ...stalled,

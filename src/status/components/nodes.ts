@@ -19,6 +19,7 @@ const NODE_STATUSES = defineStatusTable({
   restarting: ['catching', 'warn', 'restarting'],
   fenced: ['ban', 'fail', 'fenced'],
   isolated: ['unlink', 'fail', 'partitioned'],
+  empty: ['ban', 'fail', 'empty'],
   recovering: ['catching', 'warn', 'recovering'],
   attaching: ['catching', 'warn', 'attaching'],
   'partly failing': ['warning', 'warn', 'partly failing'],
@@ -72,7 +73,7 @@ type NodeStatusFields = Pick<NodeOrInstanceView, 'state' | 'isolated' | 'cutFrom
 /** The status rules in priority order. The first rule that matches determines a node's status. */
 const STATUS_RULES: readonly (readonly [
   condition: NodeStatus,
-  matches: (node: NodeStatusFields, isBehind: boolean) => boolean,
+  matches: (node: NodeStatusFields, isBehind: boolean, isEmpty: boolean) => boolean,
 ])[] = [
   [NODE_STATUSES.lost, ({ state }) => state === 'lost'],
   [NODE_STATUSES.patching, ({ patching }) => patching === true],
@@ -83,6 +84,7 @@ const STATUS_RULES: readonly (readonly [
   // A zombie is a writer that has been replaced but that storage has not fenced yet.
   [{ ...NODE_STATUSES.fenced, label: 'zombie' }, ({ role }) => role === 'zombie'],
   [NODE_STATUSES.isolated, ({ isolated }) => isolated],
+  [NODE_STATUSES.empty, (_, __, isEmpty) => isEmpty],
   [NODE_STATUSES['partly failing'], ({ failsPartly }) => failsPartly === true],
   [NODE_STATUSES.failing, ({ simulated }) => simulated?.endsWith('failure') ?? false],
   [NODE_STATUSES.recovering, ({ state }) => state === 'recovering'],
@@ -96,10 +98,15 @@ const STATUS_RULES: readonly (readonly [
 
 /**
  * Returns the status of a storage node or instance. `isBehind` is true if a segment on the node is
- * missing records.
+ * missing records. `isEmpty` comes from `isNodeEmpty`.
  */
-export const nodeStatus = (node: NodeOrInstanceView, isBehind = false): NodeStatus =>
-  STATUS_RULES.find(([, matches]) => matches(node, isBehind))?.[0] ?? NODE_STATUSES.healthy;
+export const nodeStatus = (
+  node: NodeOrInstanceView,
+  isBehind = false,
+  isEmpty = false,
+): NodeStatus =>
+  STATUS_RULES.find(([, matches]) => matches(node, isBehind, isEmpty))?.[0] ??
+  NODE_STATUSES.healthy;
 
 /**
  * Any value with a `state` field: the view of a node, instance or segment, or a note about a node,

@@ -1,11 +1,12 @@
 import type { ClusterView, SegmentView } from '../../sim/aurora/view/view.ts';
 import { type ComponentStatus, defineStatusTable } from './component-status.ts';
-import { findHostView } from './nodes.ts';
+import { findHostView, isUp } from './nodes.ts';
 
 /** The statuses of a segment, in priority order. The first one that applies is shown. */
 export const SEGMENT_STATUSES = defineStatusTable({
   replaced: ['ban', 'healthy', 'replaced'],
   down: ['cross', 'fail', 'down'],
+  empty: ['ban', 'fail', 'empty'],
   isolated: ['unlink', 'fail', 'partitioned'],
   pending: ['copy', 'healthy', 'being created'],
   hydrating: ['copy', 'warn', 'being repaired'],
@@ -20,14 +21,13 @@ export type SegmentStatus = (typeof SEGMENT_STATUSES)[keyof typeof SEGMENT_STATU
 /** True if a group still lists the segment, but its node has no data for it, even after a restart. */
 export const isSegmentEmpty = ({ chart }: SegmentView): boolean => chart === 'absent';
 
-export function segmentStatus(
-  view: ClusterView,
-  { state, host, damage, simulated }: SegmentView,
-): SegmentStatus {
+export function segmentStatus(view: ClusterView, segment: SegmentView): SegmentStatus {
+  const { state, host, damage, simulated } = segment;
+  const node = findHostView(view, host);
   if (state === 'retired') return SEGMENT_STATUSES.replaced;
-  if (state === 'down') return SEGMENT_STATUSES.down;
-  if (findHostView(view, host)?.isolated || simulated === 'disk-failure')
-    return SEGMENT_STATUSES.isolated;
+  if (state === 'down')
+    return SEGMENT_STATUSES[node && isUp(node) && isSegmentEmpty(segment) ? 'empty' : 'down'];
+  if (node?.isolated || simulated === 'disk-failure') return SEGMENT_STATUSES.isolated;
   if (state === 'absent') return SEGMENT_STATUSES.pending;
   if (state === 'hydrating') return SEGMENT_STATUSES.hydrating;
   if (state === 'suspected') return SEGMENT_STATUSES.suspected;
@@ -35,9 +35,6 @@ export function segmentStatus(
   return state === 'catching up' ? SEGMENT_STATUSES['catching up'] : SEGMENT_STATUSES.healthy;
 }
 
-/**
- * True if the status means that the segment is unreachable because its storage node is down or
- * partitioned.
- */
-export const isDownOrPartitioned = ({ name }: ComponentStatus): boolean =>
-  name === 'down' || name === 'isolated';
+/** True if the segment cannot answer, because its storage node is down, empty or partitioned. */
+export const isOutOfService = ({ name }: ComponentStatus): boolean =>
+  name === 'down' || name === 'empty' || name === 'isolated';

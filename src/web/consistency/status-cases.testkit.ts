@@ -85,6 +85,14 @@ const NODE_SETUPS: readonly StatusSetup[] = [
     ],
   },
   {
+    label: 'empty',
+    acts: [
+      [5, { op: 'lose', target: 'A1' }],
+      [6, restore('A1')],
+    ],
+    until: hostMatches(({ state }) => state === 'up'),
+  },
+  {
     label: 'about to be patched',
     acts: [[5, { op: 'patch', target: 'A1' }]],
     until: hostMatches(({ patching }) => patching),

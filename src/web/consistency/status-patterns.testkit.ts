@@ -8,6 +8,7 @@ const STATUS_PATTERNS: readonly (readonly [pattern: RegExp, ...names: string[]])
   [/(?<!partly )partitioned|unreachable|cannot be reached/i, 'isolated'],
   [/\(unlink\)/, 'isolated', 'partly partitioned'],
   [/destroyed/i, 'lost'],
+  [/empty/i, 'empty'],
   [/patch|updat|\(wrench\)/i, 'patching'],
   [/partly (down|dead)/, 'partly down'],
   [/(?<!partly )(down|dead)|unavailable|\(cross\)/i, 'down'],

@@ -1,7 +1,7 @@
 /** Derives the picture of a run with many storage nodes, which are drawn as tiles. */
 
 import type { FlightView, HostView } from '../../../sim/aurora/view/view.ts';
-import { nodeStatus } from '../../../status/components/nodes.ts';
+import { nodeStatusInCluster } from '../../../status/components/empty-nodes.ts';
 import { splitPart } from '../../../text/subject.ts';
 import { isRowStatement } from '../../requests/row/locate-row.ts';
 import type { Context } from '../context.ts';
@@ -32,7 +32,7 @@ function deriveTile(
   { copies }: VolumeModel,
 ): NodeModel {
   const { group, lsnsPerColumn } = context;
-  const status = nodeStatus(host);
+  const status = nodeStatusInCluster(context.view, host);
   const member = group.segments.findLast((segment) => segment.host === host.id);
   // Under load, every protection group is being written.
   const isWired = lsnsPerColumn > 1 ? host.segments.length > 0 : member !== undefined;

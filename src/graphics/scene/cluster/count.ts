@@ -62,8 +62,13 @@ function placeDial(area: Rect, line?: Rect): Dial {
  * The count has one form before and after its quorum: "2 acks, needs 4". A reader would take "3 of
  * 4" followed by "4 of 6" for two different counts.
  */
-function readingOf({ unit }: QuorumCount, { needed, name }: QuorumSetCount, value: number) {
-  if (unit === 'nodes up') return { nouns: [`${name} ${plural(value, 'node')} up`.trim(), 'up'] };
+function readingOf(
+  { unit, hasEmptyNode }: QuorumCount,
+  { needed, name }: QuorumSetCount,
+  value: number,
+) {
+  const counted = hasEmptyNode ? plural(value, 'copy', 'copies') : plural(value, 'node');
+  if (unit === 'nodes up') return { nouns: [`${name} ${counted} up`.trim(), 'up'] };
   if (unit === 'complete') return { nouns: [unit] };
   const noun = unit === 'acks' ? plural(value, 'ack') : plural(value, 'reply', 'replies');
   return { nouns: [name || noun], ...(needed !== null && { goal: `needs ${needed}` }) };

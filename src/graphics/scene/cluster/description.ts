@@ -19,6 +19,7 @@ function describeCount({
   group,
   ackOrder,
   awaitsWriteQuorum,
+  hasEmptyNode,
 }: QuorumCount): string {
   const where = group === null ? '' : ` in PG ${group}`;
   const counts = sets.map(({ value, needed, name }) =>
@@ -26,7 +27,7 @@ function describeCount({
   );
   const [{ value = 0, needed = 0 } = {}] = sets;
   if (unit === 'nodes up')
-    return `${formatCount(value, 'node')}${where} ${plural(value, 'is', 'are')} up`;
+    return `${hasEmptyNode ? formatCount(value, 'copy', 'copies') : formatCount(value, 'node')}${where} ${plural(value, 'is', 'are')} up`;
   if (unit === 'replies' && sets.length > 1)
     return `Recovery has ${counts.join(` ${operator} `)} replies${where}`;
   if (unit === 'replies')

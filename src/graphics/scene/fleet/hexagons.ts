@@ -29,6 +29,7 @@ const APPEARANCES: Partial<Record<SlotStatus['name'], SegmentAppearance>> = {
   suspected: 'suspect',
   damaged: 'suspect',
   down: 'dead',
+  empty: 'dead',
   isolated: 'partitioned',
   replaced: 'empty',
   'not counted': 'empty',

@@ -2,11 +2,8 @@ import type { MachineModel, Note, RecordMark } from '../../../analysis/cluster-m
 import type { ClickAction } from '../../../scenario/acts/click-action.ts';
 import type { HostView } from '../../../sim/aurora/view/view.ts';
 import type { ComponentStatus } from '../../../status/components/component-status.ts';
-import {
-  isDownOrDestroyed,
-  isNodeReachable,
-  nodeStatus,
-} from '../../../status/components/nodes.ts';
+import { isNodeEmpty, nodeStatusInCluster } from '../../../status/components/empty-nodes.ts';
+import { isDownOrDestroyed, isNodeReachable } from '../../../status/components/nodes.ts';
 import { segmentStatus } from '../../../status/components/segments.ts';
 import type { Axis } from '../cluster/columns/axis.ts';
 import type { NodePlace } from '../cluster/layout/types.ts';
@@ -31,7 +28,7 @@ const statusNote = ({ label, tone, icon }: ComponentStatus): Note => ({
 
 function trackNote({ view }: LogLayout, { host, segment }: LogTrack): Note | null {
   if (!host) return { wordings: ['of each PG'], tone: 'plain' };
-  const own = nodeStatus(host);
+  const own = nodeStatusInCluster(view, host);
   // In a narrow row, the status icon would replace the power button.
   if (own.icon) return statusNote(isDownOrDestroyed(host) ? { ...own, icon: null } : own);
   if (!segment) return null;
@@ -47,7 +44,7 @@ function machineOf(layout: LogLayout, track: LogTrack): MachineModel {
   if (!host) return { ...common, status: '', health: 'up', action: null };
   const action = restartAction(host);
   const health = isNodeReachable(host) ? 'up' : action ? 'down' : 'unreachable';
-  return { ...common, status: nodeStatus(host).label, health, action };
+  return { ...common, status: nodeStatusInCluster(layout.view, host).label, health, action };
 }
 
 function drawBadges(
@@ -81,7 +78,7 @@ export function drawLogTrack(
   const [track, place] = [layout.tracks[row], layout.rows[row]];
   if (!track || !place) return;
   const { name, host, segment } = track;
-  const hasLog = host?.state !== 'lost';
+  const hasLog = !host || (host.state !== 'lost' && !isNodeEmpty(layout.view, host));
   const node = {
     ...machineOf(layout, track),
     // An empty log shows a message in place of its lines.

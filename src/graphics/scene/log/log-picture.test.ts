@@ -55,6 +55,16 @@ describe('the log view', () => {
     expect(describeDurableLsn(picture.layout, [])).toMatch(/^Only the writer knew the VDL/);
   });
 
+  it('calls a node empty, not down, once it has restarted without its disk', () => {
+    const { scene } = logAt(90, { group: 0 }, [
+      interventionAt(20, { op: 'lose', target: 'A1' }),
+      interventionAt(25, { op: 'restore', target: 'A1' }),
+    ]);
+    const texts = sceneItems(scene).flatMap((item) => (item.kind === 'text' ? item.text : []));
+    expect(texts).toContain('empty');
+    expect(texts).not.toContain('down');
+  });
+
   it('has one column per record of the group and collapses those of other groups', () => {
     const { columns } = logAt(40, { group: 0 }).layout;
     const recordGroups = columns.flatMap((column) =>

@@ -5,6 +5,7 @@ import {
   describeCopies,
   inGroups,
   spellCopies,
+  spellLeft,
   VERBS,
   WRITE_EFFECTS,
 } from '../../../analysis/wording/causes.ts';
@@ -46,7 +47,7 @@ export const describeNodesUp = (count: CopyCount): string =>
   sentence(
     count.isAmongMany
       ? describeCopies(count, VERBS.present)
-      : `${spellCount(count.left, 'node is', 'nodes are')} up${inGroups(count)}`,
+      : `${spellLeft(count)} ${count.left === 1 ? 'is' : 'are'} up${inGroups(count)}`,
   );
 
 /** Among many nodes, one group's failed nodes are only some of those that the user sees. */

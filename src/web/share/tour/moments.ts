@@ -9,14 +9,14 @@ import { storyPlace } from '../../../lessons/course/story-place.ts';
 import { questionNumber } from '../../../lessons/released/restore.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import { statusGroupId } from '../../../status/cluster/status-group.ts';
-import { isDownOrPartitioned, segmentStatus } from '../../../status/components/segments.ts';
+import { isOutOfService, segmentStatus } from '../../../status/components/segments.ts';
 import { capitalize } from '../../../text/format.ts';
 
 /** Returns what is on screen as a moment of a tour. */
 export function captureMoment({ links, player }: AppServices): CapturedMoment {
   const view = player.view();
   const slots = view.groups[statusGroupId(view)]?.segments
-    .filter((segment) => !isDownOrPartitioned(segmentStatus(view, segment)))
+    .filter((segment) => !isOutOfService(segmentStatus(view, segment)))
     .map(({ slot }) => slot);
   return { link: fragmentOf(links.currentLink({ title: '' })), slots };
 }

@@ -26,7 +26,7 @@ const RECORD_STATES: Partial<Record<RecordMark, string>> = {
 const SECTOR_EVENTS: Readonly<Record<QuorumCount['unit'], string>> = {
   acks: 'has acknowledged the write',
   replies: 'has replied to the writer',
-  'nodes up': 'is up',
+  'nodes up': 'is up and has the data',
   complete: 'has every record',
 };
 

@@ -1,5 +1,5 @@
 /** The captions of a write that is stuck, or during which the user has acted. */
-import { spellCopies } from '../../../../analysis/wording/causes.ts';
+import { spellCopies, spellLeft } from '../../../../analysis/wording/causes.ts';
 import { type Act, isDropAct } from '../../../../sim/aurora/intervention.ts';
 import { minQuorumSize } from '../../../../sim/aurora/volume/quorum.ts';
 import { blocksWrites, findCondition } from '../../../../status/cluster/condition.ts';
@@ -180,7 +180,7 @@ function durableCaption(moment: WriteMoment, result: string, act: Act): StepCapt
       claim: { isDurable: true },
       subject: actSubject(moment, act),
     };
-  const left = group.healthy === 0 ? 'No nodes' : capitalize(spellCount(group.healthy, 'node'));
+  const left = capitalize(spellLeft({ ...copiesOf(moment), left: group.healthy }));
   return {
     id: 'step.last-durable',
     headline: hasManyNodes(moment.view)

@@ -254,6 +254,7 @@ export function segmentDetails(view: ClusterView, id: string): EntityDetails | n
 function describeSegment(view: ClusterView, segment: SegmentView): string {
   switch (segmentStatus(view, segment).name) {
     case 'down':
+    case 'empty':
       return findHostView(view, segment.host)?.segments.includes(segment.id)
         ? 'Its data is still on the storage node’s disk.'
         : 'Its data was lost with the storage node’s disk.';
@@ -275,6 +276,7 @@ function describeSegment(view: ClusterView, segment: SegmentView): string {
 const UNREADABLE_STATUSES: readonly SegmentStatus['name'][] = [
   'replaced',
   'down',
+  'empty',
   'pending',
   'hydrating',
 ];

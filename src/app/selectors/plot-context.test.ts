@@ -119,7 +119,7 @@ it('reports a slowdown that most commits share', () => {
     [1_000, { op: 'crash-zone', az: 'C' }],
     [1_000, { op: 'slow', target: 'A1', on: true }],
   ];
-  expect(simulate(script, 4_000).plots[0]!.summary).toMatch(/^Writes slowed down to a median of/);
+  expect(simulate(script, 4_000).plots[0]!.summary).toMatch(/^4\d of 61 commits were slow/);
 });
 
 it('names the period, and an outage before it, once earlier data is gone', () => {

@@ -1,5 +1,6 @@
 import type { Account } from '../../analysis/account/account.ts';
 import { type Piece, piecesOf } from '../../analysis/account/clients/pieces.ts';
+import { countSlowCommits } from '../../analysis/account/clients/slow-commits.ts';
 import {
   isRunningReplica,
   OVERDUE_LAG_US,
@@ -40,7 +41,7 @@ export function plotContextOf(
     nowUs,
     pendingCommits: view?.instances.flatMap(({ waitingCommits }) => waitingCommits) ?? [],
     gaps: piecesOf(account?.writes ?? []).flatMap(gapsOf),
-    slowdowns: account?.writes.filter(({ kind }) => kind === 'slower').map(intervalOf) ?? [],
+    countSlowCommits: (period, stallUs) => account && countSlowCommits(account, period, stallUs),
     knownUntilUs: account && !isBehind ? Infinity : (account?.untilUs ?? -1),
   };
 }

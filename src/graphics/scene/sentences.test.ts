@@ -132,7 +132,7 @@ describe('the caption of each view matches the run, for 60 seeds', () => {
       for (const event of events) metrics.read(event);
       const { summary } = lateAcksPlot(seriesAt(metrics, timeUs));
       const [, figure, unit] =
-        /(?:Commits took|commits only|slow, taking up to) ([\d.]+) (ms|µs)/.exec(summary) ?? [];
+        /(?:Commits took(?: up to)?|commits only) ([\d.]+) (ms|µs)/.exec(summary) ?? [];
       if (!figure) return false;
       const longestUs = max(
         history.commits,

@@ -10,7 +10,7 @@ import { roundTripUs, type Stretch, type Success } from './experience.ts';
 
 /** These are multiples of the usual wait. A slowdown ends well below where it begins. */
 const SLOW_FACTOR = 2;
-const RECOVERED_FACTOR = 1.6;
+export const RECOVERED_FACTOR = 1.6;
 const FIRST_LEAD = 3;
 /** The lead that starts a new part. It doubles each time, so erratic waits make few parts. */
 const CHANGE_LEAD = 8;

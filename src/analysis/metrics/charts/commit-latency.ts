@@ -3,7 +3,7 @@ import { quantileSorted } from 'd3-array';
 import type { Micros } from '../../../sim/engine/time.ts';
 import type { AckedCommit } from '../../commits/acked-commits.ts';
 import type { RunMetrics } from '../metrics-history.ts';
-import { isWithin, type Period, type PlotContext, splitAtGaps } from './period.ts';
+import { type Period, type PlotContext, type SlowCommits, splitAtGaps } from './period.ts';
 import { thin } from './thinning.ts';
 import { commitsInRange, type TimeRange } from './time-range.ts';
 
@@ -34,11 +34,10 @@ export interface CommitLatencySeries {
   readonly rolling: readonly (readonly RollingLatency[])[];
   /** Null if the period has no commits. */
   readonly stats: LatencyStats | null;
-  /** Covers the period's commits from the times in which the account calls writes slower. */
-  readonly slowdown: LatencyStats | null;
   /** A longer wait is slow for this period. */
   readonly slowUs: Micros;
-  readonly slowCount: number;
+  /** Unlike the other figures, these are by the clients' time. */
+  readonly slowCommits: SlowCommits | null;
   /** True if a pending commit is already slow. */
   readonly isWaiting: boolean;
 }
@@ -53,30 +52,24 @@ function statsOf(commits: readonly AckedCommit[]): LatencyStats {
   return { count: waits.length, medianUs, p95Us, p99Us, maxUs };
 }
 
-const statsOrNull = (commits: readonly AckedCommit[]) =>
-  commits.length > 0 ? statsOf(commits) : null;
-
 export function commitLatencySeries(
   { commits }: RunMetrics,
   range: TimeRange,
   period: Period,
-  { gaps, slowdowns }: PlotContext,
+  { gaps, countSlowCommits }: PlotContext,
 ): CommitLatencySeries {
   const inRange = commitsInRange(commits, range);
   const inPeriod = commitsInRange(commits, period);
   const stride = Math.max(1, Math.ceil(inRange.length / MAX_LINE_POINTS));
-  const stats = statsOrNull(inPeriod);
+  const stats = inPeriod.length > 0 ? statsOf(inPeriod) : null;
   const slowUs = Math.max(MIN_SLOW_US, SLOW_FACTOR * (stats?.medianUs ?? 0));
   return {
     commits: thin(inRange, waitOf),
     windowCommits: WINDOW_COMMITS,
     rolling: splitAtGaps(commits, gaps).map((part) => rollingLatencies(part, range, stride)),
     stats,
-    slowdown: statsOrNull(
-      inPeriod.filter(({ returned }) => slowdowns.some((each) => isWithin(returned.timeUs, each))),
-    ),
     slowUs,
-    slowCount: inPeriod.filter(({ waitedUs }) => waitedUs > slowUs).length,
+    slowCommits: countSlowCommits(period, slowUs),
     isWaiting: period.oldestWaitUs > slowUs,
   };
 }

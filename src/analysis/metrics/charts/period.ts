@@ -22,6 +22,13 @@ export interface Gap extends Interval {
   readonly caveat?: string | undefined;
 }
 
+export interface SlowCommits {
+  readonly count: number;
+  /** All commits of the period. */
+  readonly total: number;
+  readonly maxWaitUs: Micros;
+}
+
 /** What the charts take from the cluster and from the run's account. */
 export interface PlotContext {
   readonly nowUs: Micros;
@@ -29,8 +36,9 @@ export interface PlotContext {
   readonly pendingCommits: readonly { readonly sinceUs: Micros }[];
   /** In the order of time. */
   readonly gaps: readonly Gap[];
-  readonly slowdowns: readonly Interval[];
-  /** The gaps and slowdowns after this time have not been computed. */
+  /** A commit that waited longer than `stallUs` for storage can be slow outside a slowdown too. */
+  countSlowCommits(period: Interval, stallUs: Micros): SlowCommits | null;
+  /** The gaps and slow commits after this time have not been computed. */
   readonly knownUntilUs: Micros;
 }
 

@@ -13,6 +13,6 @@ export const seriesAt = (
   context: Partial<PlotContext> = {},
 ): ChartSeries =>
   computeChartSeries(metrics, computeTimeRange(metrics, { nowUs, edgeUs: nowUs }, span), {
-    ...{ nowUs, pendingCommits: [], gaps: [], slowdowns: [], knownUntilUs: nowUs },
+    ...{ nowUs, pendingCommits: [], gaps: [], countSlowCommits: () => null, knownUntilUs: nowUs },
     ...context,
   });

@@ -90,15 +90,13 @@ const stallArea = (first: LateAck): PlotMark => ({
 });
 
 function summarize({ latency, lateAcks }: ChartSeries): string | null {
-  const { stats, slowdown, slowCount } = latency;
+  const { stats, slowCommits: slow, slowUs } = latency;
   const { maxUs: latestUs, slowHosts: hosts } = lateAcks;
   if (!stats) return null;
   const slowestUs = stats.maxUs;
-  // Once most commits are slower, their own median no longer shows which ones are slow.
-  if (slowdown)
-    return `Writes slowed down to a median of ${formatLatency(slowdown.medianUs)} at the writer, and took up to ${formatLatency(slowestUs)}`;
-  if (slowCount > 0)
-    return `${formatNumber(slowCount)} of ${formatCount(stats.count, 'commit')} ${plural(slowCount, 'was', 'were')} slow, taking up to ${formatLatency(slowestUs)} at the writer`;
+  if (slow)
+    return `${formatNumber(slow.count)} of ${formatCount(slow.total, 'commit')} ${plural(slow.count, 'was', 'were')} slow for the client, taking up to ${formatLatency(slow.maxWaitUs)}`;
+  if (slowestUs > slowUs) return `Commits took up to ${formatLatency(slowestUs)} at the writer`;
   if (latestUs <= slowestUs)
     return `Commits took ${formatLatency(slowestUs)} or less at the writer, and no ack took longer`;
   const subject =

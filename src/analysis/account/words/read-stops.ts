@@ -37,14 +37,18 @@ export const detoursOf = (stops: readonly Stretch[]): readonly Detour[] =>
 export const nameSilentReplicas = (detours: readonly Detour[]): string =>
   nameReplicas([...new Set(detours.map(({ replica }) => replica))]);
 
-/** Returns a clause such as "R1 has answered no reads for 9.0 s". Takes at least one detour. */
-export function describeSilence(detours: readonly Detour[]): string {
+/** Returns for how long the replicas answered no reads, such as "9.0 s" or "up to 2.0 s in all". */
+export function formatSilence(detours: readonly Detour[]): string {
   const byReplica = group(detours, ({ replica }) => replica);
   const span = formatSpan(max(byReplica.values(), (own) => sum(own, lengthOf)) ?? 0);
-  const isOne = byReplica.size === 1;
+  return `${byReplica.size > 1 ? 'up to ' : ''}${span}${detours.length > byReplica.size ? ' in all' : ''}`;
+}
+
+/** Returns a clause such as "R1 has answered no reads for 9.0 s". Takes at least one detour. */
+export function describeSilence(detours: readonly Detour[]): string {
+  const isOne = detours.every(({ replica }) => replica === detours[0]?.replica);
   const verb = detours.at(-1)?.isOpen ? `${isOne ? 'has' : 'have'} answered` : 'answered';
-  const length = `${isOne ? '' : 'up to '}${span}${detours.length > byReplica.size ? ' in all' : ''}`;
-  return `${nameSilentReplicas(detours)} ${verb} no reads for ${length}`;
+  return `${nameSilentReplicas(detours)} ${verb} no reads for ${formatSilence(detours)}`;
 }
 
 /** Says where the client's reads went, or where Aurora would have sent them. */

@@ -1,7 +1,11 @@
 import type { Account, AccountEntry } from '../../../analysis/account/account.ts';
-import { type Commit, wholeWaitUs } from '../../../analysis/account/clients/experience.ts';
+import {
+  type Commit,
+  type Detour,
+  wholeWaitUs,
+} from '../../../analysis/account/clients/experience.ts';
 import { type Piece, piecesOf } from '../../../analysis/account/clients/pieces.ts';
-import { describeSilence } from '../../../analysis/account/words/read-stops.ts';
+import { formatSilence, nameSilentReplicas } from '../../../analysis/account/words/read-stops.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import { formatCount } from '../../../text/format.ts';
@@ -17,12 +21,7 @@ export function stretchLabels(stretch: Piece, requests: Requests): readonly stri
   const { kind, medianWaitUs } = stretch;
   if (kind === 'blocked') return ['cannot\ncommit'];
   if (kind === 'stopped') return outageLabels(stretch, requests);
-  if (stretch.detours)
-    return [
-      `moved to the writer (${describeSilence(stretch.detours)})`,
-      'moved to the writer',
-      'moved',
-    ];
+  if (stretch.detours) return detourLabels(stretch.detours);
   if (stretch.waitsForLock) return ['waiting for a lock'];
   if (stretch.onlyFails) return ['every write failed', 'failed'];
   if (kind !== 'slower' || medianWaitUs === null) return [];
@@ -42,6 +41,11 @@ function describeStretch(stretch: Piece, requests: Requests): string | undefined
 
 export const describeCommit = (commit: Commit): string =>
   `a write, committed in ${formatSpan(wholeWaitUs(commit))}`;
+
+function detourLabels(detours: readonly Detour[]): readonly string[] {
+  const silence = `${nameSilentReplicas(detours)} silent for ${formatSilence(detours)}`;
+  return [`moved to the writer (${silence})`, 'moved to the writer', 'moved'];
+}
 
 function outageLabels(
   { fromUs, toUs, count, isOpen, isAbandoned, caveat }: Piece,

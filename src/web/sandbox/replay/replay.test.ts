@@ -162,19 +162,19 @@ describe('a replay', () => {
     expect([player.position(), screen().caption]).toEqual(arrived);
   });
 
-  it.each(['crash', 'lose'] as const)(
-    'counts the nodes, and does not blame a last %s',
-    async (op) => {
-      const run = scriptedRun([
-        [110, { op: 'isolate-zone', az: 'C', on: true }],
-        [220, { op, target: 'A2' }],
-      ]);
-      const { watch, next, screen, falseClaims } = await receive(linkTo(run, 400));
-      for (const press of [watch, next, next]) await press();
-      expect(screen().caption.headline).toMatch(/^Three nodes left/);
-      expect([screen().subject?.parts[0], falseClaims()]).toEqual(['count', []]);
-    },
-  );
+  it.each([
+    ['nodes', 'crash'],
+    ['copies', 'lose'],
+  ] as const)('counts the %s, and does not blame a last %s', async (noun, op) => {
+    const run = scriptedRun([
+      [110, { op: 'isolate-zone', az: 'C', on: true }],
+      [220, { op, target: 'A2' }],
+    ]);
+    const { watch, next, screen, falseClaims } = await receive(linkTo(run, 400));
+    for (const press of [watch, next, next]) await press();
+    expect(screen().caption.headline).toMatch(new RegExp(`^Three ${noun} left`));
+    expect([screen().subject?.parts[0], falseClaims()]).toEqual(['count', []]);
+  });
 
   it('keeps its bar short with 200 actions', async () => {
     const slow = (k: number): Act => ({ op: 'slow', target: k % 2 ? 'A1' : 'B1', on: k % 4 < 2 });

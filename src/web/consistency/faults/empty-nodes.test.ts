@@ -1,18 +1,18 @@
 /** A storage node that restarts without its disk is up, but holds no copy. Every screen says so. */
 import { expect, it } from 'vitest';
-import { presetWith } from '../../analysis/account/clients/record-clients.testkit.ts';
-import { computeAccount } from '../../analysis/account/compute-account.ts';
-import { extrapolateFleet } from '../../analysis/fleet/extrapolate-fleet.ts';
-import { fleetFromView } from '../../analysis/fleet/fleet.ts';
-import { statusAnnouncement } from '../../app/feeds/announcer.ts';
-import { createHomeRun } from '../../scenario/home-run.ts';
-import { createWorld } from '../../scenario/open.ts';
-import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
-import { endOfInstant, millis } from '../../sim/engine/time.ts';
-import { diagnose } from '../../status/cluster/diagnose.ts';
-import { sandboxCaption } from '../sandbox/sandbox-caption.ts';
-import { clusterTableRows } from '../workbench/views/cluster-rows.ts';
-import { sandboxPictureOf } from './status-displays.testkit.ts';
+import { presetWith } from '../../../analysis/account/clients/record-clients.testkit.ts';
+import { computeAccount } from '../../../analysis/account/compute-account.ts';
+import { extrapolateFleet } from '../../../analysis/fleet/extrapolate-fleet.ts';
+import { fleetFromView } from '../../../analysis/fleet/fleet.ts';
+import { statusAnnouncement } from '../../../app/feeds/announcer.ts';
+import { createHomeRun } from '../../../scenario/home-run.ts';
+import { createWorld } from '../../../scenario/open.ts';
+import { buildClusterView } from '../../../sim/aurora/view/cluster-view.ts';
+import { endOfInstant, millis } from '../../../sim/engine/time.ts';
+import { diagnose } from '../../../status/cluster/diagnose.ts';
+import { sandboxCaption } from '../../sandbox/sandbox-caption.ts';
+import { clusterTableRows } from '../../workbench/views/cluster-rows.ts';
+import { sandboxPictureOf } from '../status-displays.testkit.ts';
 
 const EMPTIED = ['A1', 'B1', 'C1'];
 const END = endOfInstant(millis(1_000));

@@ -4,17 +4,17 @@ import { expect, it } from 'vitest';
 import {
   presetWith,
   type TimedActs,
-} from '../../analysis/account/clients/record-clients.testkit.ts';
-import { computeAccount } from '../../analysis/account/compute-account.ts';
-import { seriesAt } from '../../analysis/metrics/charts/series.testkit.ts';
-import { MetricsHistory } from '../../analysis/metrics/metrics-history.ts';
-import { plotContextOf } from '../../app/selectors/plot-context.ts';
-import { formatLatency } from '../../graphics/scene/metrics/axis-format.ts';
-import { lateAcksPlot } from '../../graphics/scene/metrics/late-acks.ts';
-import { createHomeRun } from '../../scenario/home-run.ts';
-import { createWorld } from '../../scenario/open.ts';
-import type { Act } from '../../sim/aurora/intervention.ts';
-import { endOfInstant, millis } from '../../sim/engine/time.ts';
+} from '../../../analysis/account/clients/record-clients.testkit.ts';
+import { computeAccount } from '../../../analysis/account/compute-account.ts';
+import { seriesAt } from '../../../analysis/metrics/charts/series.testkit.ts';
+import { MetricsHistory } from '../../../analysis/metrics/metrics-history.ts';
+import { plotContextOf } from '../../../app/selectors/plot-context.ts';
+import { formatLatency } from '../../../graphics/scene/metrics/axis-format.ts';
+import { lateAcksPlot } from '../../../graphics/scene/metrics/late-acks.ts';
+import { createHomeRun } from '../../../scenario/home-run.ts';
+import { createWorld } from '../../../scenario/open.ts';
+import type { Act } from '../../../sim/aurora/intervention.ts';
+import { endOfInstant, millis } from '../../../sim/engine/time.ts';
 
 const KILL_ZONE: Act = { op: 'crash-zone', az: 'C' };
 const slow = (target: string, on = true): Act => ({ op: 'slow', target, on });

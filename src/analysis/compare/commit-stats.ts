@@ -16,6 +16,8 @@ export interface CommitStats {
    * time on both systems.
    */
   readonly isPartial: boolean;
+  /** When the oldest commit that the figures cover began. Absent if they cover the whole run. */
+  readonly fromUs?: Micros;
   /**
    * Writes that leave the database instance. On Aurora, each of the six copies counts as one, as in
    * the paper.
@@ -116,6 +118,7 @@ export function commitStatsAt(
     ...computeStats(samples[side], histories[side], nowUs),
     commits: samples[side].filter(({ queuedUs }) => queuedUs >= fromUs).length,
     isPartial: partial.length > 0,
+    ...(partial.includes(side) && samples[side][0] && { fromUs: samples[side][0].queuedUs }),
   });
   return { aurora: statsFor('aurora'), mysql: statsFor('mysql') };
 }

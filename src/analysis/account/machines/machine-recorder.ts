@@ -2,6 +2,7 @@
 import { group } from 'd3-array';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import type { AuroraNote, NoteType } from '../../../sim/aurora/notes/notes.ts';
+import { buildClusterView } from '../../../sim/aurora/view/cluster-view.ts';
 import { getSegment, instanceIds, type World } from '../../../sim/aurora/view/view-actors.ts';
 import { instanceView } from '../../../sim/aurora/view/view-instances.ts';
 import { hostView } from '../../../sim/aurora/view/view-storage.ts';
@@ -9,6 +10,7 @@ import { type Az, isInstanceId } from '../../../sim/aurora/volume/topology.ts';
 import { AppendLog } from '../../../sim/engine/containers/append-log.ts';
 import type { Position } from '../../../sim/engine/time.ts';
 import type { ComponentStatus } from '../../../status/components/component-status.ts';
+import { isNodeEmpty } from '../../../status/components/empty-nodes.ts';
 import { nodeStatus } from '../../../status/components/nodes.ts';
 import { countUntil, type Series, withSample } from '../clients/series.ts';
 import { hostOf } from '../cluster/milestones.ts';
@@ -20,7 +22,6 @@ interface Reading extends MachineState {
 }
 
 const COPYING: ComponentStatus = { name: 'copying', icon: 'copy', tone: 'warn', label: 'copying' };
-const EMPTY: ComponentStatus = { name: 'empty', icon: 'warning', tone: 'fail', label: 'empty' };
 const REMOVED: ComponentStatus = { name: 'removed', icon: 'ban', tone: 'fail', label: 'removed' };
 
 /** These can change the status of any machine. */
@@ -28,6 +29,11 @@ const CLUSTER_NOTES: ReadonlySet<NoteType> = new Set([
   ...(['node', 'zone', 'partition', 'simulated-fault', 'patch'] as const),
   ...(['instance', 'failover', 'epoch-raised', 'volume-opened', 'fenced'] as const),
 ]);
+
+const isMembershipChange = (note: AuroraNote): boolean =>
+  note.type === 'membership' ||
+  note.type === 'membership-recorded' ||
+  (note.type === 'membership-adopted' && isInstanceId(note.actor));
 
 function readInstance(world: World, id: string): Reading {
   const view = instanceView(world, id);
@@ -43,12 +49,13 @@ function readInstance(world: World, id: string): Reading {
 function readStorageNode(world: World, id: string, wasDestroyed: boolean): Reading {
   const view = hostView(world, id);
   const states = view.segments.map((segment) => getSegment(world, segment).state);
-  const status = nodeStatus(view, states.includes('catchingUp'));
-  const reading = { id, az: view.az, role: 'storage', status } as const;
-  if (status.name !== 'healthy' && status.name !== 'catching up') return reading;
-  if (states.includes('hydrating')) return { ...reading, status: COPYING };
-  const isEmpty = wasDestroyed && states.every((state) => state === 'absent');
-  return isEmpty ? { ...reading, status: EMPTY } : reading;
+  // The whole cluster's view is costly, and few nodes can be empty.
+  const mayBeEmpty = wasDestroyed && view.state === 'up' && states.length === 0;
+  const isEmpty = mayBeEmpty && isNodeEmpty(buildClusterView(world), view);
+  const status = nodeStatus(view, states.includes('catchingUp'), isEmpty);
+  const isCopying =
+    states.includes('hydrating') && ['healthy', 'catching up'].includes(status.name);
+  return { id, az: view.az, role: 'storage', status: isCopying ? COPYING : status };
 }
 
 export class MachineRecorder {
@@ -106,6 +113,10 @@ export class MachineRecorder {
   #readNote(note: AuroraNote, world: World): void {
     if (CLUSTER_NOTES.has(note.type)) this.#isAllStale = true;
     else if (note.type === 'segment-state') this.#stale.add(hostOf(world, note.segment));
+    // An empty node becomes a spare once no group lists it.
+    else if (isMembershipChange(note))
+      for (const id of this.#destroyed)
+        if (this.#latest.get(id)?.status.name === 'empty') this.#stale.add(id);
   }
 
   #readStale(at: Position, world: World): void {

@@ -14,6 +14,7 @@ import { usePage, useRunSummary } from '../../../kit/hooks/page.ts';
 import { CommitLatencyNote } from '../frame/commit-latency-note.tsx';
 import { LessonFigures } from '../frame/lesson-figures.tsx';
 import { PanelNote } from '../frame/panel.tsx';
+import { PeriodNote } from '../frame/period-note.tsx';
 import styles from './compare.module.css';
 
 export const formatOrDash = (value: number | null, format: (value: number) => string): string =>
@@ -68,7 +69,7 @@ export function CompareStatsTable({ getCommits, transaction, children }: Compare
   return (
     <>
       <SideBySideTable
-        name="Both systems over the run so far, simulated"
+        name={`Both systems ${stats.aurora.isPartial ? 'recently' : 'over the run so far'}, simulated`}
         rows={[
           ['Sequential hops', (side) => String(transaction?.[side]?.hops ?? '–')],
           ['Median latency', (side) => formatOrDash(stats[side].p50Us, formatLatency)],
@@ -82,6 +83,8 @@ export function CompareStatsTable({ getCommits, transaction, children }: Compare
       >
         {children}
       </SideBySideTable>
+      <PeriodNote subject="Aurora’s figures" fromUs={stats.aurora.fromUs} />
+      <PeriodNote subject="MySQL’s figures" fromUs={stats.mysql.fromUs} />
       <CommitLatencyNote />
       <PanelNote>
         Bytes count every copy. MySQL sends its pages later, and commits can share one. Offered load

@@ -9,9 +9,11 @@ import { KeyFigures } from '../../inspector/facts/key-figures.tsx';
 import { durableLsnFact, latestLsnFact } from '../../inspector/facts/volume-facts.ts';
 import { ProtectionGroupSelect } from '../frame/group-select.tsx';
 import { CollapsibleSection, PanelTitle, ViewPanel } from '../frame/panel.tsx';
+import { PeriodNote } from '../frame/period-note.tsx';
 import { PublishCaption } from '../frame/publish-caption.ts';
 import { ZoomButtons } from '../frame/zoom-buttons.tsx';
 import { useDropAction } from './use-drop-action.ts';
+import { useLogHistory } from './use-log-history.ts';
 
 /**
  * The number of replica read points shown by default. The rest are in the collapsed "More" section.
@@ -25,6 +27,7 @@ export function LogViewPanel({
   readonly picture: LogPicture;
 }) {
   const suggestedAction = useSuggestedAction();
+  const getLog = useLogHistory();
   const { view } = layout;
   const replicaFacts = runningReplicas(view).map(({ id, readPoint }) =>
     lsnFact(`${id} read point`, readPoint),
@@ -52,6 +55,7 @@ export function LogViewPanel({
           ]}
         />
         <ProtectionGroupSelect />
+        <PeriodNote subject="The records" fromUs={getLog().entries[0]?.issuedUs} />
         <CollapsibleSection name="More">
           <AdditionalLsnFacts
             plan={layout}

@@ -21,9 +21,11 @@ import {
   PanelTitle,
   ViewPanel,
 } from '../frame/panel.tsx';
+import { PeriodNote } from '../frame/period-note.tsx';
 import { PublishCaption } from '../frame/publish-caption.ts';
 import { ZoomButtons } from '../frame/zoom-buttons.tsx';
 import type { FindMessagePattern } from './use-find-pattern.ts';
+import { useMessageHistory } from './use-message-history.ts';
 
 interface SpacetimePanelProps {
   readonly diagram: SpacetimeDiagram;
@@ -43,6 +45,7 @@ export function SpacetimePanel({
   const [pattern, setPattern] = useState<MessagePattern>('Quorum write');
   const suggestedAction = useSuggestedAction();
   const isBlocked = useRunSummary(({ status }) => status.awaited !== null);
+  const getHistory = useMessageHistory();
   const { write, options } = layout;
   const { collapseIdle } = options;
   const findNext = useCallback(
@@ -94,6 +97,7 @@ export function SpacetimePanel({
           <PanelTitle>Messages</PanelTitle>
         )}
         {controls}
+        <PeriodNote subject="The messages" fromUs={getHistory().messages[0]?.sentUs} />
         {/* Placed last because these rows appear and disappear with every write. */}
         <KeyFigures
           facts={parts.map(([label, us]) => ({ label, value: `${formatNumber(us)} µs` }))}

@@ -1,10 +1,6 @@
 import { MAX_SEEDS } from '../../../../../analysis/experiments/seeds/seed-runs.ts';
-import { timeForWritesUs } from '../../../../../analysis/experiments/write-rate.ts';
 import { RANGE_LENGTHS_US } from '../../../../../analysis/metrics/chart-options.ts';
-import {
-  AUTO_RANGE_COMMITS,
-  type TimeRange,
-} from '../../../../../analysis/metrics/charts/time-range.ts';
+import type { TimeRange } from '../../../../../analysis/metrics/charts/time-range.ts';
 import type { CostEstimate } from '../../../../../app/selectors/cost-estimate.ts';
 import { diagnosePlayer } from '../../../../../app/selectors/diagnosis.ts';
 import type { ViewAction } from '../../../../../app/store/ui-state.ts';
@@ -20,6 +16,7 @@ import { useAppState, usePage, useRunSummary } from '../../../../kit/hooks/page.
 import { CommitLatencyNote } from '../../frame/commit-latency-note.tsx';
 import { ButtonGroup, PanelNote, PanelTitle, ViewPanel } from '../../frame/panel.tsx';
 import { PublishCaption } from '../../frame/publish-caption.ts';
+import { useSkipToMoreCommits } from '../use-skip-action.ts';
 import styles from './charts-panel.module.css';
 import { SeedRunsStatus } from './seed-runs-status.tsx';
 import { useSeedRuns } from './use-seed-runs.ts';
@@ -93,18 +90,6 @@ export function ChartsPanel(props: ChartsPanelProps) {
 export function BackToTracks() {
   const setChart = useAppState((state) => state.setMetricsChart);
   return <Button onClick={() => setChart('tracks')}>Back to the tracks</Button>;
-}
-
-/** In slow motion, the charts would take minutes to fill. Returns null once they have enough commits. */
-function useSkipToMoreCommits(): ViewAction | null {
-  const { player } = usePage();
-  const hasFew = useRunSummary(() => player.view().counters.commits < AUTO_RANGE_COMMITS / 2);
-  const skipUs = hasFew ? timeForWritesUs(player.run(), AUTO_RANGE_COMMITS) : null;
-  if (skipUs === null) return null;
-  return {
-    label: `Skip ${formatShortDuration(skipUs)} for more commits`,
-    run: () => player.seekUntil(Math.ceil(player.shownUs()) + skipUs),
-  };
 }
 
 /**

@@ -1,12 +1,17 @@
+import { useContext } from 'react';
+import { useStore } from 'zustand';
 import type { Account } from '../../../../../analysis/account/account.ts';
-import { runFiguresOf } from '../../../../../analysis/tracks/run-figures.ts';
+import { runFiguresOf, summarizeWaits } from '../../../../../analysis/tracks/run-figures.ts';
 import { formatSpan } from '../../../../../text/span.ts';
 import { Button } from '../../../../kit/button.tsx';
 import { useAppState } from '../../../../kit/hooks/page.ts';
+import { SandboxPageContext } from '../../../../questions/sandbox-context.ts';
 import { useApplyAct } from '../../../hooks/use-run-action.ts';
+import { useSuggestedAction } from '../../../hooks/use-suggested-action.ts';
 import { FactDefinitionList } from '../../../inspector/facts/fact-list.tsx';
 import { ButtonGroup, PanelNote, PanelTitle, ViewPanel } from '../../frame/panel.tsx';
 import { PublishCaption } from '../../frame/publish-caption.ts';
+import { useSkipToMoreCommits } from '../use-skip-action.ts';
 import styles from './tracks.module.css';
 
 export function AllChartsButton() {
@@ -18,14 +23,26 @@ export function AllChartsButton() {
   );
 }
 
-/** The figures of the whole run. The caption stays the cluster's, which says what happened. */
+/** The answer to an action, or a link's summary, already says what happened, and keeps the caption. */
+function TracksCaption({ account }: { readonly account: Account }) {
+  const { rendered } = useContext(SandboxPageContext)();
+  const isQuiet = useStore(rendered, (screen) => screen?.isQuiet);
+  const [suggested, skip, intervene] = [
+    useSuggestedAction(),
+    useSkipToMoreCommits(),
+    useApplyAct(),
+  ];
+  const write = { label: 'Write one row', run: () => intervene({ op: 'write', count: 1 }) };
+  const action = suggested ?? skip ?? (account.waitingCounts.length === 0 ? write : null);
+  return <PublishCaption text={isQuiet ? summarizeWaits(account) : undefined} action={action} />;
+}
+
+/** The figures of the whole run. */
 export function TracksPanel({ account }: { readonly account: Account | null }) {
-  const intervene = useApplyAct();
-  const isEmpty = account?.waitingCounts.length === 0;
-  const action = { label: 'Write one row', run: () => intervene({ op: 'write', count: 1 }) };
+  const caveat = account?.writes.findLast((stretch) => stretch.caveat)?.caveat;
   return (
     <>
-      {isEmpty ? <PublishCaption text="No commits yet." action={action} /> : null}
+      {account ? <TracksCaption account={account} /> : null}
       <ViewPanel>
         <PanelTitle subtitle={account ? `${formatSpan(account.untilUs)}, simulated` : ''}>
           Whole run
@@ -36,8 +53,7 @@ export function TracksPanel({ account }: { readonly account: Account | null }) {
         />
         <AllChartsButton />
         <PanelNote>
-          Times are the client’s, from a write’s first attempt to its answer. “All charts” has
-          rates, acks, LSNs, other seeds and the monthly cost.
+          {`Times are the client’s, from a write’s first attempt to its answer${caveat ? `, ${caveat}` : ''}. “All charts” has rates, acks, LSNs, other seeds and the monthly cost.`}
         </PanelNote>
       </ViewPanel>
     </>

@@ -1,0 +1,16 @@
+import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
+import type { Micros } from '../../../../sim/engine/time.ts';
+import { PanelNote } from './panel.tsx';
+
+interface PeriodNoteProps {
+  /** What the view has, in the plural. */
+  readonly subject: string;
+  /** The time of the oldest one. */
+  readonly fromUs: Micros | undefined;
+}
+
+/** These views keep only recent events, so they must not pass for the whole run. */
+export const PeriodNote = ({ subject, fromUs }: PeriodNoteProps) =>
+  fromUs === undefined ? null : (
+    <PanelNote>{`${subject} cover the time since ${formatClockTime(fromUs)}.`}</PanelNote>
+  );

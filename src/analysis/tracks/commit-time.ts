@@ -32,7 +32,7 @@ function causeDuring(account: Account, fromUs: Micros, toUs: Micros): string | u
 }
 
 /** Returns when the oldest write that waits at a time began, if it is held up or writes have stopped. */
-export function heldSinceUs(account: Account, us: Micros): Micros | null {
+function heldSinceUs(account: Account, us: Micros): Micros | null {
   const { waits, waitingCounts } = account;
   if (!valueAt(waitingCounts, endOfInstant(us))) return null;
   const ended = OUTCOMES.map((outcome) => oldestStartAt(waits[outcome], us));

@@ -15,7 +15,7 @@ const MAX_LINE_POINTS = 80;
 const SLOW_FACTOR = 3;
 const MIN_SLOW_US = 4_000;
 
-export interface LatencyStats {
+interface LatencyStats {
   readonly count: number;
   readonly medianUs: Micros;
   readonly p95Us: Micros;
@@ -23,7 +23,7 @@ export interface LatencyStats {
   readonly maxUs: Micros;
 }
 
-export interface RollingLatency extends LatencyStats {
+interface RollingLatency extends LatencyStats {
   readonly timeUs: Micros;
 }
 

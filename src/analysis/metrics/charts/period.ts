@@ -43,7 +43,7 @@ export interface PlotContext {
 }
 
 /** The period's outages, each from its own start until its end or the current time. */
-export interface Stoppage {
+interface Stoppage {
   readonly count: number;
   readonly lengthUs: Micros;
   readonly last: Gap;

@@ -5,12 +5,12 @@ import type { ChartSeries } from './chart-series.ts';
 import { type Interval, isWithin } from './period.ts';
 import { thinParts } from './thinning.ts';
 
-export interface LagSample extends Position {
+interface LagSample extends Position {
   readonly value: Micros;
 }
 
 /** A time in which an instance that has been a replica is not a running one. */
-export interface Absence extends Interval {
+interface Absence extends Interval {
   /** Such as "down" or "promoted". */
   readonly cause: string;
 }

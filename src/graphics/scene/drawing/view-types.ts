@@ -5,5 +5,4 @@ import type { ClusterView, GroupView, TransactionView } from '../../../sim/auror
  * from the view types instead.
  */
 export type Lsn = GroupView['pgcl'];
-export type TxnId = TransactionView['txn'];
 export type Micros = ClusterView['timeUs'];

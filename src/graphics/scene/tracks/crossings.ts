@@ -21,8 +21,7 @@ export interface AxisMark {
 const BADGE_Y = 4;
 const BADGE_PX = 16;
 
-export const tracksOf = (layout: TracksLayout) =>
-  [...TRACK_IDS, 'lanes' as const].map((id) => layout[id]);
+const tracksOf = (layout: TracksLayout) => [...TRACK_IDS, 'lanes' as const].map((id) => layout[id]);
 
 export function drawBands(pen: Pen, { outages }: Tracks, layout: TracksLayout): void {
   for (const [k, track] of tracksOf(layout).entries()) {

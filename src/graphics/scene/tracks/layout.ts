@@ -25,8 +25,8 @@ export interface TracksLayout extends Readonly<Record<TrackId | 'lanes', Rect>> 
 }
 
 export const MARKS_PX = 24;
-export const HEADING_PX = 17;
-export const NOTE_PX = 18;
+const HEADING_PX = 17;
+const NOTE_PX = 18;
 const GAP_PX = 8;
 const MIN_READOUT_PX = 170;
 const LANE_PX = { min: 16, max: 26 };

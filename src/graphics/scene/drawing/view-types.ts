@@ -1,4 +1,4 @@
-import type { ClusterView, GroupView, TransactionView } from '../../../sim/aurora/view/view.ts';
+import type { ClusterView, GroupView } from '../../../sim/aurora/view/view.ts';
 
 /**
  * Aliases for types that are defined in layers that scene code may not import. They are derived

@@ -4,19 +4,24 @@ import { memoize } from '../../sim/engine/memoize.ts';
 import { endOfInstant, type Micros } from '../../sim/engine/time.ts';
 import type { Account } from '../account/account.ts';
 import { type Bucket, oldestStartAt } from '../account/clients/bucket.ts';
-import { type Commit, type WriteOutcome, wholeWaitUs } from '../account/clients/experience.ts';
+import {
+  type Commit,
+  type WaitEnding,
+  type WriteOutcome,
+  wholeWaitUs,
+} from '../account/clients/experience.ts';
 import { countUntil, valueAt } from '../account/clients/series.ts';
 import { type Period, periodAt } from '../account/machines/machine.ts';
 import { type Column, type PixelOf, toColumns } from './columns.ts';
 import { outagesOf } from './periods.ts';
 
-const OUTCOMES = ['committed', 'failed', 'unknown'] as const;
+const OUTCOMES = ['committed', 'failed', 'unknown', 'answered'] as const;
 /** A longer run takes its median from this many evenly spaced commits. */
 const MAX_MEDIAN_SAMPLES = 2_000;
 
 /** A write that waited far longer than a healthy one. */
 export interface HeldWrite extends Period {
-  readonly outcome: WriteOutcome | 'waiting';
+  readonly outcome: WaitEnding | 'waiting';
   /** Why writes had stopped, if they had and the account knows. */
   readonly cause: string | undefined;
 }
@@ -43,14 +48,14 @@ function heldSinceUs(account: Account, us: Micros): Micros | null {
 
 export function buildCommitTrack(account: Account, untilUs: Micros, pixelOf: PixelOf): CommitTrack {
   const { waits } = account;
-  const [committed = [], failed = [], unknown = []] = OUTCOMES.map((outcome) =>
+  const [committed = [], failed = [], unknown = [], answered = []] = OUTCOMES.map((outcome) =>
     toColumns(waits[outcome], pixelOf),
   );
   const heldWrite = (outcome: HeldWrite['outcome'], fromUs: Micros, toUs: Micros): HeldWrite => {
     const cause = causeDuring(account, fromUs, toUs);
     return { outcome, fromUs, toUs, isOpen: outcome === 'waiting', cause };
   };
-  const columns = { committed, failed, unknown };
+  const columns = { committed, failed, unknown, answered };
   const ended = OUTCOMES.flatMap((outcome) =>
     columns[outcome]
       .filter(({ maxUs }) => maxUs >= waits.limitUs)
@@ -58,7 +63,9 @@ export function buildCommitTrack(account: Account, untilUs: Micros, pixelOf: Pix
   );
   const sinceUs = heldSinceUs(account, account.untilUs);
   return {
-    ...columns,
+    committed,
+    failed,
+    unknown,
     held: sinceUs === null ? ended : [...ended, heldWrite('waiting', sinceUs, untilUs)],
   };
 }

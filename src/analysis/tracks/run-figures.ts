@@ -15,6 +15,7 @@ export interface RunFigure {
 
 const WAIT_ENDINGS = {
   committed: '',
+  answered: '',
   failed: ', then failed',
   unknown: ', outcome unknown',
   waiting: ' so far',

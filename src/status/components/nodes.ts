@@ -162,7 +162,7 @@ export const runningReplicas = ({ instances }: ClusterView): readonly InstanceVi
 
 /** True if a partition keeps redo from a replica, so that the lag it last measured is out of date. */
 export const isReplicaCutOff = (
-  { instances }: ClusterView,
+  { instances }: Pick<ClusterView, 'instances'>,
   { id, isolated }: InstanceView,
 ): boolean =>
   isolated || instances.some(({ role, cutFrom }) => role === 'writer' && cutFrom.includes(id));

@@ -27,8 +27,11 @@ export const wholeWaitUs = ({ timeUs, beganUs }: Commit): Micros => timeUs - beg
 
 export type WriteOutcome = 'committed' | 'failed' | 'unknown';
 
-/** The whole wait of each write, by its outcome. */
-export interface WriteWaits extends Readonly<Record<WriteOutcome, readonly Bucket[]>> {
+/** An `answered` write was held up, and then changed no row, or left its transaction open. */
+export type WaitEnding = WriteOutcome | 'answered';
+
+/** The whole wait of each write, by its ending. */
+export interface WriteWaits extends Readonly<Record<WaitEnding, readonly Bucket[]>> {
   /** When the oldest unanswered write began, or null if there is none. */
   readonly oldestUs: Micros | null;
   /** A wait of this length is far beyond any healthy one. */

@@ -2,7 +2,7 @@ import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
 import { AppendLog } from '../../../sim/engine/containers/append-log.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
 import { type Micros, millis, type Position } from '../../../sim/engine/time.ts';
-import type { Commit, Success } from './experience.ts';
+import { type Commit, type Success, wholeWaitUs } from './experience.ts';
 import { OutageTracker } from './outage-tracker.ts';
 import { type Series, withChange, withSample } from './series.ts';
 import { WaitRecorder } from './wait-recorder.ts';
@@ -79,7 +79,8 @@ export class RequestLog {
   addCommit(commit: Commit, sinceUs: Micros): void {
     this.series.commits = this.series.commits.push(commit);
     this.writes.succeed(commit, sinceUs);
-    this.waits.end('committed', commit, commit.beganUs);
+    const isHeld = wholeWaitUs(commit) >= this.heldLimitUs;
+    this.waits.end(isHeld ? 'heldCommits' : 'committed', commit, commit.beganUs);
   }
 
   addRead(at: Position, endpoint: ActorId, sinceUs: Micros): void {
@@ -96,6 +97,11 @@ export class RequestLog {
   addUncommitted(at: Position, outcome: 'failed' | 'unknown', beganUs: Micros): void {
     this.waits.end(outcome, at, beganUs);
     this.series[outcome] = withSample(this.series[outcome], at, null);
+  }
+
+  /** A write that neither commits nor fails matters only if it was held up. */
+  addAnswered(at: Position, beganUs: Micros): void {
+    if (at.timeUs - beganUs >= this.heldLimitUs) this.waits.end('answered', at, beganUs);
   }
 
   /** Of `count` writes that commit in order, `waits` needs only the first. */

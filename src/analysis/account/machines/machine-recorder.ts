@@ -3,7 +3,12 @@ import { group } from 'd3-array';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import type { AuroraNote, NoteType } from '../../../sim/aurora/notes/notes.ts';
 import { buildClusterView } from '../../../sim/aurora/view/cluster-view.ts';
-import { getSegment, instanceIds, type World } from '../../../sim/aurora/view/view-actors.ts';
+import {
+  getInstance,
+  getSegment,
+  instanceIds,
+  type World,
+} from '../../../sim/aurora/view/view-actors.ts';
 import { instanceView } from '../../../sim/aurora/view/view-instances.ts';
 import { hostView } from '../../../sim/aurora/view/view-storage.ts';
 import { type Az, isInstanceId } from '../../../sim/aurora/volume/topology.ts';
@@ -11,10 +16,10 @@ import { AppendLog } from '../../../sim/engine/containers/append-log.ts';
 import type { Position } from '../../../sim/engine/time.ts';
 import type { ComponentStatus } from '../../../status/components/component-status.ts';
 import { isNodeEmpty } from '../../../status/components/empty-nodes.ts';
-import { nodeStatus } from '../../../status/components/nodes.ts';
+import { isReplicaCutOff, nodeStatus } from '../../../status/components/nodes.ts';
 import { countUntil, type Series, withSample } from '../clients/series.ts';
 import { hostOf } from '../cluster/milestones.ts';
-import type { MachineHistory, MachineState } from './machine.ts';
+import { isRunningReplica, type MachineHistory, type MachineState } from './machine.ts';
 
 interface Reading extends MachineState {
   readonly id: string;
@@ -23,6 +28,15 @@ interface Reading extends MachineState {
 
 const COPYING: ComponentStatus = { name: 'copying', icon: 'copy', tone: 'warn', label: 'copying' };
 const REMOVED: ComponentStatus = { name: 'removed', icon: 'ban', tone: 'fail', label: 'removed' };
+/** A cut link belongs to its sender's status, but it is the replica that gets no redo. */
+const CUT_OFF: ComponentStatus = {
+  name: 'isolated',
+  icon: 'unlink',
+  tone: 'fail',
+  label: 'partitioned from writer',
+};
+
+const STARTING = ['starting', 'restarting', 'attaching'];
 
 /** These can change the status of any machine. */
 const CLUSTER_NOTES: ReadonlySet<NoteType> = new Set([
@@ -38,12 +52,14 @@ const isMembershipChange = (note: AuroraNote): boolean =>
 function readInstance(world: World, id: string): Reading {
   const view = instanceView(world, id);
   const role = view.role === 'zombie' ? 'old writer' : view.role;
-  return {
-    id,
-    az: view.az,
-    role,
-    status: instanceIds(world).includes(id) ? nodeStatus(view) : REMOVED,
-  };
+  const status = instanceIds(world).includes(id) ? nodeStatus(view) : REMOVED;
+  const reading = { id, az: view.az, role, status } as const;
+  if (world.network.blocked.length === 0 || !isRunningReplica(reading) || status.tone === 'fail')
+    return reading;
+  const instances = instanceIds(world).map((each) => instanceView(world, each));
+  return view.state !== 'recovering' && isReplicaCutOff({ instances }, view)
+    ? { ...reading, status: CUT_OFF }
+    : reading;
 }
 
 function readStorageNode(world: World, id: string, wasDestroyed: boolean): Reading {
@@ -64,6 +80,7 @@ export class MachineRecorder {
   #destroyed = new Set<string>();
   #stale = new Set<string>();
   #isAllStale = true;
+  #dropCount = 0;
 
   /** Takes the world before its first event. */
   constructor(world?: World) {
@@ -77,14 +94,18 @@ export class MachineRecorder {
     copy.#destroyed = new Set(this.#destroyed);
     copy.#stale = new Set(this.#stale);
     copy.#isAllStale = this.#isAllStale;
+    copy.#dropCount = this.#dropCount;
     return copy;
   }
 
   read(event: AuroraEvent, world: World): void {
     const { envelope, notes } = event;
-    if (envelope.type === 'INTERVENTION') this.#isAllStale = true;
+    // A node drops its one message without a note of its status.
+    const dropCount = world.network.dropNext.length;
+    if (envelope.type === 'INTERVENTION' || dropCount !== this.#dropCount) this.#isAllStale = true;
+    this.#dropCount = dropCount;
     for (const note of notes) this.#readNote(note, world);
-    if (this.#isWaitingFor(envelope.to)) this.#stale.add(envelope.to);
+    if (this.#mayHaveChanged(envelope.to, world)) this.#stale.add(envelope.to);
     // A zone fails in many events of one microsecond, and only their result matters.
     if ((this.#isAllStale || this.#stale.size > 0) && !world.hasMessageDue())
       this.#readStale(event, world);
@@ -104,10 +125,12 @@ export class MachineRecorder {
     }));
   }
 
-  /** An instance finishes attaching, and a node drops its one message, without a note of its status. */
-  #isWaitingFor(id: string): boolean {
-    const name = this.#latest.get(id)?.status.name;
-    return name === 'attaching' || name === 'starting' || name === 'drops next';
+  /** An instance ends a restart, attaches, or takes up its promotion without a note of its status. */
+  #mayHaveChanged(id: string, world: World): boolean {
+    const latest = this.#latest.get(id);
+    if (!latest || latest.role === 'storage') return false;
+    if (STARTING.includes(latest.status.name)) return true;
+    return latest.role === 'replica' && getInstance(world, id).context.role !== 'replica';
   }
 
   #readNote(note: AuroraNote, world: World): void {

@@ -42,7 +42,9 @@ export function followApplication(
   const waits: Record<Request['stage'], Micros[]> = { write: [], read: [] };
   for (const { stage, sinceUs } of requestsOf(app))
     waits[stage].push(Math.max(sinceUs, unlockedUs ?? LOCK_WAIT));
-  log.setWaitingWrites(event, APPLICATION_ID, waits.write.length, waits.write);
+  // A write that pauses before its retry is no outage, but its client still waits.
+  const pausedCount = app.paused.filter(({ stage }) => stage === 'write').length;
+  log.setWaitingWrites(event, APPLICATION_ID, waits.write.length + pausedCount, waits.write);
   log.readsAt(APPLICATION_ID).setWaits(event, APPLICATION_ID, waits.read);
   const retried = before ? followRetries(context, before) : new Map();
   const writes = requestsOf(app).filter(({ stage }) => stage === 'write');
@@ -53,17 +55,24 @@ export function followApplication(
   return { app, unlockedUs, retried };
 }
 
-const answeredRequest = ({ connections }: Application, { envelope: { message } }: AuroraEvent) =>
-  message.type === 'REPLY'
+/** A retry also succeeds by an error, if that shows that an earlier attempt has inserted its row. */
+function succeededRequest({ connections }: Application, { envelope, notes }: AuroraEvent) {
+  const { message } = envelope;
+  if (message.type !== 'REPLY') return undefined;
+  const isSuccess =
+    message.problem === null ||
+    notes.some((note) => note.type === 'request' && note.state === 'succeeded');
+  return isSuccess
     ? connections.find(({ socket }) => socket?.session === message.session)?.request
     : undefined;
+}
 
 const without = (retried: ApplicationState['retried'], ended: number | undefined) =>
   retried.has(ended ?? -1) ? new Map([...retried].filter(([id]) => id !== ended)) : retried;
 
-function followRetries({ event, commit }: SourceContext, { app, retried }: ApplicationState) {
-  // A write that has committed may go on to read its row back.
-  let next = without(retried, commit && answeredRequest(app, event)?.id);
+function followRetries({ event }: SourceContext, { app, retried }: ApplicationState) {
+  // A write that has succeeded may go on to read its row back.
+  let next = without(retried, succeededRequest(app, event)?.id);
   for (const note of event.notes) {
     if (note.type !== 'request') continue;
     const request =
@@ -79,12 +88,11 @@ function logSuccess(
   { event, log, commit }: SourceContext,
   { app, retried }: ApplicationState,
 ): void {
-  const { message, to } = event.envelope;
-  if (to !== APPLICATION_ID || message.type !== 'REPLY' || message.problem !== null) return;
-  const request = answeredRequest(app, event);
-  if (request?.stage === 'read') log.addRead(event, APPLICATION_ID, request.sinceUs);
-  else if (request && commit)
-    log.addCommit(begunBy(commit, beganUs(retried, request)), request.sinceUs);
+  const request = event.envelope.to === APPLICATION_ID && succeededRequest(app, event);
+  if (!request) return;
+  if (request.stage === 'read') log.addRead(event, APPLICATION_ID, request.sinceUs);
+  else if (commit) log.addCommit(begunBy(commit, beganUs(retried, request)), request.sinceUs);
+  else log.addAnswered(event, beganUs(retried, request));
 }
 
 function logFailure(

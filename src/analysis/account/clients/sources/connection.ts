@@ -44,19 +44,33 @@ function waitStartUs({ event, log }: SourceContext, before: ConnectionState | un
   return isLong && event.notes.some(({ type }) => type === 'mtr-closed') ? event.timeUs : sinceUs;
 }
 
+/** An error in any statement of a transaction fails its write. One in a read before it does not. */
+const failsWrite = (client: Client, { problem }: QueryReply): boolean => {
+  const { current, inTransaction } = client;
+  if (problem === null || current === null || !hasWrite(client)) return false;
+  return isWrite(current) || inTransaction || current.statement.kind === 'begin';
+};
+
+/** True if the connection's next statement, if any, belongs to another write. */
+function endsWrite(answered: Client, next: Client, reply: QueryReply): boolean {
+  const { current, inTransaction } = answered;
+  if (reply.commit || failsWrite(answered, reply) || !hasWrite(next) || !current) return true;
+  return current.statement.kind === 'commit' || (isWrite(current) && !inTransaction);
+}
+
 /**
  * A transaction is timed from its last change of a row, like the picture's. If an earlier statement
  * of it was held up, such as its BEGIN during a failover, then that wait counts too.
  */
 function continuesWait(
-  { event, log, commit }: SourceContext,
+  { event, log }: SourceContext,
   { client: answered, beganUs }: ConnectionState,
-  { current, isApplication }: Client,
-  { problem }: QueryReply,
+  next: Client,
+  reply: QueryReply,
 ): boolean {
-  if (commit || (problem !== null && answered.current && isWrite(answered.current))) return false;
+  if (endsWrite(answered, next, reply)) return false;
   const isHeld = beganUs !== null && event.timeUs - beganUs >= log.heldLimitUs;
-  return isHeld || (isApplication && current?.statement.kind === 'commit');
+  return isHeld || (next.isApplication && next.current?.statement.kind === 'commit');
 }
 
 const writeStartUs = ({ event }: SourceContext, client: Client, continued?: ConnectionState) =>
@@ -71,7 +85,7 @@ export function followConnection(
   const { message } = event.envelope;
   const isAnswered = before && message.type === 'REPLY' && hasMovedOn(before.client, client);
   if (isAnswered) {
-    logWriteReply(context, before, message);
+    logWriteReply(context, before, client, message);
     logReadReply(context, before.client, message);
   }
   const isLocked = locked.has(client.session);
@@ -95,17 +109,27 @@ function logWaitingRead({ event, log, locked }: SourceContext, client: Client): 
 
 function logWriteReply(
   { event, log, commit }: SourceContext,
-  { client: { current, inTransaction, isApplication }, writeSinceUs, beganUs }: ConnectionState,
-  { problem, refused, lost }: QueryReply,
+  { client, writeSinceUs, beganUs }: ConnectionState,
+  next: Client,
+  reply: QueryReply,
 ): void {
   const sinceUs = writeSinceUs ?? event.timeUs;
-  if (commit) log.addCommit(begunBy(commit, beganUs ?? sinceUs), sinceUs);
-  if (problem === null || current === null || !isWrite(current)) return;
-  const mayHaveRun = lost && refused === null && problem !== NO_WRITER_MESSAGE;
-  const awaitsCommit = inTransaction && changesRows(current.statement);
-  log.addUncommitted(event, mayHaveRun && !awaitsCommit ? 'unknown' : 'failed', beganUs ?? sinceUs);
-  // An SQL error leaves the connection open, and says nothing about the cluster.
-  if (lost) log.writes.fail(event, sinceUs, isApplication);
+  const firstUs = beganUs ?? sinceUs;
+  if (commit) log.addCommit(begunBy(commit, firstUs), sinceUs);
+  if (failsWrite(client, reply)) {
+    log.addUncommitted(event, mayHaveCommitted(client, reply) ? 'unknown' : 'failed', firstUs);
+    // An SQL error leaves the connection open, and says nothing about the cluster.
+    if (reply.lost && client.current && isWrite(client.current))
+      log.writes.fail(event, sinceUs, client.isApplication);
+  } else if (!commit && endsWrite(client, next, reply)) log.addAnswered(event, firstUs);
+}
+
+function mayHaveCommitted(
+  { current, inTransaction }: Client,
+  { problem, refused, lost }: QueryReply,
+): boolean {
+  if (!lost || refused !== null || problem === NO_WRITER_MESSAGE || !current) return false;
+  return isWrite(current) && !(inTransaction && changesRows(current.statement));
 }
 
 function logReadReply({ event, log }: SourceContext, client: Client, reply: QueryReply): void {

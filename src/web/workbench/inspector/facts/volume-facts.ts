@@ -23,7 +23,7 @@ function waitOrLagFact(view: ClusterView, at: AccountAt | null): InspectorFact {
     waitingSinceUs === null ? 0 : view.timeUs - waitingSinceUs,
   );
   // The account has a write's whole wait, and the view adds the reads.
-  const longest = write?.kind === 'waiting' ? write.waitUs : Math.max(0, ...waits);
+  const longest = Math.max(write?.kind === 'waiting' ? write.waitUs : 0, ...waits);
   if (longest > LONG_WAIT_US) return { label: 'Max client wait', value: formatSpan(longest) };
   return {
     label: 'Max replica lag',

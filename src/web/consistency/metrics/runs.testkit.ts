@@ -1,0 +1,143 @@
+/** The runs whose metrics are judged. A family and a seed determine a run. */
+import { range } from 'd3-array';
+import type { Act, SqlAct } from '../../../sim/aurora/intervention.ts';
+import { partitionAct, sqlAct } from '../../../sim/aurora/script-builders.ts';
+import { DEFAULT_APPLICATION } from '../../../sim/aurora/settings/application-config.ts';
+import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
+import type { ClusterView } from '../../../sim/aurora/view/view.ts';
+import { CLUSTER_ENDPOINT } from '../../../sim/aurora/volume/topology.ts';
+import { FIRST_CONSOLE_SESSION } from '../../../sim/database/statements/connections.ts';
+import { millis } from '../../../sim/engine/time.ts';
+import { SeededRng } from '../../../verify/fuzz/seeded-rng.ts';
+import {
+  FAMILIES as CLAIM_FAMILIES,
+  kill,
+  LOCK_HOT_ROW,
+  ONE_GROUP,
+  restart,
+  type Script,
+  type Step,
+  UNLOCK,
+} from '../claims/runs.testkit.ts';
+
+/** Returns a fault, and the act that ends it. Most of them hit a replica. */
+function replicaFault(rng: SeededRng, view: ClusterView): readonly [Act, Act?] {
+  const { writer } = view.endpoint;
+  const target = rng.pick(view.instances.filter(({ id }) => id !== writer))?.id ?? writer;
+  const toggle = (act: Act): [Act, Act] => [act, { ...act, on: false } as Act];
+  return rng.pick<readonly [Act, Act?]>([
+    toggle({ op: 'slow', target, on: true }),
+    toggle({ op: 'isolate', target, on: true }),
+    toggle(partitionAct([writer], [target])),
+    toggle(partitionAct([target], [writer])),
+    toggle({ op: 'isolate-zone', az: 'B', on: true }),
+    toggle({ op: 'isolate', target: writer, on: true }),
+    [kill(target), restart(target)],
+    [kill(writer), restart(writer)],
+    [{ op: 'promote', target }],
+    [
+      { op: 'loss', ppm: 300_000 },
+      { op: 'loss', ppm: 0 },
+    ],
+  ])!;
+}
+
+function* faultSteps(
+  rng: SeededRng,
+  view: () => ClusterView,
+  waitsMs: readonly number[],
+): Iterable<Step> {
+  for (let left = 2; left > 0; left--) {
+    const [fault, end] = replicaFault(rng, view());
+    yield [[fault], rng.pick(waitsMs)!];
+    yield [end && rng.chancePermille(750) ? [end] : [], rng.pick(waitsMs)!];
+  }
+}
+
+function replicaScript(
+  seed: number,
+  configure: (rng: SeededRng) => Partial<ClusterConfig>,
+): Script {
+  const rng = new SeededRng(seed);
+  return {
+    config: { ...ONE_GROUP, replicas: rng.between(1, 2), ...configure(rng) },
+    seed,
+    *steps(view) {
+      yield [[], 300];
+      yield* faultSteps(rng, view, [30, 300, 1_500, 8_000]);
+    },
+  };
+}
+
+const withWorkload = (rng: SeededRng): Partial<ClusterConfig> => ({
+  connections: rng.pick([1, 3])!,
+  workload: { ...ONE_GROUP.workload, on: true, perSecond: rng.pick([2, 10, 20])! },
+});
+
+const withApplication = (rng: SeededRng): Partial<ClusterConfig> => ({
+  workload: { ...ONE_GROUP.workload, on: false },
+  application: {
+    ...DEFAULT_APPLICATION,
+    request: rng.pick(['update', 'update-then-read', 'checkout'] as const)!,
+    requestsPerSecond: rng.pick([1, 8])!,
+    poolSize: rng.pick([2, 4])!,
+    readTimeoutUs: rng.pick([null, millis(400)]) ?? null,
+    maxRetries: rng.pick([0, 3, 20])!,
+    retryDelayUs: millis(rng.pick([100, 1_000])!),
+    usesIdempotencyKey: rng.chancePermille(500),
+    onReadOnlyError: rng.pick(['keep', 'discard'] as const)!,
+    driver: rng.pick(['plain', 'topology-aware'] as const)!,
+  },
+});
+
+/** A second session wants the row that the first has locked, alone or within a transaction. */
+function lockScript(seed: number): Script {
+  const rng = new SeededRng(seed);
+  const [begin, change] = (LOCK_HOT_ROW as SqlAct).statements;
+  const batches = [[change!], [begin!, change!], [begin!, change!, { kind: 'commit' } as const]];
+  // Each act gets statements of its own, by which the judge finds its answer.
+  const type = (session: number, ...statements: SqlAct['statements']) =>
+    sqlAct(FIRST_CONSOLE_SESSION + session, CLUSTER_ENDPOINT, ...structuredClone(statements));
+  return {
+    config: { ...ONE_GROUP, workload: { ...ONE_GROUP.workload, on: rng.chancePermille(500) } },
+    seed,
+    *steps() {
+      yield [[LOCK_HOT_ROW], 100];
+      yield [[type(1, ...batches[seed % batches.length]!)], rng.pick([20, 300, 1_500])!];
+      yield [
+        [rng.pick([UNLOCK, type(0, { kind: 'commit' }), kill('W')])!],
+        rng.pick([300, 8_000])!,
+      ];
+      yield [[type(1, { kind: 'commit' })], 300];
+    },
+  };
+}
+
+/** Commits so much between its faults that every series is thinned, and the event cache is passed. */
+function busyScript(seed: number): Script {
+  const rng = new SeededRng(seed);
+  const workload = { ...ONE_GROUP.workload, on: true, perSecond: 400, readPermille: 0 };
+  return {
+    config: { ...ONE_GROUP, connections: 4, workload },
+    seed,
+    *steps(view) {
+      yield [[], 3_000];
+      yield* faultSteps(rng, view, [300, 1_500]);
+      yield [[], 3_000];
+    },
+  };
+}
+
+export const FAMILIES = {
+  ...CLAIM_FAMILIES,
+  replicas: (seed: number) => replicaScript(seed, withWorkload),
+  application: (seed: number) => replicaScript(seed, withApplication),
+  locks: lockScript,
+  busy: busyScript,
+};
+
+/** `METRICS_SEEDS=100..119` adds those seeds to every family. */
+export function extraSeeds(): readonly number[] {
+  const [first = 0, last = -1] = process.env['METRICS_SEEDS']?.split('..').map(Number) ?? [];
+  return range(first, last + 1);
+}

@@ -118,7 +118,8 @@ export function findLongestWait(account: Account) {
   const candidates = [
     ...OUTCOMES.flatMap((outcome) => {
       const bucket = greatest(waits[outcome], ({ max }) => max.value);
-      return bucket ? { outcome, waitUs: bucket.max.value } : [];
+      const isShown = bucket && (outcome !== 'answered' || bucket.max.value >= waits.limitUs);
+      return isShown ? { outcome, waitUs: bucket.max.value } : [];
     }),
     ...(sinceUs === null ? [] : [{ outcome: 'waiting', waitUs: untilUs - sinceUs } as const]),
   ];

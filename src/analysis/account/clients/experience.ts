@@ -27,7 +27,7 @@ export const wholeWaitUs = ({ timeUs, beganUs }: Commit): Micros => timeUs - beg
 
 export type WriteOutcome = 'committed' | 'failed' | 'unknown';
 
-/** An `answered` write was held up, and then changed no row, or left its transaction open. */
+/** An `answered` statement changed no row, or left its transaction open. Only a long one is shown. */
 export type WaitEnding = WriteOutcome | 'answered';
 
 /** The whole wait of each write, by its ending. */

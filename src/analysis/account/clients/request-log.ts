@@ -99,11 +99,6 @@ export class RequestLog {
     this.series[outcome] = withSample(this.series[outcome], at, null);
   }
 
-  /** A write that neither commits nor fails matters only if it was held up. */
-  addAnswered(at: Position, beganUs: Micros): void {
-    if (at.timeUs - beganUs >= this.heldLimitUs) this.waits.end('answered', at, beganUs);
-  }
-
   /** Of `count` writes that commit in order, `waits` needs only the first. */
   setWaitingWrites(at: Position, client: ActorId, count: number, waits: readonly Micros[]): void {
     const others =

@@ -11,6 +11,7 @@ import { millis } from '../../../sim/engine/time.ts';
 import { SeededRng } from '../../../verify/fuzz/seeded-rng.ts';
 import {
   FAMILIES as CLAIM_FAMILIES,
+  insertRow,
   kill,
   LOCK_HOT_ROW,
   ONE_GROUP,
@@ -109,6 +110,8 @@ function lockScript(seed: number): Script {
         rng.pick([300, 8_000])!,
       ];
       yield [[type(1, { kind: 'commit' })], 300];
+      // The second insert fails, because its key exists.
+      yield [[insertRow(1), insertRow(1)], 100];
     },
   };
 }

@@ -11,7 +11,7 @@ import {
   type World,
 } from '../../../sim/aurora/view/view-actors.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
-import { countCopies, groupIds, hasWriteQuorum } from '../claims/run-copy.testkit.ts';
+import { countCopies, groupIds, hasWriteQuorum, segmentsOf } from '../claims/run-copy.testkit.ts';
 import { type LagLog, type ReplicaState, runsAsReplica } from './lag-log.testkit.ts';
 import type { WriteLog } from './write-log.testkit.ts';
 
@@ -36,6 +36,12 @@ const trueOnes = (labels: Readonly<Record<string, boolean>>): string[] =>
 const hasCutLink = ({ network }: World, id: string): boolean =>
   network.blocked.some(({ from }) => from === id);
 
+/** A node without data is a spare, once no group lists it. */
+const isListed = (world: World, id: string): boolean =>
+  groupIds(world).some((group) =>
+    segmentsOf(world, group).some(({ context }) => context.host === id),
+  );
+
 function nodeLabels(world: World, id: string, wasDestroyed: boolean): readonly string[] {
   const { state, context } = getStorageNode(world, id);
   const { isolated, slow, dropNext } = world.network;
@@ -50,7 +56,7 @@ function nodeLabels(world: World, id: string, wasDestroyed: boolean): readonly s
     'catching up': segments.includes('catchingUp'),
     'drops next message': dropNext.includes(id),
     copying: segments.includes('hydrating'),
-    empty: wasDestroyed && segments.every((each) => each === 'absent'),
+    empty: wasDestroyed && segments.length === 0 && isListed(world, id),
   });
   return labels.length > 0 ? labels : ['up'];
 }

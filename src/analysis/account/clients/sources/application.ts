@@ -92,7 +92,7 @@ function logSuccess(
   if (!request) return;
   if (request.stage === 'read') log.addRead(event, APPLICATION_ID, request.sinceUs);
   else if (commit) log.addCommit(begunBy(commit, beganUs(retried, request)), request.sinceUs);
-  else log.addAnswered(event, beganUs(retried, request));
+  else log.waits.end('answered', event, beganUs(retried, request));
 }
 
 function logFailure(

@@ -84,8 +84,9 @@ export function followConnection(
   const { event, log, locked } = context;
   const { message } = event.envelope;
   const isAnswered = before && message.type === 'REPLY' && hasMovedOn(before.client, client);
+  const continues = !isAnswered || continuesWait(context, before, client, message);
   if (isAnswered) {
-    logWriteReply(context, before, client, message);
+    logWriteReply(context, before, message, continues);
     logReadReply(context, before.client, message);
   }
   const isLocked = locked.has(client.session);
@@ -94,7 +95,6 @@ export function followConnection(
   const waits = isWriting ? [isLocked ? LOCK_WAIT : sinceUs] : [];
   log.setWaitingWrites(event, client.id, Number(isWriting), waits);
   logWaitingRead(context, client);
-  const continues = !isAnswered || continuesWait(context, before, client, message);
   const beganUs = writeStartUs(context, client, continues ? before : undefined);
   log.waits.setOldest(client.id, beganUs);
   return { client, writeSinceUs: isWriting && !isLocked ? sinceUs : null, beganUs };
@@ -110,8 +110,8 @@ function logWaitingRead({ event, log, locked }: SourceContext, client: Client): 
 function logWriteReply(
   { event, log, commit }: SourceContext,
   { client, writeSinceUs, beganUs }: ConnectionState,
-  next: Client,
   reply: QueryReply,
+  continues: boolean,
 ): void {
   const sinceUs = writeSinceUs ?? event.timeUs;
   const firstUs = beganUs ?? sinceUs;
@@ -121,7 +121,7 @@ function logWriteReply(
     // An SQL error leaves the connection open, and says nothing about the cluster.
     if (reply.lost && client.current && isWrite(client.current))
       log.writes.fail(event, sinceUs, client.isApplication);
-  } else if (!commit && endsWrite(client, next, reply)) log.addAnswered(event, firstUs);
+  } else if (!commit && beganUs !== null && !continues) log.waits.end('answered', event, beganUs);
 }
 
 function mayHaveCommitted(

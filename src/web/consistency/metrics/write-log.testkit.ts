@@ -113,7 +113,9 @@ export class WriteLog {
   /** Ends the connection's write, or returns what its next statement inherits. */
   #answer(before: Connection, reply: QueryReply, endUs: Micros, hasMore: boolean) {
     const { client, waitsSinceUs, changedUs } = before;
-    const [current, beganUs] = [client.current!, beganUsOf(before)];
+    const current = client.current!;
+    // A BEGIN commits the transaction that is still open.
+    const beganUs = beganUsOf(before) ?? (reply.commit ? client.sinceUs : null);
     const fresh = { heldUs: null, changedUs: null };
     if (beganUs === null) return fresh;
     const { kind } = current.statement;

@@ -11,8 +11,10 @@ export interface CopiesStep extends Period {
 
 const worstOf = memoize(({ groups }: ClusterState) => worstCount(groups, groups.length));
 
-const keyOf = ({ left, copies, writeQuorum, shortfall, groups, groupCount }: CopyCount): string =>
-  [left, copies, writeQuorum, shortfall, groupCount, ...groups].join();
+const keyOf = (count: CopyCount): string => {
+  const { left, copies, writeQuorum, shortfall, isRecoverable, groupCount, groups } = count;
+  return [left, copies, writeQuorum, shortfall, isRecoverable, groupCount, ...groups].join();
+};
 
 export const copiesStepsOf = memoize(({ states, untilUs }: Account): readonly CopiesStep[] => {
   const changes: { readonly fromUs: number; readonly count: CopyCount }[] = [];

@@ -82,6 +82,9 @@ function zoneLanes(az: string, nodes: readonly MachineHistory[], untilUs: number
   const own = faulty.length <= MAX_OWN_LANES ? faulty : [];
   const shared = touched.filter((node) => !own.includes(node));
   const times = edgesOf(shared.flatMap(({ spans }) => spans));
+  // A count of a few nodes would include spares, which the cluster's picture does not draw.
+  const [first] = lanes;
+  if (first && nodes.length <= MAX_FEW_NODES_PER_ZONE) return [{ ...first, name: `Zone ${az}` }];
   const spans = labelPeriods(times, untilUs, (us) => zoneStateAt(shared, us));
   return [
     ...own.map((node) => ownLane(node, untilUs)),
@@ -102,10 +105,19 @@ export const lanesOf = memoize(({ machines, untilUs }: Account): readonly Lane[]
   ];
 });
 
+/** The cluster's picture draws no spare until it gets a copy. */
+const sparesOf = ({ states }: Account): readonly string[] =>
+  states[0].spares.filter((id) => states.every(({ spares }) => spares.includes(id)));
+
 /** Says which machines have no lane. Empty if all have one. */
-export function describeUntouched({ machines }: Account): string {
+export function describeUntouched(account: Account): string {
+  const [{ machines }, spares] = [account, sparesOf(account)];
   const ids = machines.flatMap((each) => (isTouched(each) ? [] : each.id));
   if (ids.length === machines.length) return 'Every machine stayed up';
-  if (ids.length > MAX_NAMED) return `The other ${ids.length} machines stayed up`;
-  return ids.length > 0 ? `${formatList(ids)} stayed up` : '';
+  const used = ids.filter((id) => !spares.includes(id));
+  const names = [
+    ...(used.length > MAX_NAMED ? [`${used.length} other machines`] : used),
+    ...(ids.length > used.length ? [formatCount(ids.length - used.length, 'spare node')] : []),
+  ];
+  return names.length > 0 ? `${formatList(names)} stayed up` : '';
 }

@@ -71,6 +71,7 @@ function copiesReadout(account: Account, us: Micros): Readout {
   const { left, copies, shortfall, writeQuorum, groupCount } = count;
   const parts = [
     groupCount > 1 && `in ${nameGroups(count)}`,
+    !count.isRecoverable && 'too many disks destroyed',
     shortfall > 0 && left < writeQuorum && `writes need ${writeQuorum}`,
     shortfall > 0 && left >= writeQuorum && 'no write quorum',
   ];

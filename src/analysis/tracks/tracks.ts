@@ -27,6 +27,8 @@ export interface Tracks {
   readonly outages: readonly Piece[];
   readonly commits: CommitTrack;
   readonly copies: readonly CopiesStep[];
+  /** The number of confirmed commits that are lost at the end of the run. */
+  readonly lostCount: number;
   readonly lag: LagTrack;
   readonly lanes: readonly Lane[];
   readonly untouched: string;
@@ -47,6 +49,7 @@ export function buildTracks(account: Account, untilUs: Micros, pixelOf: PixelOf)
     outages: outagesOf(account),
     commits: buildCommitTrack(account, untilUs, pixelOf),
     copies,
+    lostCount: account.outcomes.lost,
     lag: buildLagTrack(account, untilUs, pixelOf),
     lanes: lanesOf(account),
     untouched: describeUntouched(account),

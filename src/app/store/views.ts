@@ -24,7 +24,7 @@ export const VIEW_TABS = [
   {
     id: 'metrics',
     title: 'Metrics',
-    description: 'Click a track to go to that moment.',
+    description: 'Commits, copies and replicas over simulated time.',
   },
   {
     id: 'compare',

@@ -1,7 +1,9 @@
 /** Decides after which events the cluster is diagnosed. A diagnosis visits every protection group. */
+import { min } from 'd3-array';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import { isSegment } from '../../../sim/aurora/cluster/cluster.ts';
 import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
+import type { Membership } from '../../../sim/aurora/volume/membership.ts';
 import { millis } from '../../../sim/engine/time.ts';
 import { findCondition } from '../../../status/cluster/condition.ts';
 import { OVERDUE_US } from '../../../status/cluster/wait-conditions.ts';
@@ -26,6 +28,8 @@ export class StateSchedule {
   #pollUs = Infinity;
   /** True if a quorum needs a node with a gap, which the next write will wait for. */
   #hasGap = false;
+  /** The groups whose repairs have ended since the state was read. */
+  #repaired: readonly number[] = [];
 
   copy(): StateSchedule {
     const copy = new StateSchedule();
@@ -33,6 +37,7 @@ export class StateSchedule {
     copy.#overdueUs = this.#overdueUs;
     copy.#pollUs = this.#pollUs;
     copy.#hasGap = this.#hasGap;
+    copy.#repaired = this.#repaired;
     return copy;
   }
 
@@ -55,6 +60,8 @@ export class StateSchedule {
     const { envelope, notes, timeUs, count } = event;
     for (const note of notes) this.#watch(note, event, state);
     const isNewMembership = envelope.type === 'MEMBERSHIP' && envelope.to === state.writer;
+    if (isNewMembership && this.#healsWorstGroups(envelope.message.membership, state))
+      this.#dueCount = Math.min(this.#dueCount, count);
     if (isNewMembership || timeUs >= Math.min(this.#overdueUs, this.#pollUs))
       this.readSoon(event, state);
     return count >= this.#dueCount;
@@ -63,6 +70,7 @@ export class StateSchedule {
   markRead(state: ClusterState): void {
     const { timeUs } = state.at;
     this.#dueCount = Infinity;
+    this.#repaired = [];
     this.#pollUs = isUnsettled(state) ? timeUs + POLL_US : Infinity;
     this.#hasGap =
       !findCondition(state, 'message-loss') &&
@@ -70,6 +78,14 @@ export class StateSchedule {
     if (timeUs >= this.#overdueUs) this.#overdueUs = Infinity;
     if (this.#hasGap && state.writes !== 'wait' && this.#overdueUs < Infinity)
       this.#pollUs = timeUs + GAP_POLL_US;
+  }
+
+  /** True once every group with the fewest copies is repaired. That count must not wait to be read. */
+  #healsWorstGroups({ group, places }: Membership, { groups }: ClusterState): boolean {
+    if (places.some(({ replacement }) => replacement)) return false;
+    this.#repaired = [...this.#repaired, group];
+    const fewest = min(groups, ({ left }) => left);
+    return groups.every(({ id, left }) => left !== fewest || this.#repaired.includes(id));
   }
 
   #watch(note: AuroraNote, event: AuroraEvent, state: ClusterState): void {

@@ -54,7 +54,7 @@ describe('a replica that is cut off', () => {
     expect(reads.at(-1)).toMatchObject({ fromUs: answered, kind: 'normal' });
     expect(reads.at(-1)?.detours).toBeUndefined();
     expect(summary?.headline).toMatch(/but R1 answered no reads for 2\.\d\u00a0s\./);
-    expect(summary?.detail).toMatch(/moved its reads to the writer, and later back\./);
+    expect(summary?.detail).toMatch(/moved its reads to the writer\./);
     expect(entries[1]?.consequence).toMatch(/^Reads returned to R1 \d+\u00a0ms later\./);
   });
 

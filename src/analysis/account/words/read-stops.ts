@@ -53,11 +53,9 @@ export function describeSilence(detours: readonly Detour[]): string {
 
 /** Says where the client's reads went, or where Aurora would have sent them. */
 export function describeRerouting(stops: readonly Stretch[], facts: Facts): string | null {
-  const detours = detoursOf(stops);
-  const [first] = detours;
+  const [first] = detoursOf(stops);
   if (!first) return nameDirectReplicas(stops, facts) ? READER_ENDPOINT : null;
-  const back = detours.some(({ isOpen }) => isOpen) ? '' : ', and later back';
-  return `after ${formatSpan(first.movedUs - first.fromUs)}, the client moved its reads to the writer${back}`;
+  return `after ${formatSpan(first.movedUs - first.fromUs)}, the client moved its reads to the writer`;
 }
 
 /** The brief stop before a detour would pass for the whole fault, so the replica's silence stands for it. */

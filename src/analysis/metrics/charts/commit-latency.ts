@@ -81,10 +81,10 @@ function rollingLatencies(
   stride: number,
 ): readonly RollingLatency[] {
   const inRange = commitsInRange(commits, range);
-  const first = inRange[0] ? commits.indexOf(inRange[0]) : 0;
   return inRange.flatMap(({ returned: { timeUs } }, i) => {
     if (i % stride !== 0 && i !== inRange.length - 1) return [];
-    const end = first + i + 1;
-    return { timeUs, ...statsOf(commits.slice(Math.max(0, end - WINDOW_COMMITS), end)) };
+    // Commits from before the range would pull the lines away from the dots that are shown.
+    const end = i + 1;
+    return { timeUs, ...statsOf(inRange.slice(Math.max(0, end - WINDOW_COMMITS), end)) };
   });
 }

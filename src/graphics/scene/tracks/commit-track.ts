@@ -15,6 +15,7 @@ import {
   durationScale,
   TrackLabels,
 } from './track-pen.ts';
+import { markWidenedTimes } from './widened-times.ts';
 
 const USUAL_MIN_US = 700;
 const LOWEST_US = 100;
@@ -150,6 +151,7 @@ export function drawCommitTrack(pen: Pen, tracks: Tracks, layout: TracksLayout):
   drawCommits(pen, tracks.commits.committed, layout, scale);
   drawHeldWrites(pen, labels, tracks.commits.held, layout, scale);
   drawUncommitted(pen, labels, tracks, layout, scale);
+  markWidenedTimes(pen, labels, tracks, layout);
   const y = bottom(layout.commit) - 5;
   for (const outage of tracks.outages) {
     const texts = outage.kind === 'stopped' ? ['writes stopped', 'stopped'] : ['cannot commit'];

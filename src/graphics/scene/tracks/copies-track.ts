@@ -2,6 +2,7 @@ import { max } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
 import type { CopiesStep } from '../../../analysis/tracks/copies.ts';
 import type { Tracks } from '../../../analysis/tracks/tracks.ts';
+import { formatCount } from '../../../text/format.ts';
 import { bottom, rect, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { TracksLayout } from './layout.ts';
@@ -37,8 +38,21 @@ function spaceOut(values: readonly number[], y: CopiesScale): readonly number[] 
   return kept;
 }
 
+function labelsOf({ count, isOpen }: CopiesStep, lostCount: number): readonly string[] {
+  const text = `${count.left} of ${count.copies}`;
+  const losses = [
+    ...(isOpen && lostCount > 0 ? [`${formatCount(lostCount, 'commit')} lost`] : []),
+    ...(count.isRecoverable ? [] : ['beyond repair']),
+  ];
+  return [...losses.map((loss) => `${text}: ${loss}`), text, String(count.left)];
+}
+
 /** Draws the worst group's copies as steps, with the write quorum. A shortfall is hatched. */
-export function drawCopiesTrack(pen: Pen, { copies: steps }: Tracks, layout: TracksLayout): void {
+export function drawCopiesTrack(
+  pen: Pen,
+  { copies: steps, lostCount }: Tracks,
+  layout: TracksLayout,
+): void {
   const { copies: track } = layout;
   const { failText, text } = pen.colors;
   const labels = new TrackLabels(pen, track);
@@ -68,11 +82,6 @@ export function drawCopiesTrack(pen: Pen, { copies: steps }: Tracks, layout: Tra
     const above = y(Math.max(left, writeQuorum)) - 5;
     const baselines = left === copies ? [y(left) + 14] : [above, y(left) + 14];
     const box = layout.boxOf(step, track);
-    labels.putWithin(
-      [`${left} of ${copies}`, String(left)],
-      shortfall > 0 ? failText : text,
-      box,
-      baselines,
-    );
+    labels.putWithin(labelsOf(step, lostCount), shortfall > 0 ? failText : text, box, baselines);
   }
 }

@@ -55,7 +55,13 @@ export function drawMarks(pen: Pen, marks: readonly AxisMark[], layout: TracksLa
   );
   pen.lines('actions', 'ruler', lines, { stroke: lineStrong, width: 1, cap: 'butt' }, 0.7);
   for (const [k, mark] of marks.entries()) {
-    const box = rect(x + mark.left * w, BADGE_Y, (mark.right - mark.left) * w, BADGE_PX);
+    const widthPx = (mark.right - mark.left) * w;
+    const box = rect(
+      Math.min(x + mark.left * w, x + w + BADGE_PX / 2 - widthPx),
+      BADGE_Y,
+      widthPx,
+      BADGE_PX,
+    );
     const [cx, cy] = [box.x + box.w / 2, BADGE_Y + BADGE_PX / 2];
     if (mark.text) {
       const style = mark.isAbsent ? { stroke: muted, width: 1 } : { fill: text };
@@ -74,11 +80,13 @@ export function drawMarks(pen: Pen, marks: readonly AxisMark[], layout: TracksLa
         true,
       );
     const roomPx = ((marks[k + 1]?.left ?? 1) - mark.right) * w - 8;
-    if (pen.measure(mark.label, canvasFonts.caption.font) <= roomPx)
-      pen.text(`mark ${k} label`, mark.label, box.x + box.w + 4, cy + 4, {
-        face: 'caption',
-        fill: text,
-      });
+    const time = formatSpan(mark.timesUs[0] ?? 0);
+    const label = [`${mark.label} at ${time}`, mark.label, `at ${time}`, time, ''];
+    const fitting = pen.pickFittingText(label, 'caption', roomPx);
+    pen.text(`mark ${k} label`, fitting, box.x + box.w + 4, cy + 4, {
+      face: 'caption',
+      fill: text,
+    });
   }
 }
 

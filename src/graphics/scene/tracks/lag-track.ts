@@ -52,7 +52,7 @@ function drawClimbs({ pen, labels, layout, y }: Canvas, { id, climbs }: ReplicaL
       y(Math.max(1, layout.usAt(x) - climb.fromUs)),
     ]);
     pen.poly(`${id} climb ${k}`, 'mark', [...points, right(box), top], { stroke, width: 2 });
-    const text = `${id} ${formatSpan(lengthOf(climb))} behind`;
+    const text = `${id} ${climb.isOpen ? 'is' : 'was'} ${formatSpan(lengthOf(climb))} behind`;
     const x = right(box) - labels.widthOf(text) - 4;
     labels.put(text, stroke, [
       [x, top - 5],
@@ -89,6 +89,12 @@ export function drawLagTrack(pen: Pen, { lag: { lines, gaps } }: Tracks, layout:
   for (const line of lines) drawClimbs(canvas, line);
   const baselines = [bottom(track) - 5, track.y + 14];
   for (const gap of gaps)
-    canvas.labels.putWithin([gap.label], pen.colors.muted, layout.boxOf(gap, track), baselines);
+    canvas.labels.putWithin(
+      [gap.label],
+      pen.colors.muted,
+      layout.boxOf(gap, track),
+      baselines,
+      lines.length > 1 ? pen.colors.band : undefined,
+    );
   for (const line of lines) nameLine(canvas, line);
 }

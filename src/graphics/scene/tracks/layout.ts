@@ -8,7 +8,11 @@ export interface TimeAxis {
   readonly leftPx: number;
   readonly widthPx: number;
   /** Maps a time to a fraction of the width, and back. */
-  readonly scale: { (us: number): number; invert(fraction: number): number };
+  readonly scale: {
+    (us: number): number;
+    invert(fraction: number): number;
+    domain(): readonly number[];
+  };
 }
 
 export const TRACK_IDS = ['commit', 'copies', 'lag'] as const;
@@ -18,6 +22,8 @@ export interface TracksLayout extends Readonly<Record<TrackId | 'lanes', Rect>> 
   readonly laneHeightPx: number;
   /** The readouts stand here, beside the tracks. If it is null, each stands above its track. */
   readonly readouts: { readonly x: number; readonly w: number } | null;
+  /** The times between which the axis is linear. */
+  readonly knotsUs: readonly number[];
   xOf(us: number): number;
   usAt(x: number): number;
   /** Returns a period's box in a track. It is wide enough to see. */
@@ -30,7 +36,7 @@ const NOTE_PX = 18;
 const GAP_PX = 8;
 const MIN_READOUT_PX = 170;
 const LANE_PX = { min: 16, max: 26 };
-const MIN_TRACK_PX = { commit: 64, copies: 36, lag: 36 };
+const MIN_TRACK_PX = { commit: 56, copies: 32, lag: 32 };
 const SHARES = { commit: 0.52, copies: 0.22, lag: 0.26 };
 const MIN_BOX_PX = 2;
 
@@ -66,6 +72,7 @@ export function layOutTracks(
   return {
     ...{ commit, copies, lag, laneHeightPx, readouts, xOf },
     lanes: rect(leftPx, y + GAP_PX, axis.widthPx, laneCount * laneHeightPx + NOTE_PX),
+    knotsUs: scale.domain(),
     usAt: (x) => scale.invert((x - leftPx) / axis.widthPx),
     boxOf({ fromUs, toUs, isOpen }, track) {
       const [from, to] = [Math.round(xOf(fromUs)), Math.round(xOf(isOpen ? untilUs : toUs))];

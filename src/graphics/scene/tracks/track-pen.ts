@@ -61,7 +61,13 @@ export class TrackLabels {
   }
 
   /** Centers the first of `texts` that fits in a box, on the first free one of `baselines`. */
-  putWithin(texts: readonly string[], fill: string, box: Rect, baselines: readonly number[]) {
+  putWithin(
+    texts: readonly string[],
+    fill: string,
+    box: Rect,
+    baselines: readonly number[],
+    backing?: string,
+  ) {
     const text = texts.find((each) => each && this.widthOf(each) + 6 <= box.w);
     if (!text) return false;
     const x = Math.round(box.x + (box.w - this.widthOf(text)) / 2);
@@ -69,6 +75,7 @@ export class TrackLabels {
       text,
       fill,
       baselines.map((y) => [x, y]),
+      backing,
     );
   }
 }

@@ -117,6 +117,13 @@ function judgeZoneLane(label: string, nodes: readonly (readonly string[])[]): Ve
   const count = (test: (labels: readonly string[]) => boolean) => nodes.filter(test).length;
   const faultCount = count((labels) => labels.some((each) => each !== 'up' && !isHealing(each)));
   const word = nodes.flat().some(isHealing) ? 'copying' : 'up';
+  // The few nodes of a small zone share a lane only while all have one state.
+  if (nodes.length <= 4)
+    return check(
+      'zone lane',
+      nodes.every((each) => each.includes(label)),
+      `“${label}”, but its nodes are ${nodes.join('; ')}`,
+    );
   const holds =
     (faultCount > 0 || label === word) &&
     sum(parts, ([number]) => Number(number)) === faultCount &&

@@ -10,8 +10,7 @@ type Family = keyof typeof FAMILIES;
 const SEEDS: Record<Family, readonly number[]> = {
   sandbox: [3, 29],
   scattered: [1],
-  // In runs 1 and 2, the count of copies trails a repair, as `StateSchedule` defers its diagnosis.
-  terabyte: [3],
+  terabyte: [1, 2, 3],
   unequal: [1],
   loss: [1],
   ruin: [1],

@@ -65,7 +65,7 @@ export const LEGEND_ENTRIES_BY_VIEW: Partial<Readonly<Record<ViewTab, readonly L
 };
 
 /** For each view, a note that explains the parts that have no legend symbol. */
-export const LEGEND_NOTES_BY_VIEW: Partial<Readonly<Record<ViewTab, string>>> = {
+const LEGEND_NOTES_BY_VIEW: Partial<Readonly<Record<ViewTab, string>>> = {
   cluster: CLUSTER_LEGEND_NOTE,
   spacetime:
     'Highlighted messages could have affected the write, or the item under the pointer. A break across the lanes marks skipped idle time and shows its length.',
@@ -76,3 +76,9 @@ export const LEGEND_NOTES_BY_VIEW: Partial<Readonly<Record<ViewTab, string>>> = 
   metrics:
     'Green dots are commits, plotted by latency. Amber dots are acks that no commit waited for. A diagonal row of amber dots means that a stalled segment’s acks all arrived at once. A ring is a commit that is still waiting. Lines and areas are labeled at their ends.',
 };
+
+const TRACKS_NOTE =
+  'A green dot is a commit, as high as its client waited. A red line is a write that was held up, and a ring is one that still waits. Red bands are times in which no write committed. Numbers are actions, and diamonds are Aurora’s own steps.';
+
+export const legendNoteOf = (view: ViewTab, showsTracks: boolean): string | undefined =>
+  view === 'metrics' && showsTracks ? TRACKS_NOTE : LEGEND_NOTES_BY_VIEW[view];

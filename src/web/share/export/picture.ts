@@ -18,8 +18,8 @@ import {
 import type { Theme } from '../../../graphics/scene/theme/palettes.ts';
 import {
   LEGEND_ENTRIES_BY_VIEW,
-  LEGEND_NOTES_BY_VIEW,
   LESSON_LEGEND,
+  legendNoteOf,
 } from '../../kit/glyphs/legend-rows.ts';
 import type { PageServices } from '../../kit/hooks/page.ts';
 import { currentExportCaption } from './export-caption.ts';
@@ -40,8 +40,8 @@ export interface ExportedPicture {
   png(scale: number): Promise<Blob>;
 }
 
-function viewLegend(view: ViewTab): readonly LegendRow[] {
-  const [entries = [], note] = [LEGEND_ENTRIES_BY_VIEW[view], LEGEND_NOTES_BY_VIEW[view]];
+function viewLegend(view: ViewTab, showsTracks: boolean): readonly LegendRow[] {
+  const [entries = [], note] = [LEGEND_ENTRIES_BY_VIEW[view], legendNoteOf(view, showsTracks)];
   return note ? [...entries, { name: '', description: note }] : entries;
 }
 
@@ -63,7 +63,9 @@ export function captureCurrentPicture(
     facts,
     factsText = `${facts.join(', ')}.`,
   } = currentExportCaption(page);
-  const legend = page.viewExports.overrides ? LESSON_LEGEND : viewLegend(tab);
+  const legend = page.viewExports.overrides
+    ? LESSON_LEGEND
+    : viewLegend(tab, page.store.getState().metricsChart === 'tracks');
   const figure = buildExportFigure(
     scene,
     { title, caption, facts, link, legend },

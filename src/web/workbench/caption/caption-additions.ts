@@ -18,7 +18,8 @@ export function CaptionAdditions(): null {
     const first: readonly CaptionLink[] = action ? [[action.label, action.run]] : [];
     page.setTools({
       captionFor: (screen) => captionInView(screen, tab, view?.text, event),
-      linksFor: (links) => (tab === 'lab' ? first : [...first, ...links]),
+      linksFor: (links) =>
+        tab === 'lab' ? first : [...first, ...links.filter(([label]) => label !== action?.label)],
     });
   });
   useLayoutEffect(() => () => page.setTools(null), [page]);

@@ -1,6 +1,7 @@
 import { useContext } from 'react';
 import { useStore } from 'zustand';
 import type { Account } from '../../../../../analysis/account/account.ts';
+import { outagesOf } from '../../../../../analysis/tracks/periods.ts';
 import { runFiguresOf, summarizeWaits } from '../../../../../analysis/tracks/run-figures.ts';
 import { formatSpan } from '../../../../../text/span.ts';
 import { Button } from '../../../../kit/button.tsx';
@@ -33,7 +34,15 @@ function TracksCaption({ account }: { readonly account: Account }) {
     useApplyAct(),
   ];
   const write = { label: 'Write one row', run: () => intervene({ op: 'write', count: 1 }) };
-  const action = suggested ?? skip ?? (account.waitingCounts.length === 0 ? write : null);
+  const setChart = useAppState((state) => state.setMetricsChart);
+  // The panel has this button too, but another panel may be open in its place.
+  const charts = useAppState(({ viewPanel }) => !viewPanel) && {
+    label: 'All charts',
+    run: () => setChart('all'),
+  };
+  const isStopped = outagesOf(account).some(({ isOpen }) => isOpen);
+  const next = account.waitingCounts.length === 0 ? (skip ?? write) : charts || (suggested ?? skip);
+  const action = isStopped ? suggested : next;
   return <PublishCaption text={isQuiet ? summarizeWaits(account) : undefined} action={action} />;
 }
 

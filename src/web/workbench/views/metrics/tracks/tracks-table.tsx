@@ -41,7 +41,7 @@ export function TracksTable() {
   if (!account) return <ViewPlaceholder />;
   const commits = account.commits.slice(account.commits.length - MAX_COMMITS).toReversed();
   return (
-    <>
+    <div className={styles['tables']}>
       <DataTable
         caption={describeRun(account)}
         headers={['Time', 'What happened', ...Object.values(TRACK_NAMES), 'Machines']}
@@ -61,6 +61,6 @@ export function TracksTable() {
       <div className={styles['choice']}>
         <AllChartsButton />
       </div>
-    </>
+    </div>
   );
 }

@@ -81,7 +81,7 @@ function TracksCanvas({
     const input = { tracks, axis, marks: marksOf(drawing) };
     return { axis, tracks, drawOn: memoize((viewport: Viewport) => renderTracks(input, viewport)) };
   }, [drawing, account, place]);
-  const { cursor, handlers } = useCursor(frame, account, axis);
+  const { cursor, hasUsedKeys, handlers } = useCursor(frame, account, axis);
   useThrottledSummary(READOUT_REFRESH_MS);
   const playheadUs = readableTime(drawing, Math.floor(player.shownUs()));
   const moment = readMoment(account, cursor?.timeUs ?? playheadUs, cursor?.commit);
@@ -111,7 +111,7 @@ function TracksCanvas({
           {...handlers}
         />
         <p
-          className={cursor ? 'visually-hidden' : canvasStyles['readout']}
+          className={cursor || hasUsedKeys ? 'visually-hidden' : canvasStyles['readout']}
           id="view-readout"
           aria-live={cursor?.isByKey === false ? 'off' : 'polite'}
           data-hint={cursor === null || undefined}

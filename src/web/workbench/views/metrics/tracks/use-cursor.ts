@@ -43,6 +43,7 @@ export function useCursor(
 ) {
   const [{ player, store }, shared] = [usePage(), useSharedAxis()];
   const [cursor, setCursor] = useState<Reading | null>(null);
+  const [hasUsedKeys, setHasUsedKeys] = useState(false);
   const fractionOf = ({ clientX }: { readonly clientX: number }): number =>
     (clientX - (frame.current?.getBoundingClientRect().left ?? 0) - axis.leftPx) / axis.widthPx;
   const cursorAt = (event: { readonly clientX: number }): Cursor | null => {
@@ -91,6 +92,7 @@ export function useCursor(
     else if (event.key === 'Enter')
       goTo(cursor ?? moveCursor(account, null, nowUs, ['commit', -1]));
     else return;
+    setHasUsedKeys(true);
     event.preventDefault();
   };
   const onPointerMove = (event: PointerEvent): void => {
@@ -98,5 +100,9 @@ export function useCursor(
     setCursor(target && { ...target, isByKey: false });
   };
   const clear = (): void => setCursor(null);
-  return { cursor, handlers: { onKeyDown, onPointerMove, onPointerLeave: clear, onBlur: clear } };
+  return {
+    cursor,
+    hasUsedKeys,
+    handlers: { onKeyDown, onPointerMove, onPointerLeave: clear, onBlur: clear },
+  };
 }

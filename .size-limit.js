@@ -20,11 +20,11 @@ export default [
   { name: 'With the account', path: filesOf('mount-account'), limit: '401 kB', gzip: true },
   { name: 'The whole page', path: filesOf('workbench'), limit: '740 kB', gzip: true },
   // A saved page is one of these templates and a run. e2e/files/web-page.spec.ts checks the total.
-  { name: 'A saved run', path: 'dist/standalone.html', limit: '1502 kB', brotli: false },
+  { name: 'A saved run', path: 'dist/standalone.html', limit: '1504 kB', brotli: false },
   {
     name: 'A saved lesson or tour',
     path: 'dist/standalone-app.html',
-    limit: '4390 kB',
+    limit: '4395 kB',
     brotli: false,
   },
 ];

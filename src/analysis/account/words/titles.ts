@@ -36,9 +36,11 @@ type Phrase = readonly [verb: string, object: string | Noun, rest?: string];
 const noun = (lead: string, short: string): Noun => ({ full: `${lead} ${short}`, short });
 const toNoun = (name: string | Noun): Noun =>
   typeof name === 'string' ? { full: name, short: name } : name;
+const ownedBy = (owner: string, thing: string): string =>
+  owner.endsWith(' nodes') ? `${owner}’ ${thing}s` : `${owner}’s ${thing}`;
 const possessive = ({ full, short }: Noun, thing: string): Noun => ({
-  full: `${full}’s ${thing}`,
-  short: `${short}’s ${thing}`,
+  full: ownedBy(full, thing),
+  short: ownedBy(short, thing),
 });
 
 const IRREGULAR_PAST: Readonly<Record<string, string>> = {

@@ -119,10 +119,14 @@ async function sampleLongMetrics(benchPage: BenchPage): Promise<readonly Sample[
   for (const minutes of [1, 10]) {
     await page.evaluate((us) => window.redoscope?.seek(us), minutes * 60_000_000);
     // The invariant checker must have caught up, or its work would count as the frames'.
-    await page.waitForFunction(() => {
-      const { checker, edge } = window.redoscope?.state() as CheckedState;
-      return checker.upTo.timeUs >= edge.timeUs;
-    }, undefined, { timeout: 0, polling: 500 });
+    await page.waitForFunction(
+      () => {
+        const state = window.redoscope?.state() as CheckedState | undefined;
+        return state && state.checker.upTo.timeUs >= state.edge.timeUs;
+      },
+      undefined,
+      { timeout: 0, polling: 500 },
+    );
     await page.evaluate(() => window.redoscope?.play(100_000));
     await page.waitForTimeout(1_500);
     samples.push((await sampleFrameCost(benchPage, `Metrics at ${minutes} min`, 6_000))[1]);

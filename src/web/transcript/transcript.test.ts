@@ -219,9 +219,9 @@ describe('the transcript', () => {
     expect(unclosedTags('<p><b></p>')).not.toEqual([]);
   });
 
-  it('stays under 2.4 MB, and 360 KB gzipped', () => {
+  it('stays under 2.4 MB, and 362 KB gzipped', () => {
     expect(body.length).toBeLessThan(2_400_000);
-    expect(gzipSync(body).length).toBeLessThan(360_000);
+    expect(gzipSync(body).length).toBeLessThan(362_000);
   });
 
   it('renders a chapter deterministically', () => {

@@ -1,10 +1,12 @@
 /** Draws what crosses all tracks: outages, the actions with their numbers, and a cursor. */
+import { ticks } from 'd3-array';
 import type { Tracks } from '../../../analysis/tracks/tracks.ts';
 import { formatSpan } from '../../../text/span.ts';
-import { bottom, rect } from '../drawing/geometry.ts';
+import { bottom, rect, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { canvasFonts } from '../theme/fonts.ts';
 import { TRACK_IDS, type TracksLayout } from './layout.ts';
+import { TrackLabels } from './track-pen.ts';
 
 /** One of the strip's marks. Its ends are fractions of the axis. */
 export interface AxisMark {
@@ -20,6 +22,9 @@ export interface AxisMark {
 
 const BADGE_Y = 4;
 const BADGE_PX = 16;
+const TIME_TICKS = 8;
+/** The height of an exported picture's time labels. */
+export const TIMES_PX = 22;
 
 const tracksOf = (layout: TracksLayout) => [...TRACK_IDS, 'lanes' as const].map((id) => layout[id]);
 
@@ -90,24 +95,23 @@ export function drawMarks(pen: Pen, marks: readonly AxisMark[], layout: TracksLa
   }
 }
 
-/** An exported picture has no strip below it, so it labels the axis itself. */
+/** An exported picture has no strip below it, so it labels the axis itself: at its events, and between them. */
 export function drawTimes(
   pen: Pen,
   { untilUs, outages }: Tracks,
   marks: readonly AxisMark[],
   layout: TracksLayout,
 ): void {
-  const y = bottom(layout.lanes) + 15;
-  const style = { face: 'caption', fill: pen.colors.muted } as const;
-  let freeX = layout.lanes.x + pen.text('scale', 'not to scale', layout.lanes.x, y, style) + 8;
-  const times = [
-    ...marks.flatMap(({ timesUs }) => timesUs),
-    ...outages.map(({ toUs }) => toUs),
-    untilUs,
-  ];
-  for (const us of times.sort((a, b) => a - b)) {
-    const text = formatSpan(us);
-    const x = layout.xOf(us) - pen.measure(text, canvasFonts.caption.font) / 2;
-    if (x >= freeX) freeX = x + pen.text(`time ${us}`, text, x, y, style) + 8;
+  const { lanes, knotsUs, xOf } = layout;
+  const [y, { muted }] = [bottom(lanes), pen.colors];
+  const labels = new TrackLabels(pen, rect(0, y, right(lanes) + BADGE_PX, TIMES_PX));
+  const pxPerUs = lanes.w / (knotsUs.at(-1) ?? 1);
+  if (knotsUs.some((us) => Math.abs(xOf(us) - lanes.x - us * pxPerUs) > 1))
+    labels.put('not to scale', muted, [[lanes.x, y + 16]]);
+  const events = [...marks.flatMap(({ timesUs }) => timesUs), ...outages.map(({ toUs }) => toUs)];
+  for (const us of new Set([...events, untilUs, ...ticks(0, untilUs, TIME_TICKS)])) {
+    const [text, x] = [us > 0 ? formatSpan(us) : '0', Math.round(xOf(us)) + 0.5];
+    if (labels.put(text, muted, [[x - labels.widthOf(text) / 2, y + 16]]))
+      pen.lines(`tick ${us}`, 'ruler', [x, y, x, y + 4], { stroke: muted, width: 1, cap: 'butt' });
   }
 }

@@ -9,7 +9,14 @@ import { createSceneLayers } from '../drawing/layers.ts';
 import type { Picture, Viewport } from '../drawing/picture.ts';
 import { commitScaleOf, drawCommitTrack } from './commit-track.ts';
 import { drawCopiesTrack } from './copies-track.ts';
-import { type AxisMark, drawBands, drawMarks, drawTimes, lineAcross } from './crossings.ts';
+import {
+  type AxisMark,
+  drawBands,
+  drawMarks,
+  drawTimes,
+  lineAcross,
+  TIMES_PX,
+} from './crossings.ts';
 import { drawLagTrack } from './lag-track.ts';
 import { layOutTracks, type TimeAxis } from './layout.ts';
 import { drawLanes } from './machine-lanes.ts';
@@ -29,8 +36,6 @@ export interface TracksFocus {
   /** The selected transaction's commit. */
   readonly selected: { readonly timeUs: number; readonly waitUs: number } | null;
 }
-
-const TIMES_PX = 22;
 
 /** Returns a function that adds the readouts and the selection to the drawn tracks. */
 export function renderTracks(

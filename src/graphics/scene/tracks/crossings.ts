@@ -4,7 +4,6 @@ import type { Tracks } from '../../../analysis/tracks/tracks.ts';
 import { formatSpan } from '../../../text/span.ts';
 import { bottom, rect, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
-import { canvasFonts } from '../theme/fonts.ts';
 import { TRACK_IDS, type TracksLayout } from './layout.ts';
 import { TrackLabels } from './track-pen.ts';
 

@@ -235,6 +235,9 @@ test('exporting all views skips empty views and reports them', async ({ page }) 
   test.slow();
   await openWarmedUpRun(page);
   await openRun(page, 'quiet');
+  // The tracks always have the copies to show, but the charts need a commit.
+  await viewTab(page, 'Metrics').click();
+  await page.getByRole('button', { name: 'All charts' }).click();
   await openTab(page, 'Picture');
   await choose(page, 'Export', `all ${VIEW_TABS.length} views`);
   const names = Object.keys(unzipSync(await downloadFile(page, 'SVG')));

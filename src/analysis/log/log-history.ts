@@ -94,6 +94,8 @@ const MAX_ENTRIES = 2_000;
  */
 export class LogHistory {
   #entries: MutableEntry[] = [];
+  /** True if it has every record of the run. Null before the first event. */
+  isComplete: boolean | null = null;
   /** The replies to each instance's latest recovery. */
   readonly #replies = new Map<ActorId, NoteOf<'recovery-answered'>[]>();
   /** Each node's latest outage that has ended. */
@@ -104,7 +106,8 @@ export class LogHistory {
     return this.#entries;
   }
 
-  read({ timeUs, notes }: AuroraEvent): void {
+  read({ count, timeUs, notes }: AuroraEvent): void {
+    this.isComplete ??= count === 1;
     for (const note of notes) this.readNote(note, timeUs);
   }
 
@@ -191,7 +194,9 @@ export class LogHistory {
         volumeDurableUs: null,
         annulled: false,
       });
-    if (this.#entries.length > 2 * MAX_ENTRIES) this.#entries = this.#entries.slice(-MAX_ENTRIES);
+    if (this.#entries.length <= 2 * MAX_ENTRIES) return;
+    this.#entries = this.#entries.slice(-MAX_ENTRIES);
+    this.isComplete = false;
   }
 
   #onStored(

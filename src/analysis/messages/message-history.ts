@@ -64,6 +64,8 @@ export class MessageHistory {
   #activePeriods: ActivePeriod[] = [];
   #periodsOfGroup = { group: -1, count: -1, periods: this.#activePeriods };
   #count = 0;
+  /** True if it has every message of the run. Null before the first event. */
+  isComplete: boolean | null = null;
   /** The longest transit time of any message so far. */
   #maxTransitUs = 0;
   readonly #inFlight = new Map<number, MutableMessage>();
@@ -151,6 +153,7 @@ export class MessageHistory {
 
   read({ count, timeUs, n, envelope, accepted, notes, sent }: AuroraEvent): void {
     this.#count = count;
+    this.isComplete ??= count === 1;
     this.#onTransitEnded(envelope, accepted, count);
     let i = 0;
     for (const note of notes) {
@@ -160,8 +163,9 @@ export class MessageHistory {
     for (const each of sent) this.#onSent(each, count);
     if (this.#events.length > TRIM_FACTOR * MAX_EVENTS)
       this.#events = this.#events.slice(-MAX_EVENTS);
-    if (this.#messages.length > TRIM_FACTOR * MAX_MESSAGES)
-      this.#messages = this.#messages.slice(-MAX_MESSAGES);
+    if (this.#messages.length <= TRIM_FACTOR * MAX_MESSAGES) return;
+    this.#messages = this.#messages.slice(-MAX_MESSAGES);
+    this.isComplete = false;
   }
 
   #onSent(envelope: AuroraEnvelope, n: number): void {

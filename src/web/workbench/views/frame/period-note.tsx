@@ -5,7 +5,7 @@ import { PanelNote } from './panel.tsx';
 interface PeriodNoteProps {
   /** What the view has, in the plural. */
   readonly subject: string;
-  /** The time of the oldest one. */
+  /** The time of the oldest one, or undefined if the view has the whole run. */
   readonly fromUs: Micros | undefined;
 }
 

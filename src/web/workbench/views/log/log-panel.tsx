@@ -27,7 +27,7 @@ export function LogViewPanel({
   readonly picture: LogPicture;
 }) {
   const suggestedAction = useSuggestedAction();
-  const getLog = useLogHistory();
+  const { entries, isComplete } = useLogHistory()();
   const { view } = layout;
   const replicaFacts = runningReplicas(view).map(({ id, readPoint }) =>
     lsnFact(`${id} read point`, readPoint),
@@ -55,7 +55,7 @@ export function LogViewPanel({
           ]}
         />
         <ProtectionGroupSelect />
-        <PeriodNote subject="The records" fromUs={getLog().entries[0]?.issuedUs} />
+        <PeriodNote subject="The records" fromUs={isComplete ? undefined : entries[0]?.issuedUs} />
         <CollapsibleSection name="More">
           <AdditionalLsnFacts
             plan={layout}

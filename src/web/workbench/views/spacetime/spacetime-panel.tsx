@@ -45,7 +45,7 @@ export function SpacetimePanel({
   const [pattern, setPattern] = useState<MessagePattern>('Quorum write');
   const suggestedAction = useSuggestedAction();
   const isBlocked = useRunSummary(({ status }) => status.awaited !== null);
-  const getHistory = useMessageHistory();
+  const { messages, isComplete } = useMessageHistory()();
   const { write, options } = layout;
   const { collapseIdle } = options;
   const findNext = useCallback(
@@ -97,7 +97,7 @@ export function SpacetimePanel({
           <PanelTitle>Messages</PanelTitle>
         )}
         {controls}
-        <PeriodNote subject="The messages" fromUs={getHistory().messages[0]?.sentUs} />
+        <PeriodNote subject="The messages" fromUs={isComplete ? undefined : messages[0]?.sentUs} />
         {/* Placed last because these rows appear and disappear with every write. */}
         <KeyFigures
           facts={parts.map(([label, us]) => ({ label, value: `${formatNumber(us)} µs` }))}

@@ -62,7 +62,7 @@ export function TracksPanel({ account }: { readonly account: Account | null }) {
         />
         <AllChartsButton />
         <PanelNote>
-          {`Times are the client’s, from a write’s first attempt to its answer${caveat ? `, ${caveat}` : ''}. “All charts” has rates, acks, LSNs, other seeds and the monthly cost.`}
+          {`Times are the client’s, from a write’s first attempt to its answer${caveat ? `, ${caveat}` : ''}.`}
         </PanelNote>
       </ViewPanel>
     </>

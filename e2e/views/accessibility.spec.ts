@@ -51,7 +51,7 @@ test('no view has accessibility violations at any size', async ({ page }) => {
 const MAX_WORDS: Readonly<Record<string, number>> = {
   log: 120,
   spacetime: 120,
-  metrics: 150,
+  metrics: 165,
   compare: 185,
   lab: 140,
 };

@@ -28,11 +28,17 @@ export async function advanceMs(page: Page, ms: number): Promise<void> {
 }
 
 /** Opens a side panel unless it is already open. */
-export async function openPanel(page: Page, name: 'Inspect' | 'SQL' | 'Events'): Promise<void> {
+export async function openPanel(
+  page: Page,
+  name: 'What happened' | 'Inspect' | 'SQL' | 'Events',
+): Promise<void> {
   const tab = page.getByRole('tablist', { name: 'Panels' }).getByRole('tab', { name });
   // On a phone, clicking the selected tab would close the panel.
   if ((await tab.getAttribute('aria-selected')) !== 'true') await tab.click();
 }
+
+/** Locates the column's open panel. Both Inspect and “What happened” hold a view's controls. */
+export const sidePanel = (page: Page) => page.locator('#panel');
 
 /**
  * Locates a button on the cluster diagram by its accessible name, which gives the component and its
@@ -105,6 +111,7 @@ export async function selectBySearch(page: Page, name: string): Promise<void> {
 
 /** Expands the inspector's volume details. Returns the inspector. */
 export async function expandVolumeDetails(page: Page): Promise<Locator> {
+  await openPanel(page, 'Inspect');
   const panel = page.getByRole('complementary', { name: 'Inspector' });
   const epoch = panel.getByRole('button', { name: /^Volume epoch/ });
   if (!(await epoch.isVisible())) await panel.getByText('More', { exact: true }).click();

@@ -1,4 +1,4 @@
-import { activePanel } from '../store/settings.ts';
+import { activePanel } from '../store/active-panel.ts';
 import type { PanelName } from '../store/storage.ts';
 import type { CommandContext, CommandSpec } from './command.ts';
 
@@ -14,7 +14,7 @@ const PANEL_TITLES: Readonly<Record<PanelName, readonly [title: string, ...other
  * last one.
  */
 export function panelCommands({ store }: CommandContext): readonly CommandSpec[] {
-  let last: PanelName = 'inspect';
+  let last: PanelName = 'account';
   const currentPanel = (): PanelName | null => activePanel(store.getState());
   return [
     {

@@ -40,7 +40,7 @@ export interface SettingsSlice {
    */
   applyLinkTheme(theme: unknown): void;
   /**
-   * The side panel that is open, or null for none. Undefined means that the saved setting applies.
+   * The side panel that is open, or null for none. Undefined leaves the choice to `activePanel`.
    */
   readonly panel: PanelName | null | undefined;
   /** Opens a panel, or closes it with null, without saving the choice. */
@@ -97,7 +97,10 @@ export const settingsSlice =
       showPanel: (panel) => set({ panel }),
       openPanel: (open) => {
         set({ panel: open });
-        persist((settings) => ({ ...settings, panel: { ...settings.panel, open } }));
+        persist((settings) => ({
+          ...settings,
+          panel: { ...settings.panel, open, isChosen: true },
+        }));
       },
       setPanelSize: (size) =>
         persist((settings) => ({ ...settings, panel: { ...settings.panel, size } })),
@@ -138,10 +141,3 @@ export const settingsSlice =
       },
     };
   };
-
-/** Returns the side panel that is open, or null for none. */
-export const activePanel = ({
-  panel,
-  settings,
-}: Pick<SettingsSlice, 'panel' | 'settings'>): PanelName | null =>
-  panel === undefined ? settings.panel.open : panel;

@@ -24,6 +24,8 @@ export type PanelName = (typeof PANEL_NAMES)[number];
 interface PanelSettings {
   readonly open: PanelName | null;
   readonly size: number;
+  /** Saving any setting also stores the default, `inspect`, so this marks the user's own choice. */
+  readonly isChosen?: true;
 }
 
 export const THEMES = ['system', 'light', 'dark'] as const;
@@ -102,9 +104,13 @@ const parsePanelPercent = (size: unknown): number => {
  */
 function parsePanelSettings({ panel, panels }: UnknownRecord): PanelSettings {
   if (panel !== undefined) {
-    const { open, size } = toRecord(panel);
+    const { open, size, isChosen } = toRecord(panel);
     const openPanel = open === null ? null : PANEL_NAMES.find((name) => name === open);
-    return { open: openPanel === undefined ? 'inspect' : openPanel, size: parsePanelPercent(size) };
+    return {
+      open: openPanel === undefined ? 'inspect' : openPanel,
+      size: parsePanelPercent(size),
+      ...(isChosen === true && openPanel !== undefined && { isChosen }),
+    };
   }
   const { console, inspector } = toRecord(panels);
   const isCollapsed = (side: unknown): boolean => toRecord(side)['collapsed'] === true;

@@ -116,7 +116,7 @@ export interface UiSlice {
   readonly zoomable: Zoomable | null;
   readonly viewCaption: ViewCaption | null;
   /**
-   * The element in the Inspect panel where the active view renders its statistics and controls.
+   * The element in the side panel where the active view renders its statistics and controls.
    * Null while that panel shows something else.
    */
   readonly viewPanel: HTMLElement | null;

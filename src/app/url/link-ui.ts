@@ -7,12 +7,12 @@ import {
 import { isFault } from '../../scenario/acts/acts.ts';
 import type { LinkUiSettings } from '../../scenario/links/payload.ts';
 import type { RunPlayer } from '../run/run-player.ts';
+import { activePanel } from '../store/active-panel.ts';
 import type { AppState, AppStore } from '../store/app-store.ts';
 import { isLessonScreen, isSqlScreen, type Screen } from '../store/navigation/screen.ts';
 import { formatOpened, parseOpened } from '../store/opened-text.ts';
 import { hasLeftStatement, lastTypedAct } from '../store/own-statement-choice.ts';
 import { formatSelection, parseSelection } from '../store/selection-text.ts';
-import { activePanel } from '../store/settings.ts';
 import { PANEL_NAMES } from '../store/storage.ts';
 import type { ViewZoom } from '../store/ui-state.ts';
 import type { RunRoute } from './route.ts';

@@ -20,7 +20,7 @@ import {
 } from '../testing/workbench.testkit.ts';
 
 const readout = () => document.querySelector('#view-readout')!.textContent;
-const inspector = () => get('complementary', 'Inspector');
+const inspector = () => get('complementary');
 
 describe('on the first screen’s run', () => {
   beforeEach(async () => {

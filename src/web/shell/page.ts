@@ -41,7 +41,7 @@ export function createPageServices(
         const { isSimpleView } = store.getState();
         if (isSimpleView) commands.find(({ id }) => id === 'simple')?.run();
         store.getState().select(subject);
-        store.getState().openPanel('inspect');
+        store.getState().showPanel('inspect');
         // The tools replace the picture's buttons, one of which had the focus.
         if (isSimpleView || isStepping) requestAnimationFrame(() => focusWhenMounted('panel'));
       }),

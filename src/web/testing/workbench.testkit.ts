@@ -113,7 +113,9 @@ export async function chooseMenuItem(target: RegExp, item: Name): Promise<void> 
 /** Selects a machine or a zone. */
 export const inspect = (target: RegExp): Promise<void> => chooseMenuItem(target, 'Inspect');
 
-export async function openPanel(name: 'Inspect' | 'SQL' | 'Events'): Promise<void> {
+export async function openPanel(
+  name: 'What happened' | 'Inspect' | 'SQL' | 'Events',
+): Promise<void> {
   const tab = get('tab', name, get('tablist', 'Panels'));
   if (tab.ariaSelected !== 'true') await user.click(tab);
 }

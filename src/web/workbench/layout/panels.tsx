@@ -12,13 +12,20 @@ import { ProtectionGroupSelect } from '../views/frame/group-select.tsx';
 import styles from './panels.module.css';
 import { PanelSplitter } from './splitter.tsx';
 import { useFocusWhileHidden } from './use-focus-while-hidden.ts';
+import { ViewControls } from './view-controls.tsx';
 
 /** The cluster diagram has the choice of a protection group below it. */
 function InspectPanel() {
   const hasOwnChoice = useAppState(isClusterDiagramVisible);
   return <Inspector volumeControls={hasOwnChoice ? null : <ProtectionGroupSelect />} />;
 }
-const AccountPanel = lazyComponent(async () => (await import('./account-panel.tsx')).AccountPanel);
+const AccountList = lazyComponent(async () => (await import('./account-panel.tsx')).AccountPanel);
+const AccountPanel = () => (
+  <>
+    <AccountList />
+    <ViewControls />
+  </>
+);
 const EventsPanel = lazyComponent(async () => (await import('../events/events.tsx')).EventsPanel);
 export const SqlConsole = lazyComponent(
   async () => (await import('../sql-console/sql-console.tsx')).SqlConsole,

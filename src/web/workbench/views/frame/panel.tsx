@@ -9,7 +9,7 @@ interface ChildrenProps {
   readonly children: ReactNode;
 }
 
-/** Renders a view's statistics and controls into the Inspect panel, below the current selection. */
+/** Renders a view's statistics and controls below “What happened”, or below the selection in Inspect. */
 export function ViewPanel({ children }: ChildrenProps) {
   const container = useAppState((state) => state.viewPanel);
   return container && createPortal(children, container);

@@ -4,7 +4,8 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { pathToFileURL } from 'node:url';
 import { ALL_FORMATS, BufferSource, Input } from 'mediabunny';
-import { VIEW_TABS, type ViewTab } from '../../src/app/store/views.ts';
+import { FURTHER_VIEWS, MAIN_VIEWS } from '../../src/app/store/view-names.ts';
+import type { ViewTab } from '../../src/app/store/views.ts';
 import { open } from '../../src/node/package/redoscope.ts';
 import { HOME_START_POSITION } from '../../src/scenario/home-run.ts';
 import { encodeLink } from '../../src/scenario/links/link.ts';
@@ -194,9 +195,13 @@ test('a shared kill has a QR code, and opens with its summary', async ({ visitor
 
 test('the workbench renders every view and runs SQL', async ({ visitor, site }) => {
   await visitor.open(site.url + workbenchLink('lab'));
-  for (const { title } of VIEW_TABS.toReversed()) {
-    await visitor.click(title);
-    await visitor.expectText('[aria-label=Views] [aria-selected=true]', title);
+  for (const { id, title } of [...MAIN_VIEWS, ...FURTHER_VIEWS].toReversed()) {
+    if (id === 'fleet') await visitor.tab.type('4');
+    else if (id !== 'lab') await visitor.click(title);
+    await visitor.expectText(
+      '#header :is([aria-selected=true], [data-further][aria-current])',
+      title,
+    );
     await expectPoll(() => visitor.count('main [aria-busy=true]')).toBe(0);
     await expectPoll(() => countCanvasColors(visitor)).toBeGreaterThan(50);
   }

@@ -4,6 +4,7 @@ import { openRun, readState } from '../page-api.ts';
 import { runSql } from '../sql.ts';
 import {
   advanceMs,
+  chooseView,
   clusterButton,
   expandSection,
   openPanel,
@@ -26,7 +27,7 @@ async function select(page: Page, query: string, heading: RegExp): Promise<void>
 }
 
 async function openView(page: Page, view: string): Promise<void> {
-  await page.getByRole('tab', { name: view, exact: true }).click();
+  await chooseView(page, view);
   await waitForViewReady(page);
 }
 

@@ -15,7 +15,12 @@ import {
   waitUntilSettled,
 } from '../page-api.ts';
 import { namePublicSite, openShareTab, PUBLIC_SITE, shareDialog } from '../share-panel.ts';
-import { chooseMenuItem, openWarmedUpRun, waitForViewReady } from '../workbench-page.ts';
+import {
+  chooseMenuItem,
+  chooseView,
+  openWarmedUpRun,
+  waitForViewReady,
+} from '../workbench-page.ts';
 
 const viewTab = (page: Page, name: string) =>
   page.getByRole('tablist', { name: 'Views' }).getByRole('tab', { name, exact: true });
@@ -112,7 +117,7 @@ test('every view exports as PNG and SVG with its time, link and legend', async (
   await openWarmedUpRun(page);
   for (const { id, title, description } of VIEW_TABS) {
     await test.step(title, async () => {
-      await viewTab(page, title).click();
+      await chooseView(page, title);
       await waitForViewReady(page);
       await openTab(page, 'Picture');
       const link = await readCurrentLink(page);
@@ -201,7 +206,7 @@ test('all views export to one ZIP file, and the current view is restored afterwa
 }) => {
   test.slow();
   await openWarmedUpRun(page);
-  await viewTab(page, 'Fleet').click();
+  await chooseView(page, 'Fleet');
   await waitUntilSettled(page);
   const url = await readCurrentLink(page);
   await expect(page).toHaveURL(url);
@@ -226,7 +231,7 @@ test('all views export to one ZIP file, and the current view is restored afterwa
   const [first] = Object.values(unzipSync(await downloadFile(page, 'PNG')));
   expect(readPng(Buffer.from(first!)).width).toBeGreaterThan(600);
   await page.keyboard.press('Escape');
-  await expect(viewTab(page, 'Fleet')).toHaveAttribute('aria-selected', 'true');
+  await expect(page.getByRole('button', { name: 'View: Larger volumes' })).toBeVisible();
   await expect(page).toHaveURL(url);
   expect(await page.evaluate(() => history.length)).toBe(entries);
 });

@@ -75,8 +75,9 @@ export function readScreen(suggestedAction: string): Screen {
   window.controlsByName = new Map(controls.map((control) => [controlName(control), control]));
 
   const identify = (): Pick<Screen, 'kind' | 'place'> => {
-    const view = textOf('[aria-label=Views] [aria-selected=true]');
-    if (view) return { kind: 'workbench', place: view };
+    const view = textOf('[aria-label=Views] [aria-selected=true], [data-further][aria-current]');
+    // The steps are the first screen's, although the header marks Cluster.
+    if (view && all('[data-stepping]').length === 0) return { kind: 'workbench', place: view };
     // The sandbox is the only screen outside React's root.
     if (all('main:not(#root *)').length > 0) return { kind: 'first screen', place: '' };
     if (textOf('section[data-lesson]')) return { kind: 'question', place: textOf('#header > p') };

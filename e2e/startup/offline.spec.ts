@@ -8,6 +8,7 @@ import { exampleTourFragment } from '../../scripts/example-tour.ts';
 import { expect, REDUCED_MOTION, test } from '../fixtures.ts';
 import { openPage, readState, seek } from '../page-api.ts';
 import { namePublicSite, PUBLIC_SITE } from '../share-panel.ts';
+import { chooseView } from '../workbench-page.ts';
 
 test.use(REDUCED_MOTION);
 
@@ -33,7 +34,7 @@ async function openViews(page: Page): Promise<void> {
   await seek(page, 20_000);
   expect((await readState(page)).counters.commits).toBeGreaterThan(3);
   for (const name of ['Log', 'Space-time', 'Fleet', 'Metrics', 'Cluster']) {
-    await page.getByRole('tab', { name, exact: true }).click();
+    await chooseView(page, name);
     await expect(page.getByRole('tabpanel').first()).toBeVisible();
     await expect(page.getByText('could not be shown')).toHaveCount(0);
     if (name !== 'Metrics') continue;

@@ -9,6 +9,7 @@ import { VIEW_TABS } from '../../src/app/store/views.ts';
 import { test as base, expect } from '../fixtures.ts';
 import { advanceUs, openPage, openRun, seek, waitUntilSettled } from '../page-api.ts';
 import {
+  chooseView,
   openPanel,
   selectAndPressKey,
   selectBySearch,
@@ -183,7 +184,7 @@ test('the workbench: panels, views, dialogs and a chapter', async ({ compare }) 
   );
   await run(settled((page) => seek(page, 20_000)));
   for (const { title } of VIEW_TABS.filter(({ id }) => id !== 'lab'))
-    await run(press(title, 'tab'), waitForViewReady, advance(2_000));
+    await run((page) => chooseView(page, title), waitForViewReady, advance(2_000));
   await run(
     press('Cluster', 'tab'),
     (page) => selectBySearch(page, 'Keyboard shortcuts'),

@@ -6,6 +6,7 @@ import {
   captionRegion,
   expandSection,
   openWarmedUpRun,
+  sidePanel,
   waitForViewReady,
 } from '../workbench-page.ts';
 
@@ -129,7 +130,7 @@ test('choosing a transaction selects it in the inspector, and the choice survive
   await page.keyboard.press('PageUp');
   await expect.poll(readCurrentTxn).not.toBe(latest);
   const selectedTxn = await readCurrentTxn();
-  const inspector = page.getByRole('complementary', { name: 'Inspector' });
+  const inspector = sidePanel(page);
   await expect(inspector.getByRole('heading', { name: /^Transaction/ })).toContainText(
     `${selectedTxn}`,
   );

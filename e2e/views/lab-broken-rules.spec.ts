@@ -7,7 +7,7 @@ import { DEFAULT_RUN } from '../../src/scenario/presets.ts';
 import type { MutationName } from '../../src/sim/aurora/settings/mutations.ts';
 import { expect, expectAccessible, expectEventually, speedUpPlayback, test } from '../fixtures.ts';
 import { openPage, readState } from '../page-api.ts';
-import { captionRegion, readTableColumn } from '../workbench-page.ts';
+import { captionRegion, chooseView, readTableColumn } from '../workbench-page.ts';
 
 const linkTo = (rule: MutationName): string =>
   encodeLink({
@@ -96,7 +96,7 @@ test('choosing a rule, opening a step of its counterexample and returning all wo
   await page.keyboard.press('Enter');
   await expect(page.getByRole('tab', { name: 'Cluster' })).toHaveAttribute('aria-selected', 'true');
   await expect.poll(async () => (await readState(page)).position.timeUs).toBeGreaterThan(20_000);
-  await page.getByRole('tab', { name: 'Lab' }).click();
+  await chooseView(page, 'Lab');
   await page.getByRole('group', { name: /^The same actions/ }).focus();
   await page.keyboard.press('End');
   await page.keyboard.press('Enter');

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { expect, expectAccessible, expectAccessibleInBothThemes, test } from '../fixtures.ts';
 import { openPage, openRun, readState } from '../page-api.ts';
-import { openPanel, waitForViewReady } from '../workbench-page.ts';
+import { openPanel, sidePanel, waitForViewReady } from '../workbench-page.ts';
 
 const FAILOVER = {
   format: 'redoscope-scenario',
@@ -14,7 +14,6 @@ const FAILOVER = {
 
 const tracks = (page: Page) => page.getByRole('group', { name: 'Metrics: the whole run' });
 const readout = (page: Page) => page.locator('#view-readout');
-const inspector = (page: Page) => page.getByRole('complementary', { name: 'Inspector' });
 
 async function openTracks(page: Page): Promise<void> {
   await openPage(page);
@@ -72,16 +71,16 @@ test('Left Arrow and Enter select a transaction, which its link marks', async ({
       .first()
       .evaluate((each: HTMLCanvasElement) => each.toDataURL());
   await page.keyboard.press('Enter');
-  await expect(inspector(page).getByRole('heading', { name: `Transaction ${txn}` })).toBeVisible();
+  await expect(sidePanel(page).getByRole('heading', { name: `Transaction ${txn}` })).toBeVisible();
   const link = await page.evaluate(() => window.redoscope!.url());
   await page.goto('about:blank');
   await page.goto(`${link}&view=metrics&sel=transaction:${txn}`);
   await waitForViewReady(page);
   await readState(page);
-  await expect(inspector(page).getByText('Longest wait')).toBeVisible();
+  await expect(sidePanel(page).getByText('Longest wait')).toBeVisible();
   const marked = await pixels();
   await page.keyboard.press('Escape');
-  await expect(inspector(page).getByRole('heading', { name: /^Transaction/ })).toBeHidden();
+  await expect(sidePanel(page).getByRole('heading', { name: /^Transaction/ })).toBeHidden();
   await expect.poll(pixels).not.toBe(marked);
 });
 
@@ -114,7 +113,7 @@ test.describe('on a phone', () => {
     await page.touchscreen.tap(x, y);
     expect((await readState(page)).position.timeUs).toBeLessThan(8_000_000);
     await openPanel(page, 'Inspect');
-    await expect(inspector(page).getByText('Longest wait')).toBeVisible();
+    await expect(sidePanel(page).getByText('Longest wait')).toBeVisible();
     await expect(tracks(page)).toBeVisible();
     await expectAccessible(page);
   });

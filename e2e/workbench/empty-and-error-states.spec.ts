@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { expect, expectAccessible, expectEventually, test } from '../fixtures.ts';
 import { readStateWhilePlaying, seek, waitUntilSettled } from '../page-api.ts';
-import { openWarmedUpRun, waitForViewReady } from '../workbench-page.ts';
+import { chooseView, openWarmedUpRun, waitForViewReady } from '../workbench-page.ts';
 
 // Tests the workbench's failures to draw or load. Bad links and storage or clipboard
 // failures are in `bad-input.spec.ts`, links from newer versions and offline use in
@@ -69,7 +69,7 @@ for (const name of ['Log', 'Space-time', 'Fleet'] as const) {
     page,
   }) => {
     await openWarmedUpRun(page);
-    await tab(page, name).click();
+    await chooseView(page, name);
     await waitForViewReady(page);
     const canvases = page.locator('#stage canvas[data-surface]');
     await expect(canvases).toHaveCount(1);

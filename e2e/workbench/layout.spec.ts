@@ -3,6 +3,7 @@ import { evaluateWhenSettled, openPage, waitUntilSettled } from '../page-api.ts'
 import {
   advanceMs,
   captionRegion,
+  chooseView,
   openPanel,
   openWarmedUpRun,
   waitForIdleModules,
@@ -222,7 +223,7 @@ test('tabs have enough padding for a focus ring, and table cells are spaced apar
   const cells = page.getByRole('table', { name: /^Both systems/ }).locator('tbody td');
   await expect(cells.nth(3)).toContainText('ms');
   expect((await cells.evaluateAll(bounds)).filter(({ before }) => before < 11)).toEqual([]);
-  await page.getByRole('tab', { name: 'Lab' }).click();
+  await chooseView(page, 'Lab');
   await expect(page.getByRole('tablist', { name: 'Experiments' })).toBeVisible();
   const tabs = await page.getByRole('tab').evaluateAll(bounds);
   expect(tabs.filter(({ before }) => before < 5)).toEqual([]);

@@ -62,7 +62,7 @@ export interface CommandShell {
 
 /** The dependencies shared by all commands. */
 export interface CommandContext {
-  readonly stepper: Pick<LazyStepper, 'isActive' | 'hasSteps' | 'replay' | 'undo'>;
+  readonly stepper: Pick<LazyStepper, 'leave' | 'isActive' | 'hasSteps' | 'replay' | 'undo'>;
   readonly player: RunPlayer;
   readonly store: AppStore;
   readonly shell: CommandShell;

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { createPausedTestApp } from '../app.testkit.ts';
+import { activePanel } from '../store/active-panel.ts';
 import type { EntityRef } from '../store/app-store.ts';
-import { activePanel } from '../store/settings.ts';
 
 async function setUp() {
   const test = await createPausedTestApp();

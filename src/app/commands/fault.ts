@@ -2,6 +2,7 @@ import { differsOnlyInLeftOut } from '../../scenario/acts/left-out.ts';
 import { answerNow } from '../replies/answer-now.ts';
 import { isPausedOrWaiting, playUntilReply } from '../replies/play-until-reply.ts';
 import { undoAndReturn } from '../run/undo-and-return.ts';
+import { showView } from '../stepping/covered-view.ts';
 import type { AppState } from '../store/app-store.ts';
 import { flushImmediateEvents } from './acts.ts';
 import type { CommandContext, CommandSpec } from './command.ts';
@@ -31,13 +32,13 @@ export function faultCommands(context: CommandContext): readonly CommandSpec[] {
   ];
 }
 
-const killPrompt = ({ store }: CommandContext): CommandSpec => ({
+const killPrompt = ({ store, stepper }: CommandContext): CommandSpec => ({
   id: 'crash',
   group: 'Fault',
   title: () => 'Kill a node',
   run: () => {
-    const { setTab, setAsTable, toast } = store.getState();
-    setTab('cluster');
+    const { setAsTable, toast } = store.getState();
+    showView(store, stepper, 'cluster');
     setAsTable(false);
     toast('Click a node, an instance or a zone to kill it.');
   },

@@ -1,4 +1,5 @@
 import type { TxnId } from '../../sim/database/ids.ts';
+import { showNamedView, shownView, showView } from '../stepping/covered-view.ts';
 import type { AppState, EntityRef } from '../store/app-store.ts';
 import { isClusterDiagramVisible } from '../store/ui-state.ts';
 import { VIEW_TABS } from '../store/views.ts';
@@ -13,18 +14,24 @@ const GROUP_KEYS = [1, 2, 3, 4, 5, 6, 7, 8, 9] as const;
  * and panels.
  */
 export function inspectCommands(context: CommandContext): readonly CommandSpec[] {
-  const { store } = context;
+  const { store, stepper } = context;
   return [
     ...VIEW_TABS.map(
       (view, i): CommandSpec => ({
         id: `view-${view.id}`,
         group: 'Inspect',
-        title: () => `${view.title} view`,
+        title: () => (view.id === 'lab' ? 'The Lab' : `${view.title} view`),
         keys: [`${i + 1}`],
-        isPressed: () => store.getState().tab === view.id,
-        run: () => store.getState().setTab(view.id),
+        isPressed: () => shownView(store, stepper) === view.id,
+        run: () => showView(store, stepper, view.id),
       }),
     ),
+    {
+      id: 'view-larger-volumes',
+      group: 'Inspect',
+      title: () => 'Larger volumes',
+      run: () => showNamedView(store, stepper, 'fleet'),
+    },
     {
       id: 'as-table',
       group: 'Inspect',
@@ -46,8 +53,8 @@ export function inspectCommands(context: CommandContext): readonly CommandSpec[]
       group: 'Inspect',
       title: () => 'Show estimated cost',
       run: () => {
-        const { setTab, metricsChart, setMetricsChart, setBillOpen } = store.getState();
-        setTab('metrics');
+        const { metricsChart, setMetricsChart, setBillOpen } = store.getState();
+        showView(store, stepper, 'metrics');
         if (metricsChart === 'tracks') setMetricsChart('all');
         setBillOpen(true);
       },

@@ -1,4 +1,5 @@
 import type { RunPlayer } from '../run/run-player.ts';
+import { coveredViewName } from '../stepping/covered-view.ts';
 import type { LazyStepper } from '../stepping/lazy-stepper.ts';
 import type { StepSelection } from '../stepping/step-selection.ts';
 import type { AppStore } from '../store/app-store.ts';
@@ -29,6 +30,7 @@ export function suspendSteppingElsewhere(
   selection: StepSelection,
   stepper: LazyStepper,
 ): void {
+  stepper.coveredView = () => coveredViewName(store);
   let suspended: { readonly origin: Screen; resume(): void } | null = null;
   store.subscribe(({ screen }, before) => {
     if (screen === before.screen) return;

@@ -32,6 +32,8 @@ export class LazyStepper {
     null;
   /** Ends stepping at the SQL tab's results. The sandbox alone has no such tab. */
   returnToSql: (() => void) | null = null;
+  /** Names the view of the tools that `leave` returns to, unless it is Cluster. */
+  coveredView?: () => string | undefined;
   /** Set while “Watch it happen” has the step bar and its keys. By default, `leave` seeks to `returnTo`. */
   replay: {
     readonly returnTo: Position;

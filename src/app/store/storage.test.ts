@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { activePanel } from './active-panel.ts';
 import { createAppStore } from './app-store.ts';
-import { activePanel } from './settings.ts';
 import { createSettingsStorage, type KeyValueStorage } from './storage.ts';
 
 function memoryStorage(

@@ -1,4 +1,4 @@
-/** The workbench's views, in the order of their tabs and keyboard shortcuts. */
+/** The workbench's views, in the order of their keys and exported pictures. The header has tabs for five. */
 export const VIEW_TABS = [
   {
     id: 'cluster',

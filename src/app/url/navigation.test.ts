@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { DEFAULT_LINK, encodeLink } from '../../scenario/links/link.ts';
 import { createTestApp, type TestApp } from '../app.testkit.ts';
 import type { AppServices } from '../app.ts';
+import { activePanel } from '../store/active-panel.ts';
 import { FIRST_SCREEN } from '../store/navigation/screen.ts';
-import { activePanel } from '../store/settings.ts';
 import { fragmentOf, HOME_FRAGMENT } from './fragment.ts';
 
 const firstVisit = () => createTestApp({ isSimpleView: true, reducedMotion: true });

@@ -5,6 +5,7 @@
 
 import { useEffect, useRef } from 'react';
 import { courseLink } from '../../app/course/course-rows.ts';
+import { FURTHER_VIEWS } from '../../app/store/view-names.ts';
 import { NARROW_WIDTH_PX } from '../../graphics/scene/lesson-diagrams/question-viewport.ts';
 import { PART_DEPTHS } from '../../lessons/course/depths.ts';
 import { COURSE_TITLE } from '../../lessons/course/outline.ts';
@@ -92,6 +93,11 @@ function FurtherLinks() {
     <nav className={styles['further']} aria-label="Beyond the course">
       <LessonLink lesson={courseLink(page, 'answers')} />
       <LessonLink lesson={courseLink(page, 'own')} />
+      {FURTHER_VIEWS.map(({ id, title }) => (
+        <button key={id} type="button" onClick={() => page.headerActions.openTools(id)}>
+          {title}
+        </button>
+      ))}
       <a href="#q=home&hall">Lecture hall</a>
       <a href="transcript.html">Read it as an article</a>
       {isMisconceptionsLink ? (

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { encodeLink } from '../../scenario/links/link.ts';
 import { DEFAULT_RUN } from '../../scenario/presets.ts';
 import { passTime, renderPage, settle, settled } from '../testing/render.testkit.tsx';
-import { click, get, seek } from '../testing/workbench.testkit.ts';
+import { click, get, openView, seek } from '../testing/workbench.testkit.ts';
 
 const linkWithSeed = (seed: number): string =>
   encodeLink({ run: { ...DEFAULT_RUN, seed }, at: null, play: false, title: '', ui: {} });
@@ -31,7 +31,7 @@ it('moves between views with Back and Forward, and keeps the position', async ()
   const selectedView = () => within(get('tablist', 'Views')).getByRole('tab', { selected: true });
   await seek(5_000);
   await click('tab', 'Log');
-  await click('tab', 'Fleet');
+  await openView('Fleet');
   const position = api.position();
   for (const [move, view] of [
     [tab.back, 'Log'],

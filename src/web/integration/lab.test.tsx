@@ -4,7 +4,7 @@ import { encodeLink } from '../../scenario/links/link.ts';
 import { DEFAULT_RUN } from '../../scenario/presets.ts';
 import { follow, headline, pageText, reload } from '../testing/lessons.testkit.ts';
 import { passTime, renderPage, runFramesUntil } from '../testing/render.testkit.tsx';
-import { click, get } from '../testing/workbench.testkit.ts';
+import { click, get, openView } from '../testing/workbench.testkit.ts';
 
 const renderLab = (ui: Record<string, string>) => renderPage({ hash: linkTo(ui) });
 const linkTo = (ui: Record<string, string>): string =>
@@ -20,7 +20,7 @@ beforeEach(() => void vi.stubGlobal('Worker', SilentWorker));
 
 it('defaults to a higher node failure rate from its tab than from a link without settings', async () => {
   await renderPage();
-  await click('tab', 'Lab');
+  await openView('Lab');
   expect(get('combobox', 'Each node fails')).toHaveValue('3000');
   await renderLab({});
   expect(get('combobox', 'Each node fails')).toHaveValue('10000');

@@ -13,6 +13,7 @@ import {
   fill,
   get,
   getAll,
+  openView,
   press,
   renderWarmedUpRun,
 } from '../testing/workbench.testkit.ts';
@@ -44,7 +45,7 @@ it('uses no internal name in the description of any view, which SVG and PNG shar
   const { app } = await renderWarmedUpRun();
   await click('button', 'Kill A2');
   for (const { title } of VIEW_TABS) {
-    await click('tab', title);
+    await openView(title);
     const capture = () =>
       captureCurrentPicture(app, { theme: 'light', transparent: false, link: '' });
     await runFramesUntil(capture);

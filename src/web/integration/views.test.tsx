@@ -11,6 +11,7 @@ import {
   getAll,
   intervene,
   openChart,
+  openView,
   press,
   readCommitCount,
   readView,
@@ -45,7 +46,7 @@ describe('on the first screen’s run', () => {
   });
 
   it('Fleet offers more than one protection group', async () => {
-    await click('tab', 'Fleet');
+    await openView('Fleet');
     await click('button', 'Open the 1 TB database');
     expect(pageText()).toContain('Every group has all its copies.');
     expect(pageText()).not.toContain('calculated from');
@@ -82,7 +83,7 @@ describe('at 1 TB, with B6 killed', () => {
   });
 
   it('Fleet keeps the cluster’s caption', async () => {
-    await click('tab', 'Fleet');
+    await openView('Fleet');
     expect(captionRegion().textContent.match(/13 of 100/g)).toHaveLength(1);
   });
 });

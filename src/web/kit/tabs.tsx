@@ -9,6 +9,8 @@ interface TabListProps<Id extends string | number> {
   readonly group: string;
   readonly tabs: readonly { readonly id: Id; readonly title: string }[];
   readonly selected: Id | null;
+  /** False while something else stands in for the selected tab's panel. */
+  readonly hasPanel?: boolean;
   readonly orientation?: 'horizontal' | 'vertical';
   onSelect(id: NoInfer<Id>): void;
   /** Called when the user activates the selected tab again, for panels that can be closed. */
@@ -54,7 +56,7 @@ export function TabList<Id extends string | number>(props: TabListProps<Id>) {
               key={id}
               value={String(id)}
               id={panel['aria-labelledby']}
-              aria-controls={isSelected ? panel.id : undefined}
+              aria-controls={isSelected && props.hasPanel !== false ? panel.id : undefined}
               tabIndex={isSelected ? 0 : -1}
               className={styles['tab']}
               onClick={() => (isSelected ? onReselect?.() : onSelect(id))}

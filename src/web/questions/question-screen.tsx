@@ -9,6 +9,7 @@ import type { PictureHost } from '../../graphics/host/picture-host.ts';
 import type { ClusterTarget } from '../../graphics/scene/cluster/display.ts';
 import { questionScreenTitle } from '../../lessons/course/question-text.ts';
 import { type LessonName, lessonKindOf } from '../../lessons/names.ts';
+import { HOME_PLACE } from '../frame/header.ts';
 import { useAppState, usePage } from '../kit/hooks/page.ts';
 import { LessonBar } from '../screen/lesson-bar.tsx';
 import { lessonPlace } from '../screen/lesson-place.ts';
@@ -40,7 +41,10 @@ export function QuestionScreen({ view }: { readonly view?: ReactNode }) {
   }, [isAnswered, name, questions, store]);
   return (
     <PictureFrame
-      place={lessonPlace(name, content.chapter?.title)}
+      // The first screen comes here only by zooming, which is no part of the story.
+      place={
+        lessonKindOf(name) === 'first' ? HOME_PLACE : lessonPlace(name, content.chapter?.title)
+      }
       className={styles['page']}
       data-tall-caption={hasTallCaption(name) || undefined}
       data-projector={isPresenting || undefined}

@@ -210,7 +210,7 @@ export class SandboxPresenter {
     this.#inputs = inputs;
     const screen =
       step && details && stepper.loaded
-        ? details.steppingScreen(stepper.loaded, step, this.#options.isTouch, stepper.leadsToSql())
+        ? details.steppingScreen(stepper.loaded, step, this.#options.isTouch, stepper)
         : this.#clusterScreen();
     const content =
       step && details && isAnimating

@@ -1,7 +1,7 @@
 import { hasTiles } from '../../analysis/cluster-model/tiles/has-tiles.ts';
-import { LARGER_VOLUME_GROUPS } from '../../analysis/fleet/fleet-scales.ts';
 import type { AppServices } from '../../app/app.ts';
 import { NEW_BRANCH_NOTICE, performActWithToast } from '../../app/commands/acts.ts';
+import { showNamedView } from '../../app/stepping/covered-view.ts';
 import { isSandboxScreen } from '../../app/store/navigation/screen.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { HeaderActions } from '../frame/header.ts';
@@ -53,9 +53,7 @@ export function createPageServices(
         if (isSimpleView || (course === null && !view))
           commands.find(({ id }) => id === 'simple')?.run();
         else store.getState().closeCourse();
-        if (!view) return;
-        store.getState().setFleetScale(LARGER_VOLUME_GROUPS);
-        store.getState().setTab(view);
+        if (view) showNamedView(store, app.playing.stepper, view);
       }),
     leadTo: (target) => void started.then(() => app.lessons.yourWrite.leadTo(target)),
     openSize: (size) => void started.then(() => app.sizes.open(size)),

@@ -77,7 +77,7 @@ function createEmbedPage(
       ...page.headerActions,
       share: () => openTab(appLink()),
       openTools: (view) =>
-        view ? openFleetInApp(browserUrl.base(), app.player) : openTab(appLink()),
+        view === 'fleet' ? openFleetInApp(browserUrl.base(), app.player) : openTab(appLink()),
       openQuestions: () => openLink(questionFragment('course')),
       openLink,
       openMenu: select,

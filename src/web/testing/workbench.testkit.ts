@@ -3,6 +3,7 @@ import { File } from 'node:buffer';
 import { act, type ByRoleMatcher, fireEvent, screen, within } from '@testing-library/react';
 import { expect, vi } from 'vitest';
 import type { MetricsChart } from '../../app/store/ui-state.ts';
+import { VIEW_TABS } from '../../app/store/views.ts';
 import type { Position } from '../../sim/engine/time.ts';
 import {
   currentPage,
@@ -120,12 +121,18 @@ export async function openPanel(
   if (tab.ariaSelected !== 'true') await user.click(tab);
 }
 
-/** Opens Search and types before it has rendered, which saves rendering its full list. */
+/** Opens a view by its title. Fleet and the Lab have no tab, so this presses the view's key. */
+export async function openView(name: string): Promise<void> {
+  await focus(document.getElementById('header')!);
+  await press(String(1 + VIEW_TABS.findIndex(({ title }) => title === name)));
+}
+
 export async function openChart(chart: MetricsChart): Promise<void> {
   act(() => currentPage().store.getState().setMetricsChart(chart));
   await click('tab', 'Metrics');
 }
 
+/** Opens Search and types before it has rendered, which saves rendering its full list. */
 export async function search(text: string): Promise<void> {
   act(() => {
     fireEvent.keyDown(document.activeElement!, { key: 'k', ctrlKey: true });

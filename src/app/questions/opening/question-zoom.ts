@@ -1,3 +1,4 @@
+import { hasTiles } from '../../../analysis/cluster-model/tiles/has-tiles.ts';
 import {
   formatZoomLevel,
   parseZoomLevel,
@@ -36,10 +37,12 @@ export class QuestionZoom {
     return this.#shown?.name ?? null;
   }
 
-  /** Zooms out to the volume, unless the question's own picture is the volume already. */
+  /** Zooms out to the volume, unless the screen shows it already. The tools have no zoom levels. */
   async showVolume(): Promise<void> {
-    const isOwn = this.#deps.store.getState().lesson === 'growth' && this.name === null;
-    if (!isOwn) await this.#show({ kind: 'volume' });
+    const { lesson, screen } = this.#deps.store.getState();
+    const hasMap = screen.kind === 'first' && hasTiles(this.#deps.player.run().scenario.config);
+    const isOwn = (lesson === 'growth' || hasMap) && this.name === null;
+    if (!isOwn && screen.kind !== 'workbench') await this.#show({ kind: 'volume' });
   }
 
   /** Zooms in on a protection group's cluster. The default is the most recently written group. */
@@ -67,7 +70,8 @@ export class QuestionZoom {
     return (level) => {
       const name = formatZoomLevel(level);
       if (!questionForZoomLevel || name === this.name) return;
-      this.#shown = { name, question: questionForZoomLevel(level) };
+      const origin = this.#deps.store.getState().screen.kind === 'first' ? 'cluster' : 'question';
+      this.#shown = { name, question: questionForZoomLevel(level, origin) };
       this.#deps.onChange();
     };
   }

@@ -15,7 +15,10 @@ import { clusterCaption, clusterStatusCaption } from '../../kit/status-caption.t
 import { createVolumeRenderer } from '../../kit/volume-picture.ts';
 import type { ZoomLevel } from './zoom-level.ts';
 
-const RESET_ZOOM_ACTION = { label: 'Back to the question', resetsZoom: true } as const;
+const RESET_ZOOM_ACTIONS = {
+  question: { label: 'Back to the question', resetsZoom: true },
+  cluster: { label: 'Back to the cluster', resetsZoom: true },
+} as const;
 
 const groupByIdOrCurrent = ({ view, group }: QuestionMoment, id: GroupId): GroupView =>
   view.groups.find((each) => each.id === id) ?? group;
@@ -53,14 +56,17 @@ function groupCaption(moment: QuestionMoment): Caption {
 }
 
 /** Returns a question that shows the current run at the given zoom level. */
-export const questionForZoomLevel = (level: ZoomLevel): Question => ({
+export const questionForZoomLevel = (
+  level: ZoomLevel,
+  origin: keyof typeof RESET_ZOOM_ACTIONS = 'question',
+): Question => ({
   opening: () => null,
   caption: (moment) => {
     const { id, headline, detail, claim, subject } =
       level.kind === 'volume'
         ? volumeCaption(moment)
         : groupCaption({ ...moment, group: groupByIdOrCurrent(moment, level.group) });
-    return { id, headline, detail, claim, subject, action: RESET_ZOOM_ACTION };
+    return { id, headline, detail, claim, subject, action: RESET_ZOOM_ACTIONS[origin] };
   },
   createRenderer: (measure) =>
     level.kind === 'volume'

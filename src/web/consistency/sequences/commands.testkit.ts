@@ -250,7 +250,7 @@ const RUN_COMMANDS = [
   press(8, /^Back to the (question|contents)$/),
   press(16, 'Undo'),
   press(8, 'Pause'),
-  press(6, 'Back to live'),
+  press(6, /^Back to (live|the Lab|[A-Z].*)$/),
   press(10, SUGGESTED_ACTION),
   press(40, /^Predict: /),
   command(30, canStepInQuestion, fc.nat(3), stepQuestionAndReturn),

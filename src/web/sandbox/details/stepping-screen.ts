@@ -2,6 +2,7 @@ import type { ClusterOptions, Opened } from '../../../analysis/cluster-model/opt
 import { hasTiles, openGroup } from '../../../analysis/cluster-model/tiles/has-tiles.ts';
 import { hasLostWriter } from '../../../analysis/requests/write/write-lifecycle.ts';
 import { writeOutcome } from '../../../analysis/requests/write/write-outcome.ts';
+import type { LazyStepper } from '../../../app/stepping/lazy-stepper.ts';
 import { type StepAction, stepPlace } from '../../../app/stepping/step-place.ts';
 import type { Stepper } from '../../../app/stepping/stepper.ts';
 import { READ_PICTURE } from '../../../lessons/captions/library/read.ts';
@@ -134,12 +135,13 @@ export function steppingScreen(
   stepper: Stepper,
   step: AnyMoment,
   isTouch: boolean,
-  leadsToSql: boolean,
+  exits: Pick<LazyStepper, 'leadsToSql' | 'coveredView'>,
 ): ScreenContent {
+  const leadsToSql = exits.leadsToSql();
   const action = stepper.nextAction();
   const [{ isTyped }, write] = [step, writeOf(step)];
   const returnsToSql = leadsToSql && action.kind === 'return';
-  const exitLabel = leadsToSql ? BACK_TO_SQL : 'Back to live';
+  const exitLabel = leadsToSql ? BACK_TO_SQL : `Back to ${exits.coveredView?.() ?? 'live'}`;
   const steps = {
     story: write && isReadersWrite(write) && !isTyped ? storyPlace('your-write') : null,
     title: titleOf(step),

@@ -25,7 +25,8 @@ export function currentExportCaption({
   viewExports,
 }: Pick<PageServices, 'player' | 'links' | 'viewExports'>): ExportCaption {
   const { screen } = links.currentRoute();
-  const tab = screen.kind === 'workbench' ? screen.view : 'cluster';
+  // Steps show the cluster, whichever view they cover.
+  const tab = screen.kind === 'workbench' && !viewExports.overrides ? screen.view : 'cluster';
   if (screen.kind === 'log') {
     const title = 'A redo log on six storage nodes';
     const caption = viewExports.overrides?.caption() ?? '';

@@ -1,6 +1,6 @@
 import type { AppServices } from '../../../app/app.ts';
 import type { RunScreen } from '../../../app/store/navigation/screen.ts';
-import { VIEW_TABS } from '../../../app/store/views.ts';
+import { viewName } from '../../../app/store/view-names.ts';
 import type { CapturedMoment } from '../../../app/tours/tour-draft.ts';
 import { fragmentOf } from '../../../app/url/fragment.ts';
 import { previewLink } from '../../../app/url/screen-keys.ts';
@@ -21,8 +21,8 @@ export function captureMoment({ links, player }: AppServices): CapturedMoment {
   return { link: fragmentOf(links.currentLink({ title: '' })), slots };
 }
 
-function screenName(screen: RunScreen): string | undefined {
-  if (screen.kind === 'workbench') return VIEW_TABS.find(({ id }) => id === screen.view)?.title;
+function screenName(screen: RunScreen, isStepping: boolean): string | undefined {
+  if (screen.kind === 'workbench') return viewName(isStepping ? 'cluster' : screen.view);
   const { kind, lesson } = screen;
   if (kind === 'first') return undefined;
   if (lesson === 'lose') return 'Lose a write';
@@ -36,5 +36,8 @@ export function describeMoment(link: string): string {
   const route = parseMomentLink(link);
   const time = route.kind === 'run' && formatClockTime(route.at?.timeUs ?? 0);
   const omission = route.kind === 'run' && route.run.leftOut && 'one action left out';
-  return [screenName(previewLink(link).screen), time, omission].filter(Boolean).join(' · ');
+  const isStepping = route.kind === 'run' && route.step !== null;
+  return [screenName(previewLink(link).screen, isStepping), time, omission]
+    .filter(Boolean)
+    .join(' · ');
 }

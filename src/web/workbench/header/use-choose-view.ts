@@ -1,12 +1,15 @@
+import { showNamedView } from '../../../app/stepping/covered-view.ts';
 import type { ViewTab } from '../../../app/store/views.ts';
 import { usePage } from '../../kit/hooks/page.ts';
 
-/** Returns a function that shows a view. Choosing the one that the steps cover ends them. */
+/** Returns a function that shows a view with its panels. Choosing Cluster therefore leaves the steps too. */
 export function useChooseView(): (view: ViewTab) => void {
   const { store, playing } = usePage();
+  const { stepper } = playing;
   return (view) => {
     const { tab, setTab } = store.getState();
-    if (view === tab && playing.stepper.hasSteps()) playing.stepper.leave(false);
+    if (view !== 'cluster') showNamedView(store, stepper, view);
+    else if (view === tab && stepper.hasSteps()) stepper.leave(false);
     else setTab(view);
   };
 }

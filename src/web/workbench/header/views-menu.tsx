@@ -1,31 +1,38 @@
 import { DropdownMenu } from 'radix-ui';
 import type { ReactElement } from 'react';
 import { DATABASE_SIZES, databaseSizeOf } from '../../../app/run/database-size.ts';
-import { isViewTab, VIEW_TABS } from '../../../app/store/views.ts';
-import { useAppState, usePage, useRunSummary } from '../../kit/hooks/page.ts';
+import { isViewTab, VIEW_TABS, type ViewTab } from '../../../app/store/views.ts';
+import { usePage, useRunSummary } from '../../kit/hooks/page.ts';
 import { Menu } from '../../kit/menu/menu.tsx';
 import { MenuItem, MenuRadioItem, MenuSeparator } from '../../kit/menu/menu-items.tsx';
 import { useLayoutMode } from '../hooks/use-layout-mode.ts';
 import { useChooseView } from './use-choose-view.ts';
 
+interface ViewsMenuProps {
+  readonly views: readonly { readonly id: ViewTab; readonly title: string }[];
+  readonly selected: ViewTab;
+  readonly trigger: ReactElement;
+}
+
+const keyOf = (view: ViewTab): string => String(1 + VIEW_TABS.findIndex(({ id }) => id === view));
+
 /** The menu of views. On a phone it also leads to the other database size and to the scenario list. */
-export function ViewsMenu({ trigger }: { readonly trigger: ReactElement }) {
+export function ViewsMenu({ views, selected, trigger }: ViewsMenuProps) {
   const { player, store, sizes } = usePage();
   useRunSummary((summary) => summary.scenarioId);
   const size = databaseSizeOf(player.run());
   const otherSize = size && DATABASE_SIZES.find((each) => each !== size);
-  const tab = useAppState((state) => state.tab);
   const isPhone = useLayoutMode() !== 'wide';
   const { openDialog } = store.getState();
   const chooseView = useChooseView();
   return (
     <Menu trigger={trigger} region="header">
       <DropdownMenu.RadioGroup
-        value={tab}
+        value={selected}
         onValueChange={(view) => isViewTab(view) && chooseView(view)}
       >
-        {VIEW_TABS.map(({ id, title }, i) => (
-          <MenuRadioItem key={id} value={id} keys={String(i + 1)}>
+        {views.map(({ id, title }) => (
+          <MenuRadioItem key={id} value={id} keys={keyOf(id)}>
             {title}
           </MenuRadioItem>
         ))}

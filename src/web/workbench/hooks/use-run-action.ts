@@ -4,6 +4,7 @@ import {
   milestonePosition,
   type WriteMilestone,
 } from '../../../app/selectors/milestone-position.ts';
+import { showView } from '../../../app/stepping/covered-view.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { type PageServices, usePage } from '../../kit/hooks/page.ts';
 import type { MenuAction } from '../actions/power-action.ts';
@@ -26,13 +27,13 @@ export function useRunMenuAction(): (action: MenuAction) => void {
 }
 
 function runEffect(page: PageServices, effect: MenuAction['effect']): void {
-  const { select, setFocusGroup, followTxn, setTab, setOpened } = page.store.getState();
+  const { select, setFocusGroup, followTxn, setOpened } = page.store.getState();
   if ('select' in effect) select(effect.select);
   else if ('focusGroup' in effect) setFocusGroup(effect.focusGroup);
   else if ('follow' in effect) followTxn(effect.follow);
   else if ('goTo' in effect) seekToMilestone(page, effect.goTo);
   else if ('open' in effect) {
-    setTab('cluster');
+    showView(page.store, page.playing.stepper, 'cluster');
     setOpened({ id: effect.open });
   } else if (effect.act) performActWithToast(page.player, page.store, effect.act);
 }

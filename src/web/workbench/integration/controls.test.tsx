@@ -13,13 +13,20 @@ const CONTROL_PATHS: readonly (readonly [
   [
     [],
     [
-      ...['Cluster', 'Log', 'Space-time', 'Fleet', 'Metrics', 'Compare', 'Lab'].map(
+      ...['Cluster', 'Log', 'Space-time', 'Metrics', 'Compare'].map(
         (name) => ['tab', name] as const,
       ),
       ...['Fewer tools', 'Share', 'Play', 'Step', 'Skip to what happens next'].map(
         (name) => ['button', name] as const,
       ),
       ['slider', 'Time'],
+    ],
+  ],
+  [
+    [['button', 'More views']],
+    [
+      ['menuitemradio', 'Larger volumes'],
+      ['menuitemradio', 'The Lab'],
     ],
   ],
   [
@@ -132,7 +139,9 @@ for (const [clicks, controls] of CONTROL_PATHS) {
     await renderPage();
     await seek(5_000);
     for (const [role, name] of clicks)
-      await user.click(name === 'More' ? screen.getByText(name) : get(role, name));
+      await user.click(
+        name === 'More' ? screen.getByText(name, { selector: 'summary' }) : get(role, name),
+      );
     for (const [role, name] of controls)
       expect(getAll(role, name)[0], `${role} ${name}`).toBeVisible();
   });

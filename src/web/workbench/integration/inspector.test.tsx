@@ -13,13 +13,17 @@ import {
   getAll,
   inspect,
   inspector,
+  openPanel,
   press,
   seek,
   selectBySearch,
 } from '../../testing/workbench.testkit.ts';
 import { SidePanels } from '../layout/panels.tsx';
 
-const expandVolumeDetails = () => user.click(within(inspector()).getByText('More'));
+async function expandVolumeDetails(): Promise<void> {
+  await openPanel('Inspect');
+  await user.click(within(inspector()).getByText('More'));
+}
 
 it.each([
   ['B2', 'B2'],

@@ -9,6 +9,7 @@ import {
   get,
   getAll,
   openPanel,
+  openView,
   press,
   search,
   selectBySearch,
@@ -121,7 +122,7 @@ it('all four arrow keys move through the experiments of the Lab', async () => {
       terminate = vi.fn();
     },
   );
-  await click('tab', 'Lab');
+  await openView('Lab');
   const tabs = () => within(get('tablist', 'Experiments')).getAllByRole('tab');
   await user.click(tabs()[0]!);
   for (const [key, index] of Object.entries({ Right: 1, Down: 2, Left: 1, Up: 0 })) {

@@ -1,4 +1,5 @@
 import { useEffect } from 'react';
+import { showView } from '../../../app/stepping/covered-view.ts';
 import type { EntityRef } from '../../../app/store/app-store.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { isMachineOrZone, machineItems } from '../../frame/menu/machine-items.ts';
@@ -29,7 +30,7 @@ function toolItems(
 
 function contentOf(page: PageServices, subject: EntityRef, view: ClusterView): MenuContent {
   const { inspect } = page.headerActions;
-  const { screen, setTab, setOpened } = page.store.getState();
+  const { screen, setOpened } = page.store.getState();
   const toItem = (action: MenuAction): MenuItem => {
     const { label, description, disabledReason } = action;
     return { label, description, disabledReason, run: () => runMenuAction(page, action) };
@@ -43,7 +44,7 @@ function contentOf(page: PageServices, subject: EntityRef, view: ClusterView): M
     };
   }
   const lookInside = (id: string): void => {
-    setTab('cluster');
+    showView(page.store, page.playing.stepper, 'cluster');
     setOpened({ id });
   };
   const { items, more } = machineItems(view, subject, { act: page.act, lookInside, inspect });

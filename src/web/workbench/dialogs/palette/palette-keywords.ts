@@ -81,7 +81,7 @@ export const COMMAND_KEYWORDS: Readonly<Record<string, readonly string[]>> = {
     'throughput',
     'dashboard',
   ],
-  'view-lab': ['laboratory', 'experiment', 'many runs', 'simulate many'],
+  'view-lab': ['lab', 'lab view', 'laboratory', 'experiment', 'many runs', 'simulate many'],
   'view-compare': ['mysql', 'against mysql', 'versus', 'side by side', 'difference'],
   bill: ['cost', 'aws', 'price', 'prices', 'bill', 'billing', 'dollars', 'iops', 'i/o-optimized'],
   'as-table': ['table', 'data table', 'numbers', 'data'],

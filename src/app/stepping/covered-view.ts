@@ -1,0 +1,34 @@
+/**
+ * Steps are drawn in Cluster. The store and links keep the view that they cover, so every way out
+ * of the steps returns to it, also after a reload.
+ */
+import { LARGER_VOLUME_GROUPS } from '../../analysis/fleet/fleet-scales.ts';
+import type { AppStore } from '../store/app-store.ts';
+import { viewName } from '../store/view-names.ts';
+import type { ViewTab } from '../store/views.ts';
+import type { LazyStepper } from './lazy-stepper.ts';
+
+type Steps = Pick<LazyStepper, 'hasSteps' | 'leave'>;
+
+export const shownView = (store: AppStore, stepper: Steps): ViewTab =>
+  stepper.hasSteps() ? 'cluster' : store.getState().tab;
+
+/** Shows a view. Steps go on in Cluster, and end if they would cover any other. */
+export function showView(store: AppStore, stepper: Steps, view: ViewTab): void {
+  if (view === 'cluster' && stepper.hasSteps()) store.getState().closeCourse();
+  else store.getState().setTab(view);
+  if (view !== shownView(store, stepper)) stepper.leave(false);
+}
+
+/** Like `showView`, but “Larger volumes” opens at a size that deserves its name. */
+export function showNamedView(store: AppStore, stepper: Steps, view: ViewTab): void {
+  showView(store, stepper, view);
+  const { fleetScale, setFleetScale } = store.getState();
+  if (view === 'fleet' && fleetScale === 'live') setFleetScale(LARGER_VOLUME_GROUPS);
+}
+
+/** Names the covered view within a sentence. Undefined for Cluster. */
+export function coveredViewName(store: AppStore): string | undefined {
+  const { tab } = store.getState();
+  return tab === 'cluster' ? undefined : viewName(tab)?.replace(/^The/, 'the');
+}

@@ -7,7 +7,10 @@ import type { Zone } from './topology.ts';
  * and replay them.
  */
 export type BaselineAct =
-  | Extract<Act, { readonly op: 'crash' | 'restore' | 'slow' | 'write' | 'workload' }>
+  | Extract<
+      Act,
+      { readonly op: 'crash' | 'restore' | 'slow' | 'write' | 'workload' | 'reserve-row' }
+    >
   | { readonly op: 'crash-zone'; readonly az: Zone }
   | { readonly op: 'restore-zone'; readonly az: Zone }
   | Omit<Extract<Act, { readonly op: 'sql' }>, 'endpoint'>

@@ -33,6 +33,7 @@ import { type BaselineConfig, databaseOptions } from './config.ts';
 import { loadGeneratorMachine } from './load-generator.ts';
 import type {
   ReadOnceMessage,
+  ReserveRowMessage,
   SetWorkloadMessage,
   SubmitStatementsMessage,
   WriteBurstMessage,
@@ -45,6 +46,7 @@ import {
 } from './network.ts';
 import { createInstanceMemory, type MysqlInstance } from './server/mysql.ts';
 import { activeInstanceMachine, standbyInstanceMachine } from './server/mysql-chart.ts';
+import { reportFailedStorage } from './storage-monitor.ts';
 import {
   actorsInZone,
   INSTANCE_IDS,
@@ -65,13 +67,14 @@ export function createBaselineModel(config: BaselineConfig): SystemModel<Baselin
   const setup: BaselineSetup = { config, boot };
   const startWorkload: SetWorkloadMessage = { type: 'SET_WORKLOAD', workload };
   return {
-    network: { setup, slowActors: [] },
+    network: { setup, slowActors: [], downActors: [] },
     initialMessages: [
       { to: LOAD_GENERATOR_ID, message: startWorkload },
       { to: INSTANCE_IDS.A, message: signal('BEAT') },
     ],
     actorSpec: (id) => baselineActorSpec(setup, id),
     transmit: transmitMessage,
+    affect: reportFailedStorage,
     sampleLatency: (table, actor, now, random) => sampleWorkDurationUs(now, table, actor, random),
     applyIntervention: (now, { act }) => applyAct(now, act),
   };
@@ -92,7 +95,7 @@ function baselineActorSpec({ config, boot }: BaselineSetup, id: ActorId): ActorS
 }
 
 function initialVolumeInput(
-  { iops, bytesPerSecond }: BaselineConfig,
+  { iops, bytesPerSecond, failoverTimeoutUs }: BaselineConfig,
   boot: InitialVolume,
   zone: Zone,
   id: ActorId,
@@ -105,6 +108,7 @@ function initialVolumeInput(
     mirror: isPrimary ? MIRROR_IDS[zone] : null,
     iops,
     bytesPerSecond,
+    failoverTimeoutUs,
     initialPages: pages,
     store: emptyVolumeContents(boot.nextLsn - 1),
   };
@@ -149,9 +153,9 @@ function initialCachePages(config: BaselineConfig, bootPages: readonly Page[]): 
 function applyAct(network: BaselineNetwork, act: BaselineAct): InterventionResult<BaselineSystem> {
   switch (act.op) {
     case 'crash':
-      return deliverMessage(network, act.target, signal('CRASH'));
+      return deliverMessage(withCrashed(network, [act.target]), act.target, signal('CRASH'));
     case 'restore':
-      return deliverMessage(clearSlowActors(network, [act.target]), act.target, signal('RESTORE'));
+      return deliverMessage(withRestored(network, [act.target]), act.target, signal('RESTORE'));
     case 'crash-zone':
     case 'restore-zone':
       return crashOrRestoreZone(network, act.az, act.op === 'crash-zone');
@@ -159,7 +163,7 @@ function applyAct(network: BaselineNetwork, act: BaselineAct): InterventionResul
       const others = network.slowActors.filter((id) => id !== act.target);
       const slowActors = act.on ? [...others, act.target] : others;
       const message = signal(act.on ? 'SLOW' : 'NORMAL');
-      return deliverMessage({ setup: network.setup, slowActors }, act.target, message);
+      return deliverMessage({ ...network, slowActors }, act.target, message);
     }
     case 'sql': {
       const { session, statements, text } = act;
@@ -174,6 +178,10 @@ function applyAct(network: BaselineNetwork, act: BaselineAct): InterventionResul
       const read: ReadOnceMessage = { type: 'READ_ONCE', endpoint: INSTANCE_IDS.A };
       return deliverMessage(network, LOAD_GENERATOR_ID, read);
     }
+    case 'reserve-row': {
+      const reserve: ReserveRowMessage = { type: 'RESERVE_ROW', id: act.id };
+      return deliverMessage(network, LOAD_GENERATOR_ID, reserve);
+    }
     case 'workload': {
       const set: SetWorkloadMessage = { type: 'SET_WORKLOAD', workload: act.workload };
       return deliverMessage(network, LOAD_GENERATOR_ID, set);
@@ -181,13 +189,19 @@ function applyAct(network: BaselineNetwork, act: BaselineAct): InterventionResul
   }
 }
 
-/** Removes the restored actors from the slow list, so that they resume at normal speed. */
-const clearSlowActors = (
-  { setup, slowActors }: BaselineNetwork,
+const withCrashed = (network: BaselineNetwork, crashed: readonly ActorId[]): BaselineNetwork => ({
+  ...network,
+  downActors: [...network.downActors, ...crashed],
+});
+
+/** A restored actor also resumes at normal speed. */
+const withRestored = (
+  { setup, slowActors, downActors }: BaselineNetwork,
   restored: readonly ActorId[],
 ): BaselineNetwork => ({
   setup,
   slowActors: slowActors.filter((id) => !restored.includes(id)),
+  downActors: downActors.filter((id) => !restored.includes(id)),
 });
 
 /**
@@ -203,7 +217,7 @@ function crashOrRestoreZone(
   const message = signal(isCrash ? 'CRASH' : 'RESTORE');
   const order = isCrash ? members : members.toReversed();
   return {
-    network: isCrash ? network : clearSlowActors(network, members),
+    network: isCrash ? withCrashed(network, members) : withRestored(network, members),
     messages: order.map((to) => ({ to, message })),
     notes: [{ type: 'zone', az, state: isCrash ? 'down' : 'restored' }],
   };

@@ -5,6 +5,7 @@ import { forEachEntry, get, put, remove, type SortedMap } from '../database/sort
 import { protocolActions, ruleAction } from '../engine/charts/rule-action.ts';
 import {
   type ActorId,
+  affectNetwork,
   arm,
   type Delivery,
   disarm,
@@ -51,6 +52,7 @@ export interface BlockVolume {
   readonly mirror: ActorId | null;
   readonly iops: number;
   readonly bytesPerSecond: number;
+  readonly failoverTimeoutUs: Micros;
   /** The pages that existed at startup. A read uses these if the page is not in `store`. */
   readonly initialPages: ReadonlyMap<PageNo, Page>;
   readonly store: VolumeContents;
@@ -67,6 +69,9 @@ export interface BlockVolume {
 export type BlockVolumeInput = Omit<BlockVolume, 'queue' | 'busyUntilUs' | 'unmirrored'>;
 
 const BANDWIDTH_TIMER = 'bandwidth';
+/** Stands for the monitoring of RDS, so it runs while the volume is down. */
+const MONITOR_TIMER = 'monitor';
+const MONITOR_INTERVAL_US = 1_000_000;
 
 /**
  * Returns a copy of the volume with new state. The fields are listed explicitly because an object
@@ -84,6 +89,7 @@ const volumeWith = (
   mirror: volume.mirror,
   iops: volume.iops,
   bytesPerSecond: volume.bytesPerSecond,
+  failoverTimeoutUs: volume.failoverTimeoutUs,
   initialPages: volume.initialPages,
   store,
   queue,
@@ -209,8 +215,18 @@ function onMirrored(
 /** Handles a power failure: queued I/Os are lost, and stored data survives. */
 function onCrash(volume: BlockVolume): RuleResult<BlockVolume> {
   const { store, unmirrored } = volume;
-  return [volumeWith(volume, store, [], 0, unmirrored), [disarm('*')]];
+  const monitor = arm(MONITOR_TIMER, volume.failoverTimeoutUs, signal('STILL_DOWN'));
+  return [volumeWith(volume, store, [], 0, unmirrored), [disarm('*'), monitor]];
 }
+
+/** Reports to `storage-monitor.ts` repeatedly, because a failover may become possible only later. */
+const onStillDown = (volume: BlockVolume): RuleResult<BlockVolume> => [
+  volume,
+  [
+    affectNetwork(signal('STORAGE_FAILED')),
+    arm(MONITOR_TIMER, MONITOR_INTERVAL_US, signal('STILL_DOWN')),
+  ],
+];
 
 /**
  * Handles a restart. Notifies the owner, which resends its unacknowledged I/Os, and resends
@@ -218,7 +234,7 @@ function onCrash(volume: BlockVolume): RuleResult<BlockVolume> {
  */
 const onRestore = (volume: BlockVolume): RuleResult<BlockVolume> => [
   volume,
-  [send(volume.owner, signal('VOLUME_UP')), ...resendUnmirrored(volume)],
+  [disarm(MONITOR_TIMER), send(volume.owner, signal('VOLUME_UP')), ...resendUnmirrored(volume)],
 ];
 
 /** Resends the unacknowledged blocks to a mirror that has restarted. */
@@ -241,7 +257,9 @@ type BlockVolumeEvent =
   | Delivery<MirrorBlockRequest>
   | Delivery<MirrorBlockAck>
   | Delivery<VolumeReadRequest>
-  | SignalDelivery<'BANDWIDTH' | 'VOLUME_UP' | 'CRASH' | 'RESTORE' | 'SLOW' | 'NORMAL'>;
+  | SignalDelivery<
+      'BANDWIDTH' | 'VOLUME_UP' | 'CRASH' | 'RESTORE' | 'SLOW' | 'NORMAL' | 'STILL_DOWN'
+    >;
 
 /**
  * The state machine of a block volume, which is up (normal or slow) or down. There is no quorum:
@@ -271,6 +289,11 @@ export const blockVolumeMachine = setup({
         slow: { on: { NORMAL: { target: 'normal' }, RESTORE: { target: 'normal' } } },
       },
     },
-    down: { on: { RESTORE: { target: 'up', actions: ruleAction(onRestore) } } },
+    down: {
+      on: {
+        STILL_DOWN: { actions: ruleAction(onStillDown) },
+        RESTORE: { target: 'up', actions: ruleAction(onRestore) },
+      },
+    },
   },
 });

@@ -23,10 +23,11 @@ import { activeInstanceMachine, standbyInstanceMachine } from './server/mysql-ch
  */
 const INSTANCE = {
   open: `QUERY RUN RAW WRITTEN STAGED PAGE_READ FLUSH PURGE GIVE_UP BEAT HELLO READY ALL_READ SYNCED
-    VOLUME_UP CRASH→down`,
-  recovering: `QUERY LOG_READ PAGE_READ REPLAY WRITTEN OPEN→open BEAT HELLO VOLUME_UP CRASH→down`,
+    VOLUME_UP STEP_DOWN→starting CRASH→down`,
+  recovering: `QUERY LOG_READ PAGE_READ REPLAY WRITTEN OPEN→open BEAT HELLO VOLUME_UP CRASH→down
+    STEP_DOWN→starting`,
   'standing by': `QUERY STAGE WRITTEN HEARTBEAT HELLO VOLUME_UP SILENCE→recovering PREPARE→resyncing
-    CRASH→down`,
+    STORAGE_FAILED TAKE_OVER→recovering CRASH→down`,
   resyncing: `QUERY PREPARE STAGE WRITTEN SYNC COPIED HELLO VOLUME_UP IN_SYNC→standing_by CRASH→down`,
   starting: 'QUERY SAY_HELLO HELLO ROLE→recovering ROLE→resyncing PREPARE→resyncing CRASH→down',
   down: 'QUERY RESTORE→recovering RESTORE→starting',
@@ -35,14 +36,14 @@ const VOLUME = {
   up: 'WRITE_BLOCK MIRROR_BLOCK MIRRORED READ_VOLUME BANDWIDTH VOLUME_UP CRASH→down',
   'up.normal': 'SLOW→slow',
   'up.slow': 'NORMAL→normal RESTORE→normal',
-  down: 'RESTORE→up',
+  down: 'STILL_DOWN RESTORE→up',
 };
 const CLIENT = {
   idle: 'SUBMIT→waiting',
   waiting: 'SUBMIT REPLY→looking REPLY REPLY→idle TIMEOUT→idle TIMEOUT',
   looking: 'SUBMIT TRY_AGAIN→waiting',
 };
-const LOAD = { ready: 'SET_WORKLOAD TICK BURST READ_ONCE' };
+const LOAD = { ready: 'SET_WORKLOAD TICK BURST READ_ONCE RESERVE_ROW ENDPOINT' };
 
 const expectedRows = (name: string, table: Readonly<Record<string, string>>): readonly string[] =>
   Object.entries(table).flatMap(([state, events]) =>
@@ -247,6 +248,18 @@ const RUNS: readonly (readonly [
       [901_100, restore('mysqlB')],
     ],
     seconds(4),
+  ],
+  // The primary's storage fails while it is open, and then the new primary's while it recovers.
+  [
+    SHORT_TIMEOUTS,
+    [
+      [0, { op: 'reserve-row', id: 1 }],
+      [50_000, crash('ebsA')],
+      [600_000, restore('ebsA')],
+      [900_000, { op: 'crash-zone', az: 'B' }],
+      [910_000, restore('mysqlB')],
+    ],
+    1_400_000,
   ],
   [{ source: 'records', cachePages: 16 }, [], seconds(1)],
   // A statement times out because a volume never acknowledges its write.

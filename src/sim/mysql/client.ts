@@ -1,4 +1,5 @@
 import { setup } from 'xstate';
+import { CONNECT_TIMEOUT_US } from '../aurora/client/client-reconnect.ts';
 import type { SessionId } from '../database/ids.ts';
 import {
   isApplicationClient,
@@ -18,6 +19,7 @@ import {
   send,
 } from '../engine/effect.ts';
 import { type SignalDelivery, signal } from '../engine/signal.ts';
+import type { Micros } from '../engine/time.ts';
 import type { QueryMessage, QueryReply, SubmitStatementsMessage } from './messages.ts';
 import { INSTANCE_IDS, peerInstanceOf } from './topology.ts';
 
@@ -34,10 +36,15 @@ export interface MysqlClient {
   readonly queue: readonly QueuedStatement[];
   readonly current: QueuedStatement | null;
   readonly batchCount: number;
+  readonly inTransaction: boolean;
+  /** When the statement that is being retried was first refused, or null if there is none. */
+  readonly refusedUs: Micros | null;
 }
 
 /** The delay between attempts to reach an open instance. */
 const RETRY_DELAY_US = 500_000;
+/** A console session tries the instances in turn, and so each one as often as Aurora's client would. */
+const CONSOLE_RETRY_DELAY_US = 100_000;
 /** How long a client waits for a reply before it assumes that the instance is down. */
 const REPLY_TIMEOUT_US = 20_000_000;
 
@@ -50,6 +57,8 @@ export const createMysqlClient = (id: ActorId, session: SessionId): MysqlClient 
   queue: [],
   current: null,
   batchCount: 0,
+  inTransaction: false,
+  refusedUs: null,
 });
 
 /** Queues statements without sending them. */
@@ -81,11 +90,49 @@ function sendNextStatement(client: MysqlClient): RuleResult<MysqlClient> {
 }
 
 /**
+ * Like Aurora's client, a console session retries a refused statement for a limited time, unless it
+ * belongs to a transaction. The workload goes on to its next transaction instead.
+ */
+const shouldRetry = (
+  { isApplication, inTransaction, refusedUs }: MysqlClient,
+  { message, atUs }: Delivery<QueryReply>,
+): boolean =>
+  message.refused === true &&
+  !isApplication &&
+  !inTransaction &&
+  atUs - (refusedUs ?? atUs) < CONNECT_TIMEOUT_US;
+
+/** The first retry is immediate, because the failover may have finished long ago. */
+function retryOnPeer(client: MysqlClient, { atUs }: Delivery<QueryReply>): RuleResult<MysqlClient> {
+  const { current, queue, refusedUs } = client;
+  const next: MysqlClient = {
+    ...client,
+    endpoint: peerInstanceOf(client.endpoint),
+    current: null,
+    queue: current ? [current, ...queue] : queue,
+    refusedUs: refusedUs ?? atUs,
+  };
+  const delayUs = refusedUs === null ? 0 : CONSOLE_RETRY_DELAY_US;
+  return [next, [arm('patience', delayUs, signal('TRY_AGAIN'))]];
+}
+
+function isInTransactionAfter({ current, inTransaction }: MysqlClient, reply: QueryReply): boolean {
+  if (reply.problem !== null) return inTransaction && !reply.elsewhere;
+  const kind = current?.statement.kind;
+  return kind === 'begin' || (inTransaction && kind !== 'commit' && kind !== 'rollback');
+}
+
+/**
  * Handles a reply by sending the next statement. If the instance refused or lost the connection,
  * the client switches to the other instance and sends the next statement after a delay.
  */
 function onReply(client: MysqlClient, { message }: Delivery<QueryReply>): RuleResult<MysqlClient> {
-  const after: MysqlClient = { ...client, queue: queueAfterReply(client, message) };
+  const after: MysqlClient = {
+    ...client,
+    queue: queueAfterReply(client, message),
+    inTransaction: isInTransactionAfter(client, message),
+    refusedUs: null,
+  };
   if (!message.elsewhere) return sendNextStatement(after);
   const redirected: MysqlClient = {
     ...after,
@@ -118,7 +165,13 @@ function queueAfterReply(
 function onTimeout(client: MysqlClient): RuleResult<MysqlClient> {
   const { current } = client;
   const rest = client.queue.filter(({ batch }) => batch !== current?.batch);
-  return sendNextStatement({ ...client, endpoint: peerInstanceOf(client.endpoint), queue: rest });
+  return sendNextStatement({
+    ...client,
+    endpoint: peerInstanceOf(client.endpoint),
+    queue: rest,
+    inTransaction: false,
+    refusedUs: null,
+  });
 }
 
 type ClientEvent =
@@ -138,6 +191,7 @@ export const clientMachine = setup({
   types: {} as { context: MysqlClient; events: ClientEvent; input: MysqlClient },
   actions: protocolActions,
   guards: {
+    shouldRetry: ({ context, event }) => event.type === 'REPLY' && shouldRetry(context, event),
     shouldRedirect: ({ context, event }) =>
       event.type === 'REPLY' &&
       event.message.elsewhere &&
@@ -157,6 +211,7 @@ export const clientMachine = setup({
       on: {
         SUBMIT: { actions: ruleAction(onSubmit) },
         REPLY: [
+          { guard: 'shouldRetry', target: 'looking', actions: ruleAction(retryOnPeer) },
           { guard: 'shouldRedirect', target: 'looking', actions: ruleAction(onReply) },
           { guard: 'hasMoreStatements', actions: ruleAction(onReply) },
           { target: 'idle', actions: ruleAction(onReply) },

@@ -39,7 +39,7 @@ export interface BaselineConfig {
   readonly flushBatchPages: number;
   /**
    * How long the standby waits without a heartbeat or write from the active instance before it
-   * promotes itself.
+   * promotes itself. A disk of the active instance may be down for just as long.
    */
   readonly failoverTimeoutUs: Micros;
   /**

@@ -3,7 +3,9 @@ import {
   burst,
   type LoadGenerator,
   type LoadGeneratorEvent,
+  onEndpointChanged,
   readOnce,
+  reserveRow,
   setWorkload,
   tick,
 } from '../aurora/client/load-generator.ts';
@@ -11,7 +13,7 @@ import { protocolActions, ruleAction } from '../engine/charts/rule-action.ts';
 
 type LoadEvent = Extract<
   LoadGeneratorEvent,
-  { type: 'SET_WORKLOAD' | 'TICK' | 'BURST' | 'READ_ONCE' }
+  { type: 'SET_WORKLOAD' | 'TICK' | 'BURST' | 'READ_ONCE' | 'RESERVE_ROW' | 'ENDPOINT' }
 >;
 
 /** Runs the rules of Aurora's load generator, so that both systems get the same transactions. */
@@ -29,6 +31,8 @@ export const loadGeneratorMachine = setup({
         TICK: { actions: ruleAction(tick) },
         BURST: { actions: ruleAction(burst) },
         READ_ONCE: { actions: ruleAction(readOnce) },
+        RESERVE_ROW: { actions: ruleAction(reserveRow) },
+        ENDPOINT: { actions: ruleAction(onEndpointChanged) },
       },
     },
   },

@@ -103,6 +103,8 @@ export interface QueryReply {
   readonly problem: string | null;
   /** True if this instance is unavailable and the client should try the other instance. */
   readonly elsewhere: boolean;
+  /** True if the statement never started, so that it is safe to send again. */
+  readonly refused?: true;
 }
 export interface SubmitStatementsMessage {
   readonly type: 'SUBMIT';
@@ -113,6 +115,7 @@ export interface SubmitStatementsMessage {
 export type {
   RawWriteMessage,
   ReadOnceMessage,
+  ReserveRowMessage,
   SetWorkloadMessage,
   WriteBurstMessage,
 } from '../aurora/messages/messages.ts';

@@ -14,10 +14,11 @@ export interface BaselineSetup {
   readonly boot: InitialVolume;
 }
 
-/** The network state: the fixed setup and the actors that are currently slowed down. */
+/** The network state: the fixed setup and the actors that are currently slow or down. */
 export interface BaselineNetwork {
   readonly setup: BaselineSetup;
   readonly slowActors: readonly ActorId[];
+  readonly downActors: readonly ActorId[];
 }
 
 /** The factor applied to every latency of a slowed instance or volume. */

@@ -66,10 +66,8 @@ function runInsertsWithFaults(
     { length: count },
     (_, i) => [i * 5_000, sql(101 + (i % 4), [insert(i)])] as const,
   );
-  // Read twice, because after a failover the first attempt may go to the instance that is no longer
-  // active.
-  const reads = [0, 1].map((n) => [readAtUs + seconds(n), sql(110, [selectAll])] as const);
-  const acts = [...inserts, ...faults, ...reads].toSorted(([a], [b]) => a - b);
+  const read = [readAtUs, sql(110, [selectAll])] as const;
+  const acts = [...inserts, ...faults, read].toSorted(([a], [b]) => a - b);
   const timeline = createBaselineTimeline({ workload: NO_WORKLOAD, ...overrides }, acts);
   const insertsByClient = new Map<string, number[]>();
   for (let i = 0; i < count; i++) {
@@ -78,7 +76,9 @@ function runInsertsWithFaults(
   }
   const acknowledged: number[] = [];
   let visible: readonly number[] = [];
-  for (const [client, { result }] of repliesUntil(timeline, readAtUs + seconds(60))) {
+  for (const [client, { result, refused }] of repliesUntil(timeline, readAtUs + seconds(60))) {
+    // The client sends a refused statement again.
+    if (refused) continue;
     const id = insertsByClient.get(client)?.shift();
     if (client === 'you10' && result?.kind === 'rows')
       visible = result.rows.map(([n]) => Number(n));
@@ -124,6 +124,15 @@ describe('acknowledged commits', () => {
         [3_500_000, { op: 'crash-zone', az: 'B' }],
       ],
       { failoverTimeoutUs: 1_500_000 },
+    ],
+    [
+      'the loss of a disk in zone A, and later of one in zone B',
+      [
+        [200_000, { op: 'crash', target: 'mirrorA' }],
+        [700_000, { op: 'restore', target: 'mirrorA' }],
+        [2_000_000, { op: 'crash', target: 'ebsB' }],
+      ],
+      { failoverTimeoutUs: 300_000 },
     ],
     [
       'a crash in the middle of recovery',
@@ -194,4 +203,93 @@ it('failover waits for the heartbeat timeout, then the promoted instance serves 
   const commits = notesOfType(timeline, seconds(6), 'commit-returned').map(({ atUs }) => atUs);
   expect(commits.some((atUs) => atUs > seconds(1) + 50_000 && atUs < seconds(3))).toBe(false);
   expect(commits.filter((atUs) => atUs > seconds(4)).length).toBeGreaterThan(100);
+});
+
+const crashAt = (s: number, target: string) => [seconds(s), { op: 'crash', target }] as const;
+const restoreAt = (s: number, target: string) => [seconds(s), { op: 'restore', target }] as const;
+
+describe('a dead disk', () => {
+  it.each([
+    ['the volume', [crashAt(1, 'ebsA')], 31],
+    ['the mirror', [crashAt(1, 'mirrorA')], 31],
+    [
+      'the volume of a restarted primary',
+      [crashAt(1, 'ebsA'), crashAt(2, 'mysqlA'), restoreAt(3, 'mysqlA')],
+      31,
+    ],
+    [
+      'a disk in each zone, until the standby’s returns',
+      [crashAt(1, 'ebsA'), crashAt(2, 'ebsB'), restoreAt(34.5, 'ebsB')],
+      35,
+    ],
+  ] as const)('causes a failover: %s', (_, acts, second) => {
+    const workload = { ...BASELINE_TEST_CONFIG.workload, perSecond: 20 };
+    for (const source of ['sql', 'records'] as const) {
+      const timeline = createBaselineTimeline({ workload, source }, acts);
+      expect(notesOfType(timeline, seconds(second), 'recovered')).toEqual([]);
+      expect(notesOfType(timeline, seconds(second + 0.1), 'recovered')).toMatchObject([
+        { instance: 'mysqlB' },
+      ]);
+      expect(notesOfType(timeline, seconds(second + 2), 'commit-returned').length).toBeGreaterThan(
+        10,
+      );
+    }
+  });
+
+  it.each([
+    ['it returns in time', [crashAt(1, 'ebsA'), restoreAt(30, 'ebsA')]],
+    ['it is the standby’s', [crashAt(1, 'ebsB')]],
+    ['the standby is down', [crashAt(1, 'mysqlB'), crashAt(2, 'ebsA'), restoreAt(40, 'ebsA')]],
+    [
+      'the standby lacks a disk too',
+      [crashAt(1, 'ebsA'), crashAt(2, 'mirrorB'), restoreAt(40, 'ebsA')],
+    ],
+  ] as const)('causes no failover if %s', (_, acts) => {
+    const timeline = createBaselineTimeline({ workload: NO_WORKLOAD }, [
+      ...acts,
+      [seconds(50), sql(101, [insert(1)])],
+    ]);
+    expect(repliesUntil(timeline, seconds(60))).toMatchObject([['you1', { problem: null }]]);
+  });
+});
+
+describe('a console session', () => {
+  const commitSeconds = (acts: Parameters<typeof createBaselineTimeline>[1]) =>
+    notesOfType(
+      createBaselineTimeline({ workload: NO_WORKLOAD }, acts),
+      seconds(100),
+      'commit-returned',
+    ).map(({ atUs }) => Math.floor(atUs / seconds(1)));
+
+  it.each([
+    [5, 30],
+    [40, 40],
+  ])('commits a statement once if it is sent at %i s, during or after a failover', (sent, done) => {
+    expect(commitSeconds([crashAt(1, 'mysqlA'), [seconds(sent), sql(101, [insert(1)])]])).toEqual([
+      done,
+    ]);
+  });
+
+  it('does not retry the rest of a transaction', () => {
+    expect(
+      commitSeconds([
+        [0, sql(101, [{ kind: 'begin' }, insert(1)])],
+        crashAt(1, 'mysqlA'),
+        [seconds(5), sql(101, [insert(2), { kind: 'commit' }])],
+      ]),
+    ).toEqual([]);
+  });
+
+  it('gives up after a minute', () => {
+    expect(
+      commitSeconds([
+        crashAt(1, 'mysqlA'),
+        crashAt(1, 'mysqlB'),
+        [seconds(2), sql(101, [insert(1)])],
+        [seconds(20), sql(102, [insert(2)])],
+        restoreAt(70, 'mysqlB'),
+        restoreAt(70, 'mysqlA'),
+      ]),
+    ).toHaveLength(1);
+  });
 });

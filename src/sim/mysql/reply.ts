@@ -18,3 +18,17 @@ export function sendError(session: SessionId, problem: string, elsewhere = false
   const reply: QueryReply = { type: 'REPLY', session, result: null, problem, elsewhere };
   return send(clientOfSession(session), reply);
 }
+
+/** Returns an effect that refuses a statement, because the instance is not open. */
+export function sendRefusal(session: SessionId): Effect {
+  const problem = 'Cannot connect: this instance is down or still recovering.';
+  const reply: QueryReply = {
+    type: 'REPLY',
+    session,
+    result: null,
+    problem,
+    elsewhere: true,
+    refused: true,
+  };
+  return send(clientOfSession(session), reply);
+}

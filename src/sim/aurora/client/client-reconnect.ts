@@ -19,7 +19,7 @@ import { type Client, type ClientStatementState, cloneClient } from './client-co
 /** The range of delays between cluster endpoint lookups (protocol choice). */
 const ENDPOINT_LOOKUP_INTERVAL = { fromUs: 100_000, toUs: 300_000 };
 /** A statement fails if the client cannot find a writer within this time (protocol choice). */
-const CONNECT_TIMEOUT_US = 60_000_000;
+export const CONNECT_TIMEOUT_US = 60_000_000;
 
 /**
  * True if the connection had closed before the statement arrived and no transaction was open, so

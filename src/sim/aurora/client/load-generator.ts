@@ -171,13 +171,13 @@ export function readOnce(
   return [addToCount(load, 1), [submitTo(load, load.count, message.endpoint, statements)]];
 }
 
-const reserveRow = (
+export const reserveRow = (
   load: LoadGenerator,
   { message }: Delivery<ReserveRowMessage>,
 ): RuleResult<LoadGenerator> => [{ ...load, reservedId: message.id }, []];
 
 /** Records the new writer after the cluster endpoint changes. */
-const onEndpointChanged = (
+export const onEndpointChanged = (
   load: LoadGenerator,
   { message }: Delivery<EndpointMessage>,
 ): RuleResult<LoadGenerator> => [{ ...load, writer: message.writer }, []];

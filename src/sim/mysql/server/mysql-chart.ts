@@ -17,6 +17,7 @@ import type {
   WriteBlockAck,
 } from '../messages.ts';
 import type { MysqlInstance } from './mysql.ts';
+import { requestStepDown, stepDown, takeOver } from './mysql-handover.ts';
 import { onPageRead } from './mysql-reads.ts';
 import {
   crashInstance,
@@ -96,6 +97,9 @@ type MysqlEvent =
       | 'HEARTBEAT'
       | 'BEAT'
       | 'SILENCE'
+      | 'STORAGE_FAILED'
+      | 'STEP_DOWN'
+      | 'TAKE_OVER'
       | 'SAY_HELLO'
       | 'PREPARE'
       | 'READY'
@@ -114,9 +118,24 @@ const chart = setup({
   guards: {
     isActiveWithoutSyncedStandby: ({ context }) =>
       context.role === 'active' && context.standby !== 'in sync',
+    hasSyncedStandby: ({ context }) => context.standby === 'in sync',
     isActive: ({ event }) => event.type === 'ROLE' && event.message.role === 'active',
     isUnconfirmedWrite: ({ context, event }) =>
       event.type === 'STAGED' && context.unconfirmed.includes(event.message.io),
+  },
+});
+
+const startingState = chart.createStateConfig({
+  on: {
+    QUERY: { actions: ruleAction(rejectQuery) },
+    SAY_HELLO: { actions: ruleAction(requestRole) },
+    HELLO: { actions: ruleAction(replyToRoleRequest) },
+    ROLE: [
+      { guard: 'isActive', target: 'recovering', actions: ruleAction(resumeAsActive) },
+      { target: 'resyncing', actions: ruleAction(becomeStandby) },
+    ],
+    PREPARE: { target: 'resyncing', actions: ruleAction(prepareForResync) },
+    CRASH: { target: 'down', actions: ruleAction(crashInstance) },
   },
 });
 
@@ -164,6 +183,11 @@ const createInstanceMachine = (initial: 'open' | 'standing by') =>
           READY: { actions: ruleAction(startResync) },
           ALL_READ: { actions: ruleAction(sendResyncCopy) },
           SYNCED: { actions: ruleAction(markStandbyInSync) },
+          STEP_DOWN: {
+            guard: 'hasSyncedStandby',
+            target: 'starting',
+            actions: ruleAction(stepDown),
+          },
           VOLUME_UP: { actions: ruleAction(resendPendingIo) },
           CRASH: { target: 'down', actions: ruleAction(crashInstance) },
         },
@@ -179,6 +203,7 @@ const createInstanceMachine = (initial: 'open' | 'standing by') =>
           BEAT: { actions: ruleAction(onHeartbeatDue) },
           HELLO: { actions: ruleAction(replyToRoleRequest) },
           VOLUME_UP: { actions: ruleAction(retryRecoveryIo) },
+          STEP_DOWN: { target: 'starting', actions: ruleAction(stepDown) },
           CRASH: { target: 'down', actions: ruleAction(crashInstance) },
         },
       },
@@ -191,6 +216,8 @@ const createInstanceMachine = (initial: 'open' | 'standing by') =>
           HELLO: { actions: ruleAction(replyToRoleRequest) },
           VOLUME_UP: { actions: ruleAction(resendPendingIo) },
           SILENCE: { target: 'recovering', actions: ruleAction(promoteStandby) },
+          STORAGE_FAILED: { actions: ruleAction(requestStepDown) },
+          TAKE_OVER: { target: 'recovering', actions: ruleAction(takeOver) },
           PREPARE: { target: 'resyncing', actions: ruleAction(prepareForResync) },
           CRASH: { target: 'down', actions: ruleAction(crashInstance) },
         },
@@ -209,19 +236,7 @@ const createInstanceMachine = (initial: 'open' | 'standing by') =>
           CRASH: { target: 'down', actions: ruleAction(crashInstance) },
         },
       },
-      starting: {
-        on: {
-          QUERY: { actions: ruleAction(rejectQuery) },
-          SAY_HELLO: { actions: ruleAction(requestRole) },
-          HELLO: { actions: ruleAction(replyToRoleRequest) },
-          ROLE: [
-            { guard: 'isActive', target: 'recovering', actions: ruleAction(resumeAsActive) },
-            { target: 'resyncing', actions: ruleAction(becomeStandby) },
-          ],
-          PREPARE: { target: 'resyncing', actions: ruleAction(prepareForResync) },
-          CRASH: { target: 'down', actions: ruleAction(crashInstance) },
-        },
-      },
+      starting: startingState,
       down: downState,
     },
   });

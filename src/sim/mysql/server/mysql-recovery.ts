@@ -20,7 +20,7 @@ import type { Micros } from '../../engine/time.ts';
 import { databaseOptions } from '../config.ts';
 import type { LogReadReply, PageReadReply, QueryMessage, WriteBlockAck } from '../messages.ts';
 import { noteEffect } from '../notes.ts';
-import { sendError } from '../reply.ts';
+import { sendError, sendRefusal } from '../reply.ts';
 import {
   cloneInstance,
   createInstanceMemory,
@@ -41,7 +41,6 @@ const REPLAY_BATCH_RECORDS = 64;
 
 const CONNECTION_LOST_MESSAGE =
   'The connection to MySQL was lost. If a commit was in progress, its outcome is unknown.';
-const CONNECTION_REFUSED_MESSAGE = 'Cannot connect: this instance is down or still recovering.';
 
 /**
  * Discards the instance's in-memory state, and sends a connection-lost error to each client that
@@ -68,10 +67,7 @@ const emptyDatabase = ({ config }: MysqlInstance, lsn: number, pages: readonly P
 export const rejectQuery = (
   mysql: MysqlInstance,
   { message }: Delivery<QueryMessage>,
-): RuleResult<MysqlInstance> => [
-  mysql,
-  [sendError(message.session, CONNECTION_REFUSED_MESSAGE, true)],
-];
+): RuleResult<MysqlInstance> => [mysql, [sendRefusal(message.session)]];
 
 /**
  * Starts crash recovery by reading the redo log from the last checkpoint. Unlike Aurora, MySQL
@@ -97,7 +93,7 @@ export function startRecovery(mysql: MysqlInstance, { atUs }: Delivery): RuleRes
  */
 export function promoteStandby(
   mysql: MysqlInstance,
-  delivery: Delivery<Signal<'SILENCE'>>,
+  delivery: Delivery,
 ): RuleResult<MysqlInstance> {
   const next = cloneInstance(mysql);
   next.role = 'active';

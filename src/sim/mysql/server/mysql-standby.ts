@@ -100,9 +100,11 @@ export const heartbeatEffects = ({ setup, config }: MysqlInstance): readonly Eff
  */
 export function requestRole(mysql: MysqlInstance): RuleResult<MysqlInstance> {
   const hello: RoleRequest = { type: 'HELLO', role: mysql.role, term: mysql.term };
-  const retry = arm('hello', ROLE_REQUEST_INTERVAL_US, signal('SAY_HELLO'));
-  return [mysql, [send(mysql.setup.peer, hello), retry]];
+  return [mysql, [send(mysql.setup.peer, hello), scheduleRoleRequest()]];
 }
+
+export const scheduleRoleRequest = (): Effect =>
+  arm('hello', ROLE_REQUEST_INTERVAL_US, signal('SAY_HELLO'));
 
 /**
  * Replies to a restarted peer with the role it must take. The peer becomes the standby only if this

@@ -53,6 +53,13 @@ export interface MysqlCommit {
 const isOnCommitPath = (block: BlockKind): block is CommitPathWrite['block'] =>
   block === 'redo' || block === 'metadata' || block === 'binlog';
 
+interface MysqlRecovery
+  extends CompletedRecovery,
+    Pick<BaselineNoteOf<'recovered'>, 'instance' | 'records'> {
+  /** The number of the event in which the instance opened. */
+  readonly count: number;
+}
+
 const MAX_COMMITS = 1_000;
 
 /** Records mirrored MySQL's commits and the writes that each one waited for. */
@@ -61,13 +68,18 @@ export class MysqlCommitHistory {
   readonly #texts = new Map<SessionId, string>();
   #all: MysqlCommit[] = [];
   #byKey = new Map<string, MysqlCommit>();
-  #recoveries: readonly CompletedRecovery[] = [];
+  #recoveries: readonly MysqlRecovery[];
   #written: CumulativeWrites = { ios: 0, storedIos: 0, bytes: 0 };
   #sentTotals: { readonly atUs: Micros; readonly bytes: number }[] = [];
   #startedMidRun: boolean | null = null;
   #hasEvicted = false;
   #groupStartUs: Micros = 0;
   #path: readonly CommitPathWrite[] = [];
+
+  /** A history that starts in the middle of a run takes the recoveries before its first event. */
+  constructor(recoveries: readonly MysqlRecovery[] = []) {
+    this.#recoveries = recoveries;
+  }
 
   /**
    * The most recent commits (at least `MAX_COMMITS`), in the order in which they were acknowledged.
@@ -82,7 +94,8 @@ export class MysqlCommitHistory {
   get isComplete(): boolean {
     return this.#startedMidRun !== true && !this.#hasEvicted;
   }
-  get recoveries(): readonly CompletedRecovery[] {
+  /** Covers the whole run, even if `all` does not. */
+  get recoveries(): readonly MysqlRecovery[] {
     return this.#recoveries;
   }
 
@@ -98,7 +111,7 @@ export class MysqlCommitHistory {
   read(event: BaselineEvent): void {
     this.#startedMidRun ??= event.count > 1;
     this.#submissions.read(event);
-    for (const note of event.notes) this.#onNote(note, event.timeUs);
+    for (const note of event.notes) this.#onNote(note, event);
     for (const { message } of event.sent) {
       const block = blockSentToDisk(message);
       if (!block) continue;
@@ -108,7 +121,7 @@ export class MysqlCommitHistory {
     }
   }
 
-  #onNote(note: BaselineNote, atUs: Micros): void {
+  #onNote(note: BaselineNote, { timeUs: atUs, count }: BaselineEvent): void {
     switch (note.type) {
       case 'statement':
         this.#texts.set(note.session, note.text);
@@ -135,7 +148,7 @@ export class MysqlCommitHistory {
         this.#onCommitReturned(note, atUs);
         break;
       case 'recovered':
-        this.#recoveries = [...this.#recoveries, { atUs, tookUs: note.tookUs }];
+        this.#recoveries = [...this.#recoveries, { ...note, atUs, count }];
     }
   }
 

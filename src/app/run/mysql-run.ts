@@ -1,10 +1,9 @@
 import { MysqlCommitHistory } from '../../analysis/compare/mysql-commits.ts';
-import { withFairFaults } from '../../scenario/comparison/fair-faults.ts';
 import {
-  createMysqlTimeline,
-  type MysqlTimeline,
-  mysqlInterventions,
-} from '../../scenario/comparison/mirrored.ts';
+  comparedInterventions,
+  createComparedTimeline,
+} from '../../scenario/comparison/fair-faults.ts';
+import type { MysqlTimeline } from '../../scenario/comparison/mirrored.ts';
 import type { Run } from '../../scenario/run.ts';
 import { Emitter } from '../../sim/engine/emitter.ts';
 import { endOfInstant, type Micros } from '../../sim/engine/time.ts';
@@ -57,6 +56,11 @@ export class MirroredMysqlRun {
   /** True if this simulation has reached the player's current time. */
   get isCaughtUp(): boolean {
     return this.#isCaughtUp;
+  }
+
+  /** Callers may read it or fork its kernel, but must not move it. Null before the first subscription. */
+  get timeline(): MysqlTimeline | null {
+    return this.#timeline;
   }
 
   get timeUs(): Micros {
@@ -121,10 +125,10 @@ export class MirroredMysqlRun {
     const before = this.#run;
     this.#run = run;
     if (this.#timeline === null || before === null || !hasSameScenarioAndSeed(before, run)) {
-      this.#timeline = createMysqlTimeline(withFairFaults(run));
+      this.#timeline = createComparedTimeline(run);
       this.#resetCommits(0);
     } else if (before !== run) {
-      this.#timeline.setInterventions(mysqlInterventions(withFairFaults(run)));
+      this.#timeline.setInterventions(comparedInterventions(run));
       // The commit history cannot drop commits from a discarded future, so it has to be rebuilt.
       if (this.#timeline.edgeCount < this.#readCount)
         this.#resetCommits(this.#timeline.oldestCachedCount - 1);
@@ -133,7 +137,8 @@ export class MirroredMysqlRun {
   }
 
   #resetCommits(readCount: number): void {
-    this.#commits = new MysqlCommitHistory();
+    const earlier = this.#commits.recoveries.filter(({ count }) => count <= readCount);
+    this.#commits = new MysqlCommitHistory(earlier);
     this.#readCount = readCount;
   }
 
@@ -144,4 +149,13 @@ export class MirroredMysqlRun {
       if (event !== null) this.#commits.read(event);
     }
   }
+}
+
+const mirroredRuns = new WeakMap<RunPlayer, MirroredMysqlRun>();
+
+/** Returns the player's one MySQL simulation, whose results survive a switch to another view. */
+export function mirroredRunOf({ player, frames }: MysqlRunDeps): MirroredMysqlRun {
+  const mirrored = mirroredRuns.get(player) ?? new MirroredMysqlRun({ player, frames });
+  mirroredRuns.set(player, mirrored);
+  return mirrored;
 }

@@ -1,10 +1,20 @@
 import { type EngineVersion, engineHasRule } from '../../sim/aurora/settings/engine-version.ts';
+import { PUBLISHED_FAILOVER } from '../../text/failover-time.ts';
 import { formatNumber } from '../../text/format.ts';
 import { PUBLISHED_IO_RESULTS } from './compare.ts';
 
 /** The main difference between the two systems, which holds at any load and data size. */
 export const KEY_DIFFERENCE_TEXT =
   'A commit waits for one parallel round trip on Aurora, but for a chain of sequential hops on mirrored MySQL.';
+
+/** Follows the name of mirrored MySQL, because today's RDS differs. */
+export const MYSQL_DESIGN_LABEL = 'as in the 2017 paper';
+
+export const FAILOVER_SETTINGS_TEXT =
+  'Both failover times are our settings, so they do not compare the systems.';
+
+/** Shown wherever both systems' failover times appear. MySQL's range is from the RDS User Guide. */
+export const FAILOVER_TIMES_CAVEAT = `${FAILOVER_SETTINGS_TEXT} AWS says ${PUBLISHED_FAILOVER.typical} for Aurora, and 60–120\u00a0s for RDS MySQL.`;
 
 const PUBLISHED_SECONDS = 30 * 60;
 const SEGMENTS_PER_GROUP = 6;

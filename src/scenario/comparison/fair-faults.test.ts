@@ -1,9 +1,16 @@
 import { expect, it } from 'vitest';
 import { actAt } from '../../sim/aurora/integration/test-cluster.testkit.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
+import { actorsInZone, ZONES } from '../../sim/mysql/topology.ts';
 import { createHomeRun } from '../home-run.ts';
 import { createTerabyteRun } from '../terabyte-run.ts';
-import { haveSameFaults, withFairFaults } from './fair-faults.ts';
+import {
+  auroraCounterpartOf,
+  comparedInterventions,
+  haveSameFaults,
+  mysqlCounterpartOf,
+  whyMysqlOnly,
+} from './fair-faults.ts';
 import { mysqlInterventions } from './mirrored.ts';
 
 const RUNS = { '10 GB': createHomeRun(), '1 TB': createTerabyteRun() };
@@ -22,7 +29,7 @@ it.each<[keyof typeof RUNS, Act, boolean]>([
   ['10 GB', { op: 'crash', target: 'B2' }, true],
 ])('at %s, %o has a fair match: %s', (size, act, isFair) => {
   const run = runWith(size, act);
-  expect(mysqlInterventions(withFairFaults(run))).toHaveLength(Number(isFair));
+  expect(comparedInterventions(run)).toHaveLength(Number(isFair));
   expect(haveSameFaults(run, 1_000, () => 'W')).toBe(isFair);
   // The command line and the Lab keep their published results.
   expect(mysqlInterventions(run)).toHaveLength(1);
@@ -37,4 +44,26 @@ it.each<[Act, string]>([
 ])('the faults differ once %o is applied while %s is the writer', (act, writer) => {
   const run = runWith('10 GB', act);
   expect([999, 1_000].map((us) => haveSameFaults(run, us, () => writer))).toEqual([true, false]);
+});
+
+it.each([
+  ['10 GB', ['W', 'A1', 'A2', 'R1', 'B1', 'B2']],
+  ['1 TB', ['W', null, null, 'R1', null, null]],
+] as const)('at %s, each MySQL machine has a mutual counterpart or a reason', (size, expected) => {
+  const { config } = RUNS[size].scenario;
+  for (const [i, id] of ZONES.flatMap(actorsInZone).entries()) {
+    const machine = auroraCounterpartOf(id, config);
+    expect(machine).toBe(expected[i]);
+    if (machine) expect(mysqlCounterpartOf(machine, config)).toBe(id);
+    expect(whyMysqlOnly(id, config) === null).toBe(machine !== null);
+  }
+});
+
+it.each<Act>([
+  { op: 'crash', target: 'R1' },
+  { op: 'reserve-row', id: 7 },
+])('%o reaches MySQL only in the Compare view', (act) => {
+  const run = runWith('10 GB', act);
+  expect(comparedInterventions(run)).toHaveLength(1);
+  expect(mysqlInterventions(run)).toEqual([]);
 });

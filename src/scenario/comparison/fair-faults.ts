@@ -1,15 +1,21 @@
 /**
  * `toMysqlAct` maps every storage node of zones A and B to one of MySQL's four disks, and published
  * results depend on that. The Compare view gives verdicts, so it applies only the fair matches.
+ * It also lets a replica stand for the standby, which the commands do not.
  */
-import type { Act } from '../../sim/aurora/intervention.ts';
+import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
-import { hostIds, INITIAL_WRITER_ID } from '../../sim/aurora/volume/topology.ts';
+import { hostIds, INITIAL_WRITER_ID, zoneOfInstance } from '../../sim/aurora/volume/topology.ts';
+import type { ActorId } from '../../sim/engine/effect.ts';
+import { memoize } from '../../sim/engine/memoize.ts';
 import type { Micros, Position } from '../../sim/engine/time.ts';
+import type { BaselineAct, BaselineIntervention } from '../../sim/mysql/act.ts';
+import { INSTANCE_IDS, MIRROR_IDS, VOLUME_IDS } from '../../sim/mysql/topology.ts';
 import { MAX_FEW_NODES_PER_ZONE } from '../../status/components/nodes.ts';
 import { whyNoMysqlCounterpart } from '../acts/acts.ts';
 import type { Run } from '../run.ts';
 import { toMysqlAct } from './counterpart.ts';
+import { createMysqlTimeline, type MysqlTimeline } from './mirrored.ts';
 
 const targetOf = (act: Act): string => ('target' in act && act.target) || '';
 
@@ -22,17 +28,67 @@ export function whyUnfairMatch(act: Act, { hostsPerZone }: ClusterConfig): strin
   return Number(number) > 2 ? 'only A1, A2, B1 and B2 stand for its four disks' : null;
 }
 
+/** The replica that stands for the standby, if it is in the standby's zone. */
+const STANDBY_REPLICA = 'R1';
+
+/** The Aurora machine that is in the place of each of MySQL's. */
+const AURORA_MACHINES: Readonly<Record<ActorId, ActorId>> = {
+  [INSTANCE_IDS.A]: INITIAL_WRITER_ID,
+  [INSTANCE_IDS.B]: STANDBY_REPLICA,
+  [VOLUME_IDS.A]: 'A1',
+  [MIRROR_IDS.A]: 'A2',
+  [VOLUME_IDS.B]: 'B1',
+  [MIRROR_IDS.B]: 'B2',
+};
+
+/** Returns what an act does to MySQL in the Compare view, or null if it applies only to Aurora. */
+export function toComparedAct(act: Act, config: ClusterConfig): BaselineAct | null {
+  // Otherwise MySQL's workload would overwrite the reader's word.
+  if (act.op === 'reserve-row') return act;
+  const isPower = act.op === 'crash' || act.op === 'restore' || act.op === 'slow';
+  if (isPower && act.target === STANDBY_REPLICA && zoneOfInstance(act.target, config) === 'B')
+    return { ...act, target: INSTANCE_IDS.B };
+  return whyUnfairMatch(act, config) ? null : toMysqlAct(act);
+}
+
 /** Returns why the Compare view does not apply an act to MySQL, or null if it does. */
 export const whyAuroraOnly = (act: Act, config: ClusterConfig): string | null =>
-  toMysqlAct(act) ? whyUnfairMatch(act, config) : whyNoMysqlCounterpart(act);
+  toComparedAct(act, config) ? null : (whyUnfairMatch(act, config) ?? whyNoMysqlCounterpart(act));
 
-export const withFairFaults = (run: Run): Run => ({
-  ...run,
-  interventions: run.interventions.filter(({ act }) => !whyUnfairMatch(act, run.scenario.config)),
-});
+export function mysqlCounterpartOf(target: ActorId, config: ClusterConfig): ActorId | null {
+  const act = toComparedAct({ op: 'crash', target }, config);
+  return act?.op === 'crash' ? act.target : null;
+}
+
+/** Replicas come and go, so the caller must check that the cluster has the returned machine. */
+export function auroraCounterpartOf(id: ActorId, config: ClusterConfig): ActorId | null {
+  const machine = AURORA_MACHINES[id];
+  return machine && mysqlCounterpartOf(machine, config) ? machine : null;
+}
+
+/** Returns why one of MySQL's machines has no counterpart, or null if it has one. */
+export function whyMysqlOnly(id: ActorId, config: ClusterConfig): string | null {
+  if (auroraCounterpartOf(id, config)) return null;
+  const unfair = whyUnfairMatch({ op: 'crash', target: AURORA_MACHINES[id] ?? id }, config);
+  return unfair ?? `only ${STANDBY_REPLICA} in AZ B stands for the standby`;
+}
+
+/** A timeline keeps its history only for interventions that stay the same objects. */
+const translatorFor = memoize((config: ClusterConfig) =>
+  memoize(({ at, act }: Intervention): BaselineIntervention | null => {
+    const compared = toComparedAct(act, config);
+    return compared && { at, act: compared };
+  }),
+);
+
+export const comparedInterventions = (run: Run): readonly BaselineIntervention[] =>
+  run.interventions.flatMap((each) => translatorFor(run.scenario.config)(each) ?? []);
+
+export const createComparedTimeline = (run: Run): MysqlTimeline =>
+  createMysqlTimeline(run, comparedInterventions(run));
 
 /** These acts neither stop writes nor restore them. */
-const HARMLESS_OPS: readonly Act['op'][] = ['reserve-row', 'records', 'grow', 'set-tier'];
+const HARMLESS_OPS: readonly Act['op'][] = ['records', 'grow', 'set-tier'];
 
 /** False if an outage of only one system could be due to how the acts up to `nowUs` were mapped. */
 export const haveSameFaults = (
@@ -49,5 +105,7 @@ function isEven(act: Act, config: ClusterConfig, getWriter: () => string): boole
   if (act.op === 'sql') return act.statements.every(({ kind }) => kind !== 'system');
   // The mapping assumes that Aurora's writer is still the first one, and is in zone A.
   if (act.op === 'crash-zone') return !config.deployment && getWriter() === INITIAL_WRITER_ID;
-  return act.op !== 'crash' || act.target !== INITIAL_WRITER_ID || getWriter() === act.target;
+  const killsInstance =
+    act.op === 'crash' && [INITIAL_WRITER_ID, STANDBY_REPLICA].includes(act.target);
+  return !killsInstance || getWriter() === INITIAL_WRITER_ID;
 }

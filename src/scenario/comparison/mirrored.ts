@@ -29,9 +29,8 @@ export const mysqlInterventions = ({ interventions }: Run): readonly BaselineInt
  * Creates the timeline of the same run on mirrored MySQL, with the same seed, the same statements
  * at the same times, and the faults that have an equivalent.
  */
-export const createMysqlTimeline = (run: Run): MysqlTimeline =>
-  new Timeline(
-    createBaselineModel(toMysqlConfig(run.scenario.config)),
-    run.seed,
-    mysqlInterventions(run),
-  );
+export const createMysqlTimeline = (
+  run: Run,
+  interventions = mysqlInterventions(run),
+): MysqlTimeline =>
+  new Timeline(createBaselineModel(toMysqlConfig(run.scenario.config)), run.seed, interventions);

@@ -1,9 +1,9 @@
 import { useEffect, useLayoutEffect, useReducer, useState } from 'react';
 import { AuroraCommitHistory } from '../../../../analysis/compare/aurora-commits.ts';
 import type { CommitHistories } from '../../../../analysis/compare/commit-pairs.ts';
-import { MirroredMysqlRun } from '../../../../app/run/mysql-run.ts';
+import { type MirroredMysqlRun, mirroredRunOf } from '../../../../app/run/mysql-run.ts';
 import { IncrementalRunReader } from '../../../../app/selectors/run-reader.ts';
-import { type PageServices, usePage } from '../../../kit/hooks/page.ts';
+import { usePage } from '../../../kit/hooks/page.ts';
 import { useViewHistory, type ViewHistory } from '../frame/view-history.tsx';
 
 /** Aurora's commits, up to the furthest position computed. */
@@ -12,23 +12,12 @@ export const COMMIT_HISTORY: ViewHistory<AuroraCommitHistory> = {
   read: 'readToEdge',
 };
 
-/** One MySQL simulation per player, so that its results survive switching to another view. */
-const mirroredRunCache = new WeakMap<PageServices['player'], MirroredMysqlRun>();
-
-function getMirroredRun({ player, frames }: PageServices): MirroredMysqlRun {
-  const cached = mirroredRunCache.get(player);
-  if (cached) return cached;
-  const created = new MirroredMysqlRun({ player, frames });
-  mirroredRunCache.set(player, created);
-  return created;
-}
-
 /**
  * Starts the MySQL simulation, and returns true once its first time slice has run. That slice is
  * slow, so the view waits for it instead of rendering in the same task.
  */
 export function useHasMysqlStarted(): boolean {
-  const mirrored = getMirroredRun(usePage());
+  const mirrored = mirroredRunOf(usePage());
   const [hasStarted, setHasStarted] = useState(false);
   useEffect(() => {
     const unsubscribe = mirrored.subscribe(() => undefined);
@@ -52,7 +41,7 @@ export interface ComparedRuns {
 export function useComparedRuns(): ComparedRuns {
   const page = usePage();
   const { player } = page;
-  const mirrored = getMirroredRun(page);
+  const mirrored = mirroredRunOf(page);
   const getAuroraCommits = useViewHistory(COMMIT_HISTORY);
   const [, forceUpdate] = useReducer((times: number) => times + 1, 0);
   // Subscribe before the picture does, so that the MySQL simulation has advanced by the time the

@@ -8,6 +8,7 @@ import type { Lsn, PageNo } from '../../sim/database/ids.ts';
 import { knownVdl, lastRecordUpTo } from '../../status/components/durable-lsn.ts';
 import { countIssuedLsns } from '../../status/components/issued-lsns.ts';
 import { findHostView, isUp } from '../../status/components/nodes.ts';
+import { intactSegments, recoverableLsn } from '../commits/lost-commit-counter.ts';
 import { findMergedReplies } from '../log/merged-replies.ts';
 import type { Context } from './context.ts';
 import { firstGapEnd, lastMissedLsns } from './healing/catch-up.ts';
@@ -280,6 +281,14 @@ export function durableLsn({ view, writer, history, attempt }: Context): Lsn {
   return attempt()?.points?.vdl ?? before ?? records[0]?.prevVolumeLsn ?? view.volume.vdl;
 }
 
+/** The writer's VDL outlives the disks, so this lowers it to what they still have of the drawn group. */
+export function storedLsn({ view, group, inspect }: Context, vdl: Lsn): Lsn {
+  if (group.writesOk || inspect((world) => intactSegments(world, group.id)).length >= group.copies)
+    return vdl;
+  const lsn = inspect((world) => recoverableLsn(world, group.id));
+  return lsn === 0 || lsn < lastRecordUpTo(view, Math.min(vdl, group.pgcl)) ? lsn : vdl;
+}
+
 const DURABLE_WORDINGS = ['durable up to here', 'durable'];
 
 function recoveryMarkers({ view, attempt, history, hides }: Context): readonly LogMarker[] {
@@ -316,6 +325,7 @@ function durableMarkers(context: Context): readonly LogMarker[] {
   const recovered = isRecovery ? recoveryMarkers(context) : [];
   if (recovered.length > 0) return recovered;
   const vdl = durableLsn(context);
+  if (storedLsn(context, vdl) < vdl) return [];
   // A recovered writer's VDL starts at the end of the annulled range, where there is no record.
   const lsn = lastRecordUpTo(view, vdl);
   const wordings = shows('axis') ? vdlWordings(view, vdl, lsn) : DURABLE_WORDINGS;

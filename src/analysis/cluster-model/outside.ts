@@ -8,7 +8,7 @@ import { deriveCount } from './count.ts';
 import { visibleFlights } from './flights.ts';
 import { shownHosts } from './healing/spares.ts';
 import { deriveInstance } from './instances.ts';
-import { type Column, deriveColumns, deriveLog, durableLsn } from './log.ts';
+import { type Column, deriveColumns, deriveLog, durableLsn, storedLsn } from './log.ts';
 import type { ClusterModel, NodeModel, ZoneModel } from './model.ts';
 import { deriveNode, type RowInputs } from './nodes.ts';
 import type { ClusterOptions, ClusterSource } from './options.ts';
@@ -88,7 +88,8 @@ export function deriveWithNodes(
 ): ClusterModel {
   const { view, options, writer, shows, hides } = context;
   const vdl = durableLsn(context);
-  const valueRecord = deriveValueRecord(context, vdl);
+  const stored = storedLsn(context, vdl);
+  const valueRecord = deriveValueRecord(context, stored);
   const inputs = {
     columns,
     count: deriveCount(context),
@@ -96,7 +97,7 @@ export function deriveWithNodes(
     valueRecord,
   };
   const { pinned = null } = options;
-  const log = { ...deriveLog(context, columns), valueRecord, durableLsn: vdl };
+  const log = { ...deriveLog(context, columns), valueRecord, durableLsn: stored };
   const model: ClusterModel = {
     zones: view.zones.map((zone) => deriveZone(context, zone, deriveNodes, inputs)),
     log,

@@ -134,3 +134,22 @@ test('drags a write, kills the writer there, and drags on to the outcome', async
   await expect(slider).toBeHidden();
   await expect(page.locator('#main-button')).toBeFocused();
 });
+
+test('after a fault, the main button and Page Down read the word back', async ({ page }) => {
+  const main = page.locator('#main-button');
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await button(page, 'Back to live').click();
+  await expect(main).toHaveText('Step through a write');
+  for (const [node, read] of [
+    ['A1', () => main.click()],
+    ['C1', () => main.press('PageDown')],
+  ] as const) {
+    await page.getByRole('button', { name: new RegExp(`^Kill .*${node}`) }).click();
+    await expect(main).toHaveText('Read “hello” back');
+    await expect(button(page, 'Step through a write')).toBeVisible();
+    await read();
+    await expect(headline(page)).toHaveAttribute('data-caption', /^read\./);
+    await button(page, 'Back to live').click();
+    await expect(main).toHaveText('Step through a write');
+  }
+});

@@ -98,7 +98,7 @@ async function sendRead(
   return read ? sendQuery(player, read, [], later) : 'none';
 }
 
-const groupOfWord = (player: RunPlayer, { statement }: WrittenWord): GroupId | undefined =>
+export const groupOfWord = (player: RunPlayer, { statement }: WrittenWord): GroupId | undefined =>
   groupOfStatement({ view: player.view(), inspect: (read) => player.inspect(read) }, statement)?.id;
 
 /**

@@ -6,6 +6,7 @@ import type { RunPlayer } from '../../app/run/run-player.ts';
 import { currentWorkload } from '../../app/run/workload.ts';
 import { states } from '../../lessons/captions/cluster/facts.ts';
 import { latestDropCaption } from '../../lessons/captions/stepper/latest-drop.ts';
+import { latestWord } from '../../scenario/acts/written-words.ts';
 import { interventionsUpTo } from '../../scenario/run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
@@ -86,6 +87,13 @@ function continueLinks(player: RunPlayer): ScreenContent['links'] {
   return [[`Continue to ${formatSpan(toUs)}`, () => player.continueOpening()]];
 }
 
+/** A read goes to the picked group, which need not have the word. */
+function wordToRead(player: RunPlayer, picked: GroupId | null): string | undefined {
+  const written = latestWord(player.run(), player.position());
+  if (!written || picked === null) return written?.word;
+  return volumeWordsFor(player)?.groupOfWord(player, written) === picked ? written.word : undefined;
+}
+
 export function liveScreen(
   player: RunPlayer,
   state: SandboxState,
@@ -138,6 +146,7 @@ export function liveScreen(
       ...namedLinks(state, offersUndo),
     ],
     steps: null,
+    word: wordToRead(player, pickedGroup),
     isSettled,
     isQuiet:
       states(standing, 'quiet') &&

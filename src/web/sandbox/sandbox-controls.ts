@@ -57,15 +57,15 @@ export class SandboxControls {
     this.#page.notice.show(noRow ?? (isWrite ? NO_WRITE_CAPTION : NO_READ_CAPTION));
   }
 
-  async showRead(): Promise<void> {
+  /** Reads the word's row, unless `group` lacks it. */
+  async showRead(group = this.#page.pickedGroup()): Promise<void> {
     if (!loadedDetails() && !(await this.#page.loader.load())) return;
     if (openedGroupId(this.#page.opened.value) === null) this.#page.opened.choose(undefined);
     const { player } = this.#handle;
     const hasWord = latestWord(player.run(), player.position());
     if (!hasWord && !runningReplicas(player.view()).some(isNodeReachable))
       this.#page.notice.show(NO_REPLICA_CAPTION);
-    else if (!(await this.#handle.stepper.followRead(this.#page.pickedGroup())))
-      this.#showNoRequest(false);
+    else if (!(await this.#handle.stepper.followRead(group))) this.#showNoRequest(false);
   }
 
   /** Steps through an earlier write, given the event in which its statement arrived. */

@@ -114,7 +114,7 @@ export class SandboxPage {
       exit: () => this.stopStepping(),
       forward: () => void presenter.controls.forward(),
       back: () => void presenter.controls.back(),
-      watch: () => void this.#watch(),
+      start: () => this.step(1),
       showRead: () => void presenter.controls.showRead(),
       openMenu: shell.isEmbedded
         ? null
@@ -343,11 +343,13 @@ export class SandboxPage {
 
   offersReplay = (): boolean => !!this.rendered.getState()?.offersReplay;
 
-  /** Takes one step. A step forward starts the replay or the stepper, as the main button does. */
+  /** Takes one step. A step forward starts the replay, the read or the write, as the main button does. */
   step(direction: 1 | -1): void {
-    if (direction === 1 && this.offersReplay()) void this.#watch();
-    else
-      void (direction === 1 ? this.presenter.controls.forward() : this.presenter.controls.back());
+    const { controls } = this.presenter;
+    if (direction === -1) void controls.back();
+    else if (this.offersReplay()) void this.#watch();
+    else if (this.rendered.getState()?.offersReadBack) void controls.showRead(null);
+    else void controls.forward();
   }
 
   /** Returns to the SQL of a typed statement. Otherwise resumes playback, unless motion is reduced. */

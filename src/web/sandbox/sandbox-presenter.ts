@@ -263,7 +263,9 @@ export class SandboxPresenter {
       isInspecting: isMachineOpen || !!recordSelection.current(),
     });
     if (!hasAccount) return plain;
-    const live = wasOpenedBeforeActs(player) ? { ...plain, offersReplay: true } : plain;
+    const live = wasOpenedBeforeActs(player)
+      ? { ...plain, offersReplay: true }
+      : (this.account?.withReadBack(plain) ?? plain);
     const hasOwnCaption =
       this.notice.current() ||
       recordSelection.current() ||

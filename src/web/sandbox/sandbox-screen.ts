@@ -41,6 +41,10 @@ export interface SandboxScreen {
   readonly isSummary?: boolean;
   /** True if the main button is “Watch it happen”. */
   readonly offersReplay?: boolean;
+  /** The reader's word, if the offered read is of its row. */
+  readonly word?: string | undefined;
+  /** True if that read is the main button. */
+  readonly offersReadBack?: boolean;
   /** In a replay, the key of the account's current entry. It is empty before the first one. */
   readonly replayEntry?: string;
   /** What the picture emphasizes now. Without it, the picture is in full color. */

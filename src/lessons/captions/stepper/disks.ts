@@ -16,8 +16,8 @@ export function disksWith({ view }: AnyMoment, progress?: GroupProgress): readon
   return group ? segmentsStoring(view, group, progress.lastLsn) : [];
 }
 
-const damagedGroups = (moment: AnyMoment): readonly GroupProgress[] =>
-  writeOf(moment)?.groups.filter(({ id }) => moment.diagnosis.groups[id]?.destroyed.length) ?? [];
+const damagedGroups = (moment: AnyMoment, write = writeOf(moment)): readonly GroupProgress[] =>
+  write?.groups.filter(({ id }) => moment.diagnosis.groups[id]?.destroyed.length) ?? [];
 
 /** Returns '' unless a disk that had the write is destroyed. The weakest of its groups counts. */
 export function describeDisksLeft(moment: AnyMoment): string {
@@ -41,10 +41,12 @@ const isGone = ({ view, diagnosis, inspect }: AnyMoment, { id, lastLsn }: GroupP
   });
 
 /** Returns the group whose destroyed disks took a durable write with them. That ends its steps. */
-export function findLostGroup(moment: AnyMoment): GroupProgress | undefined {
-  const write = writeOf(moment);
+export function findLostGroup(
+  moment: AnyMoment,
+  write = writeOf(moment),
+): GroupProgress | undefined {
   const wasSafe = (write?.isDurable || write?.recovery?.keepsWrite) && !write.isLost;
-  return wasSafe ? damagedGroups(moment).find((each) => isGone(moment, each)) : undefined;
+  return wasSafe ? damagedGroups(moment, write).find((each) => isGone(moment, each)) : undefined;
 }
 
 export function destroyedWriteCaption(moment: AnyMoment): StepCaption | null {

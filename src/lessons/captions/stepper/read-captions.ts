@@ -23,6 +23,7 @@ import { actResult, actSubject, describeActResult, stuckSubject, withActResult }
 import { hasNewerPage } from './newer-write.ts';
 import { resultCaption } from './result-caption.ts';
 import { describeHosts, failedHosts, type ReadMoment } from './step-moment.ts';
+import { withLostWord } from './word-result.ts';
 
 /**
  * Describes the applied records. Several records may change one row, so the text counts both
@@ -195,7 +196,7 @@ function stuckCaption(moment: ReadMoment): StepCaption {
 /** Returns the caption for the followed read's current step. */
 export function readStepCaption(moment: ReadMoment): StepCaption {
   const { act, isStuck } = moment;
-  if (isStuck) return withActResult(moment, stuckCaption(moment));
+  if (isStuck) return withActResult(moment, withLostWord(moment, stuckCaption(moment)));
   return act
     ? {
         id: 'read.after-act',

@@ -6,6 +6,7 @@ import { wordOfStatement } from '../../../scenario/acts/written-words.ts';
 import { isRecordAnnulled } from '../../../sim/aurora/view/record-state.ts';
 import { quoteRowValue } from '../../../text/word.ts';
 import type { StepCaption } from '../library/step.ts';
+import { findLostGroup } from './disks.ts';
 import { wasLagging } from './read-verdict.ts';
 import type { ReadMoment } from './step-moment.ts';
 
@@ -23,12 +24,32 @@ function explainAbsence(moment: ReadMoment, write: WriteLifecycle): string {
     : 'A later write has changed your row.';
 }
 
+/** Returns `stuck` itself, unless the read waits for a word that no restart can bring back. */
+export function withLostWord(moment: ReadMoment, stuck: StepCaption): StepCaption {
+  const { wordWrite } = moment.request;
+  if (!wordWrite || !findLostGroup(moment, wordWrite)) return stuck;
+  return {
+    ...stuck,
+    id: 'read.word-lost',
+    headline: `This read is stuck: ${quoteRowValue(wordOfStatement(wordWrite.statement))} is lost.`,
+    detail: 'Every disk that had your word is destroyed, so no restart can bring it back.',
+  };
+}
+
 /** Returns `plain` itself for a read of any other row. */
 export function withWordResult(moment: ReadMoment, plain: StepCaption): StepCaption {
   const { wordWrite, select } = moment.request;
   if (!wordWrite) return plain;
   const value = valueInReply(select?.reply ?? null) ?? null;
-  return value === wordOfStatement(wordWrite.statement)
+  const isWord = value === wordOfStatement(wordWrite.statement);
+  if (isWord && findLostGroup(moment, wordWrite))
+    return {
+      ...plain,
+      id: 'result.word-in-memory',
+      headline: `The client reads ${quoteRowValue(value)}, but no disk has it.`,
+      detail: `It came from ${select?.instance}’s memory. Every disk that had your word is destroyed.`,
+    };
+  return isWord
     ? {
         ...plain,
         id: 'result.word',

@@ -1,7 +1,8 @@
 import type { PlayerHandle } from '../../../app/player/create-player.ts';
-import { createButton, createIcon } from '../../../graphics/host/dom.ts';
+import { createButton, createIcon, setText } from '../../../graphics/host/dom.ts';
 import { isRepeatedClick } from '../../../graphics/host/repeated-click.ts';
 import type { LessonName } from '../../../lessons/names.ts';
+import { quoteWord } from '../../../text/word.ts';
 import { Bar, barButtonClass, focusMainButton } from '../../frame/bar.ts';
 import { buttonClass } from '../../frame/button-class.ts';
 import type { MenuItem } from '../../frame/menu/menu.ts';
@@ -14,7 +15,8 @@ import { createWordField } from './word-field.ts';
 interface SandboxBarActions {
   forward(): void;
   back(): void;
-  watch(): void;
+  /** Runs the live picture's main action. */
+  start(): void;
   showRead(): void;
   exit(): void;
   /** Null in an embed, which has its links below the picture. */
@@ -24,7 +26,19 @@ interface SandboxBarActions {
 }
 
 const WRITE_LABEL = 'Step through a write';
-const READ_LABEL = 'Step through a read';
+const REPLAY_LABEL = 'Watch it happen';
+
+type BarScreen = Pick<
+  SandboxScreen,
+  'steps' | 'replayEntry' | 'offersReplay' | 'offersReadBack' | 'word'
+>;
+
+/** Returns the labels of the live picture's main button, and of the link beside it. */
+function liveLabels({ offersReplay, offersReadBack, word }: BarScreen): [string, string] {
+  const read = word ? `Read ${quoteWord(word)} back` : 'Step through a read';
+  if (offersReplay) return [REPLAY_LABEL, read];
+  return offersReadBack ? [read, WRITE_LABEL] : [WRITE_LABEL, read];
+}
 
 /** Wraps the action of a control that the action hides. */
 const withFocusOnMain = (action: () => void) => (): void => {
@@ -39,9 +53,10 @@ export class SandboxBar {
   readonly playback: PlaybackBar;
   readonly #stepBar: StepBar;
   readonly #wordField: HTMLElement;
-  /** Takes the word field's place while the main button offers the replay. */
+  /** Takes the word field's place while neither it nor the main button offers a write. */
   readonly #writeLink: HTMLElement;
-  readonly #readLink: HTMLElement;
+  /** Offers the read, or the write while the read is the main button. */
+  readonly #otherLink: HTMLElement;
   readonly #menuButton = createButton(
     buttonClass('filled', styles['menu']),
     () => this.#openMenu(),
@@ -53,7 +68,8 @@ export class SandboxBar {
   readonly #actions: SandboxBarActions;
   #steps: StepControls | null | undefined;
   #hasTools = false;
-  #offersReplay = false;
+  #mainLabel = '';
+  #otherLabel = '';
 
   constructor({ player, stepper, word }: PlayerHandle, actions: SandboxBarActions) {
     const { forward, back, showRead, exit, openMenu } = actions;
@@ -68,7 +84,10 @@ export class SandboxBar {
     this.#writeLink = createButton(barButtonClass('exit'), withFocusOnMain(forward), WRITE_LABEL);
     this.#writeLink.dataset['secondary'] = '';
     this.root.append(this.#wordField);
-    this.#readLink = createButton(undefined, withFocusOnMain(showRead), READ_LABEL);
+    this.#otherLink = createButton(
+      undefined,
+      withFocusOnMain(() => (this.#otherLabel === WRITE_LABEL ? forward() : showRead())),
+    );
     this.playback = new PlaybackBar(this.#bar, player);
     if (openMenu) {
       Object.assign(this.#menuButton, {
@@ -76,9 +95,9 @@ export class SandboxBar {
         ariaHasPopup: 'menu',
         ariaExpanded: 'false',
       });
-      this.#readLink.className = styles['read'] ?? '';
-      this.root.append(this.#readLink, this.#menuButton);
-    } else this.playback.strip.append(this.#readLink);
+      this.#otherLink.className = styles['read'] ?? '';
+      this.root.append(this.#otherLink, this.#menuButton);
+    } else this.playback.strip.append(this.#otherLink);
     this.#stepBar = new StepBar(this.#bar, { back, exit: withFocusOnMain(exit) });
     this.root.addEventListener('keydown', (event) => this.#onKeyDown(event));
     // The bar is in the page before the first frame, and its buttons must already have their names.
@@ -89,20 +108,20 @@ export class SandboxBar {
     // The label changes only once the first step has loaded, which can outlast a double click.
     if (isRepeatedClick(event) && !this.#steps) return;
     // Safari does not focus a clicked button, and Space must be able to pause the replay.
-    if (this.#offersReplay || this.#steps?.playback) focusMainButton();
-    if (this.#offersReplay) this.#actions.watch();
-    else if (this.#steps?.playback) this.#stepper.replay?.toggle();
-    else if (!this.#steps?.asksForWord) this.#actions.forward();
+    if (this.#mainLabel === REPLAY_LABEL || this.#steps?.playback) focusMainButton();
+    if (!this.#steps) this.#actions.start();
+    else if (this.#steps.playback) this.#stepper.replay?.toggle();
+    else if (!this.#steps.asksForWord) this.#actions.forward();
     else if (this.#actions.leadTo) this.#actions.leadTo('next');
     else this.askForWord();
   }
 
   #openMenu(): void {
-    const { showRead, openLesson, openMenu } = this.#actions;
+    const { openLesson, openMenu } = this.#actions;
     const items: MenuItem[] = [];
     // The style sheet shows the link only where the bar has a row for it.
-    if (!this.#readLink.offsetWidth)
-      items.push({ label: READ_LABEL, run: withFocusOnMain(showRead) });
+    if (!this.#otherLink.offsetWidth)
+      items.push({ label: this.#otherLabel, run: () => this.#otherLink.click() });
     if (openLesson) items.push({ label: 'Try to lose a write', run: () => openLesson('lose') });
     openMenu?.(this.#menuButton, items);
   }
@@ -124,44 +143,44 @@ export class SandboxBar {
   }
 
   /** The tools need the word field's space, and have a clock and a main button of their own. */
-  render(
-    {
-      steps,
-      replayEntry,
-      offersReplay = false,
-    }: Pick<SandboxScreen, 'steps' | 'replayEntry' | 'offersReplay'>,
-    hasTools: boolean,
-  ): void {
-    if (steps === this.#steps && hasTools === this.#hasTools && offersReplay === this.#offersReplay)
-      return;
-    this.#offersReplay = offersReplay;
+  render(screen: BarScreen, hasTools: boolean): void {
+    const { steps, replayEntry, offersReplay = false } = screen;
+    const [main, other] = liveLabels(screen);
+    this.#otherLabel = other;
+    setText(this.#otherLink, other);
+    if (steps === this.#steps && hasTools === this.#hasTools && main === this.#mainLabel) return;
+    this.#mainLabel = main;
     this.#hasTools = hasTools;
     this.#steps = steps;
     const focused = this.root.querySelector(':focus');
     this.root.toggleAttribute('data-stepping', steps !== null);
     this.#renderMain();
-    this.#wordField.hidden = steps !== null || hasTools || offersReplay;
-    for (const each of [this.#readLink, this.#menuButton]) each.hidden = steps !== null || hasTools;
-    if (offersReplay) this.#wordField.after(this.#writeLink);
+    const hasOtherControls = steps !== null || hasTools;
+    this.#wordField.hidden = hasOtherControls || offersReplay;
+    for (const each of [this.#otherLink, this.#menuButton]) each.hidden = hasOtherControls;
+    if (this.#wordField.hidden && main !== WRITE_LABEL) this.#wordField.after(this.#writeLink);
     else this.#writeLink.remove();
     this.playback.setHasTools(hasTools);
     this.playback.setHidden(steps !== null, replayEntry !== undefined);
-    const story = this.#actions.leadTo && steps?.story;
-    this.#stepBar.render(steps && { ...steps, story });
+    this.#renderSteps(steps);
     // Escape and the browser's Back also switch the bars.
     if (focused?.closest('[hidden]') || focused?.isConnected === false) focusMainButton();
   }
 
+  #renderSteps(steps: StepControls | null): void {
+    this.#stepBar.render(steps && { ...steps, story: this.#actions.leadTo && steps.story });
+  }
+
   #renderMain(): void {
     const steps = this.#steps;
-    const { label = this.#offersReplay ? 'Watch it happen' : WRITE_LABEL, action } = steps ?? {};
+    const { label = this.#mainLabel, action } = steps ?? {};
     this.#next.ariaLabel = label;
     if (!steps?.playback) this.#next.remove();
     else if (!this.#next.parentNode) this.#bar.mainButton.after(this.#next);
     const leadsOn = steps?.asksForWord && this.#actions.leadTo;
     this.#bar.renderMain({
       label: leadsOn ? 'Next part' : (steps?.playback ?? label),
-      isQuiet: this.#hasTools && !steps && !this.#offersReplay,
+      isQuiet: this.#hasTools && label === WRITE_LABEL,
       hasPowerIcon: action === 'remedy',
       isFault: action === 'remedy' || action === 'crash',
     });

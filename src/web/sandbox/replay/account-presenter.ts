@@ -22,6 +22,7 @@ import { readingMs } from '../../../text/action-line.ts';
 import type { Caption } from '../sandbox-caption.ts';
 import type { ScreenContent } from '../sandbox-screen.ts';
 import { type AccountScreens, summaryScreen } from './account-screens.ts';
+import { trackReadBack } from './read-back-offer.ts';
 import { findAddedAct, isEditOf, trackReplacedActions } from './replaced-actions.ts';
 import { trackReplacedWhileStepping } from './replaced-while-stepping.ts';
 import { replayScreen } from './replay-screen.ts';
@@ -42,6 +43,7 @@ interface Summary {
 
 export class AccountPresenter implements AccountScreens {
   readonly overStep: AccountScreens['overStep'];
+  readonly withReadBack: AccountScreens['withReadBack'];
   readonly #handle: PlayerHandle;
   readonly #onChange: () => void;
   readonly #choice: SummaryChoice;
@@ -57,6 +59,7 @@ export class AccountPresenter implements AccountScreens {
   constructor(handle: PlayerHandle, onChange: () => void) {
     this.#handle = handle;
     this.overStep = trackReplacedWhileStepping(handle);
+    this.withReadBack = trackReadBack(handle.player);
     this.#onChange = () => {
       this.#version++;
       onChange();

@@ -10,6 +10,8 @@ export interface AccountScreens {
   over(live: ScreenContent): ScreenContent;
   /** Adds to a step's caption that its act has replaced later actions. */
   overStep(step: ScreenContent): ScreenContent;
+  /** Makes the read of the word the main button, after a fault that might have lost it. */
+  withReadBack(live: ScreenContent): ScreenContent;
   closeSummary(): void;
   watch(): Promise<void>;
   /** Moves to the replay's next or previous stop. */
@@ -37,6 +39,7 @@ export const summaryScreen = (live: ScreenContent, caption = PENDING_CAPTION): S
   links: caption === PENDING_CAPTION ? [] : live.links.filter((link) => link !== 'undo'),
   isSummary: true,
   offersReplay: true,
+  offersReadBack: false,
   isSettled: true,
   isQuiet: false,
 });

@@ -121,6 +121,7 @@ export function replayScreen(live: ScreenContent, replay: Replay): ScreenContent
     links: [],
     steps: controlsOf(replay, stop),
     replayEntry: passed.flatMap(({ entries }) => entries).at(-1)?.key ?? '',
+    offersReadBack: false,
     isSettled: false,
     isQuiet: false,
   };

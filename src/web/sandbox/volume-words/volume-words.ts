@@ -1,4 +1,5 @@
 /** The captions and links that only a volume on many nodes needs. They load with its tiles. */
+import { groupOfWord } from '../../../app/stepping/read-word.ts';
 import { openedAtStep } from './opened-at-step.ts';
 import { rebuildingCaption, rebuiltCaption } from './repair-captions.ts';
 import { noRowCaption, pickedGroupCandidate, welcomeCaption } from './volume-captions.ts';
@@ -6,6 +7,7 @@ import { volumeLinks } from './volume-links.ts';
 
 export const VOLUME_WORDS = {
   welcomeCaption,
+  groupOfWord,
   noRowCaption,
   openedAtStep,
   pickedGroupCandidate,

@@ -228,3 +228,17 @@ test('tabs have enough padding for a focus ring, and table cells are spaced apar
   const tabs = await page.getByRole('tab').evaluateAll(bounds);
   expect(tabs.filter(({ before }) => before < 5)).toEqual([]);
 });
+
+test('the five tabs fit, and stay in place when the menu names its view', async ({ page }) => {
+  await openWarmedUpRun(page);
+  const tabs = page.getByRole('tablist', { name: 'Views' });
+  for (const width of [1000, 1280]) {
+    await page.setViewportSize({ width, height: 700 });
+    await chooseView(page, 'Cluster');
+    const before = await tabs.boundingBox();
+    await chooseView(page, 'Fleet');
+    await expect(page.getByRole('button', { name: 'View: Larger volumes' })).toBeVisible();
+    expect(await tabs.boundingBox()).toEqual(before);
+    expect(await tabs.evaluate((list) => list.scrollWidth - list.clientWidth)).toBe(0);
+  }
+});

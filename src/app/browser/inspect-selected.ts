@@ -1,10 +1,13 @@
+import { activePanel } from '../store/active-panel.ts';
 import type { AppStore } from '../store/app-store.ts';
 
-/** Opens the Inspect panel when the selection changes. */
+/** Opens the Inspect panel for a new selection. Clearing the selection returns to “What happened”. */
 export function openInspectorOnSelect(store: AppStore): void {
   store.subscribe((state, previous) => {
     const { selection, isSimpleView, showPanel } = state;
-    if (selection === null || selection === previous.selection || isSimpleView) return;
-    showPanel('inspect');
+    if (selection === previous.selection || isSimpleView) return;
+    if (selection) showPanel('inspect');
+    else if (state.panel === 'inspect' && activePanel({ ...state, panel: undefined }) === 'account')
+      showPanel(undefined);
   });
 }

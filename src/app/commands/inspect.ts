@@ -1,6 +1,6 @@
 import type { TxnId } from '../../sim/database/ids.ts';
-import { showNamedView, shownView, showView } from '../stepping/covered-view.ts';
 import type { AppState, EntityRef } from '../store/app-store.ts';
+import { showNamedView, shownView, showView } from '../store/covered-view.ts';
 import { isClusterDiagramVisible } from '../store/ui-state.ts';
 import { VIEW_TABS } from '../store/views.ts';
 import type { CommandContext, CommandSpec } from './command.ts';

@@ -103,7 +103,7 @@ describe('settings', () => {
     getState().resetLayout();
     const panel = { open: 'inspect', size: 24.5 };
     expect(getState().settings).toMatchObject({ theme: 'dark', panel });
-    expect(activePanel(getState())).toBe('inspect');
+    expect(activePanel(getState())).toBe('account');
   });
 
   it.each([

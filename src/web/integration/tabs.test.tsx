@@ -60,6 +60,15 @@ it('folds a view’s controls below a list of actions, and opens Inspect for the
   expect(selected('Panels')).toBe('Inspect');
 });
 
+it('shows Inspect for as long as something is selected', async () => {
+  await renderPage({ run: 'one-row' });
+  await selectBySearch('A1');
+  await reopenLink();
+  await click('button', /^Clear the selection/);
+  expect(selected('Panels')).toBe('What happened');
+  expect(get('complementary')).toHaveFocus();
+});
+
 it('prefers a saved panel, but not the default that earlier releases stored', async () => {
   const tab = new MemoryTab();
   tab.localStorage.set(SETTINGS_STORAGE_KEY, '{"panel":{"open":"inspect","size":30}}');

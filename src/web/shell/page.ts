@@ -1,7 +1,7 @@
 import { hasTiles } from '../../analysis/cluster-model/tiles/has-tiles.ts';
 import type { AppServices } from '../../app/app.ts';
 import { NEW_BRANCH_NOTICE, performActWithToast } from '../../app/commands/acts.ts';
-import { showNamedView } from '../../app/stepping/covered-view.ts';
+import { showNamedView } from '../../app/store/covered-view.ts';
 import { isSandboxScreen } from '../../app/store/navigation/screen.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { HeaderActions } from '../frame/header.ts';

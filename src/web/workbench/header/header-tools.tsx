@@ -93,7 +93,9 @@ function ViewTabs({ view, isStepping }: { readonly view: ViewTab; readonly isSte
 
 /** Without a tab, this gives the view its accessible name. */
 const ViewLabel = ({ view }: { readonly view: ViewTab }) => (
-  <span id={tabPanelProps('views', view)['aria-labelledby']}>{viewName(view)}</span>
+  <span data-name={view} id={tabPanelProps('views', view)['aria-labelledby']}>
+    {viewName(view)}
+  </span>
 );
 
 /** Opens a menu of views. Replaces the view tabs on narrow screens. */

@@ -1,4 +1,4 @@
-import { showNamedView } from '../../../app/stepping/covered-view.ts';
+import { showNamedView } from '../../../app/store/covered-view.ts';
 import type { ViewTab } from '../../../app/store/views.ts';
 import { usePage } from '../../kit/hooks/page.ts';
 

@@ -4,7 +4,7 @@ import {
   milestonePosition,
   type WriteMilestone,
 } from '../../../app/selectors/milestone-position.ts';
-import { showView } from '../../../app/stepping/covered-view.ts';
+import { showView } from '../../../app/store/covered-view.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { type PageServices, usePage } from '../../kit/hooks/page.ts';
 import type { MenuAction } from '../actions/power-action.ts';

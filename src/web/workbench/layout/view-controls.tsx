@@ -16,7 +16,8 @@ export function ViewControls() {
   const hasSpace = useMemo(() => !hasActs(player.run()), [player, tab]);
   const [choices, setChoices] = useState<Readonly<Record<string, boolean>>>({});
   const key = `${tab} ${isNeeded}`;
-  const isOpen = choices[key] ?? (hasSpace || isNeeded);
+  // Compare's figures say which faults only Aurora had. Without them, its picture would be unfair.
+  const isOpen = choices[key] ?? (hasSpace || isNeeded || tab === 'compare');
   // Of the tables, only Space-time's needs a control that it does not have itself.
   if (tab === 'cluster' || (isTable && tab !== 'spacetime')) return null;
   if (isTable)

@@ -1,6 +1,6 @@
 import { useEffect } from 'react';
-import { showView } from '../../../app/stepping/covered-view.ts';
 import type { EntityRef } from '../../../app/store/app-store.ts';
+import { showView } from '../../../app/store/covered-view.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { isMachineOrZone, machineItems } from '../../frame/menu/machine-items.ts';
 import { type MenuContent, type MenuItem, openMenu } from '../../frame/menu/menu.ts';

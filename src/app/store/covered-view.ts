@@ -3,10 +3,10 @@
  * of the steps returns to it, also after a reload.
  */
 import { LARGER_VOLUME_GROUPS } from '../../analysis/fleet/fleet-scales.ts';
-import type { AppStore } from '../store/app-store.ts';
-import { viewName } from '../store/view-names.ts';
-import type { ViewTab } from '../store/views.ts';
-import type { LazyStepper } from './lazy-stepper.ts';
+import type { LazyStepper } from '../stepping/lazy-stepper.ts';
+import type { AppStore } from './app-store.ts';
+import { viewName } from './view-names.ts';
+import type { ViewTab } from './views.ts';
 
 type Steps = Pick<LazyStepper, 'hasSteps' | 'leave'>;
 

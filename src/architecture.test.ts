@@ -73,6 +73,7 @@ const belowRender = [
     'lessons/log',
     'lessons/course',
     'analysis/tracks',
+    'analysis/excerpt',
     'analysis/account',
     'analysis/edited-log',
     'graphics/scene',
@@ -208,7 +209,7 @@ const layers: Readonly<Record<string, Layer>> = {
     files: ['scenario/json-values.ts'],
   },
   'analysis/commits': subjectLayer('analysis/log'),
-  'analysis/messages': subjectLayer('analysis/events', 'analysis/commits'),
+  'analysis/messages': subjectLayer('analysis/events', 'analysis/requests', 'analysis/commits'),
   'analysis/fleet': subjectLayer(),
   'analysis/metrics': subjectLayer('analysis/commits', 'analysis/log'),
   'analysis/compare': {
@@ -236,6 +237,7 @@ const layers: Readonly<Record<string, Layer>> = {
     ],
   },
   'analysis/tracks': subjectLayer('analysis/account'),
+  'analysis/excerpt': { ...subjectLayer(...subjects), types: ['analysis/account', 'scenario'] },
   'analysis/edited-log': {
     imports: ['sim/aurora', 'sim/database', 'sim/engine'],
     files: ['sql/import/csv/records.ts'],
@@ -253,6 +255,7 @@ const layers: Readonly<Record<string, Layer>> = {
       'analysis/cluster-model',
       'analysis/experiments',
       'analysis/tracks',
+      'analysis/excerpt',
       ...subjects,
       'scenario',
       'sim/aurora',

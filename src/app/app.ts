@@ -217,6 +217,9 @@ function keepStoreCurrent(
   const { player, store, sqlRunner, ownStatement } = services;
   feed.onRefresh(() => refreshSqlConsole(store, sqlRunner));
   feed.onRefresh(() => focusStatusGroup(player, store, ownStatement));
+  store.subscribe(({ tab }, before) => {
+    if (tab !== before.tab) focusStatusGroup(player, store, ownStatement);
+  });
   feed.onRefresh(() => hideStaleDescription(player, store));
 }
 

@@ -11,7 +11,7 @@ type LocalEventDescription = Pick<ActorLocalEvent, 'action' | 'text'> &
 
 const RECOVERY_STEPS: Readonly<Record<NoteOf<'recovery'>['phase'], string>> = {
   claiming: 'raising the epoch',
-  polling: 'finding the VCL',
+  polling: 'finding the log’s end',
   truncating: 'truncating the log',
   completing: 'filling gaps',
   opening: 'opening the volume',
@@ -69,7 +69,7 @@ function describeStorageNote(note: AuroraNote): LocalEventDescription | null {
     case 'gossip-filled': {
       const { peer, first, last, byBlocks } = note;
       const payload = byBlocks ? `pages as of LSN ${last}` : formatLsnRange(first, last);
-      const text = `receives ${payload} from segment ${parseSegmentId(peer).member.toUpperCase()} by gossip`;
+      const text = `receives ${payload} from copy ${parseSegmentId(peer).member.toUpperCase()} by gossip`;
       return { action: 'fill', lsn: last, text };
     }
     case 'coalesced': {
@@ -169,7 +169,7 @@ function describeRecoveryNote(note: AuroraNote): LocalEventDescription | null {
     case 'recovery-points': {
       const { vdl, annulled } = note;
       const text = `finds the VDL at ${vdl} and truncates ${formatCount(annulled, 'record')}`;
-      return { action: 'recover', lsn: vdl, step: `VDL ${vdl}`, text };
+      return { action: 'recover', lsn: vdl, step: `durable to LSN ${vdl}`, text };
     }
     case 'volume-opened':
       return { action: 'open', text: `opens the volume in epoch ${note.epoch}` };
@@ -189,7 +189,7 @@ function describeRecoveryNote(note: AuroraNote): LocalEventDescription | null {
     case 'membership':
       return {
         action: 'member',
-        text: `changes the write quorum of PG ${note.group} to ${note.write}`,
+        text: `changes the write quorum of group ${note.group} to ${note.write}`,
       };
     default:
       return null;
@@ -214,13 +214,19 @@ function describeFaultNote(note: AuroraNote): LocalEventDescription | null {
       };
     case 'segment-state':
       return note.state === 'hydrating' || note.state === 'retired'
-        ? { action: 'member', actor: note.segment, text: `is ${SEGMENT_STATE_LABELS[note.state]}` }
+        ? {
+            action: 'member',
+            actor: note.segment,
+            step: SEGMENT_STATE_LABELS[note.state],
+            text: `is ${SEGMENT_STATE_LABELS[note.state]}`,
+          }
         : null;
     case 'hydrated':
       return {
         action: 'member',
         actor: note.segment,
         lsn: note.scl,
+        step: 'repaired',
         text: 'is repaired, and counts toward the read quorum',
       };
     case 'control':

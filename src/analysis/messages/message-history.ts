@@ -23,14 +23,14 @@ import { type CausalCone, causalConeOfEvent, causalConeOfMessage } from './causa
 import { networkDistance } from './distance.ts';
 import { describeNoteAsLocalEvent } from './local-events.ts';
 import { MedianDelayTracker } from './median-delay.ts';
-import type { ActorLocalEvent, NodeOutage, SentMessage } from './message.ts';
+import type { ActorLocalEvent, NodeOutage, SentMessage, WriteOrigin } from './message.ts';
+import { WriteOrigins } from './write-origins.ts';
 
 type MutableMessage = { -readonly [K in keyof SentMessage]: SentMessage[K] };
 
 /** Limits on the number of entries retained. The oldest are evicted first. */
 const MAX_MESSAGES = 3_000;
 const MAX_EVENTS = 6_000;
-const MAX_RECORDS = 4_000;
 const MAX_ACTIVE_PERIODS = 2_000;
 /** A list is trimmed in bulk once it exceeds its limit by this factor. */
 const TRIM_FACTOR = 1.25;
@@ -48,7 +48,10 @@ export interface ActivePeriod {
   readonly groups: Set<GroupId | null>;
 }
 
-function groupOfActors(...actors: readonly ActorId[]): GroupId | null {
+/** The messages that a diagram draws: the latest of a run, or an excerpt. */
+export type MessageRecord = Omit<MessageHistory, 'read' | 'inFlight'>;
+
+export function groupOfActors(...actors: readonly ActorId[]): GroupId | null {
   const segment = actors.find(isSegment);
   return segment === undefined ? null : parseSegmentId(segment).group;
 }
@@ -76,8 +79,7 @@ export class MessageHistory {
    * change.
    */
   readonly #cones = new WeakMap<ActorLocalEvent | SentMessage, CausalCone>();
-  /** Maps LSNs to transactions, because an ack carries only LSNs. */
-  readonly #txnByLsn = new Map<number, TxnId>();
+  readonly #origins = new WriteOrigins();
   readonly #placement: InstancePlacement;
 
   constructor(placement: InstancePlacement = {}) {
@@ -91,6 +93,10 @@ export class MessageHistory {
   /** The retained local events, in chronological order. */
   get events(): readonly ActorLocalEvent[] {
     return this.#events;
+  }
+  /** The key is a message's `order`. */
+  get inFlight(): ReadonlyMap<number, SentMessage> {
+    return this.#inFlight;
   }
   get commits(): readonly CommitLifecycle[] {
     return this.#commits.all;
@@ -131,6 +137,10 @@ export class MessageHistory {
     const all = this.#messages;
     const first = all.findLastIndex(({ sentUs }) => sentUs < fromUs - this.#maxTransitUs) + 1;
     return all.slice(first).filter(({ sentUs, dueUs }) => sentUs <= toUs && dueUs >= fromUs);
+  }
+
+  originOf({ lsn }: CommitLifecycle): WriteOrigin | undefined {
+    return this.#origins.originOf(lsn);
   }
 
   /** True if the message takes more than three times the median for its kind and distance. */
@@ -189,6 +199,9 @@ export class MessageHistory {
       to,
       sentUs,
       sentN: n,
+      session:
+        envelope.type === 'QUERY' || envelope.type === 'REPLY' ? envelope.message.session : null,
+      isError: envelope.type === 'REPLY' && envelope.message.problem !== null,
       dueUs: atUs,
       lost,
       txns: this.#txnsOf(envelope) ?? content.txns,
@@ -234,7 +247,7 @@ export class MessageHistory {
       return commit === null ? [] : [commit.txn];
     }
     if (message.type !== 'ACK') return null;
-    const txns = message.got.flatMap((lsn) => this.#txnByLsn.get(lsn) ?? []);
+    const txns = message.got.flatMap((lsn) => this.#origins.txnOf(lsn) ?? []);
     return [...new Set(txns)];
   }
 
@@ -256,7 +269,7 @@ export class MessageHistory {
   }
 
   #onNote(note: AuroraNote, actor: ActorId, atUs: Micros, id: string, n: number): void {
-    if (note.type === 'mtr-closed') this.#indexRecords(note.records);
+    if (note.type === 'mtr-closed') this.#origins.read(note);
     if (note.type === 'message-dropped') this.#onDropped(note.order, atUs);
     if (note.type === 'node') this.#trackOutage(note.host, note, atUs);
     if (note.type === 'instance') this.#trackOutage(note.instance, note, atUs);
@@ -273,14 +286,6 @@ export class MessageHistory {
     message.lost = DROPPED_BY_USER;
     message.reach = (atUs - message.sentUs) / (message.dueUs - message.sentUs);
     message.dueUs = atUs;
-  }
-
-  #indexRecords(records: readonly { readonly lsn: number; readonly txn: TxnId }[]): void {
-    for (const { lsn, txn } of records) if (txn !== 0) this.#txnByLsn.set(lsn, txn);
-    for (const lsn of this.#txnByLsn.keys()) {
-      if (this.#txnByLsn.size <= MAX_RECORDS) break;
-      this.#txnByLsn.delete(lsn);
-    }
   }
 
   #trackOutage(id: ActorId, node: WithNodeState, atUs: Micros): void {

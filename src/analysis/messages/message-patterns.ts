@@ -33,18 +33,20 @@ export interface CachedEventSource {
 
 /**
  * Returns the nearest cached event after (`direction` 1) or before (−1) event number `count` that
- * completes `pattern`, or null.
+ * completes `pattern` and is wanted, or null.
  */
 export function findNextPatternEvent(
   events: CachedEventSource,
   pattern: MessagePattern,
   count: number,
   direction: 1 | -1,
+  isWanted: (event: AuroraEvent) => boolean = () => true,
 ): AuroraEvent | null {
   const { from, to } = events.cachedRange();
   for (let n = count + direction; n >= from && n <= to; n += direction) {
     const event = events.eventAt(n);
-    if (event !== null && findPatternEndNote(pattern, event) !== null) return event;
+    if (event !== null && findPatternEndNote(pattern, event) !== null && isWanted(event))
+      return event;
   }
   return null;
 }

@@ -1,5 +1,5 @@
 import type { FlightView } from '../../sim/aurora/view/view.ts';
-import type { Lsn, PageNo } from '../../sim/database/ids.ts';
+import type { Lsn, PageNo, SessionId } from '../../sim/database/ids.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import type { TimeSpan } from '../events/spans.ts';
@@ -13,10 +13,14 @@ export type NetworkDistance = 'same zone' | 'across zones' | 'to a client' | 'to
  * A message, from its sending until its arrival or loss. `sentN` and `arrivedN` are the sequence
  * numbers of the corresponding events in the run.
  */
-export interface SentMessage extends Omit<FlightView, 'id' | 'fromHost' | 'toHost'> {
+export interface SentMessage extends Omit<FlightView, 'id' | 'fromHost' | 'toHost' | 'isError'> {
   /** The message's position in sending order, which is unique within the run. */
   readonly order: number;
   readonly sentN: number;
+  /** Set for a statement and its reply. */
+  readonly session: SessionId | null;
+  /** True for a reply that reports an error. */
+  readonly isError: boolean;
   /** Null while the message is in flight, and permanently if it is lost. */
   readonly arrivedN: number | null;
   /** True if the message arrived but the receiver was in a state that does not accept it. */
@@ -65,13 +69,19 @@ export interface ActorLocalEvent {
   readonly page: PageNo | null;
   /** For an event that ends a wait, the duration of that wait. */
   readonly waitedUs?: Micros;
-  /** For a recovery or failover, a short label for the current step. */
+  /** For a recovery, a failover or a repair, a short label for the current step. */
   readonly step?: string;
   /**
    * A description of the event, written to follow the actor's name, such as "queues the commit at
    * LSN 1009".
    */
   readonly text: string;
+}
+
+/** The session that made a write, and the value that it gave its first row. */
+export interface WriteOrigin {
+  readonly session: SessionId | null;
+  readonly value: string | null;
 }
 
 /** A period during which a host or an instance was down. */

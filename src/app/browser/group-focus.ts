@@ -12,6 +12,9 @@ import { followsOwnStatement } from '../store/own-statement-choice.ts';
  */
 export const MAX_FOLLOW_RATE_US = 5_000;
 
+/** An older statement has scrolled out of Space-time, where its group would be empty. */
+const SPACETIME_WINDOW_US = 5_000;
+
 /**
  * Focuses the protection group that the status is about: the one in trouble, or else the one with
  * the user's own row or the latest write. While the user follows a transaction, the latest write takes priority.
@@ -21,11 +24,14 @@ export function focusStatusGroup(
   store: AppStore,
   own: OwnStatementReader,
 ): void {
-  const { followedTxn, focusGroup, autoFocusGroup } = store.getState();
+  const { followedTxn, focusGroup, autoFocusGroup, tab } = store.getState();
   const view = player.view();
   const isTooFast = player.state() === 'playing' && player.rateUs() > MAX_FOLLOW_RATE_US;
   const written = isTooFast ? null : lastWrittenGroupId(view);
-  const ofOwn = followsOwnStatement(store.getState()) ? groupOfOwn(view, own.current()) : null;
+  const statement = followsOwnStatement(store.getState()) ? own.current() : null;
+  const ageUs = view.timeUs - (statement?.endedAt ?? view).timeUs;
+  const ofOwn =
+    tab === 'spacetime' && ageUs > SPACETIME_WINDOW_US ? null : groupOfOwn(view, statement);
   // Among many nodes, a group that merely lacks a copy gets too few writes to be worth watching.
   const findTrouble = hasTiles(player.run().scenario.config) ? blockingGroupId : troubledGroupId;
   const group = (followedTxn === null ? findTrouble(view) : null) ?? ofOwn ?? written;

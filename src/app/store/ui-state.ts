@@ -67,7 +67,10 @@ export type MetricsChart = 'tracks' | 'all' | ChartId;
  * How far the user has zoomed and scrolled a view, in that view's own units. Null leaves a value to
  * the view.
  */
-export type ViewZoom = Readonly<Record<'scale' | 'x' | 'y', number | null>>;
+export type ViewZoom = Readonly<Record<'scale' | 'x' | 'y', number | null>> & {
+  /** The entry of the account that Space-time fits, and the moment at which it does. */
+  readonly entry?: string | undefined;
+};
 
 export const DEFAULT_VIEW_ZOOM: ViewZoom = { scale: null, x: null, y: null };
 

@@ -18,18 +18,18 @@ import type { ViewZoom } from '../store/ui-state.ts';
 import type { RunRoute } from './route.ts';
 
 /** Returns a form such as "24,3.5", which is empty if the user has not zoomed. */
-const formatViewZoom = ({ scale, x, y }: ViewZoom): string =>
-  [scale, x, y]
-    .map((value) => value && Number(value.toFixed(4)))
+const formatViewZoom = ({ scale, x, y, entry }: ViewZoom): string =>
+  [...[scale, x, y].map((value) => value && Number(value.toFixed(4))), entry]
     .join()
     .replace(/,+$/, '');
 
 /** Each view limits the values to its own range. */
 function parseViewZoom(text: unknown): ViewZoom {
-  const [scale = null, x = null, y = null] = `${text}`
-    .split(',')
-    .map((part) => (/^\d{1,15}(\.\d+)?$/.test(part) ? Number(part) : null));
-  return { scale, x, y };
+  const parts = `${text}`.split(',');
+  const [scale = null, x = null, y = null] = parts.map((part) =>
+    /^\d{1,15}(\.\d+)?$/.test(part) ? Number(part) : null,
+  );
+  return { scale, x, y, entry: parts[3] };
 }
 
 const formatRange = (range: TimeRangeLength): string =>

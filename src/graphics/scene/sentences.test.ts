@@ -95,9 +95,9 @@ describe('the caption of each view matches the run, for 60 seeds', () => {
       }),
     );
     const durable = captions.filter(({ says }) =>
-      says.startsWith('The fourth ack completed the write quorum.'),
+      says.startsWith('The fourth ack completed the write quorum for '),
     );
-    const waiting = captions.filter(({ says }) => says.startsWith('This write is waiting'));
+    const waiting = captions.filter(({ says }) => says.includes(' is waiting for a write quorum'));
     expect(durable.length).toBeGreaterThan(60);
     for (const { says, around } of durable) {
       const more = NUMBERS.findIndex((word) =>

@@ -147,7 +147,7 @@ describe('Space-time', () => {
     await press('ArrowLeft');
     expect(readout()).toMatch(/\d+\.\d{3} ms, the writer|the writer.* \d+\.\d{3} ms/);
     await press('ArrowDown');
-    expect(readout()).toMatch(/\bA\d/);
+    expect(readout()).toMatch(/\bR\d/);
     await press('ArrowLeft', 'Enter');
     expect(getAll('heading', /volume/, inspector())).toEqual([]);
     expect(get('button', /^Clear the selection/, inspector())).toBeVisible();

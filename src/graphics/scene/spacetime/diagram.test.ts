@@ -40,14 +40,13 @@ function diagramAt(
 const diagramItems = ({ scene }: SpacetimeDiagram) => sceneItems(scene);
 
 describe('the space-time diagram', () => {
-  it("puts the writer between the storage lanes, and each segment's lane in its zone", () => {
+  it("puts the client and the writer above the storage lanes, and each segment's lane in its zone", () => {
     const { all: lanes, bands, writerId } = diagramAt(20).diagram.layout.lanes;
     const segmentLanes = lanes.filter(({ kind }) => kind === 'member');
     expect(segmentLanes.map(({ name }) => name).sort()).toEqual('A1 A2 B1 B2 C1 C2'.split(' '));
     for (const { name, y } of segmentLanes)
       expect(bands.find((band) => y > band.y && y < band.y + band.h)?.zone).toBe(name[0]);
-    const middle = lanes.find(({ id }) => id === writerId)!.y;
-    expect(new Set(segmentLanes.map(({ y }) => y < middle)).size).toBe(2);
+    expect(lanes.slice(0, 2).map(({ id }) => id)).toEqual(['clients', writerId]);
   });
 
   it.each(VIEWPORT_SIZES)('keeps all text legible at $widthPx × $heightPx', (size) => {

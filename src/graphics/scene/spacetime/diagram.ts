@@ -3,30 +3,30 @@
  * has a horizontal lane, and each message is a slanted line between two lanes. Local events, such
  * as disk writes, are marks on a lane. One commit, the followed write, is drawn in color. Marks
  * outside the causal cone of that commit or of the selection (everything that could have affected
- * it) are dimmed.
+ * it) are dimmed. The diagram shows either the latest messages, or an entry's excerpt.
  *
  * `spacetime-layout.ts` computes a `SpacetimeLayout` from the message history, using `lanes.ts`,
  * `framing.ts` and `followed-write.ts`. The other files draw, hit-test or describe that layout.
  */
+import type { MessageRecord } from '../../../analysis/messages/message-history.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { rect } from '../drawing/geometry.ts';
 import { createSceneLayers } from '../drawing/layers.ts';
 import type { Picture, Viewport } from '../drawing/picture.ts';
 import { drawLaneCursor } from './cursor.ts';
 import { createDiagramCache, type DiagramCache } from './diagram-cache.ts';
-import { drawDelayedReads } from './draw-write.ts';
+import { drawDelayedReads, quorumBadgeBoxes } from './draw-write.ts';
 import { drawEventMarks, type StreakPill } from './event-marks.ts';
 import { drawExpandedPill, hitTestPills } from './expanded-pill.ts';
 import { drawLaneBackground, drawLaneNames, drawTimeAxis } from './frame.ts';
 import { hitTestDiagram, laneHitTargets } from './hit-test.ts';
-import { drawMarkLabels } from './labels.ts';
+import { drawHeading, drawStops, noteLabels } from './labels/excerpt-labels.ts';
+import { markLabels } from './labels/mark-labels.ts';
+import { drawLaneLabels } from './labels/place-labels.ts';
+import { writeLabels } from './labels/write-labels.ts';
 import { drawMarkedStatement, drawMessageLines } from './message-lines.ts';
 import { planSpacetimeLayout } from './spacetime-layout.ts';
-import type {
-  SpacetimeDisplayOptions,
-  SpacetimeHistory,
-  SpacetimeLayout,
-} from './spacetime-types.ts';
+import type { SpacetimeDisplayOptions, SpacetimeLayout } from './spacetime-types.ts';
 import { drawWriteLayers, settledWriteSprites } from './write-layers.ts';
 import { spacetimeCaption } from './write-text.ts';
 
@@ -42,7 +42,7 @@ export interface SpacetimeDiagram extends Picture {
  */
 export function renderSpacetimeDiagram(
   view: ClusterView,
-  history: SpacetimeHistory,
+  history: MessageRecord,
   options: SpacetimeDisplayOptions,
   viewport: Viewport,
   frameCache?: DiagramCache,
@@ -58,11 +58,12 @@ export function renderSpacetimeDiagram(
   drawMessageLines(actors, layout);
   const pills = drawEventMarks(actors, layout);
   actors.items.push(...write.marks);
-  drawMarkLabels(
-    actors,
-    layout,
-    pills.map(({ box }) => box),
-  );
+  drawStops(actors, layout);
+  const labels = [noteLabels, writeLabels, markLabels].flatMap((of) => of(actors.colors, layout));
+  drawLaneLabels(actors, layout, labels, [
+    ...pills.map(({ box }) => box),
+    ...quorumBadgeBoxes(layout),
+  ]);
   drawTimeAxis(actors, layout);
   drawMarkedStatement(actors, layout);
   drawExpandedPill(actors, layout, pills);
@@ -70,13 +71,14 @@ export function renderSpacetimeDiagram(
   const { lanes, cone } = layout;
   const laneNames = cache.laneNames([lanes, cone, options.selected, viewport], () => {
     drawLaneNames(front, layout);
+    drawHeading(front, layout);
     return front.items;
   });
   const scrollArea = rect(layout.leftPx - 1, 0, viewport.widthPx, viewport.heightPx + 1);
   const hitTest = (px: number, py: number) =>
     hitTestPills(layout, pills, px, py) ?? hitTestDiagram(layout, px, py);
   return {
-    scene: { ...scene, front: laneNames, scrollArea },
+    scene: { ...scene, front: laneNames, ...(!options.excerpt && { scrollArea }) },
     layout,
     pills,
     description: spacetimeCaption(layout),

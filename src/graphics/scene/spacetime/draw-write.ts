@@ -1,8 +1,11 @@
 import type { SentMessage } from '../../../analysis/messages/message.ts';
+import type { Rect } from '../drawing/display-list.ts';
 import { clamp, rect } from '../drawing/geometry.ts';
 import { drawLostMessageMark } from '../drawing/glyphs.ts';
 import type { LineStyle, Pen } from '../drawing/pen.ts';
 import { drawQuorumBadge } from '../drawing/quorum-badge.ts';
+import { isMissed } from './followed-write.ts';
+import type { LaneLayout } from './lanes.ts';
 import { type MessageLine, messageLineOf } from './message-lines.ts';
 import type { FollowedWrite, SegmentRoundTrip, SpacetimeLayout } from './spacetime-types.ts';
 
@@ -10,18 +13,23 @@ import type { FollowedWrite, SegmentRoundTrip, SpacetimeLayout } from './spaceti
  * The opacity of one round trip's shaded area. It is low because the four areas of a write quorum
  * overlap.
  */
-const ROUND_TRIP_OPACITY = 0.13;
+const ROUND_TRIP_OPACITY = 0.09;
 
 function lineUnlessLost(layout: SpacetimeLayout, message: SentMessage | null): MessageLine | null {
-  const [from, to] = message
-    ? [
-        layout.lanes.forActor(message.from, message.to),
-        layout.lanes.forActor(message.to, message.from),
-      ]
-    : [];
-  return message && from && to && message.lost === null
-    ? messageLineOf(layout, { message, from, to })
-    : null;
+  if (!message || isMissed(message)) return null;
+  const [from, to] = [layout.lanes.forActor(message.from), layout.lanes.forActor(message.to)];
+  return from && to && messageLineOf(layout, { message, from, to });
+}
+
+const markSizePx = ({ stepPx }: LaneLayout): number => clamp(stepPx / 10, 3, 6.5);
+
+export const quorumBadgeRadiusPx = (lanes: LaneLayout): number => 3.6 * markSizePx(lanes);
+
+/** Returns the bounds of the badge, if there is one, which labels must not cover. */
+export function quorumBadgeBoxes({ write, lanes, xOf }: SpacetimeLayout): readonly Rect[] {
+  if (!write || write.commit.durableUs === null) return [];
+  const [r, y] = [quorumBadgeRadiusPx(lanes), lanes.forActor(write.commit.instance)?.y ?? 0];
+  return [rect(xOf(write.commit.durableUs) - r, y - r, 2 * r, 2 * r)];
 }
 
 /**
@@ -64,7 +72,7 @@ const ROLE_DRAW_ORDER: readonly SegmentRoundTrip['role'][] = [
 export function drawFollowedWrite(pen: Pen, layout: SpacetimeLayout): void {
   const { write } = layout;
   if (!write) return;
-  const size = clamp(layout.lanes.stepPx / 10, 4, 6.5);
+  const size = markSizePx(layout.lanes);
   const trips = write.roundTrips.toSorted(
     (a, b) => ROLE_DRAW_ORDER.indexOf(a.role) - ROLE_DRAW_ORDER.indexOf(b.role),
   );
@@ -152,7 +160,7 @@ function drawClientAndCommit(
   if (interruptedUs !== null) drawLostMessageMark(pen, layout.xOf(interruptedUs), y, 1);
   if (durableUs === null) return;
   const counted = write.roundTrips.filter(({ role }) => role !== 'late').map(({ slot }) => slot);
-  drawQuorumBadge(pen, { x: layout.xOf(durableUs), y }, size * 4.2, counted);
+  drawQuorumBadge(pen, { x: layout.xOf(durableUs), y }, quorumBadgeRadiusPx(layout.lanes), counted);
 }
 
 /** Draws a bar over the interval for which a replica delayed a read. */

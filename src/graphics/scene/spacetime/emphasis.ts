@@ -26,7 +26,7 @@ const ROUTINE_MESSAGE_KINDS: readonly FlightKind[] = [
 export const isRoutineMark = (mark: ActorLocalEvent | SentMessage): boolean =>
   'action' in mark
     ? EVENT_STYLES[mark.action].shape === undefined
-    : ROUTINE_MESSAGE_KINDS.includes(mark.kind) && mark.lost === null;
+    : ROUTINE_MESSAGE_KINDS.includes(mark.kind) && mark.lost === null && !mark.isError;
 
 /** Returns a message's opacity, which is reduced if the message is outside the causal cone. */
 export const messageOpacity = ({ cone }: SpacetimeLayout, { message }: VisibleMessage): number =>

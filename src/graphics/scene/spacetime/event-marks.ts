@@ -105,7 +105,9 @@ export function drawEventMarks(pen: Pen, layout: SpacetimeLayout): readonly Stre
     const opacity = Math.max(...streak.events.map((event) => eventOpacity(layout, event)));
     pen.withOwner(`e${first.id}`, opacity, () => {
       const box =
-        streak.events.length >= MIN_PILL_EVENTS ? drawPill(pen, layout, streak, pills) : null;
+        streak.events.length >= MIN_PILL_EVENTS && !layout.options.excerpt
+          ? drawPill(pen, layout, streak, pills)
+          : null;
       if (box) pills.push({ streak, box });
       else
         for (const event of streak.events) drawEventMark(pen, layout, { event, lane: streak.lane });

@@ -1,7 +1,8 @@
 import { bisector } from 'd3-array';
 import type { CommitLifecycle } from '../../../analysis/commits/commit-tracker.ts';
+import type { ShownCopy } from '../../../analysis/excerpt/excerpt.ts';
 import type { ActorLocalEvent, SentMessage } from '../../../analysis/messages/message.ts';
-import type { ClusterView } from '../../../sim/aurora/view/view.ts';
+import type { MessageRecord } from '../../../analysis/messages/message-history.ts';
 import type { Micros } from '../drawing/view-types.ts';
 import type {
   FollowedWrite,
@@ -51,14 +52,15 @@ const sendTimeBisector = bisector((message: SentMessage) => message.sentUs);
  */
 export function traceFollowedWrite(
   commit: CommitLifecycle,
-  messages: readonly SentMessage[],
-  { groups }: ClusterView,
+  history: MessageRecord,
+  copies: readonly ShownCopy[],
 ): FollowedWrite {
   const { lsn, txn, instance, closedUs, acks } = commit;
+  const { messages } = history;
+  const origin = history.originOf(commit);
   const first = sendTimeBisector.left(messages, closedUs);
   const laterMessages = messages.slice(first);
-  const segments = groups[commit.group]?.segments ?? [];
-  const roundTrips = segments.flatMap(({ id, slot }): readonly SegmentRoundTrip[] => {
+  const roundTrips = copies.flatMap(({ id, slot }): readonly SegmentRoundTrip[] => {
     const receivedAck = acks.find(({ segment }) => segment === id);
     const ackMessages = laterMessages.filter(
       ({ kind, from, last }) => kind === 'ack' && from === id && (last ?? 0) >= lsn,
@@ -69,18 +71,21 @@ export function traceFollowedWrite(
       (message) => message.to === id && carriesRecord(message, lsn),
     );
     const delivered = sent.find(
-      (each) => each.lost === null && each.dueUs <= (ack?.sentUs ?? each.dueUs),
+      (each) => !isMissed(each) && each.dueUs <= (ack?.sentUs ?? each.dueUs),
     );
     const redo = delivered ?? sent[0] ?? null;
     return redo || ack ? [{ redo, ack, slot, role: quorumRoleOf(commit, receivedAck) }] : [];
   });
   const reply =
     laterMessages.find(({ kind, txns }) => kind === 'reply' && txns.includes(txn)) ?? null;
-  const isQuery = ({ kind, from, to }: SentMessage): boolean =>
-    kind === 'query' && from === reply?.to && to === instance;
-  const query = reply && messages.findLast((message, i) => i < first && isQuery(message));
-  return { commit, roundTrips, query: query ?? null, reply };
+  const isQuery = ({ kind, session, to }: SentMessage): boolean =>
+    kind === 'query' && session === origin?.session && to === instance;
+  const query = messages.findLast((message, i) => i < first && isQuery(message)) ?? null;
+  return { commit, value: origin?.value ?? null, roundTrips, query, reply };
 }
+
+/** True if a message is lost on its way, or has reached a machine that could not take it. */
+export const isMissed = ({ lost, ignored }: SentMessage): boolean => lost !== null || ignored;
 
 const carriesRecord = ({ kind, first, last }: SentMessage, lsn: number): boolean =>
   kind === 'redo' && (first ?? 0) <= lsn && lsn <= (last ?? 0);

@@ -1,4 +1,4 @@
-import { max } from 'd3-array';
+import { max, sort } from 'd3-array';
 import type { NodeOutage } from '../../../analysis/messages/message.ts';
 import { isDownOrDestroyed } from '../../../status/components/nodes.ts';
 import { rect } from '../drawing/geometry.ts';
@@ -16,10 +16,13 @@ export function drawLaneBackground(pen: Pen, layout: SpacetimeLayout): void {
   drawZoneBands(pen, layout, 'zone', widthPx);
   for (const { fromUs, x } of visibleCollapsedIntervals(layout))
     pen.rect(`cut ${fromUs}`, 'band', rect(x - 3, 0, 6, bottomPx), 0, { fill: colors.stage });
-  for (const lane of lanes.all) if (lane.kind !== 'clients') drawLane(pen, layout, lane);
-  for (const outage of [...history.outages, ...unrecordedOutages(layout)])
-    drawOutage(pen, layout, outage);
-  if (history.activePeriods.length > 0) return;
+  for (const lane of lanes.all) drawLane(pen, layout, lane);
+  const dashed = { stroke: colors.failStroke, width: 1.75, dash: [5, 4] };
+  for (const { name, x, y, w } of visibleOutages(layout)) {
+    pen.rect(name, 'state', rect(x, y - 2, w, 4), 0, { fill: colors.band });
+    pen.lines(`${name} line`, 'state', [x, y, x + w, y], dashed);
+  }
+  if (history.activePeriods.length > 0 || layout.options.excerpt) return;
   const textStyle = {
     face: 'client',
     fill: colors.muted,
@@ -56,17 +59,16 @@ function drawLane(pen: Pen, layout: SpacetimeLayout, lane: Lane): void {
     });
 }
 
-function drawOutage(pen: Pen, layout: SpacetimeLayout, { id, fromUs, toUs }: NodeOutage): void {
-  const { colors } = pen;
-  const { lanes, options, xOf, leftPx, widthPx } = layout;
-  const lane = lanes.forActor(id);
-  const x = Math.max(leftPx, xOf(fromUs));
-  const w = Math.min(widthPx, xOf(toUs ?? options.nowUs)) - x;
-  if (lane === null || lane.kind === 'others' || w <= 0) return;
-  const name = `down ${id} ${fromUs}`;
-  pen.rect(name, 'state', rect(x, lane.y - 2, w, 4), 0, { fill: colors.band });
-  const dashed = { stroke: colors.failStroke, width: 1.75, dash: [5, 4] };
-  pen.lines(`${name} line`, 'state', [x, lane.y, x + w, lane.y], dashed);
+export function visibleOutages(layout: SpacetimeLayout) {
+  const { history, lanes, options, xOf, leftPx, widthPx } = layout;
+  const outages = history.outages.concat(options.excerpt ? [] : unrecordedOutages(layout));
+  return outages.flatMap(({ id, fromUs, toUs }) => {
+    const lane = lanes.forActor(id);
+    const x = Math.max(leftPx, xOf(fromUs));
+    const w = Math.min(widthPx, xOf(toUs ?? options.nowUs)) - x;
+    if (lane === null || lane.kind === 'others' || w <= 0) return [];
+    return { name: `down ${id} ${fromUs}`, x, y: lane.y, w };
+  });
 }
 
 /**
@@ -120,13 +122,17 @@ function drawLaneName(pen: Pen, layout: SpacetimeLayout, lane: Lane): void {
   const { lanes, narrow, options, cone } = layout;
   const { id, name, kind, y, actors } = lane;
   const isFaint =
-    kind === 'others' || (cone !== null && causalPastEndUs(layout, lane) === undefined);
+    kind === 'others' ||
+    (kind !== 'clients' && cone !== null && causalPastEndUs(layout, lane) === undefined);
   const face = narrow || lanes.stepPx < 24 ? 'name' : 'countSmall';
   const fill = isFaint ? colors.muted : colors.text;
-  pen.text(`name ${id}`, name, narrow ? 8 : 24, y + 5, {
+  const x = narrow ? 8 : 24;
+  pen.text(`name ${id}`, name, x, y + 5, {
     face: kind === 'others' ? 'dense' : face,
     fill: actors.includes(options.selected?.id ?? '') ? colors.selected : fill,
   });
+  if (id === lanes.writerId && name === id && lanes.stepPx >= 32)
+    pen.text('role', 'writer', x, y + 18, { face: 'caption', fill: colors.muted });
 }
 
 const TICK_SPACING_PX = 160;
@@ -139,11 +145,14 @@ export function drawTimeAxis(pen: Pen, layout: SpacetimeLayout): void {
   const ticks = timeAxisTicks(axis, scrollPx, scrollPx + widthPx - leftPx, spacingPx);
   const digits = [1_000, 100, 10, 1].findIndex((unitUs) => ticks.every((us) => us % unitUs === 0));
   const texts = [
-    ...visibleCollapsedIntervals(layout).map(({ x, fromUs, toUs }) => ({
-      x,
-      text: `+${formatShortDuration(toUs - fromUs)}`,
-      us: null,
-    })),
+    // The longest pauses get their labels first.
+    ...sort(visibleCollapsedIntervals(layout), ({ fromUs, toUs }) => fromUs - toUs).map(
+      ({ x, fromUs, toUs }) => ({
+        x,
+        text: `+${formatShortDuration(toUs - fromUs)}`,
+        us: null,
+      }),
+    ),
     ...ticks.map((us) => ({ x: xOf(us), text: `${(us / 1_000).toFixed(digits)} ms`, us })),
   ];
   const occupied: (readonly [number, number])[] = [];

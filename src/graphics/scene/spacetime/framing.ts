@@ -1,9 +1,12 @@
 /** Chooses the automatic zoom level, which keeps the write in the caption in view. */
+
 import type { CommitLifecycle } from '../../../analysis/commits/commit-tracker.ts';
+import type { Excerpt } from '../../../analysis/excerpt/excerpt.ts';
+import type { MessageRecord } from '../../../analysis/messages/message-history.ts';
 import type { Micros } from '../drawing/view-types.ts';
 import { buildTimeAxis, type TimeAxis } from './axis/time-axis.ts';
 import { chooseCommitToFollow } from './followed-write.ts';
-import type { SpacetimeDisplayOptions, SpacetimeHistory } from './spacetime-types.ts';
+import type { SpacetimeDisplayOptions } from './spacetime-types.ts';
 
 /** The time span that fits one write, from the statement to the last ack. */
 const DEFAULT_WINDOW_US = 2_500;
@@ -13,8 +16,35 @@ const WIDER_WINDOWS_US = [3_500, 5_000, 7_500, 10_000, 15_000];
 const START_PADDING_PX = 24;
 
 /** Returns the start of the axis: 100 µs before the first activity in the retained history. */
-const historyStartUs = ({ activePeriods }: SpacetimeHistory): Micros =>
+const historyStartUs = ({ activePeriods }: MessageRecord): Micros =>
   Math.max(0, (activePeriods[0]?.fromUs ?? 0) - 100);
+
+/** An excerpt's pauses share this much of the width. Each has room for its duration, if possible. */
+const GAP_SHARE = 0.45;
+const MAX_GAP_PX = 120;
+const MAX_FIT_PX_PER_US = 2;
+const FIT_STEPS = 40;
+
+function fitExcerpt(
+  { history: { activePeriods }, fromUs, toUs }: Excerpt,
+  { pxPerMs, collapseIdle }: SpacetimeDisplayOptions,
+  widthPx: number,
+): TimeAxis {
+  const gapPx = Math.min(MAX_GAP_PX, (GAP_SHARE * widthPx) / Math.max(1, activePeriods.length));
+  const axisAt = (pxPerUs: number): TimeAxis => {
+    const span = { fromUs: fromUs - START_PADDING_PX / 2 / pxPerUs, toUs };
+    return buildTimeAxis(activePeriods, span, pxPerUs, collapseIdle, gapPx);
+  };
+  if (pxPerMs !== null) return axisAt(pxPerMs / 1_000);
+  // The pauses do not scale, so the largest scale that fits is found by bisection.
+  let [low, high] = [0, MAX_FIT_PX_PER_US];
+  for (let step = 0; step < FIT_STEPS; step++) {
+    const middle = (low + high) / 2;
+    if (axisAt(middle).lengthPx > widthPx) high = middle;
+    else low = middle;
+  }
+  return axisAt(low);
+}
 
 /**
  * Builds the time axis, of which the last `widthPx` are in view unless the user scrolls. It zooms
@@ -23,10 +53,11 @@ const historyStartUs = ({ activePeriods }: SpacetimeHistory): Micros =>
  * that marks stay under the pointer.
  */
 export function frameTimeAxis(
-  history: SpacetimeHistory,
+  history: MessageRecord,
   options: SpacetimeDisplayOptions,
   widthPx: number,
 ): TimeAxis {
+  if (options.excerpt) return fitExcerpt(options.excerpt, options, widthPx);
   const { nowUs: toUs, pxPerMs, collapseIdle, isPlaying } = options;
   const axisAt = (pxPerUs: number): TimeAxis =>
     buildTimeAxis(

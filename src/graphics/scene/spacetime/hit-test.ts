@@ -35,17 +35,15 @@ function entityOfActor(actor: string): TargetEntity {
 
 /** Returns a hit target for each lane name in the left margin. */
 export const laneHitTargets = ({ lanes, view, leftPx }: SpacetimeLayout): readonly HitTarget[] =>
-  lanes.all
-    .filter(({ kind }) => kind !== 'clients')
-    .map(({ id, nameSuffix, kind, y, entity }) => ({
-      id: `lane ${id}`,
-      name:
-        kind === 'others'
-          ? `Lane for everything else${nameSuffix}`
-          : `Lane for ${kind === 'instance' ? id : spacetimeActorName(view, id)}${nameSuffix}`,
-      entity,
-      ...rect(0, y - lanes.stepPx / 2, leftPx, lanes.stepPx),
-    }));
+  lanes.all.map(({ id, nameSuffix, kind, y, entity }) => ({
+    id: `lane ${id}`,
+    name:
+      kind === 'others'
+        ? `Lane for everything else${nameSuffix}`
+        : `Lane for ${kind === 'member' ? spacetimeActorName(view, id) : id}${nameSuffix}`,
+    entity,
+    ...rect(0, y - lanes.stepPx / 2, leftPx, lanes.stepPx),
+  }));
 
 const HIT_RADIUS_PX = 6;
 

@@ -47,7 +47,7 @@ export const SPACETIME_LEGEND: readonly LegendEntry[] = [
   },
   {
     name: 'Lost message',
-    description: 'the cross marks where it was dropped',
+    description: 'the cross marks where it was dropped, or the machine that could not take it',
     draw: (pen, { x, y }) => drawLostMessageMark(pen, x, y, 1),
   },
   {
@@ -59,7 +59,7 @@ export const SPACETIME_LEGEND: readonly LegendEntry[] = [
   },
   {
     name: 'Down',
-    description: 'a storage node or instance is down for this interval',
+    description: 'a storage node or instance is out of service for this interval',
     draw: (pen, { x, y }) =>
       pen.lines('down', 'state', [x - 16, y, x + 16, y], {
         stroke: pen.colors.failStroke,

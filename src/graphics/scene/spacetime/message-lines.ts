@@ -5,6 +5,7 @@ import { rect } from '../drawing/geometry.ts';
 import { drawGlyph, drawLostMessageMark, glyphColors, MESSAGE_GLYPHS } from '../drawing/glyphs.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { isRoutineMark, messageOpacity } from './emphasis.ts';
+import { isMissed } from './followed-write.ts';
 import type { SpacetimeLayout, VisibleMessage } from './spacetime-types.ts';
 
 /**
@@ -47,11 +48,13 @@ export function drawMessageLines(pen: Pen, layout: SpacetimeLayout): void {
   const strokes = { cone: [] as number[], plain: [] as number[], aside: [] as number[] };
   const highlighted: VisibleMessage[] = [];
   const others = layout.messages.filter(
-    ({ message }) => !writeMessages.includes(message) || message.lost !== null,
+    ({ message }) => !writeMessages.includes(message) || isMissed(message),
   );
   for (const visible of others) {
     const { message } = visible;
     if (
+      options.excerpt ||
+      (message.ignored && writeMessages.includes(message)) ||
       message === selectedMark ||
       options.hoveredMarkId === `m${message.order}` ||
       !isRoutineMark(message)
@@ -72,8 +75,10 @@ export function drawMessageLines(pen: Pen, layout: SpacetimeLayout): void {
   pen.lines('plain', 'flight', strokes.plain, { stroke: ghost, width: 1 }, 0.8);
   pen.lines('cone', 'flight', strokes.cone, { stroke: muted, width: 1 }, 0.8);
   for (const visible of highlighted)
-    pen.withOwner(`m${visible.message.order}`, messageOpacity(layout, visible), () =>
-      drawMessage(pen, layout, visible),
+    pen.withOwner(
+      `m${visible.message.order}`,
+      isMissed(visible.message) ? 1 : messageOpacity(layout, visible),
+      () => drawMessage(pen, layout, visible),
     );
 }
 
@@ -88,16 +93,15 @@ const strokeGroupOf = ({ message, from, to }: VisibleMessage): 'plain' | 'aside'
 function drawMessage(pen: Pen, layout: SpacetimeLayout, visible: VisibleMessage): void {
   const { message } = visible;
   const { x0, y0, x1, y1, state } = messageLineOf(layout, visible);
-  const { stroke } = glyphColors(pen.colors, MESSAGE_GLYPHS[message.kind].color);
+  const kind = message.isError ? 'refusal' : message.kind;
+  const { stroke } = glyphColors(pen.colors, MESSAGE_GLYPHS[kind].color);
   const style = { stroke, width: 1.5, ...dashOf(message, layout.history.isSlow(message)) };
-  pen.lines('line', 'flight', [x0, y0, x1, y1], style);
-  if (state === 'lost') drawLostMessageMark(pen, x1, y1, 1);
+  pen.lines('line', 'flight', [x0, y0, x1, y1], style, message.ignored ? 0.5 : 1);
+  if (state === 'lost' || message.ignored) drawLostMessageMark(pen, x1, y1, 1);
   else
-    drawGlyph(pen, message.kind, x1, y1, {
+    drawGlyph(pen, kind, x1, y1, {
       isUndo: message.undoes > 0 && message.undoes === message.count,
     });
-  if (message.ignored)
-    pen.circle('unheard', 'mark', x1, y1, 8, { stroke: pen.colors.failText, width: 1.25 });
 }
 
 function dashOf({ kind }: SentMessage, slow: boolean): { readonly dash?: readonly number[] } {
@@ -111,7 +115,8 @@ const DOT_PX = 5;
 export function drawMarkedStatement(pen: Pen, layout: SpacetimeLayout): void {
   const { options, messages, leftPx, widthPx, bottomPx } = layout;
   const { marked } = options;
-  if (!marked) return;
+  // A followed write has its own labels.
+  if (!marked || marked.txn === layout.write?.commit.txn) return;
   const later = messages.filter(({ message }) => message.sentUs >= marked.sentUs);
   const query = later.find(({ message }) => message.from === marked.client);
   const reply = later.find(({ message }) => message.to === marked.client);

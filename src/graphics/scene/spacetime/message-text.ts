@@ -36,7 +36,7 @@ const SERVICE_NAMES: Readonly<Record<string, string>> = {
   restored: 'the restored volume',
 };
 
-/** Returns an actor's display name, such as `PG 0 segment c on B2`, `R1` or `app1`. */
+/** Returns an actor's display name, such as `B2’s copy of group 0`, `R1` or `app1`. */
 export function spacetimeActorName({ groups, instances }: Actors, actor: string): string {
   if (actor === 'W' && instances.some(({ id, role }) => id === actor && role === 'writer'))
     return 'the writer';
@@ -44,7 +44,7 @@ export function spacetimeActorName({ groups, instances }: Actors, actor: string)
   if (member === undefined) return SERVICE_NAMES[actor] ?? actor;
   const segment = groups[Number(group)]?.segments.find(({ id }) => id === actor);
   if (segment && groups.length === 1) return segment.host;
-  return `PG ${group} segment ${member.split('@')[0]}${segment ? ` on ${segment.host}` : ''}`;
+  return `${segment ? `${segment.host}’s copy` : `copy ${member.split('@')[0]}`} of group ${group}`;
 }
 
 const recordsText = (first: number | null, last: number | null, count: number): string =>
@@ -56,7 +56,9 @@ const recordsText = (first: number | null, last: number | null, count: number): 
  * Returns a short description of a message's payload, or an empty string if there is nothing useful
  * to show.
  */
-export function describePayload({ kind, first, last, count, page, label }: SentMessage): string {
+export function describePayload(message: SentMessage): string {
+  const { kind, first, last, count, page, label } = message;
+  if (message.isError) return 'error';
   if (page !== null)
     return `page ${page}${kind === 'page' && last !== null ? ` as of LSN ${last}` : ''}`;
 
@@ -65,7 +67,7 @@ export function describePayload({ kind, first, last, count, page, label }: SentM
   // described by their records, which can lie beyond a gap and thus above the SCL.
   if (kind === 'ack' || kind === 'gossip') return `SCL ${last}`;
   if (kind === 'stream') return 'VDL update only';
-  return kind === 'query' || kind === 'reply' || kind === 'feedback' ? '' : label;
+  return ['query', 'reply', 'feedback'].includes(kind) ? '' : label;
 }
 
 export type DeliveryStatus = 'in flight' | 'arrived' | 'slow' | 'ignored' | 'lost';

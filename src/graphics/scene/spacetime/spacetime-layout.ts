@@ -1,5 +1,6 @@
 import { bisector } from 'd3-array';
 import type { ActorLocalEvent } from '../../../analysis/messages/message.ts';
+import type { MessageRecord } from '../../../analysis/messages/message-history.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { clamp } from '../drawing/geometry.ts';
 import { NARROW_VIEWPORT_PX } from '../drawing/layers.ts';
@@ -9,10 +10,10 @@ import type { DiagramCache } from './diagram-cache.ts';
 import { findLastMarkForEntity, findMarkById } from './emphasis.ts';
 import { chooseCommitToFollow, traceFollowedWrite } from './followed-write.ts';
 import { frameTimeAxis, unlessScrolledOut } from './framing.ts';
+import { headingHeightPx } from './labels/excerpt-labels.ts';
 import { type LaneLayout, layoutLanes } from './lanes.ts';
 import type {
   SpacetimeDisplayOptions,
-  SpacetimeHistory,
   SpacetimeLayout,
   VisibleEvent,
   VisibleMessage,
@@ -20,7 +21,7 @@ import type {
 
 export const MIN_PX_PER_MS = 0.5;
 export const MAX_PX_PER_MS = 4_000;
-const TIME_AXIS_HEIGHT_PX = 40;
+const TIME_AXIS_HEIGHT_PX = 26;
 /**
  * The empty space to the right of the current time, so that marks at the current time are not
  * clipped.
@@ -29,18 +30,21 @@ export const END_PADDING_PX = 40;
 
 export function planSpacetimeLayout(
   view: ClusterView,
-  history: SpacetimeHistory,
+  history: MessageRecord,
   options: SpacetimeDisplayOptions,
   { widthPx, heightPx }: PictureSize,
   cache: DiagramCache,
 ): SpacetimeLayout {
   const narrow = widthPx < NARROW_VIEWPORT_PX;
   const leftPx = narrow ? 58 : 92;
-  const bottomPx = heightPx - (narrow ? TIME_AXIS_HEIGHT_PX * 0.65 : TIME_AXIS_HEIGHT_PX);
+  const bottomPx = heightPx - TIME_AXIS_HEIGHT_PX;
   const plotWidthPx = Math.max(2 * END_PADDING_PX, widthPx - leftPx);
-  const lanes = cache.lanes([view, options.group, bottomPx], () =>
-    layoutLanes(view, options.group, bottomPx),
-  );
+  const { excerpt, group } = options;
+  const copiesOf = (id: number) => excerpt?.copies ?? view.groups[id]?.segments ?? [];
+  const lanes = cache.lanes([view, group, excerpt, narrow, bottomPx], () => {
+    const copies = group !== 'all' ? copiesOf(group) : view.groups.length > 1 ? group : copiesOf(0);
+    return layoutLanes(view, copies, headingHeightPx(excerpt, narrow), bottomPx);
+  });
   const axis = frameTimeAxis(history, options, plotWidthPx - END_PADDING_PX);
   const maxScrollPx = Math.max(0, axis.lengthPx + END_PADDING_PX - plotWidthPx);
   const scrollPx = clamp(
@@ -57,7 +61,8 @@ export function planSpacetimeLayout(
     findMarkById(visible, options.cursor?.markId ?? null) ??
     findLastMarkForEntity(visible, options.selected);
   const nearest = chooseCommitToFollow(history.commits, options, selectedMark, { fromUs, toUs });
-  const commit = selectedMark ? nearest : unlessScrolledOut(nearest, options, fromUs);
+  const commit =
+    excerpt?.commit ?? (selectedMark ? nearest : unlessScrolledOut(nearest, options, fromUs));
   const traceInputs = [commit, view, history, history.count];
   const returnEvent =
     commit &&
@@ -79,19 +84,21 @@ export function planSpacetimeLayout(
     bottomPx,
     narrow,
     scrollPx,
+    fromUs,
     toUs,
     selectedMark,
     messages,
     events,
     write:
-      commit && cache.write(traceInputs, () => traceFollowedWrite(commit, history.messages, view)),
+      commit &&
+      cache.write(traceInputs, () => traceFollowedWrite(commit, history, copiesOf(commit.group))),
     cone: coneApex ? history.causalConeOf(coneApex) : null,
     xOf: (us) => leftPx + axis.pxOf(us) - scrollPx,
   };
 }
 
 function visibleMessages(
-  history: SpacetimeHistory,
+  history: MessageRecord,
   lanes: LaneLayout,
   fromUs: Micros,
   toUs: Micros,
@@ -99,8 +106,8 @@ function visibleMessages(
   const visible: VisibleMessage[] = [];
   for (const message of history.inFlightBetween(fromUs, toUs)) {
     if (message.kind === 'heartbeat') continue;
-    const from = lanes.forActor(message.from, message.to);
-    const to = lanes.forActor(message.to, message.from);
+    const from = lanes.forActor(message.from);
+    const to = lanes.forActor(message.to);
     if (from && to && from !== to) visible.push({ message, from, to });
   }
   return visible;
@@ -109,7 +116,7 @@ function visibleMessages(
 const eventTimeBisector = bisector((event: ActorLocalEvent) => event.atUs);
 
 function visibleEvents(
-  { events }: SpacetimeHistory,
+  { events }: MessageRecord,
   lanes: LaneLayout,
   fromUs: Micros,
   toUs: Micros,

@@ -1,28 +1,14 @@
 import type { CommitLifecycle } from '../../../analysis/commits/commit-tracker.ts';
+import type { Excerpt } from '../../../analysis/excerpt/excerpt.ts';
 import type { CausalCone } from '../../../analysis/messages/causal-cone.ts';
 import type { ActorLocalEvent, SentMessage } from '../../../analysis/messages/message.ts';
-import type { MessageHistory } from '../../../analysis/messages/message-history.ts';
+import type { MessageRecord } from '../../../analysis/messages/message-history.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import type { LabelDensity } from '../drawing/labels.ts';
 import type { EntityRef, PictureSize } from '../drawing/picture.ts';
 import type { Micros } from '../drawing/view-types.ts';
 import type { TimeAxis } from './axis/time-axis.ts';
 import type { Lane, LaneLayout } from './lanes.ts';
-
-/** The parts of the message history that the diagram uses. */
-export type SpacetimeHistory = Pick<
-  MessageHistory,
-  | 'count'
-  | 'messages'
-  | 'events'
-  | 'commits'
-  | 'outages'
-  | 'activePeriods'
-  | 'activePeriodsOf'
-  | 'inFlightBetween'
-  | 'isSlow'
-  | 'causalConeOf'
->;
 
 /** The user's own statement. While its write is in view, that is the followed write. */
 export interface MarkedStatement {
@@ -33,6 +19,8 @@ export interface MarkedStatement {
 }
 
 export interface SpacetimeDisplayOptions {
+  /** Set if the history is this excerpt's. The default zoom then fits all of it. */
+  readonly excerpt?: Excerpt | undefined;
   readonly marked?: MarkedStatement | null;
   readonly labels: LabelDensity;
   readonly group: number | 'all';
@@ -76,6 +64,7 @@ export interface SegmentRoundTrip {
 /** The commit that the diagram highlights, with its messages. */
 export interface FollowedWrite {
   readonly commit: CommitLifecycle;
+  readonly value: string | null;
   readonly roundTrips: readonly SegmentRoundTrip[];
   readonly query: SentMessage | null;
   readonly reply: SentMessage | null;
@@ -84,7 +73,7 @@ export interface FollowedWrite {
 /** The geometry of the diagram, and the messages and events that are visible in it. */
 export interface SpacetimeLayout extends PictureSize {
   readonly view: ClusterView;
-  readonly history: SpacetimeHistory;
+  readonly history: MessageRecord;
   readonly options: SpacetimeDisplayOptions;
   readonly lanes: LaneLayout;
   readonly axis: TimeAxis;
@@ -97,7 +86,8 @@ export interface SpacetimeLayout extends PictureSize {
   readonly narrow: boolean;
   /** The length of the time axis that is scrolled out of view to the left. */
   readonly scrollPx: number;
-  /** The latest visible time. */
+  /** The visible time range. */
+  readonly fromUs: Micros;
   readonly toUs: Micros;
   readonly messages: readonly VisibleMessage[];
   readonly events: readonly VisibleEvent[];

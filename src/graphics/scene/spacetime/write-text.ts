@@ -1,8 +1,10 @@
 import type { ActorLocalEvent, SentMessage } from '../../../analysis/messages/message.ts';
 import { capitalize, plural, spellCount, spellNumber, spellOrdinal } from '../../../text/format.ts';
+import { quoteWord } from '../../../text/word.ts';
 import { formatShortDuration } from '../drawing/quantity-text.ts';
 import type { Micros } from '../drawing/view-types.ts';
 import { isRoutineMark } from './emphasis.ts';
+import { isMissed } from './followed-write.ts';
 import { messageKindLabel, spacetimeActorName } from './message-text.ts';
 import type { FollowedWrite, SpacetimeLayout } from './spacetime-types.ts';
 
@@ -12,6 +14,7 @@ import type { FollowedWrite, SpacetimeLayout } from './spacetime-types.ts';
  */
 export function spacetimeCaption(layout: SpacetimeLayout): string {
   const { write, selectedMark, events, messages, history } = layout;
+  if (layout.options.excerpt) return layout.options.excerpt.description;
   if (write) {
     const isCutOff = layout.xOf(write.commit.closedUs) < layout.leftPx;
     return describeWrite(write) + (isCutOff ? ' The write began before this time range.' : '');
@@ -38,19 +41,26 @@ function describeMark(
 
 const formatAckCount = (count: number): string => spellCount(count, 'ack');
 
-function describeWrite({ commit, roundTrips }: FollowedWrite): string {
-  const { quorumUs, durableUs, interruptedUs, acks } = commit;
-  if (interruptedUs !== null) return 'The writer stopped before this write was durable.';
+/** Returns the number of acks that formed the quorum, or that have arrived so far. */
+export const quorumAckCount = ({ acks, quorumUs }: FollowedWrite['commit']): number =>
+  acks.findIndex(({ completesQuorum }) => completesQuorum) + 1 ||
+  acks.filter(({ atUs }) => atUs <= (quorumUs ?? atUs)).length;
+
+function describeWrite(write: FollowedWrite): string {
+  const { quorumUs, durableUs, interruptedUs, acks } = write.commit;
+  const name = write.value === null ? 'this write' : quoteWord(write.value);
+  const count = quorumAckCount(write.commit);
+  const [subject, counted] = [capitalize(name), formatAckCount(count)];
+  if (interruptedUs !== null) return `The writer stopped before ${name} was durable.`;
   if (quorumUs === null && durableUs === null)
-    return `This write is waiting for a write quorum: ${formatAckCount(acks.length)} so far.`;
-  const deciding = acks.findIndex(({ completesQuorum }) => completesQuorum);
-  const count = deciding + 1 || acks.filter(({ atUs }) => atUs <= (quorumUs ?? atUs)).length;
+    return `${subject} is waiting for a write quorum: ${counted} so far.`;
   if (durableUs === null)
-    return `This write has ${formatAckCount(count)}, but earlier writes are not durable yet.`;
+    return `${subject} has ${counted}, but earlier writes are not durable yet.`;
   if (durableUs !== quorumUs)
-    return `This write had ${formatAckCount(count)}, then waited for earlier writes to be durable.`;
-  if (deciding < 0) return `This write is durable with ${formatAckCount(count)}.`;
-  return `The ${spellOrdinal(count)} ack completed the write quorum.${describeRemainingAcks({ commit, roundTrips }, count)}`;
+    return `${subject} had ${counted}, then waited for earlier writes to be durable.`;
+  if (!acks.some(({ completesQuorum }) => completesQuorum))
+    return `${subject} is durable with ${counted}.`;
+  return `The ${spellOrdinal(count)} ack completed the write quorum for ${name}.${describeRemainingAcks(write, count)}`;
 }
 
 /**
@@ -68,6 +78,9 @@ function describeRemainingAcks(
   if (early.length > 0)
     return ` ${capitalize(formatAckCount(early.length))} did not count because of a gap.`;
   if (late.length === 0) return '';
+  const missed = late.filter(({ redo }) => redo && isMissed(redo)).length;
+  if (missed > 0)
+    return ` ${capitalize(spellNumber(missed))} ${plural(missed, 'copy', 'copies')} missed it.`;
   if (commit.acks.length === count + late.length)
     return ` ${capitalize(spellNumber(late.length))} more arrived later.`;
   return ` The other ${spellNumber(late.length)} ${plural(late.length, 'is', 'are')} not needed.`;

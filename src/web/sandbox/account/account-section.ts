@@ -1,5 +1,6 @@
 import type { AccountEntry } from '../../../analysis/account/account.ts';
 import { accountFeedOf } from '../../../app/account/account-feed.ts';
+import { entryViewerOf } from '../../../app/account/entry-viewer.ts';
 import { includeAgain, leaveOut } from '../../../app/account/leave-out.ts';
 import { createButton, createElement } from '../../../graphics/host/dom.ts';
 import { comparePositions } from '../../../sim/engine/time.ts';
@@ -18,7 +19,11 @@ export const entriesOf = ({ playerHandle }: SandboxPage): readonly AccountEntry[
 
 /** Calls `render` now, and whenever the account or the screen changes. Returns a function that ends this. */
 export function followAccount(page: SandboxPage, render: () => void): () => void {
-  const stores = [page.rendered, accountFeedOf(page.playerHandle).state];
+  const stores = [
+    page.rendered,
+    accountFeedOf(page.playerHandle).state,
+    entryViewerOf(page.playerHandle.player),
+  ];
   const subscriptions = stores.map((store) => store.subscribe(render));
   render();
   return () => {
@@ -61,9 +66,10 @@ export class AccountSection {
       };
     this.#page = page;
     this.#list = new EntryList({
-      goTo: choose(({ at }) => {
+      goTo: choose((entry) => {
+        if (entryViewerOf(player).getState()?.show(entry)) return;
         player.pause();
-        player.seek(at);
+        player.seek(entry.at);
       }),
       toggle: choose((action) =>
         action.status === 'chosen' ? includeAgain(handle) : leaveOut(handle, action),
@@ -119,8 +125,10 @@ export class AccountSection {
   /** A summary is about all entries, so none is current. */
   #currentIndex(entries: readonly AccountEntry[]): number {
     const { isSummary, replayEntry } = this.#page.rendered.getState() ?? {};
-    if (replayEntry !== undefined) return entries.findIndex(({ key }) => key === replayEntry);
-    const position = this.#page.playerHandle.player.destination();
+    const { player } = this.#page.playerHandle;
+    const shownKey = replayEntry ?? entryViewerOf(player).getState()?.shownKey;
+    if (shownKey !== undefined) return entries.findIndex(({ key }) => key === shownKey);
+    const position = player.destination();
     return isSummary ? -1 : entries.findLastIndex(({ at }) => comparePositions(at, position) <= 0);
   }
 

@@ -15,11 +15,17 @@ export function CaptionAdditions(): null {
   const suggested = useSuggestedAction();
   useLayoutEffect(() => {
     const action = view || tab === 'lab' ? view?.action : suggested;
-    const first: readonly CaptionLink[] = action ? [[action.label, action.run]] : [];
+    // Space-time has no machine to click, so its offer of an entry must not displace a remedy.
+    const remedy = tab === 'spacetime' && suggested?.label !== action?.label ? suggested : null;
+    const first = [action ?? [], remedy ?? []]
+      .flat()
+      .map(({ label, run }): CaptionLink => [label, run]);
     page.setTools({
       captionFor: (screen) => captionInView(screen, tab, view?.text, event),
       linksFor: (links) =>
-        tab === 'lab' ? first : [...first, ...links.filter(([label]) => label !== action?.label)],
+        tab === 'lab'
+          ? first
+          : [...first, ...links.filter(([label]) => first.every(([own]) => own !== label))],
     });
   });
   useLayoutEffect(() => () => page.setTools(null), [page]);

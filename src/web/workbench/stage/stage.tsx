@@ -45,7 +45,7 @@ const CurrentView = memo(function View({ tab }: { readonly tab: ViewTab }) {
   return isClusterDiagramVisible({ tab, asTable }) ? <ClusterDiagram /> : <ViewContent tab={tab} />;
 });
 
-const VIEWS_WITH_SUBJECT: readonly ViewTab[] = ['cluster', 'log', 'spacetime'];
+const VIEWS_WITH_SUBJECT: readonly ViewTab[] = ['cluster', 'log'];
 
 function SubjectBarSlot({ tab }: { readonly tab: ViewTab }) {
   const asTable = useAppState((state) => state.asTable);

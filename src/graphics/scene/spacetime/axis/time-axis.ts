@@ -56,6 +56,8 @@ interface AxisBuilder {
   readonly intervals: AxisInterval[];
   startUs: Micros;
   startPx: number;
+  /** If set, no idle period is wider. */
+  readonly gapPx?: number | undefined;
 }
 
 /** The leading part of an axis, which later activity cannot change. */
@@ -99,10 +101,10 @@ function appendInterval(
   idle: boolean,
   pxPerUs: number,
 ): void {
-  const { startUs, startPx } = builder;
+  const { startUs, startPx, gapPx } = builder;
   if (untilUs <= startUs) return;
   const fullPx = (untilUs - startUs) * pxPerUs;
-  const px = idle ? collapsedWidthPx(fullPx) : fullPx;
+  const px = idle ? Math.min(fullPx, gapPx ?? collapsedWidthPx(fullPx)) : fullPx;
   const ends = { toUs: untilUs, toPx: startPx + px };
   builder.intervals.push({ fromUs: startUs, fromPx: startPx, ...ends, collapsed: px < fullPx });
   builder.startUs = untilUs;
@@ -121,24 +123,26 @@ function appendActivePeriod(
 
 /**
  * Builds the axis for a time span. With `collapseIdle`, the idle time between the active `periods`
- * is compressed.
+ * is compressed, to `gapPx` if that is given.
  */
 export function buildTimeAxis(
   periods: readonly TimeSpan[],
   span: TimeSpan,
   pxPerUs: number,
   collapseIdle: boolean,
+  gapPx?: number,
 ): TimeAxis {
   const { fromUs, toUs } = span;
-  const prefix = collapseIdle ? stablePrefixFor(periods, span, pxPerUs) : null;
+  const prefix = collapseIdle && !gapPx ? stablePrefixFor(periods, span, pxPerUs) : null;
   const stableCount = prefix?.intervals.length ?? 0;
   const rest: AxisBuilder = {
+    gapPx,
     intervals: [],
     startUs: prefix?.startUs ?? fromUs,
     startPx: prefix?.startPx ?? 0,
   };
-  if (prefix)
-    for (const period of periods.slice(prefix.periodCount))
+  if (collapseIdle)
+    for (const period of periods.slice(prefix?.periodCount))
       appendActivePeriod(rest, period, toUs, pxPerUs);
   appendInterval(rest, toUs, collapseIdle, pxPerUs);
   const tail = rest.intervals;

@@ -14,6 +14,8 @@ import { ViewPlaceholder } from './view-placeholder.tsx';
 export interface ViewHistory<R extends EventConsumer = EventConsumer> {
   createReader(): IncrementalRunReader<R>;
   readonly read: 'readToPlayhead' | 'readToEdge';
+  /** True if the history starts over after a long seek, instead of reading all that lies between. */
+  readonly skipsAhead?: true;
 }
 
 const cachedReaders = new WeakMap<
@@ -37,7 +39,10 @@ function useReader<R extends EventConsumer>(history: ViewHistory<R>): Incrementa
 export function useViewHistory<R extends EventConsumer>(history: ViewHistory<R>): () => R {
   const { player } = usePage();
   const reader = useReader(history);
-  return () => reader[history.read](player);
+  return () => {
+    if (history.skipsAhead) reader.resetIfFarBehind(player);
+    return reader[history.read](player);
+  };
 }
 
 interface HistoryLoaderProps {

@@ -1,8 +1,10 @@
-import { useCallback, useMemo, useState } from 'react';
+import { useCallback, useMemo, useState, useSyncExternalStore } from 'react';
+import { hasExcerpt } from '../../../../analysis/excerpt/scope.ts';
 import {
   MESSAGE_PATTERNS,
   type MessagePattern,
 } from '../../../../analysis/messages/message-patterns.ts';
+import type { ViewAction } from '../../../../app/store/ui-state.ts';
 import type { SpacetimeDiagram } from '../../../../graphics/scene/spacetime/diagram.ts';
 import {
   commitLatencyBreakdown,
@@ -10,7 +12,7 @@ import {
 } from '../../../../graphics/scene/spacetime/write-text.ts';
 import { formatNumber } from '../../../../text/format.ts';
 import { Button } from '../../../kit/button.tsx';
-import { useRunSummary } from '../../../kit/hooks/page.ts';
+import { usePage, useRunSummary } from '../../../kit/hooks/page.ts';
 import { useSuggestedAction } from '../../hooks/use-suggested-action.ts';
 import { KeyFigures } from '../../inspector/facts/key-figures.tsx';
 import { ProtectionGroupSelect } from '../frame/group-select.tsx';
@@ -24,13 +26,26 @@ import {
 import { PeriodNote } from '../frame/period-note.tsx';
 import { PublishCaption } from '../frame/publish-caption.ts';
 import { ZoomButtons } from '../frame/zoom-buttons.tsx';
+import { useAccountFeed, useShowEntry } from './use-excerpt.ts';
 import type { FindMessagePattern } from './use-find-pattern.ts';
-import { useMessageHistory } from './use-message-history.ts';
 
 interface SpacetimePanelProps {
   readonly diagram: SpacetimeDiagram;
   readonly findPattern: FindMessagePattern;
   onCompressIdleChange(compressIdle: boolean): void;
+}
+
+/** Offers the latest entry's messages, or the way back from them. */
+function useEntryAction(isShown: boolean): ViewAction | null {
+  const { setViewZoom } = usePage().store.getState();
+  const showEntry = useShowEntry();
+  const { subscribe, getState } = useAccountFeed().state;
+  const entry = useSyncExternalStore(subscribe, () =>
+    getState().account?.entries.findLast(hasExcerpt),
+  );
+  const showAll = (): void => setViewZoom({ entry: undefined, scale: null, x: null });
+  if (isShown) return { label: 'Show all messages', run: showAll };
+  return entry ? { label: `Show: ${entry.label}`, run: () => void showEntry(entry) } : null;
 }
 
 /**
@@ -45,9 +60,10 @@ export function SpacetimePanel({
   const [pattern, setPattern] = useState<MessagePattern>('Quorum write');
   const suggestedAction = useSuggestedAction();
   const isBlocked = useRunSummary(({ status }) => status.awaited !== null);
-  const { messages, isComplete } = useMessageHistory()();
+  const { messages, isComplete } = layout.history;
   const { write, options } = layout;
-  const { collapseIdle } = options;
+  const { collapseIdle, excerpt } = options;
+  const entryAction = useEntryAction(excerpt !== undefined);
   const findNext = useCallback(
     (each: MessagePattern): void => {
       setPattern(each);
@@ -85,9 +101,12 @@ export function SpacetimePanel({
   return (
     <>
       <PublishCaption
-        text={description}
+        text={excerpt?.caption ?? description}
         action={
-          isBlocked ? suggestedAction : { label: 'Next write', run: () => findNext('Quorum write') }
+          entryAction ??
+          (isBlocked
+            ? suggestedAction
+            : { label: 'Next write', run: () => findNext('Quorum write') })
         }
       />
       <ViewPanel>
@@ -97,7 +116,11 @@ export function SpacetimePanel({
           <PanelTitle>Messages</PanelTitle>
         )}
         {controls}
-        <PeriodNote subject="The messages" fromUs={isComplete ? undefined : messages[0]?.sentUs} />
+        {excerpt ? <PanelNote>Repeats and unrelated messages are left out.</PanelNote> : null}
+        <PeriodNote
+          subject="The messages"
+          fromUs={isComplete || excerpt ? undefined : messages[0]?.sentUs}
+        />
         {/* Placed last because these rows appear and disappear with every write. */}
         <KeyFigures
           facts={parts.map(([label, us]) => ({ label, value: `${formatNumber(us)} µs` }))}

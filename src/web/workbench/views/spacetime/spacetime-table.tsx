@@ -7,6 +7,8 @@ import {
 import { formatCount } from '../../../../text/format.ts';
 import { useClusterView } from '../../../kit/hooks/page.ts';
 import { DataTable } from '../frame/data-table.tsx';
+import { ViewPlaceholder } from '../frame/view-placeholder.tsx';
+import { useExcerpt } from './use-excerpt.ts';
 import { useMessageHistory } from './use-message-history.ts';
 
 const MAX_ROWS = 200;
@@ -16,15 +18,22 @@ const formatMillis = (us: number): string => (us / 1_000).toFixed(3);
 /** The table version of the space-time view, with one row per message, newest first. */
 export function SpacetimeTable() {
   const view = useClusterView();
-  const history = useMessageHistory()();
-  if (!view) return null;
+  const latest = useMessageHistory();
+  const { excerpt, isLoading } = useExcerpt();
+  if (!view || isLoading) return <ViewPlaceholder />;
+  const history = excerpt?.history ?? latest();
   const messages = history.messages
     .filter(({ kind }) => kind !== 'heartbeat')
     .slice(-MAX_ROWS)
     .reverse();
+  const count = formatCount(messages.length, 'message');
   return (
     <DataTable
-      caption={`Latest ${formatCount(messages.length, 'message')}, newest first, without heartbeats (simulated).`}
+      caption={
+        excerpt
+          ? `${excerpt.description} Its ${count}, newest first, without repeats (simulated).`
+          : `Latest ${count}, newest first, without heartbeats (simulated).`
+      }
       headers={[
         'Message',
         'Kind',

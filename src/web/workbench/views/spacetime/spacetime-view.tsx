@@ -1,7 +1,8 @@
 /**
  * The space-time view, a diagram with time on the horizontal axis, a lane for each actor, and
  * messages drawn between the lanes. `use-message-history.ts` accumulates the messages from the
- * run's events. `use-find-pattern.ts` seeks to a `MessagePattern`, such as a quorum write or a
+ * run's events, and `use-excerpt.ts` loads those of one entry of the account.
+ * `use-find-pattern.ts` seeks to a `MessagePattern`, such as a quorum write or a
  * failover, and `keyboard-navigation.ts` moves a cursor between events. `spacetime-table.tsx` is
  * the table version.
  */
@@ -36,9 +37,11 @@ import { useOwnStatement } from '../../hooks/use-own-statement.ts';
 import { useRegisterZoomTarget } from '../../hooks/use-zoom-target.ts';
 import { ViewCanvas } from '../frame/view-canvas.tsx';
 import { HistoryLoader } from '../frame/view-history.tsx';
+import { ViewPlaceholder } from '../frame/view-placeholder.tsx';
 import { findCursorStop, moveLaneCursor } from './keyboard-navigation.ts';
 import { SpacetimePanel } from './spacetime-panel.tsx';
 import { SpacetimeTable } from './spacetime-table.tsx';
+import { type ShownExcerpt, shownEntryKey, useExcerpt } from './use-excerpt.ts';
 import { type SpacetimeReadout, useFindMessagePattern } from './use-find-pattern.ts';
 import { MESSAGE_HISTORY, useMessageHistory } from './use-message-history.ts';
 
@@ -53,20 +56,32 @@ const SCROLL_WIDTHS_BY_KEY: Readonly<Record<string, number>> = {
   End: Number.POSITIVE_INFINITY,
 };
 
-const SpacetimeView = () => (
-  <HistoryLoader history={MESSAGE_HISTORY}>
-    <MessageDiagram />
-  </HistoryLoader>
-);
+function SpacetimeView() {
+  const shown = useExcerpt();
+  const { isLoading } = shown;
+  // A link shows no other picture first. Later, the diagram stays, and its buttons keep the focus.
+  const [isOpening, setOpening] = useState(isLoading);
+  if (isOpening && !isLoading) setOpening(false);
+  if (isOpening) return <ViewPlaceholder />;
+  return (
+    <HistoryLoader history={MESSAGE_HISTORY}>
+      <MessageDiagram {...shown} />
+    </HistoryLoader>
+  );
+}
 
 export const components = { Picture: SpacetimeView, Table: SpacetimeTable };
 
 /** Draws the run as a space-time diagram. Follows the current time until the user scrolls back. */
-function MessageDiagram() {
+function MessageDiagram({ excerpt, entryKey, isLoading }: ShownExcerpt) {
   const { player } = usePage();
-  const history = useMessageHistory();
+  const latest = useMessageHistory();
+  const history = () => excerpt?.history ?? latest();
+  const drawFrame = useFrames(entryKey, isLoading);
   const readOwn = useOwnStatement();
-  const group = useAppState((state) => state.focusGroup);
+  const group = useAppState(({ focusGroup, focusPinned }) =>
+    excerpt && !focusPinned ? excerpt.group : focusGroup,
+  );
   const selected = useAppState((state) => state.hover ?? state.selection);
   const labels = useAppState((state) => state.settings.labels);
   const [collapseIdle, setCompressIdle] = useIdleCompression();
@@ -94,10 +109,10 @@ function MessageDiagram() {
     if (streakId !== null) setExpanded(streakId === expandedStreak ? null : streakId);
     return streakId !== null;
   };
-  const [frameCache] = useState(createDiagramCache);
   const render = (viewport: Viewport, cache?: DiagramCache): SpacetimeDiagram => {
     const display = {
       nowUs: player.shownUs(),
+      excerpt,
       group: readout?.group ?? group,
       cursor: readout?.cursor ?? null,
       labels,
@@ -108,7 +123,7 @@ function MessageDiagram() {
       collapseIdle,
       endUs,
       expandedStreak,
-      marked: markedStatementOf(readOwn()),
+      marked: excerpt ? null : markedStatementOf(readOwn()),
     };
     return renderSpacetimeDiagram(player.view(), history(), display, viewport, cache);
   };
@@ -123,10 +138,11 @@ function MessageDiagram() {
       onClick={toggle}
       onPanZoom={onPanZoom}
       draw={(viewport) => {
-        const diagram = render(viewport, frameCache);
+        const diagram = drawFrame((cache) => render(viewport, cache));
         renderedScale.current = diagram.layout.axis.pxPerUs * 1_000;
         return diagram;
       }}
+      isReady={() => !isLoading}
       print={(viewport) => render(viewport)}
     >
       {(diagram) => (
@@ -134,6 +150,19 @@ function MessageDiagram() {
       )}
     </ViewCanvas>
   );
+}
+
+/** Draws frames with one cache. The last frame stays while an excerpt loads. */
+function useFrames(entryKey: string | undefined, isLoading: boolean) {
+  const { player, store } = usePage();
+  const [cache] = useState(createDiagramCache);
+  const last = useRef<SpacetimeDiagram>(null);
+  return (render: (cache: DiagramCache) => SpacetimeDiagram): SpacetimeDiagram => {
+    // The player moves before React renders.
+    const isCurrent = shownEntryKey(player, store.getState().viewZoom.entry) === entryKey;
+    if (!last.current || (isCurrent && !isLoading)) last.current = render(cache);
+    return last.current;
+  };
 }
 
 /**

@@ -1,3 +1,5 @@
+import type { AccountEntry } from '../../../../analysis/account/account.ts';
+import { coversPattern, entriesWithPattern } from '../../../../analysis/excerpt/pattern-entries.ts';
 import { describeNoteAsLocalEvent } from '../../../../analysis/messages/local-events.ts';
 import {
   findNextPatternEvent,
@@ -12,6 +14,7 @@ import {
 import type { AuroraEvent } from '../../../../sim/aurora/aurora-event.ts';
 import { usePage } from '../../../kit/hooks/page.ts';
 import type { LaneCursor } from './keyboard-navigation.ts';
+import { useAccountFeed, useShowEntry } from './use-excerpt.ts';
 
 /** For each pattern, how the user can cause it. Shown when a search finds no occurrence. */
 const PATTERN_TRIGGER_HINTS: Readonly<Record<MessagePattern, string>> = {
@@ -22,7 +25,7 @@ const PATTERN_TRIGGER_HINTS: Readonly<Record<MessagePattern, string>> = {
   Failover: 'promote a read replica',
 };
 
-/** Seeks to the event that completes the next (1) or previous (-1) occurrence of a pattern. */
+/** Shows the entry, or else the event, that completes the next (1) or previous (-1) occurrence of a pattern. */
 export type FindMessagePattern = (pattern: MessagePattern, direction: 1 | -1) => void;
 
 /** The cursor and description produced by keyboard navigation or a pattern search. */
@@ -39,12 +42,17 @@ export function useFindMessagePattern(
   onFound: (readout: SpacetimeReadout) => void,
 ): FindMessagePattern {
   const { player } = usePage();
+  const [feed, showEntry] = [useAccountFeed(), useShowEntry()];
   const show = (
     pattern: MessagePattern,
-    found: AuroraEvent | null,
+    found: AuroraEvent | AccountEntry | null,
     notFoundText: string,
     suffix = '',
   ): void => {
+    if (found && 'span' in found) {
+      void showEntry(found);
+      return;
+    }
     const end = found && describePatternEnd(pattern, found);
     if (!found || !end) {
       const text = `${pattern}: ${notFoundText} in the recorded history. To cause one, ${PATTERN_TRIGGER_HINTS[pattern]}.`;
@@ -62,18 +70,26 @@ export function useFindMessagePattern(
     });
   };
   return async (pattern, direction) => {
-    const currentCount = player.count();
-    const recorded = findNextPatternEvent(player, pattern, currentCount, direction);
-    if (recorded || direction === -1) return show(pattern, recorded, 'none earlier');
-    const later = await searchAhead(player, pattern);
-    if (later) show(pattern, later, 'none');
-    else if (later === null)
-      show(
-        pattern,
-        findNextPatternEvent(player, pattern, currentCount + 1, -1),
-        'none',
-        ' This is the last one.',
-      );
+    const [count, nowUs] = [player.count(), player.position().timeUs];
+    const listEntries = () =>
+      entriesWithPattern(feed.state.getState().account?.entries ?? [], pattern);
+    const entries = listEntries();
+    const entryOf = ({ timeUs }: AuroraEvent, all = entries) =>
+      all.find((each) => coversPattern(each, pattern, timeUs));
+    const isUnlisted = (event: AuroraEvent): boolean => !entryOf(event);
+    /** With an `offset` of 1, a backward search includes the present. */
+    const findNearest = (way: 1 | -1, offset = 0) => {
+      const event = findNextPatternEvent(player, pattern, count + offset, way, isUnlisted);
+      const entry = entries
+        .filter(({ span }) => way * (span.toUs - nowUs - offset) > 0)
+        .at(way === 1 ? 0 : -1);
+      return entry && (!event || way * (event.timeUs - entry.span.toUs) > 0) ? entry : event;
+    };
+    const nearest = findNearest(direction);
+    if (nearest || direction === -1) return show(pattern, nearest, 'none earlier');
+    const later = await searchAhead(player, pattern, isUnlisted);
+    if (later) show(pattern, entryOf(later, listEntries()) ?? later, 'none');
+    else if (later === null) show(pattern, findNearest(-1, 1), 'none', ' This is the last one.');
   };
 }
 
@@ -84,10 +100,11 @@ export function useFindMessagePattern(
 async function searchAhead(
   player: RunPlayer,
   pattern: MessagePattern,
+  isWanted: (event: AuroraEvent) => boolean,
 ): Promise<AuroraEvent | null | undefined> {
   let found: AuroraEvent | null = null;
   player.stepTo((event) => {
-    found = findPatternEndNote(pattern, event) && event;
+    found = findPatternEndNote(pattern, event) && isWanted(event) ? event : null;
     return found !== null;
   });
   const didSettle = await player.settled();

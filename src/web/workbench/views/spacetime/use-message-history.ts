@@ -16,6 +16,7 @@ export const MESSAGE_HISTORY: ViewHistory<MessageHistory> = {
       MAX_LOOKBACK_EVENTS,
     ),
   read: 'readToPlayhead',
+  skipsAhead: true,
 };
 
 export const useMessageHistory = (): (() => MessageHistory) => useViewHistory(MESSAGE_HISTORY);

@@ -1,0 +1,74 @@
+/** Plays one of the sweep's scripts with a reader's word added, and keeps every event. */
+import { RunRecording } from '../../../analysis/account/run-recording.ts';
+import type { RunSource } from '../../../analysis/excerpt/scope.ts';
+import { writeWordAct } from '../../../lessons/captions/stepper/word-acts.ts';
+import { createWorld } from '../../../scenario/open.ts';
+import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
+import type { Act } from '../../../sim/aurora/intervention.ts';
+import { buildClusterView } from '../../../sim/aurora/view/cluster-view.ts';
+import { FIRST_CONSOLE_SESSION } from '../../../sim/database/statements/connections.ts';
+import { endOfInstant, type Micros, millis } from '../../../sim/engine/time.ts';
+import type { Script } from '../claims/runs.testkit.ts';
+import { runOf } from '../metrics/sweep.testkit.ts';
+
+export const WORD = 'mango';
+/** No script uses this session. */
+export const WORD_SESSION = FIRST_CONSOLE_SESSION + 2;
+
+const WORD_ACTS: readonly Act[] = [
+  { op: 'reserve-row', id: 2000 },
+  { ...writeWordAct(2000, WORD), session: WORD_SESSION },
+];
+
+/** The word follows the script's step number `wordStep`. */
+export function playScript(script: Script, wordStep: number) {
+  let run = runOf(script);
+  const world = createWorld(run);
+  let recording = RunRecording.start(run, world);
+  const events: AuroraEvent[] = [];
+  const keyframes = [world.save()];
+  const playTo = (untilUs: Micros): void => {
+    for (const event of world.runUntil(untilUs)) {
+      recording.read(event, world);
+      events.push(event);
+      if (event.count % 1_000 === 0) keyframes.push(world.save());
+    }
+    world.advanceClock(untilUs);
+  };
+  const play = (acts: readonly Act[], waitMs: number): void => {
+    for (const act of acts) {
+      run = { ...run, interventions: [...run.interventions, { at: world.position, act }] };
+      world.reschedule(run.interventions);
+      recording = recording.forkFor(run);
+      playTo(world.position.timeUs);
+    }
+    playTo(world.position.timeUs + millis(waitMs));
+  };
+  play([], 10);
+  let step = 0;
+  for (const [acts, waitMs] of script.steps(() => buildClusterView(world))) {
+    play(acts, waitMs);
+    if (step++ === wordStep) play(WORD_ACTS, 5);
+  }
+  const endUs = world.position.timeUs;
+  recording.markReached(endOfInstant(endUs));
+  const forkAt = (test: (keyframe: (typeof keyframes)[number]) => boolean) => {
+    const fork = world.fork([]);
+    fork.reschedule(run.interventions);
+    fork.restore(keyframes.findLast(test) ?? keyframes[0]!);
+    return fork;
+  };
+  const source: RunSource = {
+    run: () => run,
+    forkBeforeAct: (index) => forkAt(({ applied }) => applied <= index),
+  };
+  const viewAt = (us: Micros) => {
+    const fork = forkAt(({ position }) => position.timeUs <= us);
+    while (fork.hasEventBy(endOfInstant(us))) fork.step();
+    return buildClusterView(fork);
+  };
+  const accountAt = (us: Micros) => recording.accountAt(endOfInstant(us));
+  return { source, events, endUs, viewAt, accountAt };
+}
+
+export type PlayedRun = ReturnType<typeof playScript>;

@@ -1,0 +1,54 @@
+/** Draws each entry of a run as Space-time does, and has the engine's events judge the marks. */
+import { recordExcerpt } from '../../../analysis/excerpt/record-excerpt.ts';
+import type { Replay } from '../../../analysis/excerpt/scope.ts';
+import { findExcerptEnd } from '../../../analysis/excerpt/subject.ts';
+import { MessageHistory } from '../../../analysis/messages/message-history.ts';
+import { renderSpacetimeDiagram } from '../../../graphics/scene/spacetime/diagram.ts';
+import { spacetimeOptions } from '../../../graphics/scene/spacetime/options.testkit.ts';
+import { testViewport, VIEWPORT_SIZES } from '../../../graphics/scene/texts.testkit.ts';
+import { check, type Verdict } from '../metrics/verdict.testkit.ts';
+import { judgeClient, judgeCopies, judgePicture, judgeWrite } from './judge.testkit.ts';
+import type { PlayedRun } from './played-run.testkit.ts';
+
+function finish<T>(work: Replay<T>): T {
+  for (let step = work.next(); ; step = work.next()) if (step.done) return step.value;
+}
+
+/** Yields what a click on each entry shows. */
+export function* clickEntries({ source, endUs, accountAt, viewAt }: PlayedRun) {
+  const whole = accountAt(endUs);
+  for (const listed of whole.entries) {
+    const toUs = finish(findExcerptEnd({ source, account: whole, entry: listed }));
+    const account = accountAt(toUs);
+    const entry = account.entries.find(({ key }) => key === listed.key);
+    if (!entry) throw new Error(`“${listed.title}” is not listed at the end of its span.`);
+    const excerpt = finish(recordExcerpt({ source, account, entry, toUs }, null));
+    const view = viewAt(toUs);
+    const options = spacetimeOptions({ excerpt, nowUs: toUs, group: excerpt.group });
+    const [wide, narrow] = [VIEWPORT_SIZES[0], VIEWPORT_SIZES[2]].map((size) =>
+      renderSpacetimeDiagram(view, excerpt.history, options, testViewport(size)),
+    );
+    yield { excerpt, wide: wide!, narrow: narrow! };
+  }
+}
+
+const MAX_MESSAGES = 120;
+
+export function* sweep(played: PlayedRun): Iterable<Verdict> {
+  for (const { excerpt, wide, narrow } of clickEntries(played)) {
+    const events = played.events.filter(({ timeUs }) => timeUs <= excerpt.toUs);
+    const history = new MessageHistory();
+    for (const event of events.slice(-1_500)) history.read(event);
+    const options = { ...wide.layout.options, excerpt: undefined };
+    const latest = renderSpacetimeDiagram(wide.layout.view, history, options, testViewport());
+    const { length } = excerpt.history.messages;
+    for (const { kind, falsehood } of [
+      check('entry', length <= MAX_MESSAGES, `${length} messages`),
+      ...[wide, narrow, latest].flatMap((each) => [...judgePicture(each, events)]),
+      ...[wide, latest].flatMap((each) => [...judgeWrite(each, events)]),
+      ...judgeCopies(excerpt, events),
+      ...judgeClient(excerpt, events),
+    ])
+      yield { kind, falsehood: falsehood && `${falsehood} (in “${excerpt.title}”)` };
+  }
+}

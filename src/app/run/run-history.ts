@@ -54,15 +54,18 @@ interface BranchContext {
   readonly describe: (intervention: Intervention) => string;
 }
 
+/** The stepper reserves a word's row before the UPDATE, which is the user's action. */
+const isUsersAct = ({ act }: Intervention): boolean => act.op !== 'reserve-row';
+
 /** Returns a label for the first act in which `run` differs from `other`. */
 function describeDivergence(run: Run, other: Run, labelOf: BranchContext['describe']): string {
-  const chosen = run.leftOut?.[0];
+  const chosen = run.leftOut?.find(isUsersAct);
   if (chosen) return `Without “${labelOf(chosen)}”`;
   const firstDifferent = run.interventions.find(
-    (intervention, i) => intervention !== other.interventions[i],
+    (intervention, i) => intervention !== other.interventions[i] && isUsersAct(intervention),
   );
   if (firstDifferent) return labelOf(firstDifferent);
-  const omitted = other.interventions[run.interventions.length];
+  const omitted = other.interventions.slice(run.interventions.length).find(isUsersAct);
   return omitted ? `Without “${labelOf(omitted)}”` : 'Same actions';
 }
 
@@ -132,9 +135,11 @@ export function undoHistory(history: RunHistory): RunHistory | null {
   const { run, past, future, branches } = history;
   const { interventions } = run;
   if (!canUndoHistory(history)) return null;
+  // A word's reservation goes with its UPDATE.
+  const kept = interventions.slice(0, -1).findLastIndex(isUsersAct) + 1;
   const earlier = run.leftOut
     ? withAllActions(run)
-    : { ...run, interventions: interventions.slice(0, -1) };
+    : { ...run, interventions: interventions.slice(0, Math.max(kept, history.lockedActs)) };
   // Restoring the previous entry also removes the branch that the undone act created. Redo brings
   // the branch back.
   const previous = past.at(-1) ?? { run: earlier, branches };

@@ -1,3 +1,5 @@
+import type { RunAction } from '../../analysis/account/actions/action.ts';
+import { appliedActions } from '../../analysis/account/actions/list-actions.ts';
 import { describeActWithTime } from '../../scenario/acts/acts.ts';
 import { rateLinkLength } from '../../scenario/links/link.ts';
 import type { Run } from '../../scenario/run.ts';
@@ -22,11 +24,16 @@ interface LinkContentsProps {
 export function LinkContents({ link, run, title, at, extras }: LinkContentsProps) {
   const { player } = usePage();
   const { scenario, seed, interventions } = run;
+  const actions = appliedActions(run);
+  const describe = ({ interventions: [first, ...rest] }: RunAction) =>
+    first &&
+    describeActWithTime(first.act, first.at.timeUs, player.writerAt(first.at)) +
+      (rest.length > 0 ? `, with ${formatCount(rest.length, 'more step')}` : '');
   const linkLength = rateLinkLength(link);
   const contents = [
     `the scenario “${scenario.title}”`,
     `seed ${seed}`,
-    formatCount(interventions.length, 'action'),
+    formatCount(actions.length, 'action'),
     ...extras.map((name) => `the ${name}`),
     ...(title ? [`the title “${title}”`] : []),
     ...(at ? [`the start time ${formatClockTime(at.timeUs)}`] : []),
@@ -39,13 +46,11 @@ export function LinkContents({ link, run, title, at, extras }: LinkContentsProps
         {formatCount(linkLength.characters, 'character')}. {linkLength.advice}
       </p>
       <ol>
-        {interventions.slice(0, MAX_LISTED_ACTS).map(({ at: position, act }) => (
-          <li key={`${position.timeUs} ${position.n}`}>
-            {describeActWithTime(act, position.timeUs, player.writerAt(position))}
-          </li>
+        {actions.slice(0, MAX_LISTED_ACTS).map((action) => (
+          <li key={action.number}>{describe(action)}</li>
         ))}
-        {interventions.length > MAX_LISTED_ACTS ? (
-          <li key="more">and {formatNumber(interventions.length - MAX_LISTED_ACTS)} more</li>
+        {actions.length > MAX_LISTED_ACTS ? (
+          <li key="more">and {formatNumber(actions.length - MAX_LISTED_ACTS)} more</li>
         ) : null}
       </ol>
       <pre translate="no" tabIndex={0}>

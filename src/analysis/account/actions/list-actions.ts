@@ -29,7 +29,7 @@ function isGeneratedLookup(act: Act): boolean {
 }
 
 /** Omits the stepper's own acts: it reserves a row before a write, and reads the row back after it. */
-function withoutBookkeeping(all: readonly Intervention[]): readonly Intervention[] {
+export function withoutBookkeeping(all: readonly Intervention[]): readonly Intervention[] {
   // Typed SQL can have the same text, so a lookup is the stepper's only if it follows the stepper's write.
   let followsStepper = false;
   return all.filter(({ act }, index) => {
@@ -115,3 +115,10 @@ export function listActions(run: Run): readonly RunAction[] {
   cache.set(run, actions);
   return actions;
 }
+
+/** Returns the actions that are not left out, and that begin by `untilUs`. */
+export const appliedActions = (run: Run, untilUs = Infinity): readonly RunAction[] =>
+  listActions(run).filter(
+    ({ status, interventions }) =>
+      status === 'applied' && interventions.some(({ at }) => at.timeUs <= untilUs),
+  );

@@ -59,7 +59,9 @@ export function narrateMessage(
   }
   if (notes.length > 0) return null;
   if (envelope.type === 'INTERVENTION')
-    return line('trace', 'The user acts on the cluster', 'The next events show the effects.');
+    return envelope.message.intervention.act.op === 'reserve-row'
+      ? line('trace', 'The simulator reserves a row', 'The workload must not overwrite the word.')
+      : line('trace', 'The user acts on the cluster', 'The next events show the effects.');
   const isTimer = envelope.timer !== null;
   const arrivalText =
     envelope.from === 'outside'

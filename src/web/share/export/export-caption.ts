@@ -1,3 +1,4 @@
+import { appliedActions } from '../../../analysis/account/actions/list-actions.ts';
 import { VIEW_TABS, type ViewTab } from '../../../app/store/views.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import { capitalize, formatCount } from '../../../text/format.ts';
@@ -33,7 +34,7 @@ export function currentExportCaption({
     return { tab, label: title, title, caption, facts: ['An edited log'] };
   }
   const { title: viewTitle = '', description } = VIEW_TABS.find(({ id }) => id === tab) ?? {};
-  const { scenario, seed, interventions, leftOut } = player.run();
+  const { scenario, seed, leftOut } = player.run();
   const timeLabel = formatClockTime(player.position().timeUs);
   const verdict = viewExports.verdict?.();
   const scenarioLabel = `scenario “${scenario.title}”`;
@@ -54,7 +55,7 @@ export function currentExportCaption({
           `${timeLabel}, simulated`,
           scenarioLabel,
           `seed ${seed}`,
-          formatCount(interventions.length, 'action'),
+          formatCount(appliedActions(player.run()).length, 'action'),
           ...(leftOut ? ['one more left out'] : []),
         ],
   };

@@ -1,3 +1,4 @@
+import { withoutBookkeeping } from '../../../../analysis/account/actions/list-actions.ts';
 import { performActWithToast } from '../../../../app/commands/acts.ts';
 import type { Action } from '../../../../scenario/acts/act-definition.ts';
 import { describeActWithTime } from '../../../../scenario/acts/acts.ts';
@@ -84,7 +85,7 @@ export function CompareFaultButtons() {
 
 /** Returns the interventions up to `nowUs` that have no MySQL equivalent. */
 const auroraOnlyUpTo = (run: Run, nowUs: number): readonly Intervention[] =>
-  run.interventions.filter(
+  withoutBookkeeping(run.interventions).filter(
     ({ act, at }) => at.timeUs <= nowUs && whyAuroraOnly(act, run.scenario.config),
   );
 

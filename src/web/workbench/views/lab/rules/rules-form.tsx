@@ -1,4 +1,5 @@
 import type { PropsWithChildren } from 'react';
+import { appliedActions } from '../../../../../analysis/account/actions/list-actions.ts';
 import { QUORUM_RULES } from '../../../../../analysis/experiments/rules/quorum-rule.ts';
 import {
   MAX_COMPARED_RULES,
@@ -26,7 +27,7 @@ export function RulesSettingsForm({
   update,
   children,
 }: PropsWithChildren<Pick<RulesExperimentState, 'params' | 'run' | 'update'>>) {
-  const actionCount = run.interventions.length;
+  const actionCount = appliedActions(run).length;
   return (
     <>
       <SelectField

@@ -1,3 +1,7 @@
+import {
+  appliedActions,
+  withoutBookkeeping,
+} from '../../../../../analysis/account/actions/list-actions.ts';
 import { describeActWithTime } from '../../../../../scenario/acts/acts.ts';
 import { formatClockTime } from '../../../../../sim/aurora/narration/clock-text.ts';
 import { formatCount, formatNumber } from '../../../../../text/format.ts';
@@ -37,12 +41,14 @@ function SeedRunsSummary() {
   if (!setup || !result) return null;
   const { run, slices } = setup;
   const { waiting, refused, broken } = result;
-  const acts = run.interventions.filter(({ at }) => at.timeUs <= slices.toUs);
-  const rejectedActs = acts.filter(({ at }) => refused.has(at.timeUs));
+  const actions = appliedActions(run, slices.toUs);
+  const rejectedActs = withoutBookkeeping(run.interventions).filter(
+    ({ at }) => at.timeUs <= slices.toUs && refused.has(at.timeUs),
+  );
   return (
     <>
       {`Seeds 1 to ${formatNumber(completedCount)} of this scenario`}
-      {acts.length > 0 ? ` with its ${formatCount(acts.length, 'action')}` : ''}
+      {actions.length > 0 ? ` with its ${formatCount(actions.length, 'action')}` : ''}
       {`, ${formatClockTime(slices.fromUs)} to ${formatClockTime(slices.toUs)}. The band spans p5 to p95, and its line is the median. `}
       {rejectedActs.map(({ act, at }, i) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: a run's interventions are never reordered.

@@ -163,5 +163,7 @@ test('a run without a workload still produces an answer', async ({ page }) => {
     page,
     linkWithSettings('fails=by-hand', { scenario: idleScenario, seed: 1, interventions }),
   );
-  await expectEventually(page.getByText(/^With \d of \d, writes were available/)).toBeVisible();
+  await expectEventually(page.getByText(/^The outage outlasts the runs/)).toBeVisible();
+  await page.getByRole('button', { name: 'Use random failures' }).click();
+  await expect(page.getByRole('combobox', { name: 'Failures' })).toHaveValue('random');
 });

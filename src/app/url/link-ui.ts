@@ -1,4 +1,6 @@
 /** Converts the view settings of a screen, such as its selection and panel, to and from a link. */
+
+import { replaySettings } from '../../analysis/experiments/replay-settings.ts';
 import {
   CHART_IDS,
   RANGE_LENGTHS_US,
@@ -6,6 +8,7 @@ import {
 } from '../../analysis/metrics/chart-options.ts';
 import { isFault } from '../../scenario/acts/acts.ts';
 import type { LinkUiSettings } from '../../scenario/links/payload.ts';
+import type { Run } from '../../scenario/run.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { activePanel } from '../store/active-panel.ts';
 import type { AppState, AppStore } from '../store/app-store.ts';
@@ -107,15 +110,20 @@ function panelOf(screen: Screen, { panel, sel }: LinkUiSettings): AppState['pane
   return impliedPanel(Boolean(sel)) ?? (isSqlScreen(screen) ? 'sql' : undefined);
 }
 
+/**
+ * A Lab link without settings compares the rules under its run's faults, or else under the default
+ * failures. With an empty query, the Lab would choose its own initial settings.
+ */
+function impliedLabQuery(run: Run): string {
+  if (!run.interventions.some(({ act }) => isFault(act))) return 'rules';
+  const { fails, after } = replaySettings(run);
+  return `rules?fails=${fails}${after ? `&after=${after}` : ''}`;
+}
+
 function applyWorkbenchUi({ screen, run, ui }: RunRoute, state: AppState): void {
   const { lab, table, txn, workload, chart, range } = ui;
   state.showPanel(panelOf(screen, ui));
-  // A Lab link with no settings and no faults means the `rules` experiment with its defaults. Name
-  // the experiment explicitly, because with an empty query the Lab would choose its own initial
-  // settings.
-  const usesDefaultExperiment =
-    state.tab === 'lab' && !run.interventions.some(({ act }) => isFault(act));
-  state.setLabQuery(String(lab ?? (usesDefaultExperiment ? 'rules' : '')));
+  state.setLabQuery(String(lab ?? (state.tab === 'lab' ? impliedLabQuery(run) : '')));
   state.setMetricsChart(['all' as const, ...CHART_IDS].find((id) => id === chart) ?? 'tracks');
   state.setMetricsRange(
     ['all' as const, ...RANGE_LENGTHS_US].find((each) => formatRange(each) === range) ?? 'auto',

@@ -4,7 +4,7 @@ import { encodeLink } from '../../scenario/links/link.ts';
 import { DEFAULT_RUN } from '../../scenario/presets.ts';
 import { follow, headline, pageText, reload } from '../testing/lessons.testkit.ts';
 import { passTime, renderPage, runFramesUntil } from '../testing/render.testkit.tsx';
-import { click, get, openView } from '../testing/workbench.testkit.ts';
+import { click, get, intervene, openView, press } from '../testing/workbench.testkit.ts';
 
 const renderLab = (ui: Record<string, string>) => renderPage({ hash: linkTo(ui) });
 const linkTo = (ui: Record<string, string>): string =>
@@ -24,6 +24,19 @@ it('defaults to a higher node failure rate from its tab than from a link without
   expect(get('combobox', 'Each node fails')).toHaveValue('3000');
   await renderLab({});
   expect(get('combobox', 'Each node fails')).toHaveValue('10000');
+});
+
+it('opens with random failures after a crash, but replays the crash for a link without settings', async () => {
+  await renderPage();
+  const act = { op: 'crash', target: 'W' } as const;
+  await intervene(act);
+  await press('7');
+  expect(get('combobox', 'Failures')).toHaveValue('random');
+  const run = { ...DEFAULT_RUN, interventions: [{ at: { timeUs: 1_000, n: 0 }, act }] };
+  await renderPage({
+    hash: encodeLink({ run, at: null, play: false, title: '', ui: { view: 'lab' } }),
+  });
+  expect(get('combobox', 'Failures')).toHaveValue('by-hand');
 });
 
 it('starts a search automatically, stops it, and restarts it for another rule', async () => {

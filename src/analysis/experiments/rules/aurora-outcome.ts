@@ -1,6 +1,7 @@
 import { createWorld } from '../../../scenario/open.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
+import { buildHealthView } from '../../../sim/aurora/view/view-health.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
@@ -19,13 +20,20 @@ export function measureAuroraOutcome(run: Run, untilUs: Micros): RunOutcome {
   const writable = new UptimeTracker(untilUs);
   const readable = new UptimeTracker(untilUs);
   const availability = new AvailabilityHistory(world);
+  let lacksOnlyWriter = true;
   for (let nextUs = world.nextUs(); nextUs !== null; nextUs = world.nextUs()) {
     if (nextUs > untilUs && (clients.isDrained || nextUs > commitDeadlineUs(untilUs))) break;
     const event = world.step();
     if (event === null) break;
     clients.read(event);
     lostCommits.read(event);
+    const known = availability.changes.length;
     availability.observe(event);
+    const change = availability.changes[known];
+    if (change && change.writes !== 'available' && change.fromUs < untilUs)
+      lacksOnlyWriter &&=
+        change.stallReason === 'no writer' &&
+        buildHealthView(world).groups.every(({ writesOk }) => writesOk);
   }
   for (const { writes, fromUs } of availability.changes) {
     writable.set(writes === 'available', fromUs);
@@ -35,6 +43,8 @@ export function measureAuroraOutcome(run: Run, untilUs: Micros): RunOutcome {
     commits: clients.commits(),
     writableUs: writable.totalUs(),
     firstOutageUs: writable.firstOutageUs,
+    endsInOutage: writable.endsInOutage,
+    lacksOnlyWriter,
     readableUs: readable.totalUs(),
     lost: lostCommits.count(world),
   };

@@ -34,6 +34,9 @@ export function measureMysqlOutcome(run: Run, untilUs: Micros): RunOutcome {
     commits: [...commits, ...pending],
     writableUs: writable.totalUs(),
     firstOutageUs: writable.firstOutageUs,
+    endsInOutage: writable.endsInOutage,
+    // MySQL has no quorum, and a failover of its own.
+    lacksOnlyWriter: false,
     readableUs: readable.totalUs(),
     lost: 0,
   };

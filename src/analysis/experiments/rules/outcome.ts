@@ -15,6 +15,10 @@ export interface RunOutcome {
   readonly writableUs: Micros;
   /** The time at which writes first became impossible, or null if they never did. */
   readonly firstOutageUs: Micros | null;
+  /** True if writes were still impossible when the window ended. */
+  readonly endsInOutage: boolean;
+  /** True if storage had its write quorum, and only a writer was missing, whenever writes were impossible. */
+  readonly lacksOnlyWriter: boolean;
   /**
    * The total time in the window during which a read quorum was reachable, so that even a newly
    * started instance could read all durable data.
@@ -37,6 +41,8 @@ export class UptimeTracker {
   #totalUs: Micros = 0;
   /** The first time within the window at which the condition became false, or null. */
   firstOutageUs: Micros | null = null;
+  /** True if the condition was last set to false within the window. */
+  endsInOutage = false;
 
   constructor(untilUs: Micros) {
     this.#untilUs = untilUs;
@@ -46,6 +52,7 @@ export class UptimeTracker {
     const nowUs = Math.min(atUs, this.#untilUs);
     if (this.#sinceUs !== null) this.#totalUs += nowUs - this.#sinceUs;
     if (!isUp && nowUs < this.#untilUs) this.firstOutageUs ??= nowUs;
+    if (nowUs < this.#untilUs) this.endsInOutage = !isUp;
     this.#sinceUs = isUp ? nowUs : null;
   }
 

@@ -38,8 +38,11 @@ export interface SampledCommit {
   readonly waitedUs: Micros | null;
 }
 
-/** A run in which writes were unavailable for some time, or in which commits were lost. */
-export interface WriteOutage {
+/**
+ * A run in which writes were unavailable for some time, or in which commits were lost. Only a replay of
+ * the user's actions has the optional fields: random failures spare the writer, and end by themselves.
+ */
+export interface WriteOutage extends Partial<Pick<RunOutcome, 'endsInOutage' | 'lacksOnlyWriter'>> {
   readonly seed: number;
   /** The time at which writes first stopped, or the end of the run if they never did. */
   readonly fromUs: Micros;
@@ -144,9 +147,10 @@ function addOutcome(
   result: QuorumRuleResult,
   outcome: RunOutcome,
   seed: number,
-  untilUs: Micros,
+  { untilUs, failures }: RunConditions,
 ): QuorumRuleResult {
-  const { commits, firstOutageUs, writableUs, readableUs, lost } = outcome;
+  const { commits, firstOutageUs, writableUs, readableUs, lost, endsInOutage, lacksOnlyWriter } =
+    outcome;
   const examples = new Map(result.examples);
   const waits: Histogram = new Map();
   let { worst } = result;
@@ -172,7 +176,13 @@ function addOutcome(
   const samples = result.samples.map((each, i) =>
     i === index ? mergeSamples(each, sample) : each,
   );
-  const outage = { seed, fromUs: firstOutageUs ?? untilUs, lengthUs: untilUs - writableUs, lost };
+  const outage = {
+    seed,
+    fromUs: firstOutageUs ?? untilUs,
+    lengthUs: untilUs - writableUs,
+    lost,
+    ...(!failures && { endsInOutage, lacksOnlyWriter }),
+  };
   const standstills = result.standstills.concat(outage.lengthUs > 0 || lost > 0 ? outage : []);
   return { samples, examples, worst, standstills };
 }
@@ -215,12 +225,7 @@ export const QUORUM_RULES_EXPERIMENT: Experiment<
       setup.asked.rules.map((rule) => {
         let result = emptyResult();
         for (let seed = from; seed <= to; seed++)
-          result = addOutcome(
-            result,
-            measureOutcome(conditions, rule, seed),
-            seed,
-            conditions.untilUs,
-          );
+          result = addOutcome(result, measureOutcome(conditions, rule, seed), seed, conditions);
         return [rule, result];
       }),
     );

@@ -2,8 +2,9 @@ import { expect, it } from 'vitest';
 import { createHomeRun } from '../../../scenario/home-run.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
+import { replaySettings } from '../replay-settings.ts';
 import { measureAuroraOutcome } from './aurora-outcome.ts';
-import { parseRulesParams, replaySettings, runConditionsFor } from './rules-settings.ts';
+import { parseRulesParams, runConditionsFor } from './rules-settings.ts';
 
 const ACT_US = 300_000;
 const runWith = (act: Act): Run => ({

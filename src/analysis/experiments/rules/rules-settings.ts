@@ -1,6 +1,6 @@
 import { endComparison, type Run } from '../../../scenario/run.ts';
 import { type Micros, millis } from '../../../sim/engine/time.ts';
-import { timeForWritesUs } from '../write-rate.ts';
+import { AFTER_RANGE_MS } from '../replay-settings.ts';
 import { findQuorumRule, type QuorumRuleId } from './quorum-rule.ts';
 import { type RandomFailureConfig, withFastRepair } from './random-failures.ts';
 
@@ -15,7 +15,7 @@ export const NUMERIC_SETTING_RANGES = {
   /** The length of a run, in simulated milliseconds. */
   ms: [10, 2_000, 10_000],
   /** How long a replay of the user's own faults goes on after the last one, in milliseconds. */
-  after: [10, 200, 10_000],
+  after: AFTER_RANGE_MS,
   /** Transactions per second. */
   load: [1, 40, 1_000],
   /**
@@ -31,8 +31,6 @@ type NumericSettingName = keyof typeof NUMERIC_SETTING_RANGES;
 const MIN_HOSTS_PER_ZONE = 4;
 /** How long a failed node or zone stays down. */
 const DOWNTIME_US = millis(500);
-/** Over the first 20 runs, this gives 1,000 commits, of which ten lie beyond the p99. */
-const WRITES_AFTER_FAULTS = 50;
 
 /** The experiment's settings, as shown in the Lab and stored in links. */
 export interface RulesExperimentParams {
@@ -76,14 +74,6 @@ export function parseRulesParams(settings: ReadonlyMap<string, string>): RulesEx
     losesDisk: settings.get('disk') !== 'kept',
     byHand: settings.get('fails') === 'by-hand',
   };
-}
-
-/** Returns the settings that replay the run's own faults, for long enough at its load. */
-export function replaySettings(run: Run) {
-  const [, defaultMs, maxMs] = NUMERIC_SETTING_RANGES.after;
-  const neededMs = (timeForWritesUs(run, WRITES_AFTER_FAULTS) ?? 0) / 1_000;
-  const after = neededMs > defaultMs ? String(Math.min(maxMs, Math.ceil(neededMs))) : null;
-  return { fails: 'by-hand', after };
 }
 
 export const isSameExceptRunCount = (a: RulesExperimentParams, b: RulesExperimentParams): boolean =>

@@ -53,6 +53,8 @@ export interface DurationBar {
    * cross.
    */
   readonly isFailure: boolean;
+  /** True if the outage outlasted its run. The bar then ends in an arrow. */
+  readonly isOpenEnded?: boolean;
   readonly description: string;
   /** The seed and time at which a click opens the run. */
   readonly example: Pick<SampledCommit, 'seed' | 'queuedUs'>;
@@ -96,6 +98,7 @@ export function buildDurationBars(row: RuleColumn, metric: DurationMetric, maxPo
         position: (at + 0.5) / positionCount,
         lengthUs,
         isFailure: lost > 0,
+        isOpenEnded: run.endsInOutage ?? false,
         description,
         example: { seed, queuedUs },
       },

@@ -9,6 +9,7 @@
  */
 import { least, max, range } from 'd3-array';
 import { type ScaleLinear, scaleLinear } from 'd3-scale';
+import { outlastsRuns } from '../../../analysis/experiments/rules/replay-verdict.ts';
 import { formatCount } from '../../../text/format.ts';
 import type { Rect } from '../drawing/display-list.ts';
 import { clamp, rect } from '../drawing/geometry.ts';
@@ -211,9 +212,13 @@ function drawTickLabels(
   }
 }
 
+/** Each mark is two lines, as offsets from the bar's tip. */
+const CROSS = [-4, -3, 4, -11, -4, -11, 4, -3];
+const ARROW = [-4, -4, 0, -10, 0, -10, 4, -4];
+
 function drawDurationBar(
   pen: Pen,
-  { isFailure }: DurationBar,
+  { isFailure, isOpenEnded }: DurationBar,
   { x, y, w, h }: Rect,
   metric: DurationMetric,
   isFocused: boolean,
@@ -222,8 +227,9 @@ function drawDurationBar(
   const [tipX, tipY] = [x + w / 2, y + h - Math.max(h, 3)];
   const fill = metric === 'waits' && !isFailure ? redoStroke : failStroke;
   pen.rect('bar', 'mark', rect(x, tipY, w, y + h - tipY), 0, { fill });
-  const cross = [-4, -3, 4, -11, -4, -11, 4, -3].map((by, k) => by + (k % 2 ? tipY : tipX));
-  if (isFailure) pen.lines('lost', 'mark', cross, { stroke: failText, width: 2 });
+  const tip = (isFailure ? CROSS : ARROW).map((by, k) => by + (k % 2 ? tipY : tipX));
+  if (isFailure || isOpenEnded)
+    pen.lines(isFailure ? 'lost' : 'open', 'mark', tip, { stroke: failText, width: 2 });
   if (isFocused) pen.circle('read', 'frame', tipX, tipY, 8, { stroke: focus, width: 2 });
 }
 
@@ -233,7 +239,7 @@ function drawDurationBar(
  */
 function drawFooter(
   pen: Pen,
-  { name, slots, stats }: RuleColumn,
+  { name, slots, stats, outages }: RuleColumn,
   metric: DurationMetric,
   inside: Rect,
 ): void {
@@ -256,8 +262,14 @@ function drawFooter(
   if (!stats) return;
   const { writable, p50Us, lossyRuns } = stats;
   const [availability, median] = [formatPercentEstimate(writable), formatLatencyEstimate(p50Us)];
-  const alternatives =
-    metric === 'waits' ? [`median ${median}`, median] : [`writable ${availability}`, availability];
+  const uptime = outlastsRuns({ stats, outages })
+    ? [
+        `writable ${availability}, still stopped at the end`,
+        `${availability}, still stopped`,
+        'stopped',
+      ]
+    : [`writable ${availability}`, availability];
+  const alternatives = metric === 'waits' ? [`median ${median}`, median] : uptime;
   pen.text('figure', pen.pickFittingText(alternatives, face, maxWidth), x, y + pitch, {
     ...style,
     face,

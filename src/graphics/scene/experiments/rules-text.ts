@@ -66,11 +66,12 @@ const NOISE_CAVEAT = 'This could be noise.';
 /**
  * Summarizes the most important difference between the rules: lost commits, or else write
  * availability, or else latency. `differsSignificantly` returns whether two rules differ in write
- * availability by more than chance.
+ * availability by more than chance. A `replayVerdict` takes the place of the availabilities.
  */
 export function summarizeRuleComparison(
   results: readonly QuorumRuleOutcome[],
   differsSignificantly: (a: RuleStatistics, b: RuleStatistics) => boolean,
+  replayVerdict?: string,
 ): string {
   const [first] = results;
   if (!first) return '';
@@ -80,6 +81,7 @@ export function summarizeRuleComparison(
     return `With ${unsafe.name}, acknowledged commits were lost ${formatLossyRuns(unsafe.stats)}; with ${safe.name}, ${
       safe.stats.lossyRuns === 0 ? 'none were lost' : formatLossyRuns(safe.stats)
     }.`;
+  if (replayVerdict) return replayVerdict + describeLostCommits(unsafe);
   const byWrites = results.toSorted((a, b) => writeUnavailability(a) - writeUnavailability(b));
   const [best = first, worst = first] = [byWrites[0], byWrites.at(-1)];
   if (writeUnavailability(worst) === 0) return describeLatencies(results);
@@ -111,8 +113,11 @@ function describeAvailability(best: QuorumRuleOutcome, worst: QuorumRuleOutcome)
   return `${availability}; with ${worst.name}, ${formatPercentEstimate(worst.stats.writable)}.`;
 }
 
-export const describeWriteOutage = (name: string, { seed, lengthUs, lost }: WriteOutage): string =>
-  `${name}, seed ${formatNumber(seed)}: writes were unavailable for ${formatLatency(lengthUs)}${lost > 0 ? `, ${formatCount(lost, 'acknowledged commit')} lost` : ''} (simulated).`;
+export const describeWriteOutage = (
+  name: string,
+  { seed, lengthUs, lost, endsInOutage }: WriteOutage,
+): string =>
+  `${name}, seed ${formatNumber(seed)}: writes were unavailable for ${formatLatency(lengthUs)}${endsInOutage ? ' and had not resumed' : ''}${lost > 0 ? `, ${formatCount(lost, 'acknowledged commit')} lost` : ''} (simulated).`;
 
 /** Describes the commit at one latency percentile, for display on hover. */
 export const describePercentileDot = (

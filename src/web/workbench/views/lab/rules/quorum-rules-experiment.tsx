@@ -1,3 +1,4 @@
+import { judgeReplay } from '../../../../../analysis/experiments/rules/replay-verdict.ts';
 import { availabilityDiffersSignificantly } from '../../../../../analysis/experiments/rules/rule-statistics.ts';
 import {
   MAX_RUNS,
@@ -25,6 +26,7 @@ import { RulesSettingsForm } from './rules-form.tsx';
 import { rulesExportRows } from './rules-rows.ts';
 import { useRulesCrossCheck } from './use-rules-cross-check.ts';
 import {
+  RANDOM_FAILURES,
   type RulesExperimentState,
   useAutoStartExperiment,
   useRulesExperiment,
@@ -65,17 +67,17 @@ export function QuorumRulesExperiment({ isTable }: ExperimentProps) {
   };
   // The first runs start automatically after mount, so a null setup also counts as pending.
   const isPending = rows.length === 0 && (state.isRunning || state.setup === null);
+  const replay = state.setup?.asked.byHand ? judgeReplay(rows) : null;
+  const next =
+    replay?.isTie && !isStale && rows.every(({ stats }) => stats.lossyRuns === 0)
+      ? { startLabel: 'Use random failures', start: () => update(RANDOM_FAILURES) }
+      : { startLabel: `Simulate ${formatCount(runs, 'run')}`, start: runMore };
   return (
     <ExperimentLayout
       question="Would another quorum do better?"
-      answer={summarizeRuleComparison(rows, availabilityDiffersSignificantly) || null}
+      answer={summarizeRuleComparison(rows, availabilityDiffersSignificantly, replay?.text) || null}
       isPending={isPending}
-      {...experimentStatusProps({
-        state,
-        startLabel: `Simulate ${formatCount(runs, 'run')}`,
-        start: runMore,
-        stop,
-      })}
+      {...experimentStatusProps({ state, ...next, stop })}
       sampleText={
         isStale
           ? 'These results are from a different run. Simulate again to update them.'

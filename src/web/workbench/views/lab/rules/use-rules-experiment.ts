@@ -18,7 +18,6 @@ import {
   parseRulesParams,
   type RulesExperimentParams,
   type RulesExperimentSetup,
-  replaySettings,
   runConditionsFor,
 } from '../../../../../analysis/experiments/rules/rules-settings.ts';
 import { SAMPLE_COUNT } from '../../../../../analysis/experiments/samples.ts';
@@ -26,7 +25,6 @@ import type {
   QuorumRuleOutcomeRow,
   RuleColumn,
 } from '../../../../../graphics/scene/experiments/duration-bars.ts';
-import { isFault } from '../../../../../scenario/acts/acts.ts';
 import type { Run } from '../../../../../scenario/run.ts';
 import { useAppState, usePage, useRunSummary } from '../../../../kit/hooks/page.ts';
 import { onExperimentEnd, useExperimentRunner } from '../../../hooks/use-experiment-runner.ts';
@@ -56,7 +54,7 @@ const INITIAL_RUN_COUNT = 20;
  * Start with a higher node failure rate than the default. At the default rate, the few initial runs
  * would rarely include a significant failure.
  */
-const INITIAL_SETTINGS = { node: '3000' };
+export const RANDOM_FAILURES = { fails: null, after: null, node: '3000' };
 
 /** Returns the state of the quorum rule comparison, which the chart and the table share. */
 export function useRulesExperiment(): RulesExperimentState {
@@ -99,12 +97,10 @@ export function useRulesExperiment(): RulesExperimentState {
 
 /**
  * Automatically starts a few runs whenever the settings change, but not when a different run is
- * opened. On first use, if the current run has faults, the experiment uses those faults instead of
- * random failures.
+ * opened.
  */
 export function useAutoStartExperiment({
   params,
-  run,
   state: { setup },
   update,
   start,
@@ -114,8 +110,7 @@ export function useAutoStartExperiment({
   const paramsKey = JSON.stringify({ ...params, runs: 0 });
   // biome-ignore lint/correctness/useExhaustiveDependencies: the other values change with every run and must not restart the experiment.
   useEffect(() => {
-    const hasFaults = run.interventions.some(({ act }) => isFault(act));
-    if (setup === null && hasNoSettings) update(hasFaults ? replaySettings(run) : INITIAL_SETTINGS);
+    if (setup === null && hasNoSettings) update(RANDOM_FAILURES);
     else if (paramsChanged) start(INITIAL_RUN_COUNT);
   }, [paramsChanged, paramsKey]);
 }

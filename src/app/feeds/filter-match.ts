@@ -93,15 +93,24 @@ function matchesChip(line: NarrationLine, chip: FilterChip, context: EventFilter
 export const isEmptyFilter = ({ text, chips }: EventFilter): boolean =>
   text.trim() === '' && chips.length === 0;
 
+export const searchTextOf = ({ text }: EventFilter): string =>
+  toHalfWidth(text).trim().toLowerCase();
+
 /** Returns a predicate that is true for the narration lines that match the filter. */
 export function createFilterPredicate(
   filter: EventFilter,
   context: EventFilterContext,
 ): (line: NarrationLine) => boolean {
-  const text = toHalfWidth(filter.text).trim().toLowerCase();
+  const text = searchTextOf(filter);
+  // The sentences say “group” and “copy” for the papers' terms.
+  const plain = text
+    .replace(/\bpg ?(?=\d)/, 'group ')
+    .replace(/\bpg\b/, 'group')
+    .replace('segments', 'copies');
+  const spellings = [text, ...['copy', 'copies'].map((word) => plain.replace('segment', word))];
   const maxRank = LEVEL_RANKS[filter.level];
   return (line) =>
     LEVEL_RANKS[line.level] <= maxRank &&
-    (text === '' || line.sentence.toLowerCase().includes(text)) &&
+    (text === '' || spellings.some((each) => line.sentence.toLowerCase().includes(each))) &&
     filter.chips.every((chip) => matchesChip(line, chip, context));
 }

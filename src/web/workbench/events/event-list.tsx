@@ -1,5 +1,6 @@
 import { ArrowDownToLine } from 'lucide-react';
 import { useCallback, useDeferredValue, useLayoutEffect, useRef, useState } from 'react';
+import type { EventListRow } from '../../../app/store/app-store.ts';
 import { Button } from '../../kit/button.tsx';
 import { useRunSummary } from '../../kit/hooks/page.ts';
 import { hasBrowserModifier } from '../../kit/modifiers.ts';
@@ -11,10 +12,10 @@ import styles from './events.module.css';
  * because it receives only a window of rows around the current event, and offscreen rows skip
  * layout.
  */
-export function EventList() {
+export function EventList({ rows }: { readonly rows: readonly EventListRow[] }) {
   // A seek replaces every row. Defer that render so that it does not delay the diagram and the
   // clock.
-  const events = useDeferredValue(useRunSummary((summary) => summary.eventRows));
+  const events = useDeferredValue(rows);
   const clipped = useRunSummary((summary) => summary.eventRowsClipped);
   const scroller = useRef<HTMLDivElement>(null);
   const [open, setOpen] = useState<string | null>(null);
@@ -30,7 +31,6 @@ export function EventList() {
   const tabStopKey = events.some(({ key }) => key === focusedKey) ? focusedKey : currentKey;
   const toggle = useCallback((key: string) => setOpen((old) => (old === key ? null : key)), []);
 
-  if (events.length === 0) return null;
   return (
     <div className={styles['list']}>
       <div

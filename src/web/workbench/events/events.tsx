@@ -5,22 +5,28 @@
  */
 
 import { Button } from '../../kit/button.tsx';
-import { useAppState, usePage, useRunSummary } from '../../kit/hooks/page.ts';
+import { useAppState, usePage } from '../../kit/hooks/page.ts';
 import { useCommandState } from '../../kit/hooks/use-command-state.ts';
 import { EventFilterBar } from './event-filter-bar.tsx';
 import { EventList } from './event-list.tsx';
 import styles from './events.module.css';
+import { useEventRows } from './use-event-rows.ts';
 
 /** Lists the events up to the playhead, and a few beyond it. */
 export function EventsPanel() {
+  const text = useAppState(({ filter }) => filter.text);
   return (
     <div className={styles['panel']}>
       <h2 className="visually-hidden">Events</h2>
       <EventFilterBar />
-      <EventList />
-      <EmptyState />
+      <MatchingEvents key={text} />
     </div>
   );
+}
+
+function MatchingEvents() {
+  const rows = useEventRows();
+  return rows.length > 0 ? <EventList rows={rows} /> : <EmptyState />;
 }
 
 /**
@@ -38,9 +44,7 @@ function CommandButton({ id }: { readonly id: string }) {
 
 function EmptyState() {
   const { store } = usePage();
-  const empty = useRunSummary((summary) => summary.eventRows.length === 0);
   const filtered = useAppState(({ filter }) => filter.text !== '' || filter.chips.length > 0);
-  if (!empty) return null;
   return filtered ? (
     <div className={styles['empty']}>
       <p>No events match.</p>

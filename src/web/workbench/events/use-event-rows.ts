@@ -1,0 +1,39 @@
+import { sort } from 'd3-array';
+import { useMemo, useState } from 'react';
+import { createFilterPredicate, searchTextOf } from '../../../app/feeds/filter-match.ts';
+import type { EventListRow } from '../../../app/store/app-store.ts';
+import { WordEventReader } from '../../../app/tracing/word-events.ts';
+import { useAppState, usePage, useRunSummary } from '../../kit/hooks/page.ts';
+import { useTimeSlicedTask } from '../../kit/hooks/use-sliced-task.ts';
+
+/**
+ * Returns the filtered rows around the playhead, merged with those of any write of the word that the
+ * filter names. The component must mount again when the filter's text changes.
+ */
+export function useEventRows(): readonly EventListRow[] {
+  const { player, store, summary } = usePage();
+  const nearby = useRunSummary(({ eventRows }) => eventRows);
+  const filter = useAppState((state) => state.filter);
+  const [reader] = useState(() => new WordEventReader(player));
+  const found = useTimeSlicedTask({ read: () => reader.read(searchTextOf(filter)) });
+  return useMemo(() => {
+    if (!found?.length) return nearby;
+    const context = { ...store.getState(), placement: player.run().scenario.config };
+    const ofWord = found
+      .flatMap(({ event, notes }) =>
+        // An event's rows end with one for each note.
+        notes.flatMap(
+          (note) =>
+            summary.narrator.rows(event).at(event.notes.indexOf(note) - event.notes.length) ?? [],
+        ),
+      )
+      .filter(createFilterPredicate({ ...filter, text: '' }, context))
+      .map((row) => (row.count > player.count() ? { ...row, future: true } : row));
+    const unique = new Map([...ofWord, ...nearby].map((row) => [row.key, row]));
+    return sort(
+      unique.values(),
+      ({ count }) => count,
+      ({ key }) => Number(key.split('.')[1]),
+    );
+  }, [found, nearby, filter, player, store, summary]);
+}

@@ -179,6 +179,7 @@ export class SummaryFeed {
       get eventRowsClipped() {
         return window().clipped;
       },
+      rowsOf: (event) => this.#narrator.rows(event),
       checker: verdict(),
     };
   }

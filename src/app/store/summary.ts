@@ -1,3 +1,4 @@
+import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { Intervention } from '../../sim/aurora/intervention.ts';
 import type { NarrationLine } from '../../sim/aurora/narration/narration-line.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
@@ -82,6 +83,8 @@ export interface PlayerSummary {
   readonly eventRows: readonly EventListRow[];
   /** True if the search for matching rows stopped before the start of the run. */
   readonly eventRowsClipped: boolean;
+  /** Returns all the rows of any event of the run. */
+  rowsOf(event: AuroraEvent): readonly EventListRow[];
   /**
    * The invariant check results. Unless the run deliberately mutates the protocol, a violation is a
    * simulator bug.
@@ -116,6 +119,7 @@ const EMPTY_SUMMARY: PlayerSummary = {
   fault: null,
   eventRows: [],
   eventRowsClipped: false,
+  rowsOf: () => [],
   checker: EMPTY_VERDICT,
 };
 

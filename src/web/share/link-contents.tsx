@@ -25,7 +25,7 @@ export function LinkContents({ link, run, title, at, extras }: LinkContentsProps
   const { player } = usePage();
   const { scenario, seed, interventions } = run;
   const actions = appliedActions(run);
-  const describe = ({ interventions: [first, ...rest] }: RunAction) =>
+  const describeAction = ({ interventions: [first, ...rest] }: RunAction) =>
     first &&
     describeActWithTime(first.act, first.at.timeUs, player.writerAt(first.at)) +
       (rest.length > 0 ? `, with ${formatCount(rest.length, 'more step')}` : '');
@@ -47,7 +47,7 @@ export function LinkContents({ link, run, title, at, extras }: LinkContentsProps
       </p>
       <ol>
         {actions.slice(0, MAX_LISTED_ACTS).map((action) => (
-          <li key={action.number}>{describe(action)}</li>
+          <li key={action.number}>{describeAction(action)}</li>
         ))}
         {actions.length > MAX_LISTED_ACTS ? (
           <li key="more">and {formatNumber(actions.length - MAX_LISTED_ACTS)} more</li>

@@ -1,12 +1,13 @@
 import { createWorld } from '../../../scenario/open.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
+import type { World } from '../../../sim/aurora/view/view-actors.ts';
 import { buildHealthView } from '../../../sim/aurora/view/view-health.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import { LostCommitCounter } from '../../commits/lost-commit-counter.ts';
-import { AvailabilityHistory } from '../../health/availability-history.ts';
+import { type AvailabilityChange, AvailabilityHistory } from '../../health/availability-history.ts';
 import { type CommitLatency, commitDeadlineUs, type RunOutcome, UptimeTracker } from './outcome.ts';
 
 /**
@@ -29,11 +30,7 @@ export function measureAuroraOutcome(run: Run, untilUs: Micros): RunOutcome {
     lostCommits.read(event);
     const known = availability.changes.length;
     availability.observe(event);
-    const change = availability.changes[known];
-    if (change && change.writes !== 'available' && change.fromUs < untilUs)
-      lacksOnlyWriter &&=
-        change.stallReason === 'no writer' &&
-        buildHealthView(world).groups.every(({ writesOk }) => writesOk);
+    lacksOnlyWriter &&= !isStorageOutage(availability.changes[known], world, untilUs);
   }
   for (const { writes, fromUs } of availability.changes) {
     writable.set(writes === 'available', fromUs);
@@ -48,6 +45,19 @@ export function measureAuroraOutcome(run: Run, untilUs: Micros): RunOutcome {
     readableUs: readable.totalUs(),
     lost: lostCommits.count(world),
   };
+}
+
+/** True if the change, which the world has just made, stops writes for more than the lack of a writer. */
+function isStorageOutage(
+  change: AvailabilityChange | undefined,
+  world: World,
+  untilUs: Micros,
+): boolean {
+  if (!change || change.writes === 'available' || change.fromUs >= untilUs) return false;
+  return (
+    change.stallReason !== 'no writer' ||
+    buildHealthView(world).groups.some(({ writesOk }) => !writesOk)
+  );
 }
 
 /** A commit that has been queued but not yet acknowledged to the client. */

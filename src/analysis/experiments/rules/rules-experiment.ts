@@ -139,6 +139,16 @@ const slowerCommit = (a: SampledCommit | null, b: SampledCommit | null): Sampled
   return (latencyB ?? 0) > (latencyA ?? 0) ? b : a;
 };
 
+function outageOf(
+  outcome: RunOutcome,
+  seed: number,
+  { untilUs, failures }: RunConditions,
+): WriteOutage {
+  const { firstOutageUs, writableUs, lost, endsInOutage, lacksOnlyWriter } = outcome;
+  const outage = { seed, fromUs: firstOutageUs ?? untilUs, lengthUs: untilUs - writableUs, lost };
+  return failures ? outage : { ...outage, endsInOutage, lacksOnlyWriter };
+}
+
 /**
  * Adds one run's outcome to a rule's result. A latency bucket keeps the first example commit that
  * it received.
@@ -147,10 +157,9 @@ function addOutcome(
   result: QuorumRuleResult,
   outcome: RunOutcome,
   seed: number,
-  { untilUs, failures }: RunConditions,
+  conditions: RunConditions,
 ): QuorumRuleResult {
-  const { commits, firstOutageUs, writableUs, readableUs, lost, endsInOutage, lacksOnlyWriter } =
-    outcome;
+  const { commits, writableUs, readableUs, lost } = outcome;
   const examples = new Map(result.examples);
   const waits: Histogram = new Map();
   let { worst } = result;
@@ -176,13 +185,7 @@ function addOutcome(
   const samples = result.samples.map((each, i) =>
     i === index ? mergeSamples(each, sample) : each,
   );
-  const outage = {
-    seed,
-    fromUs: firstOutageUs ?? untilUs,
-    lengthUs: untilUs - writableUs,
-    lost,
-    ...(!failures && { endsInOutage, lacksOnlyWriter }),
-  };
+  const outage = outageOf(outcome, seed, conditions);
   const standstills = result.standstills.concat(outage.lengthUs > 0 || lost > 0 ? outage : []);
   return { samples, examples, worst, standstills };
 }

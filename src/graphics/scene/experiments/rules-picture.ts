@@ -22,6 +22,7 @@ import {
   buildDurationBars,
   type DurationBar,
   type DurationMetric,
+  type QuorumRuleOutcomeRow,
   type RuleColumn,
 } from './duration-bars.ts';
 import { drawQuorumRuleIcon } from './rule-icon.ts';
@@ -233,6 +234,18 @@ function drawDurationBar(
   if (isFocused) pen.circle('read', 'frame', tipX, tipY, 8, { stroke: focus, width: 2 });
 }
 
+function figureWordings(
+  rule: Pick<QuorumRuleOutcomeRow, 'stats' | 'outages'>,
+  metric: DurationMetric,
+): readonly string[] {
+  const { writable, p50Us } = rule.stats;
+  const [share, median] = [formatPercentEstimate(writable), formatLatencyEstimate(p50Us)];
+  if (metric === 'waits') return [`median ${median}`, median];
+  return outlastsRuns(rule)
+    ? [`writable ${share}, still stopped at the end`, `${share}, still stopped`, 'stopped']
+    : [`writable ${share}`, share];
+}
+
 /**
  * Draws the rule's icon and name, its availability or median latency, and the number of runs that
  * lost commits.
@@ -260,16 +273,8 @@ function drawFooter(
   const face = isNarrow ? 'dense' : 'client';
   pen.text('name', name, x, y, { ...style, face: isNarrow ? 'name' : 'cardTitle', fill: text });
   if (!stats) return;
-  const { writable, p50Us, lossyRuns } = stats;
-  const [availability, median] = [formatPercentEstimate(writable), formatLatencyEstimate(p50Us)];
-  const uptime = outlastsRuns({ stats, outages })
-    ? [
-        `writable ${availability}, still stopped at the end`,
-        `${availability}, still stopped`,
-        'stopped',
-      ]
-    : [`writable ${availability}`, availability];
-  const alternatives = metric === 'waits' ? [`median ${median}`, median] : uptime;
+  const { lossyRuns } = stats;
+  const alternatives = figureWordings({ stats, outages }, metric);
   pen.text('figure', pen.pickFittingText(alternatives, face, maxWidth), x, y + pitch, {
     ...style,
     face,

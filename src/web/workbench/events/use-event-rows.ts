@@ -11,20 +11,20 @@ import { useTimeSlicedTask } from '../../kit/hooks/use-sliced-task.ts';
  * filter names. The component must mount again when the filter's text changes.
  */
 export function useEventRows(): readonly EventListRow[] {
-  const { player, store, summary } = usePage();
+  const { player, store } = usePage();
   const nearby = useRunSummary(({ eventRows }) => eventRows);
   const filter = useAppState((state) => state.filter);
   const [reader] = useState(() => new WordEventReader(player));
   const found = useTimeSlicedTask({ read: () => reader.read(searchTextOf(filter)) });
   return useMemo(() => {
     if (!found?.length) return nearby;
-    const context = { ...store.getState(), placement: player.run().scenario.config };
+    const { summary, selection, followedTxn } = store.getState();
+    const context = { selection, followedTxn, placement: player.run().scenario.config };
     const ofWord = found
       .flatMap(({ event, notes }) =>
         // An event's rows end with one for each note.
         notes.flatMap(
-          (note) =>
-            summary.narrator.rows(event).at(event.notes.indexOf(note) - event.notes.length) ?? [],
+          (note) => summary.rowsOf(event).at(event.notes.indexOf(note) - event.notes.length) ?? [],
         ),
       )
       .filter(createFilterPredicate({ ...filter, text: '' }, context))
@@ -35,5 +35,5 @@ export function useEventRows(): readonly EventListRow[] {
       ({ count }) => count,
       ({ key }) => Number(key.split('.')[1]),
     );
-  }, [found, nearby, filter, player, store, summary]);
+  }, [found, nearby, filter, player, store]);
 }

@@ -43,9 +43,29 @@ const METRIC_LABELS = { standstills: 'write downtime', waits: 'commit latency' }
 const defaultMetric = ({ rows, columns, params }: RulesExperimentState): DurationMetric =>
   rows.length === 0 && !params.byHand ? 'standstills' : chooseDurationMetric(columns);
 
+/** Returns the main button's label and action. More runs cannot break a tie, unless some lose commits. */
+function nextStep(
+  { params, state, rows, update, start }: RulesExperimentState,
+  isStale: boolean,
+  isTie = false,
+) {
+  if (isTie && !isStale && rows.every(({ stats }) => stats.lossyRuns === 0))
+    return { startLabel: 'Use random failures', start: () => update(RANDOM_FAILURES) };
+  // Once the requested runs have finished, offer three times as many for more confidence.
+  const runs =
+    isStale || state.completedCount < params.runs
+      ? params.runs
+      : Math.min(MAX_RUNS, 3 * params.runs);
+  const runMore = (): void => {
+    if (runs !== params.runs) update({ runs: String(runs) });
+    start(runs);
+  };
+  return { startLabel: `Simulate ${formatCount(runs, 'run')}`, start: runMore };
+}
+
 export function QuorumRulesExperiment({ isTable }: ExperimentProps) {
   const experiment = useRulesExperiment();
-  const { params, state, rows, columns, run, update, start, stop, open } = experiment;
+  const { params, state, rows, columns, run, update, stop, open } = experiment;
   const { settings } = useExperimentSettings('rules');
   const metric =
     CHART_METRICS.find((each) => each === settings.get('show')) ?? defaultMetric(experiment);
@@ -56,28 +76,15 @@ export function QuorumRulesExperiment({ isTable }: ExperimentProps) {
   });
   const check = useRulesCrossCheck(experiment);
   const isStale = state.setup !== null && state.setup.run !== run;
-  // Once the requested runs have finished, offer three times as many for more confidence.
-  const runs =
-    isStale || state.completedCount < params.runs
-      ? params.runs
-      : Math.min(MAX_RUNS, 3 * params.runs);
-  const runMore = (): void => {
-    if (runs !== params.runs) update({ runs: String(runs) });
-    start(runs);
-  };
   // The first runs start automatically after mount, so a null setup also counts as pending.
   const isPending = rows.length === 0 && (state.isRunning || state.setup === null);
   const replay = state.setup?.asked.byHand ? judgeReplay(rows) : null;
-  const next =
-    replay?.isTie && !isStale && rows.every(({ stats }) => stats.lossyRuns === 0)
-      ? { startLabel: 'Use random failures', start: () => update(RANDOM_FAILURES) }
-      : { startLabel: `Simulate ${formatCount(runs, 'run')}`, start: runMore };
   return (
     <ExperimentLayout
       question="Would another quorum do better?"
       answer={summarizeRuleComparison(rows, availabilityDiffersSignificantly, replay?.text) || null}
       isPending={isPending}
-      {...experimentStatusProps({ state, ...next, stop })}
+      {...experimentStatusProps({ state, ...nextStep(experiment, isStale, replay?.isTie), stop })}
       sampleText={
         isStale
           ? 'These results are from a different run. Simulate again to update them.'

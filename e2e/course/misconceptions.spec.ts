@@ -50,7 +50,9 @@ const MISCONCEPTION_CHECKS: readonly (readonly [
     'a group has six segments, two per AZ, and the volume has one VDL',
     async (page) => {
       for (const name of ['a on A1', 'b on A2', 'c on B1', 'd on B2', 'e on C1', 'f on C2'])
-        await expect(clusterButton(page, new RegExp(`^Segment PG 0 slot ${name}`))).toHaveCount(1);
+        await expect(clusterButton(page, new RegExp(`^Copy of group 0 slot ${name}`))).toHaveCount(
+          1,
+        );
       await openView(page, 'Log');
       await page.keyboard.press('Shift+T');
       await expect(page.getByRole('main').getByRole('table')).toHaveAccessibleName(/VDL is \d+/);
@@ -64,7 +66,7 @@ const MISCONCEPTION_CHECKS: readonly (readonly [
     async (page) => {
       await select(page, 'W, writer', /^Writer/);
       const driver = inspector(page).getByRole('table', { name: /storage driver/ });
-      await expect(driver.getByRole('row', { name: /PG 0 A1 A2 B1 B2 C1 C2/ })).toHaveCount(1);
+      await expect(driver.getByRole('row', { name: /Group 0 A1 A2 B1 B2 C1 C2/ })).toHaveCount(1);
       await expect(driver.getByRole('row')).toHaveCount(5);
     },
   ],
@@ -76,7 +78,7 @@ const MISCONCEPTION_CHECKS: readonly (readonly [
       await page.keyboard.press('Escape');
       await expandSection(page, 'What if');
       await expect(
-        page.getByRole('button', { name: /^Losing A1 takes away 2 segments/ }),
+        page.getByRole('button', { name: /^Losing A1 takes away 2 copies/ }),
       ).toBeVisible();
       await openView(page, 'Cluster');
     },
@@ -85,7 +87,7 @@ const MISCONCEPTION_CHECKS: readonly (readonly [
     '6, 18',
     'a segment persists records before acknowledging and materializes pages later',
     async (page) => {
-      await clusterButton(page, /^Segment PG 0 slot a/).click({ position: { x: 6, y: 6 } });
+      await clusterButton(page, /^Copy of group 0 slot a/).click({ position: { x: 6, y: 6 } });
       await inspector(page).getByRole('tab', { name: 'Details' }).click();
       await expect(fact(page, 'Persist and acknowledge')).toContainText(/\d+ times/);
       await expect(
@@ -208,7 +210,7 @@ const MISCONCEPTION_CHECKS: readonly (readonly [
       await runSql(page, 'CREATE TABLE crm.people (id BIGINT PRIMARY KEY)');
       const ids = Array.from({ length: 60 }, (_, i) => `(${i})`).join(', ');
       await runSql(page, `INSERT INTO crm.people VALUES ${ids}`);
-      await select(page, 'PG 0, protection group', /^PG 0$/);
+      await select(page, 'PG 0, protection group', /^Group 0$/);
       const owners = inspector(page).getByRole('table', { name: /^Pages by owner/ });
       await expect(owners.getByRole('row', { name: /^shop table orders \d+/ })).toBeVisible();
       await expect(owners.getByRole('row', { name: /^crm table people \d+/ })).toBeVisible();

@@ -27,14 +27,14 @@ test('arrow keys move between groups and segments, and Enter selects', async ({ 
   await hexGrid(page).focus();
   await page.keyboard.press('ArrowRight');
   await expect(readout(page)).toHaveText(
-    /^PG 0: 6 of 6 segments are available: write quorum intact\. Pages: \d+ shop, 5 system \(storage treats them all alike\)\. PGCL \d+/,
+    /^Group 0: 6 of 6 copies are available: write quorum intact\. Pages: \d+ shop, 5 system \(storage treats them all alike\)\. PGCL \d+/,
   );
   await page.keyboard.press('ArrowRight');
   await page.keyboard.press('Enter');
   const inspector = page.getByRole('complementary', { name: 'Inspector' });
-  await expect(inspector.getByRole('heading', { name: 'PG 1' })).toBeVisible();
+  await expect(inspector.getByRole('heading', { name: 'Group 1' })).toBeVisible();
   await page.keyboard.press('Shift+ArrowRight');
-  await expect(readout(page)).toHaveText(/^PG 1, segment a on A3: up to date\./);
+  await expect(readout(page)).toHaveText(/^Group 1, copy a on A3: up to date\./);
   await page.keyboard.press('Enter');
   await expect(inspector.getByText('Segment', { exact: true })).toBeVisible();
   await expectAccessible(page);
@@ -44,28 +44,28 @@ test('hovering over a node previews its loss, and killing it updates the counts'
   page,
 }) => {
   await expandSection(page, 'What if');
-  const node = page.getByRole('button', { name: /^Losing A1 takes away 2 segments/ });
+  const node = page.getByRole('button', { name: /^Losing A1 takes away 2 copies/ });
   await node.hover();
   await expect(readout(page)).toHaveText(
-    'Losing A1 takes away 2 segments. Then every protection group has at least 5 of 6 segments (2 have exactly 5).',
+    'Losing A1 takes away 2 copies. Then every protection group has at least 5 of 6 copies (2 have exactly 5).',
   );
   await intervene(page, { op: 'crash', target: 'A1' });
-  await expect(statistic(page, 'PGs with 5 segments up')).toHaveText('2');
-  await expect(page.getByRole('button', { name: /^A1 \(2 segments\): down/ })).toBeVisible();
+  await expect(statistic(page, 'Groups with 5 copies up')).toHaveText('2');
+  await expect(page.getByRole('button', { name: /^A1 \(2 copies\): down/ })).toBeVisible();
 });
 
 test('a button grows the volume by 10 GB', async ({ page }) => {
-  await expect(page.getByRole('heading', { name: /^40 GB.* 4 PGs on 12 nodes$/ })).toBeVisible();
+  await expect(page.getByRole('heading', { name: /^40 GB.* 4 groups on 12 nodes$/ })).toBeVisible();
   await page.getByRole('button', { name: 'Grow by 10 GB' }).click();
   await advanceMs(page, 100);
-  await expect(page.getByRole('heading', { name: /^50 GB.* 5 PGs on 12 nodes$/ })).toBeVisible();
+  await expect(page.getByRole('heading', { name: /^50 GB.* 5 groups on 12 nodes$/ })).toBeVisible();
 });
 
 test('a segment under repair is described with its progress and source', async ({ page }) => {
   await intervene(page, { op: 'lose', target: 'B2' });
   await advanceMs(page, 4_000);
   await page.keyboard.press('Shift+T');
-  await expect(page.getByRole('row', { name: /^PG 0/ })).toContainText(
+  await expect(page.getByRole('row', { name: /^Group 0/ })).toContainText(
     /B\d: \d+% copied from [ABC]\d, replacing segment d/,
   );
 });
@@ -76,12 +76,15 @@ test('the run extrapolates to 128 TiB with AZ+1 down, and groups and nodes can b
   await intervene(page, { op: 'crash-zone', az: 'C' }, { op: 'crash', target: 'A1' });
   await sizeSelect(page).selectOption('13108');
   await expect(page.getByText('Extrapolated from this run, not simulated in full.')).toBeVisible();
-  await expect(statistic(page, 'PGs with 4 segments up')).toHaveText('13,076');
-  await expect(statistic(page, 'PGs without write quorum')).toHaveText('32');
-  const find = page.getByRole('searchbox', { name: 'PG or storage node' });
+  await expect(statistic(page, 'Groups with 4 copies up')).toHaveText('13,076');
+  await expect(statistic(page, 'Groups without write quorum')).toHaveText('32');
+  const find = page.getByRole('searchbox', { name: 'Group or storage node' });
+  await find.fill('group 7');
+  await find.press('Enter');
+  await expect(readout(page)).toHaveText(/^Group 7: /);
   await find.fill('PG 812');
   await find.press('Enter');
-  await expect(readout(page)).toHaveText(/^PG 812: 4 of 6 segments are available\. Extrapolated/);
+  await expect(readout(page)).toHaveText(/^Group 812: 4 of 6 copies are available\. Extrapolated/);
   await find.fill('A400');
   await find.press('Enter');
   await expect(readout(page)).toHaveText(
@@ -94,7 +97,7 @@ test('the fleet can be shown as a table', async ({ page }) => {
   await page.keyboard.press('Shift+T');
   const table = page.getByRole('region', { name: 'Data table' });
   await expect(table.getByRole('row')).toHaveCount(5);
-  await expect(table.getByRole('row', { name: /^PG 2/ })).toContainText('6 of 6');
+  await expect(table.getByRole('row', { name: /^Group 2/ })).toContainText('6 of 6');
   await expectAccessible(page);
 });
 
@@ -141,7 +144,9 @@ test.describe('on a phone', () => {
     // Playwright's tap fails if another element would intercept it.
     await page.getByRole('button', { name: 'Grow by 10 GB' }).tap();
     await advanceMs(page, 100);
-    await expect(page.getByRole('heading', { name: /^50 GB.* 5 PGs on 12 nodes$/ })).toBeVisible();
+    await expect(
+      page.getByRole('heading', { name: /^50 GB.* 5 groups on 12 nodes$/ }),
+    ).toBeVisible();
   });
 
   test('the hexagons stay visible and respond to taps while a panel is open', async ({ page }) => {
@@ -151,9 +156,9 @@ test.describe('on a phone', () => {
       .toBeGreaterThan(80);
     const { width, height } = (await hexGrid(page).boundingBox())!;
     await hexGrid(page).tap({ position: { x: width / 2 - 20, y: height / 2 } });
-    await expect(readout(page)).toHaveText(/^PG \d\b.* 6 of 6 segments are available/);
+    await expect(readout(page)).toHaveText(/^Group \d\b.* 6 of 6 copies are available/);
     await page.getByRole('button', { name: 'Kill AZ C' }).tap();
     await advanceMs(page, 20);
-    await expect(readout(page)).toHaveText(/^PG \d: 4 of 6 segments are available/);
+    await expect(readout(page)).toHaveText(/^Group \d: 4 of 6 copies are available/);
   });
 });

@@ -106,7 +106,7 @@ test('with many nodes, the picture has a tile for each, and marks a chosen group
   page,
 }) => {
   await openRun(page, { id: 'quiet', config: { hostsPerZone: 6 } });
-  await page.getByRole('combobox', { name: 'Protection group' }).selectOption('PG 2');
+  await page.getByRole('combobox', { name: 'Protection group' }).selectOption('Group 2');
   const readPicture = () => page.evaluate(() => window.redoscope!.displayList());
   const pickedCopies = async () =>
     (await readPicture()).filter((item) => (item as { id: string }).id.includes('.picked-2/'));

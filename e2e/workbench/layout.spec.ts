@@ -136,7 +136,7 @@ const SELECTIONS: readonly (readonly [query: string, heading: RegExp])[] = [
   ['W, writer', /^Writer/],
   ['R1, replica', /^R1/],
   ['B2', /^B2/],
-  ['PG 1, protection group', /^PG 1/],
+  ['PG 1, protection group', /^Group 1/],
   ['#1002', /1,?002/],
 ];
 

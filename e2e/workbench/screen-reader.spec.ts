@@ -36,8 +36,8 @@ test('the diagram gives the name, status and contents of each component', async 
       - button /^Availability Zone C, partly down/
   `);
   for (const name of [
-    /^Storage node A1, healthy, holds PG 0 slot a$/,
-    /^Storage node C1, down, holds PG 0 slot e/,
+    /^Storage node A1, healthy, holds group 0 slot a$/,
+    /^Storage node C1, down, holds group 0 slot e/,
   ])
     await expect(clusterButton(page, name)).toHaveCount(1);
 });

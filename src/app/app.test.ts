@@ -254,7 +254,7 @@ describe('screen readers', () => {
     expect(announcements.length).toBeGreaterThan(2);
     expect(announcements.length).toBeLessThanOrEqual(6);
     for (const sentence of announcements)
-      expect(sentence).toMatch(/^Simulation: \d+ commits?\. PG \d/);
+      expect(sentence).toMatch(/^Simulation: \d+ commits?\. Group \d/);
   });
 
   it('receive an announcement immediately after a step', async () => {

@@ -9,7 +9,3 @@ export const NODE_NAME = /\b((?:[ABCRW]|PG ?)\d+|W)\b/;
 /** Formats node names as a subject with its verb: "A1 is", "A1 and B1 are", or "four nodes are". */
 export const formatNodesWithVerb = (names: readonly string[]): string =>
   `${names.length > 2 ? spellCount(names.length, 'node') : formatList(names)} ${plural(names.length, 'is', 'are')}`;
-
-/** The first screen shows many nodes to newcomers, who have not met the abbreviation. */
-export const nameGroup = (id: number, isAmongMany: boolean): string =>
-  `${isAmongMany ? 'group' : 'PG'} ${id}`;

@@ -2,9 +2,7 @@ import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { FailoverPhase } from '../../sim/aurora/volume/control-views.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import { countIssuedLsns } from '../../status/components/issued-lsns.ts';
-import { hasManyNodes } from '../../status/components/nodes.ts';
 import { isControlPlaneUp } from '../../status/components/services.ts';
-import { nameGroup } from '../../text/node-names.ts';
 import type { Context } from './context.ts';
 import type { ServiceModel, Wordings } from './model.ts';
 
@@ -31,12 +29,12 @@ function controlActivity(view: ClusterView): Wordings | null {
   );
   if (failover?.phase === 'recovering' && isOpen) return ['redirecting clients', 'redirecting'];
   if (failover) return [FAILOVER_LABELS[failover.phase], 'failover'];
-  if (growing) return [`adding ${nameGroup(growing.group, hasManyNodes(view))}`, 'growing'];
+  if (growing) return [`adding group ${growing.group}`, 'growing'];
   const [repaired, ...others] = groups.filter(({ places }) =>
     places.some(({ replacement }) => replacement),
   );
   if (others.length > 0) return [`repairing ${others.length + 1} groups`, 'repairing'];
-  if (repaired) return [`repairing ${nameGroup(repaired.id, hasManyNodes(view))}`, 'repairing'];
+  if (repaired) return [`repairing group ${repaired.id}`, 'repairing'];
   const [next] = patching;
   if (next) return [`patching ${next}, ${patching.length - 1} left`, `patching ${next}`];
   return withoutZone && [`3 of 4 quorum without AZ ${withoutZone}`, '3 of 4 quorum'];

@@ -42,7 +42,7 @@ export const hostsPerZoneAtScale = (groups: number, liveHostsPerZone: number): n
 export const extrapolationProblem = ({ volume }: ClusterView): string | null =>
   slotsOfModel(volume.model).length === SLOTS_PER_GROUP
     ? null
-    : `This scenario has ${spellCount(slotsOfModel(volume.model).length, 'segment')} per protection group instead of six.`;
+    : `This scenario has ${spellCount(slotsOfModel(volume.model).length, 'copy', 'copies')} per protection group instead of six.`;
 
 /** Shuffling a large fleet takes longer than a frame, and its size rarely changes. */
 const placementCache = new Map<string, Uint16Array>();

@@ -26,7 +26,7 @@ import type { GroupPages } from './page-owners.ts';
  */
 export const SLOT_STATUSES = {
   ...defineStatusTable({
-    none: [null, 'healthy', 'no segment'],
+    none: [null, 'healthy', 'no copy'],
     'not counted': ['ban', 'healthy', 'excluded from the quorum'],
   }),
   ...SEGMENT_STATUSES,
@@ -270,3 +270,14 @@ export function computeHostLossImpact(
 
 export const fleetHostsInZone = (fleet: StorageFleet, az: Az): readonly FleetHost[] =>
   fleet.hosts.filter((host) => host.az === az);
+
+/** Counts the hosts of the groups' slots, without the spares that only a simulated fleet has. */
+export const countUsedHosts = ({
+  extrapolated,
+  hosts,
+  hostIndexes,
+  statusCodes,
+}: StorageFleet): number =>
+  extrapolated
+    ? hosts.length
+    : new Set(hostIndexes.filter((_, slot) => statusCodes[slot] !== 0)).size;

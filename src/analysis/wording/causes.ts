@@ -6,7 +6,6 @@
 import type { Condition, ConditionKind, WriteOutlook } from '../../status/cluster/condition.ts';
 import type { CopyCount } from '../../status/cluster/group-copies.ts';
 import { formatList, formatNumber, spellCount } from '../../text/format.ts';
-import { nameGroup } from '../../text/node-names.ts';
 import { INJECTED_FAULT_LABELS } from './faults.ts';
 
 export type Tense = 'present' | 'past';
@@ -18,19 +17,17 @@ export const VERBS = {
 
 type Verbs = (typeof VERBS)[Tense];
 
-type Groups = Pick<CopyCount, 'groups' | 'groupCount' | 'isAmongMany'>;
+type Groups = Pick<CopyCount, 'groups' | 'groupCount'>;
 
-/** Returns a phrase such as "PG 1 and PG 3", "group 41" or "12 of 100 groups". */
-export function nameGroups({ groups, groupCount, isAmongMany }: Groups): string {
+/** Returns a phrase such as "groups 1 and 3", "group 41" or "12 of 100 groups". */
+export function nameGroups({ groups, groupCount }: Groups): string {
   if (groups.length === groupCount) return groupCount > 1 ? 'every group' : 'the volume';
   if (groups.length > 2)
     return `${formatNumber(groups.length)} of ${formatNumber(groupCount)} groups`;
-  return isAmongMany && groups.length > 1
-    ? `groups ${groups.join(' and ')}`
-    : formatList(groups.map((id) => nameGroup(id, isAmongMany)));
+  return `${groups.length > 1 ? 'groups' : 'group'} ${groups.join(' and ')}`;
 }
 
-/** Returns a suffix such as " in PG 1 and PG 3", or '' if the count is true of the whole volume. */
+/** Returns a suffix such as " in groups 1 and 3", or '' if the count is true of the whole volume. */
 export const inGroups = (count: CopyCount): string =>
   count.isWholeVolume ? '' : ` in ${nameGroups(count)}`;
 

@@ -7,7 +7,7 @@ export function describeBlockingRecord({ volume, groups }: ClusterView): string 
   const { blockingRecord } = volume;
   if (!blockingRecord) return null;
   const { lsn, group, acked } = blockingRecord;
-  const record = `LSN ${lsn}${groups.length > 1 ? ` in PG ${group}` : ''}`;
+  const record = `LSN ${lsn}${groups.length > 1 ? ` in group ${group}` : ''}`;
   const acks = acked === 0 ? 'no acks' : `only ${spellCount(acked, 'ack')}`;
   return `${record} has ${acks}, so the VCL stays at ${volume.vcl}`;
 }

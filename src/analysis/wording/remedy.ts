@@ -28,7 +28,7 @@ export function remedyLabel({ act, target }: RemedyAction, writer = 'W'): string
     case 'add-instance':
       return `Create an instance in AZ ${act.az}`;
     case 'replace':
-      return `Replace the segment on ${target}`;
+      return `Replace the copy on ${target}`;
     case 'patch':
       return 'Patch again';
     case 'restore-volume':

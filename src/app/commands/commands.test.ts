@@ -250,7 +250,7 @@ describe('the page', () => {
       /^3\.000 milliseconds, paused\. Workload: 400 transactions per second\./,
     );
     expect(announcements[0]).toMatch(
-      /Durable up to LSN \d+\. PG \d has 3 of 6 segments available: /,
+      /Durable up to LSN \d+\. Group \d has 3 of 6 copies available: /,
     );
     expect(announcements[0]).toMatch(/Down: Availability Zone C and B2\./);
   });

@@ -174,7 +174,7 @@ export const PAUSE_REASON_LABELS: Readonly<Record<PauseReason, string>> = {
   'fourth ack': 'the ack that completes a write quorum',
   commit: 'a commit',
   'quorum lost': 'a lost write quorum',
-  gap: 'a gap in a segment’s log',
+  gap: 'a gap in a copy’s log',
   failure: 'any failure',
   filter: 'an event that matches the filter',
 };

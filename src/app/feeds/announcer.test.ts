@@ -49,9 +49,9 @@ describe('while playing', () => {
       inputAt(s * 1_000, { view: view(s + 1) }),
     );
     expect(announcementsFor(inputs).filter((said) => said !== null)).toEqual([
-      'Simulation: 1 commit. PG 0 has 6 of 6 segments available.',
-      'Simulation: 4 commits. PG 0 has 6 of 6 segments available.',
-      'Simulation: 4 commits. PG 0 has 6 of 6 segments available.',
+      'Simulation: 1 commit. Group 0 has 6 of 6 copies available.',
+      'Simulation: 4 commits. Group 0 has 6 of 6 copies available.',
+      'Simulation: 4 commits. Group 0 has 6 of 6 copies available.',
     ]);
   });
 
@@ -69,7 +69,7 @@ describe('while playing', () => {
         inputAt(5_000, { view: view(0, 3) }),
         inputAt(10_000, { view: view(0, 3) }),
       ]),
-    ).toEqual(['Simulation: PG 0 has 3 of 6 segments available: writes blocked.', null]);
+    ).toEqual(['Simulation: Group 0 has 3 of 6 copies available: writes blocked.', null]);
   });
 
   it('counts commits from the new position after a backward seek', () => {
@@ -79,7 +79,7 @@ describe('while playing', () => {
       inputAt(15_000, { view: view(5) }),
     ];
     expect(announcementsFor(inputs).at(-1)).toBe(
-      'Simulation: 3 commits. PG 0 has 6 of 6 segments available.',
+      'Simulation: 3 commits. Group 0 has 6 of 6 copies available.',
     );
   });
 });

@@ -117,7 +117,7 @@ describe('a statement that must wait', () => {
     const { player, run, wait } = await openConsole();
     for (const { id } of player.view().hosts) player.intervene({ op: 'crash', target: id });
     expect((await run('SELECT * FROM orders')).kind).toBe('waiting');
-    expect(wait()?.text).toMatch(/^Waiting for a page, but no reachable segment of PG \d/);
+    expect(wait()?.text).toMatch(/^Waiting for a page, but no reachable copy of group \d/);
   });
 
   it('names the failover, and skips through it only when asked', async () => {

@@ -121,7 +121,7 @@ function pageWait({ pendingReads }: InstanceView, view: ClusterView): StatementW
       pendingReads.some(({ page }) => page >= each.firstPage && page <= each.lastPage),
   );
   if (!group) return { kind: 'routine', text: 'for a page from storage.' };
-  const text = `for a page, but no reachable segment of PG ${group.id} is up to date.`;
+  const text = `for a page, but no reachable copy of group ${group.id} is up to date.`;
   return storageWait(text, view);
 }
 

@@ -8,7 +8,7 @@ import {
 import { zoneStatus } from '../../status/components/zones.ts';
 
 export const segmentAvailabilityText = ({ id, healthy, copies }: GroupView): string =>
-  `PG ${id} has ${healthy} of ${copies} segments available`;
+  `Group ${id} has ${healthy} of ${copies} copies available`;
 
 const formatLag = (us: number): string =>
   us < 10_000 ? `${(us / 1_000).toFixed(1)} ms` : `${Math.round(us / 1_000)} ms`;

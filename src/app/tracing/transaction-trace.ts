@@ -72,7 +72,7 @@ export const TRACE_STAGE_TITLES = {
   durable: 'The VDL reaches the commit record',
   returned: 'The writer acknowledges the commit',
   replicas: 'Replicas see the change',
-  stragglers: 'The remaining segments catch up',
+  stragglers: 'The remaining copies catch up',
 };
 
 export const TRACE_STAGES = Object.keys(TRACE_STAGE_TITLES) as readonly TraceStageKind[];

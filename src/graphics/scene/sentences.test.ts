@@ -57,7 +57,7 @@ describe('the caption of each view matches the run, for 60 seeds', () => {
         if (blockingRecord) {
           expect(description).toMatch(
             new RegExp(
-              `LSN ${blockingRecord.lsn} in PG ${blockingRecord.group} .* VCL stays at ${vcl}`,
+              `LSN ${blockingRecord.lsn} in group ${blockingRecord.group} .* VCL stays at ${vcl}`,
             ),
           );
           continue;

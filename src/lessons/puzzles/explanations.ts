@@ -2,7 +2,7 @@
  * Says why an attempt solved a puzzle, or why it did not. A puzzle has many solutions, so each
  * sentence is built from the attempt's own run.
  */
-import { formatDuration, groupLabel } from '../../sim/aurora/narration/format.ts';
+import { formatDuration } from '../../sim/aurora/narration/format.ts';
 import type { NoteOf, NoteType } from '../../sim/aurora/notes/notes.ts';
 import type { ClusterView, GroupView } from '../../sim/aurora/view/view.ts';
 import { INITIAL_WRITER_ID } from '../../sim/aurora/volume/topology.ts';
@@ -16,7 +16,7 @@ const notesOf = <T extends NoteType>({ notes }: Attempt, type: T): readonly Note
   notes.filter((note): note is NoteOf<T> => note.type === type);
 
 const listGroups = (groups: readonly GroupView[]): string =>
-  formatList(groups.map(({ id }) => groupLabel(id)));
+  formatList(groups.map(({ id }) => `PG ${id}`));
 
 /** Returns the storage node of a segment or, if its group no longer lists it, the segment's own ID. */
 const hostOf = ({ groups }: ClusterView, segment: string): string =>

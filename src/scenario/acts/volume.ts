@@ -26,8 +26,8 @@ function corruptPageAction(view: ClusterView, targetId: string): Action | null {
   const page = pages[0]?.page;
   const action =
     page === undefined
-      ? disabledAction(title, 'This segment has no stored pages yet.')
-      : enabledAction(`Corrupt page ${page} of PG ${group} on ${host}`, {
+      ? disabledAction(title, 'This copy has no stored pages yet.')
+      : enabledAction(`Corrupt page ${page} of group ${group} on ${host}`, {
           op: 'corrupt',
           target: id,
           page,
@@ -42,29 +42,29 @@ function corruptPageAction(view: ClusterView, targetId: string): Action | null {
  */
 const noSegmentsReason = ({ hosts }: ClusterView, id: string): string | null =>
   hosts.some((host) => host.id === id && host.segments.length === 0)
-    ? `${id} holds no segments.`
+    ? `${id} holds no copies.`
     : null;
 
 function replaceAction(view: ClusterView, id: string): Action {
   const segment = view.groups.flatMap(({ segments }) => segments).find((each) => each.id === id);
-  const title = segment ? `Replace this segment of PG ${segment.group}` : `Replace ${id} (repair)`;
+  const title = segment ? `Replace this copy of group ${segment.group}` : `Replace ${id} (repair)`;
   return createAction({
     title,
     act: { op: 'replace', target: id, reason: 'suspected' },
     reason: controlPlaneDownReason(view) ?? noSegmentsReason(view, id),
     shortTitle: 'Replace',
     description: segment
-      ? 'A new segment joins the protection group. Both segments stay until the new one is complete or the old one returns.'
-      : 'Each of its segments is rebuilt on another node from its peers, while writes continue.',
+      ? 'A new copy joins the protection group. Both copies stay until the new one is complete or the old one returns.'
+      : 'Each of its copies is rebuilt on another node from its peers, while writes continue.',
   });
 }
 
 const moveOffHotDiskAction = (view: ClusterView, id: string): Action =>
   createAction({
-    title: `Move segments off ${id} (hot disk)`,
+    title: `Move copies off ${id} (hot disk)`,
     act: { op: 'replace', target: id, reason: 'hot' },
     reason: controlPlaneDownReason(view) ?? noSegmentsReason(view, id),
-    shortTitle: 'Move segments',
+    shortTitle: 'Move copies',
     description: 'Relieves a busy disk, using the same reversible membership change as a repair.',
   });
 
@@ -83,8 +83,8 @@ function toggleZoneExclusionAction(view: ClusterView, id: string): Action | null
     reason: controlPlaneDownReason(view) ?? conflictReason,
     shortTitle: isExcluded ? 'Include in quorum' : 'Exclude from quorum',
     description: isExcluded
-      ? 'Its segments catch up, then the write quorum returns to 4 of 6.'
-      : 'For a long outage: once the other four segments are up to date, the write quorum becomes 3 of 4.',
+      ? 'Its copies catch up, then the write quorum returns to 4 of 6.'
+      : 'For a long outage: once the other four copies are up to date, the write quorum becomes 3 of 4.',
   });
 }
 
@@ -97,7 +97,7 @@ function patchNodeAction(view: ClusterView, id: string): Action | null {
     reason: host.patching ? `${id} is already being patched.` : controlPlaneDownReason(view),
     shortTitle: 'Patch',
     description:
-      'The node restarts with new software. Only one segment of a protection group is patched at a time.',
+      'The node restarts with new software. Only one copy of a protection group is patched at a time.',
   });
 }
 
@@ -138,7 +138,7 @@ function destroyNodeAction(view: ClusterView, id: string): Action | null {
 
 const growVolumeAction = (view: ClusterView): Action =>
   createAction({
-    title: 'Grow the volume by one PG',
+    title: 'Grow the volume by one group',
     act: { op: 'grow' },
     reason: controlPlaneDownReason(view) ?? whyCannotGrow(view),
     shortTitle: 'Grow',
@@ -161,7 +161,7 @@ const restoreVolumeAction = ({ store }: ClusterView): Action | null =>
 export const VOLUME_ACTS = {
   corrupt: {
     fields: { target: ['segment'], page: { min: 0, max: 1_000_000 } },
-    describe: ({ target, page }) => `Page ${page} corrupted on segment ${target}`,
+    describe: ({ target, page }) => `Page ${page} corrupted on copy ${target}`,
     flagText: ({ page }) => `page ${page} corrupted`,
     isFault: () => true,
     providers: [

@@ -54,7 +54,7 @@ describe('a record that holds back the VDL', () => {
     expect(statusGroupId(player.view())).toBe(0);
     expect(new SandboxPresenter(playing).screen().moment.group.id).toBe(0);
     expect(sandboxHeadline(app)).toBe(
-      'LSN 1004 in PG 0 has only three acks, so the VCL stays at 1003.',
+      'LSN 1004 in group 0 has only three acks, so the VCL stays at 1003.',
     );
   });
 
@@ -76,7 +76,7 @@ describe('a record that holds back the VDL', () => {
       testViewport(size),
     );
     expect(description).toBe(
-      'LSN 1004 in PG 0 has only three acks, so the VCL stays at 1003. The VDL is 1002, where the last whole mini-transaction ends.',
+      'LSN 1004 in group 0 has only three acks, so the VCL stays at 1003. The VDL is 1002, where the last whole mini-transaction ends.',
     );
     expect(sceneTexts(scene)).toEqual(expect.arrayContaining(['VDL 1002', 'VCL 1003', '1004']));
     expect(sceneItems(scene).filter(({ id }) => id.endsWith('.ack-1004'))).toHaveLength(3);

@@ -116,7 +116,7 @@ describe('a demonstration that is opened during playback', () => {
   it('explains its VCL and VDL on the first screen', async () => {
     const { playing } = await open('complete-not-durable');
     expect(new SandboxPresenter(playing).screen().caption).toMatchObject({
-      headline: 'LSN 1008 in PG 1 has only three acks, so the VCL stays at 1007.',
+      headline: 'LSN 1008 in group 1 has only three acks, so the VCL stays at 1007.',
       detail: 'The VDL is 1000, where the last whole mini-transaction ends.',
     });
   });

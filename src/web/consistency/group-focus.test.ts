@@ -24,7 +24,7 @@ it.each(['A1 B1 C1', 'A3 B3 C3', 'B3'])(
   async (killed) => {
     const { sample } = await openFirstPuzzle(killed.split(' '));
     for (const { headline, group } of sample())
-      expect(headline).toMatch(new RegExp(`PG ${group}\\b`));
+      expect(headline).toMatch(new RegExp(`groups? (\\d+ and )?${group}\\b`));
   },
 );
 

@@ -37,7 +37,7 @@ it('describes an exported picture as it is drawn', async () => {
   await openTab('Picture');
   const { text } = await download('SVG');
   expect(/<desc[^>]*>(.*?)<\/desc>/s.exec(text)?.[1]).toMatch(
-    /^Five nodes left in PG 0 and PG 2: writes continue\. Highlighted \(A2\): 1 of 6 unavailable\. Storage nodes: A1 healthy, A2 down/,
+    /^Five nodes left in groups 0 and 2: writes continue\. Highlighted \(A2\): 1 of 6 unavailable\. Storage nodes: A1 healthy, A2 down/,
   );
 });
 

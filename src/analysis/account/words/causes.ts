@@ -2,7 +2,6 @@
 import { sum } from 'd3-array';
 import type { Position } from '../../../sim/engine/time.ts';
 import type { Condition } from '../../../status/cluster/condition.ts';
-import { nameGroup } from '../../../text/node-names.ts';
 import { formatSpan } from '../../../text/span.ts';
 import { describeCause } from '../../wording/causes.ts';
 import { describeCount, explainCount } from '../../wording/counts.ts';
@@ -28,10 +27,8 @@ export const explainCause = (cause: OutagePart['cause']): string =>
   isCounted(cause) ? explainCount(cause.count) : nameCause(cause);
 
 /** Says what turned a group's failure into a stop, or returns null if no write could have committed. */
-export const describeArrival = ({ awaited, states }: OutagePart): string | null =>
-  awaited
-    ? `a ${awaited.by} reached ${nameGroup(awaited.id, !!states[0]?.groups[0]?.isAmongMany)}`
-    : null;
+export const describeArrival = ({ awaited }: OutagePart): string | null =>
+  awaited ? `a ${awaited.by} reached group ${awaited.id}` : null;
 
 export const describeBlockers = (state: ClusterState): string =>
   causesOf(state).slice(0, 2).map(nameCause).join('; ');

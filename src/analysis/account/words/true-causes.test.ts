@@ -58,7 +58,7 @@ describe('where no write was tried', () => {
   it('says that only one group lacks its quorum', () => {
     const { id, lines } = read(presetWith('quiet', [[10, ...THREE]]), 20);
     expect(id).toBe('summary.would-block');
-    expect(lines[2]).toMatch(/in PG 0.*some pages would wait/);
+    expect(lines[2]).toMatch(/in groups 0 and 2.*some pages would wait/);
   });
 });
 
@@ -182,9 +182,9 @@ it('counts the copies in a node’s own groups', () => {
     ]),
     200,
   );
-  expect(lines[0]).toContain('Five nodes left in PG 0 and PG 2.');
-  expect(lines[1]).toContain('Five nodes left in PG 1 and PG 3.');
-  expect(lines[2]).toContain('All six nodes up in PG 1 and PG 3.');
+  expect(lines[0]).toContain('Five nodes left in groups 0 and 2.');
+  expect(lines[1]).toContain('Five nodes left in groups 1 and 3.');
+  expect(lines[2]).toContain('All six nodes up in groups 1 and 3.');
   expect(detail).toContain('5 of 6 storage nodes in every group');
 });
 

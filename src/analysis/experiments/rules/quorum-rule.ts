@@ -17,18 +17,18 @@ export const QUORUM_RULES: readonly QuorumRule[] = [
   {
     id: '4/6',
     name: '4 of 6',
-    description: 'Aurora’s quorum: six segments, two in each of three Availability Zones.',
+    description: 'Aurora’s quorum: six copies, two in each of three Availability Zones.',
   },
   {
     id: '3/4',
     name: '3 of 4',
-    description: 'Four segments, two in each of two Availability Zones.',
+    description: 'Four copies, two in each of two Availability Zones.',
   },
-  { id: '2/3', name: '2 of 3', description: 'Three segments, one in each Availability Zone.' },
+  { id: '2/3', name: '2 of 3', description: 'Three copies, one in each Availability Zone.' },
   {
     id: '6/6',
     name: '6 of 6',
-    description: 'Six segments, all of which must acknowledge every write.',
+    description: 'Six copies, all of which must acknowledge every write.',
   },
   {
     id: 'full-tail',

@@ -21,7 +21,7 @@ function describeCount({
   awaitsWriteQuorum,
   hasEmptyNode,
 }: QuorumCount): string {
-  const where = group === null ? '' : ` in PG ${group}`;
+  const where = group === null ? '' : ` in group ${group}`;
   const counts = sets.map(({ value, needed, name }) =>
     [needed === null ? value : `${value} of ${needed}`, name].join(' ').trim(),
   );
@@ -72,7 +72,7 @@ function describeDatabases(nodes: readonly NodeModel[], databases: readonly stri
         ({ page, database, isChanged }) =>
           `page ${page} of ${databases[database]}${isChanged ? ' (changed)' : ''}`,
       );
-      return `Each segment of PG ${group} holds ${formatList(list)}`;
+      return `Each copy of group ${group} holds ${formatList(list)}`;
     });
 }
 
@@ -96,7 +96,7 @@ export function describeCluster(model: ClusterModel, storage?: string): string {
     ...nodes.map(({ id, rebuild }) => rebuild && `${id} reconstructs page ${rebuild.page}`),
     ...nodes.map(
       ({ id, copied }) =>
-        copied !== null && `${id} has copied ${Math.round(copied * 100)}% of a segment`,
+        copied !== null && `${id} has rebuilt ${Math.round(copied * 100)}% of a copy`,
     ),
     ...(log.hasAxis
       ? [

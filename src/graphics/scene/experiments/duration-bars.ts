@@ -20,6 +20,8 @@ export interface QuorumRuleOutcomeRow extends QuorumRuleOutcome {
   /** The letters of the slots that hold a segment under this rule. Empty for mirrored MySQL. */
   readonly slots: readonly string[];
   readonly outages: readonly WriteOutage[];
+  /** True if the outage outlasts most runs. */
+  readonly isStillStopped?: boolean;
   readonly dots: readonly PercentileDot[];
   readonly worst: SampledCommit | null;
 }

@@ -9,7 +9,6 @@
  */
 import { least, max, range } from 'd3-array';
 import { type ScaleLinear, scaleLinear } from 'd3-scale';
-import { outlastsRuns } from '../../../analysis/experiments/rules/replay-verdict.ts';
 import { formatCount } from '../../../text/format.ts';
 import type { Rect } from '../drawing/display-list.ts';
 import { clamp, rect } from '../drawing/geometry.ts';
@@ -234,14 +233,11 @@ function drawDurationBar(
   if (isFocused) pen.circle('read', 'frame', tipX, tipY, 8, { stroke: focus, width: 2 });
 }
 
-function figureWordings(
-  rule: Pick<QuorumRuleOutcomeRow, 'stats' | 'outages'>,
-  metric: DurationMetric,
-): readonly string[] {
+function figureWordings(rule: QuorumRuleOutcomeRow, metric: DurationMetric): readonly string[] {
   const { writable, p50Us } = rule.stats;
   const [share, median] = [formatPercentEstimate(writable), formatLatencyEstimate(p50Us)];
   if (metric === 'waits') return [`median ${median}`, median];
-  return outlastsRuns(rule)
+  return rule.isStillStopped
     ? [`writable ${share}, still stopped at the end`, `${share}, still stopped`, 'stopped']
     : [`writable ${share}`, share];
 }
@@ -250,12 +246,7 @@ function figureWordings(
  * Draws the rule's icon and name, its availability or median latency, and the number of runs that
  * lost commits.
  */
-function drawFooter(
-  pen: Pen,
-  { name, slots, stats, outages }: RuleColumn,
-  metric: DurationMetric,
-  inside: Rect,
-): void {
+function drawFooter(pen: Pen, rule: RuleColumn, metric: DurationMetric, inside: Rect): void {
   const { text, muted, failText } = pen.colors;
   const hasIcon = inside.h === FOOTER_PX.tall;
   const isNarrow = !hasIcon || inside.w < NARROW_COLUMN_PX;
@@ -264,17 +255,21 @@ function drawFooter(
   const iconCenter = isNarrow
     ? { x: inside.x + inside.w / 2, y: top + 26 }
     : { x: inside.x + r, y: top + inside.h / 2 };
-  if (hasIcon) drawQuorumRuleIcon(pen, slots, iconCenter, r);
+  if (hasIcon) drawQuorumRuleIcon(pen, rule.slots, iconCenter, r);
   const [x, y, pitch] = isNarrow
     ? [iconCenter.x, top + inside.h - 42, 17]
     : [iconCenter.x + r + 14, iconCenter.y - 6, 22];
   const maxWidth = isNarrow ? inside.w + 12 : inside.x + inside.w + 16 - x;
   const style = { maxWidth, align: isNarrow ? 'center' : 'left' } as const;
   const face = isNarrow ? 'dense' : 'client';
-  pen.text('name', name, x, y, { ...style, face: isNarrow ? 'name' : 'cardTitle', fill: text });
-  if (!stats) return;
-  const { lossyRuns } = stats;
-  const alternatives = figureWordings({ stats, outages }, metric);
+  pen.text('name', rule.name, x, y, {
+    ...style,
+    face: isNarrow ? 'name' : 'cardTitle',
+    fill: text,
+  });
+  if (!rule.stats) return;
+  const { lossyRuns } = rule.stats;
+  const alternatives = figureWordings(rule, metric);
   pen.text('figure', pen.pickFittingText(alternatives, face, maxWidth), x, y + pitch, {
     ...style,
     face,

@@ -195,7 +195,7 @@ describe("a group's hexagon", () => {
     const at = sectorCenter('a', { ...SHAPE, r: picture.layout.grid.r });
     const target = picture.hitTest?.(x + at.x, y + at.y);
     expect(target?.name).toMatch(
-      /^PG 0, segment a on A1: down\. 3 of 6 segments are available: writes blocked\./,
+      /^Group 0, copy a on A1: down\. 3 of 6 copies are available: writes blocked\./,
     );
     expect(target?.entity).toEqual({ kind: 'segment', id: '0/a' });
     expect(picture.hitTest?.(x, y)?.entity).toEqual({ kind: 'group', id: '0' });
@@ -326,6 +326,6 @@ describe('a fleet drawn as a texture', () => {
     ).toEqual(blocked);
     expect(matchingIds(items, /^blocked/)).toHaveLength(blocked.length);
     expect(items.find(({ id }) => id === 'worst.count')).toMatchObject({ text: '3 up' });
-    expect(items.find(({ id }) => id === 'worst.counted')).toMatchObject({ text: 'worst PG' });
+    expect(items.find(({ id }) => id === 'worst.counted')).toMatchObject({ text: 'worst' });
   });
 });

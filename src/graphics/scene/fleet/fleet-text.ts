@@ -15,7 +15,7 @@ export function describeGroup(fleet: StorageFleet, group: number): string {
     ...(pages ? [describePageOwners(pages)] : []),
     describeGroupProgress(fleet, group),
   ];
-  return `PG ${group}: ${parts.join(' ')}`;
+  return `Group ${group}: ${parts.join(' ')}`;
 }
 
 /** Describes how many of a group's segments are available, and what that means for writes. */
@@ -23,7 +23,7 @@ function describeGroupHealth(fleet: StorageFleet, group: number): string {
   const available = fleet.healthyCounts[group] ?? 0;
   const live = fleet.groupView(group);
   const status = fleet.view && live ? `: ${groupStatusText(fleet.view, live)}` : '';
-  return `${available} of ${countMembers(fleet, group)} segments are available${status}.`;
+  return `${available} of ${countMembers(fleet, group)} copies are available${status}.`;
 }
 
 function describeGroupProgress(fleet: StorageFleet, group: number): string {
@@ -41,7 +41,7 @@ function countMembers(fleet: StorageFleet, group: number): number {
 
 /** Describes a segment's state, followed by its group's health and progress. */
 function describeSegment(fleet: StorageFleet, group: number, segment: FleetSegment): string {
-  return `PG ${group}, segment ${segment.slot} on ${segment.host.id}: ${describeSegmentState(fleet, group, segment)}. ${describeGroupHealth(fleet, group)} ${describeGroupProgress(fleet, group)}`;
+  return `Group ${group}, copy ${segment.slot} on ${segment.host.id}: ${describeSegmentState(fleet, group, segment)}. ${describeGroupHealth(fleet, group)} ${describeGroupProgress(fleet, group)}`;
 }
 
 /** Describes a segment's state and the progress of its replacement, if it has one. */
@@ -57,7 +57,7 @@ export function describeSegmentState(
   const progress = replacement.hydrated
     ? 'fully copied'
     : `${replacement.percent}% copied${source ? ` from ${source.host}` : ''}`;
-  if (replacement.host === host.id) return `${progress}, replacing segment ${place?.member}`;
+  if (replacement.host === host.id) return `${progress}, replacing copy ${place?.member}`;
   return `${status.label}; its replacement on ${replacement.host} is ${progress}`;
 }
 
@@ -77,12 +77,12 @@ export function describeNodeLoss(
   name: string,
   { segments, minCopies, histogram, downReason }: LossImpact,
 ): string {
-  const segmentsText = formatCount(segments, 'segment');
+  const segmentsText = formatCount(segments, 'copy', 'copies');
   const all = histogram.reduce((sum, count) => sum + count, 0);
   const worstCount = histogram[minCopies] ?? 0;
   const worstText =
     worstCount === all ? '' : ` (${formatCount(worstCount, 'has', 'have')} exactly ${minCopies})`;
-  const remainder = `every protection group has at least ${minCopies} of 6 segments${worstText}`;
+  const remainder = `every protection group has at least ${minCopies} of 6 copies${worstText}`;
   return downReason === null
     ? `Losing ${name} takes away ${segmentsText}. Then ${remainder}.`
     : `${name} (${segmentsText}): ${downReason}. Now ${remainder}.`;
@@ -100,7 +100,7 @@ export function describeFleet(fleet: StorageFleet): string {
 function describeWorstGroups(fleet: StorageFleet): string {
   const { groupCount, writesOk, healthyCounts } = fleet;
   const subject = (groups: readonly number[]): string => {
-    const count = { groups, groupCount, isAmongMany: false };
+    const count = { groups, groupCount };
     return `${nameGroups(count)} ${isOneSubject(count) ? 'has' : 'have'}`;
   };
   const degraded = range(groupCount).filter((group) => isDegraded(fleet, group));

@@ -35,15 +35,8 @@ const APPEARANCES: Partial<Record<SlotStatus['name'], SegmentAppearance>> = {
   'not counted': 'empty',
 };
 
-/** In a smaller hexagon, a number of two digits fits only without “PG”. */
-const MIN_PREFIXED_RADIUS_PX = 50;
-
-/** The working segments of a degraded group are dark, so that they are easy to count. */
-const appearanceOf = (
-  fleet: StorageFleet,
-  group: number,
-  { name }: SlotStatus,
-): SegmentAppearance => APPEARANCES[name] ?? (isDegraded(fleet, group) ? 'full' : 'idle');
+/** In a smaller hexagon, a number fits only without “group”. Each digit needs a larger one. */
+const minPrefixedRadiusPx = (groupCount: number): number => 46 + 9 * `${groupCount - 1}`.length;
 
 const sectorsOf = (fleet: StorageFleet, group: number): readonly SegmentSector[] =>
   range(6).flatMap((k) => {
@@ -53,7 +46,7 @@ const sectorsOf = (fleet: StorageFleet, group: number): readonly SegmentSector[]
     const place = fleet.groupView(group)?.places.find((each) => each.slot === slot);
     const percent = status.name === 'hydrating' ? place?.replacement?.percent : undefined;
     const label = percent === undefined ? status.label : `${percent}%`;
-    const appearance = appearanceOf(fleet, group, status);
+    const appearance = APPEARANCES[status.name] ?? 'idle';
     return { slot, appearance, percent, name: host.id, status: status.icon ? label : '' };
   });
 
@@ -77,10 +70,10 @@ function drawGroup(pen: Pen, fleet: StorageFleet, cell: HexCell, pages: GroupPag
   const fill = writesOk ? pen.colors.text : pen.colors.failText;
   const count = `${fleet.healthyCounts[group]}${r < MIN_DETAILED_RADIUS_PX ? '' : ' up'}`;
   drawGroupHexagon(pen, cell, sectorsOf(fleet, group), writesOk);
-  if (pages) drawGroupPages(pen, cell, pageUses(pages), [`PG ${group}`, count], fill);
+  if (pages) drawGroupPages(pen, cell, pageUses(pages), [`group ${group}`, count], fill);
   else if (r >= 20 || isDegraded(fleet, group)) {
-    const isTight = r < MIN_PREFIXED_RADIUS_PX && fleet.groupCount > 10;
-    drawHexagonLabel(pen, cell, count, isTight ? `${group}` : `PG ${group}`, fill);
+    const isTight = r < minPrefixedRadiusPx(fleet.groupCount);
+    drawHexagonLabel(pen, cell, count, isTight ? `${group}` : `group ${group}`, fill);
   }
 }
 
@@ -121,5 +114,10 @@ export function drawWorstGroup(pen: Pen, { fleet, grid, options: { camera } }: F
   // Each group has its own nodes, so the sectors are named by AZ.
   const sectors = sectorsOf(fleet, group).map((each) => ({ ...each, name: each.name?.[0] ?? '' }));
   drawGroupHexagon(pen, hexagon, sectors, fleet.writesOk[group] === 1);
-  drawHexagonLabel(pen, hexagon, `${count} up`, isTypical ? 'every PG' : 'worst PG');
+  drawHexagonLabel(
+    pen,
+    hexagon,
+    `${count} up`,
+    isTypical ? ['every group', 'each'] : ['worst group', 'worst'],
+  );
 }

@@ -12,12 +12,12 @@ const sector = (appearance: SegmentAppearance, name: string, description: string
 });
 
 export const FLEET_LEGEND: readonly LegendEntry[] = [
-  sector('idle', 'Up to date', 'a healthy segment, labeled with its storage node'),
+  sector('idle', 'Up to date', 'a healthy copy (segment), labeled with its storage node'),
   sector('behind', 'Catching up', 'reachable, but missing redo records that gossip will fill in'),
   sector(
     'copying',
     'Being repaired',
-    'a replacement segment; it cannot serve reads until the copy is complete',
+    'a replacement copy; it cannot serve reads until it is complete',
   ),
   sector('suspect', 'Suspect', 'corrupted, or may have failed and is being replaced'),
   sector('dead', 'Down', 'its storage node or Availability Zone is down'),

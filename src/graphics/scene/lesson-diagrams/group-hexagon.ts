@@ -150,18 +150,20 @@ export function drawGroupHexagon(
     pen.withOwner(owner, 1, () => drawSectors(pen, hexagon, alike));
 }
 
-/** Draws a short value in the middle of a hexagon and, if it fits, a caption below it. */
+/** Draws a short value in the middle of a hexagon and, below it, the first caption that fits. */
 export function drawHexagonLabel(
   pen: Pen,
   { x, y, r }: Hexagon,
   value: string,
-  caption: string,
+  captions: string | readonly string[],
   fill = pen.colors.text,
 ): void {
   const face = font(Math.max(12, Math.round(r * (value.length > 2 ? 0.27 : 0.42))), 700);
   const small = font(Math.max(12, Math.round(r * 0.115)), 600);
   const below =
-    r < MIN_DETAILED_RADIUS_PX ? '' : fitText(pen, [caption], small, 1.9 * hexagonHolePx(r));
+    r < MIN_DETAILED_RADIUS_PX
+      ? ''
+      : fitText(pen, [captions].flat(), small, 1.9 * hexagonHolePx(r));
   const baseline = baselineAt(y - (below ? small.size * 0.7 : 0), face);
   pen.text('count', value, x, baseline, { face, fill, align: 'center' });
   const style = { face: small, fill: pen.colors.muted, align: 'center' } as const;

@@ -5,7 +5,6 @@ import { type Condition, findCondition } from '../../../status/cluster/condition
 import { type CopyCount, canQuorumsBeDisjoint } from '../../../status/cluster/group-copies.ts';
 import { repairProgressPercent } from '../../../status/cluster/repair.ts';
 import { spellNumber } from '../../../text/format.ts';
-import { nameGroup } from '../../../text/node-names.ts';
 import { partsOf } from '../../../text/subject.ts';
 import { RECOVERY_BLOCKED } from '../library/failover.ts';
 import { WRITES_STOP } from '../library/outage.ts';
@@ -203,9 +202,7 @@ function withOtherGroups(
   if (groups.length === groupCount) return caption;
   const awaited = view.volume.blockingRecord?.group ?? -1;
   const detail = joinSentences(
-    groups.length > 1 &&
-      groups.includes(awaited) &&
-      `A write has reached ${nameGroup(awaited, isAmongMany)}.`,
+    groups.length > 1 && groups.includes(awaited) && `A write has reached group ${awaited}.`,
     isAmongMany
       ? 'The log is one sequence, so later commits wait in every group, even with their acks.'
       : 'Commits follow the log’s order, so other groups wait too.',

@@ -9,7 +9,7 @@ export const MAX_SENTENCE_LENGTH = 90;
 
 export const groupOfSegment = (segment: SegmentId): GroupId => parseSegmentId(segment).group;
 
-export const groupLabel = (group: GroupId): string => `PG ${group}`;
+export const groupLabel = (group: GroupId): string => `group ${group}`;
 
 /** Formats an inclusive range as "1042" or "1040–1042". */
 const formatRange = (first: Lsn, last: Lsn): string =>

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { AuroraEvent } from '../aurora-event.ts';
+import type { Act } from '../intervention.ts';
 import type { AuroraNote } from '../notes/notes.ts';
 import { formatDuration, formatPpmAsPercent, MAX_SENTENCE_LENGTH } from './format.ts';
 import { isCommitEvent, keyEventKindOf } from './key-events.ts';
@@ -19,8 +20,17 @@ const sentences = (event: AuroraEvent): readonly string[] =>
 
 describe('narration', () => {
   it('describes an intervention as a user action, not as a message', () => {
-    const envelope = { type: 'INTERVENTION', from: 'outside', to: 'outside' } as const;
-    expect(sentences(eventWithNotes([], envelope))).toEqual(['The user acts on the cluster']);
+    const narrateAct = (act: Act) => {
+      const message = {
+        type: 'INTERVENTION',
+        intervention: { at: { timeUs: 0, n: 0 }, act },
+      } as const;
+      return sentences(
+        eventWithNotes([], { type: message.type, from: 'outside', to: 'outside', message }),
+      );
+    };
+    expect(narrateAct({ op: 'crash', target: 'W' })).toEqual(['The user acts on the cluster']);
+    expect(narrateAct({ op: 'reserve-row', id: 7 })).toEqual(['The simulator reserves a row']);
   });
 
   it('describes a message sent by a user action as a command', () => {
@@ -41,27 +51,27 @@ describe('narration', () => {
         "Recovery rolled back txn 17",
         "app3 gets an error: INSERT INTO orders VALUES (1, 'tea')",
         "R15 returns 2 rows to app3",
-        "Writer logs a mini-transaction: LSNs 1040–1042, page 7 in PG 0",
+        "Writer logs a mini-transaction: LSNs 1040–1042, page 7 in group 0",
         "Writer stalls: LSN 1042 would exceed the allocation limit, 1041",
         "Writer resumes: the LSN allocation limit is now 1042",
-        "Writer sends LSNs 1040–1042 to the segments of PG 0",
+        "Writer sends LSNs 1040–1042 to the copies of group 0",
         "B2 acks LSN 1042: 4 of 6, quorum already reached",
-        "PG 0 is complete up to LSN 1042 (PGCL)",
+        "Group 0 is complete up to LSN 1042 (PGCL)",
         "Volume is complete up to LSN 1042 (VCL)",
         "Volume is durable up to LSN 1042 (VDL)",
         "app3 waits to commit txn 17 until LSN 1042 is durable",
         "Writer acknowledges the commit of txn 17 after 3.4 ms",
         "Writer streams LSNs 1040–1042 to 15 replicas",
-        "Writer purges 2 old row versions from undo page 7 in PG 0",
+        "Writer purges 2 old row versions from undo page 7 in group 0",
         "Writer frees 1 page of a dropped table",
         "B2 queues LSNs 1040–1042 in memory",
         "B2 writes LSNs 1040–1042 to disk (3.4 ms)",
-        "C1 finds a gap in PG 0 between LSNs 1039 and 1042",
-        "C1 asks B2 for redo records of PG 0 after LSN 1042",
+        "C1 finds a gap in group 0 between LSNs 1039 and 1042",
+        "C1 asks B2 for redo records of group 0 after LSN 1042",
         "B2 sends LSN 1040 to C1 by gossip",
         "B2 coalesces 2 redo records into page 7, at LSN 1042",
-        "B2 garbage-collects 2 records of PG 0, up to LSN 1042",
-        "B2’s segment of PG 0 is catching up",
+        "B2 garbage-collects 2 records of group 0, up to LSN 1042",
+        "B2’s copy of group 0 is catching up",
         "R1 requests page 7 from B2, as of LSN 1042",
         "B2 reconstructs page 7 from its version at LSN 1042 and 2 redo records",
         "B2 applies LSN 1042 to page 7: INSERT INTO orders VALUES (1, 'tea')",
@@ -85,14 +95,14 @@ describe('narration', () => {
         "R1 advances its read view to LSN 1042, 3.4 ms behind the writer",
         "B2 is down",
         "R1 crashed: its buffer cache and sessions are lost",
-        "AZ C is down: every protection group loses its two segments there",
+        "AZ C is down: every protection group loses its two copies there",
         "Writer is not deleted",
         "R1 is now in promotion tier 15",
         "No instance can start in Availability Zone A",
         "Next message to B2 will be dropped",
         "Redo to B2 is dropped",
         "Network drops 2% of messages",
-        "Simulated disk failure of 1 segment begins and will last 2.00 s",
+        "Simulated disk failure of 1 copy begins and will last 2.00 s",
         "Network duplicates 2% of messages",
         "Partition: Writer cannot reach B2 and R1",
         "Control plane is down",
@@ -104,7 +114,7 @@ describe('narration', () => {
         "Control plane refuses to let R1 open the volume",
         "Control plane records epoch 2’s truncation range: LSNs 1043–1044",
         "R1 asks every protection group where its redo log ends",
-        "B2 reports SCL 1042 for PG 0 (3 replies so far)",
+        "B2 reports SCL 1042 for group 0 (3 replies so far)",
         "R1 finds that the volume is durable up to LSN 1041",
         "R1 opens the volume in epoch 2 after 3.4 ms of recovery",
         "Writer is fenced: its epoch is 2, but the volume is in epoch 3",
@@ -114,34 +124,34 @@ describe('narration', () => {
         "Application request 2 fails",
         "Application opens a connection to R1",
         "DNS points the reader endpoint to R1 and R2",
-        "B2 backs up LSNs 1040–1042 of PG 0 to S3",
-        "S3 has the redo log of PG 0 up to LSN 1042",
+        "B2 backs up LSNs 1040–1042 of group 0 to S3",
+        "S3 has the redo log of group 0 up to LSN 1042",
         "A bit flips in page 7 (LSN 1042) on the disk of B2",
         "B2 finds page 7 (LSN 1042) corrupted and requests it from a peer",
         "C1 sends page 7 (LSN 1042) to B2 to replace the corrupted copy",
-        "B2 scrubs 2 page versions of PG 0: none corrupted",
+        "B2 scrubs 2 page versions of group 0: none corrupted",
         "B2 defers 2 background jobs: its disk is busy",
         "B2 throttles reads and writes: its background work is too far behind",
-        "PG 0 loses its write quorum: writes are blocked",
-        "PG 0 regains its write quorum after 3.4 ms",
-        "PG 0 also loses its read quorum",
-        "PG 0 regains its read quorum",
-        "Writer requests a new protection group, PG 0",
-        "Control plane places PG 0 on A100, A99, B100, B99, C100, and C99",
+        "Group 0 loses its write quorum: writes are blocked",
+        "Group 0 regains its write quorum after 3.4 ms",
+        "Group 0 also loses its read quorum",
+        "Group 0 regains its read quorum",
+        "Writer requests a new protection group, number 0",
+        "Control plane places group 0 on A100, A99, B100, B99, C100, and C99",
         "Control plane refuses to grow the volume beyond 2 protection groups",
-        "PG 0 is created with 6 segments, in geometry epoch 2",
+        "Group 0 is created with 6 copies, in geometry epoch 2",
         "Writer adopts geometry epoch 2, with 2 protection groups",
         "Restore starts: a new volume is created from the backup, as of LSN 1042",
-        "Restore rebuilds PG 0 from 12 pages and 2 redo records",
+        "Restore rebuilds group 0 from 12 pages and 2 redo records",
         "Restored volume is ready at LSN 1042, 3.4 ms before the requested time",
-        "Segment F of PG 0 on C2 is marked for replacement",
-        "Control plane places new segment G of PG 0 on ?",
-        "No storage node in AZ C can take a new segment of PG 0",
-        "Membership epoch 2 of PG 0: segment G joins alongside F",
-        "2 segments of PG 0 recorded membership epoch 2",
-        "? adopts membership epoch 2 of PG 0",
-        "? has copied 3 of 16 chunks of PG 0 from C2",
-        "Segment G of PG 0 on ? now counts toward the read quorum",
+        "Copy F of group 0 on C2 is marked for replacement",
+        "Control plane places new copy G of group 0 on ?",
+        "No storage node in AZ C can take a new copy of group 0",
+        "Membership epoch 2 of group 0: copy G joins alongside F",
+        "2 copies of group 0 recorded membership epoch 2",
+        "? adopts membership epoch 2 of group 0",
+        "? has copied 3 of 16 chunks of group 0 from C2",
+        "Copy G of group 0 on ? now counts toward the read quorum",
         "Volume excludes AZ C: the write quorum is 3 of 4 in geometry epoch 2",
         "Writer is patched after 3.4 ms, with 2 sessions preserved",
         "C4 restarts for a patch, with 2 more nodes to go",
@@ -165,7 +175,7 @@ describe('narration', () => {
     const crashed = { ...TYPICAL_NOTES.instance, state: 'down' } as const;
     const [now] = narrateEvent(eventWithNotes([closed], { to: 'R1' }), after);
     expect(now).toMatchObject({
-      sentence: 'Writer R1 logs a mini-transaction: LSNs 1040–1042, page 7 in PG 0',
+      sentence: 'Writer R1 logs a mini-transaction: LSNs 1040–1042, page 7 in group 0',
       refs: { instances: ['R1'] },
     });
     const [old] = narrateEvent(eventWithNotes([closed], { to: 'W' }), after);
@@ -183,7 +193,7 @@ describe('narration', () => {
     const records = closed.records.map((each) => ({ ...each, kind: 'clr' as const }));
     const [narration] = narrateEvent(eventWithNotes([{ ...closed, records }]), TEST_LOOKUPS);
     expect(narration).toMatchObject({
-      sentence: 'Writer undoes txn 17: LSNs 1040–1042, page 7 in PG 0',
+      sentence: 'Writer undoes txn 17: LSNs 1040–1042, page 7 in group 0',
       glyph: 'undo',
     });
     const extreme = EXTREME_NOTES['mtr-closed'];

@@ -153,7 +153,7 @@ function* judgeInspect(evidence: Evidence, snapshot: Snapshot, moment: Moment): 
   yield waitUs > INSPECT_WAIT_US
     ? checkText('inspect wait', facts.get('Max client wait'), formatSpan(waitUs))
     : checkText('inspect max lag', facts.get('Max replica lag'), moment.lag.value);
-  const up = parseInt(String(facts.get('Segments up')), 10);
+  const up = parseInt(String(facts.get('Copies up')), 10);
   const [low, high] = [sum(groups, (each) => each.min), sum(groups, (each) => each.max)];
   yield check('inspect segments', low <= up && up <= high, `${up} are up, not ${low}–${high}`);
   for (const id of replicas.keys()) {

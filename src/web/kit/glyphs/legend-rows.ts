@@ -21,7 +21,7 @@ const message = (glyph: keyof typeof GLYPHS, name: string, description: string):
 const REDO = message(
   'redo',
   'Redo record',
-  'amber while not yet durable; sent by the writer to each segment of a protection group',
+  'amber while not yet durable; sent by the writer to each copy of a protection group',
 );
 const ACK = message('ack', 'Acknowledgment', 'green ring, sent back to the writer');
 const PAGE = message('page', 'Page', 'sheet with a folded corner, sent back to the instance');
@@ -34,27 +34,27 @@ const MESSAGE_LEGEND = [
   message('undo', 'Undo record', 'a redo record that rolls back one of a transaction’s changes'),
   ACK,
   message('stream', 'Redo stream', 'hollow square, sent to each read replica'),
-  message('page-request', 'Page read', 'triangle, sent to one segment'),
+  message('page-request', 'Page read', 'triangle, sent to one copy'),
   PAGE,
-  message('gossip', 'Gossip', 'diamond on a dotted line, sent between segments'),
+  message('gossip', 'Gossip', 'diamond on a dotted line, sent between copies'),
   message('fail', 'Lost message', 'a cross where the message was dropped'),
   message('durable', 'Durable', 'the writer’s hexagon closes when a write quorum has acknowledged'),
   message(
     'refused',
     'Rejected',
-    'barred ring: the epoch is stale, or the segment cannot serve the request',
+    'barred ring: the epoch is stale, or the copy cannot serve the request',
   ),
   message(
     'recovery',
     'Recovery request',
-    'a hollow hexagon asks a segment for its SCL, and a filled one replies',
+    'a hollow hexagon asks a copy for its SCL, and a filled one replies',
   ),
-  message('hydration', 'Segment repair', 'two sheets, sent from a healthy segment to the new one'),
+  message('hydration', 'Repair', 'two sheets, sent from a healthy copy to the new one'),
 ];
 
 /** Explains the parts of the cluster diagram that have no legend symbol. */
 const CLUSTER_LEGEND_NOTE =
-  'A band is an Availability Zone, a row is a storage node’s log, and a column is an LSN, or a range of LSNs under load. A blank is another protection group’s record. The hexagon is the writer’s count of acks for the highlighted protection group (PG), with one sector for each segment. A repair needs two counts. A dashed PG is a tail segment, and hatching means down. The magnifier opens a machine. With many storage nodes, each is a tile, with one square for each of its segments.';
+  'A band is an Availability Zone, a row is a storage node’s log, and a column is an LSN, or a range of LSNs under load. A blank is another protection group’s record. The hexagon is the writer’s count of acks for the highlighted protection group (group), with one sector for each copy. A repair needs two counts. A dashed group is a tail segment, and hatching means down. The magnifier opens a machine. With many storage nodes, each is a tile, with one square for each of its copies.';
 
 /** The legend entries of the views that draw their own symbols. */
 export const LEGEND_ENTRIES_BY_VIEW: Partial<Readonly<Record<ViewTab, readonly LegendEntry[]>>> = {
@@ -70,11 +70,11 @@ const LEGEND_NOTES_BY_VIEW: Partial<Readonly<Record<ViewTab, string>>> = {
   spacetime:
     'Highlighted messages could have affected the write, or the item under the pointer. A break across the lanes marks skipped idle time and shows its length.',
   fleet:
-    'A pale protection group is healthy, a high-contrast one is missing a segment, and a red one cannot accept writes. Each hexagon shows how many segments are available. A large volume shows its worst group enlarged in the middle. Zoom in on small hexagons to see their pages. Hover over a group to list its databases.',
+    'Each hexagon is a protection group (PG), and shows how many of its copies are available. A red one cannot accept writes. A large volume shades the groups that lack a copy, and shows its worst group enlarged in the middle. Zoom in on small hexagons to see their pages. Hover over a group to list its databases.',
   compare:
-    'Each arc above the axis is a round trip to a segment, and each one below it is a hop. The commit waited for the solid arcs, but not for the dashed ones.',
+    'Each arc above the axis is a round trip to a copy, and each one below it is a hop. The commit waited for the solid arcs, but not for the dashed ones.',
   metrics:
-    'Green dots are commits, plotted by latency. Amber dots are acks that no commit waited for. A diagonal row of amber dots means that a stalled segment’s acks all arrived at once. A ring is a commit that is still waiting. Lines and areas are labeled at their ends.',
+    'Green dots are commits, plotted by latency. Amber dots are acks that no commit waited for. A diagonal row of amber dots means that a stalled copy’s acks all arrived at once. A ring is a commit that is still waiting. Lines and areas are labeled at their ends.',
 };
 
 const TRACKS_NOTE =

@@ -144,7 +144,7 @@ describe('a released link to #q=row', () => {
     });
     for (const { scene, description } of pictures(question)) {
       expect(description).toContain(
-        'PG 0 holds page 5 of shop, page 6 of shop (changed), and page 7 of blog (changed)',
+        'group 0 holds page 5 of shop, page 6 of shop (changed), and page 7 of blog (changed)',
       );
       expect(sceneTexts(scene)).toEqual(expect.arrayContaining(['shop', 'blog']));
     }

@@ -8,11 +8,10 @@ import {
   currentWriter,
   findHostView,
   findNodeOrInstance,
-  hasManyNodes,
   isDownOrDestroyed,
 } from '../../../status/components/nodes.ts';
 import { plural, spellCount, spellNumber } from '../../../text/format.ts';
-import { formatNodesWithVerb, nameGroup } from '../../../text/node-names.ts';
+import { formatNodesWithVerb } from '../../../text/node-names.ts';
 import { partsOf } from '../../../text/subject.ts';
 import {
   type Answer,
@@ -57,10 +56,7 @@ function slowNodeAnswer({ target, on }: ActOf<'slow'>, facts: AnswerFacts, own: 
   const group = slowed ?? own;
   const fastCount = fastMembers(facts.view, group, facts.network.slow).length;
   const fast = fastCount === 0 ? 'no node is' : spellCount(fastCount, 'node is', 'nodes are');
-  const write =
-    facts.view.groups.length > 1
-      ? `A write to ${nameGroup(group.id, hasManyNodes(facts.view))}`
-      : 'A write';
+  const write = facts.view.groups.length > 1 ? `A write to group ${group.id}` : 'A write';
   const detail =
     'k' in group.write
       ? `${write} needs the first ${spellNumber(minQuorumSize(group.write))} acks, and ${fast} at full speed.`

@@ -40,14 +40,14 @@ it.each<[string, (Act | number)[], RegExp, object?]>([
   [
     'a node’s own groups',
     kill('B4'),
-    /^Five nodes left in PG 1 and PG 3: writes continue/,
+    /^Five nodes left in groups 1 and 3: writes continue/,
     FOUR_GROUPS,
   ],
   ['two nodes of different groups', kill('C1 B4'), /^B4 is down.*in every group/, FOUR_GROUPS],
   [
     'an idle group without a quorum',
     kill('B4 A1 B1 C1'),
-    /^Three nodes left in PG 0 and PG 2: no write quorum.*Click A1/,
+    /^Three nodes left in groups 0 and 2: no write quorum.*Click A1/,
     FOUR_GROUPS,
   ],
   [

@@ -82,7 +82,7 @@ function unsortedActionsFor(view: ClusterView, { kind, id }: EntityRef): readonl
         // Offer this only for a node with one segment. If there are several, the user can select
         // each in the diagram.
         ...(segment && others.length === 0
-          ? [selectAction('segment', segment.id, 'its segment')]
+          ? [selectAction('segment', segment.id, 'its copy')]
           : []),
         openAction(id),
       ];
@@ -142,7 +142,7 @@ function segmentActions(view: ClusterView, id: string): readonly MenuAction[] {
   const directActions = actionsForKinds(view, id, 'segment');
   return [
     selectAction('node', segment.host, `node ${segment.host}`),
-    selectAction('group', segment.group, `PG ${segment.group}`),
+    selectAction('group', segment.group, `group ${segment.group}`),
     openAction(segment.host),
     ...directActions,
     ...actionsForKinds(view, segment.host, 'node')
@@ -163,7 +163,7 @@ function pageActions({ groups, instances }: ClusterView, id: number): readonly M
   const cached = instances.flatMap(({ cache }) => cache.filter(({ page }) => page === id));
   const newest = Math.max(0, ...cached.map(({ lsn }) => lsn));
   return [
-    ...(group ? [selectAction('group', group.id, `PG ${group.id}`)] : []),
+    ...(group ? [selectAction('group', group.id, `group ${group.id}`)] : []),
     ...(newest > 0 ? [selectAction('record', newest, `LSN ${newest}`)] : []),
   ];
 }

@@ -74,7 +74,7 @@ function EvidenceList({ evidence }: { readonly evidence: Evidence }) {
   const entities: readonly (readonly [EntityRef['kind'], string, string])[] = [
     ...lsns.map((lsn) => ['record', `${lsn}`, `LSN ${lsn}`] as const),
     ...pages.map((page) => ['page', `${page}`, `page ${page}`] as const),
-    ...segments.map((id) => ['segment', id, `segment ${id}`] as const),
+    ...segments.map((id) => ['segment', id, `copy ${id}`] as const),
     ...instances.map((id) => ['instance', id, id] as const),
   ];
   if (entities.length === 0) return null;

@@ -50,7 +50,7 @@ const KINDS: Partial<Record<FlightView['kind'], { glyph?: string; label?: string
   'gossip-fill': { glyph: 'gossip', label: 'gossip reply' },
   recovery: { label: 'recovery request' },
   'recovery-answer': { label: 'recovery reply' },
-  hydration: { label: 'segment copy' },
+  hydration: { label: 'repair' },
   order: { label: 'control message' },
 };
 

@@ -15,7 +15,7 @@ async function renderAfterCrash(...targets: readonly string[]): Promise<void> {
 it('blocked writes show their cause and a button that unblocks them', async () => {
   await renderAfterCrash('A1', 'B1', 'C1');
   await advanceMs(300);
-  expect(captionRegion()).toHaveTextContent(/Three nodes left in PG 0 and PG 2: writes stop\./);
+  expect(captionRegion()).toHaveTextContent(/Three nodes left in groups 0 and 2: writes stop\./);
   await click('button', /^Restart [ABC]1/, captionRegion());
   await advanceMs(2_000);
   expect(captionRegion()).not.toHaveTextContent('writes stop');
@@ -23,7 +23,7 @@ it('blocked writes show their cause and a button that unblocks them', async () =
 
 it('below the read quorum, the caption shows how many records are not backed up', async () => {
   await renderAfterCrash('A1', 'A2', 'B1', 'B2');
-  expect(captionRegion()).toHaveTextContent(/Two nodes left in PG 0 and PG 2/);
+  expect(captionRegion()).toHaveTextContent(/Two nodes left in groups 0 and 2/);
   expect(captionRegion()).toHaveTextContent(/\d+ redo records? (is|are) not backed up yet\./);
 });
 

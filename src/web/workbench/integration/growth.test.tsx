@@ -13,7 +13,7 @@ import {
 
 async function growVolume(): Promise<void> {
   await selectBySearch('Control plane');
-  await chooseMenuItem(/^Control plane/, /^Grow the volume by one PG/);
+  await chooseMenuItem(/^Control plane/, /^Grow the volume by one group/);
   await advanceMs(100);
 }
 
@@ -25,7 +25,7 @@ it('the volume adds a protection group in a new geometry epoch while commits con
   await growVolume();
   expect(clusterButtons(/holds .*PG 4/)).toHaveLength(6);
   await expectEventsListed('geometry epoch', [
-    /PG 4 is created with 6 segments, in geometry epoch 2/,
+    /Group 4 is created with 6 copies, in geometry epoch 2/,
   ]);
   const zones = readView().groups[4]!.segments.map(({ host }) => host.charAt(0));
   expect(zones.toSorted()).toEqual(['A', 'A', 'B', 'B', 'C', 'C']);

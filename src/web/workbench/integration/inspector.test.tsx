@@ -61,8 +61,8 @@ describe('invariants', () => {
     expect(card).toHaveTextContent(/As expected, .*: “Write quorum 3 of 6”/);
     await user.click(getAll('button', /^Go to /, card)[0]!);
     expect(api.time()).toBeLessThan(20_000);
-    await click('button', /segment 0\/a/, card);
-    expect(get('heading', 'PG 0 on A1', inspector())).toBeVisible();
+    await click('button', /copy 0\/a/, card);
+    expect(get('heading', 'Group 0 on A1', inspector())).toBeVisible();
     await click('button', /^Dismiss/, card);
     expect(card).not.toBeInTheDocument();
     await click('button', /invariants? violated$/);

@@ -212,7 +212,7 @@ describe('with several protection groups', () => {
     }
     await user.selectOptions(get('combobox', 'Protection group'), '0');
     expectPictureOf(0);
-    await pressOn(/^Segment PG 1 slot . on A3/, 'Enter');
+    await pressOn(/^Copy of group 1 slot . on A3/, 'Enter');
     expect(get('combobox', 'Protection group')).toHaveValue('1');
   });
 });

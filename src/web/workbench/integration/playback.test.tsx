@@ -115,7 +115,7 @@ it.each([
     'The ack that completes a write quorum',
     'A commit',
     'A lost write quorum',
-    'A gap in a segment’s log',
+    'A gap in a copy’s log',
     'Any failure',
     'An event that matches the filter',
   ]);

@@ -112,7 +112,7 @@ it('a highlighted fault changes the run only when it is chosen', async () => {
   expect(get('option', /^Kill B2/)).toHaveAttribute('aria-selected', 'true');
   expect(api.hash()).toBe(before);
   await press('Enter');
-  expect(captionRegion()).toHaveTextContent('Five nodes left in PG 0 and PG 2: writes continue.');
+  expect(captionRegion()).toHaveTextContent('Five nodes left in groups 0 and 2: writes continue.');
 });
 
 it('Search opens from the help dialog, and keeps what is typed while it loads', async () => {

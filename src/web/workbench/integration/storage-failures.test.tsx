@@ -66,7 +66,7 @@ describe('killing a node', () => {
 });
 
 describe('losing an AZ and one more node', () => {
-  const BLOCKED = /three nodes left( in PG 0 and PG 2)?: writes stop/i;
+  const BLOCKED = /three nodes left( in groups 0 and 2)?: writes stop/i;
 
   it('blocks the open transactions, which complete after a restart', async () => {
     await renderPage({ run: 'one-group' });
@@ -106,7 +106,7 @@ describe('losing an AZ and one more node', () => {
     expect(readCommitCount()).toBeGreaterThan(commitsAtZoneFailure);
 
     await pressOn(/^Storage node B1, healthy/, 'x');
-    expect(captionRegion()).toHaveTextContent(/Three nodes left in PG \d/);
+    expect(captionRegion()).toHaveTextContent(/Three nodes left in group \d/);
     await advanceMs(500);
     expect(captionRegion()).toHaveTextContent(BLOCKED);
     const waiting = readView();

@@ -154,7 +154,7 @@ function PageLocationTable({ leaves, view }: PageLocationTableProps) {
               {schemas.has(page) ? ` in v${schemas.get(page)?.version}` : null}
             </td>
 
-            <td>PG {groupOfPage({ view }, page)?.id}</td>
+            <td>Group {groupOfPage({ view }, page)?.id}</td>
             <td>{instancesCaching(view, page).join(' ')}</td>
           </tr>
         ))}

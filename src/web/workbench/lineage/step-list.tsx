@@ -77,7 +77,7 @@ interface EntityLinkProps {
 
 const LABEL_PREFIXES: Partial<Record<EntityRef['kind'], string>> = {
   page: 'page ',
-  group: 'PG ',
+  group: 'group ',
   transaction: 'transaction ',
 };
 

@@ -18,24 +18,23 @@ const quorumModel: ChoiceSetting = {
   ...configField<string>('quorumModel'),
   label: 'Write quorum',
   description:
-    'The number of segments that must acknowledge a write. Every read quorum overlaps every write quorum.',
+    'The number of copies that must acknowledge a write. Every read quorum overlaps every write quorum.',
   options: [
     {
       value: '4/6',
       label: '4 of 6',
-      description: 'Aurora’s design. Data survives the loss of an AZ plus one more segment.',
+      description: 'Aurora’s design. Data survives the loss of an AZ plus one more copy.',
     },
     { value: '3/4', label: '3 of 4', description: 'Aurora’s fallback during a long AZ outage.' },
     {
       value: '2/3',
       label: '2 of 3',
-      description: 'One segment per AZ. Losing an AZ plus one more segment can lose data.',
+      description: 'One copy per AZ. Losing an AZ plus one more copy can lose data.',
     },
     {
       value: '6/6',
       label: '6 of 6',
-      description:
-        'Every segment must acknowledge, so one slow or failed segment stalls all writes.',
+      description: 'Every copy must acknowledge, so one slow or failed copy stalls all writes.',
     },
     {
       value: 'full-tail',
@@ -51,8 +50,8 @@ const placement: ChoiceSetting = {
   id: 'placement',
   read: (config) => config.placement ?? 'paired',
   write: (config, value) => ({ ...config, placement: value === 'scattered' ? value : 'paired' }),
-  label: 'Segment placement',
-  description: 'Which two storage nodes in each AZ hold a protection group’s segments.',
+  label: 'Placement of copies',
+  description: 'Which two storage nodes in each AZ hold a protection group’s copies.',
   options: [
     {
       value: 'paired',
@@ -76,7 +75,7 @@ const pgclRule: ChoiceSetting = {
   options: [
     {
       value: 'scl',
-      label: 'From each segment’s complete LSN (SCL)',
+      label: 'From each copy’s complete LSN (SCL)',
       description: 'This is the definition in the 2018 paper.',
     },
     {
@@ -133,7 +132,7 @@ export const SETTING_GROUPS: readonly SettingGroup[] = [
       }),
       numberSetting('hostsPerZone', [2, 100], {
         label: 'Storage nodes per AZ',
-        description: 'With spare nodes, a lost segment can be rebuilt on another node.',
+        description: 'With spare nodes, a lost copy can be rebuilt on another node.',
       }),
       placement,
       numberSetting('cachePages', [MIN_CACHE_PAGES, 4_096], {
@@ -155,7 +154,7 @@ export const SETTING_GROUPS: readonly SettingGroup[] = [
         description: 'They start with no rows cached, so their first reads go to storage.',
       },
       numberSetting('builtPages', [1, 1_024], {
-        label: 'Materialized pages per segment',
+        label: 'Materialized pages per copy',
         description: 'Other pages are reconstructed from the redo log on demand.',
       }),
     ],
@@ -181,14 +180,14 @@ export const SETTING_GROUPS: readonly SettingGroup[] = [
         description: `A full volume adds groups up to this limit, and then rejects writes. Aurora’s published limits: ${volumeLimitsText()}.`,
       }),
       numberSetting('segmentBytes', [1_000, 1_000_000_000_000], {
-        label: 'Segment size',
+        label: 'Size of a copy (segment)',
         description:
           'The amount of data that a repair copies, regardless of how many pages are simulated.',
         unit: GIGABYTES,
       }),
       numberSetting('copyMbps', [1, 1_000_000], {
         label: 'Repair bandwidth',
-        description: 'At 10,000 Mbit/s, copying a 10 GB segment takes 8 seconds.',
+        description: 'At 10,000 Mbit/s, rebuilding a 10 GB copy takes 8 seconds.',
         unit: { unit: 'Mbit/s', per: 1, digits: 0 },
       }),
     ],
@@ -203,7 +202,7 @@ export const SETTING_GROUPS: readonly SettingGroup[] = [
       }),
       numberSetting('lossPpm', [0, 1_000_000], {
         label: 'Message loss',
-        description: 'The probability that a message to or from a segment is dropped.',
+        description: 'The probability that a message to or from a copy is dropped.',
         unit: PPM_AS_PERCENT,
       }),
       numberSetting('duplicatePpm', [0, 1_000_000], {
@@ -243,9 +242,9 @@ export const SETTING_GROUPS: readonly SettingGroup[] = [
         unit: MILLISECONDS,
       }),
       numberSetting('detection.segmentUs', [1_000, 600_000_000], {
-        label: 'Segment timeout',
+        label: 'Storage timeout',
         description:
-          'A segment is suspected of failure after leaving a write unacknowledged for this long. The value is our choice, not a figure from AWS.',
+          'A copy is suspected of failure after leaving a write unacknowledged for this long. The value is our choice, not a figure from AWS.',
         unit: MILLISECONDS,
       }),
       {
@@ -258,7 +257,7 @@ export const SETTING_GROUPS: readonly SettingGroup[] = [
         }),
         label: 'Check every storage node',
         description:
-          'A node that is silent for the segment timeout has all of its segments replaced, even those that get no writes.',
+          'A node that is silent for the storage timeout has all of its copies replaced, even those that get no writes.',
       },
       numberSetting('repairRoundUs', [2_000, 10_000_000], {
         label: 'Repair retry interval',
@@ -284,13 +283,13 @@ export const SETTING_GROUPS: readonly SettingGroup[] = [
       numberSetting('backupEveryUs', [0, DAY_US], {
         label: 'Backup interval',
         description:
-          'How often each segment backs up its log and pages to S3. Use 0 to disable backups.',
+          'How often each copy backs up its log and pages to S3. Use 0 to disable backups.',
         unit: MILLISECONDS,
       }),
       numberSetting('scrubEveryUs', [0, DAY_US], {
         label: 'Scrub interval',
         description:
-          'How often each segment validates its page checksums. Use 0 to disable scrubbing.',
+          'How often each copy validates its page checksums. Use 0 to disable scrubbing.',
         unit: MILLISECONDS,
       }),
     ],

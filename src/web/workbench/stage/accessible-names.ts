@@ -69,12 +69,12 @@ function describeSegment(view: ClusterView, segment: SegmentView | undefined): s
   const { group, slot, host, scl, ahead } = segment;
   const gap = ahead.length > 0 ? ', records missing' : '';
   const status = segmentStatus(view, segment).label;
-  return `Segment PG ${group} slot ${slot} on ${host}, ${status}, SCL ${scl}${gap}`;
+  return `Copy of group ${group} slot ${slot} on ${host}, ${status}, SCL ${scl}${gap}`;
 }
 
 function describeStorageNode(view: ClusterView, host: HostView): string {
   const segments = findSegments(view, host.segments);
-  const segmentList = formatList(segments.map(({ group, slot }) => `PG ${group} slot ${slot}`));
+  const segmentList = formatList(segments.map(({ group, slot }) => `group ${group} slot ${slot}`));
   return [
     `Storage node ${host.id}`,
     nodeStatusWithSegments(view, host).label,
@@ -84,4 +84,4 @@ function describeStorageNode(view: ClusterView, host: HostView): string {
 }
 
 const describeMissingRecords = ({ group, scl }: SegmentView): string =>
-  `PG ${group} missing records after LSN ${scl}`;
+  `group ${group} missing records after LSN ${scl}`;

@@ -92,7 +92,7 @@ describe('a membership change', () => {
     expect(texts).toContain('and');
     expect(model.copies).toHaveLength(1);
     expect(noteOf(model.copies[0]!.to)).toMatch(/\d+%/);
-    expect(noteOf('control')).toContain('repairing PG 0');
+    expect(noteOf('control')).toContain('repairing group 0');
   });
 
   it('counts four sets if a second member fails during the change', () => {

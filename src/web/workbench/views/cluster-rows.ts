@@ -14,7 +14,7 @@ export function clusterTableRows(view: ClusterView): readonly (readonly (string 
     host.segments
       .map((id) => {
         const segment = segments.get(id);
-        return segment ? `PG ${segment.group} segment ${segment.member}: SCL ${segment.scl}` : id;
+        return segment ? `Group ${segment.group} copy ${segment.member}: SCL ${segment.scl}` : id;
       })
       .join('; '),
     host.diskQueue,

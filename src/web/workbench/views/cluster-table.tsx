@@ -8,8 +8,8 @@ export function ClusterTable() {
   if (!view) return null;
   return (
     <DataTable
-      caption="Storage nodes and their segments (simulated)."
-      headers={['Storage node', 'AZ', 'State', 'Segments', 'Disk queue']}
+      caption="Storage nodes and their copies (simulated)."
+      headers={['Storage node', 'AZ', 'State', 'Copies', 'Disk queue']}
       rows={clusterTableRows(view)}
     />
   );

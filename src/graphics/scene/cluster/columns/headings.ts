@@ -118,7 +118,7 @@ function diskWordings(headings: Headings, layout: ClusterLayout): Wordings {
     return [`${name === 'page' ? page : name} on disk`, `${name} on disk`, name];
   }
   if (layout.isNarrow) return [];
-  const name = disk === 'pages' ? disk : 'segments';
+  const name = disk === 'pages' ? disk : 'copies';
   return [...(disk === 'all segments' ? ['protection groups'] : []), `${name} on disk`, name];
 }
 

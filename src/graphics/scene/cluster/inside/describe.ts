@@ -55,9 +55,9 @@ export function describeNode({ id, segments }: NodeModel, node: NodeInterior): s
     state === 'down'
       ? `Inside ${id}: its memory is lost.`
       : `Inside ${id}, in memory: ${formatCount(node.queuedCount, 'queued record')} and ${formatCount(node.cache.length, 'cached page')}.`,
-    `On disk: ${formatCount(segments.length, 'segment')}.`,
+    `On disk: ${formatCount(segments.length, 'copy', 'copies')}.`,
     segment &&
-      `The segment of protection group ${segment.group} has a log of ${formatCount(segment.recordCount, 'redo record')}${segment.isTail ? ', and no pages' : ''}.`,
+      `The copy of protection group ${segment.group} has a log of ${formatCount(segment.recordCount, 'redo record')}${segment.isTail ? ', and no pages' : ''}.`,
     node.row && describeRow(node.row),
     ...node.lanes.map(describeLane),
     lastRun &&

@@ -235,7 +235,7 @@ function drawSegments({ pen, labels, node, row, log, xs, disk, footerY }: Drawin
   const named = `${hasOthers ? 'groups' : 'group'} ${groups.join(', ')}`;
   const names = segment.isOnlyGroup
     ? ['redo log']
-    : [`protection ${named}`, named, formatCount(groups.length, 'segment')];
+    : [`protection ${named}`, named, formatCount(groups.length, 'copy', 'copies')];
   const { shown, earlier } = countInView(node, row, xs);
   const all = formatCount(recordCount, 'record');
   const isPart = log.lsnsPerColumn === 1 && shown > 0 && shown < recordCount;
@@ -259,7 +259,7 @@ function drawNode(drawing: Drawing, frame: InteriorFrame): void {
   if (state !== 'running')
     labels.put(['everything here was lost', 'lost'], x + 30, center(memory).y, failure);
   if (state === 'destroyed') labels.put(['the disk was destroyed'], x, y, failure);
-  else if (!segment) labels.put(['no segments yet'], x, y, { align: 'center' });
+  else if (!segment) labels.put(['no copies yet'], x, y, { align: 'center' });
   if (!segment) return;
   if (state === 'running') {
     drawMemory(drawing);

@@ -26,7 +26,10 @@ export function segmentChips(
   const [minPx, maxPx] = segments.some(({ pages }) => pages.length > 0)
     ? [MIN_PAGED_CHIP_PX, PAGED_SEGMENT_PX]
     : [MIN_CHIP_PX, SPELLED_NAME_PX + 10];
-  const pitch = mode === 'all segments' ? clamp(sharePx, minPx, maxPx) : CHIP_PX;
+  const pitch =
+    mode === 'all segments'
+      ? clamp(sharePx, minPx, maxPx)
+      : clamp(sharePx, CHIP_PX, SPELLED_NAME_PX + 10);
   const fitting = Math.max(1, Math.floor((disk.w + 2) / pitch));
   const count = segments.length > fitting ? Math.max(1, fitting - 1) : fitting;
   const skipped = Math.max(0, segments.findIndex(({ isFollowed }) => isFollowed) + 1 - count);

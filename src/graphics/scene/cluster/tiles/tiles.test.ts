@@ -303,7 +303,7 @@ it('keeps a tile’s menu off its neighbors', () => {
 it('opens a node in one of its groups, and counts all its segments', () => {
   const picture = draw(terabyte().until('commit-returned'), LAPTOP, { opened: { id: 'A5' } });
   const count = picture.view.hosts.find(({ id }) => id === 'A5')!.segments.length;
-  expect(picture.openedDescription!()).toContain(`${count} segments`);
+  expect(picture.openedDescription!()).toContain(`${count} copies`);
   expect(picture.openedDescription!()).toContain(`protection group ${picture.model.count!.group} `);
 });
 

@@ -21,11 +21,11 @@ export const FAULT_NARRATORS: NoteNarrators<FaultNote['type']> = {
     sentence:
       state === 'restored'
         ? `AZ ${az} is back up: its storage nodes catch up from their peers`
-        : `AZ ${az} is down: every protection group loses its two segments there`,
+        : `AZ ${az} is down: every protection group loses its two copies there`,
     why:
       state === 'restored'
         ? 'Its storage nodes kept their data on disk. Gossip fills in the redo records that they missed.'
-        : 'Writes continue if the other four segments are up, but every write now needs all four acks.',
+        : 'Writes continue if the other four copies are up, but every write now needs all four acks.',
     rule: PUBLISHED_RULES.zoneFails,
   }),
   'instance-not-started': ({ az, reason }) => ({
@@ -102,16 +102,16 @@ export const FAULT_NARRATORS: NoteNarrators<FaultNote['type']> = {
   }),
   'simulated-fault': ({ is, state, targets, forUs }) => {
     const [faultName, why] = SIMULATED_FAULT_TEXT[is];
-    const targetCount = formatCount(
-      targets.length,
-      is === 'replica-failure' ? 'replica' : 'segment',
-    );
+    const targetCount =
+      is === 'replica-failure'
+        ? formatCount(targets.length, 'replica')
+        : formatCount(targets.length, 'copy', 'copies');
     const isOver = state === 'over';
     return {
       glyph: isOver ? 'heal' : 'fail',
       sentence: `Simulated ${faultName} of ${targetCount} ${isOver ? 'ends' : `begins and will last ${formatDuration(forUs)}`}`,
       why: isOver
-        ? 'The fault has expired. Segments and replicas that missed redo records now catch up.'
+        ? 'The fault has expired. Copies and replicas that missed redo records now catch up.'
         : why,
       rule: PUBLISHED_RULES.injectedFault,
     };
@@ -139,8 +139,8 @@ export const FAULT_NARRATORS: NoteNarrators<FaultNote['type']> = {
 
 const SIMULATED_FAULT_TEXT = {
   'replica-failure': ['failure', 'A fault injection query blocks the redo stream from the writer.'],
-  'disk-failure': ['disk failure', 'A fault injection query blocks requests to these segments.'],
-  'disk-congestion': ['congestion', 'A fault injection query delays requests to these segments.'],
+  'disk-failure': ['disk failure', 'A fault injection query blocks requests to these copies.'],
+  'disk-congestion': ['congestion', 'A fault injection query delays requests to these copies.'],
 } as const;
 
 const INSTANCE_STATE_TEXT: Readonly<Record<NoteOf<'instance'>['state'], Omit<StateText, 'rule'>>> =
@@ -234,25 +234,25 @@ const NODE_STATE_TEXT: Readonly<Record<NodeState, StateText>> = {
   down: {
     glyph: 'fail',
     phrase: 'is down',
-    why: 'Its segments stop responding. Records on disk are kept, and records queued in memory are lost.',
+    why: 'Its copies stop responding. Records on disk are kept, and records queued in memory are lost.',
     rule: PUBLISHED_RULES.nodeFails,
   },
   restarting: {
     glyph: 'heal',
     phrase: 'is restarting',
-    why: 'Its segments return with the data that is on disk.',
+    why: 'Its copies return with the data that is on disk.',
     rule: PUBLISHED_RULES.restartedNode,
   },
   up: {
     glyph: 'heal',
-    phrase: 'is up: its segments catch up from their peers',
+    phrase: 'is up: its copies catch up from their peers',
     why: 'Gossip fills in the redo records that were sent while it was down.',
     rule: PUBLISHED_RULES.restartedNode,
   },
   slow: {
     glyph: 'fail',
     phrase: 'is slow',
-    why: 'Its segments still acknowledge writes, but later than the others.',
+    why: 'Its copies still acknowledge writes, but later than the others.',
     rule: PUBLISHED_RULES.slowNode,
   },
   'normal speed': {
@@ -276,7 +276,7 @@ const NODE_STATE_TEXT: Readonly<Record<NodeState, StateText>> = {
   lost: {
     glyph: 'fail',
     phrase: 'is destroyed, along with its disk',
-    why: 'Each of its segments must be rebuilt from the remaining segments of its protection group.',
+    why: 'Each of its copies must be rebuilt from the remaining copies of its protection group.',
     rule: PUBLISHED_RULES.nodeFails,
   },
   connected: {

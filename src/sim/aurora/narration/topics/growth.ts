@@ -8,7 +8,7 @@ import { PUBLISHED_RULES } from '../rules.ts';
 export const GROWTH_NARRATORS: NoteNarrators<VolumeGrowthNote['type']> = {
   'growth-asked': ({ group, by }, { nameOf }) => ({
     glyph: 'wait',
-    sentence: `${by === null ? 'The user' : nameOf(by)} requests a new protection group, ${groupLabel(group)}`,
+    sentence: `${by === null ? 'The user' : nameOf(by)} requests a new protection group, number ${group}`,
     why:
       by === null
         ? 'A volume can grow before it is full.'
@@ -18,7 +18,7 @@ export const GROWTH_NARRATORS: NoteNarrators<VolumeGrowthNote['type']> = {
   'growth-placed': ({ group, hosts }) => ({
     glyph: 'node',
     sentence: `Control plane places ${groupLabel(group)} on ${formatList(hosts)}`,
-    why: 'It picks two storage nodes in each AZ, preferring those with the fewest segments.',
+    why: 'It picks two storage nodes in each AZ, preferring those with the fewest copies.',
     rule: PUBLISHED_RULES.placement,
     refs: { groups: [group], hosts },
   }),
@@ -30,8 +30,8 @@ export const GROWTH_NARRATORS: NoteNarrators<VolumeGrowthNote['type']> = {
   }),
   'group-founded': ({ group, epoch, segments }) => ({
     glyph: 'heal',
-    sentence: `${groupLabel(group)} is created with ${formatCount(segments, 'segment')}, in geometry epoch ${epoch}`,
-    why: 'The volume’s metadata now lists it. Other segments learn the new epoch from their next request.',
+    sentence: `Group ${group} is created with ${formatCount(segments, 'copy', 'copies')}, in geometry epoch ${epoch}`,
+    why: 'The volume’s metadata now lists it. Other copies learn the new epoch from their next request.',
     rule: PUBLISHED_RULES.geometry,
   }),
   'geometry-learnt': ({ instance, epoch, groups }, { nameOf }) => ({

@@ -20,8 +20,8 @@ const DETECTION_TEXT: Readonly<Record<NoteOf<'block-bad'>['found'], string>> = {
 
 const describeResponders = (segments: readonly string[]): string =>
   segments.length === 0
-    ? 'no segment responded'
-    : `only ${formatCount(segments.length, 'segment')} responded`;
+    ? 'no copy responded'
+    : `only ${formatCount(segments.length, 'copy', 'copies')} responded`;
 
 /**
  * Narrators for backup, restore, scrubbing, page repair, deferred background work and quorum loss.
@@ -51,7 +51,7 @@ export const MAINTENANCE_NARRATORS: NoteNarrators<MaintenanceNote['type']> = {
   'block-repaired': ({ segment, peer, page, lsn, tookUs }, { hostOf }) => ({
     glyph: 'heal',
     sentence: `${hostOf(peer)} sends page ${page} (LSN ${lsn}) to ${hostOf(segment)} to replace the corrupted copy`,
-    why: `The repair took ${formatDuration(tookUs)}. Meanwhile, other segments served reads of the page.`,
+    why: `The repair took ${formatDuration(tookUs)}. Meanwhile, other copies served reads of the page.`,
     rule: PUBLISHED_RULES.scrub,
     refs: { segments: [segment, peer], pages: [page], lsns: [singleLsnRange(lsn)] },
   }),
@@ -79,29 +79,29 @@ export const MAINTENANCE_NARRATORS: NoteNarrators<MaintenanceNote['type']> = {
   }),
   'write-quorum-lost': ({ group, heard }, { reporter }) => ({
     glyph: 'fail',
-    sentence: `${groupLabel(group)} loses its write quorum: writes are blocked`,
-    why: `The writer resent its redo records to every segment, and ${describeResponders(heard)}.`,
+    sentence: `Group ${group} loses its write quorum: writes are blocked`,
+    why: `The writer resent its redo records to every copy, and ${describeResponders(heard)}.`,
     rule: PUBLISHED_RULES.noWriteQuorum,
     refs: { groups: [group], segments: heard, instances: [reporter] },
   }),
   'write-quorum-regained': ({ group, waitedUs }, { reporter }) => ({
     glyph: 'heal',
-    sentence: `${groupLabel(group)} regains its write quorum after ${formatDuration(waitedUs)}`,
+    sentence: `Group ${group} regains its write quorum after ${formatDuration(waitedUs)}`,
     why: 'The pending redo records are now durable, and writes resume.',
     rule: PUBLISHED_RULES.noWriteQuorum,
     refs: { groups: [group], instances: [reporter] },
   }),
   'read-quorum-lost': ({ group, heard }) => ({
     glyph: 'fail',
-    sentence: `${groupLabel(group)} also loses its read quorum`,
+    sentence: `Group ${group} also loses its read quorum`,
     why: `Crash recovery and repair would have to wait: ${describeResponders(heard)}.`,
     rule: PUBLISHED_RULES.noReadQuorum,
     refs: { groups: [group], segments: heard },
   }),
   'read-quorum-regained': ({ group, heard }) => ({
     glyph: 'heal',
-    sentence: `${groupLabel(group)} regains its read quorum`,
-    why: `${formatCount(heard.length, 'segment')} responded. Between them, they have every durable record.`,
+    sentence: `Group ${group} regains its read quorum`,
+    why: `${formatCount(heard.length, 'copy', 'copies')} responded. Between them, they have every durable record.`,
     rule: PUBLISHED_RULES.noReadQuorum,
     refs: { groups: [group], segments: heard },
   }),

@@ -58,7 +58,7 @@ function describePageRequest(
     sentence: hedged
       ? `${instanceName} also requests page ${page} from ${host}: the first reply wins`
       : `${instanceName} requests page ${page} from ${host}, as of LSN ${readPoint}`,
-    ...explainSegmentChoice(note, `${host}’s segment of ${groupLabel(group)}`, writer),
+    ...explainSegmentChoice(note, `${host}’s copy of ${groupLabel(group)}`, writer),
   };
 }
 
@@ -73,12 +73,12 @@ function explainSegmentChoice(
 ): Pick<NoteDescription, 'why' | 'rule'> {
   if (hedged) {
     return {
-      why: 'The first segment is taking longer than expected to reply.',
+      why: 'The first copy is taking longer than expected to reply.',
       rule: PUBLISHED_RULES.hedge,
     };
   }
   if (instance !== writer) {
-    const why = `A replica receives no acks, so it does not know which segments are complete. It tries ${segmentLabel}, which refuses if its SCL is below ${readPoint}.`;
+    const why = `A replica receives no acks, so it does not know which copies are complete. It tries ${segmentLabel}, which refuses if its SCL is below ${readPoint}.`;
     return { why, rule: PUBLISHED_RULES.acceptRead };
   }
   const why = `The writer knows from acks that ${segmentLabel} is complete up to the read point, LSN ${readPoint}.`;
@@ -117,22 +117,22 @@ const REFUSAL_TEXT: Readonly<
 > = {
   behind: [
     'its SCL is below the read point',
-    'The instance tries another segment, while this one catches up by gossip.',
+    'The instance tries another copy, while this one catches up by gossip.',
     PUBLISHED_RULES.acceptRead,
   ],
   'below-floor': [
     'that version is no longer kept',
-    'The read point is older than the garbage collection point of this segment.',
+    'The read point is older than the garbage collection point of this copy.',
     PUBLISHED_RULES.acceptRead,
   ],
   corrupt: [
     'the stored page is corrupted',
-    'A corrupted page is never returned. Another segment serves the read and repairs this copy.',
+    'A corrupted page is never returned. Another copy serves the read and repairs this one.',
     PUBLISHED_RULES.scrub,
   ],
   hydrating: [
     'it has no pages yet',
-    'It is a new segment that is still copying pages from a peer.',
+    'It is a new copy that is still fetching pages from a peer.',
     PUBLISHED_RULES.hydration,
   ],
   tail: [

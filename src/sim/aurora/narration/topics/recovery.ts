@@ -52,7 +52,7 @@ export const RECOVERY_NARRATORS: NoteNarrators<RecoveryNote['type']> = {
   'range-recorded': ({ epoch, above, upTo }) => ({
     glyph: 'store',
     sentence: `Control plane records epoch ${epoch}’s truncation range: ${formatLsnRange(above + 1, upTo)}`,
-    why: 'The range is recorded before any segment truncates, so an interrupted recovery can be repeated.',
+    why: 'The range is recorded before any copy truncates, so an interrupted recovery can be repeated.',
     rule: PUBLISHED_RULES.truncate,
     refs: { lsns: [{ first: above + 1, last: upTo }] },
   }),
@@ -61,8 +61,8 @@ export const RECOVERY_NARRATORS: NoteNarrators<RecoveryNote['type']> = {
     glyph: 'ack',
     sentence: `${hostOf(segment)} reports SCL ${scl} for ${groupLabel(group)} (${formatCount(answers, 'reply', 'replies')} so far)`,
     why: hasReadQuorum
-      ? 'The replies form a read quorum, so every durable record is on at least one of these segments.'
-      : `This segment has ${formatCount(records, 'record')} that may not be durable. More replies are needed for a read quorum.`,
+      ? 'The replies form a read quorum, so every durable record is on at least one of these copies.'
+      : `This copy has ${formatCount(records, 'record')} that may not be durable. More replies are needed for a read quorum.`,
     rule: PUBLISHED_RULES.recoverPoints,
     refs: { segments: [segment], lsns: [singleLsnRange(scl)] },
   }),
@@ -125,7 +125,7 @@ function describeStaleEpochRefusal(
   return {
     glyph: 'fail',
     sentence: `${hostOf(segment)} rejects a request from ${name}: ${stale}`,
-    why: `The ${messageDisplayName(what)} carries epoch ${presented}, but the segment is in epoch ${known}.`,
+    why: `The ${messageDisplayName(what)} carries epoch ${presented}, but the copy is in epoch ${known}.`,
     rule: PUBLISHED_RULES.volumeEpoch,
     refs: sender.includes('/')
       ? { segments: [segment, sender as typeof segment] }
@@ -157,7 +157,7 @@ const RECOVERY_PHASE_TEXT: Readonly<Record<RecoveryPhase, PhaseText>> = {
   },
   completing: {
     phrase: 'copies the surviving records to a write quorum',
-    why: 'A surviving record may be on only one segment. It must be durable before any query sees it.',
+    why: 'A surviving record may be on only one copy. It must be durable before any query sees it.',
     rule: PUBLISHED_RULES.completeFirst,
   },
   opening: {

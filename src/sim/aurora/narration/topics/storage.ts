@@ -35,7 +35,7 @@ export const STORAGE_NARRATORS: NoteNarrators<StorageNote['type']> = {
   'gap-found': ({ segment, after, before }, { hostOf }) => ({
     glyph: 'fail',
     sentence: `${hostOf(segment)} finds a gap in ${groupLabel(groupOfSegment(segment))} between LSNs ${after} and ${before}`,
-    why: `LSN ${before} links back to a record that this segment is missing, so its SCL stays at ${after}.`,
+    why: `LSN ${before} links back to a record that this copy is missing, so its SCL stays at ${after}.`,
     rule: PUBLISHED_RULES.gap,
     refs: { segments: [segment], lsns: [{ first: after, last: before }] },
   }),
@@ -63,15 +63,15 @@ export const STORAGE_NARRATORS: NoteNarrators<StorageNote['type']> = {
   }),
   'segment-state': ({ segment, state }, { hostOf }) => ({
     glyph: state === 'complete' ? 'heal' : state === 'down' ? 'fail' : 'gossip',
-    sentence: `${hostOf(segment)}’s segment of ${groupLabel(groupOfSegment(segment))} is ${SEGMENT_STATE_LABELS[state]}`,
+    sentence: `${hostOf(segment)}’s copy of ${groupLabel(groupOfSegment(segment))} is ${SEGMENT_STATE_LABELS[state]}`,
     why: {
       complete: 'It has no known gaps in its redo log.',
       'catching up': 'It is missing some redo records, and requests them from its peers.',
       down: 'Its storage node is down. The data stays on disk.',
       hydrating:
-        'It is a new segment. It copies pages from a peer while it receives new redo from the writer.',
+        'It is a new copy. It fetches pages from a peer while it receives new redo from the writer.',
       retired:
-        'Another segment has replaced it. Its data is kept until the membership change is recorded.',
+        'Another copy has replaced it. Its data is kept until the membership change is recorded.',
       absent: 'That storage node no longer has any of its data.',
     }[state],
     rule: state === 'down' ? PUBLISHED_RULES.nodeFails : PUBLISHED_RULES.segmentComplete,
@@ -85,7 +85,7 @@ function describePersisted(note: NoteOf<'persisted'>): NoteDescription {
     sentence: `${host} writes ${formatLsnRange(first, last)} to disk (${formatDuration(diskUs)})`,
     why:
       sclTo > sclFrom
-        ? `Storage step 2 of 8: the SCL of its segment of ${groupLabel(groupOfSegment(segment))} advances to ${sclTo}, and it sends the writer an ack.`
+        ? `Storage step 2 of 8: the SCL of its copy of ${groupLabel(groupOfSegment(segment))} advances to ${sclTo}, and it sends the writer an ack.`
         : `Storage step 2 of 8: it sends the writer an ack, but its SCL stays at ${sclTo}.`,
     rule: PUBLISHED_RULES.foreground,
     refs: { segments: [segment], hosts: [host], lsns: [{ first, last }] },

@@ -40,7 +40,7 @@ export const WRITE_PATH_NARRATORS: NoteNarrators<WritePathNote['type']> = {
   }),
   'batch-sent': ({ group, first, last, count: records, bytes }, { nameOf, reporter }) => ({
     glyph: 'redo',
-    sentence: `${nameOf(reporter)} sends ${formatLsnRange(first, last)} to the segments of ${groupLabel(group)}`,
+    sentence: `${nameOf(reporter)} sends ${formatLsnRange(first, last)} to the copies of ${groupLabel(group)}`,
     why: `The batch has ${formatCount(records, 'redo record')} (${formatCount(bytes, 'byte')}), and goes only to this protection group.`,
     rule: records === 1 ? PUBLISHED_RULES.redoOnly : PUBLISHED_RULES.boxcar,
     refs: { groups: [group], lsns: [{ first, last }], instances: [reporter] },
@@ -48,8 +48,8 @@ export const WRITE_PATH_NARRATORS: NoteNarrators<WritePathNote['type']> = {
   acked: describeAck,
   pgcl: ({ group, from, to }, { reporter }) => ({
     glyph: 'durable',
-    sentence: `${groupLabel(group)} is complete up to LSN ${to} (PGCL)`,
-    why: `A write quorum of its segments has every record up to LSN ${to} (previously ${from}).`,
+    sentence: `Group ${group} is complete up to LSN ${to} (PGCL)`,
+    why: `A write quorum of its copies has every record up to LSN ${to} (previously ${from}).`,
     rule: PUBLISHED_RULES.groupDurable,
     refs: { groups: [group], lsns: [singleLsnRange(to)], instances: [reporter] },
   }),
@@ -147,7 +147,7 @@ function describeSchemaChange(
 
 function describePageLocation(pages: readonly number[], groups: readonly number[]): string {
   const pagesLabel = pages.length === 1 ? `page ${pages[0]}` : formatCount(pages.length, 'page');
-  return `${pagesLabel} in ${groups.length === 1 ? groupLabel(groups[0] ?? 0) : formatCount(groups.length, 'PG')}`;
+  return `${pagesLabel} in ${groups.length === 1 ? groupLabel(groups[0] ?? 0) : formatCount(groups.length, 'group')}`;
 }
 
 const lsnBounds = (records: readonly LogRecord[]): { readonly first: Lsn; readonly last: Lsn } => ({
@@ -173,8 +173,8 @@ function describeAck(
     sentence: `${host} acks LSN ${lsn}${describeQuorumProgress(note, completesQuorum)}`,
     why:
       scl < lsn
-        ? `Its segment of ${groupLabel(group)} has a gap after LSN ${scl}, so this ack does not yet count toward the write quorum.`
-        : `${copies} of ${members} segments of ${groupLabel(group)} ${plural(copies, 'has', 'have')} every record up to LSN ${lsn}. The write quorum is ${needed}.`,
+        ? `Its copy of ${groupLabel(group)} has a gap after LSN ${scl}, so this ack does not yet count toward the write quorum.`
+        : `${copies} of ${members} copies of ${groupLabel(group)} ${plural(copies, 'has', 'have')} every record up to LSN ${lsn}. The write quorum is ${needed}.`,
     rule: PUBLISHED_RULES.groupDurable,
     refs: {
       segments: [segment],

@@ -146,8 +146,8 @@ function entityEntries(view: ClusterView): readonly PaletteEntry[] {
     })),
     ...view.groups.map(({ id }) => ({
       ...entryFor('group', String(id), 'protection group'),
-      name: `PG ${id}`,
-      keywords: [`protection group ${id}`, `group ${id}`, `PG ${id}, protection group`],
+      name: `Group ${id}`,
+      keywords: [`protection group ${id}`, `PG ${id}`, `PG ${id}, protection group`],
     })),
     // The diagram shows these services only when they are relevant, but they can always be searched
     // for.
@@ -165,8 +165,12 @@ function entityEntries(view: ClusterView): readonly PaletteEntry[] {
     ...view.groups.flatMap(({ segments }) =>
       segments.map(({ id, host, group, slot }) => ({
         ...entryFor('segment', id, 'segment'),
-        name: `Segment of PG ${group} on ${host}`,
-        keywords: [`copy on ${host}`, `PG ${group} slot ${slot}`],
+        name: `Copy of group ${group} on ${host}`,
+        keywords: [
+          `copy on ${host}`,
+          `segment of PG ${group} on ${host}`,
+          `PG ${group} slot ${slot}`,
+        ],
       })),
     ),
   ];

@@ -43,10 +43,10 @@ export function recordDetails(view: ClusterView, lsn: number): EntityDetails {
   return {
     kind: 'Redo record',
     name: `LSN ${lsn}`,
-    location: group ? `PG ${group.id}` : '',
+    location: group ? `group ${group.id}` : '',
     keyFacts: [
       { label: 'Durable', term: 'VDL', value: isDurable ? 'yes' : notDurable },
-      ...(holders ? [{ label: 'Segments that have it', value: holders }] : []),
+      ...(holders ? [{ label: 'Copies that have it', value: holders }] : []),
     ],
     facts: consistencyPointFacts(view),
     tables: group ? [recordTable(view, group, lsn)] : [],
@@ -54,7 +54,7 @@ export function recordDetails(view: ClusterView, lsn: number): EntityDetails {
 }
 
 const recordTable = (view: ClusterView, { segments }: GroupView, lsn: number) => ({
-  caption: 'Segments',
+  caption: 'Copies',
   columns: ['Slot', 'Node', 'Stored', 'Acked'],
   rows: segments.map((segment) => {
     const state = recordState(view, segment, lsn);
@@ -81,7 +81,7 @@ export function pageDetails(view: ClusterView, page: number): EntityDetails {
   const newestLsn = Math.max(0, ...cached.map(({ lsn }) => lsn));
   return {
     name: `Page ${page}`,
-    location: group ? `PG ${group.id}` : '',
+    location: group ? `group ${group.id}` : '',
     description: group ? '' : 'This page is not part of the volume.',
     keyFacts: [
       { label: 'Cached on', term: 'buffer cache', value: instances || 'none' },
@@ -96,7 +96,7 @@ export function pageDetails(view: ClusterView, page: number): EntityDetails {
       },
       {
         caption: 'Materialized versions',
-        columns: ['Segment', 'Page LSN', 'Pending redo'],
+        columns: ['Copy', 'Page LSN', 'Pending redo'],
         rows: stored.map(({ host, slot, lsn, chain }) => [
           `${host} · ${slot}`,
           formatLsn(lsn),

@@ -72,7 +72,11 @@ it('the volume summary shows no LSNs during recovery until the VDL is determined
 it.each([
   ['node', 'A2', ['Kill A2', 'Restore speed of A2', 'Partition A2 from the network']],
   ['instance', 'R1', ['Kill R1', 'Promote R1 to writer', 'Partition R1 from the network']],
-  ['segment', '0/a', ['Kill A1', 'Replace this segment of PG 0', 'Corrupt page 7 of PG 0 on A1']],
+  [
+    'segment',
+    '0/a',
+    ['Kill A1', 'Replace this copy of group 0', 'Corrupt page 7 of group 0 on A1'],
+  ],
 ] as const)('the most common actions for a %s are listed first', (kind, id, expected) => {
   const labels = menuActionsFor(view, { kind, id }).map(({ label }) => label);
   expect(labels.slice(0, 3)).toEqual(expected);

@@ -93,7 +93,8 @@ const RECOVERY_PHASE_TEXT: Readonly<Record<RecoveryPhase, string>> = {
     'To find the end of the log, the writer is collecting SCLs from a read quorum of each protection group.',
   truncating:
     'The writer is recording the truncated LSN range on a write quorum of each protection group.',
-  completing: 'Segments are copying under-replicated redo records until a write quorum has them.',
+  completing:
+    'Storage nodes are copying under-replicated redo records until a write quorum has them.',
   opening:
     'The writer is opening the volume. Uncommitted transactions are rolled back in the background.',
 };
@@ -128,8 +129,8 @@ function recoveryFacts({ recovery }: InstanceView): readonly OptionalFact[] {
 }
 
 const recoveryRepliesTable = ({ groups }: RecoveryView) => ({
-  caption: 'Replies from segments',
-  columns: ['PG', 'Replies', 'Needed', 'Quorum met'],
+  caption: 'Replies from copies',
+  columns: ['Group', 'Replies', 'Needed', 'Quorum met'],
   rows: groups.map(({ id, answered, needed, complete }) => [
     String(id),
     String(answered.length),
@@ -147,7 +148,7 @@ const driverTable = ({ groups }: ClusterView) => ({
   columns: ['Pages', 'Group', 'Storage nodes'],
   rows: groups.map(({ id, firstPage, lastPage, segments }) => [
     `${firstPage}–${lastPage}`,
-    `PG ${id}`,
+    `Group ${id}`,
     segments.map(({ host }) => host).join(' '),
   ]),
 });
@@ -220,7 +221,7 @@ function hitRateText({ hits, misses }: InstanceView): string {
 
 const cacheTable = (instance: InstanceView) => ({
   caption: 'Cached pages, most recently used first',
-  columns: ['Page', 'PG', 'Page LSN', 'Evictable'],
+  columns: ['Page', 'Group', 'Page LSN', 'Evictable'],
   rows: instance.cache
     .slice(0, 12)
     .map(({ page, group, lsn, durable }) => [

@@ -26,7 +26,7 @@ function controlPlaneDetails(view: ClusterView): EntityDetails {
   return {
     name: 'Control plane',
     description: isControlPlaneUp(view)
-      ? 'The control plane tracks epochs and group membership, monitors instances, and replaces failed segments.'
+      ? 'The control plane tracks epochs and group membership, monitors instances, and replaces failed copies.'
       : 'Reads and writes do not need the control plane, but failover, repair, and volume growth have to wait for it.',
     keyFacts: [
       { label: 'Volume epoch', term: 'epoch', value: formatNumber(volume.epoch) },
@@ -45,7 +45,10 @@ function controlPlaneDetails(view: ClusterView): EntityDetails {
         label: 'Old and new writer',
         value: `${failover.from} → ${failover.target ?? 'not chosen yet'}`,
       },
-      growing && { label: 'Adding', value: `PG ${growing.group}, geometry epoch ${growing.epoch}` },
+      growing && {
+        label: 'Adding',
+        value: `group ${growing.group}, geometry epoch ${growing.epoch}`,
+      },
       patching.length > 0 && { label: 'Patching', value: patching.join(', ') },
       withoutZone && { label: 'Removed from quorums', value: `AZ ${withoutZone}` },
     ],
@@ -54,8 +57,8 @@ function controlPlaneDetails(view: ClusterView): EntityDetails {
 }
 
 const repairTable = ({ groups }: ClusterView): FactTable => ({
-  caption: 'Segments being replaced',
-  columns: ['PG', 'Old', 'New', 'Node', 'Copied'],
+  caption: 'Copies being replaced',
+  columns: ['Group', 'Old', 'New', 'Node', 'Copied'],
   rows: groups.flatMap(({ id, places }) =>
     places.flatMap(({ member, replacement }) =>
       replacement

@@ -42,10 +42,10 @@ export function storageNodeDetails(view: ClusterView, id: string): EntityDetails
     ],
     tables: [
       {
-        caption: 'Segments on this node',
-        columns: ['Segment', 'SCL', 'Gaps', 'State'],
+        caption: 'Copies on this node',
+        columns: ['Copy', 'SCL', 'Gaps', 'State'],
         rows: segments.map((segment) => [
-          `PG ${segment.group} · ${segment.slot}`,
+          `Group ${segment.group} · ${segment.slot}`,
           formatLsn(segment.scl),
           segment.ahead.length > 0 ? formatNumber(segment.ahead.length) : 'none',
           segmentStatusText(view, segment),
@@ -56,8 +56,10 @@ export function storageNodeDetails(view: ClusterView, id: string): EntityDetails
 }
 
 const groupsText = ([first, ...more]: readonly SegmentView[]): string => {
-  if (!first) return 'no segments';
-  return more.length === 0 ? `PG ${first.group}` : formatCount(more.length + 1, 'segment');
+  if (!first) return 'no copies';
+  return more.length === 0
+    ? `group ${first.group}`
+    : formatCount(more.length + 1, 'copy', 'copies');
 };
 
 function logFacts(segments: readonly SegmentView[]): readonly InspectorFact[] {
@@ -79,9 +81,9 @@ export function groupDetails(
   const pages = pagesOf(id);
   return {
     kind: 'Protection group',
-    name: `PG ${id}`,
+    name: `Group ${id}`,
     location: `pages ${group.firstPage}–${group.lastPage}`,
-    description: `${countGroupCopies(view)[id]?.left} of ${group.copies} segments up: ${groupStatusText(view, group)}.`,
+    description: `${countGroupCopies(view)[id]?.left} of ${group.copies} copies up: ${groupStatusText(view, group)}.`,
     keyFacts: [
       { label: 'Complete LSN (PGCL)', term: 'PGCL', value: formatLsn(group.pgcl) },
       { label: 'Latest LSN', term: 'LSN', value: formatLsn(group.tail) },
@@ -108,7 +110,7 @@ export function groupDetails(
 }
 
 const segmentsTable = (view: ClusterView, group: GroupView) => ({
-  caption: 'Segments',
+  caption: 'Copies',
   columns: ['Member', 'Node', 'SCL', 'State'],
   rows: group.segments.map((segment) => [
     segment.member,
@@ -164,7 +166,7 @@ function formatPageRanges(pages: readonly number[]): string {
  */
 const replacementFact = ({ member, replacement }: QuorumSlotView): OptionalFact =>
   replacement && {
-    label: `Replacing segment ${member} with ${replacement.member}`,
+    label: `Replacing copy ${member} with ${replacement.member}`,
     term: 'hydration',
     value: replacement.hydrated
       ? `fully copied to ${replacement.host}`
@@ -186,8 +188,8 @@ export function segmentDetails(view: ClusterView, id: string): EntityDetails | n
   const segment = findSegment(view, id);
   if (!segment) return null;
   return {
-    kind: 'Segment',
-    name: `PG ${segment.group} on ${segment.host}`,
+    kind: 'Copy (segment)',
+    name: `Group ${segment.group} on ${segment.host}`,
     location: `AZ ${segment.az}`,
     status: segmentStatus(view, segment),
     description: describeSegment(view, segment),
@@ -212,7 +214,7 @@ export function segmentDetails(view: ClusterView, id: string): EntityDetails | n
       { label: 'Min read point (PGMRPL)', term: 'PGMRPL', value: formatLsn(segment.pgmrpl) },
       { label: 'Backed up to LSN', term: 'backup', value: formatLsn(segment.backedUpTo) },
       {
-        label: 'Segment type',
+        label: 'Type',
         term: 'F/T',
         value: segment.kind === 'full' ? 'full (log and pages)' : 'tail (log only)',
       },
@@ -259,13 +261,13 @@ function describeSegment(view: ClusterView, segment: SegmentView): string {
         ? 'Its data is still on the storage node’s disk.'
         : 'Its data was lost with the storage node’s disk.';
     case 'hydrating':
-      return `This segment is ${segment.percent ?? 0}% copied. It counts toward the write quorum, but not yet the read quorum.`;
+      return `This copy is ${segment.percent ?? 0}% complete. It counts toward the write quorum, but not yet the read quorum.`;
     case 'suspected':
-      return 'A replacement segment is being built. This one can still rejoin if it recovers first.';
+      return 'A replacement copy is being built. This one can still rejoin if it recovers first.';
     case 'replaced':
-      return 'This segment has been replaced. It is no longer in any quorum and rejects requests.';
+      return 'This copy has been replaced. It is no longer in any quorum and rejects requests.';
     case 'pending':
-      return 'This segment has not been created yet.';
+      return 'This copy has not been created yet.';
     default:
   }
   if (segment.ahead.length === 0) return '';
@@ -297,7 +299,7 @@ function completenessText(view: ClusterView, az: string): string {
   const fewest = Math.min(...readableCounts);
   const bound = readableCounts.some((copies) => copies > fewest) ? 'at least ' : '';
   if (coveredGroups === view.groups.length) return `all (${bound}${fewest} of 6 copies)`;
-  return `${coveredGroups} of ${formatCount(view.groups.length, 'PG')}`;
+  return `${coveredGroups} of ${formatCount(view.groups.length, 'group')}`;
 }
 
 export function zoneDetails(view: ClusterView, az: string): EntityDetails | null {
@@ -316,17 +318,17 @@ export function zoneDetails(view: ClusterView, az: string): EntityDetails | null
     status: zoneStatus(view, zone),
     keyFacts: [
       { label: 'Storage nodes up', term: 'node', value: `${upCount} of ${hosts.length}` },
-      { label: 'Segments', term: 'segment', value: formatNumber(segments.length) },
+      { label: 'Copies', term: 'segment', value: formatNumber(segments.length) },
       { label: 'Instances', value: instances.map(({ id }) => id).join(', ') || 'none' },
     ],
     facts: [
       { label: 'Volume data in this AZ', value: completenessText(view, az) },
-      { label: 'Segments down', value: formatNumber(segments.filter(isDownOrDestroyed).length) },
+      { label: 'Copies down', value: formatNumber(segments.filter(isDownOrDestroyed).length) },
     ],
     tables: [
       {
         caption: 'Storage nodes',
-        columns: ['Node', 'State', 'Segments'],
+        columns: ['Node', 'State', 'Copies'],
         rows: hosts.map((host) => [
           host.id,
           nodeStatusWithSegments(view, host).label,

@@ -99,7 +99,7 @@ export function volumeSummaryFacts(
     { label: 'Commits', value: formatNumber(counters.commits) },
     durableLsnFact(view),
     latestLsnFact(view),
-    { label: 'Segments up', term: 'segment', value: `${total('left')} of ${total('copies')}` },
+    { label: 'Copies up', term: 'segment', value: `${total('left')} of ${total('copies')}` },
     waitOrLagFact(view, at),
     { label: 'Size', value: `${formatNumber(GROUP_GB * groups.length)} GB` },
   ];

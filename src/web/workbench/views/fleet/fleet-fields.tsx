@@ -59,7 +59,7 @@ export function FleetSearchBox({ onSearch }: Pick<FleetControlProps, 'onSearch'>
   const submit = (event: FormEvent): void => {
     event.preventDefault();
     if (!text.trim() || onSearch(text)) return;
-    toast(`No protection group or storage node is named “${text.trim()}”. Try PG 0 or A1.`, {
+    toast(`No protection group or storage node is named “${text.trim()}”. Try group 0 or A1.`, {
       tone: 'problem',
     });
   };
@@ -73,8 +73,8 @@ export function FleetSearchBox({ onSearch }: Pick<FleetControlProps, 'onSearch'>
       <Search aria-hidden="true" />
       <input
         type="search"
-        aria-label="PG or storage node"
-        placeholder="PG or storage node"
+        aria-label="Group or storage node"
+        placeholder="Group or storage node"
         value={text}
         onChange={({ target: { value } }) => setText(value)}
       />

@@ -1,6 +1,6 @@
 import { hasTiles } from '../../../../analysis/cluster-model/tiles/has-tiles.ts';
 import { SEGMENTS_PER_HOST } from '../../../../analysis/fleet/extrapolate-fleet.ts';
-import type { StorageFleet } from '../../../../analysis/fleet/fleet.ts';
+import { countUsedHosts, type StorageFleet } from '../../../../analysis/fleet/fleet.ts';
 import { findVolumeSize, type VolumeSizePreset } from '../../../../analysis/fleet/fleet-scales.ts';
 import { databaseSizeOf } from '../../../../app/run/database-size.ts';
 import type { RunPlayer } from '../../../../app/run/run-player.ts';
@@ -86,7 +86,7 @@ export function FleetPanel({
       />
       <ViewPanel>
         <PanelTitle
-          subtitle={`${formatCount(fleet.groupCount, 'PG')} on ${formatCount(fleet.hosts.length, 'node')}`}
+          subtitle={`${formatCount(fleet.groupCount, 'group')} on ${formatCount(countUsedHosts(fleet), 'node')}`}
         >
           <VolumeSizeSelect {...controls} />
         </PanelTitle>
@@ -115,7 +115,7 @@ export function FleetPanel({
           <ZoomButtons />
           <PanelNote>
             {scale
-              ? `${scale.size}: ${scale.source}. Segments are placed as in this run, on ${formatNumber(fleet.hosts.length)} storage nodes with at most ${SEGMENTS_PER_HOST} each (our assumption). Failures and repair progress mirror this run; a real volume this large would take longer to repair.`
+              ? `${scale.size}: ${scale.source}. Copies are placed as in this run, on ${formatNumber(fleet.hosts.length)} storage nodes with at most ${SEGMENTS_PER_HOST} each (our assumption). Failures and repair progress mirror this run; a real volume this large would take longer to repair.`
               : `This run has written to ${formatCount(view.groups.filter(({ meter }) => meter !== null).length, 'protection group')}.`}{' '}
             A single blocked write holds back the VDL of the whole volume.
           </PanelNote>
@@ -133,13 +133,13 @@ const availabilityFacts = (fleet: StorageFleet): readonly InspectorFact[] => [
   ...countGroupsBySegmentsUp(fleet)
     .map((groups, segmentsUp) => ({
       groups,
-      label: `PGs with ${formatCount(segmentsUp, 'segment')} up`,
+      label: `Groups with ${formatCount(segmentsUp, 'copy', 'copies')} up`,
     }))
     .filter(({ groups }) => groups > 0)
     .map(({ groups, label }) => ({ label, term: 'PG' as const, value: formatNumber(groups) }))
     .reverse(),
   {
-    label: 'PGs without write quorum',
+    label: 'Groups without write quorum',
     term: 'write quorum',
     value: formatNumber(fleet.writesOk.filter((ok) => ok === 0).length),
   },

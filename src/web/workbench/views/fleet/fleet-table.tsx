@@ -1,4 +1,8 @@
-import { fleetFromView, type StorageFleet } from '../../../../analysis/fleet/fleet.ts';
+import {
+  countUsedHosts,
+  fleetFromView,
+  type StorageFleet,
+} from '../../../../analysis/fleet/fleet.ts';
 import { describeSegmentState } from '../../../../graphics/scene/fleet/fleet-text.ts';
 import { formatPageCounts } from '../../../../graphics/scene/fleet/page-owner-text.ts';
 import { formatCount, formatNumber } from '../../../../text/format.ts';
@@ -22,11 +26,11 @@ export function FleetTable() {
   const fleet = fleetFromView(view);
   return (
     <DataTable
-      caption={`${formatCount(view.groups.length, 'protection group')} of 10 GB on ${formatCount(view.hosts.length, 'storage node')} (simulated).`}
+      caption={`${formatCount(view.groups.length, 'protection group')} of 10 GB on ${formatCount(countUsedHosts(fleet), 'storage node')} (simulated).`}
       headers={[
-        'PG',
-        ...SLOTS.map((slot) => `Segment ${slot}`),
-        'Available segments',
+        'Group',
+        ...SLOTS.map((slot) => `Copy ${slot}`),
+        'Available copies',
         'Write quorum',
         'Read quorum',
         'PGCL',
@@ -34,7 +38,7 @@ export function FleetTable() {
         'Pages by database',
       ]}
       rows={view.groups.map((group) => [
-        `PG ${group.id}`,
+        `Group ${group.id}`,
         ...SLOTS.map((_, slotIndex) => describeMember(fleet, group.id, slotIndex)),
         `${group.healthy} of ${group.copies}`,
         group.writesOk ? 'yes' : 'no',

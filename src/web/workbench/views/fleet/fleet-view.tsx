@@ -37,7 +37,7 @@ import { describeLossTarget, hostLossTarget, searchFleet } from './loss-targets.
 import { useFleet } from './use-fleet.ts';
 import { useLossSelection } from './use-loss-selection.ts';
 
-const KEYBOARD_HINT = 'Arrow keys move between protection groups, or between segments with Shift';
+const KEYBOARD_HINT = 'Arrow keys move between protection groups, or between copies with Shift';
 
 /** Draws the volume as a hex grid of protection groups, and previews the effect of losing nodes. */
 function FleetView() {
@@ -126,7 +126,7 @@ function PageOwners() {
   const groups = Array.from({ length: fleet.groupCount }, (_, id) => fleet.pages(id));
   const isShared = groups.some((pages) => pages?.databases.some(({ index }) => index > 0));
   const rows = groups.flatMap((pages, id) =>
-    pages && isShared ? [[`Pages in PG ${id}`, formatPageCounts(pages)] as const] : [],
+    pages && isShared ? [[`Pages in group ${id}`, formatPageCounts(pages)] as const] : [],
   );
   return <LessonFigures rows={rows} />;
 }

@@ -80,9 +80,9 @@ type FleetSearchResult =
  */
 export function searchFleet(fleet: StorageFleet, text: string): FleetSearchResult | null {
   const query = text.trim().replaceAll(',', '').toUpperCase();
-  const number = /^(?:PG)?\s*(\d+)$/.exec(query)?.[1];
+  const number = /^(?:PG|(?:PROTECTION\s+)?GROUP)?\s*(\d+)$/.exec(query)?.[1];
   if (number !== undefined)
     return Number(number) < fleet.groupCount ? { group: Number(number) } : null;
-  const host = fleet.hosts.find(({ id }) => id === query);
+  const host = fleet.hosts.find(({ id }) => id === query.replace(/^(?:STORAGE\s+)?NODE\s*/, ''));
   return host ? { group: null, host } : null;
 }

@@ -30,7 +30,7 @@ export function ProtectionGroupSelect() {
         <option value="all">All</option>
         {listed.map(({ id, note }) => (
           <option key={id} value={id}>
-            {`PG ${id}${note}`}
+            {`Group ${id}${note}`}
           </option>
         ))}
       </select>

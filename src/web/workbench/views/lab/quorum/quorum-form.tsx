@@ -13,7 +13,7 @@ const SETTING_LABELS: readonly (readonly [QuorumSettingName, string])[] = [
   ['node', 'Each node fails'],
   ['zone', 'Each AZ fails'],
   ['down', 'An AZ outage lasts'],
-  ['repair', 'Segment repair time'],
+  ['repair', 'Time to repair a copy'],
   ['groups', 'Protection groups'],
 ];
 

@@ -6,6 +6,7 @@ import {
   type QuorumRuleId,
   slotsForRule,
 } from '../../../../../analysis/experiments/rules/quorum-rule.ts';
+import { outlastsRuns } from '../../../../../analysis/experiments/rules/replay-verdict.ts';
 import { computeRuleStatistics } from '../../../../../analysis/experiments/rules/rule-statistics.ts';
 import {
   createRunForRule,
@@ -126,14 +127,17 @@ function buildRuleColumns(
   return setup.asked.rules.map((id) => {
     const ruleResult = result?.[id];
     const stats = ruleResult ? computeRuleStatistics(ruleResult, untilUs) : null;
+    const outages = ruleResult?.standstills ?? [];
     return {
       id,
       name: findQuorumRule(id)?.name ?? id,
       slots: slotsForRule(id),
-      ...(stats ? { stats } : { stats, minRuns: SAMPLE_COUNT }),
+      ...(stats
+        ? { stats, isStillStopped: outlastsRuns({ stats, outages }) }
+        : { stats, minRuns: SAMPLE_COUNT }),
       dots: ruleResult ? latencyPercentileDots(ruleResult) : [],
       worst: ruleResult?.worst ?? null,
-      outages: ruleResult?.standstills ?? [],
+      outages,
     };
   });
 }

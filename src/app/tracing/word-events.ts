@@ -5,6 +5,7 @@
 
 import {
   followWrite,
+  hasLostWriter,
   mainStep,
   newWrite,
   type WriteLifecycle,
@@ -71,7 +72,8 @@ class WriteScan {
       const previous = progress;
       progress = advanceWriteProgress(previous, note);
       const isOwn = !before.reply && 'session' in note && note.session === write.session;
-      return isOwn || progress !== previous;
+      // The writer's failure no longer concerns a commit that it has confirmed.
+      return isOwn || (progress !== previous && !(previous.isConfirmed && hasLostWriter(progress)));
     });
     if (notes.length > 0) this.found.push({ event, notes });
     if (write.isConfirmed || mainStep(write) === 'outcome')

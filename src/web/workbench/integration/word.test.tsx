@@ -28,15 +28,18 @@ const listed = (pattern: RegExp): string[] =>
 
 it('finds a word’s own acks and commit long after the write, and keeps them after a seek', async () => {
   await renderPage({ ui: <SidePanels />, run });
+  await seek(20_000);
+  await intervene({ op: 'crash', target: 'W' });
   await seek(10_000_000);
   await openPanel('Events');
   await fill(get('searchbox'), 'mango');
   await runFramesUntil(() => listed(/acknowledges the commit/).length > 0);
-  const counts = () => [/UPDATE/, / acks LSN/, /the commit/].map((each) => listed(each).length);
-  expect(counts()).toEqual([1, 6, 1]);
+  const counts = () =>
+    [/UPDATE/, / acks LSN/, /the commit/, /crashed/].map((each) => listed(each).length);
+  expect(counts()).toEqual([1, 6, 1, 0]);
   await user.click(get('button', /^\d.*UPDATE/));
   expect(currentPage().player.position().timeUs).toBeLessThan(6_000);
-  expect(counts()).toEqual([1, 6, 1]);
+  expect(counts()).toEqual([1, 6, 1, 0]);
   await expectEventsListed('segments of PG 0', [/to the copies of group 0/]);
 });
 

@@ -84,7 +84,8 @@ function narrowMargins(shape: ClusterShape, nodeW: number) {
 
 function diskWidthPx({ disk, hasValues }: ClusterShape, nodeW: number): number {
   if (disk === 'nothing') return 0;
-  if (disk === 'segments') return nodeW < 620 ? 98 : 144;
+  // From 116 px, two segments have space to spell out “group”.
+  if (disk === 'segments') return nodeW < 480 ? 98 : nodeW < 620 ? 116 : 144;
   if (!hasValues) return nodeW < 480 ? 44 : 56;
   return 6 + clamp(Math.round(nodeW * 0.19), VALUE_PAGE_PX.narrow, VALUE_PAGE_PX.wide);
 }

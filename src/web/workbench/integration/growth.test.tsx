@@ -21,9 +21,9 @@ it('the volume adds a protection group in a new geometry epoch while commits con
   await renderWarmedUpRun();
   const before = readView();
   expect(before.groups).toHaveLength(4);
-  expect(clusterButtons(/holds .*PG 4/)).toHaveLength(0);
+  expect(clusterButtons(/holds .*group 4/)).toHaveLength(0);
   await growVolume();
-  expect(clusterButtons(/holds .*PG 4/)).toHaveLength(6);
+  expect(clusterButtons(/holds .*group 4/)).toHaveLength(6);
   await expectEventsListed('geometry epoch', [
     /Group 4 is created with 6 copies, in geometry epoch 2/,
   ]);

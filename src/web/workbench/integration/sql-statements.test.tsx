@@ -51,7 +51,7 @@ const SUPPORTED: readonly (readonly [sql: string, answer: RegExp])[] = [
     /Warning: Ignored FOREIGN KEY \(o\).*Table t created/s,
   ],
   ["SHOW DATABASES LIKE 'x'", /0 rows/],
-  ['EXPLAIN SELECT * FROM orders WHERE id = 1230', /Page \d+.*Group \d.*Cached on/s],
+  ['EXPLAIN SELECT * FROM orders WHERE id = 1230', /Page \d+.*group \d.*Cached on/s],
 ];
 
 const UNSUPPORTED: readonly (readonly [sql: string, name: string])[] = [
@@ -93,7 +93,7 @@ it('a fault injection query blocks writes for the specified interval', async () 
   await renderPage({ run: 'one-group' });
   await selectBySearch('Inject a fault with a query');
   expect(sqlInput().value).toMatch(/^ALTER SYSTEM SIMULATE/);
-  expect(await runSql(sqlInput().value)).toHaveTextContent('3 of 6 copies');
+  expect(await runSql(sqlInput().value)).toHaveTextContent('3 of 6 segments');
   const blocked = 'SQL injected a disk failure: writes stop.';
   expect(captionRegion()).toHaveTextContent(blocked);
   await advanceMs(2_500);

@@ -106,7 +106,7 @@ describe('losing an AZ and one more node', () => {
     expect(readCommitCount()).toBeGreaterThan(commitsAtZoneFailure);
 
     await pressOn(/^Storage node B1, healthy/, 'x');
-    expect(captionRegion()).toHaveTextContent(/Three nodes left in group \d/);
+    expect(captionRegion()).toHaveTextContent(/Three nodes left in groups \d/);
     await advanceMs(500);
     expect(captionRegion()).toHaveTextContent(BLOCKED);
     const waiting = readView();

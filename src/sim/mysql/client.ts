@@ -1,7 +1,7 @@
 import { setup } from 'xstate';
-import { CONNECT_TIMEOUT_US } from '../aurora/client/client-reconnect.ts';
 import type { SessionId } from '../database/ids.ts';
 import {
+  CONNECT_TIMEOUT_US,
   isApplicationClient,
   MAX_QUEUED_STATEMENTS,
   type QueuedStatement,

@@ -1,3 +1,4 @@
+import { CONNECT_TIMEOUT_US } from '../../database/statements/connections.ts';
 import {
   type ActorId,
   arm,
@@ -18,8 +19,6 @@ import { type Client, type ClientStatementState, cloneClient } from './client-co
 
 /** The range of delays between cluster endpoint lookups (protocol choice). */
 const ENDPOINT_LOOKUP_INTERVAL = { fromUs: 100_000, toUs: 300_000 };
-/** A statement fails if the client cannot find a writer within this time (protocol choice). */
-export const CONNECT_TIMEOUT_US = 60_000_000;
 
 /**
  * True if the connection had closed before the statement arrived and no transaction was open, so

@@ -69,3 +69,6 @@ export const queuedRollback = (batch: number): QueuedStatement => ({
   text: 'ROLLBACK',
   batch,
 });
+
+/** A statement fails if the client cannot find a writer within this time (protocol choice). */
+export const CONNECT_TIMEOUT_US = 60_000_000;

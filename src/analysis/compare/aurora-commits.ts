@@ -4,12 +4,6 @@ import type { Micros } from '../../sim/engine/time.ts';
 import { type AckedCommit, AckedCommitHistory } from '../commits/acked-commits.ts';
 import { SubmissionTracker } from './submission-tracker.ts';
 
-/** A crash recovery that ended with the database open again. */
-export interface CompletedRecovery {
-  readonly atUs: Micros;
-  readonly tookUs: Micros;
-}
-
 /**
  * Records Aurora's commits under keys that identify the submitted work, so that each can be matched
  * with the same commit on mirrored MySQL.
@@ -18,7 +12,7 @@ export class AuroraCommitHistory {
   readonly #commits = new AckedCommitHistory();
   readonly #submissions = new SubmissionTracker();
   readonly #keys = new Map<TxnId, string>();
-  #recoveries: readonly CompletedRecovery[] = [];
+  #startUs: Micros | null = null;
   #startedMidRun: boolean | null = null;
 
   /**
@@ -35,8 +29,9 @@ export class AuroraCommitHistory {
   get isComplete(): boolean {
     return this.#startedMidRun !== true && this.#commits.fromUs === 0;
   }
-  get recoveries(): readonly CompletedRecovery[] {
-    return this.#recoveries;
+  /** The time of the first event that was read. */
+  get startUs(): Micros {
+    return this.#startUs ?? 0;
   }
 
   /**
@@ -50,13 +45,12 @@ export class AuroraCommitHistory {
   read(event: AuroraEvent): void {
     const { count, timeUs, notes } = event;
     this.#startedMidRun ??= count > 1;
+    this.#startUs ??= timeUs;
     this.#submissions.read(event);
     this.#commits.read(event);
     for (const note of notes) {
       if (note.type === 'commit-queued')
         this.#onCommitQueued(note.txn, this.#submissions.keyOf(note.session));
-      if (note.type === 'volume-opened')
-        this.#recoveries = [...this.#recoveries, { atUs: timeUs, tookUs: note.tookUs }];
     }
   }
 

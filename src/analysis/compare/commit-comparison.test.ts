@@ -134,7 +134,7 @@ describe('the same workload on Aurora and mirrored MySQL', () => {
       [260, { op: 'restore', target: 'W' }],
     ];
     const { aurora, mysql } = readBothHistories(runOf('no-replicas', acts), seconds(3));
-    expect(aurora.recoveries).toHaveLength(1);
+    expect(aurora.all.at(-1)?.queuedUs).toBeGreaterThan(millis(400));
     expect(mysql.recoveries).toHaveLength(1);
     const late = mysql.all.filter(({ queuedUs }) => queuedUs > millis(400));
     expect(late.length).toBeGreaterThan(20);

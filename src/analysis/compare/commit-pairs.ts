@@ -6,10 +6,10 @@ import type { MysqlCommit, MysqlCommitHistory } from './mysql-commits.ts';
 
 /** The commit histories of Aurora and mirrored MySQL. */
 export interface CommitHistories {
-  readonly aurora: Pick<AuroraCommitHistory, 'all' | 'isComplete' | 'keyOf' | 'recoveries'>;
+  readonly aurora: Pick<AuroraCommitHistory, 'all' | 'isComplete' | 'startUs' | 'keyOf'>;
   readonly mysql: Pick<
     MysqlCommitHistory,
-    'all' | 'isComplete' | 'findByKey' | 'bytesSentBy' | 'recoveries'
+    'all' | 'isComplete' | 'startUs' | 'findByKey' | 'bytesSentBy' | 'recoveries'
   >;
 }
 

@@ -1,3 +1,4 @@
+import { quantile } from 'd3-array';
 import { describe, expect, it } from 'vitest';
 import { createMysqlTimeline } from '../../scenario/comparison/mirrored.ts';
 import { findPreset } from '../../scenario/presets.ts';
@@ -55,6 +56,7 @@ describe('the same transaction on both systems', () => {
 const withoutOldestCommits = (mysql: MysqlCommitHistory): CommitHistories['mysql'] => ({
   all: mysql.all.slice(20),
   isComplete: false,
+  startUs: 0,
   recoveries: mysql.recoveries,
   findByKey: (key) => mysql.findByKey(key),
   bytesSentBy: (timeUs) => mysql.bytesSentBy(timeUs),
@@ -83,7 +85,9 @@ describe('commit statistics', () => {
     expect(mysql.bytes!).toBeGreaterThan(10 * aurora.bytes!);
     expect(mysql.p50Us!).toBeGreaterThan(5 * aurora.p50Us!);
     expect(aurora.p99Us!).toBeGreaterThan(aurora.p50Us!);
-    expect(aurora.recoveryUs).toBeNull();
+    expect(aurora.p50WithoutBinlogUs).toBe(aurora.p50Us);
+    // The binlog is one pass through the chain.
+    expect((mysql.p50Us! - mysql.p50WithoutBinlogUs!) / 3_700).toBeCloseTo(1, 0);
     // The average is total I/Os divided by total commits, which also holds when many commits share
     // a write.
     expect(mysql.ios).toBe(both.mysql.all.at(-1)!.written.ios / both.mysql.all.length);
@@ -92,9 +96,12 @@ describe('commit statistics', () => {
     expect([mysql.isPartial, commitStatsAt(later, nowUs).mysql.isPartial]).toEqual([false, true]);
     // Both systems are counted over the period that the shorter history covers.
     const since = later.mysql.all[0]!.queuedUs;
-    expect(commitStatsAt(later, nowUs).aurora.commits).toBe(
-      both.aurora.all.filter(({ queuedUs }) => queuedUs >= since).length,
-    );
+    const covered = both.aurora.all.filter(({ queuedUs }) => queuedUs >= since);
+    expect(commitStatsAt(later, nowUs).aurora).toMatchObject({
+      fromUs: since,
+      commits: covered.length,
+      p99Us: quantile(covered, 0.99, ({ waitedUs }) => waitedUs),
+    });
     const early = commitStatsAt(both, millis(2));
     expect(early.mysql).toMatchObject({ commits: 0, ios: null, p50Us: null });
   });

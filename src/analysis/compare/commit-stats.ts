@@ -1,9 +1,9 @@
 import { quantile } from 'd3-array';
+import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import type { AckedCommit } from '../commits/acked-commits.ts';
-import type { AuroraCommitHistory } from './aurora-commits.ts';
 import type { CommitHistories } from './commit-pairs.ts';
-import type { MysqlCommit } from './mysql-commits.ts';
+import { type MysqlCommit, waitWithoutBinlogUs } from './mysql-commits.ts';
 
 /**
  * The cost and latency of one system's commits up to a given time. I/Os and bytes are averages per
@@ -12,7 +12,7 @@ import type { MysqlCommit } from './mysql-commits.ts';
 export interface CommitStats {
   readonly commits: number;
   /**
-   * True if either history has dropped older commits. `commits` is then counted from the same start
+   * True if either history has dropped older commits. All figures are then counted from the same start
    * time on both systems.
    */
   readonly isPartial: boolean;
@@ -29,14 +29,14 @@ export interface CommitStats {
   readonly bytes: number | null;
   readonly p50Us: Micros | null;
   readonly p99Us: Micros | null;
-  /** The duration of the latest recovery. */
-  readonly recoveryUs: Micros | null;
+  readonly p50WithoutBinlogUs: Micros | null;
 }
 
 /** A commit in a form common to both systems. `ios`, `storedIos` and `bytes` are running totals. */
 interface CommitSample {
   readonly queuedUs: Micros;
   readonly waitedUs: Micros;
+  readonly withoutBinlogUs: Micros;
   readonly ios: number;
   readonly storedIos: number;
   readonly bytes: number;
@@ -45,20 +45,35 @@ interface CommitSample {
 const auroraSample = ({ queuedUs, waitedUs, sent, stored }: AckedCommit): CommitSample => ({
   queuedUs,
   waitedUs,
+  withoutBinlogUs: waitedUs,
   ios: sent.writes,
   storedIos: stored,
   bytes: sent.bytes,
 });
-const mysqlSample = ({ queuedUs, waitedUs, written }: MysqlCommit): CommitSample => ({
-  queuedUs,
-  waitedUs,
-  ...written,
+const mysqlSample = (commit: MysqlCommit): CommitSample => ({
+  queuedUs: commit.queuedUs,
+  waitedUs: commit.waitedUs,
+  withoutBinlogUs: waitWithoutBinlogUs(commit),
+  ...commit.written,
 });
 
-const samplesUpTo = ({ aurora, mysql }: CommitHistories, nowUs: Micros) => ({
-  aurora: aurora.all.filter(({ returned }) => returned.timeUs <= nowUs).map(auroraSample),
-  mysql: mysql.all.filter(({ returnedUs }) => returnedUs <= nowUs).map(mysqlSample),
-});
+/** The histories drop old commits at different times, so this takes the period that both cover. */
+function samplesUpTo({ aurora, mysql }: CommitHistories, nowUs: Micros) {
+  const starts = [aurora, mysql].flatMap(({ isComplete, all, startUs }) =>
+    isComplete ? [] : (all[0]?.queuedUs ?? startUs),
+  );
+  const fromUs = Math.max(0, ...starts);
+  const isCovered = (queuedUs: Micros, returnedUs: Micros) =>
+    fromUs <= queuedUs && returnedUs <= nowUs;
+  return {
+    fromUs,
+    isPartial: starts.length > 0,
+    aurora: aurora.all
+      .filter((each) => isCovered(each.queuedUs, each.returned.timeUs))
+      .map(auroraSample),
+    mysql: mysql.all.filter((each) => isCovered(each.queuedUs, each.returnedUs)).map(mysqlSample),
+  };
+}
 
 const latencyQuantile = (samples: readonly CommitSample[], p: number): Micros | null =>
   quantile(samples, p, ({ waitedUs }) => waitedUs) ?? null;
@@ -78,23 +93,14 @@ function averagePerCommit(
   return samples.length === 1 ? null : (getTotal(last) - getTotal(first)) / (samples.length - 1);
 }
 
-interface HistoryInfo {
-  readonly isComplete: boolean;
-  readonly recoveries: AuroraCommitHistory['recoveries'];
-}
-
-function computeStats(
-  samples: readonly CommitSample[],
-  { isComplete, recoveries }: HistoryInfo,
-  nowUs: Micros,
-) {
+function computeStats(samples: readonly CommitSample[], isComplete: boolean) {
   return {
     ios: averagePerCommit(samples, isComplete, ({ ios }) => ios),
     storedIos: averagePerCommit(samples, isComplete, ({ storedIos }) => storedIos),
     bytes: averagePerCommit(samples, isComplete, ({ bytes }) => bytes),
     p50Us: latencyQuantile(samples, 0.5),
     p99Us: latencyQuantile(samples, 0.99),
-    recoveryUs: recoveries.findLast(({ atUs }) => atUs <= nowUs)?.tookUs ?? null,
+    p50WithoutBinlogUs: quantile(samples, 0.5, ({ withoutBinlogUs }) => withoutBinlogUs) ?? null,
   };
 }
 
@@ -110,17 +116,27 @@ export function commitStatsAt(
   // MySQL sends a commit's pages later, so its bytes are counted up to now.
   const latest = samples.mysql.pop();
   if (latest) samples.mysql.push({ ...latest, bytes: histories.mysql.bytesSentBy(nowUs) });
-  // The faster system drops its old commits sooner, so counting all retained commits would make it
-  // look slower. Count both from the same start time.
-  const partial = (['aurora', 'mysql'] as const).filter((side) => !histories[side].isComplete);
-  const fromUs = Math.max(0, ...partial.map((side) => samples[side][0]?.queuedUs ?? 0));
+  const { fromUs, isPartial } = samples;
   const statsFor = (side: 'aurora' | 'mysql'): CommitStats => ({
-    ...computeStats(samples[side], histories[side], nowUs),
-    commits: samples[side].filter(({ queuedUs }) => queuedUs >= fromUs).length,
-    isPartial: partial.length > 0,
-    ...(partial.includes(side) && samples[side][0] && { fromUs: samples[side][0].queuedUs }),
+    ...computeStats(samples[side], !isPartial),
+    commits: samples[side].length,
+    isPartial,
+    ...(isPartial && { fromUs }),
   });
   return { aurora: statsFor('aurora'), mysql: statsFor('mysql') };
+}
+
+/** Returns how long each system's latest recovery took. Landmarks are kept for the whole run. */
+export function lastRecoveriesAt(
+  landmarks: readonly AuroraEvent[],
+  { recoveries }: CommitHistories['mysql'],
+  nowUs: Micros,
+): Readonly<Record<'aurora' | 'mysql', Micros | null>> {
+  const notes = landmarks.flatMap((event) => (event.timeUs <= nowUs ? event.notes : []));
+  return {
+    aurora: notes.findLast((note) => note.type === 'volume-opened')?.tookUs ?? null,
+    mysql: recoveries.findLast(({ atUs }) => atUs <= nowUs)?.tookUs ?? null,
+  };
 }
 
 /**

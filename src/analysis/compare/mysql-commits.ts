@@ -4,7 +4,6 @@ import type { BaselineEvent } from '../../sim/mysql/baseline-event.ts';
 import { type BlockKind, blockBytes } from '../../sim/mysql/blocks.ts';
 import { blockSentToDisk } from '../../sim/mysql/disk-traffic.ts';
 import type { BaselineNote, BaselineNoteOf, WriteHop } from '../../sim/mysql/notes.ts';
-import type { CompletedRecovery } from './aurora-commits.ts';
 import { SubmissionTracker } from './submission-tracker.ts';
 
 /**
@@ -53,11 +52,17 @@ export interface MysqlCommit {
 const isOnCommitPath = (block: BlockKind): block is CommitPathWrite['block'] =>
   block === 'redo' || block === 'metadata' || block === 'binlog';
 
-interface MysqlRecovery
-  extends CompletedRecovery,
-    Pick<BaselineNoteOf<'recovered'>, 'instance' | 'records'> {
+/** A crash recovery that ended with the database open again. */
+interface MysqlRecovery extends BaselineNoteOf<'recovered'> {
+  readonly atUs: Micros;
   /** The number of the event in which the instance opened. */
   readonly count: number;
+}
+
+/** Subtracts the commit's own binlog write, because the simulated Aurora writes no binlog. */
+export function waitWithoutBinlogUs({ path, queuedUs, returnedUs }: MysqlCommit): Micros {
+  const binlog = path.find(({ block }) => block === 'binlog');
+  return (binlog?.hops[0]?.fromUs ?? returnedUs) - queuedUs;
 }
 
 const MAX_COMMITS = 1_000;
@@ -72,6 +77,7 @@ export class MysqlCommitHistory {
   #written: CumulativeWrites = { ios: 0, storedIos: 0, bytes: 0 };
   #sentTotals: { readonly atUs: Micros; readonly bytes: number }[] = [];
   #startedMidRun: boolean | null = null;
+  #startUs: Micros | null = null;
   #hasEvicted = false;
   #groupStartUs: Micros = 0;
   #path: readonly CommitPathWrite[] = [];
@@ -94,6 +100,10 @@ export class MysqlCommitHistory {
   get isComplete(): boolean {
     return this.#startedMidRun !== true && !this.#hasEvicted;
   }
+  /** The time of the first event that was read. */
+  get startUs(): Micros {
+    return this.#startUs ?? 0;
+  }
   /** Covers the whole run, even if `all` does not. */
   get recoveries(): readonly MysqlRecovery[] {
     return this.#recoveries;
@@ -110,6 +120,7 @@ export class MysqlCommitHistory {
 
   read(event: BaselineEvent): void {
     this.#startedMidRun ??= event.count > 1;
+    this.#startUs ??= event.timeUs;
     this.#submissions.read(event);
     for (const note of event.notes) this.#onNote(note, event);
     for (const { message } of event.sent) {

@@ -8,6 +8,7 @@ import {
 import type { ComparedSystem, Race } from '../../../../graphics/scene/compare/race.ts';
 import { formatByteSize, formatLatency } from '../../../../graphics/scene/metrics/axis-format.ts';
 import { describeActWithTime, isFault } from '../../../../scenario/acts/acts.ts';
+import { MYSQL_DESIGN_LABEL } from '../../../../scenario/comparison/caveats.ts';
 import { whyAuroraOnly } from '../../../../scenario/comparison/fair-faults.ts';
 import { formatNumber } from '../../../../text/format.ts';
 import { usePage, useRunSummary } from '../../../kit/hooks/page.ts';
@@ -73,6 +74,10 @@ export function CompareStatsTable({ getCommits, transaction, children }: Compare
         rows={[
           ['Sequential hops', (side) => String(transaction?.[side]?.hops ?? '–')],
           ['Median latency', (side) => formatOrDash(stats[side].p50Us, formatLatency)],
+          [
+            'Median without binlog',
+            (side) => formatOrDash(stats[side].p50WithoutBinlogUs, formatLatency),
+          ],
           ['p99 latency', (side) => formatOrDash(stats[side].p99Us, formatLatency)],
           ['Sent per commit', (side) => formatOrDash(stats[side].bytes, formatByteSize)],
           [
@@ -83,12 +88,11 @@ export function CompareStatsTable({ getCommits, transaction, children }: Compare
       >
         {children}
       </SideBySideTable>
-      <PeriodNote subject="Aurora’s figures" fromUs={stats.aurora.fromUs} />
-      <PeriodNote subject="MySQL’s figures" fromUs={stats.mysql.fromUs} />
+      <PeriodNote subject="Both columns" fromUs={stats.aurora.fromUs} />
       <CommitLatencyNote />
       <PanelNote>
-        Bytes count every copy. MySQL sends its pages later, and commits can share one. Offered load
-        limits the commit counts.
+        MySQL is mirrored {MYSQL_DESIGN_LABEL}. Bytes count every copy. MySQL sends its pages later,
+        and commits can share one. Offered load limits the commit counts.
       </PanelNote>
     </>
   );

@@ -1,11 +1,12 @@
 import type { CommitHistories } from '../../../../analysis/compare/commit-pairs.ts';
-import { commitStatsAt } from '../../../../analysis/compare/commit-stats.ts';
+import { commitStatsAt, lastRecoveriesAt } from '../../../../analysis/compare/commit-stats.ts';
 import type { ComparedSystem } from '../../../../graphics/scene/compare/race.ts';
 import {
   formatLatency,
   formatThreeDigits,
 } from '../../../../graphics/scene/metrics/axis-format.ts';
 import {
+  FAILOVER_TIMES_CAVEAT,
   ioComparisonCaveats,
   OFFERED_LOAD_CAVEAT,
 } from '../../../../scenario/comparison/caveats.ts';
@@ -26,10 +27,10 @@ import { formatOrDash, SideBySideTable } from './compare-stats.tsx';
 export function PublishedResults({ getCommits }: { getCommits(): CommitHistories }) {
   const { player } = usePage();
   const costCommand = useCommand('bill');
-  const stats = commitStatsAt(
-    getCommits(),
-    useRunSummary((summary) => summary.shownUs),
-  );
+  const nowUs = useRunSummary((summary) => summary.shownUs);
+  const commits = getCommits();
+  const stats = commitStatsAt(commits, nowUs);
+  const recoveries = lastRecoveriesAt(player.landmarks(), commits.mysql, nowUs);
   const { id, config } = player.run().scenario;
   // Offer the two demos in sequence: higher load lowers Aurora's I/Os per commit, and a larger data
   // set raises MySQL's.
@@ -55,7 +56,7 @@ export function PublishedResults({ getCommits }: { getCommits(): CommitHistories
           ['Disk writes per commit, all copies', (side) => formatIos(side, stats[side].storedIos)],
           [
             'Last recovery time, simulated',
-            (side) => formatOrDash(stats[side].recoveryUs, formatLatency),
+            (side) => formatOrDash(recoveries[side], formatLatency),
           ],
         ]}
       />
@@ -70,6 +71,7 @@ export function PublishedResults({ getCommits }: { getCommits(): CommitHistories
           than on MySQL.
         </PanelNote>
       ) : null}
+      <PanelNote>Recovery is only the last step of a failover. {FAILOVER_TIMES_CAVEAT}</PanelNote>
       <PanelNote>{OFFERED_LOAD_CAVEAT}</PanelNote>
       <ButtonGroup name="Other loads">
         {otherLoad ? (

@@ -231,6 +231,9 @@ const layers: Readonly<Record<string, Layer>> = {
     ],
   },
   'analysis/account': {
+    types: ['sim/mysql'],
+    // This reads MySQL's state, and loads none of its state machines.
+    files: ['sim/mysql/view.ts'],
     imports: [
       ...[...subjects, 'scenario', 'status/cluster', 'analysis/wording', 'status/components'],
       ...[...model, 'd3-array'],

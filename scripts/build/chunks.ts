@@ -50,6 +50,7 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
       (name) => `analysis/account/clients/${name}.ts`,
     ),
     ...['analysis/account/machines/machine.ts', 'web/sandbox/strip/shared-axis.ts'],
+    'app/account/mysql-account-store.ts',
   ],
   // What lessons share with `details`: opened machines, and following a request.
   inside: [

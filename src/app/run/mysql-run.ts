@@ -1,3 +1,5 @@
+import type { MysqlClientRecorder } from '../../analysis/account/mysql/mysql-clients.ts';
+import { MysqlRecording } from '../../analysis/account/mysql/mysql-recording.ts';
 import { MysqlCommitHistory } from '../../analysis/compare/mysql-commits.ts';
 import {
   comparedInterventions,
@@ -6,8 +8,8 @@ import {
 import type { MysqlTimeline } from '../../scenario/comparison/mirrored.ts';
 import type { Run } from '../../scenario/run.ts';
 import { Emitter } from '../../sim/engine/emitter.ts';
-import { endOfInstant, type Micros } from '../../sim/engine/time.ts';
-import { type BaselineView, buildBaselineView } from '../../sim/mysql/view.ts';
+import { endOfInstant, type Micros, type Position } from '../../sim/engine/time.ts';
+import { type BaselineKernel, type BaselineView, buildBaselineView } from '../../sim/mysql/view.ts';
 import type { FrameScheduler } from '../clock/frame-scheduler.ts';
 import { hasSameScenarioAndSeed } from './run-history.ts';
 import type { RunPlayer } from './run-player.ts';
@@ -34,6 +36,9 @@ export class MirroredMysqlRun {
   #run: Run | null = null;
   #timeline: MysqlTimeline | null = null;
   #commits = new MysqlCommitHistory();
+  #recording: MysqlRecording | null = null;
+  /** Where `#runAhead` stopped. A slice could be over before a replay from a keyframe got there. */
+  #ahead: ReturnType<BaselineKernel['save']> | null = null;
   #readCount = 0;
   #version = 0;
   #view: BaselineView | null = null;
@@ -48,6 +53,11 @@ export class MirroredMysqlRun {
   /** The commits up to the furthest position computed. */
   get commits(): MysqlCommitHistory {
     return this.#commits;
+  }
+
+  /** What clients experienced up to the same position. Null until a change of the run is followed. */
+  get clients(): MysqlClientRecorder | null {
+    return this.#run === this.#deps.player.run() ? (this.#recording?.clients ?? null) : null;
   }
 
   /** Returns a counter that increases on every update, for change detection. */
@@ -104,17 +114,37 @@ export class MirroredMysqlRun {
     const timeline = this.#syncRun(player.run());
     const to = endOfInstant(Math.floor(player.shownUs()));
     timeline.restoreKeyframe(to);
+    this.#isCaughtUp = this.#advance(timeline, to, deadlineMs);
+    // During playback, the player's next frame calls `#catchUp` again, so no timer is needed.
+    if (!playing && !(this.#isCaughtUp && this.#runAhead(timeline, deadlineMs)))
+      this.#cancelTimer = frames.after(0, () => this.#catchUp());
+    this.#view = null;
+    this.#version++;
+    this.#changes.emit();
+  }
+
+  /** Returns false if the deadline came first. */
+  #advance(timeline: MysqlTimeline, to: Position, deadlineMs: number): boolean {
     let arrived = false;
     do {
       arrived = timeline.advanceTo(to, CHUNK_SIZE);
       this.#readNewEvents(timeline);
-    } while (!arrived && frames.now() < deadlineMs);
-    this.#isCaughtUp = arrived;
-    // During playback, the player's next frame calls `#catchUp` again, so no timer is needed.
-    if (!arrived && !playing) this.#cancelTimer = frames.after(0, () => this.#catchUp());
-    this.#view = null;
-    this.#version++;
-    this.#changes.emit();
+    } while (!arrived && this.#deps.frames.now() < deadlineMs);
+    return arrived;
+  }
+
+  /** Simulates as far as Aurora has been played, so that both rows of the strip end together. */
+  #runAhead(timeline: MysqlTimeline, deadlineMs: number): boolean {
+    const { timeUs } = this.#deps.player.edge();
+    if (timeline.edge.timeUs >= timeUs && !this.#ahead) return true;
+    const { kernel } = timeline;
+    const [present, to] = [kernel.save(), endOfInstant(timeUs)];
+    if (this.#ahead) kernel.restore(this.#ahead);
+    timeline.restoreKeyframe(to);
+    const arrived = this.#advance(timeline, to, deadlineMs);
+    this.#ahead = arrived ? null : kernel.save();
+    kernel.restore(present);
+    return arrived;
   }
 
   /**
@@ -124,8 +154,10 @@ export class MirroredMysqlRun {
   #syncRun(run: Run): MysqlTimeline {
     const before = this.#run;
     this.#run = run;
+    if (before !== run) this.#ahead = null;
     if (this.#timeline === null || before === null || !hasSameScenarioAndSeed(before, run)) {
       this.#timeline = createComparedTimeline(run);
+      this.#recording = new MysqlRecording(this.#timeline);
       this.#resetCommits(0);
     } else if (before !== run) {
       this.#timeline.setInterventions(comparedInterventions(run));

@@ -1,6 +1,6 @@
 import type { ActorId } from '../engine/effect.ts';
 import type { Kernel } from '../engine/kernel/kernel.ts';
-import type { BaselineSystem } from './baseline-event.ts';
+import type { BaselineEvent, BaselineSystem } from './baseline-event.ts';
 import type { MysqlInstance } from './server/mysql.ts';
 import { actorsInZone, INSTANCE_IDS, VOLUME_IDS, ZONES, type Zone } from './topology.ts';
 
@@ -41,3 +41,18 @@ export function buildBaselineView(world: BaselineKernel): BaselineView {
     isReadable: !isDown(VOLUME_IDS[zone]),
   };
 }
+
+/** These take a machine down or up, or change whether writes wait for the standby. */
+const VIEW_CHANGES: readonly BaselineEvent['envelope']['type'][] = [
+  'CRASH',
+  'RESTORE',
+  'OPEN',
+  'STEP_DOWN',
+  'GIVE_UP',
+  'HELLO',
+  'READY',
+  'SYNCED',
+];
+
+export const affectsBaselineView = ({ envelope }: BaselineEvent): boolean =>
+  VIEW_CHANGES.includes(envelope.type);

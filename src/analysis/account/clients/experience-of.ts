@@ -88,7 +88,10 @@ interface Span {
   readonly isBaseline?: boolean;
 }
 
-function spansOf(outages: readonly Outage[], actionTimes: readonly Micros[]): readonly Span[] {
+export function spansOf(
+  outages: readonly Outage[],
+  actionTimes: readonly Micros[],
+): readonly Span[] {
   const isOutside = (timeUs: Micros): boolean =>
     !outages.some(({ fromUs, toUs }) => fromUs <= timeUs && timeUs <= toUs);
   const starts = [...new Set([0, ...actionTimes])].filter(isOutside);
@@ -101,7 +104,7 @@ function spansOf(outages: readonly Outage[], actionTimes: readonly Micros[]): re
   ].sort((a, b) => a.fromUs - b.fromUs);
 }
 
-function stretchesOf(
+export function stretchesOf(
   waits: AppendLog<Success>,
   spans: readonly Span[],
   nominalUs: Micros,

@@ -16,7 +16,7 @@ const READ_LIMIT_US = millis(250);
 /** A request that queues for a pooled connection or for CPU takes far longer, and still succeeds. */
 const QUEUED_LIMIT_US = millis(1_000);
 /** While the cluster cannot commit, a stall is an outage after this many ordinary waits. */
-const GRACE_WAITS = 3;
+export const GRACE_WAITS = 3;
 
 type TimingConfig = Pick<
   ClusterConfig,

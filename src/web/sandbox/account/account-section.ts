@@ -1,7 +1,10 @@
+import { shallow } from 'zustand/vanilla/shallow';
 import type { AccountEntry } from '../../../analysis/account/account.ts';
+import type { MysqlAccount } from '../../../analysis/account/mysql/mysql-account.ts';
 import { accountFeedOf } from '../../../app/account/account-feed.ts';
 import { entryViewerOf } from '../../../app/account/entry-viewer.ts';
 import { includeAgain, leaveOut } from '../../../app/account/leave-out.ts';
+import { mysqlAccountStoreOf } from '../../../app/account/mysql-account-store.ts';
 import { createButton, createElement } from '../../../graphics/host/dom.ts';
 import { comparePositions } from '../../../sim/engine/time.ts';
 import type { SandboxPage } from '../sandbox-page.ts';
@@ -23,6 +26,7 @@ export function followAccount(page: SandboxPage, render: () => void): () => void
     page.rendered,
     accountFeedOf(page.playerHandle).state,
     entryViewerOf(page.playerHandle.player),
+    mysqlAccountStoreOf(page.playerHandle.player),
   ];
   const subscriptions = stores.map((store) => store.subscribe(render));
   render();
@@ -51,6 +55,7 @@ export class AccountSection {
         readonly entries: readonly AccountEntry[];
         readonly current: number;
         readonly caveat: string | undefined;
+        readonly mysql: MysqlAccount | null;
       }
     | undefined;
 
@@ -98,7 +103,13 @@ export class AccountSection {
     this.progress = createAccountProgress(accountFeedOf(handle));
     this.linkRow.append(...this.#links.map(({ button }) => button), this.#branches.root);
     Object.assign(this.root, { ariaLabel: 'What happened', tabIndex: -1 });
-    this.root.append(this.#empty, this.#list.root, this.linkRow, this.progress.root);
+    this.root.append(
+      this.#empty,
+      this.#list.root,
+
+      this.linkRow,
+      this.progress.root,
+    );
   }
 
   render = (): void => {
@@ -136,10 +147,10 @@ export class AccountSection {
     const before = this.#shown;
     const current = this.#currentIndex(entries);
     const { caveat } = this.#page.captionBox;
-    if (entries === before?.entries && current === before.current && caveat === before.caveat)
-      return;
-    this.#shown = { entries, current, caveat };
-    this.#list.render(entries, current, caveat);
+    const mysql = mysqlAccountStoreOf(this.#page.playerHandle.player).getState();
+    this.#shown = { entries, current, caveat, mysql };
+    if (shallow(before, this.#shown)) return;
+    this.#list.render(entries, current, caveat, mysql?.phrases);
     const hasChanged =
       current !== before?.current ||
       entries[current]?.consequence !== before.entries[current]?.consequence;

@@ -1,5 +1,6 @@
 import type { AccountEntry } from '../../../analysis/account/account.ts';
 import type { RunAction } from '../../../analysis/account/actions/action.ts';
+import type { MysqlAccount, MysqlPhrase } from '../../../analysis/account/mysql/mysql-account.ts';
 import { listLines } from '../../../analysis/account/words/list-lines.ts';
 import { createButton, createElement, getText, setText } from '../../../graphics/host/dom.ts';
 import { markNodeNames } from '../../../graphics/host/terms.ts';
@@ -22,15 +23,29 @@ const TOGGLE_LABELS: Readonly<Record<RunAction['status'], string>> = {
   inapplicable: '',
 };
 
+const NO_PHRASE: MysqlPhrase = { text: '', tone: 'normal' };
+
 const canLeaveOut = ({ action, isAhead }: AccountEntry): boolean =>
   action?.status === 'applied' && !isAhead;
 
 interface RowState {
   readonly line: string;
+  readonly mysql: MysqlPhrase;
   readonly isCurrent: boolean;
   readonly isTabStop: boolean;
   /** True for the one row whose “Without it” does not wait for the mouse or the focus. */
   readonly showsToggle: boolean;
+}
+
+function createPhrase() {
+  const result = createElement('div', styles['mysql']);
+  const note = createElement('div', styles['mysql']);
+  const render = ({ text, tone, caveat = '' }: MysqlPhrase): void => {
+    setText(result, text);
+    setText(note, caveat);
+    result.dataset['writes'] = tone;
+  };
+  return { lines: [result, note], render };
 }
 
 function createRow(entry: AccountEntry, actions: EntryActions) {
@@ -41,14 +56,15 @@ function createRow(entry: AccountEntry, actions: EntryActions) {
   const goTo = createButton(styles['goTo'], () => actions.goTo(shown), number, ' ', title);
   const toggle = createButton('link', () => shown.action && actions.toggle(shown.action));
   const consequence = createElement('p', undefined);
-  const root = createElement('li', styles['entry'], goTo, toggle, consequence);
+  const phrase = createPhrase();
+  const root = createElement('li', styles['entry'], goTo, toggle, consequence, ...phrase.lines);
   guardDoubleClicks(toggle, () => getText(toggle));
   const render = (next: AccountEntry, state: RowState): void => {
-    const { line, isCurrent, isTabStop, showsToggle } = state;
+    const { line, mysql, isCurrent, isTabStop, showsToggle } = state;
     shown = next;
     const { action, tone, isAhead } = next;
     const status = action?.status ?? 'automatic';
-    const texts = [action?.number, next.title, line];
+    const texts = [action?.number, next.title, line, mysql.text, mysql.caveat];
     const key = [...texts, status, tone, isAhead, isCurrent, isTabStop, showsToggle].join('|');
     if (key === renderedKey) return;
     renderedKey = key;
@@ -56,6 +72,7 @@ function createRow(entry: AccountEntry, actions: EntryActions) {
     setText(number, String(action?.number ?? ''));
     setText(title, next.title);
     setText(consequence, line, markNodeNames(line));
+    phrase.render(mysql);
     setText(toggle, label);
     Object.assign(root.dataset, { status, tone, ahead: String(isAhead) });
     root.toggleAttribute('data-shows-toggle', showsToggle);
@@ -79,7 +96,12 @@ export class EntryList {
   }
 
   /** `current` is an index, or -1. */
-  render(entries: readonly AccountEntry[], current: number, captionCaveat?: string): void {
+  render(
+    entries: readonly AccountEntry[],
+    current: number,
+    captionCaveat?: string,
+    phrases?: MysqlAccount['phrases'],
+  ): void {
     const before = this.#rows;
     const lines = listLines(entries, captionCaveat);
     const offered =
@@ -89,6 +111,7 @@ export class EntryList {
         const row = before.get(entry.key) ?? createRow(entry, this.#actions);
         row.render(entry, {
           line: lines[i] ?? '',
+          mysql: phrases?.get(entry.key) ?? NO_PHRASE,
           isCurrent: i === current,
           isTabStop: Math.abs(i - current) <= TAB_STOP_REACH,
           showsToggle: entry === offered,

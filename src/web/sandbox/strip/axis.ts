@@ -35,7 +35,11 @@ const growTo = (value: number, start: number, factor: number): number =>
 const gapsOf = (knots: readonly Micros[]): Micros[] => pairs(knots, (from, to) => to - from);
 
 /** Draws time to scale, except for spans so long that they would crowd the actions together. */
-function compressedAxis(accounts: readonly Account[], edgeUs: Micros, widthPx: number): Axis {
+function compressedAxis(
+  accounts: readonly Pick<Account, 'entries' | 'writes' | 'reads'>[],
+  edgeUs: Micros,
+  widthPx: number,
+): Axis {
   const entries = accounts.flatMap((account) => account.entries);
   const outages = accounts
     .flatMap(({ writes, reads }) => [...writes, ...reads])
@@ -105,11 +109,17 @@ function magnify(axis: Axis, fromUs: Micros, edgeUs: Micros, share: number): Axi
 }
 
 /** The first milliseconds of an outage take many seconds to watch, so they get room for a label. */
-export function timeAxis(accounts: readonly Account[], edgeUs: Micros, widthPx: number): Axis {
+export function timeAxis(
+  accounts: readonly Account[],
+  edgeUs: Micros,
+  widthPx: number,
+  mysqlWrites: Account['writes'] = [],
+): Axis {
+  const all = [...accounts, { entries: [], writes: mysqlWrites, reads: [] }];
   const first = chooseFirstWrites(accounts[0], widthPx);
   const restPx = widthPx * (1 - first.share * first.writes.length);
-  const axis = widenWrites(compressedAxis(accounts, edgeUs, restPx), first);
-  const open = accounts
+  const axis = widenWrites(compressedAxis(all, edgeUs, restPx), first);
+  const open = all
     .flatMap(({ writes, reads }) => [...piecesOf(writes), ...reads])
     .filter((piece) => piece.isOpen && isRed(piece));
   const share = Math.min(OPEN_OUTAGE_SHARE, OPEN_OUTAGE_PX / widthPx);

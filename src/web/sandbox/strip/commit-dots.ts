@@ -1,7 +1,8 @@
 /** Each commit is a dot, at the time when its client received the reply. */
 import { least } from 'd3-array';
 import type { Account } from '../../../analysis/account/account.ts';
-import type { Commit } from '../../../analysis/account/clients/experience.ts';
+import type { Commit, Success } from '../../../analysis/account/clients/experience.ts';
+import type { AppendLog } from '../../../sim/engine/containers/append-log.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import { type Box, type StripSpace, textBoxOf, xOf } from './layout.ts';
 
@@ -17,7 +18,7 @@ export const DOT_REACH_PX = 6;
 /** The work depends on the strip's width, and hardly on the number of commits. */
 export function layOutDots(
   space: StripSpace,
-  commits: Commits,
+  commits: AppendLog<Success>,
   lane: readonly Box[],
   isTall: boolean,
 ): readonly Box[] {

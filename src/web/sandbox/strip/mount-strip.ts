@@ -5,7 +5,9 @@
 
 import type { Account } from '../../../analysis/account/account.ts';
 import type { Commit } from '../../../analysis/account/clients/experience.ts';
+import type { MysqlAccount } from '../../../analysis/account/mysql/mysql-account.ts';
 import { accountFeedOf } from '../../../app/account/account-feed.ts';
+import { mysqlAccountStoreOf } from '../../../app/account/mysql-account-store.ts';
 import { isSamePeriod } from '../../../app/clock/refresh-period.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import { createElement, setText, setTickingText } from '../../../graphics/host/dom.ts';
@@ -143,6 +145,11 @@ class Strip {
     return this.#shared.getState().isDragging;
   }
 
+  /** “Without it” needs the place of MySQL's row. */
+  get #mysql(): MysqlAccount | null {
+    return this.#player.run().leftOut?.length ? null : mysqlAccountStoreOf(this.#player).getState();
+  }
+
   /** During playback, most frames only move the handle. */
   render(isUrgent = false): void {
     const nowMs = performance.now();
@@ -167,9 +174,11 @@ class Strip {
     const [player, { tools, strip }] = [this.#player, this.#bar];
     const state = this.#feed.getState();
     const edgeUs = player.edge().timeUs;
-    const inputs = [state, edgeUs, tools, player.run(), this.#isDragging, this.#hasNames()];
+    const mysql = this.#mysql;
+    const inputs = [state, mysql, edgeUs, tools, player.run(), this.#isDragging, this.#hasNames()];
     if (inputs.every((input, k) => input === this.#drawnInputs[k])) return;
     this.#drawnInputs = inputs;
+    strip.toggleAttribute('data-three-lanes', Boolean(mysql && state.account?.reads.length));
     strip.toggleAttribute('data-comparing', Boolean(player.run().leftOut?.length));
     if (this.#widthPx === 0 && !tools) return;
 
@@ -180,7 +189,8 @@ class Strip {
     const untilUs = account && isBehind ? account.untilUs : edgeUs;
     const space = this.#space();
     const marks = placeMarks(space, account?.entries ?? []);
-    if (this.#widthPx > 0) this.#rows.draw(space, accounts, marks, untilUs, this.#hasNames());
+    if (this.#widthPx > 0)
+      this.#rows.draw(space, listLanes(accounts, mysql), marks, untilUs, this.#hasNames());
     const { axis, widthPx } = space;
     this.#shared.setState({ drawing: { axis, widthPx, account, isBehind, untilUs, marks } });
   }
@@ -197,14 +207,14 @@ class Strip {
 
   #layOutAxis(accounts: readonly Account[], edgeUs: Micros): void {
     const { tools, strip } = this.#bar;
-    const lanes = listLanes(accounts);
+    const lanes = listLanes(accounts, this.#mysql);
     const names = lanes.map(({ name }) => this.#measure(name) + NAME_GAP_PX);
     const namesPx = this.#hasNames() || lanes.length > 1 ? Math.ceil(Math.max(0, ...names)) : 0;
     strip.style.setProperty('--names-width', `${namesPx / FONT_PX}em`);
     this.#axisWidthPx = (this.#widthPx || HIDDEN_WIDTH_PX) - namesPx;
     const axis = tools?.spacesEventsEvenly
       ? eventAxis(this.#player, edgeUs)
-      : timeAxis(accounts, edgeUs, this.#axisWidthPx);
+      : timeAxis(accounts, edgeUs, this.#axisWidthPx, this.#mysql?.writes);
     // With the tools, the user chooses between time and events.
     this.#axis =
       accounts[0] && !tools ? borrowIdleTime(axis, accounts[0], this.#axisWidthPx) : axis;
@@ -224,7 +234,7 @@ class Strip {
     slider.value = String(Math.round(SLIDER_STEPS * this.#axis(us)));
     const { commit } = this.stepButton;
     const offer = commit && `at ${describeCommit(commit)}. Enter steps through it`;
-    const facts = [tools?.narrate(), ...describeTime(account, us), offer];
+    const facts = [tools?.narrate(), ...describeTime(account, us, this.#mysql), offer];
     slider.ariaValueText = [`${formatSpokenClockTime(us)} simulated`, ...facts]
       .filter(Boolean)
       .join(', ');
@@ -269,7 +279,7 @@ class Strip {
     const [mark, dot] = [this.#markAt(event), this.#dotAt(event)];
     if (mark) return describeEntries(mark.entries);
     if (!dot && us > this.#player.edge().timeUs) return [`Skip ahead to ${formatClockTime(us)}`];
-    const facts = describeTime(this.#feed.getState().account, us);
+    const facts = describeTime(this.#feed.getState().account, us, this.#mysql);
     if (dot && !this.#bar.tools)
       return [
         `${formatClockTime(dot.timeUs)}: ${describeCommit(dot)}`,
@@ -291,5 +301,6 @@ export function mountStrip(page: SandboxPage): void {
   // A new account can wait for the tools' next refresh, but not for the next still frame.
   const isUrgent = (): boolean => !page.hasTools || page.playerHandle.reducedMotion();
   page.whileShown(() => strip.stepButton.follow(page.bar.playback.strip));
-  page.whileShown(() => state.subscribe(() => strip.render(isUrgent())));
+  for (const store of [state, mysqlAccountStoreOf(page.playerHandle.player)])
+    page.whileShown(() => store.subscribe(() => strip.render(isUrgent())));
 }

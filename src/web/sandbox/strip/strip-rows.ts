@@ -1,40 +1,55 @@
 import type { Account } from '../../../analysis/account/account.ts';
+import type { Stretch, Success } from '../../../analysis/account/clients/experience.ts';
+import type { MysqlAccount } from '../../../analysis/account/mysql/mysql-account.ts';
 import { createElement, setText, setTickingText } from '../../../graphics/host/dom.ts';
+import type { AppendLog } from '../../../sim/engine/containers/append-log.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import { layOutDots } from './commit-dots.ts';
 import { isToScale } from './knots.ts';
 import { type Box, layOutLane, layOutMarks, type Mark, type StripSpace } from './layout.ts';
 import styles from './strip.module.css';
+import type { Requests } from './strip-text.ts';
 
 /** The note's width, with room for half of the handle's grip. */
 const NOTE_PX = 88;
 
 export const percent = (fraction: number): string => `${(100 * fraction).toFixed(2)}%`;
 
+interface Lane {
+  readonly name: string;
+  readonly requests: Requests;
+  readonly stretches: readonly Stretch[];
+  readonly commits: AppendLog<Success> | null;
+  readonly isTall: boolean;
+  /** Set if the lane ends before the others. */
+  readonly untilUs?: Micros;
+}
+
 /** Returns the lanes of the run that is shown, and then those of the run that it is compared with. */
-export function listLanes(accounts: readonly Account[]) {
+export function listLanes(
+  accounts: readonly Account[],
+  mysql: MysqlAccount | null,
+): readonly Lane[] {
   const chosen = accounts[0]?.entries.find(({ action }) => action?.status === 'chosen')?.action;
-  return accounts.flatMap(({ writes, reads, commits }, k) => {
-    const name = chosen ? `${k === 0 ? 'Without' : 'With'} ${chosen.number}` : 'Writes';
-    const lane = {
-      name,
-      requests: 'writes',
-      stretches: writes,
-      commits,
-      isTall: reads.length === 0,
-    } as const;
-    if (lane.isTall) return [lane];
-    return [
-      lane,
-      {
-        name: chosen ? 'its reads' : 'Reads',
-        requests: 'reads',
-        stretches: reads,
-        commits: null,
-        isTall: false,
-      } as const,
-    ];
+  const ownName = mysql ? 'Aurora' : 'Writes';
+  const lanes = accounts.flatMap(({ writes, reads, commits }, k): Lane[] => {
+    const name = chosen ? `${k === 0 ? 'Without' : 'With'} ${chosen.number}` : ownName;
+    const lane: Lane = { name, requests: 'writes', stretches: writes, commits, isTall: false };
+    if (reads.length === 0) return [{ ...lane, isTall: !mysql }];
+    const readsName = chosen || mysql ? 'its reads' : 'Reads';
+    return [lane, { ...lane, name: readsName, requests: 'reads', stretches: reads, commits: null }];
   });
+  if (!mysql) return lanes;
+  const { writes, commits, untilUs } = mysql;
+  const isBehind = untilUs < (accounts[0]?.untilUs ?? 0);
+  const lane: Lane = {
+    name: 'MySQL',
+    requests: 'writes',
+    stretches: writes,
+    commits,
+    isTall: false,
+  };
+  return [...lanes, isBehind ? { ...lane, untilUs } : lane];
 }
 
 /** Keeps `count` children in `parent`. They are reused, so that unchanged text keeps its translation. */
@@ -67,12 +82,11 @@ export class StripRows {
 
   draw(
     space: StripSpace,
-    accounts: readonly Account[],
+    lanes: readonly Lane[],
     marks: readonly Mark[],
     untilUs: Micros,
     hasNames: boolean,
   ): void {
-    const lanes = listLanes(accounts);
     this.marks = marks;
     this.#drawRow(this.#marks, layOutMarks(space, this.marks), space);
     const [names, rows] = [this.#names, this.#lanes].map((each) => childrenOf(each, lanes.length));
@@ -81,7 +95,7 @@ export class StripRows {
       if (!name || !row) continue;
       setText(name, hasNames || lanes.length > 1 ? lane.name : '');
       for (const each of [name, row]) each.toggleAttribute('data-tall', lane.isTall);
-      const boxes = layOutLane(space, lane.stretches, { ...lane, untilUs });
+      const boxes = layOutLane(space, lane.stretches, { untilUs, ...lane });
       const dots = lane.commits ? layOutDots(space, lane.commits, boxes, lane.isTall) : [];
       this.#drawRow(row, [...boxes, ...dots], space);
     }

@@ -5,6 +5,7 @@ import {
   wholeWaitUs,
 } from '../../../analysis/account/clients/experience.ts';
 import { type Piece, piecesOf } from '../../../analysis/account/clients/pieces.ts';
+import type { MysqlAccount } from '../../../analysis/account/mysql/mysql-account.ts';
 import { formatSilence, nameSilentReplicas } from '../../../analysis/account/words/read-stops.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
@@ -77,13 +78,22 @@ export function describeEntries(entries: readonly AccountEntry[]): readonly stri
 }
 
 /** Says what clients experienced at a time, and which entry came last before it. */
-export function describeTime(account: Account | null, us: Micros): readonly string[] {
+export function describeTime(
+  account: Account | null,
+  us: Micros,
+  mysql: MysqlAccount | null = null,
+): readonly string[] {
   if (!account) return [];
   const entry = account.entries.findLast((each) => each.at.timeUs <= us && !isLeftOut(each));
-  const lanes = (['writes', 'reads'] as const).flatMap((requests) => {
-    const stretch = piecesOf(account[requests]).findLast(({ fromUs }) => fromUs <= us);
+  const describeLane = (stretches: Account['writes'], requests: Requests, owner = '') => {
+    const stretch = piecesOf(stretches).findLast(({ fromUs }) => fromUs <= us);
     const text = stretch && describeStretch(stretch, requests);
-    return text ? `${requests}: ${text}` : [];
-  });
+    return text ? [`${owner}${requests}: ${text}`] : [];
+  };
+  const lanes = [
+    ...describeLane(account.writes, 'writes'),
+    ...describeLane(account.reads, 'reads'),
+    ...(mysql && us <= mysql.untilUs ? describeLane(mysql.writes, 'writes', 'MySQL’s ') : []),
+  ];
   return entry ? [`after “${entry.title}”`, ...lanes] : lanes;
 }

@@ -9,7 +9,7 @@ import { CompareStatsTable, LatencySinceFaultNote } from './compare-stats.tsx';
 import { compareCommits, selectedTxnId } from './compared-moment.ts';
 import { AuroraOnlyNote, AuroraOnlySettingsNote } from './faults.tsx';
 import { PublishedResults } from './published-results.tsx';
-import { useComparedRuns } from './use-compared-runs.ts';
+import { useComparedRuns, useMysqlAccount } from './use-compared-runs.ts';
 
 const MAX_ROWS = 100;
 
@@ -19,6 +19,7 @@ const MAX_ROWS = 100;
  */
 export function CompareTable() {
   const { getCommits } = useComparedRuns();
+  useMysqlAccount();
   const nowUs = useRunSummary((summary) => summary.shownUs);
   const selected = useAppState((state) => selectedTxnId(state.selection));
   const view = useClusterView();

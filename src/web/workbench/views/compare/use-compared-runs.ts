@@ -1,9 +1,10 @@
 import { useEffect, useLayoutEffect, useReducer, useState } from 'react';
 import { AuroraCommitHistory } from '../../../../analysis/compare/aurora-commits.ts';
 import type { CommitHistories } from '../../../../analysis/compare/commit-pairs.ts';
+import { publishMysqlAccount } from '../../../../app/account/mysql-account-feed.ts';
 import { type MirroredMysqlRun, mirroredRunOf } from '../../../../app/run/mysql-run.ts';
 import { IncrementalRunReader } from '../../../../app/selectors/run-reader.ts';
-import { usePage } from '../../../kit/hooks/page.ts';
+import { useAppState, usePage } from '../../../kit/hooks/page.ts';
 import { useViewHistory, type ViewHistory } from '../frame/view-history.tsx';
 
 /** Aurora's commits, up to the furthest position computed. */
@@ -24,7 +25,15 @@ export function useHasMysqlStarted(): boolean {
     setHasStarted(true);
     return unsubscribe;
   }, [mirrored]);
+  useMysqlAccount();
   return hasStarted;
+}
+
+/** Adds MySQL to the strip and to “What happened”, which a chapter does not show. */
+export function useMysqlAccount(): void {
+  const { playing } = usePage();
+  const isInChapter = useAppState(({ screen }) => screen.kind === 'chapter');
+  useEffect(() => (isInChapter ? undefined : publishMysqlAccount(playing)), [playing, isInChapter]);
 }
 
 /** The same run simulated on both Aurora and mirrored MySQL. */

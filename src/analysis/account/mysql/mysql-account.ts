@@ -1,0 +1,168 @@
+/** What the Compare view adds to a run's account: MySQL's writes, and a phrase for each entry. */
+import { pairs } from 'd3-array';
+import { FAILOVER_TIMES_CAVEAT } from '../../../scenario/comparison/caveats.ts';
+import { toComparedAct } from '../../../scenario/comparison/fair-faults.ts';
+import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
+import type { Statement } from '../../../sim/database/statements/statement.ts';
+import type { AppendLog } from '../../../sim/engine/containers/append-log.ts';
+import {
+  comparePositions,
+  endOfInstant,
+  type Micros,
+  type Position,
+} from '../../../sim/engine/time.ts';
+import { formatSpan } from '../../../text/span.ts';
+import type { Account, AccountEntry } from '../account.ts';
+import type { Stretch, Success } from '../clients/experience.ts';
+import { spansOf, stretchesOf } from '../clients/experience-of.ts';
+import { countUntil, valueAt } from '../clients/series.ts';
+import { MYSQL_NOMINAL_WAIT_US, type MysqlClientRecorder } from './mysql-clients.ts';
+
+export interface MysqlPhrase extends Pick<AccountEntry, 'tone'> {
+  readonly text: string;
+  /** Follows the time of the run's first failover. */
+  readonly caveat?: string;
+}
+
+export interface MysqlAccount {
+  readonly untilUs: Micros;
+  readonly writes: readonly Stretch[];
+  readonly commits: AppendLog<Success>;
+  /** By the key of the entry. An entry that is left out, or still ahead, has none. */
+  readonly phrases: ReadonlyMap<string, MysqlPhrase>;
+}
+
+interface Facts extends Pick<MysqlClientRecorder, 'series'> {
+  readonly writes: readonly Stretch[];
+  /** The first outage in which either system failed over. */
+  readonly failover: Stretch | undefined;
+  readonly config: ClusterConfig;
+  readonly untilUs: Micros;
+}
+
+export function mysqlAccountOf(
+  clients: MysqlClientRecorder,
+  { entries, states }: Pick<Account, 'entries' | 'states'>,
+  config: ClusterConfig,
+  untilUs: Micros,
+): MysqlAccount {
+  const { series } = clients;
+  const until = endOfInstant(untilUs);
+  const shown = entries.filter(
+    ({ action, isAhead, at }) =>
+      !isAhead && at.timeUs <= untilUs && (!action || action.status === 'applied'),
+  );
+  const times = shown.flatMap((entry) => (entry.action ? startOf(entry) : []));
+  const writes = writesOf(clients, times, until);
+  // Aurora's failover ends first, so its time also stands beside an outage that still lasts.
+  const failovers = [
+    ...pairs(states).flatMap(([a, b]) => (a.writer === b.writer ? [] : b.at)),
+    ...series.timeouts.slice(0).filter(({ value }) => value === 'primary'),
+  ];
+  const failover = writes.find((each) => each.kind === 'stopped' && includesAny(each, failovers));
+  const facts = { series, config, untilUs, writes, failover };
+  const phrases = shown.map((entry, k) => {
+    const next = shown.find(({ action }, later) => later > k && action);
+    const phrase = describeEntry(facts, entry, next ? startOf(next) : Infinity);
+    return [entry.key, { ...phrase, text: `MySQL: ${phrase.text}.` }] as const;
+  });
+  return {
+    untilUs,
+    writes,
+    commits: series.commits.take(countUntil(series.commits, until)),
+    phrases: new Map(phrases),
+  };
+}
+
+const includesAny = ({ fromUs, toUs }: Stretch, positions: readonly Position[]): boolean =>
+  positions.some(({ timeUs }) => fromUs < timeUs && timeUs <= toUs);
+
+const startOf = ({ action, at }: AccountEntry): Micros =>
+  (action?.interventions[0]?.at ?? at).timeUs;
+
+function writesOf(
+  { series, writes }: MysqlClientRecorder,
+  actionTimes: readonly Micros[],
+  until: Position,
+): readonly Stretch[] {
+  const spans = spansOf(writes.outagesUntil(until), actionTimes);
+  const timeouts = series.timeouts.slice(0);
+  return stretchesOf(series.commits, spans, MYSQL_NOMINAL_WAIT_US, until).map((stretch) => {
+    const { kind, fromUs, toUs, isOpen } = stretch;
+    if (kind === 'stopped') {
+      const hasTimedOut = !isOpen && includesAny(stretch, timeouts);
+      return hasTimedOut ? { ...stretch, caveat: 'including our timeout' } : stretch;
+    }
+    const blockage = series.blockages.at(
+      countUntil(series.blockages, isOpen ? until : { timeUs: toUs, n: 0 }) - 1,
+    );
+    return blockage?.value
+      ? { ...stretch, blockedFromUs: Math.max(fromUs, blockage.timeUs) }
+      : stretch;
+  });
+}
+
+const plain = (text: string): MysqlPhrase => ({ text, tone: 'normal' });
+const stopped = (text: string): MysqlPhrase => ({ text, tone: 'stopped' });
+
+function describeEntry(facts: Facts, entry: AccountEntry, nextUs: Micros): MysqlPhrase {
+  const fromUs = startOf(entry);
+  const interventions = entry.action?.interventions ?? [];
+  const acts = interventions.flatMap(({ act }) => toComparedAct(act, facts.config) ?? []);
+  // A word's action also includes the read that follows its UPDATE.
+  const sql = acts.find((act) => act.op === 'sql');
+  if (sql) return describeAnswer(facts, sql.statements, fromUs);
+  const isOwn = (cause: Position | null | undefined): boolean =>
+    interventions.some(({ at }) => cause && comparePositions(at, cause) === 0);
+  const caused = facts.writes.find(
+    ({ evidentUs }) =>
+      evidentUs && isOwn(valueAt(facts.series.blockages, { timeUs: evidentUs, n: 0 })),
+  );
+  if (caused && acts.some(({ op }) => op === 'crash' || op === 'crash-zone'))
+    return {
+      ...describeOutage(caused),
+      ...(caused === facts.failover && { caveat: FAILOVER_TIMES_CAVEAT }),
+    };
+  const phrase = describePeriod(facts, fromUs, acts.length > 0 ? nextUs : fromUs);
+  return entry.action && acts.length === 0
+    ? { ...phrase, text: `no counterpart; ${phrase.text}` }
+    : phrase;
+}
+
+const describeOutage = ({ fromUs, toUs, isOpen, caveat }: Stretch): MysqlPhrase =>
+  stopped(
+    `stopped for ${formatSpan(toUs - fromUs)}${isOpen ? ' so far' : ''}${caveat ? `, ${caveat}` : ''}`,
+  );
+
+/** Describes the writes at `fromUs`, and mentions the end of their outage if it precedes `nextUs`. */
+function describePeriod({ writes }: Facts, fromUs: Micros, nextUs: Micros): MysqlPhrase {
+  const stretch = writes.findLast((each) => each.fromUs <= fromUs);
+  if (stretch?.kind === 'stopped') {
+    const { toUs, isOpen, isAbandoned } = stretch;
+    if (isOpen || toUs > nextUs) return stopped('still stopped');
+    return plain(
+      `${isAbandoned ? 'available again' : 'writes resumed'} ${formatSpan(toUs - fromUs)} later`,
+    );
+  }
+  if ((stretch?.blockedFromUs ?? Infinity) <= fromUs) return stopped('cannot commit');
+  if (!stretch?.medianWaitUs) return plain(stretch?.isOpen ? 'no new commit yet' : 'no new commit');
+  const wait = `${formatSpan(stretch.medianWaitUs)} per commit`;
+  return stretch.kind === 'slower' ? { text: `slower, ${wait}`, tone: 'slower' } : plain(wait);
+}
+
+function describeAnswer(
+  { series, untilUs }: Facts,
+  statements: readonly Statement[],
+  sentUs: Micros,
+): MysqlPhrase {
+  const [start, end] = [sentUs, untilUs].map((us) => countUntil(series.answers, endOfInstant(us)));
+  for (const { timeUs, value } of series.answers.slice(start ?? 0, end)) {
+    const { statement, outcome } = value;
+    if (!statements.includes(statement)) continue;
+    const wait = formatSpan(timeUs - sentUs);
+    if (outcome === 'unknown') return stopped(`connection lost after ${wait}`);
+    if (outcome === 'failed' || statement === statements.at(-1))
+      return plain(`${outcome} in ${wait}`);
+  }
+  return plain('no result so far');
+}

@@ -1,0 +1,128 @@
+/** Records what the clients of mirrored MySQL experience, with the trackers that serve Aurora's. */
+import type { SessionId } from '../../../sim/database/ids.ts';
+import { isApplicationClient } from '../../../sim/database/statements/connections.ts';
+import type { Statement } from '../../../sim/database/statements/statement.ts';
+import { AppendLog } from '../../../sim/engine/containers/append-log.ts';
+import type { ActorId } from '../../../sim/engine/effect.ts';
+import { type Micros, type Position, START_POSITION } from '../../../sim/engine/time.ts';
+import type { BaselineEvent } from '../../../sim/mysql/baseline-event.ts';
+import type { QueryReply } from '../../../sim/mysql/messages.ts';
+import type { Success } from '../clients/experience.ts';
+import { OutageTracker } from '../clients/outage-tracker.ts';
+import { GRACE_WAITS } from '../clients/request-log.ts';
+import { type Series, withSample } from '../clients/series.ts';
+
+/** About the median wait for a commit on a healthy, lightly loaded MySQL. */
+export const MYSQL_NOMINAL_WAIT_US = 7_500;
+
+export interface MysqlAnswer {
+  readonly statement: Statement;
+  readonly outcome: 'committed' | 'answered' | 'failed' | 'unknown';
+}
+
+export class MysqlClientRecorder {
+  /** The number of events that have been read. */
+  count = 0;
+  /**
+   * Behind slow disks and a full redo log, a commit can take any time. So a wait is an outage only if
+   * MySQL lacks a machine that it needs.
+   */
+  writes = new OutageTracker(Infinity);
+  series = {
+    commits: AppendLog.empty<Success>(),
+    /** The position of the act that took such a machine away, and null once MySQL can commit again. */
+    blockages: AppendLog.empty() as Series<Position | null>,
+    /** The instance that MySQL gave up waiting for. */
+    timeouts: AppendLog.empty() as Series<'primary' | 'standby'>,
+    /** How each statement of a console session ended. */
+    answers: AppendLog.empty() as Series<MysqlAnswer>,
+  };
+  #lastCrash = START_POSITION;
+  #queries = new Map<ActorId, { readonly statement: Statement; readonly sentUs: Micros }>();
+  /** The primary's waits for the commits whose replies are in flight. */
+  #commitWaits = new Map<SessionId | null, Micros>();
+
+  copy(): MysqlClientRecorder {
+    const copy = new MysqlClientRecorder();
+    copy.count = this.count;
+    copy.writes = this.writes.copy();
+    copy.series = { ...this.series };
+    copy.#lastCrash = this.#lastCrash;
+    copy.#queries = new Map(this.#queries);
+    copy.#commitWaits = new Map(this.#commitWaits);
+    return copy;
+  }
+
+  /** Takes every event in order. `isStopped` is needed after each one that can change it. */
+  read(event: BaselineEvent, isStopped: boolean | undefined): void {
+    this.count = event.count;
+    if (isStopped !== undefined) this.#setStopped(event, isStopped);
+    for (const note of event.notes) {
+      if (note.type === 'commit-returned') this.#commitWaits.set(note.session, note.waitedUs);
+      // A client that has timed out never reads the reply to its previous statement.
+      if (note.type === 'statement') this.#commitWaits.delete(note.session);
+    }
+    if (event.accepted) this.#readDelivery(event);
+    for (const { from, message, sentUs } of event.sent) {
+      if (message.type !== 'QUERY') continue;
+      const { statement } = message;
+      this.#queries.set(from, { statement, sentUs });
+      if (statement.kind !== 'select') this.writes.setWaits(event, from, [sentUs]);
+    }
+  }
+
+  #setStopped(at: Position, isStopped: boolean): void {
+    const { series } = this;
+    if (isStopped === Boolean(series.blockages.last?.value)) return;
+    series.blockages = withSample(series.blockages, at, isStopped ? this.#lastCrash : null);
+    const graceUs = GRACE_WAITS * MYSQL_NOMINAL_WAIT_US;
+    this.writes.setBlockage(at, isStopped ? { sinceUs: at.timeUs, graceUs } : null);
+  }
+
+  #readDelivery(event: BaselineEvent): void {
+    const { message } = event.envelope;
+    const { series } = this;
+    switch (message.type) {
+      case 'INTERVENTION': {
+        const { at, act } = message.intervention;
+        if (act.op === 'crash' || act.op === 'crash-zone') this.#lastCrash = at;
+        break;
+      }
+      case 'REPLY':
+        this.#endQuery(event, message);
+        break;
+      case 'TIMEOUT':
+        this.#endQuery(event, null);
+        break;
+      case 'SILENCE':
+      case 'TAKE_OVER':
+        series.timeouts = withSample(series.timeouts, event, 'primary');
+        break;
+      case 'GIVE_UP':
+        series.timeouts = withSample(series.timeouts, event, 'standby');
+    }
+  }
+
+  #endQuery(event: BaselineEvent, reply: QueryReply | null): void {
+    const { timeUs, n, envelope } = event;
+    const query = this.#queries.get(envelope.to);
+    if (!query) return;
+    const { statement, sentUs } = query;
+    const { series, writes } = this;
+    const value = reply?.result ? this.#commitWaits.get(reply.session) : undefined;
+    const outcome = value === undefined ? uncommittedOutcome(reply) : 'committed';
+    if (value !== undefined) {
+      series.commits = series.commits.push({ timeUs, n, sentUs, value });
+      writes.succeed(event, sentUs);
+    } else if (outcome === 'unknown' && statement.kind !== 'select')
+      writes.fail(event, sentUs, true);
+    writes.setWaits(event, envelope.to, []);
+    if (!isApplicationClient(envelope.to) && !reply?.refused)
+      series.answers = withSample(series.answers, event, { statement, outcome });
+  }
+}
+
+function uncommittedOutcome(reply: QueryReply | null): MysqlAnswer['outcome'] {
+  if (!reply || reply.elsewhere) return 'unknown';
+  return reply.problem === null ? 'answered' : 'failed';
+}

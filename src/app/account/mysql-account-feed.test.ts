@@ -1,0 +1,153 @@
+import { median, pairs } from 'd3-array';
+import { expect, it } from 'vitest';
+import { lastRecoveriesAt } from '../../analysis/compare/commit-stats.ts';
+import { FAILOVER_TIMES_CAVEAT } from '../../scenario/comparison/caveats.ts';
+import { createComparedTimeline } from '../../scenario/comparison/fair-faults.ts';
+import { createHomeRun } from '../../scenario/home-run.ts';
+import type { Run } from '../../scenario/run.ts';
+import { actAt } from '../../sim/aurora/integration/test-cluster.testkit.ts';
+import type { Act } from '../../sim/aurora/intervention.ts';
+import { endOfInstant, millis } from '../../sim/engine/time.ts';
+import { formatSpan } from '../../text/span.ts';
+import { createPlayer } from '../player/create-player.ts';
+import { FakeFrames } from '../player/player.testkit.ts';
+import { mirroredRunOf } from '../run/mysql-run.ts';
+import { accountFeedOf } from './account-feed.ts';
+import { publishMysqlAccount } from './mysql-account-feed.ts';
+import { mysqlAccountStoreOf } from './mysql-account-store.ts';
+
+const crash = (ms: number, target: string) => actAt(ms, { op: 'crash', target });
+const restore = (ms: number, target: string) => actAt(ms, { op: 'restore', target });
+const slow = (ms: number, target: string, on = true) => actAt(ms, { op: 'slow', target, on });
+const INSERT: Act = {
+  op: 'sql',
+  session: 101,
+  endpoint: 'cluster',
+  text: 'INSERT',
+  statements: [
+    {
+      kind: 'insert',
+      table: { database: 'shop', table: 'orders' },
+      columns: null,
+      rows: [[7, 'x']],
+      onDuplicate: [],
+    },
+  ],
+};
+
+/** Seeks to each of the times, and then opens Compare. */
+function openCompare(interventions: Run['interventions'], ...timesMs: readonly number[]) {
+  const frames = new FakeFrames();
+  const handle = createPlayer(frames, { ...createHomeRun(), interventions });
+  const { player } = handle;
+  const feed = accountFeedOf(handle).state;
+  feed.subscribe(() => {});
+  const seek = (ms: number): void => {
+    player.seek(endOfInstant(millis(ms)));
+    frames.advance(2_000);
+  };
+  for (const ms of timesMs) seek(ms);
+  // The simulation then takes many slices.
+  frames.costMs = 0.5;
+  const close = publishMysqlAccount(handle);
+  frames.advance(2_000);
+  frames.costMs = 0;
+  frames.advance(2_000);
+  const mysql = () => mysqlAccountStoreOf(player).getState()!;
+  const phrases = () =>
+    feed
+      .getState()
+      .account!.entries.flatMap(({ action, key }) =>
+        action ? mysql().phrases.get(key)?.text : [],
+      );
+  return { player, seek, close, mysql, phrases, mirrored: mirroredRunOf(handle) };
+}
+
+/** Reads each commit's round trip from the messages of a separate simulation. */
+function commitsOnWire(run: Run, untilMs: number) {
+  const sentAt = new Map<string, number>();
+  const commits = [];
+  for (const { sent, notes } of createComparedTimeline(run).kernel.runUntil(millis(untilMs)))
+    for (const { type, from, to, sentUs, atUs } of sent) {
+      if (type === 'QUERY') sentAt.set(from, sentUs);
+      if (type === 'REPLY' && notes.some((note) => note.type === 'commit-returned'))
+        commits.push({ to, atUs, waitUs: atUs - sentAt.get(to)! });
+    }
+  return commits.filter(({ atUs }) => atUs <= millis(untilMs)).sort((a, b) => a.atUs - b.atUs);
+}
+
+it('measures a slow MySQL as slower, and never as stopped', () => {
+  const disks = ['A1', 'A2', 'B1', 'B2'];
+  const { player, mysql, phrases } = openCompare(
+    [...disks.map((id) => slow(500, id)), crash(1_500, 'C1')],
+    2_500,
+  );
+  const commits = commitsOnWire(player.run(), 2_500);
+  expect([...mysql().commits].map(({ timeUs }) => timeUs)).toEqual(commits.map(({ atUs }) => atUs));
+  expect(mysql().writes.map(({ kind }) => kind)).toEqual(['normal', 'slower', 'slower']);
+  const waits = commits.filter(({ atUs }) => atUs > millis(1_500)).map(({ waitUs }) => waitUs);
+  expect(median(waits)).toBeGreaterThan(millis(50));
+  const middleUs = waits.sort((a, b) => a - b)[waits.length >> 1]!;
+  expect(phrases().at(-1)).toBe(
+    `MySQL: no counterpart; slower, ${formatSpan(middleUs)} per commit.`,
+  );
+});
+
+it.each([
+  ['a disk that restarts', [crash(300, 'A2'), restore(700, 'A2')], 1_000, ''],
+  ['the standby', [crash(300, 'R1')], 6_000, ', including our timeout'],
+  ['a disk of the primary', [crash(300, 'A1')], 31_500, ', including our timeout'],
+])('an outage for %s is the gap between MySQL’s commits', (_, acts, untilMs, caveat) => {
+  const { player, mysql, phrases } = openCompare(acts, untilMs);
+  const times = commitsOnWire(player.run(), untilMs).map(({ atUs }) => atUs);
+  const [lastUs, nextUs] = pairs(times).find(([a, b]) => b - a > millis(300))!;
+  const stops = mysql().writes.filter(({ kind }) => kind === 'stopped');
+  expect(stops).toMatchObject([{ toUs: nextUs }]);
+  const { fromUs } = stops[0]!;
+  expect(fromUs).toBeGreaterThanOrEqual(lastUs);
+  expect(fromUs).toBeLessThan(millis(400));
+  expect(phrases()).toEqual([
+    `MySQL: stopped for ${formatSpan(nextUs - fromUs)}${caveat}.`,
+    ...acts
+      .slice(1)
+      .map(({ at }) => `MySQL: writes resumed ${formatSpan(nextUs - at.timeUs)} later.`),
+  ]);
+});
+
+it('opened long after a failover, it has both recoveries, the caveat and a retried statement', () => {
+  const { player, mysql, phrases, mirrored } = openCompare(
+    [crash(300, 'W'), actAt(9_000, INSERT), crash(10_000, 'C1')],
+    40_000,
+  );
+  const { atUs } = commitsOnWire(player.run(), 40_000).find(({ to }) => to === 'you1')!;
+  expect(phrases().slice(1)).toEqual([
+    `MySQL: committed in ${formatSpan(atUs - millis(9_000))}.`,
+    'MySQL: no counterpart; still stopped.',
+  ]);
+  expect([...mysql().phrases.values()].flatMap(({ caveat }) => caveat ?? [])).toEqual([
+    FAILOVER_TIMES_CAVEAT,
+  ]);
+  const recoveriesAt = (ms: number) =>
+    lastRecoveriesAt(player.landmarks(), mirrored.commits, millis(ms));
+  expect(recoveriesAt(40_000)).toEqual({ aurora: expect.any(Number), mysql: expect.any(Number) });
+  expect(recoveriesAt(1_000)).toEqual({ aurora: null, mysql: null });
+});
+
+it('covers all that was played, follows a fork, and ends with the view', () => {
+  const { player, seek, close, mysql, phrases, mirrored } = openCompare(
+    [crash(300, 'B1'), restore(600, 'B1')],
+    8_000,
+    100,
+  );
+  expect([mysql().untilUs, mirrored.timeUs]).toEqual([millis(8_000), millis(100)]);
+  for (const ms of [7_000, 400]) {
+    seek(ms);
+    player.intervene({ op: 'crash', target: 'A1' });
+    seek(ms + 500);
+    const fresh = openCompare(player.run().interventions, ms + 500);
+    expect(mysql().writes).toEqual(fresh.mysql().writes);
+    expect(phrases()).toEqual(fresh.phrases());
+  }
+  close();
+  expect(mysql()).toBeNull();
+});

@@ -1,10 +1,12 @@
 import {
   calibrationCaveats,
+  FAILOVER_TIMES_CAVEAT,
   ioComparisonCaveats,
   KEY_DIFFERENCE_TEXT,
+  unfairMatchRemark,
 } from '../../scenario/comparison/caveats.ts';
 import { compareWithMysql, PUBLISHED_IO_RESULTS } from '../../scenario/comparison/compare.ts';
-import { whyUnfairMatch } from '../../scenario/comparison/fair-faults.ts';
+import { findUnfairMatch } from '../../scenario/comparison/fair-faults.ts';
 import { runWithStallLink } from '../../scenario/links/stall-link.ts';
 import { ok } from '../../sim/engine/result.ts';
 import { loadScenarioInput } from './input.ts';
@@ -37,9 +39,9 @@ export function executeCompareCommand(command: CommandNamed<'compare'>) {
     calibration: calibrationCaveats(run.scenario.config.engine),
   };
   const warnings = run.scenario.config.application ? [APPLICATION_WARNING] : [];
-  const [unfair] = run.interventions.flatMap(
-    ({ act, at }) => (at.timeUs <= untilUs && whyUnfairMatch(act, run.scenario.config)) || [],
-  );
-  if (unfair) warnings.push(`A storage node’s fault was also applied to MySQL, but ${unfair}.`);
+  const unfair = findUnfairMatch(run, untilUs);
+  if (unfair) warnings.push(unfairMatchRemark(unfair));
+  if (report.aurora.recoveryUs.length + report.mysql.recoveryUs.length > 0)
+    warnings.push(FAILOVER_TIMES_CAVEAT);
   return ok({ report, remarks: [...remarks, ...warnings] });
 }

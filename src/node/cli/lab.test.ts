@@ -5,8 +5,9 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { runExperimentBatch } from '../../analysis/experiments/experiments.ts';
 import { encodeLink } from '../../scenario/links/link.ts';
 import { DEFAULT_RUN } from '../../scenario/presets.ts';
+import { createTerabyteRun } from '../../scenario/terabyte-run.ts';
 import { jobFromArgv } from './create-job.ts';
-import { executeLabCommand } from './lab.ts';
+import { createLabJob, executeLabCommand } from './lab.ts';
 import { executeJoinCommand } from './shards/join.ts';
 import { createResultsHeader, formatResultsLine } from './shards/results-file.ts';
 import { SINGLE_SHARD, shardPieces } from './shards/shard.ts';
@@ -61,4 +62,22 @@ it('rejects an invalid setting, but joins existing results that ignored it', asy
   expect(await runLab('first-write', 'quorum?node=45d')).toEqual(rejected);
   expect(jobFromArgv(labArgv)).toEqual(rejected);
   expect(jobFromArgv(labArgv, 4).ok).toBe(true);
+});
+
+it.each([
+  ['B6', 'of=4/6,mysql&fails=by-hand', ['one node of 48']],
+  ['W', 'of=4/6,mysql&fails=by-hand', ['our settings']],
+  ['B6', 'of=4/6,mysql', []],
+  ['B6', 'fails=by-hand', []],
+])('with %s killed at 1 TB, %s remarks on %j', (target, settings, remarks) => {
+  const interventions = [{ at: { timeUs: 1_000, n: 0 }, act: { op: 'crash', target } } as const];
+  const run = { ...createTerabyteRun(), interventions };
+  const input = encodeLink({ run, at: null, play: false, title: '', ui: {} });
+  const print = vi
+    .spyOn(console, 'error')
+    .mockClear()
+    .mockImplementation(() => {});
+  createLabJob({ name: 'lab', input, ask: `rules?${settings}`, workers: null, share: null });
+  expect(print.mock.calls).toEqual(remarks.map((text) => [expect.stringContaining(text)]));
+  print.mockRestore();
 });

@@ -30,6 +30,7 @@ import {
   parseQuorumParams,
 } from '../../analysis/experiments/quorum/quorum-settings.ts';
 import { RECOVERY_EXPERIMENT } from '../../analysis/experiments/recovery/recovery-experiment.ts';
+import { listMysqlCaveats } from '../../analysis/experiments/rules/mysql-caveats.ts';
 import {
   crossCheckAvailability,
   estimateAvailabilityByRule,
@@ -182,5 +183,8 @@ function resolveLabCommand({ input: source, ask }: LabCommand, isJoining = false
   const text = ask ?? (lab || 'rules');
   const problems = validateExperimentQuery(text);
   if (problems.length > 0 && !isJoining) return err(problems.join('\n'));
-  return ok({ run, query: parseExperimentQuery(text) });
+  const query = parseExperimentQuery(text);
+  if (query.experiment === 'rules')
+    for (const caveat of listMysqlCaveats(rulesSpec(run, query).setup)) console.error(caveat);
+  return ok({ run, query });
 }

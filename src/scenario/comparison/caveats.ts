@@ -16,6 +16,10 @@ export const FAILOVER_SETTINGS_TEXT =
 /** Shown wherever both systems' failover times appear. MySQL's range is from the RDS User Guide. */
 export const FAILOVER_TIMES_CAVEAT = `${FAILOVER_SETTINGS_TEXT} AWS says ${PUBLISHED_FAILOVER.typical} for Aurora, and 60–120\u00a0s for RDS MySQL.`;
 
+/** Accompanies figures that come from an unfair match of a storage node with a disk. */
+export const unfairMatchRemark = (reason: string): string =>
+  `A storage node’s fault was also applied to MySQL, but ${reason}.`;
+
 const PUBLISHED_SECONDS = 30 * 60;
 const SEGMENTS_PER_GROUP = 6;
 const transactionsPerSecond = PUBLISHED_IO_RESULTS.aurora.transactions / PUBLISHED_SECONDS;

@@ -20,13 +20,22 @@ import { createMysqlTimeline, type MysqlTimeline } from './mirrored.ts';
 const targetOf = (act: Act): string => ('target' in act && act.target) || '';
 
 /** Returns a clause if the act's storage node is mapped to a disk that it does not resemble. */
-export function whyUnfairMatch(act: Act, { hostsPerZone }: ClusterConfig): string | null {
+function whyUnfairMatch(act: Act, { hostsPerZone }: ClusterConfig): string | null {
   const number = /^[AB](\d+)$/.exec(targetOf(act))?.[1];
   if (!number || !toMysqlAct(act)) return null;
   if (hostsPerZone > MAX_FEW_NODES_PER_ZONE)
     return `one node of ${hostIds(hostsPerZone).length} is no fair match for one disk of four`;
   return Number(number) > 2 ? 'only A1, A2, B1 and B2 stand for its four disks' : null;
 }
+
+/** Returns that clause for the first such act up to `untilUs`. */
+export const findUnfairMatch = (
+  { interventions, scenario }: Run,
+  untilUs = Infinity,
+): string | undefined =>
+  interventions.flatMap(
+    ({ act, at }) => (at.timeUs <= untilUs && whyUnfairMatch(act, scenario.config)) || [],
+  )[0];
 
 /** The replica that stands for the standby, if it is in the standby's zone. */
 const STANDBY_REPLICA = 'R1';

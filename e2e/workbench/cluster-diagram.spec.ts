@@ -30,6 +30,8 @@ test('the keyboard selects a node through its menu, and Escape clears the select
   const inspector = page.getByRole('complementary', { name: 'Inspector' });
   await expect(inspector.getByRole('heading', { name: 'B2' })).toBeVisible();
   await page.keyboard.press('Escape');
+  await expect(page.getByRole('region', { name: 'What happened' })).toBeVisible();
+  await page.getByRole('tab', { name: 'Inspect' }).click();
   await expect(inspector.getByRole('heading', { name: 'Cluster volume' })).toBeVisible();
 });
 

@@ -74,6 +74,7 @@ const belowRender = [
     'lessons/course',
     'analysis/tracks',
     'analysis/excerpt',
+    'analysis/copies',
     'analysis/account',
     'analysis/edited-log',
     'graphics/scene',
@@ -241,6 +242,7 @@ const layers: Readonly<Record<string, Layer>> = {
   },
   'analysis/tracks': subjectLayer('analysis/account'),
   'analysis/excerpt': { ...subjectLayer(...subjects), types: ['analysis/account', 'scenario'] },
+  'analysis/copies': subjectLayer('analysis/account', 'analysis/log', 'analysis/requests'),
   'analysis/edited-log': {
     imports: ['sim/aurora', 'sim/database', 'sim/engine'],
     files: ['sql/import/csv/records.ts'],
@@ -259,6 +261,7 @@ const layers: Readonly<Record<string, Layer>> = {
       'analysis/experiments',
       'analysis/tracks',
       'analysis/excerpt',
+      'analysis/copies',
       ...subjects,
       'scenario',
       'sim/aurora',

@@ -55,7 +55,9 @@ const MISCONCEPTION_CHECKS: readonly (readonly [
         );
       await openView(page, 'Log');
       await page.keyboard.press('Shift+T');
-      await expect(page.getByRole('main').getByRole('table')).toHaveAccessibleName(/VDL is \d+/);
+      await expect(page.getByRole('main').getByRole('table').last()).toHaveAccessibleName(
+        /VDL is \d+/,
+      );
       await page.keyboard.press('Shift+T');
       await openView(page, 'Cluster');
     },

@@ -8,7 +8,8 @@ async function openLog(page: Page): Promise<Locator> {
   await page.keyboard.press('2');
   await page.getByRole('combobox', { name: 'Protection group' }).selectOption('all');
   await waitForViewReady(page);
-  return page.getByRole('group', { name: /^Log/ });
+  await page.getByRole('group', { name: /^Log/ }).press('+');
+  return page.getByRole('group', { name: /^Log: single/ });
 }
 
 /** Returns the LSN of the record at `x`, from the readout that appears on hover. */

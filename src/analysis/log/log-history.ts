@@ -124,7 +124,9 @@ export class LogHistory {
         this.#onStored(note, 'write', atUs);
         break;
       case 'gossip-filled':
-        this.#onStored(note, note.byBlocks ? 'base page' : 'gossip', atUs);
+        // A peer's pages also hold the records before those that it has sent.
+        if (note.byBlocks) this.#onStored({ ...note, first: note.sclFrom + 1 }, 'base page', atUs);
+        else this.#onStored(note, 'gossip', atUs);
         break;
       case 'acked':
         this.#onAcked(note, atUs);

@@ -1,7 +1,6 @@
-/** Names the user's own statement, and says what the Log and Space-time views mark for it. */
+/** Names the user's own statement, and says what the Space-time view marks for it. */
 import { rowName } from '../../analysis/cluster-model/values/request.ts';
 import { isRowStatement } from '../../analysis/requests/row/locate-row.ts';
-import type { MarkedWrite } from '../../graphics/scene/log/log-layout.ts';
 import type { MarkedStatement } from '../../graphics/scene/spacetime/spacetime-types.ts';
 import { clientOfSession } from '../../sim/database/statements/connections.ts';
 import { quoteRowValue } from '../../text/word.ts';
@@ -21,14 +20,6 @@ export function describeLaterValue({ laterValue, write }: OwnStatement): string 
   if (laterValue === undefined) return null;
   const now = laterValue === null ? 'the row is gone' : `the row has ${quoteRowValue(laterValue)}`;
   return write?.isConfirmed && !write.isLost ? `After a later write, ${now}.` : `Now ${now}.`;
-}
-
-export function markedWriteOf(own: OwnStatement | null): MarkedWrite | null {
-  if (!own?.write?.records.length) return null;
-  const { write, change } = own;
-  const value = change?.after ?? null;
-  const label = value === null ? 'your write' : `your write: ${quoteRowValue(value)}`;
-  return { label, lsns: write.records };
 }
 
 export function markedStatementOf(own: OwnStatement | null): MarkedStatement | null {

@@ -69,6 +69,11 @@ export class OwnStatementReader {
     return this.#last.own;
   }
 
+  /** Returns the user's recent writes as of the playhead, latest first. */
+  writes(): readonly WriteLifecycle[] {
+    return [...this.#scripts()].flatMap(({ write }) => write ?? []);
+  }
+
   /** Yields the user's scripts as of the playhead, latest first. */
   *#scripts(): Iterable<TypedScript> {
     const player = this.#player;

@@ -1,12 +1,12 @@
 import { max, range } from 'd3-array';
 import { describe, expect, it } from 'vitest';
+import { copiesOf } from '../../analysis/copies/source.testkit.ts';
 import { fleetFromView } from '../../analysis/fleet/fleet.ts';
-import { LogHistory } from '../../analysis/log/log-history.ts';
 import { interventionAt, recordRun } from '../../analysis/messages/recorded-run.testkit.ts';
 import { seriesAt } from '../../analysis/metrics/charts/series.testkit.ts';
 import { MetricsHistory } from '../../analysis/metrics/metrics-history.ts';
 import { describeFleet } from './fleet/fleet-text.ts';
-import { renderLogPicture } from './log/log-picture.ts';
+import { describeLog } from './log/log-caption.ts';
 import { lateAcksPlot } from './metrics/late-acks.ts';
 import { renderSpacetimeDiagram } from './spacetime/diagram.ts';
 import { spacetimeOptions } from './spacetime/options.testkit.ts';
@@ -30,22 +30,13 @@ const RUNS = range(1, 61).map((seed) =>
 );
 
 const NUMBERS = 'no one two three four five six'.split(' ');
-const NO_SELECTION = { selected: null, cursor: null } as const;
 
 describe('the caption of each view matches the run, for 60 seeds', () => {
   it('Log: counts the segments that are complete up to the VDL', () => {
     for (const { events, view } of RUNS) {
-      const log = new LogHistory();
-      for (const event of events) log.read(event);
       for (const { id, segments } of view.groups) {
-        const options = {
-          ...NO_SELECTION,
-          group: id,
-          hovered: null,
-          columnPx: null,
-          scrollColumns: 0,
-        };
-        const { description } = renderLogPicture(view, log.entries, options, testViewport());
+        const log = copiesOf(view, events, id);
+        const description = describeLog(log);
         const durable = log.entries.filter(
           ({ group, lsn }) => group === id && lsn <= view.volume.vdl,
         );
@@ -63,7 +54,7 @@ describe('the caption of each view matches the run, for 60 seeds', () => {
           continue;
         }
         expect(description.toLowerCase()).toContain(
-          `(vdl) is ${view.volume.vdl}. ${NUMBERS[completeSegments.length]} nodes of pg ${id} are complete`,
+          `(vdl) is ${view.volume.vdl}. ${NUMBERS[completeSegments.length]} copies of group ${id} are complete`,
         );
       }
     }

@@ -1,9 +1,10 @@
 import { describe, expect, it } from 'vitest';
+import { copiesOf } from '../../analysis/copies/source.testkit.ts';
 import { fleetFromView } from '../../analysis/fleet/fleet.ts';
-import { LogHistory } from '../../analysis/log/log-history.ts';
 import { MessageHistory } from '../../analysis/messages/message-history.ts';
 import { DEFAULT_RUN } from '../../scenario/presets.ts';
 import { createAuroraModel } from '../../sim/aurora/aurora.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { Intervention } from '../../sim/aurora/intervention.ts';
 import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
 import { Kernel } from '../../sim/engine/kernel/kernel.ts';
@@ -25,13 +26,13 @@ const FAULTS: readonly Intervention[] = [
   { at: { timeUs: millis(8), n: 0 }, act: { op: 'drop-next', target: '1/d' } },
 ];
 
-const log = new LogHistory();
+const events: AuroraEvent[] = [];
 const messages = new MessageHistory();
 const world = new Kernel(createAuroraModel(DEFAULT_RUN.scenario.config), 1, FAULTS);
 while ((world.nextUs() ?? Number.POSITIVE_INFINITY) <= millis(14)) {
   const event = world.step();
   if (event === null) break;
-  log.read(event);
+  events.push(event);
   messages.read(event);
 }
 const view = buildClusterView(world);
@@ -47,8 +48,7 @@ type Size = (typeof SIZES)[number];
 const SCENES: Readonly<Record<string, (size: Size) => Scene>> = {
   log: (size) =>
     renderLogPicture(
-      view,
-      log.entries,
+      copiesOf(view, events, baseOptions.group),
       { ...baseOptions, columnPx: null, scrollColumns: 0 },
       testViewport(size),
     ).scene,

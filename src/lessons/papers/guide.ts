@@ -28,10 +28,14 @@ function urlFragmentFor(target: GuideLinkTarget): string {
   if ('question' in target) return `#q=${target.question}`;
   if ('step' in target) return `#ch=${target.step}`;
   if ('lab' in target) return encodeLink({ ...DEFAULT_LINK, ui: { view: 'lab', lab: target.lab } });
-  const { scenario, view, speedMs, paused } = target;
+  const { scenario, view, cam, speedMs, paused } = target;
   const opening = typeof scenario === 'string' ? findPresetRun(scenario) : scenario;
   if (!opening) throw new Error(`There is no scenario "${scenario}".`);
-  const ui = { ...(view && { view }), ...(speedMs && { rate: millis(speedMs) }) };
+  const ui = {
+    ...(view && { view }),
+    ...(cam && { cam }),
+    ...(speedMs && { rate: millis(speedMs) }),
+  };
   const play = !paused && !opensAtResult(opening.run.scenario.id);
   return encodeLink({ ...DEFAULT_LINK, ...opening, play, ui });
 }

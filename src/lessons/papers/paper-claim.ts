@@ -16,6 +16,8 @@ export type GuideLinkTarget =
        * at the default speed.
        */
       readonly speedMs?: number;
+      /** The view's zoom, as in a link. Log needs one to show single records. */
+      readonly cam?: string;
       /** Opens the run paused, because its starting position already shows the result. */
       readonly paused?: true;
     };

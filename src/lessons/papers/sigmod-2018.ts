@@ -118,7 +118,7 @@ export const SIGMOD_2018_CLAIMS: readonly PaperClaim[] = [
     section: '3.4',
     claim: 'Storage keeps old page versions while any instance may read them.',
     glyph: 'versions',
-    target: { scenario: 'long-query', speedMs: 250, view: 'log' },
+    target: { scenario: 'long-query', speedMs: 250, view: 'log', cam: '17' },
   },
   {
     section: '4.1',

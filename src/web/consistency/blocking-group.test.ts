@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { LogHistory } from '../../analysis/log/log-history.ts';
+import { copiesOf } from '../../analysis/copies/source.testkit.ts';
 import { createTestApp } from '../../app/app.testkit.ts';
+import { logCaption } from '../../graphics/scene/log/log-caption.ts';
 import { renderLogPicture } from '../../graphics/scene/log/log-picture.ts';
 import {
   sceneItems,
@@ -59,9 +60,7 @@ describe('a record that holds back the VDL', () => {
   });
 
   it.each(VIEWPORT_SIZES)('is explained in the Log view at $widthPx px', async (size) => {
-    const { player, store } = await openAt(15);
-    const history = new LogHistory();
-    for (const event of player.events()) history.read(event);
+    const { player } = await openAt(15);
     const options = {
       selected: null,
       hovered: null,
@@ -69,13 +68,12 @@ describe('a record that holds back the VDL', () => {
       scrollColumns: 0,
       cursor: null,
     };
-    const { description, scene } = renderLogPicture(
-      player.view(),
-      history.entries,
-      { ...options, group: store.getState().focusGroup },
+    const { layout, scene } = renderLogPicture(
+      copiesOf(player.view(), player.events(), null),
+      options,
       testViewport(size),
     );
-    expect(description).toBe(
+    expect(logCaption(layout)).toBe(
       'LSN 1004 in group 0 has only three acks, so the VCL stays at 1003. The VDL is 1002, where the last whole mini-transaction ends.',
     );
     expect(sceneTexts(scene)).toEqual(expect.arrayContaining(['VDL 1002', 'VCL 1003', '1004']));

@@ -1,10 +1,12 @@
 /** Recovery can keep more than the highest SCL that the lessons teach. Every view must say so when it does. */
+
 import { describe, expect, it } from 'vitest';
 import { deriveClusterModel } from '../../analysis/cluster-model/cluster-model.ts';
 import { RunSource } from '../../analysis/cluster-model/run-source.testkit.ts';
-import { LogHistory } from '../../analysis/log/log-history.ts';
+import { copiesOf } from '../../analysis/copies/source.testkit.ts';
 import { openTestQuestion } from '../../app/questions/question-controller.testkit.ts';
 import { releasedLink } from '../../app/questions/released/links.testkit.ts';
+import { logCaption } from '../../graphics/scene/log/log-caption.ts';
 import { renderLogPicture } from '../../graphics/scene/log/log-picture.ts';
 import { testViewport } from '../../graphics/scene/texts.testkit.ts';
 import { parseScenarioFile } from '../../scenario/files/file.ts';
@@ -37,17 +39,17 @@ function afterCrashOf(crashed: readonly string[]) {
   const parsed = parseScenarioFile(JSON.stringify(file));
   if (!parsed.ok) throw new Error(parsed.problem);
   const source = new RunSource(parsed.value.run).to(seconds(9)).source();
-  const history = new LogHistory();
-  for (const event of [...source.eventsNewestFirst()].reverse()) history.read(event);
   const options = { selected: null, hovered: null, columnPx: null, scrollColumns: 0, cursor: null };
   const log = renderLogPicture(
-    source.view,
-    history.entries,
-    { ...options, group: 0 },
+    copiesOf(source.view, [...source.eventsNewestFirst()].reverse(), 0),
+    options,
     testViewport(),
   );
   const markers = deriveClusterModel(source, {}).log?.markers;
-  return { caption: log.description, marker: markers?.find(({ id }) => id === 'vdl')?.wordings[0] };
+  return {
+    caption: logCaption(log.layout),
+    marker: markers?.find(({ id }) => id === 'vdl')?.wordings[0],
+  };
 }
 
 describe('merging the replies', () => {

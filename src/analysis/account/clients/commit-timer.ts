@@ -34,7 +34,16 @@ export class CommitTimer {
     this.#statements.delete(session);
     if (value === undefined) return undefined;
     const { sentUs = envelope.sentUs - value, arrivalCount = null } = statement ?? {};
-    return { timeUs, n, value, sentUs, arrivalCount, txn: commit.txn, beganUs: sentUs };
+    return {
+      timeUs,
+      n,
+      value,
+      sentUs,
+      arrivalCount,
+      txn: commit.txn,
+      lsn: commit.lsn,
+      beganUs: sentUs,
+    };
   }
 
   /**

@@ -1,4 +1,4 @@
-import type { TxnId } from '../../../sim/database/ids.ts';
+import type { Lsn, TxnId } from '../../../sim/database/ids.ts';
 import type { AppendLog } from '../../../sim/engine/containers/append-log.ts';
 import type { Micros, Position } from '../../../sim/engine/time.ts';
 import type { Bucket } from './bucket.ts';
@@ -18,6 +18,7 @@ export interface Commit extends Success {
   /** The number of the event in which its statement arrived. Null for DDL and raw redo records. */
   readonly arrivalCount: number | null;
   readonly txn: TxnId;
+  readonly lsn: Lsn;
   /** When its client first sent it, or began to wait to send it. `sentUs` is the last attempt. */
   readonly beganUs: Micros;
 }

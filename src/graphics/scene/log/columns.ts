@@ -1,3 +1,4 @@
+import type { LogStretch } from '../../../analysis/copies/model.ts';
 import type { RedoRecordHistory } from '../../../analysis/log/log-history.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 
@@ -5,6 +6,13 @@ type Lsn = RedoRecordHistory['lsn'];
 
 /** The content of one column of the log view. */
 export type LogColumn =
+  /** A column of the fitted log. */
+  | {
+      readonly kind: 'stretch';
+      readonly stretch: LogStretch;
+      readonly first: Lsn;
+      readonly last: Lsn;
+    }
   | { readonly kind: 'record'; readonly entry: RedoRecordHistory }
   /** Consecutive records of other groups, collapsed into one column. */
   | {

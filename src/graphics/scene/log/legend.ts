@@ -1,7 +1,7 @@
 import { recordEntry } from '../cluster/legend.ts';
 import { drawMtrEnd, drawRecordMark, drawSclMark } from '../cluster/marks.ts';
 import type { LegendEntry } from '../drawing/legend.ts';
-import { drawAckBadge, drawGossipBadge } from './record-marks.ts';
+import { drawAckBadge } from './record-marks.ts';
 
 export const LOG_LEGEND: readonly LegendEntry[] = [
   recordEntry('pending', 'Stored', 'on this node’s disk, but not durable yet'),
@@ -24,16 +24,20 @@ export const LOG_LEGEND: readonly LegendEntry[] = [
     'Garbage-collected',
     'merged into its page, and removed from this node’s log',
   ),
-  recordEntry('missing', 'Missing', 'a gap: the node has later records, but not this one'),
+  recordEntry(
+    'missing',
+    'Missing',
+    'the node lacks the record, and it is not on its way from the writer',
+  ),
   recordEntry(
     'beyond gap',
     'After a gap',
     'stored, but does not count toward the write quorum until the gap is filled',
   ),
   {
-    name: 'Filled by gossip',
+    name: 'Fetched by gossip',
     description: 'the record came from another node, not from the writer',
-    draw: (pen, { x, y }) => drawGossipBadge(pen, 'gossip', x, y),
+    draw: (pen, { x, y }) => drawRecordMark(pen, 'record', 'gossiped', { x, y, w: 12, h: 18 }),
   },
   recordEntry(
     'truncated',

@@ -1,117 +1,79 @@
-/** Describes the visible columns, their brackets and the lines, for the cluster picture's functions. */
-import type { LogMarker, LogModel, LogSpan } from '../../../analysis/cluster-model/model.ts';
-import { runningReplicas } from '../../../status/components/nodes.ts';
+/** Draws the headings above the rows: the group, the LSNs, and the brackets of mini-transactions. */
+import type { LogModel, LogSpan } from '../../../analysis/cluster-model/model.ts';
 import type { Axis } from '../cluster/columns/axis.ts';
-import { rect } from '../drawing/geometry.ts';
+import { drawAxis } from '../cluster/log.ts';
+import { fitText, font } from '../cluster/marks.ts';
+import type { Pen } from '../drawing/pen.ts';
 import type { LogColumn } from './columns.ts';
-import { type LogLayout, lastLsnOf, lsnRightEdgeX } from './log-layout.ts';
-
-/** Returns the bounds and label of each visible annulled range. A range spans all rows. */
-export function annulledRanges({ view, columns, from, to, xOf, top, bottom }: LogLayout) {
-  const lsns = columns.slice(from, to).map(lastLsnOf);
-  return view.volume.ranges.flatMap(({ above, upTo }) => {
-    const isInside = (lsn: number): boolean => lsn > above && lsn <= upTo;
-    const first = lsns.findIndex(isInside);
-    if (first < 0) return [];
-    const [x, endX] = [xOf(from + first), xOf(from + lsns.findLastIndex(isInside) + 1)];
-    return { above, box: rect(x, top, endX - x, bottom - top), label: `${above + 1}–${upTo}` };
-  });
-}
+import { type LogLayout, lastLsnOf } from './log-layout.ts';
+import { formatLsns } from './log-text.ts';
 
 function mtrSpans(columns: readonly LogColumn[]): readonly LogSpan[] {
   const spans: LogSpan[] = [];
   columns.forEach((column, k) => {
-    if (column.kind === 'cancelled') return;
+    if (!('entry' in column)) return;
     const { lsn, mtr, cpl } = column.entry;
     const previous = columns[k - 1];
-    const continues = previous && previous.kind !== 'cancelled' && previous.entry.mtr === mtr;
+    const continues = previous && 'entry' in previous && previous.entry.mtr === mtr;
     spans.push({ first: (continues && spans.pop()?.first) || lsn, last: lsn, isClosed: cpl });
   });
   return spans;
 }
 
-/**
- * Returns the lines for the VDL, the VCL and the PGCL, without any that would coincide with an
- * earlier one.
- */
-function completenessMarkers(layout: LogLayout): readonly LogMarker[] {
-  const { durable, groups, view } = layout;
-  if (!durable) return [];
-  const [only] = groups.length === 1 ? groups : [];
-  const dashed = (name: string, lsn: number): LogMarker => ({
-    id: name.toLowerCase(),
-    lsn,
-    wordings: [`${name} ${lsn}`, name],
-    tone: 'plain',
-    isDashed: true,
-  });
-  const candidates: readonly LogMarker[] = [
-    { id: 'vdl', lsn: durable.lsn, wordings: [`VDL ${durable.lsn}`], tone: 'ack' },
-    dashed('VCL', view.volume.vcl),
-    ...(only ? [dashed('PGCL', only.pgcl)] : []),
-  ];
-  let lastX = -Infinity;
-  return candidates.filter(({ lsn }) => {
-    const x = lsnRightEdgeX(layout, lsn);
-    if (x === null || x <= lastX) return false;
-    lastX = x;
-    return true;
-  });
+export function buildLogAxis({ columns, from, to, xOf, columnPx }: LogLayout): Axis {
+  const lsns = columns.slice(from, to).map(lastLsnOf);
+  // A column that stands for a range is placed where its last LSN would be.
+  return { lsns, xs: lsns.map((_, k) => xOf(from + k + 1) - columnPx / 2), first: 0 };
 }
 
-/** Returns a line at the lowest read point, if that is visibly behind the VDL. */
-function readPointMarkers(layout: LogLayout): readonly LogMarker[] {
-  const replicas = runningReplicas(layout.view);
-  const { vdl } = layout.view.volume;
-  const lsn = Math.min(vdl, ...replicas.map(({ readPoint }) => readPoint));
-  if (lsnRightEdgeX(layout, lsn) === lsnRightEdgeX(layout, vdl)) return [];
-  const ids = replicas.flatMap(({ id, readPoint }) => (readPoint === lsn ? id : []));
-  const name = ids.length > 2 ? `${ids.length} replicas` : ids.join(' and ');
-  return [
-    {
-      id: 'read-point',
-      lsn,
-      wordings: [`read point of ${name}: ${lsn}`, name],
-      tone: 'page',
-      isDashed: true,
-    },
-  ];
-}
-
-export function buildLogAxis(layout: LogLayout): { log: LogModel; axis: Axis } {
-  const { from, to, xOf, columnPx } = layout;
-  const columns = layout.columns.slice(from, to);
-  const truncations = annulledRanges(layout).map(
-    ({ above, label }): LogMarker => ({
-      id: `truncated-${above}`,
-      lsn: above,
-      wordings: [`annulled: ${label}`, label],
-      tone: 'fail',
-      isDashed: true,
-    }),
-  );
-  return {
-    log: {
-      columns: columns.map((column) => ({
-        lsn: lastLsnOf(column),
-        issuedUs: null,
-        isAnnulled: column.kind === 'cancelled' || column.entry.annulled,
-        followsJump: false,
-      })),
-      lsnsPerColumn: 1,
-      hasAxis: true,
-      spans: mtrSpans(columns),
-      markers: [
-        ...completenessMarkers(layout),
-        ...truncations.reverse(),
-        ...readPointMarkers(layout),
-      ],
-    },
-    axis: {
-      lsns: columns.map(lastLsnOf),
-      // A column that stands for a range is placed where its last LSN would be.
-      xs: columns.map((_, k) => xOf(from + k + 1) - columnPx / 2),
-      first: 0,
-    },
+function drawRecordAxis(pen: Pen, layout: LogLayout, axis: Axis): void {
+  const columns = layout.columns.slice(layout.from, layout.to);
+  const log: LogModel = {
+    columns: columns.map((column) => ({
+      lsn: lastLsnOf(column),
+      issuedUs: null,
+      isAnnulled: !('entry' in column) || column.entry.annulled,
+      followsJump: false,
+    })),
+    lsnsPerColumn: 1,
+    hasAxis: true,
+    spans: mtrSpans(columns),
+    markers: [],
   };
+  drawAxis(pen, log, axis, layout.cluster);
+}
+
+export function drawLogHeadings(pen: Pen, layout: LogLayout, axis: Axis): void {
+  const { view, group, stretches, left, top, legend, xOf, isPhone, isFitted } = layout;
+  const [face, fill, spacePx] = [font(12), pen.colors.muted, left - 10 - legend.x];
+  const names = group === 'all' ? ['All groups'] : [`Copies of group ${group}`, `Group ${group}`];
+  const strong = { face: font(isPhone ? 13 : 15, 650), fill: pen.colors.text };
+  const titles = view.groups.length > 1 ? names : ['Each node’s redo log', 'Redo logs'];
+  pen.text('title', fitText(pen, titles, strong.face, spacePx), legend.x, 16, strong);
+  const heading = (name: string, wordings: readonly string[], y: number): number =>
+    pen.text(name, fitText(pen, wordings, face, spacePx), left - 10, y, {
+      face,
+      fill,
+      align: 'right',
+    });
+  const isCut = !isFitted && layout.from === 0 && stretches.some(({ kind }) => kind === 'older');
+  heading('lsn', isCut ? ['older records are gone · LSN', 'older: gone'] : ['LSN'], top - 8);
+  if (!isFitted) {
+    heading('brackets', ['mini-transactions'], top - 24);
+    drawRecordAxis(pen, layout, axis);
+    return;
+  }
+  stretches.forEach((stretch, k) => {
+    const text = fitText(
+      pen,
+      [formatLsns(stretch), `${stretch.first}–`],
+      face,
+      xOf(k + 1) - xOf(k) - 4,
+    );
+    pen.text(`lsns-${stretch.first}`, text, (xOf(k) + xOf(k + 1)) / 2, top - 6, {
+      face,
+      fill,
+      align: 'center',
+    });
+  });
 }

@@ -1,31 +1,22 @@
-import type { RedoRecordHistory } from '../../../analysis/log/log-history.ts';
-import type { ClusterView, GroupView, SegmentView } from '../../../sim/aurora/view/view.ts';
-import { knownVdl } from '../../../status/components/durable-lsn.ts';
-import { layoutCluster } from '../cluster/layout/layout.ts';
-import type { ClusterLayout, NodePlace } from '../cluster/layout/types.ts';
-import { bottom, clamp, rect } from '../drawing/geometry.ts';
+import type { LogCopies } from '../../../analysis/copies/model.ts';
+import { clamp } from '../drawing/geometry.ts';
 import type { PictureSize } from '../drawing/picture.ts';
 import type { Lsn } from '../drawing/view-types.ts';
 import { buildLogColumns, type LogColumn } from './columns.ts';
-import { buildLogTracks, type LogTrack, segmentsCompleteTo } from './tracks.ts';
-
-/** The redo records of the user's own write. */
-export interface MarkedWrite {
-  readonly label: string;
-  readonly lsns: readonly number[];
-}
+import { fitStretches } from './fit-stretches.ts';
+import { type LogFrame, layoutLogFrame } from './log-frame.ts';
 
 export interface LogDisplayOptions {
-  readonly marked?: MarkedWrite | null;
-  readonly group: number | 'all';
   /** The LSNs of the selected record and the hovered record, or null if there is none. */
   readonly selected: number | null;
   readonly hovered: number | null;
-  /** The column width, or null to use the default for the viewport. */
+  /** The width of a record's column. Without it or a scroll position, the log is fitted. */
   readonly columnPx: number | null;
   /** The scroll position, as the number of latest columns hidden past the right edge. */
   readonly scrollColumns: number;
-  readonly cursor: { readonly row: number; readonly column: number } | null;
+  /** Overrides the scroll position with the LSN at the right edge, which new records do not move. */
+  readonly anchorLsn?: Lsn | undefined;
+  readonly cursor: { readonly row: number; readonly lsn: Lsn } | null;
 }
 
 export const MIN_COLUMN_PX = 6;
@@ -39,104 +30,65 @@ const ANNULLED_RANGE_COLUMNS = 3;
 const NUMBERED_COLUMN_PX = { min: 34, max: 72 };
 
 /** The layout of the log view, along with the data that it shows. */
-export interface LogLayout extends PictureSize {
-  readonly view: ClusterView;
+export interface LogLayout extends LogCopies, LogFrame {
   readonly options: LogDisplayOptions;
-  readonly groups: readonly GroupView[];
-  readonly tracks: readonly LogTrack[];
+  /** True if the columns are the stretches of the whole log, instead of single records. */
+  readonly isFitted: boolean;
   /** All columns, oldest first. Those from `from` up to but excluding `to` are visible. */
   readonly columns: readonly LogColumn[];
   readonly from: number;
   readonly to: number;
+  /** The width of a record's column, which a fitted log gets when it is opened. */
   readonly columnPx: number;
-  /** The bands and rows, which are those of the cluster picture. */
-  readonly cluster: ClusterLayout;
-  /** The place of each track. */
-  readonly rows: readonly NodePlace[];
-  /** `left` and `right` are the ends of the logs, and `top` and `bottom` the edges of the bands. */
-  readonly left: number;
-  readonly right: number;
-  readonly top: number;
-  readonly bottom: number;
-  /**
-   * The VDL and, for each group, the segments that are complete up to it. Null while recovery has
-   * not yet determined the VDL.
-   */
-  readonly durable: {
-    readonly lsn: Lsn;
-    readonly completeSegments: readonly (readonly SegmentView[])[];
-  } | null;
   /** Returns the left edge of a column. */
   xOf(column: number): number;
 }
 
-function layoutTracks(view: ClusterView, tracks: readonly LogTrack[], size: PictureSize) {
-  const zones = view.zones.map(({ az }) => ({
-    az,
-    instances: [],
-    nodes: tracks.filter((track) => track.az === az).map(({ name }) => name),
-  }));
-  const marginPx = size.widthPx < 700 ? 4 : 12;
-  return layoutCluster(
-    {
-      zones,
-      writerId: null,
-      openedId: null,
-      pinnedId: null,
-      hasClient: false,
-      hasCount: false,
-      pageSubjects: [],
-      hasRestoredVolume: false,
-      hasValues: false,
-      segmentCount: 0,
-      disk: 'nothing',
-      hasSegmentPages: false,
-      hasSpans: true,
-      columnCount: null,
-      isLogOnly: true,
-    },
-    rect(marginPx, 2, size.widthPx - 2 * marginPx, size.heightPx - 6),
-  );
-}
-
 export function planLogLayout(
-  view: ClusterView,
-  entries: readonly RedoRecordHistory[],
+  copies: LogCopies,
   options: LogDisplayOptions,
   size: PictureSize,
 ): LogLayout {
-  const groups = view.groups.filter(({ id }) => options.group === 'all' || id === options.group);
-  const tracks = buildLogTracks(view, groups);
-  const columns = buildLogColumns(entries, options.group, view);
-  const plain = layoutTracks(view, tracks, size);
-  const { left, right } = plain.columns;
+  const frame = layoutLogFrame(copies, size);
+  const columnPx = DEFAULT_COLUMN_PX[frame.cluster.isNarrow ? 'narrow' : 'wide'];
+  const isFitted = options.columnPx === null && !options.scrollColumns && !copies.isWorkedExample;
+  const common = { ...copies, ...frame, options, isFitted, columnPx };
+  if (!isFitted) return layoutRecords(common);
+  const xs = fitStretches(copies, frame.right - frame.left, frame.isPhone);
+  const columns = copies.stretches.map(
+    (stretch): LogColumn => ({
+      kind: 'stretch',
+      stretch,
+      first: stretch.first,
+      last: stretch.last,
+    }),
+  );
+  const xOf = (column: number): number => Math.round(frame.left + (xs[column] ?? 0));
+  return { ...common, columns, from: 0, to: columns.length, xOf };
+}
+
+function layoutRecords(common: Omit<LogLayout, 'columns' | 'from' | 'to' | 'xOf'>): LogLayout {
+  const { view, entries, group, options, left, right } = common;
+  const columns = buildLogColumns(entries, group, view);
   const availablePx = right - left - END_SPACE_PX;
   // The caption names a record that holds back the VDL, so its LSN must be on the axis.
   const spreadPx = view.volume.blockingRecord ? spreadColumnPx(columns, availablePx) : null;
-  const columnPx =
-    options.columnPx ?? spreadPx ?? DEFAULT_COLUMN_PX[plain.isNarrow ? 'narrow' : 'wide'];
+  const columnPx = options.columnPx ?? spreadPx ?? common.columnPx;
   const widthOf = (index: number): number => columnPx * spanOf(columns[index]);
-  const { from, to, xs } = fitColumns(columns.length, options.scrollColumns, widthOf, availablePx);
+  const { anchorLsn, scrollColumns } = options;
+  const scroll = anchorLsn === undefined ? scrollColumns : countColumnsAfter(columns, anchorLsn);
+  const { from, to, xs } = fitColumns(columns.length, scroll, widthOf, availablePx);
   const count = (xs.at(-1) ?? 0) / columnPx;
   const cluster = {
-    ...plain,
+    ...common.cluster,
     columns: { left, right, firstX: left + columnPx / 2, pitch: columnPx, count },
   };
-  const rows = [...cluster.nodes.values()].map((place) => ({
+  const rows = common.rows.map((place) => ({
     ...place,
-    magnifier: null,
     record: { ...place.record, w: Math.round(Math.min(columnPx * 0.56, place.record.h * 0.7, 17)) },
   }));
-  const lsn = knownVdl(view);
-  return {
-    ...{ view, options, groups, tracks, columns, from, to, columnPx, cluster, rows },
-    ...{ widthPx: size.widthPx, heightPx: size.heightPx, left, right },
-    top: cluster.bands.y,
-    bottom: bottom(cluster.bands),
-    durable:
-      lsn === null ? null : { lsn, completeSegments: segmentsCompleteTo(lsn, groups, entries) },
-    xOf: (column) => left + (xs[column - from] ?? 0),
-  };
+  const xOf = (column: number): number => left + (xs[column - from] ?? 0);
+  return { ...common, columns, from, to, columnPx, cluster, rows, xOf };
 }
 
 const spanOf = (column: LogColumn | undefined): number =>
@@ -172,16 +124,30 @@ function fitColumns(
 export const lastLsnOf = (column: LogColumn): Lsn =>
   column.kind === 'record' ? column.entry.lsn : column.last;
 
-/**
- * Returns the x coordinate of the right edge of the last column whose LSN is at most `lsn`. Returns
- * null if that column is scrolled out of view to the right.
- */
-export function lsnRightEdgeX({ columns, from, to, xOf }: LogLayout, lsn: Lsn): number | null {
-  const next = columns[to];
-  if (next && lastLsnOf(next) <= lsn) return null;
+export const firstLsnOf = (column: LogColumn): Lsn =>
+  column.kind === 'record' ? column.entry.lsn : column.first;
+
+export const countColumnsAfter = (columns: readonly LogColumn[], lsn: Lsn): number =>
+  columns.length - 1 - columns.findLastIndex((column) => firstLsnOf(column) <= lsn);
+
+/** Returns the index of the column that includes an LSN, or -1. */
+export const findColumn = ({ columns }: LogLayout, lsn: Lsn | null | undefined): number =>
+  lsn ? columns.findLastIndex((each) => firstLsnOf(each) <= lsn && lsn <= lastLsnOf(each)) : -1;
+
+/** Returns the right edge of the last visible column whose LSN is at most `lsn`. */
+export function lsnX({ columns, from, to, xOf }: LogLayout, lsn: Lsn): number {
   for (let index = to - 1; index >= from; index--) {
     const column = columns[index];
     if (column && lastLsnOf(column) <= lsn) return xOf(index + 1);
   }
   return xOf(from);
+}
+
+/** Returns `lsnX`, or null if that place is out of view. */
+export function visibleLsnX(layout: LogLayout, lsn: Lsn): number | null {
+  const { columns, from, to, isFitted, stretches } = layout;
+  const [before, next] = [columns[from - 1], columns[to]];
+  const older = isFitted ? undefined : stretches.findLast(({ kind }) => kind === 'older');
+  const minLsn = before ? lastLsnOf(before) : (older?.last ?? 0);
+  return lsn < minLsn || (next && lastLsnOf(next) <= lsn) ? null : lsnX(layout, lsn);
 }

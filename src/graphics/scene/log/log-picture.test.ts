@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { LogHistory } from '../../../analysis/log/log-history.ts';
+import { copiesOf } from '../../../analysis/copies/source.testkit.ts';
 import { interventionAt, recordRun } from '../../../analysis/messages/recorded-run.testkit.ts';
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
 import { hitTargetAt, type PictureSize } from '../drawing/picture.ts';
@@ -10,31 +10,28 @@ import {
   testViewport,
   VIEWPORT_SIZES,
 } from '../texts.testkit.ts';
+import { describeDurableLsn } from './log-caption.ts';
 import type { LogDisplayOptions } from './log-layout.ts';
 import { renderLogPicture } from './log-picture.ts';
-import { describeDurableLsn, describeLogCursor } from './log-text.ts';
+import { describeLogCursor } from './log-text.ts';
 
 const DEFAULT_OPTIONS: LogDisplayOptions = {
-  group: 'all',
   selected: null,
   hovered: null,
-  columnPx: null,
+  columnPx: 34,
   scrollColumns: 0,
   cursor: null,
 };
 
 function logAt(
   untilMs: number,
-  overrides: Partial<LogDisplayOptions> = {},
+  { group = 'all', ...overrides }: Partial<LogDisplayOptions> & { group?: number | 'all' } = {},
   interventions: readonly Intervention[] = [],
   size?: PictureSize,
 ) {
   const { events, view } = recordRun(untilMs, interventions);
-  const history = new LogHistory();
-  for (const event of events) history.read(event);
   return renderLogPicture(
-    view,
-    history.entries,
+    copiesOf(view, events, group),
     { ...DEFAULT_OPTIONS, ...overrides },
     testViewport(size),
   );
@@ -52,7 +49,7 @@ describe('the log view', () => {
   it('names no VDL while there is no writer', () => {
     const picture = logAt(30, {}, RECOVERED);
     expect(itemsMatching(picture, /^marker:vdl/)).toEqual([]);
-    expect(describeDurableLsn(picture.layout, [])).toMatch(/^Only the writer knew the VDL/);
+    expect(describeDurableLsn(picture.layout)).toMatch(/^Only the writer knew the VDL/);
   });
 
   it('calls a node empty, not down, once it has restarted without its disk', () => {
@@ -84,7 +81,7 @@ describe('the log view', () => {
   });
 
   it('has a row for each node that stores a displayed group', () => {
-    const names = (group: LogDisplayOptions['group']) =>
+    const names = (group: number | 'all') =>
       logAt(10, { group }).layout.tracks.map(({ name }) => name);
     expect(names(0)).toEqual(['A1', 'A2', 'B1', 'B2', 'C1', 'C2']);
     expect(names('all')).toEqual(
@@ -102,7 +99,11 @@ describe('the log view', () => {
     const groups = [{ ...first!, segments }, ...others];
     const crowded = { ...view, hosts: [...view.hosts, ...spares], groups };
     for (const size of VIEWPORT_SIZES) {
-      const { layout, scene } = renderLogPicture(crowded, [], DEFAULT_OPTIONS, testViewport(size));
+      const { layout, scene } = renderLogPicture(
+        copiesOf(crowded, [], 'all'),
+        DEFAULT_OPTIONS,
+        testViewport(size),
+      );
       expect(layout.tracks.map(({ name }) => name)).toEqual(
         [1, 2, 3, 4, 5, 6].map((k) => `Copy ${k}`),
       );
@@ -129,10 +130,13 @@ describe('the log view', () => {
 
   it.each(VIEWPORT_SIZES)('is legible at $widthPx × $heightPx', (size) => {
     const down = [interventionAt(100, { op: 'crash', target: 'A1' })];
-    for (const group of [0, 'all'] as const) {
-      expect(findIllegibleTexts(logAt(160, { group }, down, size).scene)).toEqual([]);
-      expect(findIllegibleTexts(logAt(200, { group }, RECOVERED, size).scene)).toEqual([]);
-    }
+    for (const group of [0, 'all'] as const)
+      for (const columnPx of [null, 17, 34]) {
+        expect(findIllegibleTexts(logAt(160, { group, columnPx }, down, size).scene)).toEqual([]);
+        expect(findIllegibleTexts(logAt(200, { group, columnPx }, RECOVERED, size).scene)).toEqual(
+          [],
+        );
+      }
   });
 
   it('marks a missing record, and later shows that gossip filled the gap', () => {
@@ -140,19 +144,19 @@ describe('the log view', () => {
     expect(itemsMatching(logAt(40, { group: 0 }, dropped), /^0\/e\..*missing/)).not.toEqual([]);
     const repaired = logAt(300, { group: 0, columnPx: 6 }, dropped);
     expect(itemsMatching(repaired, /^0\/e\..*missing/)).toEqual([]);
-    expect(itemsMatching(repaired, /^0\/e\.gossip/).length).toBeGreaterThan(0);
+    expect(itemsMatching(repaired, /^0\/e\.fetched/).length).toBeGreaterThan(0);
   });
 
   it('hatches an annulled range and labels it with its LSNs', () => {
     const { scene, layout } = logAt(200, {}, RECOVERED);
     const [range] = layout.view.volume.ranges;
     expect(layout.columns.filter(({ kind }) => kind === 'cancelled')).toHaveLength(1);
-    expect(sceneTexts(scene)).toContain(`annulled: ${range!.above + 1}–${range!.upTo}`);
+    expect(sceneTexts(scene).join()).toContain(`annulled LSNs ${range!.above + 1}–${range!.upTo}`);
     expect(sceneItems(scene).filter(({ id }) => id.startsWith('annulled'))).toHaveLength(1);
   });
 
   it('reports that a group beyond the end of the volume does not exist yet', () => {
-    expect(logAt(5, { group: 9 }).description).toBe('PG 9 does not exist yet.');
+    expect(logAt(5, { group: 9 }).description).toBe('Group 9 does not exist yet.');
   });
 
   it('has a power button that restarts a crashed node', () => {
@@ -167,7 +171,7 @@ describe('the log view', () => {
     const picture = logAt(40, { group: 0 });
     const [first] = picture.hitTargets;
     expect(hitTargetAt(picture, first!.x + 1, 200)?.name).toMatch(
-      /^Redo record \d+, PG 0, page \d+/,
+      /^Redo record \d+, group 0, page \d+/,
     );
     const at = picture.layout.columns.findIndex(({ kind }) => kind === 'record');
     expect(describeLogCursor(picture.layout, 0, at)).toMatch(/^LSN \d+ on A1: acknowledged/);

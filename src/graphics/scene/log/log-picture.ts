@@ -1,107 +1,107 @@
 /**
- * The log view: a grid with a column per redo record and a row per storage node, which shows where
- * each record is stored and how the VDL advances (SIGMOD'17 §4.1).
- *
- * Its bands, rows, marks and lines are drawn by the cluster picture's functions. `columns.ts` and
- * `tracks.ts` build the two axes, and `log-layout.ts` fits them into the viewport. `draw-track.ts`
- * draws each row, and `log-axis.ts` describes the LSNs, brackets and lines. `rows.ts` classifies each
- * record's state at a segment, for both the picture and its table.
+ * The log view: a row per copy, which shows where each redo record is stored and how the VDL advances
+ * (SIGMOD'17 §4.1). Fitted, a column is a stretch of records that have fared alike (`draw-runs.ts`).
+ * Zoomed in, it is one record (`draw-track.ts`). Both have the same rows, actions and crossings.
  */
 
-import type { RedoRecordHistory } from '../../../analysis/log/log-history.ts';
-import type { ClusterView } from '../../../sim/aurora/view/view.ts';
-import { drawHeadings, drawLogHeadings, headingsOf } from '../cluster/columns/headings.ts';
-import { drawAxis, drawMarkers } from '../cluster/log.ts';
+import type { LogCopies } from '../../../analysis/copies/model.ts';
 import { baselineAt, font } from '../cluster/marks.ts';
 import { drawBand, drawZoneLabel } from '../cluster/zones.ts';
 import { rect } from '../drawing/geometry.ts';
 import { createSceneLayers } from '../drawing/layers.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { HitTarget, Picture, Viewport } from '../drawing/picture.ts';
-import { drawLogTrack, restartAction } from './draw-track.ts';
-import { annulledRanges, buildLogAxis } from './log-axis.ts';
-import { type LogDisplayOptions, type LogLayout, planLogLayout } from './log-layout.ts';
-import { describeDurableLsn, describeRecord } from './log-text.ts';
-import { drawMarkedWrite } from './marked-write.ts';
+import { drawCrossings } from './crossings.ts';
+import { drawActions } from './draw-actions.ts';
+import { drawRunLabels, drawRuns } from './draw-runs.ts';
+import { drawTrackCard, drawTrackRecords, restartAction } from './draw-track.ts';
+import { buildLogAxis, drawLogHeadings } from './log-axis.ts';
+import { describeLog } from './log-caption.ts';
+import { fittedKey, footnoteKey, recordsKey } from './log-key.ts';
+import { findColumn, type LogDisplayOptions, type LogLayout, planLogLayout } from './log-layout.ts';
+import { describeLogCursor, describeRecord } from './log-text.ts';
+import { drawKey } from './mark-legend.ts';
 import { buildRecordMarks } from './record-marks.ts';
 
-export interface LogPicture extends Picture {
+/** A click on a stretch opens the records from `opensLsn` on. */
+export interface LogTarget extends HitTarget {
+  readonly opensLsn?: number;
+}
+
+export interface LogPicture extends Picture<LogTarget> {
   readonly layout: LogLayout;
   readonly description: string;
 }
 
 /** Builds the log view, with one row per storage node and a vertical line across them at the VDL. */
 export function renderLogPicture(
-  view: ClusterView,
-  entries: readonly RedoRecordHistory[],
+  copies: LogCopies,
   options: LogDisplayOptions,
   viewport: Viewport,
 ): LogPicture {
-  const layout = planLogLayout(view, entries, options, viewport);
-  const { ground, actors, scene } = createSceneLayers(viewport);
-  const { cluster } = layout;
-  const { log, axis } = buildLogAxis(layout);
-  drawZones(ground, layout);
-  const headings = {
-    ...headingsOf({ log, disk: 'nothing', databases: [], zones: [], client: null }),
-    hasLogs: true,
+  const layout = planLogLayout(copies, options, viewport);
+  const { ground, actors: pen, scene } = createSceneLayers(viewport);
+  const { isFitted, tracks } = layout;
+  const axis = buildLogAxis(layout);
+  const marks = isFitted ? [] : buildRecordMarks(layout);
+  const drawRows = (draw: (row: number) => void): void => {
+    for (const [row, { segment, name }] of tracks.entries())
+      pen.withOwner(segment?.id ?? name, 1, () => draw(row));
   };
-  drawHeadings(ground, headings, cluster);
-  drawLogHeadings(ground, headings, log, axis, cluster);
-  for (const [row, marks] of buildRecordMarks(layout).entries())
-    drawLogTrack(actors, layout, row, marks, axis);
-  for (const { label, box } of annulledRanges(layout))
-    actors.hatch(`annulled ${label}`, box, 0, actors.colors.fail, 0.2, 12);
-  drawAxis(actors, log, axis, cluster);
-  const still = { theme: viewport.theme, shownUs: view.timeUs, rateUs: 1, reducedMotion: true };
-  drawMarkers(actors, log, axis, cluster, still, []);
-  drawMarkedWrite(actors, layout);
-  drawCursor(actors, layout);
-  drawEmptyState(actors, layout);
-  const hitTargets = [...recordTargets(layout), ...trackTargets(layout)];
-  return { scene, layout, description: describeDurableLsn(layout, entries), hitTargets };
+  drawZones(ground, layout);
+  drawLogHeadings(pen, layout, axis);
+  drawRows((row) => drawTrackCard(pen, layout, row));
+  // The lines pass behind the blocks, so that they cross no label.
+  const labels = [...drawActions(pen, layout), ...drawCrossings(pen, layout)];
+  if (!isFitted) drawRows((row) => drawTrackRecords(pen, layout, row, marks[row] ?? [], axis));
+  drawRows((row) => (isFitted ? drawRuns : drawRunLabels)(pen, layout, row));
+  const key = isFitted ? fittedKey(layout) : recordsKey(layout, marks);
+  const footnotes = labels.some(({ name }) => name.includes('*')) ? footnoteKey(layout) : [];
+  drawKey(pen, [...footnotes, ...key], layout.legend, false);
+  drawCursor(pen, layout);
+  drawEmptyState(pen, layout);
+  const columns = isFitted ? stretchTargets(layout) : recordTargets(layout);
+  const hitTargets = [...columns, ...labels, ...trackTargets(layout)];
+  return { scene, layout, description: describeLog(copies), hitTargets };
 }
 
-function drawZones(pen: Pen, { cluster }: LogLayout): void {
+function drawZones(pen: Pen, { cluster, isPhone }: LogLayout): void {
   for (const place of cluster.zones) {
     const { az } = place;
     const zone = { az, failure: null, action: null, instances: [], nodes: [] };
     pen.withOwner(`zone:${az}`, 1, () => {
       drawBand(pen, place, false);
-      drawZoneLabel(pen, zone, place, false);
+      if (!isPhone) drawZoneLabel(pen, zone, place, false);
     });
   }
 }
 
 function drawCursor(pen: Pen, layout: LogLayout): void {
   const { colors } = pen;
-  const { options, xOf, rows, columnPx, columns, from, to, top, bottom } = layout;
+  const { options, xOf, rows, columns, from, to, top, bottom } = layout;
   const outlineColumn = (lsn: number | null, name: string, stroke: string): void => {
-    const at = columns
-      .slice(from, to)
-      .findIndex((each) => each.kind === 'record' && each.entry.lsn === lsn);
-    if (at >= 0)
-      pen.rect(name, 'frame', rect(xOf(from + at), top, columnPx, bottom - top), 4, {
+    const at = findColumn(layout, lsn);
+    if (at >= from && at < to && columns[at]?.kind !== 'others')
+      pen.rect(name, 'frame', rect(xOf(at), top, xOf(at + 1) - xOf(at), bottom - top), 4, {
         stroke,
         width: 1.5,
       });
   };
   outlineColumn(options.hovered, 'hovered', colors.lineStrong);
   outlineColumn(options.selected, 'selected', colors.selected);
-  const { row = 0, column = -1 } = options.cursor ?? {};
-  const place = rows[row];
+  const [place, column] = [rows[options.cursor?.row ?? 0], findColumn(layout, options.cursor?.lsn)];
   if (!place || column < from || column >= to) return;
   const box = { ...place.box, x: xOf(column), w: xOf(column + 1) - xOf(column) };
   pen.rect('cursor', 'frame', box, 4, { stroke: colors.focus, width: 2 });
 }
 
 /** If there are no records, draws a message that says which writes will appear here. */
-function drawEmptyState(pen: Pen, { columns, groups, left, right, rows, top }: LogLayout): void {
-  if (columns.some(({ kind }) => kind === 'record')) return;
+function drawEmptyState(pen: Pen, { stretches, groups, left, right, rows, top }: LogLayout): void {
+  if (stretches.some(({ kind }) => kind !== 'skipped')) return;
   const [group] = groups.length === 1 ? groups : [];
   const lines = group
     ? [
-        `PG ${group.id} has no redo records yet.`,
+        `Group ${group.id} has no redo records yet.`,
         `Writes to pages ${group.firstPage}–${group.lastPage} appear here.`,
       ]
     : ['There are no redo records yet.', 'The next write appears here.'];
@@ -134,6 +134,19 @@ function recordTargets(layout: LogLayout): readonly HitTarget[] {
     };
   });
 }
+
+const stretchTargets = (layout: LogLayout): readonly LogTarget[] =>
+  layout.stretches.flatMap(({ kind, first }, k) =>
+    layout.rows.map(({ box }, row) => ({
+      id: `stretch ${first} ${row}`,
+      get name() {
+        return describeLogCursor(layout, row, k);
+      },
+      entity: null,
+      ...(kind === 'records' && { opensLsn: first }),
+      ...rect(layout.xOf(k), box.y, layout.xOf(k + 1) - layout.xOf(k), box.h),
+    })),
+  );
 
 const TOUCH_TARGET_PX = 44;
 

@@ -1,69 +1,109 @@
-import { min } from 'd3-array';
+import type {
+  CopyRun,
+  LogCopies,
+  LogStop,
+  LogStretch,
+  OwnWrite,
+} from '../../../analysis/copies/model.ts';
 import type { RedoRecordHistory } from '../../../analysis/log/log-history.ts';
-import { describeBlockingRecord, describeHeldVdl } from '../../../analysis/wording/lsns.ts';
-import { describeMergedReplies } from '../../../analysis/wording/recovery-lsns.ts';
 import { recordState } from '../../../sim/aurora/view/record-state.ts';
-import { findRecoveringInstance } from '../../../status/components/nodes.ts';
-import { capitalize, formatCount, plural, spellCount } from '../../../text/format.ts';
-
+import type { LsnRange } from '../../../sim/aurora/volume/record.ts';
+import { formatCount, formatNumber } from '../../../text/format.ts';
+import { formatSpan } from '../../../text/span.ts';
 import { formatLsnRangeWithCount } from '../drawing/quantity-text.ts';
 import type { LogLayout } from './log-layout.ts';
 import { describeRecordOnSegment } from './rows.ts';
 
-/**
- * Returns the log view's headline: the VDL, and the record that holds it back or else how many
- * segments are complete up to it. After a recovery that merged its replies, it explains that.
- */
-export function describeDurableLsn(
-  { durable, groups, view, options }: LogLayout,
-  entries: readonly RedoRecordHistory[],
-): string {
-  if (groups.length === 0) return `PG ${options.group} does not exist yet.`;
-  if (durable === null) {
-    const id = findRecoveringInstance(view)?.id;
-    if (!id) return 'Only the writer knew the VDL, so the next writer must compute it again.';
-    return `${id === 'W' ? 'The writer' : id} is asking the storage nodes for their SCLs to find the VDL.`;
-  }
-  const blocking = describeBlockingRecord(view);
-  if (blocking) return `${blocking}. ${describeHeldVdl(view)}`;
-  const merge = entries.findLast(({ lsn, annulled }) => lsn <= durable.lsn && !annulled)?.merge;
-  if (merge) return describeMergedReplies(merge);
-  const count = min(durable.completeSegments, ({ length }) => length) ?? 0;
-  const allEqual = durable.completeSegments.every(({ length }) => length === count);
-  const segments = capitalize(`${allEqual ? '' : 'at least '}${spellCount(count, 'node')}`);
-  const groupSuffix = groups.length === 1 ? ` of PG ${groups[0]?.id}` : ' of each PG';
-  const subject = view.groups.length === 1 ? segments : segments + groupSuffix;
-  return `The durable LSN (VDL) is ${durable.lsn}. ${subject} ${plural(count, 'is', 'are')} complete up to it.`;
+export const formatLsns = ({ first, last }: LsnRange): string =>
+  formatLsnRangeWithCount(first, last, 1);
+
+export function formatRunCount({ count, hasMore }: Pick<CopyRun, 'count' | 'hasMore'>): string {
+  if (count === 0) return 'older records';
+  return `${hasMore ? 'at least ' : ''}${formatCount(count, 'record')}`;
+}
+
+export function ownWriteWordings(own: OwnWrite, { view }: LogCopies): readonly string[] {
+  const { name, fate, copyCount, group, waitUs } = own;
+  const short = `your ${name}: ${fate}`;
+  const shortest = `${name} ${fate}`;
+  if (fate === 'annulled') return [`${short} by recovery, so it is gone`, short, shortest];
+  if (fate === 'rolled back') return [short, shortest];
+  const wait = waitUs && fate === 'committed' ? ` after ${formatSpan(waitUs)}` : '';
+  const copies = `, on ${copyCount} of ${view.groups[group]?.segments.length} copies`;
+  return [short + wait + copies, short + (wait || copies), short, shortest];
+}
+
+export function stopWordings({ lengthUs, lastLsn, cause, caveat }: LogStop): readonly string[] {
+  const length = `${formatSpan(lengthUs)}${caveat ? '*' : ''}${lastLsn === Infinity ? ' so far' : ''}`;
+  const plain = `writes stopped ${length}`;
+  return [cause ? `${plain}: ${cause}` : plain, plain, plain, `stopped ${length}`];
+}
+
+export const stopFootnotes = ({ stops }: LogCopies): readonly string[] => [
+  ...new Set(stops.flatMap(({ caveat }) => (caveat ? `* ${caveat}` : []))),
+];
+
+export const describeUnloggedWord = ({ unloggedWord: word }: LogCopies): readonly string[] =>
+  word ? [`your ${word.name}: ${word.isWaiting ? 'waits, not logged yet' : 'never logged'}`] : [];
+
+/** Says what a stretch is, whichever copies have it. */
+export function describeStretch({ kind, count, status, waitUs, own }: LogStretch): string {
+  if (kind === 'skipped') return 'annulled by recovery, in case the old writer used them';
+  const noun = kind === 'older' ? 'older record' : 'record';
+  const records = count === null ? `${noun}s` : formatCount(count, noun);
+  const state = {
+    durable: 'durable',
+    pending: 'not durable yet',
+    annulled: 'annulled by recovery',
+  };
+  const wait = waitUs > 0 ? ` after a wait of up to ${formatSpan(waitUs)}` : '';
+  return `${records}${own ? ` of your ${own.name}` : ''}, ${state[status]}${wait}`;
+}
+
+export function describeCell({ cells, kind }: LogStretch, row: number): string {
+  const counts = Object.entries(cells[row] ?? {});
+  const parts = counts.map(([state, n]) =>
+    kind === 'older' ? state : `${state} ${formatNumber(n)}`,
+  );
+  return parts.join(', ') || 'none';
 }
 
 /** Describes a record: how many segments store it, and whether it is durable. */
-export function describeRecord(entry: RedoRecordHistory, { view }: LogLayout): string {
-  const { lsn, group, page, cpl, volumeDurableUs, durableUs, annulled } = entry;
-  const prefix = `Redo record ${lsn}, PG ${group}, page ${page}${cpl ? ', end of its mini-transaction' : ''}`;
+export function describeRecord(entry: RedoRecordHistory, { view, durableLsn }: LogCopies): string {
+  const { lsn, group, page, cpl, durableUs, annulled } = entry;
+  const prefix = `Redo record ${lsn}, group ${group}, page ${page}${cpl ? ', end of its mini-transaction' : ''}`;
   if (annulled) return `${prefix}: annulled by crash recovery.`;
   const segments = view.groups[group]?.segments ?? [];
   const holders = segments.filter((segment) => recordState(view, segment, entry.lsn).isStored);
   const durable =
-    volumeDurableUs !== null
+    lsn <= durableLsn
       ? 'durable'
       : durableUs !== null
         ? 'waiting for earlier records to become durable'
         : 'not durable yet';
-  return `${prefix}: stored on ${holders.length} of ${segments.length} nodes, ${durable}.`;
+  return `${prefix}: stored on ${holders.length} of ${segments.length} copies, ${durable}.`;
 }
 
 /** Describes the cell under the keyboard cursor. */
 export function describeLogCursor(layout: LogLayout, row: number, column: number): string {
   const current = layout.columns[column];
   if (current === undefined) return '';
+  if (current.kind === 'stretch') {
+    const { stretch } = current;
+    const text = `LSN ${formatLsns(stretch)}: ${describeStretch(stretch)}.`;
+    if (stretch.kind === 'skipped') return text;
+    const hint =
+      stretch.kind === 'older' ? 'Go back in time for their details.' : 'Select to open.';
+    return `${text} ${layout.tracks[row]?.name}: ${describeCell(stretch, row)}. ${hint}`;
+  }
   if (current.kind === 'others')
-    return `${formatCount(current.count, 'redo record')} of other protection groups, LSN ${formatLsnRangeWithCount(current.first, current.last, 1)}`;
+    return `${formatCount(current.count, 'redo record')} of other groups, LSN ${formatLsns(current)}`;
   if (current.kind === 'cancelled')
     return `LSNs ${current.first} to ${current.last} were annulled by crash recovery`;
   const { entry } = current;
   const segment = layout.tracks[row]?.segmentOf(entry.group);
   const segmentText =
     segment &&
-    `LSN ${entry.lsn} on ${segment.host}: ${describeRecordOnSegment(layout.view, segment, entry)}. `;
+    `LSN ${entry.lsn} on ${segment.host}: ${describeRecordOnSegment(layout, segment, entry)}. `;
   return `${segmentText ?? ''}${describeRecord(entry, layout)}`;
 }

@@ -9,7 +9,7 @@ import { Pen } from '../drawing/pen.ts';
 import type { Viewport } from '../drawing/picture.ts';
 import { sceneColors } from '../theme/scene-colors.ts';
 
-type Entry = Omit<LegendEntry, 'description'>;
+export type KeyEntry = Pick<LegendEntry, 'name'> & Partial<Pick<LegendEntry, 'draw'>>;
 
 const MARK_NAMES: readonly (readonly [RecordMark, string])[] = [
   ['pending', 'redo record'],
@@ -25,7 +25,7 @@ const LINE_PX = 18;
 /** A narrow legend takes two lines. */
 export const markLegendHeight = (widthPx: number): number => LINE_PX * (widthPx < 760 ? 2 : 1);
 
-function entriesOf({ zones, log }: ClusterModel): readonly Entry[] {
+function entriesOf({ zones, log }: ClusterModel): readonly KeyEntry[] {
   const nodes = zones.flatMap((zone) => zone.nodes);
   const logs = nodes.flatMap((node): Pick<typeof node, 'marks' | 'scl'>[] => [
     ...(node.lanes ?? [node]),
@@ -33,7 +33,7 @@ function entriesOf({ zones, log }: ClusterModel): readonly Entry[] {
   const entries = MARK_NAMES.filter(([mark]) =>
     logs.some(({ marks }) => marks?.includes(mark)),
   ).map(
-    ([mark, name]): Entry => ({
+    ([mark, name]): KeyEntry => ({
       name,
       draw: (pen, { x, y }) => drawRecordMark(pen, 'mark', mark, rect(x, y, 9, 13)),
     }),
@@ -61,25 +61,36 @@ export function drawMarkLegend(
   { theme, measure }: Viewport,
 ): readonly DisplayItem[] {
   const pen = new Pen(sceneColors(theme), measure);
-  const [face, gapPx] = box.h > LINE_PX ? [font(12), 12] : [font(13), 22];
-  const widthOf = ({ name }: Entry): number => SYMBOL_PX + measure(name, face.font) + gapPx;
-  const lines: Entry[][] = [];
-  for (const entry of entriesOf(model)) {
+  drawKey(pen, entriesOf(model), box, true);
+  return pen.items;
+}
+
+/** A key whose entries come and go is not centered, so that the others keep their places. */
+export function drawKey(
+  pen: Pen,
+  entries: readonly KeyEntry[],
+  box: Rect,
+  isCentered: boolean,
+): void {
+  const [face, gapPx] = box.h > LINE_PX || !isCentered ? [font(12), 12] : [font(13), 22];
+  const widthOf = ({ name }: KeyEntry): number => SYMBOL_PX + pen.measure(name, face.font) + gapPx;
+  const lines: KeyEntry[][] = [];
+  for (const entry of entries) {
     const line = lines.at(-1);
     if (line && sum([...line, entry], widthOf) - gapPx <= box.w) line.push(entry);
     else lines.push([entry]);
   }
   lines.forEach((line, k) => {
     const y = box.y + (k + 0.5) * LINE_PX;
-    let x = center(box).x - (sum(line, widthOf) - gapPx) / 2;
+    if (!isCentered && y > box.y + box.h) return;
+    let x = isCentered ? center(box).x - (sum(line, widthOf) - gapPx) / 2 : box.x + 2;
     for (const entry of line) {
       pen.withOwner(`legend:${entry.name}`, 1, () => {
-        entry.draw(pen, { x: x + 6, y });
+        entry.draw?.(pen, { x: x + 6, y });
         const style = { face, fill: pen.colors.muted };
-        pen.text('name', entry.name, x + SYMBOL_PX, baselineAt(y, face), style);
+        pen.text('name', entry.name, entry.draw ? x + SYMBOL_PX : x, baselineAt(y, face), style);
       });
       x += widthOf(entry);
     }
   });
-  return pen.items;
 }

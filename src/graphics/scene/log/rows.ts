@@ -1,3 +1,4 @@
+import type { LogCopies } from '../../../analysis/copies/model.ts';
 import type { RedoRecordHistory } from '../../../analysis/log/log-history.ts';
 import { recordState } from '../../../sim/aurora/view/record-state.ts';
 import type { ClusterView, SegmentView } from '../../../sim/aurora/view/view.ts';
@@ -34,7 +35,7 @@ export function recordCellState(
 }
 
 const CELL_STATE_LABELS: Readonly<Record<RecordCellState, string>> = {
-  'other-group': 'in another protection group',
+  'other-group': 'in another group',
   annulled: 'annulled by crash recovery',
   acknowledged: 'acknowledged',
   stored: 'stored',
@@ -47,10 +48,14 @@ const CELL_STATE_LABELS: Readonly<Record<RecordCellState, string>> = {
  * Describes a record's state at a segment, including its source if it did not come from the writer.
  */
 export function describeRecordOnSegment(
-  view: ClusterView,
+  { view, stateOf }: LogCopies,
   segment: SegmentView,
   entry: RedoRecordHistory,
 ): string {
+  const cell = recordCellState(view, segment, entry);
+  const state = cell === 'other-group' ? null : stateOf(segment, entry);
+  if (state === 'lost') return 'lost with the disk';
+  if (state === 'missed' && cell === 'sent') return 'missed';
   const source = entry.stored.get(segment.id)?.via;
   const sourceText =
     source === 'gossip'
@@ -58,5 +63,5 @@ export function describeRecordOnSegment(
       : source === 'base page'
         ? ', received as part of a page image'
         : '';
-  return `${CELL_STATE_LABELS[recordCellState(view, segment, entry)]}${sourceText}`;
+  return `${CELL_STATE_LABELS[cell]}${sourceText}`;
 }

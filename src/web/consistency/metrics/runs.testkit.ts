@@ -1,5 +1,7 @@
 /** The runs whose metrics are judged. A family and a seed determine a run. */
+
 import { range } from 'd3-array';
+import { writeWordAct } from '../../../lessons/captions/stepper/word-acts.ts';
 import type { Act, SqlAct } from '../../../sim/aurora/intervention.ts';
 import { partitionAct, sqlAct } from '../../../sim/aurora/script-builders.ts';
 import { DEFAULT_APPLICATION } from '../../../sim/aurora/settings/application-config.ts';
@@ -131,12 +133,31 @@ function busyScript(seed: number): Script {
   };
 }
 
+/** The reader's word meets dead nodes, which then catch up. The writer dies during a second word. */
+function wordScript(seed: number): Script {
+  const rng = new SeededRng(seed);
+  const dead = ['A1', 'B2', 'C1'].slice(0, 2 + (seed % 2));
+  return {
+    config: ONE_GROUP,
+    seed,
+    *steps() {
+      yield [dead.map((id) => kill(id)), 300];
+      yield [[writeWordAct(2000, 'mango')], 300];
+      yield [dead.slice(1).map((id) => restart(id)), 500];
+      yield [[writeWordAct(2000, 'lemon')], rng.between(1, 2)];
+      yield [[kill('W')], 8_000];
+      yield [[], 100];
+    },
+  };
+}
+
 export const FAMILIES = {
   ...CLAIM_FAMILIES,
   replicas: (seed: number) => replicaScript(seed, withWorkload),
   application: (seed: number) => replicaScript(seed, withApplication),
   locks: lockScript,
   busy: busyScript,
+  word: wordScript,
 };
 
 /** `METRICS_SEEDS=100..119` adds those seeds to every family. */

@@ -1,6 +1,7 @@
 import { range } from 'd3-array';
 import { expect, it } from 'vitest';
 import { MAX_BUCKETS } from '../../../analysis/account/clients/thinned-series.ts';
+import { LOG_CHECKS } from '../log/judge-log.testkit.ts';
 import { extraSeeds, FAMILIES } from './runs.testkit.ts';
 import { sweep } from './sweep.testkit.ts';
 
@@ -19,9 +20,11 @@ const SEEDS: Record<Family, readonly number[]> = {
   application: [1, 2, 17, 35],
   locks: range(1, 5),
   busy: [3, 5],
+  word: [1, 2],
 };
 
 const EXPECTED = [
+  ...LOG_CHECKS,
   ...[
     'wait so far',
     'waiting count',

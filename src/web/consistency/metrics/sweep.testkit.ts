@@ -1,4 +1,5 @@
 /** Plays a script, and has the engine judge Metrics and Inspect after each step. */
+
 import { range } from 'd3-array';
 import { RunRecording } from '../../../analysis/account/run-recording.ts';
 import { HOME_PRESET } from '../../../scenario/home-run.ts';
@@ -9,6 +10,7 @@ import { buildClusterView } from '../../../sim/aurora/view/cluster-view.ts';
 import { endOfInstant, type Micros, millis } from '../../../sim/engine/time.ts';
 import { SeededRng } from '../../../verify/fuzz/seeded-rng.ts';
 import type { Script } from '../claims/runs.testkit.ts';
+import { LogJudge } from '../log/judge-log.testkit.ts';
 import { judgeMoment } from './judge-moment.testkit.ts';
 import { judgePictures, tracksOn } from './judge-picture.testkit.ts';
 import { judgeFigures, judgeMarks, judgeSpans } from './judge-run.testkit.ts';
@@ -43,6 +45,7 @@ export function sweep(script: Script) {
   let recording = RunRecording.start(run, world);
   const limitUs = Math.round(millis(50) * Math.max(1, script.config.latencyPermille / 1_000));
   const logs = { writes: new WriteLog(limitUs), lags: new LagLog(), destroyed: new Set<string>() };
+  const logJudge = new LogJudge();
   const snapshots: Snapshot[] = [];
   const snapshot = (): void => {
     if (snapshots.at(-1)?.us === world.position.timeUs) snapshots.pop();
@@ -52,6 +55,7 @@ export function sweep(script: Script) {
     let hasChanged = false;
     for (const event of world.runUntil(untilUs)) {
       for (const reader of [logs.writes, logs.lags, recording]) reader.read(event, world);
+      logJudge.read(event);
       hasChanged ||= changesMachines(event);
       if (!hasChanged || world.hasEventBy(endOfInstant(event.timeUs))) continue;
       snapshot();
@@ -92,6 +96,7 @@ export function sweep(script: Script) {
     const evidence = evidenceAt(untilUs);
     judgeMoments(evidence, fromUs);
     const { tracks, pixelOf } = tracksOn(evidence.account);
+    add(logJudge.judge(world, evidence.account), untilUs);
     add(judgeFigures(evidence), untilUs);
     add(judgeMarks(evidence, tracks, pixelOf), untilUs);
     add(judgeSpans(evidence, run.interventions), untilUs);

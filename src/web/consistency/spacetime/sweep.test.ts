@@ -17,6 +17,7 @@ const SEEDS: Record<Family, readonly number[]> = {
   application: [1, 2],
   locks: [1, 2],
   busy: [3],
+  word: [],
 };
 
 const EXPECTED = [

@@ -99,7 +99,7 @@ describe('a typed statement', () => {
     await runSql(UPDATE);
     await clickButtons('your UPDATE of order #2000');
     for (const [view, label] of [
-      ['Log', 'your write: “mango”'],
+      ['Log', 'your “mango”: committed'],
       ['Space-time', 'your UPDATE'],
     ] as const) {
       await click('tab', view);

@@ -45,13 +45,9 @@ const CurrentView = memo(function View({ tab }: { readonly tab: ViewTab }) {
   return isClusterDiagramVisible({ tab, asTable }) ? <ClusterDiagram /> : <ViewContent tab={tab} />;
 });
 
-const VIEWS_WITH_SUBJECT: readonly ViewTab[] = ['cluster', 'log'];
-
 function SubjectBarSlot({ tab }: { readonly tab: ViewTab }) {
   const asTable = useAppState((state) => state.asTable);
-  return VIEWS_WITH_SUBJECT.includes(tab) && !asTable ? (
-    <SubjectBar offersGroups={tab === 'cluster'} />
-  ) : null;
+  return isClusterDiagramVisible({ tab, asTable }) ? <SubjectBar /> : null;
 }
 
 function FollowedTransactionSlot() {

@@ -29,8 +29,8 @@ function OpenGroupButton() {
   ) : null;
 }
 
-/** Says what the picture follows: the user's own statement, and in the Cluster view a protection group. */
-export function SubjectBar({ offersGroups }: { readonly offersGroups: boolean }) {
+/** Says what the picture follows: the user's own statement, and a protection group. */
+export function SubjectBar() {
   const { player, store } = usePage();
   const readOwn = useOwnStatement();
   const title = useRunSummary(() => {
@@ -68,8 +68,8 @@ export function SubjectBar({ offersGroups }: { readonly offersGroups: boolean })
           </Button>
         </section>
       ) : null}
-      {offersGroups ? <ProtectionGroupSelect /> : null}
-      {offersGroups ? <OpenGroupButton /> : null}
+      <ProtectionGroupSelect />
+      <OpenGroupButton />
     </div>
   );
 }

@@ -1,8 +1,11 @@
 import { min } from 'd3-array';
+import { findAffectedGroup } from '../../../../analysis/copies/log-copies.ts';
+import type { LogSource } from '../../../../analysis/copies/model.ts';
+import { logCaption } from '../../../../graphics/scene/log/log-caption.ts';
 import type { LogLayout } from '../../../../graphics/scene/log/log-layout.ts';
-import type { LogPicture } from '../../../../graphics/scene/log/log-picture.ts';
 import { runningReplicas } from '../../../../status/components/nodes.ts';
 import { formatLsn } from '../../../kit/format.ts';
+import { usePage } from '../../../kit/hooks/page.ts';
 import { useSuggestedAction } from '../../hooks/use-suggested-action.ts';
 import type { InspectorFact } from '../../inspector/facts/fact.ts';
 import { KeyFigures } from '../../inspector/facts/key-figures.tsx';
@@ -13,21 +16,35 @@ import { PeriodNote } from '../frame/period-note.tsx';
 import { PublishCaption } from '../frame/publish-caption.ts';
 import { ZoomButtons } from '../frame/zoom-buttons.tsx';
 import { useDropAction } from './use-drop-action.ts';
-import { useLogHistory } from './use-log-history.ts';
+import { useLogSource } from './use-log-copies.ts';
 
 /**
  * The number of replica read points shown by default. The rest are in the collapsed "More" section.
  */
 const MAX_LISTED_REPLICAS = 2;
 
+/** The word's group can be healthy while another one has lost copies. */
+function useGroupAction({ groups }: LogLayout, source: LogSource) {
+  const { setFocusGroup } = usePage().store.getState();
+  const affected = findAffectedGroup(source);
+  if (!affected || affected.healthy === affected.copies) return null;
+  if (groups.some(({ healthy }) => healthy <= affected.healthy)) return null;
+  return { label: `Show damaged group ${affected.id}`, run: () => setFocusGroup(affected.id) };
+}
+
 /** The side panel of the log view, which lists the key LSNs. It also sets the caption. */
 export function LogViewPanel({
-  picture: { description, layout },
+  layout,
+  onFit,
 }: {
-  readonly picture: LogPicture;
+  readonly layout: LogLayout;
+  readonly onFit: (() => void) | null;
 }) {
   const suggestedAction = useSuggestedAction();
-  const { entries, isComplete } = useLogHistory()();
+  const source = useLogSource()();
+  const { entries, isComplete } = source.history;
+  const groupAction = useGroupAction(layout, source);
+  const fitAction = onFit && { label: 'Whole log', run: onFit };
   const { view } = layout;
   const replicaFacts = runningReplicas(view).map(({ id, readPoint }) =>
     lsnFact(`${id} read point`, readPoint),
@@ -43,7 +60,10 @@ export function LogViewPanel({
   const dropAction = useDropAction(dropTarget);
   return (
     <>
-      <PublishCaption text={description} action={suggestedAction ?? dropAction} />
+      <PublishCaption
+        text={logCaption(layout)}
+        action={fitAction ?? groupAction ?? suggestedAction ?? dropAction}
+      />
       <ViewPanel>
         <PanelTitle>Redo log</PanelTitle>
         <KeyFigures
@@ -85,7 +105,7 @@ function AdditionalLsnFacts({
     ...(onlyGroup
       ? [
           {
-            ...lsnFact(`PG ${onlyGroup.id} complete LSN (PGCL)`, onlyGroup.pgcl),
+            ...lsnFact(`Group ${onlyGroup.id} complete LSN (PGCL)`, onlyGroup.pgcl),
             term: 'PGCL' as const,
           },
         ]

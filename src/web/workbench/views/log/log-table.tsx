@@ -1,44 +1,81 @@
+import type { LogCopies } from '../../../../analysis/copies/model.ts';
 import type { RedoRecordHistory } from '../../../../analysis/log/log-history.ts';
+import { describeLog } from '../../../../graphics/scene/log/log-caption.ts';
+import {
+  describeCell,
+  describeStretch,
+  formatLsns,
+} from '../../../../graphics/scene/log/log-text.ts';
 import { describeRecordOnSegment } from '../../../../graphics/scene/log/rows.ts';
 import { formatCount } from '../../../../text/format.ts';
-import { useAppState, useClusterView } from '../../../kit/hooks/page.ts';
+import { useClusterView } from '../../../kit/hooks/page.ts';
 import { describeConsistencyPoints } from '../../inspector/facts/volume-facts.ts';
 import { DataTable } from '../frame/data-table.tsx';
 import { ProtectionGroupSelect } from '../frame/group-select.tsx';
 import styles from '../view.module.css';
-import { useLogHistory } from './use-log-history.ts';
+import { useLogCopies } from './use-log-copies.ts';
 
 const MAX_ROWS = 200;
 
-function durabilityText({ annulled, volumeDurableUs, durableUs }: RedoRecordHistory): string {
+function durabilityText(
+  { annulled, lsn, durableUs }: RedoRecordHistory,
+  durableLsn: number,
+): string {
   if (annulled) return 'annulled';
-  if (volumeDurableUs !== null) return 'yes';
+  if (lsn <= durableLsn) return 'yes';
   return durableUs === null ? 'no' : 'waiting for earlier records';
 }
 
-/** The table version of the log view, with one row per redo record, newest first. */
+function DifferencesTable({ copies }: { readonly copies: LogCopies }) {
+  const { stretches, tracks, actions } = copies;
+  const rows = [
+    ...stretches.map((stretch) => ({
+      lsn: stretch.first,
+      cells: [
+        formatLsns(stretch),
+        describeStretch(stretch),
+        ...stretch.cells.map((_, row) => describeCell(stretch, row)),
+      ],
+    })),
+    ...actions.map(({ afterLsn, number, label }) => ({
+      lsn: afterLsn,
+      cells: [`Action ${number}`, label],
+    })),
+  ];
+  return (
+    <DataTable
+      name="Where the copies differ"
+      caption={describeLog(copies)}
+      headers={['LSNs', 'Records', ...tracks.map(({ name }) => name)]}
+      rows={rows.sort((a, b) => a.lsn - b.lsn).map(({ cells }) => cells)}
+    />
+  );
+}
+
+/** The table version of the log view: its stretches, and then one row per redo record, newest first. */
 export function LogTable() {
-  const view = useClusterView();
-  const group = useAppState((state) => state.focusGroup);
-  const getLog = useLogHistory();
-  if (!view) return null;
+  const getCopies = useLogCopies();
+  if (!useClusterView()) return null;
+  const copies = getCopies(MAX_ROWS);
+  const { view, group } = copies;
   const isShown = (id: number): boolean => group === 'all' || id === group;
   const segments = view.groups.flatMap((each) => (isShown(each.id) ? each.segments : []));
-  const entries = getLog()
-    .entries.filter((entry) => isShown(entry.group))
+  const entries = copies.entries
+    .filter((entry) => isShown(entry.group))
     .slice(-MAX_ROWS)
     .reverse();
-  const scopeText = group === 'all' ? 'all protection groups' : `protection group ${group}`;
+  const scopeText = group === 'all' ? 'all groups' : `group ${group}`;
   return (
     <>
       <div className={styles['group']}>
         <ProtectionGroupSelect />
       </div>
+      <DifferencesTable copies={copies} />
       <DataTable
         caption={`Latest ${formatCount(entries.length, 'redo record')} of ${scopeText}, newest first (simulated). ${describeConsistencyPoints(view)}`}
         headers={[
           'LSN',
-          'PG',
+          'Group',
           'Page',
           'Mini-transaction',
           'Transaction',
@@ -46,7 +83,7 @@ export function LogTable() {
           'Writer',
           ...segments.map(
             (each) =>
-              `${each.host} (${group === 'all' ? `PG ${each.group}, ` : ''}segment ${each.member})`,
+              `${each.host} (${group === 'all' ? `group ${each.group}, ` : ''}copy ${each.member})`,
           ),
         ]}
         rows={entries.map((entry) => [
@@ -55,9 +92,9 @@ export function LogTable() {
           entry.page,
           `${entry.mtr}${entry.cpl ? ' (last record)' : ''}`,
           entry.txn === 0 ? 'none' : entry.txn,
-          durabilityText(entry),
+          durabilityText(entry, copies.durableLsn),
           entry.sentUs === null ? 'waiting in a batch' : 'sent',
-          ...segments.map((segment) => describeRecordOnSegment(view, segment, entry)),
+          ...segments.map((segment) => describeRecordOnSegment(copies, segment, entry)),
         ])}
       />
     </>

@@ -1,13 +1,6 @@
 import { ascending } from 'd3-array';
-import type { RedoRecordHistory } from '../../../analysis/log/log-history.ts';
-import type {
-  ClusterView,
-  GroupView,
-  HostView,
-  SegmentView,
-} from '../../../sim/aurora/view/view.ts';
-import { hostsInZone } from '../../../status/components/zones.ts';
-import type { Lsn } from '../drawing/view-types.ts';
+import type { ClusterView, GroupView, HostView, SegmentView } from '../../sim/aurora/view/view.ts';
+import { hostsInZone } from '../../status/components/zones.ts';
 
 /** One row of the log view, which is a storage node unless there are too many. */
 export interface LogTrack {
@@ -54,26 +47,4 @@ export function buildLogTracks(
   );
   const isCrowded = groups.length > 1 && zones.some(({ length }) => length > MAX_ROWS_PER_ZONE);
   return isCrowded ? slotTracks(groups) : zones.flat();
-}
-
-/** Returns, for each group, the segments that hold all of the group's records up to an LSN. */
-export function segmentsCompleteTo(
-  lsn: Lsn,
-  groups: readonly GroupView[],
-  entries: readonly RedoRecordHistory[],
-): readonly (readonly SegmentView[])[] {
-  const last = new Map<number, Lsn>();
-  for (let i = entries.length - 1; i >= 0 && last.size < groups.length; i--) {
-    const entry = entries[i];
-    if (!entry || entry.annulled || last.has(entry.group)) continue;
-    // For a record above `lsn`, use its backlink to the group's previous record. That previous
-    // record may already have been evicted from `entries`.
-    const groupLsn = entry.lsn > lsn ? entry.prevSegmentLsn : entry.lsn;
-    if (groupLsn <= lsn && (groups.length > 1 || entry.group === groups[0]?.id))
-      last.set(entry.group, groupLsn);
-  }
-  return groups.map(({ id, pgcl, segments }) => {
-    const needed = last.get(id) ?? Math.min(pgcl, lsn);
-    return segments.filter(({ scl }) => scl >= needed);
-  });
 }

@@ -1,0 +1,16 @@
+import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
+import type { ClusterView } from '../../sim/aurora/view/view.ts';
+import { CopyHistory } from './copy-history.ts';
+import { deriveLogCopies, type LogChoices } from './log-copies.ts';
+
+/** Derives the log from a whole run's events, without an account or a word. */
+export function copiesOf(
+  view: ClusterView,
+  events: Iterable<AuroraEvent>,
+  group: LogChoices['group'],
+) {
+  const history = new CopyHistory();
+  for (const event of events) history.read(event);
+  const source = { view, history, account: null, writes: [], firstLsn: 0 };
+  return deriveLogCopies(source, { group, selected: null, maxStretches: 12 });
+}

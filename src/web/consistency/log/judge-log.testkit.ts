@@ -1,0 +1,242 @@
+/** Judges Log's marks in the runs of the Metrics sweep, both with the whole history and opened late. */
+
+import { max } from 'd3-array';
+import type { Account } from '../../../analysis/account/account.ts';
+import { CopyHistory } from '../../../analysis/copies/copy-history.ts';
+import { deriveLogCopies } from '../../../analysis/copies/log-copies.ts';
+import type { CopyRun, CopyState, LogCopies, LogStretch } from '../../../analysis/copies/model.ts';
+import {
+  followTypedScript,
+  startTypedScript,
+  type TypedScript,
+} from '../../../analysis/requests/row/typed-script.ts';
+import { maxStretchesIn } from '../../../graphics/scene/log/fit-stretches.ts';
+import { renderLogPicture } from '../../../graphics/scene/log/log-picture.ts';
+import {
+  findIllegibleTexts,
+  sceneItems,
+  sceneTexts,
+  testViewport,
+  VIEWPORT_SIZES,
+} from '../../../graphics/scene/texts.testkit.ts';
+import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
+import { buildClusterView } from '../../../sim/aurora/view/cluster-view.ts';
+import { getSegment, getStorageNode, type World } from '../../../sim/aurora/view/view-actors.ts';
+import type { SegmentId } from '../../../sim/aurora/volume/topology.ts';
+import { check, checkText, type Verdict } from '../metrics/verdict.testkit.ts';
+import { isOnDisk, type LedgerRecord, RecordLedger } from './record-ledger.testkit.ts';
+
+export const LOG_CHECKS = [
+  ...['stored', 'fetched', 'missed', 'arriving', 'lost', 'annulled'],
+  ...['older stored', 'older fetched', 'older missed', 'coverage', 'count', 'status', 'skipped'],
+  ...[
+    'wait',
+    'action',
+    'stop',
+    'own committed',
+    'own copies',
+    'labels',
+    'drawn count',
+    'drawn stop',
+  ],
+].map((kind) => `log ${kind}`);
+
+interface Evidence {
+  readonly world: World;
+  readonly account: Account;
+  readonly ledger: RecordLedger;
+  /** Those of the shown group. */
+  readonly records: readonly LedgerRecord[];
+  readonly log: LogCopies;
+}
+
+const between = ({ records }: Evidence, { first }: LogStretch, { last }: LogStretch) =>
+  records.filter(({ lsn }) => first <= lsn && lsn <= last);
+
+/** Returns the marks that are true of a record on a segment. A peer may overtake the writer's batch. */
+function trueStates(world: World, id: SegmentId, record: LedgerRecord): readonly CopyState[] {
+  const { state, context } = getSegment(world, id);
+  if (state === 'absent') return ['lost', 'missed', 'arriving'];
+  if (!isOnDisk(world, id, record.lsn))
+    return getStorageNode(world, context.host).state === 'up' ? ['missed', 'arriving'] : ['missed'];
+  const written = record.written.get(id);
+  if (written && !written.wasThere) return ['stored'];
+  const isRace = (written?.atUs ?? world.position.timeUs) - record.issuedUs < 50_000;
+  return isRace ? ['stored', 'fetched'] : ['fetched'];
+}
+
+function judgeRun(evidence: Evidence, id: SegmentId, run: CopyRun): Verdict {
+  const { world, log } = evidence;
+  const { state, count, hasMore, isMixed } = run;
+  const [first, last] = [log.stretches[run.from]!, log.stretches[run.to]!];
+  const all = between(evidence, first, last);
+  const isOlder = first.kind === 'older';
+  const kind = `log ${isOlder ? 'older ' : ''}${state}`;
+  const where = `${id} at ${first.first}–${last.last}`;
+  if (state === 'annulled')
+    return check(
+      kind,
+      all.every(({ isAnnulled }) => isAnnulled),
+      where,
+    );
+  const live = all.filter(({ isAnnulled }) => !isAnnulled);
+  // An older block does not say how the copy got its records.
+  const { length } = live.filter((record) =>
+    isOlder && state === 'stored'
+      ? isOnDisk(world, id, record.lsn)
+      : trueStates(world, id, record).includes(state),
+  );
+  const isWhole = isMixed || (isOlder && state === 'fetched') || length === live.length;
+  const isCounted = hasMore || isMixed ? count <= length : count === length;
+  const exists = length > 0 || (isOlder && state === 'stored');
+  return check(
+    kind,
+    isWhole && isCounted && exists,
+    `${where}: ${count}, but ${length} of ${live.length}`,
+  );
+}
+
+function* judgeStretch(evidence: Evidence, stretch: LogStretch): Iterable<Verdict> {
+  const { ledger, world, account } = evidence;
+  const { kind, first, last, count, status, waitUs } = stretch;
+  const records = between(evidence, stretch, stretch);
+  if (kind === 'skipped') {
+    const isInRange = ledger.ranges.some(({ above, upTo }) => above < first && last === upTo);
+    yield check('log skipped', isInRange, `${first}–${last}`);
+    return;
+  }
+  if (count !== null) yield checkText('log count', count, records.length);
+  const statusOf = ({ lsn, isAnnulled, durableUs }: LedgerRecord) => {
+    if (isAnnulled) return 'annulled';
+    return durableUs || ledger.ranges.some(({ above }) => lsn <= above) ? 'durable' : 'pending';
+  };
+  yield check(
+    'log status',
+    records.every((each) => statusOf(each) === status),
+    `${first}–${last} ${status}`,
+  );
+  const endUs = status === 'pending' ? world.position.timeUs : 0;
+  const longestUs = max(records, ({ issuedUs, durableUs = endUs }) => durableUs - issuedUs) ?? 0;
+  if (kind === 'records' && (waitUs > 0 || longestUs >= account.waits.limitUs))
+    yield checkText('log wait', waitUs, longestUs);
+}
+
+function* judgeLandmarks({ log, account, ledger, records, world }: Evidence): Iterable<Verdict> {
+  const live = records.filter(({ isAnnulled }) => !isAnnulled);
+  // Before the history begins, a mark may stand left of records that were not yet committed.
+  const divides = (afterLsn: number, us: number): boolean =>
+    live.every(({ lsn, issuedUs }) =>
+      lsn <= afterLsn ? issuedUs <= us : issuedUs >= us || lsn < (log.entries[0]?.lsn ?? Infinity),
+    );
+  for (const { number, afterLsn } of log.actions) {
+    const { at } = account.entries.find(({ action }) => action?.number === number)!;
+    yield check('log action', divides(afterLsn, at.timeUs), `${number} after ${afterLsn}`);
+  }
+  for (const [k, { fromUs, toUs }] of account.writes
+    .filter(({ kind }) => kind === 'stopped')
+    .entries()) {
+    const stop = log.stops[k];
+    const isRight = stop?.lengthUs === toUs - fromUs && divides(stop.afterLsn, fromUs);
+    yield check('log stop', isRight, `${JSON.stringify(stop)} from ${fromUs}`);
+  }
+  for (const { rowLsn, fate, copyCount } of log.ownWrites) {
+    const { txn, epoch, isAnnulled } = ledger.records.get(rowLsn)!;
+    const commit = [...ledger.records.values()].find(
+      (r) => r.txn === txn && r.epoch === epoch && r.kind === 'commit',
+    );
+    const isKept = !!commit && !commit.isAnnulled && commit.lsn <= log.durableLsn;
+    yield check(
+      `log own ${fate}`,
+      isKept === (fate === 'committed' || fate === 'lost'),
+      `${rowLsn}`,
+    );
+    const holders = log.tracks.filter(({ segment }) => isOnDisk(world, segment!.id, rowLsn));
+    if (!isAnnulled) yield checkText('log own copies', copyCount, holders.length);
+  }
+}
+
+const FITTED = { selected: null, hovered: null, columnPx: null, scrollColumns: 0, cursor: null };
+
+function* judgePicture(log: LogCopies, size: (typeof VIEWPORT_SIZES)[number]): Iterable<Verdict> {
+  const { scene } = renderLogPicture(log, FITTED, testViewport(size));
+  yield checkText('log labels', findIllegibleTexts(scene).join(), '');
+  if (log.stops.length > 0)
+    yield check(
+      'log drawn stop',
+      sceneTexts(scene).some((text) => text.includes('stopped')),
+      'no label',
+    );
+  const texts = new Map(
+    sceneItems(scene).map((item) => [item.id, item.kind === 'text' ? item.text : '']),
+  );
+  for (const [row, { segment }] of log.tracks.entries())
+    for (const { state, from, count } of log.runs[row]!) {
+      const text = texts.get(`${segment!.id}.${state}-${log.stretches[from]!.first}-label`) ?? '';
+      const [, number] = /^[a-z ]*(\d+)/.exec(text.replaceAll(',', '')) ?? [];
+      if (number) yield checkText('log drawn count', Number(number), count);
+    }
+}
+
+function* judgeLog(evidence: Evidence): Iterable<Verdict> {
+  const { log, records } = evidence;
+  const hidden = records.filter(
+    ({ lsn }) =>
+      log.stretches.filter(({ first, last }) => first <= lsn && lsn <= last).length !== 1,
+  );
+  yield checkText(
+    'log coverage',
+    hidden
+      .map(({ lsn }) => lsn)
+      .slice(0, 5)
+      .join(),
+    '',
+  );
+  for (const stretch of log.stretches) yield* judgeStretch(evidence, stretch);
+  for (const [row, { segment }] of log.tracks.entries())
+    for (const run of log.runs[row]!) yield judgeRun(evidence, segment!.id, run);
+  yield* judgeLandmarks(evidence);
+}
+
+/** The sweep's statements have no text, and only one with a text counts as the reader's. */
+function asTyped(event: AuroraEvent): AuroraEvent {
+  const { envelope } = event;
+  if (envelope.type !== 'INTERVENTION') return event;
+  const { at, act } = envelope.message.intervention;
+  if (act.op !== 'sql') return event;
+  const message = { ...envelope.message, intervention: { at, act: { ...act, text: 'typed' } } };
+  return { ...event, envelope: { ...envelope, message } };
+}
+
+export class LogJudge {
+  readonly #ledger = new RecordLedger();
+  readonly #whole = new CopyHistory();
+  #late = new CopyHistory();
+  #scripts: readonly TypedScript[] = [];
+  #pictureCount = 0;
+
+  read(event: AuroraEvent): void {
+    for (const reader of [this.#ledger, this.#whole, this.#late]) reader.read(event);
+    const started = startTypedScript(asTyped(event));
+    this.#scripts = this.#scripts.map((script) => followTypedScript(script, event));
+    if (started) this.#scripts = [started, ...this.#scripts];
+  }
+
+  /** The late history begins at the previous call, as if the events before it had left the cache. */
+  *judge(world: World, account: Account): Iterable<Verdict> {
+    const [view, ledger, { firstLsn }] = [
+      buildClusterView(world),
+      this.#ledger,
+      world.network.cluster,
+    ];
+    const writes = this.#scripts.flatMap(({ write }) => write ?? []);
+    for (const history of [this.#whole, this.#late].filter((each) => each.isComplete !== null)) {
+      const size = VIEWPORT_SIZES[this.#pictureCount++ % VIEWPORT_SIZES.length]!;
+      const choices = { group: null, selected: null, maxStretches: maxStretchesIn(size.widthPx) };
+      const log = deriveLogCopies({ view, history, account, writes, firstLsn }, choices);
+      const records = [...ledger.records.values()].filter(({ group }) => group === log.group);
+      yield* judgeLog({ world, account, ledger, records, log });
+      yield* judgePicture(log, size);
+    }
+    this.#late = new CopyHistory();
+  }
+}

@@ -1,0 +1,62 @@
+/** What the engine did with each record, from its disk jobs and its actors. It uses none of Log's code. */
+
+import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
+import { getSegment, type World } from '../../../sim/aurora/view/view-actors.ts';
+import type { LogRecord } from '../../../sim/aurora/volume/record.ts';
+import type { SegmentId } from '../../../sim/aurora/volume/topology.ts';
+
+export interface LedgerRecord extends LogRecord {
+  readonly issuedUs: number;
+  /** The segments that wrote the writer's batch to disk, and whether their SCL covered it already. */
+  readonly written: Map<string, { readonly atUs: number; readonly wasThere: boolean }>;
+  durableUs?: number;
+  isAnnulled?: boolean;
+}
+
+export class RecordLedger {
+  readonly records = new Map<number, LedgerRecord>();
+  readonly #open = new Set<LedgerRecord>();
+  readonly ranges: { readonly above: number; readonly upTo: number }[] = [];
+
+  read(event: AuroraEvent): void {
+    for (const note of event.notes) {
+      if (note.type === 'mtr-closed') this.#issue(note.records, event.timeUs);
+      if (note.type === 'persisted') this.#persist(event, note.sclFrom);
+      if (note.type === 'vdl') this.#advance(note.from, note.to, event.timeUs);
+      if (note.type === 'range-recorded') this.#annul(note);
+    }
+  }
+
+  #issue(records: readonly LogRecord[], issuedUs: number): void {
+    for (const each of records) {
+      const isAnnulled = this.ranges.some(({ upTo }) => each.lsn <= upTo);
+      const record = { ...each, issuedUs, written: new Map(), isAnnulled };
+      this.records.set(each.lsn, record);
+      this.#open.add(record);
+    }
+  }
+
+  #persist({ envelope, timeUs: atUs }: AuroraEvent, scl: number): void {
+    if (envelope.type !== 'DISK_DONE' || envelope.message.job.kind !== 'write') return;
+    for (const { lsn } of envelope.message.job.write.records) {
+      const { written } = this.records.get(lsn)!;
+      if (!written.has(envelope.to)) written.set(envelope.to, { atUs, wasThere: lsn <= scl });
+    }
+  }
+
+  #advance(from: number, to: number, us: number): void {
+    for (const record of this.#open)
+      if (from < record.lsn && record.lsn <= to && this.#open.delete(record)) record.durableUs = us;
+  }
+
+  #annul(range: RecordLedger['ranges'][number]): void {
+    this.ranges.push(range);
+    for (const record of this.records.values())
+      record.isAnnulled ||= range.above < record.lsn && record.lsn <= range.upTo;
+  }
+}
+
+export function isOnDisk(world: World, segment: SegmentId, lsn: number): boolean {
+  const { state, context } = getSegment(world, segment);
+  return state !== 'absent' && (lsn <= context.scl || context.aboveGap.some((r) => r.lsn === lsn));
+}

@@ -1,0 +1,44 @@
+import { useSyncExternalStore } from 'react';
+import { CopyHistory } from '../../../../analysis/copies/copy-history.ts';
+import { deriveLogCopies } from '../../../../analysis/copies/log-copies.ts';
+import type { LogCopies, LogSource } from '../../../../analysis/copies/model.ts';
+import { accountFeedOf } from '../../../../app/account/account-feed.ts';
+import { IncrementalRunReader } from '../../../../app/selectors/run-reader.ts';
+import type { EntityRef } from '../../../../app/store/app-store.ts';
+import { useAppState, usePage } from '../../../kit/hooks/page.ts';
+import { useViewHistory, type ViewHistory } from '../frame/view-history.tsx';
+
+/** The log history up to the current position. */
+export const LOG_HISTORY: ViewHistory<CopyHistory> = {
+  createReader: () => new IncrementalRunReader(() => new CopyHistory()),
+  read: 'readToPlayhead',
+};
+
+export const recordLsnOf = (selection: EntityRef | null): number | null =>
+  selection?.kind === 'record' ? Number(selection.id) : null;
+
+export function useLogSource(): () => LogSource {
+  const { player, playing, ownStatement } = usePage();
+  const getHistory = useViewHistory(LOG_HISTORY);
+  const { state } = accountFeedOf(playing);
+  // Playback redraws the picture anyway.
+  useSyncExternalStore(state.subscribe, () => player.isPlaying() || state.getState().account);
+  return () => ({
+    view: player.view(),
+    history: getHistory(),
+    account: state.getState().account,
+    writes: ownStatement.writes(),
+    firstLsn: player.inspect(({ network }) => network.cluster.firstLsn),
+  });
+}
+
+/** Returns a function that derives the log at the playhead. `keptGroup` replaces the automatic choice. */
+export function useLogCopies() {
+  const getSource = useLogSource();
+  const chosen = useAppState(({ focusPinned, followedTxn, focusGroup }) =>
+    focusPinned || followedTxn !== null ? focusGroup : null,
+  );
+  const selected = useAppState((state) => recordLsnOf(state.selection));
+  return (maxStretches: number, keptGroup: LogCopies['group'] | null = null): LogCopies =>
+    deriveLogCopies(getSource(), { group: chosen ?? keptGroup, selected, maxStretches });
+}

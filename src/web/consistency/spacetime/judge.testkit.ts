@@ -36,7 +36,7 @@ export function* judgePicture(diagram: SpacetimeDiagram, events: Events): Iterab
   const { excerpt } = layout.options;
   yield checkText('legible', findIllegibleTexts(scene).join(), '');
   const order = layout.lanes.all.flatMap(({ id, kind }) => (kind === 'member' ? [] : id)).join();
-  yield check('lane order', /^clients,W(,R\d+)*,others$/.test(order), order);
+  yield check('lane order', /^clients,W(,[RW]\d+)*,others$/.test(order), order);
   const ids = new Set(sceneItems(scene).map(({ id }) => id));
   for (const visible of layout.messages) {
     const { order, sentN, from, to, sentUs, dueUs } = visible.message;

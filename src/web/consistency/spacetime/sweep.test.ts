@@ -12,7 +12,7 @@ const SEEDS: Record<Family, readonly number[]> = {
   unequal: [1],
   loss: [1, 3],
   ruin: [1],
-  fuzzer: [5_005, 5_006, 5_007, 5_008, 5_028],
+  fuzzer: [101, 5_005, 5_006, 5_007, 5_008, 5_028],
   replicas: [2, 3, 12],
   application: [1, 2],
   locks: [1, 2],

@@ -21,7 +21,8 @@ import type {
 
 export const MIN_PX_PER_MS = 0.5;
 export const MAX_PX_PER_MS = 4_000;
-const TIME_AXIS_HEIGHT_PX = 26;
+/** The space for the lanes' names, and for the time axis. */
+const MARGINS = { narrow: { leftPx: 58, axisPx: 26 }, wide: { leftPx: 92, axisPx: 40 } };
 /**
  * The empty space to the right of the current time, so that marks at the current time are not
  * clipped.
@@ -36,8 +37,8 @@ export function planSpacetimeLayout(
   cache: DiagramCache,
 ): SpacetimeLayout {
   const narrow = widthPx < NARROW_VIEWPORT_PX;
-  const leftPx = narrow ? 58 : 92;
-  const bottomPx = heightPx - TIME_AXIS_HEIGHT_PX;
+  const { leftPx, axisPx } = MARGINS[narrow ? 'narrow' : 'wide'];
+  const bottomPx = heightPx - axisPx;
   const plotWidthPx = Math.max(2 * END_PADDING_PX, widthPx - leftPx);
   const { excerpt, group } = options;
   const copiesOf = (id: number) => excerpt?.copies ?? view.groups[id]?.segments ?? [];

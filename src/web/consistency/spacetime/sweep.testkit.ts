@@ -15,7 +15,7 @@ function finish<T>(work: Replay<T>): T {
 }
 
 /** Yields what a click on each entry shows. */
-export function* clickEntries({ source, endUs, accountAt, viewAt }: PlayedRun) {
+function* clickEntries({ source, endUs, accountAt, viewAt }: PlayedRun) {
   const whole = accountAt(endUs);
   for (const listed of whole.entries) {
     const toUs = finish(findExcerptEnd({ source, account: whole, entry: listed }));

@@ -13,10 +13,13 @@ export function CaptionAdditions(): null {
   const view = useAppState((state) => state.viewCaption);
   const event = useSteppedEvent();
   const suggested = useSuggestedAction();
+  // Space-time has no machine to click, so its offer of an entry must not displace a remedy.
+  const needsRemedy = useAppState(
+    ({ summary }) => tab === 'spacetime' && summary.status.awaited !== null,
+  );
   useLayoutEffect(() => {
     const action = view || tab === 'lab' ? view?.action : suggested;
-    // Space-time has no machine to click, so its offer of an entry must not displace a remedy.
-    const remedy = tab === 'spacetime' && suggested?.label !== action?.label ? suggested : null;
+    const remedy = needsRemedy && suggested?.label !== action?.label ? suggested : null;
     const first = [action ?? [], remedy ?? []]
       .flat()
       .map(({ label, run }): CaptionLink => [label, run]);

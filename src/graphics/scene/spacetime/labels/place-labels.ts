@@ -32,7 +32,7 @@ function findPlace(
   { leftPx, widthPx, bottomPx, lanes }: SpacetimeLayout,
   occupied: readonly Rect[],
 ): Rect | undefined {
-  if (w > widthPx - leftPx) return undefined;
+  if (w + PADDING_PX > widthPx - leftPx) return undefined;
   const rows = [y - LANE_GAP_PX - HEIGHT_PX];
   if (lanes.stepPx >= MIN_TWO_ROW_STEP_PX) rows.push(y + LANE_GAP_PX);
   for (const top of rows.filter((each) => each >= 0 && each + HEIGHT_PX <= bottomPx)) {
@@ -43,7 +43,7 @@ function findPlace(
       .filter((left) => left > x && (isBold || left + w <= untilX));
     const before = untilX > x ? [] : [x - clearancePx - w];
     for (const left of [x + clearancePx, ...before, ...slid]) {
-      const box = { ...row, x: Math.floor(clamp(left, leftPx, widthPx - w)), w };
+      const box = { ...row, x: Math.floor(clamp(left, leftPx, widthPx - w - PADDING_PX)), w };
       if (!others.some((other) => overlaps(other, box))) return box;
     }
   }

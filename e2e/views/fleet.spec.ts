@@ -36,7 +36,7 @@ test('arrow keys move between groups and segments, and Enter selects', async ({ 
   await page.keyboard.press('Shift+ArrowRight');
   await expect(readout(page)).toHaveText(/^Group 1, copy a on A3: up to date\./);
   await page.keyboard.press('Enter');
-  await expect(inspector.getByText('Segment', { exact: true })).toBeVisible();
+  await expect(inspector.getByText('Copy (segment)', { exact: true })).toBeVisible();
   await expectAccessible(page);
 });
 
@@ -66,7 +66,7 @@ test('a segment under repair is described with its progress and source', async (
   await advanceMs(page, 4_000);
   await page.keyboard.press('Shift+T');
   await expect(page.getByRole('row', { name: /^Group 0/ })).toContainText(
-    /B\d: \d+% copied from [ABC]\d, replacing segment d/,
+    /B\d: \d+% copied from [ABC]\d, replacing copy d/,
   );
 });
 
@@ -88,7 +88,7 @@ test('the run extrapolates to 128 TiB with AZ+1 down, and groups and nodes can b
   await find.fill('A400');
   await find.press('Enter');
   await expect(readout(page)).toHaveText(
-    /^Losing A400 takes away 3[12] segments\. Then every protection group has at least 3/,
+    /^Losing A400 takes away 3[12] copies\. Then every protection group has at least 3/,
   );
   await expectAccessible(page);
 });

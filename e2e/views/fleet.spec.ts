@@ -36,7 +36,7 @@ test('arrow keys move between groups and segments, and Enter selects', async ({ 
   await page.keyboard.press('Shift+ArrowRight');
   await expect(readout(page)).toHaveText(/^Group 1, copy a on A3: up to date\./);
   await page.keyboard.press('Enter');
-  await expect(inspector.getByText('Copy (segment)', { exact: true })).toBeVisible();
+  await expect(inspector.getByText(/^Copy \(segment\)/)).toBeVisible();
   await expectAccessible(page);
 });
 

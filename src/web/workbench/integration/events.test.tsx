@@ -72,6 +72,7 @@ it('the empty panel offers two ways to start writing', async () => {
 it('an empty selection shows the volume summary, and a filter with no matches can be cleared', async () => {
   await renderPage({ ui: <SidePanels /> });
   await advanceMs(3);
+  await openPanel('Inspect');
   expect(get('heading', 'Cluster volume')).toBeVisible();
   await openPanel('Events');
   await fill(get('searchbox', 'Filter events'), 'xyzzy');

@@ -46,8 +46,8 @@ test('a record that a segment missed is marked as received by gossip', async ({ 
     );
   await advanceMs(page, 1_500);
   await page.keyboard.press('2');
-  await page.getByRole('combobox', { name: 'Protection group' }).selectOption('all');
   await page.keyboard.press('Shift+T');
+  await page.getByRole('combobox', { name: 'Protection group' }).selectOption('all');
   await expect(page.getByRole('cell', { name: /by gossip$/ }).first()).toBeVisible();
 });
 

@@ -41,7 +41,7 @@ test('a view that fails to draw shows an error card while playback continues', a
   });
   await card.getByRole('button', { name: 'Try again' }).click();
   await expect(card).toBeHidden();
-  await expect(page.getByText(/^The durable LSN \(VDL\) is \d+/).first()).toBeVisible();
+  await expect(page.getByText(/no copy is missing a record/i).first()).toBeVisible();
   // The injected error is logged. No other error is allowed.
   expect(pageErrors.every((each) => each.includes('injected drawing failure'))).toBe(true);
   pageErrors.length = 0;

@@ -40,6 +40,6 @@ it('the exported picture of a protection group without records says which pages 
   const createUrl = vi.spyOn(URL, 'createObjectURL').mockReturnValue('blob:picture');
   await click('button', 'SVG', share);
   const svg = await (createUrl.mock.lastCall![0] as Pick<Blob, 'text'>).text();
-  expect(svg).toContain('PG 0 has no redo records yet.');
+  expect(svg).toContain('Group 0 has no redo records yet.');
   expect(svg).toMatch(/Writes to pages \d+–\d+ appear here\./);
 });

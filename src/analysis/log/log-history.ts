@@ -96,6 +96,8 @@ export class LogHistory {
   #entries: MutableEntry[] = [];
   /** True if it has every record of the run. Null before the first event. */
   isComplete: boolean | null = null;
+  /** The batch that the current event writes to disk. A resent one can skip records within its range. */
+  #batch: readonly LogRecord[] | null = null;
   /** The replies to each instance's latest recovery. */
   readonly #replies = new Map<ActorId, NoteOf<'recovery-answered'>[]>();
   /** Each node's latest outage that has ended. */
@@ -106,7 +108,9 @@ export class LogHistory {
     return this.#entries;
   }
 
-  read({ count, timeUs, notes }: AuroraEvent): void {
+  read({ count, timeUs, notes, envelope }: AuroraEvent): void {
+    const job = envelope.type === 'DISK_DONE' ? envelope.message.job : null;
+    this.#batch = job?.kind === 'write' ? job.write.records : null;
     this.isComplete ??= count === 1;
     for (const note of notes) this.readNote(note, timeUs);
   }
@@ -206,8 +210,11 @@ export class LogHistory {
     via: RecordDeliveryPath,
     atUs: Micros,
   ): void {
-    for (const { stored } of this.#entriesInGroup(parseSegmentId(segment).group, first, last))
-      if (!stored.has(segment)) stored.set(segment, { atUs, via });
+    const entries = this.#entriesInGroup(parseSegmentId(segment).group, first, last);
+    const sparse = this.#batch && this.#batch.length < entries.length ? this.#batch : null;
+    for (const { lsn, stored } of entries)
+      if (!stored.has(segment) && (!sparse || sparse.some((record) => record.lsn === lsn)))
+        stored.set(segment, { atUs, via });
   }
 
   #onAcked({ segment, host, scl, members }: NoteOf<'acked'>, atUs: Micros): void {

@@ -19,7 +19,7 @@ const SEEDS: Record<Family, readonly number[]> = {
   replicas: [...range(2, 7), 12, 30],
   application: [1, 2, 17, 35],
   locks: range(1, 5),
-  busy: [3, 5],
+  busy: [3, 5, 100],
   word: [1, 2],
 };
 

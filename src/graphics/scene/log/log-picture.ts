@@ -57,7 +57,10 @@ export function renderLogPicture(
   drawRows((row) => (isFitted ? drawRuns : drawRunLabels)(pen, layout, row));
   const key = isFitted ? fittedKey(layout) : recordsKey(layout, marks);
   const footnotes = labels.some(({ name }) => name.includes('*')) ? footnoteKey(layout) : [];
-  drawKey(pen, [...footnotes, ...key], layout.legend, false);
+  // Once there are actions, their marks need the key's space.
+  const hasHint = isFitted && !viewport.isExport && layout.actions.length === 0 && key.length > 0;
+  const hint = hasHint ? [{ name: 'Select a block to open it.' }] : [];
+  drawKey(pen, [...hint, ...footnotes, ...key], layout.legend, false);
   drawCursor(pen, layout);
   drawEmptyState(pen, layout);
   const columns = isFitted ? stretchTargets(layout) : recordTargets(layout);

@@ -56,3 +56,12 @@ it('closes the readout of a record that does not exist yet', async () => {
   await advanceMs(-500);
   expect(get('group', /^Log/)).toHaveAccessibleDescription(/^Arrow keys/);
 });
+
+it('says that a word waits while no writer can log it', async () => {
+  await renderPage({ run: 'one-row' });
+  await intervene({ op: 'crash', target: 'W' });
+  await intervene({ op: 'reserve-row', id: 2000 });
+  await writeWord();
+  await click('tab', 'Log');
+  expect(pictureText()).toContain('your “mango”: waits, not logged yet');
+});

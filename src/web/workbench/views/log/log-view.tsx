@@ -6,6 +6,7 @@
 
 import { type KeyboardEvent, useEffect, useState } from 'react';
 import { clamp } from '../../../../graphics/scene/drawing/geometry.ts';
+import type { Viewport } from '../../../../graphics/scene/drawing/picture.ts';
 import type { LogColumn } from '../../../../graphics/scene/log/columns.ts';
 import { maxStretchesIn } from '../../../../graphics/scene/log/fit-stretches.ts';
 import {
@@ -96,6 +97,13 @@ function LogGrid() {
     setReadout(cell && describeLogCursor(layout, cell.row, cell.column));
     camera.saveScroll();
   };
+  const draw = (viewport: Viewport): LogPicture => {
+    const copies = getCopies(maxStretchesIn(viewport.widthPx), camera.keptGroup());
+    const options = { selected, hovered, cursor, ...camera.options() };
+    const picture = renderLogPicture(copies, options, viewport);
+    camera.onDrawn(picture.layout);
+    return picture;
+  };
   return (
     <ViewCanvas<LogPicture>
       label={`Log: ${isZoomed ? 'single' : 'the'} redo records on each copy, in LSN order`}
@@ -108,13 +116,8 @@ function LogGrid() {
         return opensLsn !== undefined;
       }}
       onPanZoom={(step, { layout }) => camera.panZoom(step, layout)}
-      draw={(viewport) => {
-        const copies = getCopies(maxStretchesIn(viewport.widthPx), camera.keptGroup());
-        const options = { selected, hovered, cursor, ...camera.options() };
-        const picture = renderLogPicture(copies, options, viewport);
-        camera.onDrawn(picture.layout);
-        return picture;
-      }}
+      print={(viewport) => draw({ ...viewport, isExport: true })}
+      draw={draw}
     >
       {({ layout }) => (
         <>

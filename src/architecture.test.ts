@@ -76,6 +76,7 @@ const belowRender = [
     'analysis/excerpt',
     'analysis/copies',
     'analysis/account',
+    'analysis/two-clusters',
     'analysis/edited-log',
     'graphics/scene',
     'analysis/experiments',
@@ -231,6 +232,9 @@ const layers: Readonly<Record<string, Layer>> = {
       'd3-array',
     ],
   },
+  'analysis/two-clusters': {
+    imports: ['analysis/cluster-model', ...subjects, 'scenario', ...model],
+  },
   'analysis/account': {
     types: ['sim/mysql'],
     // This reads MySQL's state, and loads none of its state machines.
@@ -257,6 +261,7 @@ const layers: Readonly<Record<string, Layer>> = {
     imports: ['analysis/wording', 'status/components', ...pureD3],
     files: ['sim/aurora/view/record-state.ts'],
     types: [
+      'analysis/two-clusters',
       'analysis/cluster-model',
       'analysis/experiments',
       'analysis/tracks',

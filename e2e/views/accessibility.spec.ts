@@ -52,11 +52,11 @@ const MAX_WORDS: Readonly<Record<string, number>> = {
   log: 120,
   spacetime: 135,
   metrics: 165,
-  compare: 185,
+  compare: 420,
   lab: 140,
 };
 
-test('every view stays within 45 controls and its limit of words, including canvas text', async ({
+test('every view stays within its limits of controls and words, including canvas text', async ({
   page,
 }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -81,7 +81,8 @@ test('every view stays within 45 controls and its limit of words, including canv
       description: `${controlCount} controls, ${domWords} + ${canvasWords} words`,
     });
     expect.soft(canvasWords, id).toBeGreaterThan(0);
-    expect.soft(controlCount, id).toBeLessThanOrEqual(45);
+    // Like Cluster, Compare has a button on every machine.
+    expect.soft(controlCount, id).toBeLessThanOrEqual(id === 'compare' ? 55 : 45);
     expect.soft(domWords + canvasWords, id).toBeLessThanOrEqual(MAX_WORDS[id] ?? 110);
   }
 });

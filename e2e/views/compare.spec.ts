@@ -1,6 +1,16 @@
 import type { Page } from '@playwright/test';
-import { expect, expectAccessible, test } from '../fixtures.ts';
-import { openRun, readState, waitUntilSettled } from '../page-api.ts';
+import { center } from '../../src/graphics/scene/drawing/geometry.ts';
+import { drawnBox, pressAt } from '../drawn-machines.ts';
+import {
+  expect,
+  expectAccessible,
+  expectEventually,
+  FIRST_VISIT,
+  REDUCED_MOTION,
+  test,
+} from '../fixtures.ts';
+import { openPage, openRun, readState, waitUntilSettled } from '../page-api.ts';
+import { PHONE } from '../viewport-sizes.ts';
 import {
   advanceMs,
   captionRegion,
@@ -16,9 +26,11 @@ async function openCompareView(page: Page): Promise<void> {
   await waitForViewReady(page);
 }
 const picture = (page: Page) => page.getByRole('group', { name: /^Compare/ });
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const summaryTable = (page: Page) =>
   page.getByRole('table', { name: 'Both systems over the run so far' });
 const captionWith = (page: Page, text: string) => captionRegion(page).getByText(text);
+const CLUSTERS_CAPTION = 'MySQL writes a chain.';
 const HOPS_CAPTION = 'One round trip versus 6 sequential hops, plus 6 for MySQL’s binlog.';
 const readout = (page: Page) => page.locator('#view-readout');
 
@@ -36,13 +48,14 @@ test('the same transaction takes more sequential hops on MySQL, and every number
 }) => {
   await openWarmedUpRun(page);
   await openCompareView(page);
-  await expect(captionWith(page, HOPS_CAPTION)).toBeVisible();
+  await expect(captionWith(page, CLUSTERS_CAPTION)).toBeVisible();
   const [aurora, mysql] = (await readSummaryRow(page, /^Sequential hops/)).map(Number);
   expect(mysql).toBeGreaterThan(aurora!);
   // Use the keyboard to read the steps of one transaction on each system.
   await picture(page).focus();
   await page.keyboard.press('ArrowDown');
   await expect(readout(page)).toHaveText(/^MySQL, .* \(simulated\)\.$/);
+  await expect(captionWith(page, HOPS_CAPTION)).toBeVisible();
   await page.keyboard.press('End');
   await expect(readout(page)).toHaveText(
     /^MySQL, binlog acknowledged by the standby: .* \(simulated\)\.$/,
@@ -94,7 +107,7 @@ test('a fault with no MySQL equivalent is labeled as Aurora only', async ({ page
   await expect(page.getByText(/Aurora only: Availability Zone C killed/)).toHaveText(
     /MySQL has no equivalent: it has nothing in AZ C\.$/,
   );
-  await page.getByRole('button', { name: 'Kill the writer' }).click();
+  await sidePanel(page).getByRole('button', { name: 'Kill the writer' }).click();
   await advanceMs(page, 40);
   await expect(page.getByText(/^[^.]*killed at .* Median commit/)).toBeVisible();
   await expect(page.getByText(/Aurora only: Availability Zone C/)).toBeVisible();
@@ -111,7 +124,9 @@ test('MySQL stops writing while its standby’s AZ is down and resumes when it r
   await expect(
     captionWith(page, 'Writes have stopped on MySQL, but continue on Aurora.'),
   ).toBeVisible();
-  await page.getByRole('button', { name: /^Restart (AZ|Availability Zone) B/ }).click();
+  await captionRegion(page)
+    .getByRole('button', { name: /^Restart (AZ|Availability Zone) B/ })
+    .click();
   await advanceMs(page, 40);
   await expect(captionWith(page, 'have stopped')).toHaveCount(0);
 });
@@ -145,7 +160,7 @@ test('choosing a transaction selects it in the inspector, and the choice survive
 test('the data table matches the summary', async ({ page }) => {
   await openWarmedUpRun(page);
   await openCompareView(page);
-  await expect(captionWith(page, HOPS_CAPTION)).toBeVisible();
+  await expect(captionWith(page, CLUSTERS_CAPTION)).toBeVisible();
   const hops = await readSummaryRow(page, /^Sequential hops/);
   await page.keyboard.press('Shift+T');
   const table = page.getByRole('table', {
@@ -163,20 +178,19 @@ test('the data table matches the summary', async ({ page }) => {
   await expect(picture(page)).toBeVisible();
 });
 
-test('the view is accessible in both themes and shows an empty state for an idle run', async ({
+test('the view is accessible in both themes and draws the machines of an idle run', async ({
   page,
 }) => {
   await openWarmedUpRun(page);
   await openCompareView(page);
-  await expect(captionWith(page, HOPS_CAPTION)).toBeVisible();
+  await expect(captionWith(page, CLUSTERS_CAPTION)).toBeVisible();
   for (const colorScheme of ['dark', 'light'] as const) {
     await page.emulateMedia({ reducedMotion: 'reduce', colorScheme });
     await expectAccessible(page);
   }
   await openRun(page, 'quiet');
-  await expect(
-    captionWith(page, 'No transaction has committed on both systems yet.'),
-  ).toBeVisible();
+  await expect(readout(page)).toHaveText(/^Arrow keys/);
+  await expect(button(page, 'Kill MySQL’s standby')).toBeVisible();
 });
 
 test('on a phone, the picture fits and the summary is in the Inspect tab', async ({ page }) => {
@@ -191,4 +205,71 @@ test('on a phone, the picture fits and the summary is in the Inspect tab', async
   await page.getByRole('tab', { name: 'Inspect' }).click();
   await expect(summaryTable(page)).toBeInViewport();
   await expectAccessible(page);
+});
+
+test('the list, the picture and the link agree on the chosen transaction', async ({ page }) => {
+  await openWarmedUpRun(page);
+  await openCompareView(page);
+  const list = page.getByLabel('Transaction shown');
+  await list.focus();
+  const [chosen] = await list.selectOption({ index: 3 });
+  await expect(list).toBeFocused();
+  await waitUntilSettled(page);
+  await page.reload();
+  await expect(readout(page)).toContainText(`Transaction ${chosen} `);
+  await picture(page).press('PageUp');
+  await expect(list).not.toHaveValue(chosen!);
+  await expect(readout(page)).toContainText(`Transaction ${await list.inputValue()} `);
+  await list.selectOption('');
+  await expect(button(page, 'Kill MySQL’s primary')).toBeVisible();
+});
+
+test.describe('from the first screen', () => {
+  test.use({ ...FIRST_VISIT, ...REDUCED_MOTION });
+
+  async function openFromMenu(page: Page): Promise<void> {
+    await openPage(page);
+    await page.getByLabel(/^Your word/).fill('otter');
+    await button(page, 'Other things to try').click();
+    await page.getByRole('menuitem', { name: 'Compare with MySQL' }).click();
+    await button(page, 'Race “otter” on both').click();
+    await expect(captionRegion(page)).toContainText('Both databases get “otter”.');
+    await button(page, 'Next step').press('Enter');
+    await expect(captionRegion(page)).toContainText('Aurora has committed. MySQL’s log is on');
+  }
+
+  test('a race survives a reload, and a kill leads to MySQL’s takeover and the Lab', async ({
+    page,
+  }) => {
+    await openFromMenu(page);
+    await page.reload();
+    await expect(captionRegion(page)).toContainText('Aurora has committed. MySQL’s log is on');
+    await button(page, 'Kill MySQL’s primary').press('Enter');
+    await expect(button(page, 'Restart the writer')).toBeVisible();
+    await button(page, 'Skip to MySQL’s takeover').click();
+    await expectEventually(picture(page).getByRole('img')).toHaveAccessibleName(
+      /new primary: replayed \d+ record.*Both failover times are our settings/,
+    );
+    await expect(captionRegion(page)).toContainText('Aurora has “otter”. MySQL does not have it.');
+    await button(page, 'Recovery under load, in the Lab').click();
+    await expect(page.getByRole('group', { name: /recovery/i }).first()).toBeVisible();
+  });
+
+  test('the end of the story’s part 2 leads here', async ({ page }) => {
+    await openPage(page, '#q=only-log');
+    await page.getByRole('button', { name: /Over 100 times/ }).click();
+    await button(page, 'Race to commit').click();
+    await page.locator('#main-button', { hasText: 'Slow down B1' }).click();
+    await button(page, 'Compare with MySQL').click();
+    await expect(button(page, 'Kill MySQL’s standby')).toBeVisible();
+  });
+
+  test('a phone shows one side, and a kill there reaches the other', async ({ page }) => {
+    await page.setViewportSize(PHONE);
+    await openFromMenu(page);
+    await expect(button(page, 'Kill R1')).toHaveCount(0);
+    await pressAt(page, center(await drawnBox(page, 'mysqlB.plate')), false);
+    await button(page, 'Show Aurora').click();
+    await expect(button(page, 'Restart R1')).toBeVisible();
+  });
 });

@@ -142,6 +142,27 @@ async function sampleLongMetrics(benchPage: BenchPage): Promise<readonly Sample[
   ];
 }
 
+/** Plays the same seconds of one run in Cluster and in Compare, which draws both databases. */
+async function sampleTwoClusters(benchPage: BenchPage): Promise<readonly Sample[]> {
+  const { page } = benchPage;
+  const samples: Sample[] = [];
+  for (const run of ['one-row', 'terabyte']) {
+    await page.evaluate((id) => window.redoscope?.open(id), run);
+    for (const view of ['cluster', 'compare'] as const) {
+      await pressViewKey(page, view);
+      await page.evaluate(() => window.redoscope?.seek(200_000));
+      await page.waitForTimeout(1_500);
+      await page.evaluate(() => window.redoscope?.play(2_000));
+      samples.push((await sampleFrameCost(benchPage, `${run} in ${view}`, 10_000))[1]);
+      await page.evaluate(() => window.redoscope?.pause());
+    }
+    const [cluster = Number.NaN, both = Number.NaN] = samples.slice(-2).map(({ value }) => value);
+    const label = `${run}: a frame of Compare, divided by one of Cluster`;
+    samples.push({ label, unit: '', value: both / cluster, limit: { max: 1.5 } });
+  }
+  return samples;
+}
+
 export const VIEW_BENCHMARKS: readonly Benchmark[] = [
   ...VIEW_TABS.map(({ id, title }) =>
     viewBenchmark(id, async (benchPage) => {
@@ -155,6 +176,7 @@ export const VIEW_BENCHMARKS: readonly Benchmark[] = [
       ];
     }),
   ),
+  viewBenchmark('two-clusters', sampleTwoClusters),
   viewBenchmark('long-metrics', sampleLongMetrics),
   viewBenchmark('largest-fleet', sampleLargestFleet),
   viewBenchmark('change', ({ page }) => {

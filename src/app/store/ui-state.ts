@@ -31,10 +31,22 @@ export interface ViewAction {
   run(): void;
 }
 
+/** The rest of a caption, for a view that has steps of its own. */
+export interface ViewLead {
+  readonly id: string;
+  readonly detail: string;
+  /** True if the view's caption replaces even the answer to an action. */
+  readonly isNews: boolean;
+  /** Takes the main button, unless that offers a replay. */
+  readonly main: ViewAction;
+  readonly actions: readonly ViewAction[];
+}
+
 /** The caption that the active view shows below its diagram. */
 interface ViewCaption {
   readonly text: string | undefined;
   readonly action: ViewAction | null;
+  readonly lead?: ViewLead | undefined;
 }
 
 /** The app's dialogs. At most one is open at a time. */

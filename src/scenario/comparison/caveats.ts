@@ -10,11 +10,21 @@ export const KEY_DIFFERENCE_TEXT =
 /** Follows the name of mirrored MySQL, because today's RDS differs. */
 export const MYSQL_DESIGN_LABEL = 'as in the 2017 paper';
 
-export const FAILOVER_SETTINGS_TEXT =
+const FAILOVER_SETTINGS_TEXT =
   'Both failover times are our settings, so they do not compare the systems.';
 
-/** Shown wherever both systems' failover times appear. MySQL's range is from the RDS User Guide. */
-export const FAILOVER_TIMES_CAVEAT = `${FAILOVER_SETTINGS_TEXT} AWS says ${PUBLISHED_FAILOVER.typical} for Aurora, and 60–120\u00a0s for RDS MySQL.`;
+/** From the RDS User Guide. */
+const RDS_FAILOVER = '60–120\u00a0s';
+const PUBLISHED_FAILOVERS = `AWS says ${PUBLISHED_FAILOVER.typical} for Aurora, and ${RDS_FAILOVER} for RDS MySQL.`;
+
+/** Shown wherever both systems' failover times appear. */
+export const FAILOVER_TIMES_CAVEAT = `${FAILOVER_SETTINGS_TEXT} ${PUBLISHED_FAILOVERS}`;
+
+/** The same caveat as two lines of a picture, each with a shorter wording. */
+export const FAILOVER_CAVEAT_LINES = [
+  [FAILOVER_SETTINGS_TEXT, 'Both failover times are our settings.'],
+  [PUBLISHED_FAILOVERS, `AWS: Aurora ${PUBLISHED_FAILOVER.typical}, MySQL ${RDS_FAILOVER}.`],
+];
 
 /** Accompanies figures that come from an unfair match of a storage node with a disk. */
 export const unfairMatchRemark = (reason: string): string =>

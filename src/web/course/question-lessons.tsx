@@ -1,3 +1,4 @@
+import { isSandboxScreen } from '../../app/store/navigation/screen.ts';
 import { depthLinkLabel, depthOf, findDepth } from '../../lessons/course/outline.ts';
 import { questionRowOf } from '../../lessons/course/question-text.ts';
 import type { LessonName } from '../../lessons/names.ts';
@@ -35,6 +36,16 @@ function TerabyteLink() {
   return <LinkButton onClick={() => void sizes.open('1 TB')}>See a 1 TB database</LinkButton>;
 }
 
+/** Leads from the story's race to the same two databases in the reader's own experiment. */
+function CompareLink() {
+  const { sizes, store, headerActions } = usePage();
+  const open = async (): Promise<void> => {
+    await sizes.open('10 GB');
+    if (isSandboxScreen(store.getState().screen)) headerActions.openTools('compare');
+  };
+  return <LinkButton onClick={() => void open()}>Compare with MySQL</LinkButton>;
+}
+
 /** Offers a finished part's first depth, or a finished depth's practice. */
 export function QuestionLessons({ name }: { readonly name: LessonName }) {
   const { questions } = usePage();
@@ -44,6 +55,7 @@ export function QuestionLessons({ name }: { readonly name: LessonName }) {
   return (
     <>
       {name === 'failures' ? <LoseLink from="quorum" /> : null}
+      {name === 'only-log' ? <CompareLink /> : null}
       {name === 'row' ? <TerabyteLink /> : null}
       {depth ? (
         <LinkButton onClick={() => void questions.openDepth(depth)}>

@@ -18,6 +18,7 @@ export interface PageShell {
   readonly openQuestions: (() => void) | null;
   /** An embed leaves these out. */
   readonly openLesson?: (name: LessonName) => void;
+  readonly openCompare?: () => void;
   readonly leadTo?: HeaderActions['leadTo'];
   readonly openSize?: HeaderActions['openSize'];
   /** Opens the menu of actions for an entity. */
@@ -36,6 +37,7 @@ export const createPageShell = (actions: HeaderActions): PageShell => ({
   stage: createElement('main', undefined),
   openQuestions: actions.openQuestions,
   openLesson: (name) => actions.openLink(questionFragment(name)),
+  openCompare: () => actions.openTools('compare'),
   leadTo: actions.leadTo,
   openSize: actions.openSize,
   openMenu: actions.openMenu,

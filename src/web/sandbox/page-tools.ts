@@ -1,3 +1,4 @@
+import type { ViewAction } from '../../app/store/ui-state.ts';
 import { VIEW_TABS, type ViewTab } from '../../app/store/views.ts';
 import { joinSentences } from '../../lessons/captions/cluster/caption-parts.ts';
 import type { CaptionLink } from './caption-box.ts';
@@ -6,6 +7,8 @@ import type { SandboxScreen } from './sandbox-screen.ts';
 
 /** What “All tools” adds to the caption while the user is not stepping. */
 export interface PageTools {
+  /** The view's own main action. */
+  readonly main: ViewAction | undefined;
   captionFor(screen: SandboxScreen): Caption;
   linksFor(links: readonly CaptionLink[]): readonly CaptionLink[];
 }

@@ -121,6 +121,7 @@ export class SandboxPage {
         : (button, items) => openMoreMenu(player, presenter, button, items),
       openLesson: shell.openLesson,
       leadTo: shell.leadTo,
+      openCompare: shell.openCompare,
     });
     if (this.accountLoader) this.bar.playback.reserveStrip();
     stage.classList.add(styles['stage'] ?? '');
@@ -245,7 +246,7 @@ export class SandboxPage {
     // Only an embed keeps the plain slider, which the list of steps hides.
     if (!screen.steps && !this.accountLoader && this.#marks.refresh())
       this.bar.playback.renderMarks(this.#marks.faults, this.#marks.commits);
-    this.bar.render(screen, this.#tools !== null);
+    this.bar.render(screen, this.#tools !== null, tools?.main?.label);
     if (this.#shell.header.setPlace) {
       // A saved run has no other parts to lead to.
       const place = (this.#shell.openLesson && screen.steps?.story) ?? placeOf(screen);
@@ -348,6 +349,7 @@ export class SandboxPage {
     const { controls } = this.presenter;
     if (direction === -1) void controls.back();
     else if (this.offersReplay()) void this.#watch();
+    else if (this.#tools?.main && !this.playerHandle.stepper.hasSteps()) this.#tools.main.run();
     else if (this.rendered.getState()?.offersReadBack) void controls.showRead(null);
     else void controls.forward();
   }

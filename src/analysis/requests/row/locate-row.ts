@@ -40,17 +40,22 @@ function tableOf(getPage: ReturnType<typeof latestPages>, statement: Statement):
 }
 
 /** Returns the page that now holds a key of the statement's table. */
-export function findRowPage(
-  world: World,
-  view: ClusterView,
+export function findLeafOf(
+  getPage: ReturnType<typeof latestPages>,
   statement: Statement,
   key: RowAddress['key'],
 ): RowAddress['page'] | null {
-  const getPage = latestPages(view, world);
   const table = tableOf(getPage, statement);
   const path = table && descendToLeaf(getPage, table.root, key);
   return path?.kind === 'path' ? path.leaf.no : null;
 }
+
+export const findRowPage = (
+  world: World,
+  view: ClusterView,
+  statement: Statement,
+  key: RowAddress['key'],
+) => findLeafOf(latestPages(view, world), statement, key);
 
 /** Returns null unless the statement starts at a numeric primary key, and names a plain column. */
 export function locateRow(

@@ -72,7 +72,7 @@ const LEGEND_NOTES_BY_VIEW: Partial<Readonly<Record<ViewTab, string>>> = {
   fleet:
     'Each hexagon is a protection group (PG), and shows how many of its copies are available. A red one cannot accept writes. A large volume shades the groups that lack a copy, and shows its worst group enlarged in the middle. Zoom in on small hexagons to see their pages. Hover over a group to list its databases.',
   compare:
-    'Each arc above the axis is a round trip to a copy, and each one below it is a hop. The commit waited for the solid arcs, but not for the dashed ones.',
+    'Both databases get the same writes. Where a commit is drawn as arcs, each one above the axis is a round trip to a copy, and each one below it is a hop. The commit waited for the solid arcs, but not for the dashed ones.',
   metrics:
     'Green dots are commits, plotted by latency. Amber dots are acks that no commit waited for. A diagonal row of amber dots means that a stalled copy’s acks all arrived at once. A ring is a commit that is still waiting. Lines and areas are labeled at their ends.',
 };

@@ -22,6 +22,7 @@ interface SandboxBarActions {
   /** Null in an embed, which has its links below the picture. */
   readonly openMenu: ((button: HTMLElement, items: readonly MenuItem[]) => void) | null;
   readonly openLesson: ((name: LessonName) => void) | undefined;
+  readonly openCompare: (() => void) | undefined;
   readonly leadTo: ((target: 'next') => void) | undefined;
 }
 
@@ -34,9 +35,13 @@ type BarScreen = Pick<
 >;
 
 /** Returns the labels of the live picture's main button, and of the link beside it. */
-function liveLabels({ offersReplay, offersReadBack, word }: BarScreen): [string, string] {
+function liveLabels(
+  { offersReplay, offersReadBack, word }: BarScreen,
+  viewLabel?: string,
+): [string, string] {
   const read = word ? `Read ${quoteWord(word)} back` : 'Step through a read';
   if (offersReplay) return [REPLAY_LABEL, read];
+  if (viewLabel) return [viewLabel, read];
   return offersReadBack ? [read, WRITE_LABEL] : [WRITE_LABEL, read];
 }
 
@@ -117,12 +122,13 @@ export class SandboxBar {
   }
 
   #openMenu(): void {
-    const { openLesson, openMenu } = this.#actions;
+    const { openLesson, openCompare, openMenu } = this.#actions;
     const items: MenuItem[] = [];
     // The style sheet shows the link only where the bar has a row for it.
     if (!this.#otherLink.offsetWidth)
       items.push({ label: this.#otherLabel, run: () => this.#otherLink.click() });
     if (openLesson) items.push({ label: 'Try to lose a write', run: () => openLesson('lose') });
+    if (openCompare) items.push({ label: 'Compare with MySQL', run: openCompare });
     openMenu?.(this.#menuButton, items);
   }
 
@@ -143,9 +149,9 @@ export class SandboxBar {
   }
 
   /** The tools need the word field's space, and have a clock and a main button of their own. */
-  render(screen: BarScreen, hasTools: boolean): void {
+  render(screen: BarScreen, hasTools: boolean, viewLabel?: string): void {
     const { steps, replayEntry, offersReplay = false } = screen;
-    const [main, other] = liveLabels(screen);
+    const [main, other] = liveLabels(screen, viewLabel);
     this.#otherLabel = other;
     setText(this.#otherLink, other);
     if (steps === this.#steps && hasTools === this.#hasTools && main === this.#mainLabel) return;

@@ -1,16 +1,32 @@
 /** The tools have no caption of their own. They add a view's words and a stepped event to the first screen's. */
 import { useContext, useLayoutEffect } from 'react';
+import { useStore } from 'zustand';
+import type { ViewLead } from '../../../app/store/ui-state.ts';
+import type { Caption } from '../../../text/caption.ts';
 import { useAppState } from '../../kit/hooks/page.ts';
 import { SandboxPageContext } from '../../questions/sandbox-context.ts';
 import type { CaptionLink } from '../../sandbox/caption-box.ts';
 import { captionInView } from '../../sandbox/page-tools.ts';
+import type { SandboxScreen } from '../../sandbox/sandbox-screen.ts';
 import { useSuggestedAction } from '../hooks/use-suggested-action.ts';
 import { useSteppedEvent } from './use-stepped-event.ts';
+
+/** A notice, such as the reason why an action was refused, is never replaced. */
+function leadingCaption(
+  { caption, isQuiet }: SandboxScreen,
+  { id, detail, isNews }: ViewLead,
+  headline = '',
+  event = '',
+): Caption | null {
+  const leads = isNews ? !caption.id.startsWith('notice.') : isQuiet && !event;
+  return leads ? { id, claim: {}, headline, detail } : null;
+}
 
 export function CaptionAdditions(): null {
   const page = useContext(SandboxPageContext)();
   const tab = useAppState((state) => state.tab);
   const view = useAppState((state) => state.viewCaption);
+  const offersReplay = useStore(page.rendered, (screen) => screen?.offersReplay);
   const event = useSteppedEvent();
   const suggested = useSuggestedAction();
   // Space-time has no machine to click, so its offer of an entry must not displace a remedy.
@@ -20,11 +36,15 @@ export function CaptionAdditions(): null {
   useLayoutEffect(() => {
     const action = view || tab === 'lab' ? view?.action : suggested;
     const remedy = needsRemedy && suggested?.label !== action?.label ? suggested : null;
-    const first = [action ?? [], remedy ?? []]
-      .flat()
-      .map(({ label, run }): CaptionLink => [label, run]);
+    const lead = view?.lead;
+    const first = [offersReplay && lead?.main, ...(lead?.actions ?? []), action, remedy].flatMap(
+      (each): CaptionLink[] => (each ? [[each.label, each.run]] : []),
+    );
     page.setTools({
-      captionFor: (screen) => captionInView(screen, tab, view?.text, event),
+      main: lead?.main,
+      captionFor: (screen) =>
+        (lead && leadingCaption(screen, lead, view.text, event)) ??
+        captionInView(screen, tab, view?.text, event),
       linksFor: (links) =>
         tab === 'lab'
           ? first

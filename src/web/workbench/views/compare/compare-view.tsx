@@ -1,22 +1,27 @@
 /**
  * The compare view, which runs the same transactions on Aurora and on mirrored MySQL (SIGMOD'17
- * §3.1 and §3.2). For one transaction at a time, it draws the hops that each system
- * waited for before committing. `use-compared-runs.ts` keeps the MySQL simulation in step with the
+ * §3.1 and §3.2). It draws both clusters (`clusters/`), or as arcs the hops that
+ * one transaction waited for. `use-compared-runs.ts` keeps the MySQL simulation in step with the
  * run, and `compared-moment.ts` selects the transaction and lists its steps.
  * `compare-panel.tsx` adds statistics, faults that apply to both systems, and the paper's published
  * results.
  */
-import { type KeyboardEvent, useState } from 'react';
+import { type KeyboardEvent, useLayoutEffect, useState } from 'react';
 import { commitPairsUpTo } from '../../../../analysis/compare/commit-pairs.ts';
+import type { RunPlayer } from '../../../../app/run/run-player.ts';
+import { currentWorkload } from '../../../../app/run/workload.ts';
+import { activePanel } from '../../../../app/store/active-panel.ts';
 import {
   buildComparisonPicture,
   type ComparisonPicture,
   describeCommitStep,
 } from '../../../../graphics/scene/compare/picture.ts';
 import { useAppState, usePage, useRunSummary } from '../../../kit/hooks/page.ts';
+import { PublishCaption } from '../frame/publish-caption.ts';
 import { ViewCanvas } from '../frame/view-canvas.tsx';
 import { HistoryLoader } from '../frame/view-history.tsx';
 import { ViewPlaceholder } from '../frame/view-placeholder.tsx';
+import { TwoClustersView } from './clusters/two-clusters-view.tsx';
 import { ComparePanel } from './compare-panel.tsx';
 import { BytesPerCommit } from './compare-stats.tsx';
 import { CompareTable } from './compare-table.tsx';
@@ -24,8 +29,21 @@ import { selectedTxnId, useComparedMoment } from './compared-moment.ts';
 import type { RaceCursor } from './keyboard-navigation.ts';
 import { moveRaceCursor } from './keyboard-navigation.ts';
 import { COMMIT_HISTORY, useComparedRuns, useHasMysqlStarted } from './use-compared-runs.ts';
+import { useFaultAction } from './use-fault-action.ts';
 
 const KEYBOARD_HINT = 'Arrow keys move between hops; Page Up and Page Down change the transaction.';
+
+const LABEL = 'Compare: Aurora and mirrored MySQL';
+
+/** From this rate on, many transactions share each of MySQL's hops. */
+const HEAVY_LOAD_PER_SECOND = 1_000;
+
+function hasNoWriteToFollow(player: RunPlayer): boolean {
+  const { on, perSecond } = currentWorkload(player);
+  return (
+    player.run().scenario.config.source === 'records' || (on && perSecond >= HEAVY_LOAD_PER_SECOND)
+  );
+}
 
 function CompareView() {
   if (!useHasMysqlStarted()) return <ViewPlaceholder />;
@@ -38,17 +56,19 @@ function CompareView() {
 
 export const components = { Picture: CompareView, Table: CompareTable };
 
-/** Shows what one transaction waited for on Aurora and on mirrored MySQL. */
 function ComparedCommit() {
   const { player, store } = usePage();
   const runs = useComparedRuns();
   const { mirrored, getCommits } = runs;
   const selected = useAppState((state) => selectedTxnId(state.selection));
   const isInChapter = useAppState((state) => state.screen.kind === 'chapter');
-  const [pinnedTxn, setPinnedTxn] = useState<number | null>(null);
+  const needsArcs = useRunSummary(() => hasNoWriteToFollow(player)) || isInChapter;
+  const faultAction = useFaultAction();
   const [cursor, setCursor] = useState<RaceCursor | null>(null);
-  const getMoment = useComparedMoment(runs, selected ?? pinnedTxn);
-  // The picture has no animation, so it is redrawn only when this value triggers a re-render.
+  const showsArcs = needsArcs || selected !== null || cursor !== null;
+  useFocusAcross(showsArcs);
+  const getMoment = useComparedMoment(runs, selected);
+  // The arcs have no animation, so they are redrawn only when this value triggers a re-render.
   // During playback, a transaction stays on screen for many updates.
   useRunSummary(({ state, shownUs, count }) =>
     state === 'playing' ? JSON.stringify(getMoment()) : `${shownUs} ${count}`,
@@ -74,23 +94,58 @@ function ComparedCommit() {
     return key !== 'Escape';
   };
   const step = (cursor && transaction?.[cursor.system]?.steps[cursor.index]) ?? null;
+  const hint = transaction
+    ? `Transaction ${transaction.txn} (simulated). ${KEYBOARD_HINT}`
+    : KEYBOARD_HINT;
+  const pinTransaction = (txn: number | null): void => {
+    const { select, showPanel } = store.getState();
+    // A selection would otherwise open Inspect, and take the focus from the list.
+    const panel = activePanel(store.getState());
+    select(txn === null ? null : { kind: 'transaction', id: String(txn) });
+    if (txn !== null) showPanel(panel);
+    setCursor(null);
+  };
+  const showClusters = { label: 'Show both clusters', run: () => pinTransaction(null) };
   return (
     <>
-      <ViewCanvas<ComparisonPicture>
-        label="Compare: Aurora and mirrored MySQL"
-        hint={
-          transaction
-            ? `Transaction ${transaction.txn} (simulated). ${KEYBOARD_HINT}`
-            : KEYBOARD_HINT
-        }
-        readout={step && describeCommitStep(step)}
-        isReady={() => mirrored.isCaughtUp}
-        onKey={onKey}
-        draw={(viewport) => buildComparisonPicture(getMoment(), step?.id ?? null, viewport)}
-      >
-        {(comparison) => <ComparePanel {...{ comparison, getCommits, pinnedTxn, setPinnedTxn }} />}
-      </ViewCanvas>
+      {showsArcs ? (
+        <ViewCanvas<ComparisonPicture>
+          label={LABEL}
+          hint={hint}
+          readout={step && describeCommitStep(step)}
+          isReady={() => mirrored.isCaughtUp}
+          onKey={onKey}
+          draw={(viewport) => buildComparisonPicture(getMoment(), step?.id ?? null, viewport)}
+        >
+          {({ description }) => (
+            <PublishCaption text={description} action={needsArcs ? faultAction : showClusters} />
+          )}
+        </ViewCanvas>
+      ) : (
+        <TwoClustersView
+          label={LABEL}
+          latest={transaction}
+          action={faultAction}
+          {...{ hint, mirrored, onKey }}
+        />
+      )}
+      <ComparePanel
+        {...{ transaction, getCommits }}
+        pinnedTxn={selected}
+        setPinnedTxn={pinTransaction}
+      />
       {isInChapter ? <BytesPerCommit getCommits={getCommits} /> : null}
     </>
   );
+}
+
+/** The keys switch between the two pictures, so the new one takes the focus from the old one. */
+function useFocusAcross(showsArcs: boolean): void {
+  const findPicture = () =>
+    document.querySelector<HTMLElement>('[aria-describedby="view-readout"]');
+  const hadFocus = findPicture()?.contains(document.activeElement);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: only a change of picture moves the focus.
+  useLayoutEffect(() => {
+    if (hadFocus) findPicture()?.focus();
+  }, [showsArcs]);
 }

@@ -1,23 +1,37 @@
 import { useEffect, useRef } from 'react';
-import type { ViewAction } from '../../../../app/store/ui-state.ts';
+import type { ViewAction, ViewLead } from '../../../../app/store/ui-state.ts';
 import { usePage } from '../../../kit/hooks/page.ts';
 
 interface PublishCaptionProps {
   /** Without a text, the cluster's caption stays. */
   readonly text: string | undefined;
   readonly action: ViewAction | null;
+  readonly lead?: ViewLead;
 }
 
 /** Shows a view's caption and suggested action while this component is mounted. */
-export function PublishCaption({ text, action }: PublishCaptionProps): null {
+export function PublishCaption(props: PublishCaptionProps): null {
   const { setViewCaption } = usePage().store.getState();
-  const latest = useRef(action);
-  latest.current = action;
-  const label = action?.label;
+  const latest = useRef(props);
+  latest.current = props;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: only new words are published, and their actions stay current through the ref.
   useEffect(() => {
-    const run = (): void => latest.current?.run();
-    setViewCaption({ text, action: label === undefined ? null : { label, run } });
-  }, [setViewCaption, text, label]);
+    const { text, action, lead } = props;
+    const current = ({ label }: ViewAction): ViewAction => ({
+      label,
+      run() {
+        const now = latest.current;
+        [now.action, now.lead?.main, ...(now.lead?.actions ?? [])]
+          .find((each) => each?.label === label)
+          ?.run();
+      },
+    });
+    setViewCaption({
+      text,
+      action: action && current(action),
+      lead: lead && { ...lead, main: current(lead.main), actions: lead.actions.map(current) },
+    });
+  }, [setViewCaption, JSON.stringify(props)]);
   useEffect(() => () => setViewCaption(null), [setViewCaption]);
   return null;
 }

@@ -1,0 +1,82 @@
+/** Chooses what Aurora's cluster picture shows and says beside MySQL. */
+import { describeAct, isFault } from '../../scenario/acts/acts.ts';
+import { whyAuroraOnly } from '../../scenario/comparison/fair-faults.ts';
+import type { Intervention } from '../../sim/aurora/intervention.ts';
+import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
+import { effectiveQuorumModel } from '../../sim/aurora/volume/quorum-model.ts';
+import { spellNumber } from '../../text/format.ts';
+import { deriveClusterModel } from '../cluster-model/cluster-model.ts';
+import type { ClusterModel, InstanceModel, Note, Wordings } from '../cluster-model/model.ts';
+import {
+  ADVANCED_MARKS,
+  type ClusterOptions,
+  type ClusterSource,
+} from '../cluster-model/options.ts';
+import { followedRequest } from '../cluster-model/row.ts';
+import type { NamedRow } from './mysql-row.ts';
+
+export interface AuroraHalf {
+  readonly model: ClusterModel;
+  readonly followed: NamedRow | null;
+}
+
+const REPLICA_NOTE: Note = { wordings: ['answers read queries', 'answers reads'], tone: 'plain' };
+
+/** A replica says what it is for, as the standby does. That leaves no space to explain its redo. */
+function withRoleNote(instance: InstanceModel): InstanceModel {
+  const { role, note, memory } = instance;
+  if (role !== 'Read replica' || note) return instance;
+  return {
+    ...instance,
+    note: REPLICA_NOTE,
+    memory: memory ? { ...memory, activity: null, eviction: null } : null,
+  };
+}
+
+export function deriveAuroraHalf(source: ClusterSource, choices: ClusterOptions): AuroraHalf {
+  const options: ClusterOptions = {
+    ...choices,
+    show: [],
+    hide: [...ADVANCED_MARKS, 'services', 'replica lag', 'elapsed time'],
+  };
+  // The volume map has no counterpart, and would push the zones out of line with MySQL's.
+  const { map: _, ...model } = deriveClusterModel(source, options);
+  const { row, read, change } = followedRequest(source, options);
+  const statement = (read ?? options.keeps?.write ?? source.write)?.statement;
+  const zones = model.zones.map((zone) => ({
+    ...zone,
+    instances: zone.instances.map(withRoleNote),
+  }));
+  return {
+    model: { ...model, zones },
+    followed: row && statement ? { row, statement, written: change?.after } : null,
+  };
+}
+
+export function auroraMethod(config: ClusterConfig): Wordings {
+  const [needed, copies = 6] =
+    /^(\d)\/(\d)$/
+      .exec(effectiveQuorumModel(config.quorumModel, config.mutations))
+      ?.slice(1)
+      .map(Number) ?? [];
+  const sends = `sends redo to ${spellNumber(copies)} nodes at once`;
+  const waits = `${sends}, and waits for ${needed ? spellNumber(needed) : 'a quorum'}`;
+  return [`${waits}. The nodes make the pages.`, waits, sends];
+}
+
+/** Returns the words for MySQL's side if the latest of these actions was a fault that it did not get. */
+export function auroraOnlyWordings(
+  applied: readonly Intervention[],
+  config: ClusterConfig,
+  writer: string,
+): Wordings | null {
+  const act = applied.findLast(({ act: { op } }) => op !== 'sql' && op !== 'reserve-row')?.act;
+  const reason = act && isFault(act) && whyAuroraOnly(act, config);
+  if (!reason) return null;
+  const fault = describeAct(act, writer);
+  return [
+    `${fault} on Aurora. No counterpart here: ${reason}.`,
+    `${fault}: no counterpart here.`,
+    'That fault has no counterpart here.',
+  ];
+}

@@ -1,0 +1,98 @@
+/** The plain data of the picture of both databases, which `graphics/scene/compare/clusters` draws. */
+import type { ClickAction } from '../../scenario/acts/click-action.ts';
+import type { Micros } from '../../sim/engine/time.ts';
+import type { BlockKind } from '../../sim/mysql/blocks.ts';
+import type { Zone } from '../../sim/mysql/topology.ts';
+import type { ClusterModel, MachineModel, Note, Wordings } from '../cluster-model/model.ts';
+import type { DiskValue, PageValue } from '../cluster-model/value-model.ts';
+import type { RowValue } from '../requests/row/row-value.ts';
+
+export type Side = 'aurora' | 'mysql';
+
+export interface MysqlMachine extends MachineModel {
+  readonly names: Wordings;
+  /** The Aurora machine that a click kills or restarts together with this one. */
+  readonly counterpart: string | null;
+}
+
+export interface MysqlServer extends MysqlMachine {
+  /** The followed row's page, or null if it is not in memory. */
+  readonly page: PageValue | null;
+}
+
+export interface MysqlDisk extends MysqlMachine {
+  /** The followed row's latest record in the redo log. A checkpoint removes it. */
+  readonly record: { readonly value: RowValue; readonly isDurable: boolean } | null;
+  readonly recordCount: number;
+  /** Null if no row is followed. */
+  readonly page: DiskValue | null;
+}
+
+export interface MysqlZone {
+  readonly az: Zone;
+  readonly action: ClickAction;
+  readonly isDown: boolean;
+  /** True if the primary has stopped writing to these disks. */
+  readonly isStale: boolean;
+  readonly server: MysqlServer;
+  readonly disks: readonly [volume: MysqlDisk, mirror: MysqlDisk];
+}
+
+/** A block on one hop of the chain, or the standby's ack for one. */
+export interface MysqlFlight {
+  readonly id: number;
+  readonly kind: BlockKind | 'ack';
+  readonly from: string;
+  readonly to: string;
+  readonly fromUs: Micros;
+  readonly toUs: Micros;
+  /** The followed row's value, if the block has the row. */
+  readonly value?: RowValue | undefined;
+}
+
+export interface MysqlModel {
+  readonly zones: readonly MysqlZone[];
+  /** The zone of the instance that is, or last was, the primary. */
+  readonly primaryAz: Zone;
+  /** The hops that a block now takes, in order. */
+  readonly chain: readonly (readonly [from: string, to: string])[];
+  readonly flights: readonly MysqlFlight[];
+  /** True if the primary accepts connections. Its writes may still be stopped. */
+  readonly isOpen: boolean;
+  readonly isStopped: boolean;
+  readonly hasWaitingCommit: boolean;
+  readonly hasRow: boolean;
+  /** The number of redo records that the primary replayed before it opened, if it had to recover. */
+  readonly replayed: number | null;
+}
+
+export interface BarSpan {
+  readonly kind: 'redo' | 'binlog' | 'page' | 'wait';
+  readonly wordings: Wordings;
+  readonly fromUs: Micros;
+  readonly toUs: Micros;
+}
+
+/** What one write took on each database, on one time axis. */
+export interface WriteBars {
+  readonly title: string;
+  readonly fromUs: Micros;
+  readonly rows: Readonly<
+    Record<Side, { readonly spans: readonly BarSpan[]; readonly committedUs: Micros | null }>
+  >;
+  /** True if the times are those of the run, so that the bars have a playhead. */
+  readonly isRace: boolean;
+}
+
+export interface TwoClustersModel {
+  readonly aurora: ClusterModel;
+  readonly mysql: MysqlModel;
+  readonly results: Readonly<Record<Side, Note>>;
+  /** How Aurora writes under the run's quorum rule. */
+  readonly auroraMethod: Wordings;
+  /** Says that the latest action had no counterpart on MySQL. */
+  readonly auroraOnly: Wordings | null;
+  readonly bars: WriteBars | null;
+  /** The lines that take the bars' place during and after a failover. */
+  readonly caveat: readonly Wordings[] | null;
+}

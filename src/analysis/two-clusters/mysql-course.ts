@@ -1,0 +1,155 @@
+/** Looks ahead on copies of MySQL's simulation. */
+import type { WrittenWord } from '../../scenario/acts/written-words.ts';
+import { clientOfSession } from '../../sim/database/statements/connections.ts';
+import { type Micros, millis } from '../../sim/engine/time.ts';
+import type { BaselineEvent } from '../../sim/mysql/baseline-event.ts';
+import type { VolumeBlock } from '../../sim/mysql/blocks.ts';
+import type { MysqlClient } from '../../sim/mysql/client.ts';
+import { type BaselineKernel, buildBaselineView } from '../../sim/mysql/view.ts';
+import type { RowAddress } from '../requests/row/row-value.ts';
+import { eventsWithin } from './events-within.ts';
+import type { MysqlFlight } from './model.ts';
+import { instanceIn, locateOnMysql, primaryZone, valueInBlock } from './mysql-row.ts';
+
+const MAX_EVENTS = 100_000;
+
+export interface WordHop extends Pick<MysqlFlight, 'id' | 'to' | 'fromUs' | 'toUs'> {
+  readonly block: VolumeBlock['kind'];
+  readonly isAck: boolean;
+}
+
+/** Everything that MySQL does with the reader's word. */
+export interface MysqlCourse {
+  readonly hops: readonly WordHop[];
+  /** The client's final answer. A write without a confirmation may still survive. */
+  readonly reply: { readonly atUs: Micros; readonly isCommitted: boolean } | null;
+  /** When the word's page is on every disk in use, or a recovery has settled the word's fate. */
+  readonly endUs: Micros | null;
+}
+
+class WordFollower implements MysqlCourse {
+  readonly hops: WordHop[] = [];
+  reply: MysqlCourse['reply'] = null;
+  endUs: Micros | null = null;
+  readonly #world: BaselineKernel;
+  readonly #word: WrittenWord;
+  readonly #row: RowAddress;
+  /** The same object goes along the whole chain. */
+  readonly #blocks = new Set<VolumeBlock>();
+  /** The kinds of those blocks, by the primary's ID for each write. */
+  readonly #writes = new Map<number, VolumeBlock['kind']>();
+  #isSent = false;
+
+  constructor(world: BaselineKernel, word: WrittenWord, row: RowAddress) {
+    this.#world = world;
+    this.#word = word;
+    this.#row = row;
+  }
+
+  read(event: BaselineEvent): void {
+    if (!this.reply) this.#readClient(event);
+    if (!this.#isSent) return;
+    for (const envelope of event.sent) this.#readSent(envelope);
+    const isSettled = event.notes.some((note) =>
+      note.type === 'write-done'
+        ? this.#writes.get(note.io) === 'page' && !this.#primary()?.recovery
+        : note.type === 'recovered' && this.reply,
+    );
+    // An UPDATE that changes nothing, or that never ran, has no page to wait for.
+    const hasNoPage = this.reply && this.hops.length === 0;
+    if (isSettled || (hasNoPage && !buildBaselineView(this.#world).isStopped))
+      this.endUs = event.timeUs;
+  }
+
+  #primary = () => instanceIn(this.#world, primaryZone(this.#world));
+
+  #readClient({ envelope, timeUs }: BaselineEvent): void {
+    const { session, statement } = this.#word;
+    const client = envelope.to === clientOfSession(session) && this.#world.actor(envelope.to);
+    if (!client) return;
+    const { current, queue } = client.context as MysqlClient;
+    if (current?.statement === statement) this.#isSent = true;
+    else if (this.#isSent && !queue.some((each) => each.statement === statement))
+      this.reply = {
+        atUs: timeUs,
+        isCommitted: envelope.type === 'REPLY' && !envelope.message.problem,
+      };
+  }
+
+  #hasWord(block: VolumeBlock): boolean {
+    const { word, session, statement } = this.#word;
+    const isLog = block.kind === 'redo' || block.kind === 'binlog';
+    if (isLog && this.reply) return false;
+    if (isLog && this.#primary()?.group?.commits.some((each) => each.session === session))
+      return true;
+    const row = locateOnMysql(this.#world, { row: this.#row, statement });
+    return !!row && valueInBlock(block, row) === word;
+  }
+
+  #readSent({
+    order: id,
+    from,
+    to,
+    sentUs: fromUs,
+    atUs: toUs,
+    message,
+  }: BaselineEvent['sent'][number]): void {
+    if (
+      message.type === 'WRITE_BLOCK' &&
+      from === this.#primary()?.setup.id &&
+      this.#hasWord(message.block)
+    ) {
+      this.#blocks.add(message.block);
+      this.#writes.set(message.io, message.block.kind);
+    }
+    const isAck = message.type === 'STAGED';
+    const block = isAck
+      ? this.#writes.get(message.io)
+      : 'block' in message && this.#blocks.has(message.block) && message.block.kind;
+    if (block) this.hops.push({ id, block, isAck, to, fromUs, toUs });
+  }
+}
+
+/** `fork` must stand before the word's UPDATE. */
+export function followWordOnMysql(
+  fork: BaselineKernel,
+  word: WrittenWord,
+  row: RowAddress,
+): MysqlCourse {
+  const follower = new WordFollower(fork, word, row);
+  for (const event of eventsWithin(fork, word.update.at.timeUs, MAX_EVENTS)) {
+    follower.read(event);
+    if (follower.reply && follower.endUs !== null) break;
+  }
+  const { hops, reply, endUs } = follower;
+  return { hops, reply, endUs };
+}
+
+export interface Resumption {
+  readonly atUs: Micros;
+  readonly isTakeover: boolean;
+}
+
+/** Returns when a stopped MySQL can write again, or null if it does not do so by itself. */
+export function findResumption(fork: BaselineKernel): Resumption | null {
+  const before = primaryZone(fork);
+  for (const { timeUs } of eventsWithin(fork, fork.position.timeUs, MAX_EVENTS))
+    if (!buildBaselineView(fork).isStopped)
+      return { atUs: timeUs, isTakeover: primaryZone(fork) !== before };
+  return null;
+}
+
+const IDLE_US = millis(4);
+const MAX_WAIT_US = millis(100);
+
+/** Returns the start of MySQL's next pause between transactions, or null if none comes soon. */
+export function findIdleUs(fork: BaselineKernel): Micros | null {
+  const isCommitting = () => !!instanceIn(fork, primaryZone(fork))?.group;
+  let [fromUs, isBusy] = [fork.position.timeUs, isCommitting()];
+  for (const { timeUs, envelope } of fork.runUntil(fromUs + MAX_WAIT_US)) {
+    if (!isBusy && timeUs - fromUs > IDLE_US) return fromUs;
+    if (isBusy || ['SUBMIT', 'QUERY', 'RUN', 'REPLY'].includes(envelope.type)) fromUs = timeUs;
+    isBusy = isCommitting();
+  }
+  return null;
+}

@@ -1,0 +1,241 @@
+/** Derives MySQL's half of the picture from the state of MySQL's own simulation. */
+import { type ClickAction, clickActionFor } from '../../scenario/acts/click-action.ts';
+import { auroraCounterpartOf, whyMysqlOnly } from '../../scenario/comparison/fair-faults.ts';
+import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
+import type { ClusterView } from '../../sim/aurora/view/view.ts';
+import {
+  actorsInZone,
+  INSTANCE_IDS,
+  MIRROR_IDS,
+  VOLUME_IDS,
+  ZONES,
+  type Zone,
+} from '../../sim/mysql/topology.ts';
+import { type BaselineKernel, buildBaselineView } from '../../sim/mysql/view.ts';
+import { formatCount } from '../../text/format.ts';
+import type { Note, Wordings } from '../cluster-model/model.ts';
+import { type RowAddress, valueInPage, valueInRecord } from '../requests/row/row-value.ts';
+import type { MysqlDisk, MysqlFlight, MysqlMachine, MysqlModel, MysqlServer } from './model.ts';
+import type { WordHop } from './mysql-course.ts';
+import {
+  contentsOf,
+  instanceIn,
+  locateOnMysql,
+  type NamedRow,
+  pageInMemory,
+  pageOnDisk,
+  primaryZone,
+  valueInBlock,
+} from './mysql-row.ts';
+
+export interface MysqlSource {
+  readonly world: BaselineKernel;
+  readonly aurora: ClusterView;
+  readonly followed: NamedRow | null;
+  /** The number of records that MySQL's latest recovery replayed. */
+  readonly replayed: number | null;
+  readonly config: ClusterConfig;
+  /** In a race, only the word's blocks are shown, because others would seem to be part of it. */
+  readonly onlyHops: readonly WordHop[] | undefined;
+}
+
+interface Context extends MysqlSource {
+  readonly row: RowAddress | null;
+  readonly primaryAz: Zone;
+  /** The zones that the primary writes to, its own first. */
+  readonly written: readonly Zone[];
+  readonly durableLsn: number;
+}
+
+const disksIn = (az: Zone) => [VOLUME_IDS[az], MIRROR_IDS[az]] as const;
+const isDown = (world: BaselineKernel, id: string): boolean =>
+  world.actor(id)?.snapshot.value === 'down';
+const stateOf = (world: BaselineKernel, az: Zone): string =>
+  String(world.actor(INSTANCE_IDS[az])?.snapshot.value ?? (az === 'A' ? 'open' : 'standing by'));
+
+/** A click is an act on Aurora's machine, which the run then applies to both. */
+function actionFor({ aurora, config }: Context, id: string, isOff: boolean): ClickAction {
+  const counterpart = auroraCounterpartOf(id, config);
+  if (!counterpart)
+    return {
+      act: null,
+      on: isOff,
+      reason: `It has no counterpart on Aurora: ${whyMysqlOnly(id, config)}.`,
+    };
+  const action = clickActionFor(aurora, counterpart);
+  if (action.on === isOff) return action;
+  const reason = `Aurora’s ${counterpart} is in another state. Click that one first.`;
+  return { act: null, on: isOff, reason: action.reason ?? reason };
+}
+
+function deriveMachine(
+  context: Context,
+  id: string,
+  names: Wordings,
+  note: Note | null,
+): MysqlMachine {
+  const isOff = isDown(context.world, id);
+  const counterpart = auroraCounterpartOf(id, context.config);
+  const machine = { id, names, counterpart, isDim: false, action: actionFor(context, id, isOff) };
+  if (isOff)
+    return {
+      ...machine,
+      status: 'down',
+      health: 'down',
+      note: { wordings: ['down'], tone: 'fail' },
+    };
+  if (!context.world.network.slowActors.includes(id))
+    return { ...machine, status: 'up', health: 'up', note };
+  return {
+    ...machine,
+    status: 'slow',
+    health: 'up',
+    condition: 'slow',
+    note: { wordings: ['slow'], tone: 'warn' },
+  };
+}
+
+function serverNote({ world, replayed, written, primaryAz }: Context, az: Zone): Note {
+  const warn = (...wordings: Wordings): Note => ({ wordings, tone: 'warn' });
+  switch (stateOf(world, az)) {
+    case 'open':
+      if (replayed === null)
+        return { wordings: ['answers all queries', 'all queries'], tone: 'plain' };
+      return warn(`replayed ${formatCount(replayed, 'record')}`, `replayed ${replayed}`);
+    case 'recovering':
+      return warn('replaying its log', 'replaying');
+    case 'resyncing':
+      return warn('needs a full copy', 'resyncing');
+    case 'starting':
+      return warn('waits for its peer', 'starting');
+    default:
+      if (!written.includes(az)) return warn('out of date');
+      if (actorsInZone(primaryAz).some((id) => isDown(world, id)))
+        return warn('waits to take over', 'waiting');
+      return { wordings: ['answers no queries', 'no queries'], tone: 'plain' };
+  }
+}
+
+function serverNames({ world, primaryAz }: Context, az: Zone): Wordings {
+  const { role, term = 1 } = instanceIn(world, az) ?? {};
+  if (az === primaryAz) return term > 1 ? ['New primary', 'Primary'] : ['Primary'];
+  return role === 'active' ? ['Old primary', 'Old'] : ['Standby'];
+}
+
+function deriveServer(context: Context, az: Zone): MysqlServer {
+  const { world, row, durableLsn } = context;
+  const machine = deriveMachine(
+    context,
+    INSTANCE_IDS[az],
+    serverNames(context, az),
+    serverNote(context, az),
+  );
+  const page = row && stateOf(world, az) === 'open' && pageInMemory(world, az, row.page);
+  if (!page) return { ...machine, page: null };
+  const value = valueInPage(page, row);
+  const logged = latestRecord(context, VOLUME_IDS[az]);
+  const stored = pageOnDisk(world, VOLUME_IDS[az], row.page);
+  // The page's own LSN may be that of another row's change.
+  const isDurable = logged
+    ? logged.value === value && logged.isDurable
+    : page.lsn <= durableLsn || (!!stored && valueInPage(stored, row) === value);
+  return { ...machine, page: { value, isChanged: true, isDurable } };
+}
+
+function latestRecord({ world, row, durableLsn }: Context, disk: string): MysqlDisk['record'] {
+  if (!row) return null;
+  const record = contentsOf(world, disk)
+    ?.log.slice(0)
+    .findLast((each) => valueInRecord(each, row) !== undefined);
+  return record
+    ? { value: valueInRecord(record, row) ?? null, isDurable: record.lsn <= durableLsn }
+    : null;
+}
+
+function deriveDisk(context: Context, id: string, names: Wordings): MysqlDisk {
+  const { world, row } = context;
+  const record = latestRecord(context, id);
+  const stored = row && pageOnDisk(world, id, row.page);
+  const value = stored ? valueInPage(stored, row) : null;
+  const isOld = !!record && record.value !== value;
+  return {
+    ...deriveMachine(context, id, names, null),
+    record,
+    recordCount: contentsOf(world, id)?.log.length ?? 0,
+    page: row && {
+      value,
+      isOld,
+      isChanged: !isOld && value === context.followed?.written,
+      isDurable: true,
+    },
+  };
+}
+
+function deriveFlights({ world, row, onlyHops }: Context): readonly MysqlFlight[] {
+  return world.pending
+    .filter(({ order }) => !onlyHops || onlyHops.some(({ id }) => id === order))
+    .flatMap(({ order: id, from, to, sentUs: fromUs, atUs: toUs, message }): MysqlFlight[] => {
+      const hop = { id, from, to, fromUs, toUs };
+      if (message.type === 'STAGED') return [{ ...hop, kind: 'ack' }];
+      if (!('block' in message)) return [];
+      return [
+        {
+          ...hop,
+          kind: message.block.kind,
+          value: row ? valueInBlock(message.block, row) : undefined,
+        },
+      ];
+    })
+    .sort((a, b) => a.id - b.id);
+}
+
+/** Without a primary, a record is durable if every disk that a recovery may read has it. */
+function durableLsnOf(world: BaselineKernel, primaryAz: Zone, written: readonly Zone[]): number {
+  if (stateOf(world, primaryAz) === 'open') return instanceIn(world, primaryAz)?.committedLsn ?? 0;
+  const stores = written.flatMap(disksIn).map((disk) => contentsOf(world, disk));
+  return Math.min(...stores.map((store) => store?.log.last?.lsn ?? store?.checkpoint ?? 0));
+}
+
+export function deriveMysqlModel(source: MysqlSource): MysqlModel {
+  const { world, followed } = source;
+  const primaryAz = primaryZone(world);
+  const primary = instanceIn(world, primaryAz);
+  const written = [
+    primaryAz,
+    ...ZONES.filter((az) => az !== primaryAz && primary?.standby !== 'lost'),
+  ];
+  const row = followed && locateOnMysql(world, followed);
+  const context = {
+    ...source,
+    row,
+    primaryAz,
+    written,
+    durableLsn: durableLsnOf(world, primaryAz, written),
+  };
+  const isOpen = stateOf(world, primaryAz) === 'open';
+  return {
+    zones: ZONES.map((az) => ({
+      az,
+      action: clickActionFor(source.aurora, az),
+      isDown: actorsInZone(az).every((id) => isDown(world, id)),
+      isStale: !written.includes(az),
+      server: deriveServer(context, az),
+      disks: [
+        deriveDisk(context, VOLUME_IDS[az], [`Disk ${az}1`, `${az}1`]),
+        deriveDisk(context, MIRROR_IDS[az], [`Mirror ${az}2`, `${az}2`]),
+      ],
+    })),
+    primaryAz,
+    chain: written.flatMap((az) => [
+      ...(az === primaryAz ? [] : [[INSTANCE_IDS[primaryAz], INSTANCE_IDS[az]] as const]),
+      [INSTANCE_IDS[az], VOLUME_IDS[az]] as const,
+      disksIn(az),
+    ]),
+    flights: deriveFlights(context),
+    isOpen,
+    isStopped: buildBaselineView(world).isStopped,
+    hasWaitingCommit: !!primary?.group,
+    hasRow: row !== null,
+    replayed: isOpen ? source.replayed : null,
+  };
+}

@@ -1,0 +1,73 @@
+/** Reads one row from MySQL's own pages and blocks. */
+import type { PageNo } from '../../sim/database/ids.ts';
+import type { Page } from '../../sim/database/pages/page.ts';
+import { peekPage } from '../../sim/database/pages/page-cache.ts';
+import { get } from '../../sim/database/sorted-map.ts';
+import type { Statement } from '../../sim/database/statements/statement.ts';
+import type { BlockVolume } from '../../sim/mysql/block-volume.ts';
+import type { VolumeBlock, VolumeContents } from '../../sim/mysql/blocks.ts';
+import type { MysqlInstance } from '../../sim/mysql/server/mysql.ts';
+import { INSTANCE_IDS, VOLUME_IDS, type Zone } from '../../sim/mysql/topology.ts';
+import type { BaselineKernel } from '../../sim/mysql/view.ts';
+import { findLeafOf } from '../requests/row/locate-row.ts';
+import {
+  type RowAddress,
+  type RowValue,
+  valueInPage,
+  valueInRecord,
+} from '../requests/row/row-value.ts';
+
+/** The row that Aurora's half follows, and the statement that names its table. */
+export interface NamedRow {
+  readonly row: RowAddress;
+  readonly statement: Statement;
+  /** The value that the followed write gives it. */
+  readonly written?: RowValue | undefined;
+}
+
+/** An actor exists only once it has received a message. */
+export const instanceIn = (world: BaselineKernel, az: Zone) =>
+  world.actor(INSTANCE_IDS[az])?.context as MysqlInstance | undefined;
+
+export const contentsOf = (world: BaselineKernel, disk: string): VolumeContents | undefined =>
+  (world.actor(disk)?.context as BlockVolume | undefined)?.store;
+
+/** A primary that is down keeps its role, so the higher term decides. */
+export function primaryZone(world: BaselineKernel): Zone {
+  const [a, b] = [instanceIn(world, 'A'), instanceIn(world, 'B')];
+  if (b?.role !== 'active') return 'A';
+  return a?.role === 'active' && a.term >= b.term ? 'A' : 'B';
+}
+
+export const pageOnDisk = (world: BaselineKernel, disk: string, no: PageNo): Page | undefined =>
+  get(contentsOf(world, disk)?.pages ?? null, no) ??
+  world.network.setup.boot.pages.find((page) => page.no === no);
+
+export function pageInMemory(world: BaselineKernel, az: Zone, no: PageNo): Page | undefined {
+  const instance = instanceIn(world, az);
+  return instance && peekPage(instance.db.cache, no);
+}
+
+/** The two databases number and split their pages differently, so the row's page can differ. */
+export function locateOnMysql(
+  world: BaselineKernel,
+  { row, statement }: NamedRow,
+): RowAddress | null {
+  const az = primaryZone(world);
+  const getPage = (no: PageNo) =>
+    pageInMemory(world, az, no) ?? pageOnDisk(world, VOLUME_IDS[az], no);
+  const page = findLeafOf(getPage, statement, row.key);
+  return page === null ? null : { ...row, page };
+}
+
+/** Returns undefined if the block has neither a record of the row nor its page. */
+export function valueInBlock(block: VolumeBlock, row: RowAddress): RowValue | undefined {
+  if (block.kind === 'redo')
+    return block.records
+      .map((each) => valueInRecord(each, row))
+      .findLast((each) => each !== undefined);
+  const pages =
+    block.kind === 'page' ? [block.page] : block.kind === 'double-write' ? block.pages : [];
+  const page = pages.find(({ no }) => no === row.page);
+  return page && valueInPage(page, row);
+}

@@ -1,0 +1,272 @@
+/** Words both databases' results. A sentence depends on the moment, and not on how it was reached. */
+import { type Micros, seconds } from '../../sim/engine/time.ts';
+import { formatCount, formatUsAsMs, spellNumber } from '../../text/format.ts';
+import { formatSpan } from '../../text/span.ts';
+import { quoteWord } from '../../text/word.ts';
+import type { Note } from '../cluster-model/model.ts';
+import type { WriteLifecycle } from '../requests/write/write-lifecycle.ts';
+import { writeOutcome } from '../requests/write/write-outcome.ts';
+import type { MysqlModel, Side } from './model.ts';
+import { justAfter, type WordRace } from './race.ts';
+
+export interface RaceMoment extends WordRace {
+  /** Aurora's write as of the playhead. */
+  readonly write: WriteLifecycle;
+}
+
+export interface BothFacts {
+  readonly nowUs: Micros;
+  readonly mysql: MysqlModel;
+  /** True while MySQL's simulation has yet to reach the playhead. */
+  readonly isBehind: boolean;
+  readonly isAuroraStopped: boolean;
+  /** A clause that says what holds up Aurora's writes. */
+  readonly auroraCause: string | undefined;
+  /** True if the latest action was a fault without a counterpart. */
+  readonly isAuroraOnly: boolean;
+  /** True if the user has acted since MySQL's latest recovery. */
+  readonly hasOtherAnswer: boolean;
+  /** When MySQL's latest recovery ended, or -1. */
+  readonly recoveredUs: Micros;
+  readonly hasSameFaults: boolean;
+  readonly race: RaceMoment | null;
+}
+
+export interface BothCaption {
+  readonly id: string;
+  readonly headline: string;
+  readonly detail: string;
+  /** False if the answer to the user's latest action matters more. */
+  readonly isNews: boolean;
+}
+
+const formatWait = (us: Micros): string => (us < 100_000 ? formatUsAsMs(us) : formatSpan(us));
+const caption = (id: string, headline: string, detail: string, isNews = true): BothCaption => ({
+  isNews,
+  id: `compare.${id}`,
+  headline,
+  detail,
+});
+
+/** How long the client waited for its commit, or why it has none. */
+type Answer = Micros | 'waiting' | 'unconfirmed';
+
+function answersOf(
+  { write, mysql: { reply }, fromUs }: RaceMoment,
+  nowUs: Micros,
+): Record<Side, Answer> {
+  const answered = write.stages[4];
+  const aurora = answered ? answered.timeUs - fromUs : write.reply ? 'unconfirmed' : 'waiting';
+  if (!reply || reply.atUs > nowUs) return { aurora, mysql: 'waiting' };
+  return { aurora, mysql: reply.isCommitted ? reply.atUs - fromUs : 'unconfirmed' };
+}
+
+function resultNote(isStopped: boolean, answer?: Answer): Note {
+  if (isStopped) return { wordings: ['writes have stopped', 'stopped'], tone: 'fail' };
+  if (answer === undefined) return { wordings: ['writes continue', 'writes'], tone: 'ack' };
+  if (answer === 'waiting') return { wordings: ['not yet committed', 'waiting'], tone: 'redo' };
+  if (answer === 'unconfirmed')
+    return { wordings: ['no commit confirmed', 'unconfirmed'], tone: 'warn' };
+  return { wordings: [`committed in ${formatWait(answer)}`, formatWait(answer)], tone: 'ack' };
+}
+
+export function resultsOf({
+  race,
+  nowUs,
+  mysql,
+  isAuroraStopped,
+  isBehind,
+}: BothFacts): Record<Side, Note> {
+  const answers = race && answersOf(race, nowUs);
+  const aurora = resultNote(isAuroraStopped, answers?.aurora);
+  return {
+    aurora:
+      mysql.replayed !== null && !race && !isAuroraStopped
+        ? { ...aurora, wordings: ['writes continue, nothing to replay', ...aurora.wordings] }
+        : aurora,
+    mysql: isBehind
+      ? { wordings: ['simulating…'], tone: 'plain' }
+      : resultNote(mysql.isStopped, answers?.mysql),
+  };
+}
+
+const disksInUse = ({ zones }: MysqlModel) =>
+  zones.flatMap(({ disks, isStale }) => (isStale ? [] : disks));
+
+function whyMysqlStopped(mysql: MysqlModel): string {
+  const primary = mysql.zones.find(({ az }) => az === mysql.primaryAz);
+  if (primary?.server.health === 'down') return 'MySQL’s primary is down.';
+  if (mysql.zones.some(({ isDown, isStale }) => isDown && !isStale))
+    return 'MySQL waits for its standby’s zone, which is down.';
+  const disk = disksInUse(mysql).find(({ health }) => health === 'down');
+  if (disk) return `MySQL waits for every disk, and ${disk.names.at(-1)} is down.`;
+  return mysql.isOpen
+    ? 'MySQL’s writes must pass through its standby, which is down.'
+    : 'MySQL opens only once its instances agree on a primary, and that has replayed its log.';
+}
+
+function stoppedCaption({
+  mysql,
+  isAuroraStopped,
+  auroraCause,
+  hasSameFaults,
+}: BothFacts): BothCaption {
+  const why = [
+    isAuroraStopped && auroraCause && `On Aurora, ${auroraCause}.`,
+    mysql.isStopped && whyMysqlStopped(mysql),
+  ]
+    .filter(Boolean)
+    .join(' ');
+  if (isAuroraStopped && mysql.isStopped)
+    return caption('both-stopped', 'Writes have stopped on both systems.', why);
+  const [stopped, other] = mysql.isStopped ? ['MySQL', 'Aurora'] : ['Aurora', 'MySQL'];
+  return caption(
+    `${stopped.toLowerCase()}-stopped`,
+    `Writes have stopped on ${stopped}, but continue on ${other}.`,
+    hasSameFaults
+      ? why
+      : 'The two systems got different faults, so this outage does not compare them.',
+  );
+}
+
+function chainCaption({ mysql, nowUs }: BothFacts, race: RaceMoment, aurora: Answer): BothCaption {
+  const hop = race.mysql.hops.findLast(
+    ({ fromUs, block }) => fromUs <= nowUs && ['redo', 'binlog'].includes(block),
+  );
+  const disks = disksInUse(mysql);
+  const count = disks.filter(({ record }) => record?.value === race.word).length;
+  if (aurora === 'waiting' && count === 0)
+    return caption(
+      'sent',
+      `Both databases get ${quoteWord(race.word)}.`,
+      'Each changes the page in its memory. Neither commits until its log is durable.',
+    );
+  const first = typeof aurora === 'number' ? 'Aurora has committed. ' : '';
+  if (hop?.block === 'binlog')
+    return caption(
+      'binlog',
+      `${first}MySQL now sends its binlog.`,
+      'This second log takes the same chain. It is optional, and off in this Aurora.',
+    );
+  return caption(
+    'chain',
+    `${first}MySQL’s log is on ${count} of ${disks.length} disks.`,
+    count >= 2 && disks.length > 2
+      ? 'The standby only passes it on to its own disks. Aurora’s replicas share the writer’s storage.'
+      : 'Aurora sends to all its copies at once. MySQL writes its disks one after another.',
+  );
+}
+
+/** Says which database has the word after a crash. */
+function survivalCaption({ mysql, nowUs }: BothFacts, race: RaceMoment): BothCaption {
+  const { word, write } = race;
+  const disk = mysql.zones.find(({ az }) => az === mysql.primaryAz)?.disks[0];
+  const isOnMysql = (disk?.record ?? disk?.page)?.value === word;
+  const outcome = writeOutcome(write);
+  const isOnAurora = write.isConfirmed ? outcome !== 'commit-lost' : outcome === 'survived';
+  const verb = (has: boolean) => (has ? 'has' : 'does not have');
+  const answers = answersOf(race, nowUs);
+  const [only, other] = [
+    answers.aurora === 'unconfirmed' && 'Aurora',
+    answers.mysql === 'unconfirmed' && 'MySQL',
+  ].filter(Boolean);
+  const client = other ? 'Neither client got a' : `${only}’s client got no`;
+  return caption(
+    'survival',
+    `Aurora ${verb(isOnAurora)} ${quoteWord(word)}. MySQL ${verb(isOnMysql)} it.`,
+    only
+      ? `${client} confirmation. Such a write may or may not survive.`
+      : `Both had committed it. MySQL replayed ${formatCount(mysql.replayed ?? 0, 'redo record')} before it opened.`,
+  );
+}
+
+function pageCaption({ mysql, nowUs }: BothFacts, race: RaceMoment): BothCaption | null {
+  const { hops, endUs, reply } = race.mysql;
+  // A flush can overlap the commit, which must still get its own caption.
+  if (reply && nowUs <= justAfter(reply.atUs)) return null;
+  const hasBegun = hops.some(({ block, fromUs }) => block === 'double-write' && fromUs <= nowUs);
+  if (hasBegun && nowUs < (endUs ?? Infinity))
+    return caption(
+      'page',
+      'MySQL now sends the whole page. Aurora never does.',
+      'The commit did not wait for it, because the log is enough to rebuild the page.',
+    );
+  if (Math.floor(nowUs) === race.aurora.pageUs)
+    return caption(
+      'own-page',
+      'An Aurora storage node has made the page itself.',
+      'It applied the redo to its old page. MySQL’s disks only store what they are sent.',
+    );
+  if (!hasBegun) return null;
+  const count = disksInUse(mysql).filter(({ page }) => page?.value === race.word).length;
+  return caption(
+    'pages-stored',
+    `MySQL’s primary has written the page to ${spellNumber(count)} disks.`,
+    'Aurora’s nodes get only redo. They make the page when it is read, or in the background.',
+  );
+}
+
+function raceCaption(facts: BothFacts, race: RaceMoment): BothCaption {
+  const { aurora, mysql } = answersOf(race, facts.nowUs);
+  if (mysql === 'waiting') return chainCaption(facts, race, aurora);
+  if (aurora === 'unconfirmed' || mysql === 'unconfirmed') return survivalCaption(facts, race);
+  if (aurora === 'waiting')
+    return caption(
+      'mysql-first',
+      'MySQL has committed. Aurora is still waiting.',
+      `MySQL’s client waited ${formatWait(mysql)}.`,
+    );
+  if (facts.recoveredUs > race.fromUs + mysql) return survivalCaption(facts, race);
+  const binlog = race.mysql.hops.filter(({ block }) => block === 'binlog');
+  const isHeldUp = Math.max(aurora, mysql) > seconds(1);
+  const binlogUs = (binlog.at(-1)?.toUs ?? 0) - (binlog[0]?.fromUs ?? 0);
+  return (
+    pageCaption(facts, race) ??
+    caption(
+      'committed',
+      `MySQL committed in ${formatWait(mysql)}, and Aurora in ${formatWait(aurora)}.`,
+      isHeldUp
+        ? 'Those times include an outage, whose length depends on timeouts that we chose.'
+        : `MySQL’s binlog took ${formatWait(binlogUs)} of that. On both, the log is enough, and the page follows later.`,
+    )
+  );
+}
+
+const STEADY_CAPTION = caption(
+  'steady',
+  'Aurora writes its copies at once. MySQL writes a chain.',
+  'Both get the same writes. Choose a machine to kill it on both sides.',
+  false,
+);
+
+export function captionOf(facts: BothFacts): BothCaption {
+  const { mysql, race } = facts;
+  if (facts.isBehind) return caption('behind', 'Simulating MySQL up to this moment…', '');
+  if (mysql.isStopped || facts.isAuroraStopped) return stoppedCaption(facts);
+  if (race) return raceCaption(facts, race);
+  if (facts.isAuroraOnly)
+    return caption('aurora-only', 'The latest fault has no counterpart on MySQL.', '', false);
+  const slow = disksInUse(mysql).find(({ condition }) => condition === 'slow');
+  if (slow)
+    return caption(
+      'slow',
+      `Every commit of MySQL waits for slow disk ${slow.names.at(-1)}.`,
+      'Its chain has no way around a disk.',
+      false,
+    );
+  if (mysql.replayed !== null)
+    return caption(
+      'recovered',
+      `Both take writes. MySQL first replayed ${formatCount(mysql.replayed, 'redo record')}.`,
+      'Under load it has more to replay. Aurora’s writer has none: storage applies the redo.',
+      !facts.hasOtherAnswer,
+    );
+  if (mysql.zones.some(({ isStale }) => isStale))
+    return caption(
+      'alone',
+      'MySQL goes on without its standby.',
+      `A shorter chain makes it faster than before. But only zone ${mysql.primaryAz} now gets its writes.`,
+      !facts.hasOtherAnswer,
+    );
+  return STEADY_CAPTION;
+}

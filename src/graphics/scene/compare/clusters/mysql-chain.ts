@@ -1,0 +1,184 @@
+/** Draws MySQL's client, its chain of wires, and the blocks on them. */
+import type { Note } from '../../../../analysis/cluster-model/model.ts';
+import type { MysqlFlight, MysqlModel } from '../../../../analysis/two-clusters/model.ts';
+import {
+  DASH,
+  drawArrowhead,
+  drawPageIcon,
+  drawRecordMark,
+  font,
+  textColor,
+} from '../../cluster/marks.ts';
+import type { Part } from '../../cluster/parts.ts';
+import { drawValuePage, drawValueRecord, recordWidth } from '../../cluster/values/word.ts';
+import type { Point } from '../../drawing/display-list.ts';
+import { center, clamp, pointBetween, rect } from '../../drawing/geometry.ts';
+import type { Pen } from '../../drawing/pen.ts';
+import { after, drawLabel } from './label.ts';
+import { type MysqlLayout, wireBetween } from './layout.ts';
+
+const ACTIVITIES: Partial<Record<MysqlFlight['kind'], Note>> = {
+  redo: { wordings: ['the redo log goes from disk to disk', 'sending the redo log'], tone: 'redo' },
+  binlog: {
+    wordings: ['then the binlog takes the same chain', 'sending the binlog'],
+    tone: 'redo',
+  },
+  'double-write': {
+    wordings: ['a safety copy of the page goes first (double-write)', 'sending a safety copy'],
+    tone: 'page',
+  },
+  page: {
+    wordings: [
+      'the primary sends the whole 16 KB page; the log was enough to commit',
+      'the primary sends the whole 16 KB page',
+      'sending the whole page',
+    ],
+    tone: 'page',
+  },
+  ack: { wordings: ['the standby acknowledges'], tone: 'ack' },
+};
+
+/** The block that the wires and the label describe: the followed row's, or else a commit's. */
+const leadingFlight = ({ flights, hasRow }: MysqlModel): MysqlFlight | undefined =>
+  flights.find(({ value }) => value !== undefined) ??
+  flights.find(({ kind }) => hasRow && ['redo', 'binlog', 'ack'].includes(kind));
+
+type HopState = 'idle' | 'done' | 'broken';
+
+function drawHop(
+  pen: Pen,
+  [from, to]: readonly [Point, Point],
+  step: number,
+  state: HopState,
+): void {
+  const { colors } = pen;
+  const style = {
+    idle: { stroke: colors.lineStrong, width: 1.5 },
+    done: { stroke: colors.ackStroke, width: 2.5 },
+    broken: { stroke: colors.failStroke, width: 1.5, dash: DASH },
+  }[state];
+  pen.lines('wire', 'edge', [from.x, from.y, to.x, to.y], style);
+  drawArrowhead(pen, from, to, style.stroke, style.width);
+  const { x, y } = pointBetween(from, to, 0.5);
+  const box = from.x === to.x ? rect(x + 6, y - 8, 16, 16) : rect(x - 8, y + 12, 16, 16);
+  drawLabel(pen, 'step', [`${step}`], box, {
+    face: font(13, 650),
+    align: 'center',
+    fill: state === 'done' ? colors.ackText : colors.muted,
+  });
+}
+
+function drawClient(
+  pen: Pen,
+  model: MysqlModel,
+  { top, cards }: MysqlLayout,
+  activity: Note | undefined,
+): void {
+  const { colors } = pen;
+  const primary = model.zones.find(({ az }) => az === model.primaryAz);
+  const box = primary && cards.get(primary.server.id)?.box;
+  const [x, { y }] = [top.x + 3, center(top)];
+  const wire = model.isOpen
+    ? { stroke: colors.lineStrong }
+    : { stroke: colors.failStroke, dash: DASH };
+  if (box)
+    pen.poly('wire', 'edge', [x, y, x, box.y + 14, box.x, box.y + 14], { ...wire, width: 1.5 });
+  pen.circle('dot', 'port', x + 5, y, 7.5, { fill: colors.card, stroke: wire.stroke, width: 2.25 });
+  let rest = after(top, 22);
+  rest = after(
+    rest,
+    6 + drawLabel(pen, 'name', ['Client'], rest, { face: font(13, 650), fill: colors.text }),
+  );
+  const state = model.isOpen ? (model.hasWaitingCommit ? 'waiting' : '') : 'no connection';
+  rest = after(rest, 8 + drawLabel(pen, 'state', [state], rest));
+  if (activity)
+    drawLabel(pen, 'activity', activity.wordings, rest, {
+      face: font(12, 600),
+      fill: textColor(colors, activity.tone),
+      align: 'right',
+    });
+}
+
+export function chainParts(model: MysqlModel, layout: MysqlLayout): readonly Part[] {
+  const { chain, zones, isOpen, primaryAz, hasWaitingCommit } = model;
+  const flight = leadingFlight(model);
+  const doneCount =
+    flight?.kind === 'ack' ? chain.length : chain.findIndex(([, to]) => to === flight?.to);
+  const down = zones
+    .flatMap(({ server, disks }) => [server, ...disks])
+    .filter(({ health }) => health === 'down');
+  const activity = flight && ACTIVITIES[flight.kind];
+  return [
+    ...chain.map((ends, k): Part => {
+      const state = down.some(({ id }) => ends.includes(id))
+        ? 'broken'
+        : k < doneCount
+          ? 'done'
+          : 'idle';
+      const wire = wireBetween(layout, ...ends);
+      return {
+        key: `hop ${k}`,
+        owner: `hop:${k + 1}`,
+        data: [ends, state],
+        draw: (pen) => wire && drawHop(pen, wire, k + 1, state),
+      };
+    }),
+    {
+      key: 'client',
+      owner: 'mysql:client',
+      data: [isOpen, primaryAz, hasWaitingCommit, activity],
+      draw: (pen) => drawClient(pen, model, layout, activity),
+    },
+  ];
+}
+
+function drawBlock(pen: Pen, { kind, value }: MysqlFlight, at: Point): void {
+  const { colors } = pen;
+  const around = (w: number, h: number) => rect(at.x - w / 2, at.y - h / 2, w, h);
+  if (kind === 'ack') pen.circle(kind, 'flight', at.x, at.y, 6, { fill: colors.ack });
+  else if (kind === 'binlog') {
+    pen.rect(kind, 'flight', around(50, 20), 3, { fill: colors.line, stroke: colors.lineStrong });
+    drawLabel(pen, 'binlog-label', [kind], around(50, 20), {
+      face: font(12, 650),
+      fill: colors.text,
+      align: 'center',
+    });
+  } else if (kind === 'page' || kind === 'double-write') {
+    if (value === undefined) drawPageIcon(pen, kind, at, 22, { stroke: colors.pageStroke });
+    else
+      drawValuePage(
+        pen,
+        kind,
+        { value, isChanged: true, isDurable: true },
+        around(66, 56),
+        colors.pageStroke,
+      );
+  } else if (value === undefined)
+    drawRecordMark(pen, kind, kind === 'redo' ? 'pending' : 'earlier', { ...at, w: 12, h: 14 });
+  else
+    drawValueRecord(pen, kind, 'pending', value, {
+      ...at,
+      w: Math.min(96, recordWidth(pen, value, 14)),
+      h: 20,
+    });
+}
+
+export function drawMysqlFlights(
+  pen: Pen,
+  { flights }: MysqlModel,
+  layout: MysqlLayout,
+  nowUs: number,
+): void {
+  // The followed row's block lies on top.
+  for (const flight of flights.toSorted(
+    (a, b) => Number(a.value !== undefined) - Number(b.value !== undefined),
+  )) {
+    const { id, from, to, fromUs, toUs } = flight;
+    const wire = wireBetween(layout, from, to);
+    const progress = clamp((nowUs - fromUs) / Math.max(1, toUs - fromUs), 0, 1);
+    if (wire && nowUs <= toUs)
+      pen.withOwner(`block:${id}`, 1, () =>
+        drawBlock(pen, flight, pointBetween(...wire, progress)),
+      );
+  }
+}

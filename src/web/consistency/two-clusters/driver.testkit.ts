@@ -1,0 +1,46 @@
+/** Drives the Compare view's two clusters without a browser. */
+import type { Side } from '../../../analysis/two-clusters/model.ts';
+import { createPausedTestApp } from '../../../app/app.testkit.ts';
+import { mirroredRunOf } from '../../../app/run/mysql-run.ts';
+import { TwoClustersPainter } from '../../../graphics/scene/compare/clusters/two-clusters.ts';
+import { testViewport } from '../../../graphics/scene/texts.testkit.ts';
+import { createHomeRun, HOME_START_POSITION } from '../../../scenario/home-run.ts';
+import { endOfInstant } from '../../../sim/engine/time.ts';
+import { mainAction, otherActions } from '../../workbench/views/compare/clusters/race-controls.ts';
+import { TwoClustersReader } from '../../workbench/views/compare/clusters/reader.ts';
+
+export async function openTwoClusters(run = createHomeRun()) {
+  const { app } = await createPausedTestApp({ reducedMotion: true });
+  const { player } = app;
+  player.open(run, HOME_START_POSITION);
+  const mirrored = mirroredRunOf(app);
+  mirrored.subscribe(() => undefined);
+  const reader = new TwoClustersReader(app, mirrored);
+  const read = () => reader.read(null)!;
+  // One painter draws every frame, so that a stale part would show.
+  const laptop = new TwoClustersPainter(testViewport({ widthPx: 1_166, heightPx: 560 }));
+  const draw = (painter = laptop, side: Side = 'mysql') =>
+    painter.frame(read().model, side, {
+      theme: 'dark',
+      shownUs: player.shownUs(),
+      rateUs: 500,
+      reducedMotion: true,
+    });
+  const actionOf = (id: string) => draw().hitTargets.find((each) => each.id === id)?.action;
+  return {
+    player,
+    read,
+    draw,
+    actionOf,
+    mainLabel: () => mainAction(app, read()).label,
+    press: async () => mainAction(app, read()).run(),
+    link: (label: RegExp) => otherActions(app, read()).find((each) => label.test(each.label)),
+    wait: (us: number) => player.seek(endOfInstant(player.position().timeUs + us)),
+    click(id: string): void {
+      const act = actionOf(id)?.act;
+      if (act) player.executeAct(act);
+    },
+  };
+}
+
+export type TwoClusters = Awaited<ReturnType<typeof openTwoClusters>>;

@@ -1,0 +1,99 @@
+import { expect, it } from 'vitest';
+import { TwoClustersPainter } from '../../../graphics/scene/compare/clusters/two-clusters.ts';
+import {
+  findIllegibleTexts,
+  sceneTexts,
+  testViewport,
+  VIEWPORT_SIZES,
+} from '../../../graphics/scene/texts.testkit.ts';
+import { createTerabyteRun } from '../../../scenario/terabyte-run.ts';
+import { openTwoClusters, type TwoClusters } from './driver.testkit.ts';
+
+const captionId = (view: TwoClusters) => view.read().caption.id.replace('compare.', '');
+const drawnText = (view: TwoClusters) => sceneTexts(view.draw().scene).join('\n');
+
+async function raceToEnd(view: TwoClusters): Promise<readonly string[]> {
+  const ids: string[] = [];
+  do {
+    await view.press();
+    ids.push(captionId(view));
+  } while (view.mainLabel() === 'Next step');
+  return ids;
+}
+
+it('stops at Aurora’s commit, along MySQL’s chain, at its commit and at both pages', async () => {
+  const view = await openTwoClusters();
+  const stops = [
+    'sent',
+    'chain',
+    'chain',
+    'binlog',
+    'committed',
+    'page',
+    'pages-stored',
+    'own-page',
+  ];
+  expect(await raceToEnd(view)).toEqual(stops);
+  const nodes = view.read().model.aurora.zones.flatMap((zone) => zone.nodes);
+  expect(nodes.filter(({ diskValue }) => diskValue?.value === 'hello')).toHaveLength(1);
+  for (const id of stops.toReversed().slice(1)) {
+    view.link(/^Previous/)!.run();
+    expect(captionId(view)).toBe(id);
+  }
+});
+
+it.each([
+  [1, 'Aurora does not have “hello”. MySQL does not have it.'],
+  [4, 'Aurora has “hello”. MySQL has it.'],
+  [5, 'Aurora has “hello”. MySQL has it.'],
+])('says what became of the word after a crash at stop %i', async (stop, headline) => {
+  const view = await openTwoClusters();
+  for (let k = 0; k < stop; k++) await view.press();
+  view.click('mysqlA');
+  expect(captionId(view)).toBe('both-stopped');
+  await raceToEnd(view);
+  expect(view.read().caption.headline).toBe(headline);
+  expect(drawnText(view)).toContain('Both failover times are our settings');
+});
+
+it('goes on with two hops in one zone once MySQL has given up on its standby', async () => {
+  const view = await openTwoClusters();
+  view.click('mysqlB');
+  expect(view.player.run().interventions.map(({ act }) => act)).toEqual([
+    { op: 'crash', target: 'R1' },
+  ]);
+  expect(captionId(view)).toBe('mysql-stopped');
+  view.link(/resumes/)!.run();
+  expect(captionId(view)).toBe('alone');
+  expect(view.read().model.mysql.chain).toHaveLength(2);
+  view.player.undo();
+  expect(view.read().model.mysql.chain).toHaveLength(5);
+});
+
+it('shows that MySQL wins while Aurora has no quorum', async () => {
+  const view = await openTwoClusters();
+  for (const id of ['B', 'C1']) view.click(id);
+  view.link(/resumes/)!.run();
+  expect(captionId(view)).toBe('aurora-stopped');
+  expect(drawnText(view)).toMatch(/C1 .*no counterpart/i);
+});
+
+it('matches only instances and zones at 1 TB, and still races', async () => {
+  const view = await openTwoClusters(createTerabyteRun());
+  expect(view.actionOf('ebsA')).toMatchObject({
+    act: null,
+    reason: expect.stringMatching(/no counterpart/),
+  });
+  expect(view.actionOf('mysql:B')?.act).toEqual({ op: 'crash-zone', az: 'B' });
+  expect(await raceToEnd(view)).toEqual(expect.arrayContaining(['chain', 'committed', 'page']));
+});
+
+it.each(VIEWPORT_SIZES)('shows both results legibly at $widthPx px', async (size) => {
+  const view = await openTwoClusters();
+  for (let k = 0; k < 5; k++) await view.press();
+  for (const side of ['aurora', 'mysql'] as const) {
+    const { scene } = view.draw(new TwoClustersPainter(testViewport(size)), side);
+    expect(findIllegibleTexts(scene)).toEqual([]);
+    expect(scene.actors.filter(({ id }) => /^side:.*result$/.test(id))).toHaveLength(2);
+  }
+});

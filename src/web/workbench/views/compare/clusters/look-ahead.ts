@@ -1,0 +1,77 @@
+/** Simulates both databases ahead of the playhead, and keeps each result until an act can change it. */
+import type { RowAddress } from '../../../../../analysis/requests/row/row-value.ts';
+import { MAX_RACE_US } from '../../../../../analysis/two-clusters/events-within.ts';
+import {
+  findResumption,
+  followWordOnMysql,
+  type Resumption,
+} from '../../../../../analysis/two-clusters/mysql-course.ts';
+import {
+  createRace,
+  followWordOnAurora,
+  type WordRace,
+} from '../../../../../analysis/two-clusters/race.ts';
+import {
+  hasSameScenarioAndSeed,
+  positionOfDivergence,
+} from '../../../../../app/run/run-history.ts';
+import type { RunPlayer } from '../../../../../app/run/run-player.ts';
+import type { WrittenWord } from '../../../../../scenario/acts/written-words.ts';
+import { comparedInterventions } from '../../../../../scenario/comparison/fair-faults.ts';
+import type { MysqlTimeline } from '../../../../../scenario/comparison/mirrored.ts';
+import type { Run } from '../../../../../scenario/run.ts';
+import type { Micros } from '../../../../../sim/engine/time.ts';
+
+/** True if the runs differ only in acts after the race's end. */
+function isUnaffected({ aurora, mysql, stops }: WordRace, before: Run, run: Run): boolean {
+  if (before === run) return true;
+  if (!hasSameScenarioAndSeed(before, run) || aurora.outcomeUs === null || mysql.endUs === null)
+    return false;
+  return (positionOfDivergence(before, run)?.timeUs ?? Infinity) > Math.max(...stops);
+}
+
+export class LookAhead {
+  readonly #player: RunPlayer;
+  #race: { readonly run: Run; readonly word: WrittenWord; readonly race: WordRace } | undefined;
+  #outage:
+    | { readonly run: Run; readonly fromUs: Micros; readonly end: Resumption | null }
+    | undefined;
+
+  constructor(player: RunPlayer) {
+    this.#player = player;
+  }
+
+  race(mysql: MysqlTimeline, word: WrittenWord, row: RowAddress): WordRace | null {
+    const [player, last] = [this.#player, this.#race];
+    const run = player.run();
+    if (player.shownUs() > word.update.at.timeUs + MAX_RACE_US) return null;
+    if (last?.word.update === word.update && isUnaffected(last.race, last.run, run))
+      return last.race;
+    const index = run.interventions.indexOf(word.update);
+    const earlier = comparedInterventions({
+      ...run,
+      interventions: run.interventions.slice(0, index),
+    });
+    const race = createRace(
+      word,
+      followWordOnAurora(player.forkBeforeAct(index), word),
+      followWordOnMysql(mysql.forkBeforeIntervention(earlier.length), word, row),
+    );
+    this.#race = { run, word, race };
+    return race;
+  }
+
+  /** Returns the end of the outage that MySQL is in. */
+  resumption({ kernel, applied, position: { timeUs } }: MysqlTimeline): Resumption | null {
+    const [run, last] = [this.#player.run(), this.#outage];
+    if (
+      last?.run === run &&
+      timeUs >= last.fromUs &&
+      timeUs < (last.end?.atUs ?? last.fromUs + MAX_RACE_US)
+    )
+      return last.end;
+    const end = findResumption(kernel.fork(comparedInterventions(run).slice(applied)));
+    this.#outage = { run, fromUs: timeUs, end };
+    return end;
+  }
+}

@@ -1,0 +1,182 @@
+/** Reads both databases at the playhead, and reuses each half for as long as it is current. */
+import { createLogScale } from '../../../../../analysis/cluster-model/log-scale.ts';
+import type { ComparedTransaction } from '../../../../../analysis/compare/comparison-moment.ts';
+import {
+  type AuroraHalf,
+  auroraMethod,
+  auroraOnlyWordings,
+  deriveAuroraHalf,
+} from '../../../../../analysis/two-clusters/aurora-half.ts';
+import { commitBars, raceBars } from '../../../../../analysis/two-clusters/bars.ts';
+import type { TwoClustersModel } from '../../../../../analysis/two-clusters/model.ts';
+import type { Resumption } from '../../../../../analysis/two-clusters/mysql-course.ts';
+import { deriveMysqlModel } from '../../../../../analysis/two-clusters/mysql-model.ts';
+import { isRaceShown } from '../../../../../analysis/two-clusters/race.ts';
+import {
+  type BothCaption,
+  type BothFacts,
+  captionOf,
+  type RaceMoment,
+  resultsOf,
+} from '../../../../../analysis/two-clusters/words.ts';
+import { describeCause } from '../../../../../analysis/wording/causes.ts';
+import type { AppServices } from '../../../../../app/app.ts';
+import { groupOfOwn } from '../../../../../app/own-statement/reader.ts';
+import type { MirroredMysqlRun } from '../../../../../app/run/mysql-run.ts';
+import { diagnosePlayer } from '../../../../../app/selectors/diagnosis.ts';
+import { followsOwnStatement } from '../../../../../app/store/own-statement-choice.ts';
+import { createMemo } from '../../../../../graphics/scene/drawing/memo.ts';
+import { latestWord } from '../../../../../scenario/acts/written-words.ts';
+import { FAILOVER_CAVEAT_LINES } from '../../../../../scenario/comparison/caveats.ts';
+import { haveSameFaults } from '../../../../../scenario/comparison/fair-faults.ts';
+import type { MysqlTimeline } from '../../../../../scenario/comparison/mirrored.ts';
+import { interventionsUpTo } from '../../../../../scenario/run.ts';
+import { type Diagnosis, findHoldUp } from '../../../../../status/cluster/condition.ts';
+import { deriveSandboxState, livePictureOptions } from '../../../../sandbox/sandbox-state.ts';
+import { LookAhead } from './look-ahead.ts';
+
+export interface BothClusters {
+  readonly model: TwoClustersModel;
+  readonly caption: BothCaption;
+  readonly race: RaceMoment | null;
+  /** Set while MySQL has stopped, if it will resume by itself. */
+  readonly resumption: Resumption | null;
+}
+
+type Services = Pick<AppServices, 'player' | 'store' | 'ownStatement' | 'frames'>;
+
+/** In fast playback no single write can be followed, so the machines are updated only this often. */
+const FAST_UPDATE_MS = 300;
+
+function auroraFacts(diagnosis: Diagnosis) {
+  const cause = findHoldUp(diagnosis);
+  return {
+    isAuroraStopped: diagnosis.writes === 'wait',
+    auroraCause: cause && describeCause(cause),
+  };
+}
+
+function barsOf({ race, mysql, isAuroraStopped }: BothFacts, latest: ComparedTransaction | null) {
+  if (race) return raceBars(race);
+  return latest && !mysql.isStopped && !isAuroraStopped ? commitBars(latest) : null;
+}
+
+export class TwoClustersReader {
+  readonly #services: Services;
+  readonly #mirrored: MirroredMysqlRun;
+  readonly #lookAhead: LookAhead;
+  readonly #logScale = createLogScale();
+  readonly #aurora = createMemo<AuroraHalf>();
+  readonly #both = createMemo<BothClusters>();
+  readonly #fast = createMemo<BothClusters>();
+  #lsnsPerColumn = 1;
+
+  constructor(services: Services, mirrored: MirroredMysqlRun) {
+    this.#services = services;
+    this.#mirrored = mirrored;
+    this.#lookAhead = new LookAhead(services.player);
+  }
+
+  /** Returns null until MySQL's simulation has started. Outside a race, the bars show `latest`. */
+  read(latest: ComparedTransaction | null): BothClusters | null {
+    const { player, frames } = this.#services;
+    const { timeline } = this.#mirrored;
+    if (!timeline) return null;
+    const read = () => this.#readNow(timeline, latest);
+    if (this.#lsnsPerColumn === 1 || !player.isPlaying()) return read();
+    return this.#fast([Math.floor(frames.now() / FAST_UPDATE_MS), player.lastJump()], read);
+  }
+
+  #readNow(timeline: MysqlTimeline, latest: ComparedTransaction | null): BothClusters {
+    const { player, store, ownStatement } = this.#services;
+    const view = player.view();
+    const lsnsPerColumn = this.#logScale(view, player.rateUs(), player.isPlaying());
+    this.#lsnsPerColumn = lsnsPerColumn;
+    const race = this.#race(timeline);
+    const own = race || followsOwnStatement(store.getState()) ? ownStatement.current() : null;
+    const aurora = this.#aurora([view, own, !race, lsnsPerColumn], () => {
+      const state = deriveSandboxState(player, groupOfOwn(view, own));
+      // Once Aurora has answered, its count must go on with the workload, or it would hide a later fault.
+      return race && !race.write.reply
+        ? deriveAuroraHalf({ ...state, write: race.write, page: null }, { follows: 'write' })
+        : deriveAuroraHalf(state, { ...livePictureOptions(state), keeps: own, lsnsPerColumn });
+    });
+    const inputs = [
+      aurora,
+      player.run(),
+      timeline.count,
+      this.#isBehind(),
+      latest?.txn,
+      !latest?.mysql,
+    ];
+    return this.#both(inputs, () => this.#derive(timeline, aurora, race, latest));
+  }
+
+  /** In playback, MySQL makes up for a frame's delay in the next frame. */
+  #isBehind(): boolean {
+    const { player } = this.#services;
+    const { isCaughtUp, timeUs } = this.#mirrored;
+    return !isCaughtUp && (!player.isPlaying() || player.shownUs() - timeUs > player.rateUs() / 4);
+  }
+
+  #race(timeline: MysqlTimeline): RaceMoment | null {
+    const { player, ownStatement } = this.#services;
+    const word = latestWord(player.run(), player.position());
+    const own = word && ownStatement.current();
+    if (!own?.write || !own.row || own.statement !== word?.statement) return null;
+    if (timeline.edge.timeUs < word.update.at.timeUs) return null;
+    const race = this.#lookAhead.race(timeline, word, own.row);
+    const atUs = player.state() === 'seeking' ? player.destination().timeUs : player.shownUs();
+    return race && isRaceShown(race, atUs) ? { ...race, write: own.write } : null;
+  }
+
+  #derive(
+    timeline: MysqlTimeline,
+    aurora: AuroraHalf,
+    race: RaceMoment | null,
+    latest: ComparedTransaction | null,
+  ): BothClusters {
+    const { player } = this.#services;
+    const [run, at, nowUs] = [player.run(), player.position(), player.shownUs()];
+    const { config } = run.scenario;
+    const recovery = this.#mirrored.commits.recoveries.findLast(
+      ({ count }) => count <= timeline.count,
+    );
+    const mysql = deriveMysqlModel({
+      world: timeline.kernel,
+      aurora: player.view(),
+      config,
+      followed: aurora.followed,
+      onlyHops: race?.mysql.hops,
+      replayed: recovery?.records ?? null,
+    });
+    const applied = interventionsUpTo(run, at);
+    const auroraOnly = auroraOnlyWordings(applied, config, player.writerAt(at));
+    const facts = {
+      nowUs,
+      mysql,
+      race,
+      recoveredUs: recovery?.atUs ?? -1,
+      isBehind: this.#isBehind(),
+      ...auroraFacts(diagnosePlayer(player)),
+      isAuroraOnly: !!auroraOnly,
+      hasOtherAnswer: applied.some(({ at }) => at.timeUs > (recovery?.atUs ?? nowUs)),
+      hasSameFaults: haveSameFaults(run, nowUs, player.writerAt),
+    };
+    const resumption =
+      mysql.isStopped && !facts.isBehind ? this.#lookAhead.resumption(timeline) : null;
+    const hasFailover =
+      !mysql.isOpen || resumption?.isTakeover || facts.recoveredUs >= (race?.fromUs ?? 0);
+
+    const model = {
+      aurora: aurora.model,
+      mysql,
+      results: resultsOf(facts),
+      auroraMethod: auroraMethod(config),
+      auroraOnly,
+      bars: hasFailover ? null : barsOf(facts, latest),
+      caveat: hasFailover ? FAILOVER_CAVEAT_LINES : null,
+    };
+    return { model, caption: captionOf(facts), race, resumption };
+  }
+}

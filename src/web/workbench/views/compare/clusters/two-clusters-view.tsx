@@ -1,0 +1,119 @@
+/** Shows both clusters. They are painted outside React, which renders only when the caption changes. */
+import { type KeyboardEvent, useLayoutEffect, useMemo, useReducer, useRef, useState } from 'react';
+import type { ComparedTransaction } from '../../../../../analysis/compare/comparison-moment.ts';
+
+import type { MirroredMysqlRun } from '../../../../../app/run/mysql-run.ts';
+import type { ViewAction } from '../../../../../app/store/ui-state.ts';
+import type { TwoClustersTarget } from '../../../../../graphics/scene/compare/clusters/targets.ts';
+import { TwoClustersPainter } from '../../../../../graphics/scene/compare/clusters/two-clusters.ts';
+import { describedScene, type Viewport } from '../../../../../graphics/scene/drawing/picture.ts';
+
+import { useAppState, usePage } from '../../../../kit/hooks/page.ts';
+import { useViewExport } from '../../../../kit/hooks/use-view-export.ts';
+import { hasBrowserModifier } from '../../../../kit/modifiers.ts';
+import { usePictureHost } from '../../../../screen/use-picture-host.ts';
+import { PublishCaption } from '../../frame/publish-caption.ts';
+import styles from '../../frame/view-canvas.module.css';
+import { mainAction, otherActions } from './race-controls.ts';
+import { type BothClusters, TwoClustersReader } from './reader.ts';
+
+interface TwoClustersViewProps {
+  readonly label: string;
+  readonly hint: string;
+  readonly mirrored: MirroredMysqlRun;
+  readonly latest: ComparedTransaction | null;
+  /** A fault or a remedy to offer. */
+  readonly action: ViewAction | null;
+  onKey(event: KeyboardEvent): boolean;
+}
+
+const wordsOf = (both: BothClusters | null): string =>
+  `${both?.caption.headline} ${both?.caption.detail}`;
+
+export function TwoClustersView({
+  label,
+  hint,
+  mirrored,
+  latest,
+  action,
+  onKey,
+}: TwoClustersViewProps) {
+  const page = usePage();
+  const { player, store, api } = page;
+  const frame = useRef<HTMLDivElement>(null);
+  const [reader] = useState(() => new TwoClustersReader(page, mirrored));
+  const [, refresh] = useReducer((times: number) => times + 1, 0);
+  // A narrow picture starts at MySQL. Its side is stored as a scroll position, so that links keep it.
+  const side = useAppState((state) => (state.viewZoom.x === 0 ? 'aurora' : 'mysql'));
+  useAppState((state) => state.leftStatement);
+  const shown = usePictureHost<TwoClustersTarget>(frame, (target) => {
+    if (target.action?.act) page.act(target.action.act);
+    else if (target.shows)
+      store.getState().setViewZoom({ x: target.shows === 'aurora' ? 0 : null });
+  });
+  const painter = useMemo(() => shown && new TwoClustersPainter(shown.viewport), [shown]);
+  const displayIn = ({ theme }: Pick<Viewport, 'theme'>) => ({
+    theme,
+    shownUs: player.shownUs(),
+    rateUs: player.rateUs(),
+    isPlaying: player.isPlaying() || player.state() === 'stepping',
+    reducedMotion: page.reducedMotion(),
+  });
+  const both = reader.read(latest);
+
+  useLayoutEffect(() => {
+    if (!shown || !painter) return;
+    const paint = (): void => {
+      const now = reader.read(latest);
+      if (now) shown.host.show((viewport) => painter.frame(now.model, side, displayIn(viewport)));
+      if (wordsOf(now) !== wordsOf(both)) refresh();
+    };
+    paint();
+    api.setDisplayList(() => shown.host.displayList());
+    return mirrored.subscribe(paint);
+  });
+
+  useViewExport(
+    (theme) => {
+      const now = reader.read(latest);
+      if (!shown || !now) return null;
+      const printer = new TwoClustersPainter({ ...shown.viewport, theme, isExport: true });
+      return describedScene(printer.frame(now.model, side, displayIn({ theme })));
+    },
+    () => mirrored.isCaughtUp,
+  );
+
+  return (
+    <div className={styles['picture']}>
+      <div
+        ref={frame}
+        className={styles['frame']}
+        role="group"
+        aria-label={label}
+        aria-describedby="view-readout"
+        data-keys="stage"
+        tabIndex={0}
+        onKeyDown={(event) => {
+          if (event.target === event.currentTarget && !hasBrowserModifier(event) && onKey(event))
+            event.preventDefault();
+        }}
+      />
+      <p className={styles['readout']} id="view-readout" data-hint data-low>
+        {hint}
+      </p>
+      {both && (
+        <PublishCaption
+          text={both.caption.headline}
+          action={both.race || both.model.caveat ? null : action}
+          lead={{
+            id: both.caption.id,
+            detail: both.caption.detail,
+            isNews: both.caption.isNews,
+            main: mainAction(page, both),
+            actions: otherActions(page, both),
+          }}
+        />
+      )}
+    </div>
+  );
+}

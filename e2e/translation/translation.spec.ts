@@ -9,7 +9,6 @@ import { VIEW_TABS } from '../../src/app/store/views.ts';
 import { test as base, expect } from '../fixtures.ts';
 import { advanceUs, openPage, openRun, seek, waitUntilSettled } from '../page-api.ts';
 import {
-  chooseView,
   openPanel,
   selectAndPressKey,
   selectBySearch,
@@ -183,8 +182,12 @@ test('the workbench: panels, views, dialogs and a chapter', async ({ compare }) 
     },
   );
   await run(settled((page) => seek(page, 20_000)));
-  for (const { title } of VIEW_TABS.filter(({ id }) => id !== 'lab'))
-    await run((page) => chooseView(page, title), waitForViewReady, advance(2_000));
+  for (const { id, title } of VIEW_TABS.filter(({ id }) => id !== 'lab'))
+    await run(
+      id === 'fleet' ? pressKey('4') : press(title, 'tab'),
+      waitForViewReady,
+      advance(2_000),
+    );
   await run(
     press('Cluster', 'tab'),
     (page) => selectBySearch(page, 'Keyboard shortcuts'),

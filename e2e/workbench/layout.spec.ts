@@ -236,9 +236,11 @@ test('the five tabs fit, and stay in place when the menu names its view', async 
     await page.setViewportSize({ width, height: 700 });
     await chooseView(page, 'Cluster');
     const before = await tabs.boundingBox();
-    await chooseView(page, 'Fleet');
-    await expect(page.getByRole('button', { name: 'View: Larger volumes' })).toBeVisible();
-    expect(await tabs.boundingBox()).toEqual(before);
+    for (const [view, name] of Object.entries({ Fleet: 'Larger volumes', Lab: 'The Lab' })) {
+      await chooseView(page, view);
+      await expect(page.getByRole('button', { name: `View: ${name}` })).toBeVisible();
+      expect(await tabs.boundingBox()).toEqual(before);
+    }
     expect(await tabs.evaluate((list) => list.scrollWidth - list.clientWidth)).toBe(0);
   }
 });

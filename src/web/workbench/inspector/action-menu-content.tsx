@@ -85,10 +85,10 @@ function InspectMenuItems({ subject }: { readonly subject: EntityRef }) {
   const isSelected = useAppState(
     ({ selection }) => selection?.kind === subject.kind && selection.id === subject.id,
   );
-  const { select, requestChart, openPanel } = store.getState();
+  const { select, requestChart, showPanel } = store.getState();
   const inspect = (show: (subject: EntityRef) => void): void => {
     show(subject);
-    openPanel('inspect');
+    showPanel('inspect');
   };
   return (
     <>

@@ -44,13 +44,14 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
   ],
   // The account and `details` share this, and the first picture does not need it.
   'link-need': ['analysis/wording/link-need.ts'],
-  // What Inspect and Metrics need to read an account, without the code that records one.
+  // What the views and Share need to read an account, without the code that records one.
   'account-data': [
     ...['bucket', 'experience', 'pieces', 'series'].map(
       (name) => `analysis/account/clients/${name}.ts`,
     ),
     ...['analysis/account/machines/machine.ts', 'web/sandbox/strip/shared-axis.ts'],
-    'app/account/mysql-account-store.ts',
+    ...['app/account/mysql-account-store.ts', 'app/account/entry-viewer.ts'],
+    'analysis/account/actions/list-actions.ts',
   ],
   // What lessons share with `details`: opened machines, and following a request.
   inside: [

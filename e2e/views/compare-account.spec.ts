@@ -1,5 +1,13 @@
+import { createHomeRun } from '../../src/scenario/home-run.ts';
+import { encodeLink } from '../../src/scenario/links/link.ts';
 import { expect, test } from '../fixtures.ts';
-import { advanceMs, expandSection, openWarmedUpRun, waitForViewReady } from '../workbench-page.ts';
+import {
+  advanceMs,
+  captionRegion,
+  expandSection,
+  openWarmedUpRun,
+  waitForViewReady,
+} from '../workbench-page.ts';
 
 test('only Compare adds MySQL to the strip and the list, and “Without it” hides its row', async ({
   page,
@@ -21,4 +29,17 @@ test('only Compare adds MySQL to the strip and the list, and “Without it” hi
   await page.keyboard.press('1');
   await expect(row).toHaveCount(0);
   await expect(list).not.toContainText('MySQL');
+});
+
+test('the Lab gives MySQL no verdict for a node that matches none of its disks', async ({
+  page,
+}) => {
+  const interventions = [
+    { at: { timeUs: 1_000, n: 0 }, act: { op: 'crash', target: 'B3' } } as const,
+  ];
+  const run = { ...createHomeRun(), interventions };
+  const ui = { view: 'lab', lab: 'rules?of=4/6,mysql&fails=by-hand' };
+  await page.goto(`./${encodeLink({ run, at: null, play: false, title: '', ui })}`);
+  await expect(captionRegion(page)).toContainText('MySQL gets no verdict');
+  await expect(captionRegion(page)).not.toContainText('Mirrored MySQL');
 });

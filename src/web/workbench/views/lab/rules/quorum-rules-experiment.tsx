@@ -1,5 +1,3 @@
-import { judgeReplay } from '../../../../../analysis/experiments/rules/replay-verdict.ts';
-import { availabilityDiffersSignificantly } from '../../../../../analysis/experiments/rules/rule-statistics.ts';
 import {
   MAX_RUNS,
   runConditionsFor,
@@ -13,7 +11,6 @@ import {
   buildRuleComparisonPicture,
   type DurationBarHitTarget,
 } from '../../../../../graphics/scene/experiments/rules-picture.ts';
-import { summarizeRuleComparison } from '../../../../../graphics/scene/experiments/rules-text.ts';
 import { formatCount } from '../../../../../text/format.ts';
 import { ExperimentChart } from '../experiment-chart.tsx';
 import type { ExperimentProps } from '../experiment-layout.tsx';
@@ -24,6 +21,7 @@ import { useExportableRows } from '../use-export.ts';
 import { QuorumRulesTable } from './quorum-rules-table.tsx';
 import { RulesSettingsForm } from './rules-form.tsx';
 import { rulesExportRows } from './rules-rows.ts';
+import { judgeRules } from './rules-verdict.ts';
 import { useRulesCrossCheck } from './use-rules-cross-check.ts';
 import {
   RANDOM_FAILURES,
@@ -65,26 +63,27 @@ function nextStep(
 
 export function QuorumRulesExperiment({ isTable }: ExperimentProps) {
   const experiment = useRulesExperiment();
-  const { params, state, rows, columns, run, update, stop, open } = experiment;
+  const { params, state, rows, run, update, stop, open } = experiment;
+  const { answer, isUndecidable, columns, caveats } = judgeRules(experiment);
   const { settings } = useExperimentSettings('rules');
   const metric =
-    CHART_METRICS.find((each) => each === settings.get('show')) ?? defaultMetric(experiment);
+    CHART_METRICS.find((each) => each === settings.get('show')) ??
+    defaultMetric({ ...experiment, columns });
   useAutoStartExperiment(experiment);
   useExportableRows(() => {
-    const answer = rulesExportRows(rows);
-    return answer && { ...answer, run: state.setup?.run ?? run };
+    const table = rulesExportRows(rows, caveats);
+    return table && { ...table, run: state.setup?.run ?? run };
   });
   const check = useRulesCrossCheck(experiment);
   const isStale = state.setup !== null && state.setup.run !== run;
   // The first runs start automatically after mount, so a null setup also counts as pending.
   const isPending = rows.length === 0 && (state.isRunning || state.setup === null);
-  const replay = state.setup?.asked.byHand ? judgeReplay(rows) : null;
   return (
     <ExperimentLayout
       question="Would another quorum do better?"
-      answer={summarizeRuleComparison(rows, availabilityDiffersSignificantly, replay?.text) || null}
+      answer={answer}
       isPending={isPending}
-      {...experimentStatusProps({ state, ...nextStep(experiment, isStale, replay?.isTie), stop })}
+      {...experimentStatusProps({ state, ...nextStep(experiment, isStale, isUndecidable), stop })}
       sampleText={
         isStale
           ? 'These results are from a different run. Simulate again to update them.'

@@ -28,7 +28,10 @@ const estimateCells = ({ value, low, high }: IntervalEstimate) => [value, low, h
  * latency cell is empty if there were no commits, or too few commits to give a confidence bound for
  * that percentile.
  */
-export const rulesExportRows = (rows: readonly QuorumRuleOutcomeRow[]): ExportableTable | null =>
+export const rulesExportRows = (
+  rows: readonly QuorumRuleOutcomeRow[],
+  caveats: readonly string[] = [],
+): ExportableTable | null =>
   rows.length === 0
     ? null
     : {
@@ -42,5 +45,5 @@ export const rulesExportRows = (rows: readonly QuorumRuleOutcomeRow[]): Exportab
           ...[stats.writable, stats.readable].flatMap(estimateCells),
           ...[stats.p50Us, stats.p99Us, stats.p999Us].flatMap(estimateCells),
         ]),
-        range: `Seeds 1 to ${rows[0]?.stats.runs ?? 0}.`,
+        range: [`Seeds 1 to ${rows[0]?.stats.runs ?? 0}.`, ...caveats].join(' '),
       };

@@ -1,0 +1,29 @@
+import {
+  comparesFailovers,
+  listMysqlCaveats,
+  whyNoMysqlVerdict,
+} from '../../../../../analysis/experiments/rules/mysql-caveats.ts';
+import { judgeReplay } from '../../../../../analysis/experiments/rules/replay-verdict.ts';
+import { availabilityDiffersSignificantly } from '../../../../../analysis/experiments/rules/rule-statistics.ts';
+import { summarizeRuleComparison } from '../../../../../graphics/scene/experiments/rules-text.ts';
+import { FAILOVER_TIMES_CAVEAT } from '../../../../../scenario/comparison/caveats.ts';
+import type { RulesExperimentState } from './use-rules-experiment.ts';
+
+/** After an unfair match of faults, MySQL's figures remain only in the table and its export. */
+export function judgeRules({ rows, columns, state: { setup } }: RulesExperimentState) {
+  const unfair = setup && whyNoMysqlVerdict(setup);
+  const isJudged = ({ id }: { readonly id: string }): boolean => !unfair || id !== 'mysql';
+  const judged = rows.filter(isJudged);
+  const replay = setup?.asked.byHand ? judgeReplay(judged) : null;
+  const summary = summarizeRuleComparison(judged, availabilityDiffersSignificantly, replay?.text);
+  const caveat = setup && comparesFailovers(setup) ? FAILOVER_TIMES_CAVEAT : '';
+  const remark = unfair ? `MySQL gets no verdict: ${unfair}.` : caveat;
+  return {
+    answer: rows.length > 0 ? `${summary} ${remark}`.trim() : null,
+    /** True if more runs of the user's actions would not rank the rules. */
+    isUndecidable: Boolean(unfair || replay?.isTie),
+    // A column that stands alone is ranked against nothing.
+    columns: columns.length > 1 ? columns.filter(isJudged) : columns,
+    caveats: setup ? listMysqlCaveats(setup) : [],
+  };
+}

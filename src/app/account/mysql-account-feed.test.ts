@@ -151,3 +151,17 @@ it('covers all that was played, follows a fork, and ends with the view', () => {
   close();
   expect(mysql()).toBeNull();
 });
+
+it('blames an outage on the action that began it, and mentions a later fault', () => {
+  const { player, seek, phrases } = openCompare([], 300);
+  for (const target of ['C1', 'R1']) player.intervene({ op: 'crash', target });
+  seek(600);
+  expect(phrases()[1]).toMatch(/so far\.$/);
+  player.intervene({ op: 'crash', target: 'A2' });
+  seek(900);
+  expect(phrases()).toEqual([
+    'MySQL: no counterpart; no commit before the next action.',
+    expect.stringMatching(/^MySQL: stopped for .* so far, together with a later fault/),
+    'MySQL: still stopped.',
+  ]);
+});

@@ -16,7 +16,7 @@ import type { Account, AccountEntry } from '../account.ts';
 import type { Stretch, Success } from '../clients/experience.ts';
 import { spansOf, stretchesOf } from '../clients/experience-of.ts';
 import { countUntil, valueAt } from '../clients/series.ts';
-import { MYSQL_NOMINAL_WAIT_US, type MysqlClientRecorder } from './mysql-clients.ts';
+import { isCrash, MYSQL_NOMINAL_WAIT_US, type MysqlClientRecorder } from './mysql-clients.ts';
 
 export interface MysqlPhrase extends Pick<AccountEntry, 'tone'> {
   readonly text: string;
@@ -104,6 +104,7 @@ function writesOf(
 
 const plain = (text: string): MysqlPhrase => ({ text, tone: 'normal' });
 const stopped = (text: string): MysqlPhrase => ({ text, tone: 'stopped' });
+const UNMEASURED = plain('no commit before the next action');
 
 function describeEntry(facts: Facts, entry: AccountEntry, nextUs: Micros): MysqlPhrase {
   const fromUs = startOf(entry);
@@ -112,27 +113,37 @@ function describeEntry(facts: Facts, entry: AccountEntry, nextUs: Micros): Mysql
   // A word's action also includes the read that follows its UPDATE.
   const sql = acts.find((act) => act.op === 'sql');
   if (sql) return describeAnswer(facts, sql.statements, fromUs);
-  const isOwn = (cause: Position | null | undefined): boolean =>
-    interventions.some(({ at }) => cause && comparePositions(at, cause) === 0);
-  const caused = facts.writes.find(
-    ({ evidentUs }) =>
-      evidentUs && isOwn(valueAt(facts.series.blockages, { timeUs: evidentUs, n: 0 })),
-  );
-  if (caused && acts.some(({ op }) => op === 'crash' || op === 'crash-zone'))
-    return {
-      ...describeOutage(caused),
-      ...(caused === facts.failover && { caveat: FAILOVER_TIMES_CAVEAT }),
-    };
-  const phrase = describePeriod(facts, fromUs, acts.length > 0 ? nextUs : fromUs);
+  const crashes = interventions.filter(({ act }) => isCrash(toComparedAct(act, facts.config)));
+  const caused = facts.writes.find((stretch) => {
+    const cause = causeOf(facts, stretch);
+    return cause && crashes.some(({ at }) => comparePositions(at, cause) === 0);
+  });
+  if (caused) return describeOutage(facts, caused, nextUs);
+  // While playback is paused, a later action of the same microsecond can be the one that stops writes.
+  const blocker = valueAt(facts.series.blockages, endOfInstant(fromUs));
+  const precedesStop = blocker && interventions.some(({ at }) => comparePositions(at, blocker) < 0);
+  const phrase = precedesStop
+    ? UNMEASURED
+    : describePeriod(facts, fromUs, acts.length > 0 ? nextUs : fromUs);
   return entry.action && acts.length === 0
     ? { ...phrase, text: `no counterpart; ${phrase.text}` }
     : phrase;
 }
 
-const describeOutage = ({ fromUs, toUs, isOpen, caveat }: Stretch): MysqlPhrase =>
-  stopped(
-    `stopped for ${formatSpan(toUs - fromUs)}${isOpen ? ' so far' : ''}${caveat ? `, ${caveat}` : ''}`,
-  );
+const causeOf = ({ series }: Facts, { evidentUs }: Stretch): Position | null | undefined =>
+  evidentUs ? valueAt(series.blockages, { timeUs: evidentUs, n: 0 }) : null;
+
+function describeOutage(facts: Facts, outage: Stretch, nextUs: Micros): MysqlPhrase {
+  const { series, failover } = facts;
+  const { fromUs, toUs, isOpen, caveat } = outage;
+  const last = series.crashes.at(series.crashes.firstIndex(({ timeUs }) => timeUs >= toUs) - 1);
+  const isShared = last && last.timeUs >= nextUs && last !== causeOf(facts, outage);
+  const length = `stopped for ${formatSpan(toUs - fromUs)}${isOpen ? ' so far' : ''}`;
+  const text = [length, isShared && 'together with a later fault', caveat]
+    .filter(Boolean)
+    .join(', ');
+  return { ...stopped(text), ...(outage === failover && { caveat: FAILOVER_TIMES_CAVEAT }) };
+}
 
 /** Describes the writes at `fromUs`, and mentions the end of their outage if it precedes `nextUs`. */
 function describePeriod({ writes }: Facts, fromUs: Micros, nextUs: Micros): MysqlPhrase {
@@ -145,7 +156,7 @@ function describePeriod({ writes }: Facts, fromUs: Micros, nextUs: Micros): Mysq
     );
   }
   if ((stretch?.blockedFromUs ?? Infinity) <= fromUs) return stopped('cannot commit');
-  if (!stretch?.medianWaitUs) return plain(stretch?.isOpen ? 'no new commit yet' : 'no new commit');
+  if (!stretch?.medianWaitUs) return stretch?.isOpen ? plain('no new commit yet') : UNMEASURED;
   const wait = `${formatSpan(stretch.medianWaitUs)} per commit`;
   return stretch.kind === 'slower' ? { text: `slower, ${wait}`, tone: 'slower' } : plain(wait);
 }

@@ -4,7 +4,8 @@ import { isApplicationClient } from '../../../sim/database/statements/connection
 import type { Statement } from '../../../sim/database/statements/statement.ts';
 import { AppendLog } from '../../../sim/engine/containers/append-log.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
-import { type Micros, type Position, START_POSITION } from '../../../sim/engine/time.ts';
+import type { Micros, Position } from '../../../sim/engine/time.ts';
+import type { BaselineAct } from '../../../sim/mysql/act.ts';
 import type { BaselineEvent } from '../../../sim/mysql/baseline-event.ts';
 import type { QueryReply } from '../../../sim/mysql/messages.ts';
 import type { Success } from '../clients/experience.ts';
@@ -20,6 +21,9 @@ export interface MysqlAnswer {
   readonly outcome: 'committed' | 'answered' | 'failed' | 'unknown';
 }
 
+export const isCrash = (act: BaselineAct | null): boolean =>
+  act?.op === 'crash' || act?.op === 'crash-zone';
+
 export class MysqlClientRecorder {
   /** The number of events that have been read. */
   count = 0;
@@ -30,14 +34,14 @@ export class MysqlClientRecorder {
   writes = new OutageTracker(Infinity);
   series = {
     commits: AppendLog.empty<Success>(),
-    /** The position of the act that took such a machine away, and null once MySQL can commit again. */
+    crashes: AppendLog.empty<Position>(),
+    /** The crash that stopped writes, and null once MySQL can commit again. */
     blockages: AppendLog.empty() as Series<Position | null>,
     /** The instance that MySQL gave up waiting for. */
     timeouts: AppendLog.empty() as Series<'primary' | 'standby'>,
     /** How each statement of a console session ended. */
     answers: AppendLog.empty() as Series<MysqlAnswer>,
   };
-  #lastCrash = START_POSITION;
   #queries = new Map<ActorId, { readonly statement: Statement; readonly sentUs: Micros }>();
   /** The primary's waits for the commits whose replies are in flight. */
   #commitWaits = new Map<SessionId | null, Micros>();
@@ -47,7 +51,6 @@ export class MysqlClientRecorder {
     copy.count = this.count;
     copy.writes = this.writes.copy();
     copy.series = { ...this.series };
-    copy.#lastCrash = this.#lastCrash;
     copy.#queries = new Map(this.#queries);
     copy.#commitWaits = new Map(this.#commitWaits);
     return copy;
@@ -74,7 +77,11 @@ export class MysqlClientRecorder {
   #setStopped(at: Position, isStopped: boolean): void {
     const { series } = this;
     if (isStopped === Boolean(series.blockages.last?.value)) return;
-    series.blockages = withSample(series.blockages, at, isStopped ? this.#lastCrash : null);
+    series.blockages = withSample(
+      series.blockages,
+      at,
+      isStopped ? (series.crashes.last ?? at) : null,
+    );
     const graceUs = GRACE_WAITS * MYSQL_NOMINAL_WAIT_US;
     this.writes.setBlockage(at, isStopped ? { sinceUs: at.timeUs, graceUs } : null);
   }
@@ -85,7 +92,7 @@ export class MysqlClientRecorder {
     switch (message.type) {
       case 'INTERVENTION': {
         const { at, act } = message.intervention;
-        if (act.op === 'crash' || act.op === 'crash-zone') this.#lastCrash = at;
+        if (isCrash(act)) series.crashes = series.crashes.push(at);
         break;
       }
       case 'REPLY':

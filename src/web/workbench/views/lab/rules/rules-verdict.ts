@@ -21,7 +21,7 @@ export function judgeRules({ rows, columns, state: { setup } }: RulesExperimentS
   return {
     answer: rows.length > 0 ? `${summary} ${remark}`.trim() : null,
     /** True if more runs of the user's actions would not rank the rules. */
-    isUndecidable: Boolean(unfair || replay?.isTie),
+    isUndecidable: Boolean((unfair && judged.length === 1) || replay?.isTie),
     // A column that stands alone is ranked against nothing.
     columns: columns.length > 1 ? columns.filter(isJudged) : columns,
     caveats: setup ? listMysqlCaveats(setup) : [],

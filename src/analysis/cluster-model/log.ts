@@ -85,6 +85,12 @@ function lsnsBeforeWrite(context: Context): readonly Lsn[] {
   return lsns.filter((lsn) => lsn > firstLsn && !isRecordAnnulled(view, lsn));
 }
 
+/** A dead node's log stands still, and must not seem to be the only one with the user's record. */
+function keptLsns({ options, group, request: { change } }: Context): readonly Lsn[] {
+  const isInLogs = change && group.segments.every(({ floor }) => floor < change.lsn);
+  return options.keeps && isInLogs && group.healthy < group.copies ? [change.lsn] : [];
+}
+
 type KnownRecord = Omit<Column, 'isAnnulled' | 'followsJump' | 'followsRecovery'> & {
   readonly contents?: LogRecord | undefined;
 };
@@ -111,6 +117,7 @@ function knownRecords(context: Context): readonly KnownRecord[] {
     ...segments.flatMap(({ group, recent }) => unseen(group, recent)),
     ...unseen(context.group.id, lastMissedLsns(context, recordsInView(context))),
     ...unseen(context.group.id, lsnsBeforeWrite(context)),
+    ...unseen(context.group.id, keptLsns(context)).filter(({ contents }) => contents),
     ...followed.flatMap((group) => unseen(group.id, group.records)),
     ...records.map((contents) => ({
       lsn: contents.lsn,
@@ -142,11 +149,11 @@ function abridge({ view, writer, hasRawRecords }: Context, known: readonly Known
 }
 
 /**
- * If later writes would push a restarted segment's gap out of view, returns the end of the gap and
- * the latest records. Otherwise returns null.
+ * If later writes would push a restarted segment's gap or the user's record out of view, returns
+ * the records up to it and the latest records. Otherwise returns null.
  */
 function aroundGap(context: Context, known: readonly KnownRecord[]) {
-  const gapEnd = firstGapEnd(context) ?? Infinity;
+  const gapEnd = firstGapEnd(context) ?? keptLsns(context)[0] ?? Infinity;
   const missed = known.filter(({ lsn }) => lsn <= gapEnd);
   if (missed.length === 0 || known.length - missed.length <= MAX_COLUMNS_AFTER_WRITE) return null;
   return [...missed, ...known.slice(-MAX_COLUMNS_AFTER_WRITE)].slice(-MAX_COLUMNS);

@@ -72,6 +72,10 @@ const awaitsVerdict = (step: WriteMoment): boolean =>
   writeOutcome(step.request) === 'committed' &&
   actionAtEnd(step) === 'read';
 
+/** The word's record stays in view, because later writes would leave it only in the dead nodes' logs. */
+const writeReadBack = ({ request: { write, wordWrite } }: ReadMoment) =>
+  write ?? (wordWrite?.isDurable ? wordWrite : null);
+
 function contentOf(
   step: AnyMoment,
 ): Pick<ScreenContent, 'moment' | 'options'> & { caption: StepCaption } {
@@ -87,7 +91,12 @@ function contentOf(
   const { select } = step.request;
   if (isReadMoment(step))
     return {
-      moment: { ...source, select, page: step.request.page?.shown ?? null },
+      moment: {
+        ...source,
+        write: writeReadBack(step),
+        select,
+        page: step.request.page?.shown ?? null,
+      },
       options: { ...(picture ?? READ_PICTURE), opened: reconstructingNode(step) },
       caption: readStepCaption(step),
     };

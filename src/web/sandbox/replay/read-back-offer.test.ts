@@ -1,4 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { deriveOutside } from '../../../analysis/cluster-model/outside.ts';
+import { rowChangeOf } from '../../../analysis/requests/row/row-change.ts';
 import { createHomeRun, HOME_START_POSITION } from '../../../scenario/home-run.ts';
 import { createTerabyteRun, TERABYTE_START_POSITION } from '../../../scenario/terabyte-run.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
@@ -13,12 +15,13 @@ const SIZES = {
 const kill = (target: string): Act => ({ op: 'crash', target });
 const destroy = (target: string): Act => ({ op: 'lose', target });
 
-async function writeMango(size: keyof typeof SIZES = '10 GB') {
+async function writeMango(size: keyof typeof SIZES = '10 GB', ...faults: Act[]) {
   const page = SIZES[size]();
   const { presenter, stepper, player } = page;
   presenter.setOptions({ hasAccount: true, isHome: true });
   presenter.account = new AccountPresenter(page, () => {});
   expect(presenter.screen().word).toBeUndefined();
+  await page.act(...faults);
   page.word.setState('mango');
   await page.press(5);
   const group = player.view().groups[page.write().groups[0]!.id]!;
@@ -65,6 +68,23 @@ it('lasts through a failover until the read, and returns with the next fault', a
   expect(page.isOffered()).toBe(false);
   await page.act(kill('R1'));
   expect(page.isOffered()).toBe(true);
+});
+
+it('keeps the word in the running nodes’ logs while it is read, and beside the tools', async () => {
+  // The peers keep the record in their logs for A1, which has missed it.
+  const { presenter, act, wait } = await writeMango('10 GB', kill('A1'));
+  await act(kill('B2'));
+  await wait(2_000_000);
+  const live = presenter.screen();
+  await presenter.controls.showRead();
+  const {
+    model,
+    moment: { write },
+  } = presenter.screen();
+  const change = rowChangeOf(write!);
+  const keeps = { write, change, row: change, select: null };
+  for (const { log } of [model, deriveOutside(live.moment, { ...live.options, keeps })])
+    expect(log.columns.slice(-4).map(({ value }) => value)).toContain('mango');
 });
 
 it('ends with a new word, and leaves steps and tours their buttons', async () => {

@@ -46,11 +46,7 @@ export function judgeReplay(rules: readonly ReplayedRule[]): ReplayVerdict | nul
       : `. Until then, ${best} wrote for longer than ${worst}`;
     return { text: `The outage outlasts the runs${detail}.`, isTie };
   }
-  if (stopped.length > 0) {
-    const outcome = resumed.some(({ outages }) => outages.length > 0) ? 'go on' : 'never stop';
-    const text = `With ${namesOf(stopped)}, the outage outlasts the runs; with ${namesOf(resumed)}, writes ${outcome}.`;
-    return { text, isTie: false };
-  }
+  if (stopped.length > 0) return { text: contrast(stopped, resumed), isTie: false };
   return isTie && rules.length > 1
     ? { text: 'These actions stop writes for about as long under each rule.', isTie }
     : null;
@@ -58,3 +54,8 @@ export function judgeReplay(rules: readonly ReplayedRule[]): ReplayVerdict | nul
 
 const namesOf = (rules: readonly ReplayedRule[]): string =>
   formatList(rules.map(({ name }) => name));
+
+function contrast(stopped: readonly ReplayedRule[], resumed: readonly ReplayedRule[]): string {
+  const outcome = resumed.some(({ outages }) => outages.length > 0) ? 'go on' : 'never stop';
+  return `With ${namesOf(stopped)}, the outage outlasts the runs; with ${namesOf(resumed)}, writes ${outcome}.`;
+}

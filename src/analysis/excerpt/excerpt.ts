@@ -31,7 +31,9 @@ export interface ShownCopy {
 
 export interface Excerpt {
   readonly title: string;
-  readonly caption: string;
+  /** Names the entry, and says what became of its write. */
+  readonly headline: string;
+  readonly detail: string;
   /** Adds to the caption what only the picture's labels say. */
   readonly description: string;
   readonly fromUs: Micros;

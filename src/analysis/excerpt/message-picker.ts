@@ -15,7 +15,7 @@ const PROTOCOL_TYPES: ReadonlySet<string> = new Set([
 ]);
 
 const KEPT_EVENTS: ReadonlySet<LocalEventKind> = new Set([
-  ...(['down', 'up', 'fill', 'member', 'bad block', 'stall'] as const),
+  ...(['down', 'starting', 'up', 'fill', 'member', 'bad block', 'stall'] as const),
   ...(['failover', 'recover', 'truncate', 'open', 'fenced'] as const),
 ]);
 

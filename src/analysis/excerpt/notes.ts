@@ -1,38 +1,40 @@
 /** The words of an excerpt. */
+
 import { group, min, sum } from 'd3-array';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { World } from '../../sim/aurora/view/view-actors.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
-import {
-  APPLICATION_ID,
-  clientOfSession,
-  isConsoleSession,
-} from '../../sim/database/statements/connections.ts';
+import { APPLICATION_ID, clientOfSession } from '../../sim/database/statements/connections.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import { capitalize, formatCount } from '../../text/format.ts';
 import { formatSpan } from '../../text/span.ts';
 import { quoteWord } from '../../text/word.ts';
+import type { Stretch } from '../account/clients/experience.ts';
 import type { MachineSpan } from '../account/machines/machine.ts';
+import { ownerOf } from '../messages/write-origins.ts';
 import type { WriteLifecycle } from '../requests/write/write-lifecycle.ts';
 import { hasSurvivedRecovery } from '../requests/write/write-progress.ts';
 import { type CopyTally, holdsRecord } from './copy-tally.ts';
 import type { LaneNote, ShownCopy } from './excerpt.ts';
 import { type Scope, sqlOf, stopsSince } from './scope.ts';
+import { showsNextWrite } from './subject.ts';
 import type { WriteTrace } from './write-trace.ts';
 
+export function describeStop({ fromUs, toUs, isOpen, cause, caveat }: Stretch): readonly string[] {
+  const length = `${formatSpan(toUs - fromUs)}${isOpen ? ' so far' : ''}`;
+  const text = `writes stopped for ${length}${caveat ? `, ${caveat}` : ''}`;
+  return [...(cause ? [`${cause}: ${text}`] : []), text, 'writes stopped'];
+}
+
 export const stopNotes = (scope: Scope, startUs: Micros): readonly LaneNote[] =>
-  stopsSince(scope, startUs).map(({ fromUs, toUs, isOpen, cause, caveat }) => {
-    const length = `${formatSpan(toUs - fromUs)}${isOpen ? ' so far' : ''}`;
-    const text = `writes stopped for ${length}${caveat ? `, ${caveat}` : ''}`;
-    return {
-      kind: 'stop',
-      actor: APPLICATION_ID,
-      atUs: Math.max(startUs, fromUs),
-      untilUs: toUs,
-      texts: [...(cause ? [`${cause}: ${text}`] : []), text, 'writes stopped'],
-      tone: 'bad',
-    };
-  });
+  stopsSince(scope, startUs).map((stop) => ({
+    kind: 'stop',
+    actor: APPLICATION_ID,
+    atUs: Math.max(startUs, stop.fromUs),
+    untilUs: stop.toUs,
+    texts: describeStop(stop),
+    tone: 'bad',
+  }));
 
 function outcomeOf({ reply, isConfirmed, commitLsn, groups }: WriteLifecycle): string {
   if (!reply)
@@ -44,10 +46,9 @@ function outcomeOf({ reply, isConfirmed, commitLsn, groups }: WriteLifecycle): s
 /** Returns the notes at both ends of a write, and the same as a sentence. */
 export function describeWrite({ found: { write, endUs }, value }: WriteTrace, word = value) {
   const actor = clientOfSession(write.session);
-  const owner = isConsoleSession(write.session) ? 'your' : 'the app’s';
   const keyword = write.statement.kind.toUpperCase();
   const name = word === null ? keyword : quoteWord(word);
-  const request = `${owner} ${keyword}${word === null ? '' : ` ${name}`}`;
+  const request = `${ownerOf(write.session)} ${keyword}${word === null ? '' : ` ${name}`}`;
   const outcome = outcomeOf(write);
   const timed = `${outcome} after ${formatSpan(endUs - write.sinceUs)}`;
   const tone = outcome === 'committed' ? 'good' : write.reply?.problem ? 'bad' : 'plain';
@@ -58,8 +59,13 @@ export function describeWrite({ found: { write, endUs }, value }: WriteTrace, wo
   return { notes, sentence: `${capitalize(request)} ${timed}.` };
 }
 
-/** Labels both ends of SQL that writes no row. */
-export function statementNotes({ entry, toUs }: Scope): readonly LaneNote[] {
+/** Labels both ends of SQL that writes no row, or says why a picture has no write. */
+export function statementNotes(scope: Scope): readonly LaneNote[] {
+  const { entry, toUs } = scope;
+  if (showsNextWrite(scope)) {
+    const texts = ['no new write yet: play on, or choose a later entry', 'no new write yet'];
+    return [{ kind: 'outcome', actor: APPLICATION_ID, atUs: toUs, texts, tone: 'plain' }];
+  }
   const sql = sqlOf(entry);
   if (!sql) return [];
   const common = { actor: clientOfSession(sql.session), tone: 'plain' } as const;

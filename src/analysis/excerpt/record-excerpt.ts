@@ -6,6 +6,7 @@ import { type Micros, millis } from '../../sim/engine/time.ts';
 import { capitalize } from '../../text/format.ts';
 import { causalConeOfEvent, causalConeOfMessage } from '../messages/causal-cone.ts';
 import type { ActivePeriod, MessageRecord } from '../messages/message-history.ts';
+import { ownerOf } from '../messages/write-origins.ts';
 import { CopyTally } from './copy-tally.ts';
 import type { Excerpt, LaneNote, ShownCopy } from './excerpt.ts';
 import { MessagePicker } from './message-picker.ts';
@@ -18,8 +19,16 @@ import {
   stateNotes,
   stopNotes,
 } from './notes.ts';
-import { latestWordEntry, type Replay, replay, type Scope, sqlOf, targetsOf } from './scope.ts';
-import { findSubject, type Subject } from './subject.ts';
+import {
+  hasExcerpt,
+  latestWordEntry,
+  type Replay,
+  replay,
+  type Scope,
+  sqlOf,
+  targetsOf,
+} from './scope.ts';
+import { findSubject, type Subject, showsNextWrite } from './subject.ts';
 import { WriteTrace } from './write-trace.ts';
 
 /** A shorter pause, such as a disk write, is drawn to scale. */
@@ -86,7 +95,12 @@ function toRecord(
     inFlightBetween: (fromUs, toUs) =>
       messages.filter(({ sentUs, dueUs }) => sentUs <= toUs && dueUs >= fromUs),
     isSlow: (message) => picker.history.isSlow(message),
-    originOf: () => trace && { session: trace.found.write.session, value: trace.value },
+    originOf: () =>
+      trace && {
+        session: trace.found.write.session,
+        owner: ownerOf(trace.found.write.session),
+        value: trace.value,
+      },
     causalConeOf: (mark) =>
       'action' in mark ? causalConeOfEvent(messages, mark) : causalConeOfMessage(messages, mark),
   };
@@ -120,6 +134,26 @@ function* recordSpan(scope: Scope, { found, word, group, earlierCopies }: Subjec
   return { world, fromUs, trace, wordTrace, traces, tally, picker };
 }
 
+function captionOf(scope: Scope, write: string | undefined, stop: string | undefined) {
+  const { entry, account } = scope;
+  if (write)
+    return {
+      headline: `${entry.title}. ${write}`,
+      detail: stop ? `${capitalize(stop)}.` : entry.consequence,
+    };
+  const sentences = [entry.consequence];
+  if (showsNextWrite(scope)) {
+    // The picture ends with a whole instant, so it also shows the other actions of that instant.
+    const hasOthers = account.entries.some(
+      (each) =>
+        each !== entry && each.action && hasExcerpt(each) && each.at.timeUs === entry.at.timeUs,
+    );
+    sentences.push('No new write has reached the writer yet.');
+    if (hasOthers) sentences.push('The picture includes the other actions at this moment.');
+  }
+  return { headline: `${entry.title}.`, detail: sentences.join(' ') };
+}
+
 /** The scope's account must end where the scope does. Without a chosen group, the entry decides. */
 export function* recordExcerpt(scope: Scope, chosenGroup: GroupId | null): Replay<Excerpt> {
   const { entry, toUs } = scope;
@@ -149,14 +183,18 @@ export function* recordExcerpt(scope: Scope, chosenGroup: GroupId | null): Repla
     ...stateNotes(scope, fromUs).filter((note) => hasLane(note.actor) && isAboutGroup(note)),
   ];
   const wordText = latestWordEntry(scope)?.action?.word;
-  const stop = stops[0] ? ` ${capitalize(stops[0].texts[0] ?? '')}.` : '';
-  const caption = write ? write.sentence + stop : `${entry.title}. ${entry.consequence}`;
+  const { headline, detail } = captionOf(scope, write?.sentence, stops[0]?.texts[0]);
   const wordTexts =
     wordText && wordTrace?.write ? describeWord(wordText, wordTrace.write, world, view) : [];
   return {
     title: `${entry.action ? `${entry.action.number}. ` : ''}${entry.title}`,
-    description: [caption, ...describeCopies(ofCopies, copies), ...wordTexts.slice(0, 1)].join(' '),
-    ...{ caption, fromUs, toUs, group, copies, notes, wordTexts },
+    description: [
+      headline,
+      detail,
+      ...describeCopies(ofCopies, copies),
+      ...wordTexts.slice(0, 1),
+    ].join(' '),
+    ...{ headline, detail, fromUs, toUs, group, copies, notes, wordTexts },
     history: toRecord(picker, trace, notes, hasLane),
     commit: trace?.commit ?? null,
   };

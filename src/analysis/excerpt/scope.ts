@@ -53,12 +53,11 @@ export function sqlOf(entry: AccountEntry | undefined): SqlAct | undefined {
   return act?.op === 'sql' ? act : undefined;
 }
 
+export const wordEntryBefore = ({ entries }: Account, us: Micros): AccountEntry | undefined =>
+  entries.findLast((each) => each.action?.word && hasExcerpt(each) && each.at.timeUs < us);
+
 export const latestWordEntry = ({ account, entry, toUs }: Scope): AccountEntry | undefined =>
-  entry.action?.word
-    ? entry
-    : account.entries.findLast(
-        (each) => each.action?.word && hasExcerpt(each) && each.at.timeUs < toUs,
-      );
+  entry.action?.word ? entry : wordEntryBefore(account, toUs);
 
 export const stopsSince = ({ account, toUs }: Scope, fromUs: Micros): readonly Stretch[] =>
   account.writes.filter(

@@ -1,4 +1,5 @@
 /** Chooses the write and the group that show an entry's consequence. */
+
 import { greatest } from 'd3-array';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
@@ -78,7 +79,7 @@ const ownStop = (scope: Scope) =>
   stopsSince(scope, 0).find(({ fromUs }) => fromUs >= scope.entry.span.fromUs);
 
 /** True for an action whose consequence shows only in the next write. */
-const showsNextWrite = (scope: Scope): boolean =>
+export const showsNextWrite = (scope: Scope): boolean =>
   !!scope.entry.action && !sqlOf(scope.entry) && !scope.entry.starts?.length && !ownStop(scope);
 
 function findNextWrite(scope: Scope, groups?: readonly GroupId[]) {
@@ -95,7 +96,10 @@ export function* findExcerptEnd(of: Omit<Scope, 'toUs'>): Replay<Micros> {
   const { account, entry } = of;
   const { toUs } = entry.span;
   if (!showsNextWrite({ ...of, toUs })) return toUs;
-  const next = account.entries.find(({ at }) => at.timeUs > entry.at.timeUs)?.at.timeUs ?? Infinity;
+  const later = account.entries.slice(account.entries.indexOf(entry) + 1);
+  const next =
+    later.find(({ at, tone }) => at.timeUs > entry.at.timeUs || tone === 'stopped')?.at.timeUs ??
+    Infinity;
   const scope = { ...of, toUs: Math.min(account.untilUs, next - 1, toUs + MAX_SEARCH_US) };
   const { touched } = yield* groupsAtStart(scope);
   const found = touched.length > 0 ? yield* findNextWrite(scope, touched) : undefined;

@@ -28,6 +28,9 @@ const FAILOVER_STEPS: Readonly<Record<NoteOf<'failover'>['step'], string>> = {
   cancelled: 'canceled',
 };
 
+const unavailableKind = (state: string) =>
+  ['restarting', 'recovering', 'attaching'].includes(state) ? 'starting' : 'down';
+
 const NODE_STATES: Readonly<Record<NoteOf<'node'>['state'], string>> = {
   down: 'down',
   restarting: 'restarting',
@@ -202,13 +205,13 @@ function describeFaultNote(note: AuroraNote): LocalEventDescription | null {
   switch (note.type) {
     case 'node':
       return {
-        action: HEALTHY_NODE_STATES.includes(note.state) ? 'up' : 'down',
+        action: HEALTHY_NODE_STATES.includes(note.state) ? 'up' : unavailableKind(note.state),
         actor: note.host,
         text: `is ${NODE_STATES[note.state]}`,
       };
     case 'instance':
       return {
-        action: isUp(note) ? 'up' : 'down',
+        action: isUp(note) ? 'up' : unavailableKind(note.state),
         actor: note.instance,
         text: `is ${note.state}`,
       };

@@ -55,6 +55,7 @@ export type LocalEventKind =
   | 'member'
   | 'bad block'
   | 'down'
+  | 'starting'
   | 'up';
 
 /** An event that takes place within one actor, as opposed to a message between two. */
@@ -80,6 +81,8 @@ export interface ActorLocalEvent {
 
 /** The session that made a write, and the value that it gave its first row. */
 export interface WriteOrigin {
+  /** Says whose write it is, such as "your". */
+  readonly owner: string;
   readonly session: SessionId | null;
   readonly value: string | null;
 }

@@ -1,6 +1,7 @@
 import type { NoteOf } from '../../sim/aurora/notes/notes.ts';
 import type { LogRecord } from '../../sim/aurora/volume/record.ts';
 import type { Lsn, SessionId, TxnId } from '../../sim/database/ids.ts';
+import { isConsoleSession } from '../../sim/database/statements/connections.ts';
 import { rowChangeOf } from '../requests/row/row-change.ts';
 import type { WriteOrigin } from './message.ts';
 
@@ -43,6 +44,15 @@ export class WriteOrigins {
 
   originOf(lsn: Lsn): WriteOrigin | undefined {
     const own = this.#byLsn.get(lsn);
-    return own && { session: own.session, value: rowChangeOf(own)?.after ?? null };
+    return (
+      own && {
+        session: own.session,
+        owner: ownerOf(own.session),
+        value: rowChangeOf(own)?.after ?? null,
+      }
+    );
   }
 }
+
+export const ownerOf = (session: SessionId | null): string =>
+  session === null ? 'this' : isConsoleSession(session) ? 'your' : 'the app’s';

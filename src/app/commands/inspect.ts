@@ -2,6 +2,7 @@ import type { TxnId } from '../../sim/database/ids.ts';
 import type { AppState, EntityRef } from '../store/app-store.ts';
 import { showNamedView, shownView, showView } from '../store/covered-view.ts';
 import { isClusterDiagramVisible } from '../store/ui-state.ts';
+import { FURTHER_VIEWS } from '../store/view-names.ts';
 import { VIEW_TABS } from '../store/views.ts';
 import type { CommandContext, CommandSpec } from './command.ts';
 import { panelCommands } from './panels.ts';
@@ -20,7 +21,7 @@ export function inspectCommands(context: CommandContext): readonly CommandSpec[]
       (view, i): CommandSpec => ({
         id: `view-${view.id}`,
         group: 'Inspect',
-        title: () => (view.id === 'lab' ? 'The Lab' : `${view.title} view`),
+        title: () => FURTHER_VIEWS.find(({ id }) => id === view.id)?.title ?? `${view.title} view`,
         keys: [`${i + 1}`],
         isPressed: () => shownView(store, stepper) === view.id,
         run: () => showView(store, stepper, view.id),
@@ -29,7 +30,7 @@ export function inspectCommands(context: CommandContext): readonly CommandSpec[]
     {
       id: 'view-larger-volumes',
       group: 'Inspect',
-      title: () => 'Larger volumes',
+      title: () => 'Extrapolate this run to a larger volume',
       run: () => showNamedView(store, stepper, 'fleet'),
     },
     {

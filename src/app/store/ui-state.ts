@@ -31,14 +31,14 @@ export interface ViewAction {
   run(): void;
 }
 
-/** The rest of a caption, for a view that has steps of its own. */
+/** The rest of a caption, for a view that has steps or a subject of its own. */
 export interface ViewLead {
   readonly id: string;
   readonly detail: string;
   /** True if the view's caption replaces even the answer to an action. */
   readonly isNews: boolean;
   /** Takes the main button, unless that offers a replay. */
-  readonly main: ViewAction;
+  readonly main?: ViewAction | undefined;
   readonly actions: readonly ViewAction[];
 }
 

@@ -26,6 +26,7 @@ const STRAGGLER_US = 100_000;
 
 /** An event, with those of its notes that concern the write. */
 export interface WordEvent {
+  readonly word: string;
   readonly event: AuroraEvent;
   readonly notes: readonly AuroraNote[];
 }
@@ -40,7 +41,7 @@ function valuesOf(statement: Statement): readonly unknown[] {
 
 /** Collects one write's events, from its act to its outcome. */
 class WriteScan {
-  readonly found: WordEvent[] = [];
+  readonly found: Omit<WordEvent, 'word'>[] = [];
   readonly #statement: Statement;
   #count: number;
   #write: WriteLifecycle | null = null;
@@ -97,20 +98,21 @@ export class WordEventReader {
     if (prefix === '') return NONE;
     if (this.#run !== this.#player.run()) this.#scans.clear();
     this.#run = this.#player.run();
-    const isWord = (value: unknown): boolean =>
+    const isWord = (value: unknown): value is string =>
       typeof value === 'string' && value.toLowerCase().startsWith(prefix);
     const writes = this.#player.landmarks().flatMap(({ envelope, count }) => {
       const act = envelope.type === 'INTERVENTION' ? envelope.message.intervention.act : null;
-      return (act?.op === 'sql' ? act.statements : []).flatMap((statement, index) =>
-        valuesOf(statement).some(isWord) ? { key: `${count}.${index}`, statement, count } : [],
-      );
+      return (act?.op === 'sql' ? act.statements : []).flatMap((statement, index) => {
+        const word = valuesOf(statement).find(isWord);
+        return word ? { key: `${count}.${index}`, statement, count, word } : [];
+      });
     });
     const found: WordEvent[] = [];
-    for (const { key, statement, count } of writes.slice(-MAX_WRITES)) {
+    for (const { key, statement, count, word } of writes.slice(-MAX_WRITES)) {
       const scan = this.#scans.get(key) ?? new WriteScan(statement, count);
       this.#scans.set(key, scan);
       yield* scan.advance(this.#player);
-      found.push(...scan.found);
+      found.push(...scan.found.map((each) => ({ ...each, word })));
     }
     return found;
   }

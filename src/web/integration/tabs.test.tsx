@@ -153,3 +153,10 @@ describe('zooming out on the first screen', () => {
     expect(app.questions.zoom.name).toBeNull();
   });
 });
+
+it('lists the key of “Larger volumes” under that name', async () => {
+  await renderPage();
+  await press('?');
+  expect(get('dialog')).toHaveTextContent(/Larger volumes\s*4/);
+  expect(get('dialog')).not.toHaveTextContent('Fleet view');
+});

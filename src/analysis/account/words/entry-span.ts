@@ -1,4 +1,5 @@
 /** Finds the time in which an entry's consequence can be seen. */
+
 import { max, min } from 'd3-array';
 import type { Micros, Position } from '../../../sim/engine/time.ts';
 import type { AccountEntry } from '../account.ts';
@@ -25,12 +26,15 @@ function workAround({ spans }: MachineHistory, us: Micros): readonly Period[] {
   return streaks.filter(({ fromUs, toUs }) => fromUs <= us && us <= toUs);
 }
 
-/** Returns the first write that was sent after an action, once it has committed. */
-function firstWrite({ commits }: Facts, at: Position): readonly Period[] {
+/** Returns the first write that was sent after an action, if it committed before another outage. */
+function firstWrite(facts: Facts, at: Position): readonly Period[] {
+  const { commits } = facts;
   let index = countUntil(commits, at);
   while ((commits.at(index)?.sentUs ?? Infinity) < at.timeUs) index++;
   const commit = commits.at(index);
-  return commit ? [{ fromUs: at.timeUs, toUs: commit.timeUs, isOpen: false }] : [];
+  if (!commit) return [];
+  const isHeldUp = outagesArising(facts, at, { timeUs: commit.timeUs, n: 0 }).length > 0;
+  return isHeldUp ? [] : [{ fromUs: at.timeUs, toUs: commit.timeUs, isOpen: false }];
 }
 
 interface Context {
@@ -60,10 +64,15 @@ function periodsOf(entry: EntryWords, to: Position, context: Context): readonly 
   return effects.length > 0 ? effects : firstWrite(facts, at);
 }
 
+/** Actions at one moment share what follows, but an outage belongs to the one that caused it. */
+const supersedes = (later: EntryWords, entry: EntryWords): boolean =>
+  later.at.timeUs > entry.at.timeUs || (later.tone === 'stopped' && entry.tone !== 'stopped');
+
 export function withSpans(entries: readonly EntryWords[], context: Context): AccountEntry[] {
-  const starts = entries.flatMap(({ action, at }) => (action?.status === 'applied' ? at : []));
-  return entries.map((entry) => {
-    const next = starts.find((each) => each.timeUs > entry.at.timeUs);
+  return entries.map((entry, index) => {
+    const next = entries.find(
+      (each, k) => k > index && each.action?.status === 'applied' && supersedes(each, entry),
+    )?.at;
     const to = next ? { timeUs: next.timeUs, n: 0 } : NEVER;
     const { since: _, ...words } = entry;
     return { ...words, span: union(entry.at.timeUs, periodsOf(entry, to, context)) };

@@ -58,7 +58,7 @@ function describeStops(
   if (own.some(({ isOpen }) => isOpen)) return [stopped];
   const isShared = ownUs < sum(outages, lengthOf);
   return [
-    isShared ? `${stopped}. This cause lasted ${length}` : `${stopped} for ${length}`,
+    isShared ? `${stopped}. They waited ${length} on this cause` : `${stopped} for ${length}`,
     ...caveats,
   ];
 }

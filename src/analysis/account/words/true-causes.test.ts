@@ -128,7 +128,7 @@ it('gives each cause its own part of an outage', () => {
     7_500,
   );
   expect(detail).toMatch(/writer was down for 6\.9 s.*For 348 ms, storage had no write quorum/);
-  expect(lines[2]).toMatch(/writes stopped\. This cause lasted 348 ms\.$/);
+  expect(lines[2]).toMatch(/writes stopped\. They waited 348 ms on this cause\.$/);
   expect(lines[3]).toContain('6.9 s of the outage');
 });
 

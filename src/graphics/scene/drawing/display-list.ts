@@ -188,6 +188,8 @@ export interface Scene {
    * area, so the `front` items outside it need no repaint.
    */
   readonly scrollArea?: Rect;
+  /** The entries of the view's legend that an export needs. If omitted, it gets them all. */
+  readonly legendNames?: readonly string[];
 }
 
 type LayerName = 'ground' | 'actors' | 'front';

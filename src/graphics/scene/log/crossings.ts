@@ -91,7 +91,10 @@ function otherPoints({ view, groups, isFitted }: LogLayout) {
 function drawPoints(pen: Pen, layout: LogLayout): readonly Tag[] {
   const { view, durableLsn: lsn, top, bottom, isFitted } = layout;
   const plain = ['durable up to here', 'durable'];
-  const wordings = isFitted ? [`${plain[0]}: VDL ${lsn}`, ...plain] : [`VDL ${lsn}`];
+  // All groups share one sequence of LSNs, so the VDL can lie beyond this group's last record.
+  const { group = layout.group } = layout.entries.findLast((each) => each.lsn === lsn) ?? {};
+  const where = layout.group === 'all' || group === layout.group ? '' : ' is in another group';
+  const wordings = isFitted ? [`${plain[0]}: VDL ${lsn}${where}`, ...plain] : [`VDL ${lsn}`];
   const points =
     knownVdl(view) === null
       ? [{ id: 'last-durable', lsn, tone: 'ack', wordings: plain } as const]

@@ -52,6 +52,15 @@ describe('the log view', () => {
     expect(describeDurableLsn(picture.layout)).toMatch(/^Only the writer knew the VDL/);
   });
 
+  it('says so if the VDL is another group’s record', () => {
+    const { entries, durableLsn } = logAt(40).layout;
+    const own = entries.find(({ lsn }) => lsn === durableLsn)!.group;
+    const other = entries.find(({ group }) => group !== own)!.group;
+    const texts = (group: number) => sceneTexts(logAt(40, { group, columnPx: null }).scene);
+    expect(texts(own)).toContain(`durable up to here: VDL ${durableLsn}`);
+    expect(texts(other)).toContain(`durable up to here: VDL ${durableLsn} is in another group`);
+  });
+
   it('calls a node empty, not down, once it has restarted without its disk', () => {
     const { scene } = logAt(90, { group: 0 }, [
       interventionAt(20, { op: 'lose', target: 'A1' }),

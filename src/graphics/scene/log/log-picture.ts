@@ -65,7 +65,13 @@ export function renderLogPicture(
   drawEmptyState(pen, layout);
   const columns = isFitted ? stretchTargets(layout) : recordTargets(layout);
   const hitTargets = [...columns, ...labels, ...trackTargets(layout)];
-  return { scene, layout, description: describeLog(copies), hitTargets };
+  // The picture has its own key.
+  return {
+    scene: { ...scene, legendNames: [] },
+    layout,
+    description: describeLog(copies),
+    hitTargets,
+  };
 }
 
 function drawZones(pen: Pen, { cluster, isPhone }: LogLayout): void {

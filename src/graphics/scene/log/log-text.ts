@@ -22,15 +22,24 @@ export function formatRunCount({ count, hasMore }: Pick<CopyRun, 'count' | 'hasM
   return `${hasMore ? 'at least ' : ''}${formatCount(count, 'record')}`;
 }
 
-export function ownWriteWordings(own: OwnWrite, { view }: LogCopies): readonly string[] {
-  const { name, fate, copyCount, group, waitUs } = own;
+/** Tells apart the writes of one word. */
+function distinctName({ name, rowLsn }: OwnWrite, { ownWrites, unloggedWord }: LogCopies): string {
+  const same = ownWrites.filter((each) => each.name === name);
+  const isLatest = unloggedWord?.name !== name && same.every((each) => each.rowLsn <= rowLsn);
+  if (isLatest) return same.length > 1 ? `latest ${name}` : name;
+  return same.length > 2 ? `${name} at LSN ${rowLsn}` : `earlier ${name}`;
+}
+
+export function ownWriteWordings(own: OwnWrite, copies: LogCopies): readonly string[] {
+  const name = distinctName(own, copies);
+  const { fate, copyCount, group, waitUs } = own;
   const short = `your ${name}: ${fate}`;
   const shortest = `${name} ${fate}`;
   if (fate === 'annulled') return [`${short} by recovery, so it is gone`, short, shortest];
   if (fate === 'rolled back') return [short, shortest];
   const wait = waitUs && fate === 'committed' ? ` after ${formatSpan(waitUs)}` : '';
-  const copies = `, on ${copyCount} of ${view.groups[group]?.segments.length} copies`;
-  return [short + wait + copies, short + (wait || copies), short, shortest];
+  const held = `, on ${copyCount} of ${copies.view.groups[group]?.segments.length} copies`;
+  return [short + wait + held, short + (wait || held), short, shortest];
 }
 
 export function stopWordings({ lengthUs, lastLsn, cause, caveat }: LogStop): readonly string[] {

@@ -20,7 +20,13 @@ import { drawEventMarks, type StreakPill } from './event-marks.ts';
 import { drawExpandedPill, hitTestPills } from './expanded-pill.ts';
 import { drawLaneBackground, drawLaneNames, drawTimeAxis } from './frame.ts';
 import { hitTestDiagram, laneHitTargets } from './hit-test.ts';
-import { drawHeading, drawStops, noteLabels } from './labels/excerpt-labels.ts';
+import {
+  drawHeading,
+  drawStops,
+  headingHeightPx,
+  noteLabels,
+  recapLines,
+} from './labels/excerpt-labels.ts';
 import { markLabels } from './labels/mark-labels.ts';
 import { drawLaneLabels } from './labels/place-labels.ts';
 import { writeLabels } from './labels/write-labels.ts';
@@ -69,19 +75,26 @@ export function renderSpacetimeDiagram(
   drawExpandedPill(actors, layout, pills);
   drawLaneCursor(actors, layout);
   const { lanes, cone } = layout;
-  const laneNames = cache.laneNames([lanes, cone, options.selected, viewport], () => {
+  const recap = recapLines(options).map(([text]) => text);
+  const laneNames = cache.laneNames([recap.join(), lanes, cone, options.selected, viewport], () => {
     drawLaneNames(front, layout);
     drawHeading(front, layout);
     return front.items;
   });
-  const scrollArea = rect(layout.leftPx - 1, 0, viewport.widthPx, viewport.heightPx + 1);
+  const topPx = headingHeightPx(options, layout.narrow);
+  const scrollArea = rect(
+    layout.leftPx - 1,
+    topPx,
+    viewport.widthPx,
+    viewport.heightPx + 1 - topPx,
+  );
   const hitTest = (px: number, py: number) =>
     hitTestPills(layout, pills, px, py) ?? hitTestDiagram(layout, px, py);
   return {
     scene: { ...scene, front: laneNames, ...(!options.excerpt && { scrollArea }) },
     layout,
     pills,
-    description: spacetimeCaption(layout),
+    description: [spacetimeCaption(layout), ...recap].join(' '),
     hitTargets: cache.hitTargets([lanes, viewport], () => laneHitTargets(layout)),
     hitTest,
   };

@@ -36,6 +36,7 @@ export const EVENT_STYLES: Readonly<Record<LocalEventKind, EventStyle>> = {
   member: { label: 'membership change', shape: 'ring', color: 'gossip', priority: 4 },
   'bad block': { label: 'corrupt page', shape: 'cross', color: 'fail', priority: 8 },
   down: { label: 'down', shape: 'cross', color: 'fail', priority: 10 },
+  starting: { label: 'starting', shape: 'ring', color: 'plain', priority: 10 },
   up: { label: 'up', shape: 'ring', color: 'ack', priority: 5 },
 };
 

@@ -3,6 +3,7 @@ import type { CommitLifecycle } from '../../../analysis/commits/commit-tracker.t
 import type { ShownCopy } from '../../../analysis/excerpt/excerpt.ts';
 import type { ActorLocalEvent, SentMessage } from '../../../analysis/messages/message.ts';
 import type { MessageRecord } from '../../../analysis/messages/message-history.ts';
+import { quoteWord } from '../../../text/word.ts';
 import type { Micros } from '../drawing/view-types.ts';
 import type {
   FollowedWrite,
@@ -81,7 +82,9 @@ export function traceFollowedWrite(
   const isQuery = ({ kind, session, to }: SentMessage): boolean =>
     kind === 'query' && session === origin?.session && to === instance;
   const query = messages.findLast((message, i) => i < first && isQuery(message)) ?? null;
-  return { commit, value: origin?.value ?? null, roundTrips, query, reply };
+  const { owner = 'this', value = null } = origin ?? {};
+  const name = `${owner} ${value === null ? 'write' : quoteWord(value)}`;
+  return { commit, value, name, roundTrips, query, reply };
 }
 
 /** True if a message is lost on its way, or has reached a machine that could not take it. */

@@ -42,9 +42,10 @@ export function planSpacetimeLayout(
   const plotWidthPx = Math.max(2 * END_PADDING_PX, widthPx - leftPx);
   const { excerpt, group } = options;
   const copiesOf = (id: number) => excerpt?.copies ?? view.groups[id]?.segments ?? [];
-  const lanes = cache.lanes([view, group, excerpt, narrow, bottomPx], () => {
+  const topPx = headingHeightPx(options, narrow);
+  const lanes = cache.lanes([view, group, excerpt, topPx, bottomPx], () => {
     const copies = group !== 'all' ? copiesOf(group) : view.groups.length > 1 ? group : copiesOf(0);
-    return layoutLanes(view, copies, headingHeightPx(excerpt, narrow), bottomPx);
+    return layoutLanes(view, copies, topPx, bottomPx);
   });
   const axis = frameTimeAxis(history, options, plotWidthPx - END_PADDING_PX);
   const maxScrollPx = Math.max(0, axis.lengthPx + END_PADDING_PX - plotWidthPx);

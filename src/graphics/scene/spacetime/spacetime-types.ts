@@ -1,5 +1,6 @@
 import type { CommitLifecycle } from '../../../analysis/commits/commit-tracker.ts';
 import type { Excerpt } from '../../../analysis/excerpt/excerpt.ts';
+import type { Recap } from '../../../analysis/excerpt/recap.ts';
 import type { CausalCone } from '../../../analysis/messages/causal-cone.ts';
 import type { ActorLocalEvent, SentMessage } from '../../../analysis/messages/message.ts';
 import type { MessageRecord } from '../../../analysis/messages/message-history.ts';
@@ -21,6 +22,8 @@ export interface MarkedStatement {
 export interface SpacetimeDisplayOptions {
   /** Set if the history is this excerpt's. The default zoom then fits all of it. */
   readonly excerpt?: Excerpt | undefined;
+  /** The heading above the latest messages. */
+  readonly recap?: Recap | undefined;
   readonly marked?: MarkedStatement | null;
   readonly labels: LabelDensity;
   readonly group: number | 'all';
@@ -65,6 +68,8 @@ export interface SegmentRoundTrip {
 export interface FollowedWrite {
   readonly commit: CommitLifecycle;
   readonly value: string | null;
+  /** Says whose write it is, such as `the app’s “mug”`. */
+  readonly name: string;
   readonly roundTrips: readonly SegmentRoundTrip[];
   readonly query: SentMessage | null;
   readonly reply: SentMessage | null;

@@ -1,6 +1,5 @@
 import type { ActorLocalEvent, SentMessage } from '../../../analysis/messages/message.ts';
 import { capitalize, plural, spellCount, spellNumber, spellOrdinal } from '../../../text/format.ts';
-import { quoteWord } from '../../../text/word.ts';
 import { formatShortDuration } from '../drawing/quantity-text.ts';
 import type { Micros } from '../drawing/view-types.ts';
 import { isRoutineMark } from './emphasis.ts';
@@ -48,7 +47,7 @@ export const quorumAckCount = ({ acks, quorumUs }: FollowedWrite['commit']): num
 
 function describeWrite(write: FollowedWrite): string {
   const { quorumUs, durableUs, interruptedUs, acks } = write.commit;
-  const name = write.value === null ? 'this write' : quoteWord(write.value);
+  const { name } = write;
   const count = quorumAckCount(write.commit);
   const [subject, counted] = [capitalize(name), formatAckCount(count)];
   if (interruptedUs !== null) return `The writer stopped before ${name} was durable.`;

@@ -60,7 +60,7 @@ describe('narration', () => {
         "Volume is complete up to LSN 1042 (VCL)",
         "Volume is durable up to LSN 1042 (VDL)",
         "app3 waits to commit txn 17 until LSN 1042 is durable",
-        "Writer acknowledges the commit of txn 17 after 3.4 ms",
+        "Writer acknowledges the commit of txn 17 after 3.4 ms in the commit queue",
         "Writer streams LSNs 1040–1042 to 15 replicas",
         "Writer purges 2 old row versions from undo page 7 in group 0",
         "Writer frees 1 page of a dropped table",

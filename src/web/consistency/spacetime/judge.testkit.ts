@@ -1,14 +1,20 @@
 /** Judges a diagram by the engine's events up to its end. It uses none of the excerpt's code. */
+
 import { sum } from 'd3-array';
 import type { Excerpt } from '../../../analysis/excerpt/excerpt.ts';
 import type { SpacetimeDiagram } from '../../../graphics/scene/spacetime/diagram.ts';
+import { EVENT_STYLES } from '../../../graphics/scene/spacetime/event-styles.ts';
 import { messageLineOf } from '../../../graphics/scene/spacetime/message-lines.ts';
 import { findIllegibleTexts, sceneItems } from '../../../graphics/scene/texts.testkit.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import type { NoteOf, NoteType } from '../../../sim/aurora/notes/notes.ts';
+import { buildClusterView } from '../../../sim/aurora/view/cluster-view.ts';
+import type { World } from '../../../sim/aurora/view/view-actors.ts';
+import { isConsoleSession } from '../../../sim/database/statements/connections.ts';
 import { formatSpan } from '../../../text/span.ts';
+import { isOnDisk } from '../log/record-ledger.testkit.ts';
 import { check, checkText, type Verdict } from '../metrics/verdict.testkit.ts';
-import { WORD, WORD_SESSION } from './played-run.testkit.ts';
+import { WORD } from './played-run.testkit.ts';
 
 type Events = readonly AuroraEvent[];
 
@@ -21,10 +27,20 @@ function notesOf<T extends NoteType>(events: Events, type: T) {
 
 const hasFailed = ({ envelope, accepted }: AuroraEvent) => envelope.lost !== null || !accepted;
 
-const wordRecords = (events: Events) =>
-  notesOf(events, 'mtr-closed').flatMap(({ session, txn, records }) =>
-    session === WORD_SESSION && txn !== 0 ? records : [],
+const wordOf = ({ wordTexts }: Excerpt): string => /“(.+)”/.exec(wordTexts[0] ?? '')?.[1] ?? WORD;
+
+/** Returns the records of the console's transaction that wrote the word. */
+function wordRecords(events: Events, word: string) {
+  const typed = notesOf(events, 'mtr-closed').filter(
+    ({ session, txn }) => isConsoleSession(session ?? 0) && txn !== 0,
   );
+  const own = typed.find(({ records }) =>
+    records.some(({ delta }) => delta.kind === 'put-row' && JSON.stringify(delta).includes(word)),
+  );
+  return typed.flatMap(({ txn, session, records }) =>
+    txn === own?.txn && session === own.session ? records : [],
+  );
+}
 
 function drawnText({ scene }: SpacetimeDiagram, id: string): string | undefined {
   const item = sceneItems(scene).find((each) => each.id === id);
@@ -51,6 +67,8 @@ export function* judgePicture(diagram: SpacetimeDiagram, events: Events): Iterab
     const { x0, x1 } = messageLineOf(layout, visible);
     yield check('fits', x0 >= layout.leftPx && x1 <= layout.widthPx, `${x0} to ${x1}`);
   }
+  for (const { event } of layout.events.filter((each) => each.event.text === 'is restarting'))
+    yield checkText('restart mark', EVENT_STYLES[event.action].shape, 'ring');
   if (excerpt) yield check('fits', layout.fromUs <= excerpt.fromUs, 'the start is cut off');
 }
 
@@ -113,43 +131,43 @@ function missedRecords(own: Events, fromUs: number) {
   };
 }
 
-function* judgeMissed(text: string, own: Events, fromUs: number, wordLsn: number) {
+function* judgeMissed(text: string, own: Events, fromUs: number, wordLsn: number, word: string) {
   const { certain, possible } = missedRecords(own, fromUs);
   const isWithin = certain.size <= countIn(text) && countIn(text) <= possible.size;
   const bounds = `“${text}”, not ${certain.size} to ${possible.size}`;
   yield check(possible.size > 0 ? 'missed' : 'missed nothing', isWithin, bounds);
-  if (text.includes(WORD) || certain.has(wordLsn))
-    yield check('missed word', text.includes(WORD) && possible.has(wordLsn), bounds);
+  if (text.includes(word) || certain.has(wordLsn))
+    yield check('missed word', text.includes(word) && possible.has(wordLsn), bounds);
 }
 
-function* judgeFetched(text: string, own: Events, fromUs: number, wordLsn: number) {
+function* judgeFetched(text: string, own: Events, fromUs: number, wordLsn: number, word: string) {
   const fills = notesOf(own, 'gossip-filled').filter(({ us }) => us >= fromUs);
   const count = sum(fills, (each) => each.count);
   const hasWord = fills.some(({ sclFrom, sclTo }) => sclFrom < wordLsn && wordLsn <= sclTo);
   if (fills.some(({ byBlocks }) => byBlocks))
     yield check('fetched pages', text.startsWith('fetched pages'), text);
   else if (text || fills.length > 0) yield checkText('fetched', countIn(text), count);
-  if (text.includes(WORD)) yield check('fetched word', hasWord, text);
+  if (text.includes(word)) yield check('fetched word', hasWord, text);
 }
 
 export function* judgeCopies(excerpt: Excerpt, events: Events): Iterable<Verdict> {
   const { copies, notes, fromUs, group } = excerpt;
-  const wordLsn = wordRecords(events).findLast((each) => each.group === group)?.lsn ?? Number.NaN;
+  const word = wordOf(excerpt);
+  const wordLsn =
+    wordRecords(events, word).findLast((each) => each.group === group)?.lsn ?? Number.NaN;
   for (const { id } of copies) {
     const own = events.filter(({ envelope }) => envelope.to === id);
     const textOf = (kind: string) =>
       notes.find((each) => each.kind === kind && each.actor === id)?.texts[0] ?? '';
-    yield* judgeMissed(textOf('missed'), own, fromUs, wordLsn);
-    yield* judgeFetched(textOf('fetched'), own, fromUs, wordLsn);
+    yield* judgeMissed(textOf('missed'), own, fromUs, wordLsn, word);
+    yield* judgeFetched(textOf('fetched'), own, fromUs, wordLsn, word);
   }
 }
 
 export function* judgeClient(excerpt: Excerpt, events: Events): Iterable<Verdict> {
   const { notes, wordTexts, commit, title } = excerpt;
   const commits = events.flatMap(({ envelope: { message }, timeUs }) =>
-    message.type === 'REPLY' && message.commit
-      ? { ...message.commit, session: message.session, timeUs }
-      : [],
+    message.type === 'REPLY' && message.commit ? { ...message.commit, timeUs } : [],
   );
   const [request, outcome] = ['request', 'outcome'].map((kind) =>
     notes.find((each) => each.kind === kind),
@@ -169,8 +187,8 @@ export function* judgeClient(excerpt: Excerpt, events: Events): Iterable<Verdict
     const inside = commits.filter(({ timeUs }) => timeUs > atUs + 50_000 && timeUs < untilUs);
     yield checkText('stop', inside.length, 0);
   }
-  const records = wordRecords(events);
-  if (title.includes(WORD) && records.length > 0)
+  const records = wordRecords(events, wordOf(excerpt));
+  if (title.includes(wordOf(excerpt)) && records.length > 0)
     yield check(
       'own write',
       records.some(({ lsn }) => lsn === commit?.lsn),
@@ -193,6 +211,22 @@ export function* judgeClient(excerpt: Excerpt, events: Events): Iterable<Verdict
     yield checkText(
       'word committed',
       fate.includes('” committed'),
-      commits.some(({ session }) => session === WORD_SESSION),
+      commits.some((each) => each.lsn === lsn),
     );
+}
+
+export function* judgeDisks(excerpt: Excerpt, events: Events, world: World): Iterable<Verdict> {
+  const said = /is on (\d+|no) disk/.exec(excerpt.wordTexts[0] ?? '')?.[1];
+  if (!said) return;
+  const { group, lsn } = wordRecords(events, wordOf(excerpt)).find(
+    ({ delta }) => delta.kind === 'put-row',
+  )!;
+  const states = notesOf(events, 'node').filter(({ state }) =>
+    ['lost', 'restarting'].includes(state),
+  );
+  const holders = buildClusterView(world).groups[group]!.segments.filter(
+    ({ id, host }) =>
+      states.findLast((each) => each.host === host)?.state !== 'lost' && isOnDisk(world, id, lsn),
+  );
+  yield checkText('word disks', said, String(holders.length || 'no'));
 }

@@ -1,7 +1,9 @@
 /** Plays one of the sweep's scripts with a reader's word added, and keeps every event. */
+
 import { RunRecording } from '../../../analysis/account/run-recording.ts';
 import type { RunSource } from '../../../analysis/excerpt/scope.ts';
 import { writeWordAct } from '../../../lessons/captions/stepper/word-acts.ts';
+import { wordOfAct } from '../../../scenario/acts/written-words.ts';
 import { createWorld } from '../../../scenario/open.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
@@ -13,15 +15,14 @@ import { runOf } from '../metrics/sweep.testkit.ts';
 
 export const WORD = 'mango';
 /** No script uses this session. */
-export const WORD_SESSION = FIRST_CONSOLE_SESSION + 2;
+const WORD_SESSION = FIRST_CONSOLE_SESSION + 2;
 
-const WORD_ACTS: readonly Act[] = [
-  { op: 'reserve-row', id: 2000 },
-  { ...writeWordAct(2000, WORD), session: WORD_SESSION },
-];
+/** An UPDATE counts as the reader's word only if it follows this act. */
+const RESERVE: Act = { op: 'reserve-row', id: 2000 };
+const WORD_ACTS: readonly Act[] = [RESERVE, { ...writeWordAct(2000, WORD), session: WORD_SESSION }];
 
-/** The word follows the script's step number `wordStep`. */
-export function playScript(script: Script, wordStep: number) {
+/** The word follows the script's step number `wordStep`, which is null if it has its own words. */
+export function playScript(script: Script, wordStep: number | null) {
   let run = runOf(script);
   const world = createWorld(run);
   let recording = RunRecording.start(run, world);
@@ -47,7 +48,7 @@ export function playScript(script: Script, wordStep: number) {
   play([], 10);
   let step = 0;
   for (const [acts, waitMs] of script.steps(() => buildClusterView(world))) {
-    play(acts, waitMs);
+    play(wordStep === null && acts.some(wordOfAct) ? [RESERVE, ...acts] : acts, waitMs);
     if (step++ === wordStep) play(WORD_ACTS, 5);
   }
   const endUs = world.position.timeUs;
@@ -62,13 +63,13 @@ export function playScript(script: Script, wordStep: number) {
     run: () => run,
     forkBeforeAct: (index) => forkAt(({ applied }) => applied <= index),
   };
-  const viewAt = (us: Micros) => {
+  const worldAt = (us: Micros) => {
     const fork = forkAt(({ position }) => position.timeUs <= us);
     while (fork.hasEventBy(endOfInstant(us))) fork.step();
-    return buildClusterView(fork);
+    return fork;
   };
   const accountAt = (us: Micros) => recording.accountAt(endOfInstant(us));
-  return { source, events, endUs, viewAt, accountAt };
+  return { source, events, endUs, worldAt, accountAt };
 }
 
 export type PlayedRun = ReturnType<typeof playScript>;

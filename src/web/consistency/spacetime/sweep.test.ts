@@ -17,13 +17,14 @@ const SEEDS: Record<Family, readonly number[]> = {
   application: [1, 2],
   locks: [1, 2],
   busy: [3],
-  word: [],
+  word: [1, 2],
 };
 
 const EXPECTED = [
   ...['legible', 'lane order', 'message', 'cross', 'no cross', 'fits', 'caption', 'own write'],
   ...['acks', 'quorum', 'no quorum', 'durable', 'committed', 'not committed', 'stop'],
   ...['missed', 'missed nothing', 'missed word', 'fetched', 'word committed', 'word survived'],
+  ...['word disks', 'headline', 'restart mark'],
 ];
 /** More than the player caches. */
 const LONG_RUN_EVENTS = 50_000;
@@ -35,9 +36,10 @@ const counts: Record<string, number> = {};
 const totals = { runs: runs.length, checks: 0, maxEvents: 0 };
 
 it.each(runs)('draws only what the engine did in %s run %i', (family, seed) => {
-  const played = playScript(FAMILIES[family](seed), seed % 3);
+  const played = playScript(FAMILIES[family](seed), family === 'word' ? null : seed % 3);
   const verdicts = [...sweep(played)];
   for (const { kind } of verdicts) counts[kind] = (counts[kind] ?? 0) + 1;
+  if (family === 'word') expect(verdicts.map(({ kind }) => kind)).toContain('word disks');
   totals.checks += verdicts.length;
   totals.maxEvents = Math.max(totals.maxEvents, played.events.length);
   expect(verdicts.flatMap(({ falsehood }) => falsehood ?? [])).toEqual([]);

@@ -1,4 +1,5 @@
 /** Draws each entry of a run as Space-time does, and has the engine's events judge the marks. */
+
 import { recordExcerpt } from '../../../analysis/excerpt/record-excerpt.ts';
 import type { Replay } from '../../../analysis/excerpt/scope.ts';
 import { findExcerptEnd } from '../../../analysis/excerpt/subject.ts';
@@ -6,8 +7,9 @@ import { MessageHistory } from '../../../analysis/messages/message-history.ts';
 import { renderSpacetimeDiagram } from '../../../graphics/scene/spacetime/diagram.ts';
 import { spacetimeOptions } from '../../../graphics/scene/spacetime/options.testkit.ts';
 import { testViewport, VIEWPORT_SIZES } from '../../../graphics/scene/texts.testkit.ts';
+import { buildClusterView } from '../../../sim/aurora/view/cluster-view.ts';
 import { check, type Verdict } from '../metrics/verdict.testkit.ts';
-import { judgeClient, judgeCopies, judgePicture, judgeWrite } from './judge.testkit.ts';
+import { judgeClient, judgeCopies, judgeDisks, judgePicture, judgeWrite } from './judge.testkit.ts';
 import type { PlayedRun } from './played-run.testkit.ts';
 
 function finish<T>(work: Replay<T>): T {
@@ -15,7 +17,7 @@ function finish<T>(work: Replay<T>): T {
 }
 
 /** Yields what a click on each entry shows. */
-function* clickEntries({ source, endUs, accountAt, viewAt }: PlayedRun) {
+function* clickEntries({ source, endUs, accountAt, worldAt }: PlayedRun) {
   const whole = accountAt(endUs);
   for (const listed of whole.entries) {
     const toUs = finish(findExcerptEnd({ source, account: whole, entry: listed }));
@@ -23,19 +25,20 @@ function* clickEntries({ source, endUs, accountAt, viewAt }: PlayedRun) {
     const entry = account.entries.find(({ key }) => key === listed.key);
     if (!entry) throw new Error(`“${listed.title}” is not listed at the end of its span.`);
     const excerpt = finish(recordExcerpt({ source, account, entry, toUs }, null));
-    const view = viewAt(toUs);
+    const world = worldAt(toUs);
+    const view = buildClusterView(world);
     const options = spacetimeOptions({ excerpt, nowUs: toUs, group: excerpt.group });
     const [wide, narrow] = [VIEWPORT_SIZES[0], VIEWPORT_SIZES[2]].map((size) =>
       renderSpacetimeDiagram(view, excerpt.history, options, testViewport(size)),
     );
-    yield { excerpt, wide: wide!, narrow: narrow! };
+    yield { entry, world, excerpt, wide: wide!, narrow: narrow! };
   }
 }
 
 const MAX_MESSAGES = 120;
 
 export function* sweep(played: PlayedRun): Iterable<Verdict> {
-  for (const { excerpt, wide, narrow } of clickEntries(played)) {
+  for (const { entry, world, excerpt, wide, narrow } of clickEntries(played)) {
     const events = played.events.filter(({ timeUs }) => timeUs <= excerpt.toUs);
     const history = new MessageHistory();
     for (const event of events.slice(-1_500)) history.read(event);
@@ -46,6 +49,8 @@ export function* sweep(played: PlayedRun): Iterable<Verdict> {
       check('entry', length <= MAX_MESSAGES, `${length} messages`),
       ...[wide, narrow, latest].flatMap((each) => [...judgePicture(each, events)]),
       ...[wide, latest].flatMap((each) => [...judgeWrite(each, events)]),
+      check('headline', excerpt.headline.startsWith(entry.title), excerpt.headline),
+      ...judgeDisks(excerpt, events, world),
       ...judgeCopies(excerpt, events),
       ...judgeClient(excerpt, events),
     ])

@@ -67,6 +67,7 @@ export const LEGEND_ENTRIES_BY_VIEW: Partial<Readonly<Record<ViewTab, readonly L
 /** For each view, a note that explains the parts that have no legend symbol. */
 const LEGEND_NOTES_BY_VIEW: Partial<Readonly<Record<ViewTab, string>>> = {
   cluster: CLUSTER_LEGEND_NOTE,
+  log: 'These symbols appear when you zoom in to single records. Zoomed out, a dark green block is your own durable write, and the key below the picture names the other blocks.',
   spacetime:
     'Highlighted messages could have affected the write, or the item under the pointer. A break across the lanes marks skipped idle time and shows its length.',
   fleet:

@@ -40,8 +40,14 @@ export interface ExportedPicture {
   png(scale: number): Promise<Blob>;
 }
 
-function viewLegend(view: ViewTab, showsTracks: boolean): readonly LegendRow[] {
-  const [entries = [], note] = [LEGEND_ENTRIES_BY_VIEW[view], legendNoteOf(view, showsTracks)];
+function viewLegend(
+  view: ViewTab,
+  showsTracks: boolean,
+  names?: readonly string[],
+): readonly LegendRow[] {
+  if (names?.length === 0) return [];
+  const [all = [], note] = [LEGEND_ENTRIES_BY_VIEW[view], legendNoteOf(view, showsTracks)];
+  const entries = all.filter(({ name }) => names?.includes(name) ?? true);
   return note ? [...entries, { name: '', description: note }] : entries;
 }
 
@@ -65,7 +71,7 @@ export function captureCurrentPicture(
   } = currentExportCaption(page);
   const legend = page.viewExports.overrides
     ? LESSON_LEGEND
-    : viewLegend(tab, page.store.getState().metricsChart === 'tracks');
+    : viewLegend(tab, page.store.getState().metricsChart === 'tracks', scene.legendNames);
   const figure = buildExportFigure(
     scene,
     { title, caption, facts, link, legend },

@@ -1,7 +1,9 @@
 /** The tools have no caption of their own. They add a view's words and a stepped event to the first screen's. */
+
 import { useContext, useLayoutEffect } from 'react';
 import { useStore } from 'zustand';
 import type { ViewLead } from '../../../app/store/ui-state.ts';
+import type { ViewTab } from '../../../app/store/views.ts';
 import type { Caption } from '../../../text/caption.ts';
 import { useAppState } from '../../kit/hooks/page.ts';
 import { SandboxPageContext } from '../../questions/sandbox-context.ts';
@@ -21,6 +23,13 @@ function leadingCaption(
   const leads = isNews ? !caption.id.startsWith('notice.') : isQuiet && !event;
   return leads ? { id, claim: {}, headline, detail } : null;
 }
+
+/** Log and Space-time do not follow a statement's connection, so their own caption leads instead. */
+const withoutSqlProgress = (screen: SandboxScreen, tab: ViewTab): SandboxScreen =>
+  (tab === 'log' || tab === 'spacetime') &&
+  /^act\.sql-(reconnecting|running|answered)/.test(screen.caption.id)
+    ? { ...screen, isQuiet: true }
+    : screen;
 
 export function CaptionAdditions(): null {
   const page = useContext(SandboxPageContext)();
@@ -44,7 +53,7 @@ export function CaptionAdditions(): null {
       main: lead?.main,
       captionFor: (screen) =>
         (lead && leadingCaption(screen, lead, view.text, event)) ??
-        captionInView(screen, tab, view?.text, event),
+        captionInView(withoutSqlProgress(screen, tab), tab, view?.text, event),
       linksFor: (links) =>
         tab === 'lab'
           ? first

@@ -37,6 +37,7 @@ it('finds a word’s own acks and commit long after the write, and keeps them af
   const counts = () =>
     [/UPDATE/, / acks LSN/, /the commit/, /crashed/].map((each) => listed(each).length);
   expect(counts()).toEqual([1, 6, 1, 0]);
+  expect(listed(/ acks LSN.*\(your “Mango”\)/)).toHaveLength(6);
   await user.click(get('button', /^\d.*UPDATE/));
   expect(currentPage().player.position().timeUs).toBeLessThan(6_000);
   expect(counts()).toEqual([1, 6, 1, 0]);

@@ -29,6 +29,7 @@ function shortEventText({ action, step, page, text }: ActorLocalEvent): string {
     case 'page in':
       return `page ${page}`;
     case 'down':
+    case 'starting':
     case 'up':
       return text.replace(/^is /, '');
     default:
@@ -68,7 +69,10 @@ function eventLabel(
 ): MarkLabel | null {
   const { priority } = EVENT_STYLES[event.action];
   // An excerpt's notes say more about these.
-  if (priority === undefined || (layout.options.excerpt && ['down', 'fill'].includes(event.action)))
+  if (
+    priority === undefined ||
+    (layout.options.excerpt && ['down', 'starting', 'fill'].includes(event.action))
+  )
     return null;
   const fill = eventOpacity(layout, event) < 1 ? colors.faint : colors.text;
   const texts = [shortEventText(event)];

@@ -50,7 +50,7 @@ function* resultNotes(
   yield {
     actor: query?.from ?? commit.instance,
     us: Math.max(fromUs + 1, query?.sentUs ?? commit.closedUs),
-    texts: [own && value !== null ? `${own} ${word}` : (own ?? word)],
+    texts: [own && value !== null ? `${own} ${word}` : (own ?? write.name)],
     color: 'text',
   };
   if (reply) yield { actor: reply.to, us: reply.dueUs, texts: ['committed'], color: 'ackText' };

@@ -76,7 +76,7 @@ export const WRITE_PATH_NARRATORS: NoteNarrators<WritePathNote['type']> = {
   }),
   'commit-returned': ({ txn, lsn, session, waitedUs }, { nameOf, reporter }) => ({
     glyph: 'commit',
-    sentence: `${nameOf(reporter)} acknowledges the commit of ${txnDisplayName(txn)} after ${formatDuration(waitedUs)}`,
+    sentence: `${nameOf(reporter)} acknowledges the commit of ${txnDisplayName(txn)} after ${formatDuration(waitedUs)} in the commit queue`,
     why: `The VDL has reached its commit record, LSN ${lsn}, so the writer replies to ${sessionDisplayName(session)}.`,
     rule: PUBLISHED_RULES.commit,
     refs: { txns: [txn], lsns: [singleLsnRange(lsn)], instances: [reporter] },

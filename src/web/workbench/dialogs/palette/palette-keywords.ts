@@ -69,7 +69,13 @@ export const COMMAND_KEYWORDS: Readonly<Record<string, readonly string[]>> = {
     'messages',
     'latency of messages',
   ],
-  'view-fleet': ['hexagons', 'whole volume', 'all protection groups', 'thousands of nodes'],
+  'view-fleet': [
+    'fleet view',
+    'hexagons',
+    'whole volume',
+    'all protection groups',
+    'thousands of nodes',
+  ],
   'view-metrics': [
     'chart',
     'charts',

@@ -29,7 +29,11 @@ export function PublishCaption(props: PublishCaptionProps): null {
     setViewCaption({
       text,
       action: action && current(action),
-      lead: lead && { ...lead, main: current(lead.main), actions: lead.actions.map(current) },
+      lead: lead && {
+        ...lead,
+        main: lead.main && current(lead.main),
+        actions: lead.actions.map(current),
+      },
     });
   }, [setViewCaption, JSON.stringify(props)]);
   useEffect(() => () => setViewCaption(null), [setViewCaption]);

@@ -1,12 +1,13 @@
 import { expect, it } from 'vitest';
 import { sceneTexts } from '../../../../graphics/scene/texts.testkit.ts';
-import { writeWordAct } from '../../../../lessons/captions/stepper/word-acts.ts';
+import { readRowAct, writeWordAct } from '../../../../lessons/captions/stepper/word-acts.ts';
 import { createHomeRun } from '../../../../scenario/home-run.ts';
 import { encodeLink } from '../../../../scenario/links/link.ts';
 import type { Run } from '../../../../scenario/run.ts';
 import { createTerabyteRun } from '../../../../scenario/terabyte-run.ts';
 import type { Act } from '../../../../sim/aurora/intervention.ts';
 import { lastWrittenGroupId } from '../../../../status/components/groups.ts';
+import { captureCurrentPicture } from '../../../share/export/picture.ts';
 import { expand, pageText } from '../../../testing/lessons.testkit.ts';
 import { currentPage, renderPage, runFramesUntil } from '../../../testing/render.testkit.tsx';
 import {
@@ -18,6 +19,7 @@ import {
   openView,
   press,
   reopenLink,
+  seek,
 } from '../../../testing/workbench.testkit.ts';
 
 type TimedAct = readonly [ms: number, act: Act];
@@ -121,4 +123,82 @@ it('at 1 TB, shows a write that the dead node missed, and finds a recovery that 
   await showEntry('Killed B6');
   expect(texts()).toContain('B6');
   expect(texts().join()).toContain('missed 3 records');
+});
+
+const headline = () => document.getElementById('headline');
+
+it('recaps the word and the outage as of the playhead, and says whose write it shows', async () => {
+  await open(createHomeRun(), OUTAGE, 2_500);
+  await waitForTitle('writes stopped for 773 ms (no write quorum).');
+  expect(texts()).toContain('Your “mango” committed, and is on 6 disks.');
+  // Playback repaints the scroll area without the heading.
+  expect(currentPage().viewExports.snapshot('light')?.scrollArea?.y).toBeGreaterThan(20);
+  await seek(1_900_000);
+  expect(texts()).toContain('Writes have stopped.');
+  expect(texts()).toContain('Your “mango” committed, and is on 5 disks.');
+  await seek(500_000);
+  expect(texts().join()).not.toMatch(/mango|stopped/);
+  await expand('Figures and controls');
+  await click('button', 'Quorum write');
+  await waitForTitle('the app’s “');
+});
+
+it('recaps a word that a recovery discarded after its client had lost the connection', async () => {
+  const nodes = ['A1', 'A2', 'B1', 'B2', 'C1', 'C2'];
+  const restarts = [...nodes, 'W'].map((target): TimedAct => [720, { op: 'restore', target }]);
+  await open(
+    createHomeRun(),
+    [
+      ...WORD,
+      ...nodes.map((id) => kill(650, id)),
+      [660, { op: 'reserve-row', id: 2000 }],
+      [660, writeWordAct(2000, 'lemon')],
+      kill(700, 'W'),
+      ...restarts,
+    ],
+    2_000,
+  );
+  await waitForTitle('lemon');
+  expect(texts()).toContain('Your “lemon” was discarded by the recovery.');
+});
+
+it.each([0, 1])('heads each entry with its own outcome, with kills %i ms apart', async (gapMs) => {
+  await open(createHomeRun(), WORD, 1_200);
+  for (const target of ['A1', 'B2', 'C1']) {
+    await intervene({ op: 'crash', target });
+    if (gapMs) await advanceMs(gapMs);
+  }
+  await advanceMs(300);
+  await intervene({ op: 'restore', target: 'A1' });
+  await intervene({ op: 'crash', target: 'W' });
+  await advanceMs(100);
+  const [update] = writeWordAct(2000, 'mango').statements.filter((each) => each.kind === 'update');
+  await intervene(readRowAct(update!));
+  await advanceMs(9_000);
+  for (const title of ['Killed A1', 'Killed C1', 'Restarted A1', 'Killed the writer']) {
+    await showEntry(title);
+    await runFramesUntil(() => !!headline()?.textContent?.startsWith(title));
+    expect(texts().join().includes('writes stopped'), title).toBe(title !== 'Killed A1');
+  }
+  await click('button', 'Show all messages');
+  for (const view of ['Cluster', 'Log', 'Space-time']) {
+    await openView(view);
+    expect(headline()?.textContent?.includes('The SQL'), view).toBe(view === 'Cluster');
+  }
+});
+
+it('exports only the legend entries that the picture needs, and tells equal words apart', async () => {
+  await open(
+    createHomeRun(),
+    [...WORD, [650, writeWordAct(2000, 'lemon')], [700, writeWordAct(2000, 'mango')]],
+    800,
+  );
+  const exported = () =>
+    captureCurrentPicture(currentPage(), { theme: 'light', transparent: false, link: '' })?.svg();
+  expect(await exported()).toContain('Round trip');
+  expect(await exported()).not.toContain('Delayed read');
+  await openView('Log');
+  await waitForTitle('your earlier “mango”');
+  expect(await exported()).toContain('your latest “mango”');
+  expect(await exported()).not.toContain('Garbage-collected');
 });

@@ -8,6 +8,7 @@ import type { ViewAction } from '../../../../app/store/ui-state.ts';
 import type { SpacetimeDiagram } from '../../../../graphics/scene/spacetime/diagram.ts';
 import {
   commitLatencyBreakdown,
+  spacetimeCaption,
   writeStatusLabel,
 } from '../../../../graphics/scene/spacetime/write-text.ts';
 import { formatNumber } from '../../../../text/format.ts';
@@ -53,7 +54,7 @@ function useEntryAction(isShown: boolean): ViewAction | null {
  * breakdown of the displayed write. It also sets the caption.
  */
 export function SpacetimePanel({
-  diagram: { description, layout },
+  diagram: { layout },
   findPattern,
   onCompressIdleChange,
 }: SpacetimePanelProps) {
@@ -101,7 +102,10 @@ export function SpacetimePanel({
   return (
     <>
       <PublishCaption
-        text={excerpt?.caption ?? description}
+        text={excerpt?.headline ?? spacetimeCaption(layout)}
+        {...(excerpt && {
+          lead: { id: 'view.entry', detail: excerpt.detail, isNews: true, actions: [] },
+        })}
         action={
           entryAction ??
           (isBlocked

@@ -6,6 +6,7 @@
  * failover, and `keyboard-navigation.ts` moves a cursor between events. `spacetime-table.tsx` is
  * the table version.
  */
+
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
 import { markedStatementOf } from '../../../../app/own-statement/marks.ts';
 import type { ZoomStep } from '../../../../graphics/render/zoom-gestures.ts';
@@ -26,6 +27,7 @@ import {
 } from '../../../../graphics/scene/spacetime/diagram-cache.ts';
 import { streakIdOfTarget } from '../../../../graphics/scene/spacetime/expanded-pill.ts';
 import { frameTimeAxis } from '../../../../graphics/scene/spacetime/framing.ts';
+import { withLegend } from '../../../../graphics/scene/spacetime/legend.ts';
 import {
   END_PADDING_PX,
   MAX_PX_PER_MS,
@@ -44,6 +46,7 @@ import { SpacetimeTable } from './spacetime-table.tsx';
 import { type ShownExcerpt, shownEntryKey, useExcerpt } from './use-excerpt.ts';
 import { type SpacetimeReadout, useFindMessagePattern } from './use-find-pattern.ts';
 import { MESSAGE_HISTORY, useMessageHistory } from './use-message-history.ts';
+import { useRecap } from './use-recap.ts';
 
 const KEYBOARD_HINT =
   'Arrow keys move between events, Enter selects one, Page Up and Page Down scroll, and + and − zoom.';
@@ -78,7 +81,7 @@ function MessageDiagram({ excerpt, entryKey, isLoading }: ShownExcerpt) {
   const latest = useMessageHistory();
   const history = () => excerpt?.history ?? latest();
   const drawFrame = useFrames(entryKey, isLoading);
-  const readOwn = useOwnStatement();
+  const [readOwn, readRecap] = [useOwnStatement(), useRecap()];
   const group = useAppState(({ focusGroup, focusPinned }) =>
     excerpt && !focusPinned ? excerpt.group : focusGroup,
   );
@@ -123,7 +126,7 @@ function MessageDiagram({ excerpt, entryKey, isLoading }: ShownExcerpt) {
       collapseIdle,
       endUs,
       expandedStreak,
-      marked: excerpt ? null : markedStatementOf(readOwn()),
+      ...(!excerpt && { marked: markedStatementOf(readOwn()), recap: readRecap() }),
     };
     return renderSpacetimeDiagram(player.view(), history(), display, viewport, cache);
   };
@@ -143,7 +146,7 @@ function MessageDiagram({ excerpt, entryKey, isLoading }: ShownExcerpt) {
         return diagram;
       }}
       isReady={() => !isLoading}
-      print={(viewport) => render(viewport)}
+      print={(viewport) => withLegend(render(viewport))}
     >
       {(diagram) => (
         <SpacetimePanel {...{ diagram, findPattern }} onCompressIdleChange={setCompressIdle} />

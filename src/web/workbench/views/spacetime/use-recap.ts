@@ -1,0 +1,22 @@
+import { useState, useSyncExternalStore } from 'react';
+import { type Recap, recapRun } from '../../../../analysis/excerpt/recap.ts';
+import { createMemo } from '../../../../graphics/scene/drawing/memo.ts';
+import { usePage } from '../../../kit/hooks/page.ts';
+import { useAccountFeed } from './use-excerpt.ts';
+
+/** Returns a function that gives the recap at the playhead. Frames between two events share one. */
+export function useRecap(): () => Recap | undefined {
+  const { player, ownStatement } = usePage();
+  const { subscribe, getState } = useAccountFeed().state;
+  const [memo] = useState(createMemo<Recap>);
+  // Playback redraws the picture anyway.
+  useSyncExternalStore(subscribe, () => player.isPlaying() || getState().account);
+  return () => {
+    const [{ account }, view] = [getState(), player.view()];
+    if (!account) return undefined;
+    return memo([account, view], () => {
+      const writes = ownStatement.writes();
+      return player.inspect((world) => recapRun(account, writes, world, view));
+    });
+  };
+}

@@ -204,6 +204,7 @@ test('the workbench renders every view and runs SQL', async ({ visitor, site }) 
     );
     await expectPoll(() => visitor.count('main [aria-busy=true]')).toBe(0);
     await expectPoll(() => countCanvasColors(visitor)).toBeGreaterThan(50);
+    if (id === 'compare') await visitor.expectText('#main-button', 'Race “hello” on both');
   }
   await visitor.click('Play');
   await visitor.click('SQL');

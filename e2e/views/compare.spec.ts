@@ -1,3 +1,4 @@
+import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import { center } from '../../src/graphics/scene/drawing/geometry.ts';
 import { drawnBox, pressAt } from '../drawn-machines.ts';
@@ -255,6 +256,33 @@ test.describe('from the first screen', () => {
     await expect(page.getByRole('group', { name: /recovery/i }).first()).toBeVisible();
   });
 
+  test('a race folds the figures, and the page keys step it unless the picture has the focus', async ({
+    page,
+  }) => {
+    await openFromMenu(page);
+    await expect(summaryTable(page)).toHaveCount(0);
+    await page.keyboard.press('PageUp');
+    await expect(captionRegion(page)).toContainText('Both databases get');
+    // A zone's button exists once the focus has entered the picture.
+    await button(page, 'Kill MySQL’s standby').focus();
+    await button(page, 'Kill MySQL’s zone B').press('PageDown');
+    await expect(captionRegion(page)).toContainText('Aurora has committed.');
+    await picture(page).press('PageUp');
+    await expect(button(page, 'Show both clusters')).toBeVisible();
+  });
+
+  test('an exported picture explains the clusters, and no arcs', async ({ page }) => {
+    await openFromMenu(page);
+    await button(page, 'Share').click();
+    for (const name of ['More options', 'Picture'])
+      await page.getByText(name, { exact: true }).click();
+    const download = page.waitForEvent('download');
+    await button(page, 'SVG').click();
+    const svg = await readFile(await (await download).path(), 'utf8');
+    expect(svg).toContain('not yet durable');
+    expect(svg).not.toMatch(/\barcs?\b/);
+  });
+
   test('the end of the story’s part 2 leads here', async ({ page }) => {
     await openPage(page, '#q=only-log');
     await page.getByRole('button', { name: /Over 100 times/ }).click();
@@ -267,6 +295,8 @@ test.describe('from the first screen', () => {
   test('a phone shows one side, and a kill there reaches the other', async ({ page }) => {
     await page.setViewportSize(PHONE);
     await openFromMenu(page);
+    await expect(button(page, 'Kill R1')).toBeVisible();
+    await button(page, 'Show MySQL').click();
     await expect(button(page, 'Kill R1')).toHaveCount(0);
     await pressAt(page, center(await drawnBox(page, 'mysqlB.plate')), false);
     await button(page, 'Show Aurora').click();

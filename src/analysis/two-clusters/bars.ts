@@ -4,12 +4,12 @@ import { quoteWord } from '../../text/word.ts';
 import type { ComparedTransaction } from '../compare/comparison-moment.ts';
 import type { BarSpan, WriteBars } from './model.ts';
 import type { WordHop } from './mysql-course.ts';
-import type { WordRace } from './race.ts';
+import type { RaceMoment } from './words.ts';
 
 type Interval = Pick<BarSpan, 'fromUs' | 'toUs'>;
 
 const ROUND_TRIP = ['one round trip', 'round trip', '1 trip'];
-const BINLOG = ['the same chain again, for the binlog', 'again, for the binlog', 'binlog'];
+const BINLOG = ['the chain again, for the binlog', 'again, for the binlog', 'binlog'];
 
 function spanOver(
   hops: readonly Interval[],
@@ -26,8 +26,10 @@ function hopName({ to, isAck }: WordHop): string {
   return zone && to === MIRROR_IDS[zone] ? 'mirror' : 'disk';
 }
 
-export function raceBars({ word, fromUs, aurora, mysql }: WordRace): WriteBars {
-  const [, sent, , durable, answered] = aurora.write?.stages ?? [];
+export function raceBars({ word, fromUs, aurora, mysql, write }: RaceMoment): WriteBars {
+  // In a large volume, the look-ahead can end before Aurora's commit.
+  const known = aurora.outcomeUs === null ? write : aurora.write;
+  const [, sent, , durable, answered] = known?.stages ?? [];
   const hopsOf = (block: WordHop['block']) => mysql.hops.filter((each) => each.block === block);
   const trip = sent && durable ? [{ fromUs: sent.timeUs, toUs: durable.timeUs }] : [];
   return {

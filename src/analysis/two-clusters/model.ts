@@ -34,6 +34,7 @@ export interface MysqlZone {
   readonly isDown: boolean;
   /** True if the primary has stopped writing to these disks. */
   readonly isStale: boolean;
+  readonly isResyncing: boolean;
   readonly server: MysqlServer;
   readonly disks: readonly [volume: MysqlDisk, mirror: MysqlDisk];
 }
@@ -60,7 +61,8 @@ export interface MysqlModel {
   /** True if the primary accepts connections. Its writes may still be stopped. */
   readonly isOpen: boolean;
   readonly isStopped: boolean;
-  readonly hasWaitingCommit: boolean;
+  /** In a race, this is the word's client. */
+  readonly client: { readonly name: string; readonly state: 'idle' | 'waiting' | 'committed' };
   readonly hasRow: boolean;
   /** The number of redo records that the primary replayed before it opened, if it had to recover. */
   readonly replayed: number | null;

@@ -110,6 +110,18 @@ class WordFollower implements MysqlCourse {
   }
 }
 
+const MAX_RECONNECT_US = millis(2_000);
+
+/** The strip ends an outage when a client next gets a commit, which is later than MySQL opens. */
+function findOutageEndUs(fork: BaselineKernel, openUs: Micros): Micros {
+  for (const { timeUs, notes, sent } of eventsWithin(fork, openUs, MAX_EVENTS)) {
+    if (timeUs > openUs + MAX_RECONNECT_US) break;
+    const reply = sent.find(({ type }) => type === 'REPLY');
+    if (reply && notes.some(({ type }) => type === 'commit-returned')) return reply.atUs;
+  }
+  return openUs;
+}
+
 /** `fork` must stand before the word's UPDATE. */
 export function followWordOnMysql(
   fork: BaselineKernel,
@@ -117,12 +129,14 @@ export function followWordOnMysql(
   row: RowAddress,
 ): MysqlCourse {
   const follower = new WordFollower(fork, word, row);
+  let hasJustOpened = false;
   for (const event of eventsWithin(fork, word.update.at.timeUs, MAX_EVENTS)) {
     follower.read(event);
+    hasJustOpened = event.notes.some(({ type }) => type === 'recovered');
     if (follower.reply && follower.endUs !== null) break;
   }
   const { hops, reply, endUs } = follower;
-  return { hops, reply, endUs };
+  return { hops, reply, endUs: endUs && hasJustOpened ? findOutageEndUs(fork, endUs) : endUs };
 }
 
 export interface Resumption {
@@ -130,12 +144,12 @@ export interface Resumption {
   readonly isTakeover: boolean;
 }
 
-/** Returns when a stopped MySQL can write again, or null if it does not do so by itself. */
+/** Returns when a stopped MySQL writes again, or null if it does not do so by itself. */
 export function findResumption(fork: BaselineKernel): Resumption | null {
   const before = primaryZone(fork);
   for (const { timeUs } of eventsWithin(fork, fork.position.timeUs, MAX_EVENTS))
     if (!buildBaselineView(fork).isStopped)
-      return { atUs: timeUs, isTakeover: primaryZone(fork) !== before };
+      return { isTakeover: primaryZone(fork) !== before, atUs: findOutageEndUs(fork, timeUs) };
   return null;
 }
 

@@ -3,6 +3,7 @@ import { type ClickAction, clickActionFor } from '../../scenario/acts/click-acti
 import { auroraCounterpartOf, whyMysqlOnly } from '../../scenario/comparison/fair-faults.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
+import type { Micros } from '../../sim/engine/time.ts';
 import {
   actorsInZone,
   INSTANCE_IDS,
@@ -16,7 +17,7 @@ import { formatCount } from '../../text/format.ts';
 import type { Note, Wordings } from '../cluster-model/model.ts';
 import { type RowAddress, valueInPage, valueInRecord } from '../requests/row/row-value.ts';
 import type { MysqlDisk, MysqlFlight, MysqlMachine, MysqlModel, MysqlServer } from './model.ts';
-import type { WordHop } from './mysql-course.ts';
+import type { MysqlCourse } from './mysql-course.ts';
 import {
   contentsOf,
   instanceIn,
@@ -36,7 +37,10 @@ export interface MysqlSource {
   readonly replayed: number | null;
   readonly config: ClusterConfig;
   /** In a race, only the word's blocks are shown, because others would seem to be part of it. */
-  readonly onlyHops: readonly WordHop[] | undefined;
+  readonly course: MysqlCourse | undefined;
+  readonly nowUs: Micros;
+  /** The LSN of the latest commit. */
+  readonly committedLsn: number;
 }
 
 interface Context extends MysqlSource {
@@ -99,6 +103,7 @@ function serverNote({ world, replayed, written, primaryAz }: Context, az: Zone):
   const warn = (...wordings: Wordings): Note => ({ wordings, tone: 'warn' });
   switch (stateOf(world, az)) {
     case 'open':
+      if (buildBaselineView(world).isStopped) return warn('cannot commit', 'stalled');
       if (replayed === null)
         return { wordings: ['answers all queries', 'all queries'], tone: 'plain' };
       return warn(`replayed ${formatCount(replayed, 'record')}`, `replayed ${replayed}`);
@@ -171,9 +176,9 @@ function deriveDisk(context: Context, id: string, names: Wordings): MysqlDisk {
   };
 }
 
-function deriveFlights({ world, row, onlyHops }: Context): readonly MysqlFlight[] {
+function deriveFlights({ world, row, course }: Context): readonly MysqlFlight[] {
   return world.pending
-    .filter(({ order }) => !onlyHops || onlyHops.some(({ id }) => id === order))
+    .filter(({ order }) => !course || course.hops.some(({ id }) => id === order))
     .flatMap(({ order: id, from, to, sentUs: fromUs, atUs: toUs, message }): MysqlFlight[] => {
       const hop = { id, from, to, fromUs, toUs };
       if (message.type === 'STAGED') return [{ ...hop, kind: 'ack' }];
@@ -189,11 +194,12 @@ function deriveFlights({ world, row, onlyHops }: Context): readonly MysqlFlight[
     .sort((a, b) => a.id - b.id);
 }
 
-/** Without a primary, a record is durable if every disk that a recovery may read has it. */
-function durableLsnOf(world: BaselineKernel, primaryAz: Zone, written: readonly Zone[]): number {
-  if (stateOf(world, primaryAz) === 'open') return instanceIn(world, primaryAz)?.committedLsn ?? 0;
-  const stores = written.flatMap(disksIn).map((disk) => contentsOf(world, disk));
-  return Math.min(...stores.map((store) => store?.log.last?.lsn ?? store?.checkpoint ?? 0));
+function deriveClient({ world, primaryAz, course, nowUs }: Context): MysqlModel['client'] {
+  if (!course)
+    return { name: 'Client', state: instanceIn(world, primaryAz)?.group ? 'waiting' : 'idle' };
+  const { reply } = course;
+  if (!reply || reply.atUs > nowUs) return { name: 'You', state: 'waiting' };
+  return { name: 'You', state: reply.isCommitted ? 'committed' : 'idle' };
 }
 
 export function deriveMysqlModel(source: MysqlSource): MysqlModel {
@@ -205,20 +211,21 @@ export function deriveMysqlModel(source: MysqlSource): MysqlModel {
     ...ZONES.filter((az) => az !== primaryAz && primary?.standby !== 'lost'),
   ];
   const row = followed && locateOnMysql(world, followed);
+  const isOpen = stateOf(world, primaryAz) === 'open';
   const context = {
     ...source,
     row,
     primaryAz,
     written,
-    durableLsn: durableLsnOf(world, primaryAz, written),
+    durableLsn: isOpen && primary ? primary.committedLsn : source.committedLsn,
   };
-  const isOpen = stateOf(world, primaryAz) === 'open';
   return {
     zones: ZONES.map((az) => ({
       az,
       action: clickActionFor(source.aurora, az),
       isDown: actorsInZone(az).every((id) => isDown(world, id)),
       isStale: !written.includes(az),
+      isResyncing: stateOf(world, az) === 'resyncing',
       server: deriveServer(context, az),
       disks: [
         deriveDisk(context, VOLUME_IDS[az], [`Disk ${az}1`, `${az}1`]),
@@ -234,7 +241,7 @@ export function deriveMysqlModel(source: MysqlSource): MysqlModel {
     flights: deriveFlights(context),
     isOpen,
     isStopped: buildBaselineView(world).isStopped,
-    hasWaitingCommit: !!primary?.group,
+    client: deriveClient(context),
     hasRow: row !== null,
     replayed: isOpen ? source.replayed : null,
   };

@@ -28,6 +28,9 @@ export interface BothFacts {
   readonly hasOtherAnswer: boolean;
   /** When MySQL's latest recovery ended, or -1. */
   readonly recoveredUs: Micros;
+  /** True if that recovery made the standby the primary. */
+  readonly hasTakenOver: boolean;
+  readonly willTakeOver: boolean;
   readonly hasSameFaults: boolean;
   readonly race: RaceMoment | null;
 }
@@ -93,6 +96,11 @@ export function resultsOf({
 const disksInUse = ({ zones }: MysqlModel) =>
   zones.flatMap(({ disks, isStale }) => (isStale ? [] : disks));
 
+const describeShortChain = ({ zones, primaryAz }: MysqlModel): string | null =>
+  zones.some(({ isStale }) => isStale)
+    ? `MySQL now has no standby, so its chain ends in zone ${primaryAz}.`
+    : null;
+
 function whyMysqlStopped(mysql: MysqlModel): string {
   const primary = mysql.zones.find(({ az }) => az === mysql.primaryAz);
   if (primary?.server.health === 'down') return 'MySQL’s primary is down.';
@@ -110,10 +118,12 @@ function stoppedCaption({
   isAuroraStopped,
   auroraCause,
   hasSameFaults,
+  willTakeOver,
 }: BothFacts): BothCaption {
   const why = [
     isAuroraStopped && auroraCause && `On Aurora, ${auroraCause}.`,
     mysql.isStopped && whyMysqlStopped(mysql),
+    willTakeOver && 'Its standby takes over after a timeout.',
   ]
     .filter(Boolean)
     .join(' ');
@@ -139,31 +149,44 @@ function chainCaption({ mysql, nowUs }: BothFacts, race: RaceMoment, aurora: Ans
     return caption(
       'sent',
       `Both databases get ${quoteWord(race.word)}.`,
-      'Each changes the page in its memory. Neither commits until its log is durable.',
+      'To commit, each must have the row’s page in memory, change it, and make its log durable.',
     );
   const first = typeof aurora === 'number' ? 'Aurora has committed. ' : '';
   if (hop?.block === 'binlog')
     return caption(
       'binlog',
       `${first}MySQL now sends its binlog.`,
-      'This second log takes the same chain. It is optional, and off in this Aurora.',
+      describeShortChain(mysql) ??
+        'This second log takes the same chain. It is optional, and off in this Aurora.',
     );
   return caption(
     'chain',
     `${first}MySQL’s log is on ${count} of ${disks.length} disks.`,
-    count >= 2 && disks.length > 2
-      ? 'The standby only passes it on to its own disks. Aurora’s replicas share the writer’s storage.'
-      : 'Aurora sends to all its copies at once. MySQL writes its disks one after another.',
+    describeShortChain(mysql) ??
+      (count >= 2
+        ? 'The standby only passes it on to its own disks. Aurora’s replicas share the writer’s storage.'
+        : 'Aurora sends to all its copies at once. MySQL writes its disks one after another.'),
   );
 }
 
+/** Returns null if the word's fate is still open, or lies beyond the look-ahead. */
+function hasAuroraKept({ write, aurora }: RaceMoment, nowUs: Micros): boolean | null {
+  // `write` ends at the client's reply, so only the look-ahead includes a recovery.
+  const settled = nowUs >= (aurora.outcomeUs ?? Infinity) ? aurora.write : null;
+  const outcome = writeOutcome(settled ?? write);
+  if (write.isConfirmed) return outcome !== 'commit-lost';
+  return outcome && outcome === 'survived';
+}
+
 /** Says which database has the word after a crash. */
-function survivalCaption({ mysql, nowUs }: BothFacts, race: RaceMoment): BothCaption {
-  const { word, write } = race;
+function survivalCaption(
+  { mysql, nowUs, hasTakenOver, recoveredUs }: BothFacts,
+  race: RaceMoment,
+): BothCaption {
+  const { word } = race;
   const disk = mysql.zones.find(({ az }) => az === mysql.primaryAz)?.disks[0];
   const isOnMysql = (disk?.record ?? disk?.page)?.value === word;
-  const outcome = writeOutcome(write);
-  const isOnAurora = write.isConfirmed ? outcome !== 'commit-lost' : outcome === 'survived';
+  const isOnAurora = hasAuroraKept(race, nowUs);
   const verb = (has: boolean) => (has ? 'has' : 'does not have');
   const answers = answersOf(race, nowUs);
   const [only, other] = [
@@ -171,12 +194,15 @@ function survivalCaption({ mysql, nowUs }: BothFacts, race: RaceMoment): BothCap
     answers.mysql === 'unconfirmed' && 'MySQL',
   ].filter(Boolean);
   const client = other ? 'Neither client got a' : `${only}’s client got no`;
+  const takeover = hasTakenOver && recoveredUs > race.fromUs ? 'The standby took over. ' : '';
   return caption(
     'survival',
-    `Aurora ${verb(isOnAurora)} ${quoteWord(word)}. MySQL ${verb(isOnMysql)} it.`,
+    isOnAurora !== null
+      ? `Aurora ${verb(isOnAurora)} ${quoteWord(word)}. MySQL ${verb(isOnMysql)} it.`
+      : `MySQL ${verb(isOnMysql)} ${quoteWord(word)}.`,
     only
-      ? `${client} confirmation. Such a write may or may not survive.`
-      : `Both had committed it. MySQL replayed ${formatCount(mysql.replayed ?? 0, 'redo record')} before it opened.`,
+      ? `${takeover}${client} confirmation, so either result was possible.`
+      : `${takeover}Both had committed it. MySQL replayed ${formatCount(mysql.replayed ?? 0, 'redo record')}.`,
   );
 }
 
@@ -226,8 +252,8 @@ function raceCaption(facts: BothFacts, race: RaceMoment): BothCaption {
       'committed',
       `MySQL committed in ${formatWait(mysql)}, and Aurora in ${formatWait(aurora)}.`,
       isHeldUp
-        ? 'Those times include an outage, whose length depends on timeouts that we chose.'
-        : `MySQL’s binlog took ${formatWait(binlogUs)} of that. On both, the log is enough, and the page follows later.`,
+        ? `That includes an outage, with timeouts that we chose. ${describeShortChain(facts.mysql) ?? ''}`.trim()
+        : `MySQL spent ${formatWait(binlogUs)} on its binlog, a second log for replication. This Aurora runs without one.`,
     )
   );
 }
@@ -257,7 +283,7 @@ export function captionOf(facts: BothFacts): BothCaption {
   if (mysql.replayed !== null)
     return caption(
       'recovered',
-      `Both take writes. MySQL first replayed ${formatCount(mysql.replayed, 'redo record')}.`,
+      `${facts.hasTakenOver ? 'MySQL’s standby took over' : 'MySQL restarted'}, and replayed ${formatCount(mysql.replayed, 'redo record')}.`,
       'Under load it has more to replay. Aurora’s writer has none: storage applies the redo.',
       !facts.hasOtherAnswer,
     );

@@ -60,7 +60,7 @@ function openCompare(interventions: Run['interventions'], ...timesMs: readonly n
       .account!.entries.flatMap(({ action, key }) =>
         action ? mysql().phrases.get(key)?.text : [],
       );
-  return { player, seek, close, mysql, phrases, mirrored: mirroredRunOf(handle) };
+  return { player, feed, seek, close, mysql, phrases, mirrored: mirroredRunOf(handle) };
 }
 
 /** Reads each commit's round trip from the messages of a separate simulation. */
@@ -122,7 +122,7 @@ it('opened long after a failover, it has both recoveries, the caveat and a retri
   const { atUs } = commitsOnWire(player.run(), 40_000).find(({ to }) => to === 'you1')!;
   expect(phrases().slice(1)).toEqual([
     `MySQL: committed in ${formatSpan(atUs - millis(9_000))}.`,
-    'MySQL: no counterpart; still stopped.',
+    'MySQL: no counterpart; still stopped then.',
   ]);
   expect([...mysql().phrases.values()].flatMap(({ caveat }) => caveat ?? [])).toEqual([
     FAILOVER_TIMES_CAVEAT,
@@ -164,4 +164,32 @@ it('blames an outage on the action that began it, and mentions a later fault', (
     expect.stringMatching(/^MySQL: stopped for .* so far, together with a later fault/),
     'MySQL: still stopped.',
   ]);
+});
+
+it('starts the outages of both rows with the write that the fault held up', () => {
+  const { feed, mysql } = openCompare([actAt(230, INSERT), crash(230.8, 'W')], 400);
+  const starts = [feed.getState().account!.writes, mysql().writes].map(
+    (writes) => writes.find(({ kind }) => kind === 'stopped')?.fromUs,
+  );
+  expect(starts).toEqual([millis(230), millis(230)]);
+});
+
+it('does not call a lost quorum harmless while the writer is still down', () => {
+  const zone = (ms: number, op: 'crash-zone' | 'restore-zone', az: 'A' | 'B') =>
+    actAt(ms, { op, az });
+  const { feed } = openCompare(
+    [
+      actAt(1, {
+        op: 'workload',
+        workload: { ...createHomeRun().scenario.config.workload, on: false },
+      }),
+      zone(100, 'crash-zone', 'B'),
+      zone(200, 'crash-zone', 'A'),
+      zone(201, 'restore-zone', 'B'),
+    ],
+    260,
+  );
+  const text = JSON.stringify(feed.getState().account!.entries);
+  expect(text).toMatch(/four needed, for /);
+  expect(text).not.toContain('held up');
 });

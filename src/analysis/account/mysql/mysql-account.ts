@@ -145,16 +145,22 @@ function describeOutage(facts: Facts, outage: Stretch, nextUs: Micros): MysqlPhr
   return { ...stopped(text), ...(outage === failover && { caveat: FAILOVER_TIMES_CAVEAT }) };
 }
 
+function describeEnd(
+  { toUs, isOpen, isAbandoned }: Stretch,
+  fromUs: Micros,
+  nextUs: Micros,
+): MysqlPhrase {
+  if (isOpen) return stopped('still stopped');
+  if (toUs > nextUs) return stopped('still stopped then');
+  return plain(
+    `${isAbandoned ? 'available again' : 'writes resumed'} ${formatSpan(toUs - fromUs)} later`,
+  );
+}
+
 /** Describes the writes at `fromUs`, and mentions the end of their outage if it precedes `nextUs`. */
 function describePeriod({ writes }: Facts, fromUs: Micros, nextUs: Micros): MysqlPhrase {
   const stretch = writes.findLast((each) => each.fromUs <= fromUs);
-  if (stretch?.kind === 'stopped') {
-    const { toUs, isOpen, isAbandoned } = stretch;
-    if (isOpen || toUs > nextUs) return stopped('still stopped');
-    return plain(
-      `${isAbandoned ? 'available again' : 'writes resumed'} ${formatSpan(toUs - fromUs)} later`,
-    );
-  }
+  if (stretch?.kind === 'stopped') return describeEnd(stretch, fromUs, nextUs);
   if ((stretch?.blockedFromUs ?? Infinity) <= fromUs) return stopped('cannot commit');
   if (!stretch?.medianWaitUs) return stretch?.isOpen ? plain('no new commit yet') : UNMEASURED;
   const wait = `${formatSpan(stretch.medianWaitUs)} per commit`;

@@ -34,6 +34,8 @@ export class MysqlClientRecorder {
   writes = new OutageTracker(Infinity);
   series = {
     commits: AppendLog.empty<Success>(),
+    /** A crash erases the primary's own record of what it has committed. */
+    committedLsns: AppendLog.empty() as Series<number>,
     crashes: AppendLog.empty<Position>(),
     /** The crash that stopped writes, and null once MySQL can commit again. */
     blockages: AppendLog.empty() as Series<Position | null>,
@@ -61,7 +63,10 @@ export class MysqlClientRecorder {
     this.count = event.count;
     if (isStopped !== undefined) this.#setStopped(event, isStopped);
     for (const note of event.notes) {
-      if (note.type === 'commit-returned') this.#commitWaits.set(note.session, note.waitedUs);
+      if (note.type === 'commit-returned') {
+        this.#commitWaits.set(note.session, note.waitedUs);
+        this.series.committedLsns = withSample(this.series.committedLsns, event, note.lsn);
+      }
       // A client that has timed out never reads the reply to its previous statement.
       if (note.type === 'statement') this.#commitWaits.delete(note.session);
     }

@@ -241,7 +241,8 @@ function laterLine(action: PastAction, facts: Facts, effect: Clause | null): Lin
     const isShortened =
       causeKey(added) === 'writer' && end.writer !== before.writer && !facts.config.deployment;
     const figure = `${cause}, for ${spanBetween(at, end.at)}`;
-    return line('normal', figure, isShortened && FAILOVER_CAVEAT, 'no write was held up');
+    const isOver = !blocksAllWrites(end);
+    return line('normal', figure, isShortened && FAILOVER_CAVEAT, isOver && 'no write was held up');
   }
   return line(
     blocksAllWrites(after) ? 'stopped' : 'normal',

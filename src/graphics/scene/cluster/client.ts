@@ -7,7 +7,7 @@ import type { ClusterLayout } from './layout/types.ts';
 import { baselineAt, DASH, fitText, font, textColor } from './marks.ts';
 
 const LINE_PX = 17;
-const CHECK_PATH = 'M-3.6 0.2 -1 2.9 3.8 -2.6';
+export const CHECK_PATH = 'M-3.6 0.2 -1 2.9 3.8 -2.6';
 const CROSS_PATH = 'M-3 -3 3 3M3 -3 -3 3';
 const TONES = {
   idle: 'plain',

@@ -29,6 +29,7 @@ export async function openTwoClusters(run = createHomeRun()) {
   const actionOf = (id: string) => draw().hitTargets.find((each) => each.id === id)?.action;
   return {
     player,
+    mirrored,
     read,
     draw,
     actionOf,

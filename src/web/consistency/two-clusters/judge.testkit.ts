@@ -55,7 +55,9 @@ function* judgeMachines(moment: Moment): Generator<Fact> {
   yield ['connection', 'client', textOf(moment, 'mysql:client.state') === 'no connection', !open];
   if (!open) return;
   yield ['primary', open, /^(New p|P)rimary$/.test(`${textOf(moment, `${open}.name`)}`), true];
-  if (replayed !== null)
+  if (textOf(moment, `${open}.state`) === 'cannot commit')
+    yield ['stalled', open, true, down.size > 0];
+  else if (replayed !== null)
     yield ['replayed', open, textOf(moment, `${open}.state`)?.split(' ')[1], `${replayed}`];
 }
 
@@ -71,7 +73,8 @@ function* judgeDisks(moment: Moment): Generator<Fact> {
       textOf(moment, `${id}.page-value`),
       itemInPage(moment, pages.get(firstPage.no) ?? firstPage),
     ];
-    if (change && ledger.open?.at(-1) === id.at(-1))
+    const isStale = shapeOf(moment, `${id}.record`)?.fill === sceneColors('dark').line;
+    if (change && (ledger.open ? ledger.open.at(-1) === id.at(-1) : !isStale))
       yield [
         'durable',
         id,
@@ -142,6 +145,7 @@ export function createJudge({ player, read, draw }: TwoClusters): () => readonly
     const waitedMs = ((ledger.answeredUs.get(word.session) ?? 0) - word.update.at.timeUs) / 1_000;
     const result = textOf(moment, 'side:mysql.result') ?? '';
     facts.push(['commit', word.word, result.startsWith('committed'), waitedMs > 0]);
+    facts.push(['check mark', word.word, !!shapeOf(moment, 'mysql:client.check'), waitedMs > 0]);
     if (waitedMs > 0 && waitedMs < 100)
       facts.push(['commit time', word.word, result, `committed in ${waitedMs.toFixed(1)} ms`]);
     return facts;

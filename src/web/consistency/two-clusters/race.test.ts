@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { captionOf } from '../../../analysis/two-clusters/words.ts';
 import { TwoClustersPainter } from '../../../graphics/scene/compare/clusters/two-clusters.ts';
 import {
   findIllegibleTexts,
@@ -51,7 +52,14 @@ it.each([
   for (let k = 0; k < stop; k++) await view.press();
   view.click('mysqlA');
   expect(captionId(view)).toBe('both-stopped');
+  expect(view.read().caption.detail).toContain('standby takes over after a timeout');
+  const skipUs = view.read().resumption!.atUs;
   await raceToEnd(view);
+  expect(view.mirrored.clients!.writes.outagesUntil(view.player.position())).toMatchObject([
+    { isOpen: false, toUs: skipUs },
+  ]);
+  expect(view.read().caption.detail).toContain('standby took over');
+  expect(drawnText(view).includes('now in page')).toBe(headline.endsWith('MySQL has it.'));
   expect(view.read().caption.headline).toBe(headline);
   expect(drawnText(view)).toContain('Both failover times are our settings');
 });
@@ -63,6 +71,7 @@ it('goes on with two hops in one zone once MySQL has given up on its standby', a
     { op: 'crash', target: 'R1' },
   ]);
   expect(captionId(view)).toBe('mysql-stopped');
+  expect(drawnText(view)).not.toContain('all queries');
   view.link(/resumes/)!.run();
   expect(captionId(view)).toBe('alone');
   expect(view.read().model.mysql.chain).toHaveLength(2);
@@ -96,4 +105,55 @@ it.each(VIEWPORT_SIZES)('shows both results legibly at $widthPx px', async (size
     expect(findIllegibleTexts(scene)).toEqual([]);
     expect(scene.actors.filter(({ id }) => /^side:.*result$/.test(id))).toHaveLength(2);
   }
+});
+
+it('keeps both clients and the count of acks on the word, and turns to the side that acts', async () => {
+  const view = await openTwoClusters();
+  for (let stop = 1; stop <= 8; stop++) {
+    await view.press();
+    const { model, side, caption } = view.read();
+    expect(model.mysql.client.state).toBe(stop < 5 ? 'waiting' : 'committed');
+    expect(side).toBe([1, 2, 8].includes(stop) ? 'aurora' : 'mysql');
+    if (stop > 1) expect(drawnText(view)).toMatch(/[4-6] acks/);
+    if (stop === 5) expect(caption.detail).toMatch(/ms on its binlog, .* Aurora runs without/);
+  }
+});
+
+it('names a dropped standby, and makes no record durable by a crash', async () => {
+  const view = await openTwoClusters();
+  await view.press();
+  view.click('ebsB');
+  for (let k = 0; k < 3; k++) await view.press();
+  expect(view.read().caption).toMatchObject({
+    id: 'compare.binlog',
+    detail: expect.stringContaining('no standby'),
+  });
+  expect(drawnText(view)).not.toContain('same chain');
+  view.click('mysql:A');
+  for (const { record } of view.read().model.mysql.zones[0]!.disks)
+    expect(record).toEqual({ value: 'hello', isDurable: false });
+});
+
+it('gives no verdict on Aurora’s word while its outcome is unknown', async () => {
+  const view = await openTwoClusters();
+  await view.press();
+  const { race, model } = view.read();
+  const { headline } = captionOf({
+    nowUs: race!.fromUs,
+    mysql: model.mysql,
+    race: { ...race!, mysql: { hops: [], endUs: null, reply: { atUs: 0, isCommitted: false } } },
+  } as unknown as Parameters<typeof captionOf>[0]);
+  expect(headline).toBe('MySQL does not have “hello”.');
+});
+
+it('finds an unconfirmed word that Aurora’s recovery kept', async () => {
+  const view = await openTwoClusters();
+  await view.press();
+  view.wait(800);
+  view.click('mysqlA');
+  await raceToEnd(view);
+  const { caption, model } = view.read();
+  expect(model.aurora.zones[0]!.nodes[0]!.diskValue?.value).toBe('hello');
+  expect(caption.headline).toMatch(/^Aurora has “hello”/);
+  expect(caption.detail).toContain('Neither client');
 });

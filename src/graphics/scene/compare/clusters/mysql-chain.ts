@@ -1,6 +1,7 @@
 /** Draws MySQL's client, its chain of wires, and the blocks on them. */
 import type { Note } from '../../../../analysis/cluster-model/model.ts';
 import type { MysqlFlight, MysqlModel } from '../../../../analysis/two-clusters/model.ts';
+import { CHECK_PATH } from '../../cluster/client.ts';
 import {
   DASH,
   drawArrowhead,
@@ -12,7 +13,7 @@ import {
 import type { Part } from '../../cluster/parts.ts';
 import { drawValuePage, drawValueRecord, recordWidth } from '../../cluster/values/word.ts';
 import type { Point } from '../../drawing/display-list.ts';
-import { center, clamp, pointBetween, rect } from '../../drawing/geometry.ts';
+import { bottom, center, clamp, pointBetween, rect } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
 import { after, drawLabel } from './label.ts';
 import { type MysqlLayout, wireBetween } from './layout.ts';
@@ -20,7 +21,7 @@ import { type MysqlLayout, wireBetween } from './layout.ts';
 const ACTIVITIES: Partial<Record<MysqlFlight['kind'], Note>> = {
   redo: { wordings: ['the redo log goes from disk to disk', 'sending the redo log'], tone: 'redo' },
   binlog: {
-    wordings: ['then the binlog takes the same chain', 'sending the binlog'],
+    wordings: ['sending the binlog'],
     tone: 'redo',
   },
   'double-write': {
@@ -83,14 +84,21 @@ function drawClient(
     : { stroke: colors.failStroke, dash: DASH };
   if (box)
     pen.poly('wire', 'edge', [x, y, x, box.y + 14, box.x, box.y + 14], { ...wire, width: 1.5 });
-  pen.circle('dot', 'port', x + 5, y, 7.5, { fill: colors.card, stroke: wire.stroke, width: 2.25 });
+  const { name, state } = model.client;
+  const hasCheck = model.isOpen && state === 'committed';
+  const dot = hasCheck
+    ? { fill: colors.ack, stroke: colors.ackText }
+    : { fill: colors.card, stroke: wire.stroke };
+  pen.circle('dot', 'port', x + 5, y, 7.5, { ...dot, width: 2.25 });
+  if (hasCheck)
+    pen.path('check', 'mark', CHECK_PATH, [x + 5, y, 0.95], { stroke: colors.onAck, width: 2.25 });
   let rest = after(top, 22);
   rest = after(
     rest,
-    6 + drawLabel(pen, 'name', ['Client'], rest, { face: font(13, 650), fill: colors.text }),
+    6 + drawLabel(pen, 'name', [name], rest, { face: font(13, 650), fill: colors.text }),
   );
-  const state = model.isOpen ? (model.hasWaitingCommit ? 'waiting' : '') : 'no connection';
-  rest = after(rest, 8 + drawLabel(pen, 'state', [state], rest));
+  const status = model.isOpen ? (state === 'waiting' ? state : '') : 'no connection';
+  rest = after(rest, 8 + drawLabel(pen, 'state', [status], rest));
   if (activity)
     drawLabel(pen, 'activity', activity.wordings, rest, {
       face: font(12, 600),
@@ -100,14 +108,14 @@ function drawClient(
 }
 
 export function chainParts(model: MysqlModel, layout: MysqlLayout): readonly Part[] {
-  const { chain, zones, isOpen, primaryAz, hasWaitingCommit } = model;
+  const { chain, zones, isOpen, primaryAz, client } = model;
   const flight = leadingFlight(model);
   const doneCount =
     flight?.kind === 'ack' ? chain.length : chain.findIndex(([, to]) => to === flight?.to);
   const down = zones
     .flatMap(({ server, disks }) => [server, ...disks])
     .filter(({ health }) => health === 'down');
-  const activity = flight && ACTIVITIES[flight.kind];
+  const activity = flight && isOpen ? ACTIVITIES[flight.kind] : undefined;
   return [
     ...chain.map((ends, k): Part => {
       const state = down.some(({ id }) => ends.includes(id))
@@ -126,7 +134,7 @@ export function chainParts(model: MysqlModel, layout: MysqlLayout): readonly Par
     {
       key: 'client',
       owner: 'mysql:client',
-      data: [isOpen, primaryAz, hasWaitingCommit, activity],
+      data: [isOpen, primaryAz, client, activity],
       draw: (pen) => drawClient(pen, model, layout, activity),
     },
   ];
@@ -163,6 +171,9 @@ function drawBlock(pen: Pen, { kind, value }: MysqlFlight, at: Point): void {
     });
 }
 
+/** On a shorter wire, a log's block would cover the cards' labels, so it passes below them. */
+const MIN_WIRE_PX = 48;
+
 export function drawMysqlFlights(
   pen: Pen,
   { flights }: MysqlModel,
@@ -173,12 +184,17 @@ export function drawMysqlFlights(
   for (const flight of flights.toSorted(
     (a, b) => Number(a.value !== undefined) - Number(b.value !== undefined),
   )) {
-    const { id, from, to, fromUs, toUs } = flight;
+    const { id, kind, from, to, fromUs, toUs } = flight;
     const wire = wireBetween(layout, from, to);
     const progress = clamp((nowUs - fromUs) / Math.max(1, toUs - fromUs), 0, 1);
-    if (wire && nowUs <= toUs)
-      pen.withOwner(`block:${id}`, 1, () =>
-        drawBlock(pen, flight, pointBetween(...wire, progress)),
-      );
+    const card = layout.cards.get(to)?.box;
+    if (!wire || !card || nowUs > toUs) continue;
+    const [start, end] = wire;
+    const at = pointBetween(start, end, progress);
+    const isBelow =
+      start.y === end.y && end.x - start.x < MIN_WIRE_PX && (kind === 'redo' || kind === 'binlog');
+    pen.withOwner(`block:${id}`, 1, () =>
+      drawBlock(pen, flight, isBelow ? { x: at.x, y: bottom(card) + 3 } : at),
+    );
   }
 }

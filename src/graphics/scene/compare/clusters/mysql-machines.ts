@@ -52,10 +52,10 @@ function drawDisk(pen: Pen, disk: MysqlDisk, place: CardPlace, isStale: boolean)
   drawLabel(pen, 'log-label', ['log'], leftOf(place.record));
   drawLabel(pen, 'page-label', ['page'], leftOf(place.page));
   const contents = page ? 'other rows' : formatCount(recordCount, 'record');
-  if (!record)
-    drawLabel(pen, 'log-size', recordCount > 0 ? [contents, '…'] : ['empty'], place.record, {
-      align: 'center',
-    });
+  const size = recordCount > 0 ? [contents, '…'] : ['empty'];
+  // A checkpoint drops a record once its page is on disk.
+  const summary = page?.isChanged ? ['now in page', 'in page', '…'] : size;
+  if (!record) drawLabel(pen, 'log-size', summary, place.record, { align: 'center' });
   else if (isStale) {
     // The primary may never have had this record, so it is neither durable nor on its way to that.
     pen.rect('record', 'pip', place.record, 3, { fill: colors.line });
@@ -84,7 +84,7 @@ function zoneParts(
   { cards }: MysqlLayout,
   hasControls: boolean,
 ): Part[] {
-  const { az, server, disks, isStale, isDown, action } = zone;
+  const { az, server, disks, isStale, isResyncing, isDown, action } = zone;
   const machines: readonly (MysqlServer | MysqlDisk)[] = [server, ...disks];
   const isPrimary = az === model.primaryAz;
   const isServing = isPrimary && model.isOpen;
@@ -101,13 +101,18 @@ function zoneParts(
     drawLabel(
       pen,
       'disks',
-      [text],
+      [isResyncing ? 'reset, to be copied again' : text],
       { ...place.label, x, w: right(place.band) - x - 8 },
       { align: 'center', fill },
     );
   };
   return [
-    { key: az, owner: `mysql:${az}`, data: [isDown, isStale, isPrimary], draw: drawZone },
+    {
+      key: az,
+      owner: `mysql:${az}`,
+      data: [isDown, isStale, isResyncing, isPrimary],
+      draw: drawZone,
+    },
     ...machines.map((machine) => ({
       key: machine.id,
       owner: machine.id,

@@ -91,8 +91,9 @@ export function CompareStatsTable({ getCommits, transaction, children }: Compare
       <PeriodNote subject="Both columns" fromUs={stats.aurora.fromUs} />
       <CommitLatencyNote />
       <PanelNote>
-        MySQL is mirrored {MYSQL_DESIGN_LABEL}. Bytes count every copy. MySQL sends its pages later,
-        and commits can share one. Offered load limits the commit counts.
+        MySQL is mirrored {MYSQL_DESIGN_LABEL}. Its hops count both logs and their acks. Bytes count
+        every copy. MySQL sends its pages later, and commits can share one. Offered load limits the
+        commit counts.
       </PanelNote>
     </>
   );

@@ -54,20 +54,29 @@ export function mainAction(services: Services, { race }: BothClusters): ViewActi
       };
 }
 
+export function previousAction(
+  { player }: Pick<Services, 'player'>,
+  { race }: BothClusters,
+): ViewAction | null {
+  const findStop = () => race?.stops.findLast((us) => us < player.shownUs());
+  const stopUs = findStop();
+  if (stopUs === undefined) return null;
+  return { label: 'Previous step', run: () => player.seek(endOfInstant(findStop() ?? stopUs)) };
+}
+
 export function otherActions(
   { player, store, ownStatement }: Services,
-  { race, resumption, model }: BothClusters,
+  both: BothClusters,
 ): readonly ViewAction[] {
   const actions: ViewAction[] = [];
-  const seek = (us: Micros | undefined) => us !== undefined && player.seek(endOfInstant(us));
-  const previousUs = () => race?.stops.findLast((us) => us < player.shownUs());
+  const { race, resumption, model } = both;
+  const previous = previousAction({ player }, both);
   if (resumption)
     actions.push({
       label: resumption.isTakeover ? 'Skip to MySQL’s takeover' : 'Skip until MySQL resumes',
-      run: () => seek(justAfter(resumption.atUs)),
+      run: () => player.seek(endOfInstant(justAfter(resumption.atUs))),
     });
-  if (previousUs() !== undefined)
-    actions.push({ label: 'Previous step', run: () => seek(previousUs()) });
+  if (previous) actions.push(previous);
 
   if (model.mysql.replayed !== null && model.caveat)
     actions.push({

@@ -1,4 +1,5 @@
 /** Reads both databases at the playhead, and reuses each half for as long as it is current. */
+import { valueAt } from '../../../../../analysis/account/clients/series.ts';
 import { createLogScale } from '../../../../../analysis/cluster-model/log-scale.ts';
 import type { ComparedTransaction } from '../../../../../analysis/compare/comparison-moment.ts';
 import {
@@ -8,7 +9,7 @@ import {
   deriveAuroraHalf,
 } from '../../../../../analysis/two-clusters/aurora-half.ts';
 import { commitBars, raceBars } from '../../../../../analysis/two-clusters/bars.ts';
-import type { TwoClustersModel } from '../../../../../analysis/two-clusters/model.ts';
+import type { Side, TwoClustersModel } from '../../../../../analysis/two-clusters/model.ts';
 import type { Resumption } from '../../../../../analysis/two-clusters/mysql-course.ts';
 import { deriveMysqlModel } from '../../../../../analysis/two-clusters/mysql-model.ts';
 import { isRaceShown } from '../../../../../analysis/two-clusters/race.ts';
@@ -26,11 +27,13 @@ import type { MirroredMysqlRun } from '../../../../../app/run/mysql-run.ts';
 import { diagnosePlayer } from '../../../../../app/selectors/diagnosis.ts';
 import { followsOwnStatement } from '../../../../../app/store/own-statement-choice.ts';
 import { createMemo } from '../../../../../graphics/scene/drawing/memo.ts';
+import { isFault } from '../../../../../scenario/acts/acts.ts';
 import { latestWord } from '../../../../../scenario/acts/written-words.ts';
 import { FAILOVER_CAVEAT_LINES } from '../../../../../scenario/comparison/caveats.ts';
 import { haveSameFaults } from '../../../../../scenario/comparison/fair-faults.ts';
 import type { MysqlTimeline } from '../../../../../scenario/comparison/mirrored.ts';
 import { interventionsUpTo } from '../../../../../scenario/run.ts';
+import { INSTANCE_IDS } from '../../../../../sim/mysql/topology.ts';
 import { type Diagnosis, findHoldUp } from '../../../../../status/cluster/condition.ts';
 import { deriveSandboxState, livePictureOptions } from '../../../../sandbox/sandbox-state.ts';
 import { LookAhead } from './look-ahead.ts';
@@ -39,6 +42,8 @@ export interface BothClusters {
   readonly model: TwoClustersModel;
   readonly caption: BothCaption;
   readonly race: RaceMoment | null;
+  /** The side that a narrow picture shows until the user chooses one. */
+  readonly side: Side;
   /** Set while MySQL has stopped, if it will resume by itself. */
   readonly resumption: Resumption | null;
 }
@@ -59,6 +64,12 @@ function auroraFacts(diagnosis: Diagnosis) {
 function barsOf({ race, mysql, isAuroraStopped }: BothFacts, latest: ComparedTransaction | null) {
   if (race) return raceBars(race);
   return latest && !mysql.isStopped && !isAuroraStopped ? commitBars(latest) : null;
+}
+
+/** A race is about Aurora until its commit, and again at its page. */
+function sideOf({ race, nowUs }: BothFacts): Side {
+  const { outcomeUs, pageUs } = race?.aurora ?? {};
+  return nowUs <= (outcomeUs ?? -1) || nowUs === pageUs ? 'aurora' : 'mysql';
 }
 
 export class TwoClustersReader {
@@ -96,8 +107,12 @@ export class TwoClustersReader {
     const own = race || followsOwnStatement(store.getState()) ? ownStatement.current() : null;
     const aurora = this.#aurora([view, own, !race, lsnsPerColumn], () => {
       const state = deriveSandboxState(player, groupOfOwn(view, own));
-      // Once Aurora has answered, its count must go on with the workload, or it would hide a later fault.
-      return race && !race.write.reply
+      // The count of a finished write would hide a later fault.
+      const hasFaultSince = (us: number) =>
+        interventionsUpTo(player.run(), player.position()).some(
+          ({ act, at }) => at.timeUs >= us && isFault(act),
+        );
+      return race && !(race.write.reply && hasFaultSince(race.fromUs))
         ? deriveAuroraHalf({ ...state, write: race.write, page: null }, { follows: 'write' })
         : deriveAuroraHalf(state, { ...livePictureOptions(state), keeps: own, lsnsPerColumn });
     });
@@ -139,34 +154,39 @@ export class TwoClustersReader {
     const { player } = this.#services;
     const [run, at, nowUs] = [player.run(), player.position(), player.shownUs()];
     const { config } = run.scenario;
-    const recovery = this.#mirrored.commits.recoveries.findLast(
-      ({ count }) => count <= timeline.count,
-    );
+    const { commits, clients } = this.#mirrored;
+    const [recovery, earlier] = commits.recoveries
+      .filter(({ count }) => count <= timeline.count)
+      .reverse();
     const mysql = deriveMysqlModel({
       world: timeline.kernel,
       aurora: player.view(),
       config,
       followed: aurora.followed,
-      onlyHops: race?.mysql.hops,
+      course: race?.mysql,
+      nowUs,
+      committedLsn: (clients && valueAt(clients.series.committedLsns, timeline.position)) ?? 0,
       replayed: recovery?.records ?? null,
     });
     const applied = interventionsUpTo(run, at);
     const auroraOnly = auroraOnlyWordings(applied, config, player.writerAt(at));
+    const isBehind = this.#isBehind();
+    const resumption = mysql.isStopped && !isBehind ? this.#lookAhead.resumption(timeline) : null;
     const facts = {
       nowUs,
       mysql,
       race,
       recoveredUs: recovery?.atUs ?? -1,
-      isBehind: this.#isBehind(),
+      hasTakenOver: !!recovery && recovery.instance !== (earlier?.instance ?? INSTANCE_IDS.A),
+      willTakeOver: !!resumption?.isTakeover,
+      isBehind,
       ...auroraFacts(diagnosePlayer(player)),
       isAuroraOnly: !!auroraOnly,
       hasOtherAnswer: applied.some(({ at }) => at.timeUs > (recovery?.atUs ?? nowUs)),
       hasSameFaults: haveSameFaults(run, nowUs, player.writerAt),
     };
-    const resumption =
-      mysql.isStopped && !facts.isBehind ? this.#lookAhead.resumption(timeline) : null;
     const hasFailover =
-      !mysql.isOpen || resumption?.isTakeover || facts.recoveredUs >= (race?.fromUs ?? 0);
+      !mysql.isOpen || facts.willTakeOver || facts.recoveredUs >= (race?.fromUs ?? 0);
 
     const model = {
       aurora: aurora.model,
@@ -177,6 +197,6 @@ export class TwoClustersReader {
       bars: hasFailover ? null : barsOf(facts, latest),
       caveat: hasFailover ? FAILOVER_CAVEAT_LINES : null,
     };
-    return { model, caption: captionOf(facts), race, resumption };
+    return { model, caption: captionOf(facts), side: sideOf(facts), race, resumption };
   }
 }

@@ -4,10 +4,14 @@ import type { ComparedTransaction } from '../../../../../analysis/compare/compar
 
 import type { MirroredMysqlRun } from '../../../../../app/run/mysql-run.ts';
 import type { ViewAction } from '../../../../../app/store/ui-state.ts';
+import { SIDES } from '../../../../../graphics/scene/compare/clusters/layout.ts';
 import type { TwoClustersTarget } from '../../../../../graphics/scene/compare/clusters/targets.ts';
 import { TwoClustersPainter } from '../../../../../graphics/scene/compare/clusters/two-clusters.ts';
-import { describedScene, type Viewport } from '../../../../../graphics/scene/drawing/picture.ts';
-
+import {
+  describedScene,
+  type Picture,
+  type Viewport,
+} from '../../../../../graphics/scene/drawing/picture.ts';
 import { useAppState, usePage } from '../../../../kit/hooks/page.ts';
 import { useViewExport } from '../../../../kit/hooks/use-view-export.ts';
 import { hasBrowserModifier } from '../../../../kit/modifiers.ts';
@@ -16,6 +20,7 @@ import { PublishCaption } from '../../frame/publish-caption.ts';
 import styles from '../../frame/view-canvas.module.css';
 import { mainAction, otherActions } from './race-controls.ts';
 import { type BothClusters, TwoClustersReader } from './reader.ts';
+import { useRaceKeys } from './use-race-keys.ts';
 
 interface TwoClustersViewProps {
   readonly label: string;
@@ -26,6 +31,12 @@ interface TwoClustersViewProps {
   readonly action: ViewAction | null;
   onKey(event: KeyboardEvent): boolean;
 }
+
+/** The picture has its own key, and the view's legend is about the arcs. */
+const withoutLegend = (picture: Picture<TwoClustersTarget>) => ({
+  ...describedScene(picture),
+  legendNames: [],
+});
 
 const wordsOf = (both: BothClusters | null): string =>
   `${both?.caption.headline} ${both?.caption.detail}`;
@@ -43,13 +54,12 @@ export function TwoClustersView({
   const frame = useRef<HTMLDivElement>(null);
   const [reader] = useState(() => new TwoClustersReader(page, mirrored));
   const [, refresh] = useReducer((times: number) => times + 1, 0);
-  // A narrow picture starts at MySQL. Its side is stored as a scroll position, so that links keep it.
-  const side = useAppState((state) => (state.viewZoom.x === 0 ? 'aurora' : 'mysql'));
+  // A narrow picture's chosen side is stored as a scroll position, so that links keep it.
+  const side = useAppState((state) => SIDES[state.viewZoom.x ?? -1]);
   useAppState((state) => state.leftStatement);
   const shown = usePictureHost<TwoClustersTarget>(frame, (target) => {
     if (target.action?.act) page.act(target.action.act);
-    else if (target.shows)
-      store.getState().setViewZoom({ x: target.shows === 'aurora' ? 0 : null });
+    else if (target.shows) store.getState().setViewZoom({ x: SIDES.indexOf(target.shows) });
   });
   const painter = useMemo(() => shown && new TwoClustersPainter(shown.viewport), [shown]);
   const displayIn = ({ theme }: Pick<Viewport, 'theme'>) => ({
@@ -60,12 +70,16 @@ export function TwoClustersView({
     reducedMotion: page.reducedMotion(),
   });
   const both = reader.read(latest);
+  useRaceKeys(() => reader.read(latest));
 
   useLayoutEffect(() => {
     if (!shown || !painter) return;
     const paint = (): void => {
       const now = reader.read(latest);
-      if (now) shown.host.show((viewport) => painter.frame(now.model, side, displayIn(viewport)));
+      if (now)
+        shown.host.show((viewport) =>
+          painter.frame(now.model, side ?? now.side, displayIn(viewport)),
+        );
       if (wordsOf(now) !== wordsOf(both)) refresh();
     };
     paint();
@@ -78,7 +92,7 @@ export function TwoClustersView({
       const now = reader.read(latest);
       if (!shown || !now) return null;
       const printer = new TwoClustersPainter({ ...shown.viewport, theme, isExport: true });
-      return describedScene(printer.frame(now.model, side, displayIn({ theme })));
+      return withoutLegend(printer.frame(now.model, side ?? now.side, displayIn({ theme })));
     },
     () => mirrored.isCaughtUp,
   );

@@ -47,7 +47,8 @@ function drawRun(pen: Pen, run: CopyRun, stretch: LogStretch, box: Rect): void {
   drawBlock(pen, name, base, box);
   if (isPartial) drawBlock(pen, `${name}-part`, block, { ...box, y: box.y + box.h - 3, h: 4 });
   const word = block === 'missed' || block === 'arriving' ? undefined : stretch.own?.name;
-  const wordings = word ? [word] : wordingsOf(run, stretch);
+  // In a narrow block, the quotation marks go before any letter does.
+  const wordings = word ? [word, word.replace(/^“|”$/g, '')] : wordingsOf(run, stretch);
   drawLabel(pen, name, wordings, box, blockStyle(pen.colors, base)[1], !!word);
 }
 
@@ -76,7 +77,7 @@ function drawLabel(
 ): void {
   if (box.h < 11) return;
   const [face, maxWidth, { x, y }] = [font(box.h < 24 ? 12 : 13, 600), box.w - 3, center(box)];
-  const text = mayTruncate ? (wordings[0] ?? '') : fitText(pen, wordings, face, maxWidth);
+  const text = fitText(pen, wordings, face, maxWidth) || (mayTruncate && wordings.at(-1)) || '';
   pen.text(`${name}-label`, text, x, baselineAt(y, face), {
     face,
     fill,

@@ -5,14 +5,14 @@ import { justAfter, RUN_UP_US } from '../../../../../analysis/two-clusters/race.
 import type { AppServices } from '../../../../../app/app.ts';
 import { switchExperiment } from '../../../../../app/experiments/switch-experiment.ts';
 import { mirroredRunOf } from '../../../../../app/run/mysql-run.ts';
-import { sendWord } from '../../../../../app/stepping/send-word.ts';
+import { sendWord, wordInRun } from '../../../../../app/stepping/send-word.ts';
 import {
   followsOwnStatement,
   lastTypedAct,
 } from '../../../../../app/store/own-statement-choice.ts';
 import type { ViewAction } from '../../../../../app/store/ui-state.ts';
 import { endOfInstant, type Micros, millis } from '../../../../../sim/engine/time.ts';
-import { quoteWord } from '../../../../../text/word.ts';
+import { DEFAULT_WORD, quoteWord } from '../../../../../text/word.ts';
 import type { BothClusters } from './reader.ts';
 
 type Services = Pick<AppServices, 'player' | 'playing' | 'store' | 'ownStatement'>;
@@ -20,6 +20,12 @@ type Services = Pick<AppServices, 'player' | 'playing' | 'store' | 'ownStatement
 /** Even a slow disk's hops are shown in motion. */
 const MAX_ANIMATED_US = millis(30);
 const STEP_MS = 1_600;
+
+/** After a reload, the field is empty, and only the run has the reader's word. */
+function wordToRace({ player, word }: Services['playing']): string {
+  const typed = word.getState();
+  return typed === DEFAULT_WORD ? (wordInRun(player.run()) ?? typed) : typed;
+}
 
 async function startRace({ player, playing, store }: Services): Promise<void> {
   // A word that queued behind an earlier commit would make MySQL seem slower than it is.
@@ -29,7 +35,7 @@ async function startRace({ player, playing, store }: Services): Promise<void> {
     player.seek(endOfInstant(justAfter(idleUs)));
     if (!(await player.settled())) return;
   }
-  if ((await sendWord(player, playing.word.getState(), null)) === 'none')
+  if ((await sendWord(player, wordToRace(playing), null)) === 'none')
     store.getState().toast('No row can take your word now.', { tone: 'problem' });
 }
 
@@ -49,7 +55,7 @@ export function mainAction(services: Services, { race }: BothClusters): ViewActi
   return race?.stops.some((us) => us > player.shownUs())
     ? { label: 'Next step', run: () => goToNextStop(services, race.stops) }
     : {
-        label: `Race ${quoteWord(playing.word.getState())} on both`,
+        label: `Race ${quoteWord(wordToRace(playing))} on both`,
         run: () => startRace(services),
       };
 }

@@ -252,7 +252,7 @@ test.describe('from the first screen', () => {
       /new primary: replayed \d+ record.*Both failover times are our settings/,
     );
     await expect(captionRegion(page)).toContainText('Aurora has “otter”. MySQL does not have it.');
-    await seek(page, 32_000_000);
+    await page.evaluate(() => window.redoscope!.seek(32_000_000));
     await expect(button(page, 'Race “otter” on both')).toBeVisible();
     await button(page, 'Recovery under load, in the Lab').click();
     await expect(page.getByRole('group', { name: /recovery/i }).first()).toBeVisible();

@@ -8,6 +8,7 @@ test('panels and dialogs open during playback on a throttled CPU', async ({ page
   await session.send('Emulation.setCPUThrottlingRate', { rate: 4 });
   await openPage(page);
   await page.evaluate(() => window.redoscope!.play(50_000));
+  await openPanel(page, 'Inspect');
   await expect(page.getByRole('heading', { name: 'Cluster volume' })).toBeVisible();
   await openPanel(page, 'SQL');
   await expect(page.getByRole('textbox', { name: 'SQL' })).toBeVisible();

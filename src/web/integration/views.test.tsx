@@ -76,6 +76,7 @@ describe('at 1 TB, with B6 killed', () => {
   it('Compare gives no verdict on faults that only Aurora has', async () => {
     await click('tab', 'Compare');
     await waitFor(() => expect(captionRegion()).toHaveTextContent('no counterpart on MySQL'));
+    await expand('Figures and controls');
     expect(pageText()).toContain('one node of 48 is no fair match for one disk of four');
     await intervene({ op: 'isolate', target: 'W', on: true });
     await advanceMs(10);

@@ -228,7 +228,7 @@ test('Safari uses the H.264 profile that does not stall its encoder', async ({ p
 const breakEncoder = (page: Page, fault: string): Promise<void> =>
   page.evaluate((mode) => {
     const { setInterval } = window;
-    const isExporting = () => document.querySelector('progress, [role=progressbar]') !== null;
+    const isExporting = () => document.querySelector('[role=dialog] progress') !== null;
     Object.assign(window, {
       setInterval: (callback: () => void, ms: number) =>
         setInterval(() => isExporting() && callback(), ms / 50),

@@ -1,5 +1,6 @@
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { createPausedTestApp, createTestApp } from '../app.testkit.ts';
+import type { ConsoleApi } from './console-api.ts';
 
 describe('window.redoscope', () => {
   it('has every documented member', async () => {
@@ -189,6 +190,83 @@ describe('window.redoscope', () => {
     app.api.setDisplayList(() => [{ kind: 'disc' }]);
     expect(api.displayList()).toEqual([{ kind: 'disc' }]);
     expect(api.violations()).toEqual([]);
+  });
+});
+
+describe('calls without await', () => {
+  const crash = (target: string) => ({ op: 'crash', target });
+  const crashAt = (timeUs: number, target: string) => ({ at: timeUs, act: crash(target) });
+  const FAR_US = 300_000;
+
+  /** On this clock, a seek to `FAR_US` takes several tasks. */
+  async function createSlowApp() {
+    const test = await createPausedTestApp();
+    test.frames.costMs = 5;
+    const timer = setInterval(() => test.app.player.seekProgress() && test.frames.advance(16));
+    onTestFinished(() => clearInterval(timer));
+    return test;
+  }
+
+  const scripts: Record<string, readonly ((api: ConsoleApi) => Promise<unknown>)[]> = {
+    'three acts': ['C1', 'A1', 'B1'].map((target) => (api) => api.intervene(crash(target))),
+    'acts at their own times': [
+      (api) => api.intervene(crashAt(2_000, 'C1')),
+      (api) => api.intervene(crashAt(FAR_US, 'A1')),
+      (api) => api.intervene(crash('B1')),
+    ],
+    'acts between seeks': [
+      (api) => api.intervene(crash('C1')),
+      (api) => api.seek(2_000),
+      (api) => api.intervene(crash('A1')),
+      (api) => api.seek(4_000),
+    ],
+    'an undo after two acts': [
+      (api) => api.intervene(crash('C1')),
+      (api) => api.intervene(crash('A1')),
+      (api) => api.undo(),
+    ],
+    'commands after an opening': [
+      (api) => api.open('quiet'),
+      (api) => api.intervene({ op: 'write', count: 1 }),
+      (api) => api.step('commit', 1),
+      (api) => api.play(),
+      (api) => api.pause(),
+      (api) => api.intervene(crash('A1')),
+    ],
+  };
+
+  it.each(Object.entries(scripts))('%s give the result of awaited calls', async (_, calls) => {
+    const outcomeOf = (api: ConsoleApi) => [api.run(), api.position(), api.hash()];
+    const [awaited, eager] = [await createSlowApp(), await createSlowApp()];
+    const results = [];
+    for (const call of calls) results.push(await call(awaited.api));
+    expect(await Promise.all(calls.map((call) => call(eager.api)))).toEqual(results);
+    expect(outcomeOf(eager.api)).toEqual(outcomeOf(awaited.api));
+  });
+
+  it('go on after an invalid call', async () => {
+    const { api } = await createPausedTestApp();
+    const calls = [api.intervene(crash('Z9')), api.seek(-1), api.intervene(crash('A1'))];
+    const results = await Promise.allSettled(calls);
+    expect(results.map(({ status }) => status)).toEqual(['rejected', 'rejected', 'fulfilled']);
+    expect(api.run().interventions.map(({ act }) => act)).toEqual([crash('A1')]);
+  });
+
+  it('seek at once if no call is waiting', async () => {
+    const { api } = await createPausedTestApp();
+    const calls = [api.seek(1_000), api.seek(2_000)];
+    expect(api.time()).toBe(2_000);
+    await Promise.all(calls);
+  });
+
+  it('can interrupt the long seek of an act', async () => {
+    const { app, api } = await createSlowApp();
+    const act = api.intervene(crashAt(1_000 * FAR_US, 'A1'));
+    const rejection = expect(act).rejects.toThrow('another request interrupted the seek');
+    await vi.waitUntil(() => app.player.state() === 'seeking');
+    await api.pause();
+    await rejection;
+    expect(api.run().interventions).toEqual([]);
   });
 });
 

@@ -10,12 +10,13 @@
 
 import type { Run } from '../../scenario/run.ts';
 import { type Position, START_POSITION } from '../../sim/engine/time.ts';
-import { openWithWarning } from '../browser/large-run-warning.ts';
+import { isLargeRun, warnOfLargeRun } from '../browser/large-run-warning.ts';
 import type { FrameReport, FrameStats } from '../clock/frame-stats.ts';
 import { nextTask } from '../clock/next-task.ts';
 import type { Grain, PlayerState, RunPlayer } from '../run/run-player.ts';
 import type { CheckerVerdict } from '../selectors/verdict.ts';
 import type { LinkSync } from '../url/link-sync.ts';
+import { CallQueue } from './call-queue.ts';
 import {
   parseEventQuery,
   parsePositionArg,
@@ -96,8 +97,8 @@ function snapshotState({ player, verdict }: ConsoleApiDeps): object {
 }
 
 /**
- * Creates the API methods that change state. Each promise resolves after the change has taken
- * effect, and rejects on invalid arguments.
+ * Creates the API methods that change state. They apply in the order of their calls. Each promise
+ * resolves after the change has taken effect, and rejects on invalid arguments.
  */
 export function createConsoleCommands({ player }: Pick<ConsoleApiDeps, 'player'>) {
   /** Waits for any seek in progress. Resolves to false if another request interrupted it. */
@@ -106,40 +107,53 @@ export function createConsoleCommands({ player }: Pick<ConsoleApiDeps, 'player'>
     await nextTask();
     return completed;
   };
+  const queue = new CallQueue();
   return {
     async open(source: unknown): Promise<void> {
-      const { parseRunSource } = await import('./console-runs.ts');
-      const { run, at } = unwrapOrThrow(parseRunSource(source));
-      await openWithWarning(run, () => player.open(run, at ?? START_POSITION));
+      await queue.prepareAndApply(async () => {
+        const { parseRunSource } = await import('./console-runs.ts');
+        const { run, at } = unwrapOrThrow(parseRunSource(source));
+        if (isLargeRun(run)) await warnOfLargeRun(run);
+        return () => player.open(run, at ?? START_POSITION);
+      });
       await waitUntilSettled();
     },
     async seek(at: number | Position): Promise<void> {
-      player.seek(unwrapOrThrow(parsePositionArg(at)));
+      const position = unwrapOrThrow(parsePositionArg(at));
+      await queue.apply(() => player.seek(position));
       await waitUntilSettled();
     },
     async step(grain: Grain, direction: 1 | -1): Promise<void> {
-      player.step(...unwrapOrThrow(parseStepArgs(grain, direction)));
-      if (await player.settled()) player.finishStep();
+      const args = unwrapOrThrow(parseStepArgs(grain, direction));
+      await queue.apply(async () => {
+        player.step(...args);
+        if (await player.settled()) player.finishStep();
+      });
       await waitUntilSettled();
     },
     async play(rateUs?: number): Promise<void> {
-      if (rateUs !== undefined) player.setRate(unwrapOrThrow(parseRateArg(rateUs)), true);
-      player.play();
+      const rate = rateUs === undefined ? null : unwrapOrThrow(parseRateArg(rateUs));
+      await queue.apply(() => {
+        if (rate !== null) player.setRate(rate, true);
+        player.play();
+      });
       await nextTask();
     },
     async pause(): Promise<void> {
-      player.pause();
+      await queue.apply(() => player.pause());
       await nextTask();
     },
     async intervene(intervention: unknown): Promise<string> {
-      const { parseInterventionArg } = await import('./console-runs.ts');
-      return executeIntervention(
-        player,
-        unwrapOrThrow(parseInterventionArg(intervention, player.run(), player.position())),
-      );
+      const description = await queue.prepareAndApply(async () => {
+        const { parseInterventionArg } = await import('./console-runs.ts');
+        const request = parseInterventionArg(intervention, player.run(), player.position());
+        return () => executeIntervention(player, unwrapOrThrow(request));
+      });
+      await nextTask();
+      return description;
     },
     async undo(): Promise<boolean> {
-      const undone = player.undo();
+      const undone = await queue.apply(() => player.undo());
       await waitUntilSettled();
       return undone;
     },
@@ -155,10 +169,11 @@ export async function executeIntervention(
   { act, at }: InterventionRequest,
 ): Promise<string> {
   if (at) player.seek(at);
-  if (!(await player.settled())) throw new Error(SEEK_INTERRUPTED_MESSAGE);
+  // Waiting without a seek would let a later call move the run before the act.
+  if (player.state() === 'seeking' && !(await player.settled()))
+    throw new Error(SEEK_INTERRUPTED_MESSAGE);
   const description = player.executeAct(act);
   await player.settled();
-  await nextTask();
   return description;
 }
 

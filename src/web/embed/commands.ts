@@ -1,3 +1,4 @@
+import { nextTask } from '../../app/clock/next-task.ts';
 import { createConsoleCommands, executeIntervention } from '../../app/console/console-api.ts';
 import { unwrapOrThrow } from '../../app/console/console-arguments.ts';
 import { parseInterventionArg } from '../../app/console/console-runs.ts';
@@ -57,6 +58,7 @@ export function createEmbedCommands(
       );
       const run = player.run();
       const message = await executeIntervention(player, unwrapOrThrow(parsed));
+      await nextTask();
       if (player.run() === run && player.isAtActLimit()) throw new Error(message);
       notifier.flush();
       return message;

@@ -13,7 +13,10 @@ import {
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import { parseSegmentId } from '../../sim/aurora/volume/topology.ts';
 import type { Micros } from '../../sim/engine/time.ts';
-import { classifyAvailability, type VolumeAvailability } from '../../status/cluster/classify.ts';
+import {
+  classifyAvailability,
+  type VolumeAvailability,
+} from '../../status/cluster/availability.ts';
 
 /** The volume's availability from `fromUs` until the next change. */
 export interface AvailabilityChange extends VolumeAvailability {

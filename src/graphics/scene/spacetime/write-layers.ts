@@ -1,6 +1,7 @@
 /**
  * The followed write is most of the cost of a frame. Once its messages have arrived it only scrolls,
- * so it is built once and painted as sprites.
+ * so it is built once and painted as sprites. The other messages are redrawn on every frame, because
+ * without a GPU, scrolling the canvas costs more than painting those few thin lines again.
  */
 import type { DisplayItem } from '../drawing/display-list.ts';
 import { Pen } from '../drawing/pen.ts';

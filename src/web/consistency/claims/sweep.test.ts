@@ -1,3 +1,15 @@
+/**
+ * Applies random faults to volumes of one to 100 protection groups, under every quorum rule. Some
+ * runs aim at losing data. After each step, a copy of the run tests the diagnosis, and the English
+ * of the sandbox's caption, the lessons' fallback caption and the account's summary.
+ *
+ * "Writes continue" requires that an INSERT and a record for every group commit within 2 s.
+ * Following a suggested remedy must end in a commit. "No commit was lost" requires that, after
+ * restarts and a crash, the log has all confirmed redo and a read returns each row's last commit. If
+ * no spare node lets the volume reopen, only the log is checked.
+ *
+ * `planted.test.ts` shows that the sweep refutes a false claim of each kind.
+ */
 import { range, rollup } from 'd3-array';
 import { expect, it } from 'vitest';
 import { BLAME_KINDS } from './blame.testkit.ts';

@@ -1,3 +1,10 @@
+/**
+ * Times every write and every replica's lag from the engine's events, in runs with failing replicas,
+ * an application that retries, and typed SQL with locks. At random moments and at each change of a
+ * machine, they are compared with the readouts, the lanes and Inspect, both soon after and at the
+ * run's end. The sweep also checks the whole run's figures, the marks, the entries' spans, Log's
+ * marks, and that no labels overlap.
+ */
 import { range } from 'd3-array';
 import { expect, it } from 'vitest';
 import { MAX_BUCKETS } from '../../../analysis/account/clients/thinned-series.ts';

@@ -1,3 +1,12 @@
+/**
+ * Draws the first screen, live and at and between the stepper's steps, in runs with destroyed disks,
+ * repairs, unequal groups and several connections. The scene's shapes are compared with the engine's
+ * actors and events: each square's state, each repair's ends and progress, the hexagon, the waiting
+ * commits, the volume map, each page's word, and the replica's record.
+ *
+ * The sweep takes from the screen only which row and write to look at. It draws paused frames in the
+ * light theme at a laptop's size.
+ */
 import { range } from 'd3-array';
 import { expect, it } from 'vitest';
 import { FAMILIES } from './runs.testkit.ts';

@@ -1,3 +1,4 @@
+/** Checks the picture of each entry of the account against the messages that the engine sent. */
 import { expect, it } from 'vitest';
 import { extraSeeds, FAMILIES } from '../metrics/runs.testkit.ts';
 import { playScript } from './played-run.testkit.ts';

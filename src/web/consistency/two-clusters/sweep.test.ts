@@ -1,3 +1,4 @@
+/** Applies random faults to both databases at 10 GB, and checks MySQL's half against its events. */
 import { range } from 'd3-array';
 import { expect, it } from 'vitest';
 import { createHomeRun } from '../../../scenario/home-run.ts';

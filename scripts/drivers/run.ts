@@ -1,4 +1,12 @@
-/** `npm run test:drivers`: runs the incidents' code samples with real drivers and a real MySQL. */
+/**
+ * `npm run test:drivers`: runs the incidents' code samples with real drivers and a real MySQL.
+ *
+ * All samples need `mysqld` 8 or later on `PATH`. Node's drivers install automatically. The others:
+ * - Python: SQLAlchemy, PyMySQL, Django and mysqlclient.
+ * - Go: go-sql-driver/mysql 1.9 or later in `$GOPATH/src`.
+ * - Java: a JDK, with HikariCP, SLF4J and a MySQL JDBC driver on `CLASSPATH`.
+ * - Ruby: Active Record and mysql2.
+ */
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { cpSync } from 'node:fs';

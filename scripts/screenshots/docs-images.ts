@@ -142,10 +142,22 @@ async function repairTerabyte(page: Page): Promise<void> {
   await waitUntilPaused(page);
 }
 
+/** Stops at Aurora's commit, while MySQL's write is still on its chain. */
+async function raceBothDatabases(page: Page): Promise<void> {
+  await pauseDuringWrite(page);
+  await page.getByRole('button', { name: 'Other things to try' }).click();
+  await page.getByRole('menuitem', { name: 'Compare with MySQL' }).click();
+  await page.getByRole('button', { name: /^Race/ }).click();
+  await page.locator('#headline', { hasText: 'Both databases get' }).waitFor();
+  await stepTo('Aurora has committed')(page);
+  await page.mouse.move(0, 0);
+}
+
 const IMAGES: readonly DocsImage[] = [
   { name: 'inside-node', fragment: '', prepare: openNode },
   { name: 'received', fragment: '', heightPx: 680, prepare: openSharedScenario },
   { name: 'terabyte', fragment: '#q=terabyte', heightPx: 720, prepare: repairTerabyte },
+  { name: 'compare', fragment: '', prepare: raceBothDatabases },
   { name: 'workbench', fragment: '', prepare: updateRowInWorkbench },
   { name: 'page-reconstruction', fragment: '#q=page', prepare: stepTo('reconstructs the page') },
   { name: 'failover', fragment: '#q=writer', prepare: recoverFromFourCopies },

@@ -1,3 +1,7 @@
+/**
+ * A button for every tool would crowd out the simulation, so most tools are in menus and tabs. This
+ * test lists the controls that must stay within two clicks.
+ */
 import { screen } from '@testing-library/react';
 import { expect, it } from 'vitest';
 import { renderPage, user } from '../../testing/render.testkit.tsx';

@@ -7,6 +7,7 @@ import { oldestUndoPage } from './pages/undo-chain.ts';
 import { commitLsnOf, pruneCommitHistory } from './reads/commit-history.ts';
 import { descendToLeaf, findRowInLeaf } from './reads/tree.ts';
 import { forEachEntry } from './sorted-map.ts';
+import { rememberRow } from './statements/stored-types.ts';
 import { reclaimDroppedTree } from './writes/reclaim.ts';
 
 export type PurgeProgress =
@@ -88,7 +89,7 @@ function planRowRemoval(
     page: path.leaf.no,
     kind: 'data',
     txn: SYSTEM_TXN,
-    delta: { kind: 'remove-row', key },
+    delta: rememberRow({ kind: 'remove-row', key }, row.values),
   };
 }
 

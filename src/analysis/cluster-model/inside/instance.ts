@@ -1,7 +1,6 @@
 /** The inside of an instance: its buffer cache, and the redo of its latest transaction. */
 
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
-import { leafRowsOf } from '../../../sim/aurora/storage/segment-read.ts';
 import type { InstanceView } from '../../../sim/aurora/view/view.ts';
 import { getInstance } from '../../../sim/aurora/view/view-actors.ts';
 import type { LogRecord } from '../../../sim/aurora/volume/record.ts';
@@ -11,7 +10,7 @@ import type { Micros } from '../../../sim/engine/time.ts';
 import { valueInPage, valueInRecord } from '../../requests/row/row-value.ts';
 import type { InstanceInterior, InstanceRecord } from '../interior-model.ts';
 import type { ClusterSource, Opened } from '../options.ts';
-import { lineIdOf, pageImage, rowLine } from './page-image.ts';
+import { pageImage, rowLine } from './page-image.ts';
 import type { Followed } from './row-in-node.ts';
 
 const MAX_RECORDS = 6;
@@ -60,10 +59,7 @@ function readActivity(events: readonly AuroraEvent[], id: string, isWriter: bool
 function shownPage(cache: PageCache | null, no: PageNo | undefined, row: Followed['row']) {
   const page = cache && no !== undefined && peekPage(cache, no);
   if (!page) return { page: null, absentPage: no ?? null, row: null };
-  const value =
-    row?.page === no
-      ? { key: lineIdOf(row, leafRowsOf(page)), value: valueInPage(page, row) }
-      : null;
+  const value = row?.page === no ? { key: row.shownKey, value: valueInPage(page, row) } : null;
   return { page: pageImage(page), absentPage: null, row: value };
 }
 

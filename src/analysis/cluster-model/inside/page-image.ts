@@ -1,12 +1,16 @@
 /** Turns a page of any kind into lines of text, and finds the line that a redo record changes. */
 
-import { displayKey, withDisplayKey } from '../../../sim/database/collation.ts';
 import type { Row } from '../../../sim/database/ids.ts';
 import { pageIndexesInBitmap } from '../../../sim/database/pages/layout.ts';
 import type { Page } from '../../../sim/database/pages/page.ts';
+import {
+  rowOfKey,
+  showKey,
+  showValue,
+  tableOfValues,
+} from '../../../sim/database/statements/stored-types.ts';
 import { plural } from '../../../text/format.ts';
 import { isolateWord } from '../../../text/word.ts';
-import type { RowAddress } from '../../requests/row/row-value.ts';
 import type { PageImage, PageLine } from '../interior-model.ts';
 
 const KIND_NAMES: Readonly<Record<Page['body']['kind'], string>> = {
@@ -26,33 +30,30 @@ export const pageKind = ({ body }: Page): string => KIND_NAMES[body.kind];
 const line = (key: string, text: string, id = key): PageLine => ({ id, key, text });
 
 /** Returns a row's values without its key. */
-export function rowText(row: Row, format = (value: string) => value): string {
-  const { key, values, deleted } = withDisplayKey(row);
-  const others = values.toSpliced(values.indexOf(key), values.includes(key) ? 1 : 0);
-  return deleted ? '(deleted)' : others.map((value) => format(`${value ?? 'NULL'}`)).join(' ');
+export function rowText({ values, deleted }: Row, format = (value: string) => value): string {
+  if (deleted) return '(deleted)';
+  const table = tableOfValues(values);
+  const texts = values.map((value, column) => format(showValue(table, column, value)));
+  return texts.toSpliced(table?.key ?? 0, 1).join(' ');
 }
 
 export const rowLine = (row: Row): PageLine =>
-  line(`${withDisplayKey(row).key}`, rowText(row, isolateWord));
-
-/** Returns the ID of a row's line. A text key is shown as it was typed, which only the row records. */
-export function lineIdOf({ key }: RowAddress, rows: readonly Row[]): string {
-  return `${displayKey(key, rows.find((row) => row.key === key)?.values)}`;
-}
+  line(showKey(row.key, row.values), rowText(row, isolateWord));
 
 function pageLines({ body }: Page): readonly PageLine[] {
   switch (body.kind) {
     case 'leaf':
       return body.rows.map(rowLine);
     case 'branch':
-      return body.children.map(({ from, page }) =>
-        line(`${displayKey(from ?? 'first')}`, `page ${page}`),
+      return body.children.map((child) =>
+        line(showKey(child.from ?? 'first', rowOfKey(child)), `page ${child.page}`),
       );
     case 'undo':
       return [
-        ...body.entries.slice(-MAX_UNDO_LINES).map(({ key, before, txn, nth }) => {
+        ...body.entries.slice(-MAX_UNDO_LINES).map((entry) => {
+          const { key, before, txn, nth } = entry;
           const text = before ? `was ${rowLine(before).text}` : 'did not exist';
-          return line(`${displayKey(key, before?.values)}`, text, `${txn}.${nth}`);
+          return line(showKey(key, before?.values ?? rowOfKey(entry)), text, `${txn}.${nth}`);
         }),
         ...body.ends
           .slice(-MAX_UNDO_LINES)

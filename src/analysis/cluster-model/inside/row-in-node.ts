@@ -2,14 +2,12 @@
 
 import { pageRecordsBetween } from '../../../sim/aurora/storage/rebuild-page.ts';
 import type { Segment } from '../../../sim/aurora/storage/segment.ts';
-import { leafRowsOf } from '../../../sim/aurora/storage/segment-read.ts';
 import type { LogRecord } from '../../../sim/aurora/volume/record.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';
 import type { Page } from '../../../sim/database/pages/page.ts';
 import type { PageReadLifecycle } from '../../requests/read/page-read-lifecycle.ts';
 import { type RowAddress, valueInPage, valueInRecord } from '../../requests/row/row-value.ts';
 import type { RowInNode, RowRecord } from '../interior-model.ts';
-import { lineIdOf } from './page-image.ts';
 
 /** The row of a write also has the LSN and the value of that write's record. */
 type FollowedRow = RowAddress & { readonly lsn?: Lsn; readonly after?: RowRecord['value'] };
@@ -53,11 +51,10 @@ export function deriveRowInNode(
   const [queued, logged] = [newestRecord(queue, row), newestRecord(records, row)];
   const cached = segment.pageCache.find(({ no }) => no === row.page);
   const isStored = storedLsn >= (row.lsn ?? Infinity) && stored.at(-1) === row.after;
-  const rows = records.flatMap(({ delta }) => (delta.kind === 'put-row' ? delta.row : []));
   const discardedLsn = isStored && !logged ? (row.lsn ?? null) : null;
   return {
     page: row.page,
-    key: lineIdOf(row, [...rows, ...versions.flatMap(leafRowsOf)]),
+    key: row.shownKey,
     queued,
     logged: logged && { ...logged, isMerged: logged.lsn <= storedLsn },
     discardedLsn,

@@ -1,14 +1,16 @@
 /** Words what the client has asked for, and what it has received. */
 
-import { displayKey } from '../../../sim/database/collation.ts';
+import type { Key } from '../../../sim/database/ids.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
+import { showValue } from '../../../sim/database/statements/stored-types.ts';
+import { toStoredValue } from '../../../sim/database/statements/typed-value.ts';
 import { markRowId, quoteRowValue } from '../../../text/word.ts';
-import { isRowStatement } from '../../requests/row/locate-row.ts';
+import { isConstant, isRowStatement } from '../../requests/row/locate-row.ts';
 import { type RowRead, valueInReply } from '../../requests/row/row-read.ts';
-import { formatValue, type RowAddress } from '../../requests/row/row-value.ts';
+import type { RowAddress } from '../../requests/row/row-value.ts';
 import type { RequestLabel, Wordings } from '../model.ts';
 
-export const rowId = ({ key }: RowAddress): string => markRowId(`${displayKey(key)}`);
+export const rowId = ({ shownKey }: RowAddress): string => markRowId(shownKey);
 
 export function rowName(statement: Statement | undefined, row: RowAddress): string {
   const isOrder = statement && isRowStatement(statement) && statement.table.table === 'orders';
@@ -25,6 +27,13 @@ function writtenConstant(statement: Statement, { column }: RowAddress) {
   return first && !second && 'value' in first ? first.value : undefined;
 }
 
+/** Returns a constant as a query would show it once it is stored, so 5 may become 5.00. */
+function showConstant(value: Key, { table, column }: RowAddress): string {
+  const definition = table?.columns[column];
+  const stored = definition && toStoredValue(definition, value);
+  return stored?.ok ? showValue(table, column, stored.value) : `${value}`;
+}
+
 export function requestLabel(statement: Statement, row: RowAddress | null): RequestLabel {
   if (!isRowStatement(statement)) return { lines: statement.kind === 'commit' ? ['COMMIT'] : [] };
   const abbreviated = { lines: [`${statement.kind.toUpperCase()} ${statement.table.table}`] };
@@ -34,8 +43,8 @@ export function requestLabel(statement: Statement, row: RowAddress | null): Requ
   if (statement.kind === 'select') return { lines: [`get ${name}`], short: `get ${id}` };
   if (statement.kind === 'delete') return { lines: ['delete', name], short: `delete ${id}` };
   const value = writtenConstant(statement, row);
-  if (typeof value !== 'string' && typeof value !== 'number') return abbreviated;
-  const written = quoteRowValue(formatValue(value));
+  if (!isConstant(value)) return abbreviated;
+  const written = quoteRowValue(showConstant(value, row));
   const isNewRow = statement.kind === 'insert' && statement.onDuplicate.length === 0;
   return isNewRow
     ? { lines: ['add a row', `with ${written}`], short: `add ${written}`, written }

@@ -1,4 +1,5 @@
 /** Lists the rows that a protection group holds, from the real pages of every table. */
+
 import type { ClusterView, GroupView } from '../../../sim/aurora/view/view.ts';
 import type { World } from '../../../sim/aurora/view/view-actors.ts';
 import type { PageNo, Row } from '../../../sim/database/ids.ts';
@@ -6,6 +7,7 @@ import { CATALOG_PAGE } from '../../../sim/database/pages/layout.ts';
 import { descendToLeaf } from '../../../sim/database/reads/tree.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
 import type { Table } from '../../../sim/database/statements/table.ts';
+import { toDisplayValue } from '../../../sim/database/statements/typed-value.ts';
 import { groupOfPage, latestPages } from './latest-page.ts';
 import { locateRow } from './locate-row.ts';
 
@@ -33,7 +35,8 @@ export function groupOfStatement(moment: Moment, statement: Statement): GroupVie
 }
 
 function describeRow(database: string, { name, key, columns }: Table, row: Row): TableRow | [] {
-  const [keyColumn, value = null] = [columns[key], row.values[key]];
+  const keyColumn = columns[key];
+  const value = keyColumn ? toDisplayValue(keyColumn.type, row.values[key] ?? null) : null;
   if (row.deleted || !keyColumn || value === null) return [];
   const index = row.values.findLastIndex((each, k) => k !== key && typeof each === 'string');
   const column = columns[index]?.name;

@@ -1,11 +1,15 @@
 /** Finds the row that a statement names, before the statement has reached its page. */
+
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import type { World } from '../../../sim/aurora/view/view-actors.ts';
+import type { Key } from '../../../sim/database/ids.ts';
 import { CATALOG_PAGE } from '../../../sim/database/pages/layout.ts';
 import { findColumnIndex, findTable } from '../../../sim/database/reads/catalog-lookup.ts';
 import { descendToLeaf } from '../../../sim/database/reads/tree.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
+import { showKey } from '../../../sim/database/statements/stored-types.ts';
 import { isSameName, type Table } from '../../../sim/database/statements/table.ts';
+import { toComparableValue } from '../../../sim/database/statements/typed-value.ts';
 import { latestPages } from './latest-page.ts';
 import type { RowAddress } from './row-value.ts';
 
@@ -13,6 +17,9 @@ type RowStatement = Extract<Statement, { kind: 'select' | 'insert' | 'update' | 
 
 export const isRowStatement = (statement: Statement): statement is RowStatement =>
   ['select', 'insert', 'update', 'delete'].includes(statement.kind);
+
+export const isConstant = (value: unknown): value is Key =>
+  typeof value === 'string' || typeof value === 'number';
 
 function namedKey(statement: RowStatement, { key, columns }: Table): unknown {
   if (statement.kind === 'insert') return statement.columns ? null : statement.rows[0]?.[key];
@@ -66,11 +73,15 @@ export function locateRow(
   const getPage = latestPages(view, world);
   const table = tableOf(getPage, statement);
   if (!table || !isRowStatement(statement)) return null;
-  const [key, name] = [namedKey(statement, table), namedColumn(statement, table)];
+  const [literal, name] = [namedKey(statement, table), namedColumn(statement, table)];
+  const keyColumn = table.columns[table.key];
+  const stored =
+    keyColumn && isConstant(literal) ? toComparableValue(keyColumn, literal, true) : null;
+  const key = stored?.ok && stored.value;
   if (typeof key !== 'number' || typeof name !== 'string') return null;
   const column = findColumnIndex(table, name);
   const path = descendToLeaf(getPage, table.root, key);
   return column.ok && path.kind === 'path'
-    ? { page: path.leaf.no, key, column: column.value }
+    ? { page: path.leaf.no, key, column: column.value, shownKey: showKey(key, [], table), table }
     : null;
 }

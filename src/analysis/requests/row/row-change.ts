@@ -1,6 +1,6 @@
 import type { LogRecord } from '../../../sim/aurora/volume/record.ts';
-import { displayKey } from '../../../sim/database/collation.ts';
 import type { Lsn, Row } from '../../../sim/database/ids.ts';
+import { showKey, tableOfValues } from '../../../sim/database/statements/stored-types.ts';
 import { type RowAddress, type RowValue, valueInRow } from './row-value.ts';
 
 export interface RowChange extends RowAddress {
@@ -11,10 +11,10 @@ export interface RowChange extends RowAddress {
 }
 
 /** Chooses the first column that changed, or else the first that is not the key. */
-function shownColumn(before: Row | null, { key, values }: Row): number {
+function shownColumn(before: Row | null, values: Row['values'], keyColumn = 0): number {
   const changed = before ? values.findIndex((value, k) => value !== before.values[k]) : -1;
   if (changed >= 0) return changed;
-  return values.length > 1 && values[0] === displayKey(key, values) ? 1 : 0;
+  return values.length > 1 && keyColumn === 0 ? 1 : 0;
 }
 
 /** Returns the first row that a write has changed, or null if it has logged no change yet. */
@@ -27,9 +27,11 @@ export function rowChangeOf({
   for (const { delta, page, lsn } of logged) {
     if (delta.kind === 'append-undo') before = delta.entry.before;
     if (delta.kind !== 'put-row') continue;
-    const column = shownColumn(before, delta.row);
-    const values = { before: valueInRow(before, column), after: valueInRow(delta.row, column) };
-    return { page, key: delta.row.key, column, lsn, ...values };
+    const { key, values } = delta.row;
+    const table = tableOfValues(values);
+    const column = shownColumn(before, values, table?.key);
+    const row = { page, key, column, shownKey: showKey(key, values), table };
+    return { ...row, lsn, before: valueInRow(before, row), after: valueInRow(delta.row, row) };
   }
   return null;
 }

@@ -156,7 +156,7 @@ export const COALESCED: Step<{ node: string; page: number; value: string | null 
   picture: READ_PICTURE,
   caption: ({ node, page, value }) => ({
     id: 'coalescing.merged',
-    headline: `Later, ${value ? quoteWord(value) : 'the change'} reaches a page on disk.`,
+    headline: `Later, ${value === null ? 'the change' : quoteWord(value)} reaches a page on disk.`,
     detail: `${node} coalesces its redo into the page, in the background. No commit waits for this.`,
     claim: { storedValue: { node, page, value } },
     subject: {

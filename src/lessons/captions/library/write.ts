@@ -9,7 +9,8 @@ export interface Written {
   readonly word: string | null;
 }
 
-export const nameWord = (word: string | null): string => (word ? quoteWord(word) : 'the change');
+export const nameWord = (word: string | null): string =>
+  word === null ? 'the change' : quoteWord(word);
 
 const WITHOUT_COUNT: ClusterOptions = { ...WRITE_PICTURE, hide: [...UNEXPLAINED, 'count'] };
 

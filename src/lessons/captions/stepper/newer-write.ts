@@ -25,7 +25,7 @@ export function explainOlderValue(moment: ReadMoment, value: RowValue): string |
   const body = address && writersPage(moment, address.page)?.body;
   const row = body?.kind === 'leaf' && body.rows.find(({ key }) => key === address?.key);
   if (!select || !address || !row) return null;
-  const newer = valueInRow(row, address.column);
+  const newer = valueInRow(row, address);
   if (newer === value) return null;
   const cameFirst =
     view.transactions.some(({ txn }) => txn === row.txn) ||

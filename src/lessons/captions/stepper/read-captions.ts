@@ -2,6 +2,7 @@ import type { FollowedRead } from '../../../analysis/requests/read/followed-read
 import type { PageReadLifecycle } from '../../../analysis/requests/read/page-read-lifecycle.ts';
 import { rowChangeOf } from '../../../analysis/requests/row/row-change.ts';
 import { valueInRow } from '../../../analysis/requests/row/row-value.ts';
+import { showKey } from '../../../sim/database/statements/stored-types.ts';
 import { hostOf } from '../../../status/components/groups.ts';
 import {
   findHostView,
@@ -51,8 +52,8 @@ function valueIn({ request: { write } }: ReadMoment, { rows }: PageReadLifecycle
   const change = write && rowChangeOf(write);
   if (!change) return undefined;
   return valueInRow(
-    rows.find(({ key }) => key === change.key),
-    change.column,
+    rows.find(({ key, values }) => showKey(key, values) === change.shownKey),
+    change,
   );
 }
 

@@ -9,7 +9,6 @@ import {
 } from '../../../analysis/requests/write/write-lifecycle.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { minQuorumSize } from '../../../sim/aurora/volume/quorum.ts';
-import { displayKey } from '../../../sim/database/collation.ts';
 import { printStatement } from '../../../sim/database/statements/print-statement.ts';
 import { findInstanceView, isNodeReachable, nodeStatus } from '../../../status/components/nodes.ts';
 import { spellCount, spellNumber } from '../../../text/format.ts';
@@ -54,7 +53,7 @@ function countRows({ logged }: WriteLifecycle): number {
 
 function nameRow(write: WriteLifecycle): string {
   const change = rowChangeOf(write);
-  return change ? `row ${markRowId(shorten(`${displayKey(change.key)}`))}` : 'a row';
+  return change ? `row ${markRowId(shorten(change.shownKey))}` : 'a row';
 }
 
 /** Counts the rows that the picture does not follow. Returns nothing for a single row. */

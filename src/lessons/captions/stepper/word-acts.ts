@@ -1,17 +1,20 @@
 /** The reader's own statements. They are built as data, so the word never passes through a parser. */
 
 import type { TableRow } from '../../../analysis/requests/row/group-rows.ts';
+import { isConstant } from '../../../analysis/requests/row/locate-row.ts';
 import { rowChangeOf } from '../../../analysis/requests/row/row-change.ts';
 import type { WriteLifecycle } from '../../../analysis/requests/write/write-lifecycle.ts';
 import type { SqlAct } from '../../../sim/aurora/intervention.ts';
 import { CLUSTER_ENDPOINT } from '../../../sim/aurora/volume/topology.ts';
 import { displayKey } from '../../../sim/database/collation.ts';
+import type { Key } from '../../../sim/database/ids.ts';
 import {
   FIRST_CONSOLE_SESSION,
   isConsoleSession,
 } from '../../../sim/database/statements/connections.ts';
 import { printStatement } from '../../../sim/database/statements/print-statement.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
+import { toComparableValue } from '../../../sim/database/statements/typed-value.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
 
 /**
@@ -75,19 +78,20 @@ export const readOrderAct = (id: number, endpoint?: ActorId): SqlAct =>
 /** Returns the act that selects the row that a write changed, or null if its key column is unknown. */
 export function readBackAct(write: WriteLifecycle, endpoint: ActorId): SqlAct | null {
   const { statement } = write;
-  const key = rowChangeOf(write)?.key;
+  const { key, table } = rowChangeOf(write) ?? {};
   if (statement.kind === 'insert') {
     const { database, table } = statement.table;
     const isOrder = database === 'shop' && table === 'orders' && typeof key === 'number';
     return isOrder ? readOrderAct(key, endpoint) : null;
   }
   if (statement.kind !== 'update' && statement.kind !== 'delete') return null;
+  const keyColumn = table?.columns[table.key];
+  const namesKey = (literal: Key): boolean => {
+    const stored = keyColumn && toComparableValue(keyColumn, literal, true);
+    return key !== undefined && !!stored?.ok && stored.value === displayKey(key, [literal]);
+  };
   const where = statement.where.filter(
-    (each) =>
-      'value' in each &&
-      each.is === '=' &&
-      key !== undefined &&
-      each.value === displayKey(key, [each.value]),
+    (each) => 'value' in each && each.is === '=' && isConstant(each.value) && namesKey(each.value),
   );
   return where.length === 1 ? readRowAct({ ...statement, where }, endpoint) : null;
 }

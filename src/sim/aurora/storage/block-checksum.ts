@@ -7,6 +7,7 @@ import type {
   UndoRecords,
 } from '../../database/pages/page.ts';
 import { undoChainPages } from '../../database/pages/undo-chain.ts';
+import { rememberTable, tableOfValues } from '../../database/statements/stored-types.ts';
 import type { DatabaseEntry, DroppedTree } from '../../database/statements/table.ts';
 import { finalizeHash, hashText, mixHash } from '../../engine/random/keyed-random.ts';
 
@@ -140,7 +141,8 @@ function corruptRow(row: Row): Row {
   const value = row.values[last];
   if (last < 1) return { ...row, txn: row.txn ^ 1 };
   const flipped = typeof value === 'string' && value.length > 0 ? flipFirstCharBit(value) : 'x';
-  return { ...row, values: row.values.with(last, typeof value === 'number' ? value ^ 1 : flipped) };
+  const values = row.values.with(last, typeof value === 'number' ? value ^ 1 : flipped);
+  return { ...row, values: rememberTable(values, tableOfValues(row.values)) };
 }
 
 const flipFirstCharBit = (text: string): string =>

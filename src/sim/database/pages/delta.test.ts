@@ -53,7 +53,7 @@ const applyDeltas = (page: Page | undefined, ...changes: readonly PageDelta[]): 
 
 describe('a page delta', () => {
   it('has a readable description', () => {
-    expect(deltas.map(describeDelta).join('\n')).toMatchInlineSnapshot(`
+    expect(deltas.map((delta) => describeDelta(delta)).join('\n')).toMatchInlineSnapshot(`
       "new leaf page with 2 rows
       new branch page with 1 child
       row 123 written

@@ -1,5 +1,6 @@
 import { isKeyBefore, type Key, type Lsn, type PageNo, type Row, type TxnId } from '../ids.ts';
-import { padRowToSchema, type TableSchema } from '../statements/schema.ts';
+import { padRowToSchema } from '../statements/pad-row.ts';
+import type { TableSchema } from '../statements/schema.ts';
 import { applyCatalogDelta, type CatalogDelta } from './catalog-delta.ts';
 import {
   type CatalogBody,

@@ -1,6 +1,6 @@
 import { formatCount, formatList, plural } from '../../../text/format.ts';
 import { displayKey } from '../collation.ts';
-import type { Row, Value } from '../ids.ts';
+import type { Key, Row, Value } from '../ids.ts';
 import { catalogDeltaBytes, describeCatalogDelta } from './catalog-delta.ts';
 import type { PageDelta } from './delta.ts';
 import { pageIndexesInBitmap } from './layout.ts';
@@ -10,34 +10,39 @@ const RECORD_HEADER_BYTES = 50;
 const ROW_HEADER_BYTES = 20;
 const MAX_DESCRIPTION_LENGTH = 60;
 
-/** Describes a change in at most 60 characters, for example "row 123 written". */
-export function describeDelta(delta: PageDelta): string {
-  const text = deltaText(delta);
+type NameKey = (key: Key, values?: readonly Value[]) => Key;
+
+/**
+ * Describes a change in at most 60 characters, for example "row 123 written". Events contain the
+ * default wording, in which a DECIMAL key has no point.
+ */
+export function describeDelta(delta: PageDelta, nameKey: NameKey = displayKey): string {
+  const text = deltaText(delta, nameKey);
   return text.length <= MAX_DESCRIPTION_LENGTH
     ? text
     : `${text.slice(0, MAX_DESCRIPTION_LENGTH - 1)}…`;
 }
 
-function deltaText(delta: PageDelta): string {
+function deltaText(delta: PageDelta, nameKey: NameKey): string {
   switch (delta.kind) {
     case 'put-row':
-      return `row ${displayKey(delta.row.key, delta.row.values)} ${delta.row.deleted ? 'marked as deleted' : 'written'}`;
+      return `row ${nameKey(delta.row.key, delta.row.values)} ${delta.row.deleted ? 'marked as deleted' : 'written'}`;
     case 'remove-row':
-      return `row ${displayKey(delta.key)} removed`;
+      return `row ${nameKey(delta.key)} removed`;
     case 'format-leaf':
       return `new leaf page with ${formatCount(delta.rows.length, 'row')}`;
     case 'format-branch':
       return `new branch page with ${formatCount(delta.children.length, 'child', 'children')}`;
     case 'cut-from':
-      return `page split at key ${displayKey(delta.key)}`;
+      return `page split at key ${nameKey(delta.key)}`;
     case 'add-child':
-      return `child page ${delta.child.page} linked at ${delta.child.from === null ? 'the lowest key' : `key ${displayKey(delta.child.from)}`}`;
+      return `child page ${delta.child.page} linked at ${delta.child.from === null ? 'the lowest key' : `key ${nameKey(delta.child.from)}`}`;
     case 'format-space':
       return 'new free-space map';
     case 'use-page':
       return `page ${delta.index} of the protection group allocated`;
     case 'append-undo':
-      return `${undoEntryText(delta.entry)}${delta.newPage ? ', on a new undo page' : ''}`;
+      return `${undoEntryText(delta.entry, nameKey)}${delta.newPage ? ', on a new undo page' : ''}`;
     case 'end':
       return `transaction ${delta.txn} ${delta.outcome === 'committed' ? 'committed' : 'rolled back'}`;
     case 'reset-undo':
@@ -53,10 +58,10 @@ function deltaText(delta: PageDelta): string {
   }
 }
 
-const undoEntryText = ({ key, before }: UndoEntry): string =>
+const undoEntryText = ({ key, before }: UndoEntry, nameKey: NameKey): string =>
   before === null
-    ? `undo record for new row ${displayKey(key)}`
-    : `undo record with the old row ${displayKey(key, before.values)}`;
+    ? `undo record for new row ${nameKey(key)}`
+    : `undo record with the old row ${nameKey(key, before.values)}`;
 
 /**
  * Returns the nominal size in bytes of the redo record for `delta`, including a header of about 50

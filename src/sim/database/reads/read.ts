@@ -15,7 +15,7 @@ import type { Row, Value } from '../ids.ts';
 import { CATALOG_PAGE } from '../pages/layout.ts';
 import { type CatalogBody, catalogBodyOf } from '../pages/page.ts';
 import type { ShowStatement } from '../statements/definition.ts';
-import { padRowToSchema } from '../statements/schema.ts';
+import { padRowToSchema } from '../statements/pad-row.ts';
 import { INSTANCE_ONLY_ERROR, type QueryResult, type Statement } from '../statements/statement.ts';
 import type { Table } from '../statements/table.ts';
 import { toDisplayValue } from '../statements/typed-value.ts';

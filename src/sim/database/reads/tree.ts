@@ -1,6 +1,6 @@
 import { isKeyBefore, type Key, type PageNo, type Row } from '../ids.ts';
 import type { BranchBody, ChildPointer, LeafBody, Page } from '../pages/page.ts';
-import { padRowToSchema } from '../statements/schema.ts';
+import { padRowToSchema } from '../statements/pad-row.ts';
 import type { Table } from '../statements/table.ts';
 import {
   type GetPage,

@@ -1,4 +1,4 @@
-import type { Row, Value } from '../ids.ts';
+import type { Value } from '../ids.ts';
 
 /**
  * A version of a table's columns (SIGMOD'17 §7.3). The table holds the newest version, and each
@@ -14,9 +14,3 @@ export interface TableSchema {
 }
 
 export const schemaVersionOf = (schema: TableSchema | undefined): number => schema?.version ?? 1;
-
-/** Appends the fill values of any columns that were added after the row was written. */
-export const padRowToSchema = (row: Row, schema: TableSchema | undefined): Row =>
-  schema && row.values.length < schema.fill.length
-    ? { ...row, values: [...row.values, ...schema.fill.slice(row.values.length)] }
-    : row;

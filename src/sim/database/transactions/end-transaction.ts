@@ -1,4 +1,5 @@
 import { type Database, sessionOf, withPhase, withSession } from '../database.ts';
+import type { Row } from '../ids.ts';
 import { isSameUndoPointer, type UndoPointer } from '../ids.ts';
 import type { DraftRecord, PageDelta, RecordKind } from '../pages/delta.ts';
 import { type TxnEndMark, type UndoEntry, undoBodyOf } from '../pages/page.ts';
@@ -13,6 +14,7 @@ import {
   type Transaction,
   transactionWith,
 } from '../session.ts';
+import { rememberRow } from '../statements/stored-types.ts';
 import { releaseLocks, usesInnodbLocking } from './locks.ts';
 import {
   continueStep,
@@ -92,7 +94,7 @@ function undoEntry(
     page: path.leaf.no,
     kind: 'clr',
     txn: entry.txn,
-    delta: compensatingDelta(db, entry),
+    delta: compensatingDelta(db, entry, row),
   };
   const unlocked = usesInnodbLocking(db, session.id)
     ? onChangeUndone(next, session.id, entry, draft.delta, path)
@@ -113,10 +115,12 @@ const isOlderEntry = ({ nth }: UndoEntry, { lastNth }: UndoPhase): boolean =>
  * already see, the row is removed instead of restored: purge may have processed that deletion
  * already and would not revisit it.
  */
-function compensatingDelta(db: Database, { before, key }: UndoEntry): PageDelta {
-  if (before === null) return { kind: 'remove-row', key };
-  const isPurgeable = before.deleted && commitLsnOf(db.history, before.txn) === undefined;
-  return isPurgeable ? { kind: 'remove-row', key } : { kind: 'put-row', row: before };
+function compensatingDelta(db: Database, { before, key }: UndoEntry, { values }: Row): PageDelta {
+  const isRemoved =
+    !before || (before.deleted && commitLsnOf(db.history, before.txn) === undefined);
+  return isRemoved
+    ? rememberRow({ kind: 'remove-row', key }, values)
+    : { kind: 'put-row', row: before };
 }
 
 function writeEndMark(

@@ -8,6 +8,7 @@ import { isNumberType, isTextType } from '../statements/column-type.ts';
 import { simTimeToDateTime } from '../statements/date-text.ts';
 import type { AddedColumn, AlterTable } from '../statements/definition.ts';
 import { schemaVersionOf } from '../statements/schema.ts';
+import { rememberTable } from '../statements/stored-types.ts';
 import { type Column, isSameName, MAX_TABLE_COLUMNS, type Table } from '../statements/table.ts';
 import { toStoredValue } from '../statements/typed-value.ts';
 import type { StatementStep } from '../transactions/mini-transaction.ts';
@@ -47,11 +48,12 @@ export function alterTable(
     fill.push(value.value);
   }
   const { name, root } = table;
-  const keyProblem = validateKeyColumns([...table.columns, ...columns], keyColumns);
+  const altered = { ...table, columns: [...table.columns, ...columns] };
+  const keyProblem = validateKeyColumns(altered.columns, keyColumns);
   if (keyProblem !== null) return failStatement(db, session, keyProblem);
   if (add.length === 0)
     return finishStatement(db, session, ddlResult(`Table ${name} is unchanged.`, statement));
-  const schema = { version: schemaVersionOf(table.schema) + 1, fill };
+  const schema = { version: schemaVersionOf(table.schema) + 1, fill: rememberTable(fill, altered) };
   const messages = [
     `Table ${name} altered to schema version ${schema.version}. No rows were copied: each page is upgraded the next time it is modified.`,
     ...columns.flatMap((column) =>

@@ -7,7 +7,7 @@ import { applySetClause } from '../reads/plan-set.ts';
 import type { GetPage } from '../reads/read-view.ts';
 import { descendToLeaf, findRowInLeaf, type TreePath } from '../reads/tree.ts';
 import { type Session, type StatementPhase, sessionWith } from '../session.ts';
-import { padRowToSchema } from '../statements/schema.ts';
+import { padRowToSchema } from '../statements/pad-row.ts';
 import { primaryKeyOf } from '../statements/table.ts';
 import { waitIfLocked } from '../transactions/deadlock.ts';
 import { waitForCommitOf } from '../transactions/durability-wait.ts';

@@ -20,7 +20,7 @@ import {
   sessionWith,
   transactionWith,
 } from '../session.ts';
-import { padRowToSchema } from '../statements/schema.ts';
+import { padRowToSchema } from '../statements/pad-row.ts';
 import { primaryKeyOf } from '../statements/table.ts';
 import {
   addLock,

@@ -1,10 +1,11 @@
 import { type Database, databaseWith, withSession } from '../database.ts';
-import { isKeyBefore, type Key, type PageNo, SYSTEM_TXN } from '../ids.ts';
+import { isKeyBefore, type Key, type PageNo, SYSTEM_TXN, type Value } from '../ids.ts';
 import type { DraftRecord, PageDelta } from '../pages/delta.ts';
 import { MAX_BRANCH_CHILDREN, MAX_LEAF_ROWS } from '../pages/page.ts';
 import type { GetPage, PageMiss } from '../reads/read-view.ts';
 import type { BranchPage, LeafPage, TreePath } from '../reads/tree.ts';
 import type { Session } from '../session.ts';
+import { rememberRow, rowOfKey } from '../statements/stored-types.ts';
 import {
   continueStep,
   miniTransactionStep,
@@ -106,6 +107,8 @@ interface SplitHalves {
   readonly upper: PageDelta;
   /** The lowest key of the upper half. */
   readonly separator: Key;
+  /** The values of the row that has that key. */
+  readonly row: readonly Value[] | undefined;
   readonly level: number;
 }
 
@@ -116,6 +119,7 @@ function splitHalves({ body }: TreePage, at: number): SplitHalves {
       lower: { ...body, kind: 'format-leaf', rows: body.rows.slice(0, at) },
       upper: { ...body, kind: 'format-leaf', rows: body.rows.slice(at) },
       separator: body.rows[at]?.key ?? 0,
+      row: body.rows[at]?.values,
       level: 0,
     };
   }
@@ -124,6 +128,7 @@ function splitHalves({ body }: TreePage, at: number): SplitHalves {
     lower: { kind: 'format-branch', level, children: children.slice(0, at) },
     upper: { kind: 'format-branch', level, children: children.slice(at) },
     separator: children[at]?.from ?? 0,
+    row: rowOfKey(children[at]),
     level,
   };
 }
@@ -144,8 +149,11 @@ function splitNonRoot(
   const [sibling = page.no] = pages;
   return [
     systemDraft(sibling, halves.upper),
-    systemDraft(page.no, { kind: 'cut-from', key: halves.separator }),
-    systemDraft(parent.no, { kind: 'add-child', child: { from: halves.separator, page: sibling } }),
+    systemDraft(page.no, rememberRow({ kind: 'cut-from', key: halves.separator }, halves.row)),
+    systemDraft(parent.no, {
+      kind: 'add-child',
+      child: rememberRow({ from: halves.separator, page: sibling }, halves.row),
+    }),
   ];
 }
 
@@ -160,7 +168,7 @@ function splitRoot(
   const [lower = root.no, upper = root.no] = pages;
   const children = [
     { from: null, page: lower },
-    { from: halves.separator, page: upper },
+    rememberRow({ from: halves.separator, page: upper }, halves.row),
   ];
   return [
     systemDraft(lower, halves.lower),

@@ -7,6 +7,7 @@
  * `page-allocator.ts`. `create.ts`, `alter.ts` and `drop.ts` run DDL against the catalog page, and
  * `reclaim.ts` later frees the pages of dropped tables.
  */
+
 import { cloneDatabase, type Database, withPhase } from '../database.ts';
 import type { Row, TxnId, UndoPointer, Value } from '../ids.ts';
 import type { DraftRecord, PageDelta } from '../pages/delta.ts';
@@ -24,6 +25,7 @@ import {
 } from '../session.ts';
 import { put } from '../sorted-map.ts';
 import { schemaVersionOf } from '../statements/schema.ts';
+import { rememberRow, rememberTable } from '../statements/stored-types.ts';
 import { primaryKeyOf, type Table } from '../statements/table.ts';
 import {
   miniTransactionStep,
@@ -107,6 +109,7 @@ function draftRowRecords(
   const key = primaryKeyOf(table, values);
   const { id, home, nth, previous } = undoFields;
   const entry = { txn: id, root: table.root, key, before, deletes: deleted, nth, previous, home };
+  rememberRow(entry, rememberTable(values, table));
   const row: Row = { key, values, txn: id, undo: pointer, deleted };
   const append: PageDelta = undoSpace.needsOverflow
     ? { kind: 'append-undo', entry, newPage: true }

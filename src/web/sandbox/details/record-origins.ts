@@ -18,8 +18,8 @@ import { rect } from '../../../graphics/scene/drawing/geometry.ts';
 import type { SegmentView } from '../../../sim/aurora/view/view.ts';
 import type { LogRecord } from '../../../sim/aurora/volume/record.ts';
 import { recordBytes } from '../../../sim/aurora/volume/record-bytes.ts';
-import { displayKey } from '../../../sim/database/collation.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';
+import { showKey } from '../../../sim/database/statements/stored-types.ts';
 import { formatCount } from '../../../text/format.ts';
 import { quoteWord } from '../../../text/word.ts';
 import type { Caption } from '../sandbox-caption.ts';
@@ -75,7 +75,9 @@ function describeChange(record: LogRecord, previous: LogRecord | undefined): str
   const { key, values } = delta.row;
   const hasUndo = previous?.delta.kind === 'append-undo' && previous.delta.entry.key === key;
   const after = hasUndo && rowChangeOf({ logged: [previous, record] })?.after;
-  return after ? `row ${displayKey(key, values)} gets ${quoteWord(after)}` : describeRecord(delta);
+  return typeof after === 'string'
+    ? `row ${showKey(key, values)} gets ${quoteWord(after)}`
+    : describeRecord(delta);
 }
 
 const findRecord = (source: ClusterSource, lsn: Lsn): LogRecord | undefined =>

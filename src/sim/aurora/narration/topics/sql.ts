@@ -5,6 +5,7 @@ import type { SqlNote } from '../../notes/notes-sql.ts';
 import { appendTruncated } from '../format.ts';
 import type { NoteNarrators } from '../narration-line.ts';
 import { PUBLISHED_RULES } from '../rules.ts';
+import { withShownKeys } from '../shown-keys.ts';
 
 /**
  * Returns the display name of a session's client. Negative session IDs belong to crash recovery.
@@ -38,19 +39,22 @@ export const SQL_NARRATORS: NoteNarrators<SqlNote['type']> = {
     rule: PUBLISHED_RULES.isolationInEngine,
     refs: { txns: [txn], instances: [reporter] },
   }),
-  'lock-wait': ({ session, txn, holder, what }, { reporter }) => ({
+  'lock-wait': ({ session, txn, holder, what }, { reporter, tables }) => ({
     glyph: 'wait',
     sentence: appendTruncated(
       `${sessionDisplayName(session)} waits for ${txnDisplayName(holder)}: `,
-      what,
+      withShownKeys(what, tables?.() ?? []),
     ),
     why: `Transaction ${txn} needs a row lock that transaction ${holder} holds until it ends.`,
     rule: PUBLISHED_RULES.engineDecides,
     refs: { txns: [txn, holder], instances: [reporter] },
   }),
-  deadlock: ({ victim, txn, sentence }, { reporter }) => ({
+  deadlock: ({ victim, txn, sentence }, { reporter, tables }) => ({
     glyph: 'fail',
-    sentence: appendTruncated(`${sessionDisplayName(victim)} is the deadlock victim: `, sentence),
+    sentence: appendTruncated(
+      `${sessionDisplayName(victim)} is the deadlock victim: `,
+      withShownKeys(sentence, tables?.() ?? []),
+    ),
     why: `The transactions are waiting for each other’s locks. Rolling back transaction ${txn} breaks the cycle.`,
     rule: PUBLISHED_RULES.engineDecides,
     refs: { txns: [txn], instances: [reporter] },
@@ -62,9 +66,12 @@ export const SQL_NARRATORS: NoteNarrators<SqlNote['type']> = {
     rule: PUBLISHED_RULES.isolationInEngine,
     refs: { txns: [txn], instances: [reporter] },
   }),
-  'statement-failed': ({ instance, session, problem }, { nameOf }) => ({
+  'statement-failed': ({ instance, session, problem }, { nameOf, tables }) => ({
     glyph: 'fail',
-    sentence: appendTruncated(`${sessionDisplayName(session)} gets an error: `, problem),
+    sentence: appendTruncated(
+      `${sessionDisplayName(session)} gets an error: `,
+      withShownKeys(problem, tables?.() ?? []),
+    ),
     why: `${nameOf(instance)} reports the error itself. Storage never checks statements.`,
     rule: PUBLISHED_RULES.engineDecides,
   }),

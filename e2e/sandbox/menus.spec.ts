@@ -205,6 +205,37 @@ test('tiles form a grid for screen readers, until a group is opened', async ({ p
   await expect(grid.getByRole('gridcell')).toHaveCount(48);
 });
 
+test('the grid covers its tiles, and takes none of their clicks', async ({ page }) => {
+  await page.goto('/#q=terabyte');
+  const grid = page.getByRole('grid', { name: 'Storage nodes' });
+  const parts = [grid, grid.getByRole('row').last(), grid.getByRole('gridcell').last()];
+  /** Returns the distance of each part's lower right corner from that of the last tile. */
+  const offsets = async () => {
+    const boxes = await Promise.all(
+      [button(page, 'Kill C16'), ...parts].map((each) => each.boundingBox()),
+    );
+    const [tile, ...corners] = boxes.map((box) => box && [box.x + box.width, box.y + box.height]);
+    return corners.map(
+      (at) => at && tile && Math.round(Math.hypot(at[0]! - tile[0]!, at[1]! - tile[1]!)),
+    );
+  };
+  await expect.poll(offsets).toEqual([0, 0, 0]);
+  await page.setViewportSize({ ...page.viewportSize()!, width: 1_100 });
+  // The last row is now shorter than the grid.
+  await expect.poll(offsets).toEqual([expect.any(Number), 0, 0]);
+  for (const part of parts) await expect(part).toHaveCSS('pointer-events', 'none');
+});
+
+test('every slider at 1 TB has a step, which VoiceOver needs', async ({ page }) => {
+  await page.goto('/#q=terabyte');
+  const withoutStep = page.locator('input[type=range]:not([step])');
+  await expect(page.getByRole('slider', { name: 'Protection group' })).toBeAttached();
+  await expect(withoutStep).toHaveCount(0);
+  await button(page, 'Step through a read').click();
+  await expect(page.locator('input.drawn-slider')).toHaveCount(2);
+  await expect(withoutStep).toHaveCount(0);
+});
+
 test('no click kills while tiles grow into rows', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await page.goto('/#q=terabyte');

@@ -1,4 +1,6 @@
 /** Gives the tiles' buttons the roles and the single tab stop of the ARIA grid pattern. */
+import type { Point, Rect } from '../scene/drawing/display-list.ts';
+import { bottom, rect, right } from '../scene/drawing/geometry.ts';
 import { createMemo } from '../scene/drawing/memo.ts';
 import type { HitTarget } from '../scene/drawing/picture.ts';
 import { createElement } from './dom.ts';
@@ -10,6 +12,20 @@ const tileIdOf = (target: HitTarget): string => (target.menuOf ?? target).id;
 
 const createPart = (role: string, ...children: readonly HTMLElement[]): HTMLElement =>
   Object.assign(createElement('div', undefined, ...children), { role });
+
+function boxAround(tiles: readonly Rect[]): Rect {
+  const [x, y] = [
+    Math.min(...tiles.map((each) => each.x)),
+    Math.min(...tiles.map((each) => each.y)),
+  ];
+  return rect(x, y, Math.max(...tiles.map(right)) - x, Math.max(...tiles.map(bottom)) - y);
+}
+
+/** WebKit has hidden grids without a size from VoiceOver, so each part covers its tiles. */
+function place(part: HTMLElement, { x, y, w, h }: Rect, parent: Point): HTMLElement {
+  part.style.cssText = `position:absolute;pointer-events:none;left:${x - parent.x}px;top:${y - parent.y}px;width:${w}px;height:${h}px`;
+  return part;
+}
 
 export function addTileGrid<S extends HitTarget>(buttons: HitTargetButtons<S>): void {
   const { root, buttonOf } = buttons;
@@ -42,17 +58,25 @@ export function addTileGrid<S extends HitTarget>(buttons: HitTargetButtons<S>): 
 
   function renderRows(): void {
     const tiles = members.filter(({ menuOf }) => !menuOf);
-    const tops = [...new Set(tiles.map(({ y }) => y))];
-    const rows = tops.map((top) => tiles.filter(({ y }) => y === top));
-    grid.replaceChildren(...rows.map((row) => createPart('row', ...row.map(createCell))));
-    if (tiles[0]) buttonOf(tiles[0])?.before(grid);
-    else grid.remove();
+    if (!tiles[0]) {
+      grid.remove();
+      return;
+    }
+    const gridBox = boxAround(tiles);
+    const rows = [...new Set(tiles.map(({ y }) => y))].map((top) => {
+      const row = tiles.filter(({ y }) => y === top);
+      const box = boxAround(row);
+      const cells = row.map((tile) => place(createCell(tile), tile, box));
+      return place(createPart('row', ...cells), box, gridBox);
+    });
+    place(grid, gridBox, { x: 0, y: 0 }).replaceChildren(...rows);
+    buttonOf(tiles[0])?.before(grid);
   }
 
   root.addEventListener('focusin', updateTabStop);
   buttons.onRender = (targets) => {
     members = targets.filter(({ gridKeys }) => gridKeys);
-    rendered([members.map(({ id, y }) => `${id} ${y}`).join()], renderRows);
+    rendered([members.map(({ id, x, y, w, h }) => [id, x, y, w, h]).join()], renderRows);
     updateTabStop();
   };
 }

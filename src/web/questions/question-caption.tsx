@@ -64,6 +64,7 @@ export function Caption({ content }: ContentProps) {
             <input
               type="range"
               min={0}
+              step={1}
               max={steps.length - 1}
               value={selectedIndex}
               aria-valuetext={steps[selectedIndex]}

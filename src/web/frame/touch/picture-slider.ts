@@ -48,7 +48,8 @@ export function createSliderControl(
   container: HTMLElement,
   { onInput, onDrag, holdsValue }: SliderListener,
 ) {
-  const node = Object.assign(createElement('input', 'drawn-slider'), { type: 'range' });
+  // Without a `step`, VoiceOver moves a slider by a share of its range, which can skip stops.
+  const node = Object.assign(createElement('input', 'drawn-slider'), { type: 'range', step: '1' });
   node.dataset['keys'] = 'widget';
   let shown: PictureSlider | undefined;
   let rendered: PictureSlider | undefined;

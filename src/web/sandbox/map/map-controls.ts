@@ -46,6 +46,7 @@ export class MapControls {
   readonly #actions: GroupActions;
   readonly #slider = Object.assign(createElement('input', 'drawn-slider'), {
     type: 'range',
+    step: '1',
     ariaLabel: 'Protection group',
   });
   readonly #toggle = createButton(undefined, () => this.#openOrClose());

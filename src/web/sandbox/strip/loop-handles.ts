@@ -34,7 +34,7 @@ export function bindLoopHandle(end: keyof LoopRange, host: LoopHost): () => void
   const input = createElement('input', undefined);
   const handle = createElement('span', styles['loop'], input);
   const ariaLabel = end === 'fromUs' ? 'Loop start' : 'Loop end';
-  Object.assign(input, { type: 'range', max: SLIDER_STEPS, ariaLabel });
+  Object.assign(input, { type: 'range', step: '1', max: SLIDER_STEPS, ariaLabel });
   input.dataset['keys'] = 'widget';
   handle.dataset['end'] = end;
   const fraction = (): number => axis()(player.loop()?.[end] ?? 0);

@@ -38,6 +38,7 @@ export function RestoreForm({ store }: { readonly store: ObjectStoreView }) {
         aria-label="Restore point"
         aria-valuetext={formatClockTime(toUs ?? latestUs)}
         min={0}
+        step={1}
         max={Math.max(1, Math.floor(latestUs / 1_000))}
         value={Math.floor((toUs ?? latestUs) / 1_000)}
         // A screen reader would speak each later time that the backup reaches.

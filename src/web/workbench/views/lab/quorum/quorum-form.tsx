@@ -43,6 +43,7 @@ export function QuorumSettingsForm({
           aria-label={label}
           aria-valuetext={valueText}
           min={0}
+          step={1}
           max={steps.length - 1}
           value={steps.indexOf(value)}
           onChange={({ target }) => {

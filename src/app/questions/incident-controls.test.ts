@@ -166,6 +166,22 @@ it('says that requests fail although the connections are healthy', async () => {
   expect(caption()?.detail).toBe('The connections are healthy, yet requests fail.');
 });
 
+it.each([
+  ['read-only', 20, 'The connection pool has not noticed yet.'],
+  ['read-only', 20.5, '4 of 8 connections have not noticed yet.'],
+  ['hang', 20.5, 'The connection pool has not noticed yet.'],
+  ['one-zone', 20.5, 'The connection pool has not noticed yet.'],
+  ['duplicate', 20.5, 'The connection pool has not noticed yet.'],
+  ['duplicate', 50, '8 of 8 connections are healthy.'],
+  ['small-replica', 20, 'The connection pool has not noticed yet.'],
+  ['history-list', 20.5, '8 of 8 connections are healthy.'],
+])('calls only working connections healthy in %s at %d s', async (name, second, detail) => {
+  const { controls, finish, caption } = await openIncident(`#q=${name}`, false);
+  controls.seek(seconds(second));
+  await finish();
+  expect(caption()?.detail).toBe(detail);
+});
+
 it('never publishes an incident’s run under the name of the previous screen', async () => {
   const { player, store, questions } = await openIncident('#q=hang', false);
   const seen = new Set<string>();

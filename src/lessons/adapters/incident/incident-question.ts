@@ -9,7 +9,10 @@ import type { OperationsRecord } from '../../../analysis/operations/record.ts';
 import type { MeasureText } from '../../../graphics/scene/drawing/display-list.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
+import { CLUSTER_ENDPOINT } from '../../../sim/aurora/volume/topology.ts';
+import { APPLICATION_ID } from '../../../sim/database/statements/connections.ts';
 import { type Micros, START_POSITION, seconds } from '../../../sim/engine/time.ts';
+import { findInstanceView, isNodeReachable } from '../../../status/components/nodes.ts';
 import { formatCount, plural } from '../../../text/format.ts';
 import type { Fix, Outcome } from '../../incidents/incident.ts';
 import type {
@@ -62,17 +65,35 @@ const describeLostQuorum = ({ groups }: ClusterView): string | null =>
     ? null
     : 'Storage has lost its write quorum, so nothing can commit.';
 
+/** Counts the connections that have had no error so far, although their instance cannot serve them. */
+function countUnaware({ view, inspect }: QuestionMoment): number {
+  const blocked = inspect(({ network }) => network.blocked);
+  const unaware = view.application?.connections.filter(({ state, endpoint, instance: id }) => {
+    const instance = findInstanceView(view, id);
+    const canServe =
+      instance &&
+      isNodeReachable(instance) &&
+      (endpoint !== CLUSTER_ENDPOINT || instance.role === 'writer') &&
+      !blocked.some(({ from, to }) => from === id && to === APPLICATION_ID);
+    return state === 'healthy' && !canServe;
+  });
+  return unaware?.length ?? 0;
+}
+
 /** Summarizes the state of the application's connections, or returns '' if there is no application. */
-function describeConnections(
-  { application, timeUs }: ClusterView,
-  record: OperationsRecord | null,
-): string {
+function describeConnections(moment: QuestionMoment, record: OperationsRecord | null): string {
+  const { application, timeUs } = moment.view;
   const states = application?.connections.map(({ state }) => state) ?? [];
   const count = (state: string): number => states.filter((each) => each === state).length;
   const share = (n: number): string => `${n} of ${formatCount(states.length, 'connection')}`;
   const [failing, hanging, healthy] = [count('failing'), count('hanging'), count('healthy')];
   if (failing > 0) return `${share(failing)} ${plural(failing, 'returns', 'return')} errors.`;
   if (hanging > 0) return `${share(hanging)} ${plural(hanging, 'hangs', 'hang')}.`;
+  const unaware = countUnaware(moment);
+  if (unaware > 0)
+    return unaware === states.length
+      ? 'The connection pool has not noticed yet.'
+      : `${share(unaware)} ${plural(unaware, 'has', 'have')} not noticed yet.`;
   if (healthy > 0 && healthy === states.length && hasRecentFailure(record, timeUs))
     return 'The connections are healthy, yet requests fail.';
   return application ? `${share(healthy)} ${plural(healthy, 'is', 'are')} healthy.` : '';
@@ -153,7 +174,7 @@ export class IncidentQuestion implements Question {
       ({ atUs }) => atUs <= view.timeUs,
     );
     if (milestone) {
-      const detail = lostQuorum ?? describeConnections(view, recording.record());
+      const detail = lostQuorum ?? describeConnections(moment, recording.record());
       return { id: 'incident.milestone', headline: milestone.headline, detail, claim: {} };
     }
     return fix

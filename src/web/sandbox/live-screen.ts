@@ -141,7 +141,7 @@ export function liveScreen(
     caption,
     links: [
       ...continueLinks(player),
-      ...(volume?.volumeLinks(player, state, caption, pickedGroup) ?? []),
+      ...(volume?.volumeLinks(player, state, caption) ?? []),
       ...skips,
       ...namedLinks(state, offersUndo),
     ],

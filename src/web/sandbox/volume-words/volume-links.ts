@@ -56,11 +56,7 @@ export const volumeLinks = (
   player: RunPlayer,
   state: SandboxState,
   caption: Caption,
-  pickedGroup: GroupId | null = null,
 ): readonly CaptionLink[] =>
   state.healing || state.wait
     ? []
-    : [
-        ...writeLinks(player, state),
-        ...(pickedGroup === null ? growLinks(player, state, caption) : []),
-      ];
+    : [...writeLinks(player, state), ...growLinks(player, state, caption)];

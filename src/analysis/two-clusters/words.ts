@@ -20,6 +20,8 @@ export interface BothFacts {
   /** True while MySQL's simulation has yet to reach the playhead. */
   readonly isBehind: boolean;
   readonly isAuroraStopped: boolean;
+  /** True if every write of the workload, which both sides get, ends in an error. */
+  readonly isWorkloadFailing?: boolean;
   /** A clause that says what holds up Aurora's writes. */
   readonly auroraCause: string | undefined;
   /** True if the latest action was a fault without a counterpart. */
@@ -64,8 +66,9 @@ function answersOf(
   return { aurora, mysql: reply.isCommitted ? reply.atUs - fromUs : 'unconfirmed' };
 }
 
-function resultNote(isStopped: boolean, answer?: Answer): Note {
+function resultNote(isStopped: boolean, isFailing: boolean, answer?: Answer): Note {
   if (isStopped) return { wordings: ['writes have stopped', 'stopped'], tone: 'fail' };
+  if (answer === undefined && isFailing) return { wordings: ['writes fail', 'fail'], tone: 'fail' };
   if (answer === undefined) return { wordings: ['writes continue', 'writes'], tone: 'ack' };
   if (answer === 'waiting') return { wordings: ['not yet committed', 'waiting'], tone: 'redo' };
   if (answer === 'unconfirmed')
@@ -78,18 +81,19 @@ export function resultsOf({
   nowUs,
   mysql,
   isAuroraStopped,
+  isWorkloadFailing = false,
   isBehind,
 }: BothFacts): Record<Side, Note> {
   const answers = race && answersOf(race, nowUs);
-  const aurora = resultNote(isAuroraStopped, answers?.aurora);
+  const aurora = resultNote(isAuroraStopped, isWorkloadFailing, answers?.aurora);
   return {
     aurora:
-      mysql.replayed !== null && !race && !isAuroraStopped
+      mysql.replayed !== null && !race && aurora.tone === 'ack'
         ? { ...aurora, wordings: ['writes continue, nothing to replay', ...aurora.wordings] }
         : aurora,
     mysql: isBehind
       ? { wordings: ['simulating…'], tone: 'plain' }
-      : resultNote(mysql.isStopped, answers?.mysql),
+      : resultNote(mysql.isStopped, isWorkloadFailing, answers?.mysql),
   };
 }
 

@@ -108,6 +108,7 @@ const CAUSES: {
     `the quorum ${needs} ${nodes.length > 1 ? 'a slow node' : `the slow node ${nodes[0]}`}`,
   'injected-fault': ({ fault }) => `SQL injected ${INJECTED_FAULT_LABELS[fault]}`,
   'application-failing': (_, { is }) => `the application ${is} failing`,
+  'workload-failing': (_, { is }) => `every write of the workload ${is} failing`,
   'nodes-restarting': ({ nodes }, verbs) => `${withVerb(nodes, verbs)} restarting`,
   degraded: ({ count }, verbs) => describeCopies(count, verbs),
   'control-plane-down': (_, { is }) => `the control plane ${is} down`,

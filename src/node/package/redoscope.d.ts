@@ -983,6 +983,8 @@ export interface ClusterView {
   readonly counters: Counters;
   /** Present if the scenario has an application. */
   readonly application?: ApplicationView;
+  /** Present if every write of the workload gets this error, such as a missing table. */
+  readonly workloadProblem?: string;
   /**
    * The active injected faults; absent if there are none. Each affected instance, host and segment
    * also has a `simulated` field.

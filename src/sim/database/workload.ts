@@ -3,6 +3,7 @@ import type { TimerDelay } from '../engine/effect.ts';
 import { deriveRandom, randomIntBelow } from '../engine/random/keyed-random.ts';
 import type { WhereCondition } from './statements/select.ts';
 import type { Statement } from './statements/statement.ts';
+import type { TableName } from './statements/table.ts';
 import { DEFAULT_KEYS, orderItemName } from './volume.ts';
 
 /** The shape of the built-in workload's transactions. */
@@ -36,6 +37,13 @@ export const usesOneRow = ({ hotRowId, skewPermille }: WorkloadOptions): boolean
   hotRowId !== undefined && skewPermille === 1000;
 
 const TABLE = { database: 'shop', table: 'orders' };
+
+/** Returns the tables that the workload accesses. Its hot row is always in the default table. */
+export const workloadTables = (options: WorkloadOptions): readonly TableName[] =>
+  options.tables?.length && !usesOneRow(options)
+    ? [...options.tables, ...(options.hotRowId && options.skewPermille ? [TABLE] : [])]
+    : [TABLE];
+
 export const HOT_KEY_COUNT = 4;
 /**
  * The workload inserts and deletes extra keys between the initial ones. There is one extra key for

@@ -75,6 +75,8 @@ interface ConditionFields {
   'slow-quorum': { nodes: Ids };
   'injected-fault': { fault: InjectedFault['is']; untilUs: number };
   'application-failing': unknown;
+  /** The cluster could commit, but every write of the workload gets this error. */
+  'workload-failing': { problem: string };
   'nodes-restarting': { nodes: Ids };
   /** Some groups lack copies, but have their quorum. */
   degraded: { count: CopyCount };
@@ -121,6 +123,10 @@ export const findCondition = <Kind extends ConditionKind>(
 /** Returns the gravest condition that holds up writes. */
 export const findHoldUp = ({ conditions }: Pick<Diagnosis, 'conditions'>): Condition | undefined =>
   conditions.find(({ writes }) => writes !== 'commit');
+
+/** Returns the condition under which clients get errors, although the cluster could commit. */
+export const findFailingClients = (diagnosis: Pick<Diagnosis, 'conditions'>) =>
+  findCondition(diagnosis, 'application-failing', 'workload-failing');
 
 /** Nothing is graver than lost data. */
 export const isDataLoss = ({ kind }: Condition): boolean =>

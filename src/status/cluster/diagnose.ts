@@ -31,6 +31,8 @@ export const ALL_PPM = 1_000_000;
 function* survivedConditions(view: ClusterView, writer: InstanceView | null): Generator<Condition> {
   const writes = 'commit';
   if (view.application?.problem) yield { kind: 'application-failing', writes };
+  const problem = view.workloadProblem;
+  if (problem) yield { kind: 'workload-failing', writes, problem };
   const patch =
     writer?.patch && ({ kind: 'patch', writes, writer: writer.id, ...writer.patch } as const);
   if (patch && patch.phase !== 'done') yield patch;

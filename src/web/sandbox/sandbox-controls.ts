@@ -8,6 +8,7 @@ import { type Act, type DropAct, isDropAct } from '../../sim/aurora/intervention
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
 import { endOfInstant } from '../../sim/engine/time.ts';
+import { findFailingClients } from '../../status/cluster/condition.ts';
 import { diagnose } from '../../status/cluster/diagnose.ts';
 import { isNodeReachable, runningReplicas } from '../../status/components/nodes.ts';
 import { answerAct } from './answers/answer-act.ts';
@@ -110,10 +111,9 @@ export class SandboxControls {
     if (reason) return this.#page.notice.refuse(reason);
     const latest = !stepper.moment()?.act && findLatestAct(player, (each) => each === act);
     if (!latest) return;
-    const answer = answerAct(act, latest);
-    this.#page.notice.show(
-      captionOfAnswer(answer, diagnose(latest.view, latest.network).writes === 'commit'),
-    );
+    const diagnosis = diagnose(latest.view, latest.network);
+    const hasEffect = diagnosis.writes === 'commit' && !findFailingClients(diagnosis);
+    this.#page.notice.show(captionOfAnswer(answerAct(act, latest), hasEffect));
   }
 
   /** Pauses, because playback would pass over what the lost message changes. */

@@ -1,7 +1,7 @@
 /** Puts the shared words for the cluster's conditions into the account's clauses. */
 import { sum } from 'd3-array';
 import type { Position } from '../../../sim/engine/time.ts';
-import type { Condition } from '../../../status/cluster/condition.ts';
+import { type Condition, findCondition } from '../../../status/cluster/condition.ts';
 import { formatSpan } from '../../../text/span.ts';
 import { describeCause } from '../../wording/causes.ts';
 import { describeCount, explainCount } from '../../wording/counts.ts';
@@ -42,7 +42,10 @@ export function countClause(state: ClusterState, node: string, word: 'left' | 'u
 }
 
 /** Says what the cluster can do, for a time in which no write has shown it. */
-export function describeOutlook({ writes }: ClusterState, isNow: boolean): string {
+export function describeOutlook(state: ClusterState, isNow: boolean): string {
+  const { writes } = state;
+  const failing = writes !== 'wait' && findCondition(state, 'workload-failing');
+  if (failing) return describeCause(failing, isNow ? 'present' : 'past');
   const [can, cannot] = isNow ? ['can', 'cannot'] : ['could', 'could not'];
   return {
     commit: `writes ${can} still commit`,

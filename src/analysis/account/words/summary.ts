@@ -51,6 +51,7 @@ interface Gist {
     | 'blocked'
     | 'would-block'
     | 'locked'
+    | 'failing'
     | 'failover'
     | 'slower'
     | 'unanswered'
@@ -69,6 +70,7 @@ function describeEnding(now: ClusterState, hasResumed: boolean): string {
   if (blocksAllWrites(now)) return ', and now cannot commit';
   if (isBlocked(now)) return ', and may stop again';
   if (findCondition(now, 'row-lock')) return ', and now wait for a lock';
+  if (findCondition(now, 'workload-failing')) return ', and now fail';
   return hasResumed ? ', then resumed' : '';
 }
 
@@ -165,6 +167,8 @@ function flowGist(since: Position, now: ClusterState, facts: Facts): Gist {
   const counts = history.states.flatMap((state) => findCondition(state, 'degraded')?.count ?? []);
   const lowest = least(counts, (a, b) => a.left - b.left || b.groups.length - a.groups.length);
   const margin = lowest ? explainCount(lowest) : null;
+  if (findCondition(now, 'workload-failing'))
+    return { id: 'failing', headline: describeOutlook(now, true), causes: [margin] };
   const stretches = stretchesDuring(writes, since, NEVER);
   const slowest = greatest(
     stretches.filter(({ kind }) => kind === 'slower'),
@@ -271,6 +275,7 @@ export function summarize(since: Position, facts: Facts, isUnanswered: boolean):
       ...(leadsWithReads
         ? [explainReadStops(facts), describeRerouting(facts.readStops, facts), ...causes]
         : [...causes, reads]),
+      findCondition(facts.history.stateBefore(NEVER), 'workload-failing')?.problem.slice(0, -1),
       explainLoss(facts),
       describeRule(facts),
       unknown > 0 && `the outcome of ${spellCount(unknown, 'write')} is unknown`,

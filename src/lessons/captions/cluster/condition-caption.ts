@@ -2,7 +2,12 @@
 
 import { describeCause, WRITE_EFFECTS } from '../../../analysis/wording/causes.ts';
 import { assert } from '../../../sim/engine/assert.ts';
-import { type Condition, findCondition, findHoldUp } from '../../../status/cluster/condition.ts';
+import {
+  type Condition,
+  findCondition,
+  findFailingClients,
+  findHoldUp,
+} from '../../../status/cluster/condition.ts';
 import { canQuorumsBeDisjoint } from '../../../status/cluster/group-copies.ts';
 import {
   claimStates,
@@ -91,6 +96,14 @@ function captionOfCondition(cluster: Diagnosed, condition: Condition): Condition
         claim: { hasApplicationProblem: true, missingSegments: 0 },
         subject: pointAt(describeCause(condition), 'client'),
       };
+    case 'workload-failing':
+      return {
+        id: 'cluster.workload-failing',
+        headline: sentence(describeCause(condition)),
+        detail: condition.problem,
+        claim: {},
+        subject: pointAt('writes fail', 'client'),
+      };
     case 'nodes-restarting':
       return restartingCaption(condition, sentence(WRITE_EFFECTS.commit));
     case 'degraded':
@@ -126,8 +139,10 @@ export function holdUpCaption(cluster: Diagnosed): ConditionCaption | null {
 }
 
 /** Returns one sentence that says whether writes continue, and if not, why. */
-export const describeWrites = (cluster: Diagnosed): string =>
-  holdUpCaption(cluster)?.headline ?? sentence(WRITE_EFFECTS.commit);
+export function describeWrites(cluster: Diagnosed): string {
+  const obstacle = findHoldUp(cluster.diagnosis) ?? findFailingClients(cluster.diagnosis);
+  return obstacle ? captionOfCondition(cluster, obstacle).headline : sentence(WRITE_EFFECTS.commit);
+}
 
 /** Failed nodes leave the quorum less choice, so they are a part of these causes. */
 const WORSE_WITH_FEWER_NODES: readonly Condition['kind'][] = ['message-loss', 'slow-quorum'];

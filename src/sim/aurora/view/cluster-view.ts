@@ -27,6 +27,7 @@ import { activeWriterId } from './view-health.ts';
 import { clientViews, instanceView, pageRebuildViews, transactionViews } from './view-instances.ts';
 import { serviceViews } from './view-services.ts';
 import { groupView, hostView } from './view-storage.ts';
+import { findWorkloadProblem } from './view-workload.ts';
 
 export type { World } from './view-actors.ts';
 
@@ -45,6 +46,7 @@ export function buildClusterView(world: World): ClusterView {
     .map(withCurrentMembers(world))
     .map((group) => groupView(world, group, pending, active));
   const blockingRecord = active && blockingRecordView(world, writer, groups, pending);
+  const workloadProblem = findWorkloadProblem(world, writer);
   return {
     timeUs: world.position.timeUs,
     volume: {
@@ -79,6 +81,7 @@ export function buildClusterView(world: World): ClusterView {
     ...(cluster.config.application && {
       application: applicationView(world),
     }),
+    ...(workloadProblem && { workloadProblem }),
     ...(injectedFaults.length > 0 && {
       simulated: injectedFaults.map(({ fault, untilUs }) => ({ is: fault.is, untilUs })),
     }),

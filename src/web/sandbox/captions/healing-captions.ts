@@ -11,6 +11,7 @@ import { WRITES_RESUME } from '../../../lessons/captions/library/outage.ts';
 import {
   blocksWrites,
   findCondition,
+  findFailingClients,
   findHoldUp,
   isDataLoss,
 } from '../../../status/cluster/condition.ts';
@@ -62,7 +63,7 @@ function catchUpCaption(context: CaptionContext, writeStatus: string): Caption |
       return { ...caption, headline: `Gossip has filled the gap on ${node}.`, detail };
     }
     case WRITES_RESUME.stop:
-      return blocksWrites(context.diagnosis)
+      return blocksWrites(context.diagnosis) || findFailingClients(context.diagnosis)
         ? null
         : { ...WRITES_RESUME.caption(), facts: ['writes-resume', 'all-nodes'] };
     default:
@@ -119,10 +120,9 @@ export function healingCaption(context: CaptionContext): Caption | null {
   const writer = view.instances.find(isActiveWriter)?.id;
   if (!writer) return failoverPhaseCaption(context);
   if (healing?.kind !== 'reconnecting') return storagePhaseCaption(context);
-  const hasOtherTrouble = diagnosis.conditions.some(
-    (each) =>
-      each.kind === 'application-failing' || (blocksWrites(each) && each.kind !== 'reconnecting'),
-  );
+  const hasOtherTrouble =
+    findFailingClients(diagnosis) ||
+    diagnosis.conditions.some((each) => blocksWrites(each) && each.kind !== 'reconnecting');
   return hasOtherTrouble
     ? null
     : {

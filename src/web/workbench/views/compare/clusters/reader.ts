@@ -34,7 +34,11 @@ import { haveSameFaults } from '../../../../../scenario/comparison/fair-faults.t
 import type { MysqlTimeline } from '../../../../../scenario/comparison/mirrored.ts';
 import { interventionsUpTo } from '../../../../../scenario/run.ts';
 import { INSTANCE_IDS } from '../../../../../sim/mysql/topology.ts';
-import { type Diagnosis, findHoldUp } from '../../../../../status/cluster/condition.ts';
+import {
+  type Diagnosis,
+  findCondition,
+  findHoldUp,
+} from '../../../../../status/cluster/condition.ts';
 import { deriveSandboxState, livePictureOptions } from '../../../../sandbox/sandbox-state.ts';
 import { LookAhead } from './look-ahead.ts';
 
@@ -57,6 +61,7 @@ function auroraFacts(diagnosis: Diagnosis) {
   const cause = findHoldUp(diagnosis);
   return {
     isAuroraStopped: diagnosis.writes === 'wait',
+    isWorkloadFailing: !!findCondition(diagnosis, 'workload-failing'),
     auroraCause: cause && describeCause(cause),
   };
 }

@@ -1,0 +1,25 @@
+import { CATALOG_PAGE } from '../../database/pages/layout.ts';
+import { catalogBodyOf } from '../../database/pages/page.ts';
+import { peekPage } from '../../database/pages/page-cache.ts';
+import { findColumnIndex, findTable } from '../../database/reads/catalog-lookup.ts';
+import { workloadTables } from '../../database/workload.ts';
+import type { LoadGenerator } from '../client/load-generator.ts';
+import { LOAD_GENERATOR_ID } from '../volume/topology.ts';
+import type { Writer } from '../writer/writer.ts';
+import { getActorState, type World } from './view-actors.ts';
+
+/** Returns the error that the workload's writes get, if none of its tables can take one. */
+export function findWorkloadProblem(world: World, { db }: Writer): string | undefined {
+  const { workload, source } = getActorState(world, LOAD_GENERATOR_ID).context as LoadGenerator;
+  // Every statement reads the catalog, so it stays in the cache from the first one on.
+  const page = peekPage(db.cache, CATALOG_PAGE);
+  if (!page || !workload.on || source === 'records' || workload.readPermille === 1_000) return;
+  let problem: string | undefined;
+  for (const name of workloadTables(workload)) {
+    const table = findTable(catalogBodyOf(page), name, null);
+    const column = table.ok ? findColumnIndex(table.value, 'item') : table;
+    if (column.ok) return;
+    problem ??= column.problem;
+  }
+  return problem;
+}

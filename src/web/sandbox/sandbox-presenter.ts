@@ -68,6 +68,8 @@ export class SandboxPresenter {
   readonly #logScale = createLogScale();
   /** A scenario whose tiles could not be loaded is drawn as rows, one protection group at a time. */
   #unloadedScenario: unknown = null;
+  /** Adds the notice that opening something has ended the steps, while that is news. */
+  #withEndedSteps: ((screen: ScreenContent) => ScreenContent) | undefined;
   #screen: SandboxScreen | null = null;
   /** The inputs from which `#screen` was computed. */
   #inputs: readonly unknown[] = [];
@@ -100,11 +102,10 @@ export class SandboxPresenter {
 
   /** Applies the user's choice. Steps that cannot be shown with it end at the current moment. */
   open(opened: OpenedValue): void {
-    const { stepper } = this.#handle;
+    const [handle, before] = [this.#handle, this.opened.value];
     this.opened.choose(opened);
-    if (!opened || !stepper.hasSteps() || this.#openedOn(this.screen())?.id === opened.id) return;
-    stepper.replay?.leave(false);
-    stepper.stop();
+    if (opened && handle.stepper.hasSteps() && this.#openedOn(this.screen())?.id !== opened.id)
+      this.#withEndedSteps = loadedDetails()?.volumeWords.endSteps(handle, this, before);
   }
 
   #openedOn(content: ScreenContent) {
@@ -200,6 +201,7 @@ export class SandboxPresenter {
       player.skipRequest(),
       player.isRateChosen(),
       this.notice.current(),
+      this.#withEndedSteps,
       this.#handle.recordSelection.current(),
       this.#options,
       player.lastJump(),
@@ -215,7 +217,7 @@ export class SandboxPresenter {
     const content =
       step && details && isAnimating
         ? details.playingScreen(screen, previous, stepper.loaded?.line() ?? null)
-        : this.#withReplacedActions(this.#withNotice(screen));
+        : this.#withReplacedActions(this.#withNotice(this.#withEndedSteps?.(screen) ?? screen));
     this.#screen = this.#withPicture(content, lsnsPerColumn);
     return this.#screen;
   }

@@ -1,5 +1,5 @@
 import { range } from 'd3-array';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { openGroup } from '../../../analysis/cluster-model/tiles/has-tiles.ts';
 import { groupOfStatement, rowsInGroup } from '../../../analysis/requests/row/group-rows.ts';
 import { statementAct } from '../../../lessons/captions/stepper/word-acts.ts';
@@ -9,6 +9,7 @@ import { generateWriteBurst } from '../../../sim/database/workload.ts';
 import { millis } from '../../../sim/engine/time.ts';
 import { openSandbox } from '../answers/sandbox.testkit.ts';
 import { linkTo, receive, scriptedRun } from '../replay/replay.testkit.ts';
+import type { SandboxScreen } from '../sandbox-screen.ts';
 import { idleSixCopiesRun, openFirstScreen, reopen, withoutCrash } from '../stepping.testkit.ts';
 import { writeShare } from './write-share.ts';
 
@@ -17,6 +18,12 @@ function open(group: number) {
   sandbox.presenter.setOptions({ isHome: true });
   sandbox.presenter.open(openGroup(group));
   return { ...sandbox, screen: () => sandbox.presenter.screen() };
+}
+
+function follow({ links }: SandboxScreen, label: string): void {
+  const link = links.find((each) => each[0] === label);
+  if (typeof link !== 'object') throw new Error(`No link is labeled “${label}”.`);
+  link[1]();
 }
 
 test('the word goes to an opened group without orders, and is read from there', async () => {
@@ -120,6 +127,52 @@ test('a step sets another group aside, and opening that one ends the steps', asy
   expect(screen().model.volume?.writtenGroup).toBe(90);
   presenter.open(openGroup(41));
   expect([screen().steps, screen().model.count?.group]).toEqual([null, 41]);
+});
+
+test.each([openGroup(41), { id: 'B8' }])(
+  'the page says that opening %o has ended the steps, and offers the way back',
+  async (other) => {
+    const { press, presenter, screen, seen } = open(90);
+    await press(2);
+    const step = seen();
+    presenter.open(other);
+    // A pick follows, and the user can go on to other groups.
+    presenter.setOptions({ group: 41 });
+    expect(seen().id).toBe('notice.steps-ended');
+    expect(seen().detail).toContain('group 90');
+    follow(screen(), 'Back to the steps');
+    expect(seen()).toEqual(step);
+    await press();
+    expect([!!seen().steps, screen().moment.group.id]).toEqual([true, 90]);
+  },
+);
+
+test('the way back to the steps is withdrawn once the run has changed', async () => {
+  const { press, presenter, seen, click } = open(90);
+  await press(2);
+  presenter.open(openGroup(41));
+  await click('B8');
+  expect(seen().id).not.toBe('notice.steps-ended');
+});
+
+test('a replay that an opened group has ended can be watched again', async () => {
+  const run = scriptedRun([[50, { op: 'crash', target: 'B6' }]], createTerabyteRun());
+  const { presenter, screen, watch } = await receive(linkTo(run, 300));
+  await watch();
+  presenter.open(openGroup(20));
+  expect([screen().steps, screen().caption.id]).toEqual([null, 'notice.steps-ended']);
+  follow(screen(), 'Watch again');
+  await vi.waitUntil(() => screen().steps);
+});
+
+test('the volume can grow while a group is picked', async () => {
+  const { presenter, screen, wait, player, seen } = open(41);
+  presenter.open(null);
+  presenter.setOptions({ group: 41 });
+  follow(screen(), 'Grow the volume');
+  player.pause();
+  await wait(millis(100));
+  expect(`${seen().headline} ${seen().detail}`).toContain('number 100');
 });
 
 test('an injected fault is labeled only on the copies that it affects', async () => {

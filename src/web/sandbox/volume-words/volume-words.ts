@@ -1,5 +1,6 @@
 /** The captions and links that only a volume on many nodes needs. They load with its tiles. */
 import { groupOfWord } from '../../../app/stepping/read-word.ts';
+import { endSteps } from './end-steps.ts';
 import { openedAtStep } from './opened-at-step.ts';
 import { rebuildingCaption, rebuiltCaption } from './repair-captions.ts';
 import { noRowCaption, pickedGroupCandidate, welcomeCaption } from './volume-captions.ts';
@@ -7,6 +8,7 @@ import { volumeLinks } from './volume-links.ts';
 
 export const VOLUME_WORDS = {
   welcomeCaption,
+  endSteps,
   groupOfWord,
   noRowCaption,
   openedAtStep,

@@ -27,16 +27,23 @@ const membersOf = (quorum: Quorum): readonly string[] =>
 
 function setName({ places, segments }: GroupView, members: readonly string[]): string {
   const replacements = places.flatMap(({ replacement }) => replacement?.member ?? []);
-  const newCount = replacements.filter((member) => members.includes(member)).length;
-  if (newCount > 0) return newCount === replacements.length ? 'new' : 'mixed';
-  if (replacements.length > 0) return 'old';
+  if (replacements[0]) return members.includes(replacements[0]) ? 'new' : 'old';
   const hasTail = segments.some(({ member, kind }) => kind === 'tail' && members.includes(member));
   return hasTail ? 'any' : 'full';
 }
 
-function countSets({ view, group }: Context, { quorum, counts }: Tally): readonly QuorumSetCount[] {
+/**
+ * Counts both sets of a quorum that has two. More are too small to read, and a repair's two need an
+ * explanation. The deciding set then stands for all: the worst if all are needed, or else the best.
+ */
+function countSets(context: Context, { quorum, counts }: Tally): readonly QuorumSetCount[] {
+  const { view, group, placement, options } = context;
   const counted = group.segments.filter(counts).map(({ member }) => member);
-  return operandsOf(quorum).map((operand, _, all) => {
+  const operands = operandsOf(quorum);
+  const isRepair = group.places.some(({ replacement }) => replacement);
+  const showsEach =
+    operands.length === 2 && !(isRepair && (options.joinsRepairSets || hasTiles(placement)));
+  const sets = operands.map((operand) => {
     const members = membersOf(operand);
     const sectors = group.segments
       .filter(({ member }) => members.includes(member))
@@ -47,13 +54,16 @@ function countSets({ view, group }: Context, { quorum, counts }: Tally): readonl
         isDown: isOutOfService(segmentStatus(view, segment)),
       }));
     return {
-      name: all.length > 1 ? setName(group, members) : '',
+      name: showsEach ? setName(group, members) : '',
       value: sectors.filter(({ isCounted }) => isCounted).length,
       needed: 'k' in operand ? operand.k : null,
       isMet: satisfiesQuorum(operand, (member) => counted.includes(member)),
       sectors,
     };
   });
+  if (showsEach) return sets;
+  sets.sort((a, b) => +a.isMet - +b.isMet || a.value - b.value);
+  return 'or' in quorum ? sets.slice(-1) : sets.slice(0, 1);
 }
 
 const nodeTally = ({ view, group }: Context): Tally => ({

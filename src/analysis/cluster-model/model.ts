@@ -292,7 +292,7 @@ export interface QuorumCount {
   readonly unit: 'acks' | 'replies' | 'nodes up' | 'complete';
   /** True if a node of the group is up but empty, so that a count of nodes up would be false. */
   readonly hasEmptyNode?: true;
-  /** A repair, or a rule with tail segments, has several sets. */
+  /** A repair, or a rule with tail segments, can show two sets. */
   readonly sets: readonly QuorumSetCount[];
   readonly operator: 'and' | 'or';
   /** `quorum` means that the record has its acks, but an earlier record holds back the VDL. */

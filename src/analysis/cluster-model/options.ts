@@ -155,6 +155,8 @@ export interface ClusterOptions {
   readonly showsSpares?: boolean;
   /** Counts the running nodes instead of acks. */
   readonly countsNodes?: boolean;
+  /** Draws one count during a repair, instead of one for the old members and one for the new. */
+  readonly joinsRepairSets?: boolean;
   /** Lines under the machines' names, by ID. A failed machine shows its status instead. */
   readonly notes?: Readonly<Record<string, Note>>;
   /** Lights up storage nodes' rows, or gives them a checkbox, by ID. */

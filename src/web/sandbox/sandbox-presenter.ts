@@ -229,7 +229,7 @@ export class SandboxPresenter {
     let derived: SandboxScreen['model'] | undefined;
     const model = () => {
       const choices = { lsnsPerColumn, opened, subject, pickedGroup: this.pickedGroup() };
-      derived ??= derive(content.moment, { ...content.options, ...choices });
+      derived ??= derive(content.moment, { ...content.options, ...choices, joinsRepairSets: true });
       return derived;
     };
     // The tools draw their own pictures.

@@ -138,7 +138,7 @@ function lineWordings(
   const whole = goal ? [`${nouns[0]}, ${goal}`] : [];
   const numbered = [...whole, ...nouns].map((text) => `${value} ${text}`);
   if (dial.r < MIN_RADIUS_PX.number || dial.isLabelApart) return [...numbered, `${value}`];
-  // Of several sets, each must keep its name.
+  // Of two sets, each must keep its name.
   const short = set.name ? `${set.name} ≥ ${set.needed}` : goal;
   return [...whole, ...(goal && short ? [short] : []), ...nouns];
 }
@@ -200,18 +200,12 @@ export function drawCount(pen: Pen, count: QuorumCount, place: InstancePlace): v
   const { box: card, count: area, countLine } = place;
   if (!area) return;
   const { colors } = pen;
-  // Several hexagons stay inside the card.
+  // Two hexagons stay inside the card.
   const top = sets.length > 1 ? Math.max(area.y, card.y + 3) : area.y;
   const h = sets.length > 1 ? Math.min(area.y + area.h, card.y + card.h - 3) - top : area.h;
-  const columns = Math.min(2, sets.length);
-  const [cellW, cellH] = [area.w / columns, h / Math.ceil(sets.length / columns)];
+  const cellW = area.w / sets.length;
   sets.forEach((set, k) => {
-    const cell = rect(
-      area.x + (k % columns) * cellW,
-      top + Math.floor(k / columns) * cellH,
-      cellW - (columns - 1) * 2,
-      cellH,
-    );
+    const cell = rect(area.x + k * cellW, top, cellW - (sets.length - 1) * 2, h);
     const lineW = (countLine?.w ?? 0) / sets.length;
     const dial = placeDial(
       cell,
@@ -220,7 +214,7 @@ export function drawCount(pen: Pen, count: QuorumCount, place: InstancePlace): v
     pen.withOwner(k === 0 ? 'seat:' : `seat${k}:`, 1, () => drawSet(pen, count, set, dial));
   });
   const face = font(12, 600);
-  const { y, r } = placeDial(rect(area.x, top, cellW - 2, cellH));
+  const { y, r } = placeDial(rect(area.x, top, cellW - 2, h));
   if (sets.length === 2 && r >= 24)
     pen.text('joiner', operator, center(area).x - 1, y - r + 4, {
       face,

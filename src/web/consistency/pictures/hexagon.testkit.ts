@@ -102,11 +102,37 @@ function* judgeSet(
     );
 }
 
+/** One hexagon that stands for several sets shows the worst if all are needed, and else the best. */
+function judgeDecidingSet(
+  frame: Frame,
+  unit: Unit,
+  group: number,
+  quorum: Quorum,
+): readonly Fact[] {
+  const judged = trueCounts(frame, unit, group, membersOf(quorum)).flatMap((counted) => {
+    const scoreOf = (set: Quorum): number =>
+      (satisfiesQuorum(set, (id) => counted.includes(id)) ? 100 : 0) +
+      membersOf(set).filter((id) => counted.includes(id)).length;
+    const deciding = ('or' in quorum ? Math.max : Math.min)(...setsOf(quorum).map(scoreOf));
+    return setsOf(quorum)
+      .filter((set) => scoreOf(set) === deciding)
+      .map((set) => [...judgeSet(frame, 'seat:', unit, group, set)]);
+  });
+  return (
+    judged.find((facts) => facts.every(({ drawn, allowed }) => allowed.includes(drawn))) ??
+    judged[0]!
+  );
+}
+
 export function* judgeHexagon(frame: Frame): Iterable<Fact> {
   const { world, shapes } = frame;
   const [unit, group] = [readUnit(frame), groupIds(world).length > 1 ? namedGroup(frame) : 0];
   if (!shapes.has('seat:.outline') || !unit || group === undefined) return;
   const quorum = (unit === 'replies' ? readQuorumOf : writeQuorumOf)(membershipOf(world, group));
-  for (const [k, set] of setsOf(quorum).entries())
-    yield* judgeSet(frame, `seat${k || ''}:`, unit, group, set);
+  const sets = setsOf(quorum);
+  if (sets.length > 1 && !shapes.has('seat1:.outline'))
+    yield* judgeDecidingSet(frame, unit, group, quorum);
+  else
+    for (const [k, set] of sets.entries())
+      yield* judgeSet(frame, `seat${k || ''}:`, unit, group, set);
 }

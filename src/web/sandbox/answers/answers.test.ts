@@ -194,3 +194,12 @@ it.each([null, { of: 'node', index: 0 } as const])(
     expect(sandbox.problems()).toEqual([]);
   },
 );
+
+it('draws one count during a repair, without a name to explain', async () => {
+  const { act, wait, presenter } = openSandbox();
+  await act({ op: 'crash', target: 'A1' }, { op: 'replace', target: '0/a', reason: 'suspected' });
+  await wait(200_000);
+  const { copies, count } = presenter.screen().model;
+  expect(copies).toHaveLength(1);
+  expect(count?.sets).toMatchObject([{ name: '', needed: 4 }]);
+});

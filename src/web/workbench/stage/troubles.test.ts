@@ -95,9 +95,13 @@ describe('a membership change', () => {
     expect(noteOf('control')).toContain('repairing group 0');
   });
 
-  it('counts four sets if a second member fails during the change', () => {
+  it('counts only the worst of four sets if a second member fails during the change', () => {
     const run = replace(replace(quiet().kill('A1', 'B1'), '0/a'), '0/c');
-    expect(draw(run, 0).model.count?.sets).toHaveLength(4);
+    const { model, texts } = draw(run, 0);
+    expect(model.count?.sets).toMatchObject([{ name: '', value: 4, needed: 4, isMet: true }]);
+    expect(texts.join()).not.toMatch(/mixed|≥/);
+    // Three of the four sets still have four members up, but a write needs all four sets.
+    expect(draw(run.kill('C1'), 0).model.count?.sets).toMatchObject([{ value: 3, isMet: false }]);
   });
 
   it('leaves out the segments of a zone that the quorum has dropped', () => {

@@ -24,6 +24,9 @@ const ENTRIES = [
   `${MARK}(?: *: *| - | is | +)${KEYWORD}(?=${CLAUSE_END}|\\s+\\S:? )`,
 ].map((source) => new RegExp(source, 'giu'));
 
+/** This line confirms that a column of copies counts those that exist, whatever a title says. */
+export const COPIES_ARE_HELD = 'copies = held';
+
 const SPELLED_MARKS: Readonly<Record<string, string>> = {
   blank: '',
   empty: '',
@@ -61,8 +64,13 @@ function isRow(text: string, rest: string): boolean {
 }
 
 /** Returns the legend, and the lines without it. */
-export function extractLegend(all: readonly Line[]): { legend: Meanings; lines: readonly Line[] } {
+export function extractLegend(written: readonly Line[]): {
+  legend: Meanings;
+  lines: readonly Line[];
+} {
   const legend = new Map<string, boolean>();
+  const all = written.filter(({ text }) => wordsOf(text).join(' ') !== COPIES_ARE_HELD);
+  if (all.length < written.length) legend.set(COPIES_ARE_HELD, true);
   const words = all.map(({ text }) => new Set(wordsOf(text)));
   const lines = all.flatMap((line, index) => {
     const isUsed = (word: string) => words.some((other, at) => at !== index && other.has(word));

@@ -1,6 +1,7 @@
 /** Reports the text that has no effect on the log, and refuses it if it was probably meant to have one. */
 import { formatList } from '../../../text/format.ts';
 import { NODES } from '../edited-log.ts';
+import { COPIES_ARE_HELD } from './legend.ts';
 import { isComment, type Line, trailingComment } from './lines.ts';
 import { type Fix, type Meanings, suggestLegend } from './marks.ts';
 import { splitLabel } from './names.ts';
@@ -59,6 +60,7 @@ export function refuseReversedMarks(
   const kinds = new Set(cells.map(markOf));
   const hasVerdicts = kinds.has('check') && (kinds.has('cross') || kinds.has('x'));
   if (hasVerdicts || cells.some((text) => legend.has(text.toLowerCase()))) return;
+  if (cells.length === 0 && legend.has(COPIES_ARE_HELD)) return;
   // A note that every node has, as in “A1 (missing)”, is a title too.
   const notes = tables.flatMap(({ nodeNames, lines: [header] }) => {
     const [note, ...others] = new Set(nodeNames.map((name) => /\(.*\)/.exec(name)?.[0]));
@@ -69,7 +71,10 @@ export function refuseReversedMarks(
   const mark = cells.find((text) => text !== '' && markOf(text) !== 'no') ?? cells.find(Boolean);
   const fix: Fix = mark
     ? suggestLegend({ text: mark })
-    : ['Remove it, and give the number of copies that exist.'];
+    : [
+        `If it counts the copies that exist, add the line “${COPIES_ARE_HELD}”.`,
+        { lines: [COPIES_ARE_HELD], at: Number.POSITIVE_INFINITY },
+      ];
   const lastRow = Math.max(...tables.flatMap(({ lines }) => lines.map(({ number }) => number)));
   refuseMissingTitle([...titles, ...notes], lastRow, ...fix);
 }

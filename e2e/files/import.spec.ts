@@ -34,6 +34,22 @@ test.describe('on the sandbox', () => {
     await expect(sqlResult(page, 'SELECT id FROM t').getByRole('cell')).toHaveText('7');
   });
 
+  for (const viewport of [
+    { width: 1536, height: 695 },
+    { width: 393, height: 659 },
+  ])
+    test(`both answers to 2,000 doubts are in view at ${viewport.width} px`, async ({ page }) => {
+      await page.setViewportSize(viewport);
+      await openPage(page);
+      const prose = Array.from(
+        { length: 2_000 },
+        (_, i) => `Run INSERT INTO t VALUES (${i}); now.`,
+      );
+      await dropFile(page, 'a.md', ['```', 'CREATE TABLE t (id INT);', '```', ...prose].join('\n'));
+      for (const name of ['Run with the checked SQL', 'Run without any of it'])
+        await expect(page.getByRole('button', { name })).toBeInViewport({ ratio: 1 });
+    });
+
   test('the report of a dropped file offers the other reading', async ({ page }) => {
     await openPage(page);
     await dropFile(page, 'stock.csv', 'Nr;Menge;Lager\n1;1.500;7\n2;12;<b>leer</b>\n3;1;8\n');

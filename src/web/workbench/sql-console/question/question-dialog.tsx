@@ -25,10 +25,18 @@ function Question({ read, answer }: SqlQuestion) {
   const without = useMemo(() => read(() => false), [read]);
   const chosen = useMemo(() => read((id) => !unchecked[id]), [read, unchecked]);
   const isSeveral = chosen.doubts.length > 1 || Object.keys(unchecked).length > 0;
+  const { length } = chosen.doubts;
+  const places = length > 1 ? ` in ${formatCount(length, 'place')}` : '';
   return (
     <>
-      <div ref={takeFocus} tabIndex={-1} className={styles['doubts']}>
-        <p>Nothing has run yet, because this SQL is in doubt:</p>
+      <div
+        ref={takeFocus}
+        tabIndex={0}
+        role="group"
+        aria-label="SQL in doubt"
+        className={styles['doubts']}
+      >
+        <p>{`Nothing has run yet, because this SQL is in doubt${places}:`}</p>
         {chosen.doubts.map(({ id, sql, reason }) => (
           <label key={id}>
             <input
@@ -64,6 +72,8 @@ function Question({ read, answer }: SqlQuestion) {
 
 /** A file can have thousands of statements, each with thousands of rows. */
 const MAX_LISTED = 20;
+/** A longer list may be partly scrolled out of view, so it starts with its length. */
+const MAX_UNCOUNTED = 3;
 const shorten = (sql: string): string =>
   sql.length > 400 ? `${sql.slice(0, 200)} … ${sql.slice(-200)}` : sql;
 
@@ -77,24 +87,28 @@ function Choice({ label, reading, other, answer }: ChoiceProps) {
   const [all, others] = [statementsOf(reading), statementsOf(other)];
   const difference = [...all, null].findIndex((sql, i) => sql !== others[i]);
   const from = Math.max(0, Math.min(difference - MAX_LISTED / 2, all.length - MAX_LISTED));
+  const isEmpty = all.length === 0;
   const omitted = (count: number) =>
     count > 0 && <p>{`… ${formatCount(count, 'more statement')}`}</p>;
   return (
     <section aria-label={label}>
-      <Button disabled={all.length === 0} onClick={() => answer(reading)}>
+      <Button disabled={isEmpty} aria-disabled={isEmpty} onClick={() => answer(reading)}>
         {label}
       </Button>
-      {all.length === 0 ? <p>Nothing would run.</p> : omitted(from)}
-      <code translate="no">
-        {all
-          .slice(from, from + MAX_LISTED)
-          .map(shorten)
-          .join('\n')}
-      </code>
-      {omitted(all.length - from - MAX_LISTED)}
-      {reading.skipped.slice(0, MAX_LISTED).map((message) => (
-        <p key={message}>{message.replace('Skipped', 'Skips')}</p>
-      ))}
+      <div tabIndex={0} role="group" aria-label="What would run" className={styles['outcome']}>
+        {all.length > MAX_UNCOUNTED && <p>{`${formatCount(all.length, 'statement')} in all`}</p>}
+        {isEmpty ? <p>Nothing would run.</p> : omitted(from)}
+        <code translate="no">
+          {all
+            .slice(from, from + MAX_LISTED)
+            .map(shorten)
+            .join('\n')}
+        </code>
+        {omitted(all.length - from - MAX_LISTED)}
+        {reading.skipped.slice(0, MAX_LISTED).map((message) => (
+          <p key={message}>{message.replace('Skipped', 'Skips')}</p>
+        ))}
+      </div>
     </section>
   );
 }

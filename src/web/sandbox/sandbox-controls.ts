@@ -7,6 +7,7 @@ import type { Run } from '../../scenario/run.ts';
 import { type Act, type DropAct, isDropAct } from '../../sim/aurora/intervention.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
+import { assert } from '../../sim/engine/assert.ts';
 import { endOfInstant } from '../../sim/engine/time.ts';
 import { findFailingClients } from '../../status/cluster/condition.ts';
 import { diagnose } from '../../status/cluster/diagnose.ts';
@@ -15,7 +16,6 @@ import { answerAct } from './answers/answer-act.ts';
 import { captionOfAnswer } from './answers/answer-caption.ts';
 import { findLatestAct } from './answers/latest-act.ts';
 import type { NoticeState } from './captions/notice-state.ts';
-import { NO_READ_CAPTION, NO_REPLICA_CAPTION, NO_WRITE_CAPTION } from './captions/notices.ts';
 import type { DetailsLoader } from './details/details-loader.ts';
 import { loadedDetails } from './details/load-details.ts';
 import type { OpenedChoice } from './opened-choice.ts';
@@ -49,13 +49,16 @@ export class SandboxControls {
     // A machine that the user has closed stays closed only for the current step, so that a later
     // read can open one again.
     if (this.#page.opened.value === null) this.#page.opened.choose(undefined);
-    if (!(await this.#handle.stepper.forward(this.#page.pickedGroup()))) this.#showNoRequest(true);
+    if (!(await this.#handle.stepper.forward(this.#page.pickedGroup())))
+      this.#showNoSteps('write', this.#page.pickedGroup());
   }
 
-  #showNoRequest(isWrite: boolean): void {
-    const group = this.#page.pickedGroup();
-    const noRow = loadedDetails()?.volumeWords.noRowCaption(this.#handle.player, group, isWrite);
-    this.#page.notice.show(noRow ?? (isWrite ? NO_WRITE_CAPTION : NO_READ_CAPTION));
+  /** A picked `group` may be the reason. The callers have loaded the details. */
+  #showNoSteps(missing: 'write' | 'read' | 'replica', group: GroupId | null = null): void {
+    const details = loadedDetails();
+    assert(details, 'the steps load with the details');
+    const noRow = details.volumeWords.noRowCaption(this.#handle.player, group, missing === 'write');
+    this.#page.notice.show(noRow ?? details.noStepsCaptions[missing]);
   }
 
   /** Reads the word's row, unless `group` lacks it. */
@@ -65,8 +68,9 @@ export class SandboxControls {
     const { player } = this.#handle;
     const hasWord = latestWord(player.run(), player.position());
     if (!hasWord && !runningReplicas(player.view()).some(isNodeReachable))
-      this.#page.notice.show(NO_REPLICA_CAPTION);
-    else if (!(await this.#handle.stepper.followRead(group))) this.#showNoRequest(false);
+      this.#showNoSteps('replica');
+    else if (!(await this.#handle.stepper.followRead(group)))
+      this.#showNoSteps('read', this.#page.pickedGroup());
   }
 
   /** Steps through an earlier write, given the event in which its statement arrived. */
@@ -78,7 +82,7 @@ export class SandboxControls {
   }
 
   async readBack(): Promise<void> {
-    if (!(await this.#handle.stepper.readBack())) this.#page.notice.show(NO_READ_CAPTION);
+    if (!(await this.#handle.stepper.readBack())) this.#showNoSteps('read');
   }
 
   async back(): Promise<void> {

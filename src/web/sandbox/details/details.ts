@@ -6,6 +6,7 @@ import { linePhase } from '../clock/line-phase.ts';
 import { createGroupControls } from '../map/group-controls.ts';
 import { createTrackControl } from '../track/track-control.ts';
 import { VOLUME_WORDS } from '../volume-words/volume-words.ts';
+import { NO_STEPS_CAPTIONS } from './no-steps-captions.ts';
 import { openedCaption } from './opened-caption.ts';
 import { playingScreen } from './playing-screen.ts';
 import { describeRecordOrigin, recordTargets } from './record-origins.ts';
@@ -19,6 +20,7 @@ export const DETAILS = {
   describeRecordOrigin,
   recordTargets,
   linePhase,
+  noStepsCaptions: NO_STEPS_CAPTIONS,
   openedCaption,
   playingScreen,
   steppingScreen,

@@ -22,8 +22,6 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     ...['web/frame/seek-progress.module.css', 'web/tours/tour-bar.module.css'],
     // `route` shares these with the simulator, and must not wait for it.
     ...['sim/engine/assert.ts', 'sim/engine/result.ts'],
-    // `route` shares this with the sandbox, which must not need `route`.
-    'lessons/names.ts',
     // The sandbox's menus share this with the workbench, and must not load it.
     'web/frame/touch/safe-area.ts',
   ],
@@ -31,15 +29,13 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
   database: ['sim/database/advance.ts', 'sim/engine/kernel/kernel.ts'],
   simulator: ['scenario/open.ts'],
   'first-picture': ['graphics/scene/cluster/painter.ts', 'analysis/cluster-model/outside.ts'],
-  player: [
-    'web/shell/start-first-screen.ts',
-    // The account and the stepper share these, and neither must load the other.
-    ...['graphics/host/drag.ts', 'text/action-line.ts'],
-  ],
+  player: ['web/shell/start-first-screen.ts'],
   // What the account of a run shares with the app, so that a first kill needs neither it nor React.
   presets: [
     ...['scenario/preset-run.ts', 'scenario/acts/acts.ts', 'app/commands/step-keys.ts'],
     'sim/aurora/narration/format.ts',
+    // The account and the stepper share these, and neither must load the other.
+    ...['graphics/host/drag.ts', 'text/action-line.ts'],
     '../node_modules/zustand/esm/vanilla/shallow.mjs',
   ],
   // The account and `details` share this, and the first picture does not need it.

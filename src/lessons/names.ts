@@ -92,10 +92,6 @@ export function lessonKindOf(name: LessonName): LessonKind {
 /** The screens that `#q=` can name, other than questions, practice and the operators' screens. */
 const OTHER_SCREENS = ['course', 'your-write', 'lose', 'log', 'vdl', 'answers', 'own'] as const;
 
-/** Returns the URL fragment that opens a screen from its start. */
-export const questionFragment = (name: LessonName): string =>
-  `#${isStepName(name) ? 'ch' : 'q'}=${name}`;
-
 /** True for today's name of a screen that `#q=` can open. `released/restore.ts` reads earlier ones. */
 export const isScreenName = (name: unknown): name is LessonName =>
   [...QUESTION_NAMES, ...OTHER_SCREENS].some((each) => each === name) ||

@@ -12,12 +12,12 @@ import {
   type LessonName,
   PUZZLE_PREFIX,
   type QuestionName,
-  questionFragment,
 } from '../../lessons/names.ts';
 import { PRACTICE_TITLES } from '../../lessons/practice/titles.ts';
 import { PUZZLES } from '../../lessons/puzzles/puzzles.ts';
 import { STORY } from '../../lessons/story/order.ts';
 import type { AppState } from '../store/app-store.ts';
+import { questionFragment } from '../store/navigation/question-fragment.ts';
 import type { RouteDeps } from '../url/open-route.ts';
 
 type CourseDeps = Pick<RouteDeps, 'store' | 'questions'>;

@@ -1,4 +1,4 @@
-import { isPracticeName, type PracticeName, questionFragment } from '../../lessons/names.ts';
+import { isPracticeName, type PracticeName } from '../../lessons/names.ts';
 import type { Tour } from '../../scenario/tours/tour.ts';
 import {
   BLANK_ADDRESS,
@@ -7,6 +7,7 @@ import {
   parsePracticeAddress,
 } from '../practice/practice-address.ts';
 import { repeatSeed, type Seed } from '../practice/seed.ts';
+import { questionFragment } from '../store/navigation/question-fragment.ts';
 
 interface PracticeProblem {
   readonly name: PracticeName;

@@ -4,7 +4,6 @@ import {
   isLogScreen,
   isPracticeName,
   PRACTICE_NAMES,
-  questionFragment,
   TERABYTE_FRAGMENT,
 } from '../../lessons/names.ts';
 import {
@@ -31,6 +30,7 @@ import {
   type PracticeAddress,
   parsePracticeAddress,
 } from '../practice/practice-address.ts';
+import { questionFragment } from '../store/navigation/question-fragment.ts';
 import {
   FIRST_SCREEN,
   isLessonScreen,

@@ -1,13 +1,4 @@
-/** A finger that has moved less than this may still be about to scroll the page. */
-const TOUCH_SLOP_PX = 8;
-
-export function isSideways(from: PointerEvent, to: PointerEvent): boolean {
-  const dx = Math.abs(to.clientX - from.clientX);
-  return dx > Math.max(TOUCH_SLOP_PX, Math.abs(to.clientY - from.clientY));
-}
-
-export const isExtraFinger = ({ pointerType, isPrimary }: PointerEvent): boolean =>
-  pointerType === 'touch' && !isPrimary;
+import { isExtraFinger, isSideways } from './touch-use.ts';
 
 export function fractionAt(track: HTMLElement, { clientX }: PointerEvent): number {
   const { left, width } = track.getBoundingClientRect();

@@ -1,3 +1,16 @@
+/** Recognizes the use of a finger, and what it is doing. */
+
+/** A finger that has moved less than this may still be about to scroll the page. */
+const TOUCH_SLOP_PX = 8;
+
+export function isSideways(from: PointerEvent, to: PointerEvent): boolean {
+  const dx = Math.abs(to.clientX - from.clientX);
+  return dx > Math.max(TOUCH_SLOP_PX, Math.abs(to.clientY - from.clientY));
+}
+
+export const isExtraFinger = ({ pointerType, isPrimary }: PointerEvent): boolean =>
+  pointerType === 'touch' && !isPrimary;
+
 /**
  * Keeps `data-touch` on `buttons` while the reader uses a finger. A media query cannot tell, because
  * a laptop may have a touch screen, and a tablet a mouse or a keyboard.

@@ -1,5 +1,6 @@
 import type { DatabaseSize } from '../../app/run/database-size.ts';
 import type { EntityRef } from '../../app/store/app-store.ts';
+import { questionFragment } from '../../app/store/navigation/question-fragment.ts';
 import { HOME_FRAGMENT } from '../../app/url/fragment.ts';
 import {
   createButton,
@@ -10,7 +11,6 @@ import {
   setText,
 } from '../../graphics/host/dom.ts';
 import { hexagonLogoPaths } from '../../graphics/scene/drawing/hexagon.ts';
-import { questionFragment } from '../../lessons/names.ts';
 import { MAIN_BUTTON_ID } from './bar.ts';
 import { buttonClass } from './button-class.ts';
 import { guardDoubleClicks } from './double-click.ts';

@@ -1,9 +1,9 @@
+import { questionFragment } from '../../app/store/navigation/question-fragment.ts';
 import { drawPlot, maxPlotValue, type PlotData } from '../../graphics/scene/deployment/plots.ts';
 import { rect } from '../../graphics/scene/drawing/geometry.ts';
 import { thumbnailData } from '../../lessons/adapters/incident/thumbnail.ts';
 import { INCIDENT_NAMES } from '../../lessons/incidents/names.ts';
 import { INCIDENT_SUMMARIES } from '../../lessons/incidents/summaries.ts';
-import { questionFragment } from '../../lessons/names.ts';
 import { Icon } from '../screen/icon.tsx';
 import { ScreenMain } from '../screen/screen-frame.tsx';
 import { useScreenExport } from '../screen/use-screen-export.ts';

@@ -1,5 +1,6 @@
 import { RotateCw } from 'lucide-react';
-import { PRACTICE_NAMES, questionFragment } from '../../lessons/names.ts';
+import { questionFragment } from '../../app/store/navigation/question-fragment.ts';
+import { PRACTICE_NAMES } from '../../lessons/names.ts';
 import { Button } from '../kit/button.tsx';
 import { CopyTextButton } from '../kit/copy-details.tsx';
 import { HomeLink } from '../kit/home-link.tsx';

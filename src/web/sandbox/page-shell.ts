@@ -1,6 +1,7 @@
 import type { EntityRef } from '../../app/store/app-store.ts';
+import { questionFragment } from '../../app/store/navigation/question-fragment.ts';
 import { createElement } from '../../graphics/host/dom.ts';
-import { type LessonName, questionFragment } from '../../lessons/names.ts';
+import type { LessonName } from '../../lessons/names.ts';
 import { createHeader, type Header, type HeaderActions } from '../frame/header.ts';
 
 /**

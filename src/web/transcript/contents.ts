@@ -1,8 +1,9 @@
+import { questionFragment } from '../../app/store/navigation/question-fragment.ts';
 import { escapeXml } from '../../graphics/render/escape-xml.ts';
 import { APPENDIX_TITLES, PUZZLES_CHAPTER } from '../../lessons/course/contents.ts';
 import { PART_DEPTHS, type PartDepths } from '../../lessons/course/depths.ts';
 import { questionRowOf, questionScreenTitle } from '../../lessons/course/question-text.ts';
-import { isStepName, type LessonName, questionFragment } from '../../lessons/names.ts';
+import { isStepName, type LessonName } from '../../lessons/names.ts';
 import { questionAnchor } from './question.ts';
 
 const LAST_SECTIONS = { [PUZZLES_CHAPTER.id]: PUZZLES_CHAPTER.title, ...APPENDIX_TITLES };

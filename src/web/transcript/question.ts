@@ -1,3 +1,4 @@
+import { questionFragment } from '../../app/store/navigation/question-fragment.ts';
 import { escapeXml } from '../../graphics/render/escape-xml.ts';
 import { createClusterRenderer } from '../../graphics/scene/cluster/cluster-picture.ts';
 import { clusterViewportIn } from '../../graphics/scene/cluster/viewport.ts';
@@ -7,7 +8,7 @@ import { createQuestionViewport } from '../../graphics/scene/lesson-diagrams/que
 import type { ColorScheme } from '../../graphics/scene/theme/tokens.ts';
 import type { QuestionCaption } from '../../lessons/kit/question.ts';
 import type { QuestionRow } from '../../lessons/kit/question-row.ts';
-import { type LessonName, questionFragment } from '../../lessons/names.ts';
+import type { LessonName } from '../../lessons/names.ts';
 import { publishedName } from '../../lessons/released/restore.ts';
 import { deepEqual } from '../../scenario/json-values.ts';
 import {

@@ -1,11 +1,12 @@
 import type { StoreApi } from 'zustand/vanilla';
 import type { Question } from '../../../lessons/kit/question.ts';
-import { isOperationsScreen, questionFragment, TERABYTE_FRAGMENT } from '../../../lessons/names.ts';
+import { isOperationsScreen, TERABYTE_FRAGMENT } from '../../../lessons/names.ts';
 import { TERABYTE_OPENING } from '../../../lessons/story/your-write/openings.ts';
 import { deepEqual } from '../../../scenario/json-values.ts';
 import { DEFAULT_WORD } from '../../../text/word.ts';
 import type { RunPlayer } from '../../run/run-player.ts';
 import type { AppStore } from '../../store/app-store.ts';
+import { questionFragment } from '../../store/navigation/question-fragment.ts';
 import { isLessonScreen, SQL_SCREEN } from '../../store/navigation/screen.ts';
 import { sqlOpening } from '../runner/question-openings.ts';
 

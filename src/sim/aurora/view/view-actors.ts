@@ -1,4 +1,4 @@
-import type { AnyStateMachine, StateValue } from 'xstate';
+import type { StateValue } from 'xstate';
 import { startMachine } from '../../engine/charts/driver.ts';
 import type { ActorId } from '../../engine/effect.ts';
 import type { Kernel } from '../../engine/kernel/kernel.ts';
@@ -67,23 +67,6 @@ function toActorState(value: StateValue, context: unknown): ActorState<unknown> 
   if (typeof value === 'string') return { context, chart: value, state: value };
   const { chart, state } = describeNestedState(value);
   return { context, chart, state };
-}
-
-/** An actor's state machine and its current XState value. */
-export interface MachineState {
-  readonly machine: AnyStateMachine;
-  readonly value: StateValue;
-}
-
-/**
- * Returns an actor's state machine and current state, or its initial state if the actor has not
- * been created yet.
- */
-export function machineStateOf(world: World, id: ActorId): MachineState {
-  const actor = world.actor(id);
-  if (actor !== undefined) return { machine: actor.machine, value: actor.snapshot.value };
-  const { machine, input } = actorSpecFor(world.network.cluster, id);
-  return { machine, value: startMachine(machine, input).snapshot.value };
 }
 
 /**

@@ -1,7 +1,7 @@
 /** The general sequences rarely reach a given lesson, so each later part of the story has its own. */
 
 import { expect, it, vi } from 'vitest';
-import { questionFragment } from '../../../lessons/names.ts';
+import { questionFragment } from '../../../app/store/navigation/question-fragment.ts';
 import { STORY } from '../../../lessons/story/order.ts';
 import { openAppDriver } from './app-driver.testkit.ts';
 import { lessonSequence } from './commands.testkit.ts';

@@ -1,4 +1,4 @@
-import { isExtraFinger, isSideways } from '../../../graphics/host/drag.ts';
+import { isExtraFinger, isSideways } from '../../../graphics/host/touch-use.ts';
 
 /**
  * Chrome moves a range input as soon as a finger touches it, even if the finger goes on to scroll the

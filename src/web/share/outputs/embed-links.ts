@@ -1,6 +1,6 @@
+import { questionFragment } from '../../../app/store/navigation/question-fragment.ts';
 import type { LinkSync } from '../../../app/url/link-sync.ts';
 import { formatRoute, type Route } from '../../../app/url/route.ts';
-import { questionFragment } from '../../../lessons/names.ts';
 import { isEmbeddableLesson } from '../../embed/embed-support.ts';
 import { isFirstScreen, showsRun } from './coverage.ts';
 

@@ -1,11 +1,11 @@
 import type { EntityRef } from '../../../../app/store/app-store.ts';
 import type { TakenTransition } from '../../../../graphics/scene/chart/tree.ts';
 import type { AuroraEvent } from '../../../../sim/aurora/aurora-event.ts';
-import { machineStateOf } from '../../../../sim/aurora/view/view-actors.ts';
 import {
   type ChartView,
   chartView,
   flattenChartStates,
+  machineStateOf,
 } from '../../../../sim/aurora/view/view-chart.ts';
 import { usePage } from '../../../kit/hooks/page.ts';
 import { recentEvents } from '../recent-events.ts';

@@ -72,11 +72,14 @@ async function buildStandalonePage({ config, otherSources }: Template): Promise<
   if (styles?.type !== 'asset' || others.length > 0)
     throw new Error('the standalone page must have exactly one script and one style sheet');
   // Escape non-ASCII characters, so that the CSP hashes stay valid if the page is served in
-  // another encoding.
-  const script = code.replace(
-    /[\u007f-\uffff]/g,
-    (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`,
-  );
+  // another encoding. The Markdown parser's patterns also contain the start of an HTML comment,
+  // which would change where the script ends.
+  const script = code
+    .replaceAll('<!--', '<!-\\x2d')
+    .replace(
+      /[\u007f-\uffff]/g,
+      (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`,
+    );
   const style = String(styles.source).replace(
     /\P{ASCII}/gu,
     (char) => `\\${char.codePointAt(0)?.toString(16)} `,

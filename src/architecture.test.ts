@@ -185,7 +185,7 @@ const layers: Readonly<Record<string, Layer>> = {
   // parser's version.
   scenario: { imports: ['status/components', ...model, 'valibot', 'fflate'] },
   sql: {
-    imports: ['scenario', 'sim/database', 'sim/engine', 'valibot', 'd3-array'],
+    imports: ['scenario', 'sim/database', 'sim/engine', 'valibot', 'd3-array', '@lezer/markdown'],
     lazy: [parser],
   },
   'lessons/captions/library': {
@@ -249,7 +249,7 @@ const layers: Readonly<Record<string, Layer>> = {
   'analysis/copies': subjectLayer('analysis/account', 'analysis/log', 'analysis/requests'),
   'analysis/edited-log': {
     imports: ['sim/aurora', 'sim/database', 'sim/engine'],
-    files: ['sql/import/csv/records.ts'],
+    files: ['sql/import/csv/records.ts', 'sql/text/markdown/load-markdown.ts'],
   },
   'analysis/experiments': {
     imports: ['scenario', ...subjects, 'verify', ...model, 'd3-array'],

@@ -7,7 +7,8 @@ import { expect, it } from 'vitest';
 import { read } from './analysis/edited-log/table/read.testkit.ts';
 import { findAnswers } from './analysis/edited-log/table.ts';
 import { toPlainSql } from './sql/parse-sql.ts';
-import { quoteStatement, type SqlReading } from './sql/text/sql-reading.ts';
+import { loadMarkdownFor } from './sql/text/markdown/load-markdown.ts';
+import { messagesOf, quoteStatement, type SqlReading } from './sql/text/sql-reading.ts';
 import { statementsOf, toDraft } from './web/workbench/sql-console/question/ask.ts';
 
 const TABLE = readFileSync(new URL('input-readings.txt', import.meta.url), 'utf8');
@@ -17,7 +18,7 @@ const format = (reading: SqlReading): string => statementsOf(reading).join(' ') 
 
 async function describeSql(text: string): Promise<readonly string[]> {
   const whole = await toPlainSql(text, () => true);
-  if (whole.doubts.length === 0) return [`runs: ${format(whole)}`, ...whole.skipped];
+  if (whole.doubts.length === 0) return [`runs: ${format(whole)}`, ...messagesOf(whole)];
   return [
     `asks about ${whole.doubts.map(({ sql }) => quoteStatement(sql)).join(', ')}`,
     `with: ${format(whole)}`,
@@ -32,6 +33,7 @@ const describeLog = (text: string): readonly string[] => [
 
 async function tabulate(save = (text: string) => text): Promise<string> {
   const entries = INPUTS.map(async ([, kind, text = '']) => {
+    await loadMarkdownFor(text);
     const lines = await (kind === 'SQL' ? describeSql : describeLog)(save(text));
     return `==== ${kind}\n${text}\n=> ${lines.join('\n   ')}\n`;
   });

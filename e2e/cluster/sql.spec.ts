@@ -99,3 +99,36 @@ for (const hash of ['#q=own', '#q=own&embed=1'])
     await expect(sqlResult(page, INSERT)).toContainText(/rolled back/i);
     await expect(sqlInput(page)).toBeFocused();
   });
+
+test.describe('the Markdown reader', () => {
+  const READER = '**/assets/markdown-reader-*.js';
+  const TUTORIAL = `\`\`\`bash\nnpm install\n\`\`\`\n\`\`\`sql\n${INSERT};\n\`\`\``;
+
+  test('holds a tutorial in the field until it has loaded', async ({ page }) => {
+    let release = (): void => {};
+    const released = new Promise<void>((resolve) => {
+      release = resolve;
+    });
+    await page.route(READER, (route) => released.then(() => route.continue()));
+    await page.goto('/#q=own');
+    await sqlInput(page).fill(TUTORIAL);
+    await page.keyboard.press('Enter');
+    await expect(sqlInput(page)).not.toBeEditable();
+    release();
+    await expect(sqlResult(page, INSERT)).toContainText('1 row');
+    await expect(sqlResult(page, INSERT)).toContainText('Skipped the code block “npm install”');
+  });
+
+  test('loses no text if it cannot be loaded', async ({ page, pageErrors }) => {
+    await page.route(READER, (route) => route.abort());
+    await page.goto('/#q=own');
+    await sqlInput(page).fill(TUTORIAL);
+    await page.keyboard.press('Enter');
+    await expect(page.getByRole('region', { name: 'Notices' })).toContainText('not be loaded');
+    await expect(sqlInput(page)).toHaveValue(TUTORIAL);
+    await sqlInput(page).fill(SELECT);
+    await page.keyboard.press('Enter');
+    await expect(sqlResult(page, SELECT)).toBeVisible();
+    expect(pageErrors.splice(0).filter((each) => !each.includes('ERR_FAILED'))).toEqual([]);
+  });
+});

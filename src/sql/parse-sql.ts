@@ -19,6 +19,7 @@ import { isHandledByRegex } from './parse-by-regex.ts';
 import { astToStatement } from './parse-statement.ts';
 import { quoteLongDecimals, rewriteForParser } from './rewrite.ts';
 import { describeSyntaxError, describeSyntaxErrorAt, type ErrorStyle } from './syntax-error.ts';
+import { loadMarkdownFor, MARKDOWN_LOAD_ERROR } from './text/markdown/load-markdown.ts';
 import { isNoOpStatement, NO_OP_STATEMENT_MESSAGE } from './text/no-op-statements.ts';
 import { normalizeLiterals } from './text/normalize-literals.ts';
 import { findOtherDialectHint } from './text/other-dialects.ts';
@@ -26,7 +27,7 @@ import { findProseHint } from './text/prose-hint.ts';
 import { MAX_SQL_LENGTH, readSql } from './text/read-sql.ts';
 import type { DashRule } from './text/scan-sql.ts';
 import { type StatementText, splitStatements } from './text/split-sql.ts';
-import { type Accepts, quoteStatement, type SqlReading } from './text/sql-reading.ts';
+import { type Accepts, messagesOf, quoteStatement, type SqlReading } from './text/sql-reading.ts';
 import { findMisreadFeature, findUnsupportedFeature } from './text/unsupported-features.ts';
 
 const MAX_STATEMENTS = 20;
@@ -70,13 +71,16 @@ export async function parseSql(
     );
   }
   loadedParser ??= await loadParser();
-  const { sql, skipped, doubts } = await toPlainSql(text);
+  if (!(await loadMarkdownFor(text))) return err(MARKDOWN_LOAD_ERROR);
+  const reading = await toPlainSql(text);
+  const { sql, doubts } = reading;
+  const messages = messagesOf(reading);
   if (doubts[0])
     return err(
       `Nothing was run, because ${quoteStatement(doubts[0].sql)} is in doubt. ${doubts[0].reason}`,
     );
-  if (skipped.length > 0 && splitStatements(sql).length === 0)
-    return err(`Nothing was run. ${skipped.join(' ')}`);
+  if (messages.length > 0 && splitStatements(sql).length === 0)
+    return err(`Nothing was run. ${messages.join(' ')}`);
   const normalized = normalizeLiterals(sql);
   const parsed = parseText(loadedParser, normalized, style);
   const statements = parsed.ok ? toStatements(parsed.value, style) : parsed;
@@ -100,6 +104,7 @@ export async function toPlainSql(
   text: string,
   accepts?: Accepts,
 ): Promise<SqlReading & { readonly dashes: DashRule }> {
+  await loadMarkdownFor(text);
   const read = (dashes: DashRule) => ({ ...readSql(text, dashes, accepts), dashes });
   const mysql = read('mysql');
   if (!mysql.sql.includes('- -')) return mysql;

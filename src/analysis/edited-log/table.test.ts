@@ -1,5 +1,6 @@
-import { describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { err, ok } from '../../sim/engine/result.ts';
+import { loadMarkdownFor } from '../../sql/text/markdown/load-markdown.ts';
 import { randomCases } from './random-log.testkit.ts';
 import { read, summaryOf } from './table/read.testkit.ts';
 import { formatTable, MAX_TABLE_BYTES, parseTable } from './table.ts';
@@ -22,6 +23,8 @@ const withMarks = (yes: string, no: string) =>
   ROWS.map((row) => row.map((cell) => ({ x: yes, '.': no })[cell] ?? cell));
 const withHeader = (header: string): string => TABLE.replace(/.*/, header);
 const NO_HEADER = TABLE.replace(/.*\n/, '');
+
+beforeAll(() => loadMarkdownFor('```'));
 
 describe('formatTable', () => {
   it('aligns the columns', () => {
@@ -77,6 +80,8 @@ describe('parseTable', () => {
     ['Markdown in bold', markdown.join('\n').replace(/\w+/g, '**$&**')],
     ['Markdown in italics', markdown.join('\n').replace(/\w+/g, '_$&_')],
     ['a code fence', `\`\`\`text\n${TABLE}\`\`\``],
+    ['a code fence with attributes', `~~~~ text {1}\n${TABLE}~~~~`],
+    ['a code fence on the header’s line', `\`\`\`${TABLE}\`\`\``],
     ['drawn borders', `┌───┬───┐\n${markdown.join('\n+---+---+\n').replaceAll('|', '│')}`],
     ['bars between zones', TABLE.replace(/^(.{11})(.{6})(.{6})/gm, '$1|$2|$3|')],
     ['tabs without trailing cells', join(withMarks('x', ''), '\t').replace(/\t+$/gm, '')],

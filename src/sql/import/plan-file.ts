@@ -1,3 +1,4 @@
+import { loadMarkdownFor, MARKDOWN_LOAD_ERROR } from '../text/markdown/load-markdown.ts';
 import { readCsv } from './csv/read-csv.ts';
 import { importSqlDump } from './dump/read-dump.ts';
 import type { TableFileFormat } from './file-format.ts';
@@ -34,6 +35,7 @@ export async function planFileImport(
   file: TableFile,
   options: ReadingOptions = {},
 ): Promise<ImportPlan> {
+  if (!(await loadMarkdownFor(file.text))) return { tables: [], warnings: [MARKDOWN_LOAD_ERROR] };
   const plan = await (file.format === 'sql'
     ? importSqlDump(file.text)
     : planCsvImport(file, options));

@@ -57,6 +57,8 @@ it.each([
   '```sql\nBEGIN;\n```\nThen:\n```sql\nDELETE FROM t;',
   '``` sql\nBEGIN;```\nThen:\n```sql title="a"\nDELETE FROM t;\n```',
   'BEGIN;\nDELETE FROM t\n```\n',
+  'BEGIN;\nDELETE FROM t;```',
+  '````sql\nBEGIN;\nDELETE FROM t````',
   'BEGIN; -- first\n```\nDELETE FROM t;\n```',
   'sqlite> BEGIN;\nupdate|b;\nSelect rows from your table\nsqlite> DELETE FROM t;',
   'sql\nCopy code\nBEGIN;\nsqlCopyEdit\nDELETE FROM t;',
@@ -67,11 +69,12 @@ it.each([
 
 it('keeps an unreadable statement without a known prompt, so that it is reported', async () => {
   expect(await statementsIn('mysql> BEGIN;\nCOMIT;')).toEqual(['BEGIN', 'COMIT']);
-  expect(await statementsIn('mysql> BEGIN;\nT2> COMMIT')).toEqual(['BEGIN', 'T2> COMMIT']);
+  expect(await statementsIn('mysql> BEGIN;\ndb> COMMIT')).toEqual(['BEGIN', 'db> COMMIT']);
 });
 
 it.each([
-  ['```sql\nDELETE FROM t\n```\nWHERE id = 1', 'DELETE FROM t WHERE id = 1'],
+  ['```sql\nDELETE FROM t WHERE a\n```\nAND id = 1', 'DELETE FROM t WHERE a AND id = 1'],
+  ['```sql\nSELECT a FROM t\n```\nWHERE id = 1', 'SELECT a FROM t WHERE id = 1'],
   ['mysql> SELECT * FROM t FOR\nmysql> UPDATE;', 'SELECT * FROM t FOR UPDATE'],
   [
     'CREATE TABLE t（a INT，b DECIMAL(4，2)，KEY (a，b DESC)）',

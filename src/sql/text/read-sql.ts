@@ -1,10 +1,11 @@
 /**
- * The one reader of typed, pasted and dropped SQL. `markdown.ts` finds the code amid prose, and then
+ * The one reader of typed, pasted and dropped SQL. `markdown/` finds the code amid prose, and then
  * `scan-sql.ts` resolves comments, line ends and typography, and skips what `transcript.ts`
  * recognizes as a client's prompts and output. All later code sees only statements and quotes.
  */
-import { readMarkdown } from './markdown.ts';
+import { markdownReader, mayHaveFence } from './markdown/load-markdown.ts';
 import { type DashRule, scanSql } from './scan-sql.ts';
+import { findSessionNotice } from './sessions.ts';
 import { type Accepts, quoteStatement, type SqlReading } from './sql-reading.ts';
 import { Transcript } from './transcript.ts';
 
@@ -13,8 +14,6 @@ export const MAX_SQL_LENGTH = 4_000;
 
 /** Per-line prefixes to strip: email quote markers and line numbers. */
 const LINE_PREFIXES = [/^[ \t]*> ?/gm, /^[ \t]*\d+[.:]?(?:[^\S\r\n]|$)/gm];
-/** In a forwarded message, the fences have the quote marker too. */
-const QUOTED_FENCE = /^[ \t]*> ?(?:```|~~~)/m;
 
 function stripLinePrefixes(text: string): string {
   const lines = text.match(/.+/g) ?? [];
@@ -24,18 +23,27 @@ function stripLinePrefixes(text: string): string {
   return prefix ? text.replace(prefix, '') : text;
 }
 
+/** Removes the backticks around text that is all inline code. One quoted name keeps its own. */
+const withoutInlineCode = (text: string): string =>
+  text
+    .replace(/^(\s*)```(.*)```\s*$/s, '$1   $2')
+    .replace(/^(\s*)`(?=[^`]*`\s*$)([^`]+\s[^`]+)`\s*$/, '$1 $2');
+
 /**
  * Returns the statements in the text as plain SQL without comments. Text in straight quotes keeps
  * its value, and line and column numbers are preserved where possible. SQL that is in doubt is left
- * out, unless the caller accepts it.
+ * out, unless the caller accepts it. The caller must have awaited `loadMarkdownFor`.
  */
 export function readSql(
   text: string,
   dashes: DashRule,
   accepts: Accepts = () => false,
 ): SqlReading {
-  const markdown = readMarkdown(QUOTED_FENCE.test(text) ? stripLinePrefixes(text) : text, accepts);
-  const code = stripLinePrefixes(markdown.sql);
+  // In a forwarded message, the fences have the quote marker too.
+  const markdown: SqlReading = mayHaveFence(text)
+    ? markdownReader().readMarkdown(stripLinePrefixes(text), accepts)
+    : { sql: text, skipped: [], doubts: [] };
+  const code = stripLinePrefixes(withoutInlineCode(markdown.sql));
   const transcript = new Transcript(code);
   const input = scanSql(code, dashes, accepts, transcript);
   // Without a prompt or a reply, a line that is not SQL is a mistake to report.
@@ -47,5 +55,6 @@ export function readSql(
     accepts(id) ? [] : `Skipped ${quoteStatement(sql)}.`,
   );
   const skipped = [...new Set([...markdown.skipped, ...scanned.skipped, ...declined])];
-  return { sql: scanned.sql, skipped, doubts };
+  const notices = [...(markdown.notices ?? []), ...findSessionNotice(text, scanned.sql)];
+  return { sql: scanned.sql, skipped, notices, doubts };
 }

@@ -1,8 +1,9 @@
-import { describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { importSqlDump } from '../import/dump/read-dump.ts';
 import { formatFromText } from '../import/file-format.ts';
 import { runAndGetLastOutcome } from '../integration/run-sql.testkit.ts';
 import { parseSql } from '../parse-sql.ts';
+import { loadMarkdownFor } from './markdown/load-markdown.ts';
 import { readSql } from './read-sql.ts';
 import { splitStatements } from './split-sql.ts';
 
@@ -22,6 +23,8 @@ const ALL = 'DELETE FROM t';
 const BLOCK = block(`${ONE};`);
 const TYPED = `mysql> ${ONE};\nQuery OK, 1 row affected (0.01 sec)\n\n`;
 const DUPLICATE = "ERROR 1062 (23000): Duplicate entry '1' for key 'PRIMARY'";
+
+beforeAll(() => loadMarkdownFor(BLOCK));
 
 describe('a statement in prose is in doubt, and is named if the user declines it', () => {
   it.each([
@@ -97,7 +100,7 @@ describe('a statement that failed in a transcript is skipped and named', () => {
 
   it.each([
     `${ONE};\n${ALL};\n${DUPLICATE}`,
-    `${BLOCK}Then:\n${block(ALL)}It fails:\n${block(DUPLICATE)}`,
+    `${BLOCK}Then:\n${block(`${ALL};`)}It fails:\n${block(DUPLICATE)}`,
   ])('once the user has confirmed whose error it is in %j', (text) => {
     expect(read(text, 1)).toEqual({ runs: [ONE], names: [ALL] });
   });
@@ -162,7 +165,7 @@ it.each([
   [`${BLOCK}${ALL};\nwould remove every row.`, `“${ALL}” is in doubt`],
   [`${BLOCK}# Never\n${ALL};`, `“${ALL}” is in doubt`],
   [`First:\nBEGIN;\n${block(`${ALL}; ROLLBACK;`)}`, '“BEGIN” is in doubt'],
-  [`${block(ALL)}Add this:\nWHERE id = 1`, '“WHERE id = 1” is in doubt'],
+  [`${block(ALL)}Add this:\nWHERE id = 1`, `“${ONE}” is in doubt`],
   ['UPDATE t SET a = a — fee\nWHERE id = 1', 'dash in “a — fee”'],
   ['UPDATE t SET a = a — 50 grams\nWHERE id = 1', 'dash in “a — 50 grams”'],
   ['SELECT a — 50 rest\nFROM t', 'dash in “a — 50 rest”'],

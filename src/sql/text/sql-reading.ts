@@ -15,9 +15,16 @@ export interface SqlReading {
   readonly sql: string;
   /** A message for each statement that the text contains, but that must not run. */
   readonly skipped: readonly string[];
+  /** Other messages about how the text was read, such as a code block that holds no SQL. */
+  readonly notices?: readonly string[];
   /** Nothing may run until the user has decided on these. */
   readonly doubts: readonly Doubt[];
 }
+
+export const messagesOf = ({ skipped, notices = [] }: SqlReading): readonly string[] => [
+  ...skipped,
+  ...notices,
+];
 
 const MAX_QUOTED_LENGTH = 60;
 

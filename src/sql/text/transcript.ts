@@ -4,7 +4,7 @@ import type { Reply } from './replies.ts';
 import { startsWithVerb } from './verb-spelling.ts';
 
 const PROMPT =
-  /^\s*(?:(?:mysql|sqlite|SQL|(?:MariaDB|MySQL)\s\[[^\]]*\]|MySQL\s[^>]*\sSQL\s)>|\w+=[*!]?[#>](?=\s))/;
+  /^\s*(?:(?:[TS]|mysql|[Tt]xn?|(?:[Ss]ession|[Cc]onn(?:ection)?|[Tt]erminal) ?)[1-9A-D]>(?!\s*[\d=])|(?:mysql|sqlite|SQL|(?:MariaDB|MySQL)\s\[[^\]]*\]|MySQL\s[^>]*\sSQL\s)>|\w+=[*!]?[#>](?=\s))/;
 const CONTINUATION_PROMPT = /^\s*(?:(?:[-'"`]|\.\.\.)>|\w+[-(][*!]?[#>](?=\s))/;
 /** Matches mysql's continuation prompt, but not the JSON operators that look like it. */
 const ARROW_PROMPT = /^\s*->(?!>|\s*['"]\$)/;

@@ -1,5 +1,6 @@
 /** Splits a table's text into lines and cells, and undoes what editors and Markdown add to it. */
 import { splitRecords } from '../../../sql/import/csv/records.ts';
+import { fenceLinesOf } from '../../../sql/text/markdown/load-markdown.ts';
 import { toHalfWidth } from '../../../text/half-width.ts';
 import { TableError } from './problem.ts';
 import type { Cell } from './values.ts';
@@ -41,10 +42,11 @@ const normalize = (text: string): string =>
 /** Matches blank lines, rows of empty cells, and the rules that Markdown and terminals draw. */
 const EMPTY_LINE = /^[\s|,;:+="\u2500-\u257f-]*$/;
 export const LINE_END = /\r\n|[\n\r\u2028\u2029]/;
-const CODE_FENCE = /^\s*(```|~~~)[\w-]*\s*$/;
 
 export function splitLines(text: string): readonly Line[] {
-  return text.split(LINE_END).flatMap((raw, index) => {
+  const lines = text.split(LINE_END);
+  const fenceLines = fenceLinesOf(lines.join('\n'));
+  return lines.flatMap((raw, index) => {
     const number = index + 1;
     if (raw.includes('\0'))
       throw new TableError(
@@ -54,7 +56,7 @@ export function splitLines(text: string): readonly Line[] {
     if (raw.length > MAX_LINE_LENGTH)
       throw new TableError(number, 'This line is too long. Write one record per line.');
     const line = { number, text: normalize(raw) };
-    return CODE_FENCE.test(raw) || EMPTY_LINE.test(line.text) ? [] : [line];
+    return fenceLines.has(number) || EMPTY_LINE.test(line.text) ? [] : [line];
   });
 }
 

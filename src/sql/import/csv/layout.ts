@@ -15,8 +15,8 @@ export interface Layout {
   readonly columns: readonly number[];
 }
 
-/** A Markdown code fence, or a piece of the horizontal rule that database clients print. */
-const DECORATION = /^(?:```\w*|[-=+:]{3,})$/;
+/** A piece of the horizontal rule that database clients print. */
+const DECORATION = /^[-=+:]{3,}$/;
 
 const isDecoration = ({ cells }: CsvRecord): boolean =>
   cells.every((cell) => !isFilled(cell) || (cell.form !== 'quoted' && DECORATION.test(cell.text)));
@@ -101,10 +101,15 @@ function findUsedColumns(records: readonly CsvRecord[], report: Report): readonl
   return isUsed.flatMap((used, column) => (used ? [column] : []));
 }
 
-export function findLayout(all: readonly CsvRecord[], report: Report): Result<Layout> {
+export function findLayout(
+  all: readonly CsvRecord[],
+  fenceLines: ReadonlySet<number>,
+  report: Report,
+): Result<Layout> {
   const isEmpty = ({ cells }: CsvRecord) => !cells.some(isFilled);
   const filled = skip(all, isEmpty, 'Empty lines skipped', report);
-  const content = skip(filled, isDecoration, 'Divider lines skipped', report);
+  const isDivider = (record: CsvRecord) => fenceLines.has(record.line) || isDecoration(record);
+  const content = skip(filled, isDivider, 'Divider lines skipped', report);
   const width = commonWidth(content.filter((each) => !textAt(each, 0).startsWith('# ')));
   const comments = new Set(content.filter((each) => isComment(each, width)));
   const records = content.filter((each) => !comments.has(each));

@@ -11,6 +11,7 @@
 import { MAX_COLUMNS } from '../../../scenario/statements/value-schema.ts';
 import { isSameName } from '../../../sim/database/statements/table.ts';
 import { err, ok, type Result } from '../../../sim/engine/result.ts';
+import { fenceLinesOf } from '../../text/markdown/load-markdown.ts';
 import type { ColumnReading, FileReading, ReadingOptions } from '../reading.ts';
 import type { SourceTable } from '../tables.ts';
 import { type TypedColumn, toSourceColumn } from './column.ts';
@@ -146,7 +147,7 @@ export function readCsv(
   const report = new Report(options);
   const { separator, records, problem } = readRecords(content, report);
   if (problem !== null) return err(problem);
-  const found = findLayout(records, report);
+  const found = findLayout(records, fenceLinesOf(content), report);
   if (!found.ok) return found;
   const layout = found.value;
   reportCellForms(layout.rows, report);

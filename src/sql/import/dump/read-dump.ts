@@ -19,6 +19,7 @@ import {
   splitAtTopLevelCommas,
   splitStatements,
 } from '../../text/split-sql.ts';
+import { messagesOf } from '../../text/sql-reading.ts';
 import { type ImportPlan, planImport } from '../tables.ts';
 import { applyAlterClause } from './apply-alter.ts';
 import { type DumpTable, quoteName } from './dump-table.ts';
@@ -211,9 +212,9 @@ function readStatements(text: string): DumpTables {
 
 /** Plans the import of a SQL file. */
 export async function importSqlDump(text: string): Promise<ImportPlan> {
-  const { sql, skipped, doubts } = await toPlainSql(text);
-  if (doubts.length > 0) return { tables: [], warnings: [], isInDoubt: true };
-  const { all, warnings, firstDatabase } = readStatements(sql);
+  const reading = await toPlainSql(text);
+  if (reading.doubts.length > 0) return { tables: [], warnings: [], isInDoubt: true };
+  const { all, warnings, firstDatabase } = readStatements(reading.sql);
   const converted = new Map<string, ConvertedTable>();
   for (const table of all) {
     const { name, definition, dropsExisting, steps } = table;
@@ -223,7 +224,7 @@ export async function importSqlDump(text: string): Promise<ImportPlan> {
     for (const warning of converted.get(name)?.warnings ?? []) warnings.add(`${name}: ${warning}`);
   }
   const sources = [...converted.values()].map(({ source }) => source);
-  const plan = await planImport(sources, [...skipped, ...warnings]);
+  const plan = await planImport(sources, [...messagesOf(reading), ...warnings]);
   const tables = plan.tables.map((table) => ({
     ...table,
     columns: converted.get(table.name)?.columns ?? [],

@@ -18,6 +18,7 @@ import {
   formatFromText,
   type TableFileFormat,
 } from '../../../sql/import/file-format.ts';
+import { loadMarkdownFor, MARKDOWN_LOAD_ERROR } from '../../../sql/text/markdown/load-markdown.ts';
 import { LINK_COLUMN_HEADER } from '../../share/export/table-formats.ts';
 import { readSavedPage } from '../../share/outputs/saved-screen.ts';
 
@@ -59,17 +60,20 @@ export async function openUserFiles(page: FileOpenContext, files: readonly File[
   }
   if (openSavedScreen(page, file.name, text)) return reportIgnoredFiles();
   const parsed = parseScenarioFile(text);
-  if (!parsed.ok && (namesTourFormat(text) || findLinkInText(text).startsWith('#tour='))) {
+  if (parsed.ok) {
     reportIgnoredFiles();
-    return openTour(page, file, { text, adjusted });
-  }
-  if (!parsed.ok && isForDrill(file.name, text))
-    return (await import('../../drill/inbox.ts')).sendToDrill(page.questions, files);
-  reportIgnoredFiles();
-  if (parsed.ok)
     return openWithWarning(parsed.value.run, () =>
       openRun(page, file.name, parsed.value, adjusted),
     );
+  }
+  if (namesTourFormat(text) || findLinkInText(text).startsWith('#tour=')) {
+    reportIgnoredFiles();
+    return openTour(page, file, { text, adjusted });
+  }
+  if (!(await loadMarkdownFor(text))) return void toast(MARKDOWN_LOAD_ERROR, { tone: 'problem' });
+  if (isForDrill(file.name, text))
+    return (await import('../../drill/inbox.ts')).sendToDrill(page.questions, files);
+  reportIgnoredFiles();
   const format = guessTableFormat(file.name, text);
   if (format) return importTableFile(page, file, format, { text, adjusted });
   if (!(await openLog(page, text, false))) toast(parsed.problem, { tone: 'problem' });

@@ -17,6 +17,7 @@ import { quoteName } from '../../../sql/import/dump/dump-table.ts';
 import { nameFromFile, planFileImport, type TableFile } from '../../../sql/import/plan-file.ts';
 import type { ReadingOptions } from '../../../sql/import/reading.ts';
 import type { ImportPlan } from '../../../sql/import/tables.ts';
+import { messagesOf } from '../../../sql/text/sql-reading.ts';
 import { ImportConnection } from './import-connection.ts';
 import { findDatabaseFor, type LoadedTables, loadTables } from './import-load.ts';
 import { askWhatRuns } from './question/ask.ts';
@@ -160,7 +161,7 @@ function showReport({ store }: ImportContext, session: SessionId, report: Import
 async function askAndImport(page: ImportContext, file: TableFile): Promise<void> {
   const reading = await askWhatRuns(page.store, file.text);
   if (!reading) return;
-  const warnings = [...reading.skipped, ...file.warnings];
+  const warnings = [...messagesOf(reading), ...file.warnings];
   await importTables(page, { ...file, text: reading.sql, warnings });
 }
 

@@ -1,8 +1,13 @@
-import { type KeyboardEvent, useRef } from 'react';
+import { type KeyboardEvent, useRef, useState } from 'react';
 import { submitSqlDraft } from '../../../app/replies/answer-now.ts';
 import type { SqlSession } from '../../../app/store/app-store.ts';
 import { isRepeatedClick } from '../../../graphics/host/repeated-click.ts';
 import { classifyDraftEnding, type DraftEnding } from '../../../sql/text/draft-ending.ts';
+import {
+  isReadable,
+  loadMarkdownFor,
+  MARKDOWN_LOAD_ERROR,
+} from '../../../sql/text/markdown/load-markdown.ts';
 import type { SqlReading } from '../../../sql/text/sql-reading.ts';
 import { Button } from '../../kit/button.tsx';
 import { usePage } from '../../kit/hooks/page.ts';
@@ -12,6 +17,7 @@ import { LoadOptionsMenu } from './load-menu.tsx';
 import { askWhatRuns, isDraftInDoubt, toDraft } from './question/ask.ts';
 import styles from './sql-console.module.css';
 import { useHistoryRecall } from './use-history-recall.ts';
+import { useReadable } from './use-readable.ts';
 
 /** The placeholder. It is run if the user submits an empty field. */
 const EXAMPLE = 'SELECT * FROM orders\nWHERE id = 1010';
@@ -41,6 +47,8 @@ export function SqlEditor({ session }: { readonly session: SqlSession }) {
   const setDraft = (text: string): void => page.store.getState().setDraft(id, text);
   const recall = useHistoryRecall(session, setDraft);
   const lastEnterMs = useRef(Number.NEGATIVE_INFINITY);
+  const isDraftReadable = useReadable(draft);
+  const [isWaiting, setWaiting] = useState(false);
 
   const run = (): void => void submitSqlDraft(page, id);
   const runChosen = (reading: SqlReading | null): void => {
@@ -48,21 +56,39 @@ export function SqlEditor({ session }: { readonly session: SqlSession }) {
     setDraft(toDraft(reading));
     run();
   };
-  const submit = (event: { preventDefault(): void }): void => {
-    event.preventDefault();
+  const askOrRun = (): void => {
     if (draft.trim() === '') setDraft(EXAMPLE);
     // If the parser cannot be loaded to ask, the runner says so. It runs no text that is in doubt.
     if (isDraftInDoubt(draft)) askWhatRuns(page.store, draft).then(runChosen, run);
     else run();
     recall.reset();
   };
+  /** The draft stays in the field meanwhile, so that no later one can overtake or replace it. */
+  const whenReadable = async (action: () => void): Promise<void> => {
+    if (isWaiting) return;
+    if (isReadable(draft)) return action();
+    setWaiting(true);
+    const isLoaded = await loadMarkdownFor(draft);
+    setWaiting(false);
+    const { sessions, toast } = page.store.getState();
+    if (!isLoaded) toast(MARKDOWN_LOAD_ERROR, { tone: 'problem' });
+    else if (sessions.some((each) => each.id === id && each.draft === draft)) action();
+  };
+  const submit = (event: { preventDefault(): void }): void => {
+    event.preventDefault();
+    void whenReadable(askOrRun);
+  };
   const onEnter = (event: KeyboardEvent): void => {
     const isDoubled = event.timeStamp - lastEnterMs.current < DOUBLE_PRESS_MS;
     lastEnterMs.current = event.timeStamp;
+    const isForced = hasBrowserModifier(event);
+    const isFinished = (): boolean => isForced || !AWAITS_MORE.includes(classifyDraftEnding(draft));
     // The first press empties the field, so a second press or click would run the placeholder.
     if (event.repeat || (isDoubled && draft === '')) event.preventDefault();
-    else if (hasBrowserModifier(event) || !AWAITS_MORE.includes(classifyDraftEnding(draft)))
-      submit(event);
+    else if (!isReadable(draft) || isFinished()) {
+      event.preventDefault();
+      void whenReadable(() => isFinished() && askOrRun());
+    }
   };
   const onKeyDown = (event: KeyboardEvent<HTMLTextAreaElement>): void => {
     if (event.key === 'Enter' && !event.shiftKey) onEnter(event);
@@ -73,7 +99,7 @@ export function SqlEditor({ session }: { readonly session: SqlSession }) {
     <form className={styles['editor']} onSubmit={submit}>
       {/* The hint follows the text, because some phone keyboards add a line without a key event. */}
       <p className={styles['hint']} aria-live="polite">
-        {hintFor(session)}
+        {isWaiting ? 'Loading the Markdown reader…' : isDraftReadable && hintFor(session)}
       </p>
       <textarea
         translate="no"
@@ -87,6 +113,7 @@ export function SqlEditor({ session }: { readonly session: SqlSession }) {
         autoCorrect="off"
         placeholder={EXAMPLE}
         value={draft}
+        readOnly={isWaiting}
         onChange={({ target }) => setDraft(target.value)}
         onKeyDown={onKeyDown}
       />

@@ -8,6 +8,7 @@ const SYNTAX =
   /\*|@@|[=;]|\w\(|^\w+ \d+$|\b(?:from|form|into|values|where|tables?|databases|index|transaction)\b/i;
 
 export function isSqlStatement(query: string): boolean {
-  const text = maskQuotes(readSql(query, 'mysql').sql).trim();
+  // One line holds no code block, so the Markdown reader is not needed.
+  const text = maskQuotes(readSql(query.replace(/[`~]{2,}/g, ' '), 'mysql').sql).trim();
   return startsWithVerb(text) && SYNTAX.test(text) && !PROSE.test(text);
 }

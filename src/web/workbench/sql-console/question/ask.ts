@@ -3,7 +3,7 @@ import { createStore } from 'zustand/vanilla';
 import type { AppStore } from '../../../../app/store/app-store.ts';
 import { MAX_SQL_LENGTH, readSql } from '../../../../sql/text/read-sql.ts';
 import { splitStatements } from '../../../../sql/text/split-sql.ts';
-import type { Accepts, SqlReading } from '../../../../sql/text/sql-reading.ts';
+import { type Accepts, messagesOf, type SqlReading } from '../../../../sql/text/sql-reading.ts';
 
 export interface SqlQuestion {
   read(accepts: Accepts): SqlReading;
@@ -47,6 +47,6 @@ export const statementsOf = ({ sql }: SqlReading): readonly string[] =>
 /** Writes a reading as text that leaves no doubt, so that the history and links show what ran. */
 export function toDraft(reading: SqlReading): string {
   const statements = statementsOf(reading);
-  const text = [...statements, ...reading.skipped.map((message) => `-- ${message}`)].join('\n');
+  const text = [...statements, ...messagesOf(reading).map((message) => `-- ${message}`)].join('\n');
   return text.length <= MAX_SQL_LENGTH ? text : statements.join('');
 }

@@ -11,7 +11,7 @@ function readClause(line: string): string | null {
   const [, markup = '', rest] = CLAUSE_START.exec(line) ?? [];
   if (rest === undefined) return null;
   const clause = (markup ? rest.replace(/[`*]+[^`*]*$/, '') : rest).trimEnd();
-  if (/[:?]$/.test(clause)) return null;
+  if (/[:?]$|`where /i.test(clause)) return null;
   const isSql = /^[A-Z][a-z]/.test(clause)
     ? COMPARISON.test(clause) && !/[.!]$/.test(clause)
     : COMPARISON.test(clause) || /^(?:[A-Z]|where|order by|limit \d|\w+ not )/.test(clause);

@@ -27,9 +27,37 @@ describe('a change with a label', () => {
   it.each([
     ...['Right:', 'Fix the wrong price:', 'Don’t forget to clean up:', '## Bad data'],
     ...['Wrong! Use this instead:', '## Wrong\nIt is slow.\n## Right', 'Avoid locks with this:'],
+    'The value is wrong, so fix it:',
   ])('runs below %j', async (label) => {
     expect(await read(`${label}\n\n${change}`)).toMatchObject({ questions: 0 });
   });
+});
+
+describe('a caution beside a change', () => {
+  const texts = (code: string) => [
+    `${block(code)}> **Warning:** this deletes every row.`,
+    `${block(code)}Do not run it in production.`,
+    `Instead of this:\n${block(code)}`,
+    `Be careful! If you omit the WHERE clause, all rows go:\n${block(code)}`,
+  ];
+
+  it.each(texts('DELETE FROM t;'))('asks if it changes every row: %j', async (text) => {
+    expect(await read(text, false)).toMatchObject({ runs: [], questions: 1 });
+  });
+
+  it.each(texts('DELETE FROM t WHERE id = 1;'))('runs with a condition: %j', async (text) => {
+    expect(await read(text)).toMatchObject({ runs: ['DELETE FROM t WHERE id = 1'], questions: 0 });
+  });
+
+  it('leaves a line that introduces the next block to that block', async () => {
+    const text = `${block('DELETE FROM t;')}Do not run this:\n${block('DROP TABLE t;')}`;
+    expect(await read(text, false)).toMatchObject({ runs: ['DELETE FROM t'], questions: 1 });
+  });
+});
+
+it('takes no sentence that quotes a condition for the rest of a statement', async () => {
+  const text = `${block('DELETE FROM t')}and then add \`WHERE id = 1\` before you run it.`;
+  expect(await read(text)).toMatchObject({ runs: ['DELETE FROM t'], questions: 1 });
 });
 
 it.each([

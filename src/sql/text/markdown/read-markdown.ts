@@ -10,7 +10,7 @@ import { type BlockContent, readContent } from './block-content.ts';
 import { findCodeBlocks } from './code-blocks.ts';
 import { findContinuation } from './continuation.ts';
 import { inDoubt, readOutside, withoutComments } from './outside-blocks.ts';
-import { findWarning } from './warnings.ts';
+import { findCaution, findWarning } from './warnings.ts';
 
 /** An apostrophe between letters opens no string, except after the prefix of a literal. */
 const APOSTROPHE = /'(?<=\p{L}')(?<!\b(?:[nxb]|_binary|_ascii|_[a-z]+\d\w*)')(?=\p{L})/giu;
@@ -34,11 +34,24 @@ interface PlacedBlock extends BlockContent {
   readonly isInComment: boolean;
 }
 
+const changesEveryRow = (statement: string): boolean =>
+  CHANGE.test(statement) && !/\bwhere\b/i.test(statement);
+
+/** Returns the statements of a block, without comments or the contents of quotes. */
+const maskedStatements = (code: string): readonly string[] =>
+  maskQuotes(withoutComments(code))
+    .split(';')
+    .map((statement) => statement.trim());
+
 /** Returns why the block's author may not mean it to run, if the text gives a reason. */
-function findReason({ code, otherLabel, above, isInComment }: PlacedBlock): string | undefined {
+function findReason(block: PlacedBlock): string | undefined {
+  const { code, otherLabel, above, below, isInComment } = block;
   if (isInComment) return 'It is inside a comment.';
   if (otherLabel) return `Its code block is labeled ${quoteStatement(otherLabel)}.`;
-  const warning = findWarning(above, maskQuotes(code.replace(CONTRACTION, '’')));
+  const caution = findCaution(above, below);
+  const warning =
+    findWarning(above, maskQuotes(code.replace(CONTRACTION, '’'))) ??
+    (caution && maskedStatements(code).some(changesEveryRow) ? caution : undefined);
   // A reply may quote a block in order to correct it.
   const isQuoted = above.slice(above.lastIndexOf('\n') + 1).includes('>');
   if (!warning && !isQuoted) return undefined;
@@ -51,12 +64,12 @@ function findReason({ code, otherLabel, above, isInComment }: PlacedBlock): stri
 
 /** Returns the rest of the block's last statement, if it is below the block, and any reason to ask. */
 function readEnding({ code, below, isLast }: PlacedBlock, outside: readonly Piece[]) {
-  const last = (maskQuotes(withoutComments(code)).split(';').at(-1) ?? '').trim();
+  const last = maskedStatements(code).at(-1) ?? '';
   const prose = new Set(outside.flatMap(({ text, isProse }) => (isProse ? text.split('\n') : [])));
   const next = findContinuation(below, (line) => prose.has(line) || prose.has(line.trimStart()));
   if (!CHANGE.test(last)) return { next: next?.isAdjacent ? next : null };
   // Without its condition, an UPDATE or DELETE would change more rows than the user means.
-  const mayGoOn = !/\bwhere\b/i.test(last) && (below.trim() !== '' || !isLast);
+  const mayGoOn = changesEveryRow(last) && (below.trim() !== '' || !isLast);
   if (next && (mayGoOn || !next.isAdjacent))
     return { next, reason: `${quoteStatement(next.sql)} is below the code block, not in it.` };
   const reason = 'It has no WHERE or semicolon, so the text below may continue it.';
@@ -83,8 +96,8 @@ function describeSkipped(blocks: readonly BlockContent[]): readonly string[] {
   if (!first) return [];
   const start = quoteStatement(first.code);
   return more.length === 0
-    ? [`Skipped the code block ${start}, because it holds no SQL.`]
-    : [`Skipped ${more.length + 1} code blocks that hold no SQL, starting with ${start}.`];
+    ? [`Skipped the code block ${start}, because it is not SQL.`]
+    : [`Skipped ${more.length + 1} code blocks that are not SQL, starting with ${start}.`];
 }
 
 /** Returns only the SQL of Markdown text. Text without a code block only loses its stray fences. */

@@ -12,7 +12,7 @@ const LABEL = new RegExp(
   'i',
 );
 /** In “Wrong! Use this instead:”, the block is the correction. */
-const CORRECTION = /\b(?:instead|right|correct|better|good|fixed)\W*$/i;
+const CORRECTION = /\b(?:instead|right|correct|better|good|fixed|fix it)\W*$/i;
 const MAX_LABEL_LENGTH = 500;
 const HEADING = /^[\s>]*(?:#+ |(?:\*\*|__).*(?:\*\*|__)\W*$)/;
 const COMMENT = /(?:--|#|\/\*) .*/g;
@@ -33,4 +33,16 @@ export function findWarning(above: string, maskedCode: string): string | undefin
   return [last, HEADING.test(last) ? '' : title, ...(maskedCode.match(COMMENT) ?? [])].find(
     isWarning,
   );
+}
+
+/** These words are too common to doubt any block, but suffice for a change of every row. */
+const CAUTION =
+  /\b(?:warning|caution|careful|danger|instead of|omit|without (?:an? |the )?`?where|(?:do not|don['’]t|never) (?:run|execute))/i;
+
+/** Returns the line above or below a block, if it urges caution. */
+export function findCaution(above: string, below: string): string | undefined {
+  const next = /\S.*/.exec(below)?.[0] ?? '';
+  // A line that ends with a colon is about the next block.
+  const lines = [above.match(/\S.*/g)?.at(-1) ?? '', /:[\s*_]*$/.test(next) ? '' : next];
+  return lines.find((line) => CAUTION.test(line));
 }

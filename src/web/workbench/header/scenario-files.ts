@@ -22,6 +22,9 @@ import { loadMarkdownFor, MARKDOWN_LOAD_ERROR } from '../../../sql/text/markdown
 import { LINK_COLUMN_HEADER } from '../../share/export/table-formats.ts';
 import { readSavedPage } from '../../share/outputs/saved-screen.ts';
 
+const NO_TABLES_IN_MARKDOWN =
+  'This Markdown file has no scenario, and no SQL that creates or fills a table. Paste other SQL into the SQL panel, or save a table as a .csv file.';
+
 type FileOpenContext = Pick<
   AppServices,
   'player' | 'store' | 'frames' | 'questions' | 'links' | 'lessons'
@@ -76,8 +79,15 @@ export async function openUserFiles(page: FileOpenContext, files: readonly File[
   reportIgnoredFiles();
   const format = guessTableFormat(file.name, text);
   if (format) return importTableFile(page, file, format, { text, adjusted });
-  if (!(await openLog(page, text, false))) toast(parsed.problem, { tone: 'problem' });
+  if (await openLog(page, text, false)) return;
+  toast(isTutorial(file.name, text) ? NO_TABLES_IN_MARKDOWN : parsed.problem, { tone: 'problem' });
 }
+
+/** True if the text was meant as a scenario or a link, even if it is damaged. */
+const namesRun = (text: string): boolean =>
+  text.includes(SCENARIO_FILE_FORMAT) || findLinkInText(text).startsWith('#v1.');
+
+const isTutorial = (name: string, text: string): boolean => /\.md$/i.test(name) && !namesRun(text);
 
 async function openLog(page: FileOpenContext, text: string, canImport: boolean): Promise<boolean> {
   const { openTable } = await import('../../log/open-table.ts');
@@ -143,8 +153,8 @@ function openRun(
 
 /** Returns the format of a text file that holds tables, as opposed to a damaged run or prose. */
 function guessTableFormat(name: string, text: string): TableFileFormat | null {
-  if (!/\.(?:txt|md|log)$/i.test(name) || text.includes(SCENARIO_FILE_FORMAT)) return null;
-  const format = findLinkInText(text).startsWith('#v1.') ? null : formatFromText(text);
+  if (!/\.(?:txt|md|log)$/i.test(name) || namesRun(text)) return null;
+  const format = formatFromText(text);
   // A tutorial or a session's log can hold SQL, but its commas and bars are no CSV.
   return format === 'sql' || /\.txt$/i.test(name) ? format : null;
 }

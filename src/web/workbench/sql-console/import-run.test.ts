@@ -229,6 +229,12 @@ it.each([
   expect(await queryRows(app, 'SELECT * FROM t')).toEqual([[1, 'Ann']]);
 });
 
+it('says what a Markdown file lacks', async () => {
+  const { app } = await createQuietApp();
+  await dropFile(app, 'prices.md', 'Prices:\n```csv\nid,price\n1,2.50\n```\nThat is all.');
+  expect(lastToast(app)).toContain('save a table as a .csv file');
+});
+
 it.each([
   ['Dear Ann,\nthe meeting is on Monday.\nBob', 'This is not a scenario file'],
   ['Hi, Ann\nsee, here: https://example.test/#v1.d.AAAA', 'This link is'],

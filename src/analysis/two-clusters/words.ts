@@ -262,12 +262,15 @@ function raceCaption(facts: BothFacts, race: RaceMoment): BothCaption {
   );
 }
 
-const STEADY_CAPTION = caption(
-  'steady',
-  'Aurora writes its copies at once. MySQL writes a chain.',
-  'Both get the same writes. Choose a machine to kill it on both sides.',
-  false,
-);
+function steadyCaption(mysql: MysqlModel): BothCaption {
+  const canKillDisks = disksInUse(mysql).every(({ counterpart }) => counterpart);
+  return caption(
+    'steady',
+    'Aurora writes its copies at once. MySQL writes a chain.',
+    `Both get the same writes. Choose ${canKillDisks ? 'a machine' : 'an instance'} to kill it on both sides.`,
+    false,
+  );
+}
 
 export function captionOf(facts: BothFacts): BothCaption {
   const { mysql, race } = facts;
@@ -298,5 +301,5 @@ export function captionOf(facts: BothFacts): BothCaption {
       `A shorter chain makes it faster than before. But only zone ${mysql.primaryAz} now gets its writes.`,
       !facts.hasOtherAnswer,
     );
-  return STEADY_CAPTION;
+  return steadyCaption(mysql);
 }

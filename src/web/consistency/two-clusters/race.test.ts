@@ -93,6 +93,7 @@ it('matches only instances and zones at 1 TB, and still races', async () => {
     act: null,
     reason: expect.stringMatching(/no counterpart/),
   });
+  expect(view.read().caption.detail).toContain('Choose an instance');
   expect(view.actionOf('mysql:B')?.act).toEqual({ op: 'crash-zone', az: 'B' });
   expect(await raceToEnd(view)).toEqual(expect.arrayContaining(['chain', 'committed', 'page']));
 });

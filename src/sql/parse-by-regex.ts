@@ -156,6 +156,14 @@ const UNSUPPORTED_STATEMENTS: readonly (readonly [
   ['lock tables?', 'only row locks are simulated'],
   ['(?:commit|rollback)(?: work)? and chain', 'end the transaction, then run BEGIN'],
   ['(?:commit|rollback)(?: work)? release', 'leave RELEASE out'],
+  [
+    'show (?:all )?(?:replica|slave)s? status',
+    'it is empty on an Aurora replica, which reads no binlog. For replica lag, select from information_schema.replica_host_status',
+  ],
+  [
+    'show (?:replicas|slave hosts)',
+    'it lists no Aurora replica, because those read no binlog. To list them, select from information_schema.replica_host_status',
+  ],
   ['show (?:index|indexes|keys)', 'only the primary key is indexed, and DESCRIBE shows it'],
   [
     'show (?!create table|(?:full )?(?:tables|columns|fields)|databases|schemas)(?:(?:global|session|full|engine|create|table|replica|slave|master|binary) )?\\w+',

@@ -3,6 +3,7 @@
  * `scan-sql.ts` resolves comments, line ends and typography, and skips what `transcript.ts`
  * recognizes as a client's prompts and output. All later code sees only statements and quotes.
  */
+import { findInstanceNotice } from './instances.ts';
 import { markdownReader, mayHaveFence } from './markdown/load-markdown.ts';
 import { type DashRule, scanSql } from './scan-sql.ts';
 import { findSessionNotice } from './sessions.ts';
@@ -32,12 +33,14 @@ const withoutInlineCode = (text: string): string =>
 /**
  * Returns the statements in the text as plain SQL without comments. Text in straight quotes keeps
  * its value, and line and column numbers are preserved where possible. SQL that is in doubt is left
- * out, unless the caller accepts it. The caller must have awaited `loadMarkdownFor`.
+ * out, unless the caller accepts it. The caller must have awaited `loadMarkdownFor`. Without
+ * an `endpoint`, the notices assume that the text goes to the writer.
  */
 export function readSql(
   text: string,
   dashes: DashRule,
   accepts: Accepts = () => false,
+  endpoint?: string,
 ): SqlReading {
   // In a forwarded message, the fences have the quote marker too.
   const markdown: SqlReading = mayHaveFence(text)
@@ -55,6 +58,10 @@ export function readSql(
     accepts(id) ? [] : `Skipped ${quoteStatement(sql)}.`,
   );
   const skipped = [...new Set([...markdown.skipped, ...scanned.skipped, ...declined])];
-  const notices = [...(markdown.notices ?? []), ...findSessionNotice(text, scanned.sql)];
+  const notices = [
+    ...(markdown.notices ?? []),
+    ...findSessionNotice(text, scanned.sql),
+    ...findInstanceNotice(text, scanned.sql, endpoint),
+  ];
   return { sql: scanned.sql, skipped, notices, doubts };
 }

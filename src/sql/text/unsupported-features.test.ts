@@ -100,3 +100,14 @@ it.each([
 ])('does not blame a join or a subquery for %s', async (sql, cause) => {
   expect(await problemOf(sql)).toContain(cause);
 });
+
+it.each([
+  ['SHOW REPLICA STATUS;', 'is empty on an Aurora replica'],
+  ['show slave status\\G', 'is empty on an Aurora replica'],
+  ["SHOW REPLICA STATUS FOR CHANNEL 'a'", 'is empty on an Aurora replica'],
+  ['SHOW ALL SLAVES STATUS', 'is empty on an Aurora replica'],
+  ['SHOW REPLICAS', 'lists no Aurora replica'],
+  ['SHOW SLAVE HOSTS', 'lists no Aurora replica'],
+])('leads from %s to replica_host_status', async (sql, cause) => {
+  expect(await problemOf(sql)).toMatch(new RegExp(`${cause}.*replica_host_status`));
+});

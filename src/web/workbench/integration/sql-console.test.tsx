@@ -224,6 +224,14 @@ it('each session has its own target instance', async () => {
   expect(get('combobox', 'Send to')).toHaveValue('cluster');
 });
 
+it('a script for the writer and a replica says where all of it went', async () => {
+  await renderConsole();
+  const script = `-- On the writer\n${SELECT};\n-- On the read replica\n${SELECT};`;
+  expect(await runSql(script)).toHaveTextContent('all of it goes to the writer');
+  await user.selectOptions(get('combobox', 'Send to'), 'R1');
+  expect(await runSql(script)).toHaveTextContent('all of it goes to R1');
+});
+
 it('a result row links to its page, its segments and the transaction that wrote it', async () => {
   const { api } = await renderConsole();
   await runSql(INSERT);

@@ -59,7 +59,8 @@ export function SqlEditor({ session }: { readonly session: SqlSession }) {
   const askOrRun = (): void => {
     if (draft.trim() === '') setDraft(EXAMPLE);
     // If the parser cannot be loaded to ask, the runner says so. It runs no text that is in doubt.
-    if (isDraftInDoubt(draft)) askWhatRuns(page.store, draft).then(runChosen, run);
+    if (isDraftInDoubt(draft))
+      askWhatRuns(page.store, draft, session.endpoint).then(runChosen, run);
     else run();
     recall.reset();
   };

@@ -17,7 +17,11 @@ export const isDraftInDoubt = (text: string): boolean =>
   (['mysql', 'standard'] as const).some((dashes) => readSql(text, dashes).doubts.length > 0);
 
 /** Resolves to the reading that the user chooses, or to null if the dialog closes first. */
-export async function askWhatRuns(store: AppStore, text: string): Promise<SqlReading | null> {
+export async function askWhatRuns(
+  store: AppStore,
+  text: string,
+  endpoint?: string,
+): Promise<SqlReading | null> {
   const { openDialog } = store.getState();
   // This cancels an earlier question.
   openDialog(null);
@@ -26,7 +30,7 @@ export async function askWhatRuns(store: AppStore, text: string): Promise<SqlRea
   if (whole.doubts.length === 0) return whole;
   return new Promise((resolve) => {
     questionStore.setState({
-      read: (accepts) => readSql(text, whole.dashes, accepts),
+      read: (accepts) => readSql(text, whole.dashes, accepts, endpoint),
       answer: (reading) => {
         resolve(reading);
         openDialog(null);

@@ -13,7 +13,11 @@ export function SkippedStatements({ entry }: { readonly entry: SqlHistoryEntry }
   const { id, text, isExternal } = entry;
   const act = useRunSummary(() => sqlRunner.interventionOf(id))?.act;
   const readable = useReadable(text) ? text : '';
-  const reading = useMemo(() => readSql(readable, 'standard'), [readable]);
+  const endpoint = act?.op === 'sql' ? act.endpoint : undefined;
+  const reading = useMemo(
+    () => readSql(readable, 'standard', undefined, endpoint),
+    [readable, endpoint],
+  );
   // A stored run keeps its statements, and an earlier release may have run what is skipped today.
   const [isReadAlike, setReadAlike] = useState(!isExternal);
   useEffect(() => {

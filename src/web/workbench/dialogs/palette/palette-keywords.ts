@@ -88,7 +88,7 @@ export const COMMAND_KEYWORDS: Readonly<Record<string, readonly string[]>> = {
     'dashboard',
   ],
   'view-lab': ['lab', 'lab view', 'laboratory', 'experiment', 'many runs', 'simulate many'],
-  'view-compare': ['mysql', 'against mysql', 'versus', 'side by side', 'difference'],
+  'view-compare': ['mysql', 'against mysql', 'versus', 'side by side', 'difference', 'standby'],
   bill: ['cost', 'aws', 'price', 'prices', 'bill', 'billing', 'dollars', 'iops', 'i/o-optimized'],
   'as-table': ['table', 'data table', 'numbers', 'data'],
   'panel-inspect': ['show inspector and events'],

@@ -390,6 +390,19 @@ it.each([
   expect(missing(id, queries)).toEqual([]);
 });
 
+it('leads questions about the standby to Compare, which draws it', () => {
+  const queries = [
+    'standby',
+    'can I read from the standby',
+    'Does a stand-by serve reads?',
+    'standby vs replica',
+    'Multi-AZ vs read replica',
+    'read replicas or multi az',
+    'What is the difference between Multi-AZ and a read replica?',
+  ];
+  expect(missing('do view-compare', queries, 3)).toEqual([]);
+});
+
 it('leads questions about sharding and nodes to the 1 TB database', () => {
   const queries = [
     'does each storage node hold the whole database',

@@ -9,6 +9,9 @@ const WRITES = /\b(?:redo|logs?|writes?|written|updates?|inserts?|changes?)\b/i;
  * topic whose phrases it all contains.
  */
 const TOPICS: readonly (readonly [entryId: string, ...phrases: RegExp[]])[] = [
+  // How does a Multi-AZ standby differ from a replica?
+  ['do view-compare', /\bstand-?bys?\b/i],
+  ['do view-compare', /\bmulti[- ]?az\b/i, /\b(?:replicas?|readers?|reads?)\b/i],
   // How do several databases share storage?
   [
     'question row',

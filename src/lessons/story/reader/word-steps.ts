@@ -66,8 +66,9 @@ const freshText = (id: string, value: string, lag: string): CaptionText => ({
   step: 'Read again',
   claim: { valueRead: value, replica: id },
   headline: `Now ${id} returns ${quoteWord(value)}.`,
-  detail: `It is ${lag} behind (simulated). To be sure of reading your own write, ask the writer.`,
+  detail: `“No lag” is a common claim. Lag is small, but never zero: ${lag} here (simulated). Only the writer is sure to have your write.`,
   more: [
+    'Shared storage spares a replica from copying data. But the pages in its memory are current only once the writer’s redo has reached it.',
     `AWS measured a replica lag of ${PUBLISHED_REPLICA_LAG_TEXT} on real clusters under load (SIGMOD 2017, Table 4).`,
   ],
   subject: {

@@ -33,6 +33,11 @@ it('keeps each caption short, and true of its run and its picture', () => {
   }
 });
 
+it('corrects the claim of no lag in its last part', () => {
+  const { detail } = screens.find(({ id }) => id === 'reader.fresh') ?? {};
+  expect(detail).toMatch(/“No lag” is a common claim.*never zero/);
+});
+
 it('leaves the papers’ abbreviations to the optional questions', () => {
   for (const { id, headline, detail, labels } of screens)
     expect

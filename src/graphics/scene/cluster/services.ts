@@ -37,7 +37,6 @@ export function drawService(pen: Pen, { id, wordings, state }: ServiceModel, box
 }
 
 const STOPWATCH = 'M12 22a8 8 0 1 0 0-16a8 8 0 0 0 0 16M12 14l3-3M9 2h6M12 2v4';
-const SECOND_PX = 12;
 
 /** The stopwatch takes the control plane's place, or else what the other labels leave free. */
 function elapsedBox(model: ClusterModel, layout: ClusterLayout): Rect | null {
@@ -53,7 +52,6 @@ function elapsedBox(model: ClusterModel, layout: ClusterLayout): Rect | null {
 export const formatElapsed = (us: Micros): string =>
   us < 1e6 ? `${(us / 1e3).toFixed(us < 1e5 ? 1 : 0)} ms` : `${(us / 1e6).toFixed(1)} s`;
 
-/** Draws the time that has passed, and a block for each second of it. */
 export function drawElapsed(
   pen: Pen,
   model: ClusterModel,
@@ -63,8 +61,7 @@ export function drawElapsed(
   const box = elapsedBox(model, layout);
   if (!box || !model.elapsed) return;
   const { fromUs, since } = model.elapsed;
-  const us = Math.max(0, shownUs - fromUs);
-  const time = formatElapsed(us);
+  const time = formatElapsed(Math.max(0, shownUs - fromUs));
   const [strong, face, { y }] = [font(layout.isNarrow ? 13 : 15, 700), font(12), center(box)];
   const { text, muted } = pen.colors;
   const baseline = baselineAt(y, strong);
@@ -74,12 +71,7 @@ export function drawElapsed(
     // Digits differ in width, and the words must not shake while the time runs.
     const x = box.x + 29 + pen.measure(time.replace(/\d/g, '0'), strong.font);
     const words = fitText(pen, [`${since} (simulated)`, 'simulated'], face, right(box) - x);
-    const barX = x + pen.text('since', words, x, baseline, { face, fill: muted }) + 8;
-    const seconds = Math.min(Math.round(us / 1e6), (right(box) - barX) / SECOND_PX);
-    for (let k = 0; k + 1 <= seconds; k++)
-      pen.rect(`second-${k}`, 'mark', rect(barX + k * SECOND_PX, y - 3, SECOND_PX - 2, 8), 1, {
-        fill: muted,
-      });
+    pen.text('since', words, x, baseline, { face, fill: muted });
   });
 }
 

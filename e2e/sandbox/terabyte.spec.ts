@@ -99,9 +99,9 @@ for (const [name, options] of Object.entries(POINTERS))
       await expect(button(page, '1 TB')).toHaveAttribute('aria-pressed', 'true');
 
       await page.evaluate(() => void window.redoscope!.seek(36_000_000_000));
-      const banner = await boxOf(page.getByRole('region', { name: 'Seek progress' }));
+      const line = await boxOf(page.getByRole('region', { name: 'Seek progress' }));
       for (const covered of [picker(page), page.locator('[data-frame=picture]')])
-        expect(overlaps(banner, await boxOf(covered))).toBe(false);
+        expect(overlaps(line, await boxOf(covered))).toBe(false);
       await button(page, 'Stop here').click();
       await button(page, '10 GB').click();
       await expect(picker(page)).toHaveCount(0);

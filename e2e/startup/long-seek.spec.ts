@@ -14,8 +14,7 @@ const DISTANT_TIME = 't=600s';
 const FIRST_RUN = '#v1.j.eyJzYyI6InNpeC1jb3BpZXMiLCJzZWVkIjo3LCJldiI6M30';
 const SEEK_ANNOUNCEMENT = /^Simulating\. Choose “Stop here” to cancel\.$/;
 
-const progressBar = (page: Page) =>
-  page.getByRole('progressbar', { name: /Going to 10:00|Simulating/ });
+const progressBar = (page: Page) => page.getByRole('progressbar', { name: 'Simulating' });
 const announcement = (page: Page) => page.locator('[aria-live]', { hasText: 'to cancel' });
 const stopButton = (page: Page) => page.getByRole('button', { name: 'Stop here' });
 
@@ -44,6 +43,39 @@ test('the play key cancels a long seek, and playback can resume from there', asy
   expect((await readState(page)).state).toBe('paused');
   await page.keyboard.press('k');
   await expect.poll(async () => (await readStateWhilePlaying(page)).state).toBe('playing');
+});
+
+const SEEKING_SCREENS = {
+  'the first screen': '/',
+  'the workbench': `/${FIRST_RUN}`,
+  'a lesson': '/#q=reader',
+  'an embed': '/#embed=1',
+};
+
+for (const [screen, address] of Object.entries(SEEKING_SCREENS))
+  test(`a long seek on ${screen} shows in the caption, and covers nothing`, async ({ page }) => {
+    await page.goto(address);
+    await page.waitForFunction(() => window.redoscope?.ready.then(() => true));
+    await page.evaluate(() => void window.redoscope!.seek(600_000_000));
+    const line = page
+      .locator('[data-frame=caption]')
+      .getByRole('region', { name: 'Seek progress' });
+    for (const size of [
+      { width: 1536, height: 695 },
+      { width: 393, height: 659 },
+    ]) {
+      await page.setViewportSize(size);
+      await expect(line).toBeInViewport({ ratio: 0.99 });
+      await expect(stopButton(page)).toBeInViewport({ ratio: 0.5 });
+    }
+    await stopButton(page).click();
+    await expect(progressBar(page)).toBeHidden();
+  });
+
+test('an embed without a caption can stop a long seek too', async ({ page }) => {
+  await page.goto(`/#${DISTANT_TIME}&embed=1&show=picture`);
+  await stopButton(page).click();
+  await expect(progressBar(page)).toBeHidden();
 });
 
 test('a new seek cancels a long seek', async ({ page }) => {
@@ -86,7 +118,6 @@ test('a long seek continues after switching to All tools, and can be stopped in 
 
   await page.goto('about:blank');
   await page.goto(`/#${DISTANT_TIME}&embed=1`);
-  // A banner announces a link in the same words as a caption.
   await expect(announcement(page)).toHaveText(SEEK_ANNOUNCEMENT);
   await stopButton(page).click();
   await expect(progressBar(page)).toBeHidden();

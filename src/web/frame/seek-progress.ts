@@ -1,27 +1,26 @@
-import { isOpening } from '../../app/run/opened-after-acts.ts';
 import type { RunPlayer, SeekProgress } from '../../app/run/run-player.ts';
 import { createButton, createElement, setText } from '../../graphics/host/dom.ts';
-import { formatClockTime } from '../../sim/aurora/narration/clock-text.ts';
-import { buttonClass } from './button-class.ts';
 import styles from './seek-progress.module.css';
 
-const OPENING_LABEL = 'Simulating';
 const STOP_LABEL = 'Stop here';
 /** A shorter seek shows no progress, which would only flash. */
 const TICK_MS = 250;
 /** A seek that lasts this many ticks is announced to screen readers. */
 const ANNOUNCE_TICKS = 4;
 
-const describeSeek = ({ toUs }: SeekProgress): string =>
-  toUs === null ? 'Searching for the next event' : `Going to ${formatClockTime(toUs)}`;
+/** An embed can hide its caption, and a screen that is loading has none yet. */
+const findShownCaption = (): Element | undefined =>
+  [...document.querySelectorAll('[data-frame="caption"]')].find(
+    (caption) => caption.clientHeight > 0 && !caption.closest('[inert]'),
+  );
 
 class SeekProgressView {
   readonly #player: RunPlayer;
   readonly #text = createElement('span', undefined);
   readonly #bar = createElement('progress', undefined);
   readonly #amount = createElement('bdi', styles['amount']);
-  readonly #stop = createButton(undefined, () => this.#player.pause(), STOP_LABEL);
-  readonly #root = createElement('section', undefined);
+  readonly #stop = createButton('link', () => this.#player.pause(), STOP_LABEL);
+  readonly #root = createElement('section', styles['line']);
   readonly #liveRegion = createElement('p', 'visually-hidden');
   #timer: number | undefined;
   #ticks = 0;
@@ -45,35 +44,32 @@ class SeekProgressView {
   #tick = (): void => {
     const seek = this.#player.seekProgress();
     if (!seek) return;
-    const opensLink = isOpening(this.#player);
-    const caption = opensLink && document.querySelector('[data-shows-opening]');
-    this.#place(caption || null);
+    this.#place();
     const hasEnd = seek.toUs !== null;
-    setText(this.#text, caption ? OPENING_LABEL : describeSeek(seek));
-    setText(this.#amount, this.#describeAmount(seek, !!caption));
+    const label = hasEnd ? 'Simulating' : 'Searching';
+    setText(this.#text, label);
+    setText(this.#amount, this.#describeAmount(seek));
     if (hasEnd) this.#bar.value = seek.fraction;
     else this.#bar.removeAttribute('value');
-    // The bar can still move between the banner and the caption, but the announcement is made once.
     if (++this.#ticks === ANNOUNCE_TICKS)
-      this.#liveRegion.textContent = `${opensLink ? OPENING_LABEL : describeSeek(seek)}. Choose “${STOP_LABEL}” to cancel.`;
+      this.#liveRegion.textContent = `${label}. Choose “${STOP_LABEL}” to cancel.`;
   };
 
   /** On a slow device, the picture and its clock can be seconds behind the place where Stop would end. */
-  #describeAmount({ toUs, fraction }: SeekProgress, namesTime: boolean): string {
+  #describeAmount({ toUs }: SeekProgress): string {
     if (toUs === null) return '';
-    if (!namesTime) return `${Math.floor(100 * fraction)}%`;
     const inSeconds = (us: number): string => (us / 1e6).toFixed(toUs < 1e7 ? 2 : 0);
     return `${inSeconds(this.#player.shownUs())} of ${inSeconds(toUs)} s`;
   }
 
-  #place(caption: Element | null): void {
-    const root = this.#root;
-    if (root.parentNode === (caption ?? document.body)) return;
+  /** The screen can change during a seek, so each tick looks for the caption again. */
+  #place(): void {
+    const [root, caption] = [this.#root, findShownCaption()];
+    const headline = caption?.querySelector('h2');
+    if (root.parentNode === (headline?.parentNode ?? caption ?? document.body)) return;
     const hadFocus = document.activeElement === this.#stop;
-    root.className = styles[caption ? 'line' : 'banner'] ?? '';
-    this.#stop.className = caption ? 'link' : buttonClass('line');
-    if (caption) caption.querySelector('h2')?.after(root);
-    else document.body.prepend(root);
+    if (headline) headline.after(root);
+    else (caption ?? document.body).append(root);
     if (hadFocus) this.#stop.focus();
     addEventListener('keydown', this.#takeFirstTab);
   }
@@ -96,10 +92,7 @@ class SeekProgressView {
   }
 }
 
-/**
- * Shows the progress of every long seek, with a button that stops it. While the sandbox opens a link,
- * that is a line in its caption, and otherwise a banner.
- */
+/** Shows the progress of every long seek, with a button that stops it, as a line in the caption. */
 export function mountSeekProgress(player: RunPlayer): void {
   const { follow } = new SeekProgressView(player);
   follow();

@@ -9,7 +9,7 @@ export function FirstAidNote() {
   if (!isIncidentName(name)) return null;
   const { advice, source } = FIRST_AID[name];
   return (
-    <p role="note" data-advice className={styles['advice']}>
+    <p role="note" className={styles['advice']}>
       <b>Right now:</b> {advice}{' '}
       <a href={source} target="_blank" rel="noopener noreferrer">
         {source.includes('//dev.mysql.com/') ? 'MySQL docs' : 'AWS docs'}

@@ -210,7 +210,6 @@ export class SandboxPage {
     const isTouch = TOUCH_MEDIA_QUERY.matches;
     const isHome = !!this.#shell.openLesson && !this.bar.root.hidden;
     const hasAccount = this.accountLoader?.hasFailed() === false && !this.bar.root.hidden;
-    this.captionBox.root.toggleAttribute('data-shows-opening', hasAccount);
     this.presenter.setOptions({
       hasAccount,
       group: this.choices.picked.value,

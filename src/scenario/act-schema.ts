@@ -11,10 +11,13 @@ import { integerBetween } from './statements/value-schema.ts';
 
 const nameSchema = v.pipe(v.string(), v.minLength(1), v.maxLength(16));
 
+const MAX_DURATION_US = 3_600_000_000;
+
 const FIELD_SCHEMAS = {
   zone: v.picklist(AZS),
   'optional tier': v.exactOptional(integerBetween(0, MAX_TIER)),
   'optional size': v.exactOptional(instanceSizeSchema),
+  'optional duration': v.exactOptional(integerBetween(0, MAX_DURATION_US)),
   boolean: v.boolean(),
   names: v.pipe(v.array(nameSchema), v.minLength(1), v.maxLength(64)),
   groups: v.pipe(v.array(integerBetween(0, 1_000_000)), v.minLength(1), v.maxLength(500)),

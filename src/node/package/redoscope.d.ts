@@ -202,7 +202,7 @@ interface ClusterConfig {
  * The version of the simulator's behavior. Links and saved files record their version, so that an
  * older run always replays exactly as it did when it was created.
  */
-type EngineVersion = 2 | 3 | 4 | 5 | 6 | 7 | 8 | 9 | 10 | 11;
+type EngineVersion = 2 | 3 | 4 | 5 | 6 | 7 | 8 | 9 | 10 | 11 | 12;
 
 /**
  * `paired` gives each group the next two hosts, and the same two in every zone, so groups share a few
@@ -525,9 +525,16 @@ export type Act =
   | { readonly op: 'promote'; readonly target: ActorId | null }
   /**
    * Creates an instance in a zone. It starts as a replica, or as the writer if the cluster has none.
-   * `tier` and `size` need a deployment, and default to 1 and the writer's size.
+   * `tier` and `size` need a deployment, and default to 1 and the writer's size. `launchUs` is the
+   * time that it takes to start, which defaults to two minutes.
    */
-  | { readonly op: 'add-instance'; readonly az: Az; readonly tier?: number; readonly size?: string }
+  | {
+      readonly op: 'add-instance';
+      readonly az: Az;
+      readonly tier?: number;
+      readonly size?: string;
+      readonly launchUs?: Micros;
+    }
   /** Deletes an instance of a deployment. If it is the writer, a failover comes first. */
   | { readonly op: 'remove-instance'; readonly target: ActorId }
   /** Changes the promotion tier of an instance of a deployment. This causes no failover. */
@@ -1098,6 +1105,11 @@ interface InstanceView {
   readonly skipped: number;
   readonly hits: number;
   readonly misses: number;
+  /**
+   * Present if the workload now sends reads to this instance. Of the `total` that it has sent since
+   * its choice of instances last changed, `reads` went here.
+   */
+  readonly readShare?: { readonly reads: number; readonly total: number };
   /** When the instance last confirmed a commit. Absent if it has not since it became the writer. */
   readonly lastCommitUs?: Micros;
   readonly waitingCommits: readonly {

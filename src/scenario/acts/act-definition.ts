@@ -21,6 +21,7 @@ export type ActFieldSpec =
   | 'zone'
   | 'optional tier'
   | 'optional size'
+  | 'optional duration'
   | 'boolean'
   | 'names'
   | 'groups'
@@ -30,7 +31,7 @@ export type ActFieldSpec =
   | 'workload';
 
 export const isOptionalField = (spec: ActFieldSpec): boolean =>
-  spec === 'optional tier' || spec === 'optional size';
+  typeof spec === 'string' && spec.startsWith('optional ');
 
 /**
  * An action offered in the UI. If it is enabled, `act` is the act to apply. If it is disabled,

@@ -1,4 +1,6 @@
+import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
+import type { Az } from '../../sim/aurora/volume/topology.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import {
   findNodeOrInstance,
@@ -111,17 +113,27 @@ const failoverAction = (view: ClusterView): Action =>
         : 'With no replica to promote, the control plane creates a new instance, which takes longer.',
   });
 
+/** AWS takes minutes to create an instance, and nothing in that wait is worth watching. */
+const QUICK_LAUNCH_US = 3_000_000;
+
+/** Returns the act with which a click adds a replica. */
+export const addInstanceAct = (az: Az): Act => ({
+  op: 'add-instance',
+  az,
+  launchUs: QUICK_LAUNCH_US,
+});
+
 function addInstanceAction(view: ClusterView, id: string): Action | null {
   const zone = findZoneView(view, id);
   if (!zone) return null;
   const { az } = zone;
   return createAction({
     title: `Add a replica in Availability Zone ${az}`,
-    act: { op: 'add-instance', az },
+    act: addInstanceAct(az),
     reason: whyCannotAddInstance(view, az),
     shortTitle: 'Add a replica',
     description:
-      'This takes much longer than a failover. The instance starts as a replica, or as the writer if the cluster has none.',
+      'The instance copies no data. It starts as a replica, or as the writer if the cluster has none.',
   });
 }
 
@@ -231,7 +243,12 @@ export const POWER_ACTS = {
     ],
   },
   'add-instance': {
-    fields: { az: 'zone', tier: 'optional tier', size: 'optional size' },
+    fields: {
+      az: 'zone',
+      tier: 'optional tier',
+      size: 'optional size',
+      launchUs: 'optional duration',
+    },
     describe: ({ az, tier, size }) =>
       `New ${size ? `db.${size} ` : ''}instance requested in Availability Zone ${az}${tier === undefined ? '' : `, in tier ${tier}`}`,
     flagText: ({ az }) => `new instance in AZ ${az}`,

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import type { Intervention } from '../../sim/aurora/intervention.ts';
+import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
 import { type ClusterConfig, clusterSettingsOf } from '../../sim/aurora/settings/config.ts';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
 import { endOfInstant, type Position } from '../../sim/engine/time.ts';
@@ -157,18 +157,24 @@ export function parseLinkPayload(payload: unknown): Result<ParsedLinkPayload> {
 
 /**
  * Encodes an intervention as `[timeUs, n, op, ...fields]`, with the act's fields in a fixed order.
- * An optional field that is absent is encoded as null.
+ * An optional field that is absent is encoded as null, or left out if it is an appended one.
  */
 function toInterventionTuple({ at, act }: Intervention): InterventionTuple {
   const n = at.n === endOfInstant(at.timeUs).n ? AFTER_ALL : at.n;
   const fields: Readonly<Record<string, unknown>> = { ...act };
-  return [
-    at.timeUs,
-    n,
-    act.op,
-    ...Object.keys(actFieldSpecs(act.op)).map((field) => fields[field] ?? null),
-  ];
+  const values = Object.keys(actFieldSpecs(act.op)).map((field) => fields[field] ?? null);
+  const count = Math.max(
+    requiredValueCount(act.op),
+    values.findLastIndex((each) => each !== null) + 1,
+  );
+  return [at.timeUs, n, act.op, ...values.slice(0, count)];
 }
+
+/** Optional fields that were added to a released act, and that its earlier links therefore lack. */
+const APPENDED_FIELDS: readonly string[] = ['launchUs'];
+
+const requiredValueCount = (op: Act['op']): number =>
+  Object.keys(actFieldSpecs(op)).filter((field) => !APPENDED_FIELDS.includes(field)).length;
 
 function parseInterventionTuple(
   [timeUs, n, op, ...values]: InterventionTuple,
@@ -179,12 +185,12 @@ function parseInterventionTuple(
   // ops.
   if (!isActOp(op)) return ok({ at, act: { op } });
   const fields = Object.entries(actFieldSpecs(op));
-  if (values.length !== fields.length) {
+  if (values.length < requiredValueCount(op) || values.length > fields.length) {
     const expected = formatCount(fields.length, 'value');
     return err(`Action ${index + 1}: "${op}" takes ${expected}, but got ${values.length}.`);
   }
   const named = fields.flatMap(([field, spec], i) =>
-    values[i] === null && isOptionalField(spec) ? [] : [[field, values[i]] as const],
+    (values[i] ?? null) === null && isOptionalField(spec) ? [] : [[field, values[i]] as const],
   );
   return ok({ at, act: { op, ...Object.fromEntries(named) } });
 }

@@ -14,6 +14,7 @@ import { POSSIBLE_INSTANCE_IDS } from './control/instance-specs.ts';
 import type { Act, DropAct } from './intervention.ts';
 import type { HostLostMessage } from './messages/messages-membership.ts';
 import type { AuroraNote } from './notes/notes.ts';
+import { withPartitionNotice } from './partitioned-instances.ts';
 import { engineHasRule } from './settings/engine-version.ts';
 import {
   CONTROL_PLANE_ID,
@@ -33,9 +34,12 @@ export function applyAct(
   act: Exclude<Act, DropAct>,
   actorExists: (actor: ActorId) => boolean,
 ): InterventionResult<AuroraSystem> {
-  const result = applyActDirectly(network, act, actorExists);
-  return engineHasRule(network.cluster.config.engine, 'no instance in a failed zone')
-    ? withZoneOutages(network, act, result)
+  const { engine } = network.cluster.config;
+  let result = applyActDirectly(network, act, actorExists);
+  if (engineHasRule(engine, 'no instance in a failed zone'))
+    result = withZoneOutages(network, act, result);
+  return engineHasRule(engine, 'reads follow the open replicas')
+    ? withPartitionNotice(network, result)
     : result;
 }
 

@@ -48,6 +48,7 @@ import type { TerminateMessage } from './messages/messages-deployment.ts';
 import type { FaultSimulationMessage } from './messages/messages-faults.ts';
 import type { EndpointMessage } from './messages/recovery-messages.ts';
 import type { ClusterConfig } from './settings/config.ts';
+import { engineHasRule } from './settings/engine-version.ts';
 import type { SegmentInput } from './storage/segment.ts';
 import { addedSegmentMachine, segmentMachine } from './storage/segment-chart.ts';
 import { newStorageNode } from './storage/storage-node.ts';
@@ -146,7 +147,9 @@ function standardActorSpec(cluster: Cluster, id: ActorId): ActorSpec {
   }
   if (role === 'instance') return instanceActorSpec(cluster, id);
   if (id === LOAD_GENERATOR_ID) {
-    const input = newLoadGenerator(cluster.config, INITIAL_WRITER_ID, cluster.replicas);
+    const { config, replicas } = cluster;
+    const followsReplicas = engineHasRule(config.engine, 'reads follow the open replicas');
+    const input = newLoadGenerator(config, INITIAL_WRITER_ID, replicas, followsReplicas);
     return { machine: loadGeneratorMachine, input };
   }
   if (id === CONTROL_PLANE_ID) return { machine: controlMachine, input: cluster };

@@ -89,9 +89,16 @@ export type Act =
   | { readonly op: 'promote'; readonly target: ActorId | null }
   /**
    * Creates an instance in a zone. It starts as a replica, or as the writer if the cluster has none.
-   * `tier` and `size` need a deployment, and default to 1 and the writer's size.
+   * `tier` and `size` need a deployment, and default to 1 and the writer's size. `launchUs` is the
+   * time that it takes to start, which defaults to two minutes.
    */
-  | { readonly op: 'add-instance'; readonly az: Az; readonly tier?: number; readonly size?: string }
+  | {
+      readonly op: 'add-instance';
+      readonly az: Az;
+      readonly tier?: number;
+      readonly size?: string;
+      readonly launchUs?: Micros;
+    }
   /** Deletes an instance of a deployment. If it is the writer, a failover comes first. */
   | { readonly op: 'remove-instance'; readonly target: ActorId }
   /** Changes the promotion tier of an instance of a deployment. This causes no failover. */

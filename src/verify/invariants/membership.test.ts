@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import { MEMBERSHIP_SCRIPTS } from '../../sim/aurora/integration/charts-membership.testkit.ts';
 import {
   actAt,
@@ -104,6 +105,23 @@ describe.each([
     const checker = withChecker(cluster);
     expect(cluster.runTo(5_000).notesOf('suspected')).toEqual([]);
     expect(checker.violations).toEqual([]);
+  });
+
+  /** Drops the writer's first request for an ack. */
+  function withLostRequest(engine: EngineVersion): TestCluster {
+    let request: AuroraEvent | undefined;
+    const trial = clusterOf(engine).watch((event) => {
+      if (event.envelope.type === 'ASK_SILENT' && event.sent.length > 0) request ??= event;
+    });
+    trial.runTo(5_000);
+    const target = request!.sent[0]!.to;
+    const drop = actAt((request!.timeUs - 1) / 1_000, { op: 'drop-next', target });
+    return new TestCluster(trial.config, [...acts, drop]).runTo(5_000);
+  }
+
+  it('survives the loss of one request, which engine 11 does not', () => {
+    expect(withLostRequest(ENGINE_VERSION).notesOf('suspected')).toEqual([]);
+    expect(withLostRequest(11).notesOf('suspected')).toHaveLength(1);
   });
 
   it('is replaced by engine 10, which violates I45 only by the rules of a later engine', () => {

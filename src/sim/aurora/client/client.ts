@@ -4,7 +4,7 @@
  * endpoint to the new writer after a failover.
  *
  * This file holds the state machine and `client-connection.ts` its state. `client-reconnect.ts`
- * handles endpoint lookups and retries, and `client-read-timeout.ts` handles slow replicas.
+ * handles endpoint lookups and retries, and `client-reads.ts` handles failed and blocked reads.
  * `load-generator.ts` spreads the workload's transactions over the connections.
  */
 
@@ -12,7 +12,9 @@ import { setup } from 'xstate';
 import {
   MAX_QUEUED_STATEMENTS,
   queuedRollback,
+  REPLICA_READ_SESSION,
   toStatementBatch,
+  WRITER_READ_SESSION,
 } from '../../database/statements/connections.ts';
 import { protocolActions, ruleAction } from '../../engine/charts/rule-action.ts';
 import { mapped } from '../../engine/containers/arrays.ts';
@@ -46,10 +48,15 @@ import {
 import { endInjectedFault } from './client-fault-injection.ts';
 import {
   dropLateReply,
+  handOverReads,
+  isAtReplica,
+  isStalled,
+  reportFailedRead,
+  reportLostRead,
   rerouteIfUnresponsive,
   timeOutRead,
   withReadTimer,
-} from './client-read-timeout.ts';
+} from './client-reads.ts';
 import {
   canSwitchWriter,
   failWithConnectTimeout,
@@ -64,16 +71,21 @@ import {
 } from './client-reconnect.ts';
 
 /** Queues the submitted statements. If the connection is idle, sends the first one immediately. */
-function submit(
-  client: Client,
-  { message, atUs }: Delivery<SubmitStatementsMessage>,
-): RuleResult<Client> {
-  const queued = enqueue(client, message);
-  return withReadTimer(client.current === null ? sendNextStatement(queued, atUs) : [queued, []]);
+function submit(client: Client, delivery: Delivery<SubmitStatementsMessage>): RuleResult<Client> {
+  const { message, atUs } = delivery;
+  const { current, isApplication, queue, session } = client;
+  const isFull = isApplication && queue.length >= MAX_QUEUED_STATEMENTS;
+  const queued = isFull ? client : enqueue(client, message);
+  if (current === null) return withReadTimer(sendNextStatement(queued, atUs));
+  if (!isStalled(client, atUs)) return withReadTimer([queued, []]);
+  if (session === REPLICA_READ_SESSION || isAtReplica(client)) return timeOutRead(queued, delivery);
+  if (session === WRITER_READ_SESSION) return [queued, []];
+  // A read leaves the queue again at once, so it needs no room there.
+  const isRead = message.statements[0]?.kind === 'select';
+  return handOverReads(isFull && isRead ? enqueue(client, message) : queued);
 }
 
 function enqueue(client: Client, message: SubmitStatementsMessage): Client {
-  if (client.isApplication && client.queue.length >= MAX_QUEUED_STATEMENTS) return client;
   const batch = client.batchCount + 1;
   const { endpoint, statements, text } = message;
   const added = mapped(toStatementBatch(statements, text, batch), (queued) => ({
@@ -99,7 +111,7 @@ function sendNextStatement(client: Client, atUs: Micros): RuleResult<Client> {
   if (current === null) return [next, NO_EFFECTS];
   next.queue = client.queue.slice(1);
   next.sinceUs = atUs;
-  return sendStatement(next, current);
+  return sendStatement(next, current, atUs);
 }
 
 /**
@@ -109,6 +121,7 @@ function sendNextStatement(client: Client, atUs: Micros): RuleResult<Client> {
 function sendStatement(
   client: Mutable<Client>,
   { endpoint, statement, text }: PendingStatement,
+  atUs: Micros,
 ): RuleResult<Client> {
   if (client.resolved !== client.writer && canSwitchWriter(client, endpoint))
     client.writer = client.resolved;
@@ -117,7 +130,10 @@ function sendStatement(
   const isStrict = engineHasRule(client.engine, 'transactions belong to connections');
   if (isStrict && inTransaction && connectedTo !== address)
     return [client, [transactionElsewhereError(client)]];
-  if (client.unresponsive.includes(address)) return [client, [replyPendingError(client, address)]];
+  if (client.unresponsive.includes(address)) {
+    const report = reportFailedRead(client, address, 'timeout', atUs);
+    return [client, [...report, replyPendingError(client, address)]];
+  }
   const begins = connectedTo !== address && !inTransaction;
   const query: QueryMessage = isStrict
     ? {
@@ -167,10 +183,11 @@ function onReply(client: Client, delivery: Delivery<QueryReply>): RuleResult<Cli
   updated.queue = queueAfterReply(client, message);
   updated.inTransaction = isInTransactionAfter(client, message);
   if (message.lost) updated.connectedTo = null;
-  if (message.fault === undefined) return withReadTimer(sendNextStatement(updated, atUs));
-  const [next, sendEffects] = sendNextStatement(updated, atUs);
-  const faultEffects = startInjectedFault(message.fault, atUs);
-  return [next, [...faultEffects, ...sendEffects]];
+  const sent = sendNextStatement(updated, atUs);
+  const [next, sendEffects] = sent;
+  if (message.fault) return [next, [...startInjectedFault(message.fault, atUs), ...sendEffects]];
+  if (!message.lost) return withReadTimer(sent);
+  return withReadTimer([next, [...reportLostRead(client, delivery), ...sendEffects]]);
 }
 
 /**
@@ -189,11 +206,11 @@ function queueAfterReply(
 }
 
 /** Resends the current statement on a new connection. */
-function resendOnNewConnection(client: Client): RuleResult<Client> {
+function resendOnNewConnection(client: Client, { atUs }: Delivery): RuleResult<Client> {
   if (client.current === null) return [client, NO_EFFECTS];
   const next = cloneClient(client);
   next.connectedTo = null;
-  return sendStatement(next, client.current);
+  return sendStatement(next, client.current, atUs);
 }
 
 /** Resends the current statement to the writer returned by an endpoint lookup. */
@@ -202,7 +219,7 @@ function resendToResolvedWriter(
   delivery: Delivery<EndpointMessage>,
 ): RuleResult<Client> {
   const [updated, lookupEffects] = updateWriterAddress(client, delivery);
-  const [next, sendEffects] = resendOnNewConnection(updated);
+  const [next, sendEffects] = resendOnNewConnection(updated, delivery);
   return [next, [...lookupEffects, ...sendEffects]];
 }
 

@@ -19,7 +19,7 @@ import {
   type RuleResult,
   send,
 } from '../../engine/effect.ts';
-import { deriveRandom, randomIntBelow } from '../../engine/random/keyed-random.ts';
+import type { Mutable } from '../../engine/mutable.ts';
 import { type SignalDelivery, signal } from '../../engine/signal.ts';
 import type {
   QueryReply,
@@ -30,10 +30,27 @@ import type {
   SubmitStatementsMessage,
   WriteBurstMessage,
 } from '../messages/messages.ts';
+import type {
+  InstanceRespondsMessage,
+  PartitionedInstancesMessage,
+  ReadFailedMessage,
+  ReplicaOpenMessage,
+  RetryReadTimer,
+} from '../messages/messages-reads.ts';
 import type { EndpointMessage } from '../messages/recovery-messages.ts';
 import { note } from '../notes/note.ts';
 import type { ClusterConfig } from '../settings/config.ts';
 import { CLUSTER_ENDPOINT } from '../volume/topology.ts';
+import {
+  newReadRouting,
+  type ReadRouting,
+  routeRead,
+  withFailedRead,
+  withOpenReplica,
+  withoutReplica,
+  withPartitioned,
+  withResponse,
+} from './read-routing.ts';
 
 /**
  * The simulated application, which issues a steady stream of transactions over a connection pool.
@@ -42,7 +59,11 @@ export interface LoadGenerator {
   readonly workload: WorkloadConfig;
   readonly source: ClusterConfig['source'];
   readonly connections: number;
-  readonly replicas: readonly ActorId[];
+  /** False if the reads go to the initial replicas whatever becomes of them, as in older engines. */
+  readonly followsReplicas: boolean;
+  readonly routing: ReadRouting;
+  /** The number of reads that have failed so far. */
+  readonly failedReads: number;
   /** The current writer. Raw records are sent to it directly, without a connection. */
   readonly writer: ActorId;
   /** The number of transactions issued so far, used to choose connections round-robin. */
@@ -56,17 +77,20 @@ export const newLoadGenerator = (
   { workload, source, connections }: Pick<ClusterConfig, 'workload' | 'source' | 'connections'>,
   writer: ActorId,
   replicas: readonly ActorId[],
+  followsReplicas = false,
 ): LoadGenerator => ({
   workload: { ...workload, on: false },
   source,
   connections: Math.max(1, connections),
-  replicas,
+  followsReplicas,
+  routing: newReadRouting(replicas),
+  failedReads: 0,
   writer,
   count: 0,
 });
 
-/** The key passed to `deriveRandom` when choosing the replica for a read-only transaction. */
-const REPLICA_CHOICE_DRAW = 11;
+/** The time from a read's failure until it is sent to another instance (protocol choice). */
+export const READ_RETRY_DELAY_US = 10_000;
 
 /** Starts, stops or reconfigures the workload. */
 export function setWorkload(
@@ -76,9 +100,9 @@ export function setWorkload(
   const effects: Effect[] = [disarm('tick')];
   if (workload.on && workload.perSecond > 0)
     effects.push(arm('tick', FIRST_TRANSACTION_DELAY_US, signal('TICK')));
-  // Only `workload` changes. A spread would give the object a new hidden class in V8.
-  const { source, connections, replicas, writer, count, reservedId } = load;
-  return [{ workload, source, connections, replicas, writer, count, reservedId }, effects];
+  const next = addToCount(load, 0);
+  next.workload = workload;
+  return [next, effects];
 }
 
 const setWorkloadWithNote: typeof setWorkload = (load, delivery) => {
@@ -94,40 +118,33 @@ export function tick(
   { random }: SignalDelivery<'TICK'>,
 ): RuleResult<LoadGenerator> {
   const nextTick = arm('tick', nextTransactionDelay(load.workload), signal('TICK'));
-  return [addToCount(load, 1), [nextTick, startTransaction(load, random)]];
+  const next = addToCount(load, 1);
+  if (load.source === 'records') {
+    const raw: RawWriteMessage = { type: 'RAW', pages: [RAW_RECORDS_PAGE] };
+    return [next, [nextTick, send(load.writer, raw)]];
+  }
+  const statements = generateTransaction(load.workload, random, load.reservedId, load.count);
+  let endpoint = CLUSTER_ENDPOINT;
+  if (statements.every(({ kind }) => kind === 'select'))
+    [next.routing, endpoint] = routeRead(load.routing, random);
+  return [next, [nextTick, submitTo(load, load.count, endpoint, statements)]];
 }
 
 /**
  * Returns a copy with a higher transaction count. The fields are listed because an object spread is
  * about 20 times slower in V8.
  */
-const addToCount = (
-  { workload, source, connections, replicas, writer, count, reservedId }: LoadGenerator,
-  added: number,
-): LoadGenerator => ({
-  workload,
-  source,
-  connections,
-  replicas,
-  writer,
-  count: count + added,
-  reservedId,
+const addToCount = (load: LoadGenerator, added: number): Mutable<LoadGenerator> => ({
+  workload: load.workload,
+  source: load.source,
+  connections: load.connections,
+  followsReplicas: load.followsReplicas,
+  routing: load.routing,
+  failedReads: load.failedReads,
+  writer: load.writer,
+  count: load.count + added,
+  reservedId: load.reservedId,
 });
-
-function startTransaction(load: LoadGenerator, random: number): Effect {
-  if (load.source === 'records') {
-    const raw: RawWriteMessage = { type: 'RAW', pages: [RAW_RECORDS_PAGE] };
-    return send(load.writer, raw);
-  }
-  const statements = generateTransaction(load.workload, random, load.reservedId, load.count);
-  const isReadOnly = statements.every(({ kind }) => kind === 'select');
-  return submitTo(
-    load,
-    load.count,
-    isReadOnly ? pickReplica(load, random) : CLUSTER_ENDPOINT,
-    statements,
-  );
-}
 
 function submitTo(
   load: LoadGenerator,
@@ -144,10 +161,6 @@ function submitTo(
   };
   return send(clientOfSession((turn % load.connections) + 1), submit);
 }
-
-const pickReplica = (load: LoadGenerator, random: number): ActorId =>
-  load.replicas[randomIntBelow(deriveRandom(random, REPLICA_CHOICE_DRAW), load.replicas.length)] ??
-  CLUSTER_ENDPOINT;
 
 /** Submits `count` write transactions at once, spread over the connections. */
 export function burst(
@@ -177,10 +190,58 @@ export const reserveRow = (
 ): RuleResult<LoadGenerator> => [{ ...load, reservedId: message.id }, []];
 
 /** Records the new writer after the cluster endpoint changes. */
-export const onEndpointChanged = (
+export function onEndpointChanged(
   load: LoadGenerator,
-  { message }: Delivery<EndpointMessage>,
-): RuleResult<LoadGenerator> => [{ ...load, writer: message.writer }, []];
+  { message: { writer }, sentUs }: Delivery<EndpointMessage>,
+): RuleResult<LoadGenerator> {
+  const routing = load.followsReplicas
+    ? withoutReplica(load.routing, writer, sentUs)
+    : load.routing;
+  return withRouting({ ...load, writer }, routing);
+}
+
+/** Adopts the driver's new state, and logs any change to the replicas that get the reads. */
+export function withRouting(load: LoadGenerator, routing: ReadRouting): RuleResult<LoadGenerator> {
+  const isLogged = routing.targets !== load.routing.targets && load.followsReplicas;
+  const notes = isLogged ? [note({ type: 'read-targets', replicas: routing.targets })] : [];
+  return [{ ...load, routing }, notes];
+}
+
+const onReplicaOpen = (load: LoadGenerator, { from, sentUs }: Delivery<ReplicaOpenMessage>) =>
+  withRouting(load, withOpenReplica(load.routing, from, sentUs));
+
+const onInstanceResponds = (load: LoadGenerator, { message }: Delivery<InstanceRespondsMessage>) =>
+  withRouting(load, withResponse(load.routing, message.instance));
+
+const onPartitioned = (load: LoadGenerator, { message }: Delivery<PartitionedInstancesMessage>) =>
+  withRouting(load, withPartitioned(load.routing, message.instances));
+
+function onReadFailed(
+  load: LoadGenerator,
+  { message }: Delivery<ReadFailedMessage>,
+): RuleResult<LoadGenerator> {
+  const { instance, statements } = message;
+  const failedReads = load.failedReads + 1;
+  const [next, notes] = withRouting(
+    { ...load, failedReads },
+    withFailedRead(load.routing, message),
+  );
+  const retry: RetryReadTimer = { type: 'RETRY_READ', failedAt: instance, statements };
+  const timer = arm(`retry #${failedReads}`, READ_RETRY_DELAY_US, retry);
+  return [next, [note({ type: 'read-failed', instance }), ...notes, timer]];
+}
+
+/** Sends a failed read to another instance. If there is none, the read stays failed. */
+function retryRead(
+  load: LoadGenerator,
+  { message: { failedAt, statements }, random }: Delivery<RetryReadTimer>,
+): RuleResult<LoadGenerator> {
+  const [routing, endpoint] = routeRead(load.routing, random, failedAt);
+  const to = endpoint === CLUSTER_ENDPOINT ? load.writer : endpoint;
+  if (to === failedAt) return [load, []];
+  const retried = note({ type: 'read-retried', from: failedAt, to });
+  return [{ ...load, routing }, [retried, submitTo(load, load.count, endpoint, statements)]];
+}
 
 /** Forwards the user's raw redo records to the current writer. */
 const forwardRawRecords = (
@@ -202,6 +263,11 @@ export type LoadGeneratorEvent =
   | Delivery<WriteBurstMessage>
   | Delivery<ReadOnceMessage>
   | Delivery<ReserveRowMessage>
+  | Delivery<ReplicaOpenMessage>
+  | Delivery<InstanceRespondsMessage>
+  | Delivery<PartitionedInstancesMessage>
+  | Delivery<ReadFailedMessage>
+  | Delivery<RetryReadTimer>
   | SignalDelivery<'TICK'>;
 
 /**
@@ -226,6 +292,11 @@ export const loadGeneratorMachine = setup({
         ENDPOINT: { actions: ruleAction(onEndpointChanged) },
         RAW: { actions: ruleAction(forwardRawRecords) },
         REPLY: { actions: ruleAction(ignoreReply) },
+        REPLICA_OPEN: { actions: ruleAction(onReplicaOpen) },
+        INSTANCE_RESPONDS: { actions: ruleAction(onInstanceResponds) },
+        PARTITIONED: { actions: ruleAction(onPartitioned) },
+        READ_FAILED: { actions: ruleAction(onReadFailed) },
+        RETRY_READ: { actions: ruleAction(retryRead) },
       },
     },
   },

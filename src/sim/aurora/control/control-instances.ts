@@ -21,18 +21,18 @@ export function onAddInstance(
   control: ControlPlaneState,
   { message, atUs }: Delivery<AddInstanceRequest>,
 ): RuleResult<ControlPlaneState> {
-  const { az } = message;
+  const { az, launchUs = instanceLaunchTimeUs(control) } = message;
   const instance = nextReplicaId(control.instances, az);
   if (instance === null || control.unavailableZones.includes(az)) {
     const reason = instance === null ? 'limit' : 'zone-down';
     return [control, [note({ type: 'instance-not-started', az, reason })]];
   }
-  const order: LaunchInstanceMessage = { type: 'LAUNCH', launchUs: instanceLaunchTimeUs(control) };
+  const order: LaunchInstanceMessage = { type: 'LAUNCH', launchUs };
   const next: ControlPlaneState = {
     ...control,
     instances: [...control.instances, instance],
     lastHeartbeatUs: [...control.lastHeartbeatUs, atUs],
-    launches: [...control.launches, { instance, readyUs: atUs + order.launchUs }],
+    launches: [...control.launches, { instance, readyUs: atUs + launchUs }],
   };
   const effects: Effect[] = [send(instance, order)];
   return next.failover?.isBlocked

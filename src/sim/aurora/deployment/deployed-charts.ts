@@ -14,7 +14,8 @@ import { ruleAction } from '../../engine/charts/rule-action.ts';
 import type { Delivery, RuleResult } from '../../engine/effect.ts';
 import { memoize } from '../../engine/memoize.ts';
 import type { ActorSpec } from '../../engine/model.ts';
-import { type LoadGenerator, loadGeneratorMachine } from '../client/load-generator.ts';
+import { type LoadGenerator, loadGeneratorMachine, withRouting } from '../client/load-generator.ts';
+import { withoutReplica } from '../client/read-routing.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import {
   type ControlInput,
@@ -125,10 +126,8 @@ function extendInstanceMachine(machine: AnyStateMachine): AnyStateMachine {
 const stopReadingFromReplica = (
   load: LoadGenerator,
   { message }: Delivery<ReplicaRemovedMessage>,
-): RuleResult<LoadGenerator> => [
-  { ...load, replicas: load.replicas.filter((id) => id !== message.instance) },
-  [],
-];
+): RuleResult<LoadGenerator> =>
+  withRouting(load, withoutReplica(load.routing, message.instance, Infinity));
 
 const extendLoadMachine = (machine: AnyStateMachine): AnyStateMachine =>
   extendMachine(machine, {

@@ -51,7 +51,7 @@ export function onAddDeployedInstance(
     const reason = instance === undefined ? 'limit' : 'zone-down';
     return [control, [note({ type: 'instance-not-started', az, reason })]];
   }
-  const launchUs = instanceLaunchTimeUs(control);
+  const launchUs = message.launchUs ?? instanceLaunchTimeUs(control);
   const order: LaunchInstanceMessage = { type: 'LAUNCH', launchUs, size };
   const next: DeployedControl = {
     ...withNewInstance(control, instance, { az, tier, size }, atUs),

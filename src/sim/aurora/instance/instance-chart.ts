@@ -111,7 +111,11 @@ import {
   probeReplicas,
   sendStream,
 } from '../writer/writer-stream.ts';
-import { askSilentSegments, reportSuspectSegments } from '../writer/writer-suspects.ts';
+import {
+  type AskSilentTimer,
+  askSilentSegments,
+  reportSuspectSegments,
+} from '../writer/writer-suspects.ts';
 import { sendHeartbeat } from './heartbeat.ts';
 import { asReplicaRule, asWriterRule, type Instance } from './instance.ts';
 import {
@@ -181,7 +185,8 @@ type InstanceEvent =
   | Delivery<GeometryMessage>
   | Delivery<MembershipMessage>
   | Delivery<MembershipRequest>
-  | SignalDelivery<'TELL_POINTS' | 'ASK_AGAIN_TO_GROW' | 'WATCH' | 'ASK_SILENT'>
+  | SignalDelivery<'TELL_POINTS' | 'ASK_AGAIN_TO_GROW' | 'WATCH'>
+  | Delivery<AskSilentTimer>
   | SignalDelivery<'RECOVERY_AGAIN' | 'GRACE_OVER' | 'TRUNCATION_DONE' | 'COMPLETED' | 'OPENED'>
   | SignalDelivery<'HEARTBEAT_DUE' | 'REGISTER_DUE' | 'PATCH'>
   | SignalDelivery<'FEEDBACK_DUE' | 'STREAM_GAP' | 'ATTACH_AGAIN' | 'RESTORE'>

@@ -5,7 +5,7 @@ import type { FallenBehindMessage, StreamResumedMessage } from '../messages/mess
 import { note } from '../notes/note.ts';
 import { cloneReplica, type Replica } from '../replica/replica.ts';
 import { abortReplicaTransactions } from '../replica/replica-abort.ts';
-import { replayMissedStream } from '../replica/replica-stream.ts';
+import { announceOpen, replayMissedStream } from '../replica/replica-stream.ts';
 import { abortedSessions } from '../replica/replica-transactions.ts';
 import type { Instance } from './instance.ts';
 import { restartInstance } from './instance-lifecycle.ts';
@@ -33,6 +33,7 @@ export function onStreamResumed(
       parts: missed.length,
       records: missed.reduce((sum, { records }) => sum + records.length, 0),
     }),
+    ...announceOpen(replica),
   );
   replayMissedStream(next, missed, message, atUs, effects);
   return [next, effects];

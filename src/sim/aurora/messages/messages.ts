@@ -177,6 +177,8 @@ export interface RedoStreamMessage {
   readonly vdlAtUs: Micros;
   /** The protection groups added by volume growth, or null if the geometry has not changed. */
   readonly geometry: GeometryMessage | null;
+  /** The only replica that evicts pages on a timer. See `replica/cache-pressure.ts`. */
+  readonly evictor?: ActorId;
   /** Requests immediate feedback from the replica. */
   readonly asks?: true;
 }

@@ -166,6 +166,7 @@ export interface AddInstanceRequest {
   readonly az: Az;
   readonly tier?: number;
   readonly size?: string;
+  readonly launchUs?: Micros;
 }
 
 /** Sent by the control plane to launch a new instance. */

@@ -327,6 +327,10 @@ export const PUBLISHED_RULES = {
     "SIGMOD'18 §2.3",
     'Messages can be delayed, duplicated or lost. Receiving one twice does no harm.',
   ),
+  driverRoutesReads: rule(
+    UNPUBLISHED_SOURCE_LABEL,
+    'A driver that knows the replicas spreads reads over them. Aurora’s reader endpoint balances only connections.',
+  ),
   simulatorDesign: rule(
     UNPUBLISHED_SOURCE_LABEL,
     'Aurora’s messages and timeouts are not published in this detail, so this step is the simulator’s own design.',

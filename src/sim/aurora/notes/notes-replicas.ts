@@ -2,7 +2,7 @@ import type { Lsn, PageNo, SessionId, TxnId } from '../../database/ids.ts';
 import type { ActorId } from '../../engine/effect.ts';
 import type { Micros } from '../../engine/time.ts';
 
-/** Notes about the redo stream and how replicas apply it (SIGMOD'17 §4.2.4, SIGMOD'18 §3.2). */
+/** Notes about the redo stream, how replicas apply it, and which of them get reads (SIGMOD'17 §4.2.4, SIGMOD'18 §3.2). */
 export type ReplicaNote =
   | {
       readonly type: 'stream-sent';
@@ -73,6 +73,10 @@ export type ReplicaNote =
       readonly txn: TxnId;
       readonly lsn: Lsn;
     }
+  /** The workload now sends its reads to these replicas, or to the writer if there are none. */
+  | { readonly type: 'read-targets'; readonly replicas: readonly ActorId[] }
+  | { readonly type: 'read-failed'; readonly instance: ActorId }
+  | { readonly type: 'read-retried'; readonly from: ActorId; readonly to: ActorId }
   | {
       readonly type: 'read-view';
       readonly replica: ActorId;

@@ -30,7 +30,7 @@ import { catchUpCache, withoutAnnulledPages } from '../recovery/recovery-cache.t
 import { engineHasRule } from '../settings/engine-version.ts';
 import { hasMutation, type MutationName } from '../settings/mutations.ts';
 import type { GroupId, LogRecord } from '../volume/record.ts';
-import { CONTROL_PLANE_ID } from '../volume/topology.ts';
+import { CONTROL_PLANE_ID, LOAD_GENERATOR_ID } from '../volume/topology.ts';
 import { evictDuePages } from './cache-pressure.ts';
 import { wakeReadyReads } from './forwarding-session.ts';
 import {
@@ -71,7 +71,7 @@ export function onRedoStream(
     next.outOfOrder = [...replica.outOfOrder, message];
     return [next, effects];
   }
-  evictDuePages(next, atUs, effects);
+  evictDuePages(next, message, atUs, effects);
   acceptStreamMessage(next, message, atUs, effects);
   acceptBufferedParts(next, atUs, effects);
   if (next.outOfOrder.length === 0 && replica.outOfOrder.length > 0) effects.push(disarm('gap'));
@@ -395,7 +395,7 @@ export function onAttachResponse(
     ({ sequence, epoch }) => epoch === message.epoch && sequence > message.sequence,
   );
   next.feedbackArmed = false;
-  effects.push(attachedNote(replica, next.cache.size));
+  effects.push(attachedNote(replica, next.cache.size), ...announceOpen(replica));
   scheduleFeedback(next, effects);
   if (nextBufferedPart(next) !== undefined) {
     acceptBufferedParts(next, atUs, effects);
@@ -404,6 +404,12 @@ export function onAttachResponse(
   if (next.outOfOrder.length > 0) effects.push(armGapTimer(replica));
   return [next, effects];
 }
+
+/** Notifies the workload's driver that this replica serves reads. */
+export const announceOpen = ({ settings }: Replica): readonly Effect[] =>
+  engineHasRule(settings.engine, 'reads follow the open replicas')
+    ? [send(LOAD_GENERATOR_ID, signal('REPLICA_OPEN'))]
+    : [];
 
 /** Returns the note that reports how many cached pages the replica kept when it attached. */
 function attachedNote({ id, cache, streamEpoch }: Replica, pages: number): Effect {

@@ -2,10 +2,10 @@
  * The version of the simulator's behavior. Links and saved files record their version, so that an
  * older run always replays exactly as it did when it was created.
  */
-export type EngineVersion = 2 | 3 | 4 | 5 | 6 | 7 | 8 | 9 | 10 | 11;
+export type EngineVersion = 2 | 3 | 4 | 5 | 6 | 7 | 8 | 9 | 10 | 11 | 12;
 
 /** The current engine version, used for all new runs. */
-export const ENGINE_VERSION: EngineVersion = 11;
+export const ENGINE_VERSION: EngineVersion = 12;
 
 export const FIRST_ENGINE_WITH_DEPLOYMENTS: EngineVersion = 7;
 
@@ -17,7 +17,7 @@ export const LAST_ENGINE_WITH_REPORTED_FAULTS: EngineVersion = 8;
  * oldest supported one map to that one, and future versions map to the current one.
  */
 export const supportedEngineVersion = (savedVersion: number): EngineVersion =>
-  ([2, 3, 4, 5, 6, 7, 8, 9, 10] as const).find((engine) => savedVersion < engine + 1) ??
+  ([2, 3, 4, 5, 6, 7, 8, 9, 10, 11] as const).find((engine) => savedVersion < engine + 1) ??
   ENGINE_VERSION;
 
 /**
@@ -194,6 +194,15 @@ const RULE_INTRODUCED_IN = {
   'delayed redo is not lost redo': 10,
   /** The writer asks a silent segment for an ack before it suspects that segment. */
   'suspects are asked first': 11,
+  /** The writer repeats that request, so that one lost message does not get a healthy copy replaced. */
+  'suspects are asked again': 12,
+  /**
+   * The workload sends its reads to the replicas that are open, retries a failed read on another
+   * instance, and lets reads pass a stalled write. See `client/read-routing.ts`.
+   */
+  'reads follow the open replicas': 12,
+  /** Only the lowest-numbered open replica evicts pages after `replicaEvictsAfterUs`. */
+  'one replica evicts on a timer': 12,
 } as const satisfies Readonly<Record<string, EngineVersion>>;
 
 /** True if the engine version includes the given behavior change. */

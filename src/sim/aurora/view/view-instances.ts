@@ -39,6 +39,7 @@ import {
 } from './view-actors.ts';
 import { blockingLockView } from './view-locks.ts';
 import { pendingRollbackCount, recoveryView } from './view-recovery.ts';
+import { readShareOf } from './view-workload.ts';
 
 const pagesByRecency = memoize(({ pages }: PageCache) =>
   valuesOf(pages).sort((a, b) => b.used - a.used),
@@ -93,6 +94,7 @@ export function instanceView(world: World, id: ActorId): InstanceView {
     ...(world.network.slow.includes(id) && { slow: true }),
     isolated,
     cutFrom: world.network.blocked.filter(({ from }) => from === id).map(({ to }) => to),
+    ...readShareOf(world, id),
   };
   return context.role === 'writer'
     ? writerView(world, context, role, common)
@@ -115,7 +117,7 @@ const isNewlyCreated = (world: World, id: ActorId): boolean =>
 
 type CommonInstanceFields = Pick<
   InstanceView,
-  'az' | 'size' | 'chart' | 'state' | 'isNew' | 'slow' | 'isolated' | 'cutFrom'
+  'az' | 'size' | 'chart' | 'state' | 'isNew' | 'slow' | 'isolated' | 'cutFrom' | 'readShare'
 > &
   Partial<Pick<InstanceView, 'tier'>>;
 

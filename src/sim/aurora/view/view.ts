@@ -164,6 +164,11 @@ export interface InstanceView {
   readonly skipped: number;
   readonly hits: number;
   readonly misses: number;
+  /**
+   * Present if the workload now sends reads to this instance. Of the `total` that it has sent since
+   * its choice of instances last changed, `reads` went here.
+   */
+  readonly readShare?: { readonly reads: number; readonly total: number };
   /** When the instance last confirmed a commit. Absent if it has not since it became the writer. */
   readonly lastCommitUs?: Micros;
   readonly waitingCommits: readonly {

@@ -72,6 +72,10 @@ export const nextWriterId = (instances: readonly string[]): string =>
 /** True if the ID belongs to a database instance. */
 export const isInstanceId = (id: string): boolean => /^[WR]\d*$/.test(id);
 
+/** Orders instances by number, so that W precedes R1, and R2 precedes R10. */
+export const compareInstanceIds = (a: string, b: string): number =>
+  Number(a.slice(1)) - Number(b.slice(1)) || (a < b ? -1 : 1);
+
 /** Returns the ID of the replica with a zero-based index: R1, R2, and so on. */
 export const replicaId = (index: number): string => `R${index + 1}`;
 

@@ -1,5 +1,12 @@
 import { EMPTY, mapped } from '../../engine/containers/arrays.ts';
-import { arm, type Delivery, type Effect, type RuleResult, send } from '../../engine/effect.ts';
+import {
+  type ActorId,
+  arm,
+  type Delivery,
+  type Effect,
+  type RuleResult,
+  send,
+} from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import { type Signal, signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
@@ -13,6 +20,7 @@ import type { GeometryMessage, NewGroupSpec } from '../messages/messages-growth.
 import { note } from '../notes/note.ts';
 import { engineHasRule } from '../settings/engine-version.ts';
 import type { LogRecord } from '../volume/record.ts';
+import { compareInstanceIds } from '../volume/topology.ts';
 import { retainStreamMessage, tryResumeStream } from './stream-resume.ts';
 import { cloneWriter, type ReplicaLink, type Writer } from './writer.ts';
 import { onReadViewClosed } from './writer-wake.ts';
@@ -66,7 +74,7 @@ function sendStreamMessage(
 ): RuleResult<Writer> {
   const { outbox, volume, vdlAtUs, epoch } = writer;
   const sequence = writer.sequence + 1;
-  const stream: RedoStreamMessage = {
+  const stream: Mutable<RedoStreamMessage> = {
     type: 'STREAM',
     epoch,
     sequence,
@@ -75,6 +83,8 @@ function sendStreamMessage(
     vdlAtUs,
     geometry: writer.geometryChanged ? geometryOf(writer) : null,
   };
+  const evictor = findEvictor(writer, atUs);
+  if (evictor) stream.evictor = evictor;
   const effects: Effect[] = mapped(recipients, ({ id }) => send(id, stream));
   effects.push(
     note({
@@ -96,6 +106,16 @@ function sendStreamMessage(
   writer.sequence = sequence;
   writer.probeArmed = true;
   return [writer, effects];
+}
+
+/** Returns the lowest-numbered replica that responds, if several could evict pages on a timer. */
+function findEvictor({ replicas, settings }: Writer, atUs: Micros): ActorId | undefined {
+  if (replicas.length < 2 || !settings.replicaEvictsAfterUs) return;
+  if (!engineHasRule(settings.engine, 'one replica evicts on a timer')) return;
+  return replicas
+    .filter((link) => link.attached && atUs - (link.silentSinceUs ?? atUs) < FEEDBACK_TIMEOUT_US)
+    .map(({ id }) => id)
+    .sort(compareInstanceIds)[0];
 }
 
 /** Schedules a check for unresponsive replicas, unless one is already scheduled. */

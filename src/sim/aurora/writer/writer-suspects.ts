@@ -9,6 +9,7 @@ import {
 } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import { type Signal, signal } from '../../engine/signal.ts';
+import type { Micros } from '../../engine/time.ts';
 import type {
   SuspectRespondingMessage,
   SuspectSegmentMessage,
@@ -19,8 +20,16 @@ import { CONTROL_PLANE_ID, type SegmentId } from '../volume/topology.ts';
 import { cloneWriter, cloneWriterGroup, type Writer, type WriterGroup } from './writer.ts';
 import { sendConsistencyPoints } from './writer-points.ts';
 
+export interface AskSilentTimer {
+  readonly type: 'ASK_SILENT';
+  readonly isRepeat?: true;
+}
+
 /** This covers a round trip to a slow node. */
 const REPLY_TIMEOUT_US = 100_000;
+
+const replyTimeoutUs = ({ settings }: Writer): Micros =>
+  Math.min(REPLY_TIMEOUT_US, Math.floor(settings.detection.segmentUs / 2));
 
 /** Schedules the next check for segments that do not acknowledge writes. */
 export function scheduleSuspectCheck(writer: Mutable<Writer>, effects: Effect[]): void {
@@ -57,8 +66,7 @@ export function reportSuspectSegments(
   if (anyBehind || writer.volume.pending.length > 0) scheduleSuspectCheck(next, effects);
   const { engine, detection } = writer.settings;
   if (anyBehind && engineHasRule(engine, 'suspects are asked first')) {
-    const { segmentUs } = detection;
-    const delayUs = Math.max(segmentUs - REPLY_TIMEOUT_US, Math.ceil(segmentUs / 2));
+    const delayUs = detection.segmentUs - replyTimeoutUs(writer);
     effects.push(arm('ask silent', delayUs, signal('ASK_SILENT')));
   }
   return [next, effects];
@@ -67,13 +75,20 @@ export function reportSuspectSegments(
 /**
  * Requests an ack from each segment that the coming check would suspect (protocol choice). In an idle
  * group, silence proves nothing: the segment's last ack may have been lost, or sent to a former writer.
+ * This request or its reply can be lost too, so it is repeated while a slow node can still reply in time.
  */
-export const askSilentSegments = (writer: Writer): RuleResult<Writer> => [
-  writer,
-  [...writer.groups].flatMap((group) =>
+export function askSilentSegments(
+  writer: Writer,
+  { message }: Delivery<AskSilentTimer>,
+): RuleResult<Writer> {
+  const requests = [...writer.groups].flatMap((group) =>
     sendConsistencyPoints(unresponsiveMembers(group), writer, group, { needsAck: true }),
-  ),
-];
+  );
+  const repeats = engineHasRule(writer.settings.engine, 'suspects are asked again');
+  if (!repeats || message.isRepeat || requests.length === 0) return [writer, requests];
+  const repeat: AskSilentTimer = { type: 'ASK_SILENT', isRepeat: true };
+  return [writer, [...requests, arm('ask silent', Math.floor(replyTimeoutUs(writer) / 4), repeat)]];
+}
 
 /**
  * Returns the members that are behind and have sent no ack in this period. Replacements are skipped

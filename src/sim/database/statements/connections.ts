@@ -11,6 +11,13 @@ import type { Statement } from './statement.ts';
 export const FIRST_CONSOLE_SESSION = 101;
 export const FIRST_POOL_SESSION = 1_000_001;
 
+/**
+ * The workload's spare connections, for the reads that would wait behind a stalled statement at the
+ * writer. Its ordinary connections are numbered from 1 to at most 64.
+ */
+export const REPLICA_READ_SESSION = 98;
+export const WRITER_READ_SESSION = 99;
+
 /** The actor that owns all pool sessions. It exists if the scenario has an `application`. */
 export const APPLICATION_ID = 'application';
 

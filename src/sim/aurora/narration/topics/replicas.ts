@@ -1,4 +1,4 @@
-import { formatCount } from '../../../../text/format.ts';
+import { formatCount, formatList } from '../../../../text/format.ts';
 import type { NoteOf } from '../../notes/notes.ts';
 import type { ReplicaNote } from '../../notes/notes-replicas.ts';
 import { formatDuration, formatLsnRange } from '../format.ts';
@@ -69,6 +69,26 @@ export const REPLICA_NARRATORS: NoteNarrators<ReplicaNote['type']> = {
     why: `The VDL has reached its commit record, so read views at LSN ${lsn} or later see its changes.`,
     rule: PUBLISHED_RULES.controlRecords,
   }),
+  'read-targets': ({ replicas }) => ({
+    glyph: 'stream',
+    sentence: `The workload now sends its reads to ${describeReadTargets(replicas)}`,
+    why: 'Its driver chooses among the open replicas, and uses the writer if there is none.',
+    rule: PUBLISHED_RULES.driverRoutesReads,
+    refs: { instances: replicas },
+  }),
+  'read-failed': ({ instance }, { nameOf }) => ({
+    glyph: 'fail',
+    sentence: `A read fails at ${nameOf(instance)}`,
+    why: 'The instance refused it, dropped the connection or did not respond in time.',
+    rule: PUBLISHED_RULES.driverRoutesReads,
+  }),
+  'read-retried': ({ from, to }, { nameOf }) => ({
+    glyph: 'heal',
+    sentence: `The workload sends the read that failed at ${from} to ${nameOf(to)}`,
+    why: 'Every instance reads the same volume, so any of them can answer.',
+    rule: PUBLISHED_RULES.driverRoutesReads,
+    refs: { instances: [from, to] },
+  }),
   'read-view': ({ replica, from, to, lagUs }, { nameOf }) => ({
     glyph: 'stream',
     sentence: `${nameOf(replica)} advances its read view to LSN ${to}, ${formatDuration(lagUs)} behind the writer`,
@@ -77,6 +97,11 @@ export const REPLICA_NARRATORS: NoteNarrators<ReplicaNote['type']> = {
     refs: { instances: [replica], lsns: [singleLsnRange(to)] },
   }),
 };
+
+const describeReadTargets = (replicas: readonly string[]): string =>
+  replicas.length > 3
+    ? formatCount(replicas.length, 'replica')
+    : formatList(replicas) || 'the writer';
 
 function describeStreamSent(
   { replicas, records, first, last, vdl }: NoteOf<'stream-sent'>,

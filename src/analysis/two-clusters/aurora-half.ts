@@ -4,6 +4,7 @@ import { whyAuroraOnly } from '../../scenario/comparison/fair-faults.ts';
 import type { Intervention } from '../../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 import { effectiveQuorumModel } from '../../sim/aurora/volume/quorum-model.ts';
+import { findReaders } from '../../status/cluster/read-outlook.ts';
 import { spellNumber } from '../../text/format.ts';
 import { deriveClusterModel } from '../cluster-model/cluster-model.ts';
 import type { ClusterModel, InstanceModel, Note, Wordings } from '../cluster-model/model.ts';
@@ -21,14 +22,15 @@ export interface AuroraHalf {
 }
 
 const REPLICA_NOTE: Note = { wordings: ['answers read queries', 'answers reads'], tone: 'plain' };
+const CACHE_ONLY_NOTE: Note = { wordings: ['cannot fetch pages', 'no pages'], tone: 'warn' };
 
 /** A replica says what it is for, as the standby does. That leaves no space to explain its redo. */
-function withRoleNote(instance: InstanceModel): InstanceModel {
-  const { role, note, memory } = instance;
+function withRoleNote(instance: InstanceModel, readers: readonly string[]): InstanceModel {
+  const { id, role, note, memory } = instance;
   if (role !== 'Read replica' || note) return instance;
   return {
     ...instance,
-    note: REPLICA_NOTE,
+    note: readers.includes(id) ? REPLICA_NOTE : CACHE_ONLY_NOTE,
     memory: memory ? { ...memory, activity: null, eviction: null } : null,
   };
 }
@@ -43,9 +45,10 @@ export function deriveAuroraHalf(source: ClusterSource, choices: ClusterOptions)
   const { map: _, ...model } = deriveClusterModel(source, options);
   const { row, read, change } = followedRequest(source, options);
   const statement = (read ?? options.keeps?.write ?? source.write)?.statement;
+  const readers = source.inspect(({ network }) => findReaders(source.view, network));
   const zones = model.zones.map((zone) => ({
     ...zone,
-    instances: zone.instances.map(withRoleNote),
+    instances: zone.instances.map((each) => withRoleNote(each, readers)),
   }));
   return {
     model: { ...model, zones },

@@ -4,6 +4,8 @@ import type { ClusterView, InstanceView } from '../../sim/aurora/view/view.ts';
 import type { Az } from '../../sim/aurora/volume/topology.ts';
 import type { CopyCount, GroupCopies } from './group-copies.ts';
 
+export const ALL_PPM = 1_000_000;
+
 /**
  * What becomes of a new write, from the worst case to the best:
  * - `wait`: none can commit.
@@ -109,7 +111,9 @@ export interface Diagnosis {
   /** The gravest comes first. A healthy cluster has none. */
   readonly conditions: readonly Condition[];
   readonly writes: WriteOutlook;
-  /** With `cached-only`, no instance can fetch the pages of every group. */
+  /** The instances that can fetch the pages of every group. Others have only their caches. */
+  readonly readers: readonly string[];
+  /** With `cached-only`, instances are open, but none of them is a reader. */
   readonly reads: 'served' | 'cached-only' | 'no-instance';
   /** It compares every possible restart, so it is computed on first use. */
   readonly remedy: Remedy;

@@ -9,6 +9,7 @@ import { isNodeReachable } from '../components/nodes.ts';
 import { isControlPlaneUp } from '../components/services.ts';
 import { classifyWriter } from './classify.ts';
 import {
+  ALL_PPM,
   type Condition,
   type Diagnosis,
   isDataLoss,
@@ -17,7 +18,7 @@ import {
 } from './condition.ts';
 import { findRemedy } from './find-remedy.ts';
 import { countGroupCopies } from './group-copies.ts';
-import { readOutlook } from './read-outlook.ts';
+import { findReaders, readOutlook } from './read-outlook.ts';
 import {
   gapConditions,
   quorumConditions,
@@ -25,8 +26,6 @@ import {
 } from './storage-conditions.ts';
 import { databaseConditions, slowConditions, withStall } from './wait-conditions.ts';
 import { clientConditions, findWriterOutage, workloadClients } from './writer-conditions.ts';
-
-export const ALL_PPM = 1_000_000;
 
 function* survivedConditions(view: ClusterView, writer: InstanceView | null): Generator<Condition> {
   const writes = 'commit';
@@ -78,15 +77,18 @@ export function diagnose(view: ClusterView, network: NetworkState, lostCount = 0
     .concat(lostCount > 0 ? { kind: 'commits-lost', writes: 'commit', lostCount } : [])
     .sort((a, b) => rankOf(a) - rankOf(b));
   let remedy: Remedy | undefined;
-  let reads: Diagnosis['reads'] | undefined;
+  let readers: Diagnosis['readers'] | undefined;
   return {
     groups: countGroupCopies(view),
     conditions,
     writes:
       WRITE_OUTLOOKS.find((each) => conditions.some(({ writes }) => writes === each)) ?? 'commit',
+    get readers() {
+      readers ??= findReaders(view, network);
+      return readers;
+    },
     get reads() {
-      reads ??= readOutlook(view, network.lossPpm === ALL_PPM);
-      return reads;
+      return readOutlook(view, this.readers);
     },
     get remedy() {
       remedy ??= findRemedy({

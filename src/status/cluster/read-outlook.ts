@@ -1,9 +1,10 @@
-/** Decides whether a query can read a page that is in no buffer cache. */
+/** Decides which instances can read a page that is in no buffer cache. */
 
+import type { NetworkState } from '../../sim/aurora/cluster/network.ts';
 import type { ClusterView, GroupView, InstanceView } from '../../sim/aurora/view/view.ts';
 import { isNodeReachable } from '../components/nodes.ts';
 import { isControlPlaneUp } from '../components/services.ts';
-import type { Diagnosis } from './condition.ts';
+import { ALL_PPM, type Diagnosis } from './condition.ts';
 import { connectedWriter } from './group-copies.ts';
 import { hostsPartitionedFrom, reachableSegments } from './reachability.ts';
 
@@ -27,10 +28,12 @@ function canFetchPages(view: ClusterView, instance: InstanceView): boolean {
   return view.groups.every(isServed);
 }
 
-export function readOutlook(view: ClusterView, losesAllMessages: boolean): Diagnosis['reads'] {
-  const open = view.instances.filter(isNodeReachable);
-  if (open.length === 0) return 'no-instance';
-  return !losesAllMessages && open.some((each) => canFetchPages(view, each))
-    ? 'served'
-    : 'cached-only';
+export const findReaders = (view: ClusterView, { lossPpm }: NetworkState): readonly string[] =>
+  view.instances.flatMap((each) =>
+    lossPpm < ALL_PPM && isNodeReachable(each) && canFetchPages(view, each) ? each.id : [],
+  );
+
+export function readOutlook(view: ClusterView, readers: readonly string[]): Diagnosis['reads'] {
+  if (readers.length > 0) return 'served';
+  return view.instances.some(isNodeReachable) ? 'cached-only' : 'no-instance';
 }

@@ -4,12 +4,13 @@ import { buildClusterView, type World } from '../../../sim/aurora/view/cluster-v
 import { getInstance, instanceIds } from '../../../sim/aurora/view/view-actors.ts';
 import type { Position } from '../../../sim/engine/time.ts';
 import {
+  ALL_PPM,
   type Condition,
   type ConditionKind,
   type Diagnosis,
   findCondition,
 } from '../../../status/cluster/condition.ts';
-import { ALL_PPM, diagnose } from '../../../status/cluster/diagnose.ts';
+import { diagnose } from '../../../status/cluster/diagnose.ts';
 import { type CopyCount, worstCount } from '../../../status/cluster/group-copies.ts';
 import { currentWriter } from '../../../status/components/nodes.ts';
 import { type RepairOutlook, repairOutlook } from '../../../status/components/repair-outlook.ts';

@@ -23,6 +23,8 @@ export type MachinePartKind =
   | 'page'
   /** A storage node's whole redo log. */
   | 'log'
+  /** The records that this log lacks, or that gossip has just copied into it. */
+  | 'gap'
   /** The followed write's records in that log, or the gap where they are missing. */
   | 'record'
   /** The wire that leads to it from the writer. */
@@ -117,6 +119,7 @@ function nameParts(first: PartId, parts: readonly PartId[]): string | undefined 
     power: `the ${plural(count, 'power button')} of ${list}`,
     page: `the page on ${list}`,
     log: `the redo log on ${list}`,
+    gap: `the redo log on ${list}`,
     record: `the redo record on ${list}`,
     wire: `the ${plural(count, 'connection')} to ${list}`,
     marker: 'a position in the log',

@@ -117,7 +117,7 @@ export const GAPS_AND_GOSSIP_CHAPTER: Chapter = {
         detail:
           'Instead, segments [[gossip]]: each reports its [[SCL]] to a peer, and the one that is ahead sends the missing records.',
         subject: {
-          parts: ['log:C3'],
+          parts: ['gap:C3'],
           label: 'the missing records',
           phrase: 'what C3 missed',
         },

@@ -34,7 +34,7 @@ export const GOSSIP_SENT: Step<{ from: string; to: string; hasPages?: boolean },
       : 'Storage nodes repair each other, without the writer.',
     claim: { gossipSent: { from, to } },
     subject: {
-      parts: [`log:${to}`, `log:${from}`, 'messages:gossip'],
+      parts: [`gap:${to}`, `log:${from}`, 'messages:gossip'],
       label: `the gap in ${to}’s log`,
       phrase: `${from} sends ${to}`,
     },
@@ -50,7 +50,7 @@ export const GAP_FILLED: Step<{ nodes: readonly string[] }, 'filled'> = {
     detail: 'Storage nodes compare their logs, and copy what is missing.',
     claim: { hasFilledGap: true },
     subject: {
-      parts: [...partsOf('log', nodes), 'messages:gossip'],
+      parts: [...partsOf('gap', nodes), 'messages:gossip'],
       label: 'records from a peer',
       phrase: 'the gap',
     },

@@ -182,7 +182,7 @@ export function lossStepCaption(moment: WriteMoment, kind: LossStepKind): StepCa
     detail: 'Later records have arrived first. Its acks add nothing until the gap is filled.',
     claim: { missingOn: [hostOf(group, cause.segment)] },
     subject: {
-      parts: [`log:${hostOf(group, cause.segment)}`],
+      parts: [`gap:${hostOf(group, cause.segment)}`],
       label: 'a gap in this log',
       phrase: 'a gap',
     },

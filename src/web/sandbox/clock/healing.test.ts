@@ -1,4 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { boundsOf } from '../../../graphics/scene/cluster/subject/bounds.ts';
+import { insetRect, overlaps } from '../../../graphics/scene/drawing/geometry.ts';
 import { HOME_START_POSITION } from '../../../scenario/home-run.ts';
 import { SANDBOX_SIM_US_PER_SECOND } from '../../../scenario/six-copies-run.ts';
 import { pictureOf, viewportInWindow } from '../picture.testkit.ts';
@@ -56,6 +58,28 @@ it.each([
     model.flights.some(({ kind, fromHost }) => kind === 'gossip-fill' && fromHost === peer),
   );
   expect((inFlight?.length ?? 0) * FRAME_MS).toBeGreaterThan(1_000);
+});
+
+it.each([
+  [1_920, 911],
+  [1_536, 695],
+  [393, 659],
+])('the label of a gap points at the missing records, at %i×%i', async (width, height) => {
+  const { phases } = await play(['A1', 'B1', 'C1', 5, 'C1', 13]);
+  const frames = phases.slice(2, 4).flatMap(({ shown }) => shown[0] ?? []);
+  expect(frames.map(({ caption }) => caption.subject?.label)).toEqual([
+    'the gap in C1’s log',
+    'records from a peer',
+  ]);
+  for (const frame of frames) {
+    const { items } = pictureOf(frame, viewportInWindow(width, height));
+    const boxOf = (id: string) => items.filter((item) => item.id === id).map(boundsOf)[0];
+    const [gap, tip] = [
+      boxOf('C1.gossip-frame')!,
+      boxOf('subject.tip') ?? boxOf('subject.pointer')!,
+    ];
+    expect(overlaps(insetRect(gap, -8), tip), frame.caption.id).toBe(true);
+  }
 });
 
 it('a failover leaves the logs and their last value in place, and adds no marks', async () => {

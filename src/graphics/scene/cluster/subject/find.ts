@@ -18,7 +18,7 @@ export type ItemTest = (item: DisplayItem) => boolean;
 
 /** A log or a record is small, so a subject in only one or two rows takes their outlines too. */
 function cardSelectors(parts: readonly PartId[]): readonly Selector[] {
-  const ids = parts.flatMap((part) => /^(?:log|record):(.*)/.exec(part)?.[1] ?? []);
+  const ids = parts.flatMap((part) => /^(?:log|gap|record):(.*)/.exec(part)?.[1] ?? []);
   return new Set(ids).size > 2 ? [] : ids.map((owner) => ({ owner, names: /^plate/ }));
 }
 
@@ -71,7 +71,7 @@ export function createPartFinder(
     const [kind, id] = splitPart(part);
     if (found.length > 0) return kind === 'power' ? found.map((box) => insetRect(box, -4)) : found;
     // A record that has not arrived leaves only a gap, and a video has no power icons.
-    if (kind === 'record') return find(`log:${id}`);
+    if (kind === 'record' || kind === 'gap') return find(`log:${id}`);
     if (kind === 'records') return find('logs');
     return kind === 'power' ? [...find(`machine:${id}`), ...find(`zone:${id}`)] : [];
   };

@@ -46,6 +46,7 @@ const GROUPS: Readonly<Record<string, string>> = {
   wires: 'wire',
 };
 const LOG_NAMES = /^(log|record|missing|scl|gossip|rebuil|applied|arrow|cop)/;
+const GAP = /^gossip-frame|missing/;
 const UNFOLLOWED_MARKS: readonly RecordMark[] = ['none', 'earlier', 'collected'];
 
 const along = (owner: string, names?: RegExp): Selector => ({ owner, names, anchor: null });
@@ -113,6 +114,11 @@ function machineSelectors(model: ClusterModel, kind: string, id: string): readon
         isOpen
           ? inside(model, kind)
           : { owner: id, names: LOG_NAMES, anchor: /^record/, box: `log:${id}` },
+        ...copies,
+      ];
+    case 'gap':
+      return [
+        isOpen ? inside(model, 'log') : { owner: id, names: LOG_NAMES, anchor: GAP },
         ...copies,
       ];
     default:

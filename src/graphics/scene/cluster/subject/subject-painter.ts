@@ -112,8 +112,10 @@ export class SubjectPainter {
     ];
     const anchors = anchorsOf(parts);
     // The space between rows is too low for a label, so it may point at the subject's row instead.
+    // From there, the label of a gap would point at the records that the node has.
+    const isGap = [...parts.keys()][0]?.startsWith('gap:');
     const rows = items
-      .filter((item) => item.role === 'frame' && isSubject(item))
+      .filter((item) => !isGap && item.role === 'frame' && isSubject(item))
       .map(boundsOf)
       .filter((card) => anchors[0] && encloses(card, anchors[0]));
     const fontPx = calloutFontPx(widthPx, this.#scale);

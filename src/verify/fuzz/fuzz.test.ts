@@ -68,6 +68,7 @@ it.each([
   ['queries inject faults', 'injection'],
   ['a deployment fails over', 'deployment'],
   ['an application runs', 'application'],
+  ['up to 15 replicas take the reads', 'many-replicas'],
   ['a scattered volume is repaired', 'scattered'],
 ])('no invariant is violated while %s', (_, faults) => {
   expect(runFuzzBatch({ faults, mutations: [], from: 1, to: 15 }).failed).toEqual([]);

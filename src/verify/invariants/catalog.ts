@@ -4,8 +4,8 @@
  * They compare the actors' state and messages with the `Ledger`, the checker's independent record
  * of the run, and return a `Breach` on a mismatch.
  *
- * I1 to I45 are defined in this folder, grouped by topic. H1 to H8 are the rules of the client
- * history checker. The liveness properties, L1 to L8, are listed in `liveness.ts`.
+ * I1 to I45 are defined in this folder, grouped by topic. H1 to H9 are the rules of the client
+ * history checker. The liveness properties, L1 to L10, are listed in `liveness.ts`.
  */
 
 import { HISTORY_RULES } from '../client-history/rules.ts';

@@ -4,9 +4,12 @@ import {
   type ConfigOverrides,
   idleConfig,
   TestCluster,
+  testConfig,
 } from '../../sim/aurora/integration/test-cluster.testkit.ts';
 import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
+import { ENGINE_VERSION, type EngineVersion } from '../../sim/aurora/settings/engine-version.ts';
 import { attachChecker } from '../attach-checker.testkit.ts';
+import { InvariantChecker } from '../checker.ts';
 import { LIVENESS_AFTER_HEALING, LIVENESS_WITHOUT_HEALING } from './liveness.ts';
 
 const CONFIG: ConfigOverrides = {
@@ -52,4 +55,26 @@ describe.each<Act>([
     expect(unmet({ engine: 7 }, acts)).toEqual(['L6']);
     expect(unmet({}, acts)).toEqual([]);
   });
+});
+
+describe.each<[string, readonly Act[]]>([
+  ['its only replica dies', [{ op: 'crash', target: 'R1' }]],
+  ['its writes stop', ['A1', 'B1', 'C1'].map((target) => ({ op: 'crash', target }))],
+  ['a replica is added', [{ op: 'add-instance', az: 'C', launchUs: 0 }]],
+])('when %s, the rule that reads resume', (_, acts) => {
+  function unmet(engine: EngineVersion) {
+    const workload = { perSecond: 40, readPermille: 500 };
+    const config = testConfig({ groups: 1, pagesPerGroup: 31, replicas: 1, workload });
+    const cluster = new TestCluster(
+      { ...config, engine },
+      acts.map((act) => actAt(100, act)),
+    );
+    // The checker takes its rules from the current engine, whichever one it watches.
+    const checker = new InvariantChecker(new TestCluster(config).kernel);
+    cluster.watch((event) => checker.observe(event, cluster.kernel)).runTo(4_000);
+    return checker.unmetLiveness().map(({ invariant }) => invariant);
+  }
+
+  it('holds', () => expect(unmet(ENGINE_VERSION)).not.toContain('L10'));
+  it('is broken by engine 11', () => expect(unmet(11)).toContain('L10'));
 });

@@ -1,9 +1,13 @@
 import type { Client } from '../../sim/aurora/client/client-connection.ts';
 import { currentMemberships } from '../../sim/aurora/control/repair-state.ts';
+import { formatDuration } from '../../sim/aurora/narration/format.ts';
+import { engineHasRule } from '../../sim/aurora/settings/engine-version.ts';
 import {
   clientIds,
   getClient,
   getControlPlane,
+  getLoadGenerator,
+  getReplica,
   getStorageNode,
   instanceIds,
 } from '../../sim/aurora/view/view-actors.ts';
@@ -31,8 +35,38 @@ const PROMPT_FAILOVER: LivenessProperty = {
     ),
 };
 
+const READS_RESUME: LivenessProperty = {
+  id: 'L10',
+  title: 'Reads resume',
+  says: 'From engine 12, the workload’s reads resume while some instance can read, and its driver uses every replica that is open and connected.',
+  check(ledger) {
+    if (!engineHasRule(ledger.cluster.config.engine, 'reads follow the open replicas')) return null;
+    const { stopped } = ledger.unansweredReads;
+    if (stopped)
+      return createBreach(
+        `The workload’s reads stopped at ${formatDuration(stopped.sinceUs)}, although ${stopped.instance} could answer them.`,
+        { instances: [stopped.instance] },
+      );
+    const unused = findUnusedReplica(ledger);
+    return unused
+      ? createBreach(`${unused} is open, but gets no reads.`, { instances: [unused] })
+      : null;
+  },
+};
+
+/** A replica that is still working on a read may have timed out. */
+function findUnusedReplica(ledger: Ledger): ActorId | undefined {
+  const { world } = ledger;
+  const { targets } = getLoadGenerator(world).routing;
+  return instanceIds(world).find((id) => {
+    const { context, state } = getReplica(world, id);
+    const isIdle = state === 'following' && context.sessions.every(({ work }) => work === null);
+    return isIdle && !world.network.isolated.includes(id) && !targets.includes(id);
+  });
+}
+
 /**
- * L1 to L5 and L7 to L9: the properties that must eventually hold after all faults are healed and the workload
+ * L1 to L5 and L7 to L10: the properties that must eventually hold after all faults are healed and the workload
  * has stopped.
  */
 export const LIVENESS_AFTER_HEALING: readonly LivenessProperty[] = [
@@ -127,6 +161,7 @@ export const LIVENESS_AFTER_HEALING: readonly LivenessProperty[] = [
   },
   ...APPLICATION_LIVENESS,
   PROMPT_FAILOVER,
+  READS_RESUME,
 ];
 
 const WRITES_RESUME: LivenessProperty = {
@@ -136,7 +171,7 @@ const WRITES_RESUME: LivenessProperty = {
   check: checkProgress,
 };
 
-/** L6, L7 and L9: the properties that must hold even if some nodes or instances never come back. */
+/** L6, L7, L9 and L10: the properties that must hold even if some nodes or instances never come back. */
 export const LIVENESS_WITHOUT_HEALING: readonly LivenessProperty[] = [
   ...[WRITES_RESUME, APPLICATION_RECOVERY].map((property) => ({
     ...property,
@@ -146,12 +181,13 @@ export const LIVENESS_WITHOUT_HEALING: readonly LivenessProperty[] = [
     },
   })),
   PROMPT_FAILOVER,
+  READS_RESUME,
 ];
 
 export const LIVENESS_PROPERTIES: readonly LivenessProperty[] = [
   ...LIVENESS_AFTER_HEALING,
   WRITES_RESUME,
-].sort((a, b) => (a.id < b.id ? -1 : 1));
+].sort((a, b) => Number(a.id.slice(1)) - Number(b.id.slice(1)));
 
 function checkProgress(ledger: Ledger): Breach | null {
   const { world } = ledger;

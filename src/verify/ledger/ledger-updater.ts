@@ -58,6 +58,7 @@ export class LedgerUpdater {
     const { envelope, accepted } = event;
     this.#ledger.candidates.observe(event);
     this.#ledger.idleCandidates.observe(event, this.#ledger.world);
+    this.#ledger.unansweredReads.observe(event, this.#ledger.world);
     this.#ledger.application.onDelivery(envelope);
     this.#recordTruncations(event);
     this.#detectOpenedWriter(envelope.to);

@@ -43,6 +43,7 @@ import { MembershipHistory } from './membership-history.ts';
 import { PromotionCandidates } from './promotion-candidates.ts';
 import { SessionConsistencyTracker } from './session-tracker.ts';
 import { ShadowSegmentDisk } from './shadow-disk.ts';
+import { UnansweredReads } from './unanswered-reads.ts';
 
 /** A replica's position in the redo log, derived from the notes that it emits. */
 interface ReplicaProgress {
@@ -99,6 +100,7 @@ export class Ledger {
   readonly ackRequestedUs = new Map<ActorId, Micros>();
   readonly candidates: PromotionCandidates;
   readonly idleCandidates = new IdleCandidates();
+  readonly unansweredReads = new UnansweredReads();
   readonly application: ApplicationTracker;
   readonly sessions = new SessionConsistencyTracker();
   readonly #replicas = new Map<ActorId, ReplicaProgress>();

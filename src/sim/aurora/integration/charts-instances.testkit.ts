@@ -5,6 +5,7 @@ import { actorSpecFor } from '../aurora.ts';
 import type { Client } from '../client/client-connection.ts';
 import { getClient } from '../view/view-actors.ts';
 import { INITIAL_EPOCHS } from '../volume/epochs.ts';
+import { hostIds } from '../volume/topology.ts';
 import { begin, selectOrders, update } from './faults.testkit.ts';
 import { actAt, idleConfig, sqlAct, TestCluster, testConfig } from './test-cluster.testkit.ts';
 
@@ -271,7 +272,7 @@ function readTimeoutInjections(): readonly InjectedMessage[] {
   const workload = { readPermille: 700, skewPermille: 0 };
   const runUntil = (predicate: (client: Client, state: string) => boolean): TestCluster => {
     const testCluster = new TestCluster(testConfig({ connections: 1, cachePages: 16, workload }), [
-      actAt(1, { op: 'isolate', target: 'R2', on: true }),
+      actAt(1, { op: 'partition', from: ['R2'], to: hostIds(4), on: true }),
       actAt(300, { op: 'crash', target: 'W' }),
     ]);
     const isReached = (): boolean =>

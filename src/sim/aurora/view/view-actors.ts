@@ -8,6 +8,7 @@ import type { AuroraSystem } from '../aurora-event.ts';
 import type { ObjectStore } from '../backup/object-store.ts';
 import type { RestoredVolume } from '../backup/restored-volume.ts';
 import type { Client } from '../client/client-connection.ts';
+import type { LoadGenerator } from '../client/load-generator.ts';
 import { type Cluster, isSegment } from '../cluster/cluster.ts';
 import type { ControlPlaneState } from '../control/control-state.ts';
 import type { Instance } from '../instance/instance.ts';
@@ -18,6 +19,7 @@ import type { StorageNode } from '../storage/storage-node.ts';
 import {
   CONTROL_PLANE_ID,
   INITIAL_WRITER_ID,
+  LOAD_GENERATOR_ID,
   OBJECT_STORE_ID,
   RESTORED_INSTANCE_ID,
   type SegmentId,
@@ -140,6 +142,8 @@ export const getStorageNode = (world: World, id: ActorId): ActorState<StorageNod
   getActorState(world, id) as ActorState<StorageNode>;
 export const getSegment = (world: World, id: SegmentId): ActorState<Segment> =>
   getActorState(world, id) as ActorState<Segment>;
+export const getLoadGenerator = (world: World): LoadGenerator =>
+  getActorState(world, LOAD_GENERATOR_ID).context as LoadGenerator;
 export const getClient = (world: World, id: ActorId): ActorState<Client> =>
   getActorState(world, id) as ActorState<Client>;
 

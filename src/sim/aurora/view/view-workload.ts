@@ -4,14 +4,9 @@ import { peekPage } from '../../database/pages/page-cache.ts';
 import { findColumnIndex, findTable } from '../../database/reads/catalog-lookup.ts';
 import { workloadTables } from '../../database/workload.ts';
 import type { ActorId } from '../../engine/effect.ts';
-import type { LoadGenerator } from '../client/load-generator.ts';
-import { LOAD_GENERATOR_ID } from '../volume/topology.ts';
 import type { Writer } from '../writer/writer.ts';
 import type { InstanceView } from './view.ts';
-import { getActorState, type World } from './view-actors.ts';
-
-const getLoadGenerator = (world: World): LoadGenerator =>
-  getActorState(world, LOAD_GENERATOR_ID).context as LoadGenerator;
+import { getLoadGenerator, type World } from './view-actors.ts';
 
 export function readShareOf(world: World, id: ActorId): Pick<InstanceView, 'readShare'> {
   const { workload, source, routing, writer } = getLoadGenerator(world);

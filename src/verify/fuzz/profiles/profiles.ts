@@ -16,6 +16,7 @@ import { FORWARDING_PROFILE } from './forwarding.ts';
 import { FAULT_INJECTION_PROFILE } from './injection.ts';
 import { INSTANCE_PROFILES } from './instances.ts';
 import { MAINTENANCE_PROFILES } from './maintenance.ts';
+import { MANY_REPLICAS_PROFILE } from './many-replicas.ts';
 import { WRITER_PATCH_PROFILE } from './patch.ts';
 import { NO_HEALING_PROFILE, PERMANENT_FAULT_PROFILES } from './permanent.ts';
 import type { FaultProfile } from './profile.ts';
@@ -106,6 +107,7 @@ export const FAULT_PROFILES: readonly FaultProfile[] = [
   DEPLOYMENT_PROFILE,
   APPLICATION_PROFILE,
   ...FAILOVER_PROFILES,
+  MANY_REPLICAS_PROFILE,
   onScatteredVolume(SWARM_PROFILE, {
     id: 'scattered',
     title: 'Scattered volume',

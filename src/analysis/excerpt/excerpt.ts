@@ -1,8 +1,9 @@
 /**
  * An excerpt holds the few messages that explain one entry of the account, out of the thousands in
  * its span. It is simulated on a copy of the run, so it does not depend on the event cache.
- * `scope.ts` reads the entry, `subject.ts` chooses a write and a group, `message-picker.ts` keeps their
- * messages, `copy-tally.ts` counts what each copy missed and fetched, and `notes.ts` words the result.
+ * `scope.ts` reads the entry, `subject.ts` chooses a group and a write, or a read from
+ * `replica-read.ts`. `message-picker.ts` keeps their messages, `copy-tally.ts` counts what each copy
+ * missed and fetched, and `notes.ts` words the result.
  */
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
@@ -40,6 +41,8 @@ export interface Excerpt {
   readonly toUs: Micros;
   readonly group: GroupId;
   readonly copies: readonly ShownCopy[];
+  /** The instances that it is about, the main one first. Among many, only these get lanes. */
+  readonly instances: readonly string[];
   readonly history: MessageRecord;
   /** The way of the write's last record in the group. Null if it logged none there. */
   readonly commit: CommitLifecycle | null;

@@ -25,6 +25,8 @@ interface Interest {
   /** The client whose statement is shown, and the time of its last reply. */
   readonly session: SessionId | undefined;
   readonly repliedUs: Micros;
+  /** The `order` of each message of the workload's read, if one is shown. */
+  readonly readOrders: ReadonlySet<number> | undefined;
   /** The machines and copies that the entry started. Their first request shows even if it gets nothing. */
   readonly started: readonly string[];
 }
@@ -98,13 +100,15 @@ export class MessagePicker {
       this.#keepFirst(key, message);
       // After retries, the last statement is the one that counts.
       if (message.session !== null) this.#messages.set(kind, message);
-    } else this.#considerCatchUp(message, type);
+    } else this.#considerSequel(message, type);
     if (kind.startsWith('gossip') && lost === null) this.#gossip.set(route, message);
   }
 
-  #considerCatchUp(message: SentMessage, type: string): void {
-    const { from, to, sentN } = message;
-    if ((type === 'GOSSIP' || type === 'ATTACH') && this.#interest.started.includes(from))
+  /** Keeps what follows a start or a fault: a catch-up, or the workload's read. */
+  #considerSequel(message: SentMessage, type: string): void {
+    const { from, to, sentN, order } = message;
+    if (this.#interest.readOrders?.has(order)) this.#keepFirst(`read ${order}`, message);
+    else if ((type === 'GOSSIP' || type === 'ATTACH') && this.#interest.started.includes(from))
       this.#keepFirst(`start ${from}`, message);
     else if (this.#messages.get(`start ${to}`)?.arrivedN === sentN)
       this.#keepFirst(`answer ${to}`, message);

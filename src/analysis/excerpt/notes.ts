@@ -16,6 +16,7 @@ import type { WriteLifecycle } from '../requests/write/write-lifecycle.ts';
 import { hasSurvivedRecovery } from '../requests/write/write-progress.ts';
 import { type CopyTally, holdsRecord } from './copy-tally.ts';
 import type { LaneNote, ShownCopy } from './excerpt.ts';
+import type { ReadAttempt, ReplicaRead } from './replica-read.ts';
 import { type Scope, sqlOf, stopsSince } from './scope.ts';
 import { showsNextWrite } from './subject.ts';
 import type { WriteTrace } from './write-trace.ts';
@@ -57,6 +58,64 @@ export function describeWrite({ found: { write, endUs }, value }: WriteTrace, wo
     { kind: 'outcome', actor, atUs: endUs, texts: [`${name} ${timed}`, timed, outcome], tone },
   ];
   return { notes, sentence: `${capitalize(request)} ${timed}.` };
+}
+
+function describeFetch({ pages }: ReadAttempt, copies: readonly ShownCopy[]): string | undefined {
+  const [first] = pages;
+  const count = new Set(pages.map(({ page }) => page)).size;
+  const host = copies.find(({ id }) => id === first?.segment)?.host ?? 'storage';
+  if (count > 1) return `fetched ${count} pages from storage`;
+  return first && `fetched page ${first.page} from ${host}`;
+}
+
+function describeAttempt({ instance, end }: ReadAttempt, sinceUs: Micros): string {
+  if (!end) return `waits at ${instance}`;
+  const time = formatSpan(end.atUs - sinceUs);
+  return end.hasFailed ? `failed at ${instance}` : `was answered by ${instance} after ${time}`;
+}
+
+function attemptNotes(attempt: ReadAttempt, sinceUs: Micros, copies: readonly ShownCopy[]) {
+  const { instance, session, end, pages } = attempt;
+  const notes: LaneNote[] = [];
+  if (end) {
+    const [word, tone] = end.hasFailed
+      ? (['failed', 'bad'] as const)
+      : (['answered', 'good'] as const);
+    const texts = [describeAttempt(attempt, sinceUs).replace('was ', ''), word];
+    notes.push({ kind: 'outcome', actor: clientOfSession(session), atUs: end.atUs, texts, tone });
+  }
+  const fetch = describeFetch(attempt, copies);
+  if (!fetch || !pages[0]) return notes;
+  const texts = [fetch, fetch.replace(/ from .*/, '')];
+  return notes.concat({
+    kind: 'fetched',
+    actor: instance,
+    atUs: pages[0].atUs,
+    texts,
+    tone: 'good',
+  });
+}
+
+function readSentence({ attempts, last }: ReplicaRead, copies: readonly ShownCopy[]): string {
+  const [first] = attempts;
+  const outcome = describeAttempt(last, first.sentUs);
+  if (first.end?.hasFailed)
+    return `A read failed at ${first.instance}.${last === first ? '' : ` Its retry ${outcome}.`}`;
+  if (!last.end) return `The workload’s next read ${outcome}.`;
+  const fetch = describeFetch(last, copies);
+  const answer = `answered the workload’s next read in ${formatSpan(last.end.atUs - last.sentUs)}`;
+  return `${last.instance} ${fetch ? `${fetch}, and ${answer}` : `${answer}, from memory`}.`;
+}
+
+/** Returns the notes along a read of the workload, and the same as a sentence. */
+export function describeRead(read: ReplicaRead, copies: readonly ShownCopy[]) {
+  const [{ session, sentUs }] = read.attempts;
+  const texts = [`${ownerOf(session)} SELECT`, 'SELECT'];
+  const notes: readonly LaneNote[] = [
+    { kind: 'request', actor: clientOfSession(session), atUs: sentUs, texts, tone: 'plain' },
+    ...read.attempts.flatMap((attempt) => attemptNotes(attempt, sentUs, copies)),
+  ];
+  return { notes, sentence: readSentence(read, copies) };
 }
 
 /** Labels both ends of SQL that writes no row, or says why a picture has no write. */

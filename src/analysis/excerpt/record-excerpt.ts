@@ -13,6 +13,7 @@ import { MessagePicker } from './message-picker.ts';
 import {
   copyNotes,
   describeCopies,
+  describeRead,
   describeWord,
   describeWrite,
   statementNotes,
@@ -107,9 +108,12 @@ function toRecord(
 }
 
 /** Simulates the span, and as much before it as the word and the missed records need. */
-function* recordSpan(scope: Scope, { found, word, group, earlierCopies }: Subject) {
+function* recordSpan(scope: Scope, { found, word, read, group, earlierCopies }: Subject) {
   const { source, entry, toUs } = scope;
-  const fromUs = Math.min(entry.span.fromUs, found?.write.sinceUs ?? toUs);
+  const fromUs = Math.min(
+    entry.span.fromUs,
+    found?.write.sinceUs ?? read?.attempts[0].sentUs ?? toUs,
+  );
   const [trace, wordTrace] = [found, word].map((each) => each && new WriteTrace(each, group));
   const traces = [wordTrace ?? [], trace ?? []].flat();
   const tally = new CopyTally(group, fromUs);
@@ -119,6 +123,7 @@ function* recordSpan(scope: Scope, { found, word, group, earlierCopies }: Subjec
     trace,
     session: found?.write.session ?? sqlOf(entry)?.session,
     repliedUs: found?.write.reply ? found.endUs : toUs + 1,
+    readOrders: read?.orders,
     started: started.map((id) => earlierCopies.find(({ host }) => host === id)?.id ?? id),
   });
   const startUs = Math.min(
@@ -134,11 +139,24 @@ function* recordSpan(scope: Scope, { found, word, group, earlierCopies }: Subjec
   return { world, fromUs, trace, wordTrace, traces, tally, picker };
 }
 
-function captionOf(scope: Scope, write: string | undefined, stop: string | undefined) {
+/** Lists the instances that an entry names, and then those with which the picture has messages. */
+function instancesOf(scope: Scope, { instances }: ClusterView, { messages }: MessageRecord) {
+  const { entry } = scope;
+  const requests = messages.filter(({ kind }) => kind === 'query');
+  const ids = new Set([
+    ...targetsOf(entry),
+    ...requests.map(({ to }) => to),
+    ...(entry.starts?.map(({ machine }) => machine) ?? []),
+    ...messages.flatMap(({ from, to }) => [from, to]),
+  ]);
+  return [...ids].filter((id) => instances.some((each) => each.id === id));
+}
+
+function captionOf(scope: Scope, request: string | undefined, stop: string | undefined) {
   const { entry, account } = scope;
-  if (write)
+  if (request)
     return {
-      headline: `${entry.title}. ${write}`,
+      headline: `${entry.title}. ${request}`,
       detail: stop ? `${capitalize(stop)}.` : entry.consequence,
     };
   const sentences = [entry.consequence];
@@ -158,7 +176,7 @@ function captionOf(scope: Scope, write: string | undefined, stop: string | undef
 export function* recordExcerpt(scope: Scope, chosenGroup: GroupId | null): Replay<Excerpt> {
   const { entry, toUs } = scope;
   const subject = yield* findSubject(scope, chosenGroup);
-  const { group, earlierCopies } = subject;
+  const { group, earlierCopies, read } = subject;
   const { world, fromUs, trace, wordTrace, traces, tally, picker } = yield* recordSpan(
     scope,
     subject,
@@ -169,7 +187,9 @@ export function* recordExcerpt(scope: Scope, chosenGroup: GroupId | null): Repla
   const hasLane = (actor: string): boolean =>
     view.instances.some(({ id }) => id === actor) ||
     copies.some(({ id, host }) => actor === id || actor === host);
-  const write = trace && describeWrite(trace, entry.action?.word);
+  const request = read
+    ? describeRead(read, copies)
+    : trace && describeWrite(trace, entry.action?.word);
   const stops = stopNotes(scope, fromUs);
   const ofCopies = copyNotes(tally, copies, traces, fromUs);
   // A node can be busy with its copy of another group.
@@ -178,14 +198,15 @@ export function* recordExcerpt(scope: Scope, chosenGroup: GroupId | null): Repla
     copies.some(({ id, host }) => host === actor && tally.behind.has(id));
   const notes = [
     ...stops,
-    ...(write?.notes ?? statementNotes(scope)),
+    ...(request?.notes ?? statementNotes(scope)),
     ...ofCopies,
     ...stateNotes(scope, fromUs).filter((note) => hasLane(note.actor) && isAboutGroup(note)),
   ];
   const wordText = latestWordEntry(scope)?.action?.word;
-  const { headline, detail } = captionOf(scope, write?.sentence, stops[0]?.texts[0]);
+  const { headline, detail } = captionOf(scope, request?.sentence, stops[0]?.texts[0]);
   const wordTexts =
     wordText && wordTrace?.write ? describeWord(wordText, wordTrace.write, world, view) : [];
+  const history = toRecord(picker, trace, notes, hasLane);
   return {
     title: `${entry.action ? `${entry.action.number}. ` : ''}${entry.title}`,
     description: [
@@ -195,7 +216,8 @@ export function* recordExcerpt(scope: Scope, chosenGroup: GroupId | null): Repla
       ...wordTexts.slice(0, 1),
     ].join(' '),
     ...{ headline, detail, fromUs, toUs, group, copies, notes, wordTexts },
-    history: toRecord(picker, trace, notes, hasLane),
+    history,
+    instances: instancesOf(scope, view, history),
     commit: trace?.commit ?? null,
   };
 }

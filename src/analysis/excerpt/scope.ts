@@ -64,6 +64,9 @@ export const stopsSince = ({ account, toUs }: Scope, fromUs: Micros): readonly S
     (each) => each.kind === 'stopped' && each.toUs > fromUs && each.fromUs < toUs,
   );
 
+export const ownStop = (scope: Scope) =>
+  stopsSince(scope, 0).find(({ fromUs }) => fromUs >= scope.entry.span.fromUs);
+
 /** Returns the machines, copies and zones that an entry names. */
 export const targetsOf = ({ machines, action }: AccountEntry): readonly string[] =>
   machines ??

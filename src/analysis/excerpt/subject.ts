@@ -1,4 +1,4 @@
-/** Chooses the write and the group that show an entry's consequence. */
+/** Chooses the request and the group that show an entry's consequence. */
 
 import { greatest } from 'd3-array';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
@@ -9,8 +9,10 @@ import { parseSegmentId, type SegmentId } from '../../sim/aurora/volume/topology
 import type { SessionId } from '../../sim/database/ids.ts';
 import { type Micros, millis, seconds } from '../../sim/engine/time.ts';
 import { followWrite, startWrite, type WriteLifecycle } from '../requests/write/write-lifecycle.ts';
+import { findReplicaRead, type ReplicaRead, replicasOf } from './replica-read.ts';
 import {
   latestWordEntry,
+  ownStop,
   type Replay,
   replay,
   type Scope,
@@ -23,6 +25,8 @@ import {
 const LOOKBACK_US = millis(20);
 /** How long after a fault to look for a write to one of the groups that it touched. */
 const MAX_SEARCH_US = seconds(5);
+/** Among 15 replicas, one can go without a read for a long time. */
+const MAX_READ_SEARCH_US = seconds(60);
 
 export interface FoundWrite {
   /** The number of the event in which its statement arrived. */
@@ -75,9 +79,6 @@ function* groupsAtStart(scope: Scope) {
   return { groups, touched: groups.filter(isTouched).map(({ id }) => id) };
 }
 
-const ownStop = (scope: Scope) =>
-  stopsSince(scope, 0).find(({ fromUs }) => fromUs >= scope.entry.span.fromUs);
-
 /** True for an action whose consequence shows only in the next write. */
 export const showsNextWrite = (scope: Scope): boolean =>
   !!scope.entry.action && !sqlOf(scope.entry) && !scope.entry.starts?.length && !ownStop(scope);
@@ -88,6 +89,22 @@ function findNextWrite(scope: Scope, groups?: readonly GroupId[]) {
   return findWrite(scope, scope.entry.at.timeUs, isInGroups);
 }
 
+/** Returns the end of the read that shows an entry about a replica, if there is one yet. */
+function* findReadEnd(of: Omit<Scope, 'toUs'>): Replay<Micros | undefined> {
+  const { account, entry } = of;
+  const { toUs } = entry.span;
+  const replicas = replicasOf({ ...of, toUs });
+  const next = account.entries.find(
+    (each) =>
+      each.at.timeUs > entry.at.timeUs &&
+      (each.tone === 'stopped' || targetsOf(each).some((id) => replicas.includes(id))),
+  );
+  const limitUs = toUs + (entry.starts?.length ? MAX_SEARCH_US : MAX_READ_SEARCH_US);
+  const endUs = Math.min(account.untilUs, (next?.at.timeUs ?? Infinity) - 1, limitUs);
+  const read = yield* findReplicaRead({ ...of, toUs: endUs });
+  return read && Math.max(toUs, read.last.end?.atUs ?? endUs);
+}
+
 /**
  * Returns the end of an entry's span. In a large volume, the next write rarely goes to the node that
  * has failed, so the end is then the reply to the first one that does.
@@ -95,7 +112,8 @@ function findNextWrite(scope: Scope, groups?: readonly GroupId[]) {
 export function* findExcerptEnd(of: Omit<Scope, 'toUs'>): Replay<Micros> {
   const { account, entry } = of;
   const { toUs } = entry.span;
-  if (!showsNextWrite({ ...of, toUs })) return toUs;
+  const readEndUs = yield* findReadEnd(of);
+  if (readEndUs !== undefined || !showsNextWrite({ ...of, toUs })) return readEndUs ?? toUs;
   const later = account.entries.slice(account.entries.indexOf(entry) + 1);
   const next =
     later.find(({ at, tone }) => at.timeUs > entry.at.timeUs || tone === 'stopped')?.at.timeUs ??
@@ -142,6 +160,8 @@ export interface Subject {
   /** The write that the entry is about, and the reader's latest word. They can be the same. */
   readonly found: FoundWrite | undefined;
   readonly word: FoundWrite | undefined;
+  /** An entry about a replica has this in place of a write. */
+  readonly read: ReplicaRead | undefined;
   readonly group: GroupId;
   /** The group's copies at the start of the span. */
   readonly earlierCopies: GroupView['segments'];
@@ -149,15 +169,18 @@ export interface Subject {
 
 export function* findSubject(scope: Scope, chosenGroup: GroupId | null): Replay<Subject> {
   const { groups, touched } = yield* groupsAtStart(scope);
-  const found = yield* findEntryWrite(scope, touched);
+  const read = yield* findReplicaRead(scope);
+  const page = read?.last.pages.at(-1);
+  const found = read ? undefined : yield* findEntryWrite(scope, touched);
   const word = scope.entry.action?.word ? found : yield* findTypedWrite(scope);
   const written = found?.write.groups.map(({ id }) => id) ?? [];
-  const busy = written.length > 0 || groups.length === 1 ? null : yield* findBusyGroups(scope);
+  const busy =
+    page || written.length > 0 || groups.length === 1 ? null : yield* findBusyGroups(scope);
   const hasStop = stopsSince(scope, scope.entry.span.fromUs).length > 0;
   // Each criterion outweighs all later ones.
   const rank = (id: GroupId): string =>
     [
-      written.includes(id),
+      written.includes(id) || id === (page && parseSegmentId(page.segment).group),
       hasStop && id === found?.slowestGroup,
       touched.includes(id),
       busy?.has(id) ?? false,
@@ -166,5 +189,5 @@ export function* findSubject(scope: Scope, chosenGroup: GroupId | null): Replay<
       .map(Number)
       .join('');
   const group = chosenGroup ?? greatest([...groups.keys(), ...written], rank) ?? 0;
-  return { found, word, group, earlierCopies: groups[group]?.segments ?? [] };
+  return { found, word, read, group, earlierCopies: groups[group]?.segments ?? [] };
 }

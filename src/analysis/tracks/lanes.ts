@@ -1,4 +1,4 @@
-/** A lane for each machine that something happened to. Among many nodes, a zone's share one. */
+/** A lane for each machine that something happened to. Among many, a zone's nodes share one, as do added replicas. */
 import { groups, rollups, sort } from 'd3-array';
 import { memoize } from '../../sim/engine/memoize.ts';
 import { MAX_FEW_NODES_PER_ZONE } from '../../status/components/nodes.ts';
@@ -10,6 +10,7 @@ import {
   type Period,
   periodAt,
 } from '../account/machines/machine.ts';
+import { isFeatured } from './featured-instances.ts';
 import { edgesOf, labelPeriods } from './periods.ts';
 
 export interface LaneState {
@@ -26,6 +27,7 @@ export interface Lane {
 /** A zone of many nodes shows this many of its failed ones in lanes of their own. */
 const MAX_OWN_LANES = 2;
 const MAX_NAMED = 4;
+const STARTING = ['starting', 'restarting', 'attaching'];
 const LOOKS_BY_GRAVITY = ['failed', 'impaired', 'healing', 'writer', 'up'] as const;
 
 function laneStateOf({ role, status: { name, tone, label } }: MachineState): LaneState {
@@ -92,7 +94,36 @@ function zoneLanes(az: string, nodes: readonly MachineHistory[], untilUs: number
   ];
 }
 
-export const lanesOf = memoize(({ machines, untilUs }: Account): readonly Lane[] => {
+/** True for a replica to which nothing has happened since it was added and started. */
+function wasOnlyAdded({ spans }: MachineHistory): boolean {
+  const [first, ...later] = spans.filter(({ status }) => !STARTING.includes(status.name));
+  if (!first) return spans.every(({ role }) => role === 'replica');
+  const isUp = first.role === 'replica' && first.status.name === 'healthy' && first.isOpen;
+  return isUp && later.length === 0 && first.fromUs > 0;
+}
+
+function addedStateAt(replicas: readonly MachineHistory[], us: number): LaneState | null {
+  const states = replicas.flatMap((replica) => stateAt(replica, us) ?? []);
+  if (states.length === 0) return null;
+  // Replicas start one by one, and a count of those would cut the span into slivers.
+  return states.some(({ look }) => look !== 'up')
+    ? { label: 'starting', look: 'impaired' }
+    : { label: formatCount(states.length, 'replica'), look: 'up' };
+}
+
+function instanceLanes(account: Account, instances: readonly MachineHistory[]): readonly Lane[] {
+  const { untilUs } = account;
+  const added = instances.filter((each) => !isFeatured(account, each.id) && wasOnlyAdded(each));
+  if (added.length < 2) return instances.map((each) => ownLane(each, untilUs));
+  const times = edgesOf(added.flatMap(({ spans }) => spans));
+  return [
+    ...instances.flatMap((each) => (added.includes(each) ? [] : ownLane(each, untilUs))),
+    { name: 'Added', spans: labelPeriods(times, untilUs, (us) => addedStateAt(added, us)) },
+  ];
+}
+
+export const lanesOf = memoize((account: Account): readonly Lane[] => {
+  const { machines, untilUs } = account;
   const isNode = ({ spans }: MachineHistory): boolean => spans[0]?.role === 'storage';
   const instances = machines.filter((each) => !isNode(each) && isTouched(each));
   const zones = sort(
@@ -100,7 +131,7 @@ export const lanesOf = memoize(({ machines, untilUs }: Account): readonly Lane[]
     ([az]) => az,
   );
   return [
-    ...instances.map((instance) => ownLane(instance, untilUs)),
+    ...instanceLanes(account, instances),
     ...zones.flatMap(([az, nodes]) => zoneLanes(az, nodes, untilUs)),
   ];
 });

@@ -1,4 +1,5 @@
 /** Reads all tracks at one time, in the words that the readouts, the table and Inspect share. */
+import { max } from 'd3-array';
 import { formatClockTime } from '../../sim/aurora/narration/clock-text.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import { formatCount } from '../../text/format.ts';
@@ -9,6 +10,7 @@ import { periodAt } from '../account/machines/machine.ts';
 import { nameGroups } from '../wording/causes.ts';
 import { type CommitReading, readCommitTime, readingOf } from './commit-time.ts';
 import { copiesStepsOf } from './copies.ts';
+import { isFeatured, nameRest } from './featured-instances.ts';
 import { lanesOf } from './lanes.ts';
 import { isIdle, isReplicaNow, type LagReading, readLags, worstLag } from './replica-lag.ts';
 
@@ -92,16 +94,29 @@ export function formatLag(reading: LagReading): string {
   return texts[reading.kind];
 }
 
+/** Names the featured replicas and those in trouble, and gives one figure for the rest. */
+function describeLags(account: Account, readings: readonly LagReading[]): string {
+  const featured = readings.filter(({ id }) => isFeatured(account, id));
+  const rest = readings.filter((each) => !featured.includes(each) && !isIdle(each));
+  const lagOf = (each: LagReading) =>
+    each.kind === 'measured' || each.kind === 'at most' ? each.lagUs : undefined;
+  const troubled = rest.filter((each) => lagOf(each) === undefined);
+  const parts = [...featured, ...troubled].map((each) => `${each.id} ${formatLag(each)}`);
+  const maxUs = max(rest, lagOf);
+  if (maxUs !== undefined)
+    parts.push(`${nameRest(rest.length - troubled.length, true)} at most ${formatSpan(maxUs)}`);
+  return parts.join(', ');
+}
+
 export function lagReadout(account: Account, us: Micros): Readout {
   const readings = readLags(account, us).filter(isReplicaNow);
   const worst = worstLag(readings);
   if (!worst) return { value: 'no replica', detail: '', isFault: false };
   if (isIdle(worst)) return { value: '–', detail: formatLag(worst), isFault: false };
   const others = readings.filter((each) => each !== worst);
-  const rest = others.map((each) => `${each.id} ${formatLag(each)}`).join(', ');
   return {
     value: `${worst.id} ${formatLag(worst)}`,
-    detail: rest,
+    detail: describeLags(account, others),
     isFault: worst.kind === 'behind',
   };
 }

@@ -12,6 +12,7 @@ import {
   type ReplicaLag,
 } from '../account/machines/machine.ts';
 import { type Column, type PixelOf, toColumns } from './columns.ts';
+import { isFeatured } from './featured-instances.ts';
 import { edgesOf, labelPeriods, outagesOf } from './periods.ts';
 
 export type LagReading = { readonly id: string } & (
@@ -105,6 +106,8 @@ export function findMaxLag({ lags, behindSinceUs }: ReplicaLag, untilUs: Micros)
 
 export interface ReplicaLine {
   readonly id: string;
+  /** The other lines are pale, and share one name. */
+  readonly isFeatured: boolean;
   /** No line joins two of these, because something that has no lag lies between them. */
   readonly pieces: readonly (readonly Column[])[];
   /** In each of these times it applied nothing, so its lag was the time since the start. */
@@ -138,7 +141,7 @@ function lineOf(account: Account, replica: ReplicaLag, untilUs: Micros, pixelOf:
     previousUs = timeUs;
   }
   if (behindSinceUs !== null) climbs.push({ fromUs: behindSinceUs, toUs: untilUs, isOpen: true });
-  return { id, pieces, climbs };
+  return { id, isFeatured: isFeatured(account, id), pieces, climbs };
 }
 
 function gapLabelAt(account: Account, us: Micros): { readonly label: string } | null {

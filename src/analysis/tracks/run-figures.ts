@@ -4,8 +4,10 @@ import { memoize } from '../../sim/engine/memoize.ts';
 import { formatNumber } from '../../text/format.ts';
 import { formatSpan } from '../../text/span.ts';
 import type { Account } from '../account/account.ts';
+import type { ReplicaLag } from '../account/machines/machine.ts';
 import { findLongestWait, medianCommitUs, readCommitTime } from './commit-time.ts';
 import { copiesStepsOf } from './copies.ts';
+import { isFeatured, nameRest } from './featured-instances.ts';
 import { findMaxLag } from './replica-lag.ts';
 
 export interface RunFigure {
@@ -60,17 +62,27 @@ export function summarizeWaits(account: Account): string {
   return `The median commit took ${formatSpan(medianUs)}, and the longest wait was ${formatSpan(longest.waitUs)}.`;
 }
 
+function lagFigures(account: Account): readonly RunFigure[] {
+  const figureOf = (name: string, replicas: readonly ReplicaLag[]): RunFigure => {
+    const maxima = replicas.flatMap((replica) => findMaxLag(replica, account.untilUs) ?? []);
+    const max = greatest(maxima, ({ lagUs }) => lagUs);
+    const value = max ? formatSpan(max.lagUs) + (max.isGrowing ? ' so far' : '') : '–';
+    return { label: `Max lag of ${name}`, value };
+  };
+  const featured = account.replicas.filter(({ id }) => isFeatured(account, id));
+  const rest = account.replicas.filter((each) => !featured.includes(each));
+  return [
+    ...featured.map((replica) => figureOf(replica.id, [replica])),
+    ...(rest.length > 0 ? [figureOf(nameRest(rest.length, featured.length > 0), rest)] : []),
+  ];
+}
+
 export const runFiguresOf = memoize((account: Account): readonly RunFigure[] => {
   const fewest = least(copiesStepsOf(account), ({ count }) => count.left)?.count;
-  const lags = account.replicas.flatMap((replica) => {
-    const max = findMaxLag(replica, account.untilUs);
-    const value = max ? formatSpan(max.lagUs) + (max.isGrowing ? ' so far' : '') : '–';
-    return { label: `Max lag of ${replica.id}`, value };
-  });
   return [
     ...waitFigures(account),
     ...countFigures(account),
     { label: 'Fewest copies up', value: fewest ? `${fewest.left} of ${fewest.copies}` : '–' },
-    ...lags,
+    ...lagFigures(account),
   ];
 });

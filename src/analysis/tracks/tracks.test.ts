@@ -1,4 +1,6 @@
+import { range } from 'd3-array';
 import { describe, expect, it } from 'vitest';
+import { addInstanceAct } from '../../scenario/acts/power.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 import { endOfInstant, millis } from '../../sim/engine/time.ts';
@@ -172,4 +174,28 @@ it('calls a node empty once it has restarted without its disk', () => {
   );
   expect(laneLabels(account)).toEqual({ A1: ['up', 'destroyed', 'restarting', 'empty'] });
   expect(read(account, 1_000, 'copies')).toBe('5 of 6');
+});
+
+describe('with 15 replicas', () => {
+  const zones = ['C', 'A', 'B'] as const;
+  const adds = range(14).map((k): TimedActs => [100 + 10 * k, addInstanceAct(zones[k % 3]!)]);
+  const slow: Act = { op: 'slow', target: 'R9', on: true };
+  const account = accountOf([...adds, [4_000, kill('R7')], [4_200, slow]], 5_000);
+
+  it('gives lanes to the touched replicas and the newest, and one to the other added ones', () => {
+    const lanes = laneLabels(account);
+    expect(Object.keys(lanes)).toEqual(['R7', 'R9', 'R15', 'Added']);
+    expect(lanes['Added']?.map(plain)).toEqual(['starting', '11 replicas']);
+  });
+
+  it('names the same replicas in the lag track, its readout and the figures', () => {
+    const named = tracksOf(account).lag.lines.filter(({ isFeatured }) => isFeatured);
+    expect(named.map(({ id }) => id)).toEqual(['R7', 'R9', 'R15']);
+    expect(read(account, 5_000, 'lag')).toMatch(
+      /^R7 down \(R9 [\d.]+ ms, R15 [\d.]+ ms, 12 others at most [\d.]+ ms\)$/,
+    );
+    expect(Object.keys(figures(account)).filter((label) => label.includes('lag'))).toEqual(
+      ['R7', 'R9', 'R15', '12 others'].map((name) => `Max lag of ${name}`),
+    );
+  });
 });

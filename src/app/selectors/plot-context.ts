@@ -8,6 +8,7 @@ import {
 } from '../../analysis/account/machines/machine.ts';
 import type { Gap, Interval, PlotContext } from '../../analysis/metrics/charts/period.ts';
 import type { ReplicaRecord } from '../../analysis/metrics/charts/replica-lag.ts';
+import { isFeatured } from '../../analysis/tracks/featured-instances.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { comparePositions, seconds } from '../../sim/engine/time.ts';
 
@@ -47,12 +48,13 @@ export function plotContextOf(
 }
 
 /** Returns each replica's lag as the account has it, with the times in which it had none. */
-export const replicaRecordsOf = ({ replicas, machines }: Account): readonly ReplicaRecord[] =>
-  replicas.map(({ id, lags, behindSinceUs }) => {
-    const spans = machines.find((machine) => machine.id === id)?.spans ?? [];
+export const replicaRecordsOf = (account: Account): readonly ReplicaRecord[] =>
+  account.replicas.map(({ id, lags, behindSinceUs }) => {
+    const spans = account.machines.find((machine) => machine.id === id)?.spans ?? [];
     const overdue = lags.map(({ max }) => max).filter(({ value }) => value >= OVERDUE_LAG_US);
     return {
       id,
+      isFeatured: isFeatured(account, id),
       lags: lags.flatMap(({ min, max }) => [...new Set([min, max])].sort(comparePositions)),
       arrears: [
         ...overdue.map((lag) => ({ fromUs: lag.timeUs - lag.value, toUs: lag.timeUs })),

@@ -17,6 +17,8 @@ interface Absence extends Interval {
 
 export interface ReplicaRecord {
   readonly id: string;
+  /** Among many replicas, only those that the reader touched are named. */
+  readonly isFeatured: boolean;
   /** In the order of time. */
   readonly lags: readonly LagSample[];
   /** The times in which it lacked old redo, each from when that redo became durable. */
@@ -24,8 +26,7 @@ export interface ReplicaRecord {
   readonly absences: readonly Absence[];
 }
 
-export interface ReplicaLagLine {
-  readonly id: string;
+export interface ReplicaLagLine extends Pick<ReplicaRecord, 'id' | 'isFeatured'> {
   /** One list for each time between gaps. */
   readonly parts: readonly (readonly LagSample[])[];
   /** Those that overlap the range. */
@@ -56,7 +57,7 @@ const behindAt = ({ arrears }: ReplicaRecord, timeUs: Micros): Micros | undefine
   max(arrears, (each) => (isWithin(timeUs, each) ? timeUs - each.fromUs : undefined));
 
 function lineOf(record: ReplicaRecord, { range, period, gaps }: ChartSeries): ReplicaLagLine {
-  const { id, lags, arrears } = record;
+  const { id, isFeatured, lags, arrears } = record;
   const shown = { fromUs: range.fromUs, toUs: range.dataEndUs };
   // A replica that applies nothing measures nothing, so the ends of its climb are added.
   const starts = arrears.filter(({ fromUs }, i) => fromUs > (arrears[i - 1]?.toUs ?? -1));
@@ -78,6 +79,7 @@ function lineOf(record: ReplicaRecord, { range, period, gaps }: ChartSeries): Re
   const inPeriod = samples.filter(({ timeUs }) => isWithin(timeUs, period));
   return {
     id,
+    isFeatured,
     parts: thinParts(splitAt(samples, cuts), ({ value }) => value),
     absences,
     maxUs: max([behindUs, ...inPeriod.map(({ value }) => value)], (us) => us),

@@ -1,3 +1,4 @@
+import { sort } from 'd3-array';
 import type { ChartSeries } from '../../../analysis/metrics/charts/chart-series.ts';
 import type {
   ReplicaLagLine,
@@ -60,7 +61,7 @@ export function replicaLagPlot(series: ChartSeries, lag: ReplicaLagSeries): Plot
             text: describeAbsence(each),
             isFailure: true,
           })),
-        marks: replicas.flatMap(replicaMarks),
+        marks: sort(replicas, ({ isFeatured }) => isFeatured).flatMap(replicaMarks),
       },
     ],
     points: samples.map(({ id, timeUs, n, value }) => ({
@@ -76,11 +77,16 @@ export function replicaLagPlot(series: ChartSeries, lag: ReplicaLagSeries): Plot
 const describeAbsence = ({ id, cause }: { readonly id: string; readonly cause: string }): string =>
   `${id} was ${cause}`;
 
-function replicaMarks({ id, parts }: ReplicaLagLine, index: number): readonly PlotMark[] {
+function replicaMarks(
+  { id, isFeatured, parts }: ReplicaLagLine,
+  index: number,
+): readonly PlotMark[] {
   const series = index % 2 === 0 ? 'replica' : 'other replica';
   const lines = parts.map((part) =>
     part.map(({ timeUs, value }) => [timeUs, usToMs(value)] as const),
   );
+  if (!isFeatured)
+    return lines.map((points) => ({ kind: 'line', series: 'unnamed replica', points }));
   return [
     ...labelLastPart(
       id,

@@ -24,6 +24,7 @@ export const SERIES_STYLES = {
   'read point': (colors) => lineStyle(colors.pageText, 2.25, [0.1, 5]),
   replica: (colors) => lineStyle(colors.pageStroke, 1.25),
   'other replica': (colors) => lineStyle(colors.pageStroke, 1.25, [2, 2.5]),
+  'unnamed replica': (colors) => lineStyle(colors.ghost, 1),
   redo: (colors) => ({ fill: mixColors(colors.band, colors.redo, 0.62) }),
   ack: (colors) => ({ fill: mixColors(colors.band, colors.ack, 0.42) }),
   stream: (colors) => ({

@@ -39,7 +39,7 @@ export const laneHitTargets = ({ lanes, view, leftPx }: SpacetimeLayout): readon
     id: `lane ${id}`,
     name:
       kind === 'others'
-        ? `Lane for everything else${nameSuffix}`
+        ? `Lane for ${id === 'replicas' ? 'the other replicas' : 'everything else'}${nameSuffix}`
         : `Lane for ${kind === 'member' ? spacetimeActorName(view, id) : id}${nameSuffix}`,
     entity,
     ...rect(0, y - lanes.stepPx / 2, leftPx, lanes.stepPx),

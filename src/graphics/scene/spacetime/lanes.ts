@@ -1,4 +1,5 @@
 import type { ShownCopy } from '../../../analysis/excerpt/excerpt.ts';
+import { MAX_FEW_INSTANCES } from '../../../analysis/tracks/featured-instances.ts';
 import type { ClusterView, InstanceView } from '../../../sim/aurora/view/view.ts';
 import { currentWriter, findRecoveringInstance } from '../../../status/components/nodes.ts';
 import { formatCount } from '../../../text/format.ts';
@@ -40,8 +41,6 @@ export interface LaneLayout {
 
 type UnplacedLane = Omit<Lane, 'y'>;
 
-/** Further replicas share the `others` lane. */
-const MAX_INSTANCES = 5;
 const ZONE_GAP_PX = 4;
 /** The space for the labels above the first lane, and for the marks below the last. */
 const PADDING_PX = { top: 22, bottom: 10 };
@@ -50,24 +49,24 @@ const EMPTY_LANE = { nameSuffix: '', zone: null, entity: null, actors: [] } as c
 
 /**
  * Arranges the lanes in the order in which a write travels: the client, the instances, and the
- * storage nodes by zone. No place depends on a role, so a failover moves no lane.
+ * storage nodes by zone. No place depends on a role, so a failover moves no lane. Among many
+ * instances, the replicas that are not `featured` share one.
  */
 export function layoutLanes(
   view: ClusterView,
   copies: readonly ShownCopy[] | 'all',
+  featured: readonly string[] | undefined,
   topPx: number,
   bottomPx: number,
 ): LaneLayout {
   const writer = findRecoveringInstance(view) ?? currentWriter(view) ?? view.instances[0];
   const members = copies === 'all' ? hostLanes(view) : copies.map(copyLane);
-  const instances = view.instances.filter((each, i) => i < MAX_INSTANCES || each === writer);
   const zones: readonly string[] = view.zones.map(({ az }) => az);
-  const hidden = view.hosts.length + view.instances.length - members.length - instances.length;
-  const more = formatCount(hidden, 'more node or instance', 'more nodes and instances');
-  const nameSuffix = hidden > 0 ? `: AWS services and ${more}` : '';
+  const hidden = view.hosts.length - members.length;
+  const nameSuffix = hidden > 0 ? `: AWS services and ${formatCount(hidden, 'more node')}` : '';
   const unplaced: readonly UnplacedLane[] = [
     { ...EMPTY_LANE, id: 'clients', name: 'Client', kind: 'clients' },
-    ...instances.map((each) => instanceLane(each, each === writer)),
+    ...instanceLanes(view, writer, featured),
     ...zones.flatMap((zone) => members.filter((lane) => lane.zone === zone)),
     { ...EMPTY_LANE, id: 'others', name: 'others', nameSuffix, kind: 'others' },
   ];
@@ -98,6 +97,23 @@ function zoneBand(zone: string, lanes: readonly Lane[], stepPx: number): readonl
         },
       ]
     : [];
+}
+
+function instanceLanes(
+  { instances }: ClusterView,
+  writer: InstanceView | undefined,
+  featured: readonly string[] = [],
+): readonly UnplacedLane[] {
+  const laneOf = (each: InstanceView) => instanceLane(each, each === writer);
+  if (instances.length <= MAX_FEW_INSTANCES) return instances.map(laneOf);
+  const ids = [...new Set([instances[0]?.id, writer?.id, ...featured])].slice(0, MAX_FEW_INSTANCES);
+  const actors = instances.flatMap(({ id }) => (ids.includes(id) ? [] : id));
+  if (actors.length === 1) return instances.map(laneOf);
+  const [name, nameSuffix] = [`${actors.length} more`, `: ${actors.join(', ')}`];
+  return [
+    ...instances.filter(({ id }) => ids.includes(id)).map(laneOf),
+    { ...EMPTY_LANE, id: 'replicas', name, nameSuffix, kind: 'others', actors },
+  ];
 }
 
 const instanceLane = ({ id, role }: InstanceView, isWriter: boolean): UnplacedLane => ({

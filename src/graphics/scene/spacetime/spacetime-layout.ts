@@ -40,12 +40,12 @@ export function planSpacetimeLayout(
   const { leftPx, axisPx } = MARGINS[narrow ? 'narrow' : 'wide'];
   const bottomPx = heightPx - axisPx;
   const plotWidthPx = Math.max(2 * END_PADDING_PX, widthPx - leftPx);
-  const { excerpt, group } = options;
+  const { excerpt, group, recap } = options;
   const copiesOf = (id: number) => excerpt?.copies ?? view.groups[id]?.segments ?? [];
   const topPx = headingHeightPx(options, narrow);
-  const lanes = cache.lanes([view, group, excerpt, topPx, bottomPx], () => {
+  const lanes = cache.lanes([view, group, excerpt, recap, topPx, bottomPx], () => {
     const copies = group !== 'all' ? copiesOf(group) : view.groups.length > 1 ? group : copiesOf(0);
-    return layoutLanes(view, copies, topPx, bottomPx);
+    return layoutLanes(view, copies, (excerpt ?? recap)?.instances, topPx, bottomPx);
   });
   const axis = frameTimeAxis(history, options, plotWidthPx - END_PADDING_PX);
   const maxScrollPx = Math.max(0, axis.lengthPx + END_PADDING_PX - plotWidthPx);

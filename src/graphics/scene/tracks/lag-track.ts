@@ -1,4 +1,5 @@
 import { max, range } from 'd3-array';
+import { nameRest } from '../../../analysis/tracks/featured-instances.ts';
 import type { ReplicaLine } from '../../../analysis/tracks/replica-lag.ts';
 import type { Period, Tracks } from '../../../analysis/tracks/tracks.ts';
 import { formatSpan } from '../../../text/span.ts';
@@ -26,8 +27,9 @@ interface Canvas {
 }
 
 /** The line follows each pixel's highest lag, and a paler stroke reaches down to its lowest. */
-function drawLine({ pen, layout: { xOf }, y }: Canvas, { id, pieces }: ReplicaLine): void {
-  const stroke = pen.colors.page;
+function drawLine({ pen, layout: { xOf }, y }: Canvas, line: ReplicaLine): void {
+  const { id, isFeatured, pieces } = line;
+  const stroke = isFeatured ? pen.colors.page : pen.colors.ghost;
   const x = (us: number): number => Math.round(xOf(us)) + 0.5;
   const spreads = pieces
     .flat()
@@ -62,7 +64,8 @@ function drawClimbs({ pen, labels, layout, y }: Canvas, { id, climbs }: ReplicaL
   }
 }
 
-function nameLine({ pen, labels, layout, y }: Canvas, { id, pieces }: ReplicaLine): void {
+function nameLine({ pen, labels, layout, y }: Canvas, line: ReplicaLine, name = line.id): void {
+  const { isFeatured, pieces } = line;
   const columns = pieces.flat();
   // Healthy replicas lie on top of each other, so each name tries other places along its line.
   const places = range(0, 1, 1 / 16).flatMap((share) => {
@@ -70,8 +73,8 @@ function nameLine({ pen, labels, layout, y }: Canvas, { id, pieces }: ReplicaLin
     return column ? [[layout.xOf(column.timeUs) + 2, y(column.maxUs) - 7] as const] : [];
   });
   labels.put(
-    id,
-    pen.colors.pageText,
+    name,
+    isFeatured ? pen.colors.pageText : pen.colors.muted,
     [...places, ...places.map(([x, y]) => [x, y + 22] as const)],
     pen.colors.band,
   );
@@ -85,7 +88,9 @@ export function drawLagTrack(pen: Pen, { lag: { lines, gaps } }: Tracks, layout:
   const y = durationScale(track, LOWEST_US, Math.max(highUs ?? 0, 100 * LOWEST_US));
   const canvas = { pen, labels: new TrackLabels(pen, track), layout, y };
   if (highUs !== undefined) drawDecades(pen, layout, y);
-  for (const line of lines) drawLine(canvas, line);
+  const featured = lines.filter(({ isFeatured }) => isFeatured);
+  const rest = lines.filter(({ isFeatured }) => !isFeatured);
+  for (const line of [...rest, ...featured]) drawLine(canvas, line);
   for (const line of lines) drawClimbs(canvas, line);
   const baselines = [bottom(track) - 5, track.y + 14];
   for (const gap of gaps)
@@ -96,5 +101,6 @@ export function drawLagTrack(pen: Pen, { lag: { lines, gaps } }: Tracks, layout:
       baselines,
       lines.length > 1 ? pen.colors.band : undefined,
     );
-  for (const line of lines) nameLine(canvas, line);
+  for (const line of featured) nameLine(canvas, line);
+  if (rest[0]) nameLine(canvas, rest[0], nameRest(rest.length, featured.length > 0));
 }

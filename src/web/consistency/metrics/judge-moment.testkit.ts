@@ -93,6 +93,18 @@ function* judgeLags(evidence: Evidence, snapshot: Snapshot, { lag }: Moment): It
   const texts = new Map(readLags(evidence.account, us).map((each) => [each.id, formatLag(each)]));
   for (const id of new Set([...texts.keys(), ...replicas.keys()]))
     yield judgeLag(evidence, snapshot, id, texts.get(id) ?? 'nothing');
+  const [, count, atMost] = /(\d+) others? at most (.+)/.exec(lag.detail) ?? [];
+  if (atMost) {
+    const named = `${lag.value} ${lag.detail}`.split(/[ ,]/);
+    const rest = readLags(evidence.account, us).flatMap((each) =>
+      'lagUs' in each && !named.includes(each.id) ? each.lagUs : [],
+    );
+    yield checkText(
+      'lag of the rest',
+      `${count} ${atMost}`,
+      `${rest.length} ${formatSpan(max(rest) ?? 0)}`,
+    );
+  }
   const ages = [...replicas].map(([id, { lacksSinceUs = us }]) => ({ id, us: us - lacksSinceUs }));
   const worstUs = max(ages, (each) => each.us) ?? 0;
   if (worstUs >= OVERDUE_US) {
@@ -131,7 +143,25 @@ function judgeZoneLane(label: string, nodes: readonly (readonly string[])[]): Ve
   return check('zone lane', holds, `“${label}”, but its nodes are ${nodes.join('; ')}`);
 }
 
-function* judgeLanes({ labels }: Snapshot, { lanes }: Moment): Iterable<Verdict> {
+/** The lane may stand only for replicas that start or run. */
+function judgeAddedLane(label: string, replicas: readonly (readonly string[])[]): Verdict {
+  const has = (pattern: RegExp) => (labels: readonly string[]) =>
+    labels.some((each) => pattern.test(each));
+  const holds =
+    label === 'starting'
+      ? replicas.every(has(/^(replica|starting)$/)) && replicas.some(has(/^(starting|attaching)$/))
+      : replicas.every(has(/^replica$/)) && (parseInt(label, 10) || 0) === replicas.length;
+  return check('added lane', holds, `“${label}”, but they are ${replicas.join('; ')}`);
+}
+
+function* judgeLanes(
+  { snapshots }: Evidence,
+  { labels }: Snapshot,
+  { lanes }: Moment,
+): Iterable<Verdict> {
+  const isAdded = (id: string) =>
+    /^R/.test(id) && !snapshots[0]?.labels.get(id)?.includes('replica');
+  const added: (readonly string[])[] = [];
   const shown = new Map(lanes.map(({ name, label }) => [name, label]));
   const zones = new Map<string, (readonly string[])[]>();
   for (const [id, allowed] of labels) {
@@ -139,9 +169,11 @@ function* judgeLanes({ labels }: Snapshot, { lanes }: Moment): Iterable<Verdict>
     const zone = [`Zone ${id[0]}`, `Other ${id[0]}`].find((name) => shown.has(name));
     if (label !== undefined)
       yield checkText(`lane ${label}`, `${id} ${label}`, ...allowed.map((each) => `${id} ${each}`));
+    else if (shown.has('Added') && isAdded(id)) added.push(allowed);
     else if (zone) zones.set(zone, [...(zones.get(zone) ?? []), allowed]);
     else yield check('no lane', allowed.some(isUntroubled), `${id} is ${allowed}`);
   }
+  if (shown.has('Added')) yield judgeAddedLane(shown.get('Added')!, added);
   for (const [zone, nodes] of zones) yield judgeZoneLane(shown.get(zone)!, nodes);
 }
 
@@ -169,7 +201,7 @@ export function judgeMoment(evidence: Evidence, snapshot: Snapshot): readonly Ve
     ...judgeCommit(evidence, snapshot, moment),
     ...judgeCopies(snapshot, moment),
     ...judgeLags(evidence, snapshot, moment),
-    ...judgeLanes(snapshot, moment),
+    ...judgeLanes(evidence, snapshot, moment),
     ...judgeInspect(evidence, snapshot, moment),
   ];
 }

@@ -4,7 +4,7 @@ import type { AccountEntry } from '../../../analysis/account/account.ts';
 import type { Column, PixelOf } from '../../../analysis/tracks/columns.ts';
 import { runFiguresOf } from '../../../analysis/tracks/run-figures.ts';
 import type { Tracks } from '../../../analysis/tracks/tracks.ts';
-import type { Intervention } from '../../../sim/aurora/intervention.ts';
+import type { Act, Intervention } from '../../../sim/aurora/intervention.ts';
 import { formatNumber } from '../../../text/format.ts';
 import { formatSpan } from '../../../text/span.ts';
 import { type Lag, OVERDUE_US } from './lag-log.testkit.ts';
@@ -59,21 +59,42 @@ function* judgeWaitFigures({ writes, snapshots }: Evidence, figures: Map<string,
 }
 
 export function* judgeFigures(evidence: Evidence): Iterable<Verdict> {
-  const { account, snapshots, lags } = evidence;
+  const { account, snapshots } = evidence;
   const figures = new Map(runFiguresOf(account).map(({ label, value }) => [label, value]));
   yield* judgeWaitFigures(evidence, figures);
   const groups = snapshots.flatMap((each) => each.groups);
   const allowed = range(min(groups, (g) => g.min)!, min(groups, (g) => g.max)! + 1);
   yield checkText('fewest copies', parseInt(figures.get('Fewest copies up')!, 10), ...allowed);
+  yield* judgeLagFigures(evidence, figures);
+}
+
+function* judgeLagFigures({ snapshots, lags }: Evidence, figures: ReadonlyMap<string, string>) {
   const { us, replicas } = snapshots.at(-1)!;
-  for (const id of new Set([...lags.lags.keys(), ...replicas.keys()])) {
-    const pastUs = max(lags.lags.get(id) ?? [], ({ lagUs }) => lagUs);
-    const ageUs = us - (replicas.get(id)?.lacksSinceUs ?? us);
-    const isGrowing = ageUs >= OVERDUE_US && ageUs > (pastUs ?? 0);
-    const past = pastUs === undefined ? '–' : formatSpan(pastUs);
-    const truth = isGrowing ? `${formatSpan(ageUs)} so far` : past;
-    yield checkText('max lag', figures.get(`Max lag of ${id}`), truth);
-  }
+  const truthOf = (ids: readonly string[]): string => {
+    const pastUs = max(
+      ids.flatMap((id) => lags.lags.get(id) ?? []),
+      ({ lagUs }) => lagUs,
+    );
+    const ageUs = max(ids, (id) => us - (replicas.get(id)?.lacksSinceUs ?? us)) ?? 0;
+    if (ageUs >= OVERDUE_US && ageUs > (pastUs ?? 0)) return `${formatSpan(ageUs)} so far`;
+    return pastUs === undefined ? '–' : formatSpan(pastUs);
+  };
+  const ids = [...new Set([...lags.lags.keys(), ...replicas.keys()])];
+  const rest = ids.filter((id) => !figures.has(`Max lag of ${id}`));
+  for (const id of ids.filter((each) => !rest.includes(each)))
+    yield checkText('max lag', figures.get(`Max lag of ${id}`), truthOf([id]));
+  if (rest.length === 0) return;
+  const label = [...figures.keys()].find((each) => each.startsWith(`Max lag of ${rest.length} `));
+  yield checkText('max lag of the rest', figures.get(label ?? ''), truthOf(rest));
+}
+
+/** The replica that the latest act names has a figure and a line of its own. */
+export function* judgeNamed({ account, lags }: Evidence, { lag }: Tracks, act: Act | undefined) {
+  const id = act && ('endpoint' in act ? act.endpoint : 'target' in act && act.target);
+  if (!id || !lags.lags.has(id)) return;
+  const hasFigure = runFiguresOf(account).some(({ label }) => label === `Max lag of ${id}`);
+  const hasLine = lag.lines.some((line) => line.id === id && line.isFeatured);
+  yield check('named replica', hasFigure && hasLine, `${id} is not named`);
 }
 
 /** Each column must show a real duration, and each duration must lie under a column near it. */

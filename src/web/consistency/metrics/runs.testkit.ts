@@ -2,6 +2,8 @@
 
 import { range } from 'd3-array';
 import { writeWordAct } from '../../../lessons/captions/stepper/word-acts.ts';
+import { readWordAct } from '../../../lessons/story/word-requests.ts';
+import { addInstanceAct } from '../../../scenario/acts/power.ts';
 import type { Act, SqlAct } from '../../../sim/aurora/intervention.ts';
 import { partitionAct, sqlAct } from '../../../sim/aurora/script-builders.ts';
 import { DEFAULT_APPLICATION } from '../../../sim/aurora/settings/application-config.ts';
@@ -16,12 +18,15 @@ import {
   insertRow,
   kill,
   LOCK_HOT_ROW,
+  MANY_GROUPS,
   ONE_GROUP,
   restart,
   type Script,
   type Step,
   UNLOCK,
 } from '../claims/runs.testkit.ts';
+
+const ZONES = ['C', 'A', 'B'] as const;
 
 /** Returns a fault, and the act that ends it. Most of them hit a replica. */
 function replicaFault(rng: SeededRng, view: ClusterView): readonly [Act, Act?] {
@@ -151,6 +156,28 @@ function wordScript(seed: number): Script {
   };
 }
 
+/** The reader adds up to 14 replicas, and then kills, restarts, reads from and troubles some. */
+function crowdScript(seed: number): Script {
+  const rng = new SeededRng(seed);
+  const base = seed % 4 === 3 ? MANY_GROUPS : ONE_GROUP;
+  const adds = range(seed % 2 ? 14 : rng.between(1, 13)).map((k) => addInstanceAct(ZONES[k % 3]!));
+  return {
+    // With mostly reads, a killed replica soon gets one.
+    config: { ...base, workload: { ...base.workload, on: true, perSecond: 20, readPermille: 800 } },
+    seed,
+    *steps(view) {
+      const pickReplica = () => rng.pick(view().instances.slice(1))!.id;
+      yield [adds.slice(0, -1), 200];
+      yield [adds.slice(-1), 3_400];
+      const target = pickReplica();
+      yield [[kill(target)], 2_500];
+      yield [[restart(target)], 400];
+      yield [[readWordAct(pickReplica())], 50];
+      yield* faultSteps(rng, view, [30, 300, 300, 1_500]);
+    },
+  };
+}
+
 export const FAMILIES = {
   ...CLAIM_FAMILIES,
   replicas: (seed: number) => replicaScript(seed, withWorkload),
@@ -158,6 +185,7 @@ export const FAMILIES = {
   locks: lockScript,
   busy: busyScript,
   word: wordScript,
+  crowd: crowdScript,
 };
 
 /** `METRICS_SEEDS=100..119` adds those seeds to every family. */

@@ -1,6 +1,6 @@
 /**
- * Times every write and every replica's lag from the engine's events, in runs with failing replicas,
- * an application that retries, and typed SQL with locks. At random moments and at each change of a
+ * Times every write and every replica's lag from the engine's events, in runs with up to 15 replicas,
+ * some of which fail, an application that retries, and typed SQL with locks. At random moments and at each change of a
  * machine, they are compared with the readouts, the lanes and Inspect, both soon after and at the
  * run's end. The sweep also checks the whole run's figures, the marks, the entries' spans, Log's
  * marks, and that no labels overlap.
@@ -28,6 +28,7 @@ const SEEDS: Record<Family, readonly number[]> = {
   locks: range(1, 5),
   busy: [3, 5, 100],
   word: [1, 2],
+  crowd: [1, 2, 3],
 };
 
 const EXPECTED = [
@@ -46,11 +47,20 @@ const EXPECTED = [
   ...['measured', 'thinned', 'behind', 'caught up', 'dead', 'promoted', 'cut off', 'idle'].map(
     (kind) => `lag ${kind}`,
   ),
-  ...['worst lag', 'max lag', 'highest lag', 'lag climb', 'lag gap'],
+  ...[
+    'worst lag',
+    'max lag',
+    'max lag of the rest',
+    'lag of the rest',
+    'named replica',
+    'highest lag',
+    'lag climb',
+    'lag gap',
+  ],
   ...['write', 'lag'].flatMap((series) =>
     ['are real', 'are counted', 'hide nothing'].map((rule) => `${series} marks ${rule}`),
   ),
-  ...['copies', 'copies quorum', 'fewest copies', 'zone lane', 'no lane'],
+  ...['copies', 'copies quorum', 'fewest copies', 'zone lane', 'added lane', 'no lane'],
   ...[
     'up',
     'down',

@@ -13,7 +13,7 @@ import type { Script } from '../claims/runs.testkit.ts';
 import { LogJudge } from '../log/judge-log.testkit.ts';
 import { judgeMoment } from './judge-moment.testkit.ts';
 import { judgePictures, tracksOn } from './judge-picture.testkit.ts';
-import { judgeFigures, judgeMarks, judgeSpans } from './judge-run.testkit.ts';
+import { judgeFigures, judgeMarks, judgeNamed, judgeSpans } from './judge-run.testkit.ts';
 import { LagLog } from './lag-log.testkit.ts';
 import { type Snapshot, takeSnapshot } from './snapshot.testkit.ts';
 import type { Evidence, Verdict } from './verdict.testkit.ts';
@@ -99,6 +99,7 @@ export function sweep(script: Script) {
     add(logJudge.judge(world, evidence.account), untilUs);
     add(judgeFigures(evidence), untilUs);
     add(judgeMarks(evidence, tracks, pixelOf), untilUs);
+    add(judgeNamed(evidence, tracks, acts.at(-1)), untilUs);
     add(judgeSpans(evidence, run.interventions), untilUs);
     add(judgePictures(evidence.account), untilUs);
   }

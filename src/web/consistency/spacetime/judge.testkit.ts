@@ -18,7 +18,7 @@ import { WORD } from './played-run.testkit.ts';
 
 type Events = readonly AuroraEvent[];
 
-function notesOf<T extends NoteType>(events: Events, type: T) {
+export function notesOf<T extends NoteType>(events: Events, type: T) {
   const found: (NoteOf<T> & { us: number; n: number })[] = [];
   for (const { notes, timeUs: us, count: n } of events)
     for (const note of notes) if (note.type === type) found.push({ ...(note as NoteOf<T>), us, n });
@@ -52,7 +52,7 @@ export function* judgePicture(diagram: SpacetimeDiagram, events: Events): Iterab
   const { excerpt } = layout.options;
   yield checkText('legible', findIllegibleTexts(scene).join(), '');
   const order = layout.lanes.all.flatMap(({ id, kind }) => (kind === 'member' ? [] : id)).join();
-  yield check('lane order', /^clients,W(,[RW]\d+)*,others$/.test(order), order);
+  yield check('lane order', /^clients,W(,[RW]\d+)*(,replicas)?,others$/.test(order), order);
   const ids = new Set(sceneItems(scene).map(({ id }) => id));
   for (const visible of layout.messages) {
     const { order, sentN, from, to, sentUs, dueUs } = visible.message;

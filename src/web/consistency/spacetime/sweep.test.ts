@@ -19,6 +19,7 @@ const SEEDS: Record<Family, readonly number[]> = {
   locks: [1, 2],
   busy: [3],
   word: [1, 2],
+  crowd: [1, 2, 3],
 };
 
 const EXPECTED = [
@@ -26,6 +27,15 @@ const EXPECTED = [
   ...['acks', 'quorum', 'no quorum', 'durable', 'committed', 'not committed', 'stop'],
   ...['missed', 'missed nothing', 'missed word', 'fetched', 'word committed', 'word survived'],
   ...['word disks', 'headline', 'restart mark'],
+  ...[
+    'own lane',
+    'shared lane',
+    'failed read',
+    'retry',
+    'first read',
+    'first fetch',
+    'fetch drawn',
+  ],
 ];
 /** More than the player caches. */
 const LONG_RUN_EVENTS = 50_000;
@@ -41,6 +51,10 @@ it.each(runs)('draws only what the engine did in %s run %i', (family, seed) => {
   const verdicts = [...sweep(played)];
   for (const { kind } of verdicts) counts[kind] = (counts[kind] ?? 0) + 1;
   if (family === 'word') expect(verdicts.map(({ kind }) => kind)).toContain('word disks');
+  if (family === 'crowd')
+    expect(verdicts.map(({ kind }) => kind)).toEqual(
+      expect.arrayContaining(['retry', 'fetch drawn']),
+    );
   totals.checks += verdicts.length;
   totals.maxEvents = Math.max(totals.maxEvents, played.events.length);
   expect(verdicts.flatMap(({ falsehood }) => falsehood ?? [])).toEqual([]);

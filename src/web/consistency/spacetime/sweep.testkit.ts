@@ -10,6 +10,7 @@ import { testViewport, VIEWPORT_SIZES } from '../../../graphics/scene/texts.test
 import { buildClusterView } from '../../../sim/aurora/view/cluster-view.ts';
 import { check, type Verdict } from '../metrics/verdict.testkit.ts';
 import { judgeClient, judgeCopies, judgeDisks, judgePicture, judgeWrite } from './judge.testkit.ts';
+import { judgeLanes, judgeRead } from './judge-read.testkit.ts';
 import type { PlayedRun } from './played-run.testkit.ts';
 
 function finish<T>(work: Replay<T>): T {
@@ -50,6 +51,11 @@ export function* sweep(played: PlayedRun): Iterable<Verdict> {
       ...[wide, narrow, latest].flatMap((each) => [...judgePicture(each, events)]),
       ...[wide, latest].flatMap((each) => [...judgeWrite(each, events)]),
       check('headline', excerpt.headline.startsWith(entry.title), excerpt.headline),
+      ...[wide, narrow].flatMap((each) => [...judgeLanes(each, entry)]),
+      ...judgeRead(
+        wide,
+        events.filter(({ timeUs }) => timeUs >= entry.at.timeUs),
+      ),
       ...judgeDisks(excerpt, events, world),
       ...judgeCopies(excerpt, events),
       ...judgeClient(excerpt, events),

@@ -1,0 +1,83 @@
+/** Judges the picture of an entry about a replica, by the driver's notes and the replica's own. */
+
+import type { AccountEntry } from '../../../analysis/account/account.ts';
+import type { SpacetimeDiagram } from '../../../graphics/scene/spacetime/diagram.ts';
+import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
+import { formatSpan } from '../../../text/span.ts';
+import { check, checkText, type Verdict } from '../metrics/verdict.testkit.ts';
+import { notesOf } from './judge.testkit.ts';
+
+type Events = readonly AuroraEvent[];
+
+/** The instance that an entry names has a lane of its own, however many there are. */
+export function* judgeLanes({ layout }: SpacetimeDiagram, { title }: AccountEntry) {
+  const { lanes, view } = layout;
+  const named = title.match(/\bR\d+\b/g) ?? [];
+  for (const id of named.length === 1 ? named : [])
+    if (view.instances.some((each) => each.id === id))
+      yield checkText('own lane', lanes.forActor(id)?.name, id);
+  const shared = lanes.all.find(({ id }) => id === 'replicas');
+  const own = lanes.all.filter(({ kind }) => kind === 'instance');
+  if (shared)
+    yield checkText('shared lane', shared.name, `${view.instances.length - own.length} more`);
+}
+
+function* judgeFailure({ layout }: SpacetimeDiagram, headline: string, events: Events) {
+  const [, failedAt] = /A read failed at (\w+)\./.exec(headline) ?? [];
+  if (!failedAt) return;
+  const queries = layout.messages.filter(({ message }) => message.kind === 'query');
+  const [first, last] = [queries[0]?.message, queries.at(-1)?.message];
+  const hasFailed = notesOf(events, 'read-failed').some(({ instance }) => instance === failedAt);
+  yield check('failed read', hasFailed && queries[0]?.to.name === failedAt, headline);
+  const [, to, time] = /Its retry was answered by (\w+) after (.+)\.$/.exec(headline) ?? [];
+  if (!to || !first || !last) return;
+  const isRetried = notesOf(events, 'read-retried').some(
+    (each) => each.to === to && each.us <= last.sentUs,
+  );
+  yield check('retry', isRetried && queries.at(-1)?.to.id === to, headline);
+  const reply = events.find(
+    ({ envelope: { message, from }, timeUs }) =>
+      message.type === 'REPLY' &&
+      from === to &&
+      message.session === last.session &&
+      timeUs > last.sentUs,
+  );
+  yield checkText('retry time', time, reply && formatSpan(reply.timeUs - first.sentUs));
+}
+
+function* judgeFirstRead({ layout }: SpacetimeDiagram, headline: string, events: Events) {
+  const [, id, fetched = '', time] =
+    /\. (R\d+|W) (?:fetched (.+), and )?answered the workload’s next read in ([^,]+?)(?:, from memory)?\.$/.exec(
+      headline,
+    ) ?? [];
+  if (!id) return;
+  const query = events.find(
+    ({ envelope: { message, to, from } }) =>
+      message.type === 'QUERY' && to === id && from.startsWith('app'),
+  )?.envelope;
+  const reply = layout.messages.find(({ message }) => message.kind === 'reply')?.message;
+  const isDrawn = layout.messages.some(({ message }) => message.order === query?.order);
+  yield check('first read', isDrawn && reply?.from === id && !reply.isError, headline);
+  if (!query || !reply) return;
+  yield checkText('first read time', time, formatSpan(reply.dueUs - query.sentUs));
+  const pages = notesOf(events, 'page-admitted').filter(
+    ({ instance, us }) => instance === id && query.sentUs <= us && us <= reply.dueUs,
+  );
+  const said =
+    pages.length > 1 ? `${pages.length} pages` : pages.map(({ page }) => `page ${page}`).join();
+  yield checkText('first fetch', fetched.split(' from ')[0], said);
+  const kinds = layout.messages.map(({ message }) => message.kind);
+  if (fetched)
+    yield check(
+      'fetch drawn',
+      kinds.includes('page-request') && kinds.includes('page'),
+      `${kinds}`,
+    );
+}
+
+/** `events` start at the entry, and end with its picture. */
+export function* judgeRead(diagram: SpacetimeDiagram, events: Events): Iterable<Verdict> {
+  const headline = diagram.layout.options.excerpt?.headline ?? '';
+  yield* judgeFailure(diagram, headline, events);
+  yield* judgeFirstRead(diagram, headline, events);
+}

@@ -1,4 +1,4 @@
-/** Says what the latest messages no longer show: the reader's word and replicas, and the latest outage. */
+/** Says what the latest messages no longer show: the reader's word, and the latest outage. */
 import { isRecordAnnulled } from '../../sim/aurora/view/record-state.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { World } from '../../sim/aurora/view/view-actors.ts';
@@ -6,16 +6,18 @@ import type { Micros } from '../../sim/engine/time.ts';
 import { quoteWord } from '../../text/word.ts';
 import type { Account } from '../account/account.ts';
 import type { WriteLifecycle } from '../requests/write/write-lifecycle.ts';
-import { touchedReplicas } from '../tracks/featured-instances.ts';
 import { describeStop, describeWord } from './notes.ts';
 import { sqlOf, wordEntryBefore } from './scope.ts';
 
-export interface Recap {
-  /** The replicas that the reader touched last. Among many, only these get lanes. */
-  readonly instances: readonly string[];
-  /** Each list of texts holds alternatives, the longest first, and is empty if there is nothing to say. */
+/** Each list holds alternatives, the longest first, and is empty if there is nothing to say. */
+export interface RecapTexts {
   readonly stopTexts: readonly string[];
   readonly wordTexts: readonly string[];
+}
+
+export interface Recap extends RecapTexts {
+  /** The replicas that the reader touched last. Among many, only these get lanes. */
+  readonly instances: readonly string[];
 }
 
 function describeLatestStop({ writes }: Account, nowUs: Micros): readonly string[] {
@@ -35,21 +37,18 @@ export function recapRun(
   writes: readonly WriteLifecycle[],
   world: World,
   view: ClusterView,
-): Recap {
-  const common = {
-    instances: touchedReplicas(account, view.timeUs),
-    stopTexts: describeLatestStop(account, view.timeUs),
-  };
+): RecapTexts {
+  const stopTexts = describeLatestStop(account, view.timeUs);
   const entry = wordEntryBefore(account, view.timeUs);
   const word = entry?.action?.word;
-  if (!word) return { ...common, wordTexts: [] };
+  if (!word) return { stopTexts, wordTexts: [] };
   const write = writes.find(({ statement }) => sqlOf(entry)?.statements.includes(statement));
   if (write) {
     // These lifecycles end with the reply, which can precede the recovery.
     const isLost =
       write.isLost || write.groups.some(({ id, lastLsn }) => isRecordAnnulled(view, lastLsn, id));
-    return { ...common, wordTexts: describeWord(word, { ...write, isLost }, world, view) };
+    return { stopTexts, wordTexts: describeWord(word, { ...write, isLost }, world, view) };
   }
   const isWaiting = !entry.answer || entry.answer.at.timeUs > view.timeUs;
-  return { ...common, wordTexts: isWaiting ? [`Your ${quoteWord(word)} is still waiting.`] : [] };
+  return { stopTexts, wordTexts: isWaiting ? [`Your ${quoteWord(word)} is still waiting.`] : [] };
 }

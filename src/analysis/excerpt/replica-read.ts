@@ -7,7 +7,6 @@ import type { PageNo, SessionId } from '../../sim/database/ids.ts';
 import { isConsoleSession } from '../../sim/database/statements/connections.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
 import { type Micros, millis } from '../../sim/engine/time.ts';
-import { periodAt } from '../account/machines/machine.ts';
 import { ownStop, type Replay, replay, type Scope, sqlOf, targetsOf } from './scope.ts';
 
 /** A read that a fault breaks off can have been sent a little earlier. */
@@ -89,7 +88,7 @@ export function replicasOf(scope: Scope): readonly string[] {
   const replicas = account.machines.filter(
     ({ id, spans }) =>
       (started.length > 0 ? started : targets).includes(id) &&
-      periodAt(spans, entry.span.toUs)?.role === 'replica',
+      spans.findLast(({ fromUs }) => fromUs <= entry.span.toUs)?.role === 'replica',
   );
   // A zone's picture is about its storage nodes.
   return replicas.length < started.length ? [] : replicas.map(({ id }) => id);

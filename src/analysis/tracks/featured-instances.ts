@@ -2,10 +2,9 @@
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { memoize } from '../../sim/engine/memoize.ts';
 import type { Micros } from '../../sim/engine/time.ts';
+import { MAX_FEW_INSTANCES } from '../../status/components/nodes.ts';
 import type { Account, AccountEntry } from '../account/account.ts';
 
-/** Up to this many instances, each is shown on its own. */
-export const MAX_FEW_INSTANCES = 5;
 const MAX_FEATURED = 3;
 
 function namedIn(act: Act): readonly string[] {

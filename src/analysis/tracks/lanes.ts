@@ -107,7 +107,7 @@ function addedStateAt(replicas: readonly MachineHistory[], us: number): LaneStat
   if (states.length === 0) return null;
   // Replicas start one by one, and a count of those would cut the span into slivers.
   return states.some(({ look }) => look !== 'up')
-    ? { label: 'starting', look: 'impaired' }
+    ? { label: 'some starting', look: 'impaired' }
     : { label: formatCount(states.length, 'replica'), look: 'up' };
 }
 

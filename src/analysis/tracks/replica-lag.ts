@@ -12,7 +12,7 @@ import {
   type ReplicaLag,
 } from '../account/machines/machine.ts';
 import { type Column, type PixelOf, toColumns } from './columns.ts';
-import { isFeatured } from './featured-instances.ts';
+import { isFeatured, nameRest } from './featured-instances.ts';
 import { edgesOf, labelPeriods, outagesOf } from './periods.ts';
 
 export type LagReading = { readonly id: string } & (
@@ -116,6 +116,8 @@ export interface ReplicaLine {
 
 export interface LagTrack {
   readonly lines: readonly ReplicaLine[];
+  /** The one name of the lines that are not featured. */
+  readonly restName: string;
   readonly gaps: readonly (Period & { readonly label: string })[];
 }
 
@@ -166,8 +168,11 @@ export function buildLagTrack(account: Account, untilUs: Micros, pixelOf: PixelO
     0,
     ...edgesOf([...outagesOf(account), ...instances.flatMap(({ spans }) => spans)]),
   ];
+  const lines = account.replicas.map((replica) => lineOf(account, replica, untilUs, pixelOf));
+  const restCount = lines.filter((line) => !line.isFeatured).length;
   return {
-    lines: account.replicas.map((replica) => lineOf(account, replica, untilUs, pixelOf)),
+    lines,
+    restName: nameRest(restCount, restCount < lines.length),
     gaps: labelPeriods(times, untilUs, (us) => gapLabelAt(account, us)),
   };
 }

@@ -185,7 +185,7 @@ describe('with 15 replicas', () => {
   it('gives lanes to the touched replicas and the newest, and one to the other added ones', () => {
     const lanes = laneLabels(account);
     expect(Object.keys(lanes)).toEqual(['R7', 'R9', 'R15', 'Added']);
-    expect(lanes['Added']?.map(plain)).toEqual(['starting', '11 replicas']);
+    expect(lanes['Added']?.map(plain)).toEqual(['some starting', '11 replicas']);
   });
 
   it('names the same replicas in the lag track, its readout and the figures', () => {

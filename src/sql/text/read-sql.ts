@@ -3,10 +3,11 @@
  * `scan-sql.ts` resolves comments, line ends and typography, and skips what `transcript.ts`
  * recognizes as a client's prompts and output. All later code sees only statements and quotes.
  */
-import { findInstanceNotice } from './instances.ts';
+
 import { markdownReader, mayHaveFence } from './markdown/load-markdown.ts';
+import { findInstanceNotice } from './notices/instances.ts';
+import { findSessionNotice } from './notices/sessions.ts';
 import { type DashRule, scanSql } from './scan-sql.ts';
-import { findSessionNotice } from './sessions.ts';
 import { type Accepts, quoteStatement, type SqlReading } from './sql-reading.ts';
 import { Transcript } from './transcript.ts';
 
@@ -34,13 +35,13 @@ const withoutInlineCode = (text: string): string =>
  * Returns the statements in the text as plain SQL without comments. Text in straight quotes keeps
  * its value, and line and column numbers are preserved where possible. SQL that is in doubt is left
  * out, unless the caller accepts it. The caller must have awaited `loadMarkdownFor`. Without
- * an `endpoint`, the notices assume that the text goes to the writer.
+ * an `instance`, the notices assume that the text goes to the writer.
  */
 export function readSql(
   text: string,
   dashes: DashRule,
   accepts: Accepts = () => false,
-  endpoint?: string,
+  instance?: string,
 ): SqlReading {
   // In a forwarded message, the fences have the quote marker too.
   const markdown: SqlReading = mayHaveFence(text)
@@ -61,7 +62,7 @@ export function readSql(
   const notices = [
     ...(markdown.notices ?? []),
     ...findSessionNotice(text, scanned.sql),
-    ...findInstanceNotice(text, scanned.sql, endpoint),
+    ...findInstanceNotice(text, scanned.sql, instance),
   ];
   return { sql: scanned.sql, skipped, notices, doubts };
 }

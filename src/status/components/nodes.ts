@@ -36,6 +36,8 @@ export type NodeStatus = (typeof NODE_STATUSES)[keyof typeof NODE_STATUSES];
 
 /** Up to this many storage nodes in a zone, each can be shown and named with its one copy. */
 export const MAX_FEW_NODES_PER_ZONE = 4;
+/** Up to this many instances, Metrics and Space-time show each on its own. */
+export const MAX_FEW_INSTANCES = 5;
 
 /** True if there are several protection groups, each on only a small part of the nodes. */
 export const hasManyNodes = ({ hosts, zones, groups }: ClusterView): boolean =>

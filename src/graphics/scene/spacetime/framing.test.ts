@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { MessageHistory } from '../../../analysis/messages/message-history.ts';
 import type { Demonstration } from '../../../scenario/demonstrations/demonstration.ts';
 import { DEMONSTRATIONS } from '../../../scenario/demonstrations/demonstrations.ts';
+import { createHomeRun } from '../../../scenario/home-run.ts';
 import { createTerabyteRun } from '../../../scenario/terabyte-run.ts';
 import { createAuroraModel } from '../../../sim/aurora/aurora.ts';
 import { buildClusterView } from '../../../sim/aurora/view/cluster-view.ts';
@@ -65,4 +66,25 @@ it('shows the start of the captioned write in every scenario, or says that a wai
         cutOff.add(demonstration.scenario.id);
     }
   expect([...cutOff]).toEqual([]);
+});
+
+it('keeps a write in view while a slow one of 15 replicas still answers its redo', () => {
+  const { scenario, seed } = createHomeRun();
+  const config = { ...scenario.config, replicas: 15 };
+  const slow = { at: { timeUs: 1, n: 0 }, act: { op: 'slow', target: 'R9', on: true } } as const;
+  const world = new Kernel(createAuroraModel(config), seed, [slow]);
+  const history = new MessageHistory(config);
+  const drawn: boolean[] = [];
+  while (drawn.length < 10) {
+    const event = world.step()!;
+    history.read(event);
+    const sinceUs = event.timeUs - (history.commits.at(-1)?.durableUs ?? Infinity);
+    if (event.envelope.from !== 'R9' || sinceUs < 2_500 || sinceUs > 8_000) continue;
+    const options = spacetimeOptions({ nowUs: event.timeUs, group: 0 });
+    const viewport = testViewport(VIEWPORT_SIZES[0]);
+    drawn.push(
+      !!renderSpacetimeDiagram(buildClusterView(world), history, options, viewport).layout.write,
+    );
+  }
+  expect(drawn).not.toContain(false);
 });

@@ -70,7 +70,12 @@ export function frameTimeAxis(
   const axis = axisAt(widthPx / DEFAULT_WINDOW_US);
   if (isPlaying) return axis;
   const fromUs = axis.usAt(Math.max(0, axis.lengthPx - widthPx));
-  const commit = chooseCommitToFollow(history.commits, options, null, { fromUs, toUs });
+  const commitSince = (us: Micros) =>
+    chooseCommitToFollow(history.commits, options, null, { fromUs: us, toUs });
+  // Many replicas, or a slow one, still exchange messages about a write long after its commit.
+  const kinds = new Set(history.inFlightBetween(fromUs, toUs).map(({ kind }) => kind));
+  const isAftermath = (kinds.has('stream') || kinds.has('feedback')) && !kinds.has('query');
+  const commit = commitSince(fromUs) ?? (isAftermath ? commitSince(0) : null);
   if (!commit || commit.closedUs >= fromUs) return axis;
   for (const windowUs of WIDER_WINDOWS_US) {
     const wider = axisAt(widthPx / windowUs);

@@ -1,7 +1,10 @@
 import type { ShownCopy } from '../../../analysis/excerpt/excerpt.ts';
-import { MAX_FEW_INSTANCES } from '../../../analysis/tracks/featured-instances.ts';
 import type { ClusterView, InstanceView } from '../../../sim/aurora/view/view.ts';
-import { currentWriter, findRecoveringInstance } from '../../../status/components/nodes.ts';
+import {
+  currentWriter,
+  findRecoveringInstance,
+  MAX_FEW_INSTANCES,
+} from '../../../status/components/nodes.ts';
 import { formatCount } from '../../../text/format.ts';
 import type { HitTarget } from '../drawing/picture.ts';
 

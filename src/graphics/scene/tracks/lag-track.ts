@@ -1,5 +1,4 @@
 import { max, range } from 'd3-array';
-import { nameRest } from '../../../analysis/tracks/featured-instances.ts';
 import type { ReplicaLine } from '../../../analysis/tracks/replica-lag.ts';
 import type { Period, Tracks } from '../../../analysis/tracks/tracks.ts';
 import { formatSpan } from '../../../text/span.ts';
@@ -64,9 +63,14 @@ function drawClimbs({ pen, labels, layout, y }: Canvas, { id, climbs }: ReplicaL
   }
 }
 
-function nameLine({ pen, labels, layout, y }: Canvas, line: ReplicaLine, name = line.id): void {
+function nameLine(
+  { pen, labels, layout, y }: Canvas,
+  line: ReplicaLine,
+  name: string,
+  isFromEnd: boolean,
+): void {
   const { isFeatured, pieces } = line;
-  const columns = pieces.flat();
+  const columns = isFromEnd ? pieces.flat().reverse() : pieces.flat();
   // Healthy replicas lie on top of each other, so each name tries other places along its line.
   const places = range(0, 1, 1 / 16).flatMap((share) => {
     const column = columns[Math.floor(share * columns.length)];
@@ -80,7 +84,8 @@ function nameLine({ pen, labels, layout, y }: Canvas, line: ReplicaLine, name = 
   );
 }
 
-export function drawLagTrack(pen: Pen, { lag: { lines, gaps } }: Tracks, layout: TracksLayout) {
+export function drawLagTrack(pen: Pen, { lag }: Tracks, layout: TracksLayout) {
+  const { lines, restName, gaps } = lag;
   const { lag: track } = layout;
   const highUs = max(lines, ({ pieces, climbs }) =>
     max([...pieces.flat().map(({ maxUs }) => maxUs), ...climbs.map(lengthOf)]),
@@ -101,6 +106,8 @@ export function drawLagTrack(pen: Pen, { lag: { lines, gaps } }: Tracks, layout:
       baselines,
       lines.length > 1 ? pen.colors.band : undefined,
     );
-  for (const line of featured) nameLine(canvas, line);
-  if (rest[0]) nameLine(canvas, rest[0], nameRest(rest.length, featured.length > 0));
+  // In a crowd, a line stands out only after the reader's act, so its name starts from the end.
+  for (const line of featured) nameLine(canvas, line, line.id, rest.length > 0);
+  const newest = rest.findLast(({ pieces }) => pieces.length > 0);
+  if (newest) nameLine(canvas, newest, restName, false);
 }

@@ -148,7 +148,7 @@ function judgeAddedLane(label: string, replicas: readonly (readonly string[])[])
   const has = (pattern: RegExp) => (labels: readonly string[]) =>
     labels.some((each) => pattern.test(each));
   const holds =
-    label === 'starting'
+    label === 'some starting'
       ? replicas.every(has(/^(replica|starting)$/)) && replicas.some(has(/^(starting|attaching)$/))
       : replicas.every(has(/^replica$/)) && (parseInt(label, 10) || 0) === replicas.length;
   return check('added lane', holds, `“${label}”, but they are ${replicas.join('; ')}`);

@@ -8,6 +8,10 @@ import { useClusterView, usePage } from '../../kit/hooks/page.ts';
 import { MenuLabel, MenuRadioItem } from '../../kit/menu/menu-items.tsx';
 import styles from './sql-console.module.css';
 
+/** Returns the instance that an endpoint names. The writer endpoint names none. */
+export const chosenInstance = (endpoint: string): string | undefined =>
+  endpoint === CLUSTER_ENDPOINT ? undefined : endpoint;
+
 const instanceLabel = ({ id, role }: InstanceView): string => {
   if (role === 'replica') return `replica ${id}`;
   return `${id}, the ${role === 'zombie' ? 'old ' : ''}writer`;

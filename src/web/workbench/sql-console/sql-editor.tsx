@@ -12,7 +12,7 @@ import type { SqlReading } from '../../../sql/text/sql-reading.ts';
 import { Button } from '../../kit/button.tsx';
 import { usePage } from '../../kit/hooks/page.ts';
 import { hasBrowserModifier } from '../../kit/modifiers.ts';
-import { EndpointSelect } from './endpoint-choice.tsx';
+import { chosenInstance, EndpointSelect } from './endpoint-choice.tsx';
 import { LoadOptionsMenu } from './load-menu.tsx';
 import { askWhatRuns, isDraftInDoubt, toDraft } from './question/ask.ts';
 import styles from './sql-console.module.css';
@@ -60,7 +60,7 @@ export function SqlEditor({ session }: { readonly session: SqlSession }) {
     if (draft.trim() === '') setDraft(EXAMPLE);
     // If the parser cannot be loaded to ask, the runner says so. It runs no text that is in doubt.
     if (isDraftInDoubt(draft))
-      askWhatRuns(page.store, draft, session.endpoint).then(runChosen, run);
+      askWhatRuns(page.store, draft, chosenInstance(session.endpoint)).then(runChosen, run);
     else run();
     recall.reset();
   };

@@ -40,6 +40,7 @@ export function instanceDetails(
     facts: [
       ...deploymentFacts(instance),
       ...recoveryFacts(instance),
+      readShareFact(instance),
       ...(role === 'replica' ? replicaFacts(instance) : writerFacts(view, instance)),
     ],
     tables: [
@@ -98,6 +99,16 @@ const RECOVERY_PHASE_TEXT: Readonly<Record<RecoveryPhase, string>> = {
   opening:
     'The writer is opening the volume. Uncommitted transactions are rolled back in the background.',
 };
+
+/** Among many replicas, the picture has no space for this. */
+const readShareFact = ({ readShare }: InstanceView): OptionalFact =>
+  readShare && {
+    label: 'Share of the workload’s reads',
+    value:
+      readShare.total > 0
+        ? `${formatNumber(readShare.reads)} of ${formatNumber(readShare.total)}`
+        : 'no reads yet',
+  };
 
 function deploymentFacts({ size, tier }: InstanceView): readonly InspectorFact[] {
   if (size === undefined) return [];

@@ -20,7 +20,7 @@ export const isDraftInDoubt = (text: string): boolean =>
 export async function askWhatRuns(
   store: AppStore,
   text: string,
-  endpoint?: string,
+  instance?: string,
 ): Promise<SqlReading | null> {
   const { openDialog } = store.getState();
   // This cancels an earlier question.
@@ -30,7 +30,7 @@ export async function askWhatRuns(
   if (whole.doubts.length === 0) return whole;
   return new Promise((resolve) => {
     questionStore.setState({
-      read: (accepts) => readSql(text, whole.dashes, accepts, endpoint),
+      read: (accepts) => readSql(text, whole.dashes, accepts, instance),
       answer: (reading) => {
         resolve(reading);
         openDialog(null);

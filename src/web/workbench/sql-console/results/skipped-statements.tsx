@@ -4,6 +4,7 @@ import { deepEqual } from '../../../../scenario/json-values.ts';
 import { readSql } from '../../../../sql/text/read-sql.ts';
 import { messagesOf } from '../../../../sql/text/sql-reading.ts';
 import { usePage, useRunSummary } from '../../../kit/hooks/page.ts';
+import { chosenInstance } from '../endpoint-choice.tsx';
 import styles from '../sql-console.module.css';
 import { useReadable } from '../use-readable.ts';
 
@@ -13,10 +14,10 @@ export function SkippedStatements({ entry }: { readonly entry: SqlHistoryEntry }
   const { id, text, isExternal } = entry;
   const act = useRunSummary(() => sqlRunner.interventionOf(id))?.act;
   const readable = useReadable(text) ? text : '';
-  const endpoint = act?.op === 'sql' ? act.endpoint : undefined;
+  const instance = act?.op === 'sql' ? chosenInstance(act.endpoint) : undefined;
   const reading = useMemo(
-    () => readSql(readable, 'standard', undefined, endpoint),
-    [readable, endpoint],
+    () => readSql(readable, 'standard', undefined, instance),
+    [readable, instance],
   );
   // A stored run keeps its statements, and an earlier release may have run what is skipped today.
   const [isReadAlike, setReadAlike] = useState(!isExternal);

@@ -1,5 +1,6 @@
 import { useState, useSyncExternalStore } from 'react';
 import { type Recap, recapRun } from '../../../../analysis/excerpt/recap.ts';
+import { touchedReplicas } from '../../../../analysis/tracks/featured-instances.ts';
 import { createMemo } from '../../../../graphics/scene/drawing/memo.ts';
 import { usePage } from '../../../kit/hooks/page.ts';
 import { useAccountFeed } from './use-excerpt.ts';
@@ -16,7 +17,8 @@ export function useRecap(): () => Recap | undefined {
     if (!account) return undefined;
     return memo([account, view], () => {
       const writes = ownStatement.writes();
-      return player.inspect((world) => recapRun(account, writes, world, view));
+      const texts = player.inspect((world) => recapRun(account, writes, world, view));
+      return { ...texts, instances: touchedReplicas(account, view.timeUs) };
     });
   };
 }

@@ -1,5 +1,4 @@
 /** Notices a script that is written for the writer and a replica, although a submission has one recipient. */
-import { CLUSTER_ENDPOINT } from '../../sim/aurora/volume/topology.ts';
 
 /** A name counts as a place or as a label, and not in “check the replica lag”. */
 const placeNamed = (names: string): RegExp => {
@@ -20,20 +19,20 @@ const WRITER = placeNamed('writer|primary|master|source');
 export function findInstanceNotice(
   text: string,
   sql: string,
-  endpoint: string = CLUSTER_ENDPOINT,
+  instance?: string,
 ): readonly string[] {
   const count = (each: string, place: RegExp): number => each.match(place)?.length ?? 0;
   const names = (place: RegExp): boolean => count(text, place) > count(sql, place);
   if (sql.trim() === '' || !names(REPLICA)) return [];
   const advice = 'under “Send to” in the ⋯ menu beside Run, and paste that part alone.';
-  if (endpoint === CLUSTER_ENDPOINT)
+  if (instance === undefined)
     return [
       `This text names a replica, but all of it goes to the writer. To send a part to a replica, choose one ${advice}`,
     ];
   // A user who has chosen an instance needs no notice, unless the text is meant for two.
   return names(WRITER)
     ? [
-        `This text names the writer and a replica, but all of it goes to ${endpoint}. To send a part to another instance, choose it ${advice}`,
+        `This text names the writer and a replica, but all of it goes to ${instance}. To send a part to another instance, choose it ${advice}`,
       ]
     : [];
 }

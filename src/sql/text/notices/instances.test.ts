@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { loadMarkdownFor } from './markdown/load-markdown.ts';
-import { readSql } from './read-sql.ts';
+import { loadMarkdownFor } from '../markdown/load-markdown.ts';
+import { readSql } from '../read-sql.ts';
 
-async function noticesOf(text: string, endpoint?: string) {
+async function noticesOf(text: string, instance?: string) {
   await loadMarkdownFor(text);
-  return readSql(text, 'standard', undefined, endpoint).notices;
+  return readSql(text, 'standard', undefined, instance).notices;
 }
 
 const script = (first: string, second: string): string =>

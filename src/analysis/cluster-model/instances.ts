@@ -5,7 +5,6 @@ import { countIssuedLsns } from '../../status/components/issued-lsns.ts';
 import {
   findPreferredInstance,
   isDownOrDestroyed,
-  isReplicaCutOff,
   isUp,
   nodeStatus,
 } from '../../status/components/nodes.ts';
@@ -14,6 +13,7 @@ import type { Context } from './context.ts';
 import { deriveMachine, healthOf, isCut, statusNote } from './machine.ts';
 import type { InstanceModel, Note, Wordings } from './model.ts';
 import { isReadInView } from './rebuild.ts';
+import { lagNote } from './replicas/read-load.ts';
 
 const RECOVERY_PHASE_LABELS: Readonly<Record<RecoveryPhase, string>> = {
   claiming: 'raising the epoch',
@@ -60,13 +60,11 @@ function namesOf({ view }: Context, id: string, role: InstanceModel['role']): Wo
   return [`${role} ${id}`, ...(role === 'New writer' ? [`Writer ${id}`] : []), id];
 }
 
-function replicaNote(view: ClusterView, replica: InstanceView): Note | null {
-  const { lagUs, readPoint, oldestReadView } = replica;
-  if (countIssuedLsns(view.volume.ranges, oldestReadView, readPoint) > OLD_READ_VIEW_LSNS)
+function replicaNote(context: Context, replica: InstanceView): Note | null {
+  const { readPoint, oldestReadView } = replica;
+  if (countIssuedLsns(context.view.volume.ranges, oldestReadView, readPoint) > OLD_READ_VIEW_LSNS)
     return { wordings: [`snapshot at ${oldestReadView}`, 'snapshot'], tone: 'warn' };
-  if (lagUs <= 0 || isReplicaCutOff(view, replica)) return null;
-  const lag = lagUs < 1e6 ? `${(lagUs / 1e3).toFixed(1)} ms` : `${(lagUs / 1e6).toFixed(1)} s`;
-  return { wordings: [`${lag} behind`], tone: 'plain' };
+  return context.shows('read load') ? null : lagNote(context, replica);
 }
 
 function problemNote(instance: InstanceView, explainsRecovery: boolean): Note | null {
@@ -106,7 +104,7 @@ function instanceNote(context: Context, instance: InstanceView): Note | null {
   // The followed row's page says by itself that it is being read.
   if (read && read.page !== context.request.row?.page)
     return { wordings: [`needs page ${read.page}`], tone: 'page' };
-  return hides('replica stream') || hides('replica lag') ? null : replicaNote(view, instance);
+  return hides('replica stream') || hides('replica lag') ? null : replicaNote(context, instance);
 }
 
 /** Chooses a few cached pages: first those that a read awaits or that the latest write changed. */

@@ -53,6 +53,8 @@ export interface ClusterModel {
   readonly count: QuorumCount | null;
   readonly client: ClientModel | null;
   readonly services: readonly ServiceModel[];
+  /** Null if the cluster has its maximum of replicas, or no zone can take one. */
+  readonly replicaOffer?: ReplicaOffer | null;
   /** The stopwatch. `since` ends its reading, as in "7.2 s since the crash". */
   readonly elapsed?: { readonly fromUs: Micros; readonly since: string } | null;
   /** A label that counts the machines missing from `zones`. It replaces the control plane's label. */
@@ -82,6 +84,13 @@ export interface ClusterModel {
   /** The label of the button that closes an opened protection group. It replaces the control plane's. */
   readonly wayBack?: Wordings;
   readonly opened: { readonly id: string; readonly interior: Interior } | null;
+}
+
+export interface ReplicaOffer {
+  readonly az: string;
+  /** How many replicas there are, such as "3 of 15". */
+  readonly count: string;
+  readonly action: ClickAction;
 }
 
 export interface ZoneModel {
@@ -126,6 +135,16 @@ export interface InstanceModel extends MachineModel {
   readonly reads: { readonly from: string; readonly isActive: boolean } | null;
   /** True if `stream` and `reads` are labeled. */
   readonly hasWireLabels?: boolean;
+  readonly load?: ReadLoad | undefined;
+}
+
+/** An instance's part in the workload's reads. */
+export interface ReadLoad {
+  /** The wire from the client. A `broken` one leads to an instance that cannot answer. */
+  readonly wire: 'open' | 'broken' | 'failed' | null;
+  /** Its share of the reads or, for a moment, the read that failed or was retried there. */
+  readonly share: Note | null;
+  readonly lag: Note | null;
 }
 
 /**

@@ -68,6 +68,8 @@ export type ClusterDetail =
   | 'replica wires'
   /** A replica's latest record of the row stays until the next arrives, whatever the subject is. */
   | 'replica activity'
+  /** The client's wires to the instances that get the workload's reads, with their shares and lags. */
+  | 'read load'
   /** The annulled records of earlier writes, such as a lost commit. */
   | 'annulled records'
   /**

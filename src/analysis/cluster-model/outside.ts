@@ -12,6 +12,8 @@ import { type Column, deriveColumns, deriveLog, durableLsn, storedLsn } from './
 import type { ClusterModel, NodeModel, ZoneModel } from './model.ts';
 import { deriveNode, type RowInputs } from './nodes.ts';
 import type { ClusterOptions, ClusterSource } from './options.ts';
+import { deriveReplicaOffer } from './replicas/offer.ts';
+import { createLoadDeriver } from './replicas/read-load.ts';
 import { showsValues } from './row.ts';
 import { deriveServices } from './services.ts';
 import { withSubject } from './subject.ts';
@@ -56,6 +58,7 @@ function deriveZone(
   zone: ZoneView,
   deriveNodes: NodeDeriver,
   inputs: RowInputs,
+  deriveLoad: ReturnType<typeof createLoadDeriver>,
 ): ZoneModel {
   const { view, hides } = context;
   const { az } = zone;
@@ -67,6 +70,7 @@ function deriveZone(
     instances: instances.map((instance) => ({
       ...deriveInstance(context, instance),
       memory: deriveMemoryValue(context, instance, inputs.valueRecord),
+      load: deriveLoad?.(instance),
     })),
     nodes: deriveNodes(hostsInZone(view, az), inputs),
   };
@@ -98,8 +102,12 @@ export function deriveWithNodes(
   };
   const { pinned = null } = options;
   const log = { ...deriveLog(context, columns), valueRecord, durableLsn: stored };
+  const deriveLoad = createLoadDeriver(context);
+  const zones = view.zones.map((zone) =>
+    deriveZone(context, zone, deriveNodes, inputs, deriveLoad),
+  );
   const model: ClusterModel = {
-    zones: view.zones.map((zone) => deriveZone(context, zone, deriveNodes, inputs)),
+    zones,
     log,
     ...(showsValues(context, options) && { row: deriveRow(context, valueRecord) }),
     writerId: writer?.id ?? null,
@@ -107,6 +115,7 @@ export function deriveWithNodes(
     count: inputs.count,
     client: deriveClient(context),
     services: deriveServices(context),
+    replicaOffer: deriveReplicaOffer(context, zones),
     elapsed: deriveElapsed(context),
     flights: visibleFlights(context),
     hasHeadStart: shows('head start'),

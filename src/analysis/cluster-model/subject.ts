@@ -22,7 +22,9 @@ export function withSubject(
       const isKept = instance.role === 'Read replica' && show?.includes('replica activity');
       const isQuiet = memory && !isKept && instance.health !== 'down' && !isAbout(subject, id);
       return trim(
-        isQuiet ? { ...instance, memory: { ...memory, activity: null, eviction: null } } : instance,
+        isQuiet
+          ? { ...instance, memory: { ...memory, activity: null, isEvicted: false } }
+          : instance,
         false,
       );
     }),

@@ -64,12 +64,9 @@ export interface MemoryValue {
   /** Null if the page is not in the buffer cache. */
   readonly cached: PageValue | null;
   readonly activity: RowActivity | null;
-  /** Why a replica's cache no longer has the page. */
-  readonly eviction?: Eviction | null;
+  /** True if a replica has recently evicted the page. */
+  readonly isEvicted?: boolean;
 }
-
-/** The timer is the simulator's stand-in for a busy replica's other queries. */
-export type Eviction = 'timer' | 'cache full';
 
 /** A replica queues a record until it is durable, and applies it only to a cached page. */
 export interface StreamActivity {

@@ -13,7 +13,13 @@ import {
 } from './options.ts';
 import { showsValues } from './row.ts';
 
-const DETAILS: readonly ClusterDetail[] = ['axis', 'services', 'background messages', 'vcl'];
+const DETAILS: readonly ClusterDetail[] = [
+  'axis',
+  'services',
+  'background messages',
+  'vcl',
+  'read load',
+];
 
 function reconstructionNotes({ rebuilds }: ClusterView): Readonly<Record<string, Note>> {
   return Object.fromEntries(

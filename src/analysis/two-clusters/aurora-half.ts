@@ -31,7 +31,7 @@ function withRoleNote(instance: InstanceModel, readers: readonly string[]): Inst
   return {
     ...instance,
     note: readers.includes(id) ? REPLICA_NOTE : CACHE_ONLY_NOTE,
-    memory: memory ? { ...memory, activity: null, eviction: null } : null,
+    memory: memory ? { ...memory, activity: null, isEvicted: false } : null,
   };
 }
 

@@ -19,9 +19,9 @@ export type ClickAction = Pick<Action, 'act' | 'reason' | 'on'>;
 
 const faultAction = (act: Act): ClickAction => ({ act, reason: null, on: false });
 const repairAction = (act: Act): ClickAction => ({ act, reason: null, on: true });
-const inProgressAction = (name: string, status = 'restarting'): ClickAction => ({
+const inProgressAction = (name: string): ClickAction => ({
   act: null,
-  reason: `${name} is already ${status}.`,
+  reason: `${name} is already restarting.`,
   on: true,
 });
 
@@ -34,11 +34,13 @@ export function whyCannotRestart(view: ClusterView, id: string): string | null {
 /** Returns the action that crashes a running node or instance, or restarts one that is down. */
 export function powerClickAction(view: ClusterView, node: NodeOrInstanceView): ClickAction {
   const { id: target } = node;
-  if (isNodeRestarting(node))
-    return inProgressAction(
-      currentDisplayName(view, target),
-      'isNew' in node ? 'starting' : undefined,
-    );
+  if (isNodeRestarting(node)) {
+    const name = currentDisplayName(view, target);
+    // A new instance has never run, so its control is the one that will kill it once it has started.
+    return 'isNew' in node
+      ? { act: null, reason: `${name} is still starting.`, on: false }
+      : inProgressAction(name);
+  }
   const reason = whyCannotRestart(view, target);
   if (reason) return { act: null, reason, on: true };
   return isDownOrDestroyed(node)

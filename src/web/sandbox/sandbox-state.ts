@@ -96,8 +96,8 @@ export function livePictureOptions(
     (part) => part !== 'replica stream' && (part !== 'services' || healing?.kind !== 'detecting'),
   );
   return {
-    show: ['replica activity'],
-    hide: isPlain ? [...unexplained, 'replica lag'] : ['recovery details'],
+    show: ['replica activity', 'read load'],
+    hide: isPlain ? unexplained : ['recovery details'],
     catchUps,
     copies,
     stopwatch,

@@ -19,7 +19,7 @@ import type {
   RowActivity,
   ValueRecord,
 } from '../value-model.ts';
-import { findEviction, streamActivity } from './replica.ts';
+import { hasEvicted, streamActivity } from './replica.ts';
 import { rowId } from './request.ts';
 
 function pageValue(page: Page, row: RowAddress, record: ValueRecord | null): PageValue {
@@ -103,7 +103,7 @@ export function deriveMemoryValue(
     return {
       ...memory,
       activity: read ?? streamActivity(context, instance, row, cached !== null),
-      eviction: cached ? null : findEviction(context, instance, row),
+      isEvicted: !cached && hasEvicted(context, instance, row),
     };
   const isOwnWrite = cached?.isChanged && write?.instance === view.id;
   return { ...memory, activity: read ?? (isOwnWrite ? writeActivity(context) : null) };

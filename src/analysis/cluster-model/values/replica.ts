@@ -1,11 +1,11 @@
-/** Finds what a replica last did with the followed row's redo, and why its page left the cache. */
+/** Finds what a replica last did with the followed row's redo, and whether it has evicted the page. */
 
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import type { Replica } from '../../../sim/aurora/replica/replica.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';
 import { type RowAddress, valueInRecord } from '../../requests/row/row-value.ts';
 import type { Context } from '../context.ts';
-import type { Eviction, StreamActivity } from '../value-model.ts';
+import type { StreamActivity } from '../value-model.ts';
 
 /** The searches cover this many recent events. */
 const MAX_EVENTS = 1_000;
@@ -76,11 +76,9 @@ export function streamActivity(
   return record?.kind === (isCached ? 'discarded' : 'applied') ? null : record;
 }
 
-export function findEviction(context: Context, replica: Replica, row: RowAddress): Eviction | null {
-  if (context.hides('replica stream')) return null;
-  for (const { envelope, notes } of recentEvents(context, replica.id, row))
-    if (notes.some((note) => note.type === 'evicted' && note.page === row.page))
-      // Redo adds no page to the cache, so only the timer evicts one when redo arrives.
-      return envelope.type === 'STREAM' ? 'timer' : 'cache full';
-  return null;
+export function hasEvicted(context: Context, replica: Replica, row: RowAddress): boolean {
+  if (context.hides('replica stream')) return false;
+  for (const { notes } of recentEvents(context, replica.id, row))
+    if (notes.some((note) => note.type === 'evicted' && note.page === row.page)) return true;
+  return false;
 }

@@ -140,15 +140,22 @@ function drawWideLabels(pen: Pen, client: ClientModel, layout: ClusterLayout): v
     pen.text(`news-${k}`, line, x, y + 31 + (lines.length + k) * LINE_PX, style);
 }
 
+function drawClientWire(pen: Pen, client: ClientModel, layout: ClusterLayout, stroke: string) {
+  const { instanceId, queriedId = instanceId, state, isConnected } = client;
+  const { pageStroke, failStroke } = pen.colors;
+  const route = routeBetween(layout, CLIENT, queriedId, instanceId);
+  // The wire of the read in view stands out from those of the other replicas.
+  const open = queriedId === instanceId ? { stroke } : { stroke: pageStroke, width: 2.5 };
+  const style = isConnected && state !== 'failed' ? open : { stroke: failStroke, dash: DASH };
+  if (route) pen.poly('way', 'edge', route.samples, { width: 1.5, ...style });
+}
+
 export function drawClient(pen: Pen, client: ClientModel, layout: ClusterLayout): void {
   const { colors } = pen;
-  const { instanceId, state, isConnected } = client;
+  const { instanceId, state } = client;
   const { x, y } = clientPoint(layout, instanceId);
   const stroke = state === 'idle' ? colors.lineStrong : textColor(colors, TONES[state]);
-  const route = routeBetween(layout, CLIENT, client.queriedId ?? instanceId, instanceId);
-  const wire =
-    isConnected && state !== 'failed' ? { stroke } : { stroke: colors.failStroke, dash: DASH };
-  if (route) pen.poly('way', 'edge', route.samples, { ...wire, width: 1.5 });
+  drawClientWire(pen, client, layout, stroke);
   const scale = layout.isNarrow ? 0.95 : 1.45;
   const dot = {
     fill: state === 'committed' ? colors.ack : state === 'answered' ? stroke : colors.card,

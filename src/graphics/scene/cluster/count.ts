@@ -197,12 +197,10 @@ function drawSet(pen: Pen, count: QuorumCount, set: QuorumSetCount, dial: Dial):
 /** Draws one hexagon for each quorum set, side by side, and the word that joins two of them. */
 export function drawCount(pen: Pen, count: QuorumCount, place: InstancePlace): void {
   const { sets, operator } = count;
-  const { box: card, count: area, countLine } = place;
+  const { count: area, countLine } = place;
   if (!area) return;
   const { colors } = pen;
-  // Two hexagons stay inside the card.
-  const top = sets.length > 1 ? Math.max(area.y, card.y + 3) : area.y;
-  const h = sets.length > 1 ? Math.min(area.y + area.h, card.y + card.h - 3) - top : area.h;
+  const { y: top, h } = area;
   const cellW = area.w / sets.length;
   sets.forEach((set, k) => {
     const cell = rect(area.x + k * cellW, top, cellW - (sets.length - 1) * 2, h);

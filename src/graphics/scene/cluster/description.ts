@@ -3,6 +3,7 @@
 import type {
   ClientModel,
   ClusterModel,
+  InstanceModel,
   LogModel,
   NodeModel,
   QuorumCount,
@@ -44,6 +45,11 @@ function describeClient({ name, state, request, wordings }: ClientModel): string
   return state === 'waiting' || state === 'failed' ? `${name}: ${wordings[0]}` : '';
 }
 
+function describeInstance({ role, id, status, load }: InstanceModel, az: string): string {
+  const facts = [status, load?.share?.wordings[0], load?.lag?.wordings[0]];
+  return `${role} ${id} in AZ ${az}: ${facts.filter(Boolean).join(', ')}`;
+}
+
 function describeLogOf({ id, marks, scl, wire }: NodeModel, { columns }: LogModel): string {
   const listed = (label: string, ...kinds: string[]): string => {
     const lsns = columns
@@ -78,14 +84,17 @@ function describeDatabases(nodes: readonly NodeModel[], databases: readonly stri
 
 /** `storage` replaces the list of storage nodes. */
 export function describeCluster(model: ClusterModel, storage?: string): string {
-  const { zones, log, count, client, services, databases } = model;
+  const { zones, log, count, client, services, databases, replicaOffer } = model;
   const nodes = zones.flatMap((zone) => zone.nodes);
   const sentences = [
     storage ?? `Storage nodes: ${nodes.map(({ id, status }) => `${id} ${status}`).join(', ')}`,
     ...zones.map(({ az, failure }) => failure && `Availability Zone ${az} is ${failure.label}`),
     ...zones.flatMap(({ az, instances }) =>
-      instances.map(({ role, id, status }) => `${role} ${id} in AZ ${az}: ${status}`),
+      instances.map((instance) => describeInstance(instance, az)),
     ),
+    replicaOffer &&
+      zones.flatMap(({ instances }) => instances).length > 2 &&
+      `There are ${replicaOffer.count} possible replicas`,
     client && describeClient(client),
     client?.dns && `DNS resolves the cluster endpoint to ${client.dns.target}`,
     ...describeValues(model),

@@ -50,7 +50,7 @@ export interface ClusterDisplay extends FrameDisplay {
   readonly moreContrast?: boolean;
   /** True in the sandbox, where each machine and zone has a menu. */
   readonly hasMenus?: boolean;
-  /** With `hasMenus`, a zone without instances offers to add a replica. */
+  /** With `hasMenus`, one zone offers to add a replica. */
   readonly offersReplica?: boolean;
 }
 

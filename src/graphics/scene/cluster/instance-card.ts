@@ -1,11 +1,12 @@
-import type { InstanceModel } from '../../../analysis/cluster-model/model.ts';
+import type { InstanceModel, Note } from '../../../analysis/cluster-model/model.ts';
 import type { Rect } from '../drawing/display-list.ts';
-import { bottom, center, right } from '../drawing/geometry.ts';
+import { bottom, center, overlaps, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { InstancePlace } from './layout/types.ts';
 import { drawCard, drawLabels } from './machine.ts';
 import { baselineAt, drawPageIcon, fitText, font, PAGE_ASPECT } from './marks.ts';
-import { drawMemory } from './values/memory.ts';
+import { drawFigures } from './replicas/figures.ts';
+import { activityLines, drawMemory } from './values/memory.ts';
 
 function drawCachedPages(
   pen: Pen,
@@ -34,20 +35,46 @@ function drawCachedPages(
   pen.text('memory', text, x, baselineAt(labelY, face), { face, fill: colors.muted });
 }
 
+type Card = Omit<InstanceModel, 'stream' | 'reads'>;
+
+function drawPages(pen: Pen, { memory, pages }: Card, place: InstancePlace, hasNote: boolean) {
+  if (memory) drawMemory(pen, memory, place, hasNote);
+  else if (place.pages) drawCachedPages(pen, pages, place.pages, !!place.count && !place.value);
+}
+
+/** A card that has no space for labels says in its note where a read finds its page. */
+function noteOf({ note, memory, load }: Card, { value, count }: InstancePlace): Note | null {
+  if (note || !load || !memory || count || value?.text) return note;
+  return activityLines(memory.activity).find(({ tone }) => tone === 'page') ?? null;
+}
+
+/** Where the page's labels need the same line, they say more than that the only replica gets all reads. */
+function figuresLine({ load, note }: Card, place: InstancePlace, hasManyReplicas: boolean) {
+  const { note: line, value, count, box } = place;
+  if (!line || !(load?.share || load?.lag)) return null;
+  const isRoutine = !count && !hasManyReplicas && !note;
+  return isRoutine && value?.text && overlaps(value.text, line)
+    ? null
+    : { ...line, w: Math.min(line.w, right(box) - 7 - line.x) };
+}
+
 /** Draws an instance's card, apart from the writer's count (`count.ts`). */
 export function drawInstanceCard(
   pen: Pen,
-  instance: Omit<InstanceModel, 'stream' | 'reads'>,
+  instance: Card,
   place: InstancePlace,
   hasControls: boolean,
+  hasManyReplicas: boolean,
 ): void {
   const isWriter = place.count !== null;
   drawCard(pen, instance, place, isWriter || place.isOpen);
-  const { memory, note } = instance;
-  const isLineShared = memory && place.value && place.value.page.y === place.note?.y;
-  const shownNote = isLineShared && !isWriter && note?.tone === 'plain' ? null : note;
-  drawLabels(pen, { ...instance, note: shownNote }, instance.names, place, hasControls);
-  if (isLineShared && shownNote) return;
-  if (memory) drawMemory(pen, memory, place, note);
-  else if (place.pages) drawCachedPages(pen, instance.pages, place.pages, isWriter && !place.value);
+  const { memory, load, names } = instance;
+  const isLineShared =
+    memory && place.value && place.note && overlaps(place.value.page, place.note);
+  const own = isLineShared ? instance.note : noteOf(instance, place);
+  const note = isLineShared && !isWriter && own?.tone === 'plain' ? null : own;
+  const notePx = drawLabels(pen, { ...instance, note }, names, place, hasControls);
+  const line = isLineShared && !note ? null : figuresLine(instance, place, hasManyReplicas);
+  if (load && line) drawFigures(pen, load, line, notePx);
+  if (!(isLineShared && note)) drawPages(pen, instance, place, Boolean(note ?? line));
 }

@@ -65,24 +65,22 @@ function fitName(pen: Pen, names: Wordings, { name, namePx }: MachinePlace) {
   return { text: names.at(-1) ?? '', face: font(12, 700) };
 }
 
-/** Returns false if no wording fits. */
+/** Returns the width drawn, which is 0 if no wording fits. */
 function drawNote(
   pen: Pen,
   { wordings, tone }: Note,
   { box, note }: MachinePlace,
   name = 'state',
-): boolean {
-  if (!note) return false;
+): number {
+  if (!note) return 0;
   const face = font(box.h < 56 || note.w < 110 ? 12 : 13, tone === 'plain' ? 500 : 600);
   const style = { face, fill: textColor(pen.colors, tone) };
-  return (
-    pen.text(
-      name,
-      fitText(pen, wordings, face, note.w),
-      note.x,
-      baselineAt(center(note).y, face),
-      style,
-    ) > 0
+  return pen.text(
+    name,
+    fitText(pen, wordings, face, note.w),
+    note.x,
+    baselineAt(center(note).y, face),
+    style,
   );
 }
 
@@ -93,28 +91,30 @@ function drawButtonIcons(pen: Pen, place: MachinePlace, sizePx: number, color: s
   if (menu) drawMenuIcon(pen, menu, sizePx, color);
 }
 
+/** Returns the width of the note. */
 export function drawLabels(
   pen: Pen,
   machine: MachineModel,
   names: Wordings,
   place: MachinePlace,
   hasControls: boolean,
-): void {
+): number {
   const { colors } = pen;
   const { note, action } = machine;
   const { box, name, power } = place;
-  if (box.h < 11) return;
+  if (box.h < 11) return 0;
   const [fill, iconColor] = looksFailed(machine)
     ? [colors.failText, colors.failText]
     : [colors.text, colors.faint];
   const { text, face } = fitName(pen, names, place);
   pen.text('name', text, name.x, baselineAt(center(name).y, face), { face, fill });
-  const isNoteDrawn = note !== null && drawNote(pen, note, place);
+  const notePx = note ? drawNote(pen, note, place) : 0;
   const sizePx = place.namePx > 15 ? 18 : Math.min(14, box.h - 3);
   const isLive = hasControls && action !== null;
   // If the note does not fit in words, its icon replaces the power icon.
-  if (power && note?.icon && !isNoteDrawn)
+  if (power && note?.icon && notePx === 0)
     drawIcon(pen, note.icon, power.x, power.y, sizePx, textColor(colors, note.tone));
   else if (power && isLive) drawIcon(pen, 'power', power.x, power.y, sizePx, iconColor);
   if (isLive) drawButtonIcons(pen, place, sizePx, iconColor);
+  return notePx;
 }

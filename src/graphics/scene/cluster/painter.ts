@@ -47,6 +47,9 @@ const MAX_SCALE = 2.5;
 const styleKey = ({ theme, moreContrast, hasMenus, offersReplica }: ClusterDisplay): string =>
   `${theme} ${moreContrast} ${hasMenus} ${offersReplica}`;
 
+const shapeFor = (model: ClusterModel, { hasMenus, offersReplica }: ClusterDisplay) =>
+  shapeOf(model, hasMenus && offersReplica);
+
 export function scaleFor({ area, isHall, scale }: ClusterViewport): number {
   const { w, h } = DESIGN_SIZES[isHall ? 'hall' : 'usual'];
   // Steps of an eighth keep the number of distinct fonts small.
@@ -169,7 +172,7 @@ class LayoutPainter {
     this.#inside = inside;
     this.#viewport = viewport;
     this.#style = styleKey(display);
-    this.#shape = shapeOf(model);
+    this.#shape = shapeFor(model, display);
     this.#scale = scaleFor(viewport);
     this.#cache = new PartCache(measure, this.#scale, display);
     this.#subject = new SubjectPainter(measure, viewport, this.#scale, display);
@@ -178,7 +181,7 @@ class LayoutPainter {
       model.volume && inside
         ? inside.layoutTiles(this.#shape, area, !!display.hasMenus)
         : layoutCluster(this.#shape, area);
-    const layout = display.hasMenus ? withMenus(bare, this.#shape, !!display.offersReplica) : bare;
+    const layout = display.hasMenus ? withMenus(bare, this.#shape) : bare;
     this.#prepared = prepare(model, layout, this.#scale, !viewport.isReadOnly, inside);
   }
 
@@ -195,7 +198,7 @@ class LayoutPainter {
 
   fits(model: ClusterModel, viewport: ClusterViewport, display: ClusterDisplay): boolean {
     if (!this.#hasStyleOf(viewport, styleKey(display))) return false;
-    return model === this.#prepared.model || isDeepEqual(shapeOf(model), this.#shape);
+    return model === this.#prepared.model || isDeepEqual(shapeFor(model, display), this.#shape);
   }
 
   #updateStill(motion: Motion, display: ClusterDisplay, labels: readonly WireLabel[]): void {

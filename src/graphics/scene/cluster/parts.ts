@@ -12,7 +12,9 @@ import { drawInstanceCard } from './instance-card.ts';
 import { drawLanes } from './lanes.ts';
 import type { ClusterLayout } from './layout/types.ts';
 import { drawAxis, drawMarkers, drawRecords, hasLogSpace } from './log.ts';
+import { drawReplicaSlot } from './menus/marks.ts';
 import { drawNodeRow, drawSelection } from './node-row.ts';
+import { drawReadWires, readWiresOf } from './replicas/read-wires.ts';
 import { drawOmitted, drawService, drawWayBack } from './services.ts';
 import { drawStoppedLog } from './stopped-log.ts';
 import { drawCopyLabel, drawWire, wiresOf } from './wires.ts';
@@ -69,12 +71,15 @@ function zoneParts(
     const place = layout.zones[k];
     if (!place) return [];
     const { az, failure } = zone;
-    const { overflow } = place;
+    const [{ overflow, replicaSlot }, offer] = [place, model.replicaOffer];
     return [
       part(`zone:${az}`, [failure, zone.action !== null], (pen) =>
         drawZoneLabel(pen, zone, place, hasControls),
       ),
       overflow ? part(`more-instances:${az}`, null, (pen) => drawOverflowChip(pen, overflow)) : [],
+      replicaSlot && offer && hasControls
+        ? part('offer', offer, (pen) => drawReplicaSlot(pen, offer, replicaSlot))
+        : [],
       zone.instances.flatMap(({ stream, reads, pages, ...rest }) => {
         const card = layout.instances.get(rest.id);
         // The card does not show page numbers, so they are left out of `data`. Otherwise, every
@@ -84,7 +89,14 @@ function zoneParts(
           ? part(
               rest.id,
               data,
-              (pen) => drawInstanceCard(pen, { ...rest, pages }, card, hasControls),
+              (pen) =>
+                drawInstanceCard(
+                  pen,
+                  { ...rest, pages },
+                  card,
+                  hasControls,
+                  layout.instances.size > 2,
+                ),
               rest.isDim,
             )
           : [];
@@ -114,7 +126,7 @@ export function machineParts(
   const { client, count, services, omitted, wayBack } = model;
   const writer = layout.instances.get(model.writerId ?? '');
   const countBox = writer?.count;
-  const headings = headingsOf(model);
+  const [headings, readWires] = [headingsOf(model), readWiresOf(model)];
   return [
     layout.hasHeadings && !model.volume
       ? part('headings', headings, (pen) => drawHeadings(pen, headings, layout))
@@ -122,6 +134,11 @@ export function machineParts(
     wiresOf(model).map((wire) =>
       part(`wire:${wire.from}-${wire.to}`, wire, (pen) => drawWire(pen, wire, layout)),
     ),
+    client && readWires.length > 0
+      ? part('read wires', [readWires, client.instanceId], (pen) =>
+          drawReadWires(pen, readWires, layout, client.instanceId),
+        )
+      : [],
     client ? part('clients', client, (pen) => drawClient(pen, client, layout)) : [],
     zoneParts(model, layout, hasControls),
     count && countBox ? part('group', count, (pen) => drawCount(pen, count, writer)) : [],

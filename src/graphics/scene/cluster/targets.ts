@@ -61,25 +61,26 @@ const menuTarget = (menuOf: EntityRef, name: string, box: Rect): ClusterTarget =
 });
 
 function zoneTargets(zone: ZoneModel, place: ZonePlace): readonly ClusterTarget[] {
-  const [kill, { menu, replicaSlot }] = [zoneTarget(zone, place), place];
+  const [kill, { menu }] = [zoneTarget(zone, place), place];
   const { az } = zone;
   if (!kill || !menu) return kill ? [kill] : [];
   const name = `Availability Zone ${az}`;
   const x = menu.x - MIN_TARGET_PX / 2;
   const box = rect(x, kill.y, x < right(kill) ? MIN_TARGET_PX : 32, kill.h);
-  const targets = [
+  return [
     { ...kill, w: Math.min(kill.w, x - kill.x) },
     { ...menuTarget({ kind: 'zone', id: az }, name, box), isDeferred: true },
   ];
-  const click = zone.action?.act;
-  // Only a zone that can be killed is running.
-  if (!replicaSlot || zone.failure || click?.op !== 'crash-zone') return targets;
-  const action = { act: { op: 'add-instance', az: click.az }, reason: null, on: true } as const;
-  return [
-    ...targets,
-    { id: `add:${az}`, name: `Add a replica in ${name}`, entity: null, action, ...replicaSlot },
-  ];
 }
+
+/** The ID is the same in every zone, so that the button keeps the focus as it moves on. */
+const offerTargets = (offer: ClusterModel['replicaOffer'], { zones }: ClusterLayout) =>
+  zones.flatMap(({ az, replicaSlot }): ClusterTarget | [] => {
+    const name = `Add a replica in Availability Zone ${az}`;
+    return offer && replicaSlot
+      ? { id: 'add:replica', name, entity: null, action: offer.action, ...replicaSlot }
+      : [];
+  });
 
 /** An opened machine's own button is its header, so that the arrow keys can reach what is inside. */
 function openedBoxes({ box, name, power, magnifier, menu }: MachinePlace) {
@@ -155,7 +156,7 @@ function nodeTargets(node: NodeModel, layout: ClusterLayout): readonly ClusterTa
 }
 
 export function clusterTargets(
-  { zones, wayBack, omitted }: ClusterModel,
+  { zones, wayBack, omitted, replicaOffer }: ClusterModel,
   layout: ClusterLayout,
   targetsOf = (node: NodeModel) => nodeTargets(node, layout),
 ): readonly ClusterTarget[] {
@@ -171,7 +172,7 @@ export function clusterTargets(
       nodes.flatMap(targetsOf),
     ].flat();
   });
-  return [...machines, ...back];
+  return [...machines, ...offerTargets(replicaOffer, layout), ...back];
 }
 
 function nodeBoxes(

@@ -8,7 +8,7 @@ import type {
 import type { Rect, StrokeStyle } from '../drawing/display-list.ts';
 import { bottom, center, overlaps, rect, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
-import { streamLanePx } from './layout/instances.ts';
+import type { Route } from '../drawing/route.ts';
 import { routeBetween } from './layout/routes.ts';
 import type { ClusterLayout } from './layout/types.ts';
 import { lastIconX } from './layout/zone-label.ts';
@@ -99,7 +99,7 @@ function streamLabel(pen: Pen, cards: readonly Rect[], layout: ClusterLayout) {
   const top = Math.max(...cards.map(({ y }) => y));
   const zone = layout.zones.find(({ label }) => Math.abs(bottom(label) - top) < 3);
   if (!zone) return null;
-  const end = right(zone.label) - streamLanePx(layout) / 2 - (layout.isNarrow ? 5 : 10);
+  const end = right(zone.label) - layout.lanePx / 2 - (layout.isNarrow ? 5 : 10);
   const text = fitText(pen, ['redo stream', 'redo'], LABEL_FONT, end - lastIconX(zone) - 10);
   const x = end - pen.measure(text, LABEL_FONT.font);
   return { text, x, y: baselineAt(center(zone.label).y, LABEL_FONT), fill: pen.colors.muted };
@@ -168,6 +168,12 @@ export function drawCopyLabel(
   drawTag(pen, label, rect(right(box) - w + 2, y, w, TAG_HEIGHT_PX), 'gossip');
 }
 
+/** A wire that ends in the gap between two rows of cards has no space for an arrowhead. */
+const hasSpaceForArrow = ({ pointAt, length }: Route): boolean => {
+  const [near, tip] = [pointAt(1 - 5 / length), pointAt(1)];
+  return Math.abs(near.x - tip.x) < 1 || Math.abs(near.y - tip.y) < 1;
+};
+
 export function drawWire(pen: Pen, wire: Wire, layout: ClusterLayout): void {
   const { from, to, state, isDim } = wire;
   const { colors } = pen;
@@ -189,7 +195,7 @@ export function drawWire(pen: Pen, wire: Wire, layout: ClusterLayout): void {
     const tip = route.pointAt(1);
     if (state === 'copy')
       drawArrowhead(pen, { x: tip.x + 8, y: tip.y }, tip, colors.gossipStroke, 2.5);
-    else if (state === 'idle' && layout.instances.has(to))
+    else if (state === 'idle' && layout.instances.has(to) && hasSpaceForArrow(route))
       drawArrowhead(pen, route.pointAt(1 - 2 / route.length), tip, colors.lineStrong, 1.5);
   });
 }

@@ -7,7 +7,7 @@ import type { Pen } from '../drawing/pen.ts';
 import type { ClusterLayout, ZonePlace } from './layout/types.ts';
 import { LONG_LABEL_PX, lastIconX, zonePowerPoint } from './layout/zone-label.ts';
 import { baselineAt, DASH, fitText, font } from './marks.ts';
-import { drawMenuIcon, drawReplicaSlot } from './menus/marks.ts';
+import { drawMenuIcon } from './menus/marks.ts';
 
 export function drawBand(pen: Pen, { band }: ZonePlace, isDown: boolean): void {
   const { colors } = pen;
@@ -21,12 +21,11 @@ const GROUP_NAME_PX = 144;
 const labelFace = ({ w }: Rect) => font(w >= LONG_LABEL_PX ? 14 : 13);
 
 function drawZoneControls(pen: Pen, place: ZonePlace, hasFailed: boolean): void {
-  const { menu, replicaSlot } = place;
+  const { menu } = place;
   const { x, y } = zonePowerPoint(place);
   const color = hasFailed ? pen.colors.failText : pen.colors.faint;
   if (menu?.x !== x) drawIcon(pen, 'power', x, y, 14, color);
   if (menu) drawMenuIcon(pen, menu, 15, color);
-  if (replicaSlot && !hasFailed) drawReplicaSlot(pen, replicaSlot);
 }
 
 export function drawZoneLabel(
@@ -71,9 +70,9 @@ export function groupNameBox(
   if (!zone || box.y < bottom(zone.label) - 1) return null;
   const isTight = !!map && isNarrow;
   const iconGap = isTight && routeToTile ? 9 : 14;
-  // The tip of a large hexagon reaches into this line. The name then extends over the wires' column.
-  const minX = count && count.y < box.y ? center(count).x + 30 : lastIconX(zone) + iconGap;
-  const x = Math.max(minX, right(zone.label) - GROUP_NAME_PX);
+  // Above the hexagon, the name does not read as a part of the zone's label.
+  const aboveCountX = count && routeToTile && !isNarrow ? center(count).x - 28 : 0;
+  const x = Math.max(aboveCountX, lastIconX(zone) + iconGap, right(zone.label) - GROUP_NAME_PX);
   // The wires to tiles rise steeply, right beside the card.
   const endX =
     routeToTile || isTight ? Math.min(nodeX - 1, Math.max(right(box) + 8, x + 60)) : nodeX - 36;

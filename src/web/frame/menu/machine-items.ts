@@ -64,8 +64,8 @@ export function machineItems(
   });
   const common = Object.entries(COMMON_LABELS).flatMap(([id, labelOf]) => {
     const action = actions.find(({ provider }) => provider.id === id)?.action;
-    // The first item names the subject, so it stays even while it does not apply.
-    return action && (action.act || id.startsWith('crash'))
+    // The first item names the subject, and a zone says why it offers no replica, so both stay.
+    return action && (action.act || id.startsWith('crash') || id === 'add-instance')
       ? { action, label: labelOf(action) }
       : [];
   });

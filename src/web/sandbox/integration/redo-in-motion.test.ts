@@ -70,10 +70,10 @@ describe.each([
     expect(fillsWhile('applied')).toEqual(new Set([ack]));
   });
 
-  it('says that our timer evicted the page, and then discards its record', () => {
+  it('says that the page was evicted, and then discards its record', () => {
     const [, evicted] = changes.find(([, b]) => !b.page)!;
     const later = frames.slice(frames.indexOf(evicted)).slice(0, 15);
-    for (const { text } of later) expect(text(/^R1\./)).toMatch(/evicted.* our.* timer/);
+    for (const { text } of later) expect(text(/^R1\./)).toMatch(/evicted to make room/);
     expect(later.some(({ text }) => text(/^R1\./).includes('discarded'))).toBe(true);
   });
 

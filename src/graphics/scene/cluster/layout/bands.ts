@@ -1,29 +1,42 @@
 import { sum } from 'd3-array';
 import type { Rect } from '../../drawing/display-list.ts';
 import { clamp, rect } from '../../drawing/geometry.ts';
+import { thinRowPx } from './frame.ts';
+import { minInstancesPx } from './instances.ts';
 import type { ClusterShape, Frame } from './types.ts';
-
-/** The height to which the other rows shrink while a machine is open. */
-export const thinRowPx = ({ bands, isTight }: Frame): number =>
-  isTight ? 14 : clamp(Math.round(bands.h / 22), 16, 28);
 
 /** The zone with an opened machine gets at least this share of the bands' total height. */
 const MIN_OPENED_SHARE = 0.52;
 
-function bandHeights({ zones, openedId }: ClusterShape, frame: Frame, totalPx: number) {
+/** The height of a crowded zone's label and margin. */
+const ZONE_MARGINS_PX = 24;
+/** A crowded zone takes at most this many times its share. */
+const MAX_GROWTH = 1.35;
+
+/** Replicas move no storage node until they no longer fit, and then their zone takes only what they need. */
+function closedHeights(shape: ClusterShape, frame: Frame, totalPx: number) {
+  const { zones } = shape;
+  // On a phone, a zone that has gained rows needs its full share, or no row has space for its page.
+  const evenness = frame.isNarrow && zones.some((zone) => zone.nodes.length > 2) ? 0 : 2;
+  const weights = zones.map(({ nodes }) => evenness + Math.max(2, nodes.length));
+  const shares = weights.map((weight) => (totalPx * weight) / sum(weights));
+  const extras = zones.map((zone, k) => {
+    const share = shares[k] ?? 0;
+    const needPx = Math.ceil(minInstancesPx(zone, shape, frame)) + ZONE_MARGINS_PX + 0.5;
+    return zone.instances.length > 1 ? clamp(needPx - share, 0, share * (MAX_GROWTH - 1)) : 0;
+  });
+  const donorsPx = sum(shares, (share, k) => (extras[k] ? 0 : share));
+  // If most zones are crowded, none has height to give.
+  if (donorsPx < totalPx / 2) return shares;
+  return shares.map((share, k) => share + (extras[k] || (-share * sum(extras)) / donorsPx));
+}
+
+function bandHeights(shape: ClusterShape, frame: Frame, totalPx: number) {
+  const { zones, openedId } = shape;
   const opened = zones.find(({ nodes, instances }) =>
     [...nodes, ...instances].includes(openedId ?? ''),
   );
-  if (!opened) {
-    // On a phone, a zone that has gained rows needs its full share, or no row has space for its page.
-    const evenness = frame.isNarrow && zones.some((zone) => zone.nodes.length > 2) ? 0 : 2;
-    const weights = zones.map((zone) => {
-      // The writer takes the space of two cards. Every zone has it, so that a promotion moves no row.
-      const cards = zone.instances.length + 1;
-      return evenness + Math.max(2, zone.nodes.length, Math.min(4, cards));
-    });
-    return weights.map((weight) => (totalPx * weight) / sum(weights));
-  }
+  if (!opened) return closedHeights(shape, frame, totalPx);
   const thinPx = thinRowPx(frame);
   const [gapPx, padPx] = frame.isTight ? [2, 2] : [3, 7];
   const needs = zones.map((zone) =>
@@ -33,7 +46,7 @@ function bandHeights({ zones, openedId }: ClusterShape, frame: Frame, totalPx: n
   return needs.map((need) => (need || (totalPx - sum(needs) * shrink) / shrink) * shrink);
 }
 
-/** Returns one band per zone. A zone's height grows with its machines, or to hold an opened one. */
+/** Returns one band per zone. A zone's height grows with its nodes, or to hold an opened machine. */
 export function layoutBands(shape: ClusterShape, frame: Frame): readonly Rect[] {
   const { bands } = frame;
   const gapPx = bands.h < 300 ? 4 : frame.isNarrow ? 6 : 8;

@@ -34,6 +34,20 @@ function densityOf(shape: ClusterShape, area: Rect, isNarrow: boolean) {
   return { isTight, hasHeadings, hasUpperLine };
 }
 
+/** True if there is more than a writer and one replica. */
+export const hasManyInstances = ({ zones }: ClusterShape): boolean =>
+  zones.flatMap(({ instances }) => instances).length > 2;
+
+/** The height to which the other rows shrink while a machine is open. */
+export const thinRowPx = ({ bands, isTight }: Frame): number =>
+  isTight ? 14 : clamp(Math.round(bands.h / 22), 16, 28);
+
+/** Several replicas need the width more than the lane does. */
+function lanePx(shape: ClusterShape, isNarrow: boolean): number {
+  const [many, few] = isNarrow ? [8, 12] : [20, 40];
+  return hasManyInstances(shape) ? many : few;
+}
+
 export function layoutFrame(shape: ClusterShape, area: Rect): Frame {
   const isNarrow = area.w < NARROW_PX;
   const { isTight, hasHeadings, hasUpperLine } = densityOf(shape, area, isNarrow);
@@ -61,6 +75,7 @@ export function layoutFrame(shape: ClusterShape, area: Rect): Frame {
     ...(linePx > 0 && { lineBox: { ...area, y: area.y + 3, h: linePx - 4 } }),
     instanceX,
     instanceW,
+    lanePx: lanePx(shape, isNarrow),
     nodeX,
     nodeW,
   };

@@ -1,26 +1,38 @@
 import type { Rect } from '../../drawing/display-list.ts';
 import { bottom, clamp, rect, right } from '../../drawing/geometry.ts';
 import { HEXAGON_ASPECT } from '../../drawing/hexagon.ts';
+import { hasManyInstances } from './frame.ts';
 import { placeOpenHeader } from './nodes.ts';
-import type { ClusterShape, Frame, InstancePlace, ZonePlace } from './types.ts';
+import {
+  GAP_PX,
+  layoutGrid,
+  MIN_CARD,
+  MIN_ROW_PX,
+  minGridPx,
+  placeChip,
+  SLOT,
+} from './replica-grid.ts';
+import type { ClusterShape, Frame, InstancePlace, ZonePlace, ZoneShape } from './types.ts';
+import { withContents } from './value-page.ts';
 
 const MAX_WRITER_PX = 156;
-const MAX_REPLICA_PX = 100;
 /** The count is at least as wide as the word “replies”. */
 const MIN_COUNT_PX = 50;
-const MIN_CHIP = { w: 44, h: 20 };
 /** On a phone, a writer this high has its page and its count under its name. */
 const MIN_STACKED_WRITER_PX = 52;
-const GAP_PX = 5;
+/** The writer gives up height to its zone's replicas: readily down to `usual`, and at most to `min`. */
+const WRITER_PX = {
+  narrow: { usual: MIN_STACKED_WRITER_PX, min: 24 },
+  wide: { usual: 64, min: 52 },
+};
+/** A replica this high, with its gap, has a line for its page. */
+const USUAL_REPLICA_PX = 48;
 /** The width of the writer's name and both of its icons. */
 const WRITER_TEXT_PX = 110;
 /** A narrower writer has no space for its icons beside a count with a number. */
 const MIN_CROWDED_WRITER_PX = 170;
-/** From this height, the count holds its own unit, and may extend above and below the card. */
-const MIN_OVERHANGING_PX = 106;
-
-/** The width of the lane beside the replicas, in which the writer's redo stream runs. */
-export const streamLanePx = ({ isNarrow }: Frame): number => (isNarrow ? 12 : 40);
+/** From this height, the count holds its own unit. */
+const MIN_LARGE_COUNT_PX = 106;
 
 const TEXT_METRICS = {
   roomy: { pad: 14, iconPx: 32, namePx: 21, linePx: 13 },
@@ -58,13 +70,8 @@ function placeWriter(
   id: string,
   box: Rect,
   { isNarrow }: Frame,
-  isAlone: boolean,
   { hasValues, disk }: ClusterShape,
 ): InstancePlace {
-  // Under a wider card, the redo stream's label would be in the way of a longer overhang.
-  const maxOverhangPx = box.w < 280 ? 23 : 18;
-  const mayOverhang = isAlone && !isNarrow && box.h + 2 * maxOverhangPx >= MIN_OVERHANGING_PX;
-  const overhangPx = mayOverhang ? clamp((MIN_OVERHANGING_PX - box.h) / 2, 13, maxOverhangPx) : -2;
   const base = { id, kind: 'instance', box } as const;
   if (isNarrow && box.h >= (hasValues ? MIN_STACKED_WRITER_PX : 84)) {
     const text = placeText(box, box.w, 15);
@@ -74,14 +81,13 @@ function placeWriter(
   const maxW = Math.max(MIN_COUNT_PX, Math.min(box.w * 0.5, box.w - WRITER_TEXT_PX));
   // In a picture about pages, a larger count would outweigh them.
   const maxH =
-    hasValues && disk === 'pages' ? clamp(box.h - 12, MIN_OVERHANGING_PX, 128) : Infinity;
-  const largest = Math.min(box.h + 2 * overhangPx, maxW / HEXAGON_ASPECT, maxH);
-  // A hexagon may extend beyond the card only if its unit, such as “acks”, fits inside it. A
-  // smaller one has the unit under or beside it.
-  const h = largest >= MIN_OVERHANGING_PX ? largest : box.h - 6;
+    hasValues && disk === 'pages' ? clamp(box.h - 12, MIN_LARGE_COUNT_PX, 128) : Infinity;
+  const largest = Math.min(box.h - 4, maxW / HEXAGON_ASPECT, maxH);
+  // A hexagon that is too small to hold its unit, such as “acks”, has it under or beside it.
+  const h = largest >= MIN_LARGE_COUNT_PX ? largest : box.h - 6;
   const w = Math.min(
     maxW,
-    Math.max(h * HEXAGON_ASPECT, box.w < 180 ? MIN_COUNT_PX : MIN_OVERHANGING_PX),
+    Math.max(h * HEXAGON_ASPECT, box.w < 180 ? MIN_COUNT_PX : MIN_LARGE_COUNT_PX),
   );
   const count = rect(right(box) - w - (isNarrow ? 2 : 8), box.y + (box.h - h) / 2, w, h);
   const text = placeText(box, count.x - box.x, 21);
@@ -103,13 +109,7 @@ function placeOpened(id: string, box: Rect, isWriter: boolean): InstancePlace {
   return { id, kind: 'instance', box, ...header, pages: null, count };
 }
 
-function placeCard(
-  id: string,
-  box: Rect,
-  shape: ClusterShape,
-  frame: Frame,
-  isAlone: boolean,
-): InstancePlace {
+function placeBareCard(id: string, box: Rect, shape: ClusterShape, frame: Frame): InstancePlace {
   const base = { id, kind: 'instance', box } as const;
   const isWriter = id === shape.writerId;
   if (id === shape.openedId) return placeOpened(id, box, isWriter);
@@ -118,7 +118,7 @@ function placeCard(
     const count = rect(right(box) - 22, box.y + 2, 20, box.h - 4);
     return { ...base, ...placeText(box, box.w - 20, 15), pages: null, count };
   }
-  if (keepsCountSpace) return placeWriter(id, box, frame, isAlone, shape);
+  if (keepsCountSpace) return placeWriter(id, box, frame, shape);
   const text = placeText(
     box,
     box.w,
@@ -128,35 +128,73 @@ function placeCard(
   return { ...base, ...text, pages: placePages(box, text.note, false), count: null };
 }
 
-/** Returns a grid of as many of `count` cells as fit in `area`, with as few columns as possible. */
-function gridCells(count: number, area: Rect): readonly Rect[] {
-  const maxRows = Math.floor((area.h + GAP_PX) / (MIN_CHIP.h + GAP_PX));
-  const maxColumns = Math.max(1, Math.floor((area.w + GAP_PX) / (MIN_CHIP.w + GAP_PX)));
-  if (count === 0 || maxRows < 1) return [];
-  const columns = Math.min(maxColumns, Math.ceil(count / maxRows));
-  const rows = Math.min(maxRows, Math.ceil(count / columns));
-  const w = Math.floor((area.w + GAP_PX) / columns);
-  const h = Math.min(MAX_REPLICA_PX + GAP_PX, Math.floor((area.h + GAP_PX) / rows));
-  return Array.from({ length: Math.min(count, rows * columns) }, (_, k) =>
-    rect(area.x + (k % columns) * w, area.y + Math.floor(k / columns) * h, w - GAP_PX, h - GAP_PX),
-  );
+const placeCard = (id: string, box: Rect, shape: ClusterShape, frame: Frame): InstancePlace =>
+  withContents(placeBareCard(id, box, shape, frame), shape);
+
+const placeCell = (id: string, box: Rect, shape: ClusterShape, frame: Frame): InstancePlace =>
+  id !== shape.writerId && (box.h < MIN_CARD.h || box.w < MIN_CARD.w)
+    ? placeChip(id, box, shape)
+    : placeCard(id, box, shape, frame);
+
+const writerPx = ({ isNarrow }: Frame) => WRITER_PX[isNarrow ? 'narrow' : 'wide'];
+
+/** Returns the least height of a zone's instances. It allows for the button, so that no band moves for it. */
+export function minInstancesPx({ instances }: ZoneShape, shape: ClusterShape, frame: Frame) {
+  const hasWriter = instances.includes(shape.writerId ?? '');
+  const count = instances.length - Number(hasWriter);
+  const gridPx = minGridPx(count, count < 5, frame.instanceW - frame.lanePx, frame);
+  return gridPx + (hasWriter ? writerPx(frame).min : -GAP_PX);
+}
+
+/** Returns the height that the writer, or an opened instance, leaves to the rest of its zone. */
+function gridPx(count: number, hasSlot: boolean, isOpened: boolean, area: Rect, frame: Frame) {
+  if (isOpened) return Math.min(count * 34, Math.max(MIN_ROW_PX + GAP_PX, area.h * 0.42));
+  const { usual, min } = writerPx(frame);
+  const wantedPx = count * USUAL_REPLICA_PX + (hasSlot ? SLOT.h + GAP_PX : 0);
+  const neededPx = minGridPx(count, hasSlot, area.w - frame.lanePx, frame);
+  const maxPx = Math.max(MIN_ROW_PX + GAP_PX, area.h - min);
+  return Math.min(maxPx, Math.max(neededPx, Math.min(wantedPx, area.h - usual)));
+}
+
+export interface ZoneInstances extends Pick<ZonePlace, 'overflow' | 'replicaSlot'> {
+  readonly places: readonly InstancePlace[];
 }
 
 /**
- * Places a zone's only instance. Its size does not depend on its role, so that a promotion moves
- * nothing. Only the redo stream to a third instance needs a lane beside the card.
+ * Places a zone's only instance, or the button in a zone that has none. The size does not depend on
+ * the role, so that a promotion moves nothing. Only the redo stream to a third instance needs a lane.
  */
-export function placeLoneInstance(
-  id: string,
+function placeLone(
+  id: string | undefined,
   area: Rect,
   shape: ClusterShape,
   frame: Frame,
-): InstancePlace {
-  const hasLane =
-    id !== shape.writerId && shape.zones.flatMap(({ instances }) => instances).length > 2;
-  const w = area.w - (hasLane ? streamLanePx(frame) : 0);
-  const h = Math.floor(clamp(area.h, MIN_CHIP.h, MAX_WRITER_PX));
-  return placeCard(id, { ...area, w, h }, shape, frame, true);
+): ZoneInstances {
+  const hasLane = id !== shape.writerId && hasManyInstances(shape);
+  const w = area.w - (hasLane ? frame.lanePx : 0);
+  const box = { ...area, w, h: Math.floor(clamp(area.h, MIN_ROW_PX, MAX_WRITER_PX)) };
+  return id
+    ? {
+        places: [(hasLane ? placeCell : placeCard)(id, box, shape, frame)],
+        overflow: null,
+        replicaSlot: null,
+      }
+    : { places: [], overflow: null, replicaSlot: area.h < MIN_ROW_PX ? null : box };
+}
+
+/** A zone that is too low for two rows has one cell beside its first instance. */
+const sideBySide = (area: Rect) => ({
+  leadBox: { ...area, w: area.w - 34 },
+  cells: [rect(right(area) - 31, area.y, 31, area.h)],
+  slot: null,
+});
+
+/** The pinned instance and the writer keep a cell, and the last cell counts the rest. */
+function hiddenIds(ids: readonly string[], cellCount: number, shape: ClusterShape) {
+  const isKept = (id: string): number => Number(id === shape.pinnedId || id === shape.writerId);
+  return cellCount < ids.length
+    ? ids.toSorted((a, b) => isKept(b) - isKept(a)).slice(cellCount - 1)
+    : [];
 }
 
 /**
@@ -164,41 +202,38 @@ export function placeLoneInstance(
  * the largest. `openedBox` is the place of an opened instance that takes a phone's whole width.
  */
 export function layoutInstances(
-  ids: readonly string[],
+  { az, instances: ids }: ZoneShape,
   area: Rect,
   shape: ClusterShape,
   frame: Frame,
   openedBox: Rect | null,
-): { readonly places: readonly InstancePlace[]; readonly overflow: ZonePlace['overflow'] } {
-  const { openedId, writerId, pinnedId } = shape;
+): ZoneInstances {
+  const { openedId, writerId, offerAz } = shape;
   const leadId = [openedId, writerId].find((id) => ids.includes(id ?? ''));
+  const [isOpened, isLow] = [leadId === openedId, area.h < 2 * MIN_ROW_PX + GAP_PX];
+  const hasSlot = az === offerAz && !isOpened && !(leadId && isLow);
+  if (!isOpened && ids.length + Number(hasSlot) === 1) return placeLone(ids[0], area, shape, frame);
   const others = ids.filter((id) => id !== leadId);
-  const othersPx = Math.min(others.length * 34, Math.max(MIN_CHIP.h + GAP_PX, area.h * 0.42));
-  const maxPx = leadId === openedId ? Infinity : MAX_WRITER_PX;
-  const isBeside =
-    !openedBox && leadId !== undefined && others.length > 0 && area.h < 2 * MIN_CHIP.h + GAP_PX;
-  const leadBox = isBeside
-    ? { ...area, w: area.w - 34 }
-    : (openedBox ?? { ...area, h: Math.floor(Math.min(maxPx, area.h - othersPx)) });
-  const top = leadId && !openedBox ? bottom(leadBox) + GAP_PX : area.y;
-  const cells = isBeside
-    ? [rect(right(leadBox) + 3, area.y, 31, area.h)]
-    : gridCells(
-        others.length,
-        rect(area.x, top, area.w - streamLanePx(frame), Math.max(MIN_CHIP.h, bottom(area) - top)),
-      );
-  const isPriority = (id: string): number => Number(id === pinnedId || id === writerId);
-  const hidden =
-    cells.length < others.length
-      ? others.toSorted((a, b) => isPriority(b) - isPriority(a)).slice(cells.length - 1)
-      : [];
+  const leadPx = Math.min(
+    isOpened ? Infinity : MAX_WRITER_PX,
+    area.h - gridPx(others.length, hasSlot, isOpened, area, frame),
+  );
+  const above = openedBox ?? { ...area, h: Math.floor(leadPx) };
+  const top = leadId && !openedBox ? bottom(above) + GAP_PX : area.y;
+  const grid = rect(area.x, top, area.w - frame.lanePx, Math.max(MIN_ROW_PX, bottom(area) - top));
+  const isBeside = !openedBox && leadId !== undefined && others.length > 0 && isLow;
+  const { leadBox, cells, slot } = isBeside
+    ? sideBySide(area)
+    : { leadBox: above, ...layoutGrid(others.length, hasSlot, grid, frame) };
+  const hidden = hiddenIds(others, cells.length, shape);
   const shown = others.filter((id) => !hidden.includes(id));
   const lastCell = cells.at(-1);
   return {
     places: [
-      ...(leadId ? [placeCard(leadId, leadBox, shape, frame, others.length === 0)] : []),
-      ...shown.flatMap((id, k) => (cells[k] ? placeCard(id, cells[k], shape, frame, false) : [])),
+      ...ids.filter((id) => id === leadId).map((id) => placeCard(id, leadBox, shape, frame)),
+      ...cells.flatMap((cell, k) => (shown[k] ? placeCell(shown[k], cell, shape, frame) : [])),
     ],
     overflow: lastCell && hidden.length > 0 ? { box: lastCell, ids: hidden } : null,
+    replicaSlot: slot,
   };
 }

@@ -8,12 +8,11 @@ import type { ClusterModel } from '../../../../analysis/cluster-model/model.ts';
 import { splitPart } from '../../../../text/subject.ts';
 import type { Rect } from '../../drawing/display-list.ts';
 import { bottom, clamp, rect } from '../../drawing/geometry.ts';
-import { layoutBands, thinRowPx } from './bands.ts';
-import { layoutFrame, layoutServices } from './frame.ts';
-import { layoutInstances, placeLoneInstance } from './instances.ts';
+import { layoutBands } from './bands.ts';
+import { layoutFrame, layoutServices, thinRowPx } from './frame.ts';
+import { layoutInstances } from './instances.ts';
 import { layoutColumns, layoutRows, placeNode, stackedRowPx } from './nodes.ts';
 import type { ClusterLayout, ClusterShape, Frame, ZoneShape } from './types.ts';
-import { withContents } from './value-page.ts';
 
 /** A shorter band has its label beside its instances, instead of above them. */
 const STACKED_LABEL_BAND_PX = 52;
@@ -28,7 +27,7 @@ const pageSubjects = ({ subject, zones }: ClusterModel): readonly string[] =>
     return kind === 'page' ? id : [];
   });
 
-export const shapeOf = (model: ClusterModel): ClusterShape => ({
+export const shapeOf = (model: ClusterModel, offersReplica = false): ClusterShape => ({
   zones: model.zones.map(({ az, instances, nodes }) => ({
     az,
     instances: instances.map(({ id }) => id),
@@ -40,6 +39,7 @@ export const shapeOf = (model: ClusterModel): ClusterShape => ({
   ...(model.volume && {
     wiredIds: model.zones.flatMap(({ nodes }) => nodes.flatMap(({ id, wire }) => (wire ? id : []))),
   }),
+  offerAz: offersReplica ? model.replicaOffer?.az : undefined,
   hasValues: model.row !== undefined,
   hasCount: model.count !== null,
   pageSubjects: pageSubjects(model),
@@ -63,12 +63,14 @@ export const shapeOf = (model: ClusterModel): ClusterShape => ({
 function splitColumn(
   { y, h }: Rect,
   { instanceX: x, instanceW: w, isTight, isNarrow }: Frame,
-  hasInstances: boolean,
+  instanceCount: number,
 ) {
-  const isDense = isTight || (isNarrow && h < 130);
-  const pad = h < 100 || isDense ? 4 : 9;
+  const isDense = isTight || instanceCount > 2 || (isNarrow && h < 130);
+  // A phone's lowest band needs its margin for a second row of replicas.
+  const minPad = instanceCount > 1 && h < 72 ? 1 : 4;
+  const pad = h < 100 || isDense ? minPad : 9;
   const labelPx = Math.min(h, isDense ? 20 : clamp(Math.round(h * 0.22), 20, 30));
-  if (h >= STACKED_LABEL_BAND_PX || !hasInstances)
+  if (h >= STACKED_LABEL_BAND_PX || instanceCount === 0)
     return { label: rect(x, y + 1, w, labelPx), area: rect(x, y + labelPx, w, h - labelPx - pad) };
   return {
     label: rect(x - 4, y, SIDE_LABEL_PX, labelPx),
@@ -82,7 +84,7 @@ function layoutZone(zone: ZoneShape, band: Rect, shape: ClusterShape, frame: Fra
   const takesWidth = (ids: readonly string[]): boolean => isNarrow && ids.includes(openedId ?? '');
   const headPx = zone.instances.length > 0 ? 32 : 24;
   const column = { ...band, h: takesWidth(zone.nodes) ? headPx : band.h };
-  let { label, area } = splitColumn(column, frame, zone.instances.length > 0);
+  let { label, area } = splitColumn(column, frame, zone.instances.length);
   let [rowsBand, openedBox]: [Rect, Rect | null] = [band, null];
   if (takesWidth(zone.instances)) {
     // The zone's other instances stand beside its rows, and need one line even if it has none.
@@ -93,16 +95,12 @@ function layoutZone(zone: ZoneShape, band: Rect, shape: ClusterShape, frame: Fra
     area = rect(x, rowsBand.y + 5, w, rowsBand.h - 10);
   }
   const rows = layoutRows(zone, rowsBand, frame, openedId, headPx);
-  const [first, second] = zone.instances;
-  const { places, overflow } =
-    first && !second && first !== openedId
-      ? { places: [placeLoneInstance(first, area, shape, frame)], overflow: null }
-      : layoutInstances(zone.instances, area, shape, frame, openedBox);
+  const { places, ...chips } = layoutInstances(zone, area, shape, frame, openedBox);
   const nodes = zone.nodes.flatMap((id, k) => (rows[k] ? { id, box: rows[k] } : []));
   return {
-    place: { az: zone.az, band, label, overflow },
+    place: { az: zone.az, band, label, ...chips },
     nodes,
-    instances: places.map((place) => withContents(place, shape)),
+    instances: places,
   };
 }
 

@@ -1,6 +1,6 @@
 import type { Rect } from '../../drawing/display-list.ts';
 import { bottom, clamp, rect, right } from '../../drawing/geometry.ts';
-import { thinRowPx } from './bands.ts';
+import { thinRowPx } from './frame.ts';
 import type { ClusterShape, Frame, LogColumns, NodePlace, ZoneShape } from './types.ts';
 
 const MAX_ROW_PX = 92;

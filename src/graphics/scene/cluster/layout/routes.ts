@@ -5,7 +5,6 @@
 import type { Point, Rect } from '../../drawing/display-list.ts';
 import { bottom, center, right } from '../../drawing/geometry.ts';
 import { PathBuilder, type Route, reverseRoute } from '../../drawing/route.ts';
-import { streamLanePx } from './instances.ts';
 import type { ClusterLayout, MachinePlace } from './types.ts';
 
 /** The ID of the client, as an end of a route. */
@@ -21,14 +20,14 @@ export const wireColumnPx = ({ nodeX, instanceX, instanceW }: ClusterLayout): nu
   nodeX - instanceX - instanceW;
 
 /** Returns a route of straight lines with rounded corners. */
-function elbowRoute([first, ...rest]: readonly Point[]): Route {
+function elbowRoute([first, ...rest]: readonly Point[], keepsCorners = true): Route {
   const path = new PathBuilder().lineTo(first?.x ?? 0, first?.y ?? 0);
   rest.forEach((corner, k) => {
     const next = rest[k + 1];
     if (next) path.cornerTo(corner, (corner.x + next.x) / 2, (corner.y + next.y) / 2, CORNER_PX);
     else path.lineTo(corner.x, corner.y);
   });
-  return path.toRoute();
+  return path.toRoute(keepsCorners);
 }
 
 /** The y coordinate at which the writer's wire meets a node. */
@@ -37,6 +36,15 @@ const nodePortY = ({ box, isOpen, name }: MachinePlace): number =>
 
 const curve = (from: Point, leave: Point, arrive: Point, to: Point): Route =>
   new PathBuilder().lineTo(from.x, from.y).curveTo(leave, arrive, to.x, to.y).toRoute();
+
+/** True if another card stands between this one and the left or the right edge of its zone. */
+const isShielded = ({ instances }: ClusterLayout, box: Rect, side: -1 | 1): boolean =>
+  [...instances.values()].some(
+    ({ box: other }) => other.y === box.y && (other.x - box.x) * side > 0,
+  );
+
+/** The wires of a card in an inner column run in the gaps above it and below it. */
+const GAP_TRACK_PX = 2;
 
 /** The writer's wires fan out in the order of the rows. Another instance's wire arrives below them. */
 function storageRoute(layout: ClusterLayout, instance: MachinePlace, node: MachinePlace): Route {
@@ -48,8 +56,9 @@ function storageRoute(layout: ClusterLayout, instance: MachinePlace, node: Machi
       ? [rank * Math.min(21, (a.h * (layout.isNarrow ? 0.62 : 0.86)) / nodes.size), 0]
       : [Math.max(0, a.h / 2 - 16), Math.min(20, b.h * 0.27)];
   const gapX = instanceX + instanceW;
+  const isInner = isShielded(layout, a, 1);
   const [from, to] = [
-    { x: right(a), y: center(a).y + spread },
+    { x: right(a), y: isInner ? bottom(a) + GAP_TRACK_PX : center(a).y + spread },
     { x: b.x, y: nodePortY(node) + dropPx },
   ];
   const [fromEdge, toEdge, side] =
@@ -63,21 +72,25 @@ function storageRoute(layout: ClusterLayout, instance: MachinePlace, node: Machi
   if (b.x < nodeX) return curve(from, { x, y: from.y }, { x, y: from.y }, { x, y: toEdge });
   const levelX = gapX + wireColumnPx(layout) * (layout.isNarrow ? 1 : FAN_SHARE);
   const bendX = (gapX + levelX) / 2;
-  const path = new PathBuilder()
-    .lineTo(from.x, from.y)
-    .curveTo({ x: bendX, y: from.y }, { x: bendX, y: to.y }, levelX, to.y);
+  const start = new PathBuilder().lineTo(from.x, from.y);
+  const path = (isInner ? start.lineTo(gapX, from.y) : start).curveTo(
+    { x: bendX, y: from.y },
+    { x: bendX, y: to.y },
+    levelX,
+    to.y,
+  );
   return path.lineTo(to.x, to.y).toRoute();
 }
 
 /** The redo stream runs down a lane beside the replicas. A chip in an inner column is fed from above. */
 function streamRoute(layout: ClusterLayout, a: Rect, b: Rect): Route {
   const columnEnd = layout.instanceX + layout.instanceW;
-  const laneX = columnEnd - streamLanePx(layout) / 2;
+  const laneX = columnEnd - layout.lanePx / 2;
   const isAbove = a.y < b.y;
   const ends = (box: Rect, leavesDown: boolean): readonly Point[] => {
     if (right(box) > laneX) return [{ x: laneX, y: leavesDown ? bottom(box) : box.y }];
     const y = box.y + Math.min(22, box.h / 2);
-    if (right(box) > columnEnd - streamLanePx(layout) - 8)
+    if (!isShielded(layout, box, 1))
       return [
         { x: right(box), y },
         { x: laneX, y },
@@ -85,8 +98,8 @@ function streamRoute(layout: ClusterLayout, a: Rect, b: Rect): Route {
     const { x } = center(box);
     return [
       { x, y: box.y },
-      { x, y: box.y - 2.5 },
-      { x: laneX, y: box.y - 2.5 },
+      { x, y: box.y - GAP_TRACK_PX },
+      { x: laneX, y: box.y - GAP_TRACK_PX },
     ];
   };
   return elbowRoute([...ends(a, isAbove), ...ends(b, !isAbove).toReversed()]);
@@ -102,7 +115,7 @@ function marginRoute({ bands }: ClusterLayout, a: Rect, b: Rect, isStore: boolea
         { x, y: toY },
         { x: right(b), y: toY },
       ];
-  return elbowRoute([{ x: right(a), y: fromY }, { x, y: fromY }, ...end]);
+  return elbowRoute([{ x: right(a), y: fromY }, { x, y: fromY }, ...end], false);
 }
 
 /** A wire enters an instance at its middle, or below the zone's label if that is beside it. */
@@ -119,7 +132,9 @@ export function clientPoint(layout: ClusterLayout, instanceId: string): Point {
 
 /** Returns a route from outside the zones along their left edge, into an instance. */
 function sideRoute(layout: ClusterLayout, from: Point, box: Rect): Route {
-  const [x, y] = [layout.bands.x + (layout.isNarrow ? 4 : 6), entryY(layout, box)];
+  const isInner = isShielded(layout, box, -1);
+  const x = layout.bands.x + (layout.isNarrow ? 2 : 3);
+  const y = isInner ? bottom(box) + GAP_TRACK_PX : entryY(layout, box);
   const corners =
     from.y === y
       ? []
@@ -129,11 +144,14 @@ function sideRoute(layout: ClusterLayout, from: Point, box: Rect): Route {
         ];
   // On a wide screen, the wire starts at the edge of the client's dot.
   const start = from.x < x - CLIENT_RADIUS_PX ? { ...from, x: from.x + CLIENT_RADIUS_PX } : from;
-  return elbowRoute([start, ...corners, { x: box.x, y }]);
+  const end = isInner
+    ? [y, bottom(box)].map((endY) => ({ x: box.x + 14, y: endY }))
+    : [{ x: box.x, y }];
+  return elbowRoute([start, ...corners, ...end]);
 }
 
 function controlRoute(layout: ClusterLayout, control: Rect, { box, kind }: MachinePlace): Route {
-  if (kind === 'instance') return sideRoute(layout, { x: layout.bands.x + 6, y: control.y }, box);
+  if (kind === 'instance') return sideRoute(layout, { x: layout.bands.x + 3, y: control.y }, box);
   const [x, y] = [Math.min(right(control), layout.nodeX - 30), bottom(box) - 6];
   return curve({ x, y: control.y }, { x, y }, { x, y }, { x: box.x, y });
 }

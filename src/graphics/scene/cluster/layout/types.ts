@@ -10,6 +10,8 @@ export interface ClusterShape {
   readonly pinnedId: string | null;
   /** Among tiles, the nodes that have a wire from the writer. Their wires keep apart. */
   readonly wiredIds?: readonly string[];
+  /** The zone that needs space for the button that adds a replica. */
+  readonly offerAz?: string | undefined;
   readonly hasClient: boolean;
   readonly hasLine?: boolean;
   /** True if there must be space for the followed row's values. */
@@ -53,6 +55,8 @@ export interface Frame {
   readonly lineBox?: Rect;
   readonly instanceX: number;
   readonly instanceW: number;
+  /** The width of the lane beside the replicas, in which the writer's redo stream runs. */
+  readonly lanePx: number;
   readonly nodeX: number;
   readonly nodeW: number;
 }
@@ -64,8 +68,8 @@ export interface ZonePlace {
   readonly label: Rect;
   /** The center of the menu's icon. In a narrow label, it takes the power icon's place. */
   readonly menu?: Point;
-  /** Where a zone without instances offers to add a replica. */
-  readonly replicaSlot?: Rect;
+  /** The button that adds a replica. */
+  readonly replicaSlot?: Rect | null;
   /** The chip that counts the instances that do not fit. */
   readonly overflow: { readonly box: Rect; readonly ids: readonly string[] } | null;
 }
@@ -101,7 +105,7 @@ export interface InstancePlace extends MachinePlace {
   readonly pages: Rect | null;
   /** The page of the followed row, and the area for its labels. They take the place of `pages`. */
   readonly value?: { readonly page: Rect; readonly text: Rect | null };
-  /** The area of the writer's count, which may extend above and below the card. */
+  /** The area of the writer's count. */
   readonly count: Rect | null;
   /** On a phone, the count's words run under both the page and the hexagon. */
   readonly countLine?: Rect;

@@ -2,7 +2,7 @@ import type { Point } from '../../drawing/display-list.ts';
 import { center } from '../../drawing/geometry.ts';
 import type { ZonePlace } from './types.ts';
 
-/** A wider label spells out "Availability Zone", and still ends before the writer's hexagon. */
+/** A wider label spells out "Availability Zone". */
 export const LONG_LABEL_PX = 250;
 
 /** The power icon has a fixed place, so that its button does not move when the zone fails. */

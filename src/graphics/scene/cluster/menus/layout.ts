@@ -3,7 +3,7 @@
  * menu takes the place of its magnifier, which moves onto the corner of its page.
  */
 import type { Rect } from '../../drawing/display-list.ts';
-import { bottom, center, clamp, rect, right } from '../../drawing/geometry.ts';
+import { center, right } from '../../drawing/geometry.ts';
 import type {
   ClusterLayout,
   ClusterShape,
@@ -20,7 +20,6 @@ const MIN_NAME_PX = 46;
 /** The width of an ID such as “R12” and the menu's icon. */
 const MIN_SHARED_NAME_PX = 38;
 const MIN_PAGE_PX = 62;
-const REPLICA_SLOT_PX = { min: 24, max: 156 };
 
 const onPage = <Place extends MachinePlace>(place: Place, page: Rect): Place => ({
   ...place,
@@ -96,33 +95,16 @@ function withInstanceMenu(place: InstancePlace): InstancePlace {
   };
 }
 
-function withZoneMenu(place: ZonePlace, isVacant: boolean): ZonePlace {
-  const { label, band } = place;
+function withZoneMenu(place: ZonePlace): ZonePlace {
   const power = zonePowerPoint(place);
-  const hasSpace = power.x + ICON_PITCH_PX + 12 <= right(label);
-  const h = clamp(bottom(band) - bottom(label) - 8, 0, REPLICA_SLOT_PX.max);
-  return {
-    ...place,
-    menu: hasSpace ? { ...power, x: power.x + ICON_PITCH_PX } : power,
-    ...(isVacant &&
-      h >= REPLICA_SLOT_PX.min && { replicaSlot: rect(label.x, bottom(label), label.w, h) }),
-  };
+  const hasSpace = power.x + ICON_PITCH_PX + 12 <= right(place.label);
+  return { ...place, menu: hasSpace ? { ...power, x: power.x + ICON_PITCH_PX } : power };
 }
 
-export function withMenus(
-  layout: ClusterLayout,
-  shape: ClusterShape,
-  offersReplica: boolean,
-): ClusterLayout {
-  const isVacant = (k: number): boolean => {
-    const zone = shape.zones[k];
-    // On a phone, an opened node takes the instances' column.
-    const isCovered = layout.isNarrow && zone?.nodes.includes(shape.openedId ?? '');
-    return offersReplica && layout.instances.size > 0 && zone?.instances.length === 0 && !isCovered;
-  };
+export function withMenus(layout: ClusterLayout, shape: ClusterShape): ClusterLayout {
   return {
     ...layout,
-    zones: layout.zones.map((place, k) => withZoneMenu(place, isVacant(k))),
+    zones: layout.zones.map(withZoneMenu),
     nodes: new Map([...layout.nodes].map(([id, place]) => [id, withNodeMenu(place, shape)])),
     instances: new Map([...layout.instances].map(([id, place]) => [id, withInstanceMenu(place)])),
   };

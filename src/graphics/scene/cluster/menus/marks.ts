@@ -1,22 +1,34 @@
+import type { ReplicaOffer } from '../../../../analysis/cluster-model/model.ts';
 import type { Point, Rect } from '../../drawing/display-list.ts';
 import { center } from '../../drawing/geometry.ts';
 import { DOTS_PATH, drawIcon } from '../../drawing/icons.ts';
 import type { Pen } from '../../drawing/pen.ts';
-import { baselineAt, DASH, fitText, font } from '../marks.ts';
+import { baselineAt, DASH, font } from '../marks.ts';
 
 export function drawMenuIcon(pen: Pen, { x, y }: Point, sizePx: number, color: string): void {
   drawIcon(pen, ['menu', DOTS_PATH], x, y, sizePx, color);
 }
 
-export function drawReplicaSlot(pen: Pen, box: Rect): void {
+/** The count stands under the offer or, in a low button, after it. */
+export function drawReplicaSlot(pen: Pen, { count, action }: ReplicaOffer, box: Rect): void {
   const { colors } = pen;
-  const [face, { x, y }] = [font(box.w < 160 ? 13 : 15, 600), center(box)];
+  const { x, y } = center(box);
   const edge = { stroke: colors.ghost, width: 1.25, dash: DASH };
   pen.rect('slot', 'band', box, Math.min(11, box.h / 4), edge, 0.6);
-  const text = fitText(pen, ['+ Add a replica', '+ Replica'], face, box.w - 4);
-  pen.text('slot.name', text, x, baselineAt(y, face), {
+  const isStacked = box.h >= 34;
+  const [face, small] = [
+    font(box.w < 160 ? (isStacked ? 13 : 12) : isStacked ? 15 : 13, 600),
+    font(12),
+  ];
+  const countPx = isStacked ? 0 : pen.measure(count, small.font) + 5;
+  const text = pen.pickFittingText(
+    ['+ Add a replica', '+ Replica', '+'],
     face,
-    fill: colors.selected,
-    align: 'center',
-  });
+    box.w - countPx - 4,
+  );
+  const [textPx, dy] = [isStacked ? 0 : pen.measure(text, face.font) + 5, isStacked ? 8 : 0];
+  const fill = action.act ? colors.selected : colors.muted;
+  const style = { face: small, fill: colors.muted, align: 'center' } as const;
+  pen.text('name', text, x - countPx / 2, baselineAt(y - dy, face), { ...style, face, fill });
+  pen.text('count', count, x + textPx / 2, baselineAt(y + dy, face), style);
 }

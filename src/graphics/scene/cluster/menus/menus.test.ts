@@ -68,7 +68,7 @@ it.each([true, false])(
   },
 );
 
-it('only the empty zone of the sandbox offers a replica', () => {
+it('only the sandbox offers a replica, at first in its empty zone', () => {
   const offers = (hasMenus: boolean) =>
     draw(LAPTOP, {}, hasMenus).hitTargets.flatMap(({ action }) =>
       action?.act?.op === 'add-instance' ? action.act.az : [],

@@ -22,6 +22,7 @@ import type { ClusterDisplay } from '../display.ts';
 import { CLIENT, routeBetween, wireColumnPx } from '../layout/routes.ts';
 import type { ClusterLayout } from '../layout/types.ts';
 import { drawPageIcon, isDurableIn, redoPen } from '../marks.ts';
+import { readWiresOf } from '../replicas/read-wires.ts';
 import { drawValueMessage } from '../values/message.ts';
 import { wiresOf } from '../wires.ts';
 import { type Progress, progressOf } from './progress.ts';
@@ -92,7 +93,9 @@ const carriesDurable = ({ log }: ClusterModel, { kind, last, count }: FlightView
 export function routeFlights(model: ClusterModel, layout: ClusterLayout): readonly RoutedFlight[] {
   const { flights, client, services } = model;
   const wired = new Set(
-    wiresOf(model).flatMap(({ from, to }) => [`${from} ${to}`, `${to} ${from}`]),
+    [...wiresOf(model), ...readWiresOf(model).map(({ to }) => ({ from: CLIENT, to }))].flatMap(
+      ({ from, to }) => [`${from} ${to}`, `${to} ${from}`],
+    ),
   );
   const rebuilding = model.zones.flatMap(({ nodes }) =>
     nodes.flatMap(({ id, rebuild }) => (rebuild?.applied.length ? id : [])),

@@ -7,15 +7,15 @@ import type {
 } from '../../../../analysis/cluster-model/model.ts';
 import { formatCount, formatList } from '../../../../text/format.ts';
 import { quoteRowValue } from '../../../../text/word.ts';
-import { activityLines, EVICTIONS } from './memory.ts';
+import { activityLines, EVICTED } from './memory.ts';
 import { MAX_WORDS } from './word.ts';
 
 function describeMemory({ role, id, memory }: InstanceModel): string {
   if (!memory) return '';
-  const { cached, activity, eviction } = memory;
+  const { cached, activity, isEvicted } = memory;
   const page = cached ? `has ${quoteRowValue(cached.value)}` : 'does not have the page';
   const details = activityLines(activity).map(({ wordings }) => wordings[0]);
-  const cause = eviction ? [EVICTIONS[eviction][0]?.join(' ')] : [];
+  const cause = isEvicted ? [EVICTED[0]?.join(' ')] : [];
   return [`${role} ${id} ${page} in memory`, ...cause, ...details].join('; ');
 }
 

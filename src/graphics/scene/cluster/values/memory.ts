@@ -1,7 +1,6 @@
 /** Draws the followed row's page in an instance's card, and what the instance last did with it. */
 import type { Note, Wordings } from '../../../../analysis/cluster-model/model.ts';
 import type {
-  Eviction,
   MemoryValue,
   RowActivity,
   StreamActivity,
@@ -118,22 +117,18 @@ const RECORD_STATES: Readonly<Record<StreamActivity['kind'], Wordings>> = {
 };
 
 /** Each wording is a list of lines. */
-export const EVICTIONS: Readonly<Record<Eviction, readonly Wordings[]>> = {
-  timer: [
-    ['page evicted by', 'our own timer,', 'not Aurora’s'],
-    ['evicted by', 'our timer'],
-    ['evicted:', 'our timer'],
-    ['evicted'],
-  ],
-  'cache full': [['evicted:', 'cache full'], ['evicted']],
-};
+export const EVICTED: readonly Wordings[] = [
+  ['evicted to', 'make room'],
+  ['evicted', 'to make', 'room'],
+  ['evicted'],
+];
 
-function drawEviction(pen: Pen, eviction: Eviction, page: Rect): void {
+function drawEviction(pen: Pen, page: Rect): void {
   const [face, { x, y }] = [font(12), center(page)];
   const fits = (lines: Wordings): boolean =>
     lines.length * face.size <= page.h &&
     lines.every((line) => pen.measure(line, face.font) < page.w - 1);
-  EVICTIONS[eviction].find(fits)?.forEach((line, k, { length }) => {
+  EVICTED.find(fits)?.forEach((line, k, { length }) => {
     const lineY = y + (k - (length - 1) / 2) * Math.min(LINE_PX - 1, page.h / length);
     const style = { face, fill: pen.colors.text, align: 'center' } as const;
     pen.text(`page-evicted-${k}`, line, x, baselineAt(lineY, face), style);
@@ -151,14 +146,14 @@ export function drawMemory(
   pen: Pen,
   memory: MemoryValue,
   place: InstancePlace,
-  note: Note | null,
+  hasNote: boolean,
 ): void {
   if (!place.value) return;
   const { page, text } = place.value;
-  const { cached, activity, eviction } = memory;
+  const { cached, activity, isEvicted } = memory;
   const { pageStroke, lineStrong } = pen.colors;
   drawValuePage(pen, 'page', cached, page, cached ? pageStroke : lineStrong);
-  if (eviction) drawEviction(pen, eviction, page);
+  if (isEvicted) drawEviction(pen, page);
   if (!text) return;
   const label: Line = { wordings: placeWordings(memory), tone: 'plain', isPlace: true };
   const lines = [
@@ -166,7 +161,7 @@ export function drawMemory(
     ...activityLines(activity),
   ];
   // Labels under the page share their space with the note, which matters more.
-  const h = note && place.note && overlaps(place.note, text) ? place.note.y - text.y : text.h;
+  const h = hasNote && place.note && overlaps(place.note, text) ? place.note.y - text.y : text.h;
   const slot = recordSlot(place);
   if (slot && isStreamActivity(activity))
     drawRecordLabel(pen, activity, slot, { ...text, h }, page);

@@ -6,7 +6,6 @@ import type { Point, Rect } from '../../drawing/display-list.ts';
 import { bottom, center, clamp, insetRect, overlaps, rect, right } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
 import type { Route } from '../../drawing/route.ts';
-import { streamLanePx } from '../layout/instances.ts';
 import type { ClusterLayout } from '../layout/types.ts';
 import { spreadBoxes } from './spread.ts';
 import { drawValuePage, drawWord, recordWidth, recordWordings } from './word.ts';
@@ -43,12 +42,12 @@ function spanOf(
   const columnEnd = instanceX + instanceW;
   if (kind === 'redo' && layout.routeToTile) return [columnEnd + 2, route.pointAt(1).x];
   if (kind === 'redo') return [columnEnd + (isNarrow ? -6 : 4), nodeX];
-  if (kind === 'page') return [columnEnd - 2, nodeX + 6];
+  if (kind === 'page') return [Math.min(columnEnd, route.pointAt(1).x) - 2, nodeX + 6];
   if (kind !== 'stream') return [columnEnd, right(bands)];
   // Between two cards, the redo stream leaves a phone's narrow column of wires to the other messages.
   if (isNarrow && instances.size === 2) return [instanceX + NARROW_ZONE_LABEL_PX, columnEnd - 7];
   if (instances.size === 2 && !hasWireLabel) return [instanceX, columnEnd + 2];
-  return [columnEnd - streamLanePx(layout) + (isNarrow ? -4 : 12), right(bands)];
+  return [columnEnd - layout.lanePx + (isNarrow ? -4 : 12), right(bands)];
 }
 
 /** A message on the redo stream starts outside the writer, where it covers none of the count. */

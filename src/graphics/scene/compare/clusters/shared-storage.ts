@@ -42,7 +42,7 @@ export function sharedStorageParts(
   const emptyPages = running.flatMap(({ id, memory }) => {
     const { value, note } = layout.instances.get(id) ?? {};
     // In a low card, a note can take the page's place.
-    return memory && !memory.cached && !memory.eviction && value && value.page.y !== note?.y
+    return memory && !memory.cached && !memory.isEvicted && value && value.page.y !== note?.y
       ? value.page
       : [];
   });

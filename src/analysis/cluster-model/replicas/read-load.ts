@@ -1,0 +1,84 @@
+/** Derives where the workload's reads go, and how far each replica is behind the writer. */
+
+import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
+import type { InstanceView } from '../../../sim/aurora/view/view.ts';
+import { LOAD_GENERATOR_ID } from '../../../sim/aurora/volume/topology.ts';
+import { isNodeReachable, isReplicaCutOff, isUp } from '../../../status/components/nodes.ts';
+import { formatCount } from '../../../text/format.ts';
+import type { Context } from '../context.ts';
+import type { Note, ReadLoad, Wordings } from '../model.ts';
+
+/** A failed read and its retry are over within milliseconds, so they stay in view this long. */
+const LINGER_US = 300_000;
+const MAX_EVENTS = 1_000;
+/** A percentage of fewer reads would claim a precision that it does not have. */
+const MIN_READS_FOR_PERCENT = 100;
+
+const FAILED: Note = { wordings: ['a read failed', 'read failed', 'failed'], tone: 'fail' };
+
+function incidentOf(note: AuroraNote): readonly [instance: string, Note] | null {
+  if (note.type === 'read-failed') return [note.instance, FAILED];
+  if (note.type !== 'read-retried') return null;
+  const wordings = [`read retried from ${note.from}`, 'read retried', 'retry'];
+  return [note.to, { wordings, tone: 'page' }];
+}
+
+/** Returns the latest failure or retry of a read at each instance that has just had one. */
+function recentIncidents({ view, eventsNewestFirst }: Context): ReadonlyMap<string, Note> {
+  const incidents: (readonly [string, Note])[] = [];
+  let age = 0;
+  for (const { timeUs, envelope, notes } of eventsNewestFirst()) {
+    if (++age > MAX_EVENTS || timeUs < view.timeUs - LINGER_US) break;
+    if (envelope.to === LOAD_GENERATOR_ID)
+      incidents.unshift(...notes.map(incidentOf).filter((each) => each !== null));
+  }
+  return new Map(incidents);
+}
+
+/** The counts restart when the replicas change, so they are given as counts until they are large. */
+function shareWordings(
+  { reads, total }: NonNullable<InstanceView['readShare']>,
+  isOnlyTarget: boolean,
+): Wordings {
+  if (isOnlyTarget) return ['gets all reads', 'all reads'];
+  if (total === 0) return ['gets reads'];
+  if (total < MIN_READS_FOR_PERCENT)
+    return [`${reads} of ${formatCount(total, 'read')}`, `${reads}/${total}`];
+  const percent = `${Math.round((100 * reads) / total)}%`;
+  return [`${percent} of reads`, percent];
+}
+
+/** A replica measures its lag when redo arrives, so without redo the last figure is out of date. */
+export function lagNote({ view, writer, hides }: Context, replica: InstanceView): Note | null {
+  const { lagUs, slow } = replica;
+  const isFed = writer && isNodeReachable(writer) && isUp(replica);
+  if (lagUs <= 0 || !isFed || isReplicaCutOff(view, replica)) return null;
+  if (hides('replica stream') || hides('replica lag')) return null;
+  const lag = lagUs < 1e6 ? `${(lagUs / 1e3).toFixed(1)} ms` : `${(lagUs / 1e6).toFixed(1)} s`;
+  return { wordings: [`${lag} behind`, `${lag} lag`, lag], tone: slow ? 'warn' : 'plain' };
+}
+
+function readsAt(
+  instance: InstanceView,
+  isOnlyTarget: boolean,
+  incident: Note | undefined,
+): Omit<ReadLoad, 'lag'> {
+  const { readShare } = instance;
+  if (incident === FAILED) return { wire: 'failed', share: incident };
+  if (!readShare) return { wire: null, share: null };
+  // The driver keeps sending reads to a dead replica until one of them fails.
+  if (!isNodeReachable(instance)) return { wire: 'broken', share: null };
+  const wordings = shareWordings(readShare, isOnlyTarget);
+  return { wire: 'open', share: incident ?? { wordings, tone: 'page' } };
+}
+
+/** Returns a function that derives an instance's load, or null if the picture shows none. */
+export function createLoadDeriver(context: Context): ((instance: InstanceView) => ReadLoad) | null {
+  if (!context.shows('read load')) return null;
+  const incidents = recentIncidents(context);
+  const isOnlyTarget = context.view.instances.filter(({ readShare }) => readShare).length === 1;
+  return (instance) => ({
+    ...readsAt(instance, isOnlyTarget, incidents.get(instance.id)),
+    lag: lagNote(context, instance),
+  });
+}

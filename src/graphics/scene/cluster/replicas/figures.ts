@@ -1,0 +1,45 @@
+/** Draws an instance's share of the reads and its lag, in what its note leaves of their line. */
+import type { Note, ReadLoad } from '../../../../analysis/cluster-model/model.ts';
+import type { Rect } from '../../drawing/display-list.ts';
+import { center, right } from '../../drawing/geometry.ts';
+import type { Pen } from '../../drawing/pen.ts';
+import { baselineAt, font, textColor } from '../marks.ts';
+
+const GAP_PX = 7;
+const faceOf = (note: Note | null) => font(12, note?.tone === 'plain' ? 500 : 600);
+
+/** Returns the pairs of wordings to try. A lag that warns outlasts the share, and otherwise yields to it. */
+function candidates({ share, lag }: ReadLoad): readonly (readonly [string, string])[] {
+  const [shares, lags] = [share?.wordings ?? [], lag?.wordings ?? []];
+  const pairs = shares.flatMap((first) => lags.map((second) => [first, second] as const));
+  const [sharesAlone, lagsAlone] = [
+    shares.map((each) => [each, ''] as const),
+    lags.map((each) => ['', each] as const),
+  ];
+  return lag?.tone === 'warn'
+    ? [...pairs, ...lagsAlone, ...sharesAlone]
+    : [...pairs, ...sharesAlone, ...lagsAlone];
+}
+
+export function drawFigures(pen: Pen, load: ReadLoad, line: Rect, notePx: number): void {
+  const { share, lag } = load;
+  const x = line.x + (notePx && notePx + GAP_PX);
+  const [shareFace, lagFace] = [faceOf(share), faceOf(lag)];
+  // A narrow digit must not make a longer wording fit for a moment.
+  const widthOf = (text: string, face: typeof lagFace) =>
+    pen.measure(text.replace(/\d/g, '0'), face.font);
+  const [first = '', second = ''] =
+    candidates(load).find(
+      ([a, b]) =>
+        widthOf(a, shareFace) + (a && b ? GAP_PX : 0) + widthOf(b, lagFace) <= right(line) - x,
+    ) ?? [];
+  const y = baselineAt(center(line).y, shareFace);
+  if (share)
+    pen.text('share', first, x, y, { face: shareFace, fill: textColor(pen.colors, share.tone) });
+  if (lag)
+    pen.text('lag', second, right(line), y, {
+      face: lagFace,
+      fill: textColor(pen.colors, lag.tone),
+      align: 'right',
+    });
+}

@@ -73,7 +73,7 @@ describe.each([
   it('says that the page was evicted, and then discards its record', () => {
     const [, evicted] = changes.find(([, b]) => !b.page)!;
     const later = frames.slice(frames.indexOf(evicted)).slice(0, 15);
-    for (const { text } of later) expect(text(/^R1\./)).toMatch(/evicted to make room/);
+    for (const { text } of later) expect(text(/^R1\./)).toMatch(/evicted (to make|for) room/);
     expect(later.some(({ text }) => text(/^R1\./).includes('discarded'))).toBe(true);
   });
 

@@ -119,7 +119,7 @@ const RECORD_STATES: Readonly<Record<StreamActivity['kind'], Wordings>> = {
 /** Each wording is a list of lines. */
 export const EVICTED: readonly Wordings[] = [
   ['evicted to', 'make room'],
-  ['evicted', 'to make', 'room'],
+  ['evicted', 'for room'],
   ['evicted'],
 ];
 

@@ -16,7 +16,7 @@ export interface EntryClause {
   readonly text: string;
   /** Identifies a state that consecutive actions can share. An outage, a loss or a reply has none. */
   readonly fact?: string;
-  /** True if it qualifies the figure before it. The caption and the list state it once between them. */
+  /** True if it qualifies the figure before it. The list states it below its entries. */
   readonly isCaveat?: true;
 }
 
@@ -45,7 +45,7 @@ export interface AccountEntry {
   readonly keywords?: readonly string[];
   /** True if the title names a machine that was the writer at the time. */
   readonly targetsWriter?: boolean;
-  /** One line, such as "Three nodes left, four needed: writes stopped." */
+  /** One line with its caveats, such as "Three nodes left, four needed: writes stopped." */
   readonly consequence: string;
   /** The sentences of the consequence. The first is the immediate one. */
   readonly clauses: readonly EntryClause[];

@@ -26,7 +26,7 @@ function read(script: readonly TimedActs[], endMs: number, changes: Partial<Clus
     writes,
     stops: writes.filter(({ kind }) => kind === 'stopped').length,
     summary: plain(`${summary?.headline} ${summary?.detail}`),
-    lines: listLines(entries, summary?.caveat).map(plain),
+    lines: listLines(entries).map(plain),
   };
 }
 

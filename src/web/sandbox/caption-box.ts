@@ -36,8 +36,8 @@ export class CaptionBox {
   readonly #prompt = createElement('span', styles['prompt']);
   readonly #buttons = [0, 1, 2, 3].map((k) => createButton('link', () => this.#links[k]?.[1]()));
   readonly linkRow = createElement('div', styles['links'], ...this.#buttons);
-  /** The part of the shown detail that qualifies a figure. */
-  caveat: string | undefined;
+  /** The shown headline and detail. */
+  text = '';
   #phrase: string | undefined;
   #links: readonly CaptionLink[] = [];
   #renderedKey = '';
@@ -82,13 +82,13 @@ export class CaptionBox {
   }
 
   render(
-    { id, headline, detail, prompt = '', sql = '', subject, caveat }: Caption,
+    { id, headline, detail, prompt = '', sql = '', subject }: Caption,
     links: readonly CaptionLink[],
     isTicking = false,
   ): void {
     const before = this.#links;
     this.#links = links;
-    this.caveat = caveat;
+    this.text = `${headline} ${detail}`;
     const phrase = subject?.phrase;
     const key = [id, phrase, sql, headline, detail, prompt, ...links.map(([label]) => label)].join(
       '|',

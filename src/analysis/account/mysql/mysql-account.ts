@@ -20,7 +20,7 @@ import { isCrash, MYSQL_NOMINAL_WAIT_US, type MysqlClientRecorder } from './mysq
 
 export interface MysqlPhrase extends Pick<AccountEntry, 'tone'> {
   readonly text: string;
-  /** Follows the time of the run's first failover. */
+  /** Qualifies the time of the run's first failover. */
   readonly caveat?: string;
 }
 

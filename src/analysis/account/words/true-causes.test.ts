@@ -13,7 +13,8 @@ import {
 import { presetWith, type TimedActs } from '../clients/record-clients.testkit.ts';
 import { computeAccount } from '../compute-account.ts';
 import { kill, restart } from '../without/without.testkit.ts';
-import { listLines } from './list-lines.ts';
+import { findUnstated } from '../stated-caveats.ts';
+import { caveatsOfEntries, listLines } from './list-lines.ts';
 
 const THREE = ['A1', 'B1', 'C1'].map(kill);
 const PROMOTE: Act = { op: 'promote', target: 'R1' };
@@ -33,7 +34,8 @@ function read(run: Run, endMs: number) {
   const { summary, entries, writes, reads } = computeAccount(run, endOfInstant(millis(endMs)));
   const plain = (text: string) => text.replace(/\s/g, ' ');
   const { id, headline, detail, claim, caveat = '' } = summary!;
-  const column = plain([headline, detail, ...listLines(entries, caveat)].join(' '));
+  const note = findUnstated(detail, caveatsOfEntries(entries));
+  const column = plain([headline, detail, ...listLines(entries), ...note].join(' '));
   const lines = entries.map(({ consequence }) => plain(consequence));
   const caveats = [...writes, ...reads].flatMap(({ caveat }) => (caveat ? plain(caveat) : []));
   return {

@@ -1,11 +1,14 @@
 import { shallow } from 'zustand/vanilla/shallow';
 import type { AccountEntry } from '../../../analysis/account/account.ts';
 import type { MysqlAccount } from '../../../analysis/account/mysql/mysql-account.ts';
+import { findUnstated, hasCaveat, splitSentences } from '../../../analysis/account/stated-caveats.ts';
+import { caveatsOfEntries } from '../../../analysis/account/words/list-lines.ts';
+import { shownCaveatsOf, showCaveats } from '../../../app/account/shown-caveats.ts';
 import { accountFeedOf } from '../../../app/account/account-feed.ts';
 import { entryViewerOf } from '../../../app/account/entry-viewer.ts';
 import { includeAgain, leaveOut } from '../../../app/account/leave-out.ts';
 import { mysqlAccountStoreOf } from '../../../app/account/mysql-account-store.ts';
-import { createButton, createElement } from '../../../graphics/host/dom.ts';
+import { createButton, createElement, setText } from '../../../graphics/host/dom.ts';
 import { comparePositions } from '../../../sim/engine/time.ts';
 import type { SandboxPage } from '../sandbox-page.ts';
 import styles from './account.module.css';
@@ -27,6 +30,7 @@ export function followAccount(page: SandboxPage, render: () => void): () => void
     accountFeedOf(page.playerHandle).state,
     entryViewerOf(page.playerHandle.player),
     mysqlAccountStoreOf(page.playerHandle.player),
+    shownCaveatsOf(page.playerHandle.player),
   ];
   const subscriptions = stores.map((store) => store.subscribe(render));
   render();
@@ -50,11 +54,14 @@ export class AccountSection {
     styles['empty'],
     'Your actions and their results appear here.',
   );
+  readonly #caveats = createElement('p', styles['caveats']);
+  /** The text of the note below the entries, and of MySQL's phrases that include a caveat. */
+  #statedCaveats = '';
   #shown:
     | {
         readonly entries: readonly AccountEntry[];
         readonly current: number;
-        readonly caveat: string | undefined;
+        readonly stated: string;
         readonly mysql: MysqlAccount | null;
       }
     | undefined;
@@ -97,6 +104,7 @@ export class AccountSection {
     }));
     this.anchor = new ListAnchor({
       list: this.#list.root,
+      note: this.#caveats,
       links: this.linkRow,
       caption: page.captionBox.root,
     });
@@ -106,7 +114,7 @@ export class AccountSection {
     this.root.append(
       this.#empty,
       this.#list.root,
-
+      this.#caveats,
       this.linkRow,
       this.progress.root,
     );
@@ -131,7 +139,13 @@ export class AccountSection {
       );
     if (focused && (!focused.isConnected || focused.closest('[hidden]'))) this.root.focus();
     this.anchor.restore();
+    showCaveats(player, 'list', this.#statedCaveats);
   };
+
+  /** Call this when the section leaves the screen, so that the strip states its caveats again. */
+  withdrawCaveats(): void {
+    showCaveats(this.#page.playerHandle.player, 'list', '');
+  }
 
   /** A summary is about all entries, so none is current. */
   #currentIndex(entries: readonly AccountEntry[]): number {
@@ -143,14 +157,26 @@ export class AccountSection {
     return isSummary ? -1 : entries.findLastIndex(({ at }) => comparePositions(at, position) <= 0);
   }
 
+  #renderCaveats(entries: readonly AccountEntry[], stated: string, mysql: MysqlAccount | null): void {
+    const phrases = [...(mysql?.phrases.values() ?? [])];
+    const note = findUnstated(stated, [
+      ...phrases.flatMap(({ caveat = '' }) => splitSentences(caveat)),
+      ...caveatsOfEntries(entries),
+    ]).join(' ');
+    setText(this.#caveats, note);
+    this.#statedCaveats = [note, ...phrases.map(({ text }) => text).filter(hasCaveat)].join(' ');
+  }
+
   #renderEntries(entries: readonly AccountEntry[]): void {
     const before = this.#shown;
     const current = this.#currentIndex(entries);
-    const { caveat } = this.#page.captionBox;
-    const mysql = mysqlAccountStoreOf(this.#page.playerHandle.player).getState();
-    this.#shown = { entries, current, caveat, mysql };
+    const { captionBox, playerHandle } = this.#page;
+    const stated = `${shownCaveatsOf(playerHandle.player).getState().picture} ${captionBox.text}`;
+    const mysql = mysqlAccountStoreOf(playerHandle.player).getState();
+    this.#shown = { entries, current, stated, mysql };
     if (shallow(before, this.#shown)) return;
-    this.#list.render(entries, current, caveat, mysql?.phrases);
+    this.#list.render(entries, current, mysql?.phrases);
+    this.#renderCaveats(entries, stated, mysql);
     const hasChanged =
       current !== before?.current ||
       entries[current]?.consequence !== before.entries[current]?.consequence;

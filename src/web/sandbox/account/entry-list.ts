@@ -37,17 +37,6 @@ interface RowState {
   readonly showsToggle: boolean;
 }
 
-function createPhrase() {
-  const result = createElement('div', styles['mysql']);
-  const note = createElement('div', styles['mysql']);
-  const render = ({ text, tone, caveat = '' }: MysqlPhrase): void => {
-    setText(result, text);
-    setText(note, caveat);
-    result.dataset['writes'] = tone;
-  };
-  return { lines: [result, note], render };
-}
-
 function createRow(entry: AccountEntry, actions: EntryActions) {
   let shown = entry;
   let renderedKey = '';
@@ -56,15 +45,15 @@ function createRow(entry: AccountEntry, actions: EntryActions) {
   const goTo = createButton(styles['goTo'], () => actions.goTo(shown), number, ' ', title);
   const toggle = createButton('link', () => shown.action && actions.toggle(shown.action));
   const consequence = createElement('p', undefined);
-  const phrase = createPhrase();
-  const root = createElement('li', styles['entry'], goTo, toggle, consequence, ...phrase.lines);
+  const phrase = createElement('div', styles['mysql']);
+  const root = createElement('li', styles['entry'], goTo, toggle, consequence, phrase);
   guardDoubleClicks(toggle, () => getText(toggle));
   const render = (next: AccountEntry, state: RowState): void => {
     const { line, mysql, isCurrent, isTabStop, showsToggle } = state;
     shown = next;
     const { action, tone, isAhead } = next;
     const status = action?.status ?? 'automatic';
-    const texts = [action?.number, next.title, line, mysql.text, mysql.caveat];
+    const texts = [action?.number, next.title, line, mysql.text];
     const key = [...texts, status, tone, isAhead, isCurrent, isTabStop, showsToggle].join('|');
     if (key === renderedKey) return;
     renderedKey = key;
@@ -72,7 +61,8 @@ function createRow(entry: AccountEntry, actions: EntryActions) {
     setText(number, String(action?.number ?? ''));
     setText(title, next.title);
     setText(consequence, line, markNodeNames(line));
-    phrase.render(mysql);
+    setText(phrase, mysql.text);
+    phrase.dataset['writes'] = mysql.tone;
     setText(toggle, label);
     Object.assign(root.dataset, { status, tone, ahead: String(isAhead) });
     root.toggleAttribute('data-shows-toggle', showsToggle);
@@ -99,11 +89,10 @@ export class EntryList {
   render(
     entries: readonly AccountEntry[],
     current: number,
-    captionCaveat?: string,
     phrases?: MysqlAccount['phrases'],
   ): void {
     const before = this.#rows;
-    const lines = listLines(entries, captionCaveat);
+    const lines = listLines(entries);
     const offered =
       entries.slice(0, current + 1).findLast(canLeaveOut) ?? entries.find(canLeaveOut);
     this.#rows = new Map(

@@ -5,6 +5,8 @@
 
 interface Parts {
   readonly list: HTMLElement;
+  /** The caveats between the list and the links. */
+  readonly note: HTMLElement;
   /** The row of links below the list. */
   readonly links: HTMLElement;
   /** The caption above the list. */
@@ -41,13 +43,14 @@ export class ListAnchor {
 
   #hold({ pointerType, target, currentTarget }: PointerEvent): void {
     if (pointerType === 'touch') return;
-    const { list, links, caption } = this.#parts;
+    const { list, note, links, caption } = this.#parts;
     const row = currentTarget === list ? (target as Element).closest('li') : null;
     caption.style.setProperty('--held-height', getComputedStyle(caption).height);
     // The bar below can grow, which must not push a link under the mouse.
     const reachPx = row ? row.getBoundingClientRect().bottom - topOf(list) : 0;
     list.style.minHeight = `${Math.min(list.clientHeight, reachPx)}px`;
-    list.style.height = currentTarget === links ? getComputedStyle(list).height : '';
+    for (const part of [list, note])
+      part.style.height = currentTarget === links ? getComputedStyle(part).height : '';
     this.#anchorAt(row);
   }
 
@@ -71,6 +74,7 @@ export class ListAnchor {
     this.#anchor = null;
     this.#shift(0);
     Object.assign(this.#parts.list.style, { height: '', minHeight: '' });
+    this.#parts.note.style.height = '';
     this.#parts.caption.style.removeProperty('--held-height');
   }
 }

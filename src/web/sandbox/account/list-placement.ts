@@ -58,6 +58,7 @@ export class ListPlacement {
       this.#section.anchor.release();
       this.#hasColumn.removeEventListener('change', this.#render);
       unfollow();
+      this.#section.withdrawCaveats();
     };
   }
 
@@ -108,6 +109,7 @@ export class ListPlacement {
     if (root.contains(document.activeElement)) focusMainButton();
     anchor.release();
     root.remove();
+    this.#section.withdrawCaveats();
   }
 
   #renderOpener(hasOutline: boolean): void {

@@ -38,7 +38,7 @@ async function readAll(run: Run, acts: readonly Act[], ms = 300): Promise<readon
     }
     const { summary, entries } = computeAccount(player.run(), player.position());
     texts.add(`${summary?.headline} ${summary?.detail}`);
-    for (const line of listLines(entries, summary?.caveat)) texts.add(line);
+    for (const line of listLines(entries)) texts.add(line);
   }
   return [...texts];
 }

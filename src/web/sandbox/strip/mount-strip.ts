@@ -23,6 +23,8 @@ import {
   type Position,
   START_POSITION,
 } from '../../../sim/engine/time.ts';
+import { shownCaveatsOf } from '../../../app/account/shown-caveats.ts';
+import { hasCaveat, splitSentences } from '../../../analysis/account/stated-caveats.ts';
 import { focusMainButton } from '../../frame/bar.ts';
 import type { PlaybackBar } from '../../frame/playback-bar.ts';
 import { holdsSpokenValue, TIME_REFRESH_MS } from '../../frame/playback-controls.ts';
@@ -36,7 +38,7 @@ import { bindKeys, bindScrubbing, SLIDER_STEPS } from './scrubbing.ts';
 import { sharedAxisOf } from './shared-axis.ts';
 import { StepButton } from './step-button.ts';
 import styles from './strip.module.css';
-import { listLanes, percent, StripRows } from './strip-rows.ts';
+import { listLanes, percent, StripRows, withUnstatedCaveats } from './strip-rows.ts';
 import { describeCommit, describeEntries, describeTime } from './strip-text.ts';
 import { borrowIdleTime } from './widen-writes.ts';
 
@@ -55,6 +57,7 @@ class Strip {
   readonly #bar: PlaybackBar;
   readonly #player: RunPlayer;
   readonly #feed;
+  readonly #caption: SandboxPage['captionBox'];
   readonly #shared;
   readonly #measure: (text: string) => number;
   readonly #rows = new StripRows();
@@ -81,6 +84,7 @@ class Strip {
     const { slider } = bar.playback;
     this.#bar = bar.playback;
     this.#player = player;
+    this.#caption = page.captionBox;
     this.#feed = accountFeedOf(playerHandle).state;
     this.#shared = sharedAxisOf(page);
     this.#measure = (text) => host.viewport.measure(text, FONT);
@@ -175,7 +179,9 @@ class Strip {
     const state = this.#feed.getState();
     const edgeUs = player.edge().timeUs;
     const mysql = this.#mysql;
-    const inputs = [state, mysql, edgeUs, tools, player.run(), this.#isDragging, this.#hasNames()];
+    const stated = this.#statedCaveats();
+    const modes = [tools, this.#isDragging, this.#hasNames()];
+    const inputs = [state, mysql, stated, edgeUs, player.run(), ...modes];
     if (inputs.every((input, k) => input === this.#drawnInputs[k])) return;
     this.#drawnInputs = inputs;
     strip.toggleAttribute('data-three-lanes', Boolean(mysql && state.account?.reads.length));
@@ -189,10 +195,17 @@ class Strip {
     const untilUs = account && isBehind ? account.untilUs : edgeUs;
     const space = this.#space();
     const marks = placeMarks(space, account?.entries ?? []);
+    const lanes = withUnstatedCaveats(listLanes(accounts, mysql), stated);
     if (this.#widthPx > 0)
-      this.#rows.draw(space, listLanes(accounts, mysql), marks, untilUs, this.#hasNames());
+      this.#rows.draw(space, lanes, marks, untilUs, this.#hasNames());
     const { axis, widthPx } = space;
     this.#shared.setState({ drawing: { axis, widthPx, account, isBehind, untilUs, marks } });
+  }
+
+  /** Leaves out the caption's other sentences, whose changes need no new drawing. */
+  #statedCaveats(): string {
+    const { picture, list } = shownCaveatsOf(this.#player).getState();
+    return [picture, list, ...splitSentences(this.#caption.text).filter(hasCaveat)].join(' ');
   }
 
   /** A narrow strip leaves out the name of its only lane. */
@@ -301,6 +314,9 @@ export function mountStrip(page: SandboxPage): void {
   // A new account can wait for the tools' next refresh, but not for the next still frame.
   const isUrgent = (): boolean => !page.hasTools || page.playerHandle.reducedMotion();
   page.whileShown(() => strip.stepButton.follow(page.bar.playback.strip));
-  for (const store of [state, mysqlAccountStoreOf(page.playerHandle.player)])
+  const { player } = page.playerHandle;
+  for (const store of [state, mysqlAccountStoreOf(player), shownCaveatsOf(player)])
     page.whileShown(() => store.subscribe(() => strip.render(isUrgent())));
+  // A new caption can take over a caveat, or leave it to the strip. Playback redraws anyway.
+  page.whileShown(() => page.rendered.subscribe(() => player.isPlaying() || strip.render()));
 }

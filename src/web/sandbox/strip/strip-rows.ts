@@ -1,6 +1,7 @@
 import type { Account } from '../../../analysis/account/account.ts';
 import type { Stretch, Success } from '../../../analysis/account/clients/experience.ts';
 import type { MysqlAccount } from '../../../analysis/account/mysql/mysql-account.ts';
+import { findUnstated } from '../../../analysis/account/stated-caveats.ts';
 import { createElement, setText, setTickingText } from '../../../graphics/host/dom.ts';
 import type { AppendLog } from '../../../sim/engine/containers/append-log.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
@@ -10,8 +11,8 @@ import { type Box, layOutLane, layOutMarks, type Mark, type StripSpace } from '.
 import styles from './strip.module.css';
 import type { Requests } from './strip-text.ts';
 
-/** The note's width, with room for half of the handle's grip. */
-const NOTE_PX = 88;
+/** Half of the handle's grip, and a margin. */
+const GRIP_PX = 16;
 
 export const percent = (fraction: number): string => `${(100 * fraction).toFixed(2)}%`;
 
@@ -52,6 +53,27 @@ export function listLanes(
   return [...lanes, isBehind ? { ...lane, untilUs } : lane];
 }
 
+/** Keeps only those caveats of the stops of writes that the rest of the screen does not state. */
+export const withUnstatedCaveats = (lanes: readonly Lane[], stated: string): readonly Lane[] =>
+  lanes.map((lane) => ({
+    ...lane,
+    stretches: lane.stretches.map((each) =>
+      each.caveat && lane.requests === 'writes'
+        ? { ...each, caveat: findUnstated(stated, each.caveat.split(', ')).join(', ') }
+        : each,
+    ),
+  }));
+
+/** Returns the line below the lanes. A narrow strip has space for only one of its two parts. */
+export function noteOf(space: StripSpace, lanes: readonly Lane[]): string {
+  const caveats = lanes
+    .flatMap(({ requests, stretches }) => (requests === 'writes' ? stretches : []))
+    .flatMap(({ caveat }) => (caveat ? caveat.split(', ') : []));
+  const footnote = caveats.length > 0 ? `* ${[...new Set(caveats)].join(', ')}` : '';
+  const both = `${isToScale(space.axis) ? '' : 'not to scale'}    ${footnote}`.trim();
+  return footnote && space.measure(both) > space.widthPx ? footnote : both;
+}
+
 /** Keeps `count` children in `parent`. They are reused, so that unchanged text keeps its translation. */
 function childrenOf(parent: HTMLElement, count: number): readonly HTMLElement[] {
   while (parent.children.length > count) parent.lastElementChild?.remove();
@@ -74,6 +96,7 @@ export class StripRows {
     this.#note,
   );
   readonly #drawn = new WeakMap<HTMLElement, string>();
+  #notePx = 0;
   marks: readonly Mark[] = [];
 
   constructor() {
@@ -99,12 +122,14 @@ export class StripRows {
       const dots = lane.commits ? layOutDots(space, lane.commits, boxes, lane.isTall) : [];
       this.#drawRow(row, [...boxes, ...dots], space);
     }
-    setText(this.#note, isToScale(space.axis) ? '' : 'not to scale');
+    const note = noteOf(space, lanes);
+    setText(this.#note, note);
+    this.#notePx = Math.min(space.measure(note) + GRIP_PX, space.widthPx / 2);
   }
 
   /** Moves the note to the other end while the handle's grip is near it. */
   makeWayFor(handlePx: number): void {
-    this.#note.toggleAttribute('data-displaced', handlePx < NOTE_PX);
+    this.#note.toggleAttribute('data-displaced', handlePx < this.#notePx);
   }
 
   /** True at the height of the reads, or of the run that this one is compared with. */

@@ -34,6 +34,8 @@ export function stretchLabels(stretch: Piece, requests: Requests): readonly stri
 function describeStretch(stretch: Piece, requests: Requests): string | undefined {
   const { count, medianWaitUs } = stretch;
   const [label] = stretchLabels(stretch, requests);
+  if (label && requests === 'writes' && stretch.caveat)
+    return `${label.replace('*', '')}, ${stretch.caveat}`;
   if (label || count === 0) return label && inOneLine(label);
   const total = formatCount(count, requests === 'writes' ? 'commit' : 'read');
   if (medianWaitUs === null) return total;
@@ -54,11 +56,13 @@ function outageLabels(
 ): readonly string[] {
   // No read followed, so the stretch ends before the outage may have.
   if (requests === 'reads' && isAbandoned) return ['some failed', 'failed'];
-  const length = formatSpan(toUs - fromUs);
+  // The caveat of a stop of writes is the strip's footnote.
+  const hasFootnote = requests === 'writes' && caveat;
+  const length = formatSpan(toUs - fromUs) + (hasFootnote ? '*' : '');
   // Reads can fail at one replica while another one answers.
   const word = requests === 'reads' && count > 0 ? 'some stopped' : 'stopped';
   const full = `${word} for ${length}${isOpen ? ' so far' : ''}`;
-  return [...(caveat ? [`${full}, ${caveat}`] : []), full, `${word}\n${length}`, length];
+  return [...(caveat && !hasFootnote ? [`${full}, ${caveat}`] : []), full, `${word}\n${length}`, length];
 }
 
 export const inOneLine = (label: string): string => label.replace('\n', ' ');

@@ -2,6 +2,9 @@
 
 import { useContext, useLayoutEffect } from 'react';
 import { useStore } from 'zustand';
+import { isStatedIn, splitSentences } from '../../../analysis/account/stated-caveats.ts';
+import { shownCaveatsOf } from '../../../app/account/shown-caveats.ts';
+import { FAILOVER_TIME_CAVEAT } from '../../../text/failover-time.ts';
 import type { ViewLead } from '../../../app/store/ui-state.ts';
 import type { ViewTab } from '../../../app/store/views.ts';
 import type { Caption } from '../../../text/caption.ts';
@@ -31,11 +34,21 @@ const withoutSqlProgress = (screen: SandboxScreen, tab: ViewTab): SandboxScreen 
     ? { ...screen, isQuiet: true }
     : screen;
 
+/** A view's own text can end with a failover's caveat, too. */
+function withoutCaveatsOf(picture: string, caption: SandboxScreen['caption']) {
+  const repeated = splitSentences(caption.caveat ?? FAILOVER_TIME_CAVEAT).filter((each) =>
+    isStatedIn(picture, each),
+  );
+  const kept = splitSentences(caption.detail).filter((each) => !repeated.includes(each));
+  return { ...caption, detail: kept.join(' ') };
+}
+
 export function CaptionAdditions(): null {
   const page = useContext(SandboxPageContext)();
   const tab = useAppState((state) => state.tab);
   const view = useAppState((state) => state.viewCaption);
   const offersReplay = useStore(page.rendered, (screen) => screen?.offersReplay);
+  const drawn = useStore(shownCaveatsOf(page.playerHandle.player), ({ picture }) => picture);
   const event = useSteppedEvent();
   const suggested = useSuggestedAction();
   // Space-time has no machine to click, so its offer of an entry must not displace a remedy.
@@ -53,7 +66,7 @@ export function CaptionAdditions(): null {
       main: lead?.main,
       captionFor: (screen) =>
         (lead && leadingCaption(screen, lead, view.text, event)) ??
-        captionInView(withoutSqlProgress(screen, tab), tab, view?.text, event),
+        withoutCaveatsOf(drawn, captionInView(withoutSqlProgress(screen, tab), tab, view?.text, event)),
       linksFor: (links) =>
         tab === 'lab'
           ? first

@@ -7,7 +7,13 @@ import { Mounted } from '../../screen/mounted.tsx';
 export function AccountPanel() {
   const page = useContext(SandboxPageContext)();
   const section = useMemo(() => new AccountSection(page), [page]);
-  useLayoutEffect(() => followAccount(page, section.render), [page, section]);
+  useLayoutEffect(() => {
+    const unfollow = followAccount(page, section.render);
+    return () => {
+      unfollow();
+      section.withdrawCaveats();
+    };
+  }, [page, section]);
   const tab = useAppState((state) => state.tab);
   useEffect(() => {
     if (tab === 'cluster') return;

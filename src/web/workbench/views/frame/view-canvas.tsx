@@ -25,6 +25,7 @@ import {
 import { usePage, useRunSummary } from '../../../kit/hooks/page.ts';
 import { hasBrowserModifier } from '../../../kit/modifiers.ts';
 import { useHorizontalPanZoom, usePointerDownOutside } from './gestures.ts';
+import { caveatsDrawnIn, usePictureCaveats } from './picture-caveats.ts';
 import { type HostedPicture, useViewPicture, type ViewDrawingProps } from './use-view-picture.ts';
 import styles from './view-canvas.module.css';
 
@@ -148,5 +149,6 @@ function PictureConsumer<P extends Picture>({ hosted, render }: PictureConsumerP
   useLayoutEffect(() => {
     hosted.onRedraw = forceUpdate;
   }, [hosted]);
+  usePictureCaveats(hosted.picture ? caveatsDrawnIn(hosted.picture.scene) : '');
   return hosted.picture && render?.(hosted.picture);
 }

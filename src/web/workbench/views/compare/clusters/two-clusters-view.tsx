@@ -16,6 +16,7 @@ import { useAppState, usePage } from '../../../../kit/hooks/page.ts';
 import { useViewExport } from '../../../../kit/hooks/use-view-export.ts';
 import { hasBrowserModifier } from '../../../../kit/modifiers.ts';
 import { usePictureHost } from '../../../../screen/use-picture-host.ts';
+import { usePictureCaveats } from '../../frame/picture-caveats.ts';
 import { PublishCaption } from '../../frame/publish-caption.ts';
 import styles from '../../frame/view-canvas.module.css';
 import { mainAction, otherActions } from './race-controls.ts';
@@ -39,7 +40,7 @@ const withoutLegend = (picture: Picture<TwoClustersTarget>) => ({
 });
 
 const wordsOf = (both: BothClusters | null): string =>
-  `${both?.caption.headline} ${both?.caption.detail}`;
+  `${both?.caption.headline} ${both?.caption.detail} ${both?.model.caveat}`;
 
 export function TwoClustersView({
   label,
@@ -71,6 +72,7 @@ export function TwoClustersView({
   });
   const both = reader.read(latest);
   useRaceKeys(() => reader.read(latest));
+  usePictureCaveats(both?.model.caveat?.join(' ') ?? '');
 
   useLayoutEffect(() => {
     if (!shown || !painter) return;

@@ -48,7 +48,6 @@ function TracksCaption({ account }: { readonly account: Account }) {
 
 /** The figures of the whole run. */
 export function TracksPanel({ account }: { readonly account: Account | null }) {
-  const caveat = account?.writes.findLast((stretch) => stretch.caveat)?.caveat;
   return (
     <>
       {account ? <TracksCaption account={account} /> : null}
@@ -62,7 +61,7 @@ export function TracksPanel({ account }: { readonly account: Account | null }) {
         />
         <AllChartsButton />
         <PanelNote>
-          {`Times are the client’s, from a write’s first attempt to its answer${caveat ? `, ${caveat}` : ''}.`}
+          Times are the client’s, from a write’s first attempt to its answer.
         </PanelNote>
       </ViewPanel>
     </>

@@ -1,3 +1,5 @@
+import { createHomeRun, HOME_START_POSITION } from '../../src/scenario/home-run.ts';
+import { encodeLink } from '../../src/scenario/links/link.ts';
 import {
   expect,
   expectAccessibleInBothThemes,
@@ -8,6 +10,7 @@ import {
 import { cell } from '../frame-layout.ts';
 import { advanceUs } from '../page-api.ts';
 import { LAPTOP, PHONE } from '../viewport-sizes.ts';
+import { waitForViewReady } from '../workbench-page.ts';
 
 test.use({ ...FIRST_VISIT, ...REDUCED_MOTION });
 
@@ -50,3 +53,37 @@ for (const viewport of [LAPTOP, PHONE])
       expect(Math.abs((await entry.boundingBox())!.y - y)).toBeLessThan(1);
     }
   });
+
+test('a failover’s caveat stands once in every view, and never in an entry', async ({ page }) => {
+  const interventions = [{ at: HOME_START_POSITION, act: { op: 'crash', target: 'W' } } as const];
+  const run = { ...createHomeRun(), interventions };
+  const link = { run, at: { timeUs: 8e6, n: 0 }, play: false, title: '', ui: { view: 'cluster' } };
+  await page.goto(`./${encodeLink(link)}`);
+  const list = page.getByRole('region', { name: 'What happened' });
+  await expect(list).toContainText(/writes stopped for [\d.]+\ss\. Reads continued\./);
+  const countCaveats = async () => {
+    const drawn = await page.evaluate(() =>
+      (window.redoscope!.displayList() as readonly { text?: string }[]).map((item) => item.text),
+    );
+    const text = [await page.locator('body').innerText(), ...drawn].join(' ');
+    return [/DNS delays|times are our settings/g, /under 60/g].map(
+      (each) => text.match(each)?.length,
+    );
+  };
+  const visitViews = async (): Promise<void> => {
+    for (const key of ['2', '3', '5', '6', '1']) {
+      await page.keyboard.press(key);
+      await waitForViewReady(page);
+      await expect.poll(countCaveats, { message: `view ${key}` }).toEqual([1, 1]);
+      await expect(list.getByRole('list').first()).not.toContainText(/DNS|under 60/);
+    }
+  };
+  await visitViews();
+
+  // The answer to a later action takes the summary's place in the caption.
+  await page.evaluate(() => window.redoscope!.intervene({ op: 'crash', target: 'A1' }));
+  await expect(list).toContainText('Killed A1');
+  await visitViews();
+  await page.getByRole('tab', { name: 'Events' }).click();
+  await expect(page.getByText('* not counting restart and DNS delays')).toBeVisible();
+});

@@ -7,7 +7,7 @@ import { endOfInstant, millis, seconds } from '../../sim/engine/time.ts';
 import type { TimedActs } from './clients/record-clients.testkit.ts';
 import { computeAccount } from './compute-account.ts';
 import { kill, restart } from './without/without.testkit.ts';
-import { listLines } from './words/list-lines.ts';
+import { caveatsOfEntries, listLines } from './words/list-lines.ts';
 
 const GROUP_41 = ['A6', 'B8', 'C2'].map(kill);
 const ZONE_C: Act = { op: 'crash-zone', az: 'C' };
@@ -27,6 +27,7 @@ function read(script: readonly TimedActs[], endMs: number, changes: Partial<Clus
     stops: writes.filter(({ kind }) => kind === 'stopped').length,
     summary: plain(`${summary?.headline} ${summary?.detail}`),
     lines: listLines(entries).map(plain),
+    caveats: plain(caveatsOfEntries(entries).join(' ')),
   };
 }
 
@@ -105,14 +106,15 @@ it('tells the groups without a quorum from the one that a write waited for', () 
     [51, kill('A7')],
     [52, kill('B6')],
   ];
-  const { summary, lines } = read(script, 12_000, QUICK_REPAIR);
+  // Soon after this time, a write reaches one of the groups that cannot be repaired.
+  const { summary, lines } = read(script, 10_700, QUICK_REPAIR);
   expect(summary).toMatch(/23 of 100 groups had too few copies.*Writes waited for group 73\./);
-  expect(lines.join()).not.toMatch(/54|61|continued/);
+  expect(lines.join()).not.toMatch(/54|61|writes continued/i);
   expect(lines.at(-1)).toMatch(/rebuilt 21 of the 23 copies.*read quorum/);
 });
 
 it('says what a link would need if copies pile up on one node', () => {
-  const { lines } = read(
+  const { caveats } = read(
     [
       [100, ZONE_C],
       [200, restart('C5')],
@@ -120,5 +122,5 @@ it('says what a link would need if copies pile up on one node', () => {
     13_000,
     QUICK_REPAIR,
   );
-  expect(lines.at(-1)).toMatch(/link to C5 would need about 12 minutes/);
+  expect(caveats).toMatch(/link to C5 would need about 12 minutes/);
 });

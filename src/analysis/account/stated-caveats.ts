@@ -5,6 +5,7 @@ const CAVEAT_PATTERNS = [
   /DNS delays|failover times are our settings/,
   /our timeout|timeouts that we chose|failover times are our settings/,
   /under 60/,
+  /AWS takes minutes/,
   /repair starts by itself|wait before a repair/i,
   /Gbit\/s link|we chose how long a copy/i,
 ];

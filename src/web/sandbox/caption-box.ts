@@ -1,3 +1,4 @@
+import { createStore } from 'zustand/vanilla';
 import {
   createButton,
   createElement,
@@ -37,7 +38,7 @@ export class CaptionBox {
   readonly #buttons = [0, 1, 2, 3].map((k) => createButton('link', () => this.#links[k]?.[1]()));
   readonly linkRow = createElement('div', styles['links'], ...this.#buttons);
   /** The shown headline and detail. */
-  text = '';
+  readonly text = createStore(() => '');
   #phrase: string | undefined;
   #links: readonly CaptionLink[] = [];
   #renderedKey = '';
@@ -88,7 +89,6 @@ export class CaptionBox {
   ): void {
     const before = this.#links;
     this.#links = links;
-    this.text = `${headline} ${detail}`;
     const phrase = subject?.phrase;
     const key = [id, phrase, sql, headline, detail, prompt, ...links.map(([label]) => label)].join(
       '|',
@@ -121,6 +121,7 @@ export class CaptionBox {
       button.hidden = !links[k];
     });
     if (isNew) resetCaptionScroll(this.root);
+    this.text.setState(`${headline} ${detail}`);
     // The buttons are reused, so the focus follows its label. The next key must not press another link.
     const focusedLabel = before.find((_, k) => this.#buttons[k] === focused)?.[0];
     if (focusedLabel !== undefined || focused?.isConnected === false)

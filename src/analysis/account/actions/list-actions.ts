@@ -77,7 +77,10 @@ function countFolded(all: readonly Intervention[], start: number, first: Interve
     ({ at, act }) => comparePositions(at, first.at) === 0 && equalsExcept(act, { target: '' }),
   );
   const script = streak(({ act }) => canBelongToImport(act));
+  // The links that predate `launchUs` keep the numbers of their actions.
+  const additions = streak(({ act }) => act.op === 'add-instance' && act.launchUs !== undefined);
   return Math.max(
+    additions.length,
     toggles >= MIN_FOLDED_TOGGLES ? toggles : 1,
     isReverse(first, all[start + 1]) ? 2 : 1,
     repeats.length,

@@ -1,6 +1,7 @@
 /** Records what the clients of a run experience. `experienceOf` reads it as of any earlier moment. */
 import type { Application } from '../../../sim/aurora/application/application.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
+import type { LoadGenerator } from '../../../sim/aurora/client/load-generator.ts';
 import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
 import {
   getActorState,
@@ -17,14 +18,14 @@ import {
 } from '../../../sim/database/statements/connections.ts';
 import { AppendLog } from '../../../sim/engine/containers/append-log.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
-import type { Micros } from '../../../sim/engine/time.ts';
+import { type Micros, START_POSITION } from '../../../sim/engine/time.ts';
 import { AvailabilitySampler, affectsAvailability } from '../../health/availability-history.ts';
 import { CommitCheck } from './commit-check.ts';
 import { CommitTimer } from './commit-timer.ts';
 import type { Commit } from './experience.ts';
 import { findHeadGroup, lacksAcks } from './log-head.ts';
 import { RequestLog } from './request-log.ts';
-import { withChange } from './series.ts';
+import { withChange, withSample } from './series.ts';
 import { type ApplicationState, followApplication } from './sources/application.ts';
 import { type ConnectionState, followConnection } from './sources/connection.ts';
 import { followRawWrites, type RawWrites } from './sources/raw-writes.ts';
@@ -60,7 +61,7 @@ export class ClientRecorder {
 
   /** Takes every event of the run in order, with the world just after it. */
   read(event: AuroraEvent, world: World): void {
-    if (event.count === 1) this.log = new RequestLog(world.network.cluster.config);
+    if (event.count === 1) this.#start(world);
     if (event.envelope.type === 'INTERVENTION') this.log.waits.startSection();
     this.#sampler.observe(event, world);
     this.#sampleAvailability(event, world);
@@ -68,6 +69,14 @@ export class ClientRecorder {
     this.#readDelivery(event, world);
     if (affectsAvailability(event, world)) this.#changedUs = event.timeUs;
     if (event.notes.length > 0) this.commitCheck.read(event, world);
+  }
+
+  #start(world: World): void {
+    this.log = new RequestLog(world.network.cluster.config);
+    const load = getActorState(world, LOAD_GENERATOR_ID).context as LoadGenerator;
+    const { series } = this.log;
+    if (load.followsReplicas)
+      series.readTargets = withSample(series.readTargets, START_POSITION, load.routing.targets);
   }
 
   /** A zone fails in many events of one microsecond, so the sample waits for a later one. */
@@ -96,7 +105,14 @@ export class ClientRecorder {
   }
 
   #readNote(note: AuroraNote, event: AuroraEvent, world: World): void {
+    const { series } = this.log;
     switch (note.type) {
+      case 'read-failed':
+        series.failedReads = withSample(series.failedReads, event, note.instance);
+        break;
+      case 'read-targets':
+        series.readTargets = withSample(series.readTargets, event, note.replicas);
+        break;
       case 'lock-wait':
         this.#locked.add(note.session);
         this.#follow(clientOfSession(note.session), event, world);

@@ -1,7 +1,7 @@
 import type { AppendLog } from '../../../sim/engine/containers/append-log.ts';
 import { endOfInstant, type Micros, type Position } from '../../../sim/engine/time.ts';
 import type { ClientRecorder } from './client-recorder.ts';
-import type { ClientExperience, Detour, Stretch, Success } from './experience.ts';
+import type { ClientExperience, Detour, ReadRoutes, Stretch, Success } from './experience.ts';
 import type { Outage } from './outage-tracker.ts';
 import { divideByPace } from './pace.ts';
 import type { RequestLog } from './request-log.ts';
@@ -27,12 +27,15 @@ export function experienceOf(
     // One mistyped statement says nothing about the other writes.
     return failedCount > 1 ? { ...stretch, onlyFails: true } : stretch;
   };
-  const writeSpans = spansOf(log.writes.outagesUntil(until), times);
+  const writeOutages = log.writes.outagesUntil(until);
+  const writeSpans = spansOf(writeOutages, times);
+  const readRoutes = routesOf(log, until);
   const committed = countUntil(series.commits, until);
   const { lost, keepsCommits } = commitCheck.resultAt(until);
   return {
     writes: stretchesOf(series.commits, writeSpans, log.nominalWaitUs, until).map(withIdleCause),
-    reads: readsOf(log, times, until),
+    reads: readsOf(log, times, until, isEventful(readRoutes, writeOutages)),
+    readRoutes,
     commits: series.commits.take(committed),
     waits: log.waits.waitsUntil(until, log.heldLimitUs),
     waitingCounts: series.waiting.take(countUntil(series.waiting, until)),
@@ -48,9 +51,34 @@ export function experienceOf(
   };
 }
 
-function readsOf(log: RequestLog, times: readonly Micros[], until: Position): readonly Stretch[] {
-  const outages = unionOf([...log.reads.values()].flatMap((each) => each.outagesUntil(until)));
-  if (outages.length === 0) return [];
+function routesOf({ hasDriver, series }: RequestLog, until: Position): ReadRoutes | null {
+  if (!hasDriver) return null;
+  const { routedReads, failedReads, readTargets } = series;
+  return {
+    answered: routedReads.take(countUntil(routedReads, until)),
+    failed: failedReads.take(countUntil(failedReads, until)),
+    targets: readTargets.take(countUntil(readTargets, until)),
+  };
+}
+
+/** True if the workload's reads have failed or moved, or if writes stopped and they may not have. */
+const isEventful = (routes: ReadRoutes | null, writeOutages: readonly Outage[]): boolean =>
+  routes !== null &&
+  (routes.failed.length > 0 ||
+    (routes.answered.length > 0 && (routes.targets.length > 1 || writeOutages.length > 0)));
+
+function readsOf(
+  log: RequestLog,
+  times: readonly Micros[],
+  until: Position,
+  isShownAnyway: boolean,
+): readonly Stretch[] {
+  const outages = unionOf(
+    [...log.reads].flatMap(([endpoint, tracker]) =>
+      tracker.outagesUntil(until).map((each) => ({ ...each, endpoints: [endpoint] })),
+    ),
+  );
+  if (outages.length === 0 && !isShownAnyway) return [];
   const detours = [...log.reads].flatMap(([replica, tracker]) =>
     tracker.detoursUntil(until).map((each) => ({ ...each, replica })),
   );
@@ -73,8 +101,16 @@ function unionOf(outages: readonly Outage[]): readonly Outage[] {
   for (const outage of outages.toSorted((a, b) => a.fromUs - b.fromUs)) {
     const last = union.at(-1);
     if (!last || last.toUs < outage.fromUs) union.push(outage);
-    else if (outage.isOpen || outage.toUs > last.toUs)
-      union[union.length - 1] = { ...outage, fromUs: last.fromUs, evidentUs: last.evidentUs };
+    else {
+      const later = outage.isOpen || outage.toUs > last.toUs ? outage : last;
+      const endpoints = [...new Set([last, outage].flatMap((each) => each.endpoints ?? []))];
+      union[union.length - 1] = {
+        ...later,
+        fromUs: last.fromUs,
+        evidentUs: last.evidentUs,
+        endpoints,
+      };
+    }
   }
   return union;
 }

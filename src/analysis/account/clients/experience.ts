@@ -41,7 +41,24 @@ export interface WriteWaits extends Readonly<Record<WaitEnding, readonly Bucket[
 
 export const roundTripUs = ({ timeUs, sentUs }: Success): Micros => timeUs - sentUs;
 
-/** A time in which a replica answered no reads, and its clients sent them to the writer instead. */
+export interface Read extends Success {
+  /** The instance that answered it. */
+  readonly instance: string;
+}
+
+/** Where the workload's driver sent its reads, and what became of them. */
+export interface ReadRoutes {
+  readonly answered: AppendLog<Read>;
+  /** The instance at which each attempt failed. The driver retries it at another one. */
+  readonly failed: Series<string>;
+  /** The replicas that get the reads, at the start and after each change. Without any, the writer does. */
+  readonly targets: Series<readonly string[]>;
+}
+
+/**
+ * A time in which a replica answered no reads, and its clients sent them to the writer instead. Only
+ * a workload without a driver does that.
+ */
 export interface Detour {
   readonly replica: string;
   /** When the first unanswered read was sent, and when the writer first answered one instead. */
@@ -84,6 +101,8 @@ export interface Stretch {
   readonly onlyFails?: true;
   /** Why writes stopped, in a few words, such as "no writer". */
   readonly cause?: string;
+  /** Of a stop of reads: the endpoints to which they were sent. */
+  readonly endpoints?: readonly string[];
   /** Of reads: the detours that a stop led to, or on which another stretch's reads succeeded. */
   readonly detours?: readonly Detour[];
   /** Qualifies a stop wherever its length is shown, such as "not counting restart and DNS delays". */
@@ -108,8 +127,10 @@ export interface WriteOutcomes {
 export interface ClientExperience {
   /** These cover the run without gaps. Each action starts a stretch, except during an outage. */
   readonly writes: readonly Stretch[];
-  /** Empty unless reads stopped at some time. */
+  /** Empty unless reads have stopped, failed or moved, or have gone on while writes were stopped. */
   readonly reads: readonly Stretch[];
+  /** Null in an engine whose workload sends its reads to the initial replicas, whatever happens. */
+  readonly readRoutes: ReadRoutes | null;
   readonly commits: AppendLog<Commit>;
   readonly outcomes: WriteOutcomes;
   readonly waits: WriteWaits;

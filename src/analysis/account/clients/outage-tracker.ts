@@ -15,7 +15,10 @@ import {
 import type { Detour, Stretch } from './experience.ts';
 import { countUntil, type Sample, type Series, valueAt, withSample } from './series.ts';
 
-export type Outage = Pick<Stretch, 'fromUs' | 'toUs' | 'evidentUs' | 'isOpen' | 'isAbandoned'>;
+export type Outage = Pick<
+  Stretch,
+  'fromUs' | 'toUs' | 'evidentUs' | 'isOpen' | 'isAbandoned' | 'endpoints'
+>;
 
 interface Stall {
   readonly fromUs: Micros;

@@ -2,7 +2,7 @@ import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
 import { AppendLog } from '../../../sim/engine/containers/append-log.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
 import { type Micros, millis, type Position } from '../../../sim/engine/time.ts';
-import { type Commit, type Success, wholeWaitUs } from './experience.ts';
+import { type Commit, type Read, type Success, wholeWaitUs } from './experience.ts';
 import { OutageTracker } from './outage-tracker.ts';
 import { type Series, withChange, withSample } from './series.ts';
 import { WaitRecorder } from './wait-recorder.ts';
@@ -21,7 +21,8 @@ export const GRACE_WAITS = 3;
 type TimingConfig = Pick<
   ClusterConfig,
   'latencyPermille' | 'tailUs' | 'application' | 'deployment'
->;
+> &
+  Partial<Pick<ClusterConfig, 'workload'>>;
 
 /** What every kind of client has asked and received. */
 export class RequestLog {
@@ -29,11 +30,18 @@ export class RequestLog {
   #waitingByClient = new Map<ActorId, number>();
   writes: OutageTracker;
   waits = new WaitRecorder();
-  /** Each endpoint has its own outages, because one replica can fail while another answers. */
+  /**
+   * Each endpoint has its own outages, because one replica can fail while another answers. A driver
+   * retries a read elsewhere, so it counts as one endpoint.
+   */
   reads = new Map<ActorId, OutageTracker>();
   series = {
     commits: AppendLog.empty<Commit>(),
     reads: AppendLog.empty<Success>(),
+    routedReads: AppendLog.empty<Read>(),
+    failedReads: AppendLog.empty() as Series<string>,
+    /** Empty if the workload has no driver. */
+    readTargets: AppendLog.empty() as Series<readonly string[]>,
     failed: AppendLog.empty() as Series<null>,
     unknown: AppendLog.empty() as Series<null>,
     waiting: AppendLog.empty() as Series<number>,
@@ -53,6 +61,16 @@ export class RequestLog {
     copy.reads = new Map([...this.reads].map(([endpoint, tracker]) => [endpoint, tracker.copy()]));
     copy.series = { ...this.series };
     return copy;
+  }
+
+  get hasDriver(): boolean {
+    return this.series.readTargets.length > 0;
+  }
+
+  /** True if the workload's reads show whether the cluster serves any, so that the user's need not. */
+  get hasSteadyReads(): boolean {
+    const { workload } = this.#config;
+    return !!workload?.on && workload.readPermille > 0;
   }
 
   get nominalWaitUs(): Micros {
@@ -83,14 +101,13 @@ export class RequestLog {
     this.waits.end(isHeld ? 'heldCommits' : 'committed', commit, commit.beganUs);
   }
 
-  addRead(at: Position, endpoint: ActorId, sinceUs: Micros): void {
-    const { timeUs, n } = at;
-    this.series.reads = this.series.reads.push({
-      timeUs,
-      n,
-      sentUs: sinceUs,
-      value: timeUs - sinceUs,
-    });
+  /** `instance` is given for a read that the workload's driver routed. */
+  addRead(at: Position, endpoint: ActorId, sinceUs: Micros, instance?: ActorId): void {
+    const { series } = this;
+    const read = { timeUs: at.timeUs, n: at.n, sentUs: sinceUs, value: at.timeUs - sinceUs };
+    const routed = instance === undefined ? null : { ...read, instance };
+    series.reads = series.reads.push(routed ?? read);
+    if (routed) series.routedReads = series.routedReads.push(routed);
     this.readsAt(endpoint).succeed(at, sinceUs);
   }
 

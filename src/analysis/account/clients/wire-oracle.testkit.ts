@@ -10,6 +10,8 @@ interface Exchange {
   readonly kind: string;
   readonly server: string;
   readonly isPooled: boolean;
+  readonly isWorkload?: boolean;
+  readonly needsWriter?: boolean | undefined;
   readonly sentUs: number;
   endUs: number;
   reply?: QueryReply;
@@ -48,6 +50,8 @@ export class WireOracle {
         kind,
         server: to,
         isPooled: from === 'application',
+        isWorkload: /^app\d/.test(from),
+        needsWriter: message.needsWriter,
         sentUs: timeUs,
         endUs: Infinity,
       };
@@ -57,11 +61,8 @@ export class WireOracle {
   }
 
   /** Returns the claims that the capture contradicts. A silence of `limitUs` must be an outage. */
-  contradictions(
-    { writes: lane, reads, outcomes, commits }: ClientExperience,
-    untilUs: number,
-    limitUs: number,
-  ): string[] {
+  contradictions(experience: ClientExperience, untilUs: number, limitUs: number): string[] {
+    const { writes: lane, reads, outcomes, commits } = experience;
     const outages = lane.filter(({ kind }) => kind === 'stopped');
     const unanswered = this.#exchanges.filter(
       (each) =>
@@ -90,11 +91,70 @@ export class WireOracle {
           outcomes.unknown >= unanswered.filter(({ kind }) => kind === 'commit').length,
         'has an error for a failed write': hasOtherClients || outcomes.failed <= errors.length,
         'has bad reads if they stopped':
-          hasOtherClients || reads.length === 0 || selects.some(isBad),
+          hasOtherClients || reads.every(({ kind }) => kind !== 'stopped') || selects.some(isBad),
       }),
+      ...this.#checkRoutes(experience, limitUs, untilUs),
       ...lane.flatMap((stretch) => this.#checkStretch(stretch)),
       ...this.#exchanges.flatMap((each) => this.#checkWait(each, outages, untilUs, limitUs)),
     ];
+  }
+
+  /** The workload's SELECTs that an instance answered without an error. */
+  get answeredReads(): readonly Pick<Exchange, 'server' | 'sentUs' | 'endUs'>[] {
+    return this.#workloadReads
+      .filter(({ reply }) => reply?.problem === null)
+      .sort((a, b) => a.endUs - b.endUs);
+  }
+
+  /** The workload's SELECTs that were refused, lost their connection, or timed out. */
+  get failedReads(): readonly Pick<Exchange, 'server' | 'endUs' | 'needsWriter'>[] {
+    return this.#workloadReads.filter(({ reply }) => reply?.lost);
+  }
+
+  get #workloadReads(): readonly Exchange[] {
+    return this.#exchanges.filter(({ kind, isWorkload }) => kind === 'select' && isWorkload);
+  }
+
+  #checkRoutes(
+    { readRoutes, reads }: ClientExperience,
+    limitUs: number,
+    untilUs: number,
+  ): string[] {
+    if (!readRoutes) return [];
+    const answered = this.answeredReads;
+    const stops = reads.filter(
+      ({ kind, endpoints }) => kind === 'stopped' && endpoints?.join() === 'load',
+    );
+    // A read's limit is at most five times a write's.
+    const longWaits = this.#workloadReads.flatMap(({ sentUs, endUs }) => {
+      if (Math.min(endUs, untilUs) - sentUs <= 5 * limitUs) return [];
+      const toUs = Math.min(endUs, untilUs, this.#nextAnswerUs(sentUs));
+      return toUs - sentUs > 5 * limitUs ? { sentUs, toUs } : [];
+    });
+    return failures('the driver', {
+      'has each answer, from its instance':
+        [...readRoutes.answered]
+          .map(({ instance, timeUs }) => [instance, timeUs])
+          .sort()
+          .join() ===
+        answered
+          .map(({ server, endUs }) => [server, endUs])
+          .sort()
+          .join(),
+      'has no answer within a stop': stops.every(({ fromUs, toUs }) =>
+        answered.every(({ endUs }) => endUs <= fromUs || endUs >= toUs),
+      ),
+      'has a stop for each long silence': longWaits.every(({ sentUs, toUs }) =>
+        reads.some((each) => each.kind === 'stopped' && each.fromUs < toUs && each.toUs > sentUs),
+      ),
+    });
+  }
+
+  #nextAnswerUs(afterUs: number): number {
+    const ends = this.#exchanges.flatMap(({ kind, reply, endUs }) =>
+      kind === 'select' && reply?.problem === null && endUs > afterUs ? endUs : [],
+    );
+    return Math.min(...ends);
   }
 
   #checkStretch({

@@ -64,6 +64,23 @@ export class ClusterHistory {
     }
   }
 
+  /** Returns the first of the consecutive states up to `at` that pass the test, if the last one does. */
+  findOnset(at: Position, test: (state: ClusterState) => boolean): ClusterState | undefined {
+    let onset: ClusterState | undefined;
+    for (let index = byPosition.right(this.states, at) - 1; ; index--) {
+      const state = this.states[index];
+      if (!state || !test(state)) return onset;
+      onset = state;
+    }
+  }
+
+  /** Returns the first act after `at` whose target is the machine. */
+  nextActOn(machine: string, at: Position): AppliedAct | undefined {
+    return this.acts
+      .slice(byPosition.right(this.acts, at))
+      .find((each) => each.machine === machine);
+  }
+
   actBefore(at: Position): AppliedAct | undefined {
     return this.acts[byPosition.right(this.acts, at) - 1];
   }

@@ -131,6 +131,12 @@ export const replicasOut = (state: ClusterState): readonly string[] =>
     state.instances.some(({ id, isNew }) => id === replica && !isNew),
   ) ?? [];
 
+/** True if an instance serves no reads: it is down, partitioned, starting, taking over or deleted. */
+export const isOut = (state: ClusterState, instance: string): boolean =>
+  replicasOut(state).includes(instance) ||
+  (state.writer === instance && lacksWriter(state)) ||
+  state.instances.every(({ id }) => id !== instance);
+
 /**
  * Counts the worst of a storage node's groups, or of all groups if no node is given. Among many
  * nodes, a count such as “12 of 100 groups” must be that of the whole volume.

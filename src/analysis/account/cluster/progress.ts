@@ -11,19 +11,46 @@ export interface MachineStart {
   readonly endUs: Micros | null;
 }
 
-export function findNewInstance(
-  az: string,
-  at: Position,
-  history: ClusterHistory,
-): string | undefined {
-  const before = history.stateBefore(at);
-  const isNew = (each: ClusterState['instances'][number]): boolean =>
-    each.az === az && before.instances.every(({ id }) => id !== each.id);
-  return history.findState(at, ({ instances }) => instances.some(isNew))?.instances.find(isNew)?.id;
+/** An act, and the position just after its own event. */
+export interface TimedAct {
+  readonly act: Act;
+  readonly at: Position;
 }
 
-function startedMachines(act: Act, at: Position, history: ClusterHistory): readonly string[] {
-  if (act.op === 'add-instance') return [findNewInstance(act.az, at, history) ?? []].flat();
+export interface Addition {
+  readonly at: Position;
+  /** Undefined until the instance exists, and if it was refused. */
+  readonly instance: string | undefined;
+  readonly isRefused: boolean;
+}
+
+/** Pairs each act that adds an instance with its own. Quick clicks all precede the first instance. */
+export function listAdditions(
+  acts: readonly TimedAct[],
+  history: ClusterHistory,
+): readonly Addition[] {
+  const additions: Addition[] = [];
+  for (const { act, at } of acts) {
+    if (act.op !== 'add-instance') continue;
+    const known = [
+      ...history.stateBefore(at).instances.map(({ id }) => id),
+      ...additions.map(({ instance }) => instance),
+    ];
+    const isNew = ({ id, az }: ClusterState['instances'][number]): boolean =>
+      az === act.az && !known.includes(id);
+    const state = history.findState(at, ({ instances }) => instances.some(isNew));
+    const refusal = history.next('refused', act.az, at);
+    const isRefused = !!refusal && (!state || refusal.at.timeUs < state.at.timeUs);
+    additions.push({
+      at,
+      instance: isRefused ? undefined : state?.instances.find(isNew)?.id,
+      isRefused,
+    });
+  }
+  return additions;
+}
+
+function restartedMachines({ act, at }: TimedAct, history: ClusterHistory): readonly string[] {
   if (act.op === 'restore')
     return history.next('restarting', act.target, at)?.at.timeUs === at.timeUs ? [act.target] : [];
   if (act.op !== 'restore-zone') return [];
@@ -32,11 +59,18 @@ function startedMachines(act: Act, at: Position, history: ClusterHistory): reado
   );
 }
 
-export const listStarts = (act: Act, at: Position, history: ClusterHistory): MachineStart[] =>
-  startedMachines(act, at, history).map((machine) => ({
+export function listStarts(acts: readonly TimedAct[], history: ClusterHistory): MachineStart[] {
+  const startOf = (machine: string, at: Position): MachineStart => ({
     machine,
     endUs: history.endOfStart(machine, at)?.at.timeUs ?? null,
-  }));
+  });
+  return [
+    ...listAdditions(acts, history).flatMap(({ instance, at }) =>
+      instance ? startOf(instance, at) : [],
+    ),
+    ...acts.flatMap((each) => restartedMachines(each, history).map((id) => startOf(id, each.at))),
+  ];
+}
 
 /** Returns what keeps the repair of a node from finishing, at the end of the history. */
 export function findRepairObstacle({ states }: ClusterHistory, node: string) {

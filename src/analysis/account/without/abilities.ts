@@ -85,10 +85,11 @@ const readsBetter = (state: ClusterState, than: ClusterState): boolean =>
   replicasOut(than).some((id) => !replicasOut(state).includes(id));
 
 /**
- * A client sends no read while its write waits, so the lack of failed reads then proves nothing. In
- * that case, one cluster must have been able to serve reads that the other could not.
+ * Without a driver, a client sends no read while its write waits, so the lack of failed reads then
+ * proves nothing. In that case, one cluster must have been able to serve reads that the other could not.
  */
 export function canCompareReads(account: Account, original: Account, sinceUs: Micros): boolean {
+  if ([account, original].every(({ readRoutes }) => readRoutes?.answered.length)) return true;
   const stops = (all: readonly Stretch[]) =>
     all.filter(({ kind, toUs }) => kind === 'stopped' && toUs > sinceUs);
   const silences = [account, original].flatMap(({ writes }) =>

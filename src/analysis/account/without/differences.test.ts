@@ -3,6 +3,7 @@ import { createHomeRun } from '../../../scenario/home-run.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { assert } from '../../../sim/engine/assert.ts';
 import { parseSql } from '../../../sql/parse-sql.ts';
+import { presetWith } from '../clients/record-clients.testkit.ts';
 import {
   compare,
   kill,
@@ -12,6 +13,11 @@ import {
   ZONE_AND_NODE,
 } from './without.testkit.ts';
 
+/** In engine 11, reads wait behind a stuck write, and stay with their replica. */
+const HOME_IN_ENGINE_11 = {
+  ...presetWith('one-row', [], { engine: 11 }),
+  seed: createHomeRun().seed,
+};
 const THREE_DOWN: Script = [
   [500, kill('A1')],
   [500, kill('B1')],
@@ -92,7 +98,7 @@ test.each<[string, string, Script, number]>([
 
 test('claims no difference in reads from a client that sent none', () => {
   const { interventions } = scriptedRun([...THREE_DOWN, [800, kill('R1')]]);
-  const { id, detail } = compare({ ...createHomeRun(), interventions }, 2, 3_000);
+  const { id, detail } = compare({ ...HOME_IN_ENGINE_11, interventions }, 2, 3_000);
   expect(id).toBe('without.writes-no-outage');
   expect(detail).not.toContain('reads');
 });
@@ -102,7 +108,7 @@ test('still finds the reads that a replica’s death stopped before writes did',
     [10, kill('R1')],
     ...THREE_DOWN.map(([, act]) => [3_000, act] as const),
   ]);
-  const { headline, detail } = compare({ ...createHomeRun(), interventions }, 0, 5_000);
+  const { headline, detail } = compare({ ...HOME_IN_ENGINE_11, interventions }, 0, 5_000);
   expect(headline + detail).toMatch(/reads.* do not stop/);
 });
 

@@ -11,6 +11,7 @@ import { canCompareReads, compareBlockers, compareQuorums, describeAbility } fro
 import { compareAnswers } from './answers.ts';
 import { compareDetours } from './detours.ts';
 import type { Comparison, Finding } from './finding.ts';
+import { compareRoutes } from './read-routes.ts';
 
 /** Any change reshuffles some delays and retries, so smaller ratios are noise. */
 const MIN_TOTAL_RATIO = 1.2;
@@ -232,6 +233,7 @@ const COMPARISONS: readonly Comparison[] = [
   compareReads,
   compareEvents('failover'),
   compareWaits,
+  compareRoutes,
   compareEvents('repair'),
 ];
 

@@ -1,35 +1,22 @@
 /** Says what an action did to the cluster, apart from what writes experienced. */
-import { sum } from 'd3-array';
+import { groups, median, sum } from 'd3-array';
 import type { ActOf, CommandOp, DropOp } from '../../../scenario/acts/act-families.ts';
-import type { Act } from '../../../sim/aurora/intervention.ts';
 import { isInstanceId } from '../../../sim/aurora/volume/topology.ts';
-import type { Position } from '../../../sim/engine/time.ts';
+import { type Position, START_POSITION } from '../../../sim/engine/time.ts';
 import { findCondition } from '../../../status/cluster/condition.ts';
-import { formatCount, spellNumber } from '../../../text/format.ts';
+import { capitalize, formatCount, formatList, plural, spellNumber } from '../../../text/format.ts';
 import { formatSpan } from '../../../text/span.ts';
 import { shorten } from '../../../text/word.ts';
 import { isPlainCount } from '../../wording/counts.ts';
 import type { EntryClause } from '../account.ts';
 import type { ClusterHistory } from '../cluster/cluster-history.ts';
-import { type ClusterState, countCopies, isBlocked } from '../cluster/cluster-state.ts';
+import { countCopies, isBlocked } from '../cluster/cluster-state.ts';
 import type { SqlResult } from '../cluster/console-session.ts';
-import type { MilestoneKind } from '../cluster/milestones.ts';
-import { findNewInstance } from '../cluster/progress.ts';
+import type { Milestone, MilestoneKind } from '../cluster/milestones.ts';
+import { listAdditions } from '../cluster/progress.ts';
 import { countClause } from './causes.ts';
-import { type Clause, isBefore, stating } from './facts.ts';
-
-/** An action that the run has reached. Of a folded action, `act` is the latest act. */
-export interface PastAction {
-  readonly act: Act;
-  readonly actIndex: number;
-  readonly machine: string;
-  /** The positions of its first act, of `act`, and of the next action. */
-  readonly from: Position;
-  readonly at: Position;
-  readonly to: Position;
-  readonly before: ClusterState;
-  readonly after: ClusterState;
-}
+import { type Clause, type Facts, isBefore, NEVER, type PastAction, stating } from './facts.ts';
+import { findShare, nameReplicas } from './read-routes.ts';
 
 export const spanBetween = (from: Position, to: Position): string =>
   formatSpan(to.timeUs - from.timeUs);
@@ -52,20 +39,48 @@ function describeSqlResult(result: SqlResult | undefined, sent: Position): strin
 
 export const NO_REPLICA = stating('no replica left to promote', 'no-replica');
 
-const describeReplica = (state: ClusterState): Clause =>
-  state.reads === 'no-instance'
-    ? NO_REPLICA
-    : stating('commits do not wait for a replica', 'replica');
+export const NO_WAIT_FOR_REPLICA = stating('commits do not wait for a replica', 'replica');
+
+/** Compares a replica's median lag before and after an action, up to its neighboring actions. */
+function describeLag(
+  { machine, from, at }: PastAction,
+  { replicas, history }: Facts,
+): string | null {
+  const lags = replicas.find(({ id }) => id === machine)?.lags ?? [];
+  const medianUs = (start: Position, end: Position) =>
+    median(
+      lags.flatMap(({ last, values }) =>
+        isBefore(start, last) && isBefore(last, end) ? values : [],
+      ),
+    );
+  const previous = history.acts.findLast(
+    (each) => each.machine === machine && isBefore(each.at, from),
+  );
+  const beforeUs = medianUs(previous?.at ?? START_POSITION, from);
+  const afterUs = medianUs(at, history.nextActOn(machine, at)?.at ?? NEVER);
+  if (afterUs === undefined) return null;
+  const [before, after] = [formatSpan(beforeUs ?? afterUs), formatSpan(afterUs)];
+  if (before === after) return `its lag was ${after}`;
+  return `its lag ${afterUs > (beforeUs ?? 0) ? 'rose' : 'fell'} from ${before} to ${after}`;
+}
+
+function describeReplica(action: PastAction, facts: Facts): Clause | null {
+  const { act, after } = action;
+  if (act.op !== 'slow') return after.reads === 'no-instance' ? NO_REPLICA : NO_WAIT_FOR_REPLICA;
+  const lag = describeLag(action, facts);
+  if (!act.on) return lag;
+  return lag ? `${lag}, but commits do not wait for it` : NO_WAIT_FOR_REPLICA;
+}
 
 /** Returns how many more copies the writer reaches after the action, over all groups. */
 export const copiesGained = ({ before, after }: PastAction): number =>
   sum(after.groups, ({ left }) => left) - sum(before.groups, ({ left }) => left);
 
-function describeMachine(action: PastAction): Clause | null {
+function describeMachine(action: PastAction, facts: Facts): Clause | null {
   const { act, machine, before, after } = action;
   if (before.spares.includes(machine)) return stating('a spare holds no data', 'spare');
   if (machine === after.writer) return null;
-  if (isInstanceId(machine)) return describeReplica(after);
+  if (isInstanceId(machine)) return describeReplica(action, facts);
   if (act.op !== 'slow')
     return countClause(after, machine, copiesGained(action) > 0 ? 'up' : 'left');
   const count = countCopies(after, machine);
@@ -78,10 +93,48 @@ function describeMachine(action: PastAction): Clause | null {
   );
 }
 
-function describeNewInstance(az: string, { at }: PastAction, history: ClusterHistory): string {
-  const id = findNewInstance(az, at, history);
-  if (!id) return 'it has not started';
-  return `${id} ${history.endOfStart(id, at) ? 'was' : 'is'} ${describeStart(id, at, history).text}`;
+interface NewInstance {
+  readonly id: string;
+  readonly at: Position;
+  /** How its start ended, if it has. */
+  readonly end: Milestone | undefined;
+}
+
+function describeShares(alike: readonly NewInstance[], facts: Facts): readonly string[] {
+  const shares = alike.map(({ id, at }) => findShare(id, at, facts));
+  if (shares.includes(null)) return [];
+  return [shares.join() === 'all' ? 'took the reads' : 'took a share of the reads'];
+}
+
+/** Takes instances whose starts ended in the same way. */
+function describeNewInstances(alike: readonly NewInstance[], facts: Facts): string {
+  const names = nameReplicas(alike.map(({ id }) => id));
+  const kind = alike[0]?.end?.kind;
+  if (!kind) return `${names} ${plural(alike.length, 'is', 'are')} still starting`;
+  if (kind === 'down') return `${names} went down before serving`;
+  const waits = alike.map(({ at, end }) => (end?.at ?? at).timeUs - at.timeUs);
+  const [shortest, longest] = [Math.min(...waits), Math.max(...waits)].map(formatSpan);
+  const opened = `${plural(alike.length, 'opened', 'each opened')}${kind === 'opened' ? ' as the writer' : ''}`;
+  return formatList([
+    `${names} ${opened} ${shortest === longest ? 'after' : 'within'} ${longest}`,
+    'copied no data',
+    ...describeShares(alike, facts),
+  ]);
+}
+
+function describeAdditions({ acts }: PastAction, facts: Facts): string {
+  const { history } = facts;
+  const additions = listAdditions(acts, history);
+  const started = additions.flatMap(({ instance: id, at }) =>
+    id ? { id, at, end: history.endOfStart(id, at) } : [],
+  );
+  const parts = groups(started, ({ end }) => end?.kind).map(([, alike]) =>
+    describeNewInstances(alike, facts),
+  );
+  const refused = additions.filter(({ isRefused }) => isRefused).length;
+  if (refused > 0)
+    parts.push(started.length > 0 ? `Aurora refused ${spellNumber(refused)}` : REFUSED);
+  return parts.map(capitalize).join('. ') || 'nothing has started yet';
 }
 
 /** Words how far a machine got that began to start at `at`. */
@@ -136,10 +189,11 @@ function describeTask(
 }
 
 /** Words how the cluster responded before the next action. */
-function describeResponse(action: PastAction, history: ClusterHistory): string | null {
+function describeResponse(action: PastAction, facts: Facts): string | null {
+  const { history } = facts;
   const { act, machine, at, to } = action;
-  const happened = (kind: MilestoneKind, subject = machine): boolean =>
-    isBefore(history.next(kind, subject, at)?.at ?? to, to);
+  const happened = (kind: MilestoneKind): boolean =>
+    isBefore(history.next(kind, machine, at)?.at ?? to, to);
   switch (act.op) {
     case 'drop-next':
     case 'drop-redo':
@@ -147,7 +201,7 @@ function describeResponse(action: PastAction, history: ClusterHistory): string |
     case 'replace':
       return happened('no-spare') ? 'its zone had no spare node' : null;
     case 'add-instance':
-      return happened('refused', act.az) ? REFUSED : describeNewInstance(act.az, action, history);
+      return describeAdditions(action, facts);
     case 'remove-instance':
       return happened('refused') ? REFUSED : 'the data stays in storage';
     default:
@@ -156,7 +210,8 @@ function describeResponse(action: PastAction, history: ClusterHistory): string |
 }
 
 /** Returns a clause, or null if the title says it all. */
-export function describeEffect(action: PastAction, history: ClusterHistory): Clause | null {
+export function describeEffect(action: PastAction, facts: Facts): Clause | null {
+  const { history } = facts;
   const { act, at } = action;
   switch (act.op) {
     case 'crash':
@@ -165,9 +220,9 @@ export function describeEffect(action: PastAction, history: ClusterHistory): Cla
     case 'slow':
     case 'crash-zone':
     case 'isolate-zone':
-      return describeMachine(action);
+      return describeMachine(action, facts);
     case 'partition':
-      return copiesGained(action) === 0 ? null : describeMachine(action);
+      return copiesGained(action) === 0 ? null : describeMachine(action, facts);
     case 'control':
       return act.on ? null : 'no failover or repair without it';
     case 'duplicate':
@@ -178,6 +233,6 @@ export function describeEffect(action: PastAction, history: ClusterHistory): Cla
       return 'a read needs no quorum';
     default:
       act satisfies ActOf<CommandOp | DropOp | 'loss' | 'corrupt'>;
-      return describeResponse(action, history) ?? describeTask(action, history);
+      return describeResponse(action, facts) ?? describeTask(action, history);
   }
 }

@@ -21,11 +21,12 @@ import {
 } from '../cluster/cluster-state.ts';
 import { causeKey, causesOf, haveSameDrag, holdsWrites } from '../cluster/outage-parts.ts';
 import type { Outage } from '../cluster/outages.ts';
+import { listStarts } from '../cluster/progress.ts';
 import {
   copiesGained,
   describeEffect,
   describeStart,
-  type PastAction,
+  NO_WAIT_FOR_REPLICA,
   spanBetween,
 } from './action-effects.ts';
 import {
@@ -36,7 +37,7 @@ import {
   describeResumption,
   nameCause,
 } from './causes.ts';
-import { FAILOVER_CAVEAT } from './caveats.ts';
+import { FAILOVER_CAVEAT, LAUNCH_CAVEAT } from './caveats.ts';
 import {
   because,
   type Clause,
@@ -49,15 +50,23 @@ import {
   NEVER,
   outageAt,
   outagesArising,
+  type PastAction,
   stating,
   stretchesDuring,
 } from './facts.ts';
 import {
+  describeContinuityAfter,
+  describeMove,
+  describeReturn,
+  READS_CONTINUED,
+} from './read-routes.ts';
+import {
+  describeDetour,
   describeReadOutlook,
   describeReadStops,
   describeReadsReturn,
-  describeRerouting,
   nameDirectReplicas,
+  READ_OUTLOOK,
   readStopsAfter,
 } from './read-stops.ts';
 import { describeStopsArising, describeZoneWriter } from './stop-clauses.ts';
@@ -123,7 +132,7 @@ function flowLine(action: PastAction, facts: Facts, effect: Clause | null): Line
     ?.parts[0];
   const arrival = next && isBefore(next.onset, from) && describeArrival(next);
   if (arrival) return line('normal', lead, `writes could commit until ${arrival}`);
-  // That effect already says that commits do not wait.
+  // That effect already says what the speed means.
   if (act.op === 'slow' && effect) return line('normal', effect);
   if (!main?.count) return line('normal', lead, outlookClause(action, facts, lead !== null));
   const count = sum(stretches, (each) => each.count);
@@ -260,9 +269,30 @@ function readsLine(action: PastAction, facts: Facts, effect: Clause | null): Lin
   if (!reads) return null;
   const isZone = 'az' in action.act;
   if (!isZone && !isBlocked(action.after) && nameDirectReplicas(stops, facts))
-    return line('stopped', reads, describeRerouting(stops, facts));
+    return line('stopped', reads, describeDetour(stops));
   const lead = isZone || lacksWriter(action.after) ? effect : null;
   return line('stopped', ...laterLine(action, facts, lead).clauses, reads);
+}
+
+/** What reads experienced replaces what the cluster could have done for them. */
+const withReads = ({ tone, clauses }: Line, reads: string | null): Line =>
+  line(tone, ...clauses.filter(({ fact }) => !reads || fact !== READ_OUTLOOK), reads);
+
+/** Adds to the line of an action that stopped writes whether reads stopped too. */
+const withReadStops = (stopped: Line, action: PastAction, facts: Facts): Line =>
+  withReads(
+    stopped,
+    describeReadStops(readStopsAfter(action, facts), facts) ??
+      describeContinuityAfter(action, facts),
+  );
+
+/** Returns the machines that an action restarted or reconnected. */
+function listRevived({ act, machine, before }: PastAction): readonly string[] {
+  const isCut = 'on' in act && act.on;
+  if (isCut || !['restore', 'restore-zone', 'isolate', 'isolate-zone'].includes(act.op)) return [];
+  return 'az' in act
+    ? before.instances.flatMap(({ id, az }) => (az === act.az ? id : []))
+    : [machine];
 }
 
 /** The run has no state between faults that are applied together, so the last one has their result. */
@@ -271,16 +301,16 @@ function joinsNextFault({ act, actIndex, after }: PastAction, { history }: Facts
   return isFault(act) && !!next?.isFault && !isBefore(after.at, next.at) && isBlocked(after);
 }
 
-export function describeAction(action: PastAction, facts: Facts): Line {
+function describeConsequence(action: PastAction, facts: Facts): Line {
   const { act, from, to, before, after } = action;
   if (joinsNextFault(action, facts))
     return line('normal', stating('it took effect together with the next action', 'joint'));
-  const effect = describeEffect(action, facts.history);
+  const effect = describeEffect(action, facts);
   const stops = describeStopsArising(action, facts, effect);
   const allDown = !findCondition(before, 'all-down') && findCondition(after, 'all-down');
   if (allDown)
     return line('stopped', nameCause(allDown), ...leadOf(consequenceOf(...(stops ?? []))));
-  if (stops) return line('stopped', ...stops);
+  if (stops) return withReadStops(line('stopped', ...stops), action, facts);
   if (isRequest(act) && effect) {
     const locks = facts.lockWaits.filter(
       ({ fromUs }) => fromUs >= from.timeUs && fromUs < to.timeUs,
@@ -289,4 +319,23 @@ export function describeAction(action: PastAction, facts: Facts): Line {
   }
   if (act.op === 'restore' || act.op === 'restore-zone') return restartLine(action, facts);
   return readsLine(action, facts, effect) ?? laterLine(action, facts, effect);
+}
+
+/** True if the line gives the time of a launch that its act has shortened. */
+const showsQuickLaunch = ({ act, acts }: PastAction, { history }: Facts): boolean =>
+  act.op === 'add-instance' &&
+  act.launchUs !== undefined &&
+  listStarts(acts, history).some(({ endUs }) => endUs !== null);
+
+/** The reads lead the line of a replica's fault, and follow the writes in any other. */
+export function describeAction(action: PastAction, facts: Facts): Line {
+  const { tone, clauses } = describeConsequence(action, facts);
+  // A line about stopped writes is long already.
+  const move = describeMove(action, facts, tone === 'stopped');
+  const returned = describeReturn(listRevived(action), action.at, facts);
+  const others = clauses.filter((each) => each !== NO_WAIT_FOR_REPLICA);
+  if (others.length < clauses.length && (move.length > 0 || returned))
+    return line(tone, ...move, returned, ...others);
+  const kept = clauses.filter(({ text }) => move.length === 0 || text !== READS_CONTINUED);
+  return line(tone, ...kept, ...move, returned, showsQuickLaunch(action, facts) && LAUNCH_CAVEAT);
 }

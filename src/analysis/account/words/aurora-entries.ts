@@ -8,6 +8,7 @@ import { REAL_FAILOVER } from './caveats.ts';
 import { formatTimes } from './duration.ts';
 import { consequenceOf, type EntryWords, type Facts, outageAt } from './facts.ts';
 import { withLoss } from './losses.ts';
+import { describePromotion, describeReturn } from './read-routes.ts';
 import { describeRepairs } from './repairs.ts';
 import { nameOf } from './titles.ts';
 
@@ -46,6 +47,7 @@ function recoveryEntry(milestone: Milestone, previous: string, facts: Facts): To
     ...consequenceOf(
       writes ?? `${subject} became the writer`,
       !facts.config.deployment && REAL_FAILOVER,
+      describePromotion(subject, previous, at, facts),
     ),
   });
 }
@@ -84,7 +86,7 @@ function instanceEntries(facts: Facts): readonly TopicalEntry[] {
     return entryOf('restart', milestone, {
       title: `Aurora restarted ${nameOf(subject, writer)}`,
       label: `${subject} restarted`,
-      ...consequenceOf(describeStart(subject, at, history)),
+      ...consequenceOf(describeStart(subject, at, history), describeReturn([subject], at, facts)),
     });
   });
 }

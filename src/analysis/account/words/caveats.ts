@@ -15,6 +15,8 @@ import { asCaveat, type Facts, isBefore, lengthOf } from './facts.ts';
 export const FAILOVER_CAVEAT = asCaveat(OMITTED_FAILOVER_TEXT.slice(0, -1));
 export const REAL_FAILOVER = asCaveat(PUBLISHED_FAILOVER_TEXT.slice(0, -1));
 
+export const LAUNCH_CAVEAT = asCaveat('a replica’s quick start is our setting; AWS takes minutes');
+
 /** A failure between two checks is detected only by the one after them. */
 export const detectionCaveat = ({ config }: Facts): EntryClause =>
   asCaveat(

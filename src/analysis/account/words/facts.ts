@@ -1,11 +1,15 @@
 import { bisector } from 'd3-array';
+import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
 import { comparePositions, type Micros, type Position } from '../../../sim/engine/time.ts';
 import { capitalize } from '../../../text/format.ts';
 import type { AccountEntry, EntryClause } from '../account.ts';
 import type { ClientExperience, Stretch, WriteOutcomes } from '../clients/experience.ts';
 import type { ClusterHistory } from '../cluster/cluster-history.ts';
+import type { ClusterState } from '../cluster/cluster-state.ts';
 import type { LockWait, Outage } from '../cluster/outages.ts';
+import type { TimedAct } from '../cluster/progress.ts';
+import type { ReplicaLag } from '../machines/machine.ts';
 
 /** Everything that the sentences of an account may draw on. */
 export interface Facts extends ClientExperience {
@@ -15,6 +19,7 @@ export interface Facts extends ClientExperience {
   readonly outages: readonly Outage[];
   readonly lockWaits: readonly LockWait[];
   readonly readStops: readonly Stretch[];
+  readonly replicas: readonly ReplicaLag[];
   readonly config: ClusterConfig;
   commitsAt(at: Position): Pick<WriteOutcomes, 'lost' | 'keepsCommits'>;
 }
@@ -26,6 +31,20 @@ export interface EntryWords extends Omit<AccountEntry, 'span'> {
 }
 
 export type Line = Pick<AccountEntry, 'consequence' | 'clauses' | 'tone'>;
+
+/** An action that the run has reached. Of a folded action, `act` is the latest of `acts`. */
+export interface PastAction {
+  readonly acts: readonly TimedAct[];
+  readonly act: Act;
+  readonly actIndex: number;
+  readonly machine: string;
+  /** The positions of its first act, of `act`, and of the next action. */
+  readonly from: Position;
+  readonly at: Position;
+  readonly to: Position;
+  readonly before: ClusterState;
+  readonly after: ClusterState;
+}
 
 export const NEVER: Position = { timeUs: Number.POSITIVE_INFINITY, n: 0 };
 

@@ -16,4 +16,6 @@ export const listLines = (entries: readonly AccountEntry[]): readonly string[] =
 
 /** Returns the sentences that qualify the entries' figures. The lines say only what happened. */
 export const caveatsOfEntries = (entries: readonly AccountEntry[]): readonly string[] =>
-  entries.flatMap(({ clauses }) => clauses.flatMap((each) => (each.isCaveat ? sentences(each) : [])));
+  entries.flatMap(({ clauses }) =>
+    clauses.flatMap((each) => (each.isCaveat ? sentences(each) : [])),
+  );

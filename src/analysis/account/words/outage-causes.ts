@@ -9,6 +9,7 @@ import { causeKey, causesOf, type OutagePart } from '../cluster/outage-parts.ts'
 import { explainCause } from './causes.ts';
 import { describeCaveat, findNewWriter } from './caveats.ts';
 import { type Clauses, type Facts, lengthOf, NEVER } from './facts.ts';
+import { describeContinuity } from './read-routes.ts';
 import { describeReadOutlook, nameDirectReplicas } from './read-stops.ts';
 
 /** More causes than this would not fit on a phone. */
@@ -102,7 +103,10 @@ export function explainOutageCauses(facts: Facts): Clauses {
     ]);
   const { last, cause, worst } = main;
   const state = last.isOpen ? facts.history.stateBefore(NEVER) : worst;
-  const isUntried = facts.readStops.length === 0 || nameDirectReplicas(facts.readStops, facts);
+  const isUntried =
+    facts.readStops.length === 0
+      ? state?.reads !== 'served' || !describeContinuity(facts.outages, facts)
+      : nameDirectReplicas(facts.readStops, facts);
   return [
     explainCause(cause) + describeSequel(last, facts),
     describeAwaited(main),

@@ -8,9 +8,10 @@ import { presetWith, type TimedActs } from '../clients/record-clients.testkit.ts
 import { computeAccount } from '../compute-account.ts';
 import { compare } from '../without/without.testkit.ts';
 
+/** Until engine 12, the workload has no driver that sends its reads to another instance. */
 const home = (...script: TimedActs[]): Run => ({
-  ...createHomeRun(),
-  interventions: presetWith('quiet', script).interventions,
+  ...presetWith('one-row', script, { engine: 11 }),
+  seed: createHomeRun().seed,
 });
 const cut = (on = true): Act => ({ op: 'isolate', target: 'R1', on });
 const accountOf = (run: Run, ms: number) => computeAccount(run, endOfInstant(millis(ms)));

@@ -1,33 +1,31 @@
 /** Words what became of reads. */
 import { group, max, sum } from 'd3-array';
+import { isInstanceId } from '../../../sim/aurora/volume/topology.ts';
 import { endOfInstant } from '../../../sim/engine/time.ts';
 import { findCondition } from '../../../status/cluster/condition.ts';
-import { formatList, spellCount } from '../../../text/format.ts';
+import { spellCount } from '../../../text/format.ts';
 import { formatSpan } from '../../../text/span.ts';
 import type { Detour, Stretch } from '../clients/experience.ts';
-import { type ClusterState, replicasOut } from '../cluster/cluster-state.ts';
-import type { PastAction } from './action-effects.ts';
+import { type ClusterState, isOut, replicasOut } from '../cluster/cluster-state.ts';
 import { nameCause } from './causes.ts';
-import { type Facts, lengthOf } from './facts.ts';
-
-const READER_ENDPOINT = 'Aurora’s reader endpoint would use another instance';
+import { type Clause, type Facts, lengthOf, type PastAction, stating } from './facts.ts';
+import { nameReplicas, routedStopsAfter } from './read-routes.ts';
 
 const stateAt = ({ fromUs, evidentUs = fromUs }: Stretch, { history }: Facts): ClusterState =>
   history.stateBefore(endOfInstant(evidentUs));
 
-const nameReplicas = (ids: readonly string[]): string =>
-  ids.length > 2 ? spellCount(ids.length, 'replica') : formatList(ids);
-
-const replicasOf = (stop: Stretch, facts: Facts) => replicasOut(stateAt(stop, facts));
+/** Returns the instances to which the stopped reads were sent, and that were out. */
+const replicasOf = (stop: Stretch, facts: Facts): readonly string[] =>
+  (stop.endpoints ?? []).filter((id) => isInstanceId(id) && isOut(stateAt(stop, facts), id));
 
 /**
  * Names the replicas at which reads stopped, or returns '' unless another instance could have served
- * them. Only an application uses the reader endpoint, and every other client names its replica.
+ * them. That happens only to a client that names its replica, and does not try another.
  */
 export function nameDirectReplicas(stops: readonly Stretch[], facts: Facts): string {
   const isDirect = (stop: Stretch): boolean =>
     replicasOf(stop, facts).length > 0 && stateAt(stop, facts).reads === 'served';
-  if (facts.config.application || stops.length === 0 || !stops.every(isDirect)) return '';
+  if (!stops.every(isDirect)) return '';
   return nameReplicas([...new Set(stops.flatMap((stop) => replicasOf(stop, facts)))]);
 }
 
@@ -51,11 +49,12 @@ export function describeSilence(detours: readonly Detour[]): string {
   return `${nameSilentReplicas(detours)} ${verb} no reads for ${formatSilence(detours)}`;
 }
 
-/** Says where the client's reads went, or where Aurora would have sent them. */
-export function describeRerouting(stops: readonly Stretch[], facts: Facts): string | null {
+/** Says when the client gave up on a silent replica. */
+export function describeDetour(stops: readonly Stretch[]): string | null {
   const [first] = detoursOf(stops);
-  if (!first) return nameDirectReplicas(stops, facts) ? READER_ENDPOINT : null;
-  return `after ${formatSpan(first.movedUs - first.fromUs)}, the client moved its reads to the writer`;
+  return first
+    ? `after ${formatSpan(first.movedUs - first.fromUs)}, the client moved its reads to the writer`
+    : null;
 }
 
 /** The brief stop before a detour would pass for the whole fault, so the replica's silence stands for it. */
@@ -72,20 +71,24 @@ function describeFailures(stops: readonly Stretch[], facts: Facts): string | nul
   const direct = replicas && `reads sent to ${replicas}`;
   if (stops.every(({ isAbandoned }) => isAbandoned)) return `${direct || 'some reads'} failed`;
   const reads = direct || (stops.some(({ count }) => count > 0) ? 'some reads' : 'reads');
-  if (stops.length === 1 && stops[0]?.isOpen) return `${reads} stopped`;
+  if (stops.every(({ isOpen, isAbandoned }) => isOpen || isAbandoned)) return `${reads} stopped`;
   return `${reads} stopped for ${formatSpan(sum(stops, lengthOf))}`;
 }
 
-/** Returns the next stop of reads, if the action took out a replica that was still out by then. */
-export function readStopsAfter(
-  { at, before, after }: PastAction,
-  facts: Facts,
-): readonly Stretch[] {
-  const replica = replicasOut(after).find((id) => !replicasOut(before).includes(id));
-  const stop = replica && facts.readStops.find(({ toUs }) => toUs > at.timeUs);
-  if (!stop) return [];
-  const states = facts.history.statesDuring(at, endOfInstant(stop.fromUs)).slice(1);
-  return states.every((state) => replicasOut(state).includes(replica)) ? [stop] : [];
+/** Returns the stops of reads that an action caused, such as those at an instance that it took out. */
+export function readStopsAfter(action: PastAction, facts: Facts): readonly Stretch[] {
+  const routed = facts.readRoutes ? routedStopsAfter(action, facts) : [];
+  if (routed.length > 0) return routed;
+  const { at, before, after } = action;
+  return facts.readStops.filter(({ fromUs, toUs, endpoints = [] }) => {
+    // An application reaches any replica through the reader endpoint.
+    const instance = (facts.config.application ? replicasOut(after) : endpoints).find(
+      (id) => isInstanceId(id) && isOut(after, id) && !isOut(before, id),
+    );
+    if (!instance || toUs <= at.timeUs) return false;
+    const states = facts.history.statesDuring(at, endOfInstant(fromUs)).slice(1);
+    return states.every((state) => isOut(state, instance));
+  });
 }
 
 /** Says when a replica that the action restarted or reconnected next answered the reads that it had missed. */
@@ -100,8 +103,8 @@ export function describeReadsReturn({ act, machine, at }: PastAction, facts: Fac
   if (!end) return null;
   // If the replica went out again first, the return belongs to a later action.
   const states = facts.history.statesDuring(endOfInstant(at.timeUs), endOfInstant(end.toUs));
-  const isOut = states.map((state) => replicasOut(state).includes(machine));
-  return isOut.includes(false) && !isOut.includes(true, isOut.indexOf(false))
+  const wasOut = states.map((state) => replicasOut(state).includes(machine));
+  return wasOut.includes(false) && !wasOut.includes(true, wasOut.indexOf(false))
     ? `reads returned to ${machine} ${formatSpan(end.toUs - at.timeUs)} later`
     : null;
 }
@@ -116,14 +119,24 @@ export function describeReadCaveat(stop: Stretch, facts: Facts): string {
 
 /** Names the replicas that were out when reads stopped, or returns null if there were none. */
 export function explainReadStops(facts: Facts): string | null {
-  const replicas = [...new Set(facts.readStops.flatMap((stop) => replicasOf(stop, facts)))];
+  const replicas = [
+    ...new Set(facts.readStops.flatMap((stop) => replicasOut(stateAt(stop, facts)))),
+  ];
   return replicas.length > 0
     ? nameCause({ kind: 'replica-away', writes: 'commit', replicas })
     : null;
 }
 
-/** Says what reads can do without a write quorum. A client whose write waits sends none to show it. */
-export function describeReadOutlook(state: ClusterState, isNow: boolean): string | null {
+export const READ_OUTLOOK = 'read-outlook';
+
+/** Says what reads can do without a write quorum, for a time in which no read has shown it. */
+export function describeReadOutlook(state: ClusterState, isNow: boolean): Clause | null {
+  const text = readOutlookText(state, isNow);
+  // A read that succeeds does not show that it came from a cache.
+  return text && state.reads === 'served' ? stating(text, READ_OUTLOOK) : text;
+}
+
+function readOutlookText(state: ClusterState, isNow: boolean): string | null {
   const [lost, can] = [findCondition(state, 'no-quorum'), isNow ? 'can' : 'could'];
   if (!lost) return null;
   if (state.reads === 'no-instance') return `no instance ${can} serve reads`;

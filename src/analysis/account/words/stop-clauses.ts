@@ -5,7 +5,7 @@ import { isRequest } from '../actions/list-actions.ts';
 import { dragOf, hasQuorum, lacksWriter } from '../cluster/cluster-state.ts';
 import { causeKey, causesOf, haveSameDrag, type OutagePart } from '../cluster/outage-parts.ts';
 import type { Outage } from '../cluster/outages.ts';
-import { copiesGained, NO_REPLICA, type PastAction } from './action-effects.ts';
+import { copiesGained, NO_REPLICA } from './action-effects.ts';
 import { describeArrival, describeBlockers, nameCause } from './causes.ts';
 import { listCaveats } from './caveats.ts';
 import { formatTimes } from './duration.ts';
@@ -19,6 +19,7 @@ import {
   NEVER,
   outageAt,
   outagesArising,
+  type PastAction,
 } from './facts.ts';
 import { describeReadOutlook } from './read-stops.ts';
 

@@ -33,10 +33,11 @@ import {
 } from './facts.ts';
 import { describeCommits, describeRule, explainLoss } from './losses.ts';
 import { explainOutageCauses } from './outage-causes.ts';
+import { describeContinuity, summarizeRoutes } from './read-routes.ts';
 import {
+  describeDetour,
   describeReadOutlook,
   describeReadStops,
-  describeRerouting,
   explainReadStops,
 } from './read-stops.ts';
 
@@ -176,7 +177,8 @@ function flowGist(since: Position, now: ClusterState, facts: Facts): Gist {
   );
   if (slowest) return slowerGist(slowest, facts, margin);
   const [blocked, holdUp] = [history.states.findLast(isBlocked), findHoldUp(now)];
-  const isUneventful = !holdUp && facts.readStops.length === 0;
+  const isUneventful =
+    !holdUp && facts.readStops.length === 0 && summarizeRoutes(facts).length === 0;
   const causes = [
     holdUp && nameCause(holdUp),
     blocked
@@ -273,8 +275,9 @@ export function summarize(since: Position, facts: Facts, isUnanswered: boolean):
     headline: sentences(...(keepsCommits ? leads : leads.reverse())),
     ...detailOf(
       ...(leadsWithReads
-        ? [explainReadStops(facts), describeRerouting(facts.readStops, facts), ...causes]
-        : [...causes, reads]),
+        ? [explainReadStops(facts), describeDetour(facts.readStops), ...causes]
+        : [...causes, reads ?? describeContinuity(facts.outages, facts)]),
+      ...summarizeRoutes(facts),
       findCondition(facts.history.stateBefore(NEVER), 'workload-failing')?.problem.slice(0, -1),
       explainLoss(facts),
       describeRule(facts),

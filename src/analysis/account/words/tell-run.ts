@@ -88,7 +88,10 @@ function actionEntry(
     ),
     ...(after
       ? withLoss(
-          describeAction({ act, actIndex, machine, from: first.at, at, to, before, after }, facts),
+          describeAction(
+            { acts: past, act, actIndex, machine, from: first.at, at, to, before, after },
+            facts,
+          ),
           first.at,
           isRequest(act) ? first.at : after.at,
           facts,
@@ -97,7 +100,7 @@ function actionEntry(
     ...(act.op === 'sql' && { answer: history.sqlResults.get(actIndex) ?? null }),
     key: keyOf(action),
     action,
-    starts: past.flatMap((each) => listStarts(each.act, each.at, history)),
+    starts: listStarts(past, history),
     at: history.stateAfter(shownAt)?.at ?? shownAt,
     isAhead: false,
   };
@@ -153,10 +156,13 @@ export function tellRun(
     until,
   );
   const { commits } = recorders.clients.log.series;
+  const machines = recorders.machines.upTo(until);
+  const replicas = recorders.lags.upTo(machines, until);
   const facts: Facts = {
     ...experience,
     history,
     playedTo,
+    replicas,
     outages: explainOutages(experience.writes, history, commits),
     lockWaits: findLockWaits(history, until.timeUs),
     readStops: experience.reads.filter(({ kind }) => kind === 'stopped'),
@@ -172,12 +178,11 @@ export function tellRun(
   const since = entries.find(({ isAhead, at }) => !isAhead && !isBefore(until, at))?.at;
   const isUnanswered = entries.findLast((_, k) => pasts[k]?.length)?.answer === null;
   const end = history.stateBefore(NEVER);
-  const machines = recorders.machines.upTo(until);
   const listed = since ? foldAuroraEntries(merge(entries, listAuroraEntries(facts))) : entries;
   return {
     ...experience,
     machines,
-    replicas: recorders.lags.upTo(machines, until),
+    replicas,
     writes: qualifyWrites(facts).map((each) => withBlockedEnd(each, history, commits, until)),
     reads: qualifyReads(facts),
     states: history.states,

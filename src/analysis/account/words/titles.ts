@@ -181,6 +181,8 @@ function phrasesOf(
     return [['insert', formatCount(total(countRows), 'row')]];
   const writes = total((act) => (act.op === 'write' ? act.count : 0));
   if (writes > 0) return [phraseOf({ op: 'write', count: writes }, toNoun(''), writer)];
+  if (acts.length > 1 && acts.every(({ op }) => op === 'add-instance'))
+    return [['add', spellCount(acts.length, 'replica')]];
   const name = namesOf(machines, writer);
   return (machines.length > 1 ? acts.slice(0, 1) : acts).map((act) => phraseOf(act, name, writer));
 }

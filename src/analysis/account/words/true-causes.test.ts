@@ -12,8 +12,8 @@ import {
 } from '../../../text/failover-time.ts';
 import { presetWith, type TimedActs } from '../clients/record-clients.testkit.ts';
 import { computeAccount } from '../compute-account.ts';
-import { kill, restart } from '../without/without.testkit.ts';
 import { findUnstated } from '../stated-caveats.ts';
+import { kill, restart } from '../without/without.testkit.ts';
 import { caveatsOfEntries, listLines } from './list-lines.ts';
 
 const THREE = ['A1', 'B1', 'C1'].map(kill);
@@ -130,7 +130,9 @@ it('gives each cause its own part of an outage', () => {
     7_500,
   );
   expect(detail).toMatch(/writer was down for 6\.9 s.*For 348 ms, storage had no write quorum/);
-  expect(lines[2]).toMatch(/writes stopped\. They waited 348 ms on this cause\.$/);
+  expect(lines[2]).toMatch(
+    /writes stopped\. They waited 348 ms on this cause\. Reads continued\.$/,
+  );
   expect(lines[3]).toContain('6.9 s of the outage');
 });
 
@@ -191,28 +193,39 @@ it('counts the copies in a node’s own groups', () => {
 });
 
 describe('reads', () => {
-  it.each<Act>([kill('R1'), { op: 'crash-zone', az: 'B' }])('stop only at R1 after $op', (act) => {
-    const { headline, detail, lines, caveats } = read(home([250, act]), 1_200);
-    for (const text of [headline, lines[0]]) expect(text).toMatch(/reads sent to R1 stopped/i);
-    expect(detail).toContain('reader endpoint would use another instance');
-    expect(caveats).toEqual(['for those sent to R1']);
-  });
+  it.each<Act>([kill('R1'), { op: 'crash-zone', az: 'B' }])(
+    'stop only at R1 after $op in engine 11',
+    (act) => {
+      const run = { ...presetWith('one-row', [[250, act]], { engine: 11 }), seed: home().seed };
+      const { headline, detail, lines, caveats } = read(run, 1_200);
+      for (const text of [headline, lines[0]]) expect(text).toMatch(/reads sent to R1 stopped/i);
+      expect(detail).toContain('Replica R1 was unavailable.');
+      expect(caveats).toEqual(['for those sent to R1']);
+    },
+  );
 
   it('have no other instance if the writer is down too', () => {
     const { detail, lines } = read(home([250, kill('R1'), kill('W')]), 1_200);
     expect(detail).toContain('Reads stopped');
-    expect([detail, ...lines].join()).not.toContain('reader endpoint');
+    expect(lines[1]).toContain('Reads stopped');
   });
 
-  it('still work without a zone and one more node', () => {
+  it.each([
+    [11, 'Three copies can still be read'],
+    [12, 'Reads continued'],
+  ] as const)('still work without a zone and one more node in engine %i', (engine, words) => {
     const { detail, lines } = read(
-      presetWith('one-row', [
-        [200, { op: 'crash-zone', az: 'C' }],
-        [400, kill('A1')],
-      ]),
+      presetWith(
+        'one-row',
+        [
+          [200, { op: 'crash-zone', az: 'C' }],
+          [400, kill('A1')],
+        ],
+        { engine },
+      ),
       1_000,
     );
-    for (const text of [detail, lines[1]]) expect(text).toContain('Three copies can still be read');
+    for (const text of [detail, lines[1]]) expect(text).toContain(words);
   });
 });
 

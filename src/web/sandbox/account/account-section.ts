@@ -1,13 +1,17 @@
 import { shallow } from 'zustand/vanilla/shallow';
 import type { AccountEntry } from '../../../analysis/account/account.ts';
 import type { MysqlAccount } from '../../../analysis/account/mysql/mysql-account.ts';
-import { findUnstated, hasCaveat, splitSentences } from '../../../analysis/account/stated-caveats.ts';
+import {
+  findUnstated,
+  hasCaveat,
+  splitSentences,
+} from '../../../analysis/account/stated-caveats.ts';
 import { caveatsOfEntries } from '../../../analysis/account/words/list-lines.ts';
-import { shownCaveatsOf, showCaveats } from '../../../app/account/shown-caveats.ts';
 import { accountFeedOf } from '../../../app/account/account-feed.ts';
 import { entryViewerOf } from '../../../app/account/entry-viewer.ts';
 import { includeAgain, leaveOut } from '../../../app/account/leave-out.ts';
 import { mysqlAccountStoreOf } from '../../../app/account/mysql-account-store.ts';
+import { showCaveats, shownCaveatsOf } from '../../../app/account/shown-caveats.ts';
 import { createButton, createElement, setText } from '../../../graphics/host/dom.ts';
 import { comparePositions } from '../../../sim/engine/time.ts';
 import type { SandboxPage } from '../sandbox-page.ts';
@@ -27,6 +31,7 @@ export const entriesOf = ({ playerHandle }: SandboxPage): readonly AccountEntry[
 export function followAccount(page: SandboxPage, render: () => void): () => void {
   const stores = [
     page.rendered,
+    page.captionBox.text,
     accountFeedOf(page.playerHandle).state,
     entryViewerOf(page.playerHandle.player),
     mysqlAccountStoreOf(page.playerHandle.player),
@@ -111,13 +116,7 @@ export class AccountSection {
     this.progress = createAccountProgress(accountFeedOf(handle));
     this.linkRow.append(...this.#links.map(({ button }) => button), this.#branches.root);
     Object.assign(this.root, { ariaLabel: 'What happened', tabIndex: -1 });
-    this.root.append(
-      this.#empty,
-      this.#list.root,
-      this.#caveats,
-      this.linkRow,
-      this.progress.root,
-    );
+    this.root.append(this.#empty, this.#list.root, this.#caveats, this.linkRow, this.progress.root);
   }
 
   render = (): void => {
@@ -157,7 +156,11 @@ export class AccountSection {
     return isSummary ? -1 : entries.findLastIndex(({ at }) => comparePositions(at, position) <= 0);
   }
 
-  #renderCaveats(entries: readonly AccountEntry[], stated: string, mysql: MysqlAccount | null): void {
+  #renderCaveats(
+    entries: readonly AccountEntry[],
+    stated: string,
+    mysql: MysqlAccount | null,
+  ): void {
     const phrases = [...(mysql?.phrases.values() ?? [])];
     const note = findUnstated(stated, [
       ...phrases.flatMap(({ caveat = '' }) => splitSentences(caveat)),
@@ -171,7 +174,7 @@ export class AccountSection {
     const before = this.#shown;
     const current = this.#currentIndex(entries);
     const { captionBox, playerHandle } = this.#page;
-    const stated = `${shownCaveatsOf(playerHandle.player).getState().picture} ${captionBox.text}`;
+    const stated = `${shownCaveatsOf(playerHandle.player).getState().picture} ${captionBox.text.getState()}`;
     const mysql = mysqlAccountStoreOf(playerHandle.player).getState();
     this.#shown = { entries, current, stated, mysql };
     if (shallow(before, this.#shown)) return;

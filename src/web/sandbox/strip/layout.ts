@@ -3,7 +3,7 @@ import { sort } from 'd3-array';
 import type { AccountEntry } from '../../../analysis/account/account.ts';
 import type { Stretch } from '../../../analysis/account/clients/experience.ts';
 import { isRed, type Piece, piecesOf } from '../../../analysis/account/clients/pieces.ts';
-import type { Micros } from '../../../sim/engine/time.ts';
+import type { Micros, Position } from '../../../sim/engine/time.ts';
 import type { Axis } from './knots.ts';
 import { entryLabel, inOneLine, isLeftOut, type Requests, stretchLabels } from './strip-text.ts';
 
@@ -25,6 +25,7 @@ export interface Box {
     | 'label'
     | 'outage-label'
     | 'slower-label'
+    | 'failed'
     | 'commit'
     | 'slow-commit';
   readonly left: number;
@@ -120,6 +121,8 @@ interface LaneOptions {
   readonly requests: Requests;
   /** True if the lane has room for two lines of text. */
   readonly isTall: boolean;
+  /** True if a lane of reads has a dot for each answer, as a lane of writes always has. */
+  readonly hasDots?: boolean;
   /** Where a stretch that still lasts is drawn to. */
   readonly untilUs: Micros;
 }
@@ -140,10 +143,9 @@ function stretchBox(space: StripSpace, stretch: Piece, { requests, isTall, until
 
 type StretchBox = ReturnType<typeof stretchBox>;
 
-/** An idle time between commits is not an event. Reads have no dots, so only their color shows a success. */
-function calmed(piece: Piece, requests: Requests): Piece {
-  const isIdle =
-    requests === 'writes' && piece.kind === 'none' && !piece.waitsForLock && !piece.onlyFails;
+/** An idle time between dots is not an event. In a lane without dots, only the color shows a success. */
+function calmed(piece: Piece, { requests, hasDots = requests === 'writes' }: LaneOptions): Piece {
+  const isIdle = hasDots && piece.kind === 'none' && !piece.waitsForLock && !piece.onlyFails;
   return isIdle || piece.kind === 'few' ? { ...piece, kind: 'normal' } : piece;
 }
 
@@ -200,7 +202,7 @@ export function layOutLane(
   options: LaneOptions,
 ): readonly Box[] {
   const boxes: StretchBox[] = [];
-  for (const stretch of piecesOf(stretches).map((each) => calmed(each, options.requests))) {
+  for (const stretch of piecesOf(stretches).map((each) => calmed(each, options))) {
     const [last, box] = [boxes.at(-1), stretchBox(space, stretch, options)];
     const joined = last && !last.text && !box.text && joinStretches(last.stretch, stretch);
     if (joined) boxes.splice(-1, 1, stretchBox(space, joined, options));
@@ -213,4 +215,20 @@ export function layOutLane(
   );
   const isCovered = (box: Box): boolean => !isFree(space, textBoxOf(space, box), labels);
   return [...boxes.map((box) => (isCovered(box) ? { ...box, text: '' } : box)), ...labels];
+}
+
+/** Marks each failed read. The marks of neighbors are joined. */
+export function layOutFailures(space: StripSpace, failures: readonly Position[]): readonly Box[] {
+  const marks: Box[] = [];
+  for (const { timeUs } of failures) {
+    const left = xOf(space, timeUs) - 1;
+    const joined = left <= (marks.at(-1)?.right ?? -Infinity) ? marks.pop() : undefined;
+    marks.push({
+      kind: 'failed',
+      left: joined?.left ?? left,
+      right: left + MIN_OUTAGE_PX,
+      text: '',
+    });
+  }
+  return marks;
 }

@@ -6,8 +6,10 @@
 import type { Account } from '../../../analysis/account/account.ts';
 import type { Commit } from '../../../analysis/account/clients/experience.ts';
 import type { MysqlAccount } from '../../../analysis/account/mysql/mysql-account.ts';
+import { hasCaveat, splitSentences } from '../../../analysis/account/stated-caveats.ts';
 import { accountFeedOf } from '../../../app/account/account-feed.ts';
 import { mysqlAccountStoreOf } from '../../../app/account/mysql-account-store.ts';
+import { shownCaveatsOf } from '../../../app/account/shown-caveats.ts';
 import { isSamePeriod } from '../../../app/clock/refresh-period.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import { createElement, setText, setTickingText } from '../../../graphics/host/dom.ts';
@@ -23,8 +25,6 @@ import {
   type Position,
   START_POSITION,
 } from '../../../sim/engine/time.ts';
-import { shownCaveatsOf } from '../../../app/account/shown-caveats.ts';
-import { hasCaveat, splitSentences } from '../../../analysis/account/stated-caveats.ts';
 import { focusMainButton } from '../../frame/bar.ts';
 import type { PlaybackBar } from '../../frame/playback-bar.ts';
 import { holdsSpokenValue, TIME_REFRESH_MS } from '../../frame/playback-controls.ts';
@@ -196,8 +196,7 @@ class Strip {
     const space = this.#space();
     const marks = placeMarks(space, account?.entries ?? []);
     const lanes = withUnstatedCaveats(listLanes(accounts, mysql), stated);
-    if (this.#widthPx > 0)
-      this.#rows.draw(space, lanes, marks, untilUs, this.#hasNames());
+    if (this.#widthPx > 0) this.#rows.draw(space, lanes, marks, untilUs, this.#hasNames());
     const { axis, widthPx } = space;
     this.#shared.setState({ drawing: { axis, widthPx, account, isBehind, untilUs, marks } });
   }
@@ -205,7 +204,9 @@ class Strip {
   /** Leaves out the caption's other sentences, whose changes need no new drawing. */
   #statedCaveats(): string {
     const { picture, list } = shownCaveatsOf(this.#player).getState();
-    return [picture, list, ...splitSentences(this.#caption.text).filter(hasCaveat)].join(' ');
+    return [picture, list, ...splitSentences(this.#caption.text.getState()).filter(hasCaveat)].join(
+      ' ',
+    );
   }
 
   /** A narrow strip leaves out the name of its only lane. */
@@ -318,5 +319,5 @@ export function mountStrip(page: SandboxPage): void {
   for (const store of [state, mysqlAccountStoreOf(player), shownCaveatsOf(player)])
     page.whileShown(() => store.subscribe(() => strip.render(isUrgent())));
   // A new caption can take over a caveat, or leave it to the strip. Playback redraws anyway.
-  page.whileShown(() => page.rendered.subscribe(() => player.isPlaying() || strip.render()));
+  page.whileShown(() => page.captionBox.text.subscribe(() => player.isPlaying() || strip.render()));
 }

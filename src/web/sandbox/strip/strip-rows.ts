@@ -2,12 +2,20 @@ import type { Account } from '../../../analysis/account/account.ts';
 import type { Stretch, Success } from '../../../analysis/account/clients/experience.ts';
 import type { MysqlAccount } from '../../../analysis/account/mysql/mysql-account.ts';
 import { findUnstated } from '../../../analysis/account/stated-caveats.ts';
+import { listFailures } from '../../../analysis/account/words/read-routes.ts';
 import { createElement, setText, setTickingText } from '../../../graphics/host/dom.ts';
 import type { AppendLog } from '../../../sim/engine/containers/append-log.ts';
-import type { Micros } from '../../../sim/engine/time.ts';
+import type { Micros, Position } from '../../../sim/engine/time.ts';
 import { layOutDots } from './commit-dots.ts';
 import { isToScale } from './knots.ts';
-import { type Box, layOutLane, layOutMarks, type Mark, type StripSpace } from './layout.ts';
+import {
+  type Box,
+  layOutFailures,
+  layOutLane,
+  layOutMarks,
+  type Mark,
+  type StripSpace,
+} from './layout.ts';
 import styles from './strip.module.css';
 import type { Requests } from './strip-text.ts';
 
@@ -20,10 +28,38 @@ interface Lane {
   readonly name: string;
   readonly requests: Requests;
   readonly stretches: readonly Stretch[];
-  readonly commits: AppendLog<Success> | null;
+  /** Each is drawn as a dot. */
+  readonly successes: AppendLog<Success> | null;
+  /** The reads that failed outside a stop. */
+  readonly failures?: readonly Position[];
   readonly isTall: boolean;
   /** Set if the lane ends before the others. */
   readonly untilUs?: Micros;
+}
+
+/** Uneventful reads have no stretches. They get a lane only beside a run whose reads have one. */
+function readsLaneOf(account: Account, name: string): Lane | null {
+  const { reads, readRoutes, untilUs } = account;
+  const successes = readRoutes?.answered.length ? readRoutes.answered : null;
+  if (reads.length === 0 && !successes) return null;
+  const count = successes?.length ?? 0;
+  const steady: Stretch = {
+    kind: 'normal',
+    fromUs: 0,
+    toUs: untilUs,
+    count,
+    medianWaitUs: null,
+    isOpen: true,
+  };
+  const stretches = reads.length > 0 ? reads : [steady];
+  return {
+    name,
+    requests: 'reads',
+    stretches,
+    successes,
+    failures: listFailures(account),
+    isTall: false,
+  };
 }
 
 /** Returns the lanes of the run that is shown, and then those of the run that it is compared with. */
@@ -33,12 +69,14 @@ export function listLanes(
 ): readonly Lane[] {
   const chosen = accounts[0]?.entries.find(({ action }) => action?.status === 'chosen')?.action;
   const ownName = mysql ? 'Aurora' : 'Writes';
-  const lanes = accounts.flatMap(({ writes, reads, commits }, k): Lane[] => {
+  const showsReads = accounts.some(({ reads }) => reads.length > 0);
+  const readsName = chosen || mysql ? 'its reads' : 'Reads';
+  const lanes = accounts.flatMap((account, k): Lane[] => {
+    const { writes: stretches, commits: successes } = account;
     const name = chosen ? `${k === 0 ? 'Without' : 'With'} ${chosen.number}` : ownName;
-    const lane: Lane = { name, requests: 'writes', stretches: writes, commits, isTall: false };
-    if (reads.length === 0) return [{ ...lane, isTall: !mysql }];
-    const readsName = chosen || mysql ? 'its reads' : 'Reads';
-    return [lane, { ...lane, name: readsName, requests: 'reads', stretches: reads, commits: null }];
+    const reads = showsReads ? readsLaneOf(account, readsName) : null;
+    const lane: Lane = { name, requests: 'writes', stretches, successes, isTall: !reads && !mysql };
+    return reads ? [lane, reads] : [lane];
   });
   if (!mysql) return lanes;
   const { writes, commits, untilUs } = mysql;
@@ -47,7 +85,7 @@ export function listLanes(
     name: 'MySQL',
     requests: 'writes',
     stretches: writes,
-    commits,
+    successes: commits,
     isTall: false,
   };
   return [...lanes, isBehind ? { ...lane, untilUs } : lane];
@@ -118,9 +156,14 @@ export class StripRows {
       if (!name || !row) continue;
       setText(name, hasNames || lanes.length > 1 ? lane.name : '');
       for (const each of [name, row]) each.toggleAttribute('data-tall', lane.isTall);
-      const boxes = layOutLane(space, lane.stretches, { untilUs, ...lane });
-      const dots = lane.commits ? layOutDots(space, lane.commits, boxes, lane.isTall) : [];
-      this.#drawRow(row, [...boxes, ...dots], space);
+      const boxes = layOutLane(space, lane.stretches, {
+        untilUs,
+        ...lane,
+        hasDots: !!lane.successes,
+      });
+      const dots = lane.successes ? layOutDots(space, lane.successes, boxes, lane.isTall) : [];
+      row.dataset['requests'] = lane.requests;
+      this.#drawRow(row, [...boxes, ...dots, ...layOutFailures(space, lane.failures ?? [])], space);
     }
     const note = noteOf(space, lanes);
     setText(this.#note, note);

@@ -6,6 +6,7 @@ import {
 } from '../../../analysis/account/clients/experience.ts';
 import { type Piece, piecesOf } from '../../../analysis/account/clients/pieces.ts';
 import type { MysqlAccount } from '../../../analysis/account/mysql/mysql-account.ts';
+import { listFailures } from '../../../analysis/account/words/read-routes.ts';
 import { formatSilence, nameSilentReplicas } from '../../../analysis/account/words/read-stops.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
@@ -62,7 +63,12 @@ function outageLabels(
   // Reads can fail at one replica while another one answers.
   const word = requests === 'reads' && count > 0 ? 'some stopped' : 'stopped';
   const full = `${word} for ${length}${isOpen ? ' so far' : ''}`;
-  return [...(caveat && !hasFootnote ? [`${full}, ${caveat}`] : []), full, `${word}\n${length}`, length];
+  return [
+    ...(caveat && !hasFootnote ? [`${full}, ${caveat}`] : []),
+    full,
+    `${word}\n${length}`,
+    length,
+  ];
 }
 
 export const inOneLine = (label: string): string => label.replace('\n', ' ');
@@ -81,6 +87,10 @@ export function describeEntries(entries: readonly AccountEntry[]): readonly stri
   return rest.length > 0 ? [...lines, `and ${rest.length} more`] : lines;
 }
 
+const countFailures = (account: Account, { fromUs, toUs, isOpen }: Piece): number =>
+  listFailures(account).filter(({ timeUs }) => fromUs <= timeUs && (isOpen || timeUs < toUs))
+    .length;
+
 /** Says what clients experienced at a time, and which entry came last before it. */
 export function describeTime(
   account: Account | null,
@@ -92,7 +102,9 @@ export function describeTime(
   const describeLane = (stretches: Account['writes'], requests: Requests, owner = '') => {
     const stretch = piecesOf(stretches).findLast(({ fromUs }) => fromUs <= us);
     const text = stretch && describeStretch(stretch, requests);
-    return text ? [`${owner}${requests}: ${text}`] : [];
+    const failed = requests === 'reads' && stretch ? countFailures(account, stretch) : 0;
+    const facts = [text, failed > 0 && `${failed} failed`].filter(Boolean).join(', ');
+    return facts ? [`${owner}${requests}: ${facts}`] : [];
   };
   const lanes = [
     ...describeLane(account.writes, 'writes'),

@@ -4,10 +4,10 @@ import { useContext, useLayoutEffect } from 'react';
 import { useStore } from 'zustand';
 import { isStatedIn, splitSentences } from '../../../analysis/account/stated-caveats.ts';
 import { shownCaveatsOf } from '../../../app/account/shown-caveats.ts';
-import { FAILOVER_TIME_CAVEAT } from '../../../text/failover-time.ts';
 import type { ViewLead } from '../../../app/store/ui-state.ts';
 import type { ViewTab } from '../../../app/store/views.ts';
 import type { Caption } from '../../../text/caption.ts';
+import { FAILOVER_TIME_CAVEAT } from '../../../text/failover-time.ts';
 import { useAppState } from '../../kit/hooks/page.ts';
 import { SandboxPageContext } from '../../questions/sandbox-context.ts';
 import type { CaptionLink } from '../../sandbox/caption-box.ts';
@@ -66,7 +66,10 @@ export function CaptionAdditions(): null {
       main: lead?.main,
       captionFor: (screen) =>
         (lead && leadingCaption(screen, lead, view.text, event)) ??
-        withoutCaveatsOf(drawn, captionInView(withoutSqlProgress(screen, tab), tab, view?.text, event)),
+        withoutCaveatsOf(
+          drawn,
+          captionInView(withoutSqlProgress(screen, tab), tab, view?.text, event),
+        ),
       linksFor: (links) =>
         tab === 'lab'
           ? first

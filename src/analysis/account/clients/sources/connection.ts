@@ -2,12 +2,13 @@
 import type { Client, PendingStatement } from '../../../../sim/aurora/client/client-connection.ts';
 import { NO_WRITER_MESSAGE } from '../../../../sim/aurora/client/client-reconnect.ts';
 import type { QueryReply } from '../../../../sim/aurora/messages/messages.ts';
-import { CLUSTER_ENDPOINT } from '../../../../sim/aurora/volume/topology.ts';
+import { CLUSTER_ENDPOINT, LOAD_GENERATOR_ID } from '../../../../sim/aurora/volume/topology.ts';
 import { isDdlStatement } from '../../../../sim/database/statements/definition.ts';
 import type { Statement } from '../../../../sim/database/statements/statement.ts';
 import type { Micros } from '../../../../sim/engine/time.ts';
 import { WRITE_STATEMENT_KINDS } from '../../../requests/write/write-lifecycle.ts';
 import { LOCK_WAIT } from '../outage-tracker.ts';
+import type { RequestLog } from '../request-log.ts';
 import { begunBy, type SourceContext } from './source.ts';
 
 export interface ConnectionState {
@@ -27,8 +28,12 @@ const isWrite = ({ statement }: PendingStatement): boolean =>
 const hasWrite = ({ current, queue, isApplication }: Client): boolean =>
   current !== null && (isWrite(current) || (isApplication && queue.some(isWrite)));
 
-const readEndpointOf = ({ current }: Client) =>
-  current?.statement.kind === 'select' ? current.endpoint : null;
+/** Returns the endpoint whose outages the current read counts toward, or null if there is no read. */
+function readEndpointOf({ current, isApplication }: Client, log: RequestLog) {
+  if (current?.statement.kind !== 'select') return null;
+  const isShared = log.hasDriver && (isApplication || log.hasSteadyReads);
+  return isShared ? LOAD_GENERATOR_ID : current.endpoint;
+}
 
 /**
  * The client ignores some replies and retries after others, and then it keeps its statement. The two
@@ -101,10 +106,16 @@ export function followConnection(
 }
 
 function logWaitingRead({ event, log, locked }: SourceContext, client: Client): void {
-  const endpoint = readEndpointOf(client);
+  const endpoint = readEndpointOf(client, log);
   if (endpoint === null || client.sinceUs === null) return;
   const sinceUs = locked.has(client.session) ? LOCK_WAIT : client.sinceUs;
-  log.readsAt(endpoint).setWaits(event, client.id, [sinceUs]);
+  const tracker = log.readsAt(endpoint);
+  // A read that hangs while others succeed is no outage, until the next one queues behind it.
+  const { message } = event.envelope;
+  const isQueued = message.type === 'SUBMIT' && message.statements[0]?.kind === 'select';
+  if (log.hasDriver && client.isApplication && isQueued && sinceUs < event.timeUs)
+    tracker.fail(event, event.timeUs, true);
+  tracker.setWaits(event, client.id, [sinceUs]);
 }
 
 function logWriteReply(
@@ -133,13 +144,16 @@ function mayHaveCommitted(
 }
 
 function logReadReply({ event, log }: SourceContext, client: Client, reply: QueryReply): void {
-  const endpoint = readEndpointOf(client);
+  const endpoint = readEndpointOf(client, log);
   if (endpoint === null) return;
   const sinceUs = client.sinceUs ?? event.timeUs;
-  if (reply.lost) log.readsAt(endpoint).fail(event, sinceUs, client.isApplication, true);
+  const { from } = event.envelope;
+  // The driver retries a failed read, so the failure alone is no outage.
+  const isFinal = endpoint !== LOAD_GENERATOR_ID;
+  if (reply.lost) log.readsAt(endpoint).fail(event, sinceUs, client.isApplication, isFinal);
   if (reply.problem === null) {
-    log.addRead(event, endpoint, sinceUs);
-    log.reads.get(event.envelope.from)?.endDetour(event);
+    log.addRead(event, endpoint, sinceUs, !isFinal && client.isApplication ? from : undefined);
+    log.reads.get(from)?.endDetour(event);
     // The writer now serves the reads that were meant for these replicas.
     if (endpoint === CLUSTER_ENDPOINT)
       for (const replica of client.unresponsive)

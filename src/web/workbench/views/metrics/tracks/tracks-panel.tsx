@@ -60,9 +60,7 @@ export function TracksPanel({ account }: { readonly account: Account | null }) {
           className={styles['figures']}
         />
         <AllChartsButton />
-        <PanelNote>
-          Times are the client’s, from a write’s first attempt to its answer.
-        </PanelNote>
+        <PanelNote>Times are the client’s, from a write’s first attempt to its answer.</PanelNote>
       </ViewPanel>
     </>
   );

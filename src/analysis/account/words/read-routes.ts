@@ -1,0 +1,243 @@
+/**
+ * Words what the workload's driver did with its reads. A failure or a move belongs to the action that
+ * took out its instance, even if later actions come before the next read.
+ */
+import { INITIAL_WRITER_ID, isInstanceId } from '../../../sim/aurora/volume/topology.ts';
+import { memoize } from '../../../sim/engine/memoize.ts';
+import { endOfInstant, type Position } from '../../../sim/engine/time.ts';
+import { formatList, spellCount } from '../../../text/format.ts';
+import type { ClientExperience, Read, ReadRoutes, Stretch } from '../clients/experience.ts';
+import { countUntil, type Sample, valueAt } from '../clients/series.ts';
+import { type ClusterState, isOut } from '../cluster/cluster-state.ts';
+import { type Facts, isBefore, NEVER, outagesArising, type PastAction } from './facts.ts';
+
+const MAX_NAMES = 3;
+
+export const READS_CONTINUED = 'reads continued';
+
+export const nameReplicas = (ids: readonly string[]): string =>
+  ids.length > MAX_NAMES ? spellCount(ids.length, 'replica') : formatList(ids);
+
+export const nameTargets = (replicas: readonly string[]): string =>
+  nameReplicas(replicas) || 'the writer';
+
+export const describeFailed = (count: number): string => `${spellCount(count, 'read')} failed`;
+
+const targetsAt = ({ targets }: ReadRoutes, at: Position): readonly string[] =>
+  valueAt(targets, at) ?? [];
+
+/** Returns the first answer to a read that was sent after `at`. */
+function firstReadAfter({ answered }: ReadRoutes, at: Position): Read | undefined {
+  let index = countUntil(answered, at);
+  while ((answered.at(index)?.sentUs ?? Infinity) < at.timeUs) index++;
+  return answered.at(index);
+}
+
+const overlaps = (stops: readonly Stretch[], fromUs: number, toUs: number): boolean =>
+  stops.some((stop) => stop.fromUs <= toUs && fromUs <= stop.toUs);
+
+/** Returns the failed reads that no stop of reads accounts for. */
+export const listFailures = memoize(
+  ({ readRoutes, reads }: ClientExperience): readonly Sample<string>[] => {
+    const stops = reads.filter(({ kind }) => kind === 'stopped');
+    return (
+      readRoutes?.failed.slice(0).filter(({ timeUs }) => !overlaps(stops, timeUs, timeUs)) ?? []
+    );
+  },
+);
+
+/** Returns where the reads go at the end of a run, or null unless an answer has shown that. */
+export function findFinalTargets(
+  routes: ReadRoutes | null,
+  end: ClusterState,
+): readonly string[] | null {
+  const last = routes?.targets.last;
+  if (!routes || !last || !firstReadAfter(routes, last)) return null;
+  return (last.value.length > 0 ? last.value : [end.writer]).some((id) => isOut(end, id))
+    ? null
+    : last.value;
+}
+
+/** Returns the act that had taken out an instance at a moment, or that moment if it was up. */
+function findCause(instance: string, at: Position, { history }: Facts): Position {
+  const onset = history.findOnset(at, (state) => isOut(state, instance))?.at;
+  // Acts that are applied together share the state that they lead to.
+  const act =
+    onset &&
+    history.acts.find((each) => each.machine === instance && each.at.timeUs === onset.timeUs);
+  return act?.at ?? onset ?? at;
+}
+
+interface Departure {
+  readonly replica: string;
+  readonly at: Position;
+  readonly cause: Position;
+}
+
+const causesOfFailures = memoize((facts: Facts): readonly Position[] =>
+  listFailures(facts).map((failure) => findCause(failure.value, failure, facts)),
+);
+
+/** Returns each time that a replica left the driver's list. */
+const listDepartures = memoize((facts: Facts): readonly Departure[] =>
+  (facts.readRoutes?.targets.slice(0) ?? []).flatMap((at, k, all) =>
+    (all[k - 1]?.value ?? [])
+      .filter((replica) => !at.value.includes(replica))
+      .map((replica) => ({ replica, at, cause: findCause(replica, at, facts) })),
+  ),
+);
+
+/** Returns where the reads went after `at`, or null if they stopped, or none has been answered. */
+function findDestination(at: Position, { readRoutes, readStops, history }: Facts) {
+  const read = readRoutes && firstReadAfter(readRoutes, at);
+  if (!read || overlaps(readStops, at.timeUs, read.timeUs)) return null;
+  // The driver has yet to notice a replica that was killed in the meantime.
+  const state = history.stateBefore(read);
+  return targetsAt(readRoutes, read).filter((id) => !isOut(state, id) && id !== state.writer);
+}
+
+const isDuring = (at: Position, { from, to }: PastAction): boolean =>
+  !isBefore(at, from) && isBefore(at, to);
+
+/** Says how many reads an action made fail, and where the others went. A brief form omits the first. */
+export function describeMove(
+  action: PastAction,
+  facts: Facts,
+  isBrief: boolean,
+): readonly string[] {
+  const { readRoutes, history } = facts;
+  if (!readRoutes) return [];
+  const failed = causesOfFailures(facts).filter((cause) => isDuring(cause, action)).length;
+  const end = history.stateBefore(action.to);
+  // A replica that only answered late is soon back, and a promoted one has the failover's entry.
+  const departure = listDepartures(facts).findLast(
+    ({ replica, at, cause }) =>
+      isDuring(cause, action) &&
+      history.stateBefore(at).writer !== replica &&
+      (isOut(history.stateBefore(at), replica) ||
+        (replica !== end.writer && !targetsAt(readRoutes, action.to).includes(replica))),
+  );
+  const destination = departure && findDestination(departure.at, facts);
+  const failures = failed > 0 ? [describeFailed(failed)] : [];
+  if (!destination || destination.includes(departure.replica)) return failures;
+  const moved = `moved to ${nameTargets(destination)}`;
+  return failed > 0 && !isBrief ? [...failures, `the rest ${moved}`] : [`reads ${moved}`];
+}
+
+/** Says where the reads went that a replica answered until it was promoted at `at`. */
+export function describePromotion(
+  writer: string,
+  previous: string,
+  at: Position,
+  facts: Facts,
+): string | null {
+  const since = facts.history.findOnset(at, (state) => state.writer === writer)?.at ?? at;
+  const until = facts.history.findState(at, (state) => state.writer !== writer)?.at ?? NEVER;
+  const departure = listDepartures(facts).find(
+    (each) => each.replica === writer && !isBefore(each.at, since) && isBefore(each.at, until),
+  );
+  const destination = departure && findDestination(departure.at, facts);
+  if (!destination) return null;
+  if (destination.length > 0) return `its reads moved to ${nameReplicas(destination)}`;
+  // After a planned failover, the old writer is soon back as a replica.
+  return describeReturn([previous], at, facts) ?? `reads stayed at ${writer}`;
+}
+
+const isOpenIn = (state: ClusterState, instance: string): boolean =>
+  !isOut(state, instance) && state.instances.some(({ id, isNew }) => id === instance && !isNew);
+
+/** Returns when a replica that was out at `at` opened, unless that belongs to a later action. */
+function findOpening(replica: string, at: Position, { history }: Facts): Position | null {
+  if (isOpenIn(history.stateBefore(at), replica)) return null;
+  const open = history.findState(at, (state) => isOpenIn(state, replica))?.at;
+  const ends = [history.nextActOn(replica, at), history.next('down', replica, at)];
+  return open && !ends.some((end) => end && isBefore(end.at, open)) ? open : null;
+}
+
+/**
+ * Returns whether a replica that was started or reconnected at `at` then got all the reads or some.
+ * It is null until the replica has answered one.
+ */
+export function findShare(replica: string, at: Position, facts: Facts): 'all' | 'some' | null {
+  const { readRoutes, history } = facts;
+  const open = findOpening(replica, at, facts);
+  if (!readRoutes || !open) return null;
+  const end = history.findState(open, (state) => isOut(state, replica) || state.writer === replica);
+  const { answered } = readRoutes;
+  for (let index = countUntil(answered, open); ; index++) {
+    const read = answered.at(index);
+    if (!read || !isBefore(read, end?.at ?? NEVER)) return null;
+    if (read.instance === replica) return targetsAt(readRoutes, read).length > 1 ? 'some' : 'all';
+  }
+}
+
+/** Says that the replicas that were restarted or reconnected at `at` answered reads again. */
+export function describeReturn(
+  machines: readonly string[],
+  at: Position,
+  facts: Facts,
+): string | null {
+  const shares = machines
+    .filter(isInstanceId)
+    .map((id) => ({ id, share: findShare(id, at, facts) }))
+    .filter(({ share }) => share);
+  const names = nameReplicas(shares.map(({ id }) => id));
+  if (!names) return null;
+  if (shares.some(({ share }) => share === 'some')) return `${names} took a share of the reads`;
+  return `reads ${names === INITIAL_WRITER_ID ? 'moved' : 'returned'} to ${names}`;
+}
+
+const countOut = (state: ClusterState): number =>
+  state.instances.filter(({ id }) => isOut(state, id)).length;
+
+/**
+ * Returns when the cluster became unable to serve a stop's reads. A cache can keep them going, so a
+ * later fault that took out another instance counts instead.
+ */
+function findCauseOfStop({ fromUs, evidentUs = fromUs }: Stretch, { history }: Facts) {
+  const end = endOfInstant(evidentUs);
+  const onset = history.findOnset(end, ({ reads }) => reads !== 'served');
+  if (!onset) return undefined;
+  const worsened = history.statesDuring(onset.at, end).findLast((state, k, all) => {
+    const act = history.actBefore(state.at);
+    return (
+      act?.isFault &&
+      act.at.timeUs === state.at.timeUs &&
+      countOut(state) > countOut(all[k - 1] ?? state)
+    );
+  });
+  return (worsened ?? onset).at;
+}
+
+/** Returns the stops of reads that began because an action left the cluster unable to serve them. */
+export const routedStopsAfter = (action: PastAction, facts: Facts): readonly Stretch[] =>
+  facts.readStops.filter((stop) => isDuring(findCauseOfStop(stop, facts) ?? NEVER, action));
+
+/** Says that reads were answered during these stops of writes, unless they stopped too. */
+export function describeContinuity(outages: readonly Stretch[], facts: Facts): string | null {
+  const { readRoutes, readStops } = facts;
+  if (!readRoutes || outages.some(({ fromUs, toUs }) => overlaps(readStops, fromUs, toUs)))
+    return null;
+  const hasAnswer = outages.some(
+    ({ fromUs, toUs }) =>
+      (firstReadAfter(readRoutes, endOfInstant(fromUs))?.timeUs ?? Infinity) <= toUs,
+  );
+  return hasAnswer ? READS_CONTINUED : null;
+}
+
+export const describeContinuityAfter = ({ from, to }: PastAction, facts: Facts): string | null =>
+  describeContinuity(outagesArising(facts, from, to), facts);
+
+/** Sums up the reads that failed, and where the reads went if that has changed. */
+export function summarizeRoutes(facts: Facts): readonly string[] {
+  const { readRoutes, history, outages } = facts;
+  const failed = listFailures(facts).length;
+  const targets = findFinalTargets(readRoutes, history.stateBefore(NEVER));
+  const hasMoved = targets && targets.join() !== readRoutes?.targets.at(0)?.value.join();
+  // After a failover without another replica, it goes without saying that the writer has them.
+  const isNews = hasMoved && (targets.length > 0 || failed > 0 || outages.length === 0);
+  return [
+    ...(failed > 0 ? [describeFailed(failed)] : []),
+    ...(isNews ? [`reads now go to ${nameTargets(targets)}`] : []),
+  ];
+}

@@ -1,0 +1,68 @@
+import { scaleLinear } from 'd3-scale';
+import { expect, it } from 'vitest';
+import { presetWith } from '../../../analysis/account/clients/record-clients.testkit.ts';
+import { computeAccount } from '../../../analysis/account/compute-account.ts';
+import { kill, without } from '../../../analysis/account/without/without.testkit.ts';
+import type { Run } from '../../../scenario/run.ts';
+import { endOfInstant, seconds } from '../../../sim/engine/time.ts';
+import { FAILOVER_TIME_CAVEAT } from '../../../text/failover-time.ts';
+import { layOutDots } from './commit-dots.ts';
+import { layOutFailures, layOutLane, type StripSpace } from './layout.ts';
+import { listLanes, noteOf, withUnstatedCaveats } from './strip-rows.ts';
+import { describeTime } from './strip-text.ts';
+
+const untilUs = seconds(8);
+const space: StripSpace = {
+  axis: scaleLinear([0, untilUs], [0, 1]),
+  widthPx: 800,
+  isNarrow: false,
+  measure: (text) => 6.5 * text.length,
+};
+const killing = (target: string): Run => presetWith('one-row', [[300, kill(target)]]);
+const accountOf = (run: Run) => computeAccount(run, endOfInstant(untilUs));
+const failover = accountOf(killing('W'));
+
+type Lane = ReturnType<typeof listLanes>[number];
+const boxesOf = (lane: Lane) =>
+  layOutLane(space, lane.stretches, { ...lane, untilUs, hasDots: true });
+
+it('marks a failed read, without an outage', () => {
+  const account = accountOf(killing('R1'));
+  const reads = listLanes([account], null)[1]!;
+  expect(boxesOf(reads).map(({ kind }) => kind)).toEqual(['normal']);
+  const [mark, ...others] = layOutFailures(space, reads.failures ?? []);
+  expect([mark!.right - mark!.left, others]).toEqual([3, []]);
+  expect(describeTime(account, seconds(1)).at(-1)).toMatch(/^reads: \d+ reads, .*, 1 failed$/);
+});
+
+it('shows the reads that are answered while writes are stopped', () => {
+  const [writes, reads] = listLanes([failover], null);
+  const stop = boxesOf(writes!).find(({ kind }) => kind === 'stopped')!;
+  const dots = layOutDots(space, reads!.successes!, boxesOf(reads!), false);
+  expect(
+    dots.filter(({ left, right }) => left > stop.left && right < stop.right).length,
+  ).toBeGreaterThan(5);
+});
+
+it('gives both runs of a comparison a row for their reads', () => {
+  const run = killing('R1');
+  const lanes = listLanes([accountOf(without(run, 0)), accountOf(run)], null);
+  expect(lanes.map(({ name, failures }) => [name, failures?.length])).toEqual([
+    ['Without 1', undefined],
+    ['its reads', 0],
+    ['With 1', undefined],
+    ['its reads', 1],
+  ]);
+});
+
+it('states an outage’s caveat only if nothing else on the screen does', () => {
+  const drawn = (stated: string): string => {
+    const lanes = withUnstatedCaveats(listLanes([failover], null), stated);
+    return [...boxesOf(lanes[0]!).map(({ text }) => text), noteOf(space, lanes)].join(' ').trim();
+  };
+  expect(drawn('')).toMatch(/^stopped for \d\.\d\ss\* +\* not counting restart and DNS delays$/);
+  expect(drawn(FAILOVER_TIME_CAVEAT)).toMatch(/^stopped for \d\.\d\ss$/);
+  expect(describeTime(failover, seconds(3))[1]).toMatch(
+    /\ss, not counting restart and DNS delays$/,
+  );
+});

@@ -174,7 +174,11 @@ const layers: Readonly<Record<string, Layer>> = {
   'status/cluster': {
     imports: ['status/components'],
     types: ['sim/aurora'],
-    files: ['sim/aurora/volume/quorum.ts'],
+    files: [
+      'sim/aurora/volume/quorum.ts',
+      'sim/aurora/settings/engine-version.ts',
+      'sim/database/statements/connections.ts',
+    ],
   },
   // The words for each condition of the cluster, and for its remedy.
   'analysis/wording': {
@@ -234,6 +238,7 @@ const layers: Readonly<Record<string, Layer>> = {
   },
   'analysis/two-clusters': {
     imports: ['analysis/cluster-model', ...subjects, 'scenario', ...model],
+    files: ['status/cluster/read-outlook.ts'],
   },
   'analysis/account': {
     types: ['sim/mysql'],

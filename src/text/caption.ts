@@ -83,7 +83,7 @@ export interface ClusterFacts {
   isStalled: boolean;
   isUndoFull: boolean;
   isClientWaiting: boolean;
-  /** No client of the workload is connected to this instance. */
+  /** None of the workload's connections that write is connected to this instance. */
   withoutClients: string;
   hasSlowNode: boolean;
   slowedNodes: Ids;
@@ -152,6 +152,13 @@ export interface WriteFacts {
 }
 
 export interface ReadFacts {
+  /** These instances, and no others, answer the workload's reads. */
+  readers: Ids;
+  /** The workload sends these instances no reads. */
+  withoutReads: Ids;
+  cachedPages: { instance: string; pages: Count };
+  /** The queries that the instance has been sent, and has answered without fetching a page or after it. */
+  queries: { instance: string; sent?: Count; fromMemory?: Count; fromStorage?: Count };
   pendingRead: Transfer;
   /** The node has served a page, with or without applying redo records or using its cache. */
   served: { node: string; appliedRedo?: boolean; fromCache?: boolean; records?: Count };

@@ -3,11 +3,13 @@ import { runningReplicas } from '../../status/components/nodes.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 
 /**
- * Returns the most recently changed row whose page is not in the first running replica's buffer
- * cache, or undefined if there is no such row or replica.
+ * Returns the most recently changed row whose page is not in a replica's buffer cache, or undefined
+ * if there is no such row or replica. The default is the first running replica.
  */
-export function findRowUncachedOnReplica(player: RunPlayer): UncachedRow | undefined {
-  const [replica] = runningReplicas(player.view());
+export function findRowUncachedOnReplica(
+  player: RunPlayer,
+  replica = runningReplicas(player.view())[0],
+): UncachedRow | undefined {
   const [row] = replica ? findUncachedRows(replica, player.eventsNewestFirst()) : [];
   return row;
 }

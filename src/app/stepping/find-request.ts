@@ -10,10 +10,15 @@ import { MAX_INTERVENTIONS } from '../../scenario/run.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
 import { comparePositions, millis, seconds } from '../../sim/engine/time.ts';
-import { isNodeReachable, runningReplicas } from '../../status/components/nodes.ts';
+import {
+  findInstanceView,
+  isNodeReachable,
+  runningReplicas,
+} from '../../status/components/nodes.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { currentWorkload } from '../run/workload.ts';
 import { findRowUncachedOnReplica } from '../selectors/uncached-row.ts';
+import { chooseReplica } from './choose-replica.ts';
 import { idleSession } from './sessions.ts';
 
 /** A look-ahead stops after this many events, which limits its cost in a busy cluster. */
@@ -21,6 +26,8 @@ const MAX_SEARCH_EVENTS = 20_000;
 const MAX_WAIT_FOR_WRITE_US = seconds(2);
 /** The search for the workload's next read covers at least this time and this many transactions. */
 const READ_SEARCH = { us: millis(15), transactions: 6 };
+/** Of 15 replicas that open together, the last waits about three seconds for a read. */
+const MAX_FIRST_READ_US = seconds(5);
 const MAX_DELIVERY_US = millis(50);
 
 /** Yields the events of a copy of the run, in which `act` replaces all future acts. */
@@ -125,8 +132,8 @@ function readSearchUs(player: RunPlayer): number {
 }
 
 /** Returns the event in which a replica will soon request a page that has redo records to apply. */
-function findUpcomingRead(player: RunPlayer): AuroraEvent | undefined {
-  const replicas = runningReplicas(player.view()).map(({ id }) => id);
+function findUpcomingRead(player: RunPlayer, from?: string): AuroraEvent | undefined {
+  const replicas = from ? [from] : runningReplicas(player.view()).map(({ id }) => id);
   const requests = new Map<string, AuroraEvent>();
   for (const event of eventsAhead(player, readSearchUs(player)))
     for (const note of event.notes) {
@@ -150,12 +157,22 @@ export function missesCache(player: RunPlayer, query: Act): boolean {
   return false;
 }
 
+/** The steps follow a read's first page, which is the row's only once the pages above it are cached. */
+async function awaitUpperPages(player: RunPlayer, id: string): Promise<SearchResult> {
+  if (findInstanceView(player.view(), id)?.cache.some(({ kind }) => kind === 'leaf'))
+    return 'found';
+  return seekTo(player, MAX_FIRST_READ_US, ({ notes }) =>
+    notes.some((note) => note.type === 'replied' && note.instance === id),
+  );
+}
+
 /**
  * Moves to the arrival of the workload's next read of a changed page, if one comes soon. Otherwise,
- * it reads a row that a replica has not cached, or else a whole table.
+ * it reads a row that a replica has not cached, or else a whole table. `from` names the replica.
  */
-export async function seekToStorageRead(player: RunPlayer): Promise<SearchResult> {
-  const upcoming = findUpcomingRead(player);
+export async function seekToStorageRead(player: RunPlayer, from?: string): Promise<SearchResult> {
+  if (from && (await awaitUpperPages(player, from)) === 'canceled') return 'canceled';
+  const upcoming = findUpcomingRead(player, from);
   if (upcoming) {
     // A later act of the run can prevent the read.
     const result = await seekTo(
@@ -165,9 +182,10 @@ export async function seekToStorageRead(player: RunPlayer): Promise<SearchResult
     );
     if (result !== 'none') return result;
   }
-  const replica = runningReplicas(player.view()).find(isNodeReachable);
+  const replica =
+    chooseReplica(player, from) ?? runningReplicas(player.view()).find(isNodeReachable);
   if (!replica) return 'none';
-  const changed = findRowUncachedOnReplica(player)?.readAct ?? [];
+  const changed = findRowUncachedOnReplica(player, replica)?.readAct ?? [];
   const lookups = [changed, ORDER_IDS.map((id) => readOrderAct(id, replica.id))].flat();
   const lookup = lookups.find((act) => missesCache(player, act));
   if (lookup) return sendQuery(player, lookup);

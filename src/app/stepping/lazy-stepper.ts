@@ -111,7 +111,8 @@ export class LazyStepper {
   moment = () => this.loaded?.moment() ?? null;
   forward = (group?: GroupId | null) => this.#run((stepper) => stepper.forward(group));
   readBack = () => this.#run((stepper) => stepper.readBack());
-  followRead = (group?: GroupId | null) => this.#run((stepper) => stepper.followRead(group));
+  followRead = (group?: GroupId | null, from?: string) =>
+    this.#run((stepper) => stepper.followRead(group, from));
   back = () => this.#run((stepper) => stepper.back());
   undo = () => this.#run((stepper) => stepper.undo());
   act = (act: Act) => this.#run((stepper) => stepper.act(act));

@@ -12,9 +12,9 @@ import { deepEqual } from '../../scenario/json-values.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import { comparePositions, millis } from '../../sim/engine/time.ts';
-import { isNodeReachable, runningReplicas } from '../../status/components/nodes.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { findStatement } from '../tracing/find-statement.ts';
+import { chooseReplica } from './choose-replica.ts';
 import {
   missesCache,
   type SearchResult,
@@ -50,10 +50,7 @@ function wordWriteAt(player: RunPlayer, event: AuroraEvent): WriteLifecycle | nu
 /** Follows a read that has steps of its own, unlike a read-back. */
 export const loneReadKind = (player: RunPlayer): RequestKind<FollowedSelect> => ({
   ...readKind(() => null),
-  start(event) {
-    const read = startSelect(event, null);
-    return read && { ...read, wordWrite: wordWriteAt(player, event) };
-  },
+  start: (event) => startSelect(event, null, wordWriteAt(player, event)),
 });
 
 /** The reader may have left the steps before the commit. A stuck write leaves the player in place. */
@@ -68,16 +65,21 @@ async function awaitCommit(player: RunPlayer, written: WrittenWord): Promise<Sea
 }
 
 /** Waits until the replica has the commit and, if it soon evicts the page, must ask storage for it. */
-async function awaitCacheMiss(player: RunPlayer, written: WrittenWord): Promise<SearchResult> {
+async function awaitCacheMiss(
+  player: RunPlayer,
+  written: WrittenWord,
+  from?: string,
+): Promise<SearchResult> {
   const write = historyOf(player, written)?.current();
-  const replica = runningReplicas(player.view()).find(isNodeReachable);
+  const replica = chooseReplica(player, from);
   if (!write || !replica) return 'none';
   const result = await awaitReplica(player, replica, write);
   const page = rowChangeOf(write)?.page;
-  const willEvict =
+  // Of several replicas, only one evicts. At the others, the search finds nothing and returns.
+  const mayEvict =
     player.run().scenario.config.replicaEvictsAfterUs &&
     replica.cache.some((each) => each.page === page);
-  if (result !== 'found' || !willEvict) return result;
+  if (result !== 'found' || !mayEvict) return result;
   return seekTo(player, MAX_EVICTION_US, ({ notes }) =>
     notes.some(
       (note) => note.type === 'evicted' && note.instance === replica.id && note.page === page,
@@ -89,9 +91,10 @@ async function awaitCacheMiss(player: RunPlayer, written: WrittenWord): Promise<
 async function sendRead(
   player: RunPlayer,
   rows: readonly Parameters<typeof readRowAct>[0][],
+  from?: string,
 ): Promise<SearchResult> {
   const [view, now] = [player.view(), player.position()];
-  const endpoint = runningReplicas(view).find(isNodeReachable)?.id ?? writerEndpoint(view);
+  const endpoint = chooseReplica(player, from)?.id ?? writerEndpoint(view);
   const later = player.run().interventions.filter(({ at }) => comparePositions(at, now) > 0);
   const reads = rows.map((row) => readRowAct(row, endpoint));
   const read = reads.find((each) => reads.length > 1 && missesCache(player, each)) ?? reads[0];
@@ -103,14 +106,18 @@ export const groupOfWord = (player: RunPlayer, { statement }: WrittenWord): Grou
 
 /**
  * Moves to the arrival of a read of the reader's row, or of any row if they have written no word. The
- * row is in `group`, if one is picked. Without a replica, as after a failover, the writer reads it.
+ * row is in `group`, if one is picked. Replica `from` reads it, or else any that can, or else the writer.
  */
-export async function seekToRead(player: RunPlayer, group: GroupId | null): Promise<SearchResult> {
+export async function seekToRead(
+  player: RunPlayer,
+  group: GroupId | null,
+  from?: string,
+): Promise<SearchResult> {
   const written = latestWord(player.run(), player.position());
   if (group !== null && (!written || groupOfWord(player, written) !== group))
-    return sendRead(player, readableRows(player, group));
-  if (!written) return seekToStorageRead(player);
+    return sendRead(player, readableRows(player, group), from);
+  if (!written) return seekToStorageRead(player, from);
   for (const wait of [awaitCommit, awaitCacheMiss])
-    if ((await wait(player, written)) === 'canceled') return 'canceled';
-  return sendRead(player, [written.statement]);
+    if ((await wait(player, written, from)) === 'canceled') return 'canceled';
+  return sendRead(player, [written.statement], from);
 }

@@ -6,8 +6,9 @@ import { readBackAct } from '../../lessons/captions/stepper/word-acts.ts';
 import type { ClusterView, InstanceView } from '../../sim/aurora/view/view.ts';
 import { CLUSTER_ENDPOINT } from '../../sim/aurora/volume/topology.ts';
 import { millis } from '../../sim/engine/time.ts';
-import { currentWriter, isNodeReachable, runningReplicas } from '../../status/components/nodes.ts';
+import { currentWriter, isNodeReachable } from '../../status/components/nodes.ts';
 import type { RunPlayer } from '../run/run-player.ts';
+import { chooseReplica } from './choose-replica.ts';
 import { type SearchResult, seekTo, sendQuery } from './find-request.ts';
 
 /** A healthy replica applies a commit well within this time. */
@@ -39,9 +40,7 @@ export async function sendReadBack(
   player: RunPlayer,
   write: WriteLifecycle,
 ): Promise<SearchResult> {
-  const replica = hasLostWriter(write)
-    ? undefined
-    : runningReplicas(player.view()).find(isNodeReachable);
+  const replica = hasLostWriter(write) ? undefined : chooseReplica(player);
   const act = readBackAct(write, replica?.id ?? writerEndpoint(player.view()));
   if (!act) return 'none';
   if (replica && (await awaitReplica(player, replica, write)) === 'canceled') return 'canceled';

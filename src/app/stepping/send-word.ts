@@ -13,9 +13,9 @@ import type { Run } from '../../scenario/run.ts';
 import { isCommitEvent } from '../../sim/aurora/narration/key-events.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import { comparePositions, millis, type Position } from '../../sim/engine/time.ts';
-import { runningReplicas } from '../../status/components/nodes.ts';
 import { cleanWord } from '../../text/word.ts';
 import type { RunPlayer } from '../run/run-player.ts';
+import { chooseReplica } from './choose-replica.ts';
 import { eventsAhead, type SearchResult, sendQuery } from './find-request.ts';
 import { idleSession, pendingKeys } from './sessions.ts';
 import { writableRows } from './word-rows.ts';
@@ -68,7 +68,7 @@ const keyOf = ({ where }: WordRow) => where[0].value;
  * storage node must then reconstruct the page for the read-back.
  */
 function chooseRow(player: RunPlayer, word: string, group: GroupId | null): WordRow | undefined {
-  const [replica] = runningReplicas(player.view());
+  const replica = chooseReplica(player);
   const pending = pendingKeys(player);
   const written: readonly unknown[] = writtenWords(player.run().interventions)
     .filter((each) => each.word === word && comparePositions(each.update.at, player.position()) < 0)

@@ -320,12 +320,12 @@ export class Stepper {
     return this.#followIfFound('coalescing', result);
   }
 
-  /** Starts stepping through a read. Resolves to false if there is nothing to read. */
-  followRead(group: GroupId | null = null): Promise<boolean> {
+  /** Starts stepping through a read, at replica `from` if it is given. Resolves to false if there is nothing to read. */
+  followRead(group: GroupId | null = null, from?: string): Promise<boolean> {
     return this.#enqueue(async () => {
       // A double click must not send a second query.
       if (this.#follower) return true;
-      return this.#followIfFound('read', await seekToRead(this.#player, group));
+      return this.#followIfFound('read', await seekToRead(this.#player, group, from));
     });
   }
 

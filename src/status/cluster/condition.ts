@@ -113,6 +113,11 @@ export interface Diagnosis {
   readonly writes: WriteOutlook;
   /** The instances that can fetch the pages of every group. Others have only their caches. */
   readonly readers: readonly string[];
+  /**
+   * The readers that answer the workload's next reads. It is empty while messages are lost at
+   * random, and before engine 12, whose reads go to the first replicas whatever their state.
+   */
+  readonly workloadReaders: readonly string[];
   /** With `cached-only`, instances are open, but none of them is a reader. */
   readonly reads: 'served' | 'cached-only' | 'no-instance';
   /** It compares every possible restart, so it is computed on first use. */

@@ -18,7 +18,7 @@ import {
 } from './condition.ts';
 import { findRemedy } from './find-remedy.ts';
 import { countGroupCopies } from './group-copies.ts';
-import { findReaders, readOutlook } from './read-outlook.ts';
+import { findReaders, readOutlook, readTargets } from './read-outlook.ts';
 import {
   gapConditions,
   quorumConditions,
@@ -86,6 +86,9 @@ export function diagnose(view: ClusterView, network: NetworkState, lostCount = 0
     get readers() {
       readers ??= findReaders(view, network);
       return readers;
+    },
+    get workloadReaders() {
+      return readTargets(view, network).filter((id) => this.readers.includes(id));
     },
     get reads() {
       return readOutlook(view, this.readers);

@@ -1,8 +1,9 @@
 /** Decides which instances can read a page that is in no buffer cache. */
 
 import type { NetworkState } from '../../sim/aurora/cluster/network.ts';
+import { engineHasRule } from '../../sim/aurora/settings/engine-version.ts';
 import type { ClusterView, GroupView, InstanceView } from '../../sim/aurora/view/view.ts';
-import { isNodeReachable } from '../components/nodes.ts';
+import { isActiveWriter, isNodeReachable } from '../components/nodes.ts';
 import { isControlPlaneUp } from '../components/services.ts';
 import { ALL_PPM, type Diagnosis } from './condition.ts';
 import { connectedWriter } from './group-copies.ts';
@@ -32,6 +33,19 @@ export const findReaders = (view: ClusterView, { lossPpm }: NetworkState): reado
   view.instances.flatMap((each) =>
     lossPpm < ALL_PPM && isNodeReachable(each) && canFetchPages(view, each) ? each.id : [],
   );
+
+/** The driver learns of a failure from the next read, which it then sends to another instance. */
+export function readTargets(
+  { instances }: ClusterView,
+  { cluster, lossPpm }: NetworkState,
+): readonly string[] {
+  const listed = instances.filter(({ readShare }) => readShare);
+  const hasDriver = engineHasRule(cluster.config.engine, 'reads follow the open replicas');
+  // Any lost message can make the driver turn to another instance.
+  if (listed.length === 0 || !hasDriver || lossPpm > 0) return [];
+  const open = listed.filter(isNodeReachable);
+  return (open.length > 0 ? open : instances.filter(isActiveWriter)).map(({ id }) => id);
+}
 
 export function readOutlook(view: ClusterView, readers: readonly string[]): Diagnosis['reads'] {
   if (readers.length > 0) return 'served';

@@ -1,6 +1,10 @@
 /** Finds why the cluster has no writer, or why clients cannot use the one that it has. */
 import type { ClusterView, InstanceView } from '../../sim/aurora/view/view.ts';
 import {
+  REPLICA_READ_SESSION,
+  sessionOfClient,
+} from '../../sim/database/statements/connections.ts';
+import {
   currentWriter,
   findInstanceView,
   findPreferredInstance,
@@ -90,8 +94,11 @@ export function findWriterOutage(view: ClusterView, detectsFailures: boolean): C
   };
 }
 
+/** Returns the workload's connections that write. Its spare ones only read. */
 export const workloadClients = ({ clients }: ClusterView) =>
-  clients.filter(({ kind }) => kind === 'application');
+  clients.filter(
+    ({ id, kind }) => kind === 'application' && sessionOfClient(id) < REPLICA_READ_SESSION,
+  );
 
 /** True if some of the workload can reach the writer without looking up the cluster endpoint. */
 function hasWorkloadFound(view: ClusterView, instance: InstanceView): boolean {

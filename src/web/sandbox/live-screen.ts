@@ -62,7 +62,7 @@ const hasSettled = (caption: Caption, state: SandboxState, isShown: boolean): bo
   !caption.subject ||
   // The SQL tab has a reply, and the player may stay paused at it.
   states(caption, 'sql-reply', 'open-transaction') ||
-  (!state.healing && !state.wait && isShown);
+  (!state.healing && !state.wait && !states(caption, 'first-reads') && isShown);
 
 /** While the player is paused, a request for the backup has yet to arrive. */
 const needsBackup = ({ diagnosis, aftermath }: SandboxState): boolean =>
@@ -123,11 +123,16 @@ export function liveScreen(
   });
   const skips = skipLinks(player, state);
   const drop = latestDropCaption(interventions, state.view);
+  const added = loadedDetails()?.presentNewReplica(player, state);
   const caption = chooseCaption([
     drop && { rank: 'dropped message', caption: drop },
     ...(latest ? answerOffers(standing, latest, context, !isShown && !state.healing) : []),
     volume?.pickedGroupCandidate(context, pickedGroup, isShown),
-    ...consequenceOffers(state, { volume, prompt: standing.prompt }),
+    ...consequenceOffers(state, {
+      volume,
+      prompt: standing.prompt,
+      newReplica: added?.caption,
+    }),
     stateCandidate(standing, context),
     lostWordAside(player, context),
     hasTools && backupOrRepairAside(context),
@@ -147,6 +152,7 @@ export function liveScreen(
     ],
     steps: null,
     word: wordToRead(player, pickedGroup),
+    ...(added && { readsFrom: added.id, offersReadBack: true }),
     isSettled,
     isQuiet:
       states(standing, 'quiet') &&

@@ -4,6 +4,7 @@ import { WRITE_EFFECTS } from '../../analysis/wording/causes.ts';
 import { causeAndEffect } from '../../lessons/captions/cluster/caption-parts.ts';
 import { conditionCaption } from '../../lessons/captions/cluster/condition-caption.ts';
 import { states, withFacts } from '../../lessons/captions/cluster/facts.ts';
+import { withReaders } from '../../lessons/captions/cluster/readers.ts';
 import {
   describeNodesUp,
   describeQuorumRule,
@@ -26,18 +27,25 @@ const SURVIVED: readonly Condition['kind'][] = [
   'patch',
 ];
 
-/**
- * Returns the caption of the replica that the latest act took away, or null. After a failover, a
- * failed replica may have been the writer, so only one that is starting counts.
- */
-function latestReplicaCaption({ view, diagnosis, interventions }: CaptionContext): Caption | null {
+/** Returns the caption of the replica that the latest act took away or restarted, or null. */
+function latestReplicaCaption(context: CaptionContext): Caption | null {
+  const { view, diagnosis, interventions, aftermath } = context;
   const act = interventions.at(-1)?.act;
   const replica = findInstanceView(view, act && 'target' in act ? act.target : null);
   if (!replica || !findCondition(diagnosis, 'replica-away')?.replicas.includes(replica.id))
     return null;
-  return currentWriter(view)?.id === 'W' || isComingOnline(replica)
-    ? replicaCaption(view, replica)
-    : null;
+  // A writer that has failed is a replica too, once another has taken over.
+  const wasReplica = aftermath ? aftermath.writer !== replica.id : currentWriter(view)?.id === 'W';
+  return wasReplica || isComingOnline(replica) ? replicaCaption(context, replica, true) : null;
+}
+
+/** Names the instances that answer the reads, if the latest act took a zone with an instance away. */
+function afterZoneLoss(context: CaptionContext, usual: Caption): Caption {
+  const act = context.interventions.at(-1)?.act;
+  const isLoss = act?.op === 'crash-zone' || (act?.op === 'isolate-zone' && act.on);
+  const movesReads = isLoss && context.view.instances.some(({ az }) => az === act.az);
+  const isSurvived = context.diagnosis.writes === 'commit';
+  return movesReads && isSurvived && !usual.claim.readers ? withReaders(context, usual) : usual;
 }
 
 /** Returns the caption of a node or zone that is back while others are still missing, or null. */
@@ -76,7 +84,7 @@ export function sandboxCaption(context: CaptionContext): Caption {
   if (!latest && gravest.kind === 'replica-away' && currentWriter(context.view)?.id !== 'W')
     return withFacts(quietCaption(context), 'quiet');
   const caption = withFacts(
-    latest || usual,
+    latest || afterZoneLoss(context, usual),
     !latest && gravest.kind,
     isSurvived ? 'survived' : 'trouble',
   );

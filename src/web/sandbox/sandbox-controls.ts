@@ -20,6 +20,7 @@ import type { DetailsLoader } from './details/details-loader.ts';
 import { loadedDetails } from './details/load-details.ts';
 import type { OpenedChoice } from './opened-choice.ts';
 import type { AccountScreens } from './replay/account-screens.ts';
+import type { SandboxScreen } from './sandbox-screen.ts';
 
 /** The state that the controls change, apart from the run. */
 interface PageState {
@@ -28,6 +29,7 @@ interface PageState {
   readonly loader: DetailsLoader;
   readonly account: AccountScreens | null;
   pickedGroup(): GroupId | null;
+  screen(): SandboxScreen;
 }
 
 /** What the sandbox's buttons, links and picture do when they are clicked. */
@@ -69,7 +71,7 @@ export class SandboxControls {
     const hasWord = latestWord(player.run(), player.position());
     if (!hasWord && !runningReplicas(player.view()).some(isNodeReachable))
       this.#showNoSteps('replica');
-    else if (!(await this.#handle.stepper.followRead(group)))
+    else if (!(await this.#handle.stepper.followRead(group, this.#page.screen().readsFrom)))
       this.#showNoSteps('read', this.#page.pickedGroup());
   }
 

@@ -121,7 +121,11 @@ export class SandboxPresenter {
     const phase = () => {
       // The tools derive the state once per refresh, not for every frame.
       if (this.#options.hasTools && this.#state.wasJustSteady()) return null;
-      return pacedPhase(player, this.#readState()) ?? loadedDetails()?.linePhase(player) ?? null;
+      const [state, details] = [this.#readState(), loadedDetails()];
+      const usual = pacedPhase(player, state) ?? details?.linePhase(player);
+      return (
+        usual ?? (this.#options.hasTools ? null : (details?.newReplicaPhase(player, state) ?? null))
+      );
     };
     const slowed = () => (this.#options.hasTools ? null : slowMotion(player, () => this.screen()));
     player.paceBy(isOn ? phase : null, slowed);
@@ -135,11 +139,14 @@ export class SandboxPresenter {
   /** False while the screen needs code that has not loaded. The first such call requests it. */
   ensureLoaded(): boolean {
     const { player, stepper } = this.#handle;
-    const needsTiles = this.#hasTiles() && player.run().scenario !== this.#unloadedScenario;
-    const needsDetails = this.opened.value || stepper.isActive() || needsTiles;
-    if (loadedDetails() || !needsDetails) return true;
-    void this.loader.load();
-    return false;
+    if (loadedDetails()) return true;
+    const { scenario, interventions } = player.run();
+    const mayLoad = scenario !== this.#unloadedScenario;
+    const needsDetails = this.opened.value || stepper.isActive() || (mayLoad && this.#hasTiles());
+    // A new replica needs them only once it is open, so the picture does not wait.
+    const addsReplica = mayLoad && interventions.some(({ act }) => act.op === 'add-instance');
+    if (needsDetails || addsReplica) void this.loader.load();
+    return !needsDetails;
   }
 
   #hasTiles = (): boolean => hasTiles(this.#handle.player.run().scenario.config);

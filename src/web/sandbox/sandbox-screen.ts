@@ -43,6 +43,8 @@ export interface SandboxScreen {
   readonly offersReplay?: boolean;
   /** The reader's word, if the offered read is of its row. */
   readonly word?: string | undefined;
+  /** The replica that has just been added, which gets the offered read. */
+  readonly readsFrom?: string;
   /** True if that read is the main button. */
   readonly offersReadBack?: boolean;
   /** In a replay, the key of the account's current entry. It is empty before the first one. */

@@ -53,7 +53,8 @@ export function deriveSandboxState(
   const settings = currentRepairSettings(player);
   const { deployment } = player.run().scenario.config;
   const staleDnsUs = deployment ? deployment.dnsDelayUs + deployment.dnsTtlUs : 0;
-  const waitContext = { act: aftermath?.act, request: player.skipRequest(), settings, staleDnsUs };
+  const { act, launching = [] } = aftermath ?? {};
+  const waitContext = { act, launching, request: player.skipRequest(), settings, staleDnsUs };
   const { healing, wait } = currentPhase(view, healingHistory, waitContext);
   return {
     view,

@@ -45,7 +45,9 @@ const canRequestPage = ({ instance, session }: RowRead, { envelope }: AuroraEven
   !('session' in envelope.message && envelope.message.session !== session);
 
 function followPage(read: FollowedSelect, event: AuroraEvent): FollowedSelect {
-  const { page: before, select, write, isAnswered } = read;
+  const { page: before, select, isAnswered } = read;
+  // An empty cache also fetches the pages that lead to the row's.
+  const write = read.write ?? read.wordWrite;
   if (!before && (isAnswered || (select && !canRequestPage(select, event)))) return read;
   const page = before
     ? followRead(before, event)
@@ -69,10 +71,18 @@ function accept(read: FollowedSelect, event: AuroraEvent): FollowedSelect {
 export function startSelect(
   event: AuroraEvent,
   write: WriteLifecycle | null,
+  wordWrite: WriteLifecycle | null = null,
 ): FollowedSelect | null {
   const select = startRowRead(event);
   if (!select && !startRead(event)) return null;
-  const read: FollowedSelect = { select, page: null, write, isAnswered: false, steps: [] };
+  const read: FollowedSelect = {
+    select,
+    page: null,
+    write,
+    wordWrite,
+    isAnswered: false,
+    steps: [],
+  };
   return !select || hasOwnNote(read, event, 'statement')
     ? accept(read, event)
     : withStep(read, 'refused', positionOf(event));

@@ -125,7 +125,7 @@ function captionOfCondition(cluster: Diagnosed, condition: Condition): Condition
     case 'replica-away': {
       const replica = findInstanceView(view, condition.replicas[0] ?? null);
       assert(replica, 'the condition names a replica of this view');
-      return replicaCaption(view, replica);
+      return replicaCaption(cluster, replica);
     }
     default:
       return waitCaption(view, condition);

@@ -39,6 +39,8 @@ export type Fact =
   /** It names this machine, zone or service. */
   | `names ${string}`
   | 'background-work'
+  /** It follows one of a new replica's first reads. */
+  | 'first-reads'
   | 'repair'
   | 'repair-progress'
   | 'picked-group';

@@ -138,8 +138,9 @@ function explain(view: ClusterView, condition: Wait): Explanation {
         headline,
         detail: joinSentences(
           'Its clients use the old writer’s address until their DNS cache expires.',
-          view.clients.some(({ endpoint }) => endpoint === condition.writer) &&
-            `Your session already uses ${condition.writer}.`,
+          view.clients.some(
+            ({ kind, endpoint }) => kind === 'console' && endpoint === condition.writer,
+          ) && `Your session already uses ${condition.writer}.`,
         ),
         claim: { writer: condition.writer, withoutClients: condition.writer },
         subject: pointAt('still at the old address', 'client'),

@@ -13,7 +13,8 @@ import {
   nodeStatus,
   runningReplicas,
 } from '../../../status/components/nodes.ts';
-import { capitalize, spellCount } from '../../../text/format.ts';
+import { capitalize, plural, spellCount } from '../../../text/format.ts';
+import { partsOf } from '../../../text/subject.ts';
 import { TAKEOVER, WRITER_DOWN } from '../library/failover.ts';
 import {
   type ConditionCaption,
@@ -23,6 +24,7 @@ import {
   pointAt,
   sentence,
 } from './caption-parts.ts';
+import { describeReaders, nameStorage, withReaders } from './readers.ts';
 
 type NoWriter = Condition<'no-writer'>;
 
@@ -166,28 +168,50 @@ export function patchCaption(condition: Condition<'patch'>): ConditionCaption {
   };
 }
 
-/** The caller checks that writes continue. */
-export function replicaCaption(view: ClusterView, replica: InstanceView): ConditionCaption {
-  const { id } = replica;
-  // After a failover, a failed instance may have been the writer.
-  const wasReplica = currentWriter(view)?.id === 'W' || isComingOnline(replica);
+/**
+ * The caller checks that writes continue. After a failover, a failed instance may have been the
+ * writer, unless the caller sets `wasReplica`.
+ */
+export function replicaCaption(
+  cluster: Diagnosed,
+  replica: InstanceView,
+  wasReplica = currentWriter(cluster.view)?.id === 'W' || isComingOnline(replica),
+): ConditionCaption {
+  const [{ view }, { id }, { label }] = [cluster, replica, nodeStatus(replica)];
   const name = wasReplica ? `read replica ${id}` : id === 'W' ? 'the old writer' : id;
-  const caption = {
+  const starting = {
     id: 'cluster.replica-away',
     facts: ['replica-away'] as const,
-    ...causeAndEffect(`${name} is ${nodeStatus(replica).label}`, WRITE_EFFECTS.commit),
+    ...causeAndEffect(`${name} is ${label}`, WRITE_EFFECTS.commit),
     detail: 'It copies no data, because it reads the same storage as the writer.',
     claim: { ...claimStates([replica]), replica: id, canWrite: true },
     subject: pointAt('not needed for a commit', `machine:${id}`, 'count', 'client'),
   };
-  if (isComingOnline(replica)) return caption;
+  if (isComingOnline(replica)) return withReaders(cluster, starting);
   const hasOther = runningReplicas(view).some(isNodeReachable);
   const failover = hasOther
     ? 'and another replica is ready for failover'
     : 'but no replica is ready for failover now';
-  return {
-    ...caption,
+  const away = {
+    ...starting,
     detail: `It is not part of the write quorum, ${failover}.`,
-    claim: { ...caption.claim, liveInstances: hasOther ? { min: 2 } : 1 },
+    claim: { ...starting.claim, liveInstances: hasOther ? { min: 2 } : 1 },
+  };
+  const found = wasReplica && describeReaders(cluster, 'its reads');
+  if (!found) return withReaders(cluster, away);
+  const { readers, isWriter } = found;
+  return {
+    ...away,
+    headline: `${id} is ${label}. ${found.text}`,
+    detail: isWriter
+      ? `Writes continue, ${failover}.`
+      : `${plural(readers.length, 'It', 'They')} copied no data: every replica reads the same ${nameStorage(view)}. Writes continue.`,
+    claim: { ...away.claim, readers },
+    subject: pointAt(
+      `reads go to ${found.name}`,
+      'client',
+      ...partsOf('machine', [id, ...readers]),
+      'messages:read',
+    ),
   };
 }

@@ -26,6 +26,7 @@ import {
   workloadCommits,
 } from './probes.testkit.ts';
 import type { Claim, ClaimKind } from './read-claims.testkit.ts';
+import { refuteReaders } from './readers.testkit.ts';
 import { type Adviser, refuteAutomatic, refuteRemedy } from './remedies.testkit.ts';
 import { countCopies, groupIds, RunCopy, trueCounts } from './run-copy.testkit.ts';
 import { kill } from './runs.testkit.ts';
@@ -182,6 +183,7 @@ const REFUTERS: Record<ClaimKind, (moment: Moment, claim: Claim) => Refutation> 
   'reads-fail': ({ world }) =>
     someScan(world, ({ rows, usedStorageUnaided }) => !!rows && usedStorageUnaided) &&
     'an instance reads the table from storage',
+  readers: refuteReaders,
   kept: refuteFate('kept'),
   lost: refuteLost,
   cause: refuteCause,

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { addInstanceAct } from '../../../scenario/acts/power.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
 import type { Remedy } from '../../../status/cluster/condition.ts';
@@ -69,6 +70,18 @@ const CASES: readonly (readonly [name: string, Script, sentences: readonly strin
     ['No commit was lost.', 'Some writes wait.'],
   ],
   ['six kills', after(...[...FIRST, ...OTHERS].map(kill)), ['Reads still work.']],
+  [
+    'two additions and the kill of R1',
+    script(ONE_GROUP, [[addInstanceAct('C'), addInstanceAct('A')], 3_010], [[kill('R1')], 0]),
+    [
+      'R1 now answers a share of the reads.',
+      'R2 answers its reads.',
+      'R1, R2, and R3 answer the reads.',
+      'Four replicas answer the reads.',
+      'The writer answers its reads.',
+      'R3 now answers from memory.',
+    ],
+  ],
   ['a row lock', script(ONE_GROUP, [[LOCK_HOT_ROW], 1_500]), ['Writes continue.']],
   [
     'the loss of a write quorum of three',

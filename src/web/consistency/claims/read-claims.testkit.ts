@@ -17,6 +17,8 @@ const PHRASES = {
   'reads-work': /reads (still work|continue)|can still be read/i,
   'reads-fail':
     /only pages already in a buffer cache|can be read only from a cache|no instance can serve reads|no reads or writes/i,
+  readers:
+    /(The writer|\w+ replicas|(?:[RW]\d*(?:,? and |, )?)+) (?:now )?answers? (?:(?:its|the) reads|a share of the reads|from memory)/,
   kept: /no commit was lost|nothing (is|was) lost|has every committed write/i,
   lost: /\b(?!no )([\w,]+) (?:commits?|committed writes?) (?:was|were|is|are) lost/i,
   unrecoverable: /commits may be lost|too many disks|only the backup can help/i,
@@ -41,6 +43,11 @@ export interface Claim {
   /** What a prompt says to click. */
   readonly target?: string;
   readonly fault?: string;
+  /** The instances that answer reads, unless only their `count` is given. `writer` stands for the writer. */
+  readonly readers?: readonly string[];
+  /** True if other instances may answer reads too. */
+  readonly isShared?: boolean;
+  readonly isFromMemory?: boolean;
 }
 
 const NUMBERS = new Map([
@@ -62,6 +69,10 @@ const groupCountIn = (sentence: string): number | 'every' =>
     ? 'every'
     : Number(/(\d+) of \d+ groups/.exec(sentence)?.[1] ?? 1);
 
+/** While writes are held up, reads can wait behind them for a moment. */
+const claimsOfReaders = ({ workloadReaders: readers, writes }: Diagnosis): readonly Claim[] =>
+  readers.length > 0 && writes === 'commit' ? [{ kind: 'readers', readers }] : [];
+
 export function claimsOfDiagnosis(diagnosis: Diagnosis): readonly Claim[] {
   const { writes, reads, groups, remedy } = diagnosis;
   const blocked = findCondition(diagnosis, 'no-quorum', 'stale-nodes')?.count.groups ?? [];
@@ -77,10 +88,19 @@ export function claimsOfDiagnosis(diagnosis: Diagnosis): readonly Claim[] {
   ];
   return [
     ...kinds.flatMap((kind) => (kind ? { kind } : [])),
+    ...claimsOfReaders(diagnosis),
     ...(lostCount ? [{ kind: 'lost', count: lostCount } as const] : []),
     ...(writes === 'would-block' ? [{ kind: writes, groups: blocked }] : []),
     ...groups.map(({ id, left }): Claim => ({ kind: 'copies', count: left, groups: [id] })),
   ];
+}
+
+function readReaders(name: string, clause: string): Claim {
+  const [kind, isFromMemory] = ['readers', clause.endsWith('memory')] as const;
+  if (name.endsWith('replicas'))
+    return { kind, count: readNumber(name.split(' ')[0] ?? '') ?? NaN };
+  const readers = name.match(/[RW]\d*/g) ?? ['writer'];
+  return { kind, readers, isFromMemory, isShared: isFromMemory || clause.includes('a share') };
 }
 
 function readClaim(
@@ -95,6 +115,7 @@ function readClaim(
   const groups = groupsIn(sentence);
   if (kind === 'prompt' || kind === 'breaks') return { kind, groups, target: word };
   if (kind === 'would-block') return { kind, groups: groups.length > 0 ? groups : groupsIn(text) };
+  if (kind === 'readers') return readReaders(word, match[0]);
   const count = readNumber(word);
   if (kind === 'lost' && count !== undefined) return { kind, count };
   if (kind !== 'copies') return { kind };

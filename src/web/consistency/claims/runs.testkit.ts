@@ -1,6 +1,8 @@
 /** The sweep's random runs. A family and a seed determine a run. */
 
+import { range } from 'd3-array';
 import { clickActionFor } from '../../../scenario/acts/click-action.ts';
+import { addInstanceAct } from '../../../scenario/acts/power.ts';
 import { BASE_CONFIG } from '../../../scenario/demonstrations/base-config.ts';
 import { HOME_PRESET } from '../../../scenario/home-run.ts';
 import { createTerabyteRun, TERABYTE_PRESET } from '../../../scenario/terabyte-run.ts';
@@ -207,6 +209,46 @@ function unequalScript(seed: number): Script {
   };
 }
 
+/** Adds up to 15 replicas, and then kills, cuts off, slows and restarts instances, or adds more. */
+function replicasScript(seed: number): Script {
+  const rng = new SeededRng(seed);
+  const scattered = {
+    ...scatteredConfig(rng),
+    workload: { ...MANY_GROUPS.workload, on: true, readPermille: 400 },
+  };
+  return {
+    config: seed % 4 === 0 ? scattered : ONE_GROUP,
+    seed,
+    *steps(view) {
+      const add = (k: number): Act => addInstanceAct((['C', 'A', 'B'] as const)[k % 3] ?? 'C');
+      yield [range(seed % 3 === 0 ? 14 : rng.between(1, 4)).map(add), rng.pick([1_500, 3_100])];
+      yield [[], rng.pick([1_600, 4_000])];
+      for (let left = rng.between(3, 5); left > 0; left--) {
+        const { instances, endpoint } = view();
+        const ids = instances.map(({ id }) => id);
+        const failed = instances.flatMap(({ id, state, isolated }) =>
+          isolated || state === 'down' ? id : [],
+        );
+        const click = (some: readonly string[]) =>
+          some.flatMap((id) => clickActionFor(view(), id).act ?? []);
+        const target = rng.pick(ids) ?? endpoint.writer;
+        const acts = rng.pick<readonly Act[]>([
+          click([target]),
+          click(ids.filter((id) => id !== endpoint.writer).slice(rng.between(0, 2))),
+          click(failed.slice(0, 1)),
+          click([endpoint.writer]),
+          click([rng.pick(AZS) ?? 'B']),
+          [{ op: 'isolate', target, on: true }],
+          [{ op: 'slow', target, on: true }],
+          [add(left)],
+          randomActs(rng, view(), left),
+        ]);
+        yield [acts ?? [], rng.pick([0, 2, 60, 300, 1_500, 5_500])];
+      }
+    },
+  };
+}
+
 const FAULT_GENERATORS: readonly f.FaultGenerator[] = [
   ...[f.crashHost, f.crashHost, f.crashHost, f.restoreHost, f.destroyHost, f.destroyRestartingHost],
   ...[f.crashWriter, f.crashWriter, f.crashRandomInstance, f.restoreRandomInstance, f.crashReplica],
@@ -264,5 +306,6 @@ export const FAMILIES = {
   unequal: unequalScript,
   loss: lossScript,
   ruin: ruinScript,
+  replicas: replicasScript,
   fuzzer: fuzzerScript,
 };

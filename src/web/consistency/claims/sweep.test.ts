@@ -4,6 +4,7 @@
  * of the sandbox's caption, the lessons' fallback caption and the account's summary.
  *
  * "Writes continue" requires that an INSERT and a record for every group commit within 2 s.
+ * "R2 and R3 answer the reads" requires that those two, and no others, answer a burst of reads.
  * Following a suggested remedy must end in a commit. "No commit was lost" requires that, after
  * restarts and a crash, the log has all confirmed redo and a read returns each row's last commit. If
  * no spare node lets the volume reopen, only the log is checked.
@@ -28,6 +29,7 @@ const SEEDS: Record<Family, readonly number[]> = {
   unequal: range(1, 4),
   loss: [...range(1, 11), 16, 22, 32, 42, 217],
   ruin: range(1, 5),
+  replicas: range(1, 9),
   fuzzer: [
     ...range(5_000, 5_050),
     ...[15, 19, 38, 44, 51, 55, 71, 121, 149, 223, 257, 262, 431, 641, 680, 846, 913, 968, 972],
@@ -49,9 +51,9 @@ const COMMON: readonly ClaimKind[] = [
   'unrecoverable',
 ];
 const EXPECTED_KINDS: Record<Verdict['source'], readonly Verdict['kind'][]> = {
-  diagnosis: [...COMMON, 'delayed', 'remedy', 'automatic'],
-  sandbox: [...COMMON, 'cause', 'delayed', 'wait', 'kept', 'prompt', 'all-counted'],
-  lesson: [...COMMON, 'cause', 'delayed', 'wait', 'kept'],
+  diagnosis: [...COMMON, 'readers', 'delayed', 'remedy', 'automatic'],
+  sandbox: [...COMMON, 'readers', 'cause', 'delayed', 'wait', 'kept', 'prompt', 'all-counted'],
+  lesson: [...COMMON, 'readers', 'cause', 'delayed', 'wait', 'kept'],
   summary: [...COMMON, 'cause', 'wait', 'kept', ...BLAME_KINDS],
 };
 const MIN_PER_SOURCE = 2;

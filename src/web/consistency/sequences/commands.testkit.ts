@@ -11,6 +11,8 @@ import { decodeLink, encodeLink } from '../../../scenario/links/link.ts';
 import { QUORUM_OPTIONS } from '../../sandbox/quorum/quorum-rules.ts';
 import { compareScreens, isSame, STEP } from './checks.testkit.ts';
 import {
+  ADD_REPLICA,
+  addReplicasAndRead,
   DROP,
   dropBetweenSteps,
   failOverOnOtherNodes,
@@ -212,6 +214,16 @@ const LONG_COMMANDS = [
   command(24, isLive, fc.tuple(fc.constantFrom(...WORDS), fc.option(fc.nat(5))), writeAndReadBack),
   command(3, isLive, fc.boolean(), failOverOnOtherNodes),
   command(4, isLive, fc.nat(17), killAndWatch),
+  command(
+    6,
+    isLive,
+    fc.tuple(
+      fc.constantFrom(1, 1, 2, 14),
+      fc.constantFrom(1_500, 5_000, 9_000, 20_000),
+      fc.option(fc.nat(15), { freq: 2 }),
+    ),
+    addReplicasAndRead,
+  ),
 ];
 
 const RUN_COMMANDS = [
@@ -228,6 +240,7 @@ const RUN_COMMANDS = [
   }),
   press(8, /^Kill (the (old )?writer|Writer|.*R\d)/),
   press(6, /^Kill Availability Zone/),
+  press(6, ADD_REPLICA),
   command(30, offers(STEP), fc.array(fc.nat(999), { maxLength: 7 }), killBetweenSteps),
   press(40, DROP),
   command(

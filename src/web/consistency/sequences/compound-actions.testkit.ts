@@ -103,6 +103,27 @@ export async function failOverOnOtherNodes(session: Session, isStepped: boolean)
   await stepOn(session);
 }
 
+export const ADD_REPLICA = /^Add a replica/;
+
+/** Adds replicas in quick clicks, watches them open, kills an instance or not, and steps through a read. */
+export async function addReplicasAndRead(
+  session: Session,
+  [count, waitMs, victim]: readonly [number, number, number | null],
+): Promise<void> {
+  const { driver } = session;
+  await session.perform(`add ${count} replicas`, async () => {
+    for (let k = 0; k < count; k++) {
+      const name = (await driver.read()).controls.find((each) => ADD_REPLICA.test(each));
+      if (name) await driver.press(name);
+    }
+  });
+  await session.press('Play');
+  await play(session, waitMs);
+  if (victim !== null) await session.press(VICTIMS[1]!, victim);
+  await session.press('Step through a read');
+  await stepOn(session);
+}
+
 /** Plays the whole of a failover or a catch-up. */
 export async function killAndWatch(session: Session, choice: number): Promise<void> {
   await session.press('Play');

@@ -5,7 +5,11 @@ import { playToEnding } from '../../../lessons/story/sooner/ending.testkit.ts';
 import { segmentPageView } from '../../../sim/aurora/view/view-segment-contents.ts';
 import type { SegmentId } from '../../../sim/aurora/volume/topology.ts';
 import type { Row } from '../../../sim/database/ids.ts';
-import { isConsoleSession } from '../../../sim/database/statements/connections.ts';
+import {
+  isConsoleSession,
+  REPLICA_READ_SESSION,
+  sessionOfClient,
+} from '../../../sim/database/statements/connections.ts';
 import type {
   Claim,
   ClusterFacts,
@@ -90,8 +94,10 @@ const CLUSTER_CHECKS: Checks<ClusterFacts, RunMoment> = {
     activeWriters(m).some(({ sessions }) => sessions.some(({ detail }) => detail === 'undo-full')),
   ),
   isClientWaiting: equals(isClientWaiting),
-  withoutClients: (m, id) =>
-    m.view.clients.every(({ kind, endpoint }) => kind === 'console' || endpoint !== id),
+  withoutClients: (m, instance) =>
+    m.view.clients.every(
+      ({ id, endpoint }) => sessionOfClient(id) >= REPLICA_READ_SESSION || endpoint !== instance,
+    ),
   hasSlowNode: equals((m) => m.run.interventions.some(({ act }) => act.op === 'slow')),
   slowedNodes: forEach((m, id) =>
     m.run.interventions.some(({ act }) => act.op === 'slow' && act.target === id),
@@ -195,7 +201,36 @@ function latestRows(m: RunMoment) {
   return (results.find(({ session }) => isConsoleSession(session ?? 0)) ?? results[0])?.rows;
 }
 
+/** A read to a replica that has failed is sent again, to another on the driver's list or to the writer. */
+function nextReaders(m: RunMoment): readonly string[] {
+  const listed = m.view.instances.filter(({ id, readShare }) => readShare && isNodeAlive(m, id));
+  return (listed.length > 0 ? listed : activeWriters(m)).map(({ id }) => id);
+}
+
+/** Counts an instance's queries since it last started. One that is answered on arrival fetched no page. */
+function countQueries(m: RunMoment, id: string) {
+  const counted = { sent: 0, fromMemory: 0, fromStorage: 0 };
+  for (const { envelope, sent, notes } of m.eventsNewestFirst()) {
+    const own = notes.filter((note) => 'instance' in note && note.instance === id);
+    if (own.some(({ type }) => type === 'instance')) break;
+    counted.sent += sent.filter(({ type, to }) => type === 'QUERY' && to === id).length;
+    if (own.some(({ type }) => type === 'replied'))
+      counted[envelope.type === 'QUERY' ? 'fromMemory' : 'fromStorage']++;
+  }
+  return counted;
+}
+
 const READ_CHECKS: Checks<ReadFacts, RunMoment> = {
+  readers: (m, ids) => nextReaders(m).join() === ids.join(),
+  withoutReads: forEach((m, id) => !m.view.instances.find((each) => each.id === id)?.readShare),
+  cachedPages: (m, { instance, pages }) =>
+    m.view.instances.some(({ id, cache }) => id === instance && isWithin(cache.length, pages)),
+  queries(m, { instance, ...claimed }) {
+    const counted = countQueries(m, instance);
+    return (['sent', 'fromMemory', 'fromStorage'] as const).every((kind) =>
+      isWithin(counted[kind], claimed[kind] ?? {}),
+    );
+  },
   pendingRead: (m, { from, to }) =>
     m.view.instances.some(
       ({ id, pendingReads }) =>

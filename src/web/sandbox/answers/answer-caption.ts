@@ -2,6 +2,7 @@
 
 import { WRITE_EFFECTS } from '../../../analysis/wording/causes.ts';
 import { states, withFacts } from '../../../lessons/captions/cluster/facts.ts';
+import { withReaders } from '../../../lessons/captions/cluster/readers.ts';
 import { blocksWrites, type Diagnosis, isDataLoss } from '../../../status/cluster/condition.ts';
 import { capitalize } from '../../../text/format.ts';
 import type { Caption, CaptionContext } from '../captions/caption-parts.ts';
@@ -37,11 +38,12 @@ export function captionOfAnswer(answer: Answer, hasEffect = true): Caption {
 export function answerOffers(
   state: Caption,
   latest: LatestAct,
-  { diagnosis }: CaptionContext,
+  context: CaptionContext,
   isNew: boolean,
 ): readonly Offer[] {
   const answer = answerAct(latest.act, latest);
   const { result, detail, parts, explains, continues, concernsWrites, yieldsTo = [] } = answer;
+  const { diagnosis } = context;
   const isCause = !!explains && states(state, explains);
   const hasEffect = isCause || !states(state, 'trouble');
   // What holds up a request is the answer to it.
@@ -50,7 +52,7 @@ export function answerOffers(
     {
       rank: hasEffect || (isNew && mayLead(answer, diagnosis)) ? 'answer' : 'minor answer',
       caption: withFacts(
-        captionOfAnswer(answer, hasEffect),
+        captionOfAnswer(answer.concernsReads ? withReaders(context, answer) : answer, hasEffect),
         'answer',
         `answer about ${parts[0]}`,
         isCause && 'cause',

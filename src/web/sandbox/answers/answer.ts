@@ -26,6 +26,8 @@ export interface Answer extends HasFacts {
   readonly yieldsTo?: readonly Fact[];
   /** Set if its detail is still worth adding to a caption that states this fact. */
   readonly continues?: Fact | false;
+  /** Set if the act can move the workload's reads, so that the detail says where they go. */
+  readonly concernsReads?: boolean;
   readonly caveat?: string | undefined;
   /** Sentences that say why. They hold whatever else has failed. */
   readonly detail: string;

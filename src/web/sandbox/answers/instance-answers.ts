@@ -32,6 +32,7 @@ export const promotedAnswer = (view: ClusterView, writer: string): Answer => ({
   yieldsTo: [`names ${writer}`],
   result: `${writer} is now the writer`,
   ...describeFailover(view),
+  concernsReads: true,
   claim: { writer },
   parts: [`machine:${writer}`],
 });

@@ -85,6 +85,7 @@ function instanceAnswer(instance: InstanceView, { view, before }: AnswerFacts): 
     yieldsTo: isWriter ? ['writer-outage', `names ${id}`] : [`names ${id}`],
     result: `${nameOf(view, id)} is ${stateOf(instance)}`,
     concernsWrites: true,
+    concernsReads: !isWriter,
     detail: isWriter
       ? 'The data is on the storage nodes, and not on the writer.'
       : 'A read replica is not part of the write quorum.',
@@ -128,6 +129,7 @@ function zoneAnswer(
     yieldsTo: ['all-nodes', 'node-back', 'healing', `names ${az}`, ...names],
     result: `AZ ${az} is ${state}`,
     concernsWrites: true,
+    concernsReads: view.instances.some((each) => each.az === az),
     detail,
     claim,
     parts: [part],

@@ -47,7 +47,7 @@ function slowInstanceAnswer({ target, on }: ActOf<'slow'>, { view }: AnswerFacts
         id: 'slow-replica',
         effect: 'commits do not wait for it',
         detail:
-          'A replica is not part of the write quorum. Its own reads take longer, and can see older rows.',
+          'Its lag rises, so its reads can see older rows. A replica is not part of the write quorum.',
       };
 }
 

@@ -31,15 +31,17 @@ const REPLAY_LABEL = 'Watch it happen';
 
 type BarScreen = Pick<
   SandboxScreen,
-  'steps' | 'replayEntry' | 'offersReplay' | 'offersReadBack' | 'word'
+  'steps' | 'replayEntry' | 'offersReplay' | 'offersReadBack' | 'word' | 'readsFrom'
 >;
 
 /** Returns the labels of the live picture's main button, and of the link beside it. */
 function liveLabels(
-  { offersReplay, offersReadBack, word }: BarScreen,
+  { offersReplay, offersReadBack, word, readsFrom }: BarScreen,
   viewLabel?: string,
 ): [string, string] {
-  const read = word ? `Read ${quoteWord(word)} back` : 'Step through a read';
+  const verb = word ? `Read ${quoteWord(word)}` : 'Read';
+  const anywhere = word ? `${verb} back` : 'Step through a read';
+  const read = readsFrom ? `${verb} from ${readsFrom}` : anywhere;
   if (offersReplay) return [REPLAY_LABEL, read];
   if (viewLabel) return [viewLabel, read];
   return offersReadBack ? [read, WRITE_LABEL] : [WRITE_LABEL, read];

@@ -4,6 +4,7 @@ import type {
 } from '../../../lessons/captions/cluster/caption-parts.ts';
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
 import type { GroupView } from '../../../sim/aurora/view/view.ts';
+import type { Aftermath } from '../healing/aftermath.ts';
 import type { HealingPhase } from '../healing/healing-phase.ts';
 
 /** The text below the first screen's picture. */
@@ -22,6 +23,7 @@ export interface CaptionContext extends Diagnosed {
   readonly interventions: readonly Intervention[];
   /** Without it, one caption covers all phases of a recovery or a catch-up. */
   readonly healing?: HealingPhase | null;
+  readonly aftermath?: Aftermath | null;
   readonly breaksRules?: boolean;
   /** If true, prompts say "Tap" instead of "Click". */
   readonly isTouch?: boolean;

@@ -1,5 +1,6 @@
 /** The captions of a cluster with a writer and all of its copies: the welcome, and what has healed. */
 import { pointAt } from '../../../lessons/captions/cluster/caption-parts.ts';
+import { withReaders } from '../../../lessons/captions/cluster/readers.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { canQuorumsBeDisjoint, type GroupCopies } from '../../../status/cluster/group-copies.ts';
 import {
@@ -85,13 +86,13 @@ export function quietCaption(context: CaptionContext): Caption {
   const [act, writer] = [interventions.at(-1)?.act, currentWriter(view)?.id];
   const isWhole = diagnosis.conditions.length === 0;
   if (isWhole && act?.op === 'restore' && runningReplicas(view).some(({ id }) => id === act.target))
-    return {
+    return withReaders(context, {
       id: 'cluster.replica-back',
       headline: `${act.target} is back as a read replica.`,
       detail: 'It copied no data, because it reads the same storage as the writer.',
       claim: { replica: act.target, up: [act.target] },
-    };
-  if (writer && writer !== 'W') return promotedCaption(view, writer);
+    });
+  if (writer && writer !== 'W') return withReaders(context, promotedCaption(view, writer));
   const group = diagnosis.groups[context.group.id];
   if (!group) throw new Error('the picture shows a group that the volume does not have');
   const nodes = group.isAmongMany ? view.hosts.map(({ id }) => id) : group.nodes;

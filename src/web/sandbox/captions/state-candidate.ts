@@ -6,11 +6,10 @@ import type { Candidate } from './choose-caption.ts';
 
 /** Offers the caption of the cluster's state, with the facts by which an answer avoids repeating it. */
 export function stateCandidate(caption: Caption, { view, healing }: CaptionContext): Candidate {
-  const { claim, subject } = caption;
-  const named = [
-    ...Object.values(claim).flat(),
-    ...(subject?.parts ?? []).map((part) => splitPart(part)[1]),
-  ];
+  const { readers = [], ...claim } = caption.claim;
+  // An instance that only answers the reads still needs the answer to an act on it.
+  const marked = (caption.subject?.parts ?? []).map((part) => splitPart(part)[1]);
+  const named = [...Object.values(claim).flat(), ...marked.filter((id) => !readers.includes(id))];
   return {
     rank: 'state',
     caption: withFacts(

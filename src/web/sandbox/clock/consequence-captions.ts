@@ -1,7 +1,7 @@
 /** The captions of the long waits, and of what they lead to. */
 
 import { describeStuckCopy, explainObstacle } from '../../../analysis/wording/repair.ts';
-import { pointAt } from '../../../lessons/captions/cluster/caption-parts.ts';
+import { joinSentences, pointAt } from '../../../lessons/captions/cluster/caption-parts.ts';
 import { withFacts } from '../../../lessons/captions/cluster/facts.ts';
 import { LOG_END, TAKEOVER } from '../../../lessons/captions/library/failover.ts';
 import {
@@ -15,6 +15,7 @@ import {
 } from '../../../lessons/captions/library/repair.ts';
 import type { StepCaption } from '../../../lessons/captions/library/step.ts';
 import type {
+  ActOf,
   ActTable,
   CommandOp,
   MessageFaultOp,
@@ -22,13 +23,9 @@ import type {
 } from '../../../scenario/acts/act-families.ts';
 import { deepEqual } from '../../../scenario/json-values.ts';
 import { zoneOfHost } from '../../../sim/aurora/volume/topology.ts';
+import { seconds } from '../../../sim/engine/time.ts';
 import { blocksWrites } from '../../../status/cluster/condition.ts';
-import {
-  claimStates,
-  findInstanceView,
-  hasManyNodes,
-  isNodeReachable,
-} from '../../../status/components/nodes.ts';
+import { claimStates, hasManyNodes } from '../../../status/components/nodes.ts';
 import { partsOf } from '../../../text/subject.ts';
 import type { Caption } from '../captions/caption-parts.ts';
 import type { Offer } from '../captions/choose-caption.ts';
@@ -41,6 +38,8 @@ interface Extras {
   readonly volume: VolumeWords | undefined;
   /** The user's own remedy, for when Aurora has none. */
   readonly prompt: string | undefined;
+  /** The caption of the replica that the act has added, once it is open. */
+  readonly newReplica: Caption | undefined;
 }
 
 /** With several protection groups, the picture has rows only for the nodes of one. */
@@ -99,28 +98,25 @@ function blockedCaption(state: SandboxState): Caption | null {
   });
 }
 
-function creatingCaption({ view }: SandboxState): Caption {
-  const instances = newInstances(view);
+function creatingCaption(
+  { view, waitContext }: SandboxState,
+  { launchUs }: ActOf<'add-instance'>,
+): Caption {
+  const instances = newInstances(view, waitContext);
   const ids = instances.map(({ id }) => id);
+  const caveat = launchUs
+    ? `We set that to ${launchUs / seconds(1)} s; AWS takes minutes.`
+    : undefined;
   return {
     id: 'wait.creating',
     headline: `Aurora is creating ${nameAll(ids, 'replica')}.`,
-    detail: 'The wait is for a new machine to start. A replica copies no data.',
+    detail: joinSentences(
+      'A replica copies no data, so the wait is for a machine to start.',
+      caveat,
+    ),
+    caveat,
     claim: claimStates(instances),
     subject: pointAt('a new replica starts', ...partsOf('machine', ids)),
-  };
-}
-
-function createdCaption({ view }: SandboxState, { act, started }: Aftermath): Caption | null {
-  const replica = findInstanceView(view, started);
-  if (act.op !== 'add-instance' || replica?.role !== 'replica' || !isNodeReachable(replica))
-    return null;
-  return {
-    id: 'wait.created',
-    headline: `${replica.id} is ready to serve reads.`,
-    detail: 'It copied no data, because it reads the same storage as the writer.',
-    claim: { replica: replica.id, up: [replica.id] },
-    subject: pointAt('new replica, same storage', `machine:${replica.id}`),
   };
 }
 
@@ -150,7 +146,7 @@ function waitCaption(state: SandboxState, volume?: VolumeWords): Caption | null 
     case COPYING.stop:
       return volume?.rebuildingCaption(state) ?? copyingCaption(state);
     case 'creating':
-      return aftermath?.act.op === 'add-instance' ? creatingCaption(state) : null;
+      return aftermath?.act.op === 'add-instance' ? creatingCaption(state, aftermath.act) : null;
     case 'demoting':
       if (!aftermath?.hasRecovered) return null;
       return {
@@ -231,7 +227,7 @@ function describeMeanwhile(
   if (repairs.length > 0) return describeReplaced(repairs);
   if (wait !== 'creating' || (act.op === 'add-instance' && !hasLaterRequest)) return null;
   return `Aurora is creating ${nameAll(
-    newInstances(view).map(({ id }) => id),
+    newInstances(view, state.waitContext).map(({ id }) => id),
     'replica',
   )}`;
 }
@@ -241,7 +237,7 @@ function ownCaption(state: SandboxState, aftermath: Aftermath, extras: Extras): 
   if (healing) return plannedFailoverCaption(state, aftermath);
   if (aftermath.hasLaterRequest && !waitContext.request) return null;
   if (wait) return waitCaption(state, extras.volume);
-  return repairCaption(state, aftermath, extras) ?? createdCaption(state, aftermath);
+  return repairCaption(state, aftermath, extras) ?? extras.newReplica ?? null;
 }
 
 /** Offers a caption during a long wait and at its outcome, and a mention of a repair for any other. */

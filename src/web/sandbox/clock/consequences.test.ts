@@ -86,7 +86,7 @@ it('reports a repair that the wait for a new replica passes, and answers the nex
   const { phases, seen, presenter } = await play(['A1', ADD, 6]);
   expect(phases.map(({ shown }) => shown[0]?.caption.id)).toEqual([
     'wait.creating',
-    'wait.created',
+    'replica.empty',
   ]);
   expect(seen().detail).toContain('A3 has replaced A1');
   await presenter.controls.act({ op: 'read', target: 'R2' });

@@ -18,6 +18,7 @@ import type { SandboxState } from '../sandbox-state.ts';
 
 /** A phase stays long enough to read its caption. A restart has little to read or to watch. */
 const SECONDS = { usual: 3.5, restart: 2, wait: 5 };
+const LONG_LAUNCH_US = seconds(10);
 /** Gossip takes milliseconds. If it is stuck, a long skip would start a repair unasked. */
 const TIMEOUT_US = { usual: seconds(60), gossip: seconds(2) };
 
@@ -84,7 +85,8 @@ export function pacedPhase(player: RunPlayer, state: SandboxState): PacedPhase |
   if (player.rateUs() === OLD_FAST_FORWARD_RATE_US && !player.isRateChosen())
     player.setRate(SANDBOX_SIM_US_PER_SECOND);
   const endUs = earliestEndUs(player, state);
-  const isLong = key === 'creating' || isRepairWait(state.wait);
+  const isLong =
+    (key === 'creating' && endUs - state.view.timeUs > LONG_LAUNCH_US) || isRepairWait(state.wait);
   return {
     key,
     seconds: key === 'node restarting' ? SECONDS.restart : SECONDS[isLong ? 'wait' : 'usual'],

@@ -1,9 +1,11 @@
-/** What the sandbox needs only once the user steps through a request or opens a machine. */
+/** What the sandbox needs only once the user steps through a request, opens a machine or adds a replica. */
 
 import { deriveClusterModel } from '../../../analysis/cluster-model/cluster-model.ts';
 import { createClusterRenderer } from '../../../graphics/scene/cluster/cluster-picture.ts';
 import { linePhase } from '../clock/line-phase.ts';
 import { createGroupControls } from '../map/group-controls.ts';
+import { presentNewReplica } from '../new-replica/captions.ts';
+import { newReplicaPhase } from '../new-replica/pace.ts';
 import { createTrackControl } from '../track/track-control.ts';
 import { VOLUME_WORDS } from '../volume-words/volume-words.ts';
 import { NO_STEPS_CAPTIONS } from './no-steps-captions.ts';
@@ -20,6 +22,8 @@ export const DETAILS = {
   describeRecordOrigin,
   recordTargets,
   linePhase,
+  newReplicaPhase,
+  presentNewReplica,
   noStepsCaptions: NO_STEPS_CAPTIONS,
   openedCaption,
   playingScreen,

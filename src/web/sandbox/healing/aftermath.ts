@@ -11,6 +11,7 @@ import type {
   SlowdownOp,
 } from '../../../scenario/acts/act-families.ts';
 import { interventionsUpTo } from '../../../scenario/run.ts';
+import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { hostOfSegment, type SegmentId } from '../../../sim/aurora/volume/topology.ts';
 import { comparePositions } from '../../../sim/engine/time.ts';
@@ -22,8 +23,10 @@ export interface Aftermath {
   readonly stopwatch: NonNullable<ClusterModel['elapsed']>;
   /** The segments that have been replaced since the act, by their old and new storage nodes. */
   readonly repairs: readonly { readonly from: string; readonly to: string }[];
-  /** The latest instance to have started as a replica since the act. */
-  readonly started: string | null;
+  /** The instance that was the writer at the act. */
+  readonly writer: string;
+  /** The added replicas that have yet to open for the first time, from this act or earlier ones. */
+  readonly launching: readonly string[];
   readonly hasRecovered: boolean;
   /** True if the consequence took time, so that the stopwatch stays after it. */
   readonly isDelayed: boolean;
@@ -59,6 +62,16 @@ function nameMoment(act: Act, writer: string): string {
   }
 }
 
+/** The view calls an instance new only until it has booted, which is before it has attached. */
+function findLaunching(landmarks: readonly AuroraEvent[]): readonly string[] {
+  const ids = new Set<string>();
+  for (const { envelope, notes } of landmarks) {
+    for (const note of notes) if (note.type === 'instance') ids.delete(note.instance);
+    if (envelope.type === 'LAUNCH') ids.add(envelope.to);
+  }
+  return [...ids];
+}
+
 /** Returns null until the first act that is not a client's request. */
 export function readAftermath(player: RunPlayer): Aftermath | null {
   const run = player.run();
@@ -68,21 +81,22 @@ export function readAftermath(player: RunPlayer): Aftermath | null {
   const { act, at } = latest;
   const nodeOf = (segment: SegmentId) => hostOfSegment(run.scenario.config, segment);
   const repairs: Aftermath['repairs'][number][] = [];
-  let started: string | null = null;
+  let hasStarted = false;
   let hasRecovered = false;
-  const notes = player
-    .landmarks()
+  const landmarks = player.landmarks();
+  const notes = landmarks
     .filter((event) => comparePositions(event, at) > 0)
     .flatMap((event) => event.notes);
   for (const note of notes) {
     if (note.type === 'membership' && note.step === 'forward' && note.subject && note.instead)
       repairs.push({ from: nodeOf(note.instead), to: nodeOf(note.subject) });
-    else if (note.type === 'instance' && note.state === 'up') started = note.instance;
+    else if (note.type === 'instance' && note.state === 'up') hasStarted = true;
     else if (note.type === 'volume-opened') hasRecovered = true;
   }
-  const stopwatch = { fromUs: at.timeUs, since: `since ${nameMoment(act, player.writerAt(at))}` };
-  const isDelayed =
-    hasRecovered || started !== null || repairs.length > 0 || IS_DELAYED[act.op] === true;
+  const writer = player.writerAt(at);
+  const stopwatch = { fromUs: at.timeUs, since: `since ${nameMoment(act, writer)}` };
+  const isDelayed = hasRecovered || hasStarted || repairs.length > 0 || IS_DELAYED[act.op] === true;
   const hasLaterRequest = latest !== interventions.at(-1);
-  return { act, hasLaterRequest, stopwatch, repairs, started, hasRecovered, isDelayed };
+  const launching = findLaunching(landmarks);
+  return { act, hasLaterRequest, stopwatch, repairs, writer, launching, hasRecovered, isDelayed };
 }

@@ -123,14 +123,14 @@ function catchUpPhase(
 }
 
 /** On a lossy network, replicas attach again and again, which is not worth a phase each time. */
-function hasRestartingReplica(view: ClusterView, { act }: WaitContext): boolean {
-  const { instances, endpoint } = view;
+function hasRestartingReplica(view: ClusterView, context: WaitContext): boolean {
+  const [{ instances, endpoint }, { act }] = [view, context];
   return instances.some(
     (each) =>
       each.role === 'replica' &&
       isComingOnline(each) &&
       (endpoint.moving || !act || act.op === 'loss' ? isNodeRestarting(each) : !each.isolated) &&
-      !newInstances(view).includes(each),
+      !newInstances(view, context).includes(each),
   );
 }
 

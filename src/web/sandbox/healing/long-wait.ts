@@ -29,6 +29,7 @@ export type LongWait =
 export interface WaitContext {
   readonly act: Act | undefined;
   readonly request: SkipRequest | null;
+  readonly launching: readonly string[];
   readonly settings: RepairSettings;
   /** How long after a failover DNS may still name the old writer. */
   readonly staleDnsUs: number;
@@ -45,12 +46,14 @@ function repairWait(view: ClusterView, { act, request, settings }: WaitContext):
   return request === 'repair' && waiting.length > 0 ? 'suspecting' : null;
 }
 
-export const newInstances = ({ instances, control }: ClusterView) =>
+export const newInstances = ({ instances, control }: ClusterView, { launching }: WaitContext) =>
   instances.filter(
     (each) =>
       isComingOnline(each) &&
       !each.isolated &&
-      (each.isNew || control.launching?.includes(each.id)),
+      (each.isNew ||
+        control.launching?.includes(each.id) ||
+        (each.role === 'replica' && launching.includes(each.id))),
   );
 
 export const findReplacedWriter = ({ instances }: ClusterView) =>
@@ -81,7 +84,8 @@ const statementWait = (view: ClusterView): LongWait | null =>
     ? 'finding writer'
     : null;
 
-function backgroundWait(view: ClusterView, { act, staleDnsUs }: WaitContext): LongWait | null {
+function backgroundWait(view: ClusterView, context: WaitContext): LongWait | null {
+  const { act, staleDnsUs } = context;
   const { control, restored, application } = view;
   if (application && staleDnsUs > 0 && isDnsStale(view, staleDnsUs)) return 'redirecting';
   if (isControlPlaneUp(view) && findReplacedWriter(view)) return 'demoting';
@@ -89,16 +93,23 @@ function backgroundWait(view: ClusterView, { act, staleDnsUs }: WaitContext): Lo
     return 'patching';
   if (act?.op === 'corrupt' && findDamagedNode(view)) return 'scrubbing';
   if (restored && restored.state !== 'open') return 'restoring';
-  return newInstances(view).length > 0 ? 'creating' : null;
+  return newInstances(view, context).length > 0 ? 'creating' : null;
 }
 
 export function longWait(view: ClusterView, context: WaitContext): LongWait | null {
   // A skip during an outage could pass the repair that ends it.
-  const isWriting =
-    view.instances.some(isActiveWriter) && view.groups.every(({ writesOk }) => writesOk);
+  const hasWriter = view.instances.some(isActiveWriter);
+  const isWriting = hasWriter && view.groups.every(({ writesOk }) => writesOk);
+  const { act } = context;
+  // A launch of a few seconds is much shorter than the wait for a repair. Attaching takes a writer.
+  const isQuickLaunch =
+    act?.op === 'add-instance' &&
+    act.launchUs &&
+    newInstances(view, context).some(({ isNew }) => isNew || hasWriter);
   return (
     repairWait(view, context) ??
     (isWriting ? (backgroundWait(view, context) ?? statementWait(view)) : null) ??
+    (isQuickLaunch ? 'creating' : null) ??
     (view.simulated ? 'simulating' : null)
   );
 }

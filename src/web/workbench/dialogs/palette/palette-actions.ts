@@ -1,3 +1,4 @@
+import { nextReplicaZone } from '../../../../analysis/cluster-model/replicas/offer.ts';
 import type { Command } from '../../../../app/commands/command.ts';
 import type { EntityRef } from '../../../../app/store/app-store.ts';
 import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
@@ -17,9 +18,23 @@ interface PaletteActionContext {
   readonly commands: readonly Command[];
 }
 
+const actionsOn = (view: ClusterView, entity: EntityRef): readonly PaletteAction[] =>
+  menuActionsFor(view, entity).map((action) => ({
+    id: `${entity.id} ${action.id}`.toLowerCase(),
+    action,
+  }));
+
+const isAddition = ({ action }: PaletteAction): boolean => action.id === 'add-instance';
+
+/** The replica goes where the picture would put it. If no zone can take one, the action says why. */
+function additions(view: ClusterView): readonly PaletteAction[] {
+  const zone = nextReplicaZone(view, view.zones) ?? view.zones.at(-1);
+  return zone ? actionsOn(view, { kind: 'zone', id: zone.az }).filter(isAddition) : [];
+}
+
 /**
  * Returns the actions for the entity that the query names, or else for the selection. Actions that
- * duplicate a command are omitted.
+ * duplicate a command are omitted. Adding a replica needs no target, so it is always among them.
  */
 export function findPaletteActions(
   view: ClusterView,
@@ -28,12 +43,13 @@ export function findPaletteActions(
 ): readonly PaletteAction[] {
   const target = findEntityInQuery(view, query) ?? selection;
   const titles = new Set(commands.map(({ title }) => title()));
-  const actions = (target ? [target] : defaultTargets(view, query)).flatMap((entity) =>
-    menuActionsFor(view, entity).map((action) => ({
-      id: `${entity.id} ${action.id}`.toLowerCase(),
-      action,
-    })),
+  const own = (target ? [target] : defaultTargets(view, query)).flatMap((entity) =>
+    actionsOn(view, entity),
   );
+  const actions =
+    target?.kind === 'zone'
+      ? own
+      : [...own.filter((each) => !isAddition(each)), ...additions(view)];
   return actions.filter(
     ({ action: { effect, label } }, i) =>
       'act' in effect &&

@@ -40,6 +40,16 @@ export const COMMAND_KEYWORDS: Readonly<Record<string, readonly string[]>> = {
     'cut the zone off',
     'az cut off',
   ],
+  'add-instance': [
+    ...[
+      'add a read replica',
+      'create a replica',
+      'new replica',
+      'more replicas',
+      'another replica',
+    ],
+    ...['add a reader', 'add an instance', 'scale reads', 'scale out'],
+  ],
   isolate: ['cut off'],
   corrupt: ['corruption', 'damaged disk', 'bit rot'],
   'fail-over': ['start a failover', 'trigger a failover', 'force a failover'],
@@ -108,7 +118,7 @@ export const COMMAND_KEYWORDS: Readonly<Record<string, readonly string[]>> = {
   share: ['export', 'download', 'sequence diagram', 'embed', 'qr code'],
   print: ['pdf'],
   help: ['help', 'shortcuts', 'hotkeys', 'keys'],
-  scenario: ['configuration', 'parameters', 'replicas', 'more replicas', 'seed', 'preset'],
+  scenario: ['configuration', 'parameters', 'replicas', 'seed', 'preset'],
   settings: ['preferences', 'options', 'motion', 'keys'],
   about: [
     ...['documentation', 'manual', 'version', 'engine version', 'licence', 'license'],

@@ -32,6 +32,21 @@ it.each(ENTITIES)('a %s (%s) has one to four distinct key facts with valid value
   for (const { value } of facts) expect(value).not.toMatch(/^$|NaN|undefined/);
 });
 
+it('gives a replica’s share of the reads only while it gets any', () => {
+  const shareOf = (readShare?: { reads: number; total: number }) => {
+    const instances = view.instances.map(({ readShare: _, ...each }) => ({
+      ...each,
+      ...(readShare && { readShare }),
+    }));
+    const { facts = [] } =
+      entityDetails({ ...view, instances }, { kind: 'instance', id: 'R1' }) ?? {};
+    return facts.flatMap((fact) => (fact && /^Share/.test(fact.label) ? fact.value : []));
+  };
+  expect(shareOf({ reads: 3, total: 40 })).toEqual(['3 of 40']);
+  expect(shareOf({ reads: 0, total: 0 })).toEqual(['no reads yet']);
+  expect(shareOf()).toEqual([]);
+});
+
 it.each(ENTITIES)('the details of a %s (%s) repeat none of its key facts', (kind, id) => {
   const { keyFacts = [], facts = [] } = entityDetails(view, { kind, id }) ?? {};
   const labels = [...keyFacts, ...facts].flatMap((fact) => (fact ? fact.label : []));

@@ -61,20 +61,22 @@ test('a failover’s caveat stands once in every view, and never in an entry', a
   await page.goto(`./${encodeLink(link)}`);
   const list = page.getByRole('region', { name: 'What happened' });
   await expect(list).toContainText(/writes stopped for [\d.]+\ss\. Reads continued\./);
-  const countCaveats = async () => {
+  const countCaveats = async (): Promise<readonly number[]> => {
     const drawn = await page.evaluate(() =>
       (window.redoscope!.displayList() as readonly { text?: string }[]).map((item) => item.text),
     );
-    const text = [await page.locator('body').innerText(), ...drawn].join(' ');
-    return [/DNS delays|times are our settings/g, /under 60/g].map(
-      (each) => text.match(each)?.length,
-    );
+    const count = async (words: RegExp): Promise<number> =>
+      (await page.getByText(words).filter({ visible: true }).count()) +
+      drawn.filter((text) => text && words.test(text)).length;
+    return [await count(/DNS delays|times are our settings/), await count(/under 60/)];
   };
   const visitViews = async (): Promise<void> => {
     for (const key of ['2', '3', '5', '6', '1']) {
       await page.keyboard.press(key);
       await waitForViewReady(page);
-      await expect.poll(countCaveats, { message: `view ${key}` }).toEqual([1, 1]);
+      // Log and Space-time draw the first caveat themselves, and publish no display list.
+      const expected = [key === '2' || key === '3' ? 0 : 1, 1];
+      await expect.poll(countCaveats, { message: `view ${key}` }).toEqual(expected);
       await expect(list.getByRole('list').first()).not.toContainText(/DNS|under 60/);
     }
   };

@@ -47,6 +47,9 @@ function optionsFor(
 ): ClusterOptions {
   // The next write would reset a count of acks while the label still says that the quorum is back.
   if (states(caption, 'writes-resume')) return { ...options, countsNodes: true };
+  // The wait is over, and the label of a replica in zone C needs the stopwatch's place.
+  if (states(caption, 'new-replica') && isControlPlaneUp(view))
+    return { ...options, stopwatch: null };
   if (states(caption, 'commits-lost'))
     return { ...options, show: [...(options.show ?? []), 'annulled records'] };
   if (!caption.subject?.parts[0]?.startsWith('service:') && isControlPlaneUp(view)) return options;

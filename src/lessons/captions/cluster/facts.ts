@@ -39,6 +39,7 @@ export type Fact =
   /** It names this machine, zone or service. */
   | `names ${string}`
   | 'background-work'
+  | 'new-replica'
   /** It follows one of a new replica's first reads. */
   | 'first-reads'
   | 'repair'

@@ -10,7 +10,13 @@ import { groupsIn } from './read-claims.testkit.ts';
 import { hasWriteQuorum } from './run-copy.testkit.ts';
 import { groupsWithoutQuorum, type WaitLog } from './wait-log.testkit.ts';
 
-export const BLAME_KINDS = ['outage', 'awaited', 'blame', 'all-counted'] as const;
+export const BLAME_KINDS = [
+  'outage',
+  'awaited',
+  'blame',
+  'all-counted',
+  'reads-continued',
+] as const;
 export type BlameKind = (typeof BLAME_KINDS)[number];
 
 interface Evidence<Source = unknown> {
@@ -66,6 +72,9 @@ export function judgeBlame<Source>(evidence: Evidence<Source>) {
   const { account, waits, statements } = evidence;
   const outages = account.writes.filter(({ kind }) => kind === 'stopped');
   const awaited = outages.flatMap((each) => waits.during(each));
+  const hasReadInOutage = outages.some(({ fromUs, toUs }) =>
+    waits.readsUs.some((us) => fromUs <= us && us <= toUs),
+  );
   const verdict = (
     kind: BlameKind,
     text: string,
@@ -94,6 +103,13 @@ export function judgeBlame<Source>(evidence: Evidence<Source>) {
           'awaited',
           text,
           !awaited.includes(group) && `no request waited for group ${group}`,
+        ),
+      ),
+      ...(text.match(/reads continued/gi) ?? []).map(() =>
+        verdict(
+          'reads-continued',
+          text,
+          !hasReadInOutage && 'no read returned while writes were stopped',
         ),
       ),
       ...(text.match(TOO_FEW) ?? []).map((phrase) =>

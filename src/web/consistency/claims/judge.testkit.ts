@@ -72,7 +72,10 @@ function areClientsStuck({ world, ledger }: Moment): boolean {
   const copy = new RunCopy(world);
   if (workloadCommits(copy, Math.max(0, STUCK_US - silentUs)))
     return !isAnyClientAt(world, copy.world.network.endpoint);
-  return silentUs > 0 || [...copy.statements].some(({ kind }) => kind !== 'select');
+  // A write can also wait in a connection's queue, behind a read that is looking for the writer.
+  const queued = clientIds(copy.world).flatMap((id) => getClient(copy.world, id).context.queue);
+  const statements = [...copy.statements, ...queued.map(({ statement }) => statement)];
+  return silentUs > 0 || statements.some(({ kind }) => kind !== 'select');
 }
 
 /** Each probe that fails simulates a second, which is too slow for every group of a large volume. */

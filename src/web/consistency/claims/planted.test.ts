@@ -154,6 +154,7 @@ describe('the engine as a judge', () => {
       refuted({ writes: [...writes, { kind: 'stopped', fromUs: 131_000, toUs: 135_000 }] }),
     ).toEqual(['outage']);
     expect(refuted({}, 'Writes waited for PG 1.')).toEqual(['awaited']);
+    expect(refuted({}, 'Reads continued.')).toEqual(['reads-continued']);
     expect(refuted({}, '3 of 4 groups had too few copies.')).toEqual(['all-counted']);
     expect([2, 3, 4].map((k) => refuted(blaming(k)))).toEqual([['blame'], [], ['blame']]);
   });

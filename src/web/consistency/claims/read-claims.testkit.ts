@@ -14,7 +14,7 @@ const PHRASES = {
   wait: /(?<!some )\bwrites (still |are )?wait(ing)?\b|a write is waiting|writes have been stopped|are still stopped|writes have waited|now wait for a lock/i,
   copies:
     /(\w+) (?:nodes?|copies|copy) (?:left|(?:is|are) up)|can reach (\w+) node|(\w+) of (?:\d storage nodes|(?:its|their) \d copies)/i,
-  'reads-work': /reads (still work|continue)|can still be read/i,
+  'reads-work': /reads (still work|continue)\b|can still be read/i,
   'reads-fail':
     /only pages already in a buffer cache|can be read only from a cache|no instance can serve reads|no reads or writes/i,
   readers:

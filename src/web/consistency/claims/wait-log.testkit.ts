@@ -7,6 +7,7 @@ import {
   instanceIds,
   type World,
 } from '../../../sim/aurora/view/view-actors.ts';
+import { isApplicationClient } from '../../../sim/database/statements/connections.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import { groupIds, hasWriteQuorum } from './run-copy.testkit.ts';
 
@@ -18,12 +19,21 @@ export const groupsWithoutQuorum = (world: World): readonly number[] =>
 export class WaitLog {
   /** Every set of groups that have lacked their quorums at one time. */
   readonly failedSets = new Set<string>();
+  /** When the workload received the result of each read. */
+  readonly readsUs: Micros[] = [];
   readonly #changes: { readonly atUs: Micros; readonly awaited: readonly Obstacle[] }[] = [];
   #failed: readonly number[] = [];
   #isStale = false;
 
   read({ envelope, notes, timeUs }: AuroraEvent, world: World): void {
-    const { to, type } = envelope;
+    const { to, type, message, lost } = envelope;
+    if (
+      message.type === 'REPLY' &&
+      message.result?.kind === 'rows' &&
+      !lost &&
+      isApplicationClient(to)
+    )
+      this.readsUs.push(timeUs);
     this.#isStale ||=
       type === 'INTERVENTION' ||
       (type === 'MEMBERSHIP' && !isSegment(to)) ||

@@ -105,5 +105,8 @@ export function presentNewReplica(
   const paced = PACED_CAPTIONS[stage]?.(id, state.view);
   const caption = paced ?? lastCaption(state, replica, stage);
   const claim = { ...caption.claim, replica: id, up: [id] };
-  return { id, caption: { ...caption, claim, facts: paced ? ['first-reads'] : [] } };
+  return {
+    id,
+    caption: { ...caption, claim, facts: paced ? ['new-replica', 'first-reads'] : ['new-replica'] },
+  };
 }

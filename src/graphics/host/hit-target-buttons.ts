@@ -2,6 +2,7 @@ import type { ClusterTarget } from '../scene/cluster/display.ts';
 import { elementBox, machineAt, navigationBox } from '../scene/cluster/menus/machine-buttons.ts';
 import type { Point, Rect } from '../scene/drawing/display-list.ts';
 import type { EntityRef, HitTarget } from '../scene/drawing/picture.ts';
+import { isDeepEqual } from '../scene/drawing/same-items.ts';
 import { findNearestInDirection, isArrowKey } from '../scene/drawing/spatial-navigation.ts';
 import {
   createButton,
@@ -140,9 +141,10 @@ export class HitTargetButtons<S extends HitTarget> {
   }
 
   show(targets: readonly S[]): void {
-    if (targets === this.#targets) return;
+    // Every event brings a new list, but few change a button.
+    const isSame = isDeepEqual(targets, this.#targets);
     this.#targets = targets;
-    this.#render();
+    if (!isSame) this.#render();
   }
 
   #render(): void {

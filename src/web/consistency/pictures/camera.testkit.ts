@@ -2,6 +2,7 @@ import { followedRow } from '../../../analysis/cluster-model/row.ts';
 import { openedGroupId } from '../../../analysis/cluster-model/tiles/has-tiles.ts';
 import { createTileContext } from '../../../analysis/cluster-model/volume/drawn-request.ts';
 import { withOwnRequests } from '../../../analysis/cluster-model/volume/own-requests.ts';
+import { currentWorkload } from '../../../app/run/workload.ts';
 import type { DisplayItem } from '../../../graphics/scene/drawing/display-list.ts';
 import { estimateTextWidth } from '../../../graphics/scene/measure.testkit.ts';
 import { viewportInWindow } from '../../sandbox/picture.testkit.ts';
@@ -37,11 +38,17 @@ export function createCamera({ player, presenter }: FirstScreen): () => Frame {
     const screen = presenter.screen();
     const { model } = screen;
     const { openedGroup, moment, options } = drawnRequest(presenter);
-    const { scene } = render(screen, VIEWPORT, { ...DISPLAY, shownUs: player.position().timeUs });
+    const menus = { hasMenus: true, offersReplica: !screen.steps };
+    const { scene } = render(screen, VIEWPORT, {
+      ...DISPLAY,
+      ...menus,
+      shownUs: player.position().timeUs,
+    });
     const items = [...scene.actors, ...scene.front].flatMap(flatten);
     const group =
       moment.view.groups[model.count?.group ?? model.volume?.writtenGroup ?? -1] ?? moment.group;
     const tiled = model.volume && createTileContext(moment, options);
+    const workload = currentWorkload(player);
     return {
       shapes: new Map(items.map((item) => [item.id, item])),
       log,
@@ -50,6 +57,7 @@ export function createCamera({ player, presenter }: FirstScreen): () => Frame {
       records: (tiled ?? options.keeps ?? moment).write?.logged ?? [],
       follows: options.follows,
       hasTiles: !!model.volume,
+      hasReads: !screen.steps && workload.on && workload.readPermille > 0,
       world: player.inspect((world) => world),
     };
   };

@@ -2,11 +2,13 @@ import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
 import type { LogRecord } from '../../../sim/aurora/volume/record.ts';
 import type { SegmentId } from '../../../sim/aurora/volume/topology.ts';
+import { ReadLog } from './read-log.testkit.ts';
 
 /** What the run's events show, and its actors no longer hold. */
 export class EventLog {
   count = 0;
   readonly records: LogRecord[] = [];
+  readonly reads = new ReadLog();
   /** The keys have a replica and an LSN. */
   readonly replayed = new Map<string, 'applied' | 'discarded'>();
   /** The segments that have answered the latest recovery. */
@@ -20,7 +22,9 @@ export class EventLog {
   readonly pgcls = new Map<number, number>();
   readonly ackedScls = new Map<string, number>();
 
-  read({ count, envelope, sent, notes, timeUs }: AuroraEvent): void {
+  read(event: AuroraEvent): void {
+    const { count, envelope, sent, notes, timeUs } = event;
+    this.reads.read(event);
     this.count = count;
     if (envelope.type === 'COPIED') this.copiedUs.set(envelope.to, timeUs);
     for (const { message, from, to } of sent)

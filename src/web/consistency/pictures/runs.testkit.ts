@@ -1,5 +1,8 @@
 /** The runs whose pictures are judged. A family and a seed determine a run. */
 
+import { range } from 'd3-array';
+import { clickActionFor } from '../../../scenario/acts/click-action.ts';
+import { addInstanceAct } from '../../../scenario/acts/power.ts';
 import { createTerabyteRun } from '../../../scenario/terabyte-run.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { sqlAct } from '../../../sim/aurora/script-builders.ts';
@@ -16,6 +19,8 @@ import {
   type Script,
   type Step,
 } from '../claims/runs.testkit.ts';
+
+const REPLICA_ZONES = ['B', 'C', 'A'] as const;
 
 /** Blocks some of one group's copies for a second, while their nodes' other copies work. */
 const failDisks = (index: number): Act =>
@@ -73,7 +78,35 @@ const withStuckGroup = (seed: number): Script => ({
   },
 });
 
+/** Adds replicas, up to 15, and then kills, slows, cuts off and promotes instances. */
+function* changeReplicas(rng: SeededRng, view: () => ClusterView, count: number): Iterable<Step> {
+  const added = range(1, count).map((k) => addInstanceAct(REPLICA_ZONES[k % 3]!));
+  yield [added.slice(1), 3_400];
+  yield [added.slice(0, 1), 3_200];
+  for (let left = 6; left > 0; left--) {
+    const { id: target, slow } = rng.pick(view().instances)!;
+    const click = (id: string) => [clickActionFor(view(), id).act ?? []].flat();
+    const acts = rng.pick<readonly Act[]>([
+      click(target),
+      rng.sample(view().instances, 4).flatMap(({ id }) => click(id)),
+      click(rng.pick(REPLICA_ZONES)),
+      [{ op: 'slow', target, on: !slow }],
+      [{ op: 'isolate', target, on: true }],
+      [{ op: 'promote', target: null }],
+    ]);
+    yield [acts, rng.pick([300, 900])];
+  }
+}
+
+const withReplicas = ({ config, seed }: Script): Script => ({
+  config: { ...config, workload: { ...config.workload, on: true, readPermille: 600 } },
+  seed,
+  steps: (view) => changeReplicas(new SeededRng(seed), view, [15, 3, 8][seed % 3]!),
+});
+
 export const FAMILIES = {
+  replicas: (seed: number) => withReplicas({ ...CLAIM_FAMILIES.sandbox(seed), config: ONE_GROUP }),
+  'tiles and replicas': (seed: number) => withReplicas(CLAIM_FAMILIES.scattered(seed)),
   home: (seed: number): Script => ({ ...CLAIM_FAMILIES.sandbox(seed), config: ONE_GROUP }),
   rules: CLAIM_FAMILIES.sandbox,
   tiles: CLAIM_FAMILIES.scattered,

@@ -1,8 +1,8 @@
 /**
  * Draws the first screen, live and at and between the stepper's steps, in runs with destroyed disks,
- * repairs, unequal groups and several connections. The scene's shapes are compared with the engine's
+ * repairs, unequal groups, several connections and up to 15 replicas. The scene's shapes are compared with the engine's
  * actors and events: each square's state, each repair's ends and progress, the hexagon, the waiting
- * commits, the volume map, each page's word, and the replica's record.
+ * commits, the volume map, each page's word, and each replica's record, wire, share and lag.
  *
  * The sweep takes from the screen only which row and write to look at. It draws paused frames in the
  * light theme at a laptop's size.
@@ -16,6 +16,8 @@ import { sweep } from './sweep.testkit.ts';
 const SEEDS = [
   ['home', 'live', range(1, 4)],
   ['home', 'stepped', range(1, 4)],
+  ['replicas', 'live', range(1, 5)],
+  ['tiles and replicas', 'live', [1, 3]],
   ['rules', 'live', range(4, 7)],
   ['rules', 'stepped', range(4, 7)],
   ['tiles', 'live', range(1, 4)],
@@ -50,6 +52,8 @@ const EXPECTED = [
   ...['acks', 'replies', 'nodes up', 'number', 'faults', 'quorum'].map((part) => `hexagon ${part}`),
   ...['node', 'hexagon', 'page', 'step', 'client', 'commit'].map((part) => `opened ${part}`),
   ...['group', 'word', 'acks', 'with quorum', 'without quorum'].map((part) => `card ${part}`),
+  ...['read wire', 'read share', 'failed read', 'retried read'],
+  ...['replica lag', 'replica count', 'full cluster'],
   ...['line shown', 'line length'],
   ...['columns', 'loss', 'pending', 'durable', 'lit', 'route'].map((part) => `map ${part}`),
   ...['queued', 'applied', 'discarded'].map((state) => `replica record ${state}`),

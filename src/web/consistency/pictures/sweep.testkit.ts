@@ -13,6 +13,7 @@ import { judgeHexagon } from './hexagon.testkit.ts';
 import { judgeLine } from './line.testkit.ts';
 import { judgeMap } from './map.testkit.ts';
 import { judgeOpenedGroup } from './opened-group.testkit.ts';
+import { judgeReplicas } from './replicas.testkit.ts';
 import { judgeTiles } from './squares.testkit.ts';
 import { judgeWords } from './words.testkit.ts';
 
@@ -24,6 +25,7 @@ const MAX_PRESSES = 11;
 const BRIEF = ['mtr-closed', 'page-requested'];
 const isHealing = (note: AuroraNote): boolean =>
   note.type === 'recovery-answered' ||
+  note.type === 'read-retried' ||
   (note.type === 'segment-state' && note.state === 'catching up');
 
 async function wait({ player }: FirstScreen, us: number): Promise<void> {
@@ -141,6 +143,7 @@ export async function* sweep(script: Script, mode: keyof typeof MODES) {
       judgeLine,
       judgeMap,
       judgeOpenedGroup,
+      judgeReplicas,
       judgeWords,
     ].flatMap((judge) => [...judge(frame)]);
     yield {

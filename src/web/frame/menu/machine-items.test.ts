@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { RunSource } from '../../../analysis/cluster-model/run-source.testkit.ts';
 import type { EntityRef } from '../../../app/store/app-store.ts';
+import { addInstanceAct } from '../../../scenario/acts/power.ts';
 import { machineItems } from './machine-items.ts';
 
 function menuOf(kind: EntityRef['kind'], id: string) {
@@ -57,6 +58,18 @@ it('leaves out what does not apply to a destroyed node', () => {
   const { labels, choose } = menuOf('node', 'A1');
   choose('Destroy its disk');
   expect(labels()).toBe('Restart A1 with an empty disk, Look inside, Inspect');
+});
+
+it('says why a full zone offers no replica', () => {
+  const run = RunSource.preset('one-row');
+  for (let left = 5; left > 0; left--) run.act(addInstanceAct('C')).after(5_000);
+  const handlers = { act() {}, lookInside() {}, inspect() {} };
+  expect(machineItems(run.source().view, { kind: 'zone', id: 'C' }, handlers).items).toContainEqual(
+    expect.objectContaining({
+      label: 'Add a replica',
+      disabledReason: 'Availability Zone C already has the maximum of five replicas.',
+    }),
+  );
 });
 
 it('lists a node’s protection groups among tiles', () => {

@@ -1,0 +1,67 @@
+import type { Locator, Page } from '@playwright/test';
+import { expect, FIRST_VISIT, test } from '../fixtures.ts';
+
+const ZONES = 'CABCABCABCABCA';
+
+const offerIn = (page: Page, az: string) =>
+  page.getByRole('button', { name: `Add a replica in Availability Zone ${az}`, exact: true });
+
+/** Takes the offer until there is none, and checks that each press adds the next replica. */
+async function addAll(page: Page, press: (offer: Locator) => Promise<void>): Promise<void> {
+  for (const [k, az] of [...ZONES].entries()) {
+    await expect(offerIn(page, az)).toBeInViewport({ ratio: 0.99 });
+    await press(offerIn(page, az));
+    await expect(page.locator(`[data-target=R${k + 2}]`)).toBeVisible();
+  }
+  await expect(page.getByRole('button', { name: /^Add a replica/ })).toBeHidden();
+  const acts = await page.evaluate(() =>
+    window.redoscope!.run().interventions.map(({ act }) => act),
+  );
+  expect(acts).toEqual([...ZONES].map((az) => ({ op: 'add-instance', az, launchUs: 3_000_000 })));
+}
+
+test.use(FIRST_VISIT);
+test.beforeEach(({ page }) => page.emulateMedia({ reducedMotion: 'reduce' }));
+
+test('clicks add 15 replicas, move no storage node, and leave a menu that says why', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1536, height: 695 });
+  await page.goto('/');
+  const node = page.locator('[data-target=B1]');
+  await expect(node).toBeVisible();
+  const { y } = (await node.boundingBox())!;
+  await addAll(page, (offer) => offer.click());
+  expect((await node.boundingBox())!.y).toBe(y);
+  await page.getByRole('button', { name: 'Actions for Availability Zone B' }).click();
+  const item = page.getByRole('menuitem', { name: /^Add a replica/ });
+  await expect(item).toBeDisabled();
+  await expect(item).toContainText('maximum of 15 replicas');
+});
+
+test('the offer keeps the focus as it moves through the zones, also while paused', async ({
+  page,
+}) => {
+  await page.goto('/');
+  await page.evaluate(() => window.redoscope!.pause());
+  await offerIn(page, 'C').focus();
+  await addAll(page, async (offer) => {
+    await expect(offer).toBeFocused();
+    await page.keyboard.press('Enter');
+  });
+  // Another Enter must not kill anything.
+  await expect(page.locator('[data-menu-of]:focus')).toBeVisible();
+});
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 393, height: 659 }, hasTouch: true });
+
+  for (const [volume, address] of [
+    ['10 GB', '/'],
+    ['1 TB', '/#q=terabyte'],
+  ] as const)
+    test(`taps add 15 replicas at ${volume}`, async ({ page }) => {
+      await page.goto(address);
+      await addAll(page, (offer) => offer.tap());
+    });
+});

@@ -43,7 +43,11 @@ function shareWordings(
   if (isOnlyTarget) return ['gets all reads', 'all reads'];
   if (total === 0) return ['gets reads'];
   if (total < MIN_READS_FOR_PERCENT)
-    return [`${reads} of ${formatCount(total, 'read')}`, `${reads}/${total}`];
+    return [
+      `${reads} of ${formatCount(total, 'read')}`,
+      `${reads}/${total} reads`,
+      `${reads}/${total}`,
+    ];
   const percent = `${Math.round((100 * reads) / total)}%`;
   return [`${percent} of reads`, percent];
 }

@@ -6,6 +6,8 @@ import type { Pen } from '../../drawing/pen.ts';
 import { baselineAt, font, textColor } from '../marks.ts';
 
 const GAP_PX = 7;
+/** A dot in this space keeps the note and the share from reading as one phrase. */
+const AFTER_NOTE_PX = 11;
 const faceOf = (note: Note | null) => font(12, note?.tone === 'plain' ? 500 : 600);
 
 /** Returns the pairs of wordings to try. A lag that warns outlasts the share, and otherwise yields to it. */
@@ -23,17 +25,18 @@ function candidates({ share, lag }: ReadLoad): readonly (readonly [string, strin
 
 export function drawFigures(pen: Pen, load: ReadLoad, line: Rect, notePx: number): void {
   const { share, lag } = load;
-  const x = line.x + (notePx && notePx + GAP_PX);
+  const x = line.x + (notePx && notePx + AFTER_NOTE_PX);
   const [shareFace, lagFace] = [faceOf(share), faceOf(lag)];
-  // A narrow digit must not make a longer wording fit for a moment.
-  const widthOf = (text: string, face: typeof lagFace) =>
-    pen.measure(text.replace(/\d/g, '0'), face.font);
+  // The wording must not change with the digits, or neighbors would differ and a card would flicker.
+  const sharePx = (text: string) => pen.measure(text.replace(/\d+/g, '00'), shareFace.font);
+  const lagPx = (text: string) => pen.measure(text.replace(/\d/g, '0'), lagFace.font);
   const [first = '', second = ''] =
     candidates(load).find(
-      ([a, b]) =>
-        widthOf(a, shareFace) + (a && b ? GAP_PX : 0) + widthOf(b, lagFace) <= right(line) - x,
+      ([a, b]) => sharePx(a) + (a && b ? GAP_PX : 0) + lagPx(b) <= right(line) - x,
     ) ?? [];
   const y = baselineAt(center(line).y, shareFace);
+  if (first && notePx)
+    pen.circle('dot', 'detail', x - AFTER_NOTE_PX / 2, y - 4, 1, { fill: pen.colors.muted });
   if (share)
     pen.text('share', first, x, y, { face: shareFace, fill: textColor(pen.colors, share.tone) });
   if (lag)

@@ -98,9 +98,10 @@ function machineSelectors(model: ClusterModel, kind: string, id: string): readon
   const copies = model.copies.flatMap(({ from, to }) =>
     to === id ? [along(`wire:${from}-${to}`), along(`copy:${to}`)] : [],
   );
+  const readWire = along(`wire:client-${id}`);
   switch (kind) {
     case 'machine':
-      return [{ owner: id, names: cardNames(model, id), box: id }, ...copies];
+      return [{ owner: id, names: cardNames(model, id), box: id }, readWire, ...copies];
     case 'power':
       return [id, `zone:${id}`].map((owner) => ({ owner, names: /^icon-power/ }));
     case 'wire':
@@ -108,7 +109,7 @@ function machineSelectors(model: ClusterModel, kind: string, id: string): readon
     case 'page':
       return isOpen
         ? [inside(model, 'stored page')]
-        : [{ owner: id, names: /^(page|old|activity|bytes)/, anchor: /^page(-\d+)?$/ }];
+        : [{ owner: id, names: /^(page|old|activity|bytes)/, anchor: /^page(-\d+)?$/ }, readWire];
     case 'log':
       return [
         isOpen

@@ -1,5 +1,6 @@
 import type { Locator, Page } from '@playwright/test';
 import { expect, FIRST_VISIT, test } from '../fixtures.ts';
+import { openPage } from '../page-api.ts';
 
 const ZONES = 'CABCABCABCABCA';
 
@@ -42,7 +43,7 @@ test('clicks add 15 replicas, move no storage node, and leave a menu that says w
 test('the offer keeps the focus as it moves through the zones, also while paused', async ({
   page,
 }) => {
-  await page.goto('/');
+  await openPage(page, '');
   await page.evaluate(() => window.redoscope!.pause());
   await offerIn(page, 'C').focus();
   await addAll(page, async (offer) => {

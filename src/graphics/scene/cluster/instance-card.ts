@@ -74,7 +74,9 @@ export function drawInstanceCard(
   const own = isLineShared ? instance.note : noteOf(instance, place);
   const note = isLineShared && !isWriter && own?.tone === 'plain' ? null : own;
   const notePx = drawLabels(pen, { ...instance, note }, names, place, hasControls);
-  const line = isLineShared && !note ? null : figuresLine(instance, place, hasManyReplicas);
+  // After “needs page 4”, a share such as “1/3” would seem to count pages.
+  const isTaken = note ? note.tone === 'page' : isLineShared;
+  const line = isTaken ? null : figuresLine(instance, place, hasManyReplicas);
   if (load && line) drawFigures(pen, load, line, notePx);
   if (!(isLineShared && note)) drawPages(pen, instance, place, Boolean(note ?? line));
 }

@@ -118,7 +118,7 @@ describe.each(['10 GB', '1 TB'] as const)('with 1 to 15 replicas at %s', (volume
 it('gives the share and the lag of each of ten replicas on a laptop, and of all in the description', () => {
   const { text } = draw(MODELS['10 GB'][9]!, LAPTOP);
   for (const id of range(1, 11).map((n) => `R${n}`)) {
-    expect(text(`${id}.share`) ?? text(`${id}.state`), id).toBeDefined();
+    expect(text(`${id}.share`), id).toMatch(/read/);
     expect(text(`${id}.lag`), id).toMatch(/^\d\.\d ms/);
   }
   expect(draw(MODELS['10 GB'][14]!, PHONE).description).toMatch(

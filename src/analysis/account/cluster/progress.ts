@@ -17,7 +17,7 @@ export interface TimedAct {
   readonly at: Position;
 }
 
-export interface Addition {
+interface Addition {
   readonly at: Position;
   /** Undefined until the instance exists, and if it was refused. */
   readonly instance: string | undefined;

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { listActions } from '../../../analysis/account/actions/list-actions.ts';
 import { leaveOut } from '../../../app/account/leave-out.ts';
+import { addInstanceAct } from '../../../scenario/acts/power.ts';
 import { createHomeRun } from '../../../scenario/home-run.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { endOfInstant } from '../../../sim/engine/time.ts';
@@ -58,6 +59,28 @@ it('follows an added replica until it is ready', async () => {
   const scenario = { ...run.scenario, config: { ...config, detection } };
   const stops = await stopsOf([[10, { op: 'add-instance', az: 'C' }]], 4_000, { ...run, scenario });
   expect(stops[1]?.headline).toBe('R2 is ready to serve reads.');
+});
+
+const REPLICAS: Script = [
+  [300, addInstanceAct('C')],
+  [310, addInstanceAct('A')],
+  [4_500, kill('R1')],
+];
+
+it('follows consecutive additions as one step, and then says who answers the reads', async () => {
+  const stops = await stopsOf(REPLICAS, 6_000);
+  expect(stops).toHaveLength(3);
+  expect(stops[1]?.view.instances.filter(({ readShare }) => readShare).length).toBeGreaterThan(1);
+  expect(`${stops[2]?.headline} ${stops[2]?.detail}`).toContain('R2 and R3');
+});
+
+it('leaves out consecutive additions together', async () => {
+  const { app, player, settle, screen } = await open(REPLICAS, 6_000);
+  await settle(leaveOut(app.playing, listActions(player.run())[0]!));
+  expect(screen().caption).toMatchObject({
+    headline: 'Without adding two replicas, all reads go to the writer.',
+    detail: 'With it, they went to R2 and R3.',
+  });
 });
 
 it('plays to the first consequence by itself, and stays at the start after Previous', async () => {

@@ -104,6 +104,14 @@ test('shows a read after four kills', async ({ page }) => {
   await expect(page.getByRole('button', { name: /^Close B\d$/ })).toBeVisible();
 });
 
+test('adds a replica, and reads from it by keyboard', async ({ page }) => {
+  await page.goto('/');
+  await button(page, 'Add a replica in Availability Zone C').press('Enter');
+  await button(page, 'Read from R2').press('Enter');
+  await expect(headline(page)).toContainText('Read replica R2 needs page');
+  await expect(button(page, 'Next step')).toBeFocused();
+});
+
 test('drags a write, kills the writer there, and drags on to the outcome', async ({ page }) => {
   const slider = page.getByRole('slider', { name: 'Simulated time since the UPDATE' });
   const { x, y, width } = (await slider.boundingBox())!;

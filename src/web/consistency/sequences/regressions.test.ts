@@ -2,6 +2,7 @@
 import { expect, it, vi } from 'vitest';
 import { openAppDriver } from './app-driver.testkit.ts';
 import { stepAndReturn, stepToOutcome } from './commands.testkit.ts';
+import { addReplicasAndRead } from './compound-actions.testkit.ts';
 import { type Fault, SEARCH_PREFIX, SUGGESTED_ACTION } from './driver.testkit.ts';
 import { Session } from './session.testkit.ts';
 import { followOwnTour } from './tour-actions.testkit.ts';
@@ -150,6 +151,9 @@ const SEQUENCES: Readonly<Record<string, readonly Action[]>> = {
     'Undo',
   ],
   'Undo returns to the moment of the kill': ['Kill the writer', play(10_000), 'Undo'],
+  'a read finds a replica among 15, after a kill': [
+    (session) => addReplicasAndRead(session, [14, 9_000, 1]),
+  ],
   'a demonstration stays at its point': [`${SEARCH_PREFIX}complete-not-durable`],
 };
 

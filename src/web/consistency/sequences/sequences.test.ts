@@ -39,6 +39,6 @@ it('finds a planted fault, and shrinks its sequence', async () => {
   for (let seed = 1; seed <= SEQUENCE_COUNT; seed++)
     if ((await survey.run(seed)).includes(kind)) break;
   expect(await survey.report(replayCommand)).toContain(
-    `${kind}, in 1 sequence\n  1. type “plum”\n  2. press “Step through a write”\n  3. press “Next step”\n  Fault: `,
+    `${kind}, in 1 sequence\n  1. press “Step through a write”\n  2. press “Next step”\n  Fault: `,
   );
 });

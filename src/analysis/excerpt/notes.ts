@@ -63,8 +63,9 @@ export function describeWrite({ found: { write, endUs }, value }: WriteTrace, wo
 function describeFetch({ pages }: ReadAttempt, copies: readonly ShownCopy[]): string | undefined {
   const [first] = pages;
   const count = new Set(pages.map(({ page }) => page)).size;
-  const host = copies.find(({ id }) => id === first?.segment)?.host ?? 'storage';
-  if (count > 1) return `fetched ${count} pages from storage`;
+  const host =
+    copies.find(({ id }) => pages.every(({ segment }) => segment === id))?.host ?? 'storage';
+  if (count > 1) return `fetched ${count} pages from ${host}`;
   return first && `fetched page ${first.page} from ${host}`;
 }
 
@@ -111,8 +112,18 @@ function readSentence({ attempts, last }: ReplicaRead, copies: readonly ShownCop
 export function describeRead(read: ReplicaRead, copies: readonly ShownCopy[]) {
   const [{ session, sentUs }] = read.attempts;
   const texts = [`${ownerOf(session)} SELECT`, 'SELECT'];
+  const request: LaneNote = {
+    kind: 'request',
+    actor: clientOfSession(session),
+    atUs: sentUs,
+    texts,
+    tone: 'plain',
+  };
   const notes: readonly LaneNote[] = [
-    { kind: 'request', actor: clientOfSession(session), atUs: sentUs, texts, tone: 'plain' },
+    request,
+    ...read.attempts
+      .slice(1)
+      .map((retry): LaneNote => ({ ...request, atUs: retry.sentUs, texts: ['retry'] })),
     ...read.attempts.flatMap((attempt) => attemptNotes(attempt, sentUs, copies)),
   ];
   return { notes, sentence: readSentence(read, copies) };

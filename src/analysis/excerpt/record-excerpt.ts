@@ -3,8 +3,10 @@ import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import { type Micros, millis } from '../../sim/engine/time.ts';
+import { MAX_FEW_INSTANCES } from '../../status/components/nodes.ts';
 import { capitalize } from '../../text/format.ts';
 import { causalConeOfEvent, causalConeOfMessage } from '../messages/causal-cone.ts';
+import type { SentMessage } from '../messages/message.ts';
 import type { ActivePeriod, MessageRecord } from '../messages/message-history.ts';
 import { ownerOf } from '../messages/write-origins.ts';
 import { CopyTally } from './copy-tally.ts';
@@ -117,7 +119,8 @@ function* recordSpan(scope: Scope, { found, word, read, group, earlierCopies }: 
   const [trace, wordTrace] = [found, word].map((each) => each && new WriteTrace(each, group));
   const traces = [wordTrace ?? [], trace ?? []].flat();
   const tally = new CopyTally(group, fromUs);
-  const started = entry.machines ?? entry.starts?.map(({ machine }) => machine) ?? [];
+  const starts = entry.starts?.slice(read ? -1 : 0).map(({ machine }) => machine);
+  const started = entry.machines ?? starts ?? [];
   const picker = new MessagePicker(source.run().scenario.config, {
     group,
     trace,
@@ -140,13 +143,13 @@ function* recordSpan(scope: Scope, { found, word, read, group, earlierCopies }: 
 }
 
 /** Lists the instances that an entry names, and then those with which the picture has messages. */
-function instancesOf(scope: Scope, { instances }: ClusterView, { messages }: MessageRecord) {
+function instancesOf(scope: Scope, { instances }: ClusterView, messages: readonly SentMessage[]) {
   const { entry } = scope;
   const requests = messages.filter(({ kind }) => kind === 'query');
   const ids = new Set([
     ...targetsOf(entry),
     ...requests.map(({ to }) => to),
-    ...(entry.starts?.map(({ machine }) => machine) ?? []),
+    ...(entry.starts?.slice(-1).map(({ machine }) => machine) ?? []),
     ...messages.flatMap(({ from, to }) => [from, to]),
   ]);
   return [...ids].filter((id) => instances.some((each) => each.id === id));
@@ -184,8 +187,14 @@ export function* recordExcerpt(scope: Scope, chosenGroup: GroupId | null): Repla
   const view = buildClusterView(world);
   const members = [...earlierCopies, ...(view.groups[group]?.segments ?? [])];
   const copies = shownCopies(scope, view, members);
+  const instances = instancesOf(scope, view, picker.finish().messages);
+  // What happens to the replicas that share a lane is not drawn, and must take no space on the axis.
+  const isFew = view.instances.length <= MAX_FEW_INSTANCES;
+  const drawn = view.instances.filter(
+    ({ id, role }, k) => isFew || k === 0 || role !== 'replica' || instances.includes(id),
+  );
   const hasLane = (actor: string): boolean =>
-    view.instances.some(({ id }) => id === actor) ||
+    drawn.some(({ id }) => id === actor) ||
     copies.some(({ id, host }) => actor === id || actor === host);
   const request = read
     ? describeRead(read, copies)
@@ -206,7 +215,6 @@ export function* recordExcerpt(scope: Scope, chosenGroup: GroupId | null): Repla
   const { headline, detail } = captionOf(scope, request?.sentence, stops[0]?.texts[0]);
   const wordTexts =
     wordText && wordTrace?.write ? describeWord(wordText, wordTrace.write, world, view) : [];
-  const history = toRecord(picker, trace, notes, hasLane);
   return {
     title: `${entry.action ? `${entry.action.number}. ` : ''}${entry.title}`,
     description: [
@@ -216,8 +224,8 @@ export function* recordExcerpt(scope: Scope, chosenGroup: GroupId | null): Repla
       ...wordTexts.slice(0, 1),
     ].join(' '),
     ...{ headline, detail, fromUs, toUs, group, copies, notes, wordTexts },
-    history,
-    instances: instancesOf(scope, view, history),
+    history: toRecord(picker, trace, notes, hasLane),
+    instances,
     commit: trace?.commit ?? null,
   };
 }

@@ -13,6 +13,8 @@ import { ownStop, type Replay, replay, type Scope, sqlOf, targetsOf } from './sc
 const LOOKBACK_US = millis(20);
 /** The driver retries well within this time, unless no other instance is left. */
 const MAX_RETRY_US = millis(200);
+/** Without any instance that can read, the attempts repeat for as long as the outage lasts. */
+const MAX_ATTEMPTS = 4;
 
 export interface ReadAttempt {
   readonly instance: string;
@@ -46,6 +48,7 @@ export class ReplicaRead {
 
   read(event: AuroraEvent): void {
     if (!this.last.end) this.#followAttempt(event);
+    if (this.attempts.length === MAX_ATTEMPTS) return;
     for (const { statement, attempt, order } of readsSentIn(event)) {
       if (statement !== this.#statement || !this.last.end) continue;
       this.attempts.push(attempt);
@@ -85,13 +88,16 @@ export function replicasOf(scope: Scope): readonly string[] {
   if (!entry.action || sqlOf(entry) || ownStop(scope)) return [];
   const targets = targetsOf(entry);
   const started = entry.starts?.map(({ machine }) => machine) ?? [];
+  // A killed writer can be a replica by the end of its span.
+  const roleUs = started.length > 0 ? entry.span.toUs : Math.max(0, entry.at.timeUs - 1);
   const replicas = account.machines.filter(
     ({ id, spans }) =>
       (started.length > 0 ? started : targets).includes(id) &&
-      spans.findLast(({ fromUs }) => fromUs <= entry.span.toUs)?.role === 'replica',
+      spans.findLast(({ fromUs }) => fromUs <= roleUs)?.role === 'replica',
   );
-  // A zone's picture is about its storage nodes.
-  return replicas.length < started.length ? [] : replicas.map(({ id }) => id);
+  if (started.length === 0) return replicas.map(({ id }) => id);
+  // A zone's picture is about its storage nodes. Of several new replicas, the newest stands for all.
+  return replicas.length < started.length ? [] : started.slice(-1);
 }
 
 /** Follows the reads at some replicas, until it has the first after a start, or the first that fails. */

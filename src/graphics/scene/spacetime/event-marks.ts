@@ -124,7 +124,7 @@ const PILL_HEIGHT_PX = 20;
  */
 function drawPill(
   pen: Pen,
-  { xOf }: SpacetimeLayout,
+  { xOf, leftPx, widthPx }: SpacetimeLayout,
   { kind, lane: { y }, events }: EventStreak,
   others: readonly StreakPill[],
 ): Rect | null {
@@ -132,7 +132,8 @@ function drawPill(
   const [x0, x1] = [xOf(events[0]?.atUs ?? 0), xOf(events.at(-1)?.atUs ?? 0)];
   const text = `${eventKindLabel(kind)} ×${events.length}`;
   const w = pen.measure(text, canvasFonts.dense.font) + 14;
-  const box = rect((x0 + x1 - w) / 2, y - 7 - PILL_HEIGHT_PX, w, PILL_HEIGHT_PX);
+  const x = Math.max(leftPx, Math.min((x0 + x1 - w) / 2, widthPx - w));
+  const box = rect(x, y - 7 - PILL_HEIGHT_PX, w, PILL_HEIGHT_PX);
   if (others.some((other) => overlaps(other.box, box))) return null;
   const stroke = eventColor(colors, kind);
   pen.lines('run', 'mark', [x0, y, Math.max(x1, x0 + 2), y], { stroke, width: 4 });

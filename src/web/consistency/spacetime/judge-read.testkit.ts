@@ -3,6 +3,7 @@
 import type { AccountEntry } from '../../../analysis/account/account.ts';
 import type { SpacetimeDiagram } from '../../../graphics/scene/spacetime/diagram.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
+import { MAX_FEW_INSTANCES } from '../../../status/components/nodes.ts';
 import { formatSpan } from '../../../text/span.ts';
 import { check, checkText, type Verdict } from '../metrics/verdict.testkit.ts';
 import { notesOf } from './judge.testkit.ts';
@@ -18,6 +19,8 @@ export function* judgeLanes({ layout }: SpacetimeDiagram, { title }: AccountEntr
       yield checkText('own lane', lanes.forActor(id)?.name, id);
   const shared = lanes.all.find(({ id }) => id === 'replicas');
   const own = lanes.all.filter(({ kind }) => kind === 'instance');
+  const unseen = layout.history.events.filter(({ actor }) => shared?.actors.includes(actor));
+  if (shared && own.length < MAX_FEW_INSTANCES) yield checkText('nothing unseen', unseen.length, 0);
   if (shared)
     yield checkText('shared lane', shared.name, `${view.instances.length - own.length} more`);
 }

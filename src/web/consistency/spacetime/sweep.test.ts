@@ -30,6 +30,7 @@ const EXPECTED = [
   ...[
     'own lane',
     'shared lane',
+    'nothing unseen',
     'failed read',
     'retry',
     'first read',

@@ -49,7 +49,6 @@ const SEEKING_SCREENS = {
   'the first screen': '/',
   'the workbench': `/${FIRST_RUN}`,
   'a lesson': '/#q=reader',
-  'an embed': '/#embed=1',
 };
 
 for (const [screen, address] of Object.entries(SEEKING_SCREENS))
@@ -72,7 +71,12 @@ for (const [screen, address] of Object.entries(SEEKING_SCREENS))
     await expect(progressBar(page)).toBeHidden();
   });
 
-test('an embed without a caption can stop a long seek too', async ({ page }) => {
+test('an embed shows a long seek in its caption, and can stop one without a caption', async ({
+  page,
+}) => {
+  await page.goto(`/#${DISTANT_TIME}&embed=1`);
+  await expect(page.locator('[data-frame=caption]').getByRole('progressbar')).toBeInViewport();
+  await page.goto('about:blank');
   await page.goto(`/#${DISTANT_TIME}&embed=1&show=picture`);
   await stopButton(page).click();
   await expect(progressBar(page)).toBeHidden();

@@ -26,6 +26,7 @@ import { LESSON_BENCHMARKS } from './lessons.ts';
 import { ROUTE_BENCHMARKS } from './page-loads.ts';
 import { PRACTICE_BENCHMARKS } from './practice.ts';
 import { ACCOUNT_BENCHMARK, DRIVERS_BENCHMARK } from './processes/processes.ts';
+import { REPLICA_BENCHMARKS } from './replicas.ts';
 import { formatHeader, formatRow } from './report.ts';
 import { SANDBOX_BENCHMARKS } from './sandbox.ts';
 import { STORY_BENCHMARK } from './story.ts';
@@ -56,6 +57,7 @@ const pageBenchmarks = [
   STORY_BENCHMARK,
   ...DRAG_BENCHMARKS,
   ...CLUSTER_PICTURE_BENCHMARKS,
+  ...REPLICA_BENCHMARKS,
   ...WORKBENCH_BENCHMARKS,
   ...VIEW_BENCHMARKS,
   ...EMBED_BENCHMARKS,

@@ -46,13 +46,17 @@ function readBothHistories(run: Run, untilUs: number) {
   return { aurora, mysql };
 }
 
-/** Returns one line for each submission to a client, with its time and statements. */
+/**
+ * Returns one line for each submission to a client, with its time and statements. Aurora's retry of
+ * a failed read is no new work.
+ */
 const submissionsIn = (events: Iterable<AuroraEvent | BaselineEvent>): readonly string[] =>
-  [...events].flatMap(({ envelope, timeUs }) =>
-    envelope.type === 'SUBMIT'
-      ? [`${timeUs} ${envelope.to} ${JSON.stringify(envelope.message.statements)}`]
-      : [],
-  );
+  [...events]
+    .filter(({ envelope }) => envelope.type !== 'RETRY_READ')
+    .flatMap(({ sent }): readonly (AuroraEvent | BaselineEvent)['envelope'][] => sent)
+    .flatMap(({ message, to, atUs }) =>
+      message.type === 'SUBMIT' ? [`${atUs} ${to} ${JSON.stringify(message.statements)}`] : [],
+    );
 
 describe('the same workload on Aurora and mirrored MySQL', () => {
   const acts = fc.constantFrom<Act>(

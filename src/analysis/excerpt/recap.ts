@@ -10,7 +10,7 @@ import { describeStop, describeWord } from './notes.ts';
 import { sqlOf, wordEntryBefore } from './scope.ts';
 
 /** Each list holds alternatives, the longest first, and is empty if there is nothing to say. */
-export interface RecapTexts {
+interface RecapTexts {
   readonly stopTexts: readonly string[];
   readonly wordTexts: readonly string[];
 }

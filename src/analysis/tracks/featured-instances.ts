@@ -32,7 +32,7 @@ export function touchedReplicas(account: Account, untilUs: Micros): readonly str
 }
 
 /** Returns the replicas that Metrics shows on their own, or null if there are so few that all are. */
-export const featuredReplicas = memoize((account: Account): readonly string[] | null => {
+const featuredReplicas = memoize((account: Account): readonly string[] | null => {
   const instances = account.machines.filter(({ spans }) => spans[0]?.role !== 'storage');
   return instances.length > MAX_FEW_INSTANCES ? touchedReplicas(account, account.untilUs) : null;
 });

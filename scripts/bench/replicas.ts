@@ -1,5 +1,5 @@
 /** Benchmarks of the first screen with added replicas. */
-import { addInstanceAct } from '../../src/scenario/acts/power.ts';
+import { addInstanceAct } from '../../src/scenario/acts/click-action.ts';
 import { createHomeRun } from '../../src/scenario/home-run.ts';
 import { encodeLink } from '../../src/scenario/links/link.ts';
 import { MAX_REPLICAS, REPLICA_IDS, zoneOfInstance } from '../../src/sim/aurora/volume/topology.ts';

@@ -1,7 +1,7 @@
 /** Checks what the account says about reads, with up to 15 replicas, against a capture of the wire. */
 import { range, sum } from 'd3-array';
 import { expect, it } from 'vitest';
-import { addInstanceAct } from '../../scenario/acts/power.ts';
+import { addInstanceAct } from '../../scenario/acts/click-action.ts';
 import { createWorld } from '../../scenario/open.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';

@@ -1,6 +1,6 @@
 import { median, range } from 'd3-array';
 import { describe, expect, it } from 'vitest';
-import { addInstanceAct } from '../../scenario/acts/power.ts';
+import { addInstanceAct } from '../../scenario/acts/click-action.ts';
 import { createHomeRun } from '../../scenario/home-run.ts';
 import { createWorld } from '../../scenario/open.ts';
 import type { Run } from '../../scenario/run.ts';

@@ -1,6 +1,6 @@
 import { range } from 'd3-array';
 import { describe, expect, it } from 'vitest';
-import { addInstanceAct } from '../../scenario/acts/power.ts';
+import { addInstanceAct } from '../../scenario/acts/click-action.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 import { endOfInstant, millis } from '../../sim/engine/time.ts';

@@ -1,5 +1,6 @@
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterView, ZoneView } from '../../sim/aurora/view/view.ts';
+import type { Az } from '../../sim/aurora/volume/topology.ts';
 import {
   findNodeOrInstance,
   isDownOrDestroyed,
@@ -75,3 +76,13 @@ export function clickActionFor(view: ClusterView, id: string): ClickAction {
     ? repairAction({ op: 'isolate', target: node.id, on: false })
     : powerClickAction(view, node);
 }
+
+/** AWS takes minutes to create an instance, and nothing in that wait is worth watching. */
+const QUICK_LAUNCH_US = 3_000_000;
+
+/** Returns the act with which a click adds a replica. */
+export const addInstanceAct = (az: Az): Act => ({
+  op: 'add-instance',
+  az,
+  launchUs: QUICK_LAUNCH_US,
+});

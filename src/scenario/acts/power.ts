@@ -1,6 +1,4 @@
-import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
-import type { Az } from '../../sim/aurora/volume/topology.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import {
   findNodeOrInstance,
@@ -22,7 +20,7 @@ import {
   NODE_OR_INSTANCE,
   notRunningReason,
 } from './act-definition.ts';
-import { powerClickAction, zonePowerClickAction } from './click-action.ts';
+import { addInstanceAct, powerClickAction, zonePowerClickAction } from './click-action.ts';
 import { currentDisplayName } from './current-name.ts';
 import { controlPlaneDownReason, whyCannotAddInstance } from './preconditions.ts';
 
@@ -112,16 +110,6 @@ const failoverAction = (view: ClusterView): Action =>
         ? 'The first replica in the failover order opens the volume in a new epoch, which fences the old writer.'
         : 'With no replica to promote, the control plane creates a new instance, which takes longer.',
   });
-
-/** AWS takes minutes to create an instance, and nothing in that wait is worth watching. */
-const QUICK_LAUNCH_US = 3_000_000;
-
-/** Returns the act with which a click adds a replica. */
-export const addInstanceAct = (az: Az): Act => ({
-  op: 'add-instance',
-  az,
-  launchUs: QUICK_LAUNCH_US,
-});
 
 function addInstanceAction(view: ClusterView, id: string): Action | null {
   const zone = findZoneView(view, id);

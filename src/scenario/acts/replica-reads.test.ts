@@ -10,7 +10,7 @@ import { createHomeRun } from '../home-run.ts';
 import { PRESETS } from '../presets.ts';
 import type { Run } from '../run.ts';
 import { createTerabyteRun } from '../terabyte-run.ts';
-import { addInstanceAct } from './power.ts';
+import { addInstanceAct } from './click-action.ts';
 
 const add = (id: string): Act => addInstanceAct(zoneOfInstance(id, {}));
 const kill = (target: string): Act => ({ op: 'crash', target });

@@ -1,5 +1,5 @@
 import { least } from 'd3-array';
-import { addInstanceAct } from '../../../scenario/acts/power.ts';
+import { addInstanceAct } from '../../../scenario/acts/click-action.ts';
 import { controlPlaneDownReason } from '../../../scenario/acts/preconditions.ts';
 import type { ClusterView, ZoneView } from '../../../sim/aurora/view/view.ts';
 import { isReplicaId, MAX_REPLICAS } from '../../../sim/aurora/volume/topology.ts';

@@ -1,6 +1,7 @@
 import { range } from 'd3-array';
 import { describe, expect, it } from 'vitest';
-import { addInstanceAct, killOrRestartAction } from '../../../scenario/acts/power.ts';
+import { addInstanceAct } from '../../../scenario/acts/click-action.ts';
+import { killOrRestartAction } from '../../../scenario/acts/power.ts';
 import { createHomeRun, HOME_PRESET } from '../../../scenario/home-run.ts';
 import type { RunSource } from '../run-source.testkit.ts';
 import { addReplicas, modelOf, openRun } from './replicas.testkit.ts';

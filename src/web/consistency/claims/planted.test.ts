@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { addInstanceAct } from '../../../scenario/acts/power.ts';
+import { addInstanceAct } from '../../../scenario/acts/click-action.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
 import type { Remedy } from '../../../status/cluster/condition.ts';

@@ -1,8 +1,7 @@
 /** The sweep's random runs. A family and a seed determine a run. */
 
 import { range } from 'd3-array';
-import { clickActionFor } from '../../../scenario/acts/click-action.ts';
-import { addInstanceAct } from '../../../scenario/acts/power.ts';
+import { addInstanceAct, clickActionFor } from '../../../scenario/acts/click-action.ts';
 import { BASE_CONFIG } from '../../../scenario/demonstrations/base-config.ts';
 import { HOME_PRESET } from '../../../scenario/home-run.ts';
 import { createTerabyteRun, TERABYTE_PRESET } from '../../../scenario/terabyte-run.ts';

@@ -3,7 +3,7 @@
 import { range } from 'd3-array';
 import { writeWordAct } from '../../../lessons/captions/stepper/word-acts.ts';
 import { readWordAct } from '../../../lessons/story/word-requests.ts';
-import { addInstanceAct } from '../../../scenario/acts/power.ts';
+import { addInstanceAct } from '../../../scenario/acts/click-action.ts';
 import type { Act, SqlAct } from '../../../sim/aurora/intervention.ts';
 import { partitionAct, sqlAct } from '../../../sim/aurora/script-builders.ts';
 import { DEFAULT_APPLICATION } from '../../../sim/aurora/settings/application-config.ts';

@@ -1,8 +1,7 @@
 /** The runs whose pictures are judged. A family and a seed determine a run. */
 
 import { range } from 'd3-array';
-import { clickActionFor } from '../../../scenario/acts/click-action.ts';
-import { addInstanceAct } from '../../../scenario/acts/power.ts';
+import { addInstanceAct, clickActionFor } from '../../../scenario/acts/click-action.ts';
 import { createTerabyteRun } from '../../../scenario/terabyte-run.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { sqlAct } from '../../../sim/aurora/script-builders.ts';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { RunSource } from '../../../analysis/cluster-model/run-source.testkit.ts';
 import type { EntityRef } from '../../../app/store/app-store.ts';
-import { addInstanceAct } from '../../../scenario/acts/power.ts';
+import { addInstanceAct } from '../../../scenario/acts/click-action.ts';
 import { machineItems } from './machine-items.ts';
 
 function menuOf(kind: EntityRef['kind'], id: string) {

@@ -1,6 +1,6 @@
 import { range } from 'd3-array';
 import { describe, expect, it } from 'vitest';
-import { addInstanceAct } from '../../../scenario/acts/power.ts';
+import { addInstanceAct } from '../../../scenario/acts/click-action.ts';
 import { createHomeRun } from '../../../scenario/home-run.ts';
 import { withEngine } from '../../../scenario/run.ts';
 import { createTerabyteRun } from '../../../scenario/terabyte-run.ts';

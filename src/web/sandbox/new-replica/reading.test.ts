@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { addInstanceAct } from '../../../scenario/acts/power.ts';
+import { addInstanceAct } from '../../../scenario/acts/click-action.ts';
 import { createHomeRun, HOME_START_POSITION } from '../../../scenario/home-run.ts';
 import { withEngine } from '../../../scenario/run.ts';
 import { createTerabyteRun, TERABYTE_START_POSITION } from '../../../scenario/terabyte-run.ts';

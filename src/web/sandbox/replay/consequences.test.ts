@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { listActions } from '../../../analysis/account/actions/list-actions.ts';
 import { leaveOut } from '../../../app/account/leave-out.ts';
-import { addInstanceAct } from '../../../scenario/acts/power.ts';
+import { addInstanceAct } from '../../../scenario/acts/click-action.ts';
 import { createHomeRun } from '../../../scenario/home-run.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { endOfInstant } from '../../../sim/engine/time.ts';

@@ -2,6 +2,7 @@
 import { addInstanceAct } from '../../src/scenario/acts/click-action.ts';
 import { createHomeRun } from '../../src/scenario/home-run.ts';
 import { encodeLink } from '../../src/scenario/links/link.ts';
+import type { ClusterView } from '../../src/sim/aurora/view/view.ts';
 import { MAX_REPLICAS, REPLICA_IDS, zoneOfInstance } from '../../src/sim/aurora/volume/topology.ts';
 import { seconds } from '../../src/sim/engine/time.ts';
 import { readCdpMetric, throttleCpu, withApp } from './bench-page.ts';
@@ -39,7 +40,8 @@ const measureAddition: Benchmark['measure'] = (build) =>
     await button.waitFor();
     const before = await readCdpMetric(cdp, 'TaskDuration');
     await button.click();
-    const isOpen = () => window.redoscope?.state().instances[2]?.state === 'open';
+    const isOpen = () =>
+      (window.redoscope?.state() as ClusterView | undefined)?.instances[2]?.state === 'open';
     await page.waitForFunction(isOpen, null, { polling: 100, timeout: 300_000 });
     const value = ((await readCdpMetric(cdp, 'TaskDuration')) - before) * 1_000;
     return [{ label: 'From the click to an open replica: main thread', unit: 'ms', value }];

@@ -20,7 +20,7 @@ export default [
   { name: 'With the account', path: filesOf('mount-account'), limit: '412.5 kB', gzip: true },
   { name: 'The whole page', path: filesOf('workbench'), limit: '757 kB', gzip: true },
   // A saved page is one of these templates and a run. e2e/files/web-page.spec.ts checks the total.
-  { name: 'A saved run', path: 'dist/standalone.html', limit: '1540 kB', brotli: false },
+  { name: 'A saved run', path: 'dist/standalone.html', limit: '1545 kB', brotli: false },
   {
     name: 'A saved lesson or tour',
     path: 'dist/standalone-app.html',

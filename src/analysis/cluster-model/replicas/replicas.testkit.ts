@@ -4,7 +4,7 @@ import { deriveClusterModel } from '../cluster-model.ts';
 import type { ClusterOptions } from '../options.ts';
 import { RunSource } from '../run-source.testkit.ts';
 
-export const LIVE: ClusterOptions = { show: ['replica activity', 'read load'] };
+const LIVE: ClusterOptions = { show: ['replica activity', 'read load'] };
 
 export const openRun = (run: Run = createHomeRun()): RunSource =>
   new RunSource(run).to(HOME_START_POSITION.timeUs);

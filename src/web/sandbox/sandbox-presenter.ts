@@ -19,6 +19,7 @@ import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import { inTransit } from '../../text/subject.ts';
 import { NoticeState } from './captions/notice-state.ts';
 import { NOT_LOADED_CAPTION } from './captions/notices.ts';
+import { failedReadPhase } from './clock/failed-read.ts';
 import { pacedPhase } from './clock/pace.ts';
 import { slowMotion } from './clock/slow-motion.ts';
 import { DetailsLoader } from './details/details-loader.ts';
@@ -123,9 +124,8 @@ export class SandboxPresenter {
       if (this.#options.hasTools && this.#state.wasJustSteady()) return null;
       const [state, details] = [this.#readState(), loadedDetails()];
       const usual = pacedPhase(player, state) ?? details?.linePhase(player);
-      return (
-        usual ?? (this.#options.hasTools ? null : (details?.newReplicaPhase(player, state) ?? null))
-      );
+      if (usual || this.#options.hasTools) return usual ?? null;
+      return details?.newReplicaPhase(player, state) ?? failedReadPhase(state);
     };
     const slowed = () => (this.#options.hasTools ? null : slowMotion(player, () => this.screen()));
     player.paceBy(isOn ? phase : null, slowed);

@@ -29,5 +29,5 @@ it('below the read quorum, the caption shows how many records are not backed up'
 
 it('with no replicas left, the caption warns that none is ready for failover', async () => {
   await renderAfterCrash('R1', 'R2');
-  expect(captionRegion()).toHaveTextContent(/writes continue.*no replica is ready for failover/);
+  expect(captionRegion()).toHaveTextContent(/Writes continue.*no replica is ready for failover/);
 });

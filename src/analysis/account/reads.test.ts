@@ -111,6 +111,15 @@ it('gives a stop of reads to the action that took out the last instance', () => 
 });
 
 describe('an added replica', () => {
+  it('is not blamed for the reads that fail because all storage is down', () => {
+    const nodes = ['A1', 'A2', 'B1', 'B2', 'C1', 'C2'].map(kill);
+    const run = home([300, ...add(1)], [5_000, ...nodes], [5_001, addInstanceAct('A')]);
+    const { lines, readRoutes } = read(run, 10_000);
+    expect(readRoutes?.failed.length).toBeGreaterThan(0);
+    expect(lines.at(-1)).not.toMatch(/failed|moved/);
+    expect(lines.at(-2)).toMatch(/failed|moved/);
+  });
+
   it('takes a share of the reads only once it has answered one', () => {
     const run = home([300, ...add(1)]);
     expect(read(run, 3_000).lines[0]).toMatch(/^R2 is still starting\./);

@@ -1,5 +1,6 @@
 /** No key may cause a fault, or any other action, that the user did not choose. */
 import { describe, expect, it } from 'vitest';
+import { MAX_REPLICAS } from '../../sim/aurora/volume/topology.ts';
 import { mainButton } from '../testing/lessons.testkit.ts';
 import { currentPage, renderPage, runFramesUntil, user } from '../testing/render.testkit.tsx';
 import {
@@ -152,8 +153,12 @@ describe('when the focused item goes', () => {
 
   it('the picture passes the focus to no fault', async () => {
     await renderPage({ hash: '#q=home' });
-    await pressOn(/^Add a replica/, 'Enter');
-    await advanceMs(50);
+    // The offer keeps the focus until the last replica takes its place.
+    for (let count = 1; count < MAX_REPLICAS; count++) {
+      await pressOn(/^Add a replica/, 'Enter');
+      await advanceMs(600);
+    }
+    expect(readOps()).toHaveLength(MAX_REPLICAS - 1);
     expect(document.activeElement).toHaveAccessibleName(/^(Actions for|Look inside)/);
   });
 });

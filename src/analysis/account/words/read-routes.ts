@@ -58,9 +58,12 @@ export function findFinalTargets(
     : last.value;
 }
 
-/** Returns the act that had taken out an instance at a moment, or that moment if it was up. */
+/** Returns the act that had taken out an instance or all storage by a moment, or else that moment. */
 function findCause(instance: string, at: Position, { history }: Facts): Position {
-  const onset = history.findOnset(at, (state) => isOut(state, instance))?.at;
+  const onset = (
+    history.findOnset(at, (state) => isOut(state, instance)) ??
+    history.findOnset(at, ({ reads }) => reads === 'cached-only')
+  )?.at;
   // Acts that are applied together share the state that they lead to.
   const act =
     onset &&

@@ -5,6 +5,7 @@ import { addInstanceAct } from '../../../scenario/acts/click-action.ts';
 import { createHomeRun } from '../../../scenario/home-run.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { endOfInstant } from '../../../sim/engine/time.ts';
+import { loadDetails } from '../details/load-details.ts';
 import { linkTo, receive, type Script, scriptedRun } from './replay.testkit.ts';
 
 const kill = (target: string): Act => ({ op: 'crash', target });
@@ -52,13 +53,14 @@ it('answers a restart that the next action cuts short', async () => {
 });
 
 it('follows an added replica until it is ready', async () => {
+  await loadDetails();
   const run = createHomeRun();
   const { config } = run.scenario;
   // The time to create an instance is a multiple of this timeout.
   const detection = { ...config.detection, instanceUs: 100_000 };
   const scenario = { ...run.scenario, config: { ...config, detection } };
   const stops = await stopsOf([[10, { op: 'add-instance', az: 'C' }]], 4_000, { ...run, scenario });
-  expect(stops[1]?.headline).toBe('R2 is ready to serve reads.');
+  expect(stops[1]?.headline).toBe('R2 is open, and its memory is empty.');
 });
 
 const REPLICAS: Script = [

@@ -112,6 +112,17 @@ test('adds a replica, and reads from it by keyboard', async ({ page }) => {
   await expect(button(page, 'Next step')).toBeFocused();
 });
 
+test('writes a typed word before it reads from a new replica', async ({ page }) => {
+  await page.goto('/');
+  await button(page, 'Add a replica in Availability Zone C').press('Enter');
+  await expect(button(page, 'Read from R2')).toBeVisible();
+  await page.getByRole('textbox', { name: /^Your word/ }).fill('zebra');
+  const main = page.locator('#main-button');
+  await expect(main).toHaveText('Step through a write');
+  await main.click();
+  await expect(headline(page)).toContainText('“zebra”');
+});
+
 test('drags a write, kills the writer there, and drags on to the outcome', async ({ page }) => {
   const slider = page.getByRole('slider', { name: 'Simulated time since the UPDATE' });
   const { x, y, width } = (await slider.boundingBox())!;

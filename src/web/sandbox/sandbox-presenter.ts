@@ -15,8 +15,10 @@ import {
   wasOpenedBeforeActs,
 } from '../../app/run/opened-after-acts.ts';
 import { statusPeriodMs } from '../../app/run/workload.ts';
+import { latestWord } from '../../scenario/acts/written-words.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import { inTransit } from '../../text/subject.ts';
+import { DEFAULT_WORD } from '../../text/word.ts';
 import { NoticeState } from './captions/notice-state.ts';
 import { NOT_LOADED_CAPTION } from './captions/notices.ts';
 import { failedReadPhase } from './clock/failed-read.ts';
@@ -91,6 +93,7 @@ export class SandboxPresenter {
     this.controls = new SandboxControls(handle, this);
     handle.player.subscribe(onChange);
     handle.stepper.subscribe(onChange);
+    handle.word.subscribe(onChange);
     handle.recordSelection.state.subscribe(onChange);
   }
 
@@ -211,6 +214,7 @@ export class SandboxPresenter {
       this.#withEndedSteps,
       this.#handle.recordSelection.current(),
       this.#options,
+      this.#handle.word.getState(),
       player.lastJump(),
       isOpening(player),
       ...(this.account?.inputs() ?? []),
@@ -229,6 +233,13 @@ export class SandboxPresenter {
     return this.#screen;
   }
 
+  /** The main button writes such a word, because a read would return something else. */
+  #hasUnwrittenWord(): boolean {
+    const { player, word } = this.#handle;
+    const written = latestWord(player.run(), player.position())?.word;
+    return ![DEFAULT_WORD, written].includes(word.getState());
+  }
+
   #withPicture(content: ScreenContent, lsnsPerColumn: number): SandboxScreen {
     const opened = this.#openedOn(content);
     const derive = loadedDetails()?.deriveClusterModel ?? deriveOutside;
@@ -243,6 +254,7 @@ export class SandboxPresenter {
     if (!this.#options.hasTools) model();
     return {
       ...content,
+      ...(content.offersReadBack && this.#hasUnwrittenWord() && { offersReadBack: false }),
       subject,
       caption: opened ? this.#openedCaption(content, model) : content.caption,
       get model() {

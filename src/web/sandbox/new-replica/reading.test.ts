@@ -6,7 +6,9 @@ import { createTerabyteRun, TERABYTE_START_POSITION } from '../../../scenario/te
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { partitionAct } from '../../../sim/aurora/script-builders.ts';
 import { millis, seconds } from '../../../sim/engine/time.ts';
+import { DEFAULT_WORD } from '../../../text/word.ts';
 import { openSandbox } from '../answers/sandbox.testkit.ts';
+import { reopen, withoutCrash } from '../stepping.testkit.ts';
 
 const [ADD_R2, ADD_R3] = [addInstanceAct('C'), addInstanceAct('A')];
 const OPENED_US = millis(3_005);
@@ -85,16 +87,17 @@ it.each(['10 GB', '1 TB'] as const)('reads any row from it without a word, at %s
 });
 
 it.each<[string, Script, string]>([
-  ['all replicas are up', TWO_MORE, 'R1'],
-  ['R1 is dead', [...TWO_MORE, kill('R1')], 'R2'],
-  ['R1 is dead, and R2 is cut off', [...TWO_MORE, kill('R1'), cut('R2'), seconds(1)], 'R3'],
-  ['R1 is restarting', [...TWO_MORE, kill('R1'), restart('R1')], 'R2'],
+  ['no replica was added', [], 'R1'],
+  ['all replicas are up', TWO_MORE, 'R3'],
+  ['R3 is dead', [...TWO_MORE, kill('R3')], 'R2'],
+  ['R3 is dead, and R2 is cut off', [...TWO_MORE, kill('R3'), cut('R2'), seconds(1)], 'R1'],
+  ['R3 is restarting', [...TWO_MORE, kill('R3'), restart('R3')], 'R2'],
   ['R1 has restarted', [kill('R1'), restart('R1'), millis(110)], 'R1'],
-  ['R1 reaches no node', [...TWO_MORE, partitionAct(['R1'], NODES)], 'R2'],
-  ['R1 gets no redo', [...TWO_MORE, partitionAct(['W'], ['R1'])], 'R2'],
+  ['R3 reaches no node', [...TWO_MORE, partitionAct(['R3'], NODES)], 'R2'],
+  ['R3 gets no redo', [...TWO_MORE, partitionAct(['W'], ['R3'])], 'R2'],
   ['the only replica reaches no node', [partitionAct(['R1'], NODES)], 'W'],
   ['R1 is dead, and R2 is starting', [kill('R1'), ADD_R2, seconds(1)], 'W'],
-  ['R1 has become the writer', [...TWO_MORE, kill('W'), seconds(8)], 'R2'],
+  ['R1 has become the writer', [...TWO_MORE, kill('W'), seconds(8)], 'R3'],
 ])('reads the word back when %s', async (_, script, reader) => {
   const screen = OPEN['10 GB']();
   await writePear(screen);
@@ -103,6 +106,51 @@ it.each<[string, Script, string]>([
   const { captions, endpoint } = await stepThroughRead(screen);
   expect(endpoint).toBe(reader);
   expect(captions.at(-1)?.headline).toContain('“pear”');
+});
+
+it.each([
+  ['10 GB', OPENED_US],
+  ['10 GB', seconds(5)],
+  ['1 TB', OPENED_US],
+] as const)('reads a later word from the new replica at %s, after %i µs', async (size, us) => {
+  const screen = await run(OPEN[size](), [ADD_R2, us]);
+  screen.word.setState('zebra');
+  const captions = [];
+  do {
+    await withoutCrash(screen).press();
+    captions.push(screen.seen());
+  } while (captions.length < 15 && !captions.at(-1)?.id.startsWith('result.'));
+  expect(screen.player.run().interventions.at(-1)?.act).toMatchObject({ endpoint: 'R2' });
+  expect(captions.at(-1)?.headline).toContain('“zebra”');
+  expect(reopen(screen).seen().headline).toBe(captions.at(-1)?.headline);
+  const page = captions.find(({ claim }) => claim.requestedPage)?.claim.requestedPage;
+  const { cache } = screen.player.view().instances.find(({ id }) => id === 'R2')!;
+  expect(cache.find((each) => each.page === page)?.kind).toBe('leaf');
+
+  // The replica now has the page in memory.
+  screen.stepper.leave(false);
+  await screen.wait(millis(1));
+  const again = await stepThroughRead(screen);
+  expect(again.endpoint).toBe('R2');
+  expect(again.captions.some(({ claim }) => claim.requestedPage)).toBe(false);
+  expect(again.captions.at(-1)?.headline).toContain('“zebra”');
+});
+
+it('keeps reading the word from R1 in an older run', async () => {
+  const screen = await run(openSandbox(withEngine(createHomeRun(), 11)), [ADD_R2, seconds(4)]);
+  await writePear(screen);
+  expect((await stepThroughRead(screen)).endpoint).toBe('R1');
+});
+
+it('leaves the main button to the write while the typed word is not written', async () => {
+  const screen = OPEN['10 GB']();
+  await writePear(screen);
+  await run(screen, [ADD_R2, seconds(4)]);
+  const offers = ['zebra', 'pear', DEFAULT_WORD].map((word) => {
+    screen.word.setState(word);
+    return screen.presenter.screen().offersReadBack;
+  });
+  expect(offers).toEqual([false, true, true]);
 });
 
 it.each<[Script, string]>([

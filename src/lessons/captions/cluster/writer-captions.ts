@@ -13,7 +13,7 @@ import {
   nodeStatus,
   runningReplicas,
 } from '../../../status/components/nodes.ts';
-import { capitalize, plural, spellCount } from '../../../text/format.ts';
+import { capitalize, spellCount } from '../../../text/format.ts';
 import { partsOf } from '../../../text/subject.ts';
 import { TAKEOVER, WRITER_DOWN } from '../library/failover.ts';
 import {
@@ -205,7 +205,7 @@ export function replicaCaption(
     headline: `${id} is ${label}. ${found.text}`,
     detail: isWriter
       ? `Writes continue, ${failover}.`
-      : `${plural(readers.length, 'It', 'They')} copied no data: every replica reads the same ${nameStorage(view)}. Writes continue.`,
+      : `${capitalize(found.name)} copied no data: every replica reads the same ${nameStorage(view)}. Writes continue.`,
     claim: { ...away.claim, readers },
     subject: pointAt(
       `reads go to ${found.name}`,

@@ -9,21 +9,23 @@ import type { SandboxState } from '../sandbox-state.ts';
 import { findNewReplica, type Stage } from './first-reads.ts';
 
 const describeSharing = (view: ClusterView): string =>
-  `It copied no data: every replica reads the same ${nameStorage(view)}.`;
+  `All replicas share the same ${nameStorage(view)}.`;
+
+const describeFetching = (view: ClusterView): string =>
+  `It asks storage only for a page that it lacks. ${describeSharing(view)}`;
 
 const emptyCaption = (instance: string): Caption => ({
   id: 'replica.empty',
   headline: `${instance} is open, and its memory is empty.`,
-  detail: 'It copied no data, and waits for its first read.',
+  detail: 'It waits for its first read.',
   claim: { cachedPages: { instance, pages: 0 }, queries: { instance, sent: 0 } },
   subject: pointAt('nothing was copied', `machine:${instance}`),
 });
 
 const fetchingCaption = (instance: string, view: ClusterView): Caption => ({
   id: 'replica.fetching',
-  headline: `${instance} fetches its page from the same ${nameStorage(view)}.`,
-  detail:
-    'Its first read finds nothing in memory, so it asks one node for each page on the way to the row.',
+  headline: `${instance} fetches its page from one of the same ${nameStorage(view)}.`,
+  detail: 'Its first read finds nothing in memory, so it fetches each page on the way to the row.',
   claim: { queries: { instance, sent: { min: 1 }, fromMemory: 0, fromStorage: 0 } },
   subject: pointAt(
     'asks storage for pages',
@@ -45,7 +47,7 @@ const cachedCaption = (instance: string): Caption => ({
 const fromMemoryCaption = (instance: string, view: ClusterView): Caption => ({
   id: 'replica.from-memory',
   headline: `${instance} now answers from memory.`,
-  detail: `These reads ask no storage node. ${describeSharing(view)}`,
+  detail: describeFetching(view),
   claim: { queries: { instance, fromMemory: { min: 1 }, fromStorage: 1 } },
   subject: pointAt('no storage node is asked', `machine:${instance}`, 'client'),
 });
@@ -76,8 +78,7 @@ function lastCaption(
     return {
       id: 'wait.created',
       headline: `${id} is ready to serve reads.`,
-      detail:
-        describeSharing(view) + (isIgnored ? ' This older run’s workload sends it none.' : ''),
+      detail: `It copied no data. ${describeSharing(view)}${isIgnored ? ` This older run’s workload sends ${id} no reads.` : ''}`,
       claim: isIgnored ? { withoutReads: [id] } : {},
       subject,
     };
@@ -86,7 +87,7 @@ function lastCaption(
   return {
     id: 'replica.serving',
     headline: `${id} now answers ${readers.length > 1 ? 'a share of ' : ''}the reads.`,
-    detail: `${describeSharing(view)} It fetches a page whenever a read needs one that it lacks.`,
+    detail: describeFetching(view),
     claim: { readers },
     subject,
   };

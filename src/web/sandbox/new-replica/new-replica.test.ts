@@ -38,6 +38,8 @@ describe.each([false, true])('with reduced motion %s', (reducedMotion) => {
     expect(durations[0]).toBeLessThanOrEqual(4_000);
     const details = screen.phases.map(({ shown }) => shown[0]?.caption.detail).join(' ');
     expect(details.match(/AWS takes minutes/g)).toHaveLength(1);
+    const labels = screen.phases.map(({ shown }) => shown[0]?.caption.subject?.label).join(' ');
+    expect(`${details} ${labels}`.match(/copie[sd]/g)).toHaveLength(2);
   });
 });
 
@@ -104,7 +106,7 @@ it('opens a replica while writes are stopped, and leaves the headline to the out
 it('says that an older run sends its new replica no reads', async () => {
   const screen = await play([ADD, 8], false, withEngine(createHomeRun(), 11));
   expect(idsOf(screen)).toEqual(['wait.creating', 'wait.created']);
-  expect(screen.seen().detail).toContain('sends it none');
+  expect(screen.seen().detail).toContain('sends R2 no reads');
 });
 
 it('compares only the short wait with AWS', async () => {

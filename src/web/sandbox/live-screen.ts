@@ -17,7 +17,7 @@ import { answerOffers } from './answers/answer-caption.ts';
 import { hasShownConsequence } from './answers/emphasis.ts';
 import { findLatestAct } from './answers/latest-act.ts';
 import { automaticRepairAside, backupOrRepairAside } from './captions/backup-and-repair.ts';
-import { chooseCaption } from './captions/choose-caption.ts';
+import { chooseCaption, type Offer } from './captions/choose-caption.ts';
 import { lostWordAside } from './captions/lost-word.ts';
 import { stateCandidate } from './captions/state-candidate.ts';
 import { consequenceOffers } from './clock/consequence-captions.ts';
@@ -97,6 +97,10 @@ function wordToRead(player: RunPlayer, picked: GroupId | null): string | undefin
   return volumeWordsFor(player)?.groupOfWord(player, written) === picked ? written.word : undefined;
 }
 
+/** After the user has written or read a word, the plain answer would announce the replica anew. */
+const addedReplicaOffer = (act?: Act, caption?: Caption): Offer =>
+  act?.op === 'add-instance' && caption && { rank: 'answer', caption, yieldsTo: ['trouble'] };
+
 export function liveScreen(
   player: RunPlayer,
   state: SandboxState,
@@ -129,6 +133,7 @@ export function liveScreen(
   const added = loadedDetails()?.presentNewReplica(player, state);
   const caption = chooseCaption([
     drop && { rank: 'dropped message', caption: drop },
+    addedReplicaOffer(latest?.act, added?.caption),
     ...(latest ? answerOffers(standing, latest, context, !isShown && !state.healing) : []),
     volume?.pickedGroupCandidate(context, pickedGroup, isShown),
     ...consequenceOffers(state, {
@@ -155,7 +160,8 @@ export function liveScreen(
     ],
     steps: null,
     word: wordToRead(player, pickedGroup),
-    ...(added && { readsFrom: added.id, offersReadBack: true }),
+    ...(added &&
+      !state.aftermath?.hasLaterRequest && { readsFrom: added.id, offersReadBack: true }),
     isSettled,
     isQuiet:
       states(standing, 'quiet') &&

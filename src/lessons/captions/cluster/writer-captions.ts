@@ -16,6 +16,7 @@ import {
 import { capitalize, spellCount } from '../../../text/format.ts';
 import { partsOf } from '../../../text/subject.ts';
 import { TAKEOVER, WRITER_DOWN } from '../library/failover.ts';
+import { nameAll } from '../library/repair.ts';
 import {
   type ConditionCaption,
   causeAndEffect,
@@ -200,13 +201,21 @@ export function replicaCaption(
   const found = wasReplica && describeReaders(cluster, 'its reads');
   if (!found) return withReaders(cluster, away);
   const { readers, isWriter } = found;
+  // The writer takes the reads only when every replica is away, so the headline names the others too.
+  const alike = view.instances.filter(
+    (each) => isWriter && each.id !== 'W' && nodeStatus(each).label === label,
+  );
+  const names = alike.map((each) => each.id);
   return {
     ...away,
-    headline: `${id} is ${label}. ${found.text}`,
+    headline:
+      names.length > 1
+        ? `${capitalize(nameAll(names, 'replica'))} are ${label}. The writer answers the reads.`
+        : `${id} is ${label}. ${found.text}`,
     detail: isWriter
       ? `Writes continue, ${failover}.`
       : `${capitalize(found.name)} copied no data: every replica reads the same ${nameStorage(view)}. Writes continue.`,
-    claim: { ...away.claim, readers },
+    claim: { ...away.claim, ...claimStates(alike), readers },
     subject: pointAt(
       `reads go to ${found.name}`,
       'client',

@@ -67,7 +67,7 @@ const hasFetchedOnce = ({ cache, misses, readShare }: InstanceView): boolean =>
 
 /** Returns the caption that stays until the next act. */
 function lastCaption(
-  { view, diagnosis }: SandboxState,
+  { view, diagnosis, aftermath }: SandboxState,
   replica: InstanceView,
   stage: Stage,
 ): Caption {
@@ -83,7 +83,7 @@ function lastCaption(
       subject,
     };
   }
-  if (hasFetchedOnce(replica)) return fromMemoryCaption(id, view);
+  if (!aftermath?.hasLaterRequest && hasFetchedOnce(replica)) return fromMemoryCaption(id, view);
   return {
     id: 'replica.serving',
     headline: `${id} now answers ${readers.length > 1 ? 'a share of ' : ''}the reads.`,

@@ -14,7 +14,7 @@ import type { SandboxState } from '../sandbox-state.ts';
  * - `fetching`: its first read is on its way, or waits for pages.
  * - `cached`: it has answered that read, and keeps the pages.
  * - `answering`: it had the pages of its second read, whose result is on its way.
- * - `serving`: any later time, or a second read that needs another page.
+ * - `serving`: any later time, any time after a request of the user's, or a second read that needs another page.
  * - `idle`: the workload sends it no reads.
  */
 export type Stage = 'empty' | 'fetching' | 'cached' | 'answering' | 'serving' | 'idle';
@@ -64,8 +64,7 @@ function stageAt(player: RunPlayer, id: string, opening: AuroraEvent): Stage {
 /** Returns null unless the latest act has added a replica, which is open and can read. */
 export function findNewReplica(player: RunPlayer, state: SandboxState): NewReplica | null {
   const { view, diagnosis, aftermath, healing, wait } = state;
-  if (aftermath?.act.op !== 'add-instance' || aftermath.hasLaterRequest || healing || wait)
-    return null;
+  if (aftermath?.act.op !== 'add-instance' || healing || wait) return null;
   const since = player.landmarks().filter(({ timeUs }) => timeUs >= aftermath.stopwatch.fromUs);
   // Quick clicks fall on the same microsecond, and their orders can overtake each other.
   const launched = since.flatMap(({ envelope }) => (envelope.type === 'LAUNCH' ? envelope.to : []));
@@ -83,6 +82,6 @@ export function findNewReplica(player: RunPlayer, state: SandboxState): NewRepli
     view.instances.some(({ readShare }) => readShare);
   if (!getsReads) return { replica, stage: 'idle' };
   // A link to a later moment need not simulate the first reads again.
-  const isPast = (replica.readShare?.reads ?? 0) > 2;
+  const isPast = aftermath.hasLaterRequest || (replica.readShare?.reads ?? 0) > 2;
   return { replica, stage: isPast ? 'serving' : stageAt(player, replica.id, opening) };
 }

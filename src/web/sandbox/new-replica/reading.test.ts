@@ -130,6 +130,7 @@ it.each([
   // The replica now has the page in memory.
   screen.stepper.leave(false);
   await screen.wait(millis(1));
+  expect(screen.seen().headline).toBe('R2 now answers a share of the reads.');
   const again = await stepThroughRead(screen);
   expect(again.endpoint).toBe('R2');
   expect(again.captions.some(({ claim }) => claim.requestedPage)).toBe(false);
@@ -157,6 +158,11 @@ it.each<[Script, string]>([
   [[kill('R1')], 'R1 is down. The writer answers its reads.'],
   [[...TWO_MORE, kill('R1')], 'R1 is down. R2 and R3 answer its reads. R2 and R3 copied no data'],
   [[...TWO_MORE, kill('C1'), kill('R1'), seconds(2)], 'R1 is down. R2 and R3 answer its reads.'],
+  [
+    [...TWO_MORE, kill('R1'), kill('R2'), kill('R3')],
+    'R1, R2, and R3 are down. The writer answers the reads.',
+  ],
+  [[...TWO_MORE, cut('R1'), cut('R2'), kill('R3')], 'R3 is down. The writer answers its reads.'],
   [[...TWO_MORE, cut('R2')], 'R2 is partitioned. R1 and R3 answer its reads.'],
   [[...TWO_MORE, kill('R1'), restart('R1')], 'R2 and R3 answer the reads.'],
   [[...TWO_MORE, kill('R1'), restart('R1'), seconds(1)], 'R1, R2, and R3 answer the reads.'],

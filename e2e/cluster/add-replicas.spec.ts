@@ -7,6 +7,9 @@ const ZONES = 'CABCABCABCABCA';
 const offerIn = (page: Page, az: string) =>
   page.getByRole('button', { name: `Add a replica in Availability Zone ${az}`, exact: true });
 
+const readOps = (page: Page) =>
+  page.evaluate(() => window.redoscope!.run().interventions.map(({ act }) => act.op));
+
 /** Takes the offer until there is none, and checks that each press adds the next replica. */
 async function addAll(page: Page, press: (offer: Locator) => Promise<void>): Promise<void> {
   for (const [k, az] of [...ZONES].entries()) {
@@ -39,6 +42,36 @@ test('clicks add 15 replicas, move no storage node, and leave a menu that says w
   await expect(item).toBeDisabled();
   await expect(item).toContainText('maximum of 15 replicas');
 });
+
+test('a resting mouse adds replicas, and kills one only after it has moved', async ({ page }) => {
+  await page.setViewportSize({ width: 1536, height: 695 });
+  await openPage(page, '');
+  await page.evaluate(() => window.redoscope!.pause());
+  const { x, y, width, height } = (await offerIn(page, 'C').boundingBox())!;
+  // The last click finds no offer.
+  for (let k = 0; k <= ZONES.length; k++) {
+    await page.mouse.click(x + width / 2 + (k % 3), y + height / 2);
+    await expect(page.locator(`[data-target=R${Math.min(k + 2, 15)}]`)).toBeVisible();
+    await expect(page.locator('[data-target]:hover')).toHaveCount(0);
+  }
+  expect(await readOps(page)).toEqual([...ZONES].map(() => 'add-instance'));
+  await page.mouse.move(x + width / 2, y + height / 2 + 20);
+  await expect(page.locator('[data-target]:hover')).toHaveCount(1);
+});
+
+for (const press of ['click', 'tap'] as const)
+  test.describe(() => {
+    test.use({ hasTouch: press === 'tap' });
+
+    test(`a ${press} on the replica that was just added kills it`, async ({ page }) => {
+      // The replica can be killed only once playback has started it.
+      await page.emulateMedia({ reducedMotion: 'no-preference' });
+      await openPage(page, '');
+      await offerIn(page, 'C')[press]();
+      await page.getByRole('button', { name: 'Kill R2', exact: true, disabled: false })[press]();
+      await expect.poll(() => readOps(page)).toEqual(['add-instance', 'crash']);
+    });
+  });
 
 test('the offer keeps the focus as it moves through the zones, also while paused', async ({
   page,

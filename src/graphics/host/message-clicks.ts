@@ -1,7 +1,10 @@
+/** Redirects clicks that are meant for something other than the button under the pointer. */
 import type { Point } from '../scene/drawing/display-list.ts';
 import type { HitTarget } from '../scene/drawing/picture.ts';
+import { createElement } from './dom.ts';
 import type { HitTargetButtons } from './hit-target-buttons.ts';
 import type { MessageAim } from './message-aim.ts';
+import styles from './picture.module.css';
 
 /** Returns a pointer's position in an element, which a style sheet may have scaled. */
 export function pointIn(element: HTMLElement, { clientX, clientY }: MouseEvent | Touch): Point {
@@ -50,4 +53,32 @@ export function listenForMessageClicks<S extends HitTarget>(
   container.addEventListener('pointermove', onMove, options);
   container.addEventListener('pointerdown', onPress, options);
   container.addEventListener('click', onClick, options);
+}
+
+const OFFER = '[data-tone=add]';
+
+/**
+ * A new replica takes the place of the button that added it. Until the mouse moves on, a small cover
+ * under it keeps that replica from being hovered or killed, and passes clicks to the button.
+ */
+export function coverRestingPointer(
+  container: HTMLElement,
+  drawing: HTMLElement,
+  buttons: HTMLElement,
+  signal: AbortSignal,
+): void {
+  const cover = createElement('div', styles['cover']);
+  buttons.addEventListener('click', (click) => {
+    const { target, detail } = click;
+    if (target === cover)
+      buttons.querySelector(OFFER)?.dispatchEvent(new MouseEvent('click', { detail }));
+    else if (detail > 0 && target instanceof Element && target.matches(OFFER)) {
+      const { x, y } = pointIn(drawing, click);
+      cover.style.cssText = `left:${x}px;top:${y}px`;
+      buttons.prepend(cover);
+    }
+  });
+  container.addEventListener('pointermove', ({ target }) => target === cover || cover.remove(), {
+    signal,
+  });
 }

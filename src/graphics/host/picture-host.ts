@@ -24,7 +24,7 @@ import { createElement, setText } from './dom.ts';
 import { HitTargetButtons, type HitTargetHandlers } from './hit-target-buttons.ts';
 import { showMarkTooltips } from './mark-tooltip.ts';
 import { MessageAim } from './message-aim.ts';
-import { listenForMessageClicks } from './message-clicks.ts';
+import { coverRestingPointer, listenForMessageClicks } from './message-clicks.ts';
 import { findCloseTarget, findZoomOutTarget } from './opening-targets.ts';
 import styles from './picture.module.css';
 import { watchPixelRatio } from './pixel-ratio.ts';
@@ -113,6 +113,7 @@ export class PictureHost<S extends HitTarget> {
     const explainAt = (at: Point) => this.#picture?.explainAt?.(at);
     this.#updateTooltip = showMarkTooltips(container, this.drawing, explainAt, signal);
     markTouchUse(container, this.buttons.root, signal);
+    coverRestingPointer(container, this.drawing, this.buttons.root, signal);
     listenForMessageClicks(container, this.drawing, this.buttons, this.#aim, signal);
     this.drawing.addEventListener('click', (click) => {
       const target = this.#picture && hitTargetAt(this.#picture, click.offsetX, click.offsetY);

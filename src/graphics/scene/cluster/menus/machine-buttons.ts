@@ -15,6 +15,8 @@ export const machineAt = <S extends HitTarget>(targets: readonly S[], at: Point)
  * over the rest of the box.
  */
 export function elementBox(target: HitTarget, targets: readonly HitTarget[]): Rect {
+  // The offer's middle must differ from that of the replica that replaces it (`coverRestingPointer`).
+  if (target.id === 'add:replica') return { ...target, w: target.w - 40 };
   if (!isMachine(target)) return target;
   const { x, y } = center(target);
   const covers = targets.filter(

@@ -8,7 +8,7 @@ import {
 } from '../../../../analysis/cluster-model/replicas/replicas.testkit.ts';
 import { createTerabyteRun } from '../../../../scenario/terabyte-run.ts';
 import { center, contains, encloses, insetRect, overlaps } from '../../drawing/geometry.ts';
-import { hitTargetAt, type PictureSize } from '../../drawing/picture.ts';
+import { type HitTarget, hitTargetAt, type PictureSize } from '../../drawing/picture.ts';
 import { estimateTextWidth } from '../../measure.testkit.ts';
 import { findIllegibleTexts, sceneItems, textBounds } from '../../texts.testkit.ts';
 import { createClusterRenderer } from '../cluster-picture.ts';
@@ -95,6 +95,21 @@ describe.each(['10 GB', '1 TB'] as const)('with 1 to 15 replicas at %s', (volume
         expect(cards.filter((card) => overlaps(card, offer))).toEqual([]);
       }
     });
+
+    // A finger gets no cover.
+    if (size !== PHONE)
+      it('keeps the middle of a new replica away from a mouse that rests on the middle of the offer', () => {
+        const middleOf = (k: number, isIt: (target: HitTarget) => boolean) => {
+          const { hitTargets } = pictures[k]!;
+          return center(elementBox(hitTargets.find(isIt)!, hitTargets));
+        };
+        const covered = range(1, 15).filter((k) => {
+          const offer = middleOf(k - 1, ({ id }) => id === 'add:replica');
+          const replica = middleOf(k, ({ entity }) => entity?.id === `R${k + 1}`);
+          return Math.max(Math.abs(offer.x - replica.x), Math.abs(offer.y - replica.y)) <= 7;
+        });
+        expect(covered).toEqual([]);
+      });
 
     it('leaves the middle of each button to that button', () => {
       for (const picture of pictures) {

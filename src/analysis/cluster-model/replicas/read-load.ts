@@ -3,6 +3,7 @@
 import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
 import type { InstanceView } from '../../../sim/aurora/view/view.ts';
 import { LOAD_GENERATOR_ID } from '../../../sim/aurora/volume/topology.ts';
+import { findReaders, readTargets } from '../../../status/cluster/read-outlook.ts';
 import { isNodeReachable, isReplicaCutOff, isUp } from '../../../status/components/nodes.ts';
 import { formatCount } from '../../../text/format.ts';
 import type { Context } from '../context.ts';
@@ -15,6 +16,11 @@ const MAX_EVENTS = 1_000;
 const MIN_READS_FOR_PERCENT = 100;
 
 const FAILED: Note = { wordings: ['a read failed', 'read failed', 'failed'], tone: 'fail' };
+
+const CANNOT_FETCH: Note = {
+  wordings: ['cannot fetch pages', 'cannot fetch', 'no fetch'],
+  tone: 'warn',
+};
 
 function incidentOf(note: AuroraNote): readonly [instance: string, Note] | null {
   if (note.type === 'read-failed') return [note.instance, FAILED];
@@ -41,7 +47,8 @@ function shareWordings(
   isOnlyTarget: boolean,
 ): Wordings {
   if (isOnlyTarget) return ['gets all reads', 'all reads'];
-  if (total === 0) return ['gets reads'];
+  // A zero would suggest that the driver passes this replica over.
+  if (reads === 0) return ['gets reads', ''];
   if (total < MIN_READS_FOR_PERCENT)
     return [
       `${reads} of ${formatCount(total, 'read')}`,
@@ -65,6 +72,7 @@ export function lagNote({ view, writer, hides }: Context, replica: InstanceView)
 function readsAt(
   instance: InstanceView,
   isOnlyTarget: boolean,
+  canFetch: boolean,
   incident: Note | undefined,
 ): Omit<ReadLoad, 'lag'> {
   const { readShare } = instance;
@@ -72,6 +80,7 @@ function readsAt(
   if (!readShare) return { wire: null, share: null };
   // The driver keeps sending reads to a dead replica until one of them fails.
   if (!isNodeReachable(instance)) return { wire: 'broken', share: null };
+  if (!canFetch) return { wire: 'open', share: CANNOT_FETCH };
   const wordings = shareWordings(readShare, isOnlyTarget);
   return { wire: 'open', share: incident ?? { wordings, tone: 'page' } };
 }
@@ -80,9 +89,16 @@ function readsAt(
 export function createLoadDeriver(context: Context): ((instance: InstanceView) => ReadLoad) | null {
   if (!context.shows('read load')) return null;
   const incidents = recentIncidents(context);
-  const isOnlyTarget = context.view.instances.filter(({ readShare }) => readShare).length === 1;
+  const { view, group } = context;
+  const network = context.inspect((world) => world.network);
+  // A read that goes to a dead replica is retried at a live one.
+  const isOnlyTarget =
+    view.instances.filter(({ readShare }) => readShare).length === 1 ||
+    readTargets(view, network).length === 1;
+  // The cards show a page of this group, and checking every group would slow each frame.
+  const readers = findReaders({ ...view, groups: [group] }, network);
   return (instance) => ({
-    ...readsAt(instance, isOnlyTarget, incidents.get(instance.id)),
+    ...readsAt(instance, isOnlyTarget, readers.includes(instance.id), incidents.get(instance.id)),
     lag: lagNote(context, instance),
   });
 }

@@ -67,7 +67,8 @@ describe('the load of an instance', () => {
   it('is a count of a few reads, and a percentage of many', () => {
     const run = withThree();
     const shares = () => ['R1', 'R2', 'R3'].map((id) => loadOf(run, id).share);
-    expect(shares()).toEqual(Array(3).fill(expect.stringMatching(/^\d of \d reads$/)));
+    expect(shares()).toEqual(Array(3).fill(expect.stringMatching(/^([1-9] of \d|gets) reads$/)));
+    expect(shares()).toContainEqual(expect.stringContaining(' of '));
     run
       .act({
         op: 'workload',
@@ -75,6 +76,26 @@ describe('the load of an instance', () => {
       })
       .after(400_000);
     expect(shares()).toEqual(Array(3).fill(expect.stringMatching(/^[234]\d% of reads$/)));
+  });
+
+  it('is never a zero', () => {
+    const run = addReplicas(openRun(), 14).after(1_000_000);
+    const unread = run.source().view.instances.filter(({ readShare }) => readShare?.reads === 0);
+    expect(unread[0]?.readShare?.total).toBeGreaterThan(0);
+    for (const { id } of unread) expect(loadOf(run, id).share).toBe('gets reads');
+  });
+
+  it('is all reads at the only live replica, before the driver has noticed', () => {
+    const run = withThree().kill('R1').kill('R2');
+    expect(['R1', 'R2'].map((id) => loadOf(run, id).wire)).toEqual(['broken', 'broken']);
+    expect(loadOf(run, 'R3').share).toBe('gets all reads');
+  });
+
+  it('is no share while the instance cannot fetch pages', () => {
+    const run = withThree();
+    for (const id of ['A1', 'A2', 'B1', 'B2', 'C1']) run.kill(id);
+    expect(loadOf(run, 'R3').share).toMatch(/reads$/);
+    expect(loadOf(run.kill('C2'), 'R3').share).toBe('cannot fetch pages');
   });
 
   it('shows a failed read and its retry, and then only the replicas that are left', () => {

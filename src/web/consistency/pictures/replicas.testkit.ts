@@ -1,6 +1,13 @@
 /** Judges the client's wire to each replica, the replica's share and lag, and the offer of another. */
 
-import { getInstance, instanceIds } from '../../../sim/aurora/view/view-actors.ts';
+import { isSegment } from '../../../sim/aurora/cluster/cluster.ts';
+import { engineHasRule } from '../../../sim/aurora/settings/engine-version.ts';
+import {
+  getCurrentWriter,
+  getInstance,
+  instanceIds,
+} from '../../../sim/aurora/view/view-actors.ts';
+import { faultOf } from './engine.testkit.ts';
 import { COLORS, type Fact, type Frame, fact, shapeOf, textOf } from './frame.testkit.ts';
 
 /** The picture may keep a failed read and its retry in view for this long. */
@@ -24,12 +31,34 @@ function trueShares(frame: Frame, id: string): readonly string[] {
       ? targets.includes(id)
       : getInstance(frame.world, id).context.role === 'writer';
   if (!isTarget || !isReachable(frame, id)) return [];
-  if (targets.length < 2) return ['all'];
+  const { network } = frame.world;
+  // A read that a dead replica refuses is retried. With packet loss, it may go to the writer.
+  const live = targets.filter((each) => isReachable(frame, each));
+  const isRetried =
+    engineHasRule(network.cluster.config.engine, 'reads follow the open replicas') &&
+    network.lossPpm === 0;
+  if ((isRetried ? live : targets).length < 2) return ['all'];
   const sent = frame.log.reads.sent.filter((each) => targets.includes(each));
   const own = sent.filter((each) => each === id).length;
-  return sent.length > 0
-    ? [`${own}/${sent.length}`, `${Math.round((100 * own) / sent.length)}%`]
-    : [''];
+  return own > 0 ? [`${own}/${sent.length}`, `${Math.round((100 * own) / sent.length)}%`] : [''];
+}
+
+/** Returns whether an instance can fetch pages, or both answers where it depends on the fault. */
+function canFetch({ world }: Frame, id: string): readonly boolean[] {
+  const faults = world
+    .actorIds()
+    .filter(isSegment)
+    .map((each) => faultOf(world, each));
+  // A large volume's segments become actors only with their first event.
+  if (faults.length === 0) return [true, false];
+  if (faults.every(Boolean)) return [false];
+  const writer = getCurrentWriter(world);
+  const isFenced =
+    writer.state === 'recovering' || writer.context.epoch > getInstance(world, id).context.epoch;
+  const { blocked, lossPpm } = world.network;
+  return faults.some(Boolean) || isFenced || blocked.length > 0 || lossPpm > 0
+    ? [true, false]
+    : [true];
 }
 
 function* judgeShare(frame: Frame, id: string): Iterable<Fact> {
@@ -39,7 +68,9 @@ function* judgeShare(frame: Frame, id: string): Iterable<Fact> {
     yield fact('failed read', id, isRecent(frame, failedUs.get(id)), true);
   else if (text.includes('retr'))
     yield fact('retried read', id, isRecent(frame, retriedUs.get(id)), true);
+  else if (text.includes('fetch')) yield fact('page fetch', id, false, ...canFetch(frame, id));
   else {
+    yield fact('page fetch', id, true, ...canFetch(frame, id));
     const share = text.replace(/^gets |( of)? ?reads?$/g, '').replace(' of ', '/');
     yield fact('read share', id, share, ...trueShares(frame, id));
   }

@@ -52,7 +52,7 @@ const EXPECTED = [
   ...['acks', 'replies', 'nodes up', 'number', 'faults', 'quorum'].map((part) => `hexagon ${part}`),
   ...['node', 'hexagon', 'page', 'step', 'client', 'commit'].map((part) => `opened ${part}`),
   ...['group', 'word', 'acks', 'with quorum', 'without quorum'].map((part) => `card ${part}`),
-  ...['read wire', 'read share', 'failed read', 'retried read'],
+  ...['read wire', 'read share', 'page fetch', 'failed read', 'retried read'],
   ...['replica lag', 'replica count', 'full cluster'],
   ...['line shown', 'line length'],
   ...['columns', 'loss', 'pending', 'durable', 'lit', 'route'].map((part) => `map ${part}`),

@@ -6,6 +6,7 @@ import {
   modelOf,
   openRun,
 } from '../../../../analysis/cluster-model/replicas/replicas.testkit.ts';
+import { addInstanceAct } from '../../../../scenario/acts/click-action.ts';
 import { createTerabyteRun } from '../../../../scenario/terabyte-run.ts';
 import { center, contains, encloses, insetRect, overlaps } from '../../drawing/geometry.ts';
 import { type HitTarget, hitTargetAt, type PictureSize } from '../../drawing/picture.ts';
@@ -20,10 +21,11 @@ const LARGE = { widthPx: 1_488, heightPx: 775 };
 const LAPTOP = { widthPx: 1_167, heightPx: 561 };
 const PHONE = { widthPx: 393, heightPx: 391 };
 
-function draw(model: ClusterModel, size: PictureSize, shownUs = 0) {
+function draw(model: ClusterModel, size: PictureSize, shownUs = 0, isPlaying = false) {
   const picture = createClusterRenderer(estimateTextWidth)(model, clusterViewportIn(size), {
     theme: 'light',
     shownUs,
+    isPlaying,
     rateUs: 500,
     reducedMotion: true,
     hasMenus: true,
@@ -139,6 +141,17 @@ it('gives the share and the lag of each of ten replicas on a laptop, and of all 
   expect(draw(MODELS['10 GB'][14]!, PHONE).description).toMatch(
     /Read replica R12 in AZ A: healthy, (gets reads|\d+ of \d+ reads?), \d\.\d ms behind\./,
   );
+});
+
+it('keeps the label of a new replica off the stopwatch during playback', () => {
+  const model = modelOf(openRun().act(addInstanceAct('C')).after(5_000), {
+    show: ['replica activity', 'read load'],
+    subject: { parts: ['machine:R2'], label: 'a new replica starts' },
+    stopwatch: { fromUs: 0, since: 'since the replica was added' },
+  });
+  const { subject, text } = draw(model, LAPTOP, 1_300_000, true);
+  expect(subject?.label).toBeTruthy();
+  expect(text('elapsed.since')).toMatch(/simulated/);
 });
 
 it.each([2, 3, 4, 9, 12, 15])(

@@ -150,13 +150,15 @@ export class SubjectPainter {
     const isSubject = createSubjectTest(model, ids, actors);
     const isNote = createNoteTest(model);
     const isKept: ItemTest = (item) => !isNote(item) || isSubject(item);
-    const still = (isPlaying ? actors : [...actors, ...front]).filter(isKept);
+    // The stopwatch is redrawn in every frame, but it stays in its place.
+    const fixed = isPlaying ? front.filter(({ of }) => of === 'elapsed') : front;
+    const still = [...actors, ...fixed].filter(isKept);
     const find = createPartFinder(model, isPlaying ? still.filter(isSteady) : still, boxes);
     const parts = new Map(label === '' ? [] : ids.map((id) => [id, find(id)]));
     const traffic = () => trafficObstacles(model, frame.layout, this.#scale, isPlaying);
-    // During playback, the label moves only if its subject does.
+    // During playback, the label moves only if its subject does, or the stopwatch comes or goes.
     const callout = this.#callout(
-      [label, isPlaying ? JSON.stringify(anchorsOf(parts)) : frame],
+      [label, isPlaying ? JSON.stringify([anchorsOf(parts), !model.elapsed]) : frame],
       () => (label ? this.#place(label, parts, [...ground, ...still], isSubject, traffic()) : null),
     );
     const shown = { parts, label: callout?.box ?? null };

@@ -32,11 +32,9 @@ function trueShares(frame: Frame, id: string): readonly string[] {
       : getInstance(frame.world, id).context.role === 'writer';
   if (!isTarget || !isReachable(frame, id)) return [];
   const { network } = frame.world;
-  // A read that a dead replica refuses is retried. With packet loss, it may go to the writer.
+  // A read that a dead replica refuses is retried.
   const live = targets.filter((each) => isReachable(frame, each));
-  const isRetried =
-    engineHasRule(network.cluster.config.engine, 'reads follow the open replicas') &&
-    network.lossPpm === 0;
+  const isRetried = engineHasRule(network.cluster.config.engine, 'reads follow the open replicas');
   if ((isRetried ? live : targets).length < 2) return ['all'];
   const sent = frame.log.reads.sent.filter((each) => targets.includes(each));
   const own = sent.filter((each) => each === id).length;

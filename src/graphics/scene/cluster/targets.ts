@@ -77,9 +77,10 @@ function zoneTargets(zone: ZoneModel, place: ZonePlace): readonly ClusterTarget[
 const offerTargets = (offer: ClusterModel['replicaOffer'], { zones }: ClusterLayout) =>
   zones.flatMap(({ az, replicaSlot }): ClusterTarget | [] => {
     const name = `Add a replica in Availability Zone ${az}`;
-    return offer && replicaSlot
-      ? { id: 'add:replica', name, entity: null, action: offer.action, ...replicaSlot }
-      : [];
+    if (!offer || !replicaSlot) return [];
+    // The slot is in its zone's last row, so a low button can extend into the margin below.
+    const h = Math.max(replicaSlot.h, Math.min(TOUCH_PX, replicaSlot.h + 8));
+    return { id: 'add:replica', name, entity: null, action: offer.action, ...replicaSlot, h };
   });
 
 /** An opened machine's own button is its header, so that the arrow keys can reach what is inside. */

@@ -10,7 +10,7 @@ import {
   MIN_ROW_PX,
   minGridPx,
   placeChip,
-  SLOT,
+  slotHeightPx,
 } from './replica-grid.ts';
 import type { ClusterShape, Frame, InstancePlace, ZonePlace, ZoneShape } from './types.ts';
 import { withContents } from './value-page.ts';
@@ -150,7 +150,7 @@ export function minInstancesPx({ instances }: ZoneShape, shape: ClusterShape, fr
 function gridPx(count: number, hasSlot: boolean, isOpened: boolean, area: Rect, frame: Frame) {
   if (isOpened) return Math.min(count * 34, Math.max(MIN_ROW_PX + GAP_PX, area.h * 0.42));
   const { usual, min } = writerPx(frame);
-  const wantedPx = count * USUAL_REPLICA_PX + (hasSlot ? SLOT.h + GAP_PX : 0);
+  const wantedPx = count * USUAL_REPLICA_PX + (hasSlot ? slotHeightPx(count, frame) : 0);
   const neededPx = minGridPx(count, hasSlot, area.w - frame.lanePx, frame);
   const maxPx = Math.max(MIN_ROW_PX + GAP_PX, area.h - min);
   return Math.min(maxPx, Math.max(neededPx, Math.min(wantedPx, area.h - usual)));

@@ -10,7 +10,11 @@ const MAX_ROW_PX = 100;
 /** A phone's card holds at least an ID. Any other also holds the page and the menu. */
 const MIN_CELL_PX = { narrow: 34, wide: 100 };
 /** Beside or under replicas, the button takes little, so that they have space for their pages. */
-export const SLOT = { minW: 70, h: 24 };
+const SLOT = { minW: 70, h: 24, touchH: 44 };
+
+/** Returns the height that the button wants, with its gap. Without replicas, a phone's fits a finger. */
+export const slotHeightPx = (count: number, { isNarrow }: Frame): number =>
+  (isNarrow && count === 0 ? SLOT.touchH : SLOT.h) + GAP_PX;
 
 const fitCount = (px: number, minPx: number): number =>
   Math.floor((px + GAP_PX) / (minPx + GAP_PX));
@@ -48,7 +52,8 @@ export function layoutGrid(
   if (wantsSlot && count > 0 && shown < 1) return layoutGrid(count, false, area, frame);
   const cardRows = Math.ceil(shown / columns);
   const totalPx = area.h + GAP_PX;
-  const slotPx = rows > cardRows ? Math.min(SLOT.h + GAP_PX, Math.floor(totalPx / rows)) : 0;
+  const slotPx =
+    rows > cardRows ? Math.min(slotHeightPx(count, frame), Math.floor(totalPx / rows)) : 0;
   const w = Math.floor((area.w + GAP_PX) / columns);
   const h = Math.min(MAX_ROW_PX, Math.floor((totalPx - slotPx) / Math.max(1, cardRows)));
   const cellAt = (k: number): Rect =>

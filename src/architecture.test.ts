@@ -225,8 +225,12 @@ const layers: Readonly<Record<string, Layer>> = {
     files: ['sim/mysql/blocks.ts', 'sim/mysql/disk-traffic.ts'],
   },
   'analysis/cluster-model': {
-    // The tiles mark the groups that the diagnosis finds without a quorum.
-    files: ['status/cluster/group-copies.ts', 'status/cluster/critical-nodes.ts'],
+    // The tiles mark the groups that the diagnosis finds without a quorum, and the cards its readers.
+    files: [
+      'status/cluster/group-copies.ts',
+      'status/cluster/critical-nodes.ts',
+      'status/cluster/read-outlook.ts',
+    ],
     imports: [
       ...subjects,
       'scenario',

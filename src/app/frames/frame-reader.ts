@@ -11,7 +11,8 @@ import type { LabelDensity } from '../../graphics/scene/drawing/labels.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { TxnId } from '../../sim/database/ids.ts';
 import type { Micros } from '../../sim/engine/time.ts';
-import { focusedGroup, statusGroupId } from '../../status/cluster/status-group.ts';
+import { statusGroupId } from '../../status/cluster/status-group.ts';
+import { lastWrittenGroupId } from '../../status/components/groups.ts';
 import { MAX_FOLLOW_RATE_US } from '../browser/group-focus.ts';
 import { groupOfOwn, type OwnStatement, OwnStatementReader } from '../own-statement/reader.ts';
 import type { RunPlayer } from '../run/run-player.ts';
@@ -106,7 +107,8 @@ export class FrameReader {
     own: OwnStatement | null,
   ): ClusterSource {
     const focus = focusGroup ?? groupOfOwn(view, own) ?? statusGroupId(view);
-    const group = focusedGroup(view, focus) ?? view.groups[0];
+    const group =
+      view.groups[focus === 'all' ? (lastWrittenGroupId(view) ?? 0) : focus] ?? view.groups[0];
     if (!group) throw new Error('The volume has no protection group.');
     return {
       view,

@@ -1,5 +1,5 @@
 /** Chooses the protection group that the status describes, so that pictures can show the same one. */
-import type { ClusterView, GroupView } from '../../sim/aurora/view/view.ts';
+import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import { findLeastHealthyGroup, lastWrittenGroupId } from '../components/groups.ts';
 import { classifyWriter } from './classify.ts';
@@ -75,7 +75,3 @@ export function troubledGroupId(view: ClusterView): GroupId | null {
 /** Returns the group to show unless the user has chosen one. */
 export const statusGroupId = (view: ClusterView): GroupId =>
   troubledGroupId(view) ?? lastWrittenGroupId(view) ?? 0;
-
-/** Returns the group that the user has chosen or, for `all`, the one with the latest record. */
-export const focusedGroup = (view: ClusterView, focus: GroupId | 'all'): GroupView | null =>
-  view.groups[focus === 'all' ? (lastWrittenGroupId(view) ?? 0) : focus] ?? null;

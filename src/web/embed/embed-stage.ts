@@ -1,6 +1,6 @@
 import type { PlayerHandle } from '../../app/player/create-player.ts';
 import type { EntityRef } from '../../app/store/app-store.ts';
-import { parseOpened } from '../../app/store/opened-text.ts';
+import { parseOpened } from '../../app/store/parse-opened.ts';
 import { browserUrl } from '../../app/url/browser-url.ts';
 import type { RunRoute } from '../../app/url/route.ts';
 import { createElement } from '../../graphics/host/dom.ts';

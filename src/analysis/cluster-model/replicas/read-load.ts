@@ -1,9 +1,9 @@
 /** Derives where the workload's reads go, and how far each replica is behind the writer. */
 
 import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
-import { engineHasRule } from '../../../sim/aurora/settings/engine-version.ts';
 import type { InstanceView } from '../../../sim/aurora/view/view.ts';
 import { LOAD_GENERATOR_ID } from '../../../sim/aurora/volume/topology.ts';
+import { findReaders, readTargets } from '../../../status/cluster/read-outlook.ts';
 import { isNodeReachable, isReplicaCutOff, isUp } from '../../../status/components/nodes.ts';
 import { formatCount } from '../../../text/format.ts';
 import type { Context } from '../context.ts';
@@ -90,16 +90,15 @@ export function createLoadDeriver(context: Context): ((instance: InstanceView) =
   if (!context.shows('read load')) return null;
   const incidents = recentIncidents(context);
   const { view, group } = context;
-  const { engine } = context.inspect(({ network }) => network.cluster.config);
-  const listed = view.instances.filter(({ readShare }) => readShare);
+  const network = context.inspect((world) => world.network);
   // A read that goes to a dead replica is retried at a live one.
-  const isRetried = engineHasRule(engine, 'reads follow the open replicas');
-  const isOnlyTarget = (isRetried ? listed.filter(isNodeReachable) : listed).length === 1;
-  const canFetch = view.hosts.some(
-    (node) => isNodeReachable(node) && group.segments.some(({ host }) => host === node.id),
-  );
+  const isOnlyTarget =
+    view.instances.filter(({ readShare }) => readShare).length === 1 ||
+    readTargets(view, network).length === 1;
+  // The cards show a page of this group, and checking every group would slow each frame.
+  const readers = findReaders({ ...view, groups: [group] }, network);
   return (instance) => ({
-    ...readsAt(instance, isOnlyTarget, canFetch, incidents.get(instance.id)),
+    ...readsAt(instance, isOnlyTarget, readers.includes(instance.id), incidents.get(instance.id)),
     lag: lagNote(context, instance),
   });
 }

@@ -32,9 +32,11 @@ function trueShares(frame: Frame, id: string): readonly string[] {
       : getInstance(frame.world, id).context.role === 'writer';
   if (!isTarget || !isReachable(frame, id)) return [];
   const { network } = frame.world;
-  // A read that a dead replica refuses is retried.
+  // A read that a dead replica refuses is retried. With packet loss, it may go to the writer.
   const live = targets.filter((each) => isReachable(frame, each));
-  const isRetried = engineHasRule(network.cluster.config.engine, 'reads follow the open replicas');
+  const isRetried =
+    engineHasRule(network.cluster.config.engine, 'reads follow the open replicas') &&
+    network.lossPpm === 0;
   if ((isRetried ? live : targets).length < 2) return ['all'];
   const sent = frame.log.reads.sent.filter((each) => targets.includes(each));
   const own = sent.filter((each) => each === id).length;

@@ -4,7 +4,7 @@ import { accountFeedOf } from '../../../app/account/account-feed.ts';
 import { summaryOf } from '../../../app/account/replay/summary-choice.ts';
 import type { PlayerHandle } from '../../../app/player/create-player.ts';
 import { isAfterActs } from '../../../app/run/opened-after-acts.ts';
-import { parseOpened } from '../../../app/store/opened-text.ts';
+import { parseOpened } from '../../../app/store/parse-opened.ts';
 import { parseRoute, type RunRoute } from '../../../app/url/route.ts';
 import { liveScreen } from '../../sandbox/live-screen.ts';
 import { keepsLiveCaption } from '../../sandbox/replay/account-screens.ts';

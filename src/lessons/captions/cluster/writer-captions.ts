@@ -13,7 +13,7 @@ import {
   nodeStatus,
   runningReplicas,
 } from '../../../status/components/nodes.ts';
-import { capitalize, spellCount } from '../../../text/format.ts';
+import { capitalize, plural, spellCount } from '../../../text/format.ts';
 import { partsOf } from '../../../text/subject.ts';
 import { TAKEOVER, WRITER_DOWN } from '../library/failover.ts';
 import { nameAll } from '../library/repair.ts';
@@ -214,7 +214,7 @@ export function replicaCaption(
         : `${id} is ${label}. ${found.text}`,
     detail: isWriter
       ? `Writes continue, ${failover}.`
-      : `${capitalize(found.name)} copied no data: every replica reads the same ${nameStorage(view)}. Writes continue.`,
+      : `${plural(readers.length, found.name, 'They')} copied no data: every replica reads the same ${nameStorage(view)}. Writes continue.`,
     claim: { ...away.claim, ...claimStates(alike), readers },
     subject: pointAt(
       `reads go to ${found.name}`,

@@ -156,7 +156,7 @@ it('leaves the main button to the write while the typed word is not written', as
 
 it.each<[Script, string]>([
   [[kill('R1')], 'R1 is down. The writer answers its reads.'],
-  [[...TWO_MORE, kill('R1')], 'R1 is down. R2 and R3 answer its reads. R2 and R3 copied no data'],
+  [[...TWO_MORE, kill('R1')], 'R1 is down. R2 and R3 answer its reads. They copied no data'],
   [[...TWO_MORE, kill('C1'), kill('R1'), seconds(2)], 'R1 is down. R2 and R3 answer its reads.'],
   [
     [...TWO_MORE, kill('R1'), kill('R2'), kill('R3')],

@@ -66,7 +66,7 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
   links: [
     ...['app/url/tour-route.ts', 'app/tours/tour-player.ts', 'web/tours'],
     'app/console/console-api.ts',
-    'app/run/current-engine.ts',
+    ...['app/run/current-engine.ts', 'app/store/parse-opened.ts'],
     'analysis/fleet/fleet-scales.ts',
     'app/selectors/background-checker.ts',
     'scenario/files/reach.ts',

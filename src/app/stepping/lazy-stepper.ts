@@ -26,6 +26,7 @@ export class LazyStepper {
   readonly #changes = new Emitter();
   readonly subscribe = this.#changes.subscribe;
   #stepper: Stepper | null = null;
+  #hasCreated = false;
   #pendingDrops = 0;
   /** How far the run had played when the user went back to an earlier write. */
   #live: { readonly run: Run; readonly at: Position; readonly selection: string | null } | null =
@@ -51,7 +52,9 @@ export class LazyStepper {
 
   /** The stepper, or null until its code has loaded. */
   get loaded(): Stepper | null {
-    if (this.#stepper || !LoadedStepper) return this.#stepper;
+    if (this.#hasCreated || !LoadedStepper) return this.#stepper;
+    // The new stepper sets the word, whose subscribers come back here and must not create another.
+    this.#hasCreated = true;
     this.#stepper = new LoadedStepper(this.#player, this.#selection, this.#word, () =>
       this.leave(true),
     );

@@ -12,7 +12,7 @@ export function failedReadPhase({ view, diagnosis, aftermath }: SandboxState): P
   if (aftermath?.act.op !== 'crash' || aftermath.hasLaterRequest) return null;
   const { target } = aftermath.act;
   const replica = findInstanceView(view, target);
-  if (replica?.role !== 'replica' || !replica.readShare) return null;
+  if (target === aftermath.writer || !replica?.readShare) return null;
   if (blocksWrites(diagnosis) || diagnosis.workloadReaders.length === 0) return null;
   return {
     key: `${target} unnoticed`,

@@ -86,6 +86,14 @@ export interface WriteBars {
   readonly isRace: boolean;
 }
 
+/** What a real SELECT of the followed row returned on a replica. */
+export interface ReplicaAnswer {
+  /** Undefined if the replica could not answer. */
+  readonly value: RowValue | undefined;
+  /** True if its source had already committed a newer value. */
+  readonly isStale: boolean;
+}
+
 export interface TwoClustersModel {
   readonly aurora: ClusterModel;
   readonly mysql: MysqlModel;
@@ -97,4 +105,9 @@ export interface TwoClustersModel {
   readonly bars: WriteBars | null;
   /** The lines that take the bars' place during and after a failover. */
   readonly caveat: readonly Wordings[] | null;
+  readonly answers?: Partial<Record<Side, ReplicaAnswer>> | undefined;
+  /** The raced word, which is marked in the queue of MySQL's replica. */
+  readonly word?: string | undefined;
+  /** Set if the caption is about the replicas. A phone then shows both replicas instead of one whole side. */
+  readonly focus?: 'replicas' | undefined;
 }

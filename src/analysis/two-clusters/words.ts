@@ -6,7 +6,9 @@ import { quoteWord } from '../../text/word.ts';
 import type { Note } from '../cluster-model/model.ts';
 import type { WriteLifecycle } from '../requests/write/write-lifecycle.ts';
 import { writeOutcome } from '../requests/write/write-outcome.ts';
+import { type BothCaption, caption, disksInUse } from './caption.ts';
 import type { MysqlModel, Side } from './model.ts';
+import { aftermathCaption, type OutageFacts, stoppedCaption } from './outage-words.ts';
 import { justAfter, type WordRace } from './race.ts';
 
 export interface RaceMoment extends WordRace {
@@ -14,45 +16,20 @@ export interface RaceMoment extends WordRace {
   readonly write: WriteLifecycle;
 }
 
-export interface BothFacts {
+export interface BothFacts extends OutageFacts {
   readonly nowUs: Micros;
-  readonly mysql: MysqlModel;
   /** True while MySQL's simulation has yet to reach the playhead. */
   readonly isBehind: boolean;
-  readonly isAuroraStopped: boolean;
   /** True if every write of the workload, which both sides get, ends in an error. */
   readonly isWorkloadFailing?: boolean;
-  /** A clause that says what holds up Aurora's writes. */
-  readonly auroraCause: string | undefined;
   /** True if the latest action was a fault without a counterpart. */
   readonly isAuroraOnly: boolean;
-  /** True if the user has acted since MySQL's latest recovery. */
-  readonly hasOtherAnswer: boolean;
   /** When MySQL's latest recovery ended, or -1. */
   readonly recoveredUs: Micros;
-  /** True if that recovery made the standby the primary. */
-  readonly hasTakenOver: boolean;
-  readonly willTakeOver: boolean;
-  readonly hasSameFaults: boolean;
   readonly race: RaceMoment | null;
 }
 
-export interface BothCaption {
-  readonly id: string;
-  readonly headline: string;
-  readonly detail: string;
-  /** False if the answer to the user's latest action matters more. */
-  readonly isNews: boolean;
-}
-
 const formatWait = (us: Micros): string => (us < 100_000 ? formatUsAsMs(us) : formatSpan(us));
-const caption = (id: string, headline: string, detail: string, isNews = true): BothCaption => ({
-  isNews,
-  id: `compare.${id}`,
-  headline,
-  detail,
-});
-
 /** How long the client waited for its commit, or why it has none. */
 type Answer = Micros | 'waiting' | 'unconfirmed';
 
@@ -97,51 +74,10 @@ export function resultsOf({
   };
 }
 
-const disksInUse = ({ zones }: MysqlModel) =>
-  zones.flatMap(({ disks, isStale }) => (isStale ? [] : disks));
-
 const describeShortChain = ({ zones, primaryAz }: MysqlModel): string | null =>
   zones.some(({ isStale }) => isStale)
     ? `MySQL now has no standby, so its chain ends in zone ${primaryAz}.`
     : null;
-
-function whyMysqlStopped(mysql: MysqlModel): string {
-  const primary = mysql.zones.find(({ az }) => az === mysql.primaryAz);
-  if (primary?.server.health === 'down') return 'MySQL’s primary is down.';
-  if (mysql.zones.some(({ isDown, isStale }) => isDown && !isStale))
-    return 'MySQL waits for its standby’s zone, which is down.';
-  const disk = disksInUse(mysql).find(({ health }) => health === 'down');
-  if (disk) return `MySQL waits for every disk, and ${disk.names.at(-1)} is down.`;
-  return mysql.isOpen
-    ? 'MySQL’s writes must pass through its standby, which is down.'
-    : 'MySQL opens only once its instances agree on a primary, and that has replayed its log.';
-}
-
-function stoppedCaption({
-  mysql,
-  isAuroraStopped,
-  auroraCause,
-  hasSameFaults,
-  willTakeOver,
-}: BothFacts): BothCaption {
-  const why = [
-    isAuroraStopped && auroraCause && `On Aurora, ${auroraCause}.`,
-    mysql.isStopped && whyMysqlStopped(mysql),
-    willTakeOver && 'Its standby takes over after a timeout.',
-  ]
-    .filter(Boolean)
-    .join(' ');
-  if (isAuroraStopped && mysql.isStopped)
-    return caption('both-stopped', 'Writes have stopped on both systems.', why);
-  const [stopped, other] = mysql.isStopped ? ['MySQL', 'Aurora'] : ['Aurora', 'MySQL'];
-  return caption(
-    `${stopped.toLowerCase()}-stopped`,
-    `Writes have stopped on ${stopped}, but continue on ${other}.`,
-    hasSameFaults
-      ? why
-      : 'The two systems got different faults, so this outage does not compare them.',
-  );
-}
 
 function chainCaption({ mysql, nowUs }: BothFacts, race: RaceMoment, aurora: Answer): BothCaption {
   const hop = race.mysql.hops.findLast(
@@ -287,19 +223,5 @@ export function captionOf(facts: BothFacts): BothCaption {
       'Its chain has no way around a disk.',
       false,
     );
-  if (mysql.replayed !== null)
-    return caption(
-      'recovered',
-      `${facts.hasTakenOver ? 'MySQL’s standby took over' : 'MySQL restarted'}, and replayed ${formatCount(mysql.replayed, 'redo record')}.`,
-      'Under load it has more to replay. Aurora’s writer has none: storage applies the redo.',
-      !facts.hasOtherAnswer,
-    );
-  if (mysql.zones.some(({ isStale }) => isStale))
-    return caption(
-      'alone',
-      'MySQL goes on without its standby.',
-      `A shorter chain makes it faster than before. But only zone ${mysql.primaryAz} now gets its writes.`,
-      !facts.hasOtherAnswer,
-    );
-  return steadyCaption(mysql);
+  return aftermathCaption(facts) ?? steadyCaption(mysql);
 }

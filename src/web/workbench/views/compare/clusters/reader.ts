@@ -9,12 +9,12 @@ import {
   deriveAuroraHalf,
 } from '../../../../../analysis/two-clusters/aurora-half.ts';
 import { commitBars, raceBars } from '../../../../../analysis/two-clusters/bars.ts';
+import type { BothCaption } from '../../../../../analysis/two-clusters/caption.ts';
 import type { Side, TwoClustersModel } from '../../../../../analysis/two-clusters/model.ts';
 import type { Resumption } from '../../../../../analysis/two-clusters/mysql-course.ts';
 import { deriveMysqlModel } from '../../../../../analysis/two-clusters/mysql-model.ts';
 import { isRaceShown } from '../../../../../analysis/two-clusters/race.ts';
 import {
-  type BothCaption,
   type BothFacts,
   captionOf,
   type RaceMoment,

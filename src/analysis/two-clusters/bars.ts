@@ -1,7 +1,7 @@
 /** Lists what one write waits for on each database. */
 import { locateActor, MIRROR_IDS } from '../../sim/mysql/topology.ts';
-import { quoteWord } from '../../text/word.ts';
 import type { ComparedTransaction } from '../compare/comparison-moment.ts';
+import { nameWrite } from './caption.ts';
 import type { BarSpan, WriteBars } from './model.ts';
 import type { WordHop } from './mysql-course.ts';
 import type { RaceMoment } from './words.ts';
@@ -33,7 +33,7 @@ export function raceBars({ word, fromUs, aurora, mysql, write }: RaceMoment): Wr
   const hopsOf = (block: WordHop['block']) => mysql.hops.filter((each) => each.block === block);
   const trip = sent && durable ? [{ fromUs: sent.timeUs, toUs: durable.timeUs }] : [];
   return {
-    title: quoteWord(word),
+    title: nameWrite(word),
     fromUs,
     isRace: true,
     rows: {

@@ -1,4 +1,6 @@
 /** What all captions of the two clusters have in common. */
+import { quoteWord } from '../../text/word.ts';
+import type { RowValue } from '../requests/row/row-value.ts';
 import type { MysqlModel } from './model.ts';
 
 export interface BothCaption {
@@ -20,6 +22,10 @@ export const caption = (
   headline,
   detail,
 });
+
+/** Names a raced write by the value that it gives its row. */
+export const nameWrite = (word: RowValue): string =>
+  word === null ? 'the DELETE' : quoteWord(word);
 
 export const disksInUse = ({ zones }: MysqlModel) =>
   zones.flatMap(({ disks, isStale }) => (isStale ? [] : disks));

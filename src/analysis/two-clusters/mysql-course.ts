@@ -1,5 +1,4 @@
 /** Looks ahead on copies of MySQL's simulation. */
-import type { WrittenWord } from '../../scenario/acts/written-words.ts';
 import { clientOfSession } from '../../sim/database/statements/connections.ts';
 import { type Micros, millis } from '../../sim/engine/time.ts';
 import type { BaselineEvent } from '../../sim/mysql/baseline-event.ts';
@@ -10,6 +9,7 @@ import type { RowAddress } from '../requests/row/row-value.ts';
 import { eventsWithin } from './events-within.ts';
 import type { MysqlFlight } from './model.ts';
 import { instanceIn, locateOnMysql, primaryZone, valueInBlock } from './mysql-row.ts';
+import type { RacedWrite } from './raced-write.ts';
 
 const MAX_EVENTS = 100_000;
 
@@ -23,7 +23,10 @@ export interface MysqlCourse {
   readonly hops: readonly WordHop[];
   /** The client's final answer. A write without a confirmation may still survive. */
   readonly reply: { readonly atUs: Micros; readonly isCommitted: boolean } | null;
-  /** When the word's page is on every disk in use, or a recovery has settled the word's fate. */
+  /**
+   * When the word's page is on every disk in use, or a recovery has settled the word's fate. A
+   * typed statement is followed only to its commit.
+   */
   readonly endUs: Micros | null;
 }
 
@@ -32,15 +35,16 @@ class WordFollower implements MysqlCourse {
   reply: MysqlCourse['reply'] = null;
   endUs: Micros | null = null;
   readonly #world: BaselineKernel;
-  readonly #word: WrittenWord;
+  readonly #word: RacedWrite;
   readonly #row: RowAddress;
   /** The same object goes along the whole chain. */
   readonly #blocks = new Set<VolumeBlock>();
   /** The kinds of those blocks, by the primary's ID for each write. */
   readonly #writes = new Map<number, VolumeBlock['kind']>();
+  #isSubmitted = false;
   #isSent = false;
 
-  constructor(world: BaselineKernel, word: WrittenWord, row: RowAddress) {
+  constructor(world: BaselineKernel, word: RacedWrite, row: RowAddress) {
     this.#world = world;
     this.#word = word;
     this.#row = row;
@@ -48,7 +52,7 @@ class WordFollower implements MysqlCourse {
 
   read(event: BaselineEvent): void {
     if (!this.reply) this.#readClient(event);
-    if (!this.#isSent) return;
+    if (!this.#isSent && !this.reply) return;
     for (const envelope of event.sent) this.#readSent(envelope);
     const isSettled = event.notes.some((note) =>
       note.type === 'write-done'
@@ -57,19 +61,21 @@ class WordFollower implements MysqlCourse {
     );
     // An UPDATE that changes nothing, or that never ran, has no page to wait for.
     const hasNoPage = this.reply && this.hops.length === 0;
-    if (isSettled || (hasNoPage && !buildBaselineView(this.#world).isStopped))
+    const isDone = this.#word.isTyped && this.reply?.isCommitted;
+    if (isSettled || isDone || (hasNoPage && !buildBaselineView(this.#world).isStopped))
       this.endUs = event.timeUs;
   }
 
   #primary = () => instanceIn(this.#world, primaryZone(this.#world));
 
   #readClient({ envelope, timeUs }: BaselineEvent): void {
-    const { session, statement } = this.#word;
+    const { session, commit } = this.#word;
     const client = envelope.to === clientOfSession(session) && this.#world.actor(envelope.to);
     if (!client) return;
     const { current, queue } = client.context as MysqlClient;
-    if (current?.statement === statement) this.#isSent = true;
-    else if (this.#isSent && !queue.some((each) => each.statement === statement))
+    this.#isSent ||= current?.statement === commit;
+    if ([current, ...queue].some((each) => each?.statement === commit)) this.#isSubmitted = true;
+    else if (this.#isSubmitted)
       this.reply = {
         atUs: timeUs,
         isCommitted: envelope.type === 'REPLY' && !envelope.message.problem,
@@ -125,7 +131,7 @@ function findOutageEndUs(fork: BaselineKernel, openUs: Micros): Micros {
 /** `fork` must stand before the word's UPDATE. */
 export function followWordOnMysql(
   fork: BaselineKernel,
-  word: WrittenWord,
+  word: RacedWrite,
   row: RowAddress,
 ): MysqlCourse {
   const follower = new WordFollower(fork, word, row);

@@ -1,5 +1,4 @@
 /** The reader's word on both databases. It follows from the run, so a link needs no state for it. */
-import type { WrittenWord } from '../../scenario/acts/written-words.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { World } from '../../sim/aurora/view/view-actors.ts';
 import { type Micros, millis } from '../../sim/engine/time.ts';
@@ -9,10 +8,12 @@ import {
   isCoalescingFinished,
   startCoalescing,
 } from '../requests/row/coalescing.ts';
+import type { RowValue } from '../requests/row/row-value.ts';
 import { followWrite, startWrite, type WriteLifecycle } from '../requests/write/write-lifecycle.ts';
 import { writeOutcome } from '../requests/write/write-outcome.ts';
 import { eventsWithin } from './events-within.ts';
 import type { MysqlCourse, WordHop } from './mysql-course.ts';
+import type { RacedWrite } from './raced-write.ts';
 
 /** This covers a small volume's failover, and keeps a click responsive in a large one. */
 const MAX_EVENTS = 30_000;
@@ -31,7 +32,8 @@ export interface AuroraCourse {
 }
 
 export interface WordRace {
-  readonly word: string;
+  readonly word: RowValue;
+  readonly isTyped: boolean;
   readonly fromUs: Micros;
   readonly aurora: AuroraCourse;
   readonly mysql: MysqlCourse;
@@ -49,28 +51,26 @@ function findPageUs(fork: World, start: Coalescing | null): Micros | null {
   return null;
 }
 
-const delivers = ({ envelope }: AuroraEvent, { statement }: WrittenWord): boolean =>
+const delivers = ({ envelope }: AuroraEvent, { statement }: RacedWrite): boolean =>
   envelope.type === 'QUERY' && envelope.message.statement === statement;
 
 /** `fork` must stand before the word's UPDATE. */
-export function followWordOnAurora(fork: World, word: WrittenWord): AuroraCourse {
+export function followWordOnAurora(fork: World, word: RacedWrite): AuroraCourse {
   let write: WriteLifecycle | null = null;
   for (const event of eventsWithin(fork, word.update.at.timeUs, MAX_EVENTS)) {
     if (write) write = followWrite(write, event);
     else if (delivers(event, word)) write = startWrite(event);
     const outcome = write && writeOutcome(write);
     if (!outcome) continue;
-    const page = outcome === 'committed' ? startCoalescing(event, write, null) : null;
+    const page =
+      outcome === 'committed' && !word.isTyped ? startCoalescing(event, write, null) : null;
     return { write, outcomeUs: event.timeUs, pageUs: findPageUs(fork, page) };
   }
   return { write, outcomeUs: null, pageUs: null };
 }
 
-export function createRace(
-  { word, update }: WrittenWord,
-  aurora: AuroraCourse,
-  mysql: MysqlCourse,
-): WordRace {
+/** The stops that explain MySQL's chain, and how each side gets its page. */
+function chainStops(aurora: AuroraCourse, mysql: MysqlCourse) {
   /** Returns the middle of a block's hop, or of its last hop if the chain is shorter. */
   const during = (block: WordHop['block'], step: number): Micros | undefined => {
     const hop = mysql.hops
@@ -79,18 +79,28 @@ export function createRace(
       .at(-1);
     return hop && Math.round((hop.fromUs + hop.toUs) / 2);
   };
-  const times = [
-    aurora.write?.stages[0]?.timeUs,
-    aurora.outcomeUs,
+  return [
     during('redo', 4),
     during('binlog', 2),
-    ...(mysql.reply?.isCommitted ? [justAfter(mysql.reply.atUs), during('page', 2)] : []),
-    mysql.endUs && justAfter(mysql.endUs),
+    mysql.reply?.isCommitted ? during('page', 2) : null,
     // While MySQL has yet to commit, a page would be beside the point.
     mysql.reply?.isCommitted && (aurora.pageUs ?? 0) > mysql.reply.atUs ? aurora.pageUs : null,
   ];
+}
+
+export function createRace(
+  { word, fromUs, isTyped }: RacedWrite,
+  aurora: AuroraCourse,
+  mysql: MysqlCourse,
+): WordRace {
+  const times = [
+    aurora.outcomeUs,
+    mysql.reply?.isCommitted ? justAfter(mysql.reply.atUs) : null,
+    mysql.endUs && justAfter(mysql.endUs),
+    ...(isTyped ? [] : [aurora.write?.stages[0]?.timeUs, ...chainStops(aurora, mysql)]),
+  ];
   const stops = [...new Set(times.flatMap((us) => us ?? []))].sort((a, b) => a - b);
-  return { word, fromUs: update.at.timeUs, aurora, mysql, stops };
+  return { word, isTyped, fromUs, aurora, mysql, stops };
 }
 
 /** The pages follow much later than the commits, and in between the picture returns to the workload. */

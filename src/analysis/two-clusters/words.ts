@@ -2,11 +2,10 @@
 import { type Micros, seconds } from '../../sim/engine/time.ts';
 import { formatCount, formatUsAsMs, spellNumber } from '../../text/format.ts';
 import { formatSpan } from '../../text/span.ts';
-import { quoteWord } from '../../text/word.ts';
 import type { Note } from '../cluster-model/model.ts';
 import type { WriteLifecycle } from '../requests/write/write-lifecycle.ts';
 import { writeOutcome } from '../requests/write/write-outcome.ts';
-import { type BothCaption, caption, disksInUse } from './caption.ts';
+import { type BothCaption, caption, disksInUse, nameWrite } from './caption.ts';
 import type { MysqlModel, Side } from './model.ts';
 import { aftermathCaption, type OutageFacts, stoppedCaption } from './outage-words.ts';
 import { justAfter, type WordRace } from './race.ts';
@@ -88,7 +87,7 @@ function chainCaption({ mysql, nowUs }: BothFacts, race: RaceMoment, aurora: Ans
   if (aurora === 'waiting' && count === 0)
     return caption(
       'sent',
-      `Both databases get ${quoteWord(race.word)}.`,
+      `Both databases get ${nameWrite(race.word)}.`,
       'To commit, each must have the row’s page in memory, change it, and make its log durable.',
     );
   const first = typeof aurora === 'number' ? 'Aurora has committed. ' : '';
@@ -138,8 +137,8 @@ function survivalCaption(
   return caption(
     'survival',
     isOnAurora !== null
-      ? `Aurora ${verb(isOnAurora)} ${quoteWord(word)}. MySQL ${verb(isOnMysql)} it.`
-      : `MySQL ${verb(isOnMysql)} ${quoteWord(word)}.`,
+      ? `Aurora ${verb(isOnAurora)} ${nameWrite(word)}. MySQL ${verb(isOnMysql)} it.`
+      : `MySQL ${verb(isOnMysql)} ${nameWrite(word)}.`,
     only
       ? `${takeover}${client} confirmation, so either result was possible.`
       : `${takeover}Both had committed it. MySQL replayed ${formatCount(mysql.replayed ?? 0, 'redo record')}.`,

@@ -28,6 +28,7 @@ export async function openTwoClusters(run = createHomeRun()) {
     });
   const actionOf = (id: string) => draw().hitTargets.find((each) => each.id === id)?.action;
   return {
+    app,
     player,
     mirrored,
     read,

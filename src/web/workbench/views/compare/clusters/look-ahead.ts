@@ -11,12 +11,12 @@ import {
   followWordOnAurora,
   type WordRace,
 } from '../../../../../analysis/two-clusters/race.ts';
+import type { RacedWrite } from '../../../../../analysis/two-clusters/raced-write.ts';
 import {
   hasSameScenarioAndSeed,
   positionOfDivergence,
 } from '../../../../../app/run/run-history.ts';
 import type { RunPlayer } from '../../../../../app/run/run-player.ts';
-import type { WrittenWord } from '../../../../../scenario/acts/written-words.ts';
 import { comparedInterventions } from '../../../../../scenario/comparison/fair-faults.ts';
 import type { MysqlTimeline } from '../../../../../scenario/comparison/mirrored.ts';
 import type { Run } from '../../../../../scenario/run.ts';
@@ -32,7 +32,7 @@ function isUnaffected({ aurora, mysql, stops }: WordRace, before: Run, run: Run)
 
 export class LookAhead {
   readonly #player: RunPlayer;
-  #race: { readonly run: Run; readonly word: WrittenWord; readonly race: WordRace } | undefined;
+  #race: { readonly run: Run; readonly word: RacedWrite; readonly race: WordRace } | undefined;
   #outage:
     | { readonly run: Run; readonly fromUs: Micros; readonly end: Resumption | null }
     | undefined;
@@ -41,12 +41,15 @@ export class LookAhead {
     this.#player = player;
   }
 
-  race(mysql: MysqlTimeline, word: WrittenWord, row: RowAddress): WordRace | null {
+  race(mysql: MysqlTimeline, word: RacedWrite, row: RowAddress): WordRace | null {
     const [player, last] = [this.#player, this.#race];
     const run = player.run();
-    if (player.shownUs() > word.update.at.timeUs + MAX_RACE_US) return null;
-    if (last?.word.update === word.update && isUnaffected(last.race, last.run, run))
-      return last.race;
+    if (player.shownUs() > word.fromUs + MAX_RACE_US) return null;
+    const isSame =
+      last?.word.update === word.update &&
+      last.word.statement === word.statement &&
+      last.word.commit === word.commit;
+    if (isSame && isUnaffected(last.race, last.run, run)) return last.race;
     const index = run.interventions.indexOf(word.update);
     const earlier = comparedInterventions({
       ...run,

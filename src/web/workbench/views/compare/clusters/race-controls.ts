@@ -92,7 +92,12 @@ export function otherActions(
         store.getState().setTab('lab');
       },
     });
-  else if (!race && !resumption && followsOwnStatement(store.getState()) && ownStatement.current())
+  else if (
+    (!race || race.isTyped) &&
+    !resumption &&
+    followsOwnStatement(store.getState()) &&
+    ownStatement.current()
+  )
     actions.push({
       label: 'Follow the workload',
       run: () => store.getState().leaveStatement(lastTypedAct(player.run().interventions)),

@@ -14,6 +14,7 @@ import type { Side, TwoClustersModel } from '../../../../../analysis/two-cluster
 import type { Resumption } from '../../../../../analysis/two-clusters/mysql-course.ts';
 import { deriveMysqlModel } from '../../../../../analysis/two-clusters/mysql-model.ts';
 import { isRaceShown } from '../../../../../analysis/two-clusters/race.ts';
+import { racedStatement, racedWord } from '../../../../../analysis/two-clusters/raced-write.ts';
 import {
   type BothFacts,
   captionOf,
@@ -28,7 +29,6 @@ import { diagnosePlayer } from '../../../../../app/selectors/diagnosis.ts';
 import { followsOwnStatement } from '../../../../../app/store/own-statement-choice.ts';
 import { createMemo } from '../../../../../graphics/scene/drawing/memo.ts';
 import { isFault } from '../../../../../scenario/acts/acts.ts';
-import { latestWord } from '../../../../../scenario/acts/written-words.ts';
 import { FAILOVER_CAVEAT_LINES } from '../../../../../scenario/comparison/caveats.ts';
 import { haveSameFaults } from '../../../../../scenario/comparison/fair-faults.ts';
 import type { MysqlTimeline } from '../../../../../scenario/comparison/mirrored.ts';
@@ -140,11 +140,13 @@ export class TwoClustersReader {
   }
 
   #race(timeline: MysqlTimeline): RaceMoment | null {
-    const { player, ownStatement } = this.#services;
-    const word = latestWord(player.run(), player.position());
-    const own = word && ownStatement.current();
-    if (!own?.write || !own.row || own.statement !== word?.statement) return null;
-    if (timeline.edge.timeUs < word.update.at.timeUs) return null;
+    const { player, store, ownStatement } = this.#services;
+    const [run, at, own] = [player.run(), player.position(), ownStatement.current()];
+    if (!own?.write || !own.row) return null;
+    const isFollowed = own.endedAt && followsOwnStatement(store.getState());
+    const word =
+      racedWord(run, at, own.statement) ?? (isFollowed && racedStatement(run, at, own.write));
+    if (!word || timeline.edge.timeUs < word.fromUs) return null;
     const race = this.#lookAhead.race(timeline, word, own.row);
     const atUs = player.state() === 'seeking' ? player.destination().timeUs : player.shownUs();
     return race && isRaceShown(race, atUs) ? { ...race, write: own.write } : null;

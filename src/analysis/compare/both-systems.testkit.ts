@@ -62,7 +62,7 @@ function simulateBoth(ms: number, acts: readonly (readonly [ms: number, act: Act
       diagnose(view, cluster.kernel.network).writes === 'wait',
       buildBaselineView(pair.kernel),
     ),
-    hasSameFaults: true,
+    unevenOutage: null,
     isBehind: false,
     emptyText: 'None yet.',
     transaction: found?.mysql

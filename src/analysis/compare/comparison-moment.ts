@@ -14,8 +14,8 @@ export interface ComparedTransaction {
 export interface ComparisonMoment {
   /** Whether writes have stopped on each system, or null if that is unknown. */
   readonly stopped: Readonly<Record<'aurora' | 'mysql', boolean | null>>;
-  /** If false, neither system gets credit for continuing while the other has stopped. */
-  readonly hasSameFaults: boolean;
+  /** Says why an outage does not compare the systems. Neither then gets credit for continuing. */
+  readonly unevenOutage: string | null;
   /** True if the MySQL simulation has not caught up to this instant yet. */
   readonly isBehind: boolean;
   readonly transaction: ComparedTransaction | null;

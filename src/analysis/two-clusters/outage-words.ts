@@ -13,7 +13,8 @@ export interface OutageFacts {
   /** True if that recovery made the standby the primary. */
   readonly hasTakenOver: boolean;
   readonly willTakeOver: boolean;
-  readonly hasSameFaults: boolean;
+  /** Says why the outage does not compare the systems, if it does not. */
+  readonly unevenOutage: string | null;
 }
 
 function whyMysqlStopped(mysql: MysqlModel): string {
@@ -32,10 +33,11 @@ export function stoppedCaption({
   mysql,
   isAuroraStopped,
   auroraCause,
-  hasSameFaults,
+  unevenOutage,
   willTakeOver,
 }: OutageFacts): BothCaption {
   const why = [
+    unevenOutage,
     isAuroraStopped && auroraCause && `On Aurora, ${auroraCause}.`,
     mysql.isStopped && whyMysqlStopped(mysql),
     willTakeOver && 'Its standby takes over after a timeout.',
@@ -47,10 +49,8 @@ export function stoppedCaption({
   const [stopped, other] = mysql.isStopped ? ['MySQL', 'Aurora'] : ['Aurora', 'MySQL'];
   return caption(
     `${stopped.toLowerCase()}-stopped`,
-    `Writes have stopped on ${stopped}, but continue on ${other}.`,
-    hasSameFaults
-      ? why
-      : 'The two systems got different faults, so this outage does not compare them.',
+    `Writes have stopped on ${stopped}${unevenOutage ? '' : `, but continue on ${other}`}.`,
+    why,
   );
 }
 

@@ -15,10 +15,12 @@ import { mirroredRunOf } from '../run/mysql-run.ts';
 import { accountFeedOf } from './account-feed.ts';
 import { publishMysqlAccount } from './mysql-account-feed.ts';
 import { mysqlAccountStoreOf } from './mysql-account-store.ts';
+import { findUnevenOutage } from './uneven-outage.ts';
 
 const crash = (ms: number, target: string) => actAt(ms, { op: 'crash', target });
 const restore = (ms: number, target: string) => actAt(ms, { op: 'restore', target });
 const slow = (ms: number, target: string, on = true) => actAt(ms, { op: 'slow', target, on });
+const TIMEOUT = 'MySQL’s outage includes our timeout.';
 const INSERT: Act = {
   op: 'sql',
   session: 101,
@@ -95,8 +97,8 @@ it('measures a slow MySQL as slower, and never as stopped', () => {
 
 it.each([
   ['a disk that restarts', [crash(300, 'A2'), restore(700, 'A2')], 1_000, ''],
-  ['the standby', [crash(300, 'R1')], 6_000, ', including our timeout'],
-  ['a disk of the primary', [crash(300, 'A1')], 31_500, ', including our timeout'],
+  ['the standby', [crash(300, 'R1')], 6_000, TIMEOUT],
+  ['a disk of the primary', [crash(300, 'A1')], 31_500, TIMEOUT],
 ])('an outage for %s is the gap between MySQL’s commits', (_, acts, untilMs, caveat) => {
   const { player, mysql, phrases } = openCompare(acts, untilMs);
   const times = commitsOnWire(player.run(), untilMs).map(({ atUs }) => atUs);
@@ -104,10 +106,11 @@ it.each([
   const stops = mysql().writes.filter(({ kind }) => kind === 'stopped');
   expect(stops).toMatchObject([{ toUs: nextUs }]);
   const { fromUs } = stops[0]!;
+  expect([...mysql().phrases.values()][0]?.caveat).toContain(caveat);
   expect(fromUs).toBeGreaterThanOrEqual(lastUs);
   expect(fromUs).toBeLessThan(millis(400));
   expect(phrases()).toEqual([
-    `MySQL: stopped for ${formatSpan(nextUs - fromUs)}${caveat}.`,
+    `MySQL: stopped for ${formatSpan(nextUs - fromUs)}.`,
     ...acts
       .slice(1)
       .map(({ at }) => `MySQL: writes resumed ${formatSpan(nextUs - at.timeUs)} later.`),
@@ -124,8 +127,8 @@ it('opened long after a failover, it has both recoveries, the caveat and a retri
     `MySQL: committed in ${formatSpan(atUs - millis(9_000))}.`,
     'MySQL: no counterpart; still stopped then.',
   ]);
-  expect([...mysql().phrases.values()].flatMap(({ caveat }) => caveat ?? [])).toEqual([
-    FAILOVER_TIMES_CAVEAT,
+  expect([...mysql().phrases.values()].flatMap(({ caveat }) => caveat || [])).toEqual([
+    `${FAILOVER_TIMES_CAVEAT} ${TIMEOUT}`,
   ]);
   const recoveriesAt = (ms: number) =>
     lastRecoveriesAt(player.landmarks(), mirrored.commits, millis(ms));
@@ -192,4 +195,39 @@ it('does not call a lost quorum harmless while the writer is still down', () => 
   const text = JSON.stringify(feed.getState().account!.entries);
   expect(text).toMatch(/four needed, for /);
   expect(text).not.toContain('held up');
+});
+
+const promote = (ms: number) => actAt(ms, { op: 'promote', target: null });
+const killZone = (ms: number, az: 'A' | 'B') => actAt(ms, { op: 'crash-zone', az });
+const STANDBY = ['lost its standby, not its primary', 'Aurora lost its writer, but MySQL only its'];
+const PRIMARY = ['lost its primary, while Aurora', 'MySQL lost its primary, but Aurora kept'];
+
+it.each([
+  ['a second failover', [crash(100, 'W'), restore(8_000, 'W'), crash(9_000, 'R1')], STANDBY],
+  ['a planned failover', [promote(100), crash(1_000, 'R1')], STANDBY],
+  ['a planned failover, by zone', [promote(100), killZone(1_000, 'B')], STANDBY],
+  ['a planned failover, of the old writer', [promote(100), crash(1_000, 'W')], PRIMARY],
+  ['a planned failover, of its zone', [promote(100), killZone(1_000, 'A')], PRIMARY],
+])('says what MySQL lost after %s', (_, acts, [phrase = '', reason = '']) => {
+  const { player, phrases, mirrored } = openCompare(acts, acts.at(-1)!.at.timeUs / 1_000 + 200);
+  expect(phrases().at(-1)).toMatch(new RegExp(`^MySQL: ${phrase}.*; stopped for`));
+  expect(findUnevenOutage(player, mirrored)).toContain(reason);
+});
+
+it.each<[string, Run['interventions'], string | null]>([
+  ['the writer', [crash(100, 'W')], null],
+  ['the standby', [crash(100, 'R1')], null],
+  ['a disk, after a fault that only Aurora got', [crash(100, 'C1'), crash(200, 'B1')], null],
+  ['a disk, after a planned failover', [promote(100), crash(1_000, 'B1')], null],
+  ['the new writer, after both failovers', [crash(100, 'W'), crash(32_000, 'R1')], null],
+  ['a partition', [actAt(100, { op: 'isolate', target: 'W', on: true })], 'partitioned'],
+  [
+    'a quorum',
+    [crash(100, 'B1'), crash(6_000, 'C1'), crash(6_100, 'C2')],
+    'C2 killed on Aurora, but not on MySQL',
+  ],
+])('compares an outage for %s only if both got the fault', (_, acts, reason) => {
+  const { player, phrases, mirrored } = openCompare(acts, acts.at(-1)!.at.timeUs / 1_000 + 200);
+  expect(phrases().join()).not.toContain('lost its');
+  expect(findUnevenOutage(player, mirrored)).toEqual(reason && expect.stringContaining(reason));
 });

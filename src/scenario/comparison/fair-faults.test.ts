@@ -7,7 +7,6 @@ import { createTerabyteRun } from '../terabyte-run.ts';
 import {
   auroraCounterpartOf,
   comparedInterventions,
-  haveSameFaults,
   mysqlCounterpartOf,
   whyMysqlOnly,
 } from './fair-faults.ts';
@@ -30,20 +29,8 @@ it.each<[keyof typeof RUNS, Act, boolean]>([
 ])('at %s, %o has a fair match: %s', (size, act, isFair) => {
   const run = runWith(size, act);
   expect(comparedInterventions(run)).toHaveLength(Number(isFair));
-  expect(haveSameFaults(run, 1_000, () => 'W')).toBe(isFair);
   // The command line and the Lab keep their published results.
   expect(mysqlInterventions(run)).toHaveLength(1);
-});
-
-it.each<[Act, string]>([
-  [{ op: 'isolate', target: 'W', on: true }, 'W'],
-  [{ op: 'promote', target: null }, 'W'],
-  [{ op: 'crash', target: 'R1' }, 'R1'],
-  [{ op: 'crash', target: 'W' }, 'R1'],
-  [{ op: 'crash-zone', az: 'A' }, 'R1'],
-])('the faults differ once %o is applied while %s is the writer', (act, writer) => {
-  const run = runWith('10 GB', act);
-  expect([999, 1_000].map((us) => haveSameFaults(run, us, () => writer))).toEqual([true, false]);
 });
 
 it.each([

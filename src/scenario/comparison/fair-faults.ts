@@ -8,7 +8,6 @@ import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 import { hostIds, INITIAL_WRITER_ID, zoneOfInstance } from '../../sim/aurora/volume/topology.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import { memoize } from '../../sim/engine/memoize.ts';
-import type { Micros, Position } from '../../sim/engine/time.ts';
 import type { BaselineAct, BaselineIntervention } from '../../sim/mysql/act.ts';
 import { INSTANCE_IDS, MIRROR_IDS, VOLUME_IDS } from '../../sim/mysql/topology.ts';
 import { MAX_FEW_NODES_PER_ZONE } from '../../status/components/nodes.ts';
@@ -95,26 +94,3 @@ export const comparedInterventions = (run: Run): readonly BaselineIntervention[]
 
 export const createComparedTimeline = (run: Run): MysqlTimeline =>
   createMysqlTimeline(run, comparedInterventions(run));
-
-/** These acts neither stop writes nor restore them. */
-const HARMLESS_OPS: readonly Act['op'][] = ['records', 'grow', 'set-tier'];
-
-/** False if an outage of only one system could be due to how the acts up to `nowUs` were mapped. */
-export const haveSameFaults = (
-  { scenario: { config }, interventions }: Run,
-  nowUs: Micros,
-  writerAt: (at: Position) => string,
-): boolean =>
-  interventions.every(
-    ({ act, at }) => at.timeUs > nowUs || isEven(act, config, () => writerAt(at)),
-  );
-
-function isEven(act: Act, config: ClusterConfig, getWriter: () => string): boolean {
-  if (whyAuroraOnly(act, config)) return HARMLESS_OPS.includes(act.op);
-  if (act.op === 'sql') return act.statements.every(({ kind }) => kind !== 'system');
-  // The mapping assumes that Aurora's writer is still the first one, and is in zone A.
-  if (act.op === 'crash-zone') return !config.deployment && getWriter() === INITIAL_WRITER_ID;
-  const killsInstance =
-    act.op === 'crash' && [INITIAL_WRITER_ID, STANDBY_REPLICA].includes(act.target);
-  return !killsInstance || getWriter() === INITIAL_WRITER_ID;
-}

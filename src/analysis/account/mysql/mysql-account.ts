@@ -17,10 +17,11 @@ import type { Stretch, Success } from '../clients/experience.ts';
 import { spansOf, stretchesOf } from '../clients/experience-of.ts';
 import { countUntil, valueAt } from '../clients/series.ts';
 import { isCrash, MYSQL_NOMINAL_WAIT_US, type MysqlClientRecorder } from './mysql-clients.ts';
+import { describeMismatch, findRoleMismatch, ROLES_CAVEAT } from './roles.ts';
 
 export interface MysqlPhrase extends Pick<AccountEntry, 'tone'> {
   readonly text: string;
-  /** Qualifies the time of the run's first failover. */
+  /** Sentences that qualify its time. The list states each of them once. */
   readonly caveat?: string;
 }
 
@@ -36,6 +37,7 @@ interface Facts extends Pick<MysqlClientRecorder, 'series'> {
   readonly writes: readonly Stretch[];
   /** The first outage in which either system failed over. */
   readonly failover: Stretch | undefined;
+  readonly states: Account['states'];
   readonly config: ClusterConfig;
   readonly untilUs: Micros;
 }
@@ -60,10 +62,11 @@ export function mysqlAccountOf(
     ...series.timeouts.slice(0).filter(({ value }) => value === 'primary'),
   ];
   const failover = writes.find((each) => each.kind === 'stopped' && includesAny(each, failovers));
-  const facts = { series, config, untilUs, writes, failover };
+  const facts = { series, states, config, untilUs, writes, failover };
   const phrases = shown.map((entry, k) => {
     const next = shown.find(({ action }, later) => later > k && action);
-    const phrase = describeEntry(facts, entry, next ? startOf(next) : Infinity);
+    const nextUs = next ? startOf(next) : Infinity;
+    const phrase = withRoles(facts, entry, describeEntry(facts, entry, nextUs));
     return [entry.key, { ...phrase, text: `MySQL: ${phrase.text}.` }] as const;
   });
   return {
@@ -106,6 +109,28 @@ const plain = (text: string): MysqlPhrase => ({ text, tone: 'normal' });
 const stopped = (text: string): MysqlPhrase => ({ text, tone: 'stopped' });
 const UNMEASURED = plain('no commit before the next action');
 
+const TIMEOUT_CAVEAT = 'MySQL’s outage includes our timeout.';
+
+/** Says what MySQL lost, if that was not what Aurora lost. */
+function withRoles(
+  { series, states, config }: Facts,
+  { action }: AccountEntry,
+  phrase: MysqlPhrase,
+): MysqlPhrase {
+  const mismatch = action?.interventions
+    .map(({ act, at }) => {
+      const roles = valueAt(series.roles, at);
+      const { writer: id, instances } =
+        states.findLast((state) => comparePositions(state.at, at) <= 0) ?? states[0];
+      const writer = { id, az: instances.find((each) => each.id === id)?.az };
+      return roles && findRoleMismatch(act, toComparedAct(act, config), writer, roles);
+    })
+    .find(Boolean);
+  if (!mismatch) return phrase;
+  const caveat = [ROLES_CAVEAT, phrase.caveat].filter(Boolean).join(' ');
+  return { ...phrase, text: `${describeMismatch(mismatch)}; ${phrase.text}`, caveat };
+}
+
 function describeEntry(facts: Facts, entry: AccountEntry, nextUs: Micros): MysqlPhrase {
   const fromUs = startOf(entry);
   const interventions = entry.action?.interventions ?? [];
@@ -139,10 +164,11 @@ function describeOutage(facts: Facts, outage: Stretch, nextUs: Micros): MysqlPhr
   const last = series.crashes.at(series.crashes.firstIndex(({ timeUs }) => timeUs >= toUs) - 1);
   const isShared = last && last.timeUs >= nextUs && last !== causeOf(facts, outage);
   const length = `stopped for ${formatSpan(toUs - fromUs)}${isOpen ? ' so far' : ''}`;
-  const text = [length, isShared && 'together with a later fault', caveat]
-    .filter(Boolean)
-    .join(', ');
-  return { ...stopped(text), ...(outage === failover && { caveat: FAILOVER_TIMES_CAVEAT }) };
+  const caveats = [outage === failover && FAILOVER_TIMES_CAVEAT, caveat && TIMEOUT_CAVEAT];
+  return {
+    ...stopped(isShared ? `${length}, together with a later fault` : length),
+    caveat: caveats.filter(Boolean).join(' '),
+  };
 }
 
 function describeEnd(

@@ -8,10 +8,12 @@ import type { Micros, Position } from '../../../sim/engine/time.ts';
 import type { BaselineAct } from '../../../sim/mysql/act.ts';
 import type { BaselineEvent } from '../../../sim/mysql/baseline-event.ts';
 import type { QueryReply } from '../../../sim/mysql/messages.ts';
+import { INSTANCE_IDS } from '../../../sim/mysql/topology.ts';
 import type { Success } from '../clients/experience.ts';
 import { OutageTracker } from '../clients/outage-tracker.ts';
 import { GRACE_WAITS } from '../clients/request-log.ts';
 import { type Series, withSample } from '../clients/series.ts';
+import type { MysqlRoles } from './roles.ts';
 
 /** About the median wait for a commit on a healthy, lightly loaded MySQL. */
 export const MYSQL_NOMINAL_WAIT_US = 7_500;
@@ -19,6 +21,14 @@ export const MYSQL_NOMINAL_WAIT_US = 7_500;
 export interface MysqlAnswer {
   readonly statement: Statement;
   readonly outcome: 'committed' | 'answered' | 'failed' | 'unknown';
+}
+
+/** What an event's messages and notes do not say about the state after it. */
+export interface MysqlState {
+  readonly isStopped: boolean;
+  /** The instance that is open or recovering, if there is one. */
+  readonly active: ActorId | undefined;
+  readonly down: MysqlRoles['down'];
 }
 
 export const isCrash = (act: BaselineAct | null): boolean =>
@@ -37,6 +47,8 @@ export class MysqlClientRecorder {
     /** A crash erases the primary's own record of what it has committed. */
     committedLsns: AppendLog.empty() as Series<number>,
     crashes: AppendLog.empty<Position>(),
+    /** The roles that each act found, at its position in the run. */
+    roles: AppendLog.empty() as Series<MysqlRoles>,
     /** The crash that stopped writes, and null once MySQL can commit again. */
     blockages: AppendLog.empty() as Series<Position | null>,
     /** The instance that MySQL gave up waiting for. */
@@ -44,6 +56,7 @@ export class MysqlClientRecorder {
     /** How each statement of a console session ended. */
     answers: AppendLog.empty() as Series<MysqlAnswer>,
   };
+  #primary: ActorId = INSTANCE_IDS.A;
   #queries = new Map<ActorId, { readonly statement: Statement; readonly sentUs: Micros }>();
   /** The primary's waits for the commits whose replies are in flight. */
   #commitWaits = new Map<SessionId | null, Micros>();
@@ -53,15 +66,16 @@ export class MysqlClientRecorder {
     copy.count = this.count;
     copy.writes = this.writes.copy();
     copy.series = { ...this.series };
+    copy.#primary = this.#primary;
     copy.#queries = new Map(this.#queries);
     copy.#commitWaits = new Map(this.#commitWaits);
     return copy;
   }
 
-  /** Takes every event in order. `isStopped` is needed after each one that can change it. */
-  read(event: BaselineEvent, isStopped: boolean | undefined): void {
+  /** Takes every event in order. `state` is needed after an act, and whenever it may have changed. */
+  read(event: BaselineEvent, state: MysqlState | undefined): void {
     this.count = event.count;
-    if (isStopped !== undefined) this.#setStopped(event, isStopped);
+    if (state) this.#readState(event, state);
     for (const note of event.notes) {
       if (note.type === 'commit-returned') {
         this.#commitWaits.set(note.session, note.waitedUs);
@@ -77,6 +91,16 @@ export class MysqlClientRecorder {
       this.#queries.set(from, { statement, sentUs });
       if (statement.kind !== 'select') this.writes.setWaits(event, from, [sentUs]);
     }
+  }
+
+  #readState(event: BaselineEvent, { isStopped, active, down }: MysqlState): void {
+    const { series } = this;
+    const { message } = event.envelope;
+    const primary = active ?? this.#primary;
+    this.#primary = primary;
+    if (message.type === 'INTERVENTION')
+      series.roles = withSample(series.roles, message.intervention.at, { primary, down });
+    else this.#setStopped(event, isStopped);
   }
 
   #setStopped(at: Position, isStopped: boolean): void {

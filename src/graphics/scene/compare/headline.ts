@@ -2,13 +2,12 @@ import type { ComparisonMoment } from '../../../analysis/compare/comparison-mome
 
 export function comparisonHeadline({
   stopped,
-  hasSameFaults,
+  unevenOutage,
   transaction,
   emptyText,
 }: ComparisonMoment): string {
   if (stopped.aurora && stopped.mysql) return 'Writes have stopped on both systems.';
-  if (!hasSameFaults && (stopped.aurora || stopped.mysql))
-    return 'The two systems got different faults, so this outage does not compare them.';
+  if (unevenOutage) return unevenOutage;
   if (stopped.mysql) return 'Writes have stopped on MySQL, but continue on Aurora.';
   if (stopped.aurora)
     return `Writes have stopped on Aurora${stopped.mysql === null ? '' : ', but continue on MySQL'}.`;

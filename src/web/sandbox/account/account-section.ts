@@ -1,11 +1,7 @@
 import { shallow } from 'zustand/vanilla/shallow';
 import type { AccountEntry } from '../../../analysis/account/account.ts';
 import type { MysqlAccount } from '../../../analysis/account/mysql/mysql-account.ts';
-import {
-  findUnstated,
-  hasCaveat,
-  splitSentences,
-} from '../../../analysis/account/stated-caveats.ts';
+import { findUnstated, splitSentences } from '../../../analysis/account/stated-caveats.ts';
 import { caveatsOfEntries } from '../../../analysis/account/words/list-lines.ts';
 import { accountFeedOf } from '../../../app/account/account-feed.ts';
 import { entryViewerOf } from '../../../app/account/entry-viewer.ts';
@@ -60,7 +56,7 @@ export class AccountSection {
     'Your actions and their results appear here.',
   );
   readonly #caveats = createElement('p', styles['caveats']);
-  /** The text of the note below the entries, and of MySQL's phrases that include a caveat. */
+  /** The text of the note below the entries. */
   #statedCaveats = '';
   #shown:
     | {
@@ -167,7 +163,7 @@ export class AccountSection {
       ...caveatsOfEntries(entries),
     ]).join(' ');
     setText(this.#caveats, note);
-    this.#statedCaveats = [note, ...phrases.map(({ text }) => text).filter(hasCaveat)].join(' ');
+    this.#statedCaveats = note;
   }
 
   #renderEntries(entries: readonly AccountEntry[]): void {

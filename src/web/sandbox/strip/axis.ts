@@ -113,9 +113,12 @@ export function timeAxis(
   accounts: readonly Account[],
   edgeUs: Micros,
   widthPx: number,
-  mysqlWrites: Account['writes'] = [],
+  mysqlWrites?: Account['writes'],
 ): Axis {
-  const all = [...accounts, { entries: [], writes: mysqlWrites, reads: [] }];
+  // Beside MySQL, the strip draws no reads.
+  const all = mysqlWrites
+    ? [...accounts, { entries: [], writes: mysqlWrites }].map((each) => ({ ...each, reads: [] }))
+    : accounts;
   const first = chooseFirstWrites(accounts[0], widthPx);
   const restPx = widthPx * (1 - first.share * first.writes.length);
   const axis = widenWrites(compressedAxis(all, edgeUs, restPx), first);

@@ -184,7 +184,6 @@ class Strip {
     const inputs = [state, mysql, stated, edgeUs, player.run(), ...modes];
     if (inputs.every((input, k) => input === this.#drawnInputs[k])) return;
     this.#drawnInputs = inputs;
-    strip.toggleAttribute('data-three-lanes', Boolean(mysql && state.account?.reads.length));
     strip.toggleAttribute('data-comparing', Boolean(player.run().leftOut?.length));
     if (this.#widthPx === 0 && !tools) return;
 

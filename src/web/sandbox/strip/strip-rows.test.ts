@@ -55,6 +55,13 @@ it('gives both runs of a comparison a row for their reads', () => {
   ]);
 });
 
+it('shows no reads beside MySQL, whose own reads it lacks', () => {
+  const { writes, commits } = failover;
+  const mysql = { untilUs, writes, commits, phrases: new Map() };
+  expect(listLanes([failover], mysql).map(({ name }) => name)).toEqual(['Aurora', 'MySQL']);
+  expect(describeTime(failover, seconds(3), mysql).join()).not.toContain('reads');
+});
+
 it('states an outage’s caveat only if nothing else on the screen does', () => {
   const drawn = (stated: string): string => {
     const lanes = withUnstatedCaveats(listLanes([failover], null), stated);

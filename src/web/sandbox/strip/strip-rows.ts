@@ -69,8 +69,9 @@ export function listLanes(
 ): readonly Lane[] {
   const chosen = accounts[0]?.entries.find(({ action }) => action?.status === 'chosen')?.action;
   const ownName = mysql ? 'Aurora' : 'Writes';
-  const showsReads = accounts.some(({ reads }) => reads.length > 0);
-  const readsName = chosen || mysql ? 'its reads' : 'Reads';
+  // MySQL's reads are not recorded, and a lane for only one side would be no comparison.
+  const showsReads = !mysql && accounts.some(({ reads }) => reads.length > 0);
+  const readsName = chosen ? 'its reads' : 'Reads';
   const lanes = accounts.flatMap((account, k): Lane[] => {
     const { writes: stretches, commits: successes } = account;
     const name = chosen ? `${k === 0 ? 'Without' : 'With'} ${chosen.number}` : ownName;

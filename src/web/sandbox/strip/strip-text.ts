@@ -108,7 +108,7 @@ export function describeTime(
   };
   const lanes = [
     ...describeLane(account.writes, 'writes'),
-    ...describeLane(account.reads, 'reads'),
+    ...(mysql ? [] : describeLane(account.reads, 'reads')),
     ...(mysql && us <= mysql.untilUs ? describeLane(mysql.writes, 'writes', 'MySQL’s ') : []),
   ];
   return entry ? [`after “${entry.title}”`, ...lanes] : lanes;

@@ -10,9 +10,9 @@ import {
   type ComparisonMoment,
   findStoppedSystems,
 } from '../../../../analysis/compare/comparison-moment.ts';
+import { findUnevenOutage } from '../../../../app/account/uneven-outage.ts';
 import { diagnosePlayer } from '../../../../app/selectors/diagnosis.ts';
 import type { EntityRef } from '../../../../app/store/app-store.ts';
-import { haveSameFaults } from '../../../../scenario/comparison/fair-faults.ts';
 import type { Run } from '../../../../scenario/run.ts';
 import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
 import { usePage } from '../../../kit/hooks/page.ts';
@@ -86,7 +86,7 @@ export function useComparedMoment(
     const isBehind = !mirrored.isCaughtUp && player.state() !== 'playing';
     return {
       stopped,
-      hasSameFaults: haveSameFaults(player.run(), nowUs, (at) => player.writerAt(at)),
+      unevenOutage: findUnevenOutage(player, mirrored),
       isBehind,
       transaction: pair && compareCommits(pair, view, nowUs),
       emptyText: isBehind

@@ -22,6 +22,7 @@ import {
   resultsOf,
 } from '../../../../../analysis/two-clusters/words.ts';
 import { describeCause } from '../../../../../analysis/wording/causes.ts';
+import { findUnevenOutage } from '../../../../../app/account/uneven-outage.ts';
 import type { AppServices } from '../../../../../app/app.ts';
 import { groupOfOwn } from '../../../../../app/own-statement/reader.ts';
 import type { MirroredMysqlRun } from '../../../../../app/run/mysql-run.ts';
@@ -30,7 +31,6 @@ import { followsOwnStatement } from '../../../../../app/store/own-statement-choi
 import { createMemo } from '../../../../../graphics/scene/drawing/memo.ts';
 import { isFault } from '../../../../../scenario/acts/acts.ts';
 import { FAILOVER_CAVEAT_LINES } from '../../../../../scenario/comparison/caveats.ts';
-import { haveSameFaults } from '../../../../../scenario/comparison/fair-faults.ts';
 import type { MysqlTimeline } from '../../../../../scenario/comparison/mirrored.ts';
 import { interventionsUpTo } from '../../../../../scenario/run.ts';
 import { INSTANCE_IDS } from '../../../../../sim/mysql/topology.ts';
@@ -190,7 +190,7 @@ export class TwoClustersReader {
       ...auroraFacts(diagnosePlayer(player)),
       isAuroraOnly: !!auroraOnly,
       hasOtherAnswer: applied.some(({ at }) => at.timeUs > (recovery?.atUs ?? nowUs)),
-      hasSameFaults: haveSameFaults(run, nowUs, player.writerAt),
+      unevenOutage: findUnevenOutage(player, this.#mirrored),
     };
     const hasFailover =
       !mysql.isOpen || facts.willTakeOver || facts.recoveredUs >= (race?.fromUs ?? 0);

@@ -1,0 +1,62 @@
+/**
+ * A click hits a machine and its counterpart, whatever roles they have by then. The two systems fail
+ * over at different times, so one can lose the instance that writes while the other does not.
+ */
+import type { Act } from '../../../sim/aurora/intervention.ts';
+import type { ActorId } from '../../../sim/engine/effect.ts';
+import type { BaselineAct } from '../../../sim/mysql/act.ts';
+import { INSTANCE_IDS, peerInstanceOf } from '../../../sim/mysql/topology.ts';
+
+export interface AuroraWriter {
+  readonly id: ActorId;
+  /** Undefined if the cluster no longer has the instance. */
+  readonly az: string | undefined;
+}
+
+export interface MysqlRoles {
+  /** A dead primary keeps its role until the standby begins to take over. */
+  readonly primary: ActorId;
+  /** The instances that are down. */
+  readonly down: readonly ActorId[];
+}
+
+export interface RoleMismatch {
+  /** The role of MySQL's instance. Unless it is the primary, the act hit Aurora's writer. */
+  readonly role: 'primary' | 'standby' | 'read replica';
+  readonly effect: 'lost' | 'slowed' | 'already down';
+}
+
+export const hitsWriter = (act: Act, { id, az }: AuroraWriter): boolean =>
+  'az' in act ? act.az === az : 'target' in act && act.target === id;
+
+function instanceHitBy(act: BaselineAct): ActorId | null {
+  if (act.op === 'crash-zone') return INSTANCE_IDS[act.az];
+  const isFault = act.op === 'crash' || (act.op === 'slow' && act.on);
+  return isFault && Object.values<ActorId>(INSTANCE_IDS).includes(act.target) ? act.target : null;
+}
+
+/** `compared` is what `act` did to MySQL. The roles are those from just before it. */
+export function findRoleMismatch(
+  act: Act,
+  compared: BaselineAct | null,
+  writer: AuroraWriter,
+  { primary, down }: MysqlRoles,
+): RoleMismatch | null {
+  const instance = compared && instanceHitBy(compared);
+  if (!instance || hitsWriter(act, writer) === (instance === primary)) return null;
+  const effect = act.op === 'slow' ? 'slowed' : 'lost';
+  if (instance === primary) return down.includes(instance) ? null : { role: 'primary', effect };
+  return {
+    role: instance === peerInstanceOf(primary) ? 'standby' : 'read replica',
+    effect: down.includes(instance) ? 'already down' : effect,
+  };
+}
+
+/** Returns a clause whose subject is MySQL, such as “lost its standby, not its primary”. */
+export function describeMismatch({ role, effect }: RoleMismatch): string {
+  if (effect === 'already down') return `had already lost that instance, its ${role}`;
+  if (role !== 'primary') return `${effect} its ${role}, not its primary`;
+  return `${effect} its primary, while Aurora’s writer was spared`;
+}
+
+export const ROLES_CAVEAT = 'Where an action hit different roles, the times do not compare.';

@@ -1,7 +1,8 @@
 /** Starts a private MySQL server. It reads no option files and listens only on loopback. */
+import { spawnSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
-import { writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
@@ -34,15 +35,35 @@ async function findFreePort(): Promise<number> {
   return port;
 }
 
-export async function startMysql(workspace: Workspace): Promise<MysqlServer> {
-  const path = (name: string): string => join(workspace.folder, name);
+/** Returns the version of the `mysqld` on `PATH`, or exits with advice on installing one. */
+export function requireMysqlVersion(npmScript: string): string {
+  const banner =
+    spawnSync('mysqld', ['--no-defaults', '--version'], { encoding: 'utf8' }).stdout ?? '';
+  const version = /Ver ([\d.]+)/.exec(banner)?.[1];
+  if (version && Number.parseInt(version, 10) >= 8 && !banner.includes('MariaDB')) return version;
+  console.error(`These tests need mysqld from MySQL 8 or later (not MariaDB) on PATH. For example:
+  micromamba create -p ~/mysql -c conda-forge mysql-server
+  PATH=~/mysql/bin:$PATH npm run ${npmScript}`);
+  process.exit(1);
+}
+
+/** Starts a server in the workspace's subfolder `name`, with `flags` added to its command line. */
+export async function startMysql(
+  workspace: Workspace,
+  name: string,
+  flags: readonly string[],
+): Promise<MysqlServer> {
+  const path = (file: string): string => join(workspace.folder, name, file);
+  mkdirSync(join(workspace.folder, name));
   const user = process.getuid?.() === 0 ? ['--user=root'] : [];
   const mysqld = ['mysqld', '--no-defaults', `--datadir=${path('data')}`, ...user] as const;
   await workspace.run([...mysqld, '--initialize-insecure']);
   const [port, password, socketPath] = [await findFreePort(), randomUUID(), path('socket')];
+  // Every server creates its own accounts, so these statements must not reach a replica.
   writeFileSync(
     path('init.sql'),
-    `ALTER USER root@localhost IDENTIFIED BY '${password}';
+    `SET sql_log_bin = 0;
+    ALTER USER root@localhost IDENTIFIED BY '${password}';
     CREATE USER app;
     GRANT SELECT, INSERT, UPDATE ON \`shop%\`.* TO app;`,
   );
@@ -54,11 +75,9 @@ export async function startMysql(workspace: Workspace): Promise<MysqlServer> {
     '--bind-address=127.0.0.1',
     '--mysqlx=OFF',
     '--skip-name-resolve',
-    '--skip-log-bin',
     // The proxy must be able to read the statements.
     '--tls-version=',
-    // The history list then shrinks as soon as purge can advance.
-    '--innodb-purge-rseg-truncate-frequency=1',
+    ...flags,
   ]);
   await new Promise<void>((resolve, reject) => {
     createInterface(child.stderr).on('line', (line) => {
@@ -66,7 +85,7 @@ export async function startMysql(workspace: Workspace): Promise<MysqlServer> {
     });
     void ended.then((log) => reject(new Error(`mysqld did not start:\n${log}`)));
   });
-  const mysql = createRequire(path('package.json'))('mysql2/promise');
+  const mysql = createRequire(join(workspace.folder, 'package.json'))('mysql2/promise');
   const options = {
     socketPath,
     user: 'root',

@@ -8,25 +8,15 @@
  * - Ruby: Active Record and mysql2.
  */
 import assert from 'node:assert/strict';
-import { spawnSync } from 'node:child_process';
-import { cpSync } from 'node:fs';
 import { after, describe, it } from 'node:test';
 import { CASES, PARTIAL_CASE } from './cases.ts';
 import { findMissingDrivers, startClient } from './client.ts';
 import type { DriverCase } from './driver-case.ts';
-import { startMysql } from './mysql-server.ts';
+import { requireMysqlVersion, startMysql } from './mysql-server.ts';
 import { startProxy } from './proxy.ts';
 import { Workspace } from './workspace.ts';
 
-const banner =
-  spawnSync('mysqld', ['--no-defaults', '--version'], { encoding: 'utf8' }).stdout ?? '';
-const mysqlVersion = /Ver ([\d.]+)/.exec(banner)?.[1];
-if (!mysqlVersion || Number.parseInt(mysqlVersion, 10) < 8 || banner.includes('MariaDB')) {
-  console.error(`These tests need mysqld from MySQL 8 or later (not MariaDB) on PATH. For example:
-  micromamba create -p ~/mysql -c conda-forge mysql-server
-  PATH=~/mysql/bin:$PATH npm run test:drivers`);
-  process.exit(1);
-}
+const mysqlVersion = requireMysqlVersion('test:drivers');
 
 const filter = (process.argv[2] ?? '').toLowerCase();
 const title = ({ sample, scenario }: DriverCase): string => `${sample.tool}: ${scenario.name}`;
@@ -39,18 +29,12 @@ if (cases.length === 0) {
 console.log(`Installing the Node drivers and starting MySQL ${mysqlVersion} …`);
 const missing = findMissingDrivers();
 const workspace = new Workspace();
-// The drivers are installed here, so that they add nothing to the project's own installation.
-cpSync(new URL('clients', import.meta.url), workspace.folder, { recursive: true });
-await workspace.run([
-  'npm',
-  'ci',
-  '--prefix',
-  '.',
-  '--ignore-scripts',
-  '--no-audit',
-  '--prefer-offline',
+await workspace.installClients();
+const server = await startMysql(workspace, 'server', [
+  '--skip-log-bin',
+  // The history list then shrinks as soon as purge can advance.
+  '--innodb-purge-rseg-truncate-frequency=1',
 ]);
-const server = await startMysql(workspace);
 let databaseCount = 0;
 
 /** Runs a case's scenario once, with its own database and proxy. */

@@ -1,6 +1,6 @@
 /** A temporary folder and the processes that run in it. Both are removed when the tests end. */
 import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { cpSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
@@ -42,6 +42,13 @@ export class Workspace {
     child.stdout.resume();
     const log = await ended;
     if (child.exitCode !== 0) throw new Error(`${command.join(' ')} failed:\n${log}`);
+  }
+
+  /** Installs Node's drivers here, so that they add nothing to the project's own installation. */
+  async installClients(): Promise<void> {
+    cpSync(new URL('clients', import.meta.url), this.folder, { recursive: true });
+    const flags = ['--ignore-scripts', '--no-audit', '--prefer-offline'];
+    await this.run(['npm', 'ci', '--prefix', '.', ...flags]);
   }
 
   stopAll(): void {

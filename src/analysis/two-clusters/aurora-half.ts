@@ -7,13 +7,14 @@ import { effectiveQuorumModel } from '../../sim/aurora/volume/quorum-model.ts';
 import { findReaders } from '../../status/cluster/read-outlook.ts';
 import { spellNumber } from '../../text/format.ts';
 import { deriveClusterModel } from '../cluster-model/cluster-model.ts';
+import { createContext } from '../cluster-model/context.ts';
 import type { ClusterModel, InstanceModel, Note, Wordings } from '../cluster-model/model.ts';
 import {
   ADVANCED_MARKS,
   type ClusterOptions,
   type ClusterSource,
 } from '../cluster-model/options.ts';
-import { followedRequest } from '../cluster-model/row.ts';
+import { createTileContext } from '../cluster-model/volume/drawn-request.ts';
 import type { NamedRow } from './mysql-row.ts';
 
 export interface AuroraHalf {
@@ -43,8 +44,9 @@ export function deriveAuroraHalf(source: ClusterSource, choices: ClusterOptions)
   };
   // The volume map has no counterpart, and would push the zones out of line with MySQL's.
   const { map: _, ...model } = deriveClusterModel(source, options);
-  const { row, read, change } = followedRequest(source, options);
-  const statement = (read ?? options.keeps?.write ?? source.write)?.statement;
+  // Among tiles, the picture can turn to a read or to a waiting write of another protection group.
+  const { request, write } = (model.volume ? createTileContext : createContext)(source, options);
+  const { row, read, change } = request;
   const readers = source.inspect(({ network }) => findReaders(source.view, network));
   const zones = model.zones.map((zone) => ({
     ...zone,
@@ -52,7 +54,7 @@ export function deriveAuroraHalf(source: ClusterSource, choices: ClusterOptions)
   }));
   return {
     model: { ...model, zones },
-    followed: row && statement ? { row, statement, written: change?.after } : null,
+    followed: row && { row, statement: (read ?? write)?.statement, written: change?.after },
   };
 }
 

@@ -20,7 +20,8 @@ import {
 /** The row that Aurora's half follows, and the statement that names its table. */
 export interface NamedRow {
   readonly row: RowAddress;
-  readonly statement: Statement;
+  /** Unknown for a write that has waited for long. */
+  readonly statement: Statement | undefined;
   /** The value that the followed write gives it. */
   readonly written?: RowValue | undefined;
 }
@@ -56,6 +57,11 @@ export function locateOnMysql(
   const az = primaryZone(world);
   const getPage = (no: PageNo) =>
     pageInMemory(world, az, no) ?? pageOnDisk(world, VOLUME_IDS[az], no);
+  if (!statement) {
+    // Both databases start with the same pages, so the row is usually still in the same one.
+    const same = getPage(row.page);
+    return same && valueInPage(same, row) !== null ? row : null;
+  }
   const page = findLeafOf(getPage, statement, row.key);
   return page === null ? null : { ...row, page };
 }

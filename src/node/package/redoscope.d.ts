@@ -488,8 +488,17 @@ export type Act =
       readonly statements: readonly Statement[];
       readonly text: string;
     }
-  /** Runs `count` write transactions of the built-in workload. */
-  | { readonly op: 'write'; readonly count: number }
+  /**
+   * Runs `count` write transactions of the built-in workload. With `perSecond`, they are instead
+   * updates of 24 orders over 64 connections, at that rate. `appliers` sets how many transactions
+   * MySQL's replica applies at a time from then on.
+   */
+  | {
+      readonly op: 'write';
+      readonly count: number;
+      readonly perSecond?: number;
+      readonly appliers?: number;
+    }
   /**
    * Writes one mini-transaction of raw redo records, one per listed protection group in order,
    * bypassing the database layer.
@@ -526,7 +535,8 @@ export type Act =
   /**
    * Creates an instance in a zone. It starts as a replica, or as the writer if the cluster has none.
    * `tier` and `size` need a deployment, and default to 1 and the writer's size. `launchUs` is the
-   * time that it takes to start, which defaults to two minutes.
+   * time that it takes to start, which defaults to two minutes. In zone C, `mysqlReplica` gives
+   * MySQL a replica too, in the Compare view.
    */
   | {
       readonly op: 'add-instance';
@@ -534,6 +544,7 @@ export type Act =
       readonly tier?: number;
       readonly size?: string;
       readonly launchUs?: Micros;
+      readonly mysqlReplica?: true;
     }
   /** Deletes an instance of a deployment. If it is the writer, a failover comes first. */
   | { readonly op: 'remove-instance'; readonly target: ActorId }

@@ -80,9 +80,16 @@ export function clickActionFor(view: ClusterView, id: string): ClickAction {
 /** AWS takes minutes to create an instance, and nothing in that wait is worth watching. */
 const QUICK_LAUNCH_US = 3_000_000;
 
-/** Returns the act with which a click adds a replica. */
-export const addInstanceAct = (az: Az): Act => ({
+/** Adds a replica on each side of Compare. Only a run's first such act gives MySQL one. */
+export const ADD_PAIRED_REPLICA: Act = {
   op: 'add-instance',
-  az,
+  az: 'C',
   launchUs: QUICK_LAUNCH_US,
-});
+  mysqlReplica: true,
+};
+
+/** Returns the act with which a click adds a replica. At 10 GB, zone C's first is the paired one. */
+export const addInstanceAct = (az: Az, view?: ClusterView): Act =>
+  az === 'C' && view?.groups.length === 1 && view.instances.every((each) => each.az !== az)
+    ? ADD_PAIRED_REPLICA
+    : { op: 'add-instance', az, launchUs: QUICK_LAUNCH_US };

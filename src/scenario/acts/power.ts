@@ -117,7 +117,7 @@ function addInstanceAction(view: ClusterView, id: string): Action | null {
   const { az } = zone;
   return createAction({
     title: `Add a replica in Availability Zone ${az}`,
-    act: addInstanceAct(az),
+    act: addInstanceAct(az, view),
     reason: whyCannotAddInstance(view, az),
     shortTitle: 'Add a replica',
     description:
@@ -236,6 +236,7 @@ export const POWER_ACTS = {
       tier: 'optional tier',
       size: 'optional size',
       launchUs: 'optional duration',
+      mysqlReplica: 'optional flag',
     },
     describe: ({ az, tier, size }) =>
       `New ${size ? `db.${size} ` : ''}instance requested in Availability Zone ${az}${tier === undefined ? '' : `, in tier ${tier}`}`,

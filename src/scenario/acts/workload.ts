@@ -54,7 +54,11 @@ const countLabel = (n: number, noun: string): string => (n > 1 ? formatCount(n, 
 /** Acts that send reads and writes to the database. */
 export const WORKLOAD_ACTS = {
   write: {
-    fields: { count: { min: 1, max: 10_000 } },
+    fields: {
+      count: { min: 1, max: 10_000 },
+      perSecond: 'optional rate',
+      appliers: 'optional appliers',
+    },
     describe: ({ count }) => `${capitalize(spellCount(count, 'write'))} sent`,
     flagText: ({ count }) => countLabel(count, 'write'),
     providers: [

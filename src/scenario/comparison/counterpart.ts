@@ -81,7 +81,7 @@ export function toMysqlAct(act: Act): BaselineAct | null {
       return { op: 'sql', session, statements, text: keptAll ? text : '' };
     }
     case 'write':
-      return { op: 'write', count: act.count };
+      return act;
     case 'read':
       return { op: 'read' };
     case 'workload':

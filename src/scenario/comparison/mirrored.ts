@@ -32,5 +32,5 @@ export const mysqlInterventions = ({ interventions }: Run): readonly BaselineInt
 export const createMysqlTimeline = (
   run: Run,
   interventions = mysqlInterventions(run),
-): MysqlTimeline =>
-  new Timeline(createBaselineModel(toMysqlConfig(run.scenario.config)), run.seed, interventions);
+  config = toMysqlConfig(run.scenario.config),
+): MysqlTimeline => new Timeline(createBaselineModel(config), run.seed, interventions);

@@ -4,6 +4,7 @@ import type { ActorId } from '../engine/effect.ts';
 import type { ExternalMessage } from '../engine/model.ts';
 import { signal } from '../engine/signal.ts';
 import type { AuroraMessage } from './aurora-event.ts';
+import { burstMessage } from './client/load-generator.ts';
 import type { NetworkState } from './cluster/network.ts';
 import type { Act } from './intervention.ts';
 import {
@@ -57,7 +58,7 @@ export function commandMessage(network: NetworkState, act: CommandAct): External
       });
     }
     case 'write':
-      return messageTo(LOAD_GENERATOR_ID, { type: 'BURST', count: act.count });
+      return messageTo(LOAD_GENERATOR_ID, burstMessage(act));
     case 'read':
       return messageTo(LOAD_GENERATOR_ID, { type: 'READ_ONCE', endpoint: act.target });
     case 'workload':

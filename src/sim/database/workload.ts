@@ -38,6 +38,15 @@ export const usesOneRow = ({ hotRowId, skewPermille }: WorkloadOptions): boolean
 
 const TABLE = { database: 'shop', table: 'orders' };
 
+/** A paced burst spreads over enough connections and rows that its writes seldom wait for each other. */
+export const PACED_BURST = {
+  connections: 64,
+  tables: [{ ...TABLE, rows: 24 }],
+  readPermille: 0,
+  skewPermille: 0,
+  statementsPerTransaction: 1,
+};
+
 /** Returns the tables that the workload accesses. Its hot row is always in the default table. */
 export const workloadTables = (options: WorkloadOptions): readonly TableName[] =>
   options.tables?.length && !usesOneRow(options)

@@ -1,5 +1,5 @@
 import type { Act } from '../aurora/intervention.ts';
-import type { Position } from '../engine/time.ts';
+import type { Micros, Position } from '../engine/time.ts';
 import type { Zone } from './topology.ts';
 
 /**
@@ -11,9 +11,12 @@ export type BaselineAct =
       Act,
       { readonly op: 'crash' | 'restore' | 'slow' | 'write' | 'workload' | 'reserve-row' }
     >
-  | { readonly op: 'crash-zone'; readonly az: Zone }
-  | { readonly op: 'restore-zone'; readonly az: Zone }
-  | Omit<Extract<Act, { readonly op: 'sql' }>, 'endpoint'>
+  /** Zone C has the replica. */
+  | { readonly op: 'crash-zone'; readonly az: Zone | 'C' }
+  | { readonly op: 'restore-zone'; readonly az: Zone | 'C' }
+  | (Omit<Extract<Act, { readonly op: 'sql' }>, 'endpoint'> & { readonly onReplica?: true })
+  /** Adds the read replica, whose machine starts in `launchUs` and then copies `bytes` of data. */
+  | { readonly op: 'add-replica'; readonly launchUs: Micros; readonly bytes: number }
   /** Runs one read of the built-in workload. */
   | { readonly op: 'read' };
 

@@ -7,11 +7,13 @@ import type { clientMachine } from './client.ts';
 import type { loadGeneratorMachine } from './load-generator.ts';
 import type { BaselineNetwork } from './network.ts';
 import type { BaselineNote } from './notes.ts';
+import type { replicaMachine } from './replica/replica-chart.ts';
 import type { activeInstanceMachine } from './server/mysql-chart.ts';
 
 /** The state machines of the mirrored MySQL baseline. */
 type BaselineChart =
   | typeof activeInstanceMachine
+  | typeof replicaMachine
   | typeof blockVolumeMachine
   | typeof clientMachine
   | typeof loadGeneratorMachine;

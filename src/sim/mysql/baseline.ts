@@ -5,11 +5,12 @@
  * the standby, (4) the standby's volume, (5) the standby's mirror.
  *
  * This file assembles the actors: the instances (`server/`), the volumes (`block-volume.ts`), the
- * clients (`client.ts`) and the workload (`load-generator.ts`). `network.ts` supplies latencies,
+ * clients (`client.ts`), the workload (`load-generator.ts`) and the read replica (`replica/`).
+ * `network.ts` supplies latencies,
  * and `view.ts` builds the state shown in the UI.
  */
 
-import { newLoadGenerator } from '../aurora/client/load-generator.ts';
+import { burstMessage, newLoadGenerator } from '../aurora/client/load-generator.ts';
 import { openDatabase } from '../database/database.ts';
 import type { PageNo } from '../database/ids.ts';
 import { CATALOG_PAGE, undoPageOf } from '../database/pages/layout.ts';
@@ -32,11 +33,12 @@ import { clientMachine, createMysqlClient } from './client.ts';
 import { type BaselineConfig, databaseOptions } from './config.ts';
 import { loadGeneratorMachine } from './load-generator.ts';
 import type {
+  AppliersMessage,
+  LaunchReplicaMessage,
   ReadOnceMessage,
   ReserveRowMessage,
   SetWorkloadMessage,
   SubmitStatementsMessage,
-  WriteBurstMessage,
 } from './messages.ts';
 import {
   type BaselineNetwork,
@@ -44,16 +46,21 @@ import {
   sampleWorkDurationUs,
   transmitMessage,
 } from './network.ts';
+import { createReplication, type MysqlReplica } from './replica/replica.ts';
+import { replicaMachine } from './replica/replica-chart.ts';
 import { createInstanceMemory, type MysqlInstance } from './server/mysql.ts';
 import { activeInstanceMachine, standbyInstanceMachine } from './server/mysql-chart.ts';
 import { reportFailedStorage } from './storage-monitor.ts';
 import {
   actorsInZone,
   INSTANCE_IDS,
+  isReplicaActor,
   LOAD_GENERATOR_ID,
   locateActor,
   MIRROR_IDS,
   peerInstanceOf,
+  REPLICA_ACTORS,
+  REPLICA_IDS,
   VOLUME_IDS,
   type Zone,
 } from './topology.ts';
@@ -82,6 +89,7 @@ export function createBaselineModel(config: BaselineConfig): SystemModel<Baselin
 
 /** Returns an actor's state machine and the input for its initial context. */
 function baselineActorSpec({ config, boot }: BaselineSetup, id: ActorId): ActorSpec {
+  if (isReplicaActor(id)) return replicaActorSpec(config, boot, id);
   const { zone, role } = locateActor(id);
   if (zone !== null && role === 'volume')
     return { machine: blockVolumeMachine, input: initialVolumeInput(config, boot, zone, id) };
@@ -92,6 +100,25 @@ function baselineActorSpec({ config, boot }: BaselineSetup, id: ActorId): ActorS
   if (id === LOAD_GENERATOR_ID)
     return { machine: loadGeneratorMachine, input: newLoadGenerator(config, INSTANCE_IDS.A, []) };
   return { machine: clientMachine, input: createMysqlClient(id, sessionOfClient(id)) };
+}
+
+/** The replica's machines start like the standby's. They hold no changes until the copy arrives. */
+function replicaActorSpec(config: BaselineConfig, boot: InitialVolume, id: ActorId): ActorSpec {
+  const { instance, volume, mirror } = REPLICA_IDS;
+  if (id !== instance) {
+    const links = id === volume ? { owner: instance, mirror } : { owner: volume, mirror: null };
+    const input = { ...initialVolumeInput(config, boot, 'B', id), ...links };
+    return { machine: blockVolumeMachine, input };
+  }
+  const input: MysqlReplica = {
+    ...initialInstanceState(config, boot, 'B'),
+    setup: { id, peer: 'no standby', volume },
+    config: { ...config, keepsBinlog: false },
+    role: 'active',
+    standby: 'lost',
+    replication: createReplication(),
+  };
+  return { machine: replicaMachine, input };
 }
 
 function initialVolumeInput(
@@ -166,13 +193,20 @@ function applyAct(network: BaselineNetwork, act: BaselineAct): InterventionResul
       return deliverMessage({ ...network, slowActors }, act.target, message);
     }
     case 'sql': {
-      const { session, statements, text } = act;
-      const submit: SubmitStatementsMessage = { type: 'SUBMIT', statements, text };
+      const { session, statements, text, onReplica = false } = act;
+      const submit: SubmitStatementsMessage = { type: 'SUBMIT', statements, text, onReplica };
       return deliverMessage(network, clientOfSession(session), submit);
     }
     case 'write': {
-      const burst: WriteBurstMessage = { type: 'BURST', count: act.count };
-      return deliverMessage(network, LOAD_GENERATOR_ID, burst);
+      const burst = { to: LOAD_GENERATOR_ID, message: burstMessage(act) };
+      if (act.appliers === undefined) return { network, messages: [burst], notes: [] };
+      const message: AppliersMessage = { type: 'SET_APPLIERS', appliers: act.appliers };
+      return { network, messages: [{ to: REPLICA_IDS.instance, message }, burst], notes: [] };
+    }
+    case 'add-replica': {
+      const { launchUs, bytes } = act;
+      const launch: LaunchReplicaMessage = { type: 'LAUNCH', launchUs, bytes };
+      return deliverMessage(network, REPLICA_IDS.instance, launch);
     }
     case 'read': {
       const read: ReadOnceMessage = { type: 'READ_ONCE', endpoint: INSTANCE_IDS.A };
@@ -210,10 +244,10 @@ const withRestored = (
  */
 function crashOrRestoreZone(
   network: BaselineNetwork,
-  az: Zone,
+  az: Zone | 'C',
   isCrash: boolean,
 ): InterventionResult<BaselineSystem> {
-  const members = actorsInZone(az);
+  const members = az === 'C' ? REPLICA_ACTORS : actorsInZone(az);
   const message = signal(isCrash ? 'CRASH' : 'RESTORE');
   const order = isCrash ? members : members.toReversed();
   return {

@@ -20,6 +20,7 @@ import {
   applyBlockWrite,
   blockBytes,
   ioCountForBytes,
+  snapshotAt,
   type VolumeBlock,
   type VolumeContents,
 } from './blocks.ts';
@@ -29,12 +30,15 @@ import type {
   MirrorBlockAck,
   MirrorBlockRequest,
   PageReadReply,
+  SnapshotPart,
+  SnapshotRequest,
   VolumeReadRequest,
   VolumeReadTarget,
   WriteBlockAck,
   WriteBlockRequest,
 } from './messages.ts';
 import { noteEffect } from './notes.ts';
+import { isReplicaActor, REPLICA_IDS } from './topology.ts';
 
 type IoJob =
   | { readonly kind: 'write'; readonly io: number; readonly block: VolumeBlock }
@@ -140,23 +144,21 @@ function runJob(volume: BlockVolume, job: IoJob, atUs: Micros): RuleResult<Block
   }
   const { io, block } = job;
   const bytes = blockBytes(block);
-  const storedNote = noteEffect({
-    type: 'block-stored',
-    volume: volume.id,
-    block: block.kind,
-    bytes,
-    ios: ioCountForBytes(bytes),
-  });
+  const ios = ioCountForBytes(bytes);
+  // The replica's writes must not count in the primary's statistics.
+  const notes = isReplicaActor(volume.id)
+    ? NO_EFFECTS
+    : [noteEffect({ type: 'block-stored', volume: volume.id, block: block.kind, bytes, ios })];
   const store = applyBlockWrite(volume.store, block);
   if (volume.mirror === null) {
     const mirrorAck: MirrorBlockAck = { type: 'MIRRORED', io };
     const after = volumeWith(volume, store, queue, busyUntilUs, unmirrored);
-    return [after, [storedNote, send(volume.owner, mirrorAck)]];
+    return [after, [...notes, send(volume.owner, mirrorAck)]];
   }
   const waiting = put(unmirrored, io, { block, persistedUs: atUs });
   const mirrorRequest: MirrorBlockRequest = { type: 'MIRROR_BLOCK', io, block };
   const after = volumeWith(volume, store, queue, busyUntilUs, waiting);
-  return [after, [storedNote, send(volume.mirror, mirrorRequest)]];
+  return [after, [...notes, send(volume.mirror, mirrorRequest)]];
 }
 
 function buildReadReply(
@@ -166,8 +168,10 @@ function buildReadReply(
   switch (request.kind) {
     case 'page':
       return { type: 'PAGE_READ', page: storedPage(store, initialPages, request.page) };
-    case 'log':
-      return { type: 'LOG_READ', checkpoint: store.checkpoint, records: store.log.slice(0) };
+    case 'log': {
+      const { checkpoint, log, binlog } = store;
+      return { type: 'LOG_READ', checkpoint, records: log.slice(0), binlog };
+    }
     case 'all':
       return { type: 'ALL_READ', store };
   }
@@ -189,6 +193,21 @@ const onRead = (
   volume: BlockVolume,
   { message, atUs }: Delivery<VolumeReadRequest>,
 ): RuleResult<BlockVolume> => submitJob(volume, { kind: 'read', request: message.what }, atUs);
+
+/** Sends a part of a new replica's copy. Like a snapshot of EBS, it does not delay the volume's I/O. */
+function onSnapshotRead(
+  volume: BlockVolume,
+  { message }: Delivery<SnapshotRequest>,
+): RuleResult<BlockVolume> {
+  const store = snapshotAt(volume.store, message.lsn);
+  const part: SnapshotPart = { type: 'SNAPSHOT_PART', source: volume.id, store };
+  return [volume, [send(REPLICA_IDS.volume, part)]];
+}
+
+const onSnapshotPart = (
+  volume: BlockVolume,
+  { message }: Delivery<SnapshotPart>,
+): RuleResult<BlockVolume> => [volume, [send(volume.owner, message)]];
 
 /**
  * Handles the mirror's ack by acknowledging the write to the instance. This completes steps 1 and 2
@@ -257,6 +276,8 @@ type BlockVolumeEvent =
   | Delivery<MirrorBlockRequest>
   | Delivery<MirrorBlockAck>
   | Delivery<VolumeReadRequest>
+  | Delivery<SnapshotRequest>
+  | Delivery<SnapshotPart>
   | SignalDelivery<
       'BANDWIDTH' | 'VOLUME_UP' | 'CRASH' | 'RESTORE' | 'SLOW' | 'NORMAL' | 'STILL_DOWN'
     >;
@@ -280,6 +301,8 @@ export const blockVolumeMachine = setup({
         MIRROR_BLOCK: { actions: ruleAction(onWrite) },
         MIRRORED: { actions: ruleAction(onMirrored) },
         READ_VOLUME: { actions: ruleAction(onRead) },
+        READ_SNAPSHOT: { actions: ruleAction(onSnapshotRead) },
+        SNAPSHOT_PART: { actions: ruleAction(onSnapshotPart) },
         BANDWIDTH: { actions: ruleAction(runNextJob) },
         VOLUME_UP: { actions: ruleAction(onMirrorUp) },
         CRASH: { target: 'down', actions: ruleAction(onCrash) },

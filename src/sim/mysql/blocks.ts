@@ -1,9 +1,9 @@
 import type { Lsn, PageNo } from '../database/ids.ts';
-import type { RecordWithLsn } from '../database/pages/delta.ts';
 import { deltaBytes } from '../database/pages/describe-delta.ts';
 import { PAGE_BYTES, type Page } from '../database/pages/page.ts';
 import { forEachEntry, get, put, type SortedMap, valuesOf } from '../database/sorted-map.ts';
 import { AppendLog } from '../engine/containers/append-log.ts';
+import { type BinlogEntry, entriesOf, type LoggedRecord, withEntries } from './binlog/entry.ts';
 
 /**
  * A unit of data that mirrored MySQL writes to its volume. The same change is written several
@@ -11,7 +11,7 @@ import { AppendLog } from '../engine/containers/append-log.ts';
  */
 export type VolumeBlock =
   /** Write-ahead log records. Commits wait for this write. */
-  | { readonly kind: 'redo'; readonly records: readonly RecordWithLsn[] }
+  | { readonly kind: 'redo'; readonly records: readonly LoggedRecord[] }
   /**
    * The binary log, which records the changes again for replication and restore. Commits wait for
    * this write.
@@ -38,8 +38,10 @@ export type BlockKind = VolumeBlock['kind'];
 export interface VolumeContents {
   readonly pages: SortedMap<PageNo, Page>;
   /** The redo records after the checkpoint. */
-  readonly log: AppendLog<RecordWithLsn>;
+  readonly log: AppendLog<LoggedRecord>;
   readonly checkpoint: Lsn;
+  /** The binlog's entries up to the checkpoint. The later ones are with their records in `log`. */
+  readonly binlog: AppendLog<BinlogEntry>;
 }
 
 /**
@@ -49,6 +51,7 @@ export const emptyVolumeContents = (checkpoint: Lsn): VolumeContents => ({
   pages: null,
   log: AppendLog.empty(),
   checkpoint,
+  binlog: AppendLog.empty(),
 });
 
 /** Log writes are rounded up to whole sectors of this size. */
@@ -108,23 +111,36 @@ export function applyBlockWrite(store: VolumeContents, block: VolumeBlock): Volu
   }
 }
 
-function appendRedo(store: VolumeContents, records: readonly RecordWithLsn[]): VolumeContents {
+function appendRedo(store: VolumeContents, records: readonly LoggedRecord[]): VolumeContents {
   const newest = store.log.last?.lsn ?? store.checkpoint;
   let { log } = store;
   for (const record of records) if (record.lsn > newest) log = log.push(record);
-  return { pages: store.pages, log, checkpoint: store.checkpoint };
+  return { pages: store.pages, log, checkpoint: store.checkpoint, binlog: store.binlog };
 }
 
-const withPage = ({ pages, log, checkpoint }: VolumeContents, page: Page): VolumeContents => ({
+const withPage = (
+  { pages, log, checkpoint, binlog }: VolumeContents,
+  page: Page,
+): VolumeContents => ({
   pages: put(pages, page.no, page),
   log,
   checkpoint,
+  binlog,
 });
 
-function applyCheckpoint({ pages, log, checkpoint }: VolumeContents, lsn: Lsn): VolumeContents {
-  if (lsn <= checkpoint) return { pages, log, checkpoint };
-  return { pages, log: log.drop(log.firstIndex((record) => record.lsn > lsn)), checkpoint: lsn };
+function applyCheckpoint(store: VolumeContents, lsn: Lsn): VolumeContents {
+  const { pages, log, checkpoint } = store;
+  if (lsn <= checkpoint) return store;
+  const count = log.firstIndex((record) => record.lsn > lsn);
+  const binlog = withEntries(store.binlog, entriesOf(log.slice(0, count)));
+  return { pages, log: log.drop(count), checkpoint: lsn, binlog };
 }
+
+/** Returns the contents without the records after `lsn`. No page may be newer than that. */
+export const snapshotAt = (store: VolumeContents, lsn: Lsn): VolumeContents => ({
+  ...store,
+  log: store.log.take(store.log.firstIndex((record) => record.lsn > lsn)),
+});
 
 /**
  * Merges a resync copy with the newer writes that reached this volume while the copy was in
@@ -138,7 +154,8 @@ function mergeResyncCopy(copy: VolumeContents, local: VolumeContents): VolumeCon
     const existing = get(store.pages, no);
     if (existing === undefined || existing.lsn < page.lsn) store = withPage(store, page);
   });
-  return applyCheckpoint(store, local.checkpoint);
+  store = applyCheckpoint(store, local.checkpoint);
+  return { ...store, binlog: withEntries(store.binlog, local.binlog.slice(0)) };
 }
 
 /** Returns the number of distinct pages that have been written to the volume. */

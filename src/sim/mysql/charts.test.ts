@@ -23,7 +23,7 @@ import { activeInstanceMachine, standbyInstanceMachine } from './server/mysql-ch
  */
 const INSTANCE = {
   open: `QUERY RUN RAW WRITTEN STAGED PAGE_READ FLUSH PURGE GIVE_UP BEAT HELLO READY ALL_READ SYNCED
-    VOLUME_UP STEP_DOWN→starting CRASH→down`,
+    VOLUME_UP SEND_SNAPSHOT SEND_BINLOG STEP_DOWN→starting CRASH→down`,
   recovering: `QUERY LOG_READ PAGE_READ REPLAY WRITTEN OPEN→open BEAT HELLO VOLUME_UP CRASH→down
     STEP_DOWN→starting`,
   'standing by': `QUERY STAGE WRITTEN HEARTBEAT HELLO VOLUME_UP SILENCE→recovering PREPARE→resyncing
@@ -33,7 +33,8 @@ const INSTANCE = {
   down: 'QUERY RESTORE→recovering RESTORE→starting',
 };
 const VOLUME = {
-  up: 'WRITE_BLOCK MIRROR_BLOCK MIRRORED READ_VOLUME BANDWIDTH VOLUME_UP CRASH→down',
+  up: `WRITE_BLOCK MIRROR_BLOCK MIRRORED READ_VOLUME READ_SNAPSHOT SNAPSHOT_PART BANDWIDTH VOLUME_UP
+    CRASH→down`,
   'up.normal': 'SLOW→slow',
   'up.slow': 'NORMAL→normal RESTORE→normal',
   down: 'STILL_DOWN RESTORE→up',
@@ -43,7 +44,7 @@ const CLIENT = {
   waiting: 'SUBMIT REPLY→looking REPLY REPLY→idle TIMEOUT→idle TIMEOUT',
   looking: 'SUBMIT TRY_AGAIN→waiting',
 };
-const LOAD = { ready: 'SET_WORKLOAD TICK BURST READ_ONCE RESERVE_ROW ENDPOINT' };
+const LOAD = { ready: 'SET_WORKLOAD TICK BURST PACED_WRITE READ_ONCE RESERVE_ROW ENDPOINT' };
 
 const expectedRows = (name: string, table: Readonly<Record<string, string>>): readonly string[] =>
   Object.entries(table).flatMap(([state, events]) =>
@@ -260,6 +261,14 @@ const RUNS: readonly (readonly [
       [910_000, restore('mysqlB')],
     ],
     1_400_000,
+  ],
+  [
+    { keepsBinlog: true },
+    [
+      [0, { op: 'add-replica', launchUs: 0, bytes: 1 }],
+      [300_000, { op: 'write', count: 2, perSecond: 100 }],
+    ],
+    400_000,
   ],
   [{ source: 'records', cachePages: 16 }, [], seconds(1)],
   // A statement times out because a volume never acknowledges its write.

@@ -21,7 +21,9 @@ import {
 import { type SignalDelivery, signal } from '../engine/signal.ts';
 import type { Micros } from '../engine/time.ts';
 import type { QueryMessage, QueryReply, SubmitStatementsMessage } from './messages.ts';
-import { INSTANCE_IDS, peerInstanceOf } from './topology.ts';
+import { INSTANCE_IDS, peerInstanceOf, REPLICA_IDS } from './topology.ts';
+
+type RoutedStatement = QueuedStatement & { readonly onReplica?: true };
 
 /** The client side of a connection. It has at most one statement in flight. */
 export interface MysqlClient {
@@ -33,8 +35,8 @@ export interface MysqlClient {
    * refused connection or a timeout.
    */
   readonly endpoint: ActorId;
-  readonly queue: readonly QueuedStatement[];
-  readonly current: QueuedStatement | null;
+  readonly queue: readonly RoutedStatement[];
+  readonly current: RoutedStatement | null;
   readonly batchCount: number;
   readonly inTransaction: boolean;
   /** When the statement that is being retried was first refused, or null if there is none. */
@@ -69,8 +71,10 @@ function enqueue(
   if (client.isApplication && client.queue.length >= MAX_QUEUED_STATEMENTS)
     return [client, NO_EFFECTS];
   const batch = client.batchCount + 1;
-  const { statements, text } = message;
-  const queue = [...client.queue, ...toStatementBatch(statements, text, batch)];
+  const { statements, text, onReplica } = message;
+  const added = toStatementBatch(statements, text, batch);
+  const routed = onReplica ? added.map((each) => ({ ...each, onReplica })) : added;
+  const queue = [...client.queue, ...routed];
   return [{ ...client, queue, batchCount: batch }, NO_EFFECTS];
 }
 
@@ -81,7 +85,8 @@ const onSubmit: typeof enqueue = (client, delivery) => {
 
 function sendNextStatement(client: MysqlClient): RuleResult<MysqlClient> {
   const [current = null, ...queue] = client.queue;
-  const { session, endpoint } = client;
+  const { session } = client;
+  const endpoint = current?.onReplica ? REPLICA_IDS.instance : client.endpoint;
   const updated: MysqlClient = { ...client, current, queue };
   if (current === null) return [updated, [disarm('patience')]];
   const { statement, text } = current;
@@ -116,6 +121,10 @@ function retryOnPeer(client: MysqlClient, { atUs }: Delivery<QueryReply>): RuleR
   return [next, [arm('patience', delayUs, signal('TRY_AGAIN'))]];
 }
 
+/** A failure of the replica says nothing about which instance is the primary. */
+const endpointAfterFailure = ({ current, endpoint }: MysqlClient): ActorId =>
+  current?.onReplica ? endpoint : peerInstanceOf(endpoint);
+
 function isInTransactionAfter({ current, inTransaction }: MysqlClient, reply: QueryReply): boolean {
   if (reply.problem !== null) return inTransaction && !reply.elsewhere;
   const kind = current?.statement.kind;
@@ -136,7 +145,7 @@ function onReply(client: MysqlClient, { message }: Delivery<QueryReply>): RuleRe
   if (!message.elsewhere) return sendNextStatement(after);
   const redirected: MysqlClient = {
     ...after,
-    endpoint: peerInstanceOf(client.endpoint),
+    endpoint: endpointAfterFailure(client),
     current: null,
   };
   if (redirected.queue.length === 0) return sendNextStatement(redirected);
@@ -167,7 +176,7 @@ function onTimeout(client: MysqlClient): RuleResult<MysqlClient> {
   const rest = client.queue.filter(({ batch }) => batch !== current?.batch);
   return sendNextStatement({
     ...client,
-    endpoint: peerInstanceOf(client.endpoint),
+    endpoint: endpointAfterFailure(client),
     queue: rest,
     inTransaction: false,
     refusedUs: null,

@@ -58,6 +58,8 @@ export interface BaselineConfig {
   readonly mysqlSemantics: boolean;
   /** True if console sessions take InnoDB's row locks. */
   readonly innodbLocking: boolean;
+  /** True if the binlog's entries are kept, which a replica needs. Otherwise only its writes are simulated. */
+  readonly keepsBinlog?: boolean;
 }
 
 /** Defaults for parameters that the papers and product manuals do not specify (protocol choice). */
@@ -78,7 +80,7 @@ export const BASELINE_DEFAULTS = {
  */
 const REDO_LOG_BYTES = 256_000_000;
 /** The real data size that the simulated pages of one protection group represent. */
-const GROUP_BYTES = 10_000_000_000;
+export const GROUP_BYTES = 10_000_000_000;
 /**
  * The mean size of the three records that an UPDATE writes: undo (116 bytes), row (84) and commit
  * (58).

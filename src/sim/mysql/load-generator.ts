@@ -4,6 +4,7 @@ import {
   type LoadGenerator,
   type LoadGeneratorEvent,
   onEndpointChanged,
+  pacedWrite,
   readOnce,
   reserveRow,
   setWorkload,
@@ -13,7 +14,16 @@ import { protocolActions, ruleAction } from '../engine/charts/rule-action.ts';
 
 type LoadEvent = Extract<
   LoadGeneratorEvent,
-  { type: 'SET_WORKLOAD' | 'TICK' | 'BURST' | 'READ_ONCE' | 'RESERVE_ROW' | 'ENDPOINT' }
+  {
+    type:
+      | 'SET_WORKLOAD'
+      | 'TICK'
+      | 'BURST'
+      | 'PACED_WRITE'
+      | 'READ_ONCE'
+      | 'RESERVE_ROW'
+      | 'ENDPOINT';
+  }
 >;
 
 /** Runs the rules of Aurora's load generator, so that both systems get the same transactions. */
@@ -30,6 +40,7 @@ export const loadGeneratorMachine = setup({
         SET_WORKLOAD: { actions: ruleAction(setWorkload) },
         TICK: { actions: ruleAction(tick) },
         BURST: { actions: ruleAction(burst) },
+        PACED_WRITE: { actions: ruleAction(pacedWrite) },
         READ_ONCE: { actions: ruleAction(readOnce) },
         RESERVE_ROW: { actions: ruleAction(reserveRow) },
         ENDPOINT: { actions: ruleAction(onEndpointChanged) },

@@ -1,8 +1,10 @@
 import type { Lsn, PageNo, SessionId } from '../database/ids.ts';
-import type { RecordWithLsn } from '../database/pages/delta.ts';
 import type { Page } from '../database/pages/page.ts';
 import type { QueryResult, Statement } from '../database/statements/statement.ts';
+import type { AppendLog } from '../engine/containers/append-log.ts';
+import type { ActorId } from '../engine/effect.ts';
 import type { Micros } from '../engine/time.ts';
+import type { BinlogEntry, LoggedRecord } from './binlog/entry.ts';
 import type { VolumeBlock, VolumeContents } from './blocks.ts';
 
 /**
@@ -63,7 +65,8 @@ export interface PageReadReply {
 export interface LogReadReply {
   readonly type: 'LOG_READ';
   readonly checkpoint: Lsn;
-  readonly records: readonly RecordWithLsn[];
+  readonly records: readonly LoggedRecord[];
+  readonly binlog: AppendLog<BinlogEntry>;
 }
 export interface FullReadReply {
   readonly type: 'ALL_READ';
@@ -90,6 +93,38 @@ export interface ResyncMessage {
   readonly store: VolumeContents;
 }
 
+export interface LaunchReplicaMessage {
+  readonly type: 'LAUNCH';
+  readonly launchUs: Micros;
+  readonly bytes: number;
+}
+export interface AppliersMessage {
+  readonly type: 'SET_APPLIERS';
+  readonly appliers: number;
+}
+/** Asks the primary's volume to send a part of a new replica's copy. */
+export interface SnapshotRequest {
+  readonly type: 'READ_SNAPSHOT';
+  readonly lsn: Lsn;
+}
+/** A part of that copy. It goes to the replica's volume, which reports it to the replica. */
+export interface SnapshotPart {
+  readonly type: 'SNAPSHOT_PART';
+  readonly source: ActorId;
+  readonly store: VolumeContents;
+}
+/** Asks the primary for the binlog after the replica's position, and for all that follows. */
+export interface BinlogRequest {
+  readonly type: 'SEND_BINLOG';
+  readonly afterLsn: Lsn;
+}
+/** The entries that directly follow `afterLsn`. */
+export interface BinlogMessage {
+  readonly type: 'BINLOG';
+  readonly afterLsn: Lsn;
+  readonly entries: readonly BinlogEntry[];
+}
+
 export interface QueryMessage {
   readonly type: 'QUERY';
   readonly session: SessionId;
@@ -110,6 +145,7 @@ export interface SubmitStatementsMessage {
   readonly type: 'SUBMIT';
   readonly statements: readonly Statement[];
   readonly text: string;
+  readonly onReplica?: boolean;
 }
 
 export type {
@@ -117,5 +153,4 @@ export type {
   ReadOnceMessage,
   ReserveRowMessage,
   SetWorkloadMessage,
-  WriteBurstMessage,
 } from '../aurora/messages/messages.ts';

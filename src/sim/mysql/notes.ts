@@ -4,6 +4,8 @@ import type { Micros } from '../engine/time.ts';
 import type { BlockKind } from './blocks.ts';
 import type { Zone } from './topology.ts';
 
+export type ReplicaState = 'launching' | 'copying' | 'recovering' | 'open' | 'down';
+
 /** One step of a mirrored write, with its start and end times. */
 export interface WriteHop {
   readonly step: 'volume' | 'mirror' | 'to standby' | 'standby volume' | 'standby mirror' | 'ack';
@@ -73,8 +75,20 @@ export type BaselineNote =
     }
   | { readonly type: 'log-free'; readonly records: number }
   | { readonly type: 'cache-full'; readonly session: SessionId }
+  // The read replica, which emits no other notes
+  | { readonly type: 'replica-state'; readonly state: ReplicaState }
+  /** A commit has become visible, `lagUs` after the primary's and `tookUs` after an applier took it. */
+  | {
+      readonly type: 'replica-applied';
+      readonly lsn: Lsn;
+      readonly txn: TxnId;
+      readonly lagUs: Micros;
+      readonly tookUs: Micros;
+      /** The number of entries that no applier has taken yet. */
+      readonly waiting: number;
+    }
   // Faults
-  | { readonly type: 'zone'; readonly az: Zone; readonly state: 'down' | 'restored' }
+  | { readonly type: 'zone'; readonly az: Zone | 'C'; readonly state: 'down' | 'restored' }
   | {
       readonly type: 'recovered';
       readonly instance: ActorId;

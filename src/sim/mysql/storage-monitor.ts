@@ -14,7 +14,7 @@ import { INSTANCE_IDS, locateActor, ZONES } from './topology.ts';
 export function reportFailedStorage(network: BaselineNetwork): InterventionResult<BaselineSystem> {
   const failedZones = network.downActors
     .map(locateActor)
-    .flatMap(({ zone, role }) => (role === 'volume' ? zone : []));
+    .flatMap(({ zone, role }) => (role === 'volume' && zone) || []);
   const messages = ZONES.filter((zone) => !failedZones.includes(zone)).map((zone) => ({
     to: INSTANCE_IDS[zone],
     message: signal('STORAGE_FAILED'),

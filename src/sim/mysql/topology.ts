@@ -11,12 +11,18 @@ export const INSTANCE_IDS = { A: 'mysqlA', B: 'mysqlB' } as const satisfies Reco
 export const VOLUME_IDS = { A: 'ebsA', B: 'ebsB' } as const satisfies Record<Zone, ActorId>;
 export const MIRROR_IDS = { A: 'mirrorA', B: 'mirrorB' } as const satisfies Record<Zone, ActorId>;
 
+/** The read replica in zone C, with its volume and that volume's mirror. */
+export const REPLICA_IDS = { instance: 'mysqlC', volume: 'ebsC', mirror: 'mirrorC' } as const;
+export const REPLICA_ACTORS: readonly ActorId[] = Object.values(REPLICA_IDS);
+export const isReplicaActor = (id: ActorId): boolean => REPLICA_ACTORS.includes(id);
+
 export const LOAD_GENERATOR_ID: ActorId = 'load';
 
 type ActorRole = 'instance' | 'volume' | 'client';
 
 /** An actor's zone and role, which determine its latencies and the faults that affect it. */
 export interface ActorLocation {
+  /** Null for a client or a part of the replica, which take no part in a failover. */
   readonly zone: Zone | null;
   readonly role: ActorRole;
 }
@@ -27,7 +33,8 @@ export function locateActor(id: ActorId): ActorLocation {
     if (id === INSTANCE_IDS[zone]) return { zone, role: 'instance' };
     if (id === VOLUME_IDS[zone] || id === MIRROR_IDS[zone]) return { zone, role: 'volume' };
   }
-  return { zone: null, role: 'client' };
+  if (id === REPLICA_IDS.instance) return { zone: null, role: 'instance' };
+  return { zone: null, role: isReplicaActor(id) ? 'volume' : 'client' };
 }
 
 /** Returns the IDs of the instance, volume and mirror in a zone. */

@@ -34,6 +34,6 @@ export function deriveReplicaOffer(
   return {
     az: zone.az,
     count: `${count} of ${MAX_REPLICAS}`,
-    action: { act: reason ? null : addInstanceAct(zone.az), reason, on: true },
+    action: { act: reason ? null : addInstanceAct(zone.az, view), reason, on: true },
   };
 }

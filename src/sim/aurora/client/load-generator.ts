@@ -6,6 +6,7 @@ import {
   generateTransaction,
   generateWriteBurst,
   nextTransactionDelay,
+  PACED_BURST,
   RAW_RECORDS_PAGE,
   type WorkloadConfig,
 } from '../../database/workload.ts';
@@ -22,6 +23,7 @@ import {
 import type { Mutable } from '../../engine/mutable.ts';
 import { type SignalDelivery, signal } from '../../engine/signal.ts';
 import type {
+  PacedWriteMessage,
   QueryReply,
   RawWriteMessage,
   ReadOnceMessage,
@@ -151,6 +153,7 @@ function submitTo(
   turn: number,
   endpoint: ActorId,
   statements: readonly Statement[],
+  connections = load.connections,
 ): Effect {
   const submit: SubmitStatementsMessage = {
     type: 'SUBMIT',
@@ -159,7 +162,7 @@ function submitTo(
     statements,
     text: '',
   };
-  return send(clientOfSession((turn % load.connections) + 1), submit);
+  return send(clientOfSession((turn % connections) + 1), submit);
 }
 
 /** Submits `count` write transactions at once, spread over the connections. */
@@ -172,6 +175,29 @@ export function burst(
     submitTo(load, load.count + i, CLUSTER_ENDPOINT, statements),
   );
   return [addToCount(load, message.count), effects];
+}
+
+/** Returns the message that starts the writes of a `write` act. */
+export const burstMessage = ({
+  count,
+  perSecond,
+}: {
+  readonly count: number;
+  readonly perSecond?: number;
+}): WriteBurstMessage | PacedWriteMessage =>
+  perSecond ? { type: 'PACED_WRITE', count, perSecond } : { type: 'BURST', count };
+
+/** Submits one write of a paced burst, and schedules the next. */
+export function pacedWrite(
+  load: LoadGenerator,
+  { message, random }: Delivery<PacedWriteMessage>,
+): RuleResult<LoadGenerator> {
+  const { count, perSecond } = message;
+  const statements = generateTransaction(PACED_BURST, random, load.reservedId, count);
+  const effects = [submitTo(load, count, CLUSTER_ENDPOINT, statements, PACED_BURST.connections)];
+  const next: PacedWriteMessage = { ...message, count: count - 1 };
+  if (count > 1) effects.push(arm(`burst ${perSecond}`, Math.round(1_000_000 / perSecond), next));
+  return [load, effects];
 }
 
 /** Submits a single-row read to the requested instance. */
@@ -261,6 +287,7 @@ export type LoadGeneratorEvent =
   | Delivery<QueryReply>
   | Delivery<SetWorkloadMessage>
   | Delivery<WriteBurstMessage>
+  | Delivery<PacedWriteMessage>
   | Delivery<ReadOnceMessage>
   | Delivery<ReserveRowMessage>
   | Delivery<ReplicaOpenMessage>
@@ -287,6 +314,7 @@ export const loadGeneratorMachine = setup({
         SET_WORKLOAD: { actions: ruleAction(setWorkloadWithNote) },
         TICK: { actions: ruleAction(tick) },
         BURST: { actions: ruleAction(burst) },
+        PACED_WRITE: { actions: ruleAction(pacedWrite) },
         READ_ONCE: { actions: ruleAction(readOnce) },
         RESERVE_ROW: { actions: ruleAction(reserveRow) },
         ENDPOINT: { actions: ruleAction(onEndpointChanged) },

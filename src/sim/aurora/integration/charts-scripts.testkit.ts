@@ -57,6 +57,7 @@ export const CHART_COVERAGE_SCRIPTS: readonly (readonly [ms: number, script: () 
             ]),
             actAt(120, { op: 'write', count: 3 }),
             actAt(130, { op: 'read', target: 'W' }),
+            actAt(131, { op: 'write', count: 2, perSecond: 1_000 }),
             actAt(131, { op: 'reserve-row', id: 2_000 }),
             ...replicaReads(250, 60, 1),
           ],

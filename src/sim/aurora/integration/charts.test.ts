@@ -92,7 +92,7 @@ const CHARTS: readonly (readonly [AnyStateMachine, Readonly<Record<string, strin
   [
     loadGeneratorMachine,
     {
-      ready: `SET_WORKLOAD TICK BURST READ_ONCE RESERVE_ROW ENDPOINT RAW REPLY
+      ready: `SET_WORKLOAD TICK BURST PACED_WRITE READ_ONCE RESERVE_ROW ENDPOINT RAW REPLY
         REPLICA_OPEN INSTANCE_RESPONDS PARTITIONED READ_FAILED RETRY_READ`,
     },
   ],

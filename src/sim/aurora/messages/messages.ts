@@ -310,6 +310,12 @@ export interface WriteBurstMessage {
   readonly type: 'BURST';
   readonly count: number;
 }
+/** Starts the first of `count` writes that are spread evenly in time. */
+export interface PacedWriteMessage {
+  readonly type: 'PACED_WRITE';
+  readonly count: number;
+  readonly perSecond: number;
+}
 export interface ReadOnceMessage {
   readonly type: 'READ_ONCE';
   readonly endpoint: ActorId;

@@ -4,6 +4,7 @@ import { protocolActions, ruleAction } from '../../engine/charts/rule-action.ts'
 import { type Delivery, disarm, type RuleResult } from '../../engine/effect.ts';
 import type { Signal, SignalDelivery } from '../../engine/signal.ts';
 import type {
+  BinlogRequest,
   FullReadReply,
   LogReadReply,
   PageReadReply,
@@ -17,6 +18,7 @@ import type {
   WriteBlockAck,
 } from '../messages.ts';
 import type { MysqlInstance } from './mysql.ts';
+import { onBinlogRequest, onSnapshotRequest } from './mysql-binlog.ts';
 import { requestStepDown, stepDown, takeOver } from './mysql-handover.ts';
 import { onPageRead } from './mysql-reads.ts';
 import {
@@ -86,11 +88,13 @@ type MysqlEvent =
   | Delivery<PageReadReply>
   | Delivery<LogReadReply>
   | Delivery<FullReadReply>
+  | Delivery<BinlogRequest>
   | Delivery<RoleRequest>
   | Delivery<RoleReply>
   | Delivery<ResyncMessage>
   | Delivery<Omit<ResyncMessage, 'type'> & Signal<'COPIED'>>
   | SignalDelivery<
+      | 'SEND_SNAPSHOT'
       | 'FLUSH'
       | 'PURGE'
       | 'GIVE_UP'
@@ -177,6 +181,8 @@ const createInstanceMachine = (initial: 'open' | 'standing by') =>
           PAGE_READ: { actions: ruleAction(onPageRead) },
           FLUSH: { actions: ruleAction(onFlushDue) },
           PURGE: { actions: ruleAction(runPurgeStep) },
+          SEND_SNAPSHOT: { actions: ruleAction(onSnapshotRequest) },
+          SEND_BINLOG: { actions: ruleAction(onBinlogRequest) },
           GIVE_UP: { actions: ruleAction(onStandbyTimeout) },
           BEAT: { actions: ruleAction(onHeartbeatDue) },
           HELLO: { actions: ruleAction(readmitStandby) },

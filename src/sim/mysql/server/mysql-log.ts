@@ -5,9 +5,12 @@ import { get, put } from '../../database/sorted-map.ts';
 import type { Effect } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
+import { type BinlogEntry, entriesOf, type LoggedRecord } from '../binlog/entry.ts';
 import { noteEffect } from '../notes.ts';
 import { sendResult } from '../reply.ts';
+import { isReplicaActor } from '../topology.ts';
 import type { CommitGroup, MysqlInstance, WaitingCommit } from './mysql.ts';
+import { publishEntries } from './mysql-binlog.ts';
 import { writeBlock } from './mysql-io.ts';
 
 /**
@@ -18,19 +21,22 @@ const BINLOG_TRANSACTION_BYTES = 180;
 
 /**
  * Assigns LSNs to the records of one mini-transaction, appends them to the log buffer, and marks
- * their pages dirty.
+ * their pages dirty. A commit record, which comes last, is stored with its `entry` of the binlog.
  */
 export function appendToLogBuffer(
   mysql: Mutable<MysqlInstance>,
   drafts: readonly DraftRecord[],
+  entry?: BinlogEntry,
 ): readonly RecordWithLsn[] {
-  const records = drafts.map(({ page, kind, txn, delta }, i) => ({
+  const records: Mutable<LoggedRecord>[] = drafts.map(({ page, kind, txn, delta }, i) => ({
     lsn: mysql.nextLsn + i,
     page,
     kind,
     txn,
     delta,
   }));
+  const last = records.at(-1);
+  if (entry && last) last.entry = entry;
   mysql.nextLsn += records.length;
   mysql.logBuffer = [...mysql.logBuffer, ...records];
   for (const { page, lsn } of records) markDirty(mysql, page, lsn);
@@ -74,8 +80,8 @@ export function startGroupCommit(
   effects: Effect[],
 ): void {
   const { logBuffer, commits, group } = mysql;
-  const lastLsn = logBuffer[logBuffer.length - 1]?.lsn;
-  if (group !== null || lastLsn === undefined) return;
+  if (group !== null || logBuffer.length + commits.length === 0) return;
+  const lastLsn = logBuffer.at(-1)?.lsn ?? mysql.loggedLsn;
   effects.push(
     noteEffect({
       type: 'group-begun',
@@ -88,11 +94,14 @@ export function startGroupCommit(
     phase: 'redo',
     lastLsn,
     commits,
+    entries: mysql.config.keepsBinlog ? entriesOf(logBuffer) : [],
     ...metadataAndBinlogSizes(logBuffer, commits.length),
   };
   mysql.logBuffer = [];
   mysql.commits = [];
-  writeBlock(mysql, { kind: 'redo', records: logBuffer }, atUs, effects);
+  // A flush may have written a commit's record before the commit joined a group.
+  if (logBuffer.length === 0) advanceGroupCommit(mysql, atUs, effects);
+  else writeBlock(mysql, { kind: 'redo', records: logBuffer }, atUs, effects);
 }
 
 function metadataAndBinlogSizes(
@@ -121,12 +130,13 @@ export function advanceGroupCommit(
   const { group } = mysql;
   if (group === null) return;
   mysql.loggedLsn = group.lastLsn;
-  const { metadataFiles, commits, binlogBytes, lastLsn } = group;
+  const { metadataFiles, commits, binlogBytes, lastLsn, entries } = group;
+  const hasBinlog = mysql.config.source === 'sql' && !isReplicaActor(mysql.setup.id);
   if (group.phase === 'redo' && metadataFiles > 0) {
-    mysql.group = { phase: 'metadata', lastLsn, commits, metadataFiles, binlogBytes };
+    mysql.group = { phase: 'metadata', lastLsn, commits, metadataFiles, binlogBytes, entries };
     writeBlock(mysql, { kind: 'metadata', files: metadataFiles }, atUs, effects);
-  } else if (group.phase !== 'binlog' && mysql.config.source === 'sql' && commits.length > 0) {
-    mysql.group = { phase: 'binlog', lastLsn, commits, metadataFiles, binlogBytes };
+  } else if (group.phase !== 'binlog' && hasBinlog && commits.length > 0) {
+    mysql.group = { phase: 'binlog', lastLsn, commits, metadataFiles, binlogBytes, entries };
     const transactions = commits.length;
     writeBlock(mysql, { kind: 'binlog', transactions, bytes: binlogBytes }, atUs, effects);
   } else {
@@ -136,7 +146,7 @@ export function advanceGroupCommit(
 
 function finishGroupCommit(
   mysql: Mutable<MysqlInstance>,
-  { lastLsn, commits }: CommitGroup,
+  { lastLsn, commits, entries }: CommitGroup,
   atUs: Micros,
   effects: Effect[],
 ): void {
@@ -148,5 +158,6 @@ function finishGroupCommit(
     );
     if (session !== null && result !== null) effects.push(sendResult(session, result));
   }
+  if (entries.length > 0) publishEntries(mysql, entries, atUs, effects);
   if (mysql.commits.length > 0) startGroupCommit(mysql, atUs, effects);
 }

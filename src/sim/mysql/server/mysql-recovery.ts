@@ -17,10 +17,12 @@ import {
 import type { Mutable } from '../../engine/mutable.ts';
 import { type Signal, signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
+import { entriesOf, withEntries } from '../binlog/entry.ts';
 import { databaseOptions } from '../config.ts';
 import type { LogReadReply, PageReadReply, QueryMessage, WriteBlockAck } from '../messages.ts';
 import { noteEffect } from '../notes.ts';
 import { sendError, sendRefusal } from '../reply.ts';
+import { REPLICA_IDS } from '../topology.ts';
 import {
   cloneInstance,
   createInstanceMemory,
@@ -113,6 +115,7 @@ export function onLogRead(
   const effects: Effect[] = [];
   const next = cloneInstance(mysql);
   next.recovery = { ...recovery, checkpoint, records };
+  next.binlog = withEntries(message.binlog, entriesOf(records));
   continueReplay(next, effects);
   return [next, effects];
 }
@@ -258,6 +261,8 @@ export function finishRecovery(
       ? { db: start, sessions: [] }
       : recoverOpenTransactions(start, catalog, undo);
   const next = withInstanceMemory(mysql, createInstanceMemory(reopened.db, lsn));
+  next.binlog = mysql.binlog;
+  if (mysql.config.keepsBinlog) effects.push(send(REPLICA_IDS.instance, signal('PRIMARY_OPEN')));
   for (const session of reopened.sessions)
     if (hasActiveStatement(reopened.db, session)) effects.push(scheduleSession(session));
   effects.push(

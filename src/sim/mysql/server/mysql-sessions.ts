@@ -21,6 +21,7 @@ import type { QueryMessage, RawWriteMessage } from '../messages.ts';
 import { noteEffect } from '../notes.ts';
 import { sendError, sendResult } from '../reply.ts';
 import { cloneInstance, type MysqlInstance } from './mysql.ts';
+import { trackChanges } from './mysql-binlog.ts';
 import { scheduleFlush } from './mysql-flush.ts';
 import { appendToLogBuffer, enqueueCommit, hasLogSpace } from './mysql-log.ts';
 import { fetchPage } from './mysql-reads.ts';
@@ -78,7 +79,7 @@ function stepStatement(
   const { db: before, checkpoint, committedLsn } = mysql;
   const step = advanceStatement(before, session, { vdl: checkpoint, readable: committedLsn, atUs });
   if (step.kind === 'mtr') {
-    logMiniTransaction(mysql, step, session, effects);
+    logMiniTransaction(mysql, step, session, atUs, effects);
     return;
   }
   mysql.db = step.db;
@@ -113,6 +114,7 @@ function logMiniTransaction(
   mysql: Mutable<MysqlInstance>,
   { db, drafts }: ProgressOfKind<'mtr'>,
   session: SessionId,
+  atUs: Micros,
   effects: Effect[],
 ): void {
   if (!hasLogSpace(mysql, drafts.length)) {
@@ -123,7 +125,8 @@ function logMiniTransaction(
     scheduleFlush(mysql, effects);
     return;
   }
-  mysql.db = applyMtr(db, appendToLogBuffer(mysql, drafts));
+  const entry = trackChanges(mysql, session, drafts, atUs);
+  mysql.db = applyMtr(db, appendToLogBuffer(mysql, drafts, entry));
   effects.push(scheduleSession(session));
   scheduleFlush(mysql, effects);
   wakeSessions(mysql, effects);

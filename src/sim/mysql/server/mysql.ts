@@ -10,13 +10,14 @@
  */
 import type { Database } from '../../database/database.ts';
 import type { Lsn, PageNo, SessionId, TxnId } from '../../database/ids.ts';
-import type { RecordWithLsn } from '../../database/pages/delta.ts';
 import type { Page } from '../../database/pages/page.ts';
 import { forEachEntry, type SortedMap } from '../../database/sorted-map.ts';
 import type { QueryResult } from '../../database/statements/statement.ts';
+import { AppendLog } from '../../engine/containers/append-log.ts';
 import type { ActorId } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
+import type { BinlogEntry, LoggedRecord, RowChange } from '../binlog/entry.ts';
 import type { VolumeBlock } from '../blocks.ts';
 import type { BaselineConfig } from '../config.ts';
 
@@ -54,6 +55,13 @@ export interface CommitGroup {
   readonly commits: readonly WaitingCommit[];
   readonly metadataFiles: number;
   readonly binlogBytes: number;
+  readonly entries: readonly BinlogEntry[];
+}
+
+/** An open transaction's row changes, as a linked list from the latest. */
+interface ChangeList {
+  readonly change: RowChange;
+  readonly earlier: ChangeList | undefined;
 }
 
 /**
@@ -85,7 +93,7 @@ interface PendingPageRead {
 export interface RecoveryState {
   readonly startedUs: Micros;
   readonly checkpoint: Lsn;
-  readonly records: readonly RecordWithLsn[];
+  readonly records: readonly LoggedRecord[];
   /** The number of records replayed so far. */
   readonly appliedCount: number;
   readonly pages: SortedMap<PageNo, Page>;
@@ -125,7 +133,7 @@ export interface InstanceMemory {
   readonly db: Database;
   readonly nextLsn: Lsn;
   /** Redo records that are not yet part of a log write. */
-  readonly logBuffer: readonly RecordWithLsn[];
+  readonly logBuffer: readonly LoggedRecord[];
   /**
    * The LSN up to which both the redo log and the binlog are on all volumes. New read views use
    * this LSN.
@@ -149,6 +157,11 @@ export interface InstanceMemory {
   /** Sessions waiting for space in the redo log. */
   readonly stalledSessions: readonly SessionId[];
   readonly recovery: RecoveryState | null;
+  readonly uncommitted: SortedMap<TxnId, ChangeList>;
+  /** The entries of all finished commits. A recovery reads them from the volume. */
+  readonly binlog: AppendLog<BinlogEntry>;
+  /** The position up to which the binlog has been sent, or null until a replica asks for it. */
+  readonly sentLsn: Lsn | null;
 }
 
 /** Returns the initial in-memory state of an instance whose volume is complete up to `lsn`. */
@@ -169,6 +182,9 @@ export const createInstanceMemory = (db: Database, lsn: Lsn): InstanceMemory => 
   checkpoint: lsn,
   stalledSessions: [],
   recovery: null,
+  uncommitted: null,
+  binlog: AppendLog.empty(),
+  sentLsn: null,
 });
 
 /**
@@ -200,6 +216,9 @@ export function cloneInstance(mysql: MysqlInstance): Mutable<MysqlInstance> {
     checkpoint: mysql.checkpoint,
     stalledSessions: mysql.stalledSessions,
     recovery: mysql.recovery,
+    uncommitted: mysql.uncommitted,
+    binlog: mysql.binlog,
+    sentLsn: mysql.sentLsn,
   };
 }
 

@@ -18,7 +18,7 @@ export const TAKEOVER_RETRY_US = 500_000;
  */
 const LAUNCH_TIME_FACTOR = 24;
 
-export const instanceLaunchTimeUs = ({ detection }: ControlPlaneState): Micros =>
+export const instanceLaunchTimeUs = ({ detection }: Pick<ControlPlaneState, 'detection'>): Micros =>
   LAUNCH_TIME_FACTOR * detection.instanceUs;
 
 export const lastHeartbeatUsOf = (

@@ -9,7 +9,7 @@ import type { ComparedSystem, Race } from '../../../../graphics/scene/compare/ra
 import { formatByteSize, formatLatency } from '../../../../graphics/scene/metrics/axis-format.ts';
 import { describeActWithTime, isFault } from '../../../../scenario/acts/acts.ts';
 import { MYSQL_DESIGN_LABEL } from '../../../../scenario/comparison/caveats.ts';
-import { whyAuroraOnly } from '../../../../scenario/comparison/fair-faults.ts';
+import { whyInterventionIsAuroraOnly } from '../../../../scenario/comparison/fair-faults.ts';
 import { formatNumber } from '../../../../text/format.ts';
 import { usePage, useRunSummary } from '../../../kit/hooks/page.ts';
 import { CommitLatencyNote } from '../frame/commit-latency-note.tsx';
@@ -130,7 +130,7 @@ export function LatencySinceFaultNote({ getCommits }: Pick<CompareStatsTableProp
     <PanelNote>
       {description}. Median commit latency before and after:{' '}
       <b>Aurora {formatLatencyChange(aurora)}</b>
-      {whyAuroraOnly(lastFault.act, player.run().scenario.config) ? null : (
+      {whyInterventionIsAuroraOnly(player.run(), lastFault) ? null : (
         <>
           , <b>MySQL {formatLatencyChange(mysql)}</b>
         </>

@@ -7,7 +7,7 @@ import {
   killOrRestartZoneAction,
   toggleSlowAction,
 } from '../../../../scenario/acts/power.ts';
-import { whyAuroraOnly } from '../../../../scenario/comparison/fair-faults.ts';
+import { whyInterventionIsAuroraOnly } from '../../../../scenario/comparison/fair-faults.ts';
 import type { Run } from '../../../../scenario/run.ts';
 import type { Intervention } from '../../../../sim/aurora/intervention.ts';
 import { INITIAL_WRITER_ID } from '../../../../sim/aurora/volume/topology.ts';
@@ -86,7 +86,7 @@ export function CompareFaultButtons() {
 /** Returns the interventions up to `nowUs` that have no MySQL equivalent. */
 const auroraOnlyUpTo = (run: Run, nowUs: number): readonly Intervention[] =>
   withoutBookkeeping(run.interventions).filter(
-    ({ act, at }) => at.timeUs <= nowUs && whyAuroraOnly(act, run.scenario.config),
+    (each) => each.at.timeUs <= nowUs && whyInterventionIsAuroraOnly(run, each),
   );
 
 /** Says which parts of the scenario apply only to Aurora, if any do. */
@@ -117,7 +117,7 @@ export function AuroraOnlyNote() {
   return (
     <PanelNote>
       <strong>Aurora only:</strong> {description}
-      {others}. MySQL has no equivalent: {whyAuroraOnly(last.act, player.run().scenario.config)}.
+      {others}. MySQL has no equivalent: {whyInterventionIsAuroraOnly(player.run(), last)}.
     </PanelNote>
   );
 }

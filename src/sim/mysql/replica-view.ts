@@ -1,0 +1,66 @@
+import type { ActorId } from '../engine/effect.ts';
+import type { Micros } from '../engine/time.ts';
+import type { BinlogEntry } from './binlog/entry.ts';
+import type { ReplicaState } from './notes.ts';
+import type { MysqlReplica } from './replica/replica.ts';
+import { INSTANCE_IDS, REPLICA_IDS } from './topology.ts';
+import { type BaselineKernel, openInstances } from './view.ts';
+
+/** MySQL's read replica at one moment. */
+export interface ReplicaView {
+  /** A restart also begins with `launching`. */
+  readonly state: ReplicaState;
+  readonly copiedBytes: number;
+  readonly totalBytes: number;
+  /** The disk that sends the copy, or null if the copy is paused or not under way. */
+  readonly copySource: ActorId | null;
+  /** The primary, while it is open. */
+  readonly source: ActorId | null;
+  readonly appliers: number;
+  readonly applying: readonly BinlogEntry[];
+  /** The entries that no applier has taken yet, oldest first. */
+  readonly waiting: readonly BinlogEntry[];
+  /** True while it is open, but lacks a commit from before it opened. */
+  readonly isCatchingUp: boolean;
+  /** When the primary made the oldest commit that the replica cannot show yet, if there is one. */
+  readonly behindSinceUs: Micros | null;
+  /** How long after its commit the latest applied entry became visible. */
+  readonly lastLagUs: Micros | null;
+  /** True if its disk or the mirror is down, so that it cannot commit. */
+  readonly isBlocked: boolean;
+  /** The error that has stopped the appliers. */
+  readonly problem: string | null;
+}
+
+/** Returns null if no replica has been added. */
+export function buildReplicaView(world: BaselineKernel): ReplicaView | null {
+  const actor = world.actor(REPLICA_IDS.instance);
+  if (!actor || actor.snapshot.value === 'absent') return null;
+  const state = actor.snapshot.value as ReplicaState;
+  const { replication } = actor.context as MysqlReplica;
+  const { copiedBytes, totalBytes, copySource, appliers, lastLagUs, problem } = replication;
+  const [az, primary] = openInstances(world)[0] ?? [];
+  const applying = replication.tasks.map(({ entry }) => entry);
+  const unsent = primary?.binlog.at(
+    primary.binlog.firstIndex(({ lsn }) => lsn > replication.appliedLsn),
+  );
+  const oldest = replication.hasCopy && (applying[0] ?? replication.waiting.at(0) ?? unsent);
+  const behindSinceUs = oldest && replication.openedUs > 0 ? oldest.committedUs : null;
+  return {
+    state,
+    copiedBytes,
+    totalBytes,
+    copySource,
+    source: az ? INSTANCE_IDS[az] : null,
+    appliers,
+    applying,
+    waiting: replication.waiting.slice(0),
+    isCatchingUp: state === 'open' && (behindSinceUs ?? Infinity) < replication.openedUs,
+    behindSinceUs,
+    lastLagUs,
+    isBlocked: [REPLICA_IDS.volume, REPLICA_IDS.mirror].some((id) =>
+      world.network.downActors.includes(id),
+    ),
+    problem,
+  };
+}

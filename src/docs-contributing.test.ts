@@ -106,6 +106,7 @@ it('the compiler asks for each trait of a new act', () => {
     'analysis/account/words/titles': 1,
     'lessons/captions/stepper/acts': 1,
     'scenario/acts/preconditions': 1,
+    'scenario/comparison/aurora-only': 1,
     'scenario/comparison/counterpart': 1,
     'sim/aurora/aurora-acts': 1,
     'web/sandbox/answers/answer-act': 2,
@@ -123,7 +124,7 @@ it('the compiler asks for each trait of a new act', () => {
       files.filter((each) => each === file).length,
       `${file}\n${stdout}`,
     ).toBeGreaterThanOrEqual(count);
-  expect(stdout).toMatch(/missing.*isFault, whyNoCounterpart/);
+  expect(stdout).toMatch(/'isFault' is missing/);
 }, 300_000);
 
 it('the example fault passes the tests that the guide says to run', () => {

@@ -2,7 +2,7 @@ import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterView, InstanceView } from '../../sim/aurora/view/view.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import { type NodeOrInstanceView, nodeStatus } from '../../status/components/nodes.ts';
-import type { ActOf, CommandOp, VolumeOp } from './act-families.ts';
+import type { ActOf, CommandOp } from './act-families.ts';
 import { currentDisplayName } from './current-name.ts';
 
 /**
@@ -100,20 +100,11 @@ export interface ActDefinition<A extends Act> {
   flagText(act: A): string;
   /** True if the act injects a fault, as opposed to a repair or a request. Defaults to false. */
   isFault?(act: A): boolean;
-  /**
-   * Returns why mirrored MySQL has no equivalent of the act, as a lowercase clause to follow a
-   * colon.
-   */
-  whyNoCounterpart?(act: A): string;
   readonly providers?: readonly ActionProvider[];
 }
 
-/** An act may omit a trait only if it is listed here as one that the default suits. */
-type RequiredTraits<O> =
-  | (O extends CommandOp ? never : 'isFault')
-  | (O extends VolumeOp | 'lose' | 'corrupt' | 'write' | 'read' | 'workload'
-      ? never
-      : 'whyNoCounterpart');
+/** Only a command may leave out whether it is a fault. */
+type RequiredTraits<O> = O extends CommandOp ? never : 'isFault';
 
 /** Maps every `op` to its definition. Each file of definitions provides a subset. */
 export type ActDefinitions = {

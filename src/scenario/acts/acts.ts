@@ -82,10 +82,3 @@ export const timelineFlagText = (act: Act): string => definitionOf(act).flagText
 
 /** True if the act injects a fault, as opposed to a repair or a request. */
 export const isFault = (act: Act): boolean => definitionOf(act).isFault?.(act) ?? false;
-
-/**
- * Returns why mirrored MySQL has no equivalent of an act, as a lowercase clause to follow a colon.
- */
-export const whyNoMysqlCounterpart = (act: Act): string =>
-  definitionOf(act).whyNoCounterpart?.(act) ??
-  'its volumes have a fixed size and are never repaired';

@@ -54,7 +54,6 @@ export const DEPLOYMENT_ACTS = {
     fields: { target: ['instance'] },
     describe: ({ target }, nameOf) => `Deletion of ${nameOf(target)} requested`,
     flagText: ({ target }) => `delete ${target}`,
-    whyNoCounterpart: () => 'it always has one primary and one standby',
     providers: [
       {
         id: 'remove-instance',
@@ -68,7 +67,6 @@ export const DEPLOYMENT_ACTS = {
     fields: { target: ['instance'], tier: { min: 0, max: MAX_TIER } },
     describe: ({ target, tier }, nameOf) => `${nameOf(target)} moved to promotion tier ${tier}`,
     flagText: ({ target, tier }) => `${target} tier ${tier}`,
-    whyNoCounterpart: () => 'it has only one standby to promote',
     providers: [
       setTierProvider(0, 'promoted first'),
       setTierProvider(DEFAULT_TIER, 'the default'),

@@ -104,8 +104,6 @@ const describeRateChange = (label: string, ppm: number): string =>
 const formatActorList = (names: readonly ActorId[], nameOf: (actor: ActorId) => string): string =>
   formatList(names.map(nameOf));
 
-const noNetworkFaultsReason = (): string => 'its network faults are not simulated';
-
 const DROP_IN_FLIGHT = {
   fields: {
     target: ['host'],
@@ -113,7 +111,6 @@ const DROP_IN_FLIGHT = {
     sentUs: { min: 0, max: Number.MAX_SAFE_INTEGER },
   },
   isFault: () => true,
-  whyNoCounterpart: noNetworkFaultsReason,
 } as const;
 
 /** Acts that drop, duplicate or block network messages. */
@@ -123,7 +120,6 @@ export const NETWORK_ACTS = {
     describe: ({ target }, nameOf) => `Next message to ${nameOf(target)} marked to be dropped`,
     flagText: ({ target }) => `drop message to ${target}`,
     isFault: () => true,
-    whyNoCounterpart: noNetworkFaultsReason,
     providers: [
       {
         id: 'drop',
@@ -151,7 +147,6 @@ export const NETWORK_ACTS = {
       `${nameOf(target)} ${on ? 'partitioned from the network' : 'reconnected'}`,
     flagText: ({ target, on }) => `${target} ${on ? 'partitioned' : 'reconnected'}`,
     isFault: ({ on }) => on,
-    whyNoCounterpart: noNetworkFaultsReason,
     providers: [
       {
         id: 'isolate',
@@ -168,7 +163,6 @@ export const NETWORK_ACTS = {
     describe: ({ az, on }) => `Availability Zone ${az} ${on ? 'partitioned' : 'reconnected'}`,
     flagText: ({ az, on }) => `AZ ${az} ${on ? 'partitioned' : 'reconnected'}`,
     isFault: ({ on }) => on,
-    whyNoCounterpart: noNetworkFaultsReason,
     providers: [
       {
         id: 'isolate-zone',
@@ -186,7 +180,6 @@ export const NETWORK_ACTS = {
       `${formatActorList(from, nameOf)} ${on ? 'partitioned from' : 'reconnected to'} ${formatActorList(to, nameOf)}`,
     flagText: ({ from, on }) => `${from[0] ?? ''} ${on ? 'partitioned' : 'reconnected'}`,
     isFault: ({ on }) => on,
-    whyNoCounterpart: noNetworkFaultsReason,
     providers: [
       {
         id: 'cut-control',
@@ -201,13 +194,11 @@ export const NETWORK_ACTS = {
     describe: ({ ppm }) => describeRateChange('Message loss', ppm),
     flagText: ({ ppm }) => `${formatPpmAsPercent(ppm)} message loss`,
     isFault: ({ ppm }) => ppm > 0,
-    whyNoCounterpart: noNetworkFaultsReason,
   },
   duplicate: {
     fields: { ppm: RATE_PPM_FIELD },
     describe: ({ ppm }) => describeRateChange('Message duplication', ppm),
     flagText: ({ ppm }) => `${formatPpmAsPercent(ppm)} duplicates`,
     isFault: ({ ppm }) => ppm > 0,
-    whyNoCounterpart: noNetworkFaultsReason,
   },
 } satisfies Partial<ActDefinitions>;

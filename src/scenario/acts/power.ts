@@ -125,11 +125,6 @@ function addInstanceAction(view: ClusterView, id: string): Action | null {
   });
 }
 
-const noCounterpartReason = ({ target }: { readonly target: ActorId }): string =>
-  /^[WR]/.test(target) ? 'it has no such instance' : 'it has nothing in AZ C';
-const noZoneCReason = (): string => 'it has nothing in AZ C';
-const noControlPlaneReason = (): string => 'it has no control plane';
-
 /** Acts that kill, restart, slow down, promote or add parts of the cluster. */
 export const POWER_ACTS = {
   crash: {
@@ -137,7 +132,6 @@ export const POWER_ACTS = {
     describe: ({ target }, nameOf) => `${nameOf(target)} killed`,
     flagText: ({ target }) => `${target} killed`,
     isFault: () => true,
-    whyNoCounterpart: noCounterpartReason,
     providers: [
       {
         id: 'crash',
@@ -161,14 +155,12 @@ export const POWER_ACTS = {
     fields: { target: NODE_OR_INSTANCE },
     describe: ({ target }, nameOf) => `${nameOf(target)} restarted`,
     flagText: ({ target }) => `${target} restarted`,
-    whyNoCounterpart: noCounterpartReason,
   },
   'crash-zone': {
     fields: { az: 'zone' },
     describe: ({ az }) => `Availability Zone ${az} killed`,
     flagText: ({ az }) => `AZ ${az} killed`,
     isFault: () => true,
-    whyNoCounterpart: noZoneCReason,
     providers: [
       {
         id: 'crash-zone',
@@ -184,7 +176,6 @@ export const POWER_ACTS = {
     fields: { az: 'zone' },
     describe: ({ az }) => `Availability Zone ${az} restarted`,
     flagText: ({ az }) => `AZ ${az} restarted`,
-    whyNoCounterpart: noZoneCReason,
   },
   slow: {
     fields: { target: NODE_OR_INSTANCE, on: 'boolean' },
@@ -192,7 +183,6 @@ export const POWER_ACTS = {
       `${nameOf(target)} ${on ? 'slowed down 10×' : 'restored to normal speed'}`,
     flagText: ({ target, on }) => `${target} ${on ? 'slowed down' : 'speed restored'}`,
     isFault: ({ on }) => on,
-    whyNoCounterpart: noCounterpartReason,
     providers: [
       {
         id: 'slow',
@@ -209,7 +199,6 @@ export const POWER_ACTS = {
     describe: ({ on }) => `Control plane ${on ? 'restarted' : 'killed'}`,
     flagText: ({ on }) => `control plane ${on ? 'restarted' : 'killed'}`,
     isFault: ({ on }) => !on,
-    whyNoCounterpart: noControlPlaneReason,
     providers: [
       { id: 'control', group: 'Fault', targets: ['control'], action: killOrRestartControlAction },
     ],
@@ -219,7 +208,6 @@ export const POWER_ACTS = {
     describe: ({ target }, nameOf) =>
       `Failover ${target === null ? '' : `to ${nameOf(target)} `}started`,
     flagText: ({ target }) => (target === null ? 'failover' : `promote ${target}`),
-    whyNoCounterpart: noControlPlaneReason,
     providers: [
       { id: 'promote', group: 'Change', targets: ['replica'], action: promoteAction },
       {
@@ -241,7 +229,6 @@ export const POWER_ACTS = {
     describe: ({ az, tier, size }) =>
       `New ${size ? `db.${size} ` : ''}instance requested in Availability Zone ${az}${tier === undefined ? '' : `, in tier ${tier}`}`,
     flagText: ({ az }) => `new instance in AZ ${az}`,
-    whyNoCounterpart: noControlPlaneReason,
     providers: [
       { id: 'add-instance', group: 'Change', targets: ['zone'], action: addInstanceAction },
     ],

@@ -104,19 +104,16 @@ export const WORKLOAD_ACTS = {
     },
     describe: ({ endpoint }, nameOf) => `SQL sent to ${describeRecipient(endpoint, nameOf)}`,
     flagText: () => 'SQL',
-    whyNoCounterpart: () => 'console SQL goes only to Aurora’s instances',
   },
   'reserve-row': {
     fields: { id: { min: 0, max: 1_000_000 } },
     describe: ({ id }) => `Order ${id} reserved, so that the workload does not change it`,
     flagText: ({ id }) => `order ${id} reserved`,
-    whyNoCounterpart: () => 'its workload cannot reserve a row',
   },
   records: {
     fields: { groups: 'groups' },
     describe: ({ groups }) => `${capitalize(spellCount(groups.length, 'redo record'))} written`,
     flagText: ({ groups }) => countLabel(groups.length, 'record'),
-    whyNoCounterpart: () => 'it accepts statements, not raw redo records',
   },
   workload: {
     fields: { workload: 'workload' },

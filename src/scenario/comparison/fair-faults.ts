@@ -23,8 +23,8 @@ import {
 } from '../../sim/mysql/topology.ts';
 import { MAX_FEW_NODES_PER_ZONE } from '../../status/components/nodes.ts';
 import type { ActOf } from '../acts/act-families.ts';
-import { whyNoMysqlCounterpart } from '../acts/acts.ts';
 import type { Run } from '../run.ts';
+import { whyNoMysqlCounterpart } from './aurora-only.ts';
 import { toMysqlAct, toMysqlConfig } from './counterpart.ts';
 import { createMysqlTimeline, type MysqlTimeline } from './mirrored.ts';
 import { findReplicaPair } from './paired-replica.ts';

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
 import { millis } from '../../sim/engine/time.ts';
-import { whyNoMysqlCounterpart } from '../acts/acts.ts';
 import { findPreset, PRESETS } from '../presets.ts';
 import type { Run } from '../run.ts';
+import { whyNoMysqlCounterpart } from './aurora-only.ts';
 import { whyAuroraOnly } from './fair-faults.ts';
 import { createMysqlTimeline, mysqlInterventions } from './mirrored.ts';
 

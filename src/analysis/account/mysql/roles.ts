@@ -30,7 +30,7 @@ export const hitsWriter = (act: Act, { id, az }: AuroraWriter): boolean =>
   'az' in act ? act.az === az : 'target' in act && act.target === id;
 
 function instanceHitBy(act: BaselineAct): ActorId | null {
-  if (act.op === 'crash-zone') return INSTANCE_IDS[act.az];
+  if (act.op === 'crash-zone') return act.az === 'C' ? null : INSTANCE_IDS[act.az];
   const isFault = act.op === 'crash' || (act.op === 'slow' && act.on);
   return isFault && Object.values<ActorId>(INSTANCE_IDS).includes(act.target) ? act.target : null;
 }

@@ -7,7 +7,10 @@ import {
   killOrRestartZoneAction,
   toggleSlowAction,
 } from '../../../../scenario/acts/power.ts';
-import { whyInterventionIsAuroraOnly } from '../../../../scenario/comparison/fair-faults.ts';
+import {
+  pairedReplicaOf,
+  whyInterventionIsAuroraOnly,
+} from '../../../../scenario/comparison/fair-faults.ts';
 import type { Run } from '../../../../scenario/run.ts';
 import type { Intervention } from '../../../../sim/aurora/intervention.ts';
 import { INITIAL_WRITER_ID } from '../../../../sim/aurora/volume/topology.ts';
@@ -71,7 +74,7 @@ export function CompareFaultButtons() {
       )}
       {renderButton(
         'Kill AZ C',
-        'Aurora loses two of six copies and any replica there. MySQL has nothing in AZ C.',
+        `Aurora loses two of six copies and any replica there. MySQL ${pairedReplicaOf(player.run(), player.position()) ? 'loses its read replica' : 'has nothing in AZ C'}.`,
         killOrRestartZoneAction(view, 'C'),
       )}
       {renderButton(

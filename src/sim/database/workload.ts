@@ -38,15 +38,6 @@ export const usesOneRow = ({ hotRowId, skewPermille }: WorkloadOptions): boolean
 
 const TABLE = { database: 'shop', table: 'orders' };
 
-/** A paced burst spreads over enough connections and rows that its writes seldom wait for each other. */
-export const PACED_BURST = {
-  connections: 64,
-  tables: [{ ...TABLE, rows: 24 }],
-  readPermille: 0,
-  skewPermille: 0,
-  statementsPerTransaction: 1,
-};
-
 /** Returns the tables that the workload accesses. Its hot row is always in the default table. */
 export const workloadTables = (options: WorkloadOptions): readonly TableName[] =>
   options.tables?.length && !usesOneRow(options)
@@ -223,6 +214,17 @@ function generateWrite(key: number, draw: number): RowAccess {
  */
 const writeHotRow = (id: number, turn: number): RowAccess =>
   (turn % OPERATION_CHOICES === 0 ? upsertRow : updateRow)(id, orderItemName(turn + 1));
+
+/** A paced burst uses enough connections and rows that its writes seldom wait for each other. */
+export const PACED_CONNECTIONS = 64;
+const PACED_ROWS = 24;
+
+/** Updates a paced burst's rows in turn. The item ends with the turn, so that it is always a change. */
+export function generatePacedWrite(turn: number, reservedId?: number): Statement {
+  const id = rowIdAt(turn % PACED_ROWS);
+  const item = `${orderItemName(turn)} ${turn}`;
+  return updateRow(id === reservedId ? rowIdAt(PACED_ROWS) : id, item).statement;
+}
 
 /** Writes one row of `shop.orders`, or reads it if `turn` is null. */
 function accessDefaultTable(

@@ -3,10 +3,11 @@ import { clientOfSession } from '../../database/statements/connections.ts';
 import type { Statement } from '../../database/statements/statement.ts';
 import {
   FIRST_TRANSACTION_DELAY_US,
+  generatePacedWrite,
   generateTransaction,
   generateWriteBurst,
   nextTransactionDelay,
-  PACED_BURST,
+  PACED_CONNECTIONS,
   RAW_RECORDS_PAGE,
   type WorkloadConfig,
 } from '../../database/workload.ts';
@@ -190,11 +191,11 @@ export const burstMessage = ({
 /** Submits one write of a paced burst, and schedules the next. */
 export function pacedWrite(
   load: LoadGenerator,
-  { message, random }: Delivery<PacedWriteMessage>,
+  { message }: Delivery<PacedWriteMessage>,
 ): RuleResult<LoadGenerator> {
   const { count, perSecond } = message;
-  const statements = generateTransaction(PACED_BURST, random, load.reservedId, count);
-  const effects = [submitTo(load, count, CLUSTER_ENDPOINT, statements, PACED_BURST.connections)];
+  const statements = [generatePacedWrite(count, load.reservedId)];
+  const effects = [submitTo(load, count, CLUSTER_ENDPOINT, statements, PACED_CONNECTIONS)];
   const next: PacedWriteMessage = { ...message, count: count - 1 };
   if (count > 1) effects.push(arm(`burst ${perSecond}`, Math.round(1_000_000 / perSecond), next));
   return [load, effects];

@@ -32,6 +32,7 @@ import { SANDBOX_BENCHMARKS } from './sandbox.ts';
 import { STORY_BENCHMARK } from './story.ts';
 import { TERABYTE_BENCHMARKS } from './terabyte.ts';
 import { VIEW_BENCHMARKS } from './views.ts';
+import { BURST_BENCHMARKS } from './waits/burst.ts';
 import { WAIT_BENCHMARKS } from './waits/waits.ts';
 import { WORKBENCH_BENCHMARKS } from './workbench.ts';
 
@@ -70,6 +71,7 @@ const allBenchmarks = [
   ACCOUNT_BENCHMARK,
   ...TERABYTE_BENCHMARKS,
   ...WAIT_BENCHMARKS,
+  ...BURST_BENCHMARKS,
   ...LAB_BENCHMARKS,
   ...pageBenchmarks,
   ...heapBenchmarks(options.minutes),

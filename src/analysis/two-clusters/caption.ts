@@ -1,4 +1,7 @@
 /** What all captions of the two clusters have in common. */
+import type { Micros } from '../../sim/engine/time.ts';
+import { formatUsAsMs } from '../../text/format.ts';
+import { formatSpan } from '../../text/span.ts';
 import { quoteWord } from '../../text/word.ts';
 import type { RowValue } from '../requests/row/row-value.ts';
 import type { MysqlModel } from './model.ts';
@@ -22,6 +25,9 @@ export const caption = (
   headline,
   detail,
 });
+
+export const formatWait = (us: Micros): string =>
+  us < 100_000 ? formatUsAsMs(us) : formatSpan(us);
 
 /** Names a raced write by the value that it gives its row. */
 export const nameWrite = (word: RowValue): string =>

@@ -4,18 +4,27 @@ import { type Micros, millis } from '../../sim/engine/time.ts';
 import type { BaselineEvent } from '../../sim/mysql/baseline-event.ts';
 import type { VolumeBlock } from '../../sim/mysql/blocks.ts';
 import type { MysqlClient } from '../../sim/mysql/client.ts';
+import { buildReplicaView } from '../../sim/mysql/replica-view.ts';
 import { type BaselineKernel, buildBaselineView } from '../../sim/mysql/view.ts';
 import type { RowAddress } from '../requests/row/row-value.ts';
 import { eventsWithin } from './events-within.ts';
 import type { MysqlFlight } from './model.ts';
 import { instanceIn, locateOnMysql, primaryZone, valueInBlock } from './mysql-row.ts';
 import type { RacedWrite } from './raced-write.ts';
+import { mysqlStage } from './replica-race/pair.ts';
 
 const MAX_EVENTS = 100_000;
 
 export interface WordHop extends Pick<MysqlFlight, 'id' | 'to' | 'fromUs' | 'toUs'> {
   readonly block: VolumeBlock['kind'];
   readonly isAck: boolean;
+}
+
+/** The word's way to MySQL's replica. */
+interface ReplicaCourse {
+  /** The LSN of the word's commit. */
+  readonly lsn?: number;
+  readonly applied?: { readonly atUs: Micros; readonly lagUs: Micros; readonly tookUs: Micros };
 }
 
 /** Everything that MySQL does with the reader's word. */
@@ -25,15 +34,18 @@ export interface MysqlCourse {
   readonly reply: { readonly atUs: Micros; readonly isCommitted: boolean } | null;
   /**
    * When the word's page is on every disk in use, or a recovery has settled the word's fate. A
-   * typed statement is followed only to its commit.
+   * race to the replica ends there instead, and that of any other typed statement at its commit.
    */
   readonly endUs: Micros | null;
+  /** Set if the race goes on to the replica, which must be ready when the word is sent. */
+  readonly replica?: ReplicaCourse | undefined;
 }
 
 class WordFollower implements MysqlCourse {
   readonly hops: WordHop[] = [];
   reply: MysqlCourse['reply'] = null;
   endUs: Micros | null = null;
+  replica: ReplicaCourse | undefined;
   readonly #world: BaselineKernel;
   readonly #word: RacedWrite;
   readonly #row: RowAddress;
@@ -54,26 +66,54 @@ class WordFollower implements MysqlCourse {
     if (!this.reply) this.#readClient(event);
     if (!this.#isSent && !this.reply) return;
     for (const envelope of event.sent) this.#readSent(envelope);
+    this.#readReplica(event);
     const isSettled = event.notes.some((note) =>
       note.type === 'write-done'
-        ? this.#writes.get(note.io) === 'page' && !this.#primary()?.recovery
+        ? !this.replica && this.#writes.get(note.io) === 'page' && !this.#primary()?.recovery
         : note.type === 'recovered' && this.reply,
     );
     // An UPDATE that changes nothing, or that never ran, has no page to wait for.
     const hasNoPage = this.reply && this.hops.length === 0;
-    const isDone = this.#word.isTyped && this.reply?.isCommitted;
+    const isDone =
+      this.reply?.isCommitted && (this.replica ? this.#hasLeftReplica(event) : this.#word.isTyped);
     if (isSettled || isDone || (hasNoPage && !buildBaselineView(this.#world).isStopped))
       this.endUs = event.timeUs;
   }
 
   #primary = () => instanceIn(this.#world, primaryZone(this.#world));
 
+  #isReplicaReady(): boolean {
+    const view = buildReplicaView(this.#world);
+    return !!view && mysqlStage(view) === 'ready';
+  }
+
+  #readReplica({ notes, timeUs: atUs }: BaselineEvent): void {
+    for (const note of notes) {
+      if (!this.replica || this.replica.applied) return;
+      const { lsn } = this.replica;
+      if (note.type === 'commit-returned' && note.session === this.#word.session && !this.reply)
+        this.replica = { lsn: note.lsn };
+      else if (note.type === 'replica-applied' && lsn !== undefined && note.lsn >= lsn)
+        this.replica = { lsn, applied: { atUs, lagUs: note.lagUs, tookUs: note.tookUs } };
+    }
+  }
+
+  /** True once the replica has the word, or a fault keeps the word from it. */
+  #hasLeftReplica({ envelope: { type } }: BaselineEvent): boolean {
+    return (
+      !!this.replica?.applied || ((type === 'CRASH' || type === 'REPLY') && !this.#isReplicaReady())
+    );
+  }
+
   #readClient({ envelope, timeUs }: BaselineEvent): void {
     const { session, commit } = this.#word;
     const client = envelope.to === clientOfSession(session) && this.#world.actor(envelope.to);
     if (!client) return;
     const { current, queue } = client.context as MysqlClient;
-    this.#isSent ||= current?.statement === commit;
+    if (!this.#isSent && current?.statement === commit) {
+      this.#isSent = true;
+      if (this.#word.replica && this.#isReplicaReady()) this.replica = {};
+    }
     if ([current, ...queue].some((each) => each?.statement === commit)) this.#isSubmitted = true;
     else if (this.#isSubmitted)
       this.reply = {
@@ -141,8 +181,13 @@ export function followWordOnMysql(
     hasJustOpened = event.notes.some(({ type }) => type === 'recovered');
     if (follower.reply && follower.endUs !== null) break;
   }
-  const { hops, reply, endUs } = follower;
-  return { hops, reply, endUs: endUs && hasJustOpened ? findOutageEndUs(fork, endUs) : endUs };
+  const { hops, reply, replica, endUs } = follower;
+  return {
+    hops,
+    reply,
+    replica,
+    endUs: endUs && hasJustOpened ? findOutageEndUs(fork, endUs) : endUs,
+  };
 }
 
 export interface Resumption {

@@ -17,6 +17,8 @@ import type { RacedWrite } from './raced-write.ts';
 
 /** This covers a small volume's failover, and keeps a click responsive in a large one. */
 const MAX_EVENTS = 30_000;
+/** A replica that is up and connected takes less than this. */
+const MAX_LAG_US = millis(200);
 /** After a longer wait, only this much of the time before a stop is shown in motion. */
 export const RUN_UP_US = millis(1);
 
@@ -29,6 +31,8 @@ export interface AuroraCourse {
   readonly outcomeUs: Micros | null;
   /** When the first storage node has made the word's page. */
   readonly pageUs: Micros | null;
+  /** When the paired replica made the word visible, in a race to the replicas. */
+  readonly onReplica?: { readonly atUs: Micros; readonly lagUs: Micros } | undefined;
 }
 
 export interface WordRace {
@@ -51,19 +55,36 @@ function findPageUs(fork: World, start: Coalescing | null): Micros | null {
   return null;
 }
 
+/** `fork` must stand before the write's commit. The replica can apply that before the client's reply arrives. */
+export function findOnReplica(
+  fork: World,
+  replica: string,
+  { write, outcomeUs }: AuroraCourse,
+): AuroraCourse['onReplica'] {
+  if (!write?.commitLsn || !write.isConfirmed || outcomeUs === null) return undefined;
+  for (const { notes, timeUs } of fork.runUntil(outcomeUs + MAX_LAG_US))
+    for (const note of notes)
+      if (note.type === 'read-view' && note.replica === replica && note.to >= write.commitLsn)
+        return { atUs: timeUs, lagUs: note.lagUs };
+  return undefined;
+}
+
 const delivers = ({ envelope }: AuroraEvent, { statement }: RacedWrite): boolean =>
   envelope.type === 'QUERY' && envelope.message.statement === statement;
 
 /** `fork` must stand before the word's UPDATE. */
-export function followWordOnAurora(fork: World, word: RacedWrite): AuroraCourse {
+export function followWordOnAurora(
+  fork: World,
+  word: RacedWrite,
+  findsPage: boolean,
+): AuroraCourse {
   let write: WriteLifecycle | null = null;
   for (const event of eventsWithin(fork, word.update.at.timeUs, MAX_EVENTS)) {
     if (write) write = followWrite(write, event);
     else if (delivers(event, word)) write = startWrite(event);
     const outcome = write && writeOutcome(write);
     if (!outcome) continue;
-    const page =
-      outcome === 'committed' && !word.isTyped ? startCoalescing(event, write, null) : null;
+    const page = outcome === 'committed' && findsPage ? startCoalescing(event, write, null) : null;
     return { write, outcomeUs: event.timeUs, pageUs: findPageUs(fork, page) };
   }
   return { write, outcomeUs: null, pageUs: null };
@@ -97,7 +118,9 @@ export function createRace(
     aurora.outcomeUs,
     mysql.reply?.isCommitted ? justAfter(mysql.reply.atUs) : null,
     mysql.endUs && justAfter(mysql.endUs),
-    ...(isTyped ? [] : [aurora.write?.stages[0]?.timeUs, ...chainStops(aurora, mysql)]),
+    aurora.onReplica?.atUs,
+    isTyped ? null : aurora.write?.stages[0]?.timeUs,
+    ...(isTyped || mysql.replica ? [] : chainStops(aurora, mysql)),
   ];
   const stops = [...new Set(times.flatMap((us) => us ?? []))].sort((a, b) => a - b);
   return { word, isTyped, fromUs, aurora, mysql, stops };
@@ -110,7 +133,7 @@ export function isRaceShown({ aurora, mysql, stops }: WordRace, nowUs: Micros): 
     nowUs <=
       Math.max(
         aurora.outcomeUs ?? 0,
-        (mysql.reply?.isCommitted ? mysql.reply.atUs : mysql.endUs) ?? 0,
+        (mysql.reply?.isCommitted && !mysql.replica ? mysql.reply.atUs : mysql.endUs) ?? 0,
       ) ||
     (nowUs >= pageUs && nowUs <= (mysql.endUs ?? 0)) ||
     stops.some((us) => nowUs >= us - RUN_UP_US && nowUs <= us)

@@ -22,6 +22,8 @@ export interface RacedWrite {
   /** When the act with `commit` was submitted. Both clients' waits count from there. */
   readonly fromUs: Micros;
   readonly isTyped: boolean;
+  /** Aurora's replica that is paired with MySQL's, if a SELECT can read the write back from both. */
+  readonly replica?: string | undefined;
 }
 
 /** Returns the latest word before `at`, if `statement` is its UPDATE. */

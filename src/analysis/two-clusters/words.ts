@@ -1,14 +1,24 @@
 /** Words both databases' results. A sentence depends on the moment, and not on how it was reached. */
 import { type Micros, seconds } from '../../sim/engine/time.ts';
-import { formatCount, formatUsAsMs, spellNumber } from '../../text/format.ts';
-import { formatSpan } from '../../text/span.ts';
+import { formatCount, spellNumber } from '../../text/format.ts';
 import type { Note } from '../cluster-model/model.ts';
 import type { WriteLifecycle } from '../requests/write/write-lifecycle.ts';
 import { writeOutcome } from '../requests/write/write-outcome.ts';
-import { type BothCaption, caption, disksInUse, nameWrite } from './caption.ts';
+import { type BothCaption, caption, disksInUse, formatWait, nameWrite } from './caption.ts';
 import type { MysqlModel, Side } from './model.ts';
 import { aftermathCaption, type OutageFacts, stoppedCaption } from './outage-words.ts';
 import { justAfter, type WordRace } from './race.ts';
+import type { ReplicaFacts } from './replica-race/facts.ts';
+import { areBothReady, mysqlStage } from './replica-race/pair.ts';
+import {
+  aloneCaption,
+  answerNote,
+  burstCaption,
+  describeWithoutSource,
+  pairCaption,
+  pairResults,
+} from './replica-race/pair-words.ts';
+import { replicaRaceCaption } from './replica-race/race-words.ts';
 
 export interface RaceMoment extends WordRace {
   /** Aurora's write as of the playhead. */
@@ -26,9 +36,10 @@ export interface BothFacts extends OutageFacts {
   /** When MySQL's latest recovery ended, or -1. */
   readonly recoveredUs: Micros;
   readonly race: RaceMoment | null;
+  /** Set once a replica has been added on both sides. */
+  readonly replicas?: ReplicaFacts | null;
 }
 
-const formatWait = (us: Micros): string => (us < 100_000 ? formatUsAsMs(us) : formatSpan(us));
 /** How long the client waited for its commit, or why it has none. */
 type Answer = Micros | 'waiting' | 'unconfirmed';
 
@@ -52,7 +63,7 @@ function resultNote(isStopped: boolean, isFailing: boolean, answer?: Answer): No
   return { wordings: [`committed in ${formatWait(answer)}`, formatWait(answer)], tone: 'ack' };
 }
 
-export function resultsOf({
+function writeResults({
   race,
   nowUs,
   mysql,
@@ -71,6 +82,19 @@ export function resultsOf({
       ? { wordings: ['simulating…'], tone: 'plain' }
       : resultNote(mysql.isStopped, isWorkloadFailing, answers?.mysql),
   };
+}
+
+/** If the caption is about the replicas, so is each heading, unless its side has yet to commit. */
+export function resultsOf(facts: BothFacts, isAboutReplicas: boolean): Record<Side, Note> {
+  const { replicas, race, nowUs } = facts;
+  const usual = writeResults(facts);
+  if (!replicas || !isAboutReplicas) return usual;
+  const { answers, isAlone } = replicas;
+  if (!answers) return replicas.burst && areBothReady(replicas) ? usual : pairResults(replicas);
+  const waits = race && !isAlone && answersOf(race, nowUs);
+  const noteOf = (side: Side) =>
+    waits && waits[side] === 'waiting' ? usual[side] : answerNote(answers[side]);
+  return { aurora: noteOf('aurora'), mysql: noteOf('mysql') };
 }
 
 const describeShortChain = ({ zones, primaryAz }: MysqlModel): string | null =>
@@ -146,7 +170,8 @@ function survivalCaption(
 }
 
 function pageCaption({ mysql, nowUs }: BothFacts, race: RaceMoment): BothCaption | null {
-  const { hops, endUs, reply } = race.mysql;
+  const { hops, endUs, reply, replica } = race.mysql;
+  if (replica) return null;
   // A flush can overlap the commit, which must still get its own caption.
   if (reply && nowUs <= justAfter(reply.atUs)) return null;
   const hasBegun = hops.some(({ block, fromUs }) => block === 'double-write' && fromUs <= nowUs);
@@ -207,11 +232,38 @@ function steadyCaption(mysql: MysqlModel): BothCaption {
   );
 }
 
+/** Returns null if the race is not about the replicas, or if a crash of a writer matters more. */
+function raceToReplicasCaption(
+  { replicas, nowUs, recoveredUs }: BothFacts,
+  race: RaceMoment,
+): BothCaption | null {
+  if (!replicas || !race.mysql.replica || recoveredUs > race.fromUs) return null;
+  const { aurora, mysql } = answersOf(race, nowUs);
+  if (aurora === 'unconfirmed' || mysql === 'unconfirmed') return null;
+  if (mysqlStage(replicas.mysql) !== 'ready') return pairCaption(replicas);
+  const hasCommitted = { aurora: aurora !== 'waiting', mysql: mysql !== 'waiting' };
+  return replicaRaceCaption(replicas, race, hasCommitted, nowUs);
+}
+
+function outageCaption(facts: BothFacts): BothCaption {
+  const { replicas } = facts;
+  const usual = stoppedCaption(facts);
+  if (!replicas) return usual;
+  return (
+    aloneCaption(replicas) ?? {
+      ...usual,
+      detail: `${usual.detail} ${describeWithoutSource(replicas)}`.trim(),
+    }
+  );
+}
+
 export function captionOf(facts: BothFacts): BothCaption {
-  const { mysql, race } = facts;
+  const { mysql, race, replicas } = facts;
   if (facts.isBehind) return caption('behind', 'Simulating MySQL up to this moment…', '');
-  if (mysql.isStopped || facts.isAuroraStopped) return stoppedCaption(facts);
-  if (race) return raceCaption(facts, race);
+  if (mysql.isStopped || facts.isAuroraStopped) return outageCaption(facts);
+  if (race) return raceToReplicasCaption(facts, race) ?? raceCaption(facts, race);
+  if (replicas?.burst && areBothReady(replicas)) return burstCaption(replicas, replicas.burst);
+  if (replicas?.isSubject) return pairCaption(replicas);
   if (facts.isAuroraOnly)
     return caption('aurora-only', 'The latest fault has no counterpart on MySQL.', '', false);
   const slow = disksInUse(mysql).find(({ condition }) => condition === 'slow');
@@ -222,5 +274,5 @@ export function captionOf(facts: BothFacts): BothCaption {
       'Its chain has no way around a disk.',
       false,
     );
-  return aftermathCaption(facts) ?? steadyCaption(mysql);
+  return aftermathCaption(facts) ?? (replicas ? pairCaption(replicas) : steadyCaption(mysql));
 }

@@ -1,6 +1,7 @@
 import type { MysqlClientRecorder } from '../../analysis/account/mysql/mysql-clients.ts';
 import { MysqlRecording } from '../../analysis/account/mysql/mysql-recording.ts';
 import { MysqlCommitHistory } from '../../analysis/compare/mysql-commits.ts';
+import { ApplierLog } from '../../analysis/two-clusters/replica-race/applier-log.ts';
 import {
   comparedInterventions,
   createComparedTimeline,
@@ -31,6 +32,8 @@ interface MysqlRunDeps {
  * subscribers, so it can lag (see `isCaughtUp`).
  */
 export class MirroredMysqlRun {
+  /** The pace of the replica's appliers, up to the furthest position computed. */
+  readonly appliers = new ApplierLog();
   readonly #deps: MysqlRunDeps;
   readonly #changes = new Emitter();
   #run: Run | null = null;
@@ -104,6 +107,17 @@ export class MirroredMysqlRun {
     };
   };
 
+  /** Resolves once this simulation has reached the player's time, which a hidden page postpones. */
+  async whenCaughtUp(): Promise<void> {
+    let wake = (): void => undefined;
+    const unsubscribe = this.subscribe(() => wake());
+    while (!this.#isCaughtUp || !this.#deps.frames.isVisible())
+      await new Promise<void>((resolve) => {
+        wake = resolve;
+      });
+    unsubscribe();
+  }
+
   #catchUp(): void {
     const { player, frames } = this.#deps;
     this.#cancelTimer?.();
@@ -159,8 +173,10 @@ export class MirroredMysqlRun {
       this.#timeline = createComparedTimeline(run);
       this.#recording = new MysqlRecording(this.#timeline);
       this.#resetCommits(0);
+      this.appliers.truncate(0);
     } else if (before !== run) {
       this.#timeline.setInterventions(comparedInterventions(run));
+      this.appliers.truncate(this.#timeline.edgeCount);
       // The commit history cannot drop commits from a discarded future, so it has to be rebuilt.
       if (this.#timeline.edgeCount < this.#readCount)
         this.#resetCommits(this.#timeline.oldestCachedCount - 1);
@@ -178,7 +194,9 @@ export class MirroredMysqlRun {
     while (this.#readCount < timeline.edgeCount) {
       this.#readCount++;
       const event = timeline.eventAt(this.#readCount);
-      if (event !== null) this.#commits.read(event);
+      if (event === null) continue;
+      this.#commits.read(event);
+      this.appliers.read(event);
     }
   }
 }

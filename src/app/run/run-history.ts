@@ -57,6 +57,14 @@ interface BranchContext {
 /** The stepper reserves a word's row before the UPDATE, which is the user's action. */
 const isUsersAct = ({ act }: Intervention): boolean => act.op !== 'reserve-row';
 
+/** True if the run ends with a burst and the word that follows it, which are one action. */
+export function endsWithBurstRace({ interventions }: Run): boolean {
+  const burst = interventions.at(-3)?.act;
+  return (
+    burst?.op === 'write' && !!burst.perSecond && interventions.at(-2)?.act.op === 'reserve-row'
+  );
+}
+
 /** Returns a label for the first act in which `run` differs from `other`. */
 function describeDivergence(run: Run, other: Run, labelOf: BranchContext['describe']): string {
   const chosen = run.leftOut?.find(isUsersAct);
@@ -136,7 +144,8 @@ export function undoHistory(history: RunHistory): RunHistory | null {
   const { interventions } = run;
   if (!canUndoHistory(history)) return null;
   // A word's reservation goes with its UPDATE.
-  const kept = interventions.slice(0, -1).findLastIndex(isUsersAct) + 1;
+  const kept =
+    interventions.slice(0, endsWithBurstRace(run) ? -3 : -1).findLastIndex(isUsersAct) + 1;
   const earlier = run.leftOut
     ? withAllActions(run)
     : { ...run, interventions: interventions.slice(0, Math.max(kept, history.lockedActs)) };

@@ -1,4 +1,5 @@
 import { endOfInstant } from '../../sim/engine/time.ts';
+import { endsWithBurstRace } from './run-history.ts';
 import type { RunPlayer } from './run-player.ts';
 import { undoAndReturn } from './undo-and-return.ts';
 
@@ -12,6 +13,7 @@ export function undoLastAction(player: RunPlayer): void {
   player.keepPlayingAcross(() => {
     // The stepper's statements came after the fault that the caption offers to undo.
     const isStatement = (): boolean =>
+      !endsWithBurstRace(player.run()) &&
       ['sql', 'reserve-row'].includes(player.run().interventions.at(-1)?.act.op ?? '');
     const hasWord = player.run().interventions.some(({ act }) => act.op === 'reserve-row');
     const isSameRun = (): boolean =>

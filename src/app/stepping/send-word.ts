@@ -10,6 +10,7 @@ import {
 import { type WordRow, writeRowAct } from '../../lessons/captions/stepper/word-acts.ts';
 import { writtenWords } from '../../scenario/acts/written-words.ts';
 import type { Run } from '../../scenario/run.ts';
+import type { Act, SqlAct } from '../../sim/aurora/intervention.ts';
 import { isCommitEvent } from '../../sim/aurora/narration/key-events.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import { comparePositions, millis, type Position } from '../../sim/engine/time.ts';
@@ -88,6 +89,19 @@ function chooseRow(player: RunPlayer, word: string, group: GroupId | null): Word
     .find((row) => tryWrite(player, row, word, MAX_FAILOVER_US)?.reply?.problem !== null);
 }
 
+/** Returns the acts that write the word to a row, or null if no row can take it now. */
+export function chooseWordActs(
+  player: RunPlayer,
+  word: string,
+  group: GroupId | null,
+): { readonly reservation: Act; readonly update: SqlAct } | null {
+  const row = chooseRow(player, word, group);
+  if (!row) return null;
+  // The act also marks the UPDATE as a word's. It takes only small integers, like the workload's keys.
+  const id = /^\d{1,6}$/.test(`${keyOf(row)}`) ? Number(keyOf(row)) : 0;
+  return { reservation: { op: 'reserve-row', id }, update: writeRowAct(row, word) };
+}
+
 /** Moves to the arrival of the reader's UPDATE. Returns `none` if no row can take the word. */
 export async function sendWord(
   player: RunPlayer,
@@ -96,13 +110,11 @@ export async function sendWord(
 ): Promise<SearchResult> {
   player.seek(findQuietMoment(player));
   if (!(await player.settled())) return 'canceled';
-  const row = chooseRow(player, word, group);
-  if (!row) return 'none';
-  // The act also marks the UPDATE as a word's. It takes only small integers, like the workload's keys.
-  const id = /^\d{1,6}$/.test(`${keyOf(row)}`) ? Number(keyOf(row)) : 0;
+  const acts = chooseWordActs(player, word, group);
+  if (!acts) return 'none';
   const run = player.run();
   const later = run.interventions.filter(({ at }) => comparePositions(at, player.position()) > 0);
   // A scripted run keeps its faults, but the reader's earlier attempt is replaced.
   const script = wordInRun(run) ? [] : later;
-  return sendQuery(player, writeRowAct(row, word), [{ op: 'reserve-row', id }], script);
+  return sendQuery(player, acts.update, [acts.reservation], script);
 }

@@ -14,6 +14,7 @@ import {
   wasOpenedAfterActs,
   wasOpenedBeforeActs,
 } from '../../app/run/opened-after-acts.ts';
+import type { PhaseSource } from '../../app/run/run-player.ts';
 import { statusPeriodMs } from '../../app/run/workload.ts';
 import { latestWord } from '../../scenario/acts/written-words.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
@@ -65,6 +66,8 @@ export class SandboxPresenter {
   readonly loader: DetailsLoader;
   /** Null until the account's code has loaded. */
   account: AccountScreens | null = null;
+  /** A view's own wait, which is paced while the cluster has none. */
+  viewPhase: PhaseSource | undefined;
   readonly #handle: PlayerHandle;
   readonly #state: SandboxStateCache;
   #options: PresenterOptions = { group: null, isTouch: false };
@@ -131,7 +134,7 @@ export class SandboxPresenter {
       return details?.newReplicaPhase(player, state) ?? failedReadPhase(state);
     };
     const slowed = () => (this.#options.hasTools ? null : slowMotion(player, () => this.screen()));
-    player.paceBy(isOn ? phase : null, slowed);
+    player.paceBy(isOn ? () => phase() ?? this.viewPhase?.() ?? null : null, slowed);
   }
 
   /** Returns how long a caption lasts beside the tools. A phase that is under way is followed closely. */

@@ -2,6 +2,12 @@
 
 import { findIdleUs } from '../../../../../analysis/two-clusters/mysql-course.ts';
 import { justAfter, RUN_UP_US } from '../../../../../analysis/two-clusters/race.ts';
+import {
+  type BurstChoice,
+  latestBurst,
+} from '../../../../../analysis/two-clusters/replica-race/bursts.ts';
+import { awaitedStage } from '../../../../../analysis/two-clusters/replica-race/pair.ts';
+import type { RaceMoment } from '../../../../../analysis/two-clusters/words.ts';
 import type { AppServices } from '../../../../../app/app.ts';
 import { switchExperiment } from '../../../../../app/experiments/switch-experiment.ts';
 import { mirroredRunOf } from '../../../../../app/run/mysql-run.ts';
@@ -11,20 +17,37 @@ import {
   lastTypedAct,
 } from '../../../../../app/store/own-statement-choice.ts';
 import type { ViewAction } from '../../../../../app/store/ui-state.ts';
-import { endOfInstant, type Micros, millis } from '../../../../../sim/engine/time.ts';
+import { endOfInstant, millis } from '../../../../../sim/engine/time.ts';
 import { DEFAULT_WORD, quoteWord } from '../../../../../text/word.ts';
 import type { BothClusters } from './reader.ts';
+import {
+  burstChoice,
+  playBurst,
+  raceAfterBurst,
+  skipReplicaWait,
+  switchZonesAAndB,
+} from './replica-controls.ts';
 
 type Services = Pick<AppServices, 'player' | 'playing' | 'store' | 'ownStatement'>;
 
 /** Even a slow disk's hops are shown in motion. */
 const MAX_ANIMATED_US = millis(30);
+/** The word is also seen to move up through a replica's queue. */
+const MAX_QUEUED_US = millis(1_500);
 const STEP_MS = 1_600;
 
 /** After a reload, the field is empty, and only the run has the reader's word. */
 function wordToRace({ player, word }: Services['playing']): string {
   const typed = word.getState();
   return typed === DEFAULT_WORD ? (wordInRun(player.run()) ?? typed) : typed;
+}
+
+const reportNoRow = (store: Services['store']) =>
+  store.getState().toast('No row can take your word now.', { tone: 'problem' });
+
+export async function startBurstRace(services: Services, choice: BurstChoice): Promise<void> {
+  if (!(await raceAfterBurst(services, wordToRace(services.playing), choice)))
+    reportNoRow(services.store);
 }
 
 async function startRace({ player, playing, store }: Services): Promise<void> {
@@ -35,30 +58,61 @@ async function startRace({ player, playing, store }: Services): Promise<void> {
     player.seek(endOfInstant(justAfter(idleUs)));
     if (!(await player.settled())) return;
   }
-  if ((await sendWord(player, wordToRace(playing), null)) === 'none')
-    store.getState().toast('No row can take your word now.', { tone: 'problem' });
+  if ((await sendWord(player, wordToRace(playing), null)) === 'none') reportNoRow(store);
 }
 
-async function goToNextStop({ player }: Services, stops: readonly Micros[]): Promise<void> {
+async function goToNextStop({ player }: Services, { stops, mysql }: RaceMoment): Promise<void> {
   if (player.state() === 'stepping') return player.finishStep();
   const toUs = stops.find((us) => us > player.shownUs());
   if (toUs === undefined) return;
-  if (toUs - player.shownUs() > MAX_ANIMATED_US) {
+  if (toUs - player.shownUs() > (mysql.replica ? MAX_QUEUED_US : MAX_ANIMATED_US)) {
     player.seek(endOfInstant(toUs - RUN_UP_US));
     if (!(await player.settled())) return;
   }
   player.stepTo(endOfInstant(toUs), STEP_MS);
 }
 
-export function mainAction(services: Services, { race }: BothClusters): ViewAction {
-  const { player, playing } = services;
-  return race?.stops.some((us) => us > player.shownUs())
-    ? { label: 'Next step', run: () => goToNextStop(services, race.stops) }
+const raceAction = (services: Services, { canRaceToReplicas }: BothClusters): ViewAction => ({
+  label: `Race ${quoteWord(wordToRace(services.playing))} on both`,
+  run: () =>
+    canRaceToReplicas ? startBurstRace(services, burstChoice(services)) : startRace(services),
+});
+
+/** With zones A and B down, the experiment goes on until Aurora's replica stops answering. */
+function aloneAction(
+  services: Services,
+  { replicas, promotionUs }: BothClusters,
+): ViewAction | null {
+  if (!replicas?.isAlone) return null;
+  return promotionUs === null
+    ? { label: 'Restart zones A and B', run: () => switchZonesAAndB(services, 'restore-zone') }
     : {
-        label: `Race ${quoteWord(wordToRace(playing))} on both`,
-        run: () => startRace(services),
+        label: 'Skip to Aurora’s failover',
+        run: () => services.player.seek(endOfInstant(promotionUs)),
       };
 }
+
+function waitAction(services: Services, { replicas }: BothClusters): ViewAction | null {
+  const stage = replicas && awaitedStage(replicas);
+  if (!stage) return null;
+  return {
+    label: stage === 'copying' ? 'Skip the copy' : 'Skip the wait',
+    run: () => skipReplicaWait(services),
+  };
+}
+
+function nextAction(services: Services, { race, replicas }: BothClusters): ViewAction | null {
+  const burst = !race && replicas?.burst;
+  if (burst) return { label: 'Next step', run: () => playBurst(services, burst) };
+  if (!race?.stops.some((us) => us > services.player.shownUs())) return null;
+  return { label: 'Next step', run: () => goToNextStop(services, race) };
+}
+
+export const mainAction = (services: Services, both: BothClusters): ViewAction =>
+  aloneAction(services, both) ??
+  nextAction(services, both) ??
+  waitAction(services, both) ??
+  raceAction(services, both);
 
 export function previousAction(
   { player }: Pick<Services, 'player'>,
@@ -70,10 +124,18 @@ export function previousAction(
   return { label: 'Previous step', run: () => player.seek(endOfInstant(findStop() ?? stopUs)) };
 }
 
-export function otherActions(
-  { player, store, ownStatement }: Services,
-  both: BothClusters,
-): readonly ViewAction[] {
+/** A race stays on offer while the main button skips a wait, and leads on to MySQL's win. */
+function replicaActions(services: Services, both: BothClusters): readonly ViewAction[] {
+  const { player } = services;
+  if (!both.replicas || both.replicas.isAlone || nextAction(services, both)) return [];
+  if (waitAction(services, both)) return [raceAction(services, both)];
+  const hasRaced = both.race?.mysql.replica || latestBurst(player.run(), player.position());
+  if (!hasRaced || !both.canRaceToReplicas) return [];
+  return [{ label: 'Kill zones A and B', run: () => switchZonesAAndB(services, 'crash-zone') }];
+}
+
+export function otherActions(services: Services, both: BothClusters): readonly ViewAction[] {
+  const { player, store, ownStatement } = services;
   const actions: ViewAction[] = [];
   const { race, resumption, model } = both;
   const previous = previousAction({ player }, both);
@@ -83,6 +145,7 @@ export function otherActions(
       run: () => player.seek(endOfInstant(justAfter(resumption.atUs))),
     });
   if (previous) actions.push(previous);
+  actions.push(...replicaActions(services, both));
 
   if (model.mysql.replayed !== null && model.caveat)
     actions.push({
@@ -95,6 +158,8 @@ export function otherActions(
   else if (
     (!race || race.isTyped) &&
     !resumption &&
+    !both.replicas?.burst &&
+    !both.replicas?.isAlone &&
     followsOwnStatement(store.getState()) &&
     ownStatement.current()
   )

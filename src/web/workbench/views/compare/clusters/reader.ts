@@ -15,6 +15,9 @@ import type { Resumption } from '../../../../../analysis/two-clusters/mysql-cour
 import { deriveMysqlModel } from '../../../../../analysis/two-clusters/mysql-model.ts';
 import { isRaceShown } from '../../../../../analysis/two-clusters/race.ts';
 import { racedStatement, racedWord } from '../../../../../analysis/two-clusters/raced-write.ts';
+import type { ReplicaFacts } from '../../../../../analysis/two-clusters/replica-race/facts.ts';
+import { areBothReady } from '../../../../../analysis/two-clusters/replica-race/pair.ts';
+import { isAboutReplicas } from '../../../../../analysis/two-clusters/replica-race/pair-words.ts';
 import {
   type BothFacts,
   captionOf,
@@ -33,6 +36,7 @@ import { isFault } from '../../../../../scenario/acts/acts.ts';
 import { FAILOVER_CAVEAT_LINES } from '../../../../../scenario/comparison/caveats.ts';
 import type { MysqlTimeline } from '../../../../../scenario/comparison/mirrored.ts';
 import { interventionsUpTo } from '../../../../../scenario/run.ts';
+import type { Micros } from '../../../../../sim/engine/time.ts';
 import { INSTANCE_IDS } from '../../../../../sim/mysql/topology.ts';
 import {
   type Diagnosis,
@@ -41,6 +45,7 @@ import {
 } from '../../../../../status/cluster/condition.ts';
 import { deriveSandboxState, livePictureOptions } from '../../../../sandbox/sandbox-state.ts';
 import { LookAhead } from './look-ahead.ts';
+import { ReplicaReader, replicaToRace } from './replica-reader.ts';
 
 export interface BothClusters {
   readonly model: TwoClustersModel;
@@ -50,12 +55,19 @@ export interface BothClusters {
   readonly side: Side;
   /** Set while MySQL has stopped, if it will resume by itself. */
   readonly resumption: Resumption | null;
+  readonly replicas: ReplicaFacts | null;
+  /** True if a race could go on to both replicas now. */
+  readonly canRaceToReplicas: boolean;
+  /** Set while only zone C is left, if a failover will take Aurora's replica away from its readers. */
+  readonly promotionUs: Micros | null;
 }
 
 type Services = Pick<AppServices, 'player' | 'store' | 'ownStatement' | 'frames'>;
 
 /** In fast playback no single write can be followed, so the machines are updated only this often. */
 const FAST_UPDATE_MS = 300;
+/** After each jump of a time-lapse, the last picture stays this long while MySQL catches up. */
+const MAX_HOLD_MS = 600;
 
 function auroraFacts(diagnosis: Diagnosis) {
   const cause = findHoldUp(diagnosis);
@@ -71,6 +83,26 @@ function barsOf({ race, mysql, isAuroraStopped }: BothFacts, latest: ComparedTra
   return latest && !mysql.isStopped && !isAuroraStopped ? commitBars(latest) : null;
 }
 
+/** Returns what the picture adds to the two clusters, to go with the caption. */
+function marksOf(facts: BothFacts, caption: BothCaption, latest: ComparedTransaction | null) {
+  const { mysql, race, replicas } = facts;
+  const hasFailover =
+    !mysql.isOpen || facts.willTakeOver || facts.recoveredUs >= (race?.fromUs ?? 0);
+  const focus = isAboutReplicas(caption) ? ('replicas' as const) : undefined;
+  return {
+    results: resultsOf(facts, !!focus),
+    // With a replica on each side, the strip's track of their lag takes the bars' place.
+    bars: hasFailover || replicas ? null : barsOf(facts, latest),
+    caveat: hasFailover ? FAILOVER_CAVEAT_LINES : null,
+    answers: replicas?.answers ?? undefined,
+    word: race?.word ?? undefined,
+    focus,
+  };
+}
+
+const canRaceToReplicas = ({ replicas, mysql, isAuroraStopped }: BothFacts): boolean =>
+  !!replicas && areBothReady(replicas) && !mysql.isStopped && !isAuroraStopped;
+
 /** A race is about Aurora until its commit, and again at its page. */
 function sideOf({ race, nowUs }: BothFacts): Side {
   const { outcomeUs, pageUs } = race?.aurora ?? {};
@@ -81,16 +113,19 @@ export class TwoClustersReader {
   readonly #services: Services;
   readonly #mirrored: MirroredMysqlRun;
   readonly #lookAhead: LookAhead;
+  readonly #replicas: ReplicaReader;
   readonly #logScale = createLogScale();
   readonly #aurora = createMemo<AuroraHalf>();
   readonly #both = createMemo<BothClusters>();
   readonly #fast = createMemo<BothClusters>();
   #lsnsPerColumn = 1;
+  #held: { readonly both: BothClusters; behindSinceMs?: number } | undefined;
 
   constructor(services: Services, mirrored: MirroredMysqlRun) {
     this.#services = services;
     this.#mirrored = mirrored;
     this.#lookAhead = new LookAhead(services.player);
+    this.#replicas = new ReplicaReader(services.player, mirrored);
   }
 
   /** Returns null until MySQL's simulation has started. Outside a race, the bars show `latest`. */
@@ -98,9 +133,21 @@ export class TwoClustersReader {
     const { player, frames } = this.#services;
     const { timeline } = this.#mirrored;
     if (!timeline) return null;
+    const [held, isBehind] = [this.#held, this.#isBehind()];
+    if (held && isBehind) {
+      held.behindSinceMs ??= frames.now();
+      if (frames.now() - held.behindSinceMs < MAX_HOLD_MS) return held.both;
+    }
     const read = () => this.#readNow(timeline, latest);
-    if (this.#lsnsPerColumn === 1 || !player.isPlaying()) return read();
-    return this.#fast([Math.floor(frames.now() / FAST_UPDATE_MS), player.lastJump()], read);
+    const both =
+      this.#lsnsPerColumn === 1 || !player.isPlaying()
+        ? read()
+        : this.#fast(
+            [Math.floor(frames.now() / FAST_UPDATE_MS), player.lastJump(), isBehind],
+            read,
+          );
+    if (!isBehind) this.#held = both.replicas ? { both } : undefined;
+    return both;
   }
 
   #readNow(timeline: MysqlTimeline, latest: ComparedTransaction | null): BothClusters {
@@ -126,6 +173,8 @@ export class TwoClustersReader {
       player.run(),
       timeline.count,
       this.#isBehind(),
+      // The replicas are asked again wherever the playhead comes to rest.
+      player.state() === 'paused' && player.shownUs(),
       latest?.txn,
       !latest?.mysql,
     ];
@@ -147,7 +196,11 @@ export class TwoClustersReader {
     const word =
       racedWord(run, at, own.statement) ?? (isFollowed && racedStatement(run, at, own.write));
     if (!word || timeline.edge.timeUs < word.fromUs) return null;
-    const race = this.#lookAhead.race(timeline, word, own.row);
+    const race = this.#lookAhead.race(
+      timeline,
+      { ...word, replica: replicaToRace(player, word, own.write) },
+      own.row,
+    );
     const atUs = player.state() === 'seeking' ? player.destination().timeUs : player.shownUs();
     return race && isRaceShown(race, atUs) ? { ...race, write: own.write } : null;
   }
@@ -178,8 +231,20 @@ export class TwoClustersReader {
     const applied = interventionsUpTo(run, at);
     const auroraOnly = auroraOnlyWordings(applied, config, player.writerAt(at));
     const isBehind = this.#isBehind();
-    const resumption = mysql.isStopped && !isBehind ? this.#lookAhead.resumption(timeline) : null;
+    const replicas = this.#replicas.read({
+      timeline,
+      mysql,
+      race,
+      followed: aurora.followed,
+      isBehind,
+    });
+    // Nothing is repaired in a zone that is down.
+    const resumption =
+      mysql.isStopped && !isBehind && !replicas?.isAlone
+        ? this.#lookAhead.resumption(timeline)
+        : null;
     const facts = {
+      replicas,
       nowUs,
       mysql,
       race,
@@ -192,18 +257,27 @@ export class TwoClustersReader {
       hasOtherAnswer: applied.some(({ at }) => at.timeUs > (recovery?.atUs ?? nowUs)),
       unevenOutage: findUnevenOutage(player, this.#mirrored),
     };
-    const hasFailover =
-      !mysql.isOpen || facts.willTakeOver || facts.recoveredUs >= (race?.fromUs ?? 0);
-
-    const model = {
-      aurora: aurora.model,
-      mysql,
-      results: resultsOf(facts),
-      auroraMethod: auroraMethod(config),
-      auroraOnly,
-      bars: hasFailover ? null : barsOf(facts, latest),
-      caveat: hasFailover ? FAILOVER_CAVEAT_LINES : null,
+    const caption = captionOf(facts);
+    return {
+      model: {
+        aurora: aurora.model,
+        mysql,
+        auroraMethod: auroraMethod(config),
+        auroraOnly,
+        ...marksOf(facts, caption, latest),
+      },
+      caption,
+      side: sideOf(facts),
+      race,
+      resumption,
+      replicas,
+      canRaceToReplicas: canRaceToReplicas(facts),
+      promotionUs: this.#promotionUs(facts),
     };
-    return { model, caption: captionOf(facts), side: sideOf(facts), race, resumption };
+  }
+
+  #promotionUs({ replicas, isBehind }: BothFacts): Micros | null {
+    const isDue = replicas?.isAlone && replicas.aurora === 'open' && !isBehind;
+    return isDue ? this.#lookAhead.promotionUs(replicas.id) : null;
   }
 }

@@ -1,7 +1,15 @@
 /** Shows both clusters. They are painted outside React, which renders only when the caption changes. */
-import { type KeyboardEvent, useLayoutEffect, useMemo, useReducer, useRef, useState } from 'react';
+import {
+  type KeyboardEvent,
+  useContext,
+  useLayoutEffect,
+  useMemo,
+  useReducer,
+  useRef,
+  useState,
+} from 'react';
 import type { ComparedTransaction } from '../../../../../analysis/compare/comparison-moment.ts';
-
+import { hasCopy } from '../../../../../analysis/two-clusters/replica-race/pair.ts';
 import type { MirroredMysqlRun } from '../../../../../app/run/mysql-run.ts';
 import type { ViewAction } from '../../../../../app/store/ui-state.ts';
 import { SIDES } from '../../../../../graphics/scene/compare/clusters/layout.ts';
@@ -15,12 +23,15 @@ import {
 import { useAppState, usePage } from '../../../../kit/hooks/page.ts';
 import { useViewExport } from '../../../../kit/hooks/use-view-export.ts';
 import { hasBrowserModifier } from '../../../../kit/modifiers.ts';
+import { SandboxPageContext } from '../../../../questions/sandbox-context.ts';
 import { usePictureHost } from '../../../../screen/use-picture-host.ts';
 import { usePictureCaveats } from '../../frame/picture-caveats.ts';
 import { PublishCaption } from '../../frame/publish-caption.ts';
 import styles from '../../frame/view-canvas.module.css';
+import { BurstControls } from './burst-controls.tsx';
 import { mainAction, otherActions } from './race-controls.ts';
 import { type BothClusters, TwoClustersReader } from './reader.ts';
+import { replicaPhase } from './replica-controls.ts';
 import { useRaceKeys } from './use-race-keys.ts';
 
 interface TwoClustersViewProps {
@@ -40,7 +51,43 @@ const withoutLegend = (picture: Picture<TwoClustersTarget>) => ({
 });
 
 const wordsOf = (both: BothClusters | null): string =>
-  `${both?.caption.headline} ${both?.caption.detail} ${both?.model.caveat}`;
+  `${both?.caption.headline} ${both?.caption.detail} ${both?.model.caveat} ${both?.canRaceToReplicas}`;
+
+function useReplicaPacing(): void {
+  const page = usePage();
+  const { presenter } = useContext(SandboxPageContext)();
+  useLayoutEffect(() => {
+    presenter.viewPhase = () => replicaPhase(page);
+    return () => {
+      presenter.viewPhase = undefined;
+    };
+  }, [page, presenter]);
+}
+
+function CaptionAndControls({
+  both,
+  action,
+}: Pick<TwoClustersViewProps, 'action'> & { readonly both: BothClusters }) {
+  const page = usePage();
+  const { caption, model, race, replicas } = both;
+  useReplicaPacing();
+  return (
+    <>
+      {replicas && hasCopy(replicas.mysql) && <BurstControls canRace={both.canRaceToReplicas} />}
+      <PublishCaption
+        text={caption.headline}
+        action={race || model.caveat || model.focus ? null : action}
+        lead={{
+          id: caption.id,
+          detail: caption.detail,
+          isNews: caption.isNews,
+          main: mainAction(page, both),
+          actions: otherActions(page, both),
+        }}
+      />
+    </>
+  );
+}
 
 export function TwoClustersView({
   label,
@@ -117,19 +164,7 @@ export function TwoClustersView({
       <p className={styles['readout']} id="view-readout" data-hint data-low>
         {hint}
       </p>
-      {both && (
-        <PublishCaption
-          text={both.caption.headline}
-          action={both.race || both.model.caveat ? null : action}
-          lead={{
-            id: both.caption.id,
-            detail: both.caption.detail,
-            isNews: both.caption.isNews,
-            main: mainAction(page, both),
-            actions: otherActions(page, both),
-          }}
-        />
-      )}
+      {both && <CaptionAndControls {...{ both, action }} />}
     </div>
   );
 }

@@ -28,7 +28,7 @@ export function useRaceKeys(read: () => BothClusters | null): void {
       const actionOf = ACTIONS.get(event.key);
       if (!actionOf || isTaken(event)) return;
       const both = read();
-      if (!both?.race) return;
+      if (!both?.race && !both?.replicas?.burst) return;
       event.preventDefault();
       event.stopPropagation();
       if (!event.repeat) actionOf(page, both)?.run();

@@ -1,0 +1,80 @@
+/** Sends real SELECTs to both replicas. They run in copies of the simulations, and so change no run. */
+import type { Run } from '../../../scenario/run.ts';
+import type { World } from '../../../sim/aurora/view/view-actors.ts';
+import type { SessionId } from '../../../sim/database/ids.ts';
+import { FIRST_CONSOLE_SESSION } from '../../../sim/database/statements/connections.ts';
+import type { QueryResult, Statement } from '../../../sim/database/statements/statement.ts';
+import { type Micros, seconds } from '../../../sim/engine/time.ts';
+import type { BaselineKernel } from '../../../sim/mysql/view.ts';
+import { formatValue, type RowValue } from '../../requests/row/row-value.ts';
+import type { Side } from '../model.ts';
+
+/** A replica that takes longer than this counts as unable to answer. */
+const TIMEOUT_US = seconds(1);
+
+/** Undefined means that the replica could not answer. */
+export type ReplicaValues = Readonly<Record<Side, RowValue | undefined>>;
+
+/** Returns the SELECT of the row and column that a statement is about, if it names them. */
+export function selectOf(statement: Statement): Statement | null {
+  if (statement.kind === 'select') return statement;
+  if (statement.kind !== 'update' && statement.kind !== 'delete') return null;
+  const column = statement.kind === 'update' && statement.set[0]?.column;
+  const { table, where } = statement;
+  return { kind: 'select', table, where, columns: column ? [column] : 'all', limit: null };
+}
+
+/** A new session neither queues behind a statement nor joins a transaction. */
+const unusedSession = ({ interventions }: Run): SessionId =>
+  1 +
+  Math.max(
+    FIRST_CONSOLE_SESSION,
+    ...interventions.map(({ act }) => (act.op === 'sql' ? act.session : 0)),
+  );
+
+interface Reply {
+  readonly type: string;
+  readonly session?: SessionId | null;
+  readonly result?: QueryResult | null;
+}
+
+function awaitValue(
+  fork: {
+    readonly position: { readonly timeUs: Micros };
+    runUntil(untilUs: Micros): Iterable<{ readonly envelope: { readonly message: Reply } }>;
+  },
+  session: SessionId,
+): RowValue | undefined {
+  for (const { envelope } of fork.runUntil(fork.position.timeUs + TIMEOUT_US)) {
+    const { type, session: to, result } = envelope.message;
+    if (type !== 'REPLY' || to !== session) continue;
+    if (result?.kind !== 'rows') return undefined;
+    const [row] = result.rows;
+    return row ? formatValue(row.at(-1)) : null;
+  }
+  return undefined;
+}
+
+/** Returns what each replica answers to a SELECT that a client sends now. */
+export function selectOnReplicas(
+  {
+    run,
+    aurora,
+    mysql,
+  }: { readonly run: Run; readonly aurora: World; readonly mysql: BaselineKernel },
+  replica: string,
+  select: Statement,
+): ReplicaValues {
+  const session = unusedSession(run);
+  const act = { op: 'sql', session, statements: [select], text: '' } as const;
+  return {
+    aurora: awaitValue(
+      aurora.fork([{ at: aurora.position, act: { ...act, endpoint: replica } }]),
+      session,
+    ),
+    mysql: awaitValue(
+      mysql.fork([{ at: mysql.position, act: { ...act, onReplica: true } }]),
+      session,
+    ),
+  };
+}

@@ -1,0 +1,186 @@
+/** The actions that come with a replica on each side: skipping their waits, and the two experiments. */
+import {
+  type Burst,
+  type BurstChoice,
+  latestBurst,
+} from '../../../../../analysis/two-clusters/replica-race/bursts.ts';
+import {
+  awaitedStage,
+  findReplicaPair,
+  hasCopy,
+  type MysqlStage,
+  type ReplicaPair,
+} from '../../../../../analysis/two-clusters/replica-race/pair.ts';
+import type { AppServices } from '../../../../../app/app.ts';
+import { mirroredRunOf } from '../../../../../app/run/mysql-run.ts';
+import { interventionLimitMessage, undoHistory } from '../../../../../app/run/run-history.ts';
+import type { PacedPhase } from '../../../../../app/run/run-player.ts';
+import { seekTo } from '../../../../../app/stepping/find-request.ts';
+import { chooseWordActs } from '../../../../../app/stepping/send-word.ts';
+import { idleSession } from '../../../../../app/stepping/sessions.ts';
+import { BURST_RATES, BURST_US, burstAct } from '../../../../../scenario/comparison/burst.ts';
+import { MAX_INTERVENTIONS } from '../../../../../scenario/run.ts';
+import type { Act } from '../../../../../sim/aurora/intervention.ts';
+import { endOfInstant, type Micros, millis } from '../../../../../sim/engine/time.ts';
+import { copyDurationUs } from '../../../../../sim/mysql/replica/copy.ts';
+import { DEFAULT_APPLIERS } from '../../../../../sim/mysql/replica/replica.ts';
+import { MAX_DELIVERY_US } from './replica-reader.ts';
+
+type Services = Pick<AppServices, 'player' | 'playing' | 'store'>;
+
+/** Where the end of a wait cannot be calculated, the run advances by this much and looks again. */
+const STRIDE_US = millis(200);
+/** A replica that cannot keep up with the load never ends its wait. */
+const MAX_STRIDES = 50;
+const COPY_SECONDS = 8;
+const CATCH_UP_SECONDS = 2;
+/** A burst is shown as a time-lapse, in which every jump is a seek that cannot freeze the page. */
+const BURST_JUMPS = 10;
+const JUMP_MS = 200;
+/** A burst below this rate has too few writes to be worth watching. */
+const MIN_WATCHED_PER_SECOND = 100;
+
+function readPair({ player, playing }: Services): ReplicaPair | null {
+  const world = mirroredRunOf(playing).timeline?.kernel;
+  return world ? findReplicaPair(player.run(), player.position(), player.view(), world) : null;
+}
+
+/** Waits for both simulations and for `alsoFor`. Returns false if the reader has taken over. */
+async function arrive({ player, playing }: Services, alsoFor?: Promise<void>): Promise<boolean> {
+  const jump = player.lastJump();
+  if (!(await player.settled())) return false;
+  await mirroredRunOf(playing).whenCaughtUp();
+  await alsoFor;
+  return player.lastJump() === jump && !player.isPlaying();
+}
+
+const remainingUs = ({ mysql }: ReplicaPair): Micros =>
+  Math.max(
+    STRIDE_US,
+    mysql.state === 'copying' ? copyDurationUs(mysql.totalBytes - mysql.copiedBytes) : 0,
+  );
+
+/** Skips the start of new machines, or else all that MySQL's replica must do until it is ready. */
+export async function skipReplicaWait(services: Services): Promise<void> {
+  const { player } = services;
+  const [first, wasPlaying] = [readPair(services), player.isPlaying()];
+  const isNew = !!first && awaitedStage(first) === 'starting' && !hasCopy(first.mysql);
+  const isOver = (stage: MysqlStage | null) => !stage || (isNew && stage !== 'starting');
+  for (let left = MAX_STRIDES; left > 0; left--) {
+    const pair = readPair(services);
+    if (!pair || (isOver(awaitedStage(pair)) && pair.aurora !== 'starting')) break;
+    player.seek(endOfInstant(Math.floor(player.shownUs()) + remainingUs(pair)));
+    if (!(await arrive(services))) return;
+  }
+  if (wasPlaying && isNew) player.play();
+}
+
+/** At the usual rate the copy would take hours, so playback shows it as a time-lapse. */
+export function replicaPhase(services: Services): PacedPhase | null {
+  const pair = readPair(services);
+  const stage = pair && awaitedStage(pair);
+  if (!pair || !stage) return null;
+  const isCopying = stage === 'copying';
+  const endUs = mirroredRunOf(services.playing).timeUs + remainingUs(pair);
+  return {
+    key: `MySQL’s replica ${stage}`,
+    seconds: isCopying && !hasCopy(pair.mysql) ? COPY_SECONDS : CATCH_UP_SECONDS,
+    earliestEndUs: endUs,
+    timeoutUs: MAX_STRIDES * STRIDE_US,
+    needsRequest: false,
+    watchForEnd:
+      () =>
+      ({ timeUs }) =>
+        timeUs >= endUs,
+  };
+}
+
+/** Returns the choices of the latest burst, or the defaults. */
+export function burstChoice({ player }: Pick<Services, 'player'>): BurstChoice {
+  const { perSecond = BURST_RATES[0], appliers = DEFAULT_APPLIERS } =
+    latestBurst(player.run(), player.position()) ?? {};
+  return { perSecond, appliers };
+}
+
+/** Goes through the rest of a burst, and on to the arrival of its word. */
+export async function playBurst(services: Services, { at, perSecond, word }: Burst): Promise<void> {
+  const { player, playing } = services;
+  const endUs = at.timeUs + BURST_US;
+  const isWatched = perSecond >= MIN_WATCHED_PER_SECOND && !playing.reducedMotion();
+  while (player.position().timeUs < endUs) {
+    const toUs = isWatched
+      ? Math.min(endUs, player.position().timeUs + BURST_US / BURST_JUMPS)
+      : endUs;
+    const shown =
+      toUs < endUs
+        ? new Promise<void>((resolve) => playing.frames.after(JUMP_MS, resolve))
+        : undefined;
+    player.seek(endOfInstant(toUs));
+    if (!(await arrive(services, shown))) return;
+  }
+  if (!word) return;
+  const result = await seekTo(
+    player,
+    MAX_DELIVERY_US,
+    ({ envelope }) => envelope.type === 'QUERY' && envelope.message.statement === word.statement,
+  );
+  if (result === 'canceled') return;
+  const { timeUs } = player.position();
+  player.seek(endOfInstant(timeUs + (result === 'none' ? MAX_DELIVERY_US : 0)));
+}
+
+/** Returns to the start of a race. Undoing it, where that is possible, keeps it out of the branches. */
+async function returnToStart({ player }: Services, { at, index }: Burst): Promise<boolean> {
+  player.seek(at);
+  if (!(await player.settled())) return false;
+  const { scenario, leftOut } = player.run();
+  const earlier = undoHistory(player.history())?.run;
+  if (!leftOut && earlier?.scenario === scenario && earlier.interventions.length === index)
+    player.undo();
+  return player.settled();
+}
+
+/** Adds acts as one step of Undo. Returns false, after saying why, if the run has no space for them. */
+function addActs(
+  { player, store }: Services,
+  now: readonly Act[],
+  afterBurst: readonly Act[] = [],
+): boolean {
+  const at = player.position();
+  const later = { timeUs: at.timeUs + BURST_US, n: 0 };
+  const added = [
+    ...now.map((act) => ({ at, act })),
+    ...afterBurst.map((act) => ({ at: later, act })),
+  ];
+  const fits = player.inspect(({ applied }) => applied) + added.length <= MAX_INTERVENTIONS;
+  if (fits) player.interveneAll(added, endOfInstant(at.timeUs));
+  else store.getState().toast(interventionLimitMessage(), { tone: 'problem' });
+  return fits;
+}
+
+/** Replaces the latest race, unless the reader has acted since. Resolves to false if no row can take the word. */
+export async function raceAfterBurst(
+  services: Services,
+  word: string,
+  { perSecond, appliers }: BurstChoice,
+): Promise<boolean> {
+  const { player } = services;
+  player.pause();
+  const last = latestBurst(player.run(), player.position());
+  if (last?.isLatest && !(await returnToStart(services, last))) return true;
+  const acts = chooseWordActs(player, word, null);
+  if (!acts) return false;
+  const update = { ...acts.update, session: idleSession(player) };
+  if (!addActs(services, [burstAct(perSecond, appliers)], [acts.reservation, update])) return true;
+  if (!(await arrive(services))) return true;
+  const burst = latestBurst(player.run(), player.position());
+  if (burst) await playBurst(services, burst);
+  return true;
+}
+
+export function switchZonesAAndB(services: Services, op: 'crash-zone' | 'restore-zone'): void {
+  addActs(services, [
+    { op, az: 'A' },
+    { op, az: 'B' },
+  ]);
+}

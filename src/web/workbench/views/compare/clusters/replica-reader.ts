@@ -1,0 +1,171 @@
+/** Reads the two replicas at the playhead, and keeps the results of their SELECTs. */
+
+import type { WriteLifecycle } from '../../../../../analysis/requests/write/write-lifecycle.ts';
+import type { MysqlModel } from '../../../../../analysis/two-clusters/model.ts';
+import type { NamedRow } from '../../../../../analysis/two-clusters/mysql-row.ts';
+import type { RacedWrite } from '../../../../../analysis/two-clusters/raced-write.ts';
+import {
+  type Burst,
+  latestBurst,
+} from '../../../../../analysis/two-clusters/replica-race/bursts.ts';
+import type { ReplicaFacts } from '../../../../../analysis/two-clusters/replica-race/facts.ts';
+import {
+  findReplicaPair,
+  type ReplicaPair,
+} from '../../../../../analysis/two-clusters/replica-race/pair.ts';
+import {
+  type ReplicaValues,
+  selectOf,
+  selectOnReplicas,
+} from '../../../../../analysis/two-clusters/replica-race/select.ts';
+import type { RaceMoment } from '../../../../../analysis/two-clusters/words.ts';
+import type { MirroredMysqlRun } from '../../../../../app/run/mysql-run.ts';
+import type { RunPlayer } from '../../../../../app/run/run-player.ts';
+import { readBackAct } from '../../../../../lessons/captions/stepper/word-acts.ts';
+import { wordOfStatement } from '../../../../../scenario/acts/written-words.ts';
+import { BURST_US } from '../../../../../scenario/comparison/burst.ts';
+import { pairedReplicaOf, toComparedAct } from '../../../../../scenario/comparison/fair-faults.ts';
+import type { MysqlTimeline } from '../../../../../scenario/comparison/mirrored.ts';
+import { interventionsUpTo, type Run } from '../../../../../scenario/run.ts';
+import type { Statement } from '../../../../../sim/database/statements/statement.ts';
+import { type Micros, millis } from '../../../../../sim/engine/time.ts';
+import { isReplicaActor } from '../../../../../sim/mysql/topology.ts';
+
+/** The word's UPDATE takes less than this to reach the writer, where its race begins. */
+export const MAX_DELIVERY_US = millis(20);
+
+interface Moment {
+  readonly timeline: MysqlTimeline;
+  readonly mysql: MysqlModel;
+  readonly race: RaceMoment | null;
+  readonly followed: NamedRow | null;
+  readonly isBehind: boolean;
+}
+
+/** Returns the followed row's latest committed value on MySQL, or undefined during its next commit. */
+function committedOnMysql({ zones, primaryAz }: MysqlModel) {
+  const { record, page } = zones.find(({ az }) => az === primaryAz)?.disks[0] ?? {};
+  if (!record) return page?.value;
+  return record.isDurable ? record.value : undefined;
+}
+
+/** Returns the paired replica, if the race can go on to it. */
+export function replicaToRace(
+  player: RunPlayer,
+  { update, statement, word, isTyped }: RacedWrite,
+  write: WriteLifecycle,
+): string | undefined {
+  const id = pairedReplicaOf(player.run(), update.at);
+  if (!id || id === player.writerAt(update.at)) return undefined;
+  // A typed statement must name its row by key, and set a text that a SELECT returns as it is.
+  const isReadable =
+    !isTyped || (word !== null && wordOfStatement(statement) === word && readBackAct(write, id));
+  return isReadable ? id : undefined;
+}
+
+export class ReplicaReader {
+  readonly #player: RunPlayer;
+  readonly #mirrored: MirroredMysqlRun;
+  #selected:
+    | {
+        readonly run: Run;
+        readonly key: string;
+        readonly atUs: Micros;
+        readonly values: ReplicaValues;
+      }
+    | undefined;
+
+  constructor(player: RunPlayer, mirrored: MirroredMysqlRun) {
+    this.#player = player;
+    this.#mirrored = mirrored;
+  }
+
+  /** Returns null if no replica has been added on both sides. */
+  read(moment: Moment): ReplicaFacts | null {
+    const player = this.#player;
+    const pair = findReplicaPair(
+      player.run(),
+      player.position(),
+      player.view(),
+      moment.timeline.kernel,
+    );
+    if (!pair) return null;
+    const burst = this.#shownBurst(moment.race);
+    const isAlone = moment.mysql.zones.every(({ isDown }) => isDown);
+    const isAsked = !moment.isBehind && (isAlone || !!moment.race?.mysql.replica);
+    const fromUs = burst?.at.timeUs ?? 0;
+    return {
+      ...pair,
+      burst,
+      isAlone,
+      isSubject: this.#isSubject(pair.id),
+      pace:
+        burst &&
+        moment.race &&
+        this.#mirrored.appliers.paceBetween(fromUs, fromUs + BURST_US, burst.appliers),
+      answers: isAsked ? this.#answers(moment, pair) : null,
+    };
+  }
+
+  #shownBurst(race: RaceMoment | null): Burst | null {
+    const player = this.#player;
+    const burst = latestBurst(player.run(), player.position());
+    if (!burst) return null;
+    const endUs = burst.at.timeUs + BURST_US;
+    if (race) return burst.word && race.fromUs === endUs ? burst : null;
+    return burst.isLatest && player.shownUs() < endUs + (burst.word ? MAX_DELIVERY_US : 0)
+      ? burst
+      : null;
+  }
+
+  #isSubject(id: string): boolean {
+    const run = this.#player.run();
+    const act = interventionsUpTo(run, this.#player.position()).at(-1)?.act;
+    const compared = act && toComparedAct(act, run.scenario.config, id);
+    if (!act || !compared) return false;
+    if ('az' in act) return act.az === 'C';
+    return 'target' in compared && isReplicaActor(compared.target);
+  }
+
+  #answers(moment: Moment, pair: ReplicaPair): ReplicaFacts['answers'] {
+    const { race, followed, mysql, timeline } = moment;
+    const select = followed?.statement && selectOf(followed.statement);
+    if (!followed || !select) return null;
+    const nowUs = this.#player.shownUs();
+    const stop = race?.stops.findLast((us) => us <= nowUs);
+    const values = this.#select(
+      timeline,
+      pair.id,
+      select,
+      [pair.aurora, pair.mysql.state, stop, followed.row.key].join(),
+    );
+    const reply = race?.mysql.reply;
+    const latest = race
+      ? {
+          aurora: race.write.isConfirmed ? race.word : undefined,
+          mysql: reply?.isCommitted && reply.atUs <= nowUs ? race.word : undefined,
+        }
+      : { aurora: undefined, mysql: committedOnMysql(mysql) };
+    const answerOf = (side: keyof ReplicaValues) => {
+      const [value, committed] = [values[side], latest[side]];
+      return {
+        value,
+        isStale: value !== undefined && committed !== undefined && value !== committed,
+      };
+    };
+    return { aurora: answerOf('aurora'), mysql: answerOf('mysql') };
+  }
+
+  /** While the playhead moves, the replicas are asked again only when `key` changes. */
+  #select(timeline: MysqlTimeline, id: string, select: Statement, key: string): ReplicaValues {
+    const [player, last] = [this.#player, this.#selected];
+    const [run, atUs] = [player.run(), player.shownUs()];
+    const isSame = last?.run === run && last.key === key;
+    if (isSame && (last.atUs === atUs || player.state() !== 'paused')) return last.values;
+    const values = player.inspect((aurora) =>
+      selectOnReplicas({ run, aurora, mysql: timeline.kernel }, id, select),
+    );
+    this.#selected = { run, key, atUs, values };
+    return values;
+  }
+}

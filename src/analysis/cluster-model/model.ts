@@ -65,6 +65,8 @@ export interface ClusterModel {
    * overlap.
    */
   readonly hasHeadStart?: boolean;
+  /** True if the screen labels the redo stream itself. */
+  readonly hasOwnStreamLabel?: boolean;
   /** The repairs that are copying a segment from one storage node to another. */
   readonly copies: readonly {
     readonly from: string;

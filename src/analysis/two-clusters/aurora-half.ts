@@ -1,5 +1,6 @@
 /** Chooses what Aurora's cluster picture shows and says beside MySQL. */
 import { describeAct, isFault } from '../../scenario/acts/acts.ts';
+import { ADD_PAIRED_REPLICA } from '../../scenario/acts/click-action.ts';
 import { whyAuroraOnly } from '../../scenario/comparison/fair-faults.ts';
 import type { Intervention } from '../../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
@@ -8,12 +9,19 @@ import { findReaders } from '../../status/cluster/read-outlook.ts';
 import { spellNumber } from '../../text/format.ts';
 import { deriveClusterModel } from '../cluster-model/cluster-model.ts';
 import { createContext } from '../cluster-model/context.ts';
-import type { ClusterModel, InstanceModel, Note, Wordings } from '../cluster-model/model.ts';
+import type {
+  ClusterModel,
+  InstanceModel,
+  Note,
+  ReplicaOffer,
+  Wordings,
+} from '../cluster-model/model.ts';
 import {
   ADVANCED_MARKS,
   type ClusterOptions,
   type ClusterSource,
 } from '../cluster-model/options.ts';
+import { lagNote } from '../cluster-model/replicas/read-load.ts';
 import { createTileContext } from '../cluster-model/volume/drawn-request.ts';
 import type { NamedRow } from './mysql-row.ts';
 
@@ -25,18 +33,60 @@ export interface AuroraHalf {
 const REPLICA_NOTE: Note = { wordings: ['answers read queries', 'answers reads'], tone: 'plain' };
 const CACHE_ONLY_NOTE: Note = { wordings: ['cannot fetch pages', 'no pages'], tone: 'warn' };
 
-/** A replica says what it is for, as the standby does. That leaves no space to explain its redo. */
-function withRoleNote(instance: InstanceModel, readers: readonly string[]): InstanceModel {
+const COPIED_NOTHING: Note = { wordings: ['copied nothing', 'no copy'], tone: 'ack' };
+
+interface ReplicaFacts {
+  readonly readers: readonly string[];
+  readonly pairedId: string | null;
+  lagOf(id: string): Note | null;
+}
+
+/** A replica says what it is for, as the standby does. Beside MySQL's replica, it gives its lag. */
+function withRoleNote(
+  instance: InstanceModel,
+  { readers, pairedId, lagOf }: ReplicaFacts,
+): InstanceModel {
   const { id, role, note, memory } = instance;
   if (role !== 'Read replica' || note) return instance;
+  const lag = pairedId ? lagOf(id) : null;
+  const usual = id === pairedId ? COPIED_NOTHING : lag ? null : REPLICA_NOTE;
   return {
     ...instance,
-    note: readers.includes(id) ? REPLICA_NOTE : CACHE_ONLY_NOTE,
+    note: readers.includes(id) ? usual : CACHE_ONLY_NOTE,
     memory: memory ? { ...memory, activity: null, isEvicted: false } : null,
+    load: lag
+      ? { wire: null, share: null, lag: lag.tone === 'plain' ? { ...lag, tone: 'ack' } : lag }
+      : undefined,
+    // The arrow from the shared storage stands for its earlier reads.
+    reads: instance.reads?.isActive ? instance.reads : null,
   };
 }
 
-export function deriveAuroraHalf(source: ClusterSource, choices: ClusterOptions): AuroraHalf {
+/** Only a replica in zone C of a cluster of one protection group gets a counterpart. */
+function pairOffer(
+  { view, inspect }: ClusterSource,
+  { zones, replicaOffer }: ClusterModel,
+): ReplicaOffer | null {
+  const zone = view.zones.find(({ az }) => az === 'C');
+  const { deployment } = inspect(({ network }) => network.cluster.config);
+  if (!replicaOffer || !zone || zone.isFull || deployment || view.groups.length > 1) return null;
+  const isOut = zone.unavailable || zones.some(({ az, failure }) => az === 'C' && failure);
+  const reason = isOut
+    ? 'No replica can start in Availability Zone C until it is back.'
+    : replicaOffer.action.reason;
+  return {
+    ...replicaOffer,
+    az: 'C',
+    action: { act: reason ? null : ADD_PAIRED_REPLICA, reason, on: true },
+  };
+}
+
+/** `pairedId` is the replica that MySQL's was added with. */
+export function deriveAuroraHalf(
+  source: ClusterSource,
+  choices: ClusterOptions,
+  pairedId: string | null,
+): AuroraHalf {
   const options: ClusterOptions = {
     ...choices,
     show: [],
@@ -45,15 +95,27 @@ export function deriveAuroraHalf(source: ClusterSource, choices: ClusterOptions)
   // The volume map has no counterpart, and would push the zones out of line with MySQL's.
   const { map: _, ...model } = deriveClusterModel(source, options);
   // Among tiles, the picture can turn to a read or to a waiting write of another protection group.
-  const { request, write } = (model.volume ? createTileContext : createContext)(source, options);
+  const { request, write, view, writer } = (model.volume ? createTileContext : createContext)(
+    source,
+    options,
+  );
   const { row, read, change } = request;
   const readers = source.inspect(({ network }) => findReaders(source.view, network));
+  const lagOf = (id: string): Note | null => {
+    const replica = view.instances.find((each) => each.id === id);
+    return replica ? lagNote({ view, writer, hides: () => false }, replica) : null;
+  };
   const zones = model.zones.map((zone) => ({
     ...zone,
-    instances: zone.instances.map((each) => withRoleNote(each, readers)),
+    instances: zone.instances.map((each) => withRoleNote(each, { readers, pairedId, lagOf })),
   }));
   return {
-    model: { ...model, zones },
+    model: {
+      ...model,
+      zones,
+      replicaOffer: pairedId ? null : pairOffer(source, model),
+      hasOwnStreamLabel: true,
+    },
     followed: row && { row, statement: (read ?? write)?.statement, written: change?.after },
   };
 }
@@ -74,9 +136,10 @@ export function auroraOnlyWordings(
   applied: readonly Intervention[],
   config: ClusterConfig,
   writer: string,
+  pairedId: string | null,
 ): Wordings | null {
   const act = applied.findLast(({ act: { op } }) => op !== 'sql' && op !== 'reserve-row')?.act;
-  const reason = act && isFault(act) && whyAuroraOnly(act, config);
+  const reason = act && isFault(act) && whyAuroraOnly(act, config, pairedId);
   if (!reason) return null;
   const fault = describeAct(act, writer);
   return [

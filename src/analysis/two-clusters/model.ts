@@ -51,8 +51,39 @@ export interface MysqlFlight {
   readonly value?: RowValue | undefined;
 }
 
+/** The binlog's entries that the replica has received, but cannot show yet. */
+export interface ReplicaQueue {
+  readonly waiting: number;
+  readonly appliers: number;
+  /** The number of appliers that are busy. */
+  readonly applying: number;
+  /** The followed row's latest entry, and how many wait before it. `ahead` is null once an applier has it. */
+  readonly marked: { readonly value: RowValue; readonly ahead: number | null } | null;
+}
+
+/** The read replica in zone C. */
+export interface MysqlReplica extends Pick<MysqlZone, 'action' | 'isDown' | 'server' | 'disks'> {
+  /** The size of the data, such as "10 GB". */
+  readonly size: string;
+  /** Set until its disks have all the data. `source` is null while no disk sends it. */
+  readonly copy: {
+    readonly share: number;
+    readonly wordings: Wordings;
+    readonly source: string | null;
+  } | null;
+  /** What it does before it opens. */
+  readonly activity: Wordings | null;
+  /** The instance whose binlog it follows, or will follow. Null while either of them is not running. */
+  readonly source: string | null;
+  readonly queue: ReplicaQueue;
+  readonly lag: Note | null;
+  /** The binlog's messages to it, and its blocks to its disks. */
+  readonly flights: readonly MysqlFlight[];
+}
+
 export interface MysqlModel {
   readonly zones: readonly MysqlZone[];
+  readonly replica: MysqlReplica | null;
   /** The zone of the instance that is, or last was, the primary. */
   readonly primaryAz: Zone;
   /** The hops that a block now takes, in order. */

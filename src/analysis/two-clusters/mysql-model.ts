@@ -4,9 +4,11 @@ import { auroraCounterpartOf, whyMysqlOnly } from '../../scenario/comparison/fai
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { Micros } from '../../sim/engine/time.ts';
+import { buildReplicaView } from '../../sim/mysql/replica-view.ts';
 import {
   actorsInZone,
   INSTANCE_IDS,
+  isReplicaActor,
   MIRROR_IDS,
   VOLUME_IDS,
   ZONES,
@@ -28,6 +30,7 @@ import {
   primaryZone,
   valueInBlock,
 } from './mysql-row.ts';
+import { deriveReplica } from './replica-model.ts';
 
 export interface MysqlSource {
   readonly world: BaselineKernel;
@@ -36,6 +39,8 @@ export interface MysqlSource {
   /** The number of records that MySQL's latest recovery replayed. */
   readonly replayed: number | null;
   readonly config: ClusterConfig;
+  /** The Aurora replica that MySQL's replica was added with. */
+  readonly pairedId: string | null;
   /** In a race, only the word's blocks are shown, because others would seem to be part of it. */
   readonly course: MysqlCourse | undefined;
   readonly nowUs: Micros;
@@ -58,13 +63,13 @@ const stateOf = (world: BaselineKernel, az: Zone): string =>
   String(world.actor(INSTANCE_IDS[az])?.snapshot.value ?? (az === 'A' ? 'open' : 'standing by'));
 
 /** A click is an act on Aurora's machine, which the run then applies to both. */
-function actionFor({ aurora, config }: Context, id: string, isOff: boolean): ClickAction {
-  const counterpart = auroraCounterpartOf(id, config);
+function actionFor({ aurora, config, pairedId }: Context, id: string, isOff: boolean): ClickAction {
+  const counterpart = auroraCounterpartOf(id, config, pairedId);
   if (!counterpart)
     return {
       act: null,
       on: isOff,
-      reason: `It has no counterpart on Aurora: ${whyMysqlOnly(id, config)}.`,
+      reason: `It has no counterpart on Aurora: ${whyMysqlOnly(id, config, pairedId)}.`,
     };
   const action = clickActionFor(aurora, counterpart);
   if (action.on === isOff) return action;
@@ -79,7 +84,7 @@ function deriveMachine(
   note: Note | null,
 ): MysqlMachine {
   const isOff = isDown(context.world, id);
-  const counterpart = auroraCounterpartOf(id, context.config);
+  const counterpart = auroraCounterpartOf(id, context.config, context.pairedId);
   const machine = { id, names, counterpart, isDim: false, action: actionFor(context, id, isOff) };
   if (isOff)
     return {
@@ -99,13 +104,18 @@ function deriveMachine(
   };
 }
 
-function serverNote({ world, replayed, written, primaryAz }: Context, az: Zone): Note {
+function serverNote({ world, pairedId, replayed, written, primaryAz }: Context, az: Zone): Note {
   const warn = (...wordings: Wordings): Note => ({ wordings, tone: 'warn' });
   switch (stateOf(world, az)) {
     case 'open':
       if (buildBaselineView(world).isStopped) return warn('cannot commit', 'stalled');
       if (replayed === null)
-        return { wordings: ['answers all queries', 'all queries'], tone: 'plain' };
+        return {
+          wordings: pairedId
+            ? ['takes all writes', 'all writes']
+            : ['answers all queries', 'all queries'],
+          tone: 'plain',
+        };
       return warn(`replayed ${formatCount(replayed, 'record')}`, `replayed ${replayed}`);
     case 'recovering':
       return warn('replaying its log', 'replaying');
@@ -178,6 +188,7 @@ function deriveDisk(context: Context, id: string, names: Wordings): MysqlDisk {
 
 function deriveFlights({ world, row, course }: Context): readonly MysqlFlight[] {
   return world.pending
+    .filter(({ to }) => !isReplicaActor(to))
     .filter(({ order }) => !course || course.hops.some(({ id }) => id === order))
     .flatMap(({ order: id, from, to, sentUs: fromUs, atUs: toUs, message }): MysqlFlight[] => {
       const hop = { id, from, to, fromUs, toUs };
@@ -200,6 +211,17 @@ function deriveClient({ world, primaryAz, course, nowUs }: Context): MysqlModel[
   const { reply } = course;
   if (!reply || reply.atUs > nowUs) return { name: 'You', state: 'waiting' };
   return { name: 'You', state: reply.isCommitted ? 'committed' : 'idle' };
+}
+
+function deriveReplicaIn(context: Context): MysqlModel['replica'] {
+  const view = buildReplicaView(context.world);
+  return (
+    view &&
+    deriveReplica(view, context, {
+      machine: (id, names, note) => deriveMachine(context, id, names, note),
+      disk: (id, names, row, durableLsn) => deriveDisk({ ...context, row, durableLsn }, id, names),
+    })
+  );
 }
 
 export function deriveMysqlModel(source: MysqlSource): MysqlModel {
@@ -232,6 +254,7 @@ export function deriveMysqlModel(source: MysqlSource): MysqlModel {
         deriveDisk(context, MIRROR_IDS[az], [`Mirror ${az}2`, `${az}2`]),
       ],
     })),
+    replica: deriveReplicaIn(context),
     primaryAz,
     chain: written.flatMap((az) => [
       ...(az === primaryAz ? [] : [[INSTANCE_IDS[primaryAz], INSTANCE_IDS[az]] as const]),

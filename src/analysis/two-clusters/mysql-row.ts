@@ -7,7 +7,7 @@ import type { Statement } from '../../sim/database/statements/statement.ts';
 import type { BlockVolume } from '../../sim/mysql/block-volume.ts';
 import type { VolumeBlock, VolumeContents } from '../../sim/mysql/blocks.ts';
 import type { MysqlInstance } from '../../sim/mysql/server/mysql.ts';
-import { INSTANCE_IDS, VOLUME_IDS, type Zone } from '../../sim/mysql/topology.ts';
+import { INSTANCE_IDS, REPLICA_IDS, VOLUME_IDS, type Zone } from '../../sim/mysql/topology.ts';
 import type { BaselineKernel } from '../../sim/mysql/view.ts';
 import { findLeafOf } from '../requests/row/locate-row.ts';
 import {
@@ -49,14 +49,16 @@ export function pageInMemory(world: BaselineKernel, az: Zone, no: PageNo): Page 
   return instance && peekPage(instance.db.cache, no);
 }
 
-/** The two databases number and split their pages differently, so the row's page can differ. */
-export function locateOnMysql(
+/** Each server numbers and splits its own pages, so the row's page can differ. */
+function locateIn(
   world: BaselineKernel,
   { row, statement }: NamedRow,
+  instance: string,
+  disk: string,
 ): RowAddress | null {
-  const az = primaryZone(world);
+  const server = world.actor(instance)?.context as MysqlInstance | undefined;
   const getPage = (no: PageNo) =>
-    pageInMemory(world, az, no) ?? pageOnDisk(world, VOLUME_IDS[az], no);
+    (server && peekPage(server.db.cache, no)) ?? pageOnDisk(world, disk, no);
   if (!statement) {
     // Both databases start with the same pages, so the row is usually still in the same one.
     const same = getPage(row.page);
@@ -65,6 +67,14 @@ export function locateOnMysql(
   const page = findLeafOf(getPage, statement, row.key);
   return page === null ? null : { ...row, page };
 }
+
+export function locateOnMysql(world: BaselineKernel, followed: NamedRow): RowAddress | null {
+  const az = primaryZone(world);
+  return locateIn(world, followed, INSTANCE_IDS[az], VOLUME_IDS[az]);
+}
+
+export const locateOnReplica = (world: BaselineKernel, followed: NamedRow): RowAddress | null =>
+  locateIn(world, followed, REPLICA_IDS.instance, REPLICA_IDS.volume);
 
 /** Returns undefined if the block has neither a record of the row nor its page. */
 export function valueInBlock(block: VolumeBlock, row: RowAddress): RowValue | undefined {

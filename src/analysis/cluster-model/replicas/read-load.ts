@@ -60,7 +60,10 @@ function shareWordings(
 }
 
 /** A replica measures its lag when redo arrives, so without redo the last figure is out of date. */
-export function lagNote({ view, writer, hides }: Context, replica: InstanceView): Note | null {
+export function lagNote(
+  { view, writer, hides }: Pick<Context, 'view' | 'writer' | 'hides'>,
+  replica: InstanceView,
+): Note | null {
   const { lagUs, slow } = replica;
   const isFed = writer && isNodeReachable(writer) && isUp(replica);
   if (lagUs <= 0 || !isFed || isReplicaCutOff(view, replica)) return null;

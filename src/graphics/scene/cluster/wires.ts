@@ -60,14 +60,20 @@ function instanceWires(
   return wires;
 }
 
-export function wiresOf({ zones, writerId, copies }: ClusterModel): readonly Wire[] {
+export function wiresOf({
+  zones,
+  writerId,
+  copies,
+  hasOwnStreamLabel,
+}: ClusterModel): readonly Wire[] {
   const from = writerId ?? '';
   const instances = zones.flatMap((zone) => zone.instances);
   // A lesson that hides the logs has not introduced redo yet.
   const hasLogs = zones.some(({ nodes }) => nodes.some(({ marks }) => marks));
   const activity = instances.find(({ id }) => id === from)?.memory?.activity;
   const readHost = activity && 'host' in activity && activity.host;
-  const firstFed = hasLogs && instances.find(({ stream }) => stream === 'idle');
+  const firstFed =
+    hasLogs && !hasOwnStreamLabel && instances.find(({ stream }) => stream === 'idle');
   return [
     ...zones.flatMap(({ nodes }) =>
       nodes.flatMap(({ id: to, wire, isDim }) =>

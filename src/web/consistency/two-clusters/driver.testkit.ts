@@ -1,7 +1,8 @@
 /** Drives the Compare view's two clusters without a browser. */
-import type { Side } from '../../../analysis/two-clusters/model.ts';
+
 import { createPausedTestApp } from '../../../app/app.testkit.ts';
 import { mirroredRunOf } from '../../../app/run/mysql-run.ts';
+import type { NarrowView } from '../../../graphics/scene/compare/clusters/layout.ts';
 import { TwoClustersPainter } from '../../../graphics/scene/compare/clusters/two-clusters.ts';
 import { testViewport } from '../../../graphics/scene/texts.testkit.ts';
 import { createHomeRun, HOME_START_POSITION } from '../../../scenario/home-run.ts';
@@ -19,7 +20,7 @@ export async function openTwoClusters(run = createHomeRun()) {
   const read = () => reader.read(null)!;
   // One painter draws every frame, so that a stale part would show.
   const laptop = new TwoClustersPainter(testViewport({ widthPx: 1_166, heightPx: 560 }));
-  const draw = (painter = laptop, side: Side = 'mysql') =>
+  const draw = (painter = laptop, side: NarrowView = 'mysql') =>
     painter.frame(read().model, side, {
       theme: 'dark',
       shownUs: player.shownUs(),

@@ -1,12 +1,12 @@
 /** Draws each side's name, result and method. In a narrow picture, they form a switch. */
 import type { Side, TwoClustersModel } from '../../../../analysis/two-clusters/model.ts';
 import { font, textColor } from '../../cluster/marks.ts';
-import type { Part } from '../../cluster/parts.ts';
+import { type Part, part } from '../../cluster/parts.ts';
 import type { Rect } from '../../drawing/display-list.ts';
 import { insetRect } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
 import { after, drawLabel } from './label.ts';
-import { SIDES, type SidesLayout } from './layout.ts';
+import { type NarrowView, SIDES, type SidesLayout } from './layout.ts';
 
 const TITLES = { aurora: 'Aurora', mysql: 'Mirrored MySQL' } as const;
 const MYSQL_METHOD = [
@@ -15,10 +15,21 @@ const MYSQL_METHOD = [
   'sends logs along a chain, and pages later',
 ];
 
+const REPLICA_METHODS = {
+  aurora: [
+    'shares one storage with its replicas. They copy nothing, and write no disk.',
+    'shares one storage with its replicas',
+  ],
+  mysql: [
+    'gives its replica a full copy. The replica then repeats every write on its own disks.',
+    'has a replica that repeats every write on its own disks',
+  ],
+};
+
 function drawHeading(
   pen: Pen,
   side: Side,
-  { results, auroraMethod }: TwoClustersModel,
+  { results, auroraMethod, mysql }: TwoClustersModel,
   box: Rect,
 ): void {
   const { colors } = pen;
@@ -42,19 +53,14 @@ function drawHeading(
   drawLabel(
     pen,
     'method',
-    side === 'mysql' ? MYSQL_METHOD : auroraMethod,
+    mysql.replica ? REPLICA_METHODS[side] : side === 'mysql' ? MYSQL_METHOD : auroraMethod,
     { ...box, y: box.y + 25, h: 18 },
     { face: font(13) },
   );
 }
 
-function drawSwitch(
-  pen: Pen,
-  side: Side,
-  { results }: TwoClustersModel,
-  head: Rect,
-  isShown: boolean,
-): void {
+/** Draws one part of the switch, and returns its first line. */
+function drawSwitchPlate(pen: Pen, head: Rect, isShown: boolean): Rect {
   const { colors } = pen;
   const box = insetRect(head, 2, 3);
   pen.rect(
@@ -66,7 +72,34 @@ function drawSwitch(
       ? { fill: colors.card, stroke: colors.text, width: 2 }
       : { fill: colors.zone, stroke: colors.line },
   );
-  const line = { ...insetRect(box, 8, 2), h: 18 };
+  return { ...insetRect(box, 4, 2), h: 18 };
+}
+
+function drawReplicasSwitch(pen: Pen, head: Rect, isShown: boolean): void {
+  const line = drawSwitchPlate(pen, head, isShown);
+  for (const [k, word] of ['Both', 'replicas'].entries())
+    drawLabel(
+      pen,
+      `title-${k}`,
+      [word],
+      { ...line, y: line.y + 17 * k },
+      {
+        face: font(13, 700),
+        fill: isShown ? pen.colors.text : pen.colors.selected,
+        align: 'center',
+      },
+    );
+}
+
+function drawSwitch(
+  pen: Pen,
+  side: Side,
+  { results }: TwoClustersModel,
+  head: Rect,
+  isShown: boolean,
+): void {
+  const { colors } = pen;
+  const line = drawSwitchPlate(pen, head, isShown);
   const names =
     side === 'mysql' ? ['MySQL, as in the 2017 paper', 'MySQL (2017 paper)', 'MySQL'] : ['Aurora'];
   drawLabel(pen, 'title', names, line, {
@@ -86,15 +119,17 @@ function drawSwitch(
 
 export const headingParts = (
   model: TwoClustersModel,
-  { heads, isNarrow }: SidesLayout,
-  shown: Side,
-): readonly Part[] =>
-  SIDES.map((side) => ({
-    key: side,
-    owner: `side:${side}`,
-    data: [model.results[side], model.auroraMethod, shown],
-    draw: (pen) =>
+  { heads, replicasHead, isNarrow }: SidesLayout,
+  shown: NarrowView,
+): readonly Part[] => [
+  ...SIDES.map((side) =>
+    part(`side:${side}`, [model.results[side], model.auroraMethod], (pen) =>
       isNarrow
         ? drawSwitch(pen, side, model, heads[side], side === shown)
         : drawHeading(pen, side, model, heads[side]),
-  }));
+    ),
+  ),
+  part('side:replicas', null, (pen) => {
+    if (replicasHead) drawReplicasSwitch(pen, replicasHead, shown === 'replicas');
+  }),
+];

@@ -1,20 +1,14 @@
 /** Draws MySQL's client, its chain of wires, and the blocks on them. */
-import type { Note } from '../../../../analysis/cluster-model/model.ts';
+import type { Note, Wordings } from '../../../../analysis/cluster-model/model.ts';
 import type { MysqlFlight, MysqlModel } from '../../../../analysis/two-clusters/model.ts';
 import { CHECK_PATH } from '../../cluster/client.ts';
-import {
-  DASH,
-  drawArrowhead,
-  drawPageIcon,
-  drawRecordMark,
-  font,
-  textColor,
-} from '../../cluster/marks.ts';
+import { DASH, drawPageIcon, drawRecordMark, font, textColor } from '../../cluster/marks.ts';
 import type { Part } from '../../cluster/parts.ts';
 import { drawValuePage, drawValueRecord, recordWidth } from '../../cluster/values/word.ts';
 import type { Point } from '../../drawing/display-list.ts';
 import { bottom, center, clamp, pointBetween, rect } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
+import { drawHopWire, type HopState } from './card.ts';
 import { after, drawLabel } from './label.ts';
 import { type MysqlLayout, wireBetween } from './layout.ts';
 
@@ -44,8 +38,6 @@ const leadingFlight = ({ flights, hasRow }: MysqlModel): MysqlFlight | undefined
   flights.find(({ value }) => value !== undefined) ??
   flights.find(({ kind }) => hasRow && ['redo', 'binlog', 'ack'].includes(kind));
 
-type HopState = 'idle' | 'done' | 'broken';
-
 function drawHop(
   pen: Pen,
   [from, to]: readonly [Point, Point],
@@ -53,13 +45,7 @@ function drawHop(
   state: HopState,
 ): void {
   const { colors } = pen;
-  const style = {
-    idle: { stroke: colors.lineStrong, width: 1.5 },
-    done: { stroke: colors.ackStroke, width: 2.5 },
-    broken: { stroke: colors.failStroke, width: 1.5, dash: DASH },
-  }[state];
-  pen.lines('wire', 'edge', [from.x, from.y, to.x, to.y], style);
-  drawArrowhead(pen, from, to, style.stroke, style.width);
+  drawHopWire(pen, [from, to], state);
   const { x, y } = pointBetween(from, to, 0.5);
   const box = from.x === to.x ? rect(x + 6, y - 8, 16, 16) : rect(x - 8, y + 12, 16, 16);
   drawLabel(pen, 'step', [`${step}`], box, {
@@ -107,7 +93,12 @@ function drawClient(
     });
 }
 
-export function chainParts(model: MysqlModel, layout: MysqlLayout): readonly Part[] {
+/** A `notice` takes the place of the words on what is on its way. */
+export function chainParts(
+  model: MysqlModel,
+  layout: MysqlLayout,
+  notice: Wordings | null,
+): readonly Part[] {
   const { chain, zones, isOpen, primaryAz, client } = model;
   const flight = leadingFlight(model);
   const doneCount =
@@ -115,7 +106,8 @@ export function chainParts(model: MysqlModel, layout: MysqlLayout): readonly Par
   const down = zones
     .flatMap(({ server, disks }) => [server, ...disks])
     .filter(({ health }) => health === 'down');
-  const activity = flight && isOpen ? ACTIVITIES[flight.kind] : undefined;
+  const sending = flight && isOpen ? ACTIVITIES[flight.kind] : undefined;
+  const activity: Note | undefined = notice ? { wordings: notice, tone: 'warn' } : sending;
   return [
     ...chain.map((ends, k): Part => {
       const state = down.some(({ id }) => ends.includes(id))

@@ -1,11 +1,17 @@
 /** Composes Aurora's cluster picture and mirrored MySQL's into one picture. */
-import type { Side, TwoClustersModel } from '../../../../analysis/two-clusters/model.ts';
-import { type ClusterPicture, createClusterRenderer } from '../../cluster/cluster-picture.ts';
+import type { ClusterModel } from '../../../../analysis/cluster-model/model.ts';
+import type { TwoClustersModel } from '../../../../analysis/two-clusters/model.ts';
+import {
+  type ClusterPicture,
+  type ClusterRenderer,
+  createClusterRenderer,
+} from '../../cluster/cluster-picture.ts';
 import type { ClusterDisplay } from '../../cluster/display.ts';
 import { magnifyRect } from '../../cluster/layout/magnify.ts';
 import { PartCache } from '../../cluster/part-cache.ts';
 import type { Part } from '../../cluster/parts.ts';
 import type { DisplayItem, Rect, Scene } from '../../drawing/display-list.ts';
+import { clamp } from '../../drawing/geometry.ts';
 import { createMemo } from '../../drawing/memo.ts';
 import type { Pen } from '../../drawing/pen.ts';
 import type { Picture, Viewport } from '../../drawing/picture.ts';
@@ -14,11 +20,29 @@ import { sceneColors } from '../../theme/scene-colors.ts';
 import { type BarsLayout, drawBars, drawBarsPlayhead, layoutBars } from './bars.ts';
 import { headingParts } from './headings.ts';
 import { drawLabel } from './label.ts';
-import { layoutMysql, layoutSides, type MysqlLayout, SIDES, type SidesLayout } from './layout.ts';
+import {
+  isNarrowPicture,
+  layoutMysql,
+  layoutSides,
+  type MysqlLayout,
+  type NarrowView,
+  SIDES,
+} from './layout.ts';
 import { chainParts, drawMysqlFlights } from './mysql-chain.ts';
 import { mysqlMachineParts } from './mysql-machines.ts';
+import { withAnswer } from './replicas/answer.ts';
+import { drawReplicaFlights, replicaParts } from './replicas/mysql-replica.ts';
+import { drawPlateFlights, layoutPlate, plateParts } from './replicas/plate.ts';
 import { sharedStorageParts } from './shared-storage.ts';
-import { describeBoth, mysqlTargets, switchTargets, type TwoClustersTarget } from './targets.ts';
+import {
+  describeBoth,
+  forTouch,
+  mysqlTargets,
+  plateTargets,
+  switchTargets,
+  type TwoClustersTarget,
+} from './targets.ts';
+import { zoneCPart } from './zone-c.ts';
 
 type Items = readonly DisplayItem[];
 const NO_ITEMS: Items = [];
@@ -38,6 +62,7 @@ function footPart(
         .length
     );
   });
+  const linePx = clamp(foot.h / 2, 13, 18);
   const draw = (pen: Pen): void => {
     if (bars) drawBars(pen, bars, nowUs);
     for (const [k, line] of caveat?.entries() ?? [])
@@ -45,83 +70,147 @@ function footPart(
         pen,
         `caveat-${k}`,
         line,
-        { ...foot, y: foot.y + foot.h / 2 + (k - 1) * 18, h: 18 },
+        { ...foot, y: foot.y + foot.h / 2 + (k - 1) * linePx, h: linePx },
         { align: 'center' },
       );
   };
   return { key: 'foot', owner: 'foot', data: [bars?.bars, caveat, reached], draw };
 }
 
+/** Where everything is, and the parts that have been drawn there. */
+function createStage(
+  viewport: Viewport,
+  { mysql, aurora, caveat }: TwoClustersModel,
+  view: NarrowView,
+  display: ClusterDisplay,
+) {
+  const { widthPx, heightPx, measure, isExport: isReadOnly = false } = viewport;
+  const sides = layoutSides(viewport, !!mysql.replica, !!caveat);
+  const { scale, bodies, isNarrow } = sides;
+  const shows = (each: NarrowView) => (isNarrow ? view === each : each !== 'replicas');
+  const area = magnifyRect(bodies.aurora, scale);
+  return {
+    sides,
+    view,
+    hasControls: !isReadOnly,
+    cache: new PartCache(measure, scale, display),
+    aurora: shows('aurora') ? { widthPx, heightPx, scale, isReadOnly, area } : null,
+    mysql: shows('mysql') ? layoutMysql(bodies.mysql, mysql, !!aurora.replicaOffer) : null,
+    plate:
+      shows('replicas') && mysql.replica
+        ? layoutPlate(bodies.mysql, mysql.replica, mysql.zones)
+        : null,
+  };
+}
+
+type Stage = ReturnType<typeof createStage>;
+
+function mysqlParts(model: TwoClustersModel, layout: MysqlLayout, stage: Stage): readonly Part[] {
+  const { mysql, auroraOnly, caveat } = model;
+  const hasKey = !caveat || stage.sides.foot !== null;
+  return [
+    zoneCPart(model, layout, stage.hasControls),
+    ...mysqlMachineParts(mysql, layout, hasKey, stage.hasControls),
+    // Without a replica, zone C has space for that notice.
+    ...chainParts(mysql, layout, mysql.replica && auroraOnly),
+  ];
+}
+
 /** Draws the frames of one viewport, and reuses what has not changed since the previous one. */
 export class TwoClustersPainter {
   readonly #viewport: Viewport;
-  readonly #sides: SidesLayout;
-  readonly #renderAurora: (model: TwoClustersModel, display: ClusterDisplay) => ClusterPicture;
+  readonly #renderAurora: ClusterRenderer;
+  readonly #stage = createMemo<Stage>();
+  readonly #answered = createMemo<ClusterModel>();
   readonly #bars = createMemo<BarsLayout | null>();
   readonly #still = createMemo<Items>();
   readonly #actors = createMemo<Items>();
   readonly #targets = createMemo<readonly TwoClustersTarget[]>();
   readonly #description = createMemo<string>();
-  #cache: PartCache | undefined;
-  #mysqlLayout: MysqlLayout | undefined;
   #shown: Scene | undefined;
 
   constructor(viewport: Viewport) {
-    const { widthPx, heightPx, measure, isExport: isReadOnly = false } = viewport;
     this.#viewport = viewport;
-    this.#sides = layoutSides(viewport);
-    const { scale, bodies } = this.#sides;
-    const half = { widthPx, heightPx, scale, isReadOnly, area: magnifyRect(bodies.aurora, scale) };
-    const render = createClusterRenderer(measure);
-    this.#renderAurora = ({ aurora }, display) =>
-      render(aurora, half, { ...display, hasMenus: !isReadOnly });
+    this.#renderAurora = createClusterRenderer(viewport.measure);
   }
 
-  #placeMysql({ mysql }: TwoClustersModel, side: Side) {
-    if (this.#sides.isNarrow && side !== 'mysql') return null;
-    this.#mysqlLayout ??= layoutMysql(this.#sides.bodies.mysql, mysql.zones);
-    return [mysql, this.#mysqlLayout] as const;
+  #stageFor(model: TwoClustersModel, chosen: NarrowView, display: ClusterDisplay): Stage {
+    const { mysql, aurora, caveat } = model;
+    const view = chosen === 'replicas' && !mysql.replica ? 'mysql' : chosen;
+    // A race turns from side to side, which changes nothing in a wide picture.
+    const shown = isNarrowPicture(this.#viewport) ? view : 'mysql';
+    const inputs = [shown, !mysql.replica, !aurora.replicaOffer, !(mysql.replica && caveat)];
+    return this.#stage(inputs, () => createStage(this.#viewport, model, shown, display));
+  }
+
+  #withAnswer({ aurora, mysql, answers }: TwoClustersModel): ClusterModel {
+    const [id, answer] = [mysql.replica?.server.counterpart, answers?.aurora];
+    return this.#answered([aurora, id, !answer, answer?.value, answer?.isStale], () =>
+      id && answer ? withAnswer(aurora, id, answer) : aurora,
+    );
   }
 
   /** Returns the same list while it is current, so that the host leaves its buttons alone. */
-  #listTargets(model: TwoClustersModel, side: Side, aurora: ClusterPicture | null) {
-    return this.#targets([model, side], (previous) => {
-      const sides = this.#sides;
-      const mysql = this.#placeMysql(model, side);
+  #listTargets(model: TwoClustersModel, stage: Stage, aurora: ClusterPicture | null) {
+    return this.#targets([model, stage], (previous) => {
+      const { sides, view, mysql, plate } = stage;
+      const own = mysql ? mysqlTargets(model, mysql) : plate ? plateTargets(model, plate) : [];
       const targets = [
-        ...(sides.isNarrow ? switchTargets(sides, side) : []),
+        ...(sides.isNarrow ? switchTargets(sides, view) : []),
         // Half of the width is too little for an opened machine. Its menu leads to the Cluster view.
-        ...(aurora?.hitTargets.filter(({ opens }) => opens === undefined) ?? []),
-        ...(mysql ? mysqlTargets(...mysql) : []).map((each) => magnifyRect(each, sides.scale)),
+        ...(aurora?.hitTargets ?? [])
+          .filter(({ opens }) => opens === undefined)
+          .map((each) => (each.id === 'add:replica' ? forTouch(each) : each)),
+        ...own.map((each) => magnifyRect(each, sides.scale)),
       ];
       return previous && isDeepEqual(previous, targets) ? previous : targets;
     });
   }
 
-  /** `side` is the one that a narrow picture shows. */
-  frame(model: TwoClustersModel, side: Side, display: ClusterDisplay): Picture<TwoClustersTarget> {
-    const { widthPx: width, heightPx: height, measure, isExport } = this.#viewport;
-    const { isNarrow, scale, foot } = this.#sides;
-    this.#cache ??= new PartCache(measure, scale, display);
-    const cache = this.#cache;
-    const aurora = isNarrow && side !== 'aurora' ? null : this.#renderAurora(model, display);
-    const mysql = this.#placeMysql(model, side);
-    const bars = this.#bars([model.bars], () => model.bars && foot && layoutBars(model.bars, foot));
-    const still = this.#still([model, side], () =>
+  /** `view` is what a narrow picture shows. */
+  frame(
+    model: TwoClustersModel,
+    view: NarrowView,
+    display: ClusterDisplay,
+  ): Picture<TwoClustersTarget> {
+    const { widthPx: width, heightPx: height } = this.#viewport;
+    const { shownUs } = display;
+    const stage = this.#stageFor(model, view, display);
+    const { sides, cache, mysql, plate, hasControls } = stage;
+    const { replica } = model.mysql;
+    const pairedId = replica?.server.counterpart ?? null;
+    const cluster = this.#withAnswer(model);
+    const aurora =
+      stage.aurora &&
+      this.#renderAurora(cluster, stage.aurora, {
+        ...display,
+        hasMenus: hasControls,
+        offersReplica: true,
+      });
+    const replicaLayout = (mysql ?? plate)?.replica;
+    const foot = sides.foot ?? (replica && mysql?.key);
+    const bars = this.#bars([model.bars, stage], () =>
+      model.bars && foot && !replica ? layoutBars(model.bars, foot) : null,
+    );
+    const still = this.#still([model, stage], () =>
       cache.actors([
-        ...headingParts(model, this.#sides, side),
-        ...(aurora ? sharedStorageParts(model.aurora, aurora.layout) : []),
-        ...(mysql
-          ? [...mysqlMachineParts(...mysql, model.auroraOnly, !isExport), ...chainParts(...mysql)]
+        ...headingParts(model, sides, stage.view),
+        ...(aurora ? sharedStorageParts(cluster, aurora.layout, pairedId) : []),
+        ...(mysql ? mysqlParts(model, mysql, stage) : []),
+        ...(plate ? plateParts(cluster, model.mysql, plate, hasControls) : []),
+        ...(replica && replicaLayout
+          ? replicaParts(replica, model, replicaLayout, hasControls)
           : []),
-        ...(foot ? [footPart(model, foot, bars, display.shownUs)] : []),
+        ...(foot ? [footPart(model, foot, bars, shownUs)] : []),
       ]),
     );
     const moving = cache.draw({
       owner: '',
       draw(pen) {
-        if (mysql) drawMysqlFlights(pen, ...mysql, display.shownUs);
-        if (bars?.bars.isRace) drawBarsPlayhead(pen, bars, display.shownUs);
+        if (mysql) drawMysqlFlights(pen, model.mysql, mysql, shownUs);
+        if (plate) drawPlateFlights(pen, cluster, pairedId, plate, shownUs);
+        if (replica && replicaLayout) drawReplicaFlights(pen, replica, replicaLayout, shownUs);
+        if (bars?.bars.isRace) drawBarsPlayhead(pen, bars, shownUs);
       },
     });
     const { ground = NO_ITEMS, actors = NO_ITEMS, front = NO_ITEMS } = aurora?.scene ?? {};
@@ -141,9 +230,9 @@ export class TwoClustersPainter {
         actors: before?.actors !== this.#shown.actors,
         front: true,
       },
-      hitTargets: this.#listTargets(model, side, aurora),
+      hitTargets: this.#listTargets(model, stage, aurora),
       description: this.#description(
-        [model, side],
+        [model, stage],
         () => describeBoth(model) + (aurora ? ` On Aurora: ${aurora.description}` : ''),
       ),
       explainAt: (at) => aurora?.explainAt?.(at) ?? null,

@@ -34,6 +34,7 @@ import { followsOwnStatement } from '../../../../../app/store/own-statement-choi
 import { createMemo } from '../../../../../graphics/scene/drawing/memo.ts';
 import { isFault } from '../../../../../scenario/acts/acts.ts';
 import { FAILOVER_CAVEAT_LINES } from '../../../../../scenario/comparison/caveats.ts';
+import { pairedReplicaOf } from '../../../../../scenario/comparison/fair-faults.ts';
 import type { MysqlTimeline } from '../../../../../scenario/comparison/mirrored.ts';
 import { interventionsUpTo } from '../../../../../scenario/run.ts';
 import type { Micros } from '../../../../../sim/engine/time.ts';
@@ -157,7 +158,8 @@ export class TwoClustersReader {
     this.#lsnsPerColumn = lsnsPerColumn;
     const race = this.#race(timeline);
     const own = race || followsOwnStatement(store.getState()) ? ownStatement.current() : null;
-    const aurora = this.#aurora([view, own, !race, lsnsPerColumn], () => {
+    const pairedId = pairedReplicaOf(player.run(), player.position());
+    const aurora = this.#aurora([view, own, !race, lsnsPerColumn, pairedId], () => {
       const state = deriveSandboxState(player, groupOfOwn(view, own));
       // The count of a finished write would hide a later fault.
       const hasFaultSince = (us: number) =>
@@ -165,8 +167,16 @@ export class TwoClustersReader {
           ({ act, at }) => at.timeUs >= us && isFault(act),
         );
       return race && !(race.write.reply && hasFaultSince(race.fromUs))
-        ? deriveAuroraHalf({ ...state, write: race.write, page: null }, { follows: 'write' })
-        : deriveAuroraHalf(state, { ...livePictureOptions(state), keeps: own, lsnsPerColumn });
+        ? deriveAuroraHalf(
+            { ...state, write: race.write, page: null },
+            { follows: 'write' },
+            pairedId,
+          )
+        : deriveAuroraHalf(
+            state,
+            { ...livePictureOptions(state), keeps: own, lsnsPerColumn },
+            pairedId,
+          );
     });
     const inputs = [
       aurora,
@@ -218,10 +228,12 @@ export class TwoClustersReader {
     const [recovery, earlier] = commits.recoveries
       .filter(({ count }) => count <= timeline.count)
       .reverse();
+    const pairedId = pairedReplicaOf(run, at);
     const mysql = deriveMysqlModel({
       world: timeline.kernel,
       aurora: player.view(),
       config,
+      pairedId,
       followed: aurora.followed,
       course: race?.mysql,
       nowUs,
@@ -229,7 +241,7 @@ export class TwoClustersReader {
       replayed: recovery?.records ?? null,
     });
     const applied = interventionsUpTo(run, at);
-    const auroraOnly = auroraOnlyWordings(applied, config, player.writerAt(at));
+    const auroraOnly = auroraOnlyWordings(applied, config, player.writerAt(at), pairedId);
     const isBehind = this.#isBehind();
     const replicas = this.#replicas.read({
       timeline,

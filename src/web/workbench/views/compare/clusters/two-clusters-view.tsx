@@ -12,7 +12,7 @@ import type { ComparedTransaction } from '../../../../../analysis/compare/compar
 import { hasCopy } from '../../../../../analysis/two-clusters/replica-race/pair.ts';
 import type { MirroredMysqlRun } from '../../../../../app/run/mysql-run.ts';
 import type { ViewAction } from '../../../../../app/store/ui-state.ts';
-import { SIDES } from '../../../../../graphics/scene/compare/clusters/layout.ts';
+import { NARROW_VIEWS } from '../../../../../graphics/scene/compare/clusters/layout.ts';
 import type { TwoClustersTarget } from '../../../../../graphics/scene/compare/clusters/targets.ts';
 import { TwoClustersPainter } from '../../../../../graphics/scene/compare/clusters/two-clusters.ts';
 import {
@@ -49,6 +49,8 @@ const withoutLegend = (picture: Picture<TwoClustersTarget>) => ({
   ...describedScene(picture),
   legendNames: [],
 });
+
+const viewOf = ({ model, side }: BothClusters) => model.focus ?? side;
 
 const wordsOf = (both: BothClusters | null): string =>
   `${both?.caption.headline} ${both?.caption.detail} ${both?.model.caveat} ${both?.canRaceToReplicas}`;
@@ -103,11 +105,11 @@ export function TwoClustersView({
   const [reader] = useState(() => new TwoClustersReader(page, mirrored));
   const [, refresh] = useReducer((times: number) => times + 1, 0);
   // A narrow picture's chosen side is stored as a scroll position, so that links keep it.
-  const side = useAppState((state) => SIDES[state.viewZoom.x ?? -1]);
+  const side = useAppState((state) => NARROW_VIEWS[state.viewZoom.x ?? -1]);
   useAppState((state) => state.leftStatement);
   const shown = usePictureHost<TwoClustersTarget>(frame, (target) => {
     if (target.action?.act) page.act(target.action.act);
-    else if (target.shows) store.getState().setViewZoom({ x: SIDES.indexOf(target.shows) });
+    else if (target.shows) store.getState().setViewZoom({ x: NARROW_VIEWS.indexOf(target.shows) });
   });
   const painter = useMemo(() => shown && new TwoClustersPainter(shown.viewport), [shown]);
   const displayIn = ({ theme }: Pick<Viewport, 'theme'>) => ({
@@ -127,7 +129,7 @@ export function TwoClustersView({
       const now = reader.read(latest);
       if (now)
         shown.host.show((viewport) =>
-          painter.frame(now.model, side ?? now.side, displayIn(viewport)),
+          painter.frame(now.model, side ?? viewOf(now), displayIn(viewport)),
         );
       if (wordsOf(now) !== wordsOf(both)) refresh();
     };
@@ -141,7 +143,7 @@ export function TwoClustersView({
       const now = reader.read(latest);
       if (!shown || !now) return null;
       const printer = new TwoClustersPainter({ ...shown.viewport, theme, isExport: true });
-      return withoutLegend(printer.frame(now.model, side ?? now.side, displayIn({ theme })));
+      return withoutLegend(printer.frame(now.model, side ?? viewOf(now), displayIn({ theme })));
     },
     () => mirrored.isCaughtUp,
   );

@@ -6,7 +6,7 @@ import { isRed, type Piece, piecesOf } from '../account/clients/pieces.ts';
 import type { Period } from '../account/machines/machine.ts';
 
 /** Returns the times that the strip draws in red: writes had stopped, or none could have committed. */
-export const outagesOf = memoize(({ writes }: Account): readonly Piece[] =>
+export const outagesOf = memoize(({ writes }: Pick<Account, 'writes'>): readonly Piece[] =>
   piecesOf(writes).filter(isRed),
 );
 

@@ -26,9 +26,12 @@ export type LagReading = { readonly id: string } & (
   | { readonly kind: 'behind' | 'measured' | 'at most' | 'caught up'; readonly lagUs: Micros }
 );
 
+/** What the lag of any replica, Aurora's or MySQL's, is read from. */
+type LagSeries = Pick<ReplicaLag, 'id' | 'lags' | 'behindSinceUs'>;
+
 const PROMOTED = 'promoted';
 const NO_REDO = 'no redo yet';
-const NO_COMMITS = 'no commits';
+export const NO_COMMITS = 'no commits';
 const NO_WRITER = 'no writer';
 const OUT_OF_CONTACT = ['isolated', 'attaching', 'failing'];
 
@@ -53,24 +56,35 @@ function gapCause(account: Account, span: MachineSpan, us: Micros): string | nul
 }
 
 /** Returns when the oldest redo that a replica lacks at a time became durable, if that is long ago. */
-function behindSinceUs({ lags, behindSinceUs }: ReplicaLag, us: Micros): Micros | null {
+function behindSinceUs({ lags, behindSinceUs }: LagSeries, us: Micros): Micros | null {
   const sinceUs = Math.min(behindSinceUs ?? Infinity, oldestStartAt(lags, us));
   return us - sinceUs >= OVERDUE_LAG_US ? sinceUs : null;
 }
 
 function readReplica(account: Account, replica: ReplicaLag, us: Micros): LagReading | null {
-  const { id, lags } = replica;
+  const { id } = replica;
   const spans = spansOf(account, id);
   const span = periodAt(spans, us);
   const wasReplica = spans.some((each) => each.fromUs <= us && isRunningReplica(each));
   if (!span || !wasReplica) return null;
+  const startedUs = spans.findLast((each) => each.toUs <= us && !isRunningReplica(each))?.toUs ?? 0;
+  const reading = readLag(replica, us, gapCause(account, span, us), startedUs);
+  return reading ?? { id, kind: 'gap', cause: NO_REDO };
+}
+
+/** `cause` says why it has no lag unless it is behind. Null if it has applied nothing since its start. */
+export function readLag(
+  replica: LagSeries,
+  us: Micros,
+  cause: string | null,
+  startedUs: Micros,
+): LagReading | null {
+  const { id, lags } = replica;
   const sinceUs = behindSinceUs(replica, us);
   if (sinceUs !== null) return { id, kind: 'behind', lagUs: us - sinceUs };
-  const cause = gapCause(account, span, us);
   if (cause) return { id, kind: 'gap', cause };
-  const startedUs = spans.findLast((each) => each.toUs <= us && !isRunningReplica(each))?.toUs ?? 0;
   const bucket = lags.findLast(({ fromUs }) => fromUs <= us);
-  if (!bucket || bucket.last.timeUs < startedUs) return { id, kind: 'gap', cause: NO_REDO };
+  if (!bucket || bucket.last.timeUs < startedUs) return null;
   if (bucket.last.timeUs > us) return { id, kind: 'at most', lagUs: bucket.max.value };
   const lagUs = bucket.last.value;
   return { id, kind: lagUs >= OVERDUE_LAG_US ? 'caught up' : 'measured', lagUs };
@@ -97,11 +111,16 @@ export function worstLag(readings: readonly LagReading[]): LagReading | undefine
 }
 
 /** Returns a replica's highest lag so far, and whether it is still growing. */
-export function findMaxLag({ lags, behindSinceUs }: ReplicaLag, untilUs: Micros) {
+export function findMaxLag({ lags, behindSinceUs }: LagSeries, untilUs: Micros) {
   const measuredUs = greatest(lags, ({ max }) => max.value)?.max.value ?? null;
   const growingUs = behindSinceUs === null ? -1 : untilUs - behindSinceUs;
   if (growingUs > (measuredUs ?? 0)) return { lagUs: growingUs, isGrowing: true };
   return measuredUs === null ? null : { lagUs: measuredUs, isGrowing: false };
+}
+
+/** A time in which a replica applied nothing, so that its lag was the time since `sinceUs`. */
+export interface Climb extends Period {
+  readonly sinceUs: Micros;
 }
 
 export interface ReplicaLine {
@@ -110,8 +129,7 @@ export interface ReplicaLine {
   readonly isFeatured: boolean;
   /** No line joins two of these, because something that has no lag lies between them. */
   readonly pieces: readonly (readonly Column[])[];
-  /** In each of these times it applied nothing, so its lag was the time since the start. */
-  readonly climbs: readonly Period[];
+  readonly climbs: readonly Climb[];
 }
 
 export interface LagTrack {
@@ -121,12 +139,31 @@ export interface LagTrack {
   readonly gaps: readonly (Period & { readonly label: string })[];
 }
 
-function lineOf(account: Account, replica: ReplicaLag, untilUs: Micros, pixelOf: PixelOf) {
-  const { id, lags, behindSinceUs } = replica;
+export function lineOf(
+  account: Account,
+  replica: ReplicaLag,
+  untilUs: Micros,
+  pixelOf: PixelOf,
+): ReplicaLine {
+  const { id } = replica;
   const breaks = [
     ...outagesOf(account),
     ...spansOf(account, id).filter((span) => gapCause(account, span, span.fromUs)),
   ];
+  return {
+    id,
+    isFeatured: isFeatured(account, id),
+    ...traceLag(replica, breaks, untilUs, pixelOf),
+  };
+}
+
+/** No line crosses one of the `breaks`. */
+export function traceLag(
+  { lags, behindSinceUs }: LagSeries,
+  breaks: readonly Period[],
+  untilUs: Micros,
+  pixelOf: PixelOf,
+): Pick<ReplicaLine, 'pieces' | 'climbs'> {
   const pieces: Column[][] = [];
   const climbs: Period[] = [];
   let previousUs = -1;
@@ -143,7 +180,7 @@ function lineOf(account: Account, replica: ReplicaLag, untilUs: Micros, pixelOf:
     previousUs = timeUs;
   }
   if (behindSinceUs !== null) climbs.push({ fromUs: behindSinceUs, toUs: untilUs, isOpen: true });
-  return { id, isFeatured: isFeatured(account, id), pieces, climbs };
+  return { pieces, climbs: climbs.map((each) => ({ ...each, sinceUs: each.fromUs })) };
 }
 
 function gapLabelAt(account: Account, us: Micros): { readonly label: string } | null {

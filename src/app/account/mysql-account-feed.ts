@@ -20,10 +20,10 @@ export function publishMysqlAccount(handle: PlayerHandle): () => void {
   let dueMs = 0;
   const update = (): void => {
     const { account } = feed.getState();
-    const { config } = player.run().scenario;
+    const run = player.run();
     const { clients, timeline } = mirrored;
     // Raw records have no clients.
-    if (!account || !timeline || config.source === 'records') {
+    if (!account || !timeline || run.scenario.config.source === 'records') {
       source = null;
       store.setState(null, true);
       return;
@@ -34,7 +34,7 @@ export function publishMysqlAccount(handle: PlayerHandle): () => void {
     if (!clients || (account === source && canWait)) return;
     source = account;
     dueMs = frames.now() + PROGRESS_INTERVAL_MS;
-    store.setState(mysqlAccountOf(clients, account, config, untilUs), true);
+    store.setState(mysqlAccountOf(clients, account, run, untilUs), true);
   };
   const subscriptions = [feed.subscribe(update), mirrored.subscribe(update)];
   update();

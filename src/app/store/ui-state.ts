@@ -43,10 +43,12 @@ export interface ViewLead {
 }
 
 /** The caption that the active view shows below its diagram. */
-interface ViewCaption {
+export interface ViewCaption {
   readonly text: string | undefined;
   readonly action: ViewAction | null;
   readonly lead?: ViewLead | undefined;
+  /** True if a link to this moment opens another of the view's pictures. */
+  readonly isTransient?: boolean | undefined;
 }
 
 /** The app's dialogs. At most one is open at a time. */

@@ -20,3 +20,5 @@ export const burstAct = (perSecond: number, appliers: number): BurstAct => ({
 
 export const isBurst = (act: Act): act is BurstAct =>
   act.op === 'write' && act.perSecond !== undefined;
+
+export const burstLengthUs = ({ count, perSecond }: BurstAct): Micros => seconds(count / perSecond);

@@ -6,7 +6,7 @@ export interface RunAction {
   readonly number: number;
   /** The same objects as in the run's `interventions` or `leftOut`. */
   readonly interventions: readonly Intervention[];
-  /** Set if the action writes the reader's word. */
+  /** Set if the action writes the reader's word, which can follow a burst. */
   readonly word?: string;
   /** Anything but `applied` is the reason why the run lacks the action. */
   readonly status: 'applied' | 'chosen' | 'opposite' | 'inapplicable';

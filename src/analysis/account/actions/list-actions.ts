@@ -2,12 +2,15 @@
 
 import { allActsOf, type MarkedAct } from '../../../scenario/acts/left-out.ts';
 import { writtenWords } from '../../../scenario/acts/written-words.ts';
+import { burstLengthUs, isBurst } from '../../../scenario/comparison/burst.ts';
 import { deepEqual } from '../../../scenario/json-values.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { Act, Intervention } from '../../../sim/aurora/intervention.ts';
 import { printStatement } from '../../../sim/database/statements/print-statement.ts';
 import { comparePositions } from '../../../sim/engine/time.ts';
 import type { RunAction } from './action.ts';
+
+type Words = ReadonlyMap<Intervention, string>;
 
 /** Two kills and restarts of a node are still an experiment whose steps matter. */
 const MIN_FOLDED_TOGGLES = 6;
@@ -60,6 +63,16 @@ const isReverse = ({ at, act }: Intervention, next: Intervention | undefined): b
   next?.at.timeUs === at.timeUs &&
   deepEqual(next.act, { ...act, from: act.to, to: act.from });
 
+/** True if `next` is a word that was sent as the burst ended. */
+function endsBurst(
+  { at, act }: Intervention,
+  next: Intervention | undefined,
+  words: Words,
+): boolean {
+  if (!isBurst(act) || !next || !words.has(next)) return false;
+  return next.at.timeUs - at.timeUs <= 2 * burstLengthUs(act);
+}
+
 /** Returns how many acts, from `start` on, make up one action. */
 function countFolded(all: readonly Intervention[], start: number, first: Intervention): number {
   const streak = (belongs: (each: Intervention) => boolean): readonly Intervention[] => {
@@ -105,8 +118,9 @@ export function listActions(run: Run): readonly RunAction[] {
   const words = new Map(writtenWords(allActsOf(run)).map(({ update, word }) => [update, word]));
   const actions: RunAction[] = [];
   for (let start = 0, first = all[0]; first; first = all[start]) {
-    const interventions = all.slice(start, start + countFolded(all, start, first));
-    const word = words.get(first);
+    const hasWord = endsBurst(first, all[start + 1], words);
+    const interventions = all.slice(start, start + (hasWord ? 2 : countFolded(all, start, first)));
+    const word = words.get(interventions[Number(hasWord)] ?? first);
     actions.push({
       number: actions.length + 1,
       interventions,

@@ -1,7 +1,7 @@
 import type { Az } from '../../../sim/aurora/volume/topology.ts';
 import { type Micros, millis } from '../../../sim/engine/time.ts';
 import type { ComponentStatus } from '../../../status/components/component-status.ts';
-import type { Bucket } from '../clients/bucket.ts';
+import type { Bucket, Duration } from '../clients/bucket.ts';
 
 /** A span of simulated time. An open one still lasts at the end of the account. */
 export interface Period {
@@ -34,6 +34,8 @@ export interface ReplicaLag {
   readonly lags: readonly Bucket[];
   /** When the oldest redo that it still lacks became durable. Null unless that is long ago. */
   readonly behindSinceUs: Micros | null;
+  /** How long after each commit of the user's own it could show that commit. */
+  readonly arrivals: readonly Duration[];
 }
 
 const STOPPED = ['down', 'starting', 'restarting', 'patching', 'fenced', 'removed'];

@@ -1,23 +1,43 @@
 /** What the Compare view adds to a run's account: MySQL's writes, and a phrase for each entry. */
 import { pairs } from 'd3-array';
+import { burstLengthUs, isBurst } from '../../../scenario/comparison/burst.ts';
 import { FAILOVER_TIMES_CAVEAT } from '../../../scenario/comparison/caveats.ts';
-import { toComparedAct } from '../../../scenario/comparison/fair-faults.ts';
-import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
+import { comparedActOf } from '../../../scenario/comparison/fair-faults.ts';
+import type { Run } from '../../../scenario/run.ts';
+import type { Intervention } from '../../../sim/aurora/intervention.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
 import type { AppendLog } from '../../../sim/engine/containers/append-log.ts';
 import {
   comparePositions,
   endOfInstant,
   type Micros,
+  millis,
   type Position,
 } from '../../../sim/engine/time.ts';
+import type { BaselineAct } from '../../../sim/mysql/act.ts';
 import { formatSpan } from '../../../text/span.ts';
 import type { Account, AccountEntry } from '../account.ts';
 import type { Stretch, Success } from '../clients/experience.ts';
 import { spansOf, stretchesOf } from '../clients/experience-of.ts';
 import { countUntil, valueAt } from '../clients/series.ts';
-import { isCrash, MYSQL_NOMINAL_WAIT_US, type MysqlClientRecorder } from './mysql-clients.ts';
+import {
+  isCrash,
+  MYSQL_NOMINAL_WAIT_US,
+  type MysqlAnswer,
+  type MysqlClientRecorder,
+} from './mysql-clients.ts';
+import {
+  describeArrival,
+  describeCopy,
+  describeReplicaFault,
+  type ReplicaFacts,
+  whyNoReplica,
+} from './replica-phrases.ts';
+import type { ReplicaHistory } from './replica-recorder.ts';
 import { describeMismatch, findRoleMismatch, ROLES_CAVEAT } from './roles.ts';
+
+const BURST_TAIL_US = millis(50);
+const MAX_BURST_WAIT_US = 4 * MYSQL_NOMINAL_WAIT_US;
 
 export interface MysqlPhrase extends Pick<AccountEntry, 'tone'> {
   readonly text: string;
@@ -29,6 +49,8 @@ export interface MysqlAccount {
   readonly untilUs: Micros;
   readonly writes: readonly Stretch[];
   readonly commits: AppendLog<Success>;
+  /** Null until one has been added. */
+  readonly replica: ReplicaHistory | null;
   /** By the key of the entry. An entry that is left out, or still ahead, has none. */
   readonly phrases: ReadonlyMap<string, MysqlPhrase>;
 }
@@ -38,14 +60,15 @@ interface Facts extends Pick<MysqlClientRecorder, 'series'> {
   /** The first outage in which either system failed over. */
   readonly failover: Stretch | undefined;
   readonly states: Account['states'];
-  readonly config: ClusterConfig;
+  readonly replica: ReplicaFacts | null;
+  readonly run: Run;
   readonly untilUs: Micros;
 }
 
 export function mysqlAccountOf(
   clients: MysqlClientRecorder,
   { entries, states }: Pick<Account, 'entries' | 'states'>,
-  config: ClusterConfig,
+  run: Run,
   untilUs: Micros,
 ): MysqlAccount {
   const { series } = clients;
@@ -55,24 +78,30 @@ export function mysqlAccountOf(
       !isAhead && at.timeUs <= untilUs && (!action || action.status === 'applied'),
   );
   const times = shown.flatMap((entry) => (entry.action ? startOf(entry) : []));
-  const writes = writesOf(clients, times, until);
+  const bursts = burstsOf(run);
+  const ends = bursts.flatMap(({ toUs }) => (toUs <= untilUs ? toUs : []));
+  const writes = withoutBurstSlowdowns(writesOf(clients, [...times, ...ends], until), bursts);
   // Aurora's failover ends first, so its time also stands beside an outage that still lasts.
   const failovers = [
     ...pairs(states).flatMap(([a, b]) => (a.writer === b.writer ? [] : b.at)),
     ...series.timeouts.slice(0).filter(({ value }) => value === 'primary'),
   ];
   const failover = writes.find((each) => each.kind === 'stopped' && includesAny(each, failovers));
-  const facts = { series, states, config, untilUs, writes, failover };
+  const committed = series.committedLsns.take(countUntil(series.committedLsns, until));
+  const history = clients.replica.upTo(until, committed);
+  const replica = history && { replica: history, committed, untilUs };
+  const facts = { series, states, run, untilUs, writes, failover, replica };
   const phrases = shown.map((entry, k) => {
     const next = shown.find(({ action }, later) => later > k && action);
     const nextUs = next ? startOf(next) : Infinity;
-    const phrase = withRoles(facts, entry, describeEntry(facts, entry, nextUs));
+    const phrase = describeEntry(facts, entry, nextUs);
     return [entry.key, { ...phrase, text: `MySQL: ${phrase.text}.` }] as const;
   });
   return {
     untilUs,
     writes,
     commits: series.commits.take(countUntil(series.commits, until)),
+    replica: history,
     phrases: new Map(phrases),
   };
 }
@@ -82,6 +111,23 @@ const includesAny = ({ fromUs, toUs }: Stretch, positions: readonly Position[]):
 
 const startOf = ({ action, at }: AccountEntry): Micros =>
   (action?.interventions[0]?.at ?? at).timeUs;
+
+/** Each lasts until its last writes have committed, so that their waits do not color the time after it. */
+const burstsOf = ({ interventions }: Run): readonly Pick<Stretch, 'fromUs' | 'toUs'>[] =>
+  interventions.flatMap(({ act, at: { timeUs } }) =>
+    isBurst(act) ? { fromUs: timeUs, toUs: timeUs + burstLengthUs(act) + BURST_TAIL_US } : [],
+  );
+
+/** A burst's commits wait for the group ahead of theirs and for their rows. That is load, and not a fault. */
+const withoutBurstSlowdowns = (
+  stretches: readonly Stretch[],
+  bursts: ReturnType<typeof burstsOf>,
+): readonly Stretch[] =>
+  stretches.map((each) => {
+    const burst = bursts.find(({ fromUs, toUs }) => fromUs <= each.fromUs && each.fromUs < toUs);
+    const isQueue = (each.medianWaitUs ?? 0) <= MAX_BURST_WAIT_US;
+    return burst && isQueue && each.kind === 'slower' ? { ...each, kind: 'normal' } : each;
+  });
 
 function writesOf(
   { series, writes }: MysqlClientRecorder,
@@ -111,34 +157,70 @@ const UNMEASURED = plain('no commit before the next action');
 
 const TIMEOUT_CAVEAT = 'MySQL’s outage includes our timeout.';
 
-/** Says what MySQL lost, if that was not what Aurora lost. */
-function withRoles(
-  { series, states, config }: Facts,
-  { action }: AccountEntry,
-  phrase: MysqlPhrase,
-): MysqlPhrase {
-  const mismatch = action?.interventions
-    .map(({ act, at }) => {
-      const roles = valueAt(series.roles, at);
-      const { writer: id, instances } =
-        states.findLast((state) => comparePositions(state.at, at) <= 0) ?? states[0];
-      const writer = { id, az: instances.find((each) => each.id === id)?.az };
-      return roles && findRoleMismatch(act, toComparedAct(act, config), writer, roles);
-    })
-    .find(Boolean);
-  if (!mismatch) return phrase;
-  const caveat = [ROLES_CAVEAT, phrase.caveat].filter(Boolean).join(' ');
-  return { ...phrase, text: `${describeMismatch(mismatch)}; ${phrase.text}`, caveat };
+/** One of an action's acts, and what it did to MySQL. */
+interface ComparedAct extends Intervention {
+  readonly compared: BaselineAct;
 }
 
+function findMismatch({ series, states }: Facts, { act, at, compared }: ComparedAct) {
+  const roles = valueAt(series.roles, at);
+  const { writer: id, instances } =
+    states.findLast((state) => comparePositions(state.at, at) <= 0) ?? states[0];
+  const writer = { id, az: instances.find((each) => each.id === id)?.az };
+  return roles && findRoleMismatch(act, compared, writer, roles);
+}
+
+const withLead = (lead: string, phrase: MysqlPhrase): MysqlPhrase => ({
+  ...phrase,
+  text: `${lead}; ${phrase.text}`,
+});
+
 function describeEntry(facts: Facts, entry: AccountEntry, nextUs: Micros): MysqlPhrase {
-  const fromUs = startOf(entry);
+  const { run, replica, untilUs } = facts;
   const interventions = entry.action?.interventions ?? [];
-  const acts = interventions.flatMap(({ act }) => toComparedAct(act, facts.config) ?? []);
+  const acts = interventions.flatMap((each): ComparedAct[] => {
+    const compared = each.at.timeUs <= untilUs && comparedActOf(run, each);
+    return compared ? [{ ...each, compared }] : [];
+  });
+  const addition = acts.find(({ compared }) => compared.op === 'add-replica');
+  if (addition) return plain(describeCopy(replica, addition.at.timeUs));
+  const [first] = interventions;
+  if (first?.act.op === 'add-instance')
+    return plain(`gets no replica, ${whyNoReplica(run, first)}`);
+  const answer = describeStatements(facts, acts);
+  if (answer) return answer;
+  const phrase = describeWrites(facts, entry, acts, nextUs);
+  const mismatch = acts.map((each) => findMismatch(facts, each)).find(Boolean);
+  if (mismatch) {
+    const caveat = [ROLES_CAVEAT, phrase.caveat].filter(Boolean).join(' ');
+    return { ...withLead(describeMismatch(mismatch), phrase), caveat };
+  }
+  const last = acts.at(-1);
+  if (!last) return entry.action ? withLead('no counterpart', phrase) : phrase;
+  const lead = replica && describeReplicaFault(replica, last.compared, last.at.timeUs);
+  return lead ? withLead(lead, phrase) : phrase;
+}
+
+/** Returns null if the action has no SQL. */
+function describeStatements(facts: Facts, acts: readonly ComparedAct[]): MysqlPhrase | null {
   // A word's action also includes the read that follows its UPDATE.
-  const sql = acts.find((act) => act.op === 'sql');
-  if (sql) return describeAnswer(facts, sql.statements, fromUs);
-  const crashes = interventions.filter(({ act }) => isCrash(toComparedAct(act, facts.config)));
+  const { compared: sql, at } = acts.find(({ compared }) => compared.op === 'sql') ?? {};
+  if (sql?.op !== 'sql' || !at) return null;
+  const { lsn, ...answer } = describeAnswer(facts, sql.statements, at.timeUs);
+  if (sql.onReplica) return { ...answer, text: `on its replica, ${answer.text}` };
+  if (!facts.replica || lsn === undefined || !acts.some(({ act }) => isBurst(act))) return answer;
+  return withLead(answer.text, plain(describeArrival(facts.replica, lsn)));
+}
+
+/** Says what the primary's clients experienced after an entry. */
+function describeWrites(
+  facts: Facts,
+  entry: AccountEntry,
+  acts: readonly ComparedAct[],
+  nextUs: Micros,
+): MysqlPhrase {
+  const fromUs = startOf(entry);
+  const crashes = acts.filter(({ compared }) => isCrash(compared));
   const caused = facts.writes.find((stretch) => {
     const cause = causeOf(facts, stretch);
     return cause && crashes.some(({ at }) => comparePositions(at, cause) === 0);
@@ -146,13 +228,11 @@ function describeEntry(facts: Facts, entry: AccountEntry, nextUs: Micros): Mysql
   if (caused) return describeOutage(facts, caused, nextUs);
   // While playback is paused, a later action of the same microsecond can be the one that stops writes.
   const blocker = valueAt(facts.series.blockages, endOfInstant(fromUs));
-  const precedesStop = blocker && interventions.some(({ at }) => comparePositions(at, blocker) < 0);
-  const phrase = precedesStop
+  const precedesStop =
+    blocker && entry.action?.interventions.some(({ at }) => comparePositions(at, blocker) < 0);
+  return precedesStop
     ? UNMEASURED
     : describePeriod(facts, fromUs, acts.length > 0 ? nextUs : fromUs);
-  return entry.action && acts.length === 0
-    ? { ...phrase, text: `no counterpart; ${phrase.text}` }
-    : phrase;
 }
 
 const causeOf = ({ series }: Facts, { evidentUs }: Stretch): Position | null | undefined =>
@@ -197,15 +277,15 @@ function describeAnswer(
   { series, untilUs }: Facts,
   statements: readonly Statement[],
   sentUs: Micros,
-): MysqlPhrase {
+): MysqlPhrase & Partial<Pick<MysqlAnswer, 'lsn'>> {
   const [start, end] = [sentUs, untilUs].map((us) => countUntil(series.answers, endOfInstant(us)));
   for (const { timeUs, value } of series.answers.slice(start ?? 0, end)) {
-    const { statement, outcome } = value;
+    const { statement, outcome, lsn } = value;
     if (!statements.includes(statement)) continue;
     const wait = formatSpan(timeUs - sentUs);
     if (outcome === 'unknown') return stopped(`connection lost after ${wait}`);
     if (outcome === 'failed' || statement === statements.at(-1))
-      return plain(`${outcome} in ${wait}`);
+      return { ...plain(`${outcome} in ${wait}`), lsn };
   }
   return plain('no result so far');
 }

@@ -1,5 +1,5 @@
 /** Records what the clients of mirrored MySQL experience, with the trackers that serve Aurora's. */
-import type { SessionId } from '../../../sim/database/ids.ts';
+import type { Lsn, SessionId } from '../../../sim/database/ids.ts';
 import { isApplicationClient } from '../../../sim/database/statements/connections.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
 import { AppendLog } from '../../../sim/engine/containers/append-log.ts';
@@ -8,11 +8,13 @@ import type { Micros, Position } from '../../../sim/engine/time.ts';
 import type { BaselineAct } from '../../../sim/mysql/act.ts';
 import type { BaselineEvent } from '../../../sim/mysql/baseline-event.ts';
 import type { QueryReply } from '../../../sim/mysql/messages.ts';
+import type { BaselineNoteOf } from '../../../sim/mysql/notes.ts';
 import { INSTANCE_IDS } from '../../../sim/mysql/topology.ts';
 import type { Success } from '../clients/experience.ts';
 import { OutageTracker } from '../clients/outage-tracker.ts';
 import { GRACE_WAITS } from '../clients/request-log.ts';
 import { type Series, withSample } from '../clients/series.ts';
+import { ReplicaRecorder, type ReplicaStatus } from './replica-recorder.ts';
 import type { MysqlRoles } from './roles.ts';
 
 /** About the median wait for a commit on a healthy, lightly loaded MySQL. */
@@ -21,6 +23,8 @@ export const MYSQL_NOMINAL_WAIT_US = 7_500;
 export interface MysqlAnswer {
   readonly statement: Statement;
   readonly outcome: 'committed' | 'answered' | 'failed' | 'unknown';
+  /** Set if it committed. */
+  readonly lsn: Lsn | undefined;
 }
 
 /** What an event's messages and notes do not say about the state after it. */
@@ -29,6 +33,7 @@ export interface MysqlState {
   /** The instance that is open or recovering, if there is one. */
   readonly active: ActorId | undefined;
   readonly down: MysqlRoles['down'];
+  readonly replica: ReplicaStatus | null;
 }
 
 export const isCrash = (act: BaselineAct | null): boolean =>
@@ -42,6 +47,7 @@ export class MysqlClientRecorder {
    * MySQL lacks a machine that it needs.
    */
   writes = new OutageTracker(Infinity);
+  replica = new ReplicaRecorder();
   series = {
     commits: AppendLog.empty<Success>(),
     /** A crash erases the primary's own record of what it has committed. */
@@ -58,17 +64,18 @@ export class MysqlClientRecorder {
   };
   #primary: ActorId = INSTANCE_IDS.A;
   #queries = new Map<ActorId, { readonly statement: Statement; readonly sentUs: Micros }>();
-  /** The primary's waits for the commits whose replies are in flight. */
-  #commitWaits = new Map<SessionId | null, Micros>();
+  /** The commits whose replies are in flight. */
+  #returned = new Map<SessionId | null, BaselineNoteOf<'commit-returned'>>();
 
   copy(): MysqlClientRecorder {
     const copy = new MysqlClientRecorder();
     copy.count = this.count;
     copy.writes = this.writes.copy();
+    copy.replica = this.replica.copy();
     copy.series = { ...this.series };
     copy.#primary = this.#primary;
     copy.#queries = new Map(this.#queries);
-    copy.#commitWaits = new Map(this.#commitWaits);
+    copy.#returned = new Map(this.#returned);
     return copy;
   }
 
@@ -76,13 +83,14 @@ export class MysqlClientRecorder {
   read(event: BaselineEvent, state: MysqlState | undefined): void {
     this.count = event.count;
     if (state) this.#readState(event, state);
+    this.replica.read(event, state?.replica);
     for (const note of event.notes) {
       if (note.type === 'commit-returned') {
-        this.#commitWaits.set(note.session, note.waitedUs);
+        this.#returned.set(note.session, note);
         this.series.committedLsns = withSample(this.series.committedLsns, event, note.lsn);
       }
       // A client that has timed out never reads the reply to its previous statement.
-      if (note.type === 'statement') this.#commitWaits.delete(note.session);
+      if (note.type === 'statement') this.#returned.delete(note.session);
     }
     if (event.accepted) this.#readDelivery(event);
     for (const { from, message, sentUs } of event.sent) {
@@ -145,16 +153,16 @@ export class MysqlClientRecorder {
     if (!query) return;
     const { statement, sentUs } = query;
     const { series, writes } = this;
-    const value = reply?.result ? this.#commitWaits.get(reply.session) : undefined;
-    const outcome = value === undefined ? uncommittedOutcome(reply) : 'committed';
-    if (value !== undefined) {
-      series.commits = series.commits.push({ timeUs, n, sentUs, value });
+    const commit = reply?.result ? this.#returned.get(reply.session) : undefined;
+    const outcome = commit ? 'committed' : uncommittedOutcome(reply);
+    if (commit) {
+      series.commits = series.commits.push({ timeUs, n, sentUs, value: commit.waitedUs });
       writes.succeed(event, sentUs);
     } else if (outcome === 'unknown' && statement.kind !== 'select')
       writes.fail(event, sentUs, true);
     writes.setWaits(event, envelope.to, []);
     if (!isApplicationClient(envelope.to) && !reply?.refused)
-      series.answers = withSample(series.answers, event, { statement, outcome });
+      series.answers = withSample(series.answers, event, { statement, outcome, lsn: commit?.lsn });
   }
 }
 

@@ -1,23 +1,33 @@
 import type { MysqlTimeline } from '../../../scenario/comparison/mirrored.ts';
+import type { ActorId } from '../../../sim/engine/effect.ts';
 import type { BaselineEvent } from '../../../sim/mysql/baseline-event.ts';
-import { INSTANCE_IDS } from '../../../sim/mysql/topology.ts';
+import { buildReplicaView } from '../../../sim/mysql/replica-view.ts';
+import { INSTANCE_IDS, REPLICA_IDS } from '../../../sim/mysql/topology.ts';
 import {
   affectsBaselineView,
   type BaselineKernel,
   buildBaselineView,
 } from '../../../sim/mysql/view.ts';
 import { MysqlClientRecorder, type MysqlState } from './mysql-clients.ts';
+import { MYSQL_INSTANCES } from './roles.ts';
 
 /** After a fork, at most this many events are read again. */
 const CHECKPOINT_SPACING = 4_096;
 
 function readState(world: BaselineKernel): MysqlState {
-  const instancesIn = (...states: readonly unknown[]) =>
-    Object.values(INSTANCE_IDS).filter((id) => states.includes(world.actor(id)?.snapshot.value));
+  const isIn = (id: ActorId, ...states: readonly unknown[]): boolean =>
+    states.includes(world.actor(id)?.snapshot.value);
+  const replica = buildReplicaView(world);
   return {
+    replica: replica && {
+      state: replica.state,
+      copiedBytes: replica.copiedBytes,
+      totalBytes: replica.totalBytes,
+      isBlocked: replica.isBlocked,
+    },
     isStopped: buildBaselineView(world).isStopped,
-    active: instancesIn('open', 'recovering')[0],
-    down: instancesIn('down'),
+    active: Object.values(INSTANCE_IDS).find((id) => isIn(id, 'open', 'recovering')),
+    down: MYSQL_INSTANCES.filter((id) => isIn(id, 'down')),
   };
 }
 
@@ -30,7 +40,7 @@ export class MysqlRecording {
 
   constructor(timeline: MysqlTimeline) {
     timeline.onNewEvent = (event) => {
-      if (affectsBaselineView(event) || event.envelope.type === 'INTERVENTION')
+      if (this.#mayChangeState(event))
         this.#statesAfter.set(event.count, readState(timeline.kernel));
       else this.#statesAfter.delete(event.count);
       this.#read(event);
@@ -41,6 +51,13 @@ export class MysqlRecording {
       const next = () => timeline.eventAt(this.clients.count + 1);
       for (let event = next(); event; event = next()) this.#read(event);
     };
+  }
+
+  #mayChangeState(event: BaselineEvent): boolean {
+    const { envelope, notes } = event;
+    if (affectsBaselineView(event) || envelope.type === 'INTERVENTION') return true;
+    if (envelope.to !== REPLICA_IDS.instance) return false;
+    return this.clients.replica.isCopying || notes.some(({ type }) => type === 'replica-state');
   }
 
   #read(event: BaselineEvent): void {

@@ -5,7 +5,7 @@
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
 import type { BaselineAct } from '../../../sim/mysql/act.ts';
-import { INSTANCE_IDS, peerInstanceOf } from '../../../sim/mysql/topology.ts';
+import { INSTANCE_IDS, peerInstanceOf, REPLICA_IDS } from '../../../sim/mysql/topology.ts';
 
 export interface AuroraWriter {
   readonly id: ActorId;
@@ -26,13 +26,18 @@ export interface RoleMismatch {
   readonly effect: 'lost' | 'slowed' | 'already down';
 }
 
+export const MYSQL_INSTANCES: readonly ActorId[] = [
+  ...Object.values(INSTANCE_IDS),
+  REPLICA_IDS.instance,
+];
+
 export const hitsWriter = (act: Act, { id, az }: AuroraWriter): boolean =>
   'az' in act ? act.az === az : 'target' in act && act.target === id;
 
 function instanceHitBy(act: BaselineAct): ActorId | null {
-  if (act.op === 'crash-zone') return act.az === 'C' ? null : INSTANCE_IDS[act.az];
+  if (act.op === 'crash-zone') return act.az === 'C' ? REPLICA_IDS.instance : INSTANCE_IDS[act.az];
   const isFault = act.op === 'crash' || (act.op === 'slow' && act.on);
-  return isFault && Object.values<ActorId>(INSTANCE_IDS).includes(act.target) ? act.target : null;
+  return isFault && MYSQL_INSTANCES.includes(act.target) ? act.target : null;
 }
 
 /** `compared` is what `act` did to MySQL. The roles are those from just before it. */

@@ -1,6 +1,6 @@
 /** Decides whether an outage says anything about the two designs, or only about the faults that each got. */
 import { describeAct, isFault } from '../../../scenario/acts/acts.ts';
-import { toComparedAct } from '../../../scenario/comparison/fair-faults.ts';
+import { comparedActOf } from '../../../scenario/comparison/fair-faults.ts';
 import { interventionsUpTo, type Run } from '../../../scenario/run.ts';
 import type { Act, Intervention } from '../../../sim/aurora/intervention.ts';
 import { comparePositions, endOfInstant, type Position } from '../../../sim/engine/time.ts';
@@ -47,7 +47,7 @@ function describeRoles({ role, effect }: RoleMismatch): string {
 /** Returns a sentence if the outage at `at` is due to a fault that the two systems did not get alike. */
 export function describeUnevenOutage({ run, at, aurora, mysql, writerAt }: BothSystems) {
   const applied = interventionsUpTo(run, at);
-  const compared = ({ act }: Intervention) => toComparedAct(act, run.scenario.config);
+  const compared = (each: Intervention) => comparedActOf(run, each);
   const mismatchOf = (each: Intervention): RoleMismatch | null => {
     const roles = isCrash(compared(each)) && valueAt(mysql.roles, each.at);
     return roles ? findRoleMismatch(each.act, compared(each), writerAt(each.at), roles) : null;

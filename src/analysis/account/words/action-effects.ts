@@ -1,6 +1,7 @@
 /** Says what an action did to the cluster, apart from what writes experienced. */
 import { groups, median, sum } from 'd3-array';
 import type { ActOf, CommandOp, DropOp } from '../../../scenario/acts/act-families.ts';
+import { isBurst } from '../../../scenario/comparison/burst.ts';
 import { isInstanceId } from '../../../sim/aurora/volume/topology.ts';
 import { type Position, START_POSITION } from '../../../sim/engine/time.ts';
 import { findCondition } from '../../../status/cluster/condition.ts';
@@ -9,6 +10,7 @@ import { formatSpan } from '../../../text/span.ts';
 import { shorten } from '../../../text/word.ts';
 import { isPlainCount } from '../../wording/counts.ts';
 import type { EntryClause } from '../account.ts';
+import type { Duration } from '../clients/bucket.ts';
 import type { ClusterHistory } from '../cluster/cluster-history.ts';
 import { countCopies, isBlocked } from '../cluster/cluster-state.ts';
 import type { SqlResult } from '../cluster/console-session.ts';
@@ -35,6 +37,22 @@ function describeSqlResult(result: SqlResult | undefined, sent: Position): strin
     unknown: 'no answer: its outcome is unknown',
     error: `error: “${shorten(result.problem ?? '', MAX_PROBLEM_LENGTH)}”`,
   }[result.outcome];
+}
+
+/** After a burst, the point of a word is how soon the replicas had it. */
+function describeSql({ acts, actIndex, at }: PastAction, { history, replicas }: Facts): string {
+  const result = history.sqlResults.get(actIndex);
+  const answer = describeSqlResult(result, at);
+  if (!result || !acts.some(({ act }) => isBurst(act))) return answer;
+  const isOwn = ({ timeUs, value }: Duration): boolean =>
+    at.timeUs < timeUs - value && timeUs - value <= result.at.timeUs;
+  const arrivals = replicas.flatMap(({ id, arrivals }) =>
+    arrivals.filter(isOwn).map(({ value }) => ({ id, value })),
+  );
+  if (arrivals.length === 0) return answer;
+  const lag = formatSpan(Math.max(...arrivals.map(({ value }) => value)));
+  const delay = arrivals.length > 1 ? `within ${lag} of` : `${lag} after`;
+  return `${answer}. ${capitalize(nameReplicas(arrivals.map(({ id }) => id)))} had it ${delay} the commit`;
 }
 
 export const NO_REPLICA = stating('no replica left to promote', 'no-replica');
@@ -212,7 +230,7 @@ function describeResponse(action: PastAction, facts: Facts): string | null {
 /** Returns a clause, or null if the title says it all. */
 export function describeEffect(action: PastAction, facts: Facts): Clause | null {
   const { history } = facts;
-  const { act, at } = action;
+  const { act } = action;
   switch (act.op) {
     case 'crash':
     case 'lose':
@@ -228,7 +246,7 @@ export function describeEffect(action: PastAction, facts: Facts): Clause | null 
     case 'duplicate':
       return act.ppm > 0 ? 'storage ignores duplicates' : null;
     case 'sql':
-      return describeSqlResult(history.sqlResults.get(action.actIndex), at);
+      return describeSql(action, facts);
     case 'read':
       return 'a read needs no quorum';
     default:

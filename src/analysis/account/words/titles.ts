@@ -1,5 +1,6 @@
 /** Names an action in the list ("Killed zone C") and above the strip ("zone C killed"). */
 
+import { type BurstAct, isBurst } from '../../../scenario/comparison/burst.ts';
 import { isSegment } from '../../../sim/aurora/cluster/cluster.ts';
 import type { Act, SqlAct } from '../../../sim/aurora/intervention.ts';
 import { formatPpmAsPercent } from '../../../sim/aurora/narration/format.ts';
@@ -108,6 +109,9 @@ function sqlPhrase(act: SqlAct, writer: string): Phrase {
 const ratePhrase = (object: string, ppm: number): Phrase =>
   ppm === 0 ? ['end', object] : ['set', object, `to ${formatPpmAsPercent(ppm)}`];
 
+const rateOf = ({ perSecond }: BurstAct): string =>
+  `of ${formatNumber(perSecond)} writes per second`;
+
 type Phrasers = {
   readonly [Op in Act['op']]: (act: Extract<Act, { op: Op }>, name: Noun, writer: string) => Phrase;
 };
@@ -133,7 +137,10 @@ const PHRASES: Phrasers = {
   loss: ({ ppm }) => ratePhrase('message loss', ppm),
   duplicate: ({ ppm }) => ratePhrase('message duplication', ppm),
   sql: (act, _, writer) => sqlPhrase(act, writer),
-  write: ({ count }) => ['send', spellCount(count, 'write')],
+  write: (act) =>
+    isBurst(act)
+      ? ['send', noun('a', 'burst'), rateOf(act)]
+      : ['send', spellCount(act.count, 'write')],
   records: ({ groups }) => ['send', spellCount(groups.length, 'redo record')],
   read: ({ target }, name) => [
     'send',
@@ -179,12 +186,19 @@ function phrasesOf(
   const total = (count: (act: Act) => number) => acts.reduce((sum, act) => sum + count(act), 0);
   if (acts.length > 1 && acts.some(isImportedRows))
     return [['insert', formatCount(total(countRows), 'row')]];
-  const writes = total((act) => (act.op === 'write' ? act.count : 0));
+  const writes = total((act) => (act.op === 'write' && !isBurst(act) ? act.count : 0));
   if (writes > 0) return [phraseOf({ op: 'write', count: writes }, toNoun(''), writer)];
   if (acts.length > 1 && acts.every(({ op }) => op === 'add-instance'))
     return [['add', spellCount(acts.length, 'replica')]];
   const name = namesOf(machines, writer);
   return (machines.length > 1 ? acts.slice(0, 1) : acts).map((act) => phraseOf(act, name, writer));
+}
+
+function wordPhrases(acts: readonly Act[], word: string): readonly Phrase[] {
+  const [burst, full] = [acts.find(isBurst), quoteWord(word)];
+  return burst
+    ? [['write', { full, short: `burst, then ${full}` }, `after a burst ${rateOf(burst)}`]]
+    : acts.map(() => ['write', full]);
 }
 
 /** Returns the machines that an act's phrase names by their role. */
@@ -201,9 +215,9 @@ export function nameAction(
   isAhead: boolean,
   word?: string,
 ): Pick<AccountEntry, 'title' | 'label' | 'gerund' | 'keywords' | 'targetsWriter'> {
-  const phrases = word
-    ? acts.map((): Phrase => ['write', quoteWord(word)])
-    : phrasesOf(acts, machines, writer);
+  // Until its burst has ended, an action has not written its word.
+  const hasWord = word && acts.some(({ op }) => op === 'sql');
+  const phrases = hasWord ? wordPhrases(acts, word) : phrasesOf(acts, machines, writer);
   const [verb, name, rest] = phrases[0] ?? ['', ''];
   const { full: object, short } = toNoun(name);
   const verbs = [...new Set(phrases.map(([each]) => each))];
@@ -215,7 +229,7 @@ export function nameAction(
   const done = isAhead ? `will ${formatList(verbs)}` : formatList(verbs.map(pastOf));
   const label = isAhead
     ? words(verb, short)
-    : words(short, verb !== 'run' && !word && pastOf(verb));
+    : words(short, verb !== 'run' && !hasWord && pastOf(verb));
   const complement = words(object, rest, count > 1 && formatTimes(count));
   const doing = verbs.length === 1 && gerundOf(verb);
   return {

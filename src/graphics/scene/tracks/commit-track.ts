@@ -147,7 +147,7 @@ function drawHeldWrites(
 
 export function drawCommitTrack(pen: Pen, tracks: Tracks, layout: TracksLayout): void {
   const [scale, labels] = [commitScaleOf(tracks, layout), new TrackLabels(pen, layout.commit)];
-  drawDecades(pen, layout, scale);
+  drawDecades(pen, layout.commit, scale);
   drawCommits(pen, tracks.commits.committed, layout, scale);
   drawHeldWrites(pen, labels, tracks.commits.held, layout, scale);
   drawUncommitted(pen, labels, tracks, layout, scale);

@@ -66,7 +66,7 @@ export function drawCopiesTrack(
   const y = (copies: number): number => Math.round(scale(copies));
   drawSteps(pen, steps, layout, y);
   for (const value of spaceOut([high, low, needed, ...lefts], y))
-    drawTick(pen, layout, String(value), y(value));
+    drawTick(pen, layout.copies, String(value), y(value));
   labels.put(
     `writes need ${needed}`,
     failText,

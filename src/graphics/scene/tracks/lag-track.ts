@@ -1,10 +1,11 @@
 import { max, range } from 'd3-array';
-import type { ReplicaLine } from '../../../analysis/tracks/replica-lag.ts';
-import type { Period, Tracks } from '../../../analysis/tracks/tracks.ts';
+import type { Climb, ReplicaLine } from '../../../analysis/tracks/replica-lag.ts';
+import type { Tracks } from '../../../analysis/tracks/tracks.ts';
 import { formatSpan } from '../../../text/span.ts';
+import type { Rect } from '../drawing/display-list.ts';
 import { bottom, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
-import type { TracksLayout } from './layout.ts';
+import type { AxisLayout, TracksLayout } from './layout.ts';
 import {
   type DurationScale,
   drawDecades,
@@ -16,19 +17,32 @@ import {
 const LOWEST_US = 100;
 const CLIMB_STEP_PX = 3;
 
-const lengthOf = ({ fromUs, toUs }: Period): number => toUs - fromUs;
+const lengthOf = ({ sinceUs, toUs }: Climb): number => toUs - sinceUs;
 
-interface Canvas {
+interface LineCanvas {
   readonly pen: Pen;
-  readonly labels: TrackLabels;
-  readonly layout: TracksLayout;
+  readonly layout: AxisLayout & Pick<TracksLayout, 'lag'>;
   readonly y: DurationScale;
 }
 
+interface Canvas extends LineCanvas {
+  readonly labels: TrackLabels;
+}
+
+const highestOf = (lines: readonly ReplicaLine[]): number | undefined =>
+  max(lines, ({ pieces, climbs }) =>
+    max([...pieces.flat().map(({ maxUs }) => maxUs), ...climbs.map(lengthOf)]),
+  );
+
+export const lagScaleOf = (lines: readonly ReplicaLine[], track: Rect): DurationScale =>
+  durationScale(track, LOWEST_US, Math.max(highestOf(lines) ?? 0, 100 * LOWEST_US));
+
 /** The line follows each pixel's highest lag, and a paler stroke reaches down to its lowest. */
-function drawLine({ pen, layout: { xOf }, y }: Canvas, line: ReplicaLine): void {
-  const { id, isFeatured, pieces } = line;
-  const stroke = isFeatured ? pen.colors.page : pen.colors.ghost;
+export function drawLine(
+  { pen, layout: { xOf }, y }: LineCanvas,
+  { id, pieces }: ReplicaLine,
+  { stroke, width }: { readonly stroke: string; readonly width: number },
+): void {
   const x = (us: number): number => Math.round(xOf(us)) + 0.5;
   const spreads = pieces
     .flat()
@@ -39,20 +53,31 @@ function drawLine({ pen, layout: { xOf }, y }: Canvas, line: ReplicaLine): void 
   for (const [k, piece] of pieces.entries()) {
     const points = piece.map(({ timeUs, maxUs }): [number, number] => [x(timeUs), y(maxUs)]);
     if (points.length === 1) dots.push(...points);
-    else pen.poly(`${id} ${k}`, 'mark', points.flat(), { stroke, width: 1 });
+    else pen.poly(`${id} ${k}`, 'mark', points.flat(), { stroke, width });
   }
   drawDots(pen, `${id} dots`, dots, stroke, 4);
 }
 
-function drawClimbs({ pen, labels, layout, y }: Canvas, { id, climbs }: ReplicaLine): void {
+export function drawClimb(
+  { pen, layout, y }: LineCanvas,
+  name: string,
+  climb: Climb,
+  stroke: string,
+): void {
+  const box = layout.boxOf(climb, layout.lag);
+  const points = range(box.x, right(box), CLIMB_STEP_PX).flatMap((x) => [
+    x,
+    y(Math.max(1, layout.usAt(x) - climb.sinceUs)),
+  ]);
+  pen.poly(name, 'mark', [...points, right(box), y(lengthOf(climb))], { stroke, width: 2 });
+}
+
+function drawClimbs(canvas: Canvas, { id, climbs }: ReplicaLine): void {
+  const { pen, labels, layout, y } = canvas;
   const stroke = pen.colors.failText;
   for (const [k, climb] of climbs.entries()) {
     const [box, top] = [layout.boxOf(climb, layout.lag), y(lengthOf(climb))];
-    const points = range(box.x, right(box), CLIMB_STEP_PX).flatMap((x) => [
-      x,
-      y(Math.max(1, layout.usAt(x) - climb.fromUs)),
-    ]);
-    pen.poly(`${id} climb ${k}`, 'mark', [...points, right(box), top], { stroke, width: 2 });
+    drawClimb(canvas, `${id} climb ${k}`, climb, stroke);
     const text = `${id} ${climb.isOpen ? 'is' : 'was'} ${formatSpan(lengthOf(climb))} behind`;
     const x = right(box) - labels.widthOf(text) - 4;
     labels.put(text, stroke, [
@@ -87,15 +112,16 @@ function nameLine(
 export function drawLagTrack(pen: Pen, { lag }: Tracks, layout: TracksLayout) {
   const { lines, restName, gaps } = lag;
   const { lag: track } = layout;
-  const highUs = max(lines, ({ pieces, climbs }) =>
-    max([...pieces.flat().map(({ maxUs }) => maxUs), ...climbs.map(lengthOf)]),
-  );
-  const y = durationScale(track, LOWEST_US, Math.max(highUs ?? 0, 100 * LOWEST_US));
+  const y = lagScaleOf(lines, track);
   const canvas = { pen, labels: new TrackLabels(pen, track), layout, y };
-  if (highUs !== undefined) drawDecades(pen, layout, y);
+  if (highestOf(lines) !== undefined) drawDecades(pen, track, y);
   const featured = lines.filter(({ isFeatured }) => isFeatured);
   const rest = lines.filter(({ isFeatured }) => !isFeatured);
-  for (const line of [...rest, ...featured]) drawLine(canvas, line);
+  for (const line of [...rest, ...featured])
+    drawLine(canvas, line, {
+      stroke: line.isFeatured ? pen.colors.page : pen.colors.ghost,
+      width: 1,
+    });
   for (const line of lines) drawClimbs(canvas, line);
   const baselines = [bottom(track) - 5, track.y + 14];
   for (const gap of gaps)

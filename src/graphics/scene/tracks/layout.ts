@@ -18,16 +18,19 @@ export interface TimeAxis {
 export const TRACK_IDS = ['commit', 'copies', 'lag'] as const;
 export type TrackId = (typeof TRACK_IDS)[number];
 
-export interface TracksLayout extends Readonly<Record<TrackId | 'lanes', Rect>> {
-  readonly laneHeightPx: number;
-  /** The readouts stand here, beside the tracks. If it is null, each stands above its track. */
-  readonly readouts: { readonly x: number; readonly w: number } | null;
+export interface AxisLayout {
   /** The times between which the axis is linear. */
   readonly knotsUs: readonly number[];
   xOf(us: number): number;
   usAt(x: number): number;
   /** Returns a period's box in a track. It is wide enough to see. */
   boxOf(period: Period, track: Pick<Rect, 'y' | 'h'>): Rect;
+}
+
+export interface TracksLayout extends AxisLayout, Readonly<Record<TrackId | 'lanes', Rect>> {
+  readonly laneHeightPx: number;
+  /** The readouts stand here, beside the tracks. If it is null, each stands above its track. */
+  readonly readouts: { readonly x: number; readonly w: number } | null;
 }
 
 export const MARKS_PX = 24;
@@ -52,7 +55,7 @@ export function layOutTracks(
   laneCount: number,
   untilUs: number,
 ): TracksLayout {
-  const { leftPx, scale } = axis;
+  const { leftPx } = axis;
   const readoutsX = leftPx + axis.widthPx + 20;
   const readoutsPx = widthPx - readoutsX - GAP_PX;
   const readouts = readoutsPx >= MIN_READOUT_PX ? { x: readoutsX, w: readoutsPx } : null;
@@ -68,12 +71,19 @@ export function layOutTracks(
     y += gapPx + h;
     return rect(leftPx, y - h, axis.widthPx, h);
   }) as [Rect, Rect, Rect];
-  const xOf = (us: number): number => leftPx + scale(us) * axis.widthPx;
   return {
-    ...{ commit, copies, lag, laneHeightPx, readouts, xOf },
+    ...{ commit, copies, lag, laneHeightPx, readouts },
     lanes: rect(leftPx, y + GAP_PX, axis.widthPx, laneCount * laneHeightPx + NOTE_PX),
+    ...layOutAxis(axis, untilUs),
+  };
+}
+
+export function layOutAxis({ leftPx, widthPx, scale }: TimeAxis, untilUs: number): AxisLayout {
+  const xOf = (us: number): number => leftPx + scale(us) * widthPx;
+  return {
+    xOf,
     knotsUs: scale.domain(),
-    usAt: (x) => scale.invert((x - leftPx) / axis.widthPx),
+    usAt: (x) => scale.invert((x - leftPx) / widthPx),
     boxOf({ fromUs, toUs, isOpen }, track) {
       const [from, to] = [Math.round(xOf(fromUs)), Math.round(xOf(isOpen ? untilUs : toUs))];
       return rect(from, track.y, Math.max(MIN_BOX_PX, to - from), track.h);

@@ -5,7 +5,6 @@ import type { Rect } from '../drawing/display-list.ts';
 import { bottom, encloses, overlaps, rect, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { canvasFonts } from '../theme/fonts.ts';
-import type { TracksLayout } from './layout.ts';
 
 export type DurationScale = ScaleLogarithmic<number, number>;
 
@@ -81,7 +80,7 @@ export class TrackLabels {
 }
 
 /** Labels a value to the left of its track. */
-export function drawTick(pen: Pen, { commit: { x } }: TracksLayout, text: string, y: number): void {
+export function drawTick(pen: Pen, { x }: Rect, text: string, y: number): void {
   pen.text(`tick ${text}`, text, x - 5, y + 4, {
     face: 'caption',
     fill: pen.colors.muted,
@@ -89,19 +88,18 @@ export function drawTick(pen: Pen, { commit: { x } }: TracksLayout, text: string
   });
 }
 
-export function drawDecades(pen: Pen, layout: TracksLayout, scale: DurationScale): void {
+export function drawDecades(pen: Pen, track: Rect, scale: DurationScale): void {
   const [low = 1, high = 1] = scale.domain();
   const decadePx = scale(high / 10) - scale(high);
   const step = Math.max(1, Math.ceil(MIN_TICK_GAP_PX / decadePx));
   const exponents = range(Math.round(Math.log10(high)), Math.log10(low) - 0.01, -step);
   const ticks = exponents.map((exponent) => 10 ** exponent);
-  const { x } = layout.commit;
   const lines = ticks.flatMap((us) => {
     const y = Math.round(scale(us)) + 0.5;
-    return [x, y, right(layout.commit), y];
+    return [track.x, y, right(track), y];
   });
   pen.lines('grid', 'ruler', lines, { stroke: pen.colors.line, width: 1, cap: 'butt' });
-  for (const us of ticks) drawTick(pen, layout, formatDecade(us), scale(us));
+  for (const us of ticks) drawTick(pen, track, formatDecade(us), scale(us));
 }
 
 /** Draws many dots as one item. A crowd gets squares, which are much faster to paint. */

@@ -120,7 +120,7 @@ export function timeAxis(
     ? [...accounts, { entries: [], writes: mysqlWrites }].map((each) => ({ ...each, reads: [] }))
     : accounts;
   const first = chooseFirstWrites(accounts[0], widthPx);
-  const restPx = widthPx * (1 - first.share * first.writes.length);
+  const restPx = widthPx * (1 - sum(first, ({ share }) => share));
   const axis = widenWrites(compressedAxis(all, edgeUs, restPx), first);
   const open = all
     .flatMap(({ writes, reads }) => [...piecesOf(writes), ...reads])

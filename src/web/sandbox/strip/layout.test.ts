@@ -2,6 +2,7 @@ import { pairs, range } from 'd3-array';
 import { describe, expect, it } from 'vitest';
 import type { Account, AccountEntry } from '../../../analysis/account/account.ts';
 import type { Stretch } from '../../../analysis/account/clients/experience.ts';
+import { burstAct } from '../../../scenario/comparison/burst.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import { AppendLog } from '../../../sim/engine/containers/append-log.ts';
 import { millis } from '../../../sim/engine/time.ts';
@@ -15,7 +16,7 @@ const actionsAt = (...times: readonly number[]) =>
   times.map(
     (ms, k) =>
       ({
-        action: { number: k + 1, status: 'applied' },
+        action: { number: k + 1, status: 'applied', interventions: [] as unknown },
         at: { timeUs: millis(ms), n: 0 },
         label: 'B2 killed',
       }) as AccountEntry,
@@ -67,6 +68,14 @@ const WRITES = [
   stretch('stopped', 120, 251),
   stretch('slower', 251, 300),
 ];
+
+it.each([26_000, 60_000, HOUR_MS])('keeps a burst readable on an axis of %i ms', (edgeMs) => {
+  const [added, burst] = actionsAt(500, 25_000) as [AccountEntry, AccountEntry];
+  const action = { ...burst.action!, interventions: [{ at: burst.at, act: burstAct(1_500, 1) }] };
+  const { x } = layOut([added, { ...burst, action }], [], edgeMs, 300);
+  expect(x(25_500) - x(25_000)).toBeGreaterThan(35);
+  expect(x(26_000) - x(25_500)).toBeGreaterThan(35);
+});
 
 it('draws the reads that moved to the writer as one piece, across later actions', () => {
   const detours = [

@@ -1,10 +1,12 @@
 import type { Summary } from '../../../analysis/account/account.ts';
+import { isStatedIn, splitSentences } from '../../../analysis/account/stated-caveats.ts';
 import { openedGroupId } from '../../../analysis/cluster-model/tiles/has-tiles.ts';
 import { accountFeedOf } from '../../../app/account/account-feed.ts';
 import { summaryOf } from '../../../app/account/replay/summary-choice.ts';
 import type { PlayerHandle } from '../../../app/player/create-player.ts';
 import { isAfterActs } from '../../../app/run/opened-after-acts.ts';
 import { parseOpened } from '../../../app/store/parse-opened.ts';
+import type { ViewCaption } from '../../../app/store/ui-state.ts';
 import { parseRoute, type RunRoute } from '../../../app/url/route.ts';
 import { liveScreen } from '../../sandbox/live-screen.ts';
 import { keepsLiveCaption } from '../../sandbox/replay/account-screens.ts';
@@ -34,4 +36,28 @@ export async function findLinkSummary(handle: PlayerHandle, link: string): Promi
   const feed = accountFeedOf(handle);
   await feed.reach(route.at);
   return summaryOf(feed.accountAt(route.at));
+}
+
+export type Preview = Pick<Summary, 'headline' | 'caveat'>;
+
+/**
+ * Compare's news replaces the summary, and its picture can state the summary's caveat. Both depend
+ * only on the moment, so the sender's screen has them. Returns null if it shows another picture.
+ */
+export function previewOf(
+  summary: Summary,
+  link: string,
+  view: ViewCaption | null,
+  pictureCaveats: string,
+): Preview | null {
+  const route = parseRoute(link);
+  const screen = route?.kind === 'run' ? route.screen : null;
+  if (screen?.kind !== 'workbench' || screen.view !== 'compare') return summary;
+  if (view?.isTransient) return null;
+  if (view?.lead?.isNews) return { headline: view.text ?? '', caveat: view.lead.detail };
+  const caveats = splitSentences(summary.caveat ?? '');
+  return {
+    headline: summary.headline,
+    caveat: caveats.filter((each) => !isStatedIn(pictureCaveats, each)).join(' '),
+  };
 }

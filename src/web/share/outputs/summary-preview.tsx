@@ -1,9 +1,11 @@
 import { useEffect, useState } from 'react';
+import { useStore } from 'zustand';
 import type { Summary } from '../../../analysis/account/account.ts';
+import { shownCaveatsOf } from '../../../app/account/shown-caveats.ts';
 import { SIMULATED_CLUSTER_LABEL } from '../../../text/simulated-cluster.ts';
-import { usePage } from '../../kit/hooks/page.ts';
+import { useAppState, usePage } from '../../kit/hooks/page.ts';
 import styles from '../share.module.css';
-import { findLinkSummary } from './link-summary.ts';
+import { findLinkSummary, previewOf } from './link-summary.ts';
 
 /** Shows the sender the summary that the link opens with, if it has one. */
 export function SummaryPreview({ link }: { readonly link: string }) {
@@ -16,15 +18,18 @@ export function SummaryPreview({ link }: { readonly link: string }) {
       isCurrent = false;
     };
   }, [playing, link]);
+  const view = useAppState((state) => state.viewCaption);
+  const caveats = useStore(shownCaveatsOf(playing.player), ({ picture }) => picture);
+  const preview = summary && previewOf(summary, link, view, caveats);
   return (
     <div aria-live="polite">
-      {summary ? (
+      {preview ? (
         <figure className={styles['summary']}>
           <figcaption>The recipient reads:</figcaption>
           <blockquote>
             <p>{SIMULATED_CLUSTER_LABEL}</p>
-            <strong>{summary.headline}</strong>
-            {summary.caveat ? <p>{summary.caveat}</p> : null}
+            <strong>{preview.headline}</strong>
+            {preview.caveat ? <p>{preview.caveat}</p> : null}
           </blockquote>
         </figure>
       ) : null}

@@ -28,6 +28,7 @@ import { CompareTable } from './compare-table.tsx';
 import { selectedTxnId, useComparedMoment } from './compared-moment.ts';
 import type { RaceCursor } from './keyboard-navigation.ts';
 import { moveRaceCursor } from './keyboard-navigation.ts';
+import { LagTrack } from './lag-track.tsx';
 import { COMMIT_HISTORY, useComparedRuns, useHasMysqlStarted } from './use-compared-runs.ts';
 import { useFaultAction } from './use-fault-action.ts';
 
@@ -106,6 +107,8 @@ function ComparedCommit() {
     setCursor(null);
   };
   const showClusters = { label: 'Show both clusters', run: () => pinTransaction(null) };
+  const action = needsArcs ? faultAction : showClusters;
+  const isTransient = !needsArcs && selected === null;
   return (
     <>
       {showsArcs ? (
@@ -117,9 +120,7 @@ function ComparedCommit() {
           onKey={onKey}
           draw={(viewport) => buildComparisonPicture(getMoment(), step?.id ?? null, viewport)}
         >
-          {({ description }) => (
-            <PublishCaption text={description} action={needsArcs ? faultAction : showClusters} />
-          )}
+          {({ description }) => <PublishCaption text={description} {...{ action, isTransient }} />}
         </ViewCanvas>
       ) : (
         <TwoClustersView
@@ -129,6 +130,7 @@ function ComparedCommit() {
           {...{ hint, mirrored, onKey }}
         />
       )}
+      {showsArcs ? null : <LagTrack />}
       <ComparePanel
         {...{ transaction, getCommits }}
         pinnedTxn={selected}

@@ -7,6 +7,7 @@ interface PublishCaptionProps {
   readonly text: string | undefined;
   readonly action: ViewAction | null;
   readonly lead?: ViewLead;
+  readonly isTransient?: boolean;
 }
 
 /** Shows a view's caption and suggested action while this component is mounted. */
@@ -16,7 +17,7 @@ export function PublishCaption(props: PublishCaptionProps): null {
   latest.current = props;
   // biome-ignore lint/correctness/useExhaustiveDependencies: only new words are published, and their actions stay current through the ref.
   useEffect(() => {
-    const { text, action, lead } = props;
+    const { text, action, lead, isTransient } = props;
     const current = ({ label }: ViewAction): ViewAction => ({
       label,
       run() {
@@ -28,6 +29,7 @@ export function PublishCaption(props: PublishCaptionProps): null {
     });
     setViewCaption({
       text,
+      isTransient,
       action: action && current(action),
       lead: lead && {
         ...lead,

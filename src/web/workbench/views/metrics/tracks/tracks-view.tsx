@@ -1,4 +1,4 @@
-import { useLayoutEffect, useMemo, useRef } from 'react';
+import { useMemo, useRef } from 'react';
 import type { Account } from '../../../../../analysis/account/account.ts';
 import { wholeWaitUs } from '../../../../../analysis/account/clients/experience.ts';
 import { findCommit } from '../../../../../analysis/tracks/cursor.ts';
@@ -12,14 +12,15 @@ import { memoize } from '../../../../../sim/engine/memoize.ts';
 import { useAppState, usePage } from '../../../../kit/hooks/page.ts';
 import type { AxisDrawing } from '../../../../sandbox/strip/shared-axis.ts';
 import { entryLabel } from '../../../../sandbox/strip/strip-text.ts';
-import { readableTime, useSharedAxis } from '../../../hooks/use-account.ts';
+import { readableTime } from '../../../hooks/use-account.ts';
 import { useThrottledSummary } from '../../../hooks/use-throttled-summary.ts';
 import { useViewPicture } from '../../frame/use-view-picture.ts';
 import canvasStyles from '../../frame/view-canvas.module.css';
 import { ViewPlaceholder } from '../../frame/view-placeholder.tsx';
+import { Playhead } from './playhead.tsx';
 import styles from './tracks.module.css';
 import { TracksPanel } from './tracks-panel.tsx';
-import { type AxisPlace, useAxisDrawing, useAxisPlace } from './use-axis.ts';
+import { useAxisDrawing, useAxisPlace } from './use-axis.ts';
 import { useCursor } from './use-cursor.ts';
 
 const KEYBOARD_HINT =
@@ -122,19 +123,4 @@ function TracksCanvas({
       </div>
     </div>
   );
-}
-
-/** Continues the strip's playhead upward. It moves without a render, in the same frame as the strip's. */
-function Playhead({ leftPx, widthPx }: AxisPlace) {
-  const shared = useSharedAxis();
-  const line = useRef<HTMLDivElement>(null);
-  useLayoutEffect(() => {
-    const move = (): void => {
-      const x = leftPx + shared.getState().playhead * widthPx;
-      if (line.current) line.current.style.transform = `translateX(${x}px)`;
-    };
-    move();
-    return shared.subscribe(({ playhead }, before) => playhead === before.playhead || move());
-  }, [shared, leftPx, widthPx]);
-  return <div ref={line} className={styles['playhead']} data-playhead />;
 }

@@ -1,0 +1,75 @@
+/** Records how far MySQL's read replica has got: its start, its copy, and each commit that it applies. */
+import type { Lsn } from '../../../sim/database/ids.ts';
+import { AppendLog } from '../../../sim/engine/containers/append-log.ts';
+import type { Micros, Position } from '../../../sim/engine/time.ts';
+import type { BaselineEvent } from '../../../sim/mysql/baseline-event.ts';
+import type { ReplicaView } from '../../../sim/mysql/replica-view.ts';
+import { countUntil, type Series, withSample } from '../clients/series.ts';
+import { ThinnedSeries } from '../clients/thinned-series.ts';
+import { OVERDUE_LAG_US, type ReplicaLag } from '../machines/machine.ts';
+
+export type ReplicaStatus = Pick<ReplicaView, 'state' | 'copiedBytes' | 'totalBytes' | 'isBlocked'>;
+
+/** The replica up to one moment. Its lag is measured like that of Aurora's replicas. */
+export interface ReplicaHistory extends Pick<ReplicaLag, 'lags' | 'behindSinceUs'> {
+  /** From its launch on, after each change. */
+  readonly statuses: Series<ReplicaStatus>;
+  readonly applied: Series<{ readonly lsn: Lsn; readonly lagUs: Micros }>;
+}
+
+export class ReplicaRecorder {
+  #statuses: ReplicaHistory['statuses'] = AppendLog.empty();
+  #applied: ReplicaHistory['applied'] = AppendLog.empty();
+  #lags = new ThinnedSeries();
+
+  /** The copy's progress has no note, so it is read from the replica's state. */
+  get isCopying(): boolean {
+    return this.#statuses.last?.value.state === 'copying';
+  }
+
+  copy(): ReplicaRecorder {
+    const copy = new ReplicaRecorder();
+    copy.#statuses = this.#statuses;
+    copy.#applied = this.#applied;
+    copy.#lags = this.#lags.copy();
+    return copy;
+  }
+
+  read(event: BaselineEvent, status: ReplicaStatus | null | undefined): void {
+    const { timeUs, n } = event;
+    const last = this.#statuses.last?.value;
+    const hasChanged = (key: keyof ReplicaStatus) => status?.[key] !== last?.[key];
+    if (status && (['state', 'copiedBytes', 'isBlocked'] as const).some(hasChanged))
+      this.#statuses = withSample(this.#statuses, event, status);
+    if (event.envelope.type === 'INTERVENTION') this.#lags.startSection();
+    for (const note of event.notes) {
+      if (note.type !== 'replica-applied') continue;
+      this.#applied = withSample(this.#applied, event, { lsn: note.lsn, lagUs: note.lagUs });
+      this.#lags.add({ timeUs, n, value: note.lagUs });
+    }
+  }
+
+  /** `committed` has the LSNs of the primary's commits. Returns null before the replica's launch. */
+  upTo(until: Position, committed: Series<Lsn>): ReplicaHistory | null {
+    const statuses = this.#statuses.take(countUntil(this.#statuses, until));
+    if (statuses.length === 0) return null;
+    const applied = this.#applied.take(countUntil(this.#applied, until));
+    const lackedUs =
+      committed.at(firstLacked({ statuses, applied }, committed))?.timeUs ?? Infinity;
+    const isBehind =
+      statuses.last?.value.state === 'open' && until.timeUs - lackedUs >= OVERDUE_LAG_US;
+    const [lags] = this.#lags.splitAt(until);
+    return { statuses, applied, lags, behindSinceUs: isBehind ? lackedUs : null };
+  }
+}
+
+/** Returns the index of the oldest commit that the replica lacks. Its copy has those from before it began. */
+export function firstLacked(
+  { statuses, applied }: Pick<ReplicaHistory, 'statuses' | 'applied'>,
+  committed: Series<Lsn>,
+): number {
+  const lsn = applied.last?.value.lsn;
+  if (lsn !== undefined) return committed.firstIndex(({ value }) => value > lsn);
+  const copying = statuses.slice(0).find(({ value }) => value.state === 'copying');
+  return copying ? countUntil(committed, copying) : committed.length;
+}

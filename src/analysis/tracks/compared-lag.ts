@@ -1,0 +1,164 @@
+/** The lag of both systems' replicas, for Compare. Both are measured, traced and read in the same way. */
+import { greatest } from 'd3-array';
+import type { Micros } from '../../sim/engine/time.ts';
+import { formatSpan } from '../../text/span.ts';
+import type { Account } from '../account/account.ts';
+import { type Period, periodAt } from '../account/machines/machine.ts';
+import type { MysqlAccount } from '../account/mysql/mysql-account.ts';
+import type { PixelOf } from './columns.ts';
+import { formatLag } from './moment.ts';
+import { labelPeriods, outagesOf } from './periods.ts';
+import {
+  findMaxLag,
+  isReplicaNow,
+  type LagReading,
+  lineOf,
+  NO_COMMITS,
+  type ReplicaLine,
+  readLag,
+  readLags,
+  traceLag,
+} from './replica-lag.ts';
+
+export const LAG_DEFINITION = 'the time from a commit until a replica can show it';
+
+export interface LagSources {
+  readonly account: Account;
+  readonly mysql: MysqlAccount;
+  /** Aurora's counterpart of MySQL's replica. */
+  readonly pairedId: string;
+}
+
+export interface ComparedLag {
+  /** The counterpart of MySQL's replica is featured. R1 shows the lag from before it was added. */
+  readonly aurora: readonly ReplicaLine[];
+  readonly mysql: ReplicaLine;
+  /** The times in which MySQL's replica is not open, and why. */
+  readonly gaps: readonly (Period & { readonly label: string })[];
+}
+
+export interface LagReadout {
+  readonly side: 'aurora' | 'mysql';
+  readonly text: string;
+  /** Null if the replica has no lag at that time. */
+  readonly lagUs: Micros | null;
+}
+
+const FIRST_REPLICA = 'R1';
+const MYSQL = 'MySQL';
+
+const CLOSED_LABELS = {
+  launching: 'starting',
+  copying: 'copying',
+  recovering: 'starting',
+  down: 'down',
+  open: null,
+} as const;
+
+function closedPeriodsOf({ replica, untilUs }: MysqlAccount): ComparedLag['gaps'] {
+  const states = new Map(
+    replica?.statuses.slice(0).map(({ timeUs, value }) => [timeUs, value.state]),
+  );
+  return labelPeriods([...states.keys()], untilUs, (us) => {
+    const label = CLOSED_LABELS[states.get(us) ?? 'open'];
+    return label && { label };
+  });
+}
+
+const mysqlLagOf = ({ replica }: MysqlAccount) => ({
+  id: MYSQL,
+  lags: replica?.lags ?? [],
+  behindSinceUs: replica?.behindSinceUs ?? null,
+});
+
+/** A closed replica has no lag, so a climb is drawn only from when it last opened. */
+function fromOpening(climb: ReplicaLine['climbs'][number], gaps: ComparedLag['gaps']) {
+  const openedUs = gaps.findLast(({ fromUs }) => fromUs < climb.toUs)?.toUs ?? 0;
+  return { ...climb, fromUs: Math.max(climb.fromUs, openedUs) };
+}
+
+export function buildComparedLag(
+  { account, mysql, pairedId }: LagSources,
+  untilUs: Micros,
+  pixelOf: PixelOf,
+): ComparedLag {
+  const gaps = closedPeriodsOf(mysql);
+  const breaks = [...gaps, ...outagesOf(mysql)];
+  const { pieces, climbs } = traceLag(mysqlLagOf(mysql), breaks, mysql.untilUs, pixelOf);
+  return {
+    aurora: account.replicas
+      .filter(({ id }) => id === FIRST_REPLICA || id === pairedId)
+      .map((each) => ({
+        ...lineOf(account, each, untilUs, pixelOf),
+        isFeatured: each.id === pairedId,
+      })),
+    mysql: {
+      id: MYSQL,
+      isFeatured: true,
+      pieces,
+      climbs: climbs.map((climb) => fromOpening(climb, gaps)),
+    },
+    gaps,
+  };
+}
+
+function readAurora({ account, pairedId }: LagSources, us: Micros): LagReading | undefined {
+  const readings = readLags(account, us);
+  const [paired, first] = [pairedId, FIRST_REPLICA].map((id) =>
+    readings.find((each) => each.id === id),
+  );
+  return [paired, first].find((each) => each && isReplicaNow(each)) ?? paired;
+}
+
+function readMysql(mysql: MysqlAccount, us: Micros): LagReading | undefined {
+  if (us < (mysql.replica?.statuses.at(0)?.timeUs ?? Infinity)) return undefined;
+  const gaps = closedPeriodsOf(mysql);
+  const gap = periodAt(gaps, us);
+  if (gap) return { id: MYSQL, kind: 'gap', cause: gap.label };
+  const openedUs = gaps.findLast(({ toUs }) => toUs <= us)?.toUs ?? 0;
+  const cause = periodAt(outagesOf(mysql), us) ? NO_COMMITS : null;
+  return (
+    readLag(mysqlLagOf(mysql), us, cause, openedUs) ?? { id: MYSQL, kind: 'gap', cause: NO_COMMITS }
+  );
+}
+
+/** Returns each side's lag at a time. A side without a replica has none. */
+export function readComparedLag(sources: LagSources, us: Micros): readonly LagReadout[] {
+  const readout = (side: LagReadout['side'], name: string, reading: LagReading): LagReadout => ({
+    side,
+    text: `${name}: ${formatLag(reading)}`,
+    lagUs: reading.kind === 'gap' ? null : reading.lagUs,
+  });
+  const [aurora, mysql] = [readAurora(sources, us), readMysql(sources.mysql, us)];
+  return [
+    ...(mysql ? [readout('mysql', MYSQL, mysql)] : []),
+    ...(aurora ? [readout('aurora', `Aurora’s ${aurora.id}`, aurora)] : []),
+  ];
+}
+
+/** Says in words what the track draws. */
+export function describeComparedLag(sources: LagSources, readouts: readonly LagReadout[]): string {
+  const { account, mysql, pairedId } = sources;
+  const highest = (replicas: readonly Parameters<typeof findMaxLag>[0][], untilUs: Micros) =>
+    greatest(replicas.flatMap((each) => findMaxLag(each, untilUs)?.lagUs ?? []));
+  const peaks = [
+    [MYSQL, highest([mysqlLagOf(mysql)], mysql.untilUs)],
+    [
+      `Aurora’s ${pairedId}`,
+      highest(
+        account.replicas.filter(({ id }) => id === pairedId),
+        account.untilUs,
+      ),
+    ],
+  ] as const;
+  const maxima = peaks.flatMap(([name, us]) =>
+    us === undefined ? [] : `${name}: ${formatSpan(us)}`,
+  );
+  return [
+    `Replica lag, simulated: ${LAG_DEFINITION}.`,
+    readouts.length > 0 && `At the playhead, ${readouts.map(({ text }) => text).join('; ')}.`,
+    maxima.length > 0 && `Highest so far, ${maxima.join('; ')}.`,
+  ]
+    .filter(Boolean)
+    .join(' ');
+}

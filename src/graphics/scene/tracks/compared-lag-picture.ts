@@ -1,0 +1,91 @@
+/** Draws both systems' replica lag as one track. Its lines change with the run, its labels with the playhead. */
+import {
+  type ComparedLag,
+  LAG_DEFINITION,
+  type LagReadout,
+} from '../../../analysis/tracks/compared-lag.ts';
+import type { Rect } from '../drawing/display-list.ts';
+import { bottom, rect, right } from '../drawing/geometry.ts';
+import { createSceneLayers } from '../drawing/layers.ts';
+import type { Pen } from '../drawing/pen.ts';
+import type { Picture, Viewport } from '../drawing/picture.ts';
+import { drawClimb, drawLine, lagScaleOf } from './lag-track.ts';
+import { layOutAxis, type TimeAxis } from './layout.ts';
+import { type DurationScale, drawDecades, TrackLabels } from './track-pen.ts';
+
+export interface LagFocus {
+  readonly timeUs: number;
+  readonly readouts: readonly LagReadout[];
+  readonly description: string;
+}
+
+const TITLES = [`Replica lag: ${LAG_DEFINITION}, simulated`, 'Replica lag, simulated', 'Lag'];
+const ROW_PX = 14;
+/** A label stands this far above its value, and this far from the playhead. */
+const CLEARANCE_PX = 6;
+
+const inkOf = ({ colors }: Pen, side: LagReadout['side']): string =>
+  side === 'mysql' ? colors.warnText : colors.pageText;
+
+/** Each label stands beside the playhead, above its own line if the other leaves it space. */
+function drawReadouts(
+  pen: Pen,
+  labels: TrackLabels,
+  readouts: readonly LagReadout[],
+  playheadX: number,
+  track: Rect,
+  y: DurationScale,
+): void {
+  const [top, low] = [track.y + ROW_PX - 2, bottom(track) - 3];
+  const clamp = (baseline: number): number => Math.max(top, Math.min(low, baseline));
+  for (const { side, text, lagUs } of readouts.toReversed()) {
+    const idle = side === 'mysql' ? top : low;
+    const wanted = clamp(lagUs === null ? idle : y(Math.max(1, lagUs)) - CLEARANCE_PX);
+    const left = playheadX - CLEARANCE_PX - labels.widthOf(text);
+    const x = left >= track.x + 2 ? left : playheadX + CLEARANCE_PX;
+    const offsets = [0, -4, -8, -ROW_PX, ROW_PX, 2 * ROW_PX];
+    const places = offsets.map((offset) => [x, clamp(wanted + offset)] as const);
+    labels.put(text, inkOf(pen, side), places, pen.colors.band);
+  }
+}
+
+export function renderComparedLag(
+  lag: ComparedLag,
+  axis: TimeAxis,
+  untilUs: number,
+  viewport: Viewport,
+): (focus: LagFocus) => Picture {
+  const track = rect(axis.leftPx, 1, axis.widthPx, viewport.heightPx - 3);
+  const layout = { ...layOutAxis(axis, untilUs), lag: track };
+  const { ground, actors, scene } = createSceneLayers(viewport);
+  const { colors } = ground;
+  const y = lagScaleOf([...lag.aurora, lag.mysql], track);
+  ground.rect('track', 'band', track, 3, { fill: colors.band });
+  drawDecades(actors, track, y);
+  for (const line of [...lag.aurora, lag.mysql]) {
+    const stroke = line === lag.mysql ? colors.warnText : colors.page;
+    const canvas = { pen: actors, layout, y };
+    drawLine(canvas, line, { stroke, width: line.isFeatured ? 2 : 1 });
+    for (const [k, climb] of line.climbs.entries())
+      drawClimb(canvas, `${line.id} climb ${k}`, climb, stroke);
+  }
+  return ({ timeUs, readouts, description }) => {
+    const { front: pen } = createSceneLayers(viewport);
+    const labels = new TrackLabels(pen, track);
+    const playheadX = Math.min(right(track), layout.xOf(timeUs));
+    drawReadouts(pen, labels, readouts, playheadX, track, y);
+    const baseline = track.y + ROW_PX - 2;
+    TITLES.some((title) => labels.put(title, colors.muted, [[track.x + 6, baseline]], colors.band));
+    for (const gap of lag.gaps.filter(({ isOpen }) => !isOpen)) {
+      const texts = [`MySQL’s replica: ${gap.label}`, `MySQL: ${gap.label}`];
+      const baselines = [baseline + ROW_PX, baseline];
+      labels.putWithin(texts, colors.muted, layout.boxOf(gap, track), baselines, colors.band);
+    }
+    // The first replica's line begins before the one that the readout names.
+    const first = lag.aurora.find(({ isFeatured }) => !isFeatured);
+    const start = first?.pieces[0]?.[0];
+    if (first && start && readouts.every(({ text }) => !text.includes(first.id)))
+      labels.put(first.id, colors.pageText, [[layout.xOf(start.timeUs) + 4, y(start.maxUs) - 5]]);
+    return { scene: { ...scene, front: pen.items }, hitTargets: [], description };
+  };
+}

@@ -1,0 +1,68 @@
+/** Both replicas' lag, below the two clusters and on the strip's axis. */
+import { useLayoutEffect, useMemo, useRef } from 'react';
+import { useStore } from 'zustand';
+import {
+  buildComparedLag,
+  describeComparedLag,
+  readComparedLag,
+} from '../../../../analysis/tracks/compared-lag.ts';
+import { mysqlAccountStoreOf } from '../../../../app/account/mysql-account-store.ts';
+import type { Viewport } from '../../../../graphics/scene/drawing/picture.ts';
+import { renderComparedLag } from '../../../../graphics/scene/tracks/compared-lag-picture.ts';
+import { pairedReplicaOf } from '../../../../scenario/comparison/fair-faults.ts';
+import { memoize } from '../../../../sim/engine/memoize.ts';
+import { usePage, useRunSummary } from '../../../kit/hooks/page.ts';
+import { usePictureHost } from '../../../screen/use-picture-host.ts';
+import { readableTime } from '../../hooks/use-account.ts';
+import { useThrottledSummary } from '../../hooks/use-throttled-summary.ts';
+import { Playhead } from '../metrics/tracks/playhead.tsx';
+import { useAxisDrawing, useAxisPlace } from '../metrics/tracks/use-axis.ts';
+import styles from './compare.module.css';
+
+/** Faster readouts would be unreadable. */
+const READOUT_REFRESH_MS = 500;
+
+export function LagTrack() {
+  const { player } = usePage();
+  const pairedId = useRunSummary(() => pairedReplicaOf(player.run()));
+  return pairedId ? <LagCanvas pairedId={pairedId} /> : null;
+}
+
+function LagCanvas({ pairedId }: { readonly pairedId: string }) {
+  const { player } = usePage();
+  const frame = useRef<HTMLDivElement>(null);
+  const place = useAxisPlace(frame);
+  const drawing = useAxisDrawing();
+  const shown = usePictureHost(frame);
+  useThrottledSummary(READOUT_REFRESH_MS);
+  // During playback, MySQL's account changes far more often than the track needs to.
+  const store = mysqlAccountStoreOf(player);
+  useStore(store, (latest) => (player.isPlaying() ? !latest : latest));
+  const mysql = store.getState();
+  const track = useMemo(() => {
+    if (!drawing?.account || !mysql) return null;
+    const { account, axis: scale, untilUs } = drawing;
+    const sources = { account, mysql, pairedId };
+    const lag = buildComparedLag(sources, untilUs, (us) => Math.round(scale(us) * place.widthPx));
+    const drawOn = memoize((viewport: Viewport) =>
+      renderComparedLag(lag, { ...place, scale }, untilUs, viewport),
+    );
+    return { sources, drawOn };
+  }, [drawing, mysql, pairedId, place]);
+  useLayoutEffect(() => {
+    if (!drawing || !track) return;
+    const { sources, drawOn } = track;
+    const timeUs = readableTime(drawing, Math.floor(player.shownUs()));
+    // In playback the two accounts end a moment apart. Otherwise a figure must wait for its time.
+    const knownUs = Math.min(timeUs, sources.mysql.untilUs, sources.account.untilUs);
+    const readouts =
+      knownUs === timeUs || player.isPlaying() ? readComparedLag(sources, knownUs) : [];
+    const description = describeComparedLag(sources, readouts);
+    shown?.host.show((viewport) => drawOn(viewport)({ timeUs, readouts, description }));
+  });
+  return (
+    <div ref={frame} className={styles['lag']}>
+      <Playhead {...place} />
+    </div>
+  );
+}

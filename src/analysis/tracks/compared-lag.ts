@@ -20,7 +20,7 @@ import {
   traceLag,
 } from './replica-lag.ts';
 
-export const LAG_DEFINITION = 'the time from a commit until a replica can show it';
+const FULL_TITLE = 'Replica lag, simulated: the time from a commit until a replica can show it';
 
 export interface LagSources {
   readonly account: Account;
@@ -30,6 +30,8 @@ export interface LagSources {
 }
 
 export interface ComparedLag {
+  /** The longest comes first. */
+  readonly titles: readonly string[];
   /** The counterpart of MySQL's replica is featured. R1 shows the lag from before it was added. */
   readonly aurora: readonly ReplicaLine[];
   readonly mysql: ReplicaLine;
@@ -86,6 +88,7 @@ export function buildComparedLag(
   const breaks = [...gaps, ...outagesOf(mysql)];
   const { pieces, climbs } = traceLag(mysqlLagOf(mysql), breaks, mysql.untilUs, pixelOf);
   return {
+    titles: [FULL_TITLE, 'Replica lag, simulated', 'Lag'],
     aurora: account.replicas
       .filter(({ id }) => id === FIRST_REPLICA || id === pairedId)
       .map((each) => ({
@@ -155,7 +158,7 @@ export function describeComparedLag(sources: LagSources, readouts: readonly LagR
     us === undefined ? [] : `${name}: ${formatSpan(us)}`,
   );
   return [
-    `Replica lag, simulated: ${LAG_DEFINITION}.`,
+    `${FULL_TITLE}.`,
     readouts.length > 0 && `At the playhead, ${readouts.map(({ text }) => text).join('; ')}.`,
     maxima.length > 0 && `Highest so far, ${maxima.join('; ')}.`,
   ]

@@ -1,9 +1,5 @@
 /** Draws both systems' replica lag as one track. Its lines change with the run, its labels with the playhead. */
-import {
-  type ComparedLag,
-  LAG_DEFINITION,
-  type LagReadout,
-} from '../../../analysis/tracks/compared-lag.ts';
+import type { ComparedLag, LagReadout } from '../../../analysis/tracks/compared-lag.ts';
 import type { Rect } from '../drawing/display-list.ts';
 import { bottom, rect, right } from '../drawing/geometry.ts';
 import { createSceneLayers } from '../drawing/layers.ts';
@@ -19,7 +15,6 @@ export interface LagFocus {
   readonly description: string;
 }
 
-const TITLES = [`Replica lag: ${LAG_DEFINITION}, simulated`, 'Replica lag, simulated', 'Lag'];
 const ROW_PX = 14;
 /** A label stands this far above its value, and this far from the playhead. */
 const CLEARANCE_PX = 6;
@@ -75,7 +70,9 @@ export function renderComparedLag(
     const playheadX = Math.min(right(track), layout.xOf(timeUs));
     drawReadouts(pen, labels, readouts, playheadX, track, y);
     const baseline = track.y + ROW_PX - 2;
-    TITLES.some((title) => labels.put(title, colors.muted, [[track.x + 6, baseline]], colors.band));
+    lag.titles.some((title) =>
+      labels.put(title, colors.muted, [[track.x + 6, baseline]], colors.band),
+    );
     for (const gap of lag.gaps.filter(({ isOpen }) => !isOpen)) {
       const texts = [`MySQL’s replica: ${gap.label}`, `MySQL: ${gap.label}`];
       const baselines = [baseline + ROW_PX, baseline];

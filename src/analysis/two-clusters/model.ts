@@ -13,6 +13,8 @@ export interface MysqlMachine extends MachineModel {
   readonly names: Wordings;
   /** The Aurora machine that a click kills or restarts together with this one. */
   readonly counterpart: string | null;
+  /** How far RDS has come with replacing it, or null if RDS does not. */
+  readonly repair: 'planned' | 'under way' | 'done' | null;
 }
 
 export interface MysqlServer extends MysqlMachine {
@@ -81,7 +83,18 @@ export interface MysqlReplica extends Pick<MysqlZone, 'action' | 'isDown' | 'ser
   readonly flights: readonly MysqlFlight[];
 }
 
+/** What MySQL has left to recover with. */
+export interface MysqlRecovery {
+  /** Only a current standby may take over. */
+  readonly standby: 'current' | 'missed commits' | 'not resynced';
+  /** True if a disk that is up holds every commit. */
+  readonly hasCurrentCopy: boolean;
+  /** When RDS last replaced a machine that is still up, or -1. */
+  readonly replacedUs: Micros;
+}
+
 export interface MysqlModel {
+  readonly recovery: MysqlRecovery;
   readonly zones: readonly MysqlZone[];
   readonly replica: MysqlReplica | null;
   /** The zone of the instance that is, or last was, the primary. */

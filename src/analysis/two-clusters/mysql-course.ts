@@ -1,11 +1,18 @@
 /** Looks ahead on copies of MySQL's simulation. */
+
+import { MYSQL_HEALING } from '../../scenario/comparison/counterpart.ts';
 import { clientOfSession } from '../../sim/database/statements/connections.ts';
-import { type Micros, millis } from '../../sim/engine/time.ts';
+import { type Micros, millis, seconds } from '../../sim/engine/time.ts';
+import type { BaselineIntervention } from '../../sim/mysql/act.ts';
 import type { BaselineEvent } from '../../sim/mysql/baseline-event.ts';
 import type { VolumeBlock } from '../../sim/mysql/blocks.ts';
 import type { MysqlClient } from '../../sim/mysql/client.ts';
 import { buildReplicaView } from '../../sim/mysql/replica-view.ts';
-import { type BaselineKernel, buildBaselineView } from '../../sim/mysql/view.ts';
+import {
+  affectsBaselineView,
+  type BaselineKernel,
+  buildBaselineView,
+} from '../../sim/mysql/view.ts';
 import type { RowAddress } from '../requests/row/row-value.ts';
 import { eventsWithin } from './events-within.ts';
 import type { MysqlFlight } from './model.ts';
@@ -195,13 +202,33 @@ export interface Resumption {
   readonly isTakeover: boolean;
 }
 
+/** This is long enough to replace a host, and to take over or recover on it. */
+const MAX_OUTAGE_US = MYSQL_HEALING.hostUs + seconds(10);
+
 /** Returns when a stopped MySQL writes again, or null if it does not do so by itself. */
-export function findResumption(fork: BaselineKernel): Resumption | null {
-  const before = primaryZone(fork);
-  for (const { timeUs } of eventsWithin(fork, fork.position.timeUs, MAX_EVENTS))
-    if (!buildBaselineView(fork).isStopped)
-      return { isTakeover: primaryZone(fork) !== before, atUs: findOutageEndUs(fork, timeUs) };
-  return null;
+export function findResumption(
+  world: BaselineKernel,
+  later: readonly BaselineIntervention[],
+): Resumption | null {
+  const [before, untilUs] = [primaryZone(world), world.position.timeUs + MAX_OUTAGE_US];
+  const isOver = (fork: BaselineKernel): boolean => {
+    const lastCount = fork.count + MAX_EVENTS;
+    for (const event of fork.runUntil(untilUs)) {
+      if (affectsBaselineView(event) && !buildBaselineView(fork).isStopped) return true;
+      if (event.count >= lastCount) break;
+    }
+    return false;
+  };
+  let fork = world.fork(later);
+  if (!isOver(fork)) {
+    // A busy workload's refused connections use up the events, but do not delay any repair.
+    const workload = { ...world.network.setup.config.workload, on: false };
+    const stop: BaselineIntervention = { at: fork.position, act: { op: 'workload', workload } };
+    fork = fork.fork([stop, ...later.slice(fork.applied - world.applied)]);
+    if (!isOver(fork)) return null;
+  }
+  const isTakeover = primaryZone(fork) !== before;
+  return { isTakeover, atUs: findOutageEndUs(fork, fork.position.timeUs) };
 }
 
 const IDLE_US = millis(4);

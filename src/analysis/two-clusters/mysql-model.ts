@@ -20,6 +20,7 @@ import type { Note, Wordings } from '../cluster-model/model.ts';
 import { type RowAddress, valueInPage, valueInRecord } from '../requests/row/row-value.ts';
 import type { MysqlDisk, MysqlFlight, MysqlMachine, MysqlModel, MysqlServer } from './model.ts';
 import type { MysqlCourse } from './mysql-course.ts';
+import { deriveRecovery, repairOf } from './mysql-repairs.ts';
 import {
   contentsOf,
   instanceIn,
@@ -54,7 +55,10 @@ interface Context extends MysqlSource {
   /** The zones that the primary writes to, its own first. */
   readonly written: readonly Zone[];
   readonly durableLsn: number;
+  readonly recovery: MysqlModel['recovery'];
 }
+
+const REPLACED_NOTE: Note = { wordings: ['replaced', 'new'], tone: 'plain' };
 
 const disksIn = (az: Zone) => [VOLUME_IDS[az], MIRROR_IDS[az]] as const;
 const isDown = (world: BaselineKernel, id: string): boolean =>
@@ -73,7 +77,13 @@ function actionFor({ aurora, config, pairedId }: Context, id: string, isOff: boo
     };
   const action = clickActionFor(aurora, counterpart);
   if (action.on === isOff) return action;
-  const reason = `Aurora’s ${counterpart} is in another state. Click that one first.`;
+  // Each side repairs itself at its own pace. A restart does nothing to a machine that is running.
+  if (isOff && action.act)
+    return { act: { op: 'restore', target: counterpart }, on: true, reason: null };
+  const reason =
+    action.act?.op === 'restore'
+      ? `Aurora’s ${counterpart} is still down. Restart it first, so that a click kills both.`
+      : `Aurora’s ${counterpart} is in another state. Click that one first.`;
   return { act: null, on: isOff, reason: action.reason ?? reason };
 }
 
@@ -85,16 +95,32 @@ function deriveMachine(
 ): MysqlMachine {
   const isOff = isDown(context.world, id);
   const counterpart = auroraCounterpartOf(id, context.config, context.pairedId);
-  const machine = { id, names, counterpart, isDim: false, action: actionFor(context, id, isOff) };
+  const repair = repairOf(context.world, id);
+  const machine = {
+    id,
+    names,
+    counterpart,
+    repair,
+    isDim: false,
+    action: actionFor(context, id, isOff),
+  };
   if (isOff)
     return {
       ...machine,
       status: 'down',
       health: 'down',
-      note: { wordings: ['down'], tone: 'fail' },
+      note: {
+        wordings: repair === 'under way' ? ['being replaced', 'replacing', 'down'] : ['down'],
+        tone: 'fail',
+      },
     };
   if (!context.world.network.slowActors.includes(id))
-    return { ...machine, status: 'up', health: 'up', note };
+    return {
+      ...machine,
+      status: 'up',
+      health: 'up',
+      note: note ?? (repair === 'done' ? REPLACED_NOTE : null),
+    };
   return {
     ...machine,
     status: 'slow',
@@ -104,8 +130,15 @@ function deriveMachine(
   };
 }
 
-function serverNote({ world, pairedId, replayed, written, primaryAz }: Context, az: Zone): Note {
-  const warn = (...wordings: Wordings): Note => ({ wordings, tone: 'warn' });
+const warn = (...wordings: Wordings): Note => ({ wordings, tone: 'warn' });
+
+const startingNote = ({ primaryAz, recovery }: Context, az: Zone): Note =>
+  az !== primaryAz && recovery.standby === 'missed commits'
+    ? warn('has missed commits', 'out of date')
+    : warn('waits for its peer', 'starting');
+
+function serverNote(context: Context, az: Zone): Note {
+  const { world, pairedId, replayed, written, primaryAz } = context;
   switch (stateOf(world, az)) {
     case 'open':
       if (buildBaselineView(world).isStopped) return warn('cannot commit', 'stalled');
@@ -120,9 +153,11 @@ function serverNote({ world, pairedId, replayed, written, primaryAz }: Context, 
     case 'recovering':
       return warn('replaying its log', 'replaying');
     case 'resyncing':
-      return warn('needs a full copy', 'resyncing');
+      return warn('resyncing');
+    case 'booting':
+      return warn('restarting');
     case 'starting':
-      return warn('waits for its peer', 'starting');
+      return startingNote(context, az);
     default:
       if (!written.includes(az)) return warn('out of date');
       if (actorsInZone(primaryAz).some((id) => isDown(world, id)))
@@ -239,6 +274,7 @@ export function deriveMysqlModel(source: MysqlSource): MysqlModel {
     row,
     primaryAz,
     written,
+    recovery: deriveRecovery(world, source.committedLsn),
     durableLsn: isOpen && primary ? primary.committedLsn : source.committedLsn,
   };
   return {
@@ -256,6 +292,7 @@ export function deriveMysqlModel(source: MysqlSource): MysqlModel {
     })),
     replica: deriveReplicaIn(context),
     primaryAz,
+    recovery: context.recovery,
     chain: written.flatMap((az) => [
       ...(az === primaryAz ? [] : [[INSTANCE_IDS[primaryAz], INSTANCE_IDS[az]] as const]),
       [INSTANCE_IDS[az], VOLUME_IDS[az]] as const,

@@ -33,12 +33,9 @@ export const instanceIn = (world: BaselineKernel, az: Zone) =>
 export const contentsOf = (world: BaselineKernel, disk: string): VolumeContents | undefined =>
   (world.actor(disk)?.context as BlockVolume | undefined)?.store;
 
-/** A primary that is down keeps its role, so the higher term decides. */
-export function primaryZone(world: BaselineKernel): Zone {
-  const [a, b] = [instanceIn(world, 'A'), instanceIn(world, 'B')];
-  if (b?.role !== 'active') return 'A';
-  return a?.role === 'active' && a.term >= b.term ? 'A' : 'B';
-}
+/** A primary that is down keeps its role until the other instance takes over. */
+export const primaryZone = (world: BaselineKernel): Zone =>
+  world.network.monitor.primary === INSTANCE_IDS.A ? 'A' : 'B';
 
 export const pageOnDisk = (world: BaselineKernel, disk: string, no: PageNo): Page | undefined =>
   get(contentsOf(world, disk)?.pages ?? null, no) ??

@@ -1,3 +1,5 @@
+import { instanceLaunchTimeUs } from '../../sim/aurora/control/failover/steps.ts';
+import { BOOT_US } from '../../sim/aurora/instance/instance-lifecycle.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 import { engineHasRule } from '../../sim/aurora/settings/engine-version.ts';
@@ -9,10 +11,21 @@ import type { BaselineAct } from '../../sim/mysql/act.ts';
 import {
   BASELINE_DEFAULTS,
   type BaselineConfig,
+  type MysqlHealing,
   redoLogCapacityFor,
 } from '../../sim/mysql/config.ts';
 import { INSTANCE_IDS, MIRROR_IDS, VOLUME_IDS } from '../../sim/mysql/topology.ts';
 import type { ActOf, CommandOp, MessageFaultOp, PartitionOp } from '../acts/act-families.ts';
+import { HOME_PRESET } from '../home-run.ts';
+
+const { detection, segmentBytes, copyMbps } = HOME_PRESET.config;
+
+/** MySQL's repairs take as long as Aurora's do on the first screen. */
+export const MYSQL_HEALING: MysqlHealing = {
+  diskTimeoutUs: detection.segmentUs,
+  diskCopyUs: (segmentBytes * 8) / copyMbps,
+  hostUs: instanceLaunchTimeUs({ detection }),
+};
 
 /**
  * True if MySQL's redo log is sized in proportion to the data. Runs of raw records have no data to
@@ -23,9 +36,9 @@ const hasScaledLog = ({ engine, source }: ClusterConfig): boolean =>
 
 /**
  * Returns a mirrored MySQL configuration with the same database, cache, workload and disks as an
- * Aurora cluster.
+ * Aurora cluster. The Lab's experiments are defined without healing or a boot time.
  */
-export const toMysqlConfig = (config: ClusterConfig): BaselineConfig => ({
+export const toLabMysqlConfig = (config: ClusterConfig): BaselineConfig => ({
   ...BASELINE_DEFAULTS,
   source: config.source,
   // MySQL's volume cannot grow, so it starts at the Aurora volume's maximum size.
@@ -45,6 +58,11 @@ export const toMysqlConfig = (config: ClusterConfig): BaselineConfig => ({
   comparing: comparisonOptionsFor(config.engine),
   mysqlSemantics: engineHasRule(config.engine, 'statements follow MySQL semantics'),
   innodbLocking: engineHasRule(config.engine, 'row locks follow InnoDB'),
+});
+
+export const toMysqlConfig = (config: ClusterConfig): BaselineConfig => ({
+  ...toLabMysqlConfig(config),
+  ...(engineHasRule(config.engine, 'MySQL heals') && { healing: MYSQL_HEALING, bootUs: BOOT_US }),
 });
 
 /**

@@ -40,6 +40,9 @@ import type {
   SetWorkloadMessage,
   SubmitStatementsMessage,
 } from './messages.ts';
+import { onMonitorReport } from './monitor/monitor.ts';
+import { withCrashed, withRestored } from './monitor/power.ts';
+import { INITIAL_MONITOR, type MonitorReport } from './monitor-reports.ts';
 import {
   type BaselineNetwork,
   type BaselineSetup,
@@ -50,7 +53,6 @@ import { createReplication, type MysqlReplica } from './replica/replica.ts';
 import { replicaMachine } from './replica/replica-chart.ts';
 import { createInstanceMemory, type MysqlInstance } from './server/mysql.ts';
 import { activeInstanceMachine, standbyInstanceMachine } from './server/mysql-chart.ts';
-import { reportFailedStorage } from './storage-monitor.ts';
 import {
   actorsInZone,
   INSTANCE_IDS,
@@ -74,14 +76,14 @@ export function createBaselineModel(config: BaselineConfig): SystemModel<Baselin
   const setup: BaselineSetup = { config, boot };
   const startWorkload: SetWorkloadMessage = { type: 'SET_WORKLOAD', workload };
   return {
-    network: { setup, slowActors: [], downActors: [] },
+    network: { setup, slowActors: [], downActors: [], monitor: INITIAL_MONITOR },
     initialMessages: [
       { to: LOAD_GENERATOR_ID, message: startWorkload },
       { to: INSTANCE_IDS.A, message: signal('BEAT') },
     ],
     actorSpec: (id) => baselineActorSpec(setup, id),
     transmit: transmitMessage,
-    affect: reportFailedStorage,
+    affect: (network, report) => onMonitorReport(network, report as MonitorReport),
     sampleLatency: (table, actor, now, random) => sampleWorkDurationUs(now, table, actor, random),
     applyIntervention: (now, { act }) => applyAct(now, act),
   };
@@ -158,6 +160,7 @@ function initialInstanceState(
     term: 1,
     standby: 'in sync',
     unconfirmed: [],
+    resyncRound: 0,
     nextIo: 1,
   };
 }
@@ -222,21 +225,6 @@ function applyAct(network: BaselineNetwork, act: BaselineAct): InterventionResul
     }
   }
 }
-
-const withCrashed = (network: BaselineNetwork, crashed: readonly ActorId[]): BaselineNetwork => ({
-  ...network,
-  downActors: [...network.downActors, ...crashed],
-});
-
-/** A restored actor also resumes at normal speed. */
-const withRestored = (
-  { setup, slowActors, downActors }: BaselineNetwork,
-  restored: readonly ActorId[],
-): BaselineNetwork => ({
-  setup,
-  slowActors: slowActors.filter((id) => !restored.includes(id)),
-  downActors: downActors.filter((id) => !restored.includes(id)),
-});
 
 /**
  * Crashes or restores a zone's instance, volume and mirror. The volumes are restored before the

@@ -5,7 +5,6 @@ import { forEachEntry, get, put, remove, type SortedMap } from '../database/sort
 import { protocolActions, ruleAction } from '../engine/charts/rule-action.ts';
 import {
   type ActorId,
-  affectNetwork,
   arm,
   type Delivery,
   disarm,
@@ -37,6 +36,12 @@ import type {
   WriteBlockAck,
   WriteBlockRequest,
 } from './messages.ts';
+import {
+  MONITOR_TIMER,
+  reportStillDown,
+  type StillDownTimer,
+  watchDeadMachine,
+} from './monitor-timer.ts';
 import { noteEffect } from './notes.ts';
 import { isReplicaActor, REPLICA_IDS } from './topology.ts';
 
@@ -60,6 +65,11 @@ export interface BlockVolume {
   /** The pages that existed at startup. A read uses these if the page is not in `store`. */
   readonly initialPages: ReadonlyMap<PageNo, Page>;
   readonly store: VolumeContents;
+  /**
+   * Writes with a lower I/O ID were sent before the latest recovery or erasure. They are discarded,
+   * because their LSNs may be used again.
+   */
+  readonly firstIo: number;
   readonly queue: readonly IoJob[];
   /** The earliest time at which the volume can start another I/O. */
   readonly busyUntilUs: Micros;
@@ -70,12 +80,12 @@ export interface BlockVolume {
   >;
 }
 
-export type BlockVolumeInput = Omit<BlockVolume, 'queue' | 'busyUntilUs' | 'unmirrored'>;
+export type BlockVolumeInput = Omit<
+  BlockVolume,
+  'firstIo' | 'queue' | 'busyUntilUs' | 'unmirrored'
+>;
 
 const BANDWIDTH_TIMER = 'bandwidth';
-/** Stands for the monitoring of RDS, so it runs while the volume is down. */
-const MONITOR_TIMER = 'monitor';
-const MONITOR_INTERVAL_US = 1_000_000;
 
 /**
  * Returns a copy of the volume with new state. The fields are listed explicitly because an object
@@ -96,6 +106,7 @@ const volumeWith = (
   failoverTimeoutUs: volume.failoverTimeoutUs,
   initialPages: volume.initialPages,
   store,
+  firstIo: volume.firstIo,
   queue,
   busyUntilUs,
   unmirrored,
@@ -135,7 +146,15 @@ function runNextJob(
   return [after, [...effects, timer]];
 }
 
-function runJob(volume: BlockVolume, job: IoJob, atUs: Micros): RuleResult<BlockVolume> {
+function withFence(volume: BlockVolume, job: IoJob): BlockVolume {
+  const isErase = job.kind === 'write' && job.block.kind === 'erase';
+  const logRead = job.kind === 'read' && job.request.kind === 'log' ? job.request : null;
+  const firstIo = isErase ? job.io : (logRead?.nextIo ?? 0);
+  return firstIo > volume.firstIo ? { ...volume, firstIo } : volume;
+}
+
+function runJob(before: BlockVolume, job: IoJob, atUs: Micros): RuleResult<BlockVolume> {
+  const volume = withFence(before, job);
   const busyUntilUs = atUs + occupancyUs(volume, job);
   const { queue, unmirrored } = volume;
   if (job.kind === 'read') {
@@ -143,6 +162,9 @@ function runJob(volume: BlockVolume, job: IoJob, atUs: Micros): RuleResult<Block
     return [after, [send(volume.owner, buildReadReply(volume, job.request))]];
   }
   const { io, block } = job;
+  // A mirror is never read, and its volume waits for an ack of every block.
+  if (io < volume.firstIo && volume.mirror !== null)
+    return [volumeWith(volume, volume.store, queue, busyUntilUs, unmirrored), NO_EFFECTS];
   const bytes = blockBytes(block);
   const ios = ioCountForBytes(bytes);
   // The replica's writes must not count in the primary's statistics.
@@ -232,20 +254,16 @@ function onMirrored(
 }
 
 /** Handles a power failure: queued I/Os are lost, and stored data survives. */
-function onCrash(volume: BlockVolume): RuleResult<BlockVolume> {
+function onCrash(volume: BlockVolume, { atUs }: Delivery): RuleResult<BlockVolume> {
   const { store, unmirrored } = volume;
-  const monitor = arm(MONITOR_TIMER, volume.failoverTimeoutUs, signal('STILL_DOWN'));
+  const monitor = watchDeadMachine(atUs, volume.failoverTimeoutUs);
   return [volumeWith(volume, store, [], 0, unmirrored), [disarm('*'), monitor]];
 }
 
-/** Reports to `storage-monitor.ts` repeatedly, because a failover may become possible only later. */
-const onStillDown = (volume: BlockVolume): RuleResult<BlockVolume> => [
-  volume,
-  [
-    affectNetwork(signal('STORAGE_FAILED')),
-    arm(MONITOR_TIMER, MONITOR_INTERVAL_US, signal('STILL_DOWN')),
-  ],
-];
+const onStillDown = (
+  volume: BlockVolume,
+  timer: Delivery<StillDownTimer>,
+): RuleResult<BlockVolume> => [volume, reportStillDown(volume.id, timer)];
 
 /**
  * Handles a restart. Notifies the owner, which resends its unacknowledged I/Os, and resends
@@ -278,9 +296,8 @@ type BlockVolumeEvent =
   | Delivery<VolumeReadRequest>
   | Delivery<SnapshotRequest>
   | Delivery<SnapshotPart>
-  | SignalDelivery<
-      'BANDWIDTH' | 'VOLUME_UP' | 'CRASH' | 'RESTORE' | 'SLOW' | 'NORMAL' | 'STILL_DOWN'
-    >;
+  | Delivery<StillDownTimer>
+  | SignalDelivery<'BANDWIDTH' | 'VOLUME_UP' | 'CRASH' | 'RESTORE' | 'SLOW' | 'NORMAL'>;
 
 /**
  * The state machine of a block volume, which is up (normal or slow) or down. There is no quorum:
@@ -291,7 +308,7 @@ export const blockVolumeMachine = setup({
   actions: protocolActions,
 }).createMachine({
   id: 'block volume',
-  context: ({ input }) => ({ ...input, queue: [], busyUntilUs: 0, unmirrored: null }),
+  context: ({ input }) => ({ ...input, firstIo: 0, queue: [], busyUntilUs: 0, unmirrored: null }),
   initial: 'up',
   states: {
     up: {

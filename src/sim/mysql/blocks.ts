@@ -3,7 +3,7 @@ import { deltaBytes } from '../database/pages/describe-delta.ts';
 import { PAGE_BYTES, type Page } from '../database/pages/page.ts';
 import { forEachEntry, get, put, type SortedMap, valuesOf } from '../database/sorted-map.ts';
 import { AppendLog } from '../engine/containers/append-log.ts';
-import { type BinlogEntry, entriesOf, type LoggedRecord, withEntries } from './binlog/entry.ts';
+import { type BinlogEntry, entriesOf, type LoggedRecord } from './binlog/entry.ts';
 
 /**
  * A unit of data that mirrored MySQL writes to its volume. The same change is written several
@@ -90,7 +90,7 @@ export const ioCountForBytes = (bytes: number): number =>
 
 /**
  * Returns the volume's contents after writing a block. The write is idempotent, so it is safe to
- * retry.
+ * retry. The order does not matter either, because blocks can overtake each other during a resync.
  */
 export function applyBlockWrite(store: VolumeContents, block: VolumeBlock): VolumeContents {
   switch (block.kind) {
@@ -112,17 +112,38 @@ export function applyBlockWrite(store: VolumeContents, block: VolumeBlock): Volu
 }
 
 function appendRedo(store: VolumeContents, records: readonly LoggedRecord[]): VolumeContents {
-  const newest = store.log.last?.lsn ?? store.checkpoint;
-  let { log } = store;
-  for (const record of records) if (record.lsn > newest) log = log.push(record);
-  return { pages: store.pages, log, checkpoint: store.checkpoint, binlog: store.binlog };
+  const { pages, checkpoint } = store;
+  const log = mergeByLsn(store.log, records, checkpoint);
+  if ((records[0]?.lsn ?? Infinity) > checkpoint)
+    return { pages, log, checkpoint, binlog: store.binlog };
+  const overtaken = entriesOf(records.filter(({ lsn }) => lsn <= checkpoint));
+  return { pages, log, checkpoint, binlog: mergeByLsn(store.binlog, overtaken) };
+}
+
+/** Adds the items after `afterLsn` that the log lacks. Both are sorted by LSN. */
+function mergeByLsn<T extends { readonly lsn: Lsn }>(
+  log: AppendLog<T>,
+  items: readonly T[],
+  afterLsn: Lsn = 0,
+): AppendLog<T> {
+  let merged = log;
+  for (const item of items) {
+    if (item.lsn <= afterLsn) continue;
+    if (item.lsn > (merged.last?.lsn ?? afterLsn)) merged = merged.push(item);
+    else {
+      const index = merged.firstIndex(({ lsn }) => lsn >= item.lsn);
+      if (merged.at(index)?.lsn !== item.lsn)
+        merged = AppendLog.of(merged.slice(0).toSpliced(index, 0, item));
+    }
+  }
+  return merged;
 }
 
 const withPage = (
   { pages, log, checkpoint, binlog }: VolumeContents,
   page: Page,
 ): VolumeContents => ({
-  pages: put(pages, page.no, page),
+  pages: (get(pages, page.no)?.lsn ?? 0) > page.lsn ? pages : put(pages, page.no, page),
   log,
   checkpoint,
   binlog,
@@ -132,7 +153,7 @@ function applyCheckpoint(store: VolumeContents, lsn: Lsn): VolumeContents {
   const { pages, log, checkpoint } = store;
   if (lsn <= checkpoint) return store;
   const count = log.firstIndex((record) => record.lsn > lsn);
-  const binlog = withEntries(store.binlog, entriesOf(log.slice(0, count)));
+  const binlog = mergeByLsn(store.binlog, entriesOf(log.slice(0, count)));
   return { pages, log: log.drop(count), checkpoint: lsn, binlog };
 }
 
@@ -147,15 +168,12 @@ export const snapshotAt = (store: VolumeContents, lsn: Lsn): VolumeContents => (
  * transit.
  */
 function mergeResyncCopy(copy: VolumeContents, local: VolumeContents): VolumeContents {
-  const newest = copy.log.last?.lsn ?? copy.checkpoint;
-  const later = local.log.slice(local.log.firstIndex(({ lsn }) => lsn > newest));
-  let store = appendRedo(copy, later);
-  forEachEntry(local.pages, (no, page) => {
-    const existing = get(store.pages, no);
-    if (existing === undefined || existing.lsn < page.lsn) store = withPage(store, page);
+  let store = appendRedo(copy, local.log.slice(0));
+  forEachEntry(local.pages, (_, page) => {
+    store = withPage(store, page);
   });
   store = applyCheckpoint(store, local.checkpoint);
-  return { ...store, binlog: withEntries(store.binlog, local.binlog.slice(0)) };
+  return { ...store, binlog: mergeByLsn(store.binlog, local.binlog.slice(0)) };
 }
 
 /** Returns the number of distinct pages that have been written to the volume. */

@@ -25,12 +25,15 @@ const INSTANCE = {
   open: `QUERY RUN RAW WRITTEN STAGED PAGE_READ FLUSH PURGE GIVE_UP BEAT HELLO READY ALL_READ SYNCED
     VOLUME_UP SEND_SNAPSHOT SEND_BINLOG STEP_DOWN→starting CRASH→down`,
   recovering: `QUERY LOG_READ PAGE_READ REPLAY WRITTEN OPEN→open BEAT HELLO VOLUME_UP CRASH→down
-    STEP_DOWN→starting`,
+    STEP_DOWN→starting DEMOTE→starting`,
   'standing by': `QUERY STAGE WRITTEN HEARTBEAT HELLO VOLUME_UP SILENCE→recovering PREPARE→resyncing
     STORAGE_FAILED TAKE_OVER→recovering CRASH→down`,
-  resyncing: `QUERY PREPARE STAGE WRITTEN SYNC COPIED HELLO VOLUME_UP IN_SYNC→standing_by CRASH→down`,
-  starting: 'QUERY SAY_HELLO HELLO ROLE→recovering ROLE→resyncing PREPARE→resyncing CRASH→down',
-  down: 'QUERY RESTORE→recovering RESTORE→starting',
+  resyncing: `QUERY PREPARE STAGE WRITTEN SYNC COPIED HELLO VOLUME_UP IN_SYNC→standing_by CRASH→down
+    TAKE_OVER→recovering`,
+  starting: `QUERY SAY_HELLO HELLO ROLE→recovering ROLE→resyncing PREPARE→resyncing CRASH→down
+    TAKE_OVER→recovering`,
+  booting: 'QUERY BOOTED→recovering BOOTED→starting CRASH→down',
+  down: 'QUERY STILL_DOWN DEMOTE RESTORE→booting RESTORE→recovering RESTORE→starting',
 };
 const VOLUME = {
   up: `WRITE_BLOCK MIRROR_BLOCK MIRRORED READ_VOLUME READ_SNAPSHOT SNAPSHOT_PART BANDWIDTH VOLUME_UP
@@ -161,6 +164,11 @@ const countQuery = (session: number, times = 1): BaselineAct => ({
 const crash = (target: string): BaselineAct => ({ op: 'crash', target });
 const restore = (target: string): BaselineAct => ({ op: 'restore', target });
 const SHORT_TIMEOUTS = { failoverTimeoutUs: 400_000, standbyTimeoutUs: 150_000 };
+const HEALING = {
+  ...SHORT_TIMEOUTS,
+  healing: { diskTimeoutUs: seconds(30), diskCopyUs: seconds(8), hostUs: seconds(120) },
+  bootUs: 100_000,
+};
 
 /**
  * Runs that together exercise every transition. Each has config overrides, timed acts and a
@@ -269,6 +277,49 @@ const RUNS: readonly (readonly [
       [300_000, { op: 'write', count: 2, perSecond: 100 }],
     ],
     400_000,
+  ],
+  // The old primary is restarted after a takeover, and is refused. Once, it is killed at that moment.
+  ...[[], [[900_000, crash('mysqlA')] as const]].map(
+    (kill) =>
+      [
+        SHORT_TIMEOUTS,
+        [
+          [50_000, crash('mysqlA')],
+          [60_000, crash('ebsA')],
+          [70_000, restore('mysqlA')],
+          [100_000, crash('mysqlA')],
+          [900_000, restore('mysqlA')],
+          ...kill,
+        ],
+        seconds(1),
+      ] as const,
+  ),
+  // With healing, a restarted standby takes over, while it is starting and while it is resyncing.
+  [
+    HEALING,
+    [
+      [50_000, crash('mysqlA')],
+      [60_000, crash('mysqlB')],
+      [70_000, restore('mysqlB')],
+      [71_000, countQuery(108)],
+      [80_000, crash('mysqlB')],
+      [90_000, restore('mysqlB')],
+      [600_000, crash('mysqlB')],
+      [610_000, restore('mysqlB')],
+    ],
+    seconds(1),
+  ],
+  [
+    HEALING,
+    [
+      [50_000, crash('mysqlA')],
+      [55_000, crash('ebsA')],
+      [60_000, restore('mysqlA')],
+      [170_000, crash('mysqlB')],
+      [180_000, restore('mysqlB')],
+      [300_000, crash('mysqlA')],
+    ],
+    seconds(1),
   ],
   [{ source: 'records', cachePages: 16 }, [], seconds(1)],
   // A statement times out because a volume never acknowledges its write.

@@ -41,6 +41,8 @@ export interface MysqlClient {
   readonly inTransaction: boolean;
   /** When the statement that is being retried was first refused, or null if there is none. */
   readonly refusedUs: Micros | null;
+  /** The number of connections that a console session has abandoned after a timeout. */
+  readonly connection: number;
 }
 
 /** The delay between attempts to reach an open instance. */
@@ -61,6 +63,7 @@ export const createMysqlClient = (id: ActorId, session: SessionId): MysqlClient 
   batchCount: 0,
   inTransaction: false,
   refusedUs: null,
+  connection: 0,
 });
 
 /** Queues statements without sending them. */
@@ -85,12 +88,12 @@ const onSubmit: typeof enqueue = (client, delivery) => {
 
 function sendNextStatement(client: MysqlClient): RuleResult<MysqlClient> {
   const [current = null, ...queue] = client.queue;
-  const { session } = client;
+  const { session, connection } = client;
   const endpoint = current?.onReplica ? REPLICA_IDS.instance : client.endpoint;
   const updated: MysqlClient = { ...client, current, queue };
   if (current === null) return [updated, [disarm('patience')]];
   const { statement, text } = current;
-  const query: QueryMessage = { type: 'QUERY', session, statement, text };
+  const query: QueryMessage = { type: 'QUERY', session, statement, text, connection };
   return [updated, [send(endpoint, query), arm('patience', REPLY_TIMEOUT_US, signal('TIMEOUT'))]];
 }
 
@@ -180,6 +183,7 @@ function onTimeout(client: MysqlClient): RuleResult<MysqlClient> {
     queue: rest,
     inTransaction: false,
     refusedUs: null,
+    connection: client.isApplication ? 0 : client.connection + 1,
   });
 }
 
@@ -200,6 +204,9 @@ export const clientMachine = setup({
   types: {} as { context: MysqlClient; events: ClientEvent; input: MysqlClient },
   actions: protocolActions,
   guards: {
+    // It answers a statement that timed out, and would seem to confirm the current one.
+    isLateReply: ({ context: { connection }, event }) =>
+      event.type === 'REPLY' && (event.message.connection ?? connection) !== connection,
     shouldRetry: ({ context, event }) => event.type === 'REPLY' && shouldRetry(context, event),
     shouldRedirect: ({ context, event }) =>
       event.type === 'REPLY' &&
@@ -220,6 +227,7 @@ export const clientMachine = setup({
       on: {
         SUBMIT: { actions: ruleAction(onSubmit) },
         REPLY: [
+          { guard: 'isLateReply' },
           { guard: 'shouldRetry', target: 'looking', actions: ruleAction(retryOnPeer) },
           { guard: 'shouldRedirect', target: 'looking', actions: ruleAction(onReply) },
           { guard: 'hasMoreStatements', actions: ruleAction(onReply) },

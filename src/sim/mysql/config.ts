@@ -47,6 +47,10 @@ export interface BaselineConfig {
    * standby.
    */
   readonly standbyTimeoutUs: Micros;
+  /** Null if failed machines are never replaced. */
+  readonly healing: MysqlHealing | null;
+  /** The time from a restart until the instance asks for its role. */
+  readonly bootUs: Micros;
   readonly workload: WorkloadConfig;
   readonly volume: VolumeSpec;
   /** How SQL values are compared. It matches the Aurora cluster's setting. */
@@ -62,6 +66,14 @@ export interface BaselineConfig {
   readonly keepsBinlog?: boolean;
 }
 
+/** How long RDS takes to replace a failed machine (see `monitor/healing.ts`). */
+export interface MysqlHealing {
+  /** How long a disk must be down before the copy to its replacement starts. */
+  readonly diskTimeoutUs: Micros;
+  readonly diskCopyUs: Micros;
+  readonly hostUs: Micros;
+}
+
 /** Defaults for parameters that the papers and product manuals do not specify (protocol choice). */
 export const BASELINE_DEFAULTS = {
   // The paper's comparison used volumes with 30,000 provisioned IOPS (SIGMOD'17 §6.1).
@@ -72,6 +84,8 @@ export const BASELINE_DEFAULTS = {
   flushBatchPages: 32,
   failoverTimeoutUs: 30_000_000,
   standbyTimeoutUs: 5_000_000,
+  healing: null,
+  bootUs: 0,
 } as const satisfies Partial<BaselineConfig>;
 
 /**

@@ -56,7 +56,7 @@ export interface VolumeReadRequest {
 }
 export type VolumeReadTarget =
   | { readonly kind: 'page'; readonly page: PageNo }
-  | { readonly kind: 'log' }
+  | { readonly kind: 'log'; readonly nextIo: number }
   | { readonly kind: 'all' };
 export interface PageReadReply {
   readonly type: 'PAGE_READ';
@@ -87,9 +87,26 @@ export interface RoleReply {
   readonly type: 'ROLE';
   readonly role: 'active' | 'standby';
 }
+/** Orders the standby to take over from the primary of `term`. */
+export interface TakeOverMessage {
+  readonly type: 'TAKE_OVER';
+  readonly term: number;
+}
+/** The monitor's refusal of a claim to be the primary, with the real primary's term. */
+export interface DemoteMessage {
+  readonly type: 'DEMOTE';
+  readonly term: number;
+}
+/** A step of a resync. Messages can overtake each other, so one of an earlier round is ignored. */
+export interface ResyncStep<Type extends string> {
+  readonly type: Type;
+  readonly round: number;
+}
+export interface PrepareMessage extends ResyncStep<'PREPARE'> {
+  readonly term: number;
+}
 /** A full copy of the active instance's volume, sent to resync the standby. */
-export interface ResyncMessage {
-  readonly type: 'SYNC';
+export interface ResyncMessage extends ResyncStep<'SYNC'> {
   readonly store: VolumeContents;
 }
 
@@ -130,6 +147,8 @@ export interface QueryMessage {
   readonly session: SessionId;
   readonly statement: Statement;
   readonly text: string;
+  /** The number of connections that the client has abandoned. The reply repeats it. */
+  readonly connection: number;
 }
 export interface QueryReply {
   readonly type: 'REPLY';
@@ -140,6 +159,7 @@ export interface QueryReply {
   readonly elsewhere: boolean;
   /** True if the statement never started, so that it is safe to send again. */
   readonly refused?: true;
+  readonly connection?: number;
 }
 export interface SubmitStatementsMessage {
   readonly type: 'SUBMIT';

@@ -6,6 +6,7 @@ import { LATENCY_TABLES, type LatencyTableName } from '../engine/random/latency-
 import { sampleDurationUs } from '../engine/random/quantiles.ts';
 import type { Micros } from '../engine/time.ts';
 import type { BaselineConfig } from './config.ts';
+import type { MonitorState } from './monitor-reports.ts';
 import { type ActorLocation, locateActor } from './topology.ts';
 
 /** The parts of a run that never change: the configuration and the initial volume contents. */
@@ -19,6 +20,7 @@ export interface BaselineNetwork {
   readonly setup: BaselineSetup;
   readonly slowActors: readonly ActorId[];
   readonly downActors: readonly ActorId[];
+  readonly monitor: MonitorState;
 }
 
 /** The factor applied to every latency of a slowed instance or volume. */

@@ -88,6 +88,7 @@ export type BaselineNote =
       readonly waiting: number;
     }
   // Faults
+  | { readonly type: 'replaced'; readonly machine: ActorId }
   | { readonly type: 'zone'; readonly az: Zone | 'C'; readonly state: 'down' | 'restored' }
   | {
       readonly type: 'recovered';

@@ -22,6 +22,8 @@ export const openInstances = (world: BaselineKernel): readonly (readonly [Zone, 
       : [];
   });
 
+const isOff = (state: unknown): boolean => state === 'down' || state === 'booting';
+
 /**
  * A write needs an open instance, its volume and that volume's mirror. While the standby is in sync,
  * it also needs the standby instance and both of its volumes.
@@ -34,7 +36,7 @@ export function buildBaselineView(world: BaselineKernel): BaselineView {
     return { isStopped: hasStarted, isReadable: !hasStarted };
   }
   const [zone, { standby }] = active;
-  const isDown = (id: ActorId): boolean => world.actor(id)?.snapshot.value === 'down';
+  const isDown = (id: ActorId): boolean => isOff(world.actor(id)?.snapshot.value);
   const neededZones = standby === 'in sync' ? ZONES : [zone];
   return {
     isStopped: neededZones.some((each) => actorsInZone(each).some(isDown)),
@@ -46,6 +48,7 @@ export function buildBaselineView(world: BaselineKernel): BaselineView {
 const VIEW_CHANGES: readonly BaselineEvent['envelope']['type'][] = [
   'CRASH',
   'RESTORE',
+  'BOOTED',
   'OPEN',
   'STEP_DOWN',
   'GIVE_UP',

@@ -1,4 +1,4 @@
-import { toMysqlConfig } from '../../../scenario/comparison/counterpart.ts';
+import { toLabMysqlConfig } from '../../../scenario/comparison/counterpart.ts';
 import { mysqlInterventions } from '../../../scenario/comparison/mirrored.ts';
 import { LIGHT_WORKLOAD } from '../../../scenario/demonstrations/base-config.ts';
 import { createWorld } from '../../../scenario/open.ts';
@@ -123,7 +123,7 @@ export function measureMysqlRecovery(crash: CrashSetup): RecoveryMeasurement {
   const run = createCrashRun(crash);
   const untilUs = crashTimeUs(crash) + RECOVERY_TIMEOUT_US;
   const model = createBaselineModel({
-    ...toMysqlConfig(run.scenario.config),
+    ...toLabMysqlConfig(run.scenario.config),
     logCapacity: 100 * crash.transactions,
     flushEveryUs: untilUs,
   });

@@ -1,4 +1,4 @@
-import { toMysqlConfig } from '../../../scenario/comparison/counterpart.ts';
+import { toLabMysqlConfig } from '../../../scenario/comparison/counterpart.ts';
 import { mysqlInterventions } from '../../../scenario/comparison/mirrored.ts';
 import type { Run } from '../../../scenario/run.ts';
 import { Kernel } from '../../../sim/engine/kernel/kernel.ts';
@@ -13,7 +13,7 @@ import { type CommitLatency, commitDeadlineUs, type RunOutcome, UptimeTracker } 
  * commit is ever lost.
  */
 export function measureMysqlOutcome(run: Run, untilUs: Micros): RunOutcome {
-  const model = createBaselineModel(toMysqlConfig(run.scenario.config));
+  const model = createBaselineModel(toLabMysqlConfig(run.scenario.config));
   const world: BaselineKernel = new Kernel(model, run.seed, mysqlInterventions(run));
   const commits: CommitLatency[] = [];
   const writable = new UptimeTracker(untilUs);

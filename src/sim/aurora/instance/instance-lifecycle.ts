@@ -42,7 +42,7 @@ const REPLICA_UNAVAILABLE_ERROR =
   'This replica is unavailable. Read from another instance, or try again later.';
 
 /** The time from power-on until the instance registers with the control plane (protocol choice). */
-const BOOT_US = 100_000;
+export const BOOT_US = 100_000;
 /** The interval at which an unanswered registration is resent. */
 const REGISTER_RETRY_US = 500_000;
 

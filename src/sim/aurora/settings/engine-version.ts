@@ -203,6 +203,8 @@ const RULE_INTRODUCED_IN = {
   'reads follow the open replicas': 12,
   /** Only the lowest-numbered open replica evicts pages after `replicaEvictsAfterUs`. */
   'one replica evicts on a timer': 12,
+  /** RDS replaces MySQL's failed disks and hosts, and its instances boot as long as Aurora's. */
+  'MySQL heals': 12,
 } as const satisfies Readonly<Record<string, EngineVersion>>;
 
 /** True if the engine version includes the given behavior change. */

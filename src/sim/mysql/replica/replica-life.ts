@@ -6,7 +6,7 @@ import { arm, type Delivery, type Effect, type RuleResult } from '../../engine/e
 import { type Signal, signal } from '../../engine/signal.ts';
 import type { AppliersMessage, LaunchReplicaMessage, QueryMessage } from '../messages.ts';
 import { noteEffect, type ReplicaState } from '../notes.ts';
-import { sendError } from '../reply.ts';
+import { sendRejection } from '../reply.ts';
 import type { MysqlInstance } from '../server/mysql.ts';
 import { crashInstance, finishRecovery, startRecovery } from '../server/mysql-recovery.ts';
 import { resumeStatement, startStatement } from '../server/mysql-sessions.ts';
@@ -31,8 +31,10 @@ export const launch = (
   startMachine(message.launchUs),
 ];
 
-export const restart = (replica: MysqlReplica): Result => [replica, startMachine(BOOT_US)];
-const BOOT_US = 100_000;
+export const restart = (replica: MysqlReplica): Result => [
+  replica,
+  startMachine(replica.config.bootUs),
+];
 
 export function startCopy(replica: MysqlReplica, delivery: Delivery): Result {
   const [next, effects] = continueCopy(replica, delivery);
@@ -76,7 +78,7 @@ export const setAppliers = (
 /** Its client must not try the other instances instead, because it asked for the replica. */
 export const refuseQuery = (replica: MysqlReplica, { message }: Delivery<QueryMessage>): Result => [
   replica,
-  [sendError(message.session, 'Cannot connect: the replica is down or not ready yet.')],
+  [sendRejection(message, 'Cannot connect: the replica is down or not ready yet.')],
 ];
 
 const changesData = (statement: Statement): boolean =>
@@ -89,7 +91,7 @@ export const answerQuery = (
   delivery: Delivery<QueryMessage>,
 ): RuleResult<MysqlInstance> =>
   changesData(delivery.message.statement)
-    ? [replica, [sendError(delivery.message.session, 'The replica is read-only.')]]
+    ? [replica, [sendRejection(delivery.message, 'The replica is read-only.')]]
     : startStatement(replica, delivery);
 
 /** An applier's commit record names its entry, so the position and the data survive a crash together. */

@@ -8,9 +8,10 @@ import { cloneInstance, type MysqlInstance } from '../server/mysql.ts';
 import { isApplierSession, onApplierReply, runAppliers } from './appliers.ts';
 import type { MysqlReplica, Replication } from './replica.ts';
 
-/** The server's notes would count in the primary's statistics, and the replica has no peer. */
+/** The server's notes would count in the primary's statistics, and the replica has no peer to report on. */
 function isOnlyForPrimary({ setup }: MysqlInstance, effect: Effect): boolean {
   if (effect.kind === 'note') return !(effect.note as BaselineNote).type.startsWith('replica-');
+  if (effect.kind === 'affect') return true;
   if (effect.kind === 'arm') return effect.message.type === 'BEAT';
   return effect.kind === 'send' && effect.to === setup.peer;
 }

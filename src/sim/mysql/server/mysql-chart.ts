@@ -5,33 +5,46 @@ import { type Delivery, disarm, type RuleResult } from '../../engine/effect.ts';
 import type { Signal, SignalDelivery } from '../../engine/signal.ts';
 import type {
   BinlogRequest,
+  DemoteMessage,
   FullReadReply,
   LogReadReply,
   PageReadReply,
+  PrepareMessage,
   QueryMessage,
   RawWriteMessage,
   ResyncMessage,
+  ResyncStep,
   RoleReply,
   RoleRequest,
   StandbyWriteAck,
   StandbyWriteRequest,
+  TakeOverMessage,
   WriteBlockAck,
 } from '../messages.ts';
+import type { StillDownTimer } from '../monitor-timer.ts';
 import type { MysqlInstance } from './mysql.ts';
 import { onBinlogRequest, onSnapshotRequest } from './mysql-binlog.ts';
-import { requestStepDown, stepDown, takeOver } from './mysql-handover.ts';
+import {
+  abandonRecovery,
+  acceptDemotion,
+  boot,
+  claimPrimaryRole,
+  onHostStillDown,
+  onKilled,
+  promoteStandby,
+  requestStepDown,
+  stepDown,
+  takeOver,
+} from './mysql-handover.ts';
 import { onPageRead } from './mysql-reads.ts';
 import {
-  crashInstance,
   finishRecovery,
   onLogRead,
   onRecoveryWriteAck,
   onReplayPageRead,
-  promoteStandby,
   rejectQuery,
   replayRedoBatch,
   retryRecoveryIo,
-  startRecovery,
 } from './mysql-recovery.ts';
 import {
   commitRawRecord,
@@ -63,15 +76,6 @@ import {
   onStandbyWriteAck,
 } from './mysql-writes.ts';
 
-/** Starts recovery as the active instance, because the peer was not promoted during the outage. */
-const resumeAsActive = (
-  mysql: MysqlInstance,
-  delivery: Delivery<RoleReply>,
-): RuleResult<MysqlInstance> => {
-  const [next, effects] = startRecovery(mysql, delivery);
-  return [next, [disarm('hello'), ...effects]];
-};
-
 /** Takes the standby role because the peer is active. The peer then starts the resync. */
 const becomeStandby = (mysql: MysqlInstance): RuleResult<MysqlInstance> => [
   { ...mysql, role: 'standby' },
@@ -93,6 +97,13 @@ type MysqlEvent =
   | Delivery<RoleReply>
   | Delivery<ResyncMessage>
   | Delivery<Omit<ResyncMessage, 'type'> & Signal<'COPIED'>>
+  | Delivery<PrepareMessage>
+  | Delivery<ResyncStep<'READY'>>
+  | Delivery<ResyncStep<'SYNCED'>>
+  | Delivery<ResyncStep<'IN_SYNC'>>
+  | Delivery<TakeOverMessage>
+  | Delivery<DemoteMessage>
+  | Delivery<StillDownTimer>
   | SignalDelivery<
       | 'SEND_SNAPSHOT'
       | 'FLUSH'
@@ -103,12 +114,8 @@ type MysqlEvent =
       | 'SILENCE'
       | 'STORAGE_FAILED'
       | 'STEP_DOWN'
-      | 'TAKE_OVER'
+      | 'BOOTED'
       | 'SAY_HELLO'
-      | 'PREPARE'
-      | 'READY'
-      | 'SYNCED'
-      | 'IN_SYNC'
       | 'REPLAY'
       | 'OPEN'
       | 'VOLUME_UP'
@@ -122,6 +129,13 @@ const chart = setup({
   guards: {
     isActiveWithoutSyncedStandby: ({ context }) =>
       context.role === 'active' && context.standby !== 'in sync',
+    takesTimeToBoot: ({ context }) => context.config.bootUs > 0,
+    isNewRound: ({ context, event: { message } }) =>
+      'round' in message && message.round > context.resyncRound,
+    isCurrentRound: ({ context, event: { message } }) =>
+      'round' in message && message.round === context.resyncRound,
+    isCurrentOrder: ({ context, event }) =>
+      event.type === 'TAKE_OVER' && event.message.term >= context.term,
     hasSyncedStandby: ({ context }) => context.standby === 'in sync',
     isActive: ({ event }) => event.type === 'ROLE' && event.message.role === 'active',
     isUnconfirmedWrite: ({ context, event }) =>
@@ -129,17 +143,37 @@ const chart = setup({
   },
 });
 
+const onPrepare = {
+  guard: 'isNewRound',
+  target: 'resyncing',
+  actions: ruleAction(prepareForResync),
+} as const;
+const onTakeOver = {
+  guard: 'isCurrentOrder',
+  target: 'recovering',
+  actions: ruleAction(takeOver),
+} as const;
+const onStarted = [
+  {
+    guard: 'isActiveWithoutSyncedStandby',
+    target: 'recovering',
+    actions: ruleAction(claimPrimaryRole),
+  },
+  { target: 'starting', actions: ruleAction(requestRole) },
+] as const;
+
 const startingState = chart.createStateConfig({
   on: {
     QUERY: { actions: ruleAction(rejectQuery) },
     SAY_HELLO: { actions: ruleAction(requestRole) },
     HELLO: { actions: ruleAction(replyToRoleRequest) },
     ROLE: [
-      { guard: 'isActive', target: 'recovering', actions: ruleAction(resumeAsActive) },
+      { guard: 'isActive', target: 'recovering', actions: ruleAction(claimPrimaryRole) },
       { target: 'resyncing', actions: ruleAction(becomeStandby) },
     ],
-    PREPARE: { target: 'resyncing', actions: ruleAction(prepareForResync) },
-    CRASH: { target: 'down', actions: ruleAction(crashInstance) },
+    PREPARE: onPrepare,
+    TAKE_OVER: onTakeOver,
+    CRASH: { target: 'down', actions: ruleAction(onKilled) },
   },
 });
 
@@ -147,20 +181,47 @@ const startingState = chart.createStateConfig({
 const downState = chart.createStateConfig({
   on: {
     QUERY: { actions: ruleAction(rejectQuery) },
+    STILL_DOWN: { actions: ruleAction(onHostStillDown) },
+    // A kill in the same microsecond as a claim can come before the monitor's answer.
+    DEMOTE: { actions: ruleAction(acceptDemotion) },
     RESTORE: [
-      {
-        guard: 'isActiveWithoutSyncedStandby',
-        target: 'recovering',
-        actions: ruleAction(startRecovery),
-      },
-      { target: 'starting', actions: ruleAction(requestRole) },
+      { guard: 'takesTimeToBoot', target: 'booting', actions: ruleAction(boot) },
+      ...onStarted,
     ],
+  },
+});
+
+const resyncingState = chart.createStateConfig({
+  on: {
+    QUERY: { actions: ruleAction(rejectQuery) },
+    PREPARE: { guard: 'isNewRound', actions: ruleAction(prepareForResync) },
+    STAGE: { actions: ruleAction(onStandbyWriteRequest) },
+    WRITTEN: { actions: ruleAction(ackStandbyWrite) },
+    SYNC: { guard: 'isCurrentRound', actions: ruleAction(receiveResyncCopy) },
+    COPIED: { actions: ruleAction(writeResyncCopy) },
+    HELLO: { actions: ruleAction(replyToRoleRequest) },
+    VOLUME_UP: { actions: ruleAction(resendPendingIo) },
+    TAKE_OVER: onTakeOver,
+    IN_SYNC: {
+      guard: 'isCurrentRound',
+      target: 'standing by',
+      actions: ruleAction(resetFailoverTimer),
+    },
+    CRASH: { target: 'down', actions: ruleAction(onKilled) },
+  },
+});
+
+const bootingState = chart.createStateConfig({
+  on: {
+    QUERY: { actions: ruleAction(rejectQuery) },
+    BOOTED: onStarted,
+    CRASH: { target: 'down', actions: ruleAction(onKilled) },
   },
 });
 
 /**
  * Creates an instance's state machine. An active instance is open or recovering, and a standby is
- * standing by or resyncing. Either can be down, or starting (asking its peer which role to take).
+ * standing by or resyncing. Either can be down, booting, or starting (asking for its role).
  */
 const createInstanceMachine = (initial: 'open' | 'standing by') =>
   chart.createMachine({
@@ -186,16 +247,16 @@ const createInstanceMachine = (initial: 'open' | 'standing by') =>
           GIVE_UP: { actions: ruleAction(onStandbyTimeout) },
           BEAT: { actions: ruleAction(onHeartbeatDue) },
           HELLO: { actions: ruleAction(readmitStandby) },
-          READY: { actions: ruleAction(startResync) },
+          READY: { guard: 'isCurrentRound', actions: ruleAction(startResync) },
           ALL_READ: { actions: ruleAction(sendResyncCopy) },
-          SYNCED: { actions: ruleAction(markStandbyInSync) },
+          SYNCED: { guard: 'isCurrentRound', actions: ruleAction(markStandbyInSync) },
           STEP_DOWN: {
             guard: 'hasSyncedStandby',
             target: 'starting',
             actions: ruleAction(stepDown),
           },
           VOLUME_UP: { actions: ruleAction(resendPendingIo) },
-          CRASH: { target: 'down', actions: ruleAction(crashInstance) },
+          CRASH: { target: 'down', actions: ruleAction(onKilled) },
         },
       },
       recovering: {
@@ -209,8 +270,9 @@ const createInstanceMachine = (initial: 'open' | 'standing by') =>
           BEAT: { actions: ruleAction(onHeartbeatDue) },
           HELLO: { actions: ruleAction(replyToRoleRequest) },
           VOLUME_UP: { actions: ruleAction(retryRecoveryIo) },
+          DEMOTE: { target: 'starting', actions: ruleAction(abandonRecovery) },
           STEP_DOWN: { target: 'starting', actions: ruleAction(stepDown) },
-          CRASH: { target: 'down', actions: ruleAction(crashInstance) },
+          CRASH: { target: 'down', actions: ruleAction(onKilled) },
         },
       },
       'standing by': {
@@ -223,26 +285,14 @@ const createInstanceMachine = (initial: 'open' | 'standing by') =>
           VOLUME_UP: { actions: ruleAction(resendPendingIo) },
           SILENCE: { target: 'recovering', actions: ruleAction(promoteStandby) },
           STORAGE_FAILED: { actions: ruleAction(requestStepDown) },
-          TAKE_OVER: { target: 'recovering', actions: ruleAction(takeOver) },
-          PREPARE: { target: 'resyncing', actions: ruleAction(prepareForResync) },
-          CRASH: { target: 'down', actions: ruleAction(crashInstance) },
+          TAKE_OVER: onTakeOver,
+          PREPARE: onPrepare,
+          CRASH: { target: 'down', actions: ruleAction(onKilled) },
         },
       },
-      resyncing: {
-        on: {
-          QUERY: { actions: ruleAction(rejectQuery) },
-          PREPARE: { actions: ruleAction(prepareForResync) },
-          STAGE: { actions: ruleAction(onStandbyWriteRequest) },
-          WRITTEN: { actions: ruleAction(ackStandbyWrite) },
-          SYNC: { actions: ruleAction(receiveResyncCopy) },
-          COPIED: { actions: ruleAction(writeResyncCopy) },
-          HELLO: { actions: ruleAction(replyToRoleRequest) },
-          VOLUME_UP: { actions: ruleAction(resendPendingIo) },
-          IN_SYNC: { target: 'standing by', actions: ruleAction(resetFailoverTimer) },
-          CRASH: { target: 'down', actions: ruleAction(crashInstance) },
-        },
-      },
+      resyncing: resyncingState,
       starting: startingState,
+      booting: bootingState,
       down: downState,
     },
   });

@@ -1,26 +1,82 @@
-/** The instances' steps in a failover after a storage failure (see `storage-monitor.ts`). */
+/** How an instance stops, starts and changes its role (see `monitor/monitor.ts`). */
 import type { EndpointMessage } from '../../aurora/messages/recovery-messages.ts';
-import { type Delivery, disarm, type RuleResult, send } from '../../engine/effect.ts';
+import { arm, type Delivery, disarm, type RuleResult, send } from '../../engine/effect.ts';
 import { signal } from '../../engine/signal.ts';
+import type { DemoteMessage, TakeOverMessage } from '../messages.ts';
+import { reportToMonitor } from '../monitor-reports.ts';
+import {
+  MONITOR_TIMER,
+  reportStillDown,
+  type StillDownTimer,
+  watchDeadMachine,
+} from '../monitor-timer.ts';
 import { LOAD_GENERATOR_ID } from '../topology.ts';
 import type { MysqlInstance } from './mysql.ts';
-import { crashInstance, promoteStandby } from './mysql-recovery.ts';
-import { scheduleRoleRequest } from './mysql-standby.ts';
+import { crashInstance, startRecovery } from './mysql-recovery.ts';
+import { requestRole, scheduleRoleRequest } from './mysql-standby.ts';
 
-export const requestStepDown = (mysql: MysqlInstance): RuleResult<MysqlInstance> => [
+type Result = RuleResult<MysqlInstance>;
+
+function stopServing(mysql: MysqlInstance): Result {
+  const [next, effects] = crashInstance(mysql);
+  return [next, [...effects, reportToMonitor({ type: 'RELEASE', id: mysql.setup.id })]];
+}
+
+export function onKilled(mysql: MysqlInstance, { atUs }: Delivery): Result {
+  const { healing, failoverTimeoutUs } = mysql.config;
+  const [next, effects] = stopServing(mysql);
+  return [next, healing ? [...effects, watchDeadMachine(atUs, failoverTimeoutUs)] : effects];
+}
+
+export const onHostStillDown = (mysql: MysqlInstance, timer: Delivery<StillDownTimer>): Result => [
+  mysql,
+  reportStillDown(mysql.setup.id, timer),
+];
+
+export const boot = (mysql: MysqlInstance): Result => [
+  mysql,
+  [disarm(MONITOR_TIMER), arm('boot', mysql.config.bootUs, signal('BOOTED'))],
+];
+
+/** Starts recovery as the primary. The monitor refuses the claim if the peer has that role. */
+export function claimPrimaryRole(mysql: MysqlInstance, delivery: Delivery): Result {
+  const { setup, term } = mysql;
+  const [next, effects] = startRecovery({ ...mysql, role: 'active' }, delivery);
+  const claim = reportToMonitor({ type: 'CLAIM', id: setup.id, term });
+  return [next, [disarm('hello'), ...effects, claim]];
+}
+
+/** Promotes the standby. It takes a new term, and runs crash recovery on its own volume. */
+export const promoteStandby = (mysql: MysqlInstance, delivery: Delivery): Result =>
+  claimPrimaryRole({ ...mysql, term: mysql.term + 1, pendingWrites: null }, delivery);
+
+export const acceptDemotion = (
+  mysql: MysqlInstance,
+  { message }: Delivery<DemoteMessage>,
+): Result => [{ ...mysql, role: 'standby', term: message.term }, []];
+
+export function abandonRecovery(mysql: MysqlInstance, delivery: Delivery<DemoteMessage>): Result {
+  const [stopped, effects] = crashInstance(mysql);
+  const [demoted] = acceptDemotion(stopped, delivery);
+  const [next, hello] = requestRole(demoted);
+  return [next, [...effects, ...hello]];
+}
+
+export const requestStepDown = (mysql: MysqlInstance): Result => [
   mysql,
   [send(mysql.setup.peer, signal('STEP_DOWN'))],
 ];
 
 /** Restarts the primary. It later asks for its role, in case the standby has failed meanwhile. */
-export function stepDown(mysql: MysqlInstance): RuleResult<MysqlInstance> {
-  const [next, effects] = crashInstance(mysql);
-  return [next, [...effects, send(mysql.setup.peer, signal('TAKE_OVER')), scheduleRoleRequest()]];
+export function stepDown(mysql: MysqlInstance): Result {
+  const [next, effects] = stopServing(mysql);
+  const takeOver: TakeOverMessage = { type: 'TAKE_OVER', term: mysql.term };
+  return [next, [...effects, send(mysql.setup.peer, takeOver), scheduleRoleRequest()]];
 }
 
 /** Promotes the standby, and redirects raw records, which have no client to find the new primary. */
-export function takeOver(mysql: MysqlInstance, delivery: Delivery): RuleResult<MysqlInstance> {
-  const [next, effects] = promoteStandby(mysql, delivery);
+export function takeOver(mysql: MysqlInstance, delivery: Delivery<TakeOverMessage>): Result {
+  const [next, effects] = promoteStandby({ ...mysql, term: delivery.message.term }, delivery);
   const endpoint: EndpointMessage = { type: 'ENDPOINT', writer: mysql.setup.id, epoch: next.term };
   return [next, [disarm('watch'), ...effects, send(LOAD_GENERATOR_ID, endpoint)]];
 }

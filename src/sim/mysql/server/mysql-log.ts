@@ -156,7 +156,7 @@ function finishGroupCommit(
     effects.push(
       noteEffect({ type: 'commit-returned', txn, lsn, session, waitedUs: atUs - sinceUs }),
     );
-    if (session !== null && result !== null) effects.push(sendResult(session, result));
+    if (session !== null && result !== null) effects.push(sendResult(mysql, session, result));
   }
   if (entries.length > 0) publishEntries(mysql, entries, atUs, effects);
   if (mysql.commits.length > 0) startGroupCommit(mysql, atUs, effects);

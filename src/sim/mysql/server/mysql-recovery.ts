@@ -26,15 +26,16 @@ import { REPLICA_IDS } from '../topology.ts';
 import {
   cloneInstance,
   createInstanceMemory,
+  isAwaitingReply,
   type MysqlInstance,
   type RecoveryState,
-  type WaitingCommit,
   withInstanceMemory,
 } from './mysql.ts';
 import { completePageWrite, writeFlushPages } from './mysql-flush.ts';
 import { completeLocalWrite, writeBlock } from './mysql-io.ts';
 import { requestVolumeRead } from './mysql-reads.ts';
 import { heartbeatEffects, resendPendingIo } from './mysql-standby.ts';
+import { restartResync } from './mysql-writes.ts';
 
 /**
  * The number of redo records replayed per batch. The pages that a batch needs are read in parallel.
@@ -50,15 +51,12 @@ const CONNECTION_LOST_MESSAGE =
  */
 export function crashInstance(mysql: MysqlInstance): RuleResult<MysqlInstance> {
   const effects: Effect[] = [disarm('*')];
-  const waiting = new Set([...mysql.commits, ...(mysql.group?.commits ?? [])].map(sessionOf));
-  forEachEntry(mysql.db.sessions, (session, { work }) => {
-    if (session > 0 && (work !== null || waiting.has(session)))
-      effects.push(sendError(session, CONNECTION_LOST_MESSAGE, true));
+  forEachEntry(mysql.db.sessions, (session) => {
+    if (session > 0 && isAwaitingReply(mysql, session))
+      effects.push(sendError(mysql, session, CONNECTION_LOST_MESSAGE, true));
   });
   return [withInstanceMemory(mysql, createInstanceMemory(emptyDatabase(mysql, 0), 0)), effects];
 }
-
-const sessionOf = ({ session }: WaitingCommit): WaitingCommit['session'] => session;
 
 const emptyDatabase = ({ config }: MysqlInstance, lsn: number, pages: readonly Page[] = []) =>
   openDatabase(databaseOptions(config), { nextTxn: lsn + 1, vdl: lsn, pages });
@@ -86,23 +84,11 @@ export function startRecovery(mysql: MysqlInstance, { atUs }: Delivery): RuleRes
     pages: null,
     pendingPages: [],
   };
-  return [next, [requestVolumeRead(mysql, { kind: 'log' }), ...heartbeatEffects(mysql)]];
+  return [next, [requestLog(mysql), ...heartbeatEffects(mysql)]];
 }
 
-/**
- * Promotes the standby after the failover timeout expires. It takes a new term and runs crash
- * recovery on its own volume.
- */
-export function promoteStandby(
-  mysql: MysqlInstance,
-  delivery: Delivery,
-): RuleResult<MysqlInstance> {
-  const next = cloneInstance(mysql);
-  next.role = 'active';
-  next.term = mysql.term + 1;
-  next.pendingWrites = null;
-  return startRecovery(next, delivery);
-}
+const requestLog = (mysql: MysqlInstance): Effect =>
+  requestVolumeRead(mysql, { kind: 'log', nextIo: mysql.nextIo });
 
 /** Stores the redo log that was read from the volume and starts replaying it in batches. */
 export function onLogRead(
@@ -274,8 +260,8 @@ export function finishRecovery(
       cutOff: reopened.sessions.length,
       tookUs: atUs - recovery.startedUs,
     }),
-    send(setup.peer, signal('PREPARE')),
   );
+  restartResync(next, atUs, effects);
   return [next, effects];
 }
 
@@ -287,6 +273,6 @@ export function retryRecoveryIo(mysql: MysqlInstance): RuleResult<MysqlInstance>
   const reads = recovery.pendingPages.map((page) =>
     requestVolumeRead(mysql, { kind: 'page', page }),
   );
-  const log = recovery.checkpoint === 0 ? [requestVolumeRead(mysql, { kind: 'log' })] : [];
+  const log = recovery.checkpoint === 0 ? [requestLog(mysql)] : [];
   return [mysql, [...writes, ...reads, ...log]];
 }

@@ -10,7 +10,7 @@ import type { SessionId } from '../../database/ids.ts';
 import { peekPage } from '../../database/pages/page-cache.ts';
 import { oldestReadPoint, purgeStep } from '../../database/purge.ts';
 import { type RunSessionTimer, scheduleSession } from '../../database/schedule-session.ts';
-import { get } from '../../database/sorted-map.ts';
+import { get, put } from '../../database/sorted-map.ts';
 import type { StatementProgress } from '../../database/transactions/mini-transaction.ts';
 import { RAW_RECORDS_PAGE } from '../../database/workload.ts';
 import { arm, type Delivery, type Effect, type RuleResult } from '../../engine/effect.ts';
@@ -19,8 +19,8 @@ import { signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { QueryMessage, RawWriteMessage } from '../messages.ts';
 import { noteEffect } from '../notes.ts';
-import { sendError, sendResult } from '../reply.ts';
-import { cloneInstance, type MysqlInstance } from './mysql.ts';
+import { connectionOf, sendError, sendRefusal, sendResult } from '../reply.ts';
+import { cloneInstance, isAwaitingReply, type MysqlInstance } from './mysql.ts';
 import { trackChanges } from './mysql-binlog.ts';
 import { scheduleFlush } from './mysql-flush.ts';
 import { appendToLogBuffer, enqueueCommit, hasLogSpace } from './mysql-log.ts';
@@ -39,15 +39,36 @@ export function startStatement(
   mysql: MysqlInstance,
   { message, atUs }: Delivery<QueryMessage>,
 ): RuleResult<MysqlInstance> {
-  const { session, statement, text } = message;
+  const { session, statement, text, connection } = message;
   const { id } = mysql.setup;
   const firstDatabase = mysql.config.volume.databases[0]?.name;
+  const isNewConnection = connection !== connectionOf(mysql, session);
+  if (isNewConnection && (isAwaitingReply(mysql, session) || get(mysql.db.sessions, session)?.txn))
+    return closeAbandonedConnection(mysql, session, atUs);
   if (hasActiveStatement(mysql.db, session)) return [mysql, []];
   const hasSession = get(mysql.db.sessions, session) !== undefined;
   const db = hasSession ? mysql.db : openSession(mysql.db, session, firstDatabase);
   const effects: Effect[] = [noteEffect({ type: 'statement', instance: id, session, text })];
   const next = cloneInstance(mysql);
+  if (isNewConnection) next.connections = put(mysql.connections, session, connection);
   next.db = submitStatement(db, session, statement);
+  stepStatement(next, session, atUs, effects);
+  return [next, effects];
+}
+
+/**
+ * Refuses a session's new connection until the old one's statement has ended, and its transaction
+ * has been rolled back. Otherwise the new statement would become part of that transaction.
+ */
+function closeAbandonedConnection(
+  mysql: MysqlInstance,
+  session: SessionId,
+  atUs: Micros,
+): RuleResult<MysqlInstance> {
+  const effects: Effect[] = [sendRefusal(session)];
+  if (isAwaitingReply(mysql, session)) return [mysql, effects];
+  const next = cloneInstance(mysql);
+  next.db = submitStatement(mysql.db, session, { kind: 'rollback' });
   stepStatement(next, session, atUs, effects);
   return [next, effects];
 }
@@ -101,7 +122,7 @@ function stepStatement(
       finishStatement(mysql, session, step, atUs, effects);
       break;
     case 'failed':
-      effects.push(sendError(session, step.problem));
+      effects.push(sendError(mysql, session, step.problem));
   }
   wakeSessions(mysql, effects);
 }
@@ -144,7 +165,7 @@ function finishStatement(
   effects: Effect[],
 ): void {
   if (commit === null) {
-    effects.push(sendResult(session, result));
+    effects.push(sendResult(mysql, session, result));
     // The statement may have closed a read view, which allows more undo to be purged.
     if (mysql.db.undoOverflow > 0) schedulePurge(mysql, effects);
     return;

@@ -12,17 +12,20 @@ import { type Signal, signal } from '../../engine/signal.ts';
 import { storedPageCount } from '../blocks.ts';
 import type {
   FullReadReply,
+  PrepareMessage,
   ResyncMessage,
+  ResyncStep,
   RoleReply,
   RoleRequest,
   StandbyWriteAck,
   StandbyWriteRequest,
   WriteBlockAck,
 } from '../messages.ts';
+import { reportToMonitor } from '../monitor-reports.ts';
 import { cloneInstance, type MysqlInstance, type PendingBlockWrite } from './mysql.ts';
 import { sendBlockToVolume, writeBlock } from './mysql-io.ts';
 import { requestVolumeRead } from './mysql-reads.ts';
-import { stopWaitingForStandby } from './mysql-writes.ts';
+import { restartResync, stopWaitingForStandby } from './mysql-writes.ts';
 
 /** The number of heartbeats sent per failover timeout. */
 const HEARTBEATS_PER_TIMEOUT = 10;
@@ -57,15 +60,16 @@ export function ackStandbyWrite(
   if (io === undefined) return [mysql, NO_EFFECTS];
   const next = cloneInstance(mysql);
   next.pendingWrites = remove(mysql.pendingWrites, io.id);
-  return [next, [send(mysql.setup.peer, standbyAckFor(io, message))]];
+  return [next, [send(mysql.setup.peer, standbyAckFor(io, message, mysql.resyncRound))]];
 }
 
 function standbyAckFor(
   { block, activeIoId, startedUs }: PendingBlockWrite,
   { persistedUs, mirroredUs }: WriteBlockAck,
-): StandbyWriteAck | Signal<'READY' | 'SYNCED'> {
-  if (block.kind === 'erase') return signal('READY');
-  if (block.kind === 'copy') return signal('SYNCED');
+  round: number,
+): StandbyWriteAck | ResyncStep<'READY' | 'SYNCED'> {
+  if (block.kind === 'erase') return { type: 'READY', round };
+  if (block.kind === 'copy') return { type: 'SYNCED', round };
   return { type: 'STAGED', io: activeIoId ?? 0, arrivedUs: startedUs, persistedUs, mirroredUs };
 }
 
@@ -100,7 +104,8 @@ export const heartbeatEffects = ({ setup, config }: MysqlInstance): readonly Eff
  */
 export function requestRole(mysql: MysqlInstance): RuleResult<MysqlInstance> {
   const hello: RoleRequest = { type: 'HELLO', role: mysql.role, term: mysql.term };
-  return [mysql, [send(mysql.setup.peer, hello), scheduleRoleRequest()]];
+  const wanted = reportToMonitor({ type: 'ROLE_WANTED', id: mysql.setup.id });
+  return [mysql, [send(mysql.setup.peer, hello), scheduleRoleRequest(), wanted]];
 }
 
 export const scheduleRoleRequest = (): Effect =>
@@ -131,19 +136,21 @@ export function readmitStandby(
 ): RuleResult<MysqlInstance> {
   const [, effects] = replyToRoleRequest(mysql, delivery);
   const next = cloneInstance(mysql);
-  const allEffects: Effect[] = [...effects, send(mysql.setup.peer, signal('PREPARE'))];
-  stopWaitingForStandby(next, 'lost', delivery.atUs, allEffects);
+  const allEffects: Effect[] = [...effects];
+  restartResync(next, delivery.atUs, allEffects);
   return [next, allEffects];
 }
 
 /** Prepares the standby for a resync by erasing its stale volume before any new blocks arrive. */
 export function prepareForResync(
   mysql: MysqlInstance,
-  { atUs }: Delivery<Signal<'PREPARE'>>,
+  { message, atUs }: Delivery<PrepareMessage>,
 ): RuleResult<MysqlInstance> {
   const effects: Effect[] = [disarm('*')];
   const next = cloneInstance(mysql);
   next.role = 'standby';
+  next.term = message.term;
+  next.resyncRound = message.round;
   next.pendingWrites = null;
   writeBlock(next, { kind: 'erase' }, atUs, effects, 0);
   return [next, effects];
@@ -155,12 +162,13 @@ export function prepareForResync(
  */
 export function startResync(
   mysql: MysqlInstance,
-  { atUs }: Delivery<Signal<'READY'>>,
+  { atUs }: Delivery<ResyncStep<'READY'>>,
 ): RuleResult<MysqlInstance> {
   const effects: Effect[] = [requestVolumeRead(mysql, { kind: 'all' })];
   const next = cloneInstance(mysql);
   stopWaitingForStandby(next, 'resyncing', atUs, effects);
   next.unconfirmed = [];
+  next.isReadingCopy = true;
   return [next, effects];
 }
 
@@ -169,8 +177,9 @@ export function sendResyncCopy(
   mysql: MysqlInstance,
   { message }: Delivery<FullReadReply>,
 ): RuleResult<MysqlInstance> {
-  const sync: ResyncMessage = { type: 'SYNC', store: message.store };
-  return [mysql, [send(mysql.setup.peer, sync)]];
+  if (!mysql.isReadingCopy) return [mysql, NO_EFFECTS];
+  const sync: ResyncMessage = { type: 'SYNC', round: mysql.resyncRound, store: message.store };
+  return [{ ...mysql, isReadingCopy: false }, [send(mysql.setup.peer, sync)]];
 }
 
 /**
@@ -208,9 +217,12 @@ export function markStandbyInSync(mysql: MysqlInstance): RuleResult<MysqlInstanc
   if (mysql.standby !== 'resyncing') return [mysql, NO_EFFECTS];
   const next = cloneInstance(mysql);
   next.standby = 'in sync';
-  const effects: Effect[] = [];
-  if (mysql.unconfirmed.length === 0) effects.push(send(mysql.setup.peer, signal('IN_SYNC')));
-  return [next, effects];
+  return [next, mysql.unconfirmed.length === 0 ? confirmInSync(mysql) : NO_EFFECTS];
+}
+
+function confirmInSync({ setup, resyncRound: round }: MysqlInstance): readonly Effect[] {
+  const inSync: ResyncStep<'IN_SYNC'> = { type: 'IN_SYNC', round };
+  return [send(setup.peer, inSync), reportToMonitor({ type: 'PEER_STATUS', isCurrent: true })];
 }
 
 /**
@@ -226,7 +238,7 @@ export function onResyncWriteAck(
   const next = cloneInstance(mysql);
   next.unconfirmed = remaining;
   const isLast = remaining.length === 0 && mysql.standby === 'in sync';
-  return [next, isLast ? [send(mysql.setup.peer, signal('IN_SYNC'))] : NO_EFFECTS];
+  return [next, isLast ? confirmInSync(mysql) : NO_EFFECTS];
 }
 
 /** Resends the unacknowledged reads and writes after the volume restarts. */
@@ -237,5 +249,8 @@ export function resendPendingIo(mysql: MysqlInstance): RuleResult<MysqlInstance>
   });
   for (const { page } of mysql.pendingReads)
     effects.push(requestVolumeRead(mysql, { kind: 'page', page }));
+  // Released runs, which have no healing, keep a resync that never ends.
+  if (mysql.isReadingCopy && mysql.config.healing)
+    effects.push(requestVolumeRead(mysql, { kind: 'all' }));
   return [mysql, effects];
 }

@@ -6,9 +6,10 @@ import {
   send,
 } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
-import { type Signal, signal } from '../../engine/signal.ts';
+import type { Signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
-import type { StandbyWriteAck, WriteBlockAck } from '../messages.ts';
+import type { PrepareMessage, StandbyWriteAck, WriteBlockAck } from '../messages.ts';
+import { reportToMonitor } from '../monitor-reports.ts';
 import { cloneInstance, type MysqlInstance, type PendingBlockWrite } from './mysql.ts';
 import {
   completePageWrite,
@@ -62,14 +63,25 @@ export function onStandbyTimeout(
   mysql: MysqlInstance,
   { atUs }: Delivery<Signal<'GIVE_UP'>>,
 ): RuleResult<MysqlInstance> {
-  const effects: Effect[] = [
-    // If the standby is still alive, make it resync, so that it cannot be promoted while missing
-    // the writes that follow.
-    send(mysql.setup.peer, signal('PREPARE')),
-  ];
+  const effects: Effect[] = [];
   const next = cloneInstance(mysql);
-  stopWaitingForStandby(next, 'lost', atUs, effects);
+  restartResync(next, atUs, effects);
   return [next, effects];
+}
+
+/** Goes on without the standby, which must resync before it may take over. */
+export function restartResync(
+  mysql: Mutable<MysqlInstance>,
+  atUs: Micros,
+  effects: Effect[],
+): void {
+  const prepare: PrepareMessage = { type: 'PREPARE', round: ++mysql.resyncRound, term: mysql.term };
+  effects.push(
+    send(mysql.setup.peer, prepare),
+    reportToMonitor({ type: 'PEER_STATUS', isCurrent: false }),
+  );
+  mysql.isReadingCopy = false;
+  stopWaitingForStandby(mysql, 'lost', atUs, effects);
 }
 
 /**

@@ -8,7 +8,7 @@
  * (`mysql-recovery.ts`), and heartbeats and standby resync (`mysql-standby.ts`). Every block goes
  * through the five-step mirrored write in `mysql-io.ts`.
  */
-import type { Database } from '../../database/database.ts';
+import { type Database, hasActiveStatement } from '../../database/database.ts';
 import type { Lsn, PageNo, SessionId, TxnId } from '../../database/ids.ts';
 import type { Page } from '../../database/pages/page.ts';
 import { forEachEntry, type SortedMap } from '../../database/sorted-map.ts';
@@ -125,6 +125,8 @@ export interface MysqlInstance extends InstanceMemory {
    * acknowledged.
    */
   readonly unconfirmed: readonly number[];
+  /** Counts the resyncs that either instance has started. */
+  readonly resyncRound: number;
   readonly nextIo: number;
 }
 
@@ -162,6 +164,10 @@ export interface InstanceMemory {
   readonly binlog: AppendLog<BinlogEntry>;
   /** The position up to which the binlog has been sent, or null until a replica asks for it. */
   readonly sentLsn: Lsn | null;
+  /** True while a resync waits for the read of this instance's whole volume. */
+  readonly isReadingCopy: boolean;
+  /** The connection of each session whose client has abandoned an earlier one. */
+  readonly connections: SortedMap<SessionId, number>;
 }
 
 /** Returns the initial in-memory state of an instance whose volume is complete up to `lsn`. */
@@ -185,6 +191,8 @@ export const createInstanceMemory = (db: Database, lsn: Lsn): InstanceMemory => 
   uncommitted: null,
   binlog: AppendLog.empty(),
   sentLsn: null,
+  isReadingCopy: false,
+  connections: null,
 });
 
 /**
@@ -199,6 +207,7 @@ export function cloneInstance(mysql: MysqlInstance): Mutable<MysqlInstance> {
     term: mysql.term,
     standby: mysql.standby,
     unconfirmed: mysql.unconfirmed,
+    resyncRound: mysql.resyncRound,
     nextIo: mysql.nextIo,
     db: mysql.db,
     nextLsn: mysql.nextLsn,
@@ -219,8 +228,15 @@ export function cloneInstance(mysql: MysqlInstance): Mutable<MysqlInstance> {
     uncommitted: mysql.uncommitted,
     binlog: mysql.binlog,
     sentLsn: mysql.sentLsn,
+    isReadingCopy: mysql.isReadingCopy,
+    connections: mysql.connections,
   };
 }
+
+/** True if the session's statement is running, or waits for its commit. */
+export const isAwaitingReply = ({ db, commits, group }: InstanceMemory, id: SessionId): boolean =>
+  hasActiveStatement(db, id) ||
+  [...commits, ...(group?.commits ?? [])].some(({ session }) => session === id);
 
 /** Returns a copy of the instance with its in-memory state replaced, as after a crash. */
 export const withInstanceMemory = (

@@ -104,7 +104,7 @@ export class LookAhead {
       timeUs < (last.end?.atUs ?? last.fromUs + MAX_RACE_US)
     )
       return last.end;
-    const end = findResumption(kernel.fork(comparedInterventions(run).slice(applied)));
+    const end = findResumption(kernel, comparedInterventions(run).slice(applied));
     this.#outage = { run, fromUs: timeUs, end };
     return end;
   }

@@ -9,6 +9,7 @@ import {
 import { awaitedStage } from '../../../../../analysis/two-clusters/replica-race/pair.ts';
 import type { RaceMoment } from '../../../../../analysis/two-clusters/words.ts';
 import type { AppServices } from '../../../../../app/app.ts';
+import { performActWithToast } from '../../../../../app/commands/acts.ts';
 import { switchExperiment } from '../../../../../app/experiments/switch-experiment.ts';
 import { mirroredRunOf } from '../../../../../app/run/mysql-run.ts';
 import { sendWord, wordInRun } from '../../../../../app/stepping/send-word.ts';
@@ -124,6 +125,21 @@ export function previousAction(
   return { label: 'Previous step', run: () => player.seek(endOfInstant(findStop() ?? stopUs)) };
 }
 
+/** Offers to restart a dead primary, or its zone, if no standby is about to take over. */
+function restartOffer(
+  { player, store }: Pick<Services, 'player' | 'store'>,
+  { model: { mysql }, resumption, replicas }: BothClusters,
+): readonly ViewAction[] {
+  const zone = mysql.zones.find(({ az }) => az === mysql.primaryAz);
+  if (zone?.server.health !== 'down' || resumption?.isTakeover || replicas?.isAlone) return [];
+  const [label, action] =
+    zone.action.act?.op === 'restore-zone'
+      ? [`Restart zone ${zone.az}`, zone.action]
+      : ['Restart MySQL’s primary', zone.server.action];
+  const act = action?.act;
+  return act ? [{ label, run: () => performActWithToast(player, store, act) }] : [];
+}
+
 /** A race stays on offer while the main button skips a wait, and leads on to MySQL's win. */
 function replicaActions(services: Services, both: BothClusters): readonly ViewAction[] {
   const { player } = services;
@@ -144,6 +160,7 @@ export function otherActions(services: Services, both: BothClusters): readonly V
       label: resumption.isTakeover ? 'Skip to MySQL’s takeover' : 'Skip until MySQL resumes',
       run: () => player.seek(endOfInstant(justAfter(resumption.atUs))),
     });
+  actions.push(...restartOffer({ player, store }, both));
   if (previous) actions.push(previous);
   actions.push(...replicaActions(services, both));
 

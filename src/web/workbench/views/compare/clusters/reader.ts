@@ -37,6 +37,7 @@ import { FAILOVER_CAVEAT_LINES } from '../../../../../scenario/comparison/caveat
 import { pairedReplicaOf } from '../../../../../scenario/comparison/fair-faults.ts';
 import type { MysqlTimeline } from '../../../../../scenario/comparison/mirrored.ts';
 import { interventionsUpTo } from '../../../../../scenario/run.ts';
+import type { Intervention } from '../../../../../sim/aurora/intervention.ts';
 import type { Micros } from '../../../../../sim/engine/time.ts';
 import { INSTANCE_IDS } from '../../../../../sim/mysql/topology.ts';
 import {
@@ -109,6 +110,10 @@ function sideOf({ race, nowUs }: BothFacts): Side {
   const { outcomeUs, pageUs } = race?.aurora ?? {};
   return nowUs <= (outcomeUs ?? -1) || nowUs === pageUs ? 'aurora' : 'mysql';
 }
+
+/** A negative time stands for something that has not happened. */
+const hasActSince = (applied: readonly Intervention[], us: Micros): boolean =>
+  us >= 0 && applied.some(({ at }) => at.timeUs > us);
 
 export class TwoClustersReader {
   readonly #services: Services;
@@ -255,18 +260,20 @@ export class TwoClustersReader {
       mysql.isStopped && !isBehind && !replicas?.isAlone
         ? this.#lookAhead.resumption(timeline)
         : null;
+    const recoveredUs = recovery?.atUs ?? -1;
     const facts = {
       replicas,
       nowUs,
       mysql,
       race,
-      recoveredUs: recovery?.atUs ?? -1,
+      recoveredUs,
       hasTakenOver: !!recovery && recovery.instance !== (earlier?.instance ?? INSTANCE_IDS.A),
       willTakeOver: !!resumption?.isTakeover,
+      willResume: !!resumption,
       isBehind,
       ...auroraFacts(diagnosePlayer(player)),
       isAuroraOnly: !!auroraOnly,
-      hasOtherAnswer: applied.some(({ at }) => at.timeUs > (recovery?.atUs ?? nowUs)),
+      hasOtherAnswer: hasActSince(applied, Math.max(recoveredUs, mysql.recovery.replacedUs)),
       unevenOutage: findUnevenOutage(player, this.#mirrored),
     };
     const caption = captionOf(facts);

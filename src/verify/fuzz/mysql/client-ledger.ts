@@ -1,0 +1,60 @@
+/** Records what MySQL's clients were told, and judges each SELECT by that alone. */
+import type { SessionId } from '../../../sim/database/ids.ts';
+import type { QueryResult, Statement } from '../../../sim/database/statements/statement.ts';
+import type { Micros } from '../../../sim/engine/time.ts';
+
+const TABLE = { database: 'shop', table: 'orders' } as const;
+/** The workload's rows have IDs from here up. */
+const FIRST_WORKLOAD_ID = 1_000;
+
+export const SELECT_INSERTED: Extract<Statement, { kind: 'select' }> = {
+  kind: 'select',
+  table: TABLE,
+  columns: ['id'],
+  where: [{ column: 'id', is: '<', value: FIRST_WORKLOAD_ID }],
+  limit: null,
+};
+
+export const SELECT_ALL: Statement = { ...SELECT_INSERTED, columns: 'all', where: [] };
+
+export interface Answer {
+  readonly isFromReplica: boolean;
+  readonly session: SessionId;
+  readonly statement: Statement;
+  readonly result: QueryResult;
+  readonly sentUs: Micros;
+  readonly atUs: Micros;
+}
+
+/** Returns null for anything but an INSERT of the fuzzer's own. */
+export function insertedId(statement: Statement): number | null {
+  const id = statement.kind === 'insert' ? Number(statement.rows[0]?.[0]) : Infinity;
+  return id < FIRST_WORKLOAD_ID ? id : null;
+}
+
+export const idsIn = (result: QueryResult): readonly number[] =>
+  result.kind === 'rows' ? result.rows.map(([id]) => Number(id)) : [];
+
+export class ClientLedger {
+  /** When a client first learned that each row is committed, from its INSERT or from a SELECT. */
+  readonly committedUs = new Map<number, Micros>();
+  #nextId = 1;
+
+  /** Returns an INSERT of a row that no other statement writes. */
+  nextInsert(): Statement {
+    const rows = [[this.#nextId++, 'x']];
+    return { kind: 'insert', table: TABLE, columns: null, rows, onDuplicate: [] };
+  }
+
+  /** Returns the committed rows that an answer of the primary lacks. */
+  read({ statement, result, sentUs, atUs, isFromReplica }: Answer): readonly number[] {
+    const inserted = insertedId(statement);
+    if (inserted === null && statement !== SELECT_INSERTED) return [];
+    const ids = inserted === null ? idsIn(result) : [inserted];
+    for (const id of ids) if (!this.committedUs.has(id)) this.committedUs.set(id, atUs);
+    if (inserted !== null || isFromReplica) return [];
+    return [...this.committedUs].flatMap(([id, us]) =>
+      us < sentUs && !ids.includes(id) ? id : [],
+    );
+  }
+}

@@ -1,0 +1,91 @@
+import { expect, it } from 'vitest';
+import { sceneTexts } from '../../../graphics/scene/texts.testkit.ts';
+import { createHomeRun } from '../../../scenario/home-run.ts';
+import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
+import { seconds } from '../../../sim/engine/time.ts';
+import { openTwoClusters, type TwoClusters } from './driver.testkit.ts';
+
+const { workload } = createHomeRun().scenario.config;
+
+/** Clicks each machine, and waits for each number of seconds. */
+async function play(steps: readonly (string | number)[], changes: Partial<ClusterConfig> = {}) {
+  const run = createHomeRun();
+  const config = { ...run.scenario.config, workload: { ...workload, perSecond: 2 }, ...changes };
+  const view = await openTwoClusters({ ...run, scenario: { ...run.scenario, config } });
+  for (const step of steps)
+    if (typeof step === 'string') view.click(step);
+    else view.wait(seconds(step));
+  return view;
+}
+
+function captionOf(view: TwoClusters): string {
+  const { headline, detail } = view.read().caption;
+  return `${headline} ${detail}`.replaceAll('\u00a0', ' ');
+}
+const textsOf = (view: TwoClusters) => sceneTexts(view.draw().scene).join('\n');
+const STALE_STANDBY = ['R1', 8, 'W', 4, 'R1', 20];
+
+it.each([
+  [11, 'MySQL cannot recover by itself.'],
+  [12, 'RDS replaces the primary’s host after 120 s.'],
+] as const)(
+  'explains a stale standby on engine %i, and offers a restart',
+  async (engine, outlook) => {
+    const view = await play(STALE_STANDBY, { engine });
+    expect(captionOf(view)).toContain(
+      `standby has missed commits, so it cannot take over. ${outlook}`,
+    );
+    expect(!!view.link(/^Skip/)).toBe(engine === 12);
+    view.link(/^Restart MySQL’s primary/)!.run();
+    view.player.pause();
+    view.wait(seconds(1));
+    expect(captionOf(view)).toMatch(/^MySQL restarted, and replayed/);
+  },
+);
+
+it('skips to the primary’s new host', async () => {
+  const view = await play(STALE_STANDBY);
+  expect(textsOf(view)).toMatch(/being replaced|replacing/);
+  view.link(/^Skip until MySQL resumes/)!.run();
+  await view.player.settled();
+  expect(captionOf(view)).toMatch(/^MySQL restarted on a new host/);
+});
+
+it('follows a disk’s replacement, and then needs Aurora’s node back to kill it again', async () => {
+  const view = await play(['ebsB', 10]);
+  expect(captionOf(view)).toContain('RDS replaces disk B1 after 38 s.');
+  view.wait(seconds(22));
+  expect(captionOf(view)).toContain('RDS is replacing disk B1.');
+  view.wait(seconds(8));
+  expect(captionOf(view)).toMatch(/^RDS has replaced MySQL’s disk B1\./);
+  expect(textsOf(view)).toMatch(/^(replaced|new)$/m);
+  expect(view.actionOf('ebsB')).toMatchObject({
+    act: null,
+    reason: expect.stringMatching(/B1 is still down/),
+  });
+  view.click('B1');
+  view.wait(seconds(1));
+  expect(view.actionOf('ebsB')?.act).toEqual({ op: 'crash', target: 'B1' });
+});
+
+it('skips to a new disk if there is no standby', async () => {
+  const view = await play(['R1', 8, 'ebsA', 1]);
+  expect(captionOf(view)).toContain('RDS replaces disk A1 after 38 s.');
+  view.link(/^Skip until MySQL resumes/)!.run();
+  await view.player.settled();
+  expect(captionOf(view)).toMatch(/without its standby.*RDS has replaced disk A1\./);
+});
+
+it('says that MySQL cannot recover without a current copy', async () => {
+  const view = await play(['R1', 8, 'A', 1]);
+  expect(captionOf(view)).toContain('MySQL cannot recover: no disk that is up has every commit.');
+  expect(view.link(/^Skip/)).toBeUndefined();
+  expect(view.link(/^Restart/)?.label).toBe('Restart zone A');
+});
+
+it('finds the end of an outage in which a busy workload is refused for minutes', async () => {
+  const view = await play(['R1', 0.001, 'W', 0.001], {
+    workload: { ...workload, perSecond: 2_000 },
+  });
+  expect((view.read().resumption?.atUs ?? 0) / seconds(1)).toBeCloseTo(120.3, 0);
+});

@@ -285,6 +285,24 @@ test.describe('from the first screen', () => {
     expect(svg).not.toMatch(/\barcs?\b/);
   });
 
+  test('zone C adds a replica on each side by keyboard, and the picture says what that takes', async ({
+    page,
+  }) => {
+    await openFromMenu(page);
+    await button(page, 'Add a replica to MySQL and to Aurora').press('Enter');
+    await expect(button(page, 'Kill MySQL’s read replica')).toBeFocused();
+    await page.evaluate(() => window.redoscope!.pause());
+    await page.evaluate(() => window.redoscope!.seek(8_000_000));
+    await expectEventually(picture(page).getByRole('img')).toHaveAccessibleName(
+      /needs a full copy of the data, and has 2 of 10 GB.*copies nothing and writes no disk/,
+    );
+    await page.setViewportSize(PHONE);
+    await expect(button(page, 'Showing both replicas')).toBeVisible();
+    await button(page, 'Kill MySQL’s read replica').click();
+    await button(page, 'Show Aurora').click();
+    await expect(button(page, 'Restart R2')).toBeVisible();
+  });
+
   test('the end of the story’s part 2 leads here', async ({ page }) => {
     await openPage(page, '#q=only-log');
     await page.getByRole('button', { name: /Over 100 times/ }).click();

@@ -16,6 +16,7 @@ import { isRowStatement } from '../requests/row/locate-row.ts';
 import { type RowAddress, valueInPage, valueInRow } from '../requests/row/row-value.ts';
 import type { MysqlDisk, MysqlFlight, MysqlMachine, MysqlReplica, ReplicaQueue } from './model.ts';
 import { locateOnReplica, type NamedRow } from './mysql-row.ts';
+import { hasCopy } from './replica-race/pair.ts';
 
 interface ReplicaSource {
   readonly world: BaselineKernel;
@@ -110,8 +111,9 @@ function queueOf(
   };
 }
 
-function copyOf({ state, copiedBytes, totalBytes, copySource }: ReplicaView): MysqlReplica['copy'] {
-  if (copiedBytes >= totalBytes && state !== 'copying') return null;
+function copyOf(view: ReplicaView): MysqlReplica['copy'] {
+  const { state, copiedBytes, totalBytes, copySource } = view;
+  if (hasCopy(view) && state !== 'copying') return null;
   const [copied, total] = [Math.floor(copiedBytes / GB), Math.round(totalBytes / GB)];
   return {
     share: copiedBytes / totalBytes,

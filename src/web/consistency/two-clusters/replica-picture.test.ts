@@ -21,8 +21,15 @@ import { buildReplicaView } from '../../../sim/mysql/replica-view.ts';
 import { openTwoClusters, type TwoClusters } from './driver.testkit.ts';
 
 const PHONE = { widthPx: 393, heightPx: 320 };
+/** The lag track and the burst's controls leave a phone only this much. */
+const LOW_PHONE = { widthPx: 393, heightPx: 270 };
 /** The picture in windows of 1920 × 911, 1536 × 695 and 393 × 659, above the lag track. */
-const SIZES = [{ widthPx: 1_488, heightPx: 710 }, { widthPx: 1_167, heightPx: 505 }, PHONE];
+const SIZES = [
+  { widthPx: 1_488, heightPx: 710 },
+  { widthPx: 1_167, heightPx: 505 },
+  PHONE,
+  LOW_PHONE,
+];
 
 function drawAt(
   view: TwoClusters,
@@ -56,7 +63,7 @@ const findSpilledTexts = (scene: Scene): readonly string[] =>
 
 function expectLegible(view: TwoClusters, race: Partial<TwoClustersModel> = {}): void {
   for (const size of SIZES)
-    for (const shown of size === PHONE ? NARROW_VIEWS : (['mysql'] as const)) {
+    for (const shown of size.widthPx === PHONE.widthPx ? NARROW_VIEWS : (['mysql'] as const)) {
       const { scene, hitTargets } = drawAt(view, size, shown, race);
       // Messages pass over the cards.
       const still = { ...scene, front: [] };
@@ -166,6 +173,9 @@ it('draws the queue that the replica really has, and the word in it', async () =
     expect(description).toContain(`“hello” waits behind ${ahead} writes`);
   }
   expectLegible(view, race);
+  const { scene: low } = drawAt(view, LOW_PHONE, 'mysql', race);
+  for (const id of ['mysqlA.page', 'ebsA.record', 'ebsB.page', 'mysqlC.word', 'mirrorC.page'])
+    expect(textOf(low, `${id}-value`), id).toMatch(/hello|book/);
   view.wait(seconds(2));
   const { scene } = view.draw();
   expect(textOf(scene, 'mysqlC.page-value')).toBe('“hello”');
@@ -207,4 +217,33 @@ it('fits all of Aurora’s replicas', async () => {
   view.wait(seconds(4));
   expect(view.read().model.aurora.zones.flatMap(({ instances }) => instances)).toHaveLength(16);
   expectLegible(view);
+});
+
+it('shows the same replicas in an export, without their controls', async () => {
+  const view = await openWithReplicas(seconds(5));
+  const { scene } = new TwoClustersPainter({ ...testViewport(SIZES[1]), isExport: true }).frame(
+    view.read().model,
+    'mysql',
+    { theme: 'light', shownUs: view.player.shownUs(), rateUs: 500, reducedMotion: true },
+  );
+  expect(sceneTexts(scene)).toEqual(
+    expect.arrayContaining(['copied nothing', 'a full copy of all 10 GB']),
+  );
+  expect(scene.actors.filter(({ id }) => id.endsWith('.power'))).toEqual([]);
+});
+
+it('shows a slow replica as slow, and a restarted one as catching up', async () => {
+  const view = await openWithReplicas(seconds(25));
+  view.player.executeAct({ op: 'slow', target: 'R2', on: true });
+  view.wait(millis(1));
+  expect(textOf(view.draw().scene, 'mysqlC.state')).toBe('slow');
+  view.player.undo();
+  view.click('mysqlC');
+  view.wait(seconds(10));
+  view.click('mysqlC');
+  const shown = Array.from({ length: 60 }, () => {
+    view.wait(millis(10));
+    return textOf(view.draw().scene, 'mysqlC.state')?.split(':')[0];
+  });
+  expect([...new Set(shown)].slice(0, 2)).toEqual(['answers no reads yet', 'catching up']);
 });

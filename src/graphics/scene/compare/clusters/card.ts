@@ -1,4 +1,5 @@
 /** What MySQL's machines share in every layout: a card's places, a disk's contents, and a hop's wire. */
+import type { Note } from '../../../../analysis/cluster-model/model.ts';
 import type { MysqlDisk } from '../../../../analysis/two-clusters/model.ts';
 import { formatCount } from '../../../../text/format.ts';
 import type { MachinePlace } from '../../cluster/layout/types.ts';
@@ -22,40 +23,60 @@ export interface CardPlace extends MachinePlace {
 const LABEL_PX = 32;
 const MIN_LABELED_PX = 94;
 
+/** By the card's least height: the name's line, the gap between its contents, and the note's line. */
+const LOW_CARD = { minH: 0, namePx: 17, gapPx: 1, notePx: 14 };
+const CARD_METRICS = [
+  { minH: 84, namePx: 26, gapPx: 4, notePx: 16 },
+  { minH: 64, namePx: 20, gapPx: 4, notePx: 16 },
+];
+
 export function placeCard(id: string, kind: MachinePlace['kind'], box: Rect): CardPlace {
   const isRoomy = box.w >= 116;
-  const [pad, namePx] = [isRoomy ? 9 : 5, box.h < 84 ? 20 : 26];
-  const inner = rect(box.x + pad, box.y + namePx, box.w - 2 * pad, Math.max(0, box.h - namePx - 5));
+  const pad = isRoomy ? 9 : 5;
+  const { namePx, gapPx, notePx } = CARD_METRICS.find(({ minH }) => box.h >= minH) ?? LOW_CARD;
+  const inner = rect(
+    box.x + pad,
+    box.y + namePx,
+    box.w - 2 * pad,
+    Math.max(0, box.h - namePx - gapPx - 1),
+  );
   // A narrow disk's log and page go without their names.
   const labelPx = box.w < MIN_LABELED_PX ? 0 : LABEL_PX;
-  const record = rect(inner.x + labelPx, inner.y, inner.w - labelPx, clamp(inner.h / 2 - 2, 0, 20));
-  const note = rect(inner.x, bottom(box) - 19, inner.w, 16);
+  const recordPx = clamp((inner.h - gapPx) / 2 - (gapPx > 1 ? 0 : 1), 0, 20);
+  const record = rect(inner.x + labelPx, inner.y, inner.w - labelPx, recordPx);
+  const note = rect(inner.x, bottom(box) - notePx - gapPx + 1, inner.w, notePx);
   return {
     id,
     kind,
     box,
     isOpen: false,
     name: rect(inner.x, box.y + 1, inner.w - 15, namePx),
-    namePx: isRoomy ? 15 : 14,
+    namePx: isRoomy && gapPx > 1 ? 15 : 14,
     note: kind === 'instance' ? note : null,
     power: { x: right(inner) - 6, y: box.y + 1 + namePx / 2 },
     magnifier: null,
     record,
     page:
       kind === 'instance'
-        ? { ...inner, w: Math.min(inner.w, 72), h: clamp(note.y - inner.y - 3, 0, 52) }
-        : { ...record, y: bottom(record) + 4, h: clamp(inner.h - record.h - 5, 0, 52) },
+        ? { ...inner, w: Math.min(inner.w, 72), h: clamp(note.y - inner.y - gapPx + 1, 0, 52) }
+        : {
+            ...record,
+            y: bottom(record) + gapPx,
+            h: clamp(inner.h - record.h - gapPx - Number(gapPx > 1), 0, 52),
+          },
   };
 }
 
-export function drawDisk(pen: Pen, disk: MysqlDisk, place: CardPlace, isStale: boolean): void {
-  const { record, recordCount, page, note } = disk;
+function drawLog(
+  pen: Pen,
+  { record, recordCount, page }: MysqlDisk,
+  place: CardPlace,
+  isStale: boolean,
+): void {
   const { colors } = pen;
-  const leftOf = (box: Rect) => ({ ...box, x: place.name.x, w: place.record.x - place.name.x });
-  drawLabel(pen, 'log-label', ['log'], leftOf(place.record));
-  drawLabel(pen, 'page-label', ['page'], leftOf(place.page));
   const contents = page ? 'other rows' : formatCount(recordCount, 'record');
-  const size = recordCount > 0 ? [contents, '…'] : ['empty'];
+  const size =
+    recordCount > 0 ? [contents, place.record.x > place.name.x ? '…' : 'log'] : ['empty'];
   // A checkpoint drops a record once its page is on disk.
   const summary = page?.isChanged ? ['now in page', 'in page', '…'] : size;
   if (!record) drawLabel(pen, 'log-size', summary, place.record, { align: 'center' });
@@ -68,16 +89,35 @@ export function drawDisk(pen: Pen, disk: MysqlDisk, place: CardPlace, isStale: b
       ...place.record,
       ...center(place.record),
     });
-  if (page) drawValuePage(pen, 'page', page, place.page, colors.lineStrong);
-  else
-    drawPageIcon(pen, 'page', center(place.page), Math.min(place.page.h, 30), {
-      stroke: colors.lineStrong,
-    });
-  if (!note) return;
-  const tag = rect(place.box.x + 4, bottom(place.box) - 11, 40, 16);
-  const fill = textColor(colors, note.tone);
-  pen.rect('state-plate', 'label', tag, 4, { fill: colors.card, stroke: fill });
-  drawLabel(pen, 'state', note.wordings, tag, { face: font(12, 600), fill, align: 'center' });
+}
+
+function drawState(pen: Pen, { wordings, tone }: Note, tag: Rect): void {
+  const fill = textColor(pen.colors, tone);
+  pen.rect('state-plate', 'label', tag, 4, { fill: pen.colors.card, stroke: fill });
+  drawLabel(pen, 'state', wordings, tag, { face: font(12, 600), fill, align: 'center' });
+}
+
+export function drawDisk(pen: Pen, disk: MysqlDisk, place: CardPlace, isStale: boolean): void {
+  const { page, note } = disk;
+  const { box, name, record } = place;
+  const stroke = pen.colors.lineStrong;
+  const leftOf = (line: Rect) => ({ ...line, x: name.x, w: record.x - name.x });
+  drawLabel(pen, 'log-label', ['log'], leftOf(record));
+  drawLog(pen, disk, place, isStale);
+  // A small card has space for either its page or its state, and only a problem matters more.
+  const isSmall = box.h < 64 || box.w < 70;
+  if (isSmall && note && note.tone !== 'plain') {
+    drawState(
+      pen,
+      note,
+      rect(name.x, place.page.y, right(record) - name.x, clamp(place.page.h, 12, 18)),
+    );
+    return;
+  }
+  drawLabel(pen, 'page-label', ['page'], leftOf(place.page));
+  if (page) drawValuePage(pen, 'page', page, place.page, stroke);
+  else drawPageIcon(pen, 'page', center(place.page), Math.min(place.page.h, 30), { stroke });
+  if (note && !isSmall) drawState(pen, note, rect(box.x + 4, bottom(box) - 11, 40, 16));
 }
 
 export type HopState = 'idle' | 'done' | 'broken';

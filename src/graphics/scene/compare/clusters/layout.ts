@@ -38,9 +38,9 @@ export const isNarrowPicture = ({ widthPx }: PictureSize): boolean => widthPx < 
 
 /** With replicas, the lag track replaces the bars, and a caveat takes the key's line if there is one. */
 function footHeight(h: number, isNarrow: boolean, hasReplica: boolean, hasCaveat: boolean) {
-  if (h < 270) return 0;
-  if (!hasReplica) return h < 480 ? 40 : 62;
-  return hasCaveat && (isNarrow || h - HEAD_PX < MIN_KEYED_PX) ? 28 : 0;
+  if (!hasReplica) return h < 270 ? 0 : h < 480 ? 40 : 62;
+  if (!hasCaveat || (!isNarrow && h - HEAD_PX >= MIN_KEYED_PX)) return 0;
+  return h < 340 ? 14 : 28;
 }
 
 export function layoutSides(
@@ -103,10 +103,11 @@ export function layoutMysql(
 ): MysqlLayout {
   // With enough height, the bands start and end where Aurora's do.
   const [topPx, keyPx] = area.h < MIN_KEYED_PX ? [22, 0] : [36, 25];
-  const bandsPx = area.h - topPx - keyPx - 2 * ZONE_GAP_PX;
+  const gapPx = replica && area.h < 280 ? 3 : ZONE_GAP_PX;
+  const bandsPx = area.h - topPx - keyPx - 2 * gapPx;
   const bandPx = bandHeight(bandsPx, !!replica, hasOffer);
-  const [labelPx, padPx] = bandPx < 96 ? [16, 3] : [22, 6];
-  const bandY = (k: number) => area.y + topPx + k * (bandPx + ZONE_GAP_PX);
+  const [labelPx, padPx] = bandPx < 80 ? [15, 1] : bandPx < 96 ? [16, 3] : [22, 6];
+  const bandY = (k: number) => area.y + topPx + k * (bandPx + gapPx);
   const indentPx = area.w < MIN_LANE_WIDTH_PX ? 9 : 21;
   const rowOf = (k: number) =>
     rect(
@@ -130,7 +131,9 @@ export function layoutMysql(
     label: rect(area.x + indentPx, bandY(k), 64, Math.min(labelPx, h)),
     overflow: null,
   });
-  const row = replica && placeReplicaRow(replica, rowOf(2), diskX(0) + w - 2);
+  const row =
+    replica &&
+    placeReplicaRow(replica, { ...rowOf(2), w: diskX(1) + w - rowOf(2).x }, diskX(0) + w - 2);
   return {
     top: rect(area.x, area.y + topPx - 22, area.w, 20),
     zones: zones.map(({ az }, k) => zoneAt(az, k)),

@@ -63,14 +63,16 @@ function footPart(
     );
   });
   const linePx = clamp(foot.h / 2, 13, 18);
+  // The first line is the caveat itself, and the second only adds to it.
+  const lines = caveat?.slice(0, foot.h < 20 ? 1 : 2) ?? [];
   const draw = (pen: Pen): void => {
     if (bars) drawBars(pen, bars, nowUs);
-    for (const [k, line] of caveat?.entries() ?? [])
+    for (const [k, line] of lines.entries())
       drawLabel(
         pen,
         `caveat-${k}`,
         line,
-        { ...foot, y: foot.y + foot.h / 2 + (k - 1) * linePx, h: linePx },
+        { ...foot, y: foot.y + foot.h / 2 + (k - lines.length / 2) * linePx, h: linePx },
         { align: 'center' },
       );
   };

@@ -253,11 +253,9 @@ export function plateParts(
           label(layout.primary.box, 30),
           { face, fill: redoText },
         );
-      if (isCopying)
-        drawLabel(pen, 'copy', ['a full copy'], label(layout.primaryDisk.box, 24), {
-          face,
-          fill: gossipText,
-        });
+      const own = isCopying ? { face, fill: gossipText } : {};
+      const words = isCopying ? ['a full copy'] : ['replica’s own disks', 'its own disks'];
+      drawLabel(pen, 'disks', words, label(layout.primaryDisk.box, isCopying ? 24 : 4), own);
     }),
   ];
 }

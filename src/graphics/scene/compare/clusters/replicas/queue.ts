@@ -32,7 +32,7 @@ function drawQueue(pen: Pen, { waiting, marked }: MysqlReplica['queue'], box: Re
   const { colors } = pen;
   pen.rect('queue', 'band', box, 4, { fill: colors.zone });
   if (waiting === 0) drawLabel(pen, 'queue-empty', ['no queue'], box, { align: 'center' });
-  const lane = insetRect(box, 3, Math.max(2, (box.h - CHIP_PX) / 2));
+  const lane = insetRect(box, 3, Math.max(1, (box.h - CHIP_PX) / 2));
   const word = marked && marked.ahead !== null ? { ...marked, ahead: marked.ahead } : null;
   const chipPx = word ? Math.min(recordWidth(pen, word.value, 13), lane.w * 0.7) + 4 : 0;
   const [others, freePx] = [waiting - Number(!!word), lane.w - chipPx];
@@ -55,7 +55,7 @@ function drawAppliers(pen: Pen, { appliers, applying, marked }: MysqlReplica['qu
     pen.rect(
       `applier-${k}`,
       'pip',
-      { ...box, y: top + k * pitch + 1, h: pitch - 2 },
+      { ...box, y: top + k * pitch + 1, h: Math.max(2, pitch - 2) },
       2,
       k < applying ? { fill: redo, stroke: redoStroke } : { stroke: lineStrong },
     );

@@ -7,6 +7,7 @@ const CAVEAT_PATTERNS = [
   /under 60/,
   /AWS takes minutes/,
   /repair starts by itself|wait before a repair/i,
+  /wait before a replacement/,
   /Gbit\/s link|we chose how long a copy/i,
 ];
 

@@ -73,10 +73,15 @@ const mysqlLagOf = ({ replica }: MysqlAccount) => ({
   behindSinceUs: replica?.behindSinceUs ?? null,
 });
 
-/** A closed replica has no lag, so a climb is drawn only from when it last opened. */
-function fromOpening(climb: ReplicaLine['climbs'][number], gaps: ComparedLag['gaps']) {
-  const openedUs = gaps.findLast(({ fromUs }) => fromUs < climb.toUs)?.toUs ?? 0;
-  return { ...climb, fromUs: Math.max(climb.fromUs, openedUs) };
+/** A climb begins where the line before it ends, and not before a closed replica has opened. */
+function withClippedClimbs(line: ReplicaLine, closed: readonly Period[] = []): ReplicaLine {
+  const columns = line.pieces.flat();
+  const climbs = line.climbs.map((climb) => {
+    const openedUs = closed.findLast(({ fromUs }) => fromUs < climb.toUs)?.toUs ?? 0;
+    const appliedUs = columns.findLast(({ timeUs }) => timeUs < climb.toUs)?.timeUs ?? 0;
+    return { ...climb, fromUs: Math.max(climb.fromUs, openedUs, appliedUs) };
+  });
+  return { ...line, climbs };
 }
 
 export function buildComparedLag(
@@ -86,21 +91,16 @@ export function buildComparedLag(
 ): ComparedLag {
   const gaps = closedPeriodsOf(mysql);
   const breaks = [...gaps, ...outagesOf(mysql)];
-  const { pieces, climbs } = traceLag(mysqlLagOf(mysql), breaks, mysql.untilUs, pixelOf);
+  const trace = traceLag(mysqlLagOf(mysql), breaks, mysql.untilUs, pixelOf);
   return {
     titles: [FULL_TITLE, 'Replica lag, simulated', 'Lag'],
     aurora: account.replicas
       .filter(({ id }) => id === FIRST_REPLICA || id === pairedId)
       .map((each) => ({
-        ...lineOf(account, each, untilUs, pixelOf),
+        ...withClippedClimbs(lineOf(account, each, untilUs, pixelOf)),
         isFeatured: each.id === pairedId,
       })),
-    mysql: {
-      id: MYSQL,
-      isFeatured: true,
-      pieces,
-      climbs: climbs.map((climb) => fromOpening(climb, gaps)),
-    },
+    mysql: withClippedClimbs({ id: MYSQL, isFeatured: true, ...trace }, gaps),
     gaps,
   };
 }

@@ -245,6 +245,9 @@ function raceToReplicasCaption(
   return replicaRaceCaption(replicas, race, hasCommitted, nowUs);
 }
 
+const unevenRaceCaption = ({ unevenOutage }: BothFacts): BothCaption | null =>
+  unevenOutage ? caption('uneven', 'This race met a kill that hit different roles.', unevenOutage) : null;
+
 function outageCaption(facts: BothFacts): BothCaption {
   const { replicas } = facts;
   const usual = stoppedCaption(facts);
@@ -261,7 +264,7 @@ export function captionOf(facts: BothFacts): BothCaption {
   const { mysql, race, replicas } = facts;
   if (facts.isBehind) return caption('behind', 'Simulating MySQL up to this moment…', '');
   if (mysql.isStopped || facts.isAuroraStopped) return outageCaption(facts);
-  if (race) return raceToReplicasCaption(facts, race) ?? raceCaption(facts, race);
+  if (race) return unevenRaceCaption(facts) ?? raceToReplicasCaption(facts, race) ?? raceCaption(facts, race);
   if (replicas?.burst && areBothReady(replicas)) return burstCaption(replicas, replicas.burst);
   if (replicas?.isSubject) return pairCaption(replicas);
   if (facts.isAuroraOnly)

@@ -1,21 +1,35 @@
-import { describeUnevenOutage } from '../../analysis/account/mysql/uneven-outage.ts';
+import {
+  type BothSystems,
+  describeUnevenOutage,
+  describeUnevenRace,
+} from '../../analysis/account/mysql/uneven-outage.ts';
+import { endOfInstant, type Micros } from '../../sim/engine/time.ts';
 import type { MirroredMysqlRun } from '../run/mysql-run.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { diagnosePlayer } from '../selectors/diagnosis.ts';
 
-/** Returns why the outage at the playhead does not compare the two systems, or null if it does. */
-export function findUnevenOutage(player: RunPlayer, mirrored: MirroredMysqlRun): string | null {
-  const [aurora, { clients }] = [diagnosePlayer(player), mirrored];
-  if (!clients || (aurora.writes !== 'wait' && !mirrored.view()?.isStopped)) return null;
-  const { instances } = player.view();
-  return describeUnevenOutage({
+/**
+ * Returns why the outage at the playhead does not compare the two systems, or null if it does.
+ * Without one, it asks the same of any outage that the race from `raceFromUs` has met.
+ */
+export function findUnevenOutage(
+  player: RunPlayer,
+  mirrored: MirroredMysqlRun,
+  raceFromUs?: Micros,
+): string | null {
+  const { clients } = mirrored;
+  if (!clients) return null;
+  const both: BothSystems = {
     run: player.run(),
     at: player.position(),
-    aurora,
+    aurora: diagnosePlayer(player),
     mysql: clients.series,
     writerAt(at) {
       const id = player.writerAt(at);
-      return { id, az: instances.find((each) => each.id === id)?.az };
+      return { id, az: player.view().instances.find((each) => each.id === id)?.az };
     },
-  });
+  };
+  if (both.aurora.writes === 'wait' || mirrored.view()?.isStopped)
+    return describeUnevenOutage(both);
+  return raceFromUs === undefined ? null : describeUnevenRace(both, endOfInstant(raceFromUs));
 }

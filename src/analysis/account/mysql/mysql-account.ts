@@ -13,8 +13,10 @@ import {
   type Micros,
   millis,
   type Position,
+  seconds,
 } from '../../../sim/engine/time.ts';
 import type { BaselineAct } from '../../../sim/mysql/act.ts';
+import { isReplicaActor, locateActor } from '../../../sim/mysql/topology.ts';
 import { formatSpan } from '../../../text/span.ts';
 import type { Account, AccountEntry } from '../account.ts';
 import type { Stretch, Success } from '../clients/experience.ts';
@@ -38,6 +40,8 @@ import { describeMismatch, findRoleMismatch, ROLES_CAVEAT } from './roles.ts';
 
 const BURST_TAIL_US = millis(50);
 const MAX_BURST_WAIT_US = 4 * MYSQL_NOMINAL_WAIT_US;
+
+const MAX_RECOVERY_US = seconds(2);
 
 export interface MysqlPhrase extends Pick<AccountEntry, 'tone'> {
   readonly text: string;
@@ -129,19 +133,37 @@ const withoutBurstSlowdowns = (
     return burst && isQueue && each.kind === 'slower' ? { ...each, kind: 'normal' } : each;
   });
 
+/** The strip's footnotes, and the list's sentences for them. */
+const TIMEOUT_LABEL = 'including our timeout';
+const REPLACEMENT_LABEL = 'including our wait before a replacement';
+const CAVEATS: Readonly<Record<string, string>> = {
+  [TIMEOUT_LABEL]: 'MySQL’s outage includes our timeout.',
+  [REPLACEMENT_LABEL]: 'MySQL’s wait before a replacement is our setting.',
+};
+
+/** Returns the machine whose replacement ended an outage. After it, MySQL only has to recover. */
+function replacementEnding(series: Facts['series'], { fromUs, toUs, isOpen }: Stretch) {
+  const last = series.replacements
+    .slice(0)
+    .findLast(({ timeUs, value }) => timeUs <= toUs && !isReplicaActor(value));
+  const isLate = last && last.timeUs > Math.max(fromUs, toUs - MAX_RECOVERY_US);
+  return isLate && !isOpen ? last.value : undefined;
+}
+
+function withCaveat(series: Facts['series'], outage: Stretch): Stretch {
+  if (replacementEnding(series, outage)) return { ...outage, caveat: REPLACEMENT_LABEL };
+  return includesAny(outage, series.timeouts.slice(0)) ? { ...outage, caveat: TIMEOUT_LABEL } : outage;
+}
+
 function writesOf(
   { series, writes }: MysqlClientRecorder,
   actionTimes: readonly Micros[],
   until: Position,
 ): readonly Stretch[] {
   const spans = spansOf(writes.outagesUntil(until), actionTimes);
-  const timeouts = series.timeouts.slice(0);
   return stretchesOf(series.commits, spans, MYSQL_NOMINAL_WAIT_US, until).map((stretch) => {
     const { kind, fromUs, toUs, isOpen } = stretch;
-    if (kind === 'stopped') {
-      const hasTimedOut = !isOpen && includesAny(stretch, timeouts);
-      return hasTimedOut ? { ...stretch, caveat: 'including our timeout' } : stretch;
-    }
+    if (kind === 'stopped') return isOpen ? stretch : withCaveat(series, stretch);
     const blockage = series.blockages.at(
       countUntil(series.blockages, isOpen ? until : { timeUs: toUs, n: 0 }) - 1,
     );
@@ -154,8 +176,6 @@ function writesOf(
 const plain = (text: string): MysqlPhrase => ({ text, tone: 'normal' });
 const stopped = (text: string): MysqlPhrase => ({ text, tone: 'stopped' });
 const UNMEASURED = plain('no commit before the next action');
-
-const TIMEOUT_CAVEAT = 'MySQL’s outage includes our timeout.';
 
 /** One of an action's acts, and what it did to MySQL. */
 interface ComparedAct extends Intervention {
@@ -244,9 +264,16 @@ function describeOutage(facts: Facts, outage: Stretch, nextUs: Micros): MysqlPhr
   const last = series.crashes.at(series.crashes.firstIndex(({ timeUs }) => timeUs >= toUs) - 1);
   const isShared = last && last.timeUs >= nextUs && last !== causeOf(facts, outage);
   const length = `stopped for ${formatSpan(toUs - fromUs)}${isOpen ? ' so far' : ''}`;
-  const caveats = [outage === failover && FAILOVER_TIMES_CAVEAT, caveat && TIMEOUT_CAVEAT];
+  const caveats = [outage === failover && FAILOVER_TIMES_CAVEAT, caveat && CAVEATS[caveat]];
+  const replaced = replacementEnding(series, outage);
+  const machine = replaced && (locateActor(replaced).role === 'volume' ? 'disk' : 'host');
+  const parts = [
+    length,
+    isShared && 'together with a later fault',
+    machine && `until a ${machine} was replaced`,
+  ];
   return {
-    ...stopped(isShared ? `${length}, together with a later fault` : length),
+    ...stopped(parts.filter(Boolean).join(', ')),
     caveat: caveats.filter(Boolean).join(' '),
   };
 }

@@ -8,7 +8,7 @@ import type { Micros, Position } from '../../../sim/engine/time.ts';
 import type { BaselineAct } from '../../../sim/mysql/act.ts';
 import type { BaselineEvent } from '../../../sim/mysql/baseline-event.ts';
 import type { QueryReply } from '../../../sim/mysql/messages.ts';
-import type { BaselineNoteOf } from '../../../sim/mysql/notes.ts';
+import type { BaselineNote, BaselineNoteOf } from '../../../sim/mysql/notes.ts';
 import { INSTANCE_IDS } from '../../../sim/mysql/topology.ts';
 import type { Success } from '../clients/experience.ts';
 import { OutageTracker } from '../clients/outage-tracker.ts';
@@ -59,6 +59,8 @@ export class MysqlClientRecorder {
     blockages: AppendLog.empty() as Series<Position | null>,
     /** The instance that MySQL gave up waiting for. */
     timeouts: AppendLog.empty() as Series<'primary' | 'standby'>,
+    /** The machines that MySQL replaced by itself. */
+    replacements: AppendLog.empty() as Series<ActorId>,
     /** How each statement of a console session ended. */
     answers: AppendLog.empty() as Series<MysqlAnswer>,
   };
@@ -84,14 +86,7 @@ export class MysqlClientRecorder {
     this.count = event.count;
     if (state) this.#readState(event, state);
     this.replica.read(event, state?.replica);
-    for (const note of event.notes) {
-      if (note.type === 'commit-returned') {
-        this.#returned.set(note.session, note);
-        this.series.committedLsns = withSample(this.series.committedLsns, event, note.lsn);
-      }
-      // A client that has timed out never reads the reply to its previous statement.
-      if (note.type === 'statement') this.#returned.delete(note.session);
-    }
+    for (const note of event.notes) this.#readNote(note, event);
     if (event.accepted) this.#readDelivery(event);
     for (const { from, message, sentUs } of event.sent) {
       if (message.type !== 'QUERY') continue;
@@ -99,6 +94,17 @@ export class MysqlClientRecorder {
       this.#queries.set(from, { statement, sentUs });
       if (statement.kind !== 'select') this.writes.setWaits(event, from, [sentUs]);
     }
+  }
+
+  #readNote(note: BaselineNote, event: BaselineEvent): void {
+      if (note.type === 'commit-returned') {
+        this.#returned.set(note.session, note);
+        this.series.committedLsns = withSample(this.series.committedLsns, event, note.lsn);
+      }
+      if (note.type === 'replaced')
+        this.series.replacements = withSample(this.series.replacements, event, note.machine);
+      // A client that has timed out never reads the reply to its previous statement.
+      if (note.type === 'statement') this.#returned.delete(note.session);
   }
 
   #readState(event: BaselineEvent, { isStopped, active, down }: MysqlState): void {

@@ -44,14 +44,36 @@ function describeRoles({ role, effect }: RoleMismatch): string {
   return `Aurora lost its writer, but MySQL ${effect === 'lost' ? `only its ${role}` : 'no running instance'}`;
 }
 
-/** Returns a sentence if the outage at `at` is due to a fault that the two systems did not get alike. */
-export function describeUnevenOutage({ run, at, aurora, mysql, writerAt }: BothSystems) {
+/** Returns a sentence about the last of the kills that hit different roles, if any did. */
+function describeUnevenKills(
+  { run, mysql, writerAt }: BothSystems,
+  interventions: readonly Intervention[],
+): string | null {
+  const mismatches = interventions.map((each) => {
+    const compared = comparedActOf(run, each);
+    const roles = isCrash(compared) && valueAt(mysql.roles, each.at);
+    return roles && findRoleMismatch(each.act, compared, writerAt(each.at), roles);
+  });
+  const last = mismatches.findLast(Boolean);
+  return last ? `${describeRoles(last)}, so this outage does not compare them.` : null;
+}
+
+/** Returns a sentence if a write that was sent at `sentAt` has since met such a kill, or waited for one. */
+export function describeUnevenRace(both: BothSystems, sentAt: Position): string | null {
+  const { run, at, mysql, writerAt } = both;
   const applied = interventionsUpTo(run, at);
-  const compared = (each: Intervention) => comparedActOf(run, each);
-  const mismatchOf = (each: Intervention): RoleMismatch | null => {
-    const roles = isCrash(compared(each)) && valueAt(mysql.roles, each.at);
-    return roles ? findRoleMismatch(each.act, compared(each), writerAt(each.at), roles) : null;
-  };
+  const [writer, stoppedAt] = [writerAt(sentAt), valueAt(mysql.blockages, sentAt)];
+  const ousting =
+    writer.id !== writerAt(at).id && applied.findLast(({ act }) => takesWriter(act, writer));
+  const isCause = (each: Intervention): boolean =>
+    each === ousting || comparePositions(each.at, stoppedAt ?? sentAt) >= 0;
+  return describeUnevenKills(both, applied.filter(isCause));
+}
+
+/** Returns a sentence if the outage at `at` is due to a fault that the two systems did not get alike. */
+export function describeUnevenOutage(both: BothSystems): string | null {
+  const { run, at, aurora, mysql, writerAt } = both;
+  const applied = interventionsUpTo(run, at);
   const isAuroraStopped = aurora.writes === 'wait';
   const lacksWriter =
     isAuroraStopped && findCondition(aurora, 'no-writer', 'recovering', 'patch', 'reconnecting');
@@ -60,8 +82,8 @@ export function describeUnevenOutage({ run, at, aurora, mysql, writerAt }: BothS
   const causes = applied.filter(
     (each) => each === ousting || (stoppedAt && comparePositions(each.at, stoppedAt) >= 0),
   );
-  const mismatch = causes.map(mismatchOf).findLast(Boolean);
-  if (mismatch) return `${describeRoles(mismatch)}, so this outage does not compare them.`;
+  const uneven = describeUnevenKills(both, causes);
+  if (uneven) return uneven;
   // A fault that only Aurora got cannot make MySQL look worse.
   if (!isAuroraStopped || stoppedAt) return null;
   const isInjected =
@@ -70,7 +92,7 @@ export function describeUnevenOutage({ run, at, aurora, mysql, writerAt }: BothS
   const own = applied.findLast((each, k) => {
     const { act } = each;
     if (isSystemSql(act)) return each === ousting || isInjected;
-    if (compared(each)) return false;
+    if (comparedActOf(run, each)) return false;
     return (
       each === ousting ||
       (isLasting(act) && !applied.slice(k + 1).some((later) => undoes(later.act, act)))

@@ -2,7 +2,7 @@
 import type { ComparedLag, LagReadout } from '../../../analysis/tracks/compared-lag.ts';
 import type { Rect } from '../drawing/display-list.ts';
 import { bottom, rect, right } from '../drawing/geometry.ts';
-import { createSceneLayers } from '../drawing/layers.ts';
+import { createSceneLayers, NARROW_VIEWPORT_PX } from '../drawing/layers.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { Picture, Viewport } from '../drawing/picture.ts';
 import { drawClimb, drawLine, lagScaleOf } from './lag-track.ts';
@@ -22,24 +22,42 @@ const CLEARANCE_PX = 6;
 const inkOf = ({ colors }: Pen, side: LagReadout['side']): string =>
   side === 'mysql' ? colors.warnText : colors.pageText;
 
-/** Each label stands beside the playhead, above its own line if the other leaves it space. */
+/** Each label stands beside the playhead: after it at the height of its value, or else above its line. */
 function drawReadouts(
   pen: Pen,
   labels: TrackLabels,
   readouts: readonly LagReadout[],
   playheadX: number,
-  track: Rect,
+  area: Rect,
   y: DurationScale,
 ): void {
-  const [top, low] = [track.y + ROW_PX - 2, bottom(track) - 3];
+  const [top, low] = [area.y + ROW_PX - 2, bottom(area) - 3];
   const clamp = (baseline: number): number => Math.max(top, Math.min(low, baseline));
+  const widthPx = Math.max(...readouts.map(({ text }) => labels.widthOf(text)));
+  const isAfter = playheadX + widthPx + 2 * CLEARANCE_PX <= right(area);
   for (const { side, text, lagUs } of readouts.toReversed()) {
     const idle = side === 'mysql' ? top : low;
-    const wanted = clamp(lagUs === null ? idle : y(Math.max(1, lagUs)) - CLEARANCE_PX);
-    const left = playheadX - CLEARANCE_PX - labels.widthOf(text);
-    const x = left >= track.x + 2 ? left : playheadX + CLEARANCE_PX;
-    const offsets = [0, -4, -8, -ROW_PX, ROW_PX, 2 * ROW_PX];
-    const places = offsets.map((offset) => [x, clamp(wanted + offset)] as const);
+    const wanted = lagUs === null ? idle : y(Math.max(1, lagUs)) + (isAfter ? 4 : -CLEARANCE_PX);
+    const x = isAfter ? playheadX + CLEARANCE_PX : playheadX - CLEARANCE_PX - labels.widthOf(text);
+    const offsets = [0, -4, -8, -ROW_PX, -ROW_PX - 4, ROW_PX, 2 * ROW_PX];
+    const places = offsets.map((offset) => [x, clamp(clamp(wanted) + offset)] as const);
+    labels.put(text, inkOf(pen, side), places, pen.colors.band);
+  }
+}
+
+/** On a narrow track, labels beside the playhead would hide the lines, so they share the top row. */
+function drawReadoutRow(
+  pen: Pen,
+  labels: TrackLabels,
+  readouts: readonly LagReadout[],
+  track: Rect,
+) {
+  let x = right(track) + CLEARANCE_PX - 3;
+  for (const { side, text } of readouts.toReversed()) {
+    x -= labels.widthOf(text) + CLEARANCE_PX;
+    const places = [1, 2].map(
+      (row) => [Math.max(x, track.x + 2), track.y + row * ROW_PX - 2] as const,
+    );
     labels.put(text, inkOf(pen, side), places, pen.colors.band);
   }
 }
@@ -66,17 +84,18 @@ export function renderComparedLag(
   }
   return ({ timeUs, readouts, description }) => {
     const { front: pen } = createSceneLayers(viewport);
-    const labels = new TrackLabels(pen, track);
-    const playheadX = Math.min(right(track), layout.xOf(timeUs));
-    drawReadouts(pen, labels, readouts, playheadX, track, y);
+    const area = { ...track, w: viewport.widthPx - track.x };
+    const labels = new TrackLabels(pen, area);
+    if (viewport.widthPx < NARROW_VIEWPORT_PX) drawReadoutRow(pen, labels, readouts, track);
+    else drawReadouts(pen, labels, readouts, layout.xOf(timeUs), area, y);
     const baseline = track.y + ROW_PX - 2;
     lag.titles.some((title) =>
       labels.put(title, colors.muted, [[track.x + 6, baseline]], colors.band),
     );
     for (const gap of lag.gaps.filter(({ isOpen }) => !isOpen)) {
-      const texts = [`MySQL’s replica: ${gap.label}`, `MySQL: ${gap.label}`];
+      const texts = [`MySQL: ${gap.label}`];
       const baselines = [baseline + ROW_PX, baseline];
-      labels.putWithin(texts, colors.muted, layout.boxOf(gap, track), baselines, colors.band);
+      labels.putWithin(texts, colors.warnText, layout.boxOf(gap, track), baselines, colors.band);
     }
     // The first replica's line begins before the one that the readout names.
     const first = lag.aurora.find(({ isFeatured }) => !isFeatured);

@@ -1,6 +1,7 @@
-/** Compares the words of Compare's list, headline and lag track with both systems' histories. */
+/** Compares the words of Compare's list, headline, lag track and replica with both systems' histories. */
 import { greatest, pairs } from 'd3-array';
 import type { AccountEntry } from '../../../analysis/account/account.ts';
+import type { DisplayItem, TextItem } from '../../../graphics/scene/drawing/display-list.ts';
 import { formatSpan } from '../../../text/span.ts';
 import type { Histories } from './history.testkit.ts';
 import type { Fact } from './judge.testkit.ts';
@@ -8,6 +9,7 @@ import type { Fact } from './judge.testkit.ts';
 export interface Words {
   /** Each action with MySQL's phrase. */
   readonly entries: readonly (readonly [AccountEntry, string])[];
+  readonly items: readonly DisplayItem[];
   readonly headline: string;
   readonly readouts: readonly string[];
 }
@@ -108,6 +110,29 @@ function* judgeLag(histories: Histories, readouts: readonly string[]): Generator
     yield ['lag', 'MySQL', said?.replace('caught up after ', ''), formatSpan(shownUs - last.us)];
 }
 
+function* judgePicture(histories: Histories, { items, entries }: Words): Generator<Fact> {
+  const { mysql, nowUs } = histories;
+  const textOf = (id: string) => items.find((each): each is TextItem => each.id === id)?.text;
+  for (const id of ['A', 'B', 'C'].flatMap((az) => [`mysql${az}`, `ebs${az}`, `mirror${az}`])) {
+    const isDown = mysql.down.has(id);
+    yield [`machine is ${isDown ? 'down' : 'up'}`, id, textOf(`${id}.state`) === 'down', isDown];
+  }
+  const [drawn, listed] = [
+    textOf('ebsC.copy-size'),
+    /has copied (\d+)/.exec(entries[0]?.[1] ?? ''),
+  ];
+  if (drawn && listed) yield ['drawn copy', drawn, Number.parseInt(drawn, 10), Number(listed[1])];
+  const lacked = mysql.states.at(-1)?.[1] === 'open' ? lackedByMysql(histories) : [];
+  if (!lacked[0]) return;
+  const lag = textOf('mysqlC.lag')?.replace(/ (behind|lag)$/, '');
+  yield ['drawn lag', 'mysqlC', lag, formatSpan(nowUs - lacked[0].us)];
+  // Up to four are being applied, and the commits of the last 2 ms can still be on their way.
+  const count = Number(/(\d+) (?:writes? )?wait/.exec(textOf('mysqlC.state') ?? '')?.[1]);
+  const arrived = lacked.filter(({ us }) => us < nowUs - 2_000).length;
+  if (count)
+    yield ['drawn queue', `${count}`, arrived - 4 <= count && count <= lacked.length, true];
+}
+
 function* judgeRoles(
   histories: Histories,
   entry: AccountEntry,
@@ -130,4 +155,5 @@ export function* judgeAccount(histories: Histories, words: Words): Generator<Fac
     if (entry.action!.word) yield* judgeWord(histories, entry, text);
   }
   yield* judgeLag(histories, words.readouts);
+  yield* judgePicture(histories, words);
 }

@@ -5,6 +5,7 @@ import { readComparedLag } from '../../../analysis/tracks/compared-lag.ts';
 import { accountFeedOf } from '../../../app/account/account-feed.ts';
 import { publishMysqlAccount } from '../../../app/account/mysql-account-feed.ts';
 import { mysqlAccountStoreOf } from '../../../app/account/mysql-account-store.ts';
+import { sceneItems } from '../../../graphics/scene/texts.testkit.ts';
 import { writeWordAct } from '../../../lessons/captions/stepper/word-acts.ts';
 import { ADD_PAIRED_REPLICA } from '../../../scenario/acts/click-action.ts';
 import { BURST_US, burstAct } from '../../../scenario/comparison/burst.ts';
@@ -53,7 +54,8 @@ const STORIES: readonly ((choose: Choose) => readonly Step[])[] = [
 
 const KINDS = [
   ...['same role', 'lost its standby', 'lost its primary', 'lost its read replica', 'headline'],
-  ...['outage', 'not replaced', 'copying', 'copied', 'queue'],
+  ...['machine is down', 'drawn copy', 'drawn lag', 'drawn queue'],
+  ...['outage', 'replaced disk', 'replaced host', 'not replaced', 'copying', 'copied', 'queue'],
   ...['on Aurora’s replicas', 'on MySQL’s replica', 'no lag', 'behind', 'lag'],
 ];
 const counts: Record<string, number> = {};
@@ -77,7 +79,7 @@ it.each([...range(STORIES.length), ...range(first, last + 1)])(
   'says only what both systems’ events bear out in run %i',
   async (seed) => {
     const { run, timesUs } = scheduleOf(seed);
-    const { app, frames, player, read } = await openTwoClusters(run);
+    const { app, frames, player, read, draw } = await openTwoClusters(run);
     const feed = accountFeedOf(app.playing).state;
     publishMysqlAccount(app.playing);
     const historiesAt = followHistories(run);
@@ -91,6 +93,7 @@ it.each([...range(STORIES.length), ...range(first, last + 1)])(
         entries: account.entries
           .filter(({ action, isAhead }) => action && !isAhead)
           .map((entry) => [entry, mysql.phrases.get(entry.key)!.text] as const),
+        items: sceneItems(draw().scene),
         headline: read().caption.headline,
         readouts: readComparedLag({ account, mysql, pairedId: 'R2' }, us).map(({ text }) => text),
       };
@@ -105,6 +108,25 @@ it.each([...range(STORIES.length), ...range(first, last + 1)])(
     expect(falsehoods).toEqual([]);
   },
 );
+
+it('gives no verdict on a race that waited for a kill of different roles', async () => {
+  const acts = [
+    [300, promote('R1')],
+    [1_000, kill('R1')],
+    [1_100, { op: 'reserve-row', id: 2000 }],
+    [1_100, writeWordAct(2000, 'pear')],
+  ] as const;
+  const interventions = acts.map(([ms, act]) => ({ at: { timeUs: millis(ms), n: 0 }, act }));
+  const { player, read } = await openTwoClusters({ ...createHomeRun(), interventions });
+  player.seek(endOfInstant(millis(9_000)));
+  player.seek(endOfInstant(millis(2_000)));
+  const captions = read().race!.stops.map((us) => {
+    player.seek(endOfInstant(us));
+    return read().caption;
+  });
+  expect(captions.map(({ id }) => id)).toContain('compare.uneven');
+  for (const { detail } of captions) expect(detail).toContain('but MySQL only its standby');
+});
 
 // A judge finds nothing to refute once the sentences have been reworded.
 it('has judged every kind of statement', async ({ annotate }) => {

@@ -52,10 +52,13 @@ class MysqlHistory extends History {
   /** When the machines came up that no act restarted. */
   readonly healed: [us: number, id: string][] = [];
   readonly states: [us: number, state: string][] = [];
+  readonly down = new Set<string>();
   #actUs = -1;
 
   #deliver(type: string, to: string, timeUs: number): void {
     if (type === 'CRASH' || type === 'STEP_DOWN') this.crashes.push([timeUs, to]);
+    if (type === 'CRASH') this.down.add(to);
+    if (type === 'RESTORE') this.down.delete(to);
     if (type === 'RESTORE' && timeUs !== this.#actUs) this.healed.push([timeUs, to]);
   }
 

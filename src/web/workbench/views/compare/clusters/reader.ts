@@ -274,7 +274,7 @@ export class TwoClustersReader {
       ...auroraFacts(diagnosePlayer(player)),
       isAuroraOnly: !!auroraOnly,
       hasOtherAnswer: hasActSince(applied, Math.max(recoveredUs, mysql.recovery.replacedUs)),
-      unevenOutage: findUnevenOutage(player, this.#mirrored),
+      unevenOutage: findUnevenOutage(player, this.#mirrored, race?.fromUs),
     };
     const caption = captionOf(facts);
     return {

@@ -246,7 +246,9 @@ function raceToReplicasCaption(
 }
 
 const unevenRaceCaption = ({ unevenOutage }: BothFacts): BothCaption | null =>
-  unevenOutage ? caption('uneven', 'This race met a kill that hit different roles.', unevenOutage) : null;
+  unevenOutage
+    ? caption('uneven', 'This race met a kill that hit different roles.', unevenOutage)
+    : null;
 
 function outageCaption(facts: BothFacts): BothCaption {
   const { replicas } = facts;
@@ -264,7 +266,10 @@ export function captionOf(facts: BothFacts): BothCaption {
   const { mysql, race, replicas } = facts;
   if (facts.isBehind) return caption('behind', 'Simulating MySQL up to this moment…', '');
   if (mysql.isStopped || facts.isAuroraStopped) return outageCaption(facts);
-  if (race) return unevenRaceCaption(facts) ?? raceToReplicasCaption(facts, race) ?? raceCaption(facts, race);
+  if (race)
+    return (
+      unevenRaceCaption(facts) ?? raceToReplicasCaption(facts, race) ?? raceCaption(facts, race)
+    );
   if (replicas?.burst && areBothReady(replicas)) return burstCaption(replicas, replicas.burst);
   if (replicas?.isSubject) return pairCaption(replicas);
   if (facts.isAuroraOnly)

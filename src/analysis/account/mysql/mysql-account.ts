@@ -152,7 +152,9 @@ function replacementEnding(series: Facts['series'], { fromUs, toUs, isOpen }: St
 
 function withCaveat(series: Facts['series'], outage: Stretch): Stretch {
   if (replacementEnding(series, outage)) return { ...outage, caveat: REPLACEMENT_LABEL };
-  return includesAny(outage, series.timeouts.slice(0)) ? { ...outage, caveat: TIMEOUT_LABEL } : outage;
+  return includesAny(outage, series.timeouts.slice(0))
+    ? { ...outage, caveat: TIMEOUT_LABEL }
+    : outage;
 }
 
 function writesOf(

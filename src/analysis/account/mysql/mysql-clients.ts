@@ -97,14 +97,14 @@ export class MysqlClientRecorder {
   }
 
   #readNote(note: BaselineNote, event: BaselineEvent): void {
-      if (note.type === 'commit-returned') {
-        this.#returned.set(note.session, note);
-        this.series.committedLsns = withSample(this.series.committedLsns, event, note.lsn);
-      }
-      if (note.type === 'replaced')
-        this.series.replacements = withSample(this.series.replacements, event, note.machine);
-      // A client that has timed out never reads the reply to its previous statement.
-      if (note.type === 'statement') this.#returned.delete(note.session);
+    if (note.type === 'commit-returned') {
+      this.#returned.set(note.session, note);
+      this.series.committedLsns = withSample(this.series.committedLsns, event, note.lsn);
+    }
+    if (note.type === 'replaced')
+      this.series.replacements = withSample(this.series.replacements, event, note.machine);
+    // A client that has timed out never reads the reply to its previous statement.
+    if (note.type === 'statement') this.#returned.delete(note.session);
   }
 
   #readState(event: BaselineEvent, { isStopped, active, down }: MysqlState): void {

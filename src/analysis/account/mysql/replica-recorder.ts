@@ -3,6 +3,7 @@ import type { Lsn } from '../../../sim/database/ids.ts';
 import { AppendLog } from '../../../sim/engine/containers/append-log.ts';
 import type { Micros, Position } from '../../../sim/engine/time.ts';
 import type { BaselineEvent } from '../../../sim/mysql/baseline-event.ts';
+import type { BinlogEntry } from '../../../sim/mysql/binlog/entry.ts';
 import type { ReplicaView } from '../../../sim/mysql/replica-view.ts';
 import { countUntil, type Series, withSample } from '../clients/series.ts';
 import { ThinnedSeries } from '../clients/thinned-series.ts';
@@ -20,6 +21,8 @@ export interface ReplicaHistory extends Pick<ReplicaLag, 'lags' | 'behindSinceUs
 export class ReplicaRecorder {
   #statuses: ReplicaHistory['statuses'] = AppendLog.empty();
   #applied: ReplicaHistory['applied'] = AppendLog.empty();
+  /** An entry can be sent a group before its client's reply, and its lag counts from then. */
+  #received = AppendLog.empty<Pick<BinlogEntry, 'lsn' | 'committedUs'>>();
   #lags = new ThinnedSeries();
 
   /** The copy's progress has no note, so it is read from the replica's state. */
@@ -31,6 +34,7 @@ export class ReplicaRecorder {
     const copy = new ReplicaRecorder();
     copy.#statuses = this.#statuses;
     copy.#applied = this.#applied;
+    copy.#received = this.#received;
     copy.#lags = this.#lags.copy();
     return copy;
   }
@@ -41,7 +45,9 @@ export class ReplicaRecorder {
     const hasChanged = (key: keyof ReplicaStatus) => status?.[key] !== last?.[key];
     if (status && (['state', 'copiedBytes', 'isBlocked'] as const).some(hasChanged))
       this.#statuses = withSample(this.#statuses, event, status);
-    if (event.envelope.type === 'INTERVENTION') this.#lags.startSection();
+    const { message } = event.envelope;
+    if (message.type === 'INTERVENTION') this.#lags.startSection();
+    if (message.type === 'BINLOG' && event.accepted) this.#receive(message.entries);
     for (const note of event.notes) {
       if (note.type !== 'replica-applied') continue;
       this.#applied = withSample(this.#applied, event, { lsn: note.lsn, lagUs: note.lagUs });
@@ -49,13 +55,22 @@ export class ReplicaRecorder {
     }
   }
 
+  #receive(entries: readonly BinlogEntry[]): void {
+    for (const entry of entries)
+      if (entry.lsn > (this.#received.last?.lsn ?? 0)) this.#received = this.#received.push(entry);
+  }
+
   /** `committed` has the LSNs of the primary's commits. Returns null before the replica's launch. */
   upTo(until: Position, committed: Series<Lsn>): ReplicaHistory | null {
     const statuses = this.#statuses.take(countUntil(this.#statuses, until));
     if (statuses.length === 0) return null;
     const applied = this.#applied.take(countUntil(this.#applied, until));
-    const lackedUs =
-      committed.at(firstLacked({ statuses, applied }, committed))?.timeUs ?? Infinity;
+    const appliedLsn = applied.last?.value.lsn ?? 0;
+    const lackedUs = Math.min(
+      this.#received.at(this.#received.firstIndex(({ lsn }) => lsn > appliedLsn))?.committedUs ??
+        Infinity,
+      committed.at(firstLacked({ statuses, applied }, committed))?.timeUs ?? Infinity,
+    );
     const isBehind =
       statuses.last?.value.state === 'open' && until.timeUs - lackedUs >= OVERDUE_LAG_US;
     const [lags] = this.#lags.splitAt(until);

@@ -115,7 +115,12 @@ function* judgePicture(histories: Histories, { items, entries }: Words): Generat
   const textOf = (id: string) => items.find((each): each is TextItem => each.id === id)?.text;
   for (const id of ['A', 'B', 'C'].flatMap((az) => [`mysql${az}`, `ebs${az}`, `mirror${az}`])) {
     const isDown = mysql.down.has(id);
-    yield [`machine is ${isDown ? 'down' : 'up'}`, id, textOf(`${id}.state`) === 'down', isDown];
+    yield [
+      `machine is ${isDown ? 'down' : 'up'}`,
+      id,
+      /^(down|being replaced|replacing)$/.test(textOf(`${id}.state`) ?? ''),
+      isDown,
+    ];
   }
   const [drawn, listed] = [
     textOf('ebsC.copy-size'),

@@ -13,7 +13,7 @@ import type { BaselineEvent } from '../../../sim/mysql/baseline-event.ts';
 interface Commit {
   readonly lsn: number;
   readonly us: number;
-  readonly isWord: boolean;
+  isWord: boolean;
   /** When each replica could first show it. */
   readonly shownUs: Map<string, number>;
 }
@@ -30,7 +30,10 @@ class History {
 
   commit(us: number, { lsn, session }: { lsn: number; session: number | null }): void {
     const isWord = session !== null && isConsoleSession(session);
-    this.commits.push({ lsn, us, isWord, shownUs: new Map() });
+    const known =
+      lsn <= (this.commits.at(-1)?.lsn ?? 0) && this.commits.findLast((each) => each.lsn === lsn);
+    if (known) known.isWord ||= isWord;
+    else this.commits.push({ lsn, us, isWord, shownUs: new Map() });
   }
 
   show(us: number, replica: string, fromLsn: number, toLsn: number): void {
@@ -62,15 +65,22 @@ class MysqlHistory extends History {
     if (type === 'RESTORE' && timeUs !== this.#actUs) this.healed.push([timeUs, to]);
   }
 
-  read({ envelope: { type, to }, notes, timeUs, accepted }: BaselineEvent): void {
+  #readNote(note: BaselineEvent['notes'][number], timeUs: number): void {
+    if (note.type === 'commit-returned') this.commit(timeUs, note);
+    if (note.type === 'recovered') this.writers.push([timeUs, note.instance]);
+    if (note.type === 'replica-state') this.states.push([timeUs, note.state]);
+    if (note.type === 'replica-applied') this.show(timeUs, 'MySQL', note.lsn - 1, note.lsn);
+  }
+
+  read({ envelope: { type, to }, notes, sent, timeUs, accepted }: BaselineEvent): void {
     if (type === 'INTERVENTION') this.#actUs = timeUs;
     if (accepted) this.#deliver(type, to, timeUs);
-    for (const note of notes) {
-      if (note.type === 'commit-returned') this.commit(timeUs, note);
-      if (note.type === 'recovered') this.writers.push([timeUs, note.instance]);
-      if (note.type === 'replica-state') this.states.push([timeUs, note.state]);
-      if (note.type === 'replica-applied') this.show(timeUs, 'MySQL', note.lsn - 1, note.lsn);
-    }
+    for (const note of notes) this.#readNote(note, timeUs);
+    // A commit can reach the binlog one group before its client gets the reply.
+    const entries = sent.flatMap(({ message }) =>
+      message.type === 'BINLOG' ? message.entries : [],
+    );
+    for (const { lsn } of entries) this.commit(timeUs, { lsn, session: null });
   }
 }
 

@@ -122,6 +122,7 @@ export class ReplicaReader {
     const run = this.#player.run();
     const act = interventionsUpTo(run, this.#player.position()).at(-1)?.act;
     const compared = act && toComparedAct(act, run.scenario.config, id);
+    if (act?.op === 'add-instance') return act.az === 'C';
     if (!act || !compared) return false;
     if ('az' in act) return act.az === 'C';
     return 'target' in compared && isReplicaActor(compared.target);

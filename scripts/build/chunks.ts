@@ -33,7 +33,7 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
   // What the account of a run shares with the app, so that a first kill needs neither it nor React.
   presets: [
     ...['scenario/preset-run.ts', 'scenario/acts/acts.ts', 'app/commands/step-keys.ts'],
-    'sim/aurora/narration/format.ts',
+    ...['sim/aurora/narration/format.ts', 'app/run/start-over.ts'],
     // The account and the stepper share these, and neither must load the other.
     ...['graphics/host/drag.ts', 'text/action-line.ts'],
     '../node_modules/zustand/esm/vanilla/shallow.mjs',

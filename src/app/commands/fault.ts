@@ -1,6 +1,7 @@
 import { differsOnlyInLeftOut } from '../../scenario/acts/left-out.ts';
 import { answerNow } from '../replies/answer-now.ts';
 import { isPausedOrWaiting, playUntilReply } from '../replies/play-until-reply.ts';
+import { hasStartedOver, undoStartOver } from '../run/start-over.ts';
 import { undoAndReturn } from '../run/undo-and-return.ts';
 import type { AppState } from '../store/app-store.ts';
 import { showView } from '../store/covered-view.ts';
@@ -56,6 +57,7 @@ const historyCommands = ({ player, store, stepper }: CommandContext): readonly C
     enabled: () => player.canUndo() || 'There is nothing to undo.',
     run: () => {
       if (stepper.isActive()) void stepper.undo();
+      else if (hasStartedOver(player)) player.keepPlayingAcross(() => undoStartOver(player));
       else if (isOnFirstScreen(store.getState()))
         player.keepPlayingAcross(() => undoAndReturn(player));
       else player.undo();

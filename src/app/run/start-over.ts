@@ -13,6 +13,12 @@ const FIRST_SCREEN_STARTS = new Map([
 /** For a run that has started over, where the user left the previous one. */
 const positionsLeft = new WeakMap<Run, Position>();
 
+/** Replaces the run, and remembers where the user has left it for `undoStartOver`. */
+export function startOverWith(player: RunPlayer, run: Run, at: Position): void {
+  positionsLeft.set(run, player.position());
+  player.replaceRun(run, at);
+}
+
 /** Returns to the run's opening without the user's actions. Undo brings them back. */
 export function startOver(player: RunPlayer): void {
   const { scenario, seed } = player.run();
@@ -20,8 +26,7 @@ export function startOver(player: RunPlayer): void {
   const at = FIRST_SCREEN_STARTS.get(scenario.id) ?? opening?.at ?? START_POSITION;
   // With a copy of the scenario, the player starts a new run at the given position.
   const run = { scenario: { ...scenario }, seed, interventions: opening?.run.interventions ?? [] };
-  positionsLeft.set(run, player.position());
-  player.replaceRun(run, at);
+  startOverWith(player, run, at);
   // A seek ends playback, which would leave the moment that the demonstration is about.
   if (opensAtResult(scenario.id)) player.seek(at);
 }

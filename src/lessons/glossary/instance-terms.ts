@@ -140,7 +140,7 @@ export const INSTANCE_TERMS = {
     term: 'Binary log',
     acronym: 'binlog',
     definition:
-      'The binary log (binlog) is MySQL’s record of statements or row changes, used for replication and point-in-time restore. Mirrored MySQL writes it at every commit, in addition to the redo log.',
+      'The binary log (binlog) is MySQL’s record of statements or row changes, used for replication and point-in-time restore. Mirrored MySQL writes it at every commit, in addition to the redo log, and its read replica applies it to a separate copy of the database.',
     source: citeSigmod2017('3.1'),
     demoLink: '#q=mysql',
   },

@@ -12,6 +12,7 @@ import { COURSE_TITLE } from '../../lessons/course/outline.ts';
 import { countFinishedParts } from '../../lessons/course/story-place.ts';
 import { STORY } from '../../lessons/story/order.ts';
 import { spellNumber } from '../../text/format.ts';
+import { COMPARE_REPLICAS_LABEL } from '../frame/header.ts';
 import pageStyles from '../frame/page.module.css';
 import { classNames } from '../kit/class-names.ts';
 import { useAppState, usePage } from '../kit/hooks/page.ts';
@@ -93,6 +94,9 @@ function FurtherLinks() {
     <nav className={styles['further']} aria-label="Beyond the course">
       <LessonLink lesson={courseLink(page, 'answers')} />
       <LessonLink lesson={courseLink(page, 'own')} />
+      <button type="button" onClick={() => page.headerActions.leadTo('replicas')}>
+        {COMPARE_REPLICAS_LABEL}
+      </button>
       {FURTHER_VIEWS.map(({ id, title }) => (
         <button key={id} type="button" onClick={() => page.headerActions.openTools(id)}>
           {title}

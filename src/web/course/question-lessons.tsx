@@ -3,6 +3,7 @@ import { depthLinkLabel, depthOf, findDepth } from '../../lessons/course/outline
 import { questionRowOf } from '../../lessons/course/question-text.ts';
 import type { LessonName } from '../../lessons/names.ts';
 import { hasJustArrived, START_LINK_LABEL } from '../frame/arrival.ts';
+import { COMPARE_REPLICAS_LABEL } from '../frame/header.ts';
 import { useIsEmbedded, usePage } from '../kit/hooks/page.ts';
 import { LinkButton } from '../screen/link-button.tsx';
 
@@ -46,6 +47,12 @@ function CompareLink() {
   return <LinkButton onClick={() => void open()}>Compare with MySQL</LinkButton>;
 }
 
+/** Leads from Aurora's replica to the ordinary one beside it. */
+function ReplicasLink() {
+  const { leadTo } = usePage().headerActions;
+  return <LinkButton onClick={() => leadTo('replicas')}>{COMPARE_REPLICAS_LABEL}</LinkButton>;
+}
+
 /** Offers a finished part's first depth, or a finished depth's practice. */
 export function QuestionLessons({ name }: { readonly name: LessonName }) {
   const { questions } = usePage();
@@ -57,6 +64,7 @@ export function QuestionLessons({ name }: { readonly name: LessonName }) {
       {name === 'failures' ? <LoseLink from="quorum" /> : null}
       {name === 'only-log' ? <CompareLink /> : null}
       {name === 'row' ? <TerabyteLink /> : null}
+      {name === 'reader' ? <ReplicasLink /> : null}
       {depth ? (
         <LinkButton onClick={() => void questions.openDepth(depth)}>
           {depthLinkLabel(depth)}

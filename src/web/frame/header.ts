@@ -27,12 +27,15 @@ export interface HeaderActions {
   openSize(size: DatabaseSize): void;
   /** Opens the contents. */
   openQuestions(): void;
-  /** Opens what follows the reader's write: the story's next part, or the depth. */
-  leadTo(target: 'next' | 'depth'): void;
+  /** Opens the story's next part or the depth after the reader's write, or Compare with both replicas. */
+  leadTo(target: 'next' | 'depth' | 'replicas'): void;
   openMenu(subject: EntityRef): void;
   /** Shows the tools, with an entity selected in the Inspect panel. */
   inspect(subject: EntityRef): void;
 }
+
+/** Every way to `leadTo('replicas')` has this name. */
+export const COMPARE_REPLICAS_LABEL = 'Compare with MySQL’s replica';
 
 /** The element ID of the button that adds or removes the tools. */
 export const ALL_TOOLS_BUTTON_ID = 'all-tools';

@@ -1,16 +1,18 @@
 /** Chooses the links at the end of the sandbox's caption. */
 import { remedyLabel } from '../../analysis/wording/remedy.ts';
+import { states } from '../../lessons/captions/cluster/facts.ts';
 import { suggestBackupRestore } from '../../status/cluster/repair.ts';
 import { hasJustArrived, START_LINK_LABEL } from '../frame/arrival.ts';
 import { focusMainButton } from '../frame/bar.ts';
+import { COMPARE_REPLICAS_LABEL } from '../frame/header.ts';
 import type { SandboxBar } from './bar/sandbox-bar.ts';
 import type { CaptionLink } from './caption-box.ts';
 import type { PageShell } from './page-shell.ts';
 import type { SandboxPresenter } from './sandbox-presenter.ts';
-import type { SandboxScreen, StepControls } from './sandbox-screen.ts';
+import type { SandboxScreen } from './sandbox-screen.ts';
 
 export function captionLinks(
-  { links: offered, steps, replayEntry, moment }: SandboxScreen,
+  { links: offered, steps, replayEntry, moment, caption }: SandboxScreen,
   { presenter, bar }: { readonly presenter: SandboxPresenter; readonly bar: SandboxBar },
   shell: PageShell,
 ): readonly CaptionLink[] {
@@ -26,15 +28,19 @@ export function captionLinks(
   else if (steps?.asksForWord && leadTo) links.push([steps.label, () => bar.askForWord()]);
   else if (offered.includes('questions') && openQuestions)
     links.push(['Open the contents', openQuestions]);
-  return steps && !steps.isTyped ? [...links, ...storyLinks(steps, shell)] : links;
+  return [...links, ...onwardLinks({ steps, caption }, shell)];
 }
 
-function storyLinks(
-  { asksForWord, story }: StepControls,
+/** The links to other screens, which embeds and saved runs do not have. */
+function onwardLinks(
+  { steps, caption }: Pick<SandboxScreen, 'steps' | 'caption'>,
   { openLesson, leadTo }: PageShell,
 ): readonly CaptionLink[] {
   if (!openLesson || !leadTo) return [];
+  if (states(caption, 'new-replica')) return [[COMPARE_REPLICAS_LABEL, () => leadTo('replicas')]];
+  if (!steps || steps.isTyped) return [];
   if (hasJustArrived()) return [[START_LINK_LABEL, () => openLesson('your-write')]];
+  const { asksForWord, story } = steps;
   return asksForWord && story?.depthLabel ? [[story.depthLabel, () => leadTo('depth')]] : [];
 }
 

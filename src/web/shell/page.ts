@@ -21,6 +21,11 @@ interface PageOptions {
   readonly isEmbedded?: boolean;
 }
 
+async function compareReplicas(app: AppServices): Promise<void> {
+  const code = app.questions.reportFailure(import('../../app/compare/open-replicas.ts'));
+  await (await app.store.getState().load(code))?.openReplicaComparison(app);
+}
+
 /** `started` resolves once the link in the URL is open. */
 export function createPageServices(
   app: AppServices,
@@ -55,7 +60,10 @@ export function createPageServices(
         else store.getState().closeCourse();
         if (view) showNamedView(store, app.playing.stepper, view);
       }),
-    leadTo: (target) => void started.then(() => app.lessons.yourWrite.leadTo(target)),
+    leadTo: (target) =>
+      void started.then(() =>
+        target === 'replicas' ? compareReplicas(app) : app.lessons.yourWrite.leadTo(target),
+      ),
     openSize: (size) => void started.then(() => app.sizes.open(size)),
     openLink: (fragment) => void started.then(() => links.open(fragment)),
   };

@@ -77,7 +77,7 @@ export function slowRaceText(started: StartedCommitRace): CaptionText {
         : 'Aurora needs only the four fastest acks.',
       mysqlWaits
         ? `MySQL waits for every disk: ${redoTime} even without its binlog.`
-        : 'MySQL has no disk in zone C.',
+        : 'MySQL’s commit skips zone C.',
     ].join(' '),
     claim: { slowedNodes: slowDisks, showsText: times },
     subject: {

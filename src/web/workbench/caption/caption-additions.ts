@@ -8,6 +8,7 @@ import type { ViewLead } from '../../../app/store/ui-state.ts';
 import type { ViewTab } from '../../../app/store/views.ts';
 import type { Caption } from '../../../text/caption.ts';
 import { FAILOVER_TIME_CAVEAT } from '../../../text/failover-time.ts';
+import { COMPARE_REPLICAS_LABEL } from '../../frame/header.ts';
 import { useAppState } from '../../kit/hooks/page.ts';
 import { SandboxPageContext } from '../../questions/sandbox-context.ts';
 import type { CaptionLink } from '../../sandbox/caption-box.ts';
@@ -62,6 +63,8 @@ export function CaptionAdditions(): null {
     const first = [offersReplay && lead?.main, ...(lead?.actions ?? []), action, remedy].flatMap(
       (each): CaptionLink[] => (each ? [[each.label, each.run]] : []),
     );
+    // Compare needs no link to itself.
+    const omitted = [...first.map(([label]) => label), tab === 'compare' && COMPARE_REPLICAS_LABEL];
     page.setTools({
       main: lead?.main,
       captionFor: (screen) =>
@@ -71,9 +74,7 @@ export function CaptionAdditions(): null {
           captionInView(withoutSqlProgress(screen, tab), tab, view?.text, event),
         ),
       linksFor: (links) =>
-        tab === 'lab'
-          ? first
-          : [...first, ...links.filter(([label]) => first.every(([own]) => own !== label))],
+        tab === 'lab' ? first : [...first, ...links.filter(([label]) => !omitted.includes(label))],
     });
   });
   useLayoutEffect(() => () => page.setTools(null), [page]);

@@ -5,6 +5,7 @@ import { startOver } from '../../../../app/run/start-over.ts';
 import { sessionNumber } from '../../../../app/store/sql-sessions.ts';
 import { CLUSTER_ENDPOINT } from '../../../../sim/aurora/volume/topology.ts';
 import { isUp } from '../../../../status/components/nodes.ts';
+import { COMPARE_REPLICAS_LABEL } from '../../../frame/header.ts';
 import type { PageServices } from '../../../kit/hooks/page.ts';
 import { focusWhenMounted } from '../../../kit/regions.ts';
 import { downloadApp } from '../../../offline/download-app.ts';
@@ -36,6 +37,20 @@ export const pageCommandEntries = (): readonly PaletteEntry[] => [
     ],
     needsWorkbench: true,
     onSelect: prepareReadOwnWriteDemo,
+  },
+  {
+    id: 'page replicas',
+    name: COMPARE_REPLICAS_LABEL,
+    category: 'view',
+    description:
+      'Aurora’s replica shares its storage. MySQL’s copies the database, and applies a binlog.',
+    keywords: [
+      ...['standby', 'read replica', 'read replicas', 'lag', 'replica lag'],
+      ...['compare replicas', 'MySQL replica'],
+      ...['RDS read replica', 'binlog replication', 'logical replication', 'relay log', 'appliers'],
+      ...['replica_parallel_workers', 'Seconds_Behind_Source', 'Seconds_Behind_Master'],
+    ],
+    onSelect: ({ headerActions }) => headerActions.leadTo('replicas'),
   },
   ...EXPERIMENTS.map(({ experiment, name, keywords }) => ({
     id: `page lab ${experiment}`,

@@ -393,7 +393,7 @@ it.each([
   expect(missing(id, queries)).toEqual([]);
 });
 
-it('leads questions about the standby to Compare, which draws it', () => {
+it('leads questions about the standby to Compare, which draws it beside a replica', () => {
   const queries = [
     'standby',
     'can I read from the standby',
@@ -403,7 +403,17 @@ it('leads questions about the standby to Compare, which draws it', () => {
     'read replicas or multi az',
     'What is the difference between Multi-AZ and a read replica?',
   ];
-  expect(missing('do view-compare', queries, 3)).toEqual([]);
+  expect(missing('page replicas', queries, 3)).toEqual([]);
+});
+
+it('offers both replicas among the first three results for their terms', () => {
+  const queries = [
+    ...['read replica', 'read replicas', 'lag', 'replica lag', 'MySQL replica'],
+    ...['binlog replication', 'Seconds_Behind_Source'],
+    'How do Aurora replicas differ from MySQL replicas?',
+    'RDS read replica vs Aurora replica',
+  ];
+  expect(missing('page replicas', queries, 3)).toEqual([]);
 });
 
 it('leads questions about sharding and nodes to the 1 TB database', () => {

@@ -10,8 +10,15 @@ const WRITES = /\b(?:redo|logs?|writes?|written|updates?|inserts?|changes?)\b/i;
  */
 const TOPICS: readonly (readonly [entryId: string, ...phrases: RegExp[]])[] = [
   // How does a Multi-AZ standby differ from a replica?
-  ['do view-compare', /\bstand-?bys?\b/i],
-  ['do view-compare', /\bmulti[- ]?az\b/i, /\b(?:replicas?|readers?|reads?)\b/i],
+  ['page replicas', /\bstand-?bys?\b/i],
+  ['page replicas', /\bmulti[- ]?az\b/i, /\b(?:replicas?|readers?|reads?)\b/i],
+  // How does an ordinary replica differ from Aurora's?
+  [
+    'page replicas',
+    /(?<!aurora[- ])\b(?:mysql|rds|ordinary|traditional)\b/i,
+    /\breplicas?\b/i,
+    /\b(?:differ|compar|vs\b|versus|than\b|unlike)/i,
+  ],
   // How do several databases share storage?
   [
     'question row',

@@ -8,8 +8,7 @@
  */
 import { type KeyboardEvent, useLayoutEffect, useState } from 'react';
 import { commitPairsUpTo } from '../../../../analysis/compare/commit-pairs.ts';
-import type { RunPlayer } from '../../../../app/run/run-player.ts';
-import { currentWorkload } from '../../../../app/run/workload.ts';
+import { hasNoWriteToFollow } from '../../../../app/compare/followed-write.ts';
 import { activePanel } from '../../../../app/store/active-panel.ts';
 import {
   buildComparisonPicture,
@@ -35,16 +34,6 @@ import { useFaultAction } from './use-fault-action.ts';
 const KEYBOARD_HINT = 'Arrow keys move between hops; Page Up and Page Down change the transaction.';
 
 const LABEL = 'Compare: Aurora and mirrored MySQL';
-
-/** From this rate on, many transactions share each of MySQL's hops. */
-const HEAVY_LOAD_PER_SECOND = 1_000;
-
-function hasNoWriteToFollow(player: RunPlayer): boolean {
-  const { on, perSecond } = currentWorkload(player);
-  return (
-    player.run().scenario.config.source === 'records' || (on && perSecond >= HEAVY_LOAD_PER_SECOND)
-  );
-}
 
 function CompareView() {
   if (!useHasMysqlStarted()) return <ViewPlaceholder />;

@@ -1,6 +1,7 @@
 import { median, pairs } from 'd3-array';
 import { expect, it } from 'vitest';
 import { lastRecoveriesAt } from '../../analysis/compare/commit-stats.ts';
+import { ADD_PAIRED_REPLICA } from '../../scenario/acts/click-action.ts';
 import { FAILOVER_TIMES_CAVEAT } from '../../scenario/comparison/caveats.ts';
 import { createComparedTimeline } from '../../scenario/comparison/fair-faults.ts';
 import { createHomeRun } from '../../scenario/home-run.ts';
@@ -230,4 +231,18 @@ it.each<[string, Run['interventions'], string | null]>([
   const { player, phrases, mirrored } = openCompare(acts, acts.at(-1)!.at.timeUs / 1_000 + 200);
   expect(phrases().join()).not.toContain('lost its');
   expect(findUnevenOutage(player, mirrored)).toEqual(reason && expect.stringContaining(reason));
+});
+
+const add = (ms: number, az: 'B' | 'C') => actAt(ms, { op: 'add-instance', az, launchUs: 3e6 });
+
+it.each([
+  ['in zone B', [add(100, 'B')], 'we simulate one only in zone C'],
+  ['from an older link', [add(100, 'C')], 'this action added one only to Aurora'],
+  [
+    'after the paired one',
+    [actAt(50, ADD_PAIRED_REPLICA), crash(70, 'C1'), add(100, 'C')],
+    'we simulate only one',
+  ],
+])('says why MySQL gets no replica for one %s', (_, acts, reason) => {
+  expect(openCompare(acts, 300).phrases().at(-1)).toBe(`MySQL: gets no replica, as ${reason}.`);
 });

@@ -32,6 +32,7 @@ import {
   describeArrival,
   describeCopy,
   describeReplicaFault,
+  findCatchUp,
   type ReplicaFacts,
   whyNoReplica,
 } from './replica-phrases.ts';
@@ -55,6 +56,8 @@ export interface MysqlAccount {
   readonly commits: AppendLog<Success>;
   /** Null until one has been added. */
   readonly replica: ReplicaHistory | null;
+  /** When the new replica applied the writes that came during its copy. */
+  readonly catchUp: Pick<Stretch, 'fromUs' | 'toUs'> | null;
   /** By the key of the entry. An entry that is left out, or still ahead, has none. */
   readonly phrases: ReadonlyMap<string, MysqlPhrase>;
 }
@@ -106,6 +109,7 @@ export function mysqlAccountOf(
     writes,
     commits: series.commits.take(countUntil(series.commits, until)),
     replica: history,
+    catchUp: replica && findCatchUp(replica),
     phrases: new Map(phrases),
   };
 }

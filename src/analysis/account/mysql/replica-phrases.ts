@@ -96,6 +96,12 @@ function caughtUpUs(
   return doneUs === undefined ? undefined : Math.max(us, doneUs);
 }
 
+/** Returns the time in which a new replica applied the writes that came during its copy. */
+export function findCatchUp(facts: ReplicaFacts): { fromUs: Micros; toUs: Micros } | null {
+  const fromUs = findStatus(facts.replica, 0, ({ state }) => state === 'open')?.timeUs;
+  return fromUs === undefined ? null : { fromUs, toUs: caughtUpUs(facts, fromUs) ?? facts.untilUs };
+}
+
 function describeReturn(facts: ReplicaFacts, fromUs: Micros): string {
   const { replica } = facts;
   const end = findStatus(

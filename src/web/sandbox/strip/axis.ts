@@ -6,6 +6,7 @@ import { cumsum, max, pairs, sort, sum } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
 import type { Account } from '../../../analysis/account/account.ts';
 import { isRed, piecesOf } from '../../../analysis/account/clients/pieces.ts';
+import type { MysqlAccount } from '../../../analysis/account/mysql/mysql-account.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import { type Axis, axisThrough, knotsOf } from './knots.ts';
@@ -23,6 +24,8 @@ const OUTAGE_LABEL_PX = 64;
 const OPEN_OUTAGE_PX = 116;
 const OPEN_OUTAGE_SHARE = 0.3;
 const MIN_FUTURE_SHARE = 0.02;
+/** A new replica's lag falls within half a second, which must not seem due to the next action. */
+const CATCH_UP_SHARE = 0.07;
 const SQUEEZES = [1, 0.7, 0.5, 0.35, 0.25, 0.15];
 const GROWTH_FACTOR = 1.2;
 const COMPRESSION_FACTOR = 1.5;
@@ -113,13 +116,17 @@ export function timeAxis(
   accounts: readonly Account[],
   edgeUs: Micros,
   widthPx: number,
-  mysqlWrites?: Account['writes'],
+  mysql?: MysqlAccount | null,
 ): Axis {
   // Beside MySQL, the strip draws no reads.
-  const all = mysqlWrites
-    ? [...accounts, { entries: [], writes: mysqlWrites }].map((each) => ({ ...each, reads: [] }))
+  const all = mysql
+    ? [...accounts, { entries: [], writes: mysql.writes }].map((each) => ({ ...each, reads: [] }))
     : accounts;
-  const first = chooseFirstWrites(accounts[0], widthPx);
+  const { fromUs: sentUs = 0, toUs: timeUs } = mysql?.catchUp ?? {};
+  const first = [
+    ...chooseFirstWrites(accounts[0], widthPx),
+    ...(timeUs ? [{ sentUs, timeUs, share: CATCH_UP_SHARE }] : []),
+  ];
   const restPx = widthPx * (1 - sum(first, ({ share }) => share));
   const axis = widenWrites(compressedAxis(all, edgeUs, restPx), first);
   const open = all

@@ -227,7 +227,7 @@ class Strip {
     this.#axisWidthPx = (this.#widthPx || HIDDEN_WIDTH_PX) - namesPx;
     const axis = tools?.spacesEventsEvenly
       ? eventAxis(this.#player, edgeUs)
-      : timeAxis(accounts, edgeUs, this.#axisWidthPx, this.#mysql?.writes);
+      : timeAxis(accounts, edgeUs, this.#axisWidthPx, this.#mysql);
     // With the tools, the user chooses between time and events.
     this.#axis =
       accounts[0] && !tools ? borrowIdleTime(axis, accounts[0], this.#axisWidthPx) : axis;

@@ -58,7 +58,7 @@ interface Context extends MysqlSource {
   readonly recovery: MysqlModel['recovery'];
 }
 
-const REPLACED_NOTE: Note = { wordings: ['replaced', 'new'], tone: 'plain' };
+const REPLACED_NOTE: Note = { wordings: ['replaced'], tone: 'plain' };
 
 const disksIn = (az: Zone) => [VOLUME_IDS[az], MIRROR_IDS[az]] as const;
 const isDown = (world: BaselineKernel, id: string): boolean =>
@@ -110,7 +110,10 @@ function deriveMachine(
       status: 'down',
       health: 'down',
       note: {
-        wordings: repair === 'under way' ? ['being replaced', 'replacing', 'down'] : ['down'],
+        wordings:
+          repair === 'under way'
+            ? ['down, being replaced', 'being replaced', 'replacing']
+            : ['down'],
         tone: 'fail',
       },
     };

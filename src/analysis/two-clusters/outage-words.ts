@@ -37,8 +37,7 @@ const nameDisks = (disks: readonly MysqlMachine[]): string =>
   `${disks.length > 1 ? 'disks' : 'disk'} ${formatList(disks.map(({ names }) => names.at(-1) ?? ''))}`;
 
 /** Says what RDS does about the dead disks, or else what it has done. */
-function describeDiskRepair({ zones }: MysqlModel): string | null {
-  const disks = zones.flatMap((zone) => zone.disks);
+function describeDiskRepair(disks: readonly MysqlMachine[]): string | null {
   const [awaited, replaced] = [
     disks.filter(isAwaited),
     disks.filter((each) => each.repair === 'done'),
@@ -50,14 +49,14 @@ function describeDiskRepair({ zones }: MysqlModel): string | null {
     : `RDS replaces ${nameDisks(awaited)} after ${DISK_TIME}.`;
 }
 
-/** Returns a clause about a standby that does not take over. */
+/** The picture shows that the primary is down, so the standby's reason comes first. */
 function whyNoTakeover(mysql: MysqlModel): string {
-  const [, { server, disks }] = pairOf(mysql);
+  const [, { server }] = pairOf(mysql);
   const { standby } = mysql.recovery;
-  if (standby === 'missed commits') return 'has missed commits, so it cannot take over';
-  if (isDown(server)) return 'is down too';
-  if (standby === 'not resynced') return 'has not resynced, so it cannot take over';
-  return disks.some(isDown) ? 'lacks a disk too' : 'has restarted, and waits for it';
+  if (isDown(server)) return 'Both of MySQL’s instances are down.';
+  if (standby === 'current') return 'MySQL’s primary is down, and its standby waits for it.';
+  const reason = standby === 'missed commits' ? 'has missed commits' : 'has not resynced';
+  return `MySQL’s standby ${reason}, so it cannot take over.`;
 }
 
 function whyMysqlStopped(mysql: MysqlModel, willTakeOver: boolean): string {
@@ -65,7 +64,7 @@ function whyMysqlStopped(mysql: MysqlModel, willTakeOver: boolean): string {
   if (isDown(primary.server))
     return willTakeOver && !isDown(standby.server)
       ? 'MySQL’s primary is down.'
-      : `MySQL’s primary is down. Its standby ${whyNoTakeover(mysql)}.`;
+      : whyNoTakeover(mysql);
   if (standby.isDown && !standby.isStale)
     return 'MySQL waits for its standby’s zone, which is down.';
   const disk = disksInUse(mysql).find(isDown);
@@ -82,7 +81,7 @@ function describeOutlook({ mysql, willTakeOver, willResume }: OutageFacts): stri
   if (host && mysql.recovery.hasCurrentCopy)
     return `RDS replaces the ${host === primary ? 'primary' : 'standby'}’s host after ${HOST_TIME}.`;
   if (willTakeOver) return 'Its standby takes over after a timeout.';
-  if (primary.disks.some(isAwaited)) return describeDiskRepair(mysql);
+  if (primary.disks.some(isAwaited)) return describeDiskRepair(primary.disks);
   // An idle primary never times out on its standby, but would with the next write.
   if (willResume || (mysql.isOpen && !primary.disks.some(isDown))) return null;
   return mysql.recovery.hasCurrentCopy
@@ -110,11 +109,17 @@ export function stoppedCaption(facts: OutageFacts): BothCaption {
   );
 }
 
+/** Adds what RDS does about the read replica's disks to a caption about the replicas. */
+export function withReplicaRepair(usual: BothCaption, { replica }: MysqlModel): BothCaption {
+  const repair = replica?.disks.some(isAwaited) && describeDiskRepair(replica.disks);
+  return repair ? { ...usual, detail: `${repair} ${usual.detail}` } : usual;
+}
+
 /** Returns null if MySQL is as it was before any fault. */
 export function aftermathCaption(facts: OutageFacts): BothCaption | null {
   const { mysql, hasTakenOver, hasOtherAnswer } = facts;
   const [primary, standby] = pairOf(mysql);
-  const repair = describeDiskRepair(mysql);
+  const repair = describeDiskRepair(mysql.zones.flatMap(({ disks }) => disks));
   const host = primary.server.repair === 'done' ? ' on a new host' : '';
   if (mysql.replayed !== null)
     return caption(
@@ -137,8 +142,8 @@ export function aftermathCaption(facts: OutageFacts): BothCaption | null {
   if (repair && !hasOtherAnswer)
     return caption(
       'replaced',
-      repair.replace('disk', 'MySQL’s disk'),
-      `We set that to ${DISK_TIME}, as for Aurora’s copies on the first screen. The chain has four disks again.`,
+      repair,
+      `We set that to ${DISK_TIME}, the least that Aurora needs on the first screen. The chain has four disks again.`,
     );
   return null;
 }

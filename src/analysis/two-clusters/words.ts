@@ -6,7 +6,12 @@ import type { WriteLifecycle } from '../requests/write/write-lifecycle.ts';
 import { writeOutcome } from '../requests/write/write-outcome.ts';
 import { type BothCaption, caption, disksInUse, formatWait, nameWrite } from './caption.ts';
 import type { MysqlModel, Side } from './model.ts';
-import { aftermathCaption, type OutageFacts, stoppedCaption } from './outage-words.ts';
+import {
+  aftermathCaption,
+  type OutageFacts,
+  stoppedCaption,
+  withReplicaRepair,
+} from './outage-words.ts';
 import { justAfter, type WordRace } from './race.ts';
 import type { ReplicaFacts } from './replica-race/facts.ts';
 import { areBothReady, mysqlStage } from './replica-race/pair.ts';
@@ -271,7 +276,7 @@ export function captionOf(facts: BothFacts): BothCaption {
       unevenRaceCaption(facts) ?? raceToReplicasCaption(facts, race) ?? raceCaption(facts, race)
     );
   if (replicas?.burst && areBothReady(replicas)) return burstCaption(replicas, replicas.burst);
-  if (replicas?.isSubject) return pairCaption(replicas);
+  if (replicas?.isSubject) return withReplicaRepair(pairCaption(replicas), mysql);
   if (facts.isAuroraOnly)
     return caption('aurora-only', 'The latest fault has no counterpart on MySQL.', '', false);
   const slow = disksInUse(mysql).find(({ condition }) => condition === 'slow');
@@ -282,5 +287,8 @@ export function captionOf(facts: BothFacts): BothCaption {
       'Its chain has no way around a disk.',
       false,
     );
-  return aftermathCaption(facts) ?? (replicas ? pairCaption(replicas) : steadyCaption(mysql));
+  return (
+    aftermathCaption(facts) ??
+    (replicas ? withReplicaRepair(pairCaption(replicas), mysql) : steadyCaption(mysql))
+  );
 }

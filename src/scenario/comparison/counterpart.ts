@@ -20,7 +20,7 @@ import { HOME_PRESET } from '../home-run.ts';
 
 const { detection, segmentBytes, copyMbps } = HOME_PRESET.config;
 
-/** MySQL's repairs take as long as Aurora's do on the first screen. */
+/** MySQL's repairs take as long as Aurora's fastest do on the first screen. */
 export const MYSQL_HEALING: MysqlHealing = {
   diskTimeoutUs: detection.segmentUs,
   diskCopyUs: (segmentBytes * 8) / copyMbps,

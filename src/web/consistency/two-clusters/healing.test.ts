@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { sceneTexts } from '../../../graphics/scene/texts.testkit.ts';
+import { ADD_PAIRED_REPLICA } from '../../../scenario/acts/click-action.ts';
 import { createHomeRun } from '../../../scenario/home-run.ts';
 import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
 import { seconds } from '../../../sim/engine/time.ts';
@@ -56,9 +57,10 @@ it('follows a disk’s replacement, and then needs Aurora’s node back to kill 
   expect(captionOf(view)).toContain('RDS replaces disk B1 after 38 s.');
   view.wait(seconds(22));
   expect(captionOf(view)).toContain('RDS is replacing disk B1.');
+  expect(textsOf(view)).toMatch(/^replacing$/m);
   view.wait(seconds(8));
-  expect(captionOf(view)).toMatch(/^RDS has replaced MySQL’s disk B1\./);
-  expect(textsOf(view)).toMatch(/^(replaced|new)$/m);
+  expect(captionOf(view)).toMatch(/^RDS has replaced disk B1\./);
+  expect(textsOf(view)).toMatch(/^replaced$/m);
   expect(view.actionOf('ebsB')).toMatchObject({
     act: null,
     reason: expect.stringMatching(/B1 is still down/),
@@ -66,6 +68,18 @@ it('follows a disk’s replacement, and then needs Aurora’s node back to kill 
   view.click('B1');
   view.wait(seconds(1));
   expect(view.actionOf('ebsB')?.act).toEqual({ op: 'crash', target: 'B1' });
+});
+
+it('replaces a disk of the read replica', async () => {
+  const view = await play([]);
+  view.player.executeAct(ADD_PAIRED_REPLICA);
+  view.wait(seconds(25));
+  view.click('ebsC');
+  view.wait(seconds(1));
+  expect(captionOf(view)).toMatch(/replica cannot write.*RDS replaces disk C1 after 38 s\./);
+  view.wait(seconds(38));
+  expect(textsOf(view)).toMatch(/^replaced$/m);
+  expect(view.read().replicas?.mysql).toMatchObject({ isBlocked: false, behindSinceUs: null });
 });
 
 it('skips to a new disk if there is no standby', async () => {

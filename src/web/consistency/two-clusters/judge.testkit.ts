@@ -49,7 +49,7 @@ function* judgeMachines(moment: Moment): Generator<Fact> {
     yield [
       down.has(id) ? 'down' : 'up',
       id,
-      /^(down|being replaced|replacing)$/.test(`${textOf(moment, `${id}.state`)}`),
+      /^(down|(down, )?being replaced|replacing)$/.test(`${textOf(moment, `${id}.state`)}`),
       down.has(id),
     ];
   yield ['connection', 'client', textOf(moment, 'mysql:client.state') === 'no connection', !open];

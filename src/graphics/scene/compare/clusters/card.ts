@@ -97,6 +97,9 @@ function drawState(pen: Pen, { wordings, tone }: Note, tag: Rect): void {
   drawLabel(pen, 'state', wordings, tag, { face: font(12, 600), fill, align: 'center' });
 }
 
+const tagWidthPx = ({ repair }: MysqlDisk): number =>
+  repair === 'under way' || repair === 'done' ? 64 : 40;
+
 export function drawDisk(pen: Pen, disk: MysqlDisk, place: CardPlace, isStale: boolean): void {
   const { page, note } = disk;
   const { box, name, record } = place;
@@ -117,7 +120,8 @@ export function drawDisk(pen: Pen, disk: MysqlDisk, place: CardPlace, isStale: b
   drawLabel(pen, 'page-label', ['page'], leftOf(place.page));
   if (page) drawValuePage(pen, 'page', page, place.page, stroke);
   else drawPageIcon(pen, 'page', center(place.page), Math.min(place.page.h, 30), { stroke });
-  if (note && !isSmall) drawState(pen, note, rect(box.x + 4, bottom(box) - 11, 40, 16));
+  if (note && !isSmall)
+    drawState(pen, note, rect(box.x + 4, bottom(box) - 11, tagWidthPx(disk), 16));
 }
 
 export type HopState = 'idle' | 'done' | 'broken';

@@ -69,7 +69,7 @@ function zoneParts(
     drawLabel(
       pen,
       'disks',
-      isResyncing ? ['reset, to be copied again', 'resyncing'] : text,
+      isResyncing ? ['these disks await a resync', 'resyncing'] : text,
       { ...place.label, x, w: right(place.band) - x - 8 },
       { align: 'center', fill },
     );

@@ -22,7 +22,7 @@ import {
 
 const FULL_TITLE = 'Replica lag, simulated: the time from a commit until a replica can show it';
 
-export interface LagSources {
+interface LagSources {
   readonly account: Account;
   readonly mysql: MysqlAccount;
   /** Aurora's counterpart of MySQL's replica. */

@@ -9,7 +9,7 @@ import { drawClimb, drawLine, lagScaleOf } from './lag-track.ts';
 import { layOutAxis, type TimeAxis } from './layout.ts';
 import { type DurationScale, drawDecades, TrackLabels } from './track-pen.ts';
 
-export interface LagFocus {
+interface LagFocus {
   readonly timeUs: number;
   readonly readouts: readonly LagReadout[];
   readonly description: string;

@@ -25,7 +25,7 @@ interface FirstWrite {
   readonly timeUs?: Micros;
 }
 
-export interface WidenedWrite extends FirstWrite {
+interface WidenedWrite extends FirstWrite {
   /** The share of the strip that it gains. */
   readonly share: number;
 }

@@ -75,7 +75,7 @@ test('Search leads there although zone C is dead, and Undo returns', async ({ pa
   expect(await readActs(page)).toEqual([kill]);
 });
 
-test('embeds do not offer it', async ({ page }) => {
+test('an embedded run does not offer it', async ({ page }) => {
   const interventions = [{ at: { timeUs: 300_000, n: 0 }, act: ADD_PAIRED_REPLICA }];
   const link = encodeLink({
     run: { ...createHomeRun(), interventions },
@@ -87,8 +87,14 @@ test('embeds do not offer it', async ({ page }) => {
   await page.goto(`/${link}&embed=1`);
   await expect(questionCaption(page)).toHaveAttribute('data-caption', /^replica\./);
   await expect(offer(page)).toHaveCount(0);
-  await page.goto('about:blank');
-  await page.goto('/#q=reader&embed=1');
+});
+
+test('an embedded lesson does not offer it at its end', async ({ page }) => {
+  await openPage(page, '#q=reader');
   await answerQuestion(page);
+  const link = await page.evaluate(() => window.redoscope!.link());
+  await page.goto('about:blank');
+  await page.goto(`/${new URL(link).hash}&embed=1`);
+  await expect(page.locator('#main-button')).toHaveAttribute('data-answered', 'true');
   await expect(offer(page)).toHaveCount(0);
 });

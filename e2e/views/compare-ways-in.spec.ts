@@ -92,7 +92,7 @@ test('an embedded run does not offer it', async ({ page }) => {
 test('an embedded lesson does not offer it at its end', async ({ page }) => {
   await openPage(page, '#q=reader');
   await answerQuestion(page);
-  const link = await page.evaluate(() => window.redoscope!.link());
+  const link = await page.evaluate(() => window.redoscope!.url());
   await page.goto('about:blank');
   await page.goto(`/${new URL(link).hash}&embed=1`);
   await expect(page.locator('#main-button')).toHaveAttribute('data-answered', 'true');

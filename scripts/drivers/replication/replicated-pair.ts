@@ -2,15 +2,14 @@
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { range } from 'd3-array';
+import { BURST_US } from '../../../src/scenario/comparison/burst.ts';
+import { PACED_CONNECTIONS, PACED_ROWS } from '../../../src/sim/database/workload.ts';
 import { type Session, selectNumber, startMysql } from '../mysql-server.ts';
 import type { Workspace } from '../workspace.ts';
 
-/** The shape of Compare's burst. */
-const BURST_MS = 500;
-const CONNECTIONS = 64;
-const BURST_ROWS = 24;
+const BURST_MS = BURST_US / 1000;
 /** The row that stands for the reader's word. The burst never writes it. */
-const WORD_ROW = BURST_ROWS;
+const WORD_ROW = PACED_ROWS;
 const CATCH_UP_TIMEOUT_MS = 60_000;
 
 const increment = (id: number): string => `UPDATE shop.counters SET n = n + 1 WHERE id = ${id}`;
@@ -68,7 +67,7 @@ export class ReplicatedPair {
       `SELECT SOURCE_POS_WAIT('${file}', ${position}, ${CATCH_UP_TIMEOUT_MS / 1000})`,
     );
     if (events === null || Number(events) < 0) throw new Error('Replication did not start.');
-    const writers = await Promise.all(range(CONNECTIONS).map(() => sourceServer.connect()));
+    const writers = await Promise.all(range(PACED_CONNECTIONS).map(() => sourceServer.connect()));
     return new ReplicatedPair(source, replica, writers);
   }
 
@@ -106,11 +105,11 @@ export class ReplicatedPair {
     const elapsedMs = (): number => performance.now() - start;
     await Promise.all(
       this.#writers.map(async (session, first) => {
-        for (let index = first; elapsedMs() < BURST_MS; index += CONNECTIONS) {
+        for (let index = first; elapsedMs() < BURST_MS; index += PACED_CONNECTIONS) {
           const dueMs = (index * 1000) / perSecond;
           if (dueMs >= BURST_MS) return;
           if (dueMs > elapsedMs()) await sleep(dueMs - elapsedMs());
-          await this.#write(session, index % BURST_ROWS);
+          await this.#write(session, index % PACED_ROWS);
         }
       }),
     );

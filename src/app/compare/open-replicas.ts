@@ -13,7 +13,6 @@ import { createHomeRun, HOME_START_POSITION } from '../../scenario/home-run.ts';
 import type { Intervention } from '../../sim/aurora/intervention.ts';
 import { endOfInstant, type Micros, seconds } from '../../sim/engine/time.ts';
 import { blocksWrites } from '../../status/cluster/condition.ts';
-import { findInstanceView } from '../../status/components/nodes.ts';
 import type { AppServices } from '../app.ts';
 import { type DatabaseSize, databaseSizeOf } from '../run/database-size.ts';
 import { hasActsAhead } from '../run/opened-after-acts.ts';
@@ -71,8 +70,6 @@ async function prepareOpenRun(player: RunPlayer): Promise<Outcome> {
   const pair = findReplicaPair(player.run());
   if (!pair) return addReplicas(player);
   if (!(await advanceTo(player, pictureTimeOf(pair.addition)))) return 'stopped';
-  if (!findInstanceView(player.view(), pair.id))
-    return { obstacle: `${pair.id} has been removed.` };
   return hasNoWriteToFollow(player) ? { obstacle: NEEDS_ARCS } : 'ready';
 }
 

@@ -217,7 +217,7 @@ const writeHotRow = (id: number, turn: number): RowAccess =>
 
 /** A paced burst uses enough connections and rows that its writes seldom wait for each other. */
 export const PACED_CONNECTIONS = 64;
-const PACED_ROWS = 24;
+export const PACED_ROWS = 24;
 
 /** Updates a paced burst's rows in turn. The item ends with the turn, so that it is always a change. */
 export function generatePacedWrite(turn: number, reservedId?: number): Statement {

@@ -47,16 +47,16 @@ function withRoleNote(
   { readers, pairedId, lagOf }: ReplicaFacts,
 ): InstanceModel {
   const { id, role, note, memory } = instance;
-  if (role !== 'Read replica' || note) return instance;
+  if (role !== 'Read replica' || (note && !pairedId)) return instance;
   const lag = pairedId ? lagOf(id) : null;
   const usual = id === pairedId ? COPIED_NOTHING : lag ? null : REPLICA_NOTE;
   return {
     ...instance,
-    note: readers.includes(id) ? usual : CACHE_ONLY_NOTE,
+    note: note ?? (readers.includes(id) ? usual : CACHE_ONLY_NOTE),
+    // The picture says beside the page that the replica writes no disk, so that space must stay free.
+    pages: pairedId ? [] : instance.pages,
     memory: memory ? { ...memory, activity: null, isEvicted: false } : null,
-    load: lag
-      ? { wire: null, share: null, lag: lag.tone === 'plain' ? { ...lag, tone: 'ack' } : lag }
-      : undefined,
+    load: lag ? { wire: null, share: null, lag } : undefined,
     // The arrow from the shared storage stands for its earlier reads.
     reads: instance.reads?.isActive ? instance.reads : null,
   };
@@ -103,7 +103,8 @@ export function deriveAuroraHalf(
   const readers = source.inspect(({ network }) => findReaders(source.view, network));
   const lagOf = (id: string): Note | null => {
     const replica = view.instances.find((each) => each.id === id);
-    return replica ? lagNote({ view, writer, hides: () => false }, replica) : null;
+    const lag = replica ? lagNote({ view, writer, hides: () => false }, replica) : null;
+    return lag?.tone === 'plain' ? { ...lag, tone: 'ack' } : lag;
   };
   const zones = model.zones.map((zone) => ({
     ...zone,

@@ -3,7 +3,7 @@ import { clickActionFor } from '../../scenario/acts/click-action.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { peekPage } from '../../sim/database/pages/page-cache.ts';
 import { isSameName } from '../../sim/database/statements/table.ts';
-import type { Micros } from '../../sim/engine/time.ts';
+import { endOfInstant, type Micros } from '../../sim/engine/time.ts';
 import type { BinlogEntry } from '../../sim/mysql/binlog/entry.ts';
 import type { ReplicaView } from '../../sim/mysql/replica-view.ts';
 import type { MysqlInstance } from '../../sim/mysql/server/mysql.ts';
@@ -170,7 +170,8 @@ export function deriveReplica(
     activity: activityOf(view),
     source: view.state === 'down' ? null : view.source,
     queue,
-    lag: lagOf(view, nowUs),
+    // While MySQL's simulation is behind the playhead, its replica is not behind by that much more.
+    lag: lagOf(view, world.hasEventBy(endOfInstant(nowUs - 1)) ? world.position.timeUs : nowUs),
     flights: flightsOf(world),
   };
 }

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { deriveAuroraHalf } from '../../../analysis/two-clusters/aurora-half.ts';
 import type { TwoClustersModel } from '../../../analysis/two-clusters/model.ts';
 import { sendWord } from '../../../app/stepping/send-word.ts';
 import { NARROW_VIEWS, type NarrowView } from '../../../graphics/scene/compare/clusters/layout.ts';
@@ -18,6 +19,7 @@ import { BURST_US, burstAct } from '../../../scenario/comparison/burst.ts';
 import { createTerabyteRun } from '../../../scenario/terabyte-run.ts';
 import { millis, seconds } from '../../../sim/engine/time.ts';
 import { buildReplicaView } from '../../../sim/mysql/replica-view.ts';
+import { deriveSandboxState } from '../../sandbox/sandbox-state.ts';
 import { openTwoClusters, type TwoClusters } from './driver.testkit.ts';
 
 const PHONE = { widthPx: 393, heightPx: 320 };
@@ -246,4 +248,17 @@ it('shows a slow replica as slow, and a restarted one as catching up', async () 
     return textOf(view.draw().scene, 'mysqlC.state')?.split(':')[0];
   });
   expect([...new Set(shown)].slice(0, 2)).toEqual(['answers no reads yet', 'catching up']);
+});
+
+it('stays legible in a burst that plays too fast to follow one row', async () => {
+  const view = await openWithReplicas(seconds(25));
+  view.player.executeAct(burstAct(1_500, 4));
+  view.wait(millis(200));
+  const state = deriveSandboxState(view.player);
+  const { model: aurora, followed } = deriveAuroraHalf(state, { lsnsPerColumn: 20 }, 'R2');
+  expect(followed).toBeNull();
+  expectLegible(view, { aurora });
+  const { scene } = drawAt(view, SIZES[1]!, 'mysql', { aurora });
+  expect(textOf(scene, 'shared:R2.no-disk-1')).toBe('no disk');
+  expect(scene.actors.filter(({ id }) => id.startsWith('mysqlC.applier-'))).toHaveLength(4);
 });

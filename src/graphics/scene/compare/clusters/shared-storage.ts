@@ -5,6 +5,7 @@ import type { ClusterLayout, InstancePlace } from '../../cluster/layout/types.ts
 import { lastIconX } from '../../cluster/layout/zone-label.ts';
 import { drawArrowhead, fitText, font } from '../../cluster/marks.ts';
 import { type Part, part } from '../../cluster/parts.ts';
+import { drawValuePage } from '../../cluster/values/word.ts';
 import { bottom, center, overlaps, rect, right } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
 import { drawLabel } from './label.ts';
@@ -51,6 +52,13 @@ function drawStream(pen: Pen, fedIds: readonly string[], layout: ClusterLayout):
   }
 }
 
+/** While no row is followed, a replica's cache looks as those of MySQL's instances do. */
+function drawPages(pen: Pen, { value, note }: InstancePlace): void {
+  if (!value || value.page.y === note?.y) return;
+  drawValuePage(pen, 'page', null, value.page, pen.colors.lineStrong);
+  drawLabel(pen, 'pages', ['pages'], value.page, { align: 'center' });
+}
+
 /** Stands where MySQL's replica has its queue and its disks. A wide card's own label has the middle line. */
 function drawNoDisk(pen: Pen, { value, box }: InstancePlace): void {
   if (!value?.text || value.page.h < 28) return;
@@ -88,6 +96,7 @@ export function sharedStorageParts(
       ? value.page
       : [];
   });
+  const rowless = replicas.flatMap(({ id, memory }) => (pairedId && !memory ? id : []));
   const draw = (pen: Pen): void => {
     const { pageStroke, pageText, redoText } = pen.colors;
     const footer = { ...volume, y: bottom(volume), h: 20 };
@@ -111,11 +120,16 @@ export function sharedStorageParts(
     for (const place of places)
       pen.withOwner(`shared:${place.id}`, 1, () => {
         if (outer.includes(place)) drawReads(pen, place, volume.x, place === labeled);
+        if (rowless.includes(place.id)) drawPages(pen, place);
         if (pairedId) drawNoDisk(pen, place);
       });
   };
   const writer = layout.instances.get(layout.writerId ?? '')?.box;
   return [
-    part('shared', [volume, writer, places, fedIds, emptyPages, pairedId, hasFootnote], draw),
+    part(
+      'shared',
+      [volume, writer, places, fedIds, emptyPages, rowless, pairedId, hasFootnote],
+      draw,
+    ),
   ];
 }

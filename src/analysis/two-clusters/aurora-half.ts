@@ -41,18 +41,21 @@ interface ReplicaFacts {
   lagOf(id: string): Note | null;
 }
 
+function roleNote(id: string, { readers, pairedId }: ReplicaFacts, hasLag: boolean): Note | null {
+  if (!readers.includes(id)) return CACHE_ONLY_NOTE;
+  if (id === pairedId) return COPIED_NOTHING;
+  return hasLag ? null : REPLICA_NOTE;
+}
+
 /** A replica says what it is for, as the standby does. Beside MySQL's replica, it gives its lag. */
-function withRoleNote(
-  instance: InstanceModel,
-  { readers, pairedId, lagOf }: ReplicaFacts,
-): InstanceModel {
+function withRoleNote(instance: InstanceModel, facts: ReplicaFacts): InstanceModel {
+  const { pairedId, lagOf } = facts;
   const { id, role, note, memory } = instance;
   if (role !== 'Read replica' || (note && !pairedId)) return instance;
   const lag = pairedId ? lagOf(id) : null;
-  const usual = id === pairedId ? COPIED_NOTHING : lag ? null : REPLICA_NOTE;
   return {
     ...instance,
-    note: note ?? (readers.includes(id) ? usual : CACHE_ONLY_NOTE),
+    note: note ?? roleNote(id, facts, !!lag),
     // The picture says beside the page that the replica writes no disk, so that space must stay free.
     pages: pairedId ? [] : instance.pages,
     memory: memory ? { ...memory, activity: null, isEvicted: false } : null,

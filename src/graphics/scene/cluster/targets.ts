@@ -20,12 +20,12 @@ import { extensionPx } from './pages/reconstruction.ts';
 import { segmentChips } from './segments/chips.ts';
 import { wayBackBox } from './services.ts';
 
-function actionVerb({ on, act }: ClickAction): string {
+export function actionVerb({ on, act }: ClickAction): string {
   if (!on) return 'Kill';
   return act?.op === 'isolate' || act?.op === 'isolate-zone' ? 'Reconnect' : 'Restart';
 }
 
-function spokenName(machine: MachineModel | InstanceModel): string {
+export function spokenName(machine: MachineModel | InstanceModel): string {
   if (machine.id !== 'W' || !('role' in machine)) return machine.id;
   return machine.role === 'Writer' || machine.role === 'New writer'
     ? 'the writer'

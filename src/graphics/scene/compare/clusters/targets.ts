@@ -15,7 +15,7 @@ import { quoteRowValue } from '../../../../text/word.ts';
 import type { ClusterTarget } from '../../cluster/display.ts';
 import type { ZonePlace } from '../../cluster/layout/types.ts';
 import { TOUCH_PX } from '../../cluster/menus/boxes.ts';
-import { zoneTarget } from '../../cluster/targets.ts';
+import { actionVerb, spokenName as auroraName, zoneTarget } from '../../cluster/targets.ts';
 import type { Rect } from '../../drawing/display-list.ts';
 import { bottom } from '../../drawing/geometry.ts';
 import {
@@ -41,7 +41,7 @@ const spokenName = ({ names: [name = ''] }: MysqlMachine): string =>
 function machineTarget(machine: MachineModel, name: string, box: Rect | undefined) {
   const { id, action } = machine;
   if (!box || !action) return [];
-  return { ...box, id, action, entity: null, name: `${action.on ? 'Restart' : 'Kill'} ${name}` };
+  return { ...box, id, action, entity: null, name: `${actionVerb(action)} ${name}` };
 }
 
 function mysqlZoneTarget({ action }: Pick<MysqlZone, 'action'>, place: ZonePlace | undefined) {
@@ -98,7 +98,7 @@ export function plateTargets(
 ): readonly TwoClustersTarget[] {
   const { writer, reader, primary, primaryDisk } = plateMachines(aurora, mysql);
   return [
-    writer ? machineTarget(writer, 'the writer', layout.writer.box) : [],
+    writer ? machineTarget(writer, auroraName(writer), layout.writer.box) : [],
     reader ? machineTarget(reader, reader.id, layout.reader.box) : [],
     primary ? machineTarget(primary, spokenName(primary), forTouch(layout.primary.box)) : [],
     primaryDisk

@@ -96,8 +96,10 @@ export function plateMachines(aurora: ClusterModel, mysql: MysqlModel) {
   const reader = instances.find(({ id }) => id === mysql.replica?.server.counterpart);
   const { server, disks } = mysql.zones.find(({ az }) => az === mysql.primaryAz) ?? {};
   return {
-    // After a failover, the replica itself may be the writer.
-    writer: instances.find((each) => each.id === aurora.writerId && each !== reader),
+    // If the replica itself has been promoted, the first writer keeps its place.
+    writer:
+      instances.find((each) => each.id === aurora.writerId && each !== reader) ??
+      instances.find(({ id }) => id === 'W'),
     reader,
     primary: server,
     primaryDisk: disks?.[0],
@@ -128,7 +130,7 @@ function drawNamedWire(
 function drawInstance(pen: Pen, instance: InstanceModel, card: CardPlace, hasControls: boolean) {
   const { names, memory, load, health, role } = instance;
   const { pageStroke, lineStrong } = pen.colors;
-  drawCard(pen, instance, card, role !== 'Read replica');
+  drawCard(pen, instance, card, role === 'Writer' || role === 'New writer');
   drawLabels(pen, instance, names, card, hasControls);
   if (health !== 'up') return;
   const page = { ...card.page, w: Math.min(card.page.w, card.box.w < 116 ? 72 : 58) };
@@ -195,10 +197,10 @@ export function plateParts(
     rect(box.x + px, bottom(box), box.w - px, layout.replica.server.box.y - bottom(box));
   return [
     part('plate', null, (pen) => drawBands(pen, layout)),
-    part('plate:redo', reader?.stream, (pen) => {
+    part('plate:redo', [reader?.stream, reader?.role], (pen) => {
       const ends = wireOf(layout.writer.box, layout.reader.box);
       if (reader?.stream === 'idle') drawNamedWire(pen, 'redo', ends, 'redo');
-      else drawHopWire(pen, ends, 'broken');
+      else if (reader?.role === 'Read replica') drawHopWire(pen, ends, 'broken');
     }),
     part('plate:pages', reader?.health, (pen) => {
       if (reader?.health === 'up')

@@ -68,19 +68,19 @@ function noteOf({
   if (!source) return warn('gets no binlog, but answers reads', 'no binlog');
   const wordings =
     applying.length > 0
-      ? ['a write waits for its disk', 'writes its disk']
+      ? ['a write waits for its disk', 'waits for its disk', 'applying']
       : ['answers read queries', 'answers reads'];
   return { wordings, tone: 'plain' };
 }
 
-/** A replica that has every commit has no lag, so the figure is then named as that of its last write. */
+/** A replica that has every commit has no lag, so it gives that of its last write, while writes can follow. */
 function lagOf(
-  { state, behindSinceUs, lastLagUs, waiting, isBlocked }: ReplicaView,
+  { state, behindSinceUs, lastLagUs, waiting, isBlocked, source }: ReplicaView,
   nowUs: Micros,
 ): Note | null {
   if (state !== 'open') return null;
   if (behindSinceUs === null)
-    return lastLagUs === null
+    return lastLagUs === null || !source
       ? null
       : { wordings: [`last lag ${formatSpan(lastLagUs)}`, 'caught up'], tone: 'plain' };
   const lag = formatSpan(Math.max(0, nowUs - behindSinceUs));

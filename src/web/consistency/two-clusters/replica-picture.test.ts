@@ -262,3 +262,23 @@ it('stays legible in a burst that plays too fast to follow one row', async () =>
   expect(textOf(scene, 'shared:R2.no-disk-1')).toBe('no disk');
   expect(scene.actors.filter(({ id }) => id.startsWith('mysqlC.applier-'))).toHaveLength(4);
 });
+
+it('shows each commit wait for the replica’s disk, and then for its mirror', async () => {
+  const view = await openWithReplicas(seconds(25));
+  await sendWord(view.player, 'hello', null);
+  const places = Array.from({ length: 250 }, () => {
+    view.wait(100);
+    const { flights, queue } = view.read().model.mysql.replica!;
+    const flight = flights.find(({ kind }) => kind === 'redo');
+    if (!flight || queue.marked?.value !== 'hello') return [];
+    const { scene } = view.draw();
+    expect(scene.front.some(({ of }) => of === `replica-block:${flight.id}`)).toBe(true);
+    expect(textOf(scene, 'mysqlC.state')).toMatch(/waits for its disk$/);
+    return [flight.to];
+  });
+  expect([...new Set(places.flat())]).toEqual(['ebsC', 'mirrorC']);
+  expect(textOf(view.draw().scene, 'mysqlC.lag')).toMatch(/^last lag/);
+  view.click('mysqlA');
+  view.wait(seconds(1));
+  expect(textOf(view.draw().scene, 'mysqlC.lag')).toBeUndefined();
+});

@@ -75,8 +75,14 @@ function drawLog(
 ): void {
   const { colors } = pen;
   const contents = page ? 'other rows' : formatCount(recordCount, 'record');
-  const size =
-    recordCount > 0 ? [contents, place.record.x > place.name.x ? '…' : 'log'] : ['empty'];
+  const [busy, idle] =
+    place.record.x > place.name.x
+      ? [[contents, '…'], ['empty']]
+      : [
+          [contents, 'log'],
+          ['empty log', 'log'],
+        ];
+  const size = recordCount > 0 ? busy : idle;
   // A checkpoint drops a record once its page is on disk.
   const summary = page?.isChanged ? ['now in page', 'in page', '…'] : size;
   if (!record) drawLabel(pen, 'log-size', summary, place.record, { align: 'center' });

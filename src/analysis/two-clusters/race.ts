@@ -61,11 +61,12 @@ export function findOnReplica(
   replica: string,
   { write, outcomeUs }: AuroraCourse,
 ): AuroraCourse['onReplica'] {
-  if (!write?.commitLsn || !write.isConfirmed || outcomeUs === null) return undefined;
+  const committedUs = write?.stages[3]?.timeUs;
+  if (!write?.commitLsn || committedUs === undefined || outcomeUs === null) return undefined;
   for (const { notes, timeUs } of fork.runUntil(outcomeUs + MAX_LAG_US))
     for (const note of notes)
       if (note.type === 'read-view' && note.replica === replica && note.to >= write.commitLsn)
-        return { atUs: timeUs, lagUs: note.lagUs };
+        return { atUs: timeUs, lagUs: timeUs - committedUs };
   return undefined;
 }
 

@@ -18,6 +18,8 @@ import type { RunPlayer } from './run-player.ts';
 /** The compute budget per slice during playback. `IDLE_BUDGET_MS` applies otherwise. */
 const PLAYING_BUDGET_MS = 2;
 const IDLE_BUDGET_MS = 6;
+/** Drawing after every slice of a long catch-up would take longer than the simulation. */
+const PROGRESS_INTERVAL_MS = 400;
 /** The number of events to simulate between deadline checks. */
 const CHUNK_SIZE = 16;
 
@@ -46,6 +48,8 @@ export class MirroredMysqlRun {
   #version = 0;
   #view: BaselineView | null = null;
   #isCaughtUp = false;
+  /** While the simulation is behind a player that is not playing, subscribers are next called then. */
+  #progressDueMs = 0;
   #cancelTimer: (() => void) | null = null;
   #subscriptions: (() => void)[] = [];
 
@@ -88,7 +92,7 @@ export class MirroredMysqlRun {
   }
 
   /**
-   * Calls the listener after every update, and returns a function that unsubscribes. The first
+   * Calls the listener after updates, and returns a function that unsubscribes. The first
    * subscriber starts the simulation.
    */
   readonly subscribe = (listener: () => void): (() => void) => {
@@ -133,6 +137,9 @@ export class MirroredMysqlRun {
     if (!playing && !(this.#isCaughtUp && this.#runAhead(timeline, deadlineMs)))
       this.#cancelTimer = frames.after(0, () => this.#catchUp());
     this.#view = null;
+    const isBehind = !playing && !this.#isCaughtUp;
+    if (isBehind && frames.now() < this.#progressDueMs) return;
+    this.#progressDueMs = isBehind ? frames.now() + PROGRESS_INTERVAL_MS : 0;
     this.#version++;
     this.#changes.emit();
   }

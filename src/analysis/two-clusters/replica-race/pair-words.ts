@@ -58,7 +58,7 @@ function readyCaption({ id, aurora, mysql }: ReplicaPair): readonly [string, str
   if (aurora !== 'open') return [`MySQL’s replica is open, and ${id} is not.`, ''];
   return [
     'Both replicas are ready. Which gets a write first?',
-    `${id} copied nothing. MySQL’s copied ${formatSize(mysql.totalBytes)}, and now repeats every write on its own disk. Choose a burst of writes to send before your word.`,
+    `${id} copied nothing. MySQL’s copied ${formatSize(mysql.totalBytes)}, and now repeats every write on its own disk. A burst of writes before your word can make it fall behind.`,
   ];
 }
 
@@ -135,12 +135,12 @@ export function aloneCaption({ id, aurora, answers, isAlone }: ReplicaFacts): Bo
     );
   const why =
     aurora === 'promoted'
-      ? `Aurora is promoting ${id}, whose recovery needs a read quorum. Zone C alone has none.`
+      ? `Aurora is promoting ${id}, but its recovery needs a read quorum, which zone C lacks.`
       : `${id} gave no result.`;
   return caption(
     'replica-wins',
     `MySQL’s replica still answers ${quoteRowValue(value)}. Aurora’s cannot answer.`,
-    `${why} ${own}, so it needs no other zone.`,
+    `${why} ${own}.`,
   );
 }
 

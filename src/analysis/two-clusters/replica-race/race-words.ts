@@ -1,13 +1,14 @@
 /** Words a race that goes on to the replicas. What a replica answers always comes from a real SELECT. */
 import type { Micros } from '../../../sim/engine/time.ts';
 import { formatCount, formatNumber, spellCount } from '../../../text/format.ts';
+import { formatSpan } from '../../../text/span.ts';
 import { quoteRowValue } from '../../../text/word.ts';
-import { type BothCaption, caption, formatWait, nameWrite } from '../caption.ts';
+import { type BothCaption, caption, nameWrite } from '../caption.ts';
 import type { ReplicaAnswer, Side } from '../model.ts';
 import type { WordRace } from '../race.ts';
 import type { ReplicaFacts } from './facts.ts';
 
-const NO_DISK = 'Aurora’s replica writes no disk, so it has no queue.';
+const NO_DISK = 'Aurora’s replica writes no disk.';
 
 function describeAnswer({ value, isStale }: ReplicaAnswer): string {
   if (value === undefined) return 'cannot answer';
@@ -22,10 +23,10 @@ function describeCause({ burst, pace, mysql }: ReplicaFacts, race: WordRace): st
     const kept = burst
       ? `No queue built up: ${subject} kept up with ${formatCount(burst.perSecond, 'write')} per second. `
       : '';
-    return `${kept}MySQL’s replica took ${formatWait(race.mysql.replica?.applied?.tookUs ?? 0)} to repeat the write on our simulated disk. Aurora’s writes no disk.`;
+    return `${kept}This write took ${formatSpan(race.mysql.replica?.applied?.tookUs ?? 0)} on our simulated disk. ${NO_DISK}`;
   }
   const rate = formatNumber(Number(pace.perSecond.toPrecision(2)));
-  return `On our simulated disk a commit takes ${formatWait(pace.commitUs)}, so ${subject} ${appliers === 1 ? 'manages' : 'manage'} about ${rate} writes per second. That limit belongs to the machine, not to MySQL. ${NO_DISK}`;
+  return `Our simulated disk, not MySQL, sets the limit: ${formatSpan(pace.commitUs)} per commit, so ${subject} ${appliers === 1 ? 'manages' : 'manage'} about ${rate} writes per second. ${NO_DISK}`;
 }
 
 /** Returns the number of writes that MySQL's replica has received and must apply before the word. */
@@ -56,11 +57,11 @@ function sentCaption(word: string, ahead: number): BothCaption {
 }
 
 function queuedCaption({ aurora, mysql }: Record<Side, ReplicaAnswer>, ahead: number): BothCaption {
-  const queue = ahead > 0 ? ` after ${formatCount(ahead, 'earlier write')}` : '';
+  const queue = ahead > 0 ? `after ${formatCount(ahead, 'earlier write')}` : 'on its own disk';
   return caption(
     'replica-mysql-committed',
     `Aurora’s replica ${describeAnswer(aurora)}. MySQL’s ${describeAnswer(mysql)}.`,
-    `MySQL has committed too. Its binlog, a log of changed rows, takes the write to the replica, which repeats it on its own disk${queue}.`,
+    `MySQL has committed too. Its replica gets the write in the binlog, a log of changed rows, and must repeat it ${queue}.`,
   );
 }
 
@@ -75,7 +76,7 @@ export function replicaRaceCaption(
   if (!answers) return null;
   const word = nameWrite(race.word);
   const [auroraLag, mysqlLag] = [race.aurora.onReplica, race.mysql.replica?.applied].map((each) =>
-    each && each.atUs <= nowUs ? formatWait(each.lagUs) : null,
+    each && each.atUs <= nowUs ? formatSpan(each.lagUs) : null,
   );
   if (mysqlLag && hasCommitted.mysql)
     return caption(

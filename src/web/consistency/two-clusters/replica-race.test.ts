@@ -80,6 +80,8 @@ describe('a new replica on each side', () => {
   it('takes two presses from the click until both are ready', async () => {
     const view = await addReplicas();
     expect([captionId(view), view.mainLabel()]).toEqual(['starting', 'Skip the wait']);
+    // Otherwise the first screen's caption of a new replica would lead.
+    expect(view.read().caption.isNews).toBe(true);
     await view.press();
     expect(results(view)).toEqual(['replica ready', 'replica copying']);
     expect(captionText(view)).toMatch(/10 GB .* calculated 20 s, and 1 TB would take 33 minutes/);
@@ -154,13 +156,13 @@ describe('the race to the replicas', () => {
     const text = captionText(view);
     const figure = (pattern: RegExp) => Number(pattern.exec(text)?.[1]?.replace(',', ''));
     const perSecond = figure(/about ([\d,]+) writes per second/);
-    const commitMs = figure(/a commit takes ([\d.]+) ms/);
+    const commitMs = figure(/([\d.]+) ms per commit/);
     const counted = recount(view);
     expect(Math.abs(figure(/had “hello” ([\d.]+) ms/) - counted.lagMs)).toBeLessThanOrEqual(0.5);
     expect(perSecond / counted.perSecond).toBeCloseTo(1, 1);
     // The caption says that the one figure follows from the other.
     expect(perSecond / ((appliers * 1_000) / commitMs)).toBeCloseTo(1, 1);
-    expect(text).toContain('belongs to the machine, not to MySQL');
+    expect(text).toContain('Our simulated disk, not MySQL, sets the limit');
   });
 
   it('replaces the last race but no fault, and undoes the burst with its word', async () => {
@@ -232,4 +234,14 @@ it('shows that only MySQL’s replica goes on answering without zones A and B', 
   await view.press();
   view.wait(seconds(5));
   expect(view.read().model.mysql.isStopped).toBe(false);
+});
+
+it('asks for the workload’s row if zones A and B are killed before any word', async () => {
+  const view = await openReplicas();
+  for (const id of ['A', 'B']) view.click(id);
+  view.wait(seconds(1));
+  expect(captionId(view)).toBe('alone');
+  await view.press();
+  view.wait(seconds(30));
+  expect(captionId(view)).toBe('wins');
 });

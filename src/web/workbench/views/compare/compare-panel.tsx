@@ -14,20 +14,28 @@ interface TransactionSelectProps {
   setPinnedTxn(txn: number | null): void;
 }
 
+interface ComparePanelProps extends TransactionSelectProps {
+  getTransaction(): ComparedTransaction | null;
+}
+
 /**
  * The side panel of the compare view: statistics for both systems, fault buttons and the published
- * results.
+ * results. While it is folded, it reads no commits.
  */
-export function ComparePanel(
-  props: TransactionSelectProps & { readonly transaction: ComparedTransaction | null },
-) {
-  const { transaction, getCommits } = props;
+export const ComparePanel = (props: ComparePanelProps) => (
+  <ViewPanel>
+    <PanelContent {...props} />
+  </ViewPanel>
+);
+
+function PanelContent(props: ComparePanelProps) {
+  const { getTransaction, getCommits } = props;
   const { player } = usePage();
   useRunSummary((summary) => summary);
   return (
-    <ViewPanel>
+    <>
       <AuroraOnlyNote />
-      <CompareStatsTable getCommits={getCommits} transaction={transaction}>
+      <CompareStatsTable getCommits={getCommits} transaction={getTransaction()}>
         <TransactionSelect {...props} />
       </CompareStatsTable>
       <CollapsibleSection name="Faults">
@@ -41,7 +49,7 @@ export function ComparePanel(
       </CollapsibleSection>
       <LatencySinceFaultNote getCommits={getCommits} />
       <AuroraOnlySettingsNote />
-    </ViewPanel>
+    </>
   );
 }
 

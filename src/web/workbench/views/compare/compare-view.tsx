@@ -8,6 +8,7 @@
  */
 import { type KeyboardEvent, useLayoutEffect, useState } from 'react';
 import { commitPairsUpTo } from '../../../../analysis/compare/commit-pairs.ts';
+import type { ComparisonMoment } from '../../../../analysis/compare/comparison-moment.ts';
 import { hasNoWriteToFollow } from '../../../../app/compare/followed-write.ts';
 import { activePanel } from '../../../../app/store/active-panel.ts';
 import {
@@ -15,6 +16,7 @@ import {
   type ComparisonPicture,
   describeCommitStep,
 } from '../../../../graphics/scene/compare/picture.ts';
+import { pairedReplicaOf } from '../../../../scenario/comparison/fair-faults.ts';
 import { useAppState, usePage, useRunSummary } from '../../../kit/hooks/page.ts';
 import { PublishCaption } from '../frame/publish-caption.ts';
 import { ViewCanvas } from '../frame/view-canvas.tsx';
@@ -58,28 +60,25 @@ function ComparedCommit() {
   const showsArcs = needsArcs || selected !== null || cursor !== null;
   useFocusAcross(showsArcs);
   const getMoment = useComparedMoment(runs, selected);
-  // The arcs have no animation, so they are redrawn only when this value triggers a re-render.
-  // During playback, a transaction stays on screen for many updates.
-  useRunSummary(({ state, shownUs, count }) =>
-    state === 'playing' ? JSON.stringify(getMoment()) : `${shownUs} ${count}`,
-  );
-  const { transaction } = getMoment();
+  const getTransaction = () => getMoment().transaction;
+  const transaction = useShownTransaction(getMoment, showsArcs);
 
   const selectTransaction = (txn: number | undefined): void => {
     if (txn !== undefined) store.getState().select({ kind: 'transaction', id: String(txn) });
   };
   const stepTransaction = (by: 1 | -1): void => {
     const pairs = commitPairsUpTo(getCommits(), player.shownUs());
-    const at = pairs.findIndex(({ aurora }) => aurora.txn === transaction?.txn);
+    const txn = getTransaction()?.txn;
+    const at = pairs.findIndex(({ aurora }) => aurora.txn === txn);
     selectTransaction(pairs[at + by]?.aurora.txn);
     setCursor(null);
   };
   const onKey = ({ key }: KeyboardEvent): boolean => {
-    const next = moveRaceCursor(key, cursor, transaction);
+    const next = moveRaceCursor(key, cursor, getTransaction());
     if (next || key === 'Escape') setCursor(next);
     else if (key === 'PageUp') stepTransaction(-1);
     else if (key === 'PageDown') stepTransaction(1);
-    else if (key === 'Enter') selectTransaction(transaction?.txn);
+    else if (key === 'Enter') selectTransaction(getTransaction()?.txn);
     else return false;
     return key !== 'Escape';
   };
@@ -121,13 +120,26 @@ function ComparedCommit() {
       )}
       {showsArcs ? null : <LagTrack />}
       <ComparePanel
-        {...{ transaction, getCommits }}
+        {...{ getTransaction, getCommits }}
         pinnedTxn={selected}
         setPinnedTxn={pinTransaction}
       />
       {isInChapter ? <BytesPerCommit getCommits={getCommits} /> : null}
     </>
   );
+}
+
+function useShownTransaction(getMoment: () => ComparisonMoment, showsArcs: boolean) {
+  const { player } = usePage();
+  // The picture with replicas shows no transaction, and finding one would simulate a burst again.
+  const read = () =>
+    showsArcs || !pairedReplicaOf(player.run(), player.position()) ? getMoment() : null;
+  // The arcs have no animation, so they are redrawn only when this value triggers a re-render.
+  // During playback, a transaction stays on screen for many updates.
+  useRunSummary(({ state, shownUs, count }) =>
+    state === 'playing' ? JSON.stringify(read()) : `${shownUs} ${count}`,
+  );
+  return read()?.transaction ?? null;
 }
 
 /** The keys switch between the two pictures, so the new one takes the focus from the old one. */

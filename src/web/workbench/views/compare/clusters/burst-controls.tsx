@@ -1,4 +1,4 @@
-import { useContext, useId, useState } from 'react';
+import { useContext, useId, useLayoutEffect, useState } from 'react';
 import { createPortal } from 'react-dom';
 import type { BurstChoice } from '../../../../../analysis/two-clusters/replica-race/bursts.ts';
 import { APPLIER_CHOICES, BURST_RATES } from '../../../../../scenario/comparison/burst.ts';
@@ -12,22 +12,30 @@ import { burstChoice } from './replica-controls.ts';
 interface Segment {
   readonly value: number;
   readonly text: string;
-  /** Follows the text where there is space. */
-  readonly note: string;
-  /** Stands below the text on a phone, which has no space for the control's label. */
+  /** Stands below the text, and explains it on a phone, which has no space for the control's label. */
   readonly unit: string;
+  /** Takes the unit's place where the label is shown. */
+  readonly note?: string;
+  readonly title?: string;
 }
 
-const RATES = BURST_RATES.map((value) => ({
-  value,
-  text: formatNumber(value),
-  note: '',
-  unit: 'writes/s',
-}));
+const RATES = BURST_RATES.map((value) => ({ value, text: formatNumber(value), unit: 'writes/s' }));
 const APPLIERS = APPLIER_CHOICES.map((value) =>
   value === 1
-    ? { value, text: 'one', note: ' (2017)', unit: 'applier' }
-    : { value, text: 'four', note: ' (today)', unit: 'appliers' },
+    ? {
+        value,
+        text: 'one',
+        unit: 'applier',
+        note: 'in 2017',
+        title: 'MySQL’s replica repeats one write at a time, as in the paper',
+      }
+    : {
+        value,
+        text: 'four',
+        unit: 'appliers',
+        note: 'today',
+        title: 'MySQL’s replica repeats four writes at once, which is today’s default',
+      },
 );
 
 interface SegmentedProps {
@@ -50,11 +58,12 @@ function Segmented({ label, segments, value, isDisabled, onChoose }: SegmentedPr
             key={each.value}
             type="button"
             aria-pressed={each.value === value}
+            title={each.title}
             aria-disabled={isDisabled}
             onClick={() => onChoose(each.value)}
           >
-            {each.text}
-            <span className={styles['note']}>{each.note}</span> <small>{each.unit}</small>
+            {each.text} <small className={styles['unit']}>{each.unit}</small>
+            <small className={styles['note']}>{each.note ?? each.unit}</small>
           </button>
         ))}
       </div>
@@ -65,7 +74,12 @@ function Segmented({ label, segments, value, isDisabled, onChoose }: SegmentedPr
 /** The burst and the appliers of a race. They stand above the main button, and follow from the run. */
 export function BurstControls({ canRace }: { readonly canRace: boolean }) {
   const page = usePage();
-  const { bar } = useContext(SandboxPageContext)();
+  const { bar, root } = useContext(SandboxPageContext)();
+  // The page's grid makes space for the controls.
+  useLayoutEffect(() => {
+    root.toggleAttribute('data-burst', true);
+    return () => root.removeAttribute('data-burst');
+  }, [root]);
   // While a race is being replaced, the run has neither the old choice nor the new one.
   const [pending, setPending] = useState<BurstChoice | null>(null);
   const choice = pending ?? burstChoice(page);
@@ -83,14 +97,14 @@ export function BurstControls({ canRace }: { readonly canRace: boolean }) {
   return createPortal(
     <div className={styles['controls']} data-burst-controls>
       <Segmented
-        label="Burst before your word, in writes per second"
+        label="Burst before your word"
         segments={RATES}
         value={choice.perSecond}
         isDisabled={!canRace}
         onChoose={(perSecond) => void choose({ ...choice, perSecond })}
       />
       <Segmented
-        label="Appliers: writes that MySQL’s replica repeats at once"
+        label="MySQL’s appliers"
         segments={APPLIERS}
         value={choice.appliers}
         isDisabled={!canRace}

@@ -35,6 +35,8 @@ type Services = Pick<AppServices, 'player' | 'playing' | 'store' | 'ownStatement
 const MAX_ANIMATED_US = millis(30);
 /** The word is also seen to move up through a replica's queue. */
 const MAX_QUEUED_US = millis(1_500);
+/** By then, the storage nodes that are up have answered a recovery. */
+const QUORUM_POLL_US = millis(20);
 const STEP_MS = 1_600;
 
 /** After a reload, the field is empty, and only the run has the reader's word. */
@@ -89,7 +91,7 @@ function aloneAction(
     ? { label: 'Restart zones A and B', run: () => switchZonesAAndB(services, 'restore-zone') }
     : {
         label: 'Skip to Aurora’s failover',
-        run: () => services.player.seek(endOfInstant(promotionUs)),
+        run: () => services.player.seek(endOfInstant(promotionUs + QUORUM_POLL_US)),
       };
 }
 

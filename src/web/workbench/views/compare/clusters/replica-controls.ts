@@ -8,7 +8,6 @@ import {
   awaitedStage,
   findReplicaPair,
   hasCopy,
-  type MysqlStage,
   type ReplicaPair,
 } from '../../../../../analysis/two-clusters/replica-race/pair.ts';
 import type { AppServices } from '../../../../../app/app.ts';
@@ -60,19 +59,31 @@ const remainingUs = ({ mysql }: ReplicaPair): Micros =>
     mysql.state === 'copying' ? copyDurationUs(mysql.totalBytes - mysql.copiedBytes) : 0,
   );
 
+/** Returns when the new machines have started, or null if that is past. */
+function launchEndUs({ player }: Services): Micros | null {
+  const [endUs] = player
+    .run()
+    .interventions.flatMap(({ at, act }) =>
+      act.op === 'add-instance' && act.mysqlReplica ? at.timeUs + (act.launchUs ?? 0) : [],
+    );
+  return endUs !== undefined && endUs > player.shownUs() ? endUs : null;
+}
+
 /** Skips the start of new machines, or else all that MySQL's replica must do until it is ready. */
 export async function skipReplicaWait(services: Services): Promise<void> {
   const { player } = services;
-  const [first, wasPlaying] = [readPair(services), player.isPlaying()];
-  const isNew = !!first && awaitedStage(first) === 'starting' && !hasCopy(first.mysql);
-  const isOver = (stage: MysqlStage | null) => !stage || (isNew && stage !== 'starting');
+  const launchedUs = launchEndUs(services);
+  if (launchedUs !== null) {
+    // Playback goes on with the time-lapse of the copy.
+    player.keepPlayingAcross(() => player.seek(endOfInstant(launchedUs + STRIDE_US)));
+    return;
+  }
   for (let left = MAX_STRIDES; left > 0; left--) {
     const pair = readPair(services);
-    if (!pair || (isOver(awaitedStage(pair)) && pair.aurora !== 'starting')) break;
+    if (!pair || !awaitedStage(pair)) return;
     player.seek(endOfInstant(Math.floor(player.shownUs()) + remainingUs(pair)));
     if (!(await arrive(services))) return;
   }
-  if (wasPlaying && isNew) player.play();
 }
 
 /** At the usual rate the copy would take hours, so playback shows it as a time-lapse. */

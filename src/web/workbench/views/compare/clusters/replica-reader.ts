@@ -21,7 +21,7 @@ import {
 import type { RaceMoment } from '../../../../../analysis/two-clusters/words.ts';
 import type { MirroredMysqlRun } from '../../../../../app/run/mysql-run.ts';
 import type { RunPlayer } from '../../../../../app/run/run-player.ts';
-import { readBackAct } from '../../../../../lessons/captions/stepper/word-acts.ts';
+import { readBackAct, readOrderAct } from '../../../../../lessons/captions/stepper/word-acts.ts';
 import { wordOfStatement } from '../../../../../scenario/acts/written-words.ts';
 import { BURST_US } from '../../../../../scenario/comparison/burst.ts';
 import { pairedReplicaOf, toComparedAct } from '../../../../../scenario/comparison/fair-faults.ts';
@@ -121,16 +121,23 @@ export class ReplicaReader {
   #isSubject(id: string): boolean {
     const run = this.#player.run();
     const act = interventionsUpTo(run, this.#player.position()).at(-1)?.act;
-    const compared = act && toComparedAct(act, run.scenario.config, id);
-    if (act?.op === 'add-instance') return act.az === 'C';
-    if (!act || !compared) return false;
+    if (!act) return false;
+    if (act.op === 'add-instance') return !!act.mysqlReplica;
     if ('az' in act) return act.az === 'C';
-    return 'target' in compared && isReplicaActor(compared.target);
+    const compared = toComparedAct(act, run.scenario.config, id);
+    return !!compared && 'target' in compared && isReplicaActor(compared.target);
+  }
+
+  /** A write of the workload that has waited for long no longer has its statement. */
+  #selectFor({ statement, row }: NamedRow): Statement | null {
+    if (statement) return selectOf(statement);
+    const { hotRowId } = this.#player.run().scenario.config.workload;
+    return row.key === hotRowId ? (readOrderAct(hotRowId).statements[0] ?? null) : null;
   }
 
   #answers(moment: Moment, pair: ReplicaPair): ReplicaFacts['answers'] {
     const { race, followed, mysql, timeline } = moment;
-    const select = followed?.statement && selectOf(followed.statement);
+    const select = followed && this.#selectFor(followed);
     if (!followed || !select) return null;
     const nowUs = this.#player.shownUs();
     const stop = race?.stops.findLast((us) => us <= nowUs);

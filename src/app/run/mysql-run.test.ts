@@ -118,6 +118,10 @@ it('spreads a long seek over several frames and reports that it is behind', () =
   const notificationsBefore = notifications;
   frames.advance(40);
   expect(mirrored.timeUs).toBeGreaterThan(from);
+  // Progress is reported now and then, and not after every slice.
+  expect(notifications).toBe(notificationsBefore);
+  frames.advance(400);
+  expect(mirrored.isCaughtUp).toBe(false);
   expect(notifications).toBeGreaterThan(notificationsBefore);
   frames.costMs = 0;
   frames.advance(3_000);

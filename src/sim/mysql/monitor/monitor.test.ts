@@ -90,6 +90,17 @@ describe.each([
   });
 });
 
+it('discards a write that reaches the disk after a recovery has read the log', () => {
+  const slow = (second: number, on: boolean): Timed => [second, { op: 'slow', target: 'ebsA', on }];
+  const timeline = timelineOf({}, [
+    ...[kill(1, 'mysqlB'), sql(2, 101, insert(1)), slow(9, true), sql(10, 101, insert(2))],
+    ...[slow(10.0007, false), kill(10.0007, 'mysqlA'), restart(10.00071, 'mysqlA')],
+    ...[sql(11, 101, insert(3)), kill(11.05, 'mysqlA'), restart(12, 'mysqlA')],
+  ]);
+  timeline.seek(endOfInstant(seconds(13)));
+  expect(ask(timeline.kernel, SELECT, 'primary')).toMatchObject({ rows: [[1], [3]] });
+});
+
 describe('healing', () => {
   const write = (second: number) => sql(second, 101, insert(second));
   const notes = <T extends 'replaced' | 'recovered'>(type: T, acts: readonly Timed[]) =>

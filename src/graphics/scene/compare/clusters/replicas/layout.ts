@@ -13,7 +13,7 @@ export interface ReplicaCard extends CardPlace {
   readonly captions: Rect | null;
 }
 
-export interface ReplicaRow {
+interface ReplicaRow {
   readonly server: ReplicaCard;
   readonly disks: readonly [volume: CardPlace, mirror: CardPlace];
 }

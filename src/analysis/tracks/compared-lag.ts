@@ -20,7 +20,8 @@ import {
   traceLag,
 } from './replica-lag.ts';
 
-const FULL_TITLE = 'Replica lag, simulated: the time from a commit until a replica can show it';
+const DEFINITION = 'the time from a commit until a replica can show it';
+const FULL_TITLE = `Replica lag, simulated: ${DEFINITION}`;
 
 interface LagSources {
   readonly account: Account;
@@ -30,8 +31,9 @@ interface LagSources {
 }
 
 export interface ComparedLag {
-  /** The longest comes first. */
+  /** The longest comes first, and includes the definition. */
   readonly titles: readonly string[];
+  readonly definition: string;
   /** The counterpart of MySQL's replica is featured. R1 shows the lag from before it was added. */
   readonly aurora: readonly ReplicaLine[];
   readonly mysql: ReplicaLine;
@@ -94,6 +96,7 @@ export function buildComparedLag(
   const trace = traceLag(mysqlLagOf(mysql), breaks, mysql.untilUs, pixelOf);
   return {
     titles: [FULL_TITLE, 'Replica lag, simulated', 'Lag'],
+    definition: `Lag is ${DEFINITION}.`,
     aurora: account.replicas
       .filter(({ id }) => id === FIRST_REPLICA || id === pairedId)
       .map((each) => ({

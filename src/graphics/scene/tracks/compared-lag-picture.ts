@@ -89,9 +89,13 @@ export function renderComparedLag(
     if (viewport.widthPx < NARROW_VIEWPORT_PX) drawReadoutRow(pen, labels, readouts, track);
     else drawReadouts(pen, labels, readouts, layout.xOf(timeUs), area, y);
     const baseline = track.y + ROW_PX - 2;
-    lag.titles.some((title) =>
-      labels.put(title, colors.muted, [[track.x + 6, baseline]], colors.band),
-    );
+    // Beside the track, the definition hides none of the highest lags.
+    const asideX = right(area) - labels.widthOf(lag.definition) - 2 * CLEARANCE_PX;
+    const asides = [baseline, bottom(area) - 3].map((y) => [asideX, y] as const);
+    const isAside = asideX > right(track) && labels.put(lag.definition, colors.muted, asides);
+    lag.titles
+      .slice(Number(isAside))
+      .some((title) => labels.put(title, colors.muted, [[track.x + 6, baseline]], colors.band));
     for (const gap of lag.gaps.filter(({ isOpen }) => !isOpen)) {
       const texts = [`MySQL: ${gap.label}`];
       const baselines = [baseline + ROW_PX, baseline];

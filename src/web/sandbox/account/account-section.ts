@@ -176,9 +176,11 @@ export class AccountSection {
     if (shallow(before, this.#shown)) return;
     this.#list.render(entries, current, mysql?.phrases);
     this.#renderCaveats(entries, stated, mysql);
+    const key = entries[current]?.key ?? '';
     const hasChanged =
       current !== before?.current ||
-      entries[current]?.consequence !== before.entries[current]?.consequence;
+      entries[current]?.consequence !== before.entries[current]?.consequence ||
+      mysql?.phrases.get(key)?.text !== before.mysql?.phrases.get(key)?.text;
     // An entry must not scroll away from a pointer that aims at it.
     if (!hasChanged || this.#list.root.matches(':hover')) return;
     const leftOut = entries.findIndex(({ action }) => action?.status === 'chosen');

@@ -11,6 +11,7 @@ import type { Viewport } from '../../../../graphics/scene/drawing/picture.ts';
 import { renderComparedLag } from '../../../../graphics/scene/tracks/compared-lag-picture.ts';
 import { pairedReplicaOf } from '../../../../scenario/comparison/fair-faults.ts';
 import { memoize } from '../../../../sim/engine/memoize.ts';
+import { millis } from '../../../../sim/engine/time.ts';
 import { usePage, useRunSummary } from '../../../kit/hooks/page.ts';
 import { usePictureHost } from '../../../screen/use-picture-host.ts';
 import { readableTime } from '../../hooks/use-account.ts';
@@ -21,6 +22,8 @@ import styles from './compare.module.css';
 
 /** Faster readouts would be unreadable. */
 const READOUT_REFRESH_MS = 500;
+/** The accounts trail a moving playhead. Within this time, the labels stay at the ends of the lines. */
+const MAX_DELAY_US = millis(200);
 
 export function LagTrack() {
   const { player } = usePage();
@@ -52,11 +55,10 @@ function LagCanvas({ pairedId }: { readonly pairedId: string }) {
   useLayoutEffect(() => {
     if (!drawing || !track) return;
     const { sources, drawOn } = track;
-    const timeUs = readableTime(drawing, Math.floor(player.shownUs()));
-    // In playback the two accounts end a moment apart. Otherwise a figure must wait for its time.
-    const knownUs = Math.min(timeUs, sources.mysql.untilUs, sources.account.untilUs);
-    const readouts =
-      knownUs === timeUs || player.isPlaying() ? readComparedLag(sources, knownUs) : [];
+    const playheadUs = readableTime(drawing, Math.floor(player.shownUs()));
+    const timeUs = Math.min(playheadUs, sources.mysql.untilUs, sources.account.untilUs);
+    const isCurrent = playheadUs - timeUs <= MAX_DELAY_US || player.isPlaying();
+    const readouts = isCurrent ? readComparedLag(sources, timeUs) : [];
     const description = describeComparedLag(sources, readouts);
     shown?.host.show((viewport) => drawOn(viewport)({ timeUs, readouts, description }));
   });

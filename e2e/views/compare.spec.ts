@@ -128,7 +128,8 @@ test('MySQL stops writing while its standby’s AZ is down and resumes when it r
   await captionRegion(page)
     .getByRole('button', { name: /^Restart (AZ|Availability Zone) B/ })
     .click();
-  await advanceMs(page, 40);
+  // The standby first boots for 100 ms.
+  await advanceMs(page, 140);
   await expect(captionWith(page, 'have stopped')).toHaveCount(0);
 });
 

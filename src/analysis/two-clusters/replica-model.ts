@@ -64,7 +64,7 @@ function noteOf({
   const short = [wait, `${formatNumber(length)} ${plural(length, 'waits', 'wait')}`];
   if (isCatchingUp)
     return length > 0 ? warn(`catching up: ${wait}`, ...short) : warn('catching up');
-  if (length > 0) return warn(`${wait} for its disk`, ...short);
+  if (length > 0) return warn(...short.map((each) => `${each} for its disk`), ...short);
   if (!source) return warn('gets no binlog, but answers reads', 'no binlog');
   const wordings =
     applying.length > 0

@@ -175,6 +175,8 @@ it('draws the queue that the replica really has, and the word in it', async () =
     expect(description).toContain(`“hello” waits behind ${ahead} writes`);
   }
   expectLegible(view, race);
+  const { scene: wide } = drawAt(view, SIZES[1]!, 'mysql', race);
+  expect(textOf(wide, 'mysqlC.state')).toMatch(/wait for its disk$/);
   const { scene: low } = drawAt(view, LOW_PHONE, 'mysql', race);
   for (const id of ['mysqlA.page', 'ebsA.record', 'ebsB.page', 'mysqlC.word', 'mirrorC.page'])
     expect(textOf(low, `${id}-value`), id).toMatch(/hello|book/);

@@ -30,6 +30,8 @@ import { drawApplying, drawClosed } from './queue.ts';
 /** What the race adds to the replica's own state. */
 type RaceFacts = Pick<TwoClustersModel, 'answers' | 'word'>;
 
+const ANSWER_PX = 104;
+
 function drawNote(pen: Pen, name: string, note: Note | null | undefined, box: Rect, size = 12) {
   if (!note) return 0;
   return drawLabel(pen, name, note.wordings, box, {
@@ -59,7 +61,8 @@ function drawServer(
   drawLabels(pen, { ...server, note: null }, server.names, card, hasControls);
   drawNote(pen, 'lag', lag, card.lag, card.lag.w < 120 ? 12 : 14);
   const answer = answers?.mysql && answerNote(answers.mysql);
-  const answerPx = drawNote(pen, 'answer', answer, after(line, line.w * 0.48));
+  // The answer must leave space for the note, which says why it is stale.
+  const answerPx = drawNote(pen, 'answer', answer, after(line, line.w - ANSWER_PX));
   drawNote(pen, 'state', server.note, { ...line, w: line.w - (answerPx && answerPx + 8) });
   if (server.health === 'down') return;
   drawPage(pen, replica, card.page);

@@ -135,8 +135,8 @@ export function aftermathCaption(facts: OutageFacts): BothCaption | null {
       'alone',
       'MySQL goes on without its standby.',
       repair
-        ? `Only zone ${primary.az} now gets its writes. ${repair}`
-        : `A shorter chain makes it faster than before. But only zone ${primary.az} now gets its writes.`,
+        ? `A commit is now durable only in zone ${primary.az}. ${repair}`
+        : `A shorter chain makes it faster than before. But a commit is now durable only in zone ${primary.az}.`,
       !hasOtherAnswer,
     );
   if (repair && !hasOtherAnswer)

@@ -1,6 +1,6 @@
 /** Words a race that goes on to the replicas. What a replica answers always comes from a real SELECT. */
 import type { Micros } from '../../../sim/engine/time.ts';
-import { formatCount, formatNumber, spellCount } from '../../../text/format.ts';
+import { capitalize, formatCount, formatNumber, spellCount } from '../../../text/format.ts';
 import { formatSpan } from '../../../text/span.ts';
 import { quoteRowValue } from '../../../text/word.ts';
 import { type BothCaption, caption, nameWrite } from '../caption.ts';
@@ -26,6 +26,8 @@ function describeCause({ burst, pace, mysql }: ReplicaFacts, race: WordRace): st
     return `${kept}This write took ${formatSpan(race.mysql.replica?.applied?.tookUs ?? 0)} on our simulated disk. ${NO_DISK}`;
   }
   const rate = formatNumber(Number(pace.perSecond.toPrecision(2)));
+  if (pace.perSecond > burst.perSecond)
+    return `${capitalize(subject)} kept up. Our simulated disk, not MySQL, sets the limit: ${formatSpan(pace.commitUs)} per commit, or about ${rate} writes per second. ${NO_DISK}`;
   return `Our simulated disk, not MySQL, sets the limit: ${formatSpan(pace.commitUs)} per commit, so ${subject} ${appliers === 1 ? 'manages' : 'manage'} about ${rate} writes per second. ${NO_DISK}`;
 }
 

@@ -165,6 +165,14 @@ describe('the race to the replicas', () => {
     expect(text).toContain('Our simulated disk, not MySQL, sets the limit');
   });
 
+  it('says so if the appliers kept up, although a short queue formed', async () => {
+    const view = await openReplicas();
+    await race(view, { perSecond: 1_000, appliers: 4 });
+    expect(captionText(view)).toMatch(
+      /Four appliers kept up\. .* about 1,[1-9]00 writes per second/,
+    );
+  });
+
   it('replaces the last race but no fault, and undoes the burst with its word', async () => {
     const view = await openReplicas();
     view.player.executeAct({ op: 'crash', target: 'A3' });

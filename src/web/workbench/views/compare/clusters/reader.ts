@@ -68,7 +68,7 @@ type Services = Pick<AppServices, 'player' | 'store' | 'ownStatement' | 'frames'
 
 /** In fast playback no single write can be followed, so the machines are updated only this often. */
 const FAST_UPDATE_MS = 300;
-/** After each jump of a time-lapse, the last picture stays this long while MySQL catches up. */
+/** After each jump of a time-lapse, the last picture stays this long while both sides catch up. */
 const MAX_HOLD_MS = 600;
 
 function auroraFacts(diagnosis: Diagnosis) {
@@ -140,7 +140,8 @@ export class TwoClustersReader {
     const { timeline } = this.#mirrored;
     if (!timeline) return null;
     const [held, isBehind] = [this.#held, this.#isBehind()];
-    if (held && isBehind) {
+    const isJumping = player.state() === 'seeking' && held?.both.replicas?.burst;
+    if (held && (isBehind || isJumping)) {
       held.behindSinceMs ??= frames.now();
       if (frames.now() - held.behindSinceMs < MAX_HOLD_MS) return held.both;
     }

@@ -34,8 +34,8 @@ const MAX_STRIDES = 50;
 const COPY_SECONDS = 8;
 const CATCH_UP_SECONDS = 2;
 /** A burst is shown as a time-lapse, in which every jump is a seek that cannot freeze the page. */
-const BURST_JUMPS = 10;
-const JUMP_MS = 200;
+const BURST_JUMPS = 5;
+const JUMP_MS = 400;
 /** A burst below this rate has too few writes to be worth watching. */
 const MIN_WATCHED_PER_SECOND = 100;
 

@@ -12,7 +12,7 @@ import { PHONE } from '../viewport-sizes.ts';
 test.use({ ...FIRST_VISIT, ...REDUCED_MOTION });
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
-const offer = (page: Page) => button(page, 'Compare with MySQL’s replica');
+const offer = (page: Page) => button(page, 'See MySQL’s replica');
 const readActs = (page: Page) =>
   page.evaluate(() => window.redoscope!.run().interventions.map(({ act }) => act));
 
@@ -65,7 +65,7 @@ test('Search leads there although zone C is dead, and Undo returns', async ({ pa
   await page.evaluate((act) => window.redoscope!.intervene(act), kill);
   await page.keyboard.press('ControlOrMeta+k');
   await page.getByRole('combobox', { name: 'Commands and places' }).fill('standby');
-  await page.getByRole('option', { name: /^Compare with MySQL’s replica/ }).click();
+  await page.getByRole('option', { name: /^See MySQL’s replica/ }).click();
   const notice = page.getByRole('region', { name: 'Notices' });
   await expect(notice).toContainText('Availability Zone C is unavailable. This is a new run');
   // The pointer keeps the notice open.

@@ -35,7 +35,7 @@ export interface HeaderActions {
 }
 
 /** Every way to `leadTo('replicas')` has this name. */
-export const COMPARE_REPLICAS_LABEL = 'Compare with MySQL’s replica';
+export const COMPARE_REPLICAS_LABEL = 'See MySQL’s replica';
 
 /** The element ID of the button that adds or removes the tools. */
 export const ALL_TOOLS_BUTTON_ID = 'all-tools';

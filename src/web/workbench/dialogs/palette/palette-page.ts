@@ -46,7 +46,7 @@ export const pageCommandEntries = (): readonly PaletteEntry[] => [
       'Aurora’s replica shares its storage. MySQL’s copies the database, and applies a binlog.',
     keywords: [
       ...['standby', 'read replica', 'read replicas', 'lag', 'replica lag'],
-      ...['compare replicas', 'MySQL replica'],
+      ...['compare replicas', 'MySQL replica', 'compare with a MySQL replica'],
       ...['RDS read replica', 'binlog replication', 'logical replication', 'relay log', 'appliers'],
       ...['replica_parallel_workers', 'Seconds_Behind_Source', 'Seconds_Behind_Master'],
     ],

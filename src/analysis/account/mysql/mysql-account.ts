@@ -21,6 +21,7 @@ import { formatSpan } from '../../../text/span.ts';
 import type { Account, AccountEntry } from '../account.ts';
 import type { Stretch, Success } from '../clients/experience.ts';
 import { spansOf, stretchesOf } from '../clients/experience-of.ts';
+import { RECOVERED_FACTOR } from '../clients/pace.ts';
 import { countUntil, valueAt } from '../clients/series.ts';
 import {
   isCrash,
@@ -40,7 +41,8 @@ import type { ReplicaHistory } from './replica-recorder.ts';
 import { describeMismatch, findRoleMismatch, ROLES_CAVEAT } from './roles.ts';
 
 const BURST_TAIL_US = millis(50);
-const MAX_BURST_WAIT_US = 4 * MYSQL_NOMINAL_WAIT_US;
+/** The largest burst takes this many times the usual wait, at most. */
+const BURST_FACTOR = 4;
 
 const MAX_RECOVERY_US = seconds(2);
 
@@ -87,7 +89,7 @@ export function mysqlAccountOf(
   const times = shown.flatMap((entry) => (entry.action ? startOf(entry) : []));
   const bursts = burstsOf(run);
   const ends = bursts.flatMap(({ toUs }) => (toUs <= untilUs ? toUs : []));
-  const writes = withoutBurstSlowdowns(writesOf(clients, [...times, ...ends], until), bursts);
+  const writes = withoutQueueing(writesOf(clients, [...times, ...ends], until), bursts);
   // Aurora's failover ends first, so its time also stands beside an outage that still lasts.
   const failovers = [
     ...pairs(states).flatMap(([a, b]) => (a.writer === b.writer ? [] : b.at)),
@@ -126,15 +128,20 @@ const burstsOf = ({ interventions }: Run): readonly Pick<Stretch, 'fromUs' | 'to
     isBurst(act) ? { fromUs: timeUs, toUs: timeUs + burstLengthUs(act) + BURST_TAIL_US } : [],
   );
 
-/** A burst's commits wait for the group ahead of theirs and for their rows. That is load, and not a fault. */
-const withoutBurstSlowdowns = (
+/**
+ * A burst's commits wait for the group ahead of theirs and for their rows, and so do the first of those
+ * that an outage has held up. That is load, and not a fault.
+ */
+const withoutQueueing = (
   stretches: readonly Stretch[],
   bursts: ReturnType<typeof burstsOf>,
 ): readonly Stretch[] =>
   stretches.map((each) => {
     const burst = bursts.find(({ fromUs, toUs }) => fromUs <= each.fromUs && each.fromUs < toUs);
-    const isQueue = (each.medianWaitUs ?? 0) <= MAX_BURST_WAIT_US;
-    return burst && isQueue && each.kind === 'slower' ? { ...each, kind: 'normal' } : each;
+    const maxUs = (burst ? BURST_FACTOR : RECOVERED_FACTOR) * MYSQL_NOMINAL_WAIT_US;
+    return (each.medianWaitUs ?? 0) <= maxUs && each.kind === 'slower'
+      ? { ...each, kind: 'normal' }
+      : each;
   });
 
 /** The strip's footnotes, and the list's sentences for them. */

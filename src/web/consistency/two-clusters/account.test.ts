@@ -20,6 +20,9 @@ import { followHistories } from './history.testkit.ts';
 /** `PICTURE_SEEDS=100..119` adds those seeds. */
 const [first = 0, last = -1] = process.env['PICTURE_SEEDS']?.split('..').map(Number) ?? [];
 
+/** In this run, the first commits after an outage are slow. */
+const BACKLOG_SEED = 18;
+
 const kill = (target: string): Act => ({ op: 'crash', target });
 const restart = (target: string): Act => ({ op: 'restore', target });
 const zone = (op: 'crash-zone' | 'restore-zone', az: 'A' | 'B' | 'C'): Act => ({ op, az });
@@ -58,6 +61,7 @@ const KINDS = [
   ...['outage', 'replaced disk', 'replaced host', 'not replaced', 'copying', 'copied', 'queue'],
   ...['on Aurora’s replicas', 'on MySQL’s replica', 'no lag', 'behind', 'lag'],
 ];
+const isSlower = ({ kind }: { readonly kind: string }): boolean => kind === 'slower';
 const counts: Record<string, number> = {};
 
 function scheduleOf(seed: number) {
@@ -75,7 +79,7 @@ function scheduleOf(seed: number) {
   return { run: { ...createHomeRun(), seed, interventions }, timesUs };
 }
 
-it.each([...range(STORIES.length), ...range(first, last + 1)])(
+it.each([...range(STORIES.length), BACKLOG_SEED, ...range(first, last + 1)])(
   'says only what both systems’ events bear out in run %i',
   async (seed) => {
     const { run, timesUs } = scheduleOf(seed);
@@ -97,8 +101,8 @@ it.each([...range(STORIES.length), ...range(first, last + 1)])(
         headline: read().caption.headline,
         readouts: readComparedLag({ account, mysql, pairedId: 'R2' }, us).map(({ text }) => text),
       };
-      // No story slows a machine down, so a burst must not pass for that.
-      expect([...account.writes, ...mysql.writes].map(({ kind }) => kind)).not.toContain('slower');
+      // No story slows a machine down, so a burst or a backlog must not pass for that.
+      expect([account, mysql].map(({ writes }) => writes.filter(isSlower))).toEqual([[], []]);
       for (const [kind, of, said, actual] of judgeAccount(historiesAt(us), words)) {
         counts[kind] = (counts[kind] ?? 0) + 1;
         if (said !== actual)

@@ -1,6 +1,6 @@
 import type { Locator, Page } from '@playwright/test';
 import { expect, FIRST_VISIT, test } from '../fixtures.ts';
-import { openPage } from '../page-api.ts';
+import { openPage, readStateWhilePlaying } from '../page-api.ts';
 
 const ZONES = 'CABCABCABCABCA';
 
@@ -21,7 +21,14 @@ async function addAll(page: Page, press: (offer: Locator) => Promise<void>): Pro
   const acts = await page.evaluate(() =>
     window.redoscope!.run().interventions.map(({ act }) => act),
   );
-  expect(acts).toEqual([...ZONES].map((az) => ({ op: 'add-instance', az, launchUs: 3_000_000 })));
+  const [first, ...others] = [...ZONES].map((az) => ({
+    op: 'add-instance',
+    az,
+    launchUs: 3_000_000,
+  }));
+  // At 10 GB, the first replica in zone C also gives MySQL one.
+  const isSmall = (await readStateWhilePlaying(page)).groups.length === 1;
+  expect(acts).toEqual([{ ...first, ...(isSmall && { mysqlReplica: true }) }, ...others]);
 }
 
 test.use(FIRST_VISIT);

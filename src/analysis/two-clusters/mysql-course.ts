@@ -18,7 +18,7 @@ import { eventsWithin } from './events-within.ts';
 import type { MysqlFlight } from './model.ts';
 import { instanceIn, locateOnMysql, primaryZone, valueInBlock } from './mysql-row.ts';
 import type { RacedWrite } from './raced-write.ts';
-import { mysqlStage } from './replica-race/pair.ts';
+import { mysqlStage } from './replica-pair.ts';
 
 const MAX_EVENTS = 100_000;
 

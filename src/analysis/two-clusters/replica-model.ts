@@ -16,7 +16,7 @@ import { isRowStatement } from '../requests/row/locate-row.ts';
 import { type RowAddress, valueInPage, valueInRow } from '../requests/row/row-value.ts';
 import type { MysqlDisk, MysqlFlight, MysqlMachine, MysqlReplica, ReplicaQueue } from './model.ts';
 import { locateOnReplica, type NamedRow } from './mysql-row.ts';
-import { hasCopy } from './replica-race/pair.ts';
+import { hasCopy } from './replica-pair.ts';
 
 interface ReplicaSource {
   readonly world: BaselineKernel;

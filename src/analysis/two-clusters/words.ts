@@ -13,8 +13,8 @@ import {
   withReplicaRepair,
 } from './outage-words.ts';
 import { justAfter, type WordRace } from './race.ts';
+import { areBothReady, mysqlStage } from './replica-pair.ts';
 import type { ReplicaFacts } from './replica-race/facts.ts';
-import { areBothReady, mysqlStage } from './replica-race/pair.ts';
 import {
   aloneCaption,
   answerNote,

@@ -1,8 +1,8 @@
 /** What the captions about the two replicas are made from. */
 import type { ReplicaAnswer, Side } from '../model.ts';
+import type { ReplicaPair } from '../replica-pair.ts';
 import type { ApplierPace } from './applier-log.ts';
 import type { Burst } from './bursts.ts';
-import type { ReplicaPair } from './pair.ts';
 
 export interface ReplicaFacts extends ReplicaPair {
   /** True if the reader's latest action added the replicas, or hit one of them. */

@@ -8,9 +8,9 @@ import { quoteRowValue } from '../../../text/word.ts';
 import type { Note } from '../../cluster-model/model.ts';
 import { type BothCaption, caption, nameWrite } from '../caption.ts';
 import type { ReplicaAnswer, Side } from '../model.ts';
+import { hasCopy, type MysqlStage, mysqlStage, type ReplicaPair } from '../replica-pair.ts';
 import type { Burst } from './bursts.ts';
 import type { ReplicaFacts } from './facts.ts';
-import { hasCopy, type MysqlStage, mysqlStage, type ReplicaPair } from './pair.ts';
 
 const GIGABYTE = 1e9;
 const TERABYTE = 1e12;

@@ -2,11 +2,11 @@
 
 import { findIdleUs } from '../../../../../analysis/two-clusters/mysql-course.ts';
 import { justAfter, RUN_UP_US } from '../../../../../analysis/two-clusters/race.ts';
+import { awaitedStage } from '../../../../../analysis/two-clusters/replica-pair.ts';
 import {
   type BurstChoice,
   latestBurst,
 } from '../../../../../analysis/two-clusters/replica-race/bursts.ts';
-import { awaitedStage } from '../../../../../analysis/two-clusters/replica-race/pair.ts';
 import type { RaceMoment } from '../../../../../analysis/two-clusters/words.ts';
 import type { AppServices } from '../../../../../app/app.ts';
 import { performActWithToast } from '../../../../../app/commands/acts.ts';

@@ -15,8 +15,8 @@ import type { Resumption } from '../../../../../analysis/two-clusters/mysql-cour
 import { deriveMysqlModel } from '../../../../../analysis/two-clusters/mysql-model.ts';
 import { isRaceShown } from '../../../../../analysis/two-clusters/race.ts';
 import { racedStatement, racedWord } from '../../../../../analysis/two-clusters/raced-write.ts';
+import { areBothReady } from '../../../../../analysis/two-clusters/replica-pair.ts';
 import type { ReplicaFacts } from '../../../../../analysis/two-clusters/replica-race/facts.ts';
-import { areBothReady } from '../../../../../analysis/two-clusters/replica-race/pair.ts';
 import { isAboutReplicas } from '../../../../../analysis/two-clusters/replica-race/pair-words.ts';
 import {
   type BothFacts,

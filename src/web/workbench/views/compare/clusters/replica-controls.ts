@@ -1,15 +1,16 @@
 /** The actions that come with a replica on each side: skipping their waits, and the two experiments. */
-import {
-  type Burst,
-  type BurstChoice,
-  latestBurst,
-} from '../../../../../analysis/two-clusters/replica-race/bursts.ts';
+
 import {
   awaitedStage,
   findReplicaPair,
   hasCopy,
   type ReplicaPair,
-} from '../../../../../analysis/two-clusters/replica-race/pair.ts';
+} from '../../../../../analysis/two-clusters/replica-pair.ts';
+import {
+  type Burst,
+  type BurstChoice,
+  latestBurst,
+} from '../../../../../analysis/two-clusters/replica-race/bursts.ts';
 import type { AppServices } from '../../../../../app/app.ts';
 import { mirroredRunOf } from '../../../../../app/run/mysql-run.ts';
 import { interventionLimitMessage, undoHistory } from '../../../../../app/run/run-history.ts';

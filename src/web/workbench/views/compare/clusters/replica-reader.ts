@@ -5,14 +5,14 @@ import type { MysqlModel } from '../../../../../analysis/two-clusters/model.ts';
 import type { NamedRow } from '../../../../../analysis/two-clusters/mysql-row.ts';
 import type { RacedWrite } from '../../../../../analysis/two-clusters/raced-write.ts';
 import {
+  findReplicaPair,
+  type ReplicaPair,
+} from '../../../../../analysis/two-clusters/replica-pair.ts';
+import {
   type Burst,
   latestBurst,
 } from '../../../../../analysis/two-clusters/replica-race/bursts.ts';
 import type { ReplicaFacts } from '../../../../../analysis/two-clusters/replica-race/facts.ts';
-import {
-  findReplicaPair,
-  type ReplicaPair,
-} from '../../../../../analysis/two-clusters/replica-race/pair.ts';
 import {
   type ReplicaValues,
   selectOf,

@@ -9,7 +9,7 @@ import {
   useState,
 } from 'react';
 import type { ComparedTransaction } from '../../../../../analysis/compare/comparison-moment.ts';
-import { hasCopy } from '../../../../../analysis/two-clusters/replica-race/pair.ts';
+import { hasCopy } from '../../../../../analysis/two-clusters/replica-pair.ts';
 import type { MirroredMysqlRun } from '../../../../../app/run/mysql-run.ts';
 import type { ViewAction } from '../../../../../app/store/ui-state.ts';
 import { NARROW_VIEWS } from '../../../../../graphics/scene/compare/clusters/layout.ts';

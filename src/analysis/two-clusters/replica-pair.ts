@@ -1,11 +1,10 @@
 /** The replica that one click has added on each side, and how far each has come. */
-import { pairedReplicaOf } from '../../../scenario/comparison/fair-faults.ts';
-import type { Run } from '../../../scenario/run.ts';
-import type { ClusterView } from '../../../sim/aurora/view/view.ts';
-import type { Position } from '../../../sim/engine/time.ts';
-import { buildReplicaView, type ReplicaView } from '../../../sim/mysql/replica-view.ts';
-import type { BaselineKernel } from '../../../sim/mysql/view.ts';
-import { findInstanceView, isDownOrDestroyed, isUp } from '../../../status/components/nodes.ts';
+import { pairedReplicaOf } from '../../scenario/comparison/fair-faults.ts';
+import type { Run } from '../../scenario/run.ts';
+import type { ClusterView } from '../../sim/aurora/view/view.ts';
+import type { Position } from '../../sim/engine/time.ts';
+import { buildReplicaView, type ReplicaView } from '../../sim/mysql/replica-view.ts';
+import type { BaselineKernel } from '../../sim/mysql/view.ts';
 
 export interface ReplicaPair {
   /** The ID of Aurora's replica. */
@@ -15,11 +14,11 @@ export interface ReplicaPair {
 }
 
 function auroraState(view: ClusterView, id: string): ReplicaPair['aurora'] {
-  const instance = findInstanceView(view, id);
+  const instance = view.instances.find((each) => each.id === id);
   if (!instance) return 'starting';
-  if (isDownOrDestroyed(instance)) return 'down';
+  if (instance.state === 'down') return 'down';
   if (instance.role !== 'replica' || instance.state === 'recovering') return 'promoted';
-  return isUp(instance) ? 'open' : 'starting';
+  return instance.state === 'open' ? 'open' : 'starting';
 }
 
 export function findReplicaPair(

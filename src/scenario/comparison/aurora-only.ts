@@ -22,7 +22,7 @@ const REASONS: ActTable<
   duplicate: NETWORK,
   control: CONTROL_PLANE,
   promote: CONTROL_PLANE,
-  'add-instance': 'it gets only one replica, in AZ C, and only at 10\u00a0GB',
+  'add-instance': 'only one replica, added for Compare in AZ C, has a counterpart there',
   'remove-instance': 'it always has one primary and one standby',
   'set-tier': 'it has only one standby to promote',
   sql: 'console SQL goes only to Aurora’s instances',

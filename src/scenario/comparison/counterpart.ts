@@ -36,7 +36,7 @@ const hasScaledLog = ({ engine, source }: ClusterConfig): boolean =>
 
 /**
  * Returns a mirrored MySQL configuration with the same database, cache, workload and disks as an
- * Aurora cluster. The Lab's experiments are defined without healing or a boot time.
+ * Aurora cluster. The Lab's experiments are defined without the rules that engine 12 added.
  */
 export const toLabMysqlConfig = (config: ClusterConfig): BaselineConfig => ({
   ...BASELINE_DEFAULTS,
@@ -63,6 +63,7 @@ export const toLabMysqlConfig = (config: ClusterConfig): BaselineConfig => ({
 export const toMysqlConfig = (config: ClusterConfig): BaselineConfig => ({
   ...toLabMysqlConfig(config),
   ...(engineHasRule(config.engine, 'MySQL heals') && { healing: MYSQL_HEALING, bootUs: BOOT_US }),
+  joinsOwnGroup: engineHasRule(config.engine, 'MySQL groups commits'),
 });
 
 /**

@@ -115,7 +115,7 @@ function replicaActorSpec(config: BaselineConfig, boot: InitialVolume, id: Actor
   const input: MysqlReplica = {
     ...initialInstanceState(config, boot, 'B'),
     setup: { id, peer: 'no standby', volume },
-    config: { ...config, keepsBinlog: false },
+    config: { ...config, keepsBinlog: false, joinsOwnGroup: true },
     role: 'active',
     standby: 'lost',
     replication: createReplication(),

@@ -51,6 +51,8 @@ export interface BaselineConfig {
   readonly healing: MysqlHealing | null;
   /** The time from a restart until the instance asks for its role. */
   readonly bootUs: Micros;
+  /** If false, a commit whose record is already being written waits for some later write. */
+  readonly joinsOwnGroup: boolean;
   readonly workload: WorkloadConfig;
   readonly volume: VolumeSpec;
   /** How SQL values are compared. It matches the Aurora cluster's setting. */
@@ -86,6 +88,7 @@ export const BASELINE_DEFAULTS = {
   standbyTimeoutUs: 5_000_000,
   healing: null,
   bootUs: 0,
+  joinsOwnGroup: false,
 } as const satisfies Partial<BaselineConfig>;
 
 /**

@@ -205,6 +205,8 @@ const RULE_INTRODUCED_IN = {
   'one replica evicts on a timer': 12,
   /** RDS replaces MySQL's failed disks and hosts, and its instances boot as long as Aurora's. */
   'MySQL heals': 12,
+  /** On MySQL, a commit returns with the group that wrote its record, instead of a later one. */
+  'MySQL groups commits': 12,
 } as const satisfies Readonly<Record<string, EngineVersion>>;
 
 /** True if the engine version includes the given behavior change. */

@@ -109,6 +109,22 @@ it('falls behind by what one applier’s time per commit predicts, and less with
   expect(Math.max(...appliedAfterBurst(30, 1).map(({ waiting }) => waiting))).toBe(0);
 });
 
+it('gets no commit before the primary has answered its client', () => {
+  const burst = { op: 'write', count: 750, perSecond: 1_500 } as const;
+  const acts = [
+    [0, ADD_SMALL_REPLICA],
+    [seconds(1), burst],
+  ] as const;
+  const timeline = createReplicaTimeline(acts, { workload: workload(0), logCapacity: 78 });
+  const [returned, committed] = [new Map(), new Map()];
+  for (const [note, atUs] of notesUntil(timeline, seconds(3))) {
+    if (note.type === 'commit-returned') returned.set(note.lsn, atUs);
+    if (note.type === 'replica-applied') committed.set(note.lsn, atUs - note.lagUs);
+  }
+  expect(returned.size).toBe(750);
+  expect(committed).toEqual(returned);
+});
+
 it('gets the commits that a crashed primary never sent, and applies each once', () => {
   let unsent = 0;
   for (let seed = 1; seed <= 6; seed++) {

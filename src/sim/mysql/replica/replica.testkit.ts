@@ -12,7 +12,7 @@ export const createReplicaTimeline = (
   acts: readonly (readonly [atUs: number, act: BaselineAct])[],
   overrides: Partial<BaselineConfig> = {},
   seed?: number,
-) => createBaselineTimeline({ keepsBinlog: true, ...overrides }, acts, seed);
+) => createBaselineTimeline({ keepsBinlog: true, joinsOwnGroup: true, ...overrides }, acts, seed);
 
 /** Runs a statement on a copy of the simulation, and returns its result or its error. */
 export function ask(

@@ -57,8 +57,8 @@ export const hasLogSpace = (
 ): boolean => nextLsn + records - 1 - checkpoint <= Math.max(records, config.logCapacity);
 
 /**
- * Adds a commit to the next commit group, and starts that group immediately if no other group is
- * being written.
+ * Adds a commit to the group that writes its record. If that is the next group, starts it
+ * immediately unless another is being written.
  */
 export function enqueueCommit(
   mysql: Mutable<MysqlInstance>,
@@ -66,6 +66,13 @@ export function enqueueCommit(
   atUs: Micros,
   effects: Effect[],
 ): void {
+  const { group } = mysql;
+  // A flush or another commit may just have started to write this commit's record.
+  if (mysql.config.joinsOwnGroup && group?.phase === 'redo' && commit.lsn <= group.lastLsn) {
+    const binlogBytes = group.binlogBytes + BINLOG_TRANSACTION_BYTES;
+    mysql.group = { ...group, commits: [...group.commits, commit], binlogBytes };
+    return;
+  }
   mysql.commits = [...mysql.commits, commit];
   startGroupCommit(mysql, atUs, effects);
 }
@@ -80,7 +87,8 @@ export function startGroupCommit(
   effects: Effect[],
 ): void {
   const { logBuffer, commits, group } = mysql;
-  if (group !== null || logBuffer.length + commits.length === 0) return;
+  const hasWork = logBuffer.length > 0 || (mysql.config.joinsOwnGroup && commits.length > 0);
+  if (group !== null || !hasWork) return;
   const lastLsn = logBuffer.at(-1)?.lsn ?? mysql.loggedLsn;
   effects.push(
     noteEffect({
@@ -99,7 +107,7 @@ export function startGroupCommit(
   };
   mysql.logBuffer = [];
   mysql.commits = [];
-  // A flush may have written a commit's record before the commit joined a group.
+  // A statement that commits first, such as a CREATE, can end long after its record was written.
   if (logBuffer.length === 0) advanceGroupCommit(mysql, atUs, effects);
   else writeBlock(mysql, { kind: 'redo', records: logBuffer }, atUs, effects);
 }

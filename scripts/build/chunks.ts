@@ -47,7 +47,7 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     ),
     ...['analysis/account/machines/machine.ts', 'web/sandbox/strip/shared-axis.ts'],
     ...['app/account/mysql-account-store.ts', 'app/account/entry-viewer.ts'],
-    'analysis/account/actions/list-actions.ts',
+    ...['analysis/account/actions/list-actions.ts', 'sim/aurora/view/health/health-view.ts'],
     ...['analysis/account/stated-caveats.ts', 'app/account/shown-caveats.ts'],
   ],
   // What lessons share with `details`: opened machines, and following a request.

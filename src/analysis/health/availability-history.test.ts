@@ -4,7 +4,7 @@ import { FAST_FAILURE_DETECTION } from '../../scenario/demonstrations/demonstrat
 import { createAuroraModel } from '../../sim/aurora/aurora.ts';
 import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
 import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
-import { buildHealthView } from '../../sim/aurora/view/view-health.ts';
+import { buildHealthView } from '../../sim/aurora/view/health/health-view.ts';
 import { Kernel } from '../../sim/engine/kernel/kernel.ts';
 import { millis } from '../../sim/engine/time.ts';
 import { AvailabilityHistory, availabilityOf } from './availability-history.ts';

@@ -2,14 +2,14 @@ import { deepEqual } from '../../scenario/json-values.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import { isSegment } from '../../sim/aurora/cluster/cluster.ts';
 import type { AuroraNote, NoteType } from '../../sim/aurora/notes/notes.ts';
-import { getCurrentWriter, type World } from '../../sim/aurora/view/view-actors.ts';
-import { withCurrentMembers } from '../../sim/aurora/view/view-groups.ts';
 import {
-  activeWriterId,
   buildHealthView,
   groupHealthView,
   type HealthView,
-} from '../../sim/aurora/view/view-health.ts';
+} from '../../sim/aurora/view/health/health-view.ts';
+import { getCurrentWriter, type World } from '../../sim/aurora/view/view-actors.ts';
+import { withCurrentMembers } from '../../sim/aurora/view/view-groups.ts';
+import { activeWriterId } from '../../sim/aurora/view/view-health.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import { parseSegmentId } from '../../sim/aurora/volume/topology.ts';
 import type { Micros } from '../../sim/engine/time.ts';

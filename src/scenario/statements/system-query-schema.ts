@@ -4,8 +4,8 @@ import {
   BINARY_OPERATORS,
   FUNCTION_ARITIES,
   MAX_JOINED_TABLES,
-  OPERATOR_ARITIES,
   type OperationName,
+  type OtherOperator,
   SECONDS_PER_TIME_UNIT,
   SYSTEM_TABLE_NAMES,
   type SystemExpr,
@@ -20,6 +20,17 @@ import {
   MAX_COLUMNS,
   optionalTrue,
 } from './value-schema.ts';
+
+const OPERATOR_ARITIES: Readonly<Record<OtherOperator, Arity>> = {
+  AND: [2, 200],
+  OR: [2, 200],
+  NOT: [1, 1],
+  'IS NULL': [1, 1],
+  IN: [2, 200],
+  BETWEEN: [3, 3],
+  CASE: [3, 199],
+  'CASE OF': [4, 200],
+};
 
 /** The maximum nesting depth of the expressions and subqueries in a query of system tables. */
 export const MAX_SYSTEM_EXPRESSION_DEPTH = 12;

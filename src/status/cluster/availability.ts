@@ -1,5 +1,5 @@
 /** The availability that the metrics plot without building a view. */
-import type { HealthView } from '../../sim/aurora/view/view-health.ts';
+import type { HealthView } from '../../sim/aurora/view/health/health-view.ts';
 import { findLeastHealthyGroup } from '../components/groups.ts';
 import { isActiveWriter, isUp } from '../components/nodes.ts';
 

@@ -1,7 +1,8 @@
 /** A group without a quorum stops no commit until the log's oldest incomplete record is in it. */
+
+import { groupHealthView } from '../../../sim/aurora/view/health/health-view.ts';
 import { getCurrentWriter, type World } from '../../../sim/aurora/view/view-actors.ts';
 import { withCurrentMembers } from '../../../sim/aurora/view/view-groups.ts';
-import { groupHealthView } from '../../../sim/aurora/view/view-health.ts';
 import type { GroupId } from '../../../sim/aurora/volume/record.ts';
 
 /** Returns the group of the first record above the VCL, for which every later commit waits. */

@@ -1,8 +1,8 @@
 import { createWorld } from '../../../scenario/open.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
+import { buildHealthView } from '../../../sim/aurora/view/health/health-view.ts';
 import type { World } from '../../../sim/aurora/view/view-actors.ts';
-import { buildHealthView } from '../../../sim/aurora/view/view-health.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
 import type { Micros } from '../../../sim/engine/time.ts';

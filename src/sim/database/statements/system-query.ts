@@ -27,7 +27,15 @@ export type FunctionName =
  * `CASE` takes pairs of a condition and a result, followed by the ELSE result. `CASE OF` takes the
  * value to compare first.
  */
-type OtherOperator = 'AND' | 'OR' | 'NOT' | 'IS NULL' | 'IN' | 'BETWEEN' | 'CASE' | 'CASE OF';
+export type OtherOperator =
+  | 'AND'
+  | 'OR'
+  | 'NOT'
+  | 'IS NULL'
+  | 'IN'
+  | 'BETWEEN'
+  | 'CASE'
+  | 'CASE OF';
 export type OperationName = FunctionName | BinaryOperator | OtherOperator;
 
 export const SYSTEM_TABLE_NAMES: readonly SystemTableName[] = [
@@ -74,17 +82,6 @@ export const FUNCTION_ARITIES: Readonly<Record<FunctionName, Arity>> = {
   TIMEDIFF: [2, 2],
   TIME_TO_SEC: [1, 1],
   CONNECTION_ID: [0, 0],
-};
-
-export const OPERATOR_ARITIES: Readonly<Record<OtherOperator, Arity>> = {
-  AND: [2, 200],
-  OR: [2, 200],
-  NOT: [1, 1],
-  'IS NULL': [1, 1],
-  IN: [2, 200],
-  BETWEEN: [3, 3],
-  CASE: [3, 199],
-  'CASE OF': [4, 200],
 };
 
 /**

@@ -9,6 +9,7 @@ import {
   selectAllOrdersStatement,
   sqlAct,
 } from '../../../sim/aurora/script-builders.ts';
+import { buildHealthView } from '../../../sim/aurora/view/health/health-view.ts';
 import {
   getActorState,
   getCurrentWriter,
@@ -16,7 +17,6 @@ import {
   instanceIds,
   type World,
 } from '../../../sim/aurora/view/view-actors.ts';
-import { buildHealthView } from '../../../sim/aurora/view/view-health.ts';
 import { AZS, CLUSTER_ENDPOINT } from '../../../sim/aurora/volume/topology.ts';
 import {
   FIRST_CONSOLE_SESSION,

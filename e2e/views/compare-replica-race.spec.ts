@@ -74,7 +74,7 @@ test.describe('without motion', () => {
     await expect(burst(page, '1,000')).toBeFocused();
     await stepTo(page, 'Aurora has committed “hello”');
     await stepTo(page, 'because it writes no disk');
-    await stepTo(page, 'MySQL’s still answers “book”');
+    await stepTo(page, 'MySQL’s still answers “rug”');
     await stepTo(page, /one applier manages about \d+ writes per second/);
     await expectAccessible(page);
     await expect(page.locator('#main-button')).toBeInViewport({ ratio: 1 });

@@ -66,20 +66,28 @@ const keyOf = ({ where }: WordRow) => where[0].value;
 
 /**
  * Chooses a row that the word changes, if possible on a page that the replica has not cached. A
- * storage node must then reconstruct the page for the read-back.
+ * storage node must then reconstruct the page for the read-back. The rows in `preferred` come first,
+ * whether they are cached or not.
  */
-function chooseRow(player: RunPlayer, word: string, group: GroupId | null): WordRow | undefined {
+function chooseRow(
+  player: RunPlayer,
+  word: string,
+  group: GroupId | null,
+  preferred: readonly WordRow[],
+): WordRow | undefined {
   const replica = chooseReplica(player);
+  const suits = (row: WordRow, page: number): boolean =>
+    preferred.includes(row) || !replica?.cache.some((each) => each.page === page);
   const pending = pendingKeys(player);
   const written: readonly unknown[] = writtenWords(player.run().interventions)
     .filter((each) => each.word === word && comparePositions(each.update.at, player.position()) < 0)
     .map(({ id }) => id);
   const usable: WordRow[] = [];
-  for (const row of writableRows(player, group, word)) {
+  for (const row of [...preferred, ...writableRows(player, group, word)]) {
     if (pending.includes(keyOf(row))) continue;
     const write = tryWrite(player, row, word);
     const change = write && rowChangeOf(write);
-    if (change && !replica?.cache.some(({ page }) => page === change.page)) return row;
+    if (change && suits(row, change.page)) return row;
     if (write && !write.reply) usable.push(row);
   }
   // Without a writer, only a longer trial shows whether the row already has the word. If no writer
@@ -94,8 +102,9 @@ export function chooseWordActs(
   player: RunPlayer,
   word: string,
   group: GroupId | null,
+  preferred: readonly WordRow[] = [],
 ): { readonly reservation: Act; readonly update: SqlAct } | null {
-  const row = chooseRow(player, word, group);
+  const row = chooseRow(player, word, group, preferred);
   if (!row) return null;
   // The act also marks the UPDATE as a word's. It takes only small integers, like the workload's keys.
   const id = /^\d{1,6}$/.test(`${keyOf(row)}`) ? Number(keyOf(row)) : 0;

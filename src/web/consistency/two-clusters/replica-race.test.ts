@@ -140,10 +140,10 @@ describe('the race to the replicas', () => {
       stops.push([captionId(view), aurora!.value, aurora!.isStale, mysql!.value, mysql!.isStale]);
     } while (view.mainLabel() === 'Next step');
     expect(stops).toEqual([
-      ['sent', 'book', false, 'book', false],
-      ['aurora-committed', 'book', true, 'book', false],
-      ['aurora-has', 'hello', false, 'book', false],
-      ['mysql-committed', 'hello', false, 'book', true],
+      ['sent', 'rug', false, 'rug', false],
+      ['aurora-committed', 'rug', true, 'rug', false],
+      ['aurora-has', 'hello', false, 'rug', false],
+      ['mysql-committed', 'hello', false, 'rug', true],
       ['result', 'hello', false, 'hello', false],
     ]);
     expect(captionText(view)).toContain('No queue built up: four appliers kept up with 30 writes');

@@ -1,5 +1,6 @@
 /** The actions that come with a replica on each side: skipping their waits, and the two experiments. */
 
+import { range } from 'd3-array';
 import {
   awaitedStage,
   findReplicaPair,
@@ -18,9 +19,11 @@ import type { PacedPhase } from '../../../../../app/run/run-player.ts';
 import { seekTo } from '../../../../../app/stepping/find-request.ts';
 import { chooseWordActs } from '../../../../../app/stepping/send-word.ts';
 import { idleSession } from '../../../../../app/stepping/sessions.ts';
+import { orderRow, type WordRow } from '../../../../../lessons/captions/stepper/word-acts.ts';
 import { BURST_RATES, BURST_US, burstAct } from '../../../../../scenario/comparison/burst.ts';
-import { MAX_INTERVENTIONS } from '../../../../../scenario/run.ts';
+import { MAX_INTERVENTIONS, type Run } from '../../../../../scenario/run.ts';
 import type { Act } from '../../../../../sim/aurora/intervention.ts';
+import { DEFAULT_KEYS } from '../../../../../sim/database/volume.ts';
 import { endOfInstant, type Micros, millis } from '../../../../../sim/engine/time.ts';
 import { copyDurationUs } from '../../../../../sim/mysql/replica/copy.ts';
 import { DEFAULT_APPLIERS } from '../../../../../sim/mysql/replica/replica.ts';
@@ -170,6 +173,12 @@ function addActs(
   return fits;
 }
 
+/** Returns the rows after the workload's. Both replicas have their page, so the word is seen to arrive in it. */
+function rowsInEveryCache({ scenario }: Run): readonly WordRow[] {
+  const { hotRowId } = scenario.config.workload;
+  return hotRowId ? range(1, 5).map((k) => orderRow(hotRowId + k * DEFAULT_KEYS.step)) : [];
+}
+
 /** Replaces the latest race, unless the reader has acted since. Resolves to false if no row can take the word. */
 export async function raceAfterBurst(
   services: Services,
@@ -180,7 +189,7 @@ export async function raceAfterBurst(
   player.pause();
   const last = latestBurst(player.run(), player.position());
   if (last?.isLatest && !(await returnToStart(services, last))) return true;
-  const acts = chooseWordActs(player, word, null);
+  const acts = chooseWordActs(player, word, null, rowsInEveryCache(player.run()));
   if (!acts) return false;
   const update = { ...acts.update, session: idleSession(player) };
   if (!addActs(services, [burstAct(perSecond, appliers)], [acts.reservation, update])) return true;

@@ -17,8 +17,8 @@ const MYSQL_METHOD = [
 
 const REPLICA_METHODS = {
   aurora: [
-    'shares one storage with its replicas. They copy nothing, and write no disk.',
-    'shares one storage with its replicas',
+    'shares its storage with its replicas. They copy nothing, and write no disk.',
+    'shares its storage with its replicas',
   ],
   mysql: [
     'gives its replica a full copy. The replica then repeats every write on its own disks.',

@@ -11,7 +11,7 @@ import { magnifyRect } from '../../cluster/layout/magnify.ts';
 import { PartCache } from '../../cluster/part-cache.ts';
 import type { Part } from '../../cluster/parts.ts';
 import type { DisplayItem, Rect, Scene } from '../../drawing/display-list.ts';
-import { clamp } from '../../drawing/geometry.ts';
+import { bottom, center, clamp } from '../../drawing/geometry.ts';
 import { createMemo } from '../../drawing/memo.ts';
 import type { Pen } from '../../drawing/pen.ts';
 import type { Picture, Viewport } from '../../drawing/picture.ts';
@@ -62,9 +62,14 @@ function footPart(
         .length
     );
   });
-  const linePx = clamp(foot.h / 2, 13, 18);
+  const linePx = clamp(foot.h / 2, 12, 18);
   // The first line is the caveat itself, and the second only adds to it.
   const lines = caveat?.slice(0, foot.h < 20 ? 1 : 2) ?? [];
+  // In the key's low line, the last descenders must stay inside the canvas.
+  const topPx = Math.min(
+    center(foot).y - (lines.length * linePx) / 2,
+    bottom(foot) - lines.length * linePx - 1,
+  );
   const draw = (pen: Pen): void => {
     if (bars) drawBars(pen, bars, nowUs);
     for (const [k, line] of lines.entries())
@@ -72,7 +77,7 @@ function footPart(
         pen,
         `caveat-${k}`,
         line,
-        { ...foot, y: foot.y + foot.h / 2 + (k - lines.length / 2) * linePx, h: linePx },
+        { ...foot, y: topPx + k * linePx, h: linePx },
         { align: 'center' },
       );
   };

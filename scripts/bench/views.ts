@@ -2,6 +2,8 @@
 import type { Page } from '@playwright/test';
 import { mean } from 'd3-array';
 import { VIEW_TABS, type ViewTab } from '../../src/app/store/views.ts';
+import { ADD_PAIRED_REPLICA } from '../../src/scenario/acts/click-action.ts';
+import { burstAct } from '../../src/scenario/comparison/burst.ts';
 import type { Position } from '../../src/sim/engine/time.ts';
 import { type BenchPage, readCdpMetric, withApp } from './bench-page.ts';
 import type { Benchmark, Sample } from './benchmark.ts';
@@ -163,6 +165,26 @@ async function sampleTwoClusters(benchPage: BenchPage): Promise<readonly Sample[
   return samples;
 }
 
+/** Plays Compare with both replicas, and then in a burst. A build that refuses those acts plays its plain picture. */
+async function sampleTwoReplicas(benchPage: BenchPage): Promise<readonly Sample[]> {
+  const { page } = benchPage;
+  await page.evaluate(() => window.redoscope?.open('one-row'));
+  await pressViewKey(page, 'compare');
+  const samples: Sample[] = [];
+  for (const [name, act, toUs] of [
+    ['Compare with both replicas', ADD_PAIRED_REPLICA, 25_000_000],
+    ['Compare in the largest burst', burstAct(1_500, 1), 25_300_000],
+  ] as const) {
+    await page.evaluate((each) => Promise.allSettled([window.redoscope?.intervene(each)]), act);
+    await page.evaluate((us) => window.redoscope?.seek(us), toUs);
+    await page.waitForTimeout(3_000);
+    await page.evaluate(() => window.redoscope?.play(2_000));
+    samples.push({ ...(await sampleFrameCost(benchPage, name, 8_000))[1], maxRatio: 1.2 });
+    await page.evaluate(() => window.redoscope?.pause());
+  }
+  return samples;
+}
+
 export const VIEW_BENCHMARKS: readonly Benchmark[] = [
   ...VIEW_TABS.map(({ id, title }) =>
     viewBenchmark(id, async (benchPage) => {
@@ -177,6 +199,7 @@ export const VIEW_BENCHMARKS: readonly Benchmark[] = [
     }),
   ),
   viewBenchmark('two-clusters', sampleTwoClusters),
+  viewBenchmark('two-replicas', sampleTwoReplicas),
   viewBenchmark('long-metrics', sampleLongMetrics),
   viewBenchmark('largest-fleet', sampleLargestFleet),
   viewBenchmark('change', ({ page }) => {

@@ -22,8 +22,6 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     ...['web/frame/seek-progress.module.css', 'web/tours/tour-bar.module.css'],
     // `route` shares these with the simulator, and must not wait for it.
     ...['sim/engine/assert.ts', 'sim/engine/result.ts'],
-    // The sandbox's menus share this with the workbench, and must not load it.
-    'web/frame/touch/safe-area.ts',
   ],
   route: ['web/shell/prefetch.ts'],
   database: ['sim/database/advance.ts', 'sim/engine/kernel/kernel.ts'],
@@ -36,6 +34,8 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     ...['sim/aurora/narration/format.ts', 'app/run/start-over.ts'],
     // The account and the stepper share these, and neither must load the other.
     ...['graphics/host/drag.ts', 'text/action-line.ts'],
+    // The sandbox's menus share this with the workbench, and must not load it.
+    'web/frame/touch/safe-area.ts',
     '../node_modules/zustand/esm/vanilla/shallow.mjs',
   ],
   // The account and `details` share this, and the first picture does not need it.

@@ -1,5 +1,6 @@
 import type { AppStore } from '../../app/store/app-store.ts';
-import { askWorker, newestWorker, registerWorker } from './registration.ts';
+import { askWorker } from './ask-worker.ts';
+import { newestWorker, registerWorker } from './registration.ts';
 
 /** Asks the service worker to cache the whole app. Resolves to false if it could not. */
 async function cacheAllFiles(): Promise<boolean> {

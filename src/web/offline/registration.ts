@@ -11,14 +11,3 @@ export const registerWorker = (): Promise<ServiceWorkerRegistration> =>
 /** Returns the most recently installed or installing worker of a registration. */
 export const newestWorker = (registration: ServiceWorkerRegistration): ServiceWorker | null =>
   registration.installing ?? registration.waiting ?? registration.active;
-
-/** Resolves to the worker's reply. Never settles if the worker does not reply. */
-export const askWorker = (worker: ServiceWorker, request: string): Promise<unknown> =>
-  new Promise((resolve) => {
-    const { port1, port2 } = new MessageChannel();
-    port1.onmessage = ({ data }) => {
-      port1.close();
-      resolve(data);
-    };
-    worker.postMessage(request, [port2]);
-  });

@@ -5,7 +5,8 @@
  * `activateUpdateAndReload` activates it.
  */
 import type { AppStore } from '../../app/store/app-store.ts';
-import { askWorker, currentBuildVersion, registerWorker } from './registration.ts';
+import { askWorker } from './ask-worker.ts';
+import { currentBuildVersion, registerWorker } from './registration.ts';
 
 /**
  * Keeps the store's online flag in sync with the browser. Returns a function that removes the

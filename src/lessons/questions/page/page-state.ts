@@ -9,7 +9,6 @@ import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
 import type { ClusterView, InstanceView } from '../../../sim/aurora/view/view.ts';
 import { getSegment } from '../../../sim/aurora/view/view-actors.ts';
 import {
-  nearestSegment,
   type SegmentPageView,
   segmentPageView,
 } from '../../../sim/aurora/view/view-segment-contents.ts';
@@ -22,6 +21,7 @@ import { isSelectAct, pastInterventions } from '../../kit/observations.ts';
 import type { QuestionMoment } from '../../kit/question.ts';
 import { findUncachedRows, type UncachedRow } from '../../kit/uncached-rows.ts';
 import { isResult } from '../../story/word-requests.ts';
+import { nearestSegment } from './nearest-segment.ts';
 
 /** The segment whose node is opened, its page to show, and the instance that needs that page. */
 interface SegmentFocus {

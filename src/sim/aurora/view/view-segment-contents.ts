@@ -1,11 +1,9 @@
 import type { PageNo } from '../../database/ids.ts';
 import type { Page } from '../../database/pages/page.ts';
-import type { ActorId } from '../../engine/effect.ts';
-import { fullSegmentsOf } from '../replica/replica-sessions.ts';
 import { pageRecordsBetween, pageVersionAt } from '../storage/rebuild-page.ts';
-import type { GroupId, LogRecord } from '../volume/record.ts';
+import type { LogRecord } from '../volume/record.ts';
 import type { SegmentId } from '../volume/topology.ts';
-import { getReplica, getSegment, type World } from './view-actors.ts';
+import { getSegment, type World } from './view-actors.ts';
 
 /** A page as stored on one segment. */
 export interface SegmentPageView {
@@ -35,13 +33,4 @@ export function segmentPageView(world: World, id: SegmentId, no: PageNo): Segmen
     laterRecords: pageRecordsBetween(segment, index, stored.lsn, segment.scl),
     materialized,
   };
-}
-
-/**
- * Returns the full segment with the lowest latency from a replica. The replica tries this segment
- * first when it reads a page of the group.
- */
-export function nearestSegment(world: World, replica: ActorId, group: GroupId): SegmentId | null {
-  const holders = fullSegmentsOf(getReplica(world, replica).context.groups.at(group));
-  return holders.toSorted((a, b) => a.latencyUs - b.latencyUs)[0]?.segment ?? null;
 }

@@ -58,7 +58,7 @@ export const areBothReady = ({ aurora, mysql }: ReplicaPair): boolean =>
   aurora === 'open' && mysqlStage(mysql) === 'ready';
 
 /** Returns the stage that time alone will end, if MySQL's replica is in one. */
-export function awaitedStage({ mysql }: ReplicaPair): MysqlStage | null {
+export function awaitedStage(mysql: ReplicaView): MysqlStage | null {
   const stage = mysqlStage(mysql);
   const needsPrimary = stage === 'copying' || stage === 'catching up';
   return stage === 'starting' || (needsPrimary && mysql.source) ? stage : null;

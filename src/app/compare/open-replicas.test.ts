@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { TERABYTE_FRAGMENT } from '../../lessons/names.ts';
 import { ADD_PAIRED_REPLICA, addInstanceAct } from '../../scenario/acts/click-action.ts';
 import { createComparedTimeline } from '../../scenario/comparison/fair-faults.ts';
-import { findReplicaPair } from '../../scenario/comparison/paired-replica.ts';
+import { findPairedAddition } from '../../scenario/comparison/paired-replica.ts';
 import { HOME_PRESET } from '../../scenario/home-run.ts';
 import { PRESETS } from '../../scenario/presets.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
@@ -51,7 +51,7 @@ async function goBack({ app, address }: TestApp): Promise<void> {
 function replicaStates({ app: { player, store } }: TestApp) {
   expect(store.getState()).toMatchObject({ tab: 'compare', course: null, selection: null });
   expect(hasNoWriteToFollow(player)).toBe(false);
-  const id = findReplicaPair(player.run())?.id;
+  const id = findPairedAddition(player.run())?.id;
   const mysql = createComparedTimeline(player.run());
   mysql.seek(endOfInstant(player.position().timeUs));
   const aurora = player.view().instances.find((each) => each.id === id);

@@ -8,7 +8,7 @@
 
 import { ADD_PAIRED_REPLICA } from '../../scenario/acts/click-action.ts';
 import { whyActIsNoOp } from '../../scenario/acts/preconditions.ts';
-import { findReplicaPair } from '../../scenario/comparison/paired-replica.ts';
+import { findPairedAddition } from '../../scenario/comparison/paired-replica.ts';
 import { createHomeRun, HOME_START_POSITION } from '../../scenario/home-run.ts';
 import type { Intervention } from '../../sim/aurora/intervention.ts';
 import { endOfInstant, type Micros, seconds } from '../../sim/engine/time.ts';
@@ -49,7 +49,7 @@ function whyCannotAdd(player: RunPlayer): string | null {
   const refusal = whyActIsNoOp(() => player.view(), ADD_PAIRED_REPLICA);
   if (refusal) return refusal;
   if (blocksWrites(diagnosePlayer(player))) return 'Writes have stopped.';
-  return findReplicaPair({ ...run, interventions: [...run.interventions, addition] })
+  return findPairedAddition({ ...run, interventions: [...run.interventions, addition] })
     ? null
     : 'MySQL cannot get a replica in this scenario.';
 }
@@ -67,7 +67,7 @@ async function addReplicas(player: RunPlayer): Promise<Outcome> {
 }
 
 async function prepareOpenRun(player: RunPlayer): Promise<Outcome> {
-  const pair = findReplicaPair(player.run());
+  const pair = findPairedAddition(player.run());
   if (!pair) return addReplicas(player);
   if (!(await advanceTo(player, pictureTimeOf(pair.addition)))) return 'stopped';
   return hasNoWriteToFollow(player) ? { obstacle: NEEDS_ARCS } : 'ready';

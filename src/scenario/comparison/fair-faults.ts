@@ -27,7 +27,7 @@ import type { Run } from '../run.ts';
 import { whyNoMysqlCounterpart } from './aurora-only.ts';
 import { toMysqlAct, toMysqlConfig } from './counterpart.ts';
 import { createMysqlTimeline, type MysqlTimeline } from './mirrored.ts';
-import { findReplicaPair } from './paired-replica.ts';
+import { findPairedAddition } from './paired-replica.ts';
 
 const targetOf = (act: Act): string => ('target' in act && act.target) || '';
 
@@ -36,7 +36,7 @@ type PairedReplica = ActorId | null;
 
 /** Returns the paired replica, if it has been added by `at`, or at all. */
 export function pairedReplicaOf(run: Run, at?: Position): PairedReplica {
-  const pair = findReplicaPair(run);
+  const pair = findPairedAddition(run);
   return pair && (!at || comparePositions(pair.addition.at, at) <= 0) ? pair.id : null;
 }
 
@@ -175,7 +175,7 @@ const translationsFor = memoize((_: ClusterConfig) =>
 
 function translate(run: Run, intervention: Intervention, index: number) {
   const { config } = run.scenario;
-  const pair = findReplicaPair(run);
+  const pair = findPairedAddition(run);
   const replica = pair && index > pair.index ? pair.id : null;
   const isAddition = index === pair?.index;
   const act = isAddition

@@ -5,7 +5,7 @@ import type { ActorId } from '../../sim/engine/effect.ts';
 import { memoize } from '../../sim/engine/memoize.ts';
 import type { Run } from '../run.ts';
 
-export interface ReplicaPair {
+interface PairedAddition {
   /** The intervention that adds both replicas. */
   readonly addition: Intervention;
   readonly index: number;
@@ -26,19 +26,21 @@ function obstaclesAfter(obstacles: readonly string[], act: Act): readonly string
 }
 
 /** Only the first act that asks for MySQL's replica, and that Aurora can carry out, adds it. */
-export const findReplicaPair = memoize(({ scenario, interventions }: Run): ReplicaPair | null => {
-  const { deployment, source, replicas } = scenario.config;
-  if (deployment || source !== 'sql') return null;
-  const ids = Array.from({ length: replicas }, (_, k) => replicaId(k));
-  let obstacles: readonly string[] = [];
-  for (const [index, addition] of interventions.entries()) {
-    const { act } = addition;
-    obstacles = obstaclesAfter(obstacles, act);
-    if (act.op !== 'add-instance' || act.az !== 'C' || obstacles.length > 0) continue;
-    const id = nextReplicaId(ids, act.az);
-    if (!id) return null;
-    if (act.mysqlReplica) return { addition, index, id };
-    ids.push(id);
-  }
-  return null;
-});
+export const findPairedAddition = memoize(
+  ({ scenario, interventions }: Run): PairedAddition | null => {
+    const { deployment, source, replicas } = scenario.config;
+    if (deployment || source !== 'sql') return null;
+    const ids = Array.from({ length: replicas }, (_, k) => replicaId(k));
+    let obstacles: readonly string[] = [];
+    for (const [index, addition] of interventions.entries()) {
+      const { act } = addition;
+      obstacles = obstaclesAfter(obstacles, act);
+      if (act.op !== 'add-instance' || act.az !== 'C' || obstacles.length > 0) continue;
+      const id = nextReplicaId(ids, act.az);
+      if (!id) return null;
+      if (act.mysqlReplica) return { addition, index, id };
+      ids.push(id);
+    }
+    return null;
+  },
+);

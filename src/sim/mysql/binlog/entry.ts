@@ -18,7 +18,7 @@ export interface RowChange {
 }
 
 /** A CREATE, ALTER, DROP or TRUNCATE, with what a replica needs to get the same result. */
-export interface Definition {
+interface Definition {
   readonly statement: Statement;
   /** The session's current database. */
   readonly database: string | null;

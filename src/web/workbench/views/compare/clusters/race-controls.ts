@@ -96,7 +96,7 @@ function aloneAction(
 }
 
 function waitAction(services: Services, { replicas }: BothClusters): ViewAction | null {
-  const stage = replicas && awaitedStage(replicas);
+  const stage = replicas && awaitedStage(replicas.mysql);
   if (!stage) return null;
   return {
     label: stage === 'copying' ? 'Skip the copy' : 'Skip the wait',

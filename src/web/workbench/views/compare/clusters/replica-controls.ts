@@ -1,12 +1,7 @@
 /** The actions that come with a replica on each side: skipping their waits, and the two experiments. */
 
 import { range } from 'd3-array';
-import {
-  awaitedStage,
-  findReplicaPair,
-  hasCopy,
-  type ReplicaPair,
-} from '../../../../../analysis/two-clusters/replica-pair.ts';
+import { awaitedStage, hasCopy } from '../../../../../analysis/two-clusters/replica-pair.ts';
 import {
   type Burst,
   type BurstChoice,
@@ -21,12 +16,14 @@ import { chooseWordActs } from '../../../../../app/stepping/send-word.ts';
 import { idleSession } from '../../../../../app/stepping/sessions.ts';
 import { orderRow, type WordRow } from '../../../../../lessons/captions/stepper/word-acts.ts';
 import { BURST_RATES, BURST_US, burstAct } from '../../../../../scenario/comparison/burst.ts';
+import { pairedReplicaOf } from '../../../../../scenario/comparison/fair-faults.ts';
 import { MAX_INTERVENTIONS, type Run } from '../../../../../scenario/run.ts';
 import type { Act } from '../../../../../sim/aurora/intervention.ts';
 import { DEFAULT_KEYS } from '../../../../../sim/database/volume.ts';
 import { endOfInstant, type Micros, millis } from '../../../../../sim/engine/time.ts';
 import { copyDurationUs } from '../../../../../sim/mysql/replica/copy.ts';
 import { DEFAULT_APPLIERS } from '../../../../../sim/mysql/replica/replica.ts';
+import { buildReplicaView, type ReplicaView } from '../../../../../sim/mysql/replica-view.ts';
 import { MAX_DELIVERY_US } from './replica-reader.ts';
 
 type Services = Pick<AppServices, 'player' | 'playing' | 'store'>;
@@ -43,9 +40,10 @@ const JUMP_MS = 400;
 /** A burst below this rate has too few writes to be worth watching. */
 const MIN_WATCHED_PER_SECOND = 100;
 
-function readPair({ player, playing }: Services): ReplicaPair | null {
+/** Playback calls this after every event, so it must not build Aurora's view. */
+function readReplica({ player, playing }: Services): ReplicaView | null {
   const world = mirroredRunOf(playing).timeline?.kernel;
-  return world ? findReplicaPair(player.run(), player.position(), player.view(), world) : null;
+  return world && pairedReplicaOf(player.run(), player.position()) ? buildReplicaView(world) : null;
 }
 
 /** Waits for both simulations and for `alsoFor`. Returns false if the reader has taken over. */
@@ -57,7 +55,7 @@ async function arrive({ player, playing }: Services, alsoFor?: Promise<void>): P
   return player.lastJump() === jump && !player.isPlaying();
 }
 
-const remainingUs = ({ mysql }: ReplicaPair): Micros =>
+const remainingUs = (mysql: ReplicaView): Micros =>
   Math.max(
     STRIDE_US,
     mysql.state === 'copying' ? copyDurationUs(mysql.totalBytes - mysql.copiedBytes) : 0,
@@ -83,23 +81,23 @@ export async function skipReplicaWait(services: Services): Promise<void> {
     return;
   }
   for (let left = MAX_STRIDES; left > 0; left--) {
-    const pair = readPair(services);
-    if (!pair || !awaitedStage(pair)) return;
-    player.seek(endOfInstant(Math.floor(player.shownUs()) + remainingUs(pair)));
+    const replica = readReplica(services);
+    if (!replica || !awaitedStage(replica)) return;
+    player.seek(endOfInstant(Math.floor(player.shownUs()) + remainingUs(replica)));
     if (!(await arrive(services))) return;
   }
 }
 
 /** At the usual rate the copy would take hours, so playback shows it as a time-lapse. */
 export function replicaPhase(services: Services): PacedPhase | null {
-  const pair = readPair(services);
-  const stage = pair && awaitedStage(pair);
-  if (!pair || !stage) return null;
+  const replica = readReplica(services);
+  const stage = replica && awaitedStage(replica);
+  if (!replica || !stage) return null;
   const isCopying = stage === 'copying';
-  const endUs = mirroredRunOf(services.playing).timeUs + remainingUs(pair);
+  const endUs = mirroredRunOf(services.playing).timeUs + remainingUs(replica);
   return {
     key: `MySQL’s replica ${stage}`,
-    seconds: isCopying && !hasCopy(pair.mysql) ? COPY_SECONDS : CATCH_UP_SECONDS,
+    seconds: isCopying && !hasCopy(replica) ? COPY_SECONDS : CATCH_UP_SECONDS,
     earliestEndUs: endUs,
     timeoutUs: MAX_STRIDES * STRIDE_US,
     needsRequest: false,

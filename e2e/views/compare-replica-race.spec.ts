@@ -75,7 +75,7 @@ test.describe('without motion', () => {
     await stepTo(page, 'Aurora has committed “hello”');
     await stepTo(page, 'because it writes no disk');
     await stepTo(page, 'MySQL’s still answers “rug”');
-    await stepTo(page, /one applier manages about \d+ writes per second/);
+    await stepTo(page, /one at a time, makes about \d+ writes per second/);
     await expectAccessible(page);
     await expect(page.locator('#main-button')).toBeInViewport({ ratio: 1 });
     await button(page, 'Kill zones A and B').click();

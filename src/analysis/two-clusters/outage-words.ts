@@ -71,7 +71,7 @@ function whyMysqlStopped(mysql: MysqlModel, willTakeOver: boolean): string {
   if (disk) return `MySQL waits for every disk, and ${disk.names.at(-1)} is down.`;
   if (mysql.isOpen)
     return `MySQL’s writes must pass through its standby, which is ${isDown(standby.server) ? 'down' : 'restarting'}.`;
-  return 'MySQL opens only once its instances agree on a primary, and that has replayed its log.';
+  return 'MySQL opens only once a primary has started, and has replayed its log.';
 }
 
 /** Says how the outage ends, unless a short timeout or a recovery ends it. */

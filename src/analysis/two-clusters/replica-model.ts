@@ -112,13 +112,13 @@ function queueOf(
 }
 
 function copyOf(view: ReplicaView): MysqlReplica['copy'] {
-  const { state, copiedBytes, totalBytes, copySource } = view;
+  const { state, copiedBytes, totalBytes, copySource, isBlocked } = view;
   if (hasCopy(view) && state !== 'copying') return null;
   const [copied, total] = [Math.floor(copiedBytes / GB), Math.round(totalBytes / GB)];
   return {
     share: copiedBytes / totalBytes,
     wordings: [`${copied} of ${total} GB`, `${copied}/${total} GB`, `${copied} GB`],
-    source: copySource,
+    source: isBlocked ? null : copySource,
   };
 }
 

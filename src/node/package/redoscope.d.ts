@@ -895,7 +895,15 @@ type BinaryOperator = ComparisonOperator | '+' | '-' | '*' | '/' | 'LIKE';
  * `CASE` takes pairs of a condition and a result, followed by the ELSE result. `CASE OF` takes the
  * value to compare first.
  */
-type OtherOperator = 'AND' | 'OR' | 'NOT' | 'IS NULL' | 'IN' | 'BETWEEN' | 'CASE' | 'CASE OF';
+type OtherOperator =
+  | 'AND'
+  | 'OR'
+  | 'NOT'
+  | 'IS NULL'
+  | 'IN'
+  | 'BETWEEN'
+  | 'CASE'
+  | 'CASE OF';
 
 type TimeUnit = 'SECOND' | 'MINUTE' | 'HOUR' | 'DAY';
 

@@ -223,7 +223,7 @@ function onSnapshotRead(
 ): RuleResult<BlockVolume> {
   const store = snapshotAt(volume.store, message.lsn);
   const part: SnapshotPart = { type: 'SNAPSHOT_PART', source: volume.id, store };
-  return [volume, [send(REPLICA_IDS.volume, part)]];
+  return [volume, [send(REPLICA_IDS.mirror, part)]];
 }
 
 const onSnapshotPart = (

@@ -124,7 +124,7 @@ export interface SnapshotRequest {
   readonly type: 'READ_SNAPSHOT';
   readonly lsn: Lsn;
 }
-/** A part of that copy. It goes to the replica's volume, which reports it to the replica. */
+/** A part of that copy. It reaches the replica through both of its disks, so it needs both. */
 export interface SnapshotPart {
   readonly type: 'SNAPSHOT_PART';
   readonly source: ActorId;

@@ -38,7 +38,9 @@ function copyingCaption({ id, aurora, mysql }: ReplicaPair): readonly [string, s
 function startingCaption({ id, aurora, mysql }: ReplicaPair): readonly [string, string] {
   if (hasCopy(mysql))
     return [
-      aurora === 'starting' ? 'Both replicas are restarting.' : 'MySQL’s replica is restarting.',
+      aurora === 'starting'
+        ? `${id} and MySQL’s replica are restarting.`
+        : 'MySQL’s replica is restarting.',
       'MySQL’s keeps its copy of the database, but must apply the writes that it has missed.',
     ];
   return [
@@ -72,7 +74,9 @@ function describeStage(pair: ReplicaPair, stage: MysqlStage): readonly [string, 
       return copyingCaption(pair);
     case 'catching up':
       return [
-        'MySQL’s replica is catching up.',
+        mysql.state === 'recovering'
+          ? 'MySQL’s replica replays its redo log, and then catches up.'
+          : 'MySQL’s replica is catching up.',
         `It must repeat every write that its disk lacks. They come from the binlog, the primary’s log of changed rows.${queue}`,
       ];
     case 'ready':
@@ -80,14 +84,14 @@ function describeStage(pair: ReplicaPair, stage: MysqlStage): readonly [string, 
     case 'down':
       return [
         aurora === 'down'
-          ? 'Both replicas are down, and writes continue.'
+          ? `${id} and MySQL’s replica are down, and writes continue.`
           : 'MySQL’s replica is down, and writes continue.',
         `No commit waits for a replica. After a restart, MySQL’s must ${hasCopy(mysql) ? 'apply the writes that it has missed' : 'still copy the database'}.`,
       ];
     case 'blocked':
       return [
         'MySQL’s replica cannot write, because one of its disks is down.',
-        `It needs both its disk and the mirror.${queue}${aurora === 'open' ? ` ${id} writes no disk, and stays open.` : ''}`,
+        `The replica needs both its disk and the mirror.${queue}${aurora === 'open' ? ` ${id} writes no disk, and stays open.` : ''}`,
       ];
     case 'failed':
       return ['An error has stopped MySQL’s replica from applying writes.', mysql.problem ?? ''];

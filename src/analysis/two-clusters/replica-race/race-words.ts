@@ -1,6 +1,12 @@
 /** Words a race that goes on to the replicas. What a replica answers always comes from a real SELECT. */
 import type { Micros } from '../../../sim/engine/time.ts';
-import { capitalize, formatCount, formatNumber, spellCount } from '../../../text/format.ts';
+import {
+  capitalize,
+  formatCount,
+  formatNumber,
+  spellCount,
+  spellNumber,
+} from '../../../text/format.ts';
 import { formatSpan } from '../../../text/span.ts';
 import { quoteRowValue } from '../../../text/word.ts';
 import { type BothCaption, caption, nameWrite } from '../caption.ts';
@@ -26,9 +32,8 @@ function describeCause({ burst, pace, mysql }: ReplicaFacts, race: WordRace): st
     return `${kept}This write took ${formatSpan(race.mysql.replica?.applied?.tookUs ?? 0)} on our simulated disk. ${NO_DISK}`;
   }
   const rate = formatNumber(Number(pace.perSecond.toPrecision(2)));
-  if (pace.perSecond > burst.perSecond)
-    return `${capitalize(subject)} kept up. Our simulated disk, not MySQL, sets the limit: ${formatSpan(pace.commitUs)} per commit, or about ${rate} writes per second. ${NO_DISK}`;
-  return `Our simulated disk, not MySQL, sets the limit: ${formatSpan(pace.commitUs)} per commit, so ${subject} ${appliers === 1 ? 'manages' : 'manage'} about ${rate} writes per second. ${NO_DISK}`;
+  const kept = pace.perSecond > burst.perSecond ? `${capitalize(subject)} kept up. ` : '';
+  return `${kept}Our simulated disk, not MySQL, sets the limit: ${formatSpan(pace.commitUs)} per commit, ${spellNumber(appliers)} at a time, makes about ${rate} writes per second. ${NO_DISK}`;
 }
 
 /** Returns the number of writes that MySQL's replica has received and must apply before the word. */
@@ -59,11 +64,14 @@ function sentCaption(word: string, ahead: number): BothCaption {
 }
 
 function queuedCaption({ aurora, mysql }: Record<Side, ReplicaAnswer>, ahead: number): BothCaption {
-  const queue = ahead > 0 ? `after ${formatCount(ahead, 'earlier write')}` : 'on its own disk';
+  const queue =
+    ahead > 0
+      ? `must repeat it after ${formatCount(ahead, 'earlier write')}`
+      : 'shows it only once it is on its own disk';
   return caption(
     'replica-mysql-committed',
     `Aurora’s replica ${describeAnswer(aurora)}. MySQL’s ${describeAnswer(mysql)}.`,
-    `MySQL has committed too. Its replica gets the write in the binlog, a log of changed rows, and must repeat it ${queue}.`,
+    `MySQL has committed too. Its replica gets the write in the binlog, a log of changed rows, and ${queue}.`,
   );
 }
 

@@ -58,21 +58,24 @@ it('starts, copies 10 GB in 20 s, and catches up', () => {
   expect(ask(timeline.kernel, update(1000, 'x'), 'replica')).toMatch(/read-only/);
 });
 
-it.each(['ebsA', 'mysqlA', 'ebsC', 'mysqlC'])('pauses the copy while %s is down', (target) => {
-  const add = { op: 'add-replica', launchUs: 0, bytes: 1e9 } as const;
-  const acts = [
-    [0, add],
-    [millis(500), crash(target)],
-    [seconds(3), restore(target)],
-    [seconds(5), STOP],
-  ] as const;
-  const timeline = createReplicaTimeline(acts, { workload: workload(20) });
-  timeline.seek(endOfInstant(millis(2_900)));
-  const { copiedBytes, copySource } = buildReplicaView(timeline.kernel)!;
-  expect([copiedBytes <= 0.3e9, copySource]).toEqual([true, null]);
-  timeline.seek(endOfInstant(seconds(7)));
-  expectSameRows(timeline);
-});
+it.each(['ebsA', 'mysqlA', 'ebsC', 'mirrorC', 'mysqlC'])(
+  'pauses the copy while %s is down',
+  (target) => {
+    const add = { op: 'add-replica', launchUs: 0, bytes: 1e9 } as const;
+    const acts = [
+      [0, add],
+      [millis(500), crash(target)],
+      [seconds(3), restore(target)],
+      [seconds(5), STOP],
+    ] as const;
+    const timeline = createReplicaTimeline(acts, { workload: workload(20) });
+    timeline.seek(endOfInstant(millis(2_900)));
+    const { copiedBytes, copySource } = buildReplicaView(timeline.kernel)!;
+    expect([copiedBytes <= 0.3e9, copySource]).toEqual([true, null]);
+    timeline.seek(endOfInstant(seconds(7)));
+    expectSameRows(timeline);
+  },
+);
 
 it('changes neither the primary’s commit times nor any of its other notes', () => {
   const notesOf = (acts: Parameters<typeof createReplicaTimeline>[0]) =>

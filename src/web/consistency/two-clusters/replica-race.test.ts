@@ -116,16 +116,25 @@ describe('a new replica on each side', () => {
   it('follows the replicas through a kill, a restart and a dead disk', async () => {
     const view = await openReplicas();
     view.click('R2');
-    expect(captionText(view)).toMatch(/^Both replicas are down/);
+    expect(captionText(view)).toMatch(/^R2 and MySQL’s replica are down/);
     view.wait(seconds(2));
     view.click('R2');
-    expect(captionText(view)).toMatch(/^Both replicas are restarting/);
+    expect(captionText(view)).toMatch(/^R2 and MySQL’s replica are restarting/);
     await view.press();
     expect(captionId(view)).toBe('ready');
     view.click('C1');
     view.wait(seconds(1));
     expect(results(view)).toEqual(['replica ready', 'replica blocked']);
     expect(captionText(view)).toContain(`${replicaOf(view).waiting.length} writes wait`);
+    expect(view.read().canRaceToReplicas).toBe(false);
+  });
+
+  it('says that only Aurora’s replica can become the writer', async () => {
+    const view = await openReplicas();
+    view.player.executeAct({ op: 'promote', target: 'R2' });
+    view.wait(seconds(10));
+    expect(results(view)).toEqual(['replica promoted', 'replica ready']);
+    expect(captionText(view)).toMatch(/^R2 is now Aurora’s writer/);
     expect(view.read().canRaceToReplicas).toBe(false);
   });
 });
@@ -214,7 +223,7 @@ describe('the race to the replicas', () => {
     await view.press();
     view.click('R2');
     await finishRace(view);
-    expect(captionText(view)).toMatch(/^Both replicas are down/);
+    expect(captionText(view)).toMatch(/^R2 and MySQL’s replica are down/);
     expect(results(view)).toEqual(['replica cannot answer', 'replica cannot answer']);
   });
 
@@ -240,8 +249,8 @@ it('shows that only MySQL’s replica goes on answering without zones A and B', 
   expect(captionText(view)).toContain('needs a read quorum');
   expect(view.mainLabel()).toBe('Restart zones A and B');
   await view.press();
-  view.wait(seconds(5));
-  expect(view.read().model.mysql.isStopped).toBe(false);
+  expect(captionText(view)).not.toContain('Writes have stopped');
+  expect(view.mainLabel()).toBe('Race “hello” to its commit');
 });
 
 it('asks for the workload’s row if zones A and B are killed before any word', async () => {

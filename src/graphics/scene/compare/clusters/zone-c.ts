@@ -14,8 +14,9 @@ import type { MysqlLayout } from './layout.ts';
 
 const LOW_BAND_PX = 70;
 const NO_OFFER = [
-  'MySQL has no replica. The first screen’s 10 GB cluster can add one.',
-  'No replica. The 10 GB cluster can add one.',
+  'MySQL has no replica here. The first screen’s 10 GB experiment can have one.',
+  'No replica here. The 10 GB experiment can have one.',
+  'Only 10 GB can have a replica.',
 ];
 
 /** Returns the button's place, which is under the zone's label or, in a low band, beside it. */

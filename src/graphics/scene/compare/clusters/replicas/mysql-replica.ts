@@ -67,8 +67,10 @@ function drawServer(
   if (server.health === 'down') return;
   drawPage(pen, replica, card.page);
   const isOtherWord = word !== undefined && queue.marked?.value !== word;
+  // Once an applier has changed the page, the word is drawn only there.
+  const isInPage = server.page?.isDurable === false;
   if (activity) drawClosed(pen, activity, card);
-  else drawApplying(pen, isOtherWord ? { ...queue, marked: null } : queue, card);
+  else drawApplying(pen, isOtherWord || isInPage ? { ...queue, marked: null } : queue, card);
 }
 
 function drawCopyProgress(

@@ -72,7 +72,8 @@ function Segmented({ label, segments, value, isDisabled, onChoose }: SegmentedPr
 }
 
 /** The burst and the appliers of a race. They stand above the main button, and follow from the run. */
-export function BurstControls({ canRace }: { readonly canRace: boolean }) {
+export function BurstControls({ obstacle }: { readonly obstacle: string | null }) {
+  const canRace = obstacle === null;
   const page = usePage();
   const { bar, root } = useContext(SandboxPageContext)();
   // The page's grid makes space for the controls.
@@ -85,9 +86,7 @@ export function BurstControls({ canRace }: { readonly canRace: boolean }) {
   const choice = pending ?? burstChoice(page);
   const choose = async (next: BurstChoice): Promise<void> => {
     if (!canRace) {
-      page.store
-        .getState()
-        .toast('A race needs both replicas open, and both databases writing.', { tone: 'problem' });
+      page.store.getState().toast(obstacle, { tone: 'problem' });
       return;
     }
     setPending(next);

@@ -23,10 +23,11 @@ import { DEFAULT_WORD, quoteWord } from '../../../../../text/word.ts';
 import type { BothClusters } from './reader.ts';
 import {
   burstChoice,
+  killZonesAAndB,
   playBurst,
   raceAfterBurst,
+  restartZonesAAndB,
   skipReplicaWait,
-  switchZonesAAndB,
 } from './replica-controls.ts';
 
 type Services = Pick<AppServices, 'player' | 'playing' | 'store' | 'ownStatement'>;
@@ -75,8 +76,12 @@ async function goToNextStop({ player }: Services, { stops, mysql }: RaceMoment):
   player.stepTo(endOfInstant(toUs), STEP_MS);
 }
 
-const raceAction = (services: Services, { canRaceToReplicas }: BothClusters): ViewAction => ({
-  label: `Race ${quoteWord(wordToRace(services.playing))} on both`,
+/** Beside replicas that are not ready, the label must not promise the race to them. */
+const raceAction = (
+  services: Services,
+  { canRaceToReplicas, replicas }: BothClusters,
+): ViewAction => ({
+  label: `Race ${quoteWord(wordToRace(services.playing))} ${replicas && !canRaceToReplicas ? 'to its commit' : 'on both'}`,
   run: () =>
     canRaceToReplicas ? startBurstRace(services, burstChoice(services)) : startRace(services),
 });
@@ -88,7 +93,7 @@ function aloneAction(
 ): ViewAction | null {
   if (!replicas?.isAlone) return null;
   return promotionUs === null
-    ? { label: 'Restart zones A and B', run: () => switchZonesAAndB(services, 'restore-zone') }
+    ? { label: 'Restart zones A and B', run: () => restartZonesAAndB(services) }
     : {
         label: 'Skip to Aurora’s failover',
         run: () => services.player.seek(endOfInstant(promotionUs + QUORUM_POLL_US)),
@@ -149,7 +154,7 @@ function replicaActions(services: Services, both: BothClusters): readonly ViewAc
   if (waitAction(services, both)) return [raceAction(services, both)];
   const hasRaced = both.race?.mysql.replica || latestBurst(player.run(), player.position());
   if (!hasRaced || !both.canRaceToReplicas) return [];
-  return [{ label: 'Kill zones A and B', run: () => switchZonesAAndB(services, 'crash-zone') }];
+  return [{ label: 'Kill zones A and B', run: () => killZonesAAndB(services) }];
 }
 
 export function otherActions(services: Services, both: BothClusters): readonly ViewAction[] {

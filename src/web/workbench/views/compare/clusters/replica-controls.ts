@@ -11,6 +11,7 @@ import type { AppServices } from '../../../../../app/app.ts';
 import { mirroredRunOf } from '../../../../../app/run/mysql-run.ts';
 import { interventionLimitMessage, undoHistory } from '../../../../../app/run/run-history.ts';
 import type { PacedPhase } from '../../../../../app/run/run-player.ts';
+import { diagnosePlayer } from '../../../../../app/selectors/diagnosis.ts';
 import { seekTo } from '../../../../../app/stepping/find-request.ts';
 import { chooseWordActs } from '../../../../../app/stepping/send-word.ts';
 import { idleSession } from '../../../../../app/stepping/sessions.ts';
@@ -24,6 +25,7 @@ import { endOfInstant, type Micros, millis } from '../../../../../sim/engine/tim
 import { copyDurationUs } from '../../../../../sim/mysql/replica/copy.ts';
 import { DEFAULT_APPLIERS } from '../../../../../sim/mysql/replica/replica.ts';
 import { buildReplicaView, type ReplicaView } from '../../../../../sim/mysql/replica-view.ts';
+import { blocksWrites } from '../../../../../status/cluster/condition.ts';
 import { MAX_DELIVERY_US } from './replica-reader.ts';
 
 type Services = Pick<AppServices, 'player' | 'playing' | 'store'>;
@@ -197,9 +199,23 @@ export async function raceAfterBurst(
   return true;
 }
 
-export function switchZonesAAndB(services: Services, op: 'crash-zone' | 'restore-zone'): void {
+const switchZonesAAndB = (services: Services, op: 'crash-zone' | 'restore-zone'): boolean =>
   addActs(services, [
     { op, az: 'A' },
     { op, az: 'B' },
   ]);
+
+export function killZonesAAndB(services: Services): void {
+  switchZonesAAndB(services, 'crash-zone');
+}
+
+/** While playback is paused, this also goes on until both databases write again. */
+export async function restartZonesAAndB(services: Services): Promise<void> {
+  const { player, playing } = services;
+  if (!switchZonesAAndB(services, 'restore-zone')) return;
+  for (let left = MAX_STRIDES; left > 0 && (await arrive(services)); left--) {
+    const isMysqlStopped = mirroredRunOf(playing).view()?.isStopped;
+    if (!isMysqlStopped && !blocksWrites(diagnosePlayer(player))) return;
+    player.seek(endOfInstant(Math.floor(player.shownUs()) + STRIDE_US));
+  }
 }

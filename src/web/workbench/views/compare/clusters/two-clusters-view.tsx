@@ -66,6 +66,13 @@ function useReplicaPacing(): void {
   }, [page, presenter]);
 }
 
+function whyNoBurst({ canRaceToReplicas, replicas }: BothClusters): string | null {
+  if (canRaceToReplicas) return null;
+  return replicas?.aurora === 'promoted'
+    ? `A failover has taken ${replicas.id} as Aurora’s writer. Undo that, or start over, to race to the replicas.`
+    : 'A race needs both replicas open, and both databases writing.';
+}
+
 function CaptionAndControls({
   both,
   action,
@@ -75,7 +82,7 @@ function CaptionAndControls({
   useReplicaPacing();
   return (
     <>
-      {replicas && hasCopy(replicas.mysql) && <BurstControls canRace={both.canRaceToReplicas} />}
+      {replicas && hasCopy(replicas.mysql) && <BurstControls obstacle={whyNoBurst(both)} />}
       <PublishCaption
         text={caption.headline}
         action={race || model.caveat || model.focus ? null : action}

@@ -9,7 +9,8 @@ export function Playhead({ leftPx, widthPx }: AxisPlace) {
   const line = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const move = (): void => {
-      const x = leftPx + shared.getState().playhead * widthPx;
+      // Setting the same style again is free, and most frames move it by far less than this.
+      const x = Math.round(4 * (leftPx + shared.getState().playhead * widthPx)) / 4;
       if (line.current) line.current.style.transform = `translateX(${x}px)`;
     };
     move();

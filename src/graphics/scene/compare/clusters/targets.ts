@@ -26,8 +26,8 @@ import {
   type SidesLayout,
 } from './layout.ts';
 import { answerNote } from './replicas/answer.ts';
+import { type BothReplicasLayout, bothReplicasMachines } from './replicas/both-replicas.ts';
 import type { ReplicaLayout } from './replicas/layout.ts';
-import { type PlateLayout, plateMachines } from './replicas/plate.ts';
 import { offerBox } from './zone-c.ts';
 
 export interface TwoClustersTarget extends ClusterTarget {
@@ -92,11 +92,11 @@ export const mysqlTargets = (
     zoneCTargets(model, layout),
   ].flat();
 
-export function plateTargets(
+export function bothReplicasTargets(
   { aurora, mysql }: TwoClustersModel,
-  layout: PlateLayout,
+  layout: BothReplicasLayout,
 ): readonly TwoClustersTarget[] {
-  const { writer, reader, primary, primaryDisk } = plateMachines(aurora, mysql);
+  const { writer, reader, primary, primaryDisk } = bothReplicasMachines(aurora, mysql);
   return [
     writer ? machineTarget(writer, auroraName(writer), layout.writer.box) : [],
     reader ? machineTarget(reader, reader.id, layout.reader.box) : [],
@@ -153,7 +153,7 @@ function describeReplica({ server, disks, copy, activity, lag, queue, size }: My
 
 export function describeBoth(model: TwoClustersModel): string {
   const { results, aurora, mysql, auroraOnly, caveat, answers } = model;
-  const { reader } = plateMachines(aurora, mysql);
+  const { reader } = bothReplicasMachines(aurora, mysql);
   const lag = reader?.load?.lag?.wordings[0];
   return [
     ...SIDES.map((side) => `${SIDE_NAMES[side]}: ${results[side].wordings[0]}.`),

@@ -31,14 +31,18 @@ import {
 import { chainParts, drawMysqlFlights } from './mysql-chain.ts';
 import { mysqlMachineParts } from './mysql-machines.ts';
 import { withAnswer } from './replicas/answer.ts';
+import {
+  bothReplicasParts,
+  drawFeedFlights,
+  layoutBothReplicas,
+} from './replicas/both-replicas.ts';
 import { drawReplicaFlights, replicaParts } from './replicas/mysql-replica.ts';
-import { drawPlateFlights, layoutPlate, plateParts } from './replicas/plate.ts';
 import { sharedStorageParts } from './shared-storage.ts';
 import {
+  bothReplicasTargets,
   describeBoth,
   forTouch,
   mysqlTargets,
-  plateTargets,
   switchTargets,
   type TwoClustersTarget,
 } from './targets.ts';
@@ -103,9 +107,9 @@ function createStage(
     cache: new PartCache(measure, scale, display),
     aurora: shows('aurora') ? { widthPx, heightPx, scale, isReadOnly, area } : null,
     mysql: shows('mysql') ? layoutMysql(bodies.mysql, mysql, !!aurora.replicaOffer) : null,
-    plate:
+    both:
       shows('replicas') && mysql.replica
-        ? layoutPlate(bodies.mysql, mysql.replica, mysql.zones)
+        ? layoutBothReplicas(bodies.mysql, mysql.replica, mysql.zones)
         : null,
   };
 }
@@ -160,8 +164,8 @@ export class TwoClustersPainter {
   /** Returns the same list while it is current, so that the host leaves its buttons alone. */
   #listTargets(model: TwoClustersModel, stage: Stage, aurora: ClusterPicture | null) {
     return this.#targets([model, stage], (previous) => {
-      const { sides, view, mysql, plate } = stage;
-      const own = mysql ? mysqlTargets(model, mysql) : plate ? plateTargets(model, plate) : [];
+      const { sides, view, mysql, both } = stage;
+      const own = mysql ? mysqlTargets(model, mysql) : both ? bothReplicasTargets(model, both) : [];
       const targets = [
         ...(sides.isNarrow ? switchTargets(sides, view) : []),
         // Half of the width is too little for an opened machine. Its menu leads to the Cluster view.
@@ -183,7 +187,7 @@ export class TwoClustersPainter {
     const { widthPx: width, heightPx: height } = this.#viewport;
     const { shownUs } = display;
     const stage = this.#stageFor(model, view, display);
-    const { sides, cache, mysql, plate, hasControls } = stage;
+    const { sides, cache, mysql, both, hasControls } = stage;
     const { replica } = model.mysql;
     const pairedId = replica?.server.counterpart ?? null;
     const cluster = this.#withAnswer(model);
@@ -194,7 +198,7 @@ export class TwoClustersPainter {
         hasMenus: hasControls,
         offersReplica: true,
       });
-    const replicaLayout = (mysql ?? plate)?.replica;
+    const replicaLayout = (mysql ?? both)?.replica;
     const foot = sides.foot ?? (replica && mysql?.key);
     const bars = this.#bars([model.bars, stage], () =>
       model.bars && foot && !replica ? layoutBars(model.bars, foot) : null,
@@ -204,7 +208,7 @@ export class TwoClustersPainter {
         ...headingParts(model, sides, stage.view),
         ...(aurora ? sharedStorageParts(cluster, aurora.layout, pairedId) : []),
         ...(mysql ? mysqlParts(model, mysql, stage) : []),
-        ...(plate ? plateParts(cluster, model.mysql, plate, hasControls) : []),
+        ...(both ? bothReplicasParts(cluster, model.mysql, both, hasControls) : []),
         ...(replica && replicaLayout
           ? replicaParts(replica, model, replicaLayout, hasControls)
           : []),
@@ -215,7 +219,7 @@ export class TwoClustersPainter {
       owner: '',
       draw(pen) {
         if (mysql) drawMysqlFlights(pen, model.mysql, mysql, shownUs);
-        if (plate) drawPlateFlights(pen, cluster, pairedId, plate, shownUs);
+        if (both) drawFeedFlights(pen, cluster, pairedId, both, shownUs);
         if (replica && replicaLayout) drawReplicaFlights(pen, replica, replicaLayout, shownUs);
         if (bars?.bars.isRace) drawBarsPlayhead(pen, bars, shownUs);
       },

@@ -30,7 +30,7 @@ import { type CardPlace, drawHopWire, placeCard } from '../card.ts';
 import { after, drawLabel } from '../label.ts';
 import { placeReplicaRow, type ReplicaLayout, routeThrough } from './layout.ts';
 
-export interface PlateLayout {
+export interface BothReplicasLayout {
   readonly bands: readonly [aurora: Rect, mysql: Rect];
   readonly writer: CardPlace;
   readonly reader: CardPlace;
@@ -52,11 +52,11 @@ function placeStrip(id: string, kind: CardPlace['kind'], box: Rect): CardPlace {
   return { ...placeCard(id, kind, box), name, page, power, note: null };
 }
 
-export function layoutPlate(
+export function layoutBothReplicas(
   area: Rect,
   replica: MysqlReplica,
   zones: readonly MysqlZone[],
-): PlateLayout {
+): BothReplicasLayout {
   const upper = { ...area, h: Math.round(area.h * 0.38) };
   const lower = rect(area.x, bottom(upper) + 4, area.w, area.h - upper.h - 6);
   const [top, low] = [upper, lower].map(({ x, y, w, h }) =>
@@ -90,8 +90,8 @@ export function layoutPlate(
   };
 }
 
-/** Returns the plate's machines other than MySQL's replica and its disks, each with its card. */
-export function plateMachines(aurora: ClusterModel, mysql: MysqlModel) {
+/** Returns this view's machines other than MySQL's replica and its disks, each with its card. */
+export function bothReplicasMachines(aurora: ClusterModel, mysql: MysqlModel) {
   const instances = aurora.zones.flatMap((zone) => zone.instances);
   const reader = instances.find(({ id }) => id === mysql.replica?.server.counterpart);
   const { server, disks } = mysql.zones.find(({ az }) => az === mysql.primaryAz) ?? {};
@@ -171,7 +171,7 @@ const TITLES = [
   ['MySQL', 'its replica repeats each write on its own disks', 'its replica has its own disks'],
 ] as const;
 
-function drawBands(pen: Pen, { bands }: PlateLayout): void {
+function drawBands(pen: Pen, { bands }: BothReplicasLayout): void {
   for (const [k, band] of bands.entries()) {
     const [name = '', ...method] = TITLES[k] ?? [];
     const line = { ...insetRect(band, PAD_PX + 3, 1), h: TITLE_PX - 1 };
@@ -182,13 +182,13 @@ function drawBands(pen: Pen, { bands }: PlateLayout): void {
   }
 }
 
-export function plateParts(
+export function bothReplicasParts(
   aurora: ClusterModel,
   mysql: MysqlModel,
-  layout: PlateLayout,
+  layout: BothReplicasLayout,
   hasControls: boolean,
 ): readonly Part[] {
-  const { writer, reader, primary, primaryDisk } = plateMachines(aurora, mysql);
+  const { writer, reader, primary, primaryDisk } = bothReplicasMachines(aurora, mysql);
   const nodes = aurora.zones.flatMap((zone) => zone.nodes);
   const down = nodes.filter(({ health }) => health !== 'up').length;
   const isCopying = !!mysql.replica?.copy?.source;
@@ -196,17 +196,17 @@ export function plateParts(
   const label = (box: Rect, px: number) =>
     rect(box.x + px, bottom(box), box.w - px, layout.replica.server.box.y - bottom(box));
   return [
-    part('plate', null, (pen) => drawBands(pen, layout)),
-    part('plate:redo', [reader?.stream, reader?.role], (pen) => {
+    part('both', null, (pen) => drawBands(pen, layout)),
+    part('both:redo', [reader?.stream, reader?.role], (pen) => {
       const ends = wireOf(layout.writer.box, layout.reader.box);
       if (reader?.stream === 'idle') drawNamedWire(pen, 'redo', ends, 'redo');
       else if (reader?.role === 'Read replica') drawHopWire(pen, ends, 'broken');
     }),
-    part('plate:pages', reader?.health, (pen) => {
+    part('both:pages', reader?.health, (pen) => {
       if (reader?.health === 'up')
         drawNamedWire(pen, 'pages', wireOf(layout.storage, layout.reader.box), 'page');
     }),
-    part('plate:storage', down, (pen) => drawStorage(pen, layout.storage, down)),
+    part('both:storage', down, (pen) => drawStorage(pen, layout.storage, down)),
     ...(
       [
         [writer, layout.writer],
@@ -223,7 +223,7 @@ export function plateParts(
           )
         : [],
     ),
-    part('plate:hop', isBroken, (pen) =>
+    part('both:hop', isBroken, (pen) =>
       drawHopWire(
         pen,
         wireOf(layout.primary.box, layout.primaryDisk.box),
@@ -244,7 +244,7 @@ export function plateParts(
           drawValuePage(pen, 'page', machine.page, card.page, pen.colors.pageStroke);
       });
     }),
-    part('plate:feeds', [!!mysql.replica?.source, isCopying], (pen) => {
+    part('both:feeds', [!!mysql.replica?.source, isCopying], (pen) => {
       const { redoText, gossipText } = pen.colors;
       const face = font(12, 600);
       if (mysql.replica?.source)
@@ -263,11 +263,11 @@ export function plateParts(
 }
 
 /** Draws the redo and the pages that are on their way to Aurora's replica. */
-export function drawPlateFlights(
+export function drawFeedFlights(
   pen: Pen,
   { flights }: ClusterModel,
   readerId: string | null,
-  { writer, reader, storage }: PlateLayout,
+  { writer, reader, storage }: BothReplicasLayout,
   nowUs: number,
 ): void {
   for (const { id, kind, to, last, lost, sentUs, dueUs } of flights) {

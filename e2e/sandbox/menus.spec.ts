@@ -144,7 +144,9 @@ for (const viewport of [
         await expect(page.getByRole('menu')).toBeHidden();
       }
       await button(page, 'Add a replica in Availability Zone C').tap();
-      expect(await readActs(page)).toEqual([{ op: 'add-instance', az: 'C', launchUs: 3_000_000 }]);
+      expect(await readActs(page)).toEqual([
+        { op: 'add-instance', az: 'C', launchUs: 3_000_000, mysqlReplica: true },
+      ]);
     });
   });
 

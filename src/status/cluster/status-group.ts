@@ -38,12 +38,6 @@ export function findBlockedCount(view: ClusterView): CopyCount | null {
   return failedCount(failed, view.groups.length, waiting.length > 0 ? waiting : failed);
 }
 
-export function findBlockedGroup(view: ClusterView) {
-  const count = findBlockedCount(view);
-  const group = count && view.groups[count.id];
-  return group ? { group, shortfall: count.shortfall } : null;
-}
-
 /** Returns the groups that delay commits until their segments have caught up. */
 export function findLaggingGroups(view: ClusterView): readonly GroupCopies[] {
   const hasSlowCommit = classifyWriter(view).instance?.waitingCommits.some(

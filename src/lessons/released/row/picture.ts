@@ -1,6 +1,6 @@
 import type { Note } from '../../../analysis/cluster-model/model.ts';
-import { findBlockedGroup } from '../../../status/cluster/status-group.ts';
 import { partsOf } from '../../../text/subject.ts';
+import { findBlockedGroup } from '../../kit/blocked-group.ts';
 import type { ClusterChoice } from '../../kit/cluster-renderer.ts';
 import type { QuestionMoment } from '../../kit/question.ts';
 import { downMembers, groupsOn, hostsOf } from '../../story/row/recipients.ts';

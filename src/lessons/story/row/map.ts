@@ -4,7 +4,7 @@ import { ADVANCED_MARKS } from '../../../analysis/cluster-model/options.ts';
 import { findPageOwners } from '../../../analysis/fleet/page-owners.ts';
 import type { GroupMapData } from '../../../graphics/scene/group-map/data.ts';
 import { createGroupMapRenderer } from '../../../graphics/scene/group-map/group-map.ts';
-import { findBlockedGroup } from '../../../status/cluster/status-group.ts';
+import { findBlockedGroup } from '../../kit/blocked-group.ts';
 import { type ClusterChoice, createQuestionRenderer } from '../../kit/cluster-renderer.ts';
 import { rendererFor, switchingRenderer } from '../../kit/diagram-renderer.ts';
 import type { Question, QuestionMoment } from '../../kit/question.ts';

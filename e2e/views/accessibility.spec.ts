@@ -52,7 +52,7 @@ const MAX_WORDS: Readonly<Record<string, number>> = {
   log: 120,
   spacetime: 135,
   metrics: 165,
-  compare: 420,
+  compare: 440,
   lab: 140,
 };
 
@@ -81,8 +81,8 @@ test('every view stays within its limits of controls and words, including canvas
       description: `${controlCount} controls, ${domWords} + ${canvasWords} words`,
     });
     expect.soft(canvasWords, id).toBeGreaterThan(0);
-    // Like Cluster, Compare has a button on every machine.
-    expect.soft(controlCount, id).toBeLessThanOrEqual(id === 'compare' ? 55 : 45);
+    // Like Cluster, Compare has a button on every machine. Each half also offers a replica.
+    expect.soft(controlCount, id).toBeLessThanOrEqual(id === 'compare' ? 57 : 45);
     expect.soft(domWords + canvasWords, id).toBeLessThanOrEqual(MAX_WORDS[id] ?? 110);
   }
 });

@@ -80,6 +80,7 @@ test.describe('without motion', () => {
     await expect(page.locator('#main-button')).toBeInViewport({ ratio: 1 });
     await button(page, 'Kill zones A and B').click();
     await expectCaption(page, 'both replicas still answer');
+    await expect(burst(page, '30')).toHaveCount(0);
     await button(page, 'Skip to Aurora’s failover').click();
     await expectCaption(page, 'MySQL’s replica still answers “hello”. Aurora’s cannot answer.');
   });

@@ -80,9 +80,11 @@ function CaptionAndControls({
   const page = usePage();
   const { caption, model, race, replicas } = both;
   useReplicaPacing();
+  // No race can start in an outage, whose caption and entries need the space.
+  const hasControls = replicas && hasCopy(replicas.mysql) && !model.mysql.isStopped;
   return (
     <>
-      {replicas && hasCopy(replicas.mysql) && <BurstControls obstacle={whyNoBurst(both)} />}
+      {hasControls && <BurstControls obstacle={whyNoBurst(both)} />}
       <PublishCaption
         text={caption.headline}
         action={race || model.caveat || model.focus ? null : action}

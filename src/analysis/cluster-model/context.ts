@@ -10,7 +10,7 @@ import {
   type RecoveryAttempt,
   type RecoveryHistory,
   readRecoveryHistory,
-} from '../log/recovery-history.ts';
+} from '../recovery/recovery-history.ts';
 import type { ClusterDetail, ClusterOptions, ClusterPart, ClusterSource } from './options.ts';
 import { type FollowedRequest, followedRequest } from './row.ts';
 

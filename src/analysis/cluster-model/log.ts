@@ -9,7 +9,7 @@ import { knownVdl, lastRecordUpTo } from '../../status/components/durable-lsn.ts
 import { countIssuedLsns } from '../../status/components/issued-lsns.ts';
 import { findHostView, isUp } from '../../status/components/nodes.ts';
 import { intactSegments, recoverableLsn } from '../commits/lost-commit-counter.ts';
-import { findMergedReplies } from '../log/merged-replies.ts';
+import { findMergedReplies } from '../recovery/merged-replies.ts';
 import type { Context } from './context.ts';
 import { firstGapEnd, lastMissedLsns } from './healing/catch-up.ts';
 import type { LogColumn, LogMarker, LogModel, LogSpan, Wordings } from './model.ts';

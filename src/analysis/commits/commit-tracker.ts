@@ -13,7 +13,7 @@ import type { ActorId } from '../../sim/engine/effect.ts';
 import type { Mutable } from '../../sim/engine/mutable.ts';
 import type { Micros, Position } from '../../sim/engine/time.ts';
 import { isDownOrDestroyed } from '../../status/components/nodes.ts';
-import { LogHistory, type RecordAck } from '../log/log-history.ts';
+import { LogHistory, type RecordAck } from './log-history.ts';
 
 /**
  * The progress of a commit, from the close of the transaction's last mini-transaction to the

@@ -1,10 +1,10 @@
-import type { LogState } from '../../lessons/log/log-state.ts';
+import type { LogState } from '../../lessons/edited-log/log-state.ts';
 import { isLogScreen, type LogScreenName } from '../../lessons/names.ts';
 import { type LinkUiSettings, MAX_UI_VALUE_LENGTH } from '../../scenario/links/payload.ts';
 import type { Run } from '../../scenario/run.ts';
 import { assert } from '../../sim/engine/assert.ts';
 import { Emitter } from '../../sim/engine/emitter.ts';
-import type { LogEditor } from '../log/log-editor.ts';
+import type { LogEditor } from '../edited-log/log-editor.ts';
 import { IDLE_OPENING } from '../questions/runner/question-openings.ts';
 import { isLessonScreen } from '../store/navigation/screen.ts';
 import type { LessonRoute, ShowRoute } from '../url/open-route.ts';
@@ -32,7 +32,7 @@ export class LogLesson implements Lesson {
 
   /** Must resolve before one of these screens opens. */
   async load(): Promise<void> {
-    const { LogEditor } = await import('../log/log-editor.ts');
+    const { LogEditor } = await import('../edited-log/log-editor.ts');
     const onChange = (): void => this.#followEdit();
     const log: LogEditor = new LogEditor('log', onChange, () => this.#answers.emit(log));
     this.#editors ??= { log, vdl: new LogEditor('vdl', onChange) };

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { recentLogEvents } from '../../analysis/log/recent-log-events.ts';
+import { recentLogEvents } from '../../analysis/recovery/recent-log-events.ts';
 import { advancePageReadLifecycle } from '../../analysis/requests/read/page-read-lifecycle.ts';
 import { advanceWriteLifecycle } from '../../analysis/requests/write/write-lifecycle.ts';
 import { createHomeRun } from '../../scenario/home-run.ts';

@@ -3,7 +3,7 @@ import { hasTiles } from '../../analysis/cluster-model/tiles/has-tiles.ts';
 import { LostCommitCounter } from '../../analysis/commits/lost-commit-counter.ts';
 import { ReaderHistory } from '../../analysis/events/reader-history.ts';
 import { changesPageOwnership } from '../../analysis/fleet/page-allocation.ts';
-import { RecentLogCollector } from '../../analysis/log/recent-log-events.ts';
+import { RecentLogCollector } from '../../analysis/recovery/recent-log-events.ts';
 import { LifecycleReader } from '../../analysis/requests/lifecycle-reader.ts';
 import { createTimeline } from '../../scenario/open.ts';
 import type { Run } from '../../scenario/run.ts';

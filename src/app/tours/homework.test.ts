@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import { computeAnswers } from '../../analysis/edited-log/answers.ts';
-import { answerChoices } from '../../lessons/log/log-state.ts';
+import { answerChoices } from '../../lessons/edited-log/log-state.ts';
 import { PAGE_URL, TRANSFORMS } from '../../scenario/links/forwarding.testkit.ts';
 import type { Tour } from '../../scenario/tours/tour.ts';
 import { createTestApp, type TestApp } from '../app.testkit.ts';

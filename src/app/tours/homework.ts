@@ -7,7 +7,7 @@ import { isSoundAnswer } from '../../lessons/practice/problem.ts';
 import type { Tour } from '../../scenario/tours/tour.ts';
 import { checksum } from '../../scenario/tours/tour-link.ts';
 import { nextTask } from '../clock/next-task.ts';
-import type { LogEditor } from '../log/log-editor.ts';
+import type { LogEditor } from '../edited-log/log-editor.ts';
 import type { PracticeController } from '../practice/practice-controller.ts';
 import { randomSeed, type Seed } from '../practice/seed.ts';
 import type { QuestionController } from '../questions/question-controller.ts';

@@ -1,10 +1,13 @@
 import { max, range } from 'd3-array';
 import { describe, expect, it } from 'vitest';
-import { copiesOf } from '../../analysis/copies/source.testkit.ts';
 import { fleetFromView } from '../../analysis/fleet/fleet.ts';
-import { interventionAt, recordRun } from '../../analysis/messages/recorded-run.testkit.ts';
+import { copiesOf } from '../../analysis/log/source.testkit.ts';
 import { seriesAt } from '../../analysis/metrics/charts/series.testkit.ts';
 import { MetricsHistory } from '../../analysis/metrics/metrics-history.ts';
+import {
+  interventionAt,
+  recordRun,
+} from '../../analysis/spacetime/messages/recorded-run.testkit.ts';
 import { describeFleet } from './fleet/fleet-text.ts';
 import { describeLog } from './log/log-caption.ts';
 import { lateAcksPlot } from './metrics/late-acks.ts';

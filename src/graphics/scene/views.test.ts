@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { copiesOf } from '../../analysis/copies/source.testkit.ts';
 import { fleetFromView } from '../../analysis/fleet/fleet.ts';
-import { MessageHistory } from '../../analysis/messages/message-history.ts';
+import { copiesOf } from '../../analysis/log/source.testkit.ts';
+import { MessageHistory } from '../../analysis/spacetime/messages/message-history.ts';
 import { DEFAULT_RUN } from '../../scenario/presets.ts';
 import { createAuroraModel } from '../../sim/aurora/aurora.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { copiesOf } from '../../analysis/copies/source.testkit.ts';
+import { copiesOf } from '../../analysis/log/source.testkit.ts';
 import { createTestApp } from '../../app/app.testkit.ts';
 import { logCaption } from '../../graphics/scene/log/log-caption.ts';
 import { renderLogPicture } from '../../graphics/scene/log/log-picture.ts';

@@ -2,8 +2,8 @@ import { beforeEach, expect, it } from 'vitest';
 import { DEFAULT_EXAMPLE } from '../../analysis/edited-log/examples.ts';
 import { TOO_LARGE } from '../../analysis/edited-log/table.ts';
 import { createTestApp } from '../../app/app.testkit.ts';
-import { openTable } from '../log/open-table.ts';
-import { draftOf, readingOf, showDraft, tableStore, takeTable } from '../log/table-store.ts';
+import { openTable } from '../edited-log/open-table.ts';
+import { draftOf, readingOf, showDraft, tableStore, takeTable } from '../edited-log/table-store.ts';
 import { dropFile } from '../workbench/sql-console/import.testkit.ts';
 
 const TABLE = 'LSN,A1,A2,B1,B2,C1,C2\n7,x,x,x,x,-,-\n8,x,-,-,-,-,-\n';

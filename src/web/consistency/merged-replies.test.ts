@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import { deriveClusterModel } from '../../analysis/cluster-model/cluster-model.ts';
 import { RunSource } from '../../analysis/cluster-model/run-source.testkit.ts';
-import { copiesOf } from '../../analysis/copies/source.testkit.ts';
+import { copiesOf } from '../../analysis/log/source.testkit.ts';
 import { openTestQuestion } from '../../app/questions/question-controller.testkit.ts';
 import { releasedLink } from '../../app/questions/released/links.testkit.ts';
 import { logCaption } from '../../graphics/scene/log/log-caption.ts';

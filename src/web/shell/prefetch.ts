@@ -30,7 +30,7 @@ export function prefetchRoute(url: string): void {
     showsCourse && loadScreen('course'),
     module === 'workbench' && import('../../sim/aurora/narration/narrate.ts'),
     module === 'practice' && import('../../lessons/practice/problems.ts'),
-    module === 'log' && import('../../app/log/log-editor.ts'),
+    module === 'log' && import('../../app/edited-log/log-editor.ts'),
     isZoomed && import('../../lessons/adapters/zoom/zoom-question.ts'),
     screen.view && screen.view !== 'cluster' && VIEW_MODULES[screen.view](),
   ]);

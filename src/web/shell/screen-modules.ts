@@ -11,7 +11,7 @@ const LOADERS = {
   incident: async () => (await import('../incidents/incident-screen.tsx')).IncidentScreen,
   drill: async () => (await import('../drill/drill-screen.tsx')).DrillScreen,
   practice: async () => (await import('../practice/practice-screen.tsx')).PracticeScreen,
-  log: async () => (await import('../log/log-screen.tsx')).LogScreen,
+  log: async () => (await import('../edited-log/log-screen.tsx')).LogScreen,
   workbench: async () => (await import('../workbench/workbench-screen.tsx')).WorkbenchScreen,
   linkProblem: async () => (await import('../notices/link-problem.tsx')).LinkErrorPage,
 };

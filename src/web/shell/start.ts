@@ -119,7 +119,7 @@ function openPastedLog({ clipboardData, target }: ClipboardEvent, app: AppServic
   const text = clipboardData?.getData('text') ?? '';
   const isTyping = target instanceof Element && target.closest('input:not([type=range]), textarea');
   if (isTyping || !/[\r\n]/.test(text)) return;
-  import('../log/open-table.ts')
+  import('../edited-log/open-table.ts')
     .then(({ openTable }) => openTable(app, text))
     .catch(showLoadFailure);
 }

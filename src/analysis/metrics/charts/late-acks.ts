@@ -2,7 +2,7 @@
 import { groups, max } from 'd3-array';
 import type { Micros } from '../../../sim/engine/time.ts';
 import type { AckedCommit } from '../../commits/acked-commits.ts';
-import type { RecordAck } from '../../log/log-history.ts';
+import type { RecordAck } from '../../commits/log-history.ts';
 import type { RunMetrics } from '../metrics-history.ts';
 import { isWithin, type Period } from './period.ts';
 import { thin } from './thinning.ts';

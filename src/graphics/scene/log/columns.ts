@@ -1,5 +1,5 @@
-import type { LogStretch } from '../../../analysis/copies/model.ts';
-import type { RedoRecordHistory } from '../../../analysis/log/log-history.ts';
+import type { RedoRecordHistory } from '../../../analysis/commits/log-history.ts';
+import type { LogStretch } from '../../../analysis/log/model.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 
 type Lsn = RedoRecordHistory['lsn'];

@@ -1,6 +1,6 @@
 /** Draws what crosses all rows: the reader's writes, outages, annulled LSNs and the consistency points. */
 import type { Tone } from '../../../analysis/cluster-model/model.ts';
-import type { OwnWrite } from '../../../analysis/copies/model.ts';
+import type { OwnWrite } from '../../../analysis/log/model.ts';
 import { knownVdl } from '../../../status/components/durable-lsn.ts';
 import { runningReplicas } from '../../../status/components/nodes.ts';
 import { baselineAt, DASH, font, textColor } from '../cluster/marks.ts';

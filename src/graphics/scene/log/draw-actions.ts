@@ -1,5 +1,5 @@
 import { groups } from 'd3-array';
-import type { LogAction } from '../../../analysis/copies/model.ts';
+import type { LogAction } from '../../../analysis/log/model.ts';
 import { fitText, font } from '../cluster/marks.ts';
 import { rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';

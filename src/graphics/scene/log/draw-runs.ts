@@ -1,5 +1,5 @@
 /** Draws a row of the fitted log: one labeled block for each run of records. */
-import type { CopyRun, LogStretch } from '../../../analysis/copies/model.ts';
+import type { CopyRun, LogStretch } from '../../../analysis/log/model.ts';
 import { formatCount, formatNumber } from '../../../text/format.ts';
 import { baselineAt, fitText, font } from '../cluster/marks.ts';
 import type { Rect } from '../drawing/display-list.ts';

@@ -1,5 +1,5 @@
 import type { MachineModel, Note } from '../../../analysis/cluster-model/model.ts';
-import type { LogTrack } from '../../../analysis/copies/tracks.ts';
+import type { LogTrack } from '../../../analysis/log/tracks.ts';
 import type { ClickAction } from '../../../scenario/acts/click-action.ts';
 import type { HostView } from '../../../sim/aurora/view/view.ts';
 import type { ComponentStatus } from '../../../status/components/component-status.ts';

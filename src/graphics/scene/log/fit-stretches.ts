@@ -1,5 +1,5 @@
 import { cumsum, sum } from 'd3-array';
-import type { LogCopies, LogStretch } from '../../../analysis/copies/model.ts';
+import type { LogCopies, LogStretch } from '../../../analysis/log/model.ts';
 import { clamp } from '../drawing/geometry.ts';
 
 const PENDING_SHARE = 0.14;

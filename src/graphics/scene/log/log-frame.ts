@@ -1,5 +1,5 @@
 /** Places the zones and rows, and the lines of labels above and below them. */
-import type { LogCopies } from '../../../analysis/copies/model.ts';
+import type { LogCopies } from '../../../analysis/log/model.ts';
 import { layoutCluster } from '../cluster/layout/layout.ts';
 import type { ClusterLayout, NodePlace } from '../cluster/layout/types.ts';
 import type { Rect } from '../drawing/display-list.ts';

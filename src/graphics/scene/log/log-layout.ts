@@ -1,4 +1,4 @@
-import type { LogCopies } from '../../../analysis/copies/model.ts';
+import type { LogCopies } from '../../../analysis/log/model.ts';
 import { clamp } from '../drawing/geometry.ts';
 import type { PictureSize } from '../drawing/picture.ts';
 import type { Lsn } from '../drawing/view-types.ts';

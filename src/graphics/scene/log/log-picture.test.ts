@@ -1,6 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { copiesOf } from '../../../analysis/copies/source.testkit.ts';
-import { interventionAt, recordRun } from '../../../analysis/messages/recorded-run.testkit.ts';
+import { copiesOf } from '../../../analysis/log/source.testkit.ts';
+import {
+  interventionAt,
+  recordRun,
+} from '../../../analysis/spacetime/messages/recorded-run.testkit.ts';
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
 import { hitTargetAt, type PictureSize } from '../drawing/picture.ts';
 import {

@@ -4,7 +4,7 @@
  * Zoomed in, it is one record (`draw-track.ts`). Both have the same rows, actions and crossings.
  */
 
-import type { LogCopies } from '../../../analysis/copies/model.ts';
+import type { LogCopies } from '../../../analysis/log/model.ts';
 import { baselineAt, font } from '../cluster/marks.ts';
 import { drawBand, drawZoneLabel } from '../cluster/zones.ts';
 import { rect } from '../drawing/geometry.ts';

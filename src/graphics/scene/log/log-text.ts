@@ -1,11 +1,11 @@
+import type { RedoRecordHistory } from '../../../analysis/commits/log-history.ts';
 import type {
   CopyRun,
   LogCopies,
   LogStop,
   LogStretch,
   OwnWrite,
-} from '../../../analysis/copies/model.ts';
-import type { RedoRecordHistory } from '../../../analysis/log/log-history.ts';
+} from '../../../analysis/log/model.ts';
 import { recordState } from '../../../sim/aurora/view/record-state.ts';
 import type { LsnRange } from '../../../sim/aurora/volume/record.ts';
 import { formatCount, formatNumber } from '../../../text/format.ts';

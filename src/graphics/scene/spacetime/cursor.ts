@@ -1,4 +1,4 @@
-import type { ActorLocalEvent, SentMessage } from '../../../analysis/messages/message.ts';
+import type { ActorLocalEvent, SentMessage } from '../../../analysis/spacetime/messages/message.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { HitTarget } from '../drawing/picture.ts';
 import type { Micros } from '../drawing/view-types.ts';

@@ -1,5 +1,8 @@
 import { expect, it } from 'vitest';
-import { interventionAt, recordRun } from '../../../analysis/messages/recorded-run.testkit.ts';
+import {
+  interventionAt,
+  recordRun,
+} from '../../../analysis/spacetime/messages/recorded-run.testkit.ts';
 import type { DisplayItem } from '../drawing/display-list.ts';
 import type { Viewport } from '../drawing/picture.ts';
 import { sceneItems, testViewport, VIEWPORT_SIZES } from '../texts.testkit.ts';

@@ -1,4 +1,4 @@
-import type { ActorLocalEvent } from '../../../analysis/messages/message.ts';
+import type { ActorLocalEvent } from '../../../analysis/spacetime/messages/message.ts';
 import type { DisplayItem } from '../drawing/display-list.ts';
 import { createMemo } from '../drawing/memo.ts';
 import type { HitTarget } from '../drawing/picture.ts';

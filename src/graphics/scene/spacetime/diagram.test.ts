@@ -1,6 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import type { ActorLocalEvent, SentMessage } from '../../../analysis/messages/message.ts';
-import { interventionAt, recordRun } from '../../../analysis/messages/recorded-run.testkit.ts';
+import type { ActorLocalEvent, SentMessage } from '../../../analysis/spacetime/messages/message.ts';
+import {
+  interventionAt,
+  recordRun,
+} from '../../../analysis/spacetime/messages/recorded-run.testkit.ts';
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
 import { hitTargetAt, type PictureSize } from '../drawing/picture.ts';
 import {

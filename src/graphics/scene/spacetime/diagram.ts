@@ -8,7 +8,7 @@
  * `spacetime-layout.ts` computes a `SpacetimeLayout` from the message history, using `lanes.ts`,
  * `framing.ts` and `followed-write.ts`. The other files draw, hit-test or describe that layout.
  */
-import type { MessageRecord } from '../../../analysis/messages/message-history.ts';
+import type { MessageRecord } from '../../../analysis/spacetime/messages/message-history.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { rect } from '../drawing/geometry.ts';
 import { createSceneLayers } from '../drawing/layers.ts';

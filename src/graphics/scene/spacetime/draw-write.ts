@@ -1,4 +1,4 @@
-import type { SentMessage } from '../../../analysis/messages/message.ts';
+import type { SentMessage } from '../../../analysis/spacetime/messages/message.ts';
 import type { Rect } from '../drawing/display-list.ts';
 import { clamp, rect } from '../drawing/geometry.ts';
 import { drawLostMessageMark } from '../drawing/glyphs.ts';

@@ -1,4 +1,4 @@
-import type { ActorLocalEvent, SentMessage } from '../../../analysis/messages/message.ts';
+import type { ActorLocalEvent, SentMessage } from '../../../analysis/spacetime/messages/message.ts';
 import type { FlightKind } from '../../../sim/aurora/view/view.ts';
 import type { EntityRef } from '../drawing/picture.ts';
 import { EVENT_STYLES } from './event-styles.ts';

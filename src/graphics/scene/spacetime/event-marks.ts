@@ -1,5 +1,8 @@
 import { bisectRight } from 'd3-array';
-import type { ActorLocalEvent, LocalEventKind } from '../../../analysis/messages/message.ts';
+import type {
+  ActorLocalEvent,
+  LocalEventKind,
+} from '../../../analysis/spacetime/messages/message.ts';
 import type { Rect } from '../drawing/display-list.ts';
 import { overlaps, rect } from '../drawing/geometry.ts';
 import { glyphColors } from '../drawing/glyphs.ts';

@@ -1,4 +1,4 @@
-import type { LocalEventKind } from '../../../analysis/messages/message.ts';
+import type { LocalEventKind } from '../../../analysis/spacetime/messages/message.ts';
 import type { MessageGlyphStyle } from '../drawing/glyphs.ts';
 
 interface EventStyle {

@@ -1,8 +1,8 @@
 import { bisector } from 'd3-array';
 import type { CommitLifecycle } from '../../../analysis/commits/commit-tracker.ts';
-import type { ShownCopy } from '../../../analysis/excerpt/excerpt.ts';
-import type { ActorLocalEvent, SentMessage } from '../../../analysis/messages/message.ts';
-import type { MessageRecord } from '../../../analysis/messages/message-history.ts';
+import type { ShownCopy } from '../../../analysis/spacetime/excerpt/excerpt.ts';
+import type { ActorLocalEvent, SentMessage } from '../../../analysis/spacetime/messages/message.ts';
+import type { MessageRecord } from '../../../analysis/spacetime/messages/message-history.ts';
 import { quoteWord } from '../../../text/word.ts';
 import type { Micros } from '../drawing/view-types.ts';
 import type {

@@ -1,5 +1,5 @@
 import { max, sort } from 'd3-array';
-import type { NodeOutage } from '../../../analysis/messages/message.ts';
+import type { NodeOutage } from '../../../analysis/spacetime/messages/message.ts';
 import { isDownOrDestroyed } from '../../../status/components/nodes.ts';
 import { rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';

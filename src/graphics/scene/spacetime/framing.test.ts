@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { MessageHistory } from '../../../analysis/messages/message-history.ts';
+import { MessageHistory } from '../../../analysis/spacetime/messages/message-history.ts';
 import type { Demonstration } from '../../../scenario/demonstrations/demonstration.ts';
 import { DEMONSTRATIONS } from '../../../scenario/demonstrations/demonstrations.ts';
 import { createHomeRun } from '../../../scenario/home-run.ts';

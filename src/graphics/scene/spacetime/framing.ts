@@ -1,8 +1,8 @@
 /** Chooses the automatic zoom level, which keeps the write in the caption in view. */
 
 import type { CommitLifecycle } from '../../../analysis/commits/commit-tracker.ts';
-import type { Excerpt } from '../../../analysis/excerpt/excerpt.ts';
-import type { MessageRecord } from '../../../analysis/messages/message-history.ts';
+import type { Excerpt } from '../../../analysis/spacetime/excerpt/excerpt.ts';
+import type { MessageRecord } from '../../../analysis/spacetime/messages/message-history.ts';
 import type { Micros } from '../drawing/view-types.ts';
 import { buildTimeAxis, type TimeAxis } from './axis/time-axis.ts';
 import { chooseCommitToFollow } from './followed-write.ts';

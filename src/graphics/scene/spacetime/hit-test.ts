@@ -1,4 +1,4 @@
-import type { ActorLocalEvent, SentMessage } from '../../../analysis/messages/message.ts';
+import type { ActorLocalEvent, SentMessage } from '../../../analysis/spacetime/messages/message.ts';
 import { rect } from '../drawing/geometry.ts';
 import type { HitTarget } from '../drawing/picture.ts';
 import { groupEventStreaks, MIN_PILL_EVENTS } from './event-marks.ts';

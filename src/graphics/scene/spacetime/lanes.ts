@@ -1,4 +1,4 @@
-import type { ShownCopy } from '../../../analysis/excerpt/excerpt.ts';
+import type { ShownCopy } from '../../../analysis/spacetime/excerpt/excerpt.ts';
 import type { ClusterView, InstanceView } from '../../../sim/aurora/view/view.ts';
 import {
   currentWriter,

@@ -1,4 +1,4 @@
-import type { SentMessage } from '../../../analysis/messages/message.ts';
+import type { SentMessage } from '../../../analysis/spacetime/messages/message.ts';
 import { boundsOf } from '../cluster/subject/bounds.ts';
 import { drawMarkLabel } from '../cluster/subject/mark-label.ts';
 import { rect } from '../drawing/geometry.ts';

@@ -1,4 +1,4 @@
-import type { ActorLocalEvent, SentMessage } from '../../../analysis/messages/message.ts';
+import type { ActorLocalEvent, SentMessage } from '../../../analysis/spacetime/messages/message.ts';
 import type { ClusterView, FlightKind } from '../../../sim/aurora/view/view.ts';
 import { formatCount } from '../../../text/format.ts';
 import { formatLsnRangeWithCount, formatShortDuration } from '../drawing/quantity-text.ts';

@@ -1,6 +1,6 @@
 import { bisector } from 'd3-array';
-import type { ActorLocalEvent } from '../../../analysis/messages/message.ts';
-import type { MessageRecord } from '../../../analysis/messages/message-history.ts';
+import type { ActorLocalEvent } from '../../../analysis/spacetime/messages/message.ts';
+import type { MessageRecord } from '../../../analysis/spacetime/messages/message-history.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { clamp } from '../drawing/geometry.ts';
 import { NARROW_VIEWPORT_PX } from '../drawing/layers.ts';

@@ -1,9 +1,9 @@
 import type { CommitLifecycle } from '../../../analysis/commits/commit-tracker.ts';
-import type { Excerpt } from '../../../analysis/excerpt/excerpt.ts';
-import type { Recap } from '../../../analysis/excerpt/recap.ts';
-import type { CausalCone } from '../../../analysis/messages/causal-cone.ts';
-import type { ActorLocalEvent, SentMessage } from '../../../analysis/messages/message.ts';
-import type { MessageRecord } from '../../../analysis/messages/message-history.ts';
+import type { Excerpt } from '../../../analysis/spacetime/excerpt/excerpt.ts';
+import type { Recap } from '../../../analysis/spacetime/excerpt/recap.ts';
+import type { CausalCone } from '../../../analysis/spacetime/messages/causal-cone.ts';
+import type { ActorLocalEvent, SentMessage } from '../../../analysis/spacetime/messages/message.ts';
+import type { MessageRecord } from '../../../analysis/spacetime/messages/message-history.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import type { LabelDensity } from '../drawing/labels.ts';
 import type { EntityRef, PictureSize } from '../drawing/picture.ts';

@@ -1,4 +1,4 @@
-import type { ActorLocalEvent, SentMessage } from '../../../analysis/messages/message.ts';
+import type { ActorLocalEvent, SentMessage } from '../../../analysis/spacetime/messages/message.ts';
 import { capitalize, plural, spellCount, spellNumber, spellOrdinal } from '../../../text/format.ts';
 import { formatShortDuration } from '../drawing/quantity-text.ts';
 import type { Micros } from '../drawing/view-types.ts';

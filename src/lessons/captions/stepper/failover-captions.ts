@@ -1,7 +1,7 @@
 /** The captions of a write whose writer has failed, from the crash to the write's outcome. */
 
-import { findMergedReplies } from '../../../analysis/log/merged-replies.ts';
-import { readRecoveryHistory } from '../../../analysis/log/recovery-history.ts';
+import { findMergedReplies } from '../../../analysis/recovery/merged-replies.ts';
+import { readRecoveryHistory } from '../../../analysis/recovery/recovery-history.ts';
 import {
   mainStep,
   responsibleInstance,

@@ -1,5 +1,5 @@
-import { findMergedReplies } from '../../../analysis/log/merged-replies.ts';
-import { liveAttempt, readRecoveryHistory } from '../../../analysis/log/recovery-history.ts';
+import { findMergedReplies } from '../../../analysis/recovery/merged-replies.ts';
+import { liveAttempt, readRecoveryHistory } from '../../../analysis/recovery/recovery-history.ts';
 import {
   followWrite,
   startWrite,

@@ -2,9 +2,9 @@
 
 import { max } from 'd3-array';
 import type { Account } from '../../../analysis/account/account.ts';
-import { CopyHistory } from '../../../analysis/copies/copy-history.ts';
-import { deriveLogCopies } from '../../../analysis/copies/log-copies.ts';
-import type { CopyRun, CopyState, LogCopies, LogStretch } from '../../../analysis/copies/model.ts';
+import { CopyHistory } from '../../../analysis/log/copy-history.ts';
+import { deriveLogCopies } from '../../../analysis/log/log-copies.ts';
+import type { CopyRun, CopyState, LogCopies, LogStretch } from '../../../analysis/log/model.ts';
 import {
   followTypedScript,
   startTypedScript,

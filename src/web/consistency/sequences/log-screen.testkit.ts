@@ -8,8 +8,8 @@ import {
 import type { AppServices } from '../../../app/app.ts';
 import { createProblemRenderer } from '../../../graphics/scene/log/problem-renderer.ts';
 import { estimateTextWidth } from '../../../graphics/scene/measure.testkit.ts';
-import { logContent } from '../../../lessons/log/log-content.ts';
-import { editedLogModel } from '../../../lessons/log/log-picture.ts';
+import { logContent } from '../../../lessons/edited-log/log-content.ts';
+import { editedLogModel } from '../../../lessons/edited-log/log-picture.ts';
 
 const VIEWPORT = { widthPx: 1_440, heightPx: 440, measure: estimateTextWidth } as const;
 const STILL = { theme: 'light', shownUs: 0, rateUs: 1, reducedMotion: true } as const;

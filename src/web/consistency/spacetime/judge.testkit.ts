@@ -1,7 +1,7 @@
 /** Judges a diagram by the engine's events up to its end. It uses none of the excerpt's code. */
 
 import { sum } from 'd3-array';
-import type { Excerpt } from '../../../analysis/excerpt/excerpt.ts';
+import type { Excerpt } from '../../../analysis/spacetime/excerpt/excerpt.ts';
 import type { SpacetimeDiagram } from '../../../graphics/scene/spacetime/diagram.ts';
 import { EVENT_STYLES } from '../../../graphics/scene/spacetime/event-styles.ts';
 import { messageLineOf } from '../../../graphics/scene/spacetime/message-lines.ts';

@@ -1,7 +1,7 @@
 /** Plays one of the sweep's scripts with a reader's word added, and keeps every event. */
 
 import { RunRecording } from '../../../analysis/account/run-recording.ts';
-import type { RunSource } from '../../../analysis/excerpt/scope.ts';
+import type { RunSource } from '../../../analysis/spacetime/excerpt/scope.ts';
 import { writeWordAct } from '../../../lessons/captions/stepper/word-acts.ts';
 import { wordOfAct } from '../../../scenario/acts/written-words.ts';
 import { createWorld } from '../../../scenario/open.ts';

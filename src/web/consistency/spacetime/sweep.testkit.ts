@@ -1,9 +1,9 @@
 /** Draws each entry of a run as Space-time does, and has the engine's events judge the marks. */
 
-import { recordExcerpt } from '../../../analysis/excerpt/record-excerpt.ts';
-import type { Replay } from '../../../analysis/excerpt/scope.ts';
-import { findExcerptEnd } from '../../../analysis/excerpt/subject.ts';
-import { MessageHistory } from '../../../analysis/messages/message-history.ts';
+import { recordExcerpt } from '../../../analysis/spacetime/excerpt/record-excerpt.ts';
+import type { Replay } from '../../../analysis/spacetime/excerpt/scope.ts';
+import { findExcerptEnd } from '../../../analysis/spacetime/excerpt/subject.ts';
+import { MessageHistory } from '../../../analysis/spacetime/messages/message-history.ts';
 import { renderSpacetimeDiagram } from '../../../graphics/scene/spacetime/diagram.ts';
 import { spacetimeOptions } from '../../../graphics/scene/spacetime/options.testkit.ts';
 import { testViewport, VIEWPORT_SIZES } from '../../../graphics/scene/texts.testkit.ts';

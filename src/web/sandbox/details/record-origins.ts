@@ -5,7 +5,7 @@ import {
   findLoggedRecord,
   findRecordSource,
   findStatementForRecord,
-} from '../../../analysis/log/record-origin.ts';
+} from '../../../analysis/requests/record-origin.ts';
 import { describeRecord } from '../../../analysis/requests/row/describe-record.ts';
 import { rowChangeOf } from '../../../analysis/requests/row/row-change.ts';
 import type { ClusterPicture } from '../../../graphics/scene/cluster/cluster-picture.ts';

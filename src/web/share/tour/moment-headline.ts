@@ -32,7 +32,7 @@ export async function findMomentHeadline(link: string, signal: AbortSignal): Pro
   if (course !== null) return COURSE_TITLE;
   if (attempt) return practiceContent(attempt).headline;
   if (log) {
-    const { logContent } = await import('../../../lessons/log/log-content.ts');
+    const { logContent } = await import('../../../lessons/edited-log/log-content.ts');
     return logContent(log.state()).caption.headline;
   }
   if (!app.questions.question) return isSandboxScreen(screen) ? sandboxHeadline(app) : '';

@@ -90,7 +90,7 @@ const namesRun = (text: string): boolean =>
 const isTutorial = (name: string, text: string): boolean => /\.md$/i.test(name) && !namesRun(text);
 
 async function openLog(page: FileOpenContext, text: string, canImport: boolean): Promise<boolean> {
-  const { openTable } = await import('../../log/open-table.ts');
+  const { openTable } = await import('../../edited-log/open-table.ts');
   return openTable(page, text, { canImport });
 }
 

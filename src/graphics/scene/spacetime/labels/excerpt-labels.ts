@@ -1,5 +1,5 @@
 /** Draws the heading and an excerpt's outages, and turns its notes into labels. */
-import type { Excerpt } from '../../../../analysis/excerpt/excerpt.ts';
+import type { Excerpt } from '../../../../analysis/spacetime/excerpt/excerpt.ts';
 import { rect } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
 import type { SceneColors } from '../../theme/scene-colors.ts';

@@ -1,5 +1,8 @@
 /** Names the local events and the messages that stand out, each kind where it first appears. */
-import type { ActorLocalEvent, SentMessage } from '../../../../analysis/messages/message.ts';
+import type {
+  ActorLocalEvent,
+  SentMessage,
+} from '../../../../analysis/spacetime/messages/message.ts';
 import { formatShortDuration } from '../../drawing/quantity-text.ts';
 import type { SceneColors } from '../../theme/scene-colors.ts';
 import { eventOpacity, isRoutineMark, messageOpacity } from '../emphasis.ts';

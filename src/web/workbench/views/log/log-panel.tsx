@@ -1,6 +1,6 @@
 import { min } from 'd3-array';
-import { findAffectedGroup } from '../../../../analysis/copies/log-copies.ts';
-import type { LogSource } from '../../../../analysis/copies/model.ts';
+import { findAffectedGroup } from '../../../../analysis/log/log-copies.ts';
+import type { LogSource } from '../../../../analysis/log/model.ts';
 import { logCaption } from '../../../../graphics/scene/log/log-caption.ts';
 import type { LogLayout } from '../../../../graphics/scene/log/log-layout.ts';
 import { runningReplicas } from '../../../../status/components/nodes.ts';

@@ -1,7 +1,7 @@
 import { useSyncExternalStore } from 'react';
-import { CopyHistory } from '../../../../analysis/copies/copy-history.ts';
-import { deriveLogCopies } from '../../../../analysis/copies/log-copies.ts';
-import type { LogCopies, LogSource } from '../../../../analysis/copies/model.ts';
+import { CopyHistory } from '../../../../analysis/log/copy-history.ts';
+import { deriveLogCopies } from '../../../../analysis/log/log-copies.ts';
+import type { LogCopies, LogSource } from '../../../../analysis/log/model.ts';
 import { accountFeedOf } from '../../../../app/account/account-feed.ts';
 import { IncrementalRunReader } from '../../../../app/selectors/run-reader.ts';
 import type { EntityRef } from '../../../../app/store/app-store.ts';

@@ -1,9 +1,9 @@
 import { useCallback, useMemo, useState, useSyncExternalStore } from 'react';
-import { hasExcerpt } from '../../../../analysis/excerpt/scope.ts';
+import { hasExcerpt } from '../../../../analysis/spacetime/excerpt/scope.ts';
 import {
   MESSAGE_PATTERNS,
   type MessagePattern,
-} from '../../../../analysis/messages/message-patterns.ts';
+} from '../../../../analysis/spacetime/messages/message-patterns.ts';
 import type { ViewAction } from '../../../../app/store/ui-state.ts';
 import type { SpacetimeDiagram } from '../../../../graphics/scene/spacetime/diagram.ts';
 import {

@@ -1,10 +1,10 @@
 /** Connects the entries of “What happened” to their excerpts. */
 import { useCallback, useEffect, useState, useSyncExternalStore } from 'react';
 import type { AccountEntry } from '../../../../analysis/account/account.ts';
-import type { Excerpt } from '../../../../analysis/excerpt/excerpt.ts';
-import { recordExcerpt } from '../../../../analysis/excerpt/record-excerpt.ts';
-import { hasExcerpt, type Replay } from '../../../../analysis/excerpt/scope.ts';
-import { findExcerptEnd } from '../../../../analysis/excerpt/subject.ts';
+import type { Excerpt } from '../../../../analysis/spacetime/excerpt/excerpt.ts';
+import { recordExcerpt } from '../../../../analysis/spacetime/excerpt/record-excerpt.ts';
+import { hasExcerpt, type Replay } from '../../../../analysis/spacetime/excerpt/scope.ts';
+import { findExcerptEnd } from '../../../../analysis/spacetime/excerpt/subject.ts';
 import { type AccountFeed, accountFeedOf } from '../../../../app/account/account-feed.ts';
 import { entryViewerOf } from '../../../../app/account/entry-viewer.ts';
 import type { ProgressTask } from '../../../../app/account/task-queue.ts';

@@ -1,11 +1,14 @@
 import type { AccountEntry } from '../../../../analysis/account/account.ts';
-import { coversPattern, entriesWithPattern } from '../../../../analysis/excerpt/pattern-entries.ts';
-import { describeNoteAsLocalEvent } from '../../../../analysis/messages/local-events.ts';
+import {
+  coversPattern,
+  entriesWithPattern,
+} from '../../../../analysis/spacetime/excerpt/pattern-entries.ts';
+import { describeNoteAsLocalEvent } from '../../../../analysis/spacetime/messages/local-events.ts';
 import {
   findNextPatternEvent,
   findPatternEndNote,
   type MessagePattern,
-} from '../../../../analysis/messages/message-patterns.ts';
+} from '../../../../analysis/spacetime/messages/message-patterns.ts';
 import type { RunPlayer } from '../../../../app/run/run-player.ts';
 import {
   formatTimestampMs,

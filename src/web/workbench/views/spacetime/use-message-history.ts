@@ -1,4 +1,4 @@
-import { MessageHistory } from '../../../../analysis/messages/message-history.ts';
+import { MessageHistory } from '../../../../analysis/spacetime/messages/message-history.ts';
 import { IncrementalRunReader } from '../../../../app/selectors/run-reader.ts';
 import { useViewHistory, type ViewHistory } from '../frame/view-history.tsx';
 

@@ -1,5 +1,5 @@
 import { useState, useSyncExternalStore } from 'react';
-import { type Recap, recapRun } from '../../../../analysis/excerpt/recap.ts';
+import { type Recap, recapRun } from '../../../../analysis/spacetime/excerpt/recap.ts';
 import { touchedReplicas } from '../../../../analysis/tracks/featured-instances.ts';
 import { createMemo } from '../../../../graphics/scene/drawing/memo.ts';
 import { usePage } from '../../../kit/hooks/page.ts';

@@ -1,5 +1,5 @@
 import type { AckedCommit } from '../../../../../analysis/commits/acked-commits.ts';
-import type { RecordAck } from '../../../../../analysis/log/log-history.ts';
+import type { RecordAck } from '../../../../../analysis/commits/log-history.ts';
 import { replicasIn } from '../../../../../analysis/metrics/charts/lsn-progress.ts';
 import { commitsInRange, sampleAt } from '../../../../../analysis/metrics/charts/time-range.ts';
 import { averageTraffic } from '../../../../../analysis/metrics/charts/traffic.ts';

@@ -1,0 +1,118 @@
+/**
+ * What the Log view shows: the log as stretches of neighboring records that have fared alike on every
+ * copy, with the reader's writes, the actions and the outages placed among them by LSN.
+ */
+import type { ClusterView, GroupView, SegmentView } from '../../sim/aurora/view/view.ts';
+import type { GroupId, LsnRange } from '../../sim/aurora/volume/record.ts';
+import type { Lsn } from '../../sim/database/ids.ts';
+import type { Micros } from '../../sim/engine/time.ts';
+import type { Account } from '../account/account.ts';
+import type { RedoRecordHistory } from '../commits/log-history.ts';
+import type { WriteLifecycle } from '../requests/write/write-lifecycle.ts';
+import type { CopyHistory } from './copy-history.ts';
+import type { LogTrack } from './tracks.ts';
+
+export interface LogSource {
+  readonly view: ClusterView;
+  readonly history: CopyHistory;
+  /** It may reach beyond the view's time. */
+  readonly account: Account | null;
+  /** The reader's own writes, latest first. */
+  readonly writes: readonly WriteLifecycle[];
+  /** The LSN at which the initial data ends. */
+  readonly firstLsn: Lsn;
+}
+
+/**
+ * A copy has `stored` a record from the writer, or `fetched` it from a peer. It has `missed` one that
+ * is not `arriving` from the writer, and `lost` all with its disk.
+ */
+export type CopyState = 'stored' | 'fetched' | 'arriving' | 'missed' | 'lost' | 'annulled';
+
+/** The number of one row's records in each state. */
+export type CopyCounts = Partial<Record<CopyState, number>>;
+
+/** One of the reader's writes. Its LSNs are those of its row's record and its neighbors in the write. */
+export interface OwnWrite extends LsnRange {
+  readonly group: GroupId;
+  readonly rowLsn: Lsn;
+  /** The quoted value, or "write" if it has none. */
+  readonly name: string;
+  readonly fate: 'committed' | 'waits' | 'uncommitted' | 'rolled back' | 'annulled' | 'lost';
+  readonly copyCount: number;
+  /** How long it took to commit, or 0 unless that is far beyond a healthy wait. */
+  readonly waitUs: Micros;
+  readonly lifecycle: WriteLifecycle;
+}
+
+export interface LogStretch extends LsnRange {
+  /** The history no longer has `older` records. A recovery has `skipped` LSNs by annulling them. */
+  readonly kind: 'records' | 'older' | 'skipped';
+  /** Null if it is unknown how many of these LSNs belong to the group. The cells then only name states. */
+  readonly count: number | null;
+  readonly cells: readonly CopyCounts[];
+  readonly status: 'durable' | 'pending' | 'annulled';
+  /** The longest wait to become durable, so far. It is 0 unless that is far beyond a healthy wait. */
+  readonly waitUs: Micros;
+  readonly own: OwnWrite | undefined;
+}
+
+/** Neighboring cells of one row that share a mark. `from` and `to` are inclusive indices of stretches. */
+export interface CopyRun {
+  readonly from: number;
+  readonly to: number;
+  readonly state: CopyState;
+  /** The number of records that are known to be in that state. */
+  readonly count: number;
+  /** True if older records add an unknown number. */
+  readonly hasMore: boolean;
+  /** True if it also covers records in other states, because the picture has no space to part them. */
+  readonly isMixed: boolean;
+}
+
+export interface LogAction {
+  readonly number: number;
+  readonly label: string;
+  readonly afterLsn: Lsn;
+}
+
+/** A time in which writes stopped, with the LSNs that were issued or skipped in it. */
+export interface LogStop {
+  readonly afterLsn: Lsn;
+  /** Infinite while it lasts. */
+  readonly lastLsn: Lsn;
+  readonly lengthUs: Micros;
+  readonly cause: string | undefined;
+  readonly caveat: string | undefined;
+}
+
+export interface LogCopies {
+  readonly view: ClusterView;
+  readonly group: GroupId | 'all';
+  readonly groups: readonly GroupView[];
+  readonly tracks: readonly LogTrack[];
+  /** The recent records of every group. */
+  readonly entries: readonly RedoRecordHistory[];
+  /** The papers' examples are a few raw records, and their point is each record's LSN and acks. */
+  readonly isWorkedExample: boolean;
+  readonly stretches: readonly LogStretch[];
+  /** The runs of each track. */
+  readonly runs: readonly (readonly CopyRun[])[];
+  readonly ownWrites: readonly OwnWrite[];
+  /** The reader's latest word, if no writer has logged it. */
+  readonly unloggedWord: { readonly name: string; readonly isWaiting: boolean } | null;
+  /** True only if the account shows that every confirmed commit survives. */
+  readonly keepsCommits: boolean;
+  readonly actions: readonly LogAction[];
+  readonly stops: readonly LogStop[];
+  /** The VDL, or the last known one while there is no writer. */
+  readonly durableLsn: Lsn;
+  /** Null for an annulled record that never reached the segment. */
+  stateOf(segment: SegmentView, entry: RedoRecordHistory): CopyState | null;
+}
+
+export interface StretchScope
+  extends Pick<LogCopies, 'group' | 'groups' | 'tracks' | 'ownWrites' | 'durableLsn'> {
+  /** The LSNs after which a stretch ends even if the next record is alike, in ascending order. */
+  readonly cuts: readonly Lsn[];
+}

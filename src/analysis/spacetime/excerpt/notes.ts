@@ -1,0 +1,238 @@
+/** The words of an excerpt. */
+
+import { group, min, sum } from 'd3-array';
+import type { ClusterView } from '../../../sim/aurora/view/view.ts';
+import type { World } from '../../../sim/aurora/view/view-actors.ts';
+import type { Lsn } from '../../../sim/database/ids.ts';
+import { APPLICATION_ID, clientOfSession } from '../../../sim/database/statements/connections.ts';
+import type { Micros } from '../../../sim/engine/time.ts';
+import { capitalize, formatCount } from '../../../text/format.ts';
+import { formatSpan } from '../../../text/span.ts';
+import { quoteWord } from '../../../text/word.ts';
+import type { Stretch } from '../../account/clients/experience.ts';
+import type { MachineSpan } from '../../account/machines/machine.ts';
+import type { WriteLifecycle } from '../../requests/write/write-lifecycle.ts';
+import { hasSurvivedRecovery } from '../../requests/write/write-progress.ts';
+import { ownerOf } from '../messages/write-origins.ts';
+import { type CopyTally, holdsRecord } from './copy-tally.ts';
+import type { LaneNote, ShownCopy } from './excerpt.ts';
+import type { ReadAttempt, ReplicaRead } from './replica-read.ts';
+import { type Scope, sqlOf, stopsSince } from './scope.ts';
+import { showsNextWrite } from './subject.ts';
+import type { WriteTrace } from './write-trace.ts';
+
+export function describeStop({ fromUs, toUs, isOpen, cause, caveat }: Stretch): readonly string[] {
+  const length = `${formatSpan(toUs - fromUs)}${isOpen ? ' so far' : ''}`;
+  const text = `writes stopped for ${length}${caveat ? `, ${caveat}` : ''}`;
+  return [...(cause ? [`${cause}: ${text}`] : []), text, 'writes stopped'];
+}
+
+export const stopNotes = (scope: Scope, startUs: Micros): readonly LaneNote[] =>
+  stopsSince(scope, startUs).map((stop) => ({
+    kind: 'stop',
+    actor: APPLICATION_ID,
+    atUs: Math.max(startUs, stop.fromUs),
+    untilUs: stop.toUs,
+    texts: describeStop(stop),
+    tone: 'bad',
+  }));
+
+function outcomeOf({ reply, isConfirmed, commitLsn, groups }: WriteLifecycle): string {
+  if (!reply)
+    return commitLsn === null && groups.length > 0 ? 'is not committed' : 'is still waiting';
+  if (reply.problem === null) return isConfirmed ? 'committed' : 'changed nothing';
+  return reply.lost ? 'lost its connection' : 'failed';
+}
+
+/** Returns the notes at both ends of a write, and the same as a sentence. */
+export function describeWrite({ found: { write, endUs }, value }: WriteTrace, word = value) {
+  const actor = clientOfSession(write.session);
+  const keyword = write.statement.kind.toUpperCase();
+  const name = word === null ? keyword : quoteWord(word);
+  const request = `${ownerOf(write.session)} ${keyword}${word === null ? '' : ` ${name}`}`;
+  const outcome = outcomeOf(write);
+  const timed = `${outcome} after ${formatSpan(endUs - write.sinceUs)}`;
+  const tone = outcome === 'committed' ? 'good' : write.reply?.problem ? 'bad' : 'plain';
+  const notes: readonly LaneNote[] = [
+    { kind: 'request', actor, atUs: write.sinceUs, texts: [request, name], tone: 'plain' },
+    { kind: 'outcome', actor, atUs: endUs, texts: [`${name} ${timed}`, timed, outcome], tone },
+  ];
+  return { notes, sentence: `${capitalize(request)} ${timed}.` };
+}
+
+function describeFetch({ pages }: ReadAttempt, copies: readonly ShownCopy[]): string | undefined {
+  const [first] = pages;
+  const count = new Set(pages.map(({ page }) => page)).size;
+  const host =
+    copies.find(({ id }) => pages.every(({ segment }) => segment === id))?.host ?? 'storage';
+  if (count > 1) return `fetched ${count} pages from ${host}`;
+  return first && `fetched page ${first.page} from ${host}`;
+}
+
+function describeAttempt({ instance, end }: ReadAttempt, sinceUs: Micros): string {
+  if (!end) return `waits at ${instance}`;
+  const time = formatSpan(end.atUs - sinceUs);
+  return end.hasFailed ? `failed at ${instance}` : `was answered by ${instance} after ${time}`;
+}
+
+function attemptNotes(attempt: ReadAttempt, sinceUs: Micros, copies: readonly ShownCopy[]) {
+  const { instance, session, end, pages } = attempt;
+  const notes: LaneNote[] = [];
+  if (end) {
+    const [word, tone] = end.hasFailed
+      ? (['failed', 'bad'] as const)
+      : (['answered', 'good'] as const);
+    const texts = [describeAttempt(attempt, sinceUs).replace('was ', ''), word];
+    notes.push({ kind: 'outcome', actor: clientOfSession(session), atUs: end.atUs, texts, tone });
+  }
+  const fetch = describeFetch(attempt, copies);
+  if (!fetch || !pages[0]) return notes;
+  const texts = [fetch, fetch.replace(/ from .*/, '')];
+  return notes.concat({
+    kind: 'fetched',
+    actor: instance,
+    atUs: pages[0].atUs,
+    texts,
+    tone: 'good',
+  });
+}
+
+function readSentence({ attempts, last }: ReplicaRead, copies: readonly ShownCopy[]): string {
+  const [first] = attempts;
+  const outcome = describeAttempt(last, first.sentUs);
+  if (first.end?.hasFailed)
+    return `A read failed at ${first.instance}.${last === first ? '' : ` Its retry ${outcome}.`}`;
+  if (!last.end) return `The workload’s next read ${outcome}.`;
+  const fetch = describeFetch(last, copies);
+  const answer = `answered the workload’s next read in ${formatSpan(last.end.atUs - last.sentUs)}`;
+  return `${last.instance} ${fetch ? `${fetch}, and ${answer}` : `${answer}, from memory`}.`;
+}
+
+/** Returns the notes along a read of the workload, and the same as a sentence. */
+export function describeRead(read: ReplicaRead, copies: readonly ShownCopy[]) {
+  const [{ session, sentUs }] = read.attempts;
+  const texts = [`${ownerOf(session)} SELECT`, 'SELECT'];
+  const request: LaneNote = {
+    kind: 'request',
+    actor: clientOfSession(session),
+    atUs: sentUs,
+    texts,
+    tone: 'plain',
+  };
+  const notes: readonly LaneNote[] = [
+    request,
+    ...read.attempts
+      .slice(1)
+      .map((retry): LaneNote => ({ ...request, atUs: retry.sentUs, texts: ['retry'] })),
+    ...read.attempts.flatMap((attempt) => attemptNotes(attempt, sentUs, copies)),
+  ];
+  return { notes, sentence: readSentence(read, copies) };
+}
+
+/** Labels both ends of SQL that writes no row, or says why a picture has no write. */
+export function statementNotes(scope: Scope): readonly LaneNote[] {
+  const { entry, toUs } = scope;
+  if (showsNextWrite(scope)) {
+    const texts = ['no new write yet: play on, or choose a later entry', 'no new write yet'];
+    return [{ kind: 'outcome', actor: APPLICATION_ID, atUs: toUs, texts, tone: 'plain' }];
+  }
+  const sql = sqlOf(entry);
+  if (!sql) return [];
+  const common = { actor: clientOfSession(sql.session), tone: 'plain' } as const;
+  const request = `your ${entry.keywords?.[0] ?? 'SQL'}`;
+  const outcome = entry.answer ? (entry.answer.problem ? 'failed' : 'answered') : 'still waiting';
+  return [
+    { ...common, kind: 'request', atUs: entry.at.timeUs, texts: [request] },
+    { ...common, kind: 'outcome', atUs: toUs, texts: [entry.clauses[0]?.text ?? outcome, outcome] },
+  ];
+}
+
+/** Says what each copy missed and fetched, and names the first of `traces` that is among it. */
+export function copyNotes(
+  { missed, fills }: CopyTally,
+  copies: readonly ShownCopy[],
+  traces: readonly WriteTrace[],
+  startUs: Micros,
+): readonly LaneNote[] {
+  const namedAmong = (has: (lsn: Lsn) => boolean) =>
+    traces.find(({ lsn, value }) => value && lsn !== undefined && has(lsn));
+  const textsOf = (verb: string, what: string, suffix: string, value?: string | null) => {
+    const text = `${verb} ${what}${suffix}`;
+    return value
+      ? [`${text}, including ${quoteWord(value)}`, `${verb} ${quoteWord(value)}`]
+      : [text, `${verb} ${what}`];
+  };
+  const fillsByCopy = group(fills, ({ segment }): string => segment);
+  return copies.flatMap(({ id: actor }) => {
+    const notes: LaneNote[] = [];
+    const lsns = missed.get(actor);
+    if (lsns?.size) {
+      const named = namedAmong((lsn) => lsns.has(lsn));
+      const texts = textsOf('missed', formatCount(lsns.size, 'record'), '', named?.value);
+      const atUs = Math.max(startUs, lsns.get(named?.lsn ?? -1) ?? min(lsns.values()) ?? 0);
+      notes.push({ kind: 'missed', actor, atUs, texts, tone: 'bad' });
+    }
+    const own = fillsByCopy.get(actor) ?? [];
+    if (!own[0]) return notes;
+    const peer = copies.find(({ id }) => own.every((each) => each.peer === id))?.host ?? 'peers';
+    const count = sum(own, (each) => each.count);
+    // A peer that has collected the records sends the pages that they changed.
+    const what = own.some(({ byBlocks }) => byBlocks) ? 'pages' : formatCount(count, 'record');
+    // An SCL also passes the LSNs that a recovery has annulled.
+    const isFetched = (lsn: Lsn): boolean =>
+      !traces.some((each) => each.lsn === lsn && each.write?.isLost) &&
+      own.some(({ sclFrom, last }) => sclFrom < lsn && lsn <= last);
+    const texts = textsOf('fetched', what, ` from ${peer}`, namedAmong(isFetched)?.value);
+    return [...notes, { kind: 'fetched', actor, atUs: own[0].atUs, texts, tone: 'good' }];
+  });
+}
+
+export const describeCopies = (notes: readonly LaneNote[], copies: readonly ShownCopy[]) =>
+  notes.map(({ actor, texts }) => `${copies.find(({ id }) => id === actor)?.host} ${texts[0]}.`);
+
+/** Joins the spans that differ only in the machine's role. */
+function mergeRoles(spans: readonly MachineSpan[]): readonly MachineSpan[] {
+  const merged: MachineSpan[] = [];
+  for (const span of spans) {
+    const earlier = merged.at(-1)?.status.label === span.status.label ? merged.pop() : undefined;
+    merged.push({ ...span, fromUs: (earlier ?? span).fromUs });
+  }
+  return merged;
+}
+
+/** Names each state in which a machine was not healthy. */
+export const stateNotes = ({ account }: Scope, startUs: Micros): readonly LaneNote[] =>
+  account.machines.flatMap(({ id, spans }) =>
+    mergeRoles(spans)
+      .filter(({ status, toUs, isOpen }) => status.name !== 'healthy' && (isOpen || toUs > startUs))
+      .map(({ status, fromUs, toUs }) => ({
+        kind: 'state',
+        actor: id,
+        atUs: Math.max(startUs, fromUs),
+        untilUs: toUs,
+        texts: [status.label],
+        tone: status.tone === 'fail' || status.name === 'restarting' ? 'bad' : 'plain',
+      })),
+  );
+
+/** Says what has become of the reader's word, in alternatives. */
+export function describeWord(
+  word: string,
+  write: WriteLifecycle,
+  world: World,
+  { groups, hosts }: ClusterView,
+): readonly string[] {
+  const name = `Your ${quoteWord(word)}`;
+  const record = write.logged.find(({ delta }) => delta.kind === 'put-row');
+  if (record && write.isLost) return [`${name} was discarded by the recovery.`];
+  const hasSurvived = hasSurvivedRecovery(write);
+  const fate = `${name} ${hasSurvived ? 'survived the recovery' : outcomeOf(write)}`;
+  if (!record) return [`${fate}.`];
+  const count = (groups[record.group]?.segments ?? []).filter(
+    ({ id, host }) =>
+      hosts.find((each) => each.id === host)?.state !== 'lost' &&
+      holdsRecord(world, id, record.lsn),
+  ).length;
+  if (count === 0) return [`${fate}, but is on no disk.`, `${name} is on no disk.`];
+  return [`${fate}, and is on ${formatCount(count, 'disk')}.`, `${fate}.`];
+}

@@ -1,0 +1,91 @@
+import type { FlightView } from '../../../sim/aurora/view/view.ts';
+import type { Lsn, PageNo, SessionId } from '../../../sim/database/ids.ts';
+import type { ActorId } from '../../../sim/engine/effect.ts';
+import type { Micros } from '../../../sim/engine/time.ts';
+import type { TimeSpan } from '../../events/spans.ts';
+
+/**
+ * The class of network path between a sender and a receiver, which determines the typical delay.
+ */
+export type NetworkDistance = 'same zone' | 'across zones' | 'to a client' | 'to a service';
+
+/**
+ * A message, from its sending until its arrival or loss. `sentN` and `arrivedN` are the sequence
+ * numbers of the corresponding events in the run.
+ */
+export interface SentMessage extends Omit<FlightView, 'id' | 'fromHost' | 'toHost' | 'isError'> {
+  /** The message's position in sending order, which is unique within the run. */
+  readonly order: number;
+  readonly sentN: number;
+  /** Set for a statement and its reply. */
+  readonly session: SessionId | null;
+  /** True for a reply that reports an error. */
+  readonly isError: boolean;
+  /** Null while the message is in flight, and permanently if it is lost. */
+  readonly arrivedN: number | null;
+  /** True if the message arrived but the receiver was in a state that does not accept it. */
+  readonly ignored: boolean;
+  readonly distance: NetworkDistance;
+}
+
+/** The kinds of local event that are marked on an actor's lane in the space-time diagram. */
+export type LocalEventKind =
+  | 'persist'
+  | 'gap'
+  | 'fill'
+  | 'coalesce'
+  | 'collect'
+  | 'truncate'
+  | 'new epoch'
+  | 'replay'
+  | 'close'
+  | 'queue'
+  | 'durable'
+  | 'return'
+  | 'apply'
+  | 'skip'
+  | 'read view'
+  | 'read held'
+  | 'page in'
+  | 'stall'
+  | 'recover'
+  | 'open'
+  | 'fenced'
+  | 'failover'
+  | 'member'
+  | 'bad block'
+  | 'down'
+  | 'starting'
+  | 'up';
+
+/** An event that takes place within one actor, as opposed to a message between two. */
+export interface ActorLocalEvent {
+  readonly id: string;
+  readonly n: number;
+  readonly atUs: Micros;
+  /** The ID of the actor or host at which the event took place. */
+  readonly actor: ActorId;
+  readonly action: LocalEventKind;
+  readonly lsn: Lsn | null;
+  readonly page: PageNo | null;
+  /** For an event that ends a wait, the duration of that wait. */
+  readonly waitedUs?: Micros;
+  /** For a recovery, a failover or a repair, a short label for the current step. */
+  readonly step?: string;
+  /**
+   * A description of the event, written to follow the actor's name, such as "queues the commit at
+   * LSN 1009".
+   */
+  readonly text: string;
+}
+
+/** The session that made a write, and the value that it gave its first row. */
+export interface WriteOrigin {
+  /** Says whose write it is, such as "your". */
+  readonly owner: string;
+  readonly session: SessionId | null;
+  readonly value: string | null;
+}
+
+/** A period during which a host or an instance was down. */
+export type NodeOutage = Omit<TimeSpan, 'kind'>;

@@ -1,0 +1,56 @@
+import { useState } from 'react';
+import type { LogEditor } from '../../app/edited-log/log-editor.ts';
+import type { LogState } from '../../lessons/edited-log/log-state.ts';
+import { useIsEmbedded, usePage } from '../kit/hooks/page.ts';
+import { ActionBar, BarButton } from '../screen/action-bar.tsx';
+import { Icon } from '../screen/icon.tsx';
+import { ExamplesDialog, TableDialog } from './log-dialogs.tsx';
+import type { TableInput } from './use-table-input.ts';
+
+interface BarProps {
+  readonly state: LogState;
+  readonly editor: LogEditor;
+  readonly input: TableInput;
+}
+
+export function OwnLogBar({ state, editor, input }: BarProps) {
+  const { headerActions } = usePage();
+  const { silent, asked } = state;
+  const [showsExamples, setShowsExamples] = useState(false);
+  return (
+    <ActionBar
+      aria-label="Log"
+      round={
+        <BarButton
+          place="round"
+          aria-label="Undo"
+          title="Undo"
+          aria-disabled={!editor.canUndo()}
+          onClick={() => editor.undo()}
+        >
+          <Icon name="replay" />
+        </BarButton>
+      }
+      main={{
+        label: silent ? 'Undo the crash' : 'Crash the writer',
+        isQuiet: Boolean(silent || asked),
+        press: () => editor.setCrashed(!silent),
+      }}
+      exit={
+        <BarButton place="exit" hidden={useIsEmbedded()} onClick={headerActions.openQuestions}>
+          Contents
+        </BarButton>
+      }
+    >
+      <BarButton onClick={() => editor.ask(asked ? null : 'VDL')}>
+        {asked ? 'Show the answers' : 'Hide the answers'}
+      </BarButton>
+      <BarButton onClick={input.open}>Type a log</BarButton>
+      <BarButton onClick={() => setShowsExamples(true)}>Examples</BarButton>
+      {input.draft ? <TableDialog input={input} draft={input.draft} /> : null}
+      {showsExamples ? (
+        <ExamplesDialog editor={editor} onClose={() => setShowsExamples(false)} />
+      ) : null}
+    </ActionBar>
+  );
+}

@@ -1,0 +1,77 @@
+import { useEffect, useEffectEvent } from 'react';
+import { useStore } from 'zustand';
+import type { EditedLog } from '../../analysis/edited-log/edited-log.ts';
+import { DEFAULT_EXAMPLE, EXAMPLES } from '../../analysis/edited-log/examples.ts';
+import { MAX_TABLE_BYTES, TOO_LARGE } from '../../analysis/edited-log/table.ts';
+import type { LogEditor } from '../../app/edited-log/log-editor.ts';
+import { decodeFileText } from '../../scenario/files/file-text.ts';
+import { deepEqual } from '../../scenario/json-values.ts';
+import { type Draft, showDraft, tableStore, takeTable } from './table-store.ts';
+
+export interface TableInput {
+  /** Null while the dialog is closed. */
+  readonly draft: Draft | null;
+  open(): void;
+  close(): void;
+  type(text: string): void;
+  /** Shows the table as the log. If it is refused, the dialog shows its text and the reason. */
+  take(text: string): void;
+  /** Shows a problem in the dialog, and leaves its text as it is. */
+  refuse(problem: string): void;
+  /** Says where an example comes from. */
+  noteOn(log: EditedLog): string | undefined;
+}
+
+/** The app opens these itself: scenarios, tours, traces and SQL dumps. */
+const APP_FILE = /\.(jsonl?|sql|html?)$/i;
+
+/** Takes the text and the files that are pasted or dropped anywhere but in a field or a dialog of the app. */
+function useDropAndPaste(isOn: boolean, take: (input: string | File) => void): void {
+  const receive = useEffectEvent((event: Event, data: DataTransfer | null): void => {
+    const [file] = data?.files ?? [];
+    // A spreadsheet's clipboard also holds a picture of the cells, so its text comes first.
+    const input = data?.getData('text') || file;
+    const owner = input === file ? '[role=dialog]' : 'input, textarea, [role=dialog]';
+    const isOwned = event.target instanceof Element && event.target.closest(owner);
+    if (!input || isOwned || (input === file && APP_FILE.test(file.name))) return;
+    event.preventDefault();
+    event.stopPropagation();
+    take(event.type === 'drop' && file ? file : input);
+  });
+  useEffect(() => {
+    if (!isOn) return;
+    const abort = new AbortController();
+    // These listeners capture, so that they run before the app's own handlers for files and text.
+    const options = { capture: true, signal: abort.signal };
+    addEventListener('dragover', (event) => event.preventDefault(), options);
+    addEventListener('drop', (event) => receive(event, event.dataTransfer), options);
+    addEventListener('paste', (event) => receive(event, event.clipboardData), options);
+    return () => abort.abort();
+  }, [isOn]);
+}
+
+export function useTableInput(editor: LogEditor, isOn: boolean): TableInput {
+  const state = useStore(tableStore);
+  const take = (text: string): void => takeTable(editor, text);
+  const refuse = (problem: string): void => showDraft(editor, { problem });
+  useDropAndPaste(isOn, (input) => {
+    if (typeof input === 'string') take(input);
+    else if (input.size > MAX_TABLE_BYTES) refuse(TOO_LARGE);
+    else
+      input.arrayBuffer().then(
+        (bytes) => take(decodeFileText(new Uint8Array(bytes)).text),
+        () => refuse(`“${input.name}” could not be read.`),
+      );
+  });
+  return {
+    // A link or the browser's Back can replace the log under an open dialog.
+    draft: state.isOpen && state.typed?.over === editor.state().log ? state.typed : null,
+    open: () => showDraft(editor, {}),
+    close: () => tableStore.setState({ isOpen: false }),
+    type: (text) => showDraft(editor, { text }),
+    take,
+    refuse,
+    noteOn: (shown) =>
+      EXAMPLES.find((each) => each !== DEFAULT_EXAMPLE && deepEqual(each.log, shown))?.note,
+  };
+}
